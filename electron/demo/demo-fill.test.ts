@@ -31,11 +31,13 @@ it('loads all records and is idempotent', async () => {
 });
 
 it('uploads the sample files and makes jobs from them', async () => {
-  const commands = (await prepareDemoData(served.url)).map(({ command }) => command);
+  const commands = (await prepareDemoData({ url: served.url })).map(({ command }) => command);
   await seedShop(served.url, commands);
   const { files, jobs } = served.solo.shop;
-  expect([files.size, jobs.size]).toEqual([7, 66]);
-  expect(jobs.get('J-0061')).toMatchObject({ running: 1, estimateSeconds: 3259 });
+  const manual = [...jobs.values()].filter((job) => job.completedAt === null && job.fileId === null);
+  expect(new Set(manual.map((job) => job.printer))).toEqual(new Set(['X1C-1']));
+  expect([files.size, jobs.size]).toEqual([9, 49]);
+  expect(jobs.get('J-0061')).toMatchObject({ estimateSeconds: 3259 });
   expect(jobs.get('J-0063')?.materials).toMatchObject([{ material: 'PLA' }, { material: 'PETG' }]);
 });
 

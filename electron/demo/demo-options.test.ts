@@ -2,7 +2,14 @@ import { expect, it } from 'vitest';
 import { parseDemoOptions } from './demo-options.ts';
 import { UsageError } from '../platform/flags.ts';
 
-const DEFAULTS = { empty: false, fresh: false, only: null, ports: { http: 5100, link: 7100 } };
+const DEFAULTS = {
+  empty: false,
+  fresh: false,
+  only: null,
+  kill: null,
+  printSeconds: 90,
+  ports: { http: 5100, link: 7100 },
+};
 
 it.each([
   ['', {}],
@@ -10,6 +17,8 @@ it.each([
   ['--fresh --empty', { fresh: true, empty: true }],
   ['--only 2', { only: 2 }],
   ['--only=3', { only: 3 }],
+  ['--kill Voron-24', { kill: 'Voron-24' }],
+  ['--print-seconds 5', { printSeconds: 5 }],
 ])('parses "%s"', (line, options) => {
   expect(parseDemoOptions(line.split(' ').filter(Boolean))).toEqual({ ...DEFAULTS, ...options });
 });

@@ -6,12 +6,16 @@ export type DemoOptions = Readonly<{
   empty: boolean;
   fresh: boolean;
   only: number | null;
+  /** A workstation's number, or the printer whose owner is meant. */
+  kill: string | null;
+  printSeconds: number;
   /** The first workstation's ports. The others use the ports that follow. */
   ports: Readonly<{ http: number; link: number }>;
 }>;
 
 const DEFAULT_PORTS = '5100,7100';
 const WORKSTATIONS = 3;
+export const DEFAULT_PRINT_SECONDS = 90;
 
 const HELP_FOOTER = `
 Data is stored in .demo/1, .demo/2 and .demo/3. Each running workstation writes
@@ -29,19 +33,32 @@ export function parseDemoOptions(
     empty = false,
     fresh = false,
     only = null,
+    kill = null,
+    printSeconds = DEFAULT_PRINT_SECONDS,
   } = createProgram('npm run demo --')
-    .description('Run a demo shop with three workstations on this computer. Press Ctrl-C to stop.')
-    .option('--empty', 'do not add sample data to a new shop')
+    .description('Run a demo shop with three workstations and simulated printers. Press Ctrl-C to stop.')
+    .option('--empty', 'do not add sample data or printers to a new shop')
     .option('--fresh', 'delete the demo shop and create a new one')
     .addOption(
       new Option('--only <n>', 'restart only workstation 1, 2 or 3')
         .argParser(integerParser('--only', 1, WORKSTATIONS))
         .conflicts('fresh'),
     )
+    .addOption(
+      new Option(
+        '--kill <n|printer>',
+        'crash workstation 1, 2 or 3, or the one that controls a printer',
+      ).conflicts(['fresh', 'empty', 'only']),
+    )
+    .option(
+      '--print-seconds <n>',
+      `how long a simulated print takes (default: ${DEFAULT_PRINT_SECONDS})`,
+      integerParser('--print-seconds', 1, 86_400),
+    )
     .addHelpText('after', HELP_FOOTER)
     .parse(argv, { from: 'user' })
     .opts<Partial<DemoOptions>>();
-  return { empty, fresh, only, ports: parsePorts(env.PRINTRAFT_DEMO_PORTS) };
+  return { empty, fresh, only, kill, printSeconds, ports: parsePorts(env.PRINTRAFT_DEMO_PORTS) };
 }
 
 function parsePorts(given: string | undefined): DemoOptions['ports'] {

@@ -1,4 +1,4 @@
-/** The `.demo` directory: a cluster file, three data directories and the seeding progress. */
+/** The `.demo` directory: a cluster file, three data directories, the seeding progress and the printers' addresses. */
 import { existsSync } from 'node:fs';
 import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -77,20 +77,39 @@ export class DemoShop {
     await rm(this.#root, { recursive: true, force: true });
   }
 
-  /** Rejects with DemoError if the workstation is running. */
-  async assertStopped(number: number): Promise<void> {
-    if (!existsSync(this.directory(number))) return;
+  /** Returns null if the workstation is stopped. `pid` is null while it starts. */
+  async runningProcess(number: number): Promise<{ pid: number | null } | null> {
+    if (!existsSync(this.directory(number))) return null;
     try {
       await (await lockDirectory(this.directory(number))).release();
+      return null;
     } catch (cause) {
       if (!(cause instanceof LockedError)) throw cause;
-      const pid = await readFile(join(this.directory(number), 'printraft.pid'), 'utf8').catch(() => '');
-      const process = pid === '' ? '' : ` (process ${pid.trim()})`;
-      throw new DemoError(
-        `Workstation ${number} is still running${process}. Stop it first, or use --only N to restart a stopped workstation.`,
-        { cause },
+      const pid = Number(
+        await readFile(join(this.directory(number), 'printraft.pid'), 'utf8').catch(() => ''),
       );
+      return { pid: pid > 0 ? pid : null };
     }
+  }
+
+  /** Rejects with DemoError if the workstation is running. */
+  async assertStopped(number: number): Promise<void> {
+    const running = await this.runningProcess(number);
+    if (running === null) return;
+    const process = running.pid === null ? '' : ` (process ${running.pid})`;
+    throw new DemoError(
+      `Workstation ${number} is still running${process}. Stop it first, or use --only N to restart a stopped workstation.`,
+    );
+  }
+
+  /** Returns the simulated printers' addresses from the last start, or null if the shop has none. */
+  async printerAddresses(): Promise<string[] | null> {
+    const text = await readFile(join(this.#root, 'printers'), 'utf8').catch(() => null);
+    return text?.trim().split('\n') ?? null;
+  }
+
+  savePrinterAddresses(urls: readonly string[]): Promise<void> {
+    return writeAtomically(join(this.#root, 'printers'), `${urls.join('\n')}\n`);
   }
 
   /**

@@ -16,6 +16,7 @@ type Filament = Readonly<{ material: string; colour: string; density: number }>;
 const pla = (colour: string): Filament => ({ material: 'PLA', colour, density: 1.24 });
 const petg = (colour: string): Filament => ({ material: 'PETG', colour, density: 1.27 });
 const [ORANGE, TEAL, BLUE, WHITE] = [petg('#FF6F1E'), petg('#77C4C9'), pla('#3F5B7B'), pla('#FDFDFD')];
+const ASA: Filament = { material: 'ASA', colour: '#F2F2F2', density: 1.07 };
 
 const THUMBNAIL_PIXELS = 256;
 const WARNING = '; PrintRaft sample. Do not print.';
@@ -117,6 +118,11 @@ const samples = {
   'parts-box.gcode.3mf': zip({
     'Metadata/plate_1.gcode': prusaSlicer('Bambu Lab X1 Carbon', [tray(70, 50, 30)], [TEAL]),
     'Metadata/plate_2.gcode': prusaSlicer('Bambu Lab X1 Carbon', [LID], [WHITE]),
+  }),
+  'drawer-tray.gcode': prusaSlicer('Creality K1 Max', [tray(60, 60, 20)], [WHITE]),
+  'sensor-case.gcode': prusaSlicer('Voron 2.4 350', [tray(36, 36, 20)], [ASA]),
+  'screw-bin.gcode.3mf': zip({
+    'Metadata/plate_1.gcode': prusaSlicer('Bambu Lab P1S', [tray(40, 40, 30)], [TEAL]),
   }),
   'spacer.gcode': curaEngine(SPACER),
   'pen-cup.ufp': zip({

@@ -1,18 +1,23 @@
-/** Screenshots for the README and docs, showing a shop on its third day. */
+/** Screenshots for the README and docs, showing the demo's shop and simulated printers. */
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import type { Language } from '../../../shared/i18n/language.ts';
-import type { CommandInput } from '../../../shared/domain/commands.ts';
 import { prepareDemoData } from '../../../electron/demo/demo-data.ts';
-import { CAPTURE_MINUTE, type Event } from '../../../electron/demo/sample-history.ts';
+import { DEFAULT_PRINT_SECONDS } from '../../../electron/demo/demo-options.ts';
+import {
+  connectPrinters,
+  startDemoPrinters,
+  startOpeningPrints,
+} from '../../../electron/demo/demo-printers.ts';
+import { CAPTURE_MINUTE } from '../../../electron/demo/sample-history.ts';
 import { play } from './play.ts';
 import { createTranslate } from './translate.ts';
 import { press, type Scene } from './scenes/scene.ts';
 import { SETTLE_MS } from './page-driver.ts';
 import { startUnjoined, startShopWithHistory } from './shop.ts';
 import type { RunningShop, ShopWithHistory } from './shop.ts';
-import { signInAsOwner } from '../../../electron/test/support/owner.ts';
+import { ownerHeaders, signInAsOwner } from '../../../electron/test/support/owner.ts';
 
 type Screenshot = Readonly<{
   /** The scene's name is also the file name. */
@@ -44,28 +49,15 @@ const SMALL = { width: 900, height: 460 };
 const AHEAD_DAYS = 4;
 const NAMES = ['Office', 'Workshop', 'Laser-PC'];
 
-/** The demo, with more printers working on library files so that their cards show thumbnails. */
-async function prepareHistory(url: string): Promise<readonly Event[]> {
-  const ago = 5 * 60_000;
-  const commands: CommandInput[] = [
-    { type: 'job.finish', id: 'J-0033' },
-    { type: 'job.start', id: 'J-0065', printer: 'MK4S-1', cleared: true },
-    { type: 'job.finish', id: 'J-0034' },
-    { type: 'job.start', id: 'J-0064', printer: 'MK4S-2', cleared: true },
-    { type: 'job.finish', id: 'J-0038' },
-  ];
-  return [
-    ...(await prepareDemoData(url)).map((event) => ({ ...event, ago: Math.max(event.ago, ago) })),
-    ...commands.map((command) => ({ ago, operator: 'Ada', command })),
-  ];
-}
+const asOwner = (url: string) => ({ url, headers: ownerHeaders(url) });
 
 /** Saves the screenshots to `directory`. Returns the path and size of each. */
 export async function captureForDocs(browser: Browser, directory: string): Promise<readonly string[]> {
   const at = new Date();
   at.setDate(at.getDate() + AHEAD_DAYS);
   at.setHours(0, CAPTURE_MINUTE, 0, 0);
-  const shop = await startShopWithHistory(NAMES, prepareHistory, at.getTime());
+  const shop = await startShopWithHistory(NAMES, (url) => prepareDemoData(asOwner(url)), at.getTime());
+  const printers = await startDemoPrinters(DEFAULT_PRINT_SECONDS * 1000);
   const saved: string[] = [];
   const capture = async (shot: Screenshot) => {
     const page = await openPage(browser, shot);
@@ -73,6 +65,9 @@ export async function captureForDocs(browser: Browser, directory: string): Promi
     saved.push(await save(page, join(directory, `${shot.scene.name}.png`)));
   };
   try {
+    const target = asOwner(shop.urls[0] ?? '');
+    await connectPrinters(target, printers);
+    await startOpeningPrints(target, printers);
     for (const shot of SCREENSHOTS) await capture(shot);
     const page = await openPage(browser, { ...READ_ONLY, size: SMALL });
     saved.push(await captureJoin(page, shop, join(directory, 'joining.png')));
@@ -80,6 +75,7 @@ export async function captureForDocs(browser: Browser, directory: string): Promi
     await capture(READ_ONLY);
   } finally {
     await shop.stop();
+    await Promise.all(printers.map((printer) => printer.close()));
   }
   return saved;
 }

@@ -6,6 +6,8 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { isFree } from '../../config/listen-addresses.ts';
+import { callApi } from '../../demo/demo-api.ts';
+import { readStatuses } from '../../demo/demo-printers.ts';
 import { addPrinterWithRetry } from '../support/add-printer.ts';
 import { freePorts } from '../support/free-ports.ts';
 import { createTempDir, startEntry } from '../support/fixtures.ts';
@@ -80,7 +82,7 @@ it('seeds a shop, survives a killed workstation and restarts it with --only', as
   for (const number of [1, 2, 3]) expect(first.stdout).toContain(url(number));
   for (const number of [1, 2, 3])
     expect(await until('the printers', () => count(url(number), 'printers'))).toBe(8);
-  expect(await until('the jobs', () => count(url(2), 'jobs'))).toBe(66);
+  expect(await until('the jobs', () => count(url(2), 'jobs'))).toBe(49);
   expect(await until('the spools', () => count(url(3), 'filaments'))).toBe(40);
   expect(existsSync(join(cwd, '.demo', 'filling'))).toBe(false);
 
@@ -109,11 +111,62 @@ it('seeds a shop, survives a killed workstation and restarts it with --only', as
   const again = run();
   await again.waitForOutput(READY, READY_MS);
   expect(await until('the printers', () => count(url(1), 'printers'))).toBe(9);
+  const idle = async () => (await readStatuses({ url: url(1) })).filter(({ state }) => state === 'idle');
+  await until('the simulated printers to reconnect', async () => (await idle()).length === 7);
   await again.kill('SIGTERM');
 
   const fresh = run('--fresh', '--empty');
   await fresh.waitForOutput(READY, READY_MS);
   expect(await until('an empty list', () => count(url(1), 'printers'))).toBe(0);
+});
+
+it('finishes the print of a dropped file after its owner is killed', async () => {
+  const { run, url } = await demo();
+  const running = run('--print-seconds', '10');
+  await running.waitForOutput(READY, READY_MS);
+  let target = { url: url(1) };
+  const get = (path: string) => callApi(target, 'GET', path);
+  const post = (path: string, body: object = {}) =>
+    callApi(target, 'POST', path, body) as Promise<{ id: string }>;
+  const eventually = (path: string) => expect.poll(() => get(path), { timeout: 60_000 });
+  const printing = async () =>
+    (await readStatuses(target))
+      .filter(({ state, stale, simulated }) => state === 'printing' && simulated && !stale)
+      .map(({ printer }) => printer)
+      .sort();
+  const ONE_OF_EACH_KIND = ['K1-Max', 'MK4S-1', 'MK4S-2', 'P1S-1'];
+  await expect.poll(printing).toEqual(ONE_OF_EACH_KIND);
+
+  const { remainingMg } = (await get('spools/S-0013')) as { remainingMg: number };
+  const content = await readFile(new URL('../../demo/samples/sensor-case.gcode', import.meta.url));
+  const file = await post('files?name=sensor-case.gcode', content);
+  const job = await post('jobs', { fileId: file.id });
+  await post('jobs/J-0061/start', { printer: 'X1C-2' });
+  await post('jobs/J-0063/start', { printer: 'XL-1' });
+  await expect.poll(printing).toEqual([...ONE_OF_EACH_KIND, 'X1C-2', 'XL-1']);
+  await post(`jobs/${job.id}/start`, { printer: 'Voron-24' });
+  await eventually('printers/Voron-24/status').toMatchObject({ state: 'printing', camera: true });
+  // Pausing makes sure that the owner dies in mid-print, however slow the machine is.
+  const control = (action: string) =>
+    fetch(`${target.url}/api/v2/printers/Voron-24/${action}`, { method: 'POST' });
+  expect((await control('pause')).status).toBe(204);
+
+  const { owner } = (await get('printers/Voron-24/status')) as { owner: string };
+  const number = Number(owner.at(-1));
+  expect(await fatalMessage(run('--kill', 'X1C-1'))).toMatch(/^X1C-1 is not /);
+  expect((await run('--kill', 'Voron-24').ended).code).toBe(0);
+  await running.waitForOutput(new RegExp(`Workstation ${number} exited`));
+  target = { url: url((number % 3) + 1) };
+  await until('another workstation to take over', async () => (await control('resume')).ok);
+
+  await eventually(`jobs/${job.id}`).toMatchObject({ status: 'Done' });
+  expect(await get('printers/Voron-24')).toMatchObject({ state: 'plate' });
+  // Moonraker numbers its prints, so this was the only one.
+  await eventually('printers/Voron-24/status').toMatchObject({ outcome: 'done', runId: '000001' });
+  const grams = Number(/filament used \[g\] = (.*)/.exec(content.toString())?.[1]);
+  const after = (await get('spools/S-0013')) as { remainingMg: number };
+  expect((remainingMg - after.remainingMg) / 1000).toBeCloseTo(grams, 1);
+  await expect.poll(printing).toEqual(ONE_OF_EACH_KIND);
 });
 
 it('resumes interrupted seeding without duplicates', async () => {
@@ -127,7 +180,7 @@ it('resumes interrupted seeding without duplicates', async () => {
   await second.waitForOutput(READY, READY_MS);
   expect(await until('the printers', () => count(url(1), 'printers'))).toBe(8);
   expect(await until('the spools', () => count(url(1), 'filaments'))).toBe(40);
-  expect(await until('the jobs', () => count(url(1), 'jobs'))).toBe(66);
+  expect(await until('the jobs', () => count(url(1), 'jobs'))).toBe(49);
   expect(existsSync(join(cwd, '.demo', 'filling'))).toBe(false);
 });
 
@@ -156,6 +209,7 @@ it('refuses to restart a workstation whose data is missing', async () => {
 });
 
 it.each([
+  { args: ['--kill', '1'], expected: 'The demo is not running.' },
   { args: ['--quick'], expected: "Unknown option '--quick'. See --help." },
   {
     args: ['--only', '1'],
