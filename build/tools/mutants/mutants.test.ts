@@ -24,7 +24,9 @@ describe('mutants', () => {
     ).toMatchObject({
       kind: 'caught',
       // A replacement that uses an outdated name fails too, but proves nothing.
-      by: expect.not.stringMatching(/is not defined|is not a function/) as unknown,
+      by: (mutant.caughtBy
+        ? expect.stringMatching(mutant.caughtBy)
+        : expect.not.stringMatching(/is not defined|is not a function/)) as unknown,
     });
   });
 

@@ -2,6 +2,7 @@
  * Mutants of the Raft core and the code around it, each breaking one rule. The simulators must catch all of
  * them, which shows that they would catch a real bug of the same kind.
  */
+import { PRINTER_MUTANTS } from './printer-mutants.ts';
 import { SHOP_MUTANTS } from './shop-mutants.ts';
 import type { Mutant } from './types.ts';
 
@@ -267,4 +268,5 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
 export const MUTANTS: readonly Mutant[] = [
   ...CORE_MUTANTS.map((mutant): Mutant => ({ ...mutant, level: 'core' })),
   ...SHOP_MUTANTS.map((mutant): Mutant => ({ ...mutant, level: 'shop' })),
+  ...PRINTER_MUTANTS.map((mutant): Mutant => ({ ...mutant, level: 'printers' })),
 ];

@@ -7,6 +7,8 @@ export type Mutant = Readonly<{
   rule: string;
   /** The simulator that must catch it. */
   level: LevelName;
+  /** The violation that must catch it. By default, any does. */
+  caughtBy?: RegExp;
   /** Path relative to electron/. */
   file: string;
   /** Must occur exactly once in the file. */

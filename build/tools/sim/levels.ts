@@ -1,9 +1,10 @@
-/** What `npm run sim` simulates: the core alone, or the whole shop. */
+/** What `npm run sim` simulates: the core alone, the whole shop, or a shop with connected printers. */
 import type { RunOptions } from '../../../electron/raft/testing/run-options.ts';
 import { runSeed } from '../../../electron/raft/testing/swarm.ts';
+import { DEFAULT_STEPS, runPrinters } from '../../../electron/test/simulation/printers/run.ts';
 import { runShop } from '../../../electron/test/simulation/run.ts';
 
-export type LevelName = 'core' | 'shop';
+export type LevelName = 'core' | 'shop' | 'printers';
 
 /** Event counts by kind. */
 export type RunStats = Readonly<Record<string, number>>;
@@ -49,6 +50,7 @@ export const LEVELS: Readonly<Record<LevelName, Level>> = {
       };
     },
   },
+  printers: { seeds: 10, steps: DEFAULT_STEPS, run: runPrinters },
 };
 
 /** Sums the counts by kind, in order of first appearance. */

@@ -15,7 +15,7 @@ export type SimOptions = Readonly<{
   shrink: boolean;
 }>;
 
-const LEVEL_NAMES: readonly LevelName[] = ['core', 'shop'];
+const LEVEL_NAMES: readonly LevelName[] = ['core', 'shop', 'printers'];
 
 /** `--seed`. Without `--seeds`, it replays a single run. */
 export const seedOption = (): Option =>
@@ -27,17 +27,19 @@ export const seedOption = (): Option =>
 /** @throws UsageError */
 export function parseSim(argv: readonly string[]): SimOptions {
   const { level, ...options } = createProgram('npm run sim --')
-    .description('Run the Raft core, then a whole shop, against a simulated network, disk and clock.')
+    .description(
+      'Run the Raft core, a whole shop and its printers against a simulated network, disk and clock.',
+    )
     .addOption(new Option('--level <level>', 'run only one simulator').choices(LEVEL_NAMES))
     .addOption(seedOption())
     .option(
       '--seeds <n>',
-      'number of seeds (default: 1 with --seed, otherwise 1000 for core and 100 for shop)',
+      'number of seeds (default: 1 with --seed, otherwise 1000 for core, 100 for shop and 10 for printers)',
       integerParser('--seeds', 1, 10 ** 9),
     )
     .option(
       '--steps <n>',
-      'steps before all faults are healed (default: 2000 for core, 200 for shop)',
+      'steps before all faults are healed (default: 2000 for core, 200 for shop, 450 for printers)',
       integerParser('--steps', 1, 10 ** 6),
     )
     .option(

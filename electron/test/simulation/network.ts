@@ -21,6 +21,7 @@ export type Endpoint = {
 const DETECTION_MS = { from: 100, to: 800 };
 /** Longer than the resend timeout of a write. */
 const LATE_MS = 3_000;
+const SILENT_MS = 1_500;
 const CONNECT_MS = { from: 5, to: 100 };
 
 export class SimNetwork {
@@ -36,6 +37,7 @@ export class SimNetwork {
   readonly #timeline: Timeline;
   readonly #random: Random;
   readonly #endpoints = new Map<NodeId, Endpoint>();
+  readonly #sentAt = new Map<NodeId, number>();
   readonly #cuts = new Set<string>();
 
   constructor(timeline: Timeline, random: Random) {
@@ -101,6 +103,11 @@ export class SimNetwork {
     this.#connectLater(a, b);
   }
 
+  /** False for a frozen node, whose connections stay open. */
+  isResponsive(id: NodeId): boolean {
+    return this.#timeline.now - (this.#sentAt.get(id) ?? -Infinity) < SILENT_MS;
+  }
+
   #isCut(from: NodeId, to: NodeId): boolean {
     return this.#cuts.has(`${from}>${to}`);
   }
@@ -130,6 +137,7 @@ export class SimNetwork {
 
   #send(from: Endpoint, to: NodeId, message: WireMessage): void {
     const id = from.hello.node;
+    this.#sentAt.set(id, this.#timeline.now);
     if (!from.connected.has(to)) return;
     if (this.#isCut(id, to) || this.#random.chance(this.loss)) {
       this.lost += 1;

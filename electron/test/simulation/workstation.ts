@@ -8,6 +8,7 @@ import type { Random } from '../../raft/testing/random.ts';
 import type { Configuration, CoreView, NodeId } from '../../raft/types.ts';
 import type { ResultFor, LogCommand } from '../../replica/state-machine/envelope.ts';
 import { defaultTiming, Replica, type Timing } from '../../replica/replica.ts';
+import type { Watcher } from '../../api/workstation-interface.ts';
 import { StorageError } from '../../storage/errors.ts';
 import { SimDisk } from './disk.ts';
 import type { SimNetwork } from './network.ts';
@@ -18,6 +19,18 @@ export class NodeDownError extends Error {
   override readonly name = 'NodeDownError';
 }
 
+/** One boot of a workstation, for services that run beside the replica. */
+export type SimProcess = Readonly<{
+  replica: Replica;
+  /** Monotonic ms. */
+  now: () => number;
+  every: (ms: number, work: () => void) => void;
+  /** Runs `work` once the process is awake, and never if it has crashed. */
+  whenAwake: (work: () => void) => void;
+  /** The connected peers that have been heard from recently. */
+  responsive: () => readonly NodeId[];
+}>;
+
 export type SimEnvironment = Readonly<{
   timeline: Timeline;
   network: SimNetwork;
@@ -26,6 +39,7 @@ export type SimEnvironment = Readonly<{
   timing: Partial<Timing>;
   /** Reports a failure that no injected fault explains. */
   onViolation: (cause: unknown) => void;
+  onBoot?: (id: NodeId, process: SimProcess) => Watcher;
 }>;
 
 const VOTER_MANAGER_TICK_MS = 250;
@@ -96,6 +110,7 @@ export class SimWorkstation {
       whenAwake,
     );
     const noop = () => undefined;
+    let watcher: Watcher | undefined = undefined;
     const replica = new Replica({
       id: this.id,
       boot: String(boot),
@@ -111,8 +126,8 @@ export class SimWorkstation {
       },
       random: random.next,
       on: {
-        changes: noop,
-        reset: noop,
+        changes: (batch) => watcher?.changes(batch),
+        reset: () => watcher?.reset(),
         status: noop,
         periodicTick: noop,
         roster: noop,
@@ -142,6 +157,13 @@ export class SimWorkstation {
       sample: (online) => void replica.submit({ type: 'roster.sample', online }).catch(noop),
       now: () => this.#now(),
       rules,
+    });
+    watcher = this.#environment.onBoot?.(this.id, {
+      replica,
+      whenAwake,
+      now: () => this.#now(),
+      every: (ms, work) => this.#every(ms, work),
+      responsive: () => [...links.connected()].filter((peer) => network.isResponsive(peer)),
     });
     void replica.start();
     this.#every(VOTER_MANAGER_TICK_MS, () => this.#voterManager?.tick());

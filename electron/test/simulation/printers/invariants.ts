@@ -1,0 +1,82 @@
+/** Compares the shop's records with what the printers physically did. */
+import type { Change, LiveState, Print } from '../../../../shared/domain/model.ts';
+import { FILE_MM } from '../../../printers/testing/memory-driver.ts';
+import { ensure } from '../../../raft/testing/violation.ts';
+import { commandedRun, type Machine, PRINT_MG, SPOOL_MG } from './machine.ts';
+
+/** Allows for rounding. */
+const TOLERANCE_MG = 100;
+
+/** Follows one replica's changes in log order, and checks that no start is committed onto an occupied plate. */
+export class PlateChecker {
+  readonly #plates = new Map<string, string>();
+  readonly #started = new Set<string>();
+  readonly #attempts = new Map<string, string | undefined>();
+
+  constructor({ printers, prints }: LiveState) {
+    for (const { id, state } of printers.values()) this.#plates.set(id, state);
+    for (const { id, attempt } of prints.values()) this.#attempts.set(id, attempt?.state);
+    for (const { print } of printers.values()) if (print !== null) this.#started.add(print);
+  }
+
+  check(changes: readonly Change[]): void {
+    for (const { table, id, entity } of changes) {
+      if (table === 'printers' && entity !== null) {
+        if (entity.print !== null && !this.#started.has(entity.print)) {
+          this.#ensureClear(id, entity.print);
+          this.#started.add(entity.print);
+        }
+        this.#plates.set(id, entity.state);
+      } else if (table === 'prints' && entity !== null) {
+        const state = entity.attempt?.state;
+        if (state === 'starting' && this.#attempts.get(id) !== state) this.#ensureClear(entity.printer, id);
+        this.#attempts.set(id, state);
+      }
+    }
+  }
+
+  #ensureClear(printer: string, print: string): void {
+    ensure(this.#plates.get(printer) === 'ready', () => `occupied plate: ${print} was started on ${printer}`);
+  }
+}
+
+/** Counts commands rather than prints, because a second one is wrong even if the printer refuses it. */
+export function checkStarts({ id, printer, panelRuns }: Machine): void {
+  const counts = new Map<string, number>();
+  const add = (name: string, count: number) => counts.set(name, (counts.get(name) ?? 0) + count);
+  for (const { name } of printer.starts) add(name, 1);
+  for (const run of printer.history) if (panelRuns.has(run.id)) add(run.file.name, -1);
+  for (const [name, count] of counts)
+    ensure(count <= 1, () => `double start: ${id} was told ${count} times to print ${name}`);
+}
+
+/** Checks a printer's records once all its prints have ended. */
+export function checkRecords(machine: Machine, prints: readonly Print[], shop: LiveState): void {
+  const { id, printer, panelRuns } = machine;
+  const weightOf = (runs: typeof printer.history) =>
+    runs.reduce((sum, run) => sum + (run.filamentUsedMm / FILE_MM) * PRINT_MG, 0);
+  let unexplainedMg = SPOOL_MG - (shop.spools.get(id)?.remainingMg ?? 0);
+  for (const print of prints) {
+    const name = print.attempt?.fileName ?? '';
+    const run = commandedRun(machine, name);
+    const isReleased = print.endedAt === print.startedAt;
+    ensure(!isReleased || run === undefined, () => `double start: ${name} ran, but its job was queued again`);
+    // A reprint that nobody saw begin can pass for the original.
+    const runs = printer.history.filter(({ file }) => file.name === name);
+    const mostMg = Math.max(0, ...runs.map((one) => weightOf([one])));
+    ensure(print.usedMg <= mostMg + TOLERANCE_MG, () => `double deduction: ${print.usedMg} mg for ${name}`);
+    const isDone = print.outcome === 'done';
+    ensure(
+      isReleased || runs.some(({ state }) => (state === 'done') === isDone),
+      () => `${name} is recorded as ${print.outcome}, but was ${run?.state ?? 'never started'}`,
+    );
+    ensure(!isDone || print.usedMg >= PRINT_MG - TOLERANCE_MG, () => `only ${print.usedMg} mg for ${name}`);
+    unexplainedMg -= print.usedMg;
+  }
+  const panelMg = weightOf(printer.history.filter((run) => panelRuns.has(run.id)));
+  ensure(unexplainedMg >= 0, () => `${-unexplainedMg} mg were not deducted from ${id}`);
+  ensure(
+    unexplainedMg <= panelMg + TOLERANCE_MG,
+    () => `double deduction: ${unexplainedMg - panelMg} mg from ${id}`,
+  );
+}
