@@ -3,7 +3,7 @@ import type { Tray } from '../../shared/contract/printer-status.ts';
 import { CONNECTION_KINDS, type PrinterProblemCode } from '../../shared/domain/printers/connection.ts';
 import { LibraryError } from '../api/library-interface.ts';
 import { DriverError } from '../drivers/driver.ts';
-import { FILE_MM } from './testing/memory-driver.ts';
+import { FILE_MM, MEMORY_LIBRARY } from './testing/memory-driver.ts';
 import { LoopFixture } from './testing/loop-fixture.ts';
 
 const STARTING = { job: 'Running', attempt: 'starting', reason: null, grams: 0, starts: 1 };
@@ -240,7 +240,10 @@ describe('starting', () => {
     const resume = farm.hold('start', 'before');
     await farm.start();
     farm.failOver();
+    farm.intercept('remove', failWith('timeout'));
     await farm.wait(62);
+    expect(farm.summary).toMatchObject(STARTING);
+    await farm.wait(10);
     farm.shop.do({ type: 'job.requeue', id: 'J' });
     resume();
     await farm.wait(1);
@@ -288,7 +291,10 @@ describe('starting', () => {
     expect(farm.summary).toMatchObject(PRINTING);
   });
 
-  const library = { openContent: () => Promise.reject(new LibraryError('fileUnavailable')) };
+  const library = {
+    ...MEMORY_LIBRARY,
+    openContent: () => Promise.reject(new LibraryError('fileUnavailable')),
+  };
   it.each<[string, (farm: LoopFixture) => unknown]>([
     ['storageFull', (farm) => (farm.machine.settings.capacityBytes = 0)],
     ['unreachable', (farm) => (farm.isReachable = false)],

@@ -324,6 +324,7 @@ export class PrintLoop {
 
   /** Makes a late start impossible, then checks that none arrived first. */
   async #withdraw(name: string, memory: AttemptMemory): Promise<void> {
+    memory.withdrawals += 1;
     memory.withdrawalAt = this.#ports.now();
     await this.#refresh();
     // OctoPrint keeps a file's history with the file.

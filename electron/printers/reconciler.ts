@@ -27,6 +27,8 @@ export const TIMING = {
 } as const;
 
 const MAX_UPLOADS = 3;
+/** After this many failures to delete an unsettled attempt's file, a person is asked anyway. */
+const MAX_WITHDRAWALS = 3;
 const TRANSIENT: readonly AttemptReason['code'][] = ['unreachable', 'timeout', 'busy', 'fileUnavailable'];
 
 /** What this process knows about the current attempt. Losing it is always safe. Times are monotonic ms. */
@@ -51,6 +53,7 @@ export type AttemptMemory = {
   lookedUpAt: number;
   /** The file was deleted, and the status and history were read afterwards. */
   withdrawn: boolean;
+  withdrawals: number;
   withdrawalAt: number;
   cancelledAt: number;
 };
@@ -68,6 +71,7 @@ export const newAttemptMemory = (now: number): AttemptMemory => ({
   history: null,
   lookedUpAt: -Infinity,
   withdrawn: false,
+  withdrawals: 0,
   withdrawalAt: -Infinity,
   cancelledAt: -Infinity,
 });
@@ -231,8 +235,9 @@ function awaitStart(facts: Facts, attempt: Attempt): Action | null {
     return isOverdue ? ask(attempt, report.problem ?? because('unreachable')) : null;
   const isSettled = now - memory.changedAt >= TIMING.settle;
   const failure = memory.failure ?? (memory.unsent ? because('notStarted') : null);
+  const mayHaveEnded = memory.doubtedRun !== null || (report.outcome !== null && report.file === null);
   let doubt = isOverdue ? (report.problem ?? because('notStarted')) : null;
-  if ((memory.history === 'interrupted' && isSettled) || (memory.doubtedRun !== null && isOverdue))
+  if ((memory.history === 'interrupted' && isSettled) || (mayHaveEnded && isOverdue))
     doubt = because('endUnseen');
   if (isRunning(report) && report.file !== null && isSettled) doubt = because('wrongFile', report.file);
 
@@ -242,7 +247,8 @@ function awaitStart(facts: Facts, attempt: Attempt): Action | null {
     return { type: 'withdraw' };
   if (failure !== null && memory.withdrawn && memory.history === null && attempt.state === 'starting')
     return { type: 'release', reason: failure };
-  if (doubt !== null && attempt.state !== 'unknown') return ask(attempt, doubt);
+  const mayAsk = memory.withdrawn || memory.withdrawals >= MAX_WITHDRAWALS || !facts.printerControl;
+  if (doubt !== null && mayAsk && attempt.state !== 'unknown') return ask(attempt, doubt);
   return isSettled && now - memory.lookedUpAt >= TIMING.retry ? { type: 'lookUp' } : null;
 }
 

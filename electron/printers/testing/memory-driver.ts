@@ -3,7 +3,7 @@ import { Readable } from 'node:stream';
 import { OFFLINE_REPORT, type PrinterReport } from '../../../shared/contract/printer-status.ts';
 import type { ConnectionKind } from '../../../shared/domain/printers/connection.ts';
 import { fileRecord } from '../../../shared/domain/testing/files.ts';
-import type { Library } from '../../api/library-interface.ts';
+import type { PrintableFiles } from '../../api/library-interface.ts';
 import { type Driver, DriverError } from '../../drivers/driver.ts';
 import type { Run, SimulatedPrinter } from '../../simulated-printers/printer.ts';
 
@@ -15,7 +15,8 @@ export type Wire = <T>(operation: Operation, perform: () => T) => Promise<T>;
 /** The length of the 100 g that a test file uses. */
 export const FILE_MM = 33_500;
 
-export const MEMORY_LIBRARY: Pick<Library, 'openContent'> = {
+export const MEMORY_LIBRARY: PrintableFiles = {
+  openGcode: () => Promise.resolve({ sizeBytes: 0, stream: Readable.from([]) }),
   openContent: () => Promise.resolve({ file: fileRecord('part'), stream: Readable.from([]) }),
 };
 
