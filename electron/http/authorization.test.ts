@@ -115,6 +115,8 @@ it.each(ROLES)('agrees on what the %s role may do', async (role) => {
   const [printer, connection] = ['missing', { kind: 'moonraker', url: 'voron.local' }];
   check('connect', 'operator', [
     ...(await both('setConnection', { printer, connection })),
+    ...(await both('discover', {})),
+    await rest('GET', '/api/v2/discovered-printers'),
     ...(await both('testConnection', { connection })),
     await rest('PUT', '/api/v2/printers/missing/connection', connection),
     await rest('DELETE', '/api/v2/printers/missing/connection'),
@@ -125,6 +127,8 @@ it.each(ROLES)('agrees on what the %s role may do', async (role) => {
     await rest('POST', '/api/v2/printers/missing/cancel'),
   ]);
   check('status', 'viewer', [
+    ...(await both('camera', { printer })),
+    await rest('GET', '/api/v2/printers/missing/camera'),
     ...(await both('temperatures', { printer })),
     await rest('GET', '/api/v2/printer-statuses'),
   ]);

@@ -80,6 +80,7 @@ async function setUp() {
       library: { openContent: unused, openGcode: unused },
       journal: new Journal([], unused, Date.now),
       drivers: { moonraker: connect, octoprint: connect, prusalink: connect, bambu: connect },
+      discover: () => Promise.resolve([]),
       loopbackOnly: false,
       readSecret: () => (world.keyless === self ? Promise.reject(new Unavailable()) : Promise.resolve('key')),
       saveConnection: ({ secret, ...settings }) =>

@@ -40,3 +40,15 @@ it.each([
   expect([status, save.mock.calls]).toEqual([400, []]);
   expect(JSON.stringify(body)).not.toContain('hunter2');
 });
+
+it.each([null, { id: 'old', ageMs: 60_000, jpeg: Buffer.of(0xff) }])(
+  'answers 502 without a recent picture',
+  async (frame) => {
+    server.solo.printers.set('live', { camera: true });
+    vi.spyOn(server.solo.printers, 'camera').mockResolvedValueOnce(frame);
+    expect(await send('GET', '/printers/live/camera')).toMatchObject({
+      status: 502,
+      body: { code: 'noPicture' },
+    });
+  },
+);

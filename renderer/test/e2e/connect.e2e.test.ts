@@ -1,6 +1,9 @@
 /** Connecting simulated printers through the UI. */
+import { createSocket } from 'node:dgram';
+import { once } from 'node:events';
 import type { Page } from 'playwright-core';
 import { expect, it, onTestFinished } from 'vitest';
+import { SSDP_GROUP, SSDP_TYPES } from '../../../electron/discovery/printers/announcements.ts';
 import { startSimulatedPrinter } from '../../../electron/simulated-printers/simulated-printers.ts';
 import { fetchAsOwner } from '../../../electron/test/support/owner.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
@@ -117,6 +120,8 @@ it('connects an existing printer, trusts its replacement and disconnects it', as
   await submit(dialog, 'Save');
   await expectStatus('XL-1', { state: 'idle' });
 
+  const record = async () => (await fetchAsOwner(`${fixture().shop.url(1)}/api/v2/printers/XL-1`)).text();
+  await expect.poll(record, WAIT).toContain(original.identity);
   await original.close();
   await simulate('prusalink', { port: Number(new URL(url).port), secret });
   await open('Edit connection');
@@ -150,4 +155,24 @@ it('keeps the connection for another try if only the printer could be saved', as
   await fill(dialog, { 'Serial number': 'OTHER' });
   await submit(dialog, 'Save');
   await expectStatus('A1-2', { problem: { code: 'unreachable' } });
+});
+
+it.runIf(process.platform === 'linux')('offers a printer that announces itself', async () => {
+  const socket = createSocket('udp4').bind(0, '127.0.0.9');
+  await once(socket, 'listening');
+  socket.setMulticastInterface('127.0.0.1');
+  const notify = `NOTIFY * HTTP/1.1\r\nNT: ${SSDP_TYPES.bambu}\r\nUSN: 01P00A1\r\nDevName.bambu.com: Attic\r\n\r\n`;
+  const timer = setInterval(() => socket.send(notify, 2021, SSDP_GROUP), 200);
+  onTestFinished(() => {
+    clearInterval(timer);
+    socket.close();
+  });
+  const dialog = await openByButton(await fixture().ui.open(1), 'Add printer', 'Add printer');
+  await dialog.getByRole('button', { name: 'Attic' }).click();
+  await hasFocus(fieldOf(dialog, 'Access code'));
+  expect(await valuesOf(dialog, ['Address', 'Serial number', 'Name'])).toEqual({
+    Address: 'mqtts://127.0.0.9',
+    'Serial number': '01P00A1',
+    Name: 'Attic',
+  });
 });

@@ -42,8 +42,6 @@ function Picture({ printer, place }: CameraProps) {
     const observer = new IntersectionObserver((entries) => {
       stop?.();
       if (entries.at(-1)?.isIntersecting === true) stop = poll(refresh, INTERVALS_MS[place]);
-      const placeholder = t(stale ? 'connect.camera.none' : 'connect.camera.loading');
-      const Icon = stale ? VideoOff : Video;
     });
     if (element.current !== null) observer.observe(element.current);
     return () => {
@@ -52,6 +50,8 @@ function Picture({ printer, place }: CameraProps) {
       clearTimeout(expiry);
     };
   }, [client, printer, place]);
+  const placeholder = t(stale ? 'connect.camera.none' : 'connect.camera.loading');
+  const Icon = stale ? VideoOff : Video;
   return (
     <div ref={element} className="camera" data-place={place} data-outdated={stale}>
       {source === null ? (
