@@ -123,12 +123,12 @@ it('connects an existing printer, trusts its replacement and disconnects it', as
   const record = async () => (await fetchAsOwner(`${fixture().shop.url(1)}/api/v2/printers/XL-1`)).text();
   await expect.poll(record, WAIT).toContain(original.identity);
   await original.close();
+  await expectStatus('XL-1', { state: 'offline' });
   await simulate('prusalink', { port: Number(new URL(url).port), secret });
   await open('Edit connection');
   await button(dialog, 'Test connection').click();
   await expectText(dialog, 'A different printer');
   await dialog.getByRole('checkbox', { name: 'I replaced or reset this printer' }).check();
-  await expectStatus('XL-1', { state: 'offline' });
   await submit(dialog, 'Save');
   await expectStatus('XL-1', { state: 'idle' });
 

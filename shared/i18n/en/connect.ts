@@ -33,7 +33,7 @@ export const connect = {
   serial: 'Serial number',
   automatic: 'Read from the printer',
   cameraUrl: 'Camera address',
-  cameraHelp: 'The http:// or https:// address of a JPEG snapshot or an MJPEG stream.',
+  cameraHelp: 'The http:// or https:// address of a JPEG picture or an MJPEG stream.',
   retrust: 'I replaced or reset this printer. Trust the device at this address.',
   test: 'Test connection',
   works: 'The connection works.',
