@@ -1,11 +1,9 @@
 /** A small shop whose jobs come from the sample files. */
-import { readFile } from 'node:fs/promises';
-import { z } from 'zod';
-import { samplePath } from '../../../electron/slicer/testing/files.ts';
 import type { CommandInput } from '../../../shared/domain/commands.ts';
 import { sampleShop } from '../../../shared/domain/sample/shop.ts';
 import { type RunningShop, startShop } from './shop.ts';
-import { fetchAsOwner, seedAsOwner } from '../../../electron/test/support/owner.ts';
+import { seedAsOwner } from '../../../electron/test/support/owner.ts';
+import { uploadSample } from '../../../renderer/test/support/connected-printers.ts';
 
 export async function startLibraryShop(names: readonly string[]): Promise<RunningShop> {
   const shop = await startShop(names, []);
@@ -19,12 +17,7 @@ export async function startLibraryShop(names: readonly string[]): Promise<Runnin
 }
 
 async function seed(url: string): Promise<void> {
-  const upload = async (name: string, ...tags: string[]) => {
-    const query = new URLSearchParams([['name', name], ...tags.map((tag) => ['tag', tag])]);
-    const body = await readFile(samplePath(name));
-    const response = await fetchAsOwner(`${url}/api/v2/files?${query.toString()}`, { method: 'POST', body });
-    return z.object({ id: z.string() }).parse(await response.json()).id;
-  };
+  const upload = (name: string, ...tags: string[]) => uploadSample(url, name, ...tags);
   const print = (id: string, fileId: string, printer: string, spool: string): CommandInput[] => [
     { type: 'job.create', id, fileId },
     { type: 'job.start', id, printer, spool, anyway: true },

@@ -11,6 +11,7 @@ import { startShop, startUnjoined } from './shop.ts';
 import type { RunningShop } from './shop.ts';
 import { createPageDriver } from './page-driver.ts';
 import { signInAsOwner } from '../../../electron/test/support/owner.ts';
+import { startConnectedShop } from './connected-shop.ts';
 
 export const STAGES: readonly Stage[] = [
   'busy',
@@ -19,6 +20,7 @@ export const STAGES: readonly Stage[] = [
   'crowded',
   'materials',
   'library',
+  'connected',
   'people',
   'shopless',
 ];
@@ -35,6 +37,7 @@ export async function startStage(stage: Stage): Promise<RunningShop> {
   if (stage === 'empty') return startShop(NAMES, []);
   if (stage === 'crowded') return startShop(NAMES, crowdedShop());
   if (stage === 'library') return startLibraryShop(NAMES);
+  if (stage === 'connected') return startConnectedShop(NAMES);
   const shop = await startShop(NAMES, sampleShop());
   if (stage === 'readingOnly') await Promise.all([shop.kill(1), shop.kill(2)]);
   if (stage === 'people') await addPeople(shop.urls[0] ?? '');

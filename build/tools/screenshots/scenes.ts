@@ -12,10 +12,12 @@ import { PARTS } from './scenes/parts.ts';
 import { TRANSIENT_STATES } from './scenes/transient-states.ts';
 import type { Scene } from './scenes/scene.ts';
 import { CROWDED, EMPTY, SCREENS } from './scenes/screens.ts';
+import { LIVE } from './scenes/live.ts';
 
 export const SCENES: readonly Scene[] = [
   ...SCREENS,
   ...FILES,
+  ...LIVE,
   ...PARTS,
   ...ACCESS,
   ...MENUS,

@@ -4,7 +4,16 @@ import type { PageDriver } from '../page-driver.ts';
 
 /** The shop fixture that a scene runs against. */
 export type Stage =
-  'busy' | 'readingOnly' | 'empty' | 'crowded' | 'materials' | 'library' | 'people' | 'shopless' | 'day';
+  | 'busy'
+  | 'readingOnly'
+  | 'empty'
+  | 'crowded'
+  | 'materials'
+  | 'library'
+  | 'connected'
+  | 'people'
+  | 'shopless'
+  | 'day';
 
 export type Scene = Readonly<{
   name: string;

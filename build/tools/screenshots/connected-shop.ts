@@ -1,0 +1,97 @@
+/** A shop whose simulated printers are each held in a different state. */
+import {
+  type RunningPrinter,
+  type SimulationOptions,
+  startSimulatedPrinter,
+} from '../../../electron/simulated-printers/simulated-printers.ts';
+import { seedAsOwner } from '../../../electron/test/support/owner.ts';
+import {
+  connectPrinter,
+  uploadSample,
+  waitForPrinter,
+} from '../../../renderer/test/support/connected-printers.ts';
+import type { CommandInput } from '../../../shared/domain/commands.ts';
+import type { ConnectionKind } from '../../../shared/domain/printers/connection.ts';
+import { type RunningShop, startShop } from './shop.ts';
+
+const MINUTE_MS = 60_000;
+const PRUSAS = [1, 2, 3, 4, 5, 6, 7, 8].map((n) => `MK4S-${n}`);
+const PRODUCT = { maker: 'Prusament', material: 'PETG', colour: 'Orange', hex: '#ff6f1e' };
+const TRAYS = ['#2a2a2e', '#1f8a8a', '#f4f4f0', null].map((colourHex, n) => ({
+  slot: n + 1,
+  label: `A${n + 1}`,
+  material: colourHex && 'PLA',
+  colourHex,
+  profileId: null,
+}));
+
+const RECORDS: readonly CommandInput[] = [
+  { type: 'printer.create', id: 'A1-1', maker: 'Bambu Lab', model: 'A1' },
+  ...PRUSAS.flatMap((id, n): CommandInput[] => [
+    { type: 'printer.create', id, maker: 'Prusa', model: 'MK4S' },
+    {
+      type: 'spool.create',
+      id: `S-000${n + 1}`,
+      filament: { product: PRODUCT },
+      totalMg: 1_000_000,
+      remainingMg: 900_000 - n * 73_000,
+    },
+    { type: 'spool.move', id: `S-000${n + 1}`, printer: id },
+  ]),
+];
+
+export async function startConnectedShop(names: readonly string[]): Promise<RunningShop> {
+  const shop = await startShop(names, RECORDS);
+  const servers = new Set<RunningPrinter>();
+  const stop = async () => {
+    await shop.stop();
+    await Promise.all([...servers].map((server) => server.close()));
+  };
+  try {
+    await seed(shop.urls[0] ?? '', servers);
+    return { ...shop, stop };
+  } catch (cause) {
+    await stop();
+    throw cause;
+  }
+}
+
+async function seed(url: string, servers: Set<RunningPrinter>): Promise<void> {
+  const fileId = await uploadSample(url, 'corner-bracket.gcode');
+  await seedAsOwner(
+    url,
+    PRUSAS.map((printer) => ({ type: 'job.create', fileId, printer })),
+  );
+  const connect = async (id: string, kind: ConnectionKind, options: SimulationOptions = {}) => {
+    const server = await startSimulatedPrinter(kind, { printMs: 220 * MINUTE_MS, tickMs: 1_000, ...options });
+    servers.add(server);
+    await connectPrinter(url, id, kind, server);
+    return server;
+  };
+  const start = (n: number) => seedAsOwner(url, [{ type: 'job.start', id: `J-000${n}`, cleared: true }]);
+  const print = async (n: number, minutes: number) => {
+    const server = await connect(`MK4S-${n}`, 'moonraker');
+    await start(n);
+    await waitForPrinter(url, `MK4S-${n}`, 'printing');
+    server.printer.advance(minutes * MINUTE_MS);
+    return server;
+  };
+  const [unplugged, rebooted] = await Promise.all([print(3, 60), print(4, 20)]);
+  await Promise.all([
+    print(1, 137),
+    print(2, 90).then(({ printer }) => printer.pause({ kind: 'runout', code: '', text: '' })),
+    connect('MK4S-5', 'prusalink', { capacityBytes: 0 }).then(() => start(5)),
+    connect('MK4S-6', 'octoprint'),
+    connect('MK4S-7', 'moonraker').then(({ printer }) => printer.halt()),
+    start(8),
+    connect('A1-1', 'bambu', { model: 'A1', trays: TRAYS }).then(({ printer }) => {
+      printer.store('lamp-shade.gcode.3mf');
+      printer.start('lamp-shade.gcode.3mf');
+      printer.advance(180 * MINUTE_MS);
+    }),
+  ]);
+  rebooted.printer.reboot();
+  servers.delete(unplugged);
+  await unplugged.close();
+  await waitForPrinter(url, 'MK4S-3', 'offline');
+}

@@ -1,0 +1,60 @@
+/** Connected printers on cards, the list, the wall, their page and the Jobs screen. */
+import {
+  TEMPERATURE_INTERVAL_MS,
+  type TemperatureSample,
+} from '../../../../shared/contract/printer-control.ts';
+import { disconnectAfterLoad, stubRequest } from './intercept.ts';
+import { press, type Scene } from './scene.ts';
+
+const stage = 'connected';
+
+/** Twenty minutes in which a print begins. The stage is too young to have a history of its own. */
+const samples = Array.from({ length: 240 }, (_, n): TemperatureSample => {
+  const heat = (target: number, from: number, lag: number) =>
+    n < from
+      ? { actual: 23, target: 0 }
+      : { actual: target - (target - 23) * Math.exp((from - n) / lag), target };
+  return {
+    at: Date.now() + n * TEMPERATURE_INTERVAL_MS,
+    temperatures: [
+      { heater: 'nozzle', ...heat(215, 60, 8) },
+      { heater: 'bed', ...heat(60, 30, 14) },
+    ],
+  };
+});
+
+export const LIVE: readonly Scene[] = [
+  {
+    name: 'live-cards',
+    stage,
+    screen: 'printers',
+    fullPage: true,
+    act: ({ button }) => button('It finished').waitFor({ timeout: 30_000 }),
+  },
+  { name: 'live-cancel', stage, screen: 'printers', act: press('Cancel print') },
+  {
+    name: 'live-page',
+    stage,
+    screen: 'printers/MK4S-1',
+    before: stubRequest('temperatures', { samples }),
+    act: ({ see }) => see('.line-chart canvas'),
+  },
+  {
+    name: 'live-list',
+    stage,
+    screen: 'printers',
+    async act({ page, press }) {
+      await press('List');
+      for (const row of [2, 3]) await page.getByRole('checkbox').nth(row).check();
+    },
+  },
+  { name: 'live-wall', stage, screen: 'wall' },
+  { name: 'live-jobs', stage, screen: 'jobs' },
+  {
+    name: 'live-stale',
+    stage,
+    screen: 'printers',
+    before: disconnectAfterLoad,
+    act: ({ see }) => see('.trays[data-stale=true]'),
+  },
+];

@@ -1,0 +1,162 @@
+import { expect, it } from 'vitest';
+import { OFFLINE_REPORT, type PrinterStatus } from '../../../../shared/contract/printer-status.ts';
+import type { Printer } from '../../../../shared/domain/model.ts';
+import type { Connection } from '../../../../shared/domain/printers/connection.ts';
+import type { Attempt } from '../../../../shared/domain/prints/schema.ts';
+import { ShopTables } from '../../../../shared/domain/state/tables.ts';
+import { ENGLISH } from '../../../../shared/i18n/translator.ts';
+import { controlTargetOf, type LivePrinter, liveStateOf } from '../../../store/live/live-state.ts';
+import { applyStatuses, markStatusesStale, useLive } from '../../../store/live/live-store.ts';
+import { useReplica } from '../../../store/replica/replica-store.ts';
+import { aJob, aPrint, aPrinter, table } from '../../../test/support/records.ts';
+import { bestStart } from '../../jobs/queue-selectors.ts';
+import { useQueueShop } from '../../jobs/queue-store.ts';
+import { planStart } from '../../jobs/start-plan.ts';
+import { planBulkActions, sortPrinters } from '../list/list-selectors.ts';
+import { temperatureSeries } from '../page/temperature-series.ts';
+import { reportedProgressOf } from '../progress-selectors.ts';
+
+const connection: Connection = {
+  kind: 'moonraker',
+  url: 'http://voron',
+  cameraUrl: null,
+  secretName: null,
+  identity: null,
+  fingerprint: null,
+  identified: true,
+  revision: 1,
+  owner: 'a',
+  generation: 1,
+  owedFiles: [],
+  lastRun: null,
+  external: null,
+  failure: null,
+};
+const job = aJob({ id: 'J-1', printer: null });
+
+const aStatus = (fields: Partial<PrinterStatus>): PrinterStatus => ({
+  ...OFFLINE_REPORT,
+  printer: 'A',
+  owner: 'a',
+  updatedAt: 1,
+  stale: false,
+  uploadProgress: null,
+  camera: false,
+  simulated: false,
+  ...fields,
+});
+
+const shopOf = (...printers: Partial<Printer>[]) =>
+  Object.assign(new ShopTables(), {
+    printers: table(...printers.map((fields) => aPrinter({ connection, ...fields }))),
+    jobs: table(job),
+  });
+
+function attempting(state: Attempt['state'], status: Partial<PrinterStatus>): LivePrinter {
+  const attempt = {
+    state,
+    fileName: 'ours',
+    runId: null,
+    began: state === 'printing',
+    cancelRequested: false,
+    cancelsJob: false,
+    reason: null,
+  };
+  return {
+    printer: aPrinter({ connection, print: 'P-1' }),
+    print: aPrint({ attempt }),
+    status: aStatus(status),
+  };
+}
+
+it.each([
+  ['uploading', 'idle', 'uploading', ['cancel']],
+  ['starting', 'busy', 'starting', ['cancel']],
+  ['starting', 'printing', 'printing', ['pause', 'cancel']],
+  ['printing', 'paused', 'paused', ['resume', 'cancel']],
+  ['printing', 'idle', 'ended', []],
+  ['unknown', 'idle', 'unknown', []],
+] as const)('an attempt that is %s on a printer that is %s shows as %s', (step, state, shown, actions) => {
+  const live = attempting(step, { state });
+  expect([liveStateOf(live), controlTargetOf(live).actions]).toEqual([shown, actions]);
+});
+
+it('does not show the previous print’s progress for a new one', () => {
+  const previous = { state: 'idle', file: 'previous', progress: 1, layer: 80, uploadProgress: 0.29 } as const;
+  expect(reportedProgressOf(attempting('uploading', previous))).toMatchObject({
+    uploading: true,
+    percent: 29,
+    layer: null,
+  });
+  expect(reportedProgressOf(attempting('starting', previous))?.percent).toBeNull();
+});
+
+it('keeps the last values as stale until that printer reports again', () => {
+  applyStatuses({ statuses: [aStatus({}), aStatus({ printer: 'B', progress: 0.5 })], removed: [] });
+  markStatusesStale();
+  applyStatuses({ statuses: [aStatus({})], removed: [] });
+  expect([...useLive.getState().statuses.values()]).toMatchObject([
+    { stale: false },
+    { stale: true, progress: 0.5 },
+  ]);
+});
+
+it('suggests an available printer, and does not recompute the queue for other reports', () => {
+  useReplica.setState({ tables: shopOf({ id: 'A' }, { id: 'B' }) });
+  const report = (status: Partial<PrinterStatus>) => {
+    applyStatuses({ statuses: [aStatus(status)], removed: [] });
+    return useQueueShop.getState().tables;
+  };
+  report({ printer: 'B', state: 'idle' });
+  for (const state of ['offline', 'busy', 'error'] as const)
+    expect(bestStart(ENGLISH, report({ state }), job.id)?.printer).toBe('B');
+  const shop = report({ state: 'idle' });
+  expect(bestStart(ENGLISH, shop, job.id)?.printer).toBe('A');
+  expect(report({ state: 'idle', updatedAt: 2 })).toBe(shop);
+});
+
+it('offers to override maintenance only on an unconnected printer', () => {
+  const shop = shopOf({ id: 'A', state: 'maintenance' }, { id: 'B', state: 'maintenance', connection: null });
+  expect(planStart(shop, job, { printer: 'A' }).blockers).toContainEqual({ code: 'maintenance' });
+  expect(planStart(shop, job, { printer: 'B' }).warnings).toContainEqual({ code: 'maintenance' });
+});
+
+const farm = {
+  tables: shopOf({ id: 'A', state: 'plate' }, { id: 'B', state: 'plate' }, { id: 'C' }),
+  statuses: new Map([
+    ['B', aStatus({ state: 'printing', remainingSeconds: 900 })],
+    ['C', aStatus({ state: 'paused', remainingSeconds: 60 })],
+  ]),
+};
+
+it.each([
+  ['name', true, 'CBA'],
+  ['state', false, 'CBA'],
+  ['left', false, 'CBA'],
+  ['left', true, 'BCA'],
+] as const)('sorts by %s (descending: %s)', (column, descending, expected) => {
+  expect(sortPrinters(farm, ['A', 'B', 'C'], { column, descending }, 0).join('')).toBe(expected);
+});
+
+it('applies each bulk action only where it makes sense', () => {
+  const plans = planBulkActions(farm, ['A', 'B', 'C']).map(
+    ({ action, targets }) => `${action} ${targets.map(({ printer }) => printer).join('')}`,
+  );
+  expect(plans).toEqual(['pause B', 'resume C', 'cancel BC', 'clear A', 'maintain ABC']);
+});
+
+it('leaves gaps in the chart while the printer was offline or the heater was off', () => {
+  const sample = (at: number, actual: number, target: number) => ({
+    at,
+    temperatures: [{ heater: 'bed' as const, actual, target }],
+  });
+  const series = temperatureSeries(ENGLISH, [
+    sample(0, 23, 0),
+    sample(5_000, 30, 60),
+    sample(90_000, 60, 60),
+  ]);
+  expect(series.map(({ points }) => points.map(({ y }) => y))).toEqual([
+    [23, 30, null, 60],
+    [null, 60, null, 60],
+  ]);
+});
