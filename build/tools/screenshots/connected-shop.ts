@@ -79,7 +79,7 @@ async function seed(url: string, servers: Set<RunningPrinter>): Promise<void> {
   const [unplugged, rebooted] = await Promise.all([print(3, 60), print(4, 20)]);
   await Promise.all([
     print(1, 137),
-    print(2, 90).then(({ printer }) => printer.pause({ kind: 'runout', code: '', text: '' })),
+    print(2, 90).then(({ printer }) => printer.pause()),
     connect('MK4S-5', 'prusalink', { capacityBytes: 0 }).then(() => start(5)),
     connect('MK4S-6', 'octoprint'),
     connect('MK4S-7', 'moonraker').then(({ printer }) => printer.halt()),

@@ -1,4 +1,5 @@
 import { TriangleAlert } from 'lucide-react';
+import type { ReactNode } from 'react';
 import type { Job } from '../../../shared/domain/model.ts';
 import { StatusBadge } from '../../components/status-badge.tsx';
 import { routeHref } from '../../shell/route.ts';
@@ -8,45 +9,52 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useDeepSelector } from '../../store/replica/use-deep-selector.ts';
 import { formatFailure } from '../printers/live/format-live.ts';
 import { LiveProgress } from '../printers/live/live-progress.tsx';
+import { runningPrints } from './queue-selectors.ts';
 
-/** A job's progress on each connected printer, and why it failed or did not start on one. */
-export function JobPrints({ job }: Readonly<{ job: Job }>) {
+/** A job's state and progress on each connected printer. `children` stand for any other copies. */
+export function JobPrints({ job, children }: Readonly<{ job: Job; children?: ReactNode }>) {
   const printers = useDeepSelector(({ tables }) =>
-    job.completedAt !== null
-      ? []
-      : [...tables.printers.values()]
-          .filter(
-            ({ connection, print }) =>
-              connection && (tables.prints.get(print ?? '') ?? connection.failure)?.job === job.id,
-          )
-          .map(({ id }) => id),
+    runningPrints(tables, job).flatMap(({ attempt, printer }) => (attempt === null ? [] : [printer])),
   );
-  return printers.map((printer) => <JobPrint key={printer} printer={printer} named={printers.length > 1} />);
+  return (
+    <>
+      {(printers.length === 0 || printers.length < job.running) && children}
+      {printers.map((printer) => (
+        <JobPrint key={printer} printer={printer} named={job.running > 1} />
+      ))}
+    </>
+  );
 }
 
 function JobPrint({ printer, named }: Readonly<{ printer: string; named: boolean }>) {
-  const translator = useTranslator();
+  const { printerName } = useTranslator();
   const state = useLivePrinter(printer, liveStateOf) ?? 'printing';
-  const failure = useLivePrinter(printer, (live) => (live.print ? null : formatFailure(translator, live)));
-  const link = <a href={routeHref('printers', printer)}>{translator.printerName(printer)}</a>;
-  if (failure)
-    return (
-      <p className="printer-alert">
-        <TriangleAlert aria-hidden size={14} />
-        <span>
-          {link}: {failure}
-        </span>
-      </p>
-    );
   return (
     <div className="job-prints">
-      {(named || state !== 'printing') && (
-        <p className="live-figures">
-          {link}
-          <StatusBadge state={state} />
-        </p>
-      )}
+      <p className="live-figures">
+        <StatusBadge state={state} />
+        {named && <span className="muted">{printerName(printer)}</span>}
+      </p>
       <LiveProgress printer={printer} />
     </div>
   );
+}
+
+/** Why an open job failed or did not start on a connected printer. */
+export function JobFailures({ job }: Readonly<{ job: Job }>) {
+  const translator = useTranslator();
+  const printers = useDeepSelector(({ tables }) =>
+    job.completedAt === null
+      ? [...tables.printers.values()].filter(({ connection }) => connection?.failure?.job === job.id)
+      : [],
+  );
+  return printers.map((printer) => (
+    <p key={printer.id} className="printer-alert">
+      <TriangleAlert aria-hidden size={14} />
+      <span>
+        <a href={routeHref('printers', printer.id)}>{printer.name}</a>:{' '}
+        {formatFailure(translator, { printer })}
+      </span>
+    </p>
+  ));
 }

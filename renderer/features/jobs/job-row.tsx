@@ -17,7 +17,7 @@ import { JobActions } from './job-actions.tsx';
 import { DueDate, JobBadges } from './job-badges.tsx';
 import { type SortableJob, useSortableJob } from './queue/use-sortable-job.tsx';
 import { JobThumbnail } from '../files/thumbnail.tsx';
-import { JobPrints } from './job-prints.tsx';
+import { JobFailures, JobPrints } from './job-prints.tsx';
 
 /** A job in the table. Subscribes only to its own record. */
 export const JobRow = memo(function JobRow({ id, ...position }: Readonly<{ id: string }> & RowPosition) {
@@ -90,12 +90,13 @@ const Cells = memo(function Cells({ job, actions: Actions }: Readonly<{ job: Job
           <SavingIndicator subject="job" id={id} />
         </div>
         <JobBadges job={job} />
-        <JobPrints job={job} />
       </td>
       <td role="cell" className="job-state">
-        <span className="job-when">
-          <StatusBadge state={job.status} /> <JobTime job={job} />
-        </span>
+        <JobPrints job={job}>
+          <span className="job-when">
+            <StatusBadge state={job.status} /> <JobTime job={job} />
+          </span>
+        </JobPrints>
         <DueDate job={job} />
       </td>
       <td role="cell" className="job-printer">
@@ -111,6 +112,7 @@ const Cells = memo(function Cells({ job, actions: Actions }: Readonly<{ job: Job
         <Actions job={job} />
       </td>
       <td role="cell" className="row-notice">
+        <JobFailures job={job} />
         <InlineNotice scope={`job:${id}`} />
       </td>
     </>

@@ -1,4 +1,4 @@
-import { SquareCheck } from 'lucide-react';
+import { BrushCleaning } from 'lucide-react';
 import { BusyButton } from '../../components/busy-button.tsx';
 import { useRunCommand } from '../../store/commands/command-context.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
@@ -18,7 +18,7 @@ export function ClearPlate({ printer, iconOnly = false }: Readonly<{ printer: st
       <BusyButton
         busy={busy}
         {...(iconOnly && { kind: 'quiet', title: label, 'aria-label': label })}
-        icon={<SquareCheck aria-hidden size={15} />}
+        icon={<BrushCleaning aria-hidden size={15} />}
         onClick={() => runCommand({ type: 'printer.clear', id: printer }, `printer:${printer}`)}
       >
         {!iconOnly && label}

@@ -66,10 +66,6 @@ export function PrinterBody({ printer, state }: Readonly<{ printer: PrinterField
   return (
     <>
       <PrinterStatus printer={printer} state={state} />
-      <div className="printer-equipment">
-        {isConnected && <LiveReadings printer={id} />}
-        {!retired && <SlotList printer={printer} />}
-      </div>
       <div className="printer-work">
         {isConnected && <PrinterAlerts printer={id} />}
         {print !== null && <RunningJob print={print} />}
@@ -77,6 +73,10 @@ export function PrinterBody({ printer, state }: Readonly<{ printer: PrinterField
         {!retired && <NextJob printer={printer} state={state} />}
       </div>
       <InlineNotice scope={`printer:${id}`} />
+      <div className="printer-equipment">
+        {isConnected && <LiveReadings printer={id} />}
+        {!retired && <SlotList printer={printer} />}
+      </div>
     </>
   );
 }

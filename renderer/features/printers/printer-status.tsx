@@ -10,7 +10,8 @@ import {
   hasFailedPrint,
   getPrinterState,
 } from '../../store/replica/printer-selectors.ts';
-import type { LiveState } from '../../store/live/live-state.ts';
+import { type LiveState, runStatusOf } from '../../store/live/live-state.ts';
+import { useLivePrinter } from '../../store/live/use-live-shop.ts';
 
 /** A printer's state and how long it has been in it. */
 export function PrinterStatus({
@@ -36,20 +37,28 @@ export function PrinterStatus({
 }
 
 function StateDuration({ printer }: Readonly<{ printer: PrinterStatusValue }>) {
-  const { t } = useTranslator();
+  const { t, duration } = useTranslator();
   const at = useReplica(({ tables }) =>
     printer.print === null
       ? (printer.connection?.external?.startedAt ?? freeSince(tables.prints, printer))
       : (tables.prints.get(printer.print)?.startedAt ?? null),
   );
+  // The records know only when a print was sent or first seen.
+  const reported = useLivePrinter(printer.id, (live) => {
+    const seconds = runStatusOf(live)?.elapsedSeconds ?? 0;
+    return seconds < 60 ? null : duration(seconds * 1_000);
+  });
   if (at === null || printer.retired) return null;
   return (
     <span className="printer-since">
       <Trans
         t={t}
         i18nKey={getPrinterState(printer) === 'printing' ? 'printers.elapsed' : 'printers.lasting'}
-        components={{ since: <Elapsed at={at} /> }}
+        components={{ since: reported ? <Reported text={reported} /> : <Elapsed at={at} /> }}
       />
     </span>
   );
 }
+
+/** A component, because `Trans` replaces an element's children. */
+const Reported = ({ text }: Readonly<{ text: string }>) => text;

@@ -7,19 +7,21 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { type PrinterStatus, slotsOf } from '../../store/replica/printer-selectors.ts';
 import { Allowed } from '../../components/allowed.tsx';
+import { useLivePrinter } from '../../store/live/use-live-shop.ts';
 
-/** A printer's spool slots with load and unload buttons. */
+/** A printer's spool slots with load and unload buttons. They are collapsed if its trays are already shown. */
 export function SlotList({ printer }: Readonly<{ printer: PrinterStatus }>) {
   const { t } = useTranslator();
   const slots = slotsOf(printer);
-  return (
+  const trays = useLivePrinter(printer.id, ({ status }) => status?.trays) ?? [];
+  const list = (
     <ul className="slots" aria-label={t('printers.slots.label', { printer: printer.id })}>
       {slots.map(({ slot, spool }) => (
         <li key={slot} className="slot">
           {slots.length > 1 && (
             <span className="slot-number">
               <span className="sr-only">{t('printers.slots.slot')} </span>
-              {slot}
+              {trays.find((tray) => tray.slot === slot)?.label ?? slot}
             </span>
           )}
           {spool === null ? (
@@ -30,6 +32,13 @@ export function SlotList({ printer }: Readonly<{ printer: PrinterStatus }>) {
         </li>
       ))}
     </ul>
+  );
+  if (trays.length < 2) return list;
+  return (
+    <details className="tray-spools">
+      <summary>{t('live.assigned', { count: slots.filter(({ spool }) => spool !== null).length })}</summary>
+      {list}
+    </details>
   );
 }
 

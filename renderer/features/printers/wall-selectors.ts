@@ -14,9 +14,10 @@ import {
 
 export type WallState = LiveState | 'failed';
 
-/** The printer's state, or `failed` if a failed print is still on its plate. */
+/** The printer's state, or `failed` if a failed print is still on its plate or its last start failed. */
 export function wallStateOf(live: LivePrinter, { prints }: Pick<Shop, 'prints'>): WallState {
   const state = liveStateOf(live);
+  if (state === 'free' && live.printer.connection?.failure) return 'failed';
   return state === 'plate' && hasFailedPrint(prints, live.printer) ? 'failed' : state;
 }
 

@@ -102,8 +102,7 @@ export type ControlTarget = Readonly<{
   actions: readonly ControlAction[];
 }>;
 
-export function controlTargetOf(live: LivePrinter): ControlTarget {
-  const { printer, print, status } = live;
+export function controlTargetOf({ printer, print, status }: LivePrinter): ControlTarget {
   const target = (file: string | null, ...actions: ControlAction[]) => ({
     printer: printer.id,
     file,
@@ -111,8 +110,9 @@ export function controlTargetOf(live: LivePrinter): ControlTarget {
   });
   if (status?.state === 'printing') return target(status.file, 'pause', 'cancel');
   if (status?.state === 'paused') return target(status.file, 'resume', 'cancel');
-  const state = liveStateOf(live);
-  if (state === 'ended' || state === 'unknown') return target(null);
+  if (print?.attempt?.state === 'unknown') return target(null);
+  // A print that has not begun is cancelled in the records, which needs no connection.
+  if (status?.state !== 'busy' && print?.attempt?.began !== false) return target(null);
   if (print?.attempt) return target(print.attempt.fileName, 'cancel');
   return printer.connection?.external ? target(printer.connection.external.file, 'cancel') : target(null);
 }

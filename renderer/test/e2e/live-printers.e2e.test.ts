@@ -50,7 +50,7 @@ it('starts, follows, pauses and resumes a print, and clears its plate', async ()
   expect(await button(toastOf(page, 'J-A'), 'Undo').count()).toBe(0);
   await expectText(card, 'Printing');
   printer.advance(40 * MINUTE_MS);
-  await expectText(card, '40%', /1 h.* left/, 'Layer 40 of 100', '215 / 215 °C');
+  await expectText(card, '40%', /1 h.* left/, 'Layer 19 of 47', '215 / 215 °C');
   expect(await button(card, 'Finish').count()).toBe(0);
 
   await button(card, 'Pause').click();
@@ -91,7 +91,7 @@ it.skipIf(inject('host') === 'desktop')('re-renders only the card of the printer
   // Retried, because the clock and late changes to the records also cause renders.
   const rendersOfReport = async () => {
     await takeRenders(page);
-    printer.advance(MINUTE_MS);
+    printer.advance(3 * MINUTE_MS);
     await expectText(printerOf(page, 'C'), `Layer ${printer.run?.layer ?? 0} of`);
     return [...new Set(await takeRenders(page))];
   };

@@ -65,6 +65,8 @@ export const live: Translation<typeof english> = {
   uploadTo: 'Übertragung an {{printer}}',
   sending: 'Datei wird gesendet',
   trays: 'Filamentfächer',
+  assigned_one: '1 Spule zugeordnet',
+  assigned_other: '{{count}} Spulen zugeordnet',
   owner: 'Verbunden über {{workstation}}',
   connecting: 'Verbindet über {{workstation}} …',
   stale: 'Stand: {{moment}}',

@@ -19,7 +19,7 @@ export const mismatches: Translation<typeof english> = {
   tag: '„{{wants}}“ verlangt',
   notAllowed: 'druckt kein {{material}}',
   unapproved: 'die Freigabe fehlt',
-  offline: 'offline',
+  offline: 'nicht erreichbar',
   notReady: 'nicht bereit',
   noPrinter: 'es gibt keinen Drucker',
   noSpool: 'keine passende Spule eingelegt',

@@ -60,6 +60,8 @@ export const live = {
   uploadTo: 'Upload to {{printer}}',
   sending: 'Sending the file',
   trays: 'Filament trays',
+  assigned_one: '1 spool assigned',
+  assigned_other: '{{count}} spools assigned',
   owner: 'Connected via {{workstation}}',
   connecting: 'Connecting via {{workstation}}…',
   stale: 'Last update {{moment}}',

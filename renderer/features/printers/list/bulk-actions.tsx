@@ -1,4 +1,4 @@
-import { SquareCheck, Wrench, X } from 'lucide-react';
+import { BrushCleaning, Wrench, X } from 'lucide-react';
 import { useState } from 'react';
 import type { SingleInput } from '../../../../shared/domain/commands.ts';
 import { Allowed } from '../../../components/allowed.tsx';
@@ -14,7 +14,7 @@ import { ConfirmAction, type ConfirmedAction, CONTROL_ICONS } from '../live/prin
 import { type BulkAction, type BulkPlan, planBulkActions } from './list-selectors.ts';
 import { clearMessage } from '../../../store/ui-store.ts';
 
-const ICONS = { ...CONTROL_ICONS, clear: SquareCheck, maintain: Wrench, endMaintenance: Wrench } as const;
+const ICONS = { ...CONTROL_ICONS, clear: BrushCleaning, maintain: Wrench, endMaintenance: Wrench } as const;
 
 type BulkActionsProps = Readonly<{ ids: readonly string[]; onDeselect: () => void }>;
 

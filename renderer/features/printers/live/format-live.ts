@@ -20,7 +20,10 @@ export function formatTemperature({ t }: Translator, actual: number, target: num
 }
 
 /** Why the last print failed or did not start; null if there is nothing to report. */
-export function formatFailure(translator: Translator, { printer }: LivePrinter): string | null {
+export function formatFailure(
+  translator: Translator,
+  { printer }: Pick<LivePrinter, 'printer'>,
+): string | null {
   const failure = printer.connection?.failure;
   if (!failure) return null;
   const { job } = failure;

@@ -75,6 +75,7 @@ it.each([
   ['starting', 'printing', 'printing', ['pause', 'cancel']],
   ['printing', 'paused', 'paused', ['resume', 'cancel']],
   ['printing', 'idle', 'ended', []],
+  ['printing', 'offline', 'connecting', []],
   ['unknown', 'idle', 'unknown', []],
 ] as const)('an attempt that is %s on a printer that is %s shows as %s', (step, state, shown, actions) => {
   const live = attempting(step, { state });

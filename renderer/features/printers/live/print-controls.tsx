@@ -1,4 +1,4 @@
-import { Pause, Play, Square } from 'lucide-react';
+import { CircleStop, Pause, Play } from 'lucide-react';
 import { useState } from 'react';
 import type { ControlAction } from '../../../../shared/contract/printer-control.ts';
 import { Allowed } from '../../../components/allowed.tsx';
@@ -9,7 +9,7 @@ import { usePrinterClient } from '../../../store/live/printer-client.ts';
 import { useLivePrinter } from '../../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 
-export const CONTROL_ICONS = { pause: Pause, resume: Play, cancel: Square } as const;
+export const CONTROL_ICONS = { pause: Pause, resume: Play, cancel: CircleStop } as const;
 
 type PrintControlsProps = Readonly<{
   printer: string;
