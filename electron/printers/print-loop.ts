@@ -183,8 +183,9 @@ export class PrintLoop {
     // After a restart or a freeze, local state may still name this workstation as the owner of an attempt long over.
     await this.#ports.barrier().catch(notCommitted);
     const context = this.#observe();
-    const action = context && reconcile(context);
-    if (action && context) await this.#perform(action, context);
+    if (context === null) return;
+    const action = reconcile(context);
+    if (action !== null) await this.#perform(action, context);
   }
 
   async #perform(action: Action, context: Context): Promise<void> {
