@@ -170,7 +170,9 @@ const distanceOf = (reasons: readonly Mismatch[]) =>
 const UNAPPROVED: Mismatch = { code: 'unapproved' };
 const NO_PRINTER: Mismatch = { code: 'noPrinter' };
 
-/** Clearing a plate is quick, so it costs less than other obstacles. */
+/** Clearing a plate is quick, whereas an offline printer may not come back. Other obstacles weigh 2. */
+const WEIGHTS: Partial<Record<Mismatch['code'], number>> = { plate: 1, offline: 5 };
+
 function weightOf(obstacles: readonly Mismatch[]): number {
-  return obstacles.reduce((sum, { code }) => sum + (code === 'plate' ? 1 : 2), 0);
+  return obstacles.reduce((sum, { code }) => sum + (WEIGHTS[code] ?? 2), 0);
 }

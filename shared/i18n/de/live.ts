@@ -2,14 +2,6 @@ import type { Translation } from '../language.ts';
 import type { live as english } from '../en/live.ts';
 
 export const live: Translation<typeof english> = {
-  states: {
-    offline: 'Offline',
-    idle: 'Frei',
-    busy: 'Beschäftigt',
-    printing: 'Im Druck',
-    paused: 'Pausiert',
-    error: 'Fehler',
-  },
   problems: {
     unreachable: 'Der Drucker ist nicht erreichbar. Bitte Strom, Netzwerk und Adresse prüfen.',
     timeout: 'Der Drucker hat nicht rechtzeitig geantwortet.',
@@ -85,7 +77,7 @@ export const live: Translation<typeof english> = {
     notStarted: 'Nie gestartet',
   },
   actions: {
-    pause: 'Pausieren',
+    pause: 'Pause',
     resume: 'Fortsetzen',
     cancel: 'Druck abbrechen',
     clear: 'Als geräumt markieren',

@@ -1,13 +1,5 @@
 /** The live status and controls of connected printers. */
 export const live = {
-  states: {
-    offline: 'Offline',
-    idle: 'Idle',
-    busy: 'Busy',
-    printing: 'Printing',
-    paused: 'Paused',
-    error: 'Error',
-  },
   problems: {
     unreachable: 'The printer cannot be reached. Check its power, network and address.',
     timeout: 'The printer did not answer in time.',

@@ -51,7 +51,7 @@ function Recorded({ printer }: Readonly<{ printer: Printer }>) {
   return printer.print === null ? <Idle printer={printer} /> : <Printing print={printer.print} />;
 }
 
-/** A tile has room for one text, so a problem replaces the file name. */
+/** A tile has room for one text, so a problem replaces the file name and the progress. */
 function Reported({ printer }: Readonly<{ printer: Printer }>) {
   const translator = useTranslator();
   const { id } = printer;
@@ -83,7 +83,7 @@ function Reported({ printer }: Readonly<{ printer: Printer }>) {
         <PrinterCamera printer={id} place="wall" />
       </div>
       <div className="tile-live">
-        <LiveProgress printer={id} />
+        {!alert && <LiveProgress printer={id} />}
         <div className="tile-readings">
           {isStale ? <StaleMark printer={id} /> : <Temperatures printer={id} compact />}
           <Layer printer={id} />
