@@ -56,6 +56,7 @@ export async function prepareDemoData(target: Target): Promise<readonly Event[]>
   const commands: CommandInput[] = [
     ...RUNNING_JOBS.map((id): CommandInput => ({ type: 'job.finish', id })),
     { type: 'printer.edit', id: 'K1-Max', note: '' },
+    { type: 'spool.move', id: 'S-0016' },
     { type: 'spool.move', id: 'S-0019', printer: 'K1-Max', slot: 1 },
     { type, id: 'J-0061', fileId: box, copies: 3 },
     { type, id: 'J-0062', fileId: box, plateIndex: 2, copies: 3 },

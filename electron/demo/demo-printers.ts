@@ -1,7 +1,7 @@
 /** The demo's simulated printers. They run in the demo's own process, so they outlive every workstation. */
 import { setTimeout as delay } from 'node:timers/promises';
 import { z } from 'zod';
-import { PrinterStatus, type Tray } from '../../shared/contract/printer-status.ts';
+import { EXTERNAL_TRAY, PrinterStatus, type Tray } from '../../shared/contract/printer-status.ts';
 import type { ConnectionKind } from '../../shared/domain/printers/connection.ts';
 import { cameraPicture } from '../simulated-printers/camera.ts';
 import { SimulatedPrinter } from '../simulated-printers/printer.ts';
@@ -39,7 +39,14 @@ export const MACHINES: readonly Machine[] = [
   },
   { id: 'MK4S-1', kind: 'prusalink', model: 'MK4S', opening: { job: 'J-0065', progress: 0.15 } },
   { id: 'MK4S-2', kind: 'octoprint', model: 'MK4S', opening: { job: 'J-0064', progress: 0.35 } },
-  { id: 'P1S-1', kind: 'bambu', model: 'P1S', colour: '#77c4c9', opening: { job: 'J-0068', progress: 0.5 } },
+  {
+    id: 'P1S-1',
+    kind: 'bambu',
+    model: 'P1S',
+    colour: '#77c4c9',
+    trays: [{ ...tray(1, 'PETG', '#77c4c9'), label: EXTERNAL_TRAY }],
+    opening: { job: 'J-0068', progress: 0.5 },
+  },
   { id: 'Voron-24', kind: 'moonraker', model: '2.4 350', colour: '#f2f2f2' },
   {
     id: 'X1C-2',

@@ -65,7 +65,7 @@ async function main(): Promise<void> {
 
 const tour = ({ printSeconds }: DemoOptions) => `
 The printers are simulated, and print any file in ${printSeconds} seconds. To try failover in mid-print:
-  1. Drop ${resolve('electron/demo/samples/sensor-case.gcode')} on the page and add the job.
+  1. Drop ${resolve('electron/demo/samples/sensor-case.gcode')} on the page.
   2. Press Start on Voron-24.
   3. In another terminal, crash the workstation that controls it: npm run demo -- --kill Voron-24
   4. Watch the print finish on another workstation.

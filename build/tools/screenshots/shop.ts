@@ -30,9 +30,12 @@ export type RunningShop = Readonly<{
   stop: () => Promise<void>;
 }>;
 
-/** The first workstation's peer port. */
-type LinkPort = Readonly<{ linkPort: number }>;
-export type ShopWithHistory = RunningShop & LinkPort;
+export type ShopWithHistory = RunningShop &
+  Readonly<{
+    /** The first workstation's peer port. */
+    linkPort: number;
+    advanceClocks: (ms: number) => Promise<void>;
+  }>;
 
 /** Starts a shop and runs `commands` in it. */
 export async function startShop(
@@ -91,6 +94,7 @@ export async function startShopWithHistory(
     urls,
     linkPort: members[0]?.link.port ?? 0,
     clockOffsetMs: () => clockOffsetMs,
+    advanceClocks: (ms) => setClocks(clockOffsetMs + ms),
     kill: (number) => killChild(children[number]),
     async stop() {
       await Promise.all(children.map(killChild));
