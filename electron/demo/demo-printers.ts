@@ -128,9 +128,10 @@ export async function startOpeningPrints(target: Target, printers: readonly Demo
 }
 
 async function waitForState(target: Target, id: string, state: PrinterStatus['state']): Promise<void> {
-  for (const deadline = performance.now() + TIMEOUT_MS; performance.now() < deadline; await delay(200)) {
+  for (const deadline = performance.now() + TIMEOUT_MS; performance.now() < deadline;) {
     if ((await readStatuses(target)).some((status) => status.printer === id && status.state === state))
       return;
+    await delay(200);
   }
   throw new SeedError(`${id} is not ${state}`);
 }

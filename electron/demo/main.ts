@@ -21,7 +21,9 @@ type Member = ClusterFile['members'][number];
 type Started = Readonly<{ number: number; url: string; child: ChildProcess }>;
 
 const stop = new AbortController();
-const stopped = once(stop.signal, 'abort');
+const exits: Promise<unknown>[] = [];
+/** Resolves after Ctrl-C, once the workstations have exited. */
+const stopped = once(stop.signal, 'abort').then(() => Promise.all(exits));
 const isStopping = () => stop.signal.aborted;
 
 const print = (text: string) => process.stdout.write(`${text}\n`);
@@ -181,6 +183,7 @@ function start(shop: DemoShop, number: number, { http, link }: Member): Started 
   child.once('exit', (code, signal) =>
     print(`Workstation ${number} exited (${signal ?? `code ${String(code)}`}).`),
   );
+  exits.push(once(child, 'exit'));
   return { number, url: `http://${formatAddress(http)}`, child };
 }
 
