@@ -54,12 +54,13 @@ it('no form that is persisted has a credential field', () => {
   for (const { path, text } of withCredentials) expect(text, path).not.toMatch(/CommandForm|useDraft/);
 });
 
-it('only useDraftForm and the form for credentials call useForm', () => {
+it('only useDraftForm and the forms for credentials call useForm', () => {
   const filesMatching = (pattern: RegExp) =>
     sources.filter(({ text }) => pattern.test(text)).map(({ path }) => path);
   expect(filesMatching(/\buseForm\b/).sort()).toEqual([
     'components/forms/use-draft-form.ts',
     'features/access/access-form.tsx',
+    'features/printers/connect/connection-form.ts',
   ]);
   expect(readFileSync(new URL('components/forms/use-draft-form.ts', RENDERER), 'utf8')).toMatch(/useForm</);
 });
