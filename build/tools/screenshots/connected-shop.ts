@@ -4,6 +4,7 @@ import {
   type SimulationOptions,
   startSimulatedPrinter,
 } from '../../../electron/simulated-printers/simulated-printers.ts';
+import { cameraPicture } from '../../../electron/simulated-printers/camera.ts';
 import { seedAsOwner } from '../../../electron/test/support/owner.ts';
 import {
   connectPrinter,
@@ -70,7 +71,8 @@ async function seed(url: string, servers: Set<RunningPrinter>): Promise<void> {
   };
   const start = (n: number) => seedAsOwner(url, [{ type: 'job.start', id: `J-000${n}`, cleared: true }]);
   const print = async (n: number, minutes: number) => {
-    const server = await connect(`MK4S-${n}`, 'moonraker');
+    const camera = () => cameraPicture(server.printer, PRODUCT.hex);
+    const server: RunningPrinter = await connect(`MK4S-${n}`, 'moonraker', n <= 3 ? { camera } : {});
     await start(n);
     await waitForPrinter(url, `MK4S-${n}`, 'printing');
     server.printer.advance(minutes * MINUTE_MS);

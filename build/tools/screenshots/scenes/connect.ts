@@ -4,6 +4,8 @@ import { OFFLINE_REPORT } from '../../../../shared/contract/printer-status.ts';
 import type { PageDriver } from '../page-driver.ts';
 import { stubRequests } from './intercept.ts';
 import { menu, type Scene } from './scene.ts';
+import { cameraPicture } from '../../../../electron/simulated-printers/camera.ts';
+import { SimulatedPrinter } from '../../../../electron/simulated-printers/printer.ts';
 
 const discover = {
   printers: [
@@ -55,6 +57,19 @@ export const CONNECT_FORMS = {
 } satisfies Record<string, Scene>;
 
 export const CONNECT: readonly Scene[] = [
+  {
+    name: 'camera-stale',
+    stage: 'connected',
+    screen: 'printers/MK4S-1',
+    before(page) {
+      const base64 = Buffer.from(cameraPicture(new SimulatedPrinter({}, 0), '#ff6f1e')).toString('base64');
+      return stubRequests({ camera: { frame: { id: 'old', ageMs: 60_000, base64 } } })(page);
+    },
+    async act({ page, see }) {
+      await page.locator('.camera').scrollIntoViewIfNeeded();
+      await see('.camera-label');
+    },
+  },
   {
     name: 'dialog-connect-new',
     stage: 'busy',
