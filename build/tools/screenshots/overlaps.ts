@@ -40,7 +40,7 @@ export function findOverlaps(): readonly string[] {
     if (
       parent === null ||
       (node.nodeValue ?? '').trim() === '' ||
-      parent.closest('.sr-only, option') !== null
+      parent.closest('.sr-only, option, details:not([open]) > :not(summary)') !== null
     )
       continue;
     range.selectNodeContents(node);

@@ -7,12 +7,13 @@ export const connect: Translation<typeof english> = {
   menuConnect: 'Verbinden',
   menuEdit: 'Verbindung bearbeiten',
   optional: 'Optional. Ein verbundener Drucker zeigt seinen Status und lässt sich von hier starten.',
-  searching: 'Drucker werden im Netzwerk gesucht…',
+  searching: 'Drucker werden im Netzwerk gesucht …',
   noneFound: 'Bisher keine neuen Drucker gefunden. Manche melden sich nicht von selbst.',
   found_one: '{{count}} neuer Drucker im Netzwerk gefunden:',
   found_other: '{{count}} neue Drucker im Netzwerk gefunden:',
   enterAddress: 'Adresse eingeben',
   back: 'Zurück zur Liste',
+  search: 'Im Netzwerk suchen',
   kind: 'Verbindungsart',
   kinds: {
     moonraker: 'Klipper (Moonraker)',
@@ -53,7 +54,7 @@ export const connect: Translation<typeof english> = {
     'Der gespeicherte Schlüssel wird gelöscht, und Drucke werden wieder von Hand erfasst. Ein laufender Druck läuft weiter.',
   camera: {
     picture: 'Kamerabild von {{printer}}',
-    loading: 'Kamera wird verbunden…',
+    loading: 'Kamera wird verbunden …',
     none: 'Die Kamera sendet keine Bilder.',
     stale: 'Nicht aktuell',
   },

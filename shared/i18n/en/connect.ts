@@ -11,6 +11,7 @@ export const connect = {
   found_other: 'Found {{count}} new printers on your network:',
   enterAddress: 'Enter an address',
   back: 'Back to the list',
+  search: 'Search the network',
   kind: 'Connection type',
   kinds: {
     moonraker: 'Klipper (Moonraker)',

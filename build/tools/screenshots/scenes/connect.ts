@@ -9,7 +9,7 @@ import { SimulatedPrinter } from '../../../../electron/simulated-printers/printe
 
 const discover = {
   printers: [
-    { kind: 'bambu', url: 'mqtts://192.168.1.52', name: 'P1S by the window', serial: '01P00A412345678' },
+    { kind: 'bambu', url: 'mqtts://192.168.1.52', name: 'P1S-Nord', serial: '01P00A412345678' },
     { kind: 'moonraker', url: 'http://192.168.1.60:7125', name: 'Voron Trident', serial: null },
     { kind: 'octoprint', url: 'http://192.168.1.71', name: '', serial: null },
   ],
@@ -77,7 +77,7 @@ export const CONNECT: readonly Scene[] = [
     before: stubRequests({ discover, testConnection: PASSED }),
     async act(driver) {
       await driver.press('Add printer');
-      await driver.dialog().getByText('P1S by the window').click();
+      await driver.dialog().getByText('P1S-Nord').click();
       await driver.field('Access code').fill('12345678');
       await runTest(driver);
     },

@@ -44,7 +44,9 @@ export function ConnectionFields(props: ConnectionFieldsProps) {
   const kind = CONNECTION_KINDS.find((candidate) => candidate === value);
   /** Also clears the key, which belongs to the previous choice. */
   const choose = (values: Values, name: string, focus: string) => {
-    flushSync(() => form.reset({ ...NO_CONNECTION, ...values }));
+    flushSync(() =>
+      form.reset({ ...NO_CONNECTION, cameraUrl: props.printer?.connection?.cameraUrl ?? '', ...values }),
+    );
     onPick?.(name);
     element.current?.querySelector<HTMLElement>(focus)?.focus();
   };
@@ -147,7 +149,7 @@ function AddressFields({ form, printer, kind, onInfo, onBack }: AddressFieldsPro
           {t('connect.test')}
         </BusyButton>
         <button type="button" className="button quiet" onClick={onBack}>
-          {t('connect.back')}
+          {t(saved === null ? 'connect.back' : 'connect.search')}
         </button>
       </div>
       <div role="status">{result !== undefined && <TestResult result={result} />}</div>

@@ -80,7 +80,7 @@ function Reported({ printer }: Readonly<{ printer: Printer }>) {
               <Recorded printer={printer} />
             ))}
         </div>
-        <PrinterCamera printer={id} place="wall" />
+        {!alert && <PrinterCamera printer={id} place="wall" />}
       </div>
       <div className="tile-live">
         {!alert && <LiveProgress printer={id} />}
