@@ -30,7 +30,7 @@ type Screenshot = Readonly<{
 const WIDE = { width: 1440, height: 900 };
 const PHONE = { width: 390, height: 844 };
 const SCREENSHOTS: readonly Screenshot[] = [
-  { scene: { name: 'printers', stage: 'day', screen: 'printers' }, size: { ...WIDE, height: 1240 } },
+  { scene: { name: 'printers', stage: 'day', screen: 'printers' }, size: { ...WIDE, height: 1260 } },
   { scene: { name: 'files', stage: 'day', screen: 'files' } },
   { scene: { name: 'jobs-dark', stage: 'day', screen: 'jobs' }, theme: 'dark' },
   { scene: { name: 'board-german', stage: 'day', screen: 'jobs', act: press('Board') }, language: 'de' },
@@ -43,8 +43,6 @@ const SCREENSHOTS: readonly Screenshot[] = [
 ];
 /** With two of three workstations off. */
 const READ_ONLY: Screenshot = { scene: { name: 'read-only', stage: 'readingOnly', screen: 'shop' } };
-/** Time for the first camera pictures to arrive. */
-const CAMERA_MS = 1500;
 const SMALL = { width: 900, height: 460 };
 
 /** Shifts the clock forward so that the simulated history never predates the shop's certificates. */
@@ -111,7 +109,13 @@ async function captureJoin(page: Page, shop: ShopWithHistory, path: string): Pro
 }
 
 async function save(page: Page, path: string): Promise<string> {
-  await page.waitForTimeout(SETTLE_MS + CAMERA_MS);
+  await page.waitForTimeout(SETTLE_MS);
+  // Only the cameras on screen load a picture.
+  await page.waitForFunction(() =>
+    [...document.querySelectorAll('.camera:not(:has(img))')].every(
+      (camera) => camera.getBoundingClientRect().top >= innerHeight,
+    ),
+  );
   await page.screenshot({ path });
   await page.context().close();
   return `${path}: ${Math.ceil((await stat(path)).size / 1000)} kB`;
