@@ -105,11 +105,11 @@ export function authorize(
       const by = author(operator);
       return workstation.manage(action, by.operator, by.principal);
     },
-    async lan(change) {
+    async lan(change, listener) {
       demand('access.manage');
       if (confirmAdmin && change !== undefined) await confirmAdmin();
       if (workstation.lan === undefined) throw new Unavailable('LAN access is not available.');
-      return workstation.lan(change);
+      return workstation.lan(change, listener);
     },
     async setSecret(name, value) {
       demand('secrets.manage');

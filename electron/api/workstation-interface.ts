@@ -3,7 +3,7 @@ import type { CommandResult } from '../../shared/domain/results.ts';
 import type { CommandInput, InternalCommand } from '../../shared/domain/commands.ts';
 import type { Change, ArchiveAppend, LiveState } from '../../shared/domain/model.ts';
 import type { Health } from '../../shared/contract/health.ts';
-import type { LanChange, LanResult } from '../../shared/contract/lan.ts';
+import type { LanChange, LanListener, LanResult } from '../../shared/contract/lan.ts';
 import type { MembershipAction, MembershipResult } from '../../shared/contract/membership.ts';
 import type { Library } from './library-interface.ts';
 import type { Printers } from './printers-interface.ts';
@@ -42,8 +42,8 @@ export type Watcher = Readonly<{
   reset: () => void;
 }>;
 
-/** Reads this workstation's LAN access, after applying `change` if given. Needs no majority. */
-export type LanControl = (change?: LanChange) => Promise<LanResult>;
+/** Reads this workstation's LAN access, after applying `change` if given. Needs no majority. The default listener is `tablets`. */
+export type LanControl = (change?: LanChange, listener?: LanListener) => Promise<LanResult>;
 
 export interface Workstation {
   /**

@@ -1,8 +1,8 @@
 /** Establishes whom a credential belongs to. What they may do is decided in `electron/api/authorize.ts`. */
 import { setTimeout as delay } from 'node:timers/promises';
 import type { AuthFailure, BrowserSignIn, SignInLink } from '../../shared/contract/access.ts';
-import { OWNER, type Principal, principalId } from '../../shared/domain/access/permissions.ts';
-import { findUser } from '../../shared/domain/access/schema.ts';
+import { OWNER, type Principal, principalId, scopeOf } from '../../shared/domain/access/permissions.ts';
+import { findUser, type Integration, isIntegration } from '../../shared/domain/access/schema.ts';
 import type { TableName } from '../../shared/domain/model.ts';
 import { lowerCase } from '../../shared/domain/letter-case.ts';
 import type { Workstation } from '../api/workstation-interface.ts';
@@ -82,9 +82,12 @@ export class Authenticator {
     });
   }
 
-  /** Tokens cannot be guessed, so they are not rate-limited and nobody can lock them out. */
-  async fromToken(token: string, listener: Listener): Promise<Caller | null> {
-    const verified = await this.#verifyToken(token, listener);
+  /**
+   * Tokens cannot be guessed, so they are not rate-limited and nobody can lock them out.
+   * @param integration the API being called. Without it, an integration's token is invalid.
+   */
+  async fromToken(token: string, listener: Listener, integration?: Integration): Promise<Caller | null> {
+    const verified = await this.#verifyToken(token, listener, integration);
     if (!verified.ok) return null;
     const { principal, hash } = verified;
     return { principal, channel: listener, isValid: () => this.#hashOf(principal) === hash };
@@ -191,12 +194,22 @@ export class Authenticator {
     return { ok: true, principal: OWNER, hash: this.#ownerHash };
   }
 
-  async #verifyToken(token: string, listener: Listener): Promise<Verified | AuthFailure> {
+  async #verifyToken(
+    token: string,
+    listener: Listener,
+    integration?: Integration,
+  ): Promise<Verified | AuthFailure> {
     const hash = digest(token);
     if (listener === 'loopback' && hash === this.#ownerHash) return { ok: true, principal: OWNER, hash };
     await this.#catchUp();
-    for (const { id, tokenHash } of this.workstation.shop.credentials.values())
-      if (tokenHash === hash) return { ok: true, principal: { kind: 'token', id }, hash };
+    const { shop } = this.workstation;
+    for (const { id, tokenHash } of shop.credentials.values()) {
+      if (tokenHash !== hash) continue;
+      const principal = { kind: 'token', id } as const;
+      const scope = scopeOf(shop, principal);
+      if (scope !== null && (!isIntegration(scope) || scope === integration))
+        return { ok: true, principal, hash };
+    }
     return { ok: false, error: 'invalidToken' };
   }
 

@@ -17,6 +17,7 @@ import { registerV1 } from './v1/routes.ts';
 import { registerMetrics } from './plugins/metrics.ts';
 import { serveWebSockets } from './plugins/websocket.ts';
 import type { ConcurrencyLimit } from './concurrency-limit.ts';
+import { registerOctoPrint } from './integrations/octoprint.ts';
 import { registerV2 } from './v2/routes.ts';
 
 /** The server could not listen. The message is user-facing. */
@@ -85,6 +86,8 @@ export async function startHttp(options: HttpOptions): Promise<HttpServer> {
   registerV1(app, workstation, build);
   registerV2(app, http, build, { log, imports: options.imports });
   registerMembership(app);
+  const integrations = { auth, listener: 'loopback', noAuth, log } as const;
+  registerOctoPrint(app, integrations);
   if (options.ownerToken !== undefined) registerProof(app, options.ownerToken);
   if (options.metrics !== undefined) registerMetrics(app, options.metrics);
   await registerWebUi(app, options.uiDirectory);

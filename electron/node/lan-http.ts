@@ -1,16 +1,16 @@
-/** Starts and stops the LAN HTTPS server, as set in `lan.json` or overridden by `--lan-http`. */
+/** Starts and stops a LAN server, as saved in the data directory or overridden by `--lan-http`. */
 import { join } from 'node:path';
 import { z } from 'zod';
 import type { HealthWarning } from '../../shared/contract/health.ts';
 import {
-  DEFAULT_LAN_PORT,
+  DEFAULT_LAN_PORTS,
   LanChange,
   type LanError,
+  type LanListener,
   type LanResult,
   type LanStatus,
 } from '../../shared/contract/lan.ts';
 import { thrownToReport } from '../../shared/contract/system-errors.ts';
-import type { LanControl } from '../api/workstation-interface.ts';
 import type { LanAddress } from '../config/lan-address.ts';
 import { ListenAddressError, probeLanAddress } from '../config/listen-addresses.ts';
 import type { LanServer } from '../http/lan/server.ts';
@@ -19,6 +19,11 @@ import type { Logger } from '../logging/logger.ts';
 import { parseChecksummed, withChecksum } from '../storage/checksum.ts';
 import { errorCode } from '../storage/errors.ts';
 import { readTextFile, SECRET_MODE, writeAtomically } from '../storage/files.ts';
+
+const LISTENERS = {
+  tablets: { file: 'lan.json', name: 'LAN access' },
+  integrations: { file: 'lan-integrations.json', name: 'Network access for slicers and Spoolman clients' },
+} as const;
 
 const FORMAT = 1;
 const SavedSetting = z.object({ format: z.literal(FORMAT), ...LanChange.required().shape });
@@ -46,6 +51,7 @@ export function serverOffWarning(code: 'restOff' | 'lanOff', cause: unknown): He
 }
 
 export type LanAccessOptions = Readonly<{
+  listener: LanListener;
   directory: string;
   /** Replaces the saved setting for this run. */
   override: LanAddress | null;
@@ -57,7 +63,8 @@ export type LanAccessOptions = Readonly<{
 export class LanAccess {
   readonly #options: LanAccessOptions;
   readonly #path: string;
-  #setting: Setting = { enabled: false, port: DEFAULT_LAN_PORT };
+  readonly #name: string;
+  #setting: Setting;
   #server: LanServer | null = null;
   #error: LanError | null = null;
   #isStopped = false;
@@ -65,7 +72,10 @@ export class LanAccess {
 
   constructor(options: LanAccessOptions) {
     this.#options = options;
-    this.#path = join(options.directory, 'lan.json');
+    const { file, name } = LISTENERS[options.listener];
+    this.#path = join(options.directory, file);
+    this.#name = name;
+    this.#setting = { enabled: false, port: DEFAULT_LAN_PORTS[options.listener] };
   }
 
   /** A busy port must not keep the workstation from starting, so it is reported in the status instead. */
@@ -80,7 +90,7 @@ export class LanAccess {
     });
   }
 
-  readonly control: LanControl = (change) =>
+  readonly control = (change?: LanChange): Promise<LanResult> =>
     this.#enqueue(async (): Promise<LanResult> => {
       const error = change && (await this.#apply({ ...change, port: change.port ?? this.#setting.port }));
       return error ? { ok: false, error } : { ok: true, status: this.#status() };
@@ -139,10 +149,11 @@ export class LanAccess {
     this.#error = null;
     await previous?.close();
     const endpoint = next?.endpoint();
+    const certificate = endpoint?.fingerprint ? `; SHA-256 of the certificate: ${endpoint.fingerprint}` : '';
     this.#options.log.info(
       endpoint === undefined
-        ? 'LAN access is off.'
-        : `LAN access is on at ${endpoint.origins.join(', ')}; SHA-256 of the certificate: ${endpoint.fingerprint}.`,
+        ? `${this.#name} is off.`
+        : `${this.#name} is on at ${endpoint.origins.join(', ')}${certificate}.`,
     );
   }
 

@@ -29,6 +29,7 @@ import { createConcurrencyLimit } from '../http/concurrency-limit.ts';
 import { resolveMembership, type StartupMode } from '../config/startup-mode.ts';
 import type { LanAddress } from '../config/lan-address.ts';
 import { LanAccess, probeLanOverride, serverOffWarning } from './lan-http.ts';
+import { startIntegrationServer } from '../http/integrations/server.ts';
 import { startLanServer } from '../http/lan/server.ts';
 import { registerWorkstation } from '../platform/local-workstations.ts';
 import type { Address } from '../transport/types.ts';
@@ -156,16 +157,28 @@ export async function runNode(options: NodeOptions): Promise<RunningNode> {
     const { uiDirectory, build } = options;
     const serving = { workstation, auth, uiDirectory, build, imports, metrics, log };
     const lan = new LanAccess({
+      listener: 'tablets',
       directory,
       override: prepared.override,
       listen: (address) =>
         startLanServer({ ...serving, ...address, certificate: createSelfSignedSource(directory) }),
       log,
     });
+    const integrations = new LanAccess({
+      listener: 'integrations',
+      directory,
+      override: null,
+      listen: ({ port }) => startIntegrationServer({ auth, port, log }),
+      log,
+    });
     // The LAN server both serves the workstation and is controlled through it.
-    Object.assign(workstation, { lan: lan.control } satisfies Partial<Workstation>);
+    Object.assign(workstation, {
+      lan: (change, listener) => (listener === 'integrations' ? integrations : lan).control(change),
+    } satisfies Partial<Workstation>);
     cleanups.push(() => lan.stop());
     await lan.start();
+    cleanups.push(() => integrations.stop());
+    await integrations.start();
     const running = {
       workstation,
       windowSession: createWindowSession(auth, noAuth),

@@ -120,7 +120,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
   const restored = await restoreOrBootstrap(storage, bootstrap, joined !== null);
   const watchers = new Set<Watcher>();
   const healthListeners = new Set<(health: Health) => void>();
-  const handshakes = new Map<string, { http: Address | null }>();
+  const handshakes = new Map<string, { http: Address | null }>([[node, { http: options.http }]]);
   // A fatal error stops replay, so startup must stop waiting for it.
   let abortStartup: () => void = () => undefined;
   const failed = new Promise<void>((resolve) => {

@@ -7,6 +7,7 @@
  */
 import { z } from 'zod';
 import { Permission, Role } from '../domain/access/permissions.ts';
+import { Scope } from '../domain/access/schema.ts';
 import type { Refusal } from '../domain/results.ts';
 import { Id, requiredLine } from '../domain/text.ts';
 import { authErrors } from '../i18n/en/auth-errors.ts';
@@ -89,7 +90,16 @@ const Current = Attempt.optional().meta({
 export const PasswordChange = z.strictObject({ password: Password, current: Current });
 /** A null PIN removes it. In the app window, `current` may also be the current PIN. */
 export const PinChange = z.strictObject({ pin: Pin.nullable(), current: Current });
-export const NewToken = z.strictObject({ name: Name, scope: Role });
+export const NewToken = z
+  .strictObject({
+    name: Name,
+    scope: Scope,
+    printer: Id.optional().meta({ description: 'The printer whose filament use a Spoolman token reports.' }),
+  })
+  .refine(({ scope, printer }) => printer === undefined || scope === 'spoolman', {
+    path: ['printer'],
+    message: 'must go with the scope spoolman',
+  });
 
 export const AccessAction = z.discriminatedUnion('type', [
   NewUser.extend({ type: z.literal('createUser') }),
@@ -98,7 +108,7 @@ export const AccessAction = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('removeAllUsers') }),
   PasswordChange.extend({ type: z.literal('setPassword'), id: Id }),
   PinChange.extend({ type: z.literal('setPin'), id: Id }),
-  NewToken.extend({ type: z.literal('createToken') }),
+  NewToken.safeExtend({ type: z.literal('createToken') }),
   z.strictObject({ type: z.literal('revokeToken'), id: Id }),
 ]);
 export type AccessAction = z.infer<typeof AccessAction>;

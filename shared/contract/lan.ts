@@ -1,12 +1,22 @@
-/** LAN access: the HTTPS server through which tablets and other computers use one workstation. */
+/** LAN access: the servers through which other devices use one workstation. */
 import { z } from 'zod';
+import type { Integration } from '../domain/access/schema.ts';
 import { lanErrors } from '../i18n/en/lan-errors.ts';
 import type { Translator } from '../i18n/translator.ts';
 
 /** `GET` returns the `LanStatus`, and `PUT` takes a `LanChange`. Both need `access.manage`. */
 export const LAN_PATH = '/api/v2/lan';
 
-export const DEFAULT_LAN_PORT = 5443;
+/** `tablets` serves everything over HTTPS. `integrations` serves slicers and Spoolman clients over plain HTTP. */
+export const LanListener = z.enum(['tablets', 'integrations']);
+export type LanListener = z.infer<typeof LanListener>;
+
+export const LAN_PATHS = { tablets: LAN_PATH, integrations: `${LAN_PATH}/integrations` } as const;
+export const DEFAULT_LAN_PORTS = { tablets: 5443, integrations: 7912 } as const;
+
+/** The address to enter in a slicer or a Spoolman client. Moonraker cannot send a key, so it goes in the path. */
+export const integrationAddress = (origin: string, integration: Integration, token: string): string =>
+  integration === 'slicer' ? `${origin}/octoprint/` : `${origin}/spoolman/${token}`;
 
 /** How devices reach this workstation. */
 export const LanEndpoint = z.object({
@@ -14,9 +24,9 @@ export const LanEndpoint = z.object({
     .array(z.string())
     .min(1)
     .meta({ description: 'For example https://192.168.1.5:5443. The first is preferred.' }),
-  fingerprint: z
-    .string()
-    .meta({ description: "SHA-256 of the certificate, as browsers show it: 'AB:CD:…'." }),
+  fingerprint: z.string().meta({
+    description: "SHA-256 of the certificate, as browsers show it: 'AB:CD:…'. Empty for plain HTTP.",
+  }),
 });
 export type LanEndpoint = z.infer<typeof LanEndpoint>;
 

@@ -32,7 +32,7 @@ import type { PageActionId } from './actions.ts';
 import { DesktopParams, type DesktopStatus } from './desktop.ts';
 import { type ImportPreview, PlanParams, type SaveResult, SaveParams } from './files.ts';
 import type { Health } from './health.ts';
-import { LanChange, type LanResult } from './lan.ts';
+import { LanChange, LanListener, type LanResult } from './lan.ts';
 import { MembershipAction, type MembershipResult } from './membership.ts';
 import {
   ConnectionInput,
@@ -127,7 +127,7 @@ export const Requests = {
   /** Reads or changes local app settings. Desktop app only. */
   desktop: DesktopParams,
   /** Reads or changes this workstation's LAN access. Failures to listen are results. */
-  lan: z.object({ change: LanChange.optional() }),
+  lan: z.object({ change: LanChange.optional(), listener: LanListener.optional() }),
   /** Saves or removes a printer's connection. It is not a command, because it carries a secret. */
   setConnection: z.object({
     printer: Id,

@@ -5,7 +5,8 @@
 import { z } from 'zod';
 import { ENTITY_TABLES, SHAPES } from '../domain/entities.ts';
 import type * as model from '../domain/model.ts';
-import { Principal, Role } from '../domain/access/permissions.ts';
+import { Principal } from '../domain/access/permissions.ts';
+import { Scope } from '../domain/access/schema.ts';
 import { SPOOL_STATES } from '../domain/spools/warning.ts';
 
 const text = z.string();
@@ -38,7 +39,7 @@ export const Activity = z
     principal: Principal.optional().meta({
       description: 'Who was authenticated. Absent for the owner of a shop without people.',
     }),
-    role: Role.optional().meta({ description: 'The role that was granted to a person or token.' }),
+    role: Scope.optional().meta({ description: 'The role that was granted to a person or token.' }),
     undoes: text.nullable(),
     changes: z
       .array(z.object({ table: z.enum(ENTITY_TABLES), id: text, before: fields, after: fields }))

@@ -3,7 +3,8 @@ import type { Entities, EntityTable, TableName } from './entities.ts';
 import type { Job } from './jobs/schema.ts';
 import type { Print } from './prints/schema.ts';
 import type { Id } from './text.ts';
-import type { Principal, Role } from './access/permissions.ts';
+import type { Principal } from './access/permissions.ts';
+import type { Scope } from './access/schema.ts';
 
 export {
   type Change,
@@ -41,7 +42,7 @@ export type Activity = Readonly<{
   action: string;
   note: string;
   /** The role that an access event granted. */
-  role?: Role;
+  role?: Scope;
   /** The activity that this one undid. */
   undoes: Id | null;
   changes: readonly ActivityChange[];

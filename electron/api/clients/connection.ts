@@ -159,7 +159,7 @@ export function createClientConnection(
       else runRequest<'session'>(id, () => switchUser(params));
     },
     access: (id, { action }) => runRequest<'access'>(id, () => session.access(action)),
-    lan: (id, { change }) => runRequest<'lan'>(id, () => workstation().lan(change)),
+    lan: (id, { change, listener }) => runRequest<'lan'>(id, () => workstation().lan(change, listener)),
     setConnection: (id, { printer, connection, operator }) =>
       runRequest<'setConnection'>(id, () =>
         workstation().printers.setConnection(printer, connection, { operator }),

@@ -1,6 +1,6 @@
 /** Authentication for tests: in memory, with cheap hashes. */
 import type { AccessAction } from '../../../shared/contract/access.ts';
-import type { Role } from '../../../shared/domain/access/permissions.ts';
+import type { Role, Scope } from '../../../shared/domain/access/schema.ts';
 import type { WindowSession } from '../../api/client-session.ts';
 import type { Workstation } from '../../api/workstation-interface.ts';
 import { runAccessAction } from '../accounts.ts';
@@ -40,8 +40,8 @@ export async function asOwner(auth: Authenticator, action: AccessAction) {
 export const addPerson = async (auth: Authenticator, name: string, role: Role): Promise<string> =>
   (await asOwner(auth, { type: 'createUser', name, role, password: PASSWORD, pin: PIN })).id;
 
-export async function addToken(auth: Authenticator, scope: Role, name = 'Tablet') {
-  const { id, token = '' } = await asOwner(auth, { type: 'createToken', name, scope });
+export async function addToken(auth: Authenticator, scope: Scope, name = 'Tablet', printer?: string) {
+  const { id, token = '' } = await asOwner(auth, { type: 'createToken', name, scope, printer });
   const revoke = () => asOwner(auth, { type: 'revokeToken', id });
   return { id, token, bearer: { authorization: `Bearer ${token}` }, revoke };
 }

@@ -2,9 +2,17 @@
 import { Argument, type Command, Option } from 'commander';
 import { z } from 'zod';
 import { SignInLink } from '../../../shared/contract/access.ts';
-import { formatLanError, LAN_PATH, type LanChange, LanStatus } from '../../../shared/contract/lan.ts';
+import {
+  DEFAULT_LAN_PORTS,
+  formatLanError,
+  integrationAddress,
+  LAN_PATHS,
+  type LanChange,
+  type LanListener,
+  LanStatus,
+} from '../../../shared/contract/lan.ts';
 import { Token, User } from '../../../shared/contract/v2.ts';
-import { type Role, ROLES } from '../../../shared/domain/access/schema.ts';
+import { isIntegration, type Role, ROLES, Scope } from '../../../shared/domain/access/schema.ts';
 import { sameText } from '../../../shared/domain/text.ts';
 import { ENGLISH } from '../../../shared/i18n/translator.ts';
 import { integerParser } from '../../platform/flags.ts';
@@ -19,7 +27,8 @@ export function addAccessCommands(program: Command, context: CliContext): void {
   addOpenCommand(program, context);
   addUserCommands(program, context);
   addTokenCommands(program, context);
-  addLanCommands(program, context);
+  addLanCommands(program, context, 'tablets');
+  addLanCommands(program, context, 'integrations');
 }
 
 function addOpenCommand(program: Command, { client, openInBrowser, print }: CliContext): void {
@@ -153,16 +162,27 @@ function addTokenCommands(program: Command, context: CliContext): void {
     .command('add <name>')
     .description('Create a token and show it once.')
     .addOption(
-      new Option('--scope <role>', 'the role that the token acts in').choices(ROLES).makeOptionMandatory(),
+      new Option('--scope <scope>', 'the role that the token acts in, or the only API that it opens')
+        .choices(Scope.options)
+        .makeOptionMandatory(),
     )
-    .action(async (name: string, { scope }: { scope: Role }) => {
+    .option('--printer <id>', 'the printer whose filament use a Spoolman token reports')
+    .action(async (name: string, { scope, printer }: { scope: Scope; printer?: string }) => {
       // Read first: a failure afterwards would lose the token.
-      const { endpoint } = await client().read(LAN_PATH, LanStatus);
-      const { id, token = '' } = await tokens.change('POST', [], { name, scope });
-      const url = endpoint && `${endpoint.origins[0] ?? ''}/#token=${token}`;
+      const { endpoint } = await client().read(
+        LAN_PATHS[isIntegration(scope) ? 'integrations' : 'tablets'],
+        LanStatus,
+      );
+      const { id, token = '' } = await tokens.change('POST', [], { name, scope, printer });
+      const origin = endpoint?.origins[0] ?? null;
+      const url =
+        origin &&
+        (isIntegration(scope) ? integrationAddress(origin, scope, token) : `${origin}/#token=${token}`);
       const section = (title: string, value = '') => `${escapeText(title)}\n\n  ${escapeText(value)}\n`;
       const sections = [section(`Created the ${scope} token ${name}. It is shown only once:`, token)];
-      if (url !== null) {
+      if (url !== null && isIntegration(scope))
+        sections.push(section('Enter this address in the program:', url));
+      else if (url !== null) {
         sections.push(
           section('To pair a tablet, open this link on it:', url),
           section(
@@ -185,23 +205,35 @@ function addTokenCommands(program: Command, context: CliContext): void {
     });
 }
 
-function addLanCommands(program: Command, { client, print }: CliContext): void {
-  const show = (status: LanStatus) => print(status, formatLan(status));
+const LAN_COMMANDS = {
+  tablets: { name: 'lan', title: 'LAN access', clients: 'other devices', protocol: 'HTTPS' },
+  integrations: {
+    name: 'integrations',
+    title: 'Network access',
+    clients: 'slicers and Spoolman clients',
+    protocol: 'plain HTTP',
+  },
+} as const;
+
+function addLanCommands(program: Command, { client, print }: CliContext, listener: LanListener): void {
+  const { name, clients, protocol } = LAN_COMMANDS[listener];
+  const path = LAN_PATHS[listener];
+  const show = (status: LanStatus) => print(status, formatLan(status, listener));
   const change = async (body: LanChange) => {
-    const hint = 'Check with "printraft lan".';
-    show(await client().writeWithoutRetry({ method: 'PUT', path: LAN_PATH, body, schema: LanStatus, hint }));
+    const hint = `Check with "printraft ${name}".`;
+    show(await client().writeWithoutRetry({ method: 'PUT', path, body, schema: LanStatus, hint }));
   };
   const command = program
-    .command('lan')
-    .description('Show or change whether other devices can reach this workstation.')
-    .action(async () => show(await client().read(LAN_PATH, LanStatus)));
+    .command(name)
+    .description(`Show or change whether ${clients} can reach this workstation.`)
+    .action(async () => show(await client().read(path, LanStatus)));
 
   command
     .command('on')
-    .description('Serve HTTPS to the local network, now and after restarts.')
+    .description(`Serve ${protocol} to the local network, now and after restarts.`)
     .option(
       '--port <port>',
-      'port to listen on (default: the last one, or 5443)',
+      `port to listen on (default: the last one, or ${DEFAULT_LAN_PORTS[listener]})`,
       integerParser('--port', 1, 65_535),
     )
     .action(({ port }: { port?: number }) => change({ enabled: true, port }));
@@ -212,11 +244,12 @@ function addLanCommands(program: Command, { client, print }: CliContext): void {
     .action(() => change({ enabled: false }));
 }
 
-function formatLan({ endpoint, error }: LanStatus): string {
-  if (error !== null) return `LAN access is not working. ${formatLanError(ENGLISH, error)}\n`;
-  if (endpoint === null) return 'LAN access is off. To turn it on, run "printraft lan on".\n';
-  return `LAN access is on.
+function formatLan({ endpoint, error }: LanStatus, listener: LanListener): string {
+  const { name, title } = LAN_COMMANDS[listener];
+  if (error !== null) return `${title} is not working. ${formatLanError(ENGLISH, error)}\n`;
+  if (endpoint === null) return `${title} is off. To turn it on, run "printraft ${name} on".\n`;
+  const certificate = endpoint.fingerprint && `Certificate SHA-256: ${escapeText(endpoint.fingerprint)}\n`;
+  return `${title} is on.
 Address: ${escapeText(endpoint.origins.join(', '))}
-Certificate SHA-256: ${escapeText(endpoint.fingerprint)}
-`;
+${certificate}`;
 }

@@ -144,7 +144,7 @@ export async function startLanServer(options: LanOptions): Promise<LanServer> {
 }
 
 /** A null host listens dual-stack, falling back to IPv4 if IPv6 is unavailable. */
-async function listenOn(app: FastifyInstance, host: string | null, port: number): Promise<void> {
+export async function listenOn(app: FastifyInstance, host: string | null, port: number): Promise<void> {
   try {
     await app.listen({ host: host ?? '::', port, backlog: MAX_CONNECTIONS });
   } catch (error) {
@@ -185,7 +185,7 @@ function describeEndpoint(
   return { origins, fingerprint: fingerprintOf(certificate) };
 }
 
-const formatHost = (host: string): string =>
+export const formatHost = (host: string): string =>
   host.includes(':') && !host.startsWith('[') ? `[${host}]` : host;
 
 /** Even an admin must be at a workstation to admit another, because a member receives the shop's keys. */

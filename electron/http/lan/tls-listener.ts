@@ -52,9 +52,36 @@ export type TlsGuard = Readonly<{
 export function installTlsGuard(server: Server, limits: ListenerLimits = LIMITS): TlsGuard {
   const tlsListeners = server.listeners('connection') as ((this: Server, socket: Duplex) => void)[];
   server.removeAllListeners('connection');
+  const limiter = createStreamLimiter(server, new TokenBuckets(limits.unauthenticated));
+  const destroyAll = limitConnections(server, limits, (socket, name) => {
+    const timer = setTimeout(() => socket.destroy(), limits.firstByteTimeoutMs);
+    socket.once('close', () => clearTimeout(timer));
+    socket.once('readable', () => {
+      clearTimeout(timer);
+      const first = socket.read() as Buffer | null;
+      if (first === null) socket.destroy();
+      else if (first[0] === HANDSHAKE) {
+        // Put the bytes back for TLS to read.
+        socket.unshift(first);
+        const stream = limiter.of(socket, name);
+        for (const listener of tlsListeners) listener.call(server, stream);
+      } else {
+        const message = 'This port accepts HTTPS only. Use an https:// URL.';
+        socket.end(rawErrorResponse(400, message), () => socket.destroy());
+      }
+    });
+  });
+  return { trust: limiter.trust, destroyAll };
+}
+
+/** Drops the connections that exceed their network's limits. Returns a function that destroys all the others. */
+export function limitConnections(
+  server: Server,
+  limits: ListenerLimits,
+  onAdmitted?: (socket: Socket, network: string) => void,
+): () => void {
   const networks = new Map<string, Network>();
   const sockets = new Set<Socket>();
-  const limiter = createStreamLimiter(server, new TokenBuckets(limits.unauthenticated));
 
   const admit = (name: string): Network | null => {
     const now = performance.now();
@@ -87,29 +114,11 @@ export function installTlsGuard(server: Server, limits: ListenerLimits = LIMITS)
       network.open -= 1;
       sockets.delete(socket);
     });
-    const timer = setTimeout(() => socket.destroy(), limits.firstByteTimeoutMs);
-    socket.once('close', () => clearTimeout(timer));
-    socket.once('readable', () => {
-      clearTimeout(timer);
-      const first = socket.read() as Buffer | null;
-      if (first === null) socket.destroy();
-      else if (first[0] === HANDSHAKE) {
-        // Put the bytes back for TLS to read.
-        socket.unshift(first);
-        const stream = limiter.of(socket, name);
-        for (const listener of tlsListeners) listener.call(server, stream);
-      } else {
-        const message = 'This port accepts HTTPS only. Use an https:// URL.';
-        socket.end(rawErrorResponse(400, message), () => socket.destroy());
-      }
-    });
+    onAdmitted?.(socket, name);
   });
 
-  return {
-    trust: limiter.trust,
-    destroyAll: () => {
-      for (const socket of sockets) socket.destroy();
-    },
+  return () => {
+    for (const socket of sockets) socket.destroy();
   };
 }
 

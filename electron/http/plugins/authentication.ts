@@ -22,8 +22,9 @@ declare module 'fastify' {
   interface FastifyContextConfig {
     /**
      * `public` needs no credential, and `loopback` none on loopback. Nor does `v1`, unless the shop has turned that off.
+     * An `integration` route checks its own kind of credential.
      */
-    access?: 'public' | 'loopback' | 'v1';
+    access?: 'public' | 'loopback' | 'v1' | 'integration';
     /** Checked before the body is read. Defaults to `shop.view`; commands are checked when they are executed. */
     permission?: Permission;
   }
@@ -106,7 +107,8 @@ export async function registerAuthentication(
   app.decorateRequest('workstation');
   app.addHook('onRequest', async (request, reply) => {
     const access = accessOf(request);
-    if (access === 'public' || (access === 'loopback' && listener === 'loopback')) return;
+    if (access === 'public' || access === 'integration' || (access === 'loopback' && listener === 'loopback'))
+      return;
     if (
       access === 'v1' &&
       listener === 'loopback' &&
@@ -170,7 +172,7 @@ const isRead = ({ method, headers }: IncomingMessage): boolean =>
   (method === 'GET' || method === 'HEAD') && headers.upgrade === undefined;
 
 /** Ends streams and transfers. A write that has fully arrived is still answered: it may be the revocation itself. */
-function abortWhenRevoked(auth: Authenticator, caller: Caller, response: ServerResponse): void {
+export function abortWhenRevoked(auth: Authenticator, caller: Caller, response: ServerResponse): void {
   const { req: request } = response;
   const unwatch = auth.watch(() => {
     const isAwaitingResult = request.method !== 'GET' && request.complete;

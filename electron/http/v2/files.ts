@@ -16,10 +16,10 @@ import { locationOf } from './collections.ts';
 import { Binary, IdParams, mediaResponse, OperatorHeaders, problems } from './schemas.ts';
 
 /** Per server. Each upload holds a buffer and an open file. */
-const MAX_UPLOADS = 64;
+export const MAX_UPLOADS = 64;
 const BYTES = 'application/octet-stream';
 
-const STATUS: Readonly<Record<LibraryErrorCode, number>> = {
+export const LIBRARY_STATUS: Readonly<Record<LibraryErrorCode, number>> = {
   badFileName: 400,
   uploadInterrupted: 400,
   fileNotFound: 404,
@@ -43,7 +43,7 @@ export function registerFiles(app: ZodApp): void {
       if (!(error instanceof LibraryError)) throw error;
       const { code, message } = error;
       throw new HttpError(
-        STATUS[code],
+        LIBRARY_STATUS[code],
         message,
         code === 'fileTooLarge' ? { connection: 'close' } : {},
         code,

@@ -10,7 +10,7 @@ import { CreateToken } from './token-dialog.tsx';
 
 /** The API tokens, including those of tablets, and the switch for the original API. */
 export function TokenSettings() {
-  const { t, dateAndTime } = useTranslator();
+  const { t, dateAndTime, printerName } = useTranslator();
   const tokens = useReplica(({ tables }) => tables.tokens);
   const [creating, setCreating] = useState(false);
   const [revoking, setRevoking] = useState<Token | null>(null);
@@ -29,7 +29,12 @@ export function TokenSettings() {
             <p className="settings-text">
               <span className="settings-name">{token.name}</span>
               <span className="muted">
-                {[t(`kinds.role.${token.scope}`), dateAndTime(token.createdAt), token.createdBy]
+                {[
+                  t(`kinds.role.${token.scope}`),
+                  token.printer && printerName(token.printer),
+                  dateAndTime(token.createdAt),
+                  token.createdBy,
+                ]
                   .filter(Boolean)
                   .join(' · ')}
               </span>

@@ -12,6 +12,7 @@ import { NotificationSettings, StartAtLoginSetting } from './app-settings.tsx';
 import { OperatorSettings } from './operator-settings.tsx';
 import { ShopSettings } from './shop-settings.tsx';
 import { useAllows, useHasPeople } from '../../store/access/auth-store.ts';
+import { IntegrationSettings } from '../access/integration-settings.tsx';
 import { PeopleSettings } from '../access/people-settings.tsx';
 import { TabletSettings } from '../access/tablet-settings.tsx';
 import { TokenSettings } from '../access/token-settings.tsx';
@@ -38,6 +39,7 @@ export function SettingsScreen() {
           <>
             <PeopleSettings />
             <TabletSettings />
+            <IntegrationSettings />
             <TokenSettings />
           </>
         )}

@@ -16,7 +16,12 @@ import { errorToOutcome } from '../commands/command-client.ts';
 import { formatOutcome } from '../commands/format-outcome.ts';
 import { useLanguage } from '../preferences/language-store.ts';
 import { acceptSession, endSession, useAuth } from './auth-store.ts';
-import { formatLanError, type LanChange, type LanStatus } from '../../../shared/contract/lan.ts';
+import {
+  formatLanError,
+  type LanChange,
+  type LanListener,
+  type LanStatus,
+} from '../../../shared/contract/lan.ts';
 
 /** A result, or the reason for a failure in the user's language. */
 export type Answer<T = unknown> = (Readonly<{ ok: true }> & T) | Readonly<{ ok: false; message: string }>;
@@ -29,7 +34,7 @@ export type AccessClient = Readonly<{
   signOut: () => Promise<Answer>;
   manage: (action: AccessAction) => Promise<Answer<Readonly<{ token?: string }>>>;
   /** Changes or reads this workstation's LAN access. */
-  lan: (change?: LanChange) => Promise<Answer<Readonly<{ status: LanStatus }>>>;
+  lan: (change?: LanChange, listener?: LanListener) => Promise<Answer<Readonly<{ status: LanStatus }>>>;
 }>;
 
 const translator = (): Translator => useLanguage.getState().translator;
@@ -76,9 +81,9 @@ export function createAccessClient(transport: Pick<Transport, 'request'>, inApp:
           'refusal' in result ? formatRefusal(translator(), result.refusal) : formatFailure(result),
         );
       }, requestFailed),
-    lan: (change) =>
+    lan: (change, listener) =>
       transport
-        .request('lan', { change })
+        .request('lan', { change, listener })
         .then(
           (result) => (result.ok ? result : failed(formatLanError(translator(), result.error))),
           requestFailed,

@@ -1,6 +1,6 @@
 import type { Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
-import type { Role } from './schema.ts';
+import type { Scope } from './schema.ts';
 
 /**
  * Logs a change of access. The activity lists no changed records, so it holds no hashes and cannot be undone.
@@ -12,7 +12,7 @@ export function logAccessEvent(
   { at, actor }: Meta,
   action: string,
   note = '',
-  role?: Role,
+  role?: Scope,
 ): void {
   const id = String(draft.archiveLength('activity') + 1);
   draft.appendToArchive({

@@ -1,10 +1,10 @@
 /** The commands for people and API tokens. They are internal, because only a workstation may supply a hash. */
 import { z } from 'zod';
 import { createSchema, editSchema, newRecord, omitUndefined } from '../fields.ts';
-import { accept, ById, command, forbidden, NO_PARAMS, refuse } from '../handler.ts';
+import { accept, ById, command, forbidden, NO_PARAMS, notFound, refuse } from '../handler.ts';
 import type { CommandResult } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
-import { byId, type Id, sameText } from '../text.ts';
+import { byId, Id, sameText } from '../text.ts';
 import { logAccessEvent } from './events.ts';
 import { can, OWNER, principalId } from './permissions.ts';
 import { credentialFields, Hash, tokenFields, type User, userFields } from './schema.ts';
@@ -105,10 +105,11 @@ export const removeAllUsers = command('access.disable', z.object({}), (draft, _b
 
 export const createToken = command(
   'access.manage',
-  createSchema(tokenFields).omit({ id: true }).extend({ tokenHash: Hash }),
-  (draft, { name, scope, tokenHash }, meta) => {
+  createSchema(tokenFields).omit({ id: true }).extend({ tokenHash: Hash, printer: Id.optional() }),
+  (draft, { name, scope, tokenHash, printer = null }, meta) => {
+    if (printer !== null && !draft.get('printers', printer)) return notFound('printers', printer);
     const id = draft.newId('tokens');
-    draft.put('tokens', { id, name, scope, createdAt: meta.at, createdBy: meta.actor.operator });
+    draft.put('tokens', { id, name, scope, printer, createdAt: meta.at, createdBy: meta.actor.operator });
     draft.put('credentials', newRecord(credentialFields, { id, tokenHash }));
     logAccessEvent(draft, meta, 'token.create', name, scope);
     return accept(id);

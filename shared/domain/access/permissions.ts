@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { type Settings, settingsOf } from '../settings/schema.ts';
 import { Id } from '../text.ts';
-import type { Role, Token, User } from './schema.ts';
+import { isIntegration, type Role, type Scope, type Token, type User } from './schema.ts';
 
 export { Role, ROLES } from './schema.ts';
 
@@ -55,6 +55,13 @@ export const ROLE_PERMISSIONS: Readonly<Record<Role, readonly Permission[]>> = {
   viewer: VIEWER,
 };
 
+/** The authenticator also confines an integration's token to that API. */
+const SCOPE_PERMISSIONS: Readonly<Record<Scope, readonly Permission[]>> = {
+  ...ROLE_PERMISSIONS,
+  slicer: ['shop.view', 'files.upload', 'jobs.submit'],
+  spoolman: ['shop.view', 'filament.manage'],
+};
+
 const via = z.literal('v1').optional();
 
 /**
@@ -93,10 +100,16 @@ export type AccessTables = Readonly<{
 export const hasPeople = (shop: Pick<AccessTables, 'users'>): boolean => shop.users.size > 0;
 
 /** Null for a removed person, a revoked token and the v1 client. */
-export function roleOf(shop: AccessTables, principal: Principal): Role | null {
+export function scopeOf(shop: AccessTables, principal: Principal): Scope | null {
   if (principal.kind === 'user') return shop.users.get(principal.id)?.role ?? null;
   if (principal.kind === 'token') return shop.tokens.get(principal.id)?.scope ?? null;
   return principal.kind === 'owner' ? 'admin' : null;
+}
+
+/** Like `scopeOf`, but also null for an integration's token. */
+export function roleOf(shop: AccessTables, principal: Principal): Role | null {
+  const scope = scopeOf(shop, principal);
+  return scope === null || isIntegration(scope) ? null : scope;
 }
 
 /** The name of a person or token, and otherwise empty. */
@@ -113,8 +126,8 @@ const V1: readonly Permission[] = ['shop.view'];
 export function permissionsOf(shop: AccessTables, principal: Principal): readonly Permission[] {
   if (principal.kind === 'owner') return PERMISSIONS;
   if (principal.kind === 'v1') return settingsOf(shop).v1Enabled ? V1 : NONE;
-  const role = roleOf(shop, principal);
-  return role === null ? NONE : ROLE_PERMISSIONS[role];
+  const scope = scopeOf(shop, principal);
+  return scope === null ? NONE : SCOPE_PERMISSIONS[scope];
 }
 
 export const can = (shop: AccessTables, principal: Principal, permission: Permission): boolean =>

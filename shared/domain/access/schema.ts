@@ -9,6 +9,16 @@ export const ROLES = ['admin', 'operator', 'submitter', 'viewer'] as const;
 export const Role = z.enum(ROLES);
 export type Role = z.infer<typeof Role>;
 
+/** The APIs that PrintRaft imitates for other programs. A token with one of these scopes opens nothing else. */
+export const INTEGRATIONS = ['slicer', 'spoolman'] as const;
+export type Integration = (typeof INTEGRATIONS)[number];
+
+export const Scope = z.enum([...ROLES, ...INTEGRATIONS]);
+export type Scope = z.infer<typeof Scope>;
+
+export const isIntegration = (scope: Scope): scope is Integration =>
+  INTEGRATIONS.some((one) => one === scope);
+
 export const userFields = {
   id: managed(z.string()),
   name: input(requiredLine(80), { description: 'Also the sign-in name. Unique, ignoring case.' }),
@@ -23,7 +33,10 @@ export type User = RecordOf<typeof userFields>;
 export const tokenFields = {
   id: managed(z.string()),
   name: input(requiredLine(80)),
-  scope: input(Role, { description: 'The role that the token acts in.' }),
+  scope: input(Scope, { description: 'The role that the token acts in, or the only API that it opens.' }),
+  printer: managed(z.string().nullable().default(null), {
+    description: 'The printer whose filament use a Spoolman token reports.',
+  }),
   createdAt: managed(z.number(), { unit: 'epochMs' }),
   createdBy: managed(z.string(), { description: "The creator's name. Empty for the owner." }),
 };

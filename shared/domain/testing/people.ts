@@ -1,9 +1,9 @@
-import type { Role } from '../access/schema.ts';
+import type { Role, Scope } from '../access/schema.ts';
 
 export const user = (name: string, role: Role) =>
   ({ type: 'user.create', name, role, passwordHash: 'password-hash', pinHash: null }) as const;
 
-export const token = (name: string, scope: Role) =>
+export const token = (name: string, scope: Scope) =>
   ({ type: 'token.create', name, scope, tokenHash: 'token-hash' }) as const;
 
 /** Creates the four people below, in a shop that has had none. */

@@ -45,6 +45,13 @@ export const kinds: Translation<typeof english> = {
     print: 'welcher Druck',
     tool: 'welches Material',
   },
-  role: { admin: 'Admin', operator: 'Bediener', submitter: 'Auftraggeber', viewer: 'Betrachter' },
+  role: {
+    admin: 'Admin',
+    operator: 'Bediener',
+    submitter: 'Auftraggeber',
+    viewer: 'Betrachter',
+    slicer: 'Slicer',
+    spoolman: 'Spoolman',
+  },
   status: { Queued: 'wartend', Running: 'im Druck', Done: 'fertig', Cancelled: 'abgebrochen' },
 };

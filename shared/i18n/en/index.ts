@@ -10,6 +10,7 @@ import { files } from './files.ts';
 import { forms } from './forms.ts';
 import { health } from './health.ts';
 import { imports } from './imports.ts';
+import { integrations } from './integrations.ts';
 import { jobFiles } from './job-files.ts';
 import { jobs } from './jobs.ts';
 import { materials } from './materials.ts';
@@ -43,6 +44,7 @@ export const en = {
   forms,
   health,
   imports,
+  integrations,
   jobFiles,
   jobs,
   materials,

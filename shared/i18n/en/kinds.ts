@@ -43,6 +43,13 @@ export const kinds = {
   another: { printer: 'a different printer', spool: 'a different spool' },
   /** In a prompt to choose one. */
   which: { printer: 'which printer', spool: 'which spool', print: 'which print', tool: 'which material' },
-  role: { admin: 'Admin', operator: 'Operator', submitter: 'Submitter', viewer: 'Viewer' },
+  role: {
+    admin: 'Admin',
+    operator: 'Operator',
+    submitter: 'Submitter',
+    viewer: 'Viewer',
+    slicer: 'Slicer',
+    spoolman: 'Spoolman',
+  },
   status: { Queued: 'queued', Running: 'printing', Done: 'done', Cancelled: 'cancelled' },
 } as const;

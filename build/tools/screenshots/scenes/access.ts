@@ -22,6 +22,7 @@ export async function addPeople(origin: string): Promise<void> {
   for (const [name, role] of Object.entries(PEOPLE))
     await send('POST', 'users', { name, role, password: PASSWORD, pin: '2468' });
   await send('PUT', 'lan', { enabled: true, port: (await freePorts(1))[0] });
+  await send('PUT', 'lan/integrations', { enabled: true, port: (await freePorts(1))[0] });
   const { token } = await send('POST', 'tokens', { name: 'Classroom iPad', scope: 'submitter' });
   await seedAsOwner(origin, [{ type: 'settings.edit', approvalRequired: true }]);
   const jobs = ['rocket', 'dragon'].map(
@@ -107,6 +108,9 @@ export const ACCESS: readonly Scene[] = [
   { name: 'access-port', ...SETTINGS, act: press('Change port') },
   { name: 'access-token', ...SETTINGS, ...createToken('New token', 'Create token') },
   { name: 'access-pair', ...SETTINGS, ...createToken('Pair a tablet', 'Show QR code') },
+  { name: 'access-slicer', ...SETTINGS, ...createToken('Connect a slicer', 'Show address and key') },
+  { name: 'access-spoolman-form', ...SETTINGS, act: press('Connect a Spoolman client') },
+  { name: 'access-spoolman', ...SETTINGS, ...createToken('Connect a Spoolman client', 'Show address') },
   { name: 'access-user-menu', ...SETTINGS, act: openUserMenu },
   {
     name: 'access-change-pin',

@@ -1,0 +1,165 @@
+import { readFileSync } from 'node:fs';
+import { request } from 'node:http';
+import { describe, expect, it } from 'vitest';
+import { SESSION_PATH } from '../../../shared/contract/access.ts';
+import { addToken, OWNER_TOKEN } from '../../auth/testing/sessions.ts';
+import { gcode } from '../../library/testing/gcode.ts';
+import { samplePath } from '../../slicer/testing/files.ts';
+import { listDirectory } from '../../storage/files.ts';
+import { call } from '../../test/support/http.ts';
+import { readRecording, serveIntegrations } from './testing/serve.ts';
+
+const sample = (name: string) => readFileSync(samplePath(name));
+const BRACKET = sample('corner-bracket.gcode');
+const PRINT = { print: 'true' };
+
+async function serve() {
+  const served = await serveIntegrations();
+  const { token } = await addToken(served.auth, 'slicer', 'Laptop');
+  const headers = { 'x-api-key': token };
+  const uploadUrl = `${served.lanUrl}/octoprint/api/files/local`;
+  const upload = (name: string, bytes: Buffer<ArrayBuffer>, fields: Record<string, string> = {}) => {
+    const body = new FormData();
+    body.set('file', new Blob([bytes]), name);
+    for (const [field, value] of Object.entries(fields)) body.set(field, value);
+    return fetch(uploadUrl, { method: 'POST', headers, body });
+  };
+  return { ...served, headers, uploadUrl, upload, jobs: () => [...served.solo.shop.jobs.values()] };
+}
+
+describe('sending from a slicer', () => {
+  it('queues a job for the recorded requests of PrusaSlicer', async () => {
+    const { lanUrl, headers, jobs } = await serve();
+    for (const { request, status, body } of readRecording('prusaslicer-2.5-upload')) {
+      if (request === undefined) continue;
+      const response = await fetch(lanUrl + request.path.replace('/shop', '/octoprint'), {
+        method: request.method,
+        headers: { ...headers, 'content-type': request.headers['content-type'] ?? '' },
+        body: request.raw?.replace('<G-code>', () => BRACKET.toString()),
+      });
+      expect([response.status, await response.json()]).toMatchObject([status, body]);
+    }
+    expect(jobs()).toMatchObject([
+      { file: 'Wurfel 1.gcode', status: 'Queued', approval: null, recordOnly: false },
+    ]);
+  });
+
+  it('only stores an upload, and queues a job for each print, subject to approval', async () => {
+    const { solo, upload, jobs } = await serve();
+    await upload('Würfel.gcode', BRACKET, { print: 'false' });
+    expect([[...solo.shop.files.values()], jobs()]).toMatchObject([[{ name: 'Würfel.gcode' }], []]);
+    await upload('Würfel.gcode', BRACKET, PRINT);
+    await solo.execute({ type: 'settings.edit', approvalRequired: true });
+    await upload('Würfel.gcode', BRACKET, PRINT);
+    expect(jobs()).toMatchObject([{ approval: null }, { approval: 'pending' }]);
+  });
+
+  it('queues the plate that OrcaSlicer names', async () => {
+    const { upload, jobs } = await serve();
+    const send = (plateindex: string) =>
+      upload('box.gcode.3mf', sample('parts-box.gcode.3mf'), { ...PRINT, plateindex });
+    await send('2');
+    expect(await (await send('9')).text()).toContain('has no such plate');
+    expect((await send('x')).status).toBe(422);
+    expect(jobs()).toMatchObject([{ plateIndex: 2 }]);
+  });
+
+  it.each(['true', 'false'])(
+    'queues one job when Cura uploads with print=%s and then selects',
+    async (print) => {
+      const { upload, headers, jobs } = await serve();
+      const uploaded = await upload('pen cup.ufp', sample('pen-cup.ufp'), { print });
+      const selected = await fetch(uploaded.headers.get('location')!.replace(/ufp$/, 'gcode'), {
+        method: 'POST',
+        headers: { ...headers, 'content-type': 'application/json' },
+        body: '{"command":"select","print":true}',
+      });
+      expect([selected.status, jobs().length]).toEqual([204, 1]);
+    },
+  );
+
+  it('takes a missing material from the file name', async () => {
+    const { upload, jobs } = await serve();
+    const bytes = Buffer.concat([
+      Buffer.from(';FLAVOR:Marlin\n;TIME:60\n;Filament used: 1m\n;Generated with Cura_SteamEngine 5.7.0\n'),
+      gcode('a'),
+      Buffer.from(';End of Gcode\n'),
+    ]);
+    expect(await (await upload('PC plate.gcode', bytes, PRINT)).text()).toMatch(
+      /^(?=.*Add the material).{1,100}$/,
+    );
+    await upload('plate_petg.gcode', bytes, PRINT);
+    await upload('bracket_HIPS.gcode', BRACKET, PRINT);
+    expect(jobs().map(({ material }) => material)).toEqual(['PETG', expect.not.stringContaining('HIPS')]);
+  });
+
+  it('refuses with a sentence in plain text', async () => {
+    const { solo, upload, uploadUrl, headers } = await serve();
+    const post = (type: string, body: string) =>
+      fetch(uploadUrl, { method: 'POST', headers: { ...headers, 'content-type': type }, body });
+    const form = 'multipart/form-data; boundary=b';
+    const responses = [
+      await upload('a.gcode', Buffer.alloc(0)),
+      await upload('a'.repeat(300), gcode('large', 3_000_000)),
+      await post('application/json', '{}'),
+      await post(form, ''),
+      await post(form, '--b--\r\n'),
+      await post(
+        form,
+        `--b\r\nContent-Disposition: form-data; name="file"; filename="a.gcode"\r\n\r\n${gcode('cut').toString()}`,
+      ),
+    ];
+    solo.setMode('readingOnly');
+    responses.push(await upload('a.gcode', BRACKET, PRINT));
+    expect(responses.map(({ status }) => status)).toEqual([422, 400, 400, 400, 400, 400, 503]);
+    for (const response of responses)
+      expect([response.headers.get('content-type'), await response.text()]).toEqual([
+        'text/plain',
+        expect.stringMatching(/^[A-Z].+\.$/),
+      ]);
+    expect(solo.shop.files.size).toBe(0);
+  });
+
+  it('keeps nothing of a cancelled upload', async () => {
+    const { solo, uploadUrl, headers } = await serve();
+    const sending = request(uploadUrl, {
+      method: 'POST',
+      headers: { ...headers, 'content-type': 'multipart/form-data; boundary=b' },
+    });
+    sending.on('error', () => undefined);
+    sending.write(
+      `--b\r\nContent-Disposition: form-data; name="file"; filename="a.gcode"\r\n\r\n${BRACKET.toString()}`,
+    );
+    const stored = () => expect.poll(() => listDirectory(solo.filesDirectory), { timeout: 10_000 });
+    await stored().toHaveLength(1);
+    sending.destroy();
+    await stored().toEqual([]);
+  });
+});
+
+describe('access', () => {
+  const version = async (origin: string, key: string) =>
+    (await fetch(`${origin}/octoprint/api/version`, { headers: { 'x-api-key': key } })).status;
+
+  it.each(['slicer', 'spoolman'] as const)('lets a %s token open nothing else', async (scope) => {
+    const served = await serveIntegrations();
+    const { token, bearer } = await addToken(served.auth, scope);
+    for (const path of ['/api/v2/jobs', '/api/v1/printers'])
+      expect((await call(served, 'GET', path, undefined, bearer)).status).toBe(401);
+    expect((await call(served, 'POST', SESSION_PATH, { method: 'token', token })).status).toBe(401);
+    expect(await version(served.url, token)).toBe(scope === 'slicer' ? 200 : 401);
+  });
+
+  it('serves the network only these APIs and their own tokens, even with --no-auth', async () => {
+    const { url, lanUrl, auth } = await serveIntegrations(true);
+    const [admin, slicer] = [await addToken(auth, 'admin'), await addToken(auth, 'slicer')];
+    expect([await version(url, 'any'), await version(lanUrl, slicer.token)]).toEqual([200, 200]);
+    await slicer.revoke();
+    for (const key of ['any', OWNER_TOKEN, admin.token, slicer.token])
+      expect(await version(lanUrl, key)).toBe(401);
+    for (const path of ['/', '/api/v2/jobs', '/api/v1/printers', '/metrics']) {
+      const { status, headers } = await fetch(lanUrl + path, { headers: admin.bearer });
+      expect([status, headers.get('connection')]).toEqual([404, 'close']);
+    }
+  });
+});
