@@ -8,17 +8,17 @@ import { z } from 'zod';
 import type { Upload } from './driver.ts';
 import { HttpClient } from './http.ts';
 
-function clientOf(url: string) {
+function clientOf(url: string, timeoutMs?: number) {
   const lifetime = new AbortController();
   onTestFinished(() => lifetime.abort());
-  return new HttpClient({ url, secret: 's3cret', loopbackOnly: true, signal: lifetime.signal });
+  return new HttpClient({ url, secret: 's3cret', loopbackOnly: true, signal: lifetime.signal, timeoutMs });
 }
 
-async function serve(listener: RequestListener) {
+async function serve(listener: RequestListener, timeoutMs?: number) {
   const server = createServer(listener).listen(0, '127.0.0.1');
   await once(server, 'listening');
   onTestFinished(() => server.close().closeAllConnections());
-  return clientOf(`http://localhost:${(server.address() as AddressInfo).port}/prefix/`);
+  return clientOf(`http://localhost:${(server.address() as AddressInfo).port}/prefix/`, timeoutMs);
 }
 
 const upload = (source: Readable, sizeBytes: number, signal = new AbortController().signal): Upload => ({
@@ -95,6 +95,15 @@ describe('HttpClient', () => {
       http.request('PUT', '/', { file: upload(source, 1e10), timeoutMs: 50 }),
     ).rejects.toMatchObject({ code: 'timeout' });
     await expect.poll(() => source.destroyed).toBe(true);
+  });
+
+  it('waits while a slow printer reads an upload from the socket buffers', async () => {
+    const http = await serve(
+      (request, response) => request.resume().on('end', () => setTimeout(() => response.end(), 700)),
+      100,
+    );
+    const file = upload(Readable.from([Buffer.alloc(4e6)]), 4e6);
+    expect(await http.request('PUT', '/', { file })).toMatchObject({ status: 200 });
   });
 
   it('closes a file that opens after the upload was aborted', async () => {

@@ -11,8 +11,13 @@ import { type ConnectOptions, DriverError, type Upload } from './driver.ts';
 
 export const DEFAULT_TIMEOUT_MS = 10_000;
 const DEFAULT_MAX_BYTES = 1024 * 1024;
+const MAX_BUFFERED_BYTES = 4 * 1024 * 1024;
+/** About 20 kB/s: a Prusa printer on weak Wi-Fi. */
+const MIN_BYTES_PER_TIMEOUT = 200_000;
+
 /** An upload may stall for this many timeouts, because socket buffers hide a slow printer's progress. */
-const UPLOAD_STALL_FACTOR = 6;
+const stallFactor = ({ sizeBytes }: Upload) =>
+  6 + Math.min(sizeBytes, MAX_BUFFERED_BYTES) / MIN_BYTES_PER_TIMEOUT;
 
 type Fields = Readonly<Record<string, string>>;
 export type HttpOptions = Pick<ConnectOptions, 'url' | 'secret' | 'loopbackOnly' | 'signal' | 'timeoutMs'>;
@@ -118,7 +123,7 @@ export class HttpClient {
         outgoing.destroy();
       };
       const abort = () => fail(new DriverError('unreachable'));
-      const limitMs = request.timeoutMs ?? timeoutMs * (file ? UPLOAD_STALL_FACTOR : 1);
+      const limitMs = request.timeoutMs ?? timeoutMs * (file ? stallFactor(file) : 1);
       const timer = setTimeout(() => fail(new DriverError('timeout')), limitMs);
       this.#pending.add(abort);
       file?.signal.addEventListener('abort', abort);

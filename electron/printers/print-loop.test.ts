@@ -3,7 +3,7 @@ import type { Tray } from '../../shared/contract/printer-status.ts';
 import { CONNECTION_KINDS, type PrinterProblemCode } from '../../shared/domain/printers/connection.ts';
 import { LibraryError } from '../api/library-interface.ts';
 import { DriverError } from '../drivers/driver.ts';
-import { FILE_MM, MEMORY_LIBRARY } from './testing/memory-driver.ts';
+import { FILE_MM, MEMORY_LIBRARY, reportOf } from './testing/memory-driver.ts';
 import { LoopFixture } from './testing/loop-fixture.ts';
 
 const STARTING = { job: 'Running', attempt: 'starting', reason: null, grams: 0, starts: 1 };
@@ -11,6 +11,8 @@ const PRINTING = { ...STARTING, attempt: 'printing' };
 const UNKNOWN = { ...STARTING, attempt: 'unknown' };
 const DONE = { job: 'Done', attempt: null, reason: null, printer: 'plate', grams: 100, starts: 1 };
 const RELEASED = { job: 'Queued', attempt: null, grams: 0, starts: 0 };
+/** How the Buddy firmware reports a result. */
+const NAMELESS = { file: null, runId: null, progress: null };
 
 const failWith = (code: PrinterProblemCode) => () => Promise.reject(new DriverError(code));
 const tray = (slot: number, material: string): Tray => ({
@@ -362,6 +364,35 @@ describe('endings', () => {
     },
   );
 
+  it.each([
+    ['prusalink', 'finish', NAMELESS, DONE],
+    ['prusalink', 'cancel', NAMELESS, { ...DONE, job: 'Queued', grams: 80 }],
+    ['octoprint', 'cancel', { progress: null }, { ...DONE, job: 'Queued', grams: 80 }],
+  ] as const)(
+    "during a failover use the former owner's last report (%s, %s)",
+    async (kind, end, reported, expected) => {
+      const farm = new LoopFixture(kind);
+      await farm.start();
+      await farm.wait(80);
+      farm.failOver();
+      farm.boot('b', { lastReport: reportOf(farm.machine, kind) });
+      farm.machine[end]();
+      farm.reported = reported;
+      await farm.wait(5);
+      expect(farm.summary).toEqual(expected);
+    },
+  );
+
+  it('are not taken from a result without a name once the printer has been idle', async () => {
+    const farm = new LoopFixture('prusalink');
+    await farm.start();
+    farm.machine.reboot();
+    await farm.wait(5);
+    farm.reported = { ...NAMELESS, outcome: 'done' };
+    await farm.wait(5);
+    expect(farm.summary).toMatchObject({ ...UNKNOWN, reason: 'endUnseen' });
+  });
+
   it('are unknown while the printer stays away, until it returns', async () => {
     const farm = new LoopFixture();
     await farm.start();
@@ -394,6 +425,33 @@ describe('prints started at the printer', () => {
       farm.machine.finish();
       return perform();
     });
+    await farm.start();
+    await farm.wait(2);
+    expect(farm.summary).toEqual({ ...RELEASED, reason: 'plateOccupied', printer: 'plate' });
+  });
+
+  it.each(['a restart', 'an outage'])('are noticed by a result without a name after %s', async (gap) => {
+    const farm = new LoopFixture('prusalink');
+    await farm.start();
+    await farm.wait(101);
+    farm.reported = NAMELESS;
+    farm.shop.do({ type: 'printer.clear', id: 'P' });
+    farm.boot('a');
+    await farm.wait(2);
+    farm.machine.reboot();
+    await farm.wait(2);
+    expect(farm.summary.printer).toBe('ready');
+    if (gap === 'a restart') farm.boot('a');
+    farm.startAtPanel('other.gcode');
+    farm.machine.finish();
+    await farm.wait(2);
+    expect(farm.summary.printer).toBe('plate');
+  });
+
+  it('are noticed during an upload by a different result without a name', async () => {
+    const farm = new LoopFixture('prusalink');
+    farm.reported = { ...NAMELESS, outcome: 'done' };
+    farm.intercept('upload', () => (farm.reported = { ...NAMELESS, outcome: 'cancelled' }));
     await farm.start();
     await farm.wait(2);
     expect(farm.summary).toEqual({ ...RELEASED, reason: 'plateOccupied', printer: 'plate' });

@@ -38,6 +38,8 @@ export type LoopPorts = ShopAccess &
     self: string;
     library: PrintableFiles;
     journal: Journal;
+    /** What the previous connection last reported, on whichever workstation. */
+    lastReport?: PrinterReport | undefined;
     /** Monotonic ms. */
     now: () => number;
     /** From 0 to 1, then null when the upload is over. */
@@ -85,6 +87,11 @@ export class PrintLoop {
   constructor(ports: LoopPorts) {
     this.#ports = ports;
     this.#memory = newAttemptMemory(ports.now());
+    // If the print ends during a failover, the printer may no longer tell its name or how far it got.
+    const [{ printers, prints }, last] = [ports.shop(), ports.lastReport];
+    const attempt = prints.get(printers.get(ports.printer)?.print ?? '')?.attempt;
+    if (attempt?.state === 'printing' && last?.file === attempt.fileName)
+      this.#latestRun = trackRun(null, { ...last, state: 'printing', outcome: null });
   }
 
   /** Must receive every report, because an outcome may appear in only one. */
@@ -350,7 +357,8 @@ export class PrintLoop {
 
   async #recordRun(run: Run | null, active: boolean, generation: number): Promise<void> {
     const { printer } = this.#ports;
-    const { file = null, filamentUsedMm = null, number = 0 } = run ?? {};
+    const { file = null, filamentUsedMm = null } = run ?? {};
+    const number = this.#latestRun?.number ?? 0;
     await this.#commit({
       type: 'printer.run',
       printer,

@@ -6,7 +6,7 @@ import type { PrinterProblem, PrinterReport } from '../../shared/contract/printe
 import type { AttemptReason, Connection } from '../../shared/domain/printers/connection.ts';
 import type { Attempt } from '../../shared/domain/prints/schema.ts';
 import type { PastRun } from '../drivers/driver.ts';
-import { isInProgress, isRunning, matchesKey, mayBeSameRun, type Run } from './runs.ts';
+import { isBlank, isInProgress, isRunning, matchesKey, mayBeSameRun, type Run } from './runs.ts';
 
 /** In ms. */
 export const TIMING = {
@@ -189,7 +189,10 @@ function recordOtherRun(facts: Facts): Action | null {
   const hasEnded = connection.external !== null && report.state !== 'busy' && !isHalted(report);
   const wasMissed = isOther && !isRecorded && !isInProgress(report) && (run.seen === 'running' || !isKnown);
   const needsBaseline = connection.lastRun === null;
-  return hasEnded || wasMissed || needsBaseline ? { type: 'recordRun', run, active: false } : null;
+  if (hasEnded || wasMissed || needsBaseline) return { type: 'recordRun', run, active: false };
+  // PrusaLink's results can all look alike. Forgetting a dismissed one lets any owner recognise the next as new.
+  const wasDismissed = connection.kind === 'prusalink' && connection.lastRun !== '' && isBlank(report);
+  return wasDismissed ? { type: 'recordRun', run: null, active: false } : null;
 }
 
 function cleanUp(facts: Facts): Action | null {

@@ -10,6 +10,8 @@ export type Run = Readonly<
       number: number;
       /** The best evidence of it. A `result` alone may be old. */
       seen: 'result' | 'preparing' | 'running';
+      /** The printer has since been idle without a result. */
+      dismissed?: boolean;
     }
 >;
 
@@ -25,16 +27,28 @@ const agree = (a: string | null, b: string | null) => a === null || b === null |
 export const mayBeSameRun = (a: RunIdentity, b: RunIdentity): boolean =>
   agree(a.file, b.file) && agree(a.runId, b.runId);
 
+export const isBlank = ({ state, outcome }: PrinterReport): boolean => state === 'idle' && outcome === null;
+
+/** Whether a result without a name, which is all that Prusa's Buddy firmware gives, cannot be that of `last`. */
+function isNewResult(last: Run | null, { file, runId, outcome }: PrinterReport): boolean {
+  if (last === null || file !== null || runId !== null || outcome === null) return false;
+  return (
+    last.dismissed === true || (last.outcome !== null && (last.outcome === 'done') !== (outcome === 'done'))
+  );
+}
+
 /** Returns the latest run after `report`. A run keeps its first outcome, and values that the printer resets at the end. */
 export function trackRun(last: Run | null, report: PrinterReport): Run | null {
   const running = isInProgress(report);
+  if (isBlank(report)) return last && { ...last, dismissed: true };
   if (!running && report.outcome === null) return last;
-  const isSame = last !== null && mayBeSameRun(last, report);
+  const isNew = isNewResult(last, report);
+  const isSame = last !== null && !isNew && mayBeSameRun(last, report);
   if (isSame && last.outcome !== null && !running) return last;
   const earlier = isSame && last.outcome === null ? last : null;
   return {
     number: earlier?.number ?? (last?.number ?? 0) + 1,
-    seen: isRunning(report) ? 'running' : (earlier?.seen ?? (running ? 'preparing' : 'result')),
+    seen: isNew || isRunning(report) ? 'running' : (earlier?.seen ?? (running ? 'preparing' : 'result')),
     file: report.file ?? earlier?.file ?? null,
     runId: report.runId ?? earlier?.runId ?? null,
     outcome: running ? null : report.outcome,

@@ -45,7 +45,7 @@ const Message = z.discriminatedUnion('type', [
 ]);
 type Message = z.output<typeof Message>;
 
-export type ServicePorts = Omit<LinkPorts, 'submit'> &
+export type ServicePorts = Omit<LinkPorts, 'submit' | 'lastReport'> &
   Readonly<{
     submit: (command: CommandInput | InternalCommand, author?: Author) => Promise<CommandResult>;
     saveConnection: (
@@ -321,7 +321,7 @@ export class PrinterService implements Printers {
     if (this.#links.has(id)) return;
     this.#links.set(
       id,
-      new Link(id, this.#ports, (reading) =>
+      new Link(id, { ...this.#ports, lastReport: this.#store.statuses.get(id) }, (reading) =>
         this.#telemetry.publish(id, reading && { ...reading, revision }),
       ),
     );

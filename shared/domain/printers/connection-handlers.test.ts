@@ -73,6 +73,15 @@ it('refuses a second record with the same address or serial number', () => {
   expect(shop.refusal(identify({ identity: 'A' }, 'P2'))).toEqual(duplicate);
 });
 
+it('lets two identified printers exchange addresses, and keeps telling them apart', () => {
+  shop.do(identify({ identity: 'A' }), identify({ identity: 'B' }, 'P2'));
+  expect(shop.refusal(connect('P1', { url: 'p2.local', retrust: true }))).toMatchObject({
+    code: 'duplicatePrinter',
+  });
+  shop.do(connect('P1', { url: 'p2.local' }), connect('P2', { url: 'p1.local' }));
+  expect(connection()).toMatchObject({ url: 'http://p2.local', identity: 'A' });
+});
+
 it('fills in only the details that are missing', () => {
   const info = { maker: 'Bambu Lab', model: 'P1S', nozzleUm: 400, slots: 5 };
   shop.do(printer('P3', { model: 'Unknown' }), connect('P3')).do(identify(info), identify(info, 'P3'));

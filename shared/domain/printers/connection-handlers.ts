@@ -67,7 +67,13 @@ export const connectPrinter = command(
     if (isPrinting && printer.connection !== null && printer.connection.kind !== settings.kind)
       return refuse({ code: 'printing', params: { kind: 'printer', id } });
 
-    const { connection, isNewMachine } = revise(printer.connection, settings, isPrinting, meta);
+    const isSwap =
+      printer.connection?.kind === settings.kind &&
+      [...draft.all('printers')].some(
+        (other) =>
+          other.id !== id && other.connection !== null && isSameEndpoint(other.connection.url, settings.url),
+      );
+    const { connection, isNewMachine } = revise(printer.connection, settings, { isPrinting, isSwap }, meta);
     const secretName = secret === undefined ? connection.secretName : (secret?.id ?? null);
     if (secretName !== printer.connection?.secretName) deleteKey(draft, printer);
     const refusal = checkUnique(draft, id, connection) ?? (secret ? storeSecret(draft, secret) : null);
@@ -79,8 +85,13 @@ export const connectPrinter = command(
   },
 );
 
-/** In mid-print, a new address must lead to the same machine, so the pins stay. */
-function revise(old: Connection | null, settings: ConnectionSettings, isPrinting: boolean, meta: Meta) {
+/** A new address must lead to the same machine in mid-print, or if another printer still has it, so the pins stay. */
+function revise(
+  old: Connection | null,
+  settings: ConnectionSettings,
+  { isPrinting, isSwap }: Readonly<{ isPrinting: boolean; isSwap: boolean }>,
+  meta: Meta,
+) {
   const base = old ?? NEW_CONNECTION;
   const { kind, url, serial, cameraUrl = base.cameraUrl } = settings;
   const hasMoved = old?.kind !== kind || old.url !== url;
@@ -89,8 +100,9 @@ function revise(old: Connection | null, settings: ConnectionSettings, isPrinting
   const generation = nextGeneration(base.generation, meta);
   const connection: Connection = {
     ...base,
-    ...(isReplaced && UNPINNED),
     ...(isNewMachine && UNSEEN),
+    ...(isSwap && { identity: base.identity, fingerprint: base.fingerprint }),
+    ...(isReplaced && UNPINNED),
     ...(hasMoved && { secretName: null }),
     ...(serial && { identity: serial }),
     ...{ kind, url, cameraUrl, generation, revision: generation },
@@ -101,8 +113,11 @@ function revise(old: Connection | null, settings: ConnectionSettings, isPrinting
 /** Two records for one machine would each believe that they know the state of its plate. */
 function checkUnique(draft: Draft, id: Id, { kind, url, identity }: Connection): CommandResult | null {
   const hasSerial = identity !== null && hasUniqueIdentity(kind);
+  // Swapped addresses are corrected one at a time. Meanwhile, only the record with the right identity connects.
+  const isDistinct = (other: Connection) =>
+    identity !== null && other.identity !== null && other.identity !== identity;
   const isSame = (other: Connection) =>
-    isSameEndpoint(other.url, url) || (hasSerial && other.identity === identity);
+    (isSameEndpoint(other.url, url) && !isDistinct(other)) || (hasSerial && other.identity === identity);
   const [printer] = [...draft.all('printers')]
     .filter((other) => other.id !== id && other.connection !== null && isSame(other.connection))
     .map((other) => other.id)
@@ -212,6 +227,8 @@ export const recordRun = command(
     if (printer === undefined) return STALE_REPORT;
     const { external, lastRun } = printer.connection;
     editConnection(draft, id, { lastRun: run });
+    // The last result was dismissed, and nothing has run.
+    if (run === '' && external === null) return accept(id);
     // The first report only says what the printer did before it was connected.
     if (!active && lastRun === null) return accept(id);
     occupyPlate(draft, id);
@@ -232,7 +249,10 @@ export const recordRun = command(
 /** Whether the run is a print that a person records by hand, or an attempt that they have already settled. */
 function isRecorded(draft: Draft, { print, connection }: ConnectedPrinter, file: string | null): boolean {
   const isManual = print !== null && draft.get('prints', print)?.attempt === null;
-  return isManual || (file !== null && connection.owedFiles.includes(file));
+  // Disconnecting forgets the owed files.
+  const isReconnected =
+    connection.lastRun === null && [...draft.all('prints')].some(({ attempt }) => attempt?.fileName === file);
+  return isManual || isReconnected || (file !== null && connection.owedFiles.includes(file));
 }
 
 /** With several spools loaded, there is no telling which was used. */

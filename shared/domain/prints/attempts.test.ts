@@ -88,6 +88,8 @@ describe('ending', () => {
     ['cancelled', { progress: 0.25 }, 25],
     ['failed', { progress: 0.25, filamentUsedMm: 3_350 }, 10],
     ['failed', {}, 0],
+    ['cancelled', { progress: 0.2, filamentUsedMm: 0 }, 0],
+    ['done', { filamentUsedMm: 1e308 }, 100],
   ] as const)('%s with %o deducts %d g once', (outcome, reported, grams) => {
     start('starting', 'printing');
     const end = owner().end(outcome, reported);
@@ -97,6 +99,14 @@ describe('ending', () => {
     expect(shop.job('J')).toMatchObject(
       outcome === 'done' ? { status: 'Done' } : { status: 'Queued', held: true },
     );
+  });
+
+  it('does not deduct again for a print that was settled while its printer was disconnected', () => {
+    start('starting', 'printing');
+    const run = { file: shop.print('P-0001').attempt?.fileName, filamentUsedMm: 33_500 };
+    shop.do({ type: 'printer.disconnect', id: 'P1' }, { type: 'job.finish', id: 'J' }, connect('P1'));
+    shop.do(owner().run(true, run), owner().run(false, run));
+    expect(usedGrams()).toBe(100);
   });
 
   it('allows for spool changes and weighings', () => {

@@ -39,7 +39,13 @@ import { type Attempt, ATTEMPT_STATES, type AttemptedPrint, hasLiveAttempt } fro
 import { expectedUsageMg, weighedMg } from './usage.ts';
 
 export const RunKey = reportedText(2_000);
-export const FilamentUsedMm = z.number().nonnegative().nullable();
+/** About 30 kg. A greater length is a printer's mistake, and must not empty the spool. */
+const MAX_LENGTH_MM = 10_000_000;
+export const FilamentUsedMm = z
+  .number()
+  .nonnegative()
+  .nullable()
+  .overwrite((mm) => (mm !== null && mm > MAX_LENGTH_MM ? null : mm));
 const State = z.enum(ATTEMPT_STATES);
 const Report = z.object({ print: Id, generation: Count });
 

@@ -21,7 +21,7 @@ type Ending = Readonly<{ outcome: Print['outcome']; progress: number | null; fil
 
 /**
  * Returns each material's usage since its last spool change. Printers measure one length for all tools, so it is
- * split as planned. A length of zero counts as not measured, since counters reset when the firmware restarts.
+ * split as planned. Counters reset when the firmware restarts, so a length of zero is believed only after a cancellation.
  */
 export function reportedUsage(draft: Draft, print: Print, { outcome, progress, filamentUsedMm }: Ending) {
   const plate = draft
@@ -32,7 +32,8 @@ export function reportedUsage(draft: Draft, print: Print, { outcome, progress, f
     return sum + weightMg / mgPerMm(draft, spool, sliced);
   }, 0);
   const estimated = outcome === 'done' ? 1 : (progress ?? 0);
-  const fraction = filamentUsedMm && plannedMm > 0 ? filamentUsedMm / plannedMm : estimated;
+  const isMeasured = filamentUsedMm !== null && (filamentUsedMm > 0 || outcome === 'cancelled');
+  const fraction = isMeasured && plannedMm > 0 ? filamentUsedMm / plannedMm : estimated;
   return print.materials.map(({ tool, weightMg, earlier }) => ({
     tool,
     usedMg: Math.max(0, Math.round(weightMg * fraction) - sumOf(earlier, 'usedMg')),
