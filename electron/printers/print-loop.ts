@@ -6,13 +6,14 @@ import {
   type PrinterReport,
 } from '../../shared/contract/printer-status.ts';
 import type { InternalCommand } from '../../shared/domain/commands.ts';
+import { printerBlock } from '../../shared/domain/dispatch/rules.ts';
 import {
   type AttemptReason,
   type PrinterProblemCode,
   uploadFormat,
 } from '../../shared/domain/printers/connection.ts';
 import { type AttemptedPrint, hasLiveAttempt } from '../../shared/domain/prints/schema.ts';
-import { DEFAULT_SETTINGS } from '../../shared/domain/settings/schema.ts';
+import { settingsOf } from '../../shared/domain/settings/schema.ts';
 import { LibraryError, type PrintableFiles } from '../api/library-interface.ts';
 import { type Driver, DriverError } from '../drivers/driver.ts';
 import type { Journal, ShopAccess } from './journal.ts';
@@ -147,8 +148,15 @@ export class PrintLoop {
     const running = shop.prints.get(printer.print ?? '');
     const print = hasLiveAttempt(running) ? running : null;
     const attempt = print?.attempt ?? null;
-    const { printerControl } = shop.settings.get(DEFAULT_SETTINGS.id) ?? DEFAULT_SETTINGS;
-    if (!printerControl) this.#upload?.abort();
+    const settings = settingsOf(shop);
+    const { printerControl } = settings;
+    // Only the leader's clock decides whether a confirmation has lapsed.
+    const observedAt = connection.confirmation?.observedAt ?? 0;
+    const isRevoked =
+      print !== null &&
+      print.decision !== null &&
+      printerBlock(printer, settings, observedAt, print.id) !== null;
+    if (!printerControl || isRevoked) this.#upload?.abort();
     const [memory, latestRun] = [this.#memoryFor({ attempt, connection }, now), this.#latestRun];
 
     Object.assign(memory, matchRun({ connection, attempt, latestRun, memory }));
@@ -162,7 +170,7 @@ export class PrintLoop {
     }
     if (connection.owner !== self) return null;
     return {
-      ...{ now, connection, print, attempt, printerControl, latestRun, memory },
+      ...{ now, connection, print, attempt, printerControl, isRevoked, latestRun, memory },
       report: this.#driver === null ? { ...OFFLINE_REPORT, problem: this.#report.problem } : this.#report,
       isRecorded: latestRun?.number === this.#recordedRun,
       hasEnding: attempt !== null && journal.has(attempt.fileName),

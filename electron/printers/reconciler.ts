@@ -82,6 +82,8 @@ export type Facts = Readonly<{
   /** The attempt that holds the printer. */
   attempt: Attempt | null;
   printerControl: boolean;
+  /** The attempt is automatic, and is no longer permitted to start. */
+  isRevoked: boolean;
   /** `offline` until the first complete report. */
   report: PrinterReport;
   latestRun: Run | null;
@@ -143,6 +145,7 @@ function whyNotIdle({ state, problem }: PrinterReport): PrinterProblem | null {
 export function whyNotSend(facts: Facts, runBefore: Run | null, proposedAt: number): AttemptReason | null {
   const { now, attempt, printerControl, report, latestRun } = facts;
   if (!printerControl) return because('controlOff');
+  if (facts.isRevoked) return because('dispatchStopped');
   if (attempt?.cancelRequested !== false || now - proposedAt > TIMING.send) return because('notStarted');
   return whyNotIdle(report) ?? (latestRun?.number === runBefore?.number ? null : because('plateOccupied'));
 }
@@ -205,8 +208,9 @@ function cleanUp(facts: Facts): Action | null {
 }
 
 /** Nothing can have been started in `uploading`, so the attempt can be released at any time. */
-function prepare({ now, printerControl, report, memory }: Facts): Action | null {
+function prepare({ now, printerControl, isRevoked, report, memory }: Facts): Action | null {
   if (!printerControl) return { type: 'release', reason: because('controlOff') };
+  if (isRevoked) return { type: 'release', reason: because('dispatchStopped') };
   if (memory.failure !== null) return { type: 'release', reason: memory.failure };
   const problem = whyNotIdle(report);
   if (problem !== null) {

@@ -76,6 +76,7 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
   slotTaken: ({ t }, { printer, slot, spool }) => t('refusals.slotTaken', { printer, slot, spool }),
   noSuchSlot: ({ t }, { printer, slots }) => t('refusals.noSuchSlot', { printer, count: slots }),
   printing: ({ t }, { kind, id }) => t('refusals.printing', { the: t(`kinds.the.${kind}`), id }),
+  plateUsedAgain: ({ t }, params) => t('refusals.plateUsedAgain', params),
   plateClear: ({ t }, { printer }) => t('refusals.plateClear', { printer }),
   badAddress: ({ t }) => t('refusals.badAddress'),
   duplicatePrinter: ({ t }, params) => t('refusals.duplicatePrinter', params),

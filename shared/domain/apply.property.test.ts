@@ -488,7 +488,14 @@ describe('undo', () => {
     );
     // Clients cannot add files, so the generated logs have none. See files/handlers.test.ts.
     const all = Object.keys(Commands).filter((type) => !type.startsWith('file.'));
-    const permanent = ['settings.edit', 'printer.disconnect', 'printer.dismiss', 'job.stop', 'job.requeue'];
+    const permanent = [
+      'settings.edit',
+      'dispatch.pause',
+      'printer.disconnect',
+      'printer.dismiss',
+      'job.stop',
+      'job.requeue',
+    ];
     expect(all.filter((type) => !undone.has(type) && !permanent.includes(type))).toEqual([]);
   });
 });

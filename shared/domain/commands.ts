@@ -14,6 +14,7 @@ import { changeSpool } from './prints/change-spool.ts';
 import { cancelJob, failJob, finishJob } from './prints/handlers.ts';
 import { rejectParts } from './prints/rejects.ts';
 import { startJob } from './prints/start.ts';
+import { dispatchJob, observePrinters, pauseDispatch } from './dispatch/handlers.ts';
 import { moveJob } from './jobs/queue.ts';
 import {
   createSpool,
@@ -84,6 +85,7 @@ export const COMMANDS = {
   'job.requeue': requeuePrint,
   'job.reject': rejectParts,
   'job.cancel': cancelJob,
+  'dispatch.pause': pauseDispatch,
   'file.edit': editFile,
   'file.delete': deleteFile,
   'activity.undo': undoActivity,
@@ -170,6 +172,8 @@ export const INTERNAL_COMMANDS = {
   'printer.identify': identifyPrinter,
   'printer.run': recordRun,
   'printer.fileRemoved': recordFileRemoved,
+  'printer.observe': observePrinters,
+  'job.dispatch': dispatchJob,
   'print.advance': advanceAttempt,
   'print.release': releaseAttempt,
   'print.end': endAttempt,

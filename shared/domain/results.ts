@@ -63,6 +63,7 @@ export type Refusal =
   | RefusalOf<'slotTaken', { printer: Id; slot: number; spool: Id }>
   | RefusalOf<'noSuchSlot', { printer: Id; slots: number }>
   | RefusalOf<'printing', { kind: 'printer' | 'spool'; id: Id }>
+  | RefusalOf<'plateUsedAgain', { printer: Id }>
   | RefusalOf<'plateClear', { printer: Id }>
   | RefusalOf<'badAddress', { field: 'url' | 'cameraUrl' }>
   | RefusalOf<'duplicatePrinter', { printer: Id }>

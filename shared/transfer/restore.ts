@@ -70,6 +70,7 @@ class RestorePlanner {
     const settings = {
       ...exported,
       approvalRequired: exported.approvalRequired || current.approvalRequired,
+      dispatchPaused: current.dispatchPaused,
       printerControl: exported.printerControl && current.printerControl,
       v1Enabled: exported.v1Enabled && current.v1Enabled,
     };

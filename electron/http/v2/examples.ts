@@ -126,6 +126,7 @@ const STEPS: readonly (Step | CommandStep | StockStep | UploadStep)[] = [
     command: { type: 'filament.create', id: 'clear-pc', maker: 'Polymaker', material: 'PC', colour: 'Clear' },
   },
   { summary: "Set the shop's time zone.", type: 'settings.edit', body: { timeZone: 'Europe/Prague' } },
+  { summary: 'Pause automatic dispatch.', type: 'dispatch.pause', body: { paused: true } },
   step('filament.retire', 'clear-pc', {}, 'Retire the filament.'),
   step('filament.restore', 'clear-pc', {}, 'Restore the filament.'),
   {

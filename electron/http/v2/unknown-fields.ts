@@ -9,7 +9,7 @@ import { type KindName, RECORDS } from '../../../shared/contract/v2.ts';
 import { Commands, type CommandType } from '../../../shared/domain/commands.ts';
 import type { HttpError } from '../errors.ts';
 import { invalidRequest, MAX_ISSUES } from '../plugins/validation.ts';
-import { COMMAND_TYPES, kindOf, routeFor } from './writes.ts';
+import { COMMAND_TYPES, isSettingsCommand, kindOf, routeFor } from './writes.ts';
 import { KIND_OF } from './collections.ts';
 
 /** The commands that change a read-only field. */
@@ -103,7 +103,7 @@ function possibleOptions(union: z.ZodUnion, value: JsonObject): readonly unknown
 
 /** @param command the command that was given the field, if any */
 function explain(name: string, command: CommandType | undefined): string {
-  const kind = command === undefined || command === 'settings.edit' ? undefined : kindOf(command);
+  const kind = command === undefined || isSettingsCommand(command) ? undefined : kindOf(command);
   if (kind === undefined || !Object.hasOwn(RECORDS[kind].shape, name)) return 'is not a known field';
   if (name === 'id') return 'is read-only, and belongs in the path';
   const edit = COMMAND_TYPES.find((type) => type === `${KIND_OF[kind]}.edit`);

@@ -34,14 +34,19 @@ const CREATES: ReadonlySet<CommandType> = new Set<CommandType>([
 /** The command field that receives the path ID. */
 const idField = (type: CommandType) => (type === 'job.repeat' ? 'job' : 'id');
 
+type SettingsCommand = 'settings.edit' | 'dispatch.pause';
+export const isSettingsCommand = (type: CommandType): type is SettingsCommand =>
+  type === 'settings.edit' || type === 'dispatch.pause';
+
 /** Returns the collection that a command acts on. */
-export function kindOf(type: Exclude<CommandType, 'settings.edit'>): KindName {
+export function kindOf(type: Exclude<CommandType, SettingsCommand>): KindName {
   // Every type is `kind.verb`.
   return PATH_OF[type.slice(0, type.indexOf('.')) as keyof typeof PATH_OF];
 }
 
 export function routeFor(type: CommandType): Readonly<{ method: 'POST' | 'PATCH' | 'DELETE'; path: string }> {
   if (type === 'settings.edit') return { method: 'PATCH', path: '/api/v2/settings' };
+  if (type === 'dispatch.pause') return { method: 'POST', path: '/api/v2/dispatch/pause' };
   const verb = type.slice(type.indexOf('.') + 1);
   const path = `/api/v2/${kindOf(type)}`;
   if (verb === 'create') return { method: 'POST', path };
@@ -72,7 +77,7 @@ export function toResponse(shop: State, command: CommandInput, result: CommandRe
   if (!result.ok) throw refusalToHttpError(result.refusal, translatorFor(shop));
   const { id, ids, conflicts } = result;
   const type = primaryType(command);
-  if (type === 'settings.edit')
+  if (isSettingsCommand(type))
     return { body: { id, ...(ids && { ids }), entity: settingsOf(shop) }, headers: {}, status: 200 };
   const kind = kindOf(type);
   const body = {
@@ -149,7 +154,7 @@ export function registerWrites(app: ZodApp): void {
         body: hasId ? withoutField(fields, idField(type)) : fields,
         response: {
           [CREATES.has(type) ? 201 : 200]: writeResponseSchema(
-            type === 'settings.edit' ? Settings : RECORDS[kindOf(type)],
+            isSettingsCommand(type) ? Settings : RECORDS[kindOf(type)],
           ),
           ...WRITE_PROBLEMS,
         },
@@ -202,5 +207,6 @@ const SUMMARIES: Readonly<Record<CommandType, string>> = {
   'file.edit': 'Rename a library file or change its tags.',
   'file.delete': 'Permanently delete a library file that no open job needs.',
   'activity.undo': 'Undo an entry of the activity log.',
+  'dispatch.pause': 'Pause or resume automatic dispatch for the whole shop.',
   'settings.edit': 'Update the settings that all workstations share.',
 };

@@ -110,6 +110,7 @@ const CASES: {
   slotTaken: [[job, { code: 'slotTaken', params: { printer: 'P-1', slot: 2, spool: 'S-1' } }, null]],
   noSuchSlot: [[job, { code: 'noSuchSlot', params: { printer: 'P-1', slots: 4 } }, null]],
   printing: [[job, { code: 'printing', params: { kind: 'spool', id: 'S-1' } }, null]],
+  plateUsedAgain: [[job, { code: 'plateUsedAgain', params: { printer: 'P-1' } }, null]],
   plateClear: [[job, { code: 'plateClear', params: { printer: 'P-1' } }, null]],
   badAddress: [[job, { code: 'badAddress', params: { field: 'url' } }, null]],
   duplicatePrinter: [[job, { code: 'duplicatePrinter', params: { printer: 'P-1' } }, null]],

@@ -136,6 +136,7 @@ describe('formatActivity', () => {
       'printer.restore',
       'job.stop',
       'job.requeue',
+      'dispatch.pause',
       'file.edit',
       'file.delete',
     ]);

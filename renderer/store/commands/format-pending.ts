@@ -34,6 +34,7 @@ function formatTarget({ t, printerName }: Translator, command: CommandInput): st
       );
     case 'activity.undo':
       return t('shell.pending.what.undo');
+    case 'dispatch.pause':
     case 'settings.edit':
       return t('shell.pending.what.settings');
     case 'file.edit':

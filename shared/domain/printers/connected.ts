@@ -1,7 +1,8 @@
 /** What the handlers for connections and attempts share. */
+import type { Confirmation } from '../dispatch/schema.ts';
 import { edit, NO_PARAMS, refuse } from '../handler.ts';
 import type { Printer } from '../model.ts';
-import { DEFAULT_SETTINGS } from '../settings/schema.ts';
+import { DEFAULT_SETTINGS, type Settings } from '../settings/schema.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
 import type { Connection } from './connection.ts';
@@ -14,8 +15,10 @@ export const CONTROL_OFF = refuse({ code: 'controlOff', params: NO_PARAMS });
 export const isConnected = (printer: Printer | undefined): printer is ConnectedPrinter =>
   printer !== undefined && printer.connection !== null;
 
-export const hasPrinterControl = (draft: Draft): boolean =>
-  (draft.get('settings', DEFAULT_SETTINGS.id) ?? DEFAULT_SETTINGS).printerControl;
+export const settingsIn = (draft: Draft): Settings =>
+  draft.get('settings', DEFAULT_SETTINGS.id) ?? DEFAULT_SETTINGS;
+
+export const hasPrinterControl = (draft: Draft): boolean => settingsIn(draft).printerControl;
 
 /** Returns the printer, unless its owner or connection has changed since `generation`. */
 export function printerAt(draft: Draft, id: Id, generation: number): ConnectedPrinter | undefined {
@@ -29,7 +32,25 @@ export function editConnection(draft: Draft, id: Id, fields: Partial<Connection>
   if (connection) edit(draft, 'printers', id, { connection: { ...connection, ...fields } });
 }
 
+/** Does nothing if the printer has no confirmation. */
+export function editConfirmation(draft: Draft, id: Id, fields: Partial<Confirmation>): void {
+  const confirmation = draft.get('printers', id)?.connection?.confirmation;
+  if (confirmation) editConnection(draft, id, { confirmation: { ...confirmation, ...fields } });
+}
+
+export function countFailure(draft: Draft, id: Id): void {
+  editConnection(draft, id, { failures: (draft.get('printers', id)?.connection?.failures ?? 0) + 1 });
+}
+
+/** Call when the plate is cleared. Until then, a print that the printer calls done may still be rejected. */
+export function resetFailuresIfDone(draft: Draft, { id, state, connection }: Printer): void {
+  if (state !== 'plate' || !connection?.lastPrint) return;
+  const last = draft.get('prints', connection.lastPrint) ?? draft.getArchived('prints', connection.lastPrint);
+  if (last?.outcome === 'done') editConnection(draft, id, { failures: 0 });
+}
+
 /** Maintenance takes precedence. On a connected printer, ending it leaves the plate occupied. */
-export function occupyPlate(draft: Draft, id: Id): void {
+export function occupyPlate(draft: Draft, id: Id, lastPrint: Id | null): void {
+  editConnection(draft, id, { lastPrint, confirmation: null });
   if (draft.get('printers', id)?.state === 'ready') edit(draft, 'printers', id, { state: 'plate' });
 }

@@ -47,6 +47,9 @@ const NEW_CONNECTION = {
   owner: null,
   generation: 0,
   owedFiles: [],
+  lastPrint: null,
+  confirmation: null,
+  failures: 0,
 };
 
 /** Follows the log index, so that a generation is not reused after the printer was disconnected. */
@@ -79,7 +82,7 @@ export const connectPrinter = command(
     const refusal = checkUnique(draft, id, connection) ?? (secret ? storeSecret(draft, secret) : null);
     if (refusal !== null) return refusal;
     draft.put('printers', { ...printer, connection: { ...connection, secretName } });
-    if (isNewMachine) occupyPlate(draft, id);
+    if (isNewMachine) occupyPlate(draft, id, null);
     draft.event = { action: 'printer.connect', printer: id, note: connection.url };
     return accept(id);
   },
@@ -222,7 +225,7 @@ export const recordRun = command(
     active: z.boolean(),
     filamentUsedMm: FilamentUsedMm.optional(),
   }),
-  (draft, { printer: id, generation, run, file, active, filamentUsedMm }, { at }) => {
+  (draft, { printer: id, generation, run, file, active, filamentUsedMm }, { at, index }) => {
     const printer = printerAt(draft, id, generation);
     if (printer === undefined) return STALE_REPORT;
     const { external, lastRun } = printer.connection;
@@ -231,7 +234,7 @@ export const recordRun = command(
     if (run === '' && external === null) return accept(id);
     // The first report only says what the printer did before it was connected.
     if (!active && lastRun === null) return accept(id);
-    occupyPlate(draft, id);
+    occupyPlate(draft, id, `run-${index}`);
     const isSame = external !== null && (external.file ?? file) === file;
     if (active) {
       const begun = isSame ? external : { startedAt: at, recorded: isRecorded(draft, printer, file) };

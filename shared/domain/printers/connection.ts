@@ -1,5 +1,6 @@
 /** How PrintRaft reaches a printer. */
 import { z } from 'zod';
+import { Confirmation } from '../dispatch/schema.ts';
 import type { FileMetadata } from '../files/metadata.ts';
 import { Count } from '../quantities.ts';
 
@@ -58,6 +59,7 @@ export const ATTEMPT_REASONS = [
   'endUnseen',
   'fileUnavailable',
   'plateOccupied',
+  'dispatchStopped',
   'disconnected',
   'printFailed',
 ] as const;
@@ -88,6 +90,14 @@ export const Connection = z.strictObject({
   external: ExternalPrint.nullable().meta({
     description: 'A running print that was started at the printer.',
   }),
+  lastPrint: z
+    .string()
+    .nullable()
+    .meta({
+      description: 'The print that last used the plate, or an opaque id if it was started at the printer.',
+    }),
+  confirmation: Confirmation.nullable().meta({ description: 'That the plate is clear after `lastPrint`.' }),
+  failures: Count.meta({ description: 'Failed prints and failed automatic starts in a row.' }),
   failure: AttemptReason.extend({ job: z.string() })
     .nullable()
     .meta({ description: 'Why the last print failed or did not start.' }),
@@ -113,6 +123,8 @@ export const PRINTER_ACTIONS = [
   'print.done',
   'print.cancelled',
   'print.failed',
+  'printer.confirm',
+  'job.dispatch',
   'job.stop',
   'job.requeue',
 ] as const;

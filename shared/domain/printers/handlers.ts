@@ -15,7 +15,9 @@ import {
   retired,
 } from '../handler.ts';
 import { unload } from './slots.ts';
-import { editConnection } from './connected.ts';
+import { isAutomatic, whyUnconfirmed } from '../dispatch/rules.ts';
+import { Id } from '../text.ts';
+import { editConnection, resetFailuresIfDone } from './connected.ts';
 import { removeConnection } from './connection-handlers.ts';
 
 export const createPrinter = command(
@@ -47,19 +49,41 @@ export const editPrinter = command(
       const slot = printer.loaded.indexOf(displaced) + 1;
       return refuse({ code: 'slotTaken', params: { printer: id, slot, spool: displaced } });
     }
+    if (fields.autoDispatch === false) editConnection(draft, id, { confirmation: null });
     return edit(draft, 'printers', id, fields.name === '' ? { ...fields, name: id } : fields);
   },
 );
 
-export const clearPrinter = command('prints.control', ById, (draft, { id }) => {
-  const printer = draft.get('printers', id);
-  if (printer === undefined) return notFound('printers', id);
-  if (printer.state !== 'plate') return refuse({ code: 'plateClear', params: { printer: id } });
-  if (printer.connection?.external) return refuse({ code: 'printing', params: { kind: 'printer', id } });
-  draft.put('printers', { ...printer, state: 'ready' });
-  editConnection(draft, id, { failure: null });
-  return accept(id);
-});
+/** With automatic dispatch, this permits one start, and a clear plate can be confirmed again. */
+export const clearPrinter = command(
+  'prints.control',
+  ById.extend({
+    after: Id.nullish().meta({
+      description: 'The `connection.lastPrint` that was removed. Refused if another print has followed it.',
+    }),
+    resume: z.boolean().optional().meta({ description: 'Also ends the hold after repeated failures.' }),
+  }),
+  (draft, { id, after, resume = false }, { at }) => {
+    const printer = draft.get('printers', id);
+    if (printer === undefined) return notFound('printers', id);
+    const { connection, state } = printer;
+    const permitsStart = isAutomatic(printer) && printer.print === null;
+    const isRepeated = permitsStart && state === 'ready' && (resume || whyUnconfirmed(printer, at) !== null);
+    if (state !== 'plate' && !isRepeated) return refuse({ code: 'plateClear', params: { printer: id } });
+    if (connection?.external) return refuse({ code: 'printing', params: { kind: 'printer', id } });
+    if (connection !== null && after !== undefined && after !== connection.lastPrint)
+      return refuse({ code: 'plateUsedAgain', params: { printer: id } });
+    draft.put('printers', { ...printer, state: 'ready' });
+    resetFailuresIfDone(draft, printer);
+    editConnection(draft, id, {
+      failure: null,
+      confirmation: permitsStart ? { observedAt: at, usedBy: null, voided: null } : null,
+      ...(resume && { failures: 0 }),
+    });
+    if (isRepeated) draft.event = { action: 'printer.confirm', printer: id, note: '' };
+    return accept(id);
+  },
+);
 
 /** Ending maintenance implies that the plate is clear, unless the printer is connected. A running print is not affected. */
 export const maintainPrinter = command(

@@ -38,6 +38,10 @@ export const printerFields = {
   materials: input(Materials.default([]), { csv: ['Materials'] }),
   tags: input(Tags.default([]), { csv: ['Tags'] }),
   group: input(line(40).default(''), { csv: ['Group'] }),
+  autoDispatch: input(z.boolean().default(false), {
+    description: 'Whether a job starts by itself once the plate is confirmed clear. Needs a connection.',
+    csv: ['Automatic dispatch'],
+  }),
   slicerModels: input(Models.default([]), {
     description: 'The printer also accepts files sliced for these models.',
     csv: ['Slicer models'],

@@ -3,6 +3,7 @@
  * state that they name, so a repeated or late report changes nothing.
  */
 import { z } from 'zod';
+import { printerBlock } from '../dispatch/rules.ts';
 import { accept, command, isResult, refuse } from '../handler.ts';
 import { jobForTransition } from '../jobs/handlers.ts';
 import { Tool } from '../jobs/materials.ts';
@@ -11,11 +12,13 @@ import { MAX_TOOLS } from '../files/metadata.ts';
 import type { Job, Printer } from '../model.ts';
 import {
   CONTROL_OFF,
+  countFailure,
   editConnection,
   hasPrinterControl,
   isConnected,
   occupyPlate,
   printerAt,
+  settingsIn,
   STALE_REPORT,
 } from '../printers/connected.ts';
 import { AttemptReason, type PrinterAction, reportedText } from '../printers/connection.ts';
@@ -87,7 +90,7 @@ export const advanceAttempt = command(
     /** With `starting`: the trays that the printer will be told to use. */
     trays: Trays.optional(),
   }),
-  (draft, { from, to, runId, reason = null, trays = [], ...report }) => {
+  (draft, { from, to, runId, reason = null, trays = [], ...report }, { at }) => {
     const subject = subjectOf(draft, report);
     if (subject?.print.attempt.state !== from || !NEXT_STATES[from].includes(to)) return STALE_REPORT;
     const { print, printer, job } = subject;
@@ -98,10 +101,13 @@ export const advanceAttempt = command(
           code: 'doesNotFit',
           params: { job: job.id, printer: printer.id, reasons: [{ code: printer.state }] },
         });
+      if (print.decision !== null && printerBlock(printer, settingsIn(draft), at, print.id) !== null)
+        return STALE_REPORT;
       assignTrays(draft, print, trays);
     }
     const began = print.attempt.began || to === 'printing';
-    editAttempt(draft, print, { state: to, began, reason, runId: runId ?? print.attempt.runId });
+    const sentAt = to === 'starting' ? at : print.attempt.sentAt;
+    editAttempt(draft, print, { state: to, began, sentAt, reason, runId: runId ?? print.attempt.runId });
     draft.event =
       to === 'unknown' ? { action: 'print.unknown', printer: printer.id, note: job.file } : 'unlogged';
     return accept(print.id);
@@ -136,6 +142,9 @@ function release(draft: Draft, job: Job, print: AttemptedPrint, meta: Meta): Com
   return requeueCopy(draft, { ...job, held: job.held || print.attempt.cancelRequested }, print, meta.at);
 }
 
+/** These are no fault of the printer. */
+const WITHDRAWN: readonly AttemptReason['code'][] = ['controlOff', 'dispatchStopped', 'plateOccupied'];
+
 /** The print certainly did not start. Nothing is deducted, and the reason stays on the printer. */
 export const releaseAttempt = command(
   null,
@@ -147,6 +156,8 @@ export const releaseAttempt = command(
     const { print, printer, job } = subject;
     if (!print.attempt.cancelRequested)
       editConnection(draft, printer.id, { failure: { ...reason, job: job.id } });
+    const isWithdrawn = print.attempt.cancelRequested || WITHDRAWN.includes(reason.code);
+    if (print.decision !== null && !isWithdrawn) countFailure(draft, printer.id);
     draft.event = { action: 'print.release', printer: printer.id, note: job.file };
     return release(draft, job, { ...print, attempt: { ...print.attempt, reason } }, meta);
   },
@@ -224,6 +235,6 @@ export const stopPrint = attemptCommand('job.stop', (draft, job, print, meta) =>
 
 /** A person says that a print with an unknown outcome never started. They still have to confirm the plate. */
 export const requeuePrint = attemptCommand('job.requeue', (draft, job, print, meta) => {
-  occupyPlate(draft, print.printer);
+  occupyPlate(draft, print.printer, print.id);
   return checkSettleable(draft, print) ?? release(draft, job, print, meta);
 });

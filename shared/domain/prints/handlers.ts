@@ -15,7 +15,13 @@ import { slotOf } from '../printers/slots.ts';
 import { byId, Id } from '../text.ts';
 import { expectedUsageMg, split, summarise, weighedMg } from './usage.ts';
 import { BadParts, finishParts, recountParts } from './rejects.ts';
-import { CONTROL_OFF, editConnection, hasPrinterControl, occupyPlate } from '../printers/connected.ts';
+import {
+  CONTROL_OFF,
+  countFailure,
+  editConnection,
+  hasPrinterControl,
+  occupyPlate,
+} from '../printers/connected.ts';
 import { type Attempt, type AttemptedPrint, hasLiveAttempt } from './schema.ts';
 
 /** The job's running prints, in start order. */
@@ -100,7 +106,8 @@ export function endPrint(
     const unrecordedMg = Math.max(0, (usage.get(material.tool) ?? 0) - weighedMg(material));
     return consume(draft, print.printer, material, unrecordedMg);
   });
-  occupyPlate(draft, print.printer);
+  occupyPlate(draft, print.printer, print.id);
+  if (outcome === 'failed') countFailure(draft, print.printer);
   closePrint(draft, { ...print, ...summarise(materials), endedAt: at, outcome });
   return null;
 }

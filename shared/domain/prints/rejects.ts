@@ -10,6 +10,7 @@ import { Parts } from '../quantities.ts';
 import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { byId, Id, line, requiredLine } from '../text.ts';
+import { countFailure } from '../printers/connected.ts';
 
 const MAX_REASON = 200;
 
@@ -101,6 +102,8 @@ function reject(draft: Draft, job: Job, { print, parts, reason }: Rejection, at:
     const rejects = [...source.rejects, { parts: taken, reason }];
     const outcome = finishedOutcome({ parts: source.parts, rejects });
     draft.put('prints', { ...source, rejects, outcome });
+    if (outcome === 'failed' && draft.get('printers', source.printer)?.connection?.lastPrint === source.id)
+      countFailure(draft, source.printer);
     // Plates cannot express the loss of part of one, so from then on the job counts parts.
     if (outcome === 'done') next = { ...next, parts: job.parts ?? expectedParts(job, prints) };
     else next = { ...next, done: next.done - 1, failed: next.failed + 1 };

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { Decision } from '../dispatch/schema.ts';
 import { managed, type RecordOf } from '../fields.ts';
 import { Count } from '../quantities.ts';
 import { AttemptReason } from '../printers/connection.ts';
@@ -29,6 +30,7 @@ const Attempt = z.strictObject({
   state: z.enum(ATTEMPT_STATES),
   fileName: z.string().meta({ description: 'The unique name of the upload.' }),
   runId: z.string().nullable().meta({ description: "The printer's own id for the print." }),
+  sentAt: z.number().nullable().meta({ description: 'When it entered `starting`, in epoch milliseconds.' }),
   began: z.boolean().meta({ description: 'The printer has reported the print.' }),
   cancelRequested: z.boolean(),
   cancelsJob: z.boolean().meta({ description: 'The job is cancelled once its prints have stopped.' }),
@@ -65,6 +67,9 @@ export const printFields = {
   }),
   attempt: managed(Attempt.nullable().default(null), {
     description: 'Null if the print is recorded by hand.',
+  }),
+  decision: managed(Decision.nullable().default(null), {
+    description: 'Why automatic dispatch chose the job. Null if a person started it.',
   }),
   /** Null means the job's estimate. */
   estimateSeconds: managed(Count.nullable().default(null)),

@@ -28,7 +28,12 @@ import { plateOf } from '../jobs/variants.ts';
 import { recountParts } from './rejects.ts';
 import { isFromV1 } from '../access/jobs.ts';
 import { awaitsApproval } from '../jobs/schema.ts';
-import { CONTROL_OFF, editConnection, hasPrinterControl } from '../printers/connected.ts';
+import {
+  CONTROL_OFF,
+  editConnection,
+  hasPrinterControl,
+  resetFailuresIfDone,
+} from '../printers/connected.ts';
 import { type ConnectionKind, uploadFormat } from '../printers/connection.ts';
 import { matchModel } from '../printers/models.ts';
 import { runningPrints } from './handlers.ts';
@@ -120,6 +125,7 @@ function newAttempt({ name, format }: LibraryFile, kind: ConnectionKind, print: 
     state: 'uploading',
     fileName,
     runId: null,
+    sentAt: null,
     began: false,
     cancelRequested: false,
     cancelsJob: false,
@@ -190,7 +196,8 @@ function createPrint(draft: Draft, job: Job, printer: Printer, plan: SpoolPlan, 
   // Keeping a record must not put a printer back into service.
   const state = isFromV1(meta) && printer.state === 'maintenance' ? 'maintenance' : 'ready';
   draft.put('printers', { ...printer, print: id, state });
-  editConnection(draft, printer.id, { failure: null });
+  editConnection(draft, printer.id, { failure: null, confirmation: null });
+  resetFailuresIfDone(draft, printer);
   const plate = plateOf(job, printer);
   const upload = printer.connection && draft.get('files', plate.fileId ?? '');
   const materials = mountSpools(draft, printer.id, plan);

@@ -2,6 +2,8 @@ import { editSchema, omitUndefined } from '../fields.ts';
 import { accept, command } from '../handler.ts';
 import { DEFAULT_SETTINGS, settingsFields } from './schema.ts';
 import { logAccessEvent } from '../access/events.ts';
+import { editConfirmation } from '../printers/connected.ts';
+import { byId } from '../text.ts';
 
 /** Omitted settings keep their value. Only those that affect access are recorded in the activity log. */
 export const editSettings = command(
@@ -15,8 +17,12 @@ export const editSettings = command(
       logAccessEvent(draft, meta, next.approvalRequired ? 'approval.enable' : 'approval.disable');
     if (next.v1Enabled !== current.v1Enabled)
       logAccessEvent(draft, meta, next.v1Enabled ? 'v1.enable' : 'v1.disable');
-    if (next.printerControl !== current.printerControl)
+    if (next.printerControl !== current.printerControl) {
       logAccessEvent(draft, meta, next.printerControl ? 'control.enable' : 'control.disable');
+      // Also when it is turned on, because a restore turns it off without this command.
+      for (const { id } of [...draft.all('printers')].sort((a, b) => byId(a.id, b.id)))
+        editConfirmation(draft, id, { voided: 'controlOff' });
+    }
     return accept(current.id);
   },
 );

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { WeeklyHours } from '../dispatch/schema.ts';
 import { input, managed, newRecord, type RecordOf } from '../fields.ts';
 
 /**
@@ -19,6 +20,19 @@ export const settingsFields = {
   printerControl: input(z.boolean().default(true), {
     description:
       'If false, connected printers are only monitored: nothing is uploaded, started, stopped or deleted.',
+  }),
+  dispatchPaused: managed(z.boolean().default(false), {
+    description: 'If true, nothing starts automatically.',
+  }),
+  staffedHours: input(WeeklyHours.default([]), {
+    description: 'When someone is there to clear plates. Empty means always.',
+  }),
+  quietHours: input(WeeklyHours.default([]), { description: 'When nothing starts automatically.' }),
+  staggerSeconds: input(z.int().min(0).max(3_600).default(0), {
+    description: 'How long an automatic start waits after any other start, so that printers heat up in turn.',
+  }),
+  failureLimit: input(z.int().min(0).max(100).default(2), {
+    description: 'A printer gets no automatic starts after this many failures in a row. 0 means no limit.',
   }),
   v1Enabled: input(z.boolean().default(true), {
     description: 'Whether /api/v1 and the welcome endpoints answer on loopback, without a credential.',

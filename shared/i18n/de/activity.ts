@@ -107,6 +107,7 @@ export const activity: Translation<typeof english> = {
       printer: {
         connect: '{{printer}} unter {{name}} verbunden',
         disconnect: 'die Verbindung zu {{printer}} getrennt',
+        confirm: 'bestätigt, dass die Platte von {{printer}} noch frei ist',
         runStart: 'erkannt, dass {{name}} direkt an {{printer}} gestartet wurde',
         runEnd: 'erkannt, dass {{name}} auf {{printer}} beendet ist',
       },
@@ -119,6 +120,7 @@ export const activity: Translation<typeof english> = {
       },
       job: {
         stop: 'den Stopp von {{name}} auf {{printer}} angefordert',
+        dispatch: '{{name}} auf {{printer}} automatisch gestartet',
         requeue: 'bestätigt, dass {{name}} auf {{printer}} nie gestartet ist',
       },
     },
@@ -173,6 +175,8 @@ export const activity: Translation<typeof english> = {
       secretDeleteAll: 'alle Secrets gelöscht',
       approvalEnable: 'Freigabe von Aufträgen eingeschaltet',
       approvalDisable: 'Freigabe von Aufträgen ausgeschaltet',
+      dispatchPause: 'den automatischen Start pausiert',
+      dispatchResume: 'den automatischen Start fortgesetzt',
       controlEnable: 'Druckersteuerung eingeschaltet',
       controlDisable: 'Druckersteuerung ausgeschaltet',
       v1Enable: 'v1-API eingeschaltet',

@@ -56,6 +56,7 @@ export const fields: Translation<typeof english> = {
     printerModel: 'Geslict für',
     parts: 'Benötigte Teile',
     partsPerPlate: 'Teile je Platte',
+    autoDispatch: 'Automatischer Start',
     slicerModels: 'Nimmt auch Dateien für',
     alternateFiles: 'Dateien für andere Modelle',
     rejectedParts: 'aussortierte Teile',

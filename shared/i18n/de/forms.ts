@@ -152,6 +152,7 @@ export const forms: Translation<typeof english> = {
     printerModel: 'Geslict für',
     parts: 'Benötigte Teile',
     partsPerPlate: 'Teile je Platte',
+    autoDispatch: 'Automatischer Start',
     slicerModels: 'Nimmt auch Dateien für',
     copies: 'Drucke',
     due: 'Fällig',

@@ -30,6 +30,7 @@ export const live: Translation<typeof english> = {
     notStarted: 'Der Drucker hat den Start nicht bestätigt.',
     wrongFile: 'Der Drucker hat eine andere Datei gemeldet.',
     endUnseen: 'Der Drucker hat aufgehört, ohne ein Ergebnis zu melden.',
+    dispatchStopped: 'Der automatische Start wurde angehalten, oder die Platte muss erneut bestätigt werden.',
     plateOccupied: 'Die Platte gilt nicht mehr als geräumt.',
     disconnected: 'Die Verbindung wurde während des Drucks geändert oder entfernt.',
     printFailed: 'Der Druck ist fehlgeschlagen.',

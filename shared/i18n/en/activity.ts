@@ -109,6 +109,7 @@ export const activity = {
       printer: {
         connect: 'connected {{printer}} at {{name}}',
         disconnect: 'disconnected {{printer}}',
+        confirm: 'confirmed that the plate on {{printer}} is still clear',
         runStart: 'detected that {{name}} was started directly on {{printer}}',
         runEnd: 'detected that {{name}} ended on {{printer}}',
       },
@@ -121,6 +122,7 @@ export const activity = {
       },
       job: {
         stop: 'asked {{printer}} to stop {{name}}',
+        dispatch: 'automatically started {{name}} on {{printer}}',
         requeue: 'confirmed that {{name}} never started on {{printer}}',
       },
     },
@@ -173,6 +175,8 @@ export const activity = {
       secretDeleteAll: 'deleted all secrets',
       approvalEnable: 'turned on job approval',
       approvalDisable: 'turned off job approval',
+      dispatchPause: 'paused automatic dispatch',
+      dispatchResume: 'resumed automatic dispatch',
       controlEnable: 'turned on printer control',
       controlDisable: 'turned off printer control',
       v1Enable: 'turned on the v1 API',

@@ -55,6 +55,7 @@ export const fields = {
     printerModel: 'sliced for',
     parts: 'parts wanted',
     partsPerPlate: 'parts per plate',
+    autoDispatch: 'automatic dispatch',
     slicerModels: 'also accepts files for',
     alternateFiles: 'files for other models',
     rejectedParts: 'rejected parts',

@@ -154,6 +154,7 @@ export const forms = {
     printerModel: 'Sliced for',
     parts: 'Parts wanted',
     partsPerPlate: 'Parts per plate',
+    autoDispatch: 'Automatic dispatch',
     slicerModels: 'Also accepts files for',
     copies: 'Copies',
     due: 'Due',

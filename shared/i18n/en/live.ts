@@ -25,6 +25,7 @@ export const live = {
     notStarted: 'The printer did not confirm the start.',
     wrongFile: 'The printer reported a different file.',
     endUnseen: 'The printer stopped without reporting a result.',
+    dispatchStopped: 'Automatic dispatch was stopped, or the plate must be confirmed again.',
     plateOccupied: 'The plate is no longer known to be clear.',
     disconnected: 'The connection was changed or removed during the print.',
     printFailed: 'The print failed.',

@@ -27,6 +27,9 @@ const connection: Connection = {
   revision: 1,
   owner: 'a',
   generation: 1,
+  lastPrint: null,
+  confirmation: null,
+  failures: 0,
   owedFiles: [],
   lastRun: null,
   external: null,
@@ -59,6 +62,7 @@ function attempting(state: Attempt['state'], status: Partial<PrinterStatus>): Li
     runId: null,
     began: state === 'printing',
     cancelRequested: false,
+    sentAt: null,
     cancelsJob: false,
     reason: null,
   };

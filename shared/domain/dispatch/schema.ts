@@ -1,0 +1,41 @@
+/** The stored values of automatic dispatch. The planner is in `shared/dispatch/`. */
+import { z } from 'zod';
+
+const TimeOfDay = z.string().regex(/^(?:[01]\d|2[0-3]):[0-5]\d$/, 'must be a time like 08:30');
+
+/** Periods that repeat every week, in the shop's time zone. */
+export const WeeklyHours = z
+  .array(
+    z.strictObject({
+      days: z
+        .array(z.int().min(1).max(7))
+        .min(1, 'must not be empty')
+        .max(7)
+        .meta({ description: 'The days on which the period begins. Monday is 1.' }),
+      from: TimeOfDay,
+      to: TimeOfDay.meta({ description: 'On the next day, unless it is later than `from`.' }),
+    }),
+  )
+  .max(20, 'must be at most 20');
+export type WeeklyHours = Readonly<z.output<typeof WeeklyHours>>;
+
+/** The main reason why the planner chose a job. */
+export const Decision = z.enum([
+  'waited',
+  'priority',
+  'due',
+  'overnight',
+  'staffed',
+  'colour',
+  'usesUpSpool',
+  'next',
+]);
+export type Decision = z.output<typeof Decision>;
+
+/** A person's word that the plate is clear. It permits one automatic start. */
+export const Confirmation = z.strictObject({
+  observedAt: z.number().meta({ description: 'When the printer was last seen, in epoch milliseconds.' }),
+  usedBy: z.string().nullable().meta({ description: 'The print that it has permitted.' }),
+  voided: z.enum(['unobserved', 'controlOff']).nullable(),
+});
+export type Confirmation = Readonly<z.output<typeof Confirmation>>;
