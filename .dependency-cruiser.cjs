@@ -124,10 +124,12 @@ const rules = [
   layer('shared/domain', []),
   layer('shared/i18n', []),
   layer('shared/contract', ['shared/domain', 'shared/i18n']),
+  layer('shared/dispatch', ['shared/domain', 'shared/i18n', 'shared/contract']),
   layer('shared/transfer', ['shared']),
   pure('shared/domain', ['zod']),
   pure('shared/i18n', ['i18next', '@internationalized/date']),
   pure('shared/contract', ['zod']),
+  pure('shared/dispatch', ['@internationalized/date']),
   pure('shared/transfer', ['zod', 'csv-parse', 'csv-stringify', 'fflate']),
 
   ...COMPOSITION.map((folder, index) =>
@@ -148,7 +150,13 @@ const rules = [
   layer('electron/raft', []),
   pure('electron/raft', []),
 
-  layer('renderer', ['shared/contract', 'shared/domain', 'shared/i18n', 'shared/transfer/csv']),
+  layer('renderer', [
+    'shared/contract',
+    'shared/dispatch',
+    'shared/domain',
+    'shared/i18n',
+    'shared/transfer/csv',
+  ]),
   {
     name: 'shared-ui-imports-no-feature',
     from: { path: '^renderer/(components|store|net|lib)/', pathNot: TEST_CODE },

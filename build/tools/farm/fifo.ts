@@ -1,0 +1,67 @@
+/** The baselines. Both follow the queue, which is ordered by priority and due date, and never leave a printer idle. */
+import { filamentMismatches, printerMismatches } from '../../../shared/domain/jobs/fit.ts';
+import { inQueueOrder } from '../../../shared/domain/jobs/queue.ts';
+import { holdsStock } from '../../../shared/domain/jobs/schema.ts';
+import { SpoolPlanner } from '../../../shared/domain/jobs/spool-plan.ts';
+import type { Job, Printer, Spool } from '../../../shared/domain/model.ts';
+import type { Farm, Policy } from './week.ts';
+
+/** Starts the first job that fits an idle printer, on one that has its filament if possible. Otherwise it is loaded. */
+export const fifo: Policy = (farm) => startInOrder(farm, true);
+
+/** Skips ahead to any job whose filament is loaded, and changes a spool only if there is none. */
+export const fifoLoaded: Policy = (farm) => {
+  startInOrder(farm, false);
+  startInOrder(farm, true);
+};
+
+function startInOrder(farm: Farm, mayLoad: boolean): void {
+  while (startFirst(farm, mayLoad));
+}
+
+function startFirst(farm: Farm, mayLoad: boolean): boolean {
+  const queue = [...farm.shop.jobs.values()].filter(holdsStock).sort(inQueueOrder);
+  const [planner, idle] = [new SpoolPlanner(farm.shop), farm.idle()];
+  for (const job of queue) {
+    const fitting = idle.filter((printer) => printerMismatches(job, printer).length === 0);
+    const printer =
+      fitting.find((one) => planner.plan(job, one).mismatches.length === 0) ??
+      fitting.find((one) => mayLoad && loadFor(farm, planner, job, one, queue));
+    if (printer === undefined) continue;
+    farm.do({ type: 'job.start', id: job.id, printer: printer.id });
+    return true;
+  }
+  return false;
+}
+
+/** Loads the fullest spool in place of the one that the queue needs last, which keeps changes few. */
+function loadFor(
+  farm: Farm,
+  planner: SpoolPlanner,
+  job: Job,
+  printer: Printer,
+  queue: readonly Job[],
+): boolean {
+  const { spools, filaments } = farm.shop;
+  const supplies = (spool: Spool | undefined, { materials, weightMg }: Job) => {
+    const filament = spool && filaments.get(spool.filament);
+    return (
+      !!filament &&
+      spool.remainingMg >= weightMg &&
+      materials.every((entry) => filamentMismatches(entry, filament).length === 0)
+    );
+  };
+  const spool = [...spools.values()]
+    .filter((one) => one.printer === null && supplies(one, job))
+    .sort((a, b) => b.remainingMg - a.remainingMg)
+    .find(
+      ({ id }) => planner.plan(job, printer, { chosen: [{ tool: 0, spool: id }] }).mismatches.length === 0,
+    );
+  if (spool === undefined) return false;
+  const fitting = queue.filter((other) => printerMismatches(other, printer).length === 0);
+  const nextUses = printer.loaded
+    .map((id) => fitting.findIndex((other) => supplies(spools.get(id ?? ''), other)))
+    .map((position) => (position < 0 ? Infinity : position));
+  farm.load(spool.id, printer.id, nextUses.indexOf(Math.max(...nextUses)) + 1);
+  return true;
+}
