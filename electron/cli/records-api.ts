@@ -1,6 +1,7 @@
 /** Reads and changes the shop's records through `/api/v2`. */
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
+import { DispatchStatus } from '../../shared/contract/dispatch.ts';
 import { JobList, type JobRow } from '../../shared/contract/v1.ts';
 import { Job, LibraryFile, Printer, Settings } from '../../shared/contract/v2.ts';
 import type { SingleInput } from '../../shared/domain/commands.ts';
@@ -71,6 +72,10 @@ export class RecordsApi {
 
   settings(): Promise<z.output<typeof Settings>> {
     return this.#read('/api/v2/settings', Settings);
+  }
+
+  dispatch(): Promise<DispatchStatus> {
+    return this.#read('/api/v2/dispatch', DispatchStatus);
   }
 
   async timeZone(): Promise<string> {

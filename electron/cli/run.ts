@@ -13,6 +13,7 @@ import { addFilamentCommands, addSpoolCommands } from './commands/filament.ts';
 import { addJobCommands, withStatusLabels } from './commands/jobs.ts';
 import { addLibraryCommands } from './commands/library.ts';
 import { addPrinterCommands } from './commands/printers.ts';
+import { addDispatchCommands } from './commands/dispatch.ts';
 import { addSettingsCommand } from './commands/settings.ts';
 import { addShopCommands } from './commands/shops.ts';
 import { addStatusCommands } from './commands/status.ts';
@@ -144,6 +145,7 @@ function buildProgram({ env, stdin, stdout, stderr, interruption }: CliEnvironme
     });
 
   program.commandsGroup('Workstations:');
+  addDispatchCommands(program, context);
   addSettingsCommand(program, context);
   addStatusCommands(program, context);
   addMemberCommands(program, context);

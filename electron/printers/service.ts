@@ -24,6 +24,7 @@ import { networkError } from '../drivers/address.ts';
 import { DriverError } from '../drivers/driver.ts';
 import { Assigner } from './assigner.ts';
 import { dialInput, dialPrinter, serialOf, tryConnection } from './dialer.ts';
+import { Dispatcher } from './dispatcher.ts';
 import { Link, type LinkPorts } from './link.ts';
 import { monitorDelay } from './ownership.ts';
 import { PeerRequests, RequestMessage } from './peer-requests.ts';
@@ -74,6 +75,7 @@ export class PrinterService implements Printers {
   readonly #requests: PeerRequests;
   readonly #cameras: Cameras;
   readonly #assigner: Assigner;
+  readonly #dispatcher: Dispatcher;
   readonly #sendControl: (id: string, request: ControlRequest) => Promise<null>;
   /** All of the shop's connections, by printer. */
   readonly #connections = new Map<string, Connection>();
@@ -108,6 +110,13 @@ export class PrinterService implements Printers {
       probe: this.#requests.define('probe', z.int(), z.boolean(), (id, revision) =>
         this.#probe(id, revision),
       ),
+    });
+    this.#dispatcher = new Dispatcher({
+      ...ports,
+      isLeader: () => this.#isRunning && ports.leader() === ports.self,
+      statuses: this.#store.statuses,
+      now: () => Date.now(),
+      onError: (err) => ports.log.warn({ err }, 'Automatic dispatch was interrupted.'),
     });
     this.#sendControl = this.#onHolder(
       'control',
@@ -152,6 +161,7 @@ export class PrinterService implements Printers {
   /** Call with each batch of applied changes. */
   changed(changes: readonly Change[]): void {
     if (!this.#isRunning) return;
+    if (changes.length > 0) this.#dispatcher.invalidate();
     for (const { table, id } of changes) if (table === 'printers') this.#sync(id);
     for (const change of changes)
       if (change.table === 'prints' && change.entity) this.#links.get(change.entity.printer)?.wake();
@@ -160,6 +170,7 @@ export class PrinterService implements Printers {
   /** Call when a snapshot has replaced the state. */
   reset(): void {
     if (!this.#isRunning) return;
+    this.#dispatcher.invalidate();
     for (const id of new Set([...this.#connections.keys(), ...this.#ports.shop().printers.keys()]))
       this.#sync(id);
   }
@@ -348,6 +359,7 @@ export class PrinterService implements Printers {
     const available = this.#telemetry.available();
     this.#requests.retain(available);
     if (leader() === self) this.#assigner.tick(this.#connections, available.filter(isHealthy));
+    void this.#dispatcher.tick();
     this.#monitor(available, leader() !== null);
   }
 

@@ -5,6 +5,7 @@ import { median, quantile } from '../../../electron/test/support/statistics.ts';
 import { history } from '../../../electron/test/support/large-shop/history.ts';
 import { fetchMetrics } from '../../../electron/test/support/metrics.ts';
 import type { Cluster, ClusterNode } from './cluster.ts';
+import { dispatch, planning } from './dispatch.ts';
 import { metadata } from './metadata.ts';
 import { printers } from './printers.ts';
 import { executeAll } from './printraft.ts';
@@ -43,6 +44,8 @@ export const BENCHMARKS: readonly Benchmark[] = [
   { name: 'latency', supportsEtcd: true, prepare: warmUp, round: latency },
   { name: 'throughput', supportsEtcd: true, prepare: warmUp, round: throughput },
   { name: 'metadata', supportsEtcd: false, inProcess: true, round: metadata },
+  { name: 'planning', supportsEtcd: false, inProcess: true, round: planning },
+  { name: 'dispatch', supportsEtcd: false, round: dispatch },
   { name: 'replication', supportsEtcd: false, round: replication },
   { name: 'failover', supportsEtcd: true, round: failover },
   { name: 'printers', supportsEtcd: false, round: printers },

@@ -16,6 +16,7 @@ export const fifoLoaded: Policy = (farm) => {
 };
 
 function startInOrder(farm: Farm, mayLoad: boolean): void {
+  farm.clearPlates();
   while (startFirst(farm, mayLoad));
 }
 

@@ -3,6 +3,7 @@ import { Command } from 'commander';
 import { countOption } from '../../../electron/cli/options.ts';
 import { sumOf } from '../../../shared/domain/quantities.ts';
 import { fifo, fifoLoaded } from './fifo.ts';
+import { planner } from './planner.ts';
 import { playWeek, type Policy, type Result } from './week.ts';
 import { createWorkload } from './workload.ts';
 
@@ -23,6 +24,6 @@ function total(policy: Policy): Result {
   };
 }
 
-const results = { fifo: total(fifo), fifoLoaded: total(fifoLoaded) };
+const results = { planner: total(planner), fifo: total(fifo), fifoLoaded: total(fifoLoaded) };
 if (json) console.log(JSON.stringify(results));
 else console.table(results);

@@ -14,7 +14,7 @@ const END = MONDAY + 7 * DAY;
 /** `printHours` leaves out failed prints. `lateJobs` includes those that were due and are not finished. */
 export type Result = Readonly<{ printHours: number; spoolChanges: number; lateJobs: number }>;
 
-/** Asks for spools and starts jobs on the idle printers, whose plates have just been confirmed clear. */
+/** One visit: has the idle printers' plates cleared and spools changed, and starts jobs on them. */
 export type Policy = (farm: Farm) => void;
 
 export class Farm {
@@ -91,7 +91,6 @@ export function playWeek({ setup, orders }: Workload, policy: Policy): Result {
       for (const order of expected)
         if (order.at <= farm.now && expected.delete(order)) farm.do(...order.commands);
       endPrints();
-      farm.clearPlates();
       policy(farm);
       beginPrints();
     }

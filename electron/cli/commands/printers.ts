@@ -94,11 +94,13 @@ export function addPrinterCommands(program: Command, context: CliContext): void 
     .command('clear <printer>')
     .alias('clear-plate')
     .description('Mark the build plate as clear.')
+    .option('--after <print>', 'refuse if another print has followed this one')
+    .option('--resume', 'also end the hold after repeated failures')
     .addOption(keyOption())
-    .action(async (printer: string) => {
+    .action(async (printer: string, { after, resume }: { after?: string; resume?: true }) => {
       const shop = writer();
       const { id, name } = await shop.findPrinter(printer);
-      await shop.execute({ type: 'printer.clear', id }, Printer);
+      await shop.execute({ type: 'printer.clear', id, after, resume }, Printer);
       printSuccess(`The plate on ${name} is clear.`, { id });
     });
 

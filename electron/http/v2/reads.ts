@@ -1,5 +1,6 @@
 /** The read routes: a list and a lookup for each collection, the queue and the stock. */
 import { z } from 'zod';
+import { DispatchStatus } from '../../../shared/contract/dispatch.ts';
 import { type KindName, pageSchema, RECORDS, Settings } from '../../../shared/contract/v2.ts';
 import { settingsOf } from '../../../shared/domain/settings/schema.ts';
 import type { State } from '../../../shared/domain/model.ts';
@@ -10,6 +11,7 @@ import { awaitConsistency } from '../consistency.ts';
 import { createListQueue } from '../list-queue.ts';
 import { sendJson } from '../responses.ts';
 import { KIND_OF, findRecord } from './collections.ts';
+import { readDispatch } from './dispatch.ts';
 import { listQuery, PAGING, readPage } from './pagination/list.ts';
 import { readQueue, WaitingJob } from './queue.ts';
 import { refusalToHttpError } from './errors.ts';
@@ -88,6 +90,16 @@ export function registerReads(app: ZodApp, changes: Pick<Workstation, 'watch'>):
       await awaitConsistency(workstation, query.consistency);
       return settingsOf(workstation.shop);
     },
+  });
+
+  app.get('/api/v2/dispatch', {
+    schema: {
+      summary: 'Explain why printers and jobs do not start automatically.',
+      querystring: ReadQuery,
+      response: { 200: DispatchStatus, ...problems() },
+    },
+    handler: ({ workstation, query }, reply) =>
+      sendPage(reply, query, async () => JSON.stringify(await readDispatch(workstation))),
   });
 
   app.get('/api/v2/queue', {

@@ -91,7 +91,7 @@ async function openShop(options?: ShopOptions) {
     }
     return { id, printer, expectEnding };
   }
-  return { shop, frozen, running, send, connect, expectStatus, ownerOf, startPrint };
+  return { shop, frozen, running, send, execute, expectRecord, connect, expectStatus, ownerOf, startPrint };
 }
 
 async function simulate(kind: ConnectionKind) {
@@ -197,4 +197,38 @@ it('confines misbehaving printers to their own status, and stays on loopback wit
     link.fault = null;
   }
   for (const { id } of faulty) await expectStatus(id, { state: 'idle' });
+});
+
+it('starts one job per confirmed plate, also after the leader is killed', async () => {
+  const { shop, send, execute, expectRecord, connect, expectStatus } = await openShop();
+  const farm = [];
+  for (const kind of CONNECTION_KINDS) {
+    const { url, secret, printer } = await simulate(kind);
+    const id = await connect(kind, url, secret);
+    const filament = { product: { material: 'PLA', colour: 'Black' } };
+    await execute({ type: 'spool.create', id, filament, totalMg: SPOOL_MG, remainingMg: SPOOL_MG });
+    await execute({ type: 'spool.move', id, printer: id });
+    await execute({ type: 'printer.edit', id, autoDispatch: true });
+    await expectStatus(id, { state: 'idle' });
+    await execute({ type: 'printer.clear', id, after: null });
+    farm.push({ id, printer });
+  }
+  await shop.kill(await shop.waitForLeader());
+  const bytes = zip({
+    'Metadata/plate_1.gcode': Buffer.concat([Buffer.from('; printer_model = Box\n'), PLATE]),
+  });
+  const fileId = Written.parse(await send('POST', '/files?name=lid', bytes)).id;
+  const job = await execute({ type: 'job.create', fileId, copies: 10 });
+  for (const { id, printer } of farm) {
+    await expectStatus(id, { state: 'printing' });
+    printer.finish();
+  }
+  await expectRecord(`/jobs/${job}`, { done: farm.length, running: 0 });
+  await expectRecord('/dispatch', { printers: farm.map(() => ({ code: 'plate' })) });
+
+  const { id } = farm[0]!;
+  const { connection } = RECORDS.printers.parse(await send('GET', `/printers/${id}`));
+  await execute({ type: 'printer.clear', id, after: connection?.lastPrint });
+  await expectStatus(id, { state: 'printing' });
+  expect(farm.map(({ printer }) => printer.starts.length)).toEqual([2, 1, 1, 1]);
 });

@@ -90,12 +90,9 @@ export const Connection = z.strictObject({
   external: ExternalPrint.nullable().meta({
     description: 'A running print that was started at the printer.',
   }),
-  lastPrint: z
-    .string()
-    .nullable()
-    .meta({
-      description: 'The print that last used the plate, or an opaque id if it was started at the printer.',
-    }),
+  lastPrint: z.string().nullable().meta({
+    description: 'The print that last used the plate, or an opaque id if it was started at the printer.',
+  }),
   confirmation: Confirmation.nullable().meta({ description: 'That the plate is clear after `lastPrint`.' }),
   failures: Count.meta({ description: 'Failed prints and failed automatic starts in a row.' }),
   failure: AttemptReason.extend({ job: z.string() })

@@ -4,6 +4,7 @@ import { actions } from './actions.ts';
 import { activity } from './activity.ts';
 import { authErrors } from './auth-errors.ts';
 import { desktop } from './desktop.ts';
+import { dispatch } from './dispatch.ts';
 import { fields } from './fields.ts';
 import { filament } from './filament.ts';
 import { files } from './files.ts';
@@ -38,6 +39,7 @@ export const de = {
   activity,
   authErrors,
   desktop,
+  dispatch,
   fields,
   filament,
   files,

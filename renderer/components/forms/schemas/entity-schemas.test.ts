@@ -61,7 +61,7 @@ function textFor(field: string): fc.Arbitrary<string> {
       { weight: 1, arbitrary: fc.string() },
     );
   if (field === 'of') return fc.constantFrom('listed', 'new', 'neither');
-  if (field === 'withReel' || field === 'retry' || field === 'colourRequired')
+  if (['withReel', 'retry', 'colourRequired', 'autoDispatch'].includes(field))
     return fc.constantFrom('', 'yes');
   if (field === 'tools' || field === 'tool') return fc.constant('0');
   if (field === 'to') return fc.constantFrom('', 'MK4S-1/1', 'a/b/64');

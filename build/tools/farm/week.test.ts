@@ -1,0 +1,11 @@
+import { expect, it } from 'vitest';
+import { fifo } from './fifo.ts';
+import { planner } from './planner.ts';
+import { playWeek } from './week.ts';
+import { createWorkload } from './workload.ts';
+
+it('plans a week of starts that the rules accept, and beats first in, first out', { timeout: 60_000 }, () => {
+  const [planned, baseline] = [playWeek(createWorkload(1), planner), playWeek(createWorkload(1), fifo)];
+  expect(planned.printHours).toBeGreaterThan(1.1 * baseline.printHours);
+  expect(planned.spoolChanges).toBeLessThan(0.8 * baseline.spoolChanges);
+});

@@ -1,0 +1,90 @@
+import { beforeEach, expect, it } from 'vitest';
+import { createFakePrinters } from '../test/support/fake-printers.ts';
+import { Dispatcher } from './dispatcher.ts';
+import { LoopFixture } from './testing/loop-fixture.ts';
+
+const printers = createFakePrinters();
+let farm: LoopFixture;
+let leader: Dispatcher | null;
+
+function elect() {
+  leader = new Dispatcher({
+    shop: () => farm.shop,
+    barrier: () => Promise.resolve(),
+    submit: (command) => Promise.resolve(farm.shop.try(command)),
+    isLeader: () => true,
+    statuses: printers.statuses(),
+    now: () => farm.machine.now,
+    onError: (cause) => {
+      throw cause;
+    },
+  });
+}
+
+async function wait(seconds: number) {
+  for (let second = 0; second < seconds; second++) {
+    farm.shop.advance(1_000);
+    await farm.wait(1);
+    await leader?.tick();
+  }
+}
+
+async function loadSpool() {
+  farm.shop.do({ type: 'spool.move', id: 'S', printer: 'P' });
+  leader?.invalidate();
+  await wait(5);
+}
+
+beforeEach(() => {
+  farm = new LoopFixture();
+  farm.shop.do({ type: 'printer.edit', id: 'P', autoDispatch: true }, { type: 'printer.clear', id: 'P' });
+  printers.set('P', { state: 'idle' });
+  elect();
+});
+
+it.each([
+  ['leader', 45, 1],
+  ['leader', 61, 0],
+  ['printer', 45, 1],
+  ['printer', 61, 0],
+])('after losing the %s for %i s, sends %i starts', async (lost, seconds, starts) => {
+  await wait(200);
+  if (lost === 'leader') leader = null;
+  else printers.set('P', { state: 'offline' });
+  await wait(seconds);
+  elect();
+  printers.set('P', { state: 'idle' });
+  await wait(20);
+  await loadSpool();
+  expect(farm.summary.starts).toBe(starts);
+});
+
+it('keeps the confirmation through a slow upload', async () => {
+  const resume = farm.hold('upload', 'after');
+  await loadSpool();
+  await wait(120);
+  resume();
+  await wait(2);
+  expect(farm.summary).toMatchObject({ attempt: 'printing', starts: 1 });
+});
+
+it('releases an upload that an outage interrupted', async () => {
+  farm.hold('upload', 'after');
+  await loadSpool();
+  leader = null;
+  await wait(61);
+  farm.failOver();
+  elect();
+  await wait(5);
+  expect(farm.summary).toMatchObject({ job: 'Queued', reason: 'dispatchStopped', starts: 0 });
+});
+
+it.each(['upload', 'starting'] as const)('sends no start if dispatch is paused after %s', async (call) => {
+  const resume = farm.hold(call, 'after');
+  await loadSpool();
+  farm.shop.do({ type: 'dispatch.pause', paused: true });
+  resume();
+  await wait(5);
+  expect(farm.summary).toMatchObject({ job: 'Queued', reason: 'dispatchStopped', starts: 0 });
+  expect(farm.connection.failures).toBe(0);
+});

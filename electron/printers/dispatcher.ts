@@ -1,0 +1,87 @@
+/** Runs on the leader. It submits the planner's starts, and renews the confirmations of printers that are in sight. */
+import type { PlanInput } from '../../shared/dispatch/model.ts';
+import { isObserved, planDispatch, printerWait, shopWait } from '../../shared/dispatch/planner.ts';
+import { hasLapsed } from '../../shared/domain/dispatch/rules.ts';
+import { runInSlices } from '../api/clients/time-slices.ts';
+import type { ShopAccess } from './journal.ts';
+
+const RENEW_MS = 10_000;
+
+export type DispatcherPorts = ShopAccess &
+  Readonly<{
+    isLeader: () => boolean;
+    statuses: PlanInput['statuses'];
+    /** Epoch ms. */
+    now: () => number;
+    onError: (cause: unknown) => void;
+  }>;
+
+export class Dispatcher {
+  readonly #ports: DispatcherPorts;
+  /** The printers that were ready for the last plan. Null if the records have changed since. */
+  #plannedFor: string | null = null;
+  #isDispatching = false;
+  #isRenewing = false;
+
+  constructor(ports: DispatcherPorts) {
+    this.#ports = ports;
+  }
+
+  /** Call when records change. */
+  invalidate(): void {
+    this.#plannedFor = null;
+  }
+
+  /** Call several times a second. Calls may overlap, and never reject. */
+  async tick(): Promise<void> {
+    if (this.#ports.isLeader())
+      await Promise.all([this.#renew(), this.#dispatch()]).catch(this.#ports.onError);
+  }
+
+  #input(): PlanInput {
+    const { shop, statuses, now } = this.#ports;
+    return { shop: shop(), statuses, now: now() };
+  }
+
+  async #dispatch(): Promise<void> {
+    if (this.#isDispatching) return;
+    const { barrier, submit, isLeader } = this.#ports;
+    const input = this.#input();
+    const ready = [...input.shop.printers.values()].filter((printer) => printerWait(input, printer) === null);
+    const key = JSON.stringify(ready.map(({ id }) => id));
+    if (ready.length === 0 || key === this.#plannedFor || shopWait(input) !== null) return;
+    this.#isDispatching = true;
+    try {
+      // A new leader may not have applied its predecessor's last start.
+      await barrier();
+      this.#plannedFor = key;
+      for (const { job, ...start } of (await runInSlices(planDispatch(this.#input()))).starts)
+        // A refusal means that the records have changed, which leads to a new plan.
+        if (isLeader()) await submit({ type: 'job.dispatch', id: job, ...start });
+    } finally {
+      this.#isDispatching = false;
+    }
+  }
+
+  async #renew(): Promise<void> {
+    if (this.#isRenewing) return;
+    const { shop, statuses, now } = this.#input();
+    const seen: string[] = [];
+    const unseen: string[] = [];
+    let isDue = false;
+    for (const { id, state, connection } of shop.printers.values()) {
+      const confirmation = connection?.confirmation;
+      if (state !== 'ready' || confirmation?.voided !== null) continue;
+      const { usedBy, observedAt } = confirmation;
+      if (usedBy !== null && shop.prints.get(usedBy)?.attempt?.state !== 'uploading') continue;
+      const isSeen = isObserved(statuses.get(id));
+      (isSeen ? seen : unseen).push(id);
+      isDue ||= isSeen ? Math.abs(now - observedAt) >= RENEW_MS : hasLapsed(confirmation, now);
+    }
+    if (!isDue) return;
+    this.#isRenewing = true;
+    await this.#ports
+      .submit({ type: 'printer.observe', seen, unseen, at: now })
+      .finally(() => (this.#isRenewing = false));
+  }
+}

@@ -1,0 +1,200 @@
+/**
+ * What the planner expects, and what it asks of people. Both cover printers that are started by hand too, and yield
+ * often so that the caller can run them in time slices. Times are epoch milliseconds.
+ */
+import { isAutomatic, isHeld } from '../domain/dispatch/rules.ts';
+import { waitingCopies } from '../domain/jobs/schema.ts';
+import type { Printer } from '../domain/model.ts';
+import type { Id } from '../domain/text.ts';
+import { DAY, nextOutside, nextWithin, periodsOf } from './hours.ts';
+import {
+  buildModel,
+  CALENDAR_DAYS,
+  DEFAULT_PRINT_MS,
+  type Model,
+  type PlanInput,
+  type PrinterState,
+} from './model.ts';
+import { isObserved, printerWait, shopWait } from './planner.ts';
+import { hasFilament, type Load, type Match, Round } from './round.ts';
+
+const HORIZON_MS = 14 * DAY;
+const MAX_PRINTS = 5_000;
+/** From the end of a print until someone has cleared its plate. */
+const TURNAROUND_MS = 600_000;
+
+export type TimelineEntry = Readonly<{
+  /** Null for a print that was started at the printer. */
+  job: Id | null;
+  /** Null unless a job's print is running. */
+  print: Id | null;
+  startAt: number;
+  endAt: number;
+  late: boolean;
+  /** If false, the job has no estimate and `endAt` is a guess. */
+  estimated: boolean;
+  /** The spool changes that must come first. */
+  loads: readonly Load[];
+}>;
+
+export type Forecast = Readonly<{
+  /** By printer, in order of time. */
+  timelines: ReadonlyMap<Id, readonly TimelineEntry[]>;
+  /** By job, if all its copies are on a timeline. */
+  finishAt: ReadonlyMap<Id, number>;
+  /** Earliest due date first. `finishAt` is null if the job is blocked or does not finish within the forecast. */
+  late: readonly Readonly<{ job: Id; dueAt: number; finishAt: number | null }>[];
+}>;
+
+/** `job` would print next. The change unblocks `jobs` jobs on this printer, whose copies take `workMs`. */
+export type SpoolChange = Readonly<{
+  printer: Id;
+  job: Id;
+  loads: readonly Load[];
+  jobs: number;
+  workMs: number;
+}>;
+
+export type Todo = Readonly<{
+  /** Plates to clear or to confirm again, first those for which a job (`next`) waits. `after` is for `printer.clear`. */
+  plates: readonly Readonly<{ printer: Id; after: Id | null; next: Id | null }>[];
+  /** Most work first. Make a change before confirming that printer's plate, or another job may start. */
+  spoolChanges: readonly SpoolChange[];
+}>;
+
+const isInService = ({ settings, statuses }: Model, printer: Printer) =>
+  printer.state !== 'maintenance' &&
+  !(isAutomatic(printer) && isHeld(printer, settings)) &&
+  statuses.get(printer.id)?.state !== 'offline';
+
+const readyPrinters = (model: Model) =>
+  model.printers.filter(({ printer }) => printerWait(model, printer) === null);
+
+export function* todo(input: PlanInput): Generator<undefined, Todo> {
+  const model = yield* buildModel(input);
+  const starting = new Round(model, 'start', model.now);
+  yield* starting.assign(readyPrinters(model), (match) => starting.book(match));
+
+  const idle = model.printers.filter(({ busyUntil }) => busyUntil <= model.now);
+  const round = new Round(model, 'prepare', model.now);
+  const next = new Map<Id, Id>();
+  const spoolChanges: SpoolChange[] = [];
+  yield* round.assign(
+    idle.filter(({ printer }) => isInService(model, printer)),
+    (match) => {
+      const [printer, job] = [match.printer.printer.id, match.fit.work.job.id];
+      const unblocked = unblockedBy(match);
+      const loads = round.book(match);
+      next.set(printer, job);
+      if (loads.length > 0) spoolChanges.push({ printer, job, loads, ...unblocked });
+    },
+  );
+  const plates = idle
+    .filter(({ printer }) => printer.state === 'plate' || printerWait(model, printer)?.code === 'unconfirmed')
+    .map(({ printer: { id, connection } }) => ({
+      printer: id,
+      after: connection?.lastPrint ?? null,
+      next: next.get(id) ?? null,
+    }));
+  return {
+    plates: plates.sort((a, b) => Number(a.next === null) - Number(b.next === null)),
+    spoolChanges: spoolChanges.sort((a, b) => b.workMs - a.workMs),
+  };
+}
+
+function unblockedBy({ printer, supplies }: Match): Pick<SpoolChange, 'jobs' | 'workMs'> {
+  const changed = { ...printer, slots: supplies.map(({ spool }) => spool) };
+  const fits = [...printer.group.fits.values()].filter(
+    (fit) => hasFilament(changed, fit) && !hasFilament(printer, fit),
+  );
+  return { jobs: fits.length, workMs: fits.reduce((sum, { ms, work }) => sum + ms * work.waiting, 0) };
+}
+
+/** Looks up to 14 days ahead. It assumes that people follow the to-do list in staffed hours, and that a pause ends now. */
+export function* forecast(input: PlanInput): Generator<undefined, Forecast> {
+  const model = yield* buildModel(input);
+  const { now, settings, staffed } = model;
+  const quiet = periodsOf(settings.quietHours, settings.timeZone, now, CALENDAR_DAYS);
+  const timelines = new Map<Id, TimelineEntry[]>();
+  const freeAt = new Map<PrinterState, number>();
+  const attend = (state: PrinterState, from: number) => {
+    const at = nextWithin(staffed, from);
+    freeAt.set(state, isAutomatic(state.printer) ? nextOutside(quiet, at) : at);
+  };
+  for (const state of model.printers) {
+    const running = runningEntry(model, state.printer);
+    timelines.set(state.printer.id, running ? [running] : []);
+    state.busyUntil = running?.endAt ?? -Infinity;
+    if (isInService(model, state.printer)) attend(state, running ? running.endAt + TURNAROUND_MS : now);
+  }
+
+  let nextStartAt = shopWait(model)?.until ?? now;
+  let prints = 0;
+  function* play(mode: 'start' | 'predict', at: number, printers: readonly PrinterState[]) {
+    const round = new Round(model, mode, at);
+    yield* round.assign(printers, (match) => {
+      const {
+        work: { job },
+        automatic,
+        estimated,
+        ms,
+      } = match.fit;
+      const startAt = automatic ? nextOutside(quiet, Math.max(at, nextStartAt)) : at;
+      if (automatic) nextStartAt = startAt + settings.staggerSeconds * 1_000;
+      const [endAt, loads] = [startAt + ms, round.book(match, startAt)];
+      const late = endAt > (job.dueAt ?? Infinity);
+      timelines
+        .get(match.printer.printer.id)
+        ?.push({ job: job.id, print: null, startAt, endAt, late, estimated, loads });
+      attend(match.printer, endAt + TURNAROUND_MS);
+      prints += 1;
+    });
+  }
+
+  yield* play('start', nextStartAt, readyPrinters(model));
+  for (;;) {
+    const at = Math.min(now + HORIZON_MS, ...freeAt.values());
+    if (at === now + HORIZON_MS || prints >= MAX_PRINTS)
+      return { timelines, ...summarise(model, timelines, at) };
+    const free = model.printers.filter((state) => freeAt.get(state) === at);
+    // A printer that gets no job tries again, since another may be using the spool that it needs.
+    for (const state of free) attend(state, state.group.fits.size === 0 ? Infinity : at + DAY / 4);
+    yield* play('predict', at, free);
+  }
+}
+
+function runningEntry({ shop, statuses, now }: Model, printer: Printer): TimelineEntry | null {
+  const print = shop.prints.get(printer.print ?? '');
+  const startAt = (print ?? printer.connection?.external)?.startedAt;
+  if (startAt === undefined) return null;
+  const [job, status] = [shop.jobs.get(print?.job ?? ''), statuses.get(printer.id)];
+  const isLive = isObserved(status) && (status.state === 'printing' || status.state === 'paused');
+  const remaining = isLive ? status.remainingSeconds : null;
+  const estimate = print?.estimateSeconds ?? job?.estimateSeconds ?? null;
+  const plannedEnd = startAt + (estimate === null ? DEFAULT_PRINT_MS : estimate * 1_000);
+  const endAt = remaining === null ? Math.max(now, plannedEnd) : now + remaining * 1_000;
+  const late = endAt > (job?.dueAt ?? Infinity);
+  return {
+    job: job?.id ?? null,
+    print: printer.print,
+    startAt,
+    endAt,
+    late,
+    estimated: (remaining ?? estimate) !== null,
+    loads: [],
+  };
+}
+
+function summarise({ shop, jobs }: Model, timelines: Forecast['timelines'], horizon: number) {
+  const finishAt = new Map<Id, number>();
+  for (const { job, endAt } of [...timelines.values()].flat())
+    if (job !== null) finishAt.set(job, Math.max(endAt, finishAt.get(job) ?? 0));
+  const late = [];
+  for (const job of shop.jobs.values()) {
+    const { id, dueAt, completedAt } = job;
+    if ((jobs.get(id)?.waiting ?? waitingCopies(job)) > 0) finishAt.delete(id);
+    if (completedAt === null && dueAt !== null && dueAt < (finishAt.get(id) ?? horizon))
+      late.push({ job: id, dueAt, finishAt: finishAt.get(id) ?? null });
+  }
+  return { finishAt, late: late.sort((a, b) => a.dueAt - b.dueAt) };
+}

@@ -1,0 +1,22 @@
+/** Formats the planner's reasons as sentences. */
+import type { Decision } from '../domain/dispatch/schema.ts';
+import type { Translator } from '../i18n/translator.ts';
+import type { Wait } from './planner.ts';
+
+export const formatDecision = ({ t }: Translator, decision: Decision): string =>
+  t(`dispatch.decisions.${decision}`);
+
+/** @param now epoch milliseconds, to leave out today's date */
+export function formatWait({ t, timestamp }: Translator, wait: Wait, now: number): string {
+  switch (wait.code) {
+    case 'unconfirmed':
+      return t(`dispatch.unconfirmed.${wait.why}`);
+    case 'failures':
+      return t('dispatch.failures', { count: wait.count });
+    case 'quietHours':
+    case 'stagger':
+      return t(`dispatch.${wait.code}`, { time: timestamp(wait.until, now) });
+    default:
+      return t(`dispatch.waits.${wait.code}`);
+  }
+}

@@ -1,0 +1,249 @@
+/** A working copy of the shop, in which the planner books prints. It resolves all matching up front. */
+import type { PrinterStatus } from '../contract/printer-status.ts';
+import { isAutomatic, isSlicedFor, jobBlock } from '../domain/dispatch/rules.ts';
+import { colourMatches } from '../domain/filaments/matching.ts';
+import { filamentMismatches, printerMismatches } from '../domain/jobs/fit.ts';
+import { inQueueOrder } from '../domain/jobs/queue.ts';
+import { holdsStock, waitingCopies } from '../domain/jobs/schema.ts';
+import { SpoolPlanner } from '../domain/jobs/spool-plan.ts';
+import { variantFor } from '../domain/jobs/variants.ts';
+import type { Filament, Job, JobMaterial, Printer, Shop } from '../domain/model.ts';
+import { type Settings, settingsOf } from '../domain/settings/schema.ts';
+import { freeOn } from '../domain/spools/schema.ts';
+import { byId, type Id } from '../domain/text.ts';
+import { HOUR, type Period, periodsOf } from './hours.ts';
+
+/** Assumed for a job without an estimate. */
+export const DEFAULT_PRINT_MS = 2 * HOUR;
+/** Covers the forecast and the prints that start at its end. */
+export const CALENDAR_DAYS = 21;
+
+export type LiveStatus = Pick<PrinterStatus, 'state' | 'stale' | 'problem' | 'remainingSeconds'>;
+type Records = Pick<Shop, 'settings' | 'printers' | 'jobs' | 'prints' | 'spools' | 'filaments' | 'files'>;
+
+/** `now` is in epoch milliseconds. The tables are copied in a generator's first step, and may change afterwards. */
+export type PlanInput = Readonly<{ shop: Records; statuses: ReadonlyMap<Id, LiveStatus>; now: number }>;
+
+export type SpoolState = {
+  readonly id: Id;
+  readonly filament: Filament;
+  leftMg: number;
+  holder: PrinterState | null;
+};
+
+/** The spools that suit a material, and whether each has the wanted colour. Equal materials share one. */
+export type Requirement = ReadonlyMap<SpoolState, boolean>;
+/** `mg` is 0 for an assigned spool, where the filament is already reserved. */
+export type Need = Readonly<{ requirement: Requirement; mg: number; tools: readonly number[] }>;
+
+export type JobState = {
+  readonly job: Job;
+  /** In the queue, from 0 up to 1. */
+  readonly position: number;
+  readonly fits: Fit[];
+  /** The number of printers that it fits. */
+  printers: number;
+  waiting: number;
+  /** When it was created, or its last copy started. */
+  waitingSince: number;
+};
+
+/** How a job would print on a group's printers. */
+export type Fit = Readonly<{
+  work: JobState;
+  group: Group;
+  ms: number;
+  estimated: boolean;
+  automatic: boolean;
+  needs: readonly Need[];
+}>;
+
+/** Printers that fit the same jobs. */
+export type Group = Readonly<{
+  /** One of them, as if it were idle. */
+  sample: Printer;
+  printers: PrinterState[];
+  /** The jobs that have copies waiting, in queue order. */
+  fits: Map<JobState, Fit>;
+  /** What those copies add up to. */
+  demand: Map<Requirement, { ms: number; mg: number }>;
+}>;
+
+export type PrinterState = {
+  readonly printer: Printer;
+  readonly group: Group;
+  readonly slots: (SpoolState | undefined)[];
+  busyUntil: number;
+  /** Its last print was chosen for having waited. */
+  servedOldest: boolean;
+};
+
+export type Model = PlanInput &
+  Readonly<{
+    settings: Settings;
+    staffed: readonly Period[];
+    printers: readonly PrinterState[];
+    /** Approved jobs that have waiting copies and are not on hold. */
+    jobs: ReadonlyMap<Id, JobState>;
+    spoolPlanner: SpoolPlanner;
+  }>;
+
+export function* buildModel({ now, ...input }: PlanInput): Generator<undefined, Model> {
+  const [shop, statuses] = [copyRecords(input.shop), new Map(input.statuses)];
+  const settings = settingsOf(shop);
+  const spools = new Map<Id, SpoolState>();
+  for (const spool of activeInOrder(shop.spools)) {
+    const filament = shop.filaments.get(spool.filament);
+    if (filament)
+      spools.set(spool.id, { id: spool.id, filament, leftMg: Math.max(0, freeOn(spool)), holder: null });
+  }
+  const printers = groupPrinters(shop, spools);
+  const groups = new Set(printers.map(({ group }) => group));
+  yield;
+
+  const needsOf = needResolver(spools);
+  const queue = [...shop.jobs.values()].filter((job) => holdsStock(job) && !job.held).sort(inQueueOrder);
+  const jobs = new Map<Id, JobState>();
+  for (const job of queue) {
+    const waitingSince = shop.prints.get(job.print ?? '')?.startedAt ?? job.createdAt;
+    const work: JobState = {
+      job,
+      position: jobs.size / queue.length,
+      fits: [],
+      printers: 0,
+      waiting: 0,
+      waitingSince,
+    };
+    const ownNeeds = needsOf(job.materials);
+    for (const group of groups) {
+      const { sample } = group;
+      if (printerMismatches(job, sample).length > 0) continue;
+      const { materials, estimateSeconds, fileId } = variantFor(job, sample);
+      if (materials.length > sample.slots) continue;
+      const file = shop.files.get(fileId ?? '');
+      work.printers += group.printers.length;
+      work.fits.push({
+        work,
+        group,
+        ms: estimateSeconds ? estimateSeconds * 1_000 : DEFAULT_PRINT_MS,
+        estimated: estimateSeconds !== null,
+        automatic: isAutomatic(sample) && jobBlock(job) === null && !!file && isSlicedFor(file, sample),
+        needs: materials === job.materials ? ownNeeds : needsOf(materials),
+      });
+    }
+    addCopies(work, waitingCopies(job));
+    jobs.set(job.id, work);
+    yield;
+  }
+  const staffed = periodsOf(settings.staffedHours, settings.timeZone, now, CALENDAR_DAYS);
+  return { shop, statuses, now, settings, staffed, printers, jobs, spoolPlanner: new SpoolPlanner(shop) };
+}
+
+/** Changes the number of waiting copies. */
+export function addCopies(work: JobState, copies: number): void {
+  work.waiting += copies;
+  for (const fit of work.fits) {
+    const { fits, demand } = fit.group;
+    if (work.waiting > 0) fits.set(work, fit);
+    else fits.delete(work);
+    for (const { requirement, mg } of fit.needs) {
+      const total = demand.get(requirement) ?? { ms: 0, mg: 0 };
+      total.ms += copies * fit.ms;
+      total.mg += copies * mg;
+      demand.set(requirement, total);
+    }
+  }
+}
+
+const copyRecords = (shop: Records): Records => ({
+  settings: new Map(shop.settings),
+  printers: new Map(shop.printers),
+  jobs: new Map(shop.jobs),
+  prints: new Map(shop.prints),
+  spools: new Map(shop.spools),
+  filaments: new Map(shop.filaments),
+  files: new Map(shop.files),
+});
+
+const activeInOrder = <T extends Readonly<{ id: Id; retired: boolean }>>(table: ReadonlyMap<Id, T>) =>
+  [...table.values()].filter(({ retired }) => !retired).sort((a, b) => byId(a.id, b.id));
+
+/** Everything that decides which jobs fit a printer. */
+function groupKey(printer: Printer): string {
+  const { maker, model, slicerModels, nozzlesUm, plate, widthMm, depthMm, heightMm, tags, slots } = printer;
+  return JSON.stringify([
+    [maker, model, slicerModels, nozzlesUm, plate, widthMm, depthMm, heightMm, tags, slots],
+    [printer.materials, printer.autoDispatch, printer.connection?.kind, printer.state === 'maintenance'],
+    printer.openJobs > 0 && printer.id,
+  ]);
+}
+
+/** The longest idle printer comes first, so that it wins a tie. */
+function groupPrinters(shop: Records, spools: ReadonlyMap<Id, SpoolState>): PrinterState[] {
+  const groups = new Map<string, Group>();
+  const lastPrint = ({ print, connection }: Printer) => shop.prints.get(print ?? connection?.lastPrint ?? '');
+  return activeInOrder(shop.printers)
+    .sort((a, b) => (lastPrint(a)?.endedAt ?? 0) - (lastPrint(b)?.endedAt ?? 0))
+    .map((printer) => {
+      const { connection } = printer;
+      const key = groupKey(printer);
+      const group: Group = groups.get(key) ?? {
+        sample: {
+          ...printer,
+          print: null,
+          state: 'ready',
+          connection: connection && { ...connection, external: null },
+        },
+        printers: [],
+        fits: new Map(),
+        demand: new Map(),
+      };
+      const state: PrinterState = {
+        printer,
+        group,
+        slots: Array.from({ length: printer.slots }, (_, n) => spools.get(printer.loaded[n] ?? '')),
+        busyUntil: printer.print !== null || connection?.external ? Infinity : -Infinity,
+        servedOldest: lastPrint(printer)?.decision === 'waited',
+      };
+      for (const spool of state.slots) if (spool) spool.holder = state;
+      groups.set(key, group);
+      group.printers.push(state);
+      return state;
+    });
+}
+
+function needResolver(spools: ReadonlyMap<Id, SpoolState>) {
+  const requirements = new Map<string, Requirement>();
+  const byFilament = new Map<Filament, SpoolState[]>();
+  for (const spool of spools.values())
+    byFilament.set(spool.filament, [...(byFilament.get(spool.filament) ?? []), spool]);
+
+  function resolve(entry: JobMaterial): Requirement {
+    const assigned = spools.get(entry.spool ?? '');
+    if (entry.spool !== null) return new Map(assigned && [[assigned, true]]);
+    const requirement = new Map<SpoolState, boolean>();
+    for (const [filament, same] of byFilament) {
+      if (filamentMismatches(entry, filament).length > 0) continue;
+      const hasColour = entry.colour === null || colourMatches(entry.colour, filament);
+      for (const spool of same) requirement.set(spool, hasColour);
+    }
+    return requirement;
+  }
+
+  /** The need with the fewest spools comes first, so that another does not take its spool. */
+  return (materials: readonly JobMaterial[]): Need[] => {
+    const needs = new Map<Requirement, Need>();
+    for (const entry of materials) {
+      const key = JSON.stringify(entry.spool ?? [entry.material, entry.colour, entry.colourRequired]);
+      const requirement = requirements.get(key) ?? resolve(entry);
+      requirements.set(key, requirement);
+      const { mg = 0, tools = [] } = needs.get(requirement) ?? {};
+      needs.set(requirement, {
+        requirement,
+        mg: entry.spool === null ? mg + entry.weightMg : 0,
+        tools: [...tools, entry.tool],
+      });
+    }
+    return [...needs.values()].sort((a, b) => a.requirement.size - b.requirement.size);
+  };
+}

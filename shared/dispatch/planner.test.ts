@@ -1,0 +1,214 @@
+import { beforeEach, describe, expect, it } from 'vitest';
+import { drain } from '../domain/steps.ts';
+import { fileJob, reportsOf } from '../domain/testing/connected.ts';
+import { automaticShop, dispatch, endAs } from '../domain/testing/dispatch.ts';
+import { file, fileId } from '../domain/testing/files.ts';
+import { job, type ShopFixture, spool } from '../domain/testing/shop-fixture.ts';
+import { forecast, todo } from './forecast.ts';
+import { DAY, HOUR, periodsOf } from './hours.ts';
+import type { LiveStatus } from './model.ts';
+import { planDispatch } from './planner.ts';
+
+const MONDAY = Date.UTC(2030, 0, 7);
+const WEEKDAYS = [{ days: [1, 2, 3, 4, 5], from: '08:00', to: '18:00' }];
+const IDLE: LiveStatus = { state: 'idle', stale: false, problem: null, remainingSeconds: null };
+let shop: ShopFixture;
+let now: number;
+let statuses: Map<string, LiveStatus>;
+
+const input = () => ({ shop, statuses, now });
+const plan = () => drain(planDispatch(input()));
+const starts = () => plan().starts.map(({ job, printer, decision }) => `${job} ${printer} ${decision}`);
+const hours = (count: number) => ({ estimateSeconds: count * 3_600 });
+const automateP2 = () =>
+  shop.do({ type: 'printer.edit', id: 'P2', autoDispatch: true }, { type: 'printer.clear', id: 'P2' });
+
+/** Also confirms the plate of P1. */
+function wait(ms: number) {
+  now += ms;
+  shop.advance(ms).try({ type: 'printer.clear', id: 'P1' });
+}
+
+beforeEach(() => {
+  shop = automaticShop('P1');
+  statuses = new Map(['P1', 'P2'].map((id) => [id, IDLE]));
+  now = 0;
+  wait(MONDAY + 9 * HOUR);
+});
+
+describe('planDispatch', () => {
+  it('follows the queue, then due dates, then priority', () => {
+    shop.do(fileJob('A'), fileJob('B'));
+    expect(starts()).toEqual(['A P1 next']);
+    shop.do(fileJob('C', { dueAt: now + DAY }));
+    expect(starts()).toEqual(['C P1 due']);
+    shop.do(fileJob('D', { priority: 1 }));
+    expect(starts()).toEqual(['D P1 priority']);
+  });
+
+  it('prints short jobs by day and long ones overnight', () => {
+    shop.do(
+      { type: 'settings.edit', staffedHours: WEEKDAYS },
+      fileJob('Medium', hours(10)),
+      fileJob('Long', hours(14)),
+      fileJob('Short', hours(2)),
+    );
+    expect(starts()).toEqual(['Short P1 staffed']);
+    wait(8 * HOUR);
+    expect(starts()).toEqual(['Long P1 overnight']);
+  });
+
+  it('gives a job to the printer whose spool it uses up', () => {
+    automateP2().do(fileJob('A'), { type: 'spool.weigh', id: 'S2', remainingMg: 110_000 });
+    expect(plan().starts).toMatchObject([{ printer: 'P2' }]);
+  });
+
+  it('gives a job to the printer with its preferred colour', () => {
+    automateP2().do(
+      spool('Red', {}, { colour: 'Red' }),
+      { type: 'spool.move', id: 'Red', printer: 'P2', slot: 2 },
+      fileJob('A', {
+        materials: [{ tool: 0, material: 'PLA', colour: 'Red', colourRequired: false, weightMg: 1_000 }],
+      }),
+    );
+    expect(plan().starts).toMatchObject([{ printer: 'P2' }]);
+  });
+
+  it('spreads copies over printers', () => {
+    automateP2().do(fileJob('A', { copies: 3 }), fileJob('B'));
+    expect(starts()).toEqual(['A P1 next', 'A P2 next']);
+  });
+
+  it('gives every other print to a job that has waited for a week', () => {
+    shop.do(fileJob('A'), fileJob('B'));
+    wait(8 * DAY);
+    shop.do(fileJob('Rush', { priority: 9, copies: 5 }));
+    const order = [1, 2, 3].map(() => {
+      const { job: id, ...start } = plan().starts[0]!;
+      endAs(shop.do({ type: 'job.dispatch', id, ...start }), 'done');
+      wait(HOUR);
+      return id;
+    });
+    expect(order).toEqual(['A', 'Rush', 'B']);
+  });
+
+  it('staggers heating from the end of the upload', () => {
+    automateP2().do({ type: 'settings.edit', staggerSeconds: 20 }, fileJob('A', { copies: 2 }));
+    expect(starts()).toEqual(['A P1 next']);
+    shop.do(dispatch(shop, 'A'));
+    wait(25_000);
+    expect(plan().printers.get('P2')?.code).toBe('stagger');
+    shop.do(reportsOf(shop, 'P1').advance('starting'));
+    wait(15_000);
+    expect(starts()).toEqual([]);
+    wait(10_000);
+    expect(starts()).toEqual(['A P2 next']);
+  });
+
+  it('waits for quiet hours to end in the time zone of the shop', () => {
+    shop.do(fileJob('A'), {
+      type: 'settings.edit',
+      timeZone: 'America/Chicago',
+      quietHours: [{ days: [7], from: '22:00', to: '06:00' }],
+    });
+    expect(plan().jobs.get('A')).toEqual({ code: 'quietHours', until: MONDAY + 12 * HOUR });
+    wait(3 * HOUR);
+    expect(starts()).toEqual(['A P1 next']);
+  });
+
+  it.each([
+    [{ state: 'paused' }, 'notReady'],
+    [{ stale: true }, 'offline'],
+  ] as const)('starts nothing on a printer that reports %o', (status, code) => {
+    shop.do(fileJob('A'));
+    statuses.set('P1', { ...IDLE, ...status });
+    expect([starts(), plan().printers.get('P1')]).toEqual([[], { code }]);
+  });
+
+  it('says why each job waits', () => {
+    shop.do(
+      file('b', { printerModel: null }),
+      spool('S3', {}, { material: 'PETG' }),
+      job('noFile'),
+      fileJob('held'),
+      { type: 'job.hold', id: 'held', held: true },
+      fileJob('noPrinter', { printer: 'P2' }),
+      fileJob('unknownModel', { fileId: fileId('b') }),
+      fileJob('shortfall', { material: 'ASA' }),
+      fileJob('notLoaded', { material: 'PETG' }),
+      fileJob('noFreePrinter', { copies: 2 }),
+    );
+    expect([...plan().jobs]).toEqual([...shop.jobs.keys()].map((code) => [code, { code }]));
+  });
+});
+
+describe('forecast', () => {
+  it('follows the live status, waits for staff and finds late jobs', () => {
+    const dueAt = now + DAY;
+    shop.do(
+      { type: 'settings.edit', staffedHours: WEEKDAYS },
+      fileJob('A', { copies: 2, printer: 'P1', dueAt, ...hours(3) }),
+      fileJob('Blocked', { material: 'ASA', dueAt }),
+    );
+    shop.do(dispatch(shop, 'A'));
+    statuses.set('P1', { ...IDLE, state: 'printing', remainingSeconds: 10 * 3_600 });
+    const { timelines, late } = drain(forecast(input()));
+    expect(timelines.get('P1')).toMatchObject([
+      { print: 'P-0001', endAt: MONDAY + 19 * HOUR, late: false },
+      { print: null, startAt: MONDAY + DAY + 8 * HOUR, late: true },
+    ]);
+    expect(late).toEqual([
+      { job: 'A', dueAt, finishAt: dueAt + 2 * HOUR },
+      { job: 'Blocked', dueAt, finishAt: null },
+    ]);
+  });
+
+  it('expects a spool change when one runs low, also on a manual printer', () => {
+    shop.do(spool('S3'), job('A', { printer: 'P2', copies: 3, weightMg: 400_000 }));
+    const loads = drain(forecast(input()))
+      .timelines.get('P2')
+      ?.map((entry) => entry.loads);
+    expect(loads).toEqual([[], [], [{ spool: 'S3', slot: 2, replaces: null }]]);
+  });
+});
+
+describe('todo', () => {
+  it('lists plates to clear and to confirm again', () => {
+    automateP2().do(fileJob('A'), fileJob('B', { printer: 'P1' }));
+    endAs(shop.do(dispatch(shop, 'A')), 'done');
+    now += HOUR;
+    expect(drain(todo(input())).plates).toEqual([
+      { printer: 'P1', after: 'P-0001', next: 'B' },
+      { printer: 'P2', after: null, next: null },
+    ]);
+  });
+
+  it('asks for the spool that unblocks the most work', () => {
+    shop.do(
+      { type: 'printer.retire', id: 'P2' },
+      ...['ASA', 'PETG'].map((material) => spool(material, {}, { material })),
+      fileJob('A', { material: 'ASA' }),
+      fileJob('B', { material: 'PETG', copies: 5 }),
+      fileJob('C', { material: 'PETG' }),
+    );
+    expect(plan().printers.get('P1')).toEqual({ code: 'needsSpool' });
+    expect(drain(todo(input())).spoolChanges).toEqual([
+      {
+        printer: 'P1',
+        job: 'B',
+        loads: [{ spool: 'PETG', slot: 2, replaces: null }],
+        jobs: 2,
+        workMs: 6 * HOUR,
+      },
+    ]);
+    shop.do({ type: 'spool.move', id: 'PETG', printer: 'P1', slot: 2 });
+    expect([starts(), drain(todo(input())).spoolChanges]).toEqual([['B P1 next'], []]);
+  });
+});
+
+it('merges whole days across a change to summer time', () => {
+  const weekend = [{ days: [6, 7], from: '00:00', to: '00:00' }];
+  expect(periodsOf(weekend, 'Europe/Berlin', Date.UTC(2030, 2, 28), 5)).toEqual([
+    { startAt: Date.UTC(2030, 2, 29, 23), endAt: Date.UTC(2030, 2, 31, 22) },
+  ]);
+});

@@ -1,0 +1,126 @@
+/** Decides what starts now, and says why everything else waits. See docs/development/dispatch.md. */
+import { isAutomatic, jobBlock, type PrinterBlock, printerBlock } from '../domain/dispatch/rules.ts';
+import type { Decision } from '../domain/dispatch/schema.ts';
+import { waitingCopies } from '../domain/jobs/schema.ts';
+import type { Job, Printer } from '../domain/model.ts';
+import { settingsOf } from '../domain/settings/schema.ts';
+import type { Id } from '../domain/text.ts';
+import { nextOutside, periodsOf } from './hours.ts';
+import { buildModel, type LiveStatus, type Model, type PlanInput } from './model.ts';
+import { hasFilament, Round } from './round.ts';
+
+/** Why a printer or a job does not start automatically now. `until` is in epoch milliseconds. */
+export type Wait =
+  | PrinterBlock
+  | Readonly<
+      | { code: 'quietHours' | 'stagger'; until: number }
+      | { code: 'offline' | 'notReady' | 'noJob' | 'needsSpool' }
+      // The rest apply only to jobs.
+      | { code: NonNullable<ReturnType<typeof jobBlock>> }
+      | { code: 'noPrinter' | 'unknownModel' | 'shortfall' | 'notLoaded' | 'noFreePrinter' }
+    >;
+
+/** `after` is the print that the plate's confirmation follows. */
+export type Start = Readonly<{ job: Id; printer: Id; after: Id | null; decision: Decision }>;
+
+export type Plan = Readonly<{
+  starts: readonly Start[];
+  /** Every active printer that gets no start. */
+  printers: ReadonlyMap<Id, Wait>;
+  /** Every job that still has waiting copies afterwards. */
+  jobs: ReadonlyMap<Id, Wait>;
+}>;
+
+export const isObserved = (status: LiveStatus | undefined): status is LiveStatus =>
+  status !== undefined && !status.stale && status.state !== 'offline';
+
+/** Returns why a printer cannot take any job, apart from `shopWait`. Only an idle one can: a pause is never resumed. */
+export function printerWait({ shop, statuses, now }: PlanInput, printer: Printer): Wait | null {
+  const block = printerBlock(printer, settingsOf(shop), now);
+  if (block !== null && block.code !== 'unconfirmed') return block;
+  const status = statuses.get(printer.id);
+  if (!isObserved(status)) return { code: 'offline' };
+  return status.state === 'idle' && status.problem === null ? block : { code: 'notReady' };
+}
+
+/** Returns why no printer may start at this time. */
+export function shopWait({ shop, now }: PlanInput): Extract<Wait, { until: number }> | null {
+  const { quietHours, timeZone, staggerSeconds } = settingsOf(shop);
+  let until = nextOutside(periodsOf(quietHours, timeZone, now, 7), now);
+  if (until > now) return { code: 'quietHours', until };
+  if (staggerSeconds === 0) return null;
+  for (const { print, connection } of shop.printers.values()) {
+    const running = shop.prints.get(print ?? '');
+    // Heating begins after the upload.
+    const heatsAt = running?.attempt
+      ? (running.attempt.sentAt ?? now)
+      : (running ?? connection?.external)?.startedAt;
+    if (heatsAt !== undefined) until = Math.max(until, heatsAt + staggerSeconds * 1_000);
+  }
+  return until > now ? { code: 'stagger', until } : null;
+}
+
+/** Yields often, so that the caller can run it in time slices. */
+export function* planDispatch(input: PlanInput): Generator<undefined, Plan> {
+  const model = yield* buildModel(input);
+  const { now, settings } = model;
+  const ready = model.printers.filter(({ printer }) => printerWait(model, printer) === null);
+  const round = new Round(model, 'start', now);
+  const chosen: (Start & { score: number })[] = [];
+  yield* round.assign(ready, (match) => {
+    const { id: printer, connection } = match.printer.printer;
+    const after = connection?.lastPrint ?? null;
+    chosen.push({
+      job: match.fit.work.job.id,
+      printer,
+      after,
+      decision: round.explain(match),
+      score: match.score,
+    });
+    round.book(match);
+  });
+
+  const starts: Start[] = [];
+  const [printers, jobs] = [new Map<Id, Wait>(), new Map<Id, Wait>()];
+  let delay = shopWait(model);
+  for (const { score, ...start } of chosen.sort((a, b) => b.score - a.score)) {
+    if (delay === null) starts.push(start);
+    else {
+      printers.set(start.printer, delay);
+      jobs.set(start.job, delay);
+    }
+    if (settings.staggerSeconds > 0)
+      delay ??= { code: 'stagger', until: now + settings.staggerSeconds * 1_000 };
+  }
+  for (const { printer, group } of model.printers) {
+    if (chosen.some((start) => start.printer === printer.id)) continue;
+    const hasWork = () => [...group.fits.values()].some(({ automatic }) => automatic);
+    printers.set(printer.id, printerWait(model, printer) ?? { code: hasWork() ? 'needsSpool' : 'noJob' });
+  }
+  for (const job of model.shop.jobs.values()) {
+    const waiting = model.jobs.get(job.id)?.waiting ?? waitingCopies(job);
+    if (job.completedAt === null && waiting > 0 && !jobs.has(job.id))
+      jobs.set(job.id, jobWait(model, job, printers));
+    yield;
+  }
+  return { starts, printers, jobs };
+}
+
+function jobWait({ jobs, settings, spoolPlanner }: Model, job: Job, waits: Plan['printers']): Wait {
+  const block = jobBlock(job);
+  if (block !== null) return { code: block };
+  const fits = jobs.get(job.id)?.fits.filter(({ group }) => isAutomatic(group.sample)) ?? [];
+  if (fits.length === 0) return { code: 'noPrinter' };
+  if (!fits.some(({ automatic }) => automatic)) return { code: 'unknownModel' };
+  if (!settings.printerControl) return { code: 'controlOff' };
+  if (settings.dispatchPaused) return { code: 'paused' };
+  if (!spoolPlanner.allocation.coversNextCopy(job)) return { code: 'shortfall' };
+  const isLoaded = fits.some(
+    (fit) =>
+      fit.automatic &&
+      fit.group.printers.some(
+        (one) => hasFilament(one, fit) && waits.get(one.printer.id)?.code !== 'needsSpool',
+      ),
+  );
+  return { code: isLoaded ? 'noFreePrinter' : 'notLoaded' };
+}

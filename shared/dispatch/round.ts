@@ -1,0 +1,213 @@
+/** Gives jobs to the printers that are free at one time. Dispatch, the to-do list and the forecast all use it. */
+import { isAutomatic, isLoaded } from '../domain/dispatch/rules.ts';
+import type { Decision } from '../domain/dispatch/schema.ts';
+import { isAllowed } from '../domain/jobs/fit.ts';
+import { materialsFor } from '../domain/jobs/materials.ts';
+import type { Id } from '../domain/text.ts';
+import { addCopies, type Fit, type Model, type Need, type PrinterState, type SpoolState } from './model.ts';
+import { changeCost, isNearlyEmpty, POINTS, Scorer } from './score.ts';
+
+/** A spool to put into a slot, which counts from 1. */
+export type Load = Readonly<{ spool: Id; slot: number; replaces: Id | null }>;
+
+type Supply = Readonly<{ need: Need; spool: SpoolState }>;
+export type Match = Readonly<{ printer: PrinterState; fit: Fit; supplies: readonly Supply[]; score: number }>;
+
+/**
+ * - `start`: only what `job.dispatch` accepts now.
+ * - `prepare`: also what could start after a spool change.
+ * - `predict`: the same at a later time, when the records no longer apply.
+ */
+type Mode = 'start' | 'prepare' | 'predict';
+
+/** An automatic printer is free for a manual start only when it has nothing else to do. */
+const MANUAL_PENALTY = 10 * POINTS.waited;
+
+export class Round {
+  readonly #model: Model;
+  readonly #mode: Mode;
+  readonly #at: number;
+  readonly #scorer: Scorer;
+
+  constructor(model: Model, mode: Mode, at: number) {
+    this.#model = model;
+    this.#mode = mode;
+    this.#at = at;
+    this.#scorer = new Scorer(model.staffed, at);
+  }
+
+  /**
+   * Pairs printers with jobs so that neither has a better partner left.
+   * @param accept must `book` the match
+   */
+  *assign(printers: Iterable<PrinterState>, accept: (match: Match) => void): Generator<undefined, void> {
+    const free = new Set(printers);
+    for (const printer of free)
+      while (free.has(printer)) {
+        let match = this.#bestJob(printer, null);
+        for (let previous; match !== null && match !== previous;) {
+          previous = match;
+          match = this.#bestPrinter(free, match);
+          if (match !== previous) match = this.#bestJob(match.printer, match);
+        }
+        free.delete(match?.printer ?? printer);
+        if (match !== null) accept(match);
+        yield;
+      }
+  }
+
+  /** Compares the match with the first job in the queue that the printer could start. Call it before `book`. */
+  explain({ printer, fit, supplies }: Match): Decision {
+    const first = [...printer.group.fits.values()].find((one) => this.#improve(printer, one, null)) ?? fit;
+    const decision = this.#scorer.explain(fit, printer, first);
+    if (decision !== null || first === fit) return decision ?? 'next';
+    if (this.#improve(printer, first, null)?.supplies.some(({ need, spool }) => !need.requirement.get(spool)))
+      return 'colour';
+    return supplies.some(({ spool }) => isNearlyEmpty(spool)) ? 'usesUpSpool' : 'due';
+  }
+
+  /** Records the print in the model, and returns the spool changes that it needs. */
+  book({ printer, fit, supplies }: Match, startAt = this.#at): Load[] {
+    printer.servedOldest = this.#scorer.explain(fit, printer, fit) === 'waited';
+    printer.busyUntil = startAt + fit.ms;
+    fit.work.waitingSince = startAt;
+    addCopies(fit.work, -1);
+    const loads = supplies.flatMap((supply) =>
+      supply.spool.holder === printer ? [] : load(printer, supply, supplies),
+    );
+    for (const { need, spool } of supplies) {
+      let { mg } = need;
+      for (const source of [spool, ...printer.slots]) {
+        if (source?.filament !== spool.filament) continue;
+        const takenMg = Math.min(mg, source.leftMg);
+        source.leftMg -= takenMg;
+        mg -= takenMg;
+      }
+    }
+    return loads;
+  }
+
+  #bestJob(printer: PrinterState, best: Match | null): Match | null {
+    for (const fit of printer.group.fits.values()) best = this.#improve(printer, fit, best) ?? best;
+    return best;
+  }
+
+  #bestPrinter(printers: Iterable<PrinterState>, best: Match): Match {
+    for (const printer of printers) {
+      const fit = printer.group.fits.get(best.fit.work);
+      if (fit !== undefined) best = this.#improve(printer, fit, best) ?? best;
+    }
+    return best;
+  }
+
+  /** Returns the match if it is possible and better than `best`. The costly checks come last. */
+  #improve(printer: PrinterState, fit: Fit, best: Match | null): Match | null {
+    const isManual = !fit.automatic && isAutomatic(printer.printer);
+    if (isManual && this.#mode === 'start') return null;
+    const toBeat = best?.score ?? -Infinity;
+    let score = this.#scorer.score(fit, printer) - (isManual ? MANUAL_PENALTY : 0);
+    if (score + POINTS.usesUpSpool <= toBeat) return null;
+
+    const supplies: Supply[] = [];
+    for (const need of fit.needs) {
+      let spool = loadedSpool(printer, need, supplies);
+      if (spool === undefined) {
+        if (this.#mode === 'start' || score - POINTS.spoolChange + POINTS.lastingChange <= toBeat)
+          return null;
+        score -= changeCost(printer, need.requirement);
+        spool = score > toBeat ? this.#spareSpool(printer, need, supplies) : undefined;
+        if (spool === undefined) return null;
+      }
+      if (!need.requirement.get(spool)) score -= POINTS.otherColour;
+      supplies.push({ need, spool });
+    }
+    const isReady = supplies.every(({ spool }) => spool.holder === printer);
+    // The more of the remainder a print uses, the less is thrown away.
+    const ending = isReady ? supplies.find(({ spool }) => isNearlyEmpty(spool)) : undefined;
+    if (ending) score += POINTS.usesUpSpool * Math.min(1, ending.need.mg / (ending.spool.leftMg + 1));
+    const match = { printer, fit, supplies, score };
+    return score > toBeat && this.#isPermitted(match, isReady) ? match : null;
+  }
+
+  /** Asks the rules of `job.start`, which also protect the filament of other jobs. */
+  #isPermitted({ printer: { printer }, fit, supplies }: Match, isReady: boolean): boolean {
+    const { spoolPlanner } = this.#model;
+    const { job } = fit.work;
+    if (this.#mode === 'predict') return spoolPlanner.allocation.coversNextCopy(job);
+    if (isReady) return isLoaded(spoolPlanner.plan(job, printer), materialsFor(job, printer));
+    const chosen = supplies.flatMap(({ need, spool }) =>
+      need.tools.map((tool) => ({ tool, spool: spool.id })),
+    );
+    return spoolPlanner.plan(job, printer, { chosen }).mismatches.length === 0;
+  }
+
+  /** Prefers the wanted colour, then the shelf, then the emptiest spool that lasts for the waiting work, or else the fullest. */
+  #spareSpool(printer: PrinterState, { requirement, mg }: Need, taken: readonly Supply[]) {
+    const wantedMg = printer.group.demand.get(requirement)?.mg ?? mg;
+    let best: SpoolState | undefined;
+    let [bestFlaws, bestGap] = [Infinity, Infinity];
+    for (const [spool, hasColour] of requirement) {
+      const { holder, leftMg } = spool;
+      const flaws = 4 * Number(!hasColour) + 2 * Number(holder !== null) + Number(leftMg < wantedMg);
+      const gap = Math.abs(leftMg - wantedMg);
+      if (leftMg < mg || (flaws - bestFlaws || gap - bestGap) >= 0 || !isUsable(printer, spool, taken))
+        continue;
+      if (holder !== null && (holder.busyUntil > this.#at || demandMs(holder, spool) > 0)) continue;
+      [best, bestFlaws, bestGap] = [spool, flaws, gap];
+    }
+    return best;
+  }
+}
+
+const isUsable = ({ printer }: PrinterState, spool: SpoolState, taken: readonly Supply[]) =>
+  !taken.some((supply) => supply.spool === spool) && isAllowed(printer, spool.filament);
+
+function loadedSpool(printer: PrinterState, { requirement, mg }: Need, taken: readonly Supply[]) {
+  let found: SpoolState | undefined;
+  for (const spool of printer.slots) {
+    if (spool === undefined || !requirement.has(spool) || !isUsable(printer, spool, taken)) continue;
+    // A printer continues on another spool of the same filament by itself.
+    const leftMg = printer.slots.reduce(
+      (sum, one) => sum + (one?.filament === spool.filament ? one.leftMg : 0),
+      0,
+    );
+    if (leftMg < mg) continue;
+    if (requirement.get(spool)) return spool;
+    found ??= spool;
+  }
+  return found;
+}
+
+/** Whether a printer has enough of each filament for one copy. */
+export function hasFilament(printer: PrinterState, { needs }: Fit): boolean {
+  const taken: Supply[] = [];
+  for (const need of needs) {
+    const spool = loadedSpool(printer, need, taken);
+    if (spool === undefined) return false;
+    taken.push({ need, spool });
+  }
+  return true;
+}
+
+/** How much waiting work could use a spool on this printer. */
+function demandMs({ printer, group }: PrinterState, spool: SpoolState): number {
+  if (printer.state === 'maintenance') return 0;
+  let total = 0;
+  for (const [requirement, { ms, mg }] of group.demand)
+    if (requirement.has(spool)) total += mg > spool.leftMg ? (ms * spool.leftMg) / mg : ms;
+  return total;
+}
+
+/** Uses an empty slot, or else replaces the spool with the least work ahead of it. */
+function load(printer: PrinterState, { spool }: Supply, keep: readonly Supply[]): Load {
+  const values = printer.slots.map((one) =>
+    one === undefined ? -1 : keep.some((supply) => supply.spool === one) ? Infinity : demandMs(printer, one),
+  );
+  const index = values.indexOf(Math.min(...values));
+  const replaced = printer.slots[index];
+  if (replaced) replaced.holder = null;
+  if (spool.holder) spool.holder.slots[spool.holder.slots.indexOf(spool)] = undefined;
+  spool.holder = printer;
+  printer.slots[index] = spool;
+  return { spool: spool.id, slot: index + 1, replaces: replaced?.id ?? null };
+}

@@ -1,0 +1,141 @@
+import { beforeEach, describe, expect, it } from 'vitest';
+import { V1_CLIENT } from '../access/permissions.ts';
+import { settingsOf } from '../settings/schema.ts';
+import { fileJob, reportsOf } from '../testing/connected.ts';
+import { automaticShop, dispatch, endAs } from '../testing/dispatch.ts';
+import { file, fileId } from '../testing/files.ts';
+import { job, type ShopFixture, spool } from '../testing/shop-fixture.ts';
+
+const CLEAR = { type: 'printer.clear', id: 'P1' } as const;
+let shop: ShopFixture;
+const starts = (id = 'A') => shop.try(dispatch(shop, id)).ok;
+const report = () => reportsOf(shop, 'P1');
+const observe = (at = Number.MAX_SAFE_INTEGER) =>
+  ({ type: 'printer.observe', seen: ['P1'], unseen: [], at }) as const;
+
+beforeEach(() => {
+  shop = automaticShop('P1').do(fileJob('A', { copies: 6 }));
+});
+
+describe('a plate confirmation', () => {
+  it('permits one start, even if that start fails', () => {
+    expect(starts()).toBe(true);
+    expect(shop.print('P-0001')).toMatchObject({ decision: 'next', attempt: { state: 'uploading' } });
+    shop.do(report().release());
+    expect(starts()).toBe(false);
+    shop.do(CLEAR);
+    expect(starts()).toBe(true);
+  });
+
+  it('is used up by a manual start', () => {
+    shop.do({ type: 'job.start', id: 'A', printer: 'P1' }).do(report().release());
+    expect(starts()).toBe(false);
+  });
+
+  it('names the print that it follows', () => {
+    const first = dispatch(shop, 'A');
+    endAs(shop.do(first), 'done').do({ ...CLEAR, after: 'P-0001' });
+    expect(shop.try(first).ok).toBe(false);
+    shop.do(report().run(true), report().run(false));
+    expect(shop.refusal({ ...CLEAR, after: 'P-0001' })).toMatchObject({ code: 'plateUsedAgain' });
+  });
+
+  it('lasts while the printer is observed', () => {
+    for (let n = 0; n < 5; n++) shop.advance(59_000).do(observe());
+    expect(starts()).toBe(true);
+  });
+
+  describe.each<[string, () => unknown]>([
+    ['a print started at the printer', () => shop.do(report().run(true), report().run(false))],
+    ['61 s without observation', () => shop.advance(61_000)],
+    ['an outage, although the printer is back', () => shop.advance(61_000).do(observe())],
+    [
+      'a gap that a delayed observation would hide',
+      () => shop.advance(50_000).do(observe(1_100)).advance(20_000),
+    ],
+    ['a clock that was set back', () => shop.advance(-61_000)],
+    ['maintenance', () => [true, false].map((on) => shop.do({ type: 'printer.maintain', id: 'P1', on }))],
+    [
+      'opting out',
+      () => [false, true].map((autoDispatch) => shop.do({ type: 'printer.edit', id: 'P1', autoDispatch })),
+    ],
+    [
+      'a restore',
+      () => {
+        shop.settings.set('shop', { ...settingsOf(shop), printerControl: false });
+        shop.do({ type: 'settings.edit', printerControl: true });
+      },
+    ],
+  ])('is voided by %s', (_, happen) => {
+    it('until it is given again', () => {
+      happen();
+      expect(starts()).toBe(false);
+      shop.do(CLEAR);
+      expect(starts()).toBe(true);
+    });
+
+    it('during the upload', () => {
+      expect(starts()).toBe(true);
+      happen();
+      shop.try(CLEAR);
+      expect(shop.try(report().advance('starting')).ok).toBe(false);
+    });
+  });
+});
+
+it.each<[string, () => unknown]>([
+  ['is unapproved', () => shop.do(fileJob('B')).jobs.set('B', { ...shop.job('B'), approval: 'pending' })],
+  [
+    'came from /api/v1',
+    () => {
+      const other = automaticShop().as(V1_CLIENT).do(job('B'));
+      shop.jobs.set('B', other.job('B'));
+    },
+  ],
+  ['has no library file', () => shop.do(job('B'))],
+  [
+    'names a model that its file does not',
+    () =>
+      shop.do(file('b', { printerModel: null }), fileJob('B', { fileId: fileId('b'), printerModel: 'MK4S' })),
+  ],
+  [
+    'has a generic profile',
+    () =>
+      shop.do(file('b', { printerModel: 'Generic Klipper Printer' }), fileJob('B', { fileId: fileId('b') })),
+  ],
+  ['needs a spool from the shelf', () => shop.do(spool('S3'), fileJob('B', { spool: 'S3' }))],
+  [
+    'would print two colours from one spool',
+    () =>
+      shop.do(
+        fileJob('B', {
+          materials: ['Red', 'Blue'].map((colour, tool) => ({
+            tool,
+            colour,
+            colourRequired: false,
+            material: 'PLA',
+            weightMg: 1_000,
+          })),
+        }),
+      ),
+  ],
+])('never starts a job that %s', (_, create) => {
+  create();
+  expect([starts('B'), starts('A')]).toEqual([false, true]);
+});
+
+it('keeps the confirmation through a pause', () => {
+  shop.do({ type: 'dispatch.pause', paused: true });
+  expect(starts()).toBe(false);
+  shop.do({ type: 'dispatch.pause', paused: false });
+  expect(starts()).toBe(true);
+});
+
+it('holds a printer after two failures in a row, counting rejected plates', () => {
+  for (const outcome of ['failed', 'done', 'failed'] as const)
+    endAs(shop.do(dispatch(shop, 'A')), outcome).do(CLEAR, { type: 'job.hold', id: 'A', held: false });
+  endAs(shop.do(dispatch(shop, 'A')), 'done').do({ type: 'job.reject', id: 'A', reason: 'Warped' }, CLEAR);
+  expect(starts()).toBe(false);
+  shop.do({ ...CLEAR, resume: true });
+  expect(starts()).toBe(true);
+});
