@@ -34,7 +34,15 @@ const MAX_UNKNOWN_INVITATION_REFUSALS = 3;
 
 /** Refusals that an unattended join retries. */
 const RETRYABLE_CODES: readonly RejectionReason[] = [
-  ...(['busy', 'noMajority', 'failed', 'timedOut', 'connectionLost', 'tooManyAttempts'] as const),
+  ...([
+    'busy',
+    'noMajority',
+    'failed',
+    'timedOut',
+    'connectionLost',
+    'tooManyAttempts',
+    'removedId',
+  ] as const),
   // These are specific to one member; another may accept.
   ...(['otherShop', 'updateMember', 'malformed', 'unknownInvitation'] as const),
 ];
@@ -56,7 +64,9 @@ export type JoinAttemptEvents = Readonly<{
 }>;
 
 export type JoinClientPorts = Readonly<{
-  identity: PendingIdentity;
+  identity: () => PendingIdentity;
+  /** Replaces the identity, which the shop revoked after an abandoned attempt. */
+  renewIdentity: () => Promise<void>;
   /** The addresses at which this node will accept peers. */
   addresses: () => readonly Address[];
   discoveredPeers: () => readonly DiscoveredPeer[];
@@ -177,7 +187,8 @@ class JoinClient implements JoinAttempt {
   }
 
   async #tryAddress(address: Address, credential: JoinCredential): Promise<DialResult> {
-    const { identity, addresses, save, dial = startJoin } = this.#ports;
+    const { addresses, save, dial = startJoin } = this.#ports;
+    const identity = this.#ports.identity();
     try {
       this.#handshake = await dial(address, identity, {
         node: identity.node,
@@ -193,6 +204,7 @@ class JoinClient implements JoinAttempt {
     if (this.#cancelled) this.#handshake.cancel();
     const outcome = await this.#handshake.outcome;
     this.#handshake = null;
+    if (!outcome.ok && outcome.refusal.code === 'removedId') await this.#ports.renewIdentity();
     if (!outcome.ok) return { kind: 'no', refusal: outcome.refusal };
     this.#ports.onJoined();
     return { kind: 'in' };

@@ -64,6 +64,9 @@ export type MembershipServiceOptions = PeerLocatorOptions &
     log: Logger;
   }>;
 
+/** Operating systems allow about two seconds between announcing a suspend and carrying it out. */
+const SLEEP_HANDOVER_MS = 1_000;
+
 export class MembershipService {
   readonly joinServer: JoinServer;
   readonly #options: MembershipServiceOptions;
@@ -77,6 +80,9 @@ export class MembershipService {
   /** The latest CA certificate that open connections were checked against. */
   #authority: string | undefined;
   #quitting = false;
+  #stopped = false;
+  /** The number of connected peers when they were last announced, or null if one has connected since. */
+  #announcedPeers: number | null = null;
 
   constructor(options: MembershipServiceOptions) {
     this.#options = options;
@@ -131,7 +137,7 @@ export class MembershipService {
 
   /** Call about twice a second. */
   tick(): void {
-    if (this.#locator.isStarted) this.#tick();
+    if (this.#locator.isStarted && !this.#stopped) this.#tick();
   }
 
   /** Disconnects removed members immediately and updates peer addresses. */
@@ -144,6 +150,7 @@ export class MembershipService {
   }
 
   onPeerConnected(peer: string, hello: Hello, remoteAddress: string): void {
+    this.#announcedPeers = null;
     this.#boots.set(peer, hello.boot);
     this.#locator.connected(peer, { host: remoteAddress, port: hello.link.port });
     if (hello.quitting) this.#voterManager.setQuitting(peer, true);
@@ -153,7 +160,11 @@ export class MembershipService {
   onControlMessage(from: string, message: ControlMessage): void {
     switch (message.type) {
       case 'quitting':
-        return this.#voterManager.setQuitting(from, message.quitting);
+        this.#voterManager.setQuitting(from, message.quitting);
+        // The sender may be gone by the next tick.
+        return this.#manageVoters();
+      case 'peers':
+        return this.#voterManager.setPeersOf(from, message.peers);
       case 'dialBack':
         this.#locator.onDialBackResult(from, message.reached);
         return this.#options.onChange();
@@ -215,10 +226,11 @@ export class MembershipService {
     return this.#locator.warnings();
   }
 
-  /** Call before the system suspends. */
+  /** Call before the system suspends. The handover is best effort, because the system does not wait for it. */
   sleep(): void {
-    this.#announceQuitting(true);
-    this.#options.replica.stepDown();
+    void this.#handOver(SLEEP_HANDOVER_MS).then(() => {
+      if (this.#quitting && !this.#stopped) this.#options.replica.stepDown();
+    });
   }
 
   /** Call after the system resumes. */
@@ -230,20 +242,25 @@ export class MembershipService {
 
   /**
    * Transfers this node's vote and leadership. Resolves when there is nothing more to transfer, or after
-   * `withinMs`.
+   * `timeoutMs`.
    */
-  async drain(timeoutMs: number): Promise<void> {
-    const until = performance.now() + timeoutMs;
+  drain(timeoutMs: number): Promise<void> {
     this.joinServer.stop();
+    return this.#handOver(timeoutMs);
+  }
+
+  async #handOver(timeoutMs: number): Promise<void> {
+    const until = performance.now() + timeoutMs;
     this.#announceQuitting(true);
-    while (performance.now() < until && this.#voterManager.hasReplacement) {
-      this.#tick();
+    while (this.#quitting && performance.now() < until && this.#voterManager.hasReplacement) {
+      this.tick();
       await new Promise((resolve) => setTimeout(resolve, 20));
     }
   }
 
   /** Resolves once pending writes have finished. */
   stop(): Promise<void> {
+    this.#stopped = true;
     this.joinServer.stop();
     this.#locator.stop();
     return this.#caRotation.stop();
@@ -270,10 +287,25 @@ export class MembershipService {
   }
 
   #tick(): void {
-    if (this.#voterManager.tick()) this.#options.onChange();
+    this.#announcePeers();
+    this.#manageVoters();
+    // A failed removal is retried at the next tick.
+    for (const id of this.#voterManager.abandonedJoiners)
+      this.#options.submit({ type: 'roster.remove', id, why: 'left' }).catch(() => undefined);
     this.#caRotation.tick();
     if (this.#quitting) this.#announceQuitting(true);
     else void this.#locator.register();
+  }
+
+  #manageVoters(): void {
+    if (this.#voterManager.tick()) this.#options.onChange();
+  }
+
+  #announcePeers(): void {
+    const peers = [...this.#options.transport.connected()];
+    if (peers.length === this.#announcedPeers) return;
+    this.#announcedPeers = peers.length;
+    for (const peer of peers) this.#options.replica.sendControlMessage(peer, { type: 'peers', peers });
   }
 
   #announceQuitting(quitting: boolean): void {

@@ -1,6 +1,6 @@
 /** Control messages that members exchange outside Raft. None of them needs to be in the log. */
 import { z } from 'zod';
-import { Address } from './roster/types.ts';
+import { Address, MAX_MEMBERS } from './roster/types.ts';
 
 const Generation = z.int().nonnegative();
 
@@ -9,6 +9,8 @@ export const ControlMessage = z.discriminatedUnion('type', [
    * The sender is about to quit or sleep, so another member should take over as voter. False cancels this.
    */
   z.strictObject({ type: z.literal('quitting'), quitting: z.boolean() }),
+  /** The members that the sender is connected to. */
+  z.strictObject({ type: z.literal('peers'), peers: z.array(z.string().max(64)).max(MAX_MEMBERS) }),
   /** A CA private key (PKCS #8, base64). Only ever sent between authenticated members. */
   z.strictObject({
     type: z.literal('authorityKey'),

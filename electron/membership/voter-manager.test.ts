@@ -62,8 +62,11 @@ class Shop {
     this.advance(60_000);
   }
 
-  setApplied(term: number, members: string): void {
-    this.#applied = { term, roster: { ...EMPTY_ROSTER, members: Array.from(members, row) } };
+  setApplied(term: number, members: string, facts: Partial<MemberRow> = {}): void {
+    this.#applied = {
+      term,
+      roster: { ...EMPTY_ROSTER, members: Array.from(members, (id) => ({ ...row(id), ...facts })) },
+    };
   }
 
   disconnect(id: string): void {
@@ -283,5 +286,34 @@ describe('a leader that has not applied its whole log', () => {
     shop.voterManager.setQuitting('A', true);
     shop.advance(250);
     expect(shop.transfers).toHaveLength(1);
+  });
+});
+
+describe('a member that the leader cannot reach', () => {
+  it.each([
+    ['stays connected to it', ['A', 'C'], ['B']],
+    ['loses it a moment later', ['A'], []],
+  ])('moves the leadership only if necessary when another voter %s', (_, peers, transfers) => {
+    const shop = new Shop('ABC', '');
+    shop.voterManager.setPeersOf('B', ['A', 'C']);
+    shop.disconnect('C');
+    shop.advance(2_000);
+    shop.voterManager.setPeersOf('B', peers);
+    shop.advance(2_000);
+    expect(shop.transfers).toEqual(transfers);
+  });
+
+  it.each([
+    ['has abandoned its join if it never started', { admittedAt: 1 }, ['B']],
+    ['is kept if it has ever started', { admittedAt: 1, boot: { counter: 1, nonce: 'n' } }, []],
+    ['is kept if it comes from a cluster file', {}, []],
+  ])('%s', (_, facts, abandoned) => {
+    const shop = new Shop('A', 'B');
+    shop.setApplied(TERM, 'AB', facts);
+    shop.disconnect('B');
+    shop.advance(29_000);
+    expect(shop.voterManager.abandonedJoiners).toEqual([]);
+    shop.advance(2_000);
+    expect(shop.voterManager.abandonedJoiners).toEqual(abandoned);
   });
 });

@@ -4,6 +4,7 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { CoreView, Index, NodeId, Term } from '../raft/types.ts';
+import { PeerReach } from './peer-reach.ts';
 import { nextChange } from './policy/next-change.ts';
 import { type MembershipMessage, membershipMessage } from '../../shared/contract/membership-messages.ts';
 import type { Reason } from '../../shared/contract/membership-reasons.ts';
@@ -23,6 +24,8 @@ import type { Roster } from './roster/types.ts';
 const HOUR = 3_600_000;
 /** Interval between policy evaluations while the cluster is idle and nothing is pending. */
 const IDLE_INTERVAL_MS = 5_000;
+/** A joiner that has never started and stays offline for this long has given up. */
+const ABANDONED_JOIN_MS = 30_000;
 /** Number of reasons kept for the UI. */
 const MAX_REASONS = 5;
 
@@ -61,6 +64,7 @@ export class VoterManager {
   /** Separate from `#stability`, so that a disk spinning up does not count as flapping. */
   readonly #stalledSince = new Map<NodeId, number>();
   readonly #quitting = new Set<NodeId>();
+  readonly #reach = new PeerReach();
   #leading: { term: number; since: number; sampledAt: number | null } | null = null;
   #lastTransferAt = -Infinity;
   /** Last log index at the previous evaluation. */
@@ -95,6 +99,26 @@ export class VoterManager {
   /** Records that a member has restarted. */
   markRestarted(id: NodeId): void {
     this.setQuitting(id, false);
+  }
+
+  /** Records the members that `peer` is connected to. */
+  setPeersOf(peer: NodeId, connected: readonly NodeId[]): void {
+    this.#lastActivityAt = this.#ports.now();
+    this.#reach.report(peer, connected);
+  }
+
+  /** Members that were admitted but never started. Empty except on a leader with an up-to-date roster. */
+  get abandonedJoiners(): readonly NodeId[] {
+    const { roster, now, appliedTerm } = this.#ports;
+    const leading = this.#leading;
+    if (leading?.term !== appliedTerm()) return [];
+    const isGone = (stability: Stability | undefined) =>
+      stability?.online === false && now() - Math.max(stability.since, leading.since) >= ABANDONED_JOIN_MS;
+    // Members from a cluster file have no admission time, and may start at any time.
+    return roster()
+      .members.filter(({ boot, admittedAt, leaving }) => boot === null && admittedAt > 0 && leaving === null)
+      .map(({ id }) => id)
+      .filter((id) => isGone(this.#stability.get(id)));
   }
 
   /** Call a few times a second. Returns whether `reasons` changed. */
@@ -197,12 +221,13 @@ export class VoterManager {
     );
     if (leader === self && remaining.some(({ id }) => voters.includes(id))) return true;
     const isVoter = voters.includes(self) || outgoing.includes(self);
-    return isVoter && remaining.some(({ id }) => !voters.includes(id));
+    return isVoter && remaining.some(({ id, pinned }) => pinned || !voters.includes(id));
   }
 
   #observe(core: CoreView, now: number): void {
     const { roster, self, connected, stalled } = this.#ports;
     const online = connected();
+    this.#reach.update([self, ...online], now);
     const ids = new Set(roster().members.map(({ id }) => id));
     for (const id of this.#stability.keys()) if (!ids.has(id)) this.#stability.delete(id);
     for (const id of ids) {
@@ -245,6 +270,7 @@ export class VoterManager {
         leaving: leaving !== null,
         quitting: this.#quitting.has(id),
         online: stability.online && stalledSince === undefined,
+        reach: this.#reach.of(id, time),
         since: stalledSince ?? stability.since,
         flaps: countFlaps(stability, time),
         match: id === self ? core.stable : (core.progress.get(id)?.match ?? 0),

@@ -198,7 +198,7 @@ export class NodeLifecycle {
     const ports = this.#ports;
     const { discovery, name, warnings } = ports;
     // Created up front, so that a retry does not create a second member.
-    const identity = await createPendingIdentity();
+    let identity = await createPendingIdentity();
     const seen = () => discovery?.peers() ?? [];
     const watchShops = (listener: () => void) => discovery?.watch(listener) ?? (() => undefined);
     let link: Address | null = null;
@@ -221,7 +221,10 @@ export class NodeLifecycle {
       join: (method, chosenName, events) =>
         startJoining(
           {
-            identity,
+            identity: () => identity,
+            renewIdentity: async () => {
+              identity = await createPendingIdentity();
+            },
             addresses: () => (link === null ? [] : ports.addressesOf(link)),
             discoveredPeers: seen,
             watchDiscovery: watchShops,

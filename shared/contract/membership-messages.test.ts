@@ -65,6 +65,8 @@ const REASONS: { readonly [K in Reason['kind']]: Extract<Reason, { kind: K }> } 
   swapped: { kind: 'swapped', in: 'Laser', out: 'Office', why: { kind: 'silent', forMs: 260_000_000 } },
   promoted: { kind: 'promoted', who: ['CNC-PC', 'Laser'], all: NAMES },
   lowered: { kind: 'lowered', out: ['CNC-PC', 'Laser'], all: ['Office'] },
+  alwaysOn: { kind: 'alwaysOn', who: 'Office', all: ['Office'] },
+  betterConnected: { kind: 'betterConnected', who: 'Office', all: NAMES },
   admitted: { kind: 'admitted', who: ['Laser'] },
   dismissed: { kind: 'dismissed', who: ['Laser'] },
   alone: { kind: 'alone', who: 'Office' },

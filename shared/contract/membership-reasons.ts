@@ -21,6 +21,9 @@ export const Reason = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('promoted'), who: Names, all: Names }),
   /** The voter set shrank because a removed voter had no replacement. */
   z.object({ kind: z.literal('lowered'), out: Names, all: Names }),
+  /** `who` was preferred to other voters. `all` is the new set. */
+  z.object({ kind: z.literal('alwaysOn'), who: Name, all: Names }),
+  z.object({ kind: z.literal('betterConnected'), who: Name, all: Names }),
   /** Joiners were added and are receiving the data. */
   z.object({ kind: z.literal('admitted'), who: Names }),
   z.object({ kind: z.literal('dismissed'), who: Names }),
@@ -56,6 +59,12 @@ export function formatReason(translator: Translator, reason: Reason): string {
         decide: t('membership.reasons.decide', { all: andList(reason.all), count: reason.all.length }),
         out: andList(reason.out),
         count: reason.out.length,
+      });
+    case 'alwaysOn':
+    case 'betterConnected':
+      return t(`membership.reasons.${reason.kind}`, {
+        decide: t('membership.reasons.decide', { all: andList(reason.all), count: reason.all.length }),
+        who: reason.who,
       });
     case 'admitted':
     case 'dismissed':

@@ -18,6 +18,16 @@ export function isCaughtUp(
   return id === self || lastIndex - match <= lag;
 }
 
+/**
+ * Whether the member can take a vote without first proving that it is stable. It must have acknowledged
+ * entries to this leader, because the change cannot commit without it.
+ */
+export function isReady(member: MemberState, input: PolicyInput, rules: PolicyRules): boolean {
+  const { voters, learners } = input.configuration;
+  if (![...voters, ...learners].includes(member.id)) return false;
+  return isHealthy(member, input) && member.match > 0 && isCaughtUp(member, input, rules);
+}
+
 /** Whether a learner can be promoted: healthy, stable and caught up for long enough. */
 export function isPromotable(member: MemberState, input: PolicyInput, rules: PolicyRules): boolean {
   const { now, configuration } = input;

@@ -564,3 +564,107 @@ describe('guards', () => {
     expect(nextChange(swap({ configurationIndex: 42 })).change?.basedOn).toBe(42);
   });
 });
+
+describe('a learner that has only just arrived', () => {
+  check([
+    {
+      rule: 'replaces a quitting voter to keep the shop writable',
+      given: shop('A', 'AB', { A: quitting, B: { since: NOW } }),
+      then: 'B | A',
+    },
+    {
+      rule: 'waits if a quorum remains without it',
+      given: shop('ABC', 'ABCD', { C: quitting, D: { since: NOW } }),
+      then: '-',
+    },
+  ]);
+});
+
+describe('an always-on member', () => {
+  const pinned = { pinned: true };
+  const justArrived = { pinned: true, since: NOW, flaps: 3, caughtUpSince: NOW };
+  check([
+    {
+      rule: 'takes the only vote at once',
+      given: shop('A', 'AB', { B: justArrived }, { leadingSince: NOW }),
+      then: 'B | A',
+      messages: ['B confirms changes alone: B is always on'],
+    },
+    { rule: 'takes the vote of a follower', given: shop('CAB', 'ABCD', { D: pinned }), then: 'CAD | B' },
+    {
+      rule: 'takes the vote of an offline voter first',
+      given: shop('ABC', 'ABCD', { B: offlineFor(1), D: pinned }),
+      then: 'ACD | B',
+    },
+    { rule: 'does not take the vote of another one', given: shop('A', 'AB', all('AB', pinned)), then: '-' },
+    {
+      rule: 'must have acknowledged entries, however short the log',
+      given: shop('A', 'AB', { B: { ...pinned, match: 0 } }, { lastIndex: 9 }),
+      then: '-',
+    },
+    {
+      rule: 'votes alone when a departure would leave two',
+      given: shop('ABC', 'ABC', { B: pinned, C: quitting }),
+      then: 'B | AC',
+    },
+    {
+      rule: 'votes alone when both others quit',
+      given: shop('ABC', 'ABC', { B: pinned, ...all('AC', quitting) }),
+      then: 'B | AC',
+    },
+    {
+      rule: 'votes alone when one voter has crashed and the other quits',
+      given: shop('ABC', 'ABC', { A: quitting, B: pinned, C: offlineFor(1) }),
+      then: 'B | AC',
+    },
+    {
+      rule: 'keeps three voters while there is a replacement',
+      given: shop('ABC', 'ABCD', { B: pinned, C: quitting }),
+      then: 'ABD | C',
+    },
+    {
+      rule: 'lets five voters shrink to three',
+      given: shop('ABCDE', 'ABCDE', { D: pinned, E: quitting }),
+      then: 'DAB | CE',
+    },
+    {
+      rule: 'never votes alone because of silence',
+      given: shop('ABC', 'ABC', { B: pinned, C: offlineFor(60 * MIN) }),
+      then: '-',
+    },
+    {
+      rule: 'never votes alone while damaged',
+      given: shop('ABC', 'ABC', { A: { ...pinned, damaged: true }, C: quitting }),
+      then: '-',
+      transfersTo: 'B',
+    },
+    {
+      rule: 'shares the votes when two others return',
+      given: shop('B', 'ABC', { B: pinned }),
+      then: 'BAC |',
+    },
+  ]);
+});
+
+describe('a member that cannot reach the leader', () => {
+  const partial = { B: { reach: 'more' }, C: offlineFor(5_000) } as const;
+  check([
+    {
+      rule: 'makes a voter that reaches both the leader',
+      given: shop('ABC', 'ABC', partial),
+      then: '-',
+      transfersTo: 'B',
+    },
+    {
+      rule: 'gives the vote to a learner that reaches both',
+      given: shop('A', 'ABC', { ...partial, A: { pinned: true } }),
+      then: 'B | AC',
+      messages: ['B confirms changes alone: B can reach more workstations'],
+    },
+    {
+      rule: 'keeps the vote from returning to the always-on member',
+      given: shop('B', 'ABC', { A: { pinned: true, reach: 'fewer' }, C: { since: NOW } }),
+      then: '-',
+    },
+  ]);
+});

@@ -3,7 +3,7 @@
  * reconciles the Raft configuration with the roster, one change at a time.
  */
 import type { NodeId } from '../../raft/types.ts';
-import { isCaughtUp, isHealthy, rankMembers } from './candidates.ts';
+import { isCaughtUp, isHealthy, isReady, rankMembers } from './candidates.ts';
 import type { Reason } from '../../../shared/contract/membership-reasons.ts';
 import {
   defaultRules,
@@ -12,7 +12,7 @@ import {
   type MemberState,
   type PolicyRules,
 } from './types.ts';
-import { canWrite, isPastGracePeriod, majorityOf, planVoters, type VoterPlan } from './voters.ts';
+import { canWrite, isPastGracePeriod, majorityOf, names, planVoters, type VoterPlan } from './voters.ts';
 
 const NO_CHANGE: Decision = { change: null, reasons: [], transferTarget: null };
 
@@ -34,7 +34,7 @@ export function nextChange(input: PolicyInput, rules: PolicyRules = defaultRules
     return {
       change: null,
       reasons: waitReasons(plan, input),
-      transferTarget: pickTransferTarget(input, rules),
+      transferTarget: pickTransferTarget(input, rules) ?? pickBetterConnected(input, rules),
     };
   return {
     change: { basedOn: configurationIndex, voters, learners },
@@ -60,14 +60,22 @@ function pickTransferTarget(input: PolicyInput, rules: PolicyRules): NodeId | nu
   return rankMembers(caughtUp.length > 0 || !isQuitting ? caughtUp : eligible, [])[0]?.id ?? null;
 }
 
+/** A member that cannot reach the leader cannot write, so a voter that reaches more members should lead. */
+function pickBetterConnected(input: PolicyInput, rules: PolicyRules): NodeId | null {
+  const voters = input.members.filter(
+    ({ id }) => id !== input.self && input.configuration.voters.includes(id),
+  );
+  const eligible = voters.filter((voter) => voter.reach === 'more' && isReady(voter, input, rules));
+  return rankMembers(eligible, [])[0]?.id ?? null;
+}
+
 function hasRepairedMember(input: PolicyInput, rules: PolicyRules): boolean {
   if (!isPastGracePeriod(input, rules)) return false;
   return input.members.some((member) => member.damaged && member.online && isCaughtUp(member, input, rules));
 }
 
-function changeReasons(plan: VoterPlan, learners: readonly NodeId[], input: PolicyInput): readonly Reason[] {
-  const { configuration, members } = input;
-  const { voters, departures } = plan;
+function voterReasons({ voters, departures, reason }: VoterPlan, { configuration }: PolicyInput): Reason[] {
+  if (reason !== undefined) return [reason];
   const before = new Set(configuration.voters);
   const incoming = voters.filter(({ id }) => !before.has(id));
   const outgoing = departures.filter(({ member }) => !voters.includes(member));
@@ -84,7 +92,14 @@ function changeReasons(plan: VoterPlan, learners: readonly NodeId[], input: Poli
     const removed = outgoing.filter(({ why }) => why.kind === 'leaving').map(({ member }) => member);
     reasons.push({ kind: 'lowered', out: names(removed), all: names(voters) });
   }
-  const known = new Set([...before, ...configuration.learners]);
+  return reasons;
+}
+
+function changeReasons(plan: VoterPlan, learners: readonly NodeId[], input: PolicyInput): readonly Reason[] {
+  const { configuration, members } = input;
+  const { voters } = plan;
+  const reasons = voterReasons(plan, input);
+  const known = new Set([...configuration.voters, ...configuration.learners]);
   const admitted = members.filter(({ id }) => learners.includes(id) && !known.has(id));
   if (admitted.length > 0) reasons.push({ kind: 'admitted', who: names(admitted) });
   const dismissed = configuration.learners.filter((id) => !learners.includes(id) && !includesId(voters, id));
@@ -119,10 +134,6 @@ function waitReasons({ voters, departures, removalNeeds }: VoterPlan, input: Pol
   if (voters.length === 1 && only !== undefined && departures.length === 0 && others.length > 0)
     reasons.push({ kind: 'alone', who: only.name });
   return reasons;
-}
-
-function names(members: readonly MemberState[]): readonly string[] {
-  return members.map(({ name }) => name);
 }
 
 function includesId(members: readonly MemberState[], id: NodeId): boolean {

@@ -16,6 +16,7 @@ const memberArbitrary: fc.Arbitrary<Omit<MemberState, 'id' | 'name'>> = fc.recor
   leaving: rarely(),
   quitting: rarely(),
   online: fc.boolean(),
+  reach: fc.constantFrom('same', 'same', 'fewer'),
   since: fc.integer({ min: 0, max: 200_000 }).map((ago) => NOW - ago),
   flaps: fc.constantFrom(0, 0, 0, 1, 2, 9),
   match: fc.constantFrom(LAST_INDEX, LAST_INDEX, LAST_INDEX - 64, LAST_INDEX - 65, 0),
@@ -68,6 +69,8 @@ type ProposedChange = Readonly<{
   incoming: readonly MemberState[];
   outgoing: readonly MemberState[];
   removal: boolean;
+  /** A voter is quitting, and an always-on member votes afterwards. */
+  toAlwaysOn: boolean;
 }>;
 
 /** Asserts a property of every change proposed for any input. */
@@ -81,7 +84,10 @@ function forEveryChange(check: (change: ProposedChange) => void): void {
       const incoming = input.members.filter(({ id }) => voters.includes(id) && !before.includes(id));
       const outgoing = input.members.filter(({ id }) => before.includes(id) && !voters.includes(id));
       const removal = outgoing.some(({ leaving }) => leaving);
-      check({ input, voters, learners, incoming, outgoing, removal });
+      const toAlwaysOn =
+        outgoing.some(({ quitting }) => quitting) &&
+        input.members.some(({ id, pinned, online }) => pinned && online && voters.includes(id));
+      check({ input, voters, learners, incoming, outgoing, removal, toAlwaysOn });
     }),
     { numRuns: 3_000 },
   );
@@ -116,9 +122,10 @@ describe('nextChange properties', () => {
     });
   });
 
-  it('reduces the number of voters only for a removal', () => {
-    forEveryChange(({ input, voters, removal }) => {
-      if (!removal) expect(voters.length).toBeGreaterThanOrEqual(input.configuration.voters.length);
+  it('reduces the number of voters only for a removal, or towards an always-on member when one quits', () => {
+    forEveryChange(({ input, voters, removal, toAlwaysOn }) => {
+      if (!removal && !toAlwaysOn)
+        expect(voters.length).toBeGreaterThanOrEqual(input.configuration.voters.length);
     });
   });
 
@@ -128,29 +135,24 @@ describe('nextChange properties', () => {
     });
   });
 
-  it('replaces every demoted voter, except in a removal', () => {
-    forEveryChange(({ incoming, outgoing, removal }) => {
-      if (!removal) expect(incoming.length).toBeGreaterThanOrEqual(outgoing.length);
-    });
-  });
-
-  it('never demotes a healthy voter, except in a removal', () => {
-    forEveryChange(({ input, outgoing, removal }) => {
-      if (removal) return;
+  it('never demotes a healthy voter, except in a removal or for an always-on member', () => {
+    forEveryChange(({ input, incoming, outgoing, removal, toAlwaysOn }) => {
+      if (removal || toAlwaysOn || incoming.some(({ pinned }) => pinned)) return;
       for (const { leaving, quitting, online, since } of outgoing)
         expect(leaving || quitting || (!online && input.now - since >= defaultRules.silent)).toBe(true);
     });
   });
 
-  it('promotes only healthy, stable, caught-up learners', () => {
-    forEveryChange(({ input, incoming }) => {
+  it('promotes only healthy, caught-up learners that are stable, always on or needed for a quorum', () => {
+    forEveryChange(({ input, incoming, outgoing }) => {
       for (const entry of incoming) {
         expect(entry).toMatchObject({ online: true, quitting: false, leaving: false, damaged: false });
         expect(entry.readsVersion).toBe(true);
         expect(LAST_INDEX - entry.match).toBeLessThanOrEqual(defaultRules.lag);
+        expect(input.configuration.learners).toContain(entry.id);
+        if (entry.pinned || outgoing.some(({ quitting }) => quitting)) continue;
         expect(NOW - (entry.caughtUpSince ?? NOW)).toBeGreaterThanOrEqual(defaultRules.caughtUp);
         expect(NOW - entry.since).toBeGreaterThanOrEqual(requiredUptime(entry.flaps, defaultRules));
-        expect(input.configuration.learners).toContain(entry.id);
       }
     });
   });
@@ -178,7 +180,8 @@ describe('nextChange properties', () => {
   });
 
   it('swaps only leaving or quitting voters during the grace period', () => {
-    forEveryChange(({ input, incoming, outgoing }) => {
+    forEveryChange(({ input, incoming, outgoing, toAlwaysOn }) => {
+      if (toAlwaysOn || incoming.some(({ pinned }) => pinned)) return;
       if (input.now - input.leadingSince >= defaultRules.grace) return;
       expect(incoming.length).toBe(outgoing.length);
       for (const { leaving, quitting } of outgoing) expect(leaving || quitting).toBe(true);
@@ -213,7 +216,7 @@ describe('nextChange properties', () => {
     );
   });
 
-  it('converges within three changes', () => {
+  it('converges within three changes, plus one for each always-on member', () => {
     fc.assert(
       fc.property(inputArbitrary, (input) => {
         let current: PolicyInput = {
@@ -224,7 +227,7 @@ describe('nextChange properties', () => {
         };
         let changes = 0;
         for (let next = nextChange(current); next.change !== null; next = nextChange(current)) {
-          expect(++changes).toBeLessThanOrEqual(3);
+          expect(++changes).toBeLessThanOrEqual(3 + input.members.filter(({ pinned }) => pinned).length);
           current = applyChange(current, next.change);
         }
       }),

@@ -2,6 +2,9 @@
 import type { Configuration, Index, NodeId } from '../../raft/types.ts';
 import type { Reason } from '../../../shared/contract/membership-reasons.ts';
 
+/** `more`: connected to every member that the leader is, and to others. `fewer`: lacks some of the leader's. */
+export type Reach = 'fewer' | 'same' | 'more';
+
 /** The leader's view of one roster member, which may be itself. */
 export type MemberState = Readonly<{
   id: NodeId;
@@ -13,6 +16,7 @@ export type MemberState = Readonly<{
   /** The member is about to quit or sleep. */
   quitting: boolean;
   online: boolean;
+  reach: Reach;
   /** When `online` last changed. */
   since: number;
   /** Number of recent disconnects (see `stability.ts`). */
@@ -57,7 +61,7 @@ export type MembershipChange = Readonly<{
 
 export type Decision =
   | Readonly<{ change: MembershipChange; reasons: readonly Reason[]; transferTarget: null }>
-  /** `reasons`: what the policy is waiting for. `handOverTo`: the target of a leadership transfer, if any. */
+  /** `reasons`: what the policy is waiting for. `transferTarget`: the target of a leadership transfer, if any. */
   | Readonly<{ change: null; reasons: readonly Reason[]; transferTarget: NodeId | null }>;
 
 /** Policy thresholds. Times are in ms. */

@@ -94,6 +94,8 @@ export const membership = {
     decide_other: '{{all}} bestätigen Änderungen',
     lowered_one: '{{decide}}: {{out}} wurde entfernt, und kein Ersatz ist bereit',
     lowered_other: '{{decide}}: {{out}} wurden entfernt, und kein Ersatz ist bereit',
+    alwaysOn: '{{decide}}: {{who}} ist immer an',
+    betterConnected: '{{decide}}: {{who}} erreicht mehr Arbeitsplätze',
     admitted_one: '{{who}} wird auf den neuesten Stand gebracht',
     admitted_other: '{{who}} werden auf den neuesten Stand gebracht',
     dismissed_one: '{{who}} wurde entfernt',

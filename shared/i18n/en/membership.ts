@@ -97,6 +97,8 @@ export const membership = {
     decide_other: '{{all}} confirm changes',
     lowered_one: '{{decide}}: {{out}} was removed, and no replacement is ready',
     lowered_other: '{{decide}}: {{out}} were removed, and no replacement is ready',
+    alwaysOn: '{{decide}}: {{who}} is always on',
+    betterConnected: '{{decide}}: {{who}} can reach more workstations',
     admitted_one: '{{who}} is syncing',
     admitted_other: '{{who}} are syncing',
     dismissed_one: '{{who}} was removed',

@@ -16,6 +16,7 @@ export function member(id: string, facts: MemberOverrides = {}): MemberState {
     leaving: false,
     quitting: false,
     online: true,
+    reach: 'same',
     since: NOW - 3_600_000,
     flaps: 0,
     match: LAST_INDEX,

@@ -3,7 +3,7 @@ import type { Configuration } from '../../../raft/types.ts';
 import { timeWithAtLeast, bestFixed, bestPossible, type Slice } from './upper-bound.ts';
 import type { Shop } from './shop.ts';
 
-/** Times in ms, counted from when there are three voters. Before that the policy makes no difference. */
+/** Times in ms. Without an always-on machine, they count from when there are three voters. */
 export type AvailabilityStats = Readonly<{
   total: number;
   /** Time with at least one, and at least two, machines reachable. */
@@ -11,7 +11,7 @@ export type AvailabilityStats = Readonly<{
   twoOn: number;
   /** Time in which writes were possible. */
   writable: number;
-  /** The upper bound (see `upper-bound.ts`). */
+  /** The upper bound (see `upper-bound.ts`). With an always-on machine, one machine is enough. */
   best: number;
   /** With the best three fixed voters, chosen with hindsight. */
   bestFixedThree: number;
@@ -23,12 +23,14 @@ export type AvailabilityStats = Readonly<{
 
 export class AvailabilityTracker {
   readonly #shop: Shop;
+  readonly #hasAlwaysOn: boolean;
   readonly #slices: Slice[] = [];
   #writable = 0;
   #wait = 0;
   #longestWait = 0;
 
-  constructor(shop: Shop) {
+  constructor(shop: Shop, hasAlwaysOn: boolean) {
+    this.#hasAlwaysOn = hasAlwaysOn;
     this.#shop = shop;
   }
 
@@ -37,7 +39,7 @@ export class AvailabilityTracker {
    * @returns whether an outage with two or more machines on has just begun
    */
   record(ms: number, { voters }: Configuration): boolean {
-    if (ms === 0 || (voters.length === 1 && this.#slices.length === 0)) return false;
+    if (ms === 0 || (!this.#hasAlwaysOn && voters.length === 1 && this.#slices.length === 0)) return false;
     const { machines, writer } = this.#shop;
     const on = machines.reduce((mask, { isReachable }, n) => mask | (isReachable ? 1 << n : 0), 0);
     this.#push({ ms, on });
@@ -57,7 +59,7 @@ export class AvailabilityTracker {
       oneOn: timeWithAtLeast(slices, 1),
       twoOn: timeWithAtLeast(slices, 2),
       writable: this.#writable,
-      best: bestPossible(slices, length, sizes),
+      best: this.#hasAlwaysOn ? timeWithAtLeast(slices, 1) : bestPossible(slices, length, sizes),
       bestFixedThree: bestFixed(slices, length, 3),
       majorityOfAll: timeWithAtLeast(slices, Math.floor(length / 2) + 1),
       longestWait: this.#longestWait,

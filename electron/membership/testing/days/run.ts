@@ -39,7 +39,7 @@ export function runDays({ seed, rules = defaultRules, trace, ...options }: DaysO
   const { machines, alwaysOn, days } = options;
   const shop = new Shop({ machines, pinned: alwaysOn, seed, rules });
   const workload = new Workload(shop);
-  const tracker = new AvailabilityTracker(shop);
+  const tracker = new AvailabilityTracker(shop, alwaysOn > 0);
   const schedule = [...generateSchedule(options, new Random(seed))].reverse();
   const log = (message: string) => trace?.(`${formatTime(shop.now)} ${message}`);
   const end = days * DAY;

@@ -16,6 +16,8 @@ import type { MachineEvent } from './schedule.ts';
 
 /** Matches the app's shutdown wait. */
 const SHUTDOWN_WAIT_MS = 1_500;
+/** An assumption: how often a machine stays awake for the few disk syncs that a handover takes. */
+const SLEEP_HANDOVER_CHANCE = 0.8;
 /** Entries between snapshots. */
 const SNAPSHOT_INTERVAL = 2_000;
 
@@ -110,6 +112,7 @@ export class Shop {
         return this.#crash(machine);
       case 'sleep':
         this.#broadcastQuitting(machine, true);
+        if (this.random.chance(SLEEP_HANDOVER_CHANCE)) this.poll();
         machine.node.step({ type: 'stepDown' });
         this.cluster.settle();
         this.#disconnect(machine);
