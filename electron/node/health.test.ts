@@ -38,6 +38,8 @@ function inputs(
     addresses: [],
     handshakes: new Map(),
     digest: 'd',
+    unsyncedMs: 0,
+    hasOnlyCopy: false,
     warnings: [],
     latencies: { write: null, disk: null, delayMs: 0 },
     residentBytes: 0,

@@ -5,6 +5,7 @@ import type { Membership } from '../../shared/contract/membership.ts';
 import type { MemberRow } from '../membership/roster/types.ts';
 import type { RecentLatencies } from '../metrics/metrics.ts';
 import { hasQuorum, type ReplicaStatus } from '../replica/status/status.ts';
+import type { SyncObservation } from './sync-tracker.ts';
 
 /** Shorter leader changes are not shown to users. */
 const LEADERLESS_MS = 2_000;
@@ -28,6 +29,9 @@ export type HealthInputs = Readonly<{
   addresses: KnownMember['addresses'];
   /** A recent digest of all records. */
   digest: string;
+  /** Time since this node was last up to date, including any time that it was off or asleep. */
+  unsyncedMs: number;
+  hasOnlyCopy: boolean;
   warnings: readonly HealthWarning[];
   latencies: RecentLatencies;
   residentBytes: number;
@@ -49,7 +53,10 @@ export function computeHealth(inputs: HealthInputs): Health {
         ? { count: majority - reachableVoters, names: unreachable.map((member) => member.name) }
         : null,
     contradicted: status.split,
-    staleMs: Math.round(Math.max(status.leaderlessMs, status.behindMs)),
+    staleMs: isCurrent(status)
+      ? 0
+      : Math.round(Math.max(status.leaderlessMs, status.behindMs, inputs.unsyncedMs)),
+    onlyCopy: inputs.hasOnlyCopy && members.length > 1,
     findings: [...warnings, ...replicaWarnings(inputs)],
     membership: inputs.membership,
     lobby: null,
@@ -71,6 +78,22 @@ export function computeHealth(inputs: HealthInputs): Health {
       waiting: { ...status.waiting, apply: core.commit - status.applied },
       backlogs: Object.fromEntries(status.backlogs),
     },
+  };
+}
+
+const isCurrent = (status: ReplicaStatus): boolean =>
+  status.core.leader !== null && hasQuorum(status) && status.behindMs === 0 && !status.forked;
+
+/** @param now epoch ms */
+export function observeSync(status: ReplicaStatus, now: number): SyncObservation {
+  const { id, commit, configuration, progress } = status.core;
+  const matches = [...progress].flatMap(([peer, { match }]) => (peer === id ? [] : [match]));
+  const commitsAlone = configuration.voters.every((voter) => voter === id);
+  return {
+    now,
+    isCurrent: isCurrent(status),
+    hasPeers: status.connected.size > 0,
+    replicated: commitsAlone ? Math.max(0, ...matches) : commit,
   };
 }
 

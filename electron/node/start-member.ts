@@ -26,6 +26,7 @@ import { KeyFiles } from '../secrets/key-files.ts';
 import { storagePaths } from '../storage/files.ts';
 import { openStorage } from '../storage/open.ts';
 import type { Storage } from '../storage/types.ts';
+import { SyncTracker } from './sync-tracker.ts';
 import { type RunningWorkstation, startWorkstation, type MemberEvents } from './workstation.ts';
 
 export type MemberOptions = Readonly<{
@@ -78,6 +79,7 @@ export async function startMember(
     const member = { ...options, ...membership, identity, authorities, removals, store, storage, warnings };
     workstation = await startWorkstation({
       ...member,
+      sync: await SyncTracker.open(recordsDir(directory), log),
       filesDirectory: filesDir(directory),
       shopKeys: new KeyFiles(shopKeysDir(directory), options.keychain, log),
       flushWrites: () => pendingWrite,

@@ -5,7 +5,8 @@
 import { randomBytes } from 'node:crypto';
 import type { HealthWarning, Health } from '../../shared/contract/health.ts';
 import { systemTimeZone } from '../../shared/i18n/zoned-time.ts';
-import { computeHealth } from './health.ts';
+import { computeHealth, observeSync } from './health.ts';
+import type { SyncTracker } from './sync-tracker.ts';
 import { createTlsTransport } from '../transport/tls-transport.ts';
 import type { Address } from '../transport/types.ts';
 import type { Discovery } from '../discovery/types.ts';
@@ -67,6 +68,7 @@ export type WorkstationOptions = Readonly<{
   /** Known removals, including those that the log has not replayed yet. */
   removals: RevocationCache;
   storage: Storage;
+  sync: SyncTracker;
   /** Where library files are stored, and how many bytes of them to fetch in the background. */
   filesDirectory: string;
   fileQuotaBytes: number;
@@ -108,7 +110,7 @@ const DRAIN_TIMEOUT_MS = 1_500;
  * never go back in time. Does not wait for a leader.
  */
 export async function startWorkstation(options: WorkstationOptions): Promise<RunningWorkstation> {
-  const { node, bootstrap, storage, identity, joined, removals } = options;
+  const { node, bootstrap, storage, identity, joined, removals, sync } = options;
   const restored = await restoreOrBootstrap(storage, bootstrap, joined !== null);
   const watchers = new Set<Watcher>();
   const healthListeners = new Set<(health: Health) => void>();
@@ -175,6 +177,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     on: {
       changes: (batch) => {
         for (const watcher of [...watchers]) watcher.changes(batch);
+        if (batch.changes.length > 0 && batch.to > storedCommit) sync.recordChange(batch.to);
         if (batch.changes.some(affectsFiles)) replicator.wake();
         if (batch.changes.some(({ table }) => table === 'secrets')) secrets.sync();
         healthChanged();
@@ -185,7 +188,10 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
         replicator.wake();
       },
       status: healthChanged,
-      periodicTick: () => membershipService.tick(),
+      periodicTick: () => {
+        membershipService.tick();
+        if (sync.observe(observeSync(replica.status(), Date.now()))) healthChanged();
+      },
       roster: (now) => {
         // Skip rosters from before this node joined; they may contain members removed since.
         if (joined !== null && !wasAdmitted(now, node)) return;
@@ -273,6 +279,8 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
       self: node,
       status,
       digest: cached.digest,
+      unsyncedMs: sync.syncedAt === null ? 0 : Date.now() - sync.syncedAt,
+      hasOnlyCopy: sync.hasOnlyCopy,
       shop,
       clusterId,
       members: roster.members,
@@ -322,7 +330,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
       healthListeners.clear();
       await membershipService.drain(DRAIN_TIMEOUT_MS);
       await Promise.all([replicator.stop(), library.stop(), membershipService.stop(), replica.stop()]);
-      await Promise.all([secrets.stop(), removals.flush(), options.flushWrites()]);
+      await Promise.all([secrets.stop(), removals.flush(), sync.flush(), options.flushWrites()]);
       if (wasRemoved) await options.shopKeys.erase();
     },
   };

@@ -32,7 +32,7 @@ export function formatShopHealth(translator: Translator, health: Health): Health
     case 'degraded':
       return {
         tone: 'warn',
-        short: t('health.degraded'),
+        short: t(health.onlyCopy ? 'health.onlyCopy' : 'health.degraded'),
         sentence: formatDegraded(translator, health),
         urgent: false,
       };
@@ -118,6 +118,15 @@ export function formatNeededWorkstations(translator: Translator, health: Health)
   return helps && unreachable.length > 0 ? translator.andList(unreachable) : null;
 }
 
+/** Whether the others cannot save changes once this workstation quits, even after it has handed over its vote. */
+export function quittingStopsWrites(health: Health): boolean {
+  const { mode, members } = health;
+  if (mode !== 'degraded' || !members.some(({ self, voter }) => self && voter)) return false;
+  return !members
+    .filter(({ self, reachable, leaving }) => !self && reachable && !leaving)
+    .some(({ name, voter, pinned }) => (pinned || !voter) && !impairedMembers(health).includes(name));
+}
+
 export const hasWarning = ({ findings: warnings }: Health, code: HealthWarning['code']): boolean =>
   warnings.some((warning) => warning.code === code);
 
@@ -146,6 +155,7 @@ export function formatAwaited(
 }
 
 function formatDegraded({ t, andList }: Translator, health: Health): string {
+  if (health.onlyCopy) return t('health.onlyCopySentence');
   const unreachable = unreachableVoters(health);
   const voters = health.members.filter(({ voter }) => voter);
   const [only] = voters;

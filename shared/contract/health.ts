@@ -80,6 +80,8 @@ export const Health = z.object({
   contradicted: z.boolean(),
   /** Milliseconds since this workstation was last known to be up to date; 0 while it is. */
   staleMs: z.number(),
+  /** Recent changes are on this workstation only, because the others are off. */
+  onlyCopy: z.boolean(),
   /** Warnings about this workstation's disk, ports or clock. */
   findings: z.array(HealthWarning),
   /** Join requests and pending membership changes. Null outside a shop. */
@@ -128,6 +130,7 @@ export const NO_SHOP: Health = {
   waitingFor: null,
   contradicted: false,
   staleMs: 0,
+  onlyCopy: false,
   findings: [],
   membership: null,
   lobby: null,

@@ -49,6 +49,20 @@ describe('trayView', () => {
     ]);
   });
 
+  it.each([
+    ['this workstation has no vote', [{ voter: false }, {}], false],
+    ['the other workstation can take the vote', [{}, { voter: false }], false],
+    ['the other workstation is off', [{}, { voter: false, reachable: false }], true],
+    ['an always-on workstation carries on alone', [{}, { pinned: true }, { reachable: false }], false],
+    ['this is the always-on workstation', [{ pinned: true }, {}, { reachable: false }], true],
+  ])('tells the truth about quitting if %s', (_, facts, warns) => {
+    const view = viewOf({
+      mode: 'degraded',
+      members: facts.map((fact, n) => ({ ...members()[n]!, ...fact })),
+    });
+    expect(labels(view).includes('Quit (the shop will become read-only)')).toBe(warns);
+  });
+
   it('names the workstations needed for a quorum when read-only', () => {
     const waitingFor = { count: 1, names: ['Workshop', 'Laser-PC'] };
     const view = viewOf({ mode: 'readingOnly', members: members('Workshop', 'Laser-PC'), waitingFor });

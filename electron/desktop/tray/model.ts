@@ -5,6 +5,7 @@ import {
   formatHealthWarning,
   formatShopHealth,
   formatNeededWorkstations,
+  quittingStopsWrites,
 } from '../../../shared/contract/health-messages.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
 import { escapeMenuLabel, sanitiseLine } from '../native-text.ts';
@@ -90,7 +91,7 @@ export function trayView(
         ? []
         : [SEPARATOR, textItem(formatJobCounts(translator, counts))]),
       SEPARATOR,
-      ...actionItems(translator, health.mode, allows),
+      ...actionItems(translator, health, allows),
     ],
   };
 }
@@ -103,17 +104,18 @@ function textItem(label: string): TrayItem {
 const ACTIONS = ['show', 'newJob', 'wall', 'quit'] as const satisfies readonly TrayAction[];
 const ACTIONS_WITHOUT_SHOP: readonly TrayAction[] = ['show', 'quit'];
 
-/** @param mode null if no workstation is running */
-function actionItems({ t }: Translator, mode: Mode | null, allows = ALLOW_ALL): readonly TrayItem[] {
-  const hasShop = mode !== null && mode !== 'noShop';
+/** @param health null if no workstation is running */
+function actionItems({ t }: Translator, health: Health | null, allows = ALLOW_ALL): readonly TrayItem[] {
+  const hasShop = health !== null && health.mode !== 'noShop';
   return ACTIONS.filter(
     (action) => (hasShop && allows(requirementOf(action))) || ACTIONS_WITHOUT_SHOP.includes(action),
   ).map((action) => ({
     kind: 'action',
     action,
     label: escapeMenuLabel(
-      // Quitting would cost a degraded shop its quorum.
-      action === 'quit' && mode === 'degraded' ? t('actions.tray.quitLast') : t(`actions.names.${action}`),
+      action === 'quit' && hasShop && quittingStopsWrites(health)
+        ? t('actions.tray.quitLast')
+        : t(`actions.names.${action}`),
     ),
   }));
 }

@@ -1,9 +1,12 @@
 /** The shop stays writable when computers shut down for the night, or cannot all reach each other. */
 import { execFileSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { runCli } from '../../cli/testing/run-cli.ts';
 import { canCreateNetworks } from '../../discovery/testing/namespaces.ts';
 import { bootstrapShop, createComputers, createInvitation, createNetwork } from '../support/lan-setup.ts';
+import { fetchAsOwner } from '../support/owner.ts';
 import { startShop } from '../support/shop-processes.ts';
 import { until } from '../support/until.ts';
 
@@ -34,6 +37,30 @@ describe('an always-on workstation', () => {
     await shop.kill(2);
     await write(1, 'members', 'unpin', shop.id(2));
     expect((await cli(1, 'members')).stdout).toContain('Renamed at night');
+  });
+});
+
+describe('a shop of two', () => {
+  it('says which workstation has the only copy of a change, and when the other last synced', async () => {
+    const shop = await startShop({ workstations: 2 });
+    onTestFinished(() => shop.stopAll());
+    const cli = (...args: string[]) => runCli(new URL(shop.url(1)).host, args);
+    const get = async (number: number, path: string) => (await fetchAsOwner(shop.url(number) + path)).text();
+    await until('the pin', async () => (await cli('members', 'pin', shop.id(1))).code === 0);
+    await until('a sync', () => existsSync(join(shop.directory(2), 'records', 'sync.json')));
+    await shop.kill(2, 'SIGTERM');
+    const stoppedAt = Date.now();
+
+    await until('a write', async () => (await cli('members', 'rename', shop.id(1), 'Office')).code === 0);
+    await until('the warning', async () =>
+      (await get(1, '/api/v2/health')).includes('only on this computer'),
+    );
+    await shop.kill(1);
+    await shop.start(2);
+
+    const offForMs = Date.now() - stoppedAt;
+    const [, staleSeconds] = /^printraft_stale_seconds (.+)/m.exec(await get(2, '/metrics')) ?? [];
+    expect(Number(staleSeconds) * 1_000).toBeGreaterThanOrEqual(offForMs);
   });
 });
 

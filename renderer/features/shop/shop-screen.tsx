@@ -90,6 +90,9 @@ export function ShopScreen() {
             {t('shop.more.how', { shop: health.shop })}
           </p>
         )}
+        {membership !== null && members.length > 1 && !members.some(({ pinned }) => pinned) && (
+          <p className="shop-explained">{t('shop.more.alwaysOn')}</p>
+        )}
         <p className="muted shop-explained">{t('shop.explained')}</p>
       </section>
       {membership !== null && <Invitations invitations={membership.invitations} />}

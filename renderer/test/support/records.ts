@@ -88,6 +88,7 @@ export function aHealth(fields: Partial<Health> = {}): Health {
     waitingFor: null,
     contradicted: false,
     staleMs: 0,
+    onlyCopy: false,
     findings: [],
     membership: { requests: [], invitations: [], reasons: [] },
     lobby: null,

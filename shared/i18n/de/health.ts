@@ -9,6 +9,9 @@ export const health: Translation<typeof english> = {
   degraded: 'Kein Ausfallschutz',
   changesNeed:
     'Für Änderungen muss {{name}} eingeschaltet bleiben. Ausfallschutz erfordert einen dritten, synchronisierten Arbeitsplatz.',
+  onlyCopy: 'Einzige Kopie',
+  onlyCopySentence:
+    'Neue Änderungen liegen nur auf diesem Computer. Zum Kopieren einen weiteren einschalten.',
   everyOne: 'Änderungen brauchen {{running}}: keiner davon darf ausfallen.',
   untilBack: 'Änderungen brauchen {{running}} bis zur Rückkehr von {{names}}.',
   alone: 'Ein Arbeitsplatz',

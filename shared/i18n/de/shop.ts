@@ -11,11 +11,13 @@ export const shop: Translation<typeof english> = {
   findings: 'Zu beachten',
   workstations: 'Arbeitsplätze',
   explained:
-    'Jeder Arbeitsplatz hat alle Daten. Eine Änderung zählt, sobald die meisten sie auf der Festplatte haben; deshalb läuft die Werkstatt weiter, solange die meisten laufen und einander erreichen.',
+    'Jeder Arbeitsplatz hält eine vollständige Kopie der Daten und holt nach dem Einschalten auf. Eine Änderung ist gespeichert, sobald die meisten der bestätigenden Arbeitsplätze sie haben.',
   safe: 'Verlauf des Ausfallschutzes',
   more: {
     one: 'Ein zweiter Arbeitsplatz hält eine Kopie aller Daten, und noch jemand kann gleichzeitig arbeiten. Mit einem dritten darf jeder von ihnen ausfallen oder ausgeschaltet sein, und die Werkstatt läuft weiter.',
-    two: 'Mit zwei Arbeitsplätzen gibt es zwei Kopien aller Daten, aber fällt einer aus, müssen Änderungen unter Umständen auf ihn warten. Mit einem dritten darf jeder von ihnen ausfallen oder ausgeschaltet sein, und die Werkstatt läuft weiter.',
+    two: 'Solange beide Arbeitsplätze laufen, hält jeder eine Kopie aller Daten. Fällt einer aus, müssen Änderungen unter Umständen auf ihn warten. Mit einem dritten darf jeder von ihnen ausfallen oder ausgeschaltet sein, und die Werkstatt läuft weiter.',
+    alwaysOn:
+      'Bleibt ein Computer nachts eingeschaltet, ihn in seinem Menü als „Immer an“ markieren. Dann arbeitet die Werkstatt weiter und erfasst Drucke, wenn die anderen heruntergefahren sind.',
     how: 'PrintRaft auf einem anderen Computer in diesem Netz installieren und dort „{{shop}}“ wählen, oder ihm eine Einladung geben.',
   },
   workstation: {

@@ -6,6 +6,8 @@ export const health = {
   mayFail_other: 'The shop keeps running if any {{number}} workstations go offline.',
   degraded: 'No failover',
   changesNeed: 'To save changes, {{name}} must stay on. Failover needs a third, up-to-date workstation.',
+  onlyCopy: 'Only copy',
+  onlyCopySentence: 'Recent changes are only on this computer. Turn on another workstation to copy them.',
   everyOne: 'To save changes, {{running}} must each stay on.',
   untilBack: 'To save changes, {{running}} must stay on until {{names}} can be reached again.',
   alone: 'Single workstation',

@@ -9,11 +9,13 @@ export const shop = {
   findings: 'Needs attention',
   workstations: 'Workstations',
   explained:
-    'Every workstation has a full copy of the data. A change is saved once most of them have stored it, so the shop keeps running while most are online.',
+    'Every workstation keeps a full copy of the data, and catches up after being off. A change is saved once most of the workstations that confirm changes have stored it.',
   safe: 'Failover history',
   more: {
     one: 'Add a second workstation to keep another copy of your data and let two people work at once. With three, the shop keeps running if any one goes offline.',
-    two: 'Two workstations give you two copies of your data, but the shop may become read-only if one fails. With three, the shop keeps running if any one goes offline.',
+    two: 'While both workstations are on, each keeps a copy of your data. The shop may become read-only if one fails. With three, the shop keeps running if any one goes offline.',
+    alwaysOn:
+      'If one computer stays on at night, mark it “Always on” in its menu. The shop will then keep working and recording prints after the others shut down.',
     how: 'Install PrintRaft on another computer on this network and choose “{{shop}}”, or use an invitation.',
   },
   workstation: {
