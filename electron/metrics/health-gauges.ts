@@ -39,7 +39,7 @@ export function registerHealthGauges(registry: Registry): (health: Health) => vo
   const mayFail = gauge('printraft_may_fail', 'Number of further voter failures the shop can tolerate.');
   const stale = gauge(
     'printraft_stale_seconds',
-    'Time spent without a leader or far behind it; 0 while up to date.',
+    'Time since the last sync, across restarts; 0 while up to date.',
   );
   const isLeader = gauge('printraft_leader', '1 if this workstation is the leader.');
   const term = gauge('printraft_term', 'Current term (Raft §5.1).');

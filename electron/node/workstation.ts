@@ -177,7 +177,8 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     on: {
       changes: (batch) => {
         for (const watcher of [...watchers]) watcher.changes(batch);
-        if (batch.changes.length > 0 && batch.to > storedCommit) sync.recordChange(batch.to);
+        if (batch.changes.length + batch.appends.length > 0 && batch.to > storedCommit)
+          sync.recordChange(batch.to);
         if (batch.changes.some(affectsFiles)) replicator.wake();
         if (batch.changes.some(({ table }) => table === 'secrets')) secrets.sync();
         healthChanged();

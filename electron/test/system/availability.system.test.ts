@@ -6,6 +6,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { runCli } from '../../cli/testing/run-cli.ts';
 import { canCreateNetworks } from '../../discovery/testing/namespaces.ts';
 import { bootstrapShop, createComputers, createInvitation, createNetwork } from '../support/lan-setup.ts';
+import { fetchMetrics } from '../support/metrics.ts';
 import { fetchAsOwner } from '../support/owner.ts';
 import { startShop } from '../support/shop-processes.ts';
 import { until } from '../support/until.ts';
@@ -45,22 +46,20 @@ describe('a shop of two', () => {
     const shop = await startShop({ workstations: 2 });
     onTestFinished(() => shop.stopAll());
     const cli = (...args: string[]) => runCli(new URL(shop.url(1)).host, args);
-    const get = async (number: number, path: string) => (await fetchAsOwner(shop.url(number) + path)).text();
+    const health = async () => (await fetchAsOwner(`${shop.url(1)}/api/v2/health`)).text();
     await until('the pin', async () => (await cli('members', 'pin', shop.id(1))).code === 0);
     await until('a sync', () => existsSync(join(shop.directory(2), 'records', 'sync.json')));
     await shop.kill(2, 'SIGTERM');
     const stoppedAt = Date.now();
 
     await until('a write', async () => (await cli('members', 'rename', shop.id(1), 'Office')).code === 0);
-    await until('the warning', async () =>
-      (await get(1, '/api/v2/health')).includes('only on this computer'),
-    );
+    await until('the warning', async () => (await health()).includes('only on this computer'));
     await shop.kill(1);
     await shop.start(2);
 
     const offForMs = Date.now() - stoppedAt;
-    const [, staleSeconds] = /^printraft_stale_seconds (.+)/m.exec(await get(2, '/metrics')) ?? [];
-    expect(Number(staleSeconds) * 1_000).toBeGreaterThanOrEqual(offForMs);
+    const metric = await fetchMetrics(shop.url(2));
+    expect(metric('printraft_stale_seconds') * 1_000).toBeGreaterThanOrEqual(offForMs);
   });
 });
 
