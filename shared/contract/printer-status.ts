@@ -3,7 +3,11 @@ import { z } from 'zod';
 import { PRINTER_PROBLEMS } from '../domain/printers/connection.ts';
 
 export const MAX_STATUS_TEXT = 300;
-const Text = z.string().max(MAX_STATUS_TEXT);
+/** Unpaired surrogates are replaced, because a peer closes a connection that carries one. */
+const Text = z
+  .string()
+  .max(MAX_STATUS_TEXT)
+  .overwrite((text) => text.replace(/\p{Surrogate}/gu, '\ufffd'));
 const Amount = z.number().nonnegative().nullable();
 
 /**
@@ -24,6 +28,9 @@ export const Temperature = z.object({
   target: z.number().nullable(),
 });
 export type Temperature = z.output<typeof Temperature>;
+
+/** How the label of a spool holder outside an AMS begins. */
+export const EXTERNAL_TRAY = 'Ext';
 
 /** A filament tray. `slot` counts from 1, like a printer's slots. `material` is null if the tray is empty. */
 export const Tray = z.object({
