@@ -34,7 +34,7 @@ export const PRIVATE_DIRECTORY_MODE = 0o700;
  */
 export async function writeAtomically(
   path: string,
-  data: string | Uint8Array,
+  data: string | Uint8Array | Generator<string>,
   mode = SECRET_MODE,
 ): Promise<void> {
   const temporary = `${path}.tmp`;
@@ -42,7 +42,8 @@ export async function writeAtomically(
   try {
     // A temporary file left by a crash would keep its old permissions.
     await handle.chmod(mode);
-    await handle.writeFile(data);
+    for (const part of typeof data === 'string' || data instanceof Uint8Array ? [data] : data)
+      await handle.writeFile(part);
     await handle.sync();
   } finally {
     await handle.close();

@@ -1,0 +1,37 @@
+/** Reads a stopped workstation's records, so that they can be reviewed after it has given them up. */
+import { dirname } from 'node:path';
+import { exportShop } from '../../shared/transfer/export.ts';
+import { loadSnapshot } from '../replica/snapshots/snapshots.ts';
+import { StateMachine } from '../replica/state-machine/state-machine.ts';
+import { makeDirectory, writeAtomically } from '../storage/files.ts';
+import { openStorage } from '../storage/open.ts';
+import { recordsDir, withStorageErrors } from './access.ts';
+
+/**
+ * Applies the whole log, including entries not known to be committed, which may have been acknowledged.
+ * @param directory a data directory whose storage is closed
+ * @throws StorageError, StateError
+ */
+export async function readStoredState(directory: string): Promise<StateMachine> {
+  const storage = await openStorage(recordsDir(directory));
+  try {
+    const { snapshot, entries } = storage.opened;
+    const machine = (snapshot && (await loadSnapshot(storage, () => true))) ?? new StateMachine();
+    for (const entry of entries) machine.apply(entry);
+    return machine;
+  } finally {
+    await storage.close();
+  }
+}
+
+/**
+ * Writes the stored records to `file` as a full export, atomically and durably. Creates its folder.
+ * @throws StorageError, StateError
+ */
+export async function exportRecords(directory: string, file: string): Promise<void> {
+  const { shop } = await readStoredState(directory);
+  await withStorageErrors(directory, async () => {
+    await makeDirectory(dirname(file));
+    await writeAtomically(file, exportShop(shop));
+  });
+}
