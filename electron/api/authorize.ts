@@ -100,8 +100,7 @@ export function authorize(
     },
     async manage(action, operator) {
       demand('workstations.manage');
-      // Finding a member is how a workstation regains its majority.
-      if (confirmAdmin && action.action !== 'find') await confirmAdmin();
+      if (confirmAdmin && !WITHOUT_MAJORITY.has(action.action)) await confirmAdmin();
       const by = author(operator);
       return workstation.manage(action, by.operator, by.principal);
     },
@@ -180,6 +179,9 @@ export function authorize(
       }),
   };
 }
+
+/** The ways out of a lost majority. `confirmAdmin` would need one. */
+const WITHOUT_MAJORITY = new Set(['find', 'previewRecovery', 'recover', 'rejoin', 'staySeparate']);
 
 const needsAdmin = (type: keyof typeof ALL_COMMANDS) =>
   ROLE_PERMISSIONS.operator.every((permission) => permission !== ALL_COMMANDS[type].permission);

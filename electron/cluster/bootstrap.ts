@@ -3,14 +3,15 @@
  * log entry; secrets go in each member's key store.
  */
 import { RULES_VERSION } from '../../shared/domain/versions.ts';
-import { randomBytes } from 'node:crypto';
+import { randomBytes, randomInt } from 'node:crypto';
 import { createAuthority, issueLeaf } from '../membership/identity/authority.ts';
 import { fingerprintOf } from '../membership/identity/fingerprint.ts';
 import { type AuthorityKey, createKeyStore, type NodeIdentity } from '../membership/identity/key-store.ts';
 import { createKeyPair } from '../membership/identity/keys.ts';
 import type { BootstrapRecord, MemberRecord } from '../replica/state-machine/envelope.ts';
 
-const EPOCH = 0;
+/** A shop starts in epoch 0. Later ones are random, so that two recoveries of one shop never accept each other. */
+export const randomEpoch = (): number => randomInt(1, 2 ** 48);
 
 export type InitialMember = Omit<MemberRecord, 'key'>;
 
@@ -26,12 +27,13 @@ export async function bootstrapCluster(
   shop: string,
   members: readonly InitialMember[],
   clusterId = randomBytes(16).toString('hex'),
+  epoch = 0,
 ): Promise<BootstrapResult> {
   const authority = await createAuthority({ clusterId, generation: 0 });
   const generated = await Promise.all(
     members.map(async (member) => {
       const { privateKey, publicKey } = await createKeyPair();
-      const leaf = await issueLeaf(authority, { clusterId, epoch: EPOCH, node: member.id, publicKey });
+      const leaf = await issueLeaf(authority, { clusterId, epoch, node: member.id, publicKey });
       const boot = { counter: 0, nonce: 'never started' };
       const identity: NodeIdentity = {
         node: member.id,
@@ -47,7 +49,7 @@ export async function bootstrapCluster(
     bootstrap: {
       clusterId,
       v: RULES_VERSION,
-      epoch: EPOCH,
+      epoch,
       shop,
       members: generated.map(({ record }) => record),
       authority: authority.certificate,

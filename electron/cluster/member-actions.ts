@@ -66,6 +66,10 @@ export async function manageMember(
     case 'confirm':
     case 'cancel':
     case 'startOver':
+    case 'previewRecovery':
+    case 'recover':
+    case 'rejoin':
+    case 'staySeparate':
       return membershipRefusal('inShop', membershipMessage('inShop'));
   }
 }

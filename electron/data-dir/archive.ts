@@ -5,9 +5,12 @@ import { errorCode } from '../storage/errors.ts';
 import { listDirectory } from '../storage/files.ts';
 
 /** A member's files. shop.json moves last. */
-const PARTS = ['records', 'files', 'identity', 'shop.json'] as const;
+export const MEMBER_PARTS = ['records', 'files', 'identity', 'shop.json'] as const;
 /** Staging directory. Its presence marks an unfinished move. */
 const STAGING_DIR = 'former.tmp';
+
+export const archivePath = (directory: string, now: Date = new Date()): string =>
+  join(directory, `former-${now.toISOString().replace(/[:.]/g, '-')}`);
 
 /**
  * Moves the member's files into a timestamped subdirectory and returns its path. Deletes nothing. Rejects
@@ -16,12 +19,12 @@ const STAGING_DIR = 'former.tmp';
 export async function archiveMemberData(directory: string, now: Date = new Date()): Promise<string> {
   const staging = join(directory, STAGING_DIR);
   await mkdir(staging, { mode: 0o700, recursive: true });
-  for (const part of PARTS) {
+  for (const part of MEMBER_PARTS) {
     await rename(join(directory, part), join(staging, part)).catch((cause: unknown) => {
       if (errorCode(cause) !== 'ENOENT') throw cause;
     });
   }
-  const archive = join(directory, `former-${now.toISOString().replace(/[:.]/g, '-')}`);
+  const archive = archivePath(directory, now);
   await rename(staging, archive);
   return archive;
 }

@@ -47,6 +47,7 @@ import {
 import { saveGrant } from '../cluster/pending-identity.ts';
 import { resumeArchive, archiveMemberData } from '../data-dir/archive.ts';
 import { resolveFileQuota } from '../config/file-quota.ts';
+import { resumeEpoch } from '../data-dir/new-epoch.ts';
 import { prepareResync } from '../data-dir/resync.ts';
 import { NodeLifecycle, type LifecyclePorts } from './lifecycle.ts';
 import { storagePaths, listDirectory } from '../storage/files.ts';
@@ -112,6 +113,7 @@ export async function runNode(options: NodeOptions): Promise<RunningNode> {
   try {
     await acquireDirectory(directory, cleanups);
     await restrictDataDir(directory, log);
+    await withStorageErrors(directory, () => resumeEpoch(directory));
     const move = options.startOver === true ? archiveMemberData : resumeArchive;
     const archive = await withStorageErrors<string | null>(directory, () => move(directory));
     if (archive !== null) log.info(movedMessage(archive));

@@ -96,6 +96,9 @@ export function formatHealthWarning(translator: Translator, warning: HealthWarni
     case 'lostChanges':
     case 'disksHang':
       return { sentence: t(`health.findings.${code}`, { names: andList(warning.names) }), help };
+    case 'recoveredElsewhere':
+    case 'recoveredTwice':
+      return { sentence: t(`health.findings.${code}`, { name: warning.name }), help };
     case 'diskLow':
       return { sentence: t('health.findings.diskLow', { free: megabytes(warning.freeBytes) }), help };
     case 'diskHangs':

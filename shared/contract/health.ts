@@ -55,6 +55,11 @@ export const HealthWarning = z.discriminatedUnion('code', [
   z.object({ code: z.literal('disksHang'), names: z.array(z.string()) }),
   /** This workstation lags too far behind to complete its own writes. */
   z.object({ code: z.literal('behind') }),
+  /**
+   * Workstation `name` recovered the shop without this one at `at` (epoch ms). `recoveredTwice`: this side was recovered
+   * too. Lasts until the action `rejoin` or `staySeparate`.
+   */
+  z.object({ code: z.enum(['recoveredElsewhere', 'recoveredTwice']), name: z.string(), at: z.number() }),
   /** The log directory was deleted or moved at runtime. */
   z.object({ code: z.literal('folderGone') }),
   /** This workstation holds changes that the rest of the shop has lost. */

@@ -20,6 +20,12 @@ const shop = { shop: 'Nordseite' };
 /** One example per code. Adding a code without one is a type error. */
 const EXAMPLES: { readonly [C in MembershipDetailCode]: Extract<MembershipDetail, { code: C }> } = {
   noRequest: { code: 'noRequest', params: {} },
+  majorityReachable: { code: 'majorityReachable', params: {} },
+  stillLooking: { code: 'stillLooking', params: {} },
+  recovering: { code: 'recovering', params: {} },
+  noRecords: { code: 'noRecords', params: {} },
+  notRecovered: { code: 'notRecovered', params: {} },
+  needsMajority: { code: 'needsMajority', params: {} },
   inShop: { code: 'inShop', params: {} },
   itself: { code: 'itself', params: {} },
   nobodyOn: { code: 'nobodyOn', params: {} },

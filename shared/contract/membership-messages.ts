@@ -53,6 +53,13 @@ type SimpleMessages = Readonly<{
   invitationExpired: NoParams;
   invitationUsedUp: NoParams;
   staleAuthority: NoParams;
+  /* Recovery. */
+  majorityReachable: NoParams;
+  stillLooking: NoParams;
+  recovering: NoParams;
+  noRecords: NoParams;
+  notRecovered: NoParams;
+  needsMajority: NoParams;
   /* Invalid invitation text. */
   cut: NoParams;
   mistyped: NoParams;

@@ -122,6 +122,14 @@ export const MembershipAction = z.discriminatedUnion('action', [
   z.object({ action: z.literal('leave') }),
   /** Archives a former member's data so that it can join again. */
   z.object({ action: z.literal('startOver') }),
+  /** Returns what `recover` would do, or its refusal: `majorityReachable`, `stillLooking`, `recovering` or `noRecords`. */
+  z.object({ action: z.literal('previewRecovery') }),
+  /** Continues without the unreachable workstations. Resolves once the shop is writable. */
+  z.object({ action: z.literal('recover') }),
+  /** After a `recoveredElsewhere` or `recoveredTwice` warning: archives the data and starts joining that shop by code. */
+  z.object({ action: z.literal('rejoin') }),
+  /** Clears those warnings on this workstation, which stays in a separate shop. */
+  z.object({ action: z.literal('staySeparate') }),
 ]);
 export type MembershipAction = z.output<typeof MembershipAction>;
 
@@ -135,9 +143,30 @@ export const NewInvitation = z.object({
 });
 export type NewInvitation = z.infer<typeof NewInvitation>;
 
+/** What a recovery keeps and what it may lose. Workstations are given by name. */
+export const RecoveryPlan = z.object({
+  /** The workstations that continue, this one first. */
+  survivors: z.array(z.string()),
+  lost: z.array(z.string()),
+  /** The survivor with the most complete records. */
+  source: z.string(),
+  /** Changes made after this time (epoch ms) may be missing. Null if unknown. */
+  missingSince: z.number().nullable(),
+  /** The number of library files that only the lost workstations hold. */
+  missingFiles: z.number(),
+});
+export type RecoveryPlan = z.infer<typeof RecoveryPlan>;
+
 /** `code` is stable; `sentence` and `why` are for display. */
 export const MembershipResult = z.discriminatedUnion('ok', [
-  z.object({ ok: z.literal(true), invitation: NewInvitation.nullable() }),
+  z.object({
+    ok: z.literal(true),
+    invitation: NewInvitation.nullable(),
+    /** Set by `previewRecovery` and `recover`. */
+    recovery: RecoveryPlan.optional(),
+    /** Set by `rejoin`: the folder with the previous data and a readable export of it. */
+    archive: z.string().optional(),
+  }),
   z.object({ ok: z.literal(false), code: z.string(), ...Message.shape }),
 ]);
 export type MembershipResult = z.infer<typeof MembershipResult>;

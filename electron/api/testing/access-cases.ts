@@ -119,6 +119,10 @@ const ACTIONS: { [A in MembershipAction as A['action']]: Omit<A, 'action'> } = {
   replace: { id, by: id },
   leave: {},
   startOver: {},
+  previewRecovery: {},
+  recover: {},
+  rejoin: {},
+  staySeparate: {},
 };
 
 /** All of them need an admin. */

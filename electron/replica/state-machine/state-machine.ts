@@ -45,6 +45,7 @@ import { IdempotencyKeys } from './idempotency-keys.ts';
 import { parseRecord, recordLines } from '../snapshots/records.ts';
 import { RowDigest } from './row-digest.ts';
 import { initialRoster } from './initial-roster.ts';
+import { newEpochChanges } from './new-epoch.ts';
 import { type Outcome, Sessions } from './sessions.ts';
 
 /** The effects of applying one entry. `answer` is the outcome for the submitting session. */
@@ -200,6 +201,20 @@ export class StateMachine {
           : this.#applyEnvelope(entry.index, envelope, prepared?.precomputed);
       }
     }
+  }
+
+  /**
+   * Turns this state into the first of a new epoch, at the same index and term. Never call it on a running replica.
+   * @param bootstrap its members become the voters
+   * @param roster its other members become learners
+   */
+  startEpoch(bootstrap: BootstrapRecord, roster: Roster = initialRoster(bootstrap)): void {
+    const voters = bootstrap.members.map(({ id }) => id);
+    const learners = roster.members.map(({ id }) => id).filter((id) => !voters.includes(id));
+    this.#configuration = { voters, outgoing: [], learners };
+    this.#setBootstrap(bootstrap);
+    this.#setRoster(roster);
+    this.#commit(newEpochChanges(this.#tables, new Set([...voters, ...learners])));
   }
 
   #advance({ index, term }: Entry): void {

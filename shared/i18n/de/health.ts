@@ -80,6 +80,14 @@ export const health: Translation<typeof english> = {
       'Jetzt hier alles exportieren und vergleichen. Dann diesen Arbeitsplatz an einem anderen entfernen und neu beitreten lassen.',
     lostChanges: 'Hier fehlen Änderungen, die bestätigt waren. Sie liegen noch auf {{names}}.',
     lostChangesHelp: 'Jetzt dort alles exportieren und vergleichen. Wie es weitergeht, steht dort.',
+    recoveredElsewhere:
+      'Die Werkstatt wurde auf {{name}} ohne diesen Arbeitsplatz wiederhergestellt. Änderungen von hier kommen dort nicht mehr an.',
+    recoveredElsewhereHelp:
+      'Der Werkstatt erneut beitreten. Die Daten dieses Arbeitsplatzes bleiben zur Durchsicht in einem Ordner erhalten.',
+    recoveredTwice:
+      'Die Werkstatt wurde auch auf {{name}} wiederhergestellt. Es gibt jetzt zwei getrennte Werkstätten.',
+    recoveredTwiceHelp:
+      'Eine Werkstatt wählen und ihr von jedem Arbeitsplatz der anderen erneut beitreten. Deren Daten bleiben zur Durchsicht in einem Ordner erhalten.',
     folderGone:
       'Der Datenordner dieses Arbeitsplatzes wurde gelöscht oder verschoben: er kann nicht wieder mit seinen Daten starten.',
     folderGoneHelp: 'Den Ordner zurücklegen oder alles exportieren, bevor PrintRaft hier beendet wird.',

@@ -7,6 +7,14 @@ export const membership = {
   notThere:
     '{{name}} antwortet nicht unter {{address}}. Steht diese Adresse dort unter Werkstatt, und lässt die Firewall dort PrintRaft herein?',
   former: 'Die Daten der Werkstatt, zu der er gehörte, liegen noch hier: erst neu anfangen.',
+  majorityReachable: 'Es laufen genug Arbeitsplätze. Die Werkstatt muss nicht wiederhergestellt werden.',
+  stillLooking: 'Dieser Arbeitsplatz sucht noch nach den anderen. In einigen Sekunden erneut versuchen.',
+  recovering: 'Eine Wiederherstellung läuft bereits.',
+  noRecords:
+    'Kein laufender Arbeitsplatz hat die Daten der Werkstatt. Stattdessen eine Sicherung wiederherstellen.',
+  notRecovered: 'Die Werkstatt wurde auf keinem anderen Arbeitsplatz wiederhergestellt.',
+  needsMajority:
+    'Es laufen zu wenige Arbeitsplätze. Die anderen einschalten. Sind sie dauerhaft ausgefallen, die Werkstatt über den Hinweis oben oder mit „printraft recover“ wiederherstellen.',
   notSeen: 'Die Werkstatt ist im Netzwerk nicht mehr sichtbar.',
   noShop: 'Dieser Arbeitsplatz gehört noch zu keiner Werkstatt.',
   fromDevice:

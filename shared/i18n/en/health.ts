@@ -77,6 +77,12 @@ export const health = {
       'Export everything from this workstation now and compare it with the others. Then use another workstation to remove this one, and rejoin the shop.',
     lostChanges: 'Some saved changes are missing from this workstation. They are still on {{names}}.',
     lostChangesHelp: 'Export everything from there now and compare. That workstation shows the next steps.',
+    recoveredElsewhere:
+      'The shop was recovered on {{name}} without this workstation. Changes made here no longer reach it.',
+    recoveredElsewhereHelp: 'Rejoin the shop. This workstation’s records are kept in a folder for review.',
+    recoveredTwice: 'The shop was also recovered on {{name}}. There are now two separate shops.',
+    recoveredTwiceHelp:
+      'Choose the shop to keep, and rejoin it from each workstation of the other. Their records are kept in a folder for review.',
     folderGone:
       'This workstation’s data folder was moved or deleted. Its data will be missing after a restart.',
     folderGoneHelp: 'Restore the folder, or export everything before you quit PrintRaft.',

@@ -8,6 +8,13 @@ export const membership = {
   notThere:
     '{{name}} is not responding at {{address}}. Check the address on its Shop page, and that its firewall allows PrintRaft.',
   former: 'This workstation still has data from its previous shop. Start over first.',
+  majorityReachable: 'Enough workstations are running, so the shop does not need to be recovered.',
+  stillLooking: 'This workstation is still looking for the others. Try again in a few seconds.',
+  recovering: 'A recovery is already in progress.',
+  noRecords: 'No running workstation has the shop’s records. Restore a backup instead.',
+  notRecovered: 'The shop has not been recovered on another workstation.',
+  needsMajority:
+    'Too few workstations are running. Turn the others on. If they are gone for good, recover the shop from the read-only banner or with “printraft recover”.',
   notSeen: 'That shop is no longer visible on the network.',
   noShop: 'This workstation is not part of a shop yet.',
   fromDevice: 'Workstations can only be managed from a workstation, not from another device.',
