@@ -40,6 +40,8 @@ import { createDesktopLibraryClient, httpLibraryClient } from './features/files/
 import { createUploader } from './features/files/uploads/uploader.ts';
 import { createAccessClient, withBrowserSignIn } from './store/access/access-client.ts';
 import { acceptSession, getOperator } from './store/access/auth-store.ts';
+import { createPrinterClient } from './store/live/printer-client.ts';
+import { createDeviceClient } from './store/live/device-client.ts';
 import './styles/index.css';
 
 initTrans();
@@ -107,8 +109,10 @@ createRoot(root).render(
     membershipClient={membershipClient}
     reader={reader}
     files={files}
+    devices={createDeviceClient(transport)}
     library={library}
     uploader={uploader}
+    printers={createPrinterClient(transport)}
     desktop={desktop}
     access={createAccessClient(transport, bridge !== null)}
   />,

@@ -42,10 +42,12 @@ import { UploaderContext } from '../features/files/uploads/upload-context.ts';
 import { UploadPanel } from '../features/files/uploads/upload-panel.tsx';
 import type { Uploader } from '../features/files/uploads/uploader.ts';
 import { WindowDrop } from '../features/files/uploads/window-drop.tsx';
+import { type DeviceClient, DeviceClientContext } from '../store/live/device-client.ts';
 import { NoAuthNotice } from '../features/access/no-auth-notice.tsx';
 import { SignInPage } from '../features/access/sign-in-page.tsx';
 import { type AccessClient, AccessClientContext } from '../store/access/access-client.ts';
 import { useAuth } from '../store/access/auth-store.ts';
+import { type PrinterClient, PrinterClientContext } from '../store/live/printer-client.ts';
 
 const SCREENS: Readonly<Record<Screen, () => React.ReactNode>> = {
   printers: PrintersScreen,
@@ -61,9 +63,11 @@ type AppProps = Readonly<{
   commandClient: UndoableCommandClient;
   membershipClient: UndoableMembershipClient;
   reader: ArchiveReader & ArchiveSearcher;
+  devices: DeviceClient;
   files: FileClient;
   library: LibraryClient;
   uploader: Uploader;
+  printers: PrinterClient;
   desktop: DesktopClient | null;
   access: AccessClient;
 }>;
@@ -74,8 +78,10 @@ export function App({
   membershipClient,
   reader,
   files,
+  devices,
   library,
   uploader,
+  printers,
   desktop,
   access,
 }: AppProps) {
@@ -90,9 +96,13 @@ export function App({
               <LibraryContext value={library}>
                 <UploaderContext value={uploader}>
                   <AccessClientContext value={access}>
-                    <PageBoundary address={address}>
-                      <Page />
-                    </PageBoundary>
+                    <PrinterClientContext value={printers}>
+                      <DeviceClientContext value={devices}>
+                        <PageBoundary address={address}>
+                          <Page />
+                        </PageBoundary>
+                      </DeviceClientContext>
+                    </PrinterClientContext>
                   </AccessClientContext>
                 </UploaderContext>
               </LibraryContext>

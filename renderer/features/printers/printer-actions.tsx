@@ -1,4 +1,4 @@
-import { Check, RefreshCcw, Wrench } from 'lucide-react';
+import { Check, Plug, RefreshCcw, Wrench } from 'lucide-react';
 import { ActionMenu } from '../../components/action-menu.tsx';
 import type { MenuAction } from '../../components/action-menu.tsx';
 import { useRecordActions } from '../../components/record-actions.tsx';
@@ -6,7 +6,7 @@ import { useRunCommand } from '../../store/commands/command-context.ts';
 import { openDialog } from '../../store/ui-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
-import type { PrinterStatus } from '../../store/replica/printer-selectors.ts';
+import { endsByHand, type PrinterStatus } from '../../store/replica/printer-selectors.ts';
 import { Allowed } from '../../components/allowed.tsx';
 
 /** A printer's action menu. */
@@ -14,12 +14,21 @@ export function PrinterActions({ printer }: Readonly<{ printer: PrinterStatus }>
   const { t } = useTranslator();
   const { id, state, print, retired } = printer;
   const job = useReplica(({ tables }) => tables.prints.get(print ?? '')?.job);
+  const byHand = useReplica(({ tables }) =>
+    endsByHand(tables, tables.prints.get(print ?? '') ?? { attempt: null }),
+  );
   const runCommand = useRunCommand();
   const getRecordActions = useRecordActions('printer', printer);
   const actions = () => {
     const common = getRecordActions();
     if (retired) return common;
     const inMaintenance = state === 'maintenance';
+    const connect: MenuAction = {
+      label: t(printer.connection ? 'connect.menuEdit' : 'connect.menuConnect'),
+      icon: <Plug aria-hidden size={15} />,
+      needs: 'printers.manage',
+      run: () => openDialog({ form: 'printer.connect', id }),
+    };
     const maintain: MenuAction = {
       label: t(inMaintenance ? 'printers.actions.backToWork' : 'printers.actions.intoMaintenance'),
       icon: <Wrench aria-hidden size={15} />,
@@ -34,6 +43,7 @@ export function PrinterActions({ printer }: Readonly<{ printer: PrinterStatus }>
               label: t('jobs.finishDetails'),
               icon: <Check aria-hidden size={15} />,
               needs: 'job.finish',
+              disabled: !byHand,
               run: () => openDialog({ form: 'job.finish', id: job, print }),
             },
             {
@@ -43,7 +53,7 @@ export function PrinterActions({ printer }: Readonly<{ printer: PrinterStatus }>
               run: () => openDialog({ form: 'job.changeSpool', id: job, print }),
             },
           ];
-    return [...common.slice(0, -1), ...printActions, maintain, ...common.slice(-1)];
+    return [...common.slice(0, -1), ...printActions, maintain, connect, ...common.slice(-1)];
   };
   return (
     <Allowed needs="job.create">
