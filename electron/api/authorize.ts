@@ -19,6 +19,8 @@ import type { LiveState, Shop, State } from '../../shared/domain/model.ts';
 import type { CommandResult, Refusal } from '../../shared/domain/results.ts';
 import { ENGLISH } from '../../shared/i18n/translator.ts';
 import { type LanControl, Unavailable, type Workstation } from './workstation-interface.ts';
+import { BackupError, type Backups } from './backups-interface.ts';
+import { errorDetail } from '../../shared/contract/system-errors.ts';
 
 /** The principal's role lacks `permission`. Nothing was changed. */
 export class Forbidden extends Error {
@@ -40,6 +42,7 @@ export type AuthorizedWorkstation = Workstation &
   Readonly<{
     principal: Principal;
     lan: LanControl;
+    backups: Backups;
     /** Sorted. @throws Forbidden, Unauthenticated */
     secretNames: () => readonly string[];
     /**
@@ -54,11 +57,13 @@ export type AuthorizedWorkstation = Workstation &
  * Unauthenticated, writes are attributed to the principal, and private tables appear empty. Once the principal is
  * revoked, its watchers are no longer called; closing its connections is up to the transport.
  * @param confirmAdmin awaited before a change that only admins may make; rejects to prevent it
+ * @param isRemote whether the request came over the LAN
  */
 export function authorize(
   workstation: Workstation,
   principal: Principal,
   confirmAdmin?: () => Promise<void>,
+  isRemote = false,
 ): AuthorizedWorkstation {
   const has = (permission: Permission) => can(workstation.shop, principal, permission);
   const denial = (permission: Permission) =>
@@ -73,6 +78,12 @@ export function authorize(
   };
   const author = (operator: string | undefined) => authorOf(workstation.shop, principal, operator);
   const redact = (health: Health) => (has('workstations.manage') ? health : withoutAdmission(health));
+  const backups = ({ localOnly = false } = {}) => {
+    demand('backups.manage');
+    if (localOnly && isRemote) throw new BackupError(errorDetail('backupLocalOnly'));
+    if (workstation.backups === undefined) throw new Unavailable('Backups are not available.');
+    return workstation.backups;
+  };
   // Clients' keys are printable, so none can imitate the prefix.
   const keyPrefix = principal.kind === 'owner' ? '' : `\t${principalId(principal)}\t`;
 
@@ -109,6 +120,20 @@ export function authorize(
       if (confirmAdmin && change !== undefined) await confirmAdmin();
       if (workstation.lan === undefined) throw new Unavailable('LAN access is not available.');
       return workstation.lan(change);
+    },
+    backups: {
+      status: async () => backups().status(),
+      async configure(change) {
+        const allowed = backups({ localOnly: change.folder !== undefined });
+        await confirmAdmin?.();
+        return allowed.configure(change);
+      },
+      run: async () => backups().run(),
+      prepare: async (options) => backups().prepare(options),
+      save: async (path, options) => backups({ localOnly: true }).save(path, options),
+      receive: async (source) => backups({ localOnly: true }).receive(source),
+      inspect: async (path) => backups({ localOnly: true }).inspect(path),
+      restore: async (request) => backups({ localOnly: true }).restore(request),
     },
     async setSecret(name, value) {
       demand('secrets.manage');

@@ -8,6 +8,7 @@ import type { MembershipAction, MembershipResult } from '../../shared/contract/m
 import type { Library } from './library-interface.ts';
 import type { Printers } from './printers-interface.ts';
 import type { Author, Principal } from '../../shared/domain/access/permissions.ts';
+import type { Backups } from './backups-interface.ts';
 
 /**
  * The write was definitely not applied, or the read cannot be served: no majority, no leader in time,
@@ -77,6 +78,8 @@ export interface Workstation {
   setSecret(name: string, value: string, author?: Author): Promise<CommandResult>;
   /** Absent if this workstation has no HTTP servers. */
   readonly lan?: LanControl;
+  /** Absent if this workstation has no data directory. */
+  readonly backups?: Backups;
   health(): Health;
   /** Subscribes to applied batches. Returns an unsubscribe function. */
   watch(watcher: Watcher): () => void;

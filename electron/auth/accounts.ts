@@ -9,7 +9,7 @@ import { digest, randomToken } from './hashing.ts';
 /** @throws Unauthenticated */
 export function workstationFor(auth: Authenticator, caller: Caller): AuthorizedWorkstation {
   if (!caller.isValid()) throw new Unauthenticated('Sign in to continue.');
-  return authorize(auth.workstation, caller.principal, caller.confirmAdmin);
+  return authorize(auth.workstation, caller.principal, caller.confirmAdmin, caller.channel === 'lan');
 }
 
 /** Rejects with Unauthenticated, Forbidden, Unavailable or UnknownOutcome. */

@@ -25,7 +25,13 @@ const MAX_ALERTS = 3;
 
 /** Worst first. Other warnings appear only on the shop screen. */
 const CRITICAL: readonly HealthWarning['code'][] = ['folderGone', 'lostChanges', 'diskLow', 'disksHang'];
-const URGENT: readonly HealthWarning['code'][] = [...CRITICAL, 'ownOlder', 'unreachable', 'clock'];
+const URGENT: readonly HealthWarning['code'][] = [
+  ...CRITICAL,
+  'ownOlder',
+  'unreachable',
+  'clock',
+  'backupFailed',
+];
 
 /** Returns up to three alerts, worst first. */
 export function selectAlerts(

@@ -76,6 +76,7 @@ export function formatHealthWarning(translator: Translator, warning: HealthWarni
         }),
         help,
       };
+    case 'backupFailed':
     case 'restOff':
     case 'lanOff':
       return {

@@ -40,7 +40,11 @@ export const HealthWarning = z.discriminatedUnion('code', [
   /** Damaged data was found at startup. `what` is an English sentence and `trouble` its translatable code. */
   z.object({ code: z.literal('records'), what: z.string(), trouble: OptionalMessageCode }),
   /** The local or LAN HTTP port could not be opened. `why` is an English sentence. */
-  z.object({ code: z.enum(['restOff', 'lanOff']), why: z.string(), trouble: OptionalMessageCode }),
+  z.object({
+    code: z.enum(['restOff', 'lanOff', 'backupFailed']),
+    why: z.string(),
+    trouble: OptionalMessageCode,
+  }),
   /** No peer can connect to this port. */
   z.object({ code: z.literal('unreachable'), port: z.number() }),
   /** The local clock differs from the named workstation's by `ms`. */

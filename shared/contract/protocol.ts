@@ -29,6 +29,7 @@ import {
   type SessionState,
 } from './access.ts';
 import type { PageActionId } from './actions.ts';
+import { BackupAction, type BackupResult } from './backups.ts';
 import { DesktopParams, type DesktopStatus } from './desktop.ts';
 import { type ImportPreview, PlanParams, type SaveResult, SaveParams } from './files.ts';
 import type { Health } from './health.ts';
@@ -128,6 +129,8 @@ export const Requests = {
   desktop: DesktopParams,
   /** Reads or changes this workstation's LAN access. Failures to listen are results. */
   lan: z.object({ change: LanChange.optional() }),
+  /** Manages this workstation's backups. Refusals are results. Can take minutes. */
+  backup: BackupAction,
   /** Saves or removes a printer's connection. It is not a command, because it carries a secret. */
   setConnection: z.object({
     printer: Id,
@@ -164,6 +167,7 @@ export type Results = {
   save: SaveResult;
   desktop: DesktopStatus;
   lan: LanResult;
+  backup: BackupResult;
   setConnection: CommandResult;
   testConnection: ConnectionTest;
   control: ControlResult;
@@ -227,6 +231,7 @@ export const Envelope = z.object({
     'save',
     'desktop',
     'lan',
+    'backup',
     'setConnection',
     'testConnection',
     'control',

@@ -21,12 +21,14 @@ import { readPage } from './pages.ts';
 import { readRecord } from './read-record.ts';
 import { searchJobs } from './search.ts';
 import { createSubscription, WAIT_AT_BYTES, type StreamPort } from './subscription.ts';
+import { type PathChooser, runBackupAction } from './backups.ts';
 
 /** The outgoing side of the connection. */
 export type ClientPort = StreamPort &
   Readonly<{
     /** Shows a save dialog. Desktop app only; browsers download over HTTP. */
     save?: Saver;
+    choosePath?: PathChooser;
     /** Handles requests to the desktop app from its own window. Never rejects. */
     desktop?: (params: DesktopParams) => Promise<DesktopStatus>;
   }>;
@@ -160,6 +162,10 @@ export function createClientConnection(
     },
     access: (id, { action }) => runRequest<'access'>(id, () => session.access(action)),
     lan: (id, { change }) => runRequest<'lan'>(id, () => workstation().lan(change)),
+    backup: (id, action) =>
+      runRequest<'backup'>(id, () =>
+        runBackupAction(workstation('backups.manage').backups, action, port.choosePath),
+      ),
     setConnection: (id, { printer, connection, operator }) =>
       runRequest<'setConnection'>(id, () =>
         workstation().printers.setConnection(printer, connection, { operator }),

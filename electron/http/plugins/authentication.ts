@@ -119,7 +119,12 @@ export async function registerAuthentication(
     }
     request.caller = await authenticate(request.raw);
     const { principal } = request.caller;
-    request.workstation = authorize(auth.workstation, access === 'v1' ? viaV1(principal) : principal);
+    request.workstation = authorize(
+      auth.workstation,
+      access === 'v1' ? viaV1(principal) : principal,
+      undefined,
+      listener === 'lan',
+    );
     request.workstation.require(request.routeOptions.config.permission ?? 'shop.view');
     abortWhenRevoked(auth, request.caller, reply.raw);
   });

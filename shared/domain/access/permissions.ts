@@ -41,6 +41,7 @@ const ADMIN = [
   'access.manage',
   'secrets.manage',
   'workstations.manage',
+  'backups.manage',
 ] as const;
 
 /** Only the owner has all of them. `access.disable` removes every person, including the last admin. */

@@ -78,6 +78,7 @@ export const account: Translation<typeof english> = {
       manage: 'Personen, Tokens oder den LAN-Zugriff verwalten',
       disable: 'die Anmeldung ausschalten',
     },
+    backups: { manage: 'Sicherungen verwalten' },
     secrets: { manage: 'Zugangsdaten verwalten' },
     workstations: { manage: 'Arbeitsplätze verwalten' },
   },

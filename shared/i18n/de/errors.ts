@@ -80,6 +80,29 @@ export const errors = {
   noMember: '{{path}} hat kein Mitglied „{{member}}“; die Mitglieder sind {{ids}}.',
   stopping: 'PrintRaft wird gerade beendet.',
   starting: 'PrintRaft startet noch.',
+  backupDamaged:
+    'Diese Datei ist keine PrintRaft-Sicherung, oder sie ist unvollständig oder wurde verändert.',
+  backupNewer:
+    'Diese Sicherung stammt von einer neueren PrintRaft-Version. Zum Wiederherstellen PrintRaft aktualisieren.',
+  backupFilesApart:
+    'Diese automatische Sicherung braucht den Ordner „files“ daneben. Bitte über ihren Pfad im Sicherungsordner wiederherstellen.',
+  backupNeedsPassphrase:
+    'Diese Sicherung hat eine Passphrase. Bitte eingeben oder ohne Druckerschlüssel und andere Geheimnisse wiederherstellen.',
+  backupWrongPassphrase: 'Die Passphrase ist falsch.',
+  backupKeyMissing:
+    'Kein erreichbarer Arbeitsplatz kann die Geheimnisse der Werkstatt lesen. Stattdessen ohne Passphrase sichern.',
+  backupNoShop: 'Dieser Arbeitsplatz hat noch keine Daten zum Sichern.',
+  backupInUse:
+    '{{path}} enthält schon eine Werkstatt. In einen neuen Datenordner wiederherstellen oder zuerst neu beginnen.',
+  backupLocalOnly: 'Das geht nur am Arbeitsplatz selbst.',
+  backupNeedsDialog: 'Bitte den Ort im Dialog der Desktop-App wählen.',
+  backupBadFolder: 'Bitte den vollständigen Pfad eines Ordners außerhalb des Datenordners eingeben.',
+  backupNotFound: '{{path}} wurde nicht gefunden. Bitte prüfen, ob das Laufwerk angeschlossen ist.',
+  backupNotAllowed: 'PrintRaft darf {{path}} nicht verwenden.',
+  backupDiskLow: 'Für {{path}} ist nicht genug Speicherplatz frei.',
+  backupNotVerified:
+    'Die Sicherung in {{path}} ließ sich nicht fehlerfrei zurücklesen. Bitte das Laufwerk prüfen.',
+  backupFailed: '{{path}} ließ sich nicht verwenden ({{reason}}).',
   notFounded: 'Eine Werkstatt ließ sich nicht gründen.',
   portTaken: 'Port {{port}} auf {{host}} ist von einem anderen Programm belegt.',
   cannotAnswer: 'Weboberfläche und REST-API können auf {{host}}, Port {{port}}, nicht antworten: {{why}}.',

@@ -88,6 +88,9 @@ export const health: Translation<typeof english> = {
       'Die Werkstatt wurde auch auf {{name}} wiederhergestellt. Es gibt jetzt zwei getrennte Werkstätten.',
     recoveredTwiceHelp:
       'Eine Werkstatt wählen und ihr von jedem Arbeitsplatz der anderen erneut beitreten. Deren Daten bleiben zur Durchsicht in einem Ordner erhalten.',
+    backupFailed: 'Die automatische Sicherung ist fehlgeschlagen. {{why}}',
+    backupFailedHelp:
+      'Den Sicherungsordner prüfen oder einen anderen wählen. PrintRaft versucht es stündlich erneut.',
     folderGone:
       'Der Datenordner dieses Arbeitsplatzes wurde gelöscht oder verschoben: er kann nicht wieder mit seinen Daten starten.',
     folderGoneHelp: 'Den Ordner zurücklegen oder alles exportieren, bevor PrintRaft hier beendet wird.',

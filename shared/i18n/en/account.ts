@@ -69,6 +69,7 @@ export const account = {
     data: { import: 'import data', export: 'export data' },
     settings: { manage: 'change settings' },
     access: { manage: 'manage people, tokens or LAN access', disable: 'turn off sign-in' },
+    backups: { manage: 'manage backups' },
     secrets: { manage: 'manage secrets' },
     workstations: { manage: 'manage workstations' },
   },

@@ -81,6 +81,25 @@ export const errors = {
   noMember: '{{path}} has no member "{{member}}"; its members are {{ids}}.',
   stopping: 'PrintRaft is stopping.',
   starting: 'PrintRaft is still starting.',
+  backupDamaged: 'This file is not a PrintRaft backup, or it is incomplete or has been changed.',
+  backupNewer: 'This backup was made by a newer version of PrintRaft. Update PrintRaft to restore it.',
+  backupFilesApart:
+    'This automatic backup needs the “files” folder next to it. Restore it from its backup folder, using its path.',
+  backupNeedsPassphrase:
+    'This backup has a passphrase. Enter it, or restore without printer keys and other secrets.',
+  backupWrongPassphrase: 'The passphrase is wrong.',
+  backupKeyMissing:
+    'No reachable workstation can read the shop’s secrets. Back up without a passphrase instead.',
+  backupNoShop: 'This workstation has no records to back up yet.',
+  backupInUse: '{{path}} already holds a shop. Restore into a new data folder, or start over first.',
+  backupLocalOnly: 'This can only be done on the workstation itself.',
+  backupNeedsDialog: 'Choose the location in the desktop app’s dialog.',
+  backupBadFolder: 'Enter the full path of a folder outside the data folder.',
+  backupNotFound: '{{path}} was not found. Check that its drive is connected.',
+  backupNotAllowed: 'PrintRaft is not allowed to use {{path}}.',
+  backupDiskLow: 'There is not enough free space for {{path}}.',
+  backupNotVerified: 'The backup in {{path}} did not read back correctly. Check the drive.',
+  backupFailed: 'Could not use {{path}} ({{reason}}).',
   notFounded: 'The shop could not be created.',
   /* Listen addresses. */
   portTaken: 'Port {{port}} on {{host}} is in use by another program.',

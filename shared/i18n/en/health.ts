@@ -83,6 +83,8 @@ export const health = {
     recoveredTwice: 'The shop was also recovered on {{name}}. There are now two separate shops.',
     recoveredTwiceHelp:
       'Choose the shop to keep, and rejoin it from each workstation of the other. Their records are kept in a folder for review.',
+    backupFailed: 'The automatic backup failed. {{why}}',
+    backupFailedHelp: 'Check the backup folder, or choose another one. PrintRaft tries again every hour.',
     folderGone:
       'This workstation’s data folder was moved or deleted. Its data will be missing after a restart.',
     folderGoneHelp: 'Restore the folder, or export everything before you quit PrintRaft.',
