@@ -69,6 +69,8 @@ export type ShopApi = Readonly<{
   membership: () => Promise<MembershipResponse>;
   /** Performs a membership action. Resolves with the invitation, if it created one. */
   manage: (action: MembershipAction) => Promise<NewInvitation | null>;
+  /** Like `manage`, for the recovery actions, which can take minutes in a large shop. */
+  recover: (action: MembershipAction) => Promise<Extract<MembershipResult, { ok: true }>>;
 }>;
 
 const MEMBERSHIP = '/api/v2/membership';
@@ -128,6 +130,19 @@ export function createShopApi({
     leader: () => read('/leader', LeaderResponse).catch(noLeader),
     peers: () => read('/peers', PeersResponse),
     membership: () => read(MEMBERSHIP, MembershipResponse),
+    recover: async (body) => {
+      const hint = 'Check with "printraft status".';
+      const result = await writeWithoutRetry({
+        method: 'POST',
+        path: MEMBERSHIP,
+        body,
+        schema: MembershipResult,
+        hint,
+        slow: true,
+      });
+      if (!result.ok) throw new CliError('refused', result.sentence);
+      return result;
+    },
     manage: async (action) => {
       const hint = 'Check with "printraft members" or "printraft invitations".';
       const result = await writeWithoutRetry({

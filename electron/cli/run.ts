@@ -14,6 +14,7 @@ import { addJobCommands, withStatusLabels } from './commands/jobs.ts';
 import { addLibraryCommands } from './commands/library.ts';
 import { addPrinterCommands } from './commands/printers.ts';
 import { addSettingsCommand } from './commands/settings.ts';
+import { addRecoverCommand } from './commands/recover.ts';
 import { addShopCommands } from './commands/shops.ts';
 import { addStatusCommands } from './commands/status.ts';
 import { type CliContext, keyOption } from './context.ts';
@@ -148,6 +149,7 @@ function buildProgram({ env, stdin, stdout, stderr, interruption }: CliEnvironme
   addStatusCommands(program, context);
   addMemberCommands(program, context);
   addShopCommands(program, context);
+  addRecoverCommand(program, context);
 
   program.commandsGroup('Access:');
   addAccessCommands(program, context);

@@ -22,6 +22,8 @@ export type HttpRequest = Readonly<{
   upload?: Upload;
   /** Receives the body of a 200 response in chunks, which leaves its `text` empty. */
   download?: (chunk: Uint8Array) => Promise<void>;
+  /** The workstation may take minutes to respond. */
+  slow?: boolean;
   /** The `Idempotency-Key`. */
   key?: string;
   /** Carries or returns a credential, so it must not go to an unverified server. */
@@ -72,7 +74,7 @@ export function createTransport(address: Address, requestLimits: Limits = LIMITS
   const target = formatAddress(address);
   return (call, signal) =>
     new Promise((resolve, reject) => {
-      const limits = call.upload || call.download ? TRANSFER_LIMITS : requestLimits;
+      const limits = call.upload || call.download || call.slow ? TRANSFER_LIMITS : requestLimits;
       let isConnected = false;
       let outgoing: ClientRequest | undefined;
       const fail = (cause: unknown) => {

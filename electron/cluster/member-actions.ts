@@ -59,17 +59,7 @@ export async function manageMember(
       return replace(ports, action);
     case 'leave':
       return leave(ports);
-    case 'found':
-    case 'join':
-    case 'joinAt':
-    case 'joinWith':
-    case 'confirm':
-    case 'cancel':
-    case 'startOver':
-    case 'previewRecovery':
-    case 'recover':
-    case 'rejoin':
-    case 'staySeparate':
+    default:
       return membershipRefusal('inShop', membershipMessage('inShop'));
   }
 }

@@ -21,7 +21,7 @@ import { publicKeyOf } from '../membership/identity/keys.ts';
 import type { TrustState } from '../membership/identity/trust.ts';
 import { signAsAuthority } from '../membership/joining/authority-proof.ts';
 import { certificateKeyFingerprint, extractPublicKey } from '../membership/joining/certificate-key.ts';
-import { JoinServer } from '../membership/joining/join-server.ts';
+import { JoinServer, type JoinServerPorts } from '../membership/joining/join-server.ts';
 import { formatJoinRejection } from '../membership/joining/rejection.ts';
 import { hasExpired, isRevoked, findMember } from '../membership/roster/roster.ts';
 import { VoterManager } from '../membership/voter-manager.ts';
@@ -33,6 +33,7 @@ import { PeerLocator, type PeerLocatorOptions } from './peer-locator.ts';
 import type { Author } from '../../shared/domain/access/permissions.ts';
 
 export type MembershipServiceOptions = PeerLocatorOptions &
+  Pick<JoinServerPorts, 'answerOther'> &
   Readonly<{
     authorities: readonly AuthorityKey[];
     store: KeyStore;
@@ -360,6 +361,7 @@ export class MembershipService {
       admit: (joiner, consent, publicKey, author) =>
         admit({ bootstrap, roster, authority, submit }, joiner, consent, publicKey, author),
       changed: onChange,
+      answerOther: this.#options.answerOther,
       ended: (host, outcome) => {
         if (outcome.ok || !logLimiter.tryTake(host, performance.now())) return;
         log.warn(`Rejected a join request from ${host}: ${formatJoinRejection(outcome.refusal)}`);

@@ -38,6 +38,9 @@ export function resolveMembership(
     case 'member': {
       const requested = membershipFromClusterFile(mode);
       if (stored === null) return requested;
+      // A cluster file describes only the first epoch.
+      if (stored.bootstrap.epoch !== 0 && stored.bootstrap.clusterId === requested.bootstrap.clusterId)
+        return stored;
       if (stored.node === requested.node && isSameBootstrap(stored.bootstrap, requested.bootstrap))
         return stored;
       throw new ShopFileError(

@@ -43,6 +43,10 @@ export type LifecyclePorts = Readonly<{
     identity: PendingIdentity,
     ...grant: Parameters<JoinOptions['save']>
   ) => Promise<MembershipRecord>;
+  /** Switches a stopped member's directory to the staged epoch. */
+  commitEpoch: () => Promise<void>;
+  /** Archives and exports a stopped member's data. Resolves with the archive's path. */
+  archiveForRejoin: () => Promise<string>;
   /** Archives a former member's data. */
   archive: () => Promise<void>;
   log: Logger;
@@ -168,6 +172,27 @@ export class NodeLifecycle {
     return this.#fatalOnError(this.#replace(restart));
   }
 
+  async #enterEpoch(membership: MembershipRecord): Promise<void> {
+    const restart = async () => {
+      await this.#ports.commitEpoch();
+      return this.#startMember(membership);
+    };
+    await this.#fatalOnError(this.#replace(restart));
+    // Wait for the first election. If that is slow, the recovery has still succeeded.
+    await this.#current.workstation.barrier().catch(() => undefined);
+  }
+
+  async #rejoin(address: Address, name: string): Promise<string> {
+    let archive = '';
+    const restart = async () => {
+      archive = await this.#ports.archiveForRejoin();
+      return this.#startUnjoined(null);
+    };
+    await this.#fatalOnError(this.#replace(restart));
+    await this.#current.workstation.manage({ action: 'joinAt', name, address });
+    return archive;
+  }
+
   #fatalOnError(change: Promise<void>): Promise<void> {
     return change.catch((cause: unknown) => {
       this.#ports.onFatal(cause);
@@ -189,7 +214,17 @@ export class NodeLifecycle {
       const updated = { ...membership, joined: roster, started: true };
       this.#enqueue(() => this.#resync(updated)).catch(() => undefined);
     };
-    const on = { onEnded, onDiverged };
+    const leave = <T>(work: () => Promise<T>) => {
+      if (handled) return Promise.reject(new ShopFileError(errorDetail('stopping')));
+      handled = true;
+      return this.#enqueue(work);
+    };
+    const on: MemberEvents = {
+      onEnded,
+      onDiverged,
+      onNewEpoch: (next) => leave(() => this.#enterEpoch(next)),
+      onRejoin: (address, name) => leave(() => this.#rejoin(address, name)),
+    };
     const workstation = await this.#ports.startMember(membership, await this.#ports.link(), on);
     return { kind: 'member', membership, workstation };
   }

@@ -47,7 +47,8 @@ import {
 import { saveGrant } from '../cluster/pending-identity.ts';
 import { resumeArchive, archiveMemberData } from '../data-dir/archive.ts';
 import { resolveFileQuota } from '../config/file-quota.ts';
-import { resumeEpoch } from '../data-dir/new-epoch.ts';
+import { commitEpoch, resumeEpoch } from '../data-dir/new-epoch.ts';
+import { archiveForRejoin } from '../recovery/rejoin.ts';
 import { prepareResync } from '../data-dir/resync.ts';
 import { NodeLifecycle, type LifecyclePorts } from './lifecycle.ts';
 import { storagePaths, listDirectory } from '../storage/files.ts';
@@ -302,6 +303,15 @@ function lifecyclePorts(
       await withStorageErrors(directory, () => saveGrant(createKeyStore(directory), identity, grant));
       await withStorageErrors(directory, () => writeShopFile(directory, membership));
       return membership;
+    },
+    commitEpoch: async () => {
+      const archive = await commitEpoch(directory);
+      if (archive !== null) log.info(`Recovered the shop. The previous records are in ${archive}.`);
+    },
+    archiveForRejoin: async () => {
+      const archive = await archiveForRejoin(directory, log);
+      log.info(movedMessage(archive));
+      return archive;
     },
     archive: async () => {
       log.info(movedMessage(await withStorageErrors(directory, () => archiveMemberData(directory))));

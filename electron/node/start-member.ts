@@ -20,6 +20,7 @@ import type { Metrics } from '../metrics/metrics.ts';
 import { createKeyStore, startBoot } from '../membership/identity/key-store.ts';
 import { RevocationCache } from '../membership/identity/revocations.ts';
 import { writeOwner, type Owner, readOwner } from '../data-dir/owner-file.ts';
+import { readNotices } from '../recovery/notice.ts';
 import { readBootstrapRecord } from '../replica/read-bootstrap.ts';
 import type { Keychain } from '../platform/keychain.ts';
 import { openJournal } from '../printers/journal-file.ts';
@@ -81,6 +82,7 @@ export async function startMember(
     const member = { ...options, ...membership, identity, authorities, removals, store, storage, warnings };
     workstation = await startWorkstation({
       ...member,
+      notices: await readNotices(directory, log),
       sync: await SyncTracker.open(recordsDir(directory), log),
       filesDirectory: filesDir(directory),
       journal: await openJournal(directory, log),

@@ -25,6 +25,8 @@ import { findMember, wasAdmitted } from '../membership/roster/roster.ts';
 import type { Roster } from '../membership/roster/types.ts';
 import type { Metrics } from '../metrics/metrics.ts';
 import { residentBytes } from '../metrics/process-gauges.ts';
+import type { Notices } from '../recovery/notice.ts';
+import { Recovery, type RecoveryEvents } from '../recovery/recovery.ts';
 import type { BootstrapRecord, LogInput } from '../replica/state-machine/envelope.ts';
 import { DivergedError, KeyReusedError, NotApplied, OutcomeUnknown } from '../replica/errors.ts';
 import { initialRoster } from '../replica/state-machine/initial-roster.ts';
@@ -56,7 +58,8 @@ export type MemberEvents = Readonly<{
    * @param roster the last known roster
    */
   onDiverged: (roster: Roster) => void;
-}>;
+}> &
+  RecoveryEvents;
 
 export type WorkstationOptions = Readonly<{
   node: string;
@@ -73,6 +76,8 @@ export type WorkstationOptions = Readonly<{
   removals: RevocationCache;
   storage: Storage;
   sync: SyncTracker;
+  notices: Notices;
+  directory: string;
   /** Where library files are stored, and how many bytes of them to fetch in the background. */
   filesDirectory: string;
   fileQuotaBytes: number;
@@ -201,6 +206,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
       status: healthChanged,
       periodicTick: () => {
         membershipService.tick();
+        recovery.notices.tick();
         if (sync.observe(observeSync(replica.status(), Date.now()))) healthChanged();
       },
       roster: (now) => {
@@ -216,14 +222,19 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
       controlMessage: (from, message) => membershipService.onControlMessage(from, message),
       libraryMessage: (from, message) => library.receive(from, message),
       printersMessage: (from, message) => printers.receive(from, message),
+      recoveryMessage: (from, message) => recovery.survey.receive(from, message),
       shopKeyMessage: (from, message) => secrets.receive(from, message),
       up: (peer, hello, remoteAddress) => {
         handshakes.set(peer, { http: hello.http });
         membershipService.onPeerConnected(peer, hello, remoteAddress);
+        recovery.notices.onPeerConnected(peer, { host: remoteAddress, port: hello.link.port });
         secrets.sync();
         replicator.wake();
       },
-      refused: (peer, code) => membershipService.onRefused(peer, code),
+      refused: (peer, code) => {
+        if (code === 'otherShop') recovery.notices.ask();
+        membershipService.onRefused(peer, code);
+      },
       // Logged only after the stall, because the log file may be on the same disk.
       stalled: (ms) => options.log.warn(`A disk write took ${(ms / 1_000).toFixed(1)} s.`),
       fatal: (cause) => {
@@ -246,12 +257,22 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     transport,
     submit,
     onChange: healthChanged,
+    answerOther: (socket, value) => recovery.notices.answer(socket, value),
     onEnded: (reason) => {
       wasRemoved ||= reason === 'removed';
       options.onEnded(reason);
     },
   });
   isQuitting = () => membershipService.quitting;
+  const recovery: Recovery = new Recovery({
+    ...options,
+    replica,
+    trusted,
+    peers: () => membershipService.peers(),
+    connected: () => transport.connected(),
+    send: (to, message) => transport.send(to, { type: 'recovery', message }),
+    onChange: healthChanged,
+  });
 
   const libraryPorts: ReplicatorPorts = {
     self: node,
@@ -319,7 +340,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
       membership: membershipService.membership(),
       handshakes,
       addresses: membershipService.addresses,
-      warnings: [...options.warnings(), ...membershipService.warnings()],
+      warnings: [...recovery.warnings(), ...options.warnings(), ...membershipService.warnings()],
       latencies: options.metrics.recentLatencies(),
       residentBytes: residentBytes(),
     });
@@ -335,6 +356,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
   await replicator.start();
   secrets.start();
   printers.start();
+  recovery.start(link);
 
   return {
     link,
@@ -343,7 +365,9 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     printers,
     setSecret: (...args) => secrets.set(...args),
     resultsByKeyPrefix: (prefix) => replica.resultsByKeyPrefix(prefix),
-    manage: (action, operator, principal) => membershipService.manage(action, { operator, principal }),
+    manage: async (action, operator, principal) =>
+      (await recovery.manage(action, { operator, principal })) ??
+      membershipService.manage(action, { operator, principal }),
     sleep() {
       printers.suspend();
       membershipService.sleep();
@@ -351,6 +375,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     wake() {
       membershipService.wake();
       printers.start();
+      recovery.wake();
     },
     barrier,
     get shop() {
@@ -370,6 +395,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
       healthListeners.clear();
       printers.stop();
       void printerDiscovery.stop();
+      await recovery.stop();
       await membershipService.drain(DRAIN_TIMEOUT_MS);
       await Promise.all([replicator.stop(), library.stop(), membershipService.stop(), replica.stop()]);
       await Promise.all([

@@ -59,6 +59,8 @@ export function createCore(options: CoreOptions): Core {
     view: () => view(server),
     batchableTicks: () => batchableTicks(server),
     isSendingSnapshot: () => isSendingSnapshot(server),
+    entriesAfter: (index) =>
+      index < server.log.baseIndex ? null : server.log.between(index + 1, server.log.lastIndex),
   };
 }
 

@@ -320,4 +320,6 @@ export type Core = Readonly<{
   batchableTicks: () => number;
   /** Whether taking a new snapshot would restart a transfer in progress. */
   isSendingSnapshot: () => boolean;
+  /** The rest of the log, committed or not, or null if it is not in memory. */
+  entriesAfter: (index: Index) => readonly Entry[] | null;
 }>;

@@ -2,7 +2,7 @@
  * Steps the Raft core one input at a time and handles its effects in order. Inputs produced by effects are
  * queued. Accepts no input after a failure or `halt`.
  */
-import type { Core, CoreView, Effect, Input } from '../raft/types.ts';
+import type { Core, CoreView, Effect, Entry, Index, Input } from '../raft/types.ts';
 
 export class Driver {
   readonly #core: Core;
@@ -51,6 +51,10 @@ export class Driver {
   view(): CoreView {
     this.#view ??= this.#core.view();
     return this.#view;
+  }
+
+  entriesAfter(index: Index): readonly Entry[] | null {
+    return this.#core.entriesAfter(index);
   }
 
   /** Ignores all further input. The effects of the current step still run. */

@@ -101,6 +101,7 @@ export type ReplicaOptions = Readonly<{
     printersMessage?: (from: NodeId, message: unknown) => void;
     /** A peer sent an unvalidated message for the secret store. */
     shopKeyMessage?: (from: NodeId, message: unknown) => void;
+    recoveryMessage?: (from: NodeId, message: unknown) => void;
     /** A stalled write (`timing.stalledDisk`) has finished after `ms`. */
     stalled: (ms: number) => void;
     /** The replica has stopped because its disk or state machine failed, or it diverged (`DivergedError`). */

@@ -12,7 +12,7 @@
 import type { CommandResult } from '../../shared/domain/results.ts';
 import type { LiveState } from '../../shared/domain/model.ts';
 import type { Address } from '../transport/types.ts';
-import type { CoreView, Index, NodeId, Term } from '../raft/types.ts';
+import type { CoreView, Entry, Index, NodeId, Term } from '../raft/types.ts';
 import type { ControlMessage } from '../membership/control-messages.ts';
 import type { Roster } from '../membership/roster/types.ts';
 import { NotApplied } from './errors.ts';
@@ -173,6 +173,13 @@ export class Replica {
     return this.#halted ? Promise.reject(shutdownError()) : this.#components.outbox.barrier();
   }
 
+  /** The applied state as snapshot records, and all later entries. Null while a snapshot is being loaded. */
+  copyLog(): Readonly<{ records: Iterable<string>; entries: readonly Entry[] }> | null {
+    const { machine } = this.#components.state;
+    const entries = this.#components.driver.entriesAfter(machine.index);
+    return entries && { records: machine.freeze().records, entries };
+  }
+
   /** Sends a control message. It is dropped if the peer is not connected. */
   sendControlMessage(to: NodeId, message: ControlMessage): void {
     this.#options.transport.send(to, { type: 'aside', aside: message });
@@ -292,6 +299,8 @@ export class Replica {
         return on.libraryMessage?.(from, message.message);
       case 'printers':
         return on.printersMessage?.(from, message.message);
+      case 'recovery':
+        return on.recoveryMessage?.(from, message.message);
       case 'shopKey':
         return on.shopKeyMessage?.(from, message.message);
       case 'digest':

@@ -108,6 +108,8 @@ const Wire = z.discriminatedUnion('type', [
   z.object({ type: z.literal('library'), message: z.unknown() }),
   /** For the printer service, which validates it. */
   z.object({ type: z.literal('printers'), message: z.unknown() }),
+  /** For recovery, which validates it. */
+  z.object({ type: z.literal('recovery'), message: z.unknown() }),
   /** For the secret store, which validates it. */
   z.object({ type: z.literal('shopKey'), message: z.unknown() }),
 ]);

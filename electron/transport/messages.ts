@@ -32,6 +32,8 @@ const payload = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('configuration'), configuration, data: text }),
 ]);
 
+export const LogEntry = z.object({ index: positive, term: positive, payload });
+
 const message = <T extends Message['type'], S extends z.ZodRawShape>(type: T, fields: S) =>
   z.object({ type: z.literal(type), term: uint, ...fields });
 
@@ -43,7 +45,7 @@ const RaftMessage = z.discriminatedUnion('type', [
   message('append', {
     prevIndex: uint,
     prevTerm: uint,
-    entries: boundedArray(z.object({ index: positive, term: positive, payload }), MAX_ENTRIES),
+    entries: boundedArray(LogEntry, MAX_ENTRIES),
     commit: uint,
     notice: mark,
   }).refine(hasOrderedEntries, { when: ({ issues }) => issues.length === 0 }),

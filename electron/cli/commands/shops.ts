@@ -117,12 +117,13 @@ async function fetchJoinState(api: ShopApi): Promise<UnjoinedState> {
   throw new CliError('refused', `This workstation is already in the shop "${shop}".`);
 }
 
-/** Sends the action, then polls until joining succeeds, fails or needs its code confirmed. */
-async function sendAndWait(
-  { api, print, printSuccess }: CliContext,
-  action: MembershipAction,
-): Promise<void> {
-  await api().manage(action);
+async function sendAndWait(context: CliContext, action: MembershipAction): Promise<void> {
+  await context.api().manage(action);
+  await waitForJoin(context);
+}
+
+/** Polls until joining succeeds, fails or needs its code confirmed. */
+export async function waitForJoin({ api, print, printSuccess }: CliContext): Promise<void> {
   let joining: UnjoinedState['joining'] = { phase: 'idle' };
   const deadline = performance.now() + JOIN_TIMEOUT_MS;
   while (performance.now() < deadline) {

@@ -56,6 +56,8 @@ export type JoinServerPorts = Readonly<{
   changed: () => void;
   /** Reports a session's outcome, for logging. */
   ended: (host: string, outcome: HostOutcome) => void;
+  /** Returns true if a connection's first frame was not a join request and has been answered. */
+  answerOther?: (socket: FramedSocket, value: unknown) => boolean;
   /** Monotonic time in ms. */
   now: () => number;
 }>;
@@ -134,6 +136,7 @@ class JoinSession {
   readonly #id = randomUUID();
   readonly #deadline = new Deadline(() => this.#dispatch({ type: 'timeout' }));
   #state: HostState = HOST_START;
+  #isJoin = true;
   #onEnd: () => void = () => undefined;
   /** The user who approved, if one is selected. */
   #author: Author | undefined;
@@ -169,6 +172,10 @@ class JoinSession {
     this.#deadline.set(hostTimeout(this.#state));
     return {
       message: (value) => {
+        if (this.#state === HOST_START && this.#server.ports.answerOther?.(this.#socket, value)) {
+          this.#isJoin = false;
+          return this.#dispatch({ type: 'closed' });
+        }
         const parsed = parseFrame(value);
         this.#dispatch(
           parsed.ok ? { type: 'frame', frame: parsed.frame } : { type: 'unreadable', code: parsed.code },
@@ -194,7 +201,7 @@ class JoinSession {
     if (state.at !== 'ended') return;
     this.#socket.end();
     this.#onEnd();
-    this.#server.ports.ended(this.host, state.outcome);
+    if (this.#isJoin) this.#server.ports.ended(this.host, state.outcome);
   }
 
   #runEffect(effect: HostEffect): void {

@@ -303,6 +303,11 @@ export class StateMachine {
     if (event === null) return [];
     const { action, about, at: workstation } = event;
     const author = workstation === undefined ? actor : { operator: '', workstation };
+    return this.recordEvent(action, about, at, author);
+  }
+
+  /** Appends an activity that changes no record. Outside `apply`, call it only together with `startEpoch`. */
+  recordEvent(action: string, about: string, at: number, author: Actor): readonly ArchiveAppend[] {
     const id = String(this.#tables.archive.activity.length + 1);
     const entity = { id, at, ...author, action, note: about, undoes: null, changes: [] };
     const appends = [{ archive: 'activity', entity }] as const;

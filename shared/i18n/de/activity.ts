@@ -152,6 +152,7 @@ export const activity: Translation<typeof english> = {
       unpin: '{{name}} als nicht immer eingeschaltet festgelegt',
       leave: '{{name}} aus der Werkstatt abgemeldet',
       remove: 'Arbeitsplatz {{name}} entfernt',
+      recover: 'die Werkstatt auf {{name}} wiederhergestellt',
       replace: '{{name}} durch einen anderen Rechner ersetzt',
       invite: 'Einladung erstellt',
       inviteFor: 'Einladung für {{name}} erstellt',

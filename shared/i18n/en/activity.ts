@@ -151,6 +151,7 @@ export const activity = {
       unpin: 'marked {{name}} as not always on',
       leave: 'disconnected {{name}} from the shop',
       remove: 'removed workstation {{name}}',
+      recover: 'recovered the shop on {{name}}',
       replace: 'replaced workstation {{name}}',
       invite: 'created an invitation',
       inviteFor: 'created an invitation for {{name}}',
