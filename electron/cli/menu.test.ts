@@ -19,6 +19,7 @@ const EMPTY_API: ShopApi = {
   leader: () => Promise.reject(new Error('not used by the menu')),
   peers: () => Promise.reject(new Error('not used by the menu')),
   membership: () => Promise.reject(new Error('not used by the menu')),
+  recover: () => Promise.resolve({ ok: true, invitation: null }),
   manage: () => Promise.reject(new Error('not used by the menu')),
 };
 

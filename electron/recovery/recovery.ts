@@ -115,7 +115,7 @@ export class Recovery {
     try {
       return await work();
     } catch (cause) {
-      if (!(cause instanceof SystemError)) throw cause;
+      if (!(cause instanceof SystemError) || cause.detail === null) throw cause;
       return membershipRefusal('trouble', membershipMessage('trouble', { trouble: cause.detail }));
     } finally {
       this.#isBusy = false;

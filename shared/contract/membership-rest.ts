@@ -15,15 +15,16 @@ export const MembershipResponse = Health.pick({
   members: true,
   waitingFor: true,
   lobby: true,
+  findings: true,
 }).extend({ membership: RestMembership.nullable() });
 export type MembershipResponse = z.infer<typeof MembershipResponse>;
 
 /** Extracts the membership fields from a health report. */
 export function toMembershipResponse(health: Health): MembershipResponse {
-  const { mode, shop, members, waitingFor, membership, lobby } = health;
+  const { mode, shop, members, waitingFor, membership, lobby, findings } = health;
   const restMembership = membership && {
     ...membership,
     reasons: membership.reasons.map(({ sentence }) => sentence),
   };
-  return { mode, shop, members, waitingFor, membership: restMembership, lobby };
+  return { mode, shop, members, waitingFor, membership: restMembership, lobby, findings };
 }

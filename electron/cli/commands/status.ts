@@ -89,5 +89,5 @@ function explainNoLeader(details: Details): string {
   if (details === null) return 'No leader: read-only until a majority is back online.';
   // A majority may be reachable and still follow a leader that is not.
   if (details.waitingFor === null) return 'Cannot reach a leader. If this continues, check the network.';
-  return `No leader: read-only, waiting for ${formatAwaited(ENGLISH, details.waitingFor)}. If they are switched on, check the network.`;
+  return `No leader: read-only, waiting for ${formatAwaited(ENGLISH, details.waitingFor)}. If they are switched on, check the network. If they are gone for good, run "printraft recover".`;
 }

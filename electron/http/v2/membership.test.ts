@@ -53,6 +53,7 @@ describe('GET', () => {
     const { status, json, cache } = await send('GET');
     expect([status, cache]).toEqual([200, 'no-store']);
     expect(Object.keys(json as object).sort()).toEqual([
+      'findings',
       'lobby',
       'members',
       'membership',
