@@ -47,6 +47,8 @@ export async function manageMember(
       return invite(ports, action);
     case 'revoke':
       return toActionResult(await ports.submit({ type: 'roster.revoke', id: action.id }));
+    case 'clearWarning':
+      return toActionResult(await ports.submit({ type: 'roster.clearWarning', id: action.id }));
     case 'rename':
       return toActionResult(await ports.submit({ type: 'roster.rename', id: action.id, name: action.name }));
     case 'pin':

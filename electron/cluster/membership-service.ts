@@ -10,7 +10,6 @@ import {
 } from '../../shared/contract/membership.ts';
 import { admit } from './admission.ts';
 import { createInvitation } from './invitations.ts';
-import { isClone } from '../transport/boot.ts';
 import type { Address, Hello, Transport, Peer, RejectionCode } from '../transport/types.ts';
 import type { Logger } from '../logging/logger.ts';
 import { manageMember } from './member-actions.ts';
@@ -60,6 +59,8 @@ export type MembershipServiceOptions = PeerLocatorOptions &
       | 'age'
     >;
     transport: Pick<Transport<WireMessage>, 'disconnect'>;
+    /** Called if this node was removed or is a clone. It must stop. */
+    onEnded: (reason: 'removed' | 'copy') => void;
     /** Called when health changes. */
     onChange: () => void;
     log: Logger;
@@ -120,6 +121,11 @@ export class MembershipService {
   /** The other members and where to dial them. */
   peers(): readonly Peer[] {
     return this.#locator.peers();
+  }
+
+  /** The boot under which a peer is connected, or null if it is not. */
+  connectedBoot(peer: string): Hello['boot'] | null {
+    return this.#options.transport.connected().has(peer) ? (this.#boots.get(peer) ?? null) : null;
   }
 
   isMemberHost(host: string): boolean {
@@ -270,7 +276,7 @@ export class MembershipService {
   /**
    * Rechecks open connections, which are otherwise verified only at the handshake. A CA key can sign any ID,
    * so a CA rotation also closes connections from unknown IDs; a legitimate new member redials and is
-   * verified again. Connections from a superseded boot of a cloned disk are closed too.
+   * verified again.
    */
   #disconnectUntrusted(): void {
     const { transport } = this.#options;
@@ -279,11 +285,9 @@ export class MembershipService {
     const caChanged = authority !== this.#authority;
     this.#authority = authority;
     for (const peer of transport.connected()) {
-      const [member, boot] = [findMember(trusted, peer), this.#boots.get(peer)];
+      const member = findMember(trusted, peer);
       if (isRevoked(trusted, peer)) transport.disconnect(peer, 'removed');
       else if (caChanged && member === null) transport.disconnect(peer, 'refused');
-      else if (member !== null && boot !== undefined && isClone(member.boot, boot))
-        transport.disconnect(peer, 'copy');
     }
   }
 

@@ -35,8 +35,6 @@ export type PeerLocatorOptions = Readonly<{
   transport: Pick<TlsTransport<WireMessage>, 'connected' | 'prefer' | 'addressLost'>;
   /** Commits a roster command. Rejects with Unavailable or UnknownOutcome. */
   submit: (command: RosterCommand, author?: Author) => Promise<RosterAnswer>;
-  /** Called if this node was removed or is a clone. It must stop. */
-  onEnded: (reason: 'removed' | 'copy') => void;
 }>;
 
 export class PeerLocator {
@@ -160,13 +158,13 @@ export class PeerLocator {
   /** Commits this node's boot and addresses to the roster if they have changed. Call often; never rejects. */
   async register(): Promise<void> {
     if (performance.now() - this.#checkedAt < REGISTER_INTERVAL_MS) return;
-    const { roster, identity, http, submit, onEnded } = this.#options;
+    const { roster, identity, http, submit } = this.#options;
     const known = findMember(roster(), this.#node);
     if (known === null) return;
     this.#checkedAt = performance.now();
     const addresses = this.#refreshOwnAddresses();
     this.#retryDialBacks();
-    const { boot } = identity;
+    const boot = { counter: identity.boot.counter, nonce: identity.boot.nonce };
     const isKnown =
       known.boot?.counter === boot.counter &&
       known.boot.nonce === boot.nonce &&
@@ -174,8 +172,7 @@ export class PeerLocator {
     if (isKnown || this.#registering) return;
     this.#registering = true;
     try {
-      const result = await submit({ type: 'roster.arrive', id: this.#node, boot, addresses, http });
-      if (!result.ok && result.refusal.code === 'copy') onEnded('copy');
+      await submit({ type: 'roster.arrive', id: this.#node, boot, addresses, http });
     } catch {
       // No majority. The next call retries.
     } finally {

@@ -2,6 +2,7 @@
 import { errorDetail } from '../../shared/contract/system-errors.ts';
 import { type MembershipRecord, writeShopFile } from './shop-file.ts';
 import { withStorageErrors, recordsDir } from './access.ts';
+import { exportDivergedRecords } from './diverged-exports.ts';
 import { StorageError } from '../storage/errors.ts';
 import { storagePaths } from '../storage/files.ts';
 import { quarantineData, quarantinedAt } from '../storage/quarantine.ts';
@@ -15,12 +16,18 @@ const MIN_RESYNC_INTERVAL_MS = 24 * 3_600_000;
 /**
  * Durably archives a stopped member's records.
  * @param membership the record to restart with
- * @throws StorageError, including if the last resync was less than a day ago
+ * @param forked the records hold changes that the others have lost, so they are exported first
+ * @throws StorageError, including if faulty records need a second resync within a day
  */
-export async function prepareResync(directory: string, membership: MembershipRecord): Promise<void> {
+export async function prepareResync(
+  directory: string,
+  membership: MembershipRecord,
+  forked: boolean,
+): Promise<void> {
   const records = recordsDir(directory);
   const last = await quarantinedAt(records);
-  if (last !== null && Date.now() - last < MIN_RESYNC_INTERVAL_MS)
+  if (forked) await exportDivergedRecords(directory);
+  else if (last !== null && Date.now() - last < MIN_RESYNC_INTERVAL_MS)
     throw new StorageError(
       errorDetail('divergedAgain', { records, diverged: storagePaths(records).diverged }),
     );

@@ -36,8 +36,8 @@ export type MembershipRecord = Readonly<{
   joined: Roster | null;
   started: boolean;
   /**
-   * Set once the node is rejected as a cloned disk. Persisted because repeated restarts would otherwise raise
-   * its boot counter past the original's.
+   * Set once the node is rejected as a cloned disk. Persisted because it would otherwise take the
+   * original's place whenever that is off.
    */
   copy?: true;
 }>;

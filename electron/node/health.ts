@@ -2,7 +2,7 @@
 import type { HealthWarning, Health, Member, Mode } from '../../shared/contract/health.ts';
 import { RULES_VERSION } from '../../shared/domain/versions.ts';
 import type { Membership } from '../../shared/contract/membership.ts';
-import type { MemberRow } from '../membership/roster/types.ts';
+import type { Divergence, MemberRow } from '../membership/roster/types.ts';
 import type { RecentLatencies } from '../metrics/metrics.ts';
 import { hasQuorum, type ReplicaStatus } from '../replica/status/status.ts';
 import type { SyncObservation } from './sync-tracker.ts';
@@ -23,6 +23,8 @@ export type HealthInputs = Readonly<{
   clusterId: string;
   members: readonly KnownMember[];
   membership: Membership;
+  /** From the roster, and those of this node that may not have reached it. */
+  divergences: readonly Divergence[];
   /** From peer handshakes; more recent than the log. */
   handshakes: ReadonlyMap<string, Readonly<{ http: { host: string; port: number } | null }>>;
   /** This node's listen addresses; more recent than the log, which needs a majority to change. */
@@ -125,19 +127,22 @@ function isCatchingUp(status: ReplicaStatus): boolean {
 }
 
 /** Derives warnings from the replica's status and peer reports. */
-function replicaWarnings({ status, members }: HealthInputs): readonly HealthWarning[] {
+function replicaWarnings({ status, members, divergences }: HealthInputs): readonly HealthWarning[] {
   const peers = [...status.peers].flatMap(([id, peer]) => {
     const member = members.find((row) => row.id === id);
-    return member === undefined || !status.connected.has(id) ? [] : [{ name: member.name, ...peer }];
+    return member === undefined || !status.connected.has(id) ? [] : [{ id, name: member.name, ...peer }];
   });
   const skewed = peers.filter(({ clockAheadMs }) => Math.abs(clockAheadMs ?? 0) > MAX_CLOCK_SKEW_MS);
   const [other] = skewed;
-  const forked = peers.filter((peer) => peer.forked);
+  const forked = peers.filter((peer) => peer.forked || (status.diverged.includes(peer.id) && !status.forked));
+  const rolledBack = members.filter(({ id }) => status.rolledBack.includes(id));
   const stalled = peers.filter((peer) => peer.stalled);
   const newer = peers.filter(({ rules }) => rules > RULES_VERSION);
   const older = peers.filter(({ rules }) => rules < RULES_VERSION);
   const names = (list: readonly Readonly<{ name: string }>[]) => list.map(({ name }) => name);
   return [
+    ...new Map(divergences.map((one) => [one.id, { code: 'diverged', ...one } as const])).values(),
+    ...(rolledBack.length > 0 ? [{ code: 'rolledBack', names: names(rolledBack) } as const] : []),
     ...(status.forked ? [{ code: 'forked' } as const] : []),
     ...(forked.length > 0 ? [{ code: 'lostChanges', names: names(forked) } as const] : []),
     ...(status.stalled ? [{ code: 'diskHangs' } as const] : []),

@@ -33,7 +33,7 @@ export type LifecyclePorts = Readonly<{
   /** Starts the member. Events may fire before the promise resolves. */
   startMember: (membership: MembershipRecord, link: Address, on: MemberEvents) => Promise<RunningWorkstation>;
   /** Durably archives a stopped member's records so that it resyncs from its peers. */
-  prepareResync: (membership: MembershipRecord) => Promise<void>;
+  prepareResync: (membership: MembershipRecord, forked: boolean) => Promise<void>;
   /** Durably marks a stopped member's disk as a clone. */
   markClone: (membership: MembershipRecord) => Promise<void>;
   /** Creates and persists a shop. */
@@ -155,18 +155,15 @@ export class NodeLifecycle {
   }
 
   #endMembership(membership: MembershipRecord, reason: EndReason): Promise<void> {
-    // A sole member displaces no other node and has no shop to rejoin; its identity was just restored from a
-    // backup.
-    const remainsClone = reason === 'copy' && this.#current.workstation.health().members.length > 1;
     return this.#replace(async () => {
-      if (remainsClone) await this.#ports.markClone(membership).catch(this.#ports.onFatal);
+      if (reason === 'copy') await this.#ports.markClone(membership).catch(this.#ports.onFatal);
       return this.#startUnjoined(toFormerShop(membership, reason));
     });
   }
 
-  #resync(membership: MembershipRecord): Promise<void> {
+  #resync(membership: MembershipRecord, forked: boolean): Promise<void> {
     const restart = async () => {
-      await this.#ports.prepareResync(membership);
+      await this.#ports.prepareResync(membership, forked);
       return this.#startMember(membership);
     };
     return this.#fatalOnError(this.#replace(restart));
@@ -207,12 +204,12 @@ export class NodeLifecycle {
       handled = true;
       this.#enqueue(() => this.#endMembership(membership, reason)).catch(() => undefined);
     };
-    const onDiverged = (roster: Roster) => {
+    const onDiverged = (roster: Roster, forked: boolean) => {
       if (handled) return;
       handled = true;
       // Keep the roster, since the node needs it to authenticate peers once its log is gone.
       const updated = { ...membership, joined: roster, started: true };
-      this.#enqueue(() => this.#resync(updated)).catch(() => undefined);
+      this.#enqueue(() => this.#resync(updated, forked)).catch(() => undefined);
     };
     const leave = <T>(work: () => Promise<T>) => {
       if (handled) return Promise.reject(new ShopFileError(errorDetail('stopping')));

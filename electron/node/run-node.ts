@@ -286,7 +286,7 @@ function lifecyclePorts(
     addressesOf: (bound) => ownAddresses(bound, networkInterfaces()),
     startMember: (membership, bound, on) =>
       startMember({ ...options, ...on, link: bound, discovery }, membership),
-    prepareResync: (membership) => prepareResync(directory, membership),
+    prepareResync: (membership, forked) => prepareResync(directory, membership, forked),
     markClone: (membership) =>
       withStorageErrors(directory, () => writeShopFile(directory, { ...membership, copy: true })),
     createShop: async (shop, name, bound) => {

@@ -1,10 +1,12 @@
 /**
- * Starts a shop member from its data directory: opens storage, increments the boot counter and runs the
+ * Starts a shop member from its data directory: opens storage, extends the boot chain and runs the
  * workstation.
  */
 import { errorDetail } from '../../shared/contract/system-errors.ts';
 import type { HealthWarning } from '../../shared/contract/health.ts';
 import { watchFreeSpace } from '../data-dir/free-space.ts';
+import { DivergenceReporter } from '../data-dir/diverged-exports.ts';
+import { openKnownBoots } from '../data-dir/known-boots.ts';
 import type { Discovery } from '../discovery/types.ts';
 import { type MembershipRecord, ShopFileError, writeShopFile } from '../data-dir/shop-file.ts';
 import {
@@ -84,6 +86,8 @@ export async function startMember(
       ...member,
       notices: await readNotices(directory, log),
       sync: await SyncTracker.open(recordsDir(directory), log),
+      knownBoots: await openKnownBoots(directory, log),
+      divergences: await DivergenceReporter.open(directory),
       filesDirectory: filesDir(directory),
       journal: await openJournal(directory, log),
       shopKeys: new KeyFiles(shopKeysDir(directory), options.keychain, log),

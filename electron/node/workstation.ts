@@ -10,6 +10,8 @@ import type { SyncTracker } from './sync-tracker.ts';
 import { createTlsTransport } from '../transport/tls-transport.ts';
 import type { Address } from '../transport/types.ts';
 import { PrinterDiscovery } from '../discovery/printers/printer-discovery.ts';
+import type { DivergenceReporter } from '../data-dir/diverged-exports.ts';
+import type { StoredBoots } from '../data-dir/known-boots.ts';
 import type { Discovery } from '../discovery/types.ts';
 import { DRIVERS } from '../drivers/drivers.ts';
 import type { Journal } from '../printers/journal.ts';
@@ -28,7 +30,7 @@ import { residentBytes } from '../metrics/process-gauges.ts';
 import type { Notices } from '../recovery/notice.ts';
 import { Recovery, type RecoveryEvents } from '../recovery/recovery.ts';
 import type { BootstrapRecord, LogInput } from '../replica/state-machine/envelope.ts';
-import { DivergedError, KeyReusedError, NotApplied, OutcomeUnknown } from '../replica/errors.ts';
+import { DivergedError, ForkedError, KeyReusedError, NotApplied, OutcomeUnknown } from '../replica/errors.ts';
 import { initialRoster } from '../replica/state-machine/initial-roster.ts';
 import { waitForApplied } from './wait-applied.ts';
 import { initialConfiguration, restoreOrBootstrap } from './bootstrap-log.ts';
@@ -56,8 +58,9 @@ export type MemberEvents = Readonly<{
   /**
    * The node's state has diverged from its peers'.
    * @param roster the last known roster
+   * @param forked its log differs too, and may hold the only copy of some changes
    */
-  onDiverged: (roster: Roster) => void;
+  onDiverged: (roster: Roster, forked: boolean) => void;
 }> &
   RecoveryEvents;
 
@@ -78,6 +81,8 @@ export type WorkstationOptions = Readonly<{
   sync: SyncTracker;
   notices: Notices;
   directory: string;
+  knownBoots: StoredBoots;
+  divergences: DivergenceReporter;
   /** Where library files are stored, and how many bytes of them to fetch in the background. */
   filesDirectory: string;
   fileQuotaBytes: number;
@@ -156,6 +161,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
   let roster: Roster = joined ?? initialRoster(bootstrap);
   removals.update(roster);
   const trusted = () => removals.trustState(roster);
+  const ownName = () => findMember(roster, node)?.name ?? node;
   const tlsIdentity = ({ authorities }: Roster) => ({
     certificate: identity.leaf,
     privateKey: identity.key,
@@ -166,11 +172,14 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
   const transport = createTlsTransport({
     self: () => {
       const { boot } = identity;
-      const name = findMember(roster, node)?.name ?? node;
+      const name = ownName();
       return { clusterId, epoch, node, name, http: options.http, boot, quitting: isQuitting() };
     },
     identity: tlsIdentity(roster),
-    verify: (leaf, chain, hello) => verifyPeer(trusted(), { clusterId, epoch }, leaf, chain, hello),
+    verify: (leaf, chain, hello) =>
+      verifyPeer(trusted(), { clusterId, epoch }, leaf, chain, hello, (peer) =>
+        membershipService.connectedBoot(peer),
+      ),
     listen: options.link,
     peers: () => membershipService.peers(),
     isMembersHost: (host) => membershipService.isMemberHost(host),
@@ -181,6 +190,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
   const replica = new Replica({
     id: node,
     boot: randomBytes(8).toString('hex'),
+    knownBoots: options.knownBoots,
     storage,
     restored,
     fallbackConfiguration: initialConfiguration(bootstrap),
@@ -207,6 +217,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
       periodicTick: () => {
         membershipService.tick();
         recovery.notices.tick();
+        void options.divergences.report(ownName(), submit);
         if (sync.observe(observeSync(replica.status(), Date.now()))) healthChanged();
       },
       roster: (now) => {
@@ -239,7 +250,8 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
       stalled: (ms) => options.log.warn(`A disk write took ${(ms / 1_000).toFixed(1)} s.`),
       fatal: (cause) => {
         abortStartup();
-        if (cause instanceof DivergedError) options.onDiverged(roster);
+        if (cause instanceof DivergedError) options.onDiverged(roster, false);
+        else if (cause instanceof ForkedError) options.onDiverged(roster, true);
         else options.onFatal(cause);
       },
     },
@@ -337,6 +349,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
       shop,
       clusterId,
       members: roster.members,
+      divergences: [...(roster.divergences ?? []), ...options.divergences.unreported(ownName())],
       membership: membershipService.membership(),
       handshakes,
       addresses: membershipService.addresses,
@@ -403,6 +416,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
         removals.flush(),
         sync.flush(),
         options.journal.saved(),
+        options.knownBoots.flush(),
         options.flushWrites(),
       ]);
       if (wasRemoved) await options.shopKeys.erase();

@@ -35,7 +35,8 @@ export function becomeLeader(server: Server): void {
     confirming: null,
   };
   trackPeers(server, server.leading);
-  append(server, [{ kind: 'noop' }]);
+  const { leaderId } = server.options;
+  append(server, [{ kind: 'noop', ...(leaderId && { leaderId }) }]);
 }
 
 export function tickLeader(server: Server): void {

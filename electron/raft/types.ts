@@ -25,7 +25,7 @@ export type Configuration = Readonly<{
 
 export type Payload =
   /** A new leader's first entry of its own term (Raft §8). */
-  | Readonly<{ kind: 'noop' }>
+  | Readonly<{ kind: 'noop'; leaderId?: string }>
   /** A state machine command, opaque to the core. */
   | Readonly<{ kind: 'command'; data: string }>
   /**
@@ -49,8 +49,18 @@ export type HardState = Readonly<{
   othersVote?: true;
 }>;
 
+/** One leader's part of a log: its term, its `leaderId` and the index of its first entry. */
+export type Tenure = Readonly<{ term: Term; id: string; index: Index }>;
+/** The latest tenures of a log, oldest first. The core only passes it on. */
+export type Lineage = readonly Tenure[];
+
 /** The last entry a snapshot covers and the configuration at that index (Raft §7). */
-export type SnapshotMeta = Readonly<{ index: Index; term: Term; configuration: Configuration }>;
+export type SnapshotMeta = Readonly<{
+  index: Index;
+  term: Term;
+  configuration: Configuration;
+  lineage?: Lineage;
+}>;
 
 /** State loaded from storage at startup. `entries` are contiguous and follow `snapshot`, or start at 1. */
 export type RestoredState = Readonly<{
@@ -238,6 +248,8 @@ export type NotProposedReason =
 
 export type CoreOptions = Readonly<{
   id: NodeId;
+  /** Random per boot. Written to the first entry of each term that this node leads. */
+  leaderId?: string;
   restored: RestoredState;
   /** Used while the log itself holds no configuration (a node that waits for its first snapshot). */
   fallbackConfiguration: Configuration;

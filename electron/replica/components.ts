@@ -1,5 +1,6 @@
 /** The components of a replica and the wiring between them. */
 import type { Transport } from '../transport/types.ts';
+import { findMember } from '../membership/roster/roster.ts';
 import { createCore } from '../raft/core.ts';
 import type { Effect, Message, NodeId, Term } from '../raft/types.ts';
 import type { Storage } from '../storage/types.ts';
@@ -7,7 +8,7 @@ import { DivergenceMonitor } from './status/divergence-monitor.ts';
 import { DiskQueue } from './disk-queue.ts';
 import { Driver } from './driver.ts';
 import type { Proposal } from './state-machine/envelope.ts';
-import { DivergedError } from './errors.ts';
+import { DivergedError, ForkedError } from './errors.ts';
 import { CommitIndexWriter } from './commit-index-writer.ts';
 import { LocalState } from './state-machine/local-state.ts';
 import { NO_METRICS } from './metrics.ts';
@@ -15,6 +16,7 @@ import { coreOptions, defaultTiming, type ReplicaOptions } from './options.ts';
 import { Outbox } from './requests/outbox.ts';
 import { LagTracker } from './status/lag-tracker.ts';
 import { ProposalBatcher } from './requests/proposal-batcher.ts';
+import { RollbackGuard } from './rollback/rollback-guard.ts';
 import { readChunk, storeChunk } from './snapshots/chunks.ts';
 import { systemClock } from './timestamper.ts';
 import { StatusExchange } from './status/status-exchange.ts';
@@ -34,6 +36,7 @@ export type ReplicaComponents = Readonly<{
   outbox: Outbox;
   proposals: ProposalBatcher;
   divergence: DivergenceMonitor;
+  guard: RollbackGuard;
   exchange: StatusExchange;
   lag: LagTracker;
   /** Whether the disk is stalled. */
@@ -68,8 +71,15 @@ export function createComponents(options: ReplicaOptions, hooks: ReplicaHooks): 
   const { leadership, dropped, failed } = hooks;
   const now = () => clock.monotonic();
   const core = createCore(coreOptions(options, timing));
-  const driver = new Driver(
-    core,
+  const driver: Driver = new Driver(
+    {
+      ...core,
+      step: (input) => {
+        const effects = core.step(input);
+        guard.observe(effects);
+        return effects;
+      },
+    },
     (effect) => handleEffect(components, effect),
     failed,
     (input) => {
@@ -113,7 +123,22 @@ export function createComponents(options: ReplicaOptions, hooks: ReplicaHooks): 
       on.status();
     },
   });
+  const guard: RollbackGuard = new RollbackGuard({
+    restored,
+    boots: options.knownBoots ?? new Map(),
+    view: () => driver.view(),
+    registeredBoot: () => findMember(state.machine.roster, id)?.boot ?? null,
+    send: (to, message) => transport.send(to, message),
+    now,
+    stepDown: () => driver.input({ type: 'stepDown' }),
+    onForked: (canResync) => {
+      divergence.setForked(true);
+      if (canResync) failed(new ForkedError('the majority has a different history'));
+    },
+    changed: on.status,
+  });
   const exchange = new StatusExchange({
+    isExcluded: (peer) => guard.excludes(peer),
     transport,
     clock,
     commit,
@@ -175,6 +200,7 @@ export function createComponents(options: ReplicaOptions, hooks: ReplicaHooks): 
     outbox,
     proposals,
     divergence,
+    guard,
     exchange,
     lag,
     isStalled,
@@ -195,6 +221,7 @@ function handleEffect(components: ReplicaComponents, effect: Effect): void {
       components.commitWriter.markWritten(effect.hardState.commit);
       return components.disk.push(effect);
     case 'send':
+      components.guard.beforeSend(effect.to, effect.message);
       return transport.send(effect.to, toWireMessage(effect.message));
     case 'apply':
       state.apply(effect.entries);

@@ -44,3 +44,8 @@ export class DivergedError extends SystemError {
 export class StateError extends Error {
   override readonly name = 'StateError';
 }
+
+/** The majority has continued without entries that this node holds. They must be exported before it resyncs. */
+export class ForkedError extends Error {
+  override readonly name = 'ForkedError';
+}

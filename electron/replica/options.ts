@@ -5,6 +5,7 @@ import type { ControlMessage } from '../membership/control-messages.ts';
 import type { Roster } from '../membership/roster/types.ts';
 import type { Storage } from '../storage/types.ts';
 import type { ReplicaMetrics } from './metrics.ts';
+import type { KnownBoots } from './rollback/rollback-guard.ts';
 import type { Clock } from './timestamper.ts';
 import type { WireMessage } from './wire.ts';
 
@@ -59,8 +60,10 @@ export const defaultTiming: Timing = {
 
 export type ReplicaOptions = Readonly<{
   id: NodeId;
-  /** Unique per boot. Identifies this boot's session. */
+  /** Unique across all boots of all nodes. Identifies this boot's session and the terms that it leads. */
   boot: string;
+  /** Should outlive the process. Defaults to an empty map. */
+  knownBoots?: KnownBoots;
   storage: Storage;
   restored: RestoredState;
   fallbackConfiguration: Configuration;
@@ -104,7 +107,7 @@ export type ReplicaOptions = Readonly<{
     recoveryMessage?: (from: NodeId, message: unknown) => void;
     /** A stalled write (`timing.stalledDisk`) has finished after `ms`. */
     stalled: (ms: number) => void;
-    /** The replica has stopped because its disk or state machine failed, or it diverged (`DivergedError`). */
+    /** The replica has stopped because its disk or state machine failed, or it diverged (`DivergedError`, `ForkedError`). */
     fatal: (cause: unknown) => void;
   }>;
 }>;
@@ -114,6 +117,7 @@ export function coreOptions(options: ReplicaOptions, timing: Timing): CoreOption
   const ticks = (ms: number) => Math.max(1, Math.round(ms / timing.tick));
   return {
     id: options.id,
+    leaderId: options.boot,
     restored: options.restored,
     fallbackConfiguration: options.fallbackConfiguration,
     electionTicks: ticks(timing.election),

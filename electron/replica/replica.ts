@@ -6,6 +6,7 @@
  * - `state-machine/` applies committed entries.
  * - `snapshots/` writes, loads and transfers snapshots.
  * - `requests/` routes writes and reads to the leader and batches its proposals.
+ * - `rollback/` detects data folders that were restored from an older copy.
  * - `status/` tracks the leader, peers, lag and divergence.
  * If any component fails, the replica rejects pending requests, disconnects and reports the cause.
  */
@@ -91,6 +92,7 @@ export class Replica {
       message: (from, message) => this.#receive(from, message),
       refused: on.refused,
       up: (peer, hello, remoteAddress) => {
+        this.#components.guard.onPeerUp(peer, hello.boot);
         on.up(peer, hello, remoteAddress);
         this.#components.divergence.onPeerUp(peer);
         this.#components.exchange.onPeerUp(peer);
@@ -98,6 +100,7 @@ export class Replica {
         on.status();
       },
       down: (peer) => {
+        this.#components.guard.onPeerDown(peer);
         this.#components.exchange.onPeerDown(peer);
         this.#components.divergence.onPeerDown();
         this.#components.driver.input({ type: 'disconnected', peer });
@@ -236,6 +239,8 @@ export class Replica {
       hasSeenLeader: this.#leadership.hasSeenLeader,
       split: this.#components.divergence.split,
       forked: this.#components.divergence.forked,
+      diverged: this.#components.guard.diverged,
+      rolledBack: this.#components.guard.rolledBack,
       stalled: this.#components.isStalled(),
       drops: { ...transport.drops(), ...Object.fromEntries(this.#dropped) },
       waiting: {
@@ -274,7 +279,10 @@ export class Replica {
   #receive(from: NodeId, message: WireMessage): void {
     const { transport, on } = this.#options;
     switch (message.type) {
+      case 'history':
+        return this.#components.guard.receive(from, message);
       case 'raft':
+        if (!this.#components.guard.admits(from, message.message)) return;
         this.#components.driver.input({ type: 'message', from, message: message.message });
         return this.#components.ackGate.releaseReady();
       case 'open':
@@ -304,6 +312,8 @@ export class Replica {
       case 'shopKey':
         return on.shopKeyMessage?.(from, message.message);
       case 'digest':
+        // A digest mismatch would resync this node without exporting its records.
+        if (this.#components.guard.hasDiverged(from)) return;
         return this.#components.divergence.receive(from, message.checkpoints, message.all);
       case 'status':
         this.#components.exchange.receive(from, message);
@@ -335,6 +345,7 @@ export class Replica {
     if (this.#leadership.leader === id) this.#timestamper.advance(this.#components.state.machine.age);
     this.#components.commitWriter.flushIfIdle();
     this.#components.exchange.sendDue();
+    this.#components.guard.poll();
     on.status();
     on.periodicTick();
   }

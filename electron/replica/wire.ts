@@ -1,7 +1,8 @@
 /** Messages between replicas: Raft messages, forwarded writes, status and digests. */
 import { z } from 'zod';
 import { ControlMessage } from '../membership/control-messages.ts';
-import { parseRaftMessage } from '../transport/messages.ts';
+import { BootId } from '../transport/boot.ts';
+import { configuration, lineage, parseRaftMessage } from '../transport/messages.ts';
 import type { Message } from '../raft/types.ts';
 import {
   Key,
@@ -102,6 +103,21 @@ const Wire = z.discriminatedUnion('type', [
     type: z.literal('digest'),
     checkpoints: z.array(Checkpoint).max(MAX_CHECKPOINTS),
     all: z.boolean(),
+  }),
+  /** Describes the sender's log. Sent on connecting, on request, and before it campaigns or leads. */
+  z.object({
+    type: z.literal('history'),
+    lineage,
+    lastTerm: z.int().nonnegative(),
+    commit: z.int().nonnegative(),
+    /** The sender's configuration, if it leads and has committed an entry in its term. */
+    leads: configuration.nullable(),
+    /** The sender's boot according to the committed entries on its disk. */
+    registered: BootId.nullable(),
+    /** The sender has evidence that the receiver was rolled back. */
+    distrusts: z.boolean(),
+    /** Requests the receiver's history in reply. */
+    asks: z.boolean(),
   }),
   z.object({ type: z.literal('aside'), aside: ControlMessage }),
   /** For the file library, which validates it. */

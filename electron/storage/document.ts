@@ -23,7 +23,7 @@ const entry: z.ZodType<Entry> = z.object({
   index: index.min(1),
   term: index,
   payload: z.discriminatedUnion('kind', [
-    z.object({ kind: z.literal('noop') }),
+    z.object({ kind: z.literal('noop'), leaderId: z.exactOptional(z.string()) }),
     z.object({ kind: z.literal('command'), data: z.string() }),
     z.object({ kind: z.literal('configuration'), configuration, data: z.string() }),
   ]),
@@ -69,6 +69,7 @@ export const snapshotMeta: z.ZodType<SnapshotMeta> = z.object({
   index: index.min(1),
   term: index,
   configuration,
+  lineage: z.exactOptional(z.array(z.object({ term: index, id: z.string(), index }))),
 });
 
 /** Zero-pads a write number for `_id` and file names, so that it sorts correctly as text. */

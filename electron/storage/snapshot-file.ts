@@ -43,9 +43,18 @@ export async function createSnapshotFile(
   const handle = await open(path, 'w', SECRET_MODE);
   const file = new LineWriter((bytes) => handle.writeFile(bytes));
   let count = 0;
-  const { index, term, configuration } = meta;
+  const { index, term, configuration, lineage } = meta;
   await file.add([
-    JSON.stringify(withChecksum({ format: SNAPSHOT_FORMAT, kind: KIND, index, term, configuration })),
+    JSON.stringify(
+      withChecksum({
+        format: SNAPSHOT_FORMAT,
+        kind: KIND,
+        index,
+        term,
+        configuration,
+        ...(lineage && { lineage }),
+      }),
+    ),
   ]);
   return {
     async write(records) {

@@ -1,6 +1,6 @@
 /** Handlers for the two kinds of member connection, main and bulk, selected by ALPN. */
 import type { NodeId } from '../raft/types.ts';
-import { type BootId, isClone } from './boot.ts';
+import { type BootId, descendsFrom } from './boot.ts';
 import type { BulkPool } from './bulk-pool.ts';
 import type { Connection } from './connection.ts';
 import type { Dialer } from './dialer.ts';
@@ -45,7 +45,7 @@ export function createMainChannel(
       // Keep only the later boot. Otherwise a clone and its original would alternate, or each hold one
       // direction.
       const others = peers.forPeer(node).filter((other) => boots.get(other)?.nonce !== boot.nonce);
-      if (others.some((other) => isClone(boots.get(other) ?? null, boot))) return connection.close();
+      if (others.some((other) => !descendsFrom(boot, boots.get(other) ?? boot))) return connection.close();
       for (const other of others) other.close();
       boots.set(connection, boot);
       if (dialled !== null) dialer.prefer(node, dialled);

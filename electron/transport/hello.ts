@@ -1,5 +1,6 @@
 /** The hello is the first frame in each direction. It identifies the sender, the recipient and the shop. */
 import { z } from 'zod';
+import { BootId } from './boot.ts';
 import { type DropReason, quoteUntrusted } from './drops.ts';
 import type { Hello, PeerVerifier, RejectionCode } from './types.ts';
 import type { NodeId } from '../raft/types.ts';
@@ -30,7 +31,7 @@ const Frame = z.object({
   node: Id,
   name: z.string().max(200),
   http: z.object({ host: z.string().min(1).max(255), port: Port }).nullable(),
-  boot: z.object({ counter: z.int().nonnegative(), nonce: z.string().min(1).max(64) }),
+  boot: BootId,
   link: z.object({ port: Port }),
   quitting: z.boolean().default(false),
   chain: Chain,

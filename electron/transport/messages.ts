@@ -1,10 +1,12 @@
 /** Validates Raft messages received from peers. */
 import { z } from 'zod';
-import type { Message, MessageOf, NodeId } from '../raft/types.ts';
+import type { Configuration, Lineage, Message, MessageOf, NodeId } from '../raft/types.ts';
 
 const MAX_ENTRIES = 10_000;
 const MAX_MEMBERS = 1_000;
 const MAX_ID_LENGTH = 64;
+/** Logs can be compared across this many elections. */
+export const MAX_TENURES = 1_000;
 
 const uint = z.int().refine((value) => value >= 0 && !Object.is(value, -0));
 const positive = z.int().positive();
@@ -20,14 +22,19 @@ const isUnique = (ids: readonly NodeId[]) => new Set(ids).size === ids.length;
 const nodeId = text.refine(({ length }) => length > 0 && length <= MAX_ID_LENGTH);
 const nodeIds = boundedArray(nodeId, MAX_MEMBERS);
 
-const configuration = z
+export const configuration: z.ZodType<Configuration> = z
   .object({ voters: nodeIds, outgoing: nodeIds, learners: nodeIds })
   .refine(({ voters }) => voters.length > 0)
   // A duplicate would count twice towards a quorum. An outgoing voter may also be a voter or learner.
   .refine(({ voters, outgoing, learners }) => isUnique([...voters, ...learners]) && isUnique(outgoing));
 
+export const lineage: z.ZodType<Lineage> = boundedArray(
+  z.object({ term: positive, id: nodeId, index: positive }),
+  MAX_TENURES,
+);
+
 const payload = z.discriminatedUnion('kind', [
-  z.object({ kind: z.literal('noop') }),
+  z.object({ kind: z.literal('noop'), leaderId: z.exactOptional(nodeId) }),
   z.object({ kind: z.literal('command'), data: text }),
   z.object({ kind: z.literal('configuration'), configuration, data: text }),
 ]);
@@ -54,7 +61,7 @@ const RaftMessage = z.discriminatedUnion('type', [
   message('heartbeat', { commit: uint, round: uint }),
   message('heartbeatReply', { round: uint, patient: mark, behind: mark }),
   message('snapshotChunk', {
-    snapshot: z.object({ index: positive, term: positive, configuration }),
+    snapshot: z.object({ index: positive, term: positive, configuration, lineage: z.exactOptional(lineage) }),
     offset: uint,
     data: z.instanceof(Uint8Array),
     done: z.boolean(),

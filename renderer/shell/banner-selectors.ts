@@ -24,7 +24,14 @@ export type BannerAlert = Readonly<{
 const MAX_ALERTS = 3;
 
 /** Worst first. Other warnings appear only on the shop screen. */
-const CRITICAL: readonly HealthWarning['code'][] = ['folderGone', 'lostChanges', 'diskLow', 'disksHang'];
+const CRITICAL: readonly HealthWarning['code'][] = [
+  'folderGone',
+  'lostChanges',
+  'diverged',
+  'rolledBack',
+  'diskLow',
+  'disksHang',
+];
 const URGENT: readonly HealthWarning['code'][] = [
   ...CRITICAL,
   'ownOlder',

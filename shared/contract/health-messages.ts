@@ -95,11 +95,14 @@ export function formatHealthWarning(translator: Translator, warning: HealthWarni
     case 'older':
     case 'ownOlder':
     case 'lostChanges':
+    case 'rolledBack':
     case 'disksHang':
       return { sentence: t(`health.findings.${code}`, { names: andList(warning.names) }), help };
     case 'recoveredElsewhere':
     case 'recoveredTwice':
       return { sentence: t(`health.findings.${code}`, { name: warning.name }), help };
+    case 'diverged':
+      return { sentence: t('health.findings.diverged', { name: warning.name, file: warning.file }), help };
     case 'diskLow':
       return { sentence: t('health.findings.diskLow', { free: megabytes(warning.freeBytes) }), help };
     case 'diskHangs':

@@ -68,6 +68,13 @@ export const HealthWarning = z.discriminatedUnion('code', [
   z.object({ code: z.literal('folderGone') }),
   /** This workstation holds changes that the rest of the shop has lost. */
   z.object({ code: z.literal('forked') }),
+  /** The named members run on an older copy of their data folder, and cannot vote until they have resynced. */
+  z.object({ code: z.literal('rolledBack'), names: z.array(z.string()) }),
+  /**
+   * The shop lost changes that workstation `name` had. They are in the export `file` on that computer. Shown on
+   * every workstation until the `clearWarning` action is sent with this `id`.
+   */
+  z.object({ code: z.literal('diverged'), id: z.string(), name: z.string(), file: z.string() }),
   /** The named members are `forked`. */
   z.object({ code: z.literal('lostChanges'), names: z.array(z.string()) }),
 ]);

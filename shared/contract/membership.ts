@@ -111,6 +111,8 @@ export const MembershipAction = z.discriminatedUnion('action', [
     hours: Hours,
   }),
   z.object({ action: z.literal('revoke'), id: Id }),
+  /** Clears a `diverged` warning on every workstation. The export is kept. */
+  z.object({ action: z.literal('clearWarning'), id: Id }),
   z.object({ action: z.literal('rename'), id: Id, name: Name }),
   z.object({ action: z.literal('pin'), id: Id, pinned: z.boolean() }),
   /** Looks for an unreachable member at `address`. Writes nothing to the log, so it needs no quorum. */

@@ -260,7 +260,7 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
     name: 'no-entry-of-the-own-term',
     rule: 'a new leader appends a no-op (§8)',
     file: 'raft/leadership.ts',
-    find: "  append(server, [{ kind: 'noop' }]);\n",
+    find: "  append(server, [{ kind: 'noop', ...(leaderId && { leaderId }) }]);\n",
     replace: '',
   },
 ];

@@ -112,6 +112,7 @@ const ACTIONS: { [A in MembershipAction as A['action']]: Omit<A, 'action'> } = {
   decline: { id },
   invite: { label: '', kind: 'invitation', uses: 1, hours: 1 },
   revoke: { id },
+  clearWarning: { id },
   rename: { id, name },
   pin: { id, pinned: true },
   find: { id, address },

@@ -7,7 +7,8 @@ import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { makeDirectory, readTextFile, SECRET_MODE, writeAtomically } from '../../storage/files.ts';
-import { Boot, Roster } from '../roster/types.ts';
+import { BootId, nextBoot } from '../../transport/boot.ts';
+import { Roster } from '../roster/types.ts';
 import type { Authority } from './authority.ts';
 import { MAX_CERTIFICATE_BYTES, MAX_CHAIN } from './verify-certificate.ts';
 import { restrictDirectory, restrictFile } from './permissions.ts';
@@ -30,7 +31,7 @@ const NodeFile = z.strictObject({
   leaf: Base64,
   /** The newest CA certificates known when the leaf was signed, oldest first: DER, base64. */
   chain: z.array(Base64).min(1).max(MAX_CHAIN).readonly(),
-  boot: Boot,
+  boot: BootId,
 });
 
 const AuthorityFile = z.strictObject({
@@ -85,13 +86,13 @@ export function createKeyStore(directory: string): KeyStore {
 }
 
 /**
- * Increments the boot counter and generates a new nonce, persisting both before any peer sees them, so that a
- * clone of this disk can be detected. Rejects with IdentityError, including when there is no identity.
+ * Adds a nonce to the boot chain and persists it before any peer sees it, so that a clone or an older
+ * copy of this disk can be detected. Rejects with IdentityError, including when there is no identity.
  */
 export async function startBoot(store: KeyStore): Promise<NodeIdentity> {
   const stored = await store.readNode();
   if (stored === null) throw new IdentityError(errorDetail('noIdentity'));
-  const boot = { counter: stored.boot.counter + 1, nonce: randomBytes(16).toString('base64url') };
+  const boot = nextBoot(stored.boot, randomBytes(16).toString('base64url'));
   const identity = { ...stored, boot };
   await store.writeNode(identity);
   return identity;

@@ -1,5 +1,5 @@
 /** Authorises peer connections against the current roster. */
-import { isClone } from '../../transport/boot.ts';
+import { type BootId, descendsFrom } from '../../transport/boot.ts';
 import type { Hello, RejectionCode, PeerVerdict } from '../../transport/types.ts';
 import { findMember } from '../roster/roster.ts';
 import type { Roster } from '../roster/types.ts';
@@ -22,6 +22,7 @@ export function toTrustStore({ members, tombstones, authorities }: TrustState, i
 /**
  * Verifies a peer's certificate and checks that its boot is not a clone's. See `PeerVerifier`.
  * @param hello null to check only the certificate
+ * @param connectedBoot the boot under which a node is connected now, if any
  */
 export function verifyPeer(
   roster: TrustState,
@@ -29,13 +30,17 @@ export function verifyPeer(
   leaf: Uint8Array,
   chain: readonly string[],
   hello: Pick<Hello, 'boot'> | null,
+  connectedBoot: (node: string) => BootId | null = () => null,
 ): PeerVerdict {
   const verdict = verifyCertificate({ leaf, chain }, toTrustStore(roster, ids));
   if (!verdict.ok) return { ok: false, code: codes[verdict.reason], sentence: verdict.sentence };
-  const member = findMember(roster, verdict.node);
-  if (hello !== null && member !== null && isClone(member.boot, hello.boot))
-    return { ok: false, code: 'copy', sentence: 'its records are a copy, and the original has run since' };
-  return { ok: true, node: verdict.node };
+  const rival = connectedBoot(verdict.node);
+  // Without a rival, an older copy may connect and resync (see `RollbackGuard`).
+  if (hello === null || rival === null || descendsFrom(hello.boot, rival))
+    return { ok: true, node: verdict.node };
+  // `copy` is final. The roster decides, so that different peers cannot shut out both.
+  const code = findMember(roster, verdict.node)?.boot?.nonce === rival.nonce ? 'copy' : 'refused';
+  return { ok: false, code, sentence: 'its records are a copy, and the original is running' };
 }
 
 const codes: Readonly<Record<CertificateRejection, RejectionCode>> = {

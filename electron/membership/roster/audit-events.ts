@@ -47,6 +47,11 @@ export function toAuditEvent(
       const invitation = before.invitations.find(({ id }) => id === command.id);
       return invitation === undefined ? null : { action: 'member.revoke', about: invitation.label };
     }
+    case 'roster.clearWarning': {
+      const cleared = before.divergences?.find(({ id }) => id === command.id);
+      return cleared === undefined ? null : { action: 'member.clearWarning', about: cleared.name };
+    }
+    case 'roster.diverge':
     case 'roster.arrive':
     case 'roster.sample':
     case 'roster.succeed':

@@ -3,7 +3,6 @@
  * uses log age rather than wall clocks, which may be far off.
  */
 import { sameText } from '../../../shared/domain/text.ts';
-import { isClone } from '../../transport/boot.ts';
 import { addSample } from './presence.ts';
 import {
   type Consent,
@@ -50,6 +49,10 @@ export function applyRoster(roster: Roster, command: RosterCommand, context: Ros
       return invite(roster, command, context.age);
     case 'roster.revoke':
       return revoke(roster, command);
+    case 'roster.diverge':
+      return diverge(roster, command);
+    case 'roster.clearWarning':
+      return clearWarning(roster, command);
     case 'roster.sample':
       return sample(roster, command, context.age);
     case 'roster.succeed':
@@ -130,9 +133,6 @@ function redeemConsent(roster: Roster, consent: Consent, age: number): Roster | 
 }
 
 function arrive(roster: Roster, { id, boot, addresses, http }: CommandOf<'roster.arrive'>): RosterResult {
-  const member = findMember(roster, id);
-  if (member !== null && isClone(member.boot, boot))
-    return refuse(roster, { code: 'copy', params: { name: member.name } });
   return updateMember(roster, id, (row) => ({ ...row, boot, addresses, http }));
 }
 
@@ -184,6 +184,18 @@ function revoke(roster: Roster, { id }: CommandOf<'roster.revoke'>): RosterResul
   if (invitations.length === roster.invitations.length)
     return refuse(roster, { code: 'unknownInvitation', params: {} });
   return accept({ ...roster, invitations }, id);
+}
+
+function diverge(roster: Roster, { divergence }: CommandOf<'roster.diverge'>): RosterResult {
+  const others = (roster.divergences ?? []).filter(({ id }) => id !== divergence.id);
+  return accept({ ...roster, divergences: [...others, divergence].slice(-MAX_MEMBERS) }, divergence.id);
+}
+
+function clearWarning(roster: Roster, { id }: CommandOf<'roster.clearWarning'>): RosterResult {
+  const { divergences = [] } = roster;
+  const remaining = divergences.filter((divergence) => divergence.id !== id);
+  if (remaining.length === divergences.length) return refuse(roster, { code: 'unknownWarning', params: {} });
+  return accept({ ...roster, divergences: remaining }, id);
 }
 
 /** The sample counts for the hour of log age in which it was appended. */

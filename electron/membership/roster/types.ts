@@ -24,7 +24,7 @@ const Addresses = z.array(Address).max(MAX_ADDRESSES).readonly();
 /** Log age in ms. */
 const Age = z.number().nonnegative();
 
-/** Incremented, regenerated and persisted at every start, so that a cloned disk can be detected. */
+/** One start of a member (see `transport/boot.ts`). */
 export const Boot = z.strictObject({ counter: z.int().nonnegative(), nonce: z.string().min(1).max(64) });
 export type Boot = Readonly<z.output<typeof Boot>>;
 
@@ -86,6 +86,12 @@ export const Invitation = z
   .readonly();
 export type Invitation = z.output<typeof Invitation>;
 
+/** Workstation `name` held changes that the majority had lost, and exported its records to `file` on its own disk. */
+export const Divergence = z
+  .strictObject({ id: Id, name: StoredName, file: z.string().min(1).max(4_096) })
+  .readonly();
+export type Divergence = z.output<typeof Divergence>;
+
 export const Roster = z
   .strictObject({
     /** In the order in which they were admitted. */
@@ -96,6 +102,8 @@ export const Roster = z
     invitations: z.array(Invitation).max(MAX_INVITATIONS).readonly(),
     /** Which members were online in each hour of log age. */
     presence: PresenceLog,
+    /** Shown as warnings until a person clears them. */
+    divergences: z.exactOptional(z.array(Divergence).max(MAX_MEMBERS).readonly()),
   })
   .readonly();
 export type Roster = z.output<typeof Roster>;
@@ -146,6 +154,8 @@ export const RosterCommand = z.discriminatedUnion('type', [
     forMs: z.int().min(1_000),
   }),
   z.strictObject({ type: z.literal('roster.revoke'), id: Id }),
+  z.strictObject({ type: z.literal('roster.diverge'), divergence: Divergence }),
+  z.strictObject({ type: z.literal('roster.clearWarning'), id: Id }),
   /** The leader records which members are online. */
   z.strictObject({ type: z.literal('roster.sample'), online: z.array(Id).max(MAX_MEMBERS).readonly() }),
   z.strictObject({
@@ -164,7 +174,7 @@ export type RosterRefusal =
   | Readonly<{ code: 'idTaken'; params: Readonly<{ id: string }> }>
   | Readonly<{ code: 'keyTaken'; params: Readonly<{ name: string }> }>
   | Readonly<{ code: 'notAMember'; params: Readonly<{ id: string }> }>
-  | Readonly<{ code: 'copy'; params: Readonly<{ name: string }> }>
+  | Readonly<{ code: 'unknownWarning'; params: Readonly<Record<string, never>> }>
   | Readonly<{ code: 'nameTaken'; params: Readonly<{ name: string }> }>
   | Readonly<{ code: 'lastMember'; params: Readonly<Record<string, never>> }>
   | Readonly<{ code: 'shopFull'; params: Readonly<{ max: number }> }>

@@ -14,6 +14,7 @@ import {
 } from '../../../shared/domain/model.ts';
 import { RULES_VERSION } from '../../../shared/domain/versions.ts';
 import { Roster } from '../../membership/roster/types.ts';
+import { lineage } from '../../transport/messages.ts';
 import type { FrozenArchive } from '../state-machine/archives.ts';
 import { BootstrapRecord, type LogResult } from '../state-machine/envelope.ts';
 import { NewerSnapshotError, StateError } from '../errors.ts';
@@ -69,6 +70,7 @@ const header = z.strictObject({
     outgoing: z.array(text).readonly(),
     learners: z.array(text).readonly(),
   }),
+  lineage: z.exactOptional(lineage),
   age: z.number().nonnegative(),
   digest: text.regex(/^[0-9a-f]{64}$/),
   bootstrap: BootstrapRecord.nullable(),

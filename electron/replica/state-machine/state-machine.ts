@@ -25,7 +25,7 @@ import {
 import { toAuditEvent } from '../../membership/roster/audit-events.ts';
 import { EMPTY_ROSTER, type Roster, type RosterCommand } from '../../membership/roster/types.ts';
 import { isMember } from '../../raft/configuration.ts';
-import type { Configuration, Entry, Index, SnapshotMeta, Term } from '../../raft/types.ts';
+import type { Configuration, Entry, Index, Lineage, SnapshotMeta, Term } from '../../raft/types.ts';
 import { SegmentedArchive } from './archives.ts';
 import { batchHashSteps, commandHash } from './command-hash.ts';
 import { Digest, type DigestItem, createDigestItem } from './digest.ts';
@@ -43,6 +43,7 @@ import {
 import { StateError } from '../errors.ts';
 import { IdempotencyKeys } from './idempotency-keys.ts';
 import { parseRecord, recordLines } from '../snapshots/records.ts';
+import { extendLineage } from '../rollback/lineage.ts';
 import { RowDigest } from './row-digest.ts';
 import { initialRoster } from './initial-roster.ts';
 import { newEpochChanges } from './new-epoch.ts';
@@ -94,6 +95,7 @@ export class StateMachine {
   #index: Index = 0;
   #term: Term = 0;
   #configuration: Configuration = { voters: [], outgoing: [], learners: [] };
+  #lineage: Lineage = [];
   #age = 0;
   #version = 1;
   #bootstrap: BootstrapRecord | null = null;
@@ -181,6 +183,7 @@ export class StateMachine {
       throw new StateError(`entry ${entry.index} cannot follow ${this.#index}`);
     switch (entry.payload.kind) {
       case 'noop':
+        this.#lineage = extendLineage(this.#lineage, entry);
         this.#advance(entry);
         return emptyResult(entry);
       case 'configuration': {
@@ -357,11 +360,15 @@ export class StateMachine {
    * rows). Records are serialised lazily while further entries are applied.
    */
   freeze(): FrozenState {
-    const header = {
-      v: this.#version,
+    const meta = {
       index: this.#index,
       term: this.#term,
       configuration: this.#configuration,
+      ...(this.#lineage.length > 0 && { lineage: this.#lineage }),
+    };
+    const header = {
+      v: this.#version,
+      ...meta,
       age: this.#age,
       digest: this.digest,
       bootstrap: this.#bootstrap,
@@ -377,8 +384,7 @@ export class StateMachine {
       tables,
       archives: ARCHIVES.map((name) => [name, this.#archives[name].freeze()] as const),
     };
-    const { index, term, configuration } = header;
-    return { meta: { index, term, configuration }, records: recordLines(header, contents) };
+    return { meta, records: recordLines(header, contents) };
   }
 
   /**
@@ -394,6 +400,7 @@ export class StateMachine {
         this.#index = record.value.index;
         this.#term = record.value.term;
         this.#configuration = record.value.configuration;
+        this.#lineage = record.value.lineage ?? [];
         this.#age = record.value.age;
         if (record.value.v > this.#version) this.#setVersion(record.value.v);
         if (record.value.bootstrap !== null) this.#setBootstrap(record.value.bootstrap);

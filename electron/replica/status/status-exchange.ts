@@ -23,6 +23,8 @@ export type StatusExchangeOptions = Readonly<{
   own: () => Pick<PeerStatus, 'applied' | 'last' | 'damaged' | 'forked' | 'stalled'>;
   /** This replica's commit index. */
   commit: () => Index;
+  /** Whether a rollback keeps this peer from forming a majority with this replica. */
+  isExcluded?: (peer: NodeId) => boolean;
 }>;
 
 export class StatusExchange {
@@ -97,7 +99,8 @@ export class StatusExchange {
   }
 
   #without(flag: 'forked' | 'stalled', peers: ReadonlySet<NodeId>): ReadonlySet<NodeId> {
-    const isHealthy = (peer: NodeId) => this.#peers.get(peer)?.[flag] !== true;
+    const isHealthy = (peer: NodeId) =>
+      this.#peers.get(peer)?.[flag] !== true && this.#options.isExcluded?.(peer) !== true;
     // Runs for every write, so avoid allocating while all peers are healthy.
     for (const peer of peers) if (!isHealthy(peer)) return new Set([...peers].filter(isHealthy));
     return peers;

@@ -47,6 +47,10 @@ export type ReplicaStatus = Readonly<{
   split: boolean;
   /** The cluster has moved on without entries that are committed locally. */
   forked: boolean;
+  /** Connected peers that have committed a different history. */
+  diverged: readonly NodeId[];
+  /** Nodes, possibly including this one, whose votes are refused until they have resynced. */
+  rolledBack: readonly NodeId[];
   /** A local disk write exceeds `timing.stalledDisk`. */
   stalled: boolean;
   drops: Readonly<Record<string, number>>;

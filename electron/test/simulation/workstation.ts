@@ -113,7 +113,7 @@ export class SimWorkstation {
     let watcher: Watcher | undefined = undefined;
     const replica = new Replica({
       id: this.id,
-      boot: String(boot),
+      boot: `${this.id}.${boot}`,
       storage,
       restored: storage.opened,
       fallbackConfiguration: this.#fallback,

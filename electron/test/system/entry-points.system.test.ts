@@ -419,7 +419,6 @@ describe('node identity', () => {
     await cp(identity, backup, { recursive: true });
     await run(portText);
     await cp(backup, identity, { recursive: true });
-    await run(() => 'noShop');
     await run(portText);
   });
 

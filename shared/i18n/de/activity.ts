@@ -156,6 +156,7 @@ export const activity: Translation<typeof english> = {
       replace: '{{name}} durch einen anderen Rechner ersetzt',
       invite: 'Einladung erstellt',
       inviteFor: 'Einladung für {{name}} erstellt',
+      clearWarning: 'Warnung zu fehlenden Änderungen entfernt',
       revoke: 'Einladung zurückgezogen',
       revokeFor: 'Einladung für {{name}} zurückgezogen',
     },

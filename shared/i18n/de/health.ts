@@ -78,6 +78,12 @@ export const health: Translation<typeof english> = {
       'Die anderen arbeiten ohne Änderungen weiter, die dieser Arbeitsplatz hat: Ein Datenordner wurde aus einer Sicherung zurückgeholt, oder ein Datenträger war beschädigt.',
     forkedHelp:
       'Jetzt hier alles exportieren und vergleichen. Dann diesen Arbeitsplatz an einem anderen entfernen und neu beitreten lassen.',
+    rolledBack: 'Der Datenordner auf {{names}} wurde durch eine ältere Kopie ersetzt.',
+    rolledBackHelp: 'Die anderen Arbeitsplätze einschalten. Die Daten werden dann automatisch abgeglichen.',
+    diverged:
+      'Gespeicherte Änderungen können fehlen, weil ein Datenordner zurückgeholt oder beschädigt wurde. {{name}} hat seine Daten in {{file}} aufbewahrt.',
+    divergedHelp:
+      'Die Datei an jenem Computer öffnen und fehlende Änderungen neu eingeben. Danach diese Warnung entfernen.',
     lostChanges: 'Hier fehlen Änderungen, die bestätigt waren. Sie liegen noch auf {{names}}.',
     lostChangesHelp: 'Jetzt dort alles exportieren und vergleichen. Wie es weitergeht, steht dort.',
     recoveredElsewhere:

@@ -155,6 +155,7 @@ export const activity = {
       replace: 'replaced workstation {{name}}',
       invite: 'created an invitation',
       inviteFor: 'created an invitation for {{name}}',
+      clearWarning: 'cleared a warning about missing changes',
       revoke: 'revoked an invitation',
       revokeFor: 'revoked the invitation for {{name}}',
     },

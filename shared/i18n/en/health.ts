@@ -75,6 +75,12 @@ export const health = {
       'This workstation has changes that the others are missing. A data folder was restored from a backup, or a disk was damaged.',
     forkedHelp:
       'Export everything from this workstation now and compare it with the others. Then use another workstation to remove this one, and rejoin the shop.',
+    rolledBack: 'The data folder on {{names}} was replaced with an older copy.',
+    rolledBackHelp: 'Switch on the other workstations. It will catch up with them automatically.',
+    diverged:
+      'Saved changes may be missing because a data folder was restored or damaged. {{name}} kept its records in {{file}}.',
+    divergedHelp:
+      'Open the file on that computer and enter any missing changes again. Then clear this warning.',
     lostChanges: 'Some saved changes are missing from this workstation. They are still on {{names}}.',
     lostChangesHelp: 'Export everything from there now and compare. That workstation shows the next steps.',
     recoveredElsewhere:
