@@ -51,7 +51,7 @@ export function selectAlerts(
   const warnings = connection === 'connected' ? (health?.findings ?? []) : [];
   const warningAlerts = URGENT.flatMap((code) => warnings.filter((warning) => warning.code === code)).map(
     (warning): BannerAlert => ({
-      key: warning.code,
+      key: warning.code === 'diverged' ? warning.id : warning.code,
       tone: CRITICAL.includes(warning.code) ? 'bad' : 'warn',
       ...formatHealthWarning(translator, warning),
       action: 'shop',

@@ -41,7 +41,7 @@ const EXAMPLES: { readonly [C in MembershipDetailCode]: Extract<MembershipDetail
   idTaken: { code: 'idTaken', params: id },
   keyTaken: { code: 'keyTaken', params: name },
   notAMember: { code: 'notAMember', params: id },
-  copy: { code: 'copy', params: name },
+  unknownWarning: { code: 'unknownWarning', params: {} },
   nameTaken: { code: 'nameTaken', params: name },
   renamedSince: { code: 'renamedSince', params: name },
   notUndoable: { code: 'notUndoable', params: {} },

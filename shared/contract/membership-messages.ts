@@ -42,7 +42,7 @@ type SimpleMessages = Readonly<{
   idTaken: IdParams;
   keyTaken: NameParams;
   notAMember: IdParams;
-  copy: NameParams;
+  unknownWarning: NoParams;
   nameTaken: NameParams;
   renamedSince: NameParams;
   notUndoable: NoParams;

@@ -65,6 +65,7 @@ describe('in a shop', () => {
     ['requests decline r1', { action: 'decline', id: 'r1' }],
     ['invite', { action: 'invite', label: '', uses: 1, hours: 24 }],
     ['invite --uses any --hours 0.5 --label Ann', { label: 'Ann', uses: null, hours: 0.5 }],
+    ['warnings clear 5f3a', { action: 'clearWarning', id: '5f3a' }],
     ['invitations withdraw ben', { action: 'revoke', id: 'i1' }],
   ])('%s sends its action', async (line, action) => {
     expect(await cli(line)).toMatchObject({ code: 0, stderr: '', actions: [action] });
@@ -136,4 +137,11 @@ describe('not in a shop', () => {
     expect((await cli('shops', comparing(false))).stdout).toContain('printraft shops confirm 012345');
     expect((await cli('shops', comparing(true))).stdout).toContain('to approve code 012345');
   });
+});
+
+it('says where diverged records are and how to clear the warning', async () => {
+  const state = stateWith({
+    findings: [{ code: 'diverged', id: '5f3a', name: 'CNC', file: '/data/a.json' }],
+  });
+  expect((await cli('warnings', state)).stdout).toMatch(/CNC.*\/data\/a\.json.*warnings clear 5f3a/);
 });

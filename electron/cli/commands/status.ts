@@ -1,7 +1,8 @@
-/** `status`, `leader` and `peers`. */
+/** `status`, `warnings`, `leader` and `peers`. */
 import type { Command } from 'commander';
 import { formatAddress } from '../../../shared/contract/address.ts';
-import { formatAwaited } from '../../../shared/contract/health-messages.ts';
+import type { HealthWarning } from '../../../shared/contract/health.ts';
+import { formatAwaited, formatHealthWarning } from '../../../shared/contract/health-messages.ts';
 import type { MembershipResponse } from '../../../shared/contract/membership-rest.ts';
 import type { Leader, NodeStatusResponse, Peer } from '../../../shared/contract/v1.ts';
 import { ENGLISH } from '../../../shared/i18n/translator.ts';
@@ -12,7 +13,7 @@ import { formatTable, escapeText } from '../format.ts';
 type Details = Pick<MembershipResponse, 'mode' | 'members' | 'waitingFor'> | null;
 type Row = Readonly<{ name: string; reachable: boolean; leader: boolean }>;
 
-export function addStatusCommands(program: Command, { api, print }: CliContext): void {
+export function addStatusCommands(program: Command, { api, print, printSuccess }: CliContext): void {
   const fetchDetails = () =>
     api()
       .membership()
@@ -23,7 +24,25 @@ export function addStatusCommands(program: Command, { api, print }: CliContext):
     .description('Show whether the shop is accepting changes.')
     .action(async () => {
       const status = await api().status();
-      print(status, formatStatus(status, await fetchDetails()));
+      const details = await fetchDetails();
+      print(
+        status,
+        [formatStatus(status, details), ...(details?.findings ?? []).map(formatWarning)].join('\n'),
+      );
+    });
+
+  program
+    .command('warnings')
+    .description('List or clear warnings.')
+    .action(async () => {
+      const { findings } = await api().membership();
+      print(findings, findings.map(formatWarning).join('\n') || 'No warnings.\n');
+    })
+    .command('clear <id>')
+    .description('Clear a warning about missing changes on every workstation.')
+    .action(async (id: string) => {
+      await api().manage({ action: 'clearWarning', id });
+      printSuccess('Cleared the warning.');
     });
 
   program
@@ -41,6 +60,13 @@ export function addStatusCommands(program: Command, { api, print }: CliContext):
       const result = await api().peers();
       print(result, formatRows(toRows(result.peers, null, await fetchDetails())));
     });
+}
+
+function formatWarning(warning: HealthWarning): string {
+  const { sentence, help } = formatHealthWarning(ENGLISH, warning);
+  const clear =
+    warning.code === 'diverged' ? ` To clear it, run "printraft warnings clear ${warning.id}".` : '';
+  return `${escapeText(`Warning: ${sentence} ${help}${clear}`)}\n`;
 }
 
 /** Prefers names to addresses: on a LAN, every workstation has the same loopback HTTP address. */

@@ -28,15 +28,22 @@ const codeOf = (hello: Parameters<typeof verifyPeer>[4], current = roster, shopI
   return verdict.ok ? verdict.node : verdict.code;
 };
 
-it('accepts a member with its latest boot or a later one', () => {
-  expect(codeOf(boot(3, 'third'))).toBe('b');
-  expect(codeOf(boot(4, 'fourth'))).toBe('b');
+it('accepts a member with any boot while no other is connected', () => {
+  expect(codeOf(boot(2, 'second'))).toBe('b');
   expect(codeOf(null)).toBe('b');
 });
 
-it('rejects an older boot, or the same counter with another nonce, as a clone', () => {
-  expect(codeOf(boot(2, 'second'))).toBe('copy');
-  expect(codeOf(boot(3, 'another'))).toBe('copy');
+it.each([
+  [{ counter: 3, nonce: 'third' }, 'third', { ok: true }],
+  [{ counter: 5, nonce: 'fifth', previous: ['fourth', 'third'] }, 'third', { ok: true }],
+  [{ counter: 2, nonce: 'second' }, 'third', { code: 'copy' }],
+  [{ counter: 3, nonce: 'another' }, 'third', { code: 'copy' }],
+  [{ counter: 5, nonce: 'fifth', previous: ['fourth', 'another'] }, 'third', { code: 'copy' }],
+  [{ counter: 3, nonce: 'third' }, 'unregistered', { code: 'refused' }],
+])('answers %j, while the %s boot is connected, with %j', (own, nonce, verdict) => {
+  expect(verifyPeer(roster, ids, leaf, [], { boot: own }, () => ({ counter: 3, nonce }))).toMatchObject(
+    verdict,
+  );
 });
 
 it('rejects a removed node from its tombstone alone', () => {

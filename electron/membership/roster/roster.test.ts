@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { isClone } from '../../transport/boot.ts';
 import { presenceOf } from './presence.ts';
 import { applyRoster, applyConfiguration, findMember, needsCaRotation } from './roster.ts';
 import { EMPTY_ROSTER, MAX_MEMBERS, Roster, RosterCommand } from './types.ts';
@@ -161,20 +160,22 @@ describe('an invitation', () => {
 });
 
 describe('roster.arrive', () => {
-  it('accepts repeated and later boots but refuses a clone', () => {
+  it('records the boot of a member', () => {
     const shop = new Shop();
     expect(shop.arrive('a', 1, 'x')).toBe('ok');
-    expect(shop.arrive('a', 1, 'x')).toBe('ok');
-    expect(shop.arrive('a', 1, 'y')).toBe('copy');
     expect(shop.arrive('a', 2, 'y')).toBe('ok');
-    expect(shop.arrive('a', 1, 'x')).toBe('copy');
     expect(shop.arrive('stranger', 1, 'x')).toBe('notAMember');
     expect(findMember(shop.roster, 'a')?.boot).toEqual({ counter: 2, nonce: 'y' });
   });
+});
 
-  it('accepts any first boot', () => {
-    expect(isClone(null, { counter: 0, nonce: 'x' })).toBe(false);
-  });
+it('keeps one warning per divergence until it is cleared', () => {
+  const shop = new Shop();
+  for (const id of ['x', 'y', 'y'])
+    shop.apply({ type: 'roster.diverge', divergence: { id, name: 'A', file: id } });
+  expect(shop.apply({ type: 'roster.clearWarning', id: 'x' })).toBe('ok');
+  expect(shop.apply({ type: 'roster.clearWarning', id: 'x' })).toBe('unknownWarning');
+  expect(shop.roster.divergences).toMatchObject([{ id: 'y' }]);
 });
 
 describe('removing a member', () => {
@@ -249,7 +250,7 @@ describe('roster.rename', () => {
 });
 
 it('formats a refusal as a sentence', () => {
-  const { sentence } = toMembershipMessage({ code: 'copy', params: { name: 'CNC-PC' } });
+  const { sentence } = toMembershipMessage({ code: 'keyTaken', params: { name: 'CNC-PC' } });
   expect(sentence).toContain('CNC-PC');
   expect(sentence).toMatch(/\.$/);
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { DivergedError, NotApplied } from '../errors.ts';
+import { DivergedError, ForkedError, NotApplied } from '../errors.ts';
 import { FORKED_MESSAGE, SPLIT_MESSAGE } from './status.ts';
 import { openShop, type TestCluster } from '../testing/cluster.ts';
 import { addPrinter } from '../testing/node.ts';
@@ -120,9 +120,8 @@ describe('replicas with conflicting digests', () => {
   });
 });
 
-it('a replica with entries lost elsewhere to a disk restore reports a fork, keeps them and leaves the quorum', async () => {
-  // Avoid a checkpoint, at which the replica would count as diverged and archive its data.
-  const shop = await openShop({ digestEntries: 1_000 });
+it('a replica with entries lost elsewhere to a disk restore reports it without a majority, and stops for a resync with one', async () => {
+  const shop = await openShop({ digestEntries: CHECKPOINT_INTERVAL });
   const holder = await shop.ready();
   const [restored = '', offline = ''] = shop.followers();
   const { hardState, entries } = shop.node(restored).storage;
@@ -132,19 +131,22 @@ it('a replica with entries lost elsewhere to a disk restore reports a fork, keep
   Object.assign(shop.node(restored).storage, { hardState, entries });
   for (const id of [restored, offline]) await shop.start(id);
   await shop.ready();
+  await write(shop, offline);
+  await shop.stop(restored);
+  await shop.run(2_000);
   await shop.start(holder);
   const { running } = shop.node(holder);
-  await shop.until('the fork is detected', () => running.status().forked);
+  await shop.run(3_000);
+  expect(shop.leader()).toBeNull();
+  expect(running.status()).toMatchObject({ diverged: [offline], reachableVoters: 1 });
+  expect(shop.node(offline).running.status().diverged).toEqual([holder]);
 
-  for (const request of [() => running.barrier(), () => running.submit(addPrinter('more'))])
-    expect(await shop.settled<unknown>(request())).toMatchObject({
-      message: expect.stringContaining(FORKED_MESSAGE) as unknown,
-    });
-  expect(await write(shop, offline, 1)).toMatchObject([{ ok: true }]);
+  await shop.start(restored);
+  await shop.until('the fork is detected', () => shop.node(holder).fatal !== null);
+  expect(shop.node(holder).fatal).toBeInstanceOf(ForkedError);
+  await expect(running.barrier()).rejects.toThrow(FORKED_MESSAGE);
   expect(running.shop.printers.size).toBe(CHECKPOINT_INTERVAL);
-  const others = [restored, offline].map((id) => shop.node(id).running);
-  await shop.until('the others know', () => others.every(({ peers }) => peers.get(holder)?.forked));
-  for (const other of others) expect(other.status()).toMatchObject({ forked: false, reachableVoters: 2 });
+  expect(await write(shop, offline, 1)).toMatchObject([{ ok: true }]);
 });
 
 it('reports no divergence across snapshots and restarts', async () => {

@@ -55,6 +55,7 @@ export class SimClients {
   }
 
   startClient(client: number, workstation: SimWorkstation): void {
+    this.#isStopped = false;
     void this.#runClient(client, workstation);
   }
 

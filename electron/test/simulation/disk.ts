@@ -4,6 +4,7 @@
  */
 import type { Random } from '../../raft/testing/random.ts';
 import type { HardState, Index, RestoredState, SnapshotMeta, Term } from '../../raft/types.ts';
+import { type FrozenState, StateMachine } from '../../replica/state-machine/state-machine.ts';
 import type { Write } from '../../storage/document.ts';
 import { FullError, StorageError } from '../../storage/errors.ts';
 import { afterSnapshot, replay, type ReplayedLog, resetsLog } from '../../storage/replay.ts';
@@ -57,6 +58,22 @@ export class SimDisk {
     const { snapshot, entries } = this.read();
     if (index <= (snapshot?.index ?? 0)) return true;
     return entries[index - 1 - (snapshot?.index ?? 0)]?.term === term;
+  }
+
+  /** Applies the stored log, either in full or as far as this disk knows it to be committed. */
+  state(extent: 'all' | 'committed'): StateMachine {
+    const machine = new StateMachine();
+    for (const record of this.snapshot?.records ?? []) machine.restore(record);
+    const { entries, hardState } = this.read();
+    for (const entry of entries)
+      if (extent === 'all' || entry.index <= hardState.commit) machine.apply(entry);
+    return machine;
+  }
+
+  /** Replaces the log and the snapshot. */
+  reset(hardState: HardState, state: FrozenState | null): void {
+    this.snapshot = state && { meta: state.meta, records: [...state.records] };
+    this.writes = [{ number: 1, previous: 0, reset: false, hardState, firstIndex: 1, entries: [] }];
   }
 
   open(): SimStorage {

@@ -10,8 +10,9 @@ import { ensure } from '../../raft/testing/violation.ts';
 import type { Timing } from '../../replica/replica.ts';
 import { checkLinearizability } from '../support/linearizability/check.ts';
 import { REGISTERS as MODEL } from '../support/linearizability/model.ts';
-import { injectFault, drawWeights, type Fault, type World } from './faults.ts';
+import { injectFault, drawWeights, type Fault, type Weights, type World } from './faults.ts';
 import { bootstrapShop } from './bootstrap.ts';
+import { type Disaster, recover, rollBack } from './disasters.ts';
 import { SimNetwork } from './network.ts';
 import { type Counts, SimClients } from './clients.ts';
 import { Timeline } from './timeline.ts';
@@ -21,7 +22,7 @@ import type { SimWorkstation } from './workstation.ts';
 export type ShopRunResult = Readonly<{
   /** Virtual ms. */
   time: number;
-  faults: ReadonlyMap<Fault | 'message lost' | 'message doubled', number>;
+  faults: ReadonlyMap<Fault | Disaster | 'message lost' | 'message doubled', number>;
   counts: Counts;
   leaders: number;
   committed: number;
@@ -47,6 +48,9 @@ const CLIENTS = 2;
 const SLOW_EVERY = 5;
 const SLOW_SYNCS_MS = [0, 0, 300, 700, 1_800];
 
+/** How a run ends, by seed. */
+const DISASTERS = ['recovery', 'rollback', null, 'rollback'] as const;
+
 /** @throws Violation, or a replica's error, at the first failure */
 export async function runShop(seed: number, options: RunOptions): Promise<ShopRunResult> {
   const run = new Run(seed, options);
@@ -59,10 +63,11 @@ class Run {
   readonly #options: RunOptions;
   readonly #random: Random;
   readonly #network: SimNetwork;
-  readonly #shop: readonly SimWorkstation[];
+  #shop: readonly SimWorkstation[];
   readonly #clients: SimClients;
-  readonly #invariants = new InvariantChecker(RULES);
-  readonly #faults = new Map<Fault | 'message lost' | 'message doubled', number>();
+  #invariants: InvariantChecker | null = null;
+  #step = 0;
+  readonly #faults = new Map<Fault | Disaster | 'message lost' | 'message doubled', number>();
   #failure: unknown = null;
 
   constructor(seed: number, options: RunOptions) {
@@ -99,31 +104,64 @@ class Run {
   }
 
   async run(): Promise<ShopRunResult> {
-    const { steps, without, trace } = this.#options;
+    const invariants = new InvariantChecker(RULES);
+    this.#invariants = invariants;
     const random = this.#random;
     for (const workstation of this.#shop) workstation.start();
     const [first] = this.#shop;
     if (first !== undefined) await this.#until('the shop is set up', this.#clients.setUp(first));
+    this.#startClients();
+    const weights = drawWeights(random);
+    await this.#runFaults(weights, this.#options.steps);
+    await this.#heal();
+    this.#verify();
+    const disaster = DISASTERS[this.#seed % DISASTERS.length] ?? null;
+    if (disaster !== null) await this.#runDisaster(disaster, weights);
+    return this.#result(invariants);
+  }
+
+  /** Comes last, because linearizability and Raft's invariants do not hold across a disaster. */
+  async #runDisaster(disaster: Disaster, weights: Weights): Promise<void> {
+    this.#options.trace?.(`${this.timeline.now} ${disaster}`);
+    this.#faults.set(disaster, 1);
+    this.#invariants = null;
+    this.#startClients();
+    const start = this.#random.pick([0, weights.start]);
+    await (disaster === 'rollback' ? rollBack : recover)({
+      shop: this.#shop,
+      random: this.#random,
+      work: () => this.#runFaults({ ...weights, start, damage: 0 }, this.#options.steps / 10),
+      continueWith: (survivors) => {
+        this.#shop = survivors;
+        this.#invariants = new InvariantChecker(RULES);
+      },
+      heal: () => this.#heal(),
+    });
+    this.#verifyDigests();
+  }
+
+  #startClients(): void {
     this.#shop.forEach((workstation, n) => {
       for (let client = 0; client < CLIENTS; client++)
         this.#clients.startClient(n * CLIENTS + client, workstation);
     });
-    const weights = drawWeights(random);
+  }
+
+  async #runFaults(weights: Weights, steps: number): Promise<void> {
+    const { without, trace } = this.#options;
+    const random = this.#random;
     this.#network.loss = random.pick([0, 0, 0.01, 0.1]);
     this.#network.duplication = random.pick([0, 0, 0.05, 0.2]);
     this.#network.delay = random.pick([0, 2, 20, 150]);
     this.#network.stragglers = random.pick([0, 0, 0.01, 0.05]);
-    for (let step = 0; step < steps; step++) {
+    for (let n = 0; n < steps; n++) {
+      const step = this.#step++;
       // Each step has its own generator, so omitting one fault does not change the others.
       const stepRandom = new Random(Math.imul(this.#seed, 1_000_003) + step);
       const fault = stepRandom.weighted(weights);
       if (without?.has(step) !== true) this.#injectFault(fault, stepRandom, trace);
       await this.#advance(STEP_MS);
     }
-    trace?.(`${this.timeline.now} healed`);
-    await this.#heal();
-    this.#verify();
-    return this.#result();
   }
 
   #injectFault(fault: Fault, random: Random, trace: RunOptions['trace']): void {
@@ -135,7 +173,7 @@ class Run {
   }
 
   async #advance(ms: number): Promise<void> {
-    await this.timeline.run(ms, () => this.#invariants.check(this.#shop));
+    await this.timeline.run(ms, () => this.#invariants?.check(this.#shop));
     if (this.#failure !== null) throw asError(this.#failure);
   }
 
@@ -158,6 +196,7 @@ class Run {
   }
 
   async #heal(): Promise<void> {
+    this.#options.trace?.(`${this.timeline.now} healed`);
     const { loss, duplication } = this.#network;
     if (loss > 0) this.#faults.set('message lost', this.#network.lost);
     if (duplication > 0) this.#faults.set('message doubled', this.#network.duplicated);
@@ -194,10 +233,14 @@ class Run {
     await this.#until('equal logs again', equal);
   }
 
-  /** Checks the final state against the results that clients received. */
-  #verify(): void {
+  #verifyDigests(): void {
     const digests = this.#shop.map(({ replica }) => replica?.status().digest);
     ensure(new Set(digests).size === 1, () => `the final state differs between workstations`);
+  }
+
+  /** Checks the final state against the results that clients received. */
+  #verify(): void {
+    this.#verifyDigests();
     for (const { id, replica } of this.#shop) {
       const models = [...(replica?.shop.printers.values() ?? [])].map(({ model }) => model);
       for (const [model, expected] of this.#clients.added) {
@@ -214,8 +257,7 @@ class Run {
     );
   }
 
-  #result(): ShopRunResult {
-    const { leaders, committed, configurations } = this.#invariants;
+  #result({ leaders, committed, configurations }: InvariantChecker): ShopRunResult {
     return {
       time: this.timeline.now,
       faults: this.#faults,

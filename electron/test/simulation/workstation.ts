@@ -9,6 +9,9 @@ import type { Configuration, CoreView, NodeId } from '../../raft/types.ts';
 import type { ResultFor, LogCommand } from '../../replica/state-machine/envelope.ts';
 import { defaultTiming, Replica, type Timing } from '../../replica/replica.ts';
 import type { Watcher } from '../../api/workstation-interface.ts';
+import { ForkedError } from '../../replica/errors.ts';
+import type { FrozenState, StateMachine } from '../../replica/state-machine/state-machine.ts';
+import { type BootId, nextBoot } from '../../transport/boot.ts';
 import { StorageError } from '../../storage/errors.ts';
 import { SimDisk } from './disk.ts';
 import type { SimNetwork } from './network.ts';
@@ -51,10 +54,14 @@ export class SimWorkstation {
   rate = 1;
   wallOffset = 0;
   boots = 0;
+  /** The states given up after a fork. Null until a folder is rolled back, when a fork is a false alarm. */
+  exports: StateMachine[] | null = null;
+  #boot: BootId = { counter: 0, nonce: 'never started' };
+  #knownBoots = new Map<NodeId, BootId>();
   #replica: Replica | null = null;
   #voterManager: VoterManager | null = null;
   readonly #environment: SimEnvironment;
-  readonly #fallback: Configuration;
+  #fallback: Configuration;
   /** Monotonic ms as of `#asOf`. Pauses during sleep. */
   #monotonic = 1_000;
   #asOf = 0;
@@ -94,6 +101,7 @@ export class SimWorkstation {
     if (this.isOn) return;
     const { timeline, network, random, rules, timing, onViolation } = this.#environment;
     const boot = ++this.boots;
+    this.#boot = nextBoot(this.#boot, `${this.id}.${boot}`);
     const storage = this.disk.open();
     const whenAwake = (work: () => void) => this.#whenAwake(boot, work);
     const links = network.links(
@@ -103,7 +111,7 @@ export class SimWorkstation {
         node: this.id,
         name: this.id,
         http: null,
-        boot: { counter: boot, nonce: `${this.id}.${boot}` },
+        boot: this.#boot,
         link: { port: 7_100 },
         quitting: false,
       },
@@ -113,7 +121,8 @@ export class SimWorkstation {
     let watcher: Watcher | undefined = undefined;
     const replica = new Replica({
       id: this.id,
-      boot: `${this.id}.${boot}`,
+      boot: this.#boot.nonce,
+      knownBoots: this.#knownBoots,
       storage,
       restored: storage.opened,
       fallbackConfiguration: this.#fallback,
@@ -129,7 +138,7 @@ export class SimWorkstation {
         changes: (batch) => watcher?.changes(batch),
         reset: () => watcher?.reset(),
         status: noop,
-        periodicTick: noop,
+        periodicTick: () => this.#registerIfDistrusted(replica),
         roster: noop,
         controlMessage: noop,
         refused: noop,
@@ -137,6 +146,7 @@ export class SimWorkstation {
         up: (peer) => this.#voterManager?.markRestarted(peer),
         fatal: (cause) => {
           if (cause instanceof StorageError) this.crash();
+          else if (cause instanceof ForkedError && this.exports !== null) this.#resync();
           else onViolation(cause);
         },
       },
@@ -167,6 +177,40 @@ export class SimWorkstation {
     });
     void replica.start();
     this.#every(VOTER_MANAGER_TICK_MS, () => this.#voterManager?.tick());
+  }
+
+  /** Copies the data folder. Returns a function that puts the copy back while the workstation is off. */
+  copyFolder(): () => void {
+    const { writes, snapshot, damaged } = this.disk;
+    const [boot, knownBoots] = [this.#boot, new Map(this.#knownBoots)];
+    return () => {
+      Object.assign(this.disk, { writes, snapshot, damaged });
+      this.#boot = boot;
+      this.#knownBoots = knownBoots;
+    };
+  }
+
+  /** @param state null to get it from `voter` */
+  startEpoch(voter: NodeId, state: FrozenState | null): void {
+    this.disk.reset({ term: state?.meta.term ?? 0, vote: null, commit: 0 }, state);
+    this.#fallback = { voters: [voter], outgoing: [], learners: [] };
+    this.start();
+  }
+
+  #resync(): void {
+    this.crash();
+    this.exports?.push(this.disk.state('all'));
+    this.disk.reset({ ...this.disk.read().hardState, commit: 0 }, null);
+    this.disk.damaged = true;
+    this.start();
+  }
+
+  #registerIfDistrusted(replica: Replica): void {
+    const { id } = this;
+    if (!replica.status().rolledBack.includes(id)) return;
+    if (this.exports === null) this.#environment.onViolation(new Error(`${id} was not rolled back`));
+    const boot = { counter: this.#boot.counter, nonce: this.#boot.nonce };
+    replica.submit({ type: 'roster.arrive', id, boot, addresses: [], http: null }).catch(() => undefined);
   }
 
   /** Stops abruptly, like a power loss or kill -9. */

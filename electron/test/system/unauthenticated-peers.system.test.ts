@@ -167,7 +167,7 @@ describe.runIf(canCreateNetworks)('a member', () => {
     copy.start();
     await until('the clone to be refused', () => reportsClone(copy));
     expect((await copy.membership())?.lobby?.former?.sentence).toMatch(/Start over and rejoin the shop/);
-    // Restarts increment the boot counter, which must not let the clone overtake the original.
+    // Restarts must not let the clone overtake the original.
     await copy.stop();
     copy.start();
     await until('the clone to stay refused', () => reportsClone(copy));

@@ -12,6 +12,7 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { SampleRecords } from '../samples/sample-records.tsx';
 import { formatHealthDetail } from '../../store/replica/format-health.ts';
+import { ClearWarning } from './clear-warning.tsx';
 import { Details } from './details.tsx';
 import { Invitations } from './members/invitations.tsx';
 import { DataSection } from './data-section.tsx';
@@ -64,6 +65,7 @@ export function ShopScreen() {
                 <li key={sentence}>
                   <TriangleAlert aria-hidden size={15} className="tone" data-tone="warn" />
                   {sentence} {help}
+                  {warning.code === 'diverged' && <ClearWarning id={warning.id} name={warning.name} />}
                 </li>
               );
             })}

@@ -26,7 +26,7 @@ export const membership = {
   idTaken: 'Diese Kennung ist vergeben.',
   keyTaken: 'Dieser Arbeitsplatz gehört schon zur Werkstatt, als „{{name}}“.',
   notAMember: '„{{id}}“ ist kein Arbeitsplatz der Werkstatt.',
-  copy: 'Die Daten dieses Computers sind eine Kopie der von „{{name}}“, der seither gelaufen ist: zwei Computer dürfen nicht ein Arbeitsplatz sein. Die hierher kopierten Daten von PrintRaft entfernen und der Werkstatt neu beitreten.',
+  unknownWarning: 'Diese Warnung gibt es nicht. Vielleicht wurde sie schon entfernt.',
   nameTaken: 'Ein anderer Arbeitsplatz heißt schon „{{name}}“.',
   renamedSince: 'Der Arbeitsplatz wurde seither wieder umbenannt: Er heißt jetzt „{{name}}“.',
   notUndoable: 'Das lässt sich nicht rückgängig machen.',

@@ -8,6 +8,11 @@ export const shop: Translation<typeof english> = {
   lastHeard: 'Letzter bekannter Stand',
   health: 'Zustand',
   shownFrom: 'Zuletzt synchronisiert: <moment/>, vor <since/>.',
+  clearWarning: {
+    submit: 'Warnung entfernen',
+    title: 'Diese Warnung an allen Arbeitsplätzen entfernen?',
+    description: 'Vorher prüfen, ob Änderungen fehlen. Die Datei bleibt auf {{name}}.',
+  },
   findings: 'Zu beachten',
   workstations: 'Arbeitsplätze',
   explained:

@@ -25,7 +25,7 @@ export const membership = {
   idTaken: 'That ID is already in use.',
   keyTaken: 'This workstation is already in the shop as "{{name}}".',
   notAMember: '"{{id}}" is not one of the shop\'s workstations.',
-  copy: 'This computer\'s data was copied from "{{name}}", which has run since then. Two computers cannot share one identity. Delete the copied PrintRaft data and rejoin the shop.',
+  unknownWarning: 'There is no such warning. It may have been cleared already.',
   nameTaken: 'Another workstation is already named "{{name}}".',
   renamedSince: 'The workstation has since been renamed to "{{name}}".',
   notUndoable: 'This cannot be undone.',

@@ -6,6 +6,11 @@ export const shop = {
   lastHeard: 'Last known status',
   health: 'Health',
   shownFrom: 'Last synced <moment/>, <since/> ago.',
+  clearWarning: {
+    submit: 'Clear warning',
+    title: 'Clear this warning on every workstation?',
+    description: 'Do this once you have checked for missing changes. The file stays on {{name}}.',
+  },
   findings: 'Needs attention',
   workstations: 'Workstations',
   explained:

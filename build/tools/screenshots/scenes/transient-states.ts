@@ -66,6 +66,26 @@ export const TRANSIENT_STATES: readonly Scene[] = [
     act: ({ see }) => see('.banner[data-shown=true]'),
   },
   {
+    name: 'diverged',
+    stage: 'busy',
+    screen: 'shop',
+    before: overrideHealth((health) => ({
+      ...health,
+      findings: [
+        {
+          code: 'diverged',
+          id: '5f3a9c1e',
+          name: 'Laser-PC',
+          file: '/home/ada/.config/PrintRaft/diverged/records-2026-03-02T08-15-00-000Z.json',
+        },
+      ],
+    })),
+    act: async ({ page, see }) => {
+      await page.locator('.findings .button').press('Enter');
+      await see('role=dialog');
+    },
+  },
+  {
     name: 'far-behind',
     stage: 'busy',
     screen: 'shop',
