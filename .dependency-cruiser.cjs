@@ -5,7 +5,7 @@ const TEST_CODE = '\\.(test|fixture)\\.tsx?$|/testing/|^(electron|renderer)/test
 const ENTRY_POINTS = '^electron/(main|start|headless|cli)\\.ts$';
 
 /** Folders that assemble a workstation, highest first. Each may import the later ones and every module. */
-const COMPOSITION = ['demo', 'node', 'recovery', 'config', 'data-dir', 'cluster'];
+const COMPOSITION = ['demo', 'node', 'recovery', 'config', 'backup', 'data-dir', 'cluster'];
 
 /** Available to every module except the Raft core. */
 const BASE = ['platform', 'logging', 'rate-limit'];
@@ -13,7 +13,7 @@ const BASE = ['platform', 'logging', 'rate-limit'];
 /** The modules in electron/, and what else each may import from electron/. */
 const MODULES = {
   launch: [],
-  cli: ['slicer', 'storage/data-directory', 'transport/address', 'transport/types'],
+  cli: ['backup/checksum', 'slicer', 'storage/data-directory', 'transport/address', 'transport/types'],
   desktop: ['api'],
   auth: ['api', 'storage/files'],
   http: ['api', 'auth', 'storage/files'],

@@ -4,12 +4,24 @@ import { resolveDataDir, resolveStartupMode } from './config/resolve-options.ts'
 import { parseOptions } from './config/headless-options.ts';
 import { resolveLanAddress } from './config/lan-address.ts';
 import { die, NO_AUTH_NOTICE, runProcess } from './node/process.ts';
+import { readPassphrase } from './cli/password.ts';
+import { UsageError } from './platform/flags.ts';
+
+async function askPassphrase(): Promise<string> {
+  const passphrase = process.stdin.isTTY
+    ? await readPassphrase(process.stdin, process.stderr, new AbortController())
+    : '';
+  if (passphrase !== '') return passphrase;
+  throw new UsageError(
+    'This backup has a passphrase. Set PRINTRAFT_BACKUP_PASSPHRASE, or use --without-secrets.',
+  );
+}
 
 async function main(): Promise<void> {
   const options = parseOptions(process.argv.slice(2));
   const { http, link } = options;
   const lanHttp = resolveLanAddress(options.lanHttp);
-  const startupMode = await resolveStartupMode(options);
+  const startupMode = await resolveStartupMode(options, askPassphrase);
   const noAuth = options.auth === false;
   const running = await runProcess({
     directory: resolveDataDir(options),

@@ -17,6 +17,8 @@ export type CliContext = Readonly<{
   writer: () => RecordsApi;
   readSecret: () => Promise<string>;
   readNewPassword: () => Promise<string>;
+  /** Takes a backup's passphrase from the environment, or else from the user if `ask` is set. */
+  readNewPassphrase: (ask: boolean) => Promise<string | undefined>;
   /** Resolves with whether a browser was started, which it never is with --json. */
   openInBrowser: (createLink: () => Promise<string>) => Promise<boolean>;
   /** Prints the escaped message on stderr. */

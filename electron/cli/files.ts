@@ -42,12 +42,13 @@ export async function writeExportFile(path: string, download: () => Promise<stri
 export async function saveFile<T>(
   path: string,
   produce: (write: (chunk: Uint8Array) => Promise<void>) => Promise<T>,
+  { mode, verify }: Readonly<{ mode?: number; verify?: (path: string) => Promise<void> }> = {},
 ): Promise<T> {
-  const file = await openAtomicFile(path).catch(rethrowAs('usage', `Cannot create ${path}`));
+  const file = await openAtomicFile(path, mode).catch(rethrowAs('usage', `Cannot create ${path}`));
   try {
     const failed = rethrowAs('fault', `Cannot write ${path}`);
     const result = await produce((chunk) => file.write(chunk).catch(failed));
-    await file.commit().catch(failed);
+    await file.commit(verify).catch(failed);
     return result;
   } finally {
     await file.discard();

@@ -1,5 +1,7 @@
 /** Reads passwords and keys. They are never arguments, because other users can read a command line. */
 import { Writable } from 'node:stream';
+import type { ZodType } from 'zod';
+import { BackupOptions, MIN_PASSPHRASE_LENGTH } from '../../shared/contract/backups.ts';
 import { MAX_PASSWORD_LENGTH, MIN_PASSWORD_LENGTH, Password } from '../../shared/contract/access.ts';
 import { UsageError } from '../platform/flags.ts';
 import { CliError } from './errors.ts';
@@ -30,18 +32,28 @@ export function readSecret(...terminal: Terminal): Promise<string> {
   return ask('API key, password or access code: ').finally(() => prompter.close());
 }
 
+/** Like `readSecret`, for the passphrase of an existing backup. */
+export function readPassphrase(...terminal: Terminal): Promise<string> {
+  const { prompter, ask } = openHiddenPrompt(...terminal);
+  return ask('Passphrase: ').finally(() => prompter.close());
+}
+
+export const readNewPassword = (...terminal: Terminal): Promise<string> =>
+  readNew('password', Password, `${MIN_PASSWORD_LENGTH} to ${MAX_PASSWORD_LENGTH}`, terminal);
+
+export const readNewPassphrase = (...terminal: Terminal): Promise<string> =>
+  readNew('passphrase', BackupOptions.shape.passphrase, `at least ${MIN_PASSPHRASE_LENGTH}`, terminal);
+
 /** Asks twice at a terminal, without echo, or takes the first line of a pipe. Rejects with UsageError or CliError. */
-export async function readNewPassword(...terminal: Terminal): Promise<string> {
+async function readNew(noun: string, schema: ZodType, length: string, terminal: Terminal): Promise<string> {
   const { prompter, ask } = openHiddenPrompt(...terminal);
   try {
-    const password = await ask('New password: ');
-    if (!Password.safeParse(password).success)
-      throw new UsageError(
-        `The password must have ${MIN_PASSWORD_LENGTH} to ${MAX_PASSWORD_LENGTH} characters.`,
-      );
-    if (prompter.interactive && (await ask('Repeat the password: ')) !== password)
-      throw new UsageError('The passwords do not match.');
-    return password;
+    const answer = await ask(`New ${noun}: `);
+    if (!schema.safeParse(answer).success)
+      throw new UsageError(`The ${noun} must have ${length} characters.`);
+    if (prompter.interactive && (await ask(`Repeat the ${noun}: `)) !== answer)
+      throw new UsageError(`The ${noun}s do not match.`);
+    return answer;
   } finally {
     prompter.close();
   }

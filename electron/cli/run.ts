@@ -6,6 +6,7 @@ import { errorMessage } from '../../shared/contract/error-message.ts';
 import { beforeTerminator, createProgram, toUsageError, UsageError } from '../platform/flags.ts';
 import { openInBrowser } from '../platform/open-browser.ts';
 import { addAccessCommands } from './commands/access.ts';
+import { addBackupCommands } from './commands/backup.ts';
 import { addImportExportCommands, formatFileErrors } from './commands/import-export.ts';
 import { addInspectCommand } from './commands/inspect.ts';
 import { addMemberCommands } from './commands/members.ts';
@@ -31,7 +32,7 @@ import { createPrompter, runMenu } from './menu.ts';
 import { createShopApi } from './api.ts';
 import { escapeText, toSafeJson } from './format.ts';
 import { createClient } from './client.ts';
-import { readNewPassword, readSecret } from './password.ts';
+import { readNewPassphrase, readNewPassword, readSecret } from './password.ts';
 import { DEFAULT_HTTP, resolveTarget, type TargetFlags } from './target.ts';
 import { startProgress } from './progress.ts';
 import { RecordsApi } from './records-api.ts';
@@ -117,6 +118,8 @@ function buildProgram({ env, stdin, stdout, stderr, interruption }: CliEnvironme
     writer: () => new RecordsApi(connect()),
     readSecret: () => readSecret(stdin, stderr, interruption),
     readNewPassword: () => readNewPassword(stdin, stderr, interruption),
+    readNewPassphrase: async (ask) =>
+      env.PRINTRAFT_BACKUP_PASSPHRASE || (ask ? readNewPassphrase(stdin, stderr, interruption) : undefined),
     openInBrowser: async (createLink) => !globals().json && openInBrowser(createLink, env),
     warn: (message) => void stderr.write(`printraft: ${escapeText(message)}\n`),
     progress: (label, totalBytes) => startProgress(stderr, label, totalBytes),
@@ -132,6 +135,7 @@ function buildProgram({ env, stdin, stdout, stderr, interruption }: CliEnvironme
   addJobCommands(program, context);
   addLibraryCommands(program, context);
   addImportExportCommands(program, context);
+  addBackupCommands(program, context);
   addInspectCommand(program, context);
   program
     .command('client')

@@ -24,6 +24,9 @@ export type Options = Readonly<{
   /** The path of a cluster file. Always set together with `node`. */
   cluster?: string;
   node?: string;
+  /** The path of a backup. */
+  restore?: string;
+  withoutSecrets?: boolean;
 }>;
 
 function workstationProgram(name: string): Command {
@@ -78,6 +81,13 @@ export function nodeProgram(): Command {
       ]),
     )
     .option('--node <id>', "this workstation's ID in the cluster file")
+    .addOption(
+      new Option(
+        '--restore <file>',
+        'restore a backup into a data folder without a shop; asks for its passphrase unless PRINTRAFT_BACKUP_PASSPHRASE is set',
+      ).conflicts(['found', 'join', 'key', 'cluster']),
+    )
+    .option('--without-secrets', 'restore without the passphrase, and so without printer keys')
     .addHelpText(
       'after',
       `
@@ -102,7 +112,8 @@ export function parseStartOptions(argv: readonly string[]): Options {
     .opts<Options>();
 }
 
-function validate({ cluster, node, join }: Options): void {
+function validate({ cluster, node, join, restore, withoutSecrets }: Options): void {
+  if (withoutSecrets && restore === undefined) throw new UsageError('--without-secrets needs --restore.');
   if ((cluster === undefined) !== (node === undefined))
     throw new UsageError('--cluster and --node must be used together.');
   if (join === undefined) return;

@@ -16,16 +16,16 @@ export function resolveDataDir({ data }: Pick<Options, 'data'>): string {
 }
 
 /** Derives the startup mode from the flags. Rejects if the cluster file or key file is invalid. */
-export async function resolveStartupMode({
-  found,
-  join,
-  key,
-  cluster,
-  node,
-  name,
-}: Options): Promise<StartupMode> {
+export async function resolveStartupMode(
+  { found, join, key, cluster, node, name, restore, withoutSecrets }: Options,
+  askPassphrase?: () => Promise<string>,
+): Promise<StartupMode> {
   if (cluster !== undefined && node !== undefined) {
     return { kind: 'member', path: cluster, cluster: await readClusterFile(cluster), node };
+  }
+  if (restore !== undefined) {
+    const passphrase = process.env.PRINTRAFT_BACKUP_PASSPHRASE;
+    return { kind: 'restore', path: resolve(restore), name, passphrase, withoutSecrets, askPassphrase };
   }
   if (join !== undefined) return { kind: 'join', invitation: join, name };
   if (key !== undefined) {

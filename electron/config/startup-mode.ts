@@ -4,6 +4,7 @@ import { canonical } from '../../shared/domain/state/canonical.ts';
 import type { ClusterFile } from './cluster-file.ts';
 import { type MembershipRecord, ShopFileError } from '../data-dir/shop-file.ts';
 import type { BootstrapRecord } from '../replica/state-machine/envelope.ts';
+import type { RestoreRequest } from '../../shared/contract/backups.ts';
 
 export type StartupMode =
   /** Resume the directory's shop, or wait unjoined if it has none. */
@@ -13,6 +14,8 @@ export type StartupMode =
   | Readonly<{ kind: 'key'; path: string; name?: string | undefined }>
   /** Create a shop with this name, or resume it. */
   | Readonly<{ kind: 'found'; shop: string; name: string }>
+  /** Restore a backup into a directory without a shop. */
+  | Readonly<RestoreRequest & { kind: 'restore'; askPassphrase?: (() => Promise<string>) | undefined }>
   /** Run as this member of the shop in a cluster file. */
   | Readonly<{ kind: 'member'; path: string; cluster: ClusterFile; node: string }>;
 
@@ -29,6 +32,7 @@ export function resolveMembership(
     case 'goOn':
     case 'join':
     case 'key':
+    case 'restore':
       return stored;
     case 'found':
       if (stored !== null && stored.bootstrap.shop !== mode.shop) {

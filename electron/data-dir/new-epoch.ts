@@ -34,10 +34,12 @@ export async function startNewEpoch(
   records: AsyncIterable<string> | Iterable<string>,
   member: Omit<InitialMember, 'id'>,
   fill?: Fill,
+  { withoutSecrets = false } = {},
 ): Promise<MembershipRecord> {
   const machine = new StateMachine();
   for await (const record of records) machine.restore(record);
   machine.finishRestore();
+  if (withoutSecrets) machine.dropSecrets();
   if (machine.bootstrap === null) throw new StateError('the records belong to no shop');
   const { shop, clusterId } = machine.bootstrap;
   const node = newNodeId();

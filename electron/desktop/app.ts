@@ -32,6 +32,7 @@ import { openWindow } from './window.ts';
 import type { AppWindow } from './window.ts';
 import type { WindowSession } from '../api/client-session.ts';
 import { allowsFor } from '../../shared/contract/requirements.ts';
+import { createPathChooser } from './choose-path.ts';
 
 /** A running workstation. */
 export type DesktopNode = Suspendable &
@@ -201,10 +202,18 @@ async function open(options: DesktopOptions, quitState: QuitState, linkInbox: Li
       },
     });
   let appWindow = openAppWindow(options.hidden);
+  const isVisible = () => !appWindow.window.isDestroyed() && appWindow.window.isVisible();
+  const choosePath = createPathChooser(
+    (request) =>
+      request.kind === 'save'
+        ? appWindow.promptForSavePath(request.name)
+        : appWindow.promptForOpenPath(request.kind),
+    isVisible,
+  );
   const save = createSaveAs({
     translator: translatorStore.translator,
     promptForPath: (defaultName) => appWindow.promptForSavePath(defaultName),
-    isVisible: () => !appWindow.window.isDestroyed() && appWindow.window.isVisible(),
+    isVisible,
     reportViolation,
     log,
   });
@@ -221,6 +230,7 @@ async function open(options: DesktopOptions, quitState: QuitState, linkInbox: Li
       windowSession: running.then((node) => node.windowSession),
       build,
       save,
+      choosePath,
       desktop: services.handleRequest,
       log,
       reportViolation,

@@ -1,4 +1,4 @@
-/** The native save dialog. */
+/** The native file dialogs. */
 import { extname, join } from 'node:path';
 import { app, type BrowserWindow, dialog } from 'electron';
 import type { Translator } from '../../shared/i18n/translator.ts';
@@ -29,4 +29,24 @@ export async function promptForSavePath(
     properties: ['createDirectory', 'showOverwriteConfirmation'],
   });
   return canceled || filePath === '' ? null : filePath;
+}
+
+/** Asks for a backup or a folder. Resolves with null if the dialog was cancelled. */
+export async function promptForOpenPath(
+  window: BrowserWindow,
+  kind: 'folder' | 'backup',
+): Promise<string | null> {
+  const { canceled, filePaths } = await dialog.showOpenDialog(
+    window,
+    kind === 'folder'
+      ? { properties: ['openDirectory', 'createDirectory'] }
+      : {
+          properties: ['openFile'],
+          filters: [
+            { name: '.zip', extensions: ['zip'] },
+            { name: '*', extensions: ['*'] },
+          ],
+        },
+  );
+  return canceled ? null : (filePaths[0] ?? null);
 }

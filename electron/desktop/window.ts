@@ -2,7 +2,7 @@
 import { BrowserWindow, nativeTheme, screen } from 'electron';
 import type { Translator } from '../../shared/i18n/translator.ts';
 import type { Logger } from '../logging/logger.ts';
-import { promptForSavePath } from './save-dialog.ts';
+import { promptForOpenPath, promptForSavePath } from './save-dialog.ts';
 import { createCrashLimiter } from './crash-limiter.ts';
 import { UI_URL } from './origin.ts';
 import { secureContents } from './security-policy.ts';
@@ -42,6 +42,7 @@ export type AppWindow = Readonly<{
   loadErrorPage: () => Promise<void>;
   /** Resolves with the chosen path, or null if cancelled. */
   promptForSavePath: (defaultName: string) => Promise<string | null>;
+  promptForOpenPath: (kind: 'folder' | 'backup') => Promise<string | null>;
   /** Kills a misbehaving renderer. The page is then reloaded. */
   killRenderer: () => void;
   /**
@@ -195,6 +196,7 @@ export function openWindow(options: WindowOptions): AppWindow {
     loadUi: () => load(UI_URL),
     loadErrorPage: () => load(ERROR_PAGE_URL),
     promptForSavePath: (defaultName) => promptForSavePath(options.translator(), window, defaultName),
+    promptForOpenPath: (kind) => promptForOpenPath(window, kind),
     killRenderer: () => webContents.forcefullyCrashRenderer(),
     async destroy() {
       if (window.isDestroyed()) return;

@@ -30,7 +30,7 @@ export function abortWhenStalled(response: ServerResponse, ms: number = STALL_TI
  * Creates a body stream that is destroyed with the response. For HEAD, Fastify would otherwise generate the
  * whole body after responding.
  */
-export function streamBody(response: ServerResponse, chunks: AsyncIterable<string>): Readable {
+export function streamBody(response: ServerResponse, chunks: AsyncIterable<string | Uint8Array>): Readable {
   const body = Readable.from(chunks, { objectMode: false });
   onResponseClosed(response, () => body.destroy());
   return body;

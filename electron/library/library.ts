@@ -81,8 +81,13 @@ export class FileLibrary implements Library {
   async openContent(id: string) {
     await this.#tryToCatchUp();
     const file = await this.#find(id);
-    const handle = await this.#withBlob(file, contentBlob(file), () => this.#store.open(id));
+    const handle = await this.openBlob(file, contentBlob(file));
     return { file, stream: handle.createReadStream() };
+  }
+
+  /** Opens a file's verified contents or thumbnail, fetching it if necessary. The caller closes the handle. */
+  openBlob(file: LibraryFile, blob: BlobRef) {
+    return this.#withBlob(file, blob, () => this.#store.open(blob.name));
   }
 
   /** Like `openContent`, but unpacks one plate's G-code from a 3MF or UFP. Other formats are returned as they are. */

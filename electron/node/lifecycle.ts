@@ -19,6 +19,7 @@ import { createWorkstationProxy, type WorkstationProxy } from './workstation-pro
 import type { RunningWorkstation, EndReason, MemberEvents } from './workstation.ts';
 import type { Workstation } from '../api/workstation-interface.ts';
 import type { JoinOptions } from '../membership/joining/join-attempt.ts';
+import type { BackupSource } from '../backup/capture.ts';
 
 export type LifecyclePorts = Readonly<{
   /** The default workstation name. */
@@ -98,6 +99,16 @@ export class NodeLifecycle {
   /** The shop's name, or null if unjoined. */
   get shop(): string | null {
     return this.#current.kind === 'member' ? this.#current.membership.bootstrap.shop : null;
+  }
+
+  /** Null if unjoined. */
+  get backupSource(): BackupSource | null {
+    return this.#current.kind === 'member' ? this.#current.workstation.backupSource : null;
+  }
+
+  /** Starts the shop that `write` puts in the data directory. `write` must reject if there already is one. */
+  restore(write: () => Promise<MembershipRecord>): Promise<void> {
+    return this.#enqueue(async () => this.#becomeMember(await write()));
   }
 
   /** Starts an unattended join if unjoined. */

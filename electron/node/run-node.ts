@@ -60,6 +60,8 @@ import { Authenticator } from '../auth/authenticator.ts';
 import { createWindowSession } from '../auth/client-sessions.ts';
 import { loadOwnerToken } from '../auth/owner-token.ts';
 import { openSessionStore } from '../auth/session-store.ts';
+import { planRestore, restoreBackup, type RestorePlan } from '../backup/restore.ts';
+import { type BackupService, createBackupService } from '../backup/service.ts';
 
 export type NodeOptions = RequestedAddresses &
   Readonly<{
@@ -107,9 +109,14 @@ type Cleanups = (() => Promise<unknown>)[];
  * created only after all other checks have passed.
  */
 export async function runNode(options: NodeOptions): Promise<RunningNode> {
-  const { directory, noAuth = false, log } = options;
+  const { directory, startupMode, noAuth = false, log } = options;
   if (hasObsoleteFormat(directory)) throw new ShopFileError(errorDetail('earlierShop', { path: directory }));
   const fileQuotaBytes = resolveFileQuota();
+  // Checked first, so that a refused backup does not even create the directory.
+  const plan =
+    startupMode.kind === 'restore'
+      ? await planRestore(directory, startupMode, startupMode.askPassphrase)
+      : null;
   const cleanups: Cleanups = [];
   try {
     await acquireDirectory(directory, cleanups);
@@ -120,34 +127,56 @@ export async function runNode(options: NodeOptions): Promise<RunningNode> {
     if (archive !== null) log.info(movedMessage(archive));
     const stored = await readShopFile(directory);
     if (stored === null) await assertNoOrphanedRecords(directory);
-    const requested = resolveMembership(directory, stored, options.startupMode);
+    const requested = resolveMembership(directory, stored, startupMode);
     const addresses = resolveListenAddresses(options, requested);
     const optional = options.httpOptional ?? false;
     const { http, warnings } = await resolveHttp(addresses.http, optional);
     const prepared = await probeLanOverride(options.lanHttp ?? null, optional);
     const link = once(() => findPeerAddress(addresses, http ?? addresses.http));
-    if (requested !== null || options.startupMode.kind === 'found') await link();
+    if (requested !== null || startupMode.kind === 'found') await link();
     const ownerToken = await retryWithReserve(directory, () =>
       withStorageErrors(directory, () => loadOwnerToken(directory)),
     );
+    const restore = async (from: RestorePlan, name?: string) =>
+      restoreBackup(options, from, {
+        name: name || defaultName(startupMode),
+        http: http ?? addresses.http,
+        link: await link(),
+      });
     const membership =
-      requested ?? (await bootstrapIfRequested(directory, options.startupMode, http ?? addresses.http, link));
+      plan !== null
+        ? await restore(plan)
+        : (requested ?? (await bootstrapIfRequested(directory, startupMode, http ?? addresses.http, link)));
     if (membership !== null) await assertIdentity(directory, membership);
     if (membership !== null && stored === null)
       await withStorageErrors(directory, () => writeShopFile(directory, membership));
 
+    const backups: BackupService = createBackupService({
+      directory,
+      source: () => lifecycle.backupSource,
+      restore: (from, name) => lifecycle.restore(() => restore(from, name)),
+      log,
+    });
     const meters = new Metrics();
     const lifecycle = await NodeLifecycle.open(
       lifecyclePorts(
-        { ...options, http, warnings: [...warnings, ...prepared.warnings], metrics: meters, fileQuotaBytes },
+        {
+          ...options,
+          http,
+          warnings: () => [...warnings, ...prepared.warnings, ...backups.warnings()],
+          metrics: meters,
+          fileQuotaBytes,
+        },
         addresses,
         link,
       ),
       membership,
     );
-    cleanups.push(() => lifecycle.stop());
+    // Together, because a backup may be waiting for a file transfer.
+    cleanups.push(() => Promise.all([backups.stop(), lifecycle.stop()]));
+    await backups.start();
     const { workstation } = lifecycle;
-    if (membership === null) await joinUnattended(lifecycle, directory, options.startupMode);
+    if (membership === null) await joinUnattended(lifecycle, directory, startupMode);
     const auth = new Authenticator({
       workstation,
       ownerToken,
@@ -166,7 +195,7 @@ export async function runNode(options: NodeOptions): Promise<RunningNode> {
       log,
     });
     // The LAN server both serves the workstation and is controlled through it.
-    Object.assign(workstation, { lan: lan.control } satisfies Partial<Workstation>);
+    Object.assign(workstation, { lan: lan.control, backups } satisfies Partial<Workstation>);
     cleanups.push(() => lan.stop());
     await lan.start();
     const running = {
@@ -265,7 +294,7 @@ async function assertIdentity(directory: string, { node }: MembershipRecord): Pr
 
 type MemberContext = Omit<NodeOptions, keyof RequestedAddresses> & {
   http: Address | null;
-  warnings: readonly HealthWarning[];
+  warnings: () => readonly HealthWarning[];
   fileQuotaBytes: number;
   metrics: Metrics;
 };
@@ -279,8 +308,8 @@ function lifecyclePorts(
   const { directory, startupMode, warnings, log, onFatal } = options;
   const discovery = isLoopback(addresses.link.host) ? null : createDiscovery();
   return {
-    name: (startupMode.kind === 'member' ? undefined : startupMode.name) ?? computerName(),
-    warnings,
+    name: defaultName(startupMode),
+    warnings: warnings(),
     discovery,
     link,
     addressesOf: (bound) => ownAddresses(bound, networkInterfaces()),
@@ -332,6 +361,8 @@ async function joinUnattended(
   else if (startupMode.kind === 'key') lifecycle.startJoin({ kind: 'keyFile', path: startupMode.path });
   else if (await exists(defaultKeyFile)) lifecycle.startJoin({ kind: 'keyFile', path: defaultKeyFile });
 }
+
+const defaultName = (mode: StartupMode) => (mode.kind === 'member' ? undefined : mode.name) ?? computerName();
 
 const movedMessage = (archive: string) => `Moved the previous shop's data to ${archive}.`;
 

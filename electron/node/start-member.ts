@@ -42,7 +42,7 @@ export type MemberOptions = Readonly<{
   link: Address;
   /** Null if the node is restricted to this machine. */
   discovery: Discovery | null;
-  warnings: readonly HealthWarning[];
+  warnings: () => readonly HealthWarning[];
   metrics: Metrics;
   log: Logger;
   onFatal: (cause: unknown) => void;
@@ -72,7 +72,7 @@ export async function startMember(
       ({ message, why: reason }) => ({ code: 'records', what: message, trouble: reason }) as const,
     );
     const spaceWarnings = watchFreeSpace(storagePaths(recordsDir(directory)).log);
-    const warnings = () => [...spaceWarnings(), ...storageWarnings, ...options.warnings];
+    const warnings = () => [...spaceWarnings(), ...storageWarnings, ...options.warnings()];
     const store = createKeyStore(directory);
     const identity = await retryWithReserve(directory, () =>
       withStorageErrors(directory, () => startBoot(store)),

@@ -48,6 +48,7 @@ import {
   type Workstation,
 } from '../api/workstation-interface.ts';
 import type { Author } from '../../shared/domain/access/permissions.ts';
+import type { BackupSource } from '../backup/capture.ts';
 
 export type EndReason = 'removed' | 'copy';
 
@@ -110,6 +111,7 @@ export type WorkstationOptions = Readonly<{
 export type RunningWorkstation = Workstation &
   Readonly<{
     link: Address;
+    backupSource: BackupSource;
     /** Call before the system suspends, and `wake` after it resumes. */
     sleep: () => void;
     wake: () => void;
@@ -373,6 +375,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
 
   return {
     link,
+    backupSource: { state: () => replica.state, barrier, library, shopKey: (id) => secrets.obtainKey(id) },
     execute: (command, meta) => withApiErrors(() => replica.submit(command, meta)),
     library,
     printers,

@@ -8,8 +8,8 @@ import { open, rename, rm, stat } from 'node:fs/promises';
 /** A file being written. Finish it with `commit` or `discard`. */
 export type AtomicFile = Readonly<{
   write: (chunk: string | Uint8Array) => Promise<void>;
-  /** Renames the file into place. */
-  commit: () => Promise<void>;
+  /** Renames the file into place, unless `verify` rejects for the temporary file. */
+  commit: (verify?: (path: string) => Promise<void>) => Promise<void>;
   /** Deletes the temporary file. Never rejects; does nothing after `commit`. */
   discard: () => Promise<void>;
 }>;
@@ -29,17 +29,18 @@ class NotAFileError extends Error {
 const NO_FILE = 'NOFILE';
 
 /** This function, `write` and `commit` reject with the system error. */
-export async function openAtomicFile(path: string): Promise<AtomicFile> {
+export async function openAtomicFile(path: string, mode?: number): Promise<AtomicFile> {
   const existing = await stat(path).catch(() => null);
   if (existing !== null && !existing.isFile()) throw new NotAFileError(path, existing.isDirectory());
   // A random suffix avoids user files and concurrent writers.
   const temp = `${path}.${randomBytes(4).toString('hex')}.part`;
-  const handle = await open(temp, 'wx');
+  const handle = await open(temp, 'wx', mode);
   return {
     write: (chunk) => handle.writeFile(chunk),
-    async commit() {
+    async commit(verify) {
       await handle.sync();
       await handle.close();
+      await verify?.(temp);
       await rename(temp, path);
     },
     async discard() {

@@ -37,6 +37,7 @@ import {
 } from './status/status.ts';
 import { rejectionFor, toProposal, type WireMessage } from './wire.ts';
 import type { WriteContext } from './requests/pending-writes.ts';
+import type { StateMachine } from './state-machine/state-machine.ts';
 
 export { defaultTiming, type ReplicaOptions, type Timing } from './options.ts';
 export type { PeerStatus, ReplicaStatus } from './status/status.ts';
@@ -120,6 +121,10 @@ export class Replica {
 
   get shop(): LiveState {
     return this.#components.state.machine.shop;
+  }
+  /** The applied state. Do not retain it: a snapshot replaces it. */
+  get state(): Pick<StateMachine, 'shop' | 'bootstrap' | 'version' | 'freeze'> {
+    return this.#components.state.machine;
   }
   /** The locally applied roster. */
   get roster(): Roster {

@@ -76,7 +76,7 @@ export class SecretStore {
   async read(name: string): Promise<string | null> {
     const secret = this.#ports.secrets().get(name);
     if (secret === undefined) return null;
-    const key = await this.#obtain(secret.keyId);
+    const key = await this.obtainKey(secret.keyId);
     if (key === null) throw new Unavailable('No reachable workstation has the shop key.');
     return decrypt(key, secret.ciphertext, name).toString();
   }
@@ -115,7 +115,7 @@ export class SecretStore {
     await this.#ports.barrier();
     for (;;) {
       const id = this.#keyId();
-      const key = id === undefined ? (this.#candidate ??= randomBytes(KEY_BYTES)) : await this.#obtain(id);
+      const key = id === undefined ? (this.#candidate ??= randomBytes(KEY_BYTES)) : await this.obtainKey(id);
       if (key === null) return SHOP_KEY_MISSING;
       await this.#replicate(key);
       const ciphertext = encrypt(key, Buffer.from(value), name);
@@ -131,7 +131,7 @@ export class SecretStore {
     const id = this.#keyId();
     if (id === undefined || this.#stopped) return;
     this.#candidate = undefined;
-    void this.#obtain(id);
+    void this.obtainKey(id);
   }
 
   /** Handles a message from an authenticated member. A malformed one is ignored. */
@@ -163,7 +163,7 @@ export class SecretStore {
   }
 
   /** Returns the local copy of a key, or else a peer's. Never rejects. */
-  async #obtain(id: string): Promise<Uint8Array | null> {
+  async obtainKey(id: string): Promise<Uint8Array | null> {
     const { keys, connected } = this.#ports;
     if ((await keys.get(id)) === null) {
       const waiting = new Set(connected());

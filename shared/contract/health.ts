@@ -39,7 +39,7 @@ export type Member = z.infer<typeof Member>;
 export const HealthWarning = z.discriminatedUnion('code', [
   /** Damaged data was found at startup. `what` is an English sentence and `trouble` its translatable code. */
   z.object({ code: z.literal('records'), what: z.string(), trouble: OptionalMessageCode }),
-  /** The local or LAN HTTP port could not be opened. `why` is an English sentence. */
+  /** An HTTP port could not be opened, or an automatic backup failed. `why` is an English sentence. */
   z.object({
     code: z.enum(['restOff', 'lanOff', 'backupFailed']),
     why: z.string(),

@@ -16,6 +16,7 @@ import type { IpcGuardCallbacks } from './guard.ts';
 import { createFlowControl } from './flow-control.ts';
 import { UploadStep } from '../../../shared/contract/uploads.ts';
 import { createUploadReceiver } from './upload-receiver.ts';
+import type { PathChooser } from '../../api/clients/backups.ts';
 
 const SessionId = z.string().min(1).max(64);
 const OpenArgs = z.tuple([SessionId]);
@@ -30,6 +31,7 @@ export type RendererConnectionOptions = Readonly<{
   build: string;
   /** Saves a file to a path chosen by the user. */
   save: Saver;
+  choosePath: PathChooser;
   /** Handles desktop requests. Never rejects. */
   desktop: (params: DesktopParams) => Promise<DesktopStatus>;
   log: Logger;
@@ -130,7 +132,7 @@ const MAX_QUEUED = 16;
 const MAX_UNACKED_LENGTH = 8 * 1024 * 1024;
 
 function openSession(contents: WebContents, session: string, options: RendererConnectionOptions): IpcSession {
-  const { build, save, desktop, log, reportViolation, onFlood } = options;
+  const { build, save, choosePath, desktop, log, reportViolation, onFlood } = options;
   const flow = createFlowControl();
   const uploads = createUploadReceiver(
     async (...args) => (await options.windowSession).workstation().library.add(...args),
@@ -163,7 +165,7 @@ function openSession(contents: WebContents, session: string, options: RendererCo
       client = createTextConnection(
         windowSession,
         build,
-        { send, unsent: flow.unsent, drained: flow.drained, save, desktop },
+        { send, unsent: flow.unsent, drained: flow.drained, save, choosePath, desktop },
         log,
       );
       for (const text of queued) client.receive(text);

@@ -19,6 +19,7 @@ import { registerHealth } from './health.ts';
 import { registerAccounts } from './accounts.ts';
 import { registerSecrets } from './secrets.ts';
 import { registerSession } from './session.ts';
+import { registerBackups } from './backups.ts';
 
 const DESCRIPTION = `Read and change the shop's filaments, spools, printers and jobs.
 
@@ -35,7 +36,7 @@ was read; \`/api/v2/events?after=INDEX\` streams later changes.
 **Errors.** Every error is an RFC 9457 problem with a \`code\`. An unknown or read-only field, or an unknown query
 parameter, is a 400 that names it in \`errors\`.
 
-**Retries.** Writes need an \`Idempotency-Key\` header, except for uploads, sessions, people, tokens, secrets,
+**Retries.** Writes need an \`Idempotency-Key\` header, except for uploads, backups, sessions, people, tokens, secrets,
 and printer connections and control. A 503 means that nothing changed. After a 504 or a lost
 response, retry with the same key: the write is applied only once.
 
@@ -65,6 +66,7 @@ export function registerV2(
     registerEvents(scope, shared, options);
     registerFiles(scope);
     registerPrinters(scope);
+    registerBackups(scope);
     registerExports(scope);
     registerImports(scope, imports);
     await registerSession(scope, http);

@@ -220,6 +220,11 @@ export class StateMachine {
     this.#commit(newEpochChanges(this.#tables, new Set([...voters, ...learners])));
   }
 
+  /** For a restore without the shop key. Printers then ask for their keys. Never call it on a running replica. */
+  dropSecrets(): void {
+    this.#commit(Array.from(this.#tables.secrets.keys(), (id) => ({ table: 'secrets', id, entity: null })));
+  }
+
   #advance({ index, term }: Entry): void {
     this.#index = index;
     this.#term = term;

@@ -82,6 +82,9 @@ export const errors = {
   starting: 'PrintRaft startet noch.',
   backupDamaged:
     'Diese Datei ist keine PrintRaft-Sicherung, oder sie ist unvollständig oder wurde verändert.',
+  backupFileDamaged:
+    '{{path}} ist beschädigt. Nach dem Löschen lässt sich die Sicherung ohne diese Datei wiederherstellen.',
+  backupExists: '{{path}} gibt es schon. Bitte einen anderen Namen wählen.',
   backupNewer:
     'Diese Sicherung stammt von einer neueren PrintRaft-Version. Zum Wiederherstellen PrintRaft aktualisieren.',
   backupFilesApart:

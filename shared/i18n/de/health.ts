@@ -96,7 +96,7 @@ export const health: Translation<typeof english> = {
       'Eine Werkstatt wählen und ihr von jedem Arbeitsplatz der anderen erneut beitreten. Deren Daten bleiben zur Durchsicht in einem Ordner erhalten.',
     backupFailed: 'Die automatische Sicherung ist fehlgeschlagen. {{why}}',
     backupFailedHelp:
-      'Den Sicherungsordner prüfen oder einen anderen wählen. PrintRaft versucht es stündlich erneut.',
+      'Den Sicherungsordner prüfen oder einen anderen wählen. PrintRaft versucht es später erneut.',
     folderGone:
       'Der Datenordner dieses Arbeitsplatzes wurde gelöscht oder verschoben: er kann nicht wieder mit seinen Daten starten.',
     folderGoneHelp: 'Den Ordner zurücklegen oder alles exportieren, bevor PrintRaft hier beendet wird.',

@@ -82,6 +82,8 @@ export const errors = {
   stopping: 'PrintRaft is stopping.',
   starting: 'PrintRaft is still starting.',
   backupDamaged: 'This file is not a PrintRaft backup, or it is incomplete or has been changed.',
+  backupFileDamaged: '{{path}} is damaged. Delete it to restore the backup without that file.',
+  backupExists: '{{path}} already exists. Choose another name.',
   backupNewer: 'This backup was made by a newer version of PrintRaft. Update PrintRaft to restore it.',
   backupFilesApart:
     'This automatic backup needs the “files” folder next to it. Restore it from its backup folder, using its path.',

@@ -90,7 +90,7 @@ export const health = {
     recoveredTwiceHelp:
       'Choose the shop to keep, and rejoin it from each workstation of the other. Their records are kept in a folder for review.',
     backupFailed: 'The automatic backup failed. {{why}}',
-    backupFailedHelp: 'Check the backup folder, or choose another one. PrintRaft tries again every hour.',
+    backupFailedHelp: 'Check the backup folder, or choose another one. PrintRaft will try again.',
     folderGone:
       'This workstation’s data folder was moved or deleted. Its data will be missing after a restart.',
     folderGoneHelp: 'Restore the folder, or export everything before you quit PrintRaft.',
