@@ -30,6 +30,7 @@ export const TIERS = {
         'electron/test/system/access.system.test.ts',
         'electron/test/system/takeover.system.test.ts',
         'electron/test/system/secrets.system.test.ts',
+        'electron/test/system/backup.system.test.ts',
       ],
     },
     {

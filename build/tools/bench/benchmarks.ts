@@ -10,6 +10,7 @@ import { printers } from './printers.ts';
 import { executeAll } from './printraft.ts';
 import { fetchAsOwner } from '../../../electron/test/support/owner.ts';
 import { replication } from './replication.ts';
+import { backup } from './backup.ts';
 
 const CLIENTS = 16;
 const WARM_UP_SECONDS = 3;
@@ -47,6 +48,7 @@ export const BENCHMARKS: readonly Benchmark[] = [
   { name: 'failover', supportsEtcd: true, round: failover },
   { name: 'printers', supportsEtcd: false, round: printers },
   { name: 'large-shop', supportsEtcd: false, prepare: fillShop, round: largeShop },
+  { name: 'backup', supportsEtcd: false, inProcess: true, prepare: fillShop, round: backup },
 ];
 
 async function elapsedMs(work: () => Promise<unknown>): Promise<number> {
@@ -121,7 +123,11 @@ function followerOf(cluster: Cluster, leader: ClusterNode): ClusterNode {
   return follower;
 }
 
+const filled = new WeakSet<Cluster>();
+
 async function fillShop(cluster: Cluster, { jobs }: Settings): Promise<void> {
+  if (filled.has(cluster)) return;
+  filled.add(cluster);
   await executeAll(cluster, [...history(jobs)]);
   // Snapshots are triggered by entry count. Without one, a restart would replay months of batched history.
   const leader = await cluster.waitForLeader();

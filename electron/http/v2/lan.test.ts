@@ -75,3 +75,23 @@ it('streams events until the token is revoked', async () => {
   await served.revoke();
   await ended;
 });
+
+it('keeps backups from operators, and their folder and restores from the LAN', async () => {
+  const served = await serve();
+  const operator = await addToken(served.auth, 'operator');
+  for (const [{ bearer }, method, path, body, code] of [
+    [operator, 'POST', '', {}, 'forbidden'],
+    [served, 'PATCH', '', { folder: '/tmp' }, 'backupLocalOnly'],
+    [served, 'POST', '/restore', { path: '/tmp/shop.zip' }, 'backupLocalOnly'],
+    [served, 'POST', '/upload', {}, 'backupLocalOnly'],
+  ] as const) {
+    const { status, text } = await callLan(
+      served,
+      method,
+      `/api/v2/backups${path}`,
+      { ...bearer, ...WRITE },
+      JSON.stringify(body),
+    );
+    expect([status, JSON.parse(text)]).toMatchObject([403, { code }]);
+  }
+});

@@ -5,56 +5,12 @@ import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { isFree } from '../../config/listen-addresses.ts';
 import { callApi } from '../../demo/demo-api.ts';
 import { readStatuses } from '../../demo/demo-printers.ts';
 import { addPrinterWithRetry } from '../support/add-printer.ts';
-import { freePorts } from '../support/free-ports.ts';
-import { createTempDir, startEntry } from '../support/fixtures.ts';
 import type { RunningEntry } from '../support/run-entry.ts';
 import { until } from '../support/until.ts';
-
-type Demo = Readonly<{
-  cwd: string;
-  http: number;
-  run: (...args: string[]) => RunningEntry;
-  url: (number: number) => string;
-  pid: (number: number) => Promise<number>;
-}>;
-
-/** Finds a port p such that p to p+2 (HTTP) and p+10 to p+12 (peers) are free. */
-async function firstPort(): Promise<number> {
-  for (;;) {
-    const [first = 0] = await freePorts(1);
-    const all = [0, 1, 2, 10, 11, 12].map((n) => ({ host: '127.0.0.1', port: first + n }));
-    if (first <= 65_000 && (await Promise.all(all.map(isFree))).every(Boolean)) return first;
-  }
-}
-
-async function demo(): Promise<Demo> {
-  const cwd = await createTempDir();
-  const http = await firstPort();
-  const env = { PRINTRAFT_DEMO_PORTS: `${http},${http + 10}` };
-  const pid = async (number: number) =>
-    Number(await readFile(join(cwd, '.demo', String(number), 'printraft.pid'), 'utf8'));
-  onTestFinished(async () => {
-    for (const number of [1, 2, 3]) {
-      const left = await pid(number).catch(() => null);
-      try {
-        if (left !== null) process.kill(left, 'SIGKILL');
-      } catch {
-        // Already exited.
-      }
-    }
-  });
-  return {
-    cwd,
-    http,
-    run: (...args) => startEntry('demo', args, { cwd, env }),
-    url: (number) => `http://127.0.0.1:${http + number - 1}`,
-    pid,
-  };
-}
+import { demo, READY, READY_MS } from '../support/demo.ts';
 
 async function count(url: string, list: string): Promise<number | null> {
   try {
@@ -70,10 +26,6 @@ async function fatalMessage(entry: RunningEntry): Promise<string> {
   expect(entry.stderr).toMatch(/^printraft: [^\n]+\.\n$/);
   return entry.stderr.slice('printraft: '.length, -1);
 }
-
-const READY = /Press Ctrl-C to stop/;
-/** Time to start three workstations and seed them on a busy machine. */
-const READY_MS = 120_000;
 
 it('seeds a shop, survives a killed workstation and restarts it with --only', async () => {
   const { run, url, pid, cwd } = await demo();
