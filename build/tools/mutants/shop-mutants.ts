@@ -106,6 +106,14 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
     replace: 'const replaced = departures.map(({ member }) => member);',
   },
   {
+    name: 'lineage-ignored',
+    foundAt: 29,
+    rule: 'histories that diverged after a rollback are detected',
+    file: 'replica/rollback/rollback-guard.ts',
+    find: 'findFork(this.#lineage, peer.history?.lineage ?? [])',
+    replace: 'null',
+  },
+  {
     name: 'damaged-for-ever',
     foundAt: 6,
     rule: 'a damaged voter gets its vote back',

@@ -4,7 +4,7 @@
  * - A peer whose boot does not descend from the last one seen is left out of elections until it has resynced.
  * - Vote requests, entries and snapshots are accepted only after the sender's lineage has been compared with ours.
  */
-import { isMember, isVoter } from '../../raft/configuration.ts';
+import { isMember, isQuorum, isVoter } from '../../raft/configuration.ts';
 import type {
   CoreView,
   Effect,
@@ -144,7 +144,8 @@ export class RollbackGuard {
     const peer = this.#peers.get(from);
     if (peer === undefined || this.hasDiverged(from)) return false;
     const isCampaign = message.type === 'vote' || message.type === 'preVote';
-    if (peer.forgotten !== null && (isCampaign || ('granted' in message && message.granted))) return false;
+    const isGrant = 'granted' in message && message.granted;
+    if (peer.forgotten !== null && (isCampaign || (isGrant && !this.#isInEveryQuorum()))) return false;
     const lastTerm = lastTermOf(message);
     if (lastTerm === null) return true;
     const isKnown = peer.history?.lastTerm === lastTerm;
@@ -186,6 +187,12 @@ export class RollbackGuard {
   #conflicts({ fork }: Peer, index: Index): boolean {
     if (fork === null || fork.index > index) return false;
     return fork.reusesTerm || fork.index <= this.#options.view().commit;
+  }
+
+  /** Such a node, like either of two voters, holds every committed entry, so any vote for it is safe. */
+  #isInEveryQuorum(): boolean {
+    const { id, configuration } = this.#options.view();
+    return configuration.outgoing.length === 0 && !isQuorum(configuration, (voter) => voter !== id);
   }
 
   #compare(peer: Peer): void {

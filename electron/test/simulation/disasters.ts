@@ -1,6 +1,7 @@
 /** Faults that can lose acknowledged writes: a data folder restored from an older copy, and a forced recovery. */
 import type { Random } from '../../raft/testing/random.ts';
 import { ensure } from '../../raft/testing/violation.ts';
+import { compareLogs } from '../../recovery/plan.ts';
 import type { StateMachine } from '../../replica/state-machine/state-machine.ts';
 import type { SimWorkstation } from './workstation.ts';
 
@@ -47,7 +48,7 @@ export async function recover({ shop, random, work, continueWith, heal }: Stage)
   const committed = committedRecords(survivors);
   const machine = survivors
     .map(({ disk }) => disk.state('all'))
-    .reduce((best, next) => ((next.term - best.term || next.index - best.index) > 0 ? next : best));
+    .reduce((best, next) => (compareLogs(next, best) > 0 ? next : best));
   const { bootstrap, roster } = machine;
   if (bootstrap === null) throw new Error('the survivors have no shop');
   machine.startEpoch(
