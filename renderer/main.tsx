@@ -42,6 +42,7 @@ import { createAccessClient, withBrowserSignIn } from './store/access/access-cli
 import { acceptSession, getOperator } from './store/access/auth-store.ts';
 import { createPrinterClient } from './store/live/printer-client.ts';
 import { createDeviceClient } from './store/live/device-client.ts';
+import { createBackupClient } from './features/backups/backup-client.ts';
 import './styles/index.css';
 
 initTrans();
@@ -114,6 +115,7 @@ createRoot(root).render(
     uploader={uploader}
     printers={createPrinterClient(transport)}
     desktop={desktop}
+    backups={createBackupClient(transport, bridge !== null)}
     access={createAccessClient(transport, bridge !== null)}
   />,
 );

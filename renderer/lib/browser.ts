@@ -15,3 +15,6 @@ export function browserStorage(): Storage | null {
 const hasLocks = typeof navigator !== 'undefined' && 'locks' in navigator;
 /** The locks held by this window. */
 export const windowLocks: WindowLocks = createWindowLocks(hasLocks ? navigator.locks : null);
+
+/** Whether this page runs on another device than its workstation. Only the LAN listener uses HTTPS. */
+export const isOverLan = (): boolean => location.protocol === 'https:';

@@ -48,6 +48,8 @@ import { SignInPage } from '../features/access/sign-in-page.tsx';
 import { type AccessClient, AccessClientContext } from '../store/access/access-client.ts';
 import { useAuth } from '../store/access/auth-store.ts';
 import { type PrinterClient, PrinterClientContext } from '../store/live/printer-client.ts';
+import { type BackupClient, BackupClientContext } from '../features/backups/backup-client.ts';
+import { KeptRecordsNotice } from '../features/recovery/rejoin.tsx';
 
 const SCREENS: Readonly<Record<Screen, () => React.ReactNode>> = {
   printers: PrintersScreen,
@@ -70,6 +72,7 @@ type AppProps = Readonly<{
   printers: PrinterClient;
   desktop: DesktopClient | null;
   access: AccessClient;
+  backups: BackupClient;
 }>;
 
 /** The root component. */
@@ -84,6 +87,7 @@ export function App({
   printers,
   desktop,
   access,
+  backups,
 }: AppProps) {
   const address = useHash();
   useFocusRecovery();
@@ -98,9 +102,11 @@ export function App({
                   <AccessClientContext value={access}>
                     <PrinterClientContext value={printers}>
                       <DeviceClientContext value={devices}>
-                        <PageBoundary address={address}>
-                          <Page />
-                        </PageBoundary>
+                        <BackupClientContext value={backups}>
+                          <PageBoundary address={address}>
+                            <Page />
+                          </PageBoundary>
+                        </BackupClientContext>
                       </DeviceClientContext>
                     </PrinterClientContext>
                   </AccessClientContext>
@@ -175,6 +181,7 @@ function AppFrame() {
           <Banner />
           <JoinRequests />
           <JoinLink />
+          <KeptRecordsNotice />
           <Announcements />
           <main ref={main} tabIndex={-1}>
             <PageBoundary address={routeHref(screen, item)}>

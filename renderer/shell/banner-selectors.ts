@@ -7,8 +7,9 @@ import {
   formatNeededWorkstations,
 } from '../../shared/contract/health-messages.ts';
 import type { Translator } from '../../shared/i18n/translator.ts';
-import type { Connection } from '../store/replica/replica-store.ts';
+import type { Connection, Replica } from '../store/replica/replica-store.ts';
 import { formatHealth } from '../store/replica/format-health.ts';
+import { settingsOf } from '../../shared/domain/settings/schema.ts';
 
 export type BannerAlert = Readonly<{
   key: string;
@@ -16,8 +17,8 @@ export type BannerAlert = Readonly<{
   sentence: string;
   /** Advice, or empty if there is none beyond `sentence`. */
   help: string;
-  /** The action offered: reload the page or open the shop screen. */
-  action: 'reload' | 'shop' | null;
+  /** The action offered: reload the page, open the shop screen, or open a recovery dialog. */
+  action: 'reload' | 'shop' | 'recover' | 'rejoin' | 'printerControl' | null;
 }>;
 
 /** The shop screen lists the rest. */
@@ -40,11 +41,17 @@ const URGENT: readonly HealthWarning['code'][] = [
   'backupFailed',
 ];
 
+/** Whether printer control is off in a shop that has connected printers. */
+export const selectControlOff = ({ tables }: Pick<Replica, 'tables'>): boolean =>
+  !settingsOf(tables).printerControl &&
+  [...tables.printers.values()].some(({ connection }) => connection !== null);
+
 /** Returns up to three alerts, worst first. */
 export function selectAlerts(
   translator: Translator,
   health: Health | null,
   connection: Connection,
+  isControlOff = false,
 ): readonly BannerAlert[] {
   const shop = shopAlerts(translator, health, connection);
   // Health warnings are stale while disconnected.
@@ -57,20 +64,37 @@ export function selectAlerts(
       action: 'shop',
     }),
   );
-  return [...shop, ...warningAlerts].slice(0, MAX_ALERTS);
+  // Turning control on needs a writable shop, and is unsafe while a second shop is known to run.
+  const control = isControlOff && shop.length === 0 ? [controlAlert(translator)] : [];
+  return [...shop, ...warningAlerts, ...control].slice(0, MAX_ALERTS);
 }
+
+const controlAlert = ({ t }: Translator): BannerAlert => ({
+  key: 'printerControl',
+  tone: 'warn',
+  sentence: t('recovery.control.off'),
+  help: t('recovery.control.help'),
+  action: 'printerControl',
+});
 
 function shopAlerts(
   translator: Translator,
   health: Health | null,
   connection: Connection,
 ): readonly BannerAlert[] {
+  const recovered = health?.findings.find(
+    ({ code }) => code === 'recoveredElsewhere' || code === 'recoveredTwice',
+  );
+  // This replaces the advice to wait for the others, which will not come back.
+  if (recovered && connection === 'connected')
+    return [{ key: 'shop', tone: 'bad', ...formatHealthWarning(translator, recovered), action: 'rejoin' }];
   const { urgent, sentence } = formatHealth(translator, health, connection);
   if (!urgent) return [];
   const alert = { key: 'shop', tone: 'bad', sentence } as const;
   if (connection === 'outdated') return [{ ...alert, help: '', action: 'reload' }];
   if (connection !== 'connected' || health === null) return [{ ...alert, help: '', action: null }];
-  return [{ ...alert, help: formatAdvice(translator, health), action: 'shop' }];
+  const action = health.waitingFor === null ? 'shop' : 'recover';
+  return [{ ...alert, help: formatAdvice(translator, health), action }];
 }
 
 function formatAdvice(translator: Translator, health: Health): string {

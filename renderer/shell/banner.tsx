@@ -6,10 +6,13 @@ import { ToneIcon } from '../components/tone-icon.tsx';
 import { useFreshness } from '../store/replica/freshness-store.ts';
 import { useTranslator } from '../store/preferences/language-store.ts';
 import { useReplica } from '../store/replica/replica-store.ts';
-import { selectAlerts } from './banner-selectors.ts';
+import { selectAlerts, selectControlOff } from './banner-selectors.ts';
 import type { BannerAlert } from './banner-selectors.ts';
 import { ReloadButton } from './reload-button.tsx';
 import { useScreen } from './route.ts';
+import { isOverLan } from '../lib/browser.ts';
+import { useAllows } from '../store/access/auth-store.ts';
+import { type OpenDialog, openDialog } from '../store/ui-store.ts';
 
 /** Shows ongoing shop-wide problems and the age of the displayed data on every screen. */
 export function Banner() {
@@ -17,8 +20,9 @@ export function Banner() {
   const health = useReplica((replica) => replica.health);
   const connection = useReplica((replica) => replica.connection);
   const loaded = useReplica(({ index }) => index !== null);
+  const isControlOff = useReplica(selectControlOff);
   // Until the records load, the loading screen shows the problem instead.
-  const alerts = loaded ? selectAlerts(translator, health, connection) : [];
+  const alerts = loaded ? selectAlerts(translator, health, connection, isControlOff) : [];
   const [worst] = alerts;
   return (
     <>
@@ -67,16 +71,43 @@ function DataAge() {
 function BannerActions({ alerts }: Readonly<{ alerts: readonly BannerAlert[] }>) {
   const { t } = useTranslator();
   const screen = useScreen();
+  const allows = useAllows();
+  const mayRecover = allows('workstations.manage') && !isOverLan();
   const hasAction = (action: BannerAlert['action']) => alerts.some((item) => item.action === action);
   return (
     <>
       {hasAction('reload') && <ReloadButton />}
-      {hasAction('shop') && screen !== 'shop' && (
+      {(hasAction('shop') || hasAction('recover')) && screen !== 'shop' && (
         <a href="#/shop" className="button small">
           <MonitorCheck aria-hidden size={13} />
           {t('shell.banner.shop')}
         </a>
       )}
+      {hasAction('recover') &&
+        (mayRecover ? (
+          <DialogButton form="recovery.recover" label={t('recovery.open')} />
+        ) : (
+          <p>{t('recovery.askAdmin')}</p>
+        ))}
+      {hasAction('rejoin') && mayRecover && (
+        <>
+          <DialogButton form="recovery.rejoin" label={t('recovery.rejoin.open')} />
+          <DialogButton form="recovery.staySeparate" label={t('recovery.separate.open')} />
+        </>
+      )}
+      {hasAction('printerControl') && allows('settings.edit') && (
+        <DialogButton form="recovery.printerControl" label={t('recovery.control.open')} />
+      )}
     </>
+  );
+}
+
+type DialogButtonProps = Readonly<{ form: Extract<OpenDialog['form'], `recovery.${string}`>; label: string }>;
+
+function DialogButton({ form, label }: DialogButtonProps) {
+  return (
+    <button type="button" className="button small" onClick={() => openDialog({ form })}>
+      {label}
+    </button>
   );
 }

@@ -22,6 +22,9 @@ import { StartPrint } from '../features/jobs/forms/start-form.tsx';
 import { WeighSpools } from '../features/filament/forms/weigh-spools.tsx';
 import { DeleteFile, EditFile, QueueFile } from '../features/files/file-forms.tsx';
 import { DeclineJob } from '../features/jobs/approval.tsx';
+import { PrinterControlDialog } from '../features/recovery/printer-control-dialog.tsx';
+import { RecoverDialog } from '../features/recovery/recover-dialog.tsx';
+import { RejoinDialog, StaySeparateDialog } from '../features/recovery/rejoin.tsx';
 
 /** Dialogs that can open before any records have loaded. */
 const WITHOUT_RECORDS: ReadonlySet<OpenDialog['form']> = new Set(['operator.add', 'shop.enter']);
@@ -93,6 +96,14 @@ function Form({ dialog }: Readonly<{ dialog: OpenDialog }>) {
       return <AddWorkstation />;
     case 'shop.leave':
       return <LeaveShopDialog />;
+    case 'recovery.recover':
+      return <RecoverDialog />;
+    case 'recovery.rejoin':
+      return <RejoinDialog />;
+    case 'recovery.staySeparate':
+      return <StaySeparateDialog />;
+    case 'recovery.printerControl':
+      return <PrinterControlDialog />;
     case 'shop.enter':
       return <DiscardOnboardingDraft />;
     case 'member.rename':

@@ -13,6 +13,7 @@ export type OpenDialog =
   | Readonly<{ form: 'file.edit' | 'file.delete' | 'file.queue'; id: string; plateIndex?: number }>
   /** Forms that edit no record: operators, membership and onboarding (a page rather than a dialog). */
   | Readonly<{ form: 'operator.add' | 'shop.invite' | 'shop.leave' | 'shop.enter' }>
+  | Readonly<{ form: `recovery.${'recover' | 'rejoin' | 'staySeparate' | 'printerControl'}` }>
   | Readonly<{ form: 'spool.create'; filament?: string }>
   | Readonly<{ form: 'job.create'; printer?: string; spool?: string; fileId?: string; plateIndex?: number }>
   | Readonly<{

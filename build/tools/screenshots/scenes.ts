@@ -12,6 +12,7 @@ import { PARTS } from './scenes/parts.ts';
 import { TRANSIENT_STATES } from './scenes/transient-states.ts';
 import type { Scene } from './scenes/scene.ts';
 import { CROWDED, EMPTY, SCREENS } from './scenes/screens.ts';
+import { RECOVERY } from './scenes/recovery.ts';
 
 export const SCENES: readonly Scene[] = [
   ...SCREENS,
@@ -24,6 +25,7 @@ export const SCENES: readonly Scene[] = [
   ...DIALOGS,
   ...CONNECT,
   ...MEMBERSHIP,
+  ...RECOVERY,
   ...TRANSIENT_STATES,
   ...EMPTY,
   ...CROWDED,

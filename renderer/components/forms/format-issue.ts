@@ -101,6 +101,8 @@ function formatTooSmall(
   field: string,
   name: string,
 ): string {
+  if (origin === 'string' && minimum > 1)
+    return t('forms.issues.tooShort', { field, least: number(Number(minimum)) });
   if (origin === 'string') return t('forms.issues.empty', { field });
   if (isTimestamp(name)) return t('forms.issues.tooEarly', { field });
   if (name === 'priority') return t('forms.issues.priority', { field });

@@ -11,6 +11,7 @@ import { useReplica } from '../../store/replica/replica-store.ts';
 import { SettingsGroup, SettingsRow, Toggle } from '../settings/settings-controls.tsx';
 import { AccessForm } from './access-form.tsx';
 import { CreateToken } from './token-dialog.tsx';
+import { isOverLan } from '../../lib/browser.ts';
 
 const PortForm = z.object({ port: z.string().transform(Number).pipe(LanChange.shape.port.unwrap()) });
 
@@ -41,7 +42,7 @@ export function TabletSettings() {
     return answer;
   };
   // Over the LAN, a change would cut off this page.
-  const fixed = overridden ? 'overridden' : location.protocol === 'https:' ? 'remote' : null;
+  const fixed = overridden ? 'overridden' : isOverLan() ? 'remote' : null;
   return (
     <SettingsGroup title={t('account.tablets.title')} description={t('account.tablets.description')}>
       <Toggle

@@ -1,4 +1,4 @@
-import { CircleAlert, KeyRound, LogIn, Plus } from 'lucide-react';
+import { ArchiveRestore, CircleAlert, KeyRound, LogIn, Plus } from 'lucide-react';
 import { useCallback, useRef, useState } from 'react';
 import type { MembershipAction, UnjoinedState } from '../../../shared/contract/membership.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
@@ -10,6 +10,7 @@ import { extractInvitation } from './extract-invitation.ts';
 import { DiscoveredShops } from './discovered-shops.tsx';
 import { InlineForm } from './inline-form.tsx';
 import type { OnboardingValues } from './use-onboarding-draft.ts';
+import { RestoreDialog } from '../backups/restore-dialog.tsx';
 
 type JoinOptionsProps = Readonly<{
   unjoined: UnjoinedState;
@@ -18,7 +19,7 @@ type JoinOptionsProps = Readonly<{
   onChange: (values: Partial<OnboardingValues>) => void;
 }>;
 
-/** The options for joining or creating a shop. Each requires an explicit user action. */
+/** The options for joining, creating or restoring a shop. Each requires an explicit user action. */
 export function JoinOptions({ unjoined, membershipAction, values, onChange }: JoinOptionsProps) {
   const translator = useTranslator();
   const { t } = translator;
@@ -26,10 +27,15 @@ export function JoinOptions({ unjoined, membershipAction, values, onChange }: Jo
   const others = useRef<HTMLElement>(null);
   const nameField = useRef<HTMLInputElement>(null);
   const [linkResult, setLinkResult] = useState<'invitation' | 'nothing' | null>(null);
+  const [isRestoring, setRestoring] = useState(false);
   const name = values.name ?? unjoined.name;
   const checked = checkName(translator, 'name', name);
   const runCommand = (action: (name: string) => MembershipAction) => {
     if (checked.ok) void manage(action(checked.value));
+    else nameField.current?.focus();
+  };
+  const openRestore = () => {
+    if (checked.ok) setRestoring(true);
     else nameField.current?.focus();
   };
   const handleJoinLink = useCallback(
@@ -136,6 +142,16 @@ export function JoinOptions({ unjoined, membershipAction, values, onChange }: Jo
           send={(address) => runCommand((chosen) => ({ action: 'joinAt', name: chosen, address }))}
         />
       </section>
+      <section aria-label={t('backups.restore.section')}>
+        <h2 className="section-title">{t('backups.restore.section')}</h2>
+        <button type="button" className="button" onClick={openRestore}>
+          <ArchiveRestore aria-hidden size={15} />
+          {t('backups.restore.open')}
+        </button>
+      </section>
+      {isRestoring && checked.ok && (
+        <RestoreDialog name={checked.value} onClose={() => setRestoring(false)} />
+      )}
     </>
   );
 }

@@ -11,6 +11,7 @@ import { OnboardingHeader } from './onboarding-header.tsx';
 import { useOnboardingDraft } from './use-onboarding-draft.ts';
 import { JoinProgress } from './join-progress.tsx';
 import { JoinOptions } from './join-options.tsx';
+import { KeptRecordsNotice } from '../recovery/rejoin.tsx';
 
 type OnboardingPageProps = Readonly<{ unjoined: UnjoinedState }>;
 
@@ -45,6 +46,7 @@ export function OnboardingPage({ unjoined }: OnboardingPageProps) {
           </p>
         ))}
       <Content unjoined={unjoined} />
+      <KeptRecordsNotice />
     </main>
   );
 }

@@ -19,6 +19,7 @@ import { DataSection } from './data-section.tsx';
 import { useLagHistory } from './metrics/use-lag-history.ts';
 import { WorkstationCard } from './workstation-card.tsx';
 import { Allowed } from '../../components/allowed.tsx';
+import { BackupsSection } from '../backups/backups-section.tsx';
 
 /** Number of recent membership changes shown. */
 const MAX_REASONS = 5;
@@ -109,6 +110,9 @@ export function ShopScreen() {
           </ul>
         </section>
       )}
+      <Allowed needs="backups.manage">
+        <BackupsSection />
+      </Allowed>
       <Allowed needs="data.export">
         <DataSection />
       </Allowed>

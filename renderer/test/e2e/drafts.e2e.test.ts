@@ -124,7 +124,13 @@ async function fileCard(page: Page): Promise<Locator> {
 
 /** Confirmations and the import dialog have no text input. */
 type FormsWithoutInput =
-  'import' | 'printer.disconnect' | `${string}.retire` | 'file.delete' | 'member.remove' | 'shop.leave';
+  | 'import'
+  | 'printer.disconnect'
+  | `${string}.retire`
+  | 'file.delete'
+  | 'member.remove'
+  | 'shop.leave'
+  | `recovery.${string}`;
 /** The onboarding page, which the first-run tests cover. */
 type OnboardingForm = 'shop.enter';
 /** It contains a key, so it has no draft. */

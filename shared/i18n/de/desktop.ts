@@ -36,7 +36,7 @@ export const desktop: Translation<typeof english> = {
     title: 'PrintRaft wurde angehalten',
     safe: 'Die gespeicherten Daten liegen sicher auf diesem Computer und den anderen Arbeitsplätzen.',
     onlyOne:
-      'Ist dies der einzige Arbeitsplatz der Werkstatt, hat niemand sonst ihre Daten: dann stattdessen den Datenordner aus einer Sicherung zurückholen und noch einmal versuchen.',
+      'Ist dies der einzige Arbeitsplatz der Werkstatt, hat niemand sonst ihre Daten: dann neu anfangen und aus einer Sicherung wiederherstellen.',
     again: 'Noch einmal versuchen',
     startOver: 'Neu anfangen',
     quit: 'Beenden',

@@ -38,6 +38,7 @@ export const forms: Translation<typeof english> = {
     printerAddress: 'Eine IP-Adresse oder einen Hostnamen eingeben, etwa 192.168.1.50.',
     cameraAddress: 'Eine Adresse mit http:// oder https:// und ohne Passwort eingeben.',
     addressInUse: 'Ein anderer Drucker verwendet diese Adresse bereits.',
+    tooShort: '{{field}} muss mindestens {{least}} Zeichen haben.',
     mismatch: 'Die beiden Eingaben stimmen nicht überein.',
     wrong: '{{field}} ist ungültig.',
     empty: '{{field}} darf nicht leer sein.',

@@ -99,6 +99,7 @@ export const health: Translation<typeof english> = {
       'Den Sicherungsordner prüfen oder einen anderen wählen. PrintRaft versucht es später erneut.',
     folderGone:
       'Der Datenordner dieses Arbeitsplatzes wurde gelöscht oder verschoben: er kann nicht wieder mit seinen Daten starten.',
-    folderGoneHelp: 'Den Ordner zurücklegen oder alles exportieren, bevor PrintRaft hier beendet wird.',
+    folderGoneHelp:
+      'Den Ordner zurücklegen oder eine Sicherung speichern, bevor PrintRaft hier beendet wird.',
   },
 };

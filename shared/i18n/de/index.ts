@@ -3,6 +3,7 @@ import { account } from './account.ts';
 import { actions } from './actions.ts';
 import { activity } from './activity.ts';
 import { authErrors } from './auth-errors.ts';
+import { backups } from './backups.ts';
 import { desktop } from './desktop.ts';
 import { fields } from './fields.ts';
 import { filament } from './filament.ts';
@@ -24,6 +25,7 @@ import { connect } from './connect.ts';
 import { components } from './components.ts';
 import { parts } from './parts.ts';
 import { printers } from './printers.ts';
+import { recovery } from './recovery.ts';
 import { refusals } from './refusals.ts';
 import { settings } from './settings.ts';
 import { shell } from './shell.ts';
@@ -36,6 +38,7 @@ export const de = {
   actions,
   activity,
   authErrors,
+  backups,
   desktop,
   fields,
   filament,
@@ -57,6 +60,7 @@ export const de = {
   connect,
   parts,
   printers,
+  recovery,
   refusals,
   settings,
   shell,

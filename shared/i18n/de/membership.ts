@@ -55,7 +55,7 @@ export const membership = {
   gettingIn: 'Warten auf den Beitritt zu {{shop}}. {{why}}',
   ended: {
     removed: 'Dieser Arbeitsplatz wurde aus der Werkstatt entfernt.',
-    copy: 'Die Daten dieses Computers sind eine Kopie der eines anderen Arbeitsplatzes, der seither gelaufen ist. Zwei Computer dürfen nicht ein Arbeitsplatz sein: hier neu anfangen und der Werkstatt als neuer beitreten. Wenn die anderen ohne diesen nur lesen, dort alles exportieren, eine neue Werkstatt gründen und es importieren.',
+    copy: 'Die Daten dieses Computers sind eine Kopie der eines anderen Arbeitsplatzes, der seither gelaufen ist. Zwei Computer dürfen nicht ein Arbeitsplatz sein: hier neu anfangen und der Werkstatt als neuer beitreten. Wenn die anderen ohne diesen nur lesen, zuerst dort die Werkstatt wiederherstellen.',
   },
   joining: {
     wrong: 'Die Werkstatt hat die Einladung als ungültig abgelehnt.',

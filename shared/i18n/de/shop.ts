@@ -151,7 +151,7 @@ export const shop: Translation<typeof english> = {
   records: {
     title: 'Daten',
     explained:
-      'Alles, was die Werkstatt aufbewahrt, auch ihr Verlauf, als eine eigene Datei: als Sicherung oder zum Wechseln. Einzelne Tabellen werden auf ihren Seiten exportiert. Der Import nimmt Tabellen, Exporte aus Spoolman, die Dateien des alten Systems und diese ohne ihren Verlauf.',
+      'Alles, was die Werkstatt aufbewahrt, auch ihr Verlauf, als eine eigene Datei für andere Programme. Ein Export ist keine Sicherung. Einzelne Tabellen werden auf ihren Seiten exportiert. Der Import nimmt Tabellen, Exporte aus Spoolman, die Dateien des alten Systems und diese ohne ihren Verlauf.',
     everything: 'Alles exportieren (JSON)',
   },
   samples: {

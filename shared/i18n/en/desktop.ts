@@ -33,7 +33,7 @@ export const desktop = {
     title: 'PrintRaft has stopped',
     safe: 'Your saved data is safe on this computer and on the other workstations.',
     onlyOne:
-      'If this is the shop’s only workstation, there is no other copy of the data. Restore the data folder from a backup instead, then try again.',
+      'If this is the shop’s only workstation, there is no other copy of the data. Start over, then restore from a backup.',
     again: 'Try again',
     startOver: 'Start over',
     quit: 'Quit',

@@ -39,6 +39,7 @@ export const forms = {
     printerAddress: 'Enter an IP address or host name, such as 192.168.1.50.',
     cameraAddress: 'Enter an http:// or https:// address without a password.',
     addressInUse: 'Another printer already uses this address.',
+    tooShort: '{{field}} must have at least {{least}} characters.',
     mismatch: 'The two entries do not match.',
     wrong: '{{field}} is not valid.',
     empty: '{{field}} must not be empty.',

@@ -93,6 +93,6 @@ export const health = {
     backupFailedHelp: 'Check the backup folder, or choose another one. PrintRaft will try again.',
     folderGone:
       'This workstation’s data folder was moved or deleted. Its data will be missing after a restart.',
-    folderGoneHelp: 'Restore the folder, or export everything before you quit PrintRaft.',
+    folderGoneHelp: 'Restore the folder, or save a backup before you quit PrintRaft.',
   },
 } as const;

@@ -56,7 +56,7 @@ export const membership = {
   gettingIn: 'Waiting to join {{shop}}. {{why}}',
   ended: {
     removed: 'This workstation was removed from the shop.',
-    copy: "This computer's data was copied from another workstation, which has run since then. Two computers cannot share one identity. Start over and rejoin the shop as a new workstation. If the others are read-only without this one, export everything from one of them and import it into a new shop.",
+    copy: "This computer's data was copied from another workstation, which has run since then. Two computers cannot share one identity. Start over and rejoin the shop as a new workstation. If the others are read-only without this one, recover the shop on one of them first.",
   },
   /** Reasons for refusing a join. */
   joining: {

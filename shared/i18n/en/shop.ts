@@ -149,7 +149,7 @@ export const shop = {
   records: {
     title: 'Data',
     explained:
-      'Export all shop data and history as one file, for backup or to move to another tool. To export a single list, use its page. You can import CSV files, Spoolman exports, legacy state files and full exports (without history).',
+      'Export all shop data and history as one file, to use in another tool. An export is not a backup. To export a single list, use its page. You can import CSV files, Spoolman exports, legacy state files and full exports (without history).',
     everything: 'Export everything (JSON)',
   },
   samples: {

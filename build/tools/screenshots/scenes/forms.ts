@@ -6,6 +6,7 @@ import { FILE_FORMS } from './files.ts';
 import { menu, press, type Scene } from './scene.ts';
 import { selectSpools } from './selected.ts';
 import { DECLINE_JOB } from './access.ts';
+import { RECOVERY_FORMS } from './recovery.ts';
 
 /** Scoped to the screen's actions, because each filament has a button with the same name. */
 export const addSpool = ({ page, translate }: PageDriver) =>
@@ -23,6 +24,7 @@ const withSelected = (name: string) => async (driver: PageDriver) => {
 export const FORMS: Readonly<Record<OpenDialog['form'], Scene>> = {
   ...CONNECT_FORMS,
   ...FILE_FORMS,
+  ...RECOVERY_FORMS,
   'job.decline': DECLINE_JOB,
   'printer.create': {
     name: 'dialog-add-printer',

@@ -1,0 +1,40 @@
+import type { BackupSummary as Summary } from '../../../shared/contract/backups.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+
+type SummaryProps = Readonly<{ backup: Summary }>;
+
+/** What a backup contains and what it lacks. */
+export function BackupSummary({ backup }: SummaryProps) {
+  const { t, dateAndTime, number } = useTranslator();
+  return (
+    <div className="modal-text">
+      <dl className="settings-facts card">
+        <dt>{t('backups.summary.shop')}</dt>
+        <dd>{backup.shop}</dd>
+        <dt>{t('backups.summary.created')}</dt>
+        <dd>{dateAndTime(backup.createdAt)}</dd>
+        <dt>{t('shell.screens.jobs')}</dt>
+        <dd>{number(backup.jobs)}</dd>
+        <dt>{t('shell.screens.files')}</dt>
+        <dd>{number(backup.files)}</dd>
+      </dl>
+      <MissingFiles backup={backup} />
+      {backup.secrets !== 'none' && <p>{t(`backups.summary.${backup.secrets}`)}</p>}
+    </div>
+  );
+}
+
+export function MissingFiles({ backup: { missingFiles } }: SummaryProps) {
+  const { t } = useTranslator();
+  if (missingFiles.length === 0) return null;
+  return (
+    <details className="backup-missing">
+      <summary>{t('backups.summary.missing', { count: missingFiles.length })}</summary>
+      <ul translate="no">
+        {missingFiles.map(({ id, name }) => (
+          <li key={id}>{name}</li>
+        ))}
+      </ul>
+    </details>
+  );
+}

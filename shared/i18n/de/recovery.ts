@@ -1,0 +1,65 @@
+import type { Translation } from '../language.ts';
+import type { recovery as english } from '../en/recovery.ts';
+
+export const recovery: Translation<typeof english> = {
+  open: 'Werkstatt wiederherstellen…',
+  askAdmin:
+    'Ist ein Computer dauerhaft ausgefallen, kann ein Admin die Werkstatt an einem Arbeitsplatz wiederherstellen.',
+  title: 'Werkstatt wiederherstellen',
+  looking: 'Die anderen Arbeitsplätze werden gesucht…',
+  tryFirst: 'Zuerst versuchen, {{names}} einzuschalten',
+  tryFirstHelp:
+    'Dort PrintRaft starten und das Netzwerk prüfen. Sobald genug Arbeitsplätze zurück sind, läuft die Werkstatt von selbst weiter, und nichts geht verloren.',
+  ifGone_one: 'Bei dauerhaftem Ausfall ohne diesen Computer weitermachen',
+  ifGone_other: 'Bei dauerhaftem Ausfall ohne diese Computer weitermachen',
+  kept: 'Alle Daten, der Verlauf und die Dateien auf {{names}} bleiben erhalten.',
+  missingSince: 'Änderungen seit {{moment}} können fehlen.',
+  missingUnknown: 'Neuere Änderungen können fehlen. Der Zeitpunkt des letzten Abgleichs ist unbekannt.',
+  missingFiles_one: 'Eine Datei liegt auf keinem verbleibenden Arbeitsplatz. Zum Drucken erneut hinzufügen.',
+  missingFiles_other:
+    '{{count}} Dateien liegen auf keinem verbleibenden Arbeitsplatz. Zum Drucken erneut hinzufügen.',
+  controlOff:
+    'Laufende Drucke gehen weiter. Die Druckersteuerung bleibt aus, bis sie wieder eingeschaltet wird.',
+  final:
+    'Nur an einem Arbeitsplatz ausführen. Das lässt sich nicht rückgängig machen, aber ein zurückkehrender Computer kann erneut beitreten.',
+  wait: 'Weiter warten',
+  submit: 'Jetzt wiederherstellen',
+  done: {
+    title: 'Werkstatt wiederhergestellt',
+    description: 'Änderungen lassen sich wieder speichern.',
+    others: 'Die Verbindung zu {{names}} wird automatisch hergestellt.',
+    next: 'Prüfen, ob die Aufträge zum Stand der Drucker passen. Dann für jeden ausgefallenen Arbeitsplatz einen neuen hinzufügen.',
+    close: 'Fertig',
+  },
+  rejoin: {
+    open: 'Prüfen und erneut beitreten…',
+    title: 'Der Werkstatt erneut beitreten',
+    review: 'Zuerst die letzten Änderungen hier prüfen',
+    reviewHelp:
+      'Änderungen, die nur dieser Arbeitsplatz hat, werden nicht übernommen. Seine Aktivität mit der wiederhergestellten Werkstatt vergleichen und Fehlendes dort nachtragen.',
+    showActivity: 'Aktivität anzeigen',
+    exportActivity: 'Aktivität exportieren (CSV)',
+    then: 'Dann erneut beitreten',
+    thenHelp:
+      'Die Daten dieses Arbeitsplatzes kommen in einen Ordner und bleiben dort lesbar. Ein Admin der wiederhergestellten Werkstatt vergleicht dann einen sechsstelligen Code und bestätigt den Beitritt.',
+    submit: 'Archivieren und beitreten',
+    keptTitle: 'Bisherige Daten',
+    kept: 'Die bisherigen Daten dieses Arbeitsplatzes stehen in records.json in diesem Ordner:',
+  },
+  separate: {
+    open: 'Getrennt bleiben…',
+    title: 'Diese Werkstatt getrennt weiterführen?',
+    description:
+      'Die Warnung verschwindet an diesem Arbeitsplatz. Die beiden Werkstätten tauschen nie Änderungen aus. Nur eine von ihnen darf die Drucker steuern.',
+    submit: 'Getrennt bleiben',
+  },
+  control: {
+    off: 'Die Druckersteuerung ist aus.',
+    help: 'Verbundene Drucker werden nur überwacht, bis ein Admin sie einschaltet.',
+    open: 'Druckersteuerung einschalten…',
+    title: 'Druckersteuerung einschalten?',
+    description:
+      'Nach einer Wiederherstellung darf kein Computer mehr die alte Werkstatt betreiben, sonst könnten beide Drucke starten. Außerdem prüfen, ob Auftrag und Druckplatte jedes Druckers zur Anzeige in PrintRaft passen.',
+    submit: 'Einschalten',
+  },
+};
