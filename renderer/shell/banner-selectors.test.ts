@@ -29,9 +29,24 @@ describe('selectAlerts', () => {
         tone: 'bad',
         sentence: 'Read-only: waiting for Workshop or Laser-PC.',
         help: 'Turn on Workshop or Laser-PC or check the network.',
-        action: 'shop',
+        action: 'recover',
       },
     ]);
+  });
+
+  it.each([readOnly, aHealth()])(
+    'offers only to rejoin a shop recovered elsewhere, while $mode',
+    (health) => {
+      const findings: HealthWarning[] = [{ code: 'recoveredElsewhere', name: 'Workshop', at: 0 }];
+      expect(selectAlerts(ENGLISH, { ...health, findings }, 'connected', true)).toMatchObject([
+        { action: 'rejoin' },
+      ]);
+    },
+  );
+
+  it('offers printer control only in a writable shop', () => {
+    expect(selectAlerts(ENGLISH, aHealth(), 'connected', true)).toMatchObject([{ action: 'printerControl' }]);
+    expect(selectAlerts(ENGLISH, readOnly, 'connected', true)).toMatchObject([{ action: 'recover' }]);
   });
 
   it('asks the user to wait if no action is needed', () => {
@@ -64,7 +79,7 @@ describe('selectAlerts', () => {
     const health = aHealth({ findings: [...WARNINGS, { code: 'folderGone' }] });
     const [first] = selectAlerts(ENGLISH, health, 'connected');
     expect(first).toMatchObject({ key: 'folderGone', tone: 'bad' });
-    expect(first?.help).toContain('export everything');
+    expect(first?.help).toContain('save a backup');
   });
 
   it('reports once, with advice, that the other workstations lost changes', () => {

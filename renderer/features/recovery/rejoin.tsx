@@ -1,25 +1,26 @@
 /** What a workstation offers once it learns that the shop was recovered without it. */
 import { Archive } from 'lucide-react';
 import { create } from 'zustand';
-import { persist } from 'zustand/middleware';
+import { createJSONStorage, persist } from 'zustand/middleware';
 import { BusyButton } from '../../components/busy-button.tsx';
 import { FormError } from '../../components/forms/form-error.tsx';
 import { Modal } from '../../components/modal.tsx';
 import { useMembershipAction } from '../../store/membership/membership-context.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { closeDialog } from '../../store/ui-store.ts';
-import { useExport } from '../imports/import-export-menu.tsx';
 import { ActionDialog } from '../shop/members/action-dialog.tsx';
 
 /** Persisted, because joining a shop with people reloads the page. */
 const useKeptRecords = create<Readonly<{ folder: string | null }>>()(
-  persist((): { folder: string | null } => ({ folder: null }), { name: 'printraft.keptRecords' }),
+  persist((): { folder: string | null } => ({ folder: null }), {
+    name: 'printraft.keptRecords',
+    storage: createJSONStorage(() => sessionStorage),
+  }),
 );
 
 export function RejoinDialog() {
   const { t } = useTranslator();
   const { busy, errorMessage, manage } = useMembershipAction();
-  const save = useExport();
   // Leaving the old shop closes the dialog.
   const rejoin = async () => {
     const result = await manage({ action: 'rejoin' });
@@ -34,9 +35,6 @@ export function RejoinDialog() {
           <a href="#/activity" className="button" onClick={closeDialog}>
             {t('recovery.rejoin.showActivity')}
           </a>
-          <button type="button" className="button" onClick={() => save('activity')}>
-            {t('recovery.rejoin.exportActivity')}
-          </button>
         </div>
         <h3>{t('recovery.rejoin.then')}</h3>
         <p>{t('recovery.rejoin.thenHelp')}</p>

@@ -19,9 +19,12 @@ export type WorkstationPage = Page & Readonly<{ number: number; link: string }>;
 export type OnboardingFixture = Readonly<{
   ui: () => UiDriver;
   /** Starts an unjoined workstation for the current test and opens its UI. */
-  joiner: () => Promise<WorkstationPage>;
+  joiner: (name?: string) => Promise<WorkstationPage>;
   /** Starts a workstation that creates the shop Northside, and opens its UI. */
   member: () => Promise<WorkstationPage>;
+  processOf: (page: WorkstationPage) => RunningProcess;
+  /** Starts a killed workstation again. */
+  restart: (page: WorkstationPage) => Promise<void>;
   /**
    * Closes the window and reopens it. The desktop app is restarted, because closing its window only hides it.
    */
@@ -72,16 +75,21 @@ export function setupOnboarding(): OnboardingFixture {
     await waitUntilReady(workstation.process);
     return Object.assign(await ui.open(number, {}, heading), { number, link });
   };
+  const restart = async ({ number }: Pick<WorkstationPage, 'number'>) => {
+    const workstation = getWorkstation(number);
+    workstation.process = run(workstation.args);
+    await waitUntilReady(workstation.process);
+  };
   return {
     ui: () => ui,
-    joiner: () => launch('Join your shop', '--name', 'CNC-PC'),
+    processOf: ({ number }) => getWorkstation(number).process,
+    restart,
+    joiner: (name = 'CNC-PC') => launch('Join your shop', '--name', name),
     member: () => launch('Printers', '--found', 'Northside', '--name', 'Office'),
     async closeAndReopen(number, page) {
       if (isDesktop) {
-        const workstation = getWorkstation(number);
-        await workstation.process.kill('SIGTERM');
-        workstation.process = run(workstation.args);
-        await waitUntilReady(workstation.process);
+        await getWorkstation(number).process.kill('SIGTERM');
+        await restart({ number });
       }
       return ui.reopen(number, page);
     },

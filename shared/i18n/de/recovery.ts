@@ -38,7 +38,6 @@ export const recovery: Translation<typeof english> = {
     reviewHelp:
       'Änderungen, die nur dieser Arbeitsplatz hat, werden nicht übernommen. Seine Aktivität mit der wiederhergestellten Werkstatt vergleichen und Fehlendes dort nachtragen.',
     showActivity: 'Aktivität anzeigen',
-    exportActivity: 'Aktivität exportieren (CSV)',
     then: 'Dann erneut beitreten',
     thenHelp:
       'Die Daten dieses Arbeitsplatzes kommen in einen Ordner und bleiben dort lesbar. Ein Admin der wiederhergestellten Werkstatt vergleicht dann einen sechsstelligen Code und bestätigt den Beitritt.',

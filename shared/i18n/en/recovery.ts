@@ -33,7 +33,6 @@ export const recovery = {
     reviewHelp:
       'Changes that only this workstation has are not merged. Compare its activity with the recovered shop’s, and enter anything that is missing there.',
     showActivity: 'Show activity',
-    exportActivity: 'Export activity (CSV)',
     then: 'Then rejoin',
     thenHelp:
       'This workstation’s records move to a folder, where you can still read them. An admin in the recovered shop then compares a six-digit code and approves it.',
