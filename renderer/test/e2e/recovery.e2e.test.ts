@@ -224,10 +224,8 @@ describe('a shop of two', () => {
     const workshop = await addWorkstation(office, 'Workshop');
     await addPrinter(workshop, 'BEFORE', { connected: true });
     await kill(office);
-    const killedAt = performance.now(); // MEASURE
     const interactions = await countInteractions(workshop);
     await recover(workshop, 'First, try turning on Office');
-    console.log('RECOVERED', performance.now() - killedAt); // MEASURE
     expect(await interactions()).toEqual({ clicks: 3, fields: 0 });
     await turnOnControl(workshop);
     await addPrinter(workshop, 'NEW');

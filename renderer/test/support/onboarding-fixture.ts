@@ -12,6 +12,7 @@ import type { RunningProcess } from '../../../electron/test/support/running-proc
 import { createDesktopDriver } from './desktop-driver.ts';
 import { createBrowserDriver } from './browser-driver.ts';
 import type { UiDriver } from './ui-driver.ts';
+import { INSPECT_FLAG } from '../../../electron/desktop/testing/main-process.ts';
 
 /** A page, with its workstation's number and peer address. */
 export type WorkstationPage = Page & Readonly<{ number: number; link: string }>;
@@ -55,7 +56,8 @@ export function setupOnboarding(): OnboardingFixture {
   });
   afterAll(() => ui.close());
 
-  const run = (args: readonly string[]) => (isDesktop ? runApp({ args }) : runEntry('headless', { args }));
+  const run = (args: readonly string[]) =>
+    isDesktop ? runApp({ args: [INSPECT_FLAG, ...args] }) : runEntry('headless', { args });
   const waitUntilReady = (process: RunningProcess) =>
     process instanceof RunningApp ? process.ready() : process.waitForOutput(/ · http:\/\//);
 
