@@ -21,7 +21,9 @@ type Member = ClusterFile['members'][number];
 type Started = Readonly<{ number: number; url: string; child: ChildProcess }>;
 
 const stop = new AbortController();
-const stopped = once(stop.signal, 'abort');
+const exits: Promise<unknown>[] = [];
+/** Resolves after Ctrl-C, once the workstations have exited. */
+const stopped = once(stop.signal, 'abort').then(() => Promise.all(exits));
 const isStopping = () => stop.signal.aborted;
 
 const print = (text: string) => process.stdout.write(`${text}\n`);
@@ -65,7 +67,7 @@ async function main(): Promise<void> {
 
 const tour = ({ printSeconds }: DemoOptions) => `
 The printers are simulated, and print any file in ${printSeconds} seconds. To try failover in mid-print:
-  1. Drop ${resolve('electron/demo/samples/sensor-case.gcode')} on the page and add the job.
+  1. Drop ${resolve('electron/demo/samples/sensor-case.gcode')} on the page.
   2. Press Start on Voron-24.
   3. In another terminal, crash the workstation that controls it: npm run demo -- --kill Voron-24
   4. Watch the print finish on another workstation.
@@ -181,6 +183,7 @@ function start(shop: DemoShop, number: number, { http, link }: Member): Started 
   child.once('exit', (code, signal) =>
     print(`Workstation ${number} exited (${signal ?? `code ${String(code)}`}).`),
   );
+  exits.push(once(child, 'exit'));
   return { number, url: `http://${formatAddress(http)}`, child };
 }
 

@@ -30,7 +30,7 @@ type Screenshot = Readonly<{
 const WIDE = { width: 1440, height: 900 };
 const PHONE = { width: 390, height: 844 };
 const SCREENSHOTS: readonly Screenshot[] = [
-  { scene: { name: 'printers', stage: 'day', screen: 'printers' }, size: { ...WIDE, height: 1040 } },
+  { scene: { name: 'printers', stage: 'day', screen: 'printers' }, size: { ...WIDE, height: 1260 } },
   { scene: { name: 'files', stage: 'day', screen: 'files' } },
   { scene: { name: 'jobs-dark', stage: 'day', screen: 'jobs' }, theme: 'dark' },
   { scene: { name: 'board-german', stage: 'day', screen: 'jobs', act: press('Board') }, language: 'de' },
@@ -68,6 +68,8 @@ export async function captureForDocs(browser: Browser, directory: string): Promi
     const target = asOwner(shop.urls[0] ?? '');
     await connectPrinters(target, printers);
     await startOpeningPrints(target, printers);
+    // The opening prints begin part-way through.
+    await shop.advanceClocks(5 * 60_000);
     for (const shot of SCREENSHOTS) await capture(shot);
     const page = await openPage(browser, { ...READ_ONLY, size: SMALL });
     saved.push(await captureJoin(page, shop, join(directory, 'joining.png')));
@@ -108,6 +110,12 @@ async function captureJoin(page: Page, shop: ShopWithHistory, path: string): Pro
 
 async function save(page: Page, path: string): Promise<string> {
   await page.waitForTimeout(SETTLE_MS);
+  // Only the cameras on screen load a picture.
+  await page.waitForFunction(() =>
+    [...document.querySelectorAll('.camera:not(:has(img))')].every(
+      (camera) => camera.getBoundingClientRect().top >= innerHeight,
+    ),
+  );
   await page.screenshot({ path });
   await page.context().close();
   return `${path}: ${Math.ceil((await stat(path)).size / 1000)} kB`;

@@ -11,6 +11,7 @@ export const connect = {
   found_other: 'Found {{count}} new printers on your network:',
   enterAddress: 'Enter an address',
   back: 'Back to the list',
+  search: 'Search the network',
   kind: 'Connection type',
   kinds: {
     moonraker: 'Klipper (Moonraker)',
@@ -33,7 +34,7 @@ export const connect = {
   serial: 'Serial number',
   automatic: 'Read from the printer',
   cameraUrl: 'Camera address',
-  cameraHelp: 'The http:// or https:// address of a JPEG snapshot or an MJPEG stream.',
+  cameraHelp: 'The http:// or https:// address of a JPEG picture or an MJPEG stream.',
   retrust: 'I replaced or reset this printer. Trust the device at this address.',
   test: 'Test connection',
   works: 'The connection works.',

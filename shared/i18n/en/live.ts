@@ -1,13 +1,5 @@
 /** The live status and controls of connected printers. */
 export const live = {
-  states: {
-    offline: 'Offline',
-    idle: 'Idle',
-    busy: 'Busy',
-    printing: 'Printing',
-    paused: 'Paused',
-    error: 'Error',
-  },
   problems: {
     unreachable: 'The printer cannot be reached. Check its power, network and address.',
     timeout: 'The printer did not answer in time.',
@@ -60,6 +52,8 @@ export const live = {
   uploadTo: 'Upload to {{printer}}',
   sending: 'Sending the file',
   trays: 'Filament trays',
+  assigned_one: '1 spool assigned',
+  assigned_other: '{{count}} spools assigned',
   owner: 'Connected via {{workstation}}',
   connecting: 'Connecting via {{workstation}}…',
   stale: 'Last update {{moment}}',

@@ -4,10 +4,12 @@ import { OFFLINE_REPORT } from '../../../../shared/contract/printer-status.ts';
 import type { PageDriver } from '../page-driver.ts';
 import { stubRequests } from './intercept.ts';
 import { menu, type Scene } from './scene.ts';
+import { cameraPicture } from '../../../../electron/simulated-printers/camera.ts';
+import { SimulatedPrinter } from '../../../../electron/simulated-printers/printer.ts';
 
 const discover = {
   printers: [
-    { kind: 'bambu', url: 'mqtts://192.168.1.52', name: 'P1S by the window', serial: '01P00A412345678' },
+    { kind: 'bambu', url: 'mqtts://192.168.1.52', name: 'P1S-Nord', serial: '01P00A412345678' },
     { kind: 'moonraker', url: 'http://192.168.1.60:7125', name: 'Voron Trident', serial: null },
     { kind: 'octoprint', url: 'http://192.168.1.71', name: '', serial: null },
   ],
@@ -56,13 +58,26 @@ export const CONNECT_FORMS = {
 
 export const CONNECT: readonly Scene[] = [
   {
+    name: 'camera-stale',
+    stage: 'connected',
+    screen: 'printers/MK4S-1',
+    before(page) {
+      const base64 = Buffer.from(cameraPicture(new SimulatedPrinter({}, 0), '#ff6f1e')).toString('base64');
+      return stubRequests({ camera: { frame: { id: 'old', ageMs: 60_000, base64 } } })(page);
+    },
+    async act({ page, see }) {
+      await page.locator('.camera').scrollIntoViewIfNeeded();
+      await see('.camera-label');
+    },
+  },
+  {
     name: 'dialog-connect-new',
     stage: 'busy',
     screen: 'printers',
     before: stubRequests({ discover, testConnection: PASSED }),
     async act(driver) {
       await driver.press('Add printer');
-      await driver.dialog().getByText('P1S by the window').click();
+      await driver.dialog().getByText('P1S-Nord').click();
       await driver.field('Access code').fill('12345678');
       await runTest(driver);
     },
