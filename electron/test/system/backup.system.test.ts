@@ -61,7 +61,7 @@ const readBackup = (path: string) =>
 /** Parses JSON without what a new epoch resets. */
 const parseStable = (text: string): unknown =>
   JSON.parse(text, (key, value: unknown) =>
-    ['holders', 'owner', 'printerControl'].includes(key) ? undefined : value,
+    ['holders', 'owner', 'generation', 'printerControl'].includes(key) ? undefined : value,
   );
 
 it('restores the demo’s shop identically from a backup made while it is read-only', async () => {
@@ -74,7 +74,7 @@ it('restores the demo’s shop identically from a backup made while it is read-o
   expect((await sendAsOwner(url, 'POST', '/users', { ...ada, role: 'admin' })).status).toBe(201);
   const [first, second] = [join(shop.cwd, 'first.zip'), join(shop.cwd, 'second.zip')];
   // A backup fetches what this workstation lacks.
-  await rm(filesDir(join(shop.cwd, '.demo', '1')), { recursive: true });
+  await rm(filesDir(join(shop.cwd, '.demo', '1')), { recursive: true, maxRetries: 3 });
   await cli(url, 'backup', 'create', first);
   for (const number of [2, 3]) process.kill(await shop.pid(number), 'SIGKILL');
   await cli(url, 'backup', 'create', first, '--passphrase');
