@@ -183,7 +183,10 @@ export class Recovery {
   }
 
   async #decide(): Promise<Decision> {
-    const peers = await Promise.all([...this.#ports.connected()].map((peer) => this.survey.reportOf(peer)));
+    // A peer with a different history counts as lost, so that it exports its records when it rejoins.
+    const { connected, diverged } = this.#ports.replica.status();
+    const survivors = [...connected].filter((peer) => !diverged.includes(peer));
+    const peers = await Promise.all(survivors.map((peer) => this.survey.reportOf(peer)));
     const own = this.#report(false);
     return own === null ? { ok: false, code: 'stillLooking' } : decide(own, peers);
   }
@@ -220,7 +223,11 @@ export class Recovery {
       last: { term: core.lastTerm, index: core.lastIndex },
       configuration: core.configuration,
       connected: [...status.connected],
-      impaired: conditions.filter(([, { damaged, forked }]) => damaged || forked).map(([id]) => id),
+      impaired: [
+        ...conditions.filter(([, { damaged, forked }]) => damaged || forked).map(([id]) => id),
+        ...status.rolledBack,
+        ...status.diverged,
+      ],
       state,
       unsyncedMs: sync.syncedAt === null ? null : Math.max(0, Date.now() - sync.syncedAt),
     };

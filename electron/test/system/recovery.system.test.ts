@@ -1,5 +1,5 @@
 /** Recovery from a lost majority, with real processes. Those on loopback have no mDNS. */
-import { readdir, readFile, rm } from 'node:fs/promises';
+import { cp, readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { MembershipResponse } from '../../../shared/contract/membership-rest.ts';
@@ -110,6 +110,7 @@ it('continues without a dead founder, which is told when it returns and rejoins'
 
   founder = await start(office);
   expect(await told(founder.url)).toBe('recoveredElsewhere');
+  expect(await cli(office, 'status')).toContain('recovered on Bench');
   await addPrinterWithRetry(founder.url, 'stranded');
   expect(await notices(url)).toEqual([]);
   expect(await cli(office, 'recover', 'rejoin')).toContain('Your code is');
@@ -192,6 +193,26 @@ it('keeps an entry that the survivor never saw committed', async () => {
   expect(await addPrinter(shop.url(leader), 'uncommitted')).not.toBe(201);
   await recover(shop.url(leader));
   await hasPrinter(shop.url(leader), 'uncommitted');
+}, 180_000);
+
+it('recovers when the only other voter has been rolled back', async () => {
+  const shop = await createShop({ workstations: 3 });
+  onTestFinished(() => shop.stopAll());
+  const copy = await createTempDir();
+  await Promise.all([shop.start(1), shop.start(2)]);
+  await addPrinterWithRetry(shop.url(2), 'before');
+  await shop.kill(2, 'SIGTERM');
+  await cp(shop.directory(2), copy, { recursive: true });
+  await shop.start(2);
+  await addPrinterWithRetry(shop.url(2), 'forgotten');
+  await shop.killAll('SIGTERM');
+  await rm(shop.directory(2), { recursive: true });
+  await cp(copy, shop.directory(2), { recursive: true });
+
+  await Promise.all([shop.start(1), shop.start(2)]);
+  expect(await recover(shop.url(2))).toMatchObject({ source: 'Workstation 1', lost: ['Workstation 3'] });
+  await addPrinterWithRetry(shop.url(1), 'after');
+  await hasPrinter(shop.url(2), 'forgotten');
 }, 180_000);
 
 it.runIf(canCreateNetworks)(
