@@ -317,8 +317,6 @@ export class Replica {
       case 'shopKey':
         return on.shopKeyMessage?.(from, message.message);
       case 'digest':
-        // A digest mismatch would resync this node without exporting its records.
-        if (this.#components.guard.hasDiverged(from)) return;
         return this.#components.divergence.receive(from, message.checkpoints, message.all);
       case 'status':
         this.#components.exchange.receive(from, message);

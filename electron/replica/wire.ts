@@ -64,7 +64,11 @@ export function* splitIntoMessages(due: readonly ForwardedWrite[]): Generator<re
 /** Number of checkpoints sent to a newly connected peer. */
 export const MAX_CHECKPOINTS = 16;
 
-const Checkpoint = z.object({ index: z.int().positive(), digest: z.string().regex(/^[0-9a-f]{64}$/) });
+const Checkpoint = z.object({
+  index: z.int().positive(),
+  digest: z.string().regex(/^[0-9a-f]{64}$/),
+  tenure: z.exactOptional(z.string().max(100)),
+});
 
 const Wire = z.discriminatedUnion('type', [
   /** Asks the leader to open the sender's session. */

@@ -33,13 +33,13 @@ export function findFork(own: Lineage, other: Lineage): Fork | null {
   const [ours, theirs] = [since(own, from), since(other, from)];
   for (let n = 0; n < Math.max(ours.length, theirs.length); n++) {
     const [a, b] = [ours[n], theirs[n]];
-    if (nameOf(a) === nameOf(b)) continue;
+    if (tenureName(a) === tenureName(b)) continue;
     const [ourStart, theirStart] = [a?.index ?? Infinity, b?.index ?? Infinity];
     const ids = new Map(ours.map(({ term, id }) => [term, id]));
     return {
       index: Math.max(from, Math.min(ourStart, theirStart)),
       reusesTerm: theirs.some(({ term, id }) => (ids.get(term) ?? id) !== id),
-      winsTie: ourStart === theirStart ? nameOf(a) > nameOf(b) : ourStart > theirStart,
+      winsTie: ourStart === theirStart ? tenureName(a) > tenureName(b) : ourStart > theirStart,
     };
   }
   return null;
@@ -48,7 +48,9 @@ export function findFork(own: Lineage, other: Lineage): Fork | null {
 const since = (lineage: Lineage, from: Index): Lineage =>
   lineage.slice(lineage.findLastIndex(({ index }) => index <= from));
 
-const nameOf = (tenure: Tenure | undefined): string => (tenure ? `${tenure.term} ${tenure.id}` : '');
+/** Two logs are equal up to an index if its tenure has the same name in both. */
+export const tenureName = (tenure: Tenure | undefined): string =>
+  tenure ? `${tenure.term} ${tenure.id}` : '';
 
 export type Rivalry = Readonly<{
   own: Configuration;

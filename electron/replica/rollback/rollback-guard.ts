@@ -77,7 +77,7 @@ export class RollbackGuard {
 
   /** Connected peers that have committed a different history. */
   get diverged(): readonly NodeId[] {
-    return [...this.#peers.keys()].filter((id) => this.hasDiverged(id));
+    return [...this.#peers.keys()].filter((id) => this.#hasDiverged(id));
   }
 
   /** Nodes that are known to be rolled back and have not resynced, possibly including this one. */
@@ -89,7 +89,7 @@ export class RollbackGuard {
       : others;
   }
 
-  hasDiverged(id: NodeId): boolean {
+  #hasDiverged(id: NodeId): boolean {
     const peer = this.#peers.get(id);
     return peer?.history != null && this.#conflicts(peer, peer.history.commit);
   }
@@ -98,7 +98,7 @@ export class RollbackGuard {
   excludes(id: NodeId): boolean {
     const peer = this.#peers.get(id);
     const isDistrusted = peer?.forgotten != null || peer?.history?.distrusts === true;
-    return (isDistrusted && this.#options.view().leader === null) || this.hasDiverged(id);
+    return (isDistrusted && this.#options.view().leader === null) || this.#hasDiverged(id);
   }
 
   /** Follows the log. Call with the effects of each step before any of them is performed. */
@@ -142,7 +142,7 @@ export class RollbackGuard {
   /** Whether the core may see this message. */
   admits(from: NodeId, message: Message): boolean {
     const peer = this.#peers.get(from);
-    if (peer === undefined || this.hasDiverged(from)) return false;
+    if (peer === undefined || this.#hasDiverged(from)) return false;
     const isCampaign = message.type === 'vote' || message.type === 'preVote';
     const isGrant = 'granted' in message && message.granted;
     if (peer.forgotten !== null && (isCampaign || (isGrant && !this.#isInEveryQuorum()))) return false;
@@ -161,12 +161,12 @@ export class RollbackGuard {
     if (peer === undefined) return;
     peer.history = history;
     this.#compare(peer);
-    if (hasResynced(peer) && !this.hasDiverged(from)) {
+    if (hasResynced(peer) && !this.#hasDiverged(from)) {
       peer.forgotten = null;
       this.#options.boots.set(from, peer.boot);
     }
     if (history.asks) this.#send(from, peer, false);
-    if (history.leads !== null && peer.fork !== null && this.hasDiverged(from)) {
+    if (history.leads !== null && peer.fork !== null && this.#hasDiverged(from)) {
       const { id, configuration: own, leader } = this.#options.view();
       const sides = { own, other: history.leads, diverged: new Set(this.diverged) };
       if (mustYield({ ...sides, hasLeader: leader !== null, winsTie: peer.fork.winsTie }))
@@ -178,7 +178,7 @@ export class RollbackGuard {
   /** Call periodically. Exchanges histories with the peers whose state is unresolved. */
   poll(): void {
     this.#peers.forEach((peer, id) => {
-      if (peer.forgotten !== null || peer.history?.distrusts === true || this.hasDiverged(id))
+      if (peer.forgotten !== null || peer.history?.distrusts === true || this.#hasDiverged(id))
         this.#ask(id, peer);
     });
   }

@@ -116,7 +116,8 @@ export class LocalState {
     for (const change of changes) this.#batch.changes.push(change);
     for (const append of appends) this.#batch.appends.push(append);
     if (answer !== null) this.#on.outcome(answer.session, answer.seq, answer.outcome, entry.index);
-    if (this.#isCheckpoint(entry)) this.#on.checkpoint({ index: entry.index, digest: this.#machine.digest });
+    if (this.#isCheckpoint(entry))
+      this.#on.checkpoint({ index: entry.index, digest: this.#machine.digest, tenure: this.#machine.tenure });
   }
 
   /** Loads the newest snapshot in storage, which may be newer than the one requested. */

@@ -43,7 +43,7 @@ import {
 import { StateError } from '../errors.ts';
 import { IdempotencyKeys } from './idempotency-keys.ts';
 import { parseRecord, recordLines } from '../snapshots/records.ts';
-import { extendLineage } from '../rollback/lineage.ts';
+import { extendLineage, tenureName } from '../rollback/lineage.ts';
 import { RowDigest } from './row-digest.ts';
 import { initialRoster } from './initial-roster.ts';
 import { newEpochChanges } from './new-epoch.ts';
@@ -117,6 +117,10 @@ export class StateMachine {
   /** Term of the last entry applied. */
   get term(): Term {
     return this.#term;
+  }
+  /** Identifies the leader and term that wrote the last entry applied. */
+  get tenure(): string {
+    return tenureName(this.#lineage.at(-1));
   }
   /** Accumulated leader-monotonic milliseconds, as of the last entry. */
   get age(): number {

@@ -5,7 +5,7 @@
 import type { Index, NodeId } from '../../raft/types.ts';
 
 /** The state digest after applying entry `index` (`StateMachine.digest`). */
-export type Checkpoint = Readonly<{ index: Index; digest: string }>;
+export type Checkpoint = Readonly<{ index: Index; digest: string; tenure?: string }>;
 
 /**
  * - `differs`: a majority of voters, and at least two, share another digest, so this replica is wrong.

@@ -83,7 +83,11 @@ export class DivergenceMonitor {
 
   #compare(): void {
     const { id, transport, configuration, onDiverged: differs, changed } = this.#options;
-    const reported = { own: this.#own, peers: this.#peers };
+    // A different log is left to the `RollbackGuard`, which has the records exported before a resync.
+    const isComparable = ({ index, tenure }: Checkpoint) =>
+      this.#own.every((own) => own.index !== index || own.tenure === tenure);
+    const peers = new Map([...this.#peers].map(([peer, all]) => [peer, all.filter(isComparable)]));
+    const reported = { own: this.#own, peers };
     const verdict = checkDivergence(reported, id, configuration().voters, transport.connected());
     if (verdict === 'differs') return differs();
     // Keep the previous verdict while reports are outstanding.

@@ -36,7 +36,7 @@ export async function rollBack({ shop, random, work, heal }: Stage): Promise<voi
   await work();
   committed.push(...committedRecords(shop));
   await heal();
-  ensureKept(committed, [victim.disk.state('all'), ...shop.flatMap(({ exports }) => exports ?? [])]);
+  ensureKept(committed, [victim.replica, ...shop.flatMap(({ exports }) => exports ?? [])]);
 }
 
 /** Whatever any survivor knew to be committed must be in the recovered shop. */
@@ -60,18 +60,20 @@ export async function recover({ shop, random, work, continueWith, heal }: Stage)
   await work();
   committed.push(...committedRecords(survivors));
   await heal();
-  ensureKept(committed, [founder.disk.state('all')]);
+  ensureKept(committed, [founder.replica]);
 }
 
+type State = Pick<StateMachine, 'shop'>;
+
 /** The printers that clients add once and never change. */
-const recordsOf = ({ shop }: StateMachine): string[] =>
+const recordsOf = ({ shop }: State): string[] =>
   [...shop.printers.values()].map(({ model }) => model).filter((model) => model.startsWith('once-'));
 
 const committedRecords = (shop: readonly SimWorkstation[]): string[] =>
   shop.flatMap(({ disk }) => recordsOf(disk.state('committed')));
 
-function ensureKept(records: readonly string[], states: readonly StateMachine[]): void {
-  const kept = new Set(states.flatMap(recordsOf));
+function ensureKept(records: readonly string[], states: readonly (State | null)[]): void {
+  const kept = new Set(states.filter((state) => state !== null).flatMap(recordsOf));
   for (const record of records)
     ensure(kept.has(record), () => `${record} was committed but is silently lost`);
 }
