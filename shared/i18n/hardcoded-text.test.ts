@@ -72,7 +72,7 @@ const INVARIANTS = [
   'The entries to append from … are not contiguous.',
   'The transport has already been stopped.',
   // Logged by both ends of a peer connection.
-  'its records are a copy, and the original has run since',
+  'its records are a copy, and the original is running',
   'An authority of generation … must directly follow its parent.',
   'Could not create a certificate.',
   'Could not create a certificate: invalid private key.',
