@@ -91,13 +91,14 @@ export class RollbackGuard {
 
   #hasDiverged(id: NodeId): boolean {
     const peer = this.#peers.get(id);
-    return peer?.history != null && this.#conflicts(peer, peer.history.commit);
+    return peer !== undefined && this.#conflicts(peer, peer.history?.commit ?? 0);
   }
 
   /** Whether this node and the peer cannot be part of one majority at present. */
   excludes(id: NodeId): boolean {
     const peer = this.#peers.get(id);
-    const isDistrusted = peer?.forgotten != null || peer?.history?.distrusts === true;
+    if (peer === undefined) return false;
+    const isDistrusted = peer.forgotten !== null || peer.history?.distrusts === true;
     return (isDistrusted && this.#options.view().leader === null) || this.#hasDiverged(id);
   }
 
