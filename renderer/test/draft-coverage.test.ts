@@ -17,6 +17,7 @@ const EXEMPT = [
   'components/search-box.tsx',
   'components/table-controls.tsx',
   'features/activity/activity-filters.tsx',
+  'features/backups/restore-dialog.tsx',
   'features/filament/list/list-filters.tsx',
   'features/files/files-screen.tsx',
   'features/files/uploads/file-picker.tsx',

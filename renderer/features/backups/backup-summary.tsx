@@ -10,7 +10,7 @@ export function BackupSummary({ backup }: SummaryProps) {
     <div className="modal-text">
       <dl className="settings-facts card">
         <dt>{t('backups.summary.shop')}</dt>
-        <dd>{backup.shop}</dd>
+        <dd translate="no">{backup.shop}</dd>
         <dt>{t('backups.summary.created')}</dt>
         <dd>{dateAndTime(backup.createdAt)}</dd>
         <dt>{t('shell.screens.jobs')}</dt>

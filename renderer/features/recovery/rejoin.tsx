@@ -74,7 +74,10 @@ export function KeptRecordsNotice() {
     <section className="join-request" aria-label={t('recovery.rejoin.keptTitle')}>
       <Archive aria-hidden size={20} />
       <p className="join-request-text">
-        {t('recovery.rejoin.kept')} <code className="settings-path">{folder}</code>
+        {t('recovery.rejoin.kept')}{' '}
+        <code className="settings-path" translate="no">
+          {folder}
+        </code>
       </p>
       <button type="button" className="button" onClick={() => useKeptRecords.setState({ folder: null })}>
         {t('components.dismiss')}

@@ -199,9 +199,8 @@ describe('a shop of one', () => {
 
   it('warns while the backup folder is failing', async () => {
     const [office, drive] = await Promise.all([member(), createTempDir()]);
-    const keep = await goTo(office, 'Shop').then(() =>
-      openByButton(office, 'Change number…', 'Backups to keep'),
-    );
+    await goTo(office, 'Shop');
+    const keep = await openByButton(office, 'Change number…', 'Backups to keep');
     await fill(keep, { 'Number of backups': '3' });
     await submit(keep, 'Save');
     await expectText(backupsOf(office), /Backups to keep\s*3/);
