@@ -7,6 +7,7 @@ import type { Mutant } from './types.ts';
 export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   {
     name: 'retry-applied-twice',
+    foundAt: 3,
     rule: 'a retried command is applied once and gets its original result (§8)',
     file: 'replica/state-machine/sessions.ts',
     find: '    if (first !== undefined) return first.outcome;\n',
@@ -14,6 +15,7 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'below-the-window-applied',
+    foundAt: 7,
     rule: 'a command below the session window is not applied (dissertation §6.3)',
     file: 'replica/state-machine/sessions.ts',
     find: "    if (seq < session.low) return { kind: 'unknown' };\n",
@@ -37,6 +39,7 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'fsync-error-as-success',
+    foundAt: 6,
     rule: 'a failed sync is never treated as a success',
     file: 'replica/disk-queue.ts',
     find: '        await this.#storage.append(append);\n',
@@ -51,7 +54,7 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'merged-writes-lose-entries',
-    foundAt: 6,
+    foundAt: 10,
     rule: 'a merged write has the effect of both writes',
     file: 'replica/disk-queue.ts',
     find: 'entries: kept.concat(later.entries) };',
@@ -88,7 +91,7 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'lagging-learner-promoted',
-    foundAt: 92,
+    foundAt: 106,
     rule: 'a lagging learner is not promoted (dissertation §4.2.1)',
     file: 'membership/policy/candidates.ts',
     find: `  if (now - since < requiredUptime(flaps, rules)) return false;
@@ -99,7 +102,7 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'silent-voters-dropped',
-    foundAt: 3,
+    foundAt: 7,
     rule: 'unreachable voters are never dropped without replacement',
     file: 'membership/policy/voters.ts',
     find: 'const replaced = departures.slice(0, candidates.length).map(({ member }) => member);',
@@ -115,7 +118,7 @@ export const SHOP_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   },
   {
     name: 'damaged-for-ever',
-    foundAt: 6,
+    foundAt: 13,
     rule: 'a damaged voter gets its vote back',
     file: 'membership/policy/next-change.ts',
     find: '  if (!isQuitting && !hasRepairedMember(input, rules)) return null;\n',
