@@ -1,5 +1,5 @@
 /** The backup file: a ZIP with a manifest, the snapshot records and the library. See docs/development/backups.md. */
-import { type PassThrough, Readable } from 'node:stream';
+import { PassThrough, Readable } from 'node:stream';
 import { json } from 'node:stream/consumers';
 import { type Entry, openPromise } from 'yauzl';
 import { ZipFile } from 'yazl';
@@ -41,7 +41,7 @@ export async function* encodeArchive(
   readBlob: (blob: BlobRef) => Bytes,
 ): AsyncGenerator<Uint8Array> {
   const zip = new ZipFile();
-  const output = zip.outputStream as PassThrough;
+  const output = zip.outputStream.pipe(new PassThrough());
   const fail = (cause: Error) => output.destroy(cause);
   zip.on('error', fail);
   let input: Readable | undefined;
