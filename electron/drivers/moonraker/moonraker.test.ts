@@ -62,6 +62,17 @@ describe('Moonraker', () => {
     await reported({ outcome: 'cancelled' });
   });
 
+  it('tells a run-out from an ordinary pause', async () => {
+    const { driver, printer } = await connected();
+    const runout = { kind: 'runout', code: '', text: '' } as const;
+    printer.start('a.gcode');
+    printer.pause(runout);
+    expect(await driver.status()).toMatchObject({ state: 'paused', faults: [runout] });
+    printer.resume();
+    printer.pause();
+    expect(await driver.status()).toMatchObject({ state: 'paused', faults: [] });
+  });
+
   it('uploads only G-code', async () => {
     const { driver } = await connected();
     expect(await problemOf(driver.upload(testUpload('a.bgcode', { format: 'bgcode' })))).toBe(

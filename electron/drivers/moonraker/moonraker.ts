@@ -7,7 +7,6 @@ import { Poller, withLifetime } from '../poller.ts';
 import {
   Config,
   DatabaseItem,
-  FIELDS,
   History,
   HistoryChange,
   KlipperInfo,
@@ -173,7 +172,9 @@ async function watch(http: HttpClient, options: ConnectOptions): Promise<Poller>
 
   /** Uses the socket, so that the answer is ordered with the pushed changes. Returns false if Klipper is away. */
   async function load(verb: 'query' | 'subscribe'): Promise<boolean> {
-    const { result, error } = await call(`printer.objects.${verb}`, { objects: FIELDS });
+    if (verb === 'subscribe')
+      tracker.findSensors((await optional(http, '/printer/objects/list', ObjectList))?.objects ?? []);
+    const { result, error } = await call(`printer.objects.${verb}`, { objects: tracker.fields });
     if (error) return false;
     const status = QueryResult.safeParse(result).data?.status;
     if (status === undefined) throw new DriverError('badResponse');

@@ -6,7 +6,7 @@ import {
   type Temperature,
 } from '../../../shared/contract/printer-status.ts';
 import type { PastRun } from '../driver.ts';
-import { FIELDS, type Job, type RawStatus, Status } from './messages.ts';
+import { FIELDS, type Job, type RawStatus, SENSOR_FIELDS, SENSOR_TYPES, Status } from './messages.ts';
 
 /** The endings in `print_stats.state` and in the history. */
 const OUTCOMES = new Map<string | null | undefined, PastRun['outcome']>([
@@ -35,6 +35,8 @@ export class Tracker {
   job: Job | null = null;
   /** The slicer's estimate for a file. */
   estimate: Readonly<{ file: string; seconds: number | null }> | null = null;
+  /** The fields to subscribe to, by object. */
+  fields = FIELDS;
   #raw: RawStatus = {};
   #status: Status = {};
   /** The last progress before a cancellation, which resets it. */
@@ -47,9 +49,15 @@ export class Tracker {
     this.#progress = null;
   }
 
+  /** Adds the filament sensors among Klipper's objects to `fields`. */
+  findSensors(objects: readonly string[]): void {
+    const sensors = objects.filter((name) => SENSOR_TYPES.some((type) => name.startsWith(type)));
+    this.fields = { ...FIELDS, ...Object.fromEntries(sensors.map((name) => [name, SENSOR_FIELDS])) };
+  }
+
   /** Merges changed fields. */
   update(changes: RawStatus): void {
-    for (const [name, fields] of Object.entries(FIELDS)) {
+    for (const [name, fields] of Object.entries(this.fields)) {
       for (const field of fields) {
         const value = changes[name]?.[field];
         if (value !== undefined) (this.#raw[name] ??= {})[field] = value;
@@ -83,6 +91,8 @@ export class Tracker {
     };
     if (halted) report.faults = [faultOf(webhooks.state_message, 'firmware')];
     else if (stats?.state === 'error') report.faults = [faultOf(stats.message, 'other')];
+    else if (stats?.state === 'paused' && this.#hasRunOut())
+      report.faults = [{ kind: 'runout', code: '', text: '' }];
     if (!stats?.filename || stats.state === 'standby') return report;
 
     const jobIsOlder = outcome === null && OUTCOMES.has(this.job?.status);
@@ -98,6 +108,16 @@ export class Tracker {
       layers: stats.info?.total_layer ?? null,
       filamentUsedMm: stats.filament_used,
     };
+  }
+
+  /** Klipper gives no reason for a pause. One empty sensor among several may belong to an unused tool. */
+  #hasRunOut(): boolean {
+    return SENSOR_TYPES.some((type) => {
+      const sensors = Object.entries(this.#raw).filter(
+        ([name, { enabled }]) => name.startsWith(type) && enabled === true,
+      );
+      return sensors.length > 0 && sensors.every(([, sensor]) => sensor.filament_detected === false);
+    });
   }
 
   /** Klipper has no estimate of its own. This one moves from the slicer's to the measured pace. */

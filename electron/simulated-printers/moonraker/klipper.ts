@@ -66,6 +66,7 @@ export function klipperObjects(printer: SimulatedPrinter): Objects {
       file_size: size,
     },
     pause_resume: { is_paused: run?.state === 'paused' },
+    'filament_switch_sensor runout': { enabled: true, filament_detected: printer.fault?.kind !== 'runout' },
     display_status: { progress, message: null },
     extruder: { temperature: nozzle.actual, target: nozzle.target, power: 0, can_extrude: true },
     heater_bed: { temperature: bed.actual, target: bed.target, power: 0 },
