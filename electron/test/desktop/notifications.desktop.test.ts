@@ -1,5 +1,5 @@
 /** Notifications received over D-Bus while the app's window is closed. */
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { createShop } from '../support/shop-processes.ts';
 import type { ShopProcesses } from '../support/shop-processes.ts';
 import { until } from '../support/until.ts';
@@ -9,18 +9,26 @@ import { finishPrint } from '../../desktop/testing/finish-print.ts';
 import { NotificationService } from '../../desktop/testing/notification-service.ts';
 import { startSessionBus } from '../../desktop/testing/session-bus.ts';
 import type { SessionBus } from '../../desktop/testing/session-bus.ts';
+import { connectToPage } from '../../desktop/testing/app-page.ts';
+import { openPanel, type Panel } from '../../desktop/testing/status-notifier.ts';
+import { cameraPicture } from '../../simulated-printers/camera.ts';
+import { SimulatedPrinter } from '../../simulated-printers/printer.ts';
+import { startSimulatedPrinter } from '../../simulated-printers/simulated-printers.ts';
+import { fetchAsOwner, seedAsOwner } from '../support/owner.ts';
 
 /** The desktop app. Workstations 2 and 3 are headless. */
 const APP = 1;
 
 let bus: SessionBus;
 let desktop: NotificationService;
+let panel: Panel;
 let shop: ShopProcesses;
 let app: RunningApp;
 
 beforeAll(async () => {
   bus = await startSessionBus();
   desktop = await NotificationService.open(await bus.connect());
+  panel = await openPanel(await bus.connect());
   shop = await createShop({
     apps: (number) => number === APP,
     env: () => ({ DBUS_SESSION_BUS_ADDRESS: bus.address }),
@@ -51,6 +59,37 @@ it('shows the window when a notification is clicked', async () => {
   expect(await isWindowVisible(app)).toBe(false);
   desktop.click(await desktop.waitForTitle('Print finished'));
   await until('the window', () => isWindowVisible(app));
+  await closeWindow(app);
+});
+
+it('reports a paused printer, also in the tray, and opens on its reason and camera', async () => {
+  const printer = new SimulatedPrinter();
+  const server = await startSimulatedPrinter('moonraker', {
+    printer,
+    camera: () => cameraPicture(printer, '#ff6f1e'),
+  });
+  onTestFinished(() => server.close());
+  printer.store('vase.gcode');
+  printer.start('vase.gcode');
+  printer.pause({ kind: 'runout', code: '', text: '' });
+  await seedAsOwner(shop.url(2), [{ type: 'printer.create', id: 'Voron', maker: 'Voron', model: '2.4' }]);
+  await fetchAsOwner(`${shop.url(2)}/api/v2/printers/Voron/connection`, {
+    method: 'PUT',
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify({ kind: 'moonraker', url: server.url, secret: server.secret }),
+  });
+
+  const notification = await desktop.waitForTitle('1 printer needs attention');
+  expect(notification.body).toBe('Voron is paused.');
+  await (
+    await panel.item()
+  ).waitFor('the alert', ({ menu }) => menu.some((line) => line.includes('Voron is paused.')));
+  desktop.click(notification);
+  await until('the window', () => isWindowVisible(app));
+  const page = await connectToPage(app);
+  await page.getByText(/run out/).waitFor();
+  const picture = page.getByRole('img', { name: 'Camera picture of Voron' });
+  await picture.evaluate((image: HTMLImageElement) => image.decode());
   await closeWindow(app);
 });
 
