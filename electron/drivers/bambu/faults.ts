@@ -13,7 +13,7 @@ const INFORMATION = 4;
 
 /** The first match wins. Modules 07, 12 and 18 are the AMS, AMS lite and AMS HT. */
 const DESCRIPTIONS: readonly (readonly [RegExp, PrinterFault['kind'], string])[] = [
-  [/^0300-80(04|15)$|^(07|12|18)..-(8011|2.00-0002-0001)$/, 'runout', 'The filament has run out.'],
+  [/^0300-80(04|15)$|^(07|12|18)..-(8011|2.00-0002-0001)$/, 'runout', ''],
   [/^0300-4006$/, 'filament', 'The nozzle is clogged.'],
   [/^(07|12|18)..-8010$/, 'filament', 'The spool or filament is stuck.'],
   [/^(07|12|18)..-8012$/, 'filament', 'The AMS does not know which tray to use.'],

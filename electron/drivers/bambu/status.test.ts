@@ -60,7 +60,7 @@ it('describes errors until they are cleared', () => {
     ],
   };
   expect(after(errors).faults).toEqual([
-    { kind: 'runout', code: '0701-8011', text: 'The filament has run out.' },
+    { kind: 'runout', code: '0701-8011', text: '' },
     { kind: 'other', code: '0500-0100-0002-0009', text: '' },
   ]);
   expect(after(errors, { print_error: 0, hms: [] }).faults).toEqual([]);

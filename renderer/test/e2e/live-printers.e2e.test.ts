@@ -124,9 +124,23 @@ it('reports each failure of a bulk action, and never cancels a later print', asy
   await button(page, 'Cards').click();
 });
 
+it('stops the print when its job is cancelled', async () => {
+  const printer = await addPrinter('H');
+  await start('H');
+  const page = await fixture().ui.open(1);
+  await expectText(printerOf(page, 'H'), 'Printing');
+  await page.getByRole('link', { name: /^Jobs/ }).click();
+  const row = page.getByRole('row', { name: 'Job J-H' });
+  await submit(await openByButton(row, 'Cancel job', 'Cancel job J-H?'), 'Cancel job');
+  await expectText(row, 'Cancelled');
+  expect(printer.run?.state).toBe('cancelled');
+});
+
 it('pauses and cancels while the shop is read-only', async () => {
   const { shop, ui } = fixture();
   const printer = await addPrinter('G');
+  // Printers are spread over the workstations, so some of these lose their owner.
+  for (const id of ['I', 'K']) await addPrinter(id);
   await start('G');
   const page = await ui.open(1);
   const card = printerOf(page, 'G');
@@ -135,6 +149,7 @@ it('pauses and cancels while the shop is read-only', async () => {
   await noticeOf(page).waitFor();
   printer.advance(50 * MINUTE_MS);
   await expectText(card, '50%');
+  await expect.poll(() => page.getByText(/via Workstation [23]/).count(), { timeout: 10_000 }).toBe(0);
   await button(card, 'Pause').click();
   await expectText(card, 'Paused');
   await submit(await openByButton(card, 'Cancel print', 'Cancel this print?'), 'Cancel print');

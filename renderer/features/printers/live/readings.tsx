@@ -75,8 +75,9 @@ function Trays({ printer }: Props) {
 function Owner({ printer }: Props) {
   const { t } = useTranslator();
   const status = useLiveStatus(printer);
+  // Without a majority, an owner that is gone stays on record while another workstation monitors the printer.
   const workstation = useReplica(
-    ({ health }) => health?.members.find(({ id }) => id === status?.owner)?.name,
+    ({ health }) => health?.members.find(({ id, reachable }) => reachable && id === status?.owner)?.name,
   );
   if (workstation === undefined || !status || (status.stale && status.updatedAt !== null)) return null;
   return (
