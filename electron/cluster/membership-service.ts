@@ -10,7 +10,6 @@ import {
 } from '../../shared/contract/membership.ts';
 import { admit } from './admission.ts';
 import { createInvitation } from './invitations.ts';
-import { isClone } from '../transport/boot.ts';
 import type { Address, Hello, Transport, Peer, RejectionCode } from '../transport/types.ts';
 import type { Logger } from '../logging/logger.ts';
 import { manageMember } from './member-actions.ts';
@@ -21,7 +20,7 @@ import { publicKeyOf } from '../membership/identity/keys.ts';
 import type { TrustState } from '../membership/identity/trust.ts';
 import { signAsAuthority } from '../membership/joining/authority-proof.ts';
 import { certificateKeyFingerprint, extractPublicKey } from '../membership/joining/certificate-key.ts';
-import { JoinServer } from '../membership/joining/join-server.ts';
+import { JoinServer, type JoinServerPorts } from '../membership/joining/join-server.ts';
 import { formatJoinRejection } from '../membership/joining/rejection.ts';
 import { hasExpired, isRevoked, findMember } from '../membership/roster/roster.ts';
 import { VoterManager } from '../membership/voter-manager.ts';
@@ -33,6 +32,7 @@ import { PeerLocator, type PeerLocatorOptions } from './peer-locator.ts';
 import type { Author } from '../../shared/domain/access/permissions.ts';
 
 export type MembershipServiceOptions = PeerLocatorOptions &
+  Pick<JoinServerPorts, 'answerOther'> &
   Readonly<{
     authorities: readonly AuthorityKey[];
     store: KeyStore;
@@ -59,10 +59,15 @@ export type MembershipServiceOptions = PeerLocatorOptions &
       | 'age'
     >;
     transport: Pick<Transport<WireMessage>, 'disconnect'>;
+    /** Called if this node was removed or is a clone. It must stop. */
+    onEnded: (reason: 'removed' | 'copy') => void;
     /** Called when health changes. */
     onChange: () => void;
     log: Logger;
   }>;
+
+/** Operating systems allow about two seconds between announcing a suspend and carrying it out. */
+const SLEEP_HANDOVER_MS = 1_000;
 
 export class MembershipService {
   readonly joinServer: JoinServer;
@@ -77,6 +82,9 @@ export class MembershipService {
   /** The latest CA certificate that open connections were checked against. */
   #authority: string | undefined;
   #quitting = false;
+  #stopped = false;
+  /** The number of connected peers when they were last announced, or null if one has connected since. */
+  #announcedPeers: number | null = null;
 
   constructor(options: MembershipServiceOptions) {
     this.#options = options;
@@ -115,6 +123,11 @@ export class MembershipService {
     return this.#locator.peers();
   }
 
+  /** The boot under which a peer is connected, or null if it is not. */
+  connectedBoot(peer: string): Hello['boot'] | null {
+    return this.#options.transport.connected().has(peer) ? (this.#boots.get(peer) ?? null) : null;
+  }
+
   isMemberHost(host: string): boolean {
     return this.#locator.isMemberHost(host);
   }
@@ -131,7 +144,7 @@ export class MembershipService {
 
   /** Call about twice a second. */
   tick(): void {
-    if (this.#locator.isStarted) this.#tick();
+    if (this.#locator.isStarted && !this.#stopped) this.#tick();
   }
 
   /** Disconnects removed members immediately and updates peer addresses. */
@@ -144,6 +157,7 @@ export class MembershipService {
   }
 
   onPeerConnected(peer: string, hello: Hello, remoteAddress: string): void {
+    this.#announcedPeers = null;
     this.#boots.set(peer, hello.boot);
     this.#locator.connected(peer, { host: remoteAddress, port: hello.link.port });
     if (hello.quitting) this.#voterManager.setQuitting(peer, true);
@@ -153,7 +167,11 @@ export class MembershipService {
   onControlMessage(from: string, message: ControlMessage): void {
     switch (message.type) {
       case 'quitting':
-        return this.#voterManager.setQuitting(from, message.quitting);
+        this.#voterManager.setQuitting(from, message.quitting);
+        // The sender may be gone by the next tick.
+        return this.#manageVoters();
+      case 'peers':
+        return this.#voterManager.setPeersOf(from, message.peers);
       case 'dialBack':
         this.#locator.onDialBackResult(from, message.reached);
         return this.#options.onChange();
@@ -215,10 +233,11 @@ export class MembershipService {
     return this.#locator.warnings();
   }
 
-  /** Call before the system suspends. */
+  /** Call before the system suspends. The handover is best effort, because the system does not wait for it. */
   sleep(): void {
-    this.#announceQuitting(true);
-    this.#options.replica.stepDown();
+    void this.#handOver(SLEEP_HANDOVER_MS).then(() => {
+      if (this.#quitting && !this.#stopped) this.#options.replica.stepDown();
+    });
   }
 
   /** Call after the system resumes. */
@@ -230,20 +249,25 @@ export class MembershipService {
 
   /**
    * Transfers this node's vote and leadership. Resolves when there is nothing more to transfer, or after
-   * `withinMs`.
+   * `timeoutMs`.
    */
-  async drain(timeoutMs: number): Promise<void> {
-    const until = performance.now() + timeoutMs;
+  drain(timeoutMs: number): Promise<void> {
     this.joinServer.stop();
+    return this.#handOver(timeoutMs);
+  }
+
+  async #handOver(timeoutMs: number): Promise<void> {
+    const until = performance.now() + timeoutMs;
     this.#announceQuitting(true);
-    while (performance.now() < until && this.#voterManager.hasReplacement) {
-      this.#tick();
+    while (this.#quitting && performance.now() < until && this.#voterManager.hasReplacement) {
+      this.tick();
       await new Promise((resolve) => setTimeout(resolve, 20));
     }
   }
 
   /** Resolves once pending writes have finished. */
   stop(): Promise<void> {
+    this.#stopped = true;
     this.joinServer.stop();
     this.#locator.stop();
     return this.#caRotation.stop();
@@ -252,7 +276,7 @@ export class MembershipService {
   /**
    * Rechecks open connections, which are otherwise verified only at the handshake. A CA key can sign any ID,
    * so a CA rotation also closes connections from unknown IDs; a legitimate new member redials and is
-   * verified again. Connections from a superseded boot of a cloned disk are closed too.
+   * verified again.
    */
   #disconnectUntrusted(): void {
     const { transport } = this.#options;
@@ -261,19 +285,32 @@ export class MembershipService {
     const caChanged = authority !== this.#authority;
     this.#authority = authority;
     for (const peer of transport.connected()) {
-      const [member, boot] = [findMember(trusted, peer), this.#boots.get(peer)];
+      const member = findMember(trusted, peer);
       if (isRevoked(trusted, peer)) transport.disconnect(peer, 'removed');
       else if (caChanged && member === null) transport.disconnect(peer, 'refused');
-      else if (member !== null && boot !== undefined && isClone(member.boot, boot))
-        transport.disconnect(peer, 'copy');
     }
   }
 
   #tick(): void {
-    if (this.#voterManager.tick()) this.#options.onChange();
+    this.#announcePeers();
+    this.#manageVoters();
+    // A failed removal is retried at the next tick.
+    for (const id of this.#voterManager.abandonedJoiners)
+      this.#options.submit({ type: 'roster.remove', id, why: 'left' }).catch(() => undefined);
     this.#caRotation.tick();
     if (this.#quitting) this.#announceQuitting(true);
     else void this.#locator.register();
+  }
+
+  #manageVoters(): void {
+    if (this.#voterManager.tick()) this.#options.onChange();
+  }
+
+  #announcePeers(): void {
+    const peers = [...this.#options.transport.connected()];
+    if (peers.length === this.#announcedPeers) return;
+    this.#announcedPeers = peers.length;
+    for (const peer of peers) this.#options.replica.sendControlMessage(peer, { type: 'peers', peers });
   }
 
   #announceQuitting(quitting: boolean): void {
@@ -328,6 +365,7 @@ export class MembershipService {
       admit: (joiner, consent, publicKey, author) =>
         admit({ bootstrap, roster, authority, submit }, joiner, consent, publicKey, author),
       changed: onChange,
+      answerOther: this.#options.answerOther,
       ended: (host, outcome) => {
         if (outcome.ok || !logLimiter.tryTake(host, performance.now())) return;
         log.warn(`Rejected a join request from ${host}: ${formatJoinRejection(outcome.refusal)}`);

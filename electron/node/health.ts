@@ -2,9 +2,10 @@
 import type { HealthWarning, Health, Member, Mode } from '../../shared/contract/health.ts';
 import { RULES_VERSION } from '../../shared/domain/versions.ts';
 import type { Membership } from '../../shared/contract/membership.ts';
-import type { MemberRow } from '../membership/roster/types.ts';
+import type { Divergence, MemberRow } from '../membership/roster/types.ts';
 import type { RecentLatencies } from '../metrics/metrics.ts';
 import { hasQuorum, type ReplicaStatus } from '../replica/status/status.ts';
+import type { SyncObservation } from './sync-tracker.ts';
 
 /** Shorter leader changes are not shown to users. */
 const LEADERLESS_MS = 2_000;
@@ -22,12 +23,17 @@ export type HealthInputs = Readonly<{
   clusterId: string;
   members: readonly KnownMember[];
   membership: Membership;
+  /** From the roster, and those of this node that may not have reached it. */
+  divergences: readonly Divergence[];
   /** From peer handshakes; more recent than the log. */
   handshakes: ReadonlyMap<string, Readonly<{ http: { host: string; port: number } | null }>>;
   /** This node's listen addresses; more recent than the log, which needs a majority to change. */
   addresses: KnownMember['addresses'];
   /** A recent digest of all records. */
   digest: string;
+  /** Time since this node was last up to date, including any time that it was off or asleep. */
+  unsyncedMs: number;
+  hasOnlyCopy: boolean;
   warnings: readonly HealthWarning[];
   latencies: RecentLatencies;
   residentBytes: number;
@@ -49,7 +55,10 @@ export function computeHealth(inputs: HealthInputs): Health {
         ? { count: majority - reachableVoters, names: unreachable.map((member) => member.name) }
         : null,
     contradicted: status.split,
-    staleMs: Math.round(Math.max(status.leaderlessMs, status.behindMs)),
+    staleMs: isCurrent(status)
+      ? 0
+      : Math.round(Math.max(status.leaderlessMs, status.behindMs, inputs.unsyncedMs)),
+    onlyCopy: inputs.hasOnlyCopy && members.length > 1,
     findings: [...warnings, ...replicaWarnings(inputs)],
     membership: inputs.membership,
     lobby: null,
@@ -71,6 +80,22 @@ export function computeHealth(inputs: HealthInputs): Health {
       waiting: { ...status.waiting, apply: core.commit - status.applied },
       backlogs: Object.fromEntries(status.backlogs),
     },
+  };
+}
+
+const isCurrent = (status: ReplicaStatus): boolean =>
+  status.core.leader !== null && hasQuorum(status) && status.behindMs === 0 && !status.forked;
+
+/** @param now epoch ms */
+export function observeSync(status: ReplicaStatus, now: number): SyncObservation {
+  const { id, commit, configuration, progress } = status.core;
+  const matches = [...progress].flatMap(([peer, { match }]) => (peer === id ? [] : [match]));
+  const commitsAlone = configuration.voters.every((voter) => voter === id);
+  return {
+    now,
+    isCurrent: isCurrent(status),
+    hasPeers: status.connected.size > 0,
+    replicated: commitsAlone ? Math.max(0, ...matches) : commit,
   };
 }
 
@@ -102,19 +127,22 @@ function isCatchingUp(status: ReplicaStatus): boolean {
 }
 
 /** Derives warnings from the replica's status and peer reports. */
-function replicaWarnings({ status, members }: HealthInputs): readonly HealthWarning[] {
+function replicaWarnings({ status, members, divergences }: HealthInputs): readonly HealthWarning[] {
   const peers = [...status.peers].flatMap(([id, peer]) => {
     const member = members.find((row) => row.id === id);
-    return member === undefined || !status.connected.has(id) ? [] : [{ name: member.name, ...peer }];
+    return member === undefined || !status.connected.has(id) ? [] : [{ id, name: member.name, ...peer }];
   });
   const skewed = peers.filter(({ clockAheadMs }) => Math.abs(clockAheadMs ?? 0) > MAX_CLOCK_SKEW_MS);
   const [other] = skewed;
-  const forked = peers.filter((peer) => peer.forked);
+  const forked = peers.filter((peer) => peer.forked || (status.diverged.includes(peer.id) && !status.forked));
+  const rolledBack = members.filter(({ id }) => status.rolledBack.includes(id));
   const stalled = peers.filter((peer) => peer.stalled);
   const newer = peers.filter(({ rules }) => rules > RULES_VERSION);
   const older = peers.filter(({ rules }) => rules < RULES_VERSION);
   const names = (list: readonly Readonly<{ name: string }>[]) => list.map(({ name }) => name);
   return [
+    ...new Map(divergences.map((one) => [one.id, { code: 'diverged', ...one } as const])).values(),
+    ...(rolledBack.length > 0 ? [{ code: 'rolledBack', names: names(rolledBack) } as const] : []),
     ...(status.forked ? [{ code: 'forked' } as const] : []),
     ...(forked.length > 0 ? [{ code: 'lostChanges', names: names(forked) } as const] : []),
     ...(status.stalled ? [{ code: 'diskHangs' } as const] : []),

@@ -19,6 +19,7 @@ import { createWorkstationProxy, type WorkstationProxy } from './workstation-pro
 import type { RunningWorkstation, EndReason, MemberEvents } from './workstation.ts';
 import type { Workstation } from '../api/workstation-interface.ts';
 import type { JoinOptions } from '../membership/joining/join-attempt.ts';
+import type { BackupSource } from '../backup/capture.ts';
 
 export type LifecyclePorts = Readonly<{
   /** The default workstation name. */
@@ -33,7 +34,7 @@ export type LifecyclePorts = Readonly<{
   /** Starts the member. Events may fire before the promise resolves. */
   startMember: (membership: MembershipRecord, link: Address, on: MemberEvents) => Promise<RunningWorkstation>;
   /** Durably archives a stopped member's records so that it resyncs from its peers. */
-  prepareResync: (membership: MembershipRecord) => Promise<void>;
+  prepareResync: (membership: MembershipRecord, forked: boolean) => Promise<void>;
   /** Durably marks a stopped member's disk as a clone. */
   markClone: (membership: MembershipRecord) => Promise<void>;
   /** Creates and persists a shop. */
@@ -43,6 +44,10 @@ export type LifecyclePorts = Readonly<{
     identity: PendingIdentity,
     ...grant: Parameters<JoinOptions['save']>
   ) => Promise<MembershipRecord>;
+  /** Switches a stopped member's directory to the staged epoch. */
+  commitEpoch: () => Promise<void>;
+  /** Archives and exports a stopped member's data. Resolves with the archive's path. */
+  archiveForRejoin: () => Promise<string>;
   /** Archives a former member's data. */
   archive: () => Promise<void>;
   log: Logger;
@@ -94,6 +99,16 @@ export class NodeLifecycle {
   /** The shop's name, or null if unjoined. */
   get shop(): string | null {
     return this.#current.kind === 'member' ? this.#current.membership.bootstrap.shop : null;
+  }
+
+  /** Null if unjoined. */
+  get backupSource(): BackupSource | null {
+    return this.#current.kind === 'member' ? this.#current.workstation.backupSource : null;
+  }
+
+  /** Starts the shop that `write` puts in the data directory. `write` must reject if there already is one. */
+  restore(write: () => Promise<MembershipRecord>): Promise<void> {
+    return this.#enqueue(async () => this.#becomeMember(await write()));
   }
 
   /** Starts an unattended join if unjoined. */
@@ -151,21 +166,39 @@ export class NodeLifecycle {
   }
 
   #endMembership(membership: MembershipRecord, reason: EndReason): Promise<void> {
-    // A sole member displaces no other node and has no shop to rejoin; its identity was just restored from a
-    // backup.
-    const remainsClone = reason === 'copy' && this.#current.workstation.health().members.length > 1;
     return this.#replace(async () => {
-      if (remainsClone) await this.#ports.markClone(membership).catch(this.#ports.onFatal);
+      if (reason === 'copy') await this.#ports.markClone(membership).catch(this.#ports.onFatal);
       return this.#startUnjoined(toFormerShop(membership, reason));
     });
   }
 
-  #resync(membership: MembershipRecord): Promise<void> {
+  #resync(membership: MembershipRecord, forked: boolean): Promise<void> {
     const restart = async () => {
-      await this.#ports.prepareResync(membership);
+      await this.#ports.prepareResync(membership, forked);
       return this.#startMember(membership);
     };
     return this.#fatalOnError(this.#replace(restart));
+  }
+
+  async #enterEpoch(membership: MembershipRecord): Promise<void> {
+    const restart = async () => {
+      await this.#ports.commitEpoch();
+      return this.#startMember(membership);
+    };
+    await this.#fatalOnError(this.#replace(restart));
+    // Wait for the first election. If that is slow, the recovery has still succeeded.
+    await this.#current.workstation.barrier().catch(() => undefined);
+  }
+
+  async #rejoin(address: Address, name: string): Promise<string> {
+    let archive = '';
+    const restart = async () => {
+      archive = await this.#ports.archiveForRejoin();
+      return this.#startUnjoined(null);
+    };
+    await this.#fatalOnError(this.#replace(restart));
+    await this.#current.workstation.manage({ action: 'joinAt', name, address });
+    return archive;
   }
 
   #fatalOnError(change: Promise<void>): Promise<void> {
@@ -182,14 +215,24 @@ export class NodeLifecycle {
       handled = true;
       this.#enqueue(() => this.#endMembership(membership, reason)).catch(() => undefined);
     };
-    const onDiverged = (roster: Roster) => {
+    const onDiverged = (roster: Roster, forked: boolean) => {
       if (handled) return;
       handled = true;
       // Keep the roster, since the node needs it to authenticate peers once its log is gone.
       const updated = { ...membership, joined: roster, started: true };
-      this.#enqueue(() => this.#resync(updated)).catch(() => undefined);
+      this.#enqueue(() => this.#resync(updated, forked)).catch(() => undefined);
     };
-    const on = { onEnded, onDiverged };
+    const leave = <T>(work: () => Promise<T>) => {
+      if (handled) return Promise.reject(new ShopFileError(errorDetail('stopping')));
+      handled = true;
+      return this.#enqueue(work);
+    };
+    const on: MemberEvents = {
+      onEnded,
+      onDiverged,
+      onNewEpoch: (next) => leave(() => this.#enterEpoch(next)),
+      onRejoin: (address, name) => leave(() => this.#rejoin(address, name)),
+    };
     const workstation = await this.#ports.startMember(membership, await this.#ports.link(), on);
     return { kind: 'member', membership, workstation };
   }
@@ -198,7 +241,7 @@ export class NodeLifecycle {
     const ports = this.#ports;
     const { discovery, name, warnings } = ports;
     // Created up front, so that a retry does not create a second member.
-    const identity = await createPendingIdentity();
+    let identity = await createPendingIdentity();
     const seen = () => discovery?.peers() ?? [];
     const watchShops = (listener: () => void) => discovery?.watch(listener) ?? (() => undefined);
     let link: Address | null = null;
@@ -221,7 +264,10 @@ export class NodeLifecycle {
       join: (method, chosenName, events) =>
         startJoining(
           {
-            identity,
+            identity: () => identity,
+            renewIdentity: async () => {
+              identity = await createPendingIdentity();
+            },
             addresses: () => (link === null ? [] : ports.addressesOf(link)),
             discoveredPeers: seen,
             watchDiscovery: watchShops,

@@ -48,6 +48,8 @@ import {
 import { saveGrant } from '../cluster/pending-identity.ts';
 import { resumeArchive, archiveMemberData } from '../data-dir/archive.ts';
 import { resolveFileQuota } from '../config/file-quota.ts';
+import { commitEpoch, resumeEpoch } from '../data-dir/new-epoch.ts';
+import { archiveForRejoin } from '../recovery/rejoin.ts';
 import { prepareResync } from '../data-dir/resync.ts';
 import { NodeLifecycle, type LifecyclePorts } from './lifecycle.ts';
 import { storagePaths, listDirectory } from '../storage/files.ts';
@@ -59,6 +61,8 @@ import { Authenticator } from '../auth/authenticator.ts';
 import { createWindowSession } from '../auth/client-sessions.ts';
 import { loadOwnerToken } from '../auth/owner-token.ts';
 import { openSessionStore } from '../auth/session-store.ts';
+import { planRestore, restoreBackup, type RestorePlan } from '../backup/restore.ts';
+import { type BackupService, createBackupService } from '../backup/service.ts';
 
 export type NodeOptions = RequestedAddresses &
   Readonly<{
@@ -106,46 +110,74 @@ type Cleanups = (() => Promise<unknown>)[];
  * created only after all other checks have passed.
  */
 export async function runNode(options: NodeOptions): Promise<RunningNode> {
-  const { directory, noAuth = false, log } = options;
+  const { directory, startupMode, noAuth = false, log } = options;
   if (hasObsoleteFormat(directory)) throw new ShopFileError(errorDetail('earlierShop', { path: directory }));
   const fileQuotaBytes = resolveFileQuota();
+  // Checked first, so that a refused backup does not even create the directory.
+  const plan =
+    startupMode.kind === 'restore'
+      ? await planRestore(directory, startupMode, startupMode.askPassphrase)
+      : null;
   const cleanups: Cleanups = [];
   try {
     await acquireDirectory(directory, cleanups);
     await restrictDataDir(directory, log);
+    await withStorageErrors(directory, () => resumeEpoch(directory));
     const move = options.startOver === true ? archiveMemberData : resumeArchive;
     const archive = await withStorageErrors<string | null>(directory, () => move(directory));
     if (archive !== null) log.info(movedMessage(archive));
     const stored = await readShopFile(directory);
     if (stored === null) await assertNoOrphanedRecords(directory);
-    const requested = resolveMembership(directory, stored, options.startupMode);
+    const requested = resolveMembership(directory, stored, startupMode);
     const addresses = resolveListenAddresses(options, requested);
     const optional = options.httpOptional ?? false;
     const { http, warnings } = await resolveHttp(addresses.http, optional);
     const prepared = await probeLanOverride(options.lanHttp ?? null, optional);
     const link = once(() => findPeerAddress(addresses, http ?? addresses.http));
-    if (requested !== null || options.startupMode.kind === 'found') await link();
+    if (requested !== null || startupMode.kind === 'found') await link();
     const ownerToken = await retryWithReserve(directory, () =>
       withStorageErrors(directory, () => loadOwnerToken(directory)),
     );
+    const restore = async (from: RestorePlan, name?: string) =>
+      restoreBackup(options, from, {
+        name: name || defaultName(startupMode),
+        http: http ?? addresses.http,
+        link: await link(),
+      });
     const membership =
-      requested ?? (await bootstrapIfRequested(directory, options.startupMode, http ?? addresses.http, link));
+      plan !== null
+        ? await restore(plan)
+        : (requested ?? (await bootstrapIfRequested(directory, startupMode, http ?? addresses.http, link)));
     if (membership !== null) await assertIdentity(directory, membership);
     if (membership !== null && stored === null)
       await withStorageErrors(directory, () => writeShopFile(directory, membership));
 
+    const backups: BackupService = createBackupService({
+      directory,
+      source: () => lifecycle.backupSource,
+      restore: (from, name) => lifecycle.restore(() => restore(from, name)),
+      log,
+    });
     const meters = new Metrics();
     const lifecycle = await NodeLifecycle.open(
       lifecyclePorts(
-        { ...options, http, warnings: [...warnings, ...prepared.warnings], metrics: meters, fileQuotaBytes },
+        {
+          ...options,
+          http,
+          warnings: () => [...warnings, ...prepared.warnings, ...backups.warnings()],
+          metrics: meters,
+          fileQuotaBytes,
+        },
         addresses,
         link,
       ),
       membership,
     );
-    cleanups.push(() => lifecycle.stop());
+    // Together, because a backup may be waiting for a file transfer.
+    cleanups.push(() => Promise.all([backups.stop(), lifecycle.stop()]));
+    await backups.start();
     const { workstation } = lifecycle;
-    if (membership === null) await joinUnattended(lifecycle, directory, options.startupMode);
+    if (membership === null) await joinUnattended(lifecycle, directory, startupMode);
     const auth = new Authenticator({
       workstation,
       ownerToken,
@@ -173,6 +205,7 @@ export async function runNode(options: NodeOptions): Promise<RunningNode> {
     });
     // The LAN server both serves the workstation and is controlled through it.
     Object.assign(workstation, {
+      backups,
       lan: (change, listener) => (listener === 'integrations' ? integrations : lan).control(change),
     } satisfies Partial<Workstation>);
     cleanups.push(() => lan.stop());
@@ -275,7 +308,7 @@ async function assertIdentity(directory: string, { node }: MembershipRecord): Pr
 
 type MemberContext = Omit<NodeOptions, keyof RequestedAddresses> & {
   http: Address | null;
-  warnings: readonly HealthWarning[];
+  warnings: () => readonly HealthWarning[];
   fileQuotaBytes: number;
   metrics: Metrics;
 };
@@ -289,14 +322,14 @@ function lifecyclePorts(
   const { directory, startupMode, warnings, log, onFatal } = options;
   const discovery = isLoopback(addresses.link.host) ? null : createDiscovery();
   return {
-    name: (startupMode.kind === 'member' ? undefined : startupMode.name) ?? computerName(),
-    warnings,
+    name: defaultName(startupMode),
+    warnings: warnings(),
     discovery,
     link,
     addressesOf: (bound) => ownAddresses(bound, networkInterfaces()),
     startMember: (membership, bound, on) =>
       startMember({ ...options, ...on, link: bound, discovery }, membership),
-    prepareResync: (membership) => prepareResync(directory, membership),
+    prepareResync: (membership, forked) => prepareResync(directory, membership, forked),
     markClone: (membership) =>
       withStorageErrors(directory, () => writeShopFile(directory, { ...membership, copy: true })),
     createShop: async (shop, name, bound) => {
@@ -313,6 +346,15 @@ function lifecyclePorts(
       await withStorageErrors(directory, () => saveGrant(createKeyStore(directory), identity, grant));
       await withStorageErrors(directory, () => writeShopFile(directory, membership));
       return membership;
+    },
+    commitEpoch: async () => {
+      const archive = await commitEpoch(directory);
+      if (archive !== null) log.info(`Recovered the shop. The previous records are in ${archive}.`);
+    },
+    archiveForRejoin: async () => {
+      const archive = await archiveForRejoin(directory, log);
+      log.info(movedMessage(archive));
+      return archive;
     },
     archive: async () => {
       log.info(movedMessage(await withStorageErrors(directory, () => archiveMemberData(directory))));
@@ -333,6 +375,8 @@ async function joinUnattended(
   else if (startupMode.kind === 'key') lifecycle.startJoin({ kind: 'keyFile', path: startupMode.path });
   else if (await exists(defaultKeyFile)) lifecycle.startJoin({ kind: 'keyFile', path: defaultKeyFile });
 }
+
+const defaultName = (mode: StartupMode) => (mode.kind === 'member' ? undefined : mode.name) ?? computerName();
 
 const movedMessage = (archive: string) => `Moved the previous shop's data to ${archive}.`;
 

@@ -1,10 +1,12 @@
 /**
- * Starts a shop member from its data directory: opens storage, increments the boot counter and runs the
+ * Starts a shop member from its data directory: opens storage, extends the boot chain and runs the
  * workstation.
  */
 import { errorDetail } from '../../shared/contract/system-errors.ts';
 import type { HealthWarning } from '../../shared/contract/health.ts';
 import { watchFreeSpace } from '../data-dir/free-space.ts';
+import { DivergenceReporter } from '../data-dir/diverged-exports.ts';
+import { openKnownBoots } from '../data-dir/known-boots.ts';
 import type { Discovery } from '../discovery/types.ts';
 import { type MembershipRecord, ShopFileError, writeShopFile } from '../data-dir/shop-file.ts';
 import {
@@ -20,6 +22,7 @@ import type { Metrics } from '../metrics/metrics.ts';
 import { createKeyStore, startBoot } from '../membership/identity/key-store.ts';
 import { RevocationCache } from '../membership/identity/revocations.ts';
 import { writeOwner, type Owner, readOwner } from '../data-dir/owner-file.ts';
+import { readNotices } from '../recovery/notice.ts';
 import { readBootstrapRecord } from '../replica/read-bootstrap.ts';
 import type { Keychain } from '../platform/keychain.ts';
 import { openJournal } from '../printers/journal-file.ts';
@@ -27,6 +30,7 @@ import { KeyFiles } from '../secrets/key-files.ts';
 import { storagePaths } from '../storage/files.ts';
 import { openStorage } from '../storage/open.ts';
 import type { Storage } from '../storage/types.ts';
+import { SyncTracker } from './sync-tracker.ts';
 import { type RunningWorkstation, startWorkstation, type MemberEvents } from './workstation.ts';
 
 export type MemberOptions = Readonly<{
@@ -38,7 +42,7 @@ export type MemberOptions = Readonly<{
   link: Address;
   /** Null if the node is restricted to this machine. */
   discovery: Discovery | null;
-  warnings: readonly HealthWarning[];
+  warnings: () => readonly HealthWarning[];
   metrics: Metrics;
   log: Logger;
   onFatal: (cause: unknown) => void;
@@ -68,7 +72,7 @@ export async function startMember(
       ({ message, why: reason }) => ({ code: 'records', what: message, trouble: reason }) as const,
     );
     const spaceWarnings = watchFreeSpace(storagePaths(recordsDir(directory)).log);
-    const warnings = () => [...spaceWarnings(), ...storageWarnings, ...options.warnings];
+    const warnings = () => [...spaceWarnings(), ...storageWarnings, ...options.warnings()];
     const store = createKeyStore(directory);
     const identity = await retryWithReserve(directory, () =>
       withStorageErrors(directory, () => startBoot(store)),
@@ -80,6 +84,10 @@ export async function startMember(
     const member = { ...options, ...membership, identity, authorities, removals, store, storage, warnings };
     workstation = await startWorkstation({
       ...member,
+      notices: await readNotices(directory, log),
+      sync: await SyncTracker.open(recordsDir(directory), log),
+      knownBoots: await openKnownBoots(directory, log),
+      divergences: await DivergenceReporter.open(directory),
       filesDirectory: filesDir(directory),
       journal: await openJournal(directory, log),
       shopKeys: new KeyFiles(shopKeysDir(directory), options.keychain, log),

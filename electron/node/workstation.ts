@@ -5,10 +5,13 @@
 import { randomBytes } from 'node:crypto';
 import type { HealthWarning, Health } from '../../shared/contract/health.ts';
 import { systemTimeZone } from '../../shared/i18n/zoned-time.ts';
-import { computeHealth } from './health.ts';
+import { computeHealth, observeSync } from './health.ts';
+import type { SyncTracker } from './sync-tracker.ts';
 import { createTlsTransport } from '../transport/tls-transport.ts';
 import type { Address } from '../transport/types.ts';
 import { PrinterDiscovery } from '../discovery/printers/printer-discovery.ts';
+import type { DivergenceReporter } from '../data-dir/diverged-exports.ts';
+import type { StoredBoots } from '../data-dir/known-boots.ts';
 import type { Discovery } from '../discovery/types.ts';
 import { DRIVERS } from '../drivers/drivers.ts';
 import type { Journal } from '../printers/journal.ts';
@@ -24,8 +27,10 @@ import { findMember, wasAdmitted } from '../membership/roster/roster.ts';
 import type { Roster } from '../membership/roster/types.ts';
 import type { Metrics } from '../metrics/metrics.ts';
 import { residentBytes } from '../metrics/process-gauges.ts';
+import type { Notices } from '../recovery/notice.ts';
+import { Recovery, type RecoveryEvents } from '../recovery/recovery.ts';
 import type { BootstrapRecord, LogInput } from '../replica/state-machine/envelope.ts';
-import { DivergedError, KeyReusedError, NotApplied, OutcomeUnknown } from '../replica/errors.ts';
+import { DivergedError, ForkedError, KeyReusedError, NotApplied, OutcomeUnknown } from '../replica/errors.ts';
 import { initialRoster } from '../replica/state-machine/initial-roster.ts';
 import { waitForApplied } from './wait-applied.ts';
 import { initialConfiguration, restoreOrBootstrap } from './bootstrap-log.ts';
@@ -43,6 +48,7 @@ import {
   type Workstation,
 } from '../api/workstation-interface.ts';
 import type { Author } from '../../shared/domain/access/permissions.ts';
+import type { BackupSource } from '../backup/capture.ts';
 
 export type EndReason = 'removed' | 'copy';
 
@@ -53,9 +59,11 @@ export type MemberEvents = Readonly<{
   /**
    * The node's state has diverged from its peers'.
    * @param roster the last known roster
+   * @param forked its log differs too, and may hold the only copy of some changes
    */
-  onDiverged: (roster: Roster) => void;
-}>;
+  onDiverged: (roster: Roster, forked: boolean) => void;
+}> &
+  RecoveryEvents;
 
 export type WorkstationOptions = Readonly<{
   node: string;
@@ -71,6 +79,11 @@ export type WorkstationOptions = Readonly<{
   /** Known removals, including those that the log has not replayed yet. */
   removals: RevocationCache;
   storage: Storage;
+  sync: SyncTracker;
+  notices: Notices;
+  directory: string;
+  knownBoots: StoredBoots;
+  divergences: DivergenceReporter;
   /** Where library files are stored, and how many bytes of them to fetch in the background. */
   filesDirectory: string;
   fileQuotaBytes: number;
@@ -98,6 +111,7 @@ export type WorkstationOptions = Readonly<{
 export type RunningWorkstation = Workstation &
   Readonly<{
     link: Address;
+    backupSource: BackupSource;
     /** Call before the system suspends, and `wake` after it resumes. */
     sleep: () => void;
     wake: () => void;
@@ -116,7 +130,7 @@ const DRAIN_TIMEOUT_MS = 1_500;
  * never go back in time. Does not wait for a leader.
  */
 export async function startWorkstation(options: WorkstationOptions): Promise<RunningWorkstation> {
-  const { node, bootstrap, storage, identity, joined, removals } = options;
+  const { node, bootstrap, storage, identity, joined, removals, sync } = options;
   const restored = await restoreOrBootstrap(storage, bootstrap, joined !== null);
   const watchers = new Set<Watcher>();
   const healthListeners = new Set<(health: Health) => void>();
@@ -149,6 +163,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
   let roster: Roster = joined ?? initialRoster(bootstrap);
   removals.update(roster);
   const trusted = () => removals.trustState(roster);
+  const ownName = () => findMember(roster, node)?.name ?? node;
   const tlsIdentity = ({ authorities }: Roster) => ({
     certificate: identity.leaf,
     privateKey: identity.key,
@@ -159,11 +174,14 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
   const transport = createTlsTransport({
     self: () => {
       const { boot } = identity;
-      const name = findMember(roster, node)?.name ?? node;
+      const name = ownName();
       return { clusterId, epoch, node, name, http: options.http, boot, quitting: isQuitting() };
     },
     identity: tlsIdentity(roster),
-    verify: (leaf, chain, hello) => verifyPeer(trusted(), { clusterId, epoch }, leaf, chain, hello),
+    verify: (leaf, chain, hello) =>
+      verifyPeer(trusted(), { clusterId, epoch }, leaf, chain, hello, (peer) =>
+        membershipService.connectedBoot(peer),
+      ),
     listen: options.link,
     peers: () => membershipService.peers(),
     isMembersHost: (host) => membershipService.isMemberHost(host),
@@ -174,6 +192,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
   const replica = new Replica({
     id: node,
     boot: randomBytes(8).toString('hex'),
+    knownBoots: options.knownBoots,
     storage,
     restored,
     fallbackConfiguration: initialConfiguration(bootstrap),
@@ -183,6 +202,8 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     on: {
       changes: (batch) => {
         for (const watcher of [...watchers]) watcher.changes(batch);
+        if (batch.changes.length + batch.appends.length > 0 && batch.to > storedCommit)
+          sync.recordChange(batch.to);
         if (batch.changes.some(affectsFiles)) replicator.wake();
         if (batch.changes.some(({ table }) => table === 'secrets')) secrets.sync();
         printers.changed(batch.changes);
@@ -195,7 +216,12 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
         replicator.wake();
       },
       status: healthChanged,
-      periodicTick: () => membershipService.tick(),
+      periodicTick: () => {
+        membershipService.tick();
+        recovery.notices.tick();
+        void options.divergences.report(ownName(), submit);
+        if (sync.observe(observeSync(replica.status(), Date.now()))) healthChanged();
+      },
       roster: (now) => {
         // Skip rosters from before this node joined; they may contain members removed since.
         if (joined !== null && !wasAdmitted(now, node)) return;
@@ -209,19 +235,25 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
       controlMessage: (from, message) => membershipService.onControlMessage(from, message),
       libraryMessage: (from, message) => library.receive(from, message),
       printersMessage: (from, message) => printers.receive(from, message),
+      recoveryMessage: (from, message) => recovery.survey.receive(from, message),
       shopKeyMessage: (from, message) => secrets.receive(from, message),
       up: (peer, hello, remoteAddress) => {
         handshakes.set(peer, { http: hello.http });
         membershipService.onPeerConnected(peer, hello, remoteAddress);
+        recovery.notices.onPeerConnected(peer, { host: remoteAddress, port: hello.link.port });
         secrets.sync();
         replicator.wake();
       },
-      refused: (peer, code) => membershipService.onRefused(peer, code),
+      refused: (peer, code) => {
+        if (code === 'otherShop') recovery.notices.ask();
+        membershipService.onRefused(peer, code);
+      },
       // Logged only after the stall, because the log file may be on the same disk.
       stalled: (ms) => options.log.warn(`A disk write took ${(ms / 1_000).toFixed(1)} s.`),
       fatal: (cause) => {
         abortStartup();
-        if (cause instanceof DivergedError) options.onDiverged(roster);
+        if (cause instanceof DivergedError) options.onDiverged(roster, false);
+        else if (cause instanceof ForkedError) options.onDiverged(roster, true);
         else options.onFatal(cause);
       },
     },
@@ -239,12 +271,22 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     transport,
     submit,
     onChange: healthChanged,
+    answerOther: (socket, value) => recovery.notices.answer(socket, value),
     onEnded: (reason) => {
       wasRemoved ||= reason === 'removed';
       options.onEnded(reason);
     },
   });
   isQuitting = () => membershipService.quitting;
+  const recovery: Recovery = new Recovery({
+    ...options,
+    replica,
+    trusted,
+    peers: () => membershipService.peers(),
+    connected: () => transport.connected(),
+    send: (to, message) => transport.send(to, { type: 'recovery', message }),
+    onChange: healthChanged,
+  });
 
   const libraryPorts: ReplicatorPorts = {
     self: node,
@@ -304,13 +346,16 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
       self: node,
       status,
       digest: cached.digest,
+      unsyncedMs: sync.syncedAt === null ? 0 : Date.now() - sync.syncedAt,
+      hasOnlyCopy: sync.hasOnlyCopy,
       shop,
       clusterId,
       members: roster.members,
+      divergences: [...(roster.divergences ?? []), ...options.divergences.unreported(ownName())],
       membership: membershipService.membership(),
       handshakes,
       addresses: membershipService.addresses,
-      warnings: [...options.warnings(), ...membershipService.warnings()],
+      warnings: [...recovery.warnings(), ...options.warnings(), ...membershipService.warnings()],
       latencies: options.metrics.recentLatencies(),
       residentBytes: residentBytes(),
     });
@@ -326,15 +371,19 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
   await replicator.start();
   secrets.start();
   printers.start();
+  recovery.start(link);
 
   return {
     link,
+    backupSource: { state: () => replica.state, barrier, library, shopKey: (id) => secrets.obtainKey(id) },
     execute: (command, meta) => withApiErrors(() => replica.submit(command, meta)),
     library,
     printers,
     setSecret: (...args) => secrets.set(...args),
     resultsByKeyPrefix: (prefix) => replica.resultsByKeyPrefix(prefix),
-    manage: (action, operator, principal) => membershipService.manage(action, { operator, principal }),
+    manage: async (action, operator, principal) =>
+      (await recovery.manage(action, { operator, principal })) ??
+      membershipService.manage(action, { operator, principal }),
     sleep() {
       printers.suspend();
       membershipService.sleep();
@@ -342,6 +391,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     wake() {
       membershipService.wake();
       printers.start();
+      recovery.wake();
     },
     barrier,
     get shop() {
@@ -361,9 +411,17 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
       healthListeners.clear();
       printers.stop();
       void printerDiscovery.stop();
+      await recovery.stop();
       await membershipService.drain(DRAIN_TIMEOUT_MS);
       await Promise.all([replicator.stop(), library.stop(), membershipService.stop(), replica.stop()]);
-      await Promise.all([secrets.stop(), removals.flush(), options.journal.saved(), options.flushWrites()]);
+      await Promise.all([
+        secrets.stop(),
+        removals.flush(),
+        sync.flush(),
+        options.journal.saved(),
+        options.knownBoots.flush(),
+        options.flushWrites(),
+      ]);
       if (wasRemoved) await options.shopKeys.erase();
     },
   };

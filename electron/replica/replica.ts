@@ -6,13 +6,14 @@
  * - `state-machine/` applies committed entries.
  * - `snapshots/` writes, loads and transfers snapshots.
  * - `requests/` routes writes and reads to the leader and batches its proposals.
+ * - `rollback/` detects data folders that were restored from an older copy.
  * - `status/` tracks the leader, peers, lag and divergence.
  * If any component fails, the replica rejects pending requests, disconnects and reports the cause.
  */
 import type { CommandResult } from '../../shared/domain/results.ts';
 import type { LiveState } from '../../shared/domain/model.ts';
 import type { Address } from '../transport/types.ts';
-import type { CoreView, Index, NodeId, Term } from '../raft/types.ts';
+import type { CoreView, Entry, Index, NodeId, Term } from '../raft/types.ts';
 import type { ControlMessage } from '../membership/control-messages.ts';
 import type { Roster } from '../membership/roster/types.ts';
 import { NotApplied } from './errors.ts';
@@ -36,6 +37,7 @@ import {
 } from './status/status.ts';
 import { rejectionFor, toProposal, type WireMessage } from './wire.ts';
 import type { WriteContext } from './requests/pending-writes.ts';
+import type { StateMachine } from './state-machine/state-machine.ts';
 
 export { defaultTiming, type ReplicaOptions, type Timing } from './options.ts';
 export type { PeerStatus, ReplicaStatus } from './status/status.ts';
@@ -91,6 +93,7 @@ export class Replica {
       message: (from, message) => this.#receive(from, message),
       refused: on.refused,
       up: (peer, hello, remoteAddress) => {
+        this.#components.guard.onPeerUp(peer, hello.boot);
         on.up(peer, hello, remoteAddress);
         this.#components.divergence.onPeerUp(peer);
         this.#components.exchange.onPeerUp(peer);
@@ -98,6 +101,7 @@ export class Replica {
         on.status();
       },
       down: (peer) => {
+        this.#components.guard.onPeerDown(peer);
         this.#components.exchange.onPeerDown(peer);
         this.#components.divergence.onPeerDown();
         this.#components.driver.input({ type: 'disconnected', peer });
@@ -117,6 +121,10 @@ export class Replica {
 
   get shop(): LiveState {
     return this.#components.state.machine.shop;
+  }
+  /** The applied state. Do not retain it: a snapshot replaces it. */
+  get state(): Pick<StateMachine, 'shop' | 'bootstrap' | 'version' | 'freeze'> {
+    return this.#components.state.machine;
   }
   /** The locally applied roster. */
   get roster(): Roster {
@@ -171,6 +179,13 @@ export class Replica {
   barrier(): Promise<void> {
     if (this.#components.divergence.forked) return Promise.reject(new NotApplied(FORKED_MESSAGE));
     return this.#halted ? Promise.reject(shutdownError()) : this.#components.outbox.barrier();
+  }
+
+  /** The applied state as snapshot records, and all later entries. Null while a snapshot is being loaded. */
+  copyLog(): Readonly<{ records: Iterable<string>; entries: readonly Entry[] }> | null {
+    const { machine } = this.#components.state;
+    const entries = this.#components.driver.entriesAfter(machine.index);
+    return entries && { records: machine.freeze().records, entries };
   }
 
   /** Sends a control message. It is dropped if the peer is not connected. */
@@ -229,6 +244,8 @@ export class Replica {
       hasSeenLeader: this.#leadership.hasSeenLeader,
       split: this.#components.divergence.split,
       forked: this.#components.divergence.forked,
+      diverged: this.#components.guard.diverged,
+      rolledBack: this.#components.guard.rolledBack,
       stalled: this.#components.isStalled(),
       drops: { ...transport.drops(), ...Object.fromEntries(this.#dropped) },
       waiting: {
@@ -267,7 +284,10 @@ export class Replica {
   #receive(from: NodeId, message: WireMessage): void {
     const { transport, on } = this.#options;
     switch (message.type) {
+      case 'history':
+        return this.#components.guard.receive(from, message);
       case 'raft':
+        if (!this.#components.guard.admits(from, message.message)) return;
         this.#components.driver.input({ type: 'message', from, message: message.message });
         return this.#components.ackGate.releaseReady();
       case 'open':
@@ -292,6 +312,8 @@ export class Replica {
         return on.libraryMessage?.(from, message.message);
       case 'printers':
         return on.printersMessage?.(from, message.message);
+      case 'recovery':
+        return on.recoveryMessage?.(from, message.message);
       case 'shopKey':
         return on.shopKeyMessage?.(from, message.message);
       case 'digest':
@@ -326,6 +348,7 @@ export class Replica {
     if (this.#leadership.leader === id) this.#timestamper.advance(this.#components.state.machine.age);
     this.#components.commitWriter.flushIfIdle();
     this.#components.exchange.sendDue();
+    this.#components.guard.poll();
     on.status();
     on.periodicTick();
   }

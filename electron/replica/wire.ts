@@ -1,7 +1,8 @@
 /** Messages between replicas: Raft messages, forwarded writes, status and digests. */
 import { z } from 'zod';
 import { ControlMessage } from '../membership/control-messages.ts';
-import { parseRaftMessage } from '../transport/messages.ts';
+import { BootId } from '../transport/boot.ts';
+import { configuration, lineage, parseRaftMessage } from '../transport/messages.ts';
 import type { Message } from '../raft/types.ts';
 import {
   Key,
@@ -63,7 +64,11 @@ export function* splitIntoMessages(due: readonly ForwardedWrite[]): Generator<re
 /** Number of checkpoints sent to a newly connected peer. */
 export const MAX_CHECKPOINTS = 16;
 
-const Checkpoint = z.object({ index: z.int().positive(), digest: z.string().regex(/^[0-9a-f]{64}$/) });
+const Checkpoint = z.object({
+  index: z.int().positive(),
+  digest: z.string().regex(/^[0-9a-f]{64}$/),
+  tenure: z.exactOptional(z.string().max(100)),
+});
 
 const Wire = z.discriminatedUnion('type', [
   /** Asks the leader to open the sender's session. */
@@ -103,11 +108,28 @@ const Wire = z.discriminatedUnion('type', [
     checkpoints: z.array(Checkpoint).max(MAX_CHECKPOINTS),
     all: z.boolean(),
   }),
+  /** Describes the sender's log. Sent on connecting, on request, and before it campaigns or leads. */
+  z.object({
+    type: z.literal('history'),
+    lineage,
+    lastTerm: z.int().nonnegative(),
+    commit: z.int().nonnegative(),
+    /** The sender's configuration, if it leads and has committed an entry in its term. */
+    leads: configuration.nullable(),
+    /** The sender's boot according to the committed entries on its disk. */
+    registered: BootId.nullable(),
+    /** The sender has evidence that the receiver was rolled back. */
+    distrusts: z.boolean(),
+    /** Requests the receiver's history in reply. */
+    asks: z.boolean(),
+  }),
   z.object({ type: z.literal('aside'), aside: ControlMessage }),
   /** For the file library, which validates it. */
   z.object({ type: z.literal('library'), message: z.unknown() }),
   /** For the printer service, which validates it. */
   z.object({ type: z.literal('printers'), message: z.unknown() }),
+  /** For recovery, which validates it. */
+  z.object({ type: z.literal('recovery'), message: z.unknown() }),
   /** For the secret store, which validates it. */
   z.object({ type: z.literal('shopKey'), message: z.unknown() }),
 ]);

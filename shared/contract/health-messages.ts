@@ -32,7 +32,7 @@ export function formatShopHealth(translator: Translator, health: Health): Health
     case 'degraded':
       return {
         tone: 'warn',
-        short: t('health.degraded'),
+        short: t(health.onlyCopy ? 'health.onlyCopy' : 'health.degraded'),
         sentence: formatDegraded(translator, health),
         urgent: false,
       };
@@ -76,6 +76,7 @@ export function formatHealthWarning(translator: Translator, warning: HealthWarni
         }),
         help,
       };
+    case 'backupFailed':
     case 'restOff':
     case 'lanOff':
       return {
@@ -94,8 +95,14 @@ export function formatHealthWarning(translator: Translator, warning: HealthWarni
     case 'older':
     case 'ownOlder':
     case 'lostChanges':
+    case 'rolledBack':
     case 'disksHang':
       return { sentence: t(`health.findings.${code}`, { names: andList(warning.names) }), help };
+    case 'recoveredElsewhere':
+    case 'recoveredTwice':
+      return { sentence: t(`health.findings.${code}`, { name: warning.name }), help };
+    case 'diverged':
+      return { sentence: t('health.findings.diverged', { name: warning.name, file: warning.file }), help };
     case 'diskLow':
       return { sentence: t('health.findings.diskLow', { free: megabytes(warning.freeBytes) }), help };
     case 'diskHangs':
@@ -116,6 +123,15 @@ export function formatNeededWorkstations(translator: Translator, health: Health)
   const unreachable = unreachableVoters(health);
   const helps = mode === 'degraded' || health.contradicted;
   return helps && unreachable.length > 0 ? translator.andList(unreachable) : null;
+}
+
+/** Whether the others cannot save changes once this workstation quits, even after it has handed over its vote. */
+export function quittingStopsWrites(health: Health): boolean {
+  const { mode, members } = health;
+  if (mode !== 'degraded' || !members.some(({ self, voter }) => self && voter)) return false;
+  return !members
+    .filter(({ self, reachable, leaving }) => !self && reachable && !leaving)
+    .some(({ name, voter, pinned }) => (pinned || !voter) && !impairedMembers(health).includes(name));
 }
 
 export const hasWarning = ({ findings: warnings }: Health, code: HealthWarning['code']): boolean =>
@@ -146,6 +162,7 @@ export function formatAwaited(
 }
 
 function formatDegraded({ t, andList }: Translator, health: Health): string {
+  if (health.onlyCopy) return t('health.onlyCopySentence');
   const unreachable = unreachableVoters(health);
   const voters = health.members.filter(({ voter }) => voter);
   const [only] = voters;

@@ -39,8 +39,12 @@ export type Member = z.infer<typeof Member>;
 export const HealthWarning = z.discriminatedUnion('code', [
   /** Damaged data was found at startup. `what` is an English sentence and `trouble` its translatable code. */
   z.object({ code: z.literal('records'), what: z.string(), trouble: OptionalMessageCode }),
-  /** The local or LAN HTTP port could not be opened. `why` is an English sentence. */
-  z.object({ code: z.enum(['restOff', 'lanOff']), why: z.string(), trouble: OptionalMessageCode }),
+  /** An HTTP port could not be opened, or an automatic backup failed. `why` is an English sentence. */
+  z.object({
+    code: z.enum(['restOff', 'lanOff', 'backupFailed']),
+    why: z.string(),
+    trouble: OptionalMessageCode,
+  }),
   /** No peer can connect to this port. */
   z.object({ code: z.literal('unreachable'), port: z.number() }),
   /** The local clock differs from the named workstation's by `ms`. */
@@ -55,10 +59,22 @@ export const HealthWarning = z.discriminatedUnion('code', [
   z.object({ code: z.literal('disksHang'), names: z.array(z.string()) }),
   /** This workstation lags too far behind to complete its own writes. */
   z.object({ code: z.literal('behind') }),
+  /**
+   * Workstation `name` recovered the shop without this one at `at` (epoch ms). `recoveredTwice`: this side was recovered
+   * too. Lasts until the action `rejoin` or `staySeparate`.
+   */
+  z.object({ code: z.enum(['recoveredElsewhere', 'recoveredTwice']), name: z.string(), at: z.number() }),
   /** The log directory was deleted or moved at runtime. */
   z.object({ code: z.literal('folderGone') }),
   /** This workstation holds changes that the rest of the shop has lost. */
   z.object({ code: z.literal('forked') }),
+  /** The named members run on an older copy of their data folder, and cannot vote until they have resynced. */
+  z.object({ code: z.literal('rolledBack'), names: z.array(z.string()) }),
+  /**
+   * The shop lost changes that workstation `name` had. They are in the export `file` on that computer. Shown on
+   * every workstation until the `clearWarning` action is sent with this `id`.
+   */
+  z.object({ code: z.literal('diverged'), id: z.string(), name: z.string(), file: z.string() }),
   /** The named members are `forked`. */
   z.object({ code: z.literal('lostChanges'), names: z.array(z.string()) }),
 ]);
@@ -80,6 +96,8 @@ export const Health = z.object({
   contradicted: z.boolean(),
   /** Milliseconds since this workstation was last known to be up to date; 0 while it is. */
   staleMs: z.number(),
+  /** Recent changes are on this workstation only, because the others are off. */
+  onlyCopy: z.boolean(),
   /** Warnings about this workstation's disk, ports or clock. */
   findings: z.array(HealthWarning),
   /** Join requests and pending membership changes. Null outside a shop. */
@@ -128,6 +146,7 @@ export const NO_SHOP: Health = {
   waitingFor: null,
   contradicted: false,
   staleMs: 0,
+  onlyCopy: false,
   findings: [],
   membership: null,
   lobby: null,

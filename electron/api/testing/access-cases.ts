@@ -115,6 +115,7 @@ const ACTIONS: { [A in MembershipAction as A['action']]: Omit<A, 'action'> } = {
   decline: { id },
   invite: { label: '', kind: 'invitation', uses: 1, hours: 1 },
   revoke: { id },
+  clearWarning: { id },
   rename: { id, name },
   pin: { id, pinned: true },
   find: { id, address },
@@ -122,6 +123,10 @@ const ACTIONS: { [A in MembershipAction as A['action']]: Omit<A, 'action'> } = {
   replace: { id, by: id },
   leave: {},
   startOver: {},
+  previewRecovery: {},
+  recover: {},
+  rejoin: {},
+  staySeparate: {},
 };
 
 /** All of them need an admin. */

@@ -25,7 +25,7 @@ import {
 import { toAuditEvent } from '../../membership/roster/audit-events.ts';
 import { EMPTY_ROSTER, type Roster, type RosterCommand } from '../../membership/roster/types.ts';
 import { isMember } from '../../raft/configuration.ts';
-import type { Configuration, Entry, Index, SnapshotMeta, Term } from '../../raft/types.ts';
+import type { Configuration, Entry, Index, Lineage, SnapshotMeta, Term } from '../../raft/types.ts';
 import { SegmentedArchive } from './archives.ts';
 import { batchHashSteps, commandHash } from './command-hash.ts';
 import { Digest, type DigestItem, createDigestItem } from './digest.ts';
@@ -43,8 +43,10 @@ import {
 import { StateError } from '../errors.ts';
 import { IdempotencyKeys } from './idempotency-keys.ts';
 import { parseRecord, recordLines } from '../snapshots/records.ts';
+import { extendLineage, tenureName } from '../rollback/lineage.ts';
 import { RowDigest } from './row-digest.ts';
 import { initialRoster } from './initial-roster.ts';
+import { newEpochChanges } from './new-epoch.ts';
 import { type Outcome, Sessions } from './sessions.ts';
 
 /** The effects of applying one entry. `answer` is the outcome for the submitting session. */
@@ -93,6 +95,7 @@ export class StateMachine {
   #index: Index = 0;
   #term: Term = 0;
   #configuration: Configuration = { voters: [], outgoing: [], learners: [] };
+  #lineage: Lineage = [];
   #age = 0;
   #version = 1;
   #bootstrap: BootstrapRecord | null = null;
@@ -114,6 +117,10 @@ export class StateMachine {
   /** Term of the last entry applied. */
   get term(): Term {
     return this.#term;
+  }
+  /** Identifies the leader and term that wrote the last entry applied. */
+  get tenure(): string {
+    return tenureName(this.#lineage.at(-1));
   }
   /** Accumulated leader-monotonic milliseconds, as of the last entry. */
   get age(): number {
@@ -180,6 +187,7 @@ export class StateMachine {
       throw new StateError(`entry ${entry.index} cannot follow ${this.#index}`);
     switch (entry.payload.kind) {
       case 'noop':
+        this.#lineage = extendLineage(this.#lineage, entry);
         this.#advance(entry);
         return emptyResult(entry);
       case 'configuration': {
@@ -200,6 +208,25 @@ export class StateMachine {
           : this.#applyEnvelope(entry.index, envelope, prepared?.precomputed);
       }
     }
+  }
+
+  /**
+   * Turns this state into the first of a new epoch, at the same index and term. Never call it on a running replica.
+   * @param bootstrap its members become the voters
+   * @param roster its other members become learners
+   */
+  startEpoch(bootstrap: BootstrapRecord, roster: Roster = initialRoster(bootstrap)): void {
+    const voters = bootstrap.members.map(({ id }) => id);
+    const learners = roster.members.map(({ id }) => id).filter((id) => !voters.includes(id));
+    this.#configuration = { voters, outgoing: [], learners };
+    this.#setBootstrap(bootstrap);
+    this.#setRoster(roster);
+    this.#commit(newEpochChanges(this.#tables, new Set([...voters, ...learners])));
+  }
+
+  /** For a restore without the shop key. Printers then ask for their keys. Never call it on a running replica. */
+  dropSecrets(): void {
+    this.#commit(Array.from(this.#tables.secrets.keys(), (id) => ({ table: 'secrets', id, entity: null })));
   }
 
   #advance({ index, term }: Entry): void {
@@ -288,6 +315,11 @@ export class StateMachine {
     if (event === null) return [];
     const { action, about, at: workstation } = event;
     const author = workstation === undefined ? actor : { operator: '', workstation };
+    return this.recordEvent(action, about, at, author);
+  }
+
+  /** Appends an activity that changes no record. Outside `apply`, call it only together with `startEpoch`. */
+  recordEvent(action: string, about: string, at: number, author: Actor): readonly ArchiveAppend[] {
     const id = String(this.#tables.archive.activity.length + 1);
     const entity = { id, at, ...author, action, note: about, undoes: null, changes: [] };
     const appends = [{ archive: 'activity', entity }] as const;
@@ -337,11 +369,15 @@ export class StateMachine {
    * rows). Records are serialised lazily while further entries are applied.
    */
   freeze(): FrozenState {
-    const header = {
-      v: this.#version,
+    const meta = {
       index: this.#index,
       term: this.#term,
       configuration: this.#configuration,
+      ...(this.#lineage.length > 0 && { lineage: this.#lineage }),
+    };
+    const header = {
+      v: this.#version,
+      ...meta,
       age: this.#age,
       digest: this.digest,
       bootstrap: this.#bootstrap,
@@ -357,8 +393,7 @@ export class StateMachine {
       tables,
       archives: ARCHIVES.map((name) => [name, this.#archives[name].freeze()] as const),
     };
-    const { index, term, configuration } = header;
-    return { meta: { index, term, configuration }, records: recordLines(header, contents) };
+    return { meta, records: recordLines(header, contents) };
   }
 
   /**
@@ -374,6 +409,7 @@ export class StateMachine {
         this.#index = record.value.index;
         this.#term = record.value.term;
         this.#configuration = record.value.configuration;
+        this.#lineage = record.value.lineage ?? [];
         this.#age = record.value.age;
         if (record.value.v > this.#version) this.#setVersion(record.value.v);
         if (record.value.bootstrap !== null) this.#setBootstrap(record.value.bootstrap);

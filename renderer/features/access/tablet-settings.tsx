@@ -4,6 +4,7 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { SettingsGroup, SettingsRow } from '../settings/settings-controls.tsx';
 import { LanControls, useLan } from './lan-controls.tsx';
 import { CreateToken } from './token-dialog.tsx';
+import { isOverLan } from '../../lib/browser.ts';
 
 /** Turns this workstation's LAN access on or off, and pairs tablets with it. */
 export function TabletSettings() {
@@ -14,7 +15,7 @@ export function TabletSettings() {
 
   const { overridden, endpoint } = lan.status;
   // Over the LAN, a change would cut off this page.
-  const fixed = overridden ? 'overridden' : location.protocol === 'https:' ? 'remote' : null;
+  const fixed = overridden ? 'overridden' : isOverLan() ? 'remote' : null;
   return (
     <SettingsGroup title={t('account.tablets.title')} description={t('account.tablets.description')}>
       <LanControls {...lan} text="account.tablets" disabledReason={fixed && t(`account.tablets.${fixed}`)} />

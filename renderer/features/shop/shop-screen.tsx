@@ -12,12 +12,14 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { SampleRecords } from '../samples/sample-records.tsx';
 import { formatHealthDetail } from '../../store/replica/format-health.ts';
+import { ClearWarning } from './clear-warning.tsx';
 import { Details } from './details.tsx';
 import { Invitations } from './members/invitations.tsx';
 import { DataSection } from './data-section.tsx';
 import { useLagHistory } from './metrics/use-lag-history.ts';
 import { WorkstationCard } from './workstation-card.tsx';
 import { Allowed } from '../../components/allowed.tsx';
+import { BackupsSection } from '../backups/backups-section.tsx';
 
 /** Number of recent membership changes shown. */
 const MAX_REASONS = 5;
@@ -64,6 +66,7 @@ export function ShopScreen() {
                 <li key={sentence}>
                   <TriangleAlert aria-hidden size={15} className="tone" data-tone="warn" />
                   {sentence} {help}
+                  {warning.code === 'diverged' && <ClearWarning id={warning.id} name={warning.name} />}
                 </li>
               );
             })}
@@ -90,6 +93,9 @@ export function ShopScreen() {
             {t('shop.more.how', { shop: health.shop })}
           </p>
         )}
+        {membership !== null && members.length > 1 && !members.some(({ pinned }) => pinned) && (
+          <p className="shop-explained">{t('shop.more.alwaysOn')}</p>
+        )}
         <p className="muted shop-explained">{t('shop.explained')}</p>
       </section>
       {membership !== null && <Invitations invitations={membership.invitations} />}
@@ -104,6 +110,9 @@ export function ShopScreen() {
           </ul>
         </section>
       )}
+      <Allowed needs="backups.manage">
+        <BackupsSection />
+      </Allowed>
       <Allowed needs="data.export">
         <DataSection />
       </Allowed>

@@ -9,6 +9,9 @@ export const health: Translation<typeof english> = {
   degraded: 'Kein Ausfallschutz',
   changesNeed:
     'Für Änderungen muss {{name}} eingeschaltet bleiben. Ausfallschutz erfordert einen dritten, synchronisierten Arbeitsplatz.',
+  onlyCopy: 'Einzige Kopie',
+  onlyCopySentence:
+    'Neue Änderungen liegen nur auf diesem Computer. Zum Kopieren einen weiteren einschalten.',
   everyOne: 'Änderungen brauchen {{running}}: keiner davon darf ausfallen.',
   untilBack: 'Änderungen brauchen {{running}} bis zur Rückkehr von {{names}}.',
   alone: 'Ein Arbeitsplatz',
@@ -75,10 +78,28 @@ export const health: Translation<typeof english> = {
       'Die anderen arbeiten ohne Änderungen weiter, die dieser Arbeitsplatz hat: Ein Datenordner wurde aus einer Sicherung zurückgeholt, oder ein Datenträger war beschädigt.',
     forkedHelp:
       'Jetzt hier alles exportieren und vergleichen. Dann diesen Arbeitsplatz an einem anderen entfernen und neu beitreten lassen.',
+    rolledBack: 'Der Datenordner auf {{names}} wurde durch eine ältere Kopie ersetzt.',
+    rolledBackHelp: 'Die anderen Arbeitsplätze einschalten. Die Daten werden dann automatisch abgeglichen.',
+    diverged:
+      'Gespeicherte Änderungen können fehlen, weil ein Datenordner zurückgeholt oder beschädigt wurde. {{name}} hat seine Daten in {{file}} aufbewahrt.',
+    divergedHelp:
+      'Die Datei an jenem Computer öffnen und fehlende Änderungen neu eingeben. Danach diese Warnung entfernen.',
     lostChanges: 'Hier fehlen Änderungen, die bestätigt waren. Sie liegen noch auf {{names}}.',
     lostChangesHelp: 'Jetzt dort alles exportieren und vergleichen. Wie es weitergeht, steht dort.',
+    recoveredElsewhere:
+      'Die Werkstatt wurde auf {{name}} ohne diesen Arbeitsplatz wiederhergestellt. Änderungen von hier kommen dort nicht mehr an.',
+    recoveredElsewhereHelp:
+      'Der Werkstatt erneut beitreten. Die Daten dieses Arbeitsplatzes bleiben zur Durchsicht in einem Ordner erhalten.',
+    recoveredTwice:
+      'Die Werkstatt wurde auch auf {{name}} wiederhergestellt. Es gibt jetzt zwei getrennte Werkstätten.',
+    recoveredTwiceHelp:
+      'Eine Werkstatt wählen und ihr von jedem Arbeitsplatz der anderen erneut beitreten. Deren Daten bleiben zur Durchsicht in einem Ordner erhalten.',
+    backupFailed: 'Die automatische Sicherung ist fehlgeschlagen. {{why}}',
+    backupFailedHelp:
+      'Den Sicherungsordner prüfen oder einen anderen wählen. PrintRaft versucht es später erneut.',
     folderGone:
       'Der Datenordner dieses Arbeitsplatzes wurde gelöscht oder verschoben: er kann nicht wieder mit seinen Daten starten.',
-    folderGoneHelp: 'Den Ordner zurücklegen oder alles exportieren, bevor PrintRaft hier beendet wird.',
+    folderGoneHelp:
+      'Den Ordner zurücklegen oder eine Sicherung speichern, bevor PrintRaft hier beendet wird.',
   },
 };

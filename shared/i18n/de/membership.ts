@@ -7,6 +7,14 @@ export const membership = {
   notThere:
     '{{name}} antwortet nicht unter {{address}}. Steht diese Adresse dort unter Werkstatt, und lässt die Firewall dort PrintRaft herein?',
   former: 'Die Daten der Werkstatt, zu der er gehörte, liegen noch hier: erst neu anfangen.',
+  majorityReachable: 'Es laufen genug Arbeitsplätze. Die Werkstatt muss nicht wiederhergestellt werden.',
+  stillLooking: 'Dieser Arbeitsplatz sucht noch nach den anderen. In einigen Sekunden erneut versuchen.',
+  recovering: 'Eine Wiederherstellung läuft bereits.',
+  noRecords:
+    'Kein laufender Arbeitsplatz hat die Daten der Werkstatt. Stattdessen eine Sicherung wiederherstellen.',
+  notRecovered: 'Die Werkstatt wurde auf keinem anderen Arbeitsplatz wiederhergestellt.',
+  needsMajority:
+    'Es laufen zu wenige Arbeitsplätze. Die anderen einschalten. Sind sie dauerhaft ausgefallen, die Werkstatt über den Hinweis oben oder mit „printraft recover“ wiederherstellen.',
   notSeen: 'Die Werkstatt ist im Netzwerk nicht mehr sichtbar.',
   noShop: 'Dieser Arbeitsplatz gehört noch zu keiner Werkstatt.',
   fromDevice:
@@ -18,7 +26,7 @@ export const membership = {
   idTaken: 'Diese Kennung ist vergeben.',
   keyTaken: 'Dieser Arbeitsplatz gehört schon zur Werkstatt, als „{{name}}“.',
   notAMember: '„{{id}}“ ist kein Arbeitsplatz der Werkstatt.',
-  copy: 'Die Daten dieses Computers sind eine Kopie der von „{{name}}“, der seither gelaufen ist: zwei Computer dürfen nicht ein Arbeitsplatz sein. Die hierher kopierten Daten von PrintRaft entfernen und der Werkstatt neu beitreten.',
+  unknownWarning: 'Diese Warnung gibt es nicht. Vielleicht wurde sie schon entfernt.',
   nameTaken: 'Ein anderer Arbeitsplatz heißt schon „{{name}}“.',
   renamedSince: 'Der Arbeitsplatz wurde seither wieder umbenannt: Er heißt jetzt „{{name}}“.',
   notUndoable: 'Das lässt sich nicht rückgängig machen.',
@@ -47,7 +55,7 @@ export const membership = {
   gettingIn: 'Warten auf den Beitritt zu {{shop}}. {{why}}',
   ended: {
     removed: 'Dieser Arbeitsplatz wurde aus der Werkstatt entfernt.',
-    copy: 'Die Daten dieses Computers sind eine Kopie der eines anderen Arbeitsplatzes, der seither gelaufen ist. Zwei Computer dürfen nicht ein Arbeitsplatz sein: hier neu anfangen und der Werkstatt als neuer beitreten. Wenn die anderen ohne diesen nur lesen, dort alles exportieren, eine neue Werkstatt gründen und es importieren.',
+    copy: 'Die Daten dieses Computers sind eine Kopie der eines anderen Arbeitsplatzes, der seither gelaufen ist. Zwei Computer dürfen nicht ein Arbeitsplatz sein: hier neu anfangen und der Werkstatt als neuer beitreten. Wenn die anderen ohne diesen nur lesen, zuerst dort die Werkstatt wiederherstellen.',
   },
   joining: {
     wrong: 'Die Werkstatt hat die Einladung als ungültig abgelehnt.',
@@ -94,6 +102,8 @@ export const membership = {
     decide_other: '{{all}} bestätigen Änderungen',
     lowered_one: '{{decide}}: {{out}} wurde entfernt, und kein Ersatz ist bereit',
     lowered_other: '{{decide}}: {{out}} wurden entfernt, und kein Ersatz ist bereit',
+    alwaysOn: '{{decide}}: {{who}} ist immer an',
+    betterConnected: '{{decide}}: {{who}} erreicht mehr Arbeitsplätze',
     admitted_one: '{{who}} wird auf den neuesten Stand gebracht',
     admitted_other: '{{who}} werden auf den neuesten Stand gebracht',
     dismissed_one: '{{who}} wurde entfernt',

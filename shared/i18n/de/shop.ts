@@ -8,14 +8,21 @@ export const shop: Translation<typeof english> = {
   lastHeard: 'Letzter bekannter Stand',
   health: 'Zustand',
   shownFrom: 'Zuletzt synchronisiert: <moment/>, vor <since/>.',
+  clearWarning: {
+    submit: 'Warnung entfernen',
+    title: 'Diese Warnung an allen Arbeitsplätzen entfernen?',
+    description: 'Vorher prüfen, ob Änderungen fehlen. Die Datei bleibt auf {{name}}.',
+  },
   findings: 'Zu beachten',
   workstations: 'Arbeitsplätze',
   explained:
-    'Jeder Arbeitsplatz hat alle Daten. Eine Änderung zählt, sobald die meisten sie auf der Festplatte haben; deshalb läuft die Werkstatt weiter, solange die meisten laufen und einander erreichen.',
+    'Jeder Arbeitsplatz hält eine vollständige Kopie der Daten und holt nach dem Einschalten auf. Eine Änderung ist gespeichert, sobald die meisten der bestätigenden Arbeitsplätze sie haben.',
   safe: 'Verlauf des Ausfallschutzes',
   more: {
     one: 'Ein zweiter Arbeitsplatz hält eine Kopie aller Daten, und noch jemand kann gleichzeitig arbeiten. Mit einem dritten darf jeder von ihnen ausfallen oder ausgeschaltet sein, und die Werkstatt läuft weiter.',
-    two: 'Mit zwei Arbeitsplätzen gibt es zwei Kopien aller Daten, aber fällt einer aus, müssen Änderungen unter Umständen auf ihn warten. Mit einem dritten darf jeder von ihnen ausfallen oder ausgeschaltet sein, und die Werkstatt läuft weiter.',
+    two: 'Solange beide Arbeitsplätze laufen, hält jeder eine Kopie aller Daten. Fällt einer aus, müssen Änderungen unter Umständen auf ihn warten. Mit einem dritten darf jeder von ihnen ausfallen oder ausgeschaltet sein, und die Werkstatt läuft weiter.',
+    alwaysOn:
+      'Bleibt ein Computer nachts eingeschaltet, ihn in seinem Menü als „Immer an“ markieren. Dann arbeitet die Werkstatt weiter und erfasst Drucke, wenn die anderen heruntergefahren sind.',
     how: 'PrintRaft auf einem anderen Computer in diesem Netz installieren und dort „{{shop}}“ wählen, oder ihm eine Einladung geben.',
   },
   workstation: {
@@ -144,7 +151,7 @@ export const shop: Translation<typeof english> = {
   records: {
     title: 'Daten',
     explained:
-      'Alles, was die Werkstatt aufbewahrt, auch ihr Verlauf, als eine eigene Datei: als Sicherung oder zum Wechseln. Einzelne Tabellen werden auf ihren Seiten exportiert. Der Import nimmt Tabellen, Exporte aus Spoolman, die Dateien des alten Systems und diese ohne ihren Verlauf.',
+      'Alles, was die Werkstatt aufbewahrt, auch ihr Verlauf, als eine eigene Datei für andere Programme. Ein Export ist keine Sicherung. Einzelne Tabellen werden auf ihren Seiten exportiert. Der Import nimmt Tabellen, Exporte aus Spoolman, die Dateien des alten Systems und diese ohne ihren Verlauf.',
     everything: 'Alles exportieren (JSON)',
   },
   samples: {

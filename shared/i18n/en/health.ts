@@ -6,6 +6,8 @@ export const health = {
   mayFail_other: 'The shop keeps running if any {{number}} workstations go offline.',
   degraded: 'No failover',
   changesNeed: 'To save changes, {{name}} must stay on. Failover needs a third, up-to-date workstation.',
+  onlyCopy: 'Only copy',
+  onlyCopySentence: 'Recent changes are only on this computer. Turn on another workstation to copy them.',
   everyOne: 'To save changes, {{running}} must each stay on.',
   untilBack: 'To save changes, {{running}} must stay on until {{names}} can be reached again.',
   alone: 'Single workstation',
@@ -73,10 +75,24 @@ export const health = {
       'This workstation has changes that the others are missing. A data folder was restored from a backup, or a disk was damaged.',
     forkedHelp:
       'Export everything from this workstation now and compare it with the others. Then use another workstation to remove this one, and rejoin the shop.',
+    rolledBack: 'The data folder on {{names}} was replaced with an older copy.',
+    rolledBackHelp: 'Switch on the other workstations. It will catch up with them automatically.',
+    diverged:
+      'Saved changes may be missing because a data folder was restored or damaged. {{name}} kept its records in {{file}}.',
+    divergedHelp:
+      'Open the file on that computer and enter any missing changes again. Then clear this warning.',
     lostChanges: 'Some saved changes are missing from this workstation. They are still on {{names}}.',
     lostChangesHelp: 'Export everything from there now and compare. That workstation shows the next steps.',
+    recoveredElsewhere:
+      'The shop was recovered on {{name}} without this workstation. Changes made here no longer reach it.',
+    recoveredElsewhereHelp: 'Rejoin the shop. This workstation’s records are kept in a folder for review.',
+    recoveredTwice: 'The shop was also recovered on {{name}}. There are now two separate shops.',
+    recoveredTwiceHelp:
+      'Choose the shop to keep, and rejoin it from each workstation of the other. Their records are kept in a folder for review.',
+    backupFailed: 'The automatic backup failed. {{why}}',
+    backupFailedHelp: 'Check the backup folder, or choose another one. PrintRaft will try again.',
     folderGone:
       'This workstation’s data folder was moved or deleted. Its data will be missing after a restart.',
-    folderGoneHelp: 'Restore the folder, or export everything before you quit PrintRaft.',
+    folderGoneHelp: 'Restore the folder, or save a backup before you quit PrintRaft.',
   },
 } as const;

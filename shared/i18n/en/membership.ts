@@ -8,6 +8,13 @@ export const membership = {
   notThere:
     '{{name}} is not responding at {{address}}. Check the address on its Shop page, and that its firewall allows PrintRaft.',
   former: 'This workstation still has data from its previous shop. Start over first.',
+  majorityReachable: 'Enough workstations are running, so the shop does not need to be recovered.',
+  stillLooking: 'This workstation is still looking for the others. Try again in a few seconds.',
+  recovering: 'A recovery is already in progress.',
+  noRecords: 'No running workstation has the shop’s records. Restore a backup instead.',
+  notRecovered: 'The shop has not been recovered on another workstation.',
+  needsMajority:
+    'Too few workstations are running. Turn the others on. If they are gone for good, recover the shop from the read-only banner or with “printraft recover”.',
   notSeen: 'That shop is no longer visible on the network.',
   noShop: 'This workstation is not part of a shop yet.',
   fromDevice: 'Workstations can only be managed from a workstation, not from another device.',
@@ -18,7 +25,7 @@ export const membership = {
   idTaken: 'That ID is already in use.',
   keyTaken: 'This workstation is already in the shop as "{{name}}".',
   notAMember: '"{{id}}" is not one of the shop\'s workstations.',
-  copy: 'This computer\'s data was copied from "{{name}}", which has run since then. Two computers cannot share one identity. Delete the copied PrintRaft data and rejoin the shop.',
+  unknownWarning: 'There is no such warning. It may have been cleared already.',
   nameTaken: 'Another workstation is already named "{{name}}".',
   renamedSince: 'The workstation has since been renamed to "{{name}}".',
   notUndoable: 'This cannot be undone.',
@@ -49,7 +56,7 @@ export const membership = {
   gettingIn: 'Waiting to join {{shop}}. {{why}}',
   ended: {
     removed: 'This workstation was removed from the shop.',
-    copy: "This computer's data was copied from another workstation, which has run since then. Two computers cannot share one identity. Start over and rejoin the shop as a new workstation. If the others are read-only without this one, export everything from one of them and import it into a new shop.",
+    copy: "This computer's data was copied from another workstation, which has run since then. Two computers cannot share one identity. Start over and rejoin the shop as a new workstation. If the others are read-only without this one, recover the shop on one of them first.",
   },
   /** Reasons for refusing a join. */
   joining: {
@@ -97,6 +104,8 @@ export const membership = {
     decide_other: '{{all}} confirm changes',
     lowered_one: '{{decide}}: {{out}} was removed, and no replacement is ready',
     lowered_other: '{{decide}}: {{out}} were removed, and no replacement is ready',
+    alwaysOn: '{{decide}}: {{who}} is always on',
+    betterConnected: '{{decide}}: {{who}} can reach more workstations',
     admitted_one: '{{who}} is syncing',
     admitted_other: '{{who}} are syncing',
     dismissed_one: '{{who}} was removed',

@@ -6,14 +6,21 @@ export const shop = {
   lastHeard: 'Last known status',
   health: 'Health',
   shownFrom: 'Last synced <moment/>, <since/> ago.',
+  clearWarning: {
+    submit: 'Clear warning',
+    title: 'Clear this warning on every workstation?',
+    description: 'Do this once you have checked for missing changes. The file stays on {{name}}.',
+  },
   findings: 'Needs attention',
   workstations: 'Workstations',
   explained:
-    'Every workstation has a full copy of the data. A change is saved once most of them have stored it, so the shop keeps running while most are online.',
+    'Every workstation keeps a full copy of the data, and catches up after being off. A change is saved once most of the workstations that confirm changes have stored it.',
   safe: 'Failover history',
   more: {
     one: 'Add a second workstation to keep another copy of your data and let two people work at once. With three, the shop keeps running if any one goes offline.',
-    two: 'Two workstations give you two copies of your data, but the shop may become read-only if one fails. With three, the shop keeps running if any one goes offline.',
+    two: 'While both workstations are on, each keeps a copy of your data. The shop may become read-only if one fails. With three, the shop keeps running if any one goes offline.',
+    alwaysOn:
+      'If one computer stays on at night, mark it “Always on” in its menu. The shop will then keep working and recording prints after the others shut down.',
     how: 'Install PrintRaft on another computer on this network and choose “{{shop}}”, or use an invitation.',
   },
   workstation: {
@@ -142,7 +149,7 @@ export const shop = {
   records: {
     title: 'Data',
     explained:
-      'Export all shop data and history as one file, for backup or to move to another tool. To export a single list, use its page. You can import CSV files, Spoolman exports, legacy state files and full exports (without history).',
+      'Export all shop data and history as one file, to use in another tool. An export is not a backup. To export a single list, use its page. You can import CSV files, Spoolman exports, legacy state files and full exports (without history).',
     everything: 'Export everything (JSON)',
   },
   samples: {
