@@ -28,6 +28,7 @@ export const TIERS = {
         'electron/test/system/printers.system.test.ts',
         'electron/test/system/demo.system.test.ts',
         'electron/test/system/access.system.test.ts',
+        'electron/test/system/integrations.system.test.ts',
         'electron/test/system/takeover.system.test.ts',
         'electron/test/system/secrets.system.test.ts',
         'electron/test/system/backup.system.test.ts',

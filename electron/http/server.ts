@@ -18,6 +18,7 @@ import { registerMetrics } from './plugins/metrics.ts';
 import { serveWebSockets } from './plugins/websocket.ts';
 import type { ConcurrencyLimit } from './concurrency-limit.ts';
 import { registerOctoPrint } from './integrations/octoprint.ts';
+import { registerSpoolman } from './integrations/spoolman/routes.ts';
 import { registerV2 } from './v2/routes.ts';
 
 /** The server could not listen. The message is user-facing. */
@@ -97,6 +98,7 @@ export async function startHttp(options: HttpOptions): Promise<HttpServer> {
     return http.openSession(request);
   };
   const closeSockets = serveWebSockets(app.server, openSession, build, log);
+  registerSpoolman(app, integrations, checkOrigin);
   const closeApp = createCloser(app);
   const close = () => {
     closeSockets();

@@ -183,7 +183,7 @@ export function productName({
   material,
   colour,
   diameterUm = USUAL_DIAMETER_UM,
-}: Pick<Filament, 'maker' | 'material' | 'colour'> & Partial<Filament>): string {
+}: Pick<Filament, 'maker' | 'material' | 'colour'> & Partial<Pick<Filament, 'diameterUm'>>): string {
   const diameter = diameterUm === USUAL_DIAMETER_UM ? '' : `(${diameterUm / 1_000} mm)`;
   return [maker, material, colour, diameter].filter((part) => part !== '').join(' ');
 }

@@ -25,6 +25,7 @@ import {
   weighSpool,
 } from './spools/handlers.ts';
 import { addFile, addHolder, deleteFile, editFile, evictFile, removeHolder } from './files/handlers.ts';
+import * as spoolman from './spoolman/handlers.ts';
 import { undoActivity } from './activity/undo.ts';
 import { editSettings } from './settings/handlers.ts';
 import {
@@ -177,6 +178,13 @@ export const INTERNAL_COMMANDS = {
   'print.advance': advanceAttempt,
   'print.release': releaseAttempt,
   'print.end': endAttempt,
+  'spoolman.saveVendor': spoolman.saveVendor,
+  'spoolman.deleteVendor': spoolman.deleteVendor,
+  'spoolman.addFilament': spoolman.addFilament,
+  'spoolman.updateFilament': spoolman.updateFilament,
+  'spoolman.addSpool': spoolman.addSpool,
+  'spoolman.updateSpool': spoolman.updateSpool,
+  'spoolman.use': spoolman.use,
   'user.create': createUser,
   'user.edit': editUser,
   'user.setCredentials': setCredentials,

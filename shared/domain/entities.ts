@@ -14,6 +14,7 @@ import { spoolFields } from './spools/schema.ts';
 import type { Id } from './text.ts';
 import { settingsFields } from './settings/schema.ts';
 import { credentialFields, tokenFields, userFields } from './access/schema.ts';
+import { vendorFields } from './spoolman/schema.ts';
 import { secretFields } from './secrets/schema.ts';
 
 /** The entities that users see, by table. `kind` names one in refusals; `idPrefix` starts generated ids (`J-0042`). */
@@ -46,6 +47,7 @@ const ALL_TABLES = {
   ...ENTITIES,
   settings: { fields: settingsFields },
   counters: { fields: counterFields },
+  vendors: { fields: vendorFields },
   users: { idPrefix: 'U', fields: userFields },
   tokens: { idPrefix: 'T', fields: tokenFields },
   ...PRIVATE,

@@ -12,6 +12,7 @@ import { rejectUnknownMethods } from '../plugins/protocol.ts';
 import { securityHeaders } from '../plugins/security.ts';
 import { httpListenError } from '../server.ts';
 import { registerOctoPrint } from './octoprint.ts';
+import { registerSpoolman } from './spoolman/routes.ts';
 
 /** Listens on all addresses. Port 0 picks a free one. Rejects with `ListenError`. */
 export async function startIntegrationServer(
@@ -30,6 +31,7 @@ export async function startIntegrationServer(
   rejectUnknownMethods(app);
   const integrations = { auth, listener: 'lan', noAuth: false, log } as const;
   registerOctoPrint(app, integrations);
+  registerSpoolman(app, integrations);
   const closeApp = createCloser(app);
   const close = () => {
     destroyAll();

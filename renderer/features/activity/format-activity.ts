@@ -307,6 +307,16 @@ const FORMATTERS: Readonly<Record<string, ActionFormatter>> = {
   'spool.move': moved,
   'spool.retire': lifecycleChange('retired', 'spools'),
   'spool.restore': lifecycleChange('broughtBack', 'spools'),
+  'spoolman.addFilament': added('filaments', productOf),
+  'spoolman.updateFilament': edited('filaments'),
+  'spoolman.addSpool': addedSpools,
+  'spoolman.updateSpool': (context, activity) =>
+    (after(activity, 'spools', 'retired') ? lifecycleChange('retired', 'spools') : edited('spools'))(
+      context,
+      activity,
+    ),
+  'spoolman.use': ({ translator }, activity) =>
+    translator.t('activity.phrases.reportedUse', { id: idOf(activity, 'spools') }),
   'printer.create': added('printers'),
   'printer.edit': edited('printers'),
   'printer.identify': edited('printers'),

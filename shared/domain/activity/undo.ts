@@ -55,11 +55,12 @@ const involvesMachine = ({ action, changes }: Activity) =>
 
 /**
  * False for membership and access events, which change no records; for adding or deleting a file, whose contents are
- * not in the log; and for what a machine has done.
+ * not in the log; for what a machine has done; and for a Spoolman client's edits, which our commands cannot reverse.
  */
 export const isUndoable = (activity: Activity) =>
   activity.changes.length > 0 &&
   !involvesMachine(activity) &&
+  !activity.action.startsWith('spoolman.') &&
   activity.changes.every(
     ({ table, before, after }) => table !== 'files' || (before !== null && after !== null),
   );

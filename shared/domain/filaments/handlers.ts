@@ -22,6 +22,8 @@ import {
   refuse,
   retired,
 } from '../handler.ts';
+import { ensureVendor, newSpoolmanId } from '../spoolman/ids.ts';
+import { NEW_FILAMENT } from '../spoolman/schema.ts';
 import type { Id } from '../text.ts';
 
 function filamentsNamed(draft: Draft, product: ProductDescription): readonly Filament[] {
@@ -29,7 +31,9 @@ function filamentsNamed(draft: Draft, product: ProductDescription): readonly Fil
 }
 
 function create(draft: Draft, id: Id, product: Product, at: number): Filament {
-  const filament = newRecord(filamentFields, { ...product, id, createdAt: at });
+  if (product.maker !== '') ensureVendor(draft, product.maker, at);
+  const spoolman = { ...NEW_FILAMENT, id: newSpoolmanId(draft, 'filaments', id) };
+  const filament = newRecord(filamentFields, { ...product, id, spoolman, createdAt: at });
   draft.put('filaments', filament);
   return filament;
 }
@@ -61,7 +65,8 @@ export const createFilament = command(
 export const editFilament = command(
   'filament.manage',
   editSchema(editableFilamentFields),
-  (draft, { id, ...fields }) => {
+  (draft, { id, ...fields }, { at }) => {
+    if (fields.maker) ensureVendor(draft, fields.maker, at);
     const result = edit(draft, 'filaments', id, fields);
     const edited = draft.get('filaments', id);
     if (edited === undefined || edited.retired) return result;

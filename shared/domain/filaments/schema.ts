@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { createSchema, input, managed, omitFields, type RecordOf } from '../fields.ts';
 import { lowerCase, upperCase } from '../letter-case.ts';
 import { Count, Density, Diameter, Mg, PositiveMg, Price, Temperature } from '../quantities.ts';
+import { FilamentExtras, NEW_FILAMENT } from '../spoolman/schema.ts';
 import { line, Note, requiredLine } from '../text.ts';
 
 /** The materials that forms suggest. Any other name is valid too. */
@@ -71,6 +72,10 @@ export const filamentFields = {
     derived: true,
     csv: ['Spools'],
     exportOnly: true,
+  }),
+  spoolman: managed(FilamentExtras.default(NEW_FILAMENT), {
+    description: 'What only Spoolman clients use.',
+    derived: true,
   }),
   createdAt: managed(z.number(), {
     unit: 'epochMs',

@@ -20,6 +20,10 @@ export const settingsIn = (draft: Draft): Settings =>
 
 export const hasPrinterControl = (draft: Draft): boolean => settingsIn(draft).printerControl;
 
+/** Whether the printer's filament is deducted from its Spoolman reports, and so must not be deducted in any other way. */
+export const reportsUsage = (draft: Draft, id: Id): boolean =>
+  !isConnected(draft.get('printers', id)) && [...draft.all('tokens')].some(({ printer }) => printer === id);
+
 /** Returns the printer, unless its owner or connection has changed since `generation`. */
 export function printerAt(draft: Draft, id: Id, generation: number): ConnectedPrinter | undefined {
   const printer = draft.get('printers', id);

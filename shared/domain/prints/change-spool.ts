@@ -7,6 +7,7 @@ import { jobForTransition } from '../jobs/handlers.ts';
 import { Tool } from '../jobs/materials.ts';
 import { insufficient, inventoryOf, releasePrint, reservePrint } from '../jobs/reservations.ts';
 import type { Print, PrintMaterial } from '../model.ts';
+import { reportsUsage } from '../printers/connected.ts';
 import { load, mount, slotOf, unload } from '../printers/slots.ts';
 import { ByPrint, deduct, runningPrint } from './handlers.ts';
 import type { SpoolReservation } from './schema.ts';
@@ -51,8 +52,9 @@ export const changeSpool = command(
     if (changes >= MAX_SPOOL_CHANGES)
       return refuse({ code: 'tooManySpoolChanges', params: { job: job.id, changes } });
 
+    const usedMg = reportsUsage(draft, print.printer) ? weighedMg(old) : body.usedMg;
     // Negative if the operator reports less than a weighing recorded. The operator's figure wins.
-    const unrecordedMg = body.usedMg === undefined ? old.plannedMg : body.usedMg - weighedMg(old);
+    const unrecordedMg = usedMg === undefined ? old.plannedMg : usedMg - weighedMg(old);
     const addedMg = unrecordedMg < 0 ? unrecordedMg : deduct(draft, old.spool, unrecordedMg);
     const fromOldMg = weighedMg(old) + addedMg;
     const remainderMg = Math.max(0, expectedUsageMg(old) - fromOldMg);

@@ -21,6 +21,7 @@ import {
   editConnection,
   hasPrinterControl,
   occupyPlate,
+  reportsUsage,
 } from '../printers/connected.ts';
 import { type Attempt, type AttemptedPrint, hasLiveAttempt } from './schema.ts';
 
@@ -101,10 +102,11 @@ export function endPrint(
 ): CommandResult | null {
   const usage = usageByTool(print, outcome, reported);
   if (isResult(usage)) return usage;
+  const isDeducted = reportsUsage(draft, print.printer);
   const materials = print.materials.map((material) => {
     releasePrint(draft, { materials: [material] });
     const unrecordedMg = Math.max(0, (usage.get(material.tool) ?? 0) - weighedMg(material));
-    return consume(draft, print.printer, material, unrecordedMg);
+    return consume(draft, print.printer, material, isDeducted ? 0 : unrecordedMg);
   });
   occupyPlate(draft, print.printer, print.id);
   if (outcome === 'failed') countFailure(draft, print.printer);

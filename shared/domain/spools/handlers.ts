@@ -22,6 +22,8 @@ import {
   refuse,
   retired,
 } from '../handler.ts';
+import { newSpoolmanId } from '../spoolman/ids.ts';
+import { NEW_SPOOL } from '../spoolman/schema.ts';
 import { load, unload } from '../printers/slots.ts';
 
 const NewSpools = createSchema(spoolFields).extend({
@@ -53,7 +55,11 @@ export const createSpool = command('filament.manage', NewSpools, (draft, body, {
 
 function createOne(draft: Draft, filament: Filament, body: z.output<typeof NewSpools>, at: number): Id {
   const id = body.id ?? draft.newId('spools');
-  draft.put('spools', newRecord(spoolFields, { ...body, id, filament: filament.id, createdAt: at }));
+  const spoolman = { ...NEW_SPOOL, id: newSpoolmanId(draft, 'spools', id) };
+  draft.put(
+    'spools',
+    newRecord(spoolFields, { ...body, id, filament: filament.id, spoolman, createdAt: at }),
+  );
   return id;
 }
 
@@ -152,7 +158,7 @@ export const restoreSpool = command('filament.manage', ById, (draft, { id }) => 
   if (!spool.retired) return notRetired('spools', id);
   const filament = draft.get('filaments', spool.filament);
   if (filament === undefined || filament.retired) return retired('filaments', spool.filament);
-  draft.put('spools', { ...spool, retired: false });
+  draft.put('spools', { ...spool, retired: false, spoolman: { ...spool.spoolman, deleted: false } });
   draft.put('filaments', { ...filament, spools: filament.spools + 1 });
   return accept(id);
 });

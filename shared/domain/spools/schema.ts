@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { input, managed, omitFields, type RecordOf } from '../fields.ts';
 import { Count, Mg, Timestamp, PositiveMg, Price } from '../quantities.ts';
+import { NEW_SPOOL, SpoolExtras } from '../spoolman/schema.ts';
 import { line, Note } from '../text.ts';
 
 export const spoolFields = {
@@ -47,6 +48,10 @@ export const spoolFields = {
   }),
   printingMg: managed(Count.default(0), {
     description: 'The part of reservedMg that is being printed.',
+    derived: true,
+  }),
+  spoolman: managed(SpoolExtras.default(NEW_SPOOL), {
+    description: 'What only Spoolman clients use.',
     derived: true,
   }),
   createdAt: managed(z.number(), {

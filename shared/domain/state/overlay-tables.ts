@@ -11,6 +11,7 @@ export class OverlayTables implements Shop {
   readonly prints;
   readonly files;
   readonly counters;
+  readonly vendors;
   readonly users;
   readonly tokens;
   readonly credentials;
@@ -25,6 +26,7 @@ export class OverlayTables implements Shop {
     this.prints = new OverlayMap(base.prints);
     this.files = new OverlayMap(base.files);
     this.counters = new OverlayMap(base.counters);
+    this.vendors = new OverlayMap(base.vendors);
     this.users = new OverlayMap(base.users);
     this.tokens = new OverlayMap(base.tokens);
     this.credentials = new OverlayMap(base.credentials);

@@ -20,6 +20,7 @@ import type {
 } from '../model.ts';
 import { ReadSnapshot } from './read-snapshot.ts';
 import type { Id } from '../text.ts';
+import type { Vendor } from '../spoolman/schema.ts';
 import type { Settings } from '../settings/schema.ts';
 import type { Credential, Token, User } from '../access/schema.ts';
 import type { Secret } from '../secrets/schema.ts';
@@ -37,6 +38,7 @@ export class ShopTables implements Shop {
   readonly prints = new Map<Id, Print>();
   readonly files = new Map<Id, LibraryFile>();
   readonly counters = new Map<Id, Counter>();
+  readonly vendors = new Map<Id, Vendor>();
   readonly users = new Map<Id, User>();
   readonly tokens = new Map<Id, Token>();
   readonly credentials = new Map<Id, Credential>();

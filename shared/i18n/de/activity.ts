@@ -94,6 +94,7 @@ export const activity: Translation<typeof english> = {
       spools: 'Spule {{id}} zurückgeholt',
       printers: 'Drucker {{id}} zurückgeholt',
     },
+    reportedUse: 'Verbrauch von Spule {{id}} gemeldet',
     weighed: 'Spule {{id}} gewogen: {{was}} → {{is}}',
     put: 'Spule {{id}} in {{printer}} eingelegt, Platz {{slot}}',
     toSlot: 'Spule {{id}} auf Platz {{slot}} umgelagert',

@@ -96,6 +96,7 @@ export const activity = {
       spools: 'restored spool {{id}}',
       printers: 'restored printer {{id}}',
     },
+    reportedUse: 'reported using filament from spool {{id}}',
     weighed: 'weighed spool {{id}}: {{was}} → {{is}}',
     put: 'loaded spool {{id}} into {{printer}}, slot {{slot}}',
     toSlot: 'moved spool {{id}} to slot {{slot}}',

@@ -1,0 +1,134 @@
+/** Our records in Spoolman's shapes and units: grams, millimetres and g/cm³. A field without a value is absent. */
+import { crossSection, FALLBACK_DENSITY, typicalDensity } from '../../../../shared/domain/files/weight.ts';
+import { lowerCase } from '../../../../shared/domain/letter-case.ts';
+import type { Filament, Shop, Spool } from '../../../../shared/domain/model.ts';
+import { balanceOf } from '../../../../shared/domain/spoolman/handlers.ts';
+import type { Vendor } from '../../../../shared/domain/spoolman/schema.ts';
+import { HttpError } from '../../errors.ts';
+
+/** Stored for a filament without a name or a material, which Spoolman allows and we do not. */
+export const [NO_NAME, NO_MATERIAL] = ['Unnamed', 'UNKNOWN'];
+
+const text = (value: string, unset = '') => (value === unset ? undefined : value);
+const divided = (value: number | null, by = 1_000) => (value === null ? undefined : value / by);
+const date = (at: number | null) => (at === null ? undefined : `${new Date(at).toISOString().slice(0, 19)}Z`);
+
+const densityOf = ({ densityMgPerCm3, material }: Filament) =>
+  divided(densityMgPerCm3) ?? typicalDensity(material) ?? FALLBACK_DENSITY;
+export const mgPerMm = (filament: Filament): number =>
+  densityOf(filament) * crossSection(filament.diameterUm / 1_000);
+
+export function filamentOf(spool: Spool, shop: Shop): Filament {
+  const filament = shop.filaments.get(spool.filament);
+  if (filament === undefined) throw new TypeError('filaments are never deleted');
+  return filament;
+}
+
+/** A loaded spool is located at its printer. */
+export const locationOf = ({ printer, location }: Spool, shop: Shop): string =>
+  shop.printers.get(printer ?? '')?.name ?? location;
+
+const vendorView = (vendor: Vendor) => ({
+  id: vendor.spoolmanId,
+  registered: date(vendor.createdAt),
+  name: vendor.name,
+  comment: text(vendor.note),
+  empty_spool_weight: divided(vendor.emptyReelMg),
+  external_id: text(vendor.externalId),
+  extra: {},
+});
+
+function filamentView(filament: Filament, shop: Shop) {
+  const vendor = shop.vendors.get(lowerCase(filament.maker));
+  const hexes = [filament.hex ?? [], filament.moreHexes].flat().map((hex) => hex.slice(1).toUpperCase());
+  const isMulti = hexes.length > 1;
+  return {
+    id: filament.spoolman.id,
+    registered: date(filament.createdAt),
+    name: text(filament.colour, NO_NAME),
+    vendor: vendor && vendorView(vendor),
+    material: text(filament.material, NO_MATERIAL),
+    price: divided(filament.priceCents, 100),
+    density: densityOf(filament),
+    diameter: divided(filament.diameterUm),
+    weight: divided(filament.netMg),
+    spool_weight: divided(filament.emptyReelMg),
+    article_number: text(filament.article),
+    comment: text(filament.note),
+    settings_extruder_temp: filament.nozzleC ?? undefined,
+    settings_bed_temp: filament.bedC ?? undefined,
+    color_hex: isMulti ? undefined : hexes[0],
+    multi_color_hexes: isMulti ? hexes.join(',') : undefined,
+    multi_color_direction: isMulti ? filament.spoolman.colourDirection : undefined,
+    external_id: text(filament.spoolman.externalId),
+    extra: {},
+  };
+}
+
+function spoolView(spool: Spool, shop: Shop) {
+  const filament = filamentOf(spool, shop);
+  const usedMg = Math.max(0, spool.totalMg - balanceOf(spool));
+  return {
+    id: spool.spoolman.id,
+    registered: date(spool.createdAt),
+    first_used: date(spool.openedAt),
+    last_used: date(spool.spoolman.lastUsedAt),
+    filament: filamentView(filament, shop),
+    price: divided(spool.priceCents, 100),
+    remaining_weight: divided(spool.remainingMg),
+    initial_weight: divided(spool.totalMg),
+    spool_weight: divided(spool.emptyReelMg ?? filament.emptyReelMg),
+    used_weight: divided(usedMg),
+    remaining_length: spool.remainingMg / mgPerMm(filament),
+    used_length: usedMg / mgPerMm(filament),
+    location: text(locationOf(spool, shop)),
+    lot_nr: text(spool.lot),
+    comment: text(spool.note),
+    archived: spool.retired,
+    extra: {},
+  };
+}
+
+export type ResourceName = 'vendor' | 'filament' | 'spool';
+export type View = Readonly<{ id: number } & Record<string, unknown>>;
+
+/** One of our tables, as Spoolman clients see it. */
+export type Resource<R> = Readonly<{
+  name: ResourceName;
+  records: (shop: Shop) => ReadonlyMap<string, R>;
+  idOf: (record: R) => number;
+  /** False if clients should take the record for deleted. */
+  exists: (record: R) => boolean;
+  view: (record: R, shop: Shop) => View;
+}>;
+
+export const VENDORS: Resource<Vendor> = {
+  name: 'vendor',
+  records: (shop) => shop.vendors,
+  idOf: (vendor) => vendor.spoolmanId,
+  exists: () => true,
+  view: vendorView,
+};
+export const FILAMENTS: Resource<Filament> = {
+  name: 'filament',
+  records: (shop) => shop.filaments,
+  idOf: (filament) => filament.spoolman.id,
+  exists: (filament) => !filament.retired,
+  view: filamentView,
+};
+export const SPOOLS: Resource<Spool> = {
+  name: 'spool',
+  records: (shop) => shop.spools,
+  idOf: (spool) => spool.spoolman.id,
+  exists: (spool) => !spool.spoolman.deleted,
+  view: spoolView,
+};
+
+export const allOf = <R>({ records, exists }: Resource<R>, shop: Shop): R[] =>
+  [...records(shop).values()].filter(exists);
+
+/** @throws HttpError with status 404 */
+export function findById<R>({ name, records, idOf, exists }: Resource<R>, shop: Shop, id: number): R {
+  for (const record of records(shop).values()) if (idOf(record) === id && exists(record)) return record;
+  throw new HttpError(404, `No ${name} with ID ${id} found.`);
+}
