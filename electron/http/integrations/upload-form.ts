@@ -30,9 +30,9 @@ export async function receiveForm(request: IncomingMessage, library: Library): P
         reject(error);
       };
       parser.on('field', (name, value) => fields.set(name, value));
-      parser.on('file', (field, stream, name: string | undefined = '') => {
+      parser.on('file', (field, stream, name: string | undefined) => {
         stream.on('error', interrupt);
-        if (field !== 'file') return reject(noFile());
+        if (field !== 'file' || name === undefined) return reject(noFile());
         abort = (error) => stream.destroy(error);
         adding = library.add(name, stream).then(({ file }) => ({ name, file }));
         adding.catch(reject);

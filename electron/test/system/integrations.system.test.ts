@@ -41,7 +41,7 @@ it('serves the same spools on every workstation, and answers 503 without a major
 
   await shop.restart(3, 'SIGTERM');
   await expect
-    .poll(async () => (await send(lan, 'GET', '/spool/1')).json(), { timeout: 30_000 })
+    .poll(async (): Promise<unknown> => (await send(lan, 'GET', '/spool/1')).json(), { timeout: 30_000 })
     .toMatchObject(payload);
   await Promise.all([shop.kill(1), shop.kill(2)]);
   expect((await send(lan, 'GET', '/spool/9')).status).toBe(503);
