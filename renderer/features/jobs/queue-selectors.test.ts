@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Job, Printer, Shop, Spool } from '../../../shared/domain/model.ts';
 import { ShopTables } from '../../../shared/domain/state/tables.ts';
+import { connect } from '../../../shared/domain/testing/connected.ts';
 import * as commands from '../../../shared/domain/testing/shop-fixture.ts';
 import { aFilament, aJob, aPrint, aPrinter, aSpool, table } from '../../test/support/records.ts';
 import * as queue from './queue-selectors.ts';
@@ -50,6 +51,22 @@ describe('nextOn', () => {
       spools: [{ spool: 'A' }, { spool: 'B' }],
       needsReview,
     });
+  });
+
+  it('asks before a connected printer starts with a spool that is not loaded', () => {
+    const shop = () =>
+      new commands.ShopFixture().do(commands.printer('XL'), commands.spool('A', {}, { material: 'PLA' }), {
+        type: 'job.create',
+        file: 'sign.gcode',
+        material: 'PLA',
+        weightMg: 1_000,
+      });
+    const shops = [
+      shop(),
+      shop().do(connect('XL')),
+      shop().do(connect('XL'), { type: 'spool.move', id: 'A', printer: 'XL' }),
+    ];
+    expect(shops.map((one) => queue.nextOn(ENGLISH, one, 'XL')?.needsReview)).toEqual([false, true, false]);
   });
 
   it('returns the first job that could start on the printer, named or not', () => {

@@ -91,8 +91,14 @@ function nextJobs({ jobs }: Shop, queue: ReadonlyMap<string, JobSuggestions>): R
 }
 
 // Format on demand: a thousand jobs can have two hundred thousand placements.
-function startOf(translator: Translator, { job, place, printer, reasons }: Candidate): StartOption {
-  return place === null ? unplacedStart(translator, job, printer, reasons) : startAt(translator, job, place);
+function startOf(
+  translator: Translator,
+  shop: QueueShop,
+  { job, place, printer, reasons }: Candidate,
+): StartOption {
+  return place === null
+    ? unplacedStart(translator, job, printer, reasons)
+    : startAt(translator, shop, job, place);
 }
 
 const formatMismatches = (translator: Translator, reasons: readonly Mismatch[]) =>
@@ -100,13 +106,16 @@ const formatMismatches = (translator: Translator, reasons: readonly Mismatch[]) 
 
 function startAt(
   translator: Translator,
+  shop: QueueShop,
   job: string,
   { printer, spools, changes, otherColours, obstacles }: Placement,
 ): StartOption {
   const others = obstacles.filter(({ code }) => code !== 'plate');
   // Two materials on one spool would print in one colour.
   const sharesSpool = new Set(spools.map(({ spool }) => spool)).size < spools.length;
-  const isUncertain = sharesSpool || (spools.length > 1 && (changes > 0 || otherColours > 0));
+  // A connected printer starts at once, with whatever is loaded.
+  const mustLoad = changes > 0 && Boolean(shop.printers.get(printer)?.connection);
+  const isUncertain = sharesSpool || mustLoad || (spools.length > 1 && (changes > 0 || otherColours > 0));
   // The rules cannot see the live status, so they would not refuse this start.
   const isUnavailable = others.some(({ code }) => code === 'offline' || code === 'notReady');
   const clearPlate = others.length < obstacles.length;
@@ -141,7 +150,7 @@ function unplacedStart(
 /** Returns the printer's next job, or null if none is waiting. */
 export function nextOn(translator: Translator, shop: QueueShop, printer: string): StartOption | null {
   const next = queueOf(shop).next.get(printer);
-  return next === undefined ? null : startOf(translator, next.candidate);
+  return next === undefined ? null : startOf(translator, shop, next.candidate);
 }
 
 /** Counts the waiting jobs that name or fit the printer. */
@@ -167,14 +176,14 @@ export function bestStart(translator: Translator, shop: QueueShop, job: string):
   const [best] = found.places;
   return best === undefined
     ? unplacedStart(translator, job, shop.jobs.get(job)?.printer ?? null, found.reasons)
-    : startAt(translator, job, best);
+    : startAt(translator, shop, job, best);
 }
 
 /** Returns all start options, best first. */
 export function startOptions(translator: Translator, shop: QueueShop, job: string): readonly StartOption[] {
   const found = queueOf(shop).waiting.get(job);
   if (found === undefined || found.held) return [];
-  return found.places.map((place) => startAt(translator, job, place));
+  return found.places.map((place) => startAt(translator, shop, job, place));
 }
 
 /** Returns `S-0001, S-0002`. */
