@@ -36,8 +36,8 @@ export const recovery: Translation<typeof english> = {
     title: 'Der Werkstatt erneut beitreten',
     review: 'Zuerst die letzten Änderungen hier prüfen',
     reviewHelp:
-      'Änderungen, die nur dieser Arbeitsplatz hat, werden nicht übernommen. Seine Aktivität mit der wiederhergestellten Werkstatt vergleichen und Fehlendes dort nachtragen.',
-    showActivity: 'Aktivität anzeigen',
+      'Änderungen, die nur dieser Arbeitsplatz hat, werden nicht übernommen. Seinen Verlauf mit dem der wiederhergestellten Werkstatt vergleichen und Fehlendes dort nachtragen.',
+    showActivity: 'Verlauf anzeigen',
     then: 'Dann erneut beitreten',
     thenHelp:
       'Die Daten dieses Arbeitsplatzes kommen in einen Ordner und bleiben dort lesbar. Ein Admin der wiederhergestellten Werkstatt vergleicht dann einen sechsstelligen Code und bestätigt den Beitritt.',
