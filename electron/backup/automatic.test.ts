@@ -130,3 +130,17 @@ it('reports files that have gone from the folder, and refuses an archive without
   await rm(join(dirname(path), 'files'), { recursive: true });
   await expect(verifyBackup(path)).rejects.toThrow('folder next to it');
 });
+
+it('frees the files of older backups on a full disk when fewer are kept', async () => {
+  const { start, after, addFile, files, disk } = await setUp();
+  const backups = await start();
+  await addFile('large');
+  await after(0, backups);
+  files.clear();
+  const kept = await addFile('kept');
+  const folder = dirname(await after(24, backups));
+  disk.freeBytes = 0;
+  await backups.configure({ keep: 1 });
+  await after(24, backups);
+  expect(await readdir(join(folder, 'files'))).toEqual([kept]);
+});

@@ -38,9 +38,9 @@ export async function addBackup(
 ): Promise<Readonly<{ backup: BackupFile; isDiskLow: boolean }>> {
   await makeDirectory(directory);
   const name = backupFileName(createdAt);
-  // Lowering `keep` must make room on a full disk.
-  await pruneArchives(directory, name, keep);
   const store = new BlobStore(join(directory, FILES), measure);
+  // Lowering `keep` must make room on a full disk. Otherwise an interrupted backup's files stay, to be reused.
+  if (await pruneArchives(directory, name, keep)) await pruneBlobs(directory, store);
   let isDiskLow = false;
   const { summary, stream } = await captureBackup(source, {
     createdAt,
@@ -73,13 +73,14 @@ export async function addBackup(
   return { backup: { ...summary, path }, isDiskLow };
 }
 
-/** Keeps `current`, which may not sort last if the clock was wrong, and the newest `others`. */
-async function pruneArchives(directory: string, current: string, others: number): Promise<void> {
+/** Keeps `current`, which may not sort last if the clock was wrong, and the newest `others`. Returns whether any was deleted. */
+async function pruneArchives(directory: string, current: string, others: number): Promise<boolean> {
   const names = await listDirectory(directory);
   const archives = names.filter((name) => ARCHIVE_NAME.test(name) && name !== current);
   const unfinished = names.filter((name) => UNFINISHED_NAME.test(name));
   for (const name of [...archives.sort().reverse().slice(others), ...unfinished])
     await removeFile(join(directory, name));
+  return archives.length > others;
 }
 
 /** Also respects an archive that someone has renamed in order to keep it. */

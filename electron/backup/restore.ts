@@ -11,7 +11,9 @@ import type { MembershipRecord } from '../data-dir/shop-file.ts';
 import { BlobStore } from '../library/blob-store.ts';
 import { type BlobRef, fileIdOf } from '../library/blobs.ts';
 import type { Logger } from '../logging/logger.ts';
+import type { MemberRow } from '../membership/roster/types.ts';
 import type { Keychain } from '../platform/keychain.ts';
+import { saveOriginals } from '../recovery/notice.ts';
 import { NewerSnapshotError, StateError } from '../replica/errors.ts';
 import { KeyFiles } from '../secrets/key-files.ts';
 import { fileSize, listDirectory } from '../storage/files.ts';
@@ -85,7 +87,8 @@ export async function restoreBackup(
   await assertNoShop(directory);
   const restore = () =>
     withArchive(backup.path, ({ manifest: { external }, records, readBlob }) => {
-      const fill = async (staging: string) => {
+      const fill = async (staging: string, formerMembers: readonly MemberRow[]) => {
+        await saveOriginals(staging, formerMembers);
         const store = new BlobStore(filesDir(staging));
         for (const blob of blobs) {
           const path = join(dirname(backup.path), FILES, blob.name);

@@ -7,19 +7,20 @@ import { listDirectory } from '../storage/files.ts';
 /** A member's files. shop.json moves last. */
 export const MEMBER_PARTS = ['records', 'files', 'identity', 'shop.json'] as const;
 /** Staging directory. Its presence marks an unfinished move. */
-const STAGING_DIR = 'former.tmp';
+export const STAGING_DIR = 'former.tmp';
 
 export const archivePath = (directory: string, now: Date = new Date()): string =>
   join(directory, `former-${now.toISOString().replace(/[:.]/g, '-')}`);
 
 /**
  * Moves the member's files into a timestamped subdirectory and returns its path. Deletes nothing. Rejects
- * with the system error; safe to retry.
+ * with the system error; safe to retry. A part that already has a copy in `STAGING_DIR` stays in place.
  */
 export async function archiveMemberData(directory: string, now: Date = new Date()): Promise<string> {
   const staging = join(directory, STAGING_DIR);
   await mkdir(staging, { mode: 0o700, recursive: true });
-  for (const part of MEMBER_PARTS) {
+  const staged = await listDirectory(staging);
+  for (const part of MEMBER_PARTS.filter((name) => !staged.includes(name))) {
     await rename(join(directory, part), join(staging, part)).catch((cause: unknown) => {
       if (errorCode(cause) !== 'ENOENT') throw cause;
     });

@@ -3,8 +3,8 @@ import { createHash } from 'node:crypto';
 import { join, resolve } from 'node:path';
 import type { Divergence, RosterAnswer, RosterCommand } from '../membership/roster/types.ts';
 import { listDirectory, removeFile, writeAtomically } from '../storage/files.ts';
-import { withStorageErrors } from './access.ts';
-import { exportRecords } from './export-records.ts';
+import { filesDir, withStorageErrors } from './access.ts';
+import { exportLibrary, exportRecords } from './export-records.ts';
 
 /** An empty file with this suffix marks an export that the shop has not been told about. */
 const UNREPORTED = '.unreported';
@@ -16,6 +16,8 @@ export async function exportDivergedRecords(directory: string): Promise<void> {
   const file = join(exportsDir(directory), `records-${new Date().toISOString().replace(/[:.]/g, '-')}.json`);
   await exportRecords(directory, file);
   await withStorageErrors(directory, () => writeAtomically(file + UNREPORTED, ''));
+  // Best effort: failing would stop the workstation from resyncing.
+  await exportLibrary(directory, filesDir(exportsDir(directory))).catch(() => undefined);
 }
 
 /** Adds this workstation's exports to the roster, where they raise a warning on every workstation. */

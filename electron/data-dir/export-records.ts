@@ -1,11 +1,13 @@
 /** Reads a stopped workstation's records, so that they can be reviewed after it has given them up. */
-import { dirname } from 'node:path';
+import { copyFile, link } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
 import { exportShop } from '../../shared/transfer/export.ts';
+import { BlobStore } from '../library/blob-store.ts';
 import { loadSnapshot } from '../replica/snapshots/snapshots.ts';
 import { StateMachine } from '../replica/state-machine/state-machine.ts';
-import { makeDirectory, writeAtomically } from '../storage/files.ts';
+import { listDirectory, makeDirectory, writeAtomically } from '../storage/files.ts';
 import { openStorage } from '../storage/open.ts';
-import { recordsDir, withStorageErrors } from './access.ts';
+import { filesDir, recordsDir, withStorageErrors } from './access.ts';
 
 /**
  * Applies the whole log, including entries not known to be committed, which may have been acknowledged.
@@ -34,4 +36,17 @@ export async function exportRecords(directory: string, file: string): Promise<vo
     await makeDirectory(dirname(file));
     await writeAtomically(file, exportShop(shop));
   });
+}
+
+/**
+ * Adds the library's files to `folder`, as hard links where possible. The library itself deletes files that no record
+ * lists. Rejects with the system error.
+ */
+export async function exportLibrary(directory: string, folder: string): Promise<void> {
+  await makeDirectory(folder);
+  const present = new Set(await listDirectory(folder));
+  for (const name of await new BlobStore(filesDir(directory)).list()) {
+    const [from, to] = [join(filesDir(directory), name), join(folder, name)];
+    if (!present.has(name)) await link(from, to).catch(() => copyFile(from, to));
+  }
 }

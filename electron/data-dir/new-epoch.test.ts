@@ -5,11 +5,15 @@ import { join, relative } from 'node:path';
 import { expect, it, vi } from 'vitest';
 import { settingsOf } from '../../shared/domain/settings/schema.ts';
 import { saveIdentity } from '../cluster/bootstrap.ts';
+import { testLogger } from '../logging/testing/test-logger.ts';
 import { createKeyStore } from '../membership/identity/key-store.ts';
 import { restoreOrBootstrap } from '../node/bootstrap-log.ts';
+import { archiveForRejoin } from '../recovery/rejoin.ts';
 import { openStorage } from '../storage/open.ts';
 import { createTempDir } from '../test/support/fixtures.ts';
 import { filesDir, recordsDir } from './access.ts';
+import { resumeArchive } from './archive.ts';
+import { exportDivergedRecords } from './diverged-exports.ts';
 import { readStoredState } from './export-records.ts';
 import { resumeEpoch, startNewEpoch } from './new-epoch.ts';
 import { createSingleNodeShop, readShopFile, writeShopFile } from './shop-file.ts';
@@ -88,4 +92,40 @@ it('changes nothing if the files cannot be added', async () => {
   await expect(startNewEpoch(directory, records, member, fill)).rejects.toThrow('truncated');
   expect(await readdir(directory)).toEqual(before);
   expect(await epochOf(directory)).toBe(0);
+});
+
+it('keeps the export and the library after a crash at any step of a rejoin', async () => {
+  const { directory } = await createShop();
+  const blob = 'a'.repeat(64);
+  await writeFile(join(filesDir(directory), blob), 'G28');
+  const copies = await createTempDir();
+  let steps = 0;
+  hooks.onRename = () =>
+    cpSync(directory, join(copies, String(steps++)), {
+      recursive: true,
+      filter: (path) => !path.endsWith('reserve'),
+    });
+  await archiveForRejoin(directory, testLogger([]));
+  delete hooks.onRename;
+
+  for (const crashed of [directory, ...(await readdir(copies)).map((name) => join(copies, name))]) {
+    await resumeArchive(crashed);
+    if ((await readShopFile(crashed)) !== null) await archiveForRejoin(crashed, testLogger([]));
+    const names = (await readdir(crashed)).sort();
+    expect(names).toEqual(['files', expect.stringMatching(/^former-/)]);
+    const archive = join(crashed, names[1]!);
+    expect(await readdir(archive)).toContain('records.json');
+    for (const folder of [crashed, archive]) expect(await readdir(filesDir(folder))).toContain(blob);
+  }
+});
+
+it('keeps the library files of diverged records, also the second time', async () => {
+  const { directory } = await createShop();
+  const blobs = ['a'.repeat(64), 'b'.repeat(64)];
+  for (const blob of blobs) {
+    await writeFile(join(filesDir(directory), blob), 'G28');
+    await exportDivergedRecords(directory);
+  }
+  for (const blob of blobs)
+    expect(await readFile(join(directory, 'diverged', 'files', blob), 'utf8')).toBe('G28');
 });

@@ -6,6 +6,7 @@ import { rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { bootstrapCluster, type InitialMember, randomEpoch, saveIdentity } from '../cluster/bootstrap.ts';
 import { newNodeId } from '../cluster/node-id.ts';
+import type { MemberRow } from '../membership/roster/types.ts';
 import { StateError } from '../replica/errors.ts';
 import { type FrozenState, StateMachine } from '../replica/state-machine/state-machine.ts';
 import { fsyncDirectory, listDirectory, makeDirectory } from '../storage/files.ts';
@@ -33,7 +34,7 @@ export async function startNewEpoch(
   directory: string,
   records: AsyncIterable<string> | Iterable<string>,
   member: Omit<InitialMember, 'id'>,
-  fill?: Fill,
+  fill?: (staging: string, formerMembers: readonly MemberRow[]) => Promise<void>,
   { withoutSecrets = false } = {},
 ): Promise<MembershipRecord> {
   const machine = new StateMachine();
@@ -45,11 +46,12 @@ export async function startNewEpoch(
   const node = newNodeId();
   const created = await bootstrapCluster(shop, [{ ...member, id: node }], clusterId, randomEpoch());
   const bootstrap = { ...created.bootstrap, v: machine.version };
+  const { members } = machine.roster;
   machine.startEpoch(bootstrap);
   const membership = { node, bootstrap, joined: null, started: true };
   await stageEpoch(directory, membership, machine.freeze(), async (staging) => {
     for (const identity of created.identities) await saveIdentity(staging, identity, created.authority);
-    await fill?.(staging);
+    await fill?.(staging, members);
   });
   await commitEpoch(directory);
   return membership;

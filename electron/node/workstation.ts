@@ -218,7 +218,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
       status: healthChanged,
       periodicTick: () => {
         membershipService.tick();
-        recovery.notices.tick();
+        recovery.tick();
         void options.divergences.report(ownName(), submit);
         if (sync.observe(observeSync(replica.status(), Date.now()))) healthChanged();
       },

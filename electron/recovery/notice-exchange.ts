@@ -22,6 +22,7 @@ import {
   type Recipient,
   writeNotices,
 } from './notice.ts';
+import { OriginalShop } from './original-shop.ts';
 
 const DIAL_INTERVAL_MS = 5_000;
 /** After this, a lost workstation is told only if it dials or announces itself. */
@@ -47,12 +48,16 @@ export type ExchangePorts = Readonly<{
   log: Logger;
 }>;
 
-/** Returns whether this workstation follows into the new epoch. */
-type OnGrant = (grant: Grant, origin: Origin) => boolean;
+type Responses = Readonly<{
+  /** Returns whether this workstation follows into the new epoch. */
+  follow: (grant: Grant, origin: Origin) => boolean;
+  mustStopControl: (origin: Origin) => boolean;
+}>;
 
 export class NoticeExchange {
+  readonly original: OriginalShop;
   readonly #ports: ExchangePorts;
-  readonly #onGrant: OnGrant;
+  readonly #responses: Responses;
   /** Addresses that have answered since this workstation started. */
   readonly #answered = new Set<string>();
   #notices: Notices;
@@ -62,9 +67,14 @@ export class NoticeExchange {
   #shouldAsk = false;
   #writes = Promise.resolve();
 
-  constructor(ports: ExchangePorts, onGrant: OnGrant) {
+  constructor(ports: ExchangePorts, responses: Responses) {
     this.#ports = ports;
-    this.#onGrant = onGrant;
+    this.#responses = responses;
+    this.original = new OriginalShop(ports.notices.originals ?? [], {
+      addressesOf: (member) => this.#addressesOf(member, member.restoredAt),
+      identify: (address) => this.#dial(address),
+      onChange: ports.onChange,
+    });
     this.#notices = ports.notices;
   }
 
@@ -99,6 +109,10 @@ export class NoticeExchange {
     return this.#writes;
   }
 
+  markControlStopped(): void {
+    this.#update({ received: this.#notices.received.map((one) => ({ ...one, mustStopControl: false })) });
+  }
+
   /** A survivor that connects has followed, and a member at the other shop's address has rejoined from it. */
   onPeerConnected(peer: string, address: Address): void {
     this.#update({ recipients: this.recipients.filter(({ id }) => id !== peer) });
@@ -107,14 +121,10 @@ export class NoticeExchange {
 
   tick(): void {
     if (this.#port === null || performance.now() < this.#nextDialAt) return;
-    const { peers, connected, discovery } = this.#ports;
+    void this.original.check();
+    const { peers, connected } = this.#ports;
     const untold = this.recipients
-      .flatMap(({ id, addresses, notice }) => [
-        ...(Date.now() - notice.origin.at < SEARCH_MS ? addresses : []),
-        ...(discovery?.peers() ?? []).flatMap(({ node, hosts, port }) =>
-          node === id ? hosts.map((host) => ({ host, port })) : [],
-        ),
-      ])
+      .flatMap((recipient) => this.#addressesOf(recipient, recipient.notice.origin.at))
       .filter((address) => !this.#answered.has(formatAddress(address)));
     const asked = this.#shouldAsk
       ? peers().flatMap(({ id, addresses }) => (connected().has(id) ? [] : addresses))
@@ -122,8 +132,7 @@ export class NoticeExchange {
     this.#shouldAsk = false;
     const targets = new Map([...untold, ...asked].map((address) => [formatAddress(address), address]));
     if (targets.size > 0) this.#nextDialAt = performance.now() + DIAL_INTERVAL_MS;
-    // A lost workstation is usually off.
-    for (const address of targets.values()) this.#dial(address).catch(() => undefined);
+    for (const address of targets.values()) void this.#dial(address);
   }
 
   /** Handles the first frame of a join connection. Returns false if it is not about recovery. */
@@ -133,19 +142,43 @@ export class NoticeExchange {
     return true;
   }
 
-  async #dial(address: Address): Promise<void> {
+  #addressesOf({ id, addresses }: Pick<Recipient, 'id' | 'addresses'>, lostAt: number): readonly Address[] {
+    return [
+      ...(Date.now() - lostAt < SEARCH_MS ? addresses : []),
+      ...(this.#ports.discovery?.peers() ?? []).flatMap(({ node, hosts, port }) =>
+        node === id ? hosts.map((host) => ({ host, port })) : [],
+      ),
+    ];
+  }
+
+  /** Resolves with the fingerprint of the peer's key, or null if it does not answer. */
+  #dial(address: Address): Promise<string | null> {
     const { leaf, key } = this.#ports.identity;
-    const socket = await dialJoin(address, { certificate: leaf, privateKey: key }, (opened) => {
-      const timer = setTimeout(opened.end, DIAL_INTERVAL_MS).unref();
-      return {
-        message: (value) => {
-          if (this.#receive(opened, value)) this.#answered.add(formatAddress(address));
+    return new Promise((resolve) => {
+      dialJoin(address, { certificate: leaf, privateKey: key }, (opened) => {
+        const end = () => {
+          resolve(null);
           opened.end();
-        },
-        closed: () => clearTimeout(timer),
-      };
+        };
+        const timer = setTimeout(end, DIAL_INTERVAL_MS).unref();
+        return {
+          message: (value) => {
+            if (this.#receive(opened, value)) {
+              this.#answered.add(formatAddress(address));
+              resolve(keyOf(opened));
+            }
+            end();
+          },
+          closed: () => {
+            clearTimeout(timer);
+            resolve(null);
+          },
+        };
+      })
+        .then((socket) => this.#send(socket))
+        // A lost workstation is usually off.
+        .catch(() => resolve(null));
     });
-    this.#send(socket);
   }
 
   #send(socket: FramedSocket): void {
@@ -180,10 +213,13 @@ export class NoticeExchange {
     const known = received.find(({ epoch }) => epoch === origin.epoch);
     if (known !== undefined)
       return this.#update({ received: received.map((one) => (one === known ? { ...one, address } : one)) });
-    if (code === 'recoveredElsewhere' && grant !== null && this.#onGrant(grant, origin)) return;
+    if (code === 'recoveredElsewhere' && grant !== null && this.#responses.follow(grant, origin)) return;
     log.warn(`${formatHealthWarning(ENGLISH, { code, ...origin }).sentence} See "printraft recover --help".`);
+    const mustStopControl = code === 'recoveredElsewhere' && this.#responses.mustStopControl(origin);
     this.#update({
-      received: [...received, { ...origin, code, address, cleared: false }].slice(-MAX_RECEIVED),
+      received: [...received, { ...origin, code, address, cleared: false, mustStopControl }].slice(
+        -MAX_RECEIVED,
+      ),
     });
   }
 

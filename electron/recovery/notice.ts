@@ -7,7 +7,7 @@ import { z } from 'zod';
 import { Welcome } from '../cluster/admission.ts';
 import type { Logger } from '../logging/logger.ts';
 import { type TrustStore, verifyCertificate } from '../membership/identity/verify-certificate.ts';
-import { Address } from '../membership/roster/types.ts';
+import { Address, type MemberRow } from '../membership/roster/types.ts';
 import { readTextFile, writeAtomically } from '../storage/files.ts';
 import { Chain } from '../transport/hello.ts';
 import { LogPosition } from './plan.ts';
@@ -45,10 +45,23 @@ const Received = Origin.extend({
   /** Where to rejoin. */
   address: Address,
   cleared: z.boolean(),
+  /** This workstation has yet to turn printer control off. */
+  mustStopControl: z.boolean(),
 });
 export type Received = z.output<typeof Received>;
 
-const Notices = z.object({ recipients: z.array(Recipient), received: z.array(Received) });
+/** A member of the shop whose backup was restored here at `restoredAt` (epoch ms). */
+const Original = Recipient.pick({ id: true, key: true, addresses: true }).extend({
+  name: z.string(),
+  restoredAt: z.number(),
+});
+export type Original = z.output<typeof Original>;
+
+const Notices = z.object({
+  recipients: z.array(Recipient),
+  received: z.array(Received),
+  originals: z.array(Original).optional(),
+});
 export type Notices = z.output<typeof Notices>;
 
 /**
@@ -84,3 +97,9 @@ export async function readNotices(directory: string, log: Logger): Promise<Notic
 
 export const writeNotices = (directory: string, notices: Notices): Promise<void> =>
   writeAtomically(pathIn(directory), JSON.stringify({ format: 1, ...notices }));
+
+/** Records the members of a backup's shop in the directory that it is being restored to. */
+export function saveOriginals(directory: string, members: readonly MemberRow[]): Promise<void> {
+  const originals = members.map((member) => Original.parse({ ...member, restoredAt: Date.now() }));
+  return writeNotices(directory, { recipients: [], received: [], originals });
+}

@@ -14,6 +14,7 @@ import { discardEpoch } from '../data-dir/new-epoch.ts';
 import type { MembershipRecord } from '../data-dir/shop-file.ts';
 import { publicKeyOf } from '../membership/identity/keys.ts';
 import { findMember, isRevoked } from '../membership/roster/roster.ts';
+import { isQuorum } from '../raft/configuration.ts';
 import type { Replica } from '../replica/replica.ts';
 import { hasQuorum } from '../replica/status/status.ts';
 import type { Address } from '../transport/types.ts';
@@ -38,7 +39,7 @@ export type RecoveryPorts = ExchangePorts &
   RecoveryEvents &
   Readonly<{
     link: Address;
-    replica: Pick<Replica, 'status' | 'copyLog' | 'shop'>;
+    replica: Pick<Replica, 'status' | 'copyLog' | 'shop' | 'submit'>;
     sync: Readonly<{ syncedAt: number | null }>;
     send: SurveyPorts['send'];
   }>;
@@ -51,6 +52,9 @@ export class Recovery {
   readonly notices: NoticeExchange;
   readonly #ports: RecoveryPorts;
   #lookingUntil = Infinity;
+  /** Epoch ms of the last start or wake-up. */
+  #awakeSince = 0;
+  #isStoppingControl = false;
   /** Set while this workstation is on its way to another epoch. */
   #isBusy = false;
   #isStopped = false;
@@ -64,7 +68,10 @@ export class Recovery {
       copyLog: () => ports.replica.copyLog(),
       send: ports.send,
     });
-    this.notices = new NoticeExchange(ports, (grant, origin) => this.#follow(grant, origin));
+    this.notices = new NoticeExchange(ports, {
+      follow: (grant, origin) => this.#follow(grant, origin),
+      mustStopControl: (origin) => this.#isReturningSoleVoter(origin),
+    });
   }
 
   start({ port }: Address): void {
@@ -74,6 +81,13 @@ export class Recovery {
 
   wake(): void {
     this.#lookingUntil = performance.now() + LOOKING_MS;
+    this.#awakeSince = Date.now();
+  }
+
+  /** Call periodically. */
+  tick(): void {
+    this.notices.tick();
+    if (this.notices.received?.mustStopControl && !this.#isStoppingControl) void this.#stopControl();
   }
 
   /** Resolves once nothing more is written. */
@@ -83,8 +97,11 @@ export class Recovery {
   }
 
   warnings(): readonly HealthWarning[] {
-    const { received } = this.notices;
-    return received === undefined ? [] : [{ code: received.code, name: received.name, at: received.at }];
+    const { received, original } = this.notices;
+    const warnings: HealthWarning[] = [];
+    if (received !== undefined) warnings.push({ code: received.code, name: received.name, at: received.at });
+    if (original.running.length > 0) warnings.push({ code: 'originalRunning', names: [...original.running] });
+    return warnings;
   }
 
   /** Resolves with null for an action that is up to the membership service. Rejects with Unavailable. */
@@ -106,6 +123,31 @@ export class Recovery {
         return hasQuorum(this.#ports.replica.status()) ? null : refuse('needsMajority');
       default:
         return null;
+    }
+  }
+
+  /**
+   * A sole voter elects itself, so its majority is no sign that the shop is still in use. A shop that has run since
+   * before the recovery, or has several voters, is left alone.
+   */
+  #isReturningSoleVoter({ at }: Origin): boolean {
+    const { id, configuration } = this.#ports.replica.status().core;
+    return at < this.#awakeSince && isQuorum(configuration, (voter) => voter === id);
+  }
+
+  /** Happens once per notice, so a person can turn it on again. */
+  async #stopControl(): Promise<void> {
+    this.#isStoppingControl = true;
+    try {
+      await this.#ports.replica.submit({ type: 'settings.edit', printerControl: false });
+      this.notices.markControlStopped();
+      this.#ports.log.warn(
+        'Printer control is now off, because the recovered shop may use the same printers.',
+      );
+    } catch {
+      // No leader yet. The next tick retries.
+    } finally {
+      this.#isStoppingControl = false;
     }
   }
 

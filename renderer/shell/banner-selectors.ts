@@ -30,6 +30,7 @@ const CRITICAL: readonly HealthWarning['code'][] = [
   'lostChanges',
   'diverged',
   'rolledBack',
+  'originalRunning',
   'diskLow',
   'disksHang',
 ];

@@ -96,6 +96,7 @@ export function formatHealthWarning(translator: Translator, warning: HealthWarni
     case 'ownOlder':
     case 'lostChanges':
     case 'rolledBack':
+    case 'originalRunning':
     case 'disksHang':
       return { sentence: t(`health.findings.${code}`, { names: andList(warning.names) }), help };
     case 'recoveredElsewhere':

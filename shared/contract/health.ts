@@ -64,6 +64,8 @@ export const HealthWarning = z.discriminatedUnion('code', [
    * too. Lasts until the action `rejoin` or `staySeparate`.
    */
   z.object({ code: z.enum(['recoveredElsewhere', 'recoveredTwice']), name: z.string(), at: z.number() }),
+  /** This shop was restored from a backup, and the named workstations still run the shop that it was made in. */
+  z.object({ code: z.literal('originalRunning'), names: z.array(z.string()) }),
   /** The log directory was deleted or moved at runtime. */
   z.object({ code: z.literal('folderGone') }),
   /** This workstation holds changes that the rest of the shop has lost. */

@@ -201,3 +201,17 @@ it('warns about a failing folder, lists missing files, and restores an automatic
   expect(await readKeyFile(restored.data)).toBeNull();
   await setSecret(restored.url);
 }, 120_000);
+
+it('warns a restored shop while the original is running, and leaves the original alone', async () => {
+  const original = await start(['--found', 'Northside', '--name', 'Office']);
+  const file = join(await createTempDir(), 'backup.zip');
+  await cli(original.url, 'backup', 'create', file);
+  const restored = await start(['--restore', file]);
+  const isWarned = async (url: string) =>
+    (await (await get(url, '/membership')).text()).includes('"originalRunning","names":["Office"]');
+
+  await until('the warning', () => isWarned(restored.url));
+  expect(await (await get(original.url, '/membership')).text()).not.toMatch(/recovered|originalRunning/);
+  await original.entry.kill();
+  await until('the warning to end', async () => !(await isWarned(restored.url)));
+}, 90_000);

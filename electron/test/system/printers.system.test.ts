@@ -10,6 +10,7 @@ import { startFaultyLink } from '../../drivers/testing/faulty-link.ts';
 import { gcode } from '../../library/testing/gcode.ts';
 import { startSimulatedPrinter } from '../../simulated-printers/simulated-printers.ts';
 import { samplePath, zip } from '../../slicer/testing/files.ts';
+import { sendAsOwner } from '../support/canary.ts';
 import { fetchAsOwner } from '../support/owner.ts';
 import { type ShopOptions, startShop } from '../support/shop-processes.ts';
 import { until } from '../support/until.ts';
@@ -161,6 +162,25 @@ it('monitors, pauses and cancels without a majority or an owner, and records the
   printer.reboot();
   await Promise.all([shop.start(survivor), shop.start(other)]);
   await expectEnding('cancelled');
+});
+
+it('follows running prints through a recovery', async () => {
+  const { shop, send, expectStatus, startPrint } = await openShop({ workstations: 2 });
+  const [ended, running] = await Promise.all([startPrint('moonraker'), startPrint('octoprint')]);
+  await shop.kill(2);
+  ended.printer.finish();
+  await until(
+    'a recovery',
+    async () => (await sendAsOwner(shop.url(1), 'POST', '/membership', { action: 'recover' })).ok,
+  );
+
+  await ended.expectEnding('done');
+  await expectStatus(running.id, { state: 'printing', stale: false });
+  expect(ended.printer.files.size).toBe(1);
+  await send('POST', '/commands', { type: 'settings.edit', printerControl: true });
+  running.printer.finish();
+  await running.expectEnding('done');
+  await expect.poll(() => ended.printer.files.size, PATIENT).toBe(0);
 });
 
 it('confines misbehaving printers to their own status, and stays on loopback without authentication', async () => {

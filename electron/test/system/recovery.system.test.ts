@@ -111,7 +111,14 @@ it('continues without a dead founder, which is told when it returns and rejoins'
   founder = await start(office);
   expect(await told(founder.url)).toBe('recoveredElsewhere');
   expect(await cli(office, 'status')).toContain('recovered on Bench');
+  await until('printer control to go off', async () =>
+    (await read(founder.url, '/v2/settings')).includes('"printerControl":false'),
+  );
+  await cli(office, 'settings', '--printer-control', 'on');
+  await founder.child.kill('SIGTERM');
+  founder = await start(office);
   await addPrinterWithRetry(founder.url, 'stranded');
+  expect(await cli(office, 'settings')).toContain('Printer control: on');
   expect(await notices(url)).toEqual([]);
   expect(await cli(office, 'recover', 'rejoin')).toContain('Your code is');
   await approve(url, founder.url);
@@ -238,6 +245,7 @@ it.runIf(canCreateNetworks)(
     expect(await office.addPrinter('on-office')).toBe(true);
     expect(await office.request('GET', '/api/v1/printers')).not.toContain('on-bench');
     expect(await bench.request('GET', '/api/v1/printers')).not.toContain('on-office');
+    expect(await office.request('GET', '/api/v2/settings')).toContain('"printerControl":true');
     await office.manage({ action: 'staySeparate' });
     expect(await office.healthWarnings()).not.toContainEqual(
       expect.objectContaining({ code: 'recoveredElsewhere' }),

@@ -79,7 +79,7 @@ export const health: Translation<typeof english> = {
     forkedHelp:
       'Jetzt hier alles exportieren und vergleichen. Dann diesen Arbeitsplatz an einem anderen entfernen und neu beitreten lassen.',
     rolledBack: 'Der Datenordner auf {{names}} wurde durch eine ältere Kopie ersetzt.',
-    rolledBackHelp: 'Die anderen Arbeitsplätze einschalten. Die Daten werden dann automatisch abgeglichen.',
+    rolledBackHelp: 'Die anderen Arbeitsplätze einschalten. Bleibt der Abgleich aus, deren Warnungen prüfen.',
     diverged:
       'Gespeicherte Änderungen können fehlen, weil ein Datenordner zurückgeholt oder beschädigt wurde. {{name}} hat seine Daten in {{file}} aufbewahrt.',
     divergedHelp:
@@ -94,6 +94,10 @@ export const health: Translation<typeof english> = {
       'Die Werkstatt wurde auch auf {{name}} wiederhergestellt. Es gibt jetzt zwei getrennte Werkstätten.',
     recoveredTwiceHelp:
       'Eine Werkstatt wählen und ihr von jedem Arbeitsplatz der anderen erneut beitreten. Deren Daten bleiben zur Durchsicht in einem Ordner erhalten.',
+    originalRunning:
+      'Diese Werkstatt stammt aus einer Sicherung, aber das Original läuft noch auf {{names}}.',
+    originalRunningHelp:
+      'Die beiden tauschen keine Änderungen aus, und beide könnten Drucke starten. Eine behalten und PrintRaft in der anderen beenden.',
     backupFailed: 'Die automatische Sicherung ist fehlgeschlagen. {{why}}',
     backupFailedHelp:
       'Den Sicherungsordner prüfen oder einen anderen wählen. PrintRaft versucht es später erneut.',

@@ -76,7 +76,7 @@ export const health = {
     forkedHelp:
       'Export everything from this workstation now and compare it with the others. Then use another workstation to remove this one, and rejoin the shop.',
     rolledBack: 'The data folder on {{names}} was replaced with an older copy.',
-    rolledBackHelp: 'Switch on the other workstations. It will catch up with them automatically.',
+    rolledBackHelp: 'Switch on the other workstations. If it does not catch up, check their warnings.',
     diverged:
       'Saved changes may be missing because a data folder was restored or damaged. {{name}} kept its records in {{file}}.',
     divergedHelp:
@@ -89,6 +89,9 @@ export const health = {
     recoveredTwice: 'The shop was also recovered on {{name}}. There are now two separate shops.',
     recoveredTwiceHelp:
       'Choose the shop to keep, and rejoin it from each workstation of the other. Their records are kept in a folder for review.',
+    originalRunning: 'This shop was restored from a backup, but the original is still running on {{names}}.',
+    originalRunningHelp:
+      'The two do not share changes, and both could start prints. Choose one to keep, and quit PrintRaft in the other.',
     backupFailed: 'The automatic backup failed. {{why}}',
     backupFailedHelp: 'Check the backup folder, or choose another one. PrintRaft will try again.',
     folderGone:
