@@ -2,6 +2,7 @@
 import { copyFile, link } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { exportShop } from '../../shared/transfer/export.ts';
+import { writeActivity } from '../../shared/transfer/sheets/activity.ts';
 import { BlobStore } from '../library/blob-store.ts';
 import { loadSnapshot } from '../replica/snapshots/snapshots.ts';
 import { StateMachine } from '../replica/state-machine/state-machine.ts';
@@ -27,7 +28,8 @@ export async function readStoredState(directory: string): Promise<StateMachine> 
 }
 
 /**
- * Writes the stored records to `file` as a full export, atomically and durably. Creates its folder.
+ * Writes the stored records to `file` as a full export, and their activity to a CSV file of the same name.
+ * Each write is atomic and durable. Creates the folder.
  * @throws StorageError, StateError
  */
 export async function exportRecords(directory: string, file: string): Promise<void> {
@@ -35,6 +37,7 @@ export async function exportRecords(directory: string, file: string): Promise<vo
   await withStorageErrors(directory, async () => {
     await makeDirectory(dirname(file));
     await writeAtomically(file, exportShop(shop));
+    await writeAtomically(`${file.replace(/\.json$/, '')}.csv`, inChunks(writeActivity(shop)));
   });
 }
 
@@ -49,4 +52,16 @@ export async function exportLibrary(directory: string, folder: string): Promise<
     const [from, to] = [join(filesDir(directory), name), join(folder, name)];
     if (!present.has(name)) await link(from, to).catch(() => copyFile(from, to));
   }
+}
+
+/** Joins lines, because one write per line is slow for years of activity. */
+function* inChunks(lines: Iterable<string>, length = 32_768): Generator<string> {
+  let chunk = '';
+  for (const line of lines) {
+    chunk += line;
+    if (chunk.length < length) continue;
+    yield chunk;
+    chunk = '';
+  }
+  yield chunk;
 }

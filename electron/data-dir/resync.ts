@@ -32,5 +32,6 @@ export async function prepareResync(
       errorDetail('divergedAgain', { records, diverged: storagePaths(records).diverged }),
     );
   await withStorageErrors(directory, () => writeShopFile(directory, membership));
-  await quarantineData(records, errorDetail('differed'));
+  // A fork is not a fault of this disk, and the export has its own warning.
+  await quarantineData(records, forked ? null : errorDetail('differed'));
 }

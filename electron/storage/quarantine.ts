@@ -14,10 +14,10 @@ import { cleanUpLog } from './log-cleanup.ts';
  * Moves the log and snapshots of a closed data directory to `diverged/` and marks it as damaged, so that
  * peers refill it. The term and vote are kept to prevent voting twice. Any earlier quarantine is replaced.
  * After a crash between any two steps, the directory opens with the marker and either its old data or none.
- * @param reason shown to the user
+ * @param reason shown to the user, or null if the caller raises its own warning
  * @throws StorageError
  */
-export async function quarantineData(directory: string, reason: ErrorDetail): Promise<void> {
+export async function quarantineData(directory: string, reason: ErrorDetail | null): Promise<void> {
   try {
     await quarantine(directory, reason);
   } catch (error) {
@@ -31,12 +31,14 @@ export async function quarantinedAt(directory: string): Promise<number | null> {
   return stats?.mtimeMs ?? null;
 }
 
-async function quarantine(directory: string, reason: ErrorDetail): Promise<void> {
+async function quarantine(directory: string, reason: ErrorDetail | null): Promise<void> {
   const inspection = await inspect(directory);
   const paths = storagePaths(directory);
   await writeDamageMarker(directory, [
     ...(inspection.marked ?? []),
-    toErrorReport(errorDetail('hereLies', { what: reason, directory: paths.diverged })),
+    ...(reason === null
+      ? []
+      : [toErrorReport(errorDetail('hereLies', { what: reason, directory: paths.diverged }))]),
   ]);
 
   const { scan } = inspection;

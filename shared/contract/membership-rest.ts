@@ -16,15 +16,16 @@ export const MembershipResponse = Health.pick({
   waitingFor: true,
   lobby: true,
   findings: true,
+  onlyCopy: true,
 }).extend({ membership: RestMembership.nullable() });
 export type MembershipResponse = z.infer<typeof MembershipResponse>;
 
 /** Extracts the membership fields from a health report. */
 export function toMembershipResponse(health: Health): MembershipResponse {
-  const { mode, shop, members, waitingFor, membership, lobby, findings } = health;
+  const { mode, shop, members, waitingFor, membership, lobby, findings, onlyCopy } = health;
   const restMembership = membership && {
     ...membership,
     reasons: membership.reasons.map(({ sentence }) => sentence),
   };
-  return { mode, shop, members, waitingFor, membership: restMembership, lobby, findings };
+  return { mode, shop, members, waitingFor, membership: restMembership, lobby, findings, onlyCopy };
 }

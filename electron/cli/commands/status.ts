@@ -27,7 +27,11 @@ export function addStatusCommands(program: Command, { api, print, printSuccess }
       const details = await fetchDetails();
       print(
         status,
-        [formatStatus(status, details), ...(details?.findings ?? []).map(formatWarning)].join('\n'),
+        [
+          formatStatus(status, details),
+          ...(details?.onlyCopy ? [`${ENGLISH.t('health.onlyCopySentence')}\n`] : []),
+          ...(details?.findings ?? []).map(formatWarning),
+        ].join('\n'),
       );
     });
 
@@ -64,9 +68,14 @@ export function addStatusCommands(program: Command, { api, print, printSuccess }
 
 function formatWarning(warning: HealthWarning): string {
   const { sentence, help } = formatHealthWarning(ENGLISH, warning);
-  const clear =
-    warning.code === 'diverged' ? ` To clear it, run "printraft warnings clear ${warning.id}".` : '';
-  return `${escapeText(`Warning: ${sentence} ${help}${clear}`)}\n`;
+  return `${escapeText(`Warning: ${sentence} ${help}${commandHint(warning)}`)}\n`;
+}
+
+function commandHint(warning: HealthWarning): string {
+  if (warning.code === 'diverged') return ` To clear it, run "printraft warnings clear ${warning.id}".`;
+  if (warning.code === 'recoveredElsewhere' || warning.code === 'recoveredTwice')
+    return ' Run "printraft recover rejoin", or "printraft recover stay-separate" to keep this shop.';
+  return '';
 }
 
 /** Prefers names to addresses: on a LAN, every workstation has the same loopback HTTP address. */

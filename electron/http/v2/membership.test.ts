@@ -58,6 +58,7 @@ describe('GET', () => {
       'members',
       'membership',
       'mode',
+      'onlyCopy',
       'shop',
       'waitingFor',
     ]);

@@ -54,6 +54,7 @@ describe('a shop of two', () => {
 
     await until('a write', async () => (await cli('members', 'rename', shop.id(1), 'Office')).code === 0);
     await until('the warning', async () => (await health()).includes('only on this computer'));
+    expect((await cli('status')).stdout).toContain('only on this computer');
     await shop.kill(1);
     await shop.start(2);
 

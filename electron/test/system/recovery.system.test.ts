@@ -110,7 +110,7 @@ it('continues without a dead founder, which is told when it returns and rejoins'
 
   founder = await start(office);
   expect(await told(founder.url)).toBe('recoveredElsewhere');
-  expect(await cli(office, 'status')).toContain('recovered on Bench');
+  expect(await cli(office, 'status')).toMatch(/recovered on Bench.*printraft recover rejoin/);
   await until('printer control to go off', async () =>
     (await read(founder.url, '/v2/settings')).includes('"printerControl":false'),
   );

@@ -83,6 +83,10 @@ async function expectDetection(shop: Shop) {
   for (const at of [A, B]) expect(await until('a warning', () => shop.divergence(at))).toEqual(warning);
   const { printers } = JSON.parse(await readFile(warning.file, 'utf8')) as { printers: { id: string }[] };
   expect(printers.map(({ id }) => id)).toEqual(['common', ...RECORDS]);
+  expect(await readFile(warning.file.replace(/json$/, 'csv'), 'utf8')).toContain(
+    `printer.create,printers,${RECORDS.at(-1)}`,
+  );
+  expect((await shop.health(A)).findings.map(({ code }) => code)).not.toContain('records');
   return warning;
 }
 

@@ -83,7 +83,7 @@ export const health: Translation<typeof english> = {
     diverged:
       'Gespeicherte Änderungen können fehlen, weil ein Datenordner zurückgeholt oder beschädigt wurde. {{name}} hat seine Daten in {{file}} aufbewahrt.',
     divergedHelp:
-      'Die Datei an jenem Computer öffnen und fehlende Änderungen neu eingeben. Danach diese Warnung entfernen.',
+      'Die CSV-Datei daneben listet die Änderungen auf. Fehlende neu eingeben und danach diese Warnung entfernen.',
     lostChanges: 'Hier fehlen Änderungen, die bestätigt waren. Sie liegen noch auf {{names}}.',
     lostChangesHelp: 'Jetzt dort alles exportieren und vergleichen. Wie es weitergeht, steht dort.',
     recoveredElsewhere:

@@ -43,7 +43,7 @@ export const recovery: Translation<typeof english> = {
       'Die Daten dieses Arbeitsplatzes kommen in einen Ordner und bleiben dort lesbar. Ein Admin der wiederhergestellten Werkstatt vergleicht dann einen sechsstelligen Code und bestätigt den Beitritt.',
     submit: 'Archivieren und beitreten',
     keptTitle: 'Bisherige Daten',
-    kept: 'Die bisherigen Daten dieses Arbeitsplatzes stehen in records.json in diesem Ordner:',
+    kept: 'Die bisherigen Daten dieses Arbeitsplatzes stehen in records.csv (Verlauf) und records.json (alles) in diesem Ordner:',
   },
   separate: {
     open: 'Getrennt bleiben…',

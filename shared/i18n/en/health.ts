@@ -80,12 +80,13 @@ export const health = {
     diverged:
       'Saved changes may be missing because a data folder was restored or damaged. {{name}} kept its records in {{file}}.',
     divergedHelp:
-      'Open the file on that computer and enter any missing changes again. Then clear this warning.',
+      'The CSV file next to it lists the changes. Enter any missing ones again, then clear this warning.',
     lostChanges: 'Some saved changes are missing from this workstation. They are still on {{names}}.',
     lostChangesHelp: 'Export everything from there now and compare. That workstation shows the next steps.',
     recoveredElsewhere:
       'The shop was recovered on {{name}} without this workstation. Changes made here no longer reach it.',
-    recoveredElsewhereHelp: 'Rejoin the shop. This workstation’s records are kept in a folder for review.',
+    recoveredElsewhereHelp:
+      'Rejoin the shop. This workstation’s records are kept in a folder for review.',
     recoveredTwice: 'The shop was also recovered on {{name}}. There are now two separate shops.',
     recoveredTwiceHelp:
       'Choose the shop to keep, and rejoin it from each workstation of the other. Their records are kept in a folder for review.',

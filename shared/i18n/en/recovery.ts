@@ -38,7 +38,7 @@ export const recovery = {
       'This workstation’s records move to a folder, where you can still read them. An admin in the recovered shop then compares a six-digit code and approves it.',
     submit: 'Archive and rejoin',
     keptTitle: 'Previous records',
-    kept: 'To review this workstation’s previous records, open records.json in this folder:',
+    kept: 'To review this workstation’s previous records, open records.csv (activity) or records.json (everything) in this folder:',
   },
   separate: {
     open: 'Stay separate…',
