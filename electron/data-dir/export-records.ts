@@ -1,11 +1,14 @@
 /** Reads a stopped workstation's records, so that they can be reviewed after it has given them up. */
-import { dirname } from 'node:path';
+import { copyFile, link } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
 import { exportShop } from '../../shared/transfer/export.ts';
+import { writeActivity } from '../../shared/transfer/sheets/activity.ts';
+import { BlobStore } from '../library/blob-store.ts';
 import { loadSnapshot } from '../replica/snapshots/snapshots.ts';
 import { StateMachine } from '../replica/state-machine/state-machine.ts';
-import { makeDirectory, writeAtomically } from '../storage/files.ts';
+import { listDirectory, makeDirectory, writeAtomically } from '../storage/files.ts';
 import { openStorage } from '../storage/open.ts';
-import { recordsDir, withStorageErrors } from './access.ts';
+import { filesDir, recordsDir, withStorageErrors } from './access.ts';
 
 /**
  * Applies the whole log, including entries not known to be committed, which may have been acknowledged.
@@ -25,7 +28,8 @@ export async function readStoredState(directory: string): Promise<StateMachine> 
 }
 
 /**
- * Writes the stored records to `file` as a full export, atomically and durably. Creates its folder.
+ * Writes the stored records to `file` as a full export, and their activity to a CSV file of the same name.
+ * Each write is atomic and durable. Creates the folder.
  * @throws StorageError, StateError
  */
 export async function exportRecords(directory: string, file: string): Promise<void> {
@@ -33,5 +37,31 @@ export async function exportRecords(directory: string, file: string): Promise<vo
   await withStorageErrors(directory, async () => {
     await makeDirectory(dirname(file));
     await writeAtomically(file, exportShop(shop));
+    await writeAtomically(`${file.replace(/\.json$/, '')}.csv`, inChunks(writeActivity(shop)));
   });
+}
+
+/**
+ * Adds the library's files to `folder`, as hard links where possible. The library itself deletes files that no record
+ * lists. Rejects with the system error.
+ */
+export async function exportLibrary(directory: string, folder: string): Promise<void> {
+  await makeDirectory(folder);
+  const present = new Set(await listDirectory(folder));
+  for (const name of await new BlobStore(filesDir(directory)).list()) {
+    const [from, to] = [join(filesDir(directory), name), join(folder, name)];
+    if (!present.has(name)) await link(from, to).catch(() => copyFile(from, to));
+  }
+}
+
+/** Joins lines, because one write per line is slow for years of activity. */
+function* inChunks(lines: Iterable<string>, length = 32_768): Generator<string> {
+  let chunk = '';
+  for (const line of lines) {
+    chunk += line;
+    if (chunk.length < length) continue;
+    yield chunk;
+    chunk = '';
+  }
+  yield chunk;
 }

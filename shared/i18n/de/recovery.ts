@@ -36,14 +36,14 @@ export const recovery: Translation<typeof english> = {
     title: 'Der Werkstatt erneut beitreten',
     review: 'Zuerst die letzten Änderungen hier prüfen',
     reviewHelp:
-      'Änderungen, die nur dieser Arbeitsplatz hat, werden nicht übernommen. Seine Aktivität mit der wiederhergestellten Werkstatt vergleichen und Fehlendes dort nachtragen.',
-    showActivity: 'Aktivität anzeigen',
+      'Änderungen, die nur dieser Arbeitsplatz hat, werden nicht übernommen. Seinen Verlauf mit dem der wiederhergestellten Werkstatt vergleichen und Fehlendes dort nachtragen.',
+    showActivity: 'Verlauf anzeigen',
     then: 'Dann erneut beitreten',
     thenHelp:
       'Die Daten dieses Arbeitsplatzes kommen in einen Ordner und bleiben dort lesbar. Ein Admin der wiederhergestellten Werkstatt vergleicht dann einen sechsstelligen Code und bestätigt den Beitritt.',
     submit: 'Archivieren und beitreten',
     keptTitle: 'Bisherige Daten',
-    kept: 'Die bisherigen Daten dieses Arbeitsplatzes stehen in records.json in diesem Ordner:',
+    kept: 'Die bisherigen Daten dieses Arbeitsplatzes stehen in records.csv (Verlauf) und records.json (alles) in diesem Ordner:',
   },
   separate: {
     open: 'Getrennt bleiben…',

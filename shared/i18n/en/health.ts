@@ -76,19 +76,23 @@ export const health = {
     forkedHelp:
       'Export everything from this workstation now and compare it with the others. Then use another workstation to remove this one, and rejoin the shop.',
     rolledBack: 'The data folder on {{names}} was replaced with an older copy.',
-    rolledBackHelp: 'Switch on the other workstations. It will catch up with them automatically.',
+    rolledBackHelp: 'Switch on the other workstations. If it does not catch up, check their warnings.',
     diverged:
       'Saved changes may be missing because a data folder was restored or damaged. {{name}} kept its records in {{file}}.',
     divergedHelp:
-      'Open the file on that computer and enter any missing changes again. Then clear this warning.',
+      'The CSV file next to it lists the changes. Enter any missing ones again, then clear this warning.',
     lostChanges: 'Some saved changes are missing from this workstation. They are still on {{names}}.',
     lostChangesHelp: 'Export everything from there now and compare. That workstation shows the next steps.',
     recoveredElsewhere:
       'The shop was recovered on {{name}} without this workstation. Changes made here no longer reach it.',
-    recoveredElsewhereHelp: 'Rejoin the shop. This workstation’s records are kept in a folder for review.',
+    recoveredElsewhereHelp:
+      'Rejoin the shop. This workstation’s records are kept in a folder for review.',
     recoveredTwice: 'The shop was also recovered on {{name}}. There are now two separate shops.',
     recoveredTwiceHelp:
       'Choose the shop to keep, and rejoin it from each workstation of the other. Their records are kept in a folder for review.',
+    originalRunning: 'This shop was restored from a backup, but the original is still running on {{names}}.',
+    originalRunningHelp:
+      'The two do not share changes, and both could start prints. Choose one to keep, and quit PrintRaft in the other.',
     backupFailed: 'The automatic backup failed. {{why}}',
     backupFailedHelp: 'Check the backup folder, or choose another one. PrintRaft will try again.',
     folderGone:
