@@ -6,6 +6,7 @@ import { FilamentScreen } from '../features/filament/filament-screen.tsx';
 import { JobsScreen } from '../features/jobs/jobs-screen.tsx';
 import { PrintersScreen } from '../features/printers/printers-screen.tsx';
 import { WallScreen } from '../features/printers/wall/wall-screen.tsx';
+import { ScheduleScreen } from '../features/schedule/schedule-screen.tsx';
 import { SettingsScreen } from '../features/settings/settings-screen.tsx';
 import { ShopScreen } from '../features/shop/shop-screen.tsx';
 import { CommandClientContext } from '../store/commands/command-context.ts';
@@ -55,6 +56,7 @@ const SCREENS: Readonly<Record<Screen, () => React.ReactNode>> = {
   printers: PrintersScreen,
   filament: FilamentScreen,
   jobs: JobsScreen,
+  schedule: ScheduleScreen,
   files: FilesScreen,
   activity: ActivityScreen,
   shop: ShopScreen,

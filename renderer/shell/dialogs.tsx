@@ -25,6 +25,7 @@ import { DeclineJob } from '../features/jobs/approval.tsx';
 import { PrinterControlDialog } from '../features/recovery/printer-control-dialog.tsx';
 import { RecoverDialog } from '../features/recovery/recover-dialog.tsx';
 import { RejoinDialog, StaySeparateDialog } from '../features/recovery/rejoin.tsx';
+import { DispatchSettingsForm } from '../features/dispatch/dispatch-settings.tsx';
 
 /** Dialogs that can open before any records have loaded. */
 const WITHOUT_RECORDS: ReadonlySet<OpenDialog['form']> = new Set(['operator.add', 'shop.enter']);
@@ -44,6 +45,8 @@ function Form({ dialog }: Readonly<{ dialog: OpenDialog }>) {
       return <AddPrinter />;
     case 'filament.create':
       return <AddFilament />;
+    case 'dispatch.settings':
+      return <DispatchSettingsForm />;
     case 'import':
       return <ImportDialog />;
     case 'spool.create':

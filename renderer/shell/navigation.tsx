@@ -1,4 +1,13 @@
-import { FileBox, History, Layers, ListChecks, MonitorCheck, Printer, SlidersHorizontal } from 'lucide-react';
+import {
+  CalendarClock,
+  FileBox,
+  History,
+  Layers,
+  ListChecks,
+  MonitorCheck,
+  Printer,
+  SlidersHorizontal,
+} from 'lucide-react';
 import { useTranslator } from '../store/preferences/language-store.ts';
 import { jobCounts } from '../features/jobs/selectors.ts';
 import { freePrinters } from '../store/replica/printer-selectors.ts';
@@ -11,6 +20,7 @@ const ICONS = {
   printers: Printer,
   filament: Layers,
   jobs: ListChecks,
+  schedule: CalendarClock,
   files: FileBox,
   activity: History,
   shop: MonitorCheck,

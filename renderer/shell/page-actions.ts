@@ -44,6 +44,7 @@ export function usePageActions(): Readonly<Record<PageActionId, () => void>> {
     goPrinters: go('#/printers'),
     goFilament: go('#/filament'),
     goJobs: go('#/jobs'),
+    goSchedule: go('#/schedule'),
     goFiles: go('#/files'),
     goActivity: go('#/activity'),
     goShop: go('#/shop'),

@@ -1,7 +1,16 @@
 /** Hash routing (`#/printers`, `#/printers/MK4S-1`), so Back, bookmarks and links work. */
 import { useSyncExternalStore } from 'react';
 
-export const SCREENS = ['printers', 'filament', 'jobs', 'files', 'activity', 'shop', 'settings'] as const;
+export const SCREENS = [
+  'printers',
+  'filament',
+  'jobs',
+  'schedule',
+  'files',
+  'activity',
+  'shop',
+  'settings',
+] as const;
 export type Screen = (typeof SCREENS)[number];
 
 /** `item` is the id of the record being viewed, or null for the screen itself. */

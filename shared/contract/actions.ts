@@ -68,6 +68,7 @@ const DEFINITIONS = {
   goPrinters: { group: 'go', keys: 'g p', chord: 'CmdOrCtrl+1', chordInApp: true, palette: true, menu: 'go' },
   goFilament: { group: 'go', keys: 'g f', chord: 'CmdOrCtrl+2', chordInApp: true, palette: true, menu: 'go' },
   goJobs: { group: 'go', keys: 'g j', chord: 'CmdOrCtrl+3', chordInApp: true, palette: true, menu: 'go' },
+  goSchedule: { group: 'go', keys: 'g t', palette: true, menu: 'go' },
   goFiles: { group: 'go', keys: 'g l', chord: 'CmdOrCtrl+4', chordInApp: true, palette: true, menu: 'go' },
   goActivity: { group: 'go', keys: 'g a', chord: 'CmdOrCtrl+5', chordInApp: true, palette: true, menu: 'go' },
   goShop: { group: 'go', keys: 'g s', chord: 'CmdOrCtrl+6', chordInApp: true, palette: true, menu: 'go' },

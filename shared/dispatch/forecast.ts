@@ -15,7 +15,7 @@ import {
   type PlanInput,
   type PrinterState,
 } from './model.ts';
-import { isObserved, printerWait, shopWait } from './planner.ts';
+import { isObserved, printerWait, shopWait, type Wait } from './planner.ts';
 import { hasFilament, type Load, type Match, Round } from './round.ts';
 
 const HORIZON_MS = 14 * DAY;
@@ -67,6 +67,8 @@ const isInService = ({ settings, statuses }: Model, printer: Printer) =>
   !(isAutomatic(printer) && isHeld(printer, settings)) &&
   statuses.get(printer.id)?.state !== 'offline';
 
+const needsConfirmation = (wait: Wait | null) => wait?.code === 'unconfirmed' || wait?.code === 'failures';
+
 const readyPrinters = (model: Model) =>
   model.printers.filter(({ printer }) => printerWait(model, printer) === null);
 
@@ -90,7 +92,7 @@ export function* todo(input: PlanInput): Generator<undefined, Todo> {
     },
   );
   const plates = idle
-    .filter(({ printer }) => printer.state === 'plate' || printerWait(model, printer)?.code === 'unconfirmed')
+    .filter(({ printer }) => printer.state === 'plate' || needsConfirmation(printerWait(model, printer)))
     .map(({ printer: { id, connection } }) => ({
       printer: id,
       after: connection?.lastPrint ?? null,

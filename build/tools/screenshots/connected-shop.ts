@@ -41,7 +41,8 @@ const RECORDS: readonly CommandInput[] = [
   ]),
 ];
 
-export async function startConnectedShop(names: readonly string[]): Promise<RunningShop> {
+/** @param setUp connects the printers, and adds their servers to the set so that they are stopped with the shop */
+export async function startConnectedShop(names: readonly string[], setUp = seed): Promise<RunningShop> {
   const shop = await startShop(names, RECORDS);
   const servers = new Set<RunningPrinter>();
   const stop = async () => {
@@ -49,7 +50,7 @@ export async function startConnectedShop(names: readonly string[]): Promise<Runn
     await Promise.all([...servers].map((server) => server.close()));
   };
   try {
-    await seed(shop.urls[0] ?? '', servers);
+    await setUp(shop.urls[0] ?? '', servers);
     return { ...shop, stop };
   } catch (cause) {
     await stop();

@@ -12,6 +12,7 @@ import type { RunningShop } from './shop.ts';
 import { createPageDriver } from './page-driver.ts';
 import { signInAsOwner } from '../../../electron/test/support/owner.ts';
 import { startConnectedShop } from './connected-shop.ts';
+import { setUpDispatch } from './scenes/schedule.ts';
 
 export const STAGES: readonly Stage[] = [
   'busy',
@@ -21,6 +22,7 @@ export const STAGES: readonly Stage[] = [
   'materials',
   'library',
   'connected',
+  'automatic',
   'people',
   'shopless',
 ];
@@ -37,6 +39,7 @@ export async function startStage(stage: Stage): Promise<RunningShop> {
   if (stage === 'empty') return startShop(NAMES, []);
   if (stage === 'crowded') return startShop(NAMES, crowdedShop());
   if (stage === 'library') return startLibraryShop(NAMES);
+  if (stage === 'automatic') return startConnectedShop(NAMES, setUpDispatch);
   if (stage === 'connected') return startConnectedShop(NAMES);
   const shop = await startShop(NAMES, sampleShop());
   if (stage === 'readingOnly') await Promise.all([shop.kill(1), shop.kill(2)]);

@@ -14,11 +14,13 @@ import type { Scene } from './scenes/scene.ts';
 import { CROWDED, EMPTY, SCREENS } from './scenes/screens.ts';
 import { RECOVERY } from './scenes/recovery.ts';
 import { LIVE } from './scenes/live.ts';
+import { SCHEDULE } from './scenes/schedule.ts';
 
 export const SCENES: readonly Scene[] = [
   ...SCREENS,
   ...FILES,
   ...LIVE,
+  ...SCHEDULE,
   ...PARTS,
   ...ACCESS,
   ...MENUS,

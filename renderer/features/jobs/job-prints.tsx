@@ -10,6 +10,7 @@ import { useDeepSelector } from '../../store/replica/use-deep-selector.ts';
 import { formatFailure } from '../printers/live/format-live.ts';
 import { LiveProgress } from '../printers/live/live-progress.tsx';
 import { runningPrints } from './queue-selectors.ts';
+import { StartReason } from '../dispatch/reasons.tsx';
 
 /** A job's state and progress on each connected printer. `children` stand for any other copies. */
 export function JobPrints({ job, children }: Readonly<{ job: Job; children?: ReactNode }>) {
@@ -36,6 +37,7 @@ function JobPrint({ printer, named }: Readonly<{ printer: string; named: boolean
         {named && <span className="muted">{printerName(printer)}</span>}
       </p>
       <LiveProgress printer={printer} />
+      <StartReason printer={printer} />
     </div>
   );
 }

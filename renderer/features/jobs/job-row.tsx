@@ -18,6 +18,7 @@ import { DueDate, JobBadges } from './job-badges.tsx';
 import { type SortableJob, useSortableJob } from './queue/use-sortable-job.tsx';
 import { JobThumbnail } from '../files/thumbnail.tsx';
 import { JobFailures, JobPrints } from './job-prints.tsx';
+import { JobWait } from '../dispatch/reasons.tsx';
 
 /** A job in the table. Subscribes only to its own record. */
 export const JobRow = memo(function JobRow({ id, ...position }: Readonly<{ id: string }> & RowPosition) {
@@ -112,6 +113,7 @@ const Cells = memo(function Cells({ job, actions: Actions }: Readonly<{ job: Job
         <Actions job={job} />
       </td>
       <td role="cell" className="row-notice">
+        <JobWait job={job.id} />
         <JobFailures job={job} />
         <InlineNotice scope={`job:${id}`} />
       </td>

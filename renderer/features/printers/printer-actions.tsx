@@ -1,4 +1,4 @@
-import { Check, Plug, RefreshCcw, Wrench } from 'lucide-react';
+import { Check, Plug, RefreshCcw, Wrench, Zap, ZapOff } from 'lucide-react';
 import { ActionMenu } from '../../components/action-menu.tsx';
 import type { MenuAction } from '../../components/action-menu.tsx';
 import { useRecordActions } from '../../components/record-actions.tsx';
@@ -17,6 +17,7 @@ export function PrinterActions({ printer }: Readonly<{ printer: PrinterStatus }>
   const byHand = useReplica(({ tables }) =>
     endsByHand(tables, tables.prints.get(print ?? '') ?? { attempt: null }),
   );
+  const autoDispatch = useReplica(({ tables }) => tables.printers.get(id)?.autoDispatch);
   const runCommand = useRunCommand();
   const getRecordActions = useRecordActions('printer', printer);
   const actions = () => {
@@ -34,6 +35,12 @@ export function PrinterActions({ printer }: Readonly<{ printer: PrinterStatus }>
       icon: <Wrench aria-hidden size={15} />,
       needs: 'printer.maintain',
       run: () => runCommand({ type: 'printer.maintain', id, on: !inMaintenance }, `printer:${id}`),
+    };
+    const dispatch: MenuAction = {
+      label: t(autoDispatch ? 'live.actions.dispatchOff' : 'live.actions.dispatchOn'),
+      icon: autoDispatch ? <ZapOff aria-hidden size={15} /> : <Zap aria-hidden size={15} />,
+      needs: 'printer.edit',
+      run: () => runCommand({ type: 'printer.edit', id, autoDispatch: !autoDispatch }, `printer:${id}`),
     };
     const printActions: readonly MenuAction[] =
       print === null || job === undefined
@@ -53,7 +60,14 @@ export function PrinterActions({ printer }: Readonly<{ printer: PrinterStatus }>
               run: () => openDialog({ form: 'job.changeSpool', id: job, print }),
             },
           ];
-    return [...common.slice(0, -1), ...printActions, maintain, connect, ...common.slice(-1)];
+    return [
+      ...common.slice(0, -1),
+      ...printActions,
+      maintain,
+      connect,
+      ...(printer.connection || autoDispatch ? [dispatch] : []),
+      ...common.slice(-1),
+    ];
   };
   return (
     <Allowed needs="job.create">

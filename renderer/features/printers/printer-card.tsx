@@ -21,6 +21,7 @@ import { type LiveState, liveStateOf } from '../../store/live/live-state.ts';
 import { PrinterAlerts } from './live/printer-alerts.tsx';
 import { LiveReadings } from './live/readings.tsx';
 import { PrinterCamera } from './camera/printer-camera.tsx';
+import { AutomaticNext } from '../dispatch/automatic-next.tsx';
 
 type PrinterCardProps = Readonly<{
   id: string;
@@ -62,6 +63,7 @@ export const PrinterCard = memo(function PrinterCard({ id, level }: PrinterCardP
 /** What a printer's card and its page have in common. Each top-level element takes a row of the card's grid. */
 export function PrinterBody({ printer, state }: Readonly<{ printer: PrinterFields; state: LiveState }>) {
   const { id, print, retired } = printer;
+  const autoDispatch = useReplica(({ tables }) => tables.printers.get(id)?.autoDispatch);
   const isConnected = printer.connection !== null;
   return (
     <>
@@ -70,7 +72,8 @@ export function PrinterBody({ printer, state }: Readonly<{ printer: PrinterField
         {isConnected && <PrinterAlerts printer={id} />}
         {print !== null && <RunningJob print={print} />}
         {print === null && isConnected && <ExternalPrint printer={id} />}
-        {!retired && <NextJob printer={printer} state={state} />}
+        {!retired && !(autoDispatch && isConnected) && <NextJob printer={printer} state={state} />}
+        {!retired && autoDispatch && <AutomaticNext printer={id} isConnected={isConnected} />}
       </div>
       <InlineNotice scope={`printer:${id}`} />
       <div className="printer-equipment">

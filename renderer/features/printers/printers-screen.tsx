@@ -20,6 +20,7 @@ import { summaryIn } from '../../store/live/live-state.ts';
 import { useLiveShop } from '../../store/live/use-live-shop.ts';
 import { PRINTER_VIEWS, usePrinterView } from './list/list-store.ts';
 import { PrinterList } from './list/printer-list.tsx';
+import { PauseDispatch } from '../dispatch/pause-dispatch.tsx';
 
 /** The printer overview, or a single printer's page. */
 export function PrintersScreen() {
@@ -86,6 +87,7 @@ function Header() {
         <Tv aria-hidden size={16} />
         {t('printers.wall.open')}
       </a>
+      <PauseDispatch />
       <AddPrinter />
       <ImportExportMenu exports={{ printers: t('printers.exportCsv') }} />
     </ScreenHeader>

@@ -19,6 +19,7 @@ import { LiveProgress } from './live/live-progress.tsx';
 import { PrintControls } from './live/print-controls.tsx';
 import { PrintProgress } from './print-progress.tsx';
 import { reportedProgressOf } from './progress-selectors.ts';
+import { StartReason } from '../dispatch/reasons.tsx';
 
 /** The current print with its progress, and the buttons that control it or record its end. */
 export function RunningJob({ print: id }: Readonly<{ print: string }>) {
@@ -35,6 +36,7 @@ export function RunningJob({ print: id }: Readonly<{ print: string }>) {
         <SavingIndicator subject="job" id={job.id} />
       </p>
       <JobSummary job={job} printer={print.printer} print={print} spools={print.materials} />
+      <StartReason printer={print.printer} />
       {isReported && <ReportedRun printer={print.printer} />}
       {!isReported && print.attempt === null && <PrintProgress print={print} job={job} />}
       {print.attempt?.state === 'unknown' && <OutcomeQuestion print={print} />}

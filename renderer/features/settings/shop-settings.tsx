@@ -7,6 +7,7 @@ import { SettingsGroup, SettingsRow, Toggle } from './settings-controls.tsx';
 import { settingsOf } from '../../../shared/domain/settings/schema.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { usePendingCommands } from '../../store/commands/pending-store.ts';
+import { DispatchSettingsButton } from '../dispatch/dispatch-settings.tsx';
 
 const SCOPE = 'settings';
 
@@ -55,6 +56,9 @@ export function ShopSettings() {
         name={t('settings.shop.printerControl')}
         description={t('settings.shop.printerControlDescription')}
       />
+      <SettingsRow name={t('schedule.dispatch')} description={t('schedule.settings.summary')}>
+        <DispatchSettingsButton />
+      </SettingsRow>
     </SettingsGroup>
   );
 }

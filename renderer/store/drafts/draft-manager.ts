@@ -21,6 +21,7 @@ const text = z.string();
 const DIALOG_PARAMS: { [F in OpenDialog['form']]: z.ZodRawShape } = {
   'printer.create': {},
   'filament.create': {},
+  'dispatch.settings': {},
   import: {},
   'spool.create': { filament: text.optional() },
   'job.create': {

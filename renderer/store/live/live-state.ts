@@ -6,6 +6,7 @@ import type { Unavailable } from '../../../shared/domain/jobs/suggest.ts';
 import type { Print, Printer, Shop } from '../../../shared/domain/model.ts';
 import { type DisplayedState, getPrinterState } from '../../../shared/domain/printers/state.ts';
 import type { Statuses } from './live-store.ts';
+import { isAutomatic } from '../../../shared/domain/dispatch/rules.ts';
 
 export type LiveShop = Readonly<{ tables: Shop; statuses: Statuses }>;
 
@@ -117,5 +118,11 @@ export function controlTargetOf({ printer, print, status }: LivePrinter): Contro
   return printer.connection?.external ? target(printer.connection.external.file, 'cancel') : target(null);
 }
 
-export const canClearPlate = ({ printer, status }: LivePrinter): boolean =>
-  getPrinterState(printer) === 'plate' && !isRunning(status);
+/** An automatic printer's clear plate can also be confirmed, if its confirmation is missing, used or void. */
+export function canClearPlate({ printer, status }: LivePrinter): boolean {
+  const state = getPrinterState(printer);
+  if (state === 'plate') return !isRunning(status);
+  if (state !== 'free' || !isAutomatic(printer) || status?.state !== 'idle') return false;
+  const confirmation = printer.connection?.confirmation;
+  return confirmation?.usedBy !== null || confirmation.voided !== null;
+}

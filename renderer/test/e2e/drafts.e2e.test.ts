@@ -77,6 +77,7 @@ const INPUTS: Fields = {
   ...{ estimateSeconds: '2:45', nozzleUm: '0.6', filament: 'F-1', of: 'listed', printer: 'XL-1' },
   ...{ spool: 'S-2', to: '', id: '', used0: '7.5', weight: '88', label: 'For the cellar' },
   ...{ parts: '', partsPerPlate: '1', badParts: '2', reason: 'Warped', slicerModels: 'K1, K1C' },
+  ...{ staggerSeconds: '45', failureLimit: '4' },
   ...{ uses: '5', hours: '168', name: 'Cellar-PC' },
 };
 
@@ -159,6 +160,13 @@ const FORMS: {
     title: 'Queue spacer.gcode',
     open: async (page) => openByButton(await fileCard(page), 'Add to queue', 'Queue spacer.gcode'),
     ...{ refused: { 'plate1-tool0-material': 'x'.repeat(90) }, expectedError: /at most/ },
+  },
+  'dispatch.settings': {
+    open: async (page) =>
+      openByButton(await screen(page, 'Schedule'), 'Dispatch settings', 'Dispatch settings'),
+    title: 'Dispatch settings',
+    refused: { failureLimit: '101' },
+    expectedError: /Failure limit .*100/,
   },
   'filament.create': {
     title: 'Add filament',

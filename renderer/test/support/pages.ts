@@ -3,7 +3,8 @@ import type { Locator, Page } from 'playwright-core';
 import { expect } from 'vitest';
 import { UI_TIMEOUT_MS } from './ui-driver.ts';
 
-export type ScreenName = 'Printers' | 'Filament' | 'Jobs' | 'Files' | 'Activity' | 'Shop' | 'Settings';
+export type ScreenName =
+  'Printers' | 'Filament' | 'Jobs' | 'Schedule' | 'Files' | 'Activity' | 'Shop' | 'Settings';
 
 export async function goTo(page: Page, screen: ScreenName): Promise<void> {
   const link = page.getByRole('navigation', { name: 'Screens' }).getByRole('link', { name: screen });

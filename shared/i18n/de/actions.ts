@@ -20,6 +20,7 @@ export const actions: Translation<typeof english> = {
     goPrinters: 'Drucker',
     goFilament: 'Filament',
     goJobs: 'Aufträge',
+    goSchedule: 'Plan',
     goFiles: 'Dateien',
     goActivity: 'Verlauf',
     goShop: 'Werkstatt',

@@ -3,14 +3,14 @@ import type { dispatch as english } from '../en/dispatch.ts';
 
 export const dispatch: Translation<typeof english> = {
   decisions: {
-    waited: 'Er hatte über eine Woche gewartet.',
+    waited: 'Er hat über eine Woche gewartet.',
     priority: 'Er hat eine hohe Priorität.',
     due: 'Er ist bald fällig.',
     overnight: 'Er nutzt die unbesetzten Stunden am besten.',
     staffed: 'Er endet in der Arbeitszeit; längere Drucke folgen später.',
     colour: 'Er passt zur geladenen Farbe.',
     usesUpSpool: 'Er braucht eine fast leere Spule auf.',
-    next: 'Er war der nächste Auftrag für das geladene Filament.',
+    next: 'Er ist der nächste Auftrag für das geladene Filament.',
   },
   waits: {
     manual: 'Der automatische Start ist für diesen Drucker ausgeschaltet.',

@@ -29,6 +29,7 @@ import { parts } from './parts.ts';
 import { printers } from './printers.ts';
 import { recovery } from './recovery.ts';
 import { refusals } from './refusals.ts';
+import { schedule } from './schedule.ts';
 import { settings } from './settings.ts';
 import { shell } from './shell.ts';
 import { shop } from './shop.ts';
@@ -66,6 +67,7 @@ export const de = {
   printers,
   recovery,
   refusals,
+  schedule,
   settings,
   shell,
   shop,

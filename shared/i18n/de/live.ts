@@ -82,6 +82,8 @@ export const live: Translation<typeof english> = {
     resume: 'Fortsetzen',
     cancel: 'Druck abbrechen',
     clear: 'Als geräumt markieren',
+    dispatchOn: 'Automatischen Start einschalten',
+    dispatchOff: 'Automatischen Start ausschalten',
     maintain: 'In Wartung nehmen',
     endMaintenance: 'Wartung beenden',
   },
@@ -100,7 +102,7 @@ export const live: Translation<typeof english> = {
     clear: {
       title_one: 'Ist die Platte geräumt?',
       title_other: 'Sind alle {{count}} Platten geräumt?',
-      text: 'Danach können auf {{printers}} neue Drucke starten.',
+      text: 'Danach können auf {{printers}} neue Drucke starten. Mit automatischem Start beginnen sie von selbst.',
     },
   },
   chart: {

@@ -12,6 +12,7 @@ export const shell: Translation<typeof english> = {
     printers: 'Drucker',
     filament: 'Filament',
     jobs: 'Aufträge',
+    schedule: 'Plan',
     files: 'Dateien',
     activity: 'Verlauf',
     shop: 'Werkstatt',

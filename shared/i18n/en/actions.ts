@@ -19,6 +19,7 @@ export const actions = {
     goPrinters: 'Printers',
     goFilament: 'Filament',
     goJobs: 'Jobs',
+    goSchedule: 'Schedule',
     goFiles: 'Files',
     goActivity: 'Activity',
     goShop: 'Shop',

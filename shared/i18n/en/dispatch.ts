@@ -1,14 +1,14 @@
 /** Why automatic dispatch chose a job, and why a printer or a job waits. */
 export const dispatch = {
   decisions: {
-    waited: 'It had waited for more than a week.',
+    waited: 'It has waited for more than a week.',
     priority: 'It has a high priority.',
     due: 'It is due soon.',
     overnight: 'It makes the best use of the unstaffed hours.',
     staffed: 'It ends in staffed hours, which leaves longer prints for later.',
     colour: 'It suits the loaded colour.',
     usesUpSpool: 'It uses up a nearly empty spool.',
-    next: 'It was the next job for the loaded filament.',
+    next: 'It is the next job for the loaded filament.',
   },
   waits: {
     manual: 'Automatic dispatch is off for this printer.',

@@ -77,6 +77,8 @@ export const live = {
     resume: 'Resume',
     cancel: 'Cancel print',
     clear: 'Mark as clear',
+    dispatchOn: 'Turn on automatic dispatch',
+    dispatchOff: 'Turn off automatic dispatch',
     maintain: 'Start maintenance',
     endMaintenance: 'End maintenance',
   },
@@ -95,7 +97,7 @@ export const live = {
     clear: {
       title_one: 'Is the plate clear?',
       title_other: 'Are all {{count}} plates clear?',
-      text: 'New prints can then start on {{printers}}.',
+      text: 'New prints can then start on {{printers}}. With automatic dispatch, they start by themselves.',
     },
   },
   chart: {

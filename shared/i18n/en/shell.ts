@@ -11,6 +11,7 @@ export const shell = {
     printers: 'Printers',
     filament: 'Filament',
     jobs: 'Jobs',
+    schedule: 'Schedule',
     files: 'Files',
     activity: 'Activity',
     shop: 'Shop',

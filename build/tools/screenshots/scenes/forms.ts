@@ -25,6 +25,12 @@ export const FORMS: Readonly<Record<OpenDialog['form'], Scene>> = {
   ...CONNECT_FORMS,
   ...FILE_FORMS,
   ...RECOVERY_FORMS,
+  'dispatch.settings': {
+    name: 'schedule-settings',
+    stage: 'automatic',
+    screen: 'schedule',
+    act: press('Dispatch settings'),
+  },
   'job.decline': DECLINE_JOB,
   'printer.create': {
     name: 'dialog-add-printer',

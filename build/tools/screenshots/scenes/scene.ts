@@ -11,6 +11,7 @@ export type Stage =
   | 'materials'
   | 'library'
   | 'connected'
+  | 'automatic'
   | 'people'
   | 'shopless'
   | 'day';

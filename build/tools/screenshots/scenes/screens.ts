@@ -21,6 +21,7 @@ export const SCREENS: readonly Scene[] = [
   { name: 'filament-selected', stage: 'busy', screen: 'filament', act: selectSpools },
   { name: 'jobs-board', stage: 'busy', screen: 'jobs', act: press('Board') },
   { name: 'jobs', stage: 'busy', screen: 'jobs', fullPage: true },
+  { name: 'schedule', stage: 'busy', screen: 'schedule/timeline', act: ({ see }) => see('.timeline') },
   { name: 'activity', stage: 'busy', screen: 'activity', act: ({ see }) => see('.activity') },
   { name: 'shop', stage: 'busy', screen: 'shop' },
   {

@@ -13,6 +13,7 @@ import { JobPrinters, JobSpool, JobTime } from '../job-row.tsx';
 import { type SortableJob, useSortableJob } from '../queue/use-sortable-job.tsx';
 import { JobThumbnail } from '../../files/thumbnail.tsx';
 import { JobFailures, JobPrints } from '../job-prints.tsx';
+import { JobWait } from '../../dispatch/reasons.tsx';
 
 /** A job on the board. Subscribes only to its own record. */
 export const JobCard = memo(function JobCard({ id, ...position }: Readonly<{ id: string }> & RowPosition) {
@@ -85,6 +86,7 @@ const CardBody = memo(function CardBody({ job }: Readonly<{ job: Job }>) {
         <span className="job-weight">{formatJobWeight(translator, job)}</span>
         <JobActions job={job} />
       </div>
+      <JobWait job={job.id} />
       <JobFailures job={job} />
       <InlineNotice scope={`job:${job.id}`} />
     </div>

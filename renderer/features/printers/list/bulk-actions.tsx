@@ -1,4 +1,4 @@
-import { BrushCleaning, Wrench, X } from 'lucide-react';
+import { BrushCleaning, Wrench, X, Zap, ZapOff } from 'lucide-react';
 import { useState } from 'react';
 import type { SingleInput } from '../../../../shared/domain/commands.ts';
 import { Allowed } from '../../../components/allowed.tsx';
@@ -11,10 +11,17 @@ import { usePrinterClient } from '../../../store/live/printer-client.ts';
 import { useLiveShop } from '../../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { ConfirmAction, type ConfirmedAction, CONTROL_ICONS } from '../live/print-controls.tsx';
-import { type BulkAction, type BulkPlan, planBulkActions } from './list-selectors.ts';
+import { type BulkAction, type BulkPlan, type BulkTarget, planBulkActions } from './list-selectors.ts';
 import { clearMessage } from '../../../store/ui-store.ts';
 
-const ICONS = { ...CONTROL_ICONS, clear: BrushCleaning, maintain: Wrench, endMaintenance: Wrench } as const;
+const ICONS = {
+  ...CONTROL_ICONS,
+  clear: BrushCleaning,
+  maintain: Wrench,
+  endMaintenance: Wrench,
+  dispatchOn: Zap,
+  dispatchOff: ZapOff,
+} as const;
 
 type BulkActionsProps = Readonly<{ ids: readonly string[]; onDeselect: () => void }>;
 
@@ -69,9 +76,7 @@ export function BulkActions({ ids, onDeselect }: BulkActionsProps) {
           return (
             <Allowed
               key={action}
-              needs={
-                action === 'maintain' || action === 'endMaintenance' ? 'printer.maintain' : 'prints.control'
-              }
+              needs={action === 'clear' || action in CONTROL_ICONS ? 'prints.control' : 'printers.manage'}
             >
               <BusyButton
                 busy={running === action}
@@ -113,15 +118,24 @@ function usePerform(): (plan: BulkPlan) => Promise<readonly string[]> {
           printerClient.control(target, action, `printer:${target.printer}`),
         ),
       );
-    const commandFor = (id: string): SingleInput =>
-      action === 'clear'
-        ? { type: 'printer.clear', id }
-        : { type: 'printer.maintain', id, on: action === 'maintain' };
+    const commandFor = ({ printer: id, after }: BulkTarget): SingleInput => {
+      if (action === 'clear') return { type: 'printer.clear', id, after };
+      if (action === 'dispatchOn' || action === 'dispatchOff')
+        return { type: 'printer.edit', id, autoDispatch: action === 'dispatchOn' };
+      return { type: 'printer.maintain', id, on: action === 'maintain' };
+    };
     // A batch gives one toast and one undo. It is all or nothing, so after a refusal each printer is tried alone.
-    const batch = await runCommand(deps, { type: 'batch', commands: ids.map(commandFor) }, 'page', newKey());
+    const batch = await runCommand(
+      deps,
+      { type: 'batch', commands: targets.map(commandFor) },
+      'page',
+      newKey(),
+    );
     if (batch.kind !== 'refused') return batch.kind === 'accepted' ? [] : ids;
     clearMessage('page');
-    const outcomes = await inChunks(ids, (id) => runCommand(deps, commandFor(id), `printer:${id}`, newKey()));
+    const outcomes = await inChunks(targets, (target) =>
+      runCommand(deps, commandFor(target), `printer:${target.printer}`, newKey()),
+    );
     return except(outcomes.map(({ kind }) => kind === 'accepted'));
   };
 }

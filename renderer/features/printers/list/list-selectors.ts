@@ -47,9 +47,20 @@ function timeLeftMs(shop: LiveShop, printer: Printer, now: number): number | nul
   return (reportedProgressOf(live) ?? estimated)?.leftMs ?? null;
 }
 
-const BULK_ACTIONS = ['pause', 'resume', 'cancel', 'clear', 'maintain', 'endMaintenance'] as const;
+const BULK_ACTIONS = [
+  'pause',
+  'resume',
+  'cancel',
+  'clear',
+  'maintain',
+  'endMaintenance',
+  'dispatchOn',
+  'dispatchOff',
+] as const;
 export type BulkAction = (typeof BULK_ACTIONS)[number];
-export type BulkPlan = Readonly<{ action: BulkAction; targets: readonly ControlTarget[] }>;
+/** `after` is the print that last used the plate. */
+export type BulkTarget = ControlTarget & Readonly<{ after: string | null }>;
+export type BulkPlan = Readonly<{ action: BulkAction; targets: readonly BulkTarget[] }>;
 
 /** Returns each action that applies to any of the printers, with those it applies to. */
 export function planBulkActions(shop: LiveShop, ids: readonly string[]): readonly BulkPlan[] {
@@ -59,7 +70,9 @@ export function planBulkActions(shop: LiveShop, ids: readonly string[]): readonl
     .map((printer) => livePrinter(shop, printer));
   return BULK_ACTIONS.map((action) => ({
     action,
-    targets: printers.filter((live) => applies(action, live)).map(controlTargetOf),
+    targets: printers
+      .filter((live) => applies(action, live))
+      .map((live) => ({ ...controlTargetOf(live), after: live.printer.connection?.lastPrint ?? null })),
   })).filter(({ targets }) => targets.length > 0);
 }
 
@@ -67,5 +80,7 @@ function applies(action: BulkAction, live: LivePrinter): boolean {
   if (action === 'clear') return canClearPlate(live);
   if (action === 'maintain') return live.printer.state !== 'maintenance';
   if (action === 'endMaintenance') return live.printer.state === 'maintenance';
+  if (action === 'dispatchOn') return live.printer.connection !== null && !live.printer.autoDispatch;
+  if (action === 'dispatchOff') return live.printer.autoDispatch;
   return controlTargetOf(live).actions.includes(action);
 }

@@ -6,7 +6,7 @@ import { handleArrowKeys, SelectAll, SelectRow, SortHeader } from '../../../comp
 import { useNow } from '../../../components/time.tsx';
 import { EMPTY_SELECTION, selectRange, toggleRow } from '../../../lib/selection.ts';
 import { routeHref } from '../../../shell/route.ts';
-import { canClearPlate, liveStateOf } from '../../../store/live/live-state.ts';
+import { liveStateOf } from '../../../store/live/live-state.ts';
 import { useLivePrinter, useLiveShop } from '../../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { toPrinterStatus } from '../../../store/replica/printer-selectors.ts';
@@ -23,6 +23,7 @@ import { reportedProgressOf } from '../progress-selectors.ts';
 import { BulkActions } from './bulk-actions.tsx';
 import { type Column, sortPrinters } from './list-selectors.ts';
 import { sortBy, usePrinterView } from './list-store.ts';
+import { PrinterWait } from '../../dispatch/reasons.tsx';
 
 /** One row per printer. Bulk actions apply only to rows that are shown, because they command machines. */
 export function PrinterList({ ids }: Readonly<{ ids: readonly string[] }>) {
@@ -105,10 +106,9 @@ const Cells = memo(function Cells({ id }: Readonly<{ id: string }>) {
     state: liveStateOf(live),
     file: formatRunName(translator, live, tables),
     isReported: reportedProgressOf(live) !== null,
-    canClear: canClearPlate(live),
   }));
   if (!row) return null;
-  const { printer, group, state, file, isReported, canClear } = row;
+  const { printer, group, state, file, isReported } = row;
   const isConnected = printer.connection !== null;
   return (
     <>
@@ -136,12 +136,13 @@ const Cells = memo(function Cells({ id }: Readonly<{ id: string }>) {
         {isConnected && <StaleMark printer={id} />}
       </td>
       <td role="cell" className="list-actions">
-        {canClear && <ClearPlate printer={id} iconOnly />}
+        <ClearPlate printer={id} iconOnly asks />
         {isConnected && <PrintControls printer={id} iconsOnly />}
         <PrinterActions printer={printer} />
       </td>
       <td role="cell" className="list-messages">
         {isConnected && <PrinterAlerts printer={id} />}
+        <PrinterWait printer={id} />
         <InlineNotice scope={`printer:${id}`} />
       </td>
     </>

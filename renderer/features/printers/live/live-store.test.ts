@@ -147,7 +147,7 @@ it('applies each bulk action only where it makes sense', () => {
   const plans = planBulkActions(farm, ['A', 'B', 'C']).map(
     ({ action, targets }) => `${action} ${targets.map(({ printer }) => printer).join('')}`,
   );
-  expect(plans).toEqual(['pause B', 'resume C', 'cancel BC', 'clear A', 'maintain ABC']);
+  expect(plans).toEqual(['pause B', 'resume C', 'cancel BC', 'clear A', 'maintain ABC', 'dispatchOn ABC']);
 });
 
 it('leaves gaps in the chart while the printer was offline or the heater was off', () => {

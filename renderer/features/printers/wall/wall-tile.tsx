@@ -20,6 +20,9 @@ import { formatAlerts, formatFailure, formatRunName } from '../live/format-live.
 import { Layer, LiveProgress } from '../live/live-progress.tsx';
 import { SimulatedMark, StaleMark, Temperatures } from '../live/readings.tsx';
 import { PrinterCamera } from '../camera/printer-camera.tsx';
+import { formatWait } from '../../../../shared/dispatch/messages.ts';
+import { isAutomatic } from '../../../../shared/domain/dispatch/rules.ts';
+import { usePlan } from '../../dispatch/plan-store.ts';
 
 /** A printer on the wall. Subscribes only to its own records. */
 export const WallTile = memo(function WallTile({ id }: Readonly<{ id: string }>) {
@@ -145,13 +148,19 @@ function Idle({ printer }: Readonly<{ printer: Printer }>) {
     ({ tables }) => tables.jobs.get(lastPrintOn(tables.prints, id)?.job ?? '')?.file,
   );
   const next = useQueue((tables) => tables.jobs.get(nextOn(translator, tables, id)?.job ?? '')?.file);
+  const wait = usePlan(({ printers, now }) => {
+    const found = printers.get(id);
+    return found && isAutomatic(printer) ? formatWait(translator, found, now) : null;
+  });
+  const showsNext = state === 'ready' && !isAutomatic(printer);
   if (state === 'maintenance') return <p className="tile-file">{note}</p>;
   return (
     <>
       <p className="tile-file">
         {state === 'plate' && <FileName file={fileOnPlate ?? ''} />}
-        {state === 'ready' && next === undefined && t('printers.wall.nothingNext')}
-        {state === 'ready' && next !== undefined && (
+        {state === 'ready' && wait}
+        {showsNext && next === undefined && t('printers.wall.nothingNext')}
+        {showsNext && next !== undefined && (
           <Trans t={t} i18nKey="printers.wall.nextFile" components={{ file: <FileName file={next} /> }} />
         )}
       </p>

@@ -1,0 +1,60 @@
+/** Runs the planner on this window's records, to show what the shop will do. Nothing here starts a print. */
+import { useRef, useSyncExternalStore } from 'react';
+import { forecast, todo } from '../../../shared/dispatch/forecast.ts';
+import type { PlanInput } from '../../../shared/dispatch/model.ts';
+import { planDispatch, shopWait } from '../../../shared/dispatch/planner.ts';
+import { previewStarts } from '../../../shared/dispatch/preview.ts';
+import { TICK_MS } from '../../lib/clock.ts';
+import { createSlicedStore } from '../../lib/sliced-store.ts';
+import { shareStructure } from '../../lib/structural-sharing.ts';
+import { getLiveShop, subscribeToLiveShop } from '../../store/live/use-live-shop.ts';
+import { countAutomatic, toPlanInput } from './selectors.ts';
+
+/** Printers report every second, so mere progress waits for the next tick. */
+function watchShop(listener: () => void): () => void {
+  let before = getLiveShop();
+  const timer = setInterval(listener, TICK_MS);
+  const unsubscribe = subscribeToLiveShop(() => {
+    const after = getLiveShop();
+    const hasChanged =
+      after.tables !== before.tables ||
+      [...after.statuses].some(([id, { state, stale, problem }]) => {
+        const old = before.statuses.get(id);
+        return old?.state !== state || old.stale !== stale || old.problem !== problem;
+      });
+    before = after;
+    if (hasChanged) listener();
+  });
+  return () => {
+    clearInterval(timer);
+    unsubscribe();
+  };
+}
+
+const storeOf = <T>(compute: (input: PlanInput) => Generator<undefined, T>) =>
+  createSlicedStore(() => compute(toPlanInput(getLiveShop(), Date.now())), watchShop);
+
+const todoStore = storeOf(todo);
+const forecastStore = storeOf(function* (input) {
+  return { ...(yield* forecast(input)), now: input.now };
+});
+const planStore = storeOf(function* (input) {
+  if (countAutomatic(input.shop.printers) === 0) return null;
+  const plan = yield* planDispatch(input);
+  return { ...plan, previews: yield* previewStarts(input), delay: shopWait(input), now: input.now };
+});
+
+/** Null until it has been computed. */
+export const useTodo = () => useSyncExternalStore(todoStore.subscribe, todoStore.get);
+
+/** Null until it has been computed. */
+export const useForecast = () => useSyncExternalStore(forecastStore.subscribe, forecastStore.get);
+
+/** Selects plain data from the plan. Null until it has been computed, and in a shop without automatic printers. */
+export function usePlan<T>(select: (plan: NonNullable<ReturnType<typeof planStore.get>>) => T): T | null {
+  const last = useRef<T>(null);
+  return useSyncExternalStore(planStore.subscribe, () => {
+    const plan = planStore.get();
+    return (last.current = plan && shareStructure(last.current, select(plan)));
+  });
+}

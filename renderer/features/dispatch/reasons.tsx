@@ -1,0 +1,93 @@
+/** What automatic dispatch has decided, and what it waits for. */
+import { TriangleAlert, Zap } from 'lucide-react';
+import { formatDecision, formatWait } from '../../../shared/dispatch/messages.ts';
+import type { Wait } from '../../../shared/dispatch/planner.ts';
+import { settingsOf } from '../../../shared/domain/settings/schema.ts';
+import { TextWithIds } from '../../components/text-with-ids.tsx';
+import { useLivePrinter } from '../../store/live/use-live-shop.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+import { usePlan } from './plan-store.ts';
+import { formatLastPrint } from './selectors.ts';
+
+const NEEDS_PERSON: ReadonlySet<Wait['code']> = new Set(['failures', 'unconfirmed', 'needsSpool']);
+
+function Reason({ text, urgent = false }: Readonly<{ text: string; urgent?: boolean }>) {
+  const Icon = urgent ? TriangleAlert : Zap;
+  return (
+    <p className="dispatch-reason" data-urgent={urgent}>
+      <Icon aria-hidden size={13} />
+      {text}
+    </p>
+  );
+}
+
+/** Why a printer that has opted in starts nothing now. */
+export function PrinterWait({ printer, except }: Readonly<{ printer: string; except?: Wait['code'] }>) {
+  const translator = useTranslator();
+  const reason = usePlan(({ printers, now }) => {
+    const wait = printers.get(printer);
+    if (wait === undefined || wait.code === 'manual' || wait.code === except) return null;
+    return { text: formatWait(translator, wait, now), urgent: NEEDS_PERSON.has(wait.code) };
+  });
+  return reason && <Reason {...reason} />;
+}
+
+/** Why a job does not start automatically now. Holds and approvals have their own badges. */
+export function JobWait({ job }: Readonly<{ job: string }>) {
+  const translator = useTranslator();
+  const reason = usePlan(({ jobs, now }) => {
+    const wait = jobs.get(job);
+    return wait && wait.code !== 'held' && wait.code !== 'unapproved'
+      ? formatWait(translator, wait, now)
+      : null;
+  });
+  return reason && <Reason text={translator.t('schedule.waits', { reason })} />;
+}
+
+/** Why the printer's current print was chosen. Renders nothing after a manual start. */
+export function StartReason({ printer }: Readonly<{ printer: string }>) {
+  const translator = useTranslator();
+  const decision = useLivePrinter(printer, ({ print }) => print?.decision);
+  if (!decision) return null;
+  return <Reason text={translator.t('schedule.started', { reason: formatDecision(translator, decision) })} />;
+}
+
+/** The print that a plate confirmation would follow. */
+export function LastPrint({ printer }: Readonly<{ printer: string }>) {
+  const translator = useTranslator();
+  const text = useLivePrinter(printer, (live, tables) => formatLastPrint(translator, tables, live.printer));
+  return text ? (
+    <p className="dispatch-text">
+      <TextWithIds>{text}</TextWithIds>
+    </p>
+  ) : null;
+}
+
+/** What confirming an automatic printer's plate will start. */
+export function WhatStarts({ printer }: Readonly<{ printer: string }>) {
+  const translator = useTranslator();
+  const { t } = translator;
+  const { dispatchPaused, printerControl } = useReplica(({ tables }) => settingsOf(tables));
+  const next = usePlan(({ previews, delay, now }) => ({
+    preview: previews.get(printer),
+    delay: delay && formatWait(translator, delay, now),
+  }));
+  const job = useReplica(({ tables }) => tables.jobs.get(next?.preview?.job ?? ''));
+  if (next === null) return null;
+  if (!job || !next.preview) return <p className="muted">{t('schedule.plate.nothing')}</p>;
+  const isLater = dispatchPaused || !printerControl || next.delay !== null;
+  return (
+    <p className="dispatch-text">
+      <strong>
+        <TextWithIds>
+          {t(isLater ? 'schedule.plate.startsLater' : 'schedule.plate.starts', {
+            job: job.id,
+            file: job.file,
+          })}
+        </TextWithIds>
+      </strong>{' '}
+      <span className="muted">{next.delay ?? formatDecision(translator, next.preview.decision)}</span>
+    </p>
+  );
+}

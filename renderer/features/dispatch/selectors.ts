@@ -1,0 +1,50 @@
+import type { PlanInput } from '../../../shared/dispatch/model.ts';
+import { isAutomatic, isHeld } from '../../../shared/domain/dispatch/rules.ts';
+import type { Printer, Shop } from '../../../shared/domain/model.ts';
+import { settingsOf } from '../../../shared/domain/settings/schema.ts';
+import type { Translator } from '../../../shared/i18n/translator.ts';
+import { weakMemo } from '../../lib/collections.ts';
+import { canClearPlate, type LivePrinter, type LiveShop } from '../../store/live/live-state.ts';
+import { activePrinters, lastPrintOn } from '../../store/replica/printer-selectors.ts';
+
+export const countAutomatic = weakMemo(
+  (printers: Shop['printers']) => activePrinters(printers).filter(isAutomatic).length,
+);
+
+/** A phone's clock may be wrong, so a confirmation counts until the shop has voided it. */
+export function toPlanInput({ tables, statuses }: LiveShop, now: number): PlanInput {
+  const printers = new Map(tables.printers);
+  for (const printer of tables.printers.values()) {
+    const { id, connection } = printer;
+    if (!connection?.confirmation) continue;
+    const confirmation = { ...connection.confirmation, observedAt: now };
+    printers.set(id, { ...printer, connection: { ...connection, confirmation } });
+  }
+  return { shop: { ...tables, printers }, statuses, now };
+}
+
+/** The command that confirms a plate and releases any hold, or null if there is nothing to confirm. */
+export function clearCommand(live: LivePrinter, shop: Shop) {
+  const { printer, status } = live;
+  const resume = isAutomatic(printer) && isHeld(printer, settingsOf(shop));
+  const isIdle = printer.state === 'ready' && printer.print === null && status?.state === 'idle';
+  if (!canClearPlate(live) && !(resume && isIdle)) return null;
+  return {
+    type: 'printer.clear',
+    id: printer.id,
+    after: printer.connection?.lastPrint ?? null,
+    resume,
+  } as const;
+}
+
+/** Names the print that a confirmation would follow. Empty if none is known. */
+export function formatLastPrint(
+  { t }: Translator,
+  { prints, jobs }: Shop,
+  { id, connection }: Printer,
+): string {
+  if (connection?.lastPrint?.startsWith('run-')) return t('schedule.plate.afterExternal');
+  const print = connection ? prints.get(connection.lastPrint ?? '') : lastPrintOn(prints, id);
+  const job = jobs.get(print?.job ?? '');
+  return job ? t('schedule.plate.after', { job: job.id, file: job.file }) : '';
+}

@@ -1,0 +1,183 @@
+import { CircleCheck, RefreshCcw } from 'lucide-react';
+import { memo, type ReactNode, useState } from 'react';
+import type { SpoolChange } from '../../../shared/dispatch/forecast.ts';
+import type { Load } from '../../../shared/dispatch/round.ts';
+import type { SingleInput } from '../../../shared/domain/commands.ts';
+import { isAutomatic } from '../../../shared/domain/dispatch/rules.ts';
+import { Allowed } from '../../components/allowed.tsx';
+import { BusyButton } from '../../components/busy-button.tsx';
+import { EmptyState } from '../../components/empty-state.tsx';
+import { InlineNotice } from '../../components/inline-notice.tsx';
+import { Modal } from '../../components/modal.tsx';
+import { routeHref } from '../../shell/route.ts';
+import { useRunCommand } from '../../store/commands/command-context.ts';
+import { pendingFor, usePendingCommands } from '../../store/commands/pending-store.ts';
+import { useLivePrinter } from '../../store/live/use-live-shop.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+import { useTodo } from '../dispatch/plan-store.ts';
+import { LastPrint, PrinterWait, WhatStarts } from '../dispatch/reasons.tsx';
+import { SpoolLabel } from '../filament/spool-label.tsx';
+import { ClearPlate } from '../printers/clear-plate.tsx';
+import { ShortList } from './short-list.tsx';
+
+/** What people should do now. Spool changes come first, since a confirmed plate may start a job for the old spool. */
+export function TodoList() {
+  const { t } = useTranslator();
+  const todo = useTodo();
+  const [changing, setChanging] = useState<SpoolChange | null>(null);
+  if (todo === null) return <p className="muted">{t('schedule.planning')}</p>;
+  const { plates, spoolChanges } = todo;
+  const needSpool = new Set(spoolChanges.map(({ printer }) => printer));
+  return (
+    <>
+      {plates.length + spoolChanges.length === 0 && (
+        <EmptyState
+          icon={<CircleCheck aria-hidden size={32} />}
+          title={t('schedule.todo.empty')}
+          action={null}
+        >
+          {t('schedule.todo.emptyText')}
+        </EmptyState>
+      )}
+      <ShortList title={t('schedule.todo.spools')} className="todo-list" items={spoolChanges} initial={6}>
+        {(change) => <SpoolTask key={change.printer} change={change} onOpen={() => setChanging(change)} />}
+      </ShortList>
+      <ShortList title={t('schedule.todo.plates')} className="todo-list" items={plates} initial={24}>
+        {({ printer, next }) => (
+          <PlateTask key={printer} printer={printer} next={next} needsSpool={needSpool.has(printer)} />
+        )}
+      </ShortList>
+      {changing && <SpoolDialog change={changing} onClose={() => setChanging(null)} />}
+    </>
+  );
+}
+
+function Task({ printer, children }: Readonly<{ printer: string; children: ReactNode }>) {
+  const { printerName } = useTranslator();
+  const group = useReplica(({ tables }) => tables.printers.get(printer)?.group);
+  return (
+    <li className="card todo-task">
+      <header>
+        <h3 className="truncate">
+          <a href={routeHref('printers', printer)}>{printerName(printer)}</a>
+        </h3>
+        <span className="muted truncate">{group}</span>
+      </header>
+      {children}
+    </li>
+  );
+}
+
+type PlateTaskProps = Readonly<{ printer: string; next: string | null; needsSpool: boolean }>;
+
+const PlateTask = memo(function PlateTask({ printer, next, needsSpool }: PlateTaskProps) {
+  const { t } = useTranslator();
+  const automatic = useLivePrinter(printer, (live) => isAutomatic(live.printer));
+  const job = useReplica(({ tables }) => tables.jobs.get(next ?? ''));
+  return (
+    <Task printer={printer}>
+      {needsSpool && <p className="printer-alert">{t('schedule.todo.spoolFirst')}</p>}
+      <PrinterWait printer={printer} except="plate" />
+      <LastPrint printer={printer} />
+      {automatic && <WhatStarts printer={printer} />}
+      {!automatic && job && (
+        <p className="muted dispatch-text">{t('schedule.todo.byHand', { job: job.id, file: job.file })}</p>
+      )}
+      <InlineNotice scope={`printer:${printer}`} />
+      <ClearPlate printer={printer} primary={!needsSpool} asks />
+    </Task>
+  );
+});
+
+function SpoolTask({ change, onOpen }: Readonly<{ change: SpoolChange; onOpen: () => void }>) {
+  const { t, duration } = useTranslator();
+  const { printer, loads, jobs, workMs } = change;
+  const busy = usePendingCommands((pending) =>
+    loads.some(({ spool }) => pendingFor(pending, 'spool', spool)),
+  );
+  return (
+    <Task printer={printer}>
+      <p>{t('schedule.todo.unblocks', { count: jobs, duration: duration(workMs) })}</p>
+      {loads.map((load) => (
+        <LoadSteps key={load.slot} printer={printer} load={load} />
+      ))}
+      <Allowed needs="spool.move">
+        <BusyButton busy={busy} kind="primary" icon={<RefreshCcw aria-hidden size={15} />} onClick={onOpen}>
+          {t('schedule.todo.change', { count: loads.length })}
+        </BusyButton>
+      </Allowed>
+    </Task>
+  );
+}
+
+/** Holds one suggestion still while a person fetches the spools, even if the plan changes. */
+function SpoolDialog({
+  change: { printer, loads },
+  onClose,
+}: Readonly<{ change: SpoolChange; onClose: () => void }>) {
+  const { t } = useTranslator();
+  const run = useRunCommand();
+  const automatic = useLivePrinter(printer, (live) => isAutomatic(live.printer));
+  const loaded = useReplica(({ tables }) => tables.printers.get(printer)?.loaded);
+  const confirm = () => {
+    const commands: SingleInput[] = [];
+    for (const { spool, slot, replaces } of loads) {
+      if (replaces !== null && loaded?.[slot - 1] === replaces)
+        commands.push({ type: 'spool.move', id: replaces });
+      commands.push({ type: 'spool.move', id: spool, printer, slot });
+    }
+    onClose();
+    run({ type: 'batch', commands }, 'page');
+  };
+  return (
+    <Modal
+      title={t('schedule.todo.changeOn', { printer })}
+      description={automatic ? t('schedule.todo.mayStart') : undefined}
+      onClose={onClose}
+    >
+      <div className="dispatch-dialog">
+        {loads.map((load) => (
+          <LoadSteps key={load.slot} printer={printer} load={load} />
+        ))}
+      </div>
+      <footer className="modal-foot">
+        <button type="button" className="button" onClick={onClose}>
+          {t('live.confirm.back')}
+        </button>
+        <button type="button" className="button primary" onClick={confirm}>
+          {t('schedule.todo.loaded', { count: loads.length })}
+        </button>
+      </footer>
+    </Modal>
+  );
+}
+
+function LoadSteps({ printer, load: { spool, slot, replaces } }: Readonly<{ printer: string; load: Load }>) {
+  const { t, printerName } = useTranslator();
+  const hasSlots = useReplica(({ tables }) => tables.printers.get(printer)?.slots !== 1);
+  const record = useReplica(({ tables }) => tables.spools.get(spool));
+  const place = record?.printer ? printerName(record.printer) : record?.location;
+  return (
+    <dl className="todo-load">
+      {replaces !== null && (
+        <>
+          <dt>{t('schedule.todo.unload')}</dt>
+          <dd>
+            <SpoolLabel id={replaces} />
+          </dd>
+        </>
+      )}
+      <dt>{hasSlots ? t('schedule.todo.loadSlot', { slot: String(slot) }) : t('schedule.todo.load')}</dt>
+      <dd>
+        <SpoolLabel id={spool} />
+      </dd>
+      {place && (
+        <>
+          <dt>{t('schedule.todo.location')}</dt>
+          <dd>{place}</dd>
+        </>
+      )}
+    </dl>
+  );
+}

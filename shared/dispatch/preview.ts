@@ -1,0 +1,27 @@
+import { isAutomatic } from '../domain/dispatch/rules.ts';
+import type { Id } from '../domain/text.ts';
+import { buildModel, type PlanInput } from './model.ts';
+import { printerWait, type Start } from './planner.ts';
+import { type Match, Round } from './round.ts';
+
+export type Preview = Pick<Start, 'job' | 'decision'>;
+
+/**
+ * By printer, the job that each automatic printer without a print would start if it alone stopped waiting now. Two
+ * unconfirmed printers can therefore name the same copy.
+ */
+export function* previewStarts(input: PlanInput): Generator<undefined, ReadonlyMap<Id, Preview>> {
+  const model = yield* buildModel(input);
+  const round = new Round(model, 'start', model.now);
+  const previews = new Map<Id, Preview>();
+  const record = (match: Match) =>
+    previews.set(match.printer.printer.id, { job: match.fit.work.job.id, decision: round.explain(match) });
+  const ready = model.printers.filter(({ printer }) => printerWait(model, printer) === null);
+  yield* round.assign(ready, (match) => {
+    record(match);
+    round.book(match);
+  });
+  for (const state of model.printers)
+    if (isAutomatic(state.printer) && state.busyUntil <= model.now) yield* round.assign([state], record);
+  return previews;
+}
