@@ -16,6 +16,7 @@ const ISOLATED = [
   'renderer/lib/*.test.ts',
   'renderer/**/*-store.test.ts',
   'electron/replica/snapshots/snapshots.test.ts',
+  'electron/data-dir/new-epoch.test.ts',
   'electron/replica/next-version.test.ts',
   // Some of these patch node:fs, which must happen before NeDB is first imported.
   'electron/storage/*.test.ts',

@@ -54,6 +54,7 @@ describe('packaged app', () => {
       '/dist/node/scheme.cjs',
       '/dist/renderer/index.html',
       '/dist/renderer/icon.svg',
+      '/dist/renderer/assets/chart-canvas-HASH.js',
       '/dist/renderer/assets/index-HASH.css',
       '/dist/renderer/assets/index-HASH.js',
       ...icons,
@@ -61,7 +62,7 @@ describe('packaged app', () => {
     const listed = listPackage(join(packed.app, 'resources', 'app.asar'), { isPack: false });
     const folders = new Set(listed.map((path) => path.slice(0, path.lastIndexOf('/'))));
     const files = listed.filter((path) => !folders.has(path));
-    const normalised = files.map((path) => path.replace(/(assets\/index)-[\w-]{8}\./, '$1-HASH.'));
+    const normalised = files.map((path) => path.replace(/(assets\/[a-z-]+)-[\w-]{8}\./, '$1-HASH.'));
     expect(normalised.sort()).toEqual(expected.sort());
   });
 

@@ -85,8 +85,7 @@ export const health = {
     lostChangesHelp: 'Export everything from there now and compare. That workstation shows the next steps.',
     recoveredElsewhere:
       'The shop was recovered on {{name}} without this workstation. Changes made here no longer reach it.',
-    recoveredElsewhereHelp:
-      'Rejoin the shop. This workstation’s records are kept in a folder for review.',
+    recoveredElsewhereHelp: 'Rejoin the shop. This workstation’s records are kept in a folder for review.',
     recoveredTwice: 'The shop was also recovered on {{name}}. There are now two separate shops.',
     recoveredTwiceHelp:
       'Choose the shop to keep, and rejoin it from each workstation of the other. Their records are kept in a folder for review.',
