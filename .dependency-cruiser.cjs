@@ -5,7 +5,7 @@ const TEST_CODE = '\\.(test|fixture)\\.tsx?$|/testing/|^(electron|renderer)/test
 const ENTRY_POINTS = '^electron/(main|start|headless|cli)\\.ts$';
 
 /** Folders that assemble a workstation, highest first. Each may import the later ones and every module. */
-const COMPOSITION = ['demo', 'node', 'recovery', 'config', 'backup', 'data-dir', 'cluster'];
+const COMPOSITION = ['demo', 'node', 'config', 'backup', 'recovery', 'data-dir', 'cluster'];
 
 /** Available to every module except the Raft core. */
 const BASE = ['platform', 'logging', 'rate-limit'];

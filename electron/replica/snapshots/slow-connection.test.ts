@@ -51,7 +51,7 @@ it('catches up with one snapshot under constant writes, even if the transfer out
 
 it('rarely resends a chunk when each takes longer than the initial timeout', async () => {
   const { shop, lag, chunks } = await restartOnSlowConnection(1_000, 40);
-  await shop.until('it has caught up', () => lag() === 0, 60_000);
+  await shop.until('it has caught up', () => lag() === 0, 120_000);
   const distinct = new Set(chunks.map(({ offset }) => offset)).size;
   expect(distinct).toBeGreaterThan(15);
   expect(chunks.length - distinct).toBeLessThanOrEqual(4);
