@@ -14,13 +14,13 @@ export const TIMING = {
   ready: 30_000,
   /** From proposing `starting` to sending the start. A process that took longer may have been replaced. */
   send: 10_000,
-  /** From the start to a report of it. */
+  /** How long a printer may take to report a print after the start command. */
   start: 60_000,
   /** A Bambu Lab H2D can report its previous state for 210 s. */
   bambuStart: 300_000,
   /** How long reports must contradict an attempt, since their fields do not all change at once. */
   settle: 3_000,
-  /** How long a printer may be out of sight in mid-print before a person is asked. */
+  /** How long a printer may be offline in mid-print before a person is asked. */
   offline: 600_000,
   /** Between history lookups, cancel commands and failed deletions. */
   retry: 10_000,

@@ -23,7 +23,7 @@ export const isInProgress = (report: PrinterReport): boolean =>
 
 const agree = (a: string | null, b: string | null) => a === null || b === null || a === b;
 
-/** Printers omit the name or the id at times, so only a contradiction tells two runs apart. */
+/** Printers omit the name or the id at times, so runs differ only if a reported value differs. */
 export const mayBeSameRun = (a: RunIdentity, b: RunIdentity): boolean =>
   agree(a.file, b.file) && agree(a.runId, b.runId);
 

@@ -14,7 +14,7 @@ const END = MONDAY + 7 * DAY;
 /** `printHours` leaves out failed prints. `lateJobs` includes those that were due and are not finished. */
 export type Result = Readonly<{ printHours: number; spoolChanges: number; lateJobs: number }>;
 
-/** One visit: has the idle printers' plates cleared and spools changed, and starts jobs on them. */
+/** Simulates one operator visit: clears plates, changes spools and starts jobs on idle printers. */
 export type Policy = (farm: Farm) => void;
 
 export class Farm {

@@ -22,7 +22,7 @@ function after(...deltas: object[]) {
   return PrinterReport.parse(tracker.report());
 }
 
-it('merges trays by id, and empties one that is sent bare', () => {
+it('merges trays by id, and empties a tray reported with only its id', () => {
   const changed = [{ id: '1' }, { id: '2', tray_type: 'ABS' }, { id: '3', remain: 5 }];
   const { trays } = after({ ams: { ams: [{ id: '0', tray: changed }] } }, { ams: { tray_now: '2' } });
   expect(trays.map(({ material }) => material)).toEqual(['PLA', null, 'ABS', 'PLA']);

@@ -1,4 +1,4 @@
-/** Runs Debian's own servers as counterparts for the printer drivers. `.ci/run` installs them. */
+/** Runs Debian's own servers for the printer driver tests. `.ci/run` installs them. */
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { chmod, mkdtemp, rm } from 'node:fs/promises';

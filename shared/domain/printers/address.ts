@@ -39,7 +39,7 @@ export function normaliseCameraAddress(text: string): string | null {
     : parts.origin + parts.path + parts.query;
 }
 
-/** Whether two normalised addresses lead to the same printer, as far as their text can tell. */
+/** Whether two normalised addresses lead to the same printer, without resolving host names. */
 export function isSameEndpoint(url: string, other: string): boolean {
   const endpoint = (text: string) => text.replace(/^https:/, 'http:').replace(/\?.*/, '');
   return endpoint(url) === endpoint(other);

@@ -143,7 +143,7 @@ export function editAttempt(draft: Draft, { id, attempt }: AttemptedPrint, field
   edit(draft, 'prints', id, { attempt: { ...attempt, ...fields } });
 }
 
-/** Returns a refusal if it is for the printer, not a person, to say how the print ended. */
+/** Returns a refusal if only the printer may report this print's outcome. */
 export function checkSettleable(draft: Draft, { attempt, printer }: Print): CommandResult | null {
   if (attempt === null || attempt.state === 'unknown' || !hasPrinterControl(draft)) return null;
   return refuse({ code: 'printerReports', params: { printer } });

@@ -17,7 +17,7 @@ export const schedule = {
     afterExternal: 'The last print was started at the printer.',
     starts: 'Confirming starts {{file}} ({{job}}).',
     startsLater: 'Confirming lets {{file}} ({{job}}) start later.',
-    nothing: 'No job can start here yet. After you confirm, the first that can will start by itself.',
+    nothing: 'No job can start here yet. After you confirm, the first suitable job will start automatically.',
     resume: 'Plate is clear, resume',
   },
   todo: {
