@@ -3,60 +3,82 @@
 const TEST_CODE = '\\.(test|fixture)\\.tsx?$|/testing/|^(electron|renderer)/test/';
 const ENTRY_POINTS = '^electron/(main|start|headless|cli)\\.ts$';
 
-/** Folders that assemble a workstation, highest first. Each may import the later ones and every module. */
-const COMPOSITION = ['demo', 'node', 'config', 'backup', 'recovery', 'data-dir', 'cluster'];
+/** The folders of electron/, highest row first. A folder imports only from lower rows. */
+const ROWS = [
+  ['cli'],
+  ['node'],
+  ['notifications'],
+  ['printers'],
+  ['files'],
+  ['cluster'],
+  ['http', 'desktop'],
+  ['api'],
+  ['platform'],
+];
 
-/** Available to every module except the Raft core. */
-const BASE = ['platform', 'logging', 'rate-limit'];
+/** The parts that assemble a workstation, highest first. Each may import the later ones and every module. */
+const COMPOSITION = [
+  'cli/demo',
+  'node',
+  'node/config',
+  'node/backup',
+  'node/recovery',
+  'node/data-dir',
+  'cluster/service',
+];
 
-/** The modules in electron/, and what else each may import from electron/. */
+/** The other parts, and what each may import from electron/ besides platform/. */
 const MODULES = {
-  launch: [],
   cli: [
-    'backup/checksum',
-    'simulated-printers',
-    'slicer',
-    'storage/data-directory',
-    'transport/address',
-    'transport/types',
+    'node/backup/checksum',
+    'printers/simulator',
+    'files/slicer',
+    'cluster/storage/data-directory',
+    'cluster/transport/address',
+    'cluster/transport/types',
   ],
+  'node/metrics': ['cluster/replica/metrics'],
+  notifications: ['api', 'printers/drivers/address', 'printers/drivers/http', 'cluster/secrets'],
+  printers: ['api', 'printers/drivers', 'printers/cameras', 'files/slicer'],
+  'printers/cameras': ['printers/drivers'],
+  'printers/discovery': ['cluster/discovery'],
+  'printers/drivers': [],
+  'printers/simulator': ['printers/drivers/[^/]+/simulator', 'files/slicer'],
+  'printers/drivers/[^/]+/simulator': ['printers/simulator', 'files/slicer'],
+  'files/library': ['api', 'files/slicer'],
+  'files/slicer': [],
+  'cluster/secrets': ['api', 'cluster/membership/identity/permissions'],
+  'cluster/replica': [
+    'cluster/raft',
+    'cluster/storage',
+    'cluster/transport',
+    'cluster/membership/roster',
+    'cluster/membership/control-messages',
+  ],
+  'cluster/membership': ['cluster/raft/types', 'cluster/transport'],
+  'cluster/discovery': [],
+  'cluster/transport': ['cluster/raft/types'],
+  'cluster/storage': ['cluster/raft/types'],
+  http: ['api', 'http/auth'],
+  'http/auth': ['api'],
   desktop: ['api'],
-  auth: ['api', 'storage/files'],
-  http: ['api', 'auth', 'storage/files'],
+  'desktop/launch': [],
   api: [],
-  printers: ['api', 'drivers', 'cameras', 'slicer', 'storage/files'],
-  cameras: ['drivers'],
-  notifications: ['api', 'drivers/address', 'drivers/http', 'secrets'],
-  drivers: [],
-  'simulated-printers': ['slicer'],
-  library: ['api', 'slicer', 'storage/errors', 'storage/files'],
-  secrets: ['api', 'membership/identity/permissions', 'storage/files'],
-  metrics: ['replica/metrics'],
-  replica: ['raft', 'storage', 'transport', 'membership/roster', 'membership/control-messages'],
-  membership: ['raft/types', 'transport', 'storage/files'],
-  discovery: [],
-  slicer: [],
-  transport: ['raft/types'],
-  storage: ['raft/types'],
 };
 
-/** The modules that work with a shop's records. The others may import only the contract from shared/. */
-const USES_DOMAIN = [
-  'cli',
-  'slicer',
-  'desktop',
-  'http',
-  'auth',
-  'api',
-  'printers',
-  'drivers',
-  'simulated-printers',
-  'library',
-  'secrets',
-  'notifications',
-  'replica',
-  'membership',
+/** The modules that know nothing of a shop's records. They may import only the contract from shared/. */
+const CONTRACT_ONLY = [
+  'node/metrics',
+  'printers/cameras',
+  'printers/discovery',
+  'cluster/discovery',
+  'cluster/transport',
+  'cluster/storage',
+  'desktop/launch',
 ];
+
+const LEAVES = ['cluster/raft', 'platform/logging', 'platform/rate-limit'];
+const PARTS = [...COMPOSITION, ...Object.keys(MODULES), 'platform', ...LEAVES];
 
 const inElectron = (paths) => paths.map((path) => `electron/${path}`);
 const folderOrFile = (path) => `^${path}(/|\\.ts$)`;
@@ -66,6 +88,18 @@ const layer = (folder, allowed) => ({
   name: `layer:${folder}`,
   from: { path: `^${folder}/`, pathNot: TEST_CODE },
   to: { path: '^(electron|renderer|shared|build)/', pathNot: [folder, ...allowed].map(folderOrFile) },
+});
+
+/** Matches a part of electron/, but not the parts inside it. */
+function partOnly(part) {
+  const inner = PARTS.filter((other) => other.startsWith(`${part}/`));
+  return inner.map((other) => `(?!${other}/)`).join('') + part;
+}
+
+/** Like `layer`, for a part of electron/. Everything in `allowed` is relative to that folder. */
+const part = (name, allowed, shared) => ({
+  ...layer(`electron/${partOnly(name)}`, [...inElectron(allowed.map(partOnly)), 'electron/platform', shared]),
+  name: `layer:electron/${name}`,
 });
 
 /** Keeps a folder free of Node's modules and of all packages except `allowed`. */
@@ -96,13 +130,16 @@ const rules = [
   { name: 'no-test-code-in-product', from: { pathNot: ['^build/', TEST_CODE] }, to: { path: TEST_CODE } },
   {
     name: 'electron-only-in-desktop',
-    from: { pathNot: '^electron/(test/)?desktop/' },
+    from: { pathNot: '^electron/(test/)?desktop/(?!launch/)' },
     to: { path: '^electron$|node_modules/electron/' },
   },
 
   misplaced('electron-file-outside-a-layer', '^electron/', [
     ENTRY_POINTS,
-    `^electron/(${[...COMPOSITION, ...Object.keys(MODULES), ...BASE, 'raft', 'test'].join('|')})/`,
+    `^electron/(${[...ROWS.flat(), 'test'].join('|')})/`,
+  ]),
+  misplaced('electron-file-outside-a-part', '^electron/(cluster|files)/', [
+    `^electron/(${PARTS.join('|')})/`,
   ]),
   misplaced('renderer-file-outside-a-layer', '^renderer/', [
     '^renderer/(main\\.tsx|css\\.d\\.ts)$',
@@ -125,23 +162,17 @@ const rules = [
   pure('shared/reports', ['@internationalized/date']),
   pure('shared/transfer', ['zod', 'csv-parse', 'csv-stringify', 'fflate']),
 
-  ...COMPOSITION.map((folder, index) =>
-    layer(`electron/${folder}`, [
-      'shared',
-      ...inElectron([...COMPOSITION.slice(index), ...Object.keys(MODULES), ...BASE, 'raft']),
-    ]),
+  ...ROWS.flatMap((row, index) =>
+    row.map((folder) => layer(`electron/${folder}`, ['shared', ...inElectron(ROWS.slice(index + 1).flat())])),
   ),
-  ...Object.entries(MODULES).map(([folder, allowed]) =>
-    layer(`electron/${folder}`, [
-      USES_DOMAIN.includes(folder) ? 'shared' : 'shared/contract',
-      ...inElectron([...allowed, ...BASE]),
-    ]),
+  ...COMPOSITION.map((name, index) =>
+    part(name, [...COMPOSITION.slice(index), ...Object.keys(MODULES), 'cluster/raft'], 'shared'),
   ),
-  layer('electron/platform', ['shared', 'electron/logging']),
-  layer('electron/logging', []),
-  layer('electron/rate-limit', []),
-  layer('electron/raft', []),
-  pure('electron/raft', []),
+  ...Object.entries(MODULES).map(([name, allowed]) =>
+    part(name, allowed, CONTRACT_ONLY.includes(name) ? 'shared/contract' : 'shared'),
+  ),
+  ...LEAVES.map((name) => layer(`electron/${name}`, [])),
+  pure('electron/cluster/raft', []),
 
   layer('renderer', [
     'shared/contract',

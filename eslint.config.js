@@ -37,7 +37,7 @@ export default tseslint.config(
   },
   {
     // Deterministic modules: clocks or randomness would make replicas diverge.
-    files: ['shared/domain/**/*.ts', 'electron/raft/**/*.ts'],
+    files: ['shared/domain/**/*.ts', 'electron/cluster/raft/**/*.ts'],
     ignores: ['**/*.test.ts'],
     rules: {
       'no-restricted-globals': [
@@ -67,7 +67,7 @@ export default tseslint.config(
   },
   {
     // Also ban behaviour that varies between runtimes. Search is exempt because it writes no records.
-    files: ['shared/domain/**/*.ts', 'electron/membership/roster/**/*.ts'],
+    files: ['shared/domain/**/*.ts', 'electron/cluster/membership/roster/**/*.ts'],
     ignores: [
       '**/*.test.ts',
       '**/testing/**',

@@ -1,9 +1,9 @@
 /** `npm run node` and `printraft-node`: one workstation without a window. */
 import { execFile } from 'node:child_process';
 import { formatAddress } from '../shared/contract/address.ts';
-import { resolveDataDir, resolveStartupMode } from './config/resolve-options.ts';
-import { parseOptions } from './config/headless-options.ts';
-import { resolveLanAddress } from './config/lan-address.ts';
+import { resolveDataDir, resolveStartupMode } from './node/config/resolve-options.ts';
+import { parseOptions } from './node/config/headless-options.ts';
+import { resolveLanAddress } from './node/config/lan-address.ts';
 import { die, NO_AUTH_NOTICE, printError, runProcess } from './node/process.ts';
 import { readPassphrase } from './cli/password.ts';
 import { UsageError } from './platform/flags.ts';

@@ -2,19 +2,19 @@
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { formatAddress } from '../shared/contract/address.ts';
-import { resolveDataDir, resolveStartupMode } from './config/resolve-options.ts';
+import { resolveDataDir, resolveStartupMode } from './node/config/resolve-options.ts';
 import { writeCrashReport } from './node/crash.ts';
 import { runInProcess } from './cli/process.ts';
-import { commandArguments, parseDesktopArguments } from './config/desktop-options.ts';
+import { commandArguments, parseDesktopArguments } from './node/config/desktop-options.ts';
 import { runDesktop } from './desktop/app.ts';
 import { systemKeychain } from './desktop/keychain.ts';
 import { createLogFile } from './desktop/logs/log-file.ts';
 import { temporaryProfileRoot } from './desktop/profile.ts';
-import { hasObsoleteFormat } from './data-dir/shop-file.ts';
-import type { StartupMode } from './config/startup-mode.ts';
-import { listenToLauncher, notifyLauncher } from './launch/launcher-channel.ts';
-import { resolveLanAddress } from './config/lan-address.ts';
-import { createLogger, writeToStderr } from './logging/logger.ts';
+import { hasObsoleteFormat } from './node/data-dir/shop-file.ts';
+import type { StartupMode } from './node/config/startup-mode.ts';
+import { listenToLauncher, notifyLauncher } from './desktop/launch/launcher-channel.ts';
+import { resolveLanAddress } from './node/config/lan-address.ts';
+import { createLogger, writeToStderr } from './platform/logging/logger.ts';
 import { webUiDirectory, die } from './node/process.ts';
 import { runNode } from './node/run-node.ts';
 

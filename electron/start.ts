@@ -4,14 +4,14 @@
  */
 import { formatAddress } from '../shared/contract/address.ts';
 import { fileURLToPath } from 'node:url';
-import { resolveDataDir, resolveStartupMode } from './config/resolve-options.ts';
-import { type Options, parseStartOptions } from './config/headless-options.ts';
-import type { AppProcess } from './launch/app-process.ts';
-import { resolveLanAddress } from './config/lan-address.ts';
-import { launch } from './launch/launch.ts';
-import { ToApp } from './launch/messages.ts';
-import { formatFallback } from './launch/output-text.ts';
-import { catchStopSignals } from './launch/stop-signals.ts';
+import { resolveDataDir, resolveStartupMode } from './node/config/resolve-options.ts';
+import { type Options, parseStartOptions } from './node/config/headless-options.ts';
+import type { AppProcess } from './desktop/launch/app-process.ts';
+import { resolveLanAddress } from './node/config/lan-address.ts';
+import { launch } from './desktop/launch/launch.ts';
+import { ToApp } from './desktop/launch/messages.ts';
+import { formatFallback } from './desktop/launch/output-text.ts';
+import { catchStopSignals } from './desktop/launch/stop-signals.ts';
 import { die, NO_AUTH_NOTICE, runProcess, printError } from './node/process.ts';
 import { openInBrowser } from './platform/open-browser.ts';
 

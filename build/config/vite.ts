@@ -71,8 +71,8 @@ export const node: InlineConfig = {
       input: {
         headless: 'electron/headless.ts',
         start: 'electron/start.ts',
-        demo: 'electron/demo/main.ts',
-        'clock-preload': 'electron/demo/clock-preload.ts',
+        demo: 'electron/cli/demo/main.ts',
+        'clock-preload': 'electron/cli/demo/clock-preload.ts',
         printraft: 'electron/cli.ts',
       },
       // Chunks stay beside the entries, because they locate other files relative to themselves.

@@ -15,13 +15,13 @@ const ISOLATED = [
   'renderer/store/**/*.test.ts',
   'renderer/lib/*.test.ts',
   'renderer/**/*-store.test.ts',
-  'electron/replica/snapshots/snapshots.test.ts',
-  'electron/data-dir/new-epoch.test.ts',
-  'electron/replica/next-version.test.ts',
+  'electron/cluster/replica/snapshots/snapshots.test.ts',
+  'electron/node/data-dir/new-epoch.test.ts',
+  'electron/cluster/replica/next-version.test.ts',
   // Changes the process's time zone, which @internationalized/date caches.
   'electron/node/shop-cases.test.ts',
   // Some of these patch node:fs, which must happen before NeDB is first imported.
-  'electron/storage/*.test.ts',
+  'electron/cluster/storage/*.test.ts',
 ];
 
 /** Keeps test workstations away from the developer's own workstations and browser. */

@@ -1,4 +1,4 @@
-/** Creating and restoring backups. Implemented in `electron/backup/`. */
+/** Creating and restoring backups. Implemented in `electron/node/backup/`. */
 import type {
   BackupFile,
   BackupOptions,

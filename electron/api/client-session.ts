@@ -1,4 +1,4 @@
-/** A client's access to a workstation. Implemented in `electron/auth/`. */
+/** A client's access to a workstation. Implemented in `electron/http/auth/`. */
 import type {
   AccessAction,
   AccessResult,

@@ -5,7 +5,7 @@ import { connect, type Socket } from 'node:net';
 import { z } from 'zod';
 import { formatAddress } from '../../shared/contract/address.ts';
 import { ownerProof, PROOF_PATH } from '../platform/local-workstations.ts';
-import type { Address } from '../transport/types.ts';
+import type { Address } from '../cluster/transport/types.ts';
 import { tryParseJson } from './client.ts';
 import { CliError } from './errors.ts';
 import { createTransport, NotSentError, ResponseLostError, type Transport } from './transport.ts';

@@ -7,7 +7,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { MAX_UPLOAD_BYTES } from '../../shared/contract/limits.ts';
 import { exportShop } from '../../shared/transfer/export.ts';
 import { shopOf } from '../../shared/transfer/testing/shops.ts';
-import { testLogger } from '../logging/testing/test-logger.ts';
+import { testLogger } from '../platform/logging/testing/test-logger.ts';
 import { runNode } from '../node/run-node.ts';
 import { freePorts } from '../test/support/free-ports.ts';
 import { createTempDir } from '../test/support/fixtures.ts';

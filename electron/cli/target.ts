@@ -8,8 +8,8 @@ import {
   readOwnerToken,
   registeredDirectories,
 } from '../platform/local-workstations.ts';
-import { dataDirectory } from '../storage/data-directory.ts';
-import type { Address } from '../transport/types.ts';
+import { dataDirectory } from '../cluster/storage/data-directory.ts';
+import type { Address } from '../cluster/transport/types.ts';
 import { CliError } from './errors.ts';
 import type { Credentials } from './credentials.ts';
 

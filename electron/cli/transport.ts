@@ -4,7 +4,7 @@ import type { Agent, ClientRequest, IncomingMessage } from 'node:http';
 import { Readable } from 'node:stream';
 import { formatAddress } from '../../shared/contract/address.ts';
 import { errorMessage } from '../../shared/contract/error-message.ts';
-import type { Address } from '../transport/types.ts';
+import type { Address } from '../cluster/transport/types.ts';
 import { CliError } from './errors.ts';
 
 /** A request body that is too large to hold in memory. It can be sent only once. */

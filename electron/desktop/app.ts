@@ -4,7 +4,7 @@ import { app, Menu, powerMonitor, session } from 'electron';
 import type { PageActionId } from '../../shared/contract/actions.ts';
 import { errorMessage } from '../../shared/contract/error-message.ts';
 import { ENGLISH, type Translator } from '../../shared/i18n/translator.ts';
-import type { Logger } from '../logging/logger.ts';
+import type { Logger } from '../platform/logging/logger.ts';
 import type { Workstation } from '../api/workstation-interface.ts';
 import { listAssets } from './assets.ts';
 import { createViolationReporter } from './violations.ts';

@@ -3,7 +3,7 @@ import type { Health } from '../../shared/contract/health.ts';
 import { formatHealthWarning } from '../../shared/contract/health-messages.ts';
 import type { UnjoinedState } from '../../shared/contract/membership.ts';
 import { ENGLISH } from '../../shared/i18n/translator.ts';
-import { anonymise } from '../logging/scrub.ts';
+import { anonymise } from '../platform/logging/scrub.ts';
 
 export type DiagnosticsInput = Readonly<{
   at: Date;

@@ -1,7 +1,7 @@
 /** Graceful shutdown, with a forced exit if it takes too long. */
 import { app, autoUpdater } from 'electron';
 import { exitWithoutWaiting, DISK_WAIT_MS, hasPendingIo } from '../platform/pending-io.ts';
-import type { Logger } from '../logging/logger.ts';
+import type { Logger } from '../platform/logging/logger.ts';
 
 /** Time allowed for the workstation to stop, extended while disk I/O is pending. */
 const STOP_TIMEOUT_MS = 2_500;

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { ENGLISH } from '../../shared/i18n/translator.ts';
-import { testLogger } from '../logging/testing/test-logger.ts';
+import { testLogger } from '../platform/logging/testing/test-logger.ts';
 import { createSaveAs } from './save-as.ts';
 
 let folder = '';

@@ -7,7 +7,7 @@ import { app, clipboard, shell } from 'electron';
 import type { DesktopParams, DesktopStatus } from '../../shared/contract/desktop.ts';
 import { ENTITY_TABLES } from '../../shared/domain/entities.ts';
 import { ARCHIVES } from '../../shared/domain/model.ts';
-import type { Logger } from '../logging/logger.ts';
+import type { Logger } from '../platform/logging/logger.ts';
 import type { AuthorizedWorkstation } from '../api/authorize.ts';
 import { findAppImage } from './app-image.ts';
 import { formatDiagnostics } from './diagnostics.ts';

@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import type { PageActionId } from '../../shared/contract/actions.ts';
 import type { Translator } from '../../shared/i18n/translator.ts';
-import type { Logger } from '../logging/logger.ts';
+import type { Logger } from '../platform/logging/logger.ts';
 import type { Workstation } from '../api/workstation-interface.ts';
 import { notifierAdapter, trayAdapter } from './electron-adapters.ts';
 import { watchNotifications } from './notifications/watcher.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { testLogger } from '../logging/testing/test-logger.ts';
+import { testLogger } from '../platform/logging/testing/test-logger.ts';
 import { createViolationReporter } from './violations.ts';
 
 function setup() {

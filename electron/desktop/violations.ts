@@ -1,5 +1,5 @@
 /** Logs the renderer's policy violations, rate-limited so that it cannot fill the disk. */
-import type { Logger } from '../logging/logger.ts';
+import type { Logger } from '../platform/logging/logger.ts';
 import type { ViolationReporter } from './security-policy.ts';
 
 /** Further violations are only counted. */

@@ -1,7 +1,7 @@
 /** The app's single window. It hides instead of closing and remembers its bounds. */
 import { BrowserWindow, nativeTheme, screen } from 'electron';
 import type { Translator } from '../../shared/i18n/translator.ts';
-import type { Logger } from '../logging/logger.ts';
+import type { Logger } from '../platform/logging/logger.ts';
 import { promptForOpenPath, promptForSavePath } from './save-dialog.ts';
 import { createCrashLimiter } from './crash-limiter.ts';
 import { UI_URL } from './origin.ts';

@@ -10,9 +10,9 @@ import { file, fileId } from '../../shared/domain/testing/files.ts';
 import { job } from '../../shared/domain/testing/shop-fixture.ts';
 import { createTextConnection } from '../api/clients/text-connection.ts';
 import { COMMAND_CASES, type Level, MEMBERSHIP_ACTIONS, reaches } from '../api/testing/access-cases.ts';
-import { createWindowSession } from '../auth/client-sessions.ts';
-import { addPerson, addToken, OWNER_TOKEN, PIN } from '../auth/testing/sessions.ts';
-import { testLogger } from '../logging/testing/test-logger.ts';
+import { createWindowSession } from './auth/client-sessions.ts';
+import { addPerson, addToken, OWNER_TOKEN, PIN } from './auth/testing/sessions.ts';
+import { testLogger } from '../platform/logging/testing/test-logger.ts';
 import { call, serveSolo, type TestResponse, type TestServer } from '../test/support/http.ts';
 import { routeFor } from './v2/writes.ts';
 

@@ -1,5 +1,5 @@
 /** Maps errors to an HTTP status, headers and message. */
-import type { Logger } from '../logging/logger.ts';
+import type { Logger } from '../platform/logging/logger.ts';
 import { KeyReused, Unavailable, UnknownOutcome } from '../api/workstation-interface.ts';
 import { Forbidden, Unauthenticated } from '../api/authorize.ts';
 import { CHALLENGE, HttpError } from './errors.ts';

@@ -6,13 +6,13 @@ import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { testLogger } from '../logging/testing/test-logger.ts';
+import { testLogger } from '../platform/logging/testing/test-logger.ts';
 import { call, rawRequest, serveSolo } from '../test/support/http.ts';
 import { createSolo } from '../test/support/solo.ts';
 import { STALL_TIMEOUT_MS } from './responses.ts';
 import { ListenError, PortTakenError, startHttp } from './server.ts';
 import { createConcurrencyLimit } from './concurrency-limit.ts';
-import { testAuthenticator } from '../auth/testing/sessions.ts';
+import { testAuthenticator } from './auth/testing/sessions.ts';
 import { isPosix } from '../../shared/testing/platform.ts';
 
 const cleanups: (() => unknown)[] = [];

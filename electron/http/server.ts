@@ -2,12 +2,12 @@
 import type { IncomingMessage } from 'node:http';
 import { errorMessage } from '../../shared/contract/error-message.ts';
 import { SystemError, errorDetail } from '../../shared/contract/system-errors.ts';
-import type { Logger } from '../logging/logger.ts';
+import type { Logger } from '../platform/logging/logger.ts';
 import type { Workstation } from '../api/workstation-interface.ts';
 import { createCloser, createApp, MAX_CONNECTIONS, listeningPort } from './app.ts';
 import { registerWebUi } from './plugins/static-files.ts';
 import { registerAuthentication } from './plugins/authentication.ts';
-import type { Authenticator } from '../auth/authenticator.ts';
+import type { Authenticator } from './auth/authenticator.ts';
 import { requestHeadOf, loopbackSite, checkRequestOrigin, securityHeaders } from './plugins/security.ts';
 import { registerMembership } from './v2/membership.ts';
 import { registerProof } from './v2/proof.ts';

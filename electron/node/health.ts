@@ -2,9 +2,9 @@
 import type { HealthWarning, Health, Member, Mode } from '../../shared/contract/health.ts';
 import { RULES_VERSION } from '../../shared/domain/versions.ts';
 import type { Membership } from '../../shared/contract/membership.ts';
-import type { Divergence, MemberRow } from '../membership/roster/types.ts';
-import type { RecentLatencies } from '../metrics/metrics.ts';
-import { hasQuorum, type ReplicaStatus } from '../replica/status/status.ts';
+import type { Divergence, MemberRow } from '../cluster/membership/roster/types.ts';
+import type { RecentLatencies } from './metrics/metrics.ts';
+import { hasQuorum, type ReplicaStatus } from '../cluster/replica/status/status.ts';
 import type { SyncObservation } from './sync-tracker.ts';
 
 /** Shorter leader changes are not shown to users. */

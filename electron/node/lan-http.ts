@@ -11,14 +11,14 @@ import {
   type LanStatus,
 } from '../../shared/contract/lan.ts';
 import { thrownToReport } from '../../shared/contract/system-errors.ts';
-import type { LanAddress } from '../config/lan-address.ts';
-import { ListenAddressError, probeLanAddress } from '../config/listen-addresses.ts';
+import type { LanAddress } from './config/lan-address.ts';
+import { ListenAddressError, probeLanAddress } from './config/listen-addresses.ts';
 import type { LanServer } from '../http/lan/server.ts';
 import { ListenError } from '../http/server.ts';
-import type { Logger } from '../logging/logger.ts';
-import { parseChecksummed, withChecksum } from '../storage/checksum.ts';
-import { errorCode } from '../storage/errors.ts';
-import { readTextFile, SECRET_MODE, writeAtomically } from '../storage/files.ts';
+import type { Logger } from '../platform/logging/logger.ts';
+import { parseChecksummed, withChecksum } from '../cluster/storage/checksum.ts';
+import { errorCode } from '../platform/fs-errors.ts';
+import { readTextFile, SECRET_MODE, writeAtomically } from '../platform/files.ts';
 
 const LISTENERS = {
   tablets: { file: 'lan.json', name: 'LAN access' },

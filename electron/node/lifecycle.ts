@@ -7,20 +7,20 @@ import { computerName } from '../platform/computer-name.ts';
 import type { HealthWarning } from '../../shared/contract/health.ts';
 import type { UnjoinedState as UnjoinedStatus, DiscoveredShop } from '../../shared/contract/membership.ts';
 import { membershipMessage } from '../../shared/contract/membership-messages.ts';
-import type { Discovery, DiscoveredPeer } from '../discovery/types.ts';
-import { type MembershipRecord, ShopFileError } from '../data-dir/shop-file.ts';
-import type { Address } from '../transport/types.ts';
-import type { Logger } from '../logging/logger.ts';
+import type { Discovery, DiscoveredPeer } from '../cluster/discovery/types.ts';
+import { type MembershipRecord, ShopFileError } from './data-dir/shop-file.ts';
+import type { Address } from '../cluster/transport/types.ts';
+import type { Logger } from '../platform/logging/logger.ts';
 import { createUnjoinedWorkstation, type UnjoinedWorkstation } from './unjoined.ts';
-import { startJoining, type JoinMethod, type JoinAttemptEvents } from '../cluster/join-client.ts';
-import type { Roster } from '../membership/roster/types.ts';
-import { createPendingIdentity, type PendingIdentity } from '../cluster/pending-identity.ts';
+import { startJoining, type JoinMethod, type JoinAttemptEvents } from '../cluster/service/join-client.ts';
+import type { Roster } from '../cluster/membership/roster/types.ts';
+import { createPendingIdentity, type PendingIdentity } from '../cluster/service/pending-identity.ts';
 import { createWorkstationProxy, type WorkstationProxy } from './workstation-proxy.ts';
 import type { RunningWorkstation, EndReason, MemberEvents } from './workstation.ts';
 import type { Workstation } from '../api/workstation-interface.ts';
 import type { RestartOptions } from '../api/restart-interface.ts';
-import type { JoinOptions } from '../membership/joining/join-attempt.ts';
-import type { BackupSource } from '../backup/capture.ts';
+import type { JoinOptions } from '../cluster/membership/joining/join-attempt.ts';
+import type { BackupSource } from './backup/capture.ts';
 
 export type LifecyclePorts = Readonly<{
   /** The default workstation name. */

@@ -4,8 +4,8 @@ import { fileURLToPath } from 'node:url';
 import { errorMessage } from '../../shared/contract/error-message.ts';
 import { writeCrashReport } from './crash.ts';
 import { exitWithoutWaiting, DISK_WAIT_MS, hasPendingIo } from '../platform/pending-io.ts';
-import type { Address } from '../transport/types.ts';
-import { createLogger, writeToStderr } from '../logging/logger.ts';
+import type { Address } from '../cluster/transport/types.ts';
+import { createLogger, writeToStderr } from '../platform/logging/logger.ts';
 import { type NodeOptions, type RunningNode, runNode } from './run-node.ts';
 
 /** Returns the directory of the built web UI, or null if it is not built. */

@@ -1,7 +1,7 @@
 import { mkdir, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { testLogger } from '../logging/testing/test-logger.ts';
+import { testLogger } from '../platform/logging/testing/test-logger.ts';
 import { runNode } from './run-node.ts';
 import { readTree, createTempDir } from '../test/support/fixtures.ts';
 

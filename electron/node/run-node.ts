@@ -7,10 +7,10 @@ import { access, rm, writeFile } from 'node:fs/promises';
 import { networkInterfaces } from 'node:os';
 import { join } from 'node:path';
 import type { HealthWarning } from '../../shared/contract/health.ts';
-import { Welcome } from '../cluster/admission.ts';
+import { Welcome } from '../cluster/service/admission.ts';
 import { computerName } from '../platform/computer-name.ts';
 import type { Keychain } from '../platform/keychain.ts';
-import { createDiscovery } from '../discovery/discovery.ts';
+import { createDiscovery } from '../cluster/discovery/discovery.ts';
 import {
   type MembershipRecord,
   ShopFileError,
@@ -18,23 +18,23 @@ import {
   hasObsoleteFormat,
   readShopFile,
   writeShopFile,
-} from '../data-dir/shop-file.ts';
+} from './data-dir/shop-file.ts';
 import { createSelfSignedSource } from '../http/lan/certificate.ts';
-import { saveIdentity } from '../cluster/bootstrap.ts';
-import { withStorageErrors, recordsDir, restrictDataDir, retryWithReserve } from '../data-dir/access.ts';
-import type { Logger } from '../logging/logger.ts';
+import { saveIdentity } from '../cluster/service/bootstrap.ts';
+import { withStorageErrors, recordsDir, restrictDataDir, retryWithReserve } from './data-dir/access.ts';
+import type { Logger } from '../platform/logging/logger.ts';
 import { startMember } from './start-member.ts';
 import { startHttp } from '../http/server.ts';
 import { createConcurrencyLimit } from '../http/concurrency-limit.ts';
-import { resolveMembership, type StartupMode } from '../config/startup-mode.ts';
-import type { LanAddress } from '../config/lan-address.ts';
+import { resolveMembership, type StartupMode } from './config/startup-mode.ts';
+import type { LanAddress } from './config/lan-address.ts';
 import { LanAccess, probeLanOverride, serverOffWarning } from './lan-http.ts';
 import { startIntegrationServer } from '../http/integrations/server.ts';
 import { startLanServer } from '../http/lan/server.ts';
 import { registerWorkstation } from '../platform/local-workstations.ts';
-import type { Address } from '../transport/types.ts';
-import { Metrics } from '../metrics/metrics.ts';
-import { createKeyStore } from '../membership/identity/key-store.ts';
+import type { Address } from '../cluster/transport/types.ts';
+import { Metrics } from './metrics/metrics.ts';
+import { createKeyStore } from '../cluster/membership/identity/key-store.ts';
 import { isLoopback, ownAddresses } from '../platform/own-addresses.ts';
 import {
   type RequestedAddresses,
@@ -44,26 +44,27 @@ import {
   ListenAddressError,
   type ListenAddresses,
   resolveListenAddresses,
-} from '../config/listen-addresses.ts';
-import { saveGrant } from '../cluster/pending-identity.ts';
-import { resumeArchive, archiveMemberData } from '../data-dir/archive.ts';
-import { resolveFileQuota } from '../config/file-quota.ts';
-import { commitEpoch, resumeEpoch } from '../data-dir/new-epoch.ts';
-import { archiveForRejoin } from '../recovery/rejoin.ts';
-import { prepareResync } from '../data-dir/resync.ts';
+} from './config/listen-addresses.ts';
+import { saveGrant } from '../cluster/service/pending-identity.ts';
+import { resumeArchive, archiveMemberData } from './data-dir/archive.ts';
+import { resolveFileQuota } from './config/file-quota.ts';
+import { commitEpoch, resumeEpoch } from './data-dir/new-epoch.ts';
+import { archiveForRejoin } from './recovery/rejoin.ts';
+import { prepareResync } from './data-dir/resync.ts';
 import { NodeLifecycle, type LifecyclePorts } from './lifecycle.ts';
-import { storagePaths, listDirectory } from '../storage/files.ts';
-import { lockDirectory } from '../storage/lock.ts';
+import { listDirectory } from '../platform/files.ts';
+import { storagePaths } from '../cluster/storage/paths.ts';
+import { lockDirectory } from '../cluster/storage/lock.ts';
 import type { Workstation } from '../api/workstation-interface.ts';
 import type { PrepareRestart } from '../api/restart-interface.ts';
 import { formatAddress } from '../../shared/contract/address.ts';
 import type { WindowSession } from '../api/client-session.ts';
-import { Authenticator } from '../auth/authenticator.ts';
-import { createWindowSession } from '../auth/client-sessions.ts';
-import { loadOwnerToken } from '../auth/owner-token.ts';
-import { openSessionStore } from '../auth/session-store.ts';
-import { planRestore, restoreBackup, type RestorePlan } from '../backup/restore.ts';
-import { type BackupService, createBackupService } from '../backup/service.ts';
+import { Authenticator } from '../http/auth/authenticator.ts';
+import { createWindowSession } from '../http/auth/client-sessions.ts';
+import { loadOwnerToken } from '../http/auth/owner-token.ts';
+import { openSessionStore } from '../http/auth/session-store.ts';
+import { planRestore, restoreBackup, type RestorePlan } from './backup/restore.ts';
+import { type BackupService, createBackupService } from './backup/service.ts';
 
 export type NodeOptions = RequestedAddresses &
   Readonly<{

@@ -4,33 +4,27 @@
  */
 import { errorDetail } from '../../shared/contract/system-errors.ts';
 import type { HealthWarning } from '../../shared/contract/health.ts';
-import { watchFreeSpace } from '../data-dir/free-space.ts';
-import { DivergenceReporter } from '../data-dir/diverged-exports.ts';
-import { openKnownBoots } from '../data-dir/known-boots.ts';
-import type { Discovery } from '../discovery/types.ts';
-import { type MembershipRecord, ShopFileError, writeShopFile } from '../data-dir/shop-file.ts';
-import {
-  withStorageErrors,
-  filesDir,
-  recordsDir,
-  retryWithReserve,
-  shopKeysDir,
-} from '../data-dir/access.ts';
-import type { Address } from '../transport/types.ts';
-import type { Logger } from '../logging/logger.ts';
-import type { Metrics } from '../metrics/metrics.ts';
-import { createKeyStore, startBoot } from '../membership/identity/key-store.ts';
-import { RevocationCache } from '../membership/identity/revocations.ts';
-import { writeOwner, type Owner, readOwner } from '../data-dir/owner-file.ts';
-import { readNotices } from '../recovery/notice.ts';
-import { readBootstrapRecord } from '../replica/read-bootstrap.ts';
-import { assertSupportedEntries } from '../replica/state-machine/envelope.ts';
+import { watchFreeSpace } from './data-dir/free-space.ts';
+import { DivergenceReporter } from './data-dir/diverged-exports.ts';
+import { openKnownBoots } from './data-dir/known-boots.ts';
+import type { Discovery } from '../cluster/discovery/types.ts';
+import { type MembershipRecord, ShopFileError, writeShopFile } from './data-dir/shop-file.ts';
+import { withStorageErrors, filesDir, recordsDir, retryWithReserve, shopKeysDir } from './data-dir/access.ts';
+import type { Address } from '../cluster/transport/types.ts';
+import type { Logger } from '../platform/logging/logger.ts';
+import type { Metrics } from './metrics/metrics.ts';
+import { createKeyStore, startBoot } from '../cluster/membership/identity/key-store.ts';
+import { RevocationCache } from '../cluster/membership/identity/revocations.ts';
+import { writeOwner, type Owner, readOwner } from './data-dir/owner-file.ts';
+import { readNotices } from './recovery/notice.ts';
+import { readBootstrapRecord } from '../cluster/replica/read-bootstrap.ts';
+import { assertSupportedEntries } from '../cluster/replica/state-machine/envelope.ts';
 import type { Keychain } from '../platform/keychain.ts';
 import { openJournal } from '../printers/journal-file.ts';
-import { KeyFiles } from '../secrets/key-files.ts';
-import { storagePaths } from '../storage/files.ts';
-import { openStorage } from '../storage/open.ts';
-import type { Storage } from '../storage/types.ts';
+import { KeyFiles } from '../cluster/secrets/key-files.ts';
+import { storagePaths } from '../cluster/storage/paths.ts';
+import { openStorage } from '../cluster/storage/open.ts';
+import type { Storage } from '../cluster/storage/types.ts';
 import { SyncTracker } from './sync-tracker.ts';
 import { type RunningWorkstation, startWorkstation, type MemberEvents } from './workstation.ts';
 

@@ -4,10 +4,10 @@
  */
 import { join } from 'node:path';
 import { z } from 'zod';
-import type { Logger } from '../logging/logger.ts';
-import type { Index } from '../raft/types.ts';
-import { parseChecksummed, withChecksum } from '../storage/checksum.ts';
-import { readTextFile, writeAtomically } from '../storage/files.ts';
+import type { Logger } from '../platform/logging/logger.ts';
+import type { Index } from '../cluster/raft/types.ts';
+import { parseChecksummed, withChecksum } from '../cluster/storage/checksum.ts';
+import { readTextFile, writeAtomically } from '../platform/files.ts';
 
 /** After a crash, the last sync appears up to this much older than it was. */
 const SAVE_INTERVAL_MS = 30_000;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { MembershipAction, JoinProgress, DiscoveredShop } from '../../shared/contract/membership.ts';
-import type { JoinMethod, JoinAttemptEvents } from '../cluster/join-client.ts';
+import type { JoinMethod, JoinAttemptEvents } from '../cluster/service/join-client.ts';
 import { createUnjoinedWorkstation, type UnjoinedPorts } from './unjoined.ts';
 
 const NORTHSIDE: DiscoveredShop = {

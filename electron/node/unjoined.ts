@@ -15,7 +15,7 @@ import {
 } from '../../shared/contract/membership.ts';
 import { membershipMessage } from '../../shared/contract/membership-messages.ts';
 import { Unavailable, type Workstation } from '../api/workstation-interface.ts';
-import type { JoinMethod, JoinAttempt, JoinAttemptEvents } from '../cluster/join-client.ts';
+import type { JoinMethod, JoinAttempt, JoinAttemptEvents } from '../cluster/service/join-client.ts';
 
 const NO_SHOP_MESSAGE = 'no shop yet: join or create one on this workstation';
 

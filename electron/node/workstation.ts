@@ -7,40 +7,46 @@ import type { HealthWarning, Health } from '../../shared/contract/health.ts';
 import { systemTimeZone } from '../../shared/i18n/zoned-time.ts';
 import { computeHealth, observeSync } from './health.ts';
 import type { SyncTracker } from './sync-tracker.ts';
-import { createTlsTransport } from '../transport/tls-transport.ts';
-import type { Address } from '../transport/types.ts';
-import { PrinterDiscovery } from '../discovery/printers/printer-discovery.ts';
-import type { DivergenceReporter } from '../data-dir/diverged-exports.ts';
-import type { StoredBoots } from '../data-dir/known-boots.ts';
-import type { Discovery } from '../discovery/types.ts';
-import { DRIVERS } from '../drivers/drivers.ts';
+import { createTlsTransport } from '../cluster/transport/tls-transport.ts';
+import type { Address } from '../cluster/transport/types.ts';
+import { PrinterDiscovery } from '../printers/discovery/printer-discovery.ts';
+import type { DivergenceReporter } from './data-dir/diverged-exports.ts';
+import type { StoredBoots } from './data-dir/known-boots.ts';
+import type { Discovery } from '../cluster/discovery/types.ts';
+import { DRIVERS } from '../printers/drivers/drivers.ts';
 import type { Journal } from '../printers/journal.ts';
 import { PrinterService } from '../printers/service.ts';
-import { BlobStore } from '../library/blob-store.ts';
-import { FileLibrary } from '../library/library.ts';
-import { affectsFiles, Replicator, type ReplicatorPorts } from '../library/replicator.ts';
-import type { Logger } from '../logging/logger.ts';
-import type { AuthorityKey, KeyStore, NodeIdentity } from '../membership/identity/key-store.ts';
-import type { RevocationCache } from '../membership/identity/revocations.ts';
-import { verifyPeer } from '../membership/identity/trust.ts';
-import { findMember, wasAdmitted } from '../membership/roster/roster.ts';
-import type { Roster } from '../membership/roster/types.ts';
-import type { Metrics } from '../metrics/metrics.ts';
-import { residentBytes } from '../metrics/process-gauges.ts';
-import type { Notices } from '../recovery/notice.ts';
-import { Recovery, type RecoveryEvents } from '../recovery/recovery.ts';
-import type { BootstrapRecord, LogInput } from '../replica/state-machine/envelope.ts';
-import { DivergedError, ForkedError, KeyReusedError, NotApplied, OutcomeUnknown } from '../replica/errors.ts';
-import { initialRoster } from '../replica/state-machine/initial-roster.ts';
+import { BlobStore } from '../files/library/blob-store.ts';
+import { FileLibrary } from '../files/library/library.ts';
+import { affectsFiles, Replicator, type ReplicatorPorts } from '../files/library/replicator.ts';
+import type { Logger } from '../platform/logging/logger.ts';
+import type { AuthorityKey, KeyStore, NodeIdentity } from '../cluster/membership/identity/key-store.ts';
+import type { RevocationCache } from '../cluster/membership/identity/revocations.ts';
+import { verifyPeer } from '../cluster/membership/identity/trust.ts';
+import { findMember, wasAdmitted } from '../cluster/membership/roster/roster.ts';
+import type { Roster } from '../cluster/membership/roster/types.ts';
+import type { Metrics } from './metrics/metrics.ts';
+import { residentBytes } from './metrics/process-gauges.ts';
+import type { Notices } from './recovery/notice.ts';
+import { Recovery, type RecoveryEvents } from './recovery/recovery.ts';
+import type { BootstrapRecord, LogInput } from '../cluster/replica/state-machine/envelope.ts';
+import {
+  DivergedError,
+  ForkedError,
+  KeyReusedError,
+  NotApplied,
+  OutcomeUnknown,
+} from '../cluster/replica/errors.ts';
+import { initialRoster } from '../cluster/replica/state-machine/initial-roster.ts';
 import { waitForApplied } from './wait-applied.ts';
 import { initialConfiguration, restoreOrBootstrap } from './bootstrap-log.ts';
-import { Replica } from '../replica/replica.ts';
-import { parseWire } from '../replica/wire.ts';
-import type { KeyFiles } from '../secrets/key-files.ts';
-import { SecretStore } from '../secrets/secret-store.ts';
-import type { Storage } from '../storage/types.ts';
-import { MembershipService } from '../cluster/membership-service.ts';
-import { RollingRestart } from '../cluster/rolling-restart.ts';
+import { Replica } from '../cluster/replica/replica.ts';
+import { parseWire } from '../cluster/replica/wire.ts';
+import type { KeyFiles } from '../cluster/secrets/key-files.ts';
+import { SecretStore } from '../cluster/secrets/secret-store.ts';
+import type { Storage } from '../cluster/storage/types.ts';
+import { MembershipService } from '../cluster/service/membership-service.ts';
+import { RollingRestart } from '../cluster/service/rolling-restart.ts';
 import type { PrepareRestart } from '../api/restart-interface.ts';
 import {
   KeyReused,
@@ -50,7 +56,7 @@ import {
   type Workstation,
 } from '../api/workstation-interface.ts';
 import type { Author } from '../../shared/domain/access/permissions.ts';
-import type { BackupSource } from '../backup/capture.ts';
+import type { BackupSource } from './backup/capture.ts';
 import { NotificationService } from '../notifications/service.ts';
 
 export type EndReason = 'removed' | 'copy';

@@ -2,7 +2,7 @@
 import { createHmac } from 'node:crypto';
 import type { Destination } from '../../shared/contract/channels.ts';
 import type { DeliveryProblem } from '../../shared/domain/notifications/schema.ts';
-import { HttpClient } from '../drivers/http.ts';
+import { HttpClient } from '../printers/drivers/http.ts';
 import type { Message } from './messages.ts';
 import { DeliveryError, loginOf, type Sender, type SenderOptions } from './sender.ts';
 

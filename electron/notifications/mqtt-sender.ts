@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import net from 'node:net';
 import tls from 'node:tls';
 import { ErrorWithReasonCode, MqttClient } from 'mqtt';
-import { guardedHost } from '../drivers/address.ts';
+import { guardedHost } from '../printers/drivers/address.ts';
 import { DeliveryError, loginOf, type Sender, type SenderOptions, toDeliveryError } from './sender.ts';
 
 const TIMEOUT_MS = 15_000;

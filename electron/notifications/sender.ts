@@ -2,7 +2,7 @@
 import { unescape } from 'node:querystring';
 import type { Destination } from '../../shared/contract/channels.ts';
 import type { DeliveryProblem } from '../../shared/domain/notifications/schema.ts';
-import { networkError } from '../drivers/address.ts';
+import { networkError } from '../printers/drivers/address.ts';
 import type { Message } from './messages.ts';
 
 export type SenderOptions = Readonly<{

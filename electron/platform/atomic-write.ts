@@ -1,6 +1,6 @@
 /**
  * Writes user files atomically through a temporary file and a rename. PrintRaft's own data must also survive
- * power loss and uses the storage module instead.
+ * power loss and uses files.ts instead.
  */
 import { randomBytes } from 'node:crypto';
 import { open, rename, rm, stat } from 'node:fs/promises';

@@ -1,5 +1,14 @@
-/** User-facing descriptions of file system errors. Pure. */
+/** Classifies file system errors and describes them for users. Pure. */
 import type { Translator } from '../../shared/i18n/translator.ts';
+
+/** Returns the system error code, such as `ENOENT`, or '' if there is none. */
+export function errorCode(error: unknown): string {
+  if (!(error instanceof Error) || !('code' in error)) return '';
+  return typeof error.code === 'string' ? error.code : '';
+}
+
+export const isDiskFull = (error: unknown): boolean =>
+  ['ENOSPC', 'EDQUOT', 'EFBIG'].includes(errorCode(error));
 
 const REASONS = {
   ENOENT: 'missing',
@@ -24,8 +33,8 @@ const isKnown = (code: string): code is keyof typeof REASONS => Object.hasOwn(RE
 
 /** Returns a clause such as `the disk is full`, or null if `cause` is not a system error. */
 export function describeFsError({ t }: Pick<Translator, 't'>, cause: unknown): string | null {
-  const code = cause instanceof Error && 'code' in cause ? cause.code : null;
+  const code = errorCode(cause);
   // Node's own codes, such as ERR_INVALID_ARG_TYPE, indicate a bug in the caller.
-  if (typeof code !== 'string' || code.startsWith('ERR_')) return null;
+  if (code === '' || code.startsWith('ERR_')) return null;
   return isKnown(code) ? t(`desktop.why.${REASONS[code]}`) : t('desktop.why.other', { code });
 }

@@ -10,7 +10,7 @@ import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { OWNER_TOKEN_FILE } from '../../shared/contract/access.ts';
 import { formatAddress } from '../../shared/contract/address.ts';
-import type { Logger } from '../logging/logger.ts';
+import type { Logger } from './logging/logger.ts';
 import { parseAddress } from './flags.ts';
 
 type Address = Readonly<{ host: string; port: number }>;

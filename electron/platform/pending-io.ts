@@ -1,5 +1,5 @@
 /** A normal exit joins the worker threads, so it hangs if one is blocked on the disk. */
-import type { Logger } from '../logging/logger.ts';
+import type { Logger } from './logging/logger.ts';
 
 /** Maximum time that shutdown waits for the disk. */
 export const DISK_WAIT_MS = 5_000;

@@ -8,7 +8,7 @@ import {
   type ConnectionKind,
   hasUniqueIdentity,
 } from '../../shared/domain/printers/connection.ts';
-import { type Connect, DriverError } from '../drivers/driver.ts';
+import { type Connect, DriverError } from './drivers/driver.ts';
 import { type Dial, toProblem } from './supervisor.ts';
 
 export type DialerPorts = Readonly<{

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { z } from 'zod';
-import type { Logger } from '../logging/logger.ts';
-import { readTextFile, writeAtomically } from '../storage/files.ts';
+import type { Logger } from '../platform/logging/logger.ts';
+import { readTextFile, writeAtomically } from '../platform/files.ts';
 import { Journal, JournalEntry } from './journal.ts';
 
 const JournalFile = z.object({ version: z.literal(1), endings: z.array(JournalEntry) });

@@ -2,8 +2,8 @@
 import type { ControlRequest } from '../../shared/contract/printer-control.ts';
 import { OFFLINE_REPORT, type PrinterReport } from '../../shared/contract/printer-status.ts';
 import { needsIdentifying } from '../../shared/domain/printers/connection.ts';
-import { type Driver, DriverError } from '../drivers/driver.ts';
-import type { Logger } from '../logging/logger.ts';
+import { type Driver, DriverError } from './drivers/driver.ts';
+import type { Logger } from '../platform/logging/logger.ts';
 import { type DialerPorts, dialPrinter, UNPINNED } from './dialer.ts';
 import { type LoopPorts, PrintLoop } from './print-loop.ts';
 import { type Session, Supervisor, toProblem } from './supervisor.ts';

@@ -3,7 +3,7 @@ import { randomInt } from 'node:crypto';
 import { z } from 'zod';
 import { PrinterProblem } from '../../shared/contract/printer-status.ts';
 import { Id } from '../../shared/domain/text.ts';
-import { DriverError } from '../drivers/driver.ts';
+import { DriverError } from './drivers/driver.ts';
 import { toProblem } from './supervisor.ts';
 
 /** A driver's own time limit normally expires first. */

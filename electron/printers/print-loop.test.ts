@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Tray } from '../../shared/contract/printer-status.ts';
 import { CONNECTION_KINDS, type PrinterProblemCode } from '../../shared/domain/printers/connection.ts';
 import { LibraryError } from '../api/library-interface.ts';
-import { DriverError } from '../drivers/driver.ts';
+import { DriverError } from './drivers/driver.ts';
 import { FILE_MM, MEMORY_LIBRARY, reportOf } from './testing/memory-driver.ts';
 import { LoopFixture } from './testing/loop-fixture.ts';
 

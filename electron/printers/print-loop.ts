@@ -15,7 +15,7 @@ import {
 import { type AttemptedPrint, hasLiveAttempt } from '../../shared/domain/prints/schema.ts';
 import { settingsOf } from '../../shared/domain/settings/schema.ts';
 import { LibraryError, type PrintableFiles } from '../api/library-interface.ts';
-import { type Driver, DriverError } from '../drivers/driver.ts';
+import { type Driver, DriverError } from './drivers/driver.ts';
 import type { Journal, ShopAccess } from './journal.ts';
 import {
   type Action,

@@ -5,7 +5,7 @@
 import type { PrinterProblem, PrinterReport } from '../../shared/contract/printer-status.ts';
 import type { AttemptReason, Connection } from '../../shared/domain/printers/connection.ts';
 import type { Attempt } from '../../shared/domain/prints/schema.ts';
-import type { PastRun } from '../drivers/driver.ts';
+import type { PastRun } from './drivers/driver.ts';
 import { isBlank, isInProgress, isRunning, matchesKey, mayBeSameRun, type Run } from './runs.ts';
 
 /** In ms. */

@@ -2,8 +2,8 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { OFFLINE_REPORT, type PrinterReport } from '../../shared/contract/printer-status.ts';
 import { Unavailable } from '../api/workstation-interface.ts';
-import { type Connect, type ConnectOptions, DriverError } from '../drivers/driver.ts';
-import { testLogger } from '../logging/testing/test-logger.ts';
+import { type Connect, type ConnectOptions, DriverError } from './drivers/driver.ts';
+import { testLogger } from '../platform/logging/testing/test-logger.ts';
 import { createSolo } from '../test/support/solo.ts';
 import { Journal } from './journal.ts';
 import { PrinterService } from './service.ts';

@@ -1,7 +1,7 @@
 /** Keeps one printer connected. */
 import { setMaxListeners } from 'node:events';
 import { MAX_STATUS_TEXT, PrinterProblem, PrinterReport } from '../../shared/contract/printer-status.ts';
-import { type ConnectOptions, type Driver, DriverError } from '../drivers/driver.ts';
+import { type ConnectOptions, type Driver, DriverError } from './drivers/driver.ts';
 
 const MIN_BACKOFF_MS = 250;
 const MAX_BACKOFF_MS = 10_000;

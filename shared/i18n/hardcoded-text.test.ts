@@ -5,6 +5,8 @@ import ts from 'typescript';
 import { expect, it } from 'vitest';
 
 const ROOT = join(import.meta.dirname, '../..');
+/** The launcher prints to a terminal, in English. */
+const LAUNCHER = 'electron/desktop/launch/';
 const DIRECTORIES = ['renderer', 'electron/desktop', 'shared/contract', 'shared/transfer'];
 /** Text for support staff or API clients, which is always English. */
 const ENGLISH_ONLY = new Set(['electron/desktop/diagnostics.ts', 'shared/contract/imports.ts']);
@@ -60,7 +62,7 @@ function textOf(node: ts.Node): string | null {
 }
 
 it.each(DIRECTORIES)('has no hard-coded sentences in %s', (directory) => {
-  const paths = sourcesOf(directory);
+  const paths = sourcesOf(directory).filter((path) => !path.startsWith(LAUNCHER));
   expect(paths.length).toBeGreaterThan(10);
   expect(paths.flatMap(sentencesIn)).toEqual([]);
 });
@@ -82,7 +84,9 @@ const INVARIANTS = [
 const MESSAGE_PROPERTIES = new Set(['sentence', 'why', 'what']);
 
 it('has no hard-coded user-facing errors or refusals in the main process', () => {
-  const paths = sourcesOf('electron').filter((path) => !/^electron\/(cli|desktop|raft)\//.test(path));
+  const paths = sourcesOf('electron').filter(
+    (path) => !/^electron\/(cli\/(?!demo)|desktop\/(?!launch)|cluster\/raft\/)/.test(path),
+  );
   const sources = paths.map((path) => readFileSync(join(ROOT, path), 'utf8'));
   const errorClasses = new Set(['SystemError']);
   // Collect subclasses transitively across all files.

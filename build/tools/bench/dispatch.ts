@@ -1,8 +1,8 @@
 /** Measures the planner on a large shop, and the time from a plate's confirmation to the upload. */
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { gcode, sha256 } from '../../../electron/library/testing/gcode.ts';
-import { startSimulatedPrinter } from '../../../electron/simulated-printers/simulated-printers.ts';
+import { gcode, sha256 } from '../../../electron/files/library/testing/gcode.ts';
+import { startSimulatedPrinter } from '../../../electron/printers/simulator/simulated-printers.ts';
 import { fetchAsOwner } from '../../../electron/test/support/owner.ts';
 import { median } from '../../../electron/test/support/statistics.ts';
 import { until } from '../../../electron/test/support/until.ts';

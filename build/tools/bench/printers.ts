@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { WebSocket } from 'ws';
-import { startSimulatedPrinter } from '../../../electron/simulated-printers/simulated-printers.ts';
+import { startSimulatedPrinter } from '../../../electron/printers/simulator/simulated-printers.ts';
 import { fetchMetrics } from '../../../electron/test/support/metrics.ts';
 import { ownerHeaders } from '../../../electron/test/support/owner.ts';
 import { quantile } from '../../../electron/test/support/statistics.ts';

@@ -10,8 +10,8 @@ import {
   debuggableElectron,
   isolatedNodeFlags,
   waitForExit,
-} from '../../../electron/launch/testing/npm.ts';
-import { copyProject } from '../../../electron/launch/testing/working-copy.ts';
+} from '../../../electron/desktop/launch/testing/npm.ts';
+import { copyProject } from '../../../electron/desktop/launch/testing/working-copy.ts';
 import { addPrinterWithRetry } from '../../../electron/test/support/add-printer.ts';
 import { until } from '../../../electron/test/support/until.ts';
 
@@ -34,7 +34,7 @@ const waitForOpen = (npm: Npm, times: number) =>
 const NAVIGATION = 'renderer/shell/navigation.tsx';
 const LABEL = '{t(`shell.screens.${target}`)}';
 const MACHINES = "{'Machines'}";
-const SENTENCES = 'electron/launch/output-text.ts';
+const SENTENCES = 'electron/desktop/launch/output-text.ts';
 const OPEN = "open: 'The PrintRaft window is open.'";
 
 // The process tree is read from /proc.

@@ -1,5 +1,5 @@
 /** A busy week in a print service. It was fixed before the planner was written: do not adjust it to improve a result. */
-import { Random } from '../../../electron/raft/testing/random.ts';
+import { Random } from '../../../electron/cluster/raft/testing/random.ts';
 import type { CommandInput, InternalCommand } from '../../../shared/domain/commands.ts';
 import { connect } from '../../../shared/domain/testing/connected.ts';
 import { file, fileId, plate } from '../../../shared/domain/testing/files.ts';

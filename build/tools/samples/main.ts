@@ -1,5 +1,5 @@
 /**
- * `npm run samples`: slices the files in electron/demo/samples. They have no start code and must not be printed.
+ * `npm run samples`: slices the files in electron/cli/demo/samples. They have no start code and must not be printed.
  * Needs Debian's prusa-slicer and cura-engine, and the definitions from its cura package (or CURA_DEFINITIONS).
  * On the command line, the slicers write neither thumbnails nor packages, so this script adds them.
  */
@@ -7,7 +7,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { materialProfile, thumbnailComment, zip } from '../../../electron/slicer/testing/files.ts';
+import { materialProfile, thumbnailComment, zip } from '../../../electron/files/slicer/testing/files.ts';
 import { draw, loadRenderer } from '../../icons/draw.ts';
 import { BRACKET, CLIP, copies, LID, type Model, SIGN, SPACER, toAmf, toStl, toSvg, tray } from './models.ts';
 
@@ -132,5 +132,5 @@ const samples = {
   }),
 };
 for (const [name, content] of Object.entries(samples)) {
-  writeFileSync(new URL(`../../../electron/demo/samples/${name}`, import.meta.url), content);
+  writeFileSync(new URL(`../../../electron/cli/demo/samples/${name}`, import.meta.url), content);
 }

@@ -1,7 +1,7 @@
 /** `npm run scenario -- FILE…`: runs Raft scenarios and compares their output with the expected output. */
 import { readFile, writeFile } from 'node:fs/promises';
 import { createProgram } from '../../../electron/platform/flags.ts';
-import { runScenario } from '../../../electron/raft/testing/scenario/interpreter.ts';
+import { runScenario } from '../../../electron/cluster/raft/testing/scenario/interpreter.ts';
 
 const print = (line: string) => process.stdout.write(`${line}\n`);
 
@@ -31,7 +31,7 @@ function printFirstDifference(expected: readonly string[], actual: readonly stri
 async function main(): Promise<void> {
   const program = createProgram('npm run scenario --')
     .description('Run Raft scenarios and compare their output with the expected output in each file.')
-    .argument('<files...>', 'scenario files; see electron/raft/scenarios/ for examples')
+    .argument('<files...>', 'scenario files; see electron/cluster/raft/scenarios/ for examples')
     .option('--write', 'update the expected output instead of comparing it', false)
     .addHelpText('after', '\nThe scenario language is described in docs/development/scenarios.md.')
     .parse();

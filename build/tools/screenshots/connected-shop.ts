@@ -3,8 +3,8 @@ import {
   type RunningPrinter,
   type SimulationOptions,
   startSimulatedPrinter,
-} from '../../../electron/simulated-printers/simulated-printers.ts';
-import { cameraPicture } from '../../../electron/simulated-printers/camera.ts';
+} from '../../../electron/printers/simulator/simulated-printers.ts';
+import { cameraPicture } from '../../../electron/printers/simulator/camera.ts';
 import { seedAsOwner } from '../../../electron/test/support/owner.ts';
 import {
   connectPrinter,

@@ -3,15 +3,15 @@ import { stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import type { Language } from '../../../shared/i18n/language.ts';
-import { prepareDemoData } from '../../../electron/demo/demo-data.ts';
-import { DEFAULT_PRINT_SECONDS } from '../../../electron/demo/demo-options.ts';
+import { prepareDemoData } from '../../../electron/cli/demo/demo-data.ts';
+import { DEFAULT_PRINT_SECONDS } from '../../../electron/cli/demo/demo-options.ts';
 import {
   connectPrinters,
   type DemoPrinter,
   startDemoPrinters,
   startOpeningPrints,
-} from '../../../electron/demo/demo-printers.ts';
-import { CAPTURE_MINUTE } from '../../../electron/demo/sample-history.ts';
+} from '../../../electron/cli/demo/demo-printers.ts';
+import { CAPTURE_MINUTE } from '../../../electron/cli/demo/sample-history.ts';
 import { contactSheet } from '../../icons/sheet.ts';
 import { recordFailover } from './animation.ts';
 import { play } from './play.ts';

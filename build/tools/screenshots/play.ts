@@ -13,8 +13,8 @@ import { createPageDriver } from './page-driver.ts';
 import { signInAsOwner } from '../../../electron/test/support/owner.ts';
 import { startConnectedShop } from './connected-shop.ts';
 import { setUpDispatch } from './scenes/schedule.ts';
-import { withPastOrders } from '../../../electron/demo/past-orders.ts';
-import { sampleHistory } from '../../../electron/demo/sample-history.ts';
+import { withPastOrders } from '../../../electron/cli/demo/past-orders.ts';
+import { sampleHistory } from '../../../electron/cli/demo/sample-history.ts';
 
 export const STAGES: readonly Stage[] = [
   'busy',

@@ -1,6 +1,6 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
-import { testLogger } from '../../logging/testing/test-logger.ts';
+import { testLogger } from '../../platform/logging/testing/test-logger.ts';
 import { createSolo } from '../../test/support/solo.ts';
 import type { Solo } from '../../test/support/solo.ts';
 import { Envelope, PROTOCOL_VERSION } from '../../../shared/contract/protocol.ts';
@@ -10,7 +10,7 @@ import { TABLES } from '../../../shared/domain/model.ts';
 import { MAX_UNSENT_BYTES, WAIT_AT_BYTES } from './subscription.ts';
 import { exclusiveTurn } from './turn-queue.ts';
 import { createClientConnection, NO_ID } from './connection.ts';
-import { ownerSession } from '../../auth/testing/sessions.ts';
+import { ownerSession } from '../../http/auth/testing/sessions.ts';
 
 type Message = Push | Reply;
 

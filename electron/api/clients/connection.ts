@@ -4,7 +4,7 @@
  */
 import { z } from 'zod';
 import { CommandSchema } from '../../../shared/domain/commands.ts';
-import type { Logger } from '../../logging/logger.ts';
+import type { Logger } from '../../platform/logging/logger.ts';
 import type { Permission } from '../../../shared/domain/access/permissions.ts';
 import type { ClientSession } from '../client-session.ts';
 import { Unavailable } from '../workstation-interface.ts';

@@ -5,13 +5,13 @@ import { MAX_FILE_BYTES, MAX_CHUNKED_LENGTH, MAX_MESSAGE_LENGTH } from '../../..
 import { splitIntoChunks } from '../../../shared/contract/chunking.ts';
 import { PROTOCOL_VERSION, type RequestName, type Results } from '../../../shared/contract/protocol.ts';
 import { failedFilePlan } from '../../../shared/transfer/import-file.ts';
-import { testLogger } from '../../logging/testing/test-logger.ts';
+import { testLogger } from '../../platform/logging/testing/test-logger.ts';
 import { createSolo } from '../../test/support/solo.ts';
 import type { Solo } from '../../test/support/solo.ts';
 import type { Saver } from './files.ts';
 import { toApiSummary } from './import-plan.ts';
 import { createTextConnection } from './text-connection.ts';
-import { ownerSession } from '../../auth/testing/sessions.ts';
+import { ownerSession } from '../../http/auth/testing/sessions.ts';
 
 type TestReply<R> = Readonly<{ result: R; error?: Readonly<{ code: string; message: string }> }>;
 

@@ -1,5 +1,5 @@
 /** Streams the state and all later changes to one client. */
-import type { Logger } from '../../logging/logger.ts';
+import type { Logger } from '../../platform/logging/logger.ts';
 import type { ChangeBatch, Workstation } from '../workstation-interface.ts';
 import type { Printers } from '../printers-interface.ts';
 import type { Push, Reply } from '../../../shared/contract/protocol.ts';

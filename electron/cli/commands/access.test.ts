@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { isListening } from '../../test/support/real-server.ts';
-import { testLogger } from '../../logging/testing/test-logger.ts';
+import { testLogger } from '../../platform/logging/testing/test-logger.ts';
 import { runNode } from '../../node/run-node.ts';
 import { ownerProof, readOwnerToken } from '../../platform/local-workstations.ts';
 import { createTempDir } from '../../test/support/fixtures.ts';

@@ -11,7 +11,7 @@ import {
   MAX_KEPT_BACKUPS,
 } from '../../../shared/contract/backups.ts';
 import { errorDetail, toErrorReport } from '../../../shared/contract/system-errors.ts';
-import { matchesChecksum } from '../../backup/checksum.ts';
+import { matchesChecksum } from '../../node/backup/checksum.ts';
 import type { CliContext } from '../context.ts';
 import { CliError } from '../errors.ts';
 import { saveFile } from '../files.ts';

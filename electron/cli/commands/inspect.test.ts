@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
-import { samplePath } from '../../slicer/testing/files.ts';
+import { samplePath } from '../../files/slicer/testing/files.ts';
 import { runCli } from '../testing/run-cli.ts';
 
 /** Nothing listens on this port. */

@@ -2,7 +2,7 @@
 import type { Command } from 'commander';
 import type { FileMetadata, Plate, PlateFilament } from '../../../shared/domain/files/metadata.ts';
 import { ENGLISH } from '../../../shared/i18n/translator.ts';
-import { SlicedFileError } from '../../slicer/errors.ts';
+import { SlicedFileError } from '../../files/slicer/errors.ts';
 import type { CliContext } from '../context.ts';
 import { CliError } from '../errors.ts';
 import { rethrowAs } from '../files.ts';
@@ -56,7 +56,7 @@ export function addInspectCommand(program: Command, { print }: CliContext): void
     .argument('<file>', 'a .gcode, .bgcode, .gcode.3mf or .ufp file')
     .action(async (path: string) => {
       // Loaded on demand so that the decoders do not slow down other commands.
-      const { readSlicedFile } = await import('../../slicer/sliced-file.ts');
+      const { readSlicedFile } = await import('../../files/slicer/sliced-file.ts');
       const { metadata } = await readSlicedFile(path).catch((cause: unknown) => {
         if (cause instanceof SlicedFileError)
           throw new CliError('refused', `${path}: ${cause.message}`, { cause });

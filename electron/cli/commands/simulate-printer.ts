@@ -32,7 +32,7 @@ export function addSimulatePrinterCommand(program: Command, { print }: CliContex
     .option('--sample <file>', 'also create a G-code file to print, unless it exists')
     .action(async ({ port, lan, printSeconds, sample }: Options) => {
       // Loaded on demand so that the servers do not slow down other commands.
-      const { startSimulatedPrinter } = await import('../../simulated-printers/simulated-printers.ts');
+      const { startSimulatedPrinter } = await import('../../printers/simulator/simulated-printers.ts');
       const host = lan ? '0.0.0.0' : '127.0.0.1';
       const options = { host, port, secret: '', identity: `SIM-${port}`, printMs: printSeconds * 1_000 };
       const printer = await startSimulatedPrinter('moonraker', options).catch(

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { testLogger } from '../../logging/testing/test-logger.ts';
+import { testLogger } from '../../platform/logging/testing/test-logger.ts';
 import { handleDeepLinks } from './handler.ts';
 
 const LINK = 'printraft://join/PR1-0K3ZQ-7XW2M';

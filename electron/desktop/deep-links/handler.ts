@@ -1,5 +1,5 @@
 /** Validates deep links from the OS. A link only opens a screen; it never triggers an action. */
-import type { Logger } from '../../logging/logger.ts';
+import type { Logger } from '../../platform/logging/logger.ts';
 import { findDeepLink, routeForLink } from './join-link.ts';
 
 export type DeepLinkOptions = Readonly<{

@@ -1,7 +1,7 @@
 /** Handles renderer requests for desktop settings, start at login, updates, logs and diagnostics. */
 import type { DesktopParams, DesktopStatus } from '../../../shared/contract/desktop.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
-import type { Logger } from '../../logging/logger.ts';
+import type { Logger } from '../../platform/logging/logger.ts';
 import type { LoginItem } from '../login-item/login-item.ts';
 import type { Settings } from '../settings/settings.ts';
 import { InvalidFeedError, type UpdateService } from '../updates/service.ts';

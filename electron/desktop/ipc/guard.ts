@@ -1,7 +1,7 @@
 /** Rate-limits and validates every IPC message from the renderer. */
 import type { IpcMainEvent, WebContents } from 'electron';
 import type { z } from 'zod';
-import { type RateLimit, TokenBuckets } from '../../rate-limit/token-buckets.ts';
+import { type RateLimit, TokenBuckets } from '../../platform/rate-limit/token-buckets.ts';
 import { isUiUrl } from '../origin.ts';
 import type { ViolationReporter } from '../security-policy.ts';
 

@@ -6,7 +6,7 @@ import { CHANNELS } from '../../../shared/contract/bridge.ts';
 import { type PageActionId, picksFiles } from '../../../shared/contract/actions.ts';
 import { MAX_MESSAGE_LENGTH } from '../../../shared/contract/limits.ts';
 import type { Push } from '../../../shared/contract/protocol.ts';
-import type { Logger } from '../../logging/logger.ts';
+import type { Logger } from '../../platform/logging/logger.ts';
 import type { Saver } from '../../api/clients/files.ts';
 import { createTextConnection } from '../../api/clients/text-connection.ts';
 import type { TextConnection } from '../../api/clients/text-connection.ts';

@@ -7,7 +7,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { UploadReply, UploadResult, UploadStep } from '../../../shared/contract/uploads.ts';
 import { toFailure } from '../../api/clients/failures.ts';
 import { type Library, LibraryError } from '../../api/library-interface.ts';
-import type { Logger } from '../../logging/logger.ts';
+import type { Logger } from '../../platform/logging/logger.ts';
 
 export type UploadReceiver = Readonly<{
   /** Handles a step. Returns false if it came out of turn, which the real UI never does. */

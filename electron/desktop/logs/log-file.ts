@@ -8,8 +8,8 @@ import { mkdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { finished } from 'node:stream/promises';
 import { createStream } from 'rotating-file-stream';
-import { formatRecord, type LogRecord } from '../../logging/logger.ts';
-import { redactSecrets } from '../../logging/scrub.ts';
+import { formatRecord, type LogRecord } from '../../platform/logging/logger.ts';
+import { redactSecrets } from '../../platform/logging/scrub.ts';
 
 const NAME = 'printraft.log';
 const MAX_MESSAGE_LENGTH = 2_000;

@@ -1,6 +1,6 @@
 import { EventEmitter } from 'node:events';
 import { expect, it } from 'vitest';
-import { testLogger } from '../../logging/testing/test-logger.ts';
+import { testLogger } from '../../platform/logging/testing/test-logger.ts';
 import { createNotifier, type NotifierAdapter } from './notifier.ts';
 
 const text = { title: 'Print finished', body: 'bracket.gcode on MK4S-1 (J-0042)' };

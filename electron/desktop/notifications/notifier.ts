@@ -1,5 +1,5 @@
 /** Shows native notifications on a best-effort basis. */
-import type { Logger } from '../../logging/logger.ts';
+import type { Logger } from '../../platform/logging/logger.ts';
 import type { NotificationText } from './format.ts';
 
 /** The subset of Electron's Notification that is used here. */

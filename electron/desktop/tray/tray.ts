@@ -1,7 +1,7 @@
 /** Renders a view to the native tray, updating only what changed. Errors are logged, not thrown. */
 import { join } from 'node:path';
 import type { Menu, MenuItemConstructorOptions, NativeImage, Tray } from 'electron';
-import type { Logger } from '../../logging/logger.ts';
+import type { Logger } from '../../platform/logging/logger.ts';
 import { colourIcon, templateIcon } from './icon-files.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
 import { startingView, type TrayAction, type TrayItem, type TrayView } from './model.ts';

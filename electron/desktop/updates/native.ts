@@ -4,7 +4,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { app, type BrowserWindow, dialog } from 'electron';
 import type { Translator } from '../../../shared/i18n/translator.ts';
-import type { Logger } from '../../logging/logger.ts';
+import type { Logger } from '../../platform/logging/logger.ts';
 import { findAppImage } from '../app-image.ts';
 import { notifierAdapter } from '../electron-adapters.ts';
 import { createNotifier } from '../notifications/notifier.ts';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { isPosix } from '../../../shared/testing/platform.ts';
 import type { PrepareRestart } from '../../api/restart-interface.ts';
-import { testLogger } from '../../logging/testing/test-logger.ts';
+import { testLogger } from '../../platform/logging/testing/test-logger.ts';
 import { createTempDir, readTree } from '../../test/support/fixtures.ts';
 import { until } from '../../test/support/until.ts';
 import { openSettings } from '../settings/settings.ts';

@@ -6,7 +6,7 @@ import {
   type UpdateState,
 } from '../../../shared/contract/updates.ts';
 import type { PrepareRestart } from '../../api/restart-interface.ts';
-import type { Logger } from '../../logging/logger.ts';
+import type { Logger } from '../../platform/logging/logger.ts';
 import type { Settings } from '../settings/settings.ts';
 
 const FIRST_CHECK_MS = 60_000;

@@ -2,10 +2,10 @@
 import type { FastifyReply } from 'fastify';
 import { scopeOf } from '../../../shared/domain/access/permissions.ts';
 import type { Integration } from '../../../shared/domain/access/schema.ts';
-import { workstationFor } from '../../auth/accounts.ts';
-import { type Authenticator, type Caller, ownerCaller } from '../../auth/authenticator.ts';
-import type { Listener } from '../../auth/session-store.ts';
-import type { Logger } from '../../logging/logger.ts';
+import { workstationFor } from '../auth/accounts.ts';
+import { type Authenticator, type Caller, ownerCaller } from '../auth/authenticator.ts';
+import type { Listener } from '../auth/session-store.ts';
+import type { Logger } from '../../platform/logging/logger.ts';
 import { HttpError } from '../errors.ts';
 import { abortWhenRevoked } from '../plugins/authentication.ts';
 

@@ -3,10 +3,10 @@ import { request } from 'node:http';
 import { describe, expect, it } from 'vitest';
 import { SESSION_PATH } from '../../../shared/contract/access.ts';
 import { Unavailable } from '../../api/workstation-interface.ts';
-import { addToken, OWNER_TOKEN } from '../../auth/testing/sessions.ts';
-import { gcode } from '../../library/testing/gcode.ts';
-import { samplePath } from '../../slicer/testing/files.ts';
-import { listDirectory } from '../../storage/files.ts';
+import { addToken, OWNER_TOKEN } from '../auth/testing/sessions.ts';
+import { gcode } from '../../files/library/testing/gcode.ts';
+import { samplePath } from '../../files/slicer/testing/files.ts';
+import { listDirectory } from '../../platform/files.ts';
 import { call } from '../../test/support/http.ts';
 import { readRecording, serveIntegrations } from './testing/serve.ts';
 

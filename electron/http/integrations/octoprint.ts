@@ -15,7 +15,7 @@ import type { Refusal } from '../../../shared/domain/results.ts';
 import { ENGLISH } from '../../../shared/i18n/translator.ts';
 import { LibraryError } from '../../api/library-interface.ts';
 import { Unavailable, UnknownOutcome } from '../../api/workstation-interface.ts';
-import type { Logger } from '../../logging/logger.ts';
+import type { Logger } from '../../platform/logging/logger.ts';
 import { createConcurrencyLimit } from '../concurrency-limit.ts';
 import { toHttpError } from '../error-handler.ts';
 import { HttpError } from '../errors.ts';

@@ -2,8 +2,8 @@
  * Serves slicers and Spoolman clients on the LAN, over plain HTTP. It has no other routes. Every request carries its
  * own token, so unlike the other servers it needs no Host or Origin check; Fluidd connects from the printer's origin.
  */
-import type { Authenticator } from '../../auth/authenticator.ts';
-import type { Logger } from '../../logging/logger.ts';
+import type { Authenticator } from '../auth/authenticator.ts';
+import type { Logger } from '../../platform/logging/logger.ts';
 import { createApp, createCloser, listeningPort } from '../app.ts';
 import { machineNames } from '../lan/addresses.ts';
 import { formatHost, type LanServer, listenOn } from '../lan/server.ts';

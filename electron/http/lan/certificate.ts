@@ -8,7 +8,7 @@ import { isIP } from 'node:net';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { SystemError, errorDetail } from '../../../shared/contract/system-errors.ts';
-import { readTextFile, SECRET_MODE, writeAtomically } from '../../storage/files.ts';
+import { readTextFile, SECRET_MODE, writeAtomically } from '../../platform/files.ts';
 import { loadX509 } from '../../platform/x509.ts';
 import type { MachineNames } from './addresses.ts';
 

@@ -10,7 +10,7 @@ import { connect as connectTls, type TLSSocket } from 'node:tls';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
 import { PROTOCOL_VERSION } from '../../../shared/contract/protocol.ts';
-import { gcode, sha256 } from '../../library/testing/gcode.ts';
+import { gcode, sha256 } from '../../files/library/testing/gcode.ts';
 import { callLan, pair, serveLan } from '../../test/support/lan-server.ts';
 import { createTempDir } from '../../test/support/fixtures.ts';
 import { spyOnRootCerts } from '../../test/support/root-certs-spy.ts';
@@ -18,7 +18,7 @@ import { until } from '../../test/support/until.ts';
 import type { LanOptions } from './server.ts';
 import { createSelfSignedSource } from './certificate.ts';
 import { PortTakenError } from '../server.ts';
-import { addToken } from '../../auth/testing/sessions.ts';
+import { addToken } from '../auth/testing/sessions.ts';
 
 async function serve(options: Partial<LanOptions> = {}) {
   const served = await serveLan(options);

@@ -6,8 +6,8 @@ import type { IncomingMessage, Server } from 'node:http';
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { TLSSocket } from 'node:tls';
-import { UNAUTHENTICATED_TIME_BUDGET, ThrottledStream } from '../../rate-limit/throttled-stream.ts';
-import { type RateLimit, TokenBuckets } from '../../rate-limit/token-buckets.ts';
+import { UNAUTHENTICATED_TIME_BUDGET, ThrottledStream } from '../../platform/rate-limit/throttled-stream.ts';
+import { type RateLimit, TokenBuckets } from '../../platform/rate-limit/token-buckets.ts';
 import { rateLimitKey } from './addresses.ts';
 import { rawErrorResponse } from '../errors.ts';
 

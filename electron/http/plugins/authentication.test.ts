@@ -8,7 +8,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import { type BrowserSignIn, SESSION_PATH, SignInLink } from '../../../shared/contract/access.ts';
 import { PROTOCOL_VERSION } from '../../../shared/contract/protocol.ts';
-import { addPerson, addToken, OWNER_TOKEN, PASSWORD, PIN } from '../../auth/testing/sessions.ts';
+import { addPerson, addToken, OWNER_TOKEN, PASSWORD, PIN } from '../auth/testing/sessions.ts';
 import { createTempDir } from '../../test/support/fixtures.ts';
 import { call, rawRequest, serveSolo, type TestServer, write } from '../../test/support/http.ts';
 import { callLan, serveLan } from '../../test/support/lan-server.ts';

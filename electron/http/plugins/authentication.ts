@@ -12,9 +12,9 @@ import { can, type Permission, V1_CLIENT, viaV1 } from '../../../shared/domain/a
 import { ENGLISH } from '../../../shared/i18n/translator.ts';
 import { authorize, type AuthorizedWorkstation } from '../../api/authorize.ts';
 import type { ClientSession } from '../../api/client-session.ts';
-import { type Authenticator, type Caller, type NewSession, ownerCaller } from '../../auth/authenticator.ts';
-import { createSocketSession } from '../../auth/client-sessions.ts';
-import type { Listener } from '../../auth/session-store.ts';
+import { type Authenticator, type Caller, type NewSession, ownerCaller } from '../auth/authenticator.ts';
+import { createSocketSession } from '../auth/client-sessions.ts';
+import type { Listener } from '../auth/session-store.ts';
 import { CHALLENGE, HttpError } from '../errors.ts';
 import { onResponseClosed } from '../responses.ts';
 

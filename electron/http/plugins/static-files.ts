@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import fastifyStatic from '@fastify/static';
 import type { FastifyInstance, FastifyReply } from 'fastify';
-import { readTextFile } from '../../storage/files.ts';
+import { readTextFile } from '../../platform/files.ts';
 import { UI_PATHS } from './security.ts';
 import { abortWhenStalled } from '../responses.ts';
 import { setAccess } from './authentication.ts';

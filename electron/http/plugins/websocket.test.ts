@@ -3,13 +3,13 @@ import type { AddressInfo, Socket } from 'node:net';
 import { once } from 'node:events';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { WebSocket } from 'ws';
-import { testLogger } from '../../logging/testing/test-logger.ts';
+import { testLogger } from '../../platform/logging/testing/test-logger.ts';
 import { CHUNK_BYTES } from './sliced-reader.ts';
 import { PROTOCOL_VERSION } from '../../../shared/contract/protocol.ts';
 import { SERVER_WATCHERS, serveSolo, type TestServer } from '../../test/support/http.ts';
 import { createSolo } from '../../test/support/solo.ts';
 import { serveWebSockets } from './websocket.ts';
-import { ownerSession } from '../../auth/testing/sessions.ts';
+import { ownerSession } from '../auth/testing/sessions.ts';
 
 type Json = Record<string, unknown> & {
   id?: number;

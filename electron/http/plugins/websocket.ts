@@ -1,7 +1,7 @@
 /** Serves the client protocol as JSON text frames at `/console`. */
 import type { IncomingMessage, Server } from 'node:http';
 import type { Duplex } from 'node:stream';
-import type { Logger } from '../../logging/logger.ts';
+import type { Logger } from '../../platform/logging/logger.ts';
 import { WebSocketServer, type WebSocket } from 'ws';
 import type { ClientSession } from '../../api/client-session.ts';
 import { pathOf } from './security.ts';

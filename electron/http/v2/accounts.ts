@@ -11,8 +11,8 @@ import {
 } from '../../../shared/contract/access.ts';
 import { pageSchema, Token, User } from '../../../shared/contract/v2.ts';
 import { byId } from '../../../shared/domain/text.ts';
-import { runAccessAction } from '../../auth/accounts.ts';
-import type { Authenticator } from '../../auth/authenticator.ts';
+import { runAccessAction } from '../auth/accounts.ts';
+import type { Authenticator } from '../auth/authenticator.ts';
 import { awaitConsistency } from '../consistency.ts';
 import { authError } from '../plugins/authentication.ts';
 import type { ZodApp } from '../plugins/validation.ts';

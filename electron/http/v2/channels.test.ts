@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { authorize, Forbidden } from '../../api/authorize.ts';
-import { digest } from '../../auth/hashing.ts';
+import { digest } from '../auth/hashing.ts';
 import { startReceiver } from '../../notifications/testing/receiver.ts';
 import { call, serveSolo } from '../../test/support/http.ts';
 

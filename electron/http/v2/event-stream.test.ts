@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createServer, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import { testLogger } from '../../logging/testing/test-logger.ts';
+import { testLogger } from '../../platform/logging/testing/test-logger.ts';
 import { createSolo, type Solo } from '../../test/support/solo.ts';
 import type { ChangeBatch } from '../../api/workstation-interface.ts';
 import { MAX_UNSENT_BYTES, streamEvents } from './event-stream.ts';

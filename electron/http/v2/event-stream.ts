@@ -1,6 +1,6 @@
 /** One client's event stream: replays missed changes, then streams live ones. */
 import type { ServerResponse } from 'node:http';
-import type { Logger } from '../../logging/logger.ts';
+import type { Logger } from '../../platform/logging/logger.ts';
 import { exclusiveTurn } from '../../api/clients/turn-queue.ts';
 import type { ChangeBuffer } from './change-buffer.ts';
 

@@ -1,7 +1,7 @@
 /** `GET /api/v2/events` streams all changes as server-sent events (WHATWG HTML §9.2). */
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { z } from 'zod';
-import type { Logger } from '../../logging/logger.ts';
+import type { Logger } from '../../platform/logging/logger.ts';
 import type { Workstation } from '../../api/workstation-interface.ts';
 import { HttpError } from '../errors.ts';
 import type { ZodApp } from '../plugins/validation.ts';

@@ -2,13 +2,13 @@
 import { once } from 'node:events';
 import { get, type IncomingMessage } from 'node:http';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { testLogger } from '../../logging/testing/test-logger.ts';
+import { testLogger } from '../../platform/logging/testing/test-logger.ts';
 import { createSolo } from '../../test/support/solo.ts';
 import { createApp } from '../app.ts';
 import { MAX_EXPORTS, registerExports } from './exports.ts';
 import { eventually } from './testing/eventually.ts';
 import { job, JobFixture } from './testing/tables.ts';
-import { testAuthenticator } from '../../auth/testing/sessions.ts';
+import { testAuthenticator } from '../auth/testing/sessions.ts';
 import { registerAuthentication } from '../plugins/authentication.ts';
 
 /** About 20 MB of jobs, more than the socket buffers hold. */

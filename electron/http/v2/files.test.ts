@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { gcode, sha256 } from '../../library/testing/gcode.ts';
-import { samplePath, zip } from '../../slicer/testing/files.ts';
-import { listDirectory } from '../../storage/files.ts';
+import { gcode, sha256 } from '../../files/library/testing/gcode.ts';
+import { samplePath, zip } from '../../files/slicer/testing/files.ts';
+import { listDirectory } from '../../platform/files.ts';
 import { call, rawRequest, serveSolo, type TestServer, write } from '../../test/support/http.ts';
 
 const BOX = readFileSync(samplePath('parts-box.gcode.3mf'));

@@ -3,7 +3,7 @@ import { request } from 'node:https';
 import { expect, it, onTestFinished } from 'vitest';
 import { callLan, pair, serveLan, tlsOptionsFor } from '../../test/support/lan-server.ts';
 import { eventually } from './testing/eventually.ts';
-import { addToken } from '../../auth/testing/sessions.ts';
+import { addToken } from '../auth/testing/sessions.ts';
 
 const PRINTER = JSON.stringify({ id: 'P1', maker: 'Prusa', model: 'MK4S' });
 const WRITE = { 'content-type': 'application/json', 'idempotency-key': 'a-key-of-its-own' };

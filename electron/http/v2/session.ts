@@ -2,7 +2,7 @@
 import rateLimit from '@fastify/rate-limit';
 import { BrowserSignIn, Session, SESSION_PATH, SignInLink } from '../../../shared/contract/access.ts';
 import { hasPeople, type Principal } from '../../../shared/domain/access/permissions.ts';
-import { identityOf } from '../../auth/client-sessions.ts';
+import { identityOf } from '../auth/client-sessions.ts';
 import { authError, type HttpAuth } from '../plugins/authentication.ts';
 import type { ZodApp } from '../plugins/validation.ts';
 import { problems } from './schemas.ts';

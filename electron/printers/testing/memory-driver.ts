@@ -4,8 +4,8 @@ import { OFFLINE_REPORT, type PrinterReport } from '../../../shared/contract/pri
 import type { ConnectionKind } from '../../../shared/domain/printers/connection.ts';
 import { fileRecord } from '../../../shared/domain/testing/files.ts';
 import type { PrintableFiles } from '../../api/library-interface.ts';
-import { type Driver, DriverError } from '../../drivers/driver.ts';
-import type { Run, SimulatedPrinter } from '../../simulated-printers/printer.ts';
+import { type Driver, DriverError } from '../drivers/driver.ts';
+import type { Run, SimulatedPrinter } from '../simulator/printer.ts';
 
 export type Operation = Exclude<keyof Driver, 'info' | 'camera'>;
 

@@ -7,7 +7,7 @@ import { pipeline } from 'node:stream/promises';
 import { expect, it } from 'vitest';
 import { evalInMain } from '../../desktop/testing/main-process.ts';
 import { startSolo, waitForShopUi } from '../../desktop/testing/solo-app.ts';
-import { samplePath } from '../../slicer/testing/files.ts';
+import { samplePath } from '../../files/slicer/testing/files.ts';
 import { createTempDir } from '../support/fixtures.ts';
 import { until } from '../support/until.ts';
 import { dropFiles } from '../../../renderer/test/support/drop-files.ts';

@@ -14,7 +14,7 @@ import {
   isolatedNodeFlags,
   ROOT,
   waitForExit,
-} from '../../launch/testing/npm.ts';
+} from '../../desktop/launch/testing/npm.ts';
 
 /** Reuses the test suite's build. */
 const start = (electron: string, flags: readonly string[]) =>

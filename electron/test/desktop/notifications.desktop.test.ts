@@ -11,9 +11,9 @@ import { startSessionBus } from '../../desktop/testing/session-bus.ts';
 import type { SessionBus } from '../../desktop/testing/session-bus.ts';
 import { connectToPage } from '../../desktop/testing/app-page.ts';
 import { openPanel, type Panel } from '../../desktop/testing/status-notifier.ts';
-import { cameraPicture } from '../../simulated-printers/camera.ts';
-import { SimulatedPrinter } from '../../simulated-printers/printer.ts';
-import { startSimulatedPrinter } from '../../simulated-printers/simulated-printers.ts';
+import { cameraPicture } from '../../printers/simulator/camera.ts';
+import { SimulatedPrinter } from '../../printers/simulator/printer.ts';
+import { startSimulatedPrinter } from '../../printers/simulator/simulated-printers.ts';
 import { fetchAsOwner, seedAsOwner } from '../support/owner.ts';
 
 /** The desktop app. Workstations 2 and 3 are headless. */

@@ -22,7 +22,7 @@ it('connects, exchanges messages, and verifies and rejects peers under BoringSSL
     logLevel: 'error',
     ssr: { noExternal: true },
     build: {
-      ssr: fileURLToPath(new URL('../../transport/testing/handshake.ts', import.meta.url)),
+      ssr: fileURLToPath(new URL('../../cluster/transport/testing/handshake.ts', import.meta.url)),
       outDir,
       minify: false,
       rolldownOptions: { output: { format: 'cjs', entryFileNames: 'handshake.cjs', codeSplitting: false } },

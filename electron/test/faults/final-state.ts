@@ -1,8 +1,8 @@
 /** Replays a stopped workstation's log from disk so that digests can be compared at a given index. */
-import { recordsDir } from '../../data-dir/access.ts';
-import { StateMachine } from '../../replica/state-machine/state-machine.ts';
-import { loadSnapshot } from '../../replica/snapshots/snapshots.ts';
-import { openStorage } from '../../storage/open.ts';
+import { recordsDir } from '../../node/data-dir/access.ts';
+import { StateMachine } from '../../cluster/replica/state-machine/state-machine.ts';
+import { loadSnapshot } from '../../cluster/replica/snapshots/snapshots.ts';
+import { openStorage } from '../../cluster/storage/open.ts';
 
 export type StoredState = Readonly<{ last: number; digestAt: (index: number) => string }>;
 

@@ -4,8 +4,8 @@
  * seeds the faults.
  */
 import { expect, it } from 'vitest';
-import { canCreateNetworks } from '../../discovery/testing/namespaces.ts';
-import { Random } from '../../raft/testing/random.ts';
+import { canCreateNetworks } from '../../cluster/discovery/testing/namespaces.ts';
+import { Random } from '../../cluster/raft/testing/random.ts';
 import { checkLinearizability } from '../support/linearizability/check.ts';
 import { REGISTERS as MODEL } from '../support/linearizability/model.ts';
 import { until } from '../support/until.ts';

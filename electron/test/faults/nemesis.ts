@@ -1,6 +1,6 @@
 /** Injects seeded random faults one at a time and heals each after a while. */
 import { setTimeout as pause } from 'node:timers/promises';
-import type { Random } from '../../raft/testing/random.ts';
+import type { Random } from '../../cluster/raft/testing/random.ts';
 import { fillDisk, freeDisk } from '../support/disks.ts';
 import type { Computer } from './lan-shop.ts';
 

@@ -5,14 +5,14 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
-import type { Index, Term } from '../../raft/types.ts';
+import type { Index, Term } from '../../cluster/raft/types.ts';
 import { simulatePowerLoss } from '../support/power-loss.ts';
-import { openStorage } from '../../storage/open.ts';
-import { emptyDirectory, recordsOf } from '../../storage/storage.fixture.ts';
-import type { Report } from '../../storage/testing/append-loop.ts';
-import { dataOf, seeded } from '../../storage/testing/append-loop.ts';
+import { openStorage } from '../../cluster/storage/open.ts';
+import { emptyDirectory, recordsOf } from '../../cluster/storage/storage.fixture.ts';
+import type { Report } from '../../cluster/storage/testing/append-loop.ts';
+import { dataOf, seeded } from '../../cluster/storage/testing/append-loop.ts';
 
-const LOOP = fileURLToPath(new URL('../../storage/testing/append-loop.ts', import.meta.url));
+const LOOP = fileURLToPath(new URL('../../cluster/storage/testing/append-loop.ts', import.meta.url));
 const RECORDER = new URL('../support/unsynced.mjs', import.meta.url).href;
 
 type Append = Extract<Report, { kind: 'append' }>;

@@ -1,12 +1,12 @@
 /** Shared by the generator of the golden data directories and their tests. */
 import { fileURLToPath } from 'node:url';
 import { RULES_VERSION } from '../../../shared/domain/versions.ts';
-import { recordsDir } from '../../data-dir/access.ts';
-import { loadSnapshot } from '../../replica/snapshots/snapshots.ts';
-import { encodeEnvelope } from '../../replica/state-machine/envelope.ts';
-import { StateMachine } from '../../replica/state-machine/state-machine.ts';
-import { openStorage } from '../../storage/open.ts';
-import type { Storage } from '../../storage/types.ts';
+import { recordsDir } from '../../node/data-dir/access.ts';
+import { loadSnapshot } from '../../cluster/replica/snapshots/snapshots.ts';
+import { encodeEnvelope } from '../../cluster/replica/state-machine/envelope.ts';
+import { StateMachine } from '../../cluster/replica/state-machine/state-machine.ts';
+import { openStorage } from '../../cluster/storage/open.ts';
+import type { Storage } from '../../cluster/storage/types.ts';
 
 /** Contains `data/` and `digest.txt`. */
 export const goldenDir = (version: number): string =>

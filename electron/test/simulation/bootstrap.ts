@@ -1,6 +1,6 @@
 import { RULES_VERSION } from '../../../shared/domain/versions.ts';
-import type { Configuration, Entry, NodeId } from '../../raft/types.ts';
-import type { BootstrapRecord } from '../../replica/state-machine/envelope.ts';
+import type { Configuration, Entry, NodeId } from '../../cluster/raft/types.ts';
+import type { BootstrapRecord } from '../../cluster/replica/state-machine/envelope.ts';
 import { SimWorkstation, type SimEnvironment } from './workstation.ts';
 
 /** Creates stopped workstations, voters first, each with the bootstrap entry on disk. */

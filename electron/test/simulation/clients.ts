@@ -2,9 +2,9 @@
  * Simulated clients, a few per workstation. They read and write registers (printer models), create records
  * that must exist only once, run jobs, and retry failed requests elsewhere with the same idempotency key.
  */
-import type { Random } from '../../raft/testing/random.ts';
+import type { Random } from '../../cluster/raft/testing/random.ts';
 import { CommandSchema, type Command } from '../../../shared/domain/commands.ts';
-import { KeyReusedError, NotApplied } from '../../replica/errors.ts';
+import { KeyReusedError, NotApplied } from '../../cluster/replica/errors.ts';
 import { Recorder } from '../support/linearizability/history.ts';
 import type { RegisterInput, RegisterOutput } from '../support/linearizability/model.ts';
 import type { Timeline } from './timeline.ts';

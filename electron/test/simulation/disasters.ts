@@ -1,8 +1,8 @@
 /** Faults that can lose acknowledged writes: a data folder restored from an older copy, and a forced recovery. */
-import type { Random } from '../../raft/testing/random.ts';
-import { ensure } from '../../raft/testing/violation.ts';
-import { compareLogs } from '../../recovery/plan.ts';
-import type { StateMachine } from '../../replica/state-machine/state-machine.ts';
+import type { Random } from '../../cluster/raft/testing/random.ts';
+import { ensure } from '../../cluster/raft/testing/violation.ts';
+import { compareLogs } from '../../node/recovery/plan.ts';
+import type { StateMachine } from '../../cluster/replica/state-machine/state-machine.ts';
 import type { SimWorkstation } from './workstation.ts';
 
 export type Disaster = 'rollback' | 'recovery';

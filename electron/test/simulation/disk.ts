@@ -2,13 +2,13 @@
  * A simulated disk that uses the real storage replay logic. Writes can be slow, hang, fail, run out of space,
  * be cut short by a crash or become unreadable.
  */
-import type { Random } from '../../raft/testing/random.ts';
-import type { HardState, Index, RestoredState, SnapshotMeta, Term } from '../../raft/types.ts';
-import { type FrozenState, StateMachine } from '../../replica/state-machine/state-machine.ts';
-import type { Write } from '../../storage/document.ts';
-import { FullError, StorageError } from '../../storage/errors.ts';
-import { afterSnapshot, replay, type ReplayedLog, resetsLog } from '../../storage/replay.ts';
-import type { Append, Opened, SnapshotWriter, Storage } from '../../storage/types.ts';
+import type { Random } from '../../cluster/raft/testing/random.ts';
+import type { HardState, Index, RestoredState, SnapshotMeta, Term } from '../../cluster/raft/types.ts';
+import { type FrozenState, StateMachine } from '../../cluster/replica/state-machine/state-machine.ts';
+import type { Write } from '../../cluster/storage/document.ts';
+import { FullError, StorageError } from '../../cluster/storage/errors.ts';
+import { afterSnapshot, replay, type ReplayedLog, resetsLog } from '../../cluster/storage/replay.ts';
+import type { Append, Opened, SnapshotWriter, Storage } from '../../cluster/storage/types.ts';
 import type { Timeline } from './timeline.ts';
 
 type Snapshot = Readonly<{ meta: SnapshotMeta; records: readonly string[] }>;

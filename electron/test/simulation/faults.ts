@@ -1,5 +1,5 @@
 /** The simulation's faults and their seeded weights. */
-import type { Random } from '../../raft/testing/random.ts';
+import type { Random } from '../../cluster/raft/testing/random.ts';
 import type { SimNetwork } from './network.ts';
 import type { SimWorkstation } from './workstation.ts';
 

@@ -1,8 +1,8 @@
 /** Invariants checked across all workstations at every instant of a run. */
-import { isQuorum } from '../../raft/configuration.ts';
-import { ensure } from '../../raft/testing/violation.ts';
-import type { PolicyRules } from '../../membership/policy/types.ts';
-import type { CoreView, Index, NodeId, Term } from '../../raft/types.ts';
+import { isQuorum } from '../../cluster/raft/configuration.ts';
+import { ensure } from '../../cluster/raft/testing/violation.ts';
+import type { PolicyRules } from '../../cluster/membership/policy/types.ts';
+import type { CoreView, Index, NodeId, Term } from '../../cluster/raft/types.ts';
 import type { SimWorkstation } from './workstation.ts';
 
 /** A leader's view of the voters. */

@@ -2,11 +2,11 @@
  * A simulated LAN. Messages are encoded and validated as on a socket, and can be lost, duplicated, delayed,
  * reordered or blocked in one direction. A two-way cut closes the connection after a delay.
  */
-import { decodeBody, encodeFrame, HEADER_BYTES } from '../../transport/frames.ts';
-import type { Hello, TransportEvents, Transport } from '../../transport/types.ts';
-import type { Random } from '../../raft/testing/random.ts';
-import type { NodeId } from '../../raft/types.ts';
-import { parseWire, type WireMessage } from '../../replica/wire.ts';
+import { decodeBody, encodeFrame, HEADER_BYTES } from '../../cluster/transport/frames.ts';
+import type { Hello, TransportEvents, Transport } from '../../cluster/transport/types.ts';
+import type { Random } from '../../cluster/raft/testing/random.ts';
+import type { NodeId } from '../../cluster/raft/types.ts';
+import { parseWire, type WireMessage } from '../../cluster/replica/wire.ts';
 import type { Timeline } from './timeline.ts';
 
 /** The network endpoint of one boot of a node. */

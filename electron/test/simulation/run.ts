@@ -3,11 +3,11 @@
  * under random faults, then liveness after healing. The seed determines everything, so failures are
  * reproducible.
  */
-import { defaultRules, type PolicyRules } from '../../membership/policy/types.ts';
-import { Random } from '../../raft/testing/random.ts';
-import type { RunOptions } from '../../raft/testing/run-options.ts';
-import { ensure } from '../../raft/testing/violation.ts';
-import type { Timing } from '../../replica/replica.ts';
+import { defaultRules, type PolicyRules } from '../../cluster/membership/policy/types.ts';
+import { Random } from '../../cluster/raft/testing/random.ts';
+import type { RunOptions } from '../../cluster/raft/testing/run-options.ts';
+import { ensure } from '../../cluster/raft/testing/violation.ts';
+import type { Timing } from '../../cluster/replica/replica.ts';
 import { checkLinearizability } from '../support/linearizability/check.ts';
 import { REGISTERS as MODEL } from '../support/linearizability/model.ts';
 import { injectFault, drawWeights, type Fault, type Weights, type World } from './faults.ts';

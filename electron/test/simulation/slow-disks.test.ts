@@ -5,8 +5,8 @@
 import { describe, expect, it } from 'vitest';
 import { isFullDepth } from '../../../shared/testing/depth.ts';
 import { CommandSchema } from '../../../shared/domain/commands.ts';
-import { defaultRules } from '../../membership/policy/types.ts';
-import { Random } from '../../raft/testing/random.ts';
+import { defaultRules } from '../../cluster/membership/policy/types.ts';
+import { Random } from '../../cluster/raft/testing/random.ts';
 import { bootstrapShop } from './bootstrap.ts';
 import { SimNetwork } from './network.ts';
 import { Timeline } from './timeline.ts';

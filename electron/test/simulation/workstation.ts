@@ -2,17 +2,17 @@
  * A real replica and voter manager on a simulated disk, network and clock. It can crash, sleep, freeze and
  * restart, keeping its disk and clock.
  */
-import { VoterManager } from '../../membership/voter-manager.ts';
-import type { PolicyRules } from '../../membership/policy/types.ts';
-import type { Random } from '../../raft/testing/random.ts';
-import type { Configuration, CoreView, NodeId } from '../../raft/types.ts';
-import type { ResultFor, LogCommand } from '../../replica/state-machine/envelope.ts';
-import { defaultTiming, Replica, type Timing } from '../../replica/replica.ts';
+import { VoterManager } from '../../cluster/membership/voter-manager.ts';
+import type { PolicyRules } from '../../cluster/membership/policy/types.ts';
+import type { Random } from '../../cluster/raft/testing/random.ts';
+import type { Configuration, CoreView, NodeId } from '../../cluster/raft/types.ts';
+import type { ResultFor, LogCommand } from '../../cluster/replica/state-machine/envelope.ts';
+import { defaultTiming, Replica, type Timing } from '../../cluster/replica/replica.ts';
 import type { Watcher } from '../../api/workstation-interface.ts';
-import { ForkedError } from '../../replica/errors.ts';
-import type { FrozenState, StateMachine } from '../../replica/state-machine/state-machine.ts';
-import { type BootId, nextBoot } from '../../transport/boot.ts';
-import { StorageError } from '../../storage/errors.ts';
+import { ForkedError } from '../../cluster/replica/errors.ts';
+import type { FrozenState, StateMachine } from '../../cluster/replica/state-machine/state-machine.ts';
+import { type BootId, nextBoot } from '../../cluster/transport/boot.ts';
+import { StorageError } from '../../cluster/storage/errors.ts';
 import { SimDisk } from './disk.ts';
 import type { SimNetwork } from './network.ts';
 import type { Timeline } from './timeline.ts';

@@ -3,8 +3,8 @@ import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { inflateRawSync } from 'node:zlib';
 import { z } from 'zod';
-import { shopKeysDir } from '../../data-dir/access.ts';
-import { listDirectory } from '../../storage/files.ts';
+import { shopKeysDir } from '../../node/data-dir/access.ts';
+import { listDirectory } from '../../platform/files.ts';
 import { fetchAsOwner } from './owner.ts';
 
 /** Texts by name. Binary data is Latin-1. */

@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { isFree } from '../../config/listen-addresses.ts';
+import { isFree } from '../../node/config/listen-addresses.ts';
 import { createTempDir, startEntry } from './fixtures.ts';
 import { freePorts } from './free-ports.ts';
 import type { RunningEntry } from './run-entry.ts';

@@ -1,4 +1,4 @@
-import { isFree } from '../../config/listen-addresses.ts';
+import { isFree } from '../../node/config/listen-addresses.ts';
 
 /**
  * Stays below the ephemeral range (from 32768 on Linux, 49152 on Windows and macOS), where an outgoing

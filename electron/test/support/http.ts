@@ -3,12 +3,12 @@ import { rm } from 'node:fs/promises';
 import { request as nodeRequest } from 'node:http';
 import { startHttp } from '../../http/server.ts';
 import type { HttpServer } from '../../http/server.ts';
-import { testLogger } from '../../logging/testing/test-logger.ts';
+import { testLogger } from '../../platform/logging/testing/test-logger.ts';
 import { createConcurrencyLimit } from '../../http/concurrency-limit.ts';
 import { createSolo } from './solo.ts';
 import type { Solo } from './solo.ts';
-import { testAuthenticator } from '../../auth/testing/sessions.ts';
-import type { Authenticator } from '../../auth/authenticator.ts';
+import { testAuthenticator } from '../../http/auth/testing/sessions.ts';
+import type { Authenticator } from '../../http/auth/authenticator.ts';
 
 export type TestServer = Readonly<{
   solo: Solo;

@@ -1,6 +1,6 @@
 /** Runs whole workstations in the calling process. */
-import type { StartupMode } from '../../config/startup-mode.ts';
-import { testLogger } from '../../logging/testing/test-logger.ts';
+import type { StartupMode } from '../../node/config/startup-mode.ts';
+import { testLogger } from '../../platform/logging/testing/test-logger.ts';
 import { runNode } from '../../node/run-node.ts';
 import { freePorts } from './free-ports.ts';
 

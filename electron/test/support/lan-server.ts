@@ -5,13 +5,13 @@ import { request } from 'node:https';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { checkServerIdentity, type PeerCertificate } from 'node:tls';
-import { testLogger } from '../../logging/testing/test-logger.ts';
+import { testLogger } from '../../platform/logging/testing/test-logger.ts';
 import { type LanCertificate, createSelfSignedSource } from '../../http/lan/certificate.ts';
 import { type LanServer, type LanOptions, startLanServer } from '../../http/lan/server.ts';
 import { createConcurrencyLimit } from '../../http/concurrency-limit.ts';
 import { createSolo, type Solo } from './solo.ts';
-import { testAuthenticator } from '../../auth/testing/sessions.ts';
-import type { Authenticator } from '../../auth/authenticator.ts';
+import { testAuthenticator } from '../../http/auth/testing/sessions.ts';
+import type { Authenticator } from '../../http/auth/authenticator.ts';
 
 export type LanTestServer = Readonly<{
   solo: Solo;

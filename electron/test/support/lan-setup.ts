@@ -1,7 +1,7 @@
 /** Sets up workstations and shops on a private test network. */
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { Host, Switch } from '../../discovery/testing/namespaces.ts';
+import { Host, Switch } from '../../cluster/discovery/testing/namespaces.ts';
 import { LanWorkstation } from './lan-workstation.ts';
 import { createTempDir } from './fixtures.ts';
 import { until } from './until.ts';

@@ -5,7 +5,7 @@ import type { Health } from '../../../shared/contract/health.ts';
 import { MembershipResponse } from '../../../shared/contract/membership-rest.ts';
 import { type MembershipAction, MembershipResult } from '../../../shared/contract/membership.ts';
 import { PROTOCOL_VERSION } from '../../../shared/contract/protocol.ts';
-import type { Host } from '../../discovery/testing/namespaces.ts';
+import type { Host } from '../../cluster/discovery/testing/namespaces.ts';
 import { DIST } from './run-entry.ts';
 import type { RunningProcess } from './running-process.ts';
 

@@ -3,7 +3,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { provisionShop } from '../../demo/provision.ts';
+import { provisionShop } from '../../cli/demo/provision.ts';
 import { RunningApp, runApp } from './app-process.ts';
 import { freePorts } from './free-ports.ts';
 import { runEntry } from './run-entry.ts';

@@ -1,7 +1,7 @@
 /** Captures every packet on a switch. Uses Python because Node has no raw sockets. */
 import { spawnSync } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
-import type { Switch } from '../../discovery/testing/namespaces.ts';
+import type { Switch } from '../../cluster/discovery/testing/namespaces.ts';
 import { RunningProcess } from './running-process.ts';
 import { until } from './until.ts';
 

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { createFakePrinters, type FakePrinters } from './fake-printers.ts';
 import type { Library } from '../../api/library-interface.ts';
 import { encrypt, KEY_BYTES } from '../../platform/aes-gcm.ts';
-import { keyIdOf } from '../../secrets/key-files.ts';
+import { keyIdOf } from '../../cluster/secrets/key-files.ts';
 import { type MembershipAction, DONE, type MembershipResult } from '../../../shared/contract/membership.ts';
 import { KeyReused, Unavailable } from '../../api/workstation-interface.ts';
 import type { ChangeBatch, Watcher, Workstation } from '../../api/workstation-interface.ts';
@@ -149,7 +149,7 @@ export function createSolo(): Solo {
   let library: Promise<Library> | undefined;
   // Loaded on demand, since most tests do not need the parsers.
   const loadLibrary = async () => {
-    const { createLocalLibrary } = await import('../../library/testing/local-library.ts');
+    const { createLocalLibrary } = await import('../../files/library/testing/local-library.ts');
     return createLocalLibrary(filesDirectory, {
       self: self.id,
       shop: () => tables,

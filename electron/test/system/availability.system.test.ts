@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { runCli } from '../../cli/testing/run-cli.ts';
-import { canCreateNetworks } from '../../discovery/testing/namespaces.ts';
+import { canCreateNetworks } from '../../cluster/discovery/testing/namespaces.ts';
 import { bootstrapShop, createComputers, createInvitation, createNetwork } from '../support/lan-setup.ts';
 import { fetchMetrics } from '../support/metrics.ts';
 import { fetchAsOwner } from '../support/owner.ts';

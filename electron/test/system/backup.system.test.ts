@@ -5,8 +5,8 @@ import { readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
 import { BackupFile, BackupStatus } from '../../../shared/contract/backups.ts';
-import { encodeArchive, type Manifest, saveArchive, withArchive } from '../../backup/archive.ts';
-import { filesDir } from '../../data-dir/access.ts';
+import { encodeArchive, type Manifest, saveArchive, withArchive } from '../../node/backup/archive.ts';
+import { filesDir } from '../../node/data-dir/access.ts';
 import { CANARIES, findLeaks, readKeyFile, sendAsOwner } from '../support/canary.ts';
 import { READY, READY_MS, demo } from '../support/demo.ts';
 import { createTempDir, readTree, startEntry } from '../support/fixtures.ts';
@@ -15,7 +15,7 @@ import { fetchAsOwner } from '../support/owner.ts';
 import { until } from '../support/until.ts';
 
 const PASSPHRASE = 'correct horse battery';
-const SAMPLE = 'electron/demo/samples/spacer.gcode';
+const SAMPLE = 'electron/cli/demo/samples/spacer.gcode';
 
 async function launch(data: string, args: readonly string[], passphrase?: string) {
   const [http = '', link = ''] = (await freePorts(2)).map((port) => `127.0.0.1:${port}`);

@@ -8,10 +8,10 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { connectAsync } from 'mqtt';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { connectBambu } from '../../drivers/bambu/bambu.ts';
-import { removeFile, uploadFile } from '../../drivers/bambu/storage.ts';
-import type { ConnectOptions, Upload } from '../../drivers/driver.ts';
-import { createCertificate } from '../../simulated-printers/bambu/certificate.ts';
+import { connectBambu } from '../../printers/drivers/bambu/bambu.ts';
+import { removeFile, uploadFile } from '../../printers/drivers/bambu/storage.ts';
+import type { ConnectOptions, Upload } from '../../printers/drivers/driver.ts';
+import { createCertificate } from '../../printers/drivers/bambu/simulator/certificate.ts';
 import { lacksServer, startRealServer } from '../support/real-server.ts';
 import { until } from '../support/until.ts';
 

@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import type { ConnectionInput } from '../../../shared/contract/printer-control.ts';
 import { CONNECTION_KINDS } from '../../../shared/domain/printers/connection.ts';
-import { startSimulatedPrinter } from '../../simulated-printers/simulated-printers.ts';
+import { startSimulatedPrinter } from '../../printers/simulator/simulated-printers.ts';
 import { fetchAsOwner, seedAsOwner } from '../support/owner.ts';
 import { lacksServer, startRealServer } from '../support/real-server.ts';
 import { type ShopProcesses, startShop } from '../support/shop-processes.ts';

@@ -1,17 +1,17 @@
 /** Runs real workstations in-process so that each step of catching up can be observed. */
 import { setTimeout as pause } from 'node:timers/promises';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import * as shopFile from '../../data-dir/shop-file.ts';
-import type { StartupMode } from '../../config/startup-mode.ts';
-import { encodeFrame } from '../../transport/frames.ts';
-import { RawClient } from '../../transport/testing/raw-client.ts';
-import type { Address } from '../../transport/types.ts';
-import { testLogger } from '../../logging/testing/test-logger.ts';
-import { issueLeaf } from '../../membership/identity/authority.ts';
-import { createKeyStore } from '../../membership/identity/key-store.ts';
-import { publicKeyOf } from '../../membership/identity/keys.ts';
-import { LocalState } from '../../replica/state-machine/local-state.ts';
-import { Replica } from '../../replica/replica.ts';
+import * as shopFile from '../../node/data-dir/shop-file.ts';
+import type { StartupMode } from '../../node/config/startup-mode.ts';
+import { encodeFrame } from '../../cluster/transport/frames.ts';
+import { RawClient } from '../../cluster/transport/testing/raw-client.ts';
+import type { Address } from '../../cluster/transport/types.ts';
+import { testLogger } from '../../platform/logging/testing/test-logger.ts';
+import { issueLeaf } from '../../cluster/membership/identity/authority.ts';
+import { createKeyStore } from '../../cluster/membership/identity/key-store.ts';
+import { publicKeyOf } from '../../cluster/membership/identity/keys.ts';
+import { LocalState } from '../../cluster/replica/state-machine/local-state.ts';
+import { Replica } from '../../cluster/replica/replica.ts';
 import { runNode } from '../../node/run-node.ts';
 import { freePorts } from '../support/free-ports.ts';
 import { createTempDir } from '../support/fixtures.ts';

@@ -14,7 +14,7 @@ import type { EntryOptions, RunningEntry } from '../support/run-entry.ts';
 import { startShop } from '../support/shop-processes.ts';
 import type { ShopProcesses } from '../support/shop-processes.ts';
 import { until } from '../support/until.ts';
-import { samplePath } from '../../slicer/testing/files.ts';
+import { samplePath } from '../../files/slicer/testing/files.ts';
 
 let shop: ShopProcesses;
 const addressOf = (number: number) => shop.url(number).slice('http://'.length);

@@ -5,8 +5,8 @@ import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { callApi } from '../../demo/demo-api.ts';
-import { readStatuses } from '../../demo/demo-printers.ts';
+import { callApi } from '../../cli/demo/demo-api.ts';
+import { readStatuses } from '../../cli/demo/demo-printers.ts';
 import { addPrinterWithRetry } from '../support/add-printer.ts';
 import type { RunningEntry } from '../support/run-entry.ts';
 import { until } from '../support/until.ts';
@@ -91,7 +91,7 @@ it('finishes the print of a dropped file after its owner is killed', async () =>
   expect(await get('printers/K1-Max')).toMatchObject({ autoDispatch: true });
 
   const { remainingMg } = (await get('spools/S-0013')) as { remainingMg: number };
-  const content = await readFile(new URL('../../demo/samples/sensor-case.gcode', import.meta.url));
+  const content = await readFile(new URL('../../cli/demo/samples/sensor-case.gcode', import.meta.url));
   const file = await post('files?name=sensor-case.gcode', content);
   const job = await post('jobs', { fileId: file.id });
   await post('jobs/J-0061/start', { printer: 'X1C-2' });

@@ -2,10 +2,10 @@
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import type { RunningProcess } from '../support/running-process.ts';
 import { until } from '../support/until.ts';
-import { type LanNode, startNode } from '../../discovery/testing/lan-node.ts';
-import { Host, canCreateNetworks, Switch } from '../../discovery/testing/namespaces.ts';
-import type { Stats } from '../../discovery/testing/node-program.ts';
-import { buildPrograms, type Programs } from '../../discovery/testing/programs.ts';
+import { type LanNode, startNode } from '../../cluster/discovery/testing/lan-node.ts';
+import { Host, canCreateNetworks, Switch } from '../../cluster/discovery/testing/namespaces.ts';
+import type { Stats } from '../../cluster/discovery/testing/node-program.ts';
+import { buildPrograms, type Programs } from '../../cluster/discovery/testing/programs.ts';
 
 /** Event loop delay in ms. Far above normal values, to allow for a loaded machine. */
 const MAX_DELAY = { p99: 100, max: 1_000 };

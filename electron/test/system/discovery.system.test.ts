@@ -2,11 +2,11 @@
 import { DNSPacket } from 'dns-js';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { until } from '../support/until.ts';
-import type { DiscoveryOptions } from '../../discovery/discovery.ts';
-import { type LanNode, createAnnouncement, startNode } from '../../discovery/testing/lan-node.ts';
-import { Host, canCreateNetworks, Switch } from '../../discovery/testing/namespaces.ts';
-import { buildPrograms, type Programs } from '../../discovery/testing/programs.ts';
-import type { Announcement } from '../../discovery/types.ts';
+import type { DiscoveryOptions } from '../../cluster/discovery/discovery.ts';
+import { type LanNode, createAnnouncement, startNode } from '../../cluster/discovery/testing/lan-node.ts';
+import { Host, canCreateNetworks, Switch } from '../../cluster/discovery/testing/namespaces.ts';
+import { buildPrograms, type Programs } from '../../cluster/discovery/testing/programs.ts';
+import type { Announcement } from '../../cluster/discovery/types.ts';
 
 let programs: Programs;
 const hosts: Host[] = [];

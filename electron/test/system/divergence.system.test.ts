@@ -2,8 +2,8 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { recordsDir } from '../../data-dir/access.ts';
-import { openStorage } from '../../storage/open.ts';
+import { recordsDir } from '../../node/data-dir/access.ts';
+import { openStorage } from '../../cluster/storage/open.ts';
 import { Client } from '../support/load/client.ts';
 import { startShop } from '../support/shop-processes.ts';
 import { until } from '../support/until.ts';

@@ -1,6 +1,6 @@
 /** A workstation behind a firewall, on a virtual network. */
 import { expect, it } from 'vitest';
-import { canCreateNetworks } from '../../discovery/testing/namespaces.ts';
+import { canCreateNetworks } from '../../cluster/discovery/testing/namespaces.ts';
 import {
   isActiveMember,
   createComputers,

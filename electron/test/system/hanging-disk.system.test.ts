@@ -1,7 +1,7 @@
 /** A disk whose writes block indefinitely while the network keeps working. */
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { canCreateNetworks } from '../../discovery/testing/namespaces.ts';
+import { canCreateNetworks } from '../../cluster/discovery/testing/namespaces.ts';
 import { stallableDisk } from '../support/stallable-disk.ts';
 import { isActiveMember, createComputer, createInvitation, createNetwork } from '../support/lan-setup.ts';
 import { LanWorkstation } from '../support/lan-workstation.ts';

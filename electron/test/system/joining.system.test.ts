@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { canCreateNetworks } from '../../discovery/testing/namespaces.ts';
+import { canCreateNetworks } from '../../cluster/discovery/testing/namespaces.ts';
 import {
   isActiveMember,
   createComputer,

@@ -4,12 +4,12 @@ import { connect as connectTcp, type Socket } from 'node:net';
 import { connect as connectTls, type TLSSocket } from 'node:tls';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
-import { MAX_UNAUTHENTICATED_BYTES } from '../../rate-limit/throttled-stream.ts';
+import { MAX_UNAUTHENTICATED_BYTES } from '../../platform/rate-limit/throttled-stream.ts';
 import { SERVER_WATCHERS } from '../support/http.ts';
 import { callLan, pair, serveLan, type LanTestServer, tlsOptionsFor } from '../support/lan-server.ts';
 import { until } from '../support/until.ts';
 import { LIMITS } from '../../http/lan/tls-listener.ts';
-import { addToken } from '../../auth/testing/sessions.ts';
+import { addToken } from '../../http/auth/testing/sessions.ts';
 
 let served: LanTestServer;
 let token: string;

@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { createTempDir } from '../support/fixtures.ts';
 import { until } from '../support/until.ts';
-import { fetchElectron } from '../../launch/fetch-electron.ts';
-import { launch } from '../../launch/launch.ts';
-import type { Limits } from '../../launch/launch.ts';
-import { nodeScript } from '../../launch/testing/project.ts';
+import { fetchElectron } from '../../desktop/launch/fetch-electron.ts';
+import { launch } from '../../desktop/launch/launch.ts';
+import type { Limits } from '../../desktop/launch/launch.ts';
+import { nodeScript } from '../../desktop/launch/testing/project.ts';
 
 const NEVER = new AbortController().signal;
 const isRunning = (pid: number) => {

@@ -6,8 +6,8 @@ import { describe, expect, it } from 'vitest';
 import { createTempDir } from '../support/fixtures.ts';
 import type { RunningProcess } from '../support/running-process.ts';
 import { until } from '../support/until.ts';
-import { createProject, nodeScript } from '../../launch/testing/project.ts';
-import type { Project } from '../../launch/testing/project.ts';
+import { createProject, nodeScript } from '../../desktop/launch/testing/project.ts';
+import type { Project } from '../../desktop/launch/testing/project.ts';
 
 const isRunning = (pid: number) => {
   try {

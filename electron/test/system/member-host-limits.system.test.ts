@@ -4,12 +4,12 @@
  */
 import { connect } from 'node:net';
 import { expect, it, onTestFinished } from 'vitest';
-import { encodeFrame } from '../../transport/frames.ts';
-import { createCredentials, JOIN_PROTOCOL, dialTls } from '../../transport/tls-socket.ts';
-import { RawClient } from '../../transport/testing/raw-client.ts';
-import { createSelfSigned } from '../../membership/identity/authority.ts';
-import { createKeyPair } from '../../membership/identity/keys.ts';
-import { MAX_UNAUTHENTICATED_BYTES } from '../../rate-limit/throttled-stream.ts';
+import { encodeFrame } from '../../cluster/transport/frames.ts';
+import { createCredentials, JOIN_PROTOCOL, dialTls } from '../../cluster/transport/tls-socket.ts';
+import { RawClient } from '../../cluster/transport/testing/raw-client.ts';
+import { createSelfSigned } from '../../cluster/membership/identity/authority.ts';
+import { createKeyPair } from '../../cluster/membership/identity/keys.ts';
+import { MAX_UNAUTHENTICATED_BYTES } from '../../platform/rate-limit/throttled-stream.ts';
 import { startShop } from '../support/shop-processes.ts';
 
 it('limits the bytes read from unknown hosts but not from member hosts', async () => {

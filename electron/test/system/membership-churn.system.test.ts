@@ -1,7 +1,7 @@
 /** Workstations on separate hosts restart, sleep and change address. */
 import { setTimeout as pause } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
-import { canCreateNetworks } from '../../discovery/testing/namespaces.ts';
+import { canCreateNetworks } from '../../cluster/discovery/testing/namespaces.ts';
 import { type Computer, openShop, waitForLeader } from '../faults/lan-shop.ts';
 import { parseOperation } from '../faults/agent-protocol.ts';
 import {

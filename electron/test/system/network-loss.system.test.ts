@@ -3,7 +3,7 @@
  * silently.
  */
 import { describe, expect, it } from 'vitest';
-import { canCreateNetworks } from '../../discovery/testing/namespaces.ts';
+import { canCreateNetworks } from '../../cluster/discovery/testing/namespaces.ts';
 import { createComputers, bootstrapShop, createInvitation, createNetwork } from '../support/lan-setup.ts';
 import type { LanWorkstation } from '../support/lan-workstation.ts';
 import { until } from '../support/until.ts';

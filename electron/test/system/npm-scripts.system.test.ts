@@ -5,7 +5,7 @@ import { existsSync } from 'node:fs';
 import { copyFile, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { isolatedNodeFlags, killIfRunning, ROOT } from '../../launch/testing/npm.ts';
+import { isolatedNodeFlags, killIfRunning, ROOT } from '../../desktop/launch/testing/npm.ts';
 import { firstPort, READY_MS } from '../support/demo.ts';
 import { createTempDir } from '../support/fixtures.ts';
 import { HEADLESS_ENV } from '../support/headless-env.ts';

@@ -6,7 +6,7 @@ import { once } from 'node:events';
 import type { IncomingMessage } from 'node:http';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
-import { WINDOW } from '../../replica/state-machine/sessions.ts';
+import { WINDOW } from '../../cluster/replica/state-machine/sessions.ts';
 import {
   type PostResult,
   postPrinter,

@@ -10,7 +10,7 @@ import { WebSocket } from 'ws';
 import { SHEET_NAMES } from '../../../shared/contract/files.ts';
 import { PROTOCOL_VERSION } from '../../../shared/contract/protocol.ts';
 import { TABLES } from '../../../shared/domain/entities.ts';
-import { shopKeysDir } from '../../data-dir/access.ts';
+import { shopKeysDir } from '../../node/data-dir/access.ts';
 import { decrypt } from '../../platform/aes-gcm.ts';
 import {
   CANARIES,

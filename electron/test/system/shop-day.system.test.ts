@@ -6,7 +6,7 @@
 import { expect, it, onTestFinished } from 'vitest';
 import type { SingleInput } from '../../../shared/domain/commands.ts';
 import type { Job, Print, Printer, Spool } from '../../../shared/domain/model.ts';
-import { Random } from '../../raft/testing/random.ts';
+import { Random } from '../../cluster/raft/testing/random.ts';
 import { type ShopProcesses, startShop } from '../support/shop-processes.ts';
 import { fetchAsOwner } from '../support/owner.ts';
 

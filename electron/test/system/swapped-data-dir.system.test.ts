@@ -2,7 +2,7 @@
 import { rename } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { recordsDir } from '../../data-dir/access.ts';
+import { recordsDir } from '../../node/data-dir/access.ts';
 import { startShop } from '../support/shop-processes.ts';
 
 it('refuses records swapped between members and accepts them once swapped back', async () => {

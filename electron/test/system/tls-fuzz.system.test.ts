@@ -13,18 +13,18 @@ import { connect as connectTls, createSecureContext, type TLSSocket } from 'node
 import fc from 'fast-check';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { MAX_STREAMS } from '../../http/v2/events.ts';
-import { encodeFrame } from '../../transport/frames.ts';
-import { helloFrame } from '../../transport/hello.ts';
+import { encodeFrame } from '../../cluster/transport/frames.ts';
+import { helloFrame } from '../../cluster/transport/hello.ts';
 import {
   BULK_PROTOCOL,
   createCredentials,
   JOIN_PROTOCOL,
   PEER_PROTOCOL,
   dialTls,
-} from '../../transport/tls-socket.ts';
-import { createHello } from '../../transport/testing/nodes.ts';
-import { TestShop } from '../../transport/testing/shop.ts';
-import { MAX_UNAUTHENTICATED_BYTES } from '../../rate-limit/throttled-stream.ts';
+} from '../../cluster/transport/tls-socket.ts';
+import { createHello } from '../../cluster/transport/testing/nodes.ts';
+import { TestShop } from '../../cluster/transport/testing/shop.ts';
+import { MAX_UNAUTHENTICATED_BYTES } from '../../platform/rate-limit/throttled-stream.ts';
 import { freePorts } from '../support/free-ports.ts';
 import { startEntry } from '../support/fixtures.ts';
 import { type Milestone, tlsFaults, hostileRequests, fuzzConnection } from '../support/tls-fuzzer.ts';

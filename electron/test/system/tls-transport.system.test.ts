@@ -5,16 +5,21 @@ import { setImmediate as turn } from 'node:timers/promises';
 
 import fc from 'fast-check';
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { testLogger } from '../../logging/testing/test-logger.ts';
-import { TransportAddressError, TransportListenError } from '../../transport/address.ts';
-import { encodeFrame } from '../../transport/frames.ts';
-import { helloFrame, MAX_HELLO_BYTES } from '../../transport/hello.ts';
-import { createCredentials, PEER_PROTOCOL, acceptTls } from '../../transport/tls-socket.ts';
-import { decodeTestMessage, createHello, tlsNet, type TestNode } from '../../transport/testing/nodes.ts';
-import { TestShop } from '../../transport/testing/shop.ts';
-import { RawClient } from '../../transport/testing/raw-client.ts';
-import { createTlsTransport } from '../../transport/tls-transport.ts';
-import type { Address, Hello, TlsIdentity } from '../../transport/types.ts';
+import { testLogger } from '../../platform/logging/testing/test-logger.ts';
+import { TransportAddressError, TransportListenError } from '../../cluster/transport/address.ts';
+import { encodeFrame } from '../../cluster/transport/frames.ts';
+import { helloFrame, MAX_HELLO_BYTES } from '../../cluster/transport/hello.ts';
+import { createCredentials, PEER_PROTOCOL, acceptTls } from '../../cluster/transport/tls-socket.ts';
+import {
+  decodeTestMessage,
+  createHello,
+  tlsNet,
+  type TestNode,
+} from '../../cluster/transport/testing/nodes.ts';
+import { TestShop } from '../../cluster/transport/testing/shop.ts';
+import { RawClient } from '../../cluster/transport/testing/raw-client.ts';
+import { createTlsTransport } from '../../cluster/transport/tls-transport.ts';
+import type { Address, Hello, TlsIdentity } from '../../cluster/transport/types.ts';
 
 const LOOPBACK = { host: '127.0.0.1', port: 0 };
 const noopEvents = { message: () => undefined, up: () => undefined, down: () => undefined };

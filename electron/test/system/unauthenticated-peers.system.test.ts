@@ -3,7 +3,7 @@ import { cp, readdir, readFile, writeFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { Host, canCreateNetworks, type Switch } from '../../discovery/testing/namespaces.ts';
+import { Host, canCreateNetworks, type Switch } from '../../cluster/discovery/testing/namespaces.ts';
 import {
   isActiveMember,
   createComputer,

@@ -1,6 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { formatInvitation, parseInvitation } from '../../../electron/membership/joining/invitation.ts';
+import {
+  formatInvitation,
+  parseInvitation,
+} from '../../../electron/cluster/membership/joining/invitation.ts';
 import { extractInvitation } from './extract-invitation.ts';
 
 const INVITATION = formatInvitation({

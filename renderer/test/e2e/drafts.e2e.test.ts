@@ -21,7 +21,7 @@ import {
   spoolOf,
 } from '../support/pages.ts';
 import type { ScreenName } from '../support/pages.ts';
-import { samplePath } from '../../../electron/slicer/testing/files.ts';
+import { samplePath } from '../../../electron/files/slicer/testing/files.ts';
 import { dropFiles } from '../support/drop-files.ts';
 
 const spool = (id: string, remainingMg: number) =>

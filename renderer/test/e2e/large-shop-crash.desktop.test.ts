@@ -7,7 +7,7 @@ import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
 import { writeDataDirectories } from '../../../electron/test/support/large-shop/data-directories.ts';
 import { buildMachine, toBootstrapRecord } from '../../../electron/test/support/large-shop/machine.ts';
-import { readClusterFile } from '../../../electron/config/cluster-file.ts';
+import { readClusterFile } from '../../../electron/node/config/cluster-file.ts';
 import type { ShopProcesses } from '../../../electron/test/support/shop-processes.ts';
 import { starve } from '../../../electron/test/support/starve.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';

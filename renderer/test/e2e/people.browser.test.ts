@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { samplePath } from '../../../electron/slicer/testing/files.ts';
+import { samplePath } from '../../../electron/files/slicer/testing/files.ts';
 import { fetchAsOwner } from '../../../electron/test/support/owner.ts';
 import {
   chooseFromUserMenu,

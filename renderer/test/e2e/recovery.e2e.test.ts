@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { describe, expect, inject, it } from 'vitest';
 import { evalInMain } from '../../../electron/desktop/testing/main-process.ts';
-import { samplePath } from '../../../electron/slicer/testing/files.ts';
+import { samplePath } from '../../../electron/files/slicer/testing/files.ts';
 import { createTempDir } from '../../../electron/test/support/fixtures.ts';
 import { storedText } from '../support/access.ts';
 import { countInteractions } from '../support/count-interactions.ts';

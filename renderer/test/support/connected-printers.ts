@@ -1,8 +1,8 @@
 /** Sets up simulated printers in a running shop. `url` is any workstation's. */
 import { readFile } from 'node:fs/promises';
 import { z } from 'zod';
-import type { RunningPrinter } from '../../../electron/simulated-printers/simulated-printers.ts';
-import { samplePath } from '../../../electron/slicer/testing/files.ts';
+import type { RunningPrinter } from '../../../electron/printers/simulator/simulated-printers.ts';
+import { samplePath } from '../../../electron/files/slicer/testing/files.ts';
 import { fetchAsOwner } from '../../../electron/test/support/owner.ts';
 import { PrinterStatus } from '../../../shared/contract/printer-status.ts';
 import type { ConnectionKind } from '../../../shared/domain/printers/connection.ts';

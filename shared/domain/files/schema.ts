@@ -47,5 +47,5 @@ export const fileFields = {
   createdAt: managed(z.number(), { unit: 'epochMs' }),
 };
 
-/** A sliced file in the library. Its contents are kept outside the log, by `electron/library/`. */
+/** A sliced file in the library. Its contents are kept outside the log, by `electron/files/library/`. */
 export type LibraryFile = RecordOf<typeof fileFields>;

@@ -1,5 +1,5 @@
 /** Signing in, roles, approval and the access settings. */
-import { seedShop } from '../../../../electron/demo/demo-fill.ts';
+import { seedShop } from '../../../../electron/cli/demo/demo-fill.ts';
 import { freePorts } from '../../../../electron/test/support/free-ports.ts';
 import { fetchAsOwner, seedAsOwner } from '../../../../electron/test/support/owner.ts';
 import { SESSION_PATH, type SessionState } from '../../../../shared/contract/access.ts';

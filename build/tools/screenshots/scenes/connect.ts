@@ -4,8 +4,8 @@ import { OFFLINE_REPORT } from '../../../../shared/contract/printer-status.ts';
 import type { PageDriver } from '../page-driver.ts';
 import { stubRequests } from './intercept.ts';
 import { menu, type Scene } from './scene.ts';
-import { cameraPicture } from '../../../../electron/simulated-printers/camera.ts';
-import { SimulatedPrinter } from '../../../../electron/simulated-printers/printer.ts';
+import { cameraPicture } from '../../../../electron/printers/simulator/camera.ts';
+import { SimulatedPrinter } from '../../../../electron/printers/simulator/printer.ts';
 
 const discover = {
   printers: [

@@ -1,5 +1,5 @@
 /** The Files screen, uploads, and thumbnails on the other screens. */
-import { samplePath } from '../../../../electron/slicer/testing/files.ts';
+import { samplePath } from '../../../../electron/files/slicer/testing/files.ts';
 import { dragFiles, dropFiles } from '../../../../renderer/test/support/drop-files.ts';
 import { menu, press, type Scene } from './scene.ts';
 

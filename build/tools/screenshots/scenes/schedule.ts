@@ -2,7 +2,7 @@
 import {
   type RunningPrinter,
   startSimulatedPrinter,
-} from '../../../../electron/simulated-printers/simulated-printers.ts';
+} from '../../../../electron/printers/simulator/simulated-printers.ts';
 import { seedAsOwner } from '../../../../electron/test/support/owner.ts';
 import {
   connectPrinter,

@@ -6,7 +6,7 @@ import { OWNER } from '../../../../shared/domain/access/permissions.ts';
 import type { Shop } from '../../../../shared/domain/model.ts';
 import { authorize } from '../../../api/authorize.ts';
 import type { Workstation } from '../../../api/workstation-interface.ts';
-import type { Caller } from '../../../auth/authenticator.ts';
+import type { Caller } from '../../auth/authenticator.ts';
 import { toHttpError } from '../../error-handler.ts';
 import { HttpError, rawErrorResponse } from '../../errors.ts';
 import { pathOf } from '../../plugins/security.ts';

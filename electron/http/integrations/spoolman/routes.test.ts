@@ -3,7 +3,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
 import { printer, spool } from '../../../../shared/domain/testing/shop-fixture.ts';
 import { Unavailable } from '../../../api/workstation-interface.ts';
-import { addToken } from '../../../auth/testing/sessions.ts';
+import { addToken } from '../../auth/testing/sessions.ts';
 import { call } from '../../../test/support/http.ts';
 import { readRecording, serveIntegrations } from '../testing/serve.ts';
 

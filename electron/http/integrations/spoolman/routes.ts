@@ -10,7 +10,7 @@ import type { Shop } from '../../../../shared/domain/model.ts';
 import { unique } from '../../../../shared/domain/text.ts';
 import { ENGLISH } from '../../../../shared/i18n/translator.ts';
 import { Unavailable, UnknownOutcome } from '../../../api/workstation-interface.ts';
-import type { Caller } from '../../../auth/authenticator.ts';
+import type { Caller } from '../../auth/authenticator.ts';
 import { toHttpError } from '../../error-handler.ts';
 import { HttpError } from '../../errors.ts';
 import { setAccess } from '../../plugins/authentication.ts';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, onTestFinished } from 'vitest';
-import { testLogger } from '../../../logging/testing/test-logger.ts';
+import { testLogger } from '../../../platform/logging/testing/test-logger.ts';
 import { serveSolo } from '../../../test/support/http.ts';
 import { startIntegrationServer } from '../server.ts';
 

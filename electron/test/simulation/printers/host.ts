@@ -1,6 +1,6 @@
 /** Stands in for the printer service on a simulated workstation. The loops, journal and ownership policy are real. */
 import { InternalCommand } from '../../../../shared/domain/commands.ts';
-import { DriverError } from '../../../drivers/driver.ts';
+import { DriverError } from '../../../printers/drivers/driver.ts';
 import { Journal, type JournalEntry, type ShopAccess } from '../../../printers/journal.ts';
 import { assignOwners, monitorDelay } from '../../../printers/ownership.ts';
 import { PrintLoop } from '../../../printers/print-loop.ts';
@@ -11,7 +11,7 @@ import {
   reportOf,
   type Wire,
 } from '../../../printers/testing/memory-driver.ts';
-import type { Random } from '../../../raft/testing/random.ts';
+import type { Random } from '../../../cluster/raft/testing/random.ts';
 import type { Timeline } from '../timeline.ts';
 import type { SimProcess } from '../workstation.ts';
 import type { Machine } from './machine.ts';

@@ -1,7 +1,7 @@
 /** Compares the shop's records with what the printers physically did. */
 import type { Change, LiveState, Print } from '../../../../shared/domain/model.ts';
 import { FILE_MM } from '../../../printers/testing/memory-driver.ts';
-import { ensure } from '../../../raft/testing/violation.ts';
+import { ensure } from '../../../cluster/raft/testing/violation.ts';
 import { commandedRun, type Machine, PRINT_MG, SPOOL_MG } from './machine.ts';
 
 /** Allows for rounding. */

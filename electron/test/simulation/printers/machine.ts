@@ -1,5 +1,5 @@
 import type { ConnectionKind } from '../../../../shared/domain/printers/connection.ts';
-import type { SimulatedPrinter } from '../../../simulated-printers/printer.ts';
+import type { SimulatedPrinter } from '../../../printers/simulator/printer.ts';
 
 /** A physical printer. Its record and its only spool share its id. */
 export type Machine = Readonly<{

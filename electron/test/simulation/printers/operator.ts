@@ -4,7 +4,7 @@ import type { LiveState } from '../../../../shared/domain/model.ts';
 import { type AttemptedPrint, hasLiveAttempt } from '../../../../shared/domain/prints/schema.ts';
 import { fileId } from '../../../../shared/domain/testing/files.ts';
 import { printer, spool } from '../../../../shared/domain/testing/shop-fixture.ts';
-import type { Random } from '../../../raft/testing/random.ts';
+import type { Random } from '../../../cluster/raft/testing/random.ts';
 import { commandedRun, type Machine, PRINT_MG, SPOOL_MG } from './machine.ts';
 
 /** Creates the machine's printer, spool and job. The files `gcode` and `3mf` must exist. */

@@ -8,11 +8,11 @@ import {
 import type { LiveState } from '../../../../shared/domain/model.ts';
 import { CONNECTION_KINDS } from '../../../../shared/domain/printers/connection.ts';
 import { file } from '../../../../shared/domain/testing/files.ts';
-import { defaultRules } from '../../../membership/policy/types.ts';
-import { Random } from '../../../raft/testing/random.ts';
-import type { RunOptions } from '../../../raft/testing/run-options.ts';
-import { ensure } from '../../../raft/testing/violation.ts';
-import { SimulatedPrinter } from '../../../simulated-printers/printer.ts';
+import { defaultRules } from '../../../cluster/membership/policy/types.ts';
+import { Random } from '../../../cluster/raft/testing/random.ts';
+import type { RunOptions } from '../../../cluster/raft/testing/run-options.ts';
+import { ensure } from '../../../cluster/raft/testing/violation.ts';
+import { SimulatedPrinter } from '../../../printers/simulator/printer.ts';
 import { bootstrapShop } from '../bootstrap.ts';
 import { SimNetwork } from '../network.ts';
 import { Timeline } from '../timeline.ts';

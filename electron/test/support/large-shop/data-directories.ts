@@ -1,13 +1,13 @@
 /** Writes a state into data directories, as if their workstations had built it up and then stopped. */
 import { cp } from 'node:fs/promises';
-import type { ClusterFile } from '../../../config/cluster-file.ts';
-import { writeShopFile } from '../../../data-dir/shop-file.ts';
-import { recordsDir } from '../../../data-dir/access.ts';
-import { resolveMembership } from '../../../config/startup-mode.ts';
-import { writeOwner } from '../../../data-dir/owner-file.ts';
-import type { StateMachine } from '../../../replica/state-machine/state-machine.ts';
-import { writeSnapshot } from '../../../replica/snapshots/snapshots.ts';
-import { openStorage } from '../../../storage/open.ts';
+import type { ClusterFile } from '../../../node/config/cluster-file.ts';
+import { writeShopFile } from '../../../node/data-dir/shop-file.ts';
+import { recordsDir } from '../../../node/data-dir/access.ts';
+import { resolveMembership } from '../../../node/config/startup-mode.ts';
+import { writeOwner } from '../../../node/data-dir/owner-file.ts';
+import type { StateMachine } from '../../../cluster/replica/state-machine/state-machine.ts';
+import { writeSnapshot } from '../../../cluster/replica/snapshots/snapshots.ts';
+import { openStorage } from '../../../cluster/storage/open.ts';
 import { TERM } from './machine.ts';
 
 /** A member's data directory, which must already contain its identity. */

@@ -1,13 +1,13 @@
 /** Builds a state machine by applying the whole generated history. */
 import { setImmediate as turn } from 'node:timers/promises';
 import { RULES_VERSION } from '../../../../shared/domain/versions.ts';
-import type { ClusterFile } from '../../../config/cluster-file.ts';
+import type { ClusterFile } from '../../../node/config/cluster-file.ts';
 import {
   encodeEnvelope,
   type BootstrapRecord,
   type Proposal,
-} from '../../../replica/state-machine/envelope.ts';
-import { StateMachine } from '../../../replica/state-machine/state-machine.ts';
+} from '../../../cluster/replica/state-machine/envelope.ts';
+import { StateMachine } from '../../../cluster/replica/state-machine/state-machine.ts';
 import { initialConfiguration } from '../../../node/bootstrap-log.ts';
 import { FINISHED, history } from './history.ts';
 

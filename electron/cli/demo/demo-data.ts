@@ -1,0 +1,86 @@
+/** The demo's content: the sample history, followed by sliced files and jobs made from them. */
+import { existsSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
+import { z } from 'zod';
+import type { CommandInput } from '../../../shared/domain/commands.ts';
+import { OPERATOR, type Target, callApi } from './demo-api.ts';
+import { MACHINES } from './demo-printers.ts';
+import { type Event, sampleHistory } from './sample-history.ts';
+import { withPastOrders } from './past-orders.ts';
+
+/** Relative to this file, and to the bundle in dist/node. */
+const SAMPLE_FOLDERS = ['samples/', '../../electron/cli/demo/samples/'].map(
+  (path) => new URL(path, import.meta.url),
+);
+const Uploaded = z.object({ id: z.string() });
+
+/** Returns the file's id. Uploading a file again changes nothing. */
+async function upload(target: Target, name: string, tag: string): Promise<string> {
+  const body = await readFile(new URL(name, SAMPLE_FOLDERS.find(existsSync)));
+  const query = new URLSearchParams({ name, tag }).toString();
+  return Uploaded.parse(await callApi(target, 'POST', `files?${query}`, body)).id;
+}
+
+/** The sample history's jobs have no files, so those that would wait for a simulated printer are left out. */
+function history(): readonly Event[] {
+  const events = sampleHistory();
+  const waiting = new Set<unknown>();
+  for (const { command } of events) {
+    if (command.type === 'job.create' && MACHINES.some(({ id }) => id === command.printer))
+      waiting.add(command.id);
+    if (command.type === 'job.start' || command.type === 'job.cancel') waiting.delete(command.id);
+  }
+  return events.filter(({ command }) => !('id' in command && waiting.has(command.id)));
+}
+
+/** The manual prints that the history leaves running on simulated printers. */
+const RUNNING_JOBS = ['J-0033', 'J-0034', 'J-0036', 'J-0037', 'J-0038'];
+
+/** Slots of the printers with an AMS or a tool changer. */
+const SLOTS: Readonly<Record<string, number>> = { 'XL-1': 5, 'X1C-1': 4, 'X1C-2': 4 };
+
+function withSlots(command: CommandInput): CommandInput {
+  return command.type === 'printer.create' ? { ...command, slots: SLOTS[command.id ?? ''] ?? 1 } : command;
+}
+
+/** Uploads the sample files, and returns the events that are left to replay. */
+export async function prepareDemoData(target: Target): Promise<readonly Event[]> {
+  const bracket = await upload(target, 'corner-bracket.gcode', 'Hardware');
+  const bracketForXl = await upload(target, 'corner-bracket-xl.gcode', 'Hardware');
+  const clips = await upload(target, 'cable-clips.gcode', 'Hardware');
+  const sign = await upload(target, 'first-aid-sign.gcode', 'Signs');
+  const box = await upload(target, 'parts-box.gcode.3mf', 'Storage');
+  const cup = await upload(target, 'pen-cup.ufp', 'Storage');
+  const tray = await upload(target, 'drawer-tray.gcode', 'Storage');
+  const bin = await upload(target, 'screw-bin.gcode.3mf', 'Storage');
+  await upload(target, 'spacer.gcode', 'Hardware');
+
+  const type = 'job.create';
+  const commands: CommandInput[] = [
+    ...RUNNING_JOBS.map((id): CommandInput => ({ type: 'job.finish', id })),
+    { type: 'printer.edit', id: 'K1-Max', note: '' },
+    { type: 'spool.move', id: 'S-0016' },
+    { type: 'spool.move', id: 'S-0019', printer: 'K1-Max', slot: 1 },
+    { type, id: 'J-0061', fileId: box, copies: 3 },
+    { type, id: 'J-0062', fileId: box, plateIndex: 2, copies: 3 },
+    { type: 'spool.move', id: 'S-0018', printer: 'XL-1', slot: 3 },
+    { type: 'spool.move', id: 'S-0007', printer: 'XL-1', slot: 4 },
+    { type, id: 'J-0063', fileId: sign, copies: 2, priority: 1 },
+    { type, id: 'J-0064', fileId: clips, parts: 50, priority: 1, customer: 'Hofmann Switchgear' },
+    {
+      type,
+      id: 'J-0065',
+      fileId: bracket,
+      alternateFiles: [{ fileId: bracketForXl }],
+      copies: 8,
+      priority: 1,
+    },
+    { type, id: 'J-0066', fileId: cup, copies: 10, colour: 'Yellow', note: 'Waiting for filament' },
+    { type, id: 'J-0067', fileId: tray, copies: 6 },
+    { type, id: 'J-0068', fileId: bin, copies: 12 },
+  ];
+  return [
+    ...withPastOrders(history()).map((event) => ({ ...event, command: withSlots(event.command) })),
+    ...commands.map((command) => ({ ago: 0, operator: OPERATOR, command })),
+  ];
+}

@@ -1,0 +1,72 @@
+/** The command line of `npm run demo`. */
+import { Option } from 'commander';
+import { createProgram, integerParser, UsageError } from '../../platform/flags.ts';
+
+export type DemoOptions = Readonly<{
+  empty: boolean;
+  fresh: boolean;
+  only: number | null;
+  /** A workstation's number, or the printer whose owner is meant. */
+  kill: string | null;
+  printSeconds: number;
+  /** The first workstation's ports. The others use the ports that follow. */
+  ports: Readonly<{ http: number; link: number }>;
+}>;
+
+const DEFAULT_PORTS = '5100,7100';
+const WORKSTATIONS = 3;
+export const DEFAULT_PRINT_SECONDS = 90;
+
+const HELP_FOOTER = `
+Data is stored in .demo/1, .demo/2 and .demo/3. Each running workstation writes
+its process ID to printraft.pid in its folder.
+
+The web UI uses ports 5100-5102, and the workstations connect on 7100-7102.
+Set PRINTRAFT_DEMO_PORTS=HTTP,LINK to choose the first ports for a new shop.`;
+
+/** @throws UsageError */
+export function parseDemoOptions(
+  argv: readonly string[],
+  env: Readonly<Record<string, string | undefined>> = {},
+): DemoOptions {
+  const {
+    empty = false,
+    fresh = false,
+    only = null,
+    kill = null,
+    printSeconds = DEFAULT_PRINT_SECONDS,
+  } = createProgram('npm run demo --')
+    .description('Run a demo shop with three workstations and simulated printers. Press Ctrl-C to stop.')
+    .option('--empty', 'do not add sample data or printers to a new shop')
+    .option('--fresh', 'delete the demo shop and create a new one')
+    .addOption(
+      new Option('--only <n>', 'restart only workstation 1, 2 or 3')
+        .argParser(integerParser('--only', 1, WORKSTATIONS))
+        .conflicts('fresh'),
+    )
+    .addOption(
+      new Option(
+        '--kill <n|printer>',
+        'crash workstation 1, 2 or 3, or the one that controls a printer',
+      ).conflicts(['fresh', 'empty', 'only']),
+    )
+    .option(
+      '--print-seconds <n>',
+      `how long a simulated print takes (default: ${DEFAULT_PRINT_SECONDS})`,
+      integerParser('--print-seconds', 1, 86_400),
+    )
+    .addHelpText('after', HELP_FOOTER)
+    .parse(argv, { from: 'user' })
+    .opts<Partial<DemoOptions>>();
+  return { empty, fresh, only, kill, printSeconds, ports: parsePorts(env.PRINTRAFT_DEMO_PORTS) };
+}
+
+function parsePorts(given: string | undefined): DemoOptions['ports'] {
+  const match = /^(\d{1,5}),(\d{1,5})$/.exec(given === undefined || given === '' ? DEFAULT_PORTS : given);
+  const [http, link] = [Number(match?.[1]), Number(match?.[2])];
+  const isValid = (port: number) => port >= 1 && port + WORKSTATIONS - 1 <= 65_535;
+  if (!isValid(http) || !isValid(link) || Math.abs(http - link) < WORKSTATIONS) {
+    throw new UsageError('PRINTRAFT_DEMO_PORTS must be two ports at least 3 apart, such as 25100,27100.');
+  }
+  return { http, link };
+}

@@ -1,0 +1,142 @@
+/** The demo's simulated printers. They run in the demo's own process, so they outlive every workstation. */
+import { setTimeout as delay } from 'node:timers/promises';
+import { z } from 'zod';
+import { EXTERNAL_TRAY, PrinterStatus, type Tray } from '../../../shared/contract/printer-status.ts';
+import type { ConnectionKind } from '../../../shared/domain/printers/connection.ts';
+import { cameraPicture } from '../../printers/simulator/camera.ts';
+import { SimulatedPrinter } from '../../printers/simulator/printer.ts';
+import { type RunningPrinter, startSimulatedPrinter } from '../../printers/simulator/simulated-printers.ts';
+import { type Target, callApi } from './demo-api.ts';
+import { SeedError } from './demo-fill.ts';
+
+type Machine = Readonly<{
+  id: string;
+  kind: ConnectionKind;
+  model: string;
+  /** The colour of the part in the camera picture. Without it, there is no camera. */
+  colour?: string;
+  trays?: readonly Tray[];
+  /** Turned on once its opening print is running. */
+  autoDispatch?: true;
+  /** What it is printing when a new demo opens. */
+  opening?: Readonly<{ job: string; progress: number }>;
+}>;
+
+const tray = (slot: number, material: string | null, colourHex: string | null): Tray => ({
+  slot,
+  label: `A${slot}`,
+  material,
+  colourHex,
+  profileId: null,
+});
+
+/** X1C-1 is left out, to show the manual workflow. */
+export const MACHINES: readonly Machine[] = [
+  {
+    id: 'K1-Max',
+    kind: 'moonraker',
+    model: 'K1 Max',
+    colour: '#f4f1e8',
+    autoDispatch: true,
+    opening: { job: 'J-0067', progress: 0.7 },
+  },
+  { id: 'MK4S-1', kind: 'prusalink', model: 'MK4S', opening: { job: 'J-0065', progress: 0.15 } },
+  { id: 'MK4S-2', kind: 'octoprint', model: 'MK4S', opening: { job: 'J-0064', progress: 0.35 } },
+  {
+    id: 'P1S-1',
+    kind: 'bambu',
+    model: 'P1S',
+    colour: '#77c4c9',
+    trays: [{ ...tray(1, 'PETG', '#77c4c9'), label: EXTERNAL_TRAY }],
+    autoDispatch: true,
+    opening: { job: 'J-0068', progress: 0.5 },
+  },
+  { id: 'Voron-24', kind: 'moonraker', model: '2.4 350', colour: '#f2f2f2' },
+  {
+    id: 'X1C-2',
+    kind: 'bambu',
+    model: 'X1 Carbon',
+    trays: [
+      tray(1, 'PLA', '#fdfdfd'),
+      tray(2, 'PETG', '#77c4c9'),
+      tray(3, 'PC', '#dfe8ec'),
+      tray(4, null, null),
+    ],
+  },
+  { id: 'XL-1', kind: 'prusalink', model: 'XL' },
+];
+
+/** The opening prints are slow, so that they are still running when someone first looks. */
+const OPENING_PRINT_MS = 10 * 60_000;
+const TIMEOUT_MS = 30_000;
+const SECRET = 'printraft';
+
+const Connected = z.object({ id: z.string(), connection: z.object({ url: z.string() }).nullable() });
+const Printers = z.object({ items: z.array(Connected) });
+const Statuses = z.object({ items: z.array(PrinterStatus) });
+
+export type DemoPrinter = Machine & RunningPrinter;
+
+/** Starts the printers on free ports. Any file takes `printMs` to print. */
+export function startDemoPrinters(printMs: number): Promise<DemoPrinter[]> {
+  return Promise.all(
+    MACHINES.map(async (machine) => {
+      const { id, kind, model, colour, trays } = machine;
+      const printer = new SimulatedPrinter({ printMs }, Date.now());
+      const camera = colour === undefined ? undefined : () => cameraPicture(printer, colour);
+      const options = { printer, name: id, identity: `SIM-${id}`, secret: SECRET, model, trays, camera };
+      return { ...machine, ...(await startSimulatedPrinter(kind, options)) };
+    }),
+  );
+}
+
+/**
+ * Saves the printers' connections, because their ports and certificates are new on every start.
+ * @param previous the addresses from the last start, so that a connection that someone has changed is left alone
+ */
+export async function connectPrinters(
+  target: Target,
+  printers: readonly DemoPrinter[],
+  previous?: readonly string[],
+): Promise<void> {
+  const { items } = Printers.parse(await callApi(target, 'GET', 'printers'));
+  for (const { id, kind, url, secret } of printers) {
+    const current = items.find((item) => item.id === id)?.connection?.url ?? '';
+    if (previous?.includes(current) === false) continue;
+    await callApi(target, 'PUT', `printers/${id}/connection`, { kind, url, secret, retrust: true });
+  }
+}
+
+export async function readStatuses(target: Target): Promise<PrinterStatus[]> {
+  return Statuses.parse(await callApi(target, 'GET', 'printer-statuses')).items;
+}
+
+/** Clears the plates and starts one print of each kind, the way a person would. Resolves once they are running. */
+export async function startOpeningPrints(target: Target, printers: readonly DemoPrinter[]): Promise<void> {
+  await Promise.all(
+    printers.map(async ({ id, printer, opening, autoDispatch }) => {
+      await waitForState(target, id, 'idle');
+      await callApi(target, 'POST', `printers/${id}/clear`, {});
+      if (opening === undefined) return;
+      const { printMs } = printer.settings;
+      printer.settings.printMs = OPENING_PRINT_MS;
+      try {
+        await callApi(target, 'POST', `jobs/${opening.job}/start`, { printer: id });
+        await waitForState(target, id, 'printing');
+        printer.advance(opening.progress * OPENING_PRINT_MS);
+        if (autoDispatch) await callApi(target, 'PATCH', `printers/${id}`, { autoDispatch });
+      } finally {
+        printer.settings.printMs = printMs;
+      }
+    }),
+  );
+}
+
+async function waitForState(target: Target, id: string, state: PrinterStatus['state']): Promise<void> {
+  for (const deadline = performance.now() + TIMEOUT_MS; performance.now() < deadline;) {
+    if ((await readStatuses(target)).some((status) => status.printer === id && status.state === state))
+      return;
+    await delay(200);
+  }
+  throw new SeedError(`${id} is not ${state}`);
+}

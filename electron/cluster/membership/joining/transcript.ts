@@ -1,0 +1,35 @@
+/**
+ * Encodes the handshake transcript for signing and hashing. The encoding is canonical, so both sides get the
+ * same bytes, and includes a purpose for domain separation.
+ */
+import { createHash } from 'node:crypto';
+import { canonical } from '../../../../shared/domain/state/canonical.ts';
+import { PROTOCOL, VERSION } from './protocol.ts';
+
+/**
+ * Identifies a connection by the TLS key fingerprints at both ends, as this side saw them. A man in the
+ * middle has different keys, so each side gets a different binding. The field names are part of the
+ * transcript.
+ */
+export type Binding = Readonly<{
+  clusterId: string;
+  newcomer: Readonly<{ node: string; name: string; key: string }>;
+  memberKey: string;
+  /** From the hello and the terms. They prevent replay from an earlier connection. */
+  newcomerNonce: string;
+  memberNonce: string;
+}>;
+
+export type Purpose =
+  | Readonly<{ purpose: 'authority' }>
+  | Readonly<{ purpose: 'invitation'; invitation: string }>
+  | Readonly<{ purpose: 'commitment'; by: 'newcomer' | 'member'; opening: string }>
+  | Readonly<{ purpose: 'digits'; newcomerOpening: string; memberOpening: string }>;
+
+export function encodeTranscript(binding: Binding, purpose: Purpose): Uint8Array {
+  return Buffer.from(canonical({ protocol: PROTOCOL, version: VERSION, ...purpose, binding }), 'utf8');
+}
+
+export function hashTranscript(transcript: Uint8Array): Buffer {
+  return createHash('sha256').update(transcript).digest();
+}

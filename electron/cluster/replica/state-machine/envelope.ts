@@ -1,0 +1,205 @@
+/**
+ * The payload of a log entry: a command or a session opening, timestamped by the leader. Encoded once by the
+ * leader and decoded by every node that applies it.
+ */
+import { z } from 'zod';
+import type { CommandResult } from '../../../../shared/domain/results.ts';
+import {
+  batchSchema,
+  type CommandInput,
+  CommandSchema,
+  InternalCommand,
+  isInternalCommand,
+  type SingleCommand,
+  SingleSchema,
+} from '../../../../shared/domain/commands.ts';
+import { omitDefaults } from '../../../../shared/domain/omit-defaults.ts';
+import { RULES_VERSION } from '../../../../shared/domain/versions.ts';
+import { type RosterAnswer, RosterCommand } from '../../membership/roster/types.ts';
+import type { Entry } from '../../raft/types.ts';
+import { NewerEntryError, StateError } from '../errors.ts';
+import { TimeZone } from '../../../../shared/domain/settings/schema.ts';
+import { Principal } from '../../../../shared/domain/access/permissions.ts';
+
+export const SessionId = z.string().min(1).max(160);
+/** A client's idempotency key, prefixed with its principal. */
+export const Key = z.string().min(1).max(160);
+/** The operator name selected at a workstation. Validated at the API boundary. */
+export const Operator = z.string().max(80);
+
+/** Opens a session for one boot of one node and ends that node's earlier ones. */
+const Open = z.object({
+  type: z.literal('open'),
+  node: z.string().min(1).max(64),
+  session: SessionId,
+  /**
+   * The leader's time zone, which a shop without settings adopts. It is not in the bootstrap entry because each
+   * initial member writes that entry on its own.
+   */
+  timeZone: TimeZone.optional(),
+});
+
+/** A change to the shop's records or to its membership. */
+export const LogCommand = z.union([CommandSchema, InternalCommand, RosterCommand]);
+export type LogCommand = z.output<typeof LogCommand>;
+/** A command as submitted, before defaults are applied. */
+export type LogInput = CommandInput | InternalCommand | RosterCommand;
+export type LogResult = CommandResult | RosterAnswer;
+/** The result type for command `C`. */
+export type ResultFor<C extends LogInput> = C extends RosterCommand ? RosterAnswer : CommandResult;
+
+export function isRosterCommand(command: Readonly<{ type: string }>): command is RosterCommand {
+  return command.type.startsWith('roster.');
+}
+
+/** Omits default values for transmission and storage. */
+export const compactCommand = (command: LogInput): LogInput =>
+  isRosterCommand(command) || isInternalCommand(command) ? command : omitDefaults(command);
+
+/** A command with its session and sequence number. `low` is the lowest number still awaiting a result. */
+const run = {
+  type: z.literal('run'),
+  session: SessionId,
+  seq: z.int().positive(),
+  low: z.int().positive(),
+  key: Key.optional(),
+  /** For display only. */
+  operator: Operator.optional(),
+  principal: Principal.optional(),
+};
+const Run = z.object({ ...run, command: LogCommand });
+export type Run = z.output<typeof Run>;
+
+/** Upgrades the shop's rules version, once all workstations support it. */
+const Upgrade = z.object({ type: z.literal('raise'), to: z.int().positive() });
+
+const Body = z.discriminatedUnion('type', [Open, Run, Upgrade]);
+type Body = z.output<typeof Body>;
+
+const stamps = {
+  v: z.int().positive(),
+  /** The leader's wall clock in epoch ms, for display. */
+  at: z.number(),
+  /** Accumulated leader-monotonic ms, for expiry. */
+  age: z.number().nonnegative(),
+};
+const Envelope = z.object({ ...stamps, body: Body });
+export type Envelope = z.output<typeof Envelope>;
+
+/** A batch envelope before its commands are parsed, and the batch afterwards. */
+const UnparsedBatch = z.object({
+  ...stamps,
+  body: z.object({ ...run, command: z.object({ type: z.literal('batch'), commands: z.array(z.unknown()) }) }),
+});
+const ParsedBatch = batchSchema(z.custom<SingleCommand>());
+
+/** An entry body for the leader to append. */
+export type Proposal = Exclude<Body, Run> | (Omit<Run, 'command'> & Readonly<{ command: LogInput }>);
+
+/**
+ * Serialises a log entry's payload.
+ * @param version the shop's active rules version
+ */
+export function encodeEnvelope(
+  { at, age, body }: Readonly<{ at: number; age: number; body: Proposal }>,
+  version: number,
+): string {
+  if (body.type === 'raise') return JSON.stringify({ v: body.to, at, age, body });
+  if (body.type === 'open') return JSON.stringify({ v: version, at, age, body });
+  return JSON.stringify({ v: version, at, age, body: { ...body, command: compactCommand(body.command) } });
+}
+
+/**
+ * Parses a log entry's payload. Returns null if it is malformed and not from a newer version; every node then
+ * skips it.
+ * @throws NewerEntryError if it is from a newer version, since skipping it would diverge from newer nodes
+ */
+export function decodeEnvelope(data: string): Envelope | null {
+  return parseEnvelope(decodeJson(data));
+}
+
+/** Like `decodeEnvelope`, but yields for each command of a batch, which may have a thousand. */
+export function* decodeEnvelopeInSteps(data: string): Generator<undefined, Envelope | null> {
+  const value = decodeJson(data);
+  assertSupportedVersion(value);
+  const unparsed = UnparsedBatch.safeParse(value).data;
+  if (unparsed === undefined) return parseEnvelope(value);
+  const commands: SingleCommand[] = [];
+  for (const raw of unparsed.body.command.commands) {
+    yield;
+    const parsed = SingleSchema.safeParse(raw);
+    if (!parsed.success) return null;
+    commands.push(parsed.data);
+  }
+  const command = ParsedBatch.safeParse({ type: 'batch', commands }).data;
+  return command === undefined ? null : { ...unparsed, body: { ...unparsed.body, command } };
+}
+
+function parseEnvelope(value: unknown): Envelope | null {
+  assertSupportedVersion(value);
+  const parsed = Envelope.safeParse(value);
+  return parsed.success ? parsed.data : null;
+}
+
+/**
+ * Parses the bootstrap record of a configuration entry.
+ * @throws NewerEntryError, StateError
+ */
+export function decodeBootstrapRecord(data: string): BootstrapRecord {
+  const value = decodeJson(data);
+  assertSupportedVersion(value);
+  const parsed = BootstrapRecord.safeParse(value);
+  if (!parsed.success) throw new StateError('the log holds an unreadable list of workstations');
+  return parsed.data;
+}
+
+/**
+ * Checks a whole log without parsing it, relying on `encodeEnvelope` to write the version first.
+ * @throws NewerEntryError
+ */
+export function assertSupportedEntries(entries: readonly Entry[]): void {
+  for (const { payload } of entries)
+    if (payload.kind === 'command' && Number(/^\{"v":(\d+)/.exec(payload.data)?.[1]) > RULES_VERSION)
+      throw new NewerEntryError();
+}
+
+function decodeJson(data: string): unknown {
+  try {
+    return JSON.parse(data);
+  } catch {
+    return undefined;
+  }
+}
+
+function assertSupportedVersion(value: unknown): void {
+  if (versionOf(value) > RULES_VERSION) throw new NewerEntryError();
+}
+
+function versionOf(value: unknown): number {
+  const has = typeof value === 'object' && value !== null && 'v' in value;
+  return has && typeof value.v === 'number' ? value.v : 0;
+}
+
+/** A member as stored in configuration entries. */
+export const MemberRecord = z.object({
+  id: z.string().min(1).max(64),
+  name: z.string().min(1).max(80),
+  /** Fingerprint of its public key. */
+  key: z.string().min(16).max(64).optional(),
+  link: z.object({ host: z.string(), port: z.int().min(0).max(65535) }),
+  http: z.object({ host: z.string(), port: z.int().min(0).max(65535) }).nullable(),
+});
+export type MemberRecord = z.output<typeof MemberRecord>;
+
+/** The shop's description in the first log entry. */
+export const BootstrapRecord = z.object({
+  /** The initial rules version. A workstation that does not support it stops here. */
+  v: z.int().positive().max(RULES_VERSION),
+  clusterId: z.string().min(8).max(64),
+  epoch: z.int().nonnegative(),
+  shop: z.string().min(1).max(80),
+  members: z.array(MemberRecord).min(1).max(100),
+  /** The shop's first CA certificate: DER, base64. */
+  authority: z.string().min(1).max(4_096).optional(),
+});
+export type BootstrapRecord = z.output<typeof BootstrapRecord>;

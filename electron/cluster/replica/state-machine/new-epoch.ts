@@ -1,0 +1,28 @@
+/** How a shop's records change when it is recovered or restored. Pure. */
+import type { Change, Shop } from '../../../../shared/domain/model.ts';
+import { settingsOf } from '../../../../shared/domain/settings/schema.ts';
+
+/**
+ * Turns printer control off, because the previous epoch may still be running somewhere, and drops what the records say
+ * about its workstations.
+ * @param members the IDs of the new epoch's members
+ */
+export function newEpochChanges(shop: Shop, members: ReadonlySet<string>): readonly Change[] {
+  const settings = { ...settingsOf(shop), printerControl: false };
+  const changes: Change[] = [{ table: 'settings', id: settings.id, entity: settings }];
+  for (const [id, file] of shop.files) {
+    const holders = file.holders.filter((holder) => members.has(holder));
+    if (holders.length < file.holders.length)
+      changes.push({ table: 'files', id, entity: { ...file, holders } });
+  }
+  for (const [id, printer] of shop.printers) {
+    const { connection } = printer;
+    if (connection?.owner)
+      changes.push({
+        table: 'printers',
+        id,
+        entity: { ...printer, connection: { ...connection, owner: null } },
+      });
+  }
+  return changes;
+}

@@ -1,0 +1,214 @@
+/** Encrypts and decrypts secrets, and exchanges the shop key with peers. See docs/development/secrets.md. */
+import { randomBytes } from 'node:crypto';
+import { z } from 'zod';
+import type { Author } from '../../../shared/domain/access/permissions.ts';
+import type { InternalCommand } from '../../../shared/domain/commands.ts';
+import type { CommandResult } from '../../../shared/domain/results.ts';
+import { SHOP_KEY_MISSING } from '../../../shared/domain/secrets/handlers.ts';
+import { KeyId, type Secret, shopKeyId } from '../../../shared/domain/secrets/schema.ts';
+import { Unavailable } from '../../api/workstation-interface.ts';
+import type { Logger } from '../../platform/logging/logger.ts';
+import { decrypt, encrypt, KEY_BYTES } from '../../platform/aes-gcm.ts';
+import { type KeyFiles, keyIdOf } from './key-files.ts';
+import { isResult } from '../../../shared/domain/handler.ts';
+import {
+  type ConnectionSettings,
+  normaliseSettings,
+} from '../../../shared/domain/printers/connection-handlers.ts';
+
+const PEER_TIMEOUT_MS = 3_000;
+/** How often to ask for a missing key, in case a message was lost. */
+const SYNC_MS = 5_000;
+
+/** `want` is answered with `key` or `missing`, and `key` with `stored` once it is on disk. */
+const Message = z.discriminatedUnion('type', [
+  z.object({ type: z.enum(['want', 'missing', 'stored']), id: KeyId }),
+  z.object({
+    type: z.literal('key'),
+    id: KeyId,
+    key: z.custom<Uint8Array>((key) => key instanceof Uint8Array && key.length === KEY_BYTES),
+  }),
+]);
+export type KeyMessage = z.output<typeof Message>;
+
+export type SecretPorts = Readonly<{
+  keys: KeyFiles;
+  secrets: () => ReadonlyMap<string, Secret>;
+  submit: (command: InternalCommand, author?: Author) => Promise<CommandResult>;
+  barrier: () => Promise<void>;
+  /** The members that are connected over mutual TLS. */
+  connected: () => ReadonlySet<string>;
+  /** Messages may be lost. */
+  send: (to: string, message: KeyMessage) => void;
+  log: Logger;
+  peerTimeoutMs?: number;
+}>;
+
+export class SecretStore {
+  readonly #ports: SecretPorts;
+  readonly #listeners = new Set<(from: string, message: KeyMessage) => void>();
+  /** A new key that the log has not decided on. Concurrent writes and retries share it. */
+  #candidate: Uint8Array | undefined;
+  #timer: NodeJS.Timeout | undefined;
+  #stopped = false;
+
+  constructor(ports: SecretPorts) {
+    this.#ports = ports;
+  }
+
+  start(): void {
+    this.#timer = setInterval(() => this.sync(), SYNC_MS).unref();
+    this.sync();
+  }
+
+  async stop(): Promise<void> {
+    this.#stopped = true;
+    clearInterval(this.#timer);
+    await this.#ports.keys.flush();
+  }
+
+  /**
+   * Decrypts a secret from the local replica, so it also works while the shop is read-only. This is for printer drivers
+   * and the like: never pass it, or its result, to anything that answers clients.
+   * @returns null if there is no such secret
+   * @throws Unavailable if no reachable workstation has the shop key
+   */
+  async read(name: string): Promise<string | null> {
+    const secret = this.#ports.secrets().get(name);
+    if (secret === undefined) return null;
+    const key = await this.obtainKey(secret.keyId);
+    if (key === null) throw new Unavailable('No reachable workstation has the shop key.');
+    return decrypt(key, secret.ciphertext, name).toString();
+  }
+
+  /** See `Workstation.setSecret`. */
+  set(name: string, value: string, author?: Author): Promise<CommandResult> {
+    return this.commit(name, value, (secret) =>
+      this.#ports.submit({ type: 'secret.set', ...secret }, author),
+    );
+  }
+
+  /**
+   * Saves a printer's connection and its key in one command. An empty key removes the stored one. Each key gets a new
+   * name, so a reader can never pair it with another revision's address.
+   */
+  async setConnection(
+    { secret: value, ...given }: ConnectionSettings & Readonly<{ secret?: string | undefined }>,
+    author?: Author,
+  ): Promise<CommandResult> {
+    // Refused commands are logged too, and a bad address may contain a password.
+    const settings = normaliseSettings(given);
+    if (isResult(settings)) return settings;
+    const command = { ...settings, type: 'printer.connect' } as const;
+    if (value === undefined) return this.#ports.submit(command, author);
+    const submit = (secret: Secret | null) => this.#ports.submit({ ...command, secret }, author);
+    return value === ''
+      ? submit(null)
+      : this.commit(`printer.${randomBytes(12).toString('hex')}`, value, submit);
+  }
+
+  /** Encrypts a value for a command that stores it. `submit` is called again if the shop key has changed. */
+  async commit(
+    name: string,
+    value: string,
+    submit: (secret: Secret) => Promise<CommandResult>,
+  ): Promise<CommandResult> {
+    await this.#ports.barrier();
+    for (;;) {
+      const id = this.#keyId();
+      const key = id === undefined ? (this.#candidate ??= randomBytes(KEY_BYTES)) : await this.obtainKey(id);
+      if (key === null) return SHOP_KEY_MISSING;
+      await this.#replicate(key);
+      const ciphertext = encrypt(key, Buffer.from(value), name);
+      const result = await submit({ id: name, keyId: keyIdOf(key), ciphertext });
+      if (key === this.#candidate) this.#candidate = undefined;
+      // This refusal means that another workstation's key was committed first.
+      if (result.ok || result.refusal.code !== 'shopKeyMissing') return result;
+    }
+  }
+
+  /** Fetches the shop key in the background if it is missing. Call when the secrets change or a peer connects. */
+  sync(): void {
+    const id = this.#keyId();
+    if (id === undefined || this.#stopped) return;
+    this.#candidate = undefined;
+    void this.obtainKey(id);
+  }
+
+  /** Handles a message from an authenticated member. A malformed one is ignored. */
+  receive(from: string, value: unknown): void {
+    const message = Message.safeParse(value).data;
+    if (message === undefined || this.#stopped) return;
+    this.#handle(from, message).catch((cause: unknown) =>
+      this.#ports.log.error({ err: cause }, 'Could not save the shop key.'),
+    );
+  }
+
+  async #handle(from: string, message: KeyMessage): Promise<void> {
+    const { keys, send } = this.#ports;
+    const { id } = message;
+    if (message.type === 'want') {
+      const key = await keys.get(id);
+      send(from, key === null ? { type: 'missing', id } : { type: 'key', id, key });
+    } else if (message.type === 'key') {
+      if (keyIdOf(message.key) !== id) return;
+      // A decoded message may be a view of the connection's buffer.
+      await keys.add(Buffer.from(message.key));
+      send(from, { type: 'stored', id });
+    }
+    for (const listener of [...this.#listeners]) listener(from, message);
+  }
+
+  #keyId(): string | undefined {
+    return shopKeyId(this.#ports.secrets().values());
+  }
+
+  /** Returns the local copy of a key, or else a peer's. Never rejects. */
+  async obtainKey(id: string): Promise<Uint8Array | null> {
+    const { keys, connected } = this.#ports;
+    if ((await keys.get(id)) === null) {
+      const waiting = new Set(connected());
+      await this.#ask([...waiting], { type: 'want', id }, (from, type) => {
+        if (type === 'missing') waiting.delete(from);
+        return type === 'key' || waiting.size === 0;
+      });
+    }
+    return keys.get(id);
+  }
+
+  /** Puts the key on the disks of a majority of the reachable workstations, so that it outlives this one. */
+  async #replicate(key: Uint8Array): Promise<void> {
+    if (this.#stopped) throw new Unavailable('This workstation is stopping.');
+    const peers = [...this.#ports.connected()];
+    await this.#ports.keys.add(key);
+    const holders = new Set<string>();
+    const isStored = await this.#ask(peers, { type: 'key', id: keyIdOf(key), key }, (from, type) => {
+      if (type === 'stored') holders.add(from);
+      return holders.size >= peers.length / 2;
+    });
+    if (!isStored) throw new Unavailable('The other workstations did not store the shop key in time.');
+  }
+
+  /** Sends a request and passes the replies about its key to `isDone`. Resolves with false on a timeout. */
+  #ask(
+    peers: readonly string[],
+    request: KeyMessage,
+    isDone: (from: string, reply: KeyMessage['type']) => boolean,
+  ): Promise<boolean> {
+    if (peers.length === 0) return Promise.resolve(true);
+    const { send, peerTimeoutMs = PEER_TIMEOUT_MS } = this.#ports;
+    return new Promise((resolve) => {
+      const settle = (done: boolean) => {
+        clearTimeout(timer);
+        this.#listeners.delete(listener);
+        resolve(done);
+      };
+      const listener = (from: string, { id, type }: KeyMessage) => {
+        if (id === request.id && isDone(from, type)) settle(true);
+      };
+      const timer = setTimeout(settle, peerTimeoutMs, false).unref();
+      this.#listeners.add(listener);
+      for (const peer of peers) send(peer, request);
+    });
+  }
+}

@@ -1,0 +1,20 @@
+/**
+ * A blob is a file's contents or one of its thumbnails. Its name starts with the file's id and ends with its own
+ * SHA-256 hash, so the contents are named `ID` and a thumbnail `ID-HASH`.
+ */
+import { z } from 'zod';
+import type { LibraryFile, Thumbnail } from '../../../shared/domain/files/schema.ts';
+
+const HASH_LENGTH = 64;
+
+export const BlobName = z.string().regex(/^[0-9a-f]{64}(-[0-9a-f]{64})?$/);
+export type BlobRef = Readonly<{ name: string; sizeBytes: number }>;
+
+export const contentBlob = ({ id, sizeBytes }: LibraryFile): BlobRef => ({ name: id, sizeBytes });
+export const thumbnailBlob = (id: string, { hash, sizeBytes }: Thumbnail): BlobRef => ({
+  name: `${id}-${hash}`,
+  sizeBytes,
+});
+
+export const fileIdOf = (name: string): string => name.slice(0, HASH_LENGTH);
+export const hashOf = (name: string): string => name.slice(-HASH_LENGTH);

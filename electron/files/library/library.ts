@@ -1,0 +1,303 @@
+/**
+ * One workstation's copies of the library's files. A copy is on disk before the log lists it, and the log stops listing
+ * it before it is deleted. See docs/development/library.md.
+ */
+import { InternalCommand } from '../../../shared/domain/commands.ts';
+import { MIN_COPIES } from '../../../shared/domain/files/handlers.ts';
+import type { LibraryFile, Thumbnail } from '../../../shared/domain/files/schema.ts';
+import type { State } from '../../../shared/domain/model.ts';
+import type { CommandResult } from '../../../shared/domain/results.ts';
+import { type AddedFile, type AddOptions, type Library, LibraryError } from '../../api/library-interface.ts';
+import { Unavailable, UnknownOutcome } from '../../api/workstation-interface.ts';
+import type { Logger } from '../../platform/logging/logger.ts';
+import type { SlicedFile } from '../slicer/sliced-file.ts';
+import { isDiskFull } from '../../platform/fs-errors.ts';
+import type { BlobStore, Upload } from './blob-store.ts';
+import { type BlobRef, contentBlob, thumbnailBlob } from './blobs.ts';
+import { KeyedLock } from './keyed-lock.ts';
+import { openPlateGcode } from '../slicer/plate-gcode.ts';
+import { type Network, Peers, TransferError } from './peers.ts';
+import { checkedSource, checkSize, parseFileName, parseUpload } from './upload.ts';
+import type { Author } from '../../../shared/domain/access/permissions.ts';
+import { Forbidden } from '../../api/authorize.ts';
+
+export type LibraryPorts = Readonly<{
+  /** This workstation's id. */
+  self: string;
+  store: BlobStore;
+  network: Network;
+  shop: () => State;
+  /** Like `Workstation.execute`. Once it resolves, no earlier command with an unknown outcome can still be applied. */
+  submit: (command: InternalCommand, author?: Author) => Promise<CommandResult>;
+  /** See `Workstation.barrier`. */
+  barrier: () => Promise<void>;
+  /** The store may no longer match the `files` table. */
+  onStoreChanged: () => void;
+  log: Logger;
+}>;
+
+export class FileLibrary implements Library {
+  readonly #ports: LibraryPorts;
+  readonly #store: BlobStore;
+  readonly #peers: Peers;
+  /** By blob name. The lock on a file's contents also covers the commands about this workstation's copy. */
+  readonly #locks = new KeyedLock();
+  readonly #stopping = new AbortController();
+  readonly #signal = this.#stopping.signal;
+
+  constructor(ports: LibraryPorts) {
+    this.#ports = ports;
+    this.#store = ports.store;
+    this.#peers = new Peers(
+      ports.network,
+      {
+        read: (name, offset, length) => this.#store.read(name, offset, length),
+        store: async (id) => this.hold(await this.#find(id)),
+        verify: (name) => this.verify(name),
+      },
+      this.#signal,
+    );
+  }
+
+  async add(name: string, source: AsyncIterable<Uint8Array>, options: AddOptions = {}): Promise<AddedFile> {
+    const fileName = parseFileName(name);
+    const { sizeBytes } = options;
+    checkSize(sizeBytes ?? 0);
+    // Without a majority, fail before the upload rather than after it.
+    await this.#ports.barrier();
+    await this.#store.requireSpace(sizeBytes ?? 0).catch(rethrow);
+    const { id, created } = await this.#store
+      .withUpload(checkedSource(source, sizeBytes, this.#signal), async (upload) => {
+        // One at a time, to bound the memory and the share of the event loop that parsing takes.
+        const sliced = await this.#locked('parser', () => parseUpload(upload.path));
+        return this.#locked(upload.hash, () => this.#register(fileName, upload, sliced, options));
+      })
+      .catch(rethrow);
+    await this.#storeOnPeer(await this.#find(id));
+    await this.#tryToCatchUp();
+    return { file: await this.#find(id), created };
+  }
+
+  async openContent(id: string) {
+    await this.#tryToCatchUp();
+    const file = await this.#find(id);
+    const handle = await this.openBlob(file, contentBlob(file));
+    return { file, stream: handle.createReadStream() };
+  }
+
+  /** Opens a file's verified contents or thumbnail, fetching it if necessary. The caller closes the handle. */
+  openBlob(file: LibraryFile, blob: BlobRef) {
+    return this.#withBlob(file, blob, () => this.#store.open(blob.name));
+  }
+
+  /** Like `openContent`, but unpacks one plate's G-code from a 3MF or UFP. Other formats are returned as they are. */
+  async openGcode(id: string, plateIndex: number) {
+    const { file, stream } = await this.openContent(id);
+    const { format } = file;
+    if (format !== '3mf' && format !== 'ufp') return { sizeBytes: file.sizeBytes, stream };
+    stream.destroy();
+    return openPlateGcode(this.#store.path(id), format, plateIndex);
+  }
+
+  async openThumbnail(id: string, plateIndex?: number) {
+    const file = await this.#find(id);
+    const thumbnail = file.thumbnails.find(
+      (one) => plateIndex === undefined || one.plateIndex === plateIndex,
+    );
+    if (thumbnail === undefined) throw new LibraryError('noThumbnail');
+    const blob = thumbnailBlob(id, thumbnail);
+    const bytes = await this.#withBlob(file, blob, () => this.#store.read(blob.name, 0, blob.sizeBytes));
+    return { type: thumbnail.type, bytes };
+  }
+
+  /** Handles a message from another workstation's library. */
+  receive(from: string, message: unknown): void {
+    this.#peers.receive(from, message);
+  }
+
+  /** Fetches a file unless an intact copy is here, and records this workstation as a holder. */
+  async hold(file: LibraryFile): Promise<void> {
+    const { self: holder, submit } = this.#ports;
+    // A lost thumbnail must not keep the contents from being copied.
+    await this.fetchThumbnails(file).catch(() => undefined);
+    await this.#withBlob(file, contentBlob(file), () =>
+      submit({ type: 'file.addHolder', holder, ids: [file.id] }),
+    );
+  }
+
+  async fetchThumbnails({ id, thumbnails }: LibraryFile): Promise<void> {
+    for (const { plateIndex } of thumbnails) await this.openThumbnail(id, plateIndex);
+  }
+
+  /** Returns whether a blob is here and intact. A damaged one is deleted. */
+  verify(name: string): Promise<boolean> {
+    return this.#locked(name, () => this.#verify(name));
+  }
+
+  /** Stops listing this workstation as a holder if its copy is gone. */
+  reportLost(id: string): Promise<void> {
+    const { self: holder, submit } = this.#ports;
+    return this.#locked(id, async () => {
+      if (!(await this.#store.has(id))) await submit({ type: 'file.removeHolder', holder, ids: [id] });
+    });
+  }
+
+  /** Deletes the contents, but not the thumbnails, if enough other holders have just verified theirs. Returns whether it did. */
+  async evict({ id, holders }: LibraryFile): Promise<boolean> {
+    const { self: holder, submit } = this.#ports;
+    const others: string[] = [];
+    for (const peer of this.#peers.reachable())
+      if (others.length < MIN_COPIES && holders.includes(peer) && (await this.#peers.ask(peer, 'verify', id)))
+        others.push(peer);
+    if (others.length < MIN_COPIES) return false;
+    return this.#locked(id, async () => {
+      const { ok } = await submit({ type: 'file.evict', id, holder, others });
+      if (ok) await this.#store.remove(id);
+      return ok;
+    });
+  }
+
+  /** Deletes the blobs of a file that has no record. */
+  collect(id: string): Promise<void> {
+    const { self: holder, submit, shop } = this.#ports;
+    return this.#locked(id, async () => {
+      if (shop().files.has(id)) return;
+      // A read barrier would not do: only a write settles a `file.add` that timed out or was sent before a crash.
+      await submit({ type: 'file.removeHolder', holder, ids: [id] });
+      if (!shop().files.has(id)) await this.#store.removeAllOf(id);
+    });
+  }
+
+  /** Interrupts all transfers. Resolves once no blob is being changed. */
+  stop(): Promise<void> {
+    this.#stopping.abort(new Unavailable('The workstation is shutting down.'));
+    return this.#locks.idle();
+  }
+
+  async #register(
+    name: string,
+    upload: Upload,
+    sliced: SlicedFile,
+    { tags = [], operator, principal }: AddOptions,
+  ) {
+    const { self: holder, submit, shop } = this.#ports;
+    const { hash: id, sizeBytes } = upload;
+    const { metadata } = sliced;
+    const created = !shop().files.has(id);
+    // An existing copy may belong to an earlier attempt whose outcome is unknown.
+    const wasStored = await this.#store.has(id);
+    try {
+      const thumbnails = await this.#storeThumbnails(id, sliced);
+      await upload.keep(id);
+      const result = await submit(
+        InternalCommand.parse({ type: 'file.add', id, name, tags, sizeBytes, metadata, thumbnails, holder }),
+        { operator, principal },
+      );
+      // The uploader may have lost the permission while the file was being received.
+      if (!result.ok && result.refusal.code === 'forbidden')
+        throw new Forbidden(result.refusal.params.permission);
+      return { id, created };
+    } catch (error) {
+      if (created && !wasStored && !(error instanceof UnknownOutcome)) await this.#store.removeAllOf(id);
+      else this.#ports.onStoreChanged();
+      throw error;
+    }
+  }
+
+  async #storeThumbnails(id: string, sliced: SlicedFile): Promise<Thumbnail[]> {
+    const thumbnails: Thumbnail[] = [];
+    for (const [plateIndex, { type, bytes }] of sliced.thumbnails) {
+      await this.#store.withUpload([bytes], async ({ hash, sizeBytes, keep }) => {
+        const thumbnail = { plateIndex, type, hash, sizeBytes };
+        const { name } = thumbnailBlob(id, thumbnail);
+        await this.#locked(name, () => keep(name));
+        thumbnails.push(thumbnail);
+      });
+    }
+    return thumbnails;
+  }
+
+  /** Resolves once one peer holds the file, or all have failed. */
+  async #storeOnPeer(file: LibraryFile): Promise<void> {
+    for (const peer of this.#holdersFirst(file)) if (await this.#peers.ask(peer, 'store', file.id)) return;
+  }
+
+  /** Runs `use` while an intact copy of the blob is in the store. */
+  #withBlob<T>(file: LibraryFile, blob: BlobRef, use: () => Promise<T>): Promise<T> {
+    return this.#locked(blob.name, async () => {
+      if (!(await this.#verify(blob.name))) await this.#download(file, blob).catch(rethrow);
+      return use();
+    });
+  }
+
+  async #verify(name: string): Promise<boolean> {
+    const { self, shop, log, onStoreChanged } = this.#ports;
+    const state = await this.#store.verify(name, this.#signal);
+    if (state === 'intact') return true;
+    if (state === 'damaged') {
+      log.warn(`The stored copy of ${name} is damaged and will be fetched again.`);
+      await this.#store.remove(name);
+    }
+    if (state === 'damaged' || shop().files.get(name)?.holders.includes(self)) onStoreChanged();
+    return false;
+  }
+
+  /** Also tries peers that are not holders: they keep thumbnails, and cannot record a copy without a majority. */
+  async #download(file: LibraryFile, blob: BlobRef): Promise<void> {
+    for (const peer of this.#holdersFirst(file)) {
+      if (await this.#downloadFrom(peer, blob)) {
+        this.#ports.onStoreChanged();
+        return;
+      }
+      this.#signal.throwIfAborted();
+      // The peer may not know that its copy is damaged or gone.
+      void this.#peers.ask(peer, 'verify', blob.name);
+    }
+    throw new LibraryError('fileUnavailable');
+  }
+
+  async #downloadFrom(peer: string, blob: BlobRef): Promise<boolean> {
+    const download = () =>
+      this.#store.download(blob, (offset) => this.#peers.read(peer, blob, offset), this.#signal);
+    const isResumed = (await this.#store.partialBytes(blob.name)) > 0;
+    try {
+      // If a resumed download is damaged, the earlier part may be to blame.
+      return (await download()) || (isResumed && (await download()));
+    } catch (error) {
+      if (error instanceof TransferError) return false;
+      throw error;
+    }
+  }
+
+  #holdersFirst({ holders }: LibraryFile): readonly string[] {
+    return this.#peers
+      .reachable()
+      .toSorted((a, b) => Number(holders.includes(b)) - Number(holders.includes(a)));
+  }
+
+  /** Returns a file's record, which may have been added on another workstation a moment ago. */
+  async #find(id: string): Promise<LibraryFile> {
+    const { shop, barrier } = this.#ports;
+    if (!shop().files.has(id)) await barrier();
+    const file = shop().files.get(id);
+    if (file === undefined) throw new LibraryError('fileNotFound');
+    return file;
+  }
+
+  /** Contents never change, so they stay readable without a majority. */
+  async #tryToCatchUp(): Promise<void> {
+    await this.#ports.barrier().catch(() => undefined);
+  }
+
+  #locked<T>(key: string, task: () => Promise<T>): Promise<T> {
+    return this.#locks.run(key, () => {
+      this.#signal.throwIfAborted();
+      return task();
+    });
+  }
+}
+
+/** Rethrows an error, as a LibraryError if the disk is full. */
+function rethrow(cause: unknown): never {
+  throw isDiskFull(cause) ? new LibraryError('diskFull', { cause }) : cause;
+}

@@ -1,0 +1,90 @@
+/** Decides what a workstation should fetch and delete. Pure. */
+import { MIN_COPIES } from '../../../shared/domain/files/handlers.ts';
+import type { LibraryFile } from '../../../shared/domain/model.ts';
+import { fileIdOf, thumbnailBlob } from './blobs.ts';
+
+export type Situation = Readonly<{
+  self: string;
+  members: ReadonlySet<string>;
+  /** The connected peers. */
+  reachable: ReadonlySet<string>;
+  files: ReadonlyMap<string, LibraryFile>;
+  /** The files of open jobs. */
+  needed: ReadonlySet<string>;
+  /** The names in the blob store. */
+  stored: ReadonlySet<string>;
+  quotaBytes: number;
+  /** How much more the disk can take. Negative if space should be freed. */
+  spareBytes: number;
+}>;
+
+export type Step = Readonly<
+  /** Deletes blobs without a record, or records that a copy is gone. */
+  | { type: 'collect' | 'reportLost'; id: string }
+  /** Drops a holder that is no longer a member. */
+  | { type: 'forget'; holder: string; ids: readonly string[] }
+  /** `claim` records a copy that is already here. */
+  | { type: 'claim' | 'evict' | 'fetch' | 'fetchThumbnails'; file: LibraryFile }
+>;
+
+/** Returns the steps in the order in which to take them. */
+export function plan(situation: Situation): readonly Step[] {
+  const { self, members, reachable, stored } = situation;
+  const files = [...situation.files.values()];
+  const steps: Step[] = [];
+  for (const id of new Set([...stored].map(fileIdOf)))
+    if (!situation.files.has(id)) steps.push({ type: 'collect', id });
+  for (const holder of new Set(files.flatMap(({ holders }) => holders))) {
+    if (members.has(holder)) continue;
+    const ids = files.filter(({ holders }) => holders.includes(holder)).map(({ id }) => id);
+    steps.push({ type: 'forget', holder, ids });
+  }
+  for (const file of files) {
+    const isListed = file.holders.includes(self);
+    if (isListed === stored.has(file.id)) continue;
+    steps.push(isListed ? { type: 'reportLost', id: file.id } : { type: 'claim', file });
+  }
+  // Thumbnails are small, so every workstation keeps all of them, outside the quota.
+  const thumbnails = files
+    .filter(({ id, thumbnails }) => thumbnails.some((one) => !stored.has(thumbnailBlob(id, one).name)))
+    .filter(({ holders }) => holders.some((holder) => reachable.has(holder)))
+    .map((file): Step => ({ type: 'fetchThumbnails', file }));
+  return [...steps, ...planContents(situation, files), ...thumbnails];
+}
+
+const totalBytes = (files: readonly LibraryFile[]) => files.reduce((sum, file) => sum + file.sizeBytes, 0);
+
+/** Fills the available space with the files of open jobs, then those with too few copies, then the newest. */
+function planContents(situation: Situation, files: readonly LibraryFile[]): readonly Step[] {
+  const { self, members, reachable, needed, stored, quotaBytes, spareBytes } = situation;
+  const copiesOn = (workstations: ReadonlySet<string>, { holders }: LibraryFile) =>
+    holders.filter((holder) => holder !== self && workstations.has(holder)).length;
+  const isScarce = (file: LibraryFile) => copiesOn(members, file) < MIN_COPIES;
+
+  const held = files.filter(({ id }) => stored.has(id));
+  const budget = Math.min(quotaBytes, totalBytes(held) + spareBytes);
+  const candidates = files
+    .filter((file) => (stored.has(file.id) ? !isScarce(file) : copiesOn(reachable, file) > 0))
+    .map((file) => ({ file, priority: needed.has(file.id) ? 2 : Number(isScarce(file)) }))
+    .sort((a, b) => b.priority - a.priority || b.file.createdAt - a.file.createdAt);
+
+  const wanted: LibraryFile[] = [];
+  const evicted: LibraryFile[] = [];
+  let unassigned = budget - totalBytes(held.filter(isScarce));
+  for (const { file } of candidates) {
+    if (file.sizeBytes <= unassigned) {
+      unassigned -= file.sizeBytes;
+      if (!stored.has(file.id)) wanted.push(file);
+    } else if (stored.has(file.id) && copiesOn(reachable, file) >= MIN_COPIES) evicted.push(file);
+  }
+
+  // A copy that cannot be evicted while its other holders are off still takes up space.
+  let room = budget - totalBytes(held) + totalBytes(evicted);
+  const steps = evicted.map((file): Step => ({ type: 'evict', file }));
+  for (const file of wanted) {
+    if (file.sizeBytes > room) continue;
+    room -= file.sizeBytes;
+    steps.push({ type: 'fetch', file });
+  }
+  return steps;
+}

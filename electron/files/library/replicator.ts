@@ -1,0 +1,173 @@
+/** The library's background work: carries out the `plan`, and looks for damaged copies. */
+import { fileIdsOf, MAX_HOLDER_FILES, MIN_COPIES } from '../../../shared/domain/files/handlers.ts';
+import type { Change, LibraryFile } from '../../../shared/domain/model.ts';
+import { LibraryError } from '../../api/library-interface.ts';
+import { Unavailable, UnknownOutcome } from '../../api/workstation-interface.ts';
+import type { FileLibrary, LibraryPorts } from './library.ts';
+import { plan, type Step } from './plan.ts';
+
+/** Delay from a change to the next pass, so that a burst of changes causes only one. */
+const WAKE_MS = 200;
+/** After a failure, the delay doubles from this up to `IDLE_MS`. */
+const RETRY_MS = 1_000;
+const IDLE_MS = 60_000;
+/** A long pass starts over this often, in case something more urgent has come up. */
+const REPLAN_MS = 2_000;
+/** A new file is left to the one peer that its upload waits for, as long as a transfer takes at this rate. */
+const HEAD_START_BYTES_PER_MS = 10_000;
+/** The average rate at which stored copies are verified: 20 GB a day. */
+const SCRUB_BYTES_PER_MS = 230;
+
+export type ReplicatorPorts = LibraryPorts &
+  Readonly<{ members: () => ReadonlySet<string>; quotaBytes: number }>;
+
+/** Whether a change can affect the plan. */
+export const affectsFiles = ({ table, entity }: Change): boolean =>
+  table === 'files' || (table === 'jobs' && entity !== null && fileIdsOf(entity).length > 0);
+
+const isUploading = ({ holders, createdAt, sizeBytes }: LibraryFile) =>
+  holders.length < MIN_COPIES && Math.abs(Date.now() - createdAt) < sizeBytes / HEAD_START_BYTES_PER_MS;
+
+export class Replicator {
+  readonly #library: FileLibrary;
+  readonly #ports: ReplicatorPorts;
+  /** Null unless it is waiting for the next pass. */
+  #timer: NodeJS.Timeout | null = null;
+  #running = Promise.resolve();
+  #isWoken = false;
+  #isStopped = false;
+  #failures = 0;
+  #nextScrubAt = performance.now() + IDLE_MS;
+
+  constructor(library: FileLibrary, ports: ReplicatorPorts) {
+    this.#library = library;
+    this.#ports = ports;
+  }
+
+  /** Cleans up after a crash and starts the passes. Never rejects. */
+  async start(): Promise<void> {
+    await this.#ports.store.removeAbandonedUploads().catch(this.#onError);
+    this.#schedule(WAKE_MS);
+  }
+
+  /** Call when the files, the store, the members or the connections have changed. */
+  wake(): void {
+    if (!this.#isWoken && this.#timer !== null) this.#schedule(WAKE_MS);
+    this.#isWoken = true;
+    this.#failures = 0;
+  }
+
+  /** Resolves once the current step has ended. Stop the library to interrupt it. */
+  stop(): Promise<void> {
+    this.#isStopped = true;
+    if (this.#timer !== null) clearTimeout(this.#timer);
+    return this.#running;
+  }
+
+  /** Runs one pass, and returns whether all of its steps were completed. Never rejects. */
+  reconcile(): Promise<boolean> {
+    return this.#reconcile().catch(this.#onError);
+  }
+
+  /** Verifies a random copy, so that damage to a file that nobody opens is found while other copies exist. */
+  async scrub(): Promise<void> {
+    const { self, shop } = this.#ports;
+    const held = [...shop().files.values()].filter(({ holders }) => holders.includes(self));
+    const file = held[Math.floor(Math.random() * held.length)];
+    this.#nextScrubAt = performance.now() + Math.max(IDLE_MS, (file?.sizeBytes ?? 0) / SCRUB_BYTES_PER_MS);
+    if (file !== undefined) await this.#library.verify(file.id).catch(this.#onError);
+  }
+
+  #schedule(ms: number): void {
+    if (this.#timer !== null) clearTimeout(this.#timer);
+    if (this.#isStopped) return;
+    this.#timer = setTimeout(() => {
+      this.#timer = null;
+      this.#isWoken = false;
+      this.#running = this.#run();
+    }, ms).unref();
+  }
+
+  async #run(): Promise<void> {
+    const isDone = await this.reconcile();
+    if (performance.now() >= this.#nextScrubAt) await this.scrub();
+    if (this.#isWoken) this.#schedule(WAKE_MS);
+    else this.#schedule(isDone ? IDLE_MS : Math.min(IDLE_MS, RETRY_MS * 2 ** this.#failures++));
+  }
+
+  async #reconcile(): Promise<boolean> {
+    if ((await this.#plan()).length === 0) return true;
+    // Never act on a state that is still catching up.
+    await this.#ports.barrier();
+    const deadline = performance.now() + REPLAN_MS;
+    let isDone = true;
+    for (const step of await this.#plan()) {
+      if (this.#isStopped) return false;
+      const succeeded = await this.#take(step).catch((error: unknown) => {
+        if (error instanceof Unavailable) throw error;
+        return this.#onError(error);
+      });
+      if (succeeded && performance.now() > deadline) {
+        this.wake();
+        return false;
+      }
+      isDone &&= succeeded;
+    }
+    return isDone;
+  }
+
+  async #plan(): Promise<readonly Step[]> {
+    const { self, store, shop, network, members, quotaBytes } = this.#ports;
+    const stored = new Set(await store.list());
+    if (stored.size === 0 && shop().files.size === 0) return [];
+    const { freeBytes, floorBytes } = await store.space();
+    // Stay well above the floor, to leave room for uploads.
+    const spareBytes = freeBytes - 2 * floorBytes;
+    const { files, jobs, index } = shop();
+    const needed = new Set([...index.openJobs()].flatMap((id) => jobs.get(id) ?? []).flatMap(fileIdsOf));
+    return plan({
+      self,
+      members: members(),
+      reachable: network.connected(),
+      files,
+      needed,
+      stored,
+      quotaBytes,
+      spareBytes,
+    });
+  }
+
+  /** Returns false if the step has to wait. */
+  async #take(step: Step): Promise<boolean> {
+    switch (step.type) {
+      case 'collect':
+      case 'reportLost':
+        await this.#library[step.type](step.id);
+        return true;
+      case 'forget':
+        // The change causes another pass, which continues with the rest.
+        await this.#ports.submit({
+          type: 'file.removeHolder',
+          holder: step.holder,
+          ids: step.ids.slice(0, MAX_HOLDER_FILES),
+        });
+        return true;
+      case 'evict':
+        return this.#library.evict(step.file);
+      case 'fetch':
+      case 'claim':
+        if (step.type === 'fetch' && isUploading(step.file)) return false;
+        await this.#library.hold(step.file);
+        return true;
+      case 'fetchThumbnails':
+        await this.#library.fetchThumbnails(step.file);
+        return true;
+    }
+  }
+
+  readonly #onError = (error: unknown): false => {
+    const isExpected = [LibraryError, Unavailable, UnknownOutcome].some((type) => error instanceof type);
+    if (!isExpected) this.#ports.log.error({ err: error }, 'Could not update the file library.');
+    return false;
+  };
+}

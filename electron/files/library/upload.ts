@@ -1,0 +1,58 @@
+/** Validates what a client uploads. Every problem with the input becomes a LibraryError. */
+import { type LibraryErrorCode, MAX_LIBRARY_FILE_BYTES } from '../../../shared/contract/library.ts';
+import type { SlicedFileProblem } from '../../../shared/domain/files/metadata.ts';
+import { FileName } from '../../../shared/domain/files/schema.ts';
+import { LibraryError } from '../../api/library-interface.ts';
+import { SlicedFileError } from '../slicer/errors.ts';
+import { readSlicedFile, type SlicedFile } from '../slicer/sliced-file.ts';
+
+/** Drops any folders from a name, and composes the accents that macOS decomposes. */
+export function parseFileName(name: string): string {
+  const parts = name.normalize('NFC').split(/[/\\]/);
+  const parsed = FileName.safeParse(parts.at(-1));
+  if (!parsed.success || parts.includes('..')) throw new LibraryError('badFileName');
+  return parsed.data;
+}
+
+export function checkSize(bytes: number): void {
+  if (bytes > MAX_LIBRARY_FILE_BYTES) throw new LibraryError('fileTooLarge');
+}
+
+/** Passes `source` on, and throws if it fails, is too large or does not have the expected size. */
+export async function* checkedSource(
+  source: AsyncIterable<Uint8Array>,
+  expectedBytes: number | undefined,
+  signal: AbortSignal,
+): AsyncGenerator<Uint8Array> {
+  let bytes = 0;
+  try {
+    for await (const chunk of source) {
+      signal.throwIfAborted();
+      bytes += chunk.length;
+      checkSize(bytes);
+      yield chunk;
+    }
+  } catch (cause) {
+    signal.throwIfAborted();
+    throw cause instanceof LibraryError ? cause : new LibraryError('uploadInterrupted', { cause });
+  }
+  if (bytes !== (expectedBytes ?? bytes)) throw new LibraryError('uploadInterrupted');
+}
+
+const CODES: Readonly<Record<SlicedFileProblem, LibraryErrorCode>> = {
+  empty: 'emptyFile',
+  notSliced: 'notSliced',
+  unknownFormat: 'unsupportedFile',
+  truncated: 'damagedFile',
+  damaged: 'damagedFile',
+  unsafeArchive: 'unsafeArchive',
+};
+
+/** Parses a file, which must have at least one sliced plate. */
+export async function parseUpload(path: string): Promise<SlicedFile> {
+  const sliced = await readSlicedFile(path).catch((cause: unknown) => {
+    throw cause instanceof SlicedFileError ? new LibraryError(CODES[cause.code], { cause }) : cause;
+  });
+  if (sliced.metadata.plates.length === 0) throw new LibraryError('notSliced');
+  return sliced;
+}

@@ -1,0 +1,80 @@
+/** Reads what a slicer wrote into a file. See docs/development/slicer-files.md. */
+import { open } from 'node:fs/promises';
+import type { FileMetadata } from '../../../shared/domain/files/metadata.ts';
+import { Archive } from './archive.ts';
+import { type ReadAt, readBgcode } from './bgcode.ts';
+import { blameFile, SlicedFileError } from './errors.ts';
+import { HEAD_BYTES, readGcode, TAIL_BYTES, toExcerpt } from './gcode.ts';
+import { type RawFile, toMetadata } from './raw.ts';
+import { is3mf, read3mf } from './three-mf.ts';
+import { bestThumbnail, embeddedImages, type Thumbnail } from './thumbnails.ts';
+import { isUfp, readUfp } from './ufp.ts';
+
+export interface SlicedFile {
+  metadata: FileMetadata;
+  /** By plate index. At most 1 MiB each. */
+  thumbnails: Map<number, Thumbnail>;
+}
+
+/** Recognizes STL, STEP, AMF and OBJ. */
+function isModel(start: Buffer, size: number): boolean {
+  // A binary STL has an 80-byte header, a triangle count and 50 bytes per triangle.
+  if (start.length >= 84 && size === 84 + 50 * start.readUInt32LE(80)) return true;
+  const text = start.toString();
+  return /^\s*(?:solid\b|ISO-10303-21)|<amf\b/i.test(text) || /^v {1,4}-?\d/m.test(text);
+}
+
+function readPackage(archive: Archive): Promise<RawFile> {
+  if (isUfp(archive)) return readUfp(archive);
+  archive.assertRelativeNames();
+  if (is3mf(archive)) return read3mf(archive);
+  throw new SlicedFileError('unknownFormat');
+}
+
+async function readText(read: ReadAt, size: number): Promise<RawFile> {
+  const head = await read(0, HEAD_BYTES);
+  const tail = await read(Math.max(head.length, size - TAIL_BYTES), TAIL_BYTES);
+  const excerpt = toExcerpt(head, tail, size);
+  const print = readGcode(excerpt);
+  const thumbnail = await bestThumbnail(embeddedImages(excerpt.head + (excerpt.tail ?? '')));
+  return { format: 'gcode', plates: [{ ...print, index: 1, thumbnail }] };
+}
+
+async function readAnyFormat(path: string, read: ReadAt, size: number): Promise<RawFile> {
+  if (size === 0) throw new SlicedFileError('empty');
+  const start = await read(0, 1024);
+  const magic = start.toString('latin1', 0, 4);
+  if (magic === 'PK\x03\x04') return Archive.open(path, readPackage);
+  if (magic === 'GCDE') return readBgcode(read, size);
+  if (isModel(start, size)) throw new SlicedFileError('notSliced');
+  if (start.includes(0)) throw new SlicedFileError('unknownFormat');
+  return readText(read, size);
+}
+
+/**
+ * Reads G-code, binary G-code, 3MF or UFP, whatever the file is called. An unsliced 3MF project has no plates.
+ * @throws SlicedFileError if the content is at fault, or the system's error if the file cannot be read.
+ */
+export async function readSlicedFile(path: string): Promise<SlicedFile> {
+  const file = await open(path);
+  const read: ReadAt = async (position, length) => {
+    const { buffer, bytesRead } = await file.read(Buffer.allocUnsafe(length), 0, length, position);
+    return buffer.subarray(0, bytesRead);
+  };
+  try {
+    const stats = await file.stat();
+    // Windows reports a folder's size as 0, so nothing else would run into the system's error.
+    if (stats.isDirectory()) await read(0, 1);
+    const raw = await readAnyFormat(path, read, stats.size);
+    return {
+      metadata: toMetadata(raw),
+      thumbnails: new Map(
+        raw.plates.flatMap(({ index, thumbnail }) => (thumbnail ? [[index, thumbnail]] : [])),
+      ),
+    };
+  } catch (error) {
+    throw blameFile(error, 'damaged');
+  } finally {
+    await file.close();
+  }
+}

@@ -1,0 +1,122 @@
+/** Verifies a backup and turns it into a data directory. Every function rejects with BackupError. */
+import { createReadStream } from 'node:fs';
+import { dirname, join } from 'node:path';
+import type { BackupFile, RestoreRequest } from '../../../shared/contract/backups.ts';
+import { errorDetail } from '../../../shared/contract/system-errors.ts';
+import { BackupError } from '../../api/backups-interface.ts';
+import type { InitialMember } from '../../cluster/service/bootstrap.ts';
+import { filesDir, shopKeysDir } from '../data-dir/access.ts';
+import { startNewEpoch } from '../data-dir/new-epoch.ts';
+import type { MembershipRecord } from '../data-dir/shop-file.ts';
+import { BlobStore } from '../../files/library/blob-store.ts';
+import { type BlobRef, fileIdOf } from '../../files/library/blobs.ts';
+import type { Logger } from '../../platform/logging/logger.ts';
+import type { MemberRow } from '../../cluster/membership/roster/types.ts';
+import type { Keychain } from '../../platform/keychain.ts';
+import { saveOriginals } from '../recovery/notice.ts';
+import { NewerSnapshotError, StateError } from '../../cluster/replica/errors.ts';
+import { KeyFiles } from '../../cluster/secrets/key-files.ts';
+import { fileSize, listDirectory } from '../../platform/files.ts';
+import { FILES, type Manifest, withArchive } from './archive.ts';
+import { matchesChecksum } from './checksum.ts';
+import { withBackupErrors } from './errors.ts';
+import { unwrapKey } from './passphrase.ts';
+
+/** A verified backup. `key` is null if its secrets will be left out. */
+export type RestorePlan = Readonly<{ backup: BackupFile; blobs: readonly BlobRef[]; key: Uint8Array | null }>;
+
+export type RestoreTarget = Readonly<{ directory: string; keychain?: Keychain; log: Logger }>;
+
+export const assertNoShop = (directory: string): Promise<void> =>
+  withBackupErrors(directory, async () => {
+    if ((await listDirectory(directory)).includes('shop.json'))
+      throw new BackupError(errorDetail('backupInUse', { path: directory }));
+  });
+
+/** Files that have gone from an automatic backup's folder are listed as missing, so the rest can still be restored. */
+export const verifyBackup = (path: string): Promise<Manifest> =>
+  withBackupErrors(path, async () => {
+    // The version comes first, because a newer format may have another checksum.
+    const manifest = await withArchive(path, (archive) => archive.manifest);
+    if (!(await matchesChecksum(path))) throw new BackupError(errorDetail('backupDamaged'));
+    const { external, blobs, summary } = manifest;
+    if (!external || blobs.length === 0) return manifest;
+    const folder = join(dirname(path), FILES);
+    if ((await fileSize(folder)) === null) throw new BackupError(errorDetail('backupFilesApart'));
+    const present = new Set(await listDirectory(folder));
+    const gone = blobs
+      .filter(({ name }) => !present.has(name) && name === fileIdOf(name))
+      .map(({ name, fileName }) => ({ id: name, name: fileName }));
+    return {
+      ...manifest,
+      blobs: blobs.filter(({ name }) => present.has(name)),
+      summary: {
+        ...summary,
+        files: summary.files - gone.length,
+        missingFiles: [...summary.missingFiles, ...gone],
+      },
+    };
+  });
+
+/**
+ * Checks a restore without writing anything.
+ * @param askPassphrase called if one is needed and the request has none
+ */
+export async function planRestore(
+  directory: string,
+  { path, passphrase = '', withoutSecrets = false }: RestoreRequest,
+  askPassphrase?: () => Promise<string>,
+): Promise<RestorePlan> {
+  await assertNoShop(directory);
+  const { summary, blobs, shopKey } = await verifyBackup(path);
+  const needsKey = summary.secrets === 'included' && !withoutSecrets;
+  if (needsKey) passphrase ||= (await askPassphrase?.()) ?? '';
+  if (needsKey && passphrase === '') throw new BackupError(errorDetail('backupNeedsPassphrase'));
+  const key =
+    shopKey === null || withoutSecrets || passphrase === '' ? null : await unwrapKey(shopKey, passphrase);
+  const secrets = needsKey || summary.secrets === 'none' ? summary.secrets : 'omitted';
+  return { backup: { ...summary, secrets, path }, blobs, key: needsKey ? key : null };
+}
+
+/** The caller holds the directory's lock. A failure leaves the directory as it was. */
+export async function restoreBackup(
+  { directory, keychain, log }: RestoreTarget,
+  { backup, blobs, key }: RestorePlan,
+  member: Omit<InitialMember, 'id'>,
+): Promise<MembershipRecord> {
+  await assertNoShop(directory);
+  const restore = () =>
+    withArchive(backup.path, ({ manifest: { external }, records, readBlob }) => {
+      const fill = async (staging: string, formerMembers: readonly MemberRow[]) => {
+        await saveOriginals(staging, formerMembers);
+        const store = new BlobStore(filesDir(staging));
+        for (const blob of blobs) {
+          const path = join(dirname(backup.path), FILES, blob.name);
+          const read = () => (external ? readFile(path) : readBlob(blob));
+          if (await store.download(blob, read, new AbortController().signal)) continue;
+          throw new BackupError(
+            external ? errorDetail('backupFileDamaged', { path }) : errorDetail('backupDamaged'),
+          );
+        }
+        if (key !== null) await new KeyFiles(shopKeysDir(staging), keychain, log).add(key);
+      };
+      return startNewEpoch(directory, records(), member, fill, { withoutSecrets: key === null });
+    });
+  const membership = await withBackupErrors(directory, () => restore().catch(rethrowStateError));
+  log.info(
+    `Restored the backup of ${new Date(backup.createdAt).toISOString()}. Printer control is off until you turn it on.`,
+  );
+  if (backup.secrets === 'omitted') log.warn('Secrets were not restored. Enter the printers’ keys again.');
+  for (const { name } of backup.missingFiles) log.warn(`The backup does not contain the file ${name}.`);
+  return membership;
+}
+
+/** Opens the file only once it is being read, so that an error always has a listener. */
+async function* readFile(path: string): AsyncGenerator<Uint8Array> {
+  yield* createReadStream(path) as AsyncIterable<Uint8Array>;
+}
+
+function rethrowStateError(cause: unknown): never {
+  if (cause instanceof NewerSnapshotError) throw new BackupError(errorDetail('backupNewer'), { cause });
+  throw cause instanceof StateError ? new BackupError(errorDetail('backupDamaged'), { cause }) : cause;
+}

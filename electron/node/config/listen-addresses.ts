@@ -1,0 +1,121 @@
+/** Resolves listen addresses: from flags, else from the shop's records, else the defaults. */
+import {
+  thrownToReport,
+  type ErrorDetail,
+  SystemError,
+  errorDetail,
+} from '../../../shared/contract/system-errors.ts';
+import { once } from 'node:events';
+import { createServer } from 'node:net';
+import type { AddressInfo } from 'node:net';
+import { assertHttpHost, httpListenError } from '../../http/server.ts';
+import type { LanAddress } from './lan-address.ts';
+import { assertTransportAddress, listenError } from '../../cluster/transport/address.ts';
+import type { Address } from '../../cluster/transport/types.ts';
+import type { MembershipRecord } from '../data-dir/shop-file.ts';
+
+export const DEFAULT_HTTP: Address = { host: '127.0.0.1', port: 5100 };
+export const DEFAULT_PEER_ADDRESS: Address = { host: '0.0.0.0', port: 7100 };
+
+export type RequestedAddresses = Readonly<{ http: Address | undefined; link: Address | undefined }>;
+/** `linkMayMove`: no peer expects this port, so the next free one may be used. */
+export type ListenAddresses = Readonly<{ http: Address; link: Address; allowPeerPortFallback: boolean }>;
+
+/** In a multi-node shop, peers dial the addresses in the first log entry. Pure. */
+export function resolveListenAddresses(
+  requested: RequestedAddresses,
+  membership: MembershipRecord | null,
+): ListenAddresses {
+  const members = membership?.bootstrap.members ?? [];
+  const self = members.length > 1 ? members.find(({ id }) => id === membership?.node) : undefined;
+  return {
+    http: requested.http ?? self?.http ?? DEFAULT_HTTP,
+    link: requested.link ?? self?.link ?? DEFAULT_PEER_ADDRESS,
+    allowPeerPortFallback: requested.link === undefined && self === undefined,
+  };
+}
+
+/** A listen address is unavailable. The message is shown to the user. */
+export class ListenAddressError extends SystemError {
+  override readonly name = 'ListenAddressError';
+}
+
+/**
+ * Checks that HTTP can bind, and resolves port 0. Rejects with ListenError (not loopback) or
+ * ListenAddressError (in use or not permitted).
+ */
+export async function probeHttpAddress(address: Address): Promise<Address> {
+  const host = assertHttpHost(address.host);
+  try {
+    return { ...address, port: await tryListen({ ...address, host }) };
+  } catch (cause) {
+    throw new ListenAddressError(withFlagHint(httpListenError(cause, host, address.port), '--http'), {
+      cause,
+    });
+  }
+}
+
+/** Checks that LAN HTTPS can bind, and resolves port 0. Rejects with ListenAddressError. */
+export async function probeLanAddress(address: LanAddress): Promise<LanAddress> {
+  const { host, port } = address;
+  try {
+    return { host, port: await tryListen(host === null ? { port } : { host, port }) };
+  } catch (cause) {
+    const failure = httpListenError(cause, host ?? 'all addresses', port);
+    throw new ListenAddressError(withFlagHint(failure, '--lan-http'), { cause });
+  }
+}
+
+/** Number of further ports to try if `linkMayMove` is set. */
+const MAX_PEER_PORT_ATTEMPTS = 100;
+
+/**
+ * Returns the peer address, or the next free port if `linkMayMove` is set. Rejects if the address is invalid,
+ * or with ListenAddressError if it is unavailable.
+ */
+export async function findPeerAddress(
+  { link, allowPeerPortFallback }: ListenAddresses,
+  taken: Address,
+): Promise<Address> {
+  assertTransportAddress(link, 'listen');
+  const last = allowPeerPortFallback ? Math.min(link.port + MAX_PEER_PORT_ATTEMPTS, 65_535) : link.port;
+  let failure: ListenAddressError | null = null;
+  for (let port = link.port; port <= last; port += 1) {
+    const address = { ...link, port };
+    if (port === taken.port) {
+      failure ??= new ListenAddressError(errorDetail('samePort', { port }));
+      continue;
+    }
+    try {
+      return { ...link, port: await tryListen(address) };
+    } catch (cause) {
+      failure ??= new ListenAddressError(withFlagHint(listenError(address, cause), '--link'), { cause });
+    }
+  }
+  throw failure ?? new ListenAddressError(errorDetail('noPort', { port: link.port }));
+}
+
+/** Whether the address can be bound right now. */
+export async function isFree(address: Address): Promise<boolean> {
+  return tryListen(address).then(
+    () => true,
+    () => false,
+  );
+}
+
+/** Binds briefly and returns the port. Rejects with the system error. */
+async function tryListen(address: Readonly<{ host?: string; port: number }>): Promise<number> {
+  const server = createServer();
+  server.listen({ ...address, exclusive: true });
+  await once(server, 'listening');
+  const { port } = server.address() as AddressInfo;
+  server.close();
+  await once(server, 'close');
+  return port;
+}
+
+/** Adds a hint about which flag to change. */
+function withFlagHint(cause: Error, flag: string): ErrorDetail {
+  const { message, why: reason } = thrownToReport(cause);
+  return errorDetail('chooseAnother', { what: reason ?? message.replace(/\.$/, ''), flag });
+}

@@ -1,0 +1,136 @@
+/** Finds printers on the local network. Its sockets are open only while someone is searching. */
+import { networkInterfaces } from 'node:os';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { DiscoveredPrinter } from '../../../shared/contract/printer-discovery.ts';
+import { isOnLink, type Link, listLinks, MAX_LINKS } from '../../cluster/discovery/interfaces.ts';
+import { LinkSocket, MDNS, type Multicast } from '../../cluster/discovery/link-socket.ts';
+import { countRecords } from '../../cluster/discovery/packet-check.ts';
+import { PacketLimiter } from '../../cluster/discovery/packet-limiter.ts';
+import { mdnsQuery, readMdns, readSsdp, SSDP_GROUP, SSDP_TYPES, ssdpQuery } from './announcements.ts';
+
+const MAX_PRINTERS = 500;
+/** One computer may run a server for each of several printers. */
+export const MAX_PER_SENDER = 64;
+const QUERY_INTERVAL_MS = 5_000;
+
+const DEFAULTS = {
+  mdnsPort: MDNS.port,
+  ssdpPort: 1900,
+  bambuPort: 2021,
+  /** How long the first search waits for answers. */
+  waitMs: 1_500,
+  /** How long to listen after the last search. Bambu Lab printers announce themselves only every few seconds. */
+  idleMs: 20_000,
+};
+type Settings = Readonly<typeof DEFAULTS & { loopbackOnly: boolean }>;
+
+type Protocol = Readonly<{
+  multicast: Multicast;
+  queries: readonly Buffer[];
+  read: (bytes: Buffer, sender: string) => DiscoveredPrinter[];
+  countRecords?: (bytes: Buffer) => number;
+}>;
+
+function listProtocols({ mdnsPort, ssdpPort, bambuPort }: Settings): Protocol[] {
+  const ssdp = (port: number, localPort: number, types: readonly string[]): Protocol => ({
+    multicast: { group: SSDP_GROUP, port, localPort, ttl: 2 },
+    queries: types.map((type) => ssdpQuery(type, port)),
+    read: readSsdp,
+  });
+  return [
+    {
+      multicast: { ...MDNS, port: mdnsPort, localPort: mdnsPort },
+      queries: [mdnsQuery()],
+      read: readMdns,
+      countRecords,
+    },
+    ssdp(ssdpPort, 0, Object.values(SSDP_TYPES)),
+    ssdp(bambuPort, bambuPort, [SSDP_TYPES.bambu]),
+  ];
+}
+
+export class PrinterDiscovery {
+  readonly #settings: Settings;
+  /** By URL. */
+  readonly #found = new Map<string, DiscoveredPrinter>();
+  readonly #countBySender = new Map<string, number>();
+  readonly #sockets: Readonly<{ socket: LinkSocket; timer: NodeJS.Timeout }>[] = [];
+  #firstAnswers: Promise<void> | null = null;
+  #idle: NodeJS.Timeout | undefined;
+
+  constructor(options: Partial<Settings> & Pick<Settings, 'loopbackOnly'>) {
+    this.#settings = { ...DEFAULTS, ...options };
+  }
+
+  /** Starts or extends a search, and returns the printers found so far, in the order that they answered. */
+  async search(): Promise<DiscoveredPrinter[]> {
+    clearTimeout(this.#idle);
+    this.#idle = setTimeout(() => void this.stop(), this.#settings.idleMs).unref();
+    await (this.#firstAnswers ??= this.#start());
+    return [...this.#found.values()];
+  }
+
+  /** Ends the search and forgets its results. */
+  async stop(): Promise<void> {
+    clearTimeout(this.#idle);
+    this.#firstAnswers = null;
+    this.#found.clear();
+    this.#countBySender.clear();
+    const sockets = this.#sockets.splice(0);
+    for (const { timer } of sockets) clearInterval(timer);
+    await Promise.all(sockets.map(({ socket }) => socket.close()));
+  }
+
+  #start(): Promise<void> {
+    const { loopbackOnly, waitMs } = this.#settings;
+    const links = listLinks(networkInterfaces(), true)
+      .filter(({ internal }) => internal || !loopbackOnly)
+      .slice(0, MAX_LINKS);
+    for (const protocol of listProtocols(this.#settings)) {
+      const limiter = new PacketLimiter();
+      for (const link of links)
+        this.#listen(link, protocol, (bytes, sender) => {
+          // Sockets that share a port each get every multicast packet, but only one gets a unicast SSDP reply.
+          const candidates = protocol.read === readMdns ? [link] : links;
+          if (!candidates.some((candidate) => isOnLink(candidate, sender))) return;
+          if (limiter.admit(sender, performance.now(), protocol.countRecords?.(bytes)) !== 'admitted') return;
+          for (const printer of protocol.read(bytes, sender)) this.#add(printer, sender);
+        });
+    }
+    return sleep(waitMs);
+  }
+
+  #listen(
+    link: Link,
+    { multicast, queries }: Protocol,
+    receive: (bytes: Buffer, sender: string) => void,
+  ): void {
+    const query = () => queries.forEach((bytes) => void socket.send(bytes));
+    // A slicer may hold the port. The other protocols still work, and an address can always be typed.
+    const ignore = () => undefined;
+    const socket: LinkSocket = new LinkSocket(
+      link,
+      {
+        open: query,
+        datagram: (bytes, { address }) => receive(bytes, address),
+        failed: ignore,
+        sendFailed: ignore,
+      },
+      multicast,
+    );
+    this.#sockets.push({ socket, timer: setInterval(query, QUERY_INTERVAL_MS).unref() });
+  }
+
+  #add(printer: DiscoveredPrinter, sender: string): void {
+    const known = this.#found.get(printer.url);
+    if (known === undefined) {
+      const count = this.#countBySender.get(sender) ?? 0;
+      if (count >= MAX_PER_SENDER || this.#found.size >= MAX_PRINTERS) return;
+      this.#countBySender.set(sender, count + 1);
+    } else if (printer.kind === 'octoprint' && known.kind !== 'octoprint') {
+      // PrusaLink also announces itself as OctoPrint, for slicers.
+      return;
+    }
+    this.#found.set(printer.url, { ...printer, name: printer.name || (known?.name ?? '') });
+  }
+}

@@ -1,0 +1,226 @@
+/** Bambu Lab printers in LAN mode. The protocol is unofficial: see https://github.com/Doridian/OpenBambuAPI. */
+import { randomInt } from 'node:crypto';
+import { isDeepStrictEqual } from 'node:util';
+import type { PrinterReport } from '../../../../shared/contract/printer-status.ts';
+import { networkError } from '../address.ts';
+import { type Connect, type ConnectOptions, DriverError, type StartRequest } from '../driver.ts';
+import { readFrames } from './camera.ts';
+import { isFullStatus, isStatus, type Message, type Print } from './messages.ts';
+import { type Request, Session } from './session.ts';
+import { infoOf, isA1OrP1, StatusTracker } from './status.ts';
+import { removeFile, uploadFile } from './storage.ts';
+import { openTls } from './tls.ts';
+import { amsMapping } from './trays.ts';
+
+const TIMEOUT_MS = 10_000;
+/** A slow memory card can stall a transfer. */
+const STORAGE_TIMEOUT_MS = 60_000;
+/** How long to wait for an answer that not every firmware gives. */
+const OPTIONAL_ANSWER_MS = 2000;
+
+const GET_VERSION: Request = {
+  section: 'info',
+  body: { command: 'get_version' },
+  isAnswer: ({ info }) => info !== undefined,
+};
+
+/** This is expensive for a P1, so it is not used for polling. */
+const PUSH_ALL: Request = {
+  section: 'pushing',
+  body: { command: 'pushall', version: 1, push_target: 1 },
+  isAnswer: ({ print }) => print !== undefined && isFullStatus(print),
+};
+
+const printRequest = (body: Request['body'], qos: 0 | 1 = 0): Request => ({
+  section: 'print',
+  body,
+  qos,
+  isAnswer: ({ print }, id) => print?.command === body.command && (print.sequence_id ?? id) === id,
+});
+
+/** Only reads calibrations, but belongs to the commands that need Developer Mode. */
+const PROBE = printRequest({ command: 'extrusion_cali_get', filament_id: '', nozzle_diameter: '0.4' });
+
+function projectFile({ name, plateIndex, trays }: StartRequest, status: Print): Request {
+  // A printer can take a repeated id for the previous print, and ignore the command.
+  const id = String(randomInt(1, 2 ** 31 - 1));
+  return printRequest({
+    command: 'project_file',
+    url: `ftp:///${name}`,
+    file: name,
+    param: `Metadata/plate_${plateIndex}.gcode`,
+    subtask_name: name,
+    subtask_id: id,
+    task_id: id,
+    project_id: id,
+    profile_id: '0',
+    md5: '',
+    bed_type: 'auto',
+    // Firmware versions differ in the spelling.
+    bed_leveling: true,
+    bed_levelling: true,
+    flow_cali: false,
+    vibration_cali: true,
+    layer_inspect: false,
+    timelapse: false,
+    ...amsMapping(status, trays),
+  });
+}
+
+/** The printer's status and commands. */
+class Control {
+  readonly tracker = new StatusTracker();
+  version: Message['info'];
+  private readonly options: ConnectOptions;
+  private readonly session: Session;
+  private readonly timeoutMs: number;
+  private readonly optionalMs: number;
+  /** Null until the connection is established. */
+  private published: PrinterReport | null = null;
+  private rejectsUnsigned = false;
+  private silence: NodeJS.Timeout | undefined;
+
+  constructor({ socket, pin }: Awaited<ReturnType<typeof openTls>>, options: ConnectOptions) {
+    this.options = options;
+    this.timeoutMs = options.timeoutMs ?? TIMEOUT_MS;
+    this.optionalMs = Math.min(OPTIONAL_ANSWER_MS, this.timeoutMs);
+    this.session = new Session(socket, {
+      serial: pin.identity,
+      secret: options.secret,
+      onMessage: (message) => this.receive(message),
+      onClose: (error) => {
+        clearTimeout(this.silence);
+        if (this.published !== null && !options.signal.aborted) options.onLost(error);
+      },
+    });
+  }
+
+  async open(): Promise<void> {
+    const { session } = this;
+    try {
+      await session.open(this.timeoutMs);
+      await Promise.all([session.request(GET_VERSION, this.optionalMs), this.require(PUSH_ALL)]);
+      // The A1 and P1 have no flag for Developer Mode. A refused probe shows on their screen, so it is sent only once.
+      if (
+        this.options.fingerprint === null &&
+        this.tracker.status.fun === undefined &&
+        this.report().state === 'idle'
+      )
+        await this.send(PROBE, this.optionalMs / 2);
+    } catch (error) {
+      session.close(networkError(error));
+      throw error;
+    }
+    if (session.failure) throw session.failure;
+    // An idle A1 or P1 may have nothing to say for minutes.
+    this.silence = setTimeout(() => {
+      this.ping().catch((error: unknown) => session.close(networkError(error)));
+    }, this.timeoutMs / 2);
+    this.publish();
+  }
+
+  async status(): Promise<PrinterReport> {
+    // If the printer skips a full status but still answers, its deltas have kept ours current.
+    if ((await this.session.request(PUSH_ALL, this.optionalMs)) === null) await this.ping();
+    return this.report();
+  }
+
+  async start(request: StartRequest): Promise<void> {
+    // An A1 mini that refuses a start also aborts the print that is running.
+    if (this.report().state !== 'idle') throw new DriverError('busy');
+    await this.command(projectFile(request, this.tracker.status));
+  }
+
+  async command(request: Request): Promise<void> {
+    const before = this.tracker.status.gcode_state;
+    const answer = await this.send(request, this.optionalMs);
+    this.publish();
+    if (answer === undefined) {
+      if (this.tracker.status.gcode_state !== before) return;
+      await this.ping();
+      if (this.report().problem !== null) throw new DriverError('developerMode');
+    } else if (this.rejectsUnsigned) {
+      throw new DriverError('developerMode');
+    } else if (/^(fail|error)/i.test(answer.result ?? '')) {
+      const reason = answer.reason?.replaceAll(this.options.secret, '…') ?? '';
+      throw new DriverError(/busy/i.test(reason) ? 'busy' : 'refused', reason);
+    }
+  }
+
+  private async send(request: Request, waitMs: number): Promise<Print | undefined> {
+    const answer = (await this.session.request(request, waitMs))?.print;
+    if (answer) this.rejectsUnsigned = /verif\w+ failed/i.test(answer.reason ?? '');
+    return answer;
+  }
+
+  private async require(request: Request): Promise<void> {
+    if ((await this.session.request(request, this.timeoutMs)) === null) throw new DriverError('timeout');
+  }
+
+  /** An MQTT ping would only prove that the broker is alive. */
+  private ping(): Promise<void> {
+    return this.require({ ...(this.version ? GET_VERSION : PUSH_ALL), isAnswer: () => true });
+  }
+
+  private receive({ info, print }: Message): void {
+    this.silence?.refresh();
+    if (info?.module) this.version = info;
+    if (print === undefined || !isStatus(print)) return;
+    if (this.tracker.status.gcode_state === undefined && !isFullStatus(print)) return;
+    this.tracker.update(print);
+    if (this.published !== null) this.publish();
+  }
+
+  private report(): PrinterReport {
+    const report = this.tracker.report();
+    return this.rejectsUnsigned ? { ...report, problem: { code: 'developerMode', detail: '' } } : report;
+  }
+
+  private publish(): void {
+    const report = this.report();
+    if (this.options.signal.aborted || isDeepStrictEqual(report, this.published)) return;
+    this.published = report;
+    this.options.onReport(report);
+  }
+}
+
+function parseAddress(address: string) {
+  if (!URL.canParse(address)) throw new DriverError('unreachable');
+  const { hostname, port, searchParams } = new URL(address);
+  const ports = {
+    mqtt: Number(port || 8883),
+    ftp: Number(searchParams.get('ftp') ?? 990),
+    camera: Number(searchParams.get('camera') ?? 6000),
+  };
+  if (!Object.values(ports).every((one) => Number.isInteger(one) && one > 0 && one < 2 ** 16))
+    throw new DriverError('unreachable');
+  return { hostname, ports };
+}
+
+export const connectBambu: Connect = async (options) => {
+  if (options.secret === '') throw new DriverError('keyMissing');
+  const { hostname, ports } = parseAddress(options.url);
+  const endpoint = { ...options, hostname, port: ports.mqtt, timeoutMs: options.timeoutMs ?? TIMEOUT_MS };
+  const connection = await openTls(endpoint);
+  const control = new Control(connection, options);
+  await control.open();
+
+  const pinned = { ...endpoint, ...connection.pin };
+  const storage = { ...pinned, port: ports.ftp, timeoutMs: options.timeoutMs ?? STORAGE_TIMEOUT_MS };
+  const openCamera = (signal: AbortSignal) =>
+    readFrames({ ...pinned, port: ports.camera, signal: AbortSignal.any([options.signal, signal]) });
+  const send = (command: string) => control.command(printRequest({ command, param: '' }, 1));
+  return {
+    info: infoOf(connection.pin, control.version, control.tracker.status),
+    camera: isA1OrP1(control.tracker.status) ? { kind: 'frames', open: openCamera } : null,
+    status: () => control.status(),
+    upload: (file) => uploadFile(storage, file),
+    start: (request) => control.start(request),
+    pause: () => send('pause'),
+    resume: () => send('resume'),
+    cancel: () => send('stop'),
+    remove: (name) => removeFile(storage, name),
+    // The printer keeps no history. Its last ending is part of the report.
+    findRun: () => Promise.resolve(null),
+  };
+};

@@ -1,0 +1,109 @@
+/**
+ * What a printer publishes (OpenBambuAPI, mqtt.md). Models and firmware versions differ, so every field is optional
+ * and one of an unexpected type is ignored.
+ */
+import { z } from 'zod';
+import { MAX_STATUS_TEXT } from '../../../../shared/contract/printer-status.ts';
+
+const MAX_ITEMS = 64;
+const lenient = <S extends z.ZodType>(schema: S) => schema.optional().catch(undefined);
+const object = <S extends z.ZodRawShape>(shape: S) => lenient(z.object(shape));
+const list = <S extends z.ZodType>(item: S) => lenient(z.array(item).max(MAX_ITEMS));
+const Text = lenient(z.string().transform((text) => text.slice(0, MAX_STATUS_TEXT)));
+const Bits = lenient(z.string().regex(/^[0-9a-f]{1,64}$/i));
+/** Many numbers come as strings. */
+const Numeric = lenient(z.union([z.number(), z.string().min(1).transform(Number).pipe(z.number())]));
+const Id = z.coerce.number().int().min(0).max(255);
+
+const TrayFields = z.object({ id: lenient(Id), tray_type: Text, tray_color: Text, tray_info_idx: Text });
+export type TrayFields = z.output<typeof TrayFields>;
+
+/** A tray that has been emptied is sent as nothing but its id, and on newer firmware its state. */
+const Tray = z.preprocess(
+  (tray) =>
+    isObject(tray) &&
+    Object.keys(tray).every((key) => key === 'id' || key === 'state') &&
+    !isPresent(tray.state)
+      ? { ...tray, tray_type: '' }
+      : tray,
+  TrayFields,
+);
+const isPresent = (state: unknown) => typeof state === 'number' && (state & 1) === 1;
+
+const Print = z.object({
+  command: Text,
+  sequence_id: Numeric,
+  result: Text,
+  reason: Text,
+  /** 0 for a full status and 1 for a delta. The H2D leaves it out. */
+  msg: Numeric,
+  /** Feature flags. */
+  fun: Bits,
+  gcode_state: Text,
+  subtask_name: Text,
+  gcode_file: Text,
+  mc_percent: Numeric,
+  /** In minutes. */
+  mc_remaining_time: Numeric,
+  layer_num: Numeric,
+  total_layer_num: Numeric,
+  print_error: Numeric,
+  fail_reason: Numeric,
+  hms: list(z.object({ attr: Numeric, code: Numeric })),
+  nozzle_diameter: Numeric,
+  nozzle_temper: Numeric,
+  nozzle_target_temper: Numeric,
+  bed_temper: Numeric,
+  bed_target_temper: Numeric,
+  chamber_temper: Numeric,
+  /** Each `temp` holds the target in its upper 16 bits. */
+  device: object({
+    ctc: object({ info: object({ temp: Numeric }) }),
+    extruder: object({ info: list(z.object({ id: Id, temp: Numeric })) }),
+  }),
+  ipcam: object({ rtsp_url: Text }),
+  ams: object({ ams: list(z.object({ id: Id, tray: list(Tray) })), tray_exist_bits: Bits }),
+  vt_tray: lenient(Tray),
+  vir_slot: list(Tray),
+});
+/** A status, a delta or the answer to a command. */
+export type Print = z.output<typeof Print>;
+
+export const Message = z.object({
+  print: lenient(Print),
+  info: object({
+    module: list(z.object({ name: Text, sw_ver: Text, product_name: Text, project_name: Text })),
+  }),
+});
+export type Message = z.output<typeof Message>;
+
+export const isStatus = ({ command = 'push_status' }: Print) => command === 'push_status';
+
+export const isFullStatus = (print: Print) =>
+  isStatus(print) &&
+  print.gcode_state !== undefined &&
+  (print.msg === undefined ? print.subtask_name !== undefined : print.msg === 0);
+
+export const hasBit = (hex: string, bit: number) => ((BigInt(`0x${hex}`) >> BigInt(bit)) & 1n) === 1n;
+
+const isObject = (value: unknown): value is Record<string, unknown> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+const isKeyedList = (value: unknown): value is { id: unknown }[] =>
+  Array.isArray(value) && value.length > 0 && value.every((item) => isObject(item) && 'id' in item);
+
+/** Applies a message to the status. A delta's lists hold only the units and trays that changed. */
+export function mergeStatus(status: Print, update: Print): Print {
+  const isDelta = !isFullStatus(update);
+  const merge = (old: unknown, next: unknown): unknown => {
+    if (isDelta && isKeyedList(old) && isKeyedList(next)) {
+      const items = new Map<unknown, unknown>(old.map((item) => [item.id, item]));
+      for (const item of next) items.set(item.id, merge(items.get(item.id), item));
+      return [...items.values()].slice(0, MAX_ITEMS);
+    }
+    if (!isObject(old) || !isObject(next)) return next ?? old;
+    const merged = { ...old };
+    for (const [key, value] of Object.entries(next)) merged[key] = merge(old[key], value);
+    return merged;
+  };
+  return merge(status, update) as Print;
+}

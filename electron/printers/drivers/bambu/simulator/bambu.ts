@@ -1,0 +1,125 @@
+/** A Bambu Lab printer's three TLS servers: MQTT, FTP and the camera. */
+import { randomBytes } from 'node:crypto';
+import { createServer, type TLSSocket } from 'node:tls';
+import { generate, type Packet, parser } from 'mqtt-packet';
+import type { SimulatedPrinter } from '../../../simulator/printer.ts';
+import { HOST, listen, type PrinterServer, type ServerOptions } from '../../../simulator/server.ts';
+import { type Certificate, createCertificate } from './certificate.ts';
+import { Firmware } from './firmware.ts';
+import { serveFtp } from './ftp.ts';
+
+const NOT_AUTHORIZED = 5;
+const FRAME_INTERVAL_MS = 1000;
+
+export interface BambuServer extends PrinterServer {
+  readonly firmware: Firmware;
+}
+
+/** A printer keeps its certificate when its servers restart. */
+const certificates = new WeakMap<SimulatedPrinter, Map<string, Certificate>>();
+
+async function certificateOf(printer: SimulatedPrinter, serial: string): Promise<Certificate> {
+  const certificate = certificates.get(printer)?.get(serial) ?? (await createCertificate(serial));
+  certificates.set(printer, new Map([[serial, certificate]]));
+  return certificate;
+}
+
+function serveMqtt(
+  socket: TLSSocket,
+  { identity, secret }: ServerOptions,
+  firmware: Firmware,
+  subscribers: Set<TLSSocket>,
+) {
+  const send = (packet: Packet) => socket.write(generate(packet));
+  let loggedIn = false;
+  const packets = parser().on('packet', (packet) => {
+    if (packet.cmd === 'connect') {
+      loggedIn = packet.username === 'bblp' && packet.password?.toString() === secret;
+      send({ cmd: 'connack', sessionPresent: false, returnCode: loggedIn ? 0 : NOT_AUTHORIZED });
+    }
+    if (!loggedIn || packet.cmd === 'disconnect') socket.end();
+    else if (packet.cmd === 'pingreq') send({ cmd: 'pingresp' });
+    else if (packet.cmd === 'subscribe') {
+      // A subscription with the wrong serial number succeeds and receives nothing.
+      if (packet.subscriptions.some(({ topic }) => topic === `device/${identity}/report`))
+        subscribers.add(socket);
+      send({ cmd: 'suback', messageId: packet.messageId, granted: packet.subscriptions.map(() => 0) });
+    } else if (packet.cmd === 'publish') {
+      if (packet.qos === 1) send({ cmd: 'puback', messageId: packet.messageId });
+      if (packet.topic === `device/${identity}/request`) firmware.receive(packet.payload.toString());
+    }
+  });
+  socket.on('close', () => subscribers.delete(socket));
+  socket.on('data', (chunk: Buffer) => {
+    try {
+      packets.parse(chunk);
+    } catch {
+      socket.destroy();
+    }
+  });
+}
+
+function serveCamera(socket: TLSSocket, { camera, secret }: ServerOptions) {
+  const header = (...words: number[]) => Buffer.from(Uint32Array.from(words).buffer);
+  const login = Buffer.concat([
+    header(0x40, 0x3000, 0, 0),
+    Buffer.from('bblp'.padEnd(32, '\0') + secret.padEnd(32, '\0')),
+  ]);
+  socket.once('data', (received: Buffer) => {
+    if (camera === undefined || !received.equals(login)) {
+      socket.end();
+      return;
+    }
+    const send = () => {
+      if (socket.writableNeedDrain) return;
+      const image = camera();
+      socket.write(Buffer.concat([header(image.length, 0, 1, 0), image]));
+    };
+    const timer = setInterval(send, FRAME_INTERVAL_MS);
+    socket.on('close', () => clearInterval(timer));
+    send();
+  });
+}
+
+/** `options.port` is for MQTT. The other two ports are always chosen freely, and appear in the URL. */
+export async function serveBambu(printer: SimulatedPrinter, options: ServerOptions): Promise<BambuServer> {
+  const tls = {
+    ...(await certificateOf(printer, options.identity)),
+    ticketKeys: randomBytes(48),
+    noDelay: true,
+  };
+  const subscribers = new Set<TLSSocket>();
+  const topic = `device/${options.identity}/report`;
+  const firmware = new Firmware(printer, options, (message) => {
+    const packet = generate({
+      cmd: 'publish',
+      topic,
+      payload: JSON.stringify(message),
+      qos: 0,
+      dup: false,
+      retain: false,
+    });
+    for (const socket of subscribers) socket.write(packet);
+  });
+  const serve = (port: number, handle: (socket: TLSSocket) => void) =>
+    listen(
+      createServer(tls, (socket) => handle(socket.on('error', () => socket.destroy()))),
+      printer,
+      port,
+    );
+
+  const mqtt = await serve(options.port, (socket) => serveMqtt(socket, options, firmware, subscribers));
+  const ftp = await serve(0, (socket) => {
+    serveFtp(socket, printer, options.secret, tls).catch(() => socket.destroy());
+  });
+  const camera = await serve(0, (socket) => serveCamera(socket, options));
+  const unsubscribe = printer.subscribe((event) => firmware.notice(event));
+  return {
+    url: `mqtts://${HOST}:${mqtt.port}?ftp=${ftp.port}&camera=${camera.port}`,
+    firmware,
+    close: async () => {
+      unsubscribe();
+      await Promise.all([mqtt, ftp, camera].map((server) => server.close()));
+    },
+  };
+}

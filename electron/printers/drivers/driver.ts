@@ -1,0 +1,97 @@
+/** The interface of all printer drivers. A driver speaks one protocol and knows nothing of Raft, jobs or spools. */
+import type { Readable } from 'node:stream';
+import type { PrinterInfo, PrinterReport } from '../../../shared/contract/printer-status.ts';
+import type { FileMetadata } from '../../../shared/domain/files/metadata.ts';
+import type { PrinterProblemCode } from '../../../shared/domain/printers/connection.ts';
+
+/** The only error that drivers reject with. `detail` is the printer's own text, and never contains the secret. */
+export class DriverError extends Error {
+  override readonly name = 'DriverError';
+  readonly code: PrinterProblemCode;
+  readonly detail: string;
+
+  constructor(code: PrinterProblemCode, detail = '', options?: ErrorOptions) {
+    super(detail === '' ? code : `${code}: ${detail}`, options);
+    this.code = code;
+    this.detail = detail;
+  }
+}
+
+export type ConnectOptions = Readonly<{
+  /** Bambu Lab: `mqtts://HOST[:8883][?ftp=990&camera=6000]`. */
+  url: string;
+  /** The API key, password or access code. Empty if there is none. */
+  secret: string;
+  /** If set, a printer with another identity is refused with `identityChanged`. */
+  identity: string | null;
+  /** If set, any other certificate is refused before the secret is sent. */
+  fingerprint: string | null;
+  /** Refuses every address except loopback, after name resolution. */
+  loopbackOnly: boolean;
+  /** Aborting closes the connection and rejects all pending calls. */
+  signal: AbortSignal;
+  /** Receives complete reports only: the first before `connect` resolves, and then each change. */
+  onReport: (report: PrinterReport) => void;
+  /** Called once if an established connection breaks or falls silent. The caller reconnects. */
+  onLost: (error: DriverError) => void;
+  /** Overrides how often a polled printer is read, and how long an answer may take. */
+  pollMs?: number;
+  timeoutMs?: number;
+}>;
+
+export type Upload = Readonly<{
+  /** ASCII letters, digits, `-` and `_`, and the format's extension. Reports return it unchanged as `file`. */
+  name: string;
+  format: FileMetadata['format'];
+  sizeBytes: number;
+  /** May be called again, for example after an authentication challenge. */
+  open: () => Promise<Readable>;
+  onProgress: (sentBytes: number) => void;
+  signal: AbortSignal;
+}>;
+
+export type StartRequest = Readonly<{
+  name: string;
+  plateIndex: number;
+  /** The tray for each tool that the plate uses. Printers without trays ignore it. */
+  trays: readonly Readonly<{ tool: number; slot: number }>[];
+}>;
+
+export type PastRun = Readonly<{
+  outcome: NonNullable<PrinterReport['outcome']>;
+  filamentUsedMm: number | null;
+}>;
+
+export type CameraSource =
+  | Readonly<{ kind: 'snapshot' | 'mjpeg'; url: string }>
+  /** A camera that needs the printer's credentials. Yields JPEG images until `signal` aborts. */
+  | Readonly<{ kind: 'frames'; open: (signal: AbortSignal) => AsyncIterable<Uint8Array> }>;
+
+/** One connection to one printer. Every call has a time limit, and none is retried. */
+export interface Driver {
+  readonly info: PrinterInfo;
+  readonly camera: CameraSource | null;
+  /** Returns a report that is no older than the call. */
+  status(): Promise<PrinterReport>;
+  /** Stores a file under exactly `name`, or rejects. Never starts it. */
+  upload(file: Upload): Promise<void>;
+  /**
+   * Sends the start command once, with no preliminary request. Only a later report proves that the print began.
+   * `busy`, `notReady`, `fileMissing`, `trayMissing`, `wrongKey` and `refused` mean that it did not; after any other
+   * error it may have.
+   */
+  start(request: StartRequest): Promise<void>;
+  pause(): Promise<void>;
+  resume(): Promise<void>;
+  cancel(): Promise<void>;
+  /** Deletes an uploaded file. Succeeds if it is already gone. */
+  remove(name: string): Promise<void>;
+  /**
+   * Looks up the last print of a file in the printer's history. Returns `interrupted` if it began but its ending is
+   * not known, and null if there is no record, which does not prove that it never ran.
+   */
+  findRun(name: string): Promise<PastRun | 'interrupted' | null>;
+}
+
+/** Connects, checks the identity and waits for the first complete report. */
+export type Connect = (options: ConnectOptions) => Promise<Driver>;

@@ -1,0 +1,93 @@
+/** A simulated printer as Klipper's objects and Moonraker's history describe it. */
+import type { Run, SimulatedPrinter } from '../../../simulator/printer.ts';
+
+export type Objects = Record<string, Record<string, unknown>>;
+
+const PRINT_STATES = {
+  preparing: 'printing',
+  printing: 'printing',
+  paused: 'paused',
+  done: 'complete',
+  cancelled: 'cancelled',
+  failed: 'error',
+  interrupted: 'standby',
+} as const;
+
+const JOB_STATES = {
+  preparing: 'in_progress',
+  printing: 'in_progress',
+  paused: 'in_progress',
+  done: 'completed',
+  cancelled: 'cancelled',
+  failed: 'error',
+  interrupted: 'interrupted',
+} as const;
+
+/** Jobs whose status differs from how the print went. Like Moonraker's database, this outlives a server. */
+export const jobStatus = new WeakMap<Run, 'interrupted' | 'klippy_shutdown' | 'klippy_disconnect'>();
+
+export function klipperState({ halted, fault }: SimulatedPrinter) {
+  return halted
+    ? { state: 'shutdown', state_message: `${fault?.text ?? ''}\nPrinter is shutdown\n` }
+    : { state: 'ready', state_message: 'Printer is ready' };
+}
+
+function durations(printer: SimulatedPrinter, run: Run | null) {
+  return {
+    total_duration: run ? ((run.endedAt ?? printer.now) - run.startedAt) / 1000 : 0,
+    print_duration: (run?.elapsedMs ?? 0) / 1000,
+  };
+}
+
+export function klipperObjects(printer: SimulatedPrinter): Objects {
+  const { run, nozzle, bed } = printer;
+  const lost = printer.halted && run?.state === 'failed';
+  const state = run === null ? 'standby' : lost ? 'paused' : PRINT_STATES[run.state];
+  // Cancelling unloads the file.
+  const loaded = state === 'cancelled' ? null : run;
+  const progress = loaded?.progress ?? 0;
+  const size = loaded?.file.sizeBytes ?? 0;
+  return {
+    webhooks: klipperState(printer),
+    configfile: { settings: { extruder: { nozzle_diameter: 0.4 } } },
+    print_stats: {
+      filename: run?.file.name ?? '',
+      ...durations(printer, run),
+      filament_used: run?.filamentUsedMm ?? 0,
+      state,
+      message: state === 'error' ? (printer.fault?.text ?? '') : '',
+      info: { total_layer: run?.file.layers ?? null, current_layer: run?.layer ?? null },
+    },
+    virtual_sdcard: {
+      file_path: loaded && state !== 'complete' ? `/gcodes/${loaded.file.name}` : null,
+      progress,
+      is_active: state === 'printing',
+      file_position: Math.round(progress * size),
+      file_size: size,
+    },
+    pause_resume: { is_paused: run?.state === 'paused' },
+    'filament_switch_sensor runout': { enabled: true, filament_detected: printer.fault?.kind !== 'runout' },
+    display_status: { progress, message: null },
+    extruder: { temperature: nozzle.actual, target: nozzle.target, power: 0, can_extrude: true },
+    heater_bed: { temperature: bed.actual, target: bed.target, power: 0 },
+  };
+}
+
+export function historyJob(printer: SimulatedPrinter, run: Run) {
+  const status = jobStatus.get(run) ?? JOB_STATES[run.state];
+  // Moonraker saves a job only when it begins and when it ends.
+  const ended = status === 'in_progress' || status === 'interrupted' ? null : run;
+  return {
+    job_id: run.id.toString(16).toUpperCase().padStart(6, '0'),
+    user: '_API_KEY_USER_',
+    filename: run.file.name,
+    status,
+    start_time: run.startedAt / 1000,
+    end_time: ended && (ended.endedAt ?? printer.now) / 1000,
+    ...durations(printer, ended),
+    filament_used: ended?.filamentUsedMm ?? 0,
+    metadata: {},
+    auxiliary_data: [],
+    exists: printer.files.has(run.file.name),
+  };
+}

@@ -1,0 +1,322 @@
+/** A simulated Moonraker, with the quirks of the recorded one. */
+import { createHash } from 'node:crypto';
+import { isDeepStrictEqual } from 'node:util';
+import { type WebSocket, WebSocketServer } from 'ws';
+import { z } from 'zod';
+import type { PrinterEvent, SimulatedPrinter } from '../../../simulator/printer.ts';
+import {
+  HOST,
+  type HttpCall,
+  type HttpReply,
+  type PrinterServer,
+  type Serve,
+  type ServerOptions,
+  createHttpServer,
+  listen,
+  readUpload,
+  storeUpload,
+} from '../../../simulator/server.ts';
+import { type Objects, historyJob, jobStatus, klipperObjects, klipperState } from './klipper.ts';
+
+export interface MoonrakerServer extends PrinterServer {
+  /** Kills Klipper, and with it any print. Moonraker and its sockets stay up. */
+  stopKlipper(): void;
+  startKlipper(): void;
+}
+
+export const serveMoonraker: Serve<MoonrakerServer> = async (printer, options) => {
+  const moonraker = new Moonraker(printer, options);
+  const server = createHttpServer((call) => moonraker.answer(call));
+  const { port, close } = await listen(server, printer, options.port, options.host);
+  new WebSocketServer({ server, path: '/websocket' }).on('connection', (socket) => moonraker.accept(socket));
+  const unsubscribe = printer.subscribe((event) => moonraker.push(event));
+  return {
+    url: `http://${HOST}:${port}`,
+    stopKlipper: () => moonraker.stopKlipper(),
+    startKlipper: () => moonraker.startKlipper(),
+    close() {
+      unsubscribe();
+      if (printer.active) jobStatus.set(printer.active, 'interrupted');
+      return close();
+    },
+  };
+};
+
+const VERSION = 'v0.10.0 (simulated)';
+const FILES = '/server/files/gcodes/';
+const SNAPSHOT = '/webcam/?action=snapshot';
+const INVALID_PARAMS = -32602;
+const START_ERRORS = { busy: 'SD busy', fileMissing: 'Unable to open file', notReady: 'Unknown' };
+
+const Params = z.object({
+  /** Fields by object. Null means all. */
+  objects: z.record(z.string(), z.array(z.string()).nullable()).default({}),
+  filename: z.string().default(''),
+  limit: z.coerce.number().default(50),
+  api_key: z.string().default(''),
+});
+type Params = z.output<typeof Params>;
+const RpcRequest = z.object({ id: z.number(), method: z.string(), params: Params.prefault({}) });
+
+interface Client {
+  authorized: boolean;
+  subscription: { objects: Params['objects']; sent: Objects } | null;
+}
+
+class ApiError extends Error {
+  readonly code: number;
+
+  constructor(code: number, message: string) {
+    super(message);
+    this.code = code;
+  }
+}
+
+class Moonraker {
+  readonly #printer: SimulatedPrinter;
+  readonly #options: ServerOptions;
+  readonly #clients = new Map<WebSocket, Client>();
+  #klipperRuns = true;
+  #discarding = false;
+
+  constructor(printer: SimulatedPrinter, options: ServerOptions) {
+    this.#printer = printer;
+    this.#options = options;
+  }
+
+  async answer(call: HttpCall): Promise<HttpReply> {
+    const { pathname, search, searchParams } = call.url;
+    const { camera, secret } = this.#options;
+    if (camera && pathname + search === SNAPSHOT)
+      return { status: 200, headers: { 'content-type': 'image/jpeg' }, body: camera() };
+    try {
+      if (secret !== '' && call.headers['x-api-key'] !== secret) throw new ApiError(401, 'Unauthorized');
+      if (pathname === '/server/files/upload') return { status: 201, body: await this.#upload(call) };
+      const objects = Object.fromEntries(
+        [...searchParams].map(([name, fields]) => [name, fields === '' ? null : fields.split(',')]),
+      );
+      const result =
+        call.method === 'DELETE' && pathname.startsWith(FILES)
+          ? this.#remove(decodeURIComponent(pathname.slice(FILES.length)))
+          : await this.#invoke(
+              pathname.slice(1).replaceAll('/', '.'),
+              Params.parse({ ...Object.fromEntries(searchParams), objects }),
+            );
+      return { status: 200, body: { result } };
+    } catch (error) {
+      if (!(error instanceof ApiError)) throw error;
+      return {
+        status: error.code,
+        body: { error: { code: error.code, message: error.message, traceback: '' } },
+      };
+    }
+  }
+
+  accept(socket: WebSocket): void {
+    const client: Client = { authorized: this.#options.secret === '', subscription: null };
+    const respond = async (data: Buffer) => {
+      const { id, method, params } = RpcRequest.parse(JSON.parse(data.toString()));
+      try {
+        send(socket, { id, result: await this.#invokeAs(client, method, params) });
+      } catch (error) {
+        if (!(error instanceof ApiError)) throw error;
+        send(socket, { id, error: { code: error.code, message: error.message } });
+      }
+    };
+    this.#clients.set(socket, client);
+    socket.on('close', () => this.#clients.delete(socket));
+    socket.on('error', () => socket.terminate());
+    socket.on('message', (data: Buffer) => void respond(data).catch(() => socket.terminate()));
+  }
+
+  /** Tells the clients what has changed. */
+  push(event: PrinterEvent): void {
+    for (const [socket, { subscription }] of this.#clients) {
+      if (subscription === null || this.#discarding) continue;
+      const { status, eventtime } = this.#query(subscription.objects);
+      const changes = changedFields(subscription.sent, status);
+      subscription.sent = status;
+      if (Object.keys(changes).length > 0)
+        send(socket, { method: 'notify_status_update', params: [changes, eventtime] });
+    }
+    if (event === 'halted') this.#notify('notify_klippy_shutdown');
+    const { run, halted } = this.#printer;
+    if (run === null || jobStatus.has(run) || (event !== 'started' && event !== 'ended')) return;
+    if (halted) jobStatus.set(run, 'klippy_shutdown');
+    else if (!this.#klipperRuns) jobStatus.set(run, 'klippy_disconnect');
+    this.#notify('notify_history_changed', [
+      { action: event === 'started' ? 'added' : 'finished', job: historyJob(this.#printer, run) },
+    ]);
+  }
+
+  stopKlipper(): void {
+    this.#klipperRuns = false;
+    for (const client of this.#clients.values()) client.subscription = null;
+    this.#notify('notify_klippy_disconnected');
+    this.#printer.fail();
+    this.#printer.resetFirmware();
+  }
+
+  startKlipper(): void {
+    this.#klipperRuns = true;
+    this.#notify('notify_klippy_ready');
+  }
+
+  #notify(method: string, params?: unknown[]): void {
+    for (const [socket, { authorized }] of this.#clients) if (authorized) send(socket, { method, params });
+  }
+
+  #invokeAs(client: Client, method: string, params: Params): unknown {
+    if (method === 'server.connection.identify') {
+      client.authorized ||= params.api_key === this.#options.secret;
+      if (!client.authorized) throw new ApiError(INVALID_PARAMS, 'Invalid API Key');
+      return { connection_id: this.#clients.size };
+    }
+    if (!client.authorized) throw new ApiError(INVALID_PARAMS, 'Unauthorized');
+    if (method !== 'printer.objects.subscribe' || !this.#klipperRuns) return this.#invoke(method, params);
+    const result = this.#query(params.objects);
+    client.subscription = { objects: params.objects, sent: result.status };
+    return result;
+  }
+
+  /** Runs a method. Its HTTP path is its name with slashes for dots. */
+  #invoke(method: string, { objects, filename, limit }: Params): unknown {
+    const printer = this.#printer;
+    const { name, identity, camera } = this.#options;
+    if (method.startsWith('printer.') && !this.#klipperRuns)
+      throw new ApiError(503, 'Klippy Host not connected');
+    switch (method) {
+      case 'server.info':
+        return {
+          klippy_connected: this.#klipperRuns,
+          klippy_state: this.#klipperRuns ? klipperState(printer).state : 'disconnected',
+          moonraker_version: VERSION,
+          api_version: [1, 5, 0],
+          api_version_string: '1.5.0',
+        };
+      case 'server.database.item':
+        return { namespace: 'moonraker', key: 'instance_id', value: identity };
+      case 'server.webcams.list':
+        return {
+          webcams: camera
+            ? [
+                {
+                  name,
+                  enabled: true,
+                  service: 'mjpegstreamer-adaptive',
+                  stream_url: '',
+                  snapshot_url: SNAPSHOT,
+                },
+              ]
+            : [],
+        };
+      case 'server.history.list': {
+        const jobs = printer.history.slice(-limit).map((run) => historyJob(printer, run));
+        return { count: jobs.length, jobs: jobs.reverse() };
+      }
+      case 'server.files.metadata': {
+        const file = printer.files.get(filename);
+        if (file === undefined) throw new ApiError(404, 'Not Found');
+        return { filename, size: file.sizeBytes, estimated_time: file.durationMs / 1000 };
+      }
+      case 'printer.info':
+        return { ...klipperState(printer), hostname: name };
+      case 'printer.objects.list':
+        return { objects: Object.keys(klipperObjects(printer)) };
+      case 'printer.objects.query':
+        return this.#query(objects);
+      case 'printer.print.start': {
+        // Klipper throws a paused print away, and only the history tells.
+        this.#discarding = printer.run?.state === 'paused';
+        if (this.#discarding) printer.cancel();
+        this.#discarding = false;
+        const result = printer.start(filename);
+        if (result !== 'started' && result !== 'ignored') throw new ApiError(400, START_ERRORS[result]);
+        return 'ok';
+      }
+      case 'printer.print.pause':
+        return this.#afterHeating(() => printer.pause());
+      case 'printer.print.resume':
+        return this.#afterHeating(() => printer.resume());
+      case 'printer.print.cancel':
+        return this.#afterHeating(() => printer.cancel());
+      case 'printer.firmware_restart':
+        this.stopKlipper();
+        this.startKlipper();
+        return 'ok';
+      default:
+        throw new ApiError(404, 'Not Found');
+    }
+  }
+
+  /** A command waits for the running G-code command, and answers "ok" even if it does not apply. */
+  async #afterHeating(command: () => void): Promise<'ok'> {
+    while (this.#printer.run?.state === 'preparing') {
+      await new Promise<void>((resolve) => {
+        const unsubscribe = this.#printer.subscribe(() => {
+          unsubscribe();
+          resolve();
+        });
+      });
+    }
+    command();
+    return 'ok';
+  }
+
+  #query(wanted: Params['objects']) {
+    const objects = klipperObjects(this.#printer);
+    const status: Objects = {};
+    for (const [name, fields] of Object.entries(wanted)) {
+      const object = objects[name] ?? {};
+      status[name] = fields
+        ? Object.fromEntries(fields.map((field) => [field, object[field] ?? null]))
+        : object;
+    }
+    return { eventtime: this.#printer.now / 1000, status };
+  }
+
+  async #upload(call: HttpCall) {
+    const { name, content, fields } = await readUpload(call);
+    const { checksum, path: folder, print } = fields;
+    if (checksum !== undefined && checksum !== createHash('sha256').update(content).digest('hex')) {
+      throw new ApiError(422, 'Unprocessable Entity');
+    }
+    const path = folder ? `${folder}/${name}` : name;
+    const result = storeUpload(this.#printer, path, content);
+    if (result === 'inUse') throw new ApiError(403, 'Forbidden');
+    if (result === 'storageFull') throw new ApiError(500, '[Errno 28] No space left on device');
+    return {
+      action: 'create_file',
+      item: {
+        modified: this.#printer.now / 1000,
+        size: content.length,
+        permissions: 'rw',
+        path,
+        root: 'gcodes',
+      },
+      print_started: print === 'true' && this.#klipperRuns && this.#printer.start(path) === 'started',
+      print_queued: false,
+    };
+  }
+
+  #remove(path: string) {
+    const result = this.#printer.remove(path);
+    if (result === 'inUse') throw new ApiError(403, 'Forbidden');
+    if (result === 'fileMissing') throw new ApiError(400, `Invalid file path: gcodes/${path}`);
+    return { action: 'delete_file', item: { modified: 0, size: 0, permissions: '', path, root: 'gcodes' } };
+  }
+}
+
+function send(socket: WebSocket, message: object): void {
+  socket.send(JSON.stringify({ jsonrpc: '2.0', ...message }));
+}
+
+function changedFields(before: Objects, after: Objects): Objects {
+  const changes: Objects = {};
+  for (const [name, fields] of Object.entries(after)) {
+    for (const [field, value] of Object.entries(fields)) {
+      if (!isDeepStrictEqual(value, before[name]?.[field])) (changes[name] ??= {})[field] = value;
+    }
+  }
+  return changes;
+}

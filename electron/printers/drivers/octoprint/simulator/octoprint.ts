@@ -1,0 +1,162 @@
+/** Serves a simulated printer over OctoPrint's REST API and push socket. */
+import { randomUUID } from 'node:crypto';
+import { type WebSocket, WebSocketServer } from 'ws';
+import { z } from 'zod';
+import type { SimulatedPrinter } from '../../../simulator/printer.ts';
+import {
+  HOST,
+  type HttpCall,
+  type HttpReply,
+  type PrinterServer,
+  type ServerOptions,
+  createHttpServer,
+  listen,
+  readUpload,
+  storeUpload,
+} from '../../../simulator/server.ts';
+import { OctoPrintHost, type OctoPrintVersion, fileLocation } from './host.ts';
+
+export type OctoPrintOptions = ServerOptions &
+  Readonly<{
+    version?: OctoPrintVersion;
+    /** False imitates a proxy that does not pass WebSockets on. */
+    push?: boolean;
+  }>;
+
+const FILES = '/api/files/local/';
+const Command = z.object({
+  command: z.string(),
+  action: z.string().optional(),
+  print: z.boolean().optional(),
+});
+const commandOf = ({ body }: HttpCall) => Command.parse(JSON.parse(body.toString()));
+
+const ok = (body: unknown): HttpReply => ({ status: 200, body });
+const refuse = (status: number, error: string): HttpReply => ({ status, body: { error } });
+const DONE: HttpReply = { status: 204 };
+const NOT_FOUND = refuse(404, 'The requested URL was not found on the server.');
+const NOT_OPERATIONAL = refuse(409, 'Printer is not operational');
+const UNSUPPORTED = refuse(400, 'The simulation does not support this command');
+
+export async function serveOctoPrint(
+  printer: SimulatedPrinter,
+  options: OctoPrintOptions,
+): Promise<PrinterServer> {
+  const { version = '1.11.8', push = true, secret, camera } = options;
+  const host = new OctoPrintHost(printer, version);
+  const session = randomUUID();
+  const profile = {
+    current: true,
+    model: options.model ?? 'Generic RepRap Printer',
+    extruder: { count: 1, nozzleDiameter: 0.4 },
+  };
+  const webcam = {
+    webcamEnabled: true,
+    streamUrl: '',
+    snapshotUrl: camera ? '/webcam/?action=snapshot' : '',
+  };
+
+  const routes: Partial<Record<string, (call: HttpCall) => HttpReply | Promise<HttpReply>>> = {
+    'GET /api/version': () => ok({ api: '0.1', server: version, text: `OctoPrint ${version} (simulated)` }),
+    'POST /api/login': () => ok({ name: '_api', session }),
+    'GET /api/printerprofiles': () => ok({ profiles: { _default: profile } }),
+    'GET /api/settings': () => ok({ appearance: { name: options.name }, webcam }),
+    'GET /api/printer': () =>
+      host.operational ? ok({ state: host.state, temperature: host.temperatures }) : NOT_OPERATIONAL,
+    'GET /api/job': () => ok({ ...host.job, state: host.state.text, error: host.state.error || undefined }),
+    'POST /api/job': (call) => commandJob(printer, host, call),
+    'POST /api/files/local': (call) => upload(printer, host, call),
+    'POST /api/connection'(call) {
+      host.connected = commandOf(call).command === 'connect';
+      // Opening or closing the serial port resets the firmware.
+      printer.halted = false;
+      printer.fail();
+      return DONE;
+    },
+  };
+  const server = createHttpServer((call) => {
+    const { pathname } = call.url;
+    if (camera && pathname === '/webcam/')
+      return { ...ok(camera()), headers: { 'content-type': 'image/jpeg' } };
+    if (secret !== '' && call.headers['x-api-key'] !== secret)
+      return refuse(403, "You don't have the permission to access the requested resource.");
+    if (pathname.startsWith(FILES)) return handleFile(printer, host, call);
+    return routes[`${call.method} ${pathname}`]?.(call) ?? NOT_FOUND;
+  });
+  const { port, close } = await listen(server, printer, options.port);
+  if (push) {
+    new WebSocketServer({ server, path: '/sockjs/websocket' }).on('connection', (socket) => {
+      socket.on('error', () => socket.terminate());
+      socket.send(JSON.stringify({ connected: { version } }));
+      socket.once('message', (data: Buffer) => {
+        if (data.includes(`"_api:${session}"`)) pushChanges(printer, host, socket);
+      });
+    });
+  }
+  return { url: `http://${HOST}:${port}`, close };
+}
+
+function pushChanges(printer: SimulatedPrinter, host: OctoPrintHost, socket: WebSocket): void {
+  const send = (message: object) => socket.send(JSON.stringify(message));
+  const current = () => ({
+    ...host.job,
+    state: host.state,
+    temps: host.operational ? [{ time: Math.floor(printer.now / 1000), ...host.temperatures }] : [],
+  });
+  send({ history: current() });
+  const unsubscribe = printer.subscribe((change) => {
+    for (const event of host.events(change)) send({ event });
+    send({ current: current() });
+  });
+  socket.on('close', unsubscribe);
+}
+
+function commandJob(printer: SimulatedPrinter, host: OctoPrintHost, call: HttpCall): HttpReply {
+  const { command, action } = commandOf(call);
+  if (!host.operational) return NOT_OPERATIONAL;
+  if (command === 'start') {
+    // Succeeds, and does nothing, if no file is selected.
+    const result = host.selected && printer.start(host.selected.file.name);
+    return result === 'busy'
+      ? refuse(409, "Printer already has an active print job, did you mean 'restart'?")
+      : DONE;
+  }
+  if (!printer.active)
+    return refuse(409, `Printer is neither printing nor paused, '${command}' command cannot be performed`);
+  if (command === 'cancel') printer.cancel();
+  else if (command === 'pause' && (action === 'pause' || action === 'resume')) printer[action]();
+  else return UNSUPPORTED;
+  return DONE;
+}
+
+async function upload(printer: SimulatedPrinter, host: OctoPrintHost, call: HttpCall): Promise<HttpReply> {
+  const { name, content, fields } = await readUpload(call);
+  if (!/\.(gcode|gco|g)$/i.test(name)) return refuse(415, 'Could not upload file, invalid type');
+  const path = (fields.path ? `${fields.path}/` : '') + name.replaceAll('&', '');
+  const result = storeUpload(printer, path, content);
+  if (result === 'inUse') return refuse(409, 'Trying to overwrite file that is currently being printed');
+  if (result === 'storageFull') return refuse(500, 'No space left on device');
+  const effectivePrint = fields.print === 'true' && host.operational && printer.start(path) === 'started';
+  return {
+    status: 201,
+    body: { done: true, effectivePrint, effectiveSelect: false, files: { local: fileLocation(path) } },
+  };
+}
+
+function handleFile(printer: SimulatedPrinter, host: OctoPrintHost, call: HttpCall): HttpReply {
+  const name = decodeURIComponent(call.url.pathname.slice(FILES.length));
+  if (call.method === 'POST') {
+    const { command, print } = commandOf(call);
+    if (command !== 'select' || !print) return UNSUPPORTED;
+    const result = host.connected ? printer.start(name) : 'notReady';
+    if (result === 'busy' || result === 'notReady')
+      return refuse(409, 'Printer is already printing, cannot select a new file');
+    return result === 'fileMissing' ? NOT_FOUND : DONE;
+  }
+  const file = printer.files.get(name);
+  if (file === undefined) return NOT_FOUND;
+  if (call.method !== 'DELETE') return ok(host.describeFile(file));
+  return printer.remove(name) === 'inUse'
+    ? refuse(409, 'Trying to delete a file that is currently in use')
+    : DONE;
+}

@@ -1,0 +1,88 @@
+/** The lifetime of a connection to a printer that is read over HTTP. */
+import { isDeepStrictEqual } from 'node:util';
+import type { PrinterReport } from '../../../shared/contract/printer-status.ts';
+import { networkError } from './address.ts';
+import type { ConnectOptions, Driver } from './driver.ts';
+
+const DEFAULT_POLL_MS = 2000;
+
+/** Reads a printer at intervals and on demand, one read at a time. A failed read ends the connection. */
+export class Poller {
+  readonly #options: ConnectOptions;
+  readonly #read: () => Promise<PrinterReport>;
+  #timer: NodeJS.Timeout | undefined;
+  #running: Promise<unknown> = Promise.resolve();
+  #queued: Promise<PrinterReport> | null = null;
+  #published: PrinterReport | null = null;
+
+  constructor(options: ConnectOptions, read: () => Promise<PrinterReport>) {
+    this.#options = options;
+    this.#read = read;
+    options.signal.addEventListener('abort', () => clearTimeout(this.#timer), { once: true });
+  }
+
+  /** Returns the result of a read that begins after this call. The first call starts the polling. */
+  status(): Promise<PrinterReport> {
+    if (this.#queued === null) {
+      this.#queued = this.#running.then(() => this.#poll());
+      this.#running = this.#queued.catch((error: unknown) => this.#options.onLost(networkError(error)));
+    }
+    return this.#queued;
+  }
+
+  /** Reads the printer without waiting for the interval. A failure goes to `onLost`. */
+  refresh(): void {
+    void this.status();
+  }
+
+  /** Passes a report on if it differs from the last. */
+  publish(report: PrinterReport): void {
+    if (this.#options.signal.aborted || isDeepStrictEqual(report, this.#published)) return;
+    this.#published = report;
+    this.#options.onReport(report);
+  }
+
+  async #poll(): Promise<PrinterReport> {
+    const { signal, pollMs = DEFAULT_POLL_MS } = this.#options;
+    this.#queued = null;
+    clearTimeout(this.#timer);
+    const report = await this.#read();
+    this.publish(report);
+    if (!signal.aborted) this.#timer = setTimeout(() => this.refresh(), pollMs);
+    return report;
+  }
+}
+
+/**
+ * Runs `open` with a signal that also aborts when opening fails or the connection is lost, and with an `onLost`
+ * that reaches the caller at most once.
+ */
+export async function withLifetime(
+  options: ConnectOptions,
+  open: (options: ConnectOptions) => Promise<Driver>,
+): Promise<Driver> {
+  const lifetime = new AbortController();
+  const close = () => {
+    options.signal.removeEventListener('abort', close);
+    lifetime.abort();
+  };
+  options.signal.addEventListener('abort', close);
+  if (options.signal.aborted) close();
+  let established = false;
+  try {
+    const driver = await open({
+      ...options,
+      signal: lifetime.signal,
+      onLost(error) {
+        if (lifetime.signal.aborted) return;
+        close();
+        if (established) options.onLost(error);
+      },
+    });
+    established = true;
+    return driver;
+  } catch (error) {
+    close();
+    throw error;
+  }
+}

@@ -1,0 +1,44 @@
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { hasRecordings, readRecording } from '../../testing/recordings.ts';
+import { servePrinter } from '../../../simulator/simulated-printers.ts';
+import { expectRecordedAnswer } from '../../../simulator/testing/replay.ts';
+import { servePrusaLink } from './prusalink.ts';
+
+const TOLERANCE = {
+  varying: /\.(server|hostname|id|size|temp_\w+|time_\w+)$/,
+  required: /\.(serial|storage|printer|state|job|id|progress|file|display_name)$/,
+};
+
+async function simulate(board: 'buddy' | 'pi', secret: string) {
+  const running = await servePrinter((printer, options) => servePrusaLink(printer, { ...options, board }), {
+    tickMs: 0,
+    secret,
+  });
+  onTestFinished(() => running.close());
+  return running;
+}
+
+describe.runIf(hasRecordings('prusalink'))('the simulated PrusaLink', () => {
+  it.each([
+    ['prusalink', 'xl-idle', 'buddy'],
+    ['prusalink-gpl', 'buddy-printing', 'buddy'],
+    ['prusalink-gpl', 'mk3s-pi-printing', 'pi'],
+  ] as const)('answers as captured in %s/%s', async (folder, capture, board) => {
+    const running = await simulate(board, '');
+    const lines = readRecording(folder, capture).filter(({ status }) => status !== 401);
+    const name = /"display_name":"(.*?)"/.exec(JSON.stringify(lines))![1]!;
+    running.printer.store(name);
+    if (capture.endsWith('printing')) running.printer.start(name);
+    for (const line of lines) await expectRecordedAnswer(running, { status: 200, ...line }, TOLERANCE);
+  });
+
+  it('challenges like an XL, without qop or algorithm', async () => {
+    const captured = readRecording('prusalink').find(({ status }) => status === 401)!;
+    const response = await fetch(`${(await simulate('buddy', 'secret')).url}/api/version`);
+    const withoutNonce = (header: string) => header.replace(/[\da-f]{16}/, '');
+    expect(withoutNonce(response.headers.get('www-authenticate')!)).toBe(
+      withoutNonce(captured.headers!['www-authenticate']!),
+    );
+    expect(await response.json()).toEqual(captured.body);
+  });
+});

@@ -1,0 +1,53 @@
+/** Reads recordings of real printers. */
+import { existsSync, readFileSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+
+export type RecordedLine = Readonly<{
+  /** The file and line number, such as `02-idle:4`. */
+  source: string;
+  /** Milliseconds since the file began. A request was sent `ms` earlier. */
+  t?: number;
+  ms?: number;
+  /** What was done to the printer. */
+  note?: string;
+  request?: Readonly<{
+    method: string;
+    path: string;
+    headers?: Record<string, string>;
+    json?: unknown;
+    form?: Record<string, string | { filename: string; size: number }>;
+  }>;
+  status?: number;
+  headers?: Record<string, string>;
+  body?: unknown;
+  error?: string;
+  /** A WebSocket event, as the client saw it. */
+  ws?: 'open' | 'sent' | 'received' | 'ping' | 'closed';
+  message?: unknown;
+}>;
+
+/** Other projects' captures stay outside the repository. */
+const ROOTS = ['recordings', '../../../../../shared/fixtures/printers'].map((path) =>
+  fileURLToPath(new URL(path, import.meta.url)),
+);
+
+const locate = (folder: string) => ROOTS.map((root) => join(root, folder)).find((path) => existsSync(path));
+
+export const hasRecordings = (folder: string) => locate(folder) !== undefined;
+
+/** Returns the lines of all files in `folder` whose names start with `prefix`, in order. Throws if there are none. */
+export function readRecording(folder: string, prefix = ''): RecordedLine[] {
+  const directory = locate(folder) ?? folder;
+  const names = readdirSync(directory).filter((name) => name.startsWith(prefix) && name.endsWith('.jsonl'));
+  if (names.length === 0) throw new Error(`There is no recording ${folder}/${prefix}.`);
+  return names.sort().flatMap((name) =>
+    readFileSync(join(directory, name), 'utf8')
+      .trim()
+      .split('\n')
+      .map((line, index) => ({
+        ...(JSON.parse(line) as object),
+        source: `${name.replace('.jsonl', '')}:${index + 1}`,
+      })),
+  );
+}

@@ -1,0 +1,120 @@
+/** What the protocol servers have in common. They listen on loopback by default. */
+import { createHash } from 'node:crypto';
+import { once } from 'node:events';
+import { type IncomingMessage, type Server as HttpServer, createServer } from 'node:http';
+import type { AddressInfo, Server, Socket } from 'node:net';
+import { buffer } from 'node:stream/consumers';
+import type { Tray } from '../../../shared/contract/printer-status.ts';
+import type { SimulatedPrinter } from './printer.ts';
+
+export const HOST = '127.0.0.1';
+
+export type ServerOptions = Readonly<{
+  /** The address to listen on. Only Moonraker supports it. */
+  host?: string;
+  /** 0 picks a free port. */
+  port: number;
+  secret: string;
+  /** The serial number, or whatever else identifies a printer in the protocol. */
+  identity: string;
+  name: string;
+  /** Such as `MK4` or `P1S`, for protocols that report it. */
+  model?: string;
+  trays?: readonly Tray[];
+  /** Returns the current picture as a JPEG. Without it, the printer has no camera. */
+  camera?: () => Uint8Array;
+}>;
+
+export interface PrinterServer {
+  /** The address to give a driver. */
+  readonly url: string;
+  /** Stops listening and drops all connections. The printer goes on printing. */
+  close(): Promise<void>;
+}
+
+export type Serve<S extends PrinterServer = PrinterServer> = (
+  printer: SimulatedPrinter,
+  options: ServerOptions,
+) => Promise<S>;
+
+/** Starts a TCP, TLS or HTTP server whose connections drop when the printer reboots. */
+export async function listen(server: Server, printer: SimulatedPrinter, port: number, host = HOST) {
+  const sockets = new Set<Socket>();
+  const drop = () => sockets.forEach((socket) => socket.destroy());
+  server.on('connection', (socket) => {
+    sockets.add(socket);
+    socket.on('error', () => socket.destroy()).on('close', () => sockets.delete(socket));
+  });
+  await once(server.listen(port, host), 'listening');
+  const unsubscribe = printer.subscribe((event) => {
+    if (event === 'rebooted') drop();
+  });
+  return {
+    port: (server.address() as AddressInfo).port,
+    drop,
+    close: async () => {
+      unsubscribe();
+      drop();
+      await new Promise((resolve) => server.close(resolve));
+    },
+  };
+}
+
+export type HttpCall = Readonly<{
+  method: string;
+  url: URL;
+  headers: IncomingMessage['headers'];
+  body: Buffer;
+}>;
+
+/** A body other than bytes is sent as JSON. */
+export type HttpReply = Readonly<{ status: number; headers?: Record<string, string>; body?: unknown }>;
+
+/** Answers 400 if `handle` throws. */
+export function createHttpServer(handle: (call: HttpCall) => HttpReply | Promise<HttpReply>): HttpServer {
+  return createServer((request, response) => {
+    const { method = 'GET', url = '/', headers } = request;
+    buffer(request)
+      .then(async (body) => {
+        const reply = await handle({
+          method,
+          url: new URL(url, `http://${headers.host ?? HOST}`),
+          headers,
+          body,
+        });
+        response.writeHead(reply.status, { 'content-type': 'application/json', ...reply.headers });
+        response.end(reply.body instanceof Uint8Array ? reply.body : JSON.stringify(reply.body));
+      })
+      .catch(() => response.writeHead(400).end());
+  });
+}
+
+/** Reads a multipart upload. Throws unless it has the field `file`. */
+export async function readUpload({ headers, body }: HttpCall) {
+  const message = new Response(new Uint8Array(body), {
+    headers: { 'content-type': headers['content-type'] ?? '' },
+  });
+  const form = await message.formData();
+  const file = form.get('file');
+  if (file === null || typeof file === 'string') throw new Error('The upload has no file.');
+  const fields: Partial<Record<string, string>> = {};
+  form.forEach((value, key) => {
+    if (typeof value === 'string') fields[key] = value;
+  });
+  return { name: file.name, content: Buffer.from(await file.arrayBuffer()), fields };
+}
+
+/** Stores an uploaded file, with the filament length and layer count from its comments if it is G-code. */
+export function storeUpload(printer: SimulatedPrinter, name: string, content: Buffer) {
+  const text = content.toString('latin1');
+  const mm = Number(/filament (?:used|length) \[mm\] ?[=:] ?([\d.]+)/.exec(text)?.[1]);
+  const metres = Number(/;Filament used: ([\d.]+)m/.exec(text)?.[1]);
+  const filamentMm = mm || metres * 1000;
+  const layers = text.match(/^;LAYER(?:_CHANGE|:)/gm)?.length;
+  return printer.store(name, {
+    sizeBytes: content.length,
+    sha1: createHash('sha1').update(content).digest('hex'),
+    ...(filamentMm > 0 && { filamentMm }),
+    ...(layers !== undefined && { layers }),
+  });
+}
