@@ -25,7 +25,7 @@ import { DriverError } from './drivers/driver.ts';
 import { Assigner } from './assigner.ts';
 import { dialInput, dialPrinter, serialOf, tryConnection } from './dialer.ts';
 import { Dispatcher } from './dispatcher.ts';
-import { Link, type LinkPorts } from './link.ts';
+import { PrinterConnection, type ConnectionPorts } from './printer-connection.ts';
 import { monitorDelay } from './ownership.ts';
 import { PeerRequests, RequestMessage } from './peer-requests.ts';
 import { StatusStore } from './status-store.ts';
@@ -46,7 +46,7 @@ const Message = z.discriminatedUnion('type', [
 ]);
 type Message = z.output<typeof Message>;
 
-export type ServicePorts = Omit<LinkPorts, 'submit' | 'lastReport'> &
+export type ServicePorts = Omit<ConnectionPorts, 'submit' | 'lastReport'> &
   Readonly<{
     submit: (command: CommandInput | InternalCommand, author?: Author) => Promise<CommandResult>;
     saveConnection: (
@@ -64,7 +64,7 @@ export type ServicePorts = Omit<LinkPorts, 'submit' | 'lastReport'> &
   }>;
 
 /** An open connection on this workstation. */
-export type Held = Session & Readonly<{ link: Link; connection: Connection }>;
+type Held = Session & Readonly<{ connection: PrinterConnection }>;
 
 const sleep = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms).unref());
 
@@ -77,9 +77,9 @@ export class PrinterService implements Printers {
   readonly #assigner: Assigner;
   readonly #dispatcher: Dispatcher;
   readonly #sendControl: (id: string, request: ControlRequest) => Promise<null>;
-  /** All of the shop's connections, by printer. */
-  readonly #connections = new Map<string, Connection>();
-  readonly #links = new Map<string, Link>();
+  /** The stored connections of all the shop's printers. */
+  readonly #records = new Map<string, Connection>();
+  readonly #connections = new Map<string, PrinterConnection>();
   /** How long each printer has needed a monitor. */
   readonly #unattendedMs = new Map<string, number>();
   readonly #stopping = new AbortController();
@@ -122,9 +122,9 @@ export class PrinterService implements Printers {
       'control',
       ControlRequest,
       z.null(),
-      async ({ link, driver }, request) => {
+      async ({ connection, driver }, request) => {
         this.#requireControl();
-        await link.control(driver, request);
+        await connection.control(driver, request);
         return null;
       },
     );
@@ -147,7 +147,7 @@ export class PrinterService implements Printers {
   suspend(): void {
     this.#isRunning = false;
     for (const timer of this.#timers) clearInterval(timer);
-    for (const id of this.#links.keys()) this.#close(id);
+    for (const id of this.#connections.keys()) this.#close(id);
     this.#telemetry.setAvailable(false);
     this.#requests.retain([]);
   }
@@ -164,14 +164,14 @@ export class PrinterService implements Printers {
     if (changes.length > 0) this.#dispatcher.invalidate();
     for (const { table, id } of changes) if (table === 'printers') this.#sync(id);
     for (const change of changes)
-      if (change.table === 'prints' && change.entity) this.#links.get(change.entity.printer)?.wake();
+      if (change.table === 'prints' && change.entity) this.#connections.get(change.entity.printer)?.wake();
   }
 
   /** Call when a snapshot has replaced the state. */
   reset(): void {
     if (!this.#isRunning) return;
     this.#dispatcher.invalidate();
-    for (const id of new Set([...this.#connections.keys(), ...this.#ports.shop().printers.keys()]))
+    for (const id of new Set([...this.#records.keys(), ...this.#ports.shop().printers.keys()]))
       this.#sync(id);
   }
 
@@ -269,9 +269,9 @@ export class PrinterService implements Printers {
     handler: (held: Held, params: P) => Promise<R>,
   ): (id: string, params: P) => Promise<R> {
     const run = (id: string, params: P) => {
-      const [link, connection] = [this.#links.get(id), this.#connections.get(id)];
-      if (!link?.session || connection === undefined) throw new DriverError('unreachable');
-      return handler({ ...link.session, link, connection }, params);
+      const connection = this.#connections.get(id);
+      if (!connection?.session) throw new DriverError('unreachable');
+      return handler({ ...connection.session, connection }, params);
     };
     const ask = this.#requests.define(name, Params, Result, run);
     return async (id, params) => ask(await this.#findHolder(id), id, params);
@@ -279,7 +279,7 @@ export class PrinterService implements Printers {
 
   async #findHolder(id: string): Promise<string> {
     for (let waited = 0; waited < FAILOVER_MS; waited += TICK_MS) {
-      if (!this.#connections.has(id)) throw new DriverError('notConnected');
+      if (!this.#records.has(id)) throw new DriverError('notConnected');
       const [node, reading] = this.#bestReading(id) ?? [];
       if (node !== undefined && reading?.connected && this.#telemetry.available().includes(node)) return node;
       const problem = reading?.connected === false && reading.report.problem;
@@ -291,24 +291,24 @@ export class PrinterService implements Printers {
 
   /** Prefers a workstation that is connected, and then the owner. */
   #bestReading(id: string): readonly [node: string, reading: Reading] | undefined {
-    const owner = this.#connections.get(id)?.owner;
+    const owner = this.#records.get(id)?.owner;
     const rank = ([node, { connected }]: [string, Reading]) => 2 * Number(connected) + Number(node === owner);
     return [...this.#telemetry.readingsOf(id)].sort((a, b) => rank(b) - rank(a))[0];
   }
 
   #cameraRoute(id: string): CameraRoute | null {
-    const connection = this.#connections.get(id);
+    const connection = this.#records.get(id);
     const [node, reading] = this.#bestReading(id) ?? [];
     if (connection === undefined || node === undefined || !reading?.connected || !reading.camera) return null;
     if (node !== this.#ports.self) return { key: `${node} ${connection.revision}`, peer: node };
     const { url, cameraUrl } = connection;
-    const driver = this.#links.get(id)?.session?.driver;
+    const driver = this.#connections.get(id)?.session?.driver;
     const source = cameraUrl === null ? driver?.camera : ({ kind: 'snapshot', url: cameraUrl } as const);
     return driver && source ? { key: driver, source, configuredUrl: cameraUrl ?? url } : null;
   }
 
   #refreshStatus(id: string): void {
-    const connection = this.#connections.get(id);
+    const connection = this.#records.get(id);
     if (connection === undefined) return;
     const [, reading] = this.#bestReading(id) ?? [];
     this.#store.update(id, connection.owner, reading?.revision === connection.revision ? reading : undefined);
@@ -317,48 +317,48 @@ export class PrinterService implements Printers {
   /** Follows a change of a printer's record. */
   #sync(id: string): void {
     const { self, shop } = this.#ports;
-    const [old, connection] = [this.#connections.get(id), shop().printers.get(id)?.connection];
-    if (connection) this.#connections.set(id, connection);
-    else this.#connections.delete(id);
+    const [old, connection] = [this.#records.get(id), shop().printers.get(id)?.connection];
+    if (connection) this.#records.set(id, connection);
+    else this.#records.delete(id);
     if (old?.url !== connection?.url) this.#store.remove(id);
     if (old?.revision !== connection?.revision || (old?.owner === self && connection?.owner !== self))
       this.#close(id);
     if (connection?.owner === self) this.#open(id, connection);
-    this.#links.get(id)?.wake();
+    this.#connections.get(id)?.wake();
     this.#refreshStatus(id);
   }
 
   #open(id: string, { revision }: Connection): void {
-    if (this.#links.has(id)) return;
-    this.#links.set(
+    if (this.#connections.has(id)) return;
+    this.#connections.set(
       id,
-      new Link(id, { ...this.#ports, lastReport: this.#store.statuses.get(id) }, (reading) =>
+      new PrinterConnection(id, { ...this.#ports, lastReport: this.#store.statuses.get(id) }, (reading) =>
         this.#telemetry.publish(id, reading && { ...reading, revision }),
       ),
     );
   }
 
   #close(id: string): void {
-    this.#links.get(id)?.stop();
-    this.#links.delete(id);
+    this.#connections.get(id)?.stop();
+    this.#connections.delete(id);
     this.#unattendedMs.delete(id);
   }
 
   async #probe(id: string, revision: number): Promise<boolean> {
-    if (this.#connections.get(id)?.revision !== revision) throw new DriverError('notConnected');
-    if (this.#links.get(id)?.session) return true;
+    if (this.#records.get(id)?.revision !== revision) throw new DriverError('notConnected');
+    if (this.#connections.get(id)?.session) return true;
     const { ok } = await tryConnection(dialPrinter(this.#ports, id), this.#stopping.signal);
-    if (ok) this.#links.get(id)?.retry();
+    if (ok) this.#connections.get(id)?.retry();
     return ok;
   }
 
   #tick(): void {
-    if (this.#connections.size === 0) return;
+    if (this.#records.size === 0) return;
     const { self, leader, isHealthy } = this.#ports;
     this.#telemetry.tick();
     const available = this.#telemetry.available();
     this.#requests.retain(available);
-    if (leader() === self) this.#assigner.tick(this.#connections, available.filter(isHealthy));
+    if (leader() === self) this.#assigner.tick(this.#records, available.filter(isHealthy));
     void this.#dispatcher.tick();
     this.#monitor(available, leader() !== null);
   }
@@ -366,7 +366,7 @@ export class PrinterService implements Printers {
   /** Stands in for owners that are gone and have not been replaced. */
   #monitor(available: readonly string[], hasLeader: boolean): void {
     const { self } = this.#ports;
-    for (const [id, connection] of this.#connections) {
+    for (const [id, connection] of this.#records) {
       const { owner } = connection;
       if (owner === self) continue;
       const connected = [...this.#telemetry.readingsOf(id)].flatMap(([node, reading]) =>
@@ -381,7 +381,7 @@ export class PrinterService implements Printers {
   }
 
   #wake(): void {
-    for (const link of this.#links.values()) link.wake();
+    for (const connection of this.#connections.values()) connection.wake();
     void this.#ports.journal.flush(this.#ports);
   }
 }

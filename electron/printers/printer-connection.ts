@@ -9,7 +9,7 @@ import { type LoopPorts, PrintLoop } from './print-loop.ts';
 import { type Session, Supervisor, toProblem } from './supervisor.ts';
 import type { Reading as SharedReading } from './telemetry.ts';
 
-export type LinkPorts = Omit<LoopPorts, 'printer' | 'now' | 'onUpload' | 'onError'> &
+export type ConnectionPorts = Omit<LoopPorts, 'printer' | 'now' | 'onUpload' | 'onError'> &
   DialerPorts &
   Readonly<{ log: Logger }>;
 
@@ -23,10 +23,10 @@ const DISCONNECTED: Reading = {
   simulated: false,
 };
 
-/** Connects at once. Each revision of the connection's settings needs a new link. */
-export class Link {
+/** Connects at once. Each revision of the connection's settings needs a new instance. */
+export class PrinterConnection {
   readonly #id: string;
-  readonly #ports: LinkPorts;
+  readonly #ports: ConnectionPorts;
   readonly #publish: (reading: Reading | null) => void;
   readonly #supervisor: Supervisor;
   readonly #loop: PrintLoop;
@@ -36,7 +36,7 @@ export class Link {
   /** The generation at which the current session's identity was submitted. */
   #identifiedAt: number | null = null;
 
-  constructor(id: string, ports: LinkPorts, publish: (reading: Reading | null) => void) {
+  constructor(id: string, ports: ConnectionPorts, publish: (reading: Reading | null) => void) {
     this.#id = id;
     this.#ports = ports;
     this.#publish = publish;
@@ -102,7 +102,7 @@ export class Link {
     this.#identifiedAt = null;
     this.#update({
       connected: true,
-      camera: camera !== null || typeof this.#connection()?.cameraUrl === 'string',
+      camera: camera !== null || typeof this.#record()?.cameraUrl === 'string',
       simulated: /simulated/i.test(info.version ?? ''),
     });
     this.#identify();
@@ -122,13 +122,13 @@ export class Link {
     this.#loop.disconnected(problem);
   }
 
-  #connection() {
+  #record() {
     return this.#ports.shop().printers.get(this.#id)?.connection;
   }
 
   /** Records the printer's identity and details on first contact. */
   #identify(): void {
-    const connection = this.#connection();
+    const connection = this.#record();
     const info = this.#session?.driver.info;
     if (info === undefined || connection?.owner !== this.#ports.self) return;
     const { generation } = connection;
