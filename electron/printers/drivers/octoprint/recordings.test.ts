@@ -12,7 +12,7 @@ const summary = ({ state, file, outcome }: PrinterReport) =>
 const changes = (reports: PrinterReport[]) =>
   reports.map(summary).filter((text, index, all) => text !== all[index - 1]);
 
-describe.each(['octoprint-1.11', 'octoprint-2.0rc'])('the driver and the recordings of %s', (folder) => {
+describe.each(['octoprint/1.11', 'octoprint/2.0rc'])('the driver and the recordings of %s', (folder) => {
   const read = (name: string) => readRecording(folder, name);
   const idle = [...read('01-auth'), ...read('02-idle')].filter((line) => line.status !== 403).reverse();
   const connect = (name: string) => connectToPlayback(connectOctoPrint, () => [...read(name), ...idle]);
@@ -104,7 +104,7 @@ describe.each(['octoprint-1.11', 'octoprint-2.0rc'])('the driver and the recordi
 
   it.each([
     ['short.gcode', null],
-    [folder === 'octoprint-1.11' ? 'cube.gcode' : 'new.gcode', null],
+    [folder === 'octoprint/1.11' ? 'cube.gcode' : 'new.gcode', null],
     ['x.bgcode', 'unsupportedFile'],
     ['Würfel #1 (a&b).gcode', 'badResponse'],
   ])('reads the answer to uploading %s', async (name, code) => {

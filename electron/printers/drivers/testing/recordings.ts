@@ -27,12 +27,14 @@ export type RecordedLine = Readonly<{
   message?: unknown;
 }>;
 
-/** Other projects' captures stay outside the repository. */
-const ROOTS = ['recordings', '../../../../../shared/fixtures/printers'].map((path) =>
-  fileURLToPath(new URL(path, import.meta.url)),
-);
-
-const locate = (folder: string) => ROOTS.map((root) => join(root, folder)).find((path) => existsSync(path));
+/**
+ * Finds `DRIVER` or `DRIVER/VERSION` in the driver's `recordings` folder, or else among other projects' captures, which
+ * stay outside the repository.
+ */
+const locate = (folder: string) =>
+  [`../${folder.replace(/\/|$/, '/recordings/')}`, `../../../../../shared/fixtures/printers/${folder}`]
+    .map((path) => fileURLToPath(new URL(path, import.meta.url)))
+    .find((path) => existsSync(path));
 
 export const hasRecordings = (folder: string) => locate(folder) !== undefined;
 

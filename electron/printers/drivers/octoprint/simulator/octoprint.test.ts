@@ -18,8 +18,8 @@ const eventOf = (message: unknown) =>
 const printEvents = (messages: unknown[]) => messages.map(eventOf).filter((type) => /^Print[A-Z]/.test(type));
 
 it.each([
-  ['octoprint-1.11', '1.11.8'],
-  ['octoprint-2.0rc', '2.0.0rc3'],
+  ['octoprint/1.11', '1.11.8'],
+  ['octoprint/2.0rc', '2.0.0rc3'],
 ] as const)('the simulated OctoPrint behaves as recorded in %s', async (folder, version) => {
   const running = await servePrinter((printer, options) => serveOctoPrint(printer, { ...options, version }), {
     tickMs: 0,
