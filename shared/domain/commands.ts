@@ -53,7 +53,7 @@ import { removeChannel, reportDelivery, saveChannel, updateAlerts } from './noti
 
 export { MAX_MG } from './quantities.ts';
 
-/** The commands that clients can send. Each is declared with `command(permission, schema, handler)`. */
+/** The commands that clients can send. Each is declared with `command(options, schema, handler)`. */
 export const COMMANDS = {
   'filament.create': createFilament,
   'filament.edit': editFilament,
@@ -115,8 +115,6 @@ export const Commands = Object.fromEntries(
 export const MAX_BATCH = 1_000;
 /** Maximum number of spool records that one batch may create. */
 export const MAX_BATCH_SPOOLS = 2_000;
-/** These scan all jobs or read the archive, so a thousand of them would stall the state machine. */
-const UNBATCHABLE: ReadonlySet<string> = new Set(['job.move', 'job.repeat', 'activity.undo']);
 
 type CommandBody<T extends CommandType> = z.output<(typeof Commands)[T]>;
 /** A validated command other than a batch. */
@@ -149,7 +147,7 @@ export const batchSchema = (single: typeof SingleSchema) =>
   z.object({
     type: z.literal('batch'),
     commands: z
-      .array(single.refine(({ type }) => !UNBATCHABLE.has(type), 'cannot be part of a batch'))
+      .array(single.refine(({ type }) => COMMANDS[type].batchable !== false, 'cannot be part of a batch'))
       .min(1, 'must not be empty')
       .max(MAX_BATCH, `must be at most ${MAX_BATCH} commands`)
       .refine(

@@ -7,23 +7,37 @@ import type { Entities } from './model.ts';
 import { Id } from './text.ts';
 import type { Permission } from './access/permissions.ts';
 
+type FieldPath = { [T in EntityTable]: `${T}.${keyof Entities[T] & string}` }[EntityTable];
+
+export type CommandOptions = Readonly<{
+  /** What the sender needs. Null if only a workstation itself may send the command. */
+  permission: Permission | null;
+  /** One sentence for the OpenAPI document. Every command that clients can send needs one. */
+  summary?: string;
+  /**
+   * Exceptions to the REST route that follows from the command's name. `creates`: it answers 201 with a location, as
+   * every `.create` does. `idField`: the field that receives the path's ID, if not `id`.
+   */
+  route?: Readonly<{ creates?: true; idField?: string }>;
+  /** Read-only fields that it exists to change. A REST client that tries to edit one is pointed to this command. */
+  sets?: readonly FieldPath[];
+  /** False if it scans all jobs or reads the archive, so that a thousand of them would stall the state machine. */
+  batchable?: false;
+}>;
+
 /**
  * A command's body schema and its handler. The schema rejects malformed input before it reaches the log. The handler
  * runs on every workstation and must be deterministic; if it refuses, the draft is discarded.
  */
-export type CommandDefinition<S extends z.ZodObject = z.ZodObject> = Readonly<{
-  /** What the sender needs. Null if only a workstation itself may send the command. */
-  permission: Permission | null;
-  schema: S;
-  handle: (draft: Draft, body: z.output<S>, meta: Meta) => CommandResult;
-}>;
+export type CommandDefinition<S extends z.ZodObject = z.ZodObject> = CommandOptions &
+  Readonly<{ schema: S; handle: (draft: Draft, body: z.output<S>, meta: Meta) => CommandResult }>;
 
 export function command<S extends z.ZodObject>(
-  permission: Permission | null,
+  options: CommandOptions,
   schema: S,
   handle: CommandDefinition<S>['handle'],
 ): CommandDefinition<S> {
-  return { permission, schema, handle };
+  return { ...options, schema, handle };
 }
 
 /** The body of a command that acts on one record. */

@@ -7,6 +7,7 @@ import { routeFor } from './writes.ts';
 
 type Examples = Record<string, { value: unknown }>;
 type Operation = {
+  summary?: string;
   parameters: { name: string; in: string; required: boolean; examples?: Examples }[];
   requestBody?: { content: Record<string, { examples: Examples }> };
   responses: Record<string, { content: Record<string, { examples?: Examples }> }>;
@@ -78,6 +79,7 @@ describe('OpenAPI document', () => {
       const operation = document.paths[toOpenApiPath(path)]?.[method.toLowerCase()];
       const key = operation?.parameters.find(({ name }) => name === 'idempotency-key');
       expect([type, key?.required]).toEqual([type, true]);
+      expect(operation?.summary, `the summary of ${type}`).toBeTruthy();
     }
     for (const path of ['queue', 'stock']) expect(document.paths[`/api/v2/${path}`]).toHaveProperty('get');
     expect(document.paths['/api/v2/commands']).toHaveProperty('post');

@@ -5,39 +5,12 @@
 import type { FastifyRequest } from 'fastify';
 import { z } from 'zod';
 import type { JsonObject } from '../../../shared/contract/json-object.ts';
-import { type KindName, RECORDS } from '../../../shared/contract/v2.ts';
-import { Commands, type CommandType } from '../../../shared/domain/commands.ts';
+import { RECORDS } from '../../../shared/contract/v2.ts';
+import { COMMANDS, type CommandType } from '../../../shared/domain/commands.ts';
 import type { HttpError } from '../errors.ts';
 import { invalidRequest, MAX_ISSUES } from '../plugins/validation.ts';
-import { COMMAND_TYPES, isSettingsCommand, kindOf, routeFor } from './writes.ts';
+import { COMMAND_TYPES, kindOf, routeFor } from './writes.ts';
 import { KIND_OF } from './collections.ts';
-
-/** The commands that change a read-only field. */
-const CHANGED_BY: { readonly [K in KindName]?: Readonly<Record<string, readonly CommandType[]>> } = {
-  filaments: { retired: ['filament.retire', 'filament.restore'] },
-  spools: {
-    remainingMg: ['spool.weigh'],
-    printer: ['spool.move'],
-    slot: ['spool.move'],
-    location: ['spool.move'],
-    retired: ['spool.retire', 'spool.restore'],
-  },
-  printers: {
-    state: ['printer.clear', 'printer.maintain'],
-    loaded: ['spool.move'],
-    print: ['job.start'],
-    retired: ['printer.retire', 'printer.restore'],
-  },
-  tasks: { log: ['task.complete'], retired: ['task.retire', 'task.restore'] },
-  jobs: {
-    status: ['job.start', 'job.finish', 'job.fail', 'job.cancel'],
-    approval: ['job.approve', 'job.decline'],
-    held: ['job.hold'],
-    rank: ['job.move'],
-    done: ['job.finish'],
-    failed: ['job.fail'],
-  },
-};
 
 const NO_FIELDS = z.object({});
 const MAX_ECHOED_NAME_LENGTH = 80;
@@ -104,14 +77,18 @@ function possibleOptions(union: z.ZodUnion, value: JsonObject): readonly unknown
 
 /** @param command the command that was given the field, if any */
 function explain(name: string, command: CommandType | undefined): string {
-  const kind = command === undefined || isSettingsCommand(command) ? undefined : kindOf(command);
+  const kind = command && kindOf(command);
   if (kind === undefined || !Object.hasOwn(RECORDS[kind].shape, name)) return 'is not a known field';
   if (name === 'id') return 'is read-only, and belongs in the path';
   const edit = COMMAND_TYPES.find((type) => type === `${KIND_OF[kind]}.edit`);
-  if (edit !== undefined && Object.hasOwn(Commands[edit].shape, name))
+  if (edit !== undefined && Object.hasOwn(COMMANDS[edit].schema.shape, name))
     return `cannot be set here (use ${formatRoute(edit)})`;
-  const routes = CHANGED_BY[kind]?.[name]?.map(formatRoute);
-  return routes === undefined ? 'is read-only' : `is read-only (use ${routes.join(' or ')})`;
+  const setters = COMMAND_TYPES.filter((type) =>
+    COMMANDS[type].sets?.some((field) => field === `${kind}.${name}`),
+  );
+  return setters.length === 0
+    ? 'is read-only'
+    : `is read-only (use ${setters.map(formatRoute).join(' or ')})`;
 }
 
 function formatRoute(type: CommandType): string {

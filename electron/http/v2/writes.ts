@@ -9,7 +9,7 @@ import { isJsonObject } from '../../../shared/contract/json-object.ts';
 import { type KindName, RECORDS, Settings, writeResponseSchema } from '../../../shared/contract/v2.ts';
 import type { CommandResult } from '../../../shared/domain/results.ts';
 import {
-  Commands,
+  COMMANDS,
   type CommandInput,
   CommandSchema,
   type CommandType,
@@ -23,37 +23,28 @@ import { locationOf, PATH_OF, findRecord } from './collections.ts';
 import { refusalToHttpError, translatorFor } from './errors.ts';
 import { IdParams, keyRequired, WRITE_PROBLEMS, WriteHeaders } from './schemas.ts';
 
-const CREATES: ReadonlySet<CommandType> = new Set<CommandType>([
-  'filament.create',
-  'spool.create',
-  'printer.create',
-  'task.create',
-  'job.create',
-  'job.repeat',
-]);
+const partsOf = (type: CommandType) => type.split('.') as [subject: string, verb: string];
+
+const createsRecord = (type: CommandType) => COMMANDS[type].route?.creates ?? type.endsWith('.create');
 
 /** The command field that receives the path ID. */
-const idField = (type: CommandType) => (type === 'job.repeat' ? 'job' : 'id');
+const idField = (type: CommandType) => COMMANDS[type].route?.idField ?? 'id';
 
-type SettingsCommand = 'settings.edit' | 'dispatch.pause';
-export const isSettingsCommand = (type: CommandType): type is SettingsCommand =>
-  type === 'settings.edit' || type === 'dispatch.pause';
-
-/** Returns the collection that a command acts on. */
-export function kindOf(type: Exclude<CommandType, SettingsCommand>): KindName {
-  // Every type is `kind.verb`.
-  return PATH_OF[type.slice(0, type.indexOf('.')) as keyof typeof PATH_OF];
+/** Returns the collection that a command acts on, or undefined if it acts on the shop's settings. */
+export function kindOf(type: CommandType): KindName | undefined {
+  const paths: Readonly<Record<string, KindName>> = PATH_OF;
+  return paths[partsOf(type)[0]];
 }
 
 export function routeFor(type: CommandType): Readonly<{ method: 'POST' | 'PATCH' | 'DELETE'; path: string }> {
-  if (type === 'settings.edit') return { method: 'PATCH', path: '/api/v2/settings' };
-  if (type === 'dispatch.pause') return { method: 'POST', path: '/api/v2/dispatch/pause' };
-  const verb = type.slice(type.indexOf('.') + 1);
-  const path = `/api/v2/${kindOf(type)}`;
-  if (verb === 'create') return { method: 'POST', path };
-  if (verb === 'edit') return { method: 'PATCH', path: `${path}/:id` };
-  if (verb === 'delete') return { method: 'DELETE', path: `${path}/:id` };
-  return { method: 'POST', path: `${path}/:id/${verb}` };
+  const [subject, verb] = partsOf(type);
+  const kind = kindOf(type);
+  const base = `/api/v2/${kind ?? subject}`;
+  const path = kind === undefined ? base : `${base}/:id`;
+  if (verb === 'create') return { method: 'POST', path: base };
+  if (verb === 'edit') return { method: 'PATCH', path };
+  if (verb === 'delete') return { method: 'DELETE', path };
+  return { method: 'POST', path: `${path}/${verb}` };
 }
 
 /** Builds a command from the path ID, if any, and a validated body. */
@@ -77,17 +68,16 @@ function primaryType(command: CommandInput): CommandType {
 export function toResponse(shop: State, command: CommandInput, result: CommandResult) {
   if (!result.ok) throw refusalToHttpError(result.refusal, translatorFor(shop));
   const { id, ids, conflicts } = result;
-  const type = primaryType(command);
-  if (isSettingsCommand(type))
+  const kind = kindOf(primaryType(command));
+  if (kind === undefined)
     return { body: { id, ...(ids && { ids }), entity: settingsOf(shop) }, headers: {}, status: 200 };
-  const kind = kindOf(type);
   const body = {
     id,
     ...(ids && { ids }),
     ...(conflicts && { conflicts }),
     entity: findRecord(shop, kind, id) ?? null,
   };
-  const isNew = command.type !== 'batch' && CREATES.has(command.type);
+  const isNew = command.type !== 'batch' && createsRecord(command.type);
   return {
     body,
     headers: isNew ? { location: locationOf(kind, id) } : {},
@@ -95,7 +85,7 @@ export function toResponse(shop: State, command: CommandInput, result: CommandRe
   };
 }
 
-export const COMMAND_TYPES = Object.keys(Commands) as CommandType[];
+export const COMMAND_TYPES = Object.keys(COMMANDS) as CommandType[];
 
 /** Requires the key, defaults an absent body to `{}`, and truncates oversized lists so that validation stays cheap. */
 const preValidation: preValidationHookHandler = (request, _reply, done) => {
@@ -142,21 +132,20 @@ export function registerWrites(app: ZodApp): void {
 
   for (const type of COMMAND_TYPES) {
     const { method, path } = routeFor(type);
-    const fields: z.ZodObject = Commands[type];
+    const { schema: fields, summary } = COMMANDS[type];
+    const kind = kindOf(type);
     const hasId = path.includes(':id');
     const params: z.ZodType<{ id?: string }> = hasId ? IdParams : z.object({});
     app.route({
       method,
       url: path,
       schema: {
-        summary: SUMMARIES[type],
+        summary,
         params,
         headers: WriteHeaders,
         body: hasId ? withoutField(fields, idField(type)) : fields,
         response: {
-          [CREATES.has(type) ? 201 : 200]: writeResponseSchema(
-            isSettingsCommand(type) ? Settings : RECORDS[kindOf(type)],
-          ),
+          [createsRecord(type) ? 201 : 200]: writeResponseSchema(kind ? RECORDS[kind] : Settings),
           ...WRITE_PROBLEMS,
         },
       },
@@ -170,49 +159,3 @@ export function registerWrites(app: ZodApp): void {
 function withoutField({ shape }: z.ZodObject, field: string): z.ZodObject {
   return z.object(Object.fromEntries(Object.entries(shape).filter(([name]) => name !== field)));
 }
-
-const SUMMARIES: Readonly<Record<CommandType, string>> = {
-  'filament.create': 'Add a filament product.',
-  'filament.edit': 'Update a filament.',
-  'filament.retire': 'Retire a filament that has no active spools.',
-  'filament.restore': 'Restore a retired filament.',
-  'spool.create': 'Add one or more spools, and their filament product if that is new.',
-  'spool.edit': 'Update a spool.',
-  'spool.weigh': 'Record the gross weight (grossMg) or the remaining filament (remainingMg) of a spool.',
-  'spool.move': 'Load a spool into a printer slot, or move it to a storage location.',
-  'spool.retire': 'Retire a spool that has no reservations.',
-  'spool.restore': 'Restore a retired spool.',
-  'printer.create': 'Add a printer.',
-  'printer.edit': 'Update a printer.',
-  'printer.disconnect': 'Remove the connection and its key. A running print is not stopped.',
-  'printer.dismiss': 'Dismiss the reason why the last print failed.',
-  'job.stop': 'Stop a print on a connected printer and put the job on hold.',
-  'job.requeue': 'Record that a print with an unknown outcome never started.',
-  'printer.clear': 'Mark the build plate as clear.',
-  'printer.maintain': 'Turn maintenance mode on or off.',
-  'printer.retire': 'Retire a printer that has no open jobs.',
-  'printer.restore': 'Restore a retired printer.',
-  'task.create': 'Add a maintenance task to a printer.',
-  'task.edit': 'Update a maintenance task.',
-  'task.complete': 'Log a maintenance task as done and restart its intervals.',
-  'task.retire': 'Retire a maintenance task. Its log is kept.',
-  'task.restore': 'Restore a retired maintenance task.',
-  'job.create': 'Add a job to the queue and reserve its filament.',
-  'job.repeat': 'Duplicate a job. `id` in the body is the ID of the new job.',
-  'job.edit': 'Update a job. Its filament settings cannot change while it is printing.',
-  'job.move': 'Move a job ahead of another, or to the end of its priority group (before: null).',
-  'job.hold': 'Put a job on hold, or release it.',
-  'job.approve': 'Approve a pending job and reserve its filament.',
-  'job.decline': 'Decline a pending job, which cancels it.',
-  'job.start': 'Start printing a copy. Specify the printer and spool if the job does not determine them.',
-  'job.changeSpool': 'Switch to another spool during a print.',
-  'job.finish': 'Mark a copy as done and deduct the filament used.',
-  'job.fail': 'Mark a copy as failed. With `retry`, it is queued again.',
-  'job.reject': 'Reject finished parts and queue their replacements. This reopens a job that is done.',
-  'job.cancel': 'Cancel a job and its running prints.',
-  'file.edit': 'Rename a library file or change its tags.',
-  'file.delete': 'Permanently delete a library file that no open job needs.',
-  'activity.undo': 'Undo an entry of the activity log.',
-  'dispatch.pause': 'Pause or resume automatic dispatch for the whole shop.',
-  'settings.edit': 'Update the settings that all workstations share.',
-};

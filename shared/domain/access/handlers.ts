@@ -44,7 +44,7 @@ function removeWithCredential(draft: Draft, table: 'users' | 'tokens', id: Id): 
 }
 
 export const createUser = command(
-  'access.manage',
+  { permission: 'access.manage' },
   createSchema(userFields).omit({ id: true }).extend(UserHashes.shape),
   (draft, { name, role, ...hashes }, meta) => {
     if (role !== 'admin' && !hasAdmin(draft)) return refuse({ code: 'firstAdmin', params: NO_PARAMS });
@@ -58,21 +58,25 @@ export const createUser = command(
   },
 );
 
-export const editUser = command('access.manage', editSchema(userFields), (draft, { id, ...fields }, meta) => {
-  const user = draft.get('users', id);
-  if (user === undefined) return noUser(id);
-  const { name = user.name, role = user.role } = fields;
-  if (isNameTaken(draft, name, id)) return duplicateName(name);
-  if (role !== 'admin' && !hasAdmin(draft, id)) return lastAdmin(user);
-  if (name !== user.name) logAccessEvent(draft, meta, 'user.rename', `${user.name} → ${name}`);
-  if (role !== user.role) logAccessEvent(draft, meta, 'user.setRole', name, role);
-  draft.put('users', { ...user, name, role });
-  return accept(id);
-});
+export const editUser = command(
+  { permission: 'access.manage' },
+  editSchema(userFields),
+  (draft, { id, ...fields }, meta) => {
+    const user = draft.get('users', id);
+    if (user === undefined) return noUser(id);
+    const { name = user.name, role = user.role } = fields;
+    if (isNameTaken(draft, name, id)) return duplicateName(name);
+    if (role !== 'admin' && !hasAdmin(draft, id)) return lastAdmin(user);
+    if (name !== user.name) logAccessEvent(draft, meta, 'user.rename', `${user.name} → ${name}`);
+    if (role !== user.role) logAccessEvent(draft, meta, 'user.setRole', name, role);
+    draft.put('users', { ...user, name, role });
+    return accept(id);
+  },
+);
 
 /** An omitted hash is kept, and null removes it. Changing someone else's needs `access.manage`. */
 export const setCredentials = command(
-  'account.edit',
+  { permission: 'account.edit' },
   ById.extend(UserHashes.partial().shape),
   (draft, { id, ...hashes }, meta) => {
     const { principal = OWNER } = meta.actor;
@@ -86,7 +90,7 @@ export const setCredentials = command(
   },
 );
 
-export const removeUser = command('access.manage', ById, (draft, { id }, meta) => {
+export const removeUser = command({ permission: 'access.manage' }, ById, (draft, { id }, meta) => {
   const user = draft.get('users', id);
   if (user === undefined) return noUser(id);
   if (!hasAdmin(draft, id)) return lastAdmin(user);
@@ -96,15 +100,19 @@ export const removeUser = command('access.manage', ById, (draft, { id }, meta) =
 });
 
 /** Turns people off, so that the app opens without signing in again. API tokens stay valid. */
-export const removeAllUsers = command('access.disable', z.object({}), (draft, _body, meta) => {
-  const ids = Array.from(draft.all('users'), ({ id }) => id).sort(byId);
-  for (const id of ids) removeWithCredential(draft, 'users', id);
-  if (ids.length > 0) logAccessEvent(draft, meta, 'user.removeAll');
-  return { ok: true, id: ids[0] ?? '', ids };
-});
+export const removeAllUsers = command(
+  { permission: 'access.disable' },
+  z.object({}),
+  (draft, _body, meta) => {
+    const ids = Array.from(draft.all('users'), ({ id }) => id).sort(byId);
+    for (const id of ids) removeWithCredential(draft, 'users', id);
+    if (ids.length > 0) logAccessEvent(draft, meta, 'user.removeAll');
+    return { ok: true, id: ids[0] ?? '', ids };
+  },
+);
 
 export const createToken = command(
-  'access.manage',
+  { permission: 'access.manage' },
   createSchema(tokenFields).omit({ id: true }).extend({ tokenHash: Hash, printer: Id.optional() }),
   (draft, { name, scope, tokenHash, printer = null }, meta) => {
     if (printer !== null && !draft.get('printers', printer)) return notFound('printers', printer);
@@ -116,7 +124,7 @@ export const createToken = command(
   },
 );
 
-export const revokeToken = command('access.manage', ById, (draft, { id }, meta) => {
+export const revokeToken = command({ permission: 'access.manage' }, ById, (draft, { id }, meta) => {
   const token = draft.get('tokens', id);
   if (token === undefined) return refuse({ code: 'notFound', params: { kind: 'token', id } });
   removeWithCredential(draft, 'tokens', id);

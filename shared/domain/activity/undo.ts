@@ -88,25 +88,29 @@ function originalAction(activity: Activity, getActivity: ActivityLookup): string
   return first.action;
 }
 
-export const undoActivity = command('activity.undo', Undo, (draft, { id }, meta) => {
-  if (Array.isArray(id)) throw new TypeError('`apply` splits an undo list into single commands');
-  const getActivity: ActivityLookup = (activityId) => draft.getArchived('activity', activityId);
-  const activity = getActivity(id);
-  if (activity === undefined) return refuse({ code: 'notFound', params: { kind: 'activity', id } });
-  const action = originalAction(activity, getActivity);
-  if (!isUndoable(activity)) return refuse({ code: 'notUndoable', params: { activity: id } });
-  const cleared = activity.changes.find((change) =>
-    clearsConnectedPlate(change, draft.get('printers', change.id)),
-  );
-  if (cleared !== undefined) return refuse({ code: 'undoClearsPlate', params: { printer: cleared.id } });
-  if (action === 'job.reject' && isArchivedRejection(activity))
+export const undoActivity = command(
+  { permission: 'activity.undo', summary: 'Undo an entry of the activity log.', batchable: false },
+  Undo,
+  (draft, { id }, meta) => {
+    if (Array.isArray(id)) throw new TypeError('`apply` splits an undo list into single commands');
+    const getActivity: ActivityLookup = (activityId) => draft.getArchived('activity', activityId);
+    const activity = getActivity(id);
+    if (activity === undefined) return refuse({ code: 'notFound', params: { kind: 'activity', id } });
+    const action = originalAction(activity, getActivity);
+    if (!isUndoable(activity)) return refuse({ code: 'notUndoable', params: { activity: id } });
+    const cleared = activity.changes.find((change) =>
+      clearsConnectedPlate(change, draft.get('printers', change.id)),
+    );
+    if (cleared !== undefined) return refuse({ code: 'undoClearsPlate', params: { printer: cleared.id } });
+    if (action === 'job.reject' && isArchivedRejection(activity))
+      return revertAll(draft, activity, action, meta) ?? accept(id);
+    if (isPrintAction(action)) return undoPrintActivity(draft, activity, meta) ?? accept(id);
+    if (action === 'job.approve') return undoApproval(draft, activity) ?? accept(id);
+    // A job also ends when it is declined, its copies are reduced or its creation is undone.
+    if (changesCompletion(activity)) return undoCompletingEdit(draft, activity, meta) ?? accept(id);
     return revertAll(draft, activity, action, meta) ?? accept(id);
-  if (isPrintAction(action)) return undoPrintActivity(draft, activity, meta) ?? accept(id);
-  if (action === 'job.approve') return undoApproval(draft, activity) ?? accept(id);
-  // A job also ends when it is declined, its copies are reduced or its creation is undone.
-  if (changesCompletion(activity)) return undoCompletingEdit(draft, activity, meta) ?? accept(id);
-  return revertAll(draft, activity, action, meta) ?? accept(id);
-});
+  },
+);
 
 /**
  * Undoes or redoes an approval. Undoing a submitter's edit, in contrast, leaves the job pending, because later edits

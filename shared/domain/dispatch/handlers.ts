@@ -19,7 +19,7 @@ import { Decision } from './schema.ts';
 
 /** Starts a job for the planner: `job.start`, under stricter conditions. `after` is the `lastPrint` that it saw. */
 export const dispatchJob = command(
-  null,
+  { permission: null },
   ById.extend({ printer: Id, after: Id.nullable(), decision: Decision }),
   (draft, { id, after, decision, ...body }, meta) => {
     const [job, printer] = [draft.get('jobs', id), draft.get('printers', body.printer)];
@@ -48,7 +48,7 @@ export const dispatchJob = command(
 
 /** Renews the confirmations of the printers that were seen at `at`, and voids those that have lapsed. */
 export const observePrinters = command(
-  null,
+  { permission: null },
   z.object({ seen: z.array(Id).readonly(), unseen: z.array(Id).readonly(), at: z.number() }),
   (draft, { seen, unseen, at }, meta) => {
     for (const id of [...seen, ...unseen]) {
@@ -64,7 +64,7 @@ export const observePrinters = command(
 
 /** Unlike the other settings, operators may change this one. Running prints are not affected. */
 export const pauseDispatch = command(
-  'prints.control',
+  { permission: 'prints.control', summary: 'Pause or resume automatic dispatch for the whole shop.' },
   z.object({ paused: z.boolean() }),
   (draft, { paused }, meta) => {
     const settings = settingsIn(draft);

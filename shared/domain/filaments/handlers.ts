@@ -48,7 +48,7 @@ export function findOrCreate(draft: Draft, product: Product, at: number): Filame
 }
 
 export const createFilament = command(
-  'filament.manage',
+  { permission: 'filament.manage', summary: 'Add a filament product.' },
   createSchema(filamentFields),
   (draft, { id, ...product }, { at }) => {
     if (id !== undefined && draft.get('filaments', id)) return duplicateId('filaments', id);
@@ -63,7 +63,7 @@ export const createFilament = command(
 );
 
 export const editFilament = command(
-  'filament.manage',
+  { permission: 'filament.manage', summary: 'Update a filament.' },
   editSchema(editableFilamentFields),
   (draft, { id, ...fields }, { at }) => {
     if (fields.maker) ensureVendor(draft, fields.maker, at);
@@ -78,21 +78,33 @@ export const editFilament = command(
   },
 );
 
-export const retireFilament = command('filament.manage', ById, (draft, { id }) => {
-  const filament = draft.get('filaments', id);
-  if (filament === undefined) return notFound('filaments', id);
-  if (filament.retired) return retired('filaments', id);
-  if (filament.spools > 0) return inUse('filaments', id, 'spools');
-  draft.put('filaments', { ...filament, retired: true });
-  return accept(id);
-});
+export const retireFilament = command(
+  {
+    permission: 'filament.manage',
+    summary: 'Retire a filament that has no active spools.',
+    sets: ['filaments.retired'],
+  },
+  ById,
+  (draft, { id }) => {
+    const filament = draft.get('filaments', id);
+    if (filament === undefined) return notFound('filaments', id);
+    if (filament.retired) return retired('filaments', id);
+    if (filament.spools > 0) return inUse('filaments', id, 'spools');
+    draft.put('filaments', { ...filament, retired: true });
+    return accept(id);
+  },
+);
 
-export const restoreFilament = command('filament.manage', ById, (draft, { id }) => {
-  const filament = draft.get('filaments', id);
-  if (filament === undefined) return notFound('filaments', id);
-  if (!filament.retired) return notRetired('filaments', id);
-  const existing = findIdentical(filamentsNamed(draft, filament), filament);
-  if (existing) return refuse({ code: 'duplicateProduct', params: { id: existing.id } });
-  draft.put('filaments', { ...filament, retired: false });
-  return accept(id);
-});
+export const restoreFilament = command(
+  { permission: 'filament.manage', summary: 'Restore a retired filament.', sets: ['filaments.retired'] },
+  ById,
+  (draft, { id }) => {
+    const filament = draft.get('filaments', id);
+    if (filament === undefined) return notFound('filaments', id);
+    if (!filament.retired) return notRetired('filaments', id);
+    const existing = findIdentical(filamentsNamed(draft, filament), filament);
+    if (existing) return refuse({ code: 'duplicateProduct', params: { id: existing.id } });
+    draft.put('filaments', { ...filament, retired: false });
+    return accept(id);
+  },
+);

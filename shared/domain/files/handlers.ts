@@ -20,25 +20,31 @@ export function fileIdsOf(job: Job): Id[] {
   return [job, ...job.alternateFiles].flatMap(({ fileId }) => fileId ?? []);
 }
 
-export const editFile = command('files.manage', editSchema(fileFields), (draft, { id, ...fields }) =>
-  edit(draft, 'files', id, fields),
+export const editFile = command(
+  { permission: 'files.manage', summary: 'Rename a library file or change its tags.' },
+  editSchema(fileFields),
+  (draft, { id, ...fields }) => edit(draft, 'files', id, fields),
 );
 
 /** Removes the record, after which each workstation deletes its copy. Finished jobs and prints keep the id. */
-export const deleteFile = command('files.manage', ById, (draft, { id }) => {
-  const file = draft.get('files', id);
-  if (file === undefined) return notFound('files', id);
-  // A job can drop an alternate file while it is being sent or printed.
-  const isSent = (job: Job) =>
-    [...draft.printsOf(job.id)].some((print) => hasLiveAttempt(print) && print.fileId === id);
-  const [job] = [...draft.openJobs()]
-    .filter((open) => fileIdsOf(open).includes(id) || isSent(open))
-    .map((open) => open.id)
-    .sort(byId);
-  if (job !== undefined) return refuse({ code: 'fileInUse', params: { name: file.name, job } });
-  draft.remove('files', id);
-  return accept(id);
-});
+export const deleteFile = command(
+  { permission: 'files.manage', summary: 'Permanently delete a library file that no open job needs.' },
+  ById,
+  (draft, { id }) => {
+    const file = draft.get('files', id);
+    if (file === undefined) return notFound('files', id);
+    // A job can drop an alternate file while it is being sent or printed.
+    const isSent = (job: Job) =>
+      [...draft.printsOf(job.id)].some((print) => hasLiveAttempt(print) && print.fileId === id);
+    const [job] = [...draft.openJobs()]
+      .filter((open) => fileIdsOf(open).includes(id) || isSent(open))
+      .map((open) => open.id)
+      .sort(byId);
+    if (job !== undefined) return refuse({ code: 'fileInUse', params: { name: file.name, job } });
+    draft.remove('files', id);
+    return accept(id);
+  },
+);
 
 /** A workstation's id. */
 const Holder = z.string().min(1).max(64);
@@ -55,20 +61,24 @@ const NewFile = z.object({
 });
 
 /** Registers contents that `holder` has on disk. A known file only gains the holder. */
-export const addFile = command('files.upload', NewFile, (draft, { metadata, holder, ...file }, { at }) => {
-  if (!draft.isTaken('files', file.id))
-    draft.put('files', newRecord(fileFields, { ...file, ...metadata, createdAt: at }));
-  setHolder(draft, file.id, holder, true);
-  return accept(file.id);
-});
+export const addFile = command(
+  { permission: 'files.upload' },
+  NewFile,
+  (draft, { metadata, holder, ...file }, { at }) => {
+    if (!draft.isTaken('files', file.id))
+      draft.put('files', newRecord(fileFields, { ...file, ...metadata, createdAt: at }));
+    setHolder(draft, file.id, holder, true);
+    return accept(file.id);
+  },
+);
 
-export const addHolder = command(null, Holdings, (draft, { holder, ids }) => {
+export const addHolder = command({ permission: null }, Holdings, (draft, { holder, ids }) => {
   for (const id of ids) setHolder(draft, id, holder, true);
   return accept(holder);
 });
 
 /** Records that copies are gone: they are damaged or missing, or their workstation has left the shop. */
-export const removeHolder = command(null, Holdings, (draft, { holder, ids }) => {
+export const removeHolder = command({ permission: null }, Holdings, (draft, { holder, ids }) => {
   for (const id of ids) setHolder(draft, id, holder, false);
   return accept(holder);
 });
@@ -78,7 +88,7 @@ export const removeHolder = command(null, Holdings, (draft, { holder, ids }) => 
  * workstations from each relying on the other's copy.
  */
 export const evictFile = command(
-  null,
+  { permission: null },
   z.object({ id: Sha256, holder: Holder, others: z.array(Holder).max(100) }),
   (draft, { id, holder, others }) => {
     const file = draft.get('files', id);

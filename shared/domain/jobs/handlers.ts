@@ -87,20 +87,24 @@ const NewJob = createSchema(jobFields)
     }),
   });
 
-export const createJob = command('jobs.submit', NewJob, (draft, { id, anyway, ...body }, meta) => {
-  if (id !== undefined && draft.isTaken('jobs', id)) return duplicateId('jobs', id);
-  if ((anyway === true || body.priority > 0) && !actorCan(draft, meta, 'jobs.manage'))
-    return forbidden('jobs.manage');
-  if (body.approval === 'approved' && !actorCan(draft, meta, 'jobs.approve'))
-    return forbidden('jobs.approve');
-  const inputs = resolveFiles(draft, body);
-  if ('code' in inputs) return refuse(inputs);
-  const { file } = inputs;
-  if (file === undefined) return refuse({ code: 'noFile', params: {} });
-  const materials = resolveMaterials(inputs);
-  if ('code' in materials) return refuse(materials);
-  return addJob(draft, id, { ...inputs, ...materials, file }, meta, anyway);
-});
+export const createJob = command(
+  { permission: 'jobs.submit', summary: 'Add a job to the queue and reserve its filament.' },
+  NewJob,
+  (draft, { id, anyway, ...body }, meta) => {
+    if (id !== undefined && draft.isTaken('jobs', id)) return duplicateId('jobs', id);
+    if ((anyway === true || body.priority > 0) && !actorCan(draft, meta, 'jobs.manage'))
+      return forbidden('jobs.manage');
+    if (body.approval === 'approved' && !actorCan(draft, meta, 'jobs.approve'))
+      return forbidden('jobs.approve');
+    const inputs = resolveFiles(draft, body);
+    if ('code' in inputs) return refuse(inputs);
+    const { file } = inputs;
+    if (file === undefined) return refuse({ code: 'noFile', params: {} });
+    const materials = resolveMaterials(inputs);
+    if ('code' in materials) return refuse(materials);
+    return addJob(draft, id, { ...inputs, ...materials, file }, meta, anyway);
+  },
+);
 
 function addJob(
   draft: Draft,
@@ -154,7 +158,12 @@ export function adjustOpenJobs(draft: Draft, printer: Id | null, by: 1 | -1): vo
  * instead. Files that have been deleted are left out.
  */
 export const repeatJob = command(
-  'jobs.submit',
+  {
+    permission: 'jobs.submit',
+    summary: 'Duplicate a job. `id` in the body is the ID of the new job.',
+    route: { creates: true, idField: 'job' },
+    batchable: false,
+  },
   z.object({ id: Id.optional(), job: Id, copies: Copies.optional(), parts: Parts.optional() }),
   (draft, { id, job: old, ...amount }, meta) => {
     if (id !== undefined && draft.isTaken('jobs', id)) return duplicateId('jobs', id);
@@ -217,24 +226,31 @@ export function unassignSpools(
 const changedFields = (fields: Partial<Job>, job: Job) =>
   fieldNames(jobFields).filter((name) => fields[name] !== undefined && !isSameValue(fields[name], job[name]));
 
-export const editJob = command('jobs.submit', JobEdit, (draft, { id, ...body }, meta) => {
-  const job = draft.get('jobs', id) ?? draft.getArchived('jobs', id);
-  if (job === undefined) return notFound('jobs', id);
-  const denied = checkJobAccess(draft, job, meta);
-  if (denied !== null) return denied;
-  const ordersQueue = actorCan(draft, meta, 'jobs.manage');
-  if (!ordersQueue && (body.priority ?? job.priority) > job.priority) return forbidden('jobs.manage');
-  const fields = resolveFiles(draft, body, job);
-  if ('code' in fields) return refuse(fields);
-  const materials = resolveMaterials(fields, job);
-  if ('code' in materials) return refuse(materials);
-  const position = ordersQueue ? {} : { orderDueAt: job.orderDueAt };
-  const result = updateJob(draft, job, { ...fields, ...materials, ...position }, meta);
-  const edited = draft.get('jobs', id) ?? job;
-  // This includes an edit that completes the job, since rejecting a part would reopen it.
-  const needsReview = result.ok && edited !== job && job.completedAt === null && needsApproval(draft, meta);
-  return needsReview ? setApproval(draft, edited, 'pending') : result;
-});
+export const editJob = command(
+  {
+    permission: 'jobs.submit',
+    summary: 'Update a job. Its filament settings cannot change while it is printing.',
+  },
+  JobEdit,
+  (draft, { id, ...body }, meta) => {
+    const job = draft.get('jobs', id) ?? draft.getArchived('jobs', id);
+    if (job === undefined) return notFound('jobs', id);
+    const denied = checkJobAccess(draft, job, meta);
+    if (denied !== null) return denied;
+    const ordersQueue = actorCan(draft, meta, 'jobs.manage');
+    if (!ordersQueue && (body.priority ?? job.priority) > job.priority) return forbidden('jobs.manage');
+    const fields = resolveFiles(draft, body, job);
+    if ('code' in fields) return refuse(fields);
+    const materials = resolveMaterials(fields, job);
+    if ('code' in materials) return refuse(materials);
+    const position = ordersQueue ? {} : { orderDueAt: job.orderDueAt };
+    const result = updateJob(draft, job, { ...fields, ...materials, ...position }, meta);
+    const edited = draft.get('jobs', id) ?? job;
+    // This includes an edit that completes the job, since rejecting a part would reopen it.
+    const needsReview = result.ok && edited !== job && job.completedAt === null && needsApproval(draft, meta);
+    return needsReview ? setApproval(draft, edited, 'pending') : result;
+  },
+);
 
 /** Puts back the values that an edit replaced. Unlike `editJob`, it takes nothing from the job's file. */
 export function revertJobEdit(draft: Draft, id: Id, before: Partial<Job>, meta: Meta): CommandResult {
@@ -296,12 +312,16 @@ function editArchivedJob(draft: Draft, job: Job, fields: Partial<Job>): CommandR
   return accept(id);
 }
 
-export const holdJob = command('jobs.manage', ById.extend({ held: z.boolean() }), (draft, { id, held }) => {
-  const job = draft.get('jobs', id) ?? draft.getArchived('jobs', id);
-  if (job === undefined) return notFound('jobs', id);
-  if (job.completedAt !== null) return refuse({ code: 'over', params: { job: id } });
-  return edit(draft, 'jobs', id, { held });
-});
+export const holdJob = command(
+  { permission: 'jobs.manage', summary: 'Put a job on hold, or release it.', sets: ['jobs.held'] },
+  ById.extend({ held: z.boolean() }),
+  (draft, { id, held }) => {
+    const job = draft.get('jobs', id) ?? draft.getArchived('jobs', id);
+    if (job === undefined) return notFound('jobs', id);
+    if (job.completedAt !== null) return refuse({ code: 'over', params: { job: id } });
+    return edit(draft, 'jobs', id, { held });
+  },
+);
 
 /** The fields that decide what is printed, where and how often. Parsing a job picks them. */
 export const ReviewedJob = z.object({
@@ -321,17 +341,29 @@ const Approval = ById.extend({
 });
 
 /** Approving reserves the job's assigned spools, and is refused if they have too little left. */
-export const approveJob = command('jobs.approve', Approval, (draft, { id, reviewed }) => {
-  const job = pendingJob(draft, id);
-  if (isResult(job)) return job;
-  if (reviewed !== undefined && canonical(reviewed) !== canonical(ReviewedJob.safeParse(job).data ?? null))
-    return refuse({ code: 'changedSince', params: { kind: 'job', id } });
-  return setApproval(draft, job, 'approved');
-});
+export const approveJob = command(
+  {
+    permission: 'jobs.approve',
+    summary: 'Approve a pending job and reserve its filament.',
+    sets: ['jobs.approval'],
+  },
+  Approval,
+  (draft, { id, reviewed }) => {
+    const job = pendingJob(draft, id);
+    if (isResult(job)) return job;
+    if (reviewed !== undefined && canonical(reviewed) !== canonical(ReviewedJob.safeParse(job).data ?? null))
+      return refuse({ code: 'changedSince', params: { kind: 'job', id } });
+    return setApproval(draft, job, 'approved');
+  },
+);
 
 /** Cancels the job. Its submitter can repeat it to ask again. */
 export const declineJob = command(
-  'jobs.approve',
+  {
+    permission: 'jobs.approve',
+    summary: 'Decline a pending job, which cancels it.',
+    sets: ['jobs.approval'],
+  },
   ById.extend({ reason: Note.default('') }),
   (draft, { id, reason }, { at }) => {
     const job = pendingJob(draft, id);

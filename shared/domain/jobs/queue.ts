@@ -18,7 +18,12 @@ export function inQueueOrder(job: QueuePosition, other: QueuePosition): number {
  * priority.
  */
 export const moveJob = command(
-  'jobs.manage',
+  {
+    permission: 'jobs.manage',
+    summary: 'Move a job ahead of another, or to the end of its priority group (before: null).',
+    sets: ['jobs.rank'],
+    batchable: false,
+  },
   ById.extend({ before: Id.nullable() }),
   (draft, { id, before }) => {
     const job = draft.get('jobs', id);

@@ -6,7 +6,7 @@ import { Id, Note } from '../text.ts';
 import { MAX_LOG_ENTRIES, taskFields } from './schema.ts';
 
 export const createTask = command(
-  'printers.manage',
+  { permission: 'printers.manage', summary: 'Add a maintenance task to a printer.' },
   createSchema(taskFields).extend({
     printer: Id,
     sinceAt: Timestamp.optional().meta({ description: 'When it was last done. The default is now.' }),
@@ -28,13 +28,19 @@ export const createTask = command(
   },
 );
 
-export const editTask = command('printers.manage', editSchema(taskFields), (draft, { id, ...fields }) =>
-  edit(draft, 'tasks', id, fields),
+export const editTask = command(
+  { permission: 'printers.manage', summary: 'Update a maintenance task.' },
+  editSchema(taskFields),
+  (draft, { id, ...fields }) => edit(draft, 'tasks', id, fields),
 );
 
 /** Logs the work and restarts both intervals, whether or not the task was due. */
 export const completeTask = command(
-  'printers.manage',
+  {
+    permission: 'printers.manage',
+    summary: 'Log a maintenance task as done and restart its intervals.',
+    sets: ['tasks.log'],
+  },
   ById.extend({ note: Note.default('') }),
   (draft, { id, note }, { at, actor: { operator } }) => {
     const task = draft.get('tasks', id);
@@ -46,14 +52,24 @@ export const completeTask = command(
   },
 );
 
-export const retireTask = command('printers.manage', ById, (draft, { id }) =>
-  draft.get('tasks', id)?.retired === true
-    ? retired('tasks', id)
-    : edit(draft, 'tasks', id, { retired: true }),
+export const retireTask = command(
+  {
+    permission: 'printers.manage',
+    summary: 'Retire a maintenance task. Its log is kept.',
+    sets: ['tasks.retired'],
+  },
+  ById,
+  (draft, { id }) =>
+    draft.get('tasks', id)?.retired === true
+      ? retired('tasks', id)
+      : edit(draft, 'tasks', id, { retired: true }),
 );
 
-export const restoreTask = command('printers.manage', ById, (draft, { id }) =>
-  draft.get('tasks', id)?.retired === false
-    ? notRetired('tasks', id)
-    : edit(draft, 'tasks', id, { retired: false }),
+export const restoreTask = command(
+  { permission: 'printers.manage', summary: 'Restore a retired maintenance task.', sets: ['tasks.retired'] },
+  ById,
+  (draft, { id }) =>
+    draft.get('tasks', id)?.retired === false
+      ? notRetired('tasks', id)
+      : edit(draft, 'tasks', id, { retired: false }),
 );

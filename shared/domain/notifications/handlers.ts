@@ -25,7 +25,7 @@ function removeSecret(draft: Draft, { secretName }: Channel): void {
 
 /** The backlog survives a change of destination, so correcting an address loses nothing. */
 export const saveChannel = command(
-  'settings.manage',
+  { permission: 'settings.manage' },
   z.object({
     id: ChannelId,
     settings: ChannelSettings,
@@ -50,7 +50,7 @@ export const saveChannel = command(
   },
 );
 
-export const removeChannel = command('settings.manage', ById, (draft, { id }, meta) => {
+export const removeChannel = command({ permission: 'settings.manage' }, ById, (draft, { id }, meta) => {
   const channel = draft.get('channels', id);
   if (channel === undefined) return noSuchChannel(id);
   trimBacklog(draft, channel, channel.tail);
@@ -65,7 +65,7 @@ export const removeChannel = command('settings.manage', ById, (draft, { id }, me
  * A report about an earlier destination is refused.
  */
 export const reportDelivery = command(
-  null,
+  { permission: null },
   ById.extend({ secretName: z.string(), position: Count.nullable(), problem: DeliveryProblem.nullable() }),
   (draft, { id, secretName, position, problem }, { at }) => {
     const before = draft.get('channels', id);
@@ -86,7 +86,7 @@ export const reportDelivery = command(
 
 /** Announces the conditions that the leader observes. An alert that is already raised causes no second event. */
 export const updateAlerts = command(
-  null,
+  { permission: null },
   z.object({ raise: z.array(z.object({ id: z.string(), event: NewEvent })), clear: z.array(z.string()) }),
   (draft, { raise, clear }, meta) => {
     for (const id of clear) if (draft.get('alerts', id) !== undefined) draft.remove('alerts', id);

@@ -65,7 +65,7 @@ const nextGeneration = (generation: number, { index }: Meta) => Math.max(generat
 
 /** Saves a connection together with its key. An omitted key is kept only if the address stays the same. */
 export const connectPrinter = command(
-  'printers.manage',
+  { permission: 'printers.manage' },
   ConnectionSettings.extend({ secret: EncryptedSecret.nullish() }),
   (draft, { secret, ...body }, meta) => {
     const { id } = body;
@@ -149,20 +149,31 @@ export function removeConnection(draft: Draft, printer: Printer, meta: Meta): vo
   edit(draft, 'printers', printer.id, { connection: null });
 }
 
-export const disconnectPrinter = command('printers.manage', ById, (draft, { id }, meta) => {
-  const printer = draft.get('printers', id);
-  if (printer === undefined) return notFound('printers', id);
-  if (printer.connection === null) return accept(id);
-  removeConnection(draft, printer, meta);
-  draft.event = { action: 'printer.disconnect', printer: id, note: '' };
-  return accept(id);
-});
+export const disconnectPrinter = command(
+  {
+    permission: 'printers.manage',
+    summary: 'Remove the connection and its key. A running print is not stopped.',
+  },
+  ById,
+  (draft, { id }, meta) => {
+    const printer = draft.get('printers', id);
+    if (printer === undefined) return notFound('printers', id);
+    if (printer.connection === null) return accept(id);
+    removeConnection(draft, printer, meta);
+    draft.event = { action: 'printer.disconnect', printer: id, note: '' };
+    return accept(id);
+  },
+);
 
-export const dismissFailure = command('prints.control', ById, (draft, { id }) => {
-  if (draft.get('printers', id) === undefined) return notFound('printers', id);
-  editConnection(draft, id, { failure: null });
-  return accept(id);
-});
+export const dismissFailure = command(
+  { permission: 'prints.control', summary: 'Dismiss the reason why the last print failed.' },
+  ById,
+  (draft, { id }) => {
+    if (draft.get('printers', id) === undefined) return notFound('printers', id);
+    editConnection(draft, id, { failure: null });
+    return accept(id);
+  },
+);
 
 const AtGeneration = z.object({ printer: Id, generation: Count });
 
@@ -171,7 +182,7 @@ const Assignment = AtGeneration.extend({ owner: z.string().min(1).max(64).nullab
 
 /** Skips printers whose generation has changed. The result's `ids` are the others. */
 export const assignOwners = command(
-  null,
+  { permission: null },
   z.object({ assignments: z.array(Assignment).max(MAX_ASSIGNMENTS).readonly() }),
   (draft, { assignments }, meta) => {
     const ids: Id[] = [];
@@ -195,7 +206,7 @@ const Description = AtGeneration.extend({
 });
 
 /** Pins what is not pinned yet. On first contact, it also fills in the printer's details. */
-export const identifyPrinter = command(null, Description, (draft, body) => {
+export const identifyPrinter = command({ permission: null }, Description, (draft, body) => {
   const printer = printerAt(draft, body.printer, body.generation);
   if (printer === undefined) return STALE_REPORT;
   const { identity, fingerprint, identified } = printer.connection;
@@ -226,7 +237,7 @@ function missingDetails(printer: Printer, reported: z.output<typeof Description>
 
 /** Records the start or the end of a print that was started at the printer. */
 export const recordRun = command(
-  null,
+  { permission: null },
   AtGeneration.extend({
     run: RunKey,
     file: Reported,
@@ -275,7 +286,7 @@ function deductLength(draft: Draft, printer: Printer, lengthMm: number): void {
 }
 
 export const recordFileRemoved = command(
-  null,
+  { permission: null },
   AtGeneration.extend({ name: reportedText() }),
   (draft, body) => {
     const printer = printerAt(draft, body.printer, body.generation);

@@ -22,7 +22,7 @@ import { editConnection, resetFailuresIfDone } from './connected.ts';
 import { removeConnection } from './connection-handlers.ts';
 
 export const createPrinter = command(
-  'printers.manage',
+  { permission: 'printers.manage', summary: 'Add a printer.' },
   createSchema(printerFields),
   (draft, { id: requestedId, ...fields }, { at }) => {
     if (requestedId !== undefined && draft.get('printers', requestedId))
@@ -37,7 +37,7 @@ export const createPrinter = command(
 );
 
 export const editPrinter = command(
-  'printers.manage',
+  { permission: 'printers.manage', summary: 'Update a printer.' },
   editSchema(printerFields),
   (draft, { id, ...fields }) => {
     const printer = draft.get('printers', id);
@@ -57,7 +57,7 @@ export const editPrinter = command(
 
 /** With automatic dispatch, this permits one start, and a clear plate can be confirmed again. */
 export const clearPrinter = command(
-  'prints.control',
+  { permission: 'prints.control', summary: 'Mark the build plate as clear.', sets: ['printers.state'] },
   ById.extend({
     after: Id.nullish().meta({
       description:
@@ -96,7 +96,7 @@ function checkLastPrint({ id, autoDispatch, connection }: Printer, after?: Id | 
 
 /** Ending maintenance implies that the plate is clear, unless the printer is connected. A running print is not affected. */
 export const maintainPrinter = command(
-  'printers.manage',
+  { permission: 'printers.manage', summary: 'Turn maintenance mode on or off.', sets: ['printers.state'] },
   ById.extend({ on: z.boolean() }),
   (draft, { id, on }) => {
     const printer = draft.get('printers', id);
@@ -108,21 +108,33 @@ export const maintainPrinter = command(
   },
 );
 
-export const retirePrinter = command('printers.manage', ById, (draft, { id }, meta) => {
-  const printer = draft.get('printers', id);
-  if (printer === undefined) return notFound('printers', id);
-  if (printer.retired) return retired('printers', id);
-  if (printer.openJobs > 0 || printer.print !== null) return inUse('printers', id, 'jobs');
-  removeConnection(draft, printer, meta);
-  for (const spool of printer.loaded) if (spool !== null) unload(draft, spool, '');
-  draft.put('printers', { ...(draft.get('printers', id) ?? printer), retired: true });
-  return accept(id);
-});
+export const retirePrinter = command(
+  {
+    permission: 'printers.manage',
+    summary: 'Retire a printer that has no open jobs.',
+    sets: ['printers.retired'],
+  },
+  ById,
+  (draft, { id }, meta) => {
+    const printer = draft.get('printers', id);
+    if (printer === undefined) return notFound('printers', id);
+    if (printer.retired) return retired('printers', id);
+    if (printer.openJobs > 0 || printer.print !== null) return inUse('printers', id, 'jobs');
+    removeConnection(draft, printer, meta);
+    for (const spool of printer.loaded) if (spool !== null) unload(draft, spool, '');
+    draft.put('printers', { ...(draft.get('printers', id) ?? printer), retired: true });
+    return accept(id);
+  },
+);
 
-export const restorePrinter = command('printers.manage', ById, (draft, { id }) => {
-  const printer = draft.get('printers', id);
-  if (printer === undefined) return notFound('printers', id);
-  if (!printer.retired) return notRetired('printers', id);
-  draft.put('printers', { ...printer, retired: false });
-  return accept(id);
-});
+export const restorePrinter = command(
+  { permission: 'printers.manage', summary: 'Restore a retired printer.', sets: ['printers.retired'] },
+  ById,
+  (draft, { id }) => {
+    const printer = draft.get('printers', id);
+    if (printer === undefined) return notFound('printers', id);
+    if (!printer.retired) return notRetired('printers', id);
+    draft.put('printers', { ...printer, retired: false });
+    return accept(id);
+  },
+);

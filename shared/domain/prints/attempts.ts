@@ -81,7 +81,7 @@ const Trays = z
   .readonly();
 
 export const advanceAttempt = command(
-  null,
+  { permission: null },
   Report.extend({
     from: State,
     to: State,
@@ -158,7 +158,7 @@ function countFailedStart(draft: Draft, job: Job, printer: Id, reason: AttemptRe
 
 /** The print certainly did not start. Nothing is deducted, and the reason stays on the printer. */
 export const releaseAttempt = command(
-  null,
+  { permission: null },
   Report.extend({ from: State, reason: AttemptReason }),
   (draft, { from, reason, ...report }, meta) => {
     const subject = subjectOf(draft, report);
@@ -177,7 +177,7 @@ export const releaseAttempt = command(
 
 /** A stopped or failed print puts its job on hold, so that it is not printed again until a person asks. */
 export const endAttempt = command(
-  null,
+  { permission: null },
   Report.extend({
     outcome: z.enum(['done', 'cancelled', 'failed']),
     progress: z.number().min(0).max(1).nullable(),
@@ -225,8 +225,8 @@ export function abandonAttempt(draft: Draft, print: AttemptedPrint, meta: Meta):
 }
 
 /** Declares a person's command on a job's attempt. */
-function attemptCommand(action: PrinterAction, handle: typeof release) {
-  return command('prints.control', ByPrint, (draft, body, meta) => {
+function attemptCommand(action: PrinterAction, summary: string, handle: typeof release) {
+  return command({ permission: 'prints.control', summary }, ByPrint, (draft, body, meta) => {
     const job = jobForTransition(draft, body.id, ['Running'], 'Queued', meta);
     if (isResult(job)) return job;
     const print = runningPrint(draft, job, body.print);
@@ -238,17 +238,25 @@ function attemptCommand(action: PrinterAction, handle: typeof release) {
 }
 
 /** Asks the owner to stop a print. It keeps running in the records until the printer confirms. */
-export const stopPrint = attemptCommand('job.stop', (draft, job, print, meta) => {
-  if (print.attempt.state === 'uploading') return release(draft, { ...job, held: true }, print, meta);
-  if (!isConnected(draft.get('printers', print.printer)))
-    return refuse({ code: 'manualPrint', params: { job: job.id } });
-  if (!hasPrinterControl(draft)) return CONTROL_OFF;
-  editAttempt(draft, print, { cancelRequested: true });
-  return accept(job.id);
-});
+export const stopPrint = attemptCommand(
+  'job.stop',
+  'Stop a print on a connected printer and put the job on hold.',
+  (draft, job, print, meta) => {
+    if (print.attempt.state === 'uploading') return release(draft, { ...job, held: true }, print, meta);
+    if (!isConnected(draft.get('printers', print.printer)))
+      return refuse({ code: 'manualPrint', params: { job: job.id } });
+    if (!hasPrinterControl(draft)) return CONTROL_OFF;
+    editAttempt(draft, print, { cancelRequested: true });
+    return accept(job.id);
+  },
+);
 
 /** A person says that a print with an unknown outcome never started. They still have to confirm the plate. */
-export const requeuePrint = attemptCommand('job.requeue', (draft, job, print, meta) => {
-  occupyPlate(draft, print.printer, print.id);
-  return checkSettleable(draft, print) ?? release(draft, job, print, meta);
-});
+export const requeuePrint = attemptCommand(
+  'job.requeue',
+  'Record that a print with an unknown outcome never started.',
+  (draft, job, print, meta) => {
+    occupyPlate(draft, print.printer, print.id);
+    return checkSettleable(draft, print) ?? release(draft, job, print, meta);
+  },
+);

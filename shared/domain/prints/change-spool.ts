@@ -25,7 +25,7 @@ export const MAX_SPOOL_CHANGES = 32;
 
 /** The remainder must be unreserved on the new spool. It takes precedence over jobs without an assigned spool. */
 export const changeSpool = command(
-  'prints.control',
+  { permission: 'prints.control', summary: 'Switch to another spool during a print.' },
   ByPrint.extend({
     /** Required if the print has several materials and the new spool does not identify one. */
     tool: Tool.optional(),

@@ -220,7 +220,11 @@ function completeCancellation(draft: Draft, print: Print, at: number): void {
 export const ByPrint = ById.extend({ print: Id.optional() });
 
 export const finishJob = command(
-  'prints.control',
+  {
+    permission: 'prints.control',
+    summary: 'Mark a copy as done and deduct the filament used.',
+    sets: ['jobs.status', 'jobs.done'],
+  },
   ByPrint.extend({
     ...Usage.shape,
     ...BadParts.shape,
@@ -237,7 +241,11 @@ export const finishJob = command(
 );
 
 export const failJob = command(
-  'prints.control',
+  {
+    permission: 'prints.control',
+    summary: 'Mark a copy as failed. With `retry`, it is queued again.',
+    sets: ['jobs.status', 'jobs.failed'],
+  },
   ByPrint.extend({
     ...Usage.shape,
     /** Puts the copy back in the queue. */
@@ -280,7 +288,7 @@ function cancelPrint(draft: Draft, print: Print, usage: Usage, meta: Meta): Comm
 
 /** A job on connected printers stays Running until they have all stopped. */
 export const cancelJob = command(
-  'jobs.submit',
+  { permission: 'jobs.submit', summary: 'Cancel a job and its running prints.', sets: ['jobs.status'] },
   ById.extend({
     /** Filament used by each running print. */
     used: z

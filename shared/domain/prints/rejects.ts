@@ -21,7 +21,10 @@ export const BadParts = z.object({
 });
 
 export const rejectParts = command(
-  'prints.control',
+  {
+    permission: 'prints.control',
+    summary: 'Reject finished parts and queue their replacements. This reopens a job that is done.',
+  },
   ById.extend({
     print: Id.optional().meta({
       description: 'By default, parts are taken from the latest finished prints.',

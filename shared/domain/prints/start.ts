@@ -42,7 +42,11 @@ const Choice = z.object({ tool: Tool, spool: Id });
 type Choice = z.output<typeof Choice>;
 
 export const startJob = command(
-  'prints.control',
+  {
+    permission: 'prints.control',
+    summary: 'Start printing a copy. Specify the printer and spool if the job does not determine them.',
+    sets: ['jobs.status', 'printers.print'],
+  },
   ById.extend({
     /** Required if the job is not assigned to a printer. */
     printer: Id.optional(),

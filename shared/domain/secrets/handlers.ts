@@ -19,12 +19,12 @@ export function storeSecret(draft: Draft, secret: Secret): CommandResult | null 
   return null;
 }
 
-export const setSecret = command('secrets.manage', EncryptedSecret, (draft, secret, meta) => {
+export const setSecret = command({ permission: 'secrets.manage' }, EncryptedSecret, (draft, secret, meta) => {
   logAccessEvent(draft, meta, 'secret.set', secret.id);
   return storeSecret(draft, secret) ?? accept(secret.id);
 });
 
-export const deleteSecret = command('secrets.manage', ById, (draft, { id }, meta) => {
+export const deleteSecret = command({ permission: 'secrets.manage' }, ById, (draft, { id }, meta) => {
   if (draft.get('secrets', id) === undefined)
     return refuse({ code: 'notFound', params: { kind: 'secret', id } });
   draft.remove('secrets', id);
@@ -33,9 +33,13 @@ export const deleteSecret = command('secrets.manage', ById, (draft, { id }, meta
 });
 
 /** Replaces a lost or exposed shop key, since the next secret gets a new one. */
-export const deleteAllSecrets = command('secrets.manage', z.object({}), (draft, _body, meta) => {
-  const ids = Array.from(draft.all('secrets'), ({ id }) => id).sort(byId);
-  for (const id of ids) draft.remove('secrets', id);
-  if (ids.length > 0) logAccessEvent(draft, meta, 'secret.deleteAll');
-  return { ok: true, id: ids[0] ?? '', ids };
-});
+export const deleteAllSecrets = command(
+  { permission: 'secrets.manage' },
+  z.object({}),
+  (draft, _body, meta) => {
+    const ids = Array.from(draft.all('secrets'), ({ id }) => id).sort(byId);
+    for (const id of ids) draft.remove('secrets', id);
+    if (ids.length > 0) logAccessEvent(draft, meta, 'secret.deleteAll');
+    return { ok: true, id: ids[0] ?? '', ids };
+  },
+);

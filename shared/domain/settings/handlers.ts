@@ -7,7 +7,7 @@ import { byId } from '../text.ts';
 
 /** Omitted settings keep their value. Only those that affect access are recorded in the activity log. */
 export const editSettings = command(
-  'settings.manage',
+  { permission: 'settings.manage', summary: 'Update the settings that all workstations share.' },
   editSchema(settingsFields).omit({ id: true }),
   (draft, fields, meta) => {
     const current = draft.get('settings', DEFAULT_SETTINGS.id) ?? DEFAULT_SETTINGS;

@@ -23,7 +23,7 @@ const ByMaker = z.object({ maker: vendorFields.name.schema });
 
 /** Creates or changes the vendor called `maker`. A new name also applies to its filaments. */
 export const saveVendor = command(
-  'filament.manage',
+  { permission: 'filament.manage' },
   editSchema(vendorFields).omit({ id: true }).extend(ByMaker.shape),
   (draft, { maker, ...fields }, meta) => {
     const old = ensureVendor(draft, maker, meta.at);
@@ -38,7 +38,7 @@ export const saveVendor = command(
 );
 
 /** Leaves its filaments without a maker. */
-export const deleteVendor = command('filament.manage', ByMaker, (draft, { maker }, meta) => {
+export const deleteVendor = command({ permission: 'filament.manage' }, ByMaker, (draft, { maker }, meta) => {
   const id = lowerCase(maker);
   if (draft.isTaken('vendors', id)) draft.remove('vendors', id);
   return replaceMaker(draft, maker, '', meta) ?? accept(id);
@@ -60,7 +60,7 @@ const FilamentUpdate = editSchema(filamentFields).extend({
 
 /** Returns an identical filament instead, if there is one. */
 export const addFilament = command(
-  'filament.manage',
+  { permission: 'filament.manage' },
   FilamentUpdate.omit({ id: true }).required({ material: true, colour: true }),
   (draft, body, meta) => {
     const id = draft.newId('filaments');
@@ -72,7 +72,7 @@ export const addFilament = command(
 
 /** Unlike `filament.edit`, it can correct the material, as long as no job has reserved one of the spools. */
 export const updateFilament = command(
-  'filament.manage',
+  { permission: 'filament.manage' },
   FilamentUpdate,
   (draft, { externalId, colourDirection, material, ...fields }, meta) => {
     const { id } = fields;
@@ -105,7 +105,7 @@ const SpoolUpdate = editSchema(spoolFields).extend({
 const USUAL_TOTAL_MG = 1_000_000;
 
 export const addSpool = command(
-  'filament.manage',
+  { permission: 'filament.manage' },
   SpoolUpdate.omit({ id: true }).required({ filament: true }),
   (draft, body, meta) => {
     const totalMg = body.totalMg ?? draft.get('filaments', body.filament)?.netMg ?? USUAL_TOTAL_MG;
@@ -115,7 +115,7 @@ export const addSpool = command(
   },
 );
 
-export const updateSpool = command('filament.manage', SpoolUpdate, (draft, body, meta) => {
+export const updateSpool = command({ permission: 'filament.manage' }, SpoolUpdate, (draft, body, meta) => {
   const {
     id,
     filament,
@@ -177,7 +177,7 @@ const PAUSE_MS = 10 * 60_000;
 
 /** Deducts reported usage, unless a printer's driver does that. A negative `mg` gives some back. */
 export const use = command(
-  'filament.manage',
+  { permission: 'filament.manage' },
   ById.extend({ mg: z.int().min(-MAX_MG).max(MAX_MG) }),
   (draft, { id, mg }, { at, actor }) => {
     const spool = draft.get('spools', id);

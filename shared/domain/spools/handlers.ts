@@ -33,25 +33,32 @@ const NewSpools = createSchema(spoolFields).extend({
   count: Spools.default(1),
 });
 
-export const createSpool = command('filament.manage', NewSpools, (draft, body, { at }) => {
-  const { count } = body;
-  if (body.id !== undefined && draft.get('spools', body.id)) return duplicateId('spools', body.id);
-  if (body.id !== undefined && count > 1) return refuse({ code: 'oneId', params: { count } });
-  if ('id' in body.filament) {
-    const existing = draft.get('filaments', body.filament.id);
-    if (existing === undefined) return notFound('filaments', body.filament.id);
-    if (existing.retired) return retired('filaments', existing.id);
-  }
-  const filament =
-    'product' in body.filament
-      ? findOrCreate(draft, body.filament.product, at)
-      : draft.get('filaments', body.filament.id);
-  if (filament === undefined) throw new TypeError('the product was looked up above');
-  const ids = Array.from({ length: count }, () => createOne(draft, filament, body, at));
-  draft.put('filaments', { ...filament, spools: filament.spools + count });
-  const [first = ''] = ids;
-  return count === 1 ? accept(first) : { ok: true, id: first, ids };
-});
+export const createSpool = command(
+  {
+    permission: 'filament.manage',
+    summary: 'Add one or more spools, and their filament product if that is new.',
+  },
+  NewSpools,
+  (draft, body, { at }) => {
+    const { count } = body;
+    if (body.id !== undefined && draft.get('spools', body.id)) return duplicateId('spools', body.id);
+    if (body.id !== undefined && count > 1) return refuse({ code: 'oneId', params: { count } });
+    if ('id' in body.filament) {
+      const existing = draft.get('filaments', body.filament.id);
+      if (existing === undefined) return notFound('filaments', body.filament.id);
+      if (existing.retired) return retired('filaments', existing.id);
+    }
+    const filament =
+      'product' in body.filament
+        ? findOrCreate(draft, body.filament.product, at)
+        : draft.get('filaments', body.filament.id);
+    if (filament === undefined) throw new TypeError('the product was looked up above');
+    const ids = Array.from({ length: count }, () => createOne(draft, filament, body, at));
+    draft.put('filaments', { ...filament, spools: filament.spools + count });
+    const [first = ''] = ids;
+    return count === 1 ? accept(first) : { ok: true, id: first, ids };
+  },
+);
 
 function createOne(draft: Draft, filament: Filament, body: z.output<typeof NewSpools>, at: number): Id {
   const id = body.id ?? draft.newId('spools');
@@ -64,7 +71,7 @@ function createOne(draft: Draft, filament: Filament, body: z.output<typeof NewSp
 }
 
 export const editSpool = command(
-  'filament.manage',
+  { permission: 'filament.manage', summary: 'Update a spool.' },
   editSchema(editableSpoolFields),
   (draft, { id, ...fields }) => edit(draft, 'spools', id, fields),
 );
@@ -76,13 +83,21 @@ const Weighing = ById.extend({ remainingMg: Mg.optional(), grossMg: Mg.optional(
  * The measured weight wins, even if it is more than the label says or less than is reserved; affected jobs
  * then wait. Usage so far is attributed to the running print.
  */
-export const weighSpool = command('filament.manage', Weighing, (draft, body, meta) => {
-  const before = draft.get('spools', body.id);
-  const answer = setWeight(draft, body);
-  const lostMg = (before?.remainingMg ?? 0) - (draft.get('spools', body.id)?.remainingMg ?? 0);
-  if (lostMg !== 0) recordWeighedUsage(draft, body.id, lostMg, meta.at);
-  return answer;
-});
+export const weighSpool = command(
+  {
+    permission: 'filament.manage',
+    summary: 'Record the gross weight (grossMg) or the remaining filament (remainingMg) of a spool.',
+    sets: ['spools.remainingMg'],
+  },
+  Weighing,
+  (draft, body, meta) => {
+    const before = draft.get('spools', body.id);
+    const answer = setWeight(draft, body);
+    const lostMg = (before?.remainingMg ?? 0) - (draft.get('spools', body.id)?.remainingMg ?? 0);
+    if (lostMg !== 0) recordWeighedUsage(draft, body.id, lostMg, meta.at);
+    return answer;
+  },
+);
 
 type Weight = Pick<z.output<typeof Weighing>, 'id' | 'remainingMg' | 'grossMg'>;
 
@@ -103,7 +118,11 @@ export function setWeight(draft: Draft, { id, remainingMg, grossMg }: Weight): C
 }
 
 export const moveSpool = command(
-  'filament.manage',
+  {
+    permission: 'filament.manage',
+    summary: 'Load a spool into a printer slot, or move it to a storage location.',
+    sets: ['spools.printer', 'spools.slot', 'spools.location', 'printers.loaded'],
+  },
   ById.extend({
     /** Null unloads the spool and puts it at `location`. */
     printer: Id.nullable().default(null),
@@ -140,25 +159,37 @@ export const moveSpool = command(
   },
 );
 
-export const retireSpool = command('filament.manage', ById, (draft, { id }) => {
-  const spool = draft.get('spools', id);
-  if (spool === undefined) return notFound('spools', id);
-  if (spool.retired) return retired('spools', id);
-  if (spool.reservedMg > 0) return inUse('spools', id, 'jobs');
-  unload(draft, id, spool.location);
-  draft.put('spools', { ...(draft.get('spools', id) ?? spool), retired: true });
-  const filament = draft.get('filaments', spool.filament);
-  if (filament) draft.put('filaments', { ...filament, spools: filament.spools - 1 });
-  return accept(id);
-});
+export const retireSpool = command(
+  {
+    permission: 'filament.manage',
+    summary: 'Retire a spool that has no reservations.',
+    sets: ['spools.retired'],
+  },
+  ById,
+  (draft, { id }) => {
+    const spool = draft.get('spools', id);
+    if (spool === undefined) return notFound('spools', id);
+    if (spool.retired) return retired('spools', id);
+    if (spool.reservedMg > 0) return inUse('spools', id, 'jobs');
+    unload(draft, id, spool.location);
+    draft.put('spools', { ...(draft.get('spools', id) ?? spool), retired: true });
+    const filament = draft.get('filaments', spool.filament);
+    if (filament) draft.put('filaments', { ...filament, spools: filament.spools - 1 });
+    return accept(id);
+  },
+);
 
-export const restoreSpool = command('filament.manage', ById, (draft, { id }) => {
-  const spool = draft.get('spools', id);
-  if (spool === undefined) return notFound('spools', id);
-  if (!spool.retired) return notRetired('spools', id);
-  const filament = draft.get('filaments', spool.filament);
-  if (filament === undefined || filament.retired) return retired('filaments', spool.filament);
-  draft.put('spools', { ...spool, retired: false, spoolman: { ...spool.spoolman, deleted: false } });
-  draft.put('filaments', { ...filament, spools: filament.spools + 1 });
-  return accept(id);
-});
+export const restoreSpool = command(
+  { permission: 'filament.manage', summary: 'Restore a retired spool.', sets: ['spools.retired'] },
+  ById,
+  (draft, { id }) => {
+    const spool = draft.get('spools', id);
+    if (spool === undefined) return notFound('spools', id);
+    if (!spool.retired) return notRetired('spools', id);
+    const filament = draft.get('filaments', spool.filament);
+    if (filament === undefined || filament.retired) return retired('filaments', spool.filament);
+    draft.put('spools', { ...spool, retired: false, spoolman: { ...spool.spoolman, deleted: false } });
+    draft.put('filaments', { ...filament, spools: filament.spools + 1 });
+    return accept(id);
+  },
+);
