@@ -19,7 +19,7 @@ import type { ConnectionTracker } from './connection-tracker.ts';
 import { checkHello } from './hello.ts';
 import type { JoinListener } from './join-listener.ts';
 import type { FramedHandlers } from './join-socket.ts';
-import type { Channel } from './channels.ts';
+import type { Lane } from './lanes.ts';
 import type { Direction } from './peer-table.ts';
 import { parseRejection, type Rejection } from './rejection.ts';
 import { type Credentials, JOIN_PROTOCOL, peerCertificate } from './tls-socket.ts';
@@ -33,7 +33,7 @@ export type SessionContext = Readonly<{
   verify: PeerVerifier;
   limits: ConnectionLimits;
   /** Keyed by ALPN protocol. */
-  channels: ReadonlyMap<string, Channel>;
+  lanes: ReadonlyMap<string, Lane>;
   joinListener: JoinListener;
   tracker: ConnectionTracker;
   drops: DropCounter;
@@ -107,7 +107,7 @@ class Session implements ConnectionHandlers {
     const dialled = this.#dialled;
     const { alpnProtocol } = this.#socket;
     if (alpnProtocol === JOIN_PROTOCOL && dialled === null) return this.#admitJoiner();
-    if (this.#channel() === undefined || (dialled !== null && alpnProtocol !== dialled.protocol)) {
+    if (this.#lane() === undefined || (dialled !== null && alpnProtocol !== dialled.protocol)) {
       drops.count('other protocol', source, `Closed ${source}: unknown protocol.`);
       return false;
     }
@@ -150,7 +150,7 @@ class Session implements ConnectionHandlers {
     if (rejection !== null) {
       this.#onRejected(rejection);
       this.#connection.close();
-    } else if (this.#channel()?.acceptsFrom(this.#peer) === true) this.#context.deliver(this.#peer, value);
+    } else if (this.#lane()?.acceptsFrom(this.#peer) === true) this.#context.deliver(this.#peer, value);
   }
 
   fault(fault: ConnectionFault): void {
@@ -163,15 +163,15 @@ class Session implements ConnectionHandlers {
     this.#context.tracker.clearPending(this.#connection);
     this.#isClosed = true;
     this.#joinHandlers?.closed();
-    this.#channel()?.onClose(this.#connection, this.#direction, this.#peer, this.#dialled?.peer ?? null);
+    this.#lane()?.onClose(this.#connection, this.#direction, this.#peer, this.#dialled?.peer ?? null);
   }
 
   released(): void {
     this.#context.tracker.remove(this.#connection);
   }
 
-  #channel(): Channel | undefined {
-    return this.#context.channels.get(this.#dialled?.protocol ?? String(this.#socket.alpnProtocol));
+  #lane(): Lane | undefined {
+    return this.#context.lanes.get(this.#dialled?.protocol ?? String(this.#socket.alpnProtocol));
   }
 
   #onLimitExceeded(): void {
@@ -200,7 +200,7 @@ class Session implements ConnectionHandlers {
     this.#source = hello.node;
     if (this.#dialled === null) this.#connection.send(this.#context.helloTo(hello.node));
     const host = normaliseHost(this.#socket.remoteAddress);
-    this.#channel()?.onAuthenticated(this.#connection, hello, host, this.#dialled?.address ?? null);
+    this.#lane()?.onAuthenticated(this.#connection, hello, host, this.#dialled?.address ?? null);
   }
 
   /** Anyone can send a rejection, so it is attributed only to a verified member of this shop. */

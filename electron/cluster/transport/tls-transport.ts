@@ -24,7 +24,7 @@ import { encodeFrame, FrameEncoder, HEADER_BYTES } from './frames.ts';
 import { ConnectionTracker, MAX_PENDING_HELLOS } from './connection-tracker.ts';
 import { helloFrame } from './hello.ts';
 import { JoinListener } from './join-listener.ts';
-import { createBulkChannel, createMainChannel } from './channels.ts';
+import { createBulkLane, createMainLane } from './lanes.ts';
 import {
   defaultAcceptLimit,
   defaultTiming,
@@ -139,9 +139,9 @@ class TlsTransportImpl<M> implements TlsTransport<M> {
         silentTicks: SILENT_TICKS,
         finalFrameMs: FINAL_FRAME_MS,
       },
-      channels: new Map([
-        [PEER_PROTOCOL, createMainChannel(this.#peers, this.#dialer, up, (peer) => this.#onPeerDown(peer))],
-        [BULK_PROTOCOL, createBulkChannel(this.#peers, this.#bulk)],
+      lanes: new Map([
+        [PEER_PROTOCOL, createMainLane(this.#peers, this.#dialer, up, (peer) => this.#onPeerDown(peer))],
+        [BULK_PROTOCOL, createBulkLane(this.#peers, this.#bulk)],
       ]),
       joinListener: new JoinListener(options.onJoin ?? null),
       tracker: this.#tracker,
@@ -182,9 +182,9 @@ class TlsTransportImpl<M> implements TlsTransport<M> {
     return { host: listen.host, port: this.#port };
   }
 
-  #connectionTo(peer: NodeId, channel?: 'bulk'): Connection | null {
+  #connectionTo(peer: NodeId, lane?: 'bulk'): Connection | null {
     const main = this.#peers.preferred(peer);
-    return main !== null && channel === 'bulk' ? (this.#bulk.acquire(peer) ?? main) : main;
+    return main !== null && lane === 'bulk' ? (this.#bulk.acquire(peer) ?? main) : main;
   }
 
   async sendWhenDrained(to: NodeId, message: M): Promise<void> {
@@ -196,8 +196,8 @@ class TlsTransportImpl<M> implements TlsTransport<M> {
     this.send(to, message, 'bulk');
   }
 
-  send(to: NodeId, message: M, channel?: 'bulk'): void {
-    const connection = this.#connectionTo(to, channel);
+  send(to: NodeId, message: M, lane?: 'bulk'): void {
+    const connection = this.#connectionTo(to, lane);
     if (connection === null) {
       this.#drops.count('not connected', to, null);
       return;
@@ -218,7 +218,7 @@ class TlsTransportImpl<M> implements TlsTransport<M> {
       return;
     }
     // Unacknowledged bulk messages are resent, and must not pile up on a slow connection.
-    const isFull = channel === 'bulk' && connection.backlog >= MAX_BULK_BACKLOG;
+    const isFull = lane === 'bulk' && connection.backlog >= MAX_BULK_BACKLOG;
     if (isFull || !connection.send(frame)) {
       this.#drops.count('backlog full', to, `Dropped messages to ${to}: its send queue is full.`);
     }
@@ -314,8 +314,8 @@ class TlsTransportImpl<M> implements TlsTransport<M> {
         `More than ${MAX_PENDING_HELLOS} connections were waiting to authenticate.`,
       );
     }
-    const { channels, joinListener } = this.#context;
-    const protocols = [...channels.keys(), ...(joinListener.isOpen ? [JOIN_PROTOCOL] : [])];
+    const { lanes, joinListener } = this.#context;
+    const protocols = [...lanes.keys(), ...(joinListener.isOpen ? [JOIN_PROTOCOL] : [])];
     const credentials = this.#credentials;
     const throttled = this.#throttle(from, () => raw);
     const socket = acceptTls(throttled ?? raw, credentials, protocols);

@@ -77,7 +77,7 @@ export interface Transport<M> {
    * Sends a message, or drops and counts it if the peer is disconnected or its backlog is full. `bulk`
    * messages use a separate connection when possible and are not ordered relative to the rest.
    */
-  send(to: NodeId, message: M, channel?: 'bulk'): void;
+  send(to: NodeId, message: M, lane?: 'bulk'): void;
   connected(): ReadonlySet<NodeId>;
   /**
    * Closes the peer's connections immediately and sends it the reason. If it reconnects, it is verified

@@ -7,7 +7,7 @@ import type { Dialer } from './dialer.ts';
 import type { Direction, PeerTable } from './peer-table.ts';
 import type { Address, Hello } from './types.ts';
 
-export type Channel = Readonly<{
+export type Lane = Readonly<{
   /**
    * The peer has been authenticated.
    * @param dialled the address dialled, or null for an inbound connection
@@ -31,12 +31,12 @@ export type Channel = Readonly<{
 const directionOf = (dialled: Address | null): Direction => (dialled === null ? 'accepted' : 'dialled');
 
 /** @param down called when the last connection to a peer closes */
-export function createMainChannel(
+export function createMainLane(
   peers: PeerTable,
   dialer: Dialer,
   up: (peer: NodeId, hello: Hello, host: string) => void,
   down: (peer: NodeId) => void,
-): Channel {
+): Lane {
   const boots = new WeakMap<Connection, BootId>();
   return {
     onAuthenticated: (connection, hello, host, dialled) => {
@@ -66,7 +66,7 @@ export function createMainChannel(
   };
 }
 
-export function createBulkChannel(peers: PeerTable, bulk: BulkPool): Channel {
+export function createBulkLane(peers: PeerTable, bulk: BulkPool): Lane {
   return {
     onAuthenticated: (connection, { node }, _host, dialled) =>
       bulk.opened(node, directionOf(dialled), connection),
