@@ -243,11 +243,6 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
         replicator.wake();
         healthChanged();
       },
-      controlMessage: (from, message) => membershipService.onControlMessage(from, message),
-      libraryMessage: (from, message) => library.receive(from, message),
-      printersMessage: (from, message) => printers.receive(from, message),
-      recoveryMessage: (from, message) => recovery.survey.receive(from, message),
-      shopKeyMessage: (from, message) => secrets.receive(from, message),
       up: (peer, hello, remoteAddress) => {
         handshakes.set(peer, { http: hello.http });
         membershipService.onPeerConnected(peer, hello, remoteAddress);
@@ -280,6 +275,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     trusted,
     replica,
     transport,
+    channel: transport.channel('membership'),
     submit,
     onChange: healthChanged,
     answerOther: (socket, value) => recovery.notices.answer(socket, value),
@@ -295,7 +291,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     trusted,
     peers: () => membershipService.peers(),
     connected: () => transport.connected(),
-    send: (to, message) => transport.send(to, { type: 'recovery', message }),
+    channel: transport.channel('recovery'),
     onChange: healthChanged,
   });
 
@@ -303,11 +299,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     self: node,
     store: new BlobStore(options.filesDirectory),
     quotaBytes: options.fileQuotaBytes,
-    network: {
-      connected: () => transport.connected(),
-      send: (to, message) => transport.send(to, { type: 'library', message }),
-      sendBulk: (to, message) => transport.sendWhenDrained(to, { type: 'library', message }),
-    },
+    channel: transport.channel('library'),
     shop: () => replica.shop,
     members: () => new Set(replica.roster.members.map(({ id }) => id)),
     submit,
@@ -322,8 +314,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     secrets: () => replica.shop.secrets,
     submit,
     barrier,
-    connected: () => transport.connected(),
-    send: (to, message) => transport.send(to, { type: 'shopKey', message }),
+    channel: transport.channel('secrets'),
     log: options.log,
   });
   const printerDiscovery = new PrinterDiscovery({ loopbackOnly: options.noAuth === true });
@@ -341,9 +332,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     saveConnection: (...args) => secrets.setConnection(...args),
     leader: () => replica.core.leader,
     isHealthy: (peer) => peer === node || replica.healthyPeers.has(peer),
-    connected: () => transport.connected(),
-    send: (to, message) => transport.send(to, { type: 'printers', message }),
-    sendBulk: (to, message) => transport.sendWhenDrained(to, { type: 'printers', message }),
+    channel: transport.channel('printers'),
     log: options.log,
   });
   const notifications = new NotificationService({

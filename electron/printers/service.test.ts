@@ -2,6 +2,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { OFFLINE_REPORT, type PrinterReport } from '../../shared/contract/printer-status.ts';
 import { Unavailable } from '../api/workstation-interface.ts';
+import { ChannelNetwork } from '../cluster/transport/testing/channels.ts';
 import { type Connect, type ConnectOptions, DriverError } from './drivers/driver.ts';
 import { testLogger } from '../platform/logging/testing/test-logger.ts';
 import { createSolo } from '../test/support/solo.ts';
@@ -49,6 +50,12 @@ async function setUp() {
     temperatures: [{ heater: 'bed', actual: 60, target: 60 }],
   };
 
+  const network = new ChannelNetwork();
+  network.intercept = (frame, from) => {
+    world.messages += 1;
+    return world.muted === from ? null : frame;
+  };
+
   const services = NODES.map((self): PrinterService => {
     const connect: Connect = (options) => {
       dials.push({ ...options, node: self });
@@ -67,10 +74,6 @@ async function setUp() {
         remove: unused,
         findRun: unused,
       });
-    };
-    const send = (to: string, message: unknown) => {
-      world.messages += 1;
-      if (world.muted !== self) setTimeout(() => services[NODES.indexOf(to)]!.receive(self, message), 1);
     };
     const service = new PrinterService({
       self,
@@ -91,9 +94,7 @@ async function setUp() {
         }),
       leader: () => world.leader,
       isHealthy: () => true,
-      connected: () => new Set(NODES.filter((node) => node !== self)),
-      send,
-      sendBulk: unused,
+      channel: network.open(self),
       log: testLogger([]),
     });
     solo.watch({ changes: ({ changes }) => service.changed(changes), reset: () => service.reset() });

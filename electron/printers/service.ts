@@ -18,6 +18,7 @@ import type { CommandResult } from '../../shared/domain/results.ts';
 import { settingsOf } from '../../shared/domain/settings/schema.ts';
 import type { Printers, StatusListener } from '../api/printers-interface.ts';
 import { Unavailable } from '../api/workstation-interface.ts';
+import type { Channel } from '../cluster/transport/channel.ts';
 import { type CameraRoute, Cameras } from './cameras/cameras.ts';
 import { CameraMessage } from './cameras/messages.ts';
 import { networkError } from './drivers/address.ts';
@@ -27,7 +28,7 @@ import { dialInput, dialPrinter, serialOf, tryConnection } from './dialer.ts';
 import { Dispatcher } from './dispatcher.ts';
 import { PrinterConnection, type ConnectionPorts } from './printer-connection.ts';
 import { monitorDelay } from './ownership.ts';
-import { PeerRequests, RequestMessage } from './peer-requests.ts';
+import { definePrinterRequest } from './peer-requests.ts';
 import { StatusStore } from './status-store.ts';
 import { type Session, toProblem } from './supervisor.ts';
 import { type Reading, Telemetry, TelemetryMessage, TICK_MS } from './telemetry.ts';
@@ -38,13 +39,6 @@ const FAILOVER_MS = 5_000;
 /** A cancellation that takes longer to commit is sent to the printer directly. */
 const COMMIT_MS = 1_000;
 const MAX_TESTS = 16;
-
-const Message = z.discriminatedUnion('type', [
-  ...TelemetryMessage.options,
-  ...RequestMessage.options,
-  ...CameraMessage.options,
-]);
-type Message = z.output<typeof Message>;
 
 export type ServicePorts = Omit<ConnectionPorts, 'submit' | 'lastReport'> &
   Readonly<{
@@ -57,10 +51,7 @@ export type ServicePorts = Omit<ConnectionPorts, 'submit' | 'lastReport'> &
     leader: () => string | null;
     /** Whether a workstation can keep up with the log. One with a stalled disk cannot. */
     isHealthy: (node: string) => boolean;
-    connected: () => ReadonlySet<string>;
-    /** Messages may be lost. */
-    send: (to: string, message: Message) => void;
-    sendBulk: (to: string, message: Message) => Promise<void>;
+    channel: Channel;
   }>;
 
 /** An open connection on this workstation. */
@@ -72,7 +63,6 @@ export class PrinterService implements Printers {
   readonly #ports: ServicePorts;
   readonly #store = new StatusStore();
   readonly #telemetry: Telemetry;
-  readonly #requests: PeerRequests;
   readonly #cameras: Cameras;
   readonly #assigner: Assigner;
   readonly #dispatcher: Dispatcher;
@@ -90,16 +80,21 @@ export class PrinterService implements Printers {
   constructor(ports: ServicePorts) {
     this.#ports = ports;
     setMaxListeners(0, this.#stopping.signal);
+    const { channel } = ports;
     this.#telemetry = new Telemetry({
-      ...ports,
+      self: ports.self,
+      connected: () => channel.connected(),
+      send: channel.defineMessage('telemetry', TelemetryMessage, (...args) =>
+        this.#telemetry.receive(...args),
+      ).send,
       onChange: (ids) => {
         for (const id of ids) this.#refreshStatus(id);
       },
     });
-    this.#requests = new PeerRequests(ports);
     this.#cameras = new Cameras({
       route: (id) => this.#cameraRoute(id),
-      send: ports.sendBulk,
+      send: channel.defineMessage('camera', CameraMessage, (...args) => this.#cameras.receive(...args))
+        .sendBulk,
       loopbackOnly: ports.loopbackOnly,
       onError: (printer, cause) =>
         ports.log.warn({ printer, problem: toProblem(networkError(cause)) }, 'Could not read a camera.'),
@@ -107,7 +102,7 @@ export class PrinterService implements Printers {
     this.#assigner = new Assigner({
       submit: ports.submit,
       hasFailed: (node, id) => this.#telemetry.readingsOf(id).get(node)?.connected === false,
-      probe: this.#requests.define('probe', z.int(), z.boolean(), (id, revision) =>
+      probe: definePrinterRequest(channel, 'probe', z.int(), z.boolean(), (id, revision) =>
         this.#probe(id, revision),
       ),
     });
@@ -149,11 +144,12 @@ export class PrinterService implements Printers {
     for (const timer of this.#timers) clearInterval(timer);
     for (const id of this.#connections.keys()) this.#close(id);
     this.#telemetry.setAvailable(false);
-    this.#requests.retain([]);
+    this.#ports.channel.cancel(() => true);
   }
 
   stop(): void {
     this.#stopping.abort();
+    this.#ports.channel.close();
     this.#cameras.stop();
     this.suspend();
   }
@@ -173,16 +169,6 @@ export class PrinterService implements Printers {
     this.#dispatcher.invalidate();
     for (const id of new Set([...this.#records.keys(), ...this.#ports.shop().printers.keys()]))
       this.#sync(id);
-  }
-
-  /** Handles a message from an authenticated peer. A malformed one is ignored. */
-  receive(from: string, value: unknown): void {
-    const message = Message.safeParse(value).data;
-    if (message === undefined || this.#stopping.signal.aborted) return;
-    if (message.type === 'readings' || message.type === 'resend') this.#telemetry.receive(from, message);
-    else if (message.type === 'cameraRequest' || message.type === 'cameraChunk')
-      this.#cameras.receive(from, message);
-    else this.#requests.receive(from, message);
   }
 
   statuses() {
@@ -273,7 +259,7 @@ export class PrinterService implements Printers {
       if (!connection?.session) throw new DriverError('unreachable');
       return handler({ ...connection.session, connection }, params);
     };
-    const ask = this.#requests.define(name, Params, Result, run);
+    const ask = definePrinterRequest(this.#ports.channel, name, Params, Result, run);
     return async (id, params) => ask(await this.#findHolder(id), id, params);
   }
 
@@ -354,10 +340,10 @@ export class PrinterService implements Printers {
 
   #tick(): void {
     if (this.#records.size === 0) return;
-    const { self, leader, isHealthy } = this.#ports;
+    const { self, leader, isHealthy, channel } = this.#ports;
     this.#telemetry.tick();
     const available = this.#telemetry.available();
-    this.#requests.retain(available);
+    channel.cancel((peer) => !available.includes(peer));
     if (leader() === self) this.#assigner.tick(this.#records, available.filter(isHealthy));
     void this.#dispatcher.tick();
     this.#monitor(available, leader() !== null);

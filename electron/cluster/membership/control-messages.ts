@@ -25,3 +25,4 @@ export const ControlMessage = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('introduction'), member: z.string().min(1).max(64), address: Address }),
 ]);
 export type ControlMessage = Readonly<z.output<typeof ControlMessage>>;
+export type SendControlMessage = (to: string, message: ControlMessage) => void;

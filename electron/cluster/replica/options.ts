@@ -1,7 +1,6 @@
 import type { Change, ArchiveAppend } from '../../../shared/domain/model.ts';
 import type { Hello, Transport, RejectionCode } from '../transport/types.ts';
 import type { Configuration, CoreOptions, Index, NodeId, RestoredState } from '../raft/types.ts';
-import type { ControlMessage } from '../membership/control-messages.ts';
 import type { Roster } from '../membership/roster/types.ts';
 import type { Storage } from '../storage/types.ts';
 import type { ReplicaMetrics } from './metrics.ts';
@@ -96,15 +95,6 @@ export type ReplicaOptions = Readonly<{
     refused: (peer: NodeId | null, code: RejectionCode) => void;
     /** The roster changed. Also called once after startup. */
     roster: (roster: Roster) => void;
-    /** A peer sent a control message. */
-    controlMessage: (from: NodeId, message: ControlMessage) => void;
-    /** A peer sent an unvalidated message for the file library. */
-    libraryMessage?: (from: NodeId, message: unknown) => void;
-    /** A peer sent an unvalidated message for the printer service. */
-    printersMessage?: (from: NodeId, message: unknown) => void;
-    /** A peer sent an unvalidated message for the secret store. */
-    shopKeyMessage?: (from: NodeId, message: unknown) => void;
-    recoveryMessage?: (from: NodeId, message: unknown) => void;
     /** A stalled write (`timing.stalledDisk`) has finished after `ms`. */
     stalled: (ms: number) => void;
     /** The replica has stopped because its disk or state machine failed, or it diverged (`DivergedError`, `ForkedError`). */

@@ -14,7 +14,6 @@ import type { CommandResult } from '../../../shared/domain/results.ts';
 import type { LiveState } from '../../../shared/domain/model.ts';
 import type { Address } from '../transport/types.ts';
 import type { CoreView, Entry, Index, NodeId, Term } from '../raft/types.ts';
-import type { ControlMessage } from '../membership/control-messages.ts';
 import type { Roster } from '../membership/roster/types.ts';
 import { NotApplied } from './errors.ts';
 import { type ResultFor, encodeEnvelope, type LogInput, type Proposal } from './state-machine/envelope.ts';
@@ -188,11 +187,6 @@ export class Replica {
     return entries && { records: machine.freeze().records, entries };
   }
 
-  /** Sends a control message. It is dropped if the peer is not connected. */
-  sendControlMessage(to: NodeId, message: ControlMessage): void {
-    this.#options.transport.send(to, { type: 'aside', aside: message });
-  }
-
   // ---- Cluster control: requests that cannot be met now are ignored
 
   /** Proposes a configuration change. Ignored unless this node leads and no change is in progress. */
@@ -306,16 +300,6 @@ export class Replica {
         );
       case 'refused':
         return this.#components.outbox.onRejected(message.session, message.writes);
-      case 'aside':
-        return on.controlMessage(from, message.aside);
-      case 'library':
-        return on.libraryMessage?.(from, message.message);
-      case 'printers':
-        return on.printersMessage?.(from, message.message);
-      case 'recovery':
-        return on.recoveryMessage?.(from, message.message);
-      case 'shopKey':
-        return on.shopKeyMessage?.(from, message.message);
       case 'digest':
         return this.#components.divergence.receive(from, message.checkpoints, message.all);
       case 'status':

@@ -1,6 +1,5 @@
 /** Messages between replicas: Raft messages, forwarded writes, status and digests. */
 import { z } from 'zod';
-import { ControlMessage } from '../membership/control-messages.ts';
 import { BootId } from '../transport/boot.ts';
 import { configuration, lineage, parseRaftMessage } from '../transport/messages.ts';
 import type { Message } from '../raft/types.ts';
@@ -123,15 +122,6 @@ const Wire = z.discriminatedUnion('type', [
     /** Requests the receiver's history in reply. */
     asks: z.boolean(),
   }),
-  z.object({ type: z.literal('aside'), aside: ControlMessage }),
-  /** For the file library, which validates it. */
-  z.object({ type: z.literal('library'), message: z.unknown() }),
-  /** For the printer service, which validates it. */
-  z.object({ type: z.literal('printers'), message: z.unknown() }),
-  /** For recovery, which validates it. */
-  z.object({ type: z.literal('recovery'), message: z.unknown() }),
-  /** For the secret store, which validates it. */
-  z.object({ type: z.literal('shopKey'), message: z.unknown() }),
 ]);
 
 type ParsedWire = z.output<typeof Wire>;

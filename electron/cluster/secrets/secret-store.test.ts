@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { SHOP_KEY_MISSING } from '../../../shared/domain/secrets/handlers.ts';
 import { MAX_SECRET_LENGTH, shopKeyId } from '../../../shared/domain/secrets/schema.ts';
 import { Unavailable } from '../../api/workstation-interface.ts';
@@ -10,14 +10,15 @@ import { decrypt, encrypt } from '../../platform/aes-gcm.ts';
 import type { Keychain } from '../../platform/keychain.ts';
 import { createTempDir } from '../../test/support/fixtures.ts';
 import { createSolo } from '../../test/support/solo.ts';
-import { KeyFiles, keyIdOf } from './key-files.ts';
+import { ChannelNetwork } from '../transport/testing/channels.ts';
+import { KeyFiles } from './key-files.ts';
 import { type SecretPorts, SecretStore } from './secret-store.ts';
 
 /** Stores with their own key files, which share one state machine. */
 async function createShop() {
   const root = await createTempDir();
   const solo = createSolo();
-  const online = new Map<string, SecretStore>();
+  const network = new ChannelNetwork();
   const logged: string[] = [];
   const log = testLogger(logged);
   const start = (
@@ -29,13 +30,11 @@ async function createShop() {
       secrets: () => solo.shop.secrets,
       submit: (command) => solo.execute(command),
       barrier: () => solo.barrier(),
-      connected: () => new Set([...online.keys()].filter((other) => other !== name)),
-      send: (to, message) => setImmediate(() => online.get(to)?.receive(name, message)),
+      channel: network.open(name),
       log,
       peerTimeoutMs: 60_000,
       ...ports,
     });
-    online.set(name, store);
     onTestFinished(() => store.stop());
     return store;
   };
@@ -43,7 +42,7 @@ async function createShop() {
   return {
     root,
     solo,
-    online,
+    network,
     logged,
     start,
     keyId,
@@ -93,10 +92,10 @@ describe('the shop key', () => {
   });
 
   it("is on a peer's disk before a secret is acknowledged", async () => {
-    const { start, online } = await createShop();
+    const { start, network } = await createShop();
     start('b');
     await start('a').set('mk4', 'one');
-    online.clear();
+    network.online.clear();
     expect(await start('b').read('mk4')).toBe('one');
   });
 
@@ -104,7 +103,7 @@ describe('the shop key', () => {
     const { start, solo, root } = await createShop();
     await writeFile(join(root, 'b'), 'not a directory');
     start('b');
-    await expect(start('a', { peerTimeoutMs: 50 }).set('mk4', 'one')).rejects.toThrow(Unavailable);
+    await expect(start('a').set('mk4', 'one')).rejects.toThrow(Unavailable);
     expect(solo.shop.secrets.size).toBe(0);
   });
 
@@ -142,16 +141,15 @@ describe('the shop key', () => {
     expect(keyId()).not.toBe(first);
   });
 
-  it('is not taken from a malformed message', async () => {
-    const { start, root } = await createShop();
-    const send = vi.fn();
-    const a = start('a', { send });
-    const short = randomBytes(16);
-    a.receive('b', { type: 'key', id: keyIdOf(short), key: short });
-    a.receive('b', { type: 'key', id: keyIdOf(short), key: randomBytes(32) });
-    a.receive('b', { type: 'want', id: '../node' });
-    await a.stop();
-    expect([await readdir(root), send.mock.calls]).toEqual([[], []]);
+  it('is not taken from a peer that sends another key, or a short one', async () => {
+    const { start, network, root } = await createShop();
+    const a = start('a');
+    await a.set('mk4', 'one');
+    network.intercept = (frame) => (frame.type === 'reply' ? { ...frame, body: randomBytes(32) } : frame);
+    await expect(start('b').read('mk4')).rejects.toThrow(Unavailable);
+    network.intercept = (frame) => (frame.type === 'request' ? { ...frame, body: randomBytes(16) } : frame);
+    await expect(a.set('mk4', 'two')).rejects.toThrow(Unavailable);
+    expect(await readdir(root)).toEqual(['a']);
   });
 });
 

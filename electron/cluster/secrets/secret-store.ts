@@ -9,6 +9,7 @@ import { KeyId, type Secret, shopKeyId } from '../../../shared/domain/secrets/sc
 import { Unavailable } from '../../api/workstation-interface.ts';
 import type { Logger } from '../../platform/logging/logger.ts';
 import { decrypt, encrypt, KEY_BYTES } from '../../platform/aes-gcm.ts';
+import type { Channel } from '../transport/channel.ts';
 import { type KeyFiles, keyIdOf } from './key-files.ts';
 import { isResult } from '../../../shared/domain/handler.ts';
 import {
@@ -20,33 +21,23 @@ const PEER_TIMEOUT_MS = 3_000;
 /** How often to ask for a missing key, in case a message was lost. */
 const SYNC_MS = 5_000;
 
-/** `want` is answered with `key` or `missing`, and `key` with `stored` once it is on disk. */
-const Message = z.discriminatedUnion('type', [
-  z.object({ type: z.enum(['want', 'missing', 'stored']), id: KeyId }),
-  z.object({
-    type: z.literal('key'),
-    id: KeyId,
-    key: z.custom<Uint8Array>((key) => key instanceof Uint8Array && key.length === KEY_BYTES),
-  }),
-]);
-export type KeyMessage = z.output<typeof Message>;
+const Key = z.custom<Uint8Array>((key) => key instanceof Uint8Array && key.length === KEY_BYTES);
 
 export type SecretPorts = Readonly<{
   keys: KeyFiles;
   secrets: () => ReadonlyMap<string, Secret>;
   submit: (command: InternalCommand, author?: Author) => Promise<CommandResult>;
   barrier: () => Promise<void>;
-  /** The members that are connected over mutual TLS. */
-  connected: () => ReadonlySet<string>;
-  /** Messages may be lost. */
-  send: (to: string, message: KeyMessage) => void;
+  channel: Channel;
   log: Logger;
   peerTimeoutMs?: number;
 }>;
 
 export class SecretStore {
   readonly #ports: SecretPorts;
-  readonly #listeners = new Set<(from: string, message: KeyMessage) => void>();
+  readonly #getFrom: (peer: string, id: string) => Promise<Uint8Array | null>;
+  /** Resolves once the key is on the peer's disk. */
+  readonly #storeOn: (peer: string, key: Uint8Array) => Promise<null>;
   /** A new key that the log has not decided on. Concurrent writes and retries share it. */
   #candidate: Uint8Array | undefined;
   #timer: NodeJS.Timeout | undefined;
@@ -54,6 +45,17 @@ export class SecretStore {
 
   constructor(ports: SecretPorts) {
     this.#ports = ports;
+    const { channel, keys, peerTimeoutMs: timeoutMs = PEER_TIMEOUT_MS } = ports;
+    this.#getFrom = channel.defineRequest(
+      'get',
+      { params: KeyId, result: Key.nullable(), timeoutMs },
+      (_from, id) => keys.get(id),
+    );
+    this.#storeOn = channel.defineRequest(
+      'store',
+      { params: Key, result: z.null(), timeoutMs },
+      (_from, key) => this.#save(key).then(() => null),
+    );
   }
 
   start(): void {
@@ -64,6 +66,7 @@ export class SecretStore {
   async stop(): Promise<void> {
     this.#stopped = true;
     clearInterval(this.#timer);
+    this.#ports.channel.close();
     await this.#ports.keys.flush();
   }
 
@@ -135,80 +138,47 @@ export class SecretStore {
     void this.obtainKey(id);
   }
 
-  /** Handles a message from an authenticated member. A malformed one is ignored. */
-  receive(from: string, value: unknown): void {
-    const message = Message.safeParse(value).data;
-    if (message === undefined || this.#stopped) return;
-    this.#handle(from, message).catch((cause: unknown) =>
-      this.#ports.log.error({ err: cause }, 'Could not save the shop key.'),
-    );
-  }
-
-  async #handle(from: string, message: KeyMessage): Promise<void> {
-    const { keys, send } = this.#ports;
-    const { id } = message;
-    if (message.type === 'want') {
-      const key = await keys.get(id);
-      send(from, key === null ? { type: 'missing', id } : { type: 'key', id, key });
-    } else if (message.type === 'key') {
-      if (keyIdOf(message.key) !== id) return;
-      // A decoded message may be a view of the connection's buffer.
-      await keys.add(Buffer.from(message.key));
-      send(from, { type: 'stored', id });
-    }
-    for (const listener of [...this.#listeners]) listener(from, message);
-  }
-
   #keyId(): string | undefined {
     return shopKeyId(this.#ports.secrets().values());
   }
 
   /** Returns the local copy of a key, or else a peer's. Never rejects. */
   async obtainKey(id: string): Promise<Uint8Array | null> {
-    const { keys, connected } = this.#ports;
-    if ((await keys.get(id)) === null) {
-      const waiting = new Set(connected());
-      await this.#ask([...waiting], { type: 'want', id }, (from, type) => {
-        if (type === 'missing') waiting.delete(from);
-        return type === 'key' || waiting.size === 0;
-      });
-    }
+    const { keys, channel } = this.#ports;
+    const fetchFrom = async (peer: string) => {
+      const key = await this.#getFrom(peer, id);
+      if (key === null || keyIdOf(key) !== id) throw new Error(`${peer} does not have the shop key.`);
+      await this.#save(key);
+    };
+    if ((await keys.get(id)) === null)
+      await Promise.any(Array.from(channel.connected(), fetchFrom)).catch(() => undefined);
     return keys.get(id);
   }
 
   /** Puts the key on the disks of a majority of the reachable workstations, so that it outlives this one. */
   async #replicate(key: Uint8Array): Promise<void> {
     if (this.#stopped) throw new Unavailable('This workstation is stopping.');
-    const peers = [...this.#ports.connected()];
+    const peers = [...this.#ports.channel.connected()];
     await this.#ports.keys.add(key);
-    const holders = new Set<string>();
-    const isStored = await this.#ask(peers, { type: 'key', id: keyIdOf(key), key }, (from, type) => {
-      if (type === 'stored') holders.add(from);
-      return holders.size >= peers.length / 2;
+    let missing = Math.ceil(peers.length / 2);
+    if (missing === 0) return;
+    await new Promise<void>((resolve, reject) => {
+      const storeOn = async (peer: string) => {
+        await this.#storeOn(peer, key);
+        if (--missing === 0) resolve();
+      };
+      void Promise.allSettled(peers.map(storeOn)).then(() =>
+        reject(new Unavailable('The other workstations did not store the shop key in time.')),
+      );
     });
-    if (!isStored) throw new Unavailable('The other workstations did not store the shop key in time.');
   }
 
-  /** Sends a request and passes the replies about its key to `isDone`. Resolves with false on a timeout. */
-  #ask(
-    peers: readonly string[],
-    request: KeyMessage,
-    isDone: (from: string, reply: KeyMessage['type']) => boolean,
-  ): Promise<boolean> {
-    if (peers.length === 0) return Promise.resolve(true);
-    const { send, peerTimeoutMs = PEER_TIMEOUT_MS } = this.#ports;
-    return new Promise((resolve) => {
-      const settle = (done: boolean) => {
-        clearTimeout(timer);
-        this.#listeners.delete(listener);
-        resolve(done);
-      };
-      const listener = (from: string, { id, type }: KeyMessage) => {
-        if (id === request.id && isDone(from, type)) settle(true);
-      };
-      const timer = setTimeout(settle, peerTimeoutMs, false).unref();
-      this.#listeners.add(listener);
-      for (const peer of peers) send(peer, request);
+  /** Saves a key from a peer. */
+  async #save(key: Uint8Array): Promise<void> {
+    // A decoded message may be a view of the connection's buffer.
+    await this.#ports.keys.add(Buffer.from(key)).catch((cause: unknown) => {
+      this.#ports.log.error({ err: cause }, 'Could not save the shop key.');
+      throw cause;
     });
   }
 }

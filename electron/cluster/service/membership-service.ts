@@ -10,10 +10,11 @@ import {
 } from '../../../shared/contract/membership.ts';
 import { admit } from './admission.ts';
 import { createInvitation } from './invitations.ts';
+import type { Channel } from '../transport/channel.ts';
 import type { Address, Hello, Transport, Peer, RejectionCode } from '../transport/types.ts';
 import type { Logger } from '../../platform/logging/logger.ts';
 import { manageMember } from './member-actions.ts';
-import type { ControlMessage } from '../membership/control-messages.ts';
+import { ControlMessage, type SendControlMessage } from '../membership/control-messages.ts';
 import { createAuthority } from '../membership/identity/authority.ts';
 import type { AuthorityKey, KeyStore } from '../membership/identity/key-store.ts';
 import { publicKeyOf } from '../membership/identity/keys.ts';
@@ -54,11 +55,11 @@ export type MembershipServiceOptions = PeerLocatorOptions &
       | 'transferLeadership'
       | 'stepDown'
       | 'deferElection'
-      | 'sendControlMessage'
       | 'submit'
       | 'age'
     >;
     transport: Pick<Transport<WireMessage>, 'disconnect'>;
+    channel: Channel;
     /** Called if this node was removed or is a clone. It must stop. */
     onEnded: (reason: 'removed' | 'copy') => void;
     /** Called when health changes. */
@@ -73,6 +74,7 @@ export class MembershipService {
   readonly joinServer: JoinServer;
   readonly #options: MembershipServiceOptions;
   readonly #node: string;
+  readonly #send: SendControlMessage;
   readonly #locator: PeerLocator;
   readonly #voterManager: VoterManager;
   readonly #caRotation: CaRotation;
@@ -90,8 +92,9 @@ export class MembershipService {
     this.#options = options;
     this.#node = options.identity.node;
     for (const { generation, privateKey } of options.authorities) this.#keys.set(generation, privateKey);
-    const { roster, replica, transport } = options;
-    this.#locator = new PeerLocator(options);
+    const { roster, replica, transport, channel } = options;
+    this.#send = channel.defineMessage('control', ControlMessage, (...args) => this.#receive(...args)).send;
+    this.#locator = new PeerLocator(options, this.#send);
     this.#voterManager = new VoterManager({
       self: this.#node,
       view: () => replica.core,
@@ -164,7 +167,7 @@ export class MembershipService {
     else this.#voterManager.markRestarted(peer);
   }
 
-  onControlMessage(from: string, message: ControlMessage): void {
+  #receive(from: string, message: ControlMessage): void {
     switch (message.type) {
       case 'quitting':
         this.#voterManager.setQuitting(from, message.quitting);
@@ -316,14 +319,13 @@ export class MembershipService {
     const peers = [...this.#options.transport.connected()];
     if (peers.length === this.#announcedPeers) return;
     this.#announcedPeers = peers.length;
-    for (const peer of peers) this.#options.replica.sendControlMessage(peer, { type: 'peers', peers });
+    for (const peer of peers) this.#send(peer, { type: 'peers', peers });
   }
 
   #announceQuitting(quitting: boolean): void {
     this.#quitting = quitting;
     this.#voterManager.setQuitting(this.#node, quitting);
-    for (const peer of this.#options.transport.connected())
-      this.#options.replica.sendControlMessage(peer, { type: 'quitting', quitting });
+    for (const peer of this.#options.transport.connected()) this.#send(peer, { type: 'quitting', quitting });
   }
 
   #createCaRotation(): CaRotation {
@@ -333,7 +335,7 @@ export class MembershipService {
       isLeader: () => replica.core.role === 'leader',
       appliedOwnTerm: () => replica.appliedTerm === replica.core.term,
       connected: () => transport.connected(),
-      send: (to, message) => replica.sendControlMessage(to, message),
+      send: this.#send,
       submit,
       keyOf: (generation) => this.#keys.get(generation) ?? null,
       storeKey: async (generation, privateKey) => {

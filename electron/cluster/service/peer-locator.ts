@@ -9,6 +9,7 @@ import { isReachable } from '../membership/dial-back.ts';
 import type { NodeIdentity } from '../membership/identity/key-store.ts';
 import { AddressBook } from '../membership/address-book.ts';
 import { findMember } from '../membership/roster/roster.ts';
+import type { SendControlMessage } from '../membership/control-messages.ts';
 import type { Roster, RosterAnswer, RosterCommand } from '../membership/roster/types.ts';
 import { LostAddressTracker, isLoopback, ownAddresses } from '../../platform/own-addresses.ts';
 import type { BootstrapRecord } from '../replica/state-machine/envelope.ts';
@@ -31,7 +32,7 @@ export type PeerLocatorOptions = Readonly<{
   http: Address | null;
   /** The current roster: from the log, or from the join response until then. */
   roster: () => Roster;
-  replica: Pick<Replica, 'sendControlMessage' | 'peers'>;
+  replica: Pick<Replica, 'peers'>;
   transport: Pick<TlsTransport<WireMessage>, 'connected' | 'prefer' | 'addressLost'>;
   /** Commits a roster command. Rejects with Unavailable or UnknownOutcome. */
   submit: (command: RosterCommand, author?: Author) => Promise<RosterAnswer>;
@@ -39,6 +40,7 @@ export type PeerLocatorOptions = Readonly<{
 
 export class PeerLocator {
   readonly #options: PeerLocatorOptions;
+  readonly #send: SendControlMessage;
   readonly #node: string;
   readonly #addressBook = new AddressBook();
   readonly #lostAddresses = new LostAddressTracker();
@@ -56,8 +58,9 @@ export class PeerLocator {
   #registering = false;
   #checkedAt = -Infinity;
 
-  constructor(options: PeerLocatorOptions) {
+  constructor(options: PeerLocatorOptions, send: SendControlMessage) {
     this.#options = options;
+    this.#send = send;
     this.#node = options.identity.node;
   }
 
@@ -185,10 +188,10 @@ export class PeerLocator {
    * leader.
    */
   #introduce(peer: string): void {
-    const { transport, replica } = this.#options;
+    const { transport } = this.#options;
     for (const member of transport.connected()) {
       const [address] = member === peer ? [] : this.#addressBook.get('connected', member);
-      if (address !== undefined) replica.sendControlMessage(peer, { type: 'introduction', member, address });
+      if (address !== undefined) this.#send(peer, { type: 'introduction', member, address });
     }
   }
 
@@ -205,7 +208,7 @@ export class PeerLocator {
     const known = this.#addressBook.peers([peer]).flatMap(({ addresses }) => addresses);
     const reached = await isReachable(known, this.#bound?.port ?? 0);
     if (!reached) this.#dialBackFailedAt.set(peer, performance.now());
-    this.#options.replica.sendControlMessage(peer, { type: 'dialBack', reached });
+    this.#send(peer, { type: 'dialBack', reached });
   }
 
   #retryDialBacks(): void {

@@ -1,5 +1,6 @@
 /** Tests bulk connections over real sockets. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { z } from 'zod';
 import { tlsNet, type TestMessage, type TestNode, type TlsNet } from './testing/nodes.ts';
 import type { TlsTransport } from './tls-transport.ts';
 
@@ -48,14 +49,16 @@ it('closes the bulk connection together with the main one', async () => {
 });
 
 it('makes a sender wait instead of dropping bulk messages', async () => {
-  const sending = Array.from({ length: 100 }, () =>
-    (a!.transport as TlsTransport<TestMessage>).sendWhenDrained('b', {
-      type: 'large',
-      data: 'x'.repeat(60_000),
-    }),
-  );
+  const received: string[] = [];
+  const open = ({ transport }: TestNode) =>
+    (transport as TlsTransport<TestMessage>)
+      .channel('test')
+      .defineMessage('large', z.string(), (_from, data) => received.push(data));
+  const { sendBulk } = open(a!);
+  open(b!);
+  const sending = Array.from({ length: 100 }, () => sendBulk('b', 'x'.repeat(60_000)));
   expect(a!.transport.backlogs().get('b')).toBeLessThan(2 * 60_000);
   await Promise.all(sending);
-  await b!.until(() => b!.messages.length === 100);
+  await expect.poll(() => received.length, { timeout: 10_000 }).toBe(100);
   expect(backlogDrops(a!)).toBe(0);
 });

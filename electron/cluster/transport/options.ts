@@ -37,7 +37,7 @@ export type TlsTransportOptions<M> = Readonly<{
   verify: PeerVerifier;
   /** Handles join connections. If omitted, they are rejected. */
   onJoin?: OnJoin;
-  /** Validates a decoded frame. Returns null if it is not a valid message. */
+  /** Validates a decoded frame, unless it has a `channel`. Returns null if it is not a valid message. */
   decode: (value: unknown) => M | null;
   /** Maximum size of a frame body, sent or received. */
   maxFrameBytes?: number;

@@ -16,6 +16,7 @@ import {
   normaliseHost,
 } from './address.ts';
 import { BulkPool } from './bulk-pool.ts';
+import { Channel, ChannelFrame } from './channel.ts';
 import type { Connection } from './connection.ts';
 import { startSession, type SessionContext } from './session.ts';
 import { Dialer } from './dialer.ts';
@@ -61,8 +62,8 @@ export type { TlsTransportOptions } from './options.ts';
 
 export type TlsTransport<M> = Transport<M> &
   Readonly<{
-    /** Like a bulk `send`, but waits for the backlog to empty instead of dropping the message. Never rejects. */
-    sendWhenDrained: (to: NodeId, message: M) => Promise<void>;
+    /** Opens a service's channel, which `stop` closes. Throws if the name is taken. */
+    channel: (name: string) => Channel;
     /** Sets the identity used for new connections. Throws if it is invalid. */
     setIdentity: (identity: TlsIdentity) => void;
     /** Makes the next dial to the peer use this one of its addresses. */
@@ -91,6 +92,7 @@ class TlsTransportImpl<M> implements TlsTransport<M> {
   readonly #peers: PeerTable;
   readonly #dialer: Dialer;
   readonly #bulk: BulkPool;
+  readonly #channels = new Map<string, Channel>();
   readonly #tracker = new ConnectionTracker();
   readonly #context: SessionContext;
   readonly #acceptLimiter: TokenBuckets;
@@ -187,7 +189,20 @@ class TlsTransportImpl<M> implements TlsTransport<M> {
     return main !== null && lane === 'bulk' ? (this.#bulk.acquire(peer) ?? main) : main;
   }
 
-  async sendWhenDrained(to: NodeId, message: M): Promise<void> {
+  channel(name: string): Channel {
+    if (this.#channels.has(name)) throw new Error(`The channel "${name}" is already open.`);
+    const channel = new Channel(name, {
+      self: this.#options.self().node,
+      connected: () => this.connected(),
+      send: (to, frame) => this.send(to, frame),
+      sendBulk: (to, frame) => this.#sendWhenDrained(to, frame),
+    });
+    this.#channels.set(name, channel);
+    return channel;
+  }
+
+  /** Like a bulk `send`, but waits for the backlog to empty instead of dropping the message. */
+  async #sendWhenDrained(to: NodeId, message: ChannelFrame): Promise<void> {
     for (;;) {
       const connection = this.#connectionTo(to, 'bulk');
       if (connection === null || connection.isDrained) break;
@@ -196,7 +211,7 @@ class TlsTransportImpl<M> implements TlsTransport<M> {
     this.send(to, message, 'bulk');
   }
 
-  send(to: NodeId, message: M, lane?: 'bulk'): void {
+  send(to: NodeId, message: M | ChannelFrame, lane?: 'bulk'): void {
     const connection = this.#connectionTo(to, lane);
     if (connection === null) {
       this.#drops.count('not connected', to, null);
@@ -258,6 +273,7 @@ class TlsTransportImpl<M> implements TlsTransport<M> {
 
   async #stop(): Promise<void> {
     this.#events = null;
+    for (const channel of this.#channels.values()) channel.close();
     if (this.#tickTimer !== null) clearInterval(this.#tickTimer);
     this.#dialer.stop();
     this.#tracker.closeAll();
@@ -343,10 +359,18 @@ class TlsTransportImpl<M> implements TlsTransport<M> {
   }
 
   #onMessage(from: NodeId, value: unknown): void {
-    const message = this.#decode(value);
-    if (message === null) {
+    if (!this.#deliver(from, value))
       this.#drops.count('malformed message', from, `${from} sent a malformed message.`);
-    } else this.#events?.message(from, message);
+  }
+
+  #deliver(from: NodeId, value: unknown): boolean {
+    if (typeof value === 'object' && value !== null && 'channel' in value) {
+      const frame = ChannelFrame.safeParse(value).data;
+      return frame !== undefined && (this.#channels.get(frame.channel)?.receive(from, frame) ?? false);
+    }
+    const message = this.#decode(value);
+    if (message !== null) this.#events?.message(from, message);
+    return message !== null;
   }
 
   #decode(value: unknown): M | null {

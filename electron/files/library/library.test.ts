@@ -43,10 +43,7 @@ describe('adding', () => {
 
   it('accepts a single copy if the peer goes away', async () => {
     await shop.start('b');
-    shop.intercept = (message) => {
-      if (message.type === 'read') shop.online.delete('b');
-      return message;
-    };
+    shop.onRead(() => void shop.network.online.delete('b'));
     expect((await a.add(BYTES)).holders).toEqual(['a']);
   });
 
@@ -112,19 +109,13 @@ describe('fetching', () => {
   it('resumes an interrupted transfer after a restart', async () => {
     await a.add(BYTES);
     const b = await shop.start('b');
-    shop.intercept = (message) =>
-      message.type === 'read' && message.offset >= 8 * CHUNK_BYTES
-        ? { ...message, name: '0'.repeat(64) }
-        : message;
+    shop.onRead((offset) => offset < 8 * CHUNK_BYTES);
     await expect(b.served(ID)).rejects.toMatchObject({ code: 'fileUnavailable' });
     await b.library.stop();
 
     const restarted = await shop.start('b', b.directory);
     const chunks: number[] = [];
-    shop.intercept = (message) => {
-      if (message.type === 'read') chunks.push(message.offset / CHUNK_BYTES);
-      return message;
-    };
+    shop.onRead((offset) => chunks.push(offset / CHUNK_BYTES));
     expect(await restarted.served(ID)).toBe(ID);
     expect([chunks, await restarted.names()]).toEqual([[8, 9, 10], [ID]]);
   });

@@ -9,6 +9,7 @@ import type { State } from '../../../shared/domain/model.ts';
 import type { CommandResult } from '../../../shared/domain/results.ts';
 import { type AddedFile, type AddOptions, type Library, LibraryError } from '../../api/library-interface.ts';
 import { Unavailable, UnknownOutcome } from '../../api/workstation-interface.ts';
+import type { Channel } from '../../cluster/transport/channel.ts';
 import type { Logger } from '../../platform/logging/logger.ts';
 import type { SlicedFile } from '../slicer/sliced-file.ts';
 import { isDiskFull } from '../../platform/fs-errors.ts';
@@ -16,7 +17,7 @@ import type { BlobStore, Upload } from './blob-store.ts';
 import { type BlobRef, contentBlob, thumbnailBlob } from './blobs.ts';
 import { KeyedLock } from './keyed-lock.ts';
 import { openPlateGcode } from '../slicer/plate-gcode.ts';
-import { type Network, Peers, TransferError } from './peers.ts';
+import { Peers, TransferError } from './peers.ts';
 import { checkedSource, checkSize, parseFileName, parseUpload } from './upload.ts';
 import type { Author } from '../../../shared/domain/access/permissions.ts';
 import { Forbidden } from '../../api/authorize.ts';
@@ -25,7 +26,7 @@ export type LibraryPorts = Readonly<{
   /** This workstation's id. */
   self: string;
   store: BlobStore;
-  network: Network;
+  channel: Channel;
   shop: () => State;
   /** Like `Workstation.execute`. Once it resolves, no earlier command with an unknown outcome can still be applied. */
   submit: (command: InternalCommand, author?: Author) => Promise<CommandResult>;
@@ -48,15 +49,11 @@ export class FileLibrary implements Library {
   constructor(ports: LibraryPorts) {
     this.#ports = ports;
     this.#store = ports.store;
-    this.#peers = new Peers(
-      ports.network,
-      {
-        read: (name, offset, length) => this.#store.read(name, offset, length),
-        store: async (id) => this.hold(await this.#find(id)),
-        verify: (name) => this.verify(name),
-      },
-      this.#signal,
-    );
+    this.#peers = new Peers(ports.channel, {
+      read: (name, offset, length) => this.#store.read(name, offset, length),
+      store: async (id) => this.hold(await this.#find(id)),
+      verify: (name) => this.verify(name),
+    });
   }
 
   async add(name: string, source: AsyncIterable<Uint8Array>, options: AddOptions = {}): Promise<AddedFile> {
@@ -108,11 +105,6 @@ export class FileLibrary implements Library {
     const blob = thumbnailBlob(id, thumbnail);
     const bytes = await this.#withBlob(file, blob, () => this.#store.read(blob.name, 0, blob.sizeBytes));
     return { type: thumbnail.type, bytes };
-  }
-
-  /** Handles a message from another workstation's library. */
-  receive(from: string, message: unknown): void {
-    this.#peers.receive(from, message);
   }
 
   /** Fetches a file unless an intact copy is here, and records this workstation as a holder. */
@@ -171,6 +163,7 @@ export class FileLibrary implements Library {
   /** Interrupts all transfers. Resolves once no blob is being changed. */
   stop(): Promise<void> {
     this.#stopping.abort(new Unavailable('The workstation is shutting down.'));
+    this.#ports.channel.close();
     return this.#locks.idle();
   }
 

@@ -117,7 +117,7 @@ export class Replicator {
   }
 
   async #plan(): Promise<readonly Step[]> {
-    const { self, store, shop, network, members, quotaBytes } = this.#ports;
+    const { self, store, shop, channel, members, quotaBytes } = this.#ports;
     const stored = new Set(await store.list());
     if (stored.size === 0 && shop().files.size === 0) return [];
     const { freeBytes, floorBytes } = await store.space();
@@ -128,7 +128,7 @@ export class Replicator {
     return plan({
       self,
       members: members(),
-      reachable: network.connected(),
+      reachable: channel.connected(),
       files,
       needed,
       stored,

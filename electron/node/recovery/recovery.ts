@@ -41,15 +41,15 @@ export type RecoveryPorts = ExchangePorts &
     link: Address;
     replica: Pick<Replica, 'status' | 'copyLog' | 'shop' | 'submit'>;
     sync: Readonly<{ syncedAt: number | null }>;
-    send: SurveyPorts['send'];
+    channel: SurveyPorts['channel'];
   }>;
 
 const refuse = (code: Extract<Decision, { ok: false }>['code'] | 'notRecovered' | 'needsMajority') =>
   membershipRefusal(code, membershipMessage(code));
 
 export class Recovery {
-  readonly survey: Survey;
   readonly notices: NoticeExchange;
+  readonly #survey: Survey;
   readonly #ports: RecoveryPorts;
   #lookingUntil = Infinity;
   /** Epoch ms of the last start or wake-up. */
@@ -62,11 +62,10 @@ export class Recovery {
 
   constructor(ports: RecoveryPorts) {
     this.#ports = ports;
-    this.survey = new Survey({
-      self: ports.identity.node,
+    this.#survey = new Survey({
       report: () => this.#report(this.#isBusy),
       copyLog: () => ports.replica.copyLog(),
-      send: ports.send,
+      channel: ports.channel,
     });
     this.notices = new NoticeExchange(ports, {
       follow: (grant, origin) => this.#follow(grant, origin),
@@ -167,7 +166,7 @@ export class Recovery {
   async #recover(author: Author): Promise<MembershipResult> {
     const decision = await this.#decide();
     if (!decision.ok) return refuse(decision.code);
-    const machine = await this.survey.stateOf(decision.source.member.id);
+    const machine = await this.#survey.stateOf(decision.source.member.id);
     const { roster, shop } = machine;
     const others = decision.others.filter(
       ({ member: { id } }) => !isRevoked(roster, id) && !findMember(roster, id)?.leaving,
@@ -228,7 +227,7 @@ export class Recovery {
     // A peer with a different history counts as lost, so that it exports its records when it rejoins.
     const { connected, diverged } = this.#ports.replica.status();
     const survivors = [...connected].filter((peer) => !diverged.includes(peer));
-    const peers = await Promise.all(survivors.map((peer) => this.survey.reportOf(peer)));
+    const peers = await Promise.all(survivors.map((peer) => this.#survey.reportOf(peer)));
     const own = this.#report(false);
     return own === null ? { ok: false, code: 'stillLooking' } : decide(own, peers);
   }

@@ -3,13 +3,14 @@ import { Unavailable } from '../../api/workstation-interface.ts';
 import type { Entry } from '../../cluster/raft/types.ts';
 import { encodeEnvelope, type Proposal } from '../../cluster/replica/state-machine/envelope.ts';
 import { StateMachine } from '../../cluster/replica/state-machine/state-machine.ts';
+import { ChannelNetwork } from '../../cluster/transport/testing/channels.ts';
 import { Survey, type SurveyPorts } from './survey.ts';
 
 function copyFromPeer(copyLog: SurveyPorts['copyLog']): Promise<StateMachine> {
   const ports = { report: () => null, copyLog };
-  const own: Survey = new Survey({ ...ports, self: 'a', send: (_, message) => peer.receive('a', message) });
-  const peer = new Survey({ ...ports, self: 'b', send: (_, message) => own.receive('b', message) });
-  return own.stateOf('b');
+  const network = new ChannelNetwork();
+  new Survey({ ...ports, channel: network.open('b') });
+  return new Survey({ ...ports, channel: network.open('a') }).stateOf('b');
 }
 
 it("copies a peer's state and unapplied entries over several pages", async () => {

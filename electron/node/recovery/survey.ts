@@ -1,57 +1,56 @@
 /** Requests between survivors: for a report, and for a copy of the log. Answering them changes nothing. */
-import { randomUUID } from 'node:crypto';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { z } from 'zod';
 import { Unavailable } from '../../api/workstation-interface.ts';
 import type { Replica } from '../../cluster/replica/replica.ts';
 import { StateMachine } from '../../cluster/replica/state-machine/state-machine.ts';
+import type { Channel } from '../../cluster/transport/channel.ts';
 import { LogEntry } from '../../cluster/transport/messages.ts';
 import { Report } from './plan.ts';
 
 const TIMEOUT_MS = 5_000;
 const PAGE_BYTES = 256 * 1024;
 
-const id = z.string().max(64);
-const Message = z.discriminatedUnion('type', [
-  z.object({ type: z.literal('report'), id }),
-  z.object({ type: z.literal('page'), id, first: z.boolean() }),
-  z.object({ type: z.literal('answer'), id, value: z.unknown() }),
-]);
-type Message = z.output<typeof Message>;
-type Request = Exclude<Message, { type: 'answer' }>;
-
 /** Part of a text with one snapshot record (an array) or log entry (an object) per line. */
-const Page = z.object({ data: z.instanceof(Uint8Array), done: z.boolean() });
+const Page: z.ZodType<Page> = z.object({ data: z.instanceof(Uint8Array), done: z.boolean() });
 type Page = Readonly<{ data: Uint8Array; done: boolean }>;
 type Log = ReturnType<Replica['copyLog']>;
 
 export type SurveyPorts = Readonly<{
-  self: string;
   report: () => Report | null;
   copyLog: () => Log;
-  send: (to: string, message: Message) => void;
+  channel: Channel;
 }>;
 
 export class Survey {
-  readonly #ports: SurveyPorts;
-  readonly #pending = new Map<string, (value: unknown) => void>();
-  /** The rest of the log that each member is reading. */
-  readonly #readers = new Map<string, Generator<Page, undefined>>();
+  readonly #report: (member: string, params: null) => Promise<Report | null>;
+  readonly #page: (member: string, isFirst: boolean) => Promise<Page | null>;
 
-  constructor(ports: SurveyPorts) {
-    this.#ports = ports;
-  }
-
-  receive(from: string, value: unknown): void {
-    const message = Message.safeParse(value).data;
-    if (message?.type === 'answer') this.#pending.get(message.id)?.(message.value);
-    else if (message)
-      this.#ports.send(from, { type: 'answer', id: message.id, value: this.#answer(from, message) });
+  constructor({ channel, report, copyLog }: SurveyPorts) {
+    const timeoutMs = TIMEOUT_MS;
+    this.#report = channel.defineRequest(
+      'report',
+      { params: z.null(), result: Report.nullable(), timeoutMs },
+      report,
+    );
+    /** The rest of the log that each member is reading. */
+    const readers = new Map<string, Generator<Page, undefined>>();
+    this.#page = channel.defineRequest(
+      'page',
+      { params: z.boolean(), result: Page.nullable(), timeoutMs },
+      (from, isFirst) => {
+        if (isFirst) readers.set(from, pagesOf(copyLog()));
+        const page = readers.get(from)?.next().value ?? null;
+        if (page?.done) readers.delete(from);
+        // Copying this node's own log must not block the event loop either.
+        return nextTurn(page);
+      },
+    );
   }
 
   /** Resolves with null if the peer does not answer. */
   async reportOf(peer: string): Promise<Report | null> {
-    const report = Report.safeParse(await this.#ask(peer, { type: 'report', id: randomUUID() })).data;
+    const report = await this.#report(peer, null).catch(() => null);
     return report?.member.id === peer ? report : null;
   }
 
@@ -62,8 +61,8 @@ export class Survey {
     const entries: string[] = [];
     let rest = '';
     for (let first = true; ; first = false) {
-      const page = Page.safeParse(await this.#ask(member, { type: 'page', id: randomUUID(), first })).data;
-      if (page === undefined) throw new Unavailable('the most complete records could not be copied');
+      const page = await this.#page(member, first).catch(() => null);
+      if (page === null) throw new Unavailable('the most complete records could not be copied');
       const lines = (rest + decoder.decode(page.data, { stream: true })).split('\n');
       rest = lines.pop() ?? '';
       for (const line of lines) {
@@ -75,28 +74,6 @@ export class Survey {
     machine.finishRestore();
     for (const line of entries) machine.apply(LogEntry.parse(JSON.parse(line)));
     return machine;
-  }
-
-  #ask(to: string, request: Request): Promise<unknown> {
-    if (to === this.#ports.self) return nextTurn(this.#answer(to, request));
-    return new Promise((resolve) => {
-      const settle = (value: unknown) => {
-        clearTimeout(timer);
-        this.#pending.delete(request.id);
-        resolve(value);
-      };
-      const timer = setTimeout(settle, TIMEOUT_MS, null).unref();
-      this.#pending.set(request.id, settle);
-      this.#ports.send(to, request);
-    });
-  }
-
-  #answer(from: string, request: Request): Report | Page | null {
-    if (request.type === 'report') return this.#ports.report();
-    if (request.first) this.#readers.set(from, pagesOf(this.#ports.copyLog()));
-    const page = this.#readers.get(from)?.next().value ?? null;
-    if (page?.done) this.#readers.delete(from);
-    return page;
   }
 }
 

@@ -140,7 +140,6 @@ export class SimWorkstation {
         status: noop,
         periodicTick: () => this.#registerIfDistrusted(replica),
         roster: noop,
-        controlMessage: noop,
         refused: noop,
         stalled: noop,
         up: (peer) => this.#voterManager?.markRestarted(peer),

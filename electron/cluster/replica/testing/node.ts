@@ -2,7 +2,6 @@
 import { RULES_VERSION } from '../../../../shared/domain/versions.ts';
 import type { Change } from '../../../../shared/domain/model.ts';
 import { type Command, CommandSchema } from '../../../../shared/domain/commands.ts';
-import type { ControlMessage } from '../../membership/control-messages.ts';
 import type { Entry, NodeId } from '../../raft/types.ts';
 import type { BootstrapRecord } from '../state-machine/envelope.ts';
 import type { Replica, ReplicaOptions } from '../replica.ts';
@@ -16,7 +15,6 @@ export class TestNode {
   readonly changes: Change[] = [];
   resets = 0;
   fatal: unknown = null;
-  readonly controlMessages: (readonly [from: string, aside: ControlMessage])[] = [];
   readonly events: ReplicaOptions['on'] = {
     changes: (batch) => this.changes.push(...batch.changes),
     reset: () => {
@@ -28,7 +26,6 @@ export class TestNode {
     refused: () => undefined,
     stalled: () => undefined,
     roster: () => undefined,
-    controlMessage: (from, message) => void this.controlMessages.push([from, message]),
     fatal: (cause) => void (this.fatal = cause),
   };
 

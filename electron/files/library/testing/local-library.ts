@@ -1,3 +1,4 @@
+import { ChannelNetwork } from '../../../cluster/transport/testing/channels.ts';
 import { testLogger } from '../../../platform/logging/testing/test-logger.ts';
 import { BlobStore } from '../blob-store.ts';
 import { FileLibrary, type LibraryPorts } from '../library.ts';
@@ -10,7 +11,7 @@ export function createLocalLibrary(
   return new FileLibrary({
     ...ports,
     store: new BlobStore(directory),
-    network: { connected: () => new Set(), send: () => undefined, sendBulk: () => Promise.resolve() },
+    channel: new ChannelNetwork().open(ports.self),
     onStoreChanged: () => undefined,
     log: testLogger([]),
   });

@@ -5,21 +5,26 @@ import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { onTestFinished } from 'vitest';
 import { ShopFixture } from '../../../../shared/domain/testing/shop-fixture.ts';
+import { ChannelNetwork } from '../../../cluster/transport/testing/channels.ts';
 import { testLogger } from '../../../platform/logging/testing/test-logger.ts';
 import { listDirectory } from '../../../platform/files.ts';
 import { createTempDir } from '../../../test/support/fixtures.ts';
 import { BlobStore } from '../blob-store.ts';
 import { FileLibrary } from '../library.ts';
-import type { PeerMessage } from '../peers.ts';
 import { Replicator, type ReplicatorPorts } from '../replicator.ts';
 import { sha256 } from './gcode.ts';
 
 export class TestShop extends ShopFixture {
-  /** The running workstations. Delete one to switch it off. */
-  readonly online = new Map<string, FileLibrary>();
+  readonly network = new ChannelNetwork();
   readonly members = new Set<string>();
-  /** Sees every message, and may replace it. */
-  intercept = (message: PeerMessage): PeerMessage => message;
+
+  /** Calls `listener` with each request for a chunk. If it returns false, the request fails. */
+  onRead(listener: (offset: number) => unknown): void {
+    this.network.intercept = (frame) => {
+      if (frame.type !== 'request' || frame.name !== 'read') return frame;
+      return listener((frame.body as { offset: number }).offset) === false ? { ...frame, body: null } : frame;
+    };
+  }
 
   holdersOf(id: string): readonly string[] {
     return this.files.get(id)?.holders.toSorted() ?? [];
@@ -29,18 +34,11 @@ export class TestShop extends ShopFixture {
   async start(self: string, existingDirectory?: string) {
     const directory = existingDirectory ?? (await createTempDir());
     const disk = { freeBytes: 1e12, floorBytes: 1e6 };
-    const send = (to: string, message: PeerMessage) => {
-      setImmediate(() => this.online.get(to)?.receive(self, this.intercept(message)));
-    };
     const ports = {
       self,
       store: new BlobStore(directory, () => Promise.resolve(disk)),
       quotaBytes: Infinity,
-      network: {
-        connected: () => new Set([...this.online.keys()].filter((peer) => peer !== self)),
-        send,
-        sendBulk: (to, message) => Promise.resolve().then(() => send(to, message)),
-      },
+      channel: this.network.open(self),
       shop: () => this,
       members: () => this.members,
       submit: (command) => Promise.resolve(this.try(command)),
@@ -50,7 +48,6 @@ export class TestShop extends ShopFixture {
     } satisfies ReplicatorPorts;
     const library = new FileLibrary(ports);
     onTestFinished(() => library.stop());
-    this.online.set(self, library);
     this.members.add(self);
     return {
       directory,
