@@ -28,14 +28,14 @@ function notifySystemd(): void {
 
 async function main(): Promise<void> {
   const options = parseOptions(process.argv.slice(2));
-  const { http, link } = options;
+  const { http, link: peerAddress } = options;
   const lanHttp = resolveLanAddress(options.lanHttp);
   const startupMode = await resolveStartupMode(options, askPassphrase);
   const noAuth = options.auth === false;
   const running = await runProcess({
     directory: resolveDataDir(options),
     http,
-    link,
+    peerAddress,
     lanHttp,
     noAuth,
     startupMode,

@@ -49,14 +49,14 @@ function main(): void {
     icons: siblingPath('../desktop/icons'),
     hidden: options.hidden,
     start: async (onFatal, startOver) => {
-      const { http, link, name } = options;
+      const { http, link: peerAddress, name } = options;
       const lanHttp = resolveLanAddress(options.lanHttp);
-      // Ignore the flags after starting over: `--found` would create a second shop with the same name.
+      // Ignore the flags after starting over: `--create` would create a second shop with the same name.
       const startupMode: StartupMode = startOver ? { kind: 'goOn', name } : await resolveStartupMode(options);
       const nodeOptions = {
         directory,
         http,
-        link,
+        peerAddress,
         lanHttp,
         startupMode,
         startOver,

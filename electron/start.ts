@@ -57,14 +57,14 @@ function forwardCommands(app: AppProcess): void {
 }
 
 async function runHeadless(options: Options): Promise<void> {
-  const { http, link } = options;
+  const { http, link: peerAddress } = options;
   const lanHttp = resolveLanAddress(options.lanHttp);
   const directory = resolveDataDir(options);
   const noAuth = options.auth === false;
   const running = await runProcess({
     directory,
     http,
-    link,
+    peerAddress,
     lanHttp,
     noAuth,
     startupMode: await resolveStartupMode(options),

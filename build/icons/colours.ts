@@ -5,10 +5,10 @@ import type { TrayState } from '../../electron/desktop/tray/icon-files.ts';
  * panels.
  */
 export const COLOURS: Readonly<Record<TrayState, string>> = {
-  well: '#2b9258',
+  healthy: '#2b9258',
   degraded: '#b37100',
-  alone: '#2b9258',
-  readingOnly: '#de5045',
+  standalone: '#2b9258',
+  readOnly: '#de5045',
   starting: '#83807a',
 };
 

@@ -67,15 +67,15 @@ describe('tray icons', () => {
   });
 
   it('use the scale suffixes that Electron expects', () => {
-    expect(TRAY_SIZES.map((size) => colourIcon('well', size))).toEqual([
-      'tray-well.png',
-      'tray-well@1.25x.png',
-      'tray-well@1.5x.png',
-      'tray-well@2x.png',
-      'tray-well@3x.png',
-      'tray-well@4x.png',
+    expect(TRAY_SIZES.map((size) => colourIcon('healthy', size))).toEqual([
+      'tray-healthy.png',
+      'tray-healthy@1.25x.png',
+      'tray-healthy@1.5x.png',
+      'tray-healthy@2x.png',
+      'tray-healthy@3x.png',
+      'tray-healthy@4x.png',
     ]);
-    expect(templateIcon('well', 32)).toBe('tray-wellTemplate@2x.png');
+    expect(templateIcon('healthy', 32)).toBe('tray-healthyTemplate@2x.png');
   });
 
   it('differ in shape for every state, even at the smallest size', async () => {

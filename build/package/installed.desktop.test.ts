@@ -79,13 +79,13 @@ describe.runIf(existsSync('/usr/bin/dpkg-deb'))('Debian package', () => {
   it.runIf(canSwitchUser)('sandboxes the renderer when run as an unprivileged user', async () => {
     await machine.run(['dpkg', '-i', deb]);
     const home = await createTempDir();
-    const [http = 0, link = 0] = await freePorts(2);
+    const [http = 0, peerPort = 0] = await freePorts(2);
     // The display's Xauthority file belongs to root.
     const key = join(home, 'xauthority');
     await copyFile(process.env.XAUTHORITY ?? '', key);
     for (const path of [home, key]) await chown(path, USER, USER);
     const user = ['setpriv', `--reuid=${USER}`, `--regid=${USER}`, '--clear-groups'];
-    const addressFlags = ['--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${link}`];
+    const addressFlags = ['--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${peerPort}`];
     const [file = '', ...args] = machine.wrap([...user, '/usr/bin/printraft', ...addressFlags]);
     const homeEnv = { HOME: home, XDG_DATA_HOME: home, XDG_CACHE_HOME: home, XDG_CONFIG_HOME: home };
     const env = { ...homeEnv, XAUTHORITY: key, XDG_RUNTIME_DIR: home, DBUS_SESSION_BUS_ADDRESS: undefined };
@@ -140,10 +140,10 @@ describe.runIf(existsSync('/usr/bin/dpkg-deb'))('Debian package', () => {
     await writeFile(starter, `#!/bin/sh\nexec ${command.join(' ')} "$@"\n`);
     await chmod(starter, 0o755);
     await mkdir(join(home, 'data'), { recursive: true });
-    const [http = 0, link = 0] = await freePorts(2);
+    const [http = 0, peerPort = 0] = await freePorts(2);
     const app = runApp({
       executable: starter,
-      args: ['--found', 'A', '--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${link}`],
+      args: ['--create', 'A', '--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${peerPort}`],
       // Mesa writes its shader cache to the user's cache directory regardless of HOME.
       env: { HOME: home, XDG_DATA_HOME: join(home, 'data'), XDG_CACHE_HOME: join(home, 'cache') },
     });

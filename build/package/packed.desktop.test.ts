@@ -36,9 +36,9 @@ type Started = Readonly<{ app: RunningApp; url: string; data: string }>;
 /** Starts the packaged app on an empty data directory. */
 async function start(args: readonly string[] = [], env: Record<string, string> = {}): Promise<Started> {
   const data = await createTempDir();
-  const [http = 0, link = 0] = await freePorts(2);
-  const addressFlags = ['--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${link}`];
-  const baseArgs = ['--data', data, '--found', 'A', ...addressFlags];
+  const [http = 0, peerPort = 0] = await freePorts(2);
+  const addressFlags = ['--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${peerPort}`];
+  const baseArgs = ['--data', data, '--create', 'A', ...addressFlags];
   const app = runApp({ executable, args: [...args, ...baseArgs], env });
   onTestFinished(async () => {
     await app.kill();

@@ -30,10 +30,10 @@ async function exercise(app: RunningApp, url: string): Promise<void> {
 
 async function smoke(executable: string): Promise<void> {
   const data = await mkdtemp(join(tmpdir(), 'printraft-smoke-'));
-  const [http = '', link = ''] = (await freePorts(2)).map((port) => `127.0.0.1:${port}`);
+  const [http = '', peerAddress = ''] = (await freePorts(2)).map((port) => `127.0.0.1:${port}`);
   const app = runApp({
     executable: resolve(executable),
-    args: ['--data', data, '--found', 'Smoke test', '--http', http, '--link', link],
+    args: ['--data', data, '--create', 'Smoke test', '--http', http, '--link', peerAddress],
   });
   try {
     await Promise.all([exercise(app, `http://${http}`), app.ended]);

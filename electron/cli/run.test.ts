@@ -33,12 +33,12 @@ async function countPrinters(id: string): Promise<number> {
 
 beforeAll(async () => {
   const directory = await mkdtemp(join(tmpdir(), 'printraft-cli-'));
-  const [http = 0, link = 0] = await freePorts(2);
+  const [http = 0, peerPort = 0] = await freePorts(2);
   const node = await runNode({
     directory,
     http: { host: '127.0.0.1', port: http },
-    link: { host: '127.0.0.1', port: link },
-    startupMode: { kind: 'found', shop: 'Northside', name: 'Office' },
+    peerAddress: { host: '127.0.0.1', port: peerPort },
+    startupMode: { kind: 'create', shop: 'Northside', name: 'Office' },
     uiDirectory: null,
     build: 'test',
     log: testLogger(),

@@ -19,7 +19,7 @@ const INPUT: DiagnosticsInput = {
     health: aHealth({
       mode: 'degraded',
       members: members('Laser-PC'),
-      findings: [{ code: 'records', what: 'The disk is nearly full.' }],
+      warnings: [{ code: 'records', what: 'The disk is nearly full.' }],
     }),
     records: { printers: 8, jobs: 120 },
   },
@@ -48,7 +48,7 @@ it('includes versions, health, record counts and recent log lines', () => {
 it('includes why joining failed but never the verification code', () => {
   const reportFor = (joining: JoinProgress) => {
     const unjoined = { name: 'Laser-PC', shops: [], joining, former: null };
-    return formatDiagnostics({ ...INPUT, shop: { health: { ...NO_SHOP, lobby: unjoined }, records: {} } });
+    return formatDiagnostics({ ...INPUT, shop: { health: { ...NO_SHOP, unjoined }, records: {} } });
   };
   expect(reportFor({ phase: 'failed', sentence: 'Nobody answers there.' })).toContain(
     'Shops seen: 0; joining: failed, Nobody answers there.\n',
@@ -97,7 +97,7 @@ it('never leaks secrets, addresses or the home directory', () => {
   fc.assert(
     fc.property(fc.array(message), message, fc.array(message), (log, crash, warnings) => {
       const shop = {
-        health: aHealth({ findings: warnings.map((what) => ({ code: 'records', what })) }),
+        health: aHealth({ warnings: warnings.map((what) => ({ code: 'records', what })) }),
         records: {},
       };
       const text = formatDiagnostics({ ...INPUT, log, crash, shop });

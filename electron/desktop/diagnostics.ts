@@ -58,7 +58,7 @@ export function formatDiagnostics(input: DiagnosticsInput): string {
 }
 
 function formatShopLines(health: Health, records: Readonly<Record<string, number>>): readonly string[] {
-  const { mode, members, findings: warnings, mayFail, staleMs, contradicted, details } = health;
+  const { mode, members, warnings, mayFail, staleMs, contradicted, details } = health;
   const reachable = members.filter((member) => member.reachable).length;
   return [
     `Health: ${mode}${contradicted ? ', contradicted' : ''}; ${reachable} of ${members.length} workstations reachable, ${mayFail} may fail, up to date ${staleMs} ms ago`,
@@ -66,7 +66,7 @@ function formatShopLines(health: Health, records: Readonly<Record<string, number
     `Records: ${Object.entries(records)
       .map(([name, count]) => `${name} ${count}`)
       .join(', ')}`,
-    ...(health.lobby === null ? [] : [formatJoinStatus(health.lobby)]),
+    ...(health.unjoined === null ? [] : [formatJoinStatus(health.unjoined)]),
     ...warnings.map((warning) => `Warning: ${formatHealthWarning(ENGLISH, warning).sentence}`),
   ];
 }

@@ -7,7 +7,7 @@ import { aHealth, FakeWorkstation } from './testing/fake-workstation.ts';
 const GERMAN = createTranslator({ language: 'de', locale: 'de' });
 const UNJOINED: Health = {
   ...NO_SHOP,
-  lobby: { name: 'Laser-PC', shops: [], joining: { phase: 'idle' }, former: null },
+  unjoined: { name: 'Laser-PC', shops: [], joining: { phase: 'idle' }, former: null },
 };
 
 function setup() {
@@ -41,9 +41,9 @@ describe('MenuBar', () => {
     menuBar.setWorkstation(workstation);
     workstation.setHealth({ ...UNJOINED, staleMs: 1 });
     workstation.setHealth(aHealth());
-    workstation.setHealth(aHealth({ mode: 'readingOnly' }));
+    workstation.setHealth(aHealth({ mode: 'readOnly' }));
     workstation.setHealth(UNJOINED);
-    expect(shown.slice(1)).toEqual(['en lobby', 'en shop', 'en lobby']);
+    expect(shown.slice(1)).toEqual(['en unjoined', 'en shop', 'en unjoined']);
   });
 
   it('resets and unsubscribes when the workstation stops', () => {
@@ -59,6 +59,6 @@ describe('MenuBar', () => {
     const { menuBar, shown, speak: setLanguage } = setup();
     menuBar.setWorkstation(new FakeWorkstation(UNJOINED));
     setLanguage(GERMAN);
-    expect(shown.at(-1)).toBe('de lobby');
+    expect(shown.at(-1)).toBe('de unjoined');
   });
 });

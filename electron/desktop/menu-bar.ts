@@ -43,8 +43,8 @@ export function createMenuBar({ translatorStore, setMenu }: MenuBarOptions): Men
         setContext('nowhere');
         return;
       }
-      const onHealth = ({ lobby: unjoined }: Pick<Health, 'lobby'>) =>
-        setContext(unjoined === null ? 'shop' : 'lobby');
+      const onHealth = ({ unjoined: unjoined }: Pick<Health, 'unjoined'>) =>
+        setContext(unjoined === null ? 'shop' : 'unjoined');
       unsubscribe = workstation.watchHealth(onHealth);
       onHealth(workstation.health());
     },

@@ -69,7 +69,7 @@ describe('buildAppMenu', () => {
   });
 
   it.each([
-    ['lobby', ['about', 'themeDark', 'themeLight', 'themeSystem']],
+    ['unjoined', ['about', 'themeDark', 'themeLight', 'themeSystem']],
     ['nowhere', []],
   ] as const)('disables unavailable actions: %s', (context, available) => {
     const { items } = buildMenu('linux', ENGLISH, context);

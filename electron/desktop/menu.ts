@@ -5,8 +5,8 @@ import type { MenuName, PageAction, PageActionId } from '../../shared/contract/a
 import type { Translator } from '../../shared/i18n/translator.ts';
 import type { Allows } from '../../shared/contract/requirements.ts';
 
-/** What the window shows: a shop, onboarding (`lobby`), or neither because no workstation is running. */
-export type MenuContext = 'shop' | 'lobby' | 'nowhere';
+/** What the window shows: a shop, onboarding (`unjoined`), or neither because no workstation is running. */
+export type MenuContext = 'shop' | 'unjoined' | 'nowhere';
 
 export type MenuOptions = Readonly<{
   platform: NodeJS.Platform;

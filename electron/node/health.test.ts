@@ -95,7 +95,7 @@ describe('warnings from peer reports', () => {
           ahead.length + 1,
           ahead.map((ms) => [ms, RULES_VERSION]),
         ),
-      ).findings;
+      ).warnings;
     expect(warnings(-12 * MINUTES)).toEqual([{ code: 'clock', name: 'N-2', ms: 12 * MINUTES }]);
     expect(warnings(3 * MINUTES, 4 * MINUTES)).toMatchObject([{ code: 'clock' }]);
     // The outlier reports its own clock.
@@ -110,16 +110,16 @@ describe('warnings from peer reports', () => {
           [0, RULES_VERSION - 1],
           [0, RULES_VERSION],
         ]),
-      ).findings,
-    ).toEqual([{ code: 'older', names: ['N-2'] }]);
+      ).warnings,
+    ).toEqual([{ code: 'peerOutdated', names: ['N-2'] }]);
     expect(
       computeHealth(
         withPeerReports(3, [
           [0, RULES_VERSION],
           [0, 99],
         ]),
-      ).findings,
-    ).toEqual([{ code: 'ownOlder', names: ['N-3'] }]);
+      ).warnings,
+    ).toEqual([{ code: 'outdated', names: ['N-3'] }]);
   });
 
   it('names peers that hold changes this node has lost', () => {
@@ -134,7 +134,7 @@ describe('warnings from peer reports', () => {
       rules: RULES_VERSION,
       clockAheadMs: 0,
     };
-    const { findings: warnings } = computeHealth({
+    const { warnings } = computeHealth({
       ...base,
       status: { ...base.status, peers: new Map([['n-3', reported]]) },
     });
@@ -143,24 +143,24 @@ describe('warnings from peer reports', () => {
 
   it('ignores disconnected peers', () => {
     const base = withPeerReports(2, [[99 * MINUTES, 2]]);
-    expect(computeHealth({ ...base, status: { ...base.status, connected: new Set() } }).findings).toEqual([]);
+    expect(computeHealth({ ...base, status: { ...base.status, connected: new Set() } }).warnings).toEqual([]);
   });
 });
 
 describe('shop health', () => {
   it.each([
-    ['well', 3, 2, {}],
+    ['healthy', 3, 2, {}],
     ['degraded', 3, 1, {}],
-    ['readingOnly', 3, 0, {}],
-    ['readingOnly', 3, 2, { split: true }],
-    ['readingOnly', 3, 2, { forked: true }],
-    ['alone', 1, 0, {}],
-    ['well', 3, 2, { leader: false, leaderlessMs: 1_999 }],
-    ['readingOnly', 3, 2, { leader: false, leaderlessMs: 2_001 }],
+    ['readOnly', 3, 0, {}],
+    ['readOnly', 3, 2, { split: true }],
+    ['readOnly', 3, 2, { forked: true }],
+    ['standalone', 1, 0, {}],
+    ['healthy', 3, 2, { leader: false, leaderlessMs: 1_999 }],
+    ['readOnly', 3, 2, { leader: false, leaderlessMs: 2_001 }],
     ['starting', 3, 2, { leader: false, leaderlessMs: 500, settled: false }],
     ['starting', 3, 2, { leader: false, leaderlessMs: 5_000, settled: false }],
     ['starting', 3, 0, { leader: false, leaderlessMs: 500, settled: false }],
-    ['readingOnly', 3, 0, { leader: false, leaderlessMs: 2_001, settled: false }],
+    ['readOnly', 3, 0, { leader: false, leaderlessMs: 2_001, settled: false }],
   ] as const)('is %s in a shop of %i with %i peers reachable, %o', (mode, size, reached, overrides) => {
     expect(computeHealth(inputs(size, reached, overrides)).mode).toBe(mode);
   });
@@ -186,7 +186,7 @@ describe('shop health', () => {
         expect(reached + 1 - mayFail >= majority).toBe(waitingFor === null);
         if (waitingFor === null) return;
         expect(mayFail).toBe(0);
-        expect(mode).toBe('readingOnly');
+        expect(mode).toBe('readOnly');
         expect(reached + 1 + waitingFor.count).toBe(majority);
         expect(waitingFor.names).toHaveLength(size - reached - 1);
       }),
@@ -207,7 +207,7 @@ describe('a workstation too far behind to accept writes', () => {
   };
 
   it('is read-only and reports the reason and staleness', () => {
-    expect(behind()).toMatchObject({ mode: 'readingOnly', findings: [{ code: 'behind' }], staleMs: 7_000 });
+    expect(behind()).toMatchObject({ mode: 'readOnly', warnings: [{ code: 'behind' }], staleMs: 7_000 });
   });
 
   it('does not reduce fault tolerance', () => {
@@ -216,6 +216,6 @@ describe('a workstation too far behind to accept writes', () => {
 
   it.each([{ stalled: true }, { forked: true }, { split: true }, { reachableVoters: 1 }])(
     'does not report catching up if it cannot: %o',
-    (worse) => expect(behind(worse).findings).not.toContainEqual({ code: 'behind' }),
+    (worse) => expect(behind(worse).warnings).not.toContainEqual({ code: 'behind' }),
   );
 });

@@ -49,7 +49,7 @@ export function computeHealth(inputs: HealthInputs): Health {
     mode,
     shop,
     members,
-    mayFail: mode === 'readingOnly' && !isCatchingUp(status) ? 0 : Math.max(0, reachableVoters - majority),
+    mayFail: mode === 'readOnly' && !isCatchingUp(status) ? 0 : Math.max(0, reachableVoters - majority),
     waitingFor:
       reachableVoters < majority
         ? { count: majority - reachableVoters, names: unreachable.map((member) => member.name) }
@@ -59,9 +59,9 @@ export function computeHealth(inputs: HealthInputs): Health {
       ? 0
       : Math.round(Math.max(status.leaderlessMs, status.behindMs, inputs.unsyncedMs)),
     onlyCopy: inputs.hasOnlyCopy && members.length > 1,
-    findings: [...warnings, ...replicaWarnings(inputs)],
+    warnings: [...warnings, ...replicaWarnings(inputs)],
     membership: inputs.membership,
-    lobby: null,
+    unjoined: null,
     details: {
       node: self,
       clusterId,
@@ -75,7 +75,7 @@ export function computeHealth(inputs: HealthInputs): Health {
       digest: inputs.digest,
       damaged: core.damaged,
       drops: { ...status.drops },
-      quickness: inputs.latencies,
+      latency: inputs.latencies,
       residentBytes: inputs.residentBytes,
       waiting: { ...status.waiting, apply: core.commit - status.applied },
       backlogs: Object.fromEntries(status.backlogs),
@@ -111,13 +111,13 @@ function computeMode(status: ReplicaStatus, members: number): Mode {
     stalled,
     behindMs,
   } = status;
-  if (stalled) return 'readingOnly';
-  if (reachableVoters < majority) return settled || leaderlessMs > LEADERLESS_MS ? 'readingOnly' : 'starting';
-  if (core.leader === null && leaderlessMs > LEADERLESS_MS) return settled ? 'readingOnly' : 'starting';
+  if (stalled) return 'readOnly';
+  if (reachableVoters < majority) return settled || leaderlessMs > LEADERLESS_MS ? 'readOnly' : 'starting';
+  if (core.leader === null && leaderlessMs > LEADERLESS_MS) return settled ? 'readOnly' : 'starting';
   if (!settled) return 'starting';
-  if (split || forked || behindMs > 0) return 'readingOnly';
-  if (core.configuration.voters.length === 1 && members <= 1) return 'alone';
-  return reachableVoters > majority ? 'well' : 'degraded';
+  if (split || forked || behindMs > 0) return 'readOnly';
+  if (core.configuration.voters.length === 1 && members <= 1) return 'standalone';
+  return reachableVoters > majority ? 'healthy' : 'degraded';
 }
 
 /** True only if lag is the sole reason for rejecting writes; more serious causes take precedence. */
@@ -145,15 +145,15 @@ function replicaWarnings({ status, members, divergences }: HealthInputs): readon
     ...(rolledBack.length > 0 ? [{ code: 'rolledBack', names: names(rolledBack) } as const] : []),
     ...(status.forked ? [{ code: 'forked' } as const] : []),
     ...(forked.length > 0 ? [{ code: 'lostChanges', names: names(forked) } as const] : []),
-    ...(status.stalled ? [{ code: 'diskHangs' } as const] : []),
-    ...(stalled.length > 0 ? [{ code: 'disksHang', names: names(stalled) } as const] : []),
+    ...(status.stalled ? [{ code: 'diskStalled' } as const] : []),
+    ...(stalled.length > 0 ? [{ code: 'peerDiskStalled', names: names(stalled) } as const] : []),
     ...(isCatchingUp(status) ? [{ code: 'behind' } as const] : []),
     // If only a minority of peers disagree, their clocks are wrong and they warn about it themselves.
     ...(other !== undefined && skewed.length * 2 >= peers.length
       ? [{ code: 'clock', name: other.name, ms: Math.abs(other.clockAheadMs ?? 0) } as const]
       : []),
-    ...(newer.length > 0 ? [{ code: 'ownOlder', names: names(newer) } as const] : []),
-    ...(older.length > 0 ? [{ code: 'older', names: names(older) } as const] : []),
+    ...(newer.length > 0 ? [{ code: 'outdated', names: names(newer) } as const] : []),
+    ...(older.length > 0 ? [{ code: 'peerOutdated', names: names(older) } as const] : []),
   ];
 }
 
@@ -175,10 +175,10 @@ function memberHealth(
     leader: status.core.leader === id,
     reachable,
     http: handshake?.http ?? http,
-    link: (isSelf ? ownAddresses[0] : undefined) ?? addresses[0] ?? null,
+    peerAddress: (isSelf ? ownAddresses[0] : undefined) ?? addresses[0] ?? null,
     pinned,
     leaving: leaving !== null,
     lag: reachable ? lag : null,
-    diskHangs: isSelf ? status.stalled : reachable && peer?.stalled === true,
+    diskStalled: isSelf ? status.stalled : reachable && peer?.stalled === true,
   };
 }

@@ -45,7 +45,7 @@ export async function probeLanOverride(
   }
 }
 
-export function serverOffWarning(code: 'restOff' | 'lanOff', cause: unknown): HealthWarning {
+export function serverOffWarning(code: 'httpUnavailable' | 'lanOff', cause: unknown): HealthWarning {
   const { message, why: reason } = thrownToReport(cause);
   return { code, why: message, trouble: reason };
 }

@@ -29,17 +29,21 @@ export type LifecyclePorts = Readonly<{
   /** Null if the node is restricted to this machine. */
   discovery: Discovery | null;
   /** The peer listen address, resolved on first use and then cached. */
-  link: () => Promise<Address>;
+  peerAddress: () => Promise<Address>;
   /** Returns the addresses that peers can dial for a listen address. */
-  addressesOf: (link: Address) => readonly Address[];
+  addressesOf: (peerAddress: Address) => readonly Address[];
   /** Starts the member. Events may fire before the promise resolves. */
-  startMember: (membership: MembershipRecord, link: Address, on: MemberEvents) => Promise<RunningWorkstation>;
+  startMember: (
+    membership: MembershipRecord,
+    peerAddress: Address,
+    on: MemberEvents,
+  ) => Promise<RunningWorkstation>;
   /** Durably archives a stopped member's records so that it resyncs from its peers. */
   prepareResync: (membership: MembershipRecord, forked: boolean) => Promise<void>;
   /** Durably marks a stopped member's disk as a clone. */
   markClone: (membership: MembershipRecord) => Promise<void>;
   /** Creates and persists a shop. */
-  createShop: (shop: string, name: string, link: Address) => Promise<MembershipRecord>;
+  createShop: (shop: string, name: string, peerAddress: Address) => Promise<MembershipRecord>;
   /** Persists the credentials and membership granted to `identity`. */
   saveGrant: (
     identity: PendingIdentity,
@@ -61,7 +65,7 @@ type MemberState = Readonly<{
   membership: MembershipRecord;
   workstation: RunningWorkstation;
 }>;
-type UnjoinedState = Readonly<{ kind: 'lobby'; workstation: UnjoinedWorkstation }>;
+type UnjoinedState = Readonly<{ kind: 'unjoined'; workstation: UnjoinedWorkstation }>;
 
 export class NodeLifecycle {
   readonly #ports: LifecyclePorts;
@@ -79,7 +83,7 @@ export class NodeLifecycle {
   /** Starts as a member if `membership` is set. Rejects if `startMember` does. */
   static async open(ports: LifecyclePorts, membership: MembershipRecord | null): Promise<NodeLifecycle> {
     const lifecycle = new NodeLifecycle(ports, {
-      kind: 'lobby',
+      kind: 'unjoined',
       workstation: createUnjoinedWorkstation(placeholderPorts(ports)),
     });
     // Queued, so that events raised during startup are handled after it.
@@ -114,7 +118,7 @@ export class NodeLifecycle {
 
   /** Starts an unattended join if unjoined. */
   startJoin(method: JoinMethod): void {
-    if (this.#current.kind === 'lobby') this.#current.workstation.startJoin(method, this.#ports.name);
+    if (this.#current.kind === 'unjoined') this.#current.workstation.startJoin(method, this.#ports.name);
   }
 
   /** See `PrepareRestart`. */
@@ -239,7 +243,7 @@ export class NodeLifecycle {
       onNewEpoch: (next) => leave(() => this.#enterEpoch(next)),
       onRejoin: (address, name) => leave(() => this.#rejoin(address, name)),
     };
-    const workstation = await this.#ports.startMember(membership, await this.#ports.link(), on);
+    const workstation = await this.#ports.startMember(membership, await this.#ports.peerAddress(), on);
     return { kind: 'member', membership, workstation };
   }
 
@@ -250,7 +254,7 @@ export class NodeLifecycle {
     let identity = await createPendingIdentity();
     const seen = () => discovery?.peers() ?? [];
     const watchShops = (listener: () => void) => discovery?.watch(listener) ?? (() => undefined);
-    let link: Address | null = null;
+    let peerAddress: Address | null = null;
     let saved: MembershipRecord | null = null;
     // Only the first of concurrent requests wins; a later one would overwrite a member's directory.
     const isSuperseded = () => saved !== null || this.#current.workstation !== workstation;
@@ -263,7 +267,7 @@ export class NodeLifecycle {
       createShop: (shop, chosenName) =>
         this.#enqueue(async () => {
           if (isSuperseded()) return false;
-          saved = await ports.createShop(shop, chosenName, await ports.link());
+          saved = await ports.createShop(shop, chosenName, await ports.peerAddress());
           await this.#becomeMember(saved);
           return true;
         }),
@@ -274,7 +278,7 @@ export class NodeLifecycle {
             renewIdentity: async () => {
               identity = await createPendingIdentity();
             },
-            addresses: () => (link === null ? [] : ports.addressesOf(link)),
+            addresses: () => (peerAddress === null ? [] : ports.addressesOf(peerAddress)),
             discoveredPeers: seen,
             watchDiscovery: watchShops,
             save: (...grant) =>
@@ -299,8 +303,8 @@ export class NodeLifecycle {
           await this.#replace(() => this.#startUnjoined(null));
         }),
     });
-    link = await ports.link().catch(() => null);
-    return { kind: 'lobby', workstation };
+    peerAddress = await ports.peerAddress().catch(() => null);
+    return { kind: 'unjoined', workstation };
   }
 }
 

@@ -16,9 +16,9 @@ it('refuses a data directory in a pre-release format without writing to it', asy
 
   const starting = runNode({
     directory,
-    startupMode: { kind: 'found', shop: 'Northside', name: 'Office' },
+    startupMode: { kind: 'create', shop: 'Northside', name: 'Office' },
     http: undefined,
-    link: undefined,
+    peerAddress: undefined,
     uiDirectory: null,
     build: 'test',
     log: testLogger(),

@@ -136,8 +136,8 @@ export async function runNode(options: NodeOptions): Promise<RunningNode> {
     const optional = options.httpOptional ?? false;
     const { http, warnings } = await resolveHttp(addresses.http, optional);
     const prepared = await probeLanOverride(options.lanHttp ?? null, optional);
-    const link = once(() => findPeerAddress(addresses, http ?? addresses.http));
-    if (requested !== null || startupMode.kind === 'found') await link();
+    const peerAddress = once(() => findPeerAddress(addresses, http ?? addresses.http));
+    if (requested !== null || startupMode.kind === 'create') await peerAddress();
     const ownerToken = await retryWithReserve(directory, () =>
       withStorageErrors(directory, () => loadOwnerToken(directory)),
     );
@@ -145,12 +145,13 @@ export async function runNode(options: NodeOptions): Promise<RunningNode> {
       restoreBackup(options, from, {
         name: name || defaultName(startupMode),
         http: http ?? addresses.http,
-        link: await link(),
+        peerAddress: await peerAddress(),
       });
     const membership =
       plan !== null
         ? await restore(plan)
-        : (requested ?? (await bootstrapIfRequested(directory, startupMode, http ?? addresses.http, link)));
+        : (requested ??
+          (await bootstrapIfRequested(directory, startupMode, http ?? addresses.http, peerAddress)));
     if (membership !== null) await assertIdentity(directory, membership);
     if (membership !== null && stored === null)
       await withStorageErrors(directory, () => writeShopFile(directory, membership));
@@ -172,7 +173,7 @@ export async function runNode(options: NodeOptions): Promise<RunningNode> {
           fileQuotaBytes,
         },
         addresses,
-        link,
+        peerAddress,
       ),
       membership,
     );
@@ -246,7 +247,7 @@ async function resolveHttp(
     return { http: await probeHttpAddress(requested), warnings: [] };
   } catch (cause) {
     if (!optional || !(cause instanceof ListenAddressError)) throw cause;
-    return { http: null, warnings: [serverOffWarning('restOff', cause)] };
+    return { http: null, warnings: [serverOffWarning('httpUnavailable', cause)] };
   }
 }
 
@@ -284,14 +285,14 @@ async function bootstrapIfRequested(
   directory: string,
   startupMode: StartupMode,
   http: Address,
-  link: () => Promise<Address>,
+  peerAddress: () => Promise<Address>,
 ): Promise<MembershipRecord | null> {
-  if (startupMode.kind !== 'found') return null;
+  if (startupMode.kind !== 'create') return null;
   const { shop, name } = startupMode;
-  const { membership, founded: bootstrapped } = await createSingleNodeShop(shop, {
+  const { membership, bootstrapped } = await createSingleNodeShop(shop, {
     name,
     http,
-    link: await link(),
+    peerAddress: await peerAddress(),
   });
   for (const identity of bootstrapped.identities)
     await withStorageErrors(directory, () => saveIdentity(directory, identity, bootstrapped.authority));
@@ -321,26 +322,26 @@ type MemberContext = Omit<NodeOptions, keyof RequestedAddresses> & {
 function lifecyclePorts(
   options: MemberContext,
   addresses: ListenAddresses,
-  link: () => Promise<Address>,
+  peerAddress: () => Promise<Address>,
 ): LifecyclePorts {
   const { directory, startupMode, warnings, log, onFatal } = options;
-  const discovery = isLoopback(addresses.link.host) ? null : createDiscovery();
+  const discovery = isLoopback(addresses.peerAddress.host) ? null : createDiscovery();
   return {
     name: defaultName(startupMode),
     warnings: warnings(),
     discovery,
-    link,
+    peerAddress,
     addressesOf: (bound) => ownAddresses(bound, networkInterfaces()),
     startMember: (membership, bound, on) =>
-      startMember({ ...options, ...on, link: bound, discovery }, membership),
+      startMember({ ...options, ...on, peerAddress: bound, discovery }, membership),
     prepareResync: (membership, forked) => prepareResync(directory, membership, forked),
     markClone: (membership) =>
       withStorageErrors(directory, () => writeShopFile(directory, { ...membership, copy: true })),
     createShop: async (shop, name, bound) => {
-      const bootstrap = { kind: 'found', shop, name } as const;
+      const bootstrap = { kind: 'create', shop, name } as const;
       const http = options.http ?? DEFAULT_HTTP;
       const membership = await bootstrapIfRequested(directory, bootstrap, http, () => Promise.resolve(bound));
-      if (membership === null) throw new ShopFileError(errorDetail('notFounded'));
+      if (membership === null) throw new ShopFileError(errorDetail('shopNotCreated'));
       await withStorageErrors(directory, () => writeShopFile(directory, membership));
       return membership;
     },

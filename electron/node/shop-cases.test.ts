@@ -30,9 +30,9 @@ async function startShop(zone: string, directory: string) {
   const address = { host: '127.0.0.1', port: 0 };
   const node = await runNode({
     directory,
-    startupMode: { kind: 'found', shop: 'Northside', name: 'Office' },
+    startupMode: { kind: 'create', shop: 'Northside', name: 'Office' },
     http: address,
-    link: address,
+    peerAddress: address,
     uiDirectory: null,
     build: 'test',
     log: testLogger(),

@@ -34,7 +34,7 @@ export type MemberOptions = Readonly<{
   noAuth?: boolean;
   keychain?: Keychain;
   http: Address | null;
-  link: Address;
+  peerAddress: Address;
   /** Null if the node is restricted to this machine. */
   discovery: Discovery | null;
   warnings: () => readonly HealthWarning[];
@@ -58,14 +58,14 @@ export async function startMember(
   let workstation: RunningWorkstation;
   let pendingWrite = Promise.resolve();
   try {
-    for (const { message } of storage.opened.findings) log.warn(message);
+    for (const { message } of storage.opened.warnings) log.warn(message);
     // Replay would also notice a downgrade, but only after the node has started to write.
     assertSupportedEntries(storage.opened.entries);
     assertNotLost(storage, membership, directory);
     await assertOwnRecords(storage, membership, directory);
     const claim = () => writeOwner(recordsDir(directory), { node: membership.node, clusterId, shop });
     if (owner === null) await retryWithReserve(directory, () => withStorageErrors(directory, claim));
-    const storageWarnings = storage.opened.findings.map(
+    const storageWarnings = storage.opened.warnings.map(
       ({ message, why: reason }) => ({ code: 'records', what: message, trouble: reason }) as const,
     );
     const spaceWarnings = watchFreeSpace(storagePaths(recordsDir(directory)).log);

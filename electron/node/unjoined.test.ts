@@ -18,14 +18,14 @@ function setup(fields: Partial<UnjoinedPorts> = {}) {
   const unjoined = createUnjoinedWorkstation({
     name: 'CNC-PC',
     former: null,
-    warnings: [{ code: 'restOff', why: 'The port is taken.' }],
+    warnings: [{ code: 'httpUnavailable', why: 'The port is taken.' }],
     shops: () => seen,
     watchShops: (listener) => {
       changed = listener;
       return () => undefined;
     },
     createShop: (shop, name) => {
-      done.push(`found ${shop} as ${name}`);
+      done.push(`create ${shop} as ${name}`);
       return Promise.resolve(true);
     },
     join: (method, name, events) => {
@@ -43,8 +43,8 @@ function setup(fields: Partial<UnjoinedPorts> = {}) {
     seen = shops;
     changed();
   };
-  const joining = () => unjoined.health().lobby?.joining;
-  return { lobby: unjoined, attempts, done, see: discover, joining };
+  const joining = () => unjoined.health().unjoined?.joining;
+  return { unjoined, attempts, done, see: discover, joining };
 }
 
 const COMPARE: JoinProgress = {
@@ -57,32 +57,32 @@ const COMPARE: JoinProgress = {
 
 describe('unjoined workstation', () => {
   it('cancels a join when asked to create a shop, and reports if it has already joined', async () => {
-    const { lobby: unjoined, attempts } = setup({ createShop: () => Promise.resolve(false) });
+    const { unjoined, attempts } = setup({ createShop: () => Promise.resolve(false) });
     await unjoined.manage({ action: 'joinWith', invitation: 'PR1', name: 'A' });
-    expect(await unjoined.manage({ action: 'found', shop: 'Own', name: 'A' })).toMatchObject({
+    expect(await unjoined.manage({ action: 'create', shop: 'Own', name: 'A' })).toMatchObject({
       code: 'inShop',
     });
     expect(attempts[0]?.calls).toEqual(['cancel']);
   });
 
   it('lists discovered shops, takes no action on its own and serves no records', async () => {
-    const { lobby: unjoined, attempts, done, see: discover } = setup();
+    const { unjoined, attempts, done, see: discover } = setup();
     const updates: unknown[] = [];
-    unjoined.watchHealth(({ lobby: now }) => updates.push(now?.shops));
+    unjoined.watchHealth(({ unjoined: now }) => updates.push(now?.shops));
     discover(NORTHSIDE);
     expect(updates).toEqual([[NORTHSIDE]]);
     expect(unjoined.health()).toMatchObject({
       mode: 'noShop',
-      findings: [{ code: 'restOff', why: 'The port is taken.' }],
+      warnings: [{ code: 'httpUnavailable', why: 'The port is taken.' }],
     });
     await expect(unjoined.barrier()).rejects.toThrow(/no shop yet/);
     expect([attempts, done]).toEqual([[], []]);
   });
 
   it('creates a shop on request', async () => {
-    const { lobby: unjoined, done } = setup();
-    await unjoined.manage({ action: 'found', shop: 'Northside', name: 'Office' });
-    expect(done).toEqual(['found Northside as Office']);
+    const { unjoined, done } = setup();
+    await unjoined.manage({ action: 'create', shop: 'Northside', name: 'Office' });
+    expect(done).toEqual(['create Northside as Office']);
   });
 
   it.each<[string, MembershipAction, JoinMethod]>([
@@ -102,20 +102,20 @@ describe('unjoined workstation', () => {
       { kind: 'invitation', text: 'PR1-ABC' },
     ],
   ])('joins %s', async (_, action, method) => {
-    const { lobby: unjoined, attempts, see: discover } = setup();
+    const { unjoined, attempts, see: discover } = setup();
     discover(NORTHSIDE);
     expect(await unjoined.manage(action)).toMatchObject({ ok: true });
     expect(attempts).toMatchObject([{ method, name: 'X' }]);
   });
 
   it('refuses to join a shop that has not been discovered', async () => {
-    const { lobby: unjoined } = setup();
+    const { unjoined } = setup();
     const result = await unjoined.manage({ action: 'join', name: 'X', clusterId: 'c-1' });
     expect(result).toMatchObject({ ok: false, code: 'notSeen' });
   });
 
   it('shows the code and forwards confirm and cancel', async () => {
-    const { lobby: unjoined, attempts, joining } = setup();
+    const { unjoined, attempts, joining } = setup();
     await unjoined.manage({ action: 'joinWith', name: 'X', invitation: 'PR1-ABC' });
     const [attempt] = attempts;
     attempt!.events.onProgress(COMPARE);
@@ -127,7 +127,7 @@ describe('unjoined workstation', () => {
   });
 
   it('ignores events from a superseded attempt', async () => {
-    const { lobby: unjoined, attempts, joining } = setup();
+    const { unjoined, attempts, joining } = setup();
     await unjoined.manage({ action: 'joinWith', name: 'X', invitation: 'one' });
     await unjoined.manage({ action: 'joinWith', name: 'X', invitation: 'two' });
     expect(attempts[0]!.calls).toEqual(['cancel']);
@@ -141,17 +141,17 @@ describe('unjoined workstation', () => {
     { action: 'approve', id: 'x' },
     { action: 'remove', id: 'x' },
   ])('refuses %o', async (action) => {
-    expect(await setup().lobby.manage(action)).toMatchObject({ ok: false, code: 'noShop' });
+    expect(await setup().unjoined.manage(action)).toMatchObject({ ok: false, code: 'noShop' });
   });
 });
 
 describe('a former member', () => {
   it('reports its former shop and must start over first', async () => {
     const former = { shop: 'Northside', sentence: 'This workstation was removed from Northside.' };
-    const { lobby: unjoined, done } = setup({ former });
-    expect(unjoined.health().lobby?.former).toEqual(former);
-    const found = { action: 'found', shop: 'Northside', name: 'Office' } as const;
-    expect(await unjoined.manage(found)).toMatchObject({ ok: false, code: 'former' });
+    const { unjoined, done } = setup({ former });
+    expect(unjoined.health().unjoined?.former).toEqual(former);
+    const create = { action: 'create', shop: 'Northside', name: 'Office' } as const;
+    expect(await unjoined.manage(create)).toMatchObject({ ok: false, code: 'former' });
     await unjoined.manage({ action: 'startOver' });
     expect(done).toEqual(['start over']);
   });

@@ -50,8 +50,8 @@ export function createUnjoinedWorkstation(ports: UnjoinedPorts): UnjoinedWorksta
 
   const health = (): Health => ({
     ...NO_SHOP,
-    findings: [...ports.warnings],
-    lobby: { name: ports.name, shops: [...ports.shops()], joining, former: ports.former },
+    warnings: [...ports.warnings],
+    unjoined: { name: ports.name, shops: [...ports.shops()], joining, former: ports.former },
   });
   const notify = () => {
     const now = health();
@@ -85,7 +85,7 @@ export function createUnjoinedWorkstation(ports: UnjoinedPorts): UnjoinedWorksta
     if (ports.former !== null && action.action !== 'startOver')
       return membershipRefusal('former', membershipMessage('former'));
     switch (action.action) {
-      case 'found':
+      case 'create':
         cancelJoin();
         return (await ports.createShop(action.shop, action.name))
           ? DONE

@@ -19,7 +19,7 @@ describe('createWorkstationProxy', () => {
 
     const solo = createSolo();
     proxy.connect(solo);
-    expect(events).toEqual(['reset', 'alone']);
+    expect(events).toEqual(['reset', 'standalone']);
     await proxy.execute(PRINTER);
     expect(events).toContain('MK4');
     expect([proxy.shop.printers.size, proxy.appliedIndex]).toEqual([1, solo.appliedIndex]);

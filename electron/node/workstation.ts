@@ -107,7 +107,7 @@ export type WorkstationOptions = Readonly<{
   /** This node's HTTP address, advertised to peers. */
   http: Address | null;
   /** The peer listen address. */
-  link: Address;
+  peerAddress: Address;
   /** Additional health warnings. */
   warnings: () => readonly HealthWarning[];
   metrics: Metrics;
@@ -119,7 +119,7 @@ export type WorkstationOptions = Readonly<{
 
 export type RunningWorkstation = Workstation &
   Readonly<{
-    link: Address;
+    peerAddress: Address;
     backupSource: BackupSource;
     /** Call before the system suspends, and `wake` after it resumes. */
     sleep: () => void;
@@ -192,7 +192,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
       verifyPeer(trusted(), { clusterId, epoch }, leaf, chain, hello, (peer) =>
         membershipService.connectedBoot(peer),
       ),
-    listen: options.link,
+    listen: options.peerAddress,
     peers: () => membershipService.peers(),
     isMembersHost: (host) => membershipService.isMemberHost(host),
     onJoin: (socket) => membershipService.joinServer.accept(socket),
@@ -246,7 +246,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
       up: (peer, hello, remoteAddress) => {
         handshakes.set(peer, { http: hello.http });
         membershipService.onPeerConnected(peer, hello, remoteAddress);
-        recovery.notices.onPeerConnected(peer, { host: remoteAddress, port: hello.link.port });
+        recovery.notices.onPeerConnected(peer, { host: remoteAddress, port: hello.peerAddress.port });
         secrets.sync();
         replicator.wake();
       },
@@ -390,8 +390,8 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
   }
 
   const storedCommit = replica.status().core.commit;
-  const link = await replica.start();
-  membershipService.start(link);
+  const peerAddress = await replica.start();
+  membershipService.start(peerAddress);
   await Promise.race([
     waitForApplied({ appliedIndex: () => replica.appliedIndex, watch }, storedCommit),
     failed,
@@ -400,10 +400,10 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
   secrets.start();
   printers.start();
   notifications.start();
-  recovery.start(link);
+  recovery.start(peerAddress);
 
   return {
-    link,
+    peerAddress,
     backupSource: { state: () => replica.state, barrier, library, shopKey: (id) => secrets.obtainKey(id) },
     execute: (command, meta) => withApiErrors(() => replica.submit(command, meta)),
     library,

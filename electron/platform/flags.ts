@@ -18,13 +18,15 @@ class StrictCommand extends Command {
 
   override parseOptions(argv: string[]): ParseOptionsResult {
     const args = beforeTerminator(argv);
-    for (const { long = '', flags, defaultValue } of this.options.filter(({ required }) => required)) {
-      const uses = args.filter((arg) => arg === long || arg.startsWith(`${long}=`));
+    for (const { long, short, flags, defaultValue } of this.options.filter(({ required }) => required)) {
+      const isUse = (arg: string) => [long, short].includes(arg.replace(/=.*/s, ''));
+      const [use, ...repeats] = args.filter(isUse);
+      if (use === undefined) continue;
       // An option that collects its values starts with a list.
-      if (uses.length > 1 && !Array.isArray(defaultValue))
+      if (repeats.length > 0 && !Array.isArray(defaultValue))
         this.error(`option '${flags}' can only be used once`);
-      const next = args[args.indexOf(long) + 1] ?? '';
-      const isMissing = uses[0] === long ? next === '' || /^-(?![\d.])/.test(next) : uses[0] === `${long}=`;
+      const next = args[args.indexOf(use) + 1] ?? '';
+      const isMissing = use.includes('=') ? /^[^=]*=$/.test(use) : next === '' || /^-(?![\d.])/.test(next);
       if (isMissing) this.error(`option '${flags}' argument missing`);
     }
     return super.parseOptions(argv);

@@ -126,7 +126,7 @@ export function App({
 
 function Page() {
   const { session, ended } = useAuth();
-  const unjoined = useReplica(({ health }) => health?.lobby ?? null);
+  const unjoined = useReplica(({ health }) => health?.unjoined ?? null);
   if (ended) return null;
   if (session?.identity === null) return <SignInPage people={session.people} />;
   return unjoined === null ? (

@@ -5,17 +5,17 @@ import { aHealth } from '../test/support/records.ts';
 import { selectAlerts } from './banner-selectors.ts';
 
 const waitingFor = { count: 1, names: ['Workshop', 'Laser-PC'] };
-const readOnly = aHealth({ mode: 'readingOnly', waitingFor });
+const readOnly = aHealth({ mode: 'readOnly', waitingFor });
 const WARNINGS: readonly HealthWarning[] = [
-  { code: 'restOff', why: 'The port is taken.' },
+  { code: 'httpUnavailable', why: 'The port is taken.' },
   { code: 'clock', name: 'Laser-PC', ms: 720_000 },
   { code: 'unreachable', port: 7100 },
-  { code: 'older', names: ['Laser-PC'] },
+  { code: 'peerOutdated', names: ['Laser-PC'] },
   { code: 'diskLow', freeBytes: 50 * 1024 * 1024 },
 ];
 
 describe('selectAlerts', () => {
-  it.each(['well', 'degraded', 'alone', 'starting'] as const)(
+  it.each(['healthy', 'degraded', 'standalone', 'starting'] as const)(
     'returns nothing while the shop is %s',
     (mode) => {
       expect(selectAlerts(ENGLISH, aHealth({ mode }), 'connected')).toEqual([]);
@@ -37,8 +37,8 @@ describe('selectAlerts', () => {
   it.each([readOnly, aHealth()])(
     'offers only to rejoin a shop recovered elsewhere, while $mode',
     (health) => {
-      const findings: HealthWarning[] = [{ code: 'recoveredElsewhere', name: 'Workshop', at: 0 }];
-      expect(selectAlerts(ENGLISH, { ...health, findings }, 'connected', true)).toMatchObject([
+      const warnings: HealthWarning[] = [{ code: 'recoveredElsewhere', name: 'Workshop', at: 0 }];
+      expect(selectAlerts(ENGLISH, { ...health, warnings }, 'connected', true)).toMatchObject([
         { action: 'rejoin' },
       ]);
     },
@@ -50,7 +50,7 @@ describe('selectAlerts', () => {
   });
 
   it('asks the user to wait if no action is needed', () => {
-    expect(selectAlerts(ENGLISH, aHealth({ mode: 'readingOnly' }), 'connected')).toMatchObject(
+    expect(selectAlerts(ENGLISH, aHealth({ mode: 'readOnly' }), 'connected')).toMatchObject(
       [{ sentence: /reconnecting/, help: 'This should resolve itself shortly.' }].map((alert) => ({
         ...alert,
         sentence: expect.stringMatching(alert.sentence) as unknown,
@@ -65,25 +65,25 @@ describe('selectAlerts', () => {
 
   it('includes health warnings, worst first and at most three', () => {
     const keys = (...args: Parameters<typeof selectAlerts>) => selectAlerts(...args).map(({ key }) => key);
-    const well = aHealth({ findings: [...WARNINGS] });
-    expect(keys(ENGLISH, well, 'connected')).toEqual(['diskLow', 'unreachable', 'clock']);
-    expect(keys(ENGLISH, { ...readOnly, findings: [...WARNINGS] }, 'connected')).toEqual([
+    const healthy = aHealth({ warnings: [...WARNINGS] });
+    expect(keys(ENGLISH, healthy, 'connected')).toEqual(['diskLow', 'unreachable', 'clock']);
+    expect(keys(ENGLISH, { ...readOnly, warnings: [...WARNINGS] }, 'connected')).toEqual([
       'shop',
       'diskLow',
       'unreachable',
     ]);
-    expect(keys(ENGLISH, well, 'lost')).toEqual(['shop']);
+    expect(keys(ENGLISH, healthy, 'lost')).toEqual(['shop']);
   });
 
   it('puts a missing data folder first', () => {
-    const health = aHealth({ findings: [...WARNINGS, { code: 'folderGone' }] });
+    const health = aHealth({ warnings: [...WARNINGS, { code: 'folderGone' }] });
     const [first] = selectAlerts(ENGLISH, health, 'connected');
     expect(first).toMatchObject({ key: 'folderGone', tone: 'bad' });
     expect(first?.help).toContain('save a backup');
   });
 
   it('reports once, with advice, that the other workstations lost changes', () => {
-    const health = aHealth({ mode: 'readingOnly', findings: [{ code: 'forked' }] });
+    const health = aHealth({ mode: 'readOnly', warnings: [{ code: 'forked' }] });
     const messages = selectAlerts(ENGLISH, health, 'connected').map(
       ({ sentence, help }) => `${sentence} ${help}`,
     );
@@ -94,15 +94,15 @@ describe('selectAlerts', () => {
 
   it.each([
     [
-      { code: 'diskHangs' as const },
+      { code: 'diskStalled' as const },
       [/^Read-only: this computer’s disk.* PrintRaft will resume when the disk responds/],
     ],
     [
-      { code: 'disksHang' as const, names: ['Laser-PC'] },
+      { code: 'peerDiskStalled' as const, names: ['Laser-PC'] },
       [/too few workstations can save changes\. $/, /is not responding on Laser-PC\. If this continues/],
     ],
   ])('reports a stalled disk once: %j', (warning, expected) => {
-    const health = aHealth({ mode: 'readingOnly', waitingFor: { count: 1, names: [] }, findings: [warning] });
+    const health = aHealth({ mode: 'readOnly', waitingFor: { count: 1, names: [] }, warnings: [warning] });
     const messages = selectAlerts(ENGLISH, health, 'connected').map(
       ({ sentence, help }) => `${sentence} ${help}`,
     );
@@ -110,7 +110,7 @@ describe('selectAlerts', () => {
   });
 
   it('reports catching up once and suggests another workstation', () => {
-    const health = aHealth({ mode: 'readingOnly', findings: [{ code: 'behind' }] });
+    const health = aHealth({ mode: 'readOnly', warnings: [{ code: 'behind' }] });
     const messages = selectAlerts(ENGLISH, health, 'connected').map(
       ({ sentence, help }) => `${sentence} ${help}`,
     );
@@ -120,8 +120,8 @@ describe('selectAlerts', () => {
   });
 
   it('says where lost changes still exist without promising recovery', () => {
-    const findings = [{ code: 'lostChanges' as const, names: ['Laser-PC'] }];
-    const health = aHealth({ mode: 'readingOnly', waitingFor: { count: 1, names: [] }, findings });
+    const warnings = [{ code: 'lostChanges' as const, names: ['Laser-PC'] }];
+    const health = aHealth({ mode: 'readOnly', waitingFor: { count: 1, names: [] }, warnings });
     expect(selectAlerts(ENGLISH, health, 'connected')).toMatchObject([
       { sentence: 'Read-only: too few workstations have matching data.', help: '' },
       {
@@ -135,7 +135,7 @@ describe('selectAlerts', () => {
 
   it('formats in German', () => {
     const german = createTranslator({ language: 'de', locale: 'de' });
-    expect(selectAlerts(german, aHealth({ findings: [...WARNINGS] }), 'connected')[2]).toMatchObject({
+    expect(selectAlerts(german, aHealth({ warnings: [...WARNINGS] }), 'connected')[2]).toMatchObject({
       sentence: 'Die Uhr dieses Computers und die von Laser-PC gehen um 12 min auseinander.',
       help: 'Die Uhr richtig stellen: Zeiten von Einträgen und Fälligkeiten hängen daran.',
     });

@@ -32,11 +32,11 @@ const CRITICAL: readonly HealthWarning['code'][] = [
   'rolledBack',
   'originalRunning',
   'diskLow',
-  'disksHang',
+  'peerDiskStalled',
 ];
 const URGENT: readonly HealthWarning['code'][] = [
   ...CRITICAL,
-  'ownOlder',
+  'outdated',
   'unreachable',
   'clock',
   'backupFailed',
@@ -56,7 +56,7 @@ export function selectAlerts(
 ): readonly BannerAlert[] {
   const shop = shopAlerts(translator, health, connection);
   // Health warnings are stale while disconnected.
-  const warnings = connection === 'connected' ? (health?.findings ?? []) : [];
+  const warnings = connection === 'connected' ? (health?.warnings ?? []) : [];
   const warningAlerts = URGENT.flatMap((code) => warnings.filter((warning) => warning.code === code)).map(
     (warning): BannerAlert => ({
       key: warning.code === 'diverged' ? warning.id : warning.code,
@@ -83,7 +83,7 @@ function shopAlerts(
   health: Health | null,
   connection: Connection,
 ): readonly BannerAlert[] {
-  const recovered = health?.findings.find(
+  const recovered = health?.warnings.find(
     ({ code }) => code === 'recoveredElsewhere' || code === 'recoveredTwice',
   );
   // This replaces the advice to wait for the others, which will not come back.
@@ -99,11 +99,11 @@ function shopAlerts(
 }
 
 function formatAdvice(translator: Translator, health: Health): string {
-  if (hasWarning(health, 'forked')) return translator.t('health.findings.forkedHelp');
-  if (hasWarning(health, 'diskHangs')) return translator.t('health.findings.diskHangsHelp');
-  if (hasWarning(health, 'behind')) return translator.t('health.findings.behindHelp');
+  if (hasWarning(health, 'forked')) return translator.t('health.warnings.forkedHelp');
+  if (hasWarning(health, 'diskStalled')) return translator.t('health.warnings.diskStalledHelp');
+  if (hasWarning(health, 'behind')) return translator.t('health.warnings.behindHelp');
   // The message already contains the advice.
-  if (health.contradicted || health.mode !== 'readingOnly') return '';
+  if (health.contradicted || health.mode !== 'readOnly') return '';
   const names = formatNeededWorkstations(translator, health);
   if (names !== null) return translator.t('health.help.switchOn', { names });
   return impairedMembers(health).length > 0 ? '' : translator.t('health.help.moment');

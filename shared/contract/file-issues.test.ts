@@ -14,7 +14,7 @@ const EXAMPLES: FileIssueParams = {
   ...{ empty: {}, workbook: {}, notText: {}, damagedJson: {}, notJson: {}, unknownJson: {} },
   ...{ notExport: {}, newerExport: {}, noHistory: {}, anotherHere: {} },
   equalHere: { id: 'F-1' },
-  leftOut: { flaw: { code: 'missing', params: {} } },
+  leftOut: { issue: { code: 'missing', params: {} } },
   ...{
     unknownTable: {},
     notSpoolman: {},
@@ -63,10 +63,10 @@ const EXAMPLES: FileIssueParams = {
   knownFilament: { product: 'Prusament PLA Red', id: 'F-1' },
   noFilament: { number: '17' },
   refusal: { refusal: { code: 'printing', params: { kind: 'spool', id: 'S-1' } } },
-  at: { line: 2, character: 7, flaw: { code: 'noLetter', params: { byte: 129 } } },
-  inList: { flaw: { code: 'noNumber', params: { cell: 'x' } } },
+  at: { line: 2, character: 7, issue: { code: 'noLetter', params: { byte: 129 } } },
+  inList: { issue: { code: 'noNumber', params: { cell: 'x' } } },
   shape: { shape: { kind: 'most', bound: 64, unit: 'slots' } },
-  oneOf: { words: ['Queued', 'Running'] },
+  oneOf: { values: ['Queued', 'Running'] },
   columnsMissing: { ways: [['ID'], ['Filament'], ['Material', 'Colour']] },
   tooMuch: { what: 'rows', parts: 950, most: 1_000, of: 'changes' },
 };

@@ -91,11 +91,11 @@ type SimpleIssues = Readonly<{
 type CompositeIssues = Readonly<{
   refusal: Readonly<{ refusal: Refusal }>;
   /** A file-level issue with its position. */
-  at: Readonly<{ line: number; character: number; flaw: FileIssue }>;
-  inList: Readonly<{ flaw: FileIssue }>;
-  leftOut: Readonly<{ flaw: FileIssue }>;
+  at: Readonly<{ line: number; character: number; issue: FileIssue }>;
+  inList: Readonly<{ issue: FileIssue }>;
+  leftOut: Readonly<{ issue: FileIssue }>;
   shape: Readonly<{ shape: SchemaIssue }>;
-  oneOf: Readonly<{ words: readonly string[] }>;
+  oneOf: Readonly<{ values: readonly string[] }>;
   /** Each entry of `ways` is a sufficient set of columns. */
   columnsMissing: Readonly<{ ways: readonly (readonly string[])[] }>;
   /** `most` is the limit per import; `parts` is a number of rows or records that stays within it. */
@@ -116,16 +116,21 @@ export type FileIssue = {
 /** An English message about a file. `why`, if present, allows it to be translated. */
 export type FileMessage = Readonly<{ message: string; why?: FileIssue }>;
 
-type Formatter<C extends keyof CompositeIssues> = (words: Translator, params: CompositeIssues[C]) => string;
+type Formatter<C extends keyof CompositeIssues> = (
+  translator: Translator,
+  params: CompositeIssues[C],
+) => string;
 
 const FORMATTERS: { readonly [C in keyof CompositeIssues]: Formatter<C> } = {
-  refusal: (words, { refusal }) => formatRefusal(words, refusal),
-  at: (words, { line, character, flaw }) =>
-    words.t('imports.wrong.at', { line, character, why: formatFileIssue(words, flaw) }),
-  inList: (words, { flaw }) => words.t('imports.wrong.inList', { why: formatFileIssue(words, flaw) }),
-  leftOut: (words, { flaw }) => words.t('imports.wrong.leftOut', { why: formatFileIssue(words, flaw) }),
-  shape: (words, { shape }) => formatSchemaIssue(words, shape),
-  oneOf: ({ t }, { words }) => t('imports.wrong.oneOf', { words: words.join(', ') }),
+  refusal: (translator, { refusal }) => formatRefusal(translator, refusal),
+  at: (translator, { line, character, issue }) =>
+    translator.t('imports.wrong.at', { line, character, why: formatFileIssue(translator, issue) }),
+  inList: (translator, { issue }) =>
+    translator.t('imports.wrong.inList', { why: formatFileIssue(translator, issue) }),
+  leftOut: (translator, { issue }) =>
+    translator.t('imports.wrong.leftOut', { why: formatFileIssue(translator, issue) }),
+  shape: (translator, { shape }) => formatSchemaIssue(translator, shape),
+  oneOf: ({ t }, { values }) => t('imports.wrong.oneOf', { values: values.join(', ') }),
   columnsMissing: ({ t, andList }, { ways }) =>
     t('imports.wrong.columnsMissing', {
       ways: ways.map(andList).reduce((one, other) => t('imports.orElse', { one, other })),
@@ -137,11 +142,14 @@ const FORMATTERS: { readonly [C in keyof CompositeIssues]: Formatter<C> } = {
 const isComposite = (code: FileIssueCode): code is keyof CompositeIssues => code in FORMATTERS;
 
 /** Formats an issue: a sentence for the whole file, a fragment for a cell. */
-export function formatFileIssue(words: Translator, { code, params }: FileIssue): string {
+export function formatFileIssue(translator: Translator, { code, params }: FileIssue): string {
   // Each code is paired with its parameters, but TypeScript cannot correlate them across a union.
   if (isComposite(code))
-    return (FORMATTERS[code] as (words: Translator, params: FileIssue['params']) => string)(words, params);
-  const translate = words.t as (key: string, params: FileIssue['params']) => string;
+    return (FORMATTERS[code] as (translator: Translator, params: FileIssue['params']) => string)(
+      translator,
+      params,
+    );
+  const translate = translator.t as (key: string, params: FileIssue['params']) => string;
   return translate(`imports.wrong.${code satisfies keyof SimpleIssues}`, params);
 }
 

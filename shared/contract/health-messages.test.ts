@@ -13,7 +13,7 @@ const members = fc
   .map((list) =>
     list.map(({ voter, reachable }, index): Member => ({
       ...{ id: String(index), name: NAMES[index] ?? '', self: index === 0, voter, leader: false, reachable },
-      ...{ http: null, link: null, lag: null, pinned: false, leaving: false, diskHangs: false },
+      ...{ http: null, peerAddress: null, lag: null, pinned: false, leaving: false, diskStalled: false },
     })),
   );
 const waitingFor = fc.option(
@@ -51,9 +51,9 @@ describe.each(TRANSLATORS)('formatShopHealth in $language', (translator) => {
         const { sentence } = formatShopHealth(translator, health);
         const named = NAMES.filter((name) => sentence.includes(name));
         const { mode, contradicted } = health;
-        if (mode === 'readingOnly' && !contradicted)
+        if (mode === 'readOnly' && !contradicted)
           expect(named).toEqual(health.waitingFor?.names ?? unreachableVoters(health));
-        else if (mode === 'readingOnly') expect(named).toEqual(unreachableVoters(health));
+        else if (mode === 'readOnly') expect(named).toEqual(unreachableVoters(health));
         else if (mode !== 'degraded') expect(named).toEqual([]);
       }),
     );
@@ -77,8 +77,8 @@ it('formatAwaited says whether all or only some workstations are needed', () => 
 });
 
 it('does not call a shop healthy while changes may be missing', () => {
-  const findings: Health['findings'] = [{ code: 'diverged', id: 'a', name: 'Office', file: 'records.json' }];
-  const summary = (mode: Health['mode']) => formatShopHealth(ENGLISH, { ...NO_SHOP, mode, findings });
-  expect(summary('well')).toMatchObject({ tone: 'warn', short: 'Needs review' });
-  expect(summary('readingOnly').short).toBe('Read-only');
+  const warnings: Health['warnings'] = [{ code: 'diverged', id: 'a', name: 'Office', file: 'records.json' }];
+  const summary = (mode: Health['mode']) => formatShopHealth(ENGLISH, { ...NO_SHOP, mode, warnings });
+  expect(summary('healthy')).toMatchObject({ tone: 'warn', short: 'Needs review' });
+  expect(summary('readOnly').short).toBe('Read-only');
 });

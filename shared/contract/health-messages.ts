@@ -19,13 +19,13 @@ export type HealthSummary = Readonly<{
 export function formatShopHealth(translator: Translator, health: Health): HealthSummary {
   const { t } = translator;
   const isIncomplete = hasWarning(health, 'diverged') || hasWarning(health, 'lostChanges');
-  if (isIncomplete && (health.mode === 'well' || health.mode === 'alone'))
+  if (isIncomplete && (health.mode === 'healthy' || health.mode === 'standalone'))
     return { tone: 'warn', short: t('health.review'), sentence: t('health.reviewSentence'), urgent: false };
   switch (health.mode) {
-    case 'well':
+    case 'healthy':
       return {
         tone: 'good',
-        short: t('health.well'),
+        short: t('health.healthy'),
         sentence: t('health.mayFail', {
           count: health.mayFail,
           number: spellNumber(translator, health.mayFail),
@@ -39,12 +39,17 @@ export function formatShopHealth(translator: Translator, health: Health): Health
         sentence: formatDegraded(translator, health),
         urgent: false,
       };
-    case 'alone':
-      return { tone: 'good', short: t('health.alone'), sentence: t('health.aloneSentence'), urgent: false };
-    case 'readingOnly':
+    case 'standalone':
+      return {
+        tone: 'good',
+        short: t('health.standalone'),
+        sentence: t('health.standaloneSentence'),
+        urgent: false,
+      };
+    case 'readOnly':
       return {
         tone: 'bad',
-        short: t('health.readingOnly'),
+        short: t('health.readOnly'),
         sentence: formatReadOnly(translator, health),
         urgent: true,
       };
@@ -70,50 +75,50 @@ export type HealthWarningText = Readonly<{
 export function formatHealthWarning(translator: Translator, warning: HealthWarning): HealthWarningText {
   const { t, andList, duration, megabytes } = translator;
   const { code } = warning;
-  const help = t(`health.findings.${code}Help`);
+  const help = t(`health.warnings.${code}Help`);
   switch (code) {
     case 'records':
       return {
-        sentence: t('health.findings.records', {
+        sentence: t('health.warnings.records', {
           what: formatErrorReport(translator, { message: warning.what, why: warning.trouble }),
         }),
         help,
       };
     case 'backupFailed':
-    case 'restOff':
+    case 'httpUnavailable':
     case 'lanOff':
       return {
-        sentence: t(`health.findings.${code}`, {
+        sentence: t(`health.warnings.${code}`, {
           why: formatErrorReport(translator, { message: warning.why, why: warning.trouble }),
         }),
         help,
       };
     case 'unreachable':
-      return { sentence: t('health.findings.unreachable', { port: String(warning.port) }), help };
+      return { sentence: t('health.warnings.unreachable', { port: String(warning.port) }), help };
     case 'clock':
       return {
-        sentence: t('health.findings.clock', { name: warning.name, span: duration(warning.ms) }),
+        sentence: t('health.warnings.clock', { name: warning.name, span: duration(warning.ms) }),
         help,
       };
-    case 'older':
-    case 'ownOlder':
+    case 'peerOutdated':
+    case 'outdated':
     case 'lostChanges':
     case 'rolledBack':
     case 'originalRunning':
-    case 'disksHang':
-      return { sentence: t(`health.findings.${code}`, { names: andList(warning.names) }), help };
+    case 'peerDiskStalled':
+      return { sentence: t(`health.warnings.${code}`, { names: andList(warning.names) }), help };
     case 'recoveredElsewhere':
     case 'recoveredTwice':
-      return { sentence: t(`health.findings.${code}`, { name: warning.name }), help };
+      return { sentence: t(`health.warnings.${code}`, { name: warning.name }), help };
     case 'diverged':
-      return { sentence: t('health.findings.diverged', { name: warning.name, file: warning.file }), help };
+      return { sentence: t('health.warnings.diverged', { name: warning.name, file: warning.file }), help };
     case 'diskLow':
-      return { sentence: t('health.findings.diskLow', { free: megabytes(warning.freeBytes) }), help };
-    case 'diskHangs':
+      return { sentence: t('health.warnings.diskLow', { free: megabytes(warning.freeBytes) }), help };
+    case 'diskStalled':
     case 'behind':
     case 'folderGone':
     case 'forked':
-      return { sentence: t(`health.findings.${code}`), help };
+      return { sentence: t(`health.warnings.${code}`), help };
   }
 }
 
@@ -122,7 +127,7 @@ export function formatHealthWarning(translator: Translator, warning: HealthWarni
  */
 export function formatNeededWorkstations(translator: Translator, health: Health): string | null {
   const { mode, waitingFor } = health;
-  if (mode === 'readingOnly' && waitingFor !== null && waitingFor.names.length > 0)
+  if (mode === 'readOnly' && waitingFor !== null && waitingFor.names.length > 0)
     return formatAwaited(translator, waitingFor);
   const unreachable = unreachableVoters(health);
   const helps = mode === 'degraded' || health.contradicted;
@@ -138,13 +143,13 @@ export function quittingStopsWrites(health: Health): boolean {
     .some(({ name, voter, pinned }) => (pinned || !voter) && !impairedMembers(health).includes(name));
 }
 
-export const hasWarning = ({ findings: warnings }: Health, code: HealthWarning['code']): boolean =>
+export const hasWarning = ({ warnings }: Health, code: HealthWarning['code']): boolean =>
   warnings.some((warning) => warning.code === code);
 
 /** Names of members that are reachable but cannot help commit writes. */
-export const impairedMembers = ({ findings: warnings }: Health): readonly string[] =>
+export const impairedMembers = ({ warnings }: Health): readonly string[] =>
   warnings.flatMap((warning) =>
-    warning.code === 'lostChanges' || warning.code === 'disksHang' ? warning.names : [],
+    warning.code === 'lostChanges' || warning.code === 'peerDiskStalled' ? warning.names : [],
   );
 
 /** Names of the voters that this workstation cannot reach. */
@@ -183,7 +188,7 @@ function formatDegraded({ t, andList }: Translator, health: Health): string {
 function formatTieBreakers({ t, andList }: Translator, health: Health): string {
   const unreachable = unreachableVoters(health);
   return unreachable.length === 0
-    ? t('health.nobodyTells')
+    ? t('health.conflictUndecided')
     : t('health.switchOnToTell', { names: andList(unreachable) });
 }
 
@@ -191,7 +196,7 @@ function formatTieBreakers({ t, andList }: Translator, health: Health): string {
 function formatReadOnly(translator: Translator, health: Health): string {
   const { waitingFor } = health;
   if (hasWarning(health, 'forked')) return translator.t('health.forked');
-  if (hasWarning(health, 'diskHangs')) return translator.t('health.diskHangs');
+  if (hasWarning(health, 'diskStalled')) return translator.t('health.diskStalled');
   if (hasWarning(health, 'behind')) return translator.t('health.behind');
   if (health.contradicted)
     return translator.t('health.contradicted', { decides: formatTieBreakers(translator, health) });

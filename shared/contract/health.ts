@@ -4,14 +4,14 @@ import { OptionalMessageCode } from './message-code.ts';
 import { UnjoinedState, Membership } from './membership.ts';
 
 /**
- * - `well`: at least one voter may fail.
+ * - `healthy`: at least one voter may fail.
  * - `degraded`: writable, but cannot tolerate another failure.
- * - `alone`: a single-workstation shop.
- * - `readingOnly`: this workstation cannot write, usually because there is no quorum.
+ * - `standalone`: a single-workstation shop.
+ * - `readOnly`: this workstation cannot write, usually because there is no quorum.
  * - `starting`: not yet known.
  * - `noShop`: this workstation has not created or joined a shop.
  */
-export const Mode = z.enum(['well', 'degraded', 'alone', 'readingOnly', 'starting', 'noShop']);
+export const Mode = z.enum(['healthy', 'degraded', 'standalone', 'readOnly', 'starting', 'noShop']);
 export type Mode = z.infer<typeof Mode>;
 
 export const Member = z.object({
@@ -23,11 +23,11 @@ export const Member = z.object({
   reachable: z.boolean(),
   /** Address of its web UI and REST API, or null if unknown. */
   http: z.object({ host: z.string(), port: z.number() }).nullable(),
-  link: z.object({ host: z.string(), port: z.number() }).nullable(),
+  peerAddress: z.object({ host: z.string(), port: z.number() }).nullable(),
   /** Last known replication lag in entries, or null if unknown. */
   lag: z.number().nullable(),
   /** The member reports that its disk is stalled. */
-  diskHangs: z.boolean(),
+  diskStalled: z.boolean(),
   /** A user has marked it as always on. */
   pinned: z.boolean(),
   /** The member is being removed from the shop. */
@@ -41,7 +41,7 @@ export const HealthWarning = z.discriminatedUnion('code', [
   z.object({ code: z.literal('records'), what: z.string(), trouble: OptionalMessageCode }),
   /** An HTTP port could not be opened, or an automatic backup failed. `why` is an English sentence. */
   z.object({
-    code: z.enum(['restOff', 'lanOff', 'backupFailed']),
+    code: z.enum(['httpUnavailable', 'lanOff', 'backupFailed']),
     why: z.string(),
     trouble: OptionalMessageCode,
   }),
@@ -49,14 +49,14 @@ export const HealthWarning = z.discriminatedUnion('code', [
   z.object({ code: z.literal('unreachable'), port: z.number() }),
   /** The local clock differs from the named workstation's by `ms`. */
   z.object({ code: z.literal('clock'), name: z.string(), ms: z.number() }),
-  /** `older`: the named members run an older version. `ownOlder`: this workstation does. */
-  z.object({ code: z.enum(['older', 'ownOlder']), names: z.array(z.string()) }),
+  /** `peerOutdated`: the named members run an older version. `outdated`: this workstation does. */
+  z.object({ code: z.enum(['peerOutdated', 'outdated']), names: z.array(z.string()) }),
   /** The data disk is nearly full. */
   z.object({ code: z.literal('diskLow'), freeBytes: z.number() }),
   /** A write to the data disk is stalled. */
-  z.object({ code: z.literal('diskHangs') }),
-  /** The named members report `diskHangs`. */
-  z.object({ code: z.literal('disksHang'), names: z.array(z.string()) }),
+  z.object({ code: z.literal('diskStalled') }),
+  /** The named members report `diskStalled`. */
+  z.object({ code: z.literal('peerDiskStalled'), names: z.array(z.string()) }),
   /** This workstation lags too far behind to complete its own writes. */
   z.object({ code: z.literal('behind') }),
   /**
@@ -101,11 +101,11 @@ export const Health = z.object({
   /** Recent changes are on this workstation only, because the others are off. */
   onlyCopy: z.boolean(),
   /** Warnings about this workstation's disk, ports or clock. */
-  findings: z.array(HealthWarning),
+  warnings: z.array(HealthWarning),
   /** Join requests and pending membership changes. Null outside a shop. */
   membership: Membership.nullable(),
   /** Onboarding state. Null once in a shop. */
-  lobby: UnjoinedState.nullable(),
+  unjoined: UnjoinedState.nullable(),
   /** Raft internals, shown only under Details. */
   details: z.object({
     node: z.string(),
@@ -121,7 +121,7 @@ export const Health = z.object({
     damaged: z.boolean(),
     drops: z.record(z.string(), z.number()),
     /** Latencies over the last minute. */
-    quickness: z.object({
+    latency: z.object({
       /** Writes submitted to this workstation, from request to response. */
       write: Latency,
       /** Disk writes, including fdatasync. */
@@ -149,9 +149,9 @@ export const NO_SHOP: Health = {
   contradicted: false,
   staleMs: 0,
   onlyCopy: false,
-  findings: [],
+  warnings: [],
   membership: null,
-  lobby: null,
+  unjoined: null,
   details: {
     node: '',
     clusterId: '',
@@ -165,7 +165,7 @@ export const NO_SHOP: Health = {
     digest: '',
     damaged: false,
     drops: {},
-    quickness: { write: null, disk: null, delayMs: 0 },
+    latency: { write: null, disk: null, delayMs: 0 },
     residentBytes: 0,
     waiting: { answer: 0, append: 0, disk: 0, apply: 0 },
     backlogs: {},

@@ -37,7 +37,7 @@ type SimpleMessages = Readonly<{
   fromDevice: NoParams;
   notDone: NoParams;
   internal: NoParams;
-  perhapsDone: NoParams;
+  outcomeUnknown: NoParams;
   removedId: IdParams;
   idTaken: IdParams;
   keyTaken: NameParams;

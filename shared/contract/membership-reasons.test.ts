@@ -14,9 +14,9 @@ const cases: readonly (readonly [string, Reason])[] = [
   ],
   [
     'Without A: read-only until two of A, B, C are on',
-    { kind: 'readingOnly', who: 'A', needed: 2, of: ['A', 'B', 'C'] },
+    { kind: 'readOnly', who: 'A', needed: 2, of: ['A', 'B', 'C'] },
   ],
-  ['Without A: read-only until A and B are on', { kind: 'readingOnly', who: 'A', needed: 2, of: ['A', 'B'] }],
+  ['Without A: read-only until A and B are on', { kind: 'readOnly', who: 'A', needed: 2, of: ['A', 'B'] }],
   [
     'CNC-PC will be removed as soon as two of A, B, C are on',
     { kind: 'removalWaits', who: ['CNC-PC'], needed: 2, of: ['A', 'B', 'C'] },

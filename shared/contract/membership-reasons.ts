@@ -28,10 +28,10 @@ export const Reason = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('admitted'), who: Names }),
   z.object({ kind: z.literal('dismissed'), who: Names }),
   /** The remaining kinds describe blocked changes. */
-  z.object({ kind: z.literal('alone'), who: Name }),
+  z.object({ kind: z.literal('soleVoter'), who: Name }),
   z.object({ kind: z.literal('noSubstitute'), who: Name, why: Absence }),
   /** There will be no quorum once this member is gone. */
-  z.object({ kind: z.literal('readingOnly'), who: Name, needed: z.number(), of: Names }),
+  z.object({ kind: z.literal('readOnly'), who: Name, needed: z.number(), of: Names }),
   z.object({ kind: z.literal('removalWaits'), who: Names, needed: z.number(), of: Names }),
   /** Members that block a rules upgrade because their version is too old or unknown. */
   z.object({ kind: z.literal('upgrade'), who: Names }),
@@ -69,15 +69,15 @@ export function formatReason(translator: Translator, reason: Reason): string {
     case 'admitted':
     case 'dismissed':
       return t(`membership.reasons.${reason.kind}`, { who: andList(reason.who), count: reason.who.length });
-    case 'alone':
-      return t('membership.reasons.alone', { who: reason.who });
+    case 'soleVoter':
+      return t('membership.reasons.soleVoter', { who: reason.who });
     case 'noSubstitute':
       return t('membership.reasons.noSubstitute', {
         who: reason.who,
         why: formatAbsence(translator, 'still', reason.why),
       });
-    case 'readingOnly':
-      return t('membership.reasons.readingOnly', {
+    case 'readOnly':
+      return t('membership.reasons.readOnly', {
         who: reason.who,
         on: formatQuorum(translator, reason.needed, reason.of),
       });

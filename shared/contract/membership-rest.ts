@@ -14,18 +14,18 @@ export const MembershipResponse = Health.pick({
   shop: true,
   members: true,
   waitingFor: true,
-  lobby: true,
-  findings: true,
+  unjoined: true,
+  warnings: true,
   onlyCopy: true,
 }).extend({ membership: RestMembership.nullable() });
 export type MembershipResponse = z.infer<typeof MembershipResponse>;
 
 /** Extracts the membership fields from a health report. */
 export function toMembershipResponse(health: Health): MembershipResponse {
-  const { mode, shop, members, waitingFor, membership, lobby, findings, onlyCopy } = health;
+  const { mode, shop, members, waitingFor, membership, unjoined, warnings, onlyCopy } = health;
   const restMembership = membership && {
     ...membership,
     reasons: membership.reasons.map(({ sentence }) => sentence),
   };
-  return { mode, shop, members, waitingFor, membership: restMembership, lobby, findings, onlyCopy };
+  return { mode, shop, members, waitingFor, membership: restMembership, unjoined, warnings, onlyCopy };
 }

@@ -91,7 +91,7 @@ const Hours = z
 /** Membership actions available to a user. This validates only their shape; the shop checks the rest. */
 export const MembershipAction = z.discriminatedUnion('action', [
   // Before joining a shop.
-  z.object({ action: z.literal('found'), shop: Name, name: Name }),
+  z.object({ action: z.literal('create'), shop: Name, name: Name }),
   /** Joins by verification code, either a discovered shop (`join`) or one at a given address (`joinAt`). */
   z.object({ action: z.literal('join'), name: Name, clusterId: z.string().max(64) }),
   z.object({ action: z.literal('joinAt'), name: Name, address: Address }),

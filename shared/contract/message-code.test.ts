@@ -22,7 +22,7 @@ const MALFORMED = [
 describe('OptionalMessageCode', () => {
   it('preserves known and unknown codes with their parameters', () => {
     for (const why of [
-      errorDetail('foundLies', { what: errorDetail('empty'), directory: '/d' }),
+      errorDetail('damagedFilesAt', { what: errorDetail('empty'), directory: '/d' }),
       { code: 'hums', params: { since: null, where: { code: 'attic', params: { floor: [4] } } } },
     ])
       expect(Message.parse({ sentence, why })).toEqual({ sentence, why });

@@ -34,7 +34,8 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
           from: t(`kinds.status.${from}`),
           to: t(`kinds.status.${to}`),
         }),
-  unchosen: ({ t }, { job, what }) => t('refusals.unchosen', { job, which: t(`kinds.which.${what}`) }),
+  choiceRequired: ({ t }, { job, what }) =>
+    t('refusals.choiceRequired', { job, which: t(`kinds.which.${what}`) }),
   notOfJob: ({ t }, { job, kind, id }) =>
     kind === 'print'
       ? t('refusals.noPrintOfJob', { id, job })
@@ -50,7 +51,7 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
   closedToV1: ({ t }, { job }) => t('refusals.closedToV1', { job }),
   recordOnly: ({ t }) => t('refusals.recordOnly'),
   held: ({ t }, { job }) => t('refusals.held', { job }),
-  over: ({ t }, { job }) => t('refusals.over', { job }),
+  jobEnded: ({ t }, { job }) => t('refusals.jobEnded', { job }),
   running: ({ t }, { job }) => t('refusals.running', { job }),
   noFile: ({ t }) => t('refusals.noFile'),
   noSuchPlate: ({ t }, { file, plates }) => t('refusals.noSuchPlate', { file, plates: plates.join(', ') }),
@@ -89,8 +90,8 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
   connectedToV1: ({ t }, params) => t('refusals.connectedToV1', params),
   undoClearsPlate: ({ t }, params) => t('refusals.undoClearsPlate', params),
   reelUnknown: ({ t }, { spool }) => t('refusals.reelUnknown', { spool }),
-  underReel: ({ t, grams }, { spool, emptyReelMg }) =>
-    t('refusals.underReel', { spool, reel: grams(emptyReelMg) }),
+  belowEmptyWeight: ({ t, grams }, { spool, emptyReelMg }) =>
+    t('refusals.belowEmptyWeight', { spool, reel: grams(emptyReelMg) }),
   oneWeight: ({ t }, { spool }) => t('refusals.oneWeight', { spool }),
   oneId: ({ t, number }, { count }) => t('refusals.oneId', { spools: number(count) }),
   notInQueue: ({ t }, { job }) => t('refusals.notInQueue', { job }),

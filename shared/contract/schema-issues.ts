@@ -127,7 +127,7 @@ function tooBig(origin: string, maximum: number, name: string): SchemaIssue {
   if (origin === 'string') return { kind: 'longText', most: maximum };
   if (isTimestamp(name)) return { kind: 'late' };
   if (name === 'priority') return { kind: 'priority' };
-  if (name.includes('Cents')) return { kind: 'dear' };
+  if (name.includes('Cents')) return { kind: 'priceTooHigh' };
   if (isMass(name)) return { kind: 'heavy' };
   const unit = origin === 'array' && name === 'nozzlesUm' ? 'nozzles' : unitOf(name);
   return { kind: 'most', bound: maximum, unit };

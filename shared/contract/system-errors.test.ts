@@ -33,7 +33,7 @@ describe('system error messages', () => {
 
   it('nests another error without its full stop', () => {
     const what = errorDetail('logDamaged', { path: '1.db', what: errorDetail('endsInLine'), offset: 7 });
-    const why = errorDetail('foundLies', { what, directory: '/damaged' });
+    const why = errorDetail('damagedFilesAt', { what, directory: '/damaged' });
     expect(toErrorReport(why)).toEqual({
       message: 'The log file 1.db ends in the middle of a line (byte 7). The damaged files are in /damaged.',
       why,
@@ -55,7 +55,7 @@ describe('system error messages', () => {
   it.each([
     [
       'an unknown nested code',
-      '{"code":"foundLies","params":{"what":{"code":"hums","params":{}},"directory":"/d"}}',
+      '{"code":"damagedFilesAt","params":{"what":{"code":"hums","params":{}},"directory":"/d"}}',
     ],
     [
       'an unknown code nested two levels deep',
@@ -64,12 +64,12 @@ describe('system error messages', () => {
     ['a known code with a missing parameter', '{"code":"locked","params":{"directory":"/d"}}'],
     [
       'a nested code with a missing parameter',
-      '{"code":"foundLies","params":{"what":{"code":"damaged","params":{}},"directory":"/d"}}',
+      '{"code":"damagedFilesAt","params":{"what":{"code":"damaged","params":{}},"directory":"/d"}}',
     ],
-    ['a known code without any parameters', '{"code":"foundLies"}'],
+    ['a known code without any parameters', '{"code":"damagedFilesAt"}'],
     [
       'a nested code without any parameters',
-      '{"code":"foundLies","params":{"what":{"code":"empty"},"directory":"/d"}}',
+      '{"code":"damagedFilesAt","params":{"what":{"code":"empty"},"directory":"/d"}}',
     ],
     ['a parameter of the wrong type', '{"code":"damaged","params":{"path":null}}'],
     ['an Object.prototype key as the code', '{"code":"constructor","params":{}}'],

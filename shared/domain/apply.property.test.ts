@@ -548,7 +548,7 @@ const ALL_OUTCOMES = Object.entries({
   'filament.restore': 'ok notFound notRetired',
   'spool.create': 'ok duplicateId notFound retired oneId',
   'spool.edit': 'ok notFound',
-  'spool.weigh': 'ok notFound retired reelUnknown underReel',
+  'spool.weigh': 'ok notFound retired reelUnknown belowEmptyWeight',
   'spool.move': 'ok notFound retired printing slotTaken noSuchSlot',
   'spool.retire': 'ok notFound retired inUse',
   'spool.restore': 'ok notFound notRetired',
@@ -566,7 +566,7 @@ const ALL_OUTCOMES = Object.entries({
   'job.approve': 'ok notFound notPending',
   'job.decline': 'ok notFound notPending',
   'job.start':
-    'ok notFound held unapproved unchosen notOfJob retired printerBusy doesNotFit invalidTransition insufficientFilament',
+    'ok notFound held unapproved choiceRequired notOfJob retired printerBusy doesNotFit invalidTransition insufficientFilament',
   'job.changeSpool': 'ok notFound notOfJob invalidTransition insufficientFilament',
   'job.finish': 'ok notFound notOfJob invalidTransition',
   'job.reject': 'ok notOfJob tooManyRejects',

@@ -38,7 +38,7 @@ export type Refusal =
   | RefusalOf<'printerBusy', { printer: Id; job: Id }>
   | RefusalOf<'invalidTransition', { job: Id; from: JobStatus; to: JobStatus }>
   /** Neither the job nor the command specifies it. */
-  | RefusalOf<'unchosen', { job: Id; what: 'printer' | 'spool' | 'print' | 'tool' }>
+  | RefusalOf<'choiceRequired', { job: Id; what: 'printer' | 'spool' | 'print' | 'tool' }>
   /** The job specifies a different one. */
   | RefusalOf<'notOfJob', { job: Id; kind: 'printer' | 'spool' | 'print'; id: Id }>
   | RefusalOf<'doesNotFit', { job: Id; printer: Id; reasons: readonly Mismatch[] }>
@@ -50,7 +50,7 @@ export type Refusal =
   /** The job is on hold. */
   | RefusalOf<'held', { job: Id }>
   /** The job is done or cancelled, so only its descriptive fields can change. */
-  | RefusalOf<'over', { job: Id }>
+  | RefusalOf<'jobEnded', { job: Id }>
   /** The field is locked while the job is printing. */
   | RefusalOf<'running', { job: Id; field: string }>
   | RefusalOf<'noFile', Readonly<Record<string, never>>>
@@ -87,7 +87,7 @@ export type Refusal =
   | RefusalOf<'connectedToV1', { printer: Id }>
   | RefusalOf<'undoClearsPlate', { printer: Id }>
   | RefusalOf<'reelUnknown', { spool: Id }>
-  | RefusalOf<'underReel', { spool: Id; emptyReelMg: number }>
+  | RefusalOf<'belowEmptyWeight', { spool: Id; emptyReelMg: number }>
   | RefusalOf<'oneWeight', { spool: Id }>
   | RefusalOf<'oneId', { count: number }>
   | RefusalOf<'notInQueue', { job: Id }>

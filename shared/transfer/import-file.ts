@@ -127,8 +127,8 @@ export function* detectKindSteps(
   if (why !== null) return { kind: null, ...why };
   const decoded = yield* decodeSteps(bytes);
   if (!decoded.ok) {
-    const { line, column: character, why: flaw } = decoded;
-    return { kind: null, ...fileMessage('at', { line, character, flaw }) };
+    const { line, column: character, why: issue } = decoded;
+    return { kind: null, ...fileMessage('at', { line, character, issue }) };
   }
   yield;
   if (isJson(decoded.text) && bytes.length > MAX_JSON_BYTES) return { kind: null, ...TOO_LONG };

@@ -89,7 +89,7 @@ export class JsonPlanBuilder {
   skip(path: string, { message, why }: FileMessage): void {
     this.#skipped += 1;
     const notice =
-      why === undefined ? { message: `skipped: ${message}` } : fileMessage('leftOut', { flaw: why });
+      why === undefined ? { message: `skipped: ${message}` } : fileMessage('leftOut', { issue: why });
     this.warnings.push({ path, ...notice });
   }
 

@@ -52,7 +52,7 @@ describe.runIf(canBootContainer)('headless package', () => {
     ).toContain('<title>');
 
     await sh(`systemd-run -u office -p Type=notify -p NotifyAccess=all printraft-node --data /root/office \
-      --found Northside --name Office --http 127.0.0.1:5101 --link 0.0.0.0:7101`);
+      --create Northside --name Office --http 127.0.0.1:5101 --link 0.0.0.0:7101`);
     await expect.poll(() => sh('printraft shops'), PATIENTLY).toContain('Northside');
     expect(await sh(`${OFFICE} invite | head -1 | printraft join --always-on --name Pi`)).toContain(
       'Northside',
@@ -93,7 +93,7 @@ describe.runIf(canBootContainer)('headless package', () => {
       ln -s /opt/printraft-headless/bin/* /usr/bin/
       systemd-sysusers /opt/printraft-headless/systemd/sysusers.conf
       systemctl enable --now /opt/printraft-headless/systemd/printraft.service
-      printraft shops found Northside
+      printraft shops create Northside
       printraft printers add --name Lefty --maker Prusa --model MK4S
       printraft backup create /root/shop.zip
       systemctl stop printraft

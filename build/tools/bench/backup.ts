@@ -8,7 +8,7 @@ import { type Cluster, ClusterNode } from './cluster.ts';
 
 export async function backup(cluster: Cluster): Promise<Record<string, number>> {
   const { host } = new URL((await cluster.waitForLeader()).url);
-  const [http = '', link = ''] = (await freePorts(2)).map((port) => `127.0.0.1:${port}`);
+  const [http = '', peerAddress = ''] = (await freePorts(2)).map((port) => `127.0.0.1:${port}`);
   const directory = await mkdtemp(join(tmpdir(), 'printraft-bench-'));
   const file = join(directory, 'shop.zip');
   let restored: ClusterNode | undefined;
@@ -17,7 +17,16 @@ export async function backup(cluster: Cluster): Promise<Record<string, number>> 
     const cli = runEntry('printraft', { args: ['--http', host, 'backup', 'create', file] });
     if ((await cli.ended).code !== 0) throw new Error(`The backup failed: ${cli.stderr}`);
     const savedAt = performance.now();
-    const args = ['--data', join(directory, 'data'), '--restore', file, '--http', http, '--link', link];
+    const args = [
+      '--data',
+      join(directory, 'data'),
+      '--restore',
+      file,
+      '--http',
+      http,
+      '--link',
+      peerAddress,
+    ];
     restored = new ClusterNode(`http://${http}`, process.execPath, [join(DIST, 'node/headless.js'), ...args]);
     await cluster.waitUntilReady(restored);
     return {

@@ -18,7 +18,7 @@ const Address = z
   .object({ host: z.string(), port: z.int() })
   .transform(({ host, port }) => `${host}:${port}`);
 const ClusterFile = z.object({
-  members: z.array(z.object({ id: z.string(), http: Address, link: Address })),
+  members: z.array(z.object({ id: z.string(), http: Address, peerAddress: Address })),
 });
 const Status = z.object({ leader: Address.nullable() });
 
@@ -51,7 +51,7 @@ export async function startPrintRaft(checkout: string, directory: string): Promi
   const shop = await provision(checkout, directory);
   const clusterFile = join(shop, 'cluster.json');
   const nodes = ClusterFile.parse(await readJson(clusterFile)).members.map(
-    ({ id, http, link }, n) =>
+    ({ id, http, peerAddress }, n) =>
       new ClusterNode(`http://${http}`, process.execPath, [
         ...nodeFlags,
         entry,
@@ -59,7 +59,7 @@ export async function startPrintRaft(checkout: string, directory: string): Promi
         `--cluster=${clusterFile}`,
         `--node=${id}`,
         `--http=${http}`,
-        `--link=${link}`,
+        `--link=${peerAddress}`,
       ]),
   );
   const cluster = new Cluster(nodes, protocol);

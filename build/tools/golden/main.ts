@@ -74,9 +74,9 @@ async function fill(workstation: Workstation, url: string): Promise<void> {
 }
 
 async function run(directory: string, work: typeof fill): Promise<void> {
-  const node = await startInProcess(directory, { kind: 'found', shop: 'Golden', name: 'Office' });
+  const node = await startInProcess(directory, { kind: 'create', shop: 'Golden', name: 'Office' });
   try {
-    await until('a leader', () => node.workstation.health().mode === 'alone');
+    await until('a leader', () => node.workstation.health().mode === 'standalone');
     await work(node.workstation, node.url);
   } finally {
     await node.stop();

@@ -49,9 +49,9 @@ async function captureAll(): Promise<void> {
     await shop.startAll();
     await shop.waitForLeader();
     await seedAsOwner(shop.url(APP), sampleShop());
-    await capture(shop, 'app-well', 'Healthy');
+    await capture(shop, 'app-healthy', 'Healthy');
     await Promise.all([shop.kill(2), shop.kill(3)]);
-    await capture(shop, 'app-reading-only', 'Read-only');
+    await capture(shop, 'app-read-only', 'Read-only');
     await shop.kill(APP);
     await writeFile(join(shop.directory(APP), 'shop.json'), 'damaged');
     shop.spawn(APP);

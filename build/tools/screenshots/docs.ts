@@ -54,7 +54,7 @@ const SCREENSHOTS: readonly Screenshot[] = [
   { scene: { name: 'phone', stage: 'day', screen: 'printers' }, size: PHONE },
 ];
 /** With two of three workstations off. */
-const READ_ONLY: Screenshot = { scene: { name: 'read-only', stage: 'readingOnly', screen: 'shop' } };
+const READ_ONLY: Screenshot = { scene: { name: 'read-only', stage: 'readOnly', screen: 'shop' } };
 const FAILOVER: Screenshot = {
   scene: { name: 'failover', stage: 'day', screen: 'printers' },
   size: { ...WIDE, height: 700 },
@@ -117,7 +117,7 @@ async function captureJoin(page: Page, shop: ShopWithHistory, path: string): Pro
     await signInAsOwner(page.context(), joiner.urls[0] ?? '');
     await page.goto(joiner.urls[0] ?? '');
     await page.getByLabel('Workstation name').fill('Store');
-    await page.getByLabel('Workstation address').fill(`127.0.0.1:${shop.linkPort}`);
+    await page.getByLabel('Workstation address').fill(`127.0.0.1:${shop.peerPort}`);
     await page.getByRole('button', { name: 'Connect' }).click();
     await page.locator('.onboarding-digits').waitFor();
     return await save(page, path);

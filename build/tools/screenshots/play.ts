@@ -18,7 +18,7 @@ import { sampleHistory } from '../../../electron/cli/demo/sample-history.ts';
 
 export const STAGES: readonly Stage[] = [
   'busy',
-  'readingOnly',
+  'readOnly',
   'empty',
   'crowded',
   'materials',
@@ -49,7 +49,7 @@ export async function startStage(stage: Stage): Promise<RunningShop> {
     return startShopWithHistory(NAMES, () => Promise.resolve(events), Date.now() + (events[0]?.ago ?? 0));
   }
   const shop = await startShop(NAMES, sampleShop());
-  if (stage === 'readingOnly') await Promise.all([shop.kill(1), shop.kill(2)]);
+  if (stage === 'readOnly') await Promise.all([shop.kill(1), shop.kill(2)]);
   if (stage === 'people') await addPeople(shop.urls[0] ?? '');
   return shop;
 }
@@ -71,7 +71,7 @@ export async function play(page: Page, shop: RunningShop, scene: Scene, translat
 async function waitUntilReady(page: Page, { stage, screen }: Scene, translate: Translate): Promise<void> {
   // The wall display has no navigation shell.
   if (screen === 'wall') await page.getByRole('article').first().waitFor();
-  else if (stage === 'readingOnly') await page.getByRole('region', { name: translate('Notice') }).waitFor();
+  else if (stage === 'readOnly') await page.getByRole('region', { name: translate('Notice') }).waitFor();
   else if (stage === 'shopless')
     await page.getByRole('heading', { name: translate('Welcome to PrintRaft') }).waitFor();
   else

@@ -33,7 +33,7 @@ export type RunningShop = Readonly<{
 export type ShopWithHistory = RunningShop &
   Readonly<{
     /** The first workstation's peer port. */
-    linkPort: number;
+    peerPort: number;
     advanceClocks: (ms: number) => Promise<void>;
   }>;
 
@@ -64,7 +64,7 @@ export async function startShopWithHistory(
     id: `workstation-${n + 1}`,
     name,
     http: { host, port: ports[2 * n] ?? 0 },
-    link: { host, port: ports[2 * n + 1] ?? 0 },
+    peerAddress: { host, port: ports[2 * n + 1] ?? 0 },
   }));
   const cluster = join(directory, 'cluster.json');
   await provisionShop({
@@ -74,8 +74,8 @@ export async function startShopWithHistory(
     directoryOf: (id) => join(directory, id),
     clusterFile: cluster,
   });
-  const children = members.map(({ id, http, link }) =>
-    start(['--data', join(directory, id), '--cluster', cluster, '--node', id], http.port, link.port),
+  const children = members.map(({ id, http, peerAddress }) =>
+    start(['--data', join(directory, id), '--cluster', cluster, '--node', id], http.port, peerAddress.port),
   );
   const urls = members.map(({ http }) => `http://${host}:${http.port}`);
   await Promise.all(urls.map(waitForHttp));
@@ -95,7 +95,7 @@ export async function startShopWithHistory(
   }
   return {
     urls,
-    linkPort: members[0]?.link.port ?? 0,
+    peerPort: members[0]?.peerAddress.port ?? 0,
     clockOffsetMs: () => clockOffsetMs,
     advanceClocks: (ms) => setClocks(clockOffsetMs + ms),
     kill: (number) => killChild(children[number]),
@@ -109,8 +109,8 @@ export async function startShopWithHistory(
 /** Starts a workstation that has not joined a shop. */
 export async function startUnjoined(): Promise<RunningShop> {
   const directory = await mkdtemp(join(tmpdir(), 'printraft-screens-'));
-  const [http, link] = await freePorts(2);
-  const child = start(['--data', directory], http, link);
+  const [http, peerPort] = await freePorts(2);
+  const child = start(['--data', directory], http, peerPort);
   const url = `http://127.0.0.1:${http}`;
   await waitForHttp(url);
   return {
@@ -124,8 +124,12 @@ export async function startUnjoined(): Promise<RunningShop> {
   };
 }
 
-function start(args: readonly string[], http: number | undefined, link: number | undefined): ChildProcess {
-  const addresses = ['--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${link}`];
+function start(
+  args: readonly string[],
+  http: number | undefined,
+  peerPort: number | undefined,
+): ChildProcess {
+  const addresses = ['--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${peerPort}`];
   return spawn(process.execPath, ['--require', CLOCK_OFFSET_MODULE, ENTRY, ...args, ...addresses], {
     stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
   });

@@ -136,9 +136,9 @@ describe('ClientConnection', () => {
     hello();
     subscribe();
     await until(isDone);
-    solo.setMode('readingOnly');
+    solo.setMode('readOnly');
     const modes = pushes().flatMap((message) => (message.push === 'health' ? [message.body.mode] : []));
-    expect(modes).toEqual(['alone', 'readingOnly']);
+    expect(modes).toEqual(['standalone', 'readOnly']);
     expect(mirror(pushes()).tables.printers!.size).toBe(0);
   });
 
@@ -151,8 +151,8 @@ describe('ClientConnection', () => {
     setUnsent(MAX_UNSENT_BYTES + 1);
     await addPrinter(solo, 'P1');
     await addPrinter(solo, 'P2');
-    solo.setMode('readingOnly');
-    solo.setMode('alone');
+    solo.setMode('readOnly');
+    solo.setMode('standalone');
     expect(pushes().at(-1)).toEqual({ push: 'reset', body: { reason: 'behind' } });
     expect(pushes().filter(({ push }) => push === 'reset')).toHaveLength(1);
     expect(solo.watchers).toBe(0);
@@ -286,7 +286,7 @@ describe('ClientConnection', () => {
       error: { code: 'badRequest', message: 'command.maker: must be text' },
     });
     expect(await execute(6, 'short')).toMatchObject({ error: { code: 'badRequest' } });
-    solo.setMode('readingOnly');
+    solo.setMode('readOnly');
     expect(await execute(7, 'key-00007')).toMatchObject({ error: { code: 'unavailable' } });
   });
 
@@ -436,7 +436,7 @@ describe('ClientConnection', () => {
     const record = solo.shop.printers.get('P-1');
     expect(await read(1, { table: 'printers', id: 'P-1' })).toEqual({ id: 1, result: { index: 1, record } });
     expect(await read(2, { table: 'printers', id: 'P-2' })).toMatchObject({ result: { record: null } });
-    solo.setMode('readingOnly');
+    solo.setMode('readOnly');
     expect(await read(3, { table: 'printers', id: 'P-1' })).toMatchObject({ error: { code: 'unavailable' } });
     const local = { table: 'printers', id: 'P-1', consistency: 'local' };
     expect(await read(4, local)).toEqual({ id: 4, result: { index: 1, record } });

@@ -177,7 +177,7 @@ describe('request validation', () => {
   });
 
   it('accepts long messages only for files and batches', async () => {
-    const action = { action: 'found', shop: 'x'.repeat(MAX_MESSAGE_LENGTH) };
+    const action = { action: 'create', shop: 'x'.repeat(MAX_MESSAGE_LENGTH) };
     for (const part of splitIntoChunks(JSON.stringify({ id: 9, request: 'manage', params: { action } })))
       client.viewer.receive(part);
     expect(last()).toContain('too long');

@@ -124,7 +124,7 @@ const name = 'Office';
 const address = { host: '127.0.0.1', port: 7100 };
 
 const ACTIONS: { [A in MembershipAction as A['action']]: Omit<A, 'action'> } = {
-  found: { shop: name, name },
+  create: { shop: name, name },
   join: { name, clusterId: id },
   joinAt: { name, address },
   joinWith: { name, invitation: id },

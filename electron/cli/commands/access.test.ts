@@ -32,12 +32,12 @@ async function signIn(body: object): Promise<number> {
 
 beforeAll(async () => {
   directory = await mkdtemp(join(tmpdir(), 'printraft-cli-'));
-  const [http = 0, link = 0] = await freePorts(2);
+  const [http = 0, peerPort = 0] = await freePorts(2);
   const node = await runNode({
     directory,
     http: { host, port: http },
-    link: { host, port: link },
-    startupMode: { kind: 'found', shop: 'Northside', name: 'Office' },
+    peerAddress: { host, port: peerPort },
+    startupMode: { kind: 'create', shop: 'Northside', name: 'Office' },
     uiDirectory: null,
     build: 'test',
     log: testLogger(),

@@ -232,7 +232,7 @@ async function toStart(shop: RecordsApi, id: string, options: StartOptions): Pro
 }
 
 function suggestStartOption(cause: unknown): never {
-  if (!(cause instanceof CliError) || cause.problem?.code !== 'unchosen') throw cause;
+  if (!(cause instanceof CliError) || cause.problem?.code !== 'choiceRequired') throw cause;
   const { problem } = cause;
   const hint =
     problem.params?.['what'] === 'printer'

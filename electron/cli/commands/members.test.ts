@@ -14,11 +14,11 @@ const member = (id: string, name: string) => ({
   leader: false,
   reachable: id !== 'c',
   http: null,
-  link: { host: '10.0.0.7', port: 7100 },
+  peerAddress: { host: '10.0.0.7', port: 7100 },
   lag: 0,
   pinned: id === 'a',
   leaving: false,
-  diskHangs: false,
+  diskStalled: false,
 });
 const stateWith = (fields: Partial<MembershipResponse>): MembershipResponse => ({
   ...toMembershipResponse(NO_SHOP),
@@ -106,7 +106,7 @@ describe('in a shop', () => {
 describe('not in a shop', () => {
   const comparing = (confirmed: boolean) =>
     stateWith({
-      lobby: {
+      unjoined: {
         ...unjoined,
         joining: { phase: 'compare', shop: 'Northside', member: 'Office', digits: '012345', confirmed },
       },
@@ -115,7 +115,8 @@ describe('not in a shop', () => {
   it.each([
     ['shops join pc:7200', { action: 'joinAt', name: 'PC', address: { host: 'pc', port: 7200 } }],
     ['shops join-with PR1-X', { action: 'joinWith', name: 'PC', invitation: 'PR1-X' }],
-    ['shops found Southside --name Front', { action: 'found', name: 'Front', shop: 'Southside' }],
+    ['shops create Southside --name Front', { action: 'create', name: 'Front', shop: 'Southside' }],
+    ['shops found Southside --name Front', { action: 'create', name: 'Front', shop: 'Southside' }],
     ['shops confirm 012345', { action: 'confirm' }],
     ['shops cancel', { action: 'cancel' }],
     ['shops start-over', { action: 'startOver' }],
@@ -150,9 +151,7 @@ describe('not in a shop', () => {
   });
 
   it('shows the next step of joining', async () => {
-    expect((await cli('shops', stateWith({ lobby: unjoined }))).stdout).toBe(
-      'No shops found on this network.\n',
-    );
+    expect((await cli('shops', stateWith({ unjoined }))).stdout).toBe('No shops found on this network.\n');
     expect((await cli('shops', comparing(false))).stdout).toContain('printraft shops confirm 012345');
     expect((await cli('shops', comparing(true))).stdout).toContain('to approve code 012345');
   });
@@ -160,7 +159,7 @@ describe('not in a shop', () => {
 
 it('says where diverged records are and how to clear the warning', async () => {
   const state = stateWith({
-    findings: [{ code: 'diverged', id: '5f3a', name: 'CNC', file: '/data/a.json' }],
+    warnings: [{ code: 'diverged', id: '5f3a', name: 'CNC', file: '/data/a.json' }],
   });
   expect((await cli('warnings', state)).stdout).toMatch(/CNC.*\/data\/a\.json.*warnings clear 5f3a/);
 });

@@ -289,16 +289,19 @@ function formatMembers(members: readonly Member[]): string {
       { title: 'WORKSTATION', cell: ({ name }) => name },
       { title: 'STATE', cell: memberState },
       { title: 'ALWAYS ON', cell: ({ pinned }) => (pinned ? 'yes' : '–') },
-      { title: 'ADDRESS', cell: ({ link }) => (link === null ? '–' : formatAddress(link)) },
+      {
+        title: 'ADDRESS',
+        cell: ({ peerAddress }) => (peerAddress === null ? '–' : formatAddress(peerAddress)),
+      },
       { title: 'ID', cell: ({ id }) => id },
     ],
     members,
   );
 }
 
-function memberState({ self, reachable, leaving, lag, diskHangs }: Member): string {
+function memberState({ self, reachable, leaving, lag, diskStalled }: Member): string {
   if (leaving) return 'leaving';
-  if (diskHangs) return self ? 'this computer, disk not responding' : 'disk not responding';
+  if (diskStalled) return self ? 'this computer, disk not responding' : 'disk not responding';
   if (self) return 'this computer';
   if (!reachable) return 'offline';
   return lag === null || lag === 0 ? 'up to date' : `${lag} behind`;

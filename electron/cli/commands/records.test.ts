@@ -229,7 +229,7 @@ it('lists with one warning while the shop is read-only', async () => {
   await ok('jobs add --name Hook --material PLA --grams 10');
   const lists = ['printers list', 'filaments list', 'spools list', 'jobs list --json', 'files list', 'queue'];
   const before = await Promise.all(lists.map((line) => ok(line)));
-  served.solo.setMode('readingOnly');
+  served.solo.setMode('readOnly');
   const stderr = expect.stringMatching(/^printraft: The shop is read-only\..*\n$/) as string;
   for (const [n, line] of lists.entries())
     expect(await cli(line)).toEqual({ code: 0, stdout: before[n], stderr });

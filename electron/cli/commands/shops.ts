@@ -72,12 +72,13 @@ export function addShopCommands(program: Command, context: CliContext): void {
   defineJoinCommand(shops.command('join-with'), context);
 
   shops
-    .command('found <shop>')
+    .command('create <shop>')
+    .alias('create')
     .description('Create a shop on this workstation.')
     .addOption(nameOption())
     .action(async (shop: string, options: NameOptions) => {
       const { name } = await fetchJoinState(api());
-      await sendAndWait(context, { action: 'found', name: options.name ?? name, shop });
+      await sendAndWait(context, { action: 'create', name: options.name ?? name, shop });
     });
 
   shops
@@ -146,7 +147,7 @@ export function parsePeerAddress(text: string): Address {
 
 /** Rejects with CliError if the workstation is already in a shop. */
 async function fetchJoinState(api: ShopApi): Promise<UnjoinedState> {
-  const { lobby: unjoined, shop } = await api.membership();
+  const { unjoined, shop } = await api.membership();
   if (unjoined !== null) return unjoined;
   throw new CliError('refused', `This workstation is already in the shop "${shop}".`);
 }
@@ -161,7 +162,7 @@ export async function waitForJoin({ api, print, printSuccess }: CliContext, alwa
   let joining: UnjoinedState['joining'] = { phase: 'idle' };
   const deadline = performance.now() + JOIN_TIMEOUT_MS;
   while (performance.now() < deadline) {
-    const { lobby: unjoined, shop } = await api().membership();
+    const { unjoined, shop } = await api().membership();
     if (unjoined === null) {
       if (alwaysOn) await pinSelf(api());
       printSuccess(`This workstation is now part of ${shop}${alwaysOn ? ' and marked as always on' : ''}.`, {

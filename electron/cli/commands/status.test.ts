@@ -37,13 +37,21 @@ describe('formatStatus', () => {
     const peers = Array.from({ length: 3 }, () => ({ ...at(5100), status: 'alive' }) as const);
     const member = (name: string, fields: Partial<Member> = {}): Member => ({
       ...{ id: name.toLowerCase(), name, self: false, voter: true, leader: false, reachable: true },
-      ...{ http: at(5100), link: null, lag: 0, pinned: false, leaving: false, diskHangs: false, ...fields },
+      ...{
+        http: at(5100),
+        peerAddress: null,
+        lag: 0,
+        pinned: false,
+        leaving: false,
+        diskStalled: false,
+        ...fields,
+      },
     });
 
     it('shows names instead of addresses', () => {
       const members = [member('Office'), member('Laser', { leader: true }), member('CNC')];
       const status = { success: true, leader: { ...at(5100), node_id: 'laser' }, peers } as const;
-      expect(formatStatus(status, { mode: 'well', members, waitingFor: null })).toBe(
+      expect(formatStatus(status, { mode: 'healthy', members, waitingFor: null })).toBe(
         [
           '3 of 3 workstations online. The leader is Laser. Accepting changes.',
           '',
@@ -58,7 +66,7 @@ describe('formatStatus', () => {
 
     it('does not ask for a majority that is already online', () => {
       const members = [member('Office'), member('Laser', { reachable: false }), member('CNC')];
-      const known = { mode: 'readingOnly', members, waitingFor: null } as const;
+      const known = { mode: 'readOnly', members, waitingFor: null } as const;
       expect(formatStatus({ success: true, leader: null, peers }, known)).toMatch(
         /^2 of 3 workstations online\. Cannot reach a leader\. If this continues, check the network\./,
       );

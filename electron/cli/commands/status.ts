@@ -30,7 +30,7 @@ export function addStatusCommands(program: Command, { api, print, printSuccess }
         [
           formatStatus(status, details),
           ...(details?.onlyCopy ? [`${ENGLISH.t('health.onlyCopySentence')}\n`] : []),
-          ...(details?.findings ?? []).map(formatWarning),
+          ...(details?.warnings ?? []).map(formatWarning),
         ].join('\n'),
       );
     });
@@ -39,8 +39,8 @@ export function addStatusCommands(program: Command, { api, print, printSuccess }
     .command('warnings')
     .description('List or clear warnings.')
     .action(async () => {
-      const { findings } = await api().membership();
-      print(findings, findings.map(formatWarning).join('\n') || 'No warnings.\n');
+      const { warnings } = await api().membership();
+      print(warnings, warnings.map(formatWarning).join('\n') || 'No warnings.\n');
     })
     .command('clear <id>')
     .description('Clear a warning about missing changes on every workstation.')
@@ -115,7 +115,7 @@ export function formatStatus({ leader, peers }: NodeStatusResponse, details: Det
   const leaderName = details === null ? leader?.node_id : rows.find((row) => row.leader)?.name;
   // A shop with a leader can still be read-only, for example while a disk is stalled.
   const mode =
-    details?.mode === 'readingOnly' ? 'Read-only: see the Shop page for details.' : 'Accepting changes.';
+    details?.mode === 'readOnly' ? 'Read-only: see the Shop page for details.' : 'Accepting changes.';
   const state = leaderName === undefined ? explainNoLeader(details) : `The leader is ${leaderName}. ${mode}`;
   return `${count} ${escapeText(state)}\n\n${formatRows(rows)}`;
 }

@@ -8,7 +8,7 @@ const DEFAULTS = {
   only: null,
   kill: null,
   printSeconds: 90,
-  ports: { http: 5100, link: 7100 },
+  ports: { http: 5100, peer: 7100 },
 };
 
 it.each([
@@ -35,7 +35,7 @@ it.each([
 
 it('reads ports from PRINTRAFT_DEMO_PORTS', () => {
   const ports = (given: string) => parseDemoOptions([], { PRINTRAFT_DEMO_PORTS: given }).ports;
-  expect(ports('25100,27100')).toEqual({ http: 25100, link: 27100 });
+  expect(ports('25100,27100')).toEqual({ http: 25100, peer: 27100 });
   expect(ports('')).toEqual(DEFAULTS.ports);
   for (const wrong of ['5100', '0,7100', '65534,7100', '5100,5102', 'a,b', '5100,7100,9100']) {
     expect(() => ports(wrong)).toThrow(UsageError);

@@ -10,7 +10,7 @@ export type DemoOptions = Readonly<{
   kill: string | null;
   printSeconds: number;
   /** The first workstation's ports. The others use the ports that follow. */
-  ports: Readonly<{ http: number; link: number }>;
+  ports: Readonly<{ http: number; peer: number }>;
 }>;
 
 const DEFAULT_PORTS = '5100,7100';
@@ -63,10 +63,10 @@ export function parseDemoOptions(
 
 function parsePorts(given: string | undefined): DemoOptions['ports'] {
   const match = /^(\d{1,5}),(\d{1,5})$/.exec(given === undefined || given === '' ? DEFAULT_PORTS : given);
-  const [http, link] = [Number(match?.[1]), Number(match?.[2])];
+  const [http, peer] = [Number(match?.[1]), Number(match?.[2])];
   const isValid = (port: number) => port >= 1 && port + WORKSTATIONS - 1 <= 65_535;
-  if (!isValid(http) || !isValid(link) || Math.abs(http - link) < WORKSTATIONS) {
+  if (!isValid(http) || !isValid(peer) || Math.abs(http - peer) < WORKSTATIONS) {
     throw new UsageError('PRINTRAFT_DEMO_PORTS must be two ports at least 3 apart, such as 25100,27100.');
   }
-  return { http, link };
+  return { http, peer };
 }

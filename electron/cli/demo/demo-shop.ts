@@ -50,12 +50,12 @@ export class DemoShop {
    * Provisions the three data directories and the cluster file. The file is written last, so it marks a
    * complete shop.
    */
-  async create(ports: { http: number; link: number }, filled: boolean): Promise<void> {
+  async create(ports: { http: number; peer: number }, filled: boolean): Promise<void> {
     const host = '127.0.0.1';
     const members = NAMES.map((name, n) => ({
       id: this.idOf(n + 1),
       name,
-      link: { host, port: ports.link + n },
+      peerAddress: { host, port: ports.peer + n },
       http: { host, port: ports.http + n },
     }));
     await provisionShop({

@@ -151,10 +151,10 @@ async function prepare(
   const cluster = await shop.read();
   for (const number of numbers) {
     await shop.assertPresent(number);
-    const { http, link } = memberOf(cluster, number);
+    const { http, peerAddress } = memberOf(cluster, number);
     for (const [purpose, address] of [
       ['web UI', http],
-      ['peer connections', link],
+      ['peer connections', peerAddress],
     ] as const) {
       if (await isFree(address)) continue;
       throw new DemoError(
@@ -171,11 +171,11 @@ function memberOf(cluster: ClusterFile, number: number): Member {
   return member;
 }
 
-function start(shop: DemoShop, number: number, { http, link }: Member): Started {
+function start(shop: DemoShop, number: number, { http, peerAddress }: Member): Started {
   const entry = fileURLToPath(new URL('./headless.js', import.meta.url));
   const preload = fileURLToPath(new URL('./clock-preload.js', import.meta.url));
   const args = ['--data', shop.directory(number), '--cluster', shop.clusterFile, '--node', shop.idOf(number)];
-  args.push('--http', formatAddress(http), '--link', formatAddress(link), '--no-auth');
+  args.push('--http', formatAddress(http), '--link', formatAddress(peerAddress), '--no-auth');
   // Inherit stderr so that the child can still log if this process is killed.
   const child = spawn(process.execPath, ['--require', preload, entry, ...args], {
     stdio: ['ignore', 'pipe', 'inherit', 'ipc'],

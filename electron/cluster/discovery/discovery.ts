@@ -1,10 +1,10 @@
-/** Discovers workstations on the LAN, using mdns-js over our own sockets, one per network link. */
+/** Discovers workstations on the LAN, using mdns-js over our own sockets, one per network interface. */
 import type { DNSPacket } from 'dns-js';
 import { DropCounter } from './drops.ts';
 import { PacketReader } from './packet-reader.ts';
-import { isOnLink } from './interfaces.ts';
-import type { LinkSocket } from './link-socket.ts';
-import { LinkSockets, type ReceivedDatagram } from './link-sockets.ts';
+import { isInSubnet } from './interfaces.ts';
+import type { InterfaceSocket } from './interface-socket.ts';
+import { InterfaceSockets, type ReceivedDatagram } from './interface-sockets.ts';
 import { ServiceBrowser, type ServiceInstance } from './service-browser.ts';
 import { Throttle } from './throttle.ts';
 import { encodeResponse, encodeQuery } from './packet-encoder.ts';
@@ -51,8 +51,8 @@ class MulticastDiscovery implements Discovery {
   readonly #advertiser = new Advertiser();
   readonly #browser = new ServiceBrowser();
   readonly #peers = new PeerCache((reason) => this.#drops.count(reason));
-  readonly #sockets: LinkSockets;
-  readonly #throttles = new Map<LinkSocket, Throttles>();
+  readonly #sockets: InterfaceSockets;
+  readonly #throttles = new Map<InterfaceSocket, Throttles>();
   readonly #announceLoop: Repeater;
   readonly #queryLoop: Repeater;
   readonly #watchers = new Set<() => void>();
@@ -68,15 +68,15 @@ class MulticastDiscovery implements Discovery {
     this.#ttl = ttlSeconds;
     const interval = (ttlSeconds * 1_000) / ANNOUNCEMENTS_PER_TTL;
     this.#announceLoop = new Repeater(
-      () => this.#forEachLink(({ announce }) => announce.schedule(0)),
+      () => this.#forEachInterface(({ announce }) => announce.schedule(0)),
       // Twice, a second apart (RFC 6762 §8.3), then often enough to renew the TTL.
       (times) => (times === 1 ? Math.min(1_000, interval) : interval * (1 - Math.random() * JITTER)),
     );
     this.#queryLoop = new Repeater(
-      () => this.#forEachLink(({ query }) => query.schedule(0)),
+      () => this.#forEachInterface(({ query }) => query.schedule(0)),
       (times) => Math.min(1_000 * 2 ** (times - 1), MAX_QUERY_INTERVAL_MS),
     );
-    this.#sockets = new LinkSockets(loopback, {
+    this.#sockets = new InterfaceSockets(loopback, {
       received: (received) => this.#onDatagram(received),
       opened: (socket) => this.#onOpen(socket),
       closed: (socket) => this.#onClose(socket),
@@ -103,7 +103,7 @@ class MulticastDiscovery implements Discovery {
     this.#self = announcement.node;
     if (this.#peers.forget(announcement.node)) this.#scheduleNotify();
     this.#advertiser.set({ instance: instanceName(announcement.node), port: announcement.port, texts });
-    this.#forEachLink(({ announce }) => announce.runNow());
+    this.#forEachInterface(({ announce }) => announce.runNow());
     this.#announceLoop.restart();
   }
 
@@ -150,21 +150,21 @@ class MulticastDiscovery implements Discovery {
     this.#expire();
   }
 
-  #onOpen(socket: LinkSocket): void {
+  #onOpen(socket: InterfaceSocket): void {
     const announce = new Throttle(() => void this.#sendAnnouncement(socket, this.#ttl));
     const query = new Throttle(() => void this.#sendQuery(socket));
     this.#throttles.set(socket, { announce, query });
-    // The link may have new peers. Restart the repeats, since a single packet may be lost.
+    // The interface may have new peers. Restart the repeats, since a single packet may be lost.
     if (this.#announcement !== null) this.#announceLoop.restart();
     this.#queryLoop.restart();
   }
 
-  #onClose(socket: LinkSocket): void {
+  #onClose(socket: InterfaceSocket): void {
     this.#stopThrottles(socket);
     this.#throttles.delete(socket);
   }
 
-  #stopThrottles(socket: LinkSocket): void {
+  #stopThrottles(socket: InterfaceSocket): void {
     const throttles = this.#throttles.get(socket);
     throttles?.announce.stop();
     throttles?.query.stop();
@@ -175,11 +175,11 @@ class MulticastDiscovery implements Discovery {
     if (packet === null) return;
     if (packet.header.qr === 0) this.#onQuery(packet, socket);
     else
-      for (const instance of this.#browser.read(packet, host, socket.link.name))
+      for (const instance of this.#browser.read(packet, host, socket.iface.name))
         this.#onAnnouncement(instance, host);
   }
 
-  #onQuery({ question, answer }: DNSPacket, socket: LinkSocket): void {
+  #onQuery({ question, answer }: DNSPacket, socket: InterfaceSocket): void {
     if (!question.some((record) => this.#advertiser.matchesQuestion(record))) return;
     if (answer.some((known) => this.#advertiser.isKnownAnswer(known, this.#ttl))) return;
     const [min, max] = RESPONSE_DELAY_MS;
@@ -194,17 +194,17 @@ class MulticastDiscovery implements Discovery {
     if (this.#peers.record(parsed.announcement, host, ttl, performance.now())) this.#scheduleNotify();
   }
 
-  async #sendAnnouncement(socket: LinkSocket, ttl: number): Promise<void> {
+  async #sendAnnouncement(socket: InterfaceSocket, ttl: number): Promise<void> {
     const packet = this.#advertiser.packet();
     if (packet === null) return;
-    const { internal, address } = socket.link;
+    const { internal, address } = socket.iface;
     await socket.send(encodeResponse(packet, { ttl, address: internal ? null : address }));
   }
 
-  async #sendQuery(socket: LinkSocket): Promise<void> {
+  async #sendQuery(socket: InterfaceSocket): Promise<void> {
     const question = this.#browser.query();
     if (question === null) return;
-    const fresh = this.#peers.fresh((host) => isOnLink(socket.link, host), performance.now());
+    const fresh = this.#peers.fresh((host) => isInSubnet(socket.iface, host), performance.now());
     const known = fresh.map(({ node, seconds }) => ({ instance: instanceName(node), ttl: seconds }));
     // Multicast loops back, so list this node as known to avoid answering our own query.
     if (this.#announcement !== null)
@@ -221,7 +221,7 @@ class MulticastDiscovery implements Discovery {
     await Promise.all(sent);
   }
 
-  #forEachLink(action: (throttles: Throttles) => void): void {
+  #forEachInterface(action: (throttles: Throttles) => void): void {
     for (const throttles of this.#throttles.values()) action(throttles);
   }
 

@@ -1,14 +1,14 @@
-/** Derives this machine's network links from the operating system's interface list. Pure. */
+/** Derives this machine's usable network interfaces from the operating system's list. Pure. */
 import type { NetworkInterfaceInfo } from 'node:os';
 import { physicalFirst } from '../../platform/interfaces.ts';
 
-/** Maximum number of links that get a socket. Containers and virtual machines can add dozens. */
-export const MAX_LINKS = 16;
+/** Maximum number of interfaces that get a socket. Containers and virtual machines can add dozens. */
+export const MAX_INTERFACES = 16;
 
 type Subnet = Readonly<{ network: number; mask: number }>;
 
 /** An interface that is up and has an IPv4 address. */
-export type Link = Readonly<{
+export type NetworkInterface = Readonly<{
   name: string;
   /** The first IPv4 address. */
   address: string;
@@ -21,14 +21,16 @@ export type Link = Readonly<{
 
 export type Interfaces = Readonly<Record<string, readonly NetworkInterfaceInfo[] | undefined>>;
 
-/** Lists the links, with loopback last and only if requested. May return more than `MAX_LINKS`. */
-export function listLinks(interfaces: Interfaces, loopback: boolean): readonly Link[] {
-  const links = physicalFirst(interfaces).flatMap(([name, infos = []]) => toLink(name, infos) ?? []);
-  const internal = links.filter((link) => link.internal);
-  return [...links.filter((link) => !link.internal), ...(loopback ? internal : [])];
+/** Lists the interfaces, with loopback last and only if requested. May return more than `MAX_INTERFACES`. */
+export function listInterfaces(interfaces: Interfaces, loopback: boolean): readonly NetworkInterface[] {
+  const ifaces = physicalFirst(interfaces).flatMap(
+    ([name, infos = []]) => toNetworkInterface(name, infos) ?? [],
+  );
+  const internal = ifaces.filter((iface) => iface.internal);
+  return [...ifaces.filter((iface) => !iface.internal), ...(loopback ? internal : [])];
 }
 
-function toLink(name: string, infos: readonly NetworkInterfaceInfo[]): Link | null {
+function toNetworkInterface(name: string, infos: readonly NetworkInterfaceInfo[]): NetworkInterface | null {
   const ipv4 = infos.filter(({ family }) => family === 'IPv4');
   const [first] = ipv4;
   if (first === undefined) return null;
@@ -47,10 +49,10 @@ function toLink(name: string, infos: readonly NetworkInterfaceInfo[]): Link | nu
   };
 }
 
-/** Whether an IPv4 address is in one of the link's subnets. */
-export function isOnLink(link: Link, address: string): boolean {
+/** Whether an IPv4 address is in one of the interface's subnets. */
+export function isInSubnet(iface: NetworkInterface, address: string): boolean {
   const value = ipv4ToInt(address);
-  return link.subnets.some(({ network, mask }) => (value & mask) === network);
+  return iface.subnets.some(({ network, mask }) => (value & mask) === network);
 }
 
 function ipv4ToInt(address: string): number {

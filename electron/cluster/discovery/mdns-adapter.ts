@@ -23,9 +23,9 @@ export function capturePackets(action: () => void): readonly DNSPacket[] {
 }
 
 export class MdnsAdapter extends EventEmitter {
-  /** Passes a packet to mdns-js as if it had arrived on the given link. */
-  deliver(packet: DNSPacket, host: string, linkName: string): void {
-    this.emit('packets', [packet], { address: host }, { networkInterface: linkName, interfaceIndex: 0 });
+  /** Passes a packet to mdns-js as if it had arrived on the given interface. */
+  deliver(packet: DNSPacket, host: string, interfaceName: string): void {
+    this.emit('packets', [packet], { address: host }, { networkInterface: interfaceName, interfaceIndex: 0 });
   }
 
   /** Called by mdns-js. Packets from its own timers are discarded, since we schedule repeats ourselves. */

@@ -9,7 +9,7 @@ import { HEADER_BYTES, IN, Type } from './dns.ts';
 export type ResponseOptions = Readonly<{
   /** In seconds. 0 withdraws the announcement. */
   ttl: number;
-  /** This machine's address on the link, the only one advertised there. Null for none. */
+  /** This machine's address on the interface, the only one advertised there. Null for none. */
   address: string | null;
 }>;
 

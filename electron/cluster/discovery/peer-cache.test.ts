@@ -62,7 +62,7 @@ describe('PeerCache', () => {
 });
 
 describe('PeerCache.fresh', () => {
-  it('returns the peers on a link with their remaining TTL', () => {
+  it('returns the peers on an interface with their remaining TTL', () => {
     const { sightings: cache } = setup();
     cache.record(announcement('a'), '10.0.0.1', 120, 0);
     cache.record(announcement('a'), '10.1.0.1', 120, 50_000);

@@ -23,7 +23,7 @@ export class ServiceBrowser {
   }
 
   /** Returns every instance for which the response has both an SRV and a TXT record. */
-  read(packet: DNSPacket, host: string, linkName: string): readonly ServiceInstance[] {
+  read(packet: DNSPacket, host: string, interfaceName: string): readonly ServiceInstance[] {
     const instances: ServiceInstance[] = [];
     for (const { srv, txt } of findInstances(packet)) {
       const onUpdate = ({ fullname, port, txt: texts }: ServiceUpdate) => {
@@ -33,7 +33,7 @@ export class ServiceBrowser {
       this.#browser.once('update', onUpdate);
       // The Browser reports only new instances and ignores TTLs, so clear its cache before every packet.
       this.#browser.connections = {};
-      this.#networking.deliver(singleInstancePacket(srv, txt), host, linkName);
+      this.#networking.deliver(singleInstancePacket(srv, txt), host, interfaceName);
       this.#browser.off('update', onUpdate);
     }
     return instances;

@@ -9,7 +9,7 @@ const bootstrap: BootstrapRecord = {
   clusterId: 'f00df00df00d',
   epoch: 0,
   shop: 'Northside',
-  members: [{ id: 'a', name: 'Office', link: { host: '127.0.0.1', port: 7100 }, http: null }],
+  members: [{ id: 'a', name: 'Office', peerAddress: { host: '127.0.0.1', port: 7100 }, http: null }],
 };
 const configuration = { voters: ['a'], outgoing: [], learners: [] };
 const first = {
@@ -26,7 +26,7 @@ function storageWith(entries: readonly (typeof first)[], snapshot: readonly stri
       snapshot: snapshot === null ? null : { index: 1, term: 1, configuration },
       entries,
       damaged: false,
-      findings: [],
+      warnings: [],
     },
     async *readSnapshot() {
       if (snapshot !== null) yield await Promise.resolve(snapshot);

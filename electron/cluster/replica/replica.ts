@@ -197,7 +197,7 @@ export class Replica {
   /** Upgrades the shop's rules version. Ignored unless this node leads. */
   upgradeRules(to: number): void {
     const { role } = this.#components.driver.view();
-    if (role === 'leader' && to > this.rules) this.#components.proposals.add([{ type: 'raise', to }]);
+    if (role === 'leader' && to > this.rules) this.#components.proposals.add([{ type: 'upgrade', to }]);
   }
 
   /** Transfers leadership to a voter if this node leads (dissertation §3.10). */

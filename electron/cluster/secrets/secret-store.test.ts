@@ -63,7 +63,7 @@ describe('secrets', () => {
     const { start, solo } = await createShop();
     const longest = '€'.repeat(MAX_SECRET_LENGTH);
     await start('a').set('mk4', longest);
-    solo.setMode('readingOnly');
+    solo.setMode('readOnly');
     const a = start('a');
     await expect(a.set('mk4', 'new')).rejects.toThrow(Unavailable);
     expect([await a.read('mk4'), await a.read('other')]).toEqual([longest, null]);

@@ -114,7 +114,7 @@ describe('manageMember', () => {
     const { manage, submitted } = setup();
     expect(await manage({ action: 'remove', id: 'a' })).toMatchObject({ code: 'self' });
     expect(await manage({ action: 'replace', id: 'a', by: 'b' })).toMatchObject({ code: 'self' });
-    expect(await manage({ action: 'found', shop: 'Other', name: 'X' })).toMatchObject({ code: 'inShop' });
+    expect(await manage({ action: 'create', shop: 'Other', name: 'X' })).toMatchObject({ code: 'inShop' });
     expect(submitted).toEqual([]);
   });
 });

@@ -162,7 +162,7 @@ export class MembershipService {
   onPeerConnected(peer: string, hello: Hello, remoteAddress: string): void {
     this.#announcedPeers = null;
     this.#boots.set(peer, hello.boot);
-    this.#locator.connected(peer, { host: remoteAddress, port: hello.link.port });
+    this.#locator.connected(peer, { host: remoteAddress, port: hello.peerAddress.port });
     if (hello.quitting) this.#voterManager.setQuitting(peer, true);
     else this.#voterManager.markRestarted(peer);
   }

@@ -81,7 +81,7 @@ export class RollingRestart {
     const holder = restartingMember(roster(), age());
     if (holder !== null && holder.id !== self) return { reason: 'turn', names: [holder.name] };
     const { mode, members, mayFail } = health();
-    const isWritable = mode !== 'readingOnly' && mode !== 'starting';
+    const isWritable = mode !== 'readOnly' && mode !== 'starting';
     // A shop of one or two has no vote to spare, so it may pause.
     const isNeeded =
       members.length > 2 && mayFail === 0 && members.some((member) => member.self && member.voter);

@@ -26,7 +26,7 @@ const FAULT_STRIDE = isFullDepth ? 1 : 3;
 const FLIP_STRIDE = isFullDepth ? 7 : 61;
 
 /** `written` has the JSON of every entry ever appended, since damage can revive an overwritten one. */
-type Expected = Readonly<{ opened: Omit<Opened, 'findings'>; written: ReadonlySet<string> }>;
+type Expected = Readonly<{ opened: Omit<Opened, 'warnings'>; written: ReadonlySet<string> }>;
 
 type Fault = Readonly<{ code: string; half: boolean }>;
 type FailedRun = RecordedWorkload & Readonly<{ attempt: string }>;
@@ -159,7 +159,7 @@ async function openCorrupted(
         expect(opened, label).toMatchObject(truth.opened);
         return 'unharmed';
       }
-      expect(opened.findings.length, label).toBeGreaterThan(0);
+      expect(opened.warnings.length, label).toBeGreaterThan(0);
     }
     return 'damaged';
   });

@@ -19,12 +19,12 @@ export async function inspect(directory: string): Promise<Inspection> {
     throw new VoteLostError(errorDetail('voteLost', { directory }));
   }
   const { entries, missing, superseded } = afterSnapshot(scan.log, newest);
-  const findings = damaged.map(({ why }) => why);
+  const warnings = damaged.map(({ why }) => why);
   if (scan.damage !== null) {
     const { file, reason, offset } = scan.damage;
-    findings.push(errorDetail('logDamaged', { path: file, what: reason, offset }));
+    warnings.push(errorDetail('logDamaged', { path: file, what: reason, offset }));
   }
-  if (missing) findings.push(errorDetail('entriesMissing', { directory: paths.log }));
+  if (missing) warnings.push(errorDetail('entriesMissing', { directory: paths.log }));
   const lastIndex = (newest?.index ?? 0) + entries.length;
   const stored = scan.hardState ?? { term: 0, vote: null, commit: 0 };
   // The stored commit index is a hint and may be ahead of the stored entries, so clamp it.
@@ -36,7 +36,7 @@ export async function inspect(directory: string): Promise<Inspection> {
     entries,
     lastIndex,
     superseded,
-    findings,
+    warnings,
     marked,
   };
 }

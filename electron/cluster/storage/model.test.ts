@@ -126,8 +126,8 @@ async function receiveSnapshot(
 }
 
 function check(model: Model, storage: Storage): void {
-  const { hardState, snapshot: found, entries, damaged, findings } = storage.opened;
-  expect({ found, damaged, findings }).toEqual({ found: model.snapshot, damaged: false, findings: [] });
+  const { hardState, snapshot: found, entries, damaged, warnings } = storage.opened;
+  expect({ found, damaged, warnings }).toEqual({ found: model.snapshot, damaged: false, warnings: [] });
   expect(entries).toEqual(model.entries.slice(model.covered - model.base));
   expect(hardState).toEqual({ ...model.hardState, commit: Math.max(model.covered, model.hardState.commit) });
 }

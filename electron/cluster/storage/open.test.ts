@@ -25,7 +25,7 @@ describe('a data directory', () => {
       snapshot: null,
       entries: [],
       damaged: false,
-      findings: [],
+      warnings: [],
     });
   });
 

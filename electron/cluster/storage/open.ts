@@ -68,7 +68,7 @@ async function createStore(
   segmentBytes: number,
   free: FreeBytes,
 ): Promise<Store> {
-  const inspection = before.findings.length === 0 ? before : await repairAndInspect(directory, before);
+  const inspection = before.warnings.length === 0 ? before : await repairAndInspect(directory, before);
   const paths = storagePaths(directory);
   await cleanUpLog(paths.log, inspection.scan);
   const { newest } = inspection.snapshots;
@@ -81,13 +81,13 @@ async function createStore(
   const entries = await loadEntries(state, snapshot);
   const log = await Log.open(paths.log, segmentBytes, state);
   const snapshots = new Snapshots(directory, newest, free, () => log.supersede());
-  const opened = { hardState, snapshot, entries, damaged: marked !== null, findings: marked ?? [] };
+  const opened = { hardState, snapshot, entries, damaged: marked !== null, warnings: marked ?? [] };
   return new Store(directory, opened, log, snapshots);
 }
 
 async function repairAndInspect(directory: string, damaged: Inspection): Promise<Inspection> {
   await repair(directory, damaged);
   const inspection = await inspect(directory);
-  if (inspection.findings.length === 0) return inspection;
+  if (inspection.warnings.length === 0) return inspection;
   throw new StorageError(errorDetail('unrepaired', { directory }));
 }

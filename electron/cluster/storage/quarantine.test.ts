@@ -47,7 +47,7 @@ it('leaves only the term, the vote and a damage marker', async () => {
   expect(opened).toMatchObject({ snapshot: null, entries: [], damaged: true });
   expect(opened.hardState).toEqual({ ...hardStateOf(3, 'b'), othersVote: true });
   const expected = `${formatErrorDetail(ENGLISH, REASON)} The previous data is in ${join(directory, 'diverged')}.`;
-  expect(opened.findings).toMatchObject([{ message: expected }]);
+  expect(opened.warnings).toMatchObject([{ message: expected }]);
 });
 
 it('preserves the old files unchanged', async () => {
@@ -79,7 +79,7 @@ it('can be refilled from index 1 or from a snapshot, then healed', async () => {
     snapshot: meta(50, 4),
     entries: entries(51, 52, 4),
     damaged: false,
-    findings: [],
+    warnings: [],
   });
 });
 

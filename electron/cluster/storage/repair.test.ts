@@ -37,7 +37,7 @@ describe('a torn tail', () => {
     for (let size = lastLine; size < bytes.length; size += 1) {
       await writeFile(file!, bytes.subarray(0, size));
       const found = await inspect(directory);
-      expect(found.findings).toEqual([]);
+      expect(found.warnings).toEqual([]);
       expect(found.entries).toEqual(entries(1, 2, 1));
       // Opening uses the same scan, so a sample of offsets is enough.
       if (size % 16 !== 0) continue;
@@ -66,7 +66,7 @@ describe('a torn tail', () => {
     await truncate(file!, (await stat(file!)).size - 5);
     const opened = await withStorage(directory);
     expect(opened.damaged).toBe(true);
-    expect(opened.findings[0]?.message).toContain('ends in the middle of a line');
+    expect(opened.warnings[0]?.message).toContain('ends in the middle of a line');
   });
 });
 
@@ -82,7 +82,7 @@ describe('a flipped bit', () => {
       const found = await inspect(directory).catch((error: unknown) => error);
       if (found instanceof VoteLostError) continue;
       expect(found).toMatchObject({
-        findings: [{ params: { path: file } }],
+        warnings: [{ params: { path: file } }],
         hardState: { term: 1, vote: 'a' },
       });
     }
@@ -139,13 +139,13 @@ describe('damage', () => {
     });
     const opened = await withStorage(directory);
     expect(opened.damaged).toBe(true);
-    expect(opened.findings).toHaveLength(1);
-    expect(opened.findings[0]?.message).toContain(second);
+    expect(opened.warnings).toHaveLength(1);
+    expect(opened.warnings[0]?.message).toContain(second);
     const kept = await readdir(join(directory, 'damaged'));
     const copy = kept.find((name) => name.endsWith(second!.slice(-19)));
     expect(await readFile(join(directory, 'damaged', copy!))).toEqual(evidence);
     await withStorage(directory, (storage) => storage.clearDamageMarker());
-    expect(await withStorage(directory)).toMatchObject({ damaged: false, findings: [] });
+    expect(await withStorage(directory)).toMatchObject({ damaged: false, warnings: [] });
   });
 
   it('keeps the latest term and vote from later lines', async () => {

@@ -41,19 +41,19 @@ export type Inspection = Readonly<{
   /** The log on disk does not connect to the snapshot, so the next append resets it. */
   superseded: boolean;
   /** Damage found by this inspection. */
-  findings: readonly ErrorDetail[];
+  warnings: readonly ErrorDetail[];
   /** Earlier damage that has not been healed; null if there is no marker. */
   marked: readonly ErrorReport[] | null;
 }>;
 
 const MARKER_FORMAT = 1;
 /** Bounds the marker's size on a disk that keeps failing. */
-const MAX_FINDINGS = 50;
+const MAX_WARNINGS = 50;
 
 const markerSchema = z.object({
   format: z.literal(MARKER_FORMAT),
   /** English messages, which any version can display. */
-  findings: z.array(z.string()),
+  warnings: z.array(z.string()),
   /** The same errors as translatable codes, if available. */
   whys: z.array(MessageCode.nullable().catch(null)).catch([]),
 });
@@ -72,16 +72,16 @@ export async function readDamageMarker(directory: string): Promise<readonly Erro
   }
   const parsed = markerSchema.safeParse(fields);
   if (!parsed.success) return [toErrorReport(errorDetail('unreadable', { path }))];
-  const { findings, whys } = parsed.data;
-  return findings.map((message, n) => ({ message, why: whys[n] ?? undefined }));
+  const { warnings, whys } = parsed.data;
+  return warnings.map((message, n) => ({ message, why: whys[n] ?? undefined }));
 }
 
 /** Durably records that acknowledged data may be lost, replacing any existing marker. */
-export async function writeDamageMarker(directory: string, findings: readonly ErrorReport[]): Promise<void> {
-  const last = findings.slice(-MAX_FINDINGS);
+export async function writeDamageMarker(directory: string, warnings: readonly ErrorReport[]): Promise<void> {
+  const last = warnings.slice(-MAX_WARNINGS);
   const fields = {
     format: MARKER_FORMAT,
-    findings: last.map(({ message }) => message),
+    warnings: last.map(({ message }) => message),
     whys: last.map(({ why }) => why ?? null),
   };
   await writeAtomically(storagePaths(directory).mark, JSON.stringify(withChecksum(fields)));
@@ -104,8 +104,8 @@ export async function repair(directory: string, inspection: Inspection): Promise
   const backupPath = (path: string): string =>
     join(paths.damaged, `${padWriteNumber(number)}-${basename(path)}`);
 
-  const errors = inspection.findings.map((what) =>
-    toErrorReport(errorDetail('foundLies', { what, directory: paths.damaged })),
+  const errors = inspection.warnings.map((what) =>
+    toErrorReport(errorDetail('damagedFilesAt', { what, directory: paths.damaged })),
   );
   await writeDamageMarker(directory, [...(inspection.marked ?? []), ...errors]);
   await makeDirectory(paths.damaged);

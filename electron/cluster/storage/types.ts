@@ -15,7 +15,7 @@ export type Opened = Readonly<{
   /** Whether corruption was found, now or earlier, and has not been healed. */
   damaged: boolean;
   /** Describes the damage and where the copies are, for logs and the UI. */
-  findings: readonly ErrorReport[];
+  warnings: readonly ErrorReport[];
 }>;
 
 /**

@@ -32,15 +32,15 @@ const Frame = z.object({
   name: z.string().max(200),
   http: z.object({ host: z.string().min(1).max(255), port: Port }).nullable(),
   boot: BootId,
-  link: z.object({ port: Port }),
+  peerAddress: z.object({ port: Port }),
   quitting: z.boolean().default(false),
   chain: Chain,
 });
 
 /** Builds the hello to send to node `to`. */
 export function helloFrame(self: Hello, chain: readonly string[], to: NodeId): unknown {
-  const { clusterId, epoch, node, name, http, boot, link, quitting } = self;
-  const fields = { to, clusterId, epoch, node, name, http, boot, link, quitting };
+  const { clusterId, epoch, node, name, http, boot, peerAddress, quitting } = self;
+  const fields = { to, clusterId, epoch, node, name, http, boot, peerAddress, quitting };
   return { magic: MAGIC, version: VERSION, ...fields, chain: recentChain(chain) };
 }
 

@@ -27,7 +27,7 @@ export const defaultAcceptLimit: RateLimit = { burst: 64, perSecond: 16 };
 
 export type TlsTransportOptions<M> = Readonly<{
   /** This node's hello, evaluated for each connection. The IDs must not change. */
-  self: () => Omit<Hello, 'link'>;
+  self: () => Omit<Hello, 'peerAddress'>;
   identity: TlsIdentity;
   /** Port 0 picks a free port. */
   listen: Address;

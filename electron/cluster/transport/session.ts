@@ -29,7 +29,7 @@ type DialTarget = Readonly<{ peer: NodeId; address: Address; protocol: string }>
 
 /** Local state shared by all sessions. */
 export type SessionContext = Readonly<{
-  self: () => Omit<Hello, 'link'>;
+  self: () => Omit<Hello, 'peerAddress'>;
   verify: PeerVerifier;
   limits: ConnectionLimits;
   /** Keyed by ALPN protocol. */

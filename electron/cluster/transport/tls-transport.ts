@@ -349,7 +349,7 @@ class TlsTransportImpl<M> implements TlsTransport<M> {
   }
 
   #encodeHello(to: NodeId): Buffer {
-    const self: Hello = { ...this.#options.self(), link: { port: this.#port } };
+    const self: Hello = { ...this.#options.self(), peerAddress: { port: this.#port } };
     return encodeFrame(helloFrame(self, this.#credentials.identity.chain, to));
   }
 

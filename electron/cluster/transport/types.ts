@@ -12,7 +12,7 @@ export type Hello = Readonly<{
   http: Address | null;
   boot: BootId;
   /** The node's transport port, on the host it connects from. */
-  link: Readonly<{ port: number }>;
+  peerAddress: Readonly<{ port: number }>;
   /** The node is about to go offline. */
   quitting: boolean;
 }>;

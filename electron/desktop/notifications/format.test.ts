@@ -25,7 +25,7 @@ it.each<[AppNotification, string, string]>([
   [
     {
       kind: 'lost',
-      health: aHealth({ mode: 'readingOnly', waitingFor: { count: 1, names: ['Workshop', 'Laser-PC'] } }),
+      health: aHealth({ mode: 'readOnly', waitingFor: { count: 1, names: ['Workshop', 'Laser-PC'] } }),
     },
     'Read-only',
     'Read-only: waiting for Workshop or Laser-PC. Changes cannot be saved.',
@@ -67,7 +67,7 @@ it.each<[AppNotification, string, string]>([
     '1 Druck fertig, 4 Spulen knapp.',
   ],
   [
-    { kind: 'lost', health: aHealth({ mode: 'readingOnly', waitingFor: { count: 1, names: ['Büro'] } }) },
+    { kind: 'lost', health: aHealth({ mode: 'readOnly', waitingFor: { count: 1, names: ['Büro'] } }) },
     'Nur Lesen',
     'Nur Lesen: wartet auf Büro. Änderungen können nicht gespeichert werden.',
   ],

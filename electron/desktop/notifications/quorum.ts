@@ -12,10 +12,10 @@ const BACKOFF_WINDOW_MS = 600_000;
 
 /** Null means unknown. */
 const WRITABLE: Readonly<Record<Mode, boolean | null>> = {
-  well: true,
+  healthy: true,
   degraded: true,
-  alone: true,
-  readingOnly: false,
+  standalone: true,
+  readOnly: false,
   starting: null,
   noShop: null,
 };

@@ -135,7 +135,7 @@ describe('batching', () => {
 
 describe('quorum', () => {
   const healthy = aHealth();
-  const readOnly = aHealth({ mode: 'readingOnly' });
+  const readOnly = aHealth({ mode: 'readOnly' });
 
   it('notifies of loss and recovery once they persist', () => {
     const rules = rulesFor();
@@ -171,7 +171,7 @@ describe('quorum', () => {
     const rules = rulesFor();
     rules.onHealth(healthy, 0);
     rules.onHealth(readOnly, 1_000);
-    const later = aHealth({ mode: 'readingOnly', waitingFor: { count: 1, names: ['Workshop'] } });
+    const later = aHealth({ mode: 'readOnly', waitingFor: { count: 1, names: ['Workshop'] } });
     rules.onHealth(later, 2_000);
     expect(rules.takeDue(4_000)).toEqual([{ kind: 'lost', health: later }]);
   });
@@ -221,10 +221,10 @@ describe('quorum properties', () => {
   it('eventually reports a persistent state', () => {
     fc.assert(
       fc.property(steps, (run) => {
-        const all = simulate([...run, { mode: 'readingOnly', lasts: 100_000 }]);
+        const all = simulate([...run, { mode: 'readOnly', lasts: 100_000 }]);
         const first = run.map(({ mode }) => mode).find((mode) => mode !== 'starting' && mode !== 'noShop');
         // No notification is expected if the shop was never writable.
-        const wasWritable = (first !== undefined && first !== 'readingOnly') || all.length > 0;
+        const wasWritable = (first !== undefined && first !== 'readOnly') || all.length > 0;
         expect(all.at(-1)?.kind).toBe(wasWritable ? 'lost' : undefined);
       }),
     );

@@ -6,7 +6,7 @@ import { createTranslator, ENGLISH } from '../../../shared/i18n/translator.ts';
 import { watchNotifications } from './watcher.ts';
 
 const HOUR = 3_600_000;
-const readOnly = aHealth({ mode: 'readingOnly' });
+const readOnly = aHealth({ mode: 'readOnly' });
 
 function setup(workstation: FakeWorkstation) {
   const titles: string[] = [];

@@ -35,9 +35,9 @@ export type Victim = Readonly<{
 /** Starts the app and resolves once its window is ready. */
 export async function startVictim(): Promise<Victim> {
   const directory = await mkdtemp(join(tmpdir(), 'printraft-attack-'));
-  const [http, link] = await freePorts(2);
-  const listenArgs = ['--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${link}`];
-  const args = ['--data', directory, '--found', 'A', ...listenArgs];
+  const [http, peerPort] = await freePorts(2);
+  const listenArgs = ['--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${peerPort}`];
+  const args = ['--data', directory, '--create', 'A', ...listenArgs];
   // Without a microphone there would be no permission request.
   const app = runApp({ args: [INSPECT_FLAG, '--use-fake-device-for-media-stream', ...args] });
   await app.ready();

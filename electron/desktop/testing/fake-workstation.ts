@@ -54,7 +54,7 @@ export class FakeWorkstation {
 }
 
 export function aHealth(fields: Partial<Health> = {}): Health {
-  return { ...NO_SHOP, mode: 'well', shop: 'Print shop', mayFail: 1, members: members(), ...fields };
+  return { ...NO_SHOP, mode: 'healthy', shop: 'Print shop', mayFail: 1, members: members(), ...fields };
 }
 
 /** Returns Office (self), Workshop and Laser-PC, marking the given names as unreachable. */
@@ -67,11 +67,11 @@ export function members(...unreachable: readonly string[]): Member[] {
     leader: n === 0,
     reachable: !unreachable.includes(name),
     http: null,
-    link: null,
+    peerAddress: null,
     lag: 0,
     pinned: false,
     leaving: false,
-    diskHangs: false,
+    diskStalled: false,
   }));
 }
 

@@ -11,22 +11,22 @@ export type SoloApp = Readonly<{ app: RunningApp; url: string }>;
 
 /** Starts an app on free ports and resolves once its window is ready. It is killed when the test ends. */
 export async function startSolo(data: string, env: AppOptions['env'] = {}): Promise<SoloApp> {
-  const [http, link] = await freePorts(2);
-  const listenArgs = ['--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${link}`];
-  const args = ['--data', data, '--found', 'A', ...listenArgs];
+  const [http, peerPort] = await freePorts(2);
+  const listenArgs = ['--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${peerPort}`];
+  const args = ['--data', data, '--create', 'A', ...listenArgs];
   return { app: await startApp(args, env), url: `http://127.0.0.1:${http}` };
 }
 
 /** Like `startSolo`, but without a shop. */
 export async function startUnjoinedApp(data: string, ...extraArgs: readonly string[]): Promise<RunningApp> {
-  const [http, link] = await freePorts(2);
+  const [http, peerPort] = await freePorts(2);
   return startApp([
     '--data',
     data,
     '--http',
     `127.0.0.1:${http}`,
     '--link',
-    `127.0.0.1:${link}`,
+    `127.0.0.1:${peerPort}`,
     ...extraArgs,
   ]);
 }

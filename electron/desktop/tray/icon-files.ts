@@ -1,7 +1,7 @@
 /** Tray icon file names, shared by the build and the tray. */
 
 /** Each state has a source image, `build/icons/tray-<state>.svg`. */
-export const TRAY_STATES = ['well', 'degraded', 'alone', 'readingOnly', 'starting'] as const;
+export const TRAY_STATES = ['healthy', 'degraded', 'standalone', 'readOnly', 'starting'] as const;
 export type TrayState = (typeof TRAY_STATES)[number];
 
 /** In pixels. The first is for standard density. */

@@ -11,9 +11,12 @@ const viewOf = (fields: Partial<Health>, counts = noJobs) => trayView(ENGLISH, a
 const labels = ({ menu }: TrayView) => menu.flatMap((item) => ('label' in item ? item.label : []));
 
 describe('trayView', () => {
-  it.each(['well', 'degraded', 'alone', 'readingOnly', 'starting'] as const)('has an icon for %s', (mode) => {
-    expect(viewOf({ mode }).icon).toBe(mode);
-  });
+  it.each(['healthy', 'degraded', 'standalone', 'readOnly', 'starting'] as const)(
+    'has an icon for %s',
+    (mode) => {
+      expect(viewOf({ mode }).icon).toBe(mode);
+    },
+  );
 
   it('shows only the health while the window is locked', () => {
     expect(labels(trayView(ENGLISH, aHealth(), noJobs, () => false)).slice(1)).toEqual([
@@ -65,13 +68,13 @@ describe('trayView', () => {
 
   it('names the workstations needed for a quorum when read-only', () => {
     const waitingFor = { count: 1, names: ['Workshop', 'Laser-PC'] };
-    const view = viewOf({ mode: 'readingOnly', members: members('Workshop', 'Laser-PC'), waitingFor });
+    const view = viewOf({ mode: 'readOnly', members: members('Workshop', 'Laser-PC'), waitingFor });
     expect(view.tooltip).toBe('Print shop: Read-only: waiting for Workshop or Laser-PC.');
     expect(labels(view)).toContain('To fix this, turn on Workshop or Laser-PC or check the network.');
   });
 
   it('names the workstations that could resolve conflicting data', () => {
-    const view = viewOf({ mode: 'readingOnly', contradicted: true, members: members('Laser-PC') });
+    const view = viewOf({ mode: 'readOnly', contradicted: true, members: members('Laser-PC') });
     expect(view.tooltip).toContain('Read-only: the workstations have conflicting data.');
     expect(labels(view)).toContain('To fix this, turn on Laser-PC or check the network.');
   });
@@ -83,7 +86,7 @@ describe('trayView', () => {
   });
 
   it('suggests no fix when the user can only wait', () => {
-    expect(labels(viewOf({ mode: 'readingOnly' })).join()).not.toMatch('To fix this');
+    expect(labels(viewOf({ mode: 'readOnly' })).join()).not.toMatch('To fix this');
     expect(labels(viewOf({ mode: 'starting', members: members('Workshop') })).join()).not.toMatch(
       'To fix this',
     );
@@ -121,7 +124,7 @@ describe('trayView', () => {
     const warnings = ['One record was damaged.', 'Two were.', 'Three were.'].map(
       (what) => ({ code: 'records', what }) as const,
     );
-    expect(labels(viewOf({ findings: warnings })).slice(1, 4)).toEqual([
+    expect(labels(viewOf({ warnings })).slice(1, 4)).toEqual([
       ...warnings.slice(0, 2).map(({ what }) => `A problem was found in this workstation’s data: ${what}`),
       'No jobs printing or queued',
     ]);
@@ -130,7 +133,7 @@ describe('trayView', () => {
 
 it('failedView shows why the workstation is not running', () => {
   const view = failedView(ENGLISH, 'the disk is full\nand more');
-  expect(view.icon).toBe('readingOnly');
+  expect(view.icon).toBe('readOnly');
   expect(view.tooltip).toBe('PrintRaft is not running: the disk is full and more');
   expect(labels(view)).toEqual([
     'PrintRaft is not running.',
@@ -153,7 +156,7 @@ describe('trayView with arbitrary names and states', () => {
       mayFail: fc.nat({ max: 9 }),
       members: fc.array(member, { maxLength: 9 }),
       waitingFor: fc.option(fc.record({ count: fc.integer({ min: 1, max: 5 }), names: fc.array(name) })),
-      findings: fc.array(fc.record({ code: fc.constant('records' as const), what: name }), { maxLength: 4 }),
+      warnings: fc.array(fc.record({ code: fc.constant('records' as const), what: name }), { maxLength: 4 }),
     })
     .map(({ members: generated, ...rest }) =>
       aHealth({ ...rest, members: generated.map((overrides) => ({ ...members()[1]!, ...overrides })) }),

@@ -32,10 +32,10 @@ const MAX_ALERTS = 5;
 const SEPARATOR = { kind: 'separator' } as const;
 
 const ICON: Readonly<Record<Mode, TrayState>> = {
-  well: 'well',
+  healthy: 'healthy',
   degraded: 'degraded',
-  alone: 'alone',
-  readingOnly: 'readingOnly',
+  standalone: 'standalone',
+  readOnly: 'readOnly',
   starting: 'starting',
   // There is no shop health to show yet.
   noShop: 'starting',
@@ -55,7 +55,7 @@ export function startingView(translator: Translator): TrayView {
 export function failedView(translator: Translator, reason: string): TrayView {
   const { t } = translator;
   return {
-    icon: 'readingOnly',
+    icon: 'readOnly',
     tooltip: sanitiseLine(t('actions.tray.failsFor', { reason }), MAX_TOOLTIP_LENGTH),
     menu: [textItem(t('actions.tray.fails')), textItem(reason), SEPARATOR, ...actionItems(translator, null)],
   };
@@ -74,7 +74,7 @@ export function trayView(
   const { sentence: message, tone } = formatShopHealth(translator, health);
   const names = formatNeededWorkstations(translator, health);
   const requests = allows('workstations.manage') ? (health.membership?.requests ?? []) : [];
-  const warnings = health.findings
+  const warnings = health.warnings
     .slice(0, MAX_WARNINGS)
     .map((warning) => formatHealthWarning(translator, warning).sentence);
   const needsAttention = alerts.length > 0 && allows('shop.view');
@@ -84,7 +84,7 @@ export function trayView(
     ...alerts.slice(0, MAX_ALERTS).map((alert) => formatAlert(translator, alert)),
   ];
   // A problem with the shop itself keeps the icon and the tooltip.
-  const leadsWithAlerts = needsAttention && (health.mode === 'well' || health.mode === 'alone');
+  const leadsWithAlerts = needsAttention && (health.mode === 'healthy' || health.mode === 'standalone');
   const sentence = leadsWithAlerts ? attention : message;
   return {
     icon: leadsWithAlerts || tone === 'warn' ? 'degraded' : ICON[health.mode],

@@ -84,7 +84,7 @@ describe('openTray', () => {
     const { tray, calls } = setup();
     calls();
     tray.show(healthy);
-    expect(calls()).toEqual(['image /icons/tray-well.png', `tooltip ${healthy.tooltip}`, 'menu']);
+    expect(calls()).toEqual(['image /icons/tray-healthy.png', `tooltip ${healthy.tooltip}`, 'menu']);
     tray.show(trayView(ENGLISH, aHealth(), { printing: 0, waiting: 0 }));
     expect(calls()).toEqual([]);
     tray.show(trayView(ENGLISH, aHealth(), { printing: 1, waiting: 0 }));
@@ -106,7 +106,7 @@ describe('openTray', () => {
     const { tray, calls, click } = setup('darwin');
     expect(calls()[0]).toBe('create /icons/tray-startingTemplate.png');
     tray.show(healthy);
-    expect(calls()[0]).toBe('image /icons/tray-wellTemplate.png');
+    expect(calls()[0]).toBe('image /icons/tray-healthyTemplate.png');
     expect(click()).toBeNull();
   });
 
@@ -115,7 +115,7 @@ describe('openTray', () => {
     tray.show(healthy);
     calls();
     tray.close();
-    tray.show(trayView(ENGLISH, aHealth({ mode: 'alone' }), { printing: 0, waiting: 0 }));
+    tray.show(trayView(ENGLISH, aHealth({ mode: 'standalone' }), { printing: 0, waiting: 0 }));
     expect(calls()).toEqual(['destroy']);
   });
 
@@ -133,7 +133,7 @@ describe('openTray on Linux', () => {
     tray.show(healthy);
     expect(calls()).toEqual([]);
     panel().onReady();
-    expect(calls()).toEqual(['create /icons/tray-well.png', `tooltip ${healthy.tooltip}`, 'menu']);
+    expect(calls()).toEqual(['create /icons/tray-healthy.png', `tooltip ${healthy.tooltip}`, 'menu']);
   });
 
   it('recreates the icon for a late panel', () => {
@@ -142,7 +142,12 @@ describe('openTray on Linux', () => {
     tray.show(healthy);
     calls();
     panel().onLateReady();
-    expect(calls()).toEqual(['destroy', 'create /icons/tray-well.png', `tooltip ${healthy.tooltip}`, 'menu']);
+    expect(calls()).toEqual([
+      'destroy',
+      'create /icons/tray-healthy.png',
+      `tooltip ${healthy.tooltip}`,
+      'menu',
+    ]);
     tray.close();
     expect(calls()).toEqual(['stop waiting', 'destroy']);
   });

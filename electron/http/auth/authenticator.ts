@@ -234,7 +234,7 @@ export class Authenticator {
       this.#barrier = this.#barrier
         .then(async () => {
           this.#nextBarrier = null;
-          if (this.workstation.health().mode !== 'readingOnly') await this.workstation.barrier();
+          if (this.workstation.health().mode !== 'readOnly') await this.workstation.barrier();
         })
         .catch(() => undefined);
       this.#nextBarrier = waitBriefly(this.#barrier);

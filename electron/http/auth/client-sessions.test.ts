@@ -78,7 +78,7 @@ it('locks once people are added elsewhere, and then reveals and changes nothing'
 it('switches user by PIN, even while read-only, and limits guesses per person', async () => {
   const { solo, auth, ask, signIn, names } = await openWindow();
   const [ada, bob] = [await addPerson(auth, 'Ada', 'admin'), await addPerson(auth, 'Bob', 'viewer')];
-  solo.setMode('readingOnly');
+  solo.setMode('readOnly');
   for (let n = 0; n < FREE_ATTEMPTS; n += 1)
     expect(await signIn(ada, '0000')).toMatchObject({ error: 'wrongPin' });
   await signIn(bob);
@@ -139,8 +139,8 @@ it.each<[RequestName, Params<RequestName>]>([
 it('creates a shop and looks for a member without a majority', async () => {
   const { solo, ask } = await openWindow();
   solo.setMode('noShop');
-  await ask('manage', { action: { action: 'found', shop: 'Shop', name: 'Desk' } });
-  solo.setMode('readingOnly');
+  await ask('manage', { action: { action: 'create', shop: 'Shop', name: 'Desk' } });
+  solo.setMode('readOnly');
   await ask('manage', {
     action: { action: 'find', id: 'node-2', address: { host: '10.0.0.2', port: 7100 } },
   });

@@ -112,7 +112,7 @@ describe('sending from a slicer', () => {
     ];
     solo.failNext(new Unavailable('no leader found yet'));
     responses.push(await upload('a.gcode', BRACKET, PRINT));
-    solo.setMode('readingOnly');
+    solo.setMode('readOnly');
     responses.push(await upload('a.gcode', BRACKET, PRINT));
     expect(responses.map(({ status }) => status)).toEqual([422, 400, 400, 400, 400, 400, 503, 503]);
     for (const response of responses)

@@ -257,7 +257,7 @@ describe('roles', () => {
 describe('signing in', () => {
   it('works while the shop is read-only', async () => {
     const served = await serve();
-    served.solo.setMode('readingOnly');
+    served.solo.setMode('readOnly');
     expect(await readStatus(served, await signIn(served, BOB))).toBe(200);
   });
 

@@ -273,7 +273,7 @@ describe('cluster status', () => {
     served.solo.setHealth({
       members: [member!, { ...dead, http: { host: '127.0.0.1', port: 5101 } }, { ...dead, http: null }],
     });
-    served.solo.setMode('readingOnly');
+    served.solo.setMode('readOnly');
     expect(await get('/leader')).toMatchObject(failure(404, 'No leader found'));
     expect((await get('/NodeStatus')).body).toEqual({
       success: true,
@@ -307,7 +307,7 @@ describe('/proxy', () => {
     expect(await post('/proxy/api/v1/printers', printer())).toMatchObject(
       failure(504, expect.stringContaining('leader timed out')),
     );
-    served.solo.setMode('readingOnly');
+    served.solo.setMode('readOnly');
     const noLeader = failure(404, expect.stringContaining('No leader found'));
     expect(await get('/proxy/api/v1/jobs')).toMatchObject(noLeader);
     expect(await post('/proxy/api/v1/printers', printer())).toMatchObject(noLeader);
@@ -319,7 +319,7 @@ describe('/proxy', () => {
 describe('failures', () => {
   it('returns 503 without a quorum, except for local reads', async () => {
     await seedShop();
-    served.solo.setMode('readingOnly');
+    served.solo.setMode('readOnly');
     const responses = [
       await get('/api/v1/printers'),
       await post('/api/v1/printers', printer('P2')),

@@ -127,7 +127,7 @@ describe('event stream', () => {
 
   it('returns 503 without a quorum unless consistency is local', async () => {
     const before = await openAndWait();
-    served.solo.setMode('readingOnly');
+    served.solo.setMode('readOnly');
     const rejected = await call(served, 'GET', '/api/v2/events');
     expect([rejected.status, rejected.headers.get('retry-after')]).toEqual([503, '1']);
     await openAndWait('?consistency=local');

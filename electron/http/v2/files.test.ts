@@ -63,7 +63,7 @@ describe('POST /files', () => {
     ];
     for (const [query, bytes, status, code, headers] of cases)
       expect(await upload(query, bytes, headers), query).toMatchObject({ status, ...(code && { code }) });
-    served.solo.setMode('readingOnly');
+    served.solo.setMode('readOnly');
     expect(await upload('name=a', LID)).toMatchObject({ status: 503 });
     expect([await stored(), served.solo.shop.files.size]).toEqual([[], 0]);
   });

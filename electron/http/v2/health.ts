@@ -26,7 +26,7 @@ export function registerHealth(app: ZodApp): void {
       const health = workstation.health();
       const { mode, members, mayFail } = health;
       const message = formatShopHealth(ENGLISH, health).sentence;
-      if (mode !== 'well' && mode !== 'degraded' && mode !== 'alone') throw new Unavailable(message);
+      if (mode !== 'healthy' && mode !== 'degraded' && mode !== 'standalone') throw new Unavailable(message);
       const online = members.filter(({ self, reachable }) => self || reachable).length;
       return { mode, message, workstations: members.length, online, mayFail };
     },

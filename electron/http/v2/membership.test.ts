@@ -53,8 +53,8 @@ describe('GET', () => {
     const { status, json, cache } = await send('GET');
     expect([status, cache]).toEqual([200, 'no-store']);
     expect(Object.keys(json as object).sort()).toEqual([
-      'findings',
-      'lobby',
+      'warnings',
+      'unjoined',
       'members',
       'membership',
       'mode',
@@ -66,14 +66,14 @@ describe('GET', () => {
       shop: 'Sample shop',
       members: [{ name: 'Front desk' }],
       membership: { requests: [request] },
-      lobby: null,
+      unjoined: null,
     });
   });
 
   it('returns the onboarding state if there is no shop', async () => {
     fakeUnjoined(served.solo, { name: 'Laser-PC' });
     const response = MembershipResponse.parse((await send('GET')).json);
-    expect(response).toMatchObject({ mode: 'noShop', membership: null, lobby: { name: 'Laser-PC' } });
+    expect(response).toMatchObject({ mode: 'noShop', membership: null, unjoined: { name: 'Laser-PC' } });
   });
 });
 

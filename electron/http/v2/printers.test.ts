@@ -9,7 +9,7 @@ beforeAll(async () => {
   for (const id of ['live', 'manual'])
     await server.solo.execute({ type: 'printer.create', id, maker: 'Prusa', model: 'MK4S' });
   server.solo.printers.set('live', { state: 'printing', progress: 0.5 });
-  server.solo.setMode('readingOnly');
+  server.solo.setMode('readOnly');
 });
 afterAll(() => server.http.close());
 

@@ -74,7 +74,7 @@ describe('GET /api/v2/queue', () => {
   it('returns 400 for an invalid query and 503 without a quorum', async () => {
     expect((await call(served, 'GET', '/api/v2/queue?cursor=x')).status).toBe(400);
     expect((await call(served, 'GET', '/api/v2/queue?status=Queued')).status).toBe(400);
-    served.solo.setMode('readingOnly');
+    served.solo.setMode('readOnly');
     expect((await call(served, 'GET', '/api/v2/queue')).status).toBe(503);
     expect((await queue('?consistency=local')).items).toEqual([]);
   });

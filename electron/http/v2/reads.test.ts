@@ -237,7 +237,7 @@ describe('lookup by ID', () => {
 describe('without a quorum', () => {
   it('returns 503 with Retry-After, except for local reads', async () => {
     await seedShop();
-    served.solo.setMode('readingOnly');
+    served.solo.setMode('readOnly');
     for (const path of ['/jobs', '/jobs/J1', '/activity']) {
       const result = await get(path);
       expect(result).toMatchObject(
@@ -272,6 +272,6 @@ describe('unsupported methods', () => {
 
 it('reports its health, with a 503 while the shop is read-only', async () => {
   expect(await get('/health')).toMatchObject({ status: 200, body: { mode: served.solo.health().mode } });
-  served.solo.setMode('readingOnly');
+  served.solo.setMode('readOnly');
   expect(await get('/health')).toMatchObject(problem(503, { code: 'unavailable' }));
 });

@@ -78,7 +78,7 @@ describe('GET /api/v2/stock', () => {
     for (const query of ['?cursor=x', '?reorder=yes', '?reorders=true', '?limit=0'])
       expect((await call(served, 'GET', `/api/v2/stock${query}`)).status, query).toBe(400);
     expect((await call(served, 'POST', '/api/v2/stock', {})).status).toBe(405);
-    served.solo.setMode('readingOnly');
+    served.solo.setMode('readOnly');
     expect((await call(served, 'GET', '/api/v2/stock')).status).toBe(503);
     expect((await stock('?consistency=local')).items).toHaveLength(3);
   });

@@ -300,7 +300,7 @@ describe('validation', () => {
 
 describe('failures', () => {
   it('returns 503 with Retry-After and changes nothing without a quorum', async () => {
-    served.solo.setMode('readingOnly');
+    served.solo.setMode('readOnly');
     const response = await post('/printers', PRINTER);
     expect(response).toMatchObject(problem(503, { detail: text(/majority/) }));
     expect(response.headers.get('retry-after')).toBe('1');

@@ -14,11 +14,11 @@ const member = (id: string) => ({
   id,
   name: `Workstation ${id}`,
   key: `key-of-${id}-0123456789`,
-  link: { host: '127.0.0.1', port: 7100 },
+  peerAddress: { host: '127.0.0.1', port: 7100 },
   http: { host: '127.0.0.1', port: 5100 },
 });
 const members = [member('a'), member('b')];
-const valid = { format: 3, v: 1, clusterId: 'f00df00df00d', shop: 'Demo', members, authority: 'MIIB' };
+const valid = { format: 4, v: 1, clusterId: 'f00df00df00d', shop: 'Demo', members, authority: 'MIIB' };
 
 async function read(content: unknown) {
   const path = join(directory, 'cluster.json');
@@ -32,7 +32,7 @@ it('reads a valid file', async () => {
 
 it.each([
   ['not JSON', '{', /is not valid JSON\.$/],
-  ['of a newer format', { ...valid, format: 4 }, /has format 4, which is newer than .* can read \(3\)\.$/],
+  ['of a newer format', { ...valid, format: 5 }, /has format 5, which is newer than .* can read \(4\)\.$/],
   ['of an earlier format', { ...valid, format: 2 }, /is from an earlier version .* create a new shop/],
   ['without members', { ...valid, members: [] }, /does not describe a shop at members: .*\.$/],
   [

@@ -4,8 +4,8 @@ import { z } from 'zod';
 import { errorMessage } from '../../../shared/contract/error-message.ts';
 import { BootstrapRecord } from '../../cluster/replica/state-machine/envelope.ts';
 
-/** 1 and 2 were pre-release formats. */
-const FORMAT = 3;
+/** 1 to 3 were pre-release formats. */
+const FORMAT = 4;
 
 const Id = z
   .string()
@@ -22,7 +22,7 @@ const Member = z.strictObject({
   name: z.string().min(1).max(80),
   /** Public key fingerprint. The key itself is in the member's data directory. */
   key: z.string().min(16).max(64),
-  link: Address,
+  peerAddress: Address,
   http: Address,
 });
 

@@ -31,7 +31,8 @@ it.each(['status', 'statsu', '--data shop --json jobs list', '--help', '-V'])(
 it.each([
   '',
   '--hidden --disable-gpu',
-  '--name status --found jobs',
+  '--name status --create jobs',
+  '--found jobs',
   '-- status',
   'printraft://join/x recover --yes',
 ])('opens the app for "%s"', (line) => {

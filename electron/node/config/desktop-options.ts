@@ -25,7 +25,8 @@ const COMMAND = /^([a-z][a-z-]*|-h|--help|-V|--version)$/i;
 /** Returns the arguments for the `printraft` command line, or null if the app should open. */
 export function commandArguments(argv: readonly string[]): readonly string[] | null {
   const { options } = nodeProgram();
-  const takesValue = (arg?: string) => options.some(({ long, required }) => required && long === arg);
+  const takesValue = (arg?: string) =>
+    options.some(({ long, short, required }) => required && arg !== undefined && [long, short].includes(arg));
   for (const [index, arg] of beforeTerminator(argv).entries()) {
     // A deep link must not be able to append a command.
     if (/^printraft:/i.test(arg)) return null;

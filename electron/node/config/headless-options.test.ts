@@ -24,7 +24,9 @@ describe('valid arguments', () => {
     ['--lan-http 192.168.1.5:5443', { lanHttp: { host: '192.168.1.5', port: 5443 } }],
     ['--lan-http=[::]:0', { lanHttp: { host: '::', port: 0 } }],
     ['--link [::1]:7200', { link: { host: '::1', port: 7200 } }],
-    ['--found Northside --name Office', { found: 'Northside', name: 'Office' }],
+    ['--create Northside --name Office', { create: 'Northside', name: 'Office' }],
+    ['--found Northside', { create: 'Northside' }],
+    ['--found=Northside', { create: 'Northside' }],
     ['--no-auth', { auth: false }],
     ['--cluster shop.json --node a', { cluster: 'shop.json', node: 'a' }],
   ])('%s', (line, options) => {
@@ -32,25 +34,28 @@ describe('valid arguments', () => {
   });
 
   it('trims names and allows any printable character', () => {
-    expect(parseOptions(['--found', '  Müller & Söhne 3D ']).found).toBe('Müller & Söhne 3D');
+    expect(parseOptions(['--create', '  Müller & Söhne 3D ']).create).toBe('Müller & Söhne 3D');
   });
 });
 
 describe('invalid arguments', () => {
   it.each([
     ['--colour red', "Unknown option '--colour'"],
-    ['--data --found A', "'--data <dir>' argument missing"],
+    ['--data --create A', "'--data <dir>' argument missing"],
+    ['--found --name A', "'--create <shop>' argument missing"],
+    ['--create A --found B', "'--create <shop>' can only be used once"],
+    ['--found A --key f', "cannot be used with option '--key <file>'"],
     ['records', 'Too many arguments'],
     ['--http 5100', '--http must be HOST:PORT with a port up to 65535, not "5100".'],
     ['--http localhost:65536', '--http must be HOST:PORT with a port up to 65535, not "localhost:65536".'],
     ['--link ::1:7100', '--link must be HOST:PORT with a port up to 65535, not "::1:7100".'],
     ['--link host:-1', '--link must be HOST:PORT with a port up to 65535, not "host:-1".'],
     ['--join x', 'PR1-'],
-    ['--found A --join x', "cannot be used with option '--join <invitation>'"],
-    ['--key f --found A', "'--found <shop>' cannot be used with option '--key <file>'"],
+    ['--create A --join x', "cannot be used with option '--join <invitation>'"],
+    ['--key f --create A', "'--create <shop>' cannot be used with option '--key <file>'"],
     ['--lan-http on', '--lan-http must be PORT or HOST:PORT with a port up to 65535, not "on".'],
     ['--lan-http 65536', '--lan-http must be PORT or HOST:PORT with a port up to 65535, not "65536".'],
-    ['--found A --cluster f --node a', "cannot be used with option '--found <shop>'"],
+    ['--create A --cluster f --node a', "cannot be used with option '--create <shop>'"],
     ['--cluster f', '--cluster and --node must be used together.'],
     ['--node a', '--cluster and --node must be used together.'],
     ['--cluster f --node a --name B', "cannot be used with option '--name <name>'"],
@@ -59,8 +64,8 @@ describe('invalid arguments', () => {
   });
 
   it.each([' ', 'x'.repeat(81), 'a\tb', 'a\u0007b'])('the name %j', (name) => {
-    expect(usageMessage(['--found', name])).toBe(
-      '--found must have 1 to 80 characters and no control characters.',
+    expect(usageMessage(['--create', name])).toBe(
+      '--create must have 1 to 80 characters and no control characters.',
     );
   });
 
@@ -72,7 +77,7 @@ describe('invalid arguments', () => {
 it('any input either parses or gives a one-line error', () => {
   const word = fc.oneof(
     fc.string().filter((text) => text !== '-h'),
-    fc.constantFrom('--data', '--http', '--found', '--', '-', '--=', '--__proto__', '127.0.0.1:1'),
+    fc.constantFrom('--data', '--http', '--create', '--', '-', '--=', '--__proto__', '127.0.0.1:1'),
   );
   fc.assert(
     fc.property(fc.array(word, { maxLength: 6 }), (argv) => {

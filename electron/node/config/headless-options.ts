@@ -16,7 +16,7 @@ export type Options = Readonly<{
   auth?: boolean;
   name?: string;
   /** The name of the shop to create. */
-  found?: string;
+  create?: string;
   /** An invitation. */
   join?: string;
   /** The path of a key file. */
@@ -52,8 +52,9 @@ function workstationProgram(name: string): Command {
       (text) => parseName('--name', text),
     )
     .addOption(
-      new Option('--found <shop>', 'create a shop with this name')
-        .argParser((text) => parseName('--found', text))
+      // Commander accepts `short` as a second name, and leaves it out of the help.
+      Object.assign(new Option('--create <shop>', 'create a shop with this name'), { short: '--found' })
+        .argParser((text) => parseName('--create', text))
         .conflicts(['join', 'key']),
     )
     .addOption(
@@ -74,7 +75,7 @@ export function nodeProgram(): Command {
     .description('Run a PrintRaft workstation without a window. Press Ctrl-C to stop.')
     .addOption(
       new Option('--cluster <file>', 'create or resume the shop described in a cluster file').conflicts([
-        'found',
+        'create',
         'join',
         'key',
         'name',
@@ -85,7 +86,7 @@ export function nodeProgram(): Command {
       new Option(
         '--restore <file>',
         'restore a backup into a data folder without a shop; asks for its passphrase unless PRINTRAFT_BACKUP_PASSPHRASE is set',
-      ).conflicts(['found', 'join', 'key', 'cluster']),
+      ).conflicts(['create', 'join', 'key', 'cluster']),
     )
     .option('--without-secrets', 'restore without the passphrase, and so without printer keys')
     .addHelpText(

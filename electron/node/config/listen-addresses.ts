@@ -17,9 +17,13 @@ import type { MembershipRecord } from '../data-dir/shop-file.ts';
 export const DEFAULT_HTTP: Address = { host: '127.0.0.1', port: 5100 };
 export const DEFAULT_PEER_ADDRESS: Address = { host: '0.0.0.0', port: 7100 };
 
-export type RequestedAddresses = Readonly<{ http: Address | undefined; link: Address | undefined }>;
+export type RequestedAddresses = Readonly<{ http: Address | undefined; peerAddress: Address | undefined }>;
 /** `linkMayMove`: no peer expects this port, so the next free one may be used. */
-export type ListenAddresses = Readonly<{ http: Address; link: Address; allowPeerPortFallback: boolean }>;
+export type ListenAddresses = Readonly<{
+  http: Address;
+  peerAddress: Address;
+  allowPeerPortFallback: boolean;
+}>;
 
 /** In a multi-node shop, peers dial the addresses in the first log entry. Pure. */
 export function resolveListenAddresses(
@@ -30,8 +34,8 @@ export function resolveListenAddresses(
   const self = members.length > 1 ? members.find(({ id }) => id === membership?.node) : undefined;
   return {
     http: requested.http ?? self?.http ?? DEFAULT_HTTP,
-    link: requested.link ?? self?.link ?? DEFAULT_PEER_ADDRESS,
-    allowPeerPortFallback: requested.link === undefined && self === undefined,
+    peerAddress: requested.peerAddress ?? self?.peerAddress ?? DEFAULT_PEER_ADDRESS,
+    allowPeerPortFallback: requested.peerAddress === undefined && self === undefined,
   };
 }
 
@@ -74,25 +78,27 @@ const MAX_PEER_PORT_ATTEMPTS = 100;
  * or with ListenAddressError if it is unavailable.
  */
 export async function findPeerAddress(
-  { link, allowPeerPortFallback }: ListenAddresses,
+  { peerAddress, allowPeerPortFallback }: ListenAddresses,
   taken: Address,
 ): Promise<Address> {
-  assertTransportAddress(link, 'listen');
-  const last = allowPeerPortFallback ? Math.min(link.port + MAX_PEER_PORT_ATTEMPTS, 65_535) : link.port;
+  assertTransportAddress(peerAddress, 'listen');
+  const last = allowPeerPortFallback
+    ? Math.min(peerAddress.port + MAX_PEER_PORT_ATTEMPTS, 65_535)
+    : peerAddress.port;
   let failure: ListenAddressError | null = null;
-  for (let port = link.port; port <= last; port += 1) {
-    const address = { ...link, port };
+  for (let port = peerAddress.port; port <= last; port += 1) {
+    const address = { ...peerAddress, port };
     if (port === taken.port) {
       failure ??= new ListenAddressError(errorDetail('samePort', { port }));
       continue;
     }
     try {
-      return { ...link, port: await tryListen(address) };
+      return { ...peerAddress, port: await tryListen(address) };
     } catch (cause) {
       failure ??= new ListenAddressError(withFlagHint(listenError(address, cause), '--link'), { cause });
     }
   }
-  throw failure ?? new ListenAddressError(errorDetail('noPort', { port: link.port }));
+  throw failure ?? new ListenAddressError(errorDetail('noPort', { port: peerAddress.port }));
 }
 
 /** Whether the address can be bound right now. */

@@ -17,7 +17,7 @@ export function resolveDataDir({ data }: Pick<Options, 'data'>): string {
 
 /** Derives the startup mode from the flags. Rejects if the cluster file or key file is invalid. */
 export async function resolveStartupMode(
-  { found, join, key, cluster, node, name, restore, withoutSecrets }: Options,
+  { create, join, key, cluster, node, name, restore, withoutSecrets }: Options,
   askPassphrase?: () => Promise<string>,
 ): Promise<StartupMode> {
   if (cluster !== undefined && node !== undefined) {
@@ -33,6 +33,6 @@ export async function resolveStartupMode(
     await readKeyFile(path);
     return { kind: 'key', path, name };
   }
-  if (found === undefined) return { kind: 'goOn', name };
-  return { kind: 'found', shop: found, name: name ?? computerName() };
+  if (create === undefined) return { kind: 'goOn', name };
+  return { kind: 'create', shop: create, name: name ?? computerName() };
 }

@@ -4,8 +4,8 @@ import { resolveMembership } from './startup-mode.ts';
 import { DEFAULT_HTTP, DEFAULT_PEER_ADDRESS, resolveListenAddresses } from './listen-addresses.ts';
 
 const http = { host: '127.0.0.1', port: 5200 };
-const link = { host: '127.0.0.1', port: 7200 };
-const { membership } = await createSingleNodeShop('Northside', { name: 'Office', http, link });
+const peerAddress = { host: '127.0.0.1', port: 7200 };
+const { membership } = await createSingleNodeShop('Northside', { name: 'Office', http, peerAddress });
 
 describe('resolveMembership', () => {
   it('resumes the existing shop even if an invitation or key file is given', () => {
@@ -14,8 +14,8 @@ describe('resolveMembership', () => {
     expect(resolveMembership('d', membership, { kind: 'key', path: 'shop.key' })).toBe(membership);
   });
 
-  it('accepts --found only with the same shop name', () => {
-    const startupMode = { kind: 'found', shop: 'Northside', name: 'X' } as const;
+  it('accepts --create only with the same shop name', () => {
+    const startupMode = { kind: 'create', shop: 'Northside', name: 'X' } as const;
     expect(resolveMembership('d', membership, startupMode)).toBe(membership);
     expect(() => resolveMembership('d', membership, { ...startupMode, shop: 'Southside' })).toThrow(
       /already holds the shop/,
@@ -25,10 +25,10 @@ describe('resolveMembership', () => {
 
 describe('resolveListenAddresses', () => {
   it('uses the defaults, with a movable peer port, in a single-node shop', () => {
-    const addresses = resolveListenAddresses({ http: undefined, link: undefined }, membership);
+    const addresses = resolveListenAddresses({ http: undefined, peerAddress: undefined }, membership);
     expect(addresses).toEqual({
       http: DEFAULT_HTTP,
-      link: DEFAULT_PEER_ADDRESS,
+      peerAddress: DEFAULT_PEER_ADDRESS,
       allowPeerPortFallback: true,
     });
   });
@@ -37,7 +37,7 @@ describe('resolveListenAddresses', () => {
     const [first] = membership.bootstrap.members;
     const members = [first!, { ...first!, id: 'other' }];
     const several = { ...membership, bootstrap: { ...membership.bootstrap, members } };
-    const addresses = resolveListenAddresses({ http: undefined, link: undefined }, several);
-    expect(addresses).toEqual({ http, link, allowPeerPortFallback: false });
+    const addresses = resolveListenAddresses({ http: undefined, peerAddress: undefined }, several);
+    expect(addresses).toEqual({ http, peerAddress, allowPeerPortFallback: false });
   });
 });

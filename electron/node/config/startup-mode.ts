@@ -13,7 +13,7 @@ export type StartupMode =
   | Readonly<{ kind: 'join'; invitation: string; name?: string | undefined }>
   | Readonly<{ kind: 'key'; path: string; name?: string | undefined }>
   /** Create a shop with this name, or resume it. */
-  | Readonly<{ kind: 'found'; shop: string; name: string }>
+  | Readonly<{ kind: 'create'; shop: string; name: string }>
   /** Restore a backup into a directory without a shop. */
   | Readonly<RestoreRequest & { kind: 'restore'; askPassphrase?: (() => Promise<string>) | undefined }>
   /** Run as this member of the shop in a cluster file. */
@@ -34,7 +34,7 @@ export function resolveMembership(
     case 'key':
     case 'restore':
       return stored;
-    case 'found':
+    case 'create':
       if (stored !== null && stored.bootstrap.shop !== mode.shop) {
         throw new ShopFileError(errorDetail('holdsShop', { directory, shop: stored.bootstrap.shop }));
       }

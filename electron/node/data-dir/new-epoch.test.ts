@@ -29,12 +29,13 @@ vi.mock('node:fs/promises', async (original) => {
   return { ...fs, rename };
 });
 
-const member = { name: 'Office', http: null, link: { host: '127.0.0.1', port: 7100 } };
+const member = { name: 'Office', http: null, peerAddress: { host: '127.0.0.1', port: 7100 } };
 
 async function createShop() {
   const directory = await createTempDir();
-  const { membership, founded } = await createSingleNodeShop('Northside', member);
-  for (const identity of founded.identities) await saveIdentity(directory, identity, founded.authority);
+  const { membership, bootstrapped } = await createSingleNodeShop('Northside', member);
+  for (const identity of bootstrapped.identities)
+    await saveIdentity(directory, identity, bootstrapped.authority);
   await writeShopFile(directory, membership);
   const storage = await openStorage(recordsDir(directory));
   await restoreOrBootstrap(storage, membership.bootstrap, false);

@@ -12,13 +12,13 @@ import { initialRoster } from '../../cluster/replica/state-machine/initial-roste
 
 let directory: string;
 beforeEach(async () => {
-  directory = await mkdtemp(join(tmpdir(), 'printraft-found-'));
+  directory = await mkdtemp(join(tmpdir(), 'printraft-create-'));
 });
 afterEach(() => rm(directory, { recursive: true }));
 
 const address = (port: number) => ({ host: '127.0.0.1', port });
 const shop = () =>
-  createSingleNodeShop('Northside', { name: 'Office', http: address(5100), link: address(7100) });
+  createSingleNodeShop('Northside', { name: 'Office', http: address(5100), peerAddress: address(7100) });
 
 describe('readShopFile', () => {
   it('returns null for an empty or missing directory', async () => {
@@ -62,10 +62,10 @@ describe('readShopFile', () => {
 });
 
 it('createSingleNodeShop creates a unique shop with this workstation as its only member', async () => {
-  const [{ membership: one, founded: bootstrapped }, { membership: other }] = [await shop(), await shop()];
+  const [{ membership: one, bootstrapped }, { membership: other }] = [await shop(), await shop()];
   const key = fingerprintOf(Buffer.from(publicKeyOf(bootstrapped.identities[0]!.key), 'base64'));
   expect(one.bootstrap.members).toEqual([
-    { id: one.node, name: 'Office', http: address(5100), link: address(7100), key },
+    { id: one.node, name: 'Office', http: address(5100), peerAddress: address(7100), key },
   ]);
   expect(one.bootstrap).toMatchObject({ shop: 'Northside', epoch: 0 });
   expect(one.started).toBe(false);
@@ -73,8 +73,8 @@ it('createSingleNodeShop creates a unique shop with this workstation as its only
   expect(other.bootstrap.clusterId).not.toBe(one.bootstrap.clusterId);
 });
 
-it('the founder certificate verifies against the first log entry', async () => {
-  const { membership, founded: bootstrapped } = await shop();
+it('the creator certificate verifies against the first log entry', async () => {
+  const { membership, bootstrapped } = await shop();
   const { bootstrap } = membership;
   const [identity] = bootstrapped.identities;
   await saveIdentity(directory, identity!, bootstrapped.authority);

@@ -114,11 +114,11 @@ export async function writeShopFile(directory: string, membership: MembershipRec
 export async function createSingleNodeShop(
   shop: string,
   member: Omit<InitialMember, 'id'>,
-): Promise<Readonly<{ membership: MembershipRecord; founded: BootstrapResult }>> {
+): Promise<Readonly<{ membership: MembershipRecord; bootstrapped: BootstrapResult }>> {
   const node = newNodeId();
   const bootstrapped = await bootstrapCluster(shop, [{ id: node, ...member }]);
   return {
     membership: { node, started: false, joined: null, bootstrap: bootstrapped.bootstrap },
-    founded: bootstrapped,
+    bootstrapped,
   };
 }

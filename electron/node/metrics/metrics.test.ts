@@ -5,7 +5,7 @@ import { residentBytes } from './process-gauges.ts';
 
 const member = (id: string, fields: Partial<Health['members'][number]> = {}) => ({
   ...{ id, name: id.toUpperCase(), self: false, voter: true, leader: false, reachable: true, http: null },
-  ...{ link: null, lag: 0, pinned: false, leaving: false, diskHangs: false, ...fields },
+  ...{ peerAddress: null, lag: 0, pinned: false, leaving: false, diskStalled: false, ...fields },
 });
 
 const shop: Health = {
@@ -35,7 +35,7 @@ describe('Metrics', () => {
     const text = await new Metrics().text(shop);
     const expected = {
       'printraft_mode{mode="degraded"}': 1,
-      'printraft_mode{mode="well"}': 0,
+      'printraft_mode{mode="healthy"}': 0,
       printraft_stale_seconds: 1.5,
       printraft_leader: 1,
       printraft_term: 4,

@@ -14,7 +14,7 @@ const BUCKETS = [0.0005, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1
 const MS_PER_SECOND = 1_000;
 
 /** Latencies over the last minute. */
-export type RecentLatencies = Health['details']['quickness'];
+export type RecentLatencies = Health['details']['latency'];
 
 export class Metrics implements ReplicaMetrics {
   readonly #registry = new Registry();

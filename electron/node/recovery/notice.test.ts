@@ -5,7 +5,7 @@ import { initialRoster } from '../../cluster/replica/state-machine/initial-roste
 import { classifyNotice } from './notice.ts';
 
 async function createSender(epoch: number) {
-  const member = { id: 'a', name: 'Office', http: null, link: { host: '127.0.0.1', port: 7100 } };
+  const member = { id: 'a', name: 'Office', http: null, peerAddress: { host: '127.0.0.1', port: 7100 } };
   const { bootstrap, identities } = await bootstrapCluster('Northside', [member], 'c0ffee00', epoch);
   const { leaf = '', chain = [] } = identities[0] ?? {};
   return {

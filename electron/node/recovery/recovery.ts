@@ -38,7 +38,7 @@ export type RecoveryEvents = Readonly<{
 export type RecoveryPorts = ExchangePorts &
   RecoveryEvents &
   Readonly<{
-    link: Address;
+    peerAddress: Address;
     replica: Pick<Replica, 'status' | 'copyLog' | 'shop' | 'submit'>;
     sync: Readonly<{ syncedAt: number | null }>;
     channel: SurveyPorts['channel'];

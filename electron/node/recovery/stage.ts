@@ -22,7 +22,7 @@ import type { Report } from './plan.ts';
 const NOTICE_CHAIN = 8;
 
 /** The running member, with the recipients that are left from earlier recoveries. */
-type Survivor = ExchangePorts & Readonly<{ link: Address; recipients: readonly Recipient[] }>;
+type Survivor = ExchangePorts & Readonly<{ peerAddress: Address; recipients: readonly Recipient[] }>;
 
 /**
  * Stages a new epoch with `own` as its voter and `others` as learners. Rejects with StorageError.
@@ -35,7 +35,7 @@ export async function stageAsVoter(
   others: readonly Report[],
   { operator = '', principal }: Author,
 ): Promise<MembershipRecord> {
-  const { directory, identity, link } = survivor;
+  const { directory, identity, peerAddress } = survivor;
   const { clusterId, shop } = survivor.bootstrap;
   const before = machine.roster;
   const rowOf = ({ member }: Report) => ({ ...(findMember(before, member.id) ?? member), leaving: null });
@@ -44,7 +44,7 @@ export async function stageAsVoter(
   const authority = await createAuthority({ clusterId, generation: 0 });
   const leafOf = ({ member, publicKey }: Report) =>
     issueLeaf(authority, { clusterId, epoch, node: member.id, publicKey });
-  const voter = { id, name, key, http, link: addresses[0] ?? link };
+  const voter = { id, name, key, http, peerAddress: addresses[0] ?? peerAddress };
   const bootstrap = {
     v: machine.version,
     clusterId,

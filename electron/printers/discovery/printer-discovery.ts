@@ -2,8 +2,13 @@
 import { networkInterfaces } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { DiscoveredPrinter } from '../../../shared/contract/printer-discovery.ts';
-import { isOnLink, type Link, listLinks, MAX_LINKS } from '../../cluster/discovery/interfaces.ts';
-import { LinkSocket, MDNS, type Multicast } from '../../cluster/discovery/link-socket.ts';
+import {
+  isInSubnet,
+  type NetworkInterface,
+  listInterfaces,
+  MAX_INTERFACES,
+} from '../../cluster/discovery/interfaces.ts';
+import { InterfaceSocket, MDNS, type Multicast } from '../../cluster/discovery/interface-socket.ts';
 import { countRecords } from '../../cluster/discovery/packet-check.ts';
 import { PacketLimiter } from '../../cluster/discovery/packet-limiter.ts';
 import { mdnsQuery, readMdns, readSsdp, SSDP_GROUP, SSDP_TYPES, ssdpQuery } from './announcements.ts';
@@ -54,7 +59,7 @@ export class PrinterDiscovery {
   /** By URL. */
   readonly #found = new Map<string, DiscoveredPrinter>();
   readonly #countBySender = new Map<string, number>();
-  readonly #sockets: Readonly<{ socket: LinkSocket; timer: NodeJS.Timeout }>[] = [];
+  readonly #sockets: Readonly<{ socket: InterfaceSocket; timer: NodeJS.Timeout }>[] = [];
   #firstAnswers: Promise<void> | null = null;
   #idle: NodeJS.Timeout | undefined;
 
@@ -83,16 +88,16 @@ export class PrinterDiscovery {
 
   #start(): Promise<void> {
     const { loopbackOnly, waitMs } = this.#settings;
-    const links = listLinks(networkInterfaces(), true)
+    const ifaces = listInterfaces(networkInterfaces(), true)
       .filter(({ internal }) => internal || !loopbackOnly)
-      .slice(0, MAX_LINKS);
+      .slice(0, MAX_INTERFACES);
     for (const protocol of listProtocols(this.#settings)) {
       const limiter = new PacketLimiter();
-      for (const link of links)
-        this.#listen(link, protocol, (bytes, sender) => {
+      for (const iface of ifaces)
+        this.#listen(iface, protocol, (bytes, sender) => {
           // Sockets that share a port each get every multicast packet, but only one gets a unicast SSDP reply.
-          const candidates = protocol.read === readMdns ? [link] : links;
-          if (!candidates.some((candidate) => isOnLink(candidate, sender))) return;
+          const candidates = protocol.read === readMdns ? [iface] : ifaces;
+          if (!candidates.some((candidate) => isInSubnet(candidate, sender))) return;
           if (limiter.admit(sender, performance.now(), protocol.countRecords?.(bytes)) !== 'admitted') return;
           for (const printer of protocol.read(bytes, sender)) this.#add(printer, sender);
         });
@@ -101,15 +106,15 @@ export class PrinterDiscovery {
   }
 
   #listen(
-    link: Link,
+    iface: NetworkInterface,
     { multicast, queries }: Protocol,
     receive: (bytes: Buffer, sender: string) => void,
   ): void {
     const query = () => queries.forEach((bytes) => void socket.send(bytes));
     // A slicer may hold the port. The other protocols still work, and an address can always be typed.
     const ignore = () => undefined;
-    const socket: LinkSocket = new LinkSocket(
-      link,
+    const socket: InterfaceSocket = new InterfaceSocket(
+      iface,
       {
         open: query,
         datagram: (bytes, { address }) => receive(bytes, address),

@@ -7,9 +7,9 @@ import { createTempDir } from '../support/fixtures.ts';
 import { until } from '../support/until.ts';
 
 it('starts with a window and a workstation, and exits cleanly on SIGTERM', async () => {
-  const [http, link] = await freePorts(2);
-  const addressFlags = ['--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${link}`];
-  const app = runApp({ args: ['--data', await createTempDir(), '--found', 'A', ...addressFlags] });
+  const [http, peerPort] = await freePorts(2);
+  const addressFlags = ['--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${peerPort}`];
+  const app = runApp({ args: ['--data', await createTempDir(), '--create', 'A', ...addressFlags] });
   onTestFinished(async () => {
     await app.kill();
   });

@@ -18,17 +18,17 @@ import {
 describe('default ports taken by another user', () => {
   it('runs normally and warns that the REST API is unavailable', async () => {
     // Default ports are safe here, because the test has its own network.
-    const first = await startApp(['--data', await createTempDir(), '--found', 'A']);
+    const first = await startApp(['--data', await createTempDir(), '--create', 'A']);
     const data = await createTempDir();
-    const second = await startApp(['--data', data, '--found', 'B']);
+    const second = await startApp(['--data', data, '--create', 'B']);
     expect(first.isRunning).toBe(true);
     const page = await waitForShopUi(second);
     await goTo(page, 'Shop');
     await expectText(page.getByRole('main'), /The REST API and browser access are unavailable\..*5100/);
     const { bootstrap } = JSON.parse(await readFile(join(data, 'shop.json'), 'utf8')) as {
-      bootstrap: { members: { link: { port: number } }[] };
+      bootstrap: { members: { peerAddress: { port: number } }[] };
     };
-    expect(bootstrap.members[0]!.link.port).toBe(7101);
+    expect(bootstrap.members[0]!.peerAddress.port).toBe(7101);
   });
 });
 
@@ -46,7 +46,7 @@ describe('a data directory in a pre-release format', () => {
 describe('data directory locked by another process', () => {
   it('names the process, and Try again succeeds once it has exited', async () => {
     const data = await createTempDir();
-    const holder = startEntry('headless', ['--data', data, '--found', 'A', '--http', '127.0.0.1:0']);
+    const holder = startEntry('headless', ['--data', data, '--create', 'A', '--http', '127.0.0.1:0']);
     await holder.waitForOutput(/A · /);
     const { app, url } = await startSolo(data);
     const reason = `The data folder ${data} is in use by process ${holder.pid}.`;
@@ -68,7 +68,7 @@ describe('data directory locked by another process', () => {
 
   it('quits without disturbing the other process', async () => {
     const data = await createTempDir();
-    const holder = startEntry('headless', ['--data', data, '--found', 'A', '--http', '127.0.0.1:0']);
+    const holder = startEntry('headless', ['--data', data, '--create', 'A', '--http', '127.0.0.1:0']);
     await holder.waitForOutput(/A · /);
     const { app } = await startSolo(data);
     const { page } = await waitForErrorPage(app);

@@ -69,10 +69,10 @@ it.runIf(hasKeyring)('protects the shop key with the keyring once there is one',
     spawnSync('dbus-send', listNames, { env }).stdout.includes('org.freedesktop.secrets'),
   );
 
-  const [http = '', link = ''] = (await freePorts(2)).map((port) => `127.0.0.1:${port}`);
+  const [http = '', peerAddress = ''] = (await freePorts(2)).map((port) => `127.0.0.1:${port}`);
   const run = async (store: string) => {
     const app = await startApp(
-      [`--password-store=${store}`, '--data', data, '--found', 'A', '--http', http, '--link', link],
+      [`--password-store=${store}`, '--data', data, '--create', 'A', '--http', http, '--link', peerAddress],
       env,
     );
     const status = await setSecret(`http://${http}`);

@@ -90,8 +90,8 @@ describe('persistence', () => {
     await until('the file', async () => (await readFile(file, 'utf8').catch(() => '')).includes('"de"'));
     await quit(first.app);
 
-    const [http, link] = await freePorts(2);
-    const listenArgs = ['--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${link}`];
+    const [http, peerPort] = await freePorts(2);
+    const listenArgs = ['--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${peerPort}`];
     const app = await startApp(['--data', data, ...listenArgs]);
     const restartedPage = await connectToPage(app);
     await restartedPage.evaluate(() => {

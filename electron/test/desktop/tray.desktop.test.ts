@@ -35,10 +35,10 @@ const waitForVisibility = (app: RunningApp, visible: boolean) =>
 
 /** Starts a single-workstation app in the given directory. */
 async function startSoloApp(data: string, env: Record<string, string>): Promise<RunningApp> {
-  const [http, link] = await freePorts(2);
-  const listenArgs = ['--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${link}`];
+  const [http, peerPort] = await freePorts(2);
+  const listenArgs = ['--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${peerPort}`];
   const app = runApp({
-    args: [INSPECT_FLAG, '--data', data, '--found', 'A', ...listenArgs],
+    args: [INSPECT_FLAG, '--data', data, '--create', 'A', ...listenArgs],
     env,
   });
   await app.ready();
@@ -64,7 +64,7 @@ describe('tray icon in a shop of three', () => {
   it('shows the healthy state with all three running', async () => {
     await shop.startAll();
     const snapshot = await item.waitFor('all well', ({ tooltip }) => /any one|healthy/i.test(tooltip));
-    recordIcon('well', snapshot);
+    recordIcon('healthy', snapshot);
     expect(snapshot.menu).toEqual([
       expect.any(String),
       '-',
@@ -89,13 +89,13 @@ describe('tray icon in a shop of three', () => {
   it('shows the read-only state when two are down', async () => {
     await shop.kill(2);
     const snapshot = await item.waitFor('reading only', ({ tooltip }) => tooltip.includes('Read-only'));
-    recordIcon('readingOnly', snapshot);
+    recordIcon('readOnly', snapshot);
     expect(snapshot.menu.join('\n')).toContain('turn on Workstation 2 or Workstation 3');
   });
 
   it('restores the healthy icon when they return', async () => {
     await shop.startAll();
-    await item.waitFor('well', ({ icon }) => icon.argb.toString('base64') === pixels.get('well'));
+    await item.waitFor('healthy', ({ icon }) => icon.argb.toString('base64') === pixels.get('healthy'));
   });
 });
 
@@ -107,8 +107,8 @@ describe('tray menu', () => {
     await until('its icon', () => Promise.resolve(panel.registrations() > before));
     const item = await panel.item();
     recordIcon(
-      'alone',
-      await item.waitFor('alone', ({ tooltip }) => tooltip.includes('the only workstation')),
+      'standalone',
+      await item.waitFor('standalone', ({ tooltip }) => tooltip.includes('the only workstation')),
     );
 
     await waitForVisibility(app, true);
@@ -124,7 +124,7 @@ describe('tray menu', () => {
 });
 
 it('uses a different icon for each state', () => {
-  expect([...pixels.keys()].sort()).toEqual(['alone', 'degraded', 'readingOnly', 'starting', 'well']);
+  expect([...pixels.keys()].sort()).toEqual(['standalone', 'degraded', 'readOnly', 'starting', 'healthy']);
   expect(new Set(pixels.values()).size).toBe(5);
 });
 

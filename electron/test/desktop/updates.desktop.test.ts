@@ -6,7 +6,7 @@ import { expect, it } from 'vitest';
 import { evalInMain } from '../../desktop/testing/main-process.ts';
 import { startSolo, waitForErrorPage, waitForShopUi } from '../../desktop/testing/solo-app.ts';
 import { startFeed } from '../../desktop/testing/update-feed.ts';
-import { raiseRulesVersion } from '../golden/golden-data.ts';
+import { upgradeRulesVersion } from '../golden/golden-data.ts';
 import { ELECTRON } from '../support/app-process.ts';
 import { createTempDir, readTree } from '../support/fixtures.ts';
 import { until } from '../support/until.ts';
@@ -59,7 +59,7 @@ it('explains a downgrade and leaves the data untouched', async () => {
   const first = await startSolo(data);
   await waitForShopUi(first.app);
   await first.app.kill('SIGTERM');
-  await raiseRulesVersion(data);
+  await upgradeRulesVersion(data);
   const read = () => Promise.all(['records', 'identity'].map((part) => readTree(join(data, part))));
   const before = await read();
   const { reason } = await waitForErrorPage((await startSolo(data)).app);

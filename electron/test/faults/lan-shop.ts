@@ -181,7 +181,7 @@ export async function openShop(): Promise<readonly Computer[]> {
       id: `w-${number}`,
       name: `W${number}`,
       http,
-      link: { host: address, port: 7100 },
+      peerAddress: { host: address, port: 7100 },
     })),
     directoryOf: (id) => join(root, id.slice(2)),
     clusterFile: join(root, 'cluster.json'),
@@ -212,5 +212,5 @@ export async function waitForLeader(computers: readonly Computer[]): Promise<voi
 
 async function hasLeader({ workstation }: Computer): Promise<boolean> {
   const membership = await workstation.membership();
-  return membership !== null && membership.mode !== 'readingOnly' && membership.mode !== 'starting';
+  return membership !== null && membership.mode !== 'readOnly' && membership.mode !== 'starting';
 }

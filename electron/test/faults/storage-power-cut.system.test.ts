@@ -61,8 +61,8 @@ async function killAfter(directory: string, count: number, journal: string | nul
 /** Checks the recovered state against `acknowledged`, then makes it the new baseline. */
 async function verify(directory: string, acknowledged: Acknowledged): Promise<void> {
   const storage = await openStorage(directory, { segmentBytes: 16 * 1024 });
-  const { snapshot, entries, hardState, damaged, findings } = storage.opened;
-  expect({ damaged, findings }).toEqual({ damaged: false, findings: [] });
+  const { snapshot, entries, hardState, damaged, warnings } = storage.opened;
+  expect({ damaged, warnings }).toEqual({ damaged: false, warnings: [] });
   const covered = snapshot?.index ?? 0;
   expect(covered).toBeGreaterThanOrEqual(acknowledged.snapshot);
   if (snapshot !== null) {

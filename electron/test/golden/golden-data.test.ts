@@ -34,7 +34,7 @@ describe.each(Array.from({ length: RULES_VERSION }, (_, n) => n + 1))(
         const directory = await copy();
         if (from !== 'snapshot') await rm(join(directory, 'records', 'snapshots'), { recursive: true });
         await withState(directory, async ({ digest }, { opened }) => {
-          expect(opened.findings).toEqual([]);
+          expect(opened.warnings).toEqual([]);
           expect(opened.snapshot !== null).toBe(from === 'snapshot');
           expect(digest).toBe(await readFile(join(goldenDir(version), 'digest.txt'), 'utf8'));
         });
@@ -45,7 +45,7 @@ describe.each(Array.from({ length: RULES_VERSION }, (_, n) => n + 1))(
       const node = await startInProcess(await copy());
       onTestFinished(() => node.stop());
       const { workstation, directory, url } = node;
-      await until('a leader', () => workstation.health().mode === 'alone');
+      await until('a leader', () => workstation.health().mode === 'standalone');
       const written = await fetch(`${url}/api/v2/commands`, {
         method: 'POST',
         headers: {

@@ -37,10 +37,10 @@ export async function withState<T>(
 }
 
 /** Appends the entry with which a later release raises the shop's rules version. */
-export function raiseRulesVersion(directory: string): Promise<void> {
+export function upgradeRulesVersion(directory: string): Promise<void> {
   return withState(directory, ({ index, term, age }, storage) => {
     const data = encodeEnvelope(
-      { at: 0, age, body: { type: 'raise', to: RULES_VERSION + 1 } },
+      { at: 0, age, body: { type: 'upgrade', to: RULES_VERSION + 1 } },
       RULES_VERSION,
     );
     return storage.append({

@@ -16,8 +16,14 @@ export function bootstrapShop(configuration: Configuration, environment: SimEnvi
 }
 
 function firstEntry(ids: readonly NodeId[], configuration: Configuration): Entry {
-  const link = { host: 'simulated', port: 7_100 };
-  const members = ids.map((id) => ({ id, name: id, key: `key-of-${id}`.padEnd(16, '-'), link, http: null }));
+  const peerAddress = { host: 'simulated', port: 7_100 };
+  const members = ids.map((id) => ({
+    id,
+    name: id,
+    key: `key-of-${id}`.padEnd(16, '-'),
+    peerAddress,
+    http: null,
+  }));
   const bootstrap: BootstrapRecord = {
     v: RULES_VERSION,
     clusterId: 'cluster-1',

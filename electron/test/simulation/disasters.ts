@@ -43,8 +43,8 @@ export async function rollBack({ shop, random, work, heal }: Stage): Promise<voi
 export async function recover({ shop, random, work, continueWith, heal }: Stage): Promise<void> {
   await work();
   for (const one of shop) one.crash();
-  const founder = random.pick(shop);
-  const survivors = shop.filter((one) => one === founder || random.chance(0.4));
+  const creator = random.pick(shop);
+  const survivors = shop.filter((one) => one === creator || random.chance(0.4));
   const committed = committedRecords(survivors);
   const machine = survivors
     .map(({ disk }) => disk.state('all'))
@@ -52,15 +52,15 @@ export async function recover({ shop, random, work, continueWith, heal }: Stage)
   const { bootstrap, roster } = machine;
   if (bootstrap === null) throw new Error('the survivors have no shop');
   machine.startEpoch(
-    { ...bootstrap, epoch: 1, members: bootstrap.members.filter(({ id }) => id === founder.id) },
+    { ...bootstrap, epoch: 1, members: bootstrap.members.filter(({ id }) => id === creator.id) },
     { ...roster, members: roster.members.filter(({ id }) => survivors.some((one) => one.id === id)) },
   );
-  for (const one of survivors) one.startEpoch(founder.id, one === founder ? machine.freeze() : null);
+  for (const one of survivors) one.startEpoch(creator.id, one === creator ? machine.freeze() : null);
   continueWith(survivors);
   await work();
   committed.push(...committedRecords(survivors));
   await heal();
-  ensureKept(committed, [founder.replica]);
+  ensureKept(committed, [creator.replica]);
 }
 
 type State = Pick<StateMachine, 'shop'>;

@@ -137,7 +137,7 @@ export class SimStorage implements Storage {
     this.#timeline = timeline;
     this.#random = random;
     const { superseded, ...found } = disk.read();
-    this.opened = { ...found, findings: [] };
+    this.opened = { ...found, warnings: [] };
     this.#superseded = superseded;
     this.#lastIndex = (found.snapshot?.index ?? 0) + found.entries.length;
     this.#lastWrite = disk.writes.at(-1)?.number ?? 0;

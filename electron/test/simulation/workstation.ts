@@ -112,7 +112,7 @@ export class SimWorkstation {
         name: this.id,
         http: null,
         boot: this.#boot,
-        link: { port: 7_100 },
+        peerAddress: { port: 7_100 },
         quitting: false,
       },
       whenAwake,

@@ -35,9 +35,9 @@ export function fakeMembership(
   const current = () => solo.health().membership ?? EMPTY;
 
   solo.setHealth({
-    mode: 'alone',
+    mode: 'standalone',
     shop: 'Sample shop',
-    lobby: null,
+    unjoined: null,
     members: [...solo.health().members, ...others],
   });
   change(overrides);
@@ -85,13 +85,13 @@ export function fakeMembership(
   });
 }
 
-/** Makes the workstation unjoined, with overrides for `lobby`. Tests advance a join with `setJoining`. */
+/** Makes the workstation unjoined, with overrides for `unjoined`. Tests advance a join with `setJoining`. */
 export function fakeUnjoined(solo: Solo, overrides: Partial<UnjoinedState> = {}): void {
-  const lobby: UnjoinedState = { name: 'Laser-PC', shops: [], joining: IDLE, former: null, ...overrides };
-  solo.setHealth({ mode: 'noShop', shop: '', members: [], membership: null, lobby });
+  const unjoined: UnjoinedState = { name: 'Laser-PC', shops: [], joining: IDLE, former: null, ...overrides };
+  solo.setHealth({ mode: 'noShop', shop: '', members: [], membership: null, unjoined });
   solo.onManage((action: MembershipAction): MembershipResult => {
     switch (action.action) {
-      case 'found':
+      case 'create':
         solo.setHealth({ members: soleMember(action.name) });
         fakeMembership(solo);
         solo.setHealth({ shop: action.shop });
@@ -119,7 +119,7 @@ export function fakeUnjoined(solo: Solo, overrides: Partial<UnjoinedState> = {})
         }
         return DONE;
       case 'confirm': {
-        const { joining } = solo.health().lobby ?? { joining: IDLE };
+        const { joining } = solo.health().unjoined ?? { joining: IDLE };
         if (joining.phase === 'compare') setJoining(solo, { ...joining, confirmed: true });
         return DONE;
       }
@@ -127,7 +127,7 @@ export function fakeUnjoined(solo: Solo, overrides: Partial<UnjoinedState> = {})
         setJoining(solo, IDLE);
         return DONE;
       case 'startOver':
-        fakeUnjoined(solo, { shops: lobby.shops });
+        fakeUnjoined(solo, { shops: unjoined.shops });
         return DONE;
       default:
         return membershipRefusal('noShop', membershipMessage('noShop'));
@@ -137,8 +137,8 @@ export function fakeUnjoined(solo: Solo, overrides: Partial<UnjoinedState> = {})
 
 /** Sets the state of the join attempt. */
 function setJoining(solo: Solo, joining: JoinProgress): void {
-  const { lobby } = solo.health();
-  if (lobby !== null) solo.setHealth({ lobby: { ...lobby, joining } });
+  const { unjoined } = solo.health();
+  if (unjoined !== null) solo.setHealth({ unjoined: { ...unjoined, joining } });
 }
 
 /** Builds a peer member with optional overrides. */
@@ -151,11 +151,11 @@ function peerMember(name: string, fields: Partial<Member> = {}): Member {
     leader: false,
     reachable: true,
     http: null,
-    link: { host: '192.168.1.20', port: 7100 },
+    peerAddress: { host: '192.168.1.20', port: 7100 },
     lag: 0,
     pinned: false,
     leaving: false,
-    diskHangs: false,
+    diskStalled: false,
     ...fields,
   };
 }

@@ -10,12 +10,12 @@ export async function startInProcess(
   startupMode: StartupMode = { kind: 'goOn' },
   ports?: readonly number[],
 ) {
-  const [http = 0, link = 0] = ports ?? (await freePorts(2));
+  const [http = 0, peerPort = 0] = ports ?? (await freePorts(2));
   const node = await runNode({
     directory,
     startupMode,
     http: { host: '127.0.0.1', port: http },
-    link: { host: '127.0.0.1', port: link },
+    peerAddress: { host: '127.0.0.1', port: peerPort },
     uiDirectory: null,
     build: 'test',
     log: testLogger(),
@@ -23,5 +23,5 @@ export async function startInProcess(
       throw cause;
     },
   });
-  return { ...node, directory, ports: [http, link], url: `http://127.0.0.1:${http}` };
+  return { ...node, directory, ports: [http, peerPort], url: `http://127.0.0.1:${http}` };
 }

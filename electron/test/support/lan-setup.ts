@@ -27,7 +27,7 @@ export const createComputers = (lan: Switch, numbers: readonly number[]): Promis
 
 export async function bootstrapShop(lan: Switch, shop = 'Northside'): Promise<LanWorkstation> {
   const first = await createComputer(lan, 1);
-  await first.start('--found', shop, '--name', 'Office').waitForOutput(new RegExp(shop));
+  await first.start('--create', shop, '--name', 'Office').waitForOutput(new RegExp(shop));
   // It accepts no writes until it has elected itself.
   await until('the node to be ready', () => isActiveMember(first, 1));
   return first;
@@ -36,9 +36,8 @@ export async function bootstrapShop(lan: Switch, shop = 'Northside'): Promise<La
 /** Whether the workstation accepts writes in a shop with this many members. */
 export const isActiveMember = async (workstation: LanWorkstation, members: number): Promise<boolean> => {
   const membership = await workstation.membership();
-  const isWritable =
-    membership !== null && membership.mode !== 'readingOnly' && membership.mode !== 'starting';
-  return isWritable && membership.lobby === null && membership.members.length === members;
+  const isWritable = membership !== null && membership.mode !== 'readOnly' && membership.mode !== 'starting';
+  return isWritable && membership.unjoined === null && membership.members.length === members;
 };
 
 export async function createInvitation(

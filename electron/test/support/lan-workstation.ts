@@ -77,10 +77,10 @@ export class LanWorkstation {
   }
 
   /** The health warnings shown in the UI. */
-  async healthWarnings(): Promise<Health['findings']> {
+  async healthWarnings(): Promise<Health['warnings']> {
     const child = this.host.run(process.execPath, ['-e', HEALTH_SCRIPT]);
     const { code } = await child.ended;
-    return code === 0 ? (JSON.parse(child.stdout) as Health).findings : [];
+    return code === 0 ? (JSON.parse(child.stdout) as Health).warnings : [];
   }
 
   async manage(action: MembershipAction): Promise<MembershipResult> {

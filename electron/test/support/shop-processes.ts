@@ -31,7 +31,7 @@ const DEFAULT_NAMES = { shop: 'Test shop', workstation: (number: number) => `Wor
 
 type SpawnOptions = Required<Pick<ShopOptions, 'env' | 'apps' | 'flags' | 'program' | 'runtime'>>;
 type Address = Readonly<{ host: string; port: number }>;
-type Member = Readonly<{ id: string; name: string; http: Address; link: Address }>;
+type Member = Readonly<{ id: string; name: string; http: Address; peerAddress: Address }>;
 
 const NodeStatus = z.object({ leader: z.object({ node_id: z.string() }).nullable() });
 /** A process paused by SIGSTOP accepts connections but never responds. */
@@ -55,7 +55,7 @@ export async function createShop(options: ShopOptions = {}): Promise<ShopProcess
     id: `workstation-${n + 1}`,
     name: names.workstation(n + 1),
     http: at(ports[2 * n]),
-    link: at(ports[2 * n + 1]),
+    peerAddress: at(ports[2 * n + 1]),
   }));
   await provisionShop({
     shop: names.shop,
@@ -105,7 +105,7 @@ export class ShopProcesses {
 
   /** Starts the process without waiting for it. */
   spawn(number: number): RunningProcess {
-    const { id, http, link } = this.#member(number);
+    const { id, http, peerAddress } = this.#member(number);
     if (this.isRunning(number)) throw new Error(`workstation ${number} is running`);
     const args = [
       ...this.#spawnOptions.flags(number),
@@ -114,7 +114,14 @@ export class ShopProcesses {
       '--cluster',
       join(this.root, 'cluster.json'),
     ];
-    args.push('--node', id, '--http', `${http.host}:${http.port}`, '--link', `${link.host}:${link.port}`);
+    args.push(
+      '--node',
+      id,
+      '--http',
+      `${http.host}:${http.port}`,
+      '--link',
+      `${peerAddress.host}:${peerAddress.port}`,
+    );
     // This variable makes Node load all root certificates at startup, which a workstation does not need.
     const env = { NODE_EXTRA_CA_CERTS: undefined, ...this.#spawnOptions.env(number) };
     const program = this.#spawnOptions.program(number);
@@ -164,8 +171,8 @@ export class ShopProcesses {
 
   /** The HTTP and transport ports. */
   ports(number: number): readonly number[] {
-    const { http, link } = this.#member(number);
-    return [http.port, link.port];
+    const { http, peerAddress } = this.#member(number);
+    return [http.port, peerAddress.port];
   }
 
   /** The data directory. */

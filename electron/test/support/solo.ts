@@ -27,7 +27,7 @@ import type { Author } from '../../../shared/domain/access/permissions.ts';
 
 export type Solo = Workstation & {
   /**
-   * In `readingOnly`, `starting` and `noShop` there is no leader, and `execute` and `barrier` reject with
+   * In `readOnly`, `starting` and `noShop` there is no leader, and `execute` and `barrier` reject with
    * Unavailable.
    */
   setMode(mode: Health['mode']): void;
@@ -60,16 +60,16 @@ const self: Member = {
   leader: true,
   reachable: true,
   http: { host: '127.0.0.1', port: 5100 },
-  link: { host: '127.0.0.1', port: 7100 },
+  peerAddress: { host: '127.0.0.1', port: 7100 },
   lag: 0,
   pinned: false,
   leaving: false,
-  diskHangs: false,
+  diskStalled: false,
 };
 
 const initialHealth: Health = {
   ...NO_SHOP,
-  mode: 'alone',
+  mode: 'standalone',
   shop: 'Sample shop',
   members: [self],
   details: {
@@ -93,7 +93,7 @@ export function createSolo(): Solo {
   let index = 0;
   let nextFailure: Error | null = null;
 
-  const leaderless = () => ['readingOnly', 'starting', 'noShop'].includes(health.mode);
+  const leaderless = () => ['readOnly', 'starting', 'noShop'].includes(health.mode);
   const requireLeader = () => {
     if (leaderless()) throw new Unavailable('No majority of the workstations can be reached.');
   };

@@ -151,7 +151,7 @@ async function record(journalFile) {
     writeFile: writingAll,
     appendFile: appending,
     copyFile: toSecond,
-    link: toSecond,
+    peerAddress: toSecond,
     truncate: (path) => writing(path, false),
     rename: renaming,
     unlink: removing,

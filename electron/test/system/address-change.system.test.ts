@@ -12,9 +12,9 @@ const selfOf = (node: LanWorkstation) =>
 
 /** Returns the ID and address that the workstation reports for itself. */
 async function reportedAddress(node: LanWorkstation) {
-  const { id, link } = await selfOf(node);
-  if (link === null) throw new Error(`${id} shows no address`);
-  return { id, address: link };
+  const { id, peerAddress } = await selfOf(node);
+  if (peerAddress === null) throw new Error(`${id} shows no address`);
+  return { id, address: peerAddress };
 }
 
 describe.runIf(canCreateNetworks)('a shop with a new router', () => {
@@ -27,7 +27,7 @@ describe.runIf(canCreateNetworks)('a shop with a new router', () => {
     const all = [first, ...joining];
     const allHealthy = async () =>
       (await Promise.all(all.map((node) => node.membership()))).every(
-        (now) => now?.mode === 'well' && now.members.filter(({ reachable }) => reachable).length === 4,
+        (now) => now?.mode === 'healthy' && now.members.filter(({ reachable }) => reachable).length === 4,
       );
     await until('four members', allHealthy, TIMEOUT_MS);
     const rows = await Promise.all(all.map(selfOf));
@@ -41,11 +41,7 @@ describe.runIf(canCreateNetworks)('a shop with a new router', () => {
       host.changeAddress(`10.88.0.${n + 1}/24`);
     }
     for (const node of all) node.start();
-    await until(
-      'read-only mode',
-      async () => (await learner.membership())?.mode === 'readingOnly',
-      TIMEOUT_MS,
-    );
+    await until('read-only mode', async () => (await learner.membership())?.mode === 'readOnly', TIMEOUT_MS);
     const shown = await Promise.all(voters.map(reportedAddress));
     for (const { address } of shown) expect(address.host).toMatch(/^10\.88\./);
 

@@ -72,7 +72,7 @@ describe.runIf(canCreateNetworks)('a workstation that reaches a peer but not the
     const others = await createComputers(lan, [2, 3]);
     for (const node of others) node.start('--join', invitation);
     const cutOff = others[1]!;
-    await until('three voters', async () => (await cutOff.membership())?.mode === 'well', TIMEOUT_MS);
+    await until('three voters', async () => (await cutOff.membership())?.mode === 'healthy', TIMEOUT_MS);
 
     execFileSync('ip', ['-n', leader.host.namespace, 'rule', 'add', 'to', '10.77.0.3', 'blackhole']);
 

@@ -18,9 +18,11 @@ const PASSPHRASE = 'correct horse battery';
 const SAMPLE = 'electron/cli/demo/samples/spacer.gcode';
 
 async function launch(data: string, args: readonly string[], passphrase?: string) {
-  const [http = '', link = ''] = (await freePorts(2)).map((port) => `127.0.0.1:${port}`);
+  const [http = '', peerAddress = ''] = (await freePorts(2)).map((port) => `127.0.0.1:${port}`);
   const env = { PRINTRAFT_BACKUP_PASSPHRASE: passphrase };
-  const entry = startEntry('headless', ['--data', data, '--http', http, '--link', link, ...args], { env });
+  const entry = startEntry('headless', ['--data', data, '--http', http, '--link', peerAddress, ...args], {
+    env,
+  });
   return { entry, data, url: `http://${http}` };
 }
 
@@ -44,7 +46,7 @@ const setSecret = async (url: string) =>
   expect((await sendAsOwner(url, 'PUT', '/secrets/test', { value: CANARIES.secret })).status).toBe(204);
 
 async function startSmallShop() {
-  const node = await start(['--found', 'Northside']);
+  const node = await start(['--create', 'Northside']);
   await setSecret(node.url);
   const body = await readFile(SAMPLE);
   const added = await fetchAsOwner(`${node.url}/api/v2/files?name=spacer.gcode`, { method: 'POST', body });
@@ -203,7 +205,7 @@ it('warns about a failing folder, lists missing files, and restores an automatic
 }, 120_000);
 
 it('warns a restored shop while the original is running, and leaves the original alone', async () => {
-  const original = await start(['--found', 'Northside', '--name', 'Office']);
+  const original = await start(['--create', 'Northside', '--name', 'Office']);
   const file = join(await createTempDir(), 'backup.zip');
   await cli(original.url, 'backup', 'create', file);
   const restored = await start(['--restore', file]);

@@ -31,12 +31,12 @@ async function freeAddress(): Promise<Address> {
   return { host: '127.0.0.1', port };
 }
 
-async function start(mode: StartupMode, directory: string, link?: Address) {
+async function start(mode: StartupMode, directory: string, peerAddress?: Address) {
   const node = await runNode({
     directory,
     startupMode: mode,
     http: await freeAddress(),
-    link: link ?? (await freeAddress()),
+    peerAddress: peerAddress ?? (await freeAddress()),
     uiDirectory: null,
     build: 'test',
     log: testLogger(),
@@ -48,11 +48,11 @@ async function start(mode: StartupMode, directory: string, link?: Address) {
 
 /** Starts a single-node shop with `changes` entries and creates an invitation. */
 async function shopWithHistory(changes: number) {
-  const link = await freeAddress();
+  const peerAddress = await freeAddress();
   const directory = await createTempDir();
-  const node = await start({ kind: 'found', shop: 'Northside', name: 'Office' }, directory, link);
+  const node = await start({ kind: 'create', shop: 'Northside', name: 'Office' }, directory, peerAddress);
   const office = node.workstation;
-  await until('the node to be ready', () => office.health().mode === 'alone');
+  await until('the node to be ready', () => office.health().mode === 'standalone');
   const addPrinter = () => office.execute({ type: 'printer.create', maker: 'Prusa', model: 'MK4S' });
   for (let n = 0; n < changes; n += BATCH_SIZE)
     await Promise.all(Array.from({ length: BATCH_SIZE }, addPrinter));
@@ -63,7 +63,7 @@ async function shopWithHistory(changes: number) {
     await node.stop();
     return start({ kind: 'goOn' }, directory, at);
   };
-  return { office, link, invitation: result.invitation.text, restart };
+  return { office, peerAddress, invitation: result.invitation.text, restart };
 }
 
 const memberNames = (workstation: Workstation) => workstation.health().members.map(({ name }) => name);
@@ -182,10 +182,10 @@ it('a node that has not replayed its log yet rejects a removed member and its CA
   const { remove, greet, restart } = await shopWithStolenDisk();
   await remove();
 
-  const link = await freeAddress();
+  const peerAddress = await freeAddress();
   const resume = pauseApply();
-  const restarted = restart(link);
-  const attackers = await Promise.all([greet(link), greet(link, 'made-up')]).finally(resume);
+  const restarted = restart(peerAddress);
+  const attackers = await Promise.all([greet(peerAddress), greet(peerAddress, 'made-up')]).finally(resume);
   await restarted;
   expect(attackers.map(({ frames }) => frames)).toMatchObject([
     [{ refused: 'removed' }],
@@ -194,8 +194,8 @@ it('a node that has not replayed its log yet rejects a removed member and its CA
 });
 
 it('CA rotation closes a connection opened under a forged ID', async () => {
-  const { link, remove, greet } = await shopWithStolenDisk();
-  const attacker = await greet(link, 'made-up');
+  const { peerAddress, remove, greet } = await shopWithStolenDisk();
+  const attacker = await greet(peerAddress, 'made-up');
   expect(attacker.frames[0]).toMatchObject({ name: 'Office' });
   // Keeps the idle timeout from closing the connection.
   const keepAlive = setInterval(() => attacker.socket.write(encodeFrame(null)), 1_000);

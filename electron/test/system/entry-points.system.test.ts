@@ -8,7 +8,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
 import { provisionShop } from '../../cli/demo/provision.ts';
 import { withChecksum } from '../../cluster/storage/checksum.ts';
-import { raiseRulesVersion } from '../golden/golden-data.ts';
+import { upgradeRulesVersion } from '../golden/golden-data.ts';
 import { addPrinter } from '../support/add-printer.ts';
 import { freePorts } from '../support/free-ports.ts';
 import { readTree, createTempDir, startEntry } from '../support/fixtures.ts';
@@ -21,8 +21,8 @@ const at = (port: number) => `127.0.0.1:${port}`;
 
 /** Allocates two free ports and the flags for them. */
 async function freeAddresses() {
-  const [http, link] = (await freePorts(2)) as [number, number];
-  return { http, link, url: `http://${at(http)}`, args: ['--http', at(http), '--link', at(link)] };
+  const [http, peerPort] = (await freePorts(2)) as [number, number];
+  return { http, peerPort, url: `http://${at(http)}`, args: ['--http', at(http), '--link', at(peerPort)] };
 }
 
 async function printers(url: string): Promise<unknown> {
@@ -56,7 +56,7 @@ async function manage(url: string, action: object): Promise<number> {
   return response.status;
 }
 
-const createAction = (shop: string) => ({ action: 'found', shop, name: 'Office' });
+const createAction = (shop: string) => ({ action: 'create', shop, name: 'Office' });
 
 describe('npm start without a window', () => {
   it('uses PRINTRAFT_DATA, prints its URL, creates a shop on request and keeps its data across a restart', async () => {
@@ -83,7 +83,7 @@ describe('npm start without a window', () => {
   it('keeps acknowledged writes after kill -9', async () => {
     const data = await createTempDir();
     const { url, args } = await freeAddresses();
-    const first = startEntry('start', ['--data', data, '--found', 'A', ...args], { env: HEADLESS_ENV });
+    const first = startEntry('start', ['--data', data, '--create', 'A', ...args], { env: HEADLESS_ENV });
     await first.waitForOutput(/Press Ctrl-C to stop/);
     await until('a written printer', async () => (await addPrinter(url, 'XL-1')) === 201);
     await first.kill();
@@ -95,9 +95,9 @@ describe('npm start without a window', () => {
   it('resumes an existing shop and supports --help', async () => {
     const data = await createTempDir();
     const { args } = await freeAddresses();
-    const founder = startEntry('headless', ['--data', data, '--found', 'Northside', ...args]);
-    await founder.waitForOutput(/Northside · /);
-    await founder.kill('SIGTERM');
+    const creator = startEntry('headless', ['--data', data, '--create', 'Northside', ...args]);
+    await creator.waitForOutput(/Northside · /);
+    await creator.kill('SIGTERM');
     const shop = JSON.parse(await readFile(join(data, 'shop.json'), 'utf8')) as { bootstrap: object };
     expect(shop.bootstrap).toMatchObject({ shop: 'Northside' });
     const start = startEntry('start', ['--data', data, ...args], { env: HEADLESS_ENV });
@@ -149,9 +149,9 @@ describe('npm run node', () => {
   it('completes a start-over that a crash interrupted', async () => {
     const data = await createTempDir();
     const { args } = await freeAddresses();
-    const founder = startEntry('headless', ['--data', data, '--found', 'Northside', ...args]);
-    await founder.waitForOutput(/Northside · /);
-    await founder.kill();
+    const creator = startEntry('headless', ['--data', data, '--create', 'Northside', ...args]);
+    await creator.waitForOutput(/Northside · /);
+    await creator.kill();
     await mkdir(join(data, 'former.tmp'));
     await rename(join(data, 'records'), join(data, 'former.tmp', 'records'));
     await startEntry('headless', ['--data', data, ...args]).waitForOutput(/no shop yet · /);
@@ -164,10 +164,10 @@ describe('npm run node', () => {
     ]);
   });
 
-  it('resumes with the same --found name and rejects a different one', async () => {
+  it('resumes with the same --create name and rejects a different one', async () => {
     const data = await createTempDir();
     const { url, args } = await freeAddresses();
-    const found = (name: string) => startEntry('headless', ['--data', data, '--found', name, ...args]);
+    const found = (name: string) => startEntry('headless', ['--data', data, '--create', name, ...args]);
     for (let run = 0; run < 2; run += 1) {
       const node = found('Northside');
       await node.waitForOutput(/^Northside · http:\/\/127\.0\.0\.1:\d+\nSign in: \S+\n$/);
@@ -176,7 +176,7 @@ describe('npm run node', () => {
     }
     const before = await readTree(data);
     expect(await fatalMessage(found('Southside'))).toBe(
-      `${data} already holds the shop "Northside": omit --found to use it, or choose another --data for a new shop.`,
+      `${data} already holds the shop "Northside": omit --create to use it, or choose another --data for a new shop.`,
     );
     expect(await readTree(data)).toEqual(before);
     const resumed = startEntry('headless', ['--data', data, ...args]);
@@ -198,7 +198,7 @@ describe('data directory', () => {
   it('rejects a second process and names the lock holder', async () => {
     const data = await createTempDir();
     const one = await freeAddresses();
-    const first = startEntry('headless', ['--data', data, '--found', 'A', ...one.args]);
+    const first = startEntry('headless', ['--data', data, '--create', 'A', ...one.args]);
     await first.waitForOutput(/A · /);
     const other = await freeAddresses();
     const second = startEntry('headless', ['--data', data, ...other.args]);
@@ -211,7 +211,7 @@ describe('data directory', () => {
     const data = join(await createTempDir(), 'data');
     await writeFile(data, 'somebody wrote this');
     const { args } = await freeAddresses();
-    expect(await fatalMessage(startEntry('headless', ['--data', data, '--found', 'A', ...args]))).toBe(
+    expect(await fatalMessage(startEntry('headless', ['--data', data, '--create', 'A', ...args]))).toBe(
       `The data folder ${data} cannot be used: a file with that name exists.`,
     );
     expect(await readFile(data, 'utf8')).toBe('somebody wrote this');
@@ -230,7 +230,7 @@ describe('data directory', () => {
     await writeFile(join(data, 'shop.json'), text);
     const before = await readTree(data);
     const { args } = await freeAddresses();
-    expect(await fatalMessage(startEntry('headless', ['--data', data, '--found', 'A', ...args]))).toMatch(
+    expect(await fatalMessage(startEntry('headless', ['--data', data, '--create', 'A', ...args]))).toMatch(
       expected,
     );
     expect(await readTree(data)).toEqual(before);
@@ -240,7 +240,7 @@ describe('data directory', () => {
   it('is left untouched if its records have a newer format', async () => {
     const data = await createTempDir();
     const { url, args } = await freeAddresses();
-    const writer = startEntry('headless', ['--data', data, '--found', 'A', ...args]);
+    const writer = startEntry('headless', ['--data', data, '--create', 'A', ...args]);
     await writer.waitForOutput(/A · /);
     await until('a written printer', async () => (await addPrinter(url, 'P1')) === 201);
     await writer.kill('SIGTERM');
@@ -256,11 +256,11 @@ describe('data directory', () => {
   it('is left untouched after a downgrade to older rules', async () => {
     const data = await createTempDir();
     const { url, args } = await freeAddresses();
-    const writer = startEntry('headless', ['--data', data, '--found', 'A', ...args]);
+    const writer = startEntry('headless', ['--data', data, '--create', 'A', ...args]);
     await writer.waitForOutput(/A · /);
     await until('a written printer', async () => (await addPrinter(url, 'P1')) === 201);
     await writer.kill('SIGTERM');
-    await raiseRulesVersion(data);
+    await upgradeRulesVersion(data);
     const before = await readTree(data);
     expect(await fatalMessage(startEntry('headless', ['--data', data, ...args]))).toMatch(
       /changes from a newer version of PrintRaft/,
@@ -271,7 +271,7 @@ describe('data directory', () => {
   it('recovers the intact prefix of a corrupt log in a single-node shop and warns', async () => {
     const data = await createTempDir();
     const { url, args } = await freeAddresses();
-    const writer = startEntry('headless', ['--data', data, '--found', 'A', ...args]);
+    const writer = startEntry('headless', ['--data', data, '--create', 'A', ...args]);
     await writer.waitForOutput(/A · /);
     for (const id of ['P1', 'P2', 'P3'])
       await until('a written printer', async () => (await addPrinter(url, id)) === 201);
@@ -298,12 +298,12 @@ describe('data directory', () => {
   it('is not overwritten with a new shop if shop.json is missing', async () => {
     const data = await createTempDir();
     const { args } = await freeAddresses();
-    const writer = startEntry('headless', ['--data', data, '--found', 'A', ...args]);
+    const writer = startEntry('headless', ['--data', data, '--create', 'A', ...args]);
     await writer.waitForOutput(/A · /);
     await writer.kill('SIGTERM');
     await rm(join(data, 'shop.json'));
     const before = await readTree(data);
-    expect(await fatalMessage(startEntry('headless', ['--data', data, '--found', 'New', ...args]))).toBe(
+    expect(await fatalMessage(startEntry('headless', ['--data', data, '--create', 'New', ...args]))).toBe(
       `${data} contains shop data, but shop.json is missing: restore it, or choose another --data.`,
     );
     expect(await readTree(data)).toEqual(before);
@@ -316,7 +316,7 @@ describe('data directory', () => {
       [own, 'Own'],
       [foreign, 'Foreign'],
     ] as const) {
-      const writer = startEntry('headless', ['--data', data, '--found', name, ...args]);
+      const writer = startEntry('headless', ['--data', data, '--create', name, ...args]);
       await writer.waitForOutput(/ · /);
       await writer.kill('SIGTERM');
     }
@@ -330,7 +330,7 @@ describe('data directory', () => {
   it('is not treated as new if its records are missing', async () => {
     const data = await createTempDir();
     const { args } = await freeAddresses();
-    const writer = startEntry('headless', ['--data', data, '--found', 'A', ...args]);
+    const writer = startEntry('headless', ['--data', data, '--create', 'A', ...args]);
     await writer.waitForOutput(/A · /);
     await writer.kill('SIGTERM');
     await rm(join(data, 'records'), { recursive: true });
@@ -344,8 +344,8 @@ describe('ports', () => {
   it('reports a busy HTTP port and creates no shop', async () => {
     const data = await createTempDir();
     const taken = await occupyPort();
-    const [link] = await freePorts(1);
-    const args = ['--data', data, '--found', 'A', '--http', at(taken), '--link', at(link!)];
+    const [peerPort] = await freePorts(1);
+    const args = ['--data', data, '--create', 'A', '--http', at(taken), '--link', at(peerPort!)];
     expect(await fatalMessage(startEntry('headless', args))).toBe(
       `Port ${taken} on 127.0.0.1 is in use by another program; choose another with --http HOST:PORT.`,
     );
@@ -356,7 +356,7 @@ describe('ports', () => {
     const data = await createTempDir();
     const taken = await occupyPort();
     const [http] = await freePorts(1);
-    const args = ['--data', data, '--found', 'A', '--http', at(http!), '--link', at(taken)];
+    const args = ['--data', data, '--create', 'A', '--http', at(http!), '--link', at(taken)];
     expect(await fatalMessage(startEntry('headless', args))).toBe(
       `Cannot listen for other workstations on ${at(taken)}: the port is in use by another program; choose another with --link HOST:PORT.`,
     );
@@ -368,12 +368,12 @@ describe('ports', () => {
     await occupyPort(7100).catch(() => undefined);
     const data = await createTempDir();
     const [http] = await freePorts(1);
-    const node = startEntry('headless', ['--data', data, '--found', 'A', '--http', at(http!)]);
+    const node = startEntry('headless', ['--data', data, '--create', 'A', '--http', at(http!)]);
     await node.waitForOutput(/A · /);
     const shop = JSON.parse(await readFile(join(data, 'shop.json'), 'utf8')) as {
-      bootstrap: { members: [{ link: { port: number } }] };
+      bootstrap: { members: [{ peerAddress: { port: number } }] };
     };
-    const { port } = shop.bootstrap.members[0].link;
+    const { port } = shop.bootstrap.members[0].peerAddress;
     expect(port).toBeGreaterThan(7100);
     const socket = connect(port, '127.0.0.1');
     await once(socket, 'connect');
@@ -383,7 +383,7 @@ describe('ports', () => {
   it.each(['0.0.0.0', 'example.org'])('refuses to serve unencrypted HTTP on %s', async (host) => {
     const data = await createTempDir();
     const [own, other] = await freePorts(2);
-    const args = ['--data', data, '--found', 'A', '--http', `${host}:${own!}`, '--link', at(other!)];
+    const args = ['--data', data, '--create', 'A', '--http', `${host}:${own!}`, '--link', at(other!)];
     expect(await fatalMessage(startEntry('headless', args))).toContain(
       `only, not on ${host}; --lan-http HOST:PORT`,
     );
@@ -392,8 +392,8 @@ describe('ports', () => {
 
   it('allows the encrypted peer port on all interfaces', async () => {
     const data = await createTempDir();
-    const [http, link] = await freePorts(2);
-    const args = ['--data', data, '--found', 'A', '--http', at(http!), '--link', `0.0.0.0:${link!}`];
+    const [http, peerPort] = await freePorts(2);
+    const args = ['--data', data, '--create', 'A', '--http', at(http!), '--link', `0.0.0.0:${peerPort!}`];
     await startEntry('headless', args).waitForOutput(/A · /);
   });
 });
@@ -403,9 +403,9 @@ describe('node identity', () => {
     const [data, other] = [await createTempDir(), await createTempDir()];
     const { args } = await freeAddresses();
     for (const dir of [data, other]) {
-      const founder = startEntry('headless', ['--data', dir, '--found', 'A', ...args]);
-      await founder.waitForOutput(/A · /);
-      await founder.kill('SIGTERM');
+      const creator = startEntry('headless', ['--data', dir, '--create', 'A', ...args]);
+      await creator.waitForOutput(/A · /);
+      await creator.kill('SIGTERM');
     }
     await rm(join(data, 'identity'), { recursive: true });
     expect(await fatalMessage(startEntry('headless', ['--data', data, ...args]))).toBe(
@@ -431,7 +431,7 @@ describe('node identity', () => {
     };
     // The reported port comes from the log, where it is committed together with the boot counter.
     const portText = (http: number) => `"port":${http}`;
-    await run(portText, '--found', 'A');
+    await run(portText, '--create', 'A');
     await cp(identity, backup, { recursive: true });
     await run(portText);
     await cp(backup, identity, { recursive: true });
@@ -443,7 +443,7 @@ describe('node identity', () => {
     const { args } = await freeAddresses();
     const file = join(data, 'identity', 'node.json');
     const boots: number[] = [];
-    for (const found of [['--found', 'A'], []]) {
+    for (const found of [['--create', 'A'], []]) {
       const node = startEntry('headless', ['--data', data, ...found, ...args]);
       await node.waitForOutput(/A · /);
       const { boot } = JSON.parse(await readFile(file, 'utf8')) as { boot: { counter: number } };
@@ -456,11 +456,11 @@ describe('node identity', () => {
 });
 
 describe('cluster file', () => {
-  const member = (id: string, http: number, link: number) => ({
+  const member = (id: string, http: number, peerPort: number) => ({
     id,
     name: id,
     http: { host: '127.0.0.1', port: http },
-    link: { host: '127.0.0.1', port: link },
+    peerAddress: { host: '127.0.0.1', port: peerPort },
   });
   async function clusterFile(change: object = {}) {
     const dir = await createTempDir();
@@ -514,7 +514,7 @@ describe('cluster file', () => {
 
   it.each([
     { name: 'has no members', change: { members: [] }, expected: /does not describe a shop at members: / },
-    { name: 'is of a newer format', change: { format: 4 }, expected: /has format 4, which is newer than/ },
+    { name: 'is of a newer format', change: { format: 5 }, expected: /has format 5, which is newer than/ },
     {
       name: 'is of an earlier format',
       change: { format: 2 },
@@ -540,7 +540,7 @@ describe('shutdown', () => {
     async (signal) => {
       const data = await createTempDir();
       const { http, url, args } = await freeAddresses();
-      const node = startEntry('headless', ['--data', data, '--found', 'A', ...args]);
+      const node = startEntry('headless', ['--data', data, '--create', 'A', ...args]);
       await node.waitForOutput(/A · /);
       await until('a leader', async () => (await fetch(`${url}/api/v1/printers`)).ok);
       const idle = connect(http, '127.0.0.1');
@@ -563,7 +563,7 @@ describe('shutdown', () => {
   it('is clean if the signal arrives during startup', async () => {
     const data = await createTempDir();
     const { args } = await freeAddresses();
-    const node = startEntry('headless', ['--data', data, '--found', 'A', ...args]);
+    const node = startEntry('headless', ['--data', data, '--create', 'A', ...args]);
     await until('it has the directory', () => existsSync(join(data, 'printraft.pid')));
     node.signal('SIGTERM');
     expect(await node.ended).toEqual({ code: 0, signal: null });
@@ -577,7 +577,7 @@ describe('shutdown', () => {
     const data = await createTempDir();
     const { args } = await freeAddresses();
     const trap = `data:text/javascript,process.on('SIGUSR2',()=>{${fault}})`;
-    const node = startEntry('headless', ['--data', data, '--found', 'A', ...args], {
+    const node = startEntry('headless', ['--data', data, '--create', 'A', ...args], {
       nodeArgs: ['--import', trap],
     });
     await node.waitForOutput(/A · /);

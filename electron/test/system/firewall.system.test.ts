@@ -10,7 +10,7 @@ import {
 } from '../support/lan-setup.ts';
 import { until } from '../support/until.ts';
 
-const LINK_PORT = 7100;
+const PEER_PORT = 7100;
 /** Time to start, join and be probed on a busy machine. */
 const TIMEOUT_MS = 60_000;
 
@@ -25,15 +25,15 @@ it.runIf(canCreateNetworks)(
     const [firewalled] = await createComputers(lan, [2]);
     if (firewalled === undefined) throw new Error('Expected one workstation.');
     firewalled.host.installDocker();
-    firewalled.host.blockPort(LINK_PORT);
+    firewalled.host.blockPort(PEER_PORT);
     firewalled.start('--join', text, '--name', 'Laser-PC');
     await until('the node to join', () => isActiveMember(firewalled, 2), TIMEOUT_MS);
-    const unreachable = { code: 'unreachable', port: LINK_PORT };
+    const unreachable = { code: 'unreachable', port: PEER_PORT };
     await until('a health warning', async () => (await firewalled.healthWarnings()).length > 0, TIMEOUT_MS);
     expect(await firewalled.healthWarnings()).toEqual([unreachable]);
     expect(await firewalled.addPrinter('P-1')).toBe(true);
     expect(await first.healthWarnings()).toEqual([]);
-    firewalled.host.unblockPort(LINK_PORT);
+    firewalled.host.unblockPort(PEER_PORT);
     await until(
       'the warning to clear',
       async () => (await firewalled.healthWarnings()).length === 0,

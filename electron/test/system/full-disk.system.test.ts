@@ -10,8 +10,17 @@ import type { RunningEntry } from '../support/run-entry.ts';
 import { until } from '../support/until.ts';
 
 async function startNode(data: string, shell?: string): Promise<{ entry: RunningEntry; url: string }> {
-  const [http, link] = (await freePorts(2)) as [number, number];
-  const args = ['--data', data, '--found', 'A', '--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${link}`];
+  const [http, peerPort] = (await freePorts(2)) as [number, number];
+  const args = [
+    '--data',
+    data,
+    '--create',
+    'A',
+    '--http',
+    `127.0.0.1:${http}`,
+    '--link',
+    `127.0.0.1:${peerPort}`,
+  ];
   return {
     entry: startEntry('headless', args, shell === undefined ? {} : { shell }),
     url: `http://127.0.0.1:${http}`,

@@ -19,7 +19,7 @@ async function startShop(size: number) {
     return { name: `W-${number}`, disk, workstation: new LanWorkstation(host, data, disk.setting) };
   };
   const first = await createNode(1);
-  const running = first.workstation.start('--found', 'Northside', '--name', first.name);
+  const running = first.workstation.start('--create', 'Northside', '--name', first.name);
   await until('a shop', () => isActiveMember(first.workstation, 1), TIMEOUT_MS);
   const text = await createInvitation(first.workstation, 'invitation');
   const others = await Promise.all(Array.from({ length: size - 1 }, (_, n) => createNode(n + 2)));
@@ -39,14 +39,14 @@ describe.runIf(canCreateNetworks)('a workstation whose disk hangs', () => {
     const { workstation, disk } = first;
     disk.hang();
     const caught = add(workstation, 'caught');
-    await waitForMode(workstation, 'readingOnly');
-    expect(await workstation.healthWarnings()).toContainEqual({ code: 'diskHangs' });
+    await waitForMode(workstation, 'readOnly');
+    expect(await workstation.healthWarnings()).toContainEqual({ code: 'diskStalled' });
     expect(await add(workstation, 'refused')).toContain('the disk on this workstation is not responding');
     await caught;
     await workstation.host.run(process.execPath, [CLI, 'status']).waitForOutput(/Read-only/);
 
     disk.recover();
-    await waitForMode(workstation, 'alone');
+    await waitForMode(workstation, 'standalone');
     await running.waitForOutput(/A disk write took [\d.]+ s/);
     expect(await workstation.addPrinter('later')).toBe(true);
     expect(await workstation.request('GET', '/api/v1/printers')).not.toContain('refused');
@@ -64,12 +64,12 @@ describe.runIf(canCreateNetworks)('a workstation whose disk hangs', () => {
   it('makes the shop read-only, with the reason, if it is needed for a majority', async () => {
     const { first, others } = await startShop(3);
     const all = [first, ...others];
-    for (const { workstation } of all) await waitForMode(workstation, 'well');
+    for (const { workstation } of all) await waitForMode(workstation, 'healthy');
     const { members = [] } = (await first.workstation.membership()) ?? {};
     const leader = all.find(({ name }) => name === members.find((node) => node.leader)?.name) ?? first;
     for (const node of all) if (node !== leader) node.disk.hang();
     await add(leader.workstation, 'caught');
-    await waitForMode(leader.workstation, 'readingOnly');
+    await waitForMode(leader.workstation, 'readOnly');
     expect(await add(leader.workstation, 'refused')).toContain('the disk on another workstation');
     expect(await leader.workstation.request('GET', '/api/v1/printers')).toBe('[]\n');
   });
@@ -81,7 +81,7 @@ describe.runIf(canCreateNetworks)('a workstation whose disk hangs', () => {
       'three voters of four',
       async () => {
         const { members = [], mode } = (await first.workstation.membership()) ?? {};
-        return members.length === 4 && mode === 'well' && members.filter(({ voter }) => voter);
+        return members.length === 4 && mode === 'healthy' && members.filter(({ voter }) => voter);
       },
       TIMEOUT_MS,
     );
@@ -90,7 +90,7 @@ describe.runIf(canCreateNetworks)('a workstation whose disk hangs', () => {
     expect(await first.workstation.addPrinter('made')).toBe(true);
     await waitForMode(first.workstation, 'degraded');
     expect(await first.workstation.healthWarnings()).toContainEqual({
-      code: 'disksHang',
+      code: 'peerDiskStalled',
       names: [follower?.name],
     });
     await first.workstation.host
@@ -98,7 +98,7 @@ describe.runIf(canCreateNetworks)('a workstation whose disk hangs', () => {
       .waitForOutput(/W-\d +disk not responding/);
 
     // Demotion takes a minute, as for an offline node.
-    await waitForMode(first.workstation, 'well', 2 * TIMEOUT_MS);
+    await waitForMode(first.workstation, 'healthy', 2 * TIMEOUT_MS);
     const { members = [] } = (await first.workstation.membership()) ?? {};
     expect(members.find(({ id }) => id === follower?.id)).toMatchObject({ reachable: true, voter: false });
   }, 240_000);

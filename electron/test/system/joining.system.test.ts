@@ -19,7 +19,7 @@ import { until } from '../support/until.ts';
 /** Time for several workstations to join on one busy machine. */
 const JOIN_TIMEOUT_MS = 90_000;
 
-const joinState = async (workstation: LanWorkstation) => (await workstation.membership())?.lobby?.joining;
+const joinState = async (workstation: LanWorkstation) => (await workstation.membership())?.unjoined?.joining;
 
 describe.runIf(canCreateNetworks)('a new workstation', () => {
   it('lists discovered shops but never joins or creates one on its own', async () => {
@@ -28,7 +28,7 @@ describe.runIf(canCreateNetworks)('a new workstation', () => {
     const joiner = await createComputer(lan, 2);
     await joiner.start().waitForOutput(/no shop yet/);
     await until('the shop to be discovered', async () => {
-      const shops = (await joiner.membership())?.lobby?.shops ?? [];
+      const shops = (await joiner.membership())?.unjoined?.shops ?? [];
       return shops.some(
         ({ shop, workstations }) => shop === 'Northside' && workstations[0]?.name === 'Office',
       );
@@ -44,9 +44,9 @@ describe.runIf(canCreateNetworks)('a new workstation', () => {
     await joiner.start('--name', 'CNC-PC').waitForOutput(/no shop yet/);
     await until(
       'the shop to be discovered',
-      async () => (await joiner.membership())?.lobby?.shops.length === 1,
+      async () => (await joiner.membership())?.unjoined?.shops.length === 1,
     );
-    const [shop] = (await joiner.membership())?.lobby?.shops ?? [];
+    const [shop] = (await joiner.membership())?.unjoined?.shops ?? [];
     const startedAt = performance.now();
     await joiner.manage({ action: 'join', name: 'CNC-PC', clusterId: shop?.clusterId ?? '' });
     await until('the confirmation code', async () => (await joinState(joiner))?.phase === 'compare');
@@ -55,7 +55,7 @@ describe.runIf(canCreateNetworks)('a new workstation', () => {
     expect(request).toMatchObject({ name: 'CNC-PC', digits: shown?.phase === 'compare' ? shown.digits : '' });
     expect(request?.digits).toMatch(/^\d{6}$/);
     await first.manage({ action: 'approve', id: request?.id ?? '' });
-    expect((await joiner.membership())?.lobby).not.toBeNull();
+    expect((await joiner.membership())?.unjoined).not.toBeNull();
     await joiner.manage({ action: 'confirm' });
     await until(
       'the join to complete',
@@ -148,7 +148,7 @@ describe.runIf(canCreateNetworks)('two shops on one network', () => {
     const lan = createNetwork();
     const first = await bootstrapShop(lan);
     const other = await createComputer(lan, 2);
-    await other.start('--found', 'Southside').waitForOutput(/Southside/);
+    await other.start('--create', 'Southside').waitForOutput(/Southside/);
     await until('the node to be ready', () => isActiveMember(other, 1));
     const key = join(await createTempDir(), 'shop.key');
     await writeFile(key, await createInvitation(first, 'keyFile'), { mode: 0o600 });
@@ -156,7 +156,7 @@ describe.runIf(canCreateNetworks)('two shops on one network', () => {
     const joiner = await createComputer(lan, 3);
     joiner.start('--key', key);
     await until('the other shop to be discovered', async () => {
-      return (await joiner.membership())?.lobby?.shops.some(({ shop }) => shop === 'Southside') ?? false;
+      return (await joiner.membership())?.unjoined?.shops.some(({ shop }) => shop === 'Southside') ?? false;
     });
     expect(await joinState(joiner)).toMatchObject({ phase: 'connecting' });
     expect(await isActiveMember(other, 1)).toBe(true);
@@ -178,7 +178,7 @@ describe.runIf(canCreateNetworks)('a removed workstation', () => {
     );
     const row = (await first.membership())?.members.find(({ name }) => name === 'CNC-PC');
     expect(await first.manage({ action: 'remove', id: row?.id ?? '' })).toMatchObject({ ok: true });
-    await until('it knows', async () => (await second.membership())?.lobby?.former?.shop === 'Northside');
+    await until('it knows', async () => (await second.membership())?.unjoined?.former?.shop === 'Northside');
     expect(await isActiveMember(first, 1)).toBe(true);
     const again = await createInvitation(first, 'invitation', 1);
     expect(await second.manage({ action: 'joinWith', name: 'CNC-PC', invitation: again })).toMatchObject({

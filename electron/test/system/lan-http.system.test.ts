@@ -15,10 +15,10 @@ const at = (port: number) => `127.0.0.1:${port}`;
 /** A data directory and ports for one workstation, which can be started repeatedly. */
 async function setup() {
   const data = await createTempDir();
-  const [http, link, lan] = (await freePorts(3)) as [number, number, number];
-  const baseArgs = ['--data', data, '--http', at(http), '--link', at(link)];
+  const [http, peerPort, lan] = (await freePorts(3)) as [number, number, number];
+  const baseArgs = ['--data', data, '--http', at(http), '--link', at(peerPort)];
   const start = (args: readonly string[], env: Readonly<Record<string, string>> = {}) =>
-    startEntry('headless', [...baseArgs, '--found', 'Lan', ...args], { env });
+    startEntry('headless', [...baseArgs, '--create', 'Lan', ...args], { env });
   const ready = async (...args: Parameters<typeof start>) => {
     const entry = start(...args);
     await addPrinterWithRetry(`http://${at(http)}`, 'P1');
@@ -108,7 +108,7 @@ describe('startup errors', () => {
   it('suggests --lan-http for a non-loopback --http', async () => {
     const data = await createTempDir();
     const [http = 0] = await freePorts(1);
-    const entry = startEntry('headless', ['--data', data, '--http', `0.0.0.0:${http}`, '--found', 'A']);
+    const entry = startEntry('headless', ['--data', data, '--http', `0.0.0.0:${http}`, '--create', 'A']);
     expect((await entry.ended).code).toBe(1);
     expect(entry.stderr).toMatch(
       /^printraft: The web interface and REST API listen on 127\.0\.0\.1, .* --lan-http HOST:PORT .*\.\n$/,

@@ -70,8 +70,17 @@ it('keeps a file available through crashes and damage, and leaves nothing behind
 it('refuses a file that does not fit on the disk, and keeps running', async () => {
   const data = await createTempDir();
   if (canMount) mount(data, 'size=24m');
-  const [http, link] = (await freePorts(2)) as [number, number];
-  const args = ['--data', data, '--found', 'A', '--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${link}`];
+  const [http, peerPort] = (await freePorts(2)) as [number, number];
+  const args = [
+    '--data',
+    data,
+    '--create',
+    'A',
+    '--http',
+    `127.0.0.1:${http}`,
+    '--link',
+    `127.0.0.1:${peerPort}`,
+  ];
   // Limits each file to 8 MiB, so that a write fails although the disk reports enough space.
   await startEntry('headless', args, { shell: `trap '' XFSZ; ulimit -f 16384` }).waitForOutput(/A · /);
   const url = `http://127.0.0.1:${http}`;

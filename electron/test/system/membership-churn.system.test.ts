@@ -136,7 +136,7 @@ describe.runIf(canCreateNetworks)('three workstations using discovery', () => {
       const views = await Promise.all([first, second].map((node) => node.membership()));
       return views.every((now) => {
         const row = now?.members.find(({ name }) => name === 'Laser-PC');
-        return row?.reachable === true && row.link?.host === host;
+        return row?.reachable === true && row.peerAddress?.host === host;
       });
     };
     await moved.stop();

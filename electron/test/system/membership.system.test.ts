@@ -7,12 +7,12 @@ import { freePorts } from '../support/free-ports.ts';
 import { createTempDir, startEntry } from '../support/fixtures.ts';
 import { until } from '../support/until.ts';
 
-type NodeAddresses = Readonly<{ address: string; link: string }>;
+type NodeAddresses = Readonly<{ address: string; peerAddress: string }>;
 
 async function startNode(...flags: readonly string[]): Promise<NodeAddresses> {
-  const [http = 0, link = 0] = await freePorts(2);
-  const node = { address: `127.0.0.1:${http}`, link: `127.0.0.1:${link}` };
-  const addressFlags = ['--http', node.address, '--link', node.link];
+  const [http = 0, peerPort = 0] = await freePorts(2);
+  const node = { address: `127.0.0.1:${http}`, peerAddress: `127.0.0.1:${peerPort}` };
+  const addressFlags = ['--http', node.address, '--link', node.peerAddress];
   const data = await createTempDir();
   await startEntry('headless', ['--data', data, ...addressFlags, ...flags]).waitForOutput(/ · http:\/\//);
   return node;
@@ -30,7 +30,7 @@ async function json(node: NodeAddresses, ...args: readonly string[]): Promise<un
 }
 
 async function startOffice(): Promise<NodeAddresses> {
-  const node = await startNode('--found', 'Northside', '--name', 'Office');
+  const node = await startNode('--create', 'Northside', '--name', 'Office');
   // It accepts no requests until it has elected itself.
   await until('the node to be ready', async () => (await fetch(`http://${node.address}/api/v1/printers`)).ok);
   return node;
@@ -41,7 +41,7 @@ describe('printraft', () => {
   it('admits a joiner only if the codes match', async () => {
     const [member, joiner] = [await startOffice(), await startJoiner()];
     expect((await run(joiner, 'members')).err).toMatch(/not in a shop yet/);
-    const request = await run(joiner, 'shops', 'join', member.link);
+    const request = await run(joiner, 'shops', 'join', member.peerAddress);
     const [, digits = ''] = /Your code is (\d{6})/.exec(request.out) ?? [];
     expect(await json(member, 'requests')).toMatchObject([{ name: 'CNC-PC', digits }]);
     const other = digits === '000000' ? '111111' : '000000';

@@ -39,7 +39,7 @@ describe('/metrics', () => {
     );
     for (const times of written) expect(times).toBeGreaterThanOrEqual(5);
     expect(valueOf(text, 'printraft_write_seconds_sum')).toBeGreaterThan(0.001);
-    expect(valueOf(text, 'printraft_mode{mode="well"}')).toBe(1);
+    expect(valueOf(text, 'printraft_mode{mode="healthy"}')).toBe(1);
     expect(valueOf(text, 'process_resident_memory_bytes')).toBeGreaterThan(20e6);
     // Names are user input and must be escaped.
     expect(valueOf(text, String.raw`printraft_peer_reachable{peer="PC \"2\""}`)).toBe(1);

@@ -13,8 +13,10 @@ const TIMEOUT_MS = 60_000;
 /** Returns the hosts of reachable members, or an empty list unless the shop is healthy. */
 async function reachableHosts(node: LanWorkstation): Promise<readonly string[]> {
   const now = await node.membership();
-  if (now?.mode !== 'well') return [];
-  return now.members.flatMap(({ reachable, link }) => (reachable && link !== null ? [link.host] : [])).sort();
+  if (now?.mode !== 'healthy') return [];
+  return now.members
+    .flatMap(({ reachable, peerAddress }) => (reachable && peerAddress !== null ? [peerAddress.host] : []))
+    .sort();
 }
 
 describe.runIf(canCreateNetworks)('a workstation that loses Ethernet but still has Wi-Fi', () => {

@@ -31,7 +31,7 @@ const read = async (url: string, path: string) => (await fetchAsOwner(`${url}/ap
 const membership = async (url: string) =>
   MembershipResponse.parse(JSON.parse(await read(url, '/v2/membership')));
 const notices = async (url: string) =>
-  (await membership(url)).findings.map(({ code }) => code).filter((code) => code.startsWith('recovered'));
+  (await membership(url)).warnings.map(({ code }) => code).filter((code) => code.startsWith('recovered'));
 const told = (url: string) => until('a notice', async () => (await notices(url))[0]);
 const hasPrinter = (url: string, id: string) =>
   until(id, async () => (await read(url, '/v1/printers')).includes(id));
@@ -53,24 +53,24 @@ async function cli(data: string, ...args: string[]): Promise<string> {
 
 /** Uses new ports each time, like a computer whose address has changed. */
 async function start(data: string, ...args: string[]) {
-  const [http = '', link = ''] = (await freePorts(2)).map((port) => `127.0.0.1:${port}`);
-  const child = startEntry('headless', ['--data', data, '--http', http, '--link', link, ...args]);
+  const [http = '', peerAddress = ''] = (await freePorts(2)).map((port) => `127.0.0.1:${port}`);
+  const child = startEntry('headless', ['--data', data, '--http', http, '--link', peerAddress, ...args]);
   await child.waitForOutput(/ · http:\/\//);
   return { child, url: `http://${http}` };
 }
 
 async function approve(member: string, joiner: string): Promise<void> {
   const { id } = await until('a request', async () => (await membership(member)).membership?.requests[0]);
-  await until('the code', async () => (await membership(joiner)).lobby?.joining.phase === 'compare');
+  await until('the code', async () => (await membership(joiner)).unjoined?.joining.phase === 'compare');
   await manage(joiner, { action: 'confirm' });
   await manage(member, { action: 'approve', id });
 }
 
-it('continues without a dead founder, which is told when it returns and rejoins', async ({ annotate }) => {
+it('continues without a dead creator, which is told when it returns and rejoins', async ({ annotate }) => {
   const [office, bench] = [await createTempDir(), await createTempDir()];
-  let founder = await start(office, '--found', 'Northside', '--name', 'Office');
-  await addPrinterWithRetry(founder.url, 'before');
-  const { invitation } = await manage(founder.url, {
+  let creator = await start(office, '--create', 'Northside', '--name', 'Office');
+  await addPrinterWithRetry(creator.url, 'before');
+  const { invitation } = await manage(creator.url, {
     action: 'invite',
     label: '',
     kind: 'invitation',
@@ -79,21 +79,21 @@ it('continues without a dead founder, which is told when it returns and rejoins'
   });
   const { url } = await start(bench, '--join', invitation?.text ?? '', '--name', 'Bench');
   await hasPrinter(url, 'before');
-  await upload(founder.url);
+  await upload(creator.url);
   await servesFile(url);
   await sendAsOwner(url, 'PUT', '/secrets/printer', { value: 'secret' });
   const key = await until('the shop key', () => readKeyFile(bench));
   expect(await cli(bench, 'recover', '--yes')).toContain('does not need to be recovered');
 
-  await founder.child.kill();
+  await creator.child.kill();
   const diedAt = performance.now();
   await rm(filesDir(bench), { recursive: true });
-  await until('read-only', async () => (await membership(url)).mode === 'readingOnly');
+  await until('read-only', async () => (await membership(url)).mode === 'readOnly');
   expect(await manage(url, { action: 'leave' })).toMatchObject({ code: 'needsMajority' });
   expect(await cli(bench, 'recover')).toMatch(
     /Lost: Office[^]*Changes made since \d[^]*Nothing has been changed/,
   );
-  expect((await membership(url)).mode).toBe('readingOnly');
+  expect((await membership(url)).mode).toBe('readOnly');
   const askedAt = performance.now();
   expect(await cli(bench, 'recover', '--yes')).toContain('accepts changes again');
   await addPrinterWithRetry(url, 'after');
@@ -102,28 +102,28 @@ it('continues without a dead founder, which is told when it returns and rejoins'
 
   // Without the idempotency key, this would be a duplicate.
   expect(await addPrinter(url, 'before')).toBe(201);
-  expect(await membership(url)).toMatchObject({ mode: 'alone', membership: { invitations: [] } });
+  expect(await membership(url)).toMatchObject({ mode: 'standalone', membership: { invitations: [] } });
   expect(await readKeyFile(bench)).toEqual(key);
   expect(await read(url, '/v2/activity')).toContain('member.recover');
   expect(await read(url, '/v2/settings')).toContain('"printerControl":false');
   expect(await cli(bench, 'settings', '--printer-control', 'on')).toContain('Printer control: on');
 
-  founder = await start(office);
-  expect(await told(founder.url)).toBe('recoveredElsewhere');
+  creator = await start(office);
+  expect(await told(creator.url)).toBe('recoveredElsewhere');
   expect(await cli(office, 'status')).toMatch(/recovered on Bench.*printraft recover rejoin/);
   await until('printer control to go off', async () =>
-    (await read(founder.url, '/v2/settings')).includes('"printerControl":false'),
+    (await read(creator.url, '/v2/settings')).includes('"printerControl":false'),
   );
   await cli(office, 'settings', '--printer-control', 'on');
-  await founder.child.kill('SIGTERM');
-  founder = await start(office);
-  await addPrinterWithRetry(founder.url, 'stranded');
+  await creator.child.kill('SIGTERM');
+  creator = await start(office);
+  await addPrinterWithRetry(creator.url, 'stranded');
   expect(await cli(office, 'settings')).toContain('Printer control: on');
   expect(await notices(url)).toEqual([]);
   expect(await cli(office, 'recover', 'rejoin')).toContain('Your code is');
-  await approve(url, founder.url);
-  await hasPrinter(founder.url, 'after');
-  expect(await read(founder.url, '/v1/printers')).not.toContain('stranded');
+  await approve(url, creator.url);
+  await hasPrinter(creator.url, 'after');
+  expect(await read(creator.url, '/v1/printers')).not.toContain('stranded');
   const archive = (await readdir(office)).find((name) => name.startsWith('former-')) ?? '';
   expect(await readFile(join(office, archive, 'records.json'), 'utf8')).toContain('stranded');
   await servesFile(url);
@@ -236,7 +236,7 @@ it.runIf(canCreateNetworks)(
     const cutAt = performance.now();
     await until('a recovery', async () => (await bench.manage({ action: 'recover' })).ok);
     await until('a write', () => bench.addPrinter('on-bench'));
-    await annotate(`Writable ${Math.round(performance.now() - cutAt)} ms after the founder went silent.`);
+    await annotate(`Writable ${Math.round(performance.now() - cutAt)} ms after the creator went silent.`);
 
     office.host.moveToSide('A');
     await until('a notice', async () =>

@@ -51,7 +51,7 @@ async function openShop() {
         const text = await response.text();
         return response.ok && text;
       }),
-    divergence: async (at: number) => (await health(at)).findings.find((one) => one.code === 'diverged'),
+    divergence: async (at: number) => (await health(at)).warnings.find((one) => one.code === 'diverged'),
     copyB: () => cp(shop.directory(B), backup, { recursive: true, verbatimSymlinks: true }),
     restoreB: async (how: string) => {
       if (how === 'replaced') await rm(shop.directory(B), { recursive: true });
@@ -87,7 +87,7 @@ async function expectDetection(shop: Shop) {
   expect(await readFile(warning.file.replace(/json$/, 'csv'), 'utf8')).toContain(
     `printer.create,printers,${RECORDS.at(-1)}`,
   );
-  expect((await shop.health(A)).findings.map(({ code }) => code)).not.toContain('records');
+  expect((await shop.health(A)).warnings.map(({ code }) => code)).not.toContain('records');
   return warning;
 }
 
@@ -110,7 +110,7 @@ describe.each(['replaced', 'overwritten in place'])('a data folder %s', (how) =>
     await shop.start(B, C);
     for (const at of [B, C]) {
       await until('the warning', async () =>
-        (await shop.health(at)).findings.some(({ code }) => code === 'rolledBack'),
+        (await shop.health(at)).warnings.some(({ code }) => code === 'rolledBack'),
       );
       expect((await shop.health(at)).waitingFor).toEqual({ count: 1, names: ['Workstation 1'] });
     }
@@ -186,6 +186,6 @@ it('works without A and warns of nothing after a plain crash', async () => {
   await shop.start(A);
   for (const at of [A, B, C]) {
     expect(await shop.read(at)).toContain(RECORDS.at(-1));
-    expect((await shop.health(at)).findings).toEqual([]);
+    expect((await shop.health(at)).warnings).toEqual([]);
   }
 });

@@ -17,8 +17,8 @@ const startAgain = ({ directory, ports }: Node) => start(directory, undefined, p
 const self = (node: Node) => node.workstation.health().members.find((member) => member.self)!;
 
 async function openShop(size: number): Promise<Node[]> {
-  const first = await start(await createTempDir(), { kind: 'found', shop: 'Northside', name: 'PC 0' });
-  await until('a leader', () => first.workstation.health().mode === 'alone');
+  const first = await start(await createTempDir(), { kind: 'create', shop: 'Northside', name: 'PC 0' });
+  await until('a leader', () => first.workstation.health().mode === 'standalone');
   const result = await first.workstation.manage({
     action: 'invite',
     label: '',

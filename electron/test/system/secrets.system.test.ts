@@ -84,8 +84,8 @@ it('keeps the shop key through a crash, gives it to every member, and deletes it
   const invited = await sendAsOwner(shop.url(2), 'POST', '/membership', invite);
   const { invitation } = (await invited.json()) as { invitation: { text: string } };
   const data = await createTempDir();
-  const [http = '', link = ''] = (await freePorts(2)).map((port) => `127.0.0.1:${port}`);
-  startEntry('headless', ['--data', data, '--join', invitation.text, '--http', http, '--link', link]);
+  const [http = '', peerAddress = ''] = (await freePorts(2)).map((port) => `127.0.0.1:${port}`);
+  startEntry('headless', ['--data', data, '--join', invitation.text, '--http', http, '--link', peerAddress]);
   expect(await keyIn(data)).toEqual(key);
   expect(await setSecret(`http://${http}`, 'third')).toBe(204);
   await sendAsOwner(`http://${http}`, 'POST', '/membership', { action: 'leave' });

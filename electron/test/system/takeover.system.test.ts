@@ -32,8 +32,8 @@ require('node:http').createServer((request, response) => {
 `;
 
 async function freeAddresses() {
-  const [port = 0, link = 0] = await freePorts(2);
-  const flags = ['--http', `127.0.0.1:${port}`, '--link', `127.0.0.1:${link}`];
+  const [port = 0, peerPort = 0] = await freePorts(2);
+  const flags = ['--http', `127.0.0.1:${port}`, '--link', `127.0.0.1:${peerPort}`];
   return { port, url: `http://127.0.0.1:${port}`, flags };
 }
 
@@ -50,7 +50,7 @@ async function setup(...extraFlags: string[]) {
   await cp(process.execPath, node);
 
   const { port, url, flags } = await freeAddresses();
-  const args = ['--data', data, '--found', 'Northside', '--name', 'Office', ...flags, ...extraFlags];
+  const args = ['--data', data, '--create', 'Northside', '--name', 'Office', ...flags, ...extraFlags];
   const office = startEntry('headless', args, { shell: 'umask 022' });
   await addPrinterWithRetry(url, 'P1');
 

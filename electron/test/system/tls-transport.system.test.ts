@@ -147,7 +147,7 @@ describe('TLS transport listener', () => {
     ['malformed hello', { name: 'x'.repeat(201) }, 'b', 'a'],
     ['malformed hello', { epoch: -1 }, 'b', 'a'],
     ['malformed hello', { boot: { counter: 1, nonce: '' } }, 'b', 'a'],
-    ['malformed hello', { link: { port: 65_536 } }, 'b', 'a'],
+    ['malformed hello', { peerAddress: { port: 65_536 } }, 'b', 'a'],
     ['malformed hello', {}, 'b', 'x'.repeat(65)],
   ];
   it.each(invalidHellos)('rejects a hello: %s %j', async (reason, overrides, from, to) => {
@@ -227,9 +227,9 @@ describe('TLS transport listener', () => {
 
   it('replies to a valid hello with its own, then sends pings', async () => {
     const client = (await connectRaw()).sendHello('b', 'a');
-    const link = { port: address.port };
+    const peerAddress = { port: address.port };
     const { chain } = await net.shop.issueIdentity('a');
-    expect(await client.firstFrame()).toEqual(helloFrame(createHello('a', { link }), chain, 'b'));
+    expect(await client.firstFrame()).toEqual(helloFrame(createHello('a', { peerAddress }), chain, 'b'));
     await expect.poll(() => client.frames.slice(1, 3)).toEqual([null, null]);
     client.socket.destroy();
   });

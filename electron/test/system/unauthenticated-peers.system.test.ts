@@ -24,7 +24,7 @@ const hasPrinter = async (workstation: LanWorkstation, id: string) =>
   (await workstation.request('GET', '/api/v1/printers'))?.includes(id);
 
 const reportsClone = async (workstation: LanWorkstation) =>
-  /copied from another workstation/.test((await workstation.membership())?.lobby?.former?.sentence ?? '');
+  /copied from another workstation/.test((await workstation.membership())?.unjoined?.former?.sentence ?? '');
 
 /** Adds a workstation to the shop by invitation. */
 async function addMember(lan: Switch, number: number, first: LanWorkstation, members: number) {
@@ -110,17 +110,17 @@ describe.runIf(canCreateNetworks)('an attacker on the LAN', () => {
     const node = await createComputer(lan, 1);
     await node.start('--name', 'Office').waitForOutput(/no shop yet/);
     for (const shop of ['x'.repeat(10_000), '', 'a\u001b[2Jb']) {
-      const refused = await node.manage({ action: 'found', shop, name: 'Office' });
+      const refused = await node.manage({ action: 'create', shop, name: 'Office' });
       expect(refused).toMatchObject({ ok: false });
       expect(JSON.stringify(refused).length).toBeLessThan(300);
     }
     const shop = '<img src=x onerror=alert(1)> 株式会社';
-    expect(await node.manage({ action: 'found', shop, name: 'Office' })).toMatchObject({ ok: true });
+    expect(await node.manage({ action: 'create', shop, name: 'Office' })).toMatchObject({ ok: true });
     const other = await createComputer(lan, 2);
     await other.start('--name', 'office').waitForOutput(/no shop yet/);
     await until(
       'the shop to be discovered',
-      async () => (await other.membership())?.lobby?.shops[0]?.shop === shop,
+      async () => (await other.membership())?.unjoined?.shops[0]?.shop === shop,
     );
     const text = await createInvitation(node, 'invitation', 1);
     await other.manage({ action: 'joinWith', name: 'office', invitation: text });
@@ -146,7 +146,7 @@ describe.runIf(canCreateNetworks)('a member', () => {
     await until('the removal', async () => (await first.membership())?.members.length === 1);
     expect(await add(first, 'behind-its-back')).toBe(true);
     second.signal('SIGCONT');
-    await until('the removal notice', async () => (await second.membership())?.lobby?.former);
+    await until('the removal notice', async () => (await second.membership())?.unjoined?.former);
     const stored = await readAllFiles(second.data);
     expect(stored).toContain('before');
     expect(stored).not.toContain('behind-its-back');
@@ -166,7 +166,7 @@ describe.runIf(canCreateNetworks)('a member', () => {
     );
     copy.start();
     await until('the clone to be refused', () => reportsClone(copy));
-    expect((await copy.membership())?.lobby?.former?.sentence).toMatch(/Start over and rejoin the shop/);
+    expect((await copy.membership())?.unjoined?.former?.sentence).toMatch(/Start over and rejoin the shop/);
     // Restarts must not let the clone overtake the original.
     await copy.stop();
     copy.start();

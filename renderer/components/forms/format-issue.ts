@@ -135,7 +135,7 @@ function formatTooBig(
     return t(`forms.issues.tooMany.${isKey(LIST_FIELDS, name) ? LIST_FIELDS[name] : 'any'}`, { field, most });
   if (isTimestamp(name)) return t('forms.issues.tooLate', { field });
   if (name === 'priority') return t('forms.issues.priority', { field });
-  if (name.includes('Cents')) return t('forms.issues.tooDear', { field });
+  if (name.includes('Cents')) return t('forms.issues.priceTooHigh', { field });
   if (isWeight(name)) return t('forms.issues.tooHeavy', { field, most: number(MAX_MG / 1_000_000) });
   return t(`forms.issues.most.${unitOf(name)}`, { field, most });
 }

@@ -59,7 +59,7 @@ const CASES: {
     [noFields, { code: 'invalidTransition', params: { job: 'J-1', from: 'Done', to: 'Running' } }, null],
   ],
   notRetired: [[job, { code: 'notRetired', params: { kind: 'spool', id: 'S-1' } }, null]],
-  unchosen: [[job, { code: 'unchosen', params: { job: 'J-1', what: 'printer' } }, 'printer']],
+  choiceRequired: [[job, { code: 'choiceRequired', params: { job: 'J-1', what: 'printer' } }, 'printer']],
   notOfJob: [[job, { code: 'notOfJob', params: { job: 'J-1', kind: 'spool', id: 'S-1' } }, null]],
   doesNotFit: [
     [
@@ -80,7 +80,7 @@ const CASES: {
   closedToV1: [[job, { code: 'closedToV1', params: { job: 'J-1' } }, null]],
   recordOnly: [[job, { code: 'recordOnly', params: {} }, null]],
   held: [[job, { code: 'held', params: { job: 'J-1' } }, null]],
-  over: [[job, { code: 'over', params: { job: 'J-1' } }, null]],
+  jobEnded: [[job, { code: 'jobEnded', params: { job: 'J-1' } }, null]],
   running: [[job, { code: 'running', params: { job: 'J-1', field: 'weightMg' } }, 'weightMg']],
   noFile: [[new Set(['file']), { code: 'noFile', params: {} }, 'file']],
   noSuchPlate: [
@@ -123,7 +123,9 @@ const CASES: {
   connectedToV1: [[job, { code: 'connectedToV1', params: { printer: 'P-1' } }, null]],
   undoClearsPlate: [[job, { code: 'undoClearsPlate', params: { printer: 'P-1' } }, null]],
   reelUnknown: [[job, { code: 'reelUnknown', params: { spool: 'S-1' } }, null]],
-  underReel: [[job, { code: 'underReel', params: { spool: 'S-1', emptyReelMg: 250_000 } }, null]],
+  belowEmptyWeight: [
+    [job, { code: 'belowEmptyWeight', params: { spool: 'S-1', emptyReelMg: 250_000 } }, null],
+  ],
   oneWeight: [[job, { code: 'oneWeight', params: { spool: 'S-1' } }, null]],
   oneId: [[job, { code: 'oneId', params: { count: 10 } }, 'id']],
   notInQueue: [[job, { code: 'notInQueue', params: { job: 'J-1' } }, null]],

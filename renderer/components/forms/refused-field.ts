@@ -36,13 +36,13 @@ function candidateOf(refusal: Refusal): string | null {
       return 'copies';
     case 'running':
       return refusal.params.field;
-    case 'unchosen':
+    case 'choiceRequired':
       return refusal.params.what;
     case 'slotTaken':
     case 'noSuchSlot':
       return 'slot';
     case 'reelUnknown':
-    case 'underReel':
+    case 'belowEmptyWeight':
     case 'oneWeight':
       return 'grossMg';
     case 'duplicateProduct':

@@ -54,7 +54,7 @@ describe('checkAddress', () => {
 describe('checkName', () => {
   it('trims whitespace', () => {
     expect(checkName(ENGLISH, 'name', ' Büro 2 ')).toEqual({ ok: true, value: 'Büro 2' });
-    expect(checkName(ENGLISH, 'found', 'x'.repeat(80))).toMatchObject({ ok: true });
+    expect(checkName(ENGLISH, 'create', 'x'.repeat(80))).toMatchObject({ ok: true });
   });
 
   it.each([
@@ -62,6 +62,6 @@ describe('checkName', () => {
     ['x'.repeat(81), 'Shop name must be at most 80 characters.'],
     ['a\u202eb', 'Shop name must not contain control characters.'],
   ])('rejects %j with a message', (text, sentence) => {
-    expect(checkName(ENGLISH, 'found', text)).toEqual({ ok: false, sentence });
+    expect(checkName(ENGLISH, 'create', text)).toEqual({ ok: false, sentence });
   });
 });

@@ -37,7 +37,7 @@ const MAX_NAME_LENGTH = 80;
 /** Validates the name of a workstation or a new shop. */
 export function checkName(
   { t }: Pick<Translator, 't'>,
-  field: 'name' | 'found',
+  field: 'name' | 'create',
   text: string,
 ): ValidationResult<string> {
   const name = text.trim();

@@ -68,10 +68,10 @@ export function JoinOptions({ unjoined, membershipAction, values, onChange }: Jo
           spellCheck={false}
           value={name}
           aria-invalid={!checked.ok}
-          aria-describedby="lobby-name-below"
+          aria-describedby="unjoined-name-below"
           onChange={(event) => onChange({ name: event.target.value })}
         />
-        <p id="lobby-name-below" className={checked.ok ? 'hint' : 'field-error'}>
+        <p id="unjoined-name-below" className={checked.ok ? 'hint' : 'field-error'}>
           {checked.ok ? t('onboarding.name.hint') : checked.sentence}
         </p>
       </div>
@@ -86,20 +86,20 @@ export function JoinOptions({ unjoined, membershipAction, values, onChange }: Jo
         busy={busy}
         join={({ clusterId }) => runCommand((chosen) => ({ action: 'join', name: chosen, clusterId }))}
       />
-      <section aria-label={t('onboarding.found.title')} className="onboarding-others">
-        <h2 className="section-title">{t('onboarding.found.title')}</h2>
+      <section aria-label={t('onboarding.create.title')} className="onboarding-others">
+        <h2 className="section-title">{t('onboarding.create.title')}</h2>
         <InlineForm
-          label={t('onboarding.found.label')}
-          hint={t('onboarding.found.hint')}
-          placeholder={t('onboarding.found.placeholder')}
-          submit={t('onboarding.found.submit')}
+          label={t('onboarding.create.label')}
+          hint={t('onboarding.create.hint')}
+          placeholder={t('onboarding.create.placeholder')}
+          submit={t('onboarding.create.submit')}
           icon={<Plus aria-hidden size={15} />}
           kind={unjoined.shops.length === 0 ? 'primary' : 'plain'}
           busy={busy}
           text={values.shop}
           onText={(shop) => onChange({ shop })}
-          check={(text) => checkName(translator, 'found', text)}
-          send={(shop) => runCommand((chosen) => ({ action: 'found', name: chosen, shop }))}
+          check={(text) => checkName(translator, 'create', text)}
+          send={(shop) => runCommand((chosen) => ({ action: 'create', name: chosen, shop }))}
         />
       </section>
       <section ref={others} aria-label={t('onboarding.others')} className="onboarding-others">

@@ -19,7 +19,7 @@ type OnboardingPageProps = Readonly<{ unjoined: UnjoinedState }>;
 export function OnboardingPage({ unjoined }: OnboardingPageProps) {
   const translator = useTranslator();
   const { t } = translator;
-  const warnings = useReplica(({ health }) => health?.findings) ?? [];
+  const warnings = useReplica(({ health }) => health?.warnings) ?? [];
   const connected = useReplica(({ connection }) => connection === 'connected');
   const { sentence } = useHealthSummary();
   // The first-run wording would be wrong for a former member.

@@ -61,7 +61,7 @@ export function Details({ health }: Readonly<{ health: Health }>) {
                 <th>{t('shop.details.member')}</th>
                 <th>{t('shop.details.id')}</th>
                 <th>{t('shop.details.role')}</th>
-                <th>{t('shop.details.link')}</th>
+                <th>{t('shop.details.peerAddress')}</th>
                 <th className="end">{t('shop.details.lag')}</th>
               </tr>
             </thead>
@@ -71,7 +71,7 @@ export function Details({ health }: Readonly<{ health: Health }>) {
                   <th scope="row">{member.name}</th>
                   <td>{member.id}</td>
                   <td>{t(`shop.details.roles.${roleOf(member)}`)}</td>
-                  <td>{member.link ? formatAddress(member.link) : '–'}</td>
+                  <td>{member.peerAddress ? formatAddress(member.peerAddress) : '–'}</td>
                   <td className="end">{member.lag ?? '–'}</td>
                 </tr>
               ))}

@@ -37,7 +37,7 @@ describe('formatMemberStatus', () => {
     ['an up-to-date member', { lag: 0 }, 'Online, up to date'],
     ['a member one change behind', { lag: 1 }, 'Online, 1 change behind'],
     ['a member many changes behind', { lag: 1_234 }, 'Online, 1234 changes behind'],
-    ['a stalled disk regardless of lag', { lag: 0, diskHangs: true }, 'Disk not responding'],
+    ['a stalled disk regardless of lag', { lag: 0, diskStalled: true }, 'Disk not responding'],
     ['itself when up to date', { self: true, lag: null }, 'Up to date'],
     ['itself when behind', { self: true, lag: 12 }, '12 changes behind'],
   ])('describes %s', (_, fields, expected) => {

@@ -24,7 +24,7 @@ export function formatInvitation(
   return translator.t('shop.invitations.uses', { count: usesLeft, time });
 }
 
-type State = Pick<Member, 'leaving' | 'reachable' | 'self' | 'lag' | 'diskHangs'>;
+type State = Pick<Member, 'leaving' | 'reachable' | 'self' | 'lag' | 'diskStalled'>;
 
 /**
  * Formats a member's reachability and lag.
@@ -32,11 +32,11 @@ type State = Pick<Member, 'leaving' | 'reachable' | 'self' | 'lag' | 'diskHangs'
  */
 export function formatMemberStatus(
   { t, number }: Pick<Translator, 't' | 'number'>,
-  { leaving, reachable, self, lag, diskHangs }: State,
+  { leaving, reachable, self, lag, diskStalled }: State,
   noQuorum: boolean,
 ): string {
   if (leaving) return t('shop.workstation.leaving');
-  if (diskHangs) return t('shop.workstation.diskHangs');
+  if (diskStalled) return t('shop.workstation.diskStalled');
   if (noQuorum && reachable) return t(self ? 'shop.workstation.waits' : 'shop.workstation.reachable');
   if (!self && !reachable) return t('shop.workstation.silent');
   const counted = { count: lag ?? 0, number: number(lag ?? 0) };

@@ -32,7 +32,7 @@ export function ShopScreen() {
   const { t, number } = translator;
   const lags = useLagHistory();
   if (!health) return null;
-  const { members, findings, membership } = health;
+  const { members, warnings, membership } = health;
   const reachable = members.filter((member) => member.reachable).length;
   const summary =
     members.length === 1
@@ -56,11 +56,11 @@ export function ShopScreen() {
       </ScreenHeader>
       <HealthPanel />
       <SampleRecords />
-      {findings.length > 0 && (
-        <section className="findings" aria-label={t('shop.findings')}>
-          <h2 className="section-title">{t('shop.findings')}</h2>
+      {warnings.length > 0 && (
+        <section className="warnings" aria-label={t('shop.warnings')}>
+          <h2 className="section-title">{t('shop.warnings')}</h2>
           <ul>
-            {findings.map((warning) => {
+            {warnings.map((warning) => {
               const { sentence, help } = formatHealthWarning(translator, warning);
               return (
                 <li key={sentence}>
@@ -82,7 +82,7 @@ export function ShopScreen() {
               member={member}
               members={membership === null ? null : members}
               connected={connected}
-              noQuorum={health.mode === 'readingOnly' && !hasWarning(health, 'behind')}
+              noQuorum={health.mode === 'readOnly' && !hasWarning(health, 'behind')}
               lags={members.length === 1 ? [] : (lags.get(member.id) ?? [])}
             />
           ))}

@@ -17,9 +17,9 @@ const withMemory = (megabytes: number) => ({ residentBytes: megabytes * MEGABYTE
 
 describe('trends', () => {
   it('record median latencies, the longest delay, the longest queue and memory', () => {
-    const quickness = { write: { medianMs: 4, worstMs: 90 }, disk: null, delayMs: 12 };
+    const latency = { write: { medianMs: 4, worstMs: 90 }, disk: null, delayMs: 12 };
     const waiting = { answer: 1, append: 2, disk: 4, apply: 8 };
-    expect(after([0, { quickness, waiting, ...withMemory(80) }]).samples).toEqual([
+    expect(after([0, { latency, waiting, ...withMemory(80) }]).samples).toEqual([
       { rate: null, write: 4, disk: null, delay: 12, waiting: 8, memory: 80 },
     ]);
   });

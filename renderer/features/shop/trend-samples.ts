@@ -42,7 +42,7 @@ const gapOf = (steps: number) => Array<null>(Math.min(Math.max(0, steps), STEPS)
  */
 export function withHealth(trends: Trends, { mode, details }: Health, at: number): Trends {
   if (mode === 'noShop') return NO_TRENDS;
-  const { quickness, waiting, residentBytes, appliedIndex: index, clusterId } = details;
+  const { latency, waiting, residentBytes, appliedIndex: index, clusterId } = details;
   const { samples, last } = trends.last?.clusterId === clusterId ? trends : NO_TRENDS;
   const steps = last === null ? 1 : stepOf(at) - stepOf(last.at);
   if (steps === 0) return trends;
@@ -50,9 +50,9 @@ export function withHealth(trends: Trends, { mode, details }: Health, at: number
   const isConsecutive = last !== null && steps === 1 && at - last.at >= STEP_MS / 2 && index >= last.index;
   const sample = {
     rate: isConsecutive ? ((index - last.index) * 1_000) / (at - last.at) : null,
-    write: quickness.write?.medianMs ?? null,
-    disk: quickness.disk?.medianMs ?? null,
-    delay: quickness.delayMs,
+    write: latency.write?.medianMs ?? null,
+    disk: latency.disk?.medianMs ?? null,
+    delay: latency.delayMs,
     waiting: Math.max(...Object.values(waiting)),
     memory: residentBytes / MEGABYTE,
   };

@@ -23,9 +23,9 @@ type WorkstationCardProps = Readonly<{
 export function WorkstationCard({ member, members, connected, noQuorum, lags }: WorkstationCardProps) {
   const translator = useTranslator();
   const { t } = translator;
-  const { name, self, reachable, pinned, diskHangs } = member;
+  const { name, self, reachable, pinned, diskStalled } = member;
   const address = getMemberAddress(member);
-  const state = !connected ? 'unknown' : reachable && !diskHangs ? 'reachable' : 'silent';
+  const state = !connected ? 'unknown' : reachable && !diskStalled ? 'reachable' : 'silent';
   const Icon = state === 'reachable' ? MonitorCheck : MonitorX;
   return (
     <article

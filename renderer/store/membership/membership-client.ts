@@ -36,6 +36,6 @@ function describeFailure(error: unknown): MembershipMessage & Readonly<{ code: s
   }
   if (code === 'unavailable') return { code, ...membershipMessage('notDone') };
   if (code === 'internal') return { code, ...membershipMessage('internal') };
-  if (code === 'unknownOutcome') return { code, ...membershipMessage('perhapsDone') };
+  if (code === 'unknownOutcome') return { code, ...membershipMessage('outcomeUnknown') };
   return { code, sentence: message };
 }

@@ -8,7 +8,7 @@ import { createTranslator, ENGLISH, type Translator } from '../../../shared/i18n
 
 const sentenceOf = (fields: Partial<Health>) => formatHealth(ENGLISH, aHealth(fields), 'connected').sentence;
 const waitingFor = (count: number, ...names: string[]) =>
-  sentenceOf({ mode: 'readingOnly', waitingFor: { count, names } });
+  sentenceOf({ mode: 'readOnly', waitingFor: { count, names } });
 
 describe('formatHealth', () => {
   it('says how many workstations may fail in a healthy shop', () => {
@@ -38,7 +38,7 @@ describe('formatHealth', () => {
     expect(waitingFor(2, 'A', 'B')).toBe('Read-only: waiting for A and B.');
     expect(waitingFor(2, 'A', 'B', 'C')).toBe('Read-only: waiting for two of A, B and C.');
     expect(waitingFor(1, 'A', 'B', 'C')).toBe('Read-only: waiting for A, B or C.');
-    expect(sentenceOf({ mode: 'readingOnly' })).toMatch(/^Read-only: .*reconnecting/);
+    expect(sentenceOf({ mode: 'readOnly' })).toMatch(/^Read-only: .*reconnecting/);
   });
 
   it('reports divergence and the workstation that could resolve it', () => {
@@ -47,7 +47,7 @@ describe('formatHealth', () => {
       aMember({ id: '2' }),
       aMember({ id: '3', name: 'Laser-PC', reachable: false }),
     ];
-    const split = { mode: 'readingOnly', contradicted: true } as const;
+    const split = { mode: 'readOnly', contradicted: true } as const;
     expect(sentenceOf({ ...split, members })).toBe(
       'Read-only: the workstations have conflicting data. Turn on Laser-PC to resolve the conflict.',
     );
@@ -114,7 +114,7 @@ describe('health messages', () => {
     const detail = (translator: Translator, fields: Partial<Health>) =>
       formatHealthDetail(formatHealth(translator, aHealth(fields), 'connected'));
     const waiting: Partial<Health> = {
-      mode: 'readingOnly',
+      mode: 'readOnly',
       waitingFor: { count: 1, names: ['CNC-PC'] },
     };
     expect(detail(ENGLISH, waiting)).toBe('Waiting for CNC-PC.');
@@ -130,9 +130,7 @@ describe('health messages', () => {
       fc.property(anyHealth, connection, (health, state) => {
         const { sentence, urgent } = formatHealth(ENGLISH, health, state);
         const isReadOnly =
-          state === 'lost' ||
-          state === 'outdated' ||
-          (state === 'connected' && health.mode === 'readingOnly');
+          state === 'lost' || state === 'outdated' || (state === 'connected' && health.mode === 'readOnly');
         expect(sentence.startsWith('Read-only')).toBe(isReadOnly);
         if (isReadOnly) expect(urgent).toBe(true);
       }),
@@ -168,8 +166,10 @@ describe('getMemberAddress', () => {
       { host: '127.0.0.1', port: 7101 },
       { text: '127.0.0.1:5100', href: null },
     ],
-  ])('%s', (_, self, link, expected) => expect(getMemberAddress({ self, http, link })).toEqual(expected));
+  ])('%s', (_, self, peerAddress, expected) =>
+    expect(getMemberAddress({ self, http, peerAddress })).toEqual(expected),
+  );
 
   it('returns null if no address is known', () =>
-    expect(getMemberAddress({ self: false, http: null, link: null })).toBeNull());
+    expect(getMemberAddress({ self: false, http: null, peerAddress: null })).toBeNull());
 });

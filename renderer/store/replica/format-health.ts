@@ -43,10 +43,11 @@ const isLoopback = (host: string) => host === 'localhost' || host === '::1' || h
 export function getMemberAddress({
   self,
   http,
-  link,
-}: Pick<Member, 'self' | 'http' | 'link'>): Readonly<{ text: string; href: string | null }> | null {
+  peerAddress,
+}: Pick<Member, 'self' | 'http' | 'peerAddress'>): Readonly<{ text: string; href: string | null }> | null {
   // A remote member's web UI listens on its own loopback, so it cannot be linked.
-  if (link !== null && !isLoopback(link.host)) return { text: formatAddress(link), href: null };
+  if (peerAddress !== null && !isLoopback(peerAddress.host))
+    return { text: formatAddress(peerAddress), href: null };
   if (http === null) return null;
   const text = formatAddress(http);
   return { text, href: self ? null : `http://${text}/` };

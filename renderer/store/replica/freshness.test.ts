@@ -9,22 +9,25 @@ function health(mode: Mode, staleMs: number): Health {
 }
 
 describe('freshUntil', () => {
-  it.each(['well', 'degraded', 'alone', 'starting'] as const)('returns null while the shop is %s', (mode) => {
-    expect(freshUntil(NOW - 5, { connection: 'connected', health: health(mode, 700) }, NOW)).toBeNull();
-  });
+  it.each(['healthy', 'degraded', 'standalone', 'starting'] as const)(
+    'returns null while the shop is %s',
+    (mode) => {
+      expect(freshUntil(NOW - 5, { connection: 'connected', health: health(mode, 700) }, NOW)).toBeNull();
+    },
+  );
 
   it('returns the last sync time if there is no quorum', () => {
-    const replica = { connection: 'connected', health: health('readingOnly', 90_000) } as const;
+    const replica = { connection: 'connected', health: health('readOnly', 90_000) } as const;
     expect(freshUntil(null, replica, NOW)).toBe(NOW - 90_000);
   });
 
   it('returns null on divergence, because the workstation still receives changes', () => {
-    const contradicted = { ...health('readingOnly', 0), contradicted: true };
+    const contradicted = { ...health('readOnly', 0), contradicted: true };
     expect(freshUntil(null, { connection: 'connected', health: contradicted }, NOW)).toBeNull();
   });
 
   it('returns the time of the disconnect throughout reconnect attempts', () => {
-    const lost = { connection: 'lost', health: health('well', 0) } as const;
+    const lost = { connection: 'lost', health: health('healthy', 0) } as const;
     const first = freshUntil(null, lost, NOW);
     expect(first).toBe(NOW);
     expect(freshUntil(first, lost, NOW + 60_000)).toBe(NOW);
@@ -32,10 +35,10 @@ describe('freshUntil', () => {
   });
 
   it('keeps the earlier time if the shop was read-only before the disconnect', () => {
-    const before = freshUntil(null, { connection: 'connected', health: health('readingOnly', 3_000) }, NOW);
-    expect(
-      freshUntil(before, { connection: 'lost', health: health('readingOnly', 3_000) }, NOW + 9_000),
-    ).toBe(NOW - 3_000);
+    const before = freshUntil(null, { connection: 'connected', health: health('readOnly', 3_000) }, NOW);
+    expect(freshUntil(before, { connection: 'lost', health: health('readOnly', 3_000) }, NOW + 9_000)).toBe(
+      NOW - 3_000,
+    );
   });
 
   it('returns null before the first connection', () => {

@@ -13,10 +13,10 @@ import {
 import { setupOnboarding } from '../support/onboarding-fixture.ts';
 import { button, dialogOf, goTo, printerOf, expectText } from '../support/pages.ts';
 
-const { ui, joiner: newcomer, member, closeAndReopen } = setupOnboarding();
+const { ui, joiner: openJoiner, member, closeAndReopen } = setupOnboarding();
 
 it('creates a shop with one field and one click, and adds a printer without an operator prompt', async () => {
-  const page = await newcomer();
+  const page = await openJoiner();
   await expectText(page.getByRole('main'), /A shop holds your team’s printers, filament and jobs/);
   await button(page, 'Create shop').click();
   await expectText(page.getByRole('main'), /Shop name must not be empty/);
@@ -36,7 +36,7 @@ it('keeps onboarding input, except the invitation, across a crash and a new wind
     'Shop name': 'Southside 🧵',
     'Workstation address': '192.168.1.',
   };
-  const page = await newcomer();
+  const page = await openJoiner();
   for (const [label, text] of Object.entries(typed)) await page.getByLabel(label, { exact: true }).fill(text);
   await invitationField(page).fill('PR1-ABCDE-FGH');
   const expectRestored = async (window: Page) => {
@@ -58,7 +58,7 @@ it('keeps onboarding input, except the invitation, across a crash and a new wind
 
 describe('invitation field', () => {
   it('shows an error for invalid text and keeps the input', async () => {
-    const page = await newcomer();
+    const page = await openJoiner();
     const field = invitationField(page);
     for (const rubbish of [
       'Hello, please join us!',
@@ -81,7 +81,7 @@ describe('invitation field', () => {
   });
 
   it('accepts an invitation quoted and wrapped in an email', async () => {
-    const [office, joiner] = await Promise.all([member(), newcomer()]);
+    const [office, joiner] = await Promise.all([member(), openJoiner()]);
     const text = await invite(office);
     const quoted = (text.match(/.{1,40}/g) ?? []).map((line) => `> ${line}`).join('\n');
     await joinWith(joiner, `Ann wrote:\n> "\n${quoted}"\n\nSee you!`);

@@ -19,7 +19,7 @@ const { joiner, member } = setupOnboarding();
 const startBoth = () => Promise.all([member(), joiner()]);
 
 async function requestToJoin(from: Page, to: WorkstationPage): Promise<void> {
-  await from.getByLabel('Workstation address').fill(to.link);
+  await from.getByLabel('Workstation address').fill(to.peerAddress);
   await button(from, 'Connect').click();
 }
 

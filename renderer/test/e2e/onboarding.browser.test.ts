@@ -16,11 +16,11 @@ import { hasFocus } from '../support/keyboard.ts';
 import { setupOnboarding } from '../support/onboarding-fixture.ts';
 import { button, expectText } from '../support/pages.ts';
 
-const { joiner: newcomer, member } = setupOnboarding();
+const { joiner: openJoiner, member } = setupOnboarding();
 
 /** Fakes a discovered shop at that address, since discovery is off on loopback. */
-async function fakeDiscoveredShop(page: Page, link: string): Promise<void> {
-  const [host, port] = link.split(':');
+async function fakeDiscoveredShop(page: Page, peerAddress: string): Promise<void> {
+  const [host, port] = peerAddress.split(':');
   const address = { host, port: Number(port) };
   const shops = [{ clusterId: 'seen', shop: 'Northside', workstations: [{ name: 'Office', address }] }];
   await page.routeWebSocket('**/console', (route) => {
@@ -45,8 +45,8 @@ async function fakeDiscoveredShop(page: Page, link: string): Promise<void> {
 }
 
 it('joins a discovered shop with two clicks and one approval', async () => {
-  const [office, joiner] = await Promise.all([member(), newcomer()]);
-  await fakeDiscoveredShop(joiner, office.link);
+  const [office, joiner] = await Promise.all([member(), openJoiner()]);
+  await fakeDiscoveredShop(joiner, office.peerAddress);
   const shops = joiner.getByRole('region', { name: 'Shops on this network' });
   await expectText(shops, 'Northside', '1 workstation found at 127.0.0.1');
   const interactionCounts = await Promise.all([joiner, office].map(countInteractions));
@@ -63,7 +63,7 @@ it('joins a discovered shop with two clicks and one approval', async () => {
 
 describe('invitation link', () => {
   it('prefills the invitation and waits for the user to submit it', async () => {
-    const [office, joiner] = await Promise.all([member(), newcomer()]);
+    const [office, joiner] = await Promise.all([member(), openJoiner()]);
     const text = await invite(office);
     await joiner.evaluate(
       (invitation) => location.assign(`#/join/${encodeURIComponent(invitation)}`),
@@ -79,7 +79,7 @@ describe('invitation link', () => {
   });
 
   it('prefills the invitation on initial page load', async () => {
-    const [office, joiner] = await Promise.all([member(), newcomer()]);
+    const [office, joiner] = await Promise.all([member(), openJoiner()]);
     const text = await invite(office);
     await joiner.evaluate((invitation) => history.replaceState(null, '', `#/join/${invitation}`), text);
     await joiner.reload();
@@ -89,7 +89,7 @@ describe('invitation link', () => {
 });
 
 it('shows join errors in German', async () => {
-  const joiner = await newcomer();
+  const joiner = await openJoiner();
   await joiner.evaluate(() => localStorage.setItem('printraft.language', 'de'));
   await joiner.reload();
   await joiner.getByLabel('Einladung').fill('PR1-nonsense');
@@ -103,7 +103,7 @@ it('shows join errors in German', async () => {
 });
 
 it('keeps the language chosen during onboarding', async () => {
-  const page = await newcomer();
+  const page = await openJoiner();
   await button(page, 'Language').click();
   await page.getByRole('menuitemradio', { name: 'Deutsch' }).click();
   await page.getByRole('heading', { level: 1, name: 'Willkommen bei PrintRaft' }).waitFor();

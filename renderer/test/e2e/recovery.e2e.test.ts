@@ -229,7 +229,7 @@ describe('a shop of two', () => {
     await turnOnControl(workshop);
     await addPrinter(workshop, 'NEW');
 
-    // The founder can still write on its own.
+    // The creator can still write on its own.
     await restart(office);
     const returned = await ui().open(office.number);
     await expectText(noticeOf(returned), 'The shop was recovered on Workshop');

@@ -15,7 +15,7 @@ import type { UiDriver } from './ui-driver.ts';
 import { INSPECT_FLAG } from '../../../electron/desktop/testing/main-process.ts';
 
 /** A page, with its workstation's number and peer address. */
-export type WorkstationPage = Page & Readonly<{ number: number; link: string }>;
+export type WorkstationPage = Page & Readonly<{ number: number; peerAddress: string }>;
 
 export type OnboardingFixture = Readonly<{
   ui: () => UiDriver;
@@ -64,8 +64,16 @@ export function setupOnboarding(): OnboardingFixture {
   /** @param heading the heading of the first screen */
   const launch = async (heading: string, ...flags: readonly string[]): Promise<WorkstationPage> => {
     const [http = 0, port = 0] = await freePorts(2);
-    const link = `127.0.0.1:${port}`;
-    const args = ['--data', await createTempDir(), '--http', `127.0.0.1:${http}`, '--link', link, ...flags];
+    const peerAddress = `127.0.0.1:${port}`;
+    const args = [
+      '--data',
+      await createTempDir(),
+      '--http',
+      `127.0.0.1:${http}`,
+      '--link',
+      peerAddress,
+      ...flags,
+    ];
     const workstation: Workstation = { url: `http://127.0.0.1:${http}`, args, process: run(args) };
     const number = workstations.push(workstation) - 1;
     onTestFinished(async () => {
@@ -75,7 +83,7 @@ export function setupOnboarding(): OnboardingFixture {
       expect(faults).toEqual([]);
     });
     await waitUntilReady(workstation.process);
-    return Object.assign(await ui.open(number, {}, heading), { number, link });
+    return Object.assign(await ui.open(number, {}, heading), { number, peerAddress });
   };
   const restart = async ({ number }: Pick<WorkstationPage, 'number'>) => {
     const workstation = getWorkstation(number);
@@ -87,7 +95,7 @@ export function setupOnboarding(): OnboardingFixture {
     processOf: ({ number }) => getWorkstation(number).process,
     restart,
     joiner: (name = 'CNC-PC') => launch('Welcome to PrintRaft', '--name', name),
-    member: () => launch('Printers', '--found', 'Northside', '--name', 'Office'),
+    member: () => launch('Printers', '--create', 'Northside', '--name', 'Office'),
     async closeAndReopen(number, page) {
       if (isDesktop) {
         await getWorkstation(number).process.kill('SIGTERM');

@@ -66,18 +66,18 @@ export function aMember(fields: Partial<Member> = {}): Member {
     leader: false,
     reachable: true,
     http: null,
-    link: null,
+    peerAddress: null,
     lag: 0,
     pinned: false,
     leaving: false,
-    diskHangs: false,
+    diskStalled: false,
   };
   return { id: 'workstation-1', name: 'Office', ...rest, ...fields };
 }
 
 export function aHealth(fields: Partial<Health> = {}): Health {
   return {
-    mode: 'well',
+    mode: 'healthy',
     shop: 'Demo shop',
     members: [
       aMember({ self: true }),
@@ -89,9 +89,9 @@ export function aHealth(fields: Partial<Health> = {}): Health {
     contradicted: false,
     staleMs: 0,
     onlyCopy: false,
-    findings: [],
+    warnings: [],
     membership: { requests: [], invitations: [], reasons: [] },
-    lobby: null,
+    unjoined: null,
     details: {
       node: 'workstation-1',
       clusterId: 'c0ffee00',
@@ -105,7 +105,7 @@ export function aHealth(fields: Partial<Health> = {}): Health {
       digest: 'd1',
       damaged: false,
       drops: {},
-      quickness: { write: { medianMs: 3.2, worstMs: 12 }, disk: { medianMs: 0.4, worstMs: 2 }, delayMs: 4 },
+      latency: { write: { medianMs: 3.2, worstMs: 12 }, disk: { medianMs: 0.4, worstMs: 2 }, delayMs: 4 },
       residentBytes: 120 * 1024 * 1024,
       waiting: { answer: 0, append: 0, disk: 0, apply: 0 },
       backlogs: { 'workstation-2': 0 },

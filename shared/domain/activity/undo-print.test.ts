@@ -221,7 +221,7 @@ describe('undo is refused for', () => {
     fixture.do({ type: 'job.fail', id: 'B', print: 'P-0001', retry: true });
     const failed = lastActivityId(fixture);
     fixture.do({ type: 'job.cancel', id: 'B' });
-    expect(fixture.refusal(undo(fixture, failed))).toMatchObject({ code: 'over' });
+    expect(fixture.refusal(undo(fixture, failed))).toMatchObject({ code: 'jobEnded' });
   });
 
   it('a change to the copy count if more copies have since been printed', () => {

@@ -118,7 +118,7 @@ function restoreJob(
 ): CommandResult | null {
   const change = changes.find(({ table }) => table === 'jobs');
   const restored = change === undefined ? job : jobBefore(job, change, meta.at);
-  if (restored === null) return refuse({ code: 'over', params: { job: job.id } });
+  if (restored === null) return refuse({ code: 'jobEnded', params: { job: job.id } });
   // The copy count may have been edited since.
   if (restored.copies !== job.copies && !Copies.safeParse(restored.copies).success)
     return refuse({ code: 'changedSince', params: { kind: 'job', id: job.id } });

@@ -255,7 +255,8 @@ function revertFields(
       const current = draft.get('jobs', id);
       if (!answer.ok || current === undefined) return answer;
       const affectsQueue = held !== undefined || rank !== undefined || orderDueAt !== undefined;
-      if (current.completedAt !== null && affectsQueue) return refuse({ code: 'over', params: { job: id } });
+      if (current.completedAt !== null && affectsQueue)
+        return refuse({ code: 'jobEnded', params: { job: id } });
       return edit(draft, 'jobs', id, {
         ...{ held, rank, priority },
         orderDueAt: orderDueAt === undefined ? sortDate : orderDueAt,

@@ -39,7 +39,7 @@ describe('a job without an assigned spool', () => {
   it('starts on a suitable loaded spool by default', () => {
     const fixture = shop().do(job('A', { colour: 'Red' }));
     expect(fixture.refusal({ type: 'job.start', id: 'A', printer: 'P1' })).toEqual({
-      code: 'unchosen',
+      code: 'choiceRequired',
       params: { job: 'A', what: 'spool' },
     });
     fixture.do({ type: 'spool.move', id: 'S2', printer: 'P1', slot: 1 });
@@ -53,7 +53,7 @@ describe('copies', () => {
     const fixture = shop().do(job('A', { copies: 3 }), start('A', 'P1', 'S1'), start('A', 'P2', 'S2'));
     expect(fixture.job('A')).toMatchObject({ status: 'Running', running: 2, done: 0 });
     expect(fixture.refusal({ type: 'job.finish', id: 'A' })).toEqual({
-      code: 'unchosen',
+      code: 'choiceRequired',
       params: { job: 'A', what: 'print' },
     });
     fixture.do({ type: 'job.finish', id: 'A', print: 'P-0001' }, { type: 'job.finish', id: 'A' });
@@ -149,7 +149,7 @@ describe('job.edit', () => {
     expect(code(fixture.refusal(job('A')))).toBe('duplicateId');
     fixture.do({ type: 'job.edit', id: 'A', note: 'the customer called' });
     expect(fixture.job('A').note).toBe('the customer called');
-    expect(code(fixture.refusal({ type: 'job.edit', id: 'A', weightMg: 5 }))).toBe('over');
+    expect(code(fixture.refusal({ type: 'job.edit', id: 'A', weightMg: 5 }))).toBe('jobEnded');
     expect(code(fixture.refusal({ type: 'job.start', id: 'A' }))).toBe('invalidTransition');
   });
 });

@@ -273,7 +273,7 @@ function updateJob(draft: Draft, job: Job, fields: Partial<Job>, meta: Meta): Co
   const needsOpenJob =
     requirement !== undefined || changed.some((name) => jobFields[name].lockedWhen === 'finished');
   if (!needsOpenJob) return edit(draft, 'jobs', id, withQueueDate(job, fields));
-  if (job.completedAt !== null) return refuse({ code: 'over', params: { job: id } });
+  if (job.completedAt !== null) return refuse({ code: 'jobEnded', params: { job: id } });
   if (requirement !== undefined && job.running > 0)
     return refuse({ code: 'running', params: { job: id, field: requirement } });
   const copies = resolveCopies(fields, job, [...draft.printsOf(id)]);
@@ -307,7 +307,7 @@ function editArchivedJob(draft: Draft, job: Job, fields: Partial<Job>): CommandR
   const { id } = job;
   const changed = changedFields(fields, job);
   if (changed.some((name) => jobFields[name].lockedWhen !== undefined))
-    return refuse({ code: 'over', params: { job: id } });
+    return refuse({ code: 'jobEnded', params: { job: id } });
   if (changed.length > 0) draft.updateArchived(job, { ...job, ...omitUndefined(fields) });
   return accept(id);
 }
@@ -318,7 +318,7 @@ export const holdJob = command(
   (draft, { id, held }) => {
     const job = draft.get('jobs', id) ?? draft.getArchived('jobs', id);
     if (job === undefined) return notFound('jobs', id);
-    if (job.completedAt !== null) return refuse({ code: 'over', params: { job: id } });
+    if (job.completedAt !== null) return refuse({ code: 'jobEnded', params: { job: id } });
     return edit(draft, 'jobs', id, { held });
   },
 );

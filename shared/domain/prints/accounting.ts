@@ -39,9 +39,9 @@ export function reattachJob(draft: Draft, next: Job, before: JobWithPrints): Com
   const prints = runningPrints(draft, next);
   const running = prints.length;
   const isOpen = next.completedAt === null;
-  if (!isOpen && running > 0) return refuse({ code: 'over', params: { job: next.id } });
+  if (!isOpen && running > 0) return refuse({ code: 'jobEnded', params: { job: next.id } });
   if (prints.some(({ attempt }) => attempt?.cancelsJob))
-    return refuse({ code: 'over', params: { job: next.id } });
+    return refuse({ code: 'jobEnded', params: { job: next.id } });
   const status = running > 0 ? 'Running' : next.status === 'Running' ? 'Queued' : next.status;
   const job: Job = { ...next, status, running, print: lastPrintOf(draft, next.id)?.id ?? null };
   if (waitingCopies(job) < 0) return refuse({ code: 'changedSince', params: { kind: 'job', id: job.id } });

@@ -166,7 +166,7 @@ describe('stopping', () => {
     expect(shop.print('P-0002').attempt?.cancelRequested).toBe(true);
     expect(shop.do(owner().end('failed', { progress: 0.5 })).job('J').status).toBe('Running');
     shop.do({ type: 'job.hold', id: 'J', held: false });
-    expect(codeOf({ ...START, cleared: true })).toBe('over');
+    expect(codeOf({ ...START, cleared: true })).toBe('jobEnded');
     expect(shop.do(owner('P2').release()).job('J')).toMatchObject({ status: 'Cancelled', failed: 0 });
     expect(usedGrams()).toBe(50);
   });

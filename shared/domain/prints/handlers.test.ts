@@ -136,8 +136,8 @@ describe('job.changeSpool', () => {
 
   it('requires a print id if several copies are running', () => {
     const fixture = shop().do(job('A', { copies: 2 }), start('A'), start('A', 'S2', 'P2'), spool('S3'));
-    expect(code(fixture.refusal({ type: 'job.changeSpool', id: 'A', spool: 'S3' }))).toBe('unchosen');
-    expect(code(fixture.refusal({ type: 'job.fail', id: 'A' }))).toBe('unchosen');
+    expect(code(fixture.refusal({ type: 'job.changeSpool', id: 'A', spool: 'S3' }))).toBe('choiceRequired');
+    expect(code(fixture.refusal({ type: 'job.fail', id: 'A' }))).toBe('choiceRequired');
     fixture.do({ type: 'job.changeSpool', id: 'A', spool: 'S3', print: 'P-0002', usedMg: 0 });
     expect(fixture.spool('S3')).toMatchObject({ printer: 'P2', printingMg: 100 * G });
   });
@@ -151,7 +151,9 @@ describe('spools', () => {
     expect(fixture.archive.activity.at(fixture.archive.activity.length - 1)).toMatchObject({
       note: 'kitchen scale',
     });
-    expect(code(fixture.refusal({ type: 'spool.weigh', id: 'S1', grossMg: 249 * G }))).toBe('underReel');
+    expect(code(fixture.refusal({ type: 'spool.weigh', id: 'S1', grossMg: 249 * G }))).toBe(
+      'belowEmptyWeight',
+    );
     expect(code(fixture.refusal({ type: 'spool.weigh', id: 'S2', grossMg: 700 * G }))).toBe('reelUnknown');
     expect(code(fixture.refusal({ type: 'spool.weigh', id: 'S1' }))).toBe('oneWeight');
     expect(code(fixture.refusal({ type: 'spool.weigh', id: 'S1', grossMg: 1, remainingMg: 1 }))).toBe(
@@ -294,7 +296,7 @@ describe('undo', () => {
     );
     const release = lastActivityId(fixture);
     fixture.do(start('A'), { type: 'job.finish', id: 'A' });
-    expect(code(fixture.refusal({ type: 'activity.undo', id: release }))).toBe('over');
+    expect(code(fixture.refusal({ type: 'activity.undo', id: release }))).toBe('jobEnded');
   });
 
   it('is refused if the slot has since been taken, like a manual move', () => {

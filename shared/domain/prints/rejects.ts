@@ -36,7 +36,7 @@ export const rejectParts = command(
     const live = draft.get('jobs', id);
     const job = live ?? draft.getArchived('jobs', id);
     if (job === undefined) return notFound('jobs', id);
-    if (job.status === 'Cancelled') return refuse({ code: 'over', params: { job: id } });
+    if (job.status === 'Cancelled') return refuse({ code: 'jobEnded', params: { job: id } });
     if (live === undefined)
       return print === undefined
         ? rejectArchived(draft, job, parts, meta)

@@ -111,7 +111,8 @@ export function setWeight(draft: Draft, { id, remainingMg, grossMg }: Weight): C
   if (grossMg !== undefined) {
     const emptyReelMg = spool.emptyReelMg ?? draft.get('filaments', spool.filament)?.emptyReelMg ?? null;
     if (emptyReelMg === null) return refuse({ code: 'reelUnknown', params: { spool: id } });
-    if (grossMg < emptyReelMg) return refuse({ code: 'underReel', params: { spool: id, emptyReelMg } });
+    if (grossMg < emptyReelMg)
+      return refuse({ code: 'belowEmptyWeight', params: { spool: id, emptyReelMg } });
     netMg = grossMg - emptyReelMg;
   }
   return edit(draft, 'spools', id, { remainingMg: netMg ?? 0 });

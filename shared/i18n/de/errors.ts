@@ -16,8 +16,8 @@ export const errors = {
   logDamaged: 'Die Log-Datei {{path}} {{what}} (Byte {{offset}}).',
   snapshotDamaged: 'Die Datendatei {{path}} {{what}}.',
   entriesMissing: 'In {{directory}} fehlen Einträge hinter der neuesten Datendatei.',
-  foundLies: '{{what}}. Die beschädigten Dateien liegen in {{directory}}.',
-  hereLies: '{{what}}. Die bisherigen Daten liegen in {{directory}}.',
+  damagedFilesAt: '{{what}}. Die beschädigten Dateien liegen in {{directory}}.',
+  previousDataAt: '{{what}}. Die bisherigen Daten liegen in {{directory}}.',
   empty: 'ist leer',
   badLine: 'hat eine Zeile, die nicht zu ihrer Prüfsumme passt',
   doesNotFollow: 'folgt nicht auf das, was davor liegt',
@@ -74,7 +74,7 @@ export const errors = {
   forbidden: 'Zugriff verweigert',
   isFolder: 'es ist ein Ordner',
   holdsShop:
-    '{{directory}} enthält schon die Werkstatt „{{shop}}“: --found weglassen, um mit ihr fortzufahren, oder für eine neue Werkstatt ein anderes --data wählen.',
+    '{{directory}} enthält schon die Werkstatt „{{shop}}“: --create weglassen, um mit ihr fortzufahren, oder für eine neue Werkstatt ein anderes --data wählen.',
   holdsMember:
     '{{directory}} gehört schon zu „{{member}}“ der Werkstatt „{{shop}}“; {{path}} und --node {{asked}} sagen etwas anderes.',
   noMember: '{{path}} hat kein Mitglied „{{member}}“; die Mitglieder sind {{ids}}.',
@@ -106,7 +106,7 @@ export const errors = {
   backupNotVerified:
     'Die Sicherung in {{path}} ließ sich nicht fehlerfrei zurücklesen. Bitte das Laufwerk prüfen.',
   backupFailed: '{{path}} ließ sich nicht verwenden ({{reason}}).',
-  notFounded: 'Eine Werkstatt ließ sich nicht gründen.',
+  shopNotCreated: 'Eine Werkstatt ließ sich nicht gründen.',
   portTaken: 'Port {{port}} auf {{host}} ist von einem anderen Programm belegt.',
   cannotAnswer: 'Weboberfläche und REST-API können auf {{host}}, Port {{port}}, nicht antworten: {{why}}.',
   notLoopback:

@@ -102,7 +102,7 @@ export const forms: Translation<typeof english> = {
     negative: '{{field}} darf nicht negativ sein.',
     nothing: '{{field}} muss mehr als 0 sein.',
     tooHeavy: '{{field}}: höchstens {{most}} kg.',
-    tooDear: '{{field}} ist zu hoch.',
+    priceTooHigh: '{{field}} ist zu hoch.',
     priority: '{{field}} muss zwischen -9 und 9 liegen.',
     tooMany: {
       any: '{{field}}: höchstens {{most}} angeben.',

@@ -3,7 +3,7 @@ import type { health as english } from '../en/health.ts';
 
 export const health: Translation<typeof english> = {
   numbers: { one: 'einer', two: 'zwei', three: 'drei', four: 'vier', five: 'fünf' },
-  well: 'Alles in Ordnung',
+  healthy: 'Alles in Ordnung',
   mayFail_one: 'Ein beliebiger Arbeitsplatz darf ausfallen, und die Werkstatt arbeitet weiter.',
   mayFail_other: 'Beliebige {{number}} Arbeitsplätze dürfen ausfallen, und die Werkstatt arbeitet weiter.',
   review: 'Prüfung nötig',
@@ -16,9 +16,10 @@ export const health: Translation<typeof english> = {
     'Neue Änderungen liegen nur auf diesem Computer. Zum Kopieren einen weiteren einschalten.',
   everyOne: 'Änderungen brauchen {{running}}: keiner davon darf ausfallen.',
   untilBack: 'Änderungen brauchen {{running}} bis zur Rückkehr von {{names}}.',
-  alone: 'Ein Arbeitsplatz',
-  aloneSentence: 'Dies ist der einzige Arbeitsplatz. Solange er aus ist, ist die Werkstatt nicht verfügbar.',
-  readingOnly: 'Nur Lesen',
+  standalone: 'Ein Arbeitsplatz',
+  standaloneSentence:
+    'Dies ist der einzige Arbeitsplatz. Solange er aus ist, ist die Werkstatt nicht verfügbar.',
+  readOnly: 'Nur Lesen',
   waitingFor: 'Nur Lesen: wartet auf {{names}}.',
   someOf: '{{number}} von {{names}}',
   outOfReach: 'Nur Lesen: von hier keine Verbindung zu {{names}}. Bleibt das so: das Netzwerk prüfen.',
@@ -26,10 +27,10 @@ export const health: Translation<typeof english> = {
   contradicted: 'Nur Lesen: die Arbeitsplätze haben verschiedene Daten. {{decides}}',
   forked: 'Nur Lesen: dieser Arbeitsplatz hat Änderungen, die die anderen verloren haben.',
   tooFew: 'Nur Lesen: zu wenige Arbeitsplätze haben dieselben Daten.',
-  diskHangs: 'Nur Lesen: die Festplatte dieses Computers antwortet nicht.',
+  diskStalled: 'Nur Lesen: die Festplatte dieses Computers antwortet nicht.',
   behind: 'Nur Lesen: dieser Arbeitsplatz holt auf, was die anderen geändert haben.',
   tooFewDisks: 'Nur Lesen: zu wenige Arbeitsplätze können Änderungen speichern.',
-  nobodyTells: 'PrintRaft kann nicht feststellen, welche Daten stimmen.',
+  conflictUndecided: 'PrintRaft kann nicht feststellen, welche Daten stimmen.',
   switchOnToTell: '{{names}} einschalten, um den Konflikt zu lösen.',
   starting: 'Startet',
   startingSentence: 'Startet: dieser Arbeitsplatz sucht die anderen.',
@@ -48,12 +49,12 @@ export const health: Translation<typeof english> = {
     switchOn: '{{names}} einschalten oder dort das Netz prüfen.',
     moment: 'Es geht gleich von selbst weiter.',
   },
-  findings: {
+  warnings: {
     records: 'Mit den Daten dieses Arbeitsplatzes stimmte etwas nicht: {{what}}',
     recordsHelp:
       'Die Daten werden nach Möglichkeit von den anderen Arbeitsplätzen wiederhergestellt. Die Festplatte dieses Computers prüfen.',
-    restOff: 'REST-API und Browserzugriff sind nicht verfügbar. {{why}}',
-    restOffHelp: 'Die App läuft ohne sie weiter.',
+    httpUnavailable: 'REST-API und Browserzugriff sind nicht verfügbar. {{why}}',
+    httpUnavailableHelp: 'Die App läuft ohne sie weiter.',
     lanOff: 'HTTPS für andere Geräte ist hier aus. {{why}}',
     lanOffHelp: 'Telefone und Tablets erreichen diesen Arbeitsplatz so lange nicht.',
     unreachable:
@@ -62,17 +63,17 @@ export const health: Translation<typeof english> = {
       'PrintRaft in der Firewall erlauben. Über Verbindungen, die er selbst öffnet, arbeitet dieser Arbeitsplatz weiter.',
     clock: 'Die Uhr dieses Computers und die von {{name}} gehen um {{span}} auseinander.',
     clockHelp: 'Die Uhr richtig stellen: Zeiten von Einträgen und Fälligkeiten hängen daran.',
-    older: 'Ein älteres PrintRaft läuft auf {{names}}.',
-    olderHelp: 'Dort aktualisieren, um die neuen Funktionen zu nutzen.',
-    ownOlder: 'Auf diesem Arbeitsplatz läuft ein älteres PrintRaft als auf {{names}}.',
-    ownOlderHelp: 'PrintRaft hier aktualisieren.',
+    peerOutdated: 'Ein älteres PrintRaft läuft auf {{names}}.',
+    peerOutdatedHelp: 'Dort aktualisieren, um die neuen Funktionen zu nutzen.',
+    outdated: 'Auf diesem Arbeitsplatz läuft ein älteres PrintRaft als auf {{names}}.',
+    outdatedHelp: 'PrintRaft hier aktualisieren.',
     diskLow: 'Die Festplatte dieses Computers ist fast voll: noch {{free}}.',
     diskLowHelp: 'Platz schaffen: ist sie voll, bleibt dieser Arbeitsplatz stehen.',
-    diskHangs: 'Die Festplatte dieses Computers antwortet nicht.',
-    diskHangsHelp:
+    diskStalled: 'Die Festplatte dieses Computers antwortet nicht.',
+    diskStalledHelp:
       'Es geht weiter, sobald sie antwortet. Dauert das lange: den Computer neu starten und die Festplatte prüfen.',
-    disksHang: 'Auf {{names}} antwortet die Festplatte nicht.',
-    disksHangHelp: 'Bleibt das so: den Computer dort neu starten und die Festplatte prüfen.',
+    peerDiskStalled: 'Auf {{names}} antwortet die Festplatte nicht.',
+    peerDiskStalledHelp: 'Bleibt das so: den Computer dort neu starten und die Festplatte prüfen.',
     behind: 'Dieser Arbeitsplatz ist zu weit im Rückstand, um Änderungen anzunehmen.',
     behindHelp:
       'Es geht von selbst weiter; bis dahin an einem anderen Arbeitsplatz arbeiten. Passiert das oft, ist dieser Computer oder sein Netzwerk zu langsam.',

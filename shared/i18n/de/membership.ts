@@ -21,7 +21,7 @@ export const membership = {
     'Wer zur Werkstatt gehört, wird an einem ihrer Arbeitsplätze geändert, nicht von einem anderen Gerät aus.',
   notDone: 'Nicht ausgeführt: Gerade lässt sich nichts ändern. Bitte später noch einmal versuchen.',
   internal: 'Auf dem Arbeitsplatz ist ein interner Fehler aufgetreten.',
-  perhapsDone: 'Die Verbindung wurde unterbrochen. Ob die Änderung gespeichert wurde, ist unklar.',
+  outcomeUnknown: 'Die Verbindung wurde unterbrochen. Ob die Änderung gespeichert wurde, ist unklar.',
   removedId: 'Dieser Arbeitsplatz wurde aus der Werkstatt entfernt; er kann als neuer wiederkommen.',
   idTaken: 'Diese Kennung ist vergeben.',
   keyTaken: 'Dieser Arbeitsplatz gehört schon zur Werkstatt, als „{{name}}“.',
@@ -80,7 +80,7 @@ export const membership = {
     failed: 'Der Beitritt konnte nicht abgeschlossen werden; noch einmal versuchen.',
     tooManyAttempts: 'Es waren zu viele Versuche; in {{wait}} noch einmal versuchen.',
     busy: 'Der Arbeitsplatz bearbeitet zu viele Beitrittsanfragen; gleich noch einmal versuchen.',
-    updateNewcomer: 'In der Werkstatt läuft ein neueres PrintRaft: erst diesen Arbeitsplatz aktualisieren.',
+    updateJoiner: 'In der Werkstatt läuft ein neueres PrintRaft: erst diesen Arbeitsplatz aktualisieren.',
     updateMember:
       'Auf dem Arbeitsplatz der Werkstatt läuft ein älteres PrintRaft: jenen aktualisieren oder bei einem anderen beitreten.',
     timedOut: 'Die Beitrittsanfrage ist abgelaufen; noch einmal versuchen.',
@@ -108,10 +108,10 @@ export const membership = {
     admitted_other: '{{who}} werden auf den neuesten Stand gebracht',
     dismissed_one: '{{who}} wurde entfernt',
     dismissed_other: '{{who}} wurden entfernt',
-    alone:
+    soleVoter:
       '{{who}} bestätigt Änderungen allein, bis zwei weitere Arbeitsplätze auf dem neuesten Stand und stabil sind',
     noSubstitute: '{{who}} behält seine Rolle, {{why}}: kein Ersatz ist bereit',
-    readingOnly: 'Ohne {{who}}: schreibgeschützt, bis {{on}}',
+    readOnly: 'Ohne {{who}}: schreibgeschützt, bis {{on}}',
     removalWaits_one: '{{who}} wird entfernt, sobald {{on}}',
     removalWaits_other: '{{who}} werden entfernt, sobald {{on}}',
     upgrade: 'PrintRaft auf {{who}} aktualisieren, um die neuen Funktionen zu nutzen',

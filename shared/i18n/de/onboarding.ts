@@ -23,7 +23,7 @@ export const onboarding: Translation<typeof english> = {
     from_one: '1 Arbeitsplatz unter {{host}} gefunden',
     from_other: '{{count}} Arbeitsplätze gefunden, einer unter {{host}}',
   },
-  found: {
+  create: {
     title: 'Neue Werkstatt gründen',
     label: 'Name der Werkstatt',
     hint: 'Sie beginnt leer, mit diesem Arbeitsplatz. Andere können ihr beitreten.',

@@ -14,7 +14,7 @@ export const refusals: Translation<typeof english> = {
   notPrinting: '{{job}} wird gerade nicht gedruckt.',
   already: '{{job}} ist schon {{from}}.',
   invalidTransition: '{{job}} ist {{from}} und kann nicht {{to}} werden.',
-  unchosen: 'Bitte angeben, {{which}} gemeint ist: {{job}} lässt es offen.',
+  choiceRequired: 'Bitte angeben, {{which}} gemeint ist: {{job}} lässt es offen.',
   noPrintOfJob: '{{id}} ist kein laufender Druck von {{job}}.',
   notOfJob: '{{job}} verlangt {{another}} als {{id}}.',
   doesNotFit: '{{job}} passt nicht auf {{printer}}: {{reasons}}.',
@@ -25,7 +25,7 @@ export const refusals: Translation<typeof english> = {
   recordOnly:
     'Ein Auftrag aus /api/v1 wird nur erfasst und kann keine Bibliotheksdatei haben: einen neuen anlegen.',
   held: '{{job}} ist angehalten: erst fortsetzen.',
-  over: '{{job}} ist beendet: nur Dateiname, Notiz und Kunde lassen sich noch ändern.',
+  jobEnded: '{{job}} ist beendet: nur Dateiname, Notiz und Kunde lassen sich noch ändern.',
   running: 'Das lässt sich nicht ändern, solange {{job}} gedruckt wird.',
   noFile: 'Bitte eine Datei für den Auftrag angeben.',
   noSuchPlate: '{{file}} enthält diese Platte nicht. Geslicte Platten: {{plates}}.',
@@ -74,7 +74,7 @@ export const refusals: Translation<typeof english> = {
     'Rückgängig kann die Platte von {{printer}} nicht freigeben: am Drucker nachsehen und selbst bestätigen.',
   reelUnknown:
     'Das Leergewicht von {{spool}} fehlt. An der Spule eintragen (Bearbeiten) oder nur das Filamentgewicht angeben.',
-  underReel: '{{spool}} wiegt leer {{reel}}. Das Bruttogewicht kann nicht niedriger sein.',
+  belowEmptyWeight: '{{spool}} wiegt leer {{reel}}. Das Bruttogewicht kann nicht niedriger sein.',
   oneWeight: 'Für {{spool}} entweder das Brutto- oder das Restgewicht angeben.',
   oneId: 'Eine Kennung reicht nicht für {{spools}} Spulen: leer lassen.',
   notInQueue: '{{job}} steht nicht mehr in der Warteschlange.',

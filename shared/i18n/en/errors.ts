@@ -17,8 +17,8 @@ export const errors = {
   logDamaged: 'The log file {{path}} {{what}} (byte {{offset}}).',
   snapshotDamaged: 'The data file {{path}} {{what}}.',
   entriesMissing: 'Entries are missing after the newest data file in {{directory}}.',
-  foundLies: '{{what}}. The damaged files are in {{directory}}.',
-  hereLies: '{{what}}. The previous data is in {{directory}}.',
+  damagedFilesAt: '{{what}}. The damaged files are in {{directory}}.',
+  previousDataAt: '{{what}}. The previous data is in {{directory}}.',
   empty: 'is empty',
   badLine: 'has a line that does not match its checksum',
   doesNotFollow: 'is out of sequence',
@@ -75,7 +75,7 @@ export const errors = {
   isFolder: 'it is a folder',
   /* Startup options that conflict with the existing data. */
   holdsShop:
-    '{{directory}} already holds the shop "{{shop}}": omit --found to use it, or choose another --data for a new shop.',
+    '{{directory}} already holds the shop "{{shop}}": omit --create to use it, or choose another --data for a new shop.',
   holdsMember:
     '{{directory}} already belongs to "{{member}}" of the shop "{{shop}}", which does not match {{path}} and --node {{asked}}.',
   noMember: '{{path}} has no member "{{member}}"; its members are {{ids}}.',
@@ -102,7 +102,7 @@ export const errors = {
   backupDiskLow: 'There is not enough free space for {{path}}.',
   backupNotVerified: 'The backup in {{path}} did not read back correctly. Check the drive.',
   backupFailed: 'Could not use {{path}} ({{reason}}).',
-  notFounded: 'The shop could not be created.',
+  shopNotCreated: 'The shop could not be created.',
   /* Listen addresses. */
   portTaken: 'Port {{port}} on {{host}} is in use by another program.',
   cannotAnswer: 'The web interface and REST API cannot listen on {{host}}, port {{port}}: {{why}}.',

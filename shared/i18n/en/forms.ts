@@ -103,7 +103,7 @@ export const forms = {
     negative: '{{field}} must not be negative.',
     nothing: '{{field}} must be more than 0.',
     tooHeavy: '{{field}} must be at most {{most}} kg.',
-    tooDear: '{{field}} is too high.',
+    priceTooHigh: '{{field}} is too high.',
     priority: '{{field}} must be from -9 to 9.',
     tooMany: {
       any: '{{field}} must be at most {{most}}.',

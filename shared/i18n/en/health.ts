@@ -1,7 +1,7 @@
 /** Shop health, shown on every screen and in the tray. */
 export const health = {
   numbers: { one: 'one', two: 'two', three: 'three', four: 'four', five: 'five' },
-  well: 'Healthy',
+  healthy: 'Healthy',
   mayFail_one: 'The shop keeps running if any one workstation goes offline.',
   mayFail_other: 'The shop keeps running if any {{number}} workstations go offline.',
   review: 'Needs review',
@@ -12,9 +12,9 @@ export const health = {
   onlyCopySentence: 'Recent changes are only on this computer. Turn on another workstation to copy them.',
   everyOne: 'To save changes, {{running}} must each stay on.',
   untilBack: 'To save changes, {{running}} must stay on until {{names}} can be reached again.',
-  alone: 'Single workstation',
-  aloneSentence: 'This is the only workstation. The shop is unavailable while it is off.',
-  readingOnly: 'Read-only',
+  standalone: 'Single workstation',
+  standaloneSentence: 'This is the only workstation. The shop is unavailable while it is off.',
+  readOnly: 'Read-only',
   waitingFor: 'Read-only: waiting for {{names}}.',
   someOf: '{{number}} of {{names}}',
   outOfReach: 'Read-only: cannot connect to {{names}}. If this continues, check the network.',
@@ -22,10 +22,10 @@ export const health = {
   contradicted: 'Read-only: the workstations have conflicting data. {{decides}}',
   forked: 'Read-only: this workstation has changes that the others have lost.',
   tooFew: 'Read-only: too few workstations have matching data.',
-  diskHangs: 'Read-only: this computer’s disk is not responding.',
+  diskStalled: 'Read-only: this computer’s disk is not responding.',
   behind: 'Read-only: this workstation is catching up with the others.',
   tooFewDisks: 'Read-only: too few workstations can save changes.',
-  nobodyTells: 'PrintRaft cannot determine which is correct.',
+  conflictUndecided: 'PrintRaft cannot determine which is correct.',
   switchOnToTell: 'Turn on {{names}} to resolve the conflict.',
   starting: 'Starting',
   startingSentence: 'Starting: looking for the other workstations.',
@@ -45,12 +45,12 @@ export const health = {
     moment: 'This should resolve itself shortly.',
   },
   /** Health warnings about this workstation, each with advice. */
-  findings: {
+  warnings: {
     records: 'A problem was found in this workstation’s data: {{what}}',
     recordsHelp:
       'The data is restored from the other workstations where possible. Check this computer’s disk.',
-    restOff: 'The REST API and browser access are unavailable. {{why}}',
-    restOffHelp: 'The app still works without them.',
+    httpUnavailable: 'The REST API and browser access are unavailable. {{why}}',
+    httpUnavailableHelp: 'The app still works without them.',
     lanOff: 'HTTPS access for other devices is unavailable. {{why}}',
     lanOffHelp: 'Phones and tablets cannot connect until this is fixed.',
     unreachable:
@@ -59,17 +59,17 @@ export const health = {
       'Allow PrintRaft through the firewall. Until then, it keeps working over outgoing connections.',
     clock: 'The clocks on this computer and {{name}} differ by {{span}}.',
     clockHelp: 'Correct the clock. Timestamps and due dates depend on it.',
-    older: 'An older version of PrintRaft is running on {{names}}.',
-    olderHelp: 'Update it to enable the new features.',
-    ownOlder: 'This workstation has an older version of PrintRaft than {{names}}.',
-    ownOlderHelp: 'Update PrintRaft on this computer.',
+    peerOutdated: 'An older version of PrintRaft is running on {{names}}.',
+    peerOutdatedHelp: 'Update it to enable the new features.',
+    outdated: 'This workstation has an older version of PrintRaft than {{names}}.',
+    outdatedHelp: 'Update PrintRaft on this computer.',
     diskLow: 'This computer’s disk is almost full: {{free}} left.',
     diskLowHelp: 'Free up space. This workstation will stop if the disk fills up.',
-    diskHangs: 'This computer’s disk is not responding.',
-    diskHangsHelp:
+    diskStalled: 'This computer’s disk is not responding.',
+    diskStalledHelp:
       'PrintRaft will resume when the disk responds. If this continues, restart the computer and check its disk.',
-    disksHang: 'The disk is not responding on {{names}}.',
-    disksHangHelp: 'If this continues, restart that computer and check its disk.',
+    peerDiskStalled: 'The disk is not responding on {{names}}.',
+    peerDiskStalledHelp: 'If this continues, restart that computer and check its disk.',
     behind: 'This workstation is too far behind the others to save changes.',
     behindHelp:
       'Use another workstation while this one catches up. If this happens often, the computer or its network is too slow.',

@@ -21,7 +21,7 @@ export const onboarding = {
     from_one: '1 workstation found at {{host}}',
     from_other: '{{count}} workstations found, one at {{host}}',
   },
-  found: {
+  create: {
     title: 'Create a new shop',
     label: 'Shop name',
     hint: 'Start an empty shop on this workstation. Others can join later.',

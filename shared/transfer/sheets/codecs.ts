@@ -63,13 +63,13 @@ const timestamp = (edge: DayEdge): Codec<number> => ({
 });
 
 /** A case-insensitive enum. */
-function oneOf<W extends string>(words: readonly W[]): Codec<W> {
+function oneOf<W extends string>(values: readonly W[]): Codec<W> {
   return {
     write: (value) => value,
     read: (cell) => {
       if (cell === '') return ok<W>(undefined);
-      const found = words.find((entry) => entry.toLowerCase() === cell.toLowerCase());
-      return found === undefined ? fail(fileMessage('oneOf', { words })) : ok(found);
+      const found = values.find((entry) => entry.toLowerCase() === cell.toLowerCase());
+      return found === undefined ? fail(fileMessage('oneOf', { values })) : ok(found);
     },
   };
 }
@@ -85,7 +85,7 @@ export function list<V>(item: Codec<V>): Codec<readonly V[]> {
         const entry = part.replace(/\\([\\;])/g, '$1').trim();
         if (entry === '') continue;
         const read = item.read(entry, format);
-        if (!read.ok) return fail(fileMessage('inList', { flaw: read.why }));
+        if (!read.ok) return fail(fileMessage('inList', { issue: read.why }));
         if (read.value !== undefined) values.push(read.value);
       }
       return ok<readonly V[]>(values);

@@ -200,7 +200,7 @@ export const FORMS: Readonly<Record<OpenDialog['form'], Scene>> = {
   },
   'shop.enter': {
     // This form is the onboarding page rather than a dialog.
-    name: 'lobby-wrong',
+    name: 'unjoined-wrong',
     stage: 'shopless',
     screen: 'printers',
     async act({ page, translate, press, see }) {
@@ -217,7 +217,7 @@ export const FORMS: Readonly<Record<OpenDialog['form'], Scene>> = {
   },
   'member.find': {
     name: 'dialog-find-member',
-    stage: 'readingOnly',
+    stage: 'readOnly',
     screen: 'shop',
     act: menu('Workshop', 'Find by address…'),
   },

@@ -96,8 +96,8 @@ export const IMPORTS: readonly Scene[] = [
     },
   },
   {
-    name: 'import-reading-only',
-    stage: 'readingOnly',
+    name: 'import-read-only',
+    stage: 'readOnly',
     screen: 'printers',
     async act(driver) {
       await uploadFile(driver, 'printers.csv', PRINTERS.join('\n'));

@@ -13,7 +13,10 @@ const SHOP = 'Northside Prints';
 const HOUR_MS = 3_600_000;
 
 const withOnboarding = (overrides: Partial<UnjoinedState>) =>
-  overrideHealth((health) => ({ ...health, lobby: health.lobby && { ...health.lobby, ...overrides } }));
+  overrideHealth((health) => ({
+    ...health,
+    unjoined: health.unjoined && { ...health.unjoined, ...overrides },
+  }));
 const withMembership = (overrides: Partial<Membership>) =>
   overrideHealth((health) => ({
     ...health,
@@ -23,7 +26,7 @@ const withMembership = (overrides: Partial<Membership>) =>
 /** Peers cannot reach this workstation. */
 const unreachable = overrideHealth((health) => ({
   ...health,
-  findings: [{ code: 'unreachable', port: 7100 }],
+  warnings: [{ code: 'unreachable', port: 7100 }],
 }));
 
 /** Marks this workstation as always on. */
@@ -93,7 +96,7 @@ export const MEMBERSHIP: readonly Scene[] = [
     act: ({ see }) => see('.onboarding-digits'),
   },
   {
-    name: 'lobby-declined',
+    name: 'unjoined-declined',
     stage: 'shopless',
     screen: 'printers',
     before: withOnboarding({
@@ -102,7 +105,7 @@ export const MEMBERSHIP: readonly Scene[] = [
     act: ({ see }) => see('.onboarding-attempt'),
   },
   {
-    name: 'lobby-trouble',
+    name: 'unjoined-trouble',
     stage: 'shopless',
     screen: 'printers',
     before: unreachable,
@@ -116,14 +119,14 @@ export const MEMBERSHIP: readonly Scene[] = [
     act: ({ press }) => press('About PrintRaft'),
   },
   {
-    name: 'lobby-former',
+    name: 'unjoined-former',
     stage: 'shopless',
     screen: 'printers',
     before: removed,
     act: ({ see }) => see('.onboarding-attempt'),
   },
   {
-    name: 'lobby-start-over',
+    name: 'unjoined-start-over',
     stage: 'shopless',
     screen: 'printers',
     before: removed,

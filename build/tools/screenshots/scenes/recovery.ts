@@ -44,16 +44,16 @@ const withBackup = stubRequest('backup', { ok: true, status: FAILING, backup: BA
 const SHOP = { stage: 'busy', screen: 'shop' } as const;
 const FIRST_RUN = { stage: 'shopless', screen: 'printers' } as const;
 const LOST = {
-  stage: 'readingOnly',
+  stage: 'readOnly',
   screen: 'printers',
   before: stubRequest('manage', { ok: true, invitation: null, recovery: PLAN }),
 } as const;
 const RETURNED = {
-  stage: 'readingOnly',
+  stage: 'readOnly',
   screen: 'printers',
   before: overrideHealth((health) => ({
     ...health,
-    findings: [{ code: 'recoveredElsewhere', name: 'Workshop', at: AT }],
+    warnings: [{ code: 'recoveredElsewhere', name: 'Workshop', at: AT }],
   })),
 } as const;
 const CONTROL_OFF = {

@@ -5,7 +5,7 @@ import type { PageDriver } from '../page-driver.ts';
 /** The shop fixture that a scene runs against. */
 export type Stage =
   | 'busy'
-  | 'readingOnly'
+  | 'readOnly'
   | 'empty'
   | 'crowded'
   | 'materials'

@@ -37,7 +37,7 @@ export const TRANSIENT_STATES: readonly Scene[] = [
     name: 'leader-changing',
     stage: 'busy',
     screen: 'printers',
-    before: overrideHealth((health) => ({ ...health, mode: 'readingOnly', waitingFor: null })),
+    before: overrideHealth((health) => ({ ...health, mode: 'readOnly', waitingFor: null })),
     act: ({ see }) => see('.banner[data-shown=true]'),
   },
   {
@@ -46,22 +46,22 @@ export const TRANSIENT_STATES: readonly Scene[] = [
     screen: 'printers',
     before: overrideHealth((health) => ({
       ...health,
-      findings: [
+      warnings: [
         { code: 'diskLow', freeBytes: 180_000_000 },
-        { code: 'ownOlder', names: ['Laser-PC', 'Workshop'] },
+        { code: 'outdated', names: ['Laser-PC', 'Workshop'] },
         { code: 'clock', name: 'Workshop', ms: 47 * 60_000 },
       ],
     })),
     act: ({ see }) => see('.banner[data-shown=true]'),
   },
   {
-    name: 'disks-hang',
+    name: 'peer-disk-stalled',
     stage: 'busy',
     screen: 'shop',
     before: overrideHealth((health) => ({
       ...health,
-      mode: 'readingOnly',
-      findings: [{ code: 'diskHangs' }, { code: 'disksHang', names: ['Laser-PC'] }],
+      mode: 'readOnly',
+      warnings: [{ code: 'diskStalled' }, { code: 'peerDiskStalled', names: ['Laser-PC'] }],
     })),
     act: ({ see }) => see('.banner[data-shown=true]'),
   },
@@ -71,7 +71,7 @@ export const TRANSIENT_STATES: readonly Scene[] = [
     screen: 'shop',
     before: overrideHealth((health) => ({
       ...health,
-      findings: [
+      warnings: [
         {
           code: 'diverged',
           id: '5f3a9c1e',
@@ -81,7 +81,7 @@ export const TRANSIENT_STATES: readonly Scene[] = [
       ],
     })),
     act: async ({ page, see }) => {
-      await page.locator('.findings .button').press('Enter');
+      await page.locator('.warnings .button').press('Enter');
       await see('role=dialog');
     },
   },
@@ -91,9 +91,9 @@ export const TRANSIENT_STATES: readonly Scene[] = [
     screen: 'shop',
     before: overrideHealth((health) => ({
       ...health,
-      mode: 'readingOnly',
+      mode: 'readOnly',
       staleMs: 20_000,
-      findings: [{ code: 'behind' }],
+      warnings: [{ code: 'behind' }],
       members: health.members.map((member) => (member.self ? { ...member, lag: 41_200 } : member)),
     })),
     act: ({ see }) => see('.banner[data-shown=true]'),
@@ -110,11 +110,11 @@ export const TRANSIENT_STATES: readonly Scene[] = [
       await see('.toast');
     },
   },
-  { name: 'reading-only', stage: 'readingOnly', screen: 'printers' },
-  { name: 'reading-only-shop', stage: 'readingOnly', screen: 'shop' },
+  { name: 'read-only', stage: 'readOnly', screen: 'printers' },
+  { name: 'read-only-shop', stage: 'readOnly', screen: 'shop' },
   {
-    name: 'reading-only-form',
-    stage: 'readingOnly',
+    name: 'read-only-form',
+    stage: 'readOnly',
     screen: 'jobs',
     async act(driver) {
       await submitNewJob(driver, '25');

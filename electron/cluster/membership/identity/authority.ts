@@ -91,7 +91,7 @@ export async function issueLeaf(
  * Creates a joiner's self-signed certificate, which only identifies its key. Rejects with CertificateError.
  */
 export async function createSelfSigned(privateKey: string): Promise<string> {
-  const name = commonName('PrintRaft newcomer');
+  const name = commonName('PrintRaft joiner');
   return sign({
     subject: name,
     publicKey: requirePublicKey(privateKey),

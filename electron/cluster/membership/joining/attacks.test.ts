@@ -20,8 +20,8 @@ beforeAll(async () => {
 });
 
 /** The keys that each side sees with a man in the middle. */
-const seenByJoiner = { newcomer: seeded('newcomer'), member: seeded('mallory as a member') };
-const seenByMember = { newcomer: seeded('mallory as a newcomer'), member: seeded('member') };
+const seenByJoiner = { joiner: seeded('joiner'), member: seeded('mallory as a member') };
+const seenByMember = { joiner: seeded('mallory as a joiner'), member: seeded('member') };
 
 /** Returns the last frame of the given type. */
 function last<T extends Frame['type']>(frames: readonly Frame[], type: T): Extract<Frame, { type: T }> {
@@ -51,7 +51,7 @@ describe('a man in the middle', () => {
   });
 
   /** Impersonates each side to the other and returns the digits that each displays. */
-  function intercept(seed: number): { newcomer: string; member: string } {
+  function intercept(seed: number): { joiner: string; member: string } {
     const terms = { clusterId: 'the-shop', member: 'CNC-PC' };
     const own = (side: string) => ({
       nonce: seeded(`nonce ${side} ${seed}`),
@@ -59,13 +59,13 @@ describe('a man in the middle', () => {
     });
     const toJoiner = new Handshake(
       mallory.hostContext({ ...terms, ...own('m1'), keys: seenByJoiner }),
-      shop.joinerContext(digits, { ...own('newcomer'), keys: seenByJoiner }),
+      shop.joinerContext(digits, { ...own('joiner'), keys: seenByJoiner }),
     ).start();
     const toMember = new Handshake(
       shop.hostContext({ ...terms, ...own('member'), keys: seenByMember }),
       mallory.joinerContext(digits, { ...own('m2'), keys: seenByMember }),
     ).start();
-    return { newcomer: toJoiner.joiner.digits!, member: toMember.host.digits! };
+    return { joiner: toJoiner.joiner.digits!, member: toMember.host.digits! };
   }
 
   it('causes different digits, which match per position only by chance', () => {
@@ -73,9 +73,9 @@ describe('a man in the middle', () => {
     const runs = 300;
     // Fixed seeds keep the test deterministic.
     for (let seed = 0; seed < runs; seed++) {
-      const { newcomer, member } = intercept(seed);
-      expect(newcomer).not.toBe(member);
-      matches += Array.from(newcomer).filter((digit, at) => digit === member[at]).length;
+      const { joiner, member } = intercept(seed);
+      expect(joiner).not.toBe(member);
+      matches += Array.from(joiner).filter((digit, at) => digit === member[at]).length;
     }
     // Expect a tenth of 1,800 positions: 180, with a standard deviation of 12.7.
     expect(Math.abs(matches - 180)).toBeLessThan(3 * 12.7);

@@ -7,9 +7,9 @@ import { type Binding, encodeTranscript } from './transcript.ts';
 const seeded = (text: string) => createHash('sha256').update(text).digest('base64url');
 const binding: Binding = {
   clusterId: 'c'.repeat(32),
-  newcomer: { node: 'n-1', name: 'Laser-PC', key: seeded('newcomer') },
+  joiner: { node: 'n-1', name: 'Laser-PC', key: seeded('joiner') },
   memberKey: seeded('member'),
-  newcomerNonce: seeded('1'),
+  joinerNonce: seeded('1'),
   memberNonce: seeded('2'),
 };
 const bits = fc
@@ -39,15 +39,15 @@ describe('deriveDigits', () => {
 
   it('depends on every field of the binding', () => {
     const baseline = deriveDigits(seeded('a'), seeded('b'), binding);
-    const { newcomer } = binding;
+    const { joiner } = binding;
     for (const other of [
       { ...binding, clusterId: 'd'.repeat(32) },
-      { ...binding, memberKey: newcomer.key },
-      { ...binding, newcomer: { ...newcomer, key: binding.memberKey } },
-      { ...binding, newcomer: { ...newcomer, name: 'Laser-PC ' } },
-      { ...binding, newcomer: { ...newcomer, node: 'n-2' } },
-      { ...binding, newcomerNonce: binding.memberNonce },
-      { ...binding, memberNonce: binding.newcomerNonce },
+      { ...binding, memberKey: joiner.key },
+      { ...binding, joiner: { ...joiner, key: binding.memberKey } },
+      { ...binding, joiner: { ...joiner, name: 'Laser-PC ' } },
+      { ...binding, joiner: { ...joiner, node: 'n-2' } },
+      { ...binding, joinerNonce: binding.memberNonce },
+      { ...binding, memberNonce: binding.joinerNonce },
     ])
       expect(deriveDigits(seeded('a'), seeded('b'), other)).not.toBe(baseline);
     expect(deriveDigits(seeded('b'), seeded('a'), binding)).not.toBe(baseline);
@@ -59,11 +59,11 @@ describe('verifyOpening', () => {
     fc.assert(
       fc.property(bits, bits, (nonce, other) => {
         fc.pre(nonce !== other);
-        const commitment = createCommitment(nonce, 'newcomer', binding);
-        expect(verifyOpening(nonce, commitment, 'newcomer', binding)).toBe(true);
-        expect(verifyOpening(other, commitment, 'newcomer', binding)).toBe(false);
+        const commitment = createCommitment(nonce, 'joiner', binding);
+        expect(verifyOpening(nonce, commitment, 'joiner', binding)).toBe(true);
+        expect(verifyOpening(other, commitment, 'joiner', binding)).toBe(false);
         expect(verifyOpening(nonce, commitment, 'member', binding)).toBe(false);
-        expect(verifyOpening(nonce, commitment, 'newcomer', { ...binding, memberKey: other })).toBe(false);
+        expect(verifyOpening(nonce, commitment, 'joiner', { ...binding, memberKey: other })).toBe(false);
       }),
     );
   });
@@ -77,10 +77,10 @@ describe('encodeTranscript', () => {
       fc.record({ purpose: fc.constant('invitation' as const), invitation: text }),
       fc.record({
         purpose: fc.constant('commitment' as const),
-        by: fc.constantFrom('newcomer' as const, 'member' as const),
+        by: fc.constantFrom('joiner' as const, 'member' as const),
         opening: text,
       }),
-      fc.record({ purpose: fc.constant('digits' as const), newcomerOpening: text, memberOpening: text }),
+      fc.record({ purpose: fc.constant('digits' as const), joinerOpening: text, memberOpening: text }),
     );
     const key = (value: unknown) => JSON.stringify(value, Object.keys(Object(value) as object).sort());
     fc.assert(

@@ -6,7 +6,7 @@
  */
 import { type Binding, hashTranscript, encodeTranscript } from './transcript.ts';
 
-export type Side = 'newcomer' | 'member';
+export type Side = 'joiner' | 'member';
 
 /** @param opening 256 random bits, base64url */
 export function createCommitment(opening: string, by: Side, binding: Binding): string {
@@ -21,9 +21,7 @@ export function verifyOpening(opening: string, commitment: string, by: Side, bin
 }
 
 /** Derives the six digits shown on both screens. */
-export function deriveDigits(newcomerOpening: string, memberOpening: string, binding: Binding): string {
-  const hash = hashTranscript(
-    encodeTranscript(binding, { purpose: 'digits', newcomerOpening, memberOpening }),
-  );
+export function deriveDigits(joinerOpening: string, memberOpening: string, binding: Binding): string {
+  const hash = hashTranscript(encodeTranscript(binding, { purpose: 'digits', joinerOpening, memberOpening }));
   return (BigInt(`0x${hash.toString('hex')}`) % 1_000_000n).toString().padStart(6, '0');
 }

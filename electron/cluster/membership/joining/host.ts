@@ -33,7 +33,7 @@ export type HostContext = Readonly<{
   /** This workstation's name. */
   member: string;
   /** Fingerprints of the keys at both ends of this connection. */
-  keys: Readonly<{ newcomer: string; member: string }>;
+  keys: Readonly<{ joiner: string; member: string }>;
   /** The shop's CA certificates: base64 DER, oldest first. */
   authorities: readonly string[];
   /** 256 random bits each, base64url, generated for this connection. */
@@ -143,9 +143,9 @@ function onHello(context: HostContext, { node, name, addresses, nonce }: Hello):
   const { clusterId, shop, member, keys, authorities } = context;
   const binding: Binding = {
     clusterId,
-    newcomer: { node, name, key: keys.newcomer },
+    joiner: { node, name, key: keys.joiner },
     memberKey: keys.member,
-    newcomerNonce: nonce,
+    joinerNonce: nonce,
     memberNonce: context.nonce,
   };
   const proof = context.sign(encodeTranscript(binding, { purpose: 'authority' }));
@@ -160,7 +160,7 @@ function onHello(context: HostContext, { node, name, addresses, nonce }: Hello):
     nonce: context.nonce,
     proof,
   } as const;
-  const applicant = { node, name, key: keys.newcomer, addresses };
+  const applicant = { node, name, key: keys.joiner, addresses };
   return { state: { at: 'choosing', applicant, binding }, effects: [{ type: 'send', frame: terms }] };
 }
 
@@ -181,7 +181,7 @@ function onOpening(
   { applicant, binding, commitment }: Identified & Readonly<{ commitment: string }>,
   joinerOpening: string,
 ): HostStep {
-  if (!verifyOpening(joinerOpening, commitment, 'newcomer', binding)) return abort({ code: 'interference' });
+  if (!verifyOpening(joinerOpening, commitment, 'joiner', binding)) return abort({ code: 'interference' });
   return {
     state: { at: 'comparing', applicant, approvedBy: null, confirmed: false },
     effects: [

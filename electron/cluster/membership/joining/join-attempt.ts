@@ -68,7 +68,7 @@ export class JoinAttempt {
     const { node, name, addresses, credential } = options;
     const joinerKey = certificateKeyFingerprint(socket.ownCertificate);
     const member = socket.peerCertificate === null ? null : certificateKeyFingerprint(socket.peerCertificate);
-    const keys = { newcomer: joinerKey ?? '', member: member ?? '' };
+    const keys = { joiner: joinerKey ?? '', member: member ?? '' };
     this.#context = { node, name, addresses, keys, credential, nonce: randomNonce(), opening: randomNonce() };
     this.outcome = new Promise((resolve) => (this.#resolve = resolve));
     this.handlers = {

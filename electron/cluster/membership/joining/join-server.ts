@@ -93,13 +93,12 @@ export class JoinServer {
   #open(socket: FramedSocket): JoinSession | Rejection {
     const fromHost = [...this.#sessions].filter(({ host }) => host === socket.remoteAddress).length;
     if (this.#sessions.size >= MAX_SESSIONS || fromHost >= MAX_SESSIONS_PER_HOST) return { code: 'busy' };
-    const newcomer =
-      socket.peerCertificate === null ? null : certificateKeyFingerprint(socket.peerCertificate);
-    if (newcomer === null) return { code: 'malformed' };
+    const joiner = socket.peerCertificate === null ? null : certificateKeyFingerprint(socket.peerCertificate);
+    if (joiner === null) return { code: 'malformed' };
     const shop = this.ports.shop();
     const member = certificateKeyFingerprint(socket.ownCertificate);
     if (shop === null || member === null) return { code: 'failed' };
-    return new JoinSession(this, socket, { newcomer, member }, shop);
+    return new JoinSession(this, socket, { joiner, member }, shop);
   }
 
   /** Ends all sessions. */

@@ -36,7 +36,7 @@ export type JoinerContext = Readonly<{
   name: string;
   addresses: readonly Address[];
   /** Fingerprints of the keys at both ends of this connection. */
-  keys: Readonly<{ newcomer: string; member: string }>;
+  keys: Readonly<{ joiner: string; member: string }>;
   credential: JoinCredential;
   /** 256 random bits each, base64url, generated for this connection. */
   nonce: string;
@@ -170,9 +170,9 @@ function onTerms(context: JoinerContext, terms: Terms): JoinerStep {
     return abort({ code: 'otherShop' });
   const binding: Binding = {
     clusterId: terms.clusterId,
-    newcomer: { node, name, key: keys.newcomer },
+    joiner: { node, name, key: keys.joiner },
     memberKey: keys.member,
-    newcomerNonce: context.nonce,
+    joinerNonce: context.nonce,
     memberNonce: terms.nonce,
   };
   const { authorities, proof } = terms;
@@ -182,7 +182,7 @@ function onTerms(context: JoinerContext, terms: Terms): JoinerStep {
   if (verdict !== 'ok') return abort({ code: verdict });
 
   if (credential.way === 'digits') {
-    const hash = createCommitment(context.opening, 'newcomer', binding);
+    const hash = createCommitment(context.opening, 'joiner', binding);
     const frame = { type: 'commitment', hash } as const;
     return { state: { at: 'committed', terms, binding }, effects: [{ type: 'send', frame }] };
   }
@@ -222,7 +222,7 @@ function onPart(
   if (parts.length < of) return { state: { ...state, parts }, effects: [] };
   const grant = assembleGrant(parts);
   const authority = terms.authorities.at(-1) ?? '';
-  const expected = { clusterId: terms.clusterId, node, key: keys.newcomer, authority };
+  const expected = { clusterId: terms.clusterId, node, key: keys.joiner, authority };
   if (grant === null || !isValidGrant(grant, expected)) return abort({ code: 'malformed' });
   return { state: { at: 'saving', terms, grant }, effects: [{ type: 'save', grant, terms }] };
 }

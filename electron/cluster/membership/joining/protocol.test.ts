@@ -59,7 +59,7 @@ describe('parseFrame', () => {
       ok: false,
       code: 'updateMember',
     });
-    expect(parseFrame({ ...hello, version: 1 })).toEqual({ ok: false, code: 'updateNewcomer' });
+    expect(parseFrame({ ...hello, version: 1 })).toEqual({ ok: false, code: 'updateJoiner' });
   });
 
   it('reports arbitrary values as malformed without throwing', () => {

@@ -143,13 +143,13 @@ export type Grant = z.output<typeof Grant>;
 
 export type ParsedFrame =
   | Readonly<{ ok: true; frame: Frame }>
-  | Readonly<{ ok: false; code: 'malformed' | 'updateNewcomer' | 'updateMember' }>;
+  | Readonly<{ ok: false; code: 'malformed' | 'updateJoiner' | 'updateMember' }>;
 
 /** Validates a decoded frame. Never throws. */
 export function parseFrame(value: unknown): ParsedFrame {
   const preface = Preface.safeParse(value);
   if (preface.success && preface.data.version !== VERSION)
-    return { ok: false, code: preface.data.version > VERSION ? 'updateMember' : 'updateNewcomer' };
+    return { ok: false, code: preface.data.version > VERSION ? 'updateMember' : 'updateJoiner' };
   const frame = Frame.safeParse(value);
   return frame.success ? { ok: true, frame: frame.data } : { ok: false, code: 'malformed' };
 }

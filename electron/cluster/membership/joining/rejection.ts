@@ -30,7 +30,7 @@ export const JOIN_REJECTION_CODES = [
   // Connection and protocol.
   'tooManyAttempts',
   'busy',
-  'updateNewcomer',
+  'updateJoiner',
   'updateMember',
   'timedOut',
   'connectionLost',

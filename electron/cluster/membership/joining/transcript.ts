@@ -13,18 +13,18 @@ import { PROTOCOL, VERSION } from './protocol.ts';
  */
 export type Binding = Readonly<{
   clusterId: string;
-  newcomer: Readonly<{ node: string; name: string; key: string }>;
+  joiner: Readonly<{ node: string; name: string; key: string }>;
   memberKey: string;
   /** From the hello and the terms. They prevent replay from an earlier connection. */
-  newcomerNonce: string;
+  joinerNonce: string;
   memberNonce: string;
 }>;
 
 export type Purpose =
   | Readonly<{ purpose: 'authority' }>
   | Readonly<{ purpose: 'invitation'; invitation: string }>
-  | Readonly<{ purpose: 'commitment'; by: 'newcomer' | 'member'; opening: string }>
-  | Readonly<{ purpose: 'digits'; newcomerOpening: string; memberOpening: string }>;
+  | Readonly<{ purpose: 'commitment'; by: 'joiner' | 'member'; opening: string }>
+  | Readonly<{ purpose: 'digits'; joinerOpening: string; memberOpening: string }>;
 
 export function encodeTranscript(binding: Binding, purpose: Purpose): Uint8Array {
   return Buffer.from(canonical({ protocol: PROTOCOL, version: VERSION, ...purpose, binding }), 'utf8');

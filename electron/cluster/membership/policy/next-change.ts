@@ -126,13 +126,13 @@ function waitReasons({ voters, departures, removalNeeds }: VoterPlan, input: Pol
     if (why.kind === 'leaving') continue;
     const { name } = member;
     if (why.kind === 'quitting' && !canWrite(voters, input))
-      reasons.push({ kind: 'readingOnly', who: name, needed, of: names(voters) });
+      reasons.push({ kind: 'readOnly', who: name, needed, of: names(voters) });
     else reasons.push({ kind: 'noSubstitute', who: name, why });
   }
   const [only] = voters;
   const others = input.members.filter(({ id, leaving }) => !leaving && id !== only?.id);
   if (voters.length === 1 && only !== undefined && departures.length === 0 && others.length > 0)
-    reasons.push({ kind: 'alone', who: only.name });
+    reasons.push({ kind: 'soleVoter', who: only.name });
   return reasons;
 }
 

@@ -194,11 +194,11 @@ describe('a snapshot', () => {
       { type: 'open', node: 'b', session: 'b' },
     ]);
     for (const entry of [first, second]) if (entry) machine.apply(entry);
-    snapshots.snapshotIfDue(machine, 'at rest');
+    snapshots.snapshotIfDue(machine, 'idle');
     if (third) machine.apply(third);
     snapshots.snapshotIfDue(machine);
     expect(storage.snapshot).toBeNull();
-    snapshots.snapshotIfDue(machine, 'at rest');
+    snapshots.snapshotIfDue(machine, 'idle');
     await expect.poll(() => storage.dropped).toBe(3);
     await snapshots.stop();
   });

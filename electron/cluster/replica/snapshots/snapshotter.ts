@@ -78,9 +78,9 @@ export class Snapshotter {
   }
 
   /** Starts a snapshot if one is due and none is in progress. The threshold is lower when idle. */
-  snapshotIfDue(machine: StateMachine, when: 'at work' | 'at rest' = 'at work'): void {
+  snapshotIfDue(machine: StateMachine, when: 'busy' | 'idle' = 'busy'): void {
     const { snapshotEntries, snapshotBytes } = this.#thresholds;
-    const entries = when === 'at rest' ? snapshotEntries / IDLE_THRESHOLD_DIVISOR : snapshotEntries;
+    const entries = when === 'idle' ? snapshotEntries / IDLE_THRESHOLD_DIVISOR : snapshotEntries;
     const isLarge = this.#bytes >= Math.max(snapshotBytes, this.#size);
     const isDue = machine.index - Math.max(this.#index, this.#attemptedIndex) >= entries || isLarge;
     if (isDue && !this.#shouldDefer(this.#bytes)) this.#begin(machine);

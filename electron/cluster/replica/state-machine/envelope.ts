@@ -71,7 +71,7 @@ const Run = z.object({ ...run, command: LogCommand });
 export type Run = z.output<typeof Run>;
 
 /** Upgrades the shop's rules version, once all workstations support it. */
-const Upgrade = z.object({ type: z.literal('raise'), to: z.int().positive() });
+const Upgrade = z.object({ type: z.literal('upgrade'), to: z.int().positive() });
 
 const Body = z.discriminatedUnion('type', [Open, Run, Upgrade]);
 type Body = z.output<typeof Body>;
@@ -104,7 +104,7 @@ export function encodeEnvelope(
   { at, age, body }: Readonly<{ at: number; age: number; body: Proposal }>,
   version: number,
 ): string {
-  if (body.type === 'raise') return JSON.stringify({ v: body.to, at, age, body });
+  if (body.type === 'upgrade') return JSON.stringify({ v: body.to, at, age, body });
   if (body.type === 'open') return JSON.stringify({ v: version, at, age, body });
   return JSON.stringify({ v: version, at, age, body: { ...body, command: compactCommand(body.command) } });
 }
@@ -186,7 +186,7 @@ export const MemberRecord = z.object({
   name: z.string().min(1).max(80),
   /** Fingerprint of its public key. */
   key: z.string().min(16).max(64).optional(),
-  link: z.object({ host: z.string(), port: z.int().min(0).max(65535) }),
+  peerAddress: z.object({ host: z.string(), port: z.int().min(0).max(65535) }),
   http: z.object({ host: z.string(), port: z.int().min(0).max(65535) }).nullable(),
 });
 export type MemberRecord = z.output<typeof MemberRecord>;

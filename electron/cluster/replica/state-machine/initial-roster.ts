@@ -9,8 +9,8 @@ export function initialRoster({ members, authority }: BootstrapRecord): Roster {
   return { ...EMPTY_ROSTER, members: rows, authorities };
 }
 
-function toMemberRow({ id, name, key, link, http }: MemberRecord): MemberRow | null {
+function toMemberRow({ id, name, key, peerAddress, http }: MemberRecord): MemberRow | null {
   if (key === undefined) return null;
-  const addresses = link.port === 0 ? [] : [link];
+  const addresses = peerAddress.port === 0 ? [] : [peerAddress];
   return { id, name, key, addresses, http, admittedAt: 0, pinned: false, leaving: null, boot: null };
 }

@@ -78,7 +78,7 @@ export class LocalState {
 
   /** Considers a snapshot while idle, to shorten the next startup. */
   onIdle(): void {
-    this.#snapshots.snapshotIfDue(this.#machine, 'at rest');
+    this.#snapshots.snapshotIfDue(this.#machine, 'idle');
   }
 
   /** Replaces a corrupt snapshot file. */

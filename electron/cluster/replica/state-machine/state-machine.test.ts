@@ -31,7 +31,7 @@ const bootstrap: BootstrapRecord = {
       id: 'a',
       name: 'Office',
       key: 'key-of-a-012345678',
-      link: { host: '127.0.0.1', port: 7100 },
+      peerAddress: { host: '127.0.0.1', port: 7100 },
       http: null,
     },
   ],

@@ -243,7 +243,7 @@ export class StateMachine {
       this.#sessions.open(body.session, body.node, this.#age);
       return { ...emptyResult({ index }), changes: this.#initialiseSettings(body.timeZone) };
     }
-    if (body.type === 'raise') {
+    if (body.type === 'upgrade') {
       if (body.to > this.#version) this.#setVersion(body.to);
       return emptyResult({ index });
     }

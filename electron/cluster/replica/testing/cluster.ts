@@ -64,7 +64,7 @@ export class TestCluster {
     const hello = { clusterId: 'cluster-1', epoch: 0, node: id, name: id, http: null, boot };
     const transport = this.#withInterceptors(
       id,
-      this.#network.createTransport({ ...hello, link: { port: 7100 }, quitting: false }),
+      this.#network.createTransport({ ...hello, peerAddress: { port: 7100 }, quitting: false }),
     );
     this.#transports.set(id, transport);
     const options: ReplicaOptions = {

@@ -32,7 +32,7 @@ export class MemoryStorage implements Storage {
   #incoming: Buffer = Buffer.alloc(0);
 
   get opened(): Opened {
-    return { ...this.restored(), findings: [] };
+    return { ...this.restored(), warnings: [] };
   }
 
   /** The state that a node would start from. */

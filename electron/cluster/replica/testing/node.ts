@@ -58,7 +58,7 @@ export function firstEntry(ids: readonly NodeId[]): Entry {
     v: RULES_VERSION,
     epoch: 0,
     shop: 'Test shop',
-    members: ids.map((id) => ({ id, name: id, link: { host: 'memory', port: 1 }, http: null })),
+    members: ids.map((id) => ({ id, name: id, peerAddress: { host: 'memory', port: 1 }, http: null })),
   };
   const configuration = { voters: ids, outgoing: [], learners: [] };
   const data = JSON.stringify(bootstrap);

@@ -22,7 +22,7 @@ export const createHello = (node: string, overrides: Partial<Hello> = {}): Hello
   name: `Bench ${node}`,
   http: { host: '127.0.0.1', port: 5100 },
   boot: { counter: 1, nonce: `boot of ${node}` },
-  link: { port: 7100 },
+  peerAddress: { port: 7100 },
   quitting: false,
   ...overrides,
 });
@@ -48,7 +48,8 @@ export class TestNode<L extends Transport<TestMessage> = Transport<TestMessage>>
   start(): Promise<Address> {
     return this.transport.start({
       // Normalise the port, which the operating system picks.
-      up: (peer, hello) => this.#record({ type: 'up', peer, hello: { ...hello, link: { port: 7100 } } }),
+      up: (peer, hello) =>
+        this.#record({ type: 'up', peer, hello: { ...hello, peerAddress: { port: 7100 } } }),
       refused: (peer, code) => this.#record({ type: 'refused', peer, code }),
       down: (peer) => this.#record({ type: 'down', peer }),
       message: (from, message) => this.#record({ type: 'message', from, message }),

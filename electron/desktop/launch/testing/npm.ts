@@ -36,9 +36,9 @@ export async function isolatedNodeFlags(): Promise<
   Readonly<{ data: string; http: number; flags: readonly string[] }>
 > {
   const data = await createTempDir();
-  const [http = 0, link = 0] = await freePorts(2);
-  const addressFlags = ['--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${link}`];
-  const flags = ['--data', data, '--found', 'A', ...addressFlags];
+  const [http = 0, peerPort = 0] = await freePorts(2);
+  const addressFlags = ['--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${peerPort}`];
+  const flags = ['--data', data, '--create', 'A', ...addressFlags];
   return { data, http, flags };
 }
 

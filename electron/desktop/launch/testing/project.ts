@@ -30,7 +30,7 @@ export const nodeScript = (script: string): string => `#!${process.execPath}\n${
 export async function createProject(): Promise<Project> {
   const root = await createTempDir();
   const data = join(root, 'data');
-  const [http = 0, link = 0] = await freePorts(2);
+  const [http = 0, peerPort = 0] = await freePorts(2);
   await cp(join(DIST, 'node'), join(root, 'dist/node'), {
     recursive: true,
     filter: (path) => !path.endsWith('.map'),
@@ -51,8 +51,8 @@ export async function createProject(): Promise<Project> {
     http,
     electron,
     start(env = {}) {
-      const addressFlags = ['--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${link}`];
-      const args = ['--data', data, '--found', 'A', ...addressFlags];
+      const addressFlags = ['--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${peerPort}`];
+      const args = ['--data', data, '--create', 'A', ...addressFlags];
       const entry = [join(root, 'dist/node/start.js'), ...args];
       const started = new RunningProcess(process.execPath, entry, { env: { ...FAKE_DISPLAY_ENV, ...env } });
       onTestFinished(async () => {

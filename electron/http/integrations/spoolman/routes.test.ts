@@ -53,7 +53,7 @@ it('answers and notifies like the recorded Spoolman', async () => {
   const { solo, base, send, ok } = await serve();
   const replay = async ({ request, status, body, headers }: ReturnType<typeof readRecording>[number]) => {
     if (request === undefined) return;
-    solo.setMode(status === 503 ? 'readingOnly' : 'alone');
+    solo.setMode(status === 503 ? 'readOnly' : 'standalone');
     const response = await send(request.method, request.path.replace('/api/v1', ''), request.json);
     expect([response.status, response.headers.get('x-total-count')], request.path).toEqual([
       status,

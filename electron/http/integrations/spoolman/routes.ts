@@ -105,7 +105,7 @@ export function registerSpoolman(
  */
 async function authenticate(options: IntegrationOptions, token: string): Promise<Caller> {
   const { workstation } = options.auth;
-  if (workstation.health().mode === 'readingOnly')
+  if (workstation.health().mode === 'readOnly')
     throw new Unavailable('This workstation is read-only at the moment.');
   await workstation.barrier();
   return identify(options, 'spoolman', token);

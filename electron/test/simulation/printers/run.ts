@@ -162,12 +162,12 @@ class Run {
     const before = new Map(this.#machines.map((machine) => [machine, doneOn(machine)]));
     const isBehind = (machine: Machine) => doneOn(machine) === before.get(machine);
     await this.#until('another print on every printer', () => !this.#machines.some(isBehind), isBehind);
-    const isAtRest = () =>
+    const isIdle = () =>
       [...this.#state().printers.values()].every(
         ({ print, connection }) =>
           print === null && connection?.external === null && connection.owedFiles.length === 0,
       );
-    await this.#until('all prints have ended and their files are deleted', () => isAtRest() && isLevel());
+    await this.#until('all prints have ended and their files are deleted', () => isIdle() && isLevel());
   }
 
   async #until(

@@ -31,7 +31,7 @@ it('requires the reel weight only for a gross weight', () => {
 });
 
 it('maps a refusal inside the batch to its field', () => {
-  const refusal = { code: 'underReel', params: { spool: 'S-1', emptyReelMg: 212_000 } } as const;
+  const refusal = { code: 'belowEmptyWeight', params: { spool: 'S-1', emptyReelMg: 212_000 } } as const;
   const part = unwrapBatchRefusal({ code: 'inBatch', params: { at: 1, refusal } });
   expect(part).toEqual(refusal);
   expect(refusedField(part, new Set(['grossMg', 'emptyReelMg']))).toBe('grossMg');

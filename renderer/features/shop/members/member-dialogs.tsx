@@ -60,7 +60,7 @@ function Find({ member }: MemberProps) {
   const { t } = translator;
   // The new address is usually similar to the old one.
   const [{ address }, update] = useDraftFields({
-    address: member.link === null ? '' : formatAddress(member.link),
+    address: member.peerAddress === null ? '' : formatAddress(member.peerAddress),
   });
   const checked = checkAddress(translator, address);
   return (

@@ -15,7 +15,7 @@ export function Charts({ details }: Readonly<{ details: Health['details'] }>) {
   const trends = useTrends();
   const now = useSyncExternalStore(clock.subscribe, clock.get, clock.get);
   const rate = seriesOf(trends, 'rate', now).at(-1) ?? null;
-  const { quickness, waiting } = details;
+  const { latency, waiting } = details;
   const tenths = (value: number) => number(Math.round(value * 10) / 10);
   const ms = (value: number) => t('shop.details.ms', { ms: tenths(value) });
   const perSecond = (value: number) => t('shop.details.perSecond', { number: tenths(value) });
@@ -43,9 +43,9 @@ export function Charts({ details }: Readonly<{ details: Health['details'] }>) {
           format={perSecond}
           formatAxis={(value) => t('shop.details.perSecondShort', { number: number(value) })}
         />
-        <Chart {...of('write', times(quickness.write))} format={ms} legend={t('shop.details.lines.median')} />
-        <Chart {...of('disk', times(quickness.disk))} format={ms} legend={t('shop.details.lines.median')} />
-        <Chart {...of('delay', t('shop.details.delayed', { ms: tenths(quickness.delayMs) }))} format={ms} />
+        <Chart {...of('write', times(latency.write))} format={ms} legend={t('shop.details.lines.median')} />
+        <Chart {...of('disk', times(latency.disk))} format={ms} legend={t('shop.details.lines.median')} />
+        <Chart {...of('delay', t('shop.details.delayed', { ms: tenths(latency.delayMs) }))} format={ms} />
         <Chart
           {...of('memory', megabytes(details.residentBytes))}
           format={(mb) => megabytes(mb * MEGABYTE)}

@@ -76,7 +76,7 @@ export class TestShop {
   hostContext(overrides: Partial<HostContext> = {}): HostContext {
     return {
       ...this.terms(),
-      keys: { newcomer: this.joiner.key, member: this.memberKey },
+      keys: { joiner: this.joiner.key, member: this.memberKey },
       nonce: nonce(),
       opening: nonce(),
       sign: (transcript) => signAsAuthority(this.newest.privateKey, transcript),
@@ -91,7 +91,7 @@ export class TestShop {
       node: 'n-1',
       name: 'Laser-PC',
       addresses: [{ host: '192.168.1.7', port: 7100 }],
-      keys: { newcomer: this.joiner.key, member: this.memberKey },
+      keys: { joiner: this.joiner.key, member: this.memberKey },
       credential,
       nonce: nonce(),
       opening: nonce(),

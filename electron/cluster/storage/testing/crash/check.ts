@@ -24,14 +24,14 @@ export async function checkRecovery(
   then: 'goOn' | 'as it is' = 'goOn',
 ): Promise<void> {
   const found = await withOpenStorage(directory, async (storage) => {
-    const { findings, ...actual } = storage.opened;
+    const { warnings, ...actual } = storage.opened;
     const expected = possibleStates(expectation).map(toOpenedState);
     if (!expected.some((one) => isDeepStrictEqual(one, actual)))
       throw new DataLossError(
         `recovered ${formatState(actual)}, expected one of ${expected.map(formatState).join(' | ')}`,
       );
-    if (findings.length > 0 && !actual.damaged)
-      throw new DataLossError(`found ${findings.map(({ message }) => message).join(' ')}`);
+    if (warnings.length > 0 && !actual.damaged)
+      throw new DataLossError(`found ${warnings.map(({ message }) => message).join(' ')}`);
     const records = await recordsOf(storage);
     const wanted = actual.snapshot === null ? [] : [recordOf(actual.snapshot)];
     if (!isDeepStrictEqual(records, wanted))
@@ -42,8 +42,8 @@ export async function checkRecovery(
   if (then === 'as it is') return;
   const { hardState, entries } = nextAppend(found);
   await withOpenStorage(directory, (storage) => {
-    const reopened = { ...storage.opened, findings: [] };
-    const wanted = { ...found, findings: [], hardState, entries: [...found.entries, ...entries] };
+    const reopened = { ...storage.opened, warnings: [] };
+    const wanted = { ...found, warnings: [], hardState, entries: [...found.entries, ...entries] };
     if (!isDeepStrictEqual(reopened, wanted))
       throw new DataLossError(
         `after an append got ${formatState(reopened)}, expected ${formatState(wanted)}`,

@@ -104,7 +104,7 @@ export function applyOperation(state: ModelState, work: StorageOperation): Model
 const newer = (a: SnapshotMeta | null, b: SnapshotMeta) => (a !== null && a.index > b.index ? a : b);
 
 /** The state that opening storage should report. */
-export function toOpenedState(state: ModelState): Omit<Opened, 'findings'> {
+export function toOpenedState(state: ModelState): Omit<Opened, 'warnings'> {
   const { hardState, base, entries, snapshot, damaged } = state;
   const covered = snapshot?.index ?? 0;
   const rest = entries.slice(Math.max(0, covered - base));

@@ -1,7 +1,7 @@
-/** A multicast socket on one network link. Operating system errors go to the handlers and are never thrown. */
+/** A multicast socket on one network interface. Operating system errors go to the handlers and are never thrown. */
 import { createSocket, type RemoteInfo, type Socket } from 'node:dgram';
 import { GROUP, MDNS_PORT } from './dns.ts';
-import type { Link } from './interfaces.ts';
+import type { NetworkInterface } from './interfaces.ts';
 
 /** Where to send, with which IP TTL, and the port to listen on (0 for any). */
 export type Multicast = Readonly<{ group: string; port: number; localPort: number; ttl: number }>;
@@ -9,31 +9,31 @@ export type Multicast = Readonly<{ group: string; port: number; localPort: numbe
 /** This TTL lets a receiver verify that the packet crossed no router (RFC 6762 §11). */
 export const MDNS: Multicast = { group: GROUP, port: MDNS_PORT, localPort: MDNS_PORT, ttl: 255 };
 
-export type LinkSocketHandlers = Readonly<{
+export type InterfaceSocketHandlers = Readonly<{
   open: () => void;
   datagram: (bytes: Buffer, remote: RemoteInfo) => void;
-  /** The socket closed because the link went down or another process holds the port exclusively. */
+  /** The socket closed because the interface went down or another process holds the port exclusively. */
   failed: () => void;
   sendFailed: () => void;
 }>;
 
-export class LinkSocket {
-  readonly link: Link;
-  readonly #handlers: LinkSocketHandlers;
+export class InterfaceSocket {
+  readonly iface: NetworkInterface;
+  readonly #handlers: InterfaceSocketHandlers;
   readonly #multicast: Multicast;
   readonly #socket: Socket;
   readonly #closed: Promise<void>;
   #state: 'opening' | 'open' | 'closed' = 'opening';
 
-  constructor(link: Link, handlers: LinkSocketHandlers, multicast = MDNS) {
+  constructor(iface: NetworkInterface, handlers: InterfaceSocketHandlers, multicast = MDNS) {
     this.#multicast = multicast;
-    this.link = link;
+    this.iface = iface;
     this.#handlers = handlers;
     this.#socket = createSocket({ type: 'udp4', reuseAddr: true });
     this.#closed = new Promise((resolve) => this.#socket.once('close', resolve));
     this.#socket.on('error', () => this.#fail());
     this.#socket.on('message', handlers.datagram);
-    // A socket bound to the link's address would not receive multicast.
+    // A socket bound to the interface's address would not receive multicast.
     this.#socket.bind(multicast.localPort, '0.0.0.0', () => this.#joinGroup());
     this.#socket.unref();
   }
@@ -42,7 +42,7 @@ export class LinkSocket {
     return this.#state === 'open';
   }
 
-  /** Multicasts on the link. Resolves once the send has succeeded or failed; never rejects. */
+  /** Multicasts on the interface. Resolves once the send has succeeded or failed; never rejects. */
   send(bytes: Buffer): Promise<void> {
     if (this.#state !== 'open') return Promise.resolve();
     return new Promise((resolve) => {
@@ -60,9 +60,9 @@ export class LinkSocket {
   probe(): void {
     if (this.#state !== 'open' || process.platform !== 'linux') return;
     try {
-      this.#socket.addMembership(this.#multicast.group, this.link.address);
+      this.#socket.addMembership(this.#multicast.group, this.iface.address);
     } catch {
-      // EADDRINUSE means we are still a member. Any other error means the link is down, which the next poll
+      // EADDRINUSE means we are still a member. Any other error means the interface is down, which the next poll
       // detects.
       return;
     }
@@ -82,13 +82,13 @@ export class LinkSocket {
     if (this.#state !== 'opening') return;
     try {
       // Name the interface explicitly, since there may be no route to the group.
-      this.#socket.addMembership(this.#multicast.group, this.link.address);
-      this.#socket.setMulticastInterface(this.link.address);
+      this.#socket.addMembership(this.#multicast.group, this.iface.address);
+      this.#socket.setMulticastInterface(this.iface.address);
       this.#socket.setMulticastTTL(this.#multicast.ttl);
       // Other workstations on this machine must receive the packets too.
       this.#socket.setMulticastLoopback(true);
     } catch {
-      // ENODEV or similar: the link went down while the socket was opening.
+      // ENODEV or similar: the interface went down while the socket was opening.
       this.#fail();
       return;
     }
