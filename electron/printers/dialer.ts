@@ -2,18 +2,15 @@
 import type { ConnectionInput, ConnectionTest } from '../../shared/contract/printer-control.ts';
 import { OFFLINE_REPORT, PrinterInfo, PrinterReport } from '../../shared/contract/printer-status.ts';
 import type { Shop } from '../../shared/domain/model.ts';
-import { normaliseAddress } from '../../shared/domain/printers/address.ts';
-import {
-  type Connection,
-  type ConnectionKind,
-  hasUniqueIdentity,
-} from '../../shared/domain/printers/connection.ts';
-import { type Connect, DriverError } from './drivers/driver.ts';
+import type { Connection } from '../../shared/domain/printers/connection.ts';
+import { normaliseAddress } from '../../shared/drivers/address.ts';
+import { DriverError } from './drivers/driver.ts';
+import type { Drivers } from './drivers/drivers.ts';
 import { type Dial, toProblem } from './supervisor.ts';
 
 export type DialerPorts = Readonly<{
   shop: () => Pick<Shop, 'printers'>;
-  drivers: Readonly<Record<ConnectionKind, Connect>>;
+  drivers: Drivers;
   /** Must look the secret up before its first `await`, so that it matches the address that was read with it. */
   readSecret: (name: string) => Promise<string | null>;
   loopbackOnly: boolean;
@@ -39,28 +36,41 @@ export function dialPrinter(ports: DialerPorts, id: string, seen = UNPINNED): Di
       fingerprint: stored.fingerprint ?? seen.fingerprint,
       secret: await readKey(ports, stored),
     };
-    return connect(ports, id, target, options);
+    return open(ports, id, target, options);
   };
 }
 
 /** Connects as a person has typed. The key and pins of printer `id` apply only at its stored address. */
 export function dialInput(ports: DialerPorts, input: ConnectionInput, id?: string): Dial {
   return async (options) => {
-    const { kind } = input;
-    const url = normaliseAddress(kind, input.url);
+    const { kind, url, serial, secret: typed } = applyManifest(ports, input);
     if (url === null) throw new DriverError('unreachable');
     const current = id === undefined ? null : ports.shop().printers.get(id)?.connection;
     const stored = current?.kind === kind && current.url === url ? current : null;
-    const serial = serialOf(input);
     const isSame = stored !== null && !input.retrust && (serial ?? stored.identity) === stored.identity;
     const { identity, fingerprint } = isSame ? stored : { ...UNPINNED, identity: serial };
-    const secret = input.secret ?? (stored === null ? '' : await readKey(ports, stored));
-    return connect(ports, id, { kind, url, identity, fingerprint, secret }, options);
+    const secret = typed ?? (stored === null ? '' : await readKey(ports, stored));
+    return open(ports, id, { kind, url, identity, fingerprint, secret }, options);
   };
 }
 
-export const serialOf = ({ kind, serial }: ConnectionInput): string | null =>
-  kind === 'bambu' && serial ? serial : null;
+/** Adds this workstation's traits, drops the fields that the driver lacks, and normalises `url`, to null if it is invalid. */
+export function applyManifest(ports: DialerPorts, input: ConnectionInput) {
+  const { address, fields, traits } = requireDriver(ports, input.kind).manifest;
+  return {
+    ...input,
+    traits,
+    url: normaliseAddress(address, input.url),
+    serial: (fields.serial && input.serial) || null,
+    secret: fields.secret && (input.secret ?? undefined),
+  };
+}
+
+function requireDriver({ drivers }: DialerPorts, kind: string) {
+  const driver = drivers.get(kind);
+  if (driver === undefined) throw new DriverError('noDriver', kind);
+  return driver;
+}
 
 /** Connects once and disconnects. Never rejects. */
 export async function tryConnection(dial: Dial, signal: AbortSignal): Promise<ConnectionTest> {
@@ -90,18 +100,19 @@ async function readKey({ readSecret }: DialerPorts, { secretName }: Connection):
   return key;
 }
 
-async function connect(
-  { drivers, shop, loopbackOnly }: DialerPorts,
+async function open(
+  ports: DialerPorts,
   id: string | undefined,
   { kind, ...target }: Target,
   options: Parameters<Dial>[0],
 ) {
   options.signal.throwIfAborted();
-  const driver = await drivers[kind]({ ...target, ...options, loopbackOnly });
+  const { connect, manifest } = requireDriver(ports, kind);
+  const driver = await connect({ ...target, ...options, loopbackOnly: ports.loopbackOnly });
   const { identity } = driver.info;
   // Two records for one machine would each believe that they know the state of its plate.
-  if (identity !== null && hasUniqueIdentity(kind))
-    for (const other of shop().printers.values())
+  if (identity !== null && manifest.traits.uniqueIdentity)
+    for (const other of ports.shop().printers.values())
       if (other.id !== id && other.connection?.identity === identity) throw new DriverError('duplicate');
   return driver;
 }

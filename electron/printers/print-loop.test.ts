@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { Tray } from '../../shared/contract/printer-status.ts';
-import { CONNECTION_KINDS, type PrinterProblemCode } from '../../shared/domain/printers/connection.ts';
+import type { PrinterProblemCode } from '../../shared/domain/printers/connection.ts';
 import { LibraryError } from '../api/library-interface.ts';
 import { DriverError } from './drivers/driver.ts';
-import { FILE_MM, MEMORY_LIBRARY, reportOf } from './testing/memory-driver.ts';
+import { FILE_MM, IMITATED_KINDS, MEMORY_LIBRARY, reportOf } from './testing/memory-driver.ts';
 import { LoopFixture } from './testing/loop-fixture.ts';
 
 const STARTING = { job: 'Running', attempt: 'starting', reason: null, grams: 0, starts: 1 };
@@ -23,7 +23,7 @@ const tray = (slot: number, material: string): Tray => ({
   profileId: null,
 });
 
-it.each(CONNECTION_KINDS)('prints on %s with no log entries or requests from telemetry', async (kind) => {
+it.each(IMITATED_KINDS)('prints on %s with no log entries or requests from telemetry', async (kind) => {
   const farm = new LoopFixture(kind);
   await farm.start();
   await farm.wait(200);

@@ -7,11 +7,7 @@ import {
 } from '../../shared/contract/printer-status.ts';
 import type { InternalCommand } from '../../shared/domain/commands.ts';
 import { printerBlock } from '../../shared/domain/dispatch/rules.ts';
-import {
-  type AttemptReason,
-  type PrinterProblemCode,
-  uploadFormat,
-} from '../../shared/domain/printers/connection.ts';
+import type { AttemptReason, PrinterProblemCode } from '../../shared/domain/printers/connection.ts';
 import { type AttemptedPrint, hasLiveAttempt } from '../../shared/domain/prints/schema.ts';
 import { settingsOf } from '../../shared/domain/settings/schema.ts';
 import { LibraryError, type PrintableFiles } from '../api/library-interface.ts';
@@ -37,6 +33,7 @@ export type LoopPorts = ShopAccess &
     printer: string;
     /** This workstation's id. Unless it is the owner, the loop only journals endings. */
     self: string;
+    manifest: Facts['manifest'];
     library: PrintableFiles;
     journal: Journal;
     /** What the previous connection last reported, on whichever workstation. */
@@ -140,7 +137,7 @@ export class PrintLoop {
   /** Brings memory and the journal up to date. Returns null unless this workstation is the owner. */
   #observe(): Context | null {
     if (this.#isStopped) return null;
-    const { self, journal } = this.#ports;
+    const { self, journal, manifest } = this.#ports;
     const [shop, now] = [this.#ports.shop(), this.#ports.now()];
     const printer = shop.printers.get(this.#ports.printer);
     if (!printer?.connection) return null;
@@ -159,7 +156,7 @@ export class PrintLoop {
     if (!printerControl || isRevoked) this.#upload?.abort();
     const [memory, latestRun] = [this.#memoryFor({ attempt, connection }, now), this.#latestRun];
 
-    Object.assign(memory, matchRun({ connection, attempt, latestRun, memory }));
+    Object.assign(memory, matchRun({ manifest, attempt, latestRun, memory }));
     const isExternal =
       connection.external !== null && latestRun !== null && matchesKey(latestRun, connection.lastRun ?? '');
     if (latestRun !== null && (latestRun === memory.run || isExternal)) this.#recordedRun = latestRun.number;
@@ -170,7 +167,7 @@ export class PrintLoop {
     }
     if (connection.owner !== self) return null;
     return {
-      ...{ now, connection, print, attempt, printerControl, isRevoked, latestRun, memory },
+      ...{ now, manifest, connection, print, attempt, printerControl, isRevoked, latestRun, memory },
       report: this.#driver === null ? { ...OFFLINE_REPORT, problem: this.#report.problem } : this.#report,
       isRecorded: latestRun?.number === this.#recordedRun,
       hasEnding: attempt !== null && journal.has(attempt.fileName),
@@ -240,7 +237,7 @@ export class PrintLoop {
     }
   }
 
-  async #uploadFile(print: AttemptedPrint, { connection, memory }: Context): Promise<void> {
+  async #uploadFile(print: AttemptedPrint, { memory }: Context): Promise<void> {
     const { shop, library, onUpload, now } = this.#ports;
     const name = print.attempt.fileName;
     const file = shop().files.get(print.fileId ?? '');
@@ -255,7 +252,8 @@ export class PrintLoop {
       memory.uploadProblem = { code: 'fileUnavailable', detail: '' };
       throw cause;
     };
-    const format = uploadFormat(connection.kind, file.format) ?? file.format;
+    // The format was chosen together with the name. The traits may have changed since.
+    const format = name.endsWith('.gcode') ? 'gcode' : file.format;
     const unpack = () => library.openGcode(file.id, print.plateIndex ?? 1).catch(unavailable);
     const open = async () =>
       (await (format === file.format ? library.openContent(file.id).catch(unavailable) : unpack())).stream;
@@ -343,7 +341,7 @@ export class PrintLoop {
     memory.withdrawals += 1;
     memory.withdrawalAt = this.#ports.now();
     await this.#refresh();
-    // OctoPrint keeps a file's history with the file.
+    // Some printers keep a file's history with the file.
     await this.#lookUp(name, memory);
     if (usesFile(this.#report, name) || endingOf(memory) !== null) return;
     await this.#requireDriver().remove(name);

@@ -2,6 +2,7 @@
 import type { ControlRequest } from '../../shared/contract/printer-control.ts';
 import { OFFLINE_REPORT, type PrinterReport } from '../../shared/contract/printer-status.ts';
 import { needsIdentifying } from '../../shared/domain/printers/connection.ts';
+import type { Manifest } from '../../shared/drivers/manifest.ts';
 import { type Driver, DriverError } from './drivers/driver.ts';
 import type { Logger } from '../platform/logging/logger.ts';
 import { type DialerPorts, dialPrinter, UNPINNED } from './dialer.ts';
@@ -9,7 +10,7 @@ import { type LoopPorts, PrintLoop } from './print-loop.ts';
 import { type Session, Supervisor, toProblem } from './supervisor.ts';
 import type { Reading as SharedReading } from './telemetry.ts';
 
-export type ConnectionPorts = Omit<LoopPorts, 'printer' | 'now' | 'onUpload' | 'onError'> &
+export type ConnectionPorts = Omit<LoopPorts, 'printer' | 'manifest' | 'now' | 'onUpload' | 'onError'> &
   DialerPorts &
   Readonly<{ log: Logger }>;
 
@@ -27,6 +28,8 @@ const DISCONNECTED: Reading = {
 export class PrinterConnection {
   readonly #id: string;
   readonly #ports: ConnectionPorts;
+  /** Undefined if this workstation lacks the driver. Every attempt to connect then fails. */
+  readonly #manifest: Manifest | undefined;
   readonly #publish: (reading: Reading | null) => void;
   readonly #supervisor: Supervisor;
   readonly #loop: PrintLoop;
@@ -40,9 +43,11 @@ export class PrinterConnection {
     this.#id = id;
     this.#ports = ports;
     this.#publish = publish;
+    this.#manifest = ports.drivers.get(this.#record()?.kind ?? '')?.manifest;
     this.#loop = new PrintLoop({
       ...ports,
       printer: id,
+      manifest: this.#manifest,
       now: () => performance.now(),
       onUpload: (uploadProgress) => this.#update({ uploadProgress }),
       onError: (err) => ports.log.error({ err }, `Could not manage the print on printer ${id}.`),
@@ -126,16 +131,16 @@ export class PrinterConnection {
     return this.#ports.shop().printers.get(this.#id)?.connection;
   }
 
-  /** Records the printer's identity and details on first contact. */
+  /** Records the printer's identity and details on first contact, and the driver's traits if they have changed. */
   #identify(): void {
     const connection = this.#record();
-    const info = this.#session?.driver.info;
-    if (info === undefined || connection?.owner !== this.#ports.self) return;
+    const [info, traits] = [this.#session?.driver.info, this.#manifest?.traits];
+    if (info === undefined || traits === undefined || connection?.owner !== this.#ports.self) return;
     const { generation } = connection;
-    if (this.#identifiedAt === generation || !needsIdentifying(connection, info)) return;
+    if (this.#identifiedAt === generation || !needsIdentifying(connection, info, traits)) return;
     this.#identifiedAt = generation;
     const { name, version, ...details } = info;
-    this.#ports.submit({ type: 'printer.identify', printer: this.#id, generation, ...details }).then(
+    this.#ports.submit({ type: 'printer.identify', printer: this.#id, generation, traits, ...details }).then(
       (result) => {
         if (!result.ok && result.refusal.code === 'duplicatePrinter')
           this.#session?.close(new DriverError('duplicate'));

@@ -5,6 +5,7 @@
 import type { PrinterProblem, PrinterReport } from '../../shared/contract/printer-status.ts';
 import type { AttemptReason, Connection } from '../../shared/domain/printers/connection.ts';
 import type { Attempt } from '../../shared/domain/prints/schema.ts';
+import type { Manifest } from '../../shared/drivers/manifest.ts';
 import type { PastRun } from './drivers/driver.ts';
 import { isBlank, isInProgress, isRunning, matchesKey, mayBeSameRun, type Run } from './runs.ts';
 
@@ -14,10 +15,8 @@ export const TIMING = {
   ready: 30_000,
   /** From proposing `starting` to sending the start. A process that took longer may have been replaced. */
   send: 10_000,
-  /** How long a printer may take to report a print after the start command. */
+  /** How long a printer may take to report a print after the start command, unless its manifest says otherwise. */
   start: 60_000,
-  /** A Bambu Lab H2D can report its previous state for 210 s. */
-  bambuStart: 300_000,
   /** How long reports must contradict an attempt, since their fields do not all change at once. */
   settle: 3_000,
   /** How long a printer may be offline in mid-print before a person is asked. */
@@ -78,6 +77,8 @@ export const newAttemptMemory = (now: number): AttemptMemory => ({
 
 export type Facts = Readonly<{
   now: number;
+  /** Undefined if this workstation lacks the driver. */
+  manifest: Pick<Manifest, 'quirks' | 'startTimeoutMs'> | undefined;
   connection: Connection;
   /** The attempt that holds the printer. */
   attempt: Attempt | null;
@@ -106,17 +107,17 @@ export type Ending = PastRun & Readonly<{ progress: number | null; fault?: strin
 
 /** Finds the attempt's run. Only the first run of its file counts: a later one is a reprint. */
 export function matchRun(
-  facts: Pick<Facts, 'connection' | 'attempt' | 'latestRun' | 'memory'>,
+  facts: Pick<Facts, 'manifest' | 'attempt' | 'latestRun' | 'memory'>,
 ): Pick<AttemptMemory, 'run' | 'doubtedRun'> {
-  const { connection, attempt, latestRun: latest } = facts;
+  const { manifest, attempt, latestRun: latest } = facts;
   const { run, doubtedRun } = facts.memory;
   if (attempt === null || attempt.state === 'uploading' || latest === null) return { run, doubtedRun };
   if (run !== null) return { run: run.number === latest.number ? latest : run, doubtedRun };
   const isNamed = latest.file !== null || (latest.runId !== null && attempt.runId !== null);
   const matches = isNamed && mayBeSameRun(latest, { file: attempt.fileName, runId: attempt.runId });
   if (!matches || latest.number === doubtedRun) return { run, doubtedRun };
-  // During a slow start, Bambu Lab printers report the previous result under the new name.
-  const isDoubtful = connection.kind === 'bambu' && latest.seen === 'result' && !attempt.began;
+  const isDoubtful =
+    manifest?.quirks?.includes('staleResultDuringStart') && latest.seen === 'result' && !attempt.began;
   return isDoubtful ? { run, doubtedRun: latest.number } : { run: latest, doubtedRun };
 }
 
@@ -199,8 +200,9 @@ function recordOtherRun(facts: Facts): Action | null {
   const wasMissed = isOther && !isRecorded && !isInProgress(report) && (run.seen === 'running' || !isKnown);
   const needsBaseline = connection.lastRun === null;
   if (hasEnded || wasMissed || needsBaseline) return { type: 'recordRun', run, active: false };
-  // PrusaLink's results can all look alike. Forgetting a dismissed one lets any owner recognise the next as new.
-  const wasDismissed = connection.kind === 'prusalink' && connection.lastRun !== '' && isBlank(report);
+  // Forgetting a dismissed result lets any owner recognise the next as new, although it looks the same.
+  const wasDismissed =
+    facts.manifest?.quirks?.includes('anonymousResults') && connection.lastRun !== '' && isBlank(report);
   return wasDismissed ? { type: 'recordRun', run: null, active: false } : null;
 }
 
@@ -241,9 +243,8 @@ const ask = (attempt: Attempt, reason: AttemptReason): Action | null =>
 
 /** The start may have been sent, and the printer has not reported it. */
 function awaitStart(facts: Facts, attempt: Attempt): Action | null {
-  const { now, connection, report, memory } = facts;
-  const isOverdue =
-    now - memory.enteredAt >= (connection.kind === 'bambu' ? TIMING.bambuStart : TIMING.start);
+  const { now, manifest, report, memory } = facts;
+  const isOverdue = now - memory.enteredAt >= (manifest?.startTimeoutMs ?? TIMING.start);
   if (report.state === 'offline')
     return isOverdue ? ask(attempt, report.problem ?? because('unreachable')) : null;
   const isSettled = now - memory.changedAt >= TIMING.settle;

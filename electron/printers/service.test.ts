@@ -1,6 +1,8 @@
 /** Three services on one state, with an in-memory network, fake drivers and a fake clock. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { OFFLINE_REPORT, type PrinterReport } from '../../shared/contract/printer-status.ts';
+import type { Manifest } from '../../shared/drivers/manifest.ts';
+import { type DriverKind, MANIFESTS } from '../../shared/drivers/manifests.ts';
 import { Unavailable } from '../api/workstation-interface.ts';
 import { ChannelNetwork } from '../cluster/transport/testing/channels.ts';
 import { type Connect, type ConnectOptions, DriverError } from './drivers/driver.ts';
@@ -27,8 +29,11 @@ const pass = (ms: number) => vi.advanceTimersByTimeAsync(ms);
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-/** `a` owns the printer and `c` leads. */
-async function setUp() {
+/**
+ * `a` owns the printer and `c` leads.
+ * @param extra the manifests that a workstation has besides, or instead of, this build's
+ */
+async function setUp(extra: Readonly<Record<string, Readonly<Record<string, Manifest>>>> = {}) {
   const solo = createSolo();
   const world = {
     leader: 'c' as string | null,
@@ -82,7 +87,12 @@ async function setUp() {
       barrier,
       library: { openContent: unused, openGcode: unused },
       journal: new Journal([], unused, Date.now),
-      drivers: { moonraker: connect, octoprint: connect, prusalink: connect, bambu: connect },
+      drivers: new Map(
+        Object.entries({ ...MANIFESTS, ...extra[self] }).map(([kind, manifest]) => [
+          kind,
+          { manifest, connect },
+        ]),
+      ),
       discover: () => Promise.resolve([]),
       loopbackOnly: false,
       readSecret: () => (world.keyless === self ? Promise.reject(new Unavailable()) : Promise.resolve('key')),
@@ -101,7 +111,7 @@ async function setUp() {
     service.start();
     return service;
   });
-  const [a, , c] = services as [PrinterService, PrinterService, PrinterService];
+  const [a, b, c] = services as [PrinterService, PrinterService, PrinterService];
   await solo.execute({ type: 'printer.create', id: ID, maker: 'Prusa', model: 'MK4S' });
   await c.setConnection(ID, { ...ADDRESS, secret: 'key' });
   await pass(500);
@@ -121,6 +131,7 @@ async function setUp() {
     solo,
     world,
     a,
+    b,
     c,
     dials,
     pause,
@@ -272,6 +283,67 @@ describe('connections', () => {
     expect(await test()).toMatchObject({ problem: { code: 'duplicate' } });
     await c.setConnection(ID, null);
     expect([(await test()).ok, status(), holders()]).toEqual([true, undefined, []]);
+  });
+});
+
+describe('manifests', () => {
+  const { prusalink } = MANIFESTS;
+  const newer = { kind: 'newer' as DriverKind, url: 'newer.local' };
+
+  it("stores the manifest's traits and address, and only the fields that it has", async () => {
+    const { solo, b } = await setUp({ b: { newer: { ...prusalink, fields: {} } } });
+    const forged = {
+      ...newer,
+      url: 'NEWER.local:80/',
+      serial: 'X',
+      secret: 'key',
+      traits: MANIFESTS.bambu.traits,
+    };
+    await b.setConnection(ID, forged);
+    expect(solo.shop.printers.get(ID)?.connection).toMatchObject({
+      url: 'http://newer.local',
+      traits: prusalink.traits,
+      identity: null,
+      secretName: null,
+    });
+  });
+
+  it('keeps an unknown kind and an address with a password out of the log', async () => {
+    const { solo, c } = await setUp();
+    const index = solo.appliedIndex;
+    await expect(c.setConnection(ID, newer)).rejects.toMatchObject({ code: 'noDriver' });
+    for (const [field, url] of Object.entries({ url: 'http://ada:pw@mk4', cameraUrl: 'http://cam/?pwd=x' }))
+      expect(await c.setConnection(ID, { ...ADDRESS, [field]: url })).toMatchObject({
+        refusal: { code: 'badAddress', params: { field } },
+      });
+    expect(solo.appliedIndex).toBe(index);
+  });
+
+  it("adopts the owner's traits, once, when its manifest differs", async () => {
+    const traits = { ...prusalink.traits, reportsUsage: true };
+    const { solo, a, status } = await setUp({ b: { prusalink: { ...prusalink, traits } } });
+    const stored = () => solo.shop.printers.get(ID)?.connection?.traits;
+    expect(stored()).toEqual(prusalink.traits);
+    a.suspend();
+    await pass(1_000);
+    expect([status()?.owner, stored()]).toEqual(['b', traits]);
+    const index = solo.appliedIndex;
+    await pass(10_000);
+    expect(solo.appliedIndex).toBe(index);
+  });
+
+  it('moves a printer to the workstation that has its driver, and says why the others cannot connect', async () => {
+    const { b, c, status, holders } = await setUp({ b: { newer: prusalink } });
+    const problem = { code: 'noDriver', detail: 'newer' };
+    expect(await b.setConnection(ID, newer)).toMatchObject({ ok: true });
+    await pass(100);
+    expect(status()).toMatchObject({ owner: 'a', state: 'offline', problem });
+    await pass(3_000);
+    expect([status(), holders()]).toMatchObject([{ owner: 'b', state: 'printing', stale: false }, ['b']]);
+    expect((await Promise.all([c.control(ID, { action: 'pause' }), pass(100)]))[0]).toEqual({ ok: true });
+    b.suspend();
+    await pass(1_000);
+    expect(status()).toMatchObject({ state: 'offline', problem });
   });
 });
 

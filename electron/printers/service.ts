@@ -10,12 +10,14 @@ import {
 } from '../../shared/contract/printer-control.ts';
 import type { Author } from '../../shared/domain/access/permissions.ts';
 import type { CommandInput, InternalCommand } from '../../shared/domain/commands.ts';
+import { refuse } from '../../shared/domain/handler.ts';
 import type { Change } from '../../shared/domain/model.ts';
 import type { Connection } from '../../shared/domain/printers/connection.ts';
 import type { ConnectionSettings } from '../../shared/domain/printers/connection-handlers.ts';
 import { hasLiveAttempt } from '../../shared/domain/prints/schema.ts';
 import type { CommandResult } from '../../shared/domain/results.ts';
 import { settingsOf } from '../../shared/domain/settings/schema.ts';
+import { normaliseCameraAddress } from '../../shared/drivers/address.ts';
 import type { Printers, StatusListener } from '../api/printers-interface.ts';
 import { Unavailable } from '../api/workstation-interface.ts';
 import type { Channel } from '../cluster/transport/channel.ts';
@@ -24,7 +26,7 @@ import { CameraMessage } from './cameras/messages.ts';
 import { networkError } from './drivers/address.ts';
 import { DriverError } from './drivers/driver.ts';
 import { Assigner } from './assigner.ts';
-import { dialInput, dialPrinter, serialOf, tryConnection } from './dialer.ts';
+import { applyManifest, dialInput, dialPrinter, tryConnection } from './dialer.ts';
 import { Dispatcher } from './dispatcher.ts';
 import { PrinterConnection, type ConnectionPorts } from './printer-connection.ts';
 import { monitorDelay } from './ownership.ts';
@@ -191,12 +193,14 @@ export class PrinterService implements Printers {
     return this.#cameras.frame(id, waitMs);
   }
 
-  setConnection(id: string, input: ConnectionInput | null, author?: Author): Promise<CommandResult> {
+  async setConnection(id: string, input: ConnectionInput | null, author?: Author): Promise<CommandResult> {
     if (input === null) return this.#ports.submit({ type: 'printer.disconnect', id }, author);
-    return this.#ports.saveConnection(
-      { ...input, id, serial: serialOf(input), secret: input.secret ?? undefined },
-      author,
-    );
+    const { url, ...settings } = applyManifest(this.#ports, input);
+    const cameraUrl = input.cameraUrl && normaliseCameraAddress(input.cameraUrl);
+    // The rules cannot check this: refused commands are logged too, and a bad address may contain a password.
+    if (url === null || (input.cameraUrl && cameraUrl === null))
+      return refuse({ code: 'badAddress', params: { field: url === null ? 'url' : 'cameraUrl' } });
+    return this.#ports.saveConnection({ ...settings, id, url, cameraUrl }, author);
   }
 
   async test(input: ConnectionInput, id?: string): Promise<ConnectionTest> {

@@ -1,6 +1,7 @@
 /** Requests that configure or command a connected printer. */
 import { z } from 'zod';
-import { CONNECTION_KINDS } from '../domain/printers/connection.ts';
+import { normaliseAddress } from '../drivers/address.ts';
+import { DRIVER_KINDS, MANIFESTS } from '../drivers/manifests.ts';
 import {
   MAX_STATUS_TEXT,
   PrinterInfo,
@@ -8,11 +9,11 @@ import {
   PrinterReport,
   Temperature,
 } from './printer-status.ts';
-import { normaliseAddress } from '../domain/printers/address.ts';
 
+/** Has no traits: the workstation that receives it takes them from its own manifest. */
 export const ConnectionInput = z
   .strictObject({
-    kind: z.enum(CONNECTION_KINDS),
+    kind: z.enum(DRIVER_KINDS),
     url: z.string().max(200).meta({ description: 'A URL, or a host with an optional port.' }),
     secret: z
       .string()
@@ -27,7 +28,7 @@ export const ConnectionInput = z
       .string()
       .regex(/^[\w-]{0,64}$/, 'must be up to 64 letters and digits')
       .nullish()
-      .meta({ description: "Bambu Lab only. By default it is read from the printer's certificate." }),
+      .meta({ description: 'For the kinds that take one. By default it is read from the printer.' }),
     retrust: z.boolean().optional().meta({
       description: 'Forgets the pinned identity and certificate of a printer that was replaced or reset.',
     }),
@@ -40,9 +41,9 @@ export const ConnectionInput = z
         description: 'A snapshot or MJPEG URL to use instead of the camera that the printer reports.',
       }),
   })
-  .refine(({ kind, url }) => normaliseAddress(kind, url) !== null, {
+  .refine(({ kind, url }) => normaliseAddress(MANIFESTS[kind].address, url) !== null, {
     path: ['url'],
-    error: 'must be a host, or an http or https URL (mqtts for Bambu Lab) without a password',
+    error: 'must be a host, or a URL for this kind of printer without a password',
   });
 export type ConnectionInput = z.output<typeof ConnectionInput>;
 

@@ -1,9 +1,9 @@
 import { z } from 'zod';
-import { CONNECTION_KINDS } from '../domain/printers/connection.ts';
+import { DRIVER_KINDS } from '../drivers/manifests.ts';
 
 /** A printer that announced itself. Announcements are not authenticated, so this only prefills a form. */
 export const DiscoveredPrinter = z.object({
-  kind: z.enum(CONNECTION_KINDS),
+  kind: z.enum(DRIVER_KINDS),
   url: z.string().max(200),
   name: z.string().max(80).meta({ description: 'Empty if the printer announces none.' }),
   serial: z

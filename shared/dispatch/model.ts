@@ -173,7 +173,7 @@ function groupKey(printer: Printer): string {
   const { maker, model, slicerModels, nozzlesUm, plate, widthMm, depthMm, heightMm, tags, slots } = printer;
   return JSON.stringify([
     [maker, model, slicerModels, nozzlesUm, plate, widthMm, depthMm, heightMm, tags, slots],
-    [printer.materials, printer.autoDispatch, printer.connection?.kind, printer.state === 'maintenance'],
+    [printer.materials, printer.autoDispatch, printer.connection?.traits, printer.state === 'maintenance'],
     printer.openJobs > 0 && printer.id,
   ]);
 }

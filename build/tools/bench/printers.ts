@@ -10,7 +10,7 @@ import { quantile } from '../../../electron/test/support/statistics.ts';
 import { until } from '../../../electron/test/support/until.ts';
 import type { PrinterStatus } from '../../../shared/contract/printer-status.ts';
 import { PROTOCOL_VERSION, type Push } from '../../../shared/contract/protocol.ts';
-import { CONNECTION_KINDS } from '../../../shared/domain/printers/connection.ts';
+import { DRIVER_KINDS } from '../../../shared/drivers/manifests.ts';
 import { type Cluster, type ClusterNode, START_TIMEOUT_MS } from './cluster.ts';
 import { executeAll } from './printraft.ts';
 
@@ -50,7 +50,7 @@ async function startFarm(cluster: Cluster, count: number) {
   const leader = await cluster.waitForLeader();
   const farm = [];
   for (const [n, id] of ids.entries()) {
-    const kind = CONNECTION_KINDS[n % CONNECTION_KINDS.length] ?? 'moonraker';
+    const kind = DRIVER_KINDS[n % DRIVER_KINDS.length] ?? 'moonraker';
     const simulated = await startSimulatedPrinter(kind, { tickMs: 1_000, printMs: 3_600_000 });
     const { url, secret, printer } = simulated;
     printer.store('part.gcode');

@@ -12,7 +12,7 @@ import {
   waitForPrinter,
 } from '../../../renderer/test/support/connected-printers.ts';
 import type { CommandInput } from '../../../shared/domain/commands.ts';
-import type { ConnectionKind } from '../../../shared/domain/printers/connection.ts';
+import type { DriverKind } from '../../../shared/drivers/manifests.ts';
 import { type RunningShop, startShop } from './shop.ts';
 
 const MINUTE_MS = 60_000;
@@ -64,7 +64,7 @@ async function seed(url: string, servers: Set<RunningPrinter>): Promise<void> {
     url,
     PRUSAS.map((printer) => ({ type: 'job.create', fileId, printer })),
   );
-  const connect = async (id: string, kind: ConnectionKind, options: SimulationOptions = {}) => {
+  const connect = async (id: string, kind: DriverKind, options: SimulationOptions = {}) => {
     const server = await startSimulatedPrinter(kind, { printMs: 220 * MINUTE_MS, tickMs: 1_000, ...options });
     servers.add(server);
     await connectPrinter(url, id, kind, server);

@@ -17,6 +17,7 @@ type Cases = { [C in AnyCommand as C['type']]: readonly [lowest: Level, body: Om
 /** No such record exists, so most permitted commands are refused and leave the shop as it was. */
 const id = 'missing';
 const holdings = { holder: 'node-1', ids: [fileId(id)] };
+const traits = { formats: ['gcode'], uniqueIdentity: false, reportsUsage: true } as const;
 const aboutPrinter = { printer: id, generation: 1 };
 const aboutPrint = { print: id, generation: 1 };
 
@@ -66,12 +67,13 @@ const CASES: Cases = {
   'file.addHolder': ['nobody', holdings],
   'file.removeHolder': ['nobody', holdings],
   'file.evict': ['nobody', { holder: 'node-1', id: fileId(id), others: [] }],
-  'printer.connect': ['operator', { id, kind: 'moonraker', url: 'voron.local' }],
+  'printer.connect': ['operator', { id, kind: 'moonraker', traits, url: 'http://voron.local' }],
   'printer.assign': ['nobody', { assignments: [] }],
   'printer.identify': [
     'nobody',
     {
       ...aboutPrinter,
+      traits,
       identity: null,
       fingerprint: null,
       maker: null,

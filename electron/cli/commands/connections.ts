@@ -5,7 +5,7 @@ import { CONTROL_ACTIONS } from '../../../shared/contract/printer-control.ts';
 import { formatPrinterFault, formatPrinterProblem } from '../../../shared/contract/printer-messages.ts';
 import { PrinterStatus } from '../../../shared/contract/printer-status.ts';
 import { Print, Printer } from '../../../shared/contract/v2.ts';
-import { CONNECTION_KINDS } from '../../../shared/domain/printers/connection.ts';
+import { DRIVER_KINDS } from '../../../shared/drivers/manifests.ts';
 import { ENGLISH } from '../../../shared/i18n/translator.ts';
 import { type CliContext, keyOption } from '../context.ts';
 import { formatList, NONE } from '../format.ts';
@@ -19,11 +19,11 @@ export function addConnectionCommands(printers: Command, context: CliContext): v
   const { client, reader, writer, readSecret, printSuccess } = context;
   printers
     .command('connect <printer>')
-    .addArgument(new Argument('<kind>', 'kind of printer').choices(CONNECTION_KINDS))
+    .addArgument(new Argument('<kind>', 'kind of printer').choices(DRIVER_KINDS))
     .argument('<address>', 'host name, IP address or URL')
     .description('Connect a printer, or change its address.')
     .option('--ask-secret', 'ask for the API key, password or access code, or read it from stdin')
-    .option('--serial <serial>', 'serial number of a Bambu Lab printer')
+    .option('--serial <serial>', 'serial number, for the kinds that take one')
     .option('--camera-url <url>', 'snapshot or MJPEG URL')
     .option('--retrust', 'accept a printer whose identity or certificate has changed')
     .action(async (printer: string, kind: string, url: string, { askSecret, ...options }: ConnectOptions) => {

@@ -4,6 +4,7 @@ import { writeFile } from 'node:fs/promises';
 import { networkInterfaces } from 'node:os';
 import type { Command } from 'commander';
 import { formatAddress } from '../../../shared/contract/address.ts';
+import { DEFAULT_KIND, MANIFESTS } from '../../../shared/drivers/manifests.ts';
 import { integerParser } from '../../platform/flags.ts';
 import { ownAddresses } from '../../platform/own-addresses.ts';
 import type { CliContext } from '../context.ts';
@@ -23,9 +24,10 @@ G1 F1500
 
 /** @param stop ends the command */
 export function addSimulatePrinterCommand(program: Command, { print }: CliContext, stop: AbortSignal): void {
+  const { name } = MANIFESTS[DEFAULT_KIND];
   program
     .command('simulate-printer')
-    .description('Run a simulated Klipper printer until Ctrl-C. Needs no workstation.')
+    .description(`Run a simulated ${name} printer until Ctrl-C. Needs no workstation.`)
     .option('--port <port>', 'the port to listen on', integerParser('--port', 0, 65_535), 7125)
     .option('--lan', 'let any computer on the network connect')
     .option('--print-seconds <n>', 'how long a print takes', integerParser('--print-seconds', 1, 86_400), 120)
@@ -35,7 +37,7 @@ export function addSimulatePrinterCommand(program: Command, { print }: CliContex
       const { startSimulatedPrinter } = await import('../../printers/simulator/simulated-printers.ts');
       const host = lan ? '0.0.0.0' : '127.0.0.1';
       const options = { host, port, secret: '', identity: `SIM-${port}`, printMs: printSeconds * 1_000 };
-      const printer = await startSimulatedPrinter('moonraker', options).catch(
+      const printer = await startSimulatedPrinter(DEFAULT_KIND, options).catch(
         rethrowAs('usage', `Cannot listen on port ${port}`),
       );
       try {
@@ -45,7 +47,7 @@ export function addSimulatePrinterCommand(program: Command, { print }: CliContex
         print(
           { addresses },
           `A simulated printer is running. Add it in PrintRaft with:
-  Connection type  Klipper (Moonraker)
+  Connection type  ${name}
   Address          ${addresses.join(' or ') || printer.url}
   API key          none
 Every print takes ${printSeconds} seconds. Press Ctrl-C to stop.\n`,

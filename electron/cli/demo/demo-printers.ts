@@ -2,7 +2,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { z } from 'zod';
 import { EXTERNAL_TRAY, PrinterStatus, type Tray } from '../../../shared/contract/printer-status.ts';
-import type { ConnectionKind } from '../../../shared/domain/printers/connection.ts';
+import type { DriverKind } from '../../../shared/drivers/manifests.ts';
 import { cameraPicture } from '../../printers/simulator/camera.ts';
 import { SimulatedPrinter } from '../../printers/simulator/printer.ts';
 import { type RunningPrinter, startSimulatedPrinter } from '../../printers/simulator/simulated-printers.ts';
@@ -11,7 +11,7 @@ import { SeedError } from './demo-fill.ts';
 
 type Machine = Readonly<{
   id: string;
-  kind: ConnectionKind;
+  kind: DriverKind;
   model: string;
   /** The colour of the part in the camera picture. Without it, there is no camera. */
   colour?: string;

@@ -11,11 +11,7 @@ import type { Logger } from '../../platform/logging/logger.ts';
 import { decrypt, encrypt, KEY_BYTES } from '../../platform/aes-gcm.ts';
 import type { Channel } from '../transport/channel.ts';
 import { type KeyFiles, keyIdOf } from './key-files.ts';
-import { isResult } from '../../../shared/domain/handler.ts';
-import {
-  type ConnectionSettings,
-  normaliseSettings,
-} from '../../../shared/domain/printers/connection-handlers.ts';
+import type { ConnectionSettings } from '../../../shared/domain/printers/connection-handlers.ts';
 
 const PEER_TIMEOUT_MS = 3_000;
 /** How often to ask for a missing key, in case a message was lost. */
@@ -96,12 +92,9 @@ export class SecretStore {
    * name, so a reader can never pair it with another revision's address.
    */
   async setConnection(
-    { secret: value, ...given }: ConnectionSettings & Readonly<{ secret?: string | undefined }>,
+    { secret: value, ...settings }: ConnectionSettings & Readonly<{ secret?: string | undefined }>,
     author?: Author,
   ): Promise<CommandResult> {
-    // Refused commands are logged too, and a bad address may contain a password.
-    const settings = normaliseSettings(given);
-    if (isResult(settings)) return settings;
     const command = { ...settings, type: 'printer.connect' } as const;
     if (value === undefined) return this.#ports.submit(command, author);
     const submit = (secret: Secret | null) => this.#ports.submit({ ...command, secret }, author);

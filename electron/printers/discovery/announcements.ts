@@ -2,26 +2,21 @@
 import { type Answer, decode, encode } from 'dns-packet';
 import { DiscoveredPrinter } from '../../../shared/contract/printer-discovery.ts';
 import { checkPacket } from '../../cluster/discovery/packet-check.ts';
+import { httpUrl } from '../drivers/discovery.ts';
+import { DRIVERS } from '../drivers/drivers.ts';
 
-const MDNS_KINDS = ['moonraker', 'octoprint', 'prusalink'] as const;
-const serviceOf = (kind: string) => `_${kind}._tcp.local`;
+const MDNS_MATCHERS = [...DRIVERS].flatMap(([kind, { discovery }]) =>
+  discovery?.mdns ? { kind, ...discovery.mdns } : [],
+);
+export const SSDP_MATCHERS = [...DRIVERS].flatMap(([kind, { discovery }]) =>
+  discovery?.ssdp ? { kind, ...discovery.ssdp } : [],
+);
 
 export const SSDP_GROUP = '239.255.255.250';
-export const SSDP_TYPES = {
-  bambu: 'urn:bambulab-com:device:3dprinter:1',
-  moonraker: 'urn:arksine.github.io:device:Moonraker:1',
-  octoprint: 'upnp:rootdevice',
-} as const;
-
-/** The path of the UPnP description identifies these servers, so it never has to be fetched. */
-const DESCRIPTION_PATHS = [
-  ['moonraker', '/server/zeroconf/ssdp'],
-  ['octoprint', '/plugin/discovery/discovery.xml'],
-] as const;
 const MAX_SSDP_BYTES = 2048;
 
 export const mdnsQuery = (): Buffer =>
-  encode({ type: 'query', questions: MDNS_KINDS.map((kind) => ({ type: 'PTR', name: serviceOf(kind) })) });
+  encode({ type: 'query', questions: MDNS_MATCHERS.map(({ service }) => ({ type: 'PTR', name: service })) });
 
 export const ssdpQuery = (type: string, port: number): Buffer =>
   Buffer.from(
@@ -32,19 +27,23 @@ export const ssdpQuery = (type: string, port: number): Buffer =>
 export function readMdns(bytes: Buffer, sender: string): DiscoveredPrinter[] {
   const records = decodeResponse(bytes);
   return records.flatMap((record) => {
-    const kind = MDNS_KINDS.find((candidate) => record.name.endsWith(`.${serviceOf(candidate)}`));
-    if (kind === undefined || record.type !== 'SRV' || record.ttl === 0 || record.data.port === 0) return [];
+    const matcher = MDNS_MATCHERS.find(({ service }) => record.name.endsWith(`.${service}`));
+    if (matcher === undefined || record.type !== 'SRV' || record.ttl === 0 || record.data.port === 0)
+      return [];
     const texts = records.flatMap((txt) => (txt.type === 'TXT' && txt.name === record.name ? txt.data : []));
     const fields = toFields(texts.map(String), '=');
-    // Prusa's resin printers announce themselves as OctoPrint.
-    if (fields.get('model')?.startsWith('SL1') === true) return [];
+    if (matcher.ignores?.(fields)) return [];
     const addresses = records
       .flatMap((a) => (a.type === 'A' && a.name === record.data.target ? a.data : []))
       .filter((address) => !/^(127|0)\./.test(address));
     // The sender is a router if it relays mDNS from another subnet.
     const host = addresses.includes(sender) ? sender : (addresses[0] ?? sender);
     const url = httpUrl(host, record.data.port, fields.get('path') ?? fields.get('route_prefix') ?? '');
-    return validated({ kind, url, name: record.name.slice(0, -serviceOf(kind).length - 1), serial: null });
+    return validated(matcher.kind, {
+      url,
+      name: record.name.slice(0, -matcher.service.length - 1),
+      serial: null,
+    });
   });
 }
 
@@ -54,17 +53,9 @@ export function readSsdp(bytes: Buffer, sender: string): DiscoveredPrinter[] {
   const [start = '', ...lines] = bytes.toString().split('\n');
   const headers = toFields(lines, ':');
   if (!/^(NOTIFY |HTTP\/1\.1 200)/.test(start) || headers.get('nts') === 'ssdp:byebye') return [];
-  if ((headers.get('nt') ?? headers.get('st')) === SSDP_TYPES.bambu) {
-    const serial = DiscoveredPrinter.shape.serial.catch(null).parse(headers.get('usn'));
-    const name = headers.get('devname.bambu.com') ?? '';
-    return validated({ kind: 'bambu', url: `mqtts://${sender}`, name, serial });
-  }
-  const location = headers.get('location') ?? '';
-  if (!location.startsWith('http://') || !URL.canParse(location)) return [];
-  const { port, pathname } = new URL(location);
-  return DESCRIPTION_PATHS.filter(([, path]) => pathname.endsWith(path)).flatMap(([kind, path]) => {
-    const url = httpUrl(sender, Number(port || 80), pathname.slice(0, -path.length));
-    return validated({ kind, url, name: '', serial: null });
+  return SSDP_MATCHERS.flatMap(({ kind, read }) => {
+    const printer = read(headers, sender);
+    return printer === null ? [] : validated(kind, printer);
   });
 }
 
@@ -88,13 +79,8 @@ function toFields(lines: readonly string[], separator: string): Map<string, stri
   );
 }
 
-function httpUrl(host: string, port: number, path: string): string {
-  const segments = path.split('/').filter((segment) => /^\w[\w.-]*$/.test(segment));
-  return [`http://${host}${port === 80 ? '' : `:${port}`}`, ...segments].join('/');
-}
-
-function validated(printer: DiscoveredPrinter): DiscoveredPrinter[] {
+function validated(kind: string, printer: Omit<DiscoveredPrinter, 'kind'>): DiscoveredPrinter[] {
   const name = printer.name.slice(0, 80).replace(/\p{C}/gu, '').trim();
-  const { data } = DiscoveredPrinter.safeParse({ ...printer, name });
+  const { data } = DiscoveredPrinter.safeParse({ ...printer, kind, name });
   return data === undefined ? [] : [data];
 }

@@ -3,8 +3,10 @@ import { once } from 'node:events';
 import { type Answer, encode } from 'dns-packet';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { GROUP } from '../../cluster/discovery/dns.ts';
-import { readMdns, readSsdp, SSDP_GROUP, SSDP_TYPES, ssdpQuery } from './announcements.ts';
+import { readMdns, readSsdp, SSDP_GROUP, ssdpQuery } from './announcements.ts';
 import { MAX_PER_SENDER, PrinterDiscovery } from './printer-discovery.ts';
+
+const BAMBU = 'urn:bambulab-com:device:3dprinter:1';
 
 function service(kind: string, label: string, port: number, ...texts: string[]): Answer[] {
   const name = `${label}._${kind}._tcp.local`;
@@ -15,7 +17,7 @@ const mdns = (...records: Answer[][]) => encode({ type: 'response', answers: rec
 const ssdp = (...lines: string[]) => Buffer.from(`${lines.join('\r\n')}\r\n\r\n`);
 const located = (url: string) => ssdp('HTTP/1.1 200 OK', `LOCATION: ${url}`);
 const bambu = (...lines: string[]) =>
-  ssdp('NOTIFY * HTTP/1.1', 'Location: 10.9.9.9', `NT: ${SSDP_TYPES.bambu}`, 'USN: 01P00A1', ...lines);
+  ssdp('NOTIFY * HTTP/1.1', 'Location: 10.9.9.9', `NT: ${BAMBU}`, 'USN: 01P00A1', ...lines);
 
 describe('announcements', () => {
   it.each([
@@ -39,7 +41,7 @@ describe('announcements', () => {
       mdns(service('octoprint', 'Resin', 80, 'model=SL1'), service('ipp', 'Laser', 631)),
       located('http://10.0.0.5/router.xml'),
       located('http://['),
-      ssdpQuery(SSDP_TYPES.bambu, 2021),
+      ssdpQuery(BAMBU, 2021),
       bambu('NTS: ssdp:byebye'),
       ...Array.from(valid.keys(), (length) => valid.subarray(0, length)),
     ])
@@ -63,12 +65,15 @@ async function respond(group: string, trigger: string, packets: Buffer[]): Promi
 }
 
 async function start(mdnsPackets: Buffer[], ssdpPackets: Buffer[] = [], bambuPackets: Buffer[] = []) {
+  const ports: Record<number, number> = {
+    5353: await respond(GROUP, '_prusalink', mdnsPackets),
+    1900: await respond(SSDP_GROUP, 'device:Moonraker', ssdpPackets),
+    2021: await respond(SSDP_GROUP, BAMBU, bambuPackets),
+  };
   const discovery = new PrinterDiscovery({
     loopbackOnly: true,
     waitMs: 0,
-    mdnsPort: await respond(GROUP, '_prusalink', mdnsPackets),
-    ssdpPort: await respond(SSDP_GROUP, SSDP_TYPES.moonraker, ssdpPackets),
-    bambuPort: await respond(SSDP_GROUP, SSDP_TYPES.bambu, bambuPackets),
+    mapPort: (port) => ports[port] ?? port,
   });
   onTestFinished(() => discovery.stop());
   return discovery;

@@ -11,20 +11,21 @@ import {
 import { InterfaceSocket, MDNS, type Multicast } from '../../cluster/discovery/interface-socket.ts';
 import { countRecords } from '../../cluster/discovery/packet-check.ts';
 import { PacketLimiter } from '../../cluster/discovery/packet-limiter.ts';
-import { mdnsQuery, readMdns, readSsdp, SSDP_GROUP, SSDP_TYPES, ssdpQuery } from './announcements.ts';
+import { DRIVERS } from '../drivers/drivers.ts';
+import { mdnsQuery, readMdns, readSsdp, SSDP_GROUP, SSDP_MATCHERS, ssdpQuery } from './announcements.ts';
 
 const MAX_PRINTERS = 500;
 /** One computer may run a server for each of several printers. */
 export const MAX_PER_SENDER = 64;
 const QUERY_INTERVAL_MS = 5_000;
+const SSDP_PORT = 1900;
 
 const DEFAULTS = {
-  mdnsPort: MDNS.port,
-  ssdpPort: 1900,
-  bambuPort: 2021,
+  /** Lets tests replace the well-known ports. */
+  mapPort: (port: number) => port,
   /** How long the first search waits for answers. */
   waitMs: 1_500,
-  /** How long to listen after the last search. Bambu Lab printers announce themselves only every few seconds. */
+  /** How long to listen after the last search. Some printers announce themselves only every few seconds. */
   idleMs: 20_000,
 };
 type Settings = Readonly<typeof DEFAULTS & { loopbackOnly: boolean }>;
@@ -36,7 +37,8 @@ type Protocol = Readonly<{
   countRecords?: (bytes: Buffer) => number;
 }>;
 
-function listProtocols({ mdnsPort, ssdpPort, bambuPort }: Settings): Protocol[] {
+function listProtocols({ mapPort }: Settings): Protocol[] {
+  const mdnsPort = mapPort(MDNS.port);
   const ssdp = (port: number, localPort: number, types: readonly string[]): Protocol => ({
     multicast: { group: SSDP_GROUP, port, localPort, ttl: 2 },
     queries: types.map((type) => ssdpQuery(type, port)),
@@ -49,8 +51,12 @@ function listProtocols({ mdnsPort, ssdpPort, bambuPort }: Settings): Protocol[] 
       read: readMdns,
       countRecords,
     },
-    ssdp(ssdpPort, 0, Object.values(SSDP_TYPES)),
-    ssdp(bambuPort, bambuPort, [SSDP_TYPES.bambu]),
+    ssdp(
+      mapPort(SSDP_PORT),
+      0,
+      SSDP_MATCHERS.map(({ type }) => type),
+    ),
+    ...SSDP_MATCHERS.flatMap(({ type, port }) => (port ? ssdp(mapPort(port), mapPort(port), [type]) : [])),
   ];
 }
 
@@ -132,8 +138,7 @@ export class PrinterDiscovery {
       const count = this.#countBySender.get(sender) ?? 0;
       if (count >= MAX_PER_SENDER || this.#found.size >= MAX_PRINTERS) return;
       this.#countBySender.set(sender, count + 1);
-    } else if (printer.kind === 'octoprint' && known.kind !== 'octoprint') {
-      // PrusaLink also announces itself as OctoPrint, for slicers.
+    } else if (printer.kind !== known.kind && DRIVERS.get(printer.kind)?.discovery?.isImitated) {
       return;
     }
     this.#found.set(printer.url, { ...printer, name: printer.name || (known?.name ?? '') });

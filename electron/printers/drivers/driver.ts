@@ -18,7 +18,7 @@ export class DriverError extends Error {
 }
 
 export type ConnectOptions = Readonly<{
-  /** Bambu Lab: `mqtts://HOST[:8883][?ftp=990&camera=6000]`. */
+  /** Normalised according to the manifest's `address`. */
   url: string;
   /** The API key, password or access code. Empty if there is none. */
   secret: string;

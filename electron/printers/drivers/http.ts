@@ -199,7 +199,7 @@ function multipart(fileName: string, form: Fields): typeof RAW_BODY {
   };
 }
 
-/** The error bodies of OctoPrint, Moonraker and PrusaLink. */
+/** The error bodies of the printers' HTTP APIs. */
 const ErrorMessage = z.union([
   z.object({ error: z.string() }).transform((body) => body.error),
   z.object({ error: z.object({ message: z.string() }) }).transform((body) => body.error.message),

@@ -10,7 +10,7 @@ import type { SimulatedPrinter } from './printer.ts';
 export const HOST = '127.0.0.1';
 
 export type ServerOptions = Readonly<{
-  /** The address to listen on. Only Moonraker supports it. */
+  /** The address to listen on. Only the server of `DEFAULT_KIND` has to support it. */
   host?: string;
   /** 0 picks a free port. */
   port: number;

@@ -1,6 +1,6 @@
 /** Starts simulated printers that speak the real protocols. */
 import { randomBytes } from 'node:crypto';
-import type { ConnectionKind } from '../../../shared/domain/printers/connection.ts';
+import type { DriverKind } from '../../../shared/drivers/manifests.ts';
 import { serveBambu } from '../drivers/bambu/simulator/bambu.ts';
 import { serveMoonraker } from '../drivers/moonraker/simulator/moonraker.ts';
 import { serveOctoPrint } from '../drivers/octoprint/simulator/octoprint.ts';
@@ -8,7 +8,7 @@ import { type PrinterSettings, SimulatedPrinter } from './printer.ts';
 import { servePrusaLink } from '../drivers/prusalink/simulator/prusalink.ts';
 import type { PrinterServer, Serve, ServerOptions } from './server.ts';
 
-const SERVERS: Record<ConnectionKind, Serve> = {
+const SERVERS: Record<DriverKind, Serve> = {
   moonraker: serveMoonraker,
   octoprint: serveOctoPrint,
   prusalink: servePrusaLink,
@@ -33,7 +33,7 @@ export interface RunningPrinter<S extends PrinterServer = PrinterServer> extends
 }
 
 export function startSimulatedPrinter(
-  kind: ConnectionKind,
+  kind: DriverKind,
   options: SimulationOptions = {},
 ): Promise<RunningPrinter> {
   return servePrinter(SERVERS[kind], options);

@@ -2,7 +2,8 @@
 import { setImmediate as turn } from 'node:timers/promises';
 import type { PrinterReport } from '../../../shared/contract/printer-status.ts';
 import type { InternalCommand } from '../../../shared/domain/commands.ts';
-import type { ConnectionKind } from '../../../shared/domain/printers/connection.ts';
+import { connect } from '../../../shared/domain/testing/connected.ts';
+import { type DriverKind, MANIFESTS } from '../../../shared/drivers/manifests.ts';
 import { file, fileId } from '../../../shared/domain/testing/files.ts';
 import { printer, ShopFixture, spool } from '../../../shared/domain/testing/shop-fixture.ts';
 import type { StartRequest } from '../drivers/driver.ts';
@@ -25,7 +26,7 @@ export class LoopFixture {
   reported: Partial<PrinterReport> = {};
   hasMajority = true;
   isReachable = true;
-  readonly #kind: ConnectionKind;
+  readonly #kind: DriverKind;
   readonly #interceptors = new Map<Call, Interceptor>();
   readonly #disks = new Map<string, readonly JournalEntry[]>();
   readonly #nodes = new Map<string, { loop: PrintLoop; journal: Journal; isConnected: boolean }>();
@@ -40,14 +41,14 @@ export class LoopFixture {
     },
   };
 
-  constructor(kind: ConnectionKind = 'moonraker') {
+  constructor(kind: DriverKind = 'moonraker') {
     this.#kind = kind;
     this.shop.do(
       printer('P', { slots: 4 }),
       spool('S'),
       file('part', { format: kind === 'bambu' ? '3mf' : 'gcode' }),
       { type: 'job.create', id: 'J', fileId: fileId('part') },
-      { type: 'printer.connect', id: 'P', kind, url: '127.0.0.1' },
+      connect('P', { kind, url: '127.0.0.1' }),
       { type: 'printer.clear', id: 'P' },
     );
     this.assign('a');
@@ -132,6 +133,7 @@ export class LoopFixture {
     const loop = new PrintLoop({
       ...this.#access,
       printer: 'P',
+      manifest: MANIFESTS[this.#kind],
       self,
       library: MEMORY_LIBRARY,
       journal,

@@ -1,11 +1,14 @@
 /** A driver that calls a simulated printer directly, and tells as little as a real printer of its kind does. */
 import { Readable } from 'node:stream';
 import { OFFLINE_REPORT, type PrinterReport } from '../../../shared/contract/printer-status.ts';
-import type { ConnectionKind } from '../../../shared/domain/printers/connection.ts';
+import type { DriverKind } from '../../../shared/drivers/manifests.ts';
 import { fileRecord } from '../../../shared/domain/testing/files.ts';
 import type { PrintableFiles } from '../../api/library-interface.ts';
 import { type Driver, DriverError } from '../drivers/driver.ts';
 import type { Run, SimulatedPrinter } from '../simulator/printer.ts';
+
+/** The kinds whose habits `memoryDriver` imitates. */
+export const IMITATED_KINDS = ['moonraker', 'octoprint', 'prusalink', 'bambu'] as const;
 
 export type Operation = Exclude<keyof Driver, 'info' | 'camera'>;
 
@@ -23,7 +26,7 @@ export const MEMORY_LIBRARY: PrintableFiles = {
 const outcomeOf = ({ state }: Run) =>
   state === 'done' || state === 'cancelled' || state === 'failed' ? state : null;
 
-export function reportOf({ run, halted }: SimulatedPrinter, kind: ConnectionKind): PrinterReport {
+export function reportOf({ run, halted }: SimulatedPrinter, kind: DriverKind): PrinterReport {
   const resting = halted ? 'error' : 'idle';
   if (run === null) return { ...OFFLINE_REPORT, state: resting };
   const { state } = run;
@@ -38,7 +41,7 @@ export function reportOf({ run, halted }: SimulatedPrinter, kind: ConnectionKind
   };
 }
 
-export function memoryDriver(printer: SimulatedPrinter, kind: ConnectionKind, wire: Wire): Driver {
+export function memoryDriver(printer: SimulatedPrinter, kind: DriverKind, wire: Wire): Driver {
   return {
     info: {
       identity: null,

@@ -5,7 +5,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { z } from 'zod';
 import { PrinterStatus } from '../../../shared/contract/printer-status.ts';
 import { RECORDS } from '../../../shared/contract/v2.ts';
-import { CONNECTION_KINDS, type ConnectionKind } from '../../../shared/domain/printers/connection.ts';
+import { DRIVER_KINDS, type DriverKind } from '../../../shared/drivers/manifests.ts';
 import { startFaultyLink } from '../../printers/drivers/testing/faulty-link.ts';
 import { gcode } from '../../files/library/testing/gcode.ts';
 import { startSimulatedPrinter } from '../../printers/simulator/simulated-printers.ts';
@@ -56,13 +56,13 @@ async function openShop(options?: ShopOptions) {
     const { owner } = await status(id);
     return shop.numbers.find((number) => shop.id(number) === owner)!;
   };
-  async function connect(kind: ConnectionKind, url: string, secret: string) {
+  async function connect(kind: DriverKind, url: string, secret: string) {
     const id = await execute({ type: 'printer.create', maker: 'Test', model: 'Box' });
     await send('PUT', `/printers/${id}/connection`, { kind, url, secret });
     return id;
   }
 
-  async function startPrint(kind: ConnectionKind, bytes = zip({ 'Metadata/plate_1.gcode': PLATE })) {
+  async function startPrint(kind: DriverKind, bytes = zip({ 'Metadata/plate_1.gcode': PLATE })) {
     const { url, secret, printer } = await simulate(kind);
     const id = await connect(kind, url, secret);
     await expectStatus(id, { state: 'idle', simulated: true });
@@ -95,7 +95,7 @@ async function openShop(options?: ShopOptions) {
   return { shop, frozen, running, send, execute, expectRecord, connect, expectStatus, ownerOf, startPrint };
 }
 
-async function simulate(kind: ConnectionKind) {
+async function simulate(kind: DriverKind) {
   const simulated = await startSimulatedPrinter(kind, { printMs: 600_000 });
   onTestFinished(() => simulated.close());
   return simulated;
@@ -103,7 +103,7 @@ async function simulate(kind: ConnectionKind) {
 
 it('finishes a print on every kind of printer although each workstation fails in turn', async () => {
   const { shop, frozen, running, expectStatus, startPrint } = await openShop();
-  const prints = await Promise.all(CONNECTION_KINDS.map((kind) => startPrint(kind)));
+  const prints = await Promise.all(DRIVER_KINDS.map((kind) => startPrint(kind)));
   expect(prints[0]!.printer.run?.file.sizeBytes).toBe(PLATE.length);
   const expectLive = async () => {
     const owner: unknown = expect.toBeOneOf(running().map((number) => shop.id(number)));
@@ -222,7 +222,7 @@ it('confines misbehaving printers to their own status, and stays on loopback wit
 it('starts one job per confirmed plate, also after the leader is killed', async () => {
   const { shop, send, execute, expectRecord, connect, expectStatus } = await openShop();
   const farm = [];
-  for (const kind of CONNECTION_KINDS) {
+  for (const kind of DRIVER_KINDS) {
     const { url, secret, printer } = await simulate(kind);
     const id = await connect(kind, url, secret);
     const filament = { product: { material: 'PLA', colour: 'Black' } };

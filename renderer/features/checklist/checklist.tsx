@@ -2,6 +2,7 @@ import { Circle, CircleCheck } from 'lucide-react';
 import { useEffect } from 'react';
 import { create } from 'zustand';
 import { persist } from 'zustand/middleware';
+import { MANIFESTS } from '../../../shared/drivers/manifests.ts';
 import { routeHref } from '../../shell/route.ts';
 import { useAllows } from '../../store/access/auth-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
@@ -65,7 +66,8 @@ function OpenChecklist({ shop }: Readonly<{ shop: string }>) {
 type OpenStepProps = Readonly<{ step: Step; progress: SetupProgress; isNext: boolean }>;
 
 function OpenStep({ step, progress: { onlyPrinter, hasOpenJob }, isNext }: OpenStepProps) {
-  const { t } = useTranslator();
+  const { t, orList } = useTranslator();
+  const kinds = orList(Object.values(MANIFESTS).map(({ name }) => name));
   const pickFiles = usePickFiles();
   const actions: Record<Step, () => void> = {
     printer: () =>
@@ -82,7 +84,9 @@ function OpenStep({ step, progress: { onlyPrinter, hasOpenJob }, isNext }: OpenS
       <button type="button" className={isNext ? 'button primary' : 'button'} onClick={actions[step]}>
         {t(`checklist.steps.${step}`)}
       </button>
-      <p className="muted">{t(`checklist.help.${step === 'print' && hasOpenJob ? 'start' : step}`)}</p>
+      <p className="muted">
+        {t(`checklist.help.${step === 'print' && hasOpenJob ? 'start' : step}`, { kinds })}
+      </p>
     </>
   );
 }

@@ -3,7 +3,7 @@ import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import type { Page } from 'playwright-core';
 import { expect, it, onTestFinished } from 'vitest';
-import { SSDP_GROUP, SSDP_TYPES } from '../../../electron/printers/discovery/announcements.ts';
+import { SSDP_GROUP } from '../../../electron/printers/discovery/announcements.ts';
 import { startSimulatedPrinter } from '../../../electron/printers/simulator/simulated-printers.ts';
 import { fetchAsOwner } from '../../../electron/test/support/owner.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
@@ -161,7 +161,7 @@ it.runIf(process.platform === 'linux')('offers a printer that announces itself',
   const socket = createSocket('udp4').bind(0, '127.0.0.9');
   await once(socket, 'listening');
   socket.setMulticastInterface('127.0.0.1');
-  const notify = `NOTIFY * HTTP/1.1\r\nNT: ${SSDP_TYPES.bambu}\r\nUSN: 01P00A1\r\nDevName.bambu.com: Attic\r\n\r\n`;
+  const notify = `NOTIFY * HTTP/1.1\r\nNT: urn:bambulab-com:device:3dprinter:1\r\nUSN: 01P00A1\r\nDevName.bambu.com: Attic\r\n\r\n`;
   const timer = setInterval(() => socket.send(notify, 2021, SSDP_GROUP), 200);
   onTestFinished(() => {
     clearInterval(timer);

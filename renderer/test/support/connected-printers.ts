@@ -5,7 +5,7 @@ import type { RunningPrinter } from '../../../electron/printers/simulator/simula
 import { samplePath } from '../../../electron/files/slicer/testing/files.ts';
 import { fetchAsOwner } from '../../../electron/test/support/owner.ts';
 import { PrinterStatus } from '../../../shared/contract/printer-status.ts';
-import type { ConnectionKind } from '../../../shared/domain/printers/connection.ts';
+import type { DriverKind } from '../../../shared/drivers/manifests.ts';
 
 /** Adds a sample file to the library and returns its id. */
 export async function uploadSample(url: string, name: string, ...tags: string[]): Promise<string> {
@@ -19,7 +19,7 @@ export async function uploadSample(url: string, name: string, ...tags: string[])
 export async function connectPrinter(
   url: string,
   id: string,
-  kind: ConnectionKind,
+  kind: DriverKind,
   running: RunningPrinter,
 ): Promise<void> {
   const response = await fetchAsOwner(`${url}/api/v2/printers/${id}/connection`, {

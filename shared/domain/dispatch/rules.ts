@@ -75,7 +75,7 @@ export function jobBlock(job: Job): 'unapproved' | 'held' | 'recordOnly' | 'noFi
  */
 export function isSlicedFor({ printerModel, format }: LibraryFile, printer: Printer): boolean {
   const { connection, slicerModels } = printer;
-  if (printerModel === null || connection === null || uploadFormat(connection.kind, format) === null)
+  if (printerModel === null || connection === null || uploadFormat(connection.traits, format) === null)
     return false;
   return isGenericModel(printerModel)
     ? slicerModels.some((model) => isSameModel(model, printerModel))

@@ -4,7 +4,7 @@ import { Hex, MaterialName } from '../filaments/schema.ts';
 import { Count, Nozzle, PositiveMg, Seconds } from '../quantities.ts';
 import { requiredLine } from '../text.ts';
 
-const FILE_FORMATS = ['gcode', 'bgcode', '3mf', 'ufp'] as const;
+export const FILE_FORMATS = ['gcode', 'bgcode', '3mf', 'ufp'] as const;
 export const MAX_PLATES = 64;
 export const MAX_TOOLS = 32;
 

@@ -1,7 +1,7 @@
 import { beforeEach, expect, it } from 'vitest';
+import { CommandSchema } from '../commands.ts';
 import { connect, CONNECTED_SETUP, fileJob, reportsOf } from '../testing/connected.ts';
 import { printer, ShopFixture } from '../testing/shop-fixture.ts';
-import { normaliseAddress, normaliseCameraAddress } from './address.ts';
 
 let shop: ShopFixture;
 beforeEach(() => void (shop = new ShopFixture().do(...CONNECTED_SETUP)));
@@ -9,24 +9,6 @@ beforeEach(() => void (shop = new ShopFixture().do(...CONNECTED_SETUP)));
 const secret = { id: 'printer.1', keyId: '0'.repeat(64), ciphertext: 'AAAA' };
 const connection = () => shop.printer('P1').connection;
 const identify = (info: object, id = 'P1') => reportsOf(shop, id).identify(info);
-
-it.each([
-  ['moonraker', ' Voron.local:80/ ', 'http://voron.local'],
-  ['octoprint', 'HTTPS://[::1]:5000/Octo/#temp', 'https://[::1]:5000/Octo'],
-  ['bambu', '10.0.0.5:8883?ftp=9990', 'mqtts://10.0.0.5?ftp=9990'],
-  ['bambu', 'http://10.0.0.5', null],
-  ['prusalink', 'http://maker:secret@mk4', null],
-  ['octoprint', 'octopi?apikey=1', null],
-  ['moonraker', 'voron:70000', null],
-  ['moonraker', 'file:///etc/passwd', null],
-] as const)('normalises the %s address %s to %s', (kind, text, url) => {
-  expect(normaliseAddress(kind, text)).toBe(url);
-});
-
-it("keeps a camera's query unless it has a password", () => {
-  expect(normaliseCameraAddress('cam/webcam/?action=stream')).toBe('http://cam/webcam/?action=stream');
-  expect(normaliseCameraAddress('cam/snap?user=a&pwd=b')).toBeNull();
-});
 
 it('keeps the key, the pins and a clear plate only while the address stays the same', () => {
   shop.do(identify({ identity: 'A' }), connect('P1', { secret }), connect('P1', { url: 'http://p1.local/' }));
@@ -80,6 +62,31 @@ it('lets two identified printers exchange addresses, and keeps telling them apar
   });
   shop.do(connect('P1', { url: 'p2.local' }), connect('P2', { url: 'p1.local' }));
   expect(connection()).toMatchObject({ url: 'http://p2.local', identity: 'A' });
+});
+
+it('judges files by the traits alone, for a kind that this build does not know', () => {
+  const traits = { formats: ['3mf'], uniqueIdentity: false, reportsUsage: false };
+  const start = { type: 'job.start', id: 'J', printer: 'P1' } as const;
+  shop.do(
+    Object.assign(connect('P1', { traits }), { kind: 'newer' }),
+    { type: 'printer.clear', id: 'P1' },
+    fileJob('J'),
+  );
+  expect(shop.refusal(start)).toMatchObject({ code: 'wrongFormat' });
+  expect(shop.do(identify({ traits: { ...traits, formats: ['gcode'] } })).try(start).ok).toBe(true);
+});
+
+it('lets no client command set the traits', () => {
+  const before = connection();
+  const traits = { ...before?.traits, formats: ['3mf'] };
+  for (const command of [connect('P1', { traits }), identify({ traits })])
+    for (const input of [command, { type: 'batch', commands: [command] }])
+      expect(CommandSchema.safeParse(input).success).toBe(false);
+  const edit = { type: 'printer.edit', id: 'P1', name: 'New', connection: { ...before, traits } };
+  expect(CommandSchema.safeParse(edit).data ?? {}).not.toHaveProperty('connection');
+  shop.do(connect('P1', { kind: 'bambu' }));
+  shop.try({ type: 'activity.undo', id: String(shop.archive.activity.length) });
+  expect(connection()?.kind).toBe('bambu');
 });
 
 it('fills in only the details that are missing', () => {

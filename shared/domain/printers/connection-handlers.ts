@@ -1,6 +1,6 @@
 /** Command handlers for a printer's connection, its owner, and what the owner reports about the printer. */
 import { z } from 'zod';
-import { accept, ById, command, edit, isResult, notFound, refuse, retired } from '../handler.ts';
+import { accept, ById, command, edit, notFound, refuse, retired } from '../handler.ts';
 import type { Printer } from '../model.ts';
 import { abandonAttempt, attemptOn, FilamentUsedMm, RunKey } from '../prints/attempts.ts';
 import { deduct } from '../prints/handlers.ts';
@@ -11,7 +11,6 @@ import { EncryptedSecret, storeSecret } from '../secrets/handlers.ts';
 import { addPrintTime, secondsBetween } from '../maintenance/print-time.ts';
 import type { Draft } from '../state/draft.ts';
 import { byId, Id, requiredLine } from '../text.ts';
-import { isSameEndpoint, MAX_ADDRESS, normaliseAddress, normaliseCameraAddress } from './address.ts';
 import {
   type ConnectedPrinter,
   editConnection,
@@ -20,13 +19,14 @@ import {
   printerAt,
   STALE_REPORT,
 } from './connected.ts';
-import { type Connection, CONNECTION_KINDS, hasUniqueIdentity, reportedText } from './connection.ts';
+import { type Connection, isSameEndpoint, MAX_ADDRESS, reportedText, Traits } from './connection.ts';
 import { isGenericModel } from './models.ts';
 import { printerFields } from './schema.ts';
 
-/** What a person enters, apart from the key. */
+/** What a person enters, apart from the key. The workstation that submits it normalises the addresses and adds the traits. */
 export const ConnectionSettings = ById.extend({
-  kind: z.enum(CONNECTION_KINDS),
+  kind: requiredLine(64),
+  traits: Traits,
   url: requiredLine(MAX_ADDRESS),
   serial: requiredLine(64).nullish(),
   /** Null removes it. If omitted, it is kept. */
@@ -35,16 +35,6 @@ export const ConnectionSettings = ById.extend({
   retrust: z.boolean().optional(),
 });
 export type ConnectionSettings = z.output<typeof ConnectionSettings>;
-
-/** Returns the settings with normalised addresses, or a refusal. */
-export function normaliseSettings(settings: ConnectionSettings): ConnectionSettings | CommandResult {
-  const url = normaliseAddress(settings.kind, settings.url);
-  if (url === null) return refuse({ code: 'badAddress', params: { field: 'url' } });
-  if (typeof settings.cameraUrl !== 'string') return { ...settings, url };
-  const cameraUrl = normaliseCameraAddress(settings.cameraUrl);
-  if (cameraUrl === null) return refuse({ code: 'badAddress', params: { field: 'cameraUrl' } });
-  return { ...settings, url, cameraUrl };
-}
 
 const UNPINNED = { identity: null, fingerprint: null };
 const UNSEEN = { ...UNPINNED, identified: false, lastRun: null, external: null, failure: null };
@@ -67,13 +57,11 @@ const nextGeneration = (generation: number, { index }: Meta) => Math.max(generat
 export const connectPrinter = command(
   { permission: 'printers.manage' },
   ConnectionSettings.extend({ secret: EncryptedSecret.nullish() }),
-  (draft, { secret, ...body }, meta) => {
-    const { id } = body;
+  (draft, { secret, ...settings }, meta) => {
+    const { id } = settings;
     const printer = draft.get('printers', id);
     if (printer === undefined) return notFound('printers', id);
     if (printer.retired) return retired('printers', id);
-    const settings = normaliseSettings(body);
-    if (isResult(settings)) return settings;
     const isPrinting = (attemptOn(draft, printer)?.attempt.state ?? 'uploading') !== 'uploading';
     if (isPrinting && printer.connection !== null && printer.connection.kind !== settings.kind)
       return refuse({ code: 'printing', params: { kind: 'printer', id } });
@@ -104,7 +92,7 @@ function revise(
   meta: Meta,
 ) {
   const base = old ?? NEW_CONNECTION;
-  const { kind, url, serial, cameraUrl = base.cameraUrl } = settings;
+  const { kind, traits, url, serial, cameraUrl = base.cameraUrl } = settings;
   const hasMoved = old?.kind !== kind || old.url !== url;
   const isReplaced = settings.retrust === true || (serial ?? base.identity) !== base.identity;
   const isNewMachine = (hasMoved || isReplaced) && !isPrinting;
@@ -116,14 +104,14 @@ function revise(
     ...(isReplaced && UNPINNED),
     ...(hasMoved && { secretName: null }),
     ...(serial && { identity: serial }),
-    ...{ kind, url, cameraUrl, generation, revision: generation },
+    ...{ kind, traits, url, cameraUrl, generation, revision: generation },
   };
   return { connection, isNewMachine };
 }
 
 /** Two records for one machine would each believe that they know the state of its plate. */
-function checkUnique(draft: Draft, id: Id, { kind, url, identity }: Connection): CommandResult | null {
-  const hasSerial = identity !== null && hasUniqueIdentity(kind);
+function checkUnique(draft: Draft, id: Id, { traits, url, identity }: Connection): CommandResult | null {
+  const hasSerial = identity !== null && traits.uniqueIdentity;
   // Swapped addresses are corrected one at a time. Meanwhile, only the record with the right identity connects.
   const isDistinct = (other: Connection) =>
     identity !== null && other.identity !== null && other.identity !== identity;
@@ -197,6 +185,7 @@ export const assignOwners = command(
 
 const Reported = reportedText().nullable();
 const Description = AtGeneration.extend({
+  traits: Traits,
   identity: Reported,
   fingerprint: Reported,
   maker: Reported,
@@ -205,13 +194,17 @@ const Description = AtGeneration.extend({
   slots: Count.nullable(),
 });
 
-/** Pins what is not pinned yet. On first contact, it also fills in the printer's details. */
+/**
+ * Pins what is not pinned yet, and adopts the traits of the owner's driver, which an update may have changed. On first
+ * contact, it also fills in the printer's details.
+ */
 export const identifyPrinter = command({ permission: null }, Description, (draft, body) => {
   const printer = printerAt(draft, body.printer, body.generation);
   if (printer === undefined) return STALE_REPORT;
   const { identity, fingerprint, identified } = printer.connection;
   const connection = {
     ...printer.connection,
+    traits: body.traits,
     identity: identity ?? body.identity,
     fingerprint: fingerprint ?? body.fingerprint,
     identified: true,

@@ -1,11 +1,16 @@
 /** How PrintRaft reaches a printer. */
 import { z } from 'zod';
 import { Confirmation } from '../dispatch/schema.ts';
-import type { FileMetadata } from '../files/metadata.ts';
+import { FILE_FORMATS, type FileMetadata } from '../files/metadata.ts';
 import { Count } from '../quantities.ts';
 
-export const CONNECTION_KINDS = ['moonraker', 'octoprint', 'prusalink', 'bambu'] as const;
-export type ConnectionKind = (typeof CONNECTION_KINDS)[number];
+export const MAX_ADDRESS = 500;
+
+/** Whether two normalised addresses lead to the same printer, without resolving host names. */
+export function isSameEndpoint(url: string, other: string): boolean {
+  const endpoint = (text: string) => text.replace(/^https:/, 'http:').replace(/\?.*/, '');
+  return endpoint(url) === endpoint(other);
+}
 
 /** Why a printer cannot be reached, or why an operation on it failed. */
 export const PRINTER_PROBLEMS = [
@@ -30,19 +35,29 @@ export const PRINTER_PROBLEMS = [
   'notPrinting',
   'controlOff',
   'duplicate',
+  'noDriver',
 ] as const;
 export type PrinterProblemCode = (typeof PRINTER_PROBLEMS)[number];
 
-/** The other kinds report ids from their software, which cloned SD cards share. */
-export const hasUniqueIdentity = (kind: ConnectionKind): boolean => kind === 'bambu' || kind === 'prusalink';
+/** All that the rules know about a driver. It is copied from the manifest, so a workstation without the driver agrees. */
+export const Traits = z.strictObject({
+  formats: z
+    .array(z.enum(FILE_FORMATS))
+    .readonly()
+    .meta({ description: 'The files that the printer accepts.' }),
+  uniqueIdentity: z.boolean().meta({
+    description: 'No two printers report the same identity, as they would with a cloned SD card.',
+  }),
+  reportsUsage: z.boolean().meta({ description: 'The printer reports the length of filament that it used.' }),
+});
+export type Traits = Readonly<z.output<typeof Traits>>;
 
 type Format = FileMetadata['format'];
 
 /** The format in which a file is sent to a printer, or null if it cannot be. Packages are unpacked where necessary. */
-export function uploadFormat(kind: ConnectionKind, format: Format): Format | null {
-  if (kind === 'bambu') return format === '3mf' ? format : null;
-  if (format === 'bgcode') return kind === 'prusalink' ? format : null;
-  return 'gcode';
+export function uploadFormat({ formats }: Traits, format: Format): Format | null {
+  if (formats.includes(format)) return format;
+  return format !== 'bgcode' && formats.includes('gcode') ? 'gcode' : null;
 }
 
 /** Text from a printer. Lone surrogates are replaced, because they would not survive the log's UTF-8. */
@@ -75,7 +90,8 @@ const ExternalPrint = z.strictObject({
 });
 
 export const Connection = z.strictObject({
-  kind: z.enum(CONNECTION_KINDS),
+  kind: z.string().meta({ description: 'The driver. A workstation with an older version may not have it.' }),
+  traits: Traits,
   url: z.string(),
   cameraUrl: z.string().nullable(),
   secretName: z.string().nullable().meta({ description: 'The name of the stored key, if there is one.' }),
@@ -101,11 +117,15 @@ export const Connection = z.strictObject({
 });
 export type Connection = Readonly<z.output<typeof Connection>>;
 
+/** Parsing puts the keys in one order. */
+const traitsKey = (traits: Traits) => JSON.stringify(Traits.parse(traits));
+
 type Pins = Pick<Connection, 'identity' | 'fingerprint'>;
 
 /** Whether `printer.identify` would record anything. */
-export const needsIdentifying = (connection: Connection, reported: Pins): boolean =>
+export const needsIdentifying = (connection: Connection, reported: Pins, traits: Traits): boolean =>
   !connection.identified ||
+  traitsKey(connection.traits) !== traitsKey(traits) ||
   (connection.identity === null && reported.identity !== null) ||
   (connection.fingerprint === null && reported.fingerprint !== null);
 

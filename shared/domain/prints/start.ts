@@ -34,7 +34,7 @@ import {
   hasPrinterControl,
   resetFailuresIfDone,
 } from '../printers/connected.ts';
-import { type ConnectionKind, uploadFormat } from '../printers/connection.ts';
+import { type Traits, uploadFormat } from '../printers/connection.ts';
 import { matchModel } from '../printers/models.ts';
 import { runningPrints } from './handlers.ts';
 
@@ -110,7 +110,7 @@ function checkConnection(draft: Draft, job: Job, printer: Printer, meta: Meta): 
     const reasons = [{ code: 'model', wants: [file.printerModel], has: printer.model }] as const;
     return refuse({ code: 'doesNotFit', params: { job: job.id, printer: id, reasons } });
   }
-  if (uploadFormat(connection.kind, file.format) !== null) return null;
+  if (uploadFormat(connection.traits, file.format) !== null) return null;
   return refuse({ code: 'wrongFormat', params: { printer: id, format: file.format } });
 }
 
@@ -118,13 +118,13 @@ function checkConnection(draft: Draft, job: Job, printer: Printer, meta: Meta): 
  * The upload is named like `Bracket-P-0042-m5d4ruo0.gcode`. The time keeps the name unique when a restored backup
  * reuses print ids.
  */
-function newAttempt({ name, format }: LibraryFile, kind: ConnectionKind, print: Id, at: number): Attempt {
+function newAttempt({ name, format }: LibraryFile, traits: Traits, print: Id, at: number): Attempt {
   const words =
     name
       .replace(/(?:\.gcode)?\.\w+$/i, '')
       .slice(0, 24)
       .match(/[A-Za-z0-9]+/g) ?? [];
-  const fileName = `${[...words, print, Math.floor(at).toString(36)].join('-')}.${uploadFormat(kind, format) ?? format}`;
+  const fileName = `${[...words, print, Math.floor(at).toString(36)].join('-')}.${uploadFormat(traits, format) ?? format}`;
   return {
     state: 'uploading',
     fileName,
@@ -214,7 +214,7 @@ function createPrint(draft: Draft, job: Job, printer: Printer, plan: SpoolPlan, 
       ...summarise(materials),
       ...plate,
       recordOnly: plate.fileId === null,
-      attempt: upload ? newAttempt(upload, printer.connection.kind, id, meta.at) : null,
+      attempt: upload ? newAttempt(upload, printer.connection.traits, id, meta.at) : null,
       startedAt: meta.at,
       operator,
       workstation,

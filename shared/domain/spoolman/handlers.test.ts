@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { OWNER } from '../access/permissions.ts';
-import { CONNECTED_SETUP, fileJob, reportsOf } from '../testing/connected.ts';
+import { connect, CONNECTED_SETUP, fileJob, reportsOf } from '../testing/connected.ts';
 import { token } from '../testing/people.ts';
 import { job, printer, ShopFixture, spool } from '../testing/shop-fixture.ts';
 
@@ -56,7 +56,7 @@ describe('reported usage', () => {
 
   it('is ignored from a connected printer', () => {
     const { shop, report, used } = setUp('P1');
-    shop.do({ type: 'printer.connect', id: 'P1', kind: 'moonraker', url: 'voron.local' });
+    shop.do(connect('P1'));
     report('S1', 30);
     expect(used()).toEqual([0, 0]);
   });

@@ -199,10 +199,10 @@ export const use = command(
   },
 );
 
-/** Whether the spool feeds a print that was started at the printer and will be deducted by length, which only Moonraker reports. */
+/** Whether the spool feeds a print that was started at the printer and will be deducted by length. */
 function isMeasured(draft: Draft, spool: Spool): boolean {
   const printer = draft.get('printers', spool.printer ?? '');
-  if (printer?.connection?.kind !== 'moonraker') return false;
+  if (!printer?.connection?.traits.reportsUsage) return false;
   return printer.connection.external?.recorded === false && onlySpool(printer) === spool.id;
 }
 

@@ -1,5 +1,7 @@
 /** Commands and random logs for connected printers. */
 import fc from 'fast-check';
+import { normaliseAddress } from '../../drivers/address.ts';
+import { type DriverKind, MANIFESTS } from '../../drivers/manifests.ts';
 import { type CommandInput, CommandSchema, InternalCommand, isInternalCommand } from '../commands.ts';
 import type { Shop } from '../model.ts';
 import type { Attempt } from '../prints/schema.ts';
@@ -9,13 +11,18 @@ import { printer, ShopFixture, spool } from './shop-fixture.ts';
 
 type AnyInput = CommandInput | InternalCommand;
 
-export const connect = (id: string, overrides: object = {}): InternalCommand => ({
-  type: 'printer.connect',
-  id,
-  kind: 'moonraker',
-  url: `${id}.local`,
-  ...overrides,
-});
+/** Builds the command as a workstation does, from the manifest. */
+export function connect(
+  id: string,
+  {
+    kind = 'moonraker',
+    url = `${id}.local`,
+    ...more
+  }: { kind?: DriverKind; url?: string; [field: string]: unknown } = {},
+): InternalCommand {
+  const { address, traits } = MANIFESTS[kind];
+  return { type: 'printer.connect', id, kind, traits, url: normaliseAddress(address, url) ?? url, ...more };
+}
 
 /** A job for the file in `CONNECTED_SETUP`. */
 export const fileJob = (id: string, overrides: object = {}): CommandInput => ({
@@ -48,6 +55,7 @@ export function reportsOf(shop: Shop, id: string) {
   const from = shop.prints.get(print)?.attempt?.state ?? 'ended';
   const subject = { printer: id, print, generation: record?.connection?.generation ?? 0 };
   const unreported = {
+    traits: record?.connection?.traits ?? MANIFESTS.moonraker.traits,
     identity: null,
     fingerprint: null,
     maker: null,

@@ -13,7 +13,7 @@ export const checklist: Translation<typeof english> = {
     computer: 'Zweiten PC hinzufügen',
   },
   help: {
-    printer: 'Klipper, OctoPrint, PrusaLink oder Bambu Lab. Andere Drucker werden von Hand erfasst.',
+    printer: '{{kinds}}. Andere Drucker werden von Hand erfasst.',
     spool: 'PrintRaft zieht das Filament ab, das jeder Druck verbraucht.',
     print: 'Eine Druckdatei wählen oder auf dieses Fenster ziehen.',
     start: 'Einen Auftrag starten. Der Schritt ist erledigt, sobald der Druck fertig ist.',

@@ -15,27 +15,8 @@ export const connect: Translation<typeof english> = {
   back: 'Zurück zur Liste',
   search: 'Im Netzwerk suchen',
   kind: 'Verbindungsart',
-  kinds: {
-    moonraker: 'Klipper (Moonraker)',
-    octoprint: 'OctoPrint',
-    prusalink: 'PrusaLink',
-    bambu: 'Bambu Lab',
-  },
   address: 'Adresse',
-  keys: {
-    moonraker: 'API-Schlüssel',
-    octoprint: 'API-Schlüssel',
-    prusalink: 'Passwort',
-    bambu: 'Zugangscode',
-  },
-  keyHelp: {
-    moonraker:
-      'Meist nicht nötig. Verlangt Moonraker einen Schlüssel, steht er in Fluidd unter Einstellungen > Authentifizierung.',
-    octoprint: 'In OctoPrint unter Benutzereinstellungen > Application Keys erstellen.',
-    prusalink: 'Der Drucker zeigt es unter Einstellungen > Netzwerk > PrusaLink.',
-    bambu:
-      'In den Netzwerkeinstellungen des Druckers „Nur LAN“ und den Entwicklermodus einschalten. Dort steht auch der Code.',
-  },
+  keys: { apiKey: 'API-Schlüssel', password: 'Passwort', accessCode: 'Zugangscode' },
   keyKept: 'Gespeichert. Zum Beibehalten leer lassen.',
   keyCleared: 'Erneut eingeben: Ein gespeicherter Schlüssel wird nie an eine neue Adresse gesendet.',
   advanced: 'Erweiterte Verbindungseinstellungen',

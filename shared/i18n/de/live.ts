@@ -6,6 +6,7 @@ export const live: Translation<typeof english> = {
     unreachable: 'Der Drucker ist nicht erreichbar. Bitte Strom, Netzwerk und Adresse prüfen.',
     timeout: 'Der Drucker hat nicht rechtzeitig geantwortet.',
     duplicate: 'Dieser Drucker ist bereits unter einem anderen Namen verbunden.',
+    noDriver: 'Der Arbeitsplatz hat keinen Treiber für diesen Drucker. PrintRaft dort aktualisieren.',
     wrongKey: 'Der Drucker hat den API-Schlüssel, das Passwort oder den Zugangscode abgelehnt.',
     keyMissing:
       'API-Schlüssel, Passwort oder Zugangscode fehlt. Bitte in den Verbindungseinstellungen eingeben.',

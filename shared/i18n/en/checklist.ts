@@ -11,7 +11,7 @@ export const checklist = {
     computer: 'Add a second computer',
   },
   help: {
-    printer: 'Klipper, OctoPrint, PrusaLink or Bambu Lab. Track any other printer by hand.',
+    printer: '{{kinds}}. Track any other printer by hand.',
     spool: 'PrintRaft deducts the filament that each print uses.',
     print: 'Choose a sliced file, or drop one on this window.',
     start: 'Start a job. This step is done when the print finishes.',

@@ -13,21 +13,8 @@ export const connect = {
   back: 'Back to the list',
   search: 'Search the network',
   kind: 'Connection type',
-  kinds: {
-    moonraker: 'Klipper (Moonraker)',
-    octoprint: 'OctoPrint',
-    prusalink: 'PrusaLink',
-    bambu: 'Bambu Lab',
-  },
   address: 'Address',
-  keys: { moonraker: 'API key', octoprint: 'API key', prusalink: 'Password', bambu: 'Access code' },
-  keyHelp: {
-    moonraker:
-      'Usually not needed. If Moonraker requires a key, Fluidd shows it under Settings > Authentication.',
-    octoprint: 'Create one in OctoPrint under User Settings > Application Keys.',
-    prusalink: 'The printer shows it under Settings > Network > PrusaLink.',
-    bambu: 'Turn on LAN Only and Developer Mode in the printer’s network settings. The code is shown there.',
-  },
+  keys: { apiKey: 'API key', password: 'Password', accessCode: 'Access code' },
   keyKept: 'Saved. Leave empty to keep it.',
   keyCleared: 'Enter it again: a saved key is never sent to a new address.',
   advanced: 'Advanced connection settings',

@@ -1,5 +1,6 @@
 /** Stands in for the printer service on a simulated workstation. The loops, journal and ownership policy are real. */
 import { InternalCommand } from '../../../../shared/domain/commands.ts';
+import { MANIFESTS } from '../../../../shared/drivers/manifests.ts';
 import { DriverError } from '../../../printers/drivers/driver.ts';
 import { Journal, type JournalEntry, type ShopAccess } from '../../../printers/journal.ts';
 import { assignOwners, monitorDelay } from '../../../printers/ownership.ts';
@@ -158,10 +159,11 @@ export class PrinterHost {
     held.loop.wake();
   }
 
-  #createLoop({ id }: Machine): PrintLoop {
+  #createLoop({ id, kind }: Machine): PrintLoop {
     return new PrintLoop({
       ...this.#access,
       printer: id,
+      manifest: MANIFESTS[kind],
       self: this.#self,
       library: MEMORY_LIBRARY,
       journal: this.#journal,

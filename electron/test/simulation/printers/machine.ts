@@ -1,10 +1,10 @@
-import type { ConnectionKind } from '../../../../shared/domain/printers/connection.ts';
+import type { DriverKind } from '../../../../shared/drivers/manifests.ts';
 import type { SimulatedPrinter } from '../../../printers/simulator/printer.ts';
 
 /** A physical printer. Its record and its only spool share its id. */
 export type Machine = Readonly<{
   id: string;
-  kind: ConnectionKind;
+  kind: DriverKind;
   printer: SimulatedPrinter;
   /** The workstations that cannot reach it. */
   cutOff: Set<string>;

@@ -2,6 +2,7 @@
 import type { CommandInput, InternalCommand } from '../../../../shared/domain/commands.ts';
 import type { LiveState } from '../../../../shared/domain/model.ts';
 import { type AttemptedPrint, hasLiveAttempt } from '../../../../shared/domain/prints/schema.ts';
+import { connect } from '../../../../shared/domain/testing/connected.ts';
 import { fileId } from '../../../../shared/domain/testing/files.ts';
 import { printer, spool } from '../../../../shared/domain/testing/shop-fixture.ts';
 import type { Random } from '../../../cluster/raft/testing/random.ts';
@@ -12,7 +13,7 @@ export const setUp = ({ id, kind }: Machine): (CommandInput | InternalCommand)[]
   printer(id),
   spool(id, { totalMg: SPOOL_MG, remainingMg: SPOOL_MG }),
   { type: 'job.create', id, fileId: fileId(kind === 'bambu' ? '3mf' : 'gcode'), copies: 99 },
-  { type: 'printer.connect', id, kind, url: `${id}.local` },
+  connect(id, { kind }),
 ];
 
 /** Now and then, does something at the printer itself. */

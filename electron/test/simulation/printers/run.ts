@@ -6,13 +6,13 @@ import {
   isInternalCommand,
 } from '../../../../shared/domain/commands.ts';
 import type { LiveState } from '../../../../shared/domain/model.ts';
-import { CONNECTION_KINDS } from '../../../../shared/domain/printers/connection.ts';
 import { file } from '../../../../shared/domain/testing/files.ts';
 import { defaultRules } from '../../../cluster/membership/policy/types.ts';
 import { Random } from '../../../cluster/raft/testing/random.ts';
 import type { RunOptions } from '../../../cluster/raft/testing/run-options.ts';
 import { ensure } from '../../../cluster/raft/testing/violation.ts';
 import { SimulatedPrinter } from '../../../printers/simulator/printer.ts';
+import { IMITATED_KINDS } from '../../../printers/testing/memory-driver.ts';
 import { bootstrapShop } from '../bootstrap.ts';
 import { SimNetwork } from '../network.ts';
 import { Timeline } from '../timeline.ts';
@@ -71,7 +71,7 @@ class Run {
     this.#options = options;
     this.#random = random;
     this.#network = new SimNetwork(timeline, random);
-    this.#machines = CONNECTION_KINDS.flatMap((kind) =>
+    this.#machines = IMITATED_KINDS.flatMap((kind) =>
       Array.from({ length: PRINTERS_PER_KIND }, (_, n) => ({
         id: `${kind}-${n}`,
         kind,

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { useWatch } from 'react-hook-form';
 import type { Printer } from '../../../../shared/domain/model.ts';
+import { MANIFESTS } from '../../../../shared/drivers/manifests.ts';
 import { BusyButton } from '../../../components/busy-button.tsx';
 import { ConfirmForm } from '../../../components/forms/confirm-form.tsx';
 import { FormError } from '../../../components/forms/form-error.tsx';
@@ -24,7 +25,7 @@ export function ConnectionDialog({ id, form, error }: ConnectionDialogProps) {
   const printer = useReplica(({ tables }) => tables.printers.get(id));
   const [busy, setBusy] = useState(false);
   const [message, setMessage] = useState(error ?? null);
-  const hasChosen = useWatch({ control: form.control, name: 'kind' }) !== '';
+  const hasChosen = useWatch({ control: form.control, name: 'kind' }) in MANIFESTS;
   const title = t('connect.title', { printer: id });
   const save = async () => {
     const connection = await readConnection(form);

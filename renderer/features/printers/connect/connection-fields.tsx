@@ -6,8 +6,13 @@ import type { ConnectionTest } from '../../../../shared/contract/printer-control
 import { formatPrinterProblem } from '../../../../shared/contract/printer-messages.ts';
 import type { PrinterInfo } from '../../../../shared/contract/printer-status.ts';
 import type { Printer } from '../../../../shared/domain/model.ts';
-import { normaliseAddress } from '../../../../shared/domain/printers/address.ts';
-import { CONNECTION_KINDS, type ConnectionKind } from '../../../../shared/domain/printers/connection.ts';
+import { normaliseAddress } from '../../../../shared/drivers/address.ts';
+import {
+  DEFAULT_KIND,
+  DRIVER_KINDS,
+  type DriverKind,
+  MANIFESTS,
+} from '../../../../shared/drivers/manifests.ts';
 import type { Translator } from '../../../../shared/i18n/translator.ts';
 import { BusyButton } from '../../../components/busy-button.tsx';
 import { CheckboxField, CredentialField, SelectField, TextField } from '../../../components/forms/fields.tsx';
@@ -18,13 +23,6 @@ import { useLive } from '../../../store/live/live-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { type ConnectionForm, NO_CONNECTION, readConnection } from './connection-form.ts';
 import { FoundPrinters } from './found-printers.tsx';
-
-const EXAMPLES: Readonly<Record<ConnectionKind, string>> = {
-  moonraker: 'voron.local:7125',
-  octoprint: 'octopi.local',
-  prusalink: '192.168.1.50',
-  bambu: '192.168.1.50',
-};
 
 type ConnectionFieldsProps = Readonly<{
   form: ConnectionForm;
@@ -41,7 +39,7 @@ export function ConnectionFields(props: ConnectionFieldsProps) {
   const { t } = useTranslator();
   const element = useRef<HTMLDivElement>(null);
   const value = useWatch({ control: form.control, name: 'kind' });
-  const kind = CONNECTION_KINDS.find((candidate) => candidate === value);
+  const kind = DRIVER_KINDS.find((candidate) => candidate === value);
   /** Also clears the key, which belongs to the previous choice. */
   const choose = (values: Values, name: string, focus: string) => {
     flushSync(() =>
@@ -54,15 +52,22 @@ export function ConnectionFields(props: ConnectionFieldsProps) {
     <div ref={element} className="connection-fields">
       {kind === undefined ? (
         <>
+          {value !== '' && (
+            <TestResult result={{ ok: false, problem: { code: 'noDriver', detail: value } }} />
+          )}
           <FoundPrinters
             onPick={({ name, serial, ...found }) =>
-              choose({ ...found, serial: serial ?? '' }, name, '[name=secret]')
+              choose(
+                { ...found, serial: serial ?? '' },
+                name,
+                MANIFESTS[found.kind].fields.secret ? '[name=secret]' : '[name=url]',
+              )
             }
           />
           <button
             type="button"
             className="button"
-            onClick={() => choose({ kind: 'moonraker' }, '', 'select')}
+            onClick={() => choose({ kind: DEFAULT_KIND }, '', 'select')}
           >
             {t('connect.enterAddress')}
           </button>
@@ -76,10 +81,11 @@ export function ConnectionFields(props: ConnectionFieldsProps) {
   );
 }
 
-type AddressFieldsProps = ConnectionFieldsProps & Readonly<{ kind: ConnectionKind; onBack: () => void }>;
+type AddressFieldsProps = ConnectionFieldsProps & Readonly<{ kind: DriverKind; onBack: () => void }>;
 
 function AddressFields({ form, printer, kind, onInfo, onBack }: AddressFieldsProps) {
-  const { t } = useTranslator();
+  const { t, language } = useTranslator();
+  const { address, fields } = MANIFESTS[kind];
   const client = useDeviceClient();
   const { url = '', retrust } = useWatch({ control: form.control });
   const [busy, setBusy] = useState(false);
@@ -101,8 +107,7 @@ function AddressFields({ form, printer, kind, onInfo, onBack }: AddressFieldsPro
 
   const saved = printer?.connection ?? null;
   const hasKey = saved !== null && saved.secretName !== null;
-  const hasMoved = saved?.kind !== kind || saved.url !== normaliseAddress(kind, url);
-  const keyHelp = t(`connect.keyHelp.${kind}`);
+  const hasMoved = saved?.kind !== kind || saved.url !== normaliseAddress(address, url);
   const liveProblem = useLive(({ statuses }) => statuses.get(printer?.id ?? '')?.problem?.code);
   const isReplaced = [liveProblem, tested?.result?.ok === false && tested.result.problem.code].some(
     (code) => code === 'identityChanged' || code === 'certificateChanged',
@@ -111,26 +116,28 @@ function AddressFields({ form, printer, kind, onInfo, onBack }: AddressFieldsPro
     <>
       <div className="fields">
         <SelectField name="kind" label={t('connect.kind')} width={3}>
-          {CONNECTION_KINDS.map((option) => (
+          {DRIVER_KINDS.map((option) => (
             <option key={option} value={option}>
-              {t(`connect.kinds.${option}`)}
+              {MANIFESTS[option].name}
             </option>
           ))}
         </SelectField>
-        <TextField name="url" label={t('connect.address')} width={3} placeholder={EXAMPLES[kind]} />
-        <CredentialField
-          kind="deviceKey"
-          name="secret"
-          label={t(`connect.keys.${kind}`)}
-          hint={hasKey && hasMoved ? `${t('connect.keyCleared')} ${keyHelp}` : keyHelp}
-          placeholder={hasKey && !hasMoved ? t('connect.keyKept') : undefined}
-        />
+        <TextField name="url" label={t('connect.address')} width={3} placeholder={address.example} />
+        {fields.secret && (
+          <CredentialField
+            kind="deviceKey"
+            name="secret"
+            label={t(`connect.keys.${fields.secret.label}`)}
+            hint={(hasKey && hasMoved ? `${t('connect.keyCleared')} ` : '') + fields.secret.help[language]}
+            placeholder={hasKey && !hasMoved ? t('connect.keyKept') : undefined}
+          />
+        )}
         {saved !== null && (isReplaced || retrust !== '') && (
           <CheckboxField name="retrust" label={t('connect.retrust')} />
         )}
       </div>
       <MoreFields names={['serial', 'cameraUrl']} label={t('connect.advanced')}>
-        {kind === 'bambu' && (
+        {fields.serial && (
           <TextField
             name="serial"
             label={t('connect.serial')}

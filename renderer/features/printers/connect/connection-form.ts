@@ -2,8 +2,9 @@
 import { useForm, type UseFormReturn } from 'react-hook-form';
 import { z } from 'zod';
 import { ConnectionInput } from '../../../../shared/contract/printer-control.ts';
-import { isSameEndpoint, normaliseAddress } from '../../../../shared/domain/printers/address.ts';
-import { type Connection, CONNECTION_KINDS } from '../../../../shared/domain/printers/connection.ts';
+import { type Connection, isSameEndpoint } from '../../../../shared/domain/printers/connection.ts';
+import { normaliseAddress } from '../../../../shared/drivers/address.ts';
+import { DRIVER_KINDS, MANIFESTS } from '../../../../shared/drivers/manifests.ts';
 import type { Printer } from '../../../../shared/domain/model.ts';
 import { createResolver, type Values } from '../../../components/forms/resolver.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
@@ -18,7 +19,7 @@ export const isAddressOf = ({ connection }: Printer, url: string): boolean =>
 
 const text = z.string().trim();
 const Fields = z.object({
-  kind: z.enum(CONNECTION_KINDS),
+  kind: z.enum(DRIVER_KINDS),
   url: text.min(1),
   secret: text,
   serial: text,
@@ -31,18 +32,19 @@ const REASONS: Readonly<Record<PropertyKey, string>> = { url: 'printerAddress', 
 
 const connectionSchema = (id: string | undefined) =>
   Fields.transform(({ kind, url, secret, serial, cameraUrl, retrust }, context): ConnectionInput => {
+    const manifest = MANIFESTS[kind];
     const input = {
       kind,
       url,
       cameraUrl: cameraUrl || null,
-      ...(secret !== '' && { secret }),
-      ...(kind === 'bambu' && serial !== '' && { serial }),
+      ...(manifest.fields.secret && secret !== '' && { secret }),
+      ...(manifest.fields.serial && serial !== '' && { serial }),
       ...(retrust !== '' && { retrust: true }),
     };
     const reject = (field: PropertyKey, reason = REASONS[field]) =>
       context.addIssue({ code: 'custom', path: [field], params: { reason } });
     for (const { path } of ConnectionInput.safeParse(input).error?.issues ?? []) reject(path[0] ?? 'url');
-    const address = normaliseAddress(kind, url);
+    const address = normaliseAddress(manifest.address, url);
     const printers = [...useReplica.getState().tables.printers.values()];
     if (address === null) reject('url');
     else if (printers.some((other) => other.id !== id && isAddressOf(other, address)))

@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { DiscoveredPrinter } from '../../../../shared/contract/printer-discovery.ts';
+import { MANIFESTS } from '../../../../shared/drivers/manifests.ts';
 import { poll } from '../../../lib/poll.ts';
 import { useDeviceClient } from '../../../store/live/device-client.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
@@ -28,9 +29,9 @@ export function FoundPrinters({ onPick }: Readonly<{ onPick: (printer: Discovere
           {choices.map((printer) => (
             <li key={printer.url}>
               <button type="button" onClick={() => onPick(printer)}>
-                <bdi>{printer.name || t(`connect.kinds.${printer.kind}`)}</bdi>{' '}
+                <bdi>{printer.name || MANIFESTS[printer.kind].name}</bdi>{' '}
                 <span className="hint">
-                  {printer.name !== '' && `${t(`connect.kinds.${printer.kind}`)} · `}
+                  {printer.name !== '' && `${MANIFESTS[printer.kind].name} · `}
                   {printer.url.replace(/^\w+:\/\//, '')}
                 </span>
               </button>

@@ -18,6 +18,7 @@ import { reportedProgressOf } from '../progress-selectors.ts';
 
 const connection: Connection = {
   kind: 'moonraker',
+  traits: { formats: ['gcode'], uniqueIdentity: false, reportsUsage: true },
   url: 'http://voron',
   cameraUrl: null,
   secretName: null,

@@ -1,0 +1,3 @@
+import type { Discovery } from '../discovery.ts';
+
+export const prusaLinkDiscovery: Discovery = { mdns: { service: '_prusalink._tcp.local' } };

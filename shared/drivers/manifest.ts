@@ -1,0 +1,32 @@
+/** What forms, the CLI and the print loop need to know about a driver. See docs/development/extending.md. */
+import type { Traits } from '../domain/printers/connection.ts';
+import type { Language } from '../i18n/language.ts';
+import type { AddressSyntax } from './address.ts';
+
+/** Firmware behaviour that the reconciler has to allow for. */
+type Quirk =
+  /** During a slow start, the previous result is reported under the new file's name. */
+  | 'staleResultDuringStart'
+  /** Results may have neither a name nor an id, so that they all look alike. */
+  | 'anonymousResults';
+
+/** Data only, because the renderer loads it too. */
+export type Manifest = Readonly<{
+  /** The brand or protocol. It is not translated. */
+  name: string;
+  address: AddressSyntax & Readonly<{ example: string }>;
+  /** What a person enters besides the address. A value for any other field is ignored. */
+  fields: Readonly<{
+    /** `help` says where to find it. */
+    secret?: Readonly<{
+      label: 'apiKey' | 'password' | 'accessCode';
+      help: Readonly<Record<Language, string>>;
+    }>;
+    /** An optional serial number, which is pinned as the printer's identity. */
+    serial?: true;
+  }>;
+  traits: Traits;
+  /** How long the printer may take to report a print after the start command. The default is 60 s. */
+  startTimeoutMs?: number;
+  quirks?: readonly Quirk[];
+}>;

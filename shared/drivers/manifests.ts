@@ -1,0 +1,14 @@
+import { bambu } from './bambu.ts';
+import { moonraker } from './moonraker.ts';
+import { octoprint } from './octoprint.ts';
+import { prusalink } from './prusalink.ts';
+
+/** This build's drivers, in the order that forms list them. The keys are stored in connections, so they never change. */
+export const MANIFESTS = { moonraker, octoprint, prusalink, bambu };
+
+/** A stored connection's `kind` may be another, if a newer workstation saved it. */
+export type DriverKind = keyof typeof MANIFESTS;
+export const DRIVER_KINDS = Object.keys(MANIFESTS) as readonly DriverKind[];
+
+/** What the connection form starts with, and what `printraft simulate-printer` runs. */
+export const DEFAULT_KIND: DriverKind = 'moonraker';

@@ -1,0 +1,17 @@
+import { HTTP_ADDRESS } from './address.ts';
+import type { Manifest } from './manifest.ts';
+
+export const moonraker: Manifest = {
+  name: 'Klipper (Moonraker)',
+  address: { ...HTTP_ADDRESS, example: 'voron.local:7125' },
+  fields: {
+    secret: {
+      label: 'apiKey',
+      help: {
+        en: 'Usually not needed. If Moonraker requires a key, Fluidd shows it under Settings > Authentication.',
+        de: 'Meist nicht nötig. Verlangt Moonraker einen Schlüssel, steht er in Fluidd unter Einstellungen > Authentifizierung.',
+      },
+    },
+  },
+  traits: { formats: ['gcode'], uniqueIdentity: false, reportsUsage: true },
+};

@@ -1,0 +1,17 @@
+import { HTTP_ADDRESS } from './address.ts';
+import type { Manifest } from './manifest.ts';
+
+export const octoprint: Manifest = {
+  name: 'OctoPrint',
+  address: { ...HTTP_ADDRESS, example: 'octopi.local' },
+  fields: {
+    secret: {
+      label: 'apiKey',
+      help: {
+        en: 'Create one in OctoPrint under User Settings > Application Keys.',
+        de: 'In OctoPrint unter Benutzereinstellungen > Application Keys erstellen.',
+      },
+    },
+  },
+  traits: { formats: ['gcode'], uniqueIdentity: false, reportsUsage: false },
+};
