@@ -6,49 +6,26 @@ import type {
   ArchiveName,
   Archived,
   Change,
-  Counter,
-  Filament,
+  Entities,
   ArchiveAppend,
   Indexes,
   Job,
-  LibraryFile,
   Print,
-  Printer,
-  Shop,
-  Spool,
   State,
+  TableName,
 } from '../model.ts';
 import { ReadSnapshot } from './read-snapshot.ts';
+import { tableClass } from './table-class.ts';
 import type { Id } from '../text.ts';
-import type { Task } from '../maintenance/schema.ts';
-import type { Vendor } from '../spoolman/schema.ts';
-import type { Settings } from '../settings/schema.ts';
-import type { Credential, Token, User } from '../access/schema.ts';
-import type { Secret } from '../secrets/schema.ts';
-import type { Alert, Channel, OutboxEntry } from '../notifications/schema.ts';
 
 export type AppendableArchive<T> = Archive<T> & Readonly<{ add: (record: T) => void }>;
 export type AppendableArchives = Readonly<{ [A in ArchiveName]: AppendableArchive<Archived[A]> }>;
 
 /** One Map per table. The entities are never mutated. */
-export class ShopTables implements Shop {
-  readonly settings = new Map<Id, Settings>();
-  readonly filaments = new Map<Id, Filament>();
-  readonly spools = new Map<Id, Spool>();
-  readonly printers = new Map<Id, Printer>();
-  readonly tasks = new Map<Id, Task>();
-  readonly jobs = new Map<Id, Job>();
-  readonly prints = new Map<Id, Print>();
-  readonly files = new Map<Id, LibraryFile>();
-  readonly counters = new Map<Id, Counter>();
-  readonly vendors = new Map<Id, Vendor>();
-  readonly users = new Map<Id, User>();
-  readonly tokens = new Map<Id, Token>();
-  readonly credentials = new Map<Id, Credential>();
-  readonly secrets = new Map<Id, Secret>();
-  readonly channels = new Map<Id, Channel>();
-  readonly outbox = new Map<Id, OutboxEntry>();
-  readonly alerts = new Map<Id, Alert>();
+export class ShopTables extends tableClass<{ readonly [T in TableName]: Map<Id, Entities[T]> }>() {
+  constructor() {
+    super(() => new Map());
+  }
 
   put({ table, id, entity }: Change): void {
     if (entity === null) this[table].delete(id);
