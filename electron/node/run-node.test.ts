@@ -7,7 +7,7 @@ import { readTree, createTempDir } from '../test/support/fixtures.ts';
 
 it('refuses a data directory in a pre-release format without writing to it', async () => {
   const directory = await createTempDir();
-  await writeFile(join(directory, 'shop.json'), '{"format":2}');
+  await writeFile(join(directory, 'shop.json'), '{"format":3}');
   // Leftovers of a crash, which a normal start cleans up.
   await writeFile(join(directory, 'printraft.pid'), '4711\n');
   await mkdir(join(directory, 'former.tmp'));

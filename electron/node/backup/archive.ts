@@ -15,7 +15,8 @@ import { SECRET_MODE } from '../../platform/files.ts';
 import { CHECKSUM_BYTES, matchesChecksum, withChecksum } from './checksum.ts';
 import { WrappedKey } from './passphrase.ts';
 
-export const FORMAT = 1;
+/** 1 was a pre-release format. */
+export const FORMAT = 2;
 /** The folder of blobs, inside the archive or next to it. */
 export const FILES = 'files';
 const MANIFEST = 'manifest.json';
@@ -112,6 +113,7 @@ export async function withArchive<T>(path: string, use: (archive: Archive) => Pr
     const value = await json(read(MANIFEST, MAX_MANIFEST_BYTES));
     const { format, rulesVersion } = Versions.parse(value);
     if (format > FORMAT || rulesVersion > RULES_VERSION) throw new BackupError(errorDetail('backupNewer'));
+    if (format < FORMAT) throw new BackupError(errorDetail('backupOlder'));
     return Manifest.parse(value);
   };
   try {

@@ -30,25 +30,25 @@ describe('readShopFile', () => {
     const { membership } = await shop();
     await writeShopFile(directory, membership);
     await writeShopFile(directory, { ...membership, started: true });
-    expect(await readShopFile(directory)).toEqual({ format: 3, ...membership, started: true });
+    expect(await readShopFile(directory)).toEqual({ format: 4, ...membership, started: true });
     expect(await readdir(directory)).toEqual(['shop.json']);
   });
 
   it.each([
-    ['half a file', '{"format":3,"node":"n-1"', /is damaged: it is not JSON\.$/],
+    ['half a file', '{"format":4,"node":"n-1"', /is damaged: it is not JSON\.$/],
     ['nothing', '', /is damaged: it is not JSON\.$/],
     ['no object', '7', /is damaged: /],
-    ['a missing part', '{"format":3,"node":"n-1","started":true}', /is damaged at bootstrap: /],
-    ['an empty id', '{"format":3,"node":"","started":true,"bootstrap":{}}', /is damaged at node: /],
+    ['a missing part', '{"format":4,"node":"n-1","started":true}', /is damaged at bootstrap: /],
+    ['an empty id', '{"format":4,"node":"","started":true,"bootstrap":{}}', /is damaged at node: /],
     [
       'a newer format',
-      '{"format":4,"whatever":true}',
+      '{"format":5,"whatever":true}',
       /was written by a newer version of PrintRaft: please update this workstation\.$/,
     ],
     [
       'an earlier format',
-      '{"format":1,"whatever":true}',
-      /is from an earlier version of PrintRaft that is no longer supported: create a new shop /,
+      '{"format":3,"whatever":true}',
+      /is from an earlier version of PrintRaft, .* export everything with that version/,
     ],
   ])('rejects a file that contains %s with a one-line error that names it', async (_label, text, pattern) => {
     await writeFile(join(directory, 'shop.json'), text);

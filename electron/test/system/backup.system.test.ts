@@ -128,7 +128,8 @@ it('refuses bad input and changes nothing', async () => {
         encodeArchive({ ...manifest, ...change }, records, () => readBlob(manifest.blobs[0]!)),
       ),
     );
-  await forge('newer', { format: 2 });
+  await forge('older', { format: 1 });
+  await forge('newer', { format: 3 });
   await forge('newer-rules', { rulesVersion: 99 });
   await forge('lost-record', { blobs: [] }, lines.slice(0, -1));
   await forge('wrong-file', { blobs: [{ ...manifest.blobs[0]!, name: '0'.repeat(64) }] });
@@ -142,6 +143,7 @@ it('refuses bad input and changes nothing', async () => {
   const untouched = await readTree(fresh.data);
   for (const [code, names] of Object.entries({
     backupDamaged: ['truncated', 'empty', 'altered', 'lost-record', 'wrong-file', 'escaping'],
+    backupOlder: ['older'],
     backupNewer: ['newer', 'newer-rules'],
     backupNotFound: ['absent'],
   }))

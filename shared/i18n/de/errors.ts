@@ -46,7 +46,7 @@ export const errors = {
   misshapen: '{{path}} ist beschädigt: {{what}}.',
   misshapenAt: '{{path}} ist bei {{where}} beschädigt: {{what}}.',
   earlierShop:
-    '{{path}} stammt von einer früheren PrintRaft-Version, die nicht mehr unterstützt wird: die Werkstatt in einem anderen Ordner neu gründen (die Demo mit --fresh).',
+    '{{path}} stammt von einer früheren PrintRaft-Version und bleibt unverändert. Um die Daten zu behalten: mit jener Version alles exportieren, in einem anderen Ordner eine Werkstatt anlegen und den Export importieren (die Demo mit --fresh).',
   recordsWithoutShop:
     '{{directory}} enthält Werkstattdaten, aber shop.json fehlt: die Datei wiederherstellen oder ein anderes --data wählen.',
   recordsGone:
@@ -85,6 +85,8 @@ export const errors = {
   backupFileDamaged:
     '{{path}} ist beschädigt. Nach dem Löschen lässt sich die Sicherung ohne diese Datei wiederherstellen.',
   backupExists: '{{path}} gibt es schon. Bitte einen anderen Namen wählen.',
+  backupOlder:
+    'Diese Sicherung stammt von einer Entwicklungsversion und lässt sich hier nicht wiederherstellen. Die Sicherung aufbewahren, mit jener Version wiederherstellen, dort alles exportieren und den Export hier importieren.',
   backupNewer:
     'Diese Sicherung stammt von einer neueren PrintRaft-Version. Zum Wiederherstellen PrintRaft aktualisieren.',
   backupFilesApart:

@@ -49,7 +49,7 @@ export const errors = {
   misshapen: '{{path}} is damaged: {{what}}.',
   misshapenAt: '{{path}} is damaged at {{where}}: {{what}}.',
   earlierShop:
-    '{{path}} is from an earlier version of PrintRaft that is no longer supported: create a new shop in another folder (for the demo, use --fresh).',
+    '{{path}} is from an earlier version of PrintRaft, and has been left as it is. To keep its records, export everything with that version, create a shop in another folder and import the export (for the demo, use --fresh).',
   recordsWithoutShop:
     '{{directory}} contains shop data, but shop.json is missing: restore it, or choose another --data.',
   recordsGone: 'The data in {{directory}} is missing: this workstation must rejoin the shop as a new one.',
@@ -84,6 +84,8 @@ export const errors = {
   backupDamaged: 'This file is not a PrintRaft backup, or it is incomplete or has been changed.',
   backupFileDamaged: '{{path}} is damaged. Delete it to restore the backup without that file.',
   backupExists: '{{path}} already exists. Choose another name.',
+  backupOlder:
+    'This backup was made by a development build, and this version cannot restore it. Keep it, restore it with that build, export everything there and import the export here.',
   backupNewer: 'This backup was made by a newer version of PrintRaft. Update PrintRaft to restore it.',
   backupFilesApart:
     'This automatic backup needs the “files” folder next to it. Restore it from its backup folder, using its path.',
