@@ -33,6 +33,7 @@ export const TIERS = {
         'electron/test/system/takeover.system.test.ts',
         'electron/test/system/secrets.system.test.ts',
         'electron/test/system/backup.system.test.ts',
+        'build/tools/golden/next-version.system.test.ts',
       ],
     },
     {

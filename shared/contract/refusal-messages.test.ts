@@ -88,7 +88,7 @@ const EXAMPLES: { [C in RefusalCode]: Extract<Refusal, { code: C }> } = {
     code: 'inBatch',
     params: { at: 3, refusal: { code: 'notFound', params: { kind: 'spool', id: 'S-0007' } } },
   },
-  unreadable: { code: 'unreadable', params: {} },
+  updateRequired: { code: 'updateRequired', params: { workstations: ['Office', 'Lab'] } },
 };
 
 /** One example per mismatch code. */

@@ -111,7 +111,10 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
       number: translator.number(at + 1),
       why: formatRefusal(translator, refusal),
     }),
-  unreadable: ({ t }) => t('refusals.unreadable'),
+  updateRequired: ({ t, andList }, { workstations }) =>
+    workstations.length === 0
+      ? t('refusals.upgradePending')
+      : t('refusals.updateRequired', { workstations: andList(workstations) }),
 };
 
 const MISMATCH_FORMATTERS: {

@@ -32,7 +32,7 @@ export type Applied = Readonly<{
 export function apply(state: State, command: Command | InternalCommand, meta: Meta): Applied {
   if (command.type === 'batch') return drain(applyBatch(state, command, meta));
   if (command.type === 'activity.undo' && Array.isArray(command.id)) return undoEach(state, command.id, meta);
-  const draft = new Draft(state);
+  const draft = new Draft(state, meta.version);
   const answer = runCommand(draft, command, meta);
   // An undo corrects the records; nothing happened in the shop.
   if (answer.ok && state.channels.size > 0 && command.type !== 'activity.undo')
@@ -42,7 +42,7 @@ export function apply(state: State, command: Command | InternalCommand, meta: Me
 
 /** Applies a batch incrementally, yielding after each command. `state` must not change until it finishes. */
 export function* applyBatch(state: State, batch: Batch, meta: Meta): Generator<undefined, Applied> {
-  const draft = new Draft(state);
+  const draft = new Draft(state, meta.version);
   const answer = yield* runBatch(draft, batch, meta);
   if (answer.ok && state.channels.size > 0) enqueue(draft, eventsIn(draft), meta);
   return finalise(draft, answer);

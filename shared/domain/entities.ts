@@ -3,7 +3,7 @@
  * ends the field's name. Times come from the leader's clock and are for display; the log index defines the order.
  */
 import { z } from 'zod';
-import { managed, type RecordOf, storedShape, type StoredShape } from './fields.ts';
+import { type FieldMap, managed, type RecordOf, storedShape, type StoredShape } from './fields.ts';
 import { filamentFields } from './filaments/schema.ts';
 import { fileFields } from './files/schema.ts';
 import { jobFields } from './jobs/schema.ts';
@@ -68,6 +68,12 @@ export const isPublicTable = (table: TableName): table is PublicTable => !Object
 export const PUBLIC_TABLES: readonly PublicTable[] = TABLES.filter(isPublicTable);
 
 export const isEntityTable = (table: TableName): table is EntityTable => Object.hasOwn(ENTITIES, table);
+
+/** `since` is the rules version that added the table, if it is not the first. */
+const DEFINITIONS: Readonly<Record<TableName, Readonly<{ fields: FieldMap; since?: number }>>> = ALL_TABLES;
+export const fieldsOf = (table: TableName): FieldMap => DEFINITIONS[table].fields;
+export const tableExistsIn = (version: number, table: TableName) =>
+  (DEFINITIONS[table].since ?? 1) <= version;
 export const idPrefixOf = (table: NumberedTable): string => ALL_TABLES[table].idPrefix;
 
 type FieldsOf<T extends TableName> = (typeof ALL_TABLES)[T]['fields'];
@@ -76,9 +82,7 @@ type FieldsOf<T extends TableName> = (typeof ALL_TABLES)[T]['fields'];
 export type Entities = { readonly [T in TableName]: RecordOf<FieldsOf<T>> };
 
 /** The stored schema of each table, as a zod shape. */
-export const SHAPES = Object.fromEntries(
-  TABLES.map((table) => [table, storedShape(ALL_TABLES[table].fields)]),
-) as {
+export const SHAPES = Object.fromEntries(TABLES.map((table) => [table, storedShape(fieldsOf(table))])) as {
   readonly [T in TableName]: StoredShape<FieldsOf<T>>;
 };
 

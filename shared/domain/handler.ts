@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { isSameValue } from './activity/activity.ts';
+import { isSameValue } from './state/canonical.ts';
 import type { CommandResult, Meta, Refusal } from './results.ts';
 import type { Draft } from './state/draft.ts';
 import { ENTITIES, type EntityTable } from './entities.ts';
@@ -23,6 +23,8 @@ export type CommandOptions = Readonly<{
   sets?: readonly FieldPath[];
   /** False if it scans all jobs or reads the archive, so that a thousand of them would stall the state machine. */
   batchable?: false;
+  /** The rules version that added the command, if it is not the first. */
+  since?: number;
 }>;
 
 /**

@@ -1,7 +1,16 @@
 /** Strips default values from commands before they are sent and stored. */
 import { z } from 'zod';
-import { getField, isSameValue } from './activity/activity.ts';
-import { type CommandInput, Commands, type SingleInput } from './commands.ts';
+import { getField } from './activity/activity.ts';
+import { isSameValue } from './state/canonical.ts';
+import { omitAdditions } from './additions.ts';
+import type { ShopCommand } from './command-versions.ts';
+import {
+  ALL_COMMANDS,
+  type CommandInput,
+  Commands,
+  type InternalCommand,
+  type SingleInput,
+} from './commands.ts';
 import { Product } from './filaments/schema.ts';
 
 /** A command's fields in canonical order, with their defaults. */
@@ -33,16 +42,19 @@ function stripDefaults(value: object, defaults: Defaults): Record<string, unknow
 }
 
 /** Returns the shortest input that parses to the same command. Equivalent commands give equal results. */
-export function omitDefaults(command: CommandInput): CommandInput {
+export function omitDefaults(command: CommandInput): CommandInput;
+export function omitDefaults(command: ShopCommand): ShopCommand;
+export function omitDefaults(command: ShopCommand): ShopCommand {
   if (command.type !== 'batch') return omitSingleDefaults(command);
   return { commands: command.commands.map(omitSingleDefaults), type: 'batch' };
 }
 
-function omitSingleDefaults(command: SingleInput): SingleInput {
+function omitSingleDefaults<C extends SingleInput | InternalCommand>(given: C): C {
+  const command: SingleInput | InternalCommand = omitAdditions(ALL_COMMANDS[given.type].schema, given);
   const defaults = COMMAND_DEFAULTS.get(command.type);
-  if (defaults === undefined) return command;
+  if (defaults === undefined) return command as C;
   const result = stripDefaults(command, defaults);
   if (command.type === 'spool.create' && 'product' in command.filament)
     result['filament'] = { product: stripDefaults(command.filament.product, PRODUCT_DEFAULTS) };
-  return result as SingleInput;
+  return result as C;
 }

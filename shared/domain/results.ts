@@ -104,8 +104,8 @@ export type Refusal =
   | RefusalOf<'changedSince', { kind: Kind; id: Id }>
   /** Command `at` (0-based) was refused, so the whole batch had no effect. */
   | Readonly<{ code: 'inBatch'; params: Readonly<{ at: number; refusal: Refusal }> }>
-  /** The leader accepted a command that this version cannot parse. Should never happen. */
-  | RefusalOf<'unreadable', Readonly<Record<string, never>>>;
+  /** The command uses a newer rules version than the shop's, and never entered the log. Lists who holds up the upgrade. */
+  | RefusalOf<'updateRequired', { workstations: readonly string[] }>;
 
 export type RefusalCode = Refusal['code'];
 

@@ -3,6 +3,8 @@
  *
  * Every node must get the same result from the same log. Released versions are frozen. A change to what a command
  * does therefore needs a new version (at most one per release), selected by `Meta.version`. A cluster moves
- * to it once its members support it, and a node stops before an entry of a version that it does not know.
+ * to it once its members support it, and a node stops before an entry that it cannot read.
+ *
+ * Version 1 is open until the first release is tagged. See docs/development/extending.md.
  */
 export const RULES_VERSION = 1;

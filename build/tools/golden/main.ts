@@ -87,7 +87,7 @@ const { overwrite } = parseArgs({ options: { overwrite: { type: 'boolean', defau
 const target = goldenDir(RULES_VERSION);
 if (existsSync(target) && !overwrite) {
   console.error(
-    `Rules version ${RULES_VERSION} is frozen. Pass --overwrite only if it has never been released.`,
+    `Rules version ${RULES_VERSION} is already recorded. Pass --overwrite only if it has never been released.`,
   );
   process.exit(1);
 }

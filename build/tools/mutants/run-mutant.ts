@@ -19,7 +19,10 @@ const POLL_MS = 1_000;
 export type MutantResult = Readonly<{ kind: 'caught'; seeds: number; by: string } | { kind: 'escaped' }>;
 
 /** @throws Error if the mutant no longer matches the source */
-export function mutate(source: string, { name, find, replace }: Mutant): string {
+export function mutate(
+  source: string,
+  { name, find, replace }: Pick<Mutant, 'name' | 'find' | 'replace'>,
+): string {
   const parts = source.split(find);
   if (parts.length !== 2) {
     throw new Error(`Mutant ${name}: the search text occurs ${parts.length - 1} times, not once.`);

@@ -16,11 +16,11 @@ export class KeyReusedError extends Error {
   override readonly name = 'KeyReusedError';
 }
 
-/** The next log entry is from a newer version. Applying it under older rules would make replicas diverge. */
+/** This build cannot read the next log entry. Skipping it, or applying it under older rules, would make replicas diverge. */
 export class NewerEntryError extends SystemError {
   override readonly name = 'NewerEntryError';
-  constructor() {
-    super(errorDetail('newerEntry'));
+  constructor(options?: ErrorOptions) {
+    super(errorDetail('newerEntry'), options);
   }
 }
 

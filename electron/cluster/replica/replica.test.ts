@@ -390,6 +390,23 @@ describe('a node', () => {
     expect(shop.leader()).toBe(leader);
   });
 
+  it('keeps a command that no node could read out of the log', async () => {
+    const shop = await openShop();
+    const leader = shop.node(await shop.ready()).running;
+    const { lastIndex } = leader.core;
+    // JSON turns NaN into null.
+    const invalid = leader.submit({ type: 'spool.weigh', id: 'S-1', remainingMg: NaN });
+    const [failure, result] = await Promise.all([
+      invalid.catch((cause: unknown) => cause),
+      leader.submit(addPrinter('valid')),
+      shop.run(6_000),
+    ]);
+    expect(failure).toBeInstanceOf(Error);
+    expect(result).toMatchObject({ ok: true });
+    expect(leader.core.lastIndex).toBe(lastIndex + 1);
+    expect(leader.status().drops['invalid command']).toBeGreaterThan(0);
+  });
+
   it('stops before an entry from a newer version', async () => {
     const shop = await openShop();
     await shop.ready();

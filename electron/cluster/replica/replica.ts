@@ -12,11 +12,20 @@
  */
 import type { CommandResult } from '../../../shared/domain/results.ts';
 import type { LiveState } from '../../../shared/domain/model.ts';
+import { forVersion, requiredVersion, type ShopCommand } from '../../../shared/domain/command-versions.ts';
+import { planUpgrade } from '../membership/upgrade.ts';
 import type { Address } from '../transport/types.ts';
 import type { CoreView, Entry, Index, NodeId, Term } from '../raft/types.ts';
 import type { Roster } from '../membership/roster/types.ts';
 import { NotApplied } from './errors.ts';
-import { type ResultFor, encodeEnvelope, type LogInput, type Proposal } from './state-machine/envelope.ts';
+import {
+  type ResultFor,
+  encodeEnvelope,
+  isReadable,
+  isRosterCommand,
+  type LogInput,
+  type Proposal,
+} from './state-machine/envelope.ts';
 import { LeaderTracker } from './status/leader-tracker.ts';
 import { type ReplicaMetrics, NO_METRICS } from './metrics.ts';
 import { defaultTiming, type ReplicaOptions, type Timing } from './options.ts';
@@ -160,10 +169,37 @@ export class Replica {
     return this.#components.state.machine.term;
   }
 
-  /** Rejects with NotApplied, OutcomeUnknown or KeyReusedError. */
+  /**
+   * A command that needs a newer rules version than the shop's is refused without entering the log.
+   * Rejects with NotApplied, OutcomeUnknown or KeyReusedError.
+   */
   submit<C extends LogInput>(command: C, context: WriteContext = {}): Promise<ResultFor<C>> {
+    const { outbox } = this.#components;
     if (this.#halted) return Promise.reject(shutdownError());
-    return this.#components.outbox.submit(command, context);
+    if (isRosterCommand(command)) return outbox.submit(command, context);
+    const result =
+      requiredVersion(command) > this.rules
+        ? this.#submitIfUpgraded(command, context)
+        : outbox.submit(forVersion(this.rules, command), context);
+    return result as Promise<ResultFor<C>>;
+  }
+
+  async #submitIfUpgraded(command: ShopCommand, context: WriteContext): Promise<CommandResult> {
+    // The shop may have been upgraded in an entry that this node has yet to apply.
+    await this.barrier();
+    const version = requiredVersion(command);
+    if (version <= this.rules) return this.submit(command, context);
+    const { core, roster, knownRules: known, age } = this;
+    const { id: self } = this.#options;
+    const { missing } = planUpgrade({
+      self,
+      own: version,
+      configuration: core.configuration,
+      roster,
+      known,
+      age,
+    });
+    return { ok: false, refusal: { code: 'updateRequired', params: { workstations: missing } } };
   }
 
   /**
@@ -315,13 +351,15 @@ export class Replica {
     const { machine } = this.#components.state;
     const { at, age } = this.#timestamper.next(machine.age);
     const timeZone = machine.shop.settings.size === 0 ? this.#options.timeZone?.() : undefined;
-    const payloads = bodies.map((body) => ({
-      kind: 'command' as const,
-      data: encodeEnvelope(
-        { at, age, body: body.type === 'open' ? { ...body, timeZone } : body },
-        machine.version,
-      ),
-    }));
+    const payloads = bodies.flatMap((body) => {
+      const stamped = { at, age, body: body.type === 'open' ? { ...body, timeZone } : body };
+      const data = encodeEnvelope(stamped, machine.version);
+      if (isReadable(data)) return [{ kind: 'command' as const, data }];
+      // It would stop every node. Its submitter gets a timeout.
+      this.#components.dropped('invalid command');
+      return [];
+    });
+    if (payloads.length === 0) return this.#components.proposals.notProposed(ref);
     this.#components.driver.input({ type: 'propose', ref, payloads, submitters });
   }
 

@@ -59,8 +59,6 @@ export function refusalToHttpError(refusal: Refusal): HttpError {
     case 'closedToV1':
     case 'connectedToV1':
       return new HttpError(409, formatRefusal(ENGLISH, refusal));
-    case 'unreadable':
-      return new HttpError(400, 'The command cannot be read by this version');
     default:
       return new HttpError(400, formatRefusal(ENGLISH, refusal));
   }

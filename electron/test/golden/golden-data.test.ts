@@ -1,6 +1,6 @@
 /**
- * Shops have data like this on disk. If a test here fails, do not regenerate the data: put the change behind a new
- * rules version (docs/development/extending.md).
+ * Once a rules version is released, shops have data like this on disk. If a test here then fails, do not regenerate the
+ * data: mark the change as an addition (docs/development/extending.md). An unreleased version is recorded again instead.
  */
 import { hash } from 'node:crypto';
 import { cp, readFile, rm } from 'node:fs/promises';

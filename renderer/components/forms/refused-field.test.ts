@@ -139,8 +139,8 @@ const CASES: {
   shopKeyMissing: [[job, { code: 'shopKeyMissing', params: {} }, null]],
   notUndoable: [[job, { code: 'notUndoable', params: { activity: '7' } }, null]],
   changedSince: [[job, { code: 'changedSince', params: { kind: 'spool', id: 'S-1' } }, null]],
-  inBatch: [[job, { code: 'inBatch', params: { at: 0, refusal: { code: 'unreadable', params: {} } } }, null]],
-  unreadable: [[job, { code: 'unreadable', params: {} }, null]],
+  inBatch: [[job, { code: 'inBatch', params: { at: 0, refusal: { code: 'noFile', params: {} } } }, null]],
+  updateRequired: [[job, { code: 'updateRequired', params: { workstations: ['Lab'] } }, null]],
 };
 
 describe.each(Object.entries(CASES))('refusedField: %s', (_code, cases) => {

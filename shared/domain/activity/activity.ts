@@ -1,8 +1,7 @@
 /** Computes the before and after values that the activity log records for display and undo. */
-import { canonical } from '../state/canonical.ts';
+import { isSameValue } from '../state/canonical.ts';
 import type { Draft } from '../state/draft.ts';
-import { ENTITIES, type EntityTable, isEntityTable } from '../entities.ts';
-import type { FieldMap } from '../fields.ts';
+import { type EntityTable, fieldsOf, isEntityTable } from '../entities.ts';
 import type { ActivityChange } from '../model.ts';
 import type { Id } from '../text.ts';
 
@@ -11,10 +10,7 @@ export type LoggedTable = EntityTable;
 type Fields = Readonly<Record<string, unknown>>;
 
 /** Whether a field follows from other records. Logging it would report the same change twice. */
-function isDerived(table: LoggedTable, name: string): boolean {
-  const fields: FieldMap = ENTITIES[table].fields;
-  return fields[name]?.derived === true;
-}
+const isDerived = (table: LoggedTable, name: string) => fieldsOf(table)[name]?.derived === true;
 
 /** Returns the changes made by the current command. */
 export function collectChanges(draft: Draft): readonly ActivityChange[] {
@@ -54,12 +50,6 @@ function diffRecord(table: LoggedTable, id: Id, before: object, after: object): 
   }
   // The keys are already in canonical order.
   return differs ? [{ after: newValues, before: oldValues, id, table }] : [];
-}
-
-/** Compares two field values, which may be scalars, lists or objects. Key order is ignored, since snapshots change it. */
-export function isSameValue(a: unknown, b: unknown): boolean {
-  if (a === b) return true;
-  return typeof a === 'object' && typeof b === 'object' && canonical(a) === canonical(b);
 }
 
 export const getField = (entity: object, name: string): unknown => (entity as Fields)[name];

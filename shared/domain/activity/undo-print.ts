@@ -3,7 +3,8 @@
  * entry; it does not change what the printer did. The job and its prints are removed from the derived totals,
  * restored, and added back (`../prints/accounting.ts`). Later changes to the job's other copies are kept.
  */
-import { type ActivityChange, getField, valuesAfter, isSameValue, type LoggedTable } from './activity.ts';
+import { type ActivityChange, getField, valuesAfter, type LoggedTable } from './activity.ts';
+import { isSameValue } from '../state/canonical.ts';
 import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { ENTITIES } from '../entities.ts';

@@ -4,7 +4,8 @@
  * are in `undo-print.ts`.
  */
 import { z } from 'zod';
-import { type ActivityChange, getField, valuesAfter, isSameValue } from './activity.ts';
+import { type ActivityChange, getField, valuesAfter } from './activity.ts';
+import { isSameValue } from '../state/canonical.ts';
 import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { ENTITIES } from '../entities.ts';

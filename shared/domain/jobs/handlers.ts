@@ -5,7 +5,7 @@
  */
 import { z } from 'zod';
 import type { CommandResult, Meta } from '../results.ts';
-import { canonical } from '../state/canonical.ts';
+import { canonical, isSameValue } from '../state/canonical.ts';
 import type { Draft } from '../state/draft.ts';
 import {
   createSchema,
@@ -40,7 +40,6 @@ import {
   refuse,
   retired,
 } from '../handler.ts';
-import { isSameValue } from '../activity/activity.ts';
 import { Id, Note } from '../text.ts';
 import { AlternateFilesInput, checkFilesExist, resolveFiles, withoutDeletedFiles } from './files.ts';
 import { resolveCopies } from './parts.ts';

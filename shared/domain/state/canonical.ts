@@ -19,6 +19,12 @@ export function canonical(value: unknown): string {
   }
 }
 
+/** Compares two field values, which may be scalars, lists or objects. Key order is ignored, since snapshots change it. */
+export function isSameValue(a: unknown, b: unknown): boolean {
+  if (a === b) return true;
+  return typeof a === 'object' && typeof b === 'object' && canonical(a) === canonical(b);
+}
+
 function canonicalObject(value: object): string {
   let text = '';
   for (const key of Object.keys(value).sort()) {

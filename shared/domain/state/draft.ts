@@ -1,5 +1,5 @@
 /** The uncommitted changes of one command or batch. Reads see earlier writes to the draft. */
-import { idPrefixOf, type NumberedTable } from '../entities.ts';
+import { idPrefixOf, type NumberedTable, tableExistsIn } from '../entities.ts';
 import { needsAllocation } from '../jobs/schema.ts';
 import type {
   Archived,
@@ -17,6 +17,8 @@ import { reservationsOf } from '../prints/usage.ts';
 import type { Id } from '../text.ts';
 import type { AccessTables } from '../access/permissions.ts';
 import type { PrinterAction } from '../printers/connection.ts';
+import { RULES_VERSION } from '../versions.ts';
+import { resetNewerFields } from './stored-form.ts';
 
 /** A record that a command changed, with its previous value if it existed. */
 export type Touched = {
@@ -35,6 +37,7 @@ export class Draft {
   event: PrinterEvent | 'unlogged' | null = null;
 
   readonly #state: State;
+  readonly #version: number;
   /** In `TABLES` order. Filled lazily, since every command needs a draft and most touch one table. */
   #pending: readonly TableChanges[] = NONE;
   readonly #appends: ArchiveAppend[] = [];
@@ -47,8 +50,10 @@ export class Draft {
   /** Indexes the filaments written to this draft. */
   #products: ProductIndex | null = null;
 
-  constructor(state: State) {
+  /** @param version the shop's rules version. Writes to newer fields and tables are ignored, as older nodes make none. */
+  constructor(state: State, version = RULES_VERSION) {
     this.#state = state;
+    this.#version = version;
   }
 
   /** The tables that decide access, without this draft's changes. */
@@ -198,7 +203,7 @@ export class Draft {
   }
 
   put<T extends TableName>(table: T, entity: Entities[T]): void {
-    const record: Entities[TableName] = entity;
+    const record: Entities[TableName] = resetNewerFields(this.#version, table, entity);
     this.#change({ table, id: record.id, entity: record } as Change);
   }
 
@@ -208,6 +213,7 @@ export class Draft {
 
   #change(change: Change): void {
     const { table, id, entity } = change;
+    if (!tableExistsIn(this.#version, table)) return;
     const before = this.get(table, id);
     this.#touch(table, id, before);
     if (table === 'filaments')
@@ -240,7 +246,7 @@ export class Draft {
   /** Appends a new version of an archived job. */
   updateArchived(before: Job, after: Job): void {
     this.#touch('jobs', before.id, before);
-    this.appendToArchive({ archive: 'jobs', entity: after });
+    this.appendToArchive({ archive: 'jobs', entity: resetNewerFields(this.#version, 'jobs', after) });
   }
 
   /** Generates the table's next unused id, such as `J-0042`. */
@@ -248,7 +254,7 @@ export class Draft {
     let next = this.get('counters', table)?.next ?? 1;
     let id = formatId(table, next);
     while (this.isTaken(table, id)) id = formatId(table, ++next);
-    this.put('counters', { id: table, next: next + 1 });
+    if (tableExistsIn(this.#version, table)) this.put('counters', { id: table, next: next + 1 });
     return id;
   }
 

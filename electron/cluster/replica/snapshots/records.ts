@@ -12,11 +12,12 @@ import {
   TABLES,
   type TableName,
 } from '../../../../shared/domain/model.ts';
+import { fromStored } from '../../../../shared/domain/state/stored-form.ts';
 import { RULES_VERSION } from '../../../../shared/domain/versions.ts';
 import { Roster } from '../../membership/roster/types.ts';
 import { lineage } from '../../transport/messages.ts';
 import type { FrozenArchive } from '../state-machine/archives.ts';
-import { BootstrapRecord, type LogResult } from '../state-machine/envelope.ts';
+import { BootstrapRecord, type LogResult, versionOf } from '../state-machine/envelope.ts';
 import { NewerSnapshotError, StateError } from '../errors.ts';
 import type { KeyRecord } from '../state-machine/idempotency-keys.ts';
 import { rowItem } from '../state-machine/row-digest.ts';
@@ -117,7 +118,7 @@ export function parseRecord(line: string): StateRecord {
   }
   if (kind === 'archived') return { kind, ...validate(archived, kind, value) };
   if (!isTable(kind)) throw new StateError(`unknown snapshot record kind "${kind}"`);
-  const entity = validate(rows[kind], kind, value);
+  const entity = validate(rows[kind], kind, fromStored(kind, value));
   // The schema was picked by the table; the compiler cannot see that across a union.
   return { kind: 'row', change: { table: kind, id: entity.id, entity } as Change };
 }
@@ -169,11 +170,6 @@ function validate<T>(schema: z.ZodType<T>, kind: string, value: unknown): T {
   const parsed = schema.safeParse(value);
   if (parsed.success) return parsed.data;
   throw new StateError(`snapshot record of kind "${kind}" is invalid`, { cause: parsed.error });
-}
-
-function versionOf(value: unknown): number {
-  const has = typeof value === 'object' && value !== null && 'v' in value;
-  return has && typeof value.v === 'number' ? value.v : 0;
 }
 
 function isTable(kind: string): kind is TableName {

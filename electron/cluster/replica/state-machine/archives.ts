@@ -5,6 +5,7 @@
  */
 import { canonical } from '../../../../shared/domain/state/canonical.ts';
 import type { ArchiveName, Archived, RawBlock } from '../../../../shared/domain/model.ts';
+import { fromStored, toStored } from '../../../../shared/domain/state/stored-form.ts';
 import type { AppendableArchive } from '../../../../shared/domain/state/tables.ts';
 import { type DigestItem, createDigestItem, type DigestSink } from './digest.ts';
 import { StateError } from '../errors.ts';
@@ -113,14 +114,14 @@ export class SegmentedArchive<A extends ArchiveName> implements AppendableArchiv
 
   *#linesFor(records: readonly Archived[A][]): Generator<string, void> {
     for (const record of records) {
-      const line = canonical(record);
+      const line = this.#serialise(record);
       this.#serialised.set(record, line);
       yield line;
     }
   }
 
   add(record: Archived[A]): void {
-    this.#addLine(record.id, this.#serialised.get(record) ?? canonical(record));
+    this.#addLine(record.id, this.#serialised.get(record) ?? this.#serialise(record));
   }
 
   /** Restores an unsealed record from a snapshot. */
@@ -206,8 +207,12 @@ export class SegmentedArchive<A extends ArchiveName> implements AppendableArchiv
     return lines;
   }
 
+  #serialise(record: Archived[A]): string {
+    return canonical(toStored(this.#name, record));
+  }
+
   #parseRecord(line: string): Archived[A] {
-    return JSON.parse(line) as Archived[A];
+    return fromStored(this.#name, JSON.parse(line)) as Archived[A];
   }
 }
 

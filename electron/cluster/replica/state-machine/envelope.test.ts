@@ -6,7 +6,7 @@ import { omitDefaults } from '../../../../shared/domain/omit-defaults.ts';
 import { drain } from '../../../../shared/domain/steps.ts';
 import { commandLogs } from '../../../../shared/domain/testing/commands.ts';
 import { RULES_VERSION } from '../../../../shared/domain/versions.ts';
-import { decodeEnvelope, decodeEnvelopeInSteps } from './envelope.ts';
+import { decodeEnvelope, decodeEnvelopeInSteps, isReadable } from './envelope.ts';
 import { NewerEntryError } from '../errors.ts';
 
 const weigh = { type: 'spool.weigh', id: 'S-1', remainingMg: 1_000 };
@@ -19,9 +19,10 @@ function batch(commands: unknown, envelope: object = {}, body: object = {}): str
 
 /** @returns whether the entry could be decoded */
 function expectDecodersAgree(data: string): boolean {
-  const expected = decodeEnvelope(data);
-  expect(drain(decodeEnvelopeInSteps(data))).toStrictEqual(expected);
-  return expected !== null;
+  const inSteps = () => drain(decodeEnvelopeInSteps(data));
+  if (isReadable(data)) expect(inSteps()).toStrictEqual(decodeEnvelope(data));
+  else for (const decode of [inSteps, () => decodeEnvelope(data)]) expect(decode).toThrow(NewerEntryError);
+  return isReadable(data);
 }
 
 describe('decodeEnvelopeInSteps', () => {

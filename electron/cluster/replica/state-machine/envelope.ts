@@ -9,7 +9,6 @@ import {
   type CommandInput,
   CommandSchema,
   InternalCommand,
-  isInternalCommand,
   type SingleCommand,
   SingleSchema,
 } from '../../../../shared/domain/commands.ts';
@@ -54,7 +53,7 @@ export function isRosterCommand(command: Readonly<{ type: string }>): command is
 
 /** Omits default values for transmission and storage. */
 export const compactCommand = (command: LogInput): LogInput =>
-  isRosterCommand(command) || isInternalCommand(command) ? command : omitDefaults(command);
+  isRosterCommand(command) ? command : omitDefaults(command);
 
 /** A command with its session and sequence number. `low` is the lowest number still awaiting a result. */
 const run = {
@@ -77,7 +76,7 @@ const Body = z.discriminatedUnion('type', [Open, Run, Upgrade]);
 type Body = z.output<typeof Body>;
 
 const stamps = {
-  v: z.int().positive(),
+  v: z.int().positive().max(RULES_VERSION),
   /** The leader's wall clock in epoch ms, for display. */
   at: z.number(),
   /** Accumulated leader-monotonic ms, for expiry. */
@@ -110,35 +109,35 @@ export function encodeEnvelope(
 }
 
 /**
- * Parses a log entry's payload. Returns null if it is malformed and not from a newer version; every node then
- * skips it.
- * @throws NewerEntryError if it is from a newer version, since skipping it would diverge from newer nodes
+ * Parses a log entry's payload.
+ * @throws NewerEntryError if this build cannot read it. A leader appends only entries that it can read, so skipping
+ * one would make this node diverge.
  */
-export function decodeEnvelope(data: string): Envelope | null {
-  return parseEnvelope(decodeJson(data));
+export function decodeEnvelope(data: string): Envelope {
+  return parseEntry(Envelope, decodeJson(data));
 }
 
+/** Whether `decodeEnvelope` would succeed. */
+export const isReadable = (data: string): boolean => Envelope.safeParse(decodeJson(data)).success;
+
 /** Like `decodeEnvelope`, but yields for each command of a batch, which may have a thousand. */
-export function* decodeEnvelopeInSteps(data: string): Generator<undefined, Envelope | null> {
+export function* decodeEnvelopeInSteps(data: string): Generator<undefined, Envelope> {
   const value = decodeJson(data);
-  assertSupportedVersion(value);
   const unparsed = UnparsedBatch.safeParse(value).data;
-  if (unparsed === undefined) return parseEnvelope(value);
+  if (unparsed === undefined) return parseEntry(Envelope, value);
   const commands: SingleCommand[] = [];
   for (const raw of unparsed.body.command.commands) {
     yield;
-    const parsed = SingleSchema.safeParse(raw);
-    if (!parsed.success) return null;
-    commands.push(parsed.data);
+    commands.push(parseEntry(SingleSchema, raw));
   }
-  const command = ParsedBatch.safeParse({ type: 'batch', commands }).data;
-  return command === undefined ? null : { ...unparsed, body: { ...unparsed.body, command } };
+  const command = parseEntry(ParsedBatch, { type: 'batch', commands });
+  return { ...unparsed, body: { ...unparsed.body, command } };
 }
 
-function parseEnvelope(value: unknown): Envelope | null {
-  assertSupportedVersion(value);
-  const parsed = Envelope.safeParse(value);
-  return parsed.success ? parsed.data : null;
+function parseEntry<T>(schema: z.ZodType<T>, value: unknown): T {
+  const parsed = schema.safeParse(value);
+  if (!parsed.success) throw new NewerEntryError({ cause: parsed.error });
+  return parsed.data;
 }
 
 /**
@@ -147,7 +146,7 @@ function parseEnvelope(value: unknown): Envelope | null {
  */
 export function decodeBootstrapRecord(data: string): BootstrapRecord {
   const value = decodeJson(data);
-  assertSupportedVersion(value);
+  if (versionOf(value) > RULES_VERSION) throw new NewerEntryError();
   const parsed = BootstrapRecord.safeParse(value);
   if (!parsed.success) throw new StateError('the log holds an unreadable list of workstations');
   return parsed.data;
@@ -171,11 +170,8 @@ function decodeJson(data: string): unknown {
   }
 }
 
-function assertSupportedVersion(value: unknown): void {
-  if (versionOf(value) > RULES_VERSION) throw new NewerEntryError();
-}
-
-function versionOf(value: unknown): number {
+/** The `v` of an entry, a bootstrap record or a snapshot's header, or 0. */
+export function versionOf(value: unknown): number {
   const has = typeof value === 'object' && value !== null && 'v' in value;
   return has && typeof value.v === 'number' ? value.v : 0;
 }

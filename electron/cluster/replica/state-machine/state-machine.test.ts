@@ -196,6 +196,14 @@ const bodies = fc
     ...tail,
   ]);
 
+const runEntry = (command: object) =>
+  JSON.stringify({
+    v: RULES_VERSION,
+    at: 0,
+    age: 0,
+    body: { type: 'run', session: 'a:1', seq: 1, low: 1, command },
+  });
+
 describe('StateMachine', () => {
   it('produces the same state, digest and results from a snapshot plus tail as from the full log', () => {
     fc.assert(
@@ -306,11 +314,22 @@ describe('StateMachine', () => {
     expect(machine.resultsByKeyPrefix('key-two').size).toBe(0);
   });
 
-  it('skips a malformed entry', () => {
+  it.each([
+    ['is cut off', '{"v":1,"at":'],
+    ['is not an object', '7'],
+    ['has an unknown command', runEntry({ type: 'printer.levitate', id: 'P' })],
+    ['has an unknown value', runEntry({ type: 'job.edit', id: 'J', priority: 'whenever' })],
+    [
+      'has an unknown command in a batch',
+      runEntry({ type: 'batch', commands: [{ type: 'x'.repeat(2_000) }] }),
+    ],
+  ])('stops before an entry that %s, instead of skipping it', (_, data) => {
     const machine = new StateMachine();
-    const entry: Entry = { index: 3, term: 2, payload: { kind: 'command', data: '{"v":1,"at":' } };
     applyAll(machine, logOf([]));
-    expect(machine.apply(entry)).toEqual({ index: 3, changes: [], appends: [], answer: null });
+    const { index, digest } = machine;
+    const entry = entryOf(index + 1, data);
+    expect(() => [...machine.prepare(entry), machine.apply(entry)]).toThrow(NewerEntryError);
+    expect([machine.index, machine.digest]).toEqual([index, digest]);
   });
 
   it('throws on a newer command or configuration entry without applying it', () => {
@@ -324,10 +343,6 @@ describe('StateMachine', () => {
     ])
       expect(() => machine.apply({ index: index + 1, term: 2, payload })).toThrow(NewerEntryError);
     expect([machine.index, machine.digest]).toEqual([index, digest]);
-    // A malformed entry that is not from a newer version is skipped.
-    for (const v of ['"2"', 'null', '0', '[9]', '1, "body": 2'])
-      expect(machine.apply(entryOf(machine.index + 1, `{"v":${v}}`)).changes).toEqual([]);
-    expect(machine.apply(entryOf(machine.index + 1, '7')).changes).toEqual([]);
   });
 
   it('isolates a frozen snapshot from later changes', () => {

@@ -68,7 +68,7 @@ const isLarge = ({ payload }: Entry): boolean =>
 /** A command's precomputed effects, and its hash if it has an idempotency key. */
 type Precomputed = Readonly<{ done: Done; hash: string | undefined }>;
 /** An entry that was decoded, and possibly evaluated, ahead of `apply`. */
-type Prepared = Readonly<{ entry: Entry; envelope: Envelope | null; precomputed?: Precomputed }>;
+type Prepared = Readonly<{ entry: Entry; envelope: Envelope; precomputed?: Precomputed }>;
 
 const NO_CHANGES: Pick<ApplyResult, 'changes' | 'appends'> = { changes: [], appends: [] };
 const emptyResult = ({ index }: Readonly<{ index: Index }>): ApplyResult => ({
@@ -158,7 +158,7 @@ export class StateMachine {
     if (index !== this.#index + 1 || payload.kind !== 'command' || !isLarge(entry)) return;
     const envelope = yield* decodeEnvelopeInSteps(payload.data);
     this.#prepared = { entry, envelope };
-    if (envelope?.body.type !== 'run' || envelope.body.command.type !== 'batch') return;
+    if (envelope.body.type !== 'run' || envelope.body.command.type !== 'batch') return;
     yield;
     const meta = this.#metaOf(index, envelope.at, envelope.body);
     const done = yield* applyBatch(this.#tables, envelope.body.command, meta);
@@ -201,11 +201,9 @@ export class StateMachine {
       }
       case 'command': {
         const prepared = this.#prepared?.entry === entry ? this.#prepared : null;
-        const envelope = prepared ? prepared.envelope : decodeEnvelope(entry.payload.data);
+        const envelope = prepared?.envelope ?? decodeEnvelope(entry.payload.data);
         this.#advance(entry);
-        return envelope === null
-          ? emptyResult(entry)
-          : this.#applyEnvelope(entry.index, envelope, prepared?.precomputed);
+        return this.#applyEnvelope(entry.index, envelope, prepared?.precomputed);
       }
     }
   }
