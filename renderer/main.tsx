@@ -21,7 +21,7 @@ import {
 import { createMembershipClient } from './store/membership/membership-client.ts';
 import { withMembershipFeedback } from './store/membership/membership-feedback.ts';
 import { usePendingCommands } from './store/commands/pending-store.ts';
-import { createActivityTracker } from './store/undo/activity-tracker.ts';
+import { createActionTracker } from './store/undo/action-tracker.ts';
 import { createArchiveReader } from './store/archive/archive-reader.ts';
 import { useReplica } from './store/replica/replica-store.ts';
 import { saveFile } from './lib/save-file.ts';
@@ -81,13 +81,16 @@ const session = startSession(transport, useReplica, {
 });
 const reader = createArchiveReader(transport);
 const baseCommandClient = createCommandClient(transport, usePendingCommands, session.settled, getOperator);
-const ownActivity = createActivityTracker(reader, () => ({
-  operator: getOperator(),
-  workstation: useReplica.getState().health?.members.find(({ self }) => self)?.name ?? null,
-}));
-const commandClient = withCommandFeedback(baseCommandClient, reader, ownActivity);
+const tracker = createActionTracker();
+const commandClient = withCommandFeedback(baseCommandClient, reader, tracker);
 const baseMembershipClient = createMembershipClient(transport, getOperator);
-const membershipClient = withMembershipFeedback(baseMembershipClient, ownActivity, useReplica);
+const membershipClient = withMembershipFeedback(
+  baseMembershipClient,
+  reader,
+  tracker,
+  useReplica,
+  getOperator,
+);
 // The desktop app blocks downloads and saves files itself.
 const browserDownloads = bridge === null ? { fetch: fetch.bind(window), save: saveFile } : null;
 const files = createFileClient(transport, browserDownloads);

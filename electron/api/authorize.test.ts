@@ -146,7 +146,9 @@ it('gives each principal its own idempotency keys', async () => {
   for (const client of [...clients, ...clients]) await client.execute(command, { key: 'shared-key' });
   expect(solo.shop.printers.size).toBe(4);
   for (const [n, client] of clients.entries())
-    expect([...client.resultsByKeyPrefix('shared-')]).toEqual([['key', { ok: true, id: `PR-000${n + 1}` }]]);
+    expect([...client.resultsByKeyPrefix('shared-')]).toMatchObject([
+      ['key', { ok: true, id: `PR-000${n + 1}` }],
+    ]);
 });
 
 it('hides hashes even from the owner', () => {

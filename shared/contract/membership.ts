@@ -164,6 +164,8 @@ export const MembershipResult = z.discriminatedUnion('ok', [
   z.object({
     ok: z.literal(true),
     invitation: NewInvitation.nullable(),
+    /** The activity that the action logged, if any; see `ActivityRange`. */
+    activityRange: z.tuple([z.int(), z.int()]).readonly().optional(),
     /** Set by `previewRecovery` and `recover`. */
     recovery: RecoveryPlan.optional(),
     /** Set by `rejoin`: the folder with the previous data and a readable export of it. */

@@ -239,7 +239,7 @@ describe('jobs', () => {
 
   it('skip ids that are taken when generating one', () => {
     const withoutId = { ...job('', 1), id: undefined } as CommandInput;
-    expect(lastResult(job('J-0001', 1), withoutId)).toEqual({ ok: true, id: 'J-0002' });
+    expect(lastResult(job('J-0001', 1), withoutId)).toMatchObject({ ok: true, id: 'J-0002' });
   });
 });
 

@@ -2,7 +2,7 @@
  * The state machine's transition function. It is pure, so all workstations that apply the same log reach the
  * same state.
  */
-import type { CommandResult, Meta, UndoConflict } from './results.ts';
+import type { Accepted, CommandResult, Meta, UndoConflict } from './results.ts';
 import {
   type Batch,
   type Command,
@@ -70,14 +70,23 @@ function undoEach(state: State, activities: readonly Id[], meta: Meta): Applied 
   const net = [...changes.values()].filter(
     ({ table, id, entity }) => entity !== null || state[table].has(id),
   );
-  return { answer: { ok: true, id: activities[0] ?? '', ids, conflicts }, changes: net, appends };
+  const answer = { ok: true, id: activities[0] ?? '', ids, conflicts } as const;
+  return { answer: withActivityRange(answer, appends), changes: net, appends };
 }
 
 /** Collects the draft's changes, or discards them if the command was refused. */
 function finalise(draft: Draft, answer: CommandResult): Applied {
   if (!answer.ok) return { answer, changes: [], appends: [] };
   archiveFinishedJobs(draft);
-  return { answer, changes: draft.changes(), appends: draft.archiveAppends() };
+  const appends = draft.archiveAppends();
+  return { answer: withActivityRange(answer, appends), changes: draft.changes(), appends };
+}
+
+/** Adds the range of the activities among `appends` to a result, if there are any. */
+export function withActivityRange<R extends Accepted>(result: R, appends: readonly ArchiveAppend[]): R {
+  const ids = appends.flatMap(({ archive, entity }) => (archive === 'activity' ? Number(entity.id) : []));
+  const [first] = ids;
+  return first === undefined ? result : { ...result, activityRange: [first - 1, first - 1 + ids.length] };
 }
 
 function runCommand(draft: Draft, command: SingleCommand | InternalCommand, meta: Meta): CommandResult {
@@ -90,14 +99,13 @@ function runCommand(draft: Draft, command: SingleCommand | InternalCommand, meta
 /** Stops at the first refusal, which fails the whole batch. */
 function* runBatch(draft: Draft, { commands }: Batch, meta: Meta): Generator<undefined, CommandResult> {
   const ids: Id[] = [];
-  const begin = draft.archiveLength('activity');
   for (const [position, command] of commands.entries()) {
     const answer = runCommand(draft, command, { position, ...meta });
     if (!answer.ok) return refuse({ code: 'inBatch', params: { at: position, refusal: answer.refusal } });
     ids.push(answer.id);
     yield;
   }
-  return { ok: true, id: ids[0] ?? '', ids, filed: [begin, draft.archiveLength('activity')] };
+  return { ok: true, id: ids[0] ?? '', ids };
 }
 
 function dispatch(

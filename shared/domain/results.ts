@@ -112,13 +112,16 @@ export type RefusalCode = Refusal['code'];
 /** An activity in an undo list that was left in place, and why. */
 export type UndoConflict = Readonly<{ activity: Id; refusal: Refusal }>;
 
-/** The result of an accepted command. */
+/** The positions of a command's activities in the archive, end exclusive. Their ids are `begin + 1` to `end`. */
+export type ActivityRange = readonly [begin: number, end: number];
+
+/** The result of an accepted command. Thousands are stored for retries, so it refers to records and holds none. */
 export type Accepted = Readonly<{
   id: Id;
   /** All ids, if the command concerned several records. For an undo list: the activities undone. */
   ids?: readonly Id[];
-  /** For a batch: the positions of its activities in the archive, end exclusive. */
-  filed?: readonly [begin: number, end: number];
+  /** Absent if the command logged no activity. */
+  activityRange?: ActivityRange;
   /** For an undo list. */
   conflicts?: readonly UndoConflict[];
 }>;

@@ -274,8 +274,14 @@ describe('ClientConnection', () => {
       client.receive({ id, request: 'execute', params: { key, command: input } });
       return until((message) => 'id' in message && message.id === id);
     };
-    expect(await execute(1, 'key-00001')).toEqual({ id: 1, result: { ok: true, id: 'P1' } });
-    expect(await execute(2, 'key-00001')).toEqual({ id: 2, result: { ok: true, id: 'P1' } });
+    expect(await execute(1, 'key-00001')).toEqual({
+      id: 1,
+      result: { ok: true, id: 'P1', activityRange: [0, 1] },
+    });
+    expect(await execute(2, 'key-00001')).toEqual({
+      id: 2,
+      result: { ok: true, id: 'P1', activityRange: [0, 1] },
+    });
     expect(await execute(3, 'key-00003')).toMatchObject({
       result: { ok: false, refusal: { code: 'duplicateId' } },
     });

@@ -15,7 +15,7 @@ describe('a write', () => {
     await shop.ready();
     const [follower] = shop.followers();
     const { running } = shop.node(follower!);
-    expect(await shop.settled(running.submit(addPrinter('MK4')))).toEqual(done('PR-0001'));
+    expect(await shop.settled(running.submit(addPrinter('MK4')))).toMatchObject(done('PR-0001'));
     expect(shop.node(follower!).printers('MK4')).toBe(1);
     const refused = await shop.settled(running.submit({ type: 'job.start', id: 'J-0099' }));
     expect(refused).toMatchObject({ ok: false, refusal: { code: 'notFound' } });

@@ -25,7 +25,7 @@ function setup(requests: readonly string[] = [], other: 'on' | 'off' | 'leaving'
       return Promise.resolve(
         'name' in command
           ? { ok: false, refusal: { code: 'nameTaken', params: { name: command.name } } }
-          : { ok: true, id: 'x' },
+          : { ok: true, id: 'x', activityRange: [4, 5] },
       );
     },
     decide: (id, approved) => {
@@ -46,6 +46,12 @@ describe('manageMember', () => {
     expect(await manage({ action: 'approve', id: 'n-1' })).toMatchObject({ ok: true });
     expect(await manage({ action: 'decline', id: 'n-2' })).toMatchObject({ ok: false, code: 'noRequest' });
     expect(decided).toEqual(['n-1 true', 'n-2 false']);
+  });
+
+  it('returns the range of the activity that the change logged', async () => {
+    expect(await setup().manage({ action: 'pin', id: 'b', pinned: true })).toMatchObject({
+      activityRange: [4, 5],
+    });
   });
 
   it('probes a member at an address without writing to the log', async () => {

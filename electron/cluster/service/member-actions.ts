@@ -75,7 +75,7 @@ async function invite(
   const { verifier, invitation } = createInvitation(kind, ttlMs);
   const { id } = invitation;
   const result = await submit({ type: 'roster.invite', id, label, kind, verifier, uses, forMs: ttlMs });
-  return result.ok ? { ok: true, invitation } : toActionResult(result);
+  return toActionResult(result, invitation);
 }
 
 async function find(ports: MemberActionPorts, { id, address }: ActionOf<'find'>): Promise<MembershipResult> {
@@ -115,6 +115,8 @@ async function leave({ self, roster, isConnected, submit }: MemberActionPorts): 
   return toActionResult(await submit({ type: 'roster.remove', id: self, why: 'left' }));
 }
 
-function toActionResult(result: RosterAnswer): MembershipResult {
-  return result.ok ? DONE : membershipRefusal(result.refusal.code, toMembershipMessage(result.refusal));
+function toActionResult(result: RosterAnswer, invitation: NewInvitation | null = null): MembershipResult {
+  if (!result.ok) return membershipRefusal(result.refusal.code, toMembershipMessage(result.refusal));
+  const { activityRange } = result;
+  return { ok: true, invitation, ...(activityRange && { activityRange }) };
 }

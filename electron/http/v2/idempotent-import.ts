@@ -91,7 +91,7 @@ type Contents = Partial<FilePlan> & Readonly<{ tables: readonly string[]; rows: 
 
 /** Reconstructs the result of this or an earlier import from the activity log. */
 async function buildResult(
-  { filed: activityRange = [0, 0] }: Extract<CommandResult, { ok: true }>,
+  { activityRange = [0, 0] }: Extract<CommandResult, { ok: true }>,
   { shop }: Workstation,
   { tables, rows, ...metadata }: Contents,
 ): Promise<FilePlan> {

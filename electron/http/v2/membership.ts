@@ -26,7 +26,8 @@ export function registerMembership(app: ZodApp): void {
       if (!result.ok) throw new HttpError(409, result.sentence, {}, result.code);
       // The response may contain an invitation, which must not be cached.
       reply.header('cache-control', 'no-store');
-      return result;
+      const { activityRange: _, ...body } = result;
+      return body;
     },
   );
 }

@@ -1,7 +1,7 @@
 /** Reads pages from the workstation's archives. */
 import { createContext, useContext } from 'react';
 import { type Page, type Params, MAX_PAGE } from '../../../shared/contract/protocol.ts';
-import type { ArchiveName } from '../../../shared/domain/model.ts';
+import type { Activity, ArchiveName } from '../../../shared/domain/model.ts';
 import type { Transport } from '../../net/transport.ts';
 import type { Report, ReportQuery } from '../../../shared/contract/reports.ts';
 
@@ -47,6 +47,15 @@ export function createArchiveReader(transport: Pick<Transport, 'request'>): Arch
     search: (query, before, limit) => transport.request('search', { ...query, before, limit }),
     report: (query) => transport.request('report', query),
   };
+}
+
+/** Reads one activity. Resolves with null if it cannot be read. */
+export function readActivity(reader: ArchiveReader, id: number): Promise<Activity | null> {
+  // Activities are numbered from 1 in archive order.
+  return reader.page('activity', id, 1).then(
+    ({ records }) => records[0] ?? null,
+    () => null,
+  );
 }
 
 /** Reads a whole archive, newest first. Checks `shouldContinue` after each page. */

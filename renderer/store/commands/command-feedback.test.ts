@@ -12,7 +12,7 @@ import {
   undoKey,
   useUndoStore,
 } from '../undo/undo-store.ts';
-import { createActivityTracker } from '../undo/activity-tracker.ts';
+import { createActionTracker } from '../undo/action-tracker.ts';
 import type { ArchiveReader } from '../archive/archive-reader.ts';
 import { withCommandFeedback } from './command-feedback.ts';
 
@@ -59,12 +59,12 @@ function setup(
     {
       send: async () => {
         await until;
-        archive.push(...recorded);
-        return outcome;
+        const activityRange = [archive.length, archive.push(...recorded)] as const;
+        return outcome.kind === 'accepted' && recorded.length > 0 ? { activityRange, ...outcome } : outcome;
       },
     },
     reader,
-    createActivityTracker(reader, () => ACTOR),
+    createActionTracker(),
     {
       report: (done) => reported.push(done),
       forget: (id) => removed.push(id),
@@ -81,39 +81,12 @@ describe('feedback for a single command', () => {
       [anActivity(1)],
       [anActivity(2, 'spool.weigh', 'S-2'), anActivity(3)],
     );
-    expect(await commandClient.send(weigh, 'key')).toEqual({ kind: 'accepted', id: 'S-1' });
+    expect(await commandClient.send(weigh, 'key')).toMatchObject({ kind: 'accepted', id: 'S-1' });
     await vi.waitFor(() => expect(reported).toEqual([{ id: '3', subject: anActivity(3), undo: ['3'] }]));
     const same = setup([anActivity(1)], []);
     await same.commandClient.send(weigh, 'key');
     await settle();
     expect(same.reported).toEqual([]);
-  });
-
-  it('reports a new record by its assigned id and makes it undoable', async () => {
-    const create: CommandInput = {
-      type: 'spool.create',
-      filament: { id: 'F-1' },
-      totalMg: 1,
-      remainingMg: 1,
-    };
-    const created = anActivity(1, 'spool.create', 'S-0009');
-    const { commandClient, reported } = setup([], [created], {
-      kind: 'accepted',
-      id: 'S-0009',
-    });
-    await commandClient.send(create, 'key');
-    await vi.waitFor(() => expect(reported).toEqual([{ id: '1', subject: created, undo: ['1'] }]));
-  });
-
-  it('reports starting another copy of a running job, which changes only a print', async () => {
-    const change = { table: 'prints', id: 'P-2', before: null, after: { job: 'J-1' } } as const;
-    const started = { ...anActivity(1, 'job.start'), changes: [change] };
-    const { commandClient, reported } = setup([], [started], {
-      kind: 'accepted',
-      id: 'J-1',
-    });
-    await commandClient.send({ type: 'job.start', id: 'J-1' }, 'key');
-    await vi.waitFor(() => expect(reported).toMatchObject([{ subject: started, undo: ['1'] }]));
   });
 
   it('reports nothing for a failed command', async () => {
@@ -123,21 +96,18 @@ describe('feedback for a single command', () => {
     expect(reported).toEqual([]);
   });
 
-  it('finds its activity among many, including identical ones by other actors', async () => {
-    const others = [
-      { ...anActivity(1), operator: 'Bo' },
-      { ...anActivity(2), workstation: 'Office' },
-      ...Array.from({ length: 50 }, (_, n) => anActivity(3 + n, 'spool.weigh', 'S-2')),
-    ];
-    const { commandClient, reported } = setup([], [...others, anActivity(53), anActivity(54)]);
+  it('reports the original activity of a retried command', async () => {
+    const stored: Outcome = { kind: 'accepted', id: 'S-1', activityRange: [0, 1] };
+    const { commandClient, reported } = setup([anActivity(1), anActivity(2)], [], stored);
     await commandClient.send(weigh, 'key');
-    await vi.waitFor(() => expect(reported).toMatchObject([{ id: '53', undo: ['53'] }]));
+    await vi.waitFor(() => expect(reported).toMatchObject([{ id: '1', undo: ['1'] }]));
   });
 
-  it('reports a repeated command twice', async () => {
-    const { commandClient, reported } = setup([], [anActivity(1), anActivity(2)]);
-    await Promise.all([commandClient.send(weigh, 'one'), commandClient.send(weigh, 'two')]);
-    await vi.waitFor(() => expect(reported.map(({ id }) => id)).toEqual(['1', '2']));
+  it('reports nothing for a change of access', async () => {
+    const { commandClient, reported } = setup([], [{ ...anActivity(1, 'dispatch.pause'), changes: [] }]);
+    await commandClient.send({ type: 'dispatch.pause', paused: true }, 'key');
+    expect(await commandClient.settled()).toBe(true);
+    expect(reported).toEqual([]);
   });
 
   it('removes an activity from the undo stack only once its undo settles', async () => {
@@ -157,7 +127,7 @@ describe('feedback for a single command', () => {
   it('returns the outcome even if the archive cannot be read', async () => {
     const { commandClient, reported, failReads } = setup([], [anActivity(1)]);
     failReads();
-    expect(await commandClient.send(weigh, 'key')).toEqual({ kind: 'accepted', id: 'S-1' });
+    expect(await commandClient.send(weigh, 'key')).toMatchObject({ kind: 'accepted', id: 'S-1' });
     await settle();
     expect(reported).toEqual([]);
   });
@@ -207,7 +177,7 @@ describe('feedback for a batch', () => {
   const accepted = (begin: number, end: number): Outcome => ({
     kind: 'accepted',
     id: 'S-1',
-    filed: [begin, end],
+    activityRange: [begin, end],
   });
 
   it('reports one action that is undone as a group, newest first', async () => {
@@ -250,7 +220,7 @@ describe('feedback for a batch', () => {
   });
 
   it('reports nothing if the batch changed nothing', async () => {
-    const { commandClient, reported } = setup([], [], accepted(3, 3));
+    const { commandClient, reported } = setup([], [], { kind: 'accepted', id: 'S-1' });
     await commandClient.send(batch(edit('S-1'), edit('S-2')), 'key');
     await settle();
     expect(reported).toEqual([]);

@@ -1,11 +1,11 @@
 /** Adds toasts and undo to commands. */
 import type { CommandInput, SingleInput } from '../../../shared/domain/commands.ts';
-import type { Activity } from '../../../shared/domain/model.ts';
+import type { ActivityRange } from '../../../shared/domain/results.ts';
 import type { CommandClient, Outcome } from './command-client.ts';
 import type { BatchSummary } from '../../lib/activity-batches.ts';
 import { type CompletedAction, removeUndoable, reportCompleted, undoKey } from '../undo/undo-store.ts';
-import type { ActivityTracker } from '../undo/activity-tracker.ts';
-import type { ArchiveReader } from '../archive/archive-reader.ts';
+import type { ActionTracker } from '../undo/action-tracker.ts';
+import { type ArchiveReader, readActivity } from '../archive/archive-reader.ts';
 import { undoActivities, undoResult } from '../undo/undo-activities.ts';
 import type { UndoSummary } from '../undo/undo-activities.ts';
 import { unconfirmedCommands } from './unconfirmed-commands.ts';
@@ -21,30 +21,23 @@ export type UndoableCommandClient = CommandClient &
     /** Undoes the activities in order and shows one toast. Never rejects. */
     undo: (activities: readonly string[]) => Promise<UndoSummary>;
     /** Resolves once all of this window's actions are reported, so that the undo stack is current. */
-    settled: ActivityTracker['settled'];
+    settled: ActionTracker['settled'];
   }>;
 
 /** Wraps a client. A failure to report never affects the command's outcome. */
 export function withCommandFeedback(
   client: CommandClient,
   reader: ArchiveReader,
-  { takeCheckpoint, findActivity, track, settled }: ActivityTracker,
+  { track, settled }: ActionTracker,
   sink: FeedbackSink = { report: reportCompleted, forget: removeUndoable },
 ): UndoableCommandClient {
-  /**
-   * Returns a function that finds what the command did. Call before sending, to take the activity checkpoint.
-   */
-  const prepareLookup = (
-    command: CommandInput,
-  ): ((outcome: Accepted) => Promise<CompletedAction | null | 'unread'>) => {
-    if (command.type === 'batch') return (outcome) => describeBatch(reader, command, outcome);
-    const checkpoint = takeCheckpoint();
-    return ({ id }) => describeCommand(command, id, (matches) => findActivity(checkpoint, matches));
-  };
-
-  /** Resolves with whether the command's effect is known. */
-  const reportAction = async (found: Promise<CompletedAction | null | 'unread'>): Promise<boolean> => {
-    const done = await found;
+  /** Resolves with whether the command was accepted and its effect is known. */
+  const reportAction = async (command: CommandInput, outcome: Outcome): Promise<boolean> => {
+    if (outcome.kind !== 'accepted') return false;
+    if (outcome.activityRange === undefined) return true;
+    const done = await (command.type === 'batch'
+      ? describeBatch(reader, command, outcome.activityRange)
+      : describeCommand(reader, command, outcome.activityRange));
     if (done !== null && done !== 'unread') sink.report(done);
     return done !== 'unread';
   };
@@ -72,9 +65,8 @@ export function withCommandFeedback(
         void reportUndo(result.undone);
         return outcome;
       }
-      const find = prepareLookup(command);
       const sent = client.send(command, key);
-      track(sent.then((outcome) => outcome.kind === 'accepted' && reportAction(find(outcome))));
+      track(sent.then((outcome) => reportAction(command, outcome)));
       return sent;
     },
     async undo(activities) {
@@ -86,8 +78,6 @@ export function withCommandFeedback(
   };
 }
 
-type Accepted = Extract<Outcome, { kind: 'accepted' }>;
-
 /** Describes an undo for its toast. Returns null if nothing was undone or the activity cannot be read. */
 async function describeUndo(
   reader: ArchiveReader,
@@ -96,60 +86,36 @@ async function describeUndo(
   const [only, ...others] = activities;
   if (only === undefined) return null;
   if (others.length > 0) return { action: 'activity.undo', count: activities.length };
-  try {
-    // Activities are numbered from 1 in archive order.
-    const [original] = (await reader.page('activity', Number(only), 1)).records;
-    return original === undefined ? null : { original };
-  } catch {
-    return null;
-  }
+  const original = await readActivity(reader, Number(only));
+  return original && { original };
 }
 
-/**
- * Describes what a command did. Returns null if it changed nothing.
- * @param recordId the id in the response
- * @param find returns the command's first matching activity
- */
+/** Describes what a command did. Returns null if it logged only side effects, such as a change of access. */
 async function describeCommand(
-  command: SingleInput,
-  recordId: string,
-  find: (matches: (activity: Activity) => boolean) => Promise<Activity | null | 'unread'>,
+  reader: ArchiveReader,
+  { type }: SingleInput,
+  [, end]: ActivityRange,
 ): Promise<CompletedAction | null | 'unread'> {
-  const found = await find(
-    (activity) => activity.action === command.type && affectsRecord(activity, recordId),
-  );
-  if (found === null || found === 'unread') return found;
-  return { id: found.id, subject: found, undo: isUndoable(found) ? [found.id] : [] };
+  // A command's own activity is logged last.
+  const activity = await readActivity(reader, end);
+  if (activity === null) return 'unread';
+  if (activity.action !== type || activity.changes.length === 0) return null;
+  return { id: activity.id, subject: activity, undo: isUndoable(activity) ? [activity.id] : [] };
 }
 
-/** @param id the record id in the command's response */
-function affectsRecord({ action, changes }: Activity, id: string): boolean {
-  if (changes.some((change) => change.id === id)) return true;
-  // Starting another copy of a running job, or changing its spool, changes only its prints.
-  return action.startsWith('job.') && !changes.some(({ table }) => table === 'jobs');
-}
-
-type Batch = Extract<CommandInput, { type: 'batch' }>;
-
-/** Describes what a batch did. Returns null if it changed nothing. */
 async function describeBatch(
   reader: ArchiveReader,
-  { commands }: Batch,
-  { filed: [begin, end] = [0, 0] }: Accepted,
-): Promise<CompletedAction | null | 'unread'> {
-  if (end <= begin) return null;
+  { commands }: Extract<CommandInput, { type: 'batch' }>,
+  [begin, end]: ActivityRange,
+): Promise<CompletedAction | 'unread'> {
   const id = `${begin}–${end}`;
   const undo = Array.from({ length: end - begin }, (_, n) => String(end - n));
   // Each command without an id creates a distinct record.
   const records = new Set(commands.map((command) => ('id' in command && command.id) || command));
   if (undo.length > 1 && records.size !== 1) return { id, subject: summarise(commands, undo.length), undo };
-  try {
-    // The batch concerns one record, so its last activity describes it best.
-    const [activity] = (await reader.page('activity', end, 1)).records;
-    return activity === undefined ? 'unread' : { id: activity.id, subject: activity, undo };
-  } catch {
-    return 'unread';
-  }
+  // The batch concerns one record, so its last activity describes it best.
+  const activity = await readActivity(reader, end);
+  return activity === null ? 'unread' : { id: activity.id, subject: activity, undo };
 }
 
 /** @param effective how many of the commands changed something; a create always does */

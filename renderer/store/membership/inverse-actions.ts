@@ -1,7 +1,4 @@
-/**
- * Maps membership actions to their activities and inverses. The undo command covers only records, so a
- * membership change is undone by sending its inverse.
- */
+/** The undo command covers only records, so a membership change is undone by sending its inverse. */
 import type { Member } from '../../../shared/contract/health.ts';
 import {
   type MembershipAction,
@@ -10,40 +7,9 @@ import {
   membershipRefusal,
 } from '../../../shared/contract/membership.ts';
 import { membershipMessage } from '../../../shared/contract/membership-messages.ts';
-import type { Activity } from '../../../shared/domain/model.ts';
 import type { MemberChange } from '../undo/undo-store.ts';
 
 export type Members = readonly Pick<Member, 'id' | 'name' | 'pinned'>[];
-
-const nameOf = (id: string, members: Members): string | undefined =>
-  members.find((member) => member.id === id)?.name;
-
-/**
- * Returns a predicate for the activity that `action` records, or null if the action gets no toast.
- * @param members the members before the action
- */
-export function activityMatcherFor(
-  action: MembershipAction,
-  members: Members,
-): ((activity: Activity) => boolean) | null {
-  const matcher = (kind: string, matchesNote: (note: string) => boolean) => (activity: Activity) =>
-    activity.action === `member.${kind}` && matchesNote(activity.note);
-  switch (action.action) {
-    case 'rename':
-      return matcher('rename', (note) => note.endsWith(` → ${action.name}`));
-    case 'pin':
-      return matcher(action.pinned ? 'pin' : 'unpin', (note) => note === nameOf(action.id, members));
-    case 'remove':
-    case 'replace':
-      return matcher(action.action, (note) => note === nameOf(action.id, members));
-    case 'invite':
-      return matcher('invite', (note) => note === action.label);
-    case 'revoke':
-      return matcher('revoke', () => true);
-    default:
-      return null;
-  }
-}
 
 /**
  * Returns the inverse action, or null if there is none.
@@ -70,7 +36,7 @@ export function resolveUndoAction(
 ): MembershipAction | MembershipRefusal {
   if (inverse === null) return membershipRefusal('notUndoable', membershipMessage('notUndoable'));
   if (sent.action !== 'rename' && sent.action !== 'pin') return inverse;
-  const currentName = nameOf(sent.id, members);
+  const currentName = members.find(({ id }) => id === sent.id)?.name;
   if (currentName === undefined) {
     const name = sent.action === 'rename' ? sent.name : activity.note;
     return membershipRefusal('notAMember', membershipMessage('notAMember', { id: name }));

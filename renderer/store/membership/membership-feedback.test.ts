@@ -5,7 +5,7 @@ import type { Activity } from '../../../shared/domain/model.ts';
 import { fakeActivityReader } from '../../test/support/fake-activity-reader.ts';
 import { resetUndoStore, useUndoStore } from '../undo/undo-store.ts';
 import { withMembershipFeedback } from './membership-feedback.ts';
-import { createActivityTracker } from '../undo/activity-tracker.ts';
+import { createActionTracker } from '../undo/action-tracker.ts';
 import { useReplica } from '../replica/replica-store.ts';
 
 const ACTOR = { operator: 'Ada', workstation: 'Bench' } as const;
@@ -15,9 +15,10 @@ const laser = { id: 'n-2', name: 'Laser-PC', pinned: false };
 let shop = 'ours';
 const setMembers = (...members: readonly MemberSummary[]) =>
   useReplica.setState({
-    health: { members, details: { clusterId: shop } } as unknown as ReturnType<
-      typeof useReplica.getState
-    >['health'],
+    health: {
+      members: [{ id: 'n-1', name: ACTOR.workstation, self: true }, ...members],
+      details: { clusterId: shop },
+    } as unknown as ReturnType<typeof useReplica.getState>['health'],
   });
 
 /** Returns the activity action and note that the shop records for `action`. */
@@ -33,30 +34,32 @@ function workstation() {
   const archive: Activity[] = [];
   const requests: MembershipAction[] = [];
   let answer: MembershipResult = DONE;
-  const record = (action: string, note = '') =>
+  const record = (action: string, note = '', operator: string = ACTOR.operator) =>
     archive.push({
       id: String(archive.length + 1),
       at: 0,
       ...ACTOR,
+      operator,
       action,
       note,
       undoes: null,
       changes: [],
     });
-  const tracker = createActivityTracker(fakeActivityReader(archive), () => ACTOR);
+  const tracker = createActionTracker();
   const membershipClient = withMembershipFeedback(
     {
       manage: async (action) => {
         await Promise.resolve();
         requests.push(action);
-        if (answer.ok && action.action !== 'approve') record(...activityFor(action));
-        if (answer.ok && action.action === 'rename')
-          setTimeout(() => setMembers({ ...laser, name: action.name }), 5);
-        return answer;
+        if (!answer.ok || action.action === 'approve') return answer;
+        if (action.action === 'rename') setTimeout(() => setMembers({ ...laser, name: action.name }), 5);
+        return { ...answer, activityRange: [archive.length, record(...activityFor(action))] };
       },
     },
+    fakeActivityReader(archive),
     tracker,
     useReplica,
+    () => ACTOR.operator,
   );
   return {
     membershipClient,
@@ -92,7 +95,7 @@ describe('withMembershipFeedback', () => {
     await membershipClient.manage(action);
     expect(await settled()).toBe(true);
     expect(toasts()).toMatchObject([{ id: '1', undo: ['1'] }]);
-    expect(await membershipClient.undo(lastChange()!)).toEqual(DONE);
+    expect(await membershipClient.undo(lastChange()!)).toMatchObject(DONE);
     expect(requests).toEqual([action, inverse]);
     expect(toasts()).toMatchObject([{ undo: [], subject: { original: { id: '1' } } }]);
     expect(useUndoStore.getState().undoable).toEqual([]);
@@ -128,7 +131,7 @@ describe('withMembershipFeedback', () => {
     await membershipClient.manage({ action: 'pin', id: 'n-2', pinned: true });
     await settled();
     const change = lastChange()!;
-    expect(await Promise.all([membershipClient.undo(change), membershipClient.undo(change)])).toEqual([
+    expect(await Promise.all([membershipClient.undo(change), membershipClient.undo(change)])).toMatchObject([
       DONE,
       DONE,
     ]);
@@ -144,7 +147,7 @@ describe('withMembershipFeedback', () => {
     const [first, second] = [...useUndoStore.getState().members.values()];
     void membershipClient.undo(second!);
     await settled();
-    expect(await membershipClient.undo(first!)).toEqual(DONE);
+    expect(await membershipClient.undo(first!)).toMatchObject(DONE);
     expect(requests.at(-1)).toEqual({ action: 'rename', id: 'n-2', name: 'Laser-PC' });
   });
 
@@ -189,6 +192,15 @@ describe('withMembershipFeedback', () => {
     );
     await vi.waitFor(() => expect(toasts()).toMatchObject([{ id: '2' }]));
     expect(lastChange()?.inverse).toEqual({ action: 'remove', id: 'n-4' });
+  });
+
+  it('does not report a joiner that someone else approved', async () => {
+    const { membershipClient, record } = workstation();
+    await membershipClient.manage({ action: 'approve', id: 'r-1' });
+    record('member.admit', 'CNC-PC', 'Bo');
+    setMembers(laser, { id: 'n-4', name: 'CNC-PC', pinned: false });
+    await new Promise((resolve) => setTimeout(resolve, 5));
+    expect(toasts()).toEqual([]);
   });
 
   it('does not report a joiner in another shop', async () => {

@@ -3,8 +3,9 @@ import type { MembershipAction, MembershipResult } from '../../../shared/contrac
 import type { Activity } from '../../../shared/domain/model.ts';
 import { removeUndoable, type MemberChange, reportCompleted, useUndoStore } from '../undo/undo-store.ts';
 import type { MembershipClient } from './membership-client.ts';
-import { activityMatcherFor, type Members, inverseAction, resolveUndoAction } from './inverse-actions.ts';
-import type { ActivityCheckpoint, ActivityTracker } from '../undo/activity-tracker.ts';
+import { type Members, inverseAction, resolveUndoAction } from './inverse-actions.ts';
+import { type ArchiveReader, readActivity } from '../archive/archive-reader.ts';
+import type { ActionTracker } from '../undo/action-tracker.ts';
 import type { useReplica } from '../replica/replica-store.ts';
 
 export type UndoableMembershipClient = MembershipClient &
@@ -15,6 +16,15 @@ export type UndoableMembershipClient = MembershipClient &
 
 type Replica = Pick<typeof useReplica, 'getState' | 'subscribe'>;
 
+/** The actions that get a toast as soon as they are answered. */
+const REPORTED: readonly MembershipAction['action'][] = [
+  'rename',
+  'pin',
+  'remove',
+  'replace',
+  'invite',
+  'revoke',
+];
 const RETRYABLE_CODES = ['unavailable', 'unknownOutcome', 'internal'];
 /** A joiner has three minutes to compare the digits and is admitted soon after. */
 const JOIN_TIMEOUT_MS = 4 * 60_000;
@@ -23,8 +33,10 @@ const MEMBER_UPDATE_TIMEOUT_MS = 1_000;
 
 export function withMembershipFeedback(
   client: MembershipClient,
-  { takeCheckpoint, findActivity, track }: Pick<ActivityTracker, 'takeCheckpoint' | 'findActivity' | 'track'>,
+  reader: ArchiveReader,
+  { track }: ActionTracker,
   replica: Replica,
+  operator: () => string,
 ): UndoableMembershipClient {
   const members = (): Members => replica.getState().health?.members ?? [];
   const undosInFlight = new Map<MemberChange, Promise<MembershipResult>>();
@@ -40,12 +52,12 @@ export function withMembershipFeedback(
   };
 
   /**
-   * Reports an approved joiner once it has also confirmed and become a member.
+   * Reports an approved joiner once it has also confirmed and become a member. The approval is answered before
+   * that, so it has no activity range.
    * @param known ids of the earlier members
    */
   const reportJoined = async (
     sent: MembershipAction,
-    checkpoint: ActivityCheckpoint,
     known: readonly string[],
     end: number,
   ): Promise<void> => {
@@ -56,11 +68,11 @@ export function withMembershipFeedback(
     );
     if (joined === null) return;
     const { id, name } = joined;
-    const found = await findActivity(
-      checkpoint,
-      ({ action, note }) => action === 'member.admit' && note === name,
-    );
-    if (found === null || found === 'unread') await reportJoined(sent, checkpoint, [...known, id], end);
+    const self = replica.getState().health?.members.find(({ self }) => self);
+    const latest = await reader.page('activity', null).catch(() => null);
+    const found = latest?.records.find(({ action, note }) => action === 'member.admit' && note === name);
+    if (found?.operator !== operator() || found.workstation !== self?.name)
+      await reportJoined(sent, [...known, id], end);
     else report(found, sent, { action: 'remove', id });
   };
 
@@ -75,10 +87,9 @@ export function withMembershipFeedback(
   };
 
   const approve = async (action: MembershipAction): Promise<MembershipResult> => {
-    const checkpoint = takeCheckpoint();
     const known = members().map(({ id }) => id);
     const answer = await client.manage(action);
-    if (answer.ok) void reportJoined(action, checkpoint, known, Date.now() + JOIN_TIMEOUT_MS);
+    if (answer.ok) void reportJoined(action, known, Date.now() + JOIN_TIMEOUT_MS);
     return answer;
   };
 
@@ -96,15 +107,16 @@ export function withMembershipFeedback(
   return {
     async manage(action) {
       const before = members();
-      const matches = activityMatcherFor(action, before);
-      if (matches === null) return action.action === 'approve' ? approve(action) : client.manage(action);
-      const checkpoint = takeCheckpoint();
+      if (action.action === 'approve') return approve(action);
+      if (!REPORTED.includes(action.action)) return client.manage(action);
       const sent = client.manage(action);
       const reportResult = async (answer: MembershipResult) => {
-        const found = answer.ok ? await findActivity(checkpoint, matches) : 'unread';
-        if (found === 'unread') return false;
+        if (!answer.ok) return false;
+        if (answer.activityRange === undefined) return true;
+        const activity = await readActivity(reader, answer.activityRange[1]);
+        if (activity === null) return false;
         await waitForRename(action);
-        if (found !== null) report(found, action, inverseAction(action, answer, before));
+        report(activity, action, inverseAction(action, answer, before));
         return true;
       };
       track(sent.then(reportResult));

@@ -20,6 +20,15 @@ function runAndUndo(shop: ShopFixture, ...commands: readonly CommandInput[]): vo
   expect(shop.try(undo(ids))).toMatchObject({ ids, conflicts: [] });
 }
 
+it('returns the range of the activities that a command, a batch or an undo list logged', () => {
+  const shop = newShop();
+  expect(shop.try(load('S1', 1))).toMatchObject({ activityRange: [4, 5] });
+  expect(shop.try(load('S1', 1))).toEqual({ ok: true, id: 'S1' });
+  const commands = [load('S1', 1), load('S2', 2), { type: 'job.hold', id: 'J1', held: true }] as const;
+  expect(shop.try({ type: 'batch', commands })).toMatchObject({ activityRange: [5, 7] });
+  expect(shop.try(undo(['7', '99', '6']))).toMatchObject({ ids: ['7', '6'], activityRange: [7, 9] });
+});
+
 describe('undoing a retirement', () => {
   it('puts a spool back into its slot, once', () => {
     const shop = newShop().do(load('S1', 2));

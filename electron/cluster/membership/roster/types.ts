@@ -3,6 +3,7 @@
  * snapshot. The schemas validate both.
  */
 import { z } from 'zod';
+import type { ActivityRange } from '../../../../shared/domain/results.ts';
 import { requiredLine } from '../../../../shared/domain/text.ts';
 import { EMPTY_PRESENCE, PresenceLog } from './presence.ts';
 
@@ -190,4 +191,5 @@ export type RosterRefusal =
   | Readonly<{ code: 'staleAuthority'; params: Readonly<Record<string, never>> }>;
 
 export type RosterAnswer =
-  Readonly<{ ok: true; id: string }> | Readonly<{ ok: false; refusal: RosterRefusal }>;
+  | Readonly<{ ok: true; id: string; activityRange?: ActivityRange }>
+  | Readonly<{ ok: false; refusal: RosterRefusal }>;

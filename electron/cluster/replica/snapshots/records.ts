@@ -42,7 +42,7 @@ const answer = z.discriminatedUnion('ok', [
     ok: z.literal(true),
     id: text,
     ids: z.exactOptional(texts),
-    filed: z.exactOptional(z.tuple([nonNegativeInt, nonNegativeInt]).readonly()),
+    activityRange: z.exactOptional(z.tuple([nonNegativeInt, nonNegativeInt]).readonly()),
     conflicts: z.exactOptional(z.array(z.strictObject({ activity: text, refusal })).readonly()),
   }),
   z.strictObject({ ok: z.literal(false), refusal }),

@@ -11,7 +11,7 @@ import { verifySegment } from './segments.ts';
 
 function archive() {
   const digest = new Digest();
-  return { filed: new SegmentedArchive('jobs', digest), digest };
+  return { stored: new SegmentedArchive('jobs', digest), digest };
 }
 
 const record = (id: string, note = ''): Job =>
@@ -31,8 +31,8 @@ const records = fc.array(
 function restored(from: SegmentedArchive<'jobs'>) {
   const copy = archive();
   const { segments, open } = from.freeze();
-  for (const segment of segments) copy.filed.restoreSegment(segment);
-  for (const line of open) copy.filed.restoreLine(line);
+  for (const segment of segments) copy.stored.restoreSegment(segment);
+  for (const line of open) copy.stored.restoreLine(line);
   return copy;
 }
 
@@ -40,12 +40,16 @@ describe('SegmentedArchive', () => {
   it('returns records by position, and the newest one by id', () => {
     fc.assert(
       fc.property(records, (all) => {
-        const { filed } = archive();
-        all.forEach((one) => filed.add(one));
-        expect(filed.length).toBe(all.length);
-        for (const [position, one] of all.entries()) expect(filed.at(position)).toEqual(one);
-        for (const { id } of all) expect(filed.get(id)).toEqual(all.findLast((one) => one.id === id));
-        expect([filed.at(all.length), filed.get('0'), filed.has('0')]).toEqual([undefined, undefined, false]);
+        const { stored } = archive();
+        all.forEach((one) => stored.add(one));
+        expect(stored.length).toBe(all.length);
+        for (const [position, one] of all.entries()) expect(stored.at(position)).toEqual(one);
+        for (const { id } of all) expect(stored.get(id)).toEqual(all.findLast((one) => one.id === id));
+        expect([stored.at(all.length), stored.get('0'), stored.has('0')]).toEqual([
+          undefined,
+          undefined,
+          false,
+        ]);
       }),
       { numRuns: fuzzRuns(30) },
     );
@@ -55,14 +59,14 @@ describe('SegmentedArchive', () => {
     fc.assert(
       fc.property(records, fc.integer({ min: 1, max: 400 }), fc.nat(3), (all, batchSize, lost) => {
         const [plain, ahead] = [archive(), archive()];
-        for (const one of all) plain.filed.add(one);
+        for (const one of all) plain.stored.add(one);
         for (let at = 0; at < all.length; at += batchSize) {
           const batch = all.slice(at, at + batchSize);
           const discarded = Array.from({ length: lost }, () => record('lost', '.'.repeat(50_000)));
-          drain(ahead.filed.write([...batch, ...discarded]));
-          for (const one of batch) ahead.filed.add(one);
+          drain(ahead.stored.write([...batch, ...discarded]));
+          for (const one of batch) ahead.stored.add(one);
         }
-        expect(ahead.filed.freeze()).toEqual(plain.filed.freeze());
+        expect(ahead.stored.freeze()).toEqual(plain.stored.freeze());
         expect(ahead.digest.toString()).toBe(plain.digest.toString());
       }),
       { numRuns: fuzzRuns(30) },
@@ -72,12 +76,12 @@ describe('SegmentedArchive', () => {
   it('returns all records as text, one range at a time', () => {
     fc.assert(
       fc.property(records, fc.nat(700), (all, from) => {
-        const { filed } = archive();
-        all.forEach((one) => filed.add(one));
+        const { stored } = archive();
+        all.forEach((one) => stored.add(one));
         const ids: string[] = [];
         const begin = Math.min(from, all.length);
         for (let end = begin; end > 0;) {
-          const { first, text } = filed.rawBlockBefore(end);
+          const { first, text } = stored.rawBlockBefore(end);
           const lines = text.split('\n');
           expect(lines).toHaveLength(end - first);
           ids.unshift(...lines.map((line) => (JSON.parse(line) as Job).id));
@@ -93,27 +97,27 @@ describe('SegmentedArchive', () => {
     fc.assert(
       fc.property(records, records, (before, after) => {
         const one = archive();
-        before.forEach((job) => one.filed.add(job));
-        const other = restored(one.filed);
+        before.forEach((job) => one.stored.add(job));
+        const other = restored(one.stored);
         expect(other.digest.toString()).toBe(one.digest.toString());
         for (const job of after) {
-          one.filed.add(job);
-          other.filed.add(job);
+          one.stored.add(job);
+          other.stored.add(job);
         }
         expect(other.digest.toString()).toBe(one.digest.toString());
-        expect(other.filed.freeze().segments.map(({ sha256 }) => sha256)).toEqual(
-          one.filed.freeze().segments.map(({ sha256 }) => sha256),
+        expect(other.stored.freeze().segments.map(({ sha256 }) => sha256)).toEqual(
+          one.stored.freeze().segments.map(({ sha256 }) => sha256),
         );
-        expect(other.filed.get('1')).toEqual(one.filed.get('1'));
+        expect(other.stored.get('1')).toEqual(one.stored.get('1'));
       }),
       { numRuns: fuzzRuns(20) },
     );
   });
 
   it('compresses to less than a tenth of the text size', () => {
-    const { filed } = archive();
-    for (let n = 1; n <= 2_560; n++) filed.add(record(String(n), `weighed on the kitchen scale, time ${n}`));
-    const { segments, open } = filed.freeze();
+    const { stored } = archive();
+    for (let n = 1; n <= 2_560; n++) stored.add(record(String(n), `weighed on the kitchen scale, time ${n}`));
+    const { segments, open } = stored.freeze();
     const packed = segments.reduce((sum, { bytes }) => sum + bytes.length, 0);
     expect(segments.length).toBeGreaterThanOrEqual(10);
     expect(packed).toBeLessThan(
@@ -122,13 +126,13 @@ describe('SegmentedArchive', () => {
   });
 
   it('rejects an out-of-order or corrupt segment', () => {
-    const { filed } = archive();
-    for (let n = 1; n <= 512; n++) filed.add(record(String(n)));
-    const [first, second] = filed.freeze().segments;
+    const { stored } = archive();
+    for (let n = 1; n <= 512; n++) stored.add(record(String(n)));
+    const [first, second] = stored.freeze().segments;
     const without = { ...first!, ids: first!.ids.slice(1) };
     const fewer = { ...first!, count: first!.count - 1 };
     for (const segment of [second!, without, fewer])
-      expect(() => archive().filed.restoreSegment(segment)).toThrow(StateError);
+      expect(() => archive().stored.restoreSegment(segment)).toThrow(StateError);
     const wrong = [
       { ...first!, sha256: second!.sha256 },
       { ...first!, bytes: second!.bytes },
@@ -140,7 +144,7 @@ describe('SegmentedArchive', () => {
   });
 
   it('finds activities by number', () => {
-    const filed = new SegmentedArchive('activity', new Digest());
+    const stored = new SegmentedArchive('activity', new Digest());
     const rest = {
       at: 1,
       operator: 'Ada',
@@ -150,10 +154,10 @@ describe('SegmentedArchive', () => {
       undoes: null,
     };
     const activity = (n: number): Activity => ({ id: String(n), ...rest, changes: [] });
-    for (let n = 1; n <= 600; n++) filed.add(activity(n));
-    expect([1, 256, 257, 600].map((n) => filed.get(String(n))?.id)).toEqual(['1', '256', '257', '600']);
-    for (const id of ['0', '601', '-1', '1.0', ' 1', '', 'x']) expect(filed.has(id)).toBe(false);
-    const [segment] = filed.freeze().segments;
+    for (let n = 1; n <= 600; n++) stored.add(activity(n));
+    expect([1, 256, 257, 600].map((n) => stored.get(String(n))?.id)).toEqual(['1', '256', '257', '600']);
+    for (const id of ['0', '601', '-1', '1.0', ' 1', '', 'x']) expect(stored.has(id)).toBe(false);
+    const [segment] = stored.freeze().segments;
     expect(segment).toMatchObject({ first: 0, count: 256, ids: [] });
     const copy = new SegmentedArchive('activity', new Digest());
     copy.restoreSegment(segment!);

@@ -310,7 +310,9 @@ describe('StateMachine', () => {
     expect(other).toEqual({ kind: 'keyReused' });
     expect(machine.shop.printers.size).toBe(1);
     // Results can be looked up by key prefix.
-    expect([...machine.resultsByKeyPrefix('key-')]).toEqual([['one1', { ok: true, id: 'PR-0001' }]]);
+    expect([...throughSnapshot(machine).resultsByKeyPrefix('key-')]).toEqual([
+      ['one1', { ok: true, id: 'PR-0001', activityRange: [0, 1] }],
+    ]);
     expect(machine.resultsByKeyPrefix('key-two').size).toBe(0);
   });
 
@@ -372,7 +374,8 @@ describe('StateMachine', () => {
       ...{ type: 'run', session: 'a:1', seq: 1, low: 1, operator: 'Ada' },
       command: { type: 'roster.rename', id: 'a', name: 'Front desk' },
     };
-    applyAll(machine, logOf([{ type: 'open', node: 'a', session: 'a:1' }, rename]));
+    const applied = applyAll(machine, logOf([{ type: 'open', node: 'a', session: 'a:1' }, rename]));
+    expect(applied.at(-1)?.answer?.outcome).toMatchObject({ answer: { ok: true, activityRange: [0, 1] } });
     expect(throughSnapshot(machine).digest).toBe(machine.digest);
     const { members } = bootstrap;
     expect(machine.shop.archive.activity.at(0)).toMatchObject({

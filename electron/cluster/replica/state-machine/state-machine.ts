@@ -2,7 +2,12 @@
  * The replicated state machine: the shop's records, the sessions and idempotency keys that make retries safe,
  * and a digest of them all. Deterministic: nodes that apply the same log have byte-identical state.
  */
-import { type Applied as Done, apply as applyCommand, applyBatch } from '../../../../shared/domain/apply.ts';
+import {
+  type Applied as Done,
+  apply as applyCommand,
+  applyBatch,
+  withActivityRange,
+} from '../../../../shared/domain/apply.ts';
 import { canonical } from '../../../../shared/domain/state/canonical.ts';
 import type { Actor, Meta } from '../../../../shared/domain/results.ts';
 import type {
@@ -255,7 +260,7 @@ export class StateMachine {
           : [];
         done = { changes: [], appends };
         this.#setRoster(roster);
-        return answer;
+        return answer.ok ? withActivityRange(answer, appends) : answer;
       }
       const { answer, changes, appends } =
         precomputed?.done ?? applyCommand(this.#tables, command, this.#metaOf(index, at, body));
