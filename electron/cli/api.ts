@@ -140,7 +140,7 @@ export function createShopApi({
         hint,
         slow: true,
       });
-      if (!result.ok) throw new CliError('refused', result.sentence);
+      if (!result.ok) throw new CliError('refused', result.message);
       return result;
     },
     manage: async (action) => {
@@ -152,7 +152,7 @@ export function createShopApi({
         schema: MembershipResult,
         hint,
       });
-      if (!result.ok) throw new CliError('refused', result.sentence);
+      if (!result.ok) throw new CliError('refused', result.message);
       return result.invitation;
     },
   };

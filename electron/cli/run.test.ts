@@ -194,15 +194,15 @@ describe('import and export', () => {
     await writeFile(path, text);
     return path;
   };
-  const csv = async (what: string) => (await cli(`export ${what}`)).stdout;
+  const csv = async (detail: string) => (await cli(`export ${detail}`)).stdout;
 
   it('re-imports a CSV export without changes', async () => {
-    for (const what of ['printers', 'filament', 'spools', 'jobs']) {
-      const text = await csv(what);
+    for (const detail of ['printers', 'filament', 'spools', 'jobs']) {
+      const text = await csv(detail);
       expect(text).toMatch(/^ID,/);
       const path = await write('table.csv', text);
       const { code, stdout, stderr } = await cli('import', path);
-      expect({ code, stderr }, what).toEqual({ code: 0, stderr: '' });
+      expect({ code, stderr }, detail).toEqual({ code: 0, stderr: '' });
       expect(stdout).toMatch(/table\.csv: 0 added, 0 updated, \d+ unchanged\.\n$/);
     }
     expect(await csv('activity')).toMatch(/^Number,When \(UTC\),Operator.*\r\n1,\d{4}-/);

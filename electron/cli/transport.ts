@@ -82,7 +82,7 @@ export function createTransport(address: Address, requestLimits: Limits = LIMITS
         reject(classifyError(target, isConnected, cause));
         outgoing?.destroy();
       };
-      const timeOut = (what: string, ms: number) => fail(new Error(`no ${what} within ${ms / 1000} s`));
+      const timeOut = (awaited: string, ms: number) => fail(new Error(`no ${awaited} within ${ms / 1000} s`));
       const timer = setTimeout(
         () => timeOut('complete response', limits.totalTimeoutMs),
         limits.totalTimeoutMs,

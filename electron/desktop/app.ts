@@ -218,7 +218,7 @@ async function open(options: DesktopOptions, quitState: QuitState, linkInbox: Li
         // A compromised page could request an action that was not offered.
         else start(action === 'startOver' && startupError?.(ENGLISH).canStartOver === true);
       },
-      onGiveUp: () => fail(({ t }) => ({ message: t('desktop.trouble.window'), help: '' })),
+      onGiveUp: () => fail(({ t }) => ({ message: t('desktop.error.window'), help: '' })),
       isQuitting: () => quitState.quitting,
       onUnexpectedClose: () => {
         reportViolation('closed its window');

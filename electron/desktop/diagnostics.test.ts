@@ -19,7 +19,7 @@ const INPUT: DiagnosticsInput = {
     health: aHealth({
       mode: 'degraded',
       members: members('Laser-PC'),
-      warnings: [{ code: 'records', what: 'The disk is nearly full.' }],
+      warnings: [{ code: 'records', detail: 'The disk is nearly full.' }],
     }),
     records: { printers: 8, jobs: 120 },
   },
@@ -50,7 +50,7 @@ it('includes why joining failed but never the verification code', () => {
     const unjoined = { name: 'Laser-PC', shops: [], joining, former: null };
     return formatDiagnostics({ ...INPUT, shop: { health: { ...NO_SHOP, unjoined }, records: {} } });
   };
-  expect(reportFor({ phase: 'failed', sentence: 'Nobody answers there.' })).toContain(
+  expect(reportFor({ phase: 'failed', message: 'Nobody answers there.' })).toContain(
     'Shops seen: 0; joining: failed, Nobody answers there.\n',
   );
   const compared = reportFor({
@@ -97,7 +97,7 @@ it('never leaks secrets, addresses or the home directory', () => {
   fc.assert(
     fc.property(fc.array(message), message, fc.array(message), (log, crash, warnings) => {
       const shop = {
-        health: aHealth({ warnings: warnings.map((what) => ({ code: 'records', what })) }),
+        health: aHealth({ warnings: warnings.map((detail) => ({ code: 'records', detail })) }),
         records: {},
       };
       const text = formatDiagnostics({ ...INPUT, log, crash, shop });

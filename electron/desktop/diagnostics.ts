@@ -67,12 +67,12 @@ function formatShopLines(health: Health, records: Readonly<Record<string, number
       .map(([name, count]) => `${name} ${count}`)
       .join(', ')}`,
     ...(health.unjoined === null ? [] : [formatJoinStatus(health.unjoined)]),
-    ...warnings.map((warning) => `Warning: ${formatHealthWarning(ENGLISH, warning).sentence}`),
+    ...warnings.map((warning) => `Warning: ${formatHealthWarning(ENGLISH, warning).message}`),
   ];
 }
 
 /** Formats the join progress. Omits the verification code, which must appear only on the two screens. */
 function formatJoinStatus({ shops, joining }: UnjoinedState): string {
-  const detail = 'sentence' in joining ? `, ${joining.sentence}` : '';
+  const detail = 'message' in joining ? `, ${joining.message}` : '';
   return `Shops seen: ${shops.length}; joining: ${joining.phase}${detail}`;
 }

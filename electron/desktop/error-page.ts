@@ -23,9 +23,9 @@ export function renderErrorPage(
   { message, help, canStartOver }: ErrorDescription,
 ): string {
   const links = RECOVERY_ACTIONS.filter((action) => action !== 'startOver' || canStartOver).map(
-    (action) => `<a href="${ERROR_PAGE_URL}${action}">${escapeHtml(t(`desktop.trouble.${action}`))}</a>`,
+    (action) => `<a href="${ERROR_PAGE_URL}${action}">${escapeHtml(t(`desktop.error.${action}`))}</a>`,
   );
-  const title = escapeHtml(t('desktop.trouble.title'));
+  const title = escapeHtml(t('desktop.error.title'));
   return `<!doctype html>
 <html lang="${escapeHtml(locale)}">
 <meta charset="utf-8">
@@ -35,7 +35,7 @@ export function renderErrorPage(
 <main>
 <h1>${title}</h1>
 <p role="alert">${escapeHtml(message)}</p>${help === '' ? '' : `\n<p class="help">${escapeHtml(help)}</p>`}
-<p>${escapeHtml(t(canStartOver ? 'desktop.trouble.onlyOne' : 'desktop.trouble.safe'))}</p>
+<p>${escapeHtml(t(canStartOver ? 'desktop.error.onlyOne' : 'desktop.error.safe'))}</p>
 <nav>${links.join(' ')}</nav>
 </main>
 </html>

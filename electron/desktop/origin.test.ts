@@ -10,7 +10,7 @@ describe('isUiUrl', () => {
     '',
     'nonsense',
     'about:blank',
-    'app://trouble/',
+    'app://error/',
     'app://printraft.evil.example/index.html',
     'app://evil.example/printraft/index.html',
     'app://printraft@evil.example/index.html',

@@ -3,7 +3,7 @@
 export const SCHEME = 'app';
 export const UI_HOST = 'printraft';
 /** Host of the error page. */
-export const ERROR_PAGE_HOST = 'trouble';
+export const ERROR_PAGE_HOST = 'error';
 
 export const UI_URL = `${SCHEME}://${UI_HOST}/index.html`;
 

@@ -36,7 +36,7 @@ describe('app://', () => {
   it.each([
     ['app://printraft/index.html', 'text/html; charset=utf-8', '<!doctype html>'],
     ['app://printraft/assets/index-1.js', 'text/javascript; charset=utf-8', 'run()'],
-    ['app://trouble/', 'text/html; charset=utf-8', '<h1>No disk</h1>'],
+    ['app://error/', 'text/html; charset=utf-8', '<h1>No disk</h1>'],
     [`app://printraft${thumbnailPath(FILE_ID, 2)}`, 'image/png', 'picture'],
   ])('serves %s', async (url, type, text) => {
     const response = await get(url);
@@ -57,10 +57,10 @@ describe('app://', () => {
     'app://printraft//etc/passwd',
     'app://printraft/index.html%00.js',
     'app://printraft/__proto__',
-    'app://trouble/index.html',
+    'app://error/index.html',
     'app://elsewhere/index.html',
     `app://printraft${thumbnailPath(FILE_ID, 1)}`,
-    `app://trouble${thumbnailPath(FILE_ID, 2)}`,
+    `app://error${thumbnailPath(FILE_ID, 2)}`,
     `app://printraft/api/v2/files/${FILE_ID}/content`,
   ])('returns 404 for %s', async (url) => {
     const response = await get(url);
@@ -73,7 +73,7 @@ describe('app://', () => {
     expect(response.status).toBe(405);
   });
 
-  it.each(['app://printraft/index.html', 'app://trouble/', 'app://elsewhere/'])(
+  it.each(['app://printraft/index.html', 'app://error/', 'app://elsewhere/'])(
     'forbids connections and framing in the CSP of %s',
     async (url) => {
       const { headers } = await get(url);

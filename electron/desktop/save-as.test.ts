@@ -50,7 +50,7 @@ describe('saving a file', () => {
     chosenPath = join(folder, 'run.sh');
     expect(await saveAs()(file('x'))).toEqual({ outcome: 'saved', name: 'run.sh.csv' });
     expect(await saveAs()(file('y'))).toMatchObject({
-      sentence: 'Not saved: run.sh.csv already exists. Select it to replace it, or choose another name.',
+      message: 'Not saved: run.sh.csv already exists. Select it to replace it, or choose another name.',
     });
     expect(await readFile(join(folder, 'run.sh.csv'), 'utf8')).toBe('x');
   });
@@ -62,7 +62,7 @@ describe('saving a file', () => {
       throw Object.assign(new Error('full'), { code: 'ENOSPC' });
     })();
     const saved = await saveAs()({ name: 'printers.csv', parts });
-    expect(saved).toEqual({ outcome: 'failed', sentence: 'Not saved: the disk is full.' });
+    expect(saved).toEqual({ outcome: 'failed', message: 'Not saved: the disk is full.' });
     expect(await readdir(folder)).toEqual(['mine.csv']);
     expect(await readFile(join(folder, 'mine.csv'), 'utf8')).toBe('of yesterday');
   });
@@ -70,7 +70,7 @@ describe('saving a file', () => {
   it('reports a missing folder', async () => {
     chosenPath = join(folder, 'gone', 'mine.csv');
     expect(await saveAs()(file('x'))).toMatchObject({
-      sentence: 'Not saved: the file or folder does not exist.',
+      message: 'Not saved: the file or folder does not exist.',
     });
   });
 });

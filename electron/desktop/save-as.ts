@@ -34,7 +34,7 @@ export type SaveAsOptions = Readonly<{
 const MAX_DIALOGS_PER_MINUTE = 10;
 const MINUTE_MS = 60_000;
 
-const failed = (message: string): SaveResult => ({ outcome: 'failed', sentence: message });
+const failed = (message: string): SaveResult => ({ outcome: 'failed', message });
 
 /** Dialogs are rate-limited and open one at a time, only while the window is visible. */
 export function createSaveAs(options: SaveAsOptions): Saver {
@@ -65,7 +65,7 @@ export function createSaveAs(options: SaveAsOptions): Saver {
       if (cause instanceof LibraryError) return failed(formatLibraryError(translator(), cause.code));
       log.warn({ err: cause }, 'Could not save a file.');
       return failed(
-        t('desktop.notSaved.because', { why: describeFsError({ t }, cause) ?? t('desktop.why.fault') }),
+        t('desktop.notSaved.because', { reason: describeFsError({ t }, cause) ?? t('desktop.reason.fault') }),
       );
     } finally {
       busy = false;

@@ -10,7 +10,7 @@ const german = createTranslator({ language: 'de', locale: 'de' });
 const DIRECTORY = '/home/ada/print raft';
 const storageError = (code: string) => toStorageError(DIRECTORY, Object.assign(new Error(code), { code }));
 
-const CAUSES: readonly (readonly [what: string, cause: Error, names: string])[] = [
+const CAUSES: readonly (readonly [detail: string, cause: Error, names: string])[] = [
   ['a full disk', storageError('ENOSPC'), DIRECTORY],
   ['a read-only disk', storageError('EROFS'), DIRECTORY],
   ['a folder in use', new LockedError(errorDetail('locked', { directory: DIRECTORY, pid: 4711 })), '4711'],

@@ -28,11 +28,11 @@ const HELP_KEYS: Readonly<Partial<Record<SystemErrorCode, HelpKey>>> = {
 
 /** @param cause the error that stopped the workstation */
 export function describeStartupError(translator: Translator, cause: unknown): ErrorDescription {
-  const code = thrownToReport(cause).why?.code;
+  const code = thrownToReport(cause).reason?.code;
   const help = code && HELP_KEYS[code];
   const description = {
     message: formatThrown(translator, cause),
-    help: help ? translator.t(`desktop.trouble.${help}`) : '',
+    help: help ? translator.t(`desktop.error.${help}`) : '',
   };
   return help === 'startOverHelp' ? { ...description, canStartOver: true } : description;
 }

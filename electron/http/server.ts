@@ -128,5 +128,5 @@ export function httpListenError(error: unknown, host: string, port: number): Lis
   }
   const message = errorMessage(error);
   const reason = code === 'EACCES' ? errorDetail('notThisPort') : message;
-  return new ListenError(errorDetail('cannotAnswer', { host, port, why: reason }), { cause: error });
+  return new ListenError(errorDetail('cannotAnswer', { host, port, reason }), { cause: error });
 }

@@ -46,8 +46,8 @@ export async function probeLanOverride(
 }
 
 export function serverOffWarning(code: 'httpUnavailable' | 'lanOff', cause: unknown): HealthWarning {
-  const { message, why: reason } = thrownToReport(cause);
-  return { code, why: message, trouble: reason };
+  const { message, reason } = thrownToReport(cause);
+  return { code, reason: message, error: reason };
 }
 
 export type LanAccessOptions = Readonly<{

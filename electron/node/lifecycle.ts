@@ -283,7 +283,7 @@ export class NodeLifecycle {
             watchDiscovery: watchShops,
             save: (...grant) =>
               this.#enqueue(async () => {
-                if (isSuperseded()) throw new ShopFileError(membershipMessage('inShop').sentence);
+                if (isSuperseded()) throw new ShopFileError(membershipMessage('inShop').message);
                 saved = await ports.saveGrant(identity, ...grant);
               }),
             onJoined: () => {
@@ -310,7 +310,7 @@ export class NodeLifecycle {
 
 const toFormerShop = ({ bootstrap }: MembershipRecord, reason: EndReason): UnjoinedStatus['former'] => ({
   shop: bootstrap.shop,
-  ...membershipMessage('ended', { why: reason }),
+  ...membershipMessage('ended', { reason }),
 });
 
 /** Also logs the attempt's status messages, skipping consecutive duplicates. */
@@ -318,7 +318,7 @@ function withLogging({ onProgress: joining }: JoinAttemptEvents, log: Logger): J
   let last = '';
   return {
     onProgress: (state) => {
-      const message = 'sentence' in state ? state.sentence : '';
+      const message = 'message' in state ? state.message : '';
       if (message !== '' && message !== last) log.info(message);
       last = message;
       joining(state);

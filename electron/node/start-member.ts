@@ -66,7 +66,7 @@ export async function startMember(
     const claim = () => writeOwner(recordsDir(directory), { node: membership.node, clusterId, shop });
     if (owner === null) await retryWithReserve(directory, () => withStorageErrors(directory, claim));
     const storageWarnings = storage.opened.warnings.map(
-      ({ message, why: reason }) => ({ code: 'records', what: message, trouble: reason }) as const,
+      ({ message, reason }) => ({ code: 'records', detail: message, error: reason }) as const,
     );
     const spaceWarnings = watchFreeSpace(storagePaths(recordsDir(directory)).log);
     const warnings = () => [...spaceWarnings(), ...storageWarnings, ...options.warnings()];

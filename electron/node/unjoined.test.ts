@@ -18,7 +18,7 @@ function setup(fields: Partial<UnjoinedPorts> = {}) {
   const unjoined = createUnjoinedWorkstation({
     name: 'CNC-PC',
     former: null,
-    warnings: [{ code: 'httpUnavailable', why: 'The port is taken.' }],
+    warnings: [{ code: 'httpUnavailable', reason: 'The port is taken.' }],
     shops: () => seen,
     watchShops: (listener) => {
       changed = listener;
@@ -73,7 +73,7 @@ describe('unjoined workstation', () => {
     expect(updates).toEqual([[NORTHSIDE]]);
     expect(unjoined.health()).toMatchObject({
       mode: 'noShop',
-      warnings: [{ code: 'httpUnavailable', why: 'The port is taken.' }],
+      warnings: [{ code: 'httpUnavailable', reason: 'The port is taken.' }],
     });
     await expect(unjoined.barrier()).rejects.toThrow(/no shop yet/);
     expect([attempts, done]).toEqual([[], []]);
@@ -132,7 +132,7 @@ describe('unjoined workstation', () => {
     await unjoined.manage({ action: 'joinWith', name: 'X', invitation: 'two' });
     expect(attempts[0]!.calls).toEqual(['cancel']);
     attempts[1]!.events.onProgress(COMPARE);
-    attempts[0]!.events.onProgress({ phase: 'failed', sentence: 'given up' });
+    attempts[0]!.events.onProgress({ phase: 'failed', message: 'given up' });
     expect(joining()).toEqual(COMPARE);
   });
 
@@ -147,7 +147,7 @@ describe('unjoined workstation', () => {
 
 describe('a former member', () => {
   it('reports its former shop and must start over first', async () => {
-    const former = { shop: 'Northside', sentence: 'This workstation was removed from Northside.' };
+    const former = { shop: 'Northside', message: 'This workstation was removed from Northside.' };
     const { unjoined, done } = setup({ former });
     expect(unjoined.health().unjoined?.former).toEqual(former);
     const create = { action: 'create', shop: 'Northside', name: 'Office' } as const;

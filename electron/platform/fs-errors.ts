@@ -36,5 +36,5 @@ export function describeFsError({ t }: Pick<Translator, 't'>, cause: unknown): s
   const code = errorCode(cause);
   // Node's own codes, such as ERR_INVALID_ARG_TYPE, indicate a bug in the caller.
   if (code === '' || code.startsWith('ERR_')) return null;
-  return isKnown(code) ? t(`desktop.why.${REASONS[code]}`) : t('desktop.why.other', { code });
+  return isKnown(code) ? t(`desktop.reason.${REASONS[code]}`) : t('desktop.reason.other', { code });
 }

@@ -7,10 +7,10 @@ describe('splitAtIds', () => {
     ['is printing on K1-Max. Stop it first.', ['K1-Max']],
     ['S-0025, S-0026 und MK4S-1: fertig', ['S-0025', 'S-0026', 'MK4S-1']],
     ['X1C-1', ['X1C-1']],
-  ])('finds the ids in: %s', (sentence, ids) => {
-    const parts = splitAtIds(sentence);
+  ])('finds the ids in: %s', (message, ids) => {
+    const parts = splitAtIds(message);
     expect(parts.filter((_, n) => n % 2 === 1)).toEqual(ids);
-    expect(parts.join('')).toBe(sentence);
+    expect(parts.join('')).toBe(message);
   });
 
   it.each([
@@ -20,7 +20,7 @@ describe('splitAtIds', () => {
     'for PA6-CF-low-warp',
     '127.0.0.1-2',
     'the invitation PR1-7KQ4M-XW3TD',
-  ])('finds no ids in: %s', (sentence) => {
-    expect(splitAtIds(sentence)).toEqual([sentence]);
+  ])('finds no ids in: %s', (message) => {
+    expect(splitAtIds(message)).toEqual([message]);
   });
 });

@@ -8,6 +8,6 @@ const ID = /(?<![\p{L}\d_.-])((?=[\p{L}-]*\d)[\p{L}\d]{1,8}-[\p{L}\d]{1,8})(?![\
  * Splits text so that the odd-indexed parts are ids, which must not wrap. Joining the parts restores the
  * text.
  */
-export function splitAtIds(sentence: string): readonly string[] {
-  return sentence.split(ID);
+export function splitAtIds(message: string): readonly string[] {
+  return message.split(ID);
 }

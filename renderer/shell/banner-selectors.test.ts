@@ -7,7 +7,7 @@ import { selectAlerts } from './banner-selectors.ts';
 const waitingFor = { count: 1, names: ['Workshop', 'Laser-PC'] };
 const readOnly = aHealth({ mode: 'readOnly', waitingFor });
 const WARNINGS: readonly HealthWarning[] = [
-  { code: 'httpUnavailable', why: 'The port is taken.' },
+  { code: 'httpUnavailable', reason: 'The port is taken.' },
   { code: 'clock', name: 'Laser-PC', ms: 720_000 },
   { code: 'unreachable', port: 7100 },
   { code: 'peerOutdated', names: ['Laser-PC'] },
@@ -27,7 +27,7 @@ describe('selectAlerts', () => {
       {
         key: 'shop',
         tone: 'bad',
-        sentence: 'Read-only: waiting for Workshop or Laser-PC.',
+        message: 'Read-only: waiting for Workshop or Laser-PC.',
         help: 'Turn on Workshop or Laser-PC or check the network.',
         action: 'recover',
       },
@@ -51,9 +51,9 @@ describe('selectAlerts', () => {
 
   it('asks the user to wait if no action is needed', () => {
     expect(selectAlerts(ENGLISH, aHealth({ mode: 'readOnly' }), 'connected')).toMatchObject(
-      [{ sentence: /reconnecting/, help: 'This should resolve itself shortly.' }].map((alert) => ({
+      [{ message: /reconnecting/, help: 'This should resolve itself shortly.' }].map((alert) => ({
         ...alert,
-        sentence: expect.stringMatching(alert.sentence) as unknown,
+        message: expect.stringMatching(alert.message) as unknown,
       })),
     );
   });
@@ -85,7 +85,7 @@ describe('selectAlerts', () => {
   it('reports once, with advice, that the other workstations lost changes', () => {
     const health = aHealth({ mode: 'readOnly', warnings: [{ code: 'forked' }] });
     const messages = selectAlerts(ENGLISH, health, 'connected').map(
-      ({ sentence, help }) => `${sentence} ${help}`,
+      ({ message, help }) => `${message} ${help}`,
     );
     expect(messages).toEqual([
       expect.stringMatching(/the others have lost\. Export everything from this workstation/),
@@ -104,7 +104,7 @@ describe('selectAlerts', () => {
   ])('reports a stalled disk once: %j', (warning, expected) => {
     const health = aHealth({ mode: 'readOnly', waitingFor: { count: 1, names: [] }, warnings: [warning] });
     const messages = selectAlerts(ENGLISH, health, 'connected').map(
-      ({ sentence, help }) => `${sentence} ${help}`,
+      ({ message, help }) => `${message} ${help}`,
     );
     expect(messages).toEqual(expected.map((pattern) => expect.stringMatching(pattern) as unknown));
   });
@@ -112,7 +112,7 @@ describe('selectAlerts', () => {
   it('reports catching up once and suggests another workstation', () => {
     const health = aHealth({ mode: 'readOnly', warnings: [{ code: 'behind' }] });
     const messages = selectAlerts(ENGLISH, health, 'connected').map(
-      ({ sentence, help }) => `${sentence} ${help}`,
+      ({ message, help }) => `${message} ${help}`,
     );
     expect(messages).toEqual([
       expect.stringMatching(/is catching up with the others\..* Use another workstation/),
@@ -123,10 +123,10 @@ describe('selectAlerts', () => {
     const warnings = [{ code: 'lostChanges' as const, names: ['Laser-PC'] }];
     const health = aHealth({ mode: 'readOnly', waitingFor: { count: 1, names: [] }, warnings });
     expect(selectAlerts(ENGLISH, health, 'connected')).toMatchObject([
-      { sentence: 'Read-only: too few workstations have matching data.', help: '' },
+      { message: 'Read-only: too few workstations have matching data.', help: '' },
       {
         tone: 'bad',
-        sentence: expect.stringMatching(
+        message: expect.stringMatching(
           /missing from this workstation\. They are still on Laser-PC/,
         ) as unknown,
       },
@@ -136,7 +136,7 @@ describe('selectAlerts', () => {
   it('formats in German', () => {
     const german = createTranslator({ language: 'de', locale: 'de' });
     expect(selectAlerts(german, aHealth({ warnings: [...WARNINGS] }), 'connected')[2]).toMatchObject({
-      sentence: 'Die Uhr dieses Computers und die von Laser-PC gehen um 12 min auseinander.',
+      message: 'Die Uhr dieses Computers und die von Laser-PC gehen um 12 min auseinander.',
       help: 'Die Uhr richtig stellen: Zeiten von Einträgen und Fälligkeiten hängen daran.',
     });
   });

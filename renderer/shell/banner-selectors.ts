@@ -14,8 +14,8 @@ import { settingsOf } from '../../shared/domain/settings/schema.ts';
 export type BannerAlert = Readonly<{
   key: string;
   tone: 'bad' | 'warn';
-  sentence: string;
-  /** Advice, or empty if there is none beyond `sentence`. */
+  message: string;
+  /** Advice, or empty if there is none beyond `message`. */
   help: string;
   /** The action offered: reload the page, open the shop screen, or open a recovery dialog. */
   action: 'reload' | 'shop' | 'recover' | 'rejoin' | 'printerControl' | null;
@@ -73,7 +73,7 @@ export function selectAlerts(
 const controlAlert = ({ t }: Translator): BannerAlert => ({
   key: 'printerControl',
   tone: 'warn',
-  sentence: t('recovery.control.off'),
+  message: t('recovery.control.off'),
   help: t('recovery.control.help'),
   action: 'printerControl',
 });
@@ -89,9 +89,9 @@ function shopAlerts(
   // This replaces the advice to wait for the others, which will not come back.
   if (recovered && connection === 'connected')
     return [{ key: 'shop', tone: 'bad', ...formatHealthWarning(translator, recovered), action: 'rejoin' }];
-  const { urgent, sentence } = formatHealth(translator, health, connection);
+  const { urgent, message } = formatHealth(translator, health, connection);
   if (!urgent) return [];
-  const alert = { key: 'shop', tone: 'bad', sentence } as const;
+  const alert = { key: 'shop', tone: 'bad', message } as const;
   if (connection === 'outdated') return [{ ...alert, help: '', action: 'reload' }];
   if (connection !== 'connected' || health === null) return [{ ...alert, help: '', action: null }];
   const action = health.waitingFor === null ? 'shop' : 'recover';

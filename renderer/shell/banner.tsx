@@ -34,11 +34,11 @@ export function Banner() {
       >
         {/* Screen readers only announce a live region that existed before its content. */}
         <div role="status" className="banner-lines">
-          {alerts.map(({ key, tone, sentence, help }) => (
+          {alerts.map(({ key, tone, message, help }) => (
             <p key={key} data-tone={tone}>
               <ToneIcon tone={tone} size={16} />
               <span>
-                {sentence}
+                {message}
                 {help !== '' && <span className="banner-help"> {help}</span>}
               </span>
             </p>

@@ -5,14 +5,14 @@ import { useTranslator } from '../store/preferences/language-store.ts';
 /** A short health status that links to the Shop screen. */
 export function HealthLink() {
   const { t } = useTranslator();
-  const { tone, short, sentence } = useHealthSummary();
+  const { tone, short, message } = useHealthSummary();
   return (
     <a
       href="#/shop"
       className="health-link"
       data-tone={tone}
       aria-label={t('shell.health', { short })}
-      title={sentence}
+      title={message}
     >
       <ToneIcon tone={tone} />
       <span>{short}</span>

@@ -7,14 +7,14 @@ import { ReloadButton } from './reload-button.tsx';
 /** Replaces the screen until the records load and explains the wait. */
 export function LoadingScreen() {
   const { t } = useTranslator();
-  const { tone, short, sentence } = useHealthSummary();
+  const { tone, short, message } = useHealthSummary();
   const mode = useReplica(({ health }) => health?.mode);
   const connection = useReplica((replica) => replica.connection);
   return (
     <div className="waiting" role="status">
       <ToneIcon tone={tone} size={28} />
       <h1>{short}</h1>
-      <p>{connection === 'connected' && mode !== 'starting' ? t('shell.readingRecords') : sentence}</p>
+      <p>{connection === 'connected' && mode !== 'starting' ? t('shell.readingRecords') : message}</p>
       {connection === 'outdated' && <ReloadButton />}
     </div>
   );

@@ -9,7 +9,7 @@ export function PendingIndicator() {
   const translator = useTranslator();
   const commands = useSlowCommands((slow) => slow.commands);
   const { files, members } = useSlowTasks();
-  const { sentence, what } = formatPending(translator, commands);
+  const { message, subject } = formatPending(translator, commands);
   return (
     // Screen readers only announce a live region that existed before its content.
     <div role="status" className="pending-note">
@@ -17,7 +17,7 @@ export function PendingIndicator() {
         <p>
           <LoaderCircle aria-hidden size={14} className="spin" />
           <span>
-            {sentence} <span className="muted">{what}</span>
+            {message} <span className="muted">{subject}</span>
           </span>
         </p>
       )}

@@ -60,7 +60,7 @@ export const BackupStatus = z.object({
   error: z
     .object({
       message: z.string(),
-      why: z.object({ code: z.string(), params: z.record(z.string(), z.unknown()) }).optional(),
+      reason: z.object({ code: z.string(), params: z.record(z.string(), z.unknown()) }).optional(),
     })
     .nullable()
     .meta({ description: 'Why the last attempt failed.' }),

@@ -54,11 +54,11 @@ export const DesktopParams = z.discriminatedUnion('ask', [
 ]);
 export type DesktopParams = z.output<typeof DesktopParams>;
 
-/** `fixed`: the app cannot change the setting; `sentence` gives the reason. */
+/** `fixed`: the app cannot change the setting; `message` gives the reason. */
 export const StartAtLogin = z.object({
   on: z.boolean(),
   fixed: z.boolean(),
-  sentence: z.string().nullable(),
+  message: z.string().nullable(),
 });
 export type StartAtLogin = Readonly<z.output<typeof StartAtLogin>>;
 

@@ -68,7 +68,7 @@ const EXAMPLES: FileIssueParams = {
   shape: { shape: { kind: 'most', bound: 64, unit: 'slots' } },
   oneOf: { values: ['Queued', 'Running'] },
   columnsMissing: { ways: [['ID'], ['Filament'], ['Material', 'Colour']] },
-  tooMuch: { what: 'rows', parts: 950, most: 1_000, of: 'changes' },
+  tooMuch: { unit: 'rows', parts: 950, most: 1_000, of: 'changes' },
 };
 
 const ISSUES = Object.entries(EXAMPLES).map(
@@ -79,7 +79,7 @@ const ISSUES = Object.entries(EXAMPLES).map(
 /** Returns the parameter values that appear verbatim in the message. */
 const verbatimValues = (params: object) =>
   Object.entries(params).flatMap(([name, value]) =>
-    ['what', 'of'].includes(name) || typeof value === 'object' ? [] : [String(value)],
+    ['kind', 'of'].includes(name) || typeof value === 'object' ? [] : [String(value)],
   );
 
 describe.each(LANGUAGES)('formatFileIssue in %s', (language) => {
@@ -102,7 +102,10 @@ it('translates every file issue into German', () => {
 it('fileMessage returns English text with a translatable code', () => {
   expect(fileMessage('columnsMissing', EXAMPLES.columnsMissing)).toEqual({
     message: 'missing columns: ID, or Filament, or Material and Colour',
-    why: { code: 'columnsMissing', params: EXAMPLES.columnsMissing },
+    reason: { code: 'columnsMissing', params: EXAMPLES.columnsMissing },
   });
-  expect(fileMessage('empty')).toEqual({ message: 'The file is empty.', why: { code: 'empty', params: {} } });
+  expect(fileMessage('empty')).toEqual({
+    message: 'The file is empty.',
+    reason: { code: 'empty', params: {} },
+  });
 });

@@ -100,7 +100,7 @@ type CompositeIssues = Readonly<{
   columnsMissing: Readonly<{ ways: readonly (readonly string[])[] }>;
   /** `most` is the limit per import; `parts` is a number of rows or records that stays within it. */
   tooMuch: Readonly<{
-    what: 'rows' | 'records';
+    unit: 'rows' | 'records';
     parts: number;
     most: number;
     of: 'changes' | 'spools' | 'kilobytes';
@@ -113,8 +113,8 @@ export type FileIssue = {
   [C in FileIssueCode]: Readonly<{ code: C; params: FileIssueParams[C] }>;
 }[FileIssueCode];
 
-/** An English message about a file. `why`, if present, allows it to be translated. */
-export type FileMessage = Readonly<{ message: string; why?: FileIssue }>;
+/** An English message about a file. `reason`, if present, allows it to be translated. */
+export type FileMessage = Readonly<{ message: string; reason?: FileIssue }>;
 
 type Formatter<C extends keyof CompositeIssues> = (
   translator: Translator,
@@ -124,19 +124,19 @@ type Formatter<C extends keyof CompositeIssues> = (
 const FORMATTERS: { readonly [C in keyof CompositeIssues]: Formatter<C> } = {
   refusal: (translator, { refusal }) => formatRefusal(translator, refusal),
   at: (translator, { line, character, issue }) =>
-    translator.t('imports.wrong.at', { line, character, why: formatFileIssue(translator, issue) }),
+    translator.t('imports.wrong.at', { line, character, reason: formatFileIssue(translator, issue) }),
   inList: (translator, { issue }) =>
-    translator.t('imports.wrong.inList', { why: formatFileIssue(translator, issue) }),
+    translator.t('imports.wrong.inList', { reason: formatFileIssue(translator, issue) }),
   leftOut: (translator, { issue }) =>
-    translator.t('imports.wrong.leftOut', { why: formatFileIssue(translator, issue) }),
+    translator.t('imports.wrong.leftOut', { reason: formatFileIssue(translator, issue) }),
   shape: (translator, { shape }) => formatSchemaIssue(translator, shape),
   oneOf: ({ t }, { values }) => t('imports.wrong.oneOf', { values: values.join(', ') }),
   columnsMissing: ({ t, andList }, { ways }) =>
     t('imports.wrong.columnsMissing', {
       ways: ways.map(andList).reduce((one, other) => t('imports.orElse', { one, other })),
     }),
-  tooMuch: ({ t }, { what, parts, most, of }) =>
-    t(`imports.wrong.tooMuch.${what}`, { parts, most: t(`imports.most.${of}`, { number: most }) }),
+  tooMuch: ({ t }, { unit, parts, most, of }) =>
+    t(`imports.wrong.tooMuch.${unit}`, { parts, most: t(`imports.most.${of}`, { number: most }) }),
 };
 
 const isComposite = (code: FileIssueCode): code is keyof CompositeIssues => code in FORMATTERS;
@@ -157,8 +157,8 @@ export function formatFileIssue(translator: Translator, { code, params }: FileIs
 export function fileMessage<C extends FileIssueCode>(
   ...[code, params]: FileIssueParams[C] extends NoParams ? [code: C] : [code: C, params: FileIssueParams[C]]
 ): Required<FileMessage> {
-  const why = { code, params: params ?? {} } as FileIssue;
-  return { message: formatFileIssue(ENGLISH, why), why };
+  const reason = { code, params: params ?? {} } as FileIssue;
+  return { message: formatFileIssue(ENGLISH, reason), reason };
 }
 
 /** Converts a zod issue, falling back to zod's own message if it has no code. */

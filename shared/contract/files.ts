@@ -110,8 +110,8 @@ export const EXPORTS = [...SHEET_NAMES, 'everything'] as const;
 export type ExportName = (typeof EXPORTS)[number];
 
 /** Returns the default file name for an export. */
-export const exportFileName = (what: ExportName | 'activity') =>
-  what === 'everything' ? 'printraft.json' : `${what}.csv`;
+export const exportFileName = (kind: ExportName | 'activity') =>
+  kind === 'everything' ? 'printraft.json' : `${kind}.csv`;
 
 const MAX_CELLS = 20;
 const isRow = (row: unknown) =>
@@ -128,15 +128,15 @@ const rows = z.custom<string[][]>(
   (table) => Array.isArray(table) && table.every(isRow),
   `must be a list of rows of 1 to ${MAX_CELLS} strings`,
 );
-export const SaveParams = z.discriminatedUnion('what', [
-  z.object({ what: z.enum(EXPORTS) }),
-  z.object({ what: z.literal('activity'), rows }),
-  z.object({ what: z.literal('report'), scope: ReportScope }),
+export const SaveParams = z.discriminatedUnion('kind', [
+  z.object({ kind: z.enum(EXPORTS) }),
+  z.object({ kind: z.literal('activity'), rows }),
+  z.object({ kind: z.literal('report'), scope: ReportScope }),
   /** A sliced file from the library. */
-  z.object({ what: z.literal('file'), id: Sha256 }),
+  z.object({ kind: z.literal('file'), id: Sha256 }),
 ]);
 
 /** The outcome of saving a file. */
 export type SaveResult = Readonly<
-  { outcome: 'saved'; name: string } | { outcome: 'dismissed' } | { outcome: 'failed'; sentence: string }
+  { outcome: 'saved'; name: string } | { outcome: 'dismissed' } | { outcome: 'failed'; message: string }
 >;

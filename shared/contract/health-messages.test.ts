@@ -35,10 +35,10 @@ describe.each(TRANSLATORS)('formatShopHealth in $language', (translator) => {
   it('returns a sentence without Raft jargon for any health state', () => {
     fc.assert(
       fc.property(healths, (health) => {
-        const { short, sentence } = formatShopHealth(translator, health);
+        const { short, message } = formatShopHealth(translator, health);
         expect(short).toMatch(/^\p{Lu}\P{Cc}{2,30}$/u);
-        expect(sentence).toMatch(/^\p{Lu}.*\.$/u);
-        expect(`${short} ${sentence}`).not.toMatch(
+        expect(message).toMatch(/^\p{Lu}.*\.$/u);
+        expect(`${short} ${message}`).not.toMatch(
           /undefined|\bNaN\b|\{\{|health\.\w|\braft\b|leader|quorum|\bterm\b|cluster|replica|\bnode\b|voter/iu,
         );
       }),
@@ -48,8 +48,8 @@ describe.each(TRANSLATORS)('formatShopHealth in $language', (translator) => {
   it('names exactly the workstations that the shop is waiting for', () => {
     fc.assert(
       fc.property(healths, (health) => {
-        const { sentence } = formatShopHealth(translator, health);
-        const named = NAMES.filter((name) => sentence.includes(name));
+        const { message } = formatShopHealth(translator, health);
+        const named = NAMES.filter((name) => message.includes(name));
         const { mode, contradicted } = health;
         if (mode === 'readOnly' && !contradicted)
           expect(named).toEqual(health.waitingFor?.names ?? unreachableVoters(health));
@@ -65,7 +65,7 @@ it('translates every mode into each language', () => {
     const health: Health = { ...NO_SHOP, mode, mayFail: 1 };
     const summaries = TRANSLATORS.map((translator) => formatShopHealth(translator, health));
     expect(new Set(summaries.map(({ short }) => short)).size).toBe(TRANSLATORS.length);
-    expect(new Set(summaries.map(({ sentence }) => sentence)).size).toBe(TRANSLATORS.length);
+    expect(new Set(summaries.map(({ message }) => message)).size).toBe(TRANSLATORS.length);
   }
 });
 

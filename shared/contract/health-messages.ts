@@ -11,7 +11,7 @@ export type HealthSummary = Readonly<{
   /** Two or three words for the header. */
   short: string;
   /** How many workstations may fail, or which ones the shop is waiting for. */
-  sentence: string;
+  message: string;
   /** Whether to show it on every screen. */
   urgent: boolean;
 }>;
@@ -20,13 +20,13 @@ export function formatShopHealth(translator: Translator, health: Health): Health
   const { t } = translator;
   const isIncomplete = hasWarning(health, 'diverged') || hasWarning(health, 'lostChanges');
   if (isIncomplete && (health.mode === 'healthy' || health.mode === 'standalone'))
-    return { tone: 'warn', short: t('health.review'), sentence: t('health.reviewSentence'), urgent: false };
+    return { tone: 'warn', short: t('health.review'), message: t('health.reviewMessage'), urgent: false };
   switch (health.mode) {
     case 'healthy':
       return {
         tone: 'good',
         short: t('health.healthy'),
-        sentence: t('health.mayFail', {
+        message: t('health.mayFail', {
           count: health.mayFail,
           number: spellNumber(translator, health.mayFail),
         }),
@@ -36,37 +36,37 @@ export function formatShopHealth(translator: Translator, health: Health): Health
       return {
         tone: 'warn',
         short: t(health.onlyCopy ? 'health.onlyCopy' : 'health.degraded'),
-        sentence: formatDegraded(translator, health),
+        message: formatDegraded(translator, health),
         urgent: false,
       };
     case 'standalone':
       return {
         tone: 'good',
         short: t('health.standalone'),
-        sentence: t('health.standaloneSentence'),
+        message: t('health.standaloneMessage'),
         urgent: false,
       };
     case 'readOnly':
       return {
         tone: 'bad',
         short: t('health.readOnly'),
-        sentence: formatReadOnly(translator, health),
+        message: formatReadOnly(translator, health),
         urgent: true,
       };
     case 'starting':
       return {
         tone: 'idle',
         short: t('health.starting'),
-        sentence: t('health.startingSentence'),
+        message: t('health.startingMessage'),
         urgent: false,
       };
     case 'noShop':
-      return { tone: 'idle', short: t('health.noShop'), sentence: t('health.noShopSentence'), urgent: true };
+      return { tone: 'idle', short: t('health.noShop'), message: t('health.noShopMessage'), urgent: true };
   }
 }
 
 export type HealthWarningText = Readonly<{
-  sentence: string;
+  message: string;
   /** What the user can do about it. */
   help: string;
 }>;
@@ -79,8 +79,8 @@ export function formatHealthWarning(translator: Translator, warning: HealthWarni
   switch (code) {
     case 'records':
       return {
-        sentence: t('health.warnings.records', {
-          what: formatErrorReport(translator, { message: warning.what, why: warning.trouble }),
+        message: t('health.warnings.records', {
+          detail: formatErrorReport(translator, { message: warning.detail, reason: warning.error }),
         }),
         help,
       };
@@ -88,16 +88,16 @@ export function formatHealthWarning(translator: Translator, warning: HealthWarni
     case 'httpUnavailable':
     case 'lanOff':
       return {
-        sentence: t(`health.warnings.${code}`, {
-          why: formatErrorReport(translator, { message: warning.why, why: warning.trouble }),
+        message: t(`health.warnings.${code}`, {
+          reason: formatErrorReport(translator, { message: warning.reason, reason: warning.error }),
         }),
         help,
       };
     case 'unreachable':
-      return { sentence: t('health.warnings.unreachable', { port: String(warning.port) }), help };
+      return { message: t('health.warnings.unreachable', { port: String(warning.port) }), help };
     case 'clock':
       return {
-        sentence: t('health.warnings.clock', { name: warning.name, span: duration(warning.ms) }),
+        message: t('health.warnings.clock', { name: warning.name, span: duration(warning.ms) }),
         help,
       };
     case 'peerOutdated':
@@ -106,19 +106,19 @@ export function formatHealthWarning(translator: Translator, warning: HealthWarni
     case 'rolledBack':
     case 'originalRunning':
     case 'peerDiskStalled':
-      return { sentence: t(`health.warnings.${code}`, { names: andList(warning.names) }), help };
+      return { message: t(`health.warnings.${code}`, { names: andList(warning.names) }), help };
     case 'recoveredElsewhere':
     case 'recoveredTwice':
-      return { sentence: t(`health.warnings.${code}`, { name: warning.name }), help };
+      return { message: t(`health.warnings.${code}`, { name: warning.name }), help };
     case 'diverged':
-      return { sentence: t('health.warnings.diverged', { name: warning.name, file: warning.file }), help };
+      return { message: t('health.warnings.diverged', { name: warning.name, file: warning.file }), help };
     case 'diskLow':
-      return { sentence: t('health.warnings.diskLow', { free: megabytes(warning.freeBytes) }), help };
+      return { message: t('health.warnings.diskLow', { free: megabytes(warning.freeBytes) }), help };
     case 'diskStalled':
     case 'behind':
     case 'folderGone':
     case 'forked':
-      return { sentence: t(`health.warnings.${code}`), help };
+      return { message: t(`health.warnings.${code}`), help };
   }
 }
 
@@ -171,7 +171,7 @@ export function formatAwaited(
 }
 
 function formatDegraded({ t, andList }: Translator, health: Health): string {
-  if (health.onlyCopy) return t('health.onlyCopySentence');
+  if (health.onlyCopy) return t('health.onlyCopyMessage');
   const unreachable = unreachableVoters(health);
   const voters = health.members.filter(({ voter }) => voter);
   const [only] = voters;

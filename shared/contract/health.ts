@@ -37,13 +37,13 @@ export type Member = z.infer<typeof Member>;
 
 /** A warning about this workstation, displayed with `formatHealthWarning`. */
 export const HealthWarning = z.discriminatedUnion('code', [
-  /** Damaged data was found at startup. `what` is an English sentence and `trouble` its translatable code. */
-  z.object({ code: z.literal('records'), what: z.string(), trouble: OptionalMessageCode }),
-  /** An HTTP port could not be opened, or an automatic backup failed. `why` is an English sentence. */
+  /** Damaged data was found at startup. `detail` is an English sentence and `error` its translatable code. */
+  z.object({ code: z.literal('records'), detail: z.string(), error: OptionalMessageCode }),
+  /** An HTTP port could not be opened, or an automatic backup failed. `reason` is an English sentence. */
   z.object({
     code: z.enum(['httpUnavailable', 'lanOff', 'backupFailed']),
-    why: z.string(),
-    trouble: OptionalMessageCode,
+    reason: z.string(),
+    error: OptionalMessageCode,
   }),
   /** No peer can connect to this port. */
   z.object({ code: z.literal('unreachable'), port: z.number() }),

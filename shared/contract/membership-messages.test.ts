@@ -59,16 +59,16 @@ const EXAMPLES: { readonly [C in MembershipDetailCode]: Extract<MembershipDetail
   asking: { code: 'asking', params: { addresses: '192.168.1.7:7100' } },
   outOfSight: { code: 'outOfSight', params: {} },
   notLetIn: { code: 'notLetIn', params: { refusal: { code: 'expired' } } },
-  nobody: { code: 'nobody', params: { address: '192.168.1.7:7100', why: 'late' } },
+  nobody: { code: 'nobody', params: { address: '192.168.1.7:7100', reason: 'late' } },
   answers: { code: 'answers', params: shop },
-  gettingIn: { code: 'gettingIn', params: { ...shop, why: { code: 'cut', params: {} } } },
-  trouble: { code: 'trouble', params: { trouble: errorDetail('notAKeyFile', { path: 'shop.key' }) } },
-  ended: { code: 'ended', params: { why: 'copy' } },
+  gettingIn: { code: 'gettingIn', params: { ...shop, reason: { code: 'cut', params: {} } } },
+  error: { code: 'error', params: { error: errorDetail('notAKeyFile', { path: 'shop.key' }) } },
+  ended: { code: 'ended', params: { reason: 'copy' } },
   reason: { code: 'reason', params: { reason: { kind: 'dismissed', who: ['CNC-PC'] } } },
 };
 
 const REASONS: { readonly [K in Reason['kind']]: Extract<Reason, { kind: K }> } = {
-  swapped: { kind: 'swapped', in: 'Laser', out: 'Office', why: { kind: 'silent', forMs: 260_000_000 } },
+  swapped: { kind: 'swapped', in: 'Laser', out: 'Office', absence: { kind: 'silent', forMs: 260_000_000 } },
   promoted: { kind: 'promoted', who: ['CNC-PC', 'Laser'], all: NAMES },
   lowered: { kind: 'lowered', out: ['CNC-PC', 'Laser'], all: ['Office'] },
   alwaysOn: { kind: 'alwaysOn', who: 'Office', all: ['Office'] },
@@ -76,7 +76,7 @@ const REASONS: { readonly [K in Reason['kind']]: Extract<Reason, { kind: K }> } 
   admitted: { kind: 'admitted', who: ['Laser'] },
   dismissed: { kind: 'dismissed', who: ['Laser'] },
   soleVoter: { kind: 'soleVoter', who: 'Office' },
-  noSubstitute: { kind: 'noSubstitute', who: 'Office', why: { kind: 'leaving' } },
+  noSubstitute: { kind: 'noSubstitute', who: 'Office', absence: { kind: 'leaving' } },
   readOnly: { kind: 'readOnly', who: 'Office', needed: 2, of: NAMES },
   removalWaits: { kind: 'removalWaits', who: ['Laser'], needed: 1, of: ['Office'] },
   upgrade: { kind: 'upgrade', who: ['Laser'] },
@@ -97,12 +97,12 @@ const ALL: readonly MembershipDetail[] = [
 ];
 
 describe('formatMembershipMessage', () => {
-  it.each(ALL)('renders completely in English and German: $code $params', (why) => {
-    const message = toMembershipMessage(why);
+  it.each(ALL)('renders completely in English and German: $code $params', (reason) => {
+    const message = toMembershipMessage(reason);
     const german = formatMembershipMessage(GERMAN, message);
-    expect(formatMembershipMessage(ENGLISH, message)).toBe(message.sentence);
-    expect(german).not.toBe(message.sentence);
-    for (const text of [message.sentence, german])
+    expect(formatMembershipMessage(ENGLISH, message)).toBe(message.message);
+    expect(german).not.toBe(message.message);
+    for (const text of [message.message, german])
       expect(text).not.toMatch(/\{\{|membership\.|undefined|null/);
     expect(german).not.toMatch(/\b(the|of|is|and|until|workstation)\b/);
   });
@@ -115,54 +115,54 @@ describe('formatMembershipMessage', () => {
       'Office, CNC-PC und Laser bestätigen Änderungen: CNC-PC und Laser sind auf dem neuesten Stand und stabil',
     );
     expect(
-      formatMembershipMessage(GERMAN, membershipMessage('gettingIn', { shop: null, why: EXAMPLES.cut })),
+      formatMembershipMessage(GERMAN, membershipMessage('gettingIn', { shop: null, reason: EXAMPLES.cut })),
     ).toBe(
       'Warten auf den Beitritt zu der Werkstatt. Das Ende oder ein Teil der Einladung fehlt: ganz kopieren.',
     );
   });
 
   it('gives the same message after a JSON round trip', () => {
-    for (const why of ALL) {
-      const message = toMembershipMessage(JSON.parse(JSON.stringify(why)) as MembershipDetail);
-      expect(message).toEqual(toMembershipMessage(why));
+    for (const reason of ALL) {
+      const message = toMembershipMessage(JSON.parse(JSON.stringify(reason)) as MembershipDetail);
+      expect(message).toEqual(toMembershipMessage(reason));
     }
   });
 
   it('falls back to the sentence if the code is missing or unknown', () => {
-    expect(formatMembershipMessage(GERMAN, { sentence: 'Something else.' })).toBe('Something else.');
-    const why = JSON.parse('{"code":"else","params":{}}') as MembershipDetail;
-    expect(formatMembershipMessage(GERMAN, { sentence: 'Something else.', why })).toBe('Something else.');
+    expect(formatMembershipMessage(GERMAN, { message: 'Something else.' })).toBe('Something else.');
+    const reason = JSON.parse('{"code":"else","params":{}}') as MembershipDetail;
+    expect(formatMembershipMessage(GERMAN, { message: 'Something else.', reason })).toBe('Something else.');
   });
 
   it.each([
     [
       'an unknown nested code',
-      '{"code":"gettingIn","params":{"shop":"S","why":{"code":"else","params":{}}}}',
+      '{"code":"gettingIn","params":{"shop":"S","reason":{"code":"else","params":{}}}}',
     ],
     [
       'a nested code without parameters',
-      '{"code":"gettingIn","params":{"shop":"S","why":{"code":"nameTaken"}}}',
+      '{"code":"gettingIn","params":{"shop":"S","reason":{"code":"nameTaken"}}}',
     ],
-    ['an unknown system error', '{"code":"trouble","params":{"trouble":{"code":"hums","params":{}}}}'],
+    ['an unknown system error', '{"code":"error","params":{"error":{"code":"hums","params":{}}}}'],
     [
       'an unknown nested system error',
-      '{"code":"gettingIn","params":{"shop":null,"why":{"code":"trouble","params":{"trouble":{"code":"hums","params":{}}}}}}',
+      '{"code":"gettingIn","params":{"shop":null,"reason":{"code":"error","params":{"error":{"code":"hums","params":{}}}}}}',
     ],
     ['an unknown reason kind', '{"code":"reason","params":{"reason":{"kind":"else","who":["A"]}}}'],
     [
       'an unknown absence kind',
-      '{"code":"reason","params":{"reason":{"kind":"noSubstitute","who":"A","why":{"kind":"else"}}}}',
+      '{"code":"reason","params":{"reason":{"kind":"noSubstitute","who":"A","absence":{"kind":"else"}}}}',
     ],
     ['a reason without its names', '{"code":"reason","params":{"reason":{"kind":"promoted","who":["A"]}}}'],
     ['an unknown refusal', '{"code":"notLetIn","params":{"refusal":{"code":"else"}}}'],
-    ['an unknown connection failure', '{"code":"nobody","params":{"address":"a:1","why":"asleep"}}'],
-    ['an unknown cause of ended membership', '{"code":"ended","params":{"why":"else"}}'],
+    ['an unknown connection failure', '{"code":"nobody","params":{"address":"a:1","reason":"asleep"}}'],
+    ['an unknown cause of ended membership', '{"code":"ended","params":{"reason":"else"}}'],
     ['a known code with a missing parameter', '{"code":"nameTaken","params":{}}'],
     ['a known code without any parameters', '{"code":"nameTaken"}'],
     ['a composite code without any parameters', '{"code":"answers"}'],
     ['a code that names a catalogue group', '{"code":"joining","params":{}}'],
   ])('falls back to the sentence given %s', (_, sent) => {
-    const why = JSON.parse(sent) as MembershipDetail;
-    expect(formatMembershipMessage(GERMAN, { sentence: 'Something else.', why })).toBe('Something else.');
+    const reason = JSON.parse(sent) as MembershipDetail;
+    expect(formatMembershipMessage(GERMAN, { message: 'Something else.', reason })).toBe('Something else.');
   });
 });

@@ -1,6 +1,6 @@
 /**
  * Messages about membership. Each is a code with parameters, so that the UI can translate it. REST and the
- * CLI use the English `MembershipMessage.sentence`.
+ * CLI use the English `MembershipMessage.message`.
  */
 import { z } from 'zod';
 import { en } from '../i18n/en/index.ts';
@@ -73,12 +73,12 @@ type SimpleMessages = Readonly<{
 /** Messages that nest other messages. `shop` is null if its name is unknown. */
 type CompositeMessages = Readonly<{
   notLetIn: Readonly<{ refusal: JoinRefusal }>;
-  nobody: Readonly<{ address: string; why: ConnectFailureCode }>;
+  nobody: Readonly<{ address: string; reason: ConnectFailureCode }>;
   answers: Readonly<{ shop: string | null }>;
-  gettingIn: Readonly<{ shop: string | null; why: MembershipDetail }>;
+  gettingIn: Readonly<{ shop: string | null; reason: MembershipDetail }>;
   /** A local system error. */
-  trouble: Readonly<{ trouble: ErrorDetail }>;
-  ended: Readonly<{ why: keyof Catalogue['ended'] }>;
+  error: Readonly<{ error: ErrorDetail }>;
+  ended: Readonly<{ reason: keyof Catalogue['ended'] }>;
   reason: Readonly<{ reason: Reason }>;
 }>;
 
@@ -89,13 +89,13 @@ export type MembershipDetail = {
 }[MembershipDetailCode];
 
 /**
- * An English sentence with its translatable code. The sentence is the fallback if `why` is missing or comes
+ * An English sentence with its translatable code. The sentence is the fallback if `reason` is missing or comes
  * from a newer version.
  */
-export type MembershipMessage = Readonly<{ sentence: string; why?: MessageCode | undefined }>;
+export type MembershipMessage = Readonly<{ message: string; reason?: MessageCode | undefined }>;
 
 /** A message created by this process, so its code is known. */
-export type LocalMembershipMessage = Readonly<{ sentence: string; why: MembershipDetail }>;
+export type LocalMembershipMessage = Readonly<{ message: string; reason: MembershipDetail }>;
 
 type Formatter<C extends keyof CompositeMessages> = (
   translator: Translator,
@@ -105,17 +105,17 @@ type Formatter<C extends keyof CompositeMessages> = (
 const FORMATTERS: { readonly [C in keyof CompositeMessages]: Formatter<C> } = {
   notLetIn: (translator, { refusal: { code, waitMs } }) =>
     translator.t(`membership.joining.${code}`, { wait: formatWait(translator, waitMs ?? 60_000) }),
-  nobody: ({ t }, { address, why }) =>
-    t('membership.nobody', { address, why: t(`membership.nobodyWhy.${why}`) }),
+  nobody: ({ t }, { address, reason }) =>
+    t('membership.nobody', { address, reason: t(`membership.nobodyWhy.${reason}`) }),
   answers: (translator, { shop }) =>
     translator.t('membership.answers', { shop: formatShopName(translator, shop) }),
-  gettingIn: (translator, { shop, why }) =>
+  gettingIn: (translator, { shop, reason }) =>
     translator.t('membership.gettingIn', {
       shop: formatShopName(translator, shop),
-      why: formatDetail(translator, why),
+      reason: formatDetail(translator, reason),
     }),
-  trouble: (translator, { trouble }) => formatErrorDetail(translator, trouble),
-  ended: ({ t }, { why }) => t(`membership.ended.${why}`),
+  error: (translator, { error }) => formatErrorDetail(translator, error),
+  ended: ({ t }, { reason }) => t(`membership.ended.${reason}`),
   reason: (translator, { reason }) => formatReason(translator, reason),
 };
 
@@ -141,19 +141,19 @@ const Refusal = z.object({ code: keysOf(en.membership.joining), waitMs: z.number
 /** Validates the parameters of composite messages recursively. */
 const PARAM_SCHEMAS: { readonly [C in keyof CompositeMessages]: z.ZodType<CompositeMessages[C]> } = {
   notLetIn: z.object({ refusal: Refusal }),
-  nobody: z.object({ address: z.string(), why: keysOf(en.membership.nobodyWhy) }),
+  nobody: z.object({ address: z.string(), reason: keysOf(en.membership.nobodyWhy) }),
   answers: z.object({ shop: Shop }),
-  gettingIn: z.object({ shop: Shop, why: z.custom<MembershipDetail>((why) => isKnown(why)) }),
-  trouble: z.object({ trouble: KnownErrorDetail }),
-  ended: z.object({ why: keysOf(en.membership.ended) }),
+  gettingIn: z.object({ shop: Shop, reason: z.custom<MembershipDetail>((reason) => isKnown(reason)) }),
+  error: z.object({ error: KnownErrorDetail }),
+  ended: z.object({ reason: keysOf(en.membership.ended) }),
   reason: z.object({ reason: Reason }),
 };
 
 /**
  * Whether this version can format the code and all its parameters. The sender may run a different version.
  */
-function isKnown(why: unknown): why is MembershipDetail {
-  const coded = MessageCode.safeParse(why);
+function isKnown(reason: unknown): reason is MembershipDetail {
+  const coded = MessageCode.safeParse(reason);
   if (!coded.success) return false;
   const { code, params } = coded.data;
   if (Object.hasOwn(PARAM_SCHEMAS, code))
@@ -169,14 +169,14 @@ function isKnown(why: unknown): why is MembershipDetail {
 /** Translates a message, falling back to its English sentence. */
 export function formatMembershipMessage(
   translator: Translator,
-  { sentence, why }: MembershipMessage,
+  { message, reason }: MembershipMessage,
 ): string {
-  return isKnown(why) ? formatDetail(translator, why) : sentence;
+  return isKnown(reason) ? formatDetail(translator, reason) : message;
 }
 
 /** Pairs a code with its English sentence. */
-export function toMembershipMessage(why: MembershipDetail): LocalMembershipMessage {
-  return { sentence: formatDetail(ENGLISH, why), why };
+export function toMembershipMessage(reason: MembershipDetail): LocalMembershipMessage {
+  return { message: formatDetail(ENGLISH, reason), reason };
 }
 
 /** Builds a message from a code and its parameters. */

@@ -6,11 +6,11 @@ const S = 1_000;
 const cases: readonly (readonly [string, Reason])[] = [
   [
     'Laser-PC confirms changes instead of Office-2: offline for 3 min',
-    { kind: 'swapped', in: 'Laser-PC', out: 'Office-2', why: { kind: 'silent', forMs: 200 * S } },
+    { kind: 'swapped', in: 'Laser-PC', out: 'Office-2', absence: { kind: 'silent', forMs: 200 * S } },
   ],
   [
     'Laser-PC confirms changes instead of Office-2: shut down or asleep',
-    { kind: 'swapped', in: 'Laser-PC', out: 'Office-2', why: { kind: 'quitting' } },
+    { kind: 'swapped', in: 'Laser-PC', out: 'Office-2', absence: { kind: 'quitting' } },
   ],
   [
     'Without A: read-only until two of A, B, C are on',
@@ -27,7 +27,7 @@ const cases: readonly (readonly [string, Reason])[] = [
   ],
   [
     'A keeps its role, though it is shutting down: no replacement is ready',
-    { kind: 'noSubstitute', who: 'A', why: { kind: 'quitting' } },
+    { kind: 'noSubstitute', who: 'A', absence: { kind: 'quitting' } },
   ],
   [
     'A, B and C confirm changes: C is up to date and stable',
@@ -48,9 +48,9 @@ describe('formatReason', () => {
     [47 * 3_600, '47 h'],
     [72 * 3_600, '3 days'],
   ])('formats %d s as %s', (seconds, expected) => {
-    const why = { kind: 'silent', forMs: seconds * S } as const;
-    const sentence = formatReason(ENGLISH, { kind: 'noSubstitute', who: 'A', why });
-    expect(sentence).toBe(
+    const reason = { kind: 'silent', forMs: seconds * S } as const;
+    const message = formatReason(ENGLISH, { kind: 'noSubstitute', who: 'A', absence: reason });
+    expect(message).toBe(
       `A keeps its role, though it has been offline for ${expected}: no replacement is ready`,
     );
   });

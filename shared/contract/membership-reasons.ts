@@ -16,7 +16,7 @@ export type Absence = Readonly<z.infer<typeof Absence>>;
 
 /** Members are identified by name. */
 export const Reason = z.discriminatedUnion('kind', [
-  z.object({ kind: z.literal('swapped'), out: Name, in: Name, why: Absence }),
+  z.object({ kind: z.literal('swapped'), out: Name, in: Name, absence: Absence }),
   /** The voter set grew. `all` is the new set. */
   z.object({ kind: z.literal('promoted'), who: Names, all: Names }),
   /** The voter set shrank because a removed voter had no replacement. */
@@ -29,7 +29,7 @@ export const Reason = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('dismissed'), who: Names }),
   /** The remaining kinds describe blocked changes. */
   z.object({ kind: z.literal('soleVoter'), who: Name }),
-  z.object({ kind: z.literal('noSubstitute'), who: Name, why: Absence }),
+  z.object({ kind: z.literal('noSubstitute'), who: Name, absence: Absence }),
   /** There will be no quorum once this member is gone. */
   z.object({ kind: z.literal('readOnly'), who: Name, needed: z.number(), of: Names }),
   z.object({ kind: z.literal('removalWaits'), who: Names, needed: z.number(), of: Names }),
@@ -46,7 +46,7 @@ export function formatReason(translator: Translator, reason: Reason): string {
       return t('membership.reasons.swapped', {
         in: reason.in,
         out: reason.out,
-        why: formatAbsence(translator, 'why', reason.why),
+        reason: formatAbsence(translator, 'absence', reason.absence),
       });
     case 'promoted':
       return t('membership.reasons.promoted', {
@@ -74,7 +74,7 @@ export function formatReason(translator: Translator, reason: Reason): string {
     case 'noSubstitute':
       return t('membership.reasons.noSubstitute', {
         who: reason.who,
-        why: formatAbsence(translator, 'still', reason.why),
+        reason: formatAbsence(translator, 'still', reason.absence),
       });
     case 'readOnly':
       return t('membership.reasons.readOnly', {
@@ -92,13 +92,13 @@ export function formatReason(translator: Translator, reason: Reason): string {
   }
 }
 
-/** @param variant `why` follows a colon; `still` describes a member that remains a voter */
-function formatAbsence(translator: Translator, variant: 'why' | 'still', why: Absence): string {
-  if (why.kind === 'silent')
+/** @param variant `absence` follows a colon; `still` describes a member that remains a voter */
+function formatAbsence(translator: Translator, variant: 'absence' | 'still', absence: Absence): string {
+  if (absence.kind === 'silent')
     return translator.t(`membership.reasons.${variant}.silent`, {
-      time: formatDuration(translator, why.forMs),
+      time: formatDuration(translator, absence.forMs),
     });
-  return translator.t(`membership.reasons.${variant}.${why.kind}`);
+  return translator.t(`membership.reasons.${variant}.${absence.kind}`);
 }
 
 /**

@@ -25,7 +25,7 @@ export function toMembershipResponse(health: Health): MembershipResponse {
   const { mode, shop, members, waitingFor, membership, unjoined, warnings, onlyCopy } = health;
   const restMembership = membership && {
     ...membership,
-    reasons: membership.reasons.map(({ sentence }) => sentence),
+    reasons: membership.reasons.map(({ message }) => message),
   };
   return { mode, shop, members, waitingFor, membership: restMembership, unjoined, warnings, onlyCopy };
 }

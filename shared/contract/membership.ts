@@ -32,7 +32,7 @@ export const OpenInvitation = z.object({
 export type OpenInvitation = z.infer<typeof OpenInvitation>;
 
 /** Schema for `MembershipMessage`. */
-const Message = z.object({ sentence: z.string(), why: OptionalMessageCode });
+const Message = z.object({ message: z.string(), reason: OptionalMessageCode });
 
 /** Included in the health report of a shop member. */
 export const Membership = z.object({
@@ -159,7 +159,7 @@ export const RecoveryPlan = z.object({
 });
 export type RecoveryPlan = z.infer<typeof RecoveryPlan>;
 
-/** `code` is stable; `sentence` and `why` are for display. */
+/** `code` is stable; `message` and `reason` are for display. */
 export const MembershipResult = z.discriminatedUnion('ok', [
   z.object({
     ok: z.literal(true),

@@ -6,8 +6,8 @@ import { MembershipResult } from './membership.ts';
 import { membershipMessage } from './membership-messages.ts';
 import { errorDetail } from './system-errors.ts';
 
-const Message = z.object({ sentence: z.string(), why: OptionalMessageCode });
-const sentence = 'The disk hums.';
+const Message = z.object({ message: z.string(), reason: OptionalMessageCode });
+const message = 'The disk hums.';
 const MALFORMED = [
   'hums',
   null,
@@ -21,32 +21,32 @@ const MALFORMED = [
 
 describe('OptionalMessageCode', () => {
   it('preserves known and unknown codes with their parameters', () => {
-    for (const why of [
-      errorDetail('damagedFilesAt', { what: errorDetail('empty'), directory: '/d' }),
+    for (const reason of [
+      errorDetail('damagedFilesAt', { detail: errorDetail('empty'), directory: '/d' }),
       { code: 'hums', params: { since: null, where: { code: 'attic', params: { floor: [4] } } } },
     ])
-      expect(Message.parse({ sentence, why })).toEqual({ sentence, why });
+      expect(Message.parse({ message, reason })).toEqual({ message, reason });
   });
 
   it('is optional', () => {
-    expect(Message.parse({ sentence })).toEqual({ sentence });
+    expect(Message.parse({ message })).toEqual({ message });
   });
 
-  it.each(MALFORMED)('drops a malformed code and keeps the sentence: %j', (why) => {
-    expect(Message.parse({ sentence, why })).toEqual({ sentence });
-    expect(HealthWarning.parse({ code: 'records', what: sentence, trouble: why })).toEqual({
+  it.each(MALFORMED)('drops a malformed code and keeps the sentence: %j', (reason) => {
+    expect(Message.parse({ message, reason })).toEqual({ message });
+    expect(HealthWarning.parse({ code: 'records', detail: message, error: reason })).toEqual({
       code: 'records',
-      what: sentence,
+      detail: message,
     });
-    expect(MembershipResult.parse({ ok: false, code: 'x', sentence, why })).toEqual({
+    expect(MembershipResult.parse({ ok: false, code: 'x', message, reason })).toEqual({
       ok: false,
       code: 'x',
-      sentence,
+      message,
     });
   });
 
   it('round-trips in health warnings and refusals', () => {
-    const warning = { code: 'lanOff', why: sentence, trouble: errorDetail('otherProgram') };
+    const warning = { code: 'lanOff', reason: message, error: errorDetail('otherProgram') };
     expect(HealthWarning.parse(warning)).toEqual(warning);
     const refused = { ok: false, code: 'x', ...membershipMessage('nameTaken', { name: 'Laser' }) };
     expect(MembershipResult.parse(refused)).toEqual(refused);

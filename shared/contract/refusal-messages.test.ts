@@ -19,7 +19,7 @@ const EXAMPLES: { [C in RefusalCode]: Extract<Refusal, { code: C }> } = {
   printerBusy: { code: 'printerBusy', params: { printer: 'MK4-1', job: 'J-0003' } },
   invalidTransition: { code: 'invalidTransition', params: { job: 'J-0003', from: 'Done', to: 'Running' } },
   notRetired: { code: 'notRetired', params: { kind: 'spool', id: 'S-1' } },
-  choiceRequired: { code: 'choiceRequired', params: { job: 'J-1', what: 'printer' } },
+  choiceRequired: { code: 'choiceRequired', params: { job: 'J-1', detail: 'printer' } },
   notOfJob: { code: 'notOfJob', params: { job: 'J-1', kind: 'spool', id: 'S-1' } },
   doesNotFit: {
     code: 'doesNotFit',

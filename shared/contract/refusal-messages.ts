@@ -34,8 +34,8 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
           from: t(`kinds.status.${from}`),
           to: t(`kinds.status.${to}`),
         }),
-  choiceRequired: ({ t }, { job, what }) =>
-    t('refusals.choiceRequired', { job, which: t(`kinds.which.${what}`) }),
+  choiceRequired: ({ t }, { job, detail }) =>
+    t('refusals.choiceRequired', { job, which: t(`kinds.which.${detail}`) }),
   notOfJob: ({ t }, { job, kind, id }) =>
     kind === 'print'
       ? t('refusals.noPrintOfJob', { id, job })
@@ -109,7 +109,7 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
   inBatch: (translator, { at, refusal }) =>
     translator.t('refusals.inBatch', {
       number: translator.number(at + 1),
-      why: formatRefusal(translator, refusal),
+      reason: formatRefusal(translator, refusal),
     }),
   updateRequired: ({ t, andList }, { workstations }) =>
     workstations.length === 0

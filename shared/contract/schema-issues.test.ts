@@ -46,13 +46,14 @@ describe('schema issues', () => {
   it.each(issues.map((issue) => [`${issue.path.join('.')} ${issue.message}`, issue] as const))(
     'are formatted in both languages: %s',
     (_name, issue) => {
-      const { message, why } = zodIssueMessage(issue);
-      if (why === undefined) throw new Error(`${issue.code} at ${issue.path.join('.')} has no translation`);
-      expect(formatFileIssue(ENGLISH, why)).toBe(message);
+      const { message, reason } = zodIssueMessage(issue);
+      if (reason === undefined)
+        throw new Error(`${issue.code} at ${issue.path.join('.')} has no translation`);
+      expect(formatFileIssue(ENGLISH, reason)).toBe(message);
       if (issue.code !== 'invalid_union') expect(message).toBe(issue.message);
       expect(message).toMatch(/^(must|is) (?!put)/);
-      expect(formatFileIssue(GERMAN, why)).toMatch(/^(muss|darf|ist) /);
-      expect(formatFileIssue(GERMAN, why)).not.toMatch(/\{\{|imports\.|\b(must|be|of|seconds|slots)\b/);
+      expect(formatFileIssue(GERMAN, reason)).toMatch(/^(muss|darf|ist) /);
+      expect(formatFileIssue(GERMAN, reason)).not.toMatch(/\{\{|imports\.|\b(must|be|of|seconds|slots)\b/);
     },
   );
 });

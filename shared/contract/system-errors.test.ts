@@ -32,13 +32,13 @@ describe('system error messages', () => {
   });
 
   it('nests another error without its full stop', () => {
-    const what = errorDetail('logDamaged', { path: '1.db', what: errorDetail('endsInLine'), offset: 7 });
-    const why = errorDetail('damagedFilesAt', { what, directory: '/damaged' });
-    expect(toErrorReport(why)).toEqual({
+    const detail = errorDetail('logDamaged', { path: '1.db', detail: errorDetail('endsInLine'), offset: 7 });
+    const reason = errorDetail('damagedFilesAt', { detail, directory: '/damaged' });
+    expect(toErrorReport(reason)).toEqual({
       message: 'The log file 1.db ends in the middle of a line (byte 7). The damaged files are in /damaged.',
-      why,
+      reason,
     });
-    expect(formatErrorDetail(GERMAN, why)).toBe(
+    expect(formatErrorDetail(GERMAN, reason)).toBe(
       'Die Log-Datei 1.db endet mitten in einer Zeile (Byte 7). Die beschädigten Dateien liegen in /damaged.',
     );
   });
@@ -48,39 +48,39 @@ describe('system error messages', () => {
   });
 
   it('falls back to the message if the code is unknown', () => {
-    const why = JSON.parse('{"code":"hums","params":{}}') as ErrorDetail;
-    expect(formatErrorReport(GERMAN, { message: 'The disk hums.', why })).toBe('The disk hums.');
+    const reason = JSON.parse('{"code":"hums","params":{}}') as ErrorDetail;
+    expect(formatErrorReport(GERMAN, { message: 'The disk hums.', reason })).toBe('The disk hums.');
   });
 
   it.each([
     [
       'an unknown nested code',
-      '{"code":"damagedFilesAt","params":{"what":{"code":"hums","params":{}},"directory":"/d"}}',
+      '{"code":"damagedFilesAt","params":{"detail":{"code":"hums","params":{}},"directory":"/d"}}',
     ],
     [
       'an unknown code nested two levels deep',
-      '{"code":"chooseAnother","params":{"flag":"--x","what":{"code":"cannotAnswer","params":{"host":"h","port":1,"why":{"code":"hums","params":{}}}}}}',
+      '{"code":"chooseAnother","params":{"flag":"--x","detail":{"code":"cannotAnswer","params":{"host":"h","port":1,"reason":{"code":"hums","params":{}}}}}}',
     ],
     ['a known code with a missing parameter', '{"code":"locked","params":{"directory":"/d"}}'],
     [
       'a nested code with a missing parameter',
-      '{"code":"damagedFilesAt","params":{"what":{"code":"damaged","params":{}},"directory":"/d"}}',
+      '{"code":"damagedFilesAt","params":{"detail":{"code":"damaged","params":{}},"directory":"/d"}}',
     ],
     ['a known code without any parameters', '{"code":"damagedFilesAt"}'],
     [
       'a nested code without any parameters',
-      '{"code":"damagedFilesAt","params":{"what":{"code":"empty"},"directory":"/d"}}',
+      '{"code":"damagedFilesAt","params":{"detail":{"code":"empty"},"directory":"/d"}}',
     ],
     ['a parameter of the wrong type', '{"code":"damaged","params":{"path":null}}'],
     ['an Object.prototype key as the code', '{"code":"constructor","params":{}}'],
   ])('falls back to the message given %s', (_, sent) => {
-    const why = JSON.parse(sent) as ErrorDetail;
-    expect(formatErrorReport(GERMAN, { message: 'The disk hums.', why })).toBe('The disk hums.');
+    const reason = JSON.parse(sent) as ErrorDetail;
+    expect(formatErrorReport(GERMAN, { message: 'The disk hums.', reason })).toBe('The disk hums.');
   });
 
   it('translates a known code that has extra parameters', () => {
-    const why = JSON.parse('{"code":"damaged","params":{"path":"/d","since":7},"at":7}') as ErrorDetail;
-    expect(formatErrorReport(GERMAN, { message: 'The disk hums.', why })).toBe('/d ist beschädigt.');
+    const reason = JSON.parse('{"code":"damaged","params":{"path":"/d","since":7},"at":7}') as ErrorDetail;
+    expect(formatErrorReport(GERMAN, { message: 'The disk hums.', reason })).toBe('/d ist beschädigt.');
   });
 });
 

@@ -25,13 +25,13 @@ export type ErrorDetail = Readonly<{
 }>;
 
 /**
- * An English message with its translatable code. The message is the fallback if `why` is not a
+ * An English message with its translatable code. The message is the fallback if `reason` is not a
  * `KnownErrorDetail`.
  */
-export type ErrorReport = Readonly<{ message: string; why?: MessageCode | undefined }>;
+export type ErrorReport = Readonly<{ message: string; reason?: MessageCode | undefined }>;
 
 /** A report created by this process, so its code is known. */
-export type LocalErrorReport = Readonly<{ message: string; why?: ErrorDetail | undefined }>;
+export type LocalErrorReport = Readonly<{ message: string; reason?: ErrorDetail | undefined }>;
 
 /** Accepts an error that this version can format, checking nested errors and required parameters. */
 export const KnownErrorDetail: z.ZodType<ErrorDetail> = z
@@ -64,8 +64,8 @@ export function formatErrorDetail(translator: Translator, { code, params }: Erro
 /**
  * Translates a report. Falls back to its English message, since a newer version may have stored or sent it.
  */
-export function formatErrorReport(translator: Translator, { message, why }: ErrorReport): string {
-  const known = KnownErrorDetail.safeParse(why);
+export function formatErrorReport(translator: Translator, { message, reason }: ErrorReport): string {
+  const known = KnownErrorDetail.safeParse(reason);
   return known.success ? formatErrorDetail(translator, known.data) : message;
 }
 
@@ -80,22 +80,22 @@ export class SystemError extends Error {
 }
 
 /** Pairs an error detail with its English message. */
-export function toErrorReport(why: ErrorDetail): Required<LocalErrorReport> {
-  return { message: formatErrorDetail(ENGLISH, why), why };
+export function toErrorReport(reason: ErrorDetail): Required<LocalErrorReport> {
+  return { message: formatErrorDetail(ENGLISH, reason), reason };
 }
 
 /** Formats any thrown value for the UI. Unexpected errors keep their original message. */
 export function formatThrown(translator: Translator, cause: unknown): string {
-  const why = detailOf(cause);
-  return why === null
-    ? translator.t('desktop.trouble.unforeseen', { message: errorMessage(cause) })
-    : formatErrorDetail(translator, why);
+  const reason = detailOf(cause);
+  return reason === null
+    ? translator.t('desktop.error.unforeseen', { message: errorMessage(cause) })
+    : formatErrorDetail(translator, reason);
 }
 
 /** Converts any thrown value to a report. */
 export function thrownToReport(cause: unknown): LocalErrorReport {
-  const why = detailOf(cause);
-  return why === null ? { message: errorMessage(cause) } : toErrorReport(why);
+  const reason = detailOf(cause);
+  return reason === null ? { message: errorMessage(cause) } : toErrorReport(reason);
 }
 
 const detailOf = (cause: unknown) => (cause instanceof SystemError ? cause.detail : null);

@@ -12,7 +12,7 @@ export function formatWait(translator: Translator, wait: Wait, now: number): str
   const { t, timestamp } = translator;
   switch (wait.code) {
     case 'unconfirmed':
-      return t(`dispatch.unconfirmed.${wait.why}`);
+      return t(`dispatch.unconfirmed.${wait.reason}`);
     case 'failures':
       return t('dispatch.failures', { count: wait.count });
     case 'failedStarts':

@@ -38,7 +38,7 @@ export type Refusal =
   | RefusalOf<'printerBusy', { printer: Id; job: Id }>
   | RefusalOf<'invalidTransition', { job: Id; from: JobStatus; to: JobStatus }>
   /** Neither the job nor the command specifies it. */
-  | RefusalOf<'choiceRequired', { job: Id; what: 'printer' | 'spool' | 'print' | 'tool' }>
+  | RefusalOf<'choiceRequired', { job: Id; detail: 'printer' | 'spool' | 'print' | 'tool' }>
   /** The job specifies a different one. */
   | RefusalOf<'notOfJob', { job: Id; kind: 'printer' | 'spool' | 'print'; id: Id }>
   | RefusalOf<'doesNotFit', { job: Id; printer: Id; reasons: readonly Mismatch[] }>

@@ -81,7 +81,7 @@ const INVARIANTS = [
 ];
 
 /** Properties that carry user-facing text in errors and responses. */
-const MESSAGE_PROPERTIES = new Set(['sentence', 'why', 'what']);
+const MESSAGE_PROPERTIES = new Set(['message', 'reason', 'detail']);
 
 it('has no hard-coded user-facing errors or refusals in the main process', () => {
   const paths = sourcesOf('electron').filter(

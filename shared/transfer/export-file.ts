@@ -14,12 +14,12 @@ export type ExportedFile = Readonly<{
 }>;
 
 /** @param state must not change until the last part has been read */
-export function exportFile(what: ExportName | 'activity', state: State): ExportedFile {
-  const name = exportFileName(what);
-  if (what === 'everything') return { name, type: 'application/json', parts: exportShop(state) };
+export function exportFile(kind: ExportName | 'activity', state: State): ExportedFile {
+  const name = exportFileName(kind);
+  if (kind === 'everything') return { name, type: 'application/json', parts: exportShop(state) };
   const parts =
-    what === 'activity'
+    kind === 'activity'
       ? writeActivity(state)
-      : writeSheet(SHEETS[what], state, { includeArchived: true, withBom: true });
+      : writeSheet(SHEETS[kind], state, { includeArchived: true, withBom: true });
   return { name, type: 'text/csv', parts };
 }

@@ -320,8 +320,8 @@ describe('a malicious file', () => {
 
   it('is not parsed if it is JSON with too many values', () => {
     const bytes = utf8(`[${'{},'.repeat(200_000)}{}]`);
-    expect(plan('spoolman', bytes).errors).toMatchObject([{ why: { code: 'tooManyValues' } }]);
-    expect(drain(detectKindSteps(bytes))).toMatchObject({ kind: null, why: { code: 'tooManyValues' } });
+    expect(plan('spoolman', bytes).errors).toMatchObject([{ reason: { code: 'tooManyValues' } }]);
+    expect(drain(detectKindSteps(bytes))).toMatchObject({ kind: null, reason: { code: 'tooManyValues' } });
   });
 
   it('cannot block the event loop with blank lines', () => {

@@ -71,8 +71,8 @@ export function* planFileSteps(
   if (!isSheet(kind) && !stripsHistory && bytes.length > MAX_JSON_BYTES) return failedFilePlan([TOO_LONG]);
   const decoded = yield* decodeFileSteps(bytes);
   if (!decoded.ok) {
-    const { line, column, message, why } = decoded;
-    return failedFilePlan([{ line, column: String(column), character: column, message, why }]);
+    const { line, column, message, reason } = decoded;
+    return failedFilePlan([{ line, column: String(column), character: column, message, reason }]);
   }
   yield;
   const { overflow, ...planned } = isSheet(kind)
@@ -80,19 +80,19 @@ export function* planFileSteps(
     : kind === 'spoolman' && !isJson(decoded.text) && isSpoolmanHeader([...firstRow(decoded.text)])
       ? yield* spoolmanTableSteps(decoded.text, state, { ...options, limits: LIMITS })
       : yield* jsonSteps(kind, stripsHistory ? yield* withoutHistory(decoded.text) : decoded.text, state);
-  const what = isSheet(kind) ? 'rows' : 'records';
+  const unit = isSheet(kind) ? 'rows' : 'records';
   if (overflow !== null)
-    return failedFilePlan([tooLargeMessage(what, overflow, { most: MAX_BATCH, of: 'changes' })]);
+    return failedFilePlan([tooLargeMessage(unit, overflow, { most: MAX_BATCH, of: 'changes' })]);
   const plan: FilePlan = { ...failedFilePlan([]), ...planned };
   if (countCreatedSpools(plan.commands) > MAX_BATCH_SPOOLS)
     return failedFilePlan([
-      tooLargeMessage(what, MAX_BATCH_SPOOLS, { most: MAX_BATCH_SPOOLS, of: 'spools' }),
+      tooLargeMessage(unit, MAX_BATCH_SPOOLS, { most: MAX_BATCH_SPOOLS, of: 'spools' }),
     ]);
   const size = yield* batchBytesSteps(plan.commands);
   if (size <= MAX_CHANGE_BYTES) return plan;
   const rows = plan.creates.length + plan.same.length + plan.changes.length;
   const fitting = Math.floor((rows * MAX_CHANGE_BYTES) / size);
-  return failedFilePlan([tooLargeMessage(what, fitting, { most: MAX_CHANGE_BYTES / 1024, of: 'kilobytes' })]);
+  return failedFilePlan([tooLargeMessage(unit, fitting, { most: MAX_CHANGE_BYTES / 1024, of: 'kilobytes' })]);
 }
 
 /** Returns a file's text, or the table that a supported archive converts to. */
@@ -123,11 +123,11 @@ export function* detectKindSteps(
 ): Generator<undefined, DetectedFormat> {
   if (isExport(bytes)) return { kind: 'everything', sure: true };
   if (convertFilamentManager(bytes) !== null) return { kind: 'spools', sure: true };
-  const why = checkIsText(bytes);
-  if (why !== null) return { kind: null, ...why };
+  const reason = checkIsText(bytes);
+  if (reason !== null) return { kind: null, ...reason };
   const decoded = yield* decodeSteps(bytes);
   if (!decoded.ok) {
-    const { line, column: character, why: issue } = decoded;
+    const { line, column: character, reason: issue } = decoded;
     return { kind: null, ...fileMessage('at', { line, character, issue }) };
   }
   yield;
@@ -145,14 +145,14 @@ const TOO_LONG = fileMessage('tooLong', { megabytes: MAX_JSON_BYTES / 1024 / 102
  * @param limit the limit that was exceeded
  */
 function tooLargeMessage(
-  what: 'rows' | 'records',
+  unit: 'rows' | 'records',
   fitting: number,
   limit: Pick<FileIssueParams['tooMuch'], 'most' | 'of'>,
 ): FileMessage {
   if (fitting >= MAX_ROWS) return fileMessage('tooManyRows', { most: MAX_ROWS });
   const step = fitting > 100 ? 50 : fitting > 10 ? 5 : 1;
   const parts = Math.max(1, Math.floor(fitting / step) * step);
-  return fileMessage('tooMuch', { what, parts, ...limit });
+  return fileMessage('tooMuch', { unit, parts, ...limit });
 }
 
 const encoder = new TextEncoder();

@@ -86,10 +86,10 @@ export class JsonPlanBuilder {
   }
 
   /** Leaves a record out, with a warning that says why. */
-  skip(path: string, { message, why }: FileMessage): void {
+  skip(path: string, { message, reason }: FileMessage): void {
     this.#skipped += 1;
     const notice =
-      why === undefined ? { message: `skipped: ${message}` } : fileMessage('leftOut', { issue: why });
+      reason === undefined ? { message: `skipped: ${message}` } : fileMessage('leftOut', { issue: reason });
     this.warnings.push({ path, ...notice });
   }
 

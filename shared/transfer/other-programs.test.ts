@@ -111,7 +111,7 @@ describe('FilamentManager archive', () => {
 
   it('is refused if it is cut off or unpacks to too much', () => {
     for (const file of [archive('').slice(0, -30), archive('1,2\n'.repeat(100_000))])
-      expect(drain(detectKindSteps(file))).toMatchObject({ kind: null, why: { code: 'workbook' } });
+      expect(drain(detectKindSteps(file))).toMatchObject({ kind: null, reason: { code: 'workbook' } });
   });
 });
 
@@ -140,7 +140,7 @@ describe('amounts', () => {
 
   it('asks for the decimal mark if nothing in the file shows it', () => {
     const csv = table('Total,Remaining', '2000,"1,234"');
-    expect(plan(csv).errors).toMatchObject([{ why: { code: 'ambiguousNumber' } }]);
+    expect(plan(csv).errors).toMatchObject([{ reason: { code: 'ambiguousNumber' } }]);
     expect(load(csv, new Tables(), { decimal: 'point' }).spools).toMatchObject([{ remainingMg: 1_234 * G }]);
   });
 
@@ -148,8 +148,8 @@ describe('amounts', () => {
     const { spools, warnings } = load(table('Weight (g),Quantity', '750,3', '500,0', '250,', ',2'));
     expect(spools.map(({ remainingMg }) => remainingMg / G)).toEqual([750, 750, 750, 250, 1_000, 1_000]);
     expect(warnings).toMatchObject([
-      { line: 3, why: { code: 'noSpools' } },
-      { line: 5, why: { code: 'totalAssumed' } },
+      { line: 3, reason: { code: 'noSpools' } },
+      { line: 5, reason: { code: 'totalAssumed' } },
     ]);
     expect(plan(table('Qty', '1000000000')).errors).toMatchObject([{ line: 2, column: 'Quantity' }]);
   });
@@ -175,7 +175,7 @@ describe('dates', () => {
 
   it.each([[['4/3/27']], [['4/3/27', '21/3/27', '3/21/27']]])('are not guessed from %j', (rows) => {
     expect(plan(table('Opened', ...rows)).errors).toMatchObject([
-      { line: 2, why: { code: 'ambiguousDate' } },
+      { line: 2, reason: { code: 'ambiguousDate' } },
     ]);
   });
 

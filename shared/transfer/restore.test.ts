@@ -108,7 +108,7 @@ it('skips only the overbooked job, and restores it once there is enough filament
   const { warnings, leftOut } = restore(text, other);
   expect(leftOut).toBe(1);
   expect(warnings).toMatchObject([
-    { why: { code: 'noHistory' } },
+    { reason: { code: 'noHistory' } },
     { path: 'jobs.big', message: expect.stringMatching(/^skipped: .*390/) as unknown },
   ]);
   expect([...other.jobs.keys()]).toEqual(['other']);
@@ -142,7 +142,7 @@ describe('restoring into a non-empty shop', () => {
 
   it('fails entirely if the same filament exists under another id', () => {
     const other = shopOf([{ type: 'filament.create', id: 'Sample', ...product }]);
-    expect(restore(text, other)).toMatchObject({ commands: [], errors: [{ why: { code: 'equalHere' } }] });
+    expect(restore(text, other)).toMatchObject({ commands: [], errors: [{ reason: { code: 'equalHere' } }] });
   });
 
   it('skips only the job whose id belongs to a different job', () => {

@@ -161,7 +161,7 @@ class RestorePlanner {
     creates.push({ path: table, id });
     const rest = [...after(id), ...(deferred?.(id) ?? [])];
     for (const notice of [warning, this.#try(rest)?.issue])
-      if (notice !== undefined) warnings.push({ path, message: notice.message, why: notice.why });
+      if (notice !== undefined) warnings.push({ path, message: notice.message, reason: notice.reason });
   }
 
   /** Runs the commands until one fails, and returns its error. */

@@ -55,7 +55,7 @@ async function captureAll(): Promise<void> {
     await shop.kill(APP);
     await writeFile(join(shop.directory(APP), 'shop.json'), 'damaged');
     shop.spawn(APP);
-    await capture(shop, 'app-trouble', 'Try again');
+    await capture(shop, 'app-error', 'Try again');
   } finally {
     await shop.stopAll();
   }

@@ -153,7 +153,7 @@ async function findLayoutProblems(page: Page): Promise<string[]> {
   const overflow = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
   return [
     ...low.map(({ text, ratio, wanted, where }) => `contrast ${ratio} < ${wanted}: "${text}" (${where})`),
-    ...overlaps.map((what) => `text overlaps a control: ${what}`),
+    ...overlaps.map((overlap) => `text overlaps a control: ${overlap}`),
     ...(overflow > 0 ? [`${overflow} px wider than the window`] : []),
   ];
 }

@@ -73,12 +73,12 @@ export async function chooseBrowser(effects: BrowserEffects): Promise<string> {
   throw new NoBrowserError(`No browser for the tests was found. ${ADVICE}${tried}`);
 }
 
-async function attempt(effect: () => Promise<void>, what: string, failures: string[]): Promise<boolean> {
+async function attempt(effect: () => Promise<void>, action: string, failures: string[]): Promise<boolean> {
   try {
     await effect();
     return true;
   } catch (cause) {
-    failures.push(`${what} (${errorMessage(cause)})`);
+    failures.push(`${action} (${errorMessage(cause)})`);
     return false;
   }
 }

@@ -363,7 +363,7 @@ describe('ClientConnection', () => {
 
   it('forwards valid membership actions and rejects invalid ones', async () => {
     const actions: unknown[] = [];
-    const managed = { ok: false, code: 'lastMember', sentence: 'It is the only one.' } as const;
+    const managed = { ok: false, code: 'lastMember', message: 'It is the only one.' } as const;
     const manage = (action: unknown) => {
       actions.push(action);
       return Promise.resolve(managed);

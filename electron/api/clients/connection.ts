@@ -209,7 +209,7 @@ export function createClientConnection(
       if (save === undefined) fail(id, 'badRequest', 'request: this client cannot show a save dialog');
       else
         runRequest<'save'>(id, () =>
-          save(fileToSave(workstation(params.what === 'file' ? 'files.download' : 'data.export'), params)),
+          save(fileToSave(workstation(params.kind === 'file' ? 'files.download' : 'data.export'), params)),
         );
     },
     desktop: (id, params) => {

@@ -109,12 +109,12 @@ describe('an import preview', () => {
 
   it('returns error codes that the UI can translate', async () => {
     const [cell] = (await plan('ID,Maker,Model,Slots\nP1,Prusa,MK4S,many\n')).errors;
-    expect(cell?.why).toEqual({ code: 'noNumber', params: { cell: 'many' } });
+    expect(cell?.reason).toEqual({ code: 'noNumber', params: { cell: 'many' } });
     const [whole] = (await plan('')).errors;
-    expect(whole?.why).toEqual({ code: 'empty', params: {} });
+    expect(whole?.reason).toEqual({ code: 'empty', params: {} });
     // API clients get only the English message.
     const output = toApiSummary({ ...failedFilePlan([cell!]), warnings: [whole!] });
-    for (const note of [...output.errors, ...output.warnings]) expect(note).not.toHaveProperty('why');
+    for (const note of [...output.errors, ...output.warnings]) expect(note).not.toHaveProperty('reason');
   });
 
   it('rejects a file that exceeds one batch', async () => {
@@ -191,7 +191,7 @@ describe('request validation', () => {
   });
 
   it('rejects save requests from a client without a save dialog', async () => {
-    expect((await client.ask('save', { what: 'printers' })).error).toMatchObject({ code: 'badRequest' });
+    expect((await client.ask('save', { kind: 'printers' })).error).toMatchObject({ code: 'badRequest' });
   });
 });
 
@@ -199,13 +199,13 @@ describe('saving an export', () => {
   it.each([
     ['printers', 'printers.csv', /^\uFEFFID,Name,Maker,Model/],
     ['everything', 'printraft.json', /^\{"format":"printraft-export"/],
-  ])('saves %s from the desktop app', async (what, name, content) => {
+  ])('saves %s from the desktop app', async (kind, name, content) => {
     const saved: string[] = [];
     client = open(solo, (file) => {
       saved.push(file.name, [...(file.parts as Iterable<string>)].join(''));
       return Promise.resolve({ outcome: 'saved', name: file.name });
     });
-    const reply = (await client.ask('save', { what })).result;
+    const reply = (await client.ask('save', { kind })).result;
     expect(reply).toEqual({ outcome: 'saved', name });
     expect(saved[0]).toBe(name);
     expect(saved[1]).toMatch(content);
@@ -218,10 +218,10 @@ describe('saving an export', () => {
       return Promise.resolve({ outcome: 'dismissed' });
     });
     const rows = [
-      ['number', 'what'],
+      ['number', 'kind'],
       ['1', "=cmd|' /C calc'!A0"],
     ];
-    await client.ask('save', { what: 'activity', rows });
+    await client.ask('save', { kind: 'activity', rows });
     expect(text).toBe("\uFEFFnumber,what\r\n1,'=cmd|' /C calc'!A0\r\n");
   });
 });

@@ -45,9 +45,9 @@ export async function previewImport(
       ? await runInSlices(detectKindSteps(bytes, params), signal)
       : { kind: params.kind, sure: true };
   if (detected.kind === null) {
-    const { message, why: reason } = detected;
+    const { message, reason } = detected;
     return {
-      ...toUiSummary(failedFilePlan([{ message, why: reason }])),
+      ...toUiSummary(failedFilePlan([{ message, reason }])),
       ...{ kind: null, sure: false, commands: [] },
     };
   }
@@ -69,16 +69,16 @@ export function fileToSave(
   { shop, library }: Pick<Workstation, 'shop' | 'library'>,
   params: z.output<typeof SaveParams>,
 ): FileToSave {
-  if (params.what === 'file') {
+  if (params.kind === 'file') {
     const file = shop.files.get(params.id);
     if (file === undefined) throw new LibraryError('fileNotFound');
     return { name: downloadName(file), parts: readContent(library, file.id) };
   }
-  if (params.what === 'report')
+  if (params.kind === 'report')
     return { name: reportFileName(params.scope), parts: exportReport({ shop }, params.scope) };
-  if (params.what === 'activity')
+  if (params.kind === 'activity')
     return { name: exportFileName('activity'), parts: withByteOrderMark(writeCsv(params.rows)) };
-  return exportConsistently(params.what, shop);
+  return exportConsistently(params.kind, shop);
 }
 
 async function* readContent(library: Library, id: string): AsyncGenerator<Uint8Array> {

@@ -58,4 +58,4 @@ export function toUiSummary(plan: FilePlan): ReturnType<typeof toApiSummary> {
   };
 }
 
-const withoutCode = ({ why: _, ...note }: FileNote): FileNote => note;
+const withoutCode = ({ reason: _, ...note }: FileNote): FileNote => note;

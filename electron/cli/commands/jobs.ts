@@ -235,7 +235,7 @@ function suggestStartOption(cause: unknown): never {
   if (!(cause instanceof CliError) || cause.problem?.code !== 'choiceRequired') throw cause;
   const { problem } = cause;
   const hint =
-    problem.params?.['what'] === 'printer'
+    problem.params?.['detail'] === 'printer'
       ? 'Use --printer.'
       : 'Use --spool, or load one with "spools move".';
   throw new CliError('refused', `${cause.message} ${hint}`, { cause, problem });

@@ -62,7 +62,7 @@ async function requestPlan(api: ShopApi, action: 'recover' | 'previewRecovery'):
       return recovery;
     } catch (cause) {
       const isLooking =
-        cause instanceof CliError && cause.message.includes(membershipMessage('stillLooking').sentence);
+        cause instanceof CliError && cause.message.includes(membershipMessage('stillLooking').message);
       if (!isLooking || performance.now() > deadline) throw cause;
       await delay(RETRY_MS);
     }

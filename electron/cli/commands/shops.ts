@@ -171,14 +171,14 @@ export async function waitForJoin({ api, print, printSuccess }: CliContext, alwa
       return;
     }
     ({ joining } = unjoined);
-    if (joining.phase === 'failed') throw new CliError('refused', joining.sentence);
+    if (joining.phase === 'failed') throw new CliError('refused', joining.message);
     if (joining.phase === 'compare' && !joining.confirmed) {
       print(joining, formatProgress(joining));
       return;
     }
     await delay(POLL_INTERVAL_MS);
   }
-  const status = 'sentence' in joining ? joining.sentence : 'The request has not been approved yet.';
+  const status = 'message' in joining ? joining.message : 'The request has not been approved yet.';
   throw new CliError(
     'unknown',
     `${status} Joining continues in the background; check with "printraft shops".${alwaysOn ? ` ${PIN_HINT}` : ''}`,
@@ -186,7 +186,7 @@ export async function waitForJoin({ api, print, printSuccess }: CliContext, alwa
 }
 
 function formatJoinState({ shops, joining, former }: UnjoinedState): string {
-  const notice = former === null ? '' : `${escapeText(`${former.shop}: ${former.sentence}`)}\n`;
+  const notice = former === null ? '' : `${escapeText(`${former.shop}: ${former.message}`)}\n`;
   return notice + formatShops(shops) + formatProgress(joining);
 }
 
@@ -211,7 +211,7 @@ function formatProgress(joining: UnjoinedState['joining']): string {
       return '';
     case 'connecting':
     case 'failed':
-      return `${escapeText(joining.sentence)}\n`;
+      return `${escapeText(joining.message)}\n`;
     case 'compare':
       return joining.confirmed
         ? `Waiting for a workstation in ${escapeText(joining.shop)} to approve code ${joining.digits}.\n`

@@ -29,7 +29,7 @@ export function addStatusCommands(program: Command, { api, print, printSuccess }
         status,
         [
           formatStatus(status, details),
-          ...(details?.onlyCopy ? [`${ENGLISH.t('health.onlyCopySentence')}\n`] : []),
+          ...(details?.onlyCopy ? [`${ENGLISH.t('health.onlyCopyMessage')}\n`] : []),
           ...(details?.warnings ?? []).map(formatWarning),
         ].join('\n'),
       );
@@ -67,8 +67,8 @@ export function addStatusCommands(program: Command, { api, print, printSuccess }
 }
 
 function formatWarning(warning: HealthWarning): string {
-  const { sentence, help } = formatHealthWarning(ENGLISH, warning);
-  return `${escapeText(`Warning: ${sentence} ${help}${commandHint(warning)}`)}\n`;
+  const { message, help } = formatHealthWarning(ENGLISH, warning);
+  return `${escapeText(`Warning: ${message} ${help}${commandHint(warning)}`)}\n`;
 }
 
 function commandHint(warning: HealthWarning): string {

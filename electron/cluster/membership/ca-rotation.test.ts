@@ -81,7 +81,7 @@ class Shop {
   }
 
   remove(id: string): void {
-    this.apply({ type: 'roster.remove', id, why: 'removed' });
+    this.apply({ type: 'roster.remove', id, reason: 'removed' });
   }
 
   async tick(...ids: string[]): Promise<void> {

@@ -225,7 +225,7 @@ describe('VoterManager', () => {
     shop.known.set('C', RULES_VERSION - 1);
     shop.advance(1_000);
     expect(shop.upgrades).toEqual([]);
-    expect(shop.voterManager.reasons.map(({ sentence }) => sentence)).toContain(
+    expect(shop.voterManager.reasons.map(({ message }) => message)).toContain(
       'Update PrintRaft on C to enable this version’s new features',
     );
     shop.known.set('C', RULES_VERSION);

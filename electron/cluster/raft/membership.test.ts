@@ -21,7 +21,7 @@ const change = (raft: CoreHarness, voters: NodeId[], overrides: Partial<Reconfig
     basedOn: raft.view.configurationIndex,
     voters,
     learners: [],
-    data: 'why',
+    data: 'reason',
     ...overrides,
   });
 const ack = (raft: CoreHarness, from: NodeId, match = raft.view.lastIndex) =>
@@ -88,7 +88,10 @@ describe('a voter change', () => {
     expect(raft.view.commit).toBe(2);
     ack(raft, 'd');
     expect(raft.view).toMatchObject({ commit: 3, configurationCommitted: true });
-    expect(appended(raft).map(({ payload }) => 'data' in payload && payload.data)).toEqual(['why', 'why']);
+    expect(appended(raft).map(({ payload }) => 'data' in payload && payload.data)).toEqual([
+      'reason',
+      'reason',
+    ]);
   });
 
   it('notifies removed members of the commit, then stops tracking them', () => {
@@ -410,7 +413,7 @@ describe('a joint configuration', () => {
   });
 
   it('is left only after the new leader commits an entry of its term', () => {
-    const payload = { kind: 'configuration' as const, configuration: joint, data: 'why' };
+    const payload = { kind: 'configuration' as const, configuration: joint, data: 'reason' };
     const hardState = { term: 1, vote: null, commit: 1 };
     const restored = { hardState, snapshot: null, entries: [{ index: 1, term: 1, payload }], damaged: false };
     const raft = new CoreHarness({ restored });
@@ -424,7 +427,7 @@ describe('a joint configuration', () => {
     expect(raft.view.lastIndex).toBe(2);
     ack(raft, 'd');
     expect(raft.view).toMatchObject({ lastIndex: 3, configuration: { outgoing: [] } });
-    expect(appended(raft).at(-1)?.payload).toMatchObject({ data: 'why' });
+    expect(appended(raft).at(-1)?.payload).toMatchObject({ data: 'reason' });
   });
 
   it('restored from a snapshot is left with empty data', () => {

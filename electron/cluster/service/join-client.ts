@@ -255,20 +255,20 @@ class InvitationError extends Error {
   override readonly name = 'InvitationError';
   readonly detail: MembershipMessage;
 
-  constructor({ sentence: message, why: reason }: MembershipMessage) {
+  constructor({ message, reason }: MembershipMessage) {
     super(message);
-    this.detail = { sentence: message, why: reason };
+    this.detail = { message, reason };
   }
 }
 
 function describeFailure(cause: unknown): MembershipMessage {
   if (cause instanceof InvitationError || cause instanceof JoinDialError) return cause.detail;
-  const { message, why: reason } = thrownToReport(cause);
-  return reason === undefined ? { sentence: message } : membershipMessage('trouble', { trouble: reason });
+  const { message, reason } = thrownToReport(cause);
+  return reason === undefined ? { message } : membershipMessage('error', { error: reason });
 }
 
 function waitingMessage({ shop }: Search, reason: LocalMembershipMessage | null): MembershipMessage {
   return reason === null
     ? membershipMessage('answers', { shop })
-    : membershipMessage('gettingIn', { shop, why: reason.why });
+    : membershipMessage('gettingIn', { shop, reason: reason.reason });
 }

@@ -60,7 +60,7 @@ describe('manageMember', () => {
     expect(await find('b', '10.0.0.2')).toMatchObject({ ok: true });
     expect(await find('b', 'fd00::3')).toMatchObject({
       code: 'notThere',
-      sentence: expect.stringContaining('b is not responding at [fd00::3]:7100.') as string,
+      message: expect.stringContaining('b is not responding at [fd00::3]:7100.') as string,
     });
     expect(await find('c', '10.0.0.2')).toMatchObject({ code: 'notAMember' });
     expect(submitted).toEqual([]);
@@ -83,10 +83,10 @@ describe('manageMember', () => {
     [{ action: 'pin', id: 'b', pinned: true }, { type: 'roster.pin' }],
     [
       { action: 'remove', id: 'b' },
-      { type: 'roster.remove', why: 'removed' },
+      { type: 'roster.remove', reason: 'removed' },
     ],
     [{ action: 'replace', id: 'b', by: 'a' }, { type: 'roster.replace' }],
-    [{ action: 'leave' }, { type: 'roster.remove', id: 'a', why: 'left' }],
+    [{ action: 'leave' }, { type: 'roster.remove', id: 'a', reason: 'left' }],
     [{ action: 'revoke', id: 'i-1' }, { type: 'roster.revoke' }],
   ])('submits %o to the log', async (action, command) => {
     const { manage, submitted } = setup();
@@ -99,8 +99,8 @@ describe('manageMember', () => {
     expect(result).toEqual({
       ok: false,
       code: 'nameTaken',
-      sentence: 'Another workstation is already named "Office".',
-      why: { code: 'nameTaken', params: { name: 'Office' } },
+      message: 'Another workstation is already named "Office".',
+      reason: { code: 'nameTaken', params: { name: 'Office' } },
     });
   });
 

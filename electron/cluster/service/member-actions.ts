@@ -92,7 +92,7 @@ async function remove({ self, roster, submit }: MemberActionPorts, id: string): 
   if (id === self) return membershipRefusal('self', membershipMessage('itself'));
   const member = findMember(roster(), id);
   if (member !== null && member.leaving !== null) return DONE;
-  return toActionResult(await submit({ type: 'roster.remove', id, why: 'removed' }));
+  return toActionResult(await submit({ type: 'roster.remove', id, reason: 'removed' }));
 }
 
 async function replace(
@@ -112,7 +112,7 @@ async function leave({ self, roster, isConnected, submit }: MemberActionPorts): 
   // remaining members were dead.
   if (remaining.length > 0 && !remaining.some(({ id }) => isConnected(id)))
     return membershipRefusal('nobodyOn', membershipMessage('nobodyOn'));
-  return toActionResult(await submit({ type: 'roster.remove', id: self, why: 'left' }));
+  return toActionResult(await submit({ type: 'roster.remove', id: self, reason: 'left' }));
 }
 
 function toActionResult(result: RosterAnswer, invitation: NewInvitation | null = null): MembershipResult {

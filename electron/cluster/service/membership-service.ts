@@ -305,7 +305,7 @@ export class MembershipService {
     this.#manageVoters();
     // A failed removal is retried at the next tick.
     for (const id of this.#voterManager.abandonedJoiners)
-      this.#options.submit({ type: 'roster.remove', id, why: 'left' }).catch(() => undefined);
+      this.#options.submit({ type: 'roster.remove', id, reason: 'left' }).catch(() => undefined);
     this.#caRotation.tick();
     if (this.#quitting) this.#announceQuitting(true);
     else void this.#locator.register();

@@ -19,10 +19,10 @@ export async function inspect(directory: string): Promise<Inspection> {
     throw new VoteLostError(errorDetail('voteLost', { directory }));
   }
   const { entries, missing, superseded } = afterSnapshot(scan.log, newest);
-  const warnings = damaged.map(({ why }) => why);
+  const warnings = damaged.map(({ reason }) => reason);
   if (scan.damage !== null) {
     const { file, reason, offset } = scan.damage;
-    warnings.push(errorDetail('logDamaged', { path: file, what: reason, offset }));
+    warnings.push(errorDetail('logDamaged', { path: file, detail: reason, offset }));
   }
   if (missing) warnings.push(errorDetail('entriesMissing', { directory: paths.log }));
   const lastIndex = (newest?.index ?? 0) + entries.length;

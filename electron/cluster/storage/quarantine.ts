@@ -39,7 +39,7 @@ async function quarantine(directory: string, reason: ErrorDetail | null): Promis
     ...(inspection.marked ?? []),
     ...(reason === null
       ? []
-      : [toErrorReport(errorDetail('previousDataAt', { what: reason, directory: paths.diverged }))]),
+      : [toErrorReport(errorDetail('previousDataAt', { detail: reason, directory: paths.diverged }))]),
   ]);
 
   const { scan } = inspection;

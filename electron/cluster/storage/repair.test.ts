@@ -232,22 +232,22 @@ describe('damage', () => {
   it('to the codes in the marker loses only the codes', async () => {
     const known = { code: 'damaged', params: { path: '/data' } };
     const newer = { code: 'hums', params: { where: { code: 'attic', params: {} } } };
-    const why = async (whys: unknown) => {
+    const reason = async (reasons: unknown) => {
       const directory = await emptyDirectory();
       await writeDamageMarker(
         directory,
         ['A.', 'B.', 'C.'].map((message) => ({ message })),
       );
       const fields = parseChecksummed(await readFile(join(directory, 'damaged.json'), 'utf8'));
-      await writeFile(join(directory, 'damaged.json'), JSON.stringify(withChecksum({ ...fields, whys })));
+      await writeFile(join(directory, 'damaged.json'), JSON.stringify(withChecksum({ ...fields, reasons })));
       const marked = (await readDamageMarker(directory)) ?? [];
       expect(marked.map(({ message }) => message)).toEqual(['A.', 'B.', 'C.']);
-      return marked.map(({ why }) => why);
+      return marked.map(({ reason }) => reason);
     };
-    expect(await why([known, null, newer])).toEqual([known, undefined, newer]);
-    expect(await why([known, 'hums', { code: 7 }])).toEqual([known, undefined, undefined]);
+    expect(await reason([known, null, newer])).toEqual([known, undefined, newer]);
+    expect(await reason([known, 'hums', { code: 7 }])).toEqual([known, undefined, undefined]);
     for (const none of [undefined, 'hums', null])
-      expect(await why(none)).toEqual([undefined, undefined, undefined]);
+      expect(await reason(none)).toEqual([undefined, undefined, undefined]);
   });
 
   it('to the marker itself still counts as a marker', async () => {

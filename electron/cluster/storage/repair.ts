@@ -55,7 +55,7 @@ const markerSchema = z.object({
   /** English messages, which any version can display. */
   warnings: z.array(z.string()),
   /** The same errors as translatable codes, if available. */
-  whys: z.array(MessageCode.nullable().catch(null)).catch([]),
+  reasons: z.array(MessageCode.nullable().catch(null)).catch([]),
 });
 
 /**
@@ -72,8 +72,8 @@ export async function readDamageMarker(directory: string): Promise<readonly Erro
   }
   const parsed = markerSchema.safeParse(fields);
   if (!parsed.success) return [toErrorReport(errorDetail('unreadable', { path }))];
-  const { warnings, whys } = parsed.data;
-  return warnings.map((message, n) => ({ message, why: whys[n] ?? undefined }));
+  const { warnings, reasons } = parsed.data;
+  return warnings.map((message, n) => ({ message, reason: reasons[n] ?? undefined }));
 }
 
 /** Durably records that acknowledged data may be lost, replacing any existing marker. */
@@ -82,7 +82,7 @@ export async function writeDamageMarker(directory: string, warnings: readonly Er
   const fields = {
     format: MARKER_FORMAT,
     warnings: last.map(({ message }) => message),
-    whys: last.map(({ why }) => why ?? null),
+    reasons: last.map(({ reason }) => reason ?? null),
   };
   await writeAtomically(storagePaths(directory).mark, JSON.stringify(withChecksum(fields)));
 }
@@ -104,8 +104,8 @@ export async function repair(directory: string, inspection: Inspection): Promise
   const backupPath = (path: string): string =>
     join(paths.damaged, `${padWriteNumber(number)}-${basename(path)}`);
 
-  const errors = inspection.warnings.map((what) =>
-    toErrorReport(errorDetail('damagedFilesAt', { what, directory: paths.damaged })),
+  const errors = inspection.warnings.map((detail) =>
+    toErrorReport(errorDetail('damagedFilesAt', { detail, directory: paths.damaged })),
   );
   await writeDamageMarker(directory, [...(inspection.marked ?? []), ...errors]);
   await makeDirectory(paths.damaged);

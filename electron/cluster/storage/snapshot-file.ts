@@ -195,5 +195,5 @@ function tryParseJson(line: Buffer): unknown {
   }
 }
 
-const damagedError = (path: string, what: ErrorDetail): DamagedSnapshotError =>
-  new DamagedSnapshotError(errorDetail('snapshotDamaged', { path, what }));
+const damagedError = (path: string, detail: ErrorDetail): DamagedSnapshotError =>
+  new DamagedSnapshotError(errorDetail('snapshotDamaged', { path, detail }));

@@ -21,7 +21,7 @@ import type { Chunk, SnapshotWriter } from './types.ts';
 /** The newest valid snapshot, and any damaged ones that are newer. */
 export type SnapshotScan = Readonly<{
   newest: VerifiedSnapshot | null;
-  damaged: readonly Readonly<{ path: string; why: ErrorDetail }>[];
+  damaged: readonly Readonly<{ path: string; reason: ErrorDetail }>[];
 }>;
 
 const NAME = /^(\d{1,16})-(\d{1,16})\.snap$/;
@@ -44,16 +44,19 @@ export async function scanSnapshots(directory: string): Promise<SnapshotScan> {
       return match === null ? [] : [{ name, index: Number(match[1]), term: Number(match[2]) }];
     })
     .sort((a, b) => b.index - a.index || b.term - a.term);
-  const damaged: { path: string; why: ErrorDetail }[] = [];
+  const damaged: { path: string; reason: ErrorDetail }[] = [];
   for (const { name } of found) {
     const path = join(directory, name);
     try {
       const newest = await verifySnapshotFile(path);
       if (fileNameOf(newest.meta) === name) return { newest, damaged };
-      damaged.push({ path, why: errorDetail('snapshotDamaged', { path, what: errorDetail('otherName') }) });
+      damaged.push({
+        path,
+        reason: errorDetail('snapshotDamaged', { path, detail: errorDetail('otherName') }),
+      });
     } catch (error) {
       if (!(error instanceof DamagedSnapshotError)) throw error;
-      damaged.push({ path, why: error.detail ?? errorDetail('damaged', { path }) });
+      damaged.push({ path, reason: error.detail ?? errorDetail('damaged', { path }) });
     }
   }
   return { newest: null, damaged };

@@ -33,7 +33,7 @@ export function normaliseHost(host: string | undefined): string {
 /** Wraps a socket's listen error in a user-facing one. */
 export function listenError(address: Address, cause: unknown): TransportListenError {
   const code = cause instanceof Error && 'code' in cause ? String(cause.code) : 'unknown error';
-  const why =
+  const reason =
     code === 'EADDRINUSE'
       ? errorDetail('otherProgram')
       : code === 'EACCES'
@@ -41,7 +41,7 @@ export function listenError(address: Address, cause: unknown): TransportListenEr
         : code === 'EADDRNOTAVAIL'
           ? errorDetail('notThisAddress')
           : code;
-  return new TransportListenError(errorDetail('cannotListen', { address: formatAddress(address), why }), {
+  return new TransportListenError(errorDetail('cannotListen', { address: formatAddress(address), reason }), {
     cause,
   });
 }

@@ -56,7 +56,7 @@ type HelloRejection = Readonly<{
   reason: DropReason;
   code: RejectionCode;
   claimed: string;
-  sentence: string;
+  message: string;
 }>;
 export type HelloResult =
   Readonly<{ ok: true; hello: Hello }> | Readonly<{ ok: false; rejection: HelloRejection }>;
@@ -76,8 +76,8 @@ export function checkHello(value: unknown, context: HelloContext): HelloResult {
   if (!preface.success) return reject('not printraft', '', 'unknown protocol');
   const { version } = preface.data;
   if (version !== VERSION) {
-    const sentence = `protocol version ${version}, expected ${VERSION}`;
-    return reject('other version', '', sentence, 'update');
+    const message = `protocol version ${version}, expected ${VERSION}`;
+    return reject('other version', '', message, 'update');
   }
   const frame = Frame.safeParse(value);
   if (!frame.success) return reject('malformed hello', '', 'its hello is malformed');
@@ -88,11 +88,11 @@ export function checkHello(value: unknown, context: HelloContext): HelloResult {
   if (hello.clusterId !== self.clusterId)
     return reject('other shop', node, 'it belongs to another shop', 'otherShop');
   if (hello.epoch !== self.epoch) {
-    const sentence = `cluster epoch ${hello.epoch}, expected ${self.epoch}`;
-    return reject('other epoch', node, sentence, 'otherShop');
+    const message = `cluster epoch ${hello.epoch}, expected ${self.epoch}`;
+    return reject('other epoch', node, message, 'otherShop');
   }
   const verdict = verify(certificate, chain, hello);
-  if (!verdict.ok) return reject(`refused: ${verdict.code}`, node, verdict.sentence, verdict.code);
+  if (!verdict.ok) return reject(`refused: ${verdict.code}`, node, verdict.message, verdict.code);
   if (verdict.node !== node)
     return reject('unknown node', node, `its certificate belongs to ${quoteUntrusted(verdict.node)}`);
   if (node === self.node) {
@@ -112,8 +112,8 @@ export function checkHello(value: unknown, context: HelloContext): HelloResult {
 function reject(
   reason: DropReason,
   claimed: string,
-  sentence: string,
+  message: string,
   code: RejectionCode = 'refused',
 ): HelloResult {
-  return { ok: false, rejection: { reason, code, claimed, sentence } };
+  return { ok: false, rejection: { reason, code, claimed, message } };
 }

@@ -53,9 +53,9 @@ export class JoinDialError extends Error {
   override readonly name = 'JoinDialError';
   readonly detail: MembershipMessage;
 
-  constructor(address: Address, why: ConnectFailureCode) {
-    const localised = membershipMessage('nobody', { address: formatAddress(address), why });
-    super(localised.sentence);
+  constructor(address: Address, reason: ConnectFailureCode) {
+    const localised = membershipMessage('nobody', { address: formatAddress(address), reason });
+    super(localised.message);
     this.detail = localised;
   }
 }
@@ -86,7 +86,7 @@ export async function dialJoin(
   return new Promise((resolve, reject) => {
     let handlers: FramedHandlers | null = null;
     let tickTimer: NodeJS.Timeout | null = null;
-    const fail = (why: ConnectFailureCode) => reject(new JoinDialError(address, why));
+    const fail = (reason: ConnectFailureCode) => reject(new JoinDialError(address, reason));
     const connection = new Connection(
       socket,
       'dialled',

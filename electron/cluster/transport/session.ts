@@ -40,7 +40,7 @@ export type SessionContext = Readonly<{
   /** Encodes this node's hello for the peer. */
   helloTo: (peer: NodeId) => Buffer;
   /** Sends a rejection frame and closes the connection. */
-  reject: (connection: Connection, code: RejectionCode, sentence: string) => void;
+  reject: (connection: Connection, code: RejectionCode, message: string) => void;
   /**
    * Called when a peer rejects this node.
    * @param by null if the sender is not a verified member of this shop
@@ -136,10 +136,10 @@ class Session implements ConnectionHandlers {
       this.#onAuthenticated(result.hello);
       return true;
     }
-    const { reason, code, claimed, sentence } = result.rejection;
+    const { reason, code, claimed, message } = result.rejection;
     const label = claimed === '' ? this.#source : `${this.#source} (${quoteUntrusted(claimed)})`;
-    drops.count(reason, `${this.#source} ${claimed}`, `Refused ${label}: ${sentence}.`);
-    this.#context.reject(this.#connection, code, sentence);
+    drops.count(reason, `${this.#source} ${claimed}`, `Refused ${label}: ${message}.`);
+    this.#context.reject(this.#connection, code, message);
     return true;
   }
 
@@ -204,10 +204,10 @@ class Session implements ConnectionHandlers {
   }
 
   /** Anyone can send a rejection, so it is attributed only to a verified member of this shop. */
-  #onRejected({ code, sentence, chain }: Rejection): void {
+  #onRejected({ code, message, chain }: Rejection): void {
     const verdict = this.#context.verify(this.#certificate, chain, null);
-    const message = `${this.#source} refused this workstation (${code}): ${quoteUntrusted(sentence)}.`;
-    this.#context.drops.count('refused by a peer', this.#source, message);
+    const line = `${this.#source} refused this workstation (${code}): ${quoteUntrusted(message)}.`;
+    this.#context.drops.count('refused by a peer', this.#source, line);
     this.#context.onRejected(verdict.ok ? verdict.node : null, code);
   }
 }

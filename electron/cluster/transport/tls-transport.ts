@@ -149,7 +149,7 @@ class TlsTransportImpl<M> implements TlsTransport<M> {
       tracker: this.#tracker,
       drops: this.#drops,
       helloTo: (peer) => this.#encodeHello(peer),
-      reject: (connection, code, sentence) => this.#reject(connection, code, sentence),
+      reject: (connection, code, message) => this.#reject(connection, code, message),
       onRejected: (by, code) => this.#events?.refused?.(by, code),
       deliver: (from, value) => this.#onMessage(from, value),
     };
@@ -252,9 +252,9 @@ class TlsTransportImpl<M> implements TlsTransport<M> {
   }
 
   disconnect(peer: NodeId, code: RejectionCode): void {
-    const sentence = `${quoteUntrusted(this.#options.self().node)} no longer accepts this peer`;
+    const message = `${quoteUntrusted(this.#options.self().node)} no longer accepts this peer`;
     for (const connection of this.#bulk.forPeer(peer)) connection.close();
-    for (const connection of this.#peers.forPeer(peer)) this.#reject(connection, code, sentence);
+    for (const connection of this.#peers.forPeer(peer)) this.#reject(connection, code, message);
   }
 
   backlogs(): ReadonlyMap<NodeId, number> {
@@ -353,9 +353,9 @@ class TlsTransportImpl<M> implements TlsTransport<M> {
     return encodeFrame(helloFrame(self, this.#credentials.identity.chain, to));
   }
 
-  #reject(connection: Connection, code: RejectionCode, sentence: string): void {
+  #reject(connection: Connection, code: RejectionCode, message: string): void {
     const { chain } = this.#credentials.identity;
-    this.#tracker.end(connection, () => encodeFrame(rejectionFrame(code, sentence, chain)));
+    this.#tracker.end(connection, () => encodeFrame(rejectionFrame(code, message, chain)));
   }
 
   #onMessage(from: NodeId, value: unknown): void {

@@ -37,9 +37,9 @@ export type TlsIdentity = Readonly<{
  */
 export type RejectionCode = 'removed' | 'copy' | 'otherShop' | 'update' | 'refused';
 
-/** The peer's verified ID, or a rejection whose `sentence` completes "Refused …: ". */
+/** The peer's verified ID, or a rejection whose `message` completes "Refused …: ". */
 export type PeerVerdict =
-  Readonly<{ ok: true; node: NodeId }> | Readonly<{ ok: false; code: RejectionCode; sentence: string }>;
+  Readonly<{ ok: true; node: NodeId }> | Readonly<{ ok: false; code: RejectionCode; message: string }>;
 
 /**
  * Authorises a peer that has proved possession of its certificate's key. Must not throw.

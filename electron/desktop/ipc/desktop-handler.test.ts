@@ -18,7 +18,7 @@ function setup(translator = ENGLISH, now = () => 0, can: (permission: string) =>
   };
   const request = createDesktopHandler({
     settings: { get: () => DEFAULT_SETTINGS, update: mocks.change, subscribe: () => () => undefined },
-    login: { getStatus: () => Promise.resolve({ on: true, fixed: false, sentence: null }), set: mocks.set },
+    login: { getStatus: () => Promise.resolve({ on: true, fixed: false, message: null }), set: mocks.set },
     updates: { feed: '', state: { phase: 'off' }, configure: mocks.configure, run: mocks.run },
     languages: () => ['de-AT'],
     translator: () => translator,
@@ -30,7 +30,7 @@ function setup(translator = ENGLISH, now = () => 0, can: (permission: string) =>
 it('returns the current state', async () => {
   expect(await setup().ask({ ask: 'look' })).toEqual({
     settings: DEFAULT_SETTINGS,
-    startAtLogin: { on: true, fixed: false, sentence: null },
+    startAtLogin: { on: true, fixed: false, message: null },
     updates: { feed: '', state: { phase: 'off' } },
     languages: ['de-AT'],
     about,

@@ -86,7 +86,7 @@ export function createDesktopHandler(
       return formatRefusal(translator(), { code: 'forbidden', params: { permission } });
     const action = actionFor(params);
     if (action === null) return null;
-    const [what, run] = action;
+    const [kind, run] = action;
     // A compromised renderer could otherwise open any number of windows.
     actionTimes = actionTimes.filter((at) => now() - at < MINUTE_MS);
     if (actionTimes.length >= MAX_ACTIONS_PER_MINUTE) return translator().t('settings.problem.tooOften');
@@ -96,19 +96,19 @@ export function createDesktopHandler(
       return null;
     } catch (cause) {
       if (cause instanceof InvalidFeedError) return translator().t('updates.invalidFeed');
-      log.warn({ err: cause }, `Desktop request failed (${what}).`);
+      log.warn({ err: cause }, `Desktop request failed (${kind}).`);
       const reason =
         cause instanceof OsError
           ? cause.message
-          : (describeFsError(translator(), cause) ?? translator().t('desktop.why.fault'));
-      return translator().t(`settings.problem.${what}`, { why: reason });
+          : (describeFsError(translator(), cause) ?? translator().t('desktop.reason.fault'));
+      return translator().t(`settings.problem.${kind}`, { reason });
     }
   };
   return async (params) => {
     const problem = await attempt(params);
     const startAtLogin = await login
       .getStatus(translator())
-      .catch(() => ({ on: false, fixed: true, sentence: null }));
+      .catch(() => ({ on: false, fixed: true, message: null }));
     return {
       settings: settings.get(),
       startAtLogin,

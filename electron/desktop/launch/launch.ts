@@ -39,7 +39,7 @@ export type LaunchOptions = AppArguments &
 
 export type LaunchResult =
   | Readonly<{ kind: 'ended'; code: number }>
-  /** No window could be opened. `why` has no final full stop. */
+  /** No window could be opened. `reason` has no final full stop. */
   | Readonly<{ kind: 'windowless'; reason: string }>;
 
 export async function launch(options: LaunchOptions): Promise<LaunchResult> {

@@ -35,7 +35,7 @@ export const outputText = {
   died: (status: string) => `The app exited (${status}).`,
 
   open: 'The PrintRaft window is open.',
-  openInTrouble:
+  openErrorPage:
     'The PrintRaft window is open, but the workstation could not start. See the window for details.',
   rest: (address: string | null) =>
     address === null

@@ -20,7 +20,7 @@ export type LaunchEnvironment = Readonly<{
 export type LaunchPlan =
   | Readonly<{ kind: 'open'; program: string }>
   | Readonly<{ kind: 'fetch'; installer: string }>
-  /** `why` has no final full stop. */
+  /** `reason` has no final full stop. */
   | Readonly<{ kind: 'windowless'; reason: string }>;
 
 /** Never downloads Electron if there is no display. */

@@ -43,7 +43,7 @@ export function createReport({ print, warn, directory, verbose }: ReportOptions)
         if (isOpen) print(outputText.rest(rest));
       } else if (!isOpen) {
         isOpen = true;
-        print(rest === undefined ? outputText.openInTrouble : outputText.open);
+        print(rest === undefined ? outputText.openErrorPage : outputText.open);
         if (rest !== undefined) print(outputText.rest(rest));
         print(outputText.records(directory));
         print(outputText.howToStop);

@@ -78,13 +78,13 @@ describe('on Windows', () => {
     const german = createTranslator({ language: 'de', locale: 'de' });
     const status = await createNativeLoginItem(adapter(systemWide), 'win32').getStatus(german);
     expect(status).toMatchObject({ on: true, fixed: true });
-    expect(status.sentence).toMatch(/alle/);
+    expect(status.message).toMatch(/alle/);
   });
 
   it('registers a per-user entry that starts in the tray if there is no machine-wide one', async () => {
     const own = adapter({ launchItems: [] });
     const login = createNativeLoginItem(own, 'win32');
-    expect(await login.getStatus(ENGLISH)).toEqual({ on: false, fixed: false, sentence: null });
+    expect(await login.getStatus(ENGLISH)).toEqual({ on: false, fixed: false, message: null });
     await login.set(true);
     expect(own.setLoginItemSettings).toHaveBeenCalledWith({ openAtLogin: true, args: ['--hidden'] });
   });
@@ -97,7 +97,7 @@ it('reports pending approval on macOS', async () => {
   };
   const status = await createNativeLoginItem(adapter, 'darwin').getStatus(ENGLISH);
   expect(status).toMatchObject({ on: false, fixed: false });
-  expect(status.sentence).toContain('Login Items');
+  expect(status.message).toContain('Login Items');
 });
 
 it('is unavailable when running from source', async () => {

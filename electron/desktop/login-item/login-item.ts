@@ -14,6 +14,6 @@ export const HIDDEN_FLAG = '--hidden';
 
 /** Used when running from source, where there is no executable to register. */
 export const unavailableLoginItem: LoginItem = {
-  getStatus: ({ t }) => Promise.resolve({ on: false, fixed: true, sentence: t('settings.login.sources') }),
+  getStatus: ({ t }) => Promise.resolve({ on: false, fixed: true, message: t('settings.login.sources') }),
   set: () => Promise.reject(new Error('Start at login is unavailable when running from source.')),
 };

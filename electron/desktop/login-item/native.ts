@@ -23,17 +23,17 @@ export function createNativeLoginItem(adapter: LoginItemAdapter, platform: NodeJ
       if (platform === 'darwin') {
         const { openAtLogin, status } = adapter.getLoginItemSettings();
         const message = status === 'requires-approval' ? t('settings.login.approve') : null;
-        return Promise.resolve({ on: openAtLogin, fixed: false, sentence: message });
+        return Promise.resolve({ on: openAtLogin, fixed: false, message });
       }
       const items = adapter.getLoginItemSettings({ args });
       // Users can disable the installer's machine-wide entry only in Windows itself.
       const machineWide = items.launchItems?.find(({ scope }) => scope === 'machine');
       if (machineWide === undefined)
-        return Promise.resolve({ on: items.openAtLogin, fixed: false, sentence: null });
+        return Promise.resolve({ on: items.openAtLogin, fixed: false, message: null });
       return Promise.resolve({
         on: machineWide.enabled,
         fixed: true,
-        sentence: t('settings.login.everybody'),
+        message: t('settings.login.everybody'),
       });
     },
     set(on) {

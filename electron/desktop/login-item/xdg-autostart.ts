@@ -35,7 +35,7 @@ export function createXdgAutostart(options: AutostartOptions): LoginItem {
   return {
     async getStatus() {
       const entry = await readFirstExisting([userPath, ...systemPaths]);
-      return { on: entry !== null && isEntryEnabled(entry), fixed: false, sentence: null };
+      return { on: entry !== null && isEntryEnabled(entry), fixed: false, message: null };
     },
     async set(on) {
       const systemWide = await isEnabledSystemWide();

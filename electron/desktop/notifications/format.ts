@@ -35,13 +35,13 @@ function formatRaw(
       return {
         title: t('desktop.notices.lost'),
         body: t('desktop.notices.lostText', {
-          sentence: formatShopHealth(translator, notification.health).sentence,
+          message: formatShopHealth(translator, notification.health).message,
         }),
       };
     case 'back':
       return {
         title: t('desktop.notices.back'),
-        body: formatShopHealth(translator, notification.health).sentence,
+        body: formatShopHealth(translator, notification.health).message,
       };
     case 'asks':
       return {
@@ -95,7 +95,7 @@ function formatSummary(
   const prints = t('desktop.notices.prints', { count: finished });
   const spools = t('desktop.notices.spools', { count: low });
   if (finished > 0 && low > 0) return t('desktop.notices.both', { prints, spools });
-  return t('desktop.notices.only', { what: low > 0 ? spools : prints });
+  return t('desktop.notices.only', { detail: low > 0 ? spools : prints });
 }
 
 function sanitiseName(name: string): string {

@@ -38,7 +38,7 @@ it('notifies listeners only when the language changes', () => {
   const settings = createMemorySettings(DEFAULT_SETTINGS);
   const translator = createTranslatorStore(settings, () => ['en-GB']);
   const labels: string[] = [];
-  translator.subscribe(({ t }) => labels.push(t('desktop.trouble.quit')));
+  translator.subscribe(({ t }) => labels.push(t('desktop.error.quit')));
   settings.change({ notice: 'low', enabled: false });
   settings.change({ language: 'de' });
   settings.change({ language: 'de' });

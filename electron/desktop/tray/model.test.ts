@@ -122,10 +122,12 @@ describe('trayView', () => {
 
   it('shows at most two health warnings', () => {
     const warnings = ['One record was damaged.', 'Two were.', 'Three were.'].map(
-      (what) => ({ code: 'records', what }) as const,
+      (detail) => ({ code: 'records', detail }) as const,
     );
     expect(labels(viewOf({ warnings })).slice(1, 4)).toEqual([
-      ...warnings.slice(0, 2).map(({ what }) => `A problem was found in this workstation’s data: ${what}`),
+      ...warnings
+        .slice(0, 2)
+        .map(({ detail }) => `A problem was found in this workstation’s data: ${detail}`),
       'No jobs printing or queued',
     ]);
   });
@@ -156,7 +158,9 @@ describe('trayView with arbitrary names and states', () => {
       mayFail: fc.nat({ max: 9 }),
       members: fc.array(member, { maxLength: 9 }),
       waitingFor: fc.option(fc.record({ count: fc.integer({ min: 1, max: 5 }), names: fc.array(name) })),
-      warnings: fc.array(fc.record({ code: fc.constant('records' as const), what: name }), { maxLength: 4 }),
+      warnings: fc.array(fc.record({ code: fc.constant('records' as const), detail: name }), {
+        maxLength: 4,
+      }),
     })
     .map(({ members: generated, ...rest }) =>
       aHealth({ ...rest, members: generated.map((overrides) => ({ ...members()[1]!, ...overrides })) }),

@@ -71,12 +71,12 @@ export function trayView(
 ): TrayView {
   const { t } = translator;
   const health = sanitiseNames(rawHealth);
-  const { sentence: message, tone } = formatShopHealth(translator, health);
+  const { message, tone } = formatShopHealth(translator, health);
   const names = formatNeededWorkstations(translator, health);
   const requests = allows('workstations.manage') ? (health.membership?.requests ?? []) : [];
   const warnings = health.warnings
     .slice(0, MAX_WARNINGS)
-    .map((warning) => formatHealthWarning(translator, warning).sentence);
+    .map((warning) => formatHealthWarning(translator, warning).message);
   const needsAttention = alerts.length > 0 && allows('shop.view');
   const attention = t('desktop.attention.title', { count: alerts.length });
   const alertLines = [
@@ -85,11 +85,11 @@ export function trayView(
   ];
   // A problem with the shop itself keeps the icon and the tooltip.
   const leadsWithAlerts = needsAttention && (health.mode === 'healthy' || health.mode === 'standalone');
-  const sentence = leadsWithAlerts ? attention : message;
+  const summary = leadsWithAlerts ? attention : message;
   return {
     icon: leadsWithAlerts || tone === 'warn' ? 'degraded' : ICON[health.mode],
     tooltip: sanitiseLine(
-      health.shop === '' ? sentence : t('actions.tray.inShop', { shop: health.shop, sentence }),
+      health.shop === '' ? summary : t('actions.tray.inShop', { shop: health.shop, message: summary }),
       MAX_TOOLTIP_LENGTH,
     ),
     menu: [

@@ -25,7 +25,7 @@ export function registerHealth(app: ZodApp): void {
     handler: ({ workstation }) => {
       const health = workstation.health();
       const { mode, members, mayFail } = health;
-      const message = formatShopHealth(ENGLISH, health).sentence;
+      const message = formatShopHealth(ENGLISH, health).message;
       if (mode !== 'healthy' && mode !== 'degraded' && mode !== 'standalone') throw new Unavailable(message);
       const online = members.filter(({ self, reachable }) => self || reachable).length;
       return { mode, message, workstations: members.length, online, mayFail };

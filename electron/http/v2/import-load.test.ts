@@ -17,8 +17,8 @@ beforeEach(async () => {
 });
 
 type ImportBody = { counts: Record<string, number>; errors: { message: string }[]; detail?: string };
-async function importFile(what: string, body: string, query = '') {
-  const response = await fetch(`${served.url}/api/v2/import/${what}${query}`, {
+async function importFile(detail: string, body: string, query = '') {
+  const response = await fetch(`${served.url}/api/v2/import/${detail}${query}`, {
     method: 'POST',
     headers: { 'content-type': 'text/csv', 'idempotency-key': `load-${body.length}-${query}` },
     body,
@@ -37,10 +37,10 @@ describe('a file of 100,000 rows', () => {
     ['filament', 'ID,Material,Colour,Note', /parts of 1000 rows/],
     ['filament', 'SKU,Material,Colour,Note', /parts of 1000 rows/],
     ['spools', 'Lot,Material,Colour,Total', /more than 20000 rows/],
-  ])('rejects %s (%s) early and explains how to split the file', async (what, header, message) => {
+  ])('rejects %s (%s) early and explains how to split the file', async (detail, header, message) => {
     const tried = vi.spyOn(DryRun.prototype, 'try');
     onTestFinished(() => tried.mockRestore());
-    const { status, body } = await importFile(what, `${header}\n${rows}\n`);
+    const { status, body } = await importFile(detail, `${header}\n${rows}\n`);
     expect([status, JSON.stringify(body)]).toEqual([422, expect.stringMatching(message)]);
     // Planning the whole file would take at least one call per row.
     expect(tried.mock.calls.length).toBeLessThan(5_000);
@@ -182,7 +182,7 @@ it('never returns 5xx for arbitrary files', async () => {
       .array(fc.constantFrom('ID', ',', '\n', 'Maker', 'Model', 'P1', '"', '\0'), { maxLength: 20 })
       .map((parts) => Buffer.from(parts.join(''))),
   );
-  const what = fc.constantFrom('auto', 'printers', 'jobs', 'spoolman', 'original', 'x', '%00');
+  const detail = fc.constantFrom('auto', 'printers', 'jobs', 'spoolman', 'original', 'x', '%00');
   const headers = fc.record(
     {
       'content-type': fc.constantFrom('text/csv', 'application/json', 'text/plain'),
@@ -191,7 +191,7 @@ it('never returns 5xx for arbitrary files', async () => {
     { requiredKeys: [] },
   );
   await fc.assert(
-    fc.asyncProperty(what, headers, text, async (kind, given, body) => {
+    fc.asyncProperty(detail, headers, text, async (kind, given, body) => {
       const length = { host: `127.0.0.1:${served.port}`, 'content-length': String(body.length) };
       const response = await rawRequest(
         served,

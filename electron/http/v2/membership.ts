@@ -23,7 +23,7 @@ export function registerMembership(app: ZodApp): void {
     { config: { permission: 'workstations.manage' }, schema },
     async (request, reply): Promise<MembershipResult> => {
       const result = await request.workstation.manage(request.body, request.headers.operator);
-      if (!result.ok) throw new HttpError(409, result.sentence, {}, result.code);
+      if (!result.ok) throw new HttpError(409, result.message, {}, result.code);
       // The response may contain an invitation, which must not be cached.
       reply.header('cache-control', 'no-store');
       const { activityRange: _, ...body } = result;

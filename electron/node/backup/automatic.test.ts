@@ -98,7 +98,7 @@ it('leaves out files and then stops as the disk fills, keeping the last backup',
   await addFile('large');
   disk.freeBytes = disk.floorBytes;
   const path = await after(0, backups);
-  expect(backups.warnings()).toMatchObject([{ trouble: { code: 'backupDiskLow' } }]);
+  expect(backups.warnings()).toMatchObject([{ error: { code: 'backupDiskLow' } }]);
   disk.freeBytes /= 2;
   expect(await after(24, backups)).toBe(path);
   expect((await verifyBackup(path)).summary.missingFiles).toMatchObject([{ name: 'large' }]);
@@ -114,7 +114,7 @@ it('warns across restarts until the folder works again', async () => {
   await backups.configure({ folder });
   await rm(folder, { recursive: true });
   await after(0, backups);
-  expect((await start()).warnings()).toMatchObject([{ trouble: { code: 'backupNotFound' } }]);
+  expect((await start()).warnings()).toMatchObject([{ error: { code: 'backupNotFound' } }]);
   await mkdir(folder);
   expect(await after(0.5, backups)).toBe('');
   expect(await after(0.5, backups)).toContain(folder);

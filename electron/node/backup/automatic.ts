@@ -91,7 +91,7 @@ export class AutomaticBackups {
   warnings(): readonly HealthWarning[] {
     const { settings, error } = this.#saved;
     if (!settings.enabled || error === null) return [];
-    return [{ code: 'backupFailed', why: toErrorReport(error).message, trouble: error }];
+    return [{ code: 'backupFailed', reason: toErrorReport(error).message, error }];
   }
 
   /** Rejects with BackupError. Existing backups stay where they are. */

@@ -119,7 +119,7 @@ function validate({ cluster, node, join, restore, withoutSecrets }: Options): vo
     throw new UsageError('--cluster and --node must be used together.');
   if (join === undefined) return;
   const invitation = parseInvitation(join);
-  if (!invitation.ok) throw new UsageError(invitation.sentence);
+  if (!invitation.ok) throw new UsageError(invitation.message);
 }
 
 const Name = z

@@ -122,6 +122,6 @@ async function tryListen(address: Readonly<{ host?: string; port: number }>): Pr
 
 /** Adds a hint about which flag to change. */
 function withFlagHint(cause: Error, flag: string): ErrorDetail {
-  const { message, why: reason } = thrownToReport(cause);
-  return errorDetail('chooseAnother', { what: reason ?? message.replace(/\.$/, ''), flag });
+  const { message, reason } = thrownToReport(cause);
+  return errorDetail('chooseAnother', { detail: reason ?? message.replace(/\.$/, ''), flag });
 }

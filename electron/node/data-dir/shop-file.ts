@@ -91,11 +91,11 @@ export async function readShopFile(directory: string): Promise<MembershipRecord 
   if (!parsed.success) {
     const [issue] = parsed.error.issues;
     const where = issue?.path.join('.') ?? '';
-    const what = issue?.message ?? 'unknown shape';
+    const detail = issue?.message ?? 'unknown shape';
     throw new ShopFileError(
       where === ''
-        ? errorDetail('misshapen', { path, what })
-        : errorDetail('misshapenAt', { path, where, what }),
+        ? errorDetail('misshapen', { path, detail })
+        : errorDetail('misshapenAt', { path, where, detail }),
       { cause: parsed.error },
     );
   }

@@ -214,7 +214,7 @@ export class NoticeExchange {
     if (known !== undefined)
       return this.#update({ received: received.map((one) => (one === known ? { ...one, address } : one)) });
     if (code === 'recoveredElsewhere' && grant !== null && this.#responses.follow(grant, origin)) return;
-    log.warn(`${formatHealthWarning(ENGLISH, { code, ...origin }).sentence} See "printraft recover --help".`);
+    log.warn(`${formatHealthWarning(ENGLISH, { code, ...origin }).message} See "printraft recover --help".`);
     const mustStopControl = code === 'recoveredElsewhere' && this.#responses.mustStopControl(origin);
     this.#update({
       received: [...received, { ...origin, code, address, cleared: false, mustStopControl }].slice(

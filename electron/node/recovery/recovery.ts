@@ -157,7 +157,7 @@ export class Recovery {
       return await work();
     } catch (cause) {
       if (!(cause instanceof SystemError) || cause.detail === null) throw cause;
-      return membershipRefusal('trouble', membershipMessage('trouble', { trouble: cause.detail }));
+      return membershipRefusal('error', membershipMessage('error', { error: cause.detail }));
     } finally {
       this.#isBusy = false;
     }

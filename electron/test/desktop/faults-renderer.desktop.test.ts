@@ -61,7 +61,7 @@ describe('renderer crash', () => {
     await waitForShopUi(solo.app);
     const hosts: string[] = [];
     for (let n = 0; n < 4; n += 1) hosts.push(new URL(await crashPage(solo)).host);
-    expect(hosts).toEqual(['printraft', 'printraft', 'printraft', 'trouble']);
+    expect(hosts).toEqual(['printraft', 'printraft', 'printraft', 'error']);
     await addPrinterWithRetry(solo.url, 'P-1');
     const { page, reason } = await waitForErrorPage(solo.app);
     expect(reason).toBe('The window crashed several times within a minute.');

@@ -135,12 +135,12 @@ describe('compromised renderer', () => {
   it('cannot export an executable or overwrite another file', async () => {
     await writeFile(join(folder, 'run.sh.csv'), 'mine');
     await stubSaveDialog('run.sh');
-    await send({ what: 'activity', rows: [['#!/bin/sh'], ['=HYPERLINK("x")']] });
+    await send({ kind: 'activity', rows: [['#!/bin/sh'], ['=HYPERLINK("x")']] });
     await until('the dialog was shown', async () => (await promptedPaths()).length === 1);
     await stubSaveDialog('start.sh');
     // No dialog opens until the first request has been rejected.
     await until('the dialog was shown again', async () => {
-      await send({ what: 'activity', rows: [['#!/bin/sh'], ['=HYPERLINK("x")']] });
+      await send({ kind: 'activity', rows: [['#!/bin/sh'], ['=HYPERLINK("x")']] });
       return (await promptedPaths()).length > 0;
     });
     expect(await waitForFile('start.sh.csv')).toBe('\uFEFF#!/bin/sh\r\n"\'=HYPERLINK(""x"")"\r\n');
@@ -150,8 +150,8 @@ describe('compromised renderer', () => {
 
   it('cannot choose the path or file name', async () => {
     await stubSaveDialog('no.csv');
-    await send({ what: '../../etc/passwd' });
-    await send({ what: 'printers', path: join(folder, 'no.csv'), name: 'x.sh' });
+    await send({ kind: '../../etc/passwd' });
+    await send({ kind: 'printers', path: join(folder, 'no.csv'), name: 'x.sh' });
     await until('the dialog was shown', async () => (await promptedPaths()).length > 0);
     expect(await promptedPaths()).toEqual([expect.stringMatching(/[\\/]printers\.csv$/)]);
   });
@@ -165,7 +165,7 @@ describe('compromised renderer', () => {
 
   it('cannot open more than ten dialogs a minute', async () => {
     await stubSaveDialog(null);
-    for (let n = 0; n < 20; n += 1) await send({ what: 'printers' });
+    for (let n = 0; n < 20; n += 1) await send({ kind: 'printers' });
     await victim.expectLogged('requested unsolicited file saves');
     expect((await promptedPaths()).length).toBeLessThanOrEqual(10);
   });

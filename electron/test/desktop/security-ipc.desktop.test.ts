@@ -109,7 +109,7 @@ describe('IPC senders', () => {
       victim.app,
       `(() => {
         const window = ${WINDOW};
-        window.loadURL('app://trouble/')
+        window.loadURL('app://error/')
           .then(() => window.webContents.executeJavaScript('printraft.listen(() => 1)'));
       })()`,
     );
@@ -137,7 +137,7 @@ describe('IPC senders', () => {
         const { app, BrowserWindow } = require('electron');
         const preload = require('node:path').join(app.getAppPath(), 'dist/node/preload.cjs');
         const other = new BrowserWindow({ show: false, webPreferences: { preload, sandbox: true, contextIsolation: true } });
-        await other.loadURL('app://trouble/');
+        await other.loadURL('app://error/');
         const heard = await other.webContents.executeJavaScript(\`new Promise((done) => {
           if (typeof printraft !== 'object') done('no bridge to test with');
           printraft.listen(() => done('heard'));

@@ -38,8 +38,8 @@ describe('navigation', () => {
     ['a file URL is opened', link(`{ href: 'file:///etc/passwd' }`), null],
     ['a form is submitted', form(EXTERNAL_URL), null],
     ['another app file is opened', `location.href = 'app://printraft/icon.svg'`, 'tried to go to app://printraft/icon.svg'], // prettier-ignore
-    ['the error page is opened', `location.href = 'app://trouble/'`, 'tried to go to app://trouble/'],
-    ['an error page action is opened', `location.href = 'app://trouble/quit'`, 'tried to go to app://trouble/quit'], // prettier-ignore
+    ['the error page is opened', `location.href = 'app://error/'`, 'tried to go to app://error/'],
+    ['an error page action is opened', `location.href = 'app://error/quit'`, 'tried to go to app://error/quit'], // prettier-ignore
     ['a blob is shown', `location.href = URL.createObjectURL(new Blob(['<script>1</script>'], { type: 'text/html' }))`, 'tried to go to blob:'], // prettier-ignore
     ['a meta refresh is added', `document.head.append(Object.assign(document.createElement('meta'), { httpEquiv: 'refresh', content: '0;url=${EXTERNAL_URL}' }))`, `tried to go to ${EXTERNAL_URL}`], // prettier-ignore
     ['about:blank is opened', `location.href = 'about:blank'`, 'went to about:blank'],

@@ -76,7 +76,7 @@ export function fakeMembership(
         if (solo.health().members.length === 1)
           return membershipRefusal('lastMember', membershipMessage('lastMember'));
         fakeUnjoined(solo, {
-          former: { shop: solo.health().shop, ...membershipMessage('ended', { why: 'removed' }) },
+          former: { shop: solo.health().shop, ...membershipMessage('ended', { reason: 'removed' }) },
         });
         return DONE;
       default:

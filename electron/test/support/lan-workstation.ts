@@ -88,7 +88,7 @@ export class LanWorkstation {
     if (text === null) throw new Error('The workstation is not responding.');
     const body: unknown = JSON.parse(text);
     const problem = Problem.safeParse(body).data;
-    if (problem !== undefined) return { ok: false, code: problem.code, sentence: problem.detail };
+    if (problem !== undefined) return { ok: false, code: problem.code, message: problem.detail };
     return MembershipResult.parse(body);
   }
 

@@ -241,9 +241,9 @@ describe('cluster failures', () => {
       expect(stderr).toMatch(/^printraft: [^\n]+\n$/);
     }
     expect(await json(3, add)).toMatchObject([3, { success: false, reason: 'unavailable' }]);
-    for (const what of ['printers', 'everything']) {
-      expect((await cli(3, `export ${what}`)).stderr).toMatch(/[^.]\. Use --local to export/);
-      expect(await cli(3, `export ${what} --local`)).toMatchObject({ code: 0, stderr: '' });
+    for (const detail of ['printers', 'everything']) {
+      expect((await cli(3, `export ${detail}`)).stderr).toMatch(/[^.]\. Use --local to export/);
+      expect(await cli(3, `export ${detail} --local`)).toMatchObject({ code: 0, stderr: '' });
     }
     expect((await cli(1, 'export printers')).stderr).not.toContain('--local');
     const status = await cli(3, 'status');

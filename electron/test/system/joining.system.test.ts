@@ -80,8 +80,8 @@ describe.runIf(canCreateNetworks)('a new workstation', () => {
     await until('a refusal', async () => (await joinState(third))?.phase === 'failed');
     expect(await joinState(third)).toEqual({
       phase: 'failed',
-      sentence: 'The invitation has reached its usage limit; ask for a new one.',
-      why: { code: 'notLetIn', params: { refusal: { code: 'usedUp' } } },
+      message: 'The invitation has reached its usage limit; ask for a new one.',
+      reason: { code: 'notLetIn', params: { refusal: { code: 'usedUp' } } },
     });
     await third.manage({ action: 'joinWith', name: 'Third', invitation: text.slice(0, -7) });
     await until('another refusal', async () =>
@@ -126,8 +126,8 @@ describe.runIf(canCreateNetworks)('five workstations with a key file', () => {
       await until('the waiting state', async () => (await joinState(workstation))?.phase === 'connecting');
       expect(await joinState(workstation)).toEqual({
         phase: 'connecting',
-        sentence: 'Waiting for a workstation in "Northside" to respond. At least one must be on.',
-        why: { code: 'answers', params: { shop: 'Northside' } },
+        message: 'Waiting for a workstation in "Northside" to respond. At least one must be on.',
+        reason: { code: 'answers', params: { shop: 'Northside' } },
       });
       expect(existsSync(join(workstation.data, 'shop.json'))).toBe(false);
     }

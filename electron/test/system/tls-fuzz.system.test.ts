@@ -96,7 +96,7 @@ async function fuzzPort(
       cause,
     });
   }
-  const share = (what: Milestone) => reached.filter((it) => it.has(what)).length / count;
+  const share = (detail: Milestone) => reached.filter((it) => it.has(detail)).length / count;
   expect(share('secured')).toBeGreaterThan(0.5);
   expect(share('answered')).toBeGreaterThan(0.02);
   expect(share('alerted')).toBeGreaterThan(0.02);

@@ -135,7 +135,7 @@ describe('TLS transport listener', () => {
 
   const rejectionWith = (code: unknown) => ({
     refused: code,
-    sentence: expect.any(String) as unknown,
+    message: expect.any(String) as unknown,
     chain: expect.any(Array) as unknown,
   });
 

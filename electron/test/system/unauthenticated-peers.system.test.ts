@@ -24,7 +24,7 @@ const hasPrinter = async (workstation: LanWorkstation, id: string) =>
   (await workstation.request('GET', '/api/v1/printers'))?.includes(id);
 
 const reportsClone = async (workstation: LanWorkstation) =>
-  /copied from another workstation/.test((await workstation.membership())?.unjoined?.former?.sentence ?? '');
+  /copied from another workstation/.test((await workstation.membership())?.unjoined?.former?.message ?? '');
 
 /** Adds a workstation to the shop by invitation. */
 async function addMember(lan: Switch, number: number, first: LanWorkstation, members: number) {
@@ -166,7 +166,7 @@ describe.runIf(canCreateNetworks)('a member', () => {
     );
     copy.start();
     await until('the clone to be refused', () => reportsClone(copy));
-    expect((await copy.membership())?.unjoined?.former?.sentence).toMatch(/Start over and rejoin the shop/);
+    expect((await copy.membership())?.unjoined?.former?.message).toMatch(/Start over and rejoin the shop/);
     // Restarts must not let the clone overtake the original.
     await copy.stop();
     copy.start();

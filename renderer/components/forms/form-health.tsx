@@ -5,13 +5,13 @@ import { useHealthSummary } from '../use-health-summary.ts';
 /** Repeats the outage banner inside a form, because the dialog covers it. */
 export function FormHealth({ fields }: Readonly<{ fields: boolean }>) {
   const { t } = useTranslator();
-  const { tone, sentence, urgent } = useHealthSummary();
+  const { tone, message, urgent } = useHealthSummary();
   return (
     <div role="status" className="form-health">
       {urgent && (
         <p>
           <ToneIcon tone={tone} size={14} />
-          {fields ? t('components.typedIsKept', { sentence }) : sentence}
+          {fields ? t('components.typedIsKept', { message }) : message}
         </p>
       )}
     </div>

@@ -47,9 +47,9 @@ describe('formatIssue', () => {
     const messages = new Set<string>();
     for (const { issue, name } of issuesOf('de')) messages.add(formatIssue(GERMAN, issue, 'Feld', name));
     expect(messages.size).toBeGreaterThan(30);
-    for (const sentence of messages) {
-      expect(sentence).toMatch(/^Feld.+\.$/);
-      expect(sentence).not.toMatch(
+    for (const message of messages) {
+      expect(message).toMatch(/^Feld.+\.$/);
+      expect(message).not.toMatch(
         /\b(must|be|not|at (most|least)|number|than|is|write|the)\b|ist ungültig|forms\./,
       );
     }

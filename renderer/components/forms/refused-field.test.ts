@@ -59,7 +59,7 @@ const CASES: {
     [noFields, { code: 'invalidTransition', params: { job: 'J-1', from: 'Done', to: 'Running' } }, null],
   ],
   notRetired: [[job, { code: 'notRetired', params: { kind: 'spool', id: 'S-1' } }, null]],
-  choiceRequired: [[job, { code: 'choiceRequired', params: { job: 'J-1', what: 'printer' } }, 'printer']],
+  choiceRequired: [[job, { code: 'choiceRequired', params: { job: 'J-1', detail: 'printer' } }, 'printer']],
   notOfJob: [[job, { code: 'notOfJob', params: { job: 'J-1', kind: 'spool', id: 'S-1' } }, null]],
   doesNotFit: [
     [

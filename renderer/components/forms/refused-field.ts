@@ -37,7 +37,7 @@ function candidateOf(refusal: Refusal): string | null {
     case 'running':
       return refusal.params.field;
     case 'choiceRequired':
-      return refusal.params.what;
+      return refusal.params.detail;
     case 'slotTaken':
     case 'noSuchSlot':
       return 'slot';

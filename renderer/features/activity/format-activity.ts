@@ -17,7 +17,7 @@ const NO_LOOKUP: ActivityLookup = () => undefined;
 /** Returns the full sentence, including the actor. */
 export function formatActivity(translator: Translator, activity: Activity, original = NO_LOOKUP): string {
   const [who, phrase] = [formatActor(translator, activity), formatAction(translator, activity, original)];
-  return translator.t('activity.sentence', { who, phrase });
+  return translator.t('activity.message', { who, phrase });
 }
 
 /** Activities that come from a printer's reports, not from a person. */
@@ -44,7 +44,7 @@ export function formatOwnUndo(translator: Translator, original: Activity): strin
   return translator.t('activity.ownUndo', { phrase: formatAction(translator, original) });
 }
 
-/** Returns the verb phrase for `activity.sentence`. */
+/** Returns the verb phrase for `activity.message`. */
 export function formatAction(translator: Translator, activity: Activity, original = NO_LOOKUP): string {
   return formatActionParts(translator, activity, original)
     .map((part) => (typeof part === 'string' ? part : translator.printerName(part.printer)))

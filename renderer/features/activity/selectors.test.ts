@@ -89,7 +89,7 @@ it('keeps section keys stable as entries are added and days pass', () => {
 });
 
 it('exports a header and rows', () => {
-  expect(view.ACTIVITY_HEADER).toEqual(['number', 'time', 'operator', 'workstation', 'action', 'what']);
+  expect(view.ACTIVITY_HEADER).toEqual(['number', 'time', 'operator', 'workstation', 'action', 'detail']);
   expect(view.toCsvRow(ENGLISH, anActivity({ operator: 'Ada', note: 'a "b", c' }), () => undefined)).toEqual([
     ...['1', '1970-01-01T00:00:00.000Z', 'Ada', 'Office', 'spool.weigh'],
     'weighed spool S-1: 412 g → 398 g (a "b", c)',

@@ -193,7 +193,7 @@ function dayFormat({ t, locale }: Translator, now: number): (at: number) => stri
 
 /** The CSV export's header. */
 export const ACTIVITY_HEADER: readonly string[] = [
-  ...['number', 'time', 'operator', 'workstation', 'action', 'what'],
+  ...['number', 'time', 'operator', 'workstation', 'action', 'detail'],
 ];
 
 /** Returns a CSV row: the raw fields and a formatted description. */

@@ -46,7 +46,10 @@ async function post<T>(
     const json: unknown = await response.json();
     if (response.ok) return { ok: true, backup: schema.parse(json) };
     const { detail, code = '', params = {} } = Problem.parse(json);
-    return { ok: false, message: formatErrorReport(translator, { message: detail, why: { code, params } }) };
+    return {
+      ok: false,
+      message: formatErrorReport(translator, { message: detail, reason: { code, params } }),
+    };
   } catch {
     return { ok: false, message: translator.t('account.unreachable') };
   }

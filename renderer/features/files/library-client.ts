@@ -100,8 +100,8 @@ export function createDesktopLibraryClient(
       return result;
     },
     download: ({ id }, translator) =>
-      transport.request('save', { what: 'file', id }).then(
-        (saved) => (saved.outcome === 'failed' ? saved.sentence : null),
+      transport.request('save', { kind: 'file', id }).then(
+        (saved) => (saved.outcome === 'failed' ? saved.message : null),
         () => formatTransferError(translator, 'internal'),
       ),
   };

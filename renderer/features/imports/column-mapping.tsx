@@ -17,7 +17,7 @@ type MappingProps = Readonly<{
 }>;
 
 const hasError = ({ errors }: ImportPreview, ...codes: string[]) =>
-  errors.some(({ why }) => codes.includes(why?.code ?? ''));
+  errors.some(({ reason }) => codes.includes(reason?.code ?? ''));
 
 /** Shows which field each column of a CSV file goes to, and lets the user change it. */
 export function ColumnMapping({ planned, options, enabled, onChange }: MappingProps) {

@@ -102,8 +102,8 @@ describe('in German', () => {
     );
   });
   it('translates an issue by code and falls back to its message', () => {
-    const why = { code: 'noNumber', params: { cell: 'viele' } } as const;
-    expect(formatImportIssue(german, { line: 2, message: '“viele” is not a number', why })).toBe(
+    const reason = { code: 'noNumber', params: { cell: 'viele' } } as const;
+    expect(formatImportIssue(german, { line: 2, message: '“viele” is not a number', reason })).toBe(
       '„viele“ ist keine Zahl',
     );
     expect(formatImportIssue(german, { line: 2, message: 'must be text' })).toBe('must be text');

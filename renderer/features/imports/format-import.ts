@@ -23,8 +23,8 @@ export function formatFilePosition({ t }: Translator, { line, column, path }: Fi
 }
 
 /** Translates an issue, falling back to the workstation's English message if it has no code. */
-export const formatImportIssue = (translator: Translator, { message, why }: FileNote): string =>
-  why === undefined ? message : formatFileIssue(translator, why);
+export const formatImportIssue = (translator: Translator, { message, reason }: FileNote): string =>
+  reason === undefined ? message : formatFileIssue(translator, reason);
 
 const isImportField = (field: string): field is keyof typeof imports.fields =>
   Object.hasOwn(imports.fields, field);
@@ -49,7 +49,7 @@ export function formatImportFailure(
   const { t } = translator;
   switch (outcome.kind) {
     case 'refused':
-      return t('imports.shopChanged', { why: formatRefusal(translator, outcome.refusal) });
+      return t('imports.shopChanged', { reason: formatRefusal(translator, outcome.refusal) });
     case 'unavailable':
       return t('imports.unavailable');
     case 'failed':
@@ -81,7 +81,7 @@ export function formatImportPlan(translator: Translator, planned: ImportPreview)
   const part = (key: 'add' | 'change' | 'stay', count: number) =>
     count > 0 ? [t(`imports.would.${key}`, { count, counted: counted(translator, planned, count) })] : [];
   const parts = [...part('add', creates), ...part('change', changes), ...part('stay', same)];
-  return withRemainder(translator, planned, t('imports.would.sentence', { parts: parts.join(', ') }));
+  return withRemainder(translator, planned, t('imports.would.message', { parts: parts.join(', ') }));
 }
 
 /** Appends the numbers of deferred and skipped records. */
@@ -96,7 +96,7 @@ export function formatImportResult(translator: Translator, planned: ImportPrevie
   const part = (key: 'added' | 'changed', count: number) =>
     count > 0 ? [t(`imports.did.${key}`, { counted: counted(translator, planned, count) })] : [];
   const parts = [...part('added', planned.counts.creates), ...part('changed', planned.counts.changes)];
-  return withRemainder(translator, planned, t('imports.did.sentence', { parts: parts.join(', ') }));
+  return withRemainder(translator, planned, t('imports.did.message', { parts: parts.join(', ') }));
 }
 
 export type PreviewRow = Readonly<{ position: string; id: string; isNew: boolean; description: string }>;

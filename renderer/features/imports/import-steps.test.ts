@@ -34,7 +34,7 @@ describe('preview', () => {
   });
 
   it('returns to file selection with the reason if it fails', () => {
-    expect(afterPreview(ENGLISH, CHOSEN, { ok: false, why: { code: 'unreadable' } })).toMatchObject({
+    expect(afterPreview(ENGLISH, CHOSEN, { ok: false, reason: { code: 'unreadable' } })).toMatchObject({
       step: 'choose',
       notice: expect.stringMatching(/cannot be read/) as string,
     });

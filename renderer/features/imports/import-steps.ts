@@ -101,7 +101,7 @@ export function afterPreview(
 ): ImportStep {
   return preview.ok
     ? { step: 'looked', chosen, planned: preview.planned, notice: message }
-    : { step: 'choose', notice: formatPreviewError(translator, preview.why), chosen };
+    : { step: 'choose', notice: formatPreviewError(translator, preview.reason), chosen };
 }
 
 /** @param planned the submitted plan, or null after a reload */

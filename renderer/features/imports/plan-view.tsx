@@ -67,7 +67,7 @@ function KindField({ planned: { kind, sure }, chosen, enabled, onKind }: PlanVie
   const { t } = useTranslator();
   return (
     <div className="field plan-kind">
-      <label htmlFor={id}>{t('imports.what')}</label>
+      <label htmlFor={id}>{t('imports.fileType')}</label>
       <select
         id={id}
         value={chosen.kind ?? kind ?? ''}

@@ -97,7 +97,7 @@ export function useImport(): ImportController {
   }, [draftId, connected]);
 
   const formatNotice = ({ name }: SelectedFile, outcome: Parameters<typeof formatOutcome>[1]) =>
-    translator.t('imports.notice', { file: name, what: formatOutcome(translator, outcome) });
+    translator.t('imports.notice', { file: name, detail: formatOutcome(translator, outcome) });
 
   const send = async (chosen: SelectedFile, planned: ImportPreview | null, attempt: UnconfirmedCommand) => {
     unconfirmed.current = attempt;

@@ -34,8 +34,10 @@ export function ApprovalBadges({ job }: JobProps) {
           {t('account.approval.declined')}
         </span>
       )}
-      {job.declineReason !== '' && <span className="job-why">{job.declineReason}</span>}
-      {name !== undefined && <span className="job-why">{t('account.approval.submittedBy', { name })}</span>}
+      {job.declineReason !== '' && <span className="job-reason">{job.declineReason}</span>}
+      {name !== undefined && (
+        <span className="job-reason">{t('account.approval.submittedBy', { name })}</span>
+      )}
     </>
   );
 }

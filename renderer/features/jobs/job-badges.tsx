@@ -51,13 +51,13 @@ export function JobBadges({ job }: Readonly<{ job: Job }>) {
           {shortfall}
         </span>
       )}
-      {waitReason !== '' && !awaitsApproval(job) && <span className="job-why">{waitReason}</span>}
+      {waitReason !== '' && !awaitsApproval(job) && <span className="job-reason">{waitReason}</span>}
       {fits !== '' && (
-        <span className="job-why">
+        <span className="job-reason">
           <TextWithIds>{t('jobs.fits', { where: fits })}</TextWithIds>
         </span>
       )}
-      {runOut !== '' && <span className="job-why">{runOut}</span>}
+      {runOut !== '' && <span className="job-reason">{runOut}</span>}
     </div>
   );
 }

@@ -237,9 +237,9 @@ export function obstacles(translator: Translator, { clearPlate, blocked }: Start
 
 /** Formats the obstacles with their printer: `MK4S-1: printing`. */
 export function formatWaitReason(translator: Translator, start: StartOption): string {
-  const why = obstacles(translator, start);
-  if (why === '' || start.printer === null) return why;
-  return translator.t('jobs.waitsFor', { printer: start.printer, why });
+  const reason = obstacles(translator, start);
+  if (reason === '' || start.printer === null) return reason;
+  return translator.t('jobs.waitsFor', { printer: start.printer, reason });
 }
 
 /** Returns the suggested printer and spool, omitting those the job names. Empty if it cannot start now. */

@@ -45,8 +45,8 @@ describe('checkAddress', () => {
   it.each(['', 'http://x', 'a b', 'x:0', 'x:70000', 'fe80::1', 'me@x', 'x:y', 'x'.repeat(300)])(
     'rejects %j with a message',
     (address) => {
-      const sentence = 'Enter an address like 192.168.1.7 or cnc-pc:7100.';
-      expect(checkAddress(ENGLISH, address)).toEqual({ ok: false, sentence });
+      const message = 'Enter an address like 192.168.1.7 or cnc-pc:7100.';
+      expect(checkAddress(ENGLISH, address)).toEqual({ ok: false, message });
     },
   );
 });
@@ -61,7 +61,7 @@ describe('checkName', () => {
     [' ', 'Shop name must not be empty.'],
     ['x'.repeat(81), 'Shop name must be at most 80 characters.'],
     ['a\u202eb', 'Shop name must not contain control characters.'],
-  ])('rejects %j with a message', (text, sentence) => {
-    expect(checkName(ENGLISH, 'create', text)).toEqual({ ok: false, sentence });
+  ])('rejects %j with a message', (text, message) => {
+    expect(checkName(ENGLISH, 'create', text)).toEqual({ ok: false, message });
   });
 });

@@ -29,8 +29,7 @@ export function formatDiscoverySource(
 }
 
 /** A parsed value or an error message. */
-export type ValidationResult<T> =
-  Readonly<{ ok: true; value: T }> | Readonly<{ ok: false; sentence: string }>;
+export type ValidationResult<T> = Readonly<{ ok: true; value: T }> | Readonly<{ ok: false; message: string }>;
 
 const MAX_NAME_LENGTH = 80;
 
@@ -41,17 +40,17 @@ export function checkName(
   text: string,
 ): ValidationResult<string> {
   const name = text.trim();
-  if (name === '') return { ok: false, sentence: t(`onboarding.${field}.empty`) };
-  if (name.length > MAX_NAME_LENGTH) return { ok: false, sentence: t(`onboarding.${field}.long`) };
+  if (name === '') return { ok: false, message: t(`onboarding.${field}.empty`) };
+  if (name.length > MAX_NAME_LENGTH) return { ok: false, message: t(`onboarding.${field}.long`) };
   const checked = line(MAX_NAME_LENGTH).safeParse(name);
   return checked.success
     ? { ok: true, value: checked.data }
-    : { ok: false, sentence: t(`onboarding.${field}.strange`) };
+    : { ok: false, message: t(`onboarding.${field}.strange`) };
 }
 
 /** Parses a host with an optional port: `192.168.1.7`, `cnc-pc.local:7101`, `[fe80::1]:7100`. */
 export function checkAddress({ t }: Pick<Translator, 't'>, text: string): ValidationResult<Address> {
   const value = parsePeerAddress(text);
   if (value !== null) return { ok: true, value };
-  return { ok: false, sentence: t('onboarding.address.wrong') };
+  return { ok: false, message: t('onboarding.address.wrong') };
 }

@@ -22,22 +22,13 @@ type InlineFormProps<T> = Readonly<{
 
 /** A single field with a submit button. Shows validation errors after submission. */
 export function InlineForm<T>(props: InlineFormProps<T>) {
-  const {
-    label,
-    hint,
-    placeholder,
-    multiline: multiline = false,
-    submit,
-    icon,
-    kind = 'plain',
-    busy,
-  } = props;
+  const { label, hint, placeholder, multiline = false, submit, icon, kind = 'plain', busy } = props;
   const { text, onText, check, send } = props;
   const id = useId();
   const field = useRef<HTMLInputElement & HTMLTextAreaElement>(null);
   const [submitted, setSubmitted] = useState(false);
   const checked = check(text);
-  const error = submitted && !checked.ok ? checked.sentence : null;
+  const error = submitted && !checked.ok ? checked.message : null;
   const Field = multiline ? 'textarea' : 'input';
   return (
     <form

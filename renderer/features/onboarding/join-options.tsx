@@ -53,7 +53,7 @@ export function JoinOptions({ unjoined, membershipAction, values, onChange }: Jo
     if (found !== null) return { ok: true, value: found };
     return {
       ok: false,
-      sentence: t(text.trim() === '' ? 'onboarding.invitation.empty' : 'onboarding.invitation.none'),
+      message: t(text.trim() === '' ? 'onboarding.invitation.empty' : 'onboarding.invitation.none'),
     };
   };
   return (
@@ -72,7 +72,7 @@ export function JoinOptions({ unjoined, membershipAction, values, onChange }: Jo
           onChange={(event) => onChange({ name: event.target.value })}
         />
         <p id="unjoined-name-below" className={checked.ok ? 'hint' : 'field-error'}>
-          {checked.ok ? t('onboarding.name.hint') : checked.sentence}
+          {checked.ok ? t('onboarding.name.hint') : checked.message}
         </p>
       </div>
       {errorMessage !== null && (

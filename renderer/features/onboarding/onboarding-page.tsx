@@ -21,7 +21,7 @@ export function OnboardingPage({ unjoined }: OnboardingPageProps) {
   const { t } = translator;
   const warnings = useReplica(({ health }) => health?.warnings) ?? [];
   const connected = useReplica(({ connection }) => connection === 'connected');
-  const { sentence } = useHealthSummary();
+  const { message } = useHealthSummary();
   // The first-run wording would be wrong for a former member.
   const isNew = unjoined.former === null;
   const title = t(isNew ? 'onboarding.title' : 'onboarding.former.title');
@@ -34,15 +34,15 @@ export function OnboardingPage({ unjoined }: OnboardingPageProps) {
       {!connected && (
         <p className="onboarding-message" role="alert">
           <CircleAlert aria-hidden size={16} />
-          {sentence}
+          {message}
         </p>
       )}
       {warnings
         .map((warning) => formatHealthWarning(translator, warning))
-        .map(({ sentence, help }) => (
-          <p key={sentence} className="onboarding-warning">
+        .map(({ message, help }) => (
+          <p key={message} className="onboarding-warning">
             <TriangleAlert aria-hidden size={15} className="tone" data-tone="warn" />
-            {`${sentence} ${help}`}
+            {`${message} ${help}`}
           </p>
         ))}
       <Content unjoined={unjoined} />

@@ -67,7 +67,7 @@ export function NextJob({ printer: { id: printer, state: storedState, connection
       </p>
       <JobSummary job={job} printer={printer} spools={start.spools} />
       {start.blocked !== '' && (
-        <p className="mark card-why" data-mark="short">
+        <p className="mark card-reason" data-mark="short">
           <CircleAlert aria-hidden size={13} />
           {start.blocked}
         </p>

@@ -46,7 +46,7 @@ function EmptySlot({ printer, slot }: Readonly<{ printer: string; slot: number }
   const { t } = useTranslator();
   return (
     <>
-      <span className="muted slot-what">{t('printers.slots.empty')}</span>
+      <span className="muted slot-label">{t('printers.slots.empty')}</span>
       <Allowed needs="spool.move">
         <button
           type="button"
@@ -75,7 +75,7 @@ function LoadedSpool({ printer, spool: id }: Readonly<{ printer: PrinterStatus; 
   return (
     <>
       <Swatch hex={filament?.hex} colour={filament?.colour} more={filament?.moreHexes} />
-      <span className="truncate slot-what" title={`${id}: ${filament?.maker ?? ''}`}>
+      <span className="truncate slot-label" title={`${id}: ${filament?.maker ?? ''}`}>
         {filament?.material ?? id} <span className="muted">{filament?.colour}</span>
       </span>
       <span className="amount">{spool && roughly(spool.remainingMg)}</span>

@@ -31,7 +31,7 @@ export function SampleRecords() {
 function AddSamples() {
   const translator = useTranslator();
   const { t } = translator;
-  const { busy, sentence: errorMessage, send } = useSendCommand();
+  const { busy, errorMessage, send } = useSendCommand();
   return (
     <>
       <BusyButton
@@ -64,7 +64,7 @@ function RemoveSamples() {
 
 function RemoveSamplesDialog({ onClose }: Readonly<{ onClose: () => void }>) {
   const { t } = useTranslator();
-  const { busy, sentence: errorMessage, send } = useSendCommand();
+  const { busy, errorMessage, send } = useSendCommand();
   const remove = async () => {
     if (await send(removeSamplesCommand(useReplica.getState().tables))) onClose();
   };
@@ -100,5 +100,5 @@ function useSendCommand() {
     if (outcome.kind !== 'accepted') setErrorMessage(formatOutcome(translator, outcome));
     return outcome.kind === 'accepted';
   };
-  return { busy, sentence: errorMessage, send } as const;
+  return { busy, errorMessage, send } as const;
 }

@@ -51,7 +51,7 @@ function LateJob({ job, dueAt, finishAt, now }: Forecast['late'][number] & Reado
     <li>
       <span className="dispatch-text">{name}</span>
       <span className="muted">{t('schedule.late.due', { time: deadline(dueAt, timeZone, now) })}</span>
-      <span className="mark card-why">
+      <span className="mark card-reason">
         {finishAt === null
           ? t('schedule.late.unplanned')
           : t('schedule.late.expected', {

@@ -30,13 +30,13 @@ export function StartAtLoginSetting({
   request,
 }: Readonly<{ start: StartAtLogin; request: DesktopRequestFn }>) {
   const { t } = useTranslator();
-  const { on, fixed, sentence } = start;
+  const { on, fixed, message } = start;
   return (
     <SettingsGroup title={t('settings.login.title')}>
       <Toggle
         name={t('settings.login.name')}
-        description={fixed || sentence === null ? t('settings.login.description') : sentence}
-        disabledReason={fixed ? (sentence ?? '') : null}
+        description={fixed || message === null ? t('settings.login.description') : message}
+        disabledReason={fixed ? (message ?? '') : null}
         on={on}
         onChange={(enabled) => request({ ask: 'startAtLogin', on: enabled })}
       />

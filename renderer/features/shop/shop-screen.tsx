@@ -61,11 +61,11 @@ export function ShopScreen() {
           <h2 className="section-title">{t('shop.warnings')}</h2>
           <ul>
             {warnings.map((warning) => {
-              const { sentence, help } = formatHealthWarning(translator, warning);
+              const { message, help } = formatHealthWarning(translator, warning);
               return (
-                <li key={sentence}>
+                <li key={message}>
                   <TriangleAlert aria-hidden size={15} className="tone" data-tone="warn" />
-                  {sentence} {help}
+                  {message} {help}
                   {warning.code === 'diverged' && <ClearWarning id={warning.id} name={warning.name} />}
                 </li>
               );
@@ -105,7 +105,7 @@ export function ShopScreen() {
           <ul>
             {membership.reasons.slice(0, MAX_REASONS).map((reason, n) => (
               // Messages are not unique.
-              <li key={`${n} ${reason.sentence}`}>{formatMembershipMessage(translator, reason)}</li>
+              <li key={`${n} ${reason.message}`}>{formatMembershipMessage(translator, reason)}</li>
             ))}
           </ul>
         </section>

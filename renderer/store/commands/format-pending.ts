@@ -9,16 +9,19 @@ const MAX_LISTED = 3;
 export function formatPending(
   translator: Translator,
   commands: readonly CommandInput[],
-): Readonly<{ sentence: string; what: string }> {
+): Readonly<{ message: string; subject: string }> {
   const { t, andList: all, number } = translator;
   const targets = [...new Set(commands.map((command) => formatTarget(translator, command)))];
   const more = targets.length - MAX_LISTED;
   return {
-    sentence: t('shell.pending.saving', { count: commands.length }),
-    what:
+    message: t('shell.pending.saving', { count: commands.length }),
+    subject:
       more <= 0
         ? all(targets)
-        : t('shell.pending.andMore', { what: targets.slice(0, MAX_LISTED).join(', '), number: number(more) }),
+        : t('shell.pending.andMore', {
+            subject: targets.slice(0, MAX_LISTED).join(', '),
+            number: number(more),
+          }),
   };
 }
 
@@ -28,18 +31,18 @@ function formatTarget({ t, printerName }: Translator, command: CommandInput): st
       // An import creates records, whereas a bulk action changes existing ones.
       return t(
         command.commands.some(({ type }) => type.endsWith('.create'))
-          ? 'shell.pending.what.batch'
-          : 'shell.pending.what.many',
+          ? 'shell.pending.subject.batch'
+          : 'shell.pending.subject.many',
         { count: command.commands.length },
       );
     case 'activity.undo':
-      return t('shell.pending.what.undo');
+      return t('shell.pending.subject.undo');
     case 'dispatch.pause':
     case 'settings.edit':
-      return t('shell.pending.what.settings');
+      return t('shell.pending.subject.settings');
     case 'file.edit':
     case 'file.delete':
-      return t('shell.pending.what.file');
+      return t('shell.pending.subject.file');
     case 'task.create':
     case 'task.edit':
     case 'task.complete':
@@ -47,19 +50,19 @@ function formatTarget({ t, printerName }: Translator, command: CommandInput): st
     case 'task.restore':
       return t('maintenance.pending');
     case 'filament.create':
-      return t('shell.pending.what.newFilament');
+      return t('shell.pending.subject.newFilament');
     case 'spool.create':
-      return t('shell.pending.what.newSpool');
+      return t('shell.pending.subject.newSpool');
     case 'printer.create':
-      return t('shell.pending.what.newPrinter');
+      return t('shell.pending.subject.newPrinter');
     case 'job.create':
-      return t('shell.pending.what.newJob');
+      return t('shell.pending.subject.newJob');
     case 'job.repeat':
-      return t('shell.pending.what.job', { id: command.job });
+      return t('shell.pending.subject.job', { id: command.job });
     default: {
       // The command type's prefix is the record type.
       const subject = command.type.split('.')[0] as RecordType;
-      return t(`shell.pending.what.${subject}`, {
+      return t(`shell.pending.subject.${subject}`, {
         id: subject === 'printer' ? printerName(command.id) : command.id,
       });
     }

@@ -10,7 +10,7 @@ export async function reportOrphanedCommands(
   translator: () => Translator,
 ): Promise<void> {
   for (const { command, unconfirmed } of await claimOrphaned()) {
-    const { what } = formatPending(translator(), [command]);
-    queueNotice('page', { text: translator().t('shell.pending.left', { what }), unconfirmed });
+    const { subject } = formatPending(translator(), [command]);
+    queueNotice('page', { text: translator().t('shell.pending.left', { subject }), unconfirmed });
   }
 }

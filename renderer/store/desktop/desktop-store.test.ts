@@ -7,7 +7,7 @@ import { createDesktopClient, useDesktopStore } from './desktop-store.ts';
 
 const STATE: DesktopStatus = {
   settings: { ...DEFAULT_SETTINGS, language: 'de' },
-  startAtLogin: { on: true, fixed: false, sentence: null },
+  startAtLogin: { on: true, fixed: false, message: null },
   updates: { feed: '', state: { phase: 'off' } },
   languages: ['de-AT', 'en'],
   about: { version: '0.1.0', build: 'b', records: '/srv/shop' },

@@ -28,13 +28,13 @@ describe('import preview', () => {
     const { transport, files } = open();
     const large = await files.preview(new Blob([new Uint8Array(MAX_FILE_BYTES + 1)]), null);
     expect(large).toMatchObject({
-      why: { code: 'tooLarge', bytes: MAX_FILE_BYTES + 1 },
+      reason: { code: 'tooLarge', bytes: MAX_FILE_BYTES + 1 },
     });
     const unreadable = { size: 3, arrayBuffer: () => Promise.reject(new Error('gone')) } as unknown as Blob;
-    expect(await files.preview(unreadable, null)).toEqual({ ok: false, why: { code: 'unreadable' } });
+    expect(await files.preview(unreadable, null)).toEqual({ ok: false, reason: { code: 'unreadable' } });
     const interrupted = files.preview(new Blob(['x']), null);
     (await firstRequest(transport)).reject(new RequestFailure('unavailable', 'The connection was lost.'));
-    expect(await interrupted).toEqual({ ok: false, why: { code: 'unavailable' } });
+    expect(await interrupted).toEqual({ ok: false, reason: { code: 'unavailable' } });
   });
 });
 
@@ -45,7 +45,7 @@ describe('export', () => {
     const { files } = open({ fetch: fetched, save });
     expect(await files.save('spools')).toBeNull();
     expect(fetched).toHaveBeenCalledWith('/api/v2/export/spools?consistency=local');
-    expect(await files.saveActivity([['what'], ['=1+1']])).toBeNull();
+    expect(await files.saveActivity([['kind'], ['=1+1']])).toBeNull();
     const [[name], [other, content]] = save.mock.calls as [[string], [string, Blob]];
     expect([name, other]).toEqual(['spools.csv', 'activity.csv']);
     expect(await content.text()).toMatch(/^\uFEFF?what\r\n'=1\+1\r\n$/);
@@ -62,9 +62,9 @@ describe('export', () => {
     const { transport, files } = open();
     const saving = files.save('jobs');
     const { request, params, resolve } = await firstRequest(transport);
-    expect([request, params]).toEqual(['save', { what: 'jobs' }]);
-    resolve({ outcome: 'failed', sentence: 'Not saved: the disk is full.' });
-    expect(await saving).toEqual({ code: 'said', sentence: 'Not saved: the disk is full.' });
+    expect([request, params]).toEqual(['save', { kind: 'jobs' }]);
+    resolve({ outcome: 'failed', message: 'Not saved: the disk is full.' });
+    expect(await saving).toEqual({ code: 'said', message: 'Not saved: the disk is full.' });
     expect(await files.saveActivity([['x'.repeat(6_000_000)]])).toEqual({ code: 'tooMany' });
   });
 });

@@ -24,13 +24,13 @@ export type PreviewError = Readonly<
   | { code: 'failed'; message: string }
 >;
 export type PreviewResult =
-  Readonly<{ ok: true; planned: ImportPreview }> | Readonly<{ ok: false; why: PreviewError }>;
+  Readonly<{ ok: true; planned: ImportPreview }> | Readonly<{ ok: false; reason: PreviewError }>;
 
 /** Why an export failed. `said` carries the desktop app's message. */
 export type ExportError = Readonly<
   | { code: 'unreached' | 'unknown' | 'tooMany' }
   | { code: 'answered'; status: number }
-  | { code: 'said'; sentence: string }
+  | { code: 'said'; message: string }
 >;
 
 export type FileClient = Readonly<{
@@ -40,7 +40,7 @@ export type FileClient = Readonly<{
    */
   preview: (file: Blob, kind: FileKind | null, options?: ImportOptions) => Promise<PreviewResult>;
   /** Exports records. Resolves with the error, or null on success. */
-  save: (what: ExportName) => Promise<ExportError | null>;
+  save: (kind: ExportName) => Promise<ExportError | null>;
   saveReport: (scope: ReportScope) => Promise<ExportError | null>;
   /**
    * Like `save`, for a table built by this page.
@@ -80,7 +80,7 @@ export function createFileClient(transport: Pick<Transport, 'request'>, browser:
   ): Promise<ExportError | null> => {
     try {
       const saved = await transport.request('save', params);
-      return saved.outcome === 'failed' ? { code: 'said', sentence: saved.sentence } : null;
+      return saved.outcome === 'failed' ? { code: 'said', message: saved.message } : null;
     } catch (error) {
       return error instanceof RequestFailure && error.code === 'unavailable'
         ? UNREACHABLE
@@ -100,13 +100,13 @@ export function createFileClient(transport: Pick<Transport, 'request'>, browser:
         return previewFailure(toPreviewError(error));
       }
     },
-    async save(what) {
-      if (browser === null) return saveByApp({ what });
-      const path = what === 'everything' ? '' : `/${what}`;
-      return download(browser, exportFileName(what), `export${path}`);
+    async save(kind) {
+      if (browser === null) return saveByApp({ kind });
+      const path = kind === 'everything' ? '' : `/${kind}`;
+      return download(browser, exportFileName(kind), `export${path}`);
     },
     async saveReport(scope) {
-      if (browser === null) return saveByApp({ what: 'report', scope });
+      if (browser === null) return saveByApp({ kind: 'report', scope });
       return download(browser, reportFileName(scope), 'reports/csv', scope);
     },
     async saveActivity(rows) {
@@ -117,14 +117,14 @@ export function createFileClient(transport: Pick<Transport, 'request'>, browser:
         );
         return null;
       }
-      const params = { what: 'activity', rows: rows.map((row) => [...row]) } as const;
+      const params = { kind: 'activity', rows: rows.map((row) => [...row]) } as const;
       if (chunkedLength(JSON.stringify(params)) > MAX_CHUNKED_LENGTH - OVERHEAD) return { code: 'tooMany' };
       return saveByApp(params);
     },
   };
 }
 
-const previewFailure = (why: PreviewError): PreviewResult => ({ ok: false, why });
+const previewFailure = (reason: PreviewError): PreviewResult => ({ ok: false, reason });
 
 function toPreviewError(error: unknown): PreviewError {
   if (!(error instanceof RequestFailure)) return { code: 'unknown' };

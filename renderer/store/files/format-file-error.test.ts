@@ -21,5 +21,5 @@ it('formats export errors', () => {
   expect(formatExportError(ENGLISH, { code: 'answered', status: 503 })).toMatch(/^Not exported: .*503/);
   expect(formatExportError(german, { code: 'unreached' })).toMatch(/^Nicht exportiert: /);
   expect(formatExportError(ENGLISH, { code: 'tooMany' })).toMatch(/too many entries/);
-  expect(formatExportError(german, { code: 'said', sentence: 'Voll.' })).toBe('Voll.');
+  expect(formatExportError(german, { code: 'said', message: 'Voll.' })).toBe('Voll.');
 });

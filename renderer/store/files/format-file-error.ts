@@ -12,9 +12,9 @@ export function formatPreviewError({ t, megabytes }: Translator, error: PreviewE
     case 'unavailable':
     case 'internal':
     case 'unknown':
-      return t('imports.notLooked', { why: t(`imports.whyNot.${error.code}`) });
+      return t('imports.notLooked', { reason: t(`imports.whyNot.${error.code}`) });
     case 'failed':
-      return t('imports.notLooked', { why: error.message });
+      return t('imports.notLooked', { reason: error.message });
   }
 }
 
@@ -23,7 +23,7 @@ export function formatExportError({ t }: Translator, error: ExportError): string
     case 'answered':
       return t('imports.notExported.answered', { status: error.status });
     case 'said':
-      return error.sentence;
+      return error.message;
     default:
       return t(`imports.notExported.${error.code}`);
   }

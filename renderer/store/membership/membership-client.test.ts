@@ -27,10 +27,10 @@ describe('MembershipClient', () => {
     ['unavailable', 'The shop cannot save changes right now. Try again later.'],
     ['unknownOutcome', 'The connection was lost. The change may or may not have been saved.'],
     ['badRequest', 'name: must not be empty'],
-  ])('turns a %s failure into a message', async (code, sentence) => {
+  ])('turns a %s failure into a message', async (code, message) => {
     const transport = fakeTransport();
     const answer = createMembershipClient(transport).manage({ action: 'leave' });
     transport.requests[0]!.reject(new RequestFailure(code, 'name: must not be empty'));
-    expect(await answer).toMatchObject({ ok: false, code, sentence });
+    expect(await answer).toMatchObject({ ok: false, code, message });
   });
 });

@@ -28,14 +28,14 @@ export function createMembershipClient(
 }
 
 function describeFailure(error: unknown): MembershipMessage & Readonly<{ code: string }> {
-  if (!(error instanceof RequestFailure)) return { code: 'internal', sentence: String(error) };
+  if (!(error instanceof RequestFailure)) return { code: 'internal', message: String(error) };
   const { code, message, permission } = error;
   if (permission !== undefined) {
     const { translator } = useLanguage.getState();
-    return { code, sentence: formatRefusal(translator, { code: 'forbidden', params: { permission } }) };
+    return { code, message: formatRefusal(translator, { code: 'forbidden', params: { permission } }) };
   }
   if (code === 'unavailable') return { code, ...membershipMessage('notDone') };
   if (code === 'internal') return { code, ...membershipMessage('internal') };
   if (code === 'unknownOutcome') return { code, ...membershipMessage('outcomeUnknown') };
-  return { code, sentence: message };
+  return { code, message };
 }

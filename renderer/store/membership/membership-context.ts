@@ -37,9 +37,9 @@ export function useMembershipAction(): MembershipActionState {
       const response = await client.manage(action);
       const result = response.ok
         ? response
-        : { ...response, sentence: formatMembershipMessage(translator, response) };
+        : { ...response, message: formatMembershipMessage(translator, response) };
       setBusy(false);
-      if (!result.ok) setErrorMessage(result.sentence);
+      if (!result.ok) setErrorMessage(result.message);
       return result;
     },
   };

@@ -153,7 +153,7 @@ describe('withMembershipFeedback', () => {
 
   it('does not report a refused change or make it undoable', async () => {
     const { membershipClient, settled, answers } = workstation();
-    answers({ ok: false, code: 'nameTaken', sentence: 'Taken.' });
+    answers({ ok: false, code: 'nameTaken', message: 'Taken.' });
     await membershipClient.manage({ action: 'rename', id: 'n-2', name: 'Office' });
     expect(await settled()).toBe(false);
     expect(toasts()).toEqual([]);
@@ -173,7 +173,7 @@ describe('withMembershipFeedback', () => {
     const { membershipClient, settled, answers } = workstation();
     await membershipClient.manage({ action: 'pin', id: 'n-2', pinned: true });
     await settled();
-    answers({ ok: false, code: 'unavailable', sentence: 'Not done.' });
+    answers({ ok: false, code: 'unavailable', message: 'Not done.' });
     await membershipClient.undo(lastChange()!);
     expect(useUndoStore.getState().undoable).toEqual([['1']]);
   });

@@ -6,15 +6,15 @@ import { aHealth, aMember } from '../../test/support/records.ts';
 import { formatHealth, getMemberAddress, formatHealthDetail } from './format-health.ts';
 import { createTranslator, ENGLISH, type Translator } from '../../../shared/i18n/translator.ts';
 
-const sentenceOf = (fields: Partial<Health>) => formatHealth(ENGLISH, aHealth(fields), 'connected').sentence;
+const messageOf = (fields: Partial<Health>) => formatHealth(ENGLISH, aHealth(fields), 'connected').message;
 const waitingFor = (count: number, ...names: string[]) =>
-  sentenceOf({ mode: 'readOnly', waitingFor: { count, names } });
+  messageOf({ mode: 'readOnly', waitingFor: { count, names } });
 
 describe('formatHealth', () => {
   it('says how many workstations may fail in a healthy shop', () => {
-    expect(sentenceOf({ mayFail: 1 })).toBe('The shop keeps running if any one workstation goes offline.');
-    expect(sentenceOf({ mayFail: 2 })).toBe('The shop keeps running if any two workstations go offline.');
-    expect(sentenceOf({ mayFail: 9 })).toBe('The shop keeps running if any 9 workstations go offline.');
+    expect(messageOf({ mayFail: 1 })).toBe('The shop keeps running if any one workstation goes offline.');
+    expect(messageOf({ mayFail: 2 })).toBe('The shop keeps running if any two workstations go offline.');
+    expect(messageOf({ mayFail: 9 })).toBe('The shop keeps running if any 9 workstations go offline.');
   });
 
   it('names the required and missing workstations in a degraded shop', () => {
@@ -24,10 +24,10 @@ describe('formatHealth', () => {
       aMember({ id: '3', name: 'Laser-PC', reachable: false }),
       aMember({ id: '4', name: 'Guest', reachable: false, voter: false }),
     ];
-    expect(sentenceOf({ mode: 'degraded', members })).toBe(
+    expect(messageOf({ mode: 'degraded', members })).toBe(
       'To save changes, Office and Workshop must stay on until Laser-PC can be reached again.',
     );
-    expect(sentenceOf({ mode: 'degraded', members: members.slice(0, 2) })).toBe(
+    expect(messageOf({ mode: 'degraded', members: members.slice(0, 2) })).toBe(
       'To save changes, Office and Workshop must each stay on.',
     );
   });
@@ -38,7 +38,7 @@ describe('formatHealth', () => {
     expect(waitingFor(2, 'A', 'B')).toBe('Read-only: waiting for A and B.');
     expect(waitingFor(2, 'A', 'B', 'C')).toBe('Read-only: waiting for two of A, B and C.');
     expect(waitingFor(1, 'A', 'B', 'C')).toBe('Read-only: waiting for A, B or C.');
-    expect(sentenceOf({ mode: 'readOnly' })).toMatch(/^Read-only: .*reconnecting/);
+    expect(messageOf({ mode: 'readOnly' })).toMatch(/^Read-only: .*reconnecting/);
   });
 
   it('reports divergence and the workstation that could resolve it', () => {
@@ -48,20 +48,20 @@ describe('formatHealth', () => {
       aMember({ id: '3', name: 'Laser-PC', reachable: false }),
     ];
     const split = { mode: 'readOnly', contradicted: true } as const;
-    expect(sentenceOf({ ...split, members })).toBe(
+    expect(messageOf({ ...split, members })).toBe(
       'Read-only: the workstations have conflicting data. Turn on Laser-PC to resolve the conflict.',
     );
-    expect(sentenceOf({ ...split, members: members.slice(0, 2) })).toBe(
+    expect(messageOf({ ...split, members: members.slice(0, 2) })).toBe(
       'Read-only: the workstations have conflicting data. PrintRaft cannot determine which is correct.',
     );
   });
 
   it('reports a connection problem regardless of the last health', () => {
     for (const mode of Mode.options) {
-      expect(formatHealth(ENGLISH, aHealth({ mode }), 'lost').sentence).toMatch(
+      expect(formatHealth(ENGLISH, aHealth({ mode }), 'lost').message).toMatch(
         /^Read-only: .*is not responding/,
       );
-      expect(formatHealth(ENGLISH, aHealth({ mode }), 'outdated').sentence).toMatch(
+      expect(formatHealth(ENGLISH, aHealth({ mode }), 'outdated').message).toMatch(
         /^Read-only: .*different versions/,
       );
     }
@@ -101,9 +101,9 @@ describe('health messages', () => {
   it('are full sentences without Raft jargon', () => {
     fc.assert(
       fc.property(anyHealth, connection, (health, state) => {
-        const { short, sentence } = formatHealth(ENGLISH, health, state);
-        expect(sentence).toMatch(/^[A-Z][^]*\.$/);
-        expect(`${short} ${sentence}`).not.toMatch(
+        const { short, message } = formatHealth(ENGLISH, health, state);
+        expect(message).toMatch(/^[A-Z][^]*\.$/);
+        expect(`${short} ${message}`).not.toMatch(
           /undefined|null|NaN|\b(raft|node|leader|follower|quorum|term|vote|log|commit|replica|majority)\b/i,
         );
       }),
@@ -128,10 +128,10 @@ describe('health messages', () => {
   it('say Read-only exactly when no changes can be made', () => {
     fc.assert(
       fc.property(anyHealth, connection, (health, state) => {
-        const { sentence, urgent } = formatHealth(ENGLISH, health, state);
+        const { message, urgent } = formatHealth(ENGLISH, health, state);
         const isReadOnly =
           state === 'lost' || state === 'outdated' || (state === 'connected' && health.mode === 'readOnly');
-        expect(sentence.startsWith('Read-only')).toBe(isReadOnly);
+        expect(message.startsWith('Read-only')).toBe(isReadOnly);
         if (isReadOnly) expect(urgent).toBe(true);
       }),
     );

@@ -13,24 +13,24 @@ export function formatHealth(
 ): HealthSummary {
   const { t } = translator;
   if (connection === 'outdated')
-    return { tone: 'bad', short: t('health.outdated'), sentence: t('health.outdatedSentence'), urgent: true };
+    return { tone: 'bad', short: t('health.outdated'), message: t('health.outdatedMessage'), urgent: true };
   if (connection === 'lost')
-    return { tone: 'bad', short: t('health.lost'), sentence: t('health.lostSentence'), urgent: true };
+    return { tone: 'bad', short: t('health.lost'), message: t('health.lostMessage'), urgent: true };
   if (health === null || connection === 'connecting')
     return {
       tone: 'idle',
       short: t('health.connecting'),
-      sentence: t('health.connectingSentence'),
+      message: t('health.connectingMessage'),
       urgent: false,
     };
   return formatShopHealth(translator, health);
 }
 
 /** Returns the sentence without its leading label, for display below that label. */
-export function formatHealthDetail({ short, sentence }: Pick<HealthSummary, 'short' | 'sentence'>): string {
+export function formatHealthDetail({ short, message }: Pick<HealthSummary, 'short' | 'message'>): string {
   const prefix = `${short}: `;
-  if (!sentence.startsWith(prefix)) return sentence;
-  const [first = '', ...rest] = sentence.slice(prefix.length);
+  if (!message.startsWith(prefix)) return message;
+  const [first = '', ...rest] = message.slice(prefix.length);
   return first.toLocaleUpperCase() + rest.join('');
 }
 

@@ -16,14 +16,14 @@ export function formatUndoFailure(
   const { t, number } = translator;
   const left = total - undone.length - unknown.length;
   const [first] = refused;
-  const why =
+  const reason =
     stopped !== null
       ? formatOutcome(translator, stopped)
       : first === undefined
         ? ''
         : formatRefusal(translator, first);
   const messages = [
-    ...(left > 0 ? [t('shell.toasts.left', { left: number(left), all: number(total), why }).trim()] : []),
+    ...(left > 0 ? [t('shell.toasts.left', { left: number(left), all: number(total), reason }).trim()] : []),
     ...(unknown.length > 0
       ? [
           t('shell.toasts.unsure', {

@@ -42,7 +42,7 @@ async function bypassUi(page: Page): Promise<unknown> {
         key: 'bypass-the-ui',
         command: { type: 'printer.retire', id: 'MK4S-1' },
       }),
-      save: await ask('save', { what: 'everything' }),
+      save: await ask('save', { kind: 'everything' }),
       desktop: await ask('desktop', { ask: 'copyDiagnosis' }),
     };
   }, PROTOCOL_VERSION);

@@ -47,13 +47,13 @@ async function expectOrder(page: Page, expected: string): Promise<void> {
 const handlesIn = (page: Page) => page.getByRole('main').getByRole('button', { name: /^Move J-/ });
 
 /** Waits for a screen reader announcement about the move. */
-const expectAnnouncement = (page: Page, what: string | RegExp) =>
+const expectAnnouncement = (page: Page, detail: string | RegExp) =>
   expectText(
     page
       .getByRole('status')
       .filter({ hasText: /position|Position/ })
       .last(),
-    what,
+    detail,
   );
 
 /** Dispatches keys to a job's handle in a single tick, faster than any user could. */

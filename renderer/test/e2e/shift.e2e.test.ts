@@ -155,7 +155,7 @@ it('runs a full shift, from selecting an operator to reviewing and undoing activ
     const [file] = await Promise.all([page.waitForEvent('download'), item.click()]);
     expect(file.suggestedFilename()).toBe('activity.csv');
     const csv = await readFile(await file.path(), 'utf8');
-    expect(csv.split('\r\n')[0]).toBe('\ufeffnumber,time,operator,workstation,action,what');
+    expect(csv.split('\r\n')[0]).toBe('\ufeffnumber,time,operator,workstation,action,detail');
     expect(csv).toContain(',cleared the plate on XL-1\r\n');
   }
 

@@ -166,8 +166,8 @@ describe.each(Object.entries(NAMINGS))('names: %s', (kind, name) => {
   it.skipIf(kind === 'emoji').each([1280, 360])('fit in dialogs and menus at %i px', async (width) => {
     await open(width);
     const found: Record<string, readonly string[]> = {};
-    const checkAndClose = async (what: string) => {
-      found[what] = await layoutIssues(page);
+    const checkAndClose = async (detail: string) => {
+      found[detail] = await layoutIssues(page);
       await page.keyboard.press('Escape');
     };
     await visit(page, '#/printers', { 'printraft.operators': operators });

@@ -85,7 +85,7 @@ const count = [
 const ambiguous = ['1,000', /is ambiguous: enter 1000 or 1\.0/] as const;
 const colourValue = ['red', '#12345'].map((text) => [text, /must be a colour/] as const);
 
-type InvalidCases = readonly (readonly [value: string, why: string | RegExp])[];
+type InvalidCases = readonly (readonly [value: string, reason: string | RegExp])[];
 type Form = Readonly<{
   open: (page: Page) => Promise<Locator>;
   submit: string;

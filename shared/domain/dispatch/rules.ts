@@ -35,7 +35,7 @@ export function whyUnconfirmed(printer: Printer, now: number, print: Id | null =
 export type PrinterBlock = Readonly<
   | { code: 'manual' | 'notConnected' | 'controlOff' | 'paused' | 'busy' | 'maintenance' | 'plate' }
   | { code: 'failures'; count: number }
-  | { code: 'unconfirmed'; why: Unconfirmed }
+  | { code: 'unconfirmed'; reason: Unconfirmed }
 >;
 
 /**
@@ -57,8 +57,8 @@ export function printerBlock(
   if (state === 'maintenance') return { code: state };
   if (isHeld(printer, settings)) return { code: 'failures', count: connection.failures };
   if (state === 'plate') return { code: state };
-  const why = whyUnconfirmed(printer, now, print);
-  return why === null ? null : { code: 'unconfirmed', why };
+  const reason = whyUnconfirmed(printer, now, print);
+  return reason === null ? null : { code: 'unconfirmed', reason };
 }
 
 /** Returns why a job cannot start automatically on any printer, or null. */

@@ -40,7 +40,7 @@ describe('a job without an assigned spool', () => {
     const fixture = shop().do(job('A', { colour: 'Red' }));
     expect(fixture.refusal({ type: 'job.start', id: 'A', printer: 'P1' })).toEqual({
       code: 'choiceRequired',
-      params: { job: 'A', what: 'spool' },
+      params: { job: 'A', detail: 'spool' },
     });
     fixture.do({ type: 'spool.move', id: 'S2', printer: 'P1', slot: 1 });
     fixture.do({ type: 'job.start', id: 'A', printer: 'P1' });
@@ -54,7 +54,7 @@ describe('copies', () => {
     expect(fixture.job('A')).toMatchObject({ status: 'Running', running: 2, done: 0 });
     expect(fixture.refusal({ type: 'job.finish', id: 'A' })).toEqual({
       code: 'choiceRequired',
-      params: { job: 'A', what: 'print' },
+      params: { job: 'A', detail: 'print' },
     });
     fixture.do({ type: 'job.finish', id: 'A', print: 'P-0001' }, { type: 'job.finish', id: 'A' });
     expect(fixture.job('A')).toMatchObject({ status: 'Queued', running: 0, done: 2, completedAt: null });

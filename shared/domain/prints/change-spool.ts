@@ -97,7 +97,7 @@ function chooseMaterial(
     return from && to && isSubstitute(from.filament, to.filament);
   });
   const only = [materials, planned, similar].find(({ length }) => length === 1)?.[0];
-  return only ?? refuse({ code: 'choiceRequired', params: { job, what: 'tool' } });
+  return only ?? refuse({ code: 'choiceRequired', params: { job, detail: 'tool' } });
 }
 
 /** Plans up to `mg` on the spools in turn. Stops at one with reservations, since that cannot be used up. */

@@ -61,7 +61,7 @@ export function runningPrint(draft: Draft, job: Job, requested: Id | undefined):
   }
   const [only, another] = running;
   if (only === undefined || another !== undefined)
-    return refuse({ code: 'choiceRequired', params: { job: job.id, what: 'print' } });
+    return refuse({ code: 'choiceRequired', params: { job: job.id, detail: 'print' } });
   return only;
 }
 

@@ -84,7 +84,7 @@ describe('a job with 80 g of PLA and 20 g of PETG', () => {
       spool('C', {}, { material: 'PETG' }),
       spool('D', {}, { material: 'ASA' }),
     );
-    expect(fixture.refusal({ ...CHANGE, spool: 'D' })).toMatchObject({ params: { what: 'tool' } });
+    expect(fixture.refusal({ ...CHANGE, spool: 'D' })).toMatchObject({ params: { detail: 'tool' } });
     fixture.do({ ...CHANGE, spool: 'C', usedMg: 5 * G }, FINISH);
     expect(mapped(fixture)).toEqual(['A1', 'C2']);
     expect(left(fixture)).toEqual([920, 995, 985, 1000]);

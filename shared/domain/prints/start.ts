@@ -89,7 +89,7 @@ function choosePrinter(draft: Draft, job: Job, requested: Id | undefined): Print
   if (job.printer !== null && requested !== undefined && requested !== job.printer)
     return refuse({ code: 'notOfJob', params: { job: job.id, kind: 'printer', id: requested } });
   const id = job.printer ?? requested;
-  if (id === undefined) return refuse({ code: 'choiceRequired', params: { job: job.id, what: 'printer' } });
+  if (id === undefined) return refuse({ code: 'choiceRequired', params: { job: job.id, detail: 'printer' } });
   const printer = draft.get('printers', id);
   if (printer === undefined) return notFound('printers', id);
   return printer.retired ? retired('printers', id) : printer;
@@ -171,7 +171,7 @@ function checkPlan(
   const doesNotFit = refuse({ code: 'doesNotFit', params: { job: job.id, printer: printer.id, reasons } });
   if (reasons.some(({ code }) => code === 'shortfall')) return doesNotFit;
   if (spools.some(({ spool }) => spool === null))
-    return refuse({ code: 'choiceRequired', params: { job: job.id, what: 'spool' } });
+    return refuse({ code: 'choiceRequired', params: { job: job.id, detail: 'spool' } });
   if (reasons.some(({ code }) => !anyway || !isOverridable(code, printer))) return doesNotFit;
   const short = mismatches.find((mismatch) => mismatch.code === 'grams');
   return short === undefined ? null : insufficient(short.spool, short.freeMg, short.wantsMg);

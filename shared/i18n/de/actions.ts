@@ -99,7 +99,7 @@ export const actions: Translation<typeof english> = {
     starting: 'PrintRaft startet.',
     fails: 'PrintRaft läuft nicht.',
     failsFor: 'PrintRaft läuft nicht: {{reason}}',
-    inShop: '{{shop}}: {{sentence}}',
+    inShop: '{{shop}}: {{message}}',
     wantsToJoin: '{{name}} möchte beitreten.',
     quitLast: 'Beenden (die Werkstatt ist dann schreibgeschützt)',
     switchOn: 'Abhilfe: {{names}} einschalten oder das Netzwerk prüfen.',

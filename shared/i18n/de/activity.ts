@@ -50,7 +50,7 @@ export const activity: Translation<typeof english> = {
     app: 'PrintRaft',
     v1: 'Ein v1-Client an {{workstation}}',
   },
-  sentence: '{{who}} hat {{phrase}}',
+  message: '{{who}} hat {{phrase}}',
   row: '<who/> hat <phrase/>',
   own: '{{phrase}}',
   ownUndo: 'Rückgängig gemacht: „{{phrase}}“',

@@ -10,7 +10,7 @@ export const components: Translation<typeof english> = {
   unreachable: 'Der Arbeitsplatz ist gerade nicht erreichbar.',
   files: 'Importieren und exportieren',
   import: 'Importieren …',
-  typedIsKept: '{{sentence}} Was hier eingegeben ist, bleibt erhalten.',
+  typedIsKept: '{{message}} Was hier eingegeben ist, bleibt erhalten.',
   edit: 'Bearbeiten',
   retire: 'Ausmustern',
   bringBack: 'Zurückholen',

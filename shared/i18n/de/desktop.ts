@@ -4,7 +4,7 @@ import type { desktop as english } from '../en/desktop.ts';
 export const desktop: Translation<typeof english> = {
   notices: {
     lost: 'Nur Lesen',
-    lostText: '{{sentence}} Änderungen können nicht gespeichert werden.',
+    lostText: '{{message}} Änderungen können nicht gespeichert werden.',
     back: 'Änderungen sind wieder möglich',
     asks: 'Beitrittsanfrage',
     asksText:
@@ -21,7 +21,7 @@ export const desktop: Translation<typeof english> = {
     spools_one: '1 Spule knapp',
     spools_other: '{{count}} Spulen knapp',
     both: '{{prints}}, {{spools}}.',
-    only: '{{what}}.',
+    only: '{{detail}}.',
   },
   attention: {
     title_one: '1 Drucker braucht Aufmerksamkeit',
@@ -32,7 +32,7 @@ export const desktop: Translation<typeof english> = {
     paused: '{{name}} ist pausiert.',
     offline: '{{name}} ist offline.',
   },
-  trouble: {
+  error: {
     title: 'PrintRaft wurde angehalten',
     safe: 'Die gespeicherten Daten liegen sicher auf diesem Computer und den anderen Arbeitsplätzen.',
     onlyOne:
@@ -56,9 +56,9 @@ export const desktop: Translation<typeof english> = {
     busy: 'Nicht gespeichert: Eine andere Datei wird gerade gespeichert.',
     tooOften: 'Nicht gespeichert: zu viele Anfragen. In einer Minute noch einmal versuchen.',
     taken: 'Nicht gespeichert: {{name}} gibt es schon. Diese Datei oder einen anderen Namen wählen.',
-    because: 'Nicht gespeichert: {{why}}.',
+    because: 'Nicht gespeichert: {{reason}}.',
   },
-  why: {
+  reason: {
     missing: 'diese Datei oder diesen Ordner gibt es nicht',
     throughFile: 'ein Teil des Pfads ist kein Ordner',
     folder: 'es ist ein Ordner',

@@ -13,11 +13,11 @@ export const errors = {
   logNotKept:
     'Die Log-Datei {{path}} ließ sich nicht öffnen: die Festplatte behält nicht, was geschrieben wird.',
   noStartTime: 'Die Startzeit dieses Prozesses ließ sich nicht ermitteln.',
-  logDamaged: 'Die Log-Datei {{path}} {{what}} (Byte {{offset}}).',
-  snapshotDamaged: 'Die Datendatei {{path}} {{what}}.',
+  logDamaged: 'Die Log-Datei {{path}} {{detail}} (Byte {{offset}}).',
+  snapshotDamaged: 'Die Datendatei {{path}} {{detail}}.',
   entriesMissing: 'In {{directory}} fehlen Einträge hinter der neuesten Datendatei.',
-  damagedFilesAt: '{{what}}. Die beschädigten Dateien liegen in {{directory}}.',
-  previousDataAt: '{{what}}. Die bisherigen Daten liegen in {{directory}}.',
+  damagedFilesAt: '{{detail}}. Die beschädigten Dateien liegen in {{directory}}.',
+  previousDataAt: '{{detail}}. Die bisherigen Daten liegen in {{directory}}.',
   empty: 'ist leer',
   badLine: 'hat eine Zeile, die nicht zu ihrer Prüfsumme passt',
   doesNotFollow: 'folgt nicht auf das, was davor liegt',
@@ -43,8 +43,8 @@ export const errors = {
   notJson: '{{path}} ist beschädigt: das ist kein JSON.',
   damaged: '{{path}} ist beschädigt.',
   damagedAt: '{{path}} ist bei {{where}} beschädigt.',
-  misshapen: '{{path}} ist beschädigt: {{what}}.',
-  misshapenAt: '{{path}} ist bei {{where}} beschädigt: {{what}}.',
+  misshapen: '{{path}} ist beschädigt: {{detail}}.',
+  misshapenAt: '{{path}} ist bei {{where}} beschädigt: {{detail}}.',
   earlierShop:
     '{{path}} stammt von einer früheren PrintRaft-Version und bleibt unverändert. Um die Daten zu behalten: mit jener Version alles exportieren, in einem anderen Ordner eine Werkstatt anlegen und den Export importieren (die Demo mit --fresh).',
   recordsWithoutShop:
@@ -70,7 +70,7 @@ export const errors = {
   keyFileNewer:
     'Die Schlüsseldatei {{path}} stammt von einem neueren PrintRaft: erst dieses hier aktualisieren.',
   keyFileDamaged: 'Die Schlüsseldatei {{path}} ist beschädigt: neu kopieren oder eine neue machen lassen.',
-  keyFileUnreadable: 'Die Schlüsseldatei {{path}} lässt sich nicht lesen: {{why}}.',
+  keyFileUnreadable: 'Die Schlüsseldatei {{path}} lässt sich nicht lesen: {{reason}}.',
   forbidden: 'Zugriff verweigert',
   isFolder: 'es ist ein Ordner',
   holdsShop:
@@ -110,14 +110,14 @@ export const errors = {
   backupFailed: '{{path}} ließ sich nicht verwenden ({{reason}}).',
   shopNotCreated: 'Eine Werkstatt ließ sich nicht gründen.',
   portTaken: 'Port {{port}} auf {{host}} ist von einem anderen Programm belegt.',
-  cannotAnswer: 'Weboberfläche und REST-API können auf {{host}}, Port {{port}}, nicht antworten: {{why}}.',
+  cannotAnswer: 'Weboberfläche und REST-API können auf {{host}}, Port {{port}}, nicht antworten: {{reason}}.',
   notLoopback:
     'Weboberfläche und REST-API antworten nur auf 127.0.0.1, localhost oder ::1, nicht auf {{host}}; --lan-http HOST:PORT öffnet sie für andere Geräte, mit HTTPS und einem Token für jedes Gerät.',
   samePort:
     'Die Weboberfläche und die Verbindungen zu anderen Arbeitsplätzen können nicht beide Port {{port}} benutzen.',
   noPort: 'Ab {{port}} ist kein Port frei.',
-  chooseAnother: '{{what}}; mit {{flag}} HOST:PORT etwas anderes wählen.',
-  cannotListen: 'Auf {{address}} lassen sich keine anderen Arbeitsplätze annehmen: {{why}}.',
+  chooseAnother: '{{detail}}; mit {{flag}} HOST:PORT etwas anderes wählen.',
+  cannotListen: 'Auf {{address}} lassen sich keine anderen Arbeitsplätze annehmen: {{reason}}.',
   otherProgram: 'der Port ist von einem anderen Programm belegt',
   notThisPort: 'dieser Benutzer darf diesen Port nicht benutzen',
   notThisAddress: 'dieser Computer hat diese Adresse nicht',

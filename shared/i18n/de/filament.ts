@@ -132,7 +132,7 @@ export const filament: Translation<typeof english> = {
       '{{which}}. Kein Auftrag kann sie mehr verwenden, bis jemand sie zurückholt. Eine Spule mit offenen Aufträgen lässt sich nicht ausmustern. Entweder werden alle ausgemustert oder keine.',
     retireSubmit_one: '1 Spule ausmustern',
     retireSubmit_other: '{{spools}} Spulen ausmustern',
-    refusedFor: 'Nichts wurde geändert, wegen {{id}}: {{why}}',
+    refusedFor: 'Nichts wurde geändert, wegen {{id}}: {{reason}}',
   },
   weighing: {
     title: 'Spulen wiegen',

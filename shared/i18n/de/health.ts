@@ -7,17 +7,16 @@ export const health: Translation<typeof english> = {
   mayFail_one: 'Ein beliebiger Arbeitsplatz darf ausfallen, und die Werkstatt arbeitet weiter.',
   mayFail_other: 'Beliebige {{number}} Arbeitsplätze dürfen ausfallen, und die Werkstatt arbeitet weiter.',
   review: 'Prüfung nötig',
-  reviewSentence: 'Die Werkstatt läuft, aber gespeicherte Änderungen könnten fehlen.',
+  reviewMessage: 'Die Werkstatt läuft, aber gespeicherte Änderungen könnten fehlen.',
   degraded: 'Kein Ausfallschutz',
   changesNeed:
     'Für Änderungen muss {{name}} eingeschaltet bleiben. Ausfallschutz erfordert einen dritten, synchronisierten Arbeitsplatz.',
   onlyCopy: 'Einzige Kopie',
-  onlyCopySentence:
-    'Neue Änderungen liegen nur auf diesem Computer. Zum Kopieren einen weiteren einschalten.',
+  onlyCopyMessage: 'Neue Änderungen liegen nur auf diesem Computer. Zum Kopieren einen weiteren einschalten.',
   everyOne: 'Änderungen brauchen {{running}}: keiner davon darf ausfallen.',
   untilBack: 'Änderungen brauchen {{running}} bis zur Rückkehr von {{names}}.',
   standalone: 'Ein Arbeitsplatz',
-  standaloneSentence:
+  standaloneMessage:
     'Dies ist der einzige Arbeitsplatz. Solange er aus ist, ist die Werkstatt nicht verfügbar.',
   readOnly: 'Nur Lesen',
   waitingFor: 'Nur Lesen: wartet auf {{names}}.',
@@ -33,29 +32,29 @@ export const health: Translation<typeof english> = {
   conflictUndecided: 'PrintRaft kann nicht feststellen, welche Daten stimmen.',
   switchOnToTell: '{{names}} einschalten, um den Konflikt zu lösen.',
   starting: 'Startet',
-  startingSentence: 'Startet: dieser Arbeitsplatz sucht die anderen.',
+  startingMessage: 'Startet: dieser Arbeitsplatz sucht die anderen.',
   noShop: 'Noch keine Werkstatt',
-  noShopSentence:
+  noShopMessage:
     'Dieser Arbeitsplatz gehört noch zu keiner Werkstatt: hier eine gründen oder einer beitreten.',
   connecting: 'Wird verbunden',
-  connectingSentence: 'Verbindung zu diesem Arbeitsplatz wird aufgebaut.',
+  connectingMessage: 'Verbindung zu diesem Arbeitsplatz wird aufgebaut.',
   lost: 'Keine Verbindung',
-  lostSentence:
+  lostMessage:
     'Nur Lesen: PrintRaft auf diesem Arbeitsplatz antwortet nicht. Diese Seite verbindet sich von selbst wieder; wenn nicht, PrintRaft auf diesem Arbeitsplatz starten.',
   outdated: 'Versionskonflikt',
-  outdatedSentence:
+  outdatedMessage:
     'Nur Lesen: diese Seite und PrintRaft auf diesem Arbeitsplatz sind verschiedene Versionen. Die Seite neu laden; wenn das nicht hilft, PrintRaft aktualisieren.',
   help: {
     switchOn: '{{names}} einschalten oder dort das Netz prüfen.',
     moment: 'Es geht gleich von selbst weiter.',
   },
   warnings: {
-    records: 'Mit den Daten dieses Arbeitsplatzes stimmte etwas nicht: {{what}}',
+    records: 'Mit den Daten dieses Arbeitsplatzes stimmte etwas nicht: {{detail}}',
     recordsHelp:
       'Die Daten werden nach Möglichkeit von den anderen Arbeitsplätzen wiederhergestellt. Die Festplatte dieses Computers prüfen.',
-    httpUnavailable: 'REST-API und Browserzugriff sind nicht verfügbar. {{why}}',
+    httpUnavailable: 'REST-API und Browserzugriff sind nicht verfügbar. {{reason}}',
     httpUnavailableHelp: 'Die App läuft ohne sie weiter.',
-    lanOff: 'HTTPS für andere Geräte ist hier aus. {{why}}',
+    lanOff: 'HTTPS für andere Geräte ist hier aus. {{reason}}',
     lanOffHelp: 'Telefone und Tablets erreichen diesen Arbeitsplatz so lange nicht.',
     unreachable:
       'Andere Arbeitsplätze erreichen diesen Computer nicht. Möglicherweise blockiert eine Firewall Port {{port}}.',
@@ -101,7 +100,7 @@ export const health: Translation<typeof english> = {
       'Diese Werkstatt stammt aus einer Sicherung, aber das Original läuft noch auf {{names}}.',
     originalRunningHelp:
       'Die beiden tauschen keine Änderungen aus, und beide könnten Drucke starten. Eine behalten und PrintRaft in der anderen beenden.',
-    backupFailed: 'Die automatische Sicherung ist fehlgeschlagen. {{why}}',
+    backupFailed: 'Die automatische Sicherung ist fehlgeschlagen. {{reason}}',
     backupFailedHelp:
       'Den Sicherungsordner prüfen oder einen anderen wählen. PrintRaft versucht es später erneut.',
     folderGone:

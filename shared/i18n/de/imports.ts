@@ -25,7 +25,7 @@ export const imports: Translation<typeof english> = {
   close: 'Schließen',
   cancel: 'Abbrechen',
   done: 'Fertig',
-  what: 'Dateityp',
+  fileType: 'Dateityp',
   notRecognised: 'Nicht erkannt',
   chooseWhat: 'Bitte den Dateityp auswählen.',
   guess: 'Automatisch erkannt. Bitte prüfen.',
@@ -93,7 +93,7 @@ export const imports: Translation<typeof english> = {
     character: 'Zeile {{line}}, Zeichen {{character}}',
   },
   would: {
-    sentence: '{{parts}}.',
+    message: '{{parts}}.',
     add_one: '{{counted}} wird hinzugefügt',
     add_other: '{{counted}} werden hinzugefügt',
     change_one: '{{counted}} wird geändert',
@@ -102,7 +102,7 @@ export const imports: Translation<typeof english> = {
     stay_other: '{{counted}} bleiben unverändert',
   },
   did: {
-    sentence: 'Importiert: {{parts}}.',
+    message: 'Importiert: {{parts}}.',
     added: '{{counted}} hinzugefügt',
     changed: '{{counted}} geändert',
     all: 'Alles wurde importiert.',
@@ -111,12 +111,12 @@ export const imports: Translation<typeof english> = {
   errors_other: '{{count}} Fehler. Nichts wird importiert, bis sie behoben sind.',
   nothing: 'Die Datei enthält nichts zu importieren.',
   allHere: 'Alles ist schon hier: {{counted}}. Es gibt nichts zu importieren.',
-  shopChanged: 'Die Werkstatt hat sich inzwischen geändert. {{why}}',
+  shopChanged: 'Die Werkstatt hat sich inzwischen geändert. {{reason}}',
   unavailable:
     'Nichts wurde importiert: die Werkstatt nimmt gerade keine Änderungen an. Später noch einmal versuchen.',
   failed: 'Nichts wurde importiert: {{message}}',
   unknown: 'Der Import wurde nicht bestätigt. Bitte erneut prüfen; nichts wird doppelt importiert.',
-  notice: 'Import von {{file}}: {{what}}',
+  notice: 'Import von {{file}}: {{detail}}',
   phrases: {
     left: 'Rest',
     place: 'Ort',
@@ -130,7 +130,7 @@ export const imports: Translation<typeof english> = {
   tooLarge: 'Die Datei hat {{size}}. Höchstens {{most}} gehen auf einmal: bitte teilen.',
   unreadable:
     'Die Datei lässt sich nicht lesen: sie wurde verschoben oder geändert oder darf nicht gelesen werden.',
-  notLooked: 'Die Datei konnte nicht geprüft werden. {{why}}',
+  notLooked: 'Die Datei konnte nicht geprüft werden. {{reason}}',
   whyNot: {
     unavailable: 'Der Arbeitsplatz ist nicht erreichbar.',
     internal: 'Auf dem Arbeitsplatz ist ein interner Fehler aufgetreten.',
@@ -210,7 +210,7 @@ export const imports: Translation<typeof english> = {
     anotherHere: 'diese ID hat hier ein anderer Datensatz: die Datei in eine neue Werkstatt importieren',
     equalHere:
       'dieses Filament gibt es hier als {{id}}: erst die Beispieldaten entfernen, oder die Datei in eine neue Werkstatt importieren',
-    leftOut: 'ausgelassen: {{why}}',
+    leftOut: 'ausgelassen: {{reason}}',
     unknownJson: 'Unbekanntes JSON-Format: es enthält keine Spulen, Filamente oder Drucker.',
     unknownTable:
       'Keine bekannten Spalten gefunden. Die erste Zeile muss Spaltennamen enthalten, etwa ID, Maker oder Material. Bei anderen Namen den Dateityp wählen und die Spalten zuordnen.',
@@ -226,7 +226,7 @@ export const imports: Translation<typeof english> = {
       records:
         'Die Datei ändert mehr, als auf einmal geht ({{most}}). In Teile zu {{parts}} Datensätzen teilen und nacheinander importieren.',
     },
-    at: 'Zeile {{line}}, Zeichen {{character}}: {{why}}',
+    at: 'Zeile {{line}}, Zeichen {{character}}: {{reason}}',
     halfCharacter: 'Unvollständiges Zeichen: die Datei ist beschädigt.',
     cutCharacter: 'Die Datei endet mitten in einem Zeichen.',
     mixedEncodings: 'Ab hier sind die Buchstaben anders kodiert als davor: als UTF-8 speichern.',
@@ -251,7 +251,7 @@ export const imports: Translation<typeof english> = {
     notYesNo: 'muss yes oder no sein',
     notDate: 'muss ein Datum wie 31.01.2026 oder 2026-01-31 sein',
     oneOf: 'muss eines von diesen sein: {{values}}',
-    inList: '{{why}} (mehrere werden durch Semikolons getrennt)',
+    inList: '{{reason}} (mehrere werden durch Semikolons getrennt)',
     noNumber: '„{{cell}}“ ist keine Zahl',
     tooLarge: '„{{cell}}“ ist zu groß',
     ambiguousNumber: '„{{cell}}“ ist mehrdeutig: Dezimalzeichen wählen',

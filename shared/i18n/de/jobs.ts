@@ -76,7 +76,7 @@ export const jobs: Translation<typeof english> = {
   due: 'Fällig <moment/>',
   wasDue: 'War fällig <moment/>',
   fits: 'Druckbar auf {{where}}',
-  waitsFor: '{{printer}}: {{why}}',
+  waitsFor: '{{printer}}: {{reason}}',
 
   start: 'Starten',
   startClear: 'Geräumt, starten',

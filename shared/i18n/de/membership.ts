@@ -43,7 +43,7 @@ export const membership = {
   notAnInvitation: 'Das ist keine Einladung: sie beginnt mit „PR1-“.',
   asking: 'Anfrage bei {{addresses}} …',
   outOfSight: 'Die Arbeitsplätze dieser Werkstatt sind im Netzwerk nicht mehr sichtbar.',
-  nobody: 'Keine Verbindung zu einem Arbeitsplatz unter {{address}}: {{why}}.',
+  nobody: 'Keine Verbindung zu einem Arbeitsplatz unter {{address}}: {{reason}}.',
   nobodyWhy: {
     nothing: 'keine Antwort von PrintRaft',
     late: 'Zeitüberschreitung',
@@ -52,7 +52,7 @@ export const membership = {
   theShop: 'der Werkstatt',
   namedShop: '„{{shop}}“',
   answers: 'Warten, bis ein Arbeitsplatz von {{shop}} antwortet: einer davon muss an sein.',
-  gettingIn: 'Warten auf den Beitritt zu {{shop}}. {{why}}',
+  gettingIn: 'Warten auf den Beitritt zu {{shop}}. {{reason}}',
   ended: {
     removed: 'Dieser Arbeitsplatz wurde aus der Werkstatt entfernt.',
     copy: 'Die Daten dieses Computers sind eine Kopie der eines anderen Arbeitsplatzes, der seither gelaufen ist. Zwei Computer dürfen nicht ein Arbeitsplatz sein: hier neu anfangen und der Werkstatt als neuer beitreten. Wenn die anderen ohne diesen nur lesen, zuerst dort die Werkstatt wiederherstellen.',
@@ -95,7 +95,7 @@ export const membership = {
     minutes_other: '{{count}} Minuten',
   },
   reasons: {
-    swapped: '{{in}} bestätigt Änderungen anstelle von {{out}}: {{why}}',
+    swapped: '{{in}} bestätigt Änderungen anstelle von {{out}}: {{reason}}',
     promoted_one: '{{all}} bestätigen Änderungen: {{who}} ist auf dem neuesten Stand und stabil',
     promoted_other: '{{all}} bestätigen Änderungen: {{who}} sind auf dem neuesten Stand und stabil',
     decide_one: '{{all}} bestätigt Änderungen allein',
@@ -110,12 +110,12 @@ export const membership = {
     dismissed_other: '{{who}} wurden entfernt',
     soleVoter:
       '{{who}} bestätigt Änderungen allein, bis zwei weitere Arbeitsplätze auf dem neuesten Stand und stabil sind',
-    noSubstitute: '{{who}} behält seine Rolle, {{why}}: kein Ersatz ist bereit',
+    noSubstitute: '{{who}} behält seine Rolle, {{reason}}: kein Ersatz ist bereit',
     readOnly: 'Ohne {{who}}: schreibgeschützt, bis {{on}}',
     removalWaits_one: '{{who}} wird entfernt, sobald {{on}}',
     removalWaits_other: '{{who}} werden entfernt, sobald {{on}}',
     upgrade: 'PrintRaft auf {{who}} aktualisieren, um die neuen Funktionen zu nutzen',
-    why: {
+    absence: {
       silent: 'seit {{time}} offline',
       quitting: 'aus oder im Ruhezustand',
       leaving: 'aus der Werkstatt entfernt',

@@ -90,7 +90,7 @@ export const refusals: Translation<typeof english> = {
     'Kein erreichbarer Arbeitsplatz hat den Schlüssel zu den gespeicherten Secrets. Einen starten, der ihn hat, oder den Schlüsselbund entsperren und PrintRaft neu starten. Ist der Schlüssel verloren, alle Secrets löschen und neu eingeben.',
   notUndoable: 'Das lässt sich nicht rückgängig machen.',
   changedSince: '{{the}} {{id}} wurde seither wieder geändert.',
-  inBatch: 'Nichts wurde geändert, weil Eintrag {{number}} fehlschlug: {{why}}',
+  inBatch: 'Nichts wurde geändert, weil Eintrag {{number}} fehlschlug: {{reason}}',
   updateRequired: 'Dafür PrintRaft auf {{workstations}} aktualisieren und dort starten.',
   upgradePending: 'Die Werkstatt schließt gerade ein Update ab. Bitte gleich noch einmal versuchen.',
 };

@@ -71,7 +71,7 @@ export const shell: Translation<typeof english> = {
     cancels: '„Rückgängig“ bricht ihn ab.',
     removes: '„Rückgängig“ fragt, ob er entfernt werden soll.',
     nothing: 'In diesem Fenster ist nichts rückgängig zu machen.',
-    left: '{{left}} von {{all}} Änderungen wurden nicht rückgängig gemacht. {{why}}',
+    left: '{{left}} von {{all}} Änderungen wurden nicht rückgängig gemacht. {{reason}}',
     unsure_one: 'Ob {{unsure}} von {{all}} Änderungen rückgängig gemacht wurde, ist nicht bekannt.',
     unsure_other: 'Ob {{unsure}} von {{all}} Änderungen rückgängig gemacht wurden, ist nicht bekannt.',
   },
@@ -79,8 +79,8 @@ export const shell: Translation<typeof english> = {
     file: 'Datei wird geschrieben …',
     saving_one: '1 Änderung wird gespeichert …',
     saving_other: '{{count}} Änderungen werden gespeichert …',
-    left: 'Das Fenster wurde geschlossen, bevor dies bestätigt war: {{what}}. Ob es gespeichert wurde, ist nicht bekannt.',
-    what: {
+    left: 'Das Fenster wurde geschlossen, bevor dies bestätigt war: {{subject}}. Ob es gespeichert wurde, ist nicht bekannt.',
+    subject: {
       filament: 'Filament {{id}}',
       spool: 'Spule {{id}}',
       printer: 'Drucker {{id}}',
@@ -97,6 +97,6 @@ export const shell: Translation<typeof english> = {
       many_one: '1 Eintrag',
       many_other: '{{count}} Einträge auf einmal',
     },
-    andMore: '{{what}} und {{number}} mehr',
+    andMore: '{{subject}} und {{number}} mehr',
   },
 };

@@ -93,7 +93,7 @@ export const actions = {
     starting: 'PrintRaft is starting.',
     fails: 'PrintRaft is not running.',
     failsFor: 'PrintRaft is not running: {{reason}}',
-    inShop: '{{shop}}: {{sentence}}',
+    inShop: '{{shop}}: {{message}}',
     wantsToJoin: '{{name}} wants to join.',
     quitLast: 'Quit (the shop will become read-only)',
     switchOn: 'To fix this, turn on {{names}} or check the network.',

@@ -49,7 +49,7 @@ export const activity = {
     v1: 'A v1 client at {{workstation}}',
   },
   /** An action with its actor. `row` is the same, with each part rendered separately. */
-  sentence: '{{who}} {{phrase}}',
+  message: '{{who}} {{phrase}}',
   row: '<who/> <phrase/>',
   /** The current user's own action. */
   own: 'You {{phrase}}',

@@ -8,7 +8,7 @@ export const components = {
   unreachable: 'The workstation cannot be reached at the moment.',
   files: 'Import and export',
   import: 'Import…',
-  typedIsKept: '{{sentence}} Your input has been kept.',
+  typedIsKept: '{{message}} Your input has been kept.',
   edit: 'Edit',
   retire: 'Retire',
   bringBack: 'Restore',

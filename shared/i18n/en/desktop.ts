@@ -2,7 +2,7 @@
 export const desktop = {
   notices: {
     lost: 'Read-only',
-    lostText: '{{sentence}} Changes cannot be saved.',
+    lostText: '{{message}} Changes cannot be saved.',
     back: 'Changes can be saved again',
     asks: 'Join request',
     asksText: '{{name}} wants to join the shop. Compare the six-digit codes before you approve.',
@@ -18,7 +18,7 @@ export const desktop = {
     spools_one: '1 spool is low',
     spools_other: '{{count}} spools are low',
     both: '{{prints}}, {{spools}}.',
-    only: '{{what}}.',
+    only: '{{detail}}.',
   },
   attention: {
     title_one: '1 printer needs attention',
@@ -29,7 +29,7 @@ export const desktop = {
     paused: '{{name}} is paused.',
     offline: '{{name}} is offline.',
   },
-  trouble: {
+  error: {
     title: 'PrintRaft has stopped',
     safe: 'Your saved data is safe on this computer and on the other workstations.',
     onlyOne:
@@ -53,10 +53,10 @@ export const desktop = {
     busy: 'Not saved: another file is being saved.',
     tooOften: 'Not saved: too many requests. Try again in a minute.',
     taken: 'Not saved: {{name}} already exists. Select it to replace it, or choose another name.',
-    because: 'Not saved: {{why}}.',
+    because: 'Not saved: {{reason}}.',
   },
   /** Causes of file system errors, worded to end a sentence. */
-  why: {
+  reason: {
     missing: 'the file or folder does not exist',
     throughFile: 'part of the path is not a folder',
     folder: 'it is a folder',

@@ -14,11 +14,11 @@ export const errors = {
   logNotKept: 'The log file {{path}} could not be opened: the disk is losing written data.',
   noStartTime: 'Could not determine when this process started.',
   /* Data corruption. */
-  logDamaged: 'The log file {{path}} {{what}} (byte {{offset}}).',
-  snapshotDamaged: 'The data file {{path}} {{what}}.',
+  logDamaged: 'The log file {{path}} {{detail}} (byte {{offset}}).',
+  snapshotDamaged: 'The data file {{path}} {{detail}}.',
   entriesMissing: 'Entries are missing after the newest data file in {{directory}}.',
-  damagedFilesAt: '{{what}}. The damaged files are in {{directory}}.',
-  previousDataAt: '{{what}}. The previous data is in {{directory}}.',
+  damagedFilesAt: '{{detail}}. The damaged files are in {{directory}}.',
+  previousDataAt: '{{detail}}. The previous data is in {{directory}}.',
   empty: 'is empty',
   badLine: 'has a line that does not match its checksum',
   doesNotFollow: 'is out of sequence',
@@ -46,8 +46,8 @@ export const errors = {
   notJson: '{{path}} is damaged: it is not JSON.',
   damaged: '{{path}} is damaged.',
   damagedAt: '{{path}} is damaged at {{where}}.',
-  misshapen: '{{path}} is damaged: {{what}}.',
-  misshapenAt: '{{path}} is damaged at {{where}}: {{what}}.',
+  misshapen: '{{path}} is damaged: {{detail}}.',
+  misshapenAt: '{{path}} is damaged at {{where}}: {{detail}}.',
   earlierShop:
     '{{path}} is from an earlier version of PrintRaft, and has been left as it is. To keep its records, export everything with that version, create a shop in another folder and import the export (for the demo, use --fresh).',
   recordsWithoutShop:
@@ -70,7 +70,7 @@ export const errors = {
   keyFileTooLarge: '{{path}} is not a PrintRaft key file: it is too large.',
   keyFileNewer: 'The key file {{path}} is from a newer version of PrintRaft: update this workstation first.',
   keyFileDamaged: 'The key file {{path}} is damaged: copy it again, or create a new one.',
-  keyFileUnreadable: 'The key file {{path}} cannot be read: {{why}}.',
+  keyFileUnreadable: 'The key file {{path}} cannot be read: {{reason}}.',
   forbidden: 'permission denied',
   isFolder: 'it is a folder',
   /* Startup options that conflict with the existing data. */
@@ -107,13 +107,13 @@ export const errors = {
   shopNotCreated: 'The shop could not be created.',
   /* Listen addresses. */
   portTaken: 'Port {{port}} on {{host}} is in use by another program.',
-  cannotAnswer: 'The web interface and REST API cannot listen on {{host}}, port {{port}}: {{why}}.',
+  cannotAnswer: 'The web interface and REST API cannot listen on {{host}}, port {{port}}: {{reason}}.',
   notLoopback:
     'The web interface and REST API listen on 127.0.0.1, localhost or ::1 only, not on {{host}}; --lan-http HOST:PORT opens them to other machines, with HTTPS and a token for each device.',
   samePort: 'The web interface and workstation connections cannot both use port {{port}}.',
   noPort: 'No free port found at or above {{port}}.',
-  chooseAnother: '{{what}}; choose another with {{flag}} HOST:PORT.',
-  cannotListen: 'Cannot listen for other workstations on {{address}}: {{why}}.',
+  chooseAnother: '{{detail}}; choose another with {{flag}} HOST:PORT.',
+  cannotListen: 'Cannot listen for other workstations on {{address}}: {{reason}}.',
   otherProgram: 'the port is in use by another program',
   notThisPort: 'this user is not allowed to use that port',
   notThisAddress: 'this computer does not have that address',

@@ -130,7 +130,7 @@ export const filament = {
       '{{which}}. Retired spools cannot be used until you restore them. If any of them has open jobs, none will be retired.',
     retireSubmit_one: 'Retire 1 spool',
     retireSubmit_other: 'Retire {{spools}} spools',
-    refusedFor: 'Nothing was changed because of {{id}}: {{why}}',
+    refusedFor: 'Nothing was changed because of {{id}}: {{reason}}',
   },
   weighing: {
     title: 'Weigh spools',

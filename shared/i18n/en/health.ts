@@ -5,15 +5,15 @@ export const health = {
   mayFail_one: 'The shop keeps running if any one workstation goes offline.',
   mayFail_other: 'The shop keeps running if any {{number}} workstations go offline.',
   review: 'Needs review',
-  reviewSentence: 'The shop is running, but some saved changes may be missing.',
+  reviewMessage: 'The shop is running, but some saved changes may be missing.',
   degraded: 'No failover',
   changesNeed: 'To save changes, {{name}} must stay on. Failover needs a third, up-to-date workstation.',
   onlyCopy: 'Only copy',
-  onlyCopySentence: 'Recent changes are only on this computer. Turn on another workstation to copy them.',
+  onlyCopyMessage: 'Recent changes are only on this computer. Turn on another workstation to copy them.',
   everyOne: 'To save changes, {{running}} must each stay on.',
   untilBack: 'To save changes, {{running}} must stay on until {{names}} can be reached again.',
   standalone: 'Single workstation',
-  standaloneSentence: 'This is the only workstation. The shop is unavailable while it is off.',
+  standaloneMessage: 'This is the only workstation. The shop is unavailable while it is off.',
   readOnly: 'Read-only',
   waitingFor: 'Read-only: waiting for {{names}}.',
   someOf: '{{number}} of {{names}}',
@@ -28,16 +28,16 @@ export const health = {
   conflictUndecided: 'PrintRaft cannot determine which is correct.',
   switchOnToTell: 'Turn on {{names}} to resolve the conflict.',
   starting: 'Starting',
-  startingSentence: 'Starting: looking for the other workstations.',
+  startingMessage: 'Starting: looking for the other workstations.',
   noShop: 'No shop yet',
-  noShopSentence: 'This workstation is not part of a shop yet. Create one or join one.',
+  noShopMessage: 'This workstation is not part of a shop yet. Create one or join one.',
   connecting: 'Connecting',
-  connectingSentence: 'Connecting to this workstation.',
+  connectingMessage: 'Connecting to this workstation.',
   lost: 'Not connected',
-  lostSentence:
+  lostMessage:
     'Read-only: PrintRaft is not responding on this workstation. This page will reconnect automatically. If it does not, start PrintRaft on the workstation.',
   outdated: 'Version mismatch',
-  outdatedSentence:
+  outdatedMessage:
     'Read-only: this page and the workstation are running different versions. Reload the page. If that does not help, update PrintRaft.',
   /** Advice that follows the description of a problem. */
   help: {
@@ -46,12 +46,12 @@ export const health = {
   },
   /** Health warnings about this workstation, each with advice. */
   warnings: {
-    records: 'A problem was found in this workstation’s data: {{what}}',
+    records: 'A problem was found in this workstation’s data: {{detail}}',
     recordsHelp:
       'The data is restored from the other workstations where possible. Check this computer’s disk.',
-    httpUnavailable: 'The REST API and browser access are unavailable. {{why}}',
+    httpUnavailable: 'The REST API and browser access are unavailable. {{reason}}',
     httpUnavailableHelp: 'The app still works without them.',
-    lanOff: 'HTTPS access for other devices is unavailable. {{why}}',
+    lanOff: 'HTTPS access for other devices is unavailable. {{reason}}',
     lanOffHelp: 'Phones and tablets cannot connect until this is fixed.',
     unreachable:
       'Other workstations cannot connect to this computer. A firewall may be blocking port {{port}}.',
@@ -94,7 +94,7 @@ export const health = {
     originalRunning: 'This shop was restored from a backup, but the original is still running on {{names}}.',
     originalRunningHelp:
       'The two do not share changes, and both could start prints. Choose one to keep, and quit PrintRaft in the other.',
-    backupFailed: 'The automatic backup failed. {{why}}',
+    backupFailed: 'The automatic backup failed. {{reason}}',
     backupFailedHelp: 'Check the backup folder, or choose another one. PrintRaft will try again.',
     folderGone:
       'This workstation’s data folder was moved or deleted. Its data will be missing after a restart.',

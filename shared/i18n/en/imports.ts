@@ -23,7 +23,7 @@ export const imports = {
   close: 'Close',
   cancel: 'Cancel',
   done: 'Done',
-  what: 'File type',
+  fileType: 'File type',
   notRecognised: 'Not recognised',
   chooseWhat: 'Select the file type.',
   guess: 'Detected automatically. Check that it is correct.',
@@ -93,7 +93,7 @@ export const imports = {
   },
   /** Fragments of the preview's summary sentence. */
   would: {
-    sentence: '{{parts}}.',
+    message: '{{parts}}.',
     add_one: '{{counted}} will be added',
     add_other: '{{counted}} will be added',
     change_one: '{{counted}} will be updated',
@@ -102,7 +102,7 @@ export const imports = {
     stay_other: '{{counted}} are unchanged',
   },
   did: {
-    sentence: 'Imported: {{parts}}.',
+    message: 'Imported: {{parts}}.',
     added: '{{counted}} added',
     changed: '{{counted}} updated',
     all: 'Everything was imported.',
@@ -111,11 +111,11 @@ export const imports = {
   errors_other: '{{count}} errors found. Fix them before importing.',
   nothing: 'The file contains nothing to import.',
   allHere: 'Already up to date: {{counted}}. There is nothing to import.',
-  shopChanged: 'The shop’s data has changed since the preview. {{why}}',
+  shopChanged: 'The shop’s data has changed since the preview. {{reason}}',
   unavailable: 'Nothing was imported: the shop cannot save changes right now. Try again later.',
   failed: 'Nothing was imported: {{message}}',
   unknown: 'The import could not be confirmed. Check again to find out; nothing will be imported twice.',
-  notice: 'Import of {{file}}: {{what}}',
+  notice: 'Import of {{file}}: {{detail}}',
   /** Changes to a record other than field edits. */
   phrases: {
     left: 'remaining',
@@ -130,7 +130,7 @@ export const imports = {
   ofFilament: 'of {{filament}}',
   tooLarge: 'The file is {{size}}, and the limit is {{most}}. Split it into smaller files.',
   unreadable: 'The file cannot be read. It may have been moved or changed, or you may not have permission.',
-  notLooked: 'The file could not be checked. {{why}}',
+  notLooked: 'The file could not be checked. {{reason}}',
   whyNot: {
     unavailable: 'The workstation cannot be reached.',
     internal: 'An internal error occurred on the workstation.',
@@ -212,7 +212,7 @@ export const imports = {
     anotherHere: 'this ID is already used by another record: import the file into a new shop',
     equalHere:
       'this filament already exists as {{id}}: remove the sample data first, or import the file into a new shop',
-    leftOut: 'skipped: {{why}}',
+    leftOut: 'skipped: {{reason}}',
     unknownJson: 'This JSON format is not recognised: it has no spools, filaments or printers.',
     unknownTable:
       'No known columns found. The first line must contain column names, such as ID, Maker or Material. For other names, choose the file type and map the columns.',
@@ -227,7 +227,7 @@ export const imports = {
       records:
         'The file exceeds the limit for one import ({{most}}). Split it into parts of {{parts}} records and import them one at a time.',
     },
-    at: 'Line {{line}}, character {{character}}: {{why}}',
+    at: 'Line {{line}}, character {{character}}: {{reason}}',
     halfCharacter: 'Incomplete character: the file is damaged.',
     cutCharacter: 'The file ends in the middle of a character.',
     mixedEncodings: 'The text encoding changes here. Save the file as UTF-8.',
@@ -252,7 +252,7 @@ export const imports = {
     notYesNo: 'must be yes or no',
     notDate: 'must be a date like 2026-01-31, 31.01.2026 or Jan 31, 2026',
     oneOf: 'must be one of {{values}}',
-    inList: '{{why}} (separate values with semicolons)',
+    inList: '{{reason}} (separate values with semicolons)',
     noNumber: '“{{cell}}” is not a number',
     tooLarge: '“{{cell}}” is too large',
     ambiguousNumber: '“{{cell}}” is ambiguous: choose the decimal mark',

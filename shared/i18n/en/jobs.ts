@@ -64,7 +64,7 @@ export const jobs = {
   due: 'Due <moment/>',
   wasDue: 'Was due <moment/>',
   fits: 'Can print on {{where}}',
-  waitsFor: '{{printer}}: {{why}}',
+  waitsFor: '{{printer}}: {{reason}}',
 
   /** Job actions. */
   start: 'Start',

@@ -44,7 +44,7 @@ export const membership = {
   /* Join progress. */
   asking: 'Contacting {{addresses}} …',
   outOfSight: "That shop's workstations are no longer visible on the network.",
-  nobody: 'Could not connect to a workstation at {{address}}: {{why}}.',
+  nobody: 'Could not connect to a workstation at {{address}}: {{reason}}.',
   nobodyWhy: {
     nothing: 'no response from PrintRaft',
     late: 'the connection timed out',
@@ -53,7 +53,7 @@ export const membership = {
   theShop: 'the shop',
   namedShop: '"{{shop}}"',
   answers: 'Waiting for a workstation in {{shop}} to respond. At least one must be on.',
-  gettingIn: 'Waiting to join {{shop}}. {{why}}',
+  gettingIn: 'Waiting to join {{shop}}. {{reason}}',
   ended: {
     removed: 'This workstation was removed from the shop.',
     copy: "This computer's data was copied from another workstation, which has run since then. Two computers cannot share one identity. Start over and rejoin the shop as a new workstation. If the others are read-only without this one, recover the shop on one of them first.",
@@ -97,7 +97,7 @@ export const membership = {
   },
   /** Reasons for voter changes, without a full stop. */
   reasons: {
-    swapped: '{{in}} confirms changes instead of {{out}}: {{why}}',
+    swapped: '{{in}} confirms changes instead of {{out}}: {{reason}}',
     promoted_one: '{{all}} confirm changes: {{who}} is up to date and stable',
     promoted_other: '{{all}} confirm changes: {{who}} are up to date and stable',
     decide_one: '{{all}} confirms changes alone',
@@ -111,12 +111,12 @@ export const membership = {
     dismissed_one: '{{who}} was removed',
     dismissed_other: '{{who}} were removed',
     soleVoter: '{{who}} confirms changes alone until two more workstations are up to date and stable',
-    noSubstitute: '{{who}} keeps its role, though it {{why}}: no replacement is ready',
+    noSubstitute: '{{who}} keeps its role, though it {{reason}}: no replacement is ready',
     readOnly: 'Without {{who}}: read-only until {{on}}',
     removalWaits_one: '{{who}} will be removed as soon as {{on}}',
     removalWaits_other: '{{who}} will be removed as soon as {{on}}',
     upgrade: 'Update PrintRaft on {{who}} to enable this version’s new features',
-    why: {
+    absence: {
       silent: 'offline for {{time}}',
       quitting: 'shut down or asleep',
       leaving: 'removed from the shop',

@@ -80,7 +80,7 @@ export const refusals = {
     'No reachable workstation has the key to the stored secrets. Start one that has it, or unlock the keychain and restart PrintRaft. If the key is lost, delete all secrets and enter them again.',
   notUndoable: 'This cannot be undone.',
   changedSince: '{{the}} {{id}} has been changed since then.',
-  inBatch: 'Nothing was changed because item {{number}} failed: {{why}}',
+  inBatch: 'Nothing was changed because item {{number}} failed: {{reason}}',
   updateRequired: 'To use this, update PrintRaft on {{workstations}} and start it there.',
   upgradePending: 'The shop is finishing an update. Try again in a moment.',
 } as const;

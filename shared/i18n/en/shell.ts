@@ -72,7 +72,7 @@ export const shell = {
     cancels: 'Undo cancels it.',
     removes: 'Undo asks whether to remove it.',
     nothing: 'Nothing to undo in this window.',
-    left: '{{left}} of {{all}} changes were not undone. {{why}}',
+    left: '{{left}} of {{all}} changes were not undone. {{reason}}',
     unsure_one: 'Undo could not be confirmed for {{unsure}} of {{all}} changes.',
     unsure_other: 'Undo could not be confirmed for {{unsure}} of {{all}} changes.',
   },
@@ -80,8 +80,8 @@ export const shell = {
     file: 'Saving file…',
     saving_one: 'Saving 1 change…',
     saving_other: 'Saving {{count}} changes…',
-    left: 'The window was closed before this change was confirmed: {{what}}. It may not have been saved.',
-    what: {
+    left: 'The window was closed before this change was confirmed: {{subject}}. It may not have been saved.',
+    subject: {
       filament: 'filament {{id}}',
       spool: 'spool {{id}}',
       printer: 'printer {{id}}',
@@ -98,6 +98,6 @@ export const shell = {
       many_one: '1 record',
       many_other: '{{count}} records at once',
     },
-    andMore: '{{what}} and {{number}} more',
+    andMore: '{{subject}} and {{number}} more',
   },
 } as const;

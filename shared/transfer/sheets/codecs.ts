@@ -85,7 +85,7 @@ export function list<V>(item: Codec<V>): Codec<readonly V[]> {
         const entry = part.replace(/\\([\\;])/g, '$1').trim();
         if (entry === '') continue;
         const read = item.read(entry, format);
-        if (!read.ok) return fail(fileMessage('inList', { issue: read.why }));
+        if (!read.ok) return fail(fileMessage('inList', { issue: read.reason }));
         if (read.value !== undefined) values.push(read.value);
       }
       return ok<readonly V[]>(values);

@@ -110,7 +110,7 @@ const error = (
 });
 
 const syntaxError = (row: CsvSyntaxError) =>
-  error(row, String(row.column), { message: row.message, why: row.why });
+  error(row, String(row.column), { message: row.message, reason: row.reason });
 
 function* mappingErrors(
   sheet: TableLayout,
@@ -187,7 +187,7 @@ function* readRow(
         ? { ok: false, ...fileMessage('longCell', { has: cell.length, most: MAX_CELL }) }
         : codec.read(cellText(cell, column), format);
     if (read.ok) given[percentField ?? column.field] ??= read.value;
-    else yield error(cellPosition(i), column.header, { message: read.message, why: read.why });
+    else yield error(cellPosition(i), column.header, { message: read.message, reason: read.reason });
     hasErrors ||= !read.ok;
   }
   if (hasErrors) return;

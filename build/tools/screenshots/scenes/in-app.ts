@@ -5,7 +5,7 @@ import { type DesktopStatus, DEFAULT_SETTINGS } from '../../../../shared/contrac
 
 const DESKTOP_INFO: DesktopStatus = {
   settings: DEFAULT_SETTINGS,
-  startAtLogin: { on: true, fixed: false, sentence: null },
+  startAtLogin: { on: true, fixed: false, message: null },
   updates: {
     feed: 'https://printraft.example/updates/',
     state: { phase: 'waiting', version: '1.5.0', blocker: { reason: 'turn', names: ['Office'] } },

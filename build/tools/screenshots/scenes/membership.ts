@@ -35,7 +35,9 @@ const pinned = overrideHealth((health) => ({
   members: health.members.map((member) => ({ ...member, pinned: member.self })),
 }));
 
-const removed = withOnboarding({ former: { shop: SHOP, ...membershipMessage('ended', { why: 'removed' }) } });
+const removed = withOnboarding({
+  former: { shop: SHOP, ...membershipMessage('ended', { reason: 'removed' }) },
+});
 
 export const MEMBERSHIP: readonly Scene[] = [
   {
@@ -105,7 +107,7 @@ export const MEMBERSHIP: readonly Scene[] = [
     act: ({ see }) => see('.onboarding-attempt'),
   },
   {
-    name: 'unjoined-trouble',
+    name: 'unjoined-error',
     stage: 'shopless',
     screen: 'printers',
     before: unreachable,

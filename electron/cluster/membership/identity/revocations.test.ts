@@ -12,7 +12,7 @@ const ROW = { addresses: [], http: null, admittedAt: 0, pinned: false, leaving: 
 /** Each letter stands for one workstation or CA. */
 const roster = (members: string, removed: string, authorities: string): TrustState => ({
   members: Array.from(members, (id) => ({ ...ROW, id, name: id, key: keyOf(id) })),
-  tombstones: Array.from(removed, (id) => ({ id, name: id, key: keyOf(id), why: 'removed', at: 0 })),
+  tombstones: Array.from(removed, (id) => ({ id, name: id, key: keyOf(id), reason: 'removed', at: 0 })),
   authorities: Array.from(authorities, (certificate, generation) => ({
     generation,
     certificate,

@@ -47,7 +47,7 @@ it.each([
 });
 
 it('rejects a removed node from its tombstone alone', () => {
-  const tombstone = { id: 'b', name: 'B', key: 'k'.repeat(43), why: 'removed' as const, at: 0 };
+  const tombstone = { id: 'b', name: 'B', key: 'k'.repeat(43), reason: 'removed' as const, at: 0 };
   expect(codeOf(boot(3, 'third'), { ...roster, members: [], tombstones: [tombstone] })).toBe('removed');
 });
 

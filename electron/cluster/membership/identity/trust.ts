@@ -33,14 +33,14 @@ export function verifyPeer(
   connectedBoot: (node: string) => BootId | null = () => null,
 ): PeerVerdict {
   const verdict = verifyCertificate({ leaf, chain }, toTrustStore(roster, ids));
-  if (!verdict.ok) return { ok: false, code: codes[verdict.reason], sentence: verdict.sentence };
+  if (!verdict.ok) return { ok: false, code: codes[verdict.reason], message: verdict.message };
   const rival = connectedBoot(verdict.node);
   // Without a rival, an older copy may connect and resync (see `RollbackGuard`).
   if (hello === null || rival === null || descendsFrom(hello.boot, rival))
     return { ok: true, node: verdict.node };
   // `copy` is final. The roster decides, so that different peers cannot shut out both.
   const code = findMember(roster, verdict.node)?.boot?.nonce === rival.nonce ? 'copy' : 'refused';
-  return { ok: false, code, sentence: 'its records are a copy, and the original is running' };
+  return { ok: false, code, message: 'its records are a copy, and the original is running' };
 }
 
 const codes: Readonly<Record<CertificateRejection, RejectionCode>> = {

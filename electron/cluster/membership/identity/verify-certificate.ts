@@ -38,7 +38,7 @@ export type CertificateRejection =
 
 export type CertificateVerdict =
   | Readonly<{ ok: true; node: string; key: string }>
-  | Readonly<{ ok: false; reason: CertificateRejection; sentence: string }>;
+  | Readonly<{ ok: false; reason: CertificateRejection; message: string }>;
 
 /** On success, returns the peer's node ID and public key fingerprint. */
 export function verifyCertificate(presented: PresentedCertificates, trust: TrustStore): CertificateVerdict {
@@ -139,6 +139,6 @@ function spkiOf(certificate: X509Certificate): Buffer | null {
   }
 }
 
-function reject(reason: CertificateRejection, sentence: string): CertificateVerdict {
-  return { ok: false, reason, sentence };
+function reject(reason: CertificateRejection, message: string): CertificateVerdict {
+  return { ok: false, reason, message };
 }

@@ -185,7 +185,7 @@ describe('invitation text', () => {
   it('truncates a long shop name at a character boundary', () => {
     const sample = fc.sample(contents, { seed: 3, numRuns: 1 })[0]!;
     const parsed = parseInvitation(formatInvitation({ ...sample, shop: '🖨️'.repeat(5_000) }));
-    if (!parsed.ok) throw new Error(parsed.sentence);
+    if (!parsed.ok) throw new Error(parsed.message);
     expect(parsed.invitation.shop).toMatch(/^(🖨\ufe0f?)+$/u);
     expect(Buffer.byteLength(parsed.invitation.shop!)).toBeLessThanOrEqual(32);
   });

@@ -44,7 +44,7 @@ async function startMember(
     identity: { certificate, privateKey, chain: [] },
     listen: { host: '127.0.0.1', port: 0 },
     peers: () => [],
-    verify: () => ({ ok: false, code: 'otherShop', sentence: 'Nobody links here.' }),
+    verify: () => ({ ok: false, code: 'otherShop', message: 'Nobody links here.' }),
     decode: () => null,
     onJoin: (socket) => server.accept(socket),
   });

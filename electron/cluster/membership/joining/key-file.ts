@@ -111,8 +111,8 @@ async function readBounded(path: string): Promise<string> {
     if (cause instanceof KeyFileError) throw cause;
     if (codeOf(cause) === 'ENOENT')
       throw new KeyFileError('missing', errorDetail('keyFileMissing', { path }), { cause });
-    const why = reasonOf(cause);
-    throw new KeyFileError('unreadable', errorDetail('keyFileUnreadable', { path, why }), { cause });
+    const reason = reasonOf(cause);
+    throw new KeyFileError('unreadable', errorDetail('keyFileUnreadable', { path, reason }), { cause });
   }
 }
 

@@ -45,7 +45,7 @@ export type Rejection = JoinRefusal;
 
 /** Formats the rejection in English, for logs. */
 export function formatJoinRejection(refusal: Rejection): string {
-  return membershipMessage('notLetIn', { refusal }).sentence;
+  return membershipMessage('notLetIn', { refusal }).message;
 }
 
 /** Maps a roster refusal to the rejection sent to the joiner. */

@@ -79,17 +79,17 @@ function voterReasons({ voters, departures, reason }: VoterPlan, { configuration
   const before = new Set(configuration.voters);
   const incoming = voters.filter(({ id }) => !before.has(id));
   const outgoing = departures.filter(({ member }) => !voters.includes(member));
-  const swaps = outgoing.slice(0, incoming.length).map(({ member, why }, i): Reason => ({
+  const swaps = outgoing.slice(0, incoming.length).map(({ member, absence }, i): Reason => ({
     kind: 'swapped',
     out: member.name,
     in: incoming[i]?.name ?? '',
-    why,
+    absence,
   }));
   const reasons: Reason[] = voters.length < before.size ? [] : swaps;
   if (voters.length > before.size)
     reasons.push({ kind: 'promoted', who: names(incoming), all: names(voters) });
   if (voters.length < before.size) {
-    const removed = outgoing.filter(({ why }) => why.kind === 'leaving').map(({ member }) => member);
+    const removed = outgoing.filter(({ absence }) => absence.kind === 'leaving').map(({ member }) => member);
     reasons.push({ kind: 'lowered', out: names(removed), all: names(voters) });
   }
   return reasons;
@@ -113,7 +113,7 @@ function changeReasons(plan: VoterPlan, learners: readonly NodeId[], input: Poli
 function waitReasons({ voters, departures, removalNeeds }: VoterPlan, input: PolicyInput): readonly Reason[] {
   const reasons: Reason[] = [];
   const needed = majorityOf(voters.length);
-  const removed = departures.filter(({ why }) => why.kind === 'leaving').map(({ member }) => member);
+  const removed = departures.filter(({ absence }) => absence.kind === 'leaving').map(({ member }) => member);
   if (removalNeeds !== null)
     reasons.push({
       kind: 'removalWaits',
@@ -122,12 +122,12 @@ function waitReasons({ voters, departures, removalNeeds }: VoterPlan, input: Pol
       // If no voter would remain, any remaining member will do.
       of: names(removalNeeds.length > 0 ? removalNeeds : input.members.filter(({ leaving }) => !leaving)),
     });
-  for (const { member, why } of departures) {
-    if (why.kind === 'leaving') continue;
+  for (const { member, absence } of departures) {
+    if (absence.kind === 'leaving') continue;
     const { name } = member;
-    if (why.kind === 'quitting' && !canWrite(voters, input))
+    if (absence.kind === 'quitting' && !canWrite(voters, input))
       reasons.push({ kind: 'readOnly', who: name, needed, of: names(voters) });
-    else reasons.push({ kind: 'noSubstitute', who: name, why });
+    else reasons.push({ kind: 'noSubstitute', who: name, absence });
   }
   const [only] = voters;
   const others = input.members.filter(({ id, leaving }) => !leaving && id !== only?.id);

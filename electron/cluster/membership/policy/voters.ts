@@ -8,7 +8,7 @@ import { isPromotable, isHealthy, isReady, rankMembers } from './candidates.ts';
 import type { Absence, Reason } from '../../../../shared/contract/membership-reasons.ts';
 import type { PolicyInput, MemberState, PolicyRules } from './types.ts';
 
-type Departure = Readonly<{ member: MemberState; why: Absence }>;
+type Departure = Readonly<{ member: MemberState; absence: Absence }>;
 
 export type VoterPlan = Readonly<{
   voters: readonly MemberState[];
@@ -44,7 +44,7 @@ function shrinkToAlwaysOn(
   ready: readonly MemberState[],
   input: PolicyInput,
 ): VoterPlan | null {
-  if (!plan.departures.some(({ why }) => why.kind === 'quitting')) return null;
+  if (!plan.departures.some(({ absence }) => absence.kind === 'quitting')) return null;
   if (plan.voters.every((voter) => isHealthy(voter, input))) return null;
   const alwaysOn = ready.find(({ pinned }) => pinned);
   if (alwaysOn === undefined) return null;
@@ -164,11 +164,12 @@ function findDepartures(
 ): readonly Departure[] {
   return voters
     .flatMap((member) => {
-      const why = departureReason(member, input, rules);
-      return why === null ? [] : [{ member, why }];
+      const absence = departureReason(member, input, rules);
+      return absence === null ? [] : [{ member, absence }];
     })
     .sort(
-      (a, b) => URGENCY.indexOf(a.why.kind) - URGENCY.indexOf(b.why.kind) || a.member.since - b.member.since,
+      (a, b) =>
+        URGENCY.indexOf(a.absence.kind) - URGENCY.indexOf(b.absence.kind) || a.member.since - b.member.since,
     );
 }
 

@@ -60,7 +60,7 @@ it('creates one audit event per user action, and none for automatic or repeated 
       { type: 'roster.replace', id: 'b', by: 'a' },
       { action: 'member.replace', about: 'Laser-PC' },
     ],
-    [{ type: 'roster.remove', id: 'b', why: 'removed' }, null],
+    [{ type: 'roster.remove', id: 'b', reason: 'removed' }, null],
   ];
   let roster: Roster = first;
   for (const [command, event] of steps) {
@@ -72,7 +72,7 @@ it('creates one audit event per user action, and none for automatic or repeated 
   const admitted: RosterCommand = { type: 'roster.admit', member: member('c', 'CNC'), consent: approval };
   const three = applyRoster(roster, admitted, context).roster;
   expect(toAuditEvent(roster, three, admitted)).toEqual({ action: 'member.admit', about: 'CNC' });
-  const left: RosterCommand = { type: 'roster.remove', id: 'c', why: 'left' };
+  const left: RosterCommand = { type: 'roster.remove', id: 'c', reason: 'left' };
   expect(toAuditEvent(three, applyRoster(three, left, context).roster, left)).toEqual({
     ...{ action: 'member.leave', about: 'CNC' },
   });

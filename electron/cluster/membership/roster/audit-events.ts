@@ -38,7 +38,7 @@ export function toAuditEvent(
     case 'roster.remove':
       return previous === null || previous.leaving !== null
         ? null
-        : { action: command.why === 'left' ? 'member.leave' : 'member.remove', about: previous.name };
+        : { action: command.reason === 'left' ? 'member.leave' : 'member.remove', about: previous.name };
     case 'roster.replace':
       return previous === null ? null : { action: 'member.replace', about: previous.name };
     case 'roster.invite':

@@ -101,7 +101,7 @@ describe('roster.admit', () => {
   it('never readmits a removed ID', () => {
     const shop = new Shop();
     shop.admit('b');
-    shop.apply({ type: 'roster.remove', id: 'b', why: 'removed' });
+    shop.apply({ type: 'roster.remove', id: 'b', reason: 'removed' });
     expect(shop.admit('b')).toBe('removedId');
   });
 
@@ -139,11 +139,11 @@ describe('an invitation', () => {
   it('is revoked when a member is removed, but not when one leaves', () => {
     const by = { kind: 'invitation', id: 'i' } as const;
     const reasons = ['removed', 'left'] as const;
-    const after = reasons.map((why) => {
+    const after = reasons.map((reason) => {
       const shop = new Shop();
       shop.admit('b');
       shop.invite('i', null, 60_000);
-      shop.apply({ type: 'roster.remove', id: 'b', why });
+      shop.apply({ type: 'roster.remove', id: 'b', reason });
       return shop.admit('c', 'c', by);
     });
     expect(after).toEqual(['unknownInvitation', 'ok']);
@@ -183,28 +183,28 @@ describe('removing a member', () => {
     const shop = new Shop();
     shop.admit('b');
     shop.configure('a', 'b');
-    shop.apply({ type: 'roster.remove', id: 'b', why: 'left' });
+    shop.apply({ type: 'roster.remove', id: 'b', reason: 'left' });
     expect(findMember(shop.roster, 'b')?.leaving).toBe('left');
     expect(shop.roster.tombstones).toEqual([]);
     shop.configure('a');
     expect(shop.names).toEqual(['Office']);
-    expect(shop.roster.tombstones).toMatchObject([{ id: 'b', name: 'b', why: 'left' }]);
+    expect(shop.roster.tombstones).toMatchObject([{ id: 'b', name: 'b', reason: 'left' }]);
   });
 
   it('is immediate if the member is not in the configuration', () => {
     const shop = new Shop();
     shop.admit('b');
-    shop.apply({ type: 'roster.remove', id: 'b', why: 'removed' });
-    expect(shop.roster.tombstones).toMatchObject([{ id: 'b', why: 'removed' }]);
+    shop.apply({ type: 'roster.remove', id: 'b', reason: 'removed' });
+    expect(shop.roster.tombstones).toMatchObject([{ id: 'b', reason: 'removed' }]);
   });
 
   it('is refused for the last remaining member', () => {
     const shop = new Shop();
-    expect(shop.apply({ type: 'roster.remove', id: 'a', why: 'left' })).toBe('lastMember');
+    expect(shop.apply({ type: 'roster.remove', id: 'a', reason: 'left' })).toBe('lastMember');
     shop.admit('b');
     shop.configure('a', 'b');
-    expect(shop.apply({ type: 'roster.remove', id: 'a', why: 'left' })).toBe('ok');
-    expect(shop.apply({ type: 'roster.remove', id: 'b', why: 'left' })).toBe('lastMember');
+    expect(shop.apply({ type: 'roster.remove', id: 'a', reason: 'left' })).toBe('ok');
+    expect(shop.apply({ type: 'roster.remove', id: 'b', reason: 'left' })).toBe('lastMember');
   });
 
   it('passes its name and pin to a replacement', () => {
@@ -216,14 +216,14 @@ describe('removing a member', () => {
     expect(shop.apply({ type: 'roster.replace', id: 'b', by: 'c' })).toBe('ok');
     expect(findMember(shop.roster, 'c')).toMatchObject({ name: 'CNC-PC', pinned: true });
     shop.configure('a', 'c');
-    expect(shop.roster.tombstones).toMatchObject([{ id: 'b', why: 'replaced' }]);
+    expect(shop.roster.tombstones).toMatchObject([{ id: 'b', reason: 'replaced' }]);
     expect(shop.apply({ type: 'roster.replace', id: 'c', by: 'c' })).toBe('notAMember');
   });
 
   it('requires exactly one CA rotation', () => {
     const shop = new Shop();
     shop.admit('b');
-    shop.apply({ type: 'roster.remove', id: 'b', why: 'removed' });
+    shop.apply({ type: 'roster.remove', id: 'b', reason: 'removed' });
     expect(needsCaRotation(shop.roster)).toBe(true);
     const next = { type: 'roster.succeed', generation: 1, certificate: 'MII', tombstones: 1 } as const;
     expect([shop.apply(next), shop.apply(next)]).toEqual(['ok', 'staleAuthority']);
@@ -250,9 +250,9 @@ describe('roster.rename', () => {
 });
 
 it('formats a refusal as a sentence', () => {
-  const { sentence } = toMembershipMessage({ code: 'keyTaken', params: { name: 'CNC-PC' } });
-  expect(sentence).toContain('CNC-PC');
-  expect(sentence).toMatch(/\.$/);
+  const { message } = toMembershipMessage({ code: 'keyTaken', params: { name: 'CNC-PC' } });
+  expect(message).toContain('CNC-PC');
+  expect(message).toMatch(/\.$/);
 });
 
 describe('roster.sample', () => {
@@ -275,7 +275,7 @@ describe('roster.sample', () => {
     shop.configure('a', 'b');
     shop.apply({ type: 'roster.sample', online: ['a', 'b', 'x'] });
     expect(shop.roster.presence.members.map(([id]) => id)).toEqual(['a', 'b']);
-    shop.apply({ type: 'roster.remove', id: 'b', why: 'removed' });
+    shop.apply({ type: 'roster.remove', id: 'b', reason: 'removed' });
     shop.configure('a');
     shop.apply({ type: 'roster.sample', online: ['a', 'b'] });
     expect(shop.roster.presence.members.map(([id]) => id)).toEqual(['a']);

@@ -42,7 +42,7 @@ export function applyRoster(roster: Roster, command: RosterCommand, context: Ros
     case 'roster.pin':
       return updateMember(roster, command.id, (member) => ({ ...member, pinned: command.pinned }));
     case 'roster.remove':
-      return remove(roster, command.id, command.why, context);
+      return remove(roster, command.id, command.reason, context);
     case 'roster.replace':
       return replace(roster, command, context);
     case 'roster.invite':
@@ -152,14 +152,14 @@ function rename(roster: Roster, { id, name }: CommandOf<'roster.rename'>): Roste
   return updateMember(roster, id, (member) => ({ ...member, name }));
 }
 
-function remove(roster: Roster, id: string, why: Departure, context: RosterContext): RosterResult {
+function remove(roster: Roster, id: string, reason: Departure, context: RosterContext): RosterResult {
   const member = findMember(roster, id);
   if (member === null) return refuse(roster, { code: 'notAMember', params: { id } });
   if (!roster.members.some((other) => other.id !== id && other.leaving === null))
     return refuse(roster, { code: 'lastMember', params: {} });
-  const { roster: marked } = updateMember(roster, id, (row) => ({ ...row, leaving: row.leaving ?? why }));
+  const { roster: marked } = updateMember(roster, id, (row) => ({ ...row, leaving: row.leaving ?? reason }));
   // Users of a removed machine may know open invitations, including the one it joined with.
-  const invitations = why === 'left' ? marked.invitations : [];
+  const invitations = reason === 'left' ? marked.invitations : [];
   return accept(applyConfiguration({ ...marked, invitations }, context), id);
 }
 
@@ -246,7 +246,7 @@ function addTombstone(roster: Roster, id: string, age: number): Roster {
   const member = findMember(roster, id);
   if (member === null) return roster;
   const { name, key, leaving } = member;
-  const tombstone = { id, name, key, why: leaving ?? 'removed', at: age };
+  const tombstone = { id, name, key, reason: leaving ?? 'removed', at: age };
   const members = roster.members.filter((other) => other.id !== id);
   return { ...roster, members, tombstones: [...roster.tombstones, tombstone] };
 }

@@ -56,7 +56,7 @@ export type MemberRow = z.output<typeof MemberRow>;
 
 /** A permanently revoked member ID. */
 const Tombstone = z
-  .strictObject({ id: Id, name: StoredName, key: Fingerprint, why: Departure, at: Age })
+  .strictObject({ id: Id, name: StoredName, key: Fingerprint, reason: Departure, at: Age })
   .readonly();
 type Tombstone = z.output<typeof Tombstone>;
 
@@ -144,7 +144,7 @@ export const RosterCommand = z.discriminatedUnion('type', [
   }),
   z.strictObject({ type: z.literal('roster.rename'), id: Id, name: Name }),
   z.strictObject({ type: z.literal('roster.pin'), id: Id, pinned: z.boolean() }),
-  z.strictObject({ type: z.literal('roster.remove'), id: Id, why: z.enum(['left', 'removed']) }),
+  z.strictObject({ type: z.literal('roster.remove'), id: Id, reason: z.enum(['left', 'removed']) }),
   /** `by` replaces a dead machine and inherits its name and pin. */
   z.strictObject({ type: z.literal('roster.replace'), id: Id, by: Id }),
   z.strictObject({

@@ -166,7 +166,7 @@ const rosterCommand: fc.Arbitrary<LogCommand> = fc.oneof(
   fc.record({
     type: fc.constant('roster.remove' as const),
     id: fc.constantFrom('b', 'c'),
-    why: fc.constant('removed' as const),
+    reason: fc.constant('removed' as const),
   }),
 );
 
@@ -397,7 +397,7 @@ describe('StateMachine', () => {
     const log = logOf([
       { type: 'open', node: 'a', session: 'a:1' },
       run(1, { type: 'roster.admit', member, consent: { kind: 'approval', by: 'a' } }),
-      run(2, { type: 'roster.remove', id: 'b', why: 'removed' }),
+      run(2, { type: 'roster.remove', id: 'b', reason: 'removed' }),
       run(3, { type: 'roster.admit', member, consent: { kind: 'approval', by: 'a' } }),
     ]);
     const withB: Entry = {
@@ -416,7 +416,7 @@ describe('StateMachine', () => {
     machine.apply({ ...withB, index: 7, payload: { kind: 'configuration', configuration, data: '' } });
     expect(machine.roster).toMatchObject({
       members: [{ id: 'a' }],
-      tombstones: [{ id: 'b', why: 'removed' }],
+      tombstones: [{ id: 'b', reason: 'removed' }],
     });
     const { answer } = machine.apply({ ...log[5]!, index: 8 });
     expect(answer?.outcome).toMatchObject({ kind: 'answered', answer: { refusal: { code: 'removedId' } } });

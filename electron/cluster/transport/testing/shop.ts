@@ -34,10 +34,10 @@ export class TestShop {
     const trust = { ...IDS, authorities, memberKeys: new Map<string, string>(), tombstones: this.removed };
     const verdict = verifyCertificate({ leaf, chain }, trust);
     if (verdict.ok && hello !== null && this.clones.has(hello.boot.nonce))
-      return { ok: false, code: 'copy', sentence: 'it is a copy' };
+      return { ok: false, code: 'copy', message: 'it is a copy' };
     if (verdict.ok) return verdict;
-    const { reason, sentence } = verdict;
+    const { reason, message } = verdict;
     const code = reason === 'removed' ? 'removed' : reason.startsWith('other') ? 'otherShop' : 'refused';
-    return { ok: false, code, sentence };
+    return { ok: false, code, message };
   };
 }

@@ -30,7 +30,7 @@ export function useRestore(): readonly [boolean, (ids: readonly string[]) => voi
       refusal?.code === 'inBatch'
         ? translator.t('filament.many.refusedFor', {
             id: ids[refusal.params.at] ?? '',
-            why: formatRefusal(translator, refusal.params.refusal),
+            reason: formatRefusal(translator, refusal.params.refusal),
           })
         : formatOutcome(translator, outcome);
     notify(RESTORE_SCOPE, { text, unconfirmed: outcome.kind === 'unknown' ? attempt : null });

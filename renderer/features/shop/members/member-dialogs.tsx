@@ -48,7 +48,7 @@ function Rename({ member }: MemberProps) {
         name="name"
         label={t('shop.rename.name')}
         text={name}
-        error={checked.ok ? null : checked.sentence}
+        error={checked.ok ? null : checked.message}
         onText={(text) => update({ name: text })}
       />
     </ActionDialog>
@@ -75,7 +75,7 @@ function Find({ member }: MemberProps) {
         name="address"
         label={t('shop.find.address')}
         text={address}
-        error={checked.ok ? null : checked.sentence}
+        error={checked.ok ? null : checked.message}
         onText={(text) => update({ address: text })}
       />
     </ActionDialog>

@@ -18,7 +18,7 @@ export function MemberMenu({ member, members }: MemberMenuProps) {
   const isAlone = replacementCandidates(member, members).length === 0;
   const pin = async () => {
     const result = await trackSlowTask('members', manage({ action: 'pin', id, pinned: !pinned }));
-    if (!result.ok) setNotice('page', { text: result.sentence, unconfirmed: null });
+    if (!result.ok) setNotice('page', { text: result.message, unconfirmed: null });
   };
   const actions: readonly MenuAction[] = [
     {

@@ -36,7 +36,7 @@ export async function focusByKeyboard(target: Locator, timeout = UI_TIMEOUT_MS):
       }
       continue;
     }
-    const fault = step.is === 'here' ? await page.evaluate(checkFocusVisible, name) : step.why;
+    const fault = step.is === 'here' ? await page.evaluate(checkFocusVisible, name) : step.reason;
     if (fault === null) return step.is === 'here' ? step.type : null;
     if (performance.now() > deadline) throw unreachable(name, fault);
     await delay(POLL_INTERVAL_MS);

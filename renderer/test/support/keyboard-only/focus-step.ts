@@ -12,7 +12,7 @@ export type FocusStep = Readonly<{
     | Readonly<{ is: 'here'; type: string | null }>
     | Readonly<{ is: 'away'; key: string; times: number }>
     /** Unreachable for now; a later render may change that. */
-    | Readonly<{ is: 'barred'; why: string }>
+    | Readonly<{ is: 'barred'; reason: string }>
   );
 
 /** @param target what a mouse user would click: a control, its label or a descendant */
@@ -29,7 +29,7 @@ export function nextFocusStep(target: Element): FocusStep {
     return `${element.getAttribute('role') ?? element.tagName.toLowerCase()} "${text.trim().slice(0, 60)}"`;
   };
   const name = nameOf(control ?? target);
-  const blocked = (why: string): FocusStep => ({ name, is: 'barred', why });
+  const blocked = (reason: string): FocusStep => ({ name, is: 'barred', reason });
   const away = (steps: number, back: string, forward: string): FocusStep => ({
     ...{ name, is: 'away', key: steps < 0 ? back : forward, times: Math.abs(steps) },
   });

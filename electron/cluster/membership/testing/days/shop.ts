@@ -134,7 +134,7 @@ export class Shop {
         return;
       case 'remove':
         this.#requests.push({
-          command: () => ({ type: 'roster.remove', id: machine.id, why: 'removed' }),
+          command: () => ({ type: 'roster.remove', id: machine.id, reason: 'removed' }),
           isDone: (roster) => findMember(roster, machine.id) === null,
         });
     }
