@@ -7,6 +7,7 @@ import { shouldReload } from './net/reload.ts';
 import { getWebSocketUrl, openWebSocket } from './net/websocket.ts';
 import { App } from './shell/app.tsx';
 import { requestAction } from './shell/requested-action-store.ts';
+import { type Clients, ClientsContext } from './store/clients.ts';
 import { createCommandClient, newKey } from './store/commands/command-client.ts';
 import { startDrafts } from './store/drafts/draft-manager.ts';
 import { createDesktopClient } from './store/desktop/desktop-store.ts';
@@ -105,20 +106,24 @@ const uploader = createUploader({
   },
 });
 
+const clients: Clients = {
+  commandClient,
+  membershipClient,
+  reader,
+  files,
+  library,
+  uploader,
+  desktop,
+  devices: createDeviceClient(transport),
+  printers: createPrinterClient(transport),
+  backups: createBackupClient(transport, bridge !== null),
+  access: createAccessClient(transport, bridge !== null),
+};
+
 const root = document.getElementById('root');
 if (!root) throw new Error('The page has no #root.');
 createRoot(root).render(
-  <App
-    commandClient={commandClient}
-    membershipClient={membershipClient}
-    reader={reader}
-    files={files}
-    devices={createDeviceClient(transport)}
-    library={library}
-    uploader={uploader}
-    printers={createPrinterClient(transport)}
-    desktop={desktop}
-    backups={createBackupClient(transport, bridge !== null)}
-    access={createAccessClient(transport, bridge !== null)}
-  />,
+  <ClientsContext value={clients}>
+    <App />
+  </ClientsContext>,
 );

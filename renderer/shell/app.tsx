@@ -10,21 +10,10 @@ import { ReportsScreen } from '../features/reports/reports-screen.tsx';
 import { ScheduleScreen } from '../features/schedule/schedule-screen.tsx';
 import { SettingsScreen } from '../features/settings/settings-screen.tsx';
 import { ShopScreen } from '../features/shop/shop-screen.tsx';
-import { CommandClientContext } from '../store/commands/command-context.ts';
 import { closeDialog } from '../store/ui-store.ts';
 import { useTranslator } from '../store/preferences/language-store.ts';
-import type { UndoableMembershipClient } from '../store/membership/membership-feedback.ts';
-import { MembershipClientContext } from '../store/membership/membership-context.ts';
 import { closeOverlay } from './overlay-store.ts';
-import { type DesktopClient, DesktopContext } from '../store/desktop/desktop-store.ts';
-import { type FileClient, FilesContext } from '../store/files/file-client.ts';
-import {
-  type ArchiveReader,
-  ArchiveReaderContext,
-  type ArchiveSearcher,
-} from '../store/archive/archive-reader.ts';
 import { useReplica } from '../store/replica/replica-store.ts';
-import type { UndoableCommandClient } from '../store/commands/command-feedback.ts';
 import { Announcements } from './announcements.tsx';
 import { Banner } from './banner.tsx';
 import { DialogBoundary, PageBoundary } from './error-boundaries.tsx';
@@ -39,18 +28,11 @@ import { Sidebar } from './sidebar.tsx';
 import { Toasts } from './toasts.tsx';
 import { LoadingScreen } from './loading-screen.tsx';
 import { FilesScreen } from '../features/files/files-screen.tsx';
-import { type LibraryClient, LibraryContext } from '../features/files/library-client.ts';
-import { UploaderContext } from '../features/files/uploads/upload-context.ts';
 import { UploadPanel } from '../features/files/uploads/upload-panel.tsx';
-import type { Uploader } from '../features/files/uploads/uploader.ts';
 import { WindowDrop } from '../features/files/uploads/window-drop.tsx';
-import { type DeviceClient, DeviceClientContext } from '../store/live/device-client.ts';
 import { NoAuthNotice } from '../features/access/no-auth-notice.tsx';
 import { SignInPage } from '../features/access/sign-in-page.tsx';
-import { type AccessClient, AccessClientContext } from '../store/access/access-client.ts';
 import { useAuth } from '../store/access/auth-store.ts';
-import { type PrinterClient, PrinterClientContext } from '../store/live/printer-client.ts';
-import { type BackupClient, BackupClientContext } from '../features/backups/backup-client.ts';
 import { KeptRecordsNotice } from '../features/recovery/rejoin.tsx';
 
 const SCREENS: Readonly<Record<Screen, () => React.ReactNode>> = {
@@ -65,62 +47,14 @@ const SCREENS: Readonly<Record<Screen, () => React.ReactNode>> = {
   settings: SettingsScreen,
 };
 
-type AppProps = Readonly<{
-  commandClient: UndoableCommandClient;
-  membershipClient: UndoableMembershipClient;
-  reader: ArchiveReader & ArchiveSearcher;
-  devices: DeviceClient;
-  files: FileClient;
-  library: LibraryClient;
-  uploader: Uploader;
-  printers: PrinterClient;
-  desktop: DesktopClient | null;
-  access: AccessClient;
-  backups: BackupClient;
-}>;
-
 /** The root component. */
-export function App({
-  commandClient,
-  membershipClient,
-  reader,
-  files,
-  devices,
-  library,
-  uploader,
-  printers,
-  desktop,
-  access,
-  backups,
-}: AppProps) {
+export function App() {
   const address = useHash();
   useFocusRecovery();
   return (
-    <CommandClientContext value={commandClient}>
-      <MembershipClientContext value={membershipClient}>
-        <ArchiveReaderContext value={reader}>
-          <FilesContext value={files}>
-            <DesktopContext value={desktop}>
-              <LibraryContext value={library}>
-                <UploaderContext value={uploader}>
-                  <AccessClientContext value={access}>
-                    <PrinterClientContext value={printers}>
-                      <DeviceClientContext value={devices}>
-                        <BackupClientContext value={backups}>
-                          <PageBoundary address={address}>
-                            <Page />
-                          </PageBoundary>
-                        </BackupClientContext>
-                      </DeviceClientContext>
-                    </PrinterClientContext>
-                  </AccessClientContext>
-                </UploaderContext>
-              </LibraryContext>
-            </DesktopContext>
-          </FilesContext>
-        </ArchiveReaderContext>
-      </MembershipClientContext>
-    </CommandClientContext>
+    <PageBoundary address={address}>
+      <Page />
+    </PageBoundary>
   );
 }
 

@@ -1,7 +1,7 @@
 import { useRef } from 'react';
 import type { PageActionId } from '../../shared/contract/actions.ts';
 import { useExport } from '../features/imports/import-export-menu.tsx';
-import { useCommandClient, useUndo } from '../store/commands/command-context.ts';
+import { useUndo } from '../store/commands/command-context.ts';
 import { openDialog } from '../store/ui-store.ts';
 import { isUndoInFlight, reportNothingToUndo, useUndoStore } from '../store/undo/undo-store.ts';
 import { openOverlay } from './overlay-store.ts';
@@ -9,6 +9,7 @@ import { usePendingCommands } from '../store/commands/pending-store.ts';
 import { requestSectionFocus } from '../store/section-focus-store.ts';
 import { setTheme } from '../store/preferences/theme-store.ts';
 import { usePickFiles } from '../features/files/uploads/file-picker.tsx';
+import { useClients } from '../store/clients.ts';
 
 const go = (address: string) => () => {
   location.hash = address;
@@ -24,7 +25,7 @@ export const THEME_ACTIONS = {
 /** Handlers for every action that runs in the renderer. */
 export function usePageActions(): Readonly<Record<PageActionId, () => void>> {
   const runUndo = useUndo();
-  const { settled } = useCommandClient();
+  const { settled } = useClients().commandClient;
   const isWaiting = useRef(false);
   const save = useExport();
   const pickFiles = usePickFiles();

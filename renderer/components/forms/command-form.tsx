@@ -10,7 +10,6 @@ import { FormError } from './form-error.tsx';
 import { Modal } from '../modal.tsx';
 import { newKey } from '../../store/commands/command-client.ts';
 import type { Outcome } from '../../store/commands/command-client.ts';
-import { useCommandClient } from '../../store/commands/command-context.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { closeDialog, saveDraft, createShopNotifier, useUiStore } from '../../store/ui-store.ts';
 import type { UnconfirmedCommand, setNotice } from '../../store/ui-store.ts';
@@ -23,6 +22,7 @@ import { refusedField, unwrapBatchRefusal } from './refused-field.ts';
 import type { Values } from './resolver.ts';
 import { findConcurrentEdits, ConcurrentEditsContext } from './concurrent-edits.ts';
 import { formatDraftWarning } from './draft-warning.ts';
+import { useClients } from '../../store/clients.ts';
 
 type CommandFormProps<Body> = Readonly<{
   title: string;
@@ -64,7 +64,7 @@ const BLOCK_INPUT: ComponentProps<'fieldset'> = {
  */
 export function CommandForm<Body>(props: CommandFormProps<Body>) {
   const { title, description, submit, danger = false, edits = false, schema, command, children } = props;
-  const commandClient = useCommandClient();
+  const { commandClient } = useClients();
   const translator = useTranslator();
   const { t } = translator;
   const messageId = useId();

@@ -8,12 +8,12 @@ import { type Integration, INTEGRATIONS } from '../../../shared/domain/access/sc
 import { SelectField, TextField } from '../../components/forms/fields.tsx';
 import { Modal } from '../../components/modal.tsx';
 import { copyText } from '../../lib/clipboard.ts';
-import { useAccessClient } from '../../store/access/access-client.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { SettingsGroup, SettingsRow } from '../settings/settings-controls.tsx';
 import { AccessForm } from './access-form.tsx';
 import { LanControls, useLan } from './lan-controls.tsx';
+import { useClients } from '../../store/clients.ts';
 
 const ConnectForm = z.object({ name: NewToken.shape.name, printer: z.string().optional() });
 
@@ -62,7 +62,7 @@ type ConnectProps = Readonly<{ scope: Integration; origin: string; isLocal: bool
 function Connect(props: ConnectProps) {
   const { scope, isLocal, onClose } = props;
   const { t } = useTranslator();
-  const { manage } = useAccessClient();
+  const { manage } = useClients().access;
   const printers = useReplica(({ tables }) => tables.printers);
   const [token, setToken] = useState<string>();
   const send = async ({ name, printer }: z.output<typeof ConnectForm>) => {

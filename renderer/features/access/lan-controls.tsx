@@ -4,11 +4,12 @@ import { formatLanError, LanChange, type LanListener, type LanStatus } from '../
 import { ErrorAlert } from '../../components/error-alert.tsx';
 import { TextField } from '../../components/forms/fields.tsx';
 import { Modal } from '../../components/modal.tsx';
-import { type AccessClient, useAccessClient } from '../../store/access/access-client.ts';
+import type { AccessClient } from '../../store/access/access-client.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { SettingsRow, Toggle } from '../settings/settings-controls.tsx';
 import { AccessForm } from './access-form.tsx';
+import { useClients } from '../../store/clients.ts';
 
 const PortForm = z.object({ port: z.string().transform(Number).pipe(LanChange.shape.port.unwrap()) });
 
@@ -19,7 +20,7 @@ type Lan = Readonly<{ status: LanStatus; change: (next: LanChange) => ReturnType
  * @param dialog changes are not pushed, so the status is read again whenever this changes
  */
 export function useLan(listener: LanListener, dialog: unknown): Lan | null {
-  const { lan } = useAccessClient();
+  const { lan } = useClients().access;
   const connected = useReplica(({ connection }) => connection === 'connected');
   const [status, setStatus] = useState<LanStatus | null>(null);
   useEffect(() => {

@@ -5,12 +5,11 @@ import { type AccessAction, MIN_PASSWORD_LENGTH } from '../../../shared/contract
 import { Role, ROLES, type User } from '../../../shared/domain/access/schema.ts';
 import { CredentialField, SelectField, TextField } from '../../components/forms/fields.tsx';
 import { Modal } from '../../components/modal.tsx';
-import { useAccessClient } from '../../store/access/access-client.ts';
 import { useAuth, useHasPeople, useIdentity } from '../../store/access/auth-store.ts';
-import { useDesktopClient } from '../../store/desktop/desktop-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { AccessForm } from './access-form.tsx';
 import { credentialForm, newPersonForm, PersonForm } from './schemas.ts';
+import { useClients } from '../../store/clients.ts';
 
 type DialogProps = Readonly<{ onClose: () => void }>;
 type PersonProps = DialogProps & Readonly<{ person: User }>;
@@ -18,8 +17,8 @@ type PersonProps = DialogProps & Readonly<{ person: User }>;
 /** Adds a person. The first one is an admin, and turns signing in on. */
 export function AddPerson({ onClose }: DialogProps) {
   const { t } = useTranslator();
-  const { manage, signIn } = useAccessClient();
-  const inBrowser = useDesktopClient() === null;
+  const { manage, signIn } = useClients().access;
+  const inBrowser = useClients().desktop === null;
   const hasSession = useAuth(({ session }) => session?.noAuth === false);
   // The new record arrives just before the dialog closes.
   const [isFirst] = useState(!useHasPeople());
@@ -63,7 +62,7 @@ export function AddPerson({ onClose }: DialogProps) {
 
 export function EditPerson({ person: { id, name, role }, onClose }: PersonProps) {
   const { t } = useTranslator();
-  const { manage } = useAccessClient();
+  const { manage } = useClients().access;
   // Only edited fields are sent, so that a rename cannot revert another admin's change of role.
   const send = (edited: z.output<typeof PersonForm>) =>
     manage({
@@ -95,7 +94,7 @@ export function SetCredential({
   onClose,
 }: PersonProps & Readonly<{ kind: 'password' | 'pin' }>) {
   const { t } = useTranslator();
-  const { manage } = useAccessClient();
+  const { manage } = useClients().access;
   const { id, name, hasPassword } = person;
   const isSelf = useIdentity()?.id === id;
   const proof = hasPassword ? 'password' : 'pin';
@@ -140,7 +139,7 @@ type RevokeProps = DialogProps &
 /** Confirms removing a person or revoking a token. */
 export function RevokeAccess({ type, record: { id, name }, onClose }: RevokeProps) {
   const { t } = useTranslator();
-  const { manage } = useAccessClient();
+  const { manage } = useClients().access;
   return (
     <Modal
       title={t(`account.${type}.title`, { name })}

@@ -6,13 +6,12 @@ import type { SessionState } from '../../../shared/contract/access.ts';
 import { ErrorAlert } from '../../components/error-alert.tsx';
 import { CredentialField } from '../../components/forms/fields.tsx';
 import { parseSignInLink } from '../../net/browser-session.ts';
-import { useAccessClient } from '../../store/access/access-client.ts';
 import { useAuth } from '../../store/access/auth-store.ts';
-import { useDesktopClient } from '../../store/desktop/desktop-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { OnboardingHeader } from '../onboarding/onboarding-header.tsx';
 import { AccessForm } from './access-form.tsx';
 import { Typed } from './schemas.ts';
+import { useClients } from '../../store/clients.ts';
 
 type People = SessionState['people'];
 
@@ -22,7 +21,7 @@ const SecretForm = z.object({ secret: Typed });
 /** Replaces the whole UI while nobody is signed in. In the app, this is the lock screen. */
 export function SignInPage({ people }: Readonly<{ people: People }>) {
   const title = useTranslator().t('account.signIn.title');
-  const inApp = useDesktopClient() !== null;
+  const inApp = useClients().desktop !== null;
   useEffect(() => {
     document.title = title;
   }, [title]);
@@ -36,7 +35,7 @@ export function SignInPage({ people }: Readonly<{ people: People }>) {
 
 function BrowserSignIn() {
   const { t } = useTranslator();
-  const { signIn } = useAccessClient();
+  const { signIn } = useClients().access;
   const { acceptsPasswords, linkError } = useAuth();
   const [prefersToken, setPrefersToken] = useState(false);
   const withToken = prefersToken || !acceptsPasswords;
@@ -112,7 +111,7 @@ function LockScreen({ people }: Readonly<{ people: People }>) {
 
 function Unlock({ person, onBack }: Readonly<{ person: People[number]; onBack: (() => void) | undefined }>) {
   const { t } = useTranslator();
-  const { unlock } = useAccessClient();
+  const { unlock } = useClients().access;
   const { id, name, hasPin, hasPassword } = person;
   const [prefersPin, setPrefersPin] = useState(true);
   const method = hasPin && prefersPin ? 'pin' : 'password';

@@ -7,10 +7,10 @@ import type { LanEndpoint } from '../../../shared/contract/lan.ts';
 import { TextField } from '../../components/forms/fields.tsx';
 import { Modal } from '../../components/modal.tsx';
 import { copyText } from '../../lib/clipboard.ts';
-import { useAccessClient } from '../../store/access/access-client.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { AccessForm } from './access-form.tsx';
 import { RoleField } from './person-dialogs.tsx';
+import { useClients } from '../../store/clients.ts';
 
 type CreateTokenProps = Readonly<{
   /** Pairs a tablet: the token is shown as a link to this server. */
@@ -21,7 +21,7 @@ type CreateTokenProps = Readonly<{
 /** Creates a token and shows it once. */
 export function CreateToken({ endpoint, onClose }: CreateTokenProps) {
   const { t } = useTranslator();
-  const { manage } = useAccessClient();
+  const { manage } = useClients().access;
   const [token, setToken] = useState<string>();
   const text = endpoint === undefined ? 'tokens' : 'tablets';
   const send = async (body: z.output<typeof NewToken>) => {

@@ -2,13 +2,12 @@ import { KeyRound, Lock, LogOut, UserRound } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
 import { useRef, useState } from 'react';
 import { MenuContent } from '../../components/menu-content.tsx';
-import { useAccessClient } from '../../store/access/access-client.ts';
 import { useAuth, useIdentity } from '../../store/access/auth-store.ts';
-import { useDesktopClient } from '../../store/desktop/desktop-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { setNotice } from '../../store/ui-store.ts';
 import { SetCredential } from './person-dialogs.tsx';
+import { useClients } from '../../store/clients.ts';
 
 const CREDENTIALS = ['password', 'pin'] as const;
 type Credential = (typeof CREDENTIALS)[number];
@@ -66,8 +65,8 @@ export function UserMenu() {
 /** The menu item that signs a browser out or locks the app. Absent where nobody had to sign in. */
 export function SignOutItem() {
   const { t } = useTranslator();
-  const client = useAccessClient();
-  const inApp = useDesktopClient() !== null;
+  const client = useClients().access;
+  const inApp = useClients().desktop !== null;
   const hasSignedIn = useAuth(({ session }) =>
     inApp ? session?.identity?.kind === 'user' : session?.noAuth === false,
   );

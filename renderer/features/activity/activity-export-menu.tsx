@@ -4,13 +4,13 @@ import type { Activity } from '../../../shared/domain/model.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
 import { ActionMenu } from '../../components/action-menu.tsx';
 import { clearMessage, setNotice } from '../../store/ui-store.ts';
-import { useFiles } from '../../store/files/file-client.ts';
-import { readAll, useArchiveReader } from '../../store/archive/archive-reader.ts';
+import { readAll } from '../../store/archive/archive-reader.ts';
 import { ACTIVITY_HEADER, toCsvRow, findActivities, createActivityLookup } from './selectors.ts';
 import { trackSlowTask } from '../../store/slow-tasks-store.ts';
 import { formatExportError } from '../../store/files/format-file-error.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import type { ActivityFilter } from './selectors.ts';
+import { useClients } from '../../store/clients.ts';
 
 /** Entries formatted before yielding to the event loop. */
 const BATCH_SIZE = 500;
@@ -29,8 +29,7 @@ async function rowsOf(translator: Translator, all: readonly Activity[], filter: 
 
 /** Exports all activity that matches the filter as CSV, including pages not yet loaded. */
 export function ActivityExportMenu({ filter }: Readonly<{ filter: ActivityFilter }>) {
-  const reader = useArchiveReader();
-  const files = useFiles();
+  const { reader, files } = useClients();
   const translator = useTranslator();
   const mounted = useRef(true);
   useEffect(() => {

@@ -1,5 +1,5 @@
 /** Backup requests. They may carry a passphrase, so unlike commands they are never stored or retried. */
-import { createContext, useContext, useEffect, useState } from 'react';
+import { useEffect, useState } from 'react';
 import type { z } from 'zod';
 import {
   BACKUP_UPLOAD_PATH,
@@ -17,6 +17,7 @@ import { downloadUrl } from '../../lib/save-file.ts';
 import type { Transport } from '../../net/transport.ts';
 import { type Answer, requestFailed } from '../../store/access/access-client.ts';
 import { useLanguage } from '../../store/preferences/language-store.ts';
+import { useClients } from '../../store/clients.ts';
 
 /** `backup` is null if a native dialog was cancelled. */
 export type BackupAnswer<T = unknown> = Answer<Readonly<{ backup: BackupFile | null }> & T>;
@@ -77,17 +78,15 @@ export function createBackupClient(transport: Pick<Transport, 'request'>, inApp:
   };
 }
 
-export const BackupClientContext = createContext<BackupClient | null>(null);
-
-export function useBackupClient(): BackupClient {
-  const client = useContext(BackupClientContext);
-  if (!client) throw new Error('Missing BackupClientContext provider.');
-  return client;
+declare module '../../store/clients.ts' {
+  interface Clients {
+    readonly backups: BackupClient;
+  }
 }
 
 /** Polls the status of automatic backups, which is null until it has loaded. */
 export function useBackupStatus() {
-  const { send } = useBackupClient();
+  const { send } = useClients().backups;
   const [status, setStatus] = useState<BackupStatus | null>(null);
   useEffect(
     () =>

@@ -10,9 +10,10 @@ import { isOverLan } from '../../lib/browser.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { AccessForm } from '../access/access-form.tsx';
 import { SettingsGroup, SettingsRow, Toggle } from '../settings/settings-controls.tsx';
-import { useBackupClient, useBackupStatus } from './backup-client.ts';
+import { useBackupStatus } from './backup-client.ts';
 import { MissingFiles } from './backup-summary.tsx';
 import { SaveBackupDialog } from './save-dialog.tsx';
+import { useClients } from '../../store/clients.ts';
 
 const SETTING_FORMS: Readonly<Record<'folder' | 'keep', z.ZodType<Partial<BackupSettings>>>> = {
   folder: z.object({ folder: z.string().trim().pipe(BackupSettings.shape.folder.unwrap()) }),
@@ -23,7 +24,7 @@ const SETTING_FORMS: Readonly<Record<'folder' | 'keep', z.ZodType<Partial<Backup
 export function BackupsSection() {
   const translator = useTranslator();
   const { t, dateAndTime, number } = translator;
-  const client = useBackupClient();
+  const client = useClients().backups;
   const [status, setStatus] = useBackupStatus();
   const [failure, setFailure] = useState<string | null>(null);
   const [manualRun, setManualRun] = useState<'running' | 'done' | null>(null);

@@ -9,8 +9,9 @@ import { FormError } from '../../components/forms/form-error.tsx';
 import { Modal } from '../../components/modal.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { AccessForm } from '../access/access-form.tsx';
-import { type BackupAnswer, useBackupClient, useBackupStatus } from './backup-client.ts';
+import { type BackupAnswer, useBackupStatus } from './backup-client.ts';
 import { BackupSummary } from './backup-summary.tsx';
+import { useClients } from '../../store/clients.ts';
 
 const PathForm = z.object({ path: z.string().trim().pipe(RestoreRequest.shape.path) });
 const PassphraseForm = z.object({ passphrase: RestoreRequest.shape.passphrase });
@@ -44,7 +45,7 @@ type ChooseBackupProps = Readonly<{ onChoose: (backup: BackupFile | null) => voi
 
 function ChooseBackup({ onChoose, onClose }: ChooseBackupProps) {
   const { t, dateAndTime } = useTranslator();
-  const { inApp, send, upload } = useBackupClient();
+  const { inApp, send, upload } = useClients().backups;
   const [status] = useBackupStatus();
   const picker = useRef<HTMLInputElement>(null);
   const [busy, setBusy] = useState(false);
@@ -112,7 +113,7 @@ function ChooseBackup({ onChoose, onClose }: ChooseBackupProps) {
 
 function ConfirmRestore({ backup, name, onClose }: RestoreDialogProps & Readonly<{ backup: BackupFile }>) {
   const { t } = useTranslator();
-  const { send } = useBackupClient();
+  const { send } = useClients().backups;
   const [withoutSecrets, setWithoutSecrets] = useState(false);
   const step = useRef<HTMLDivElement>(null);
   useEffect(() => step.current?.querySelector<HTMLElement>('input, button')?.focus(), []);

@@ -5,8 +5,8 @@ import { CredentialField } from '../../components/forms/fields.tsx';
 import { Modal } from '../../components/modal.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { AccessForm } from '../access/access-form.tsx';
-import { useBackupClient } from './backup-client.ts';
 import { BackupSummary } from './backup-summary.tsx';
+import { useClients } from '../../store/clients.ts';
 
 const SaveForm = z
   .object({
@@ -24,7 +24,7 @@ const SaveForm = z
 /** Saves the whole shop as one file, and then shows what the file contains. */
 export function SaveBackupDialog({ onClose }: Readonly<{ onClose: () => void }>) {
   const { t } = useTranslator();
-  const { save } = useBackupClient();
+  const { save } = useClients().backups;
   const [saved, setSaved] = useState<BackupFile | null>(null);
   if (saved !== null)
     return (

@@ -12,11 +12,12 @@ import { BusyButton } from '../../components/busy-button.tsx';
 import { Modal } from '../../components/modal.tsx';
 import { useNow } from '../../components/time.tsx';
 import { poll } from '../../lib/poll.ts';
-import { type Answer, useAccessClient } from '../../store/access/access-client.ts';
+import type { Answer } from '../../store/access/access-client.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { AccessForm } from '../access/access-form.tsx';
 import { SettingsGroup, SettingsRow } from '../settings/settings-controls.tsx';
 import { ChannelDialog } from './channel-dialog.tsx';
+import { useClients } from '../../store/clients.ts';
 
 /** Channels are in a private table, so their changes are not pushed. */
 const POLL_MS = 2_000;
@@ -24,7 +25,7 @@ const POLL_MS = 2_000;
 /** Lists and manages the shop's notification channels. */
 export function ChannelsSection() {
   const { t } = useTranslator();
-  const client = useAccessClient();
+  const client = useClients().access;
   const [channels, setChannels] = useState<readonly ChannelView[]>([]);
   const [adding, setAdding] = useState(false);
   const send = useCallback(

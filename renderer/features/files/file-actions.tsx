@@ -9,9 +9,9 @@ import { usePendingCommands } from '../../store/commands/pending-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { trackSlowTask } from '../../store/slow-tasks-store.ts';
 import { clearMessage, openDialog, setNotice } from '../../store/ui-store.ts';
-import { useLibrary } from './library-client.ts';
 import { asOneCommand, isComplete, jobsFor, selectPlates } from './queue-plates.ts';
 import { Allowed } from '../../components/allowed.tsx';
+import { useClients } from '../../store/clients.ts';
 
 type QueueButtonProps = Readonly<{
   file: LibraryFile;
@@ -48,7 +48,7 @@ export function QueueButton({ file, plateIndex, kind }: QueueButtonProps) {
 export function FileMenu({ file }: Readonly<{ file: LibraryFile }>) {
   const translator = useTranslator();
   const { t } = translator;
-  const library = useLibrary();
+  const { library } = useClients();
   const { id, name } = file;
   const download = async () => {
     clearMessage(`file:${id}`);

@@ -1,5 +1,4 @@
 /** Moves file contents between this page and its workstation, without holding a whole file in memory. */
-import { createContext, useContext } from 'react';
 import { z } from 'zod';
 import type { Bridge } from '../../../shared/contract/bridge.ts';
 import { formatLibraryError, isLibraryErrorCode } from '../../../shared/contract/library.ts';
@@ -105,12 +104,4 @@ export function createDesktopLibraryClient(
         () => formatTransferError(translator, 'internal'),
       ),
   };
-}
-
-export const LibraryContext = createContext<LibraryClient | null>(null);
-
-export function useLibrary(): LibraryClient {
-  const library = useContext(LibraryContext);
-  if (!library) throw new Error('Missing LibraryContext provider.');
-  return library;
 }

@@ -1,16 +1,16 @@
 import { Download, Upload } from 'lucide-react';
 import type { ExportName } from '../../../shared/contract/files.ts';
 import { clearMessage, openDialog, setNotice } from '../../store/ui-store.ts';
-import { useFiles } from '../../store/files/file-client.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { trackSlowTask } from '../../store/slow-tasks-store.ts';
 import { formatExportError } from '../../store/files/format-file-error.ts';
 import { ActionMenu } from '../../components/action-menu.tsx';
 import { Allowed } from '../../components/allowed.tsx';
+import { useClients } from '../../store/clients.ts';
 
 /** Returns a function that exports records to a file. Failures appear as a page notice. */
 export function useExport(): (name: ExportName) => void {
-  const files = useFiles();
+  const { files } = useClients();
   const translator = useTranslator();
   return (name) => {
     clearMessage('page');

@@ -1,12 +1,10 @@
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import type { FileKind, ImportOptions, ImportPreview } from '../../../shared/contract/files.ts';
 import { newKey } from '../../store/commands/command-client.ts';
-import { useCommandClient } from '../../store/commands/command-context.ts';
 import { closeDialog, saveDraft, createShopNotifier, useUiStore } from '../../store/ui-store.ts';
 import { formatDraftWarning } from '../../components/forms/draft-warning.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import type { UnconfirmedCommand } from '../../store/ui-store.ts';
-import { useFiles } from '../../store/files/file-client.ts';
 import { saveDraftFile, loadDraftFile } from '../../store/drafts/draft-files.ts';
 import { closeForm } from '../../store/drafts/close-form.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
@@ -23,6 +21,7 @@ import {
   isReady,
   type ImportStep,
 } from './import-steps.ts';
+import { useClients } from '../../store/clients.ts';
 
 export type ImportController = Readonly<{
   step: ImportStep;
@@ -42,8 +41,7 @@ export type ImportController = Readonly<{
  * the dialog closes, so an import resumes after a crash and is applied at most once.
  */
 export function useImport(): ImportController {
-  const files = useFiles();
-  const commandClient = useCommandClient();
+  const { files, commandClient } = useClients();
   const [{ dialog, draft, draftId }] = useState(() => useUiStore.getState());
   const unconfirmed = useRef<UnconfirmedCommand | null>(draft?.unconfirmed ?? null);
   /** The import may have been applied, and it is too late to check. */

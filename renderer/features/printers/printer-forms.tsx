@@ -10,17 +10,17 @@ import { MoreFields } from '../../components/forms/more-fields.tsx';
 import { formatNumberListInput } from '../../components/forms/format-input.ts';
 import { useSchemas } from '../../components/forms/schemas/use-schemas.ts';
 import { clearDraftFields } from '../../store/drafts/draft-fields.ts';
-import { useDeviceClient } from '../../store/live/device-client.ts';
 import { setNotice, useUiStore } from '../../store/ui-store.ts';
 import { ConnectionDialog } from './connect/connect-printer.tsx';
 import { readConnection, useConnectionForm } from './connect/connection-form.ts';
 import { NewConnection } from './connect/new-connection.tsx';
 import { ModelFields } from './model-fields.tsx';
+import { useClients } from '../../store/clients.ts';
 
 export function AddPrinter() {
   const { t } = useTranslator();
   const { printerCreate, decimal } = useSchemas();
-  const client = useDeviceClient();
+  const client = useClients().devices;
   const form = useConnectionForm();
   const connection = useRef<ConnectionInput | null>(null);
   const [dialog] = useState(() => useUiStore.getState().dialog);

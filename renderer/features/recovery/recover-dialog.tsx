@@ -5,15 +5,16 @@ import { BusyButton } from '../../components/busy-button.tsx';
 import { FormError } from '../../components/forms/form-error.tsx';
 import { Modal } from '../../components/modal.tsx';
 import { poll } from '../../lib/poll.ts';
-import { useMembershipAction, useMembershipClient } from '../../store/membership/membership-context.ts';
+import { useMembershipAction } from '../../store/membership/membership-context.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { closeDialog } from '../../store/ui-store.ts';
+import { useClients } from '../../store/clients.ts';
 
 const PREVIEW_INTERVAL_MS = 1_000;
 
 /** Keeps the preview current as workstations come and go. Returns null while this one is looking for them. */
 function usePreview(paused: boolean): MembershipResult | null {
-  const { manage } = useMembershipClient();
+  const { manage } = useClients().membershipClient;
   const [preview, setPreview] = useState<MembershipResult | null>(null);
   useEffect(() => {
     if (paused) return undefined;

@@ -9,7 +9,6 @@ import { EmptyState } from '../../components/empty-state.tsx';
 import { ErrorAlert } from '../../components/error-alert.tsx';
 import { ScreenHeader } from '../../components/screen-header.tsx';
 import { useNow } from '../../components/time.tsx';
-import { useFiles } from '../../store/files/file-client.ts';
 import { formatExportError } from '../../store/files/format-file-error.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useShopTimeZone } from '../../store/replica/time-zone.ts';
@@ -18,6 +17,7 @@ import { CostSettingsButton } from './cost-settings.tsx';
 import { Overview } from './overview.tsx';
 import { ReportTable } from './report-table.tsx';
 import { type Days, useReport, useReportView } from './use-report.ts';
+import { useClients } from '../../store/clients.ts';
 
 const MAX_ROWS = 200;
 
@@ -93,7 +93,7 @@ function PeriodPicker(days: Days) {
 
 function ExportButton(scope: ReportScope) {
   const translator = useTranslator();
-  const files = useFiles();
+  const { files } = useClients();
   const [busy, setBusy] = useState(false);
   const save = async () => {
     setBusy(true);

@@ -4,8 +4,8 @@ import type { Report, ReportQuery } from '../../../shared/contract/reports.ts';
 import { settingsOf } from '../../../shared/domain/settings/schema.ts';
 import type { Preset } from '../../../shared/reports/period.ts';
 import { poll } from '../../lib/poll.ts';
-import { useArchiveReader } from '../../store/archive/archive-reader.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
+import { useClients } from '../../store/clients.ts';
 
 export type Days = Pick<Report, 'from' | 'to'>;
 type View = Pick<ReportQuery, 'by' | 'sort' | 'order'> & Readonly<{ period: Preset | Days }>;
@@ -28,7 +28,7 @@ const DEBOUNCE_MS = 150;
  * @param query must keep its identity until it changes; undefined loads nothing
  */
 export function useReport(query: ReportQuery | undefined) {
-  const reader = useArchiveReader();
+  const { reader } = useClients();
   const settings = useReplica(({ tables }) => settingsOf(tables));
   const connection = useReplica((replica) => replica.connection);
   const [loaded, setLoaded] = useState<Readonly<{ query: ReportQuery; report: Report }>>();

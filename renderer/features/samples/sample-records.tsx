@@ -5,12 +5,12 @@ import { BusyButton } from '../../components/busy-button.tsx';
 import { FormError } from '../../components/forms/form-error.tsx';
 import { Modal } from '../../components/modal.tsx';
 import { newKey } from '../../store/commands/command-client.ts';
-import { useCommandClient } from '../../store/commands/command-context.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { formatOutcome } from '../../store/commands/format-outcome.ts';
 import { addSamplesCommand, getSampleState, removeSamplesCommand } from './sample-data.ts';
 import { Allowed } from '../../components/allowed.tsx';
+import { useClients } from '../../store/clients.ts';
 
 /** Offers to add sample records to an empty shop, or to remove them. */
 export function SampleRecords() {
@@ -86,7 +86,7 @@ function RemoveSamplesDialog({ onClose }: Readonly<{ onClose: () => void }>) {
 /** Sends one command at a time. After an unknown outcome, the next call retries that command with its key. */
 function useSendCommand() {
   const translator = useTranslator();
-  const commandClient = useCommandClient();
+  const { commandClient } = useClients();
   const [busy, setBusy] = useState(false);
   const [errorMessage, setErrorMessage] = useState<string | null>(null);
   const unconfirmed = useRef<Readonly<{ key: string; command: CommandInput }> | null>(null);

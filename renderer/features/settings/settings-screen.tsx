@@ -3,7 +3,7 @@ import { ErrorAlert } from '../../components/error-alert.tsx';
 import { ScreenHeader } from '../../components/screen-header.tsx';
 import { useDesktopRequest } from '../../store/desktop/use-desktop-request.ts';
 import type { DesktopRequestFn } from '../../store/desktop/use-desktop-request.ts';
-import { useDesktopClient, useDesktopStore } from '../../store/desktop/desktop-store.ts';
+import { useDesktopStore } from '../../store/desktop/desktop-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { About, BrowserAbout } from './about.tsx';
@@ -19,11 +19,12 @@ import { TabletSettings } from '../access/tablet-settings.tsx';
 import { TokenSettings } from '../access/token-settings.tsx';
 import { Allowed } from '../../components/allowed.tsx';
 import { ChannelsSection } from '../channels/channels-section.tsx';
+import { useClients } from '../../store/clients.ts';
 
 /** The settings of this browser or desktop app, and those of the shop. */
 export function SettingsScreen() {
   const { t } = useTranslator();
-  const app = useDesktopClient();
+  const app = useClients().desktop;
   const desktopState = useDesktopStore((desktop) => desktop.state);
   const loaded = useReplica(({ index }) => index !== null);
   const allows = useAllows();

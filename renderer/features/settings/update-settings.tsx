@@ -3,10 +3,10 @@ import type { DesktopStatus } from '../../../shared/contract/desktop.ts';
 import { MAX_FEED_LENGTH, type UpdateAction, type UpdateState } from '../../../shared/contract/updates.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
 import { ErrorAlert } from '../../components/error-alert.tsx';
-import { useDesktopClient } from '../../store/desktop/desktop-store.ts';
 import { useDesktopRequest } from '../../store/desktop/use-desktop-request.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { SettingsGroup, SettingsRow, Toggle } from './settings-controls.tsx';
+import { useClients } from '../../store/clients.ts';
 
 const POLL_MS = 1_000;
 
@@ -14,7 +14,7 @@ const POLL_MS = 1_000;
 export function UpdateSettings({ status }: Readonly<{ status: DesktopStatus }>) {
   const translator = useTranslator();
   const { t } = translator;
-  const app = useDesktopClient();
+  const app = useClients().desktop;
   const { request, problem } = useDesktopRequest();
   const [draft, setDraft] = useState<string | null>(null);
   const { feed, state } = status.updates;

@@ -1,5 +1,4 @@
 /** Requests that may carry a password, PIN or token. Unlike commands, they are never stored or retried. */
-import { createContext, useContext } from 'react';
 import { formatAuthError } from '../../../shared/contract/access.ts';
 import type {
   AccessAction,
@@ -127,12 +126,4 @@ export function withBrowserSignIn(open: OpenChannel): OpenChannel {
       acceptSession({ identity: null, noAuth, people: [] });
     },
   );
-}
-
-export const AccessClientContext = createContext<AccessClient | null>(null);
-
-export function useAccessClient(): AccessClient {
-  const client = useContext(AccessClientContext);
-  if (!client) throw new Error('Missing AccessClientContext provider.');
-  return client;
 }

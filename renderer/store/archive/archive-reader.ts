@@ -1,5 +1,4 @@
 /** Reads pages from the workstation's archives. */
-import { createContext, useContext } from 'react';
 import { type Page, type Params, MAX_PAGE } from '../../../shared/contract/protocol.ts';
 import type { Activity, ArchiveName } from '../../../shared/domain/model.ts';
 import type { Transport } from '../../net/transport.ts';
@@ -72,12 +71,4 @@ export async function readAll<A extends ArchiveName>(
     before = page.next;
   } while (before !== null && shouldContinue());
   return pages.flat();
-}
-
-export const ArchiveReaderContext = createContext<(ArchiveReader & ArchiveSearcher) | null>(null);
-
-export function useArchiveReader(): ArchiveReader & ArchiveSearcher {
-  const reader = useContext(ArchiveReaderContext);
-  if (!reader) throw new Error('Missing ArchiveReaderContext provider.');
-  return reader;
 }

@@ -1,4 +1,3 @@
-import { createContext, useContext } from 'react';
 import { formatMembershipMessage } from '../../../shared/contract/membership-messages.ts';
 import type { CommandInput } from '../../../shared/domain/commands.ts';
 import { newKey } from './command-client.ts';
@@ -6,24 +5,14 @@ import { runCommand } from './run-command.ts';
 import { clearMessage, createShopNotifier, openDialog, setNotice, useUiStore } from '../ui-store.ts';
 import { removeUndoable, type MemberChange, undoKey, useUndoStore } from '../undo/undo-store.ts';
 import { useTranslator } from '../preferences/language-store.ts';
-import { useMembershipClient } from '../membership/membership-context.ts';
 import { formatUndoFailure } from '../undo/format-undo.ts';
-import type { UndoableCommandClient } from './command-feedback.ts';
 import { trackSlowTask } from '../slow-tasks-store.ts';
 import { unconfirmedCommands } from './unconfirmed-commands.ts';
-
-export const CommandClientContext = createContext<UndoableCommandClient | null>(null);
-
-/** Returns the client that components use to send commands. */
-export function useCommandClient(): UndoableCommandClient {
-  const commandClient = useContext(CommandClientContext);
-  if (!commandClient) throw new Error('Missing CommandClientContext provider.');
-  return commandClient;
-}
+import { useClients } from '../clients.ts';
 
 /** Returns a function that runs a command and shows any failure at `scope`. Pass `key` to retry. */
 export function useRunCommand(): (command: CommandInput, scope: string, key?: string) => void {
-  const commandClient = useCommandClient();
+  const { commandClient } = useClients();
   const translator = useTranslator();
   return (command, scope, key = newKey()) => {
     void runCommand(
@@ -37,7 +26,7 @@ export function useRunCommand(): (command: CommandInput, scope: string, key?: st
 
 /** Returns a function that undoes a membership change. Errors are shown at page scope. */
 function useUndoMemberChange(): (change: MemberChange) => void {
-  const membershipClient = useMembershipClient();
+  const { membershipClient } = useClients();
   const translator = useTranslator();
   return (change) => {
     const { activity, inverse } = change;
@@ -59,7 +48,7 @@ function useUndoMemberChange(): (change: MemberChange) => void {
 
 /** Undoes activities, given newest first. Conflicts and errors are shown at `scope`. */
 export function useUndo(): (activities: readonly string[], scope?: string) => void {
-  const commandClient = useCommandClient();
+  const { commandClient } = useClients();
   const translator = useTranslator();
   const run = useRunCommand();
   const undoMemberChange = useUndoMemberChange();

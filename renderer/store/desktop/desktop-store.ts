@@ -1,5 +1,4 @@
 /** The desktop app's settings, as last reported by the main process. */
-import { createContext, useContext } from 'react';
 import { create } from 'zustand';
 import { DesktopStatus } from '../../../shared/contract/desktop.ts';
 import type { DesktopParams } from '../../../shared/contract/desktop.ts';
@@ -56,11 +55,4 @@ export function createDesktopClient(
           : { ask: 'change', change: { language: pendingChoice.language } },
       ),
   };
-}
-
-export const DesktopContext = createContext<DesktopClient | null>(null);
-
-/** Returns the desktop client, or null in a browser. */
-export function useDesktopClient(): DesktopClient | null {
-  return useContext(DesktopContext);
 }

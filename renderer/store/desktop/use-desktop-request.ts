@@ -2,8 +2,9 @@
 import { useState } from 'react';
 import type { DesktopParams } from '../../../shared/contract/desktop.ts';
 import type { LanguageChoice } from '../../../shared/i18n/language.ts';
-import { requestedLanguage, useDesktopClient } from './desktop-store.ts';
+import { requestedLanguage } from './desktop-store.ts';
 import { setLanguage, useTranslator } from '../preferences/language-store.ts';
+import { useClients } from '../clients.ts';
 
 /** Resolves with whether the request succeeded. In a browser it does nothing and resolves with true. */
 export type DesktopRequestFn = (params: DesktopParams) => Promise<boolean>;
@@ -11,7 +12,7 @@ export type DesktopRequestFn = (params: DesktopParams) => Promise<boolean>;
 /** `problem` is the last request's error, or null if it succeeded or is pending. */
 export function useDesktopRequest(): Readonly<{ request: DesktopRequestFn; problem: string | null }> {
   const { t } = useTranslator();
-  const app = useDesktopClient();
+  const app = useClients().desktop;
   const [problem, setProblem] = useState<string | null>(null);
   const request: DesktopRequestFn = async (params) => {
     if (app === null) return true;

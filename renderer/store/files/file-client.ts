@@ -1,5 +1,4 @@
 /** Previews file imports and exports records to files. */
-import { createContext, useContext } from 'react';
 import { EXPORT_START, isExport, withoutHistory } from '../../../shared/contract/full-export.ts';
 import {
   type ExportName,
@@ -152,12 +151,4 @@ async function toBase64(file: Blob): Promise<string | null> {
   } catch {
     return null;
   }
-}
-
-export const FilesContext = createContext<FileClient | null>(null);
-
-export function useFiles(): FileClient {
-  const files = useContext(FilesContext);
-  if (!files) throw new Error('Missing FilesContext provider.');
-  return files;
 }

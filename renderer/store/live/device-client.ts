@@ -1,5 +1,4 @@
 /** Finds and connects printers, and reads their cameras. Unlike commands, these requests are never stored. */
-import { createContext, useContext } from 'react';
 import type { CameraReply } from '../../../shared/contract/camera.ts';
 import type { ConnectionInput, ConnectionTest } from '../../../shared/contract/printer-control.ts';
 import type { DiscoveredPrinter } from '../../../shared/contract/printer-discovery.ts';
@@ -52,12 +51,4 @@ export function createDeviceClient(transport: Pick<Transport, 'request'>): Devic
       return reply;
     },
   };
-}
-
-export const DeviceClientContext = createContext<DeviceClient | null>(null);
-
-export function useDeviceClient(): DeviceClient {
-  const client = useContext(DeviceClientContext);
-  if (!client) throw new Error('Missing DeviceClientContext provider.');
-  return client;
 }

@@ -1,5 +1,4 @@
 /** Requests to connected printers. They are not commands, so they also work while the shop is read-only. */
-import { createContext, useContext } from 'react';
 import type { ControlAction, TemperatureSample } from '../../../shared/contract/printer-control.ts';
 import { formatPrinterProblem } from '../../../shared/contract/printer-messages.ts';
 import { formatRefusal } from '../../../shared/contract/refusal-messages.ts';
@@ -38,12 +37,4 @@ export function createPrinterClient(transport: Pick<Transport, 'request'>): Prin
     },
     temperatures: async (printer) => (await transport.request('temperatures', { printer })).samples,
   };
-}
-
-export const PrinterClientContext = createContext<PrinterClient | null>(null);
-
-export function usePrinterClient(): PrinterClient {
-  const client = useContext(PrinterClientContext);
-  if (!client) throw new Error('Missing PrinterClientContext provider.');
-  return client;
 }

@@ -1,10 +1,8 @@
-import { createContext, useContext, useState } from 'react';
+import { useState } from 'react';
 import type { MembershipAction, MembershipResult } from '../../../shared/contract/membership.ts';
 import { formatMembershipMessage } from '../../../shared/contract/membership-messages.ts';
 import { useTranslator } from '../preferences/language-store.ts';
-import type { UndoableMembershipClient } from './membership-feedback.ts';
-
-export const MembershipClientContext = createContext<UndoableMembershipClient | null>(null);
+import { useClients } from '../clients.ts';
 
 export type MembershipActionState = Readonly<{
   /** Whether a request is in flight. */
@@ -15,16 +13,9 @@ export type MembershipActionState = Readonly<{
   manage: (action: MembershipAction) => Promise<MembershipResult>;
 }>;
 
-/** Returns the client that makes and undoes membership changes. */
-export function useMembershipClient(): UndoableMembershipClient {
-  const client = useContext(MembershipClientContext);
-  if (!client) throw new Error('Missing MembershipClientContext provider.');
-  return client;
-}
-
 /** Runs membership actions one at a time, with busy and error state. */
 export function useMembershipAction(): MembershipActionState {
-  const client = useMembershipClient();
+  const client = useClients().membershipClient;
   const translator = useTranslator();
   const [busy, setBusy] = useState(false);
   const [errorMessage, setErrorMessage] = useState<string | null>(null);

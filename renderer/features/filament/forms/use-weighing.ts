@@ -1,6 +1,5 @@
 import { useState } from 'react';
 import { newKey } from '../../../store/commands/command-client.ts';
-import { useCommandClient } from '../../../store/commands/command-context.ts';
 import { saveDraft, createShopNotifier, useUiStore } from '../../../store/ui-store.ts';
 import type { UnconfirmedCommand } from '../../../store/ui-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
@@ -11,6 +10,7 @@ import type { Weighing } from '../weighing-state.ts';
 import { formatIssue } from '../../../components/forms/format-issue.ts';
 import { formatDraftWarning } from '../../../components/forms/draft-warning.ts';
 import { useSchemas } from '../../../components/forms/schemas/use-schemas.ts';
+import { useClients } from '../../../store/clients.ts';
 
 export type WeighingController = Readonly<{
   weighing: Weighing;
@@ -33,7 +33,7 @@ export type WeighingController = Readonly<{
  * periods and reloads.
  */
 export function useWeighing(ids: readonly string[]): WeighingController {
-  const commandClient = useCommandClient();
+  const { commandClient } = useClients();
   const translator = useTranslator();
   const { t } = translator;
   const { spoolWeight } = useSchemas();

@@ -1,19 +1,19 @@
 import { useState } from 'react';
 import { formatRefusal } from '../../../../shared/contract/refusal-messages.ts';
 import { newKey } from '../../../store/commands/command-client.ts';
-import { useCommandClient } from '../../../store/commands/command-context.ts';
 import { createShopNotifier } from '../../../store/ui-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { dismissNotice } from '../../../store/commands/dismiss-notice.ts';
 import { batchFor } from '../spool-batch.ts';
 import { formatOutcome } from '../../../store/commands/format-outcome.ts';
+import { useClients } from '../../../store/clients.ts';
 
 /** Notice scope for restore errors. */
 export const RESTORE_SCOPE = 'spools';
 
 /** Restores retired spools atomically. Returns `[busy, restore]`. */
 export function useRestore(): readonly [boolean, (ids: readonly string[]) => void] {
-  const commandClient = useCommandClient();
+  const { commandClient } = useClients();
   const translator = useTranslator();
   const [busy, setBusy] = useState(false);
   const restore = async (ids: readonly string[]) => {

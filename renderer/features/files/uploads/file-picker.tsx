@@ -1,14 +1,15 @@
 import { FileUp } from 'lucide-react';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
-import { addFiles, useUploader } from './upload-context.ts';
+import { addFiles } from './upload-context.ts';
 import type { UploadTarget } from './uploader.ts';
 import { Allowed } from '../../../components/allowed.tsx';
+import { useClients } from '../../../store/clients.ts';
 
 const EXTENSIONS = '.gcode,.gco,.g,.bgcode,.3mf,.ufp';
 
 /** Returns a function that opens the system's file picker and uploads the choice. It needs a user gesture. */
 export function usePickFiles(): (target: UploadTarget) => void {
-  const uploader = useUploader();
+  const { uploader } = useClients();
   return (target) => {
     const input = Object.assign(document.createElement('input'), {
       type: 'file',

@@ -1,14 +1,13 @@
-import { createContext, useContext } from 'react';
 import { OVERLAY_SELECTOR } from '../../../shell/use-menu-action-handler.ts';
 import { openDialog } from '../../../store/ui-store.ts';
+import type { LibraryClient } from '../library-client.ts';
 import type { Upload, Uploader, UploadTarget } from './uploader.ts';
 
-export const UploaderContext = createContext<Uploader | null>(null);
-
-export function useUploader(): Uploader {
-  const uploader = useContext(UploaderContext);
-  if (!uploader) throw new Error('Missing UploaderContext provider.');
-  return uploader;
+declare module '../../../store/clients.ts' {
+  interface Clients {
+    readonly library: LibraryClient;
+    readonly uploader: Uploader;
+  }
 }
 
 /** Uploads files, and asks for the details of the first one that lacks any, unless that would interrupt the user. */

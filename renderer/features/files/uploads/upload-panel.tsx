@@ -10,8 +10,9 @@ import { useAllows } from '../../../store/access/auth-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
 import { formatTransferError } from '../library-client.ts';
-import { addFiles, askForDetails, useUploader } from './upload-context.ts';
+import { addFiles, askForDetails } from './upload-context.ts';
 import type { Upload, UploadStatus } from './uploader.ts';
+import { useClients } from '../../../store/clients.ts';
 
 const TONES: Readonly<Record<UploadStatus['state'], Tone>> = {
   waiting: 'idle',
@@ -49,7 +50,7 @@ function useNeedsApproval(): boolean {
 export function UploadPanel() {
   const translator = useTranslator();
   const { t } = translator;
-  const { store, remove } = useUploader();
+  const { store, remove } = useClients().uploader;
   const { uploads } = useStore(store);
   const needsApproval = useNeedsApproval();
   const isBusy = uploads.some(isActive);
@@ -106,7 +107,7 @@ export function UploadPanel() {
 const UploadRow = memo(function UploadRow({ upload }: Readonly<{ upload: Upload }>) {
   const translator = useTranslator();
   const { t } = translator;
-  const uploader = useUploader();
+  const { uploader } = useClients();
   const needsApproval = useNeedsApproval();
   const { key, file, target, status } = upload;
   const { name, size } = file;

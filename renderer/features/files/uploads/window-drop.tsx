@@ -4,13 +4,14 @@ import { useScreen } from '../../../shell/route.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { setNotice, useUiStore } from '../../../store/ui-store.ts';
 import { isImportable, openImport } from '../../imports/dropped-file.ts';
-import { addFiles, useUploader } from './upload-context.ts';
+import { addFiles } from './upload-context.ts';
 import { useAllows } from '../../../store/access/auth-store.ts';
+import { useClients } from '../../../store/clients.ts';
 
 /** Accepts files dropped anywhere on the window: sliced files are uploaded, and a table or export is imported. */
 export function WindowDrop() {
   const { t } = useTranslator();
-  const uploader = useUploader();
+  const { uploader } = useClients();
   const allows = useAllows();
   const form = useUiStore(({ dialog }) => dialog?.form);
   // Jobs must not appear unnoticed behind a dialog.

@@ -2,9 +2,9 @@ import { Video, VideoOff } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { CAMERA_STALE_MS } from '../../../../shared/contract/camera.ts';
 import { poll } from '../../../lib/poll.ts';
-import { useDeviceClient } from '../../../store/live/device-client.ts';
 import { useLive } from '../../../store/live/live-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
+import { useClients } from '../../../store/clients.ts';
 
 const INTERVALS_MS = { page: 500, card: 2_000, wall: 2_000 };
 
@@ -18,7 +18,7 @@ export function PrinterCamera(props: CameraProps) {
 
 function Picture({ printer, place }: CameraProps) {
   const { t } = useTranslator();
-  const client = useDeviceClient();
+  const client = useClients().devices;
   const element = useRef<HTMLDivElement>(null);
   const [source, setSource] = useState<string | null>(null);
   const [stale, setStale] = useState(false);

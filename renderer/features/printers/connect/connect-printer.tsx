@@ -6,12 +6,12 @@ import { BusyButton } from '../../../components/busy-button.tsx';
 import { ConfirmForm } from '../../../components/forms/confirm-form.tsx';
 import { FormError } from '../../../components/forms/form-error.tsx';
 import { Modal } from '../../../components/modal.tsx';
-import { useDeviceClient } from '../../../store/live/device-client.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { closeDialog, openDialog, setNotice, useUiStore } from '../../../store/ui-store.ts';
 import { ConnectionFields } from './connection-fields.tsx';
 import { type ConnectionForm, readConnection, useConnectionForm } from './connection-form.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
+import { useClients } from '../../../store/clients.ts';
 
 export function ConnectPrinter({ printer }: Readonly<{ printer: Printer }>) {
   return <ConnectionDialog id={printer.id} form={useConnectionForm(printer)} />;
@@ -21,7 +21,7 @@ type ConnectionDialogProps = Readonly<{ id: string; form: ConnectionForm; error?
 
 export function ConnectionDialog({ id, form, error }: ConnectionDialogProps) {
   const { t } = useTranslator();
-  const client = useDeviceClient();
+  const client = useClients().devices;
   const printer = useReplica(({ tables }) => tables.printers.get(id));
   const [busy, setBusy] = useState(false);
   const [message, setMessage] = useState(error ?? null);

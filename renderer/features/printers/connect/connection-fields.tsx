@@ -18,11 +18,11 @@ import { BusyButton } from '../../../components/busy-button.tsx';
 import { CheckboxField, CredentialField, SelectField, TextField } from '../../../components/forms/fields.tsx';
 import { MoreFields } from '../../../components/forms/more-fields.tsx';
 import type { Values } from '../../../components/forms/resolver.ts';
-import { useDeviceClient } from '../../../store/live/device-client.ts';
 import { useLive } from '../../../store/live/live-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { type ConnectionForm, NO_CONNECTION, readConnection } from './connection-form.ts';
 import { FoundPrinters } from './found-printers.tsx';
+import { useClients } from '../../../store/clients.ts';
 
 type ConnectionFieldsProps = Readonly<{
   form: ConnectionForm;
@@ -86,7 +86,7 @@ type AddressFieldsProps = ConnectionFieldsProps & Readonly<{ kind: DriverKind; o
 function AddressFields({ form, printer, kind, onInfo, onBack }: AddressFieldsProps) {
   const { t, language } = useTranslator();
   const { address, fields } = MANIFESTS[kind];
-  const client = useDeviceClient();
+  const client = useClients().devices;
   const { url = '', retrust } = useWatch({ control: form.control });
   const [busy, setBusy] = useState(false);
   const [tested, setTested] = useState<Readonly<{ input: string; result: ConnectionTest | null }>>();

@@ -2,17 +2,17 @@ import { useEffect, useState } from 'react';
 import type { DiscoveredPrinter } from '../../../../shared/contract/printer-discovery.ts';
 import { MANIFESTS } from '../../../../shared/drivers/manifests.ts';
 import { poll } from '../../../lib/poll.ts';
-import { useDeviceClient } from '../../../store/live/device-client.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
 import { isAddressOf } from './connection-form.ts';
+import { useClients } from '../../../store/clients.ts';
 
 const SEARCH_INTERVAL_MS = 2_000;
 
 /** Searches while it is shown, and lists the printers that are not connected yet. */
 export function FoundPrinters({ onPick }: Readonly<{ onPick: (printer: DiscoveredPrinter) => void }>) {
   const { t } = useTranslator();
-  const client = useDeviceClient();
+  const client = useClients().devices;
   const printers = [...useReplica(({ tables }) => tables.printers).values()];
   const [found, setFound] = useState<readonly DiscoveredPrinter[] | null>(null);
   useEffect(() => poll(() => client.discover().then(setFound), SEARCH_INTERVAL_MS), [client]);

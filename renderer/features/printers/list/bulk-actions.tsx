@@ -4,15 +4,14 @@ import type { SingleInput } from '../../../../shared/domain/commands.ts';
 import { Allowed } from '../../../components/allowed.tsx';
 import { BusyButton } from '../../../components/busy-button.tsx';
 import { newKey } from '../../../store/commands/command-client.ts';
-import { useCommandClient } from '../../../store/commands/command-context.ts';
 import { runCommand } from '../../../store/commands/run-command.ts';
 import { unconfirmedCommands } from '../../../store/commands/unconfirmed-commands.ts';
-import { usePrinterClient } from '../../../store/live/printer-client.ts';
 import { useLiveShop } from '../../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { ConfirmAction, type ConfirmedAction, CONTROL_ICONS } from '../live/print-controls.tsx';
 import { type BulkAction, type BulkPlan, type BulkTarget, planBulkActions } from './list-selectors.ts';
 import { clearMessage, openDialog } from '../../../store/ui-store.ts';
+import { useClients } from '../../../store/clients.ts';
 
 const ICONS = {
   ...CONTROL_ICONS,
@@ -109,9 +108,9 @@ export function BulkActions({ ids, onDeselect }: BulkActionsProps) {
 
 /** Returns a function that carries out a plan and resolves with the printers on which it failed. */
 function usePerform(): (plan: BulkPlan) => Promise<readonly string[]> {
-  const printerClient = usePrinterClient();
+  const printerClient = useClients().printers;
   const deps = {
-    commandClient: useCommandClient(),
+    commandClient: useClients().commandClient,
     translator: useTranslator(),
     unconfirmedStorage: unconfirmedCommands,
   };

@@ -5,9 +5,9 @@ import { Allowed } from '../../../components/allowed.tsx';
 import { BusyButton } from '../../../components/busy-button.tsx';
 import { Modal } from '../../../components/modal.tsx';
 import { type ControlTarget, controlTargetOf } from '../../../store/live/live-state.ts';
-import { usePrinterClient } from '../../../store/live/printer-client.ts';
 import { useLivePrinter } from '../../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
+import { useClients } from '../../../store/clients.ts';
 
 export const CONTROL_ICONS = { pause: Pause, resume: Play, cancel: CircleStop } as const;
 
@@ -25,7 +25,7 @@ export function PrintControls({
   iconsOnly = false,
 }: PrintControlsProps) {
   const { t } = useTranslator();
-  const client = usePrinterClient();
+  const client = useClients().printers;
   const current = useLivePrinter(printer, controlTargetOf);
   const [sending, setSending] = useState<ControlAction | null>(null);
   // Holds the run that the person saw, even if another begins while the dialog is open.

@@ -4,11 +4,11 @@ import {
   type TemperatureSample,
 } from '../../../../shared/contract/printer-control.ts';
 import { TimeChart } from '../../../components/charts/time-chart.tsx';
-import { usePrinterClient } from '../../../store/live/printer-client.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { formatTemperature } from '../live/format-live.ts';
 import { StaleMark } from '../live/readings.tsx';
 import { temperatureSeries } from './temperature-series.ts';
+import { useClients } from '../../../store/clients.ts';
 
 const MINUTE_MS = 60_000;
 
@@ -55,7 +55,7 @@ export function TemperatureChart({ printer }: Readonly<{ printer: string }>) {
 }
 
 function useSamples(printer: string): readonly TemperatureSample[] {
-  const client = usePrinterClient();
+  const client = useClients().printers;
   const [samples, setSamples] = useState<readonly TemperatureSample[]>([]);
   useEffect(() => {
     // While the window is disconnected, the last samples stay and are marked as stale.

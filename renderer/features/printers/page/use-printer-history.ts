@@ -4,10 +4,10 @@ import { useStore } from 'zustand';
 import { RECENT_JOBS } from '../../../../shared/domain/state/archive-append.ts';
 import type { Job } from '../../../../shared/domain/model.ts';
 import { openArchive, type ArchiveHandle } from '../../../store/archive/archive-store.ts';
-import { useArchiveReader } from '../../../store/archive/archive-reader.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
 import { jobCounts } from '../../jobs/selectors.ts';
 import { type FinishedPrint, jobsById, printsOn } from '../history-selectors.ts';
+import { useClients } from '../../../store/clients.ts';
 
 export type PrinterHistory = Readonly<{
   prints: readonly FinishedPrint[];
@@ -26,7 +26,7 @@ const MAX_PAGES_PER_LOAD = 8;
 const MIN_NEW_PRINTS = 10;
 
 export function usePrinterHistory(printer: string): PrinterHistory {
-  const reader = useArchiveReader();
+  const { reader } = useClients();
   const [archives] = useState(() => ({
     prints: openArchive(reader, useReplica, 'prints'),
     // File names are on the jobs, which are archived with their prints.
