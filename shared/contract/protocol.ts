@@ -67,122 +67,127 @@ export type PageOf<R> = Readonly<{
 }>;
 export type Page<A extends ArchiveName = ArchiveName> = PageOf<Archived[A]>;
 
+/** Pairs the schema of a request's parameters with the type of its result. `_result` exists only as a type. */
+const request = <P extends z.ZodType>(params: P) => ({
+  returns: <R>() => params as P & Readonly<{ _result: R }>,
+});
+
 export const Requests = {
   /** First request on a connection. */
-  hello: z.object({ protocol: z.number() }),
+  hello: request(z.object({ protocol: z.number() })).returns<
+    Readonly<{ protocol: number; build: string; session: SessionState }>
+  >(),
   /** Starts the state stream from scratch, replacing any earlier subscription on this connection. */
-  subscribe: z.object({}),
+  subscribe: request(z.object({})).returns<Readonly<Record<string, never>>>(),
   /**
    * Executes a command. Reusing `key` within a day returns the original result, on any workstation. Refusals
    * are results; `unavailable` and `unknownOutcome` are errors.
    */
-  execute: z.object({
-    // The same restriction as in REST: an ill-formed string could not be forwarded to the leader.
-    key: z.string().regex(/^[\x20-\x7e]{8,64}$/, 'must be 8 to 64 printable ASCII characters'),
-    command: CommandSchema,
-    /** The operator's name, if one is selected. */
-    operator: line(80).optional(),
-  }),
+  execute: request(
+    z.object({
+      // The same restriction as in REST: an ill-formed string could not be forwarded to the leader.
+      key: z.string().regex(/^[\x20-\x7e]{8,64}$/, 'must be 8 to 64 printable ASCII characters'),
+      command: CommandSchema,
+      /** The operator's name, if one is selected. */
+      operator: line(80).optional(),
+    }),
+  ).returns<CommandResult>(),
   /**
    * Reads one record. A `linearizable` read reflects every write acknowledged before it; a `local` read may
-   * be stale.
+   * be stale. The result's `index` is the applied index at the time of the read.
    */
-  read: z.object({
-    table: z.enum(PUBLIC_TABLES),
-    id: Id,
-    consistency: z.enum(['linearizable', 'local']).default('linearizable'),
-  }),
+  read: request(
+    z.object({
+      table: z.enum(PUBLIC_TABLES),
+      id: Id,
+      consistency: z.enum(['linearizable', 'local']).default('linearizable'),
+    }),
+  ).returns<Readonly<{ index: number; record: Entities[TableName] | null }>>(),
   /**
    * Pages through an archive, newest first, from just before position `before` (null for the end). Archive
    * appends are not pushed, so a client showing the latest page should refetch on `changes`. A page of large
    * records may hold fewer than `limit`; check `next` for more.
    */
-  page: z.object({
-    archive: z.enum(ARCHIVES),
-    before: z.int().nonnegative().nullable(),
-    limit: z.int().min(1).max(MAX_PAGE),
-  }),
+  page: request(
+    z.object({
+      archive: z.enum(ARCHIVES),
+      before: z.int().nonnegative().nullable(),
+      limit: z.int().min(1).max(MAX_PAGE),
+    }),
+  ).returns<Page>(),
   /**
    * Searches archived jobs for `text`, newest first, from just before position `before` (null for the end).
    * Stops after `limit` matches or a short time budget; `next` is the position to resume from.
    */
-  search: z.object({
-    text: z.string().max(MAX_SEARCH),
-    status: z.enum(['Done', 'Cancelled']).nullable(),
-    /** Restricts the search to the jobs of one library file. */
-    fileId: Id.optional(),
-    /** Completion time range: `from` inclusive, `to` exclusive. */
-    from: z.number().nullable(),
-    to: z.number().nullable(),
-    before: z.int().nonnegative().nullable(),
-    limit: z.int().min(1).max(MAX_PAGE),
-  }),
+  search: request(
+    z.object({
+      text: z.string().max(MAX_SEARCH),
+      status: z.enum(['Done', 'Cancelled']).nullable(),
+      /** Restricts the search to the jobs of one library file. */
+      fileId: Id.optional(),
+      /** Completion time range: `from` inclusive, `to` exclusive. */
+      from: z.number().nullable(),
+      to: z.number().nullable(),
+      before: z.int().nonnegative().nullable(),
+      limit: z.int().min(1).max(MAX_PAGE),
+    }),
+  ).returns<Page<'jobs'>>(),
   /** Builds a report from the local state. Can take seconds in a large shop. */
-  report: ReportQuery,
+  report: request(ReportQuery).returns<Report>(),
   /** Changes membership or joins a shop. Refusals are results. */
-  manage: z.object({ action: MembershipAction, operator: line(80).optional() }),
+  manage: request(
+    z.object({ action: MembershipAction, operator: line(80).optional() }),
+  ).returns<MembershipResult>(),
   /** Returns who is signed in, or switches the app window's user. Later changes are pushed. */
-  session: SessionParams,
+  session: request(SessionParams).returns<SessionResult>(),
   /** Manages people and API tokens. Refusals are results. */
-  access: z.object({ action: AccessAction }),
+  access: request(z.object({ action: AccessAction })).returns<AccessResult>(),
   /** Detects a file's format and previews its import. Changes nothing. */
-  plan: PlanParams,
+  plan: request(PlanParams).returns<ImportPreview>(),
   /** Exports to a file chosen in a save dialog. Desktop app only. */
-  save: SaveParams,
+  save: request(SaveParams).returns<SaveResult>(),
   /** Reads or changes local app settings. Desktop app only. */
-  desktop: DesktopParams,
+  desktop: request(DesktopParams).returns<DesktopStatus>(),
   /** Reads or changes this workstation's LAN access. Failures to listen are results. */
-  lan: z.object({ change: LanChange.optional(), listener: LanListener.optional() }),
+  lan: request(
+    z.object({ change: LanChange.optional(), listener: LanListener.optional() }),
+  ).returns<LanResult>(),
   /** Manages this workstation's backups. Refusals are results. Can take minutes. */
-  backup: BackupAction,
+  backup: request(BackupAction).returns<BackupResult>(),
   /** Manages notification channels. It is not a command, because it may carry a secret. */
-  channels: ChannelAction,
+  channels: request(ChannelAction).returns<ChannelResult>(),
   /** Saves or removes a printer's connection. It is not a command, because it carries a secret. */
-  setConnection: z.object({
-    printer: Id,
-    connection: ConnectionInput.nullable(),
-    operator: line(80).optional(),
-  }),
+  setConnection: request(
+    z.object({
+      printer: Id,
+      connection: ConnectionInput.nullable(),
+      operator: line(80).optional(),
+    }),
+  ).returns<CommandResult>(),
   /** Tries a connection. With `printer` and no secret, it uses the stored key if the address is unchanged. */
-  testConnection: z.object({ printer: Id.optional(), connection: ConnectionInput }),
+  testConnection: request(
+    z.object({ printer: Id.optional(), connection: ConnectionInput }),
+  ).returns<ConnectionTest>(),
   /** Pauses, resumes or cancels a print. Needs no majority. */
-  control: ControlRequest.extend({ printer: Id, operator: line(80).optional() }),
+  control: request(
+    ControlRequest.extend({ printer: Id, operator: line(80).optional() }),
+  ).returns<ControlResult>(),
   /** Returns a printer's recent temperatures, oldest first. */
-  temperatures: z.object({ printer: Id }),
+  temperatures: request(z.object({ printer: Id })).returns<
+    Readonly<{ samples: readonly TemperatureSample[] }>
+  >(),
   /** Starts or extends a search for printers, and returns those found so far. */
-  discover: z.object({}),
+  discover: request(z.object({})).returns<Readonly<{ printers: readonly DiscoveredPrinter[] }>>(),
   /** Returns the latest camera image, without waiting for a camera that is still connecting. */
-  camera: z.object({ printer: Id, known: z.string().max(200).optional() }),
+  camera: request(z.object({ printer: Id, known: z.string().max(200).optional() })).returns<
+    Readonly<{ frame: CameraReply | null }>
+  >(),
 } as const;
 export type RequestName = keyof typeof Requests;
 /** Request parameters as the client sends them. */
 export type Params<R extends RequestName> = z.input<(typeof Requests)[R]>;
 
-export type Results = {
-  hello: Readonly<{ protocol: number; build: string; session: SessionState }>;
-  subscribe: Readonly<Record<string, never>>;
-  execute: CommandResult;
-  /** `index` is the applied index at the time of the read. */
-  read: Readonly<{ index: number; record: Entities[TableName] | null }>;
-  page: Page;
-  search: Page<'jobs'>;
-  report: Report;
-  manage: MembershipResult;
-  session: SessionResult;
-  access: AccessResult;
-  plan: ImportPreview;
-  save: SaveResult;
-  desktop: DesktopStatus;
-  lan: LanResult;
-  backup: BackupResult;
-  channels: ChannelResult;
-  setConnection: CommandResult;
-  testConnection: ConnectionTest;
-  control: ControlResult;
-  discover: Readonly<{ printers: readonly DiscoveredPrinter[] }>;
-  camera: Readonly<{ frame: CameraReply | null }>;
-  temperatures: Readonly<{ samples: readonly TemperatureSample[] }>;
-};
+export type Results = { [R in RequestName]: (typeof Requests)[R]['_result'] };
 
 /** Request errors. Refusals are not errors. */
 export type ErrorCode =
@@ -225,30 +230,7 @@ export type Push = { [P in PushName]: Readonly<{ push: P; body: Pushes[P] }> }[P
 /** A request whose parameters have not been validated yet. */
 export const Envelope = z.object({
   id: z.int().nonnegative(),
-  request: z.enum([
-    'hello',
-    'subscribe',
-    'execute',
-    'read',
-    'page',
-    'search',
-    'report',
-    'manage',
-    'session',
-    'access',
-    'plan',
-    'save',
-    'desktop',
-    'lan',
-    'backup',
-    'channels',
-    'setConnection',
-    'testConnection',
-    'control',
-    'temperatures',
-    'discover',
-    'camera',
-  ]),
+  request: z.enum(Object.keys(Requests) as RequestName[]),
   params: z.unknown(),
 });
 
