@@ -2,12 +2,14 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../testing/depth.ts';
 import type { CommandResult } from './results.ts';
+import { RECENT_JOBS } from './state/archive-append.ts';
 import { apply } from './apply.ts';
 import { canonical } from './state/canonical.ts';
 import { CommandSchema, type Command, type CommandInput } from './commands.ts';
 import { type Change, TABLES } from './model.ts';
 import { Tables } from './state/tables.ts';
 import { metaOf } from './testing/meta.ts';
+import { job, ShopFixture, spool } from './testing/shop-fixture.ts';
 
 /** Applies commands to an empty shop. Entities are frozen, so mutating them throws. */
 function applyAll(
@@ -96,6 +98,16 @@ const command: fc.Arbitrary<CommandInput> = fc.oneof(
   fc.record({ type: fc.constant('job.edit' as const), id, note: fc.constantFrom('', 'urgent') }),
 );
 const commands = fc.array(command, { maxLength: 80 });
+
+it('archives finished jobs as fast as batches add them', () => {
+  const shop = new ShopFixture().do(spool('S1'));
+  for (let first = 0; first < 1_000; first += 100) {
+    const ids = Array.from({ length: 100 }, (_, n) => `J${first + n}`);
+    shop.do({ type: 'batch', commands: ids.flatMap((id) => [job(id), { type: 'job.cancel', id } as const]) });
+  }
+  expect(shop.jobs.size).toBe(RECENT_JOBS);
+  expect(shop.archive.jobs.length).toBe(1_000 - RECENT_JOBS);
+});
 
 describe('for any command sequence', () => {
   it('no spool goes negative or is overbooked, and a printer runs at most one print', () => {

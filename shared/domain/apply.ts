@@ -37,7 +37,7 @@ export function apply(state: State, command: Command | InternalCommand, meta: Me
   // An undo corrects the records; nothing happened in the shop.
   if (answer.ok && state.channels.size > 0 && command.type !== 'activity.undo')
     enqueue(draft, eventsIn(draft), meta);
-  return finalise(draft, answer);
+  return drain(finalise(draft, answer, 1));
 }
 
 /** Applies a batch incrementally, yielding after each command. `state` must not change until it finishes. */
@@ -45,7 +45,7 @@ export function* applyBatch(state: State, batch: Batch, meta: Meta): Generator<u
   const draft = new Draft(state, meta.version);
   const answer = yield* runBatch(draft, batch, meta);
   if (answer.ok && state.channels.size > 0) enqueue(draft, eventsIn(draft), meta);
-  return finalise(draft, answer);
+  return yield* finalise(draft, answer, batch.commands.length);
 }
 
 /** Applies an undo list. Each activity gets its own draft, so a refused one leaves nothing behind and the rest go ahead. */
@@ -75,9 +75,9 @@ function undoEach(state: State, activities: readonly Id[], meta: Meta): Applied 
 }
 
 /** Collects the draft's changes, or discards them if the command was refused. */
-function finalise(draft: Draft, answer: CommandResult): Applied {
+function* finalise(draft: Draft, answer: CommandResult, commands: number): Generator<undefined, Applied> {
   if (!answer.ok) return { answer, changes: [], appends: [] };
-  archiveFinishedJobs(draft);
+  yield* archiveFinishedJobs(draft, commands);
   const appends = draft.archiveAppends();
   return { answer: withActivityRange(answer, appends), changes: draft.changes(), appends };
 }

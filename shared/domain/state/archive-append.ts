@@ -54,8 +54,11 @@ function noteOf(command: SingleCommand | InternalCommand): string | null {
   return 'reason' in command && typeof command.reason === 'string' ? command.reason : null;
 }
 
-/** Archives the oldest finished jobs along with their prints. */
-export function archiveFinishedJobs(draft: Draft): void {
+/**
+ * Archives the oldest finished jobs along with their prints, and yields after each.
+ * @param commands how many the draft holds. A batch must archive as many jobs as it can finish, or they pile up.
+ */
+export function* archiveFinishedJobs(draft: Draft, commands: number): Generator<undefined, void> {
   let excess = draft.finishedCount() - RECENT_JOBS;
   let reopened = 0;
   for (const job of draft.jobs()) {
@@ -64,7 +67,7 @@ export function archiveFinishedJobs(draft: Draft): void {
     if (isFinished(job) && !wasFinished) excess += 1;
     if (!isFinished(job) && wasFinished) reopened += 1;
   }
-  const count = Math.min(excess - reopened, MAX_ARCHIVED_PER_COMMAND);
+  const count = Math.min(excess - reopened, commands * MAX_ARCHIVED_PER_COMMAND);
   if (count <= 0) return;
   const oldest = draft.oldestFinished(count + reopened).filter((id) => {
     const job = draft.get('jobs', id);
@@ -73,5 +76,6 @@ export function archiveFinishedJobs(draft: Draft): void {
   for (const id of oldest.slice(0, count)) {
     for (const print of [...draft.printsOf(id)]) draft.archive('prints', print.id);
     draft.archive('jobs', id);
+    yield;
   }
 }
