@@ -9,7 +9,7 @@ import { CommandSchema, type Command, type CommandInput } from './commands.ts';
 import { type Change, TABLES } from './model.ts';
 import { Tables } from './state/tables.ts';
 import { metaOf } from './testing/meta.ts';
-import { job, ShopFixture, spool } from './testing/shop-fixture.ts';
+import { ShopFixture } from './testing/shop-fixture.ts';
 
 /** Applies commands to an empty shop. Entities are frozen, so mutating them throws. */
 function applyAll(
@@ -100,10 +100,19 @@ const command: fc.Arbitrary<CommandInput> = fc.oneof(
 const commands = fc.array(command, { maxLength: 80 });
 
 it('archives finished jobs as fast as batches add them', () => {
-  const shop = new ShopFixture().do(spool('S1'));
+  const shop = new ShopFixture();
   for (let first = 0; first < 1_000; first += 100) {
     const ids = Array.from({ length: 100 }, (_, n) => `J${first + n}`);
-    shop.do({ type: 'batch', commands: ids.flatMap((id) => [job(id), { type: 'job.cancel', id } as const]) });
+    shop.do({
+      type: 'batch',
+      commands: ids.flatMap(
+        (id) =>
+          [
+            { type: 'job.create', id, file: 'a.gcode', material: 'PLA', weightMg: 1 },
+            { type: 'job.cancel', id },
+          ] as const,
+      ),
+    });
   }
   expect(shop.jobs.size).toBe(RECENT_JOBS);
   expect(shop.archive.jobs.length).toBe(1_000 - RECENT_JOBS);

@@ -21,7 +21,7 @@ const FAILOVER_PROBE_MS = 10;
 const FAILOVER_TIMEOUT_MS = 30_000;
 const STEADY_WRITES_PER_SECOND = 20;
 const STEADY_SECONDS = 10;
-/** An idle node takes a snapshot once it has this many new entries. */
+/** An idle node takes a snapshot once it has applied this many commands. */
 const IDLE_SNAPSHOT_ENTRIES = 2_500;
 const IDLE_MS = 10_000;
 const IMPORT_ROWS = 1_000;
@@ -133,7 +133,7 @@ async function fillShop(cluster: Cluster, { jobs }: Settings): Promise<void> {
   if (filled.has(cluster)) return;
   filled.add(cluster);
   await executeAll(cluster, [...history(jobs)]);
-  // Snapshots are triggered by entry count. Without one, a restart would replay months of batched history.
+  // Earlier checkouts count entries, not commands, towards a snapshot. This gives them one too.
   const leader = await cluster.waitForLeader();
   for (let written = 0; written < IDLE_SNAPSHOT_ENTRIES; written += CLIENTS)
     await Promise.all(Array.from({ length: CLIENTS }, () => cluster.write(leader)));

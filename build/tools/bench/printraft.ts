@@ -17,8 +17,15 @@ const Manifest = z.object({ scripts: z.object({ node: z.string() }) });
 const Address = z
   .object({ host: z.string(), port: z.int() })
   .transform(({ host, port }) => `${host}:${port}`);
+const Member = z.object({ id: z.string(), http: Address });
 const ClusterFile = z.object({
-  members: z.array(z.object({ id: z.string(), http: Address, peerAddress: Address })),
+  // Earlier checkouts call the peer address `link`.
+  members: z.array(
+    z.union([
+      Member.extend({ peerAddress: Address }),
+      Member.extend({ link: Address }).transform((member) => ({ ...member, peerAddress: member.link })),
+    ]),
+  ),
 });
 const Status = z.object({ leader: Address.nullable() });
 

@@ -183,6 +183,7 @@ export function createComponents(options: ReplicaOptions, hooks: ReplicaHooks): 
     checkpoint: (checkpoint) => divergence.addCheckpoint(checkpoint),
     applied: (index) => outbox.applied(index),
     behind: (behind) => driver.input({ type: 'behind', behind }),
+    now,
     shouldDefer: (bytes) => bytes < timing.catchUpBytes && core.isSendingSnapshot(),
     compacted: (snapshot) => driver.input({ type: 'compacted', snapshot }),
     dropped,

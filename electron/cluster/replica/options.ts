@@ -27,8 +27,8 @@ export type Timing = Readonly<{
   stalledDisk: number;
   /** Interval between status messages. */
   status: number;
-  /** A snapshot is taken after this many entries or bytes. */
-  snapshotEntries: number;
+  /** A snapshot is taken after this many commands or bytes. See `Snapshotter.applied`. */
+  snapshotCommands: number;
   snapshotBytes: number;
   /** Entries retained after a snapshot, so that a briefly absent follower can catch up from the log. */
   keepBehindSnapshot: number;
@@ -49,7 +49,7 @@ export const defaultTiming: Timing = {
   disconnect: 100,
   stalledDisk: 3_000,
   status: 500,
-  snapshotEntries: 25_000,
+  snapshotCommands: 25_000,
   snapshotBytes: 16 * 1024 * 1024,
   keepBehindSnapshot: 1_000,
   catchUpBytes: 32 * 1024 * 1024,

@@ -186,7 +186,7 @@ describe('a node', () => {
   });
 
   it('compacts its log and sends a snapshot to a follower that was offline', async () => {
-    const shop = await openShop({ snapshotEntries: 400 });
+    const shop = await openShop({ snapshotCommands: 400 });
     const leader = await shop.ready();
     const [offline, other] = shop.followers();
     await shop.stop(offline!);
@@ -215,8 +215,21 @@ describe('a node', () => {
     expect(shop.node(offline!).running.status().digest).toBe(shop.node(leader).running.status().digest);
   });
 
+  it('counts every command of a batch towards a snapshot', async () => {
+    const shop = await openShop({ snapshotCommands: 100 });
+    const { running } = shop.node(await shop.ready());
+    const commands = Array.from(
+      { length: 60 },
+      () => ({ type: 'printer.create', maker: 'A', model: 'B' }) as const,
+    );
+    await shop.settled(running.submit({ type: 'batch', commands }));
+    expect(running.status().snapshotIndex).toBe(0);
+    await shop.settled(running.submit({ type: 'batch', commands }));
+    await shop.until('a snapshot', () => running.status().snapshotIndex === running.appliedIndex);
+  });
+
   it('replaces a corrupt snapshot when a follower needs it', async () => {
-    const shop = await openShop({ snapshotEntries: 100, keepBehindSnapshot: 10 });
+    const shop = await openShop({ snapshotCommands: 100, keepBehindSnapshot: 10 });
     const { running, storage } = shop.node(await shop.ready());
     const [offline] = shop.followers();
     await shop.stop(offline!);
@@ -234,7 +247,7 @@ describe('a node', () => {
   describe('with a large apply backlog', () => {
     /** Starts three nodes and blocks one follower from applying entries. */
     async function withBlockedFollower() {
-      const shop = await openShop({ snapshotEntries: 20, unappliedBytes: 10_000 });
+      const shop = await openShop({ snapshotCommands: 20, unappliedBytes: 10_000 });
       const leader = await shop.ready();
       const [slow, other] = shop.followers();
       const write = async (count: number) => {

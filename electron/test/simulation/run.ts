@@ -82,7 +82,7 @@ class Run {
     const configuration = { voters, outgoing: [], learners: ids.filter((id) => !voters.includes(id)) };
     const timing: Partial<Timing> = {
       digestEntries: 16,
-      snapshotEntries: random.pick([20, 60, 10_000]),
+      snapshotCommands: random.pick([20, 60, 10_000]),
       keepBehindSnapshot: random.pick([0, 0, 10]),
       catchUpBytes: random.pick([0, 10_000, 1_000_000]),
     };

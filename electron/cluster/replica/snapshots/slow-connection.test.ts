@@ -6,11 +6,11 @@ import type { Timing } from '../options.ts';
 import { openShop } from '../testing/cluster.ts';
 import { addPrinter } from '../testing/node.ts';
 
-const SNAPSHOT_ENTRIES = 20;
+const SNAPSHOT_COMMANDS = 20;
 
 /** Resolves once the first chunk has been sent. */
 async function restartOnSlowConnection(bytesPerSecond: number, missed: number, timing: Partial<Timing> = {}) {
-  const shop = await openShop({ snapshotEntries: SNAPSHOT_ENTRIES, keepBehindSnapshot: 0, ...timing });
+  const shop = await openShop({ snapshotCommands: SNAPSHOT_COMMANDS, keepBehindSnapshot: 0, ...timing });
   const leader = shop.node(await shop.ready());
   const [slow = ''] = shop.followers();
   const write = async (count: number, pauseMs = 0) => {
@@ -46,7 +46,7 @@ it('catches up with one snapshot under constant writes, even if the transfer out
   await write(400, 30);
   expect(lag()).toBeLessThan(5);
   expect(snapshotsSent()).toBe(1);
-  expect(uncovered()).toBeLessThan(2 * SNAPSHOT_ENTRIES);
+  expect(uncovered()).toBeLessThan(2 * SNAPSHOT_COMMANDS);
 });
 
 it('rarely resends a chunk when each takes longer than the initial timeout', async () => {
@@ -59,15 +59,15 @@ it('rarely resends a chunk when each takes longer than the initial timeout', asy
 
 it('defers leader snapshots only up to the byte limit', async () => {
   const { write, snapshotsSent } = await restartOnSlowConnection(1_000, 40, { catchUpBytes: 20_000 });
-  await write(2 * SNAPSHOT_ENTRIES);
+  await write(2 * SNAPSHOT_COMMANDS);
   expect(snapshotsSent()).toBe(1);
-  await write(4 * SNAPSHOT_ENTRIES);
+  await write(4 * SNAPSHOT_COMMANDS);
   expect(snapshotsSent()).toBe(2);
 });
 
 it('does not defer snapshots for an unresponsive follower', async () => {
   const { shop, slow, write, uncovered } = await restartOnSlowConnection(1_000, 40);
   await shop.stop(slow);
-  await write(5 * SNAPSHOT_ENTRIES, 100);
-  expect(uncovered()).toBeLessThan(2 * SNAPSHOT_ENTRIES);
+  await write(5 * SNAPSHOT_COMMANDS, 100);
+  expect(uncovered()).toBeLessThan(2 * SNAPSHOT_COMMANDS);
 });

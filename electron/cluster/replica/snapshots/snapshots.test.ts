@@ -6,6 +6,7 @@ import { fuzzRuns } from '../../../../shared/testing/depth.ts';
 import { commandLogs } from '../../../../shared/domain/testing/commands.ts';
 import { SnapshotTooLargeError } from '../../storage/errors.ts';
 import { NewerSnapshotError, StateError } from '../errors.ts';
+import type { Entry } from '../../raft/types.ts';
 import { StateMachine } from '../state-machine/state-machine.ts';
 import { verifySegment } from '../state-machine/segments.ts';
 import { loadSnapshot, writeSnapshot } from './snapshots.ts';
@@ -31,6 +32,10 @@ const lines = () => {
   for (const entry of logOf([{ type: 'open', node: 'a', session: 'a:1' }])) machine.apply(entry);
   return [...machine.freeze().records];
 };
+
+function applyEntry(machine: StateMachine, snapshots: Snapshotter, entry: Entry): void {
+  snapshots.applied({ commands: machine.apply(entry).commands, ms: 0, bytes: 0 });
+}
 
 describe('a snapshot', () => {
   it('plus the log tail gives the same state, digest and results as the full log', async () => {
@@ -111,10 +116,10 @@ describe('a snapshot', () => {
     expect(storage.snapshot).toBeNull();
   });
 
-  it('is taken at the entry threshold, one at a time, and compacts the log', async () => {
+  it('is taken at the command threshold, one at a time, and compacts the log', async () => {
     const storage = new MemoryStorage();
     const compacted: number[] = [];
-    const thresholds = { snapshotEntries: 3, snapshotBytes: Infinity };
+    const thresholds = { snapshotCommands: 3, snapshotBytes: Infinity };
     const snapshots = new Snapshotter(storage, thresholds, 0, {
       compacted: ({ index }) => compacted.push(index),
       dropped: (reason) => expect.fail(reason),
@@ -123,7 +128,7 @@ describe('a snapshot', () => {
     const machine = new StateMachine();
     const log = logOf(Array.from({ length: 8 }, (_, n) => ({ type: 'open', node: `${n}`, session: `${n}` })));
     for (const entry of log) {
-      machine.apply(entry);
+      applyEntry(machine, snapshots, entry);
       snapshots.snapshotIfDue(machine);
     }
     await expect.poll(() => storage.dropped).toBe(3);
@@ -143,14 +148,14 @@ describe('a snapshot', () => {
     expect(verifySegment).toHaveBeenCalled();
     vi.mocked(verifySegment).mockClear();
 
-    const thresholds = { snapshotEntries: 1, snapshotBytes: Infinity };
+    const thresholds = { snapshotCommands: 1, snapshotBytes: Infinity };
     const snapshots = new Snapshotter(storage, thresholds, before.index, {
       compacted: () => undefined,
       dropped: (reason) => expect.fail(reason),
       failed: (cause) => expect.fail(String(cause)),
     });
     const machine = (await snapshots.load(always))!;
-    machine.apply(log.at(-1)!);
+    applyEntry(machine, snapshots, log.at(-1)!);
     snapshots.snapshotIfDue(machine);
     await expect.poll(() => storage.dropped).toBe(log.length);
     expect(verifySegment).not.toHaveBeenCalled();
@@ -160,7 +165,7 @@ describe('a snapshot', () => {
     const storage = new MemoryStorage();
     storage.failure = new SnapshotTooLargeError('The disk is full.');
     const events: (string | number)[] = [];
-    const snapshots = new Snapshotter(storage, { snapshotEntries: 3, snapshotBytes: Infinity }, 0, {
+    const snapshots = new Snapshotter(storage, { snapshotCommands: 3, snapshotBytes: Infinity }, 0, {
       compacted: ({ index }) => events.push(index),
       dropped: (reason) => events.push(reason),
       failed: (cause) => expect.fail(String(cause)),
@@ -169,7 +174,7 @@ describe('a snapshot', () => {
     const log = logOf(Array.from({ length: 5 }, (_, n) => ({ type: 'open', node: `${n}`, session: `${n}` })));
     const apply = (entries: typeof log) => {
       for (const entry of entries) {
-        machine.apply(entry);
+        applyEntry(machine, snapshots, entry);
         snapshots.snapshotIfDue(machine);
       }
     };
@@ -180,9 +185,9 @@ describe('a snapshot', () => {
     await expect.poll(() => events).toEqual(['no room for a snapshot', 6]);
   });
 
-  it('is taken at a tenth of the entry threshold when idle', async () => {
+  it('is taken at a tenth of the command threshold when idle', async () => {
     const storage = new MemoryStorage();
-    const thresholds = { snapshotEntries: 30, snapshotBytes: Infinity };
+    const thresholds = { snapshotCommands: 30, snapshotBytes: Infinity };
     const snapshots = new Snapshotter(storage, thresholds, 0, {
       compacted: () => undefined,
       dropped: (reason) => expect.fail(reason),
@@ -193,9 +198,9 @@ describe('a snapshot', () => {
       { type: 'open', node: 'a', session: 'a' },
       { type: 'open', node: 'b', session: 'b' },
     ]);
-    for (const entry of [first, second]) if (entry) machine.apply(entry);
+    for (const entry of [first, second]) if (entry) applyEntry(machine, snapshots, entry);
     snapshots.snapshotIfDue(machine, 'idle');
-    if (third) machine.apply(third);
+    if (third) applyEntry(machine, snapshots, third);
     snapshots.snapshotIfDue(machine);
     expect(storage.snapshot).toBeNull();
     snapshots.snapshotIfDue(machine, 'idle');
@@ -203,9 +208,27 @@ describe('a snapshot', () => {
     await snapshots.stop();
   });
 
+  it('is taken earlier if commands are slow', async () => {
+    const storage = new MemoryStorage();
+    const snapshots = new Snapshotter(storage, { snapshotCommands: 1_000, snapshotBytes: Infinity }, 0, {
+      compacted: () => undefined,
+      dropped: (reason) => expect.fail(reason),
+      failed: (cause) => expect.fail(String(cause)),
+    });
+    const machine = new StateMachine();
+    for (const entry of logOf([])) machine.apply(entry);
+    const freeze = vi.spyOn(machine, 'freeze');
+    for (const snapshotsTaken of [0, 1]) {
+      snapshots.applied({ commands: 1, ms: 300, bytes: 1 });
+      snapshots.snapshotIfDue(machine);
+      expect(freeze).toHaveBeenCalledTimes(snapshotsTaken);
+    }
+    await snapshots.stop();
+  });
+
   it('is taken earlier if entries are large', async () => {
     const storage = new MemoryStorage();
-    const thresholds = { snapshotEntries: 1_000, snapshotBytes: 5_000 };
+    const thresholds = { snapshotCommands: 1_000, snapshotBytes: 5_000 };
     const snapshots = new Snapshotter(storage, thresholds, 0, {
       compacted: () => undefined,
       dropped: (reason) => expect.fail(reason),
@@ -214,11 +237,11 @@ describe('a snapshot', () => {
     const machine = new StateMachine();
     for (const entry of logOf([])) machine.apply(entry);
     for (const bytes of [4_000, 900]) {
-      snapshots.applied(bytes);
+      snapshots.applied({ commands: 1, ms: 0, bytes });
       snapshots.snapshotIfDue(machine);
     }
     expect(storage.snapshot).toBeNull();
-    snapshots.applied(100);
+    snapshots.applied({ commands: 1, ms: 0, bytes: 100 });
     snapshots.snapshotIfDue(machine);
     await expect.poll(() => storage.dropped).toBe(machine.index);
     await snapshots.stop();
@@ -227,7 +250,7 @@ describe('a snapshot', () => {
   it('of a large state waits until the log has grown by the size of the state', async () => {
     const storage = new MemoryStorage();
     const taken: number[] = [];
-    const snapshots = new Snapshotter(storage, { snapshotEntries: 1_000, snapshotBytes: 1 }, 0, {
+    const snapshots = new Snapshotter(storage, { snapshotCommands: 1_000, snapshotBytes: 1 }, 0, {
       compacted: ({ index }) => taken.push(index),
       dropped: (reason) => expect.fail(reason),
       failed: (cause) => expect.fail(String(cause)),
@@ -235,7 +258,7 @@ describe('a snapshot', () => {
     const machine = new StateMachine();
     for (const entry of logOf([])) machine.apply(entry);
     const write = (bytes: number) => {
-      snapshots.applied(bytes);
+      snapshots.applied({ commands: 1, ms: 0, bytes });
       snapshots.snapshotIfDue(machine);
     };
     write(1);

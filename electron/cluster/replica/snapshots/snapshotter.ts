@@ -7,10 +7,16 @@ import type { Timing } from '../options.ts';
 import type { KnownSegments } from './verifier.ts';
 import { loadSnapshot, writeSnapshot } from './snapshots.ts';
 
-/** When idle, snapshot at a tenth of the entry threshold, to shorten replay at the next startup. */
+/** When idle, snapshot at a tenth of the command threshold, to shorten replay at the next startup. */
 const IDLE_THRESHOLD_DIVISOR = 10;
 
-type SnapshotThresholds = Pick<Timing, 'snapshotEntries' | 'snapshotBytes'>;
+/** Most commands take less. Those that scan the queue of a large shop take many times as long. */
+const COMMAND_MS = 0.5;
+
+/** What an entry took to apply, and so would take to replay. */
+export type ReplayCost = Readonly<{ commands: number; ms: number; bytes: number }>;
+
+type SnapshotThresholds = Pick<Timing, 'snapshotCommands' | 'snapshotBytes'>;
 
 /** Whether to defer a due snapshot, given the bytes applied since the last one. */
 export type ShouldDefer = (bytes: number) => boolean;
@@ -24,7 +30,7 @@ export type SnapshotEvents = Readonly<{
 }>;
 
 /**
- * Takes one snapshot at a time after enough entries or bytes, then compacts the log. The byte threshold is at
+ * Takes one snapshot at a time after enough commands or bytes, then compacts the log. The byte threshold is at
  * least the state's size, so that a large state is not repeatedly rewritten and resent.
  */
 export class Snapshotter {
@@ -34,9 +40,8 @@ export class Snapshotter {
   readonly #shouldDefer: ShouldDefer;
   readonly #knownSegments: KnownSegments = new Map();
   #index: Index;
-  /** Index of the last attempt, so that a full disk does not cause an immediate retry. */
-  #attemptedIndex: Index = 0;
-  /** Bytes applied since the last attempt started. */
+  /** Applied since the last attempt started, so that a full disk does not cause an immediate retry. */
+  #commands = 0;
   #bytes = 0;
   /** Size of the last local snapshot, in characters. */
   #size = 0;
@@ -68,21 +73,22 @@ export class Snapshotter {
     const machine = await loadSnapshot(this.#storage, shouldContinue, this.#knownSegments);
     if (machine === null) return null;
     this.#index = Math.max(this.#index, machine.index);
-    this.#bytes = 0;
+    this.#commands = this.#bytes = 0;
     return machine;
   }
 
-  /** Records the size of an applied entry. */
-  applied(bytes: number): void {
+  /** Records an applied entry. A slow one counts as the number of ordinary commands that take as long. */
+  applied({ commands, ms, bytes }: ReplayCost): void {
+    this.#commands += Math.max(commands, ms / COMMAND_MS);
     this.#bytes += bytes;
   }
 
   /** Starts a snapshot if one is due and none is in progress. The threshold is lower when idle. */
   snapshotIfDue(machine: StateMachine, when: 'busy' | 'idle' = 'busy'): void {
-    const { snapshotEntries, snapshotBytes } = this.#thresholds;
-    const entries = when === 'idle' ? snapshotEntries / IDLE_THRESHOLD_DIVISOR : snapshotEntries;
+    const { snapshotCommands, snapshotBytes } = this.#thresholds;
+    const commands = when === 'idle' ? snapshotCommands / IDLE_THRESHOLD_DIVISOR : snapshotCommands;
     const isLarge = this.#bytes >= Math.max(snapshotBytes, this.#size);
-    const isDue = machine.index - Math.max(this.#index, this.#attemptedIndex) >= entries || isLarge;
+    const isDue = this.#commands >= commands || isLarge;
     if (isDue && !this.#shouldDefer(this.#bytes)) this.#begin(machine);
   }
 
@@ -93,8 +99,7 @@ export class Snapshotter {
 
   #begin(machine: StateMachine): boolean {
     if (this.#stopped || this.#busy !== null) return false;
-    this.#attemptedIndex = machine.index;
-    this.#bytes = 0;
+    this.#commands = this.#bytes = 0;
     this.#busy = this.#take(machine.freeze());
     return true;
   }

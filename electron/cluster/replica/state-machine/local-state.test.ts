@@ -27,6 +27,7 @@ it('continues when a second snapshot replaces the first before it is loaded', as
     applied: () => undefined,
     behind: () => undefined,
     shouldDefer: () => false,
+    now: () => 0,
     compacted: () => undefined,
     dropped: () => undefined,
     failed: (cause) => failures.push(cause),

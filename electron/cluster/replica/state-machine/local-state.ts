@@ -27,9 +27,11 @@ export type LocalStateEvents = Pick<ReplicaOptions['on'], 'changes' | 'reset' | 
     behind: (behind: boolean) => void;
     /** Called when a snapshot is due, to decide whether to defer it. */
     shouldDefer: ShouldDefer;
+    /** Monotonic ms. */
+    now: () => number;
   }>;
 
-type StateTiming = Pick<Timing, 'snapshotEntries' | 'snapshotBytes' | 'digestEntries' | 'unappliedBytes'>;
+type StateTiming = Pick<Timing, 'snapshotCommands' | 'snapshotBytes' | 'digestEntries' | 'unappliedBytes'>;
 
 export class LocalState {
   readonly #on: LocalStateEvents;
@@ -37,6 +39,8 @@ export class LocalState {
   readonly #queue: ApplyQueue;
   readonly #snapshots: Snapshotter;
   #machine = new StateMachine();
+  /** Time spent on the current entry, without the pauses between its steps. */
+  #entryMs = 0;
   #reportedBehind = false;
   #reportedRoster: Roster = this.#machine.roster;
   #batch: { from: Index; changes: Change[]; appends: ArchiveAppend[] } | null = null;
@@ -100,7 +104,16 @@ export class LocalState {
 
   *#prepare(entry: Entry): Generator<undefined, void> {
     if (this.#isCheckpoint(entry)) yield* this.#machine.prepareDigest();
-    yield* this.#machine.prepare(entry);
+    this.#entryMs = 0;
+    const steps = this.#machine.prepare(entry);
+    while (this.#timed(() => steps.next()).done !== true) yield;
+  }
+
+  #timed<T>(work: () => T): T {
+    const start = this.#on.now();
+    const result = work();
+    this.#entryMs += this.#on.now() - start;
+    return result;
   }
 
   #isCheckpoint({ index }: Entry): boolean {
@@ -110,9 +123,9 @@ export class LocalState {
   #apply(entry: Entry): void {
     // A newer snapshot already covers this entry.
     if (entry.index <= this.#machine.index) return;
-    this.#snapshots.applied(entryBytes(entry));
     this.#batch ??= { from: this.#machine.index, changes: [], appends: [] };
-    const { changes, appends, answer } = this.#machine.apply(entry);
+    const { commands, changes, appends, answer } = this.#timed(() => this.#machine.apply(entry));
+    this.#snapshots.applied({ commands, ms: this.#entryMs, bytes: entryBytes(entry) });
     for (const change of changes) this.#batch.changes.push(change);
     for (const append of appends) this.#batch.appends.push(append);
     if (answer !== null) this.#on.outcome(answer.session, answer.seq, answer.outcome, entry.index);

@@ -57,6 +57,8 @@ import { type Outcome, Sessions } from './sessions.ts';
 /** The effects of applying one entry. `answer` is the outcome for the submitting session. */
 export type ApplyResult = Readonly<{
   index: Index;
+  /** The length of a batch, and 1 for any other entry. */
+  commands: number;
   changes: readonly Change[];
   appends: readonly ArchiveAppend[];
   answer: Readonly<{ session: string; seq: number; outcome: Outcome }> | null;
@@ -78,6 +80,7 @@ type Prepared = Readonly<{ entry: Entry; envelope: Envelope; precomputed?: Preco
 const NO_CHANGES: Pick<ApplyResult, 'changes' | 'appends'> = { changes: [], appends: [] };
 const emptyResult = ({ index }: Readonly<{ index: Index }>): ApplyResult => ({
   index,
+  commands: 1,
   ...NO_CHANGES,
   answer: null,
 });
@@ -272,7 +275,8 @@ export class StateMachine {
       this.#once(body, run, precomputed?.hash),
     );
     const { changes, appends } = done;
-    return { index, changes, appends, answer: { session: body.session, seq: body.seq, outcome } };
+    const commands = body.command.type === 'batch' ? body.command.commands.length : 1;
+    return { index, commands, changes, appends, answer: { session: body.session, seq: body.seq, outcome } };
   }
 
   #initialiseSettings(timeZone: string | undefined): readonly Change[] {

@@ -150,7 +150,7 @@ it('a replica with entries lost elsewhere to a disk restore reports it without a
 });
 
 it('reports no divergence across snapshots and restarts', async () => {
-  const shop = await openShop({ digestEntries: CHECKPOINT_INTERVAL, snapshotEntries: 20 });
+  const shop = await openShop({ digestEntries: CHECKPOINT_INTERVAL, snapshotCommands: 20 });
   await shop.ready();
   for (let round = 0; round < 4; round++) {
     await write(shop, 'a');

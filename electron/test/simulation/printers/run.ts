@@ -112,7 +112,7 @@ class Run {
         network: this.#network,
         random,
         rules: defaultRules,
-        timing: { snapshotEntries: 400 },
+        timing: { snapshotCommands: 400 },
         onViolation,
         onBoot,
       },
