@@ -18,6 +18,7 @@ const ISOLATED = [
   'electron/cluster/replica/snapshots/snapshots.test.ts',
   'electron/node/data-dir/new-epoch.test.ts',
   'electron/cluster/replica/next-version.test.ts',
+  'electron/test/added-driver.test.ts',
   // Changes the process's time zone, which @internationalized/date caches.
   'electron/node/shop-cases.test.ts',
   // Some of these patch node:fs, which must happen before NeDB is first imported.

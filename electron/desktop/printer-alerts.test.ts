@@ -35,6 +35,7 @@ function setup({ isLocked = false } = {}) {
       uploadProgress: null,
       camera: false,
       simulated: false,
+      controls: ['pause', 'resume', 'cancel'],
     };
     for (const printer of ['P1', 'P2'])
       workstation.statuses.set(printer, { ...OFFLINE_REPORT, ...rest, ...fields, printer });

@@ -215,7 +215,7 @@ export class PrintLoop {
         return this.#start(print, context);
       case 'cancel':
         memory.cancelledAt = now;
-        return this.#requireDriver().cancel();
+        return this.#requireDriver().controls.cancel();
       case 'lookUp':
         return this.#lookUp(fileName, memory);
       case 'withdraw':
@@ -333,7 +333,7 @@ export class PrintLoop {
 
   async #lookUp(name: string, memory: AttemptMemory): Promise<void> {
     memory.lookedUpAt = this.#ports.now();
-    memory.history = (await this.#requireDriver().findRun(name)) ?? memory.history;
+    memory.history = (await this.#requireDriver().findRun?.(name)) ?? memory.history;
   }
 
   /** Makes a late start impossible, then checks that none arrived first. */

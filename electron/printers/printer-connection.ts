@@ -1,6 +1,11 @@
 /** This workstation's connection to one printer, as its owner or as a monitor, and the loop that runs its prints. */
-import type { ControlRequest } from '../../shared/contract/printer-control.ts';
-import { OFFLINE_REPORT, type PrinterReport } from '../../shared/contract/printer-status.ts';
+import { CONTROLS } from '../../shared/contract/controls.ts';
+import { CONTROL_ACTIONS, type ControlRequest } from '../../shared/contract/printer-control.ts';
+import {
+  NO_CONNECTION_STATUS,
+  OFFLINE_REPORT,
+  type PrinterReport,
+} from '../../shared/contract/printer-status.ts';
 import { needsIdentifying } from '../../shared/domain/printers/connection.ts';
 import type { Manifest } from '../../shared/drivers/manifest.ts';
 import { type Driver, DriverError } from './drivers/driver.ts';
@@ -16,13 +21,7 @@ export type ConnectionPorts = Omit<LoopPorts, 'printer' | 'manifest' | 'now' | '
 
 type Reading = Omit<SharedReading, 'revision'>;
 
-const DISCONNECTED: Reading = {
-  connected: false,
-  report: OFFLINE_REPORT,
-  uploadProgress: null,
-  camera: false,
-  simulated: false,
-};
+const DISCONNECTED: Reading = { ...NO_CONNECTION_STATUS, connected: false, report: OFFLINE_REPORT };
 
 /** Connects at once. Each revision of the connection's settings needs a new instance. */
 export class PrinterConnection {
@@ -86,13 +85,16 @@ export class PrinterConnection {
 
   /** Pausing a paused print, or resuming a running one, succeeds without a command. */
   async control(driver: Driver, request: ControlRequest): Promise<void> {
+    // The compiler cannot see that the action selects both the function and the parameters.
+    const send = driver.controls[request.action] as ((params: unknown) => Promise<void>) | undefined;
+    if (send === undefined) throw new DriverError('unsupportedControl');
     // A polled printer's last report can be a second or two old.
     if (verdictOn(request, this.#reading.report) !== 'send') {
       const verdict = verdictOn(request, await driver.status());
-      if (verdict === 'notPrinting') throw new DriverError(verdict);
       if (verdict === 'done') return;
+      if (verdict !== 'send') throw new DriverError(verdict);
     }
-    await driver[request.action]();
+    await send(request);
   }
 
   #update(fields: Partial<Reading>): void {
@@ -101,7 +103,7 @@ export class PrinterConnection {
   }
 
   #onConnected(session: Session): void {
-    const { info, camera } = session.driver;
+    const { info, camera, controls } = session.driver;
     this.#session = session;
     this.#seen = { identity: this.#seen.identity ?? info.identity, fingerprint: info.fingerprint };
     this.#identifiedAt = null;
@@ -109,6 +111,7 @@ export class PrinterConnection {
       connected: true,
       camera: camera !== null || typeof this.#record()?.cameraUrl === 'string',
       simulated: /simulated/i.test(info.version ?? ''),
+      controls: CONTROL_ACTIONS.filter((action) => controls[action] !== undefined),
     });
     this.#identify();
     this.#loop.connected(session.driver);
@@ -150,10 +153,10 @@ export class PrinterConnection {
   }
 }
 
-function verdictOn({ action, file }: ControlRequest, report: PrinterReport): 'send' | 'done' | 'notPrinting' {
+function verdictOn({ action, file }: ControlRequest, report: PrinterReport) {
+  const { states, forPrint, leadsTo } = CONTROLS[action];
+  if (!forPrint) return states.includes(report.state) ? 'send' : 'notReady';
   const isAnother = typeof file === 'string' && report.file !== null && report.file !== file;
   if (isAnother || report.state === 'idle' || report.state === 'offline') return 'notPrinting';
-  return action !== 'cancel' && report.state === (action === 'pause' ? 'paused' : 'printing')
-    ? 'done'
-    : 'send';
+  return report.state === leadsTo ? 'done' : 'send';
 }

@@ -217,6 +217,9 @@ export class PrinterService implements Printers {
     // Naming the print keeps a delayed request from affecting the next one.
     const file = request.file ?? (isActive ? status.file : null);
     try {
+      // An older workstation could not even parse a control that it lacks.
+      if (status?.updatedAt && !status.stale && !status.controls.includes(request.action))
+        throw new DriverError('unsupportedControl');
       if (request.action === 'cancel' && (await this.#commitCancel(id, file, isActive, author)))
         return { ok: true };
       this.#requireControl();

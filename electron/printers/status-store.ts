@@ -5,13 +5,17 @@ import {
   TEMPERATURE_INTERVAL_MS,
   type TemperatureSample,
 } from '../../shared/contract/printer-control.ts';
-import { OFFLINE_REPORT, type PrinterStatus } from '../../shared/contract/printer-status.ts';
+import {
+  NO_CONNECTION_STATUS,
+  OFFLINE_REPORT,
+  type PrinterStatus,
+} from '../../shared/contract/printer-status.ts';
 import type { StatusListener } from '../api/printers-interface.ts';
 import type { Reading } from './telemetry.ts';
 
 const NOTIFY_MS = 40;
 const MAX_SAMPLES = TEMPERATURE_HISTORY_MS / TEMPERATURE_INTERVAL_MS;
-const NEVER_SEEN = { ...OFFLINE_REPORT, updatedAt: null, camera: false, simulated: false };
+const NEVER_SEEN = { ...OFFLINE_REPORT, ...NO_CONNECTION_STATUS, updatedAt: null };
 
 export class StatusStore {
   readonly #statuses = new Map<string, PrinterStatus>();

@@ -3,7 +3,7 @@
  * batches that also serve as heartbeats. A receiver that misses a batch asks for everything again.
  */
 import { z } from 'zod';
-import { PrinterReport } from '../../shared/contract/printer-status.ts';
+import { ConnectionStatus, PrinterReport } from '../../shared/contract/printer-status.ts';
 import { Id } from '../../shared/domain/text.ts';
 
 export const TICK_MS = 250;
@@ -15,14 +15,11 @@ const BATCH_MS = 40;
 const BATCH_SIZE = 16;
 
 /** What one workstation knows about a printer. If it failed to connect, `report.problem` says why. */
-const Reading = z.object({
+const Reading = ConnectionStatus.extend({
   /** The revision of the connection's settings that was used. */
   revision: z.int(),
   connected: z.boolean(),
   report: PrinterReport,
-  uploadProgress: z.number().min(0).max(1).nullable(),
-  camera: z.boolean(),
-  simulated: z.boolean(),
 });
 export type Reading = z.output<typeof Reading>;
 

@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { normaliseAddress } from '../drivers/address.ts';
 import { DRIVER_KINDS, MANIFESTS } from '../drivers/manifests.ts';
+import { type ControlAction, type ControlParams, CONTROLS } from './controls.ts';
 import {
   MAX_STATUS_TEXT,
   PrinterInfo,
@@ -56,16 +57,26 @@ export const ConnectionTest = z.union([
 ]);
 export type ConnectionTest = z.output<typeof ConnectionTest>;
 
-export const CONTROL_ACTIONS = ['pause', 'resume', 'cancel'] as const;
-export type ControlAction = (typeof CONTROL_ACTIONS)[number];
+export const CONTROL_ACTIONS = Object.keys(CONTROLS) as readonly ControlAction[];
 
-export const ControlRequest = z.object({
-  action: z.enum(CONTROL_ACTIONS),
-  file: z.string().max(MAX_STATUS_TEXT).nullish().meta({
-    description: "The status's `file`. If the printer has moved on to another print, nothing is sent.",
-  }),
+const File = z.string().max(MAX_STATUS_TEXT).nullish().meta({
+  description: "The status's `file`. If the printer has moved on to another print, nothing is sent.",
 });
-export type ControlRequest = z.output<typeof ControlRequest>;
+
+/** The fields of a request, apart from `action`. */
+export function controlFields(action: ControlAction): z.ZodRawShape {
+  const { forPrint, params } = CONTROLS[action];
+  return { ...(forPrint && { file: File }), ...params };
+}
+
+export type ControlRequest = {
+  [A in ControlAction]: Readonly<{ action: A; file?: string | null }> & ControlParams<A>;
+}[ControlAction];
+
+export const ControlRequest = z.discriminatedUnion(
+  'action',
+  CONTROL_ACTIONS.map((action) => z.object({ action: z.literal(action), ...controlFields(action) })) as never,
+) as unknown as z.ZodType<ControlRequest, ControlRequest>;
 
 /** `ok` means that the printer accepted the command. Its status shows the effect. */
 export const ControlResult = z.union([z.object({ ok: z.literal(true) }), Failed]);

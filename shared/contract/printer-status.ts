@@ -85,15 +85,32 @@ export const OFFLINE_REPORT: PrinterReport = {
   trays: [],
 };
 
+/** What the connection adds to a report. */
+export const ConnectionStatus = z.object({
+  uploadProgress: z.number().min(0).max(1).nullable(),
+  camera: z.boolean(),
+  simulated: z.boolean(),
+  // Not an enum, because a newer workstation may know more.
+  controls: z
+    .array(Text)
+    .max(64)
+    .meta({ description: 'The controls that this printer has, such as `pause`.' }),
+});
+
+export const NO_CONNECTION_STATUS: z.output<typeof ConnectionStatus> = {
+  uploadProgress: null,
+  camera: false,
+  simulated: false,
+  controls: [],
+};
+
 /** A printer's latest report, as any workstation serves it. */
 export const PrinterStatus = PrinterReport.extend({
   printer: Text,
   owner: Text.nullable().meta({ description: 'The id of the workstation that owns the connection.' }),
   updatedAt: z.number().nullable().meta({ description: "Epoch milliseconds on this workstation's clock." }),
   stale: z.boolean().meta({ description: 'The values are the last known ones, and may be out of date.' }),
-  uploadProgress: z.number().min(0).max(1).nullable(),
-  camera: z.boolean(),
-  simulated: z.boolean(),
+  ...ConnectionStatus.shape,
 });
 export type PrinterStatus = z.output<typeof PrinterStatus>;
 

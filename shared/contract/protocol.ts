@@ -168,9 +168,9 @@ export const Requests = {
   testConnection: request(
     z.object({ printer: Id.optional(), connection: ConnectionInput }),
   ).returns<ConnectionTest>(),
-  /** Pauses, resumes or cancels a print. Needs no majority. */
+  /** Sends a control, such as pause, to a printer. Needs no majority. */
   control: request(
-    ControlRequest.extend({ printer: Id, operator: line(80).optional() }),
+    ControlRequest.and(z.object({ printer: Id, operator: line(80).optional() })),
   ).returns<ControlResult>(),
   /** Returns a printer's recent temperatures, oldest first. */
   temperatures: request(z.object({ printer: Id })).returns<

@@ -9,7 +9,11 @@ const ROOT = join(import.meta.dirname, '../..');
 const LAUNCHER = 'electron/desktop/launch/';
 const DIRECTORIES = ['renderer', 'electron/desktop', 'shared/contract', 'shared/transfer'];
 /** Text for support staff or API clients, which is always English. */
-const ENGLISH_ONLY = new Set(['electron/desktop/diagnostics.ts', 'shared/contract/imports.ts']);
+const ENGLISH_ONLY = new Set([
+  'electron/desktop/diagnostics.ts',
+  'shared/contract/controls.ts',
+  'shared/contract/imports.ts',
+]);
 /** Lists of the CSV headers that other programs use. */
 const HEADER_LISTS = new Set(['shared/transfer/sheets/headers.ts', 'shared/transfer/spoolman-table.ts']);
 /** A CSV header alias and a shell command. */

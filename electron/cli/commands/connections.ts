@@ -1,6 +1,7 @@
 /** The `printers` commands for connected printers. */
 import { Argument, type Command } from 'commander';
 import { z } from 'zod';
+import { type ControlAction, CONTROLS } from '../../../shared/contract/controls.ts';
 import { CONTROL_ACTIONS } from '../../../shared/contract/printer-control.ts';
 import { formatPrinterFault, formatPrinterProblem } from '../../../shared/contract/printer-messages.ts';
 import { PrinterStatus } from '../../../shared/contract/printer-status.ts';
@@ -16,7 +17,7 @@ type ConnectOptions = Readonly<{ askSecret?: true; serial?: string; cameraUrl?: 
 const pathOf = (id: string, endpoint: string) => `/api/v2/printers/${encodeURIComponent(id)}/${endpoint}`;
 
 export function addConnectionCommands(printers: Command, context: CliContext): void {
-  const { client, reader, writer, readSecret, printSuccess } = context;
+  const { client, writer, readSecret, printSuccess } = context;
   printers
     .command('connect <printer>')
     .addArgument(new Argument('<kind>', 'kind of printer').choices(DRIVER_KINDS))
@@ -55,22 +56,33 @@ export function addConnectionCommands(printers: Command, context: CliContext): v
     .description('Show the live status of one printer, or of all connected ones.')
     .action((printer: string | undefined) => printStatus(context, printer));
 
-  for (const action of CONTROL_ACTIONS)
-    printers
-      .command(`${action} <printer>`)
-      .description(`Tell a connected printer to ${action} its print.`)
-      .action(async (printer: string) => {
-        // These must also work while the shop is read-only.
-        const { id, name } = await reader().findPrinter(printer);
-        await client().writeWithoutRetry({
-          method: 'POST',
-          path: pathOf(id, action),
-          body: {},
-          schema: z.undefined(),
-          hint: 'Check with "printers status".',
-        });
-        printSuccess(`Told ${name} to ${action}.`, { id });
+  for (const action of CONTROL_ACTIONS) addControlCommand(printers, context, action);
+}
+
+/** The control's parameters follow the printer, as arguments. The workstation validates them. */
+function addControlCommand(
+  printers: Command,
+  { client, reader, printSuccess }: CliContext,
+  action: ControlAction,
+): void {
+  const { summary, params = {} } = CONTROLS[action];
+  const names = Object.keys(params);
+  printers
+    .command([action, '<printer>', ...names.map((name) => `<${name}>`)].join(' '))
+    .description(summary)
+    .action(async (printer: string, ...values: string[]) => {
+      // These must also work while the shop is read-only.
+      const { id, name } = await reader().findPrinter(printer);
+      await client().writeWithoutRetry({
+        method: 'POST',
+        path: pathOf(id, action),
+        // `Number` would read an empty argument as zero.
+        body: Object.fromEntries(names.map((key, n) => [key, values[n]?.trim() ? Number(values[n]) : null])),
+        schema: z.undefined(),
+        hint: 'Check with "printers status".',
       });
+      printSuccess(`Told ${name} to ${action.replaceAll('-', ' ')}.`, { id });
+    });
 }
 
 async function printStatus({ client, reader, print }: CliContext, only: string | undefined): Promise<void> {

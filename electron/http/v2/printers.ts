@@ -5,14 +5,16 @@ import {
   ConnectionInput,
   ConnectionTest,
   CONTROL_ACTIONS,
-  type ControlAction,
-  ControlRequest,
+  controlFields,
+  type ControlRequest,
   TemperatureSample,
 } from '../../../shared/contract/printer-control.ts';
 import { CAMERA_STALE_MS } from '../../../shared/contract/camera.ts';
+import { type ControlAction, CONTROLS } from '../../../shared/contract/controls.ts';
 import { DiscoveredPrinter } from '../../../shared/contract/printer-discovery.ts';
 import { formatPrinterProblem } from '../../../shared/contract/printer-messages.ts';
 import {
+  NO_CONNECTION_STATUS,
   OFFLINE_REPORT,
   type PrinterProblem,
   PrinterStatus,
@@ -35,20 +37,12 @@ const Status = PrinterStatus.meta({ id: 'PrinterStatus' });
 
 const NOT_CONNECTED = {
   ...OFFLINE_REPORT,
+  ...NO_CONNECTION_STATUS,
   problem: { code: 'notConnected', detail: '' },
   owner: null,
   updatedAt: null,
   stale: false,
-  uploadProgress: null,
-  camera: false,
-  simulated: false,
 } as const;
-
-const SUMMARIES: Readonly<Record<ControlAction, string>> = {
-  pause: 'Pause the current print.',
-  resume: 'Resume a paused print.',
-  cancel: 'Cancel the current print, or its upload.',
-};
 
 export function registerPrinters(app: ZodApp): void {
   registerConnections(app);
@@ -188,23 +182,21 @@ function registerControl(app: ZodApp, action: ControlAction): void {
   app.post(`${PATH}/${action}`, {
     config: { permission: 'prints.control' },
     schema: {
-      summary: SUMMARIES[action],
+      summary: CONTROLS[action].summary,
       description:
-        'Works while the shop is read-only. The status shows the effect. After a 502 or 504, the printer may still have received the command.',
+        'Works while the shop is read-only. The status lists the available `controls`, and shows the effect. After a 502 or 504, the printer may still have received the command.',
       params: IdParams,
       headers: OperatorHeaders,
-      body: z.strictObject({ file: ControlRequest.shape.file }),
+      body: z.strictObject(controlFields(action)),
       response: { 204: z.undefined(), ...problems(404, 409, 502, 504) },
     },
     preValidation: allowEmptyBody,
     handler: async (request, reply) => {
       const { workstation, params, body, headers } = request;
       await requirePrinter(request, params.id);
-      const result = await workstation.printers.control(
-        params.id,
-        { action, ...body },
-        { operator: headers.operator },
-      );
+      const result = await workstation.printers.control(params.id, { ...body, action } as ControlRequest, {
+        operator: headers.operator,
+      });
       if (!result.ok) throw problemToHttpError(result.problem);
       return reply.code(204).send();
     },
@@ -215,6 +207,7 @@ const PROBLEM_STATUS: Readonly<Partial<Record<PrinterProblem['code'], number>>> 
   notConnected: 409,
   notPrinting: 409,
   controlOff: 409,
+  unsupportedControl: 409,
   notReady: 409,
   busy: 409,
   refused: 409,

@@ -1,5 +1,6 @@
 /** The interface of all printer drivers. A driver speaks one protocol and knows nothing of Raft, jobs or spools. */
 import type { Readable } from 'node:stream';
+import type { ControlAction, ControlParams } from '../../../shared/contract/controls.ts';
 import type { PrinterInfo, PrinterReport } from '../../../shared/contract/printer-status.ts';
 import type { FileMetadata } from '../../../shared/domain/files/metadata.ts';
 import type { PrinterProblemCode } from '../../../shared/domain/printers/connection.ts';
@@ -67,10 +68,23 @@ export type CameraSource =
   /** A camera that needs the printer's credentials. Yields JPEG images until `signal` aborts. */
   | Readonly<{ kind: 'frames'; open: (signal: AbortSignal) => AsyncIterable<Uint8Array> }>;
 
+type ControlFunction<Params> = unknown extends Params
+  ? () => Promise<void>
+  : (params: Params) => Promise<void>;
+
+/**
+ * What this printer can do, which may depend on its model. Each resolves once the printer has accepted the command.
+ * `cancel` is required, because cancelling a job stops its prints.
+ */
+type Controls = { readonly [A in ControlAction]?: ControlFunction<ControlParams<A>> } & Readonly<{
+  cancel: () => Promise<void>;
+}>;
+
 /** One connection to one printer. Every call has a time limit, and none is retried. */
 export interface Driver {
   readonly info: PrinterInfo;
   readonly camera: CameraSource | null;
+  readonly controls: Controls;
   /** Returns a report that is no older than the call. */
   status(): Promise<PrinterReport>;
   /** Stores a file under exactly `name`, or rejects. Never starts it. */
@@ -81,16 +95,14 @@ export interface Driver {
    * error it may have.
    */
   start(request: StartRequest): Promise<void>;
-  pause(): Promise<void>;
-  resume(): Promise<void>;
-  cancel(): Promise<void>;
   /** Deletes an uploaded file. Succeeds if it is already gone. */
   remove(name: string): Promise<void>;
   /**
    * Looks up the last print of a file in the printer's history. Returns `interrupted` if it began but its ending is
-   * not known, and null if there is no record, which does not prove that it never ran.
+   * not known, and null if there is no record, which does not prove that it never ran. Omit it if the printer keeps
+   * no history.
    */
-  findRun(name: string): Promise<PastRun | 'interrupted' | null>;
+  findRun?(name: string): Promise<PastRun | 'interrupted' | null>;
 }
 
 /** Connects, checks the identity and waits for the first complete report. */

@@ -10,7 +10,7 @@ import type { Run, SimulatedPrinter } from '../simulator/printer.ts';
 /** The kinds whose habits `memoryDriver` imitates. */
 export const IMITATED_KINDS = ['moonraker', 'octoprint', 'prusalink', 'bambu'] as const;
 
-export type Operation = Exclude<keyof Driver, 'info' | 'camera'>;
+export type Operation = Exclude<keyof Driver, 'info' | 'camera' | 'controls'> | keyof Driver['controls'];
 
 /** Carries a request to the printer, where `perform` runs, and its answer back. Faults are injected here. */
 export type Wire = <T>(operation: Operation, perform: () => T) => Promise<T>;
@@ -68,9 +68,11 @@ export function memoryDriver(printer: SimulatedPrinter, kind: DriverKind, wire: 
         const result = printer.start(name);
         if (result !== 'started' && result !== 'ignored') throw new DriverError(result);
       }),
-    pause: () => wire('pause', () => void printer.pause()),
-    resume: () => wire('resume', () => void printer.resume()),
-    cancel: () => wire('cancel', () => void printer.cancel()),
+    controls: {
+      pause: () => wire('pause', () => void printer.pause()),
+      resume: () => wire('resume', () => void printer.resume()),
+      cancel: () => wire('cancel', () => void printer.cancel()),
+    },
     remove: (name) =>
       wire('remove', () => {
         if (printer.remove(name) === 'inUse') throw new DriverError('busy');

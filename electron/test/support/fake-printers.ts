@@ -8,7 +8,7 @@ export type FakePrinters = Printers &
     set: (id: string, fields: Partial<PrinterStatus> | null) => void;
   }>;
 
-const IDLE = {
+const IDLE: Omit<PrinterStatus, 'printer' | 'updatedAt'> = {
   ...OFFLINE_REPORT,
   state: 'idle',
   owner: null,
@@ -16,7 +16,8 @@ const IDLE = {
   uploadProgress: null,
   camera: false,
   simulated: false,
-} as const;
+  controls: ['pause', 'resume', 'cancel'],
+};
 
 export function createFakePrinters(): FakePrinters {
   const statuses = new Map<string, PrinterStatus>();

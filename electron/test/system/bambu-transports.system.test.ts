@@ -91,13 +91,13 @@ describe.skipIf(lacksServer('mosquitto'))('mosquitto', () => {
     expect(onReport.mock.lastCall).toMatchObject([
       { state: 'printing', file: NAME, temperatures: [{ actual: 21 }] },
     ]);
-    await driver.cancel();
+    await driver.controls.cancel();
     expect(commands).toMatchObject([
       { command: 'project_file', url: `ftp:///${NAME}`, param: 'Metadata/plate_2.gcode', qos: 0 },
       { command: 'stop', qos: 1 },
     ]);
     await server.stop();
-    await expect(driver.pause()).rejects.toMatchObject({ code: 'unreachable' });
+    await expect(driver.controls.pause!()).rejects.toMatchObject({ code: 'unreachable' });
     expect(onLost).toHaveBeenCalledOnce();
   });
 

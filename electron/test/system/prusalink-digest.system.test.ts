@@ -37,9 +37,9 @@ describe.skipIf(lacksServer('lighttpd'))('PrusaLink behind lighttpd', () => {
     const name = 'bracket.gcode';
     await driver.upload(testUpload(name));
     await driver.start({ name, plateIndex: 1, trays: [] });
-    await driver.pause();
+    await driver.controls.pause!();
     await reported({ state: 'paused', file: name });
-    await driver.cancel();
+    await driver.controls.cancel();
     await driver.remove(name);
     expect(printer.starts).toEqual([{ name, result: 'started' }]);
     expect(printer.files.size).toBe(0);

@@ -1,6 +1,7 @@
 /** Combines a printer's records with its live status. The status wins, because it also changes in a read-only shop. */
 import { attentionOf } from '../../../shared/contract/attention.ts';
-import type { ControlAction } from '../../../shared/contract/printer-control.ts';
+import { type ControlAction, CONTROLS } from '../../../shared/contract/controls.ts';
+import { CONTROL_ACTIONS } from '../../../shared/contract/printer-control.ts';
 import type { PrinterStatus } from '../../../shared/contract/printer-status.ts';
 import type { Unavailable } from '../../../shared/domain/jobs/suggest.ts';
 import type { Print, Printer, Shop } from '../../../shared/domain/model.ts';
@@ -104,13 +105,15 @@ export type ControlTarget = Readonly<{
 }>;
 
 export function controlTargetOf({ printer, print, status }: LivePrinter): ControlTarget {
-  const target = (file: string | null, ...actions: ControlAction[]) => ({
+  const offered = CONTROL_ACTIONS.filter(
+    (action) => status?.controls.includes(action) && CONTROLS[action].states.includes(status.state),
+  );
+  const target = (file: string | null, ...more: ControlAction[]) => ({
     printer: printer.id,
     file,
-    actions,
+    actions: [...offered, ...more],
   });
-  if (status?.state === 'printing') return target(status.file, 'pause', 'cancel');
-  if (status?.state === 'paused') return target(status.file, 'resume', 'cancel');
+  if (status !== undefined && isRunning(status)) return target(status.file);
   if (print?.attempt?.state === 'unknown') return target(null);
   // A print that has not begun is cancelled in the records, which needs no connection.
   if (status?.state !== 'busy' && print?.attempt?.began !== false) return target(null);

@@ -1,5 +1,6 @@
 /** Requests to connected printers. They are not commands, so they also work while the shop is read-only. */
-import type { ControlAction, TemperatureSample } from '../../../shared/contract/printer-control.ts';
+import type { ControlAction } from '../../../shared/contract/controls.ts';
+import type { ControlRequest, TemperatureSample } from '../../../shared/contract/printer-control.ts';
 import { formatPrinterProblem } from '../../../shared/contract/printer-messages.ts';
 import { formatRefusal } from '../../../shared/contract/refusal-messages.ts';
 import { RequestFailure, type Transport } from '../../net/transport.ts';
@@ -8,18 +9,22 @@ import { useLanguage } from '../preferences/language-store.ts';
 import { clearMessage, createShopNotifier } from '../ui-store.ts';
 import type { ControlTarget } from './live-state.ts';
 
+/** A control with the parameters that a person entered. */
+export type ControlInput = Readonly<{ action: ControlAction; params?: Readonly<Record<string, number>> }>;
+
 export type PrinterClient = Readonly<{
   /** Resolves with whether the printer accepted. Shows any failure at `scope`; never rejects. */
-  control: (target: ControlTarget, action: ControlAction, scope: string) => Promise<boolean>;
+  control: (target: ControlTarget, input: ControlInput, scope: string) => Promise<boolean>;
   temperatures: (printer: string) => Promise<readonly TemperatureSample[]>;
 }>;
 
 export function createPrinterClient(transport: Pick<Transport, 'request'>): PrinterClient {
   /** Returns the failure in words, or null. */
-  const send = async ({ printer, file }: ControlTarget, action: ControlAction) => {
+  const send = async ({ printer, file }: ControlTarget, { action, params }: ControlInput) => {
     const { translator } = useLanguage.getState();
     try {
-      const result = await transport.request('control', { printer, file, action, operator: getOperator() });
+      const request = { ...params, action, file } as ControlRequest;
+      const result = await transport.request('control', { ...request, printer, operator: getOperator() });
       return result.ok ? null : formatPrinterProblem(translator, result.problem);
     } catch (error) {
       return error instanceof RequestFailure && error.permission !== undefined
@@ -28,10 +33,10 @@ export function createPrinterClient(transport: Pick<Transport, 'request'>): Prin
     }
   };
   return {
-    async control(target, action, scope) {
+    async control(target, input, scope) {
       clearMessage(scope);
       const notify = createShopNotifier();
-      const text = await send(target, action);
+      const text = await send(target, input);
       if (text !== null) notify(scope, { text, unconfirmed: null });
       return text === null;
     },

@@ -36,6 +36,7 @@ export const PRINTER_PROBLEMS = [
   'controlOff',
   'duplicate',
   'noDriver',
+  'unsupportedControl',
 ] as const;
 export type PrinterProblemCode = (typeof PRINTER_PROBLEMS)[number];
 

@@ -25,6 +25,7 @@ export const live: Translation<typeof english> = {
     fileMissing: 'Die Druckdatei wurde nicht gefunden.',
     trayMissing: 'Ein benötigtes Filament liegt in keinem Fach.',
     refused: 'Der Drucker hat den Befehl abgelehnt.',
+    unsupportedControl: 'Dieser Drucker unterstützt diesen Befehl nicht.',
     notConnected: 'Dieser Drucker ist nicht verbunden.',
     notPrinting: 'Dieser Druck läuft nicht mehr.',
     controlOff: 'Die Druckersteuerung ist in den Einstellungen abgeschaltet.',

@@ -20,6 +20,7 @@ export const live = {
     fileMissing: 'The print file could not be found.',
     trayMissing: 'No tray holds a filament that this print needs.',
     refused: 'The printer refused the command.',
+    unsupportedControl: 'This printer does not support that command.',
     notConnected: 'This printer is not connected.',
     notPrinting: 'This print is no longer running.',
     controlOff: 'Printer control is turned off in Settings.',

@@ -216,11 +216,11 @@ export const connectBambu: Connect = async (options) => {
     status: () => control.status(),
     upload: (file) => uploadFile(storage, file),
     start: (request) => control.start(request),
-    pause: () => send('pause'),
-    resume: () => send('resume'),
-    cancel: () => send('stop'),
+    controls: {
+      pause: () => send('pause'),
+      resume: () => send('resume'),
+      cancel: () => send('stop'),
+    },
     remove: (name) => removeFile(storage, name),
-    // The printer keeps no history. Its last ending is part of the report.
-    findRun: () => Promise.resolve(null),
   };
 };

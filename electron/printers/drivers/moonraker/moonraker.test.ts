@@ -55,7 +55,7 @@ describe('Moonraker', () => {
   it('keeps reporting while a cancel waits for the heaters', async () => {
     const { driver, printer, reported } = await connected({ prepareMs: 1000 });
     printer.start('a.gcode');
-    const cancelling = driver.cancel();
+    const cancelling = driver.controls.cancel();
     expect((await driver.status()).state).toBe('printing');
     printer.advance(1000);
     await cancelling;

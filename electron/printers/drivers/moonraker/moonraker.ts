@@ -64,9 +64,11 @@ async function open(options: ConnectOptions): Promise<Driver> {
         throw new DriverError('badResponse');
     },
     start: ({ name }) => command(`start?filename=${encodeURIComponent(name)}`, timeoutMs),
-    pause: () => command('pause'),
-    resume: () => command('resume'),
-    cancel: () => command('cancel'),
+    controls: {
+      pause: () => command('pause'),
+      resume: () => command('resume'),
+      cancel: () => command('cancel'),
+    },
     async remove(name) {
       const response = await http.request('DELETE', `/server/files/gcodes/${encodeURIComponent(name)}`);
       const gone =

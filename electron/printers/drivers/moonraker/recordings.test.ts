@@ -166,9 +166,9 @@ it.each([
   ['03:3', 'badResponse', upload('short.gcode', 2000)],
   ['03:16', null, remove('cube.gcode')],
   ['04:2', null, start('short.gcode')],
-  ['06:16', null, (driver: Driver) => driver.pause()],
-  ['06:24', null, (driver: Driver) => driver.resume()],
-  ['06:36', null, (driver: Driver) => driver.cancel()],
+  ['06:16', null, (driver: Driver) => driver.controls.pause!()],
+  ['06:24', null, (driver: Driver) => driver.controls.resume!()],
+  ['06:36', null, (driver: Driver) => driver.controls.cancel()],
   ['07:12', 'busy', start('short.gcode')],
   ['07:19', 'busy', upload('long.gcode')],
   ['07:20', 'busy', remove('long.gcode')],
@@ -181,7 +181,7 @@ it.each([
 
 it('finds runs in the history, and does not trust an interrupted one', async () => {
   const { driver } = await playback([lineAt('13:2')]);
-  const runs = ['short', 'broken', 'wait', 'long', 'other'].map((name) => driver.findRun(`${name}.gcode`));
+  const runs = ['short', 'broken', 'wait', 'long', 'other'].map((name) => driver.findRun!(`${name}.gcode`));
   expect(await Promise.all(runs)).toEqual([
     { outcome: 'done', filamentUsedMm: 30 },
     { outcome: 'failed', filamentUsedMm: 20 },

@@ -67,9 +67,11 @@ async function open(options: ConnectOptions): Promise<Driver> {
         { 404: 'fileMissing', 409: conflict },
       );
     },
-    pause: () => command('/api/job', { command: 'pause', action: 'pause' }),
-    resume: () => command('/api/job', { command: 'pause', action: 'resume' }),
-    cancel: () => command('/api/job', { command: 'cancel' }),
+    controls: {
+      pause: () => command('/api/job', { command: 'pause', action: 'pause' }),
+      resume: () => command('/api/job', { command: 'pause', action: 'resume' }),
+      cancel: () => command('/api/job', { command: 'cancel' }),
+    },
     remove,
     async findRun(name) {
       // The history counts a cancel as a failure, so what the driver saw comes first.

@@ -51,7 +51,7 @@ describe.each(['octoprint/1.11', 'octoprint/2.0rc'])('the driver and the recordi
     const lines = [...read('06-pause-resume-cancel').reverse(), ...idle];
     const driver = await connectToPlayback(connectOctoPrint, () => lines);
     expect(summary(await driver.status())).toBe('idle long cancelled');
-    expect(await driver.findRun('long.gcode')).toMatchObject({ outcome: 'cancelled' });
+    expect(await driver.findRun!('long.gcode')).toMatchObject({ outcome: 'cancelled' });
   });
 
   /** Stands in for each poll that a push would cause with the pushed values. */
@@ -99,7 +99,7 @@ describe.each(['octoprint/1.11', 'octoprint/2.0rc'])('the driver and the recordi
     ['09-disconnect', 'long.gcode', { outcome: 'failed', filamentUsedMm: null }],
     ['10-server-restart', 'lost.gcode', null],
   ])('looks up the print in %s', async (recording, name, expected) => {
-    expect(await (await connect(recording)).findRun(name)).toEqual(expected);
+    expect(await (await connect(recording)).findRun!(name)).toEqual(expected);
   });
 
   it.each([

@@ -65,15 +65,15 @@ async function open(options: ConnectOptions): Promise<Driver> {
       http.check(await http.request('POST', filePath(name)), { 404: 'fileMissing' });
       poller.refresh();
     },
-    pause: () => commandJob('PUT', '/pause'),
-    resume: () => commandJob('PUT', '/resume'),
-    cancel: () => commandJob('DELETE'),
+    controls: {
+      pause: () => commandJob('PUT', '/pause'),
+      resume: () => commandJob('PUT', '/resume'),
+      cancel: () => commandJob('DELETE'),
+    },
     async remove(name) {
       const response = await http.request('DELETE', filePath(name));
       if (response.status !== 404) http.check(response);
     },
-    // PrusaLink keeps no history.
-    findRun: () => Promise.resolve(null),
   };
 }
 

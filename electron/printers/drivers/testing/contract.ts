@@ -16,6 +16,9 @@ export type ContractSubject = Readonly<{
   identity: boolean;
   /** Whether it remembers prints before the last one. */
   history: boolean;
+  /** Set these to false if the protocol cannot pause, or has no authentication. */
+  pauses?: boolean;
+  authenticates?: boolean;
 }>;
 
 const CHUNKS = Array.from({ length: 4 }, (_, index) => Buffer.from(`G1 X${index}\n`.repeat(10_000)));
@@ -134,7 +137,7 @@ export function describeDriverContract(title: string, subject: ContractSubject):
       expect(PrinterInfo.parse(driver.info).version).toContain('simulated');
     });
 
-    it('tells a wrong key from a missing one', async () => {
+    it.skipIf(subject.authenticates === false)('tells a wrong key from a missing one', async () => {
       const { url } = await simulate();
       expect(await problemOf(openDriver(connect, { url, secret: 'mistaken' }))).toBe('wrongKey');
       expect(await problemOf(openDriver(connect, { url, secret: '' }))).toBe('keyMissing');
@@ -213,13 +216,13 @@ export function describeDriverContract(title: string, subject: ContractSubject):
       expect(printer.starts).toEqual([{ name, result: 'started' }]);
     });
 
-    it('pauses, resumes and cancels', async () => {
+    it.skipIf(subject.pauses === false)('pauses, resumes and cancels', async () => {
       const { driver, reported } = await printing();
-      await driver.pause();
+      await driver.controls.pause?.();
       await reported({ state: 'paused', file: name, outcome: null });
-      await driver.resume();
+      await driver.controls.resume?.();
       await reported({ state: 'printing' });
-      await driver.cancel();
+      await driver.controls.cancel();
       await reported({ state: 'idle', file: name, outcome: 'cancelled' });
     });
 
@@ -236,7 +239,7 @@ export function describeDriverContract(title: string, subject: ContractSubject):
       disconnect();
       const { driver, reports, reported } = await openDriver(connect, running);
       expect(reports[0]).toMatchObject({ state: 'printing', file: name, progress: 0.5 });
-      await driver.cancel();
+      await driver.controls.cancel();
       await reported({ outcome: 'cancelled' });
     });
 
@@ -257,13 +260,13 @@ export function describeDriverContract(title: string, subject: ContractSubject):
       expect(printer.history).toHaveLength(1);
     });
 
-    it('finds an earlier print if the printer has a history', async () => {
+    it.runIf(subject.history)('finds an earlier print', async () => {
       const { driver, printer, reported } = await printing();
-      expect(await driver.findRun(other)).toBeNull();
+      expect(await driver.findRun?.(other)).toBeNull();
       printer.finish();
       printer.start(other);
       await reported({ file: other });
-      if (subject.history) expect(await driver.findRun(name)).toMatchObject({ outcome: 'done' });
+      expect(await driver.findRun?.(name)).toMatchObject({ outcome: 'done' });
     });
   });
 
@@ -324,7 +327,7 @@ export function describeDriverContract(title: string, subject: ContractSubject):
       onTestFinished(() => restarted.close());
       const { driver, reports } = await openDriver(connect, restarted);
       expect(reports[0]).toMatchObject({ state: 'idle', outcome: null });
-      expect(await driver.findRun(name)).toBeOneOf(['interrupted', null]);
+      expect(await driver.findRun?.(name)).toBeOneOf(['interrupted', null, undefined]);
     });
   });
 }

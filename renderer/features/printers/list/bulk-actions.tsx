@@ -8,8 +8,15 @@ import { runCommand } from '../../../store/commands/run-command.ts';
 import { unconfirmedCommands } from '../../../store/commands/unconfirmed-commands.ts';
 import { useLiveShop } from '../../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
-import { ConfirmAction, type ConfirmedAction, CONTROL_ICONS } from '../live/print-controls.tsx';
-import { type BulkAction, type BulkPlan, type BulkTarget, planBulkActions } from './list-selectors.ts';
+import { ConfirmAction, type ConfirmedAction, isConfirmed } from '../live/confirm-action.tsx';
+import { CONTROL_ICONS } from '../live/print-controls.tsx';
+import {
+  type BulkAction,
+  type BulkPlan,
+  type BulkTarget,
+  isControl,
+  planBulkActions,
+} from './list-selectors.ts';
 import { clearMessage, openDialog } from '../../../store/ui-store.ts';
 import { useClients } from '../../../store/clients.ts';
 
@@ -50,7 +57,7 @@ export function BulkActions({ ids, onDeselect }: BulkActionsProps) {
     setRunning(null);
   };
   const choose = ({ action, targets }: BulkPlan) => {
-    if (action === 'resume' || action === 'cancel' || action === 'clear') setAsking({ action, targets });
+    if (isConfirmed(action)) setAsking({ action, targets });
     else void run({ action, targets });
   };
   return (
@@ -75,7 +82,7 @@ export function BulkActions({ ids, onDeselect }: BulkActionsProps) {
           return (
             <Allowed
               key={action}
-              needs={action === 'clear' || action in CONTROL_ICONS ? 'prints.control' : 'printers.manage'}
+              needs={action === 'clear' || isControl(action) ? 'prints.control' : 'printers.manage'}
             >
               <BusyButton
                 busy={running === action}
@@ -98,7 +105,7 @@ export function BulkActions({ ids, onDeselect }: BulkActionsProps) {
         <ConfirmAction
           action={asking.action}
           printers={asking.targets.map(({ printer }) => printer)}
-          onConfirm={() => void run(asking)}
+          onConfirm={(params) => void run({ ...asking, params })}
           onClose={() => setAsking(null)}
         />
       )}
@@ -114,13 +121,13 @@ function usePerform(): (plan: BulkPlan) => Promise<readonly string[]> {
     translator: useTranslator(),
     unconfirmedStorage: unconfirmedCommands,
   };
-  return async ({ action, targets }) => {
+  return async ({ action, params, targets }) => {
     const ids = targets.map(({ printer }) => printer);
     const except = (succeeded: readonly boolean[]) => ids.filter((_, index) => !succeeded[index]);
-    if (action === 'pause' || action === 'resume' || action === 'cancel')
+    if (isControl(action))
       return except(
         await inChunks(targets, (target) =>
-          printerClient.control(target, action, `printer:${target.printer}`),
+          printerClient.control(target, { action, params }, `printer:${target.printer}`),
         ),
       );
     const commandFor = ({ printer: id, after }: BulkTarget): SingleInput => {

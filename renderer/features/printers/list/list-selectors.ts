@@ -1,4 +1,6 @@
 /** The printer list's order, and which printers each bulk action applies to. */
+import { type ControlAction, CONTROLS } from '../../../../shared/contract/controls.ts';
+import { CONTROL_ACTIONS } from '../../../../shared/contract/printer-control.ts';
 import type { Printer } from '../../../../shared/domain/model.ts';
 import { byName } from '../../../lib/collections.ts';
 import {
@@ -48,9 +50,7 @@ function timeLeftMs(shop: LiveShop, printer: Printer, now: number): number | nul
 }
 
 const BULK_ACTIONS = [
-  'pause',
-  'resume',
-  'cancel',
+  ...CONTROL_ACTIONS,
   'clear',
   'maintain',
   'endMaintenance',
@@ -58,9 +58,15 @@ const BULK_ACTIONS = [
   'dispatchOff',
 ] as const;
 export type BulkAction = (typeof BULK_ACTIONS)[number];
+export const isControl = (action: BulkAction): action is ControlAction => action in CONTROLS;
+
 /** `after` is the print that last used the plate. */
 export type BulkTarget = ControlTarget & Readonly<{ after: string | null }>;
-export type BulkPlan = Readonly<{ action: BulkAction; targets: readonly BulkTarget[] }>;
+export type BulkPlan = Readonly<{
+  action: BulkAction;
+  params?: Record<string, number>;
+  targets: readonly BulkTarget[];
+}>;
 
 /** Returns each action that applies to any of the printers, with those it applies to. */
 export function planBulkActions(shop: LiveShop, ids: readonly string[]): readonly BulkPlan[] {

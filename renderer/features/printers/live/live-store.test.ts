@@ -47,6 +47,7 @@ const aStatus = (fields: Partial<PrinterStatus>): PrinterStatus => ({
   uploadProgress: null,
   camera: false,
   simulated: false,
+  controls: ['pause', 'resume', 'cancel'],
   ...fields,
 });
 
@@ -85,6 +86,11 @@ it.each([
 ] as const)('an attempt that is %s on a printer that is %s shows as %s', (step, state, shown, actions) => {
   const live = attempting(step, { state });
   expect([liveStateOf(live), controlTargetOf(live).actions]).toEqual([shown, actions]);
+});
+
+it('offers only the controls that the printer has and this build knows', () => {
+  const live = attempting('printing', { state: 'printing', controls: ['cancel', 'levitate'] });
+  expect(controlTargetOf(live).actions).toEqual(['cancel']);
 });
 
 it('does not show the previous print’s progress for a new one', () => {

@@ -1,15 +1,20 @@
-import { CircleStop, Pause, Play } from 'lucide-react';
+import { CircleStop, type LucideIcon, Pause, Play } from 'lucide-react';
 import { useState } from 'react';
-import type { ControlAction } from '../../../../shared/contract/printer-control.ts';
+import type { ControlAction } from '../../../../shared/contract/controls.ts';
 import { Allowed } from '../../../components/allowed.tsx';
 import { BusyButton } from '../../../components/busy-button.tsx';
-import { Modal } from '../../../components/modal.tsx';
 import { type ControlTarget, controlTargetOf } from '../../../store/live/live-state.ts';
+import { useClients } from '../../../store/clients.ts';
+import type { ControlInput } from '../../../store/live/printer-client.ts';
 import { useLivePrinter } from '../../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
-import { useClients } from '../../../store/clients.ts';
+import { ConfirmAction, type ConfirmedAction, isConfirmed } from './confirm-action.tsx';
 
-export const CONTROL_ICONS = { pause: Pause, resume: Play, cancel: CircleStop } as const;
+export const CONTROL_ICONS: Readonly<Record<ControlAction, LucideIcon>> = {
+  pause: Pause,
+  resume: Play,
+  cancel: CircleStop,
+};
 
 type PrintControlsProps = Readonly<{
   printer: string;
@@ -18,7 +23,7 @@ type PrintControlsProps = Readonly<{
   iconsOnly?: boolean;
 }>;
 
-/** Pause, Resume and Cancel. Pausing is harmless and may be urgent, so only the other two ask first. */
+/** A button for each control that the printer has and that applies now. */
 export function PrintControls({
   printer,
   scope = `printer:${printer}`,
@@ -30,12 +35,12 @@ export function PrintControls({
   const [sending, setSending] = useState<ControlAction | null>(null);
   // Holds the run that the person saw, even if another begins while the dialog is open.
   const [asking, setAsking] = useState<Readonly<{
-    action: 'resume' | 'cancel';
+    action: ControlAction & ConfirmedAction;
     target: ControlTarget;
   }> | null>(null);
-  const send = async (target: ControlTarget, action: ControlAction) => {
-    setSending(action);
-    await client.control(target, action, scope);
+  const send = async (target: ControlTarget, input: ControlInput) => {
+    setSending(input.action);
+    await client.control(target, input, scope);
     setSending(null);
   };
   return (
@@ -52,7 +57,7 @@ export function PrintControls({
             icon={<Icon aria-hidden size={15} />}
             {...(iconsOnly && { title: label, 'aria-label': label })}
             onClick={() =>
-              action === 'pause' ? void send(current, action) : setAsking({ action, target: current })
+              isConfirmed(action) ? setAsking({ action, target: current }) : void send(current, { action })
             }
           >
             {!iconsOnly && label}
@@ -63,49 +68,10 @@ export function PrintControls({
         <ConfirmAction
           action={asking.action}
           printers={[printer]}
-          onConfirm={() => void send(asking.target, asking.action)}
+          onConfirm={(params) => void send(asking.target, { action: asking.action, params })}
           onClose={() => setAsking(null)}
         />
       )}
     </Allowed>
-  );
-}
-
-export type ConfirmedAction = 'resume' | 'cancel' | 'clear';
-
-type ConfirmActionProps = Readonly<{
-  action: ConfirmedAction;
-  printers: readonly string[];
-  onConfirm: () => void;
-  onClose: () => void;
-}>;
-
-/** Asks before an action with physical consequences. Unlike a form, it is not restored after a reload. */
-export function ConfirmAction({ action, printers, onConfirm, onClose }: ConfirmActionProps) {
-  const { t, andList, printerName } = useTranslator();
-  const count = printers.length;
-  const confirm = () => {
-    onClose();
-    onConfirm();
-  };
-  return (
-    <Modal
-      title={t(`live.confirm.${action}.title`, { count })}
-      description={t(`live.confirm.${action}.text`, { printers: andList(printers.map(printerName)) })}
-      onClose={onClose}
-    >
-      <footer className="modal-foot">
-        <button type="button" className="button" onClick={onClose}>
-          {t('live.confirm.back')}
-        </button>
-        <button
-          type="button"
-          className={`button ${action === 'cancel' ? 'danger' : 'primary'}`}
-          onClick={confirm}
-        >
-          {t(`live.actions.${action}`)}
-        </button>
-      </footer>
-    </Modal>
   );
 }
