@@ -73,7 +73,7 @@ export function addShopCommands(program: Command, context: CliContext): void {
 
   shops
     .command('create <shop>')
-    .alias('create')
+    .alias('found')
     .description('Create a shop on this workstation.')
     .addOption(nameOption())
     .action(async (shop: string, options: NameOptions) => {
