@@ -71,6 +71,7 @@ describe('manageMember', () => {
     const action = { action: 'invite', label: 'CNC', kind: 'invitation', uses: 2, hours: 1 } as const;
     expect(await manage(action)).toEqual({
       ok: true,
+      activityRange: [4, 5],
       invitation: { id: 'i-1', text: 'PR1-SECRET', qr: null },
     });
     expect(submitted).toMatchObject([
