@@ -6,6 +6,7 @@ import type { OpenChannel } from './net/channel.ts';
 import { shouldReload } from './net/reload.ts';
 import { getWebSocketUrl, openWebSocket } from './net/websocket.ts';
 import { App } from './shell/app.tsx';
+import { DialogSchema } from './shell/dialogs.tsx';
 import { requestAction } from './shell/requested-action-store.ts';
 import { type Clients, ClientsContext } from './store/clients.ts';
 import { createCommandClient, newKey } from './store/commands/command-client.ts';
@@ -69,7 +70,7 @@ trackPrinterNames(useReplica, setPrinterNames);
 trackTrends(useReplica);
 trackSlowCommands(usePendingCommands);
 void trackCurrentShop(useReplica).then(() => {
-  void startDrafts();
+  void startDrafts(DialogSchema);
   void reportOrphanedCommands(unconfirmedCommands, () => useLanguage.getState().translator);
 });
 const desktop = bridge === null ? null : createDesktopClient(transport, setLanguage);

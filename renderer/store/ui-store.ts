@@ -2,55 +2,22 @@
  * Per-window UI state: the open dialog, its draft, and notices. The dialog and draft survive a reload in
  * session storage; the draft manager also keeps them after the window closes.
  */
+import type { z } from 'zod';
 import { create } from 'zustand';
 import { persist, createJSONStorage } from 'zustand/middleware';
 import type { CommandInput } from '../../shared/domain/commands.ts';
 import { newKey } from './commands/command-client.ts';
 
-/** Identifies a form. Its input is saved as a draft, except for a printer's connection. */
-export type OpenDialog =
-  | Readonly<{
-      form: 'printer.create' | 'filament.create' | 'dispatch.settings' | 'cost.settings' | 'import';
-    }>
-  | Readonly<{ form: 'file.edit' | 'file.delete' | 'file.queue'; id: string; plateIndex?: number }>
-  /** Forms that edit no record: operators, membership and onboarding (a page rather than a dialog). */
-  | Readonly<{ form: 'operator.add' | 'shop.invite' | 'shop.leave' | 'shop.enter' }>
-  | Readonly<{ form: `recovery.${'recover' | 'rejoin' | 'staySeparate' | 'printerControl'}` }>
-  | Readonly<{ form: 'spool.create'; filament?: string }>
-  | Readonly<{ form: 'job.create'; printer?: string; spool?: string; fileId?: string; plateIndex?: number }>
-  | Readonly<{
-      form: 'spools.move' | 'spools.edit' | 'spools.retire' | 'spools.weigh' | 'spools.label' | 'task.create';
-      ids: readonly string[];
-    }>
-  | Readonly<{ form: 'spool.scan'; code: string }>
-  | Readonly<{ form: 'spool.load'; printer: string; slot: number }>
-  // The replica has no archived jobs, so `finished` supplies what the form shows.
-  | Readonly<{ form: 'job.reject'; id: string; finished?: Readonly<{ file: string; goodParts: number }> }>
-  | Readonly<{ form: 'job.start'; id: string; printer: string }>
-  | Readonly<{ form: 'job.finish' | 'job.fail' | 'job.changeSpool'; id: string; print: string }>
-  | Readonly<{
-      form:
-        | 'printer.edit'
-        | 'printer.connect'
-        | 'printer.disconnect'
-        | 'printer.retire'
-        | 'task.edit'
-        | 'task.complete'
-        | 'filament.edit'
-        | 'filament.retire'
-        | 'spool.weigh'
-        | 'spool.edit'
-        | 'spool.move'
-        | 'spool.retire'
-        | 'job.edit'
-        | 'job.decline'
-        | 'job.cancel'
-        | 'member.rename'
-        | 'member.find'
-        | 'member.replace'
-        | 'member.remove';
-      id: string;
-    }>;
+/** `shell/dialogs.tsx` adds `dialogs` to this interface, because the store imports no feature. */
+// eslint-disable-next-line @typescript-eslint/no-empty-object-type -- It is augmented.
+export interface DialogRegistry {}
+
+type DialogsOf<D extends Record<string, { params: z.ZodRawShape }>> = {
+  [F in keyof D & string]: Readonly<z.output<z.ZodObject<{ form: z.ZodLiteral<F> } & D[F]['params']>>>;
+}[keyof D & string];
+
+/** A form and its parameters. Its input is saved as a draft, except for a printer's connection. */
+export type OpenDialog = DialogsOf<DialogRegistry['dialogs']>;
 
 /** A command with an unknown outcome. Resending it with its key reveals the outcome. */
 export type UnconfirmedCommand = Readonly<{ key: string; command: CommandInput }>;

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import type { CommandInput } from '../../../shared/domain/commands.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
 import { CommandForm } from './command-form.tsx';
 
 const emptySchema = z.object({});
@@ -22,6 +23,18 @@ export function ConfirmForm({ title, description, submit, command }: ConfirmForm
       schema={emptySchema}
       defaults={{}}
       command={() => command}
+    />
+  );
+}
+
+export function RetireForm({ kind, id }: Readonly<{ kind: 'printer' | 'filament' | 'spool'; id: string }>) {
+  const { t } = useTranslator();
+  return (
+    <ConfirmForm
+      title={t(`forms.${kind}.retire.title`, { id, printer: id })}
+      description={t(`forms.${kind}.retire.description`)}
+      submit={t(`forms.${kind}.retire.submit`)}
+      command={{ type: `${kind}.retire`, id }}
     />
   );
 }

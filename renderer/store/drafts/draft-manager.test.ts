@@ -1,14 +1,16 @@
 import { describe, expect, it } from 'vitest';
+import { z } from 'zod';
 import { createStore } from 'zustand';
 import { sharedLocks } from '../../test/support/fake-locks.ts';
 import { memoryStorage } from '../../test/support/memory-storage.ts';
 import { createWindowLocks } from '../../lib/window-locks.ts';
 import type { UiState, OpenDialog } from '../ui-store.ts';
 import { createDraftStorage } from './draft-storage.ts';
-import { parseDialogKey, persistDrafts } from './draft-manager.ts';
+import { persistDrafts } from './draft-manager.ts';
 
 const DAY_MS = 86_400_000;
 const edit: OpenDialog = { form: 'spool.edit', id: 'S-1' };
+const schema = z.object({ form: z.literal('spool.edit'), id: z.string() });
 const closed = { dialog: null, draft: null, draftId: null };
 
 /** Simulates a browser whose windows share storage and locks. */
@@ -33,7 +35,7 @@ function fakeBrowser() {
       ...session,
     }));
     const claims = createWindowLocks(pageLocks);
-    const started = persistDrafts({ draftStorage, locks: claims }, uiStore, () => time);
+    const started = persistDrafts({ draftStorage, locks: claims }, uiStore, schema, () => time);
     // Do not block on a page that is waiting for another page's lock.
     await Promise.race([started, new Promise((resolve) => setTimeout(resolve, 20))]);
     return {
@@ -274,15 +276,12 @@ describe('draft storage', () => {
     expect(draftStorage.all()[0]?.[1].values).toEqual({ name: 'Laser-PC' });
   });
 
-  it('accepts only known dialogs with valid parameters', () => {
-    expect(parseDialogKey(stored.of)).toEqual(edit);
-    for (const of of [
-      'form:x',
-      'dialog:',
-      'dialog:{"form":"spool.edit"}',
-      'dialog:{"form":"nothing","id":"S-1"}',
-    ])
-      expect(parseDialogKey(of)).toBeNull();
+  it.each(['form:x', 'dialog:', 'dialog:{"form":"spool.edit"}'])('is not reopened as %s', async (of) => {
+    const { open, draftStorage } = fakeBrowser();
+    draftStorage.put('d-1', { ...stored, of });
+    expect((await open()).shown().dialog).toBeNull();
+    draftStorage.put('d-1', stored);
+    expect((await open()).shown().dialog).toEqual(edit);
   });
 });
 
@@ -346,7 +345,7 @@ describe('drafts and shops', () => {
 it('does not persist drafts without Web Locks', async () => {
   const draftStorage = createDraftStorage(memoryStorage(), () => 'shop-a');
   const uiStore = createStore<UiState>()(() => ({ ...closed, shop: null, notices: {}, waiting: {} }));
-  await persistDrafts({ draftStorage, locks: createWindowLocks(null) }, uiStore);
+  await persistDrafts({ draftStorage, locks: createWindowLocks(null) }, uiStore, schema);
   uiStore.setState({ dialog: edit, draftId: 'd-1', draft: { values: { note: 'n' }, unconfirmed: null } });
   await Promise.resolve();
   expect(draftStorage.all()).toEqual([]);

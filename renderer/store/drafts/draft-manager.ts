@@ -4,7 +4,7 @@
  * the same form. Cancelling discards a draft; closing the window does not.
  */
 import { useEffect, useState } from 'react';
-import { z } from 'zod';
+import type { z } from 'zod';
 import { windowLocks, browserStorage } from '../../lib/browser.ts';
 import { LOCK_RELEASE_GRACE_MS } from '../../lib/window-locks.ts';
 import type { WindowLocks } from '../../lib/window-locks.ts';
@@ -16,78 +16,14 @@ import type { DraftStorage, StoredDraft } from './draft-storage.ts';
 import { deleteDraftFiles } from './draft-files.ts';
 import { getCurrentShopId } from '../current-shop.ts';
 
-const text = z.string();
-/** The parameters of each dialog. The mapped type keeps this exhaustive. */
-const DIALOG_PARAMS: { [F in OpenDialog['form']]: z.ZodRawShape } = {
-  'printer.create': {},
-  'filament.create': {},
-  'cost.settings': {},
-  'dispatch.settings': {},
-  import: {},
-  'spool.create': { filament: text.optional() },
-  'job.create': {
-    printer: text.optional(),
-    spool: text.optional(),
-    fileId: text.optional(),
-    plateIndex: z.int().optional(),
-  },
-  'spool.load': { printer: text, slot: z.int() },
-  'job.start': { id: text, printer: text },
-  'job.finish': { id: text, print: text },
-  'job.fail': { id: text, print: text },
-  'job.changeSpool': { id: text, print: text },
-  'printer.edit': { id: text },
-  'printer.connect': { id: text },
-  'printer.disconnect': { id: text },
-  'printer.retire': { id: text },
-  'filament.edit': { id: text },
-  'filament.retire': { id: text },
-  'spool.weigh': { id: text },
-  'spool.edit': { id: text },
-  'spool.move': { id: text },
-  'spool.retire': { id: text },
-  'spools.move': { ids: z.array(text) },
-  'spools.edit': { ids: z.array(text) },
-  'spools.retire': { ids: z.array(text) },
-  'spools.weigh': { ids: z.array(text) },
-  'spools.label': { ids: z.array(text) },
-  'spool.scan': { code: text },
-  'task.create': { ids: z.array(text) },
-  'task.edit': { id: text },
-  'task.complete': { id: text },
-  'job.edit': { id: text },
-  'job.reject': { id: text, finished: z.object({ file: text, goodParts: z.int() }).optional() },
-  'job.decline': { id: text },
-  'job.cancel': { id: text },
-  'operator.add': {},
-  'shop.invite': {},
-  'recovery.recover': {},
-  'recovery.rejoin': {},
-  'recovery.staySeparate': {},
-  'recovery.printerControl': {},
-  'shop.leave': {},
-  'shop.enter': {},
-  'file.edit': { id: text },
-  'file.delete': { id: text },
-  'file.queue': { id: text, plateIndex: z.int().optional() },
-  'member.rename': { id: text },
-  'member.find': { id: text },
-  'member.replace': { id: text },
-  'member.remove': { id: text },
-};
-const Form = z.object({ form: z.enum(Object.keys(DIALOG_PARAMS) as OpenDialog['form'][]) });
-
 const DIALOG_PREFIX = 'dialog:';
 const toDialogKey = (dialog: OpenDialog) => DIALOG_PREFIX + JSON.stringify(dialog);
 
 /** Parses a draft's `of` key. Returns null if it is not a valid dialog. */
-export function parseDialogKey(of: string): OpenDialog | null {
+function parseDialogKey(of: string, schema: z.ZodType<OpenDialog>): OpenDialog | null {
   if (!of.startsWith(DIALOG_PREFIX)) return null;
   try {
-    const found: unknown = JSON.parse(of.slice(DIALOG_PREFIX.length));
-    const { form } = Form.parse(found);
-    // The table pairs each form with its parameters, which TypeScript cannot correlate across the union.
-    return z.object({ form: z.literal(form), ...DIALOG_PARAMS[form] }).parse(found) as unknown as OpenDialog;
+    return schema.parse(JSON.parse(of.slice(DIALOG_PREFIX.length)));
   } catch {
     return null;
   }
@@ -118,10 +54,11 @@ const isSame = (stored: StoredDraft | undefined, { values, unconfirmed, lost }: 
 
 type UiStore = Pick<typeof useUiStore, 'getState' | 'setState' | 'subscribe'>;
 
-/** Starts persisting the open dialog's draft, and restores one left by a closed window. */
+/** Starts persisting the open dialog's draft, and restores one left by a closed window if `schema` accepts its dialog. */
 export async function persistDrafts(
   drafts: DraftDeps,
   ui: UiStore,
+  schema: z.ZodType<OpenDialog>,
   now: () => number = Date.now,
 ): Promise<void> {
   const { draftStorage, locks } = drafts;
@@ -165,11 +102,11 @@ export async function persistDrafts(
       ui.setState({ draftId: newKey() });
     return;
   }
-  const orphan = await adopt(drafts, ({ of }) => parseDialogKey(of) !== null);
+  const orphan = await adopt(drafts, ({ of }) => parseDialogKey(of, schema) !== null);
   if (orphan === null) return;
   const [id, stored] = orphan;
   if (ui.getState().dialog === null)
-    ui.setState({ dialog: parseDialogKey(stored.of), draft: draftOf(stored), draftId: id });
+    ui.setState({ dialog: parseDialogKey(stored.of, schema), draft: draftOf(stored), draftId: id });
   else locks.release(id);
 }
 
@@ -187,7 +124,8 @@ const windowDrafts: DraftDeps = {
 };
 
 /** Runs `persistDrafts` for this window. Call once the shop is known. */
-export const startDrafts = (): Promise<void> => persistDrafts(windowDrafts, useUiStore);
+export const startDrafts = (schema: z.ZodType<OpenDialog>): Promise<void> =>
+  persistDrafts(windowDrafts, useUiStore, schema);
 
 export type RecoverableDraft = Readonly<{ at: number; restore: () => void; discard: () => void }>;
 

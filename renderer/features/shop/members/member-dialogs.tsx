@@ -1,6 +1,6 @@
 import { formatAddress } from '../../../../shared/contract/address.ts';
 import type { Member } from '../../../../shared/contract/health.ts';
-import { closeDialog, type OpenDialog } from '../../../store/ui-store.ts';
+import { closeDialog } from '../../../store/ui-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
 import { useDraftFields } from '../../../store/drafts/draft-fields.ts';
@@ -9,29 +9,13 @@ import { selectedOrFirst } from '../format-membership.ts';
 import { ActionDialog } from './action-dialog.tsx';
 import { countOnlyCopies } from './only-copies.ts';
 
-export type MemberForms = Extract<OpenDialog['form'], `member.${string}`>;
 type MemberProps = Readonly<{ member: Member }>;
-type MemberDialogProps = MemberProps & Readonly<{ form: MemberForms; members: readonly Member[] }>;
-
-/** Renders the dialog for an action on a member workstation. */
-export function MemberDialog({ form, member, members }: MemberDialogProps) {
-  switch (form) {
-    case 'member.rename':
-      return <Rename member={member} />;
-    case 'member.find':
-      return <Find member={member} />;
-    case 'member.replace':
-      return <Replace member={member} others={replacementCandidates(member, members)} />;
-    case 'member.remove':
-      return <Remove member={member} />;
-  }
-}
 
 /** Members that could replace the given one. */
 export const replacementCandidates = ({ id }: Member, members: readonly Member[]): readonly Member[] =>
   members.filter((other) => other.id !== id && !other.leaving);
 
-function Rename({ member }: MemberProps) {
+export function RenameMember({ member }: MemberProps) {
   const translator = useTranslator();
   const { t } = translator;
   const [{ name }, update] = useDraftFields({ name: member.name });
@@ -55,7 +39,7 @@ function Rename({ member }: MemberProps) {
   );
 }
 
-function Find({ member }: MemberProps) {
+export function FindMember({ member }: MemberProps) {
   const translator = useTranslator();
   const { t } = translator;
   // The new address is usually similar to the old one.
@@ -128,7 +112,7 @@ function useLossWarning(description: string, id?: string): string {
   return count === 0 ? description : `${description} ${t('shop.onlyCopies', { count })}`;
 }
 
-function Remove({ member }: MemberProps) {
+export function RemoveMember({ member }: MemberProps) {
   const { t } = useTranslator();
   const description = useLossWarning(t('shop.remove.description'), member.id);
   return (
@@ -158,7 +142,8 @@ export function LeaveShopDialog() {
   );
 }
 
-function Replace({ member, others }: MemberProps & Readonly<{ others: readonly Member[] }>) {
+export function ReplaceMember({ member, members }: MemberProps & Readonly<{ members: readonly Member[] }>) {
+  const others = replacementCandidates(member, members);
   const { t } = useTranslator();
   const description = useLossWarning(t('shop.replace.description'), member.id);
   const [values, update] = useDraftFields({ by: others[0]?.id ?? '' });

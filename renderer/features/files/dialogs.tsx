@@ -1,0 +1,17 @@
+import { useState } from 'react';
+import { z } from 'zod';
+import { BY_ID, dialog, NotFoundDialog, recordDialog } from '../../components/define-dialog.tsx';
+import { useReplica } from '../../store/replica/replica-store.ts';
+import { DeleteFile, EditFile, QueueFile } from './file-forms.tsx';
+
+export const FILE_DIALOGS = {
+  'file.edit': recordDialog('file', EditFile),
+  'file.queue': recordDialog('file', QueueFile, { plateIndex: z.int().optional() }),
+  'file.delete': dialog(DeleteForm, BY_ID),
+};
+
+function DeleteForm({ id }: Readonly<{ id: string }>) {
+  // Read once, because a deleted record disappears just before its form closes.
+  const [file] = useState(() => useReplica.getState().tables.files.get(id));
+  return file ? <DeleteFile file={file} /> : <NotFoundDialog kind="file" id={id} />;
+}

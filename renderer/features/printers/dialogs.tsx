@@ -1,0 +1,12 @@
+import { BY_ID, dialog, recordDialog } from '../../components/define-dialog.tsx';
+import { RetireForm } from '../../components/forms/confirm-form.tsx';
+import { ConnectPrinter, DisconnectPrinter } from './connect/connect-printer.tsx';
+import { AddPrinter, EditPrinter } from './printer-forms.tsx';
+
+export const PRINTER_DIALOGS = {
+  'printer.create': dialog(AddPrinter, {}),
+  'printer.edit': recordDialog('printer', EditPrinter),
+  'printer.connect': recordDialog('printer', ConnectPrinter),
+  'printer.disconnect': dialog(DisconnectPrinter, BY_ID),
+  'printer.retire': recordDialog('printer', ({ id }) => <RetireForm kind="printer" id={id} />),
+};

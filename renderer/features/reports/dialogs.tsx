@@ -1,0 +1,4 @@
+import { dialog } from '../../components/define-dialog.tsx';
+import { CostSettingsForm } from './cost-settings.tsx';
+
+export const REPORT_DIALOGS = { 'cost.settings': dialog(CostSettingsForm, {}) };
