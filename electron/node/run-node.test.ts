@@ -1,7 +1,12 @@
+import { once } from 'node:events';
 import { mkdir, stat, writeFile } from 'node:fs/promises';
+import { createServer } from 'node:net';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { NotificationService } from '../notifications/service.ts';
 import { testLogger } from '../platform/logging/testing/test-logger.ts';
+import { PrinterService } from '../printers/service.ts';
+import { Recovery } from './recovery/recovery.ts';
 import { runNode } from './run-node.ts';
 import { readTree, createTempDir } from '../test/support/fixtures.ts';
 
@@ -27,4 +32,30 @@ it('refuses a data directory in a pre-release format without writing to it', asy
 
   await expect(starting).rejects.toThrow('an earlier version of PrintRaft');
   expect(await state()).toEqual(before);
+});
+
+it('stops what it has started, and frees its port, if a later service fails to start', async () => {
+  onTestFinished(() => void vi.restoreAllMocks());
+  const bound = vi.spyOn(Recovery.prototype, 'start');
+  const stopPrinters = vi.spyOn(PrinterService.prototype, 'stop');
+  vi.spyOn(NotificationService.prototype, 'start').mockImplementation(() => {
+    throw new Error('cannot start');
+  });
+
+  const starting = runNode({
+    directory: await createTempDir(),
+    startupMode: { kind: 'create', shop: 'Northside', name: 'Office' },
+    http: { host: '127.0.0.1', port: 0 },
+    peerAddress: { host: '127.0.0.1', port: 0 },
+    uiDirectory: null,
+    build: 'test',
+    log: testLogger(),
+    onFatal: () => undefined,
+  });
+
+  await expect(starting).rejects.toThrow('cannot start');
+  expect(stopPrinters).toHaveBeenCalledOnce();
+  const server = createServer().listen(bound.mock.lastCall![0]);
+  await once(server, 'listening');
+  server.close();
 });

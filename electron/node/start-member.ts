@@ -3,16 +3,11 @@
  * workstation.
  */
 import { errorDetail } from '../../shared/contract/system-errors.ts';
-import type { HealthWarning } from '../../shared/contract/health.ts';
 import { watchFreeSpace } from './data-dir/free-space.ts';
 import { DivergenceReporter } from './data-dir/diverged-exports.ts';
 import { openKnownBoots } from './data-dir/known-boots.ts';
-import type { Discovery } from '../cluster/discovery/types.ts';
 import { type MembershipRecord, ShopFileError, writeShopFile } from './data-dir/shop-file.ts';
-import { withStorageErrors, filesDir, recordsDir, retryWithReserve, shopKeysDir } from './data-dir/access.ts';
-import type { Address } from '../cluster/transport/types.ts';
-import type { Logger } from '../platform/logging/logger.ts';
-import type { Metrics } from './metrics/metrics.ts';
+import { withStorageErrors, recordsDir, retryWithReserve, shopKeysDir } from './data-dir/access.ts';
 import { createKeyStore, startBoot } from '../cluster/membership/identity/key-store.ts';
 import { RevocationCache } from '../cluster/membership/identity/revocations.ts';
 import { writeOwner, type Owner, readOwner } from './data-dir/owner-file.ts';
@@ -26,23 +21,9 @@ import { storagePaths } from '../cluster/storage/paths.ts';
 import { openStorage } from '../cluster/storage/open.ts';
 import type { Storage } from '../cluster/storage/types.ts';
 import { SyncTracker } from './sync-tracker.ts';
-import { type RunningWorkstation, startWorkstation, type MemberEvents } from './workstation.ts';
+import { type RunningWorkstation, startWorkstation, type MemberSettings } from './workstation.ts';
 
-export type MemberOptions = Readonly<{
-  directory: string;
-  fileQuotaBytes: number;
-  noAuth?: boolean;
-  keychain?: Keychain;
-  http: Address | null;
-  peerAddress: Address;
-  /** Null if the node is restricted to this machine. */
-  discovery: Discovery | null;
-  warnings: () => readonly HealthWarning[];
-  metrics: Metrics;
-  log: Logger;
-  onFatal: (cause: unknown) => void;
-}> &
-  MemberEvents;
+export type MemberOptions = MemberSettings & Readonly<{ keychain?: Keychain }>;
 
 /** Rejects with ShopFileError, StorageError or IdentityError, leaving nothing open. */
 export async function startMember(
@@ -85,7 +66,6 @@ export async function startMember(
       sync: await SyncTracker.open(recordsDir(directory), log),
       knownBoots: await openKnownBoots(directory, log),
       divergences: await DivergenceReporter.open(directory),
-      filesDirectory: filesDir(directory),
       journal: await openJournal(directory, log),
       shopKeys: new KeyFiles(shopKeysDir(directory), options.keychain, log),
       flushWrites: () => pendingWrite,

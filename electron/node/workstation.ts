@@ -1,15 +1,14 @@
-/**
- * Composes storage, transport and replica into a running workstation, and stops them in reverse order.
- * Independent of Electron.
- */
+/** Composes storage, transport, replica and services into a running workstation. Independent of Electron. */
 import { randomBytes } from 'node:crypto';
 import type { HealthWarning, Health } from '../../shared/contract/health.ts';
 import { systemTimeZone } from '../../shared/i18n/zoned-time.ts';
 import { computeHealth, observeSync } from './health.ts';
+import { ServiceList } from './service-list.ts';
 import type { SyncTracker } from './sync-tracker.ts';
 import { createTlsTransport } from '../cluster/transport/tls-transport.ts';
 import type { Address } from '../cluster/transport/types.ts';
 import { PrinterDiscovery } from '../printers/discovery/printer-discovery.ts';
+import { filesDir } from './data-dir/access.ts';
 import type { DivergenceReporter } from './data-dir/diverged-exports.ts';
 import type { StoredBoots } from './data-dir/known-boots.ts';
 import type { Discovery } from '../cluster/discovery/types.ts';
@@ -18,7 +17,7 @@ import type { Journal } from '../printers/journal.ts';
 import { PrinterService } from '../printers/service.ts';
 import { BlobStore } from '../files/library/blob-store.ts';
 import { FileLibrary } from '../files/library/library.ts';
-import { affectsFiles, Replicator, type ReplicatorPorts } from '../files/library/replicator.ts';
+import { Replicator, type ReplicatorPorts } from '../files/library/replicator.ts';
 import type { Logger } from '../platform/logging/logger.ts';
 import type { AuthorityKey, KeyStore, NodeIdentity } from '../cluster/membership/identity/key-store.ts';
 import type { RevocationCache } from '../cluster/membership/identity/revocations.ts';
@@ -38,8 +37,8 @@ import {
   OutcomeUnknown,
 } from '../cluster/replica/errors.ts';
 import { initialRoster } from '../cluster/replica/state-machine/initial-roster.ts';
-import { waitForApplied } from './wait-applied.ts';
 import { initialConfiguration, restoreOrBootstrap } from './bootstrap-log.ts';
+import type { RestoredState } from '../cluster/raft/types.ts';
 import { Replica } from '../cluster/replica/replica.ts';
 import { parseWire } from '../cluster/replica/wire.ts';
 import type { KeyFiles } from '../cluster/secrets/key-files.ts';
@@ -55,7 +54,7 @@ import {
   type Watcher,
   type Workstation,
 } from '../api/workstation-interface.ts';
-import type { Author } from '../../shared/domain/access/permissions.ts';
+import type { WriteContext } from '../cluster/replica/requests/pending-writes.ts';
 import type { BackupSource } from './backup/capture.ts';
 import { NotificationService } from '../notifications/service.ts';
 
@@ -74,7 +73,29 @@ export type MemberEvents = Readonly<{
 }> &
   RecoveryEvents;
 
-export type WorkstationOptions = Readonly<{
+export type MemberSettings = Readonly<{
+  directory: string;
+  /** How many bytes of library files to fetch in the background. */
+  fileQuotaBytes: number;
+  /** Anyone on this computer may use the workstation, so it connects only to printers on loopback. */
+  noAuth?: boolean;
+  /** Null if the node is restricted to this machine. */
+  discovery: Discovery | null;
+  /** This node's HTTP address, advertised to peers. */
+  http: Address | null;
+  /** The peer listen address. */
+  peerAddress: Address;
+  /** Additional health warnings. */
+  warnings: () => readonly HealthWarning[];
+  metrics: Metrics;
+  log: Logger;
+  /** Called after an unrecoverable error has stopped the node. The process should exit. */
+  onFatal: (cause: unknown) => void;
+}> &
+  MemberEvents;
+
+/** The settings, and everything that was read from the data directory. */
+type WorkstationOptions = Readonly<{
   node: string;
   bootstrap: BootstrapRecord;
   /** The roster when this node joined, or null for an initial member. */
@@ -90,32 +111,14 @@ export type WorkstationOptions = Readonly<{
   storage: Storage;
   sync: SyncTracker;
   notices: Notices;
-  directory: string;
   knownBoots: StoredBoots;
   divergences: DivergenceReporter;
-  /** Where library files are stored, and how many bytes of them to fetch in the background. */
-  filesDirectory: string;
-  fileQuotaBytes: number;
   /** Print endings that were seen but not committed yet. */
   journal: Journal;
-  /** Anyone on this computer may use the workstation, so it connects only to printers on loopback. */
-  noAuth?: boolean;
   /** Resolves once the caller's pending writes for this member are durable. `stop` waits for it. */
   flushWrites: () => Promise<void>;
-  /** Null if the node is restricted to this machine. */
-  discovery: Discovery | null;
-  /** This node's HTTP address, advertised to peers. */
-  http: Address | null;
-  /** The peer listen address. */
-  peerAddress: Address;
-  /** Additional health warnings. */
-  warnings: () => readonly HealthWarning[];
-  metrics: Metrics;
-  log: Logger;
-  /** Called after an unrecoverable error has stopped the node. The process should exit. */
-  onFatal: (cause: unknown) => void;
 }> &
-  MemberEvents;
+  MemberSettings;
 
 export type RunningWorkstation = Workstation &
   Readonly<{
@@ -137,275 +140,45 @@ const DRAIN_TIMEOUT_MS = 1_500;
 
 /**
  * Starts the node. Resolves once it is listening and has replayed up to its stored commit index, so reads
- * never go back in time. Does not wait for a leader.
+ * never go back in time. Does not wait for a leader. If it rejects, nothing is left running.
  */
 export async function startWorkstation(options: WorkstationOptions): Promise<RunningWorkstation> {
-  const { node, bootstrap, storage, identity, joined, removals, sync } = options;
-  const restored = await restoreOrBootstrap(storage, bootstrap, joined !== null);
-  const watchers = new Set<Watcher>();
-  const healthListeners = new Set<(health: Health) => void>();
-  const handshakes = new Map<string, { http: Address | null }>([[node, { http: options.http }]]);
-  // A fatal error stops replay, so startup must stop waiting for it.
-  let abortStartup: () => void = () => undefined;
-  const failed = new Promise<void>((resolve) => {
-    abortStartup = resolve;
-  });
-  const watch = (watcher: Watcher) => {
-    watchers.add(watcher);
-    return () => watchers.delete(watcher);
-  };
+  const restored = await restoreOrBootstrap(options.storage, options.bootstrap, options.joined !== null);
+  const services = new ServiceList();
+  const watch = addWatchers(services);
+  const core = addCore(services, options, restored);
+  const { replica, membership, recovery, barrier } = core;
+  const health = addHealth(services, options, core);
+  const watchHealth = addHealthListeners(services, health);
+  const { library, replicator, secrets, printers, notifications } = addFeatures(services, options, core);
+  const restart = services.add(createRollingRestart(options.node, core, printers, health));
 
-  let timer: NodeJS.Timeout | null = null;
-  let healthEmittedAt = -Infinity;
-  const emitHealth = () => {
-    timer = null;
-    healthEmittedAt = performance.now();
-    const now = health();
-    for (const listener of [...healthListeners]) listener(now);
-  };
-  const healthChanged = () => {
-    if (timer !== null || healthListeners.size === 0) return;
-    timer = setTimeout(emitHealth, Math.max(0, healthEmittedAt + HEALTH_MS - performance.now()));
-  };
+  const { removals, sync, knownBoots } = options;
+  // All other services stop first, while the replica still runs.
+  const stop = () =>
+    services.stop([
+      [{ stop: () => membership.drain(DRAIN_TIMEOUT_MS) }],
+      [replicator, library, membership, { stop: () => replica.stop() }],
+      [secrets, ...[removals, sync, knownBoots].map((file) => ({ stop: () => file.flush() }))],
+      [{ stop: () => options.journal.saved() }, { stop: options.flushWrites }],
+      [{ stop: () => core.wasRemoved() && options.shopKeys.erase() }],
+    ]);
 
-  const { clusterId, epoch } = bootstrap;
-  // Until the log provides a roster, use the one from the join response or the bootstrap entry.
-  let roster: Roster = joined ?? initialRoster(bootstrap);
-  removals.update(roster);
-  const trusted = () => removals.trustState(roster);
-  const ownName = () => findMember(roster, node)?.name ?? node;
-  const tlsIdentity = ({ authorities }: Roster) => ({
-    certificate: identity.leaf,
-    privateKey: identity.key,
-    chain: authorities.map(({ certificate }) => certificate),
-  });
-  // The transport calls this before the membership service exists.
-  let isQuitting = () => false;
-  const transport = createTlsTransport({
-    self: () => {
-      const { boot } = identity;
-      const name = ownName();
-      return { clusterId, epoch, node, name, http: options.http, boot, quitting: isQuitting() };
-    },
-    identity: tlsIdentity(roster),
-    verify: (leaf, chain, hello) =>
-      verifyPeer(trusted(), { clusterId, epoch }, leaf, chain, hello, (peer) =>
-        membershipService.connectedBoot(peer),
-      ),
-    listen: options.peerAddress,
-    peers: () => membershipService.peers(),
-    isMembersHost: (host) => membershipService.isMemberHost(host),
-    onJoin: (socket) => membershipService.joinServer.accept(socket),
-    decode: parseWire,
-    log: options.log,
-  });
-  const replica = new Replica({
-    id: node,
-    boot: randomBytes(8).toString('hex'),
-    knownBoots: options.knownBoots,
-    storage,
-    restored,
-    fallbackConfiguration: initialConfiguration(bootstrap),
-    transport,
-    timeZone: systemTimeZone,
-    metrics: options.metrics,
-    on: {
-      changes: (batch) => {
-        for (const watcher of [...watchers]) watcher.changes(batch);
-        if (batch.changes.length + batch.appends.length > 0 && batch.to > storedCommit)
-          sync.recordChange(batch.to);
-        if (batch.changes.some(affectsFiles)) replicator.wake();
-        if (batch.changes.some(({ table }) => table === 'secrets')) secrets.sync();
-        printers.changed(batch.changes);
-        healthChanged();
-      },
-      reset: () => {
-        for (const watcher of [...watchers]) watcher.reset();
-        printers.reset();
-        secrets.sync();
-        replicator.wake();
-      },
-      status: healthChanged,
-      periodicTick: () => {
-        membershipService.tick();
-        recovery.tick();
-        restart.tick();
-        void options.divergences.report(ownName(), submit);
-        if (sync.observe(observeSync(replica.status(), Date.now()))) healthChanged();
-      },
-      roster: (now) => {
-        // Skip rosters from before this node joined; they may contain members removed since.
-        if (joined !== null && !wasAdmitted(now, node)) return;
-        if (now.authorities.length !== roster.authorities.length) transport.setIdentity(tlsIdentity(now));
-        roster = now;
-        removals.update(now);
-        membershipService.rosterChanged();
-        replicator.wake();
-        healthChanged();
-      },
-      up: (peer, hello, remoteAddress) => {
-        handshakes.set(peer, { http: hello.http });
-        membershipService.onPeerConnected(peer, hello, remoteAddress);
-        recovery.notices.onPeerConnected(peer, { host: remoteAddress, port: hello.peerAddress.port });
-        secrets.sync();
-        replicator.wake();
-      },
-      refused: (peer, code) => {
-        if (code === 'otherShop') recovery.notices.ask();
-        membershipService.onRefused(peer, code);
-      },
-      // Logged only after the stall, because the log file may be on the same disk.
-      stalled: (ms) => options.log.warn(`A disk write took ${(ms / 1_000).toFixed(1)} s.`),
-      fatal: (cause) => {
-        abortStartup();
-        if (cause instanceof DivergedError) options.onDiverged(roster, false);
-        else if (cause instanceof ForkedError) options.onDiverged(roster, true);
-        else options.onFatal(cause);
-      },
-    },
-  });
-
-  const submit = <C extends LogInput>(command: C, author?: Author) =>
-    withApiErrors(() => replica.submit(command, author));
-  const barrier = () => withApiErrors(() => replica.barrier());
-  let wasRemoved = false;
-  const membershipService: MembershipService = new MembershipService({
-    ...options,
-    roster: () => roster,
-    trusted,
-    replica,
-    transport,
-    channel: transport.channel('membership'),
-    submit,
-    onChange: healthChanged,
-    answerOther: (socket, value) => recovery.notices.answer(socket, value),
-    onEnded: (reason) => {
-      wasRemoved ||= reason === 'removed';
-      options.onEnded(reason);
-    },
-  });
-  isQuitting = () => membershipService.quitting;
-  const recovery: Recovery = new Recovery({
-    ...options,
-    replica,
-    trusted,
-    peers: () => membershipService.peers(),
-    connected: () => transport.connected(),
-    channel: transport.channel('recovery'),
-    onChange: healthChanged,
-  });
-
-  const libraryPorts: ReplicatorPorts = {
-    self: node,
-    store: new BlobStore(options.filesDirectory),
-    quotaBytes: options.fileQuotaBytes,
-    channel: transport.channel('library'),
-    shop: () => replica.shop,
-    members: () => new Set(replica.roster.members.map(({ id }) => id)),
-    submit,
-    barrier,
-    onStoreChanged: () => replicator.wake(),
-    log: options.log,
-  };
-  const library = new FileLibrary(libraryPorts);
-  const replicator = new Replicator(library, libraryPorts);
-  const secrets = new SecretStore({
-    keys: options.shopKeys,
-    secrets: () => replica.shop.secrets,
-    submit,
-    barrier,
-    channel: transport.channel('secrets'),
-    log: options.log,
-  });
-  const printerDiscovery = new PrinterDiscovery({ loopbackOnly: options.noAuth === true });
-  const printers = new PrinterService({
-    self: node,
-    shop: () => replica.shop,
-    submit,
-    barrier,
-    library,
-    journal: options.journal,
-    drivers: DRIVERS,
-    discover: () => printerDiscovery.search(),
-    loopbackOnly: options.noAuth === true,
-    readSecret: (name) => secrets.read(name),
-    saveConnection: (...args) => secrets.setConnection(...args),
-    leader: () => replica.core.leader,
-    isHealthy: (peer) => peer === node || replica.healthyPeers.has(peer),
-    channel: transport.channel('printers'),
-    log: options.log,
-  });
-  const notifications = new NotificationService({
-    shop: () => replica.shop,
-    shopName: bootstrap.shop,
-    statuses: () => printers.statuses(),
-    isLeader: () => replica.core.leader === node,
-    submit,
-    barrier,
-    secrets,
-    loopbackOnly: options.noAuth === true,
-    now: () => performance.now(),
-    log: options.log,
-  });
-
-  const restart: RollingRestart = new RollingRestart({
-    self: node,
-    roster: () => replica.roster,
-    age: () => replica.age,
-    health,
-    submit,
-    handOverVote: (timeoutMs) => membershipService.handOver(timeoutMs),
-    releasePrinters: () => printers.suspend(),
-    ownsPrinters: () =>
-      [...replica.shop.printers.values()].some(({ connection }) => connection?.owner === node),
-    resume() {
-      membershipService.wake();
-      printers.start();
-    },
-  });
-
-  let cached = { digest: '', at: -Infinity };
-  function health(): Health {
-    const status = replica.status();
-    const now = performance.now();
-    if (now - cached.at >= DIGEST_MS) cached = { digest: status.digest, at: now };
-    const { shop, clusterId } = status.bootstrap ?? bootstrap;
-    return computeHealth({
-      self: node,
-      status,
-      digest: cached.digest,
-      unsyncedMs: sync.syncedAt === null ? 0 : Date.now() - sync.syncedAt,
-      hasOnlyCopy: sync.hasOnlyCopy,
-      shop,
-      clusterId,
-      members: roster.members,
-      divergences: [...(roster.divergences ?? []), ...options.divergences.unreported(ownName())],
-      membership: membershipService.membership(),
-      handshakes,
-      addresses: membershipService.addresses,
-      warnings: [...recovery.warnings(), ...options.warnings(), ...membershipService.warnings()],
-      latencies: options.metrics.recentLatencies(),
-      residentBytes: residentBytes(),
-    });
+  let peerAddress: Address;
+  try {
+    peerAddress = await replica.start();
+    membership.listening(peerAddress);
+    await core.replayed;
+    await services.start(peerAddress);
+  } catch (cause) {
+    await stop().catch((err: unknown) => options.log.error({ err }, 'Could not stop after a failed start.'));
+    throw cause;
   }
-
-  const storedCommit = replica.status().core.commit;
-  const peerAddress = await replica.start();
-  membershipService.start(peerAddress);
-  await Promise.race([
-    waitForApplied({ appliedIndex: () => replica.appliedIndex, watch }, storedCommit),
-    failed,
-  ]);
-  await replicator.start();
-  secrets.start();
-  printers.start();
-  notifications.start();
-  recovery.start(peerAddress);
 
   return {
     peerAddress,
     backupSource: { state: () => replica.state, barrier, library, shopKey: (id) => secrets.obtainKey(id) },
-    execute: (command, meta) => withApiErrors(() => replica.submit(command, meta)),
+    execute: (command, meta) => core.submit(command, meta),
     library,
     printers,
     setSecret: (...args) => secrets.set(...args),
@@ -413,14 +186,14 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     resultsByKeyPrefix: (prefix) => replica.resultsByKeyPrefix(prefix),
     manage: async (action, operator, principal) =>
       (await recovery.manage(action, { operator, principal })) ??
-      membershipService.manage(action, { operator, principal }),
+      membership.manage(action, { operator, principal }),
     prepareRestart: (request) => restart.prepare(request),
     sleep() {
       printers.suspend();
-      membershipService.sleep();
+      membership.sleep();
     },
     wake() {
-      membershipService.wake();
+      membership.wake();
       printers.start();
       recovery.wake();
     },
@@ -433,44 +206,339 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     },
     health,
     watch,
-    watchHealth(listener) {
-      healthListeners.add(listener);
-      return () => healthListeners.delete(listener);
-    },
-    async stop() {
-      if (timer !== null) clearTimeout(timer);
-      healthListeners.clear();
-      restart.stop();
-      printers.stop();
-      notifications.stop();
-      void printerDiscovery.stop();
-      await recovery.stop();
-      await membershipService.drain(DRAIN_TIMEOUT_MS);
-      await Promise.all([replicator.stop(), library.stop(), membershipService.stop(), replica.stop()]);
-      await Promise.all([
-        secrets.stop(),
-        removals.flush(),
-        sync.flush(),
-        options.journal.saved(),
-        options.knownBoots.flush(),
-        options.flushWrites(),
-      ]);
-      if (wasRemoved) await options.shopKeys.erase();
-    },
+    watchHealth,
+    stop,
   };
+}
+
+/** Passes changes on to clients. Returns the function that subscribes one. */
+function addWatchers(services: ServiceList): Workstation['watch'] {
+  const watchers = new Set<Watcher>();
+  services.add({
+    changed(batch) {
+      for (const watcher of [...watchers]) watcher.changes(batch);
+    },
+    reset() {
+      for (const watcher of [...watchers]) watcher.reset();
+    },
+  });
+  return (watcher) => {
+    watchers.add(watcher);
+    return () => watchers.delete(watcher);
+  };
+}
+
+/** Reports changes of health, which is computed only while someone listens. Returns the function that subscribes. */
+function addHealthListeners(services: ServiceList, health: () => Health): Workstation['watchHealth'] {
+  const listeners = new Set<(health: Health) => void>();
+  let timer: NodeJS.Timeout | undefined;
+  let notifiedAt = -Infinity;
+  const notify = () => {
+    timer = undefined;
+    notifiedAt = performance.now();
+    const now = health();
+    for (const listener of [...listeners]) listener(now);
+  };
+  const schedule = () => {
+    if (listeners.size > 0)
+      timer ??= setTimeout(notify, Math.max(0, notifiedAt + HEALTH_MS - performance.now()));
+  };
+  const stop = () => {
+    clearTimeout(timer);
+    listeners.clear();
+  };
+  services.add({ changed: schedule, rosterChanged: schedule, statusChanged: schedule, stop });
+  return (listener) => {
+    listeners.add(listener);
+    return () => listeners.delete(listener);
+  };
+}
+
+type Core = ReturnType<typeof addCore>;
+
+/** The transport, the replica, and the two services that they cannot run without. */
+function addCore(services: ServiceList, options: WorkstationOptions, restored: RestoredState) {
+  const onChange = () => services.emit('statusChanged');
+  // The transport calls this before the membership service exists.
+  let isQuitting = () => false;
+  const network = createNetwork(
+    options,
+    () => membership,
+    () => isQuitting(),
+  );
+  const { transport, roster, trusted } = network;
+  const { replica, replayed } = createReplica(services, options, restored, network);
+  const submit = <C extends LogInput>(command: C, context?: WriteContext) =>
+    withApiErrors(() => replica.submit(command, context));
+  const barrier = () => withApiErrors(() => replica.barrier());
+  let wasRemoved = false;
+  const membership: MembershipService = services.add(
+    new MembershipService({
+      ...options,
+      roster,
+      trusted,
+      replica,
+      transport,
+      channel: transport.channel('membership'),
+      submit,
+      onChange,
+      answerOther: (socket, value) => recovery.notices.answer(socket, value),
+      onEnded: (reason) => {
+        wasRemoved ||= reason === 'removed';
+        options.onEnded(reason);
+      },
+    }),
+  );
+  isQuitting = () => membership.quitting;
+  const recovery: Recovery = services.add(
+    new Recovery({
+      ...options,
+      replica,
+      trusted,
+      peers: () => membership.peers(),
+      connected: () => transport.connected(),
+      channel: transport.channel('recovery'),
+      onChange,
+    }),
+  );
+  return {
+    ...network,
+    replica,
+    replayed,
+    submit,
+    barrier,
+    membership,
+    recovery,
+    wasRemoved: () => wasRemoved,
+  };
+}
+
+/** The transport, and the roster that it verifies peers against. */
+function createNetwork(
+  options: WorkstationOptions,
+  membership: () => MembershipService,
+  isQuitting: () => boolean,
+) {
+  const { node, bootstrap, identity, joined, removals, http } = options;
+  const { clusterId, epoch } = bootstrap;
+  // Until the log provides a roster, use the one from the join response or the bootstrap entry.
+  let roster: Roster = joined ?? initialRoster(bootstrap);
+  removals.update(roster);
+  const trusted = () => removals.trustState(roster);
+  const ownName = () => findMember(roster, node)?.name ?? node;
+  const tlsIdentity = ({ authorities }: Roster) => ({
+    certificate: identity.leaf,
+    privateKey: identity.key,
+    chain: authorities.map(({ certificate }) => certificate),
+  });
+  const transport = createTlsTransport({
+    self: () => ({
+      clusterId,
+      epoch,
+      node,
+      name: ownName(),
+      http,
+      boot: identity.boot,
+      quitting: isQuitting(),
+    }),
+    identity: tlsIdentity(roster),
+    verify: (leaf, chain, hello) =>
+      verifyPeer(trusted(), { clusterId, epoch }, leaf, chain, hello, (peer) =>
+        membership().connectedBoot(peer),
+      ),
+    listen: options.peerAddress,
+    peers: () => membership().peers(),
+    isMembersHost: (host) => membership().isMemberHost(host),
+    onJoin: (socket) => membership().joinServer.accept(socket),
+    decode: parseWire,
+    log: options.log,
+  });
+  const setRoster = (now: Roster) => {
+    if (now.authorities.length !== roster.authorities.length) transport.setIdentity(tlsIdentity(now));
+    roster = now;
+    removals.update(now);
+  };
+  return { transport, roster: () => roster, setRoster, trusted, ownName };
+}
+
+/** `replayed` resolves once the stored commit index is applied, or a fatal error has ended the replay. */
+function createReplica(
+  services: ServiceList,
+  options: WorkstationOptions,
+  restored: RestoredState,
+  { transport, roster, setRoster }: ReturnType<typeof createNetwork>,
+) {
+  let endReplay: () => void = () => undefined;
+  const replayed = new Promise<void>((resolve) => (endReplay = resolve));
+  const replica = new Replica({
+    id: options.node,
+    boot: randomBytes(8).toString('hex'),
+    knownBoots: options.knownBoots,
+    storage: options.storage,
+    restored,
+    fallbackConfiguration: initialConfiguration(options.bootstrap),
+    transport,
+    timeZone: systemTimeZone,
+    metrics: options.metrics,
+    on: {
+      changes: (batch) => services.emit('changed', batch),
+      reset: () => services.emit('reset'),
+      status: () => services.emit('statusChanged'),
+      periodicTick: () => services.emit('periodicTick'),
+      roster: (now) => {
+        // Skip rosters from before this node joined; they may contain members removed since.
+        if (options.joined !== null && !wasAdmitted(now, options.node)) return;
+        setRoster(now);
+        services.emit('rosterChanged');
+      },
+      up: (...args) => services.emit('peerConnected', ...args),
+      refused: (...args) => services.emit('refused', ...args),
+      // Logged only after the stall, because the log file may be on the same disk.
+      stalled: (ms) => options.log.warn(`A disk write took ${(ms / 1_000).toFixed(1)} s.`),
+      fatal: (cause) => {
+        endReplay();
+        if (cause instanceof DivergedError) options.onDiverged(roster(), false);
+        else if (cause instanceof ForkedError) options.onDiverged(roster(), true);
+        else options.onFatal(cause);
+      },
+    },
+  });
+  const storedCommit = replica.core.commit;
+  const checkReplay = () => {
+    if (replica.appliedIndex >= storedCommit) endReplay();
+  };
+  services.add({ changed: checkReplay, reset: checkReplay });
+  checkReplay();
+  return { replica, replayed };
+}
+
+/** Tracks what only health reports need. Returns the function that computes one. */
+function addHealth(services: ServiceList, options: WorkstationOptions, core: Core): () => Health {
+  const { node, sync, divergences } = options;
+  const { replica, membership, recovery, ownName } = core;
+  const storedCommit = replica.core.commit;
+  const handshakes = new Map<string, { http: Address | null }>([[node, { http: options.http }]]);
+  services.add({
+    changed({ changes, appends, to }) {
+      if (changes.length + appends.length > 0 && to > storedCommit) sync.recordChange(to);
+    },
+    peerConnected: (peer, { http }) => void handshakes.set(peer, { http }),
+    periodicTick() {
+      void divergences.report(ownName(), core.submit);
+      if (sync.observe(observeSync(replica.status(), Date.now()))) services.emit('statusChanged');
+    },
+  });
+  let cached = { digest: '', at: -Infinity };
+  return () => {
+    const status = replica.status();
+    const roster = core.roster();
+    const now = performance.now();
+    if (now - cached.at >= DIGEST_MS) cached = { digest: status.digest, at: now };
+    const { shop, clusterId } = status.bootstrap ?? options.bootstrap;
+    return computeHealth({
+      self: node,
+      status,
+      digest: cached.digest,
+      unsyncedMs: sync.syncedAt === null ? 0 : Date.now() - sync.syncedAt,
+      hasOnlyCopy: sync.hasOnlyCopy,
+      shop,
+      clusterId,
+      members: roster.members,
+      divergences: [...(roster.divergences ?? []), ...divergences.unreported(ownName())],
+      membership: membership.membership(),
+      handshakes,
+      addresses: membership.addresses,
+      warnings: [...recovery.warnings(), ...options.warnings(), ...membership.warnings()],
+      latencies: options.metrics.recentLatencies(),
+      residentBytes: residentBytes(),
+    });
+  };
+}
+
+function addFeatures(
+  services: ServiceList,
+  options: WorkstationOptions,
+  { transport, replica, submit, barrier }: Core,
+) {
+  const { node: self, log } = options;
+  const loopbackOnly = options.noAuth === true;
+  const common = { self, shop: () => replica.shop, submit, barrier, loopbackOnly, log };
+  const libraryPorts: ReplicatorPorts = {
+    ...common,
+    channel: transport.channel('library'),
+    store: new BlobStore(filesDir(options.directory)),
+    quotaBytes: options.fileQuotaBytes,
+    members: () => new Set(replica.roster.members.map(({ id }) => id)),
+    onStoreChanged: () => replicator.wake(),
+  };
+  const library = services.add(new FileLibrary(libraryPorts));
+  const replicator = services.add(new Replicator(library, libraryPorts));
+  const secrets = services.add(
+    new SecretStore({
+      ...common,
+      channel: transport.channel('secrets'),
+      keys: options.shopKeys,
+      secrets: () => replica.shop.secrets,
+    }),
+  );
+  const discovery = services.add(new PrinterDiscovery({ loopbackOnly }));
+  const printers = services.add(
+    new PrinterService({
+      ...common,
+      channel: transport.channel('printers'),
+      library,
+      journal: options.journal,
+      drivers: DRIVERS,
+      discover: () => discovery.search(),
+      readSecret: (name) => secrets.read(name),
+      saveConnection: (...args) => secrets.setConnection(...args),
+      leader: () => replica.core.leader,
+      isHealthy: (peer) => peer === self || replica.healthyPeers.has(peer),
+    }),
+  );
+  const notifications = services.add(
+    new NotificationService({
+      ...common,
+      shopName: options.bootstrap.shop,
+      statuses: () => printers.statuses(),
+      isLeader: () => replica.core.leader === self,
+      secrets,
+      now: () => performance.now(),
+    }),
+  );
+  return { library, replicator, secrets, printers, notifications };
+}
+
+function createRollingRestart(
+  self: string,
+  { replica, membership, submit }: Core,
+  printers: PrinterService,
+  health: () => Health,
+) {
+  return new RollingRestart({
+    self,
+    roster: () => replica.roster,
+    age: () => replica.age,
+    health,
+    submit,
+    handOverVote: (timeoutMs) => membership.handOver(timeoutMs),
+    releasePrinters: () => printers.suspend(),
+    ownsPrinters: () =>
+      [...replica.shop.printers.values()].some(({ connection }) => connection?.owner === self),
+    resume() {
+      membership.wake();
+      printers.start();
+    },
+  });
 }
 
 async function withApiErrors<T>(request: () => Promise<T>): Promise<T> {
   try {
     return await request();
   } catch (cause) {
-    throw toApiError(cause);
+    if (cause instanceof NotApplied) throw new Unavailable(cause.message, { cause });
+    if (cause instanceof OutcomeUnknown) throw new UnknownOutcome(cause.message, { cause });
+    if (cause instanceof KeyReusedError) throw new KeyReused(cause.message, { cause });
+    throw cause;
   }
-}
-
-function toApiError(cause: unknown): unknown {
-  if (cause instanceof NotApplied) return new Unavailable(cause.message, { cause });
-  if (cause instanceof OutcomeUnknown) return new UnknownOutcome(cause.message, { cause });
-  if (cause instanceof KeyReusedError) return new KeyReused(cause.message, { cause });
-  return cause;
 }

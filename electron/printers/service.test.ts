@@ -105,7 +105,7 @@ async function setUp(extra: Readonly<Record<string, Readonly<Record<string, Mani
       channel: network.open(self),
       log: testLogger([]),
     });
-    solo.watch({ changes: ({ changes }) => service.changed(changes), reset: () => service.reset() });
+    solo.watch({ changes: (batch) => service.changed(batch), reset: () => service.reset() });
     service.start();
     return service;
   });

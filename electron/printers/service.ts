@@ -11,7 +11,6 @@ import {
 import type { Author } from '../../shared/domain/access/permissions.ts';
 import type { CommandInput, InternalCommand } from '../../shared/domain/commands.ts';
 import { refuse } from '../../shared/domain/handler.ts';
-import type { Change } from '../../shared/domain/model.ts';
 import type { Connection } from '../../shared/domain/printers/connection.ts';
 import type { ConnectionSettings } from '../../shared/domain/printers/connection-handlers.ts';
 import { hasLiveAttempt } from '../../shared/domain/prints/schema.ts';
@@ -19,7 +18,7 @@ import type { CommandResult } from '../../shared/domain/results.ts';
 import { settingsOf } from '../../shared/domain/settings/schema.ts';
 import { normaliseCameraAddress } from '../../shared/drivers/address.ts';
 import type { Printers, StatusListener } from '../api/printers-interface.ts';
-import { Unavailable } from '../api/workstation-interface.ts';
+import { type ChangeBatch, Unavailable } from '../api/workstation-interface.ts';
 import type { Channel } from '../cluster/transport/channel.ts';
 import { type CameraRoute, Cameras } from './cameras/cameras.ts';
 import { CameraMessage } from './cameras/messages.ts';
@@ -156,8 +155,7 @@ export class PrinterService implements Printers {
     this.suspend();
   }
 
-  /** Call with each batch of applied changes. */
-  changed(changes: readonly Change[]): void {
+  changed({ changes }: ChangeBatch): void {
     if (!this.#isRunning) return;
     if (changes.length > 0) this.#dispatcher.invalidate();
     for (const { table, id } of changes) if (table === 'printers') this.#sync(id);
@@ -165,7 +163,6 @@ export class PrinterService implements Printers {
       if (change.table === 'prints' && change.entity) this.#connections.get(change.entity.printer)?.wake();
   }
 
-  /** Call when a snapshot has replaced the state. */
   reset(): void {
     if (!this.#isRunning) return;
     this.#dispatcher.invalidate();

@@ -81,7 +81,7 @@ beforeEach(async () => {
     log: testLogger([]),
   });
   Object.assign(solo, { printers: service });
-  solo.watch({ changes: ({ changes }) => service.changed(changes), reset: () => service.reset() });
+  solo.watch({ changes: (batch) => service.changed(batch), reset: () => service.reset() });
   service.start();
   onTestFinished(() => service.stop());
   onTestFinished(() => server.http.close());

@@ -6,7 +6,7 @@ import type { InternalCommand } from '../../../shared/domain/commands.ts';
 import type { CommandResult } from '../../../shared/domain/results.ts';
 import { SHOP_KEY_MISSING } from '../../../shared/domain/secrets/handlers.ts';
 import { KeyId, type Secret, shopKeyId } from '../../../shared/domain/secrets/schema.ts';
-import { Unavailable } from '../../api/workstation-interface.ts';
+import { type ChangeBatch, Unavailable } from '../../api/workstation-interface.ts';
 import type { Logger } from '../../platform/logging/logger.ts';
 import { decrypt, encrypt, KEY_BYTES } from '../../platform/aes-gcm.ts';
 import type { Channel } from '../transport/channel.ts';
@@ -55,8 +55,20 @@ export class SecretStore {
   }
 
   start(): void {
-    this.#timer = setInterval(() => this.sync(), SYNC_MS).unref();
-    this.sync();
+    this.#timer = setInterval(() => this.#sync(), SYNC_MS).unref();
+    this.#sync();
+  }
+
+  changed({ changes }: ChangeBatch): void {
+    if (changes.some(({ table }) => table === 'secrets')) this.#sync();
+  }
+
+  reset(): void {
+    this.#sync();
+  }
+
+  peerConnected(): void {
+    this.#sync();
   }
 
   async stop(): Promise<void> {
@@ -123,8 +135,8 @@ export class SecretStore {
     }
   }
 
-  /** Fetches the shop key in the background if it is missing. Call when the secrets change or a peer connects. */
-  sync(): void {
+  /** Fetches the shop key in the background if it is missing. */
+  #sync(): void {
     const id = this.#keyId();
     if (id === undefined || this.#stopped) return;
     this.#candidate = undefined;

@@ -140,13 +140,13 @@ export class MembershipService {
     return this.#locator.cachedAddresses;
   }
 
-  /** @param bound the transport's listen address */
-  start(bound: Address): void {
+  /** Call as soon as the transport listens, without waiting for the replay. */
+  listening(bound: Address): void {
     this.#locator.start(bound);
   }
 
   /** Call about twice a second. */
-  tick(): void {
+  periodicTick(): void {
     if (this.#locator.isStarted && !this.#stopped) this.#tick();
   }
 
@@ -159,7 +159,7 @@ export class MembershipService {
     this.#caRotation.tick();
   }
 
-  onPeerConnected(peer: string, hello: Hello, remoteAddress: string): void {
+  peerConnected(peer: string, hello: Hello, remoteAddress: string): void {
     this.#announcedPeers = null;
     this.#boots.set(peer, hello.boot);
     this.#locator.connected(peer, { host: remoteAddress, port: hello.peerAddress.port });
@@ -187,7 +187,7 @@ export class MembershipService {
   }
 
   /** Handles a peer's refusal of this node. */
-  onRefused(peer: string | null, code: RejectionCode): void {
+  refused(peer: string | null, code: RejectionCode): void {
     // Ignore unauthenticated peers.
     if (peer !== null && (code === 'removed' || code === 'copy')) this.#options.onEnded(code);
   }
@@ -269,7 +269,7 @@ export class MembershipService {
       performance.now() < until &&
       this.#voterManager.hasReplacement
     ) {
-      this.tick();
+      this.periodicTick();
       await new Promise((resolve) => setTimeout(resolve, 20));
     }
   }

@@ -39,8 +39,8 @@ export class RollingRestart {
     this.#ports = ports;
   }
 
-  /** Call periodically. Releases the lock after a restart or a cancellation, once this node is up to date. */
-  tick(): void {
+  /** Releases the lock after a restart or a cancellation, once this node is up to date. */
+  periodicTick(): void {
     const { self, roster, health, submit } = this.#ports;
     if (this.#stopped || this.#wantsLock || roster().restartLock?.id !== self || health().staleMs > 0) return;
     const done = () => (this.#unlocking = null);

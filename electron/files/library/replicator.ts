@@ -2,7 +2,7 @@
 import { fileIdsOf, MAX_HOLDER_FILES, MIN_COPIES } from '../../../shared/domain/files/handlers.ts';
 import type { Change, LibraryFile } from '../../../shared/domain/model.ts';
 import { LibraryError } from '../../api/library-interface.ts';
-import { Unavailable, UnknownOutcome } from '../../api/workstation-interface.ts';
+import { type ChangeBatch, Unavailable, UnknownOutcome } from '../../api/workstation-interface.ts';
 import type { FileLibrary, LibraryPorts } from './library.ts';
 import { plan, type Step } from './plan.ts';
 
@@ -22,7 +22,7 @@ export type ReplicatorPorts = LibraryPorts &
   Readonly<{ members: () => ReadonlySet<string>; quotaBytes: number }>;
 
 /** Whether a change can affect the plan. */
-export const affectsFiles = ({ table, entity }: Change): boolean =>
+const affectsFiles = ({ table, entity }: Change): boolean =>
   table === 'files' || (table === 'jobs' && entity !== null && fileIdsOf(entity).length > 0);
 
 const isUploading = ({ holders, createdAt, sizeBytes }: LibraryFile) =>
@@ -50,7 +50,15 @@ export class Replicator {
     this.#schedule(WAKE_MS);
   }
 
-  /** Call when the files, the store, the members or the connections have changed. */
+  changed({ changes }: ChangeBatch): void {
+    if (changes.some(affectsFiles)) this.wake();
+  }
+
+  readonly reset = () => this.wake();
+  readonly rosterChanged = () => this.wake();
+  readonly peerConnected = () => this.wake();
+
+  /** Plans again soon. Call when the store has changed. */
   wake(): void {
     if (!this.#isWoken && this.#timer !== null) this.#schedule(WAKE_MS);
     this.#isWoken = true;

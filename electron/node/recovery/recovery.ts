@@ -17,7 +17,7 @@ import { findMember, isRevoked } from '../../cluster/membership/roster/roster.ts
 import { isQuorum } from '../../cluster/raft/configuration.ts';
 import type { Replica } from '../../cluster/replica/replica.ts';
 import { hasQuorum } from '../../cluster/replica/status/status.ts';
-import type { Address } from '../../cluster/transport/types.ts';
+import type { Address, Hello, RejectionCode } from '../../cluster/transport/types.ts';
 import { type ExchangePorts, NoticeExchange } from './notice-exchange.ts';
 import type { Grant, Origin } from './notice.ts';
 import { canFollow, compareLogs, decide, type Decision, describePlan, type Report } from './plan.ts';
@@ -83,8 +83,15 @@ export class Recovery {
     this.#awakeSince = Date.now();
   }
 
-  /** Call periodically. */
-  tick(): void {
+  peerConnected(peer: string, hello: Hello, host: string): void {
+    this.notices.onPeerConnected(peer, { host, port: hello.peerAddress.port });
+  }
+
+  refused(_peer: string | null, code: RejectionCode): void {
+    if (code === 'otherShop') this.notices.ask();
+  }
+
+  periodicTick(): void {
     this.notices.tick();
     if (this.notices.received?.mustStopControl && !this.#isStoppingControl) void this.#stopControl();
   }
