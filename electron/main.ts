@@ -52,7 +52,9 @@ function main(): void {
       const { http, link: peerAddress, name } = options;
       const lanHttp = resolveLanAddress(options.lanHttp);
       // Ignore the flags after starting over: `--create` would create a second shop with the same name.
-      const startupMode: StartupMode = startOver ? { kind: 'goOn', name } : await resolveStartupMode(options);
+      const startupMode: StartupMode = startOver
+        ? { kind: 'resume', name }
+        : await resolveStartupMode(options);
       const nodeOptions = {
         directory,
         http,

@@ -19,7 +19,7 @@ const INPUT: DiagnosticsInput = {
     health: aHealth({
       mode: 'degraded',
       members: members('Laser-PC'),
-      warnings: [{ code: 'records', detail: 'The disk is nearly full.' }],
+      warnings: [{ code: 'dataDamaged', detail: 'The disk is nearly full.' }],
     }),
     records: { printers: 8, jobs: 120 },
   },
@@ -97,7 +97,7 @@ it('never leaks secrets, addresses or the home directory', () => {
   fc.assert(
     fc.property(fc.array(message), message, fc.array(message), (log, crash, warnings) => {
       const shop = {
-        health: aHealth({ warnings: warnings.map((detail) => ({ code: 'records', detail })) }),
+        health: aHealth({ warnings: warnings.map((detail) => ({ code: 'dataDamaged', detail })) }),
         records: {},
       };
       const text = formatDiagnostics({ ...INPUT, log, crash, shop });

@@ -58,10 +58,10 @@ export function formatDiagnostics(input: DiagnosticsInput): string {
 }
 
 function formatShopLines(health: Health, records: Readonly<Record<string, number>>): readonly string[] {
-  const { mode, members, warnings, mayFail, staleMs, contradicted, details } = health;
+  const { mode, members, warnings, mayFail, staleMs, conflict, details } = health;
   const reachable = members.filter((member) => member.reachable).length;
   return [
-    `Health: ${mode}${contradicted ? ', contradicted' : ''}; ${reachable} of ${members.length} workstations reachable, ${mayFail} may fail, up to date ${staleMs} ms ago`,
+    `Health: ${mode}${conflict ? ', contradicted' : ''}; ${reachable} of ${members.length} workstations reachable, ${mayFail} may fail, up to date ${staleMs} ms ago`,
     `Log: ${details.role}, term ${details.term}, commit ${details.commitIndex}, applied ${details.appliedIndex}, last ${details.lastIndex}, snapshot ${details.snapshotIndex}${details.damaged ? ', damaged' : ''}`,
     `Records: ${Object.entries(records)
       .map(([name, count]) => `${name} ${count}`)

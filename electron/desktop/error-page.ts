@@ -35,7 +35,7 @@ export function renderErrorPage(
 <main>
 <h1>${title}</h1>
 <p role="alert">${escapeHtml(message)}</p>${help === '' ? '' : `\n<p class="help">${escapeHtml(help)}</p>`}
-<p>${escapeHtml(t(canStartOver ? 'desktop.error.onlyOne' : 'desktop.error.safe'))}</p>
+<p>${escapeHtml(t(canStartOver ? 'desktop.error.onlyWorkstation' : 'desktop.error.safe'))}</p>
 <nav>${links.join(' ')}</nav>
 </main>
 </html>

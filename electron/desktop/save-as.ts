@@ -65,7 +65,9 @@ export function createSaveAs(options: SaveAsOptions): Saver {
       if (cause instanceof LibraryError) return failed(formatLibraryError(translator(), cause.code));
       log.warn({ err: cause }, 'Could not save a file.');
       return failed(
-        t('desktop.notSaved.because', { reason: describeFsError({ t }, cause) ?? t('desktop.reason.fault') }),
+        t('desktop.notSaved.because', {
+          reason: describeFsError({ t }, cause) ?? t('desktop.reason.internal'),
+        }),
       );
     } finally {
       busy = false;

@@ -13,7 +13,11 @@ const storageError = (code: string) => toStorageError(DIRECTORY, Object.assign(n
 const CAUSES: readonly (readonly [detail: string, cause: Error, names: string])[] = [
   ['a full disk', storageError('ENOSPC'), DIRECTORY],
   ['a read-only disk', storageError('EROFS'), DIRECTORY],
-  ['a folder in use', new LockedError(errorDetail('locked', { directory: DIRECTORY, pid: 4711 })), '4711'],
+  [
+    'a folder in use',
+    new LockedError(errorDetail('folderLocked', { directory: DIRECTORY, pid: 4711 })),
+    '4711',
+  ],
   ['changes from a newer version', new NewerEntryError(), ''],
   ['records from a newer version', new NewerSnapshotError(), ''],
   [
@@ -36,9 +40,9 @@ describe.each(CAUSES)('%s', (_label, cause, fragment) => {
 
 it.each([
   errorDetail('voteLost', { directory: DIRECTORY }),
-  errorDetail('recordsGone', { directory: DIRECTORY }),
-  errorDetail('identityGone', { path: DIRECTORY }),
-  errorDetail('identityOfAnother', { path: DIRECTORY, theirs: 'a', own: 'b' }),
+  errorDetail('recordsMissing', { directory: DIRECTORY }),
+  errorDetail('identityMissing', { path: DIRECTORY }),
+  errorDetail('identityMismatch', { path: DIRECTORY, theirs: 'a', own: 'b' }),
 ])('offers Start over for $code', (reason) => {
   expect(describeStartupError(ENGLISH, new ShopFileError(reason)).canStartOver).toBe(true);
 });

@@ -10,20 +10,20 @@ export type ErrorDescription = Readonly<{
   canStartOver?: true;
 }>;
 
-type HelpKey = 'fullHelp' | 'notWritableHelp' | 'lockedHelp' | 'newerHelp' | 'startOverHelp';
+type HelpKey = 'diskFullHelp' | 'notWritableHelp' | 'folderLockedHelp' | 'newerHelp' | 'startOverHelp';
 
 const HELP_KEYS: Readonly<Partial<Record<SystemErrorCode, HelpKey>>> = {
-  full: 'fullHelp',
+  diskFull: 'diskFullHelp',
   notWritable: 'notWritableHelp',
-  locked: 'lockedHelp',
+  folderLocked: 'folderLockedHelp',
   newerEntry: 'newerHelp',
   newerRecords: 'newerHelp',
   newerFile: 'newerHelp',
   newerOwnFile: 'newerHelp',
   voteLost: 'startOverHelp',
-  recordsGone: 'startOverHelp',
-  identityGone: 'startOverHelp',
-  identityOfAnother: 'startOverHelp',
+  recordsMissing: 'startOverHelp',
+  identityMissing: 'startOverHelp',
+  identityMismatch: 'startOverHelp',
 };
 
 /** @param cause the error that stopped the workstation */

@@ -124,9 +124,9 @@ export function assertHttpHost(host: string): string {
 export function httpListenError(error: unknown, host: string, port: number): ListenError {
   const code = error instanceof Error && 'code' in error ? error.code : undefined;
   if (code === 'EADDRINUSE') {
-    return new PortTakenError(errorDetail('portTaken', { port, host }), { cause: error });
+    return new PortTakenError(errorDetail('portInUse', { port, host }), { cause: error });
   }
   const message = errorMessage(error);
-  const reason = code === 'EACCES' ? errorDetail('notThisPort') : message;
-  return new ListenError(errorDetail('cannotAnswer', { host, port, reason }), { cause: error });
+  const reason = code === 'EACCES' ? errorDetail('portNotAllowed') : message;
+  return new ListenError(errorDetail('httpListenFailed', { host, port, reason }), { cause: error });
 }

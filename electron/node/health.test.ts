@@ -96,8 +96,8 @@ describe('warnings from peer reports', () => {
           ahead.map((ms) => [ms, RULES_VERSION]),
         ),
       ).warnings;
-    expect(warnings(-12 * MINUTES)).toEqual([{ code: 'clock', name: 'N-2', ms: 12 * MINUTES }]);
-    expect(warnings(3 * MINUTES, 4 * MINUTES)).toMatchObject([{ code: 'clock' }]);
+    expect(warnings(-12 * MINUTES)).toEqual([{ code: 'clockSkew', name: 'N-2', ms: 12 * MINUTES }]);
+    expect(warnings(3 * MINUTES, 4 * MINUTES)).toMatchObject([{ code: 'clockSkew' }]);
     // The outlier reports its own clock.
     expect(warnings(0, 30 * MINUTES, 0)).toEqual([]);
     expect(warnings(1.9 * MINUTES, null)).toEqual([]);
@@ -171,8 +171,8 @@ describe('shop health', () => {
   });
 
   it('is contradicted if divergence cannot be resolved', () => {
-    expect(computeHealth(inputs(3, 2, { split: true })).contradicted).toBe(true);
-    expect(computeHealth(inputs(3, 0)).contradicted).toBe(false);
+    expect(computeHealth(inputs(3, 2, { split: true })).conflict).toBe(true);
+    expect(computeHealth(inputs(3, 0)).conflict).toBe(false);
   });
 
   it('reports either spare voters or missing voters, never both', () => {

@@ -54,7 +54,7 @@ export function computeHealth(inputs: HealthInputs): Health {
       reachableVoters < majority
         ? { count: majority - reachableVoters, names: unreachable.map((member) => member.name) }
         : null,
-    contradicted: status.split,
+    conflict: status.split,
     staleMs: isCurrent(status)
       ? 0
       : Math.round(Math.max(status.leaderlessMs, status.behindMs, inputs.unsyncedMs)),
@@ -150,7 +150,7 @@ function replicaWarnings({ status, members, divergences }: HealthInputs): readon
     ...(isCatchingUp(status) ? [{ code: 'behind' } as const] : []),
     // If only a minority of peers disagree, their clocks are wrong and they warn about it themselves.
     ...(other !== undefined && skewed.length * 2 >= peers.length
-      ? [{ code: 'clock', name: other.name, ms: Math.abs(other.clockAheadMs ?? 0) } as const]
+      ? [{ code: 'clockSkew', name: other.name, ms: Math.abs(other.clockAheadMs ?? 0) } as const]
       : []),
     ...(newer.length > 0 ? [{ code: 'outdated', names: names(newer) } as const] : []),
     ...(older.length > 0 ? [{ code: 'peerOutdated', names: names(older) } as const] : []),

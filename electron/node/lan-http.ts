@@ -41,11 +41,11 @@ export async function probeLanOverride(
     return { override: requested && (await probeLanAddress(requested)), warnings: [] };
   } catch (cause) {
     if (!optional || !(cause instanceof ListenAddressError)) throw cause;
-    return { override: requested, warnings: [serverOffWarning('lanOff', cause)] };
+    return { override: requested, warnings: [serverOffWarning('lanUnavailable', cause)] };
   }
 }
 
-export function serverOffWarning(code: 'httpUnavailable' | 'lanOff', cause: unknown): HealthWarning {
+export function serverOffWarning(code: 'httpUnavailable' | 'lanUnavailable', cause: unknown): HealthWarning {
   const { message, reason } = thrownToReport(cause);
   return { code, reason: message, error: reason };
 }

@@ -114,7 +114,8 @@ type Cleanups = (() => Promise<unknown>)[];
  */
 export async function runNode(options: NodeOptions): Promise<RunningNode> {
   const { directory, startupMode, noAuth = false, log } = options;
-  if (hasObsoleteFormat(directory)) throw new ShopFileError(errorDetail('earlierShop', { path: directory }));
+  if (hasObsoleteFormat(directory))
+    throw new ShopFileError(errorDetail('obsoleteFormat', { path: directory }));
   const fileQuotaBytes = resolveFileQuota();
   // Checked first, so that a refused backup does not even create the directory.
   const plan =
@@ -277,7 +278,7 @@ async function assertNoOrphanedRecords(directory: string): Promise<void> {
   const { log, snapshots } = storagePaths(recordsDir(directory));
   const files = [...(await listDirectory(log)), ...(await listDirectory(snapshots))];
   if (files.length === 0) return;
-  throw new ShopFileError(errorDetail('recordsWithoutShop', { directory }));
+  throw new ShopFileError(errorDetail('shopFileMissing', { directory }));
 }
 
 /** Bootstraps a shop and saves this node's secrets. The shop exists once `shop.json` is written. */
@@ -306,8 +307,8 @@ async function assertIdentity(directory: string, { node }: MembershipRecord): Pr
   const path = join(directory, 'identity');
   throw new ShopFileError(
     identity === null
-      ? errorDetail('identityGone', { path })
-      : errorDetail('identityOfAnother', { path, theirs: identity.node, own: node }),
+      ? errorDetail('identityMissing', { path })
+      : errorDetail('identityMismatch', { path, theirs: identity.node, own: node }),
   );
 }
 

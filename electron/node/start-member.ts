@@ -47,7 +47,7 @@ export async function startMember(
     const claim = () => writeOwner(recordsDir(directory), { node: membership.node, clusterId, shop });
     if (owner === null) await retryWithReserve(directory, () => withStorageErrors(directory, claim));
     const storageWarnings = storage.opened.warnings.map(
-      ({ message, reason }) => ({ code: 'records', detail: message, error: reason }) as const,
+      ({ message, reason }) => ({ code: 'dataDamaged', detail: message, error: reason }) as const,
     );
     const spaceWarnings = watchFreeSpace(storagePaths(recordsDir(directory)).log);
     const warnings = () => [...spaceWarnings(), ...storageWarnings, ...options.warnings()];
@@ -88,7 +88,7 @@ export async function startMember(
 function assertNotLost({ opened }: Storage, { started }: MembershipRecord, directory: string): void {
   const { snapshot, entries, damaged } = opened;
   if (!started || snapshot !== null || entries.length > 0 || damaged) return;
-  throw new ShopFileError(errorDetail('recordsGone', { directory }));
+  throw new ShopFileError(errorDetail('recordsMissing', { directory }));
 }
 
 /**
@@ -118,7 +118,7 @@ function assertOwner(owner: Owner | null, { node, bootstrap }: MembershipRecord,
   if (owner.clusterId !== bootstrap.clusterId) throw foreignShopError(directory, owner.shop, bootstrap.shop);
   if (owner.node === node) return;
   throw new ShopFileError(
-    errorDetail('recordsOfAnother', { directory: recordsDir(directory), theirs: owner.node, own: node }),
+    errorDetail('recordsNodeMismatch', { directory: recordsDir(directory), theirs: owner.node, own: node }),
   );
 }
 
@@ -137,5 +137,5 @@ async function assertOwnRecords(
 }
 
 function foreignShopError(directory: string, theirs: string, own: string): ShopFileError {
-  return new ShopFileError(errorDetail('recordsOfAnotherShop', { directory, theirs, own }));
+  return new ShopFileError(errorDetail('recordsShopMismatch', { directory, theirs, own }));
 }

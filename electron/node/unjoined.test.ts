@@ -111,7 +111,7 @@ describe('unjoined workstation', () => {
   it('refuses to join a shop that has not been discovered', async () => {
     const { unjoined } = setup();
     const result = await unjoined.manage({ action: 'join', name: 'X', clusterId: 'c-1' });
-    expect(result).toMatchObject({ ok: false, code: 'notSeen' });
+    expect(result).toMatchObject({ ok: false, code: 'shopNotFound' });
   });
 
   it('shows the code and forwards confirm and cancel', async () => {
@@ -151,7 +151,7 @@ describe('a former member', () => {
     const { unjoined, done } = setup({ former });
     expect(unjoined.health().unjoined?.former).toEqual(former);
     const create = { action: 'create', shop: 'Northside', name: 'Office' } as const;
-    expect(await unjoined.manage(create)).toMatchObject({ ok: false, code: 'former' });
+    expect(await unjoined.manage(create)).toMatchObject({ ok: false, code: 'hasPreviousData' });
     await unjoined.manage({ action: 'startOver' });
     expect(done).toEqual(['start over']);
   });

@@ -83,7 +83,7 @@ export function createUnjoinedWorkstation(ports: UnjoinedPorts): UnjoinedWorksta
 
   const manage = async (action: MembershipAction): Promise<MembershipResult> => {
     if (ports.former !== null && action.action !== 'startOver')
-      return membershipRefusal('former', membershipMessage('former'));
+      return membershipRefusal('hasPreviousData', membershipMessage('hasPreviousData'));
     switch (action.action) {
       case 'create':
         cancelJoin();
@@ -92,7 +92,8 @@ export function createUnjoinedWorkstation(ports: UnjoinedPorts): UnjoinedWorksta
           : membershipRefusal('inShop', membershipMessage('inShop'));
       case 'join': {
         const discovered = ports.shops().find(({ clusterId }) => clusterId === action.clusterId);
-        if (discovered === undefined) return membershipRefusal('notSeen', membershipMessage('notSeen'));
+        if (discovered === undefined)
+          return membershipRefusal('shopNotFound', membershipMessage('shopNotFound'));
         const addresses = discovered.workstations.map(({ address }) => address);
         return join({ kind: 'digits', clusterId: discovered.clusterId, addresses }, action.name);
       }

@@ -12,7 +12,7 @@ export const isDiskFull = (error: unknown): boolean =>
 
 const REASONS = {
   ENOENT: 'missing',
-  ENOTDIR: 'throughFile',
+  ENOTDIR: 'notADirectory',
   EISDIR: 'folder',
   // From `atomic-write.ts`: the target exists and is not a regular file.
   NOFILE: 'noFile',
@@ -26,7 +26,7 @@ const REASONS = {
   EFBIG: 'tooLarge',
   EBUSY: 'inUse',
   ETXTBSY: 'inUse',
-  EIO: 'broken',
+  EIO: 'ioError',
 } as const;
 
 const isKnown = (code: string): code is keyof typeof REASONS => Object.hasOwn(REASONS, code);

@@ -32,7 +32,7 @@ function recordActions(
   };
   if (retired) {
     const restore: MenuAction = {
-      label: t('components.bringBack'),
+      label: t('components.restore'),
       icon: <ArchiveRestore aria-hidden size={15} />,
       needs: `${kind}.restore`,
       run: () => runCommand({ type: `${kind}.restore`, id }, `${kind}:${id}`),

@@ -49,7 +49,7 @@ const CHANGE_KEYS = {
   'spool.edit': 'edited',
   'spool.move': 'moved',
   'spool.retire': 'retired',
-  'spool.restore': 'broughtBack',
+  'spool.restore': 'restored',
   'activity.undo': 'undone',
 } as const;
 
@@ -59,11 +59,11 @@ export type BatchSummary = Readonly<{ action: string | null; count: number }>;
 /** Returns a phrase that follows a name: `moved 40 spools at once`. */
 export function formatBatch({ t, number }: Translator, { action, count }: BatchSummary): string {
   if (action !== null && isCreate(action))
-    return t(`activity.together.${CREATED_TABLES[action]}`, { number: number(count) });
+    return t(`activity.batch.${CREATED_TABLES[action]}`, { number: number(count) });
   const key = Object.hasOwn(CHANGE_KEYS, action ?? '')
     ? CHANGE_KEYS[action as keyof typeof CHANGE_KEYS]
     : 'changes';
-  return t(`activity.together.${key}`, { number: number(count), count });
+  return t(`activity.batch.${key}`, { number: number(count), count });
 }
 
 export function summariseBatch(activities: readonly Activity[]): BatchSummary {

@@ -5,6 +5,6 @@ import type { Translator } from '../../shared/i18n/translator.ts';
 export const languageOptions = ({ t }: Pick<Translator, 't'>) =>
   LANGUAGE_CHOICES.map((value) => ({
     value,
-    label: t(`settings.look.${value}`),
+    label: t(`settings.appearance.${value}`),
     ...(value === 'system' ? {} : { lang: value }),
   }));

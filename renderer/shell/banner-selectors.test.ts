@@ -8,7 +8,7 @@ const waitingFor = { count: 1, names: ['Workshop', 'Laser-PC'] };
 const readOnly = aHealth({ mode: 'readOnly', waitingFor });
 const WARNINGS: readonly HealthWarning[] = [
   { code: 'httpUnavailable', reason: 'The port is taken.' },
-  { code: 'clock', name: 'Laser-PC', ms: 720_000 },
+  { code: 'clockSkew', name: 'Laser-PC', ms: 720_000 },
   { code: 'unreachable', port: 7100 },
   { code: 'peerOutdated', names: ['Laser-PC'] },
   { code: 'diskLow', freeBytes: 50 * 1024 * 1024 },
@@ -66,7 +66,7 @@ describe('selectAlerts', () => {
   it('includes health warnings, worst first and at most three', () => {
     const keys = (...args: Parameters<typeof selectAlerts>) => selectAlerts(...args).map(({ key }) => key);
     const healthy = aHealth({ warnings: [...WARNINGS] });
-    expect(keys(ENGLISH, healthy, 'connected')).toEqual(['diskLow', 'unreachable', 'clock']);
+    expect(keys(ENGLISH, healthy, 'connected')).toEqual(['diskLow', 'unreachable', 'clockSkew']);
     expect(keys(ENGLISH, { ...readOnly, warnings: [...WARNINGS] }, 'connected')).toEqual([
       'shop',
       'diskLow',
@@ -76,9 +76,9 @@ describe('selectAlerts', () => {
   });
 
   it('puts a missing data folder first', () => {
-    const health = aHealth({ warnings: [...WARNINGS, { code: 'folderGone' }] });
+    const health = aHealth({ warnings: [...WARNINGS, { code: 'folderMissing' }] });
     const [first] = selectAlerts(ENGLISH, health, 'connected');
-    expect(first).toMatchObject({ key: 'folderGone', tone: 'bad' });
+    expect(first).toMatchObject({ key: 'folderMissing', tone: 'bad' });
     expect(first?.help).toContain('save a backup');
   });
 

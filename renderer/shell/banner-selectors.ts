@@ -26,7 +26,7 @@ const MAX_ALERTS = 3;
 
 /** Worst first. Other warnings appear only on the shop screen. */
 const CRITICAL: readonly HealthWarning['code'][] = [
-  'folderGone',
+  'folderMissing',
   'lostChanges',
   'diverged',
   'rolledBack',
@@ -38,7 +38,7 @@ const URGENT: readonly HealthWarning['code'][] = [
   ...CRITICAL,
   'outdated',
   'unreachable',
-  'clock',
+  'clockSkew',
   'backupFailed',
 ];
 
@@ -103,8 +103,8 @@ function formatAdvice(translator: Translator, health: Health): string {
   if (hasWarning(health, 'diskStalled')) return translator.t('health.warnings.diskStalledHelp');
   if (hasWarning(health, 'behind')) return translator.t('health.warnings.behindHelp');
   // The message already contains the advice.
-  if (health.contradicted || health.mode !== 'readOnly') return '';
+  if (health.conflict || health.mode !== 'readOnly') return '';
   const names = formatNeededWorkstations(translator, health);
   if (names !== null) return translator.t('health.help.switchOn', { names });
-  return impairedMembers(health).length > 0 ? '' : translator.t('health.help.moment');
+  return impairedMembers(health).length > 0 ? '' : translator.t('health.help.temporary');
 }

@@ -23,7 +23,7 @@ export function PageBoundary({ address, children }: PageBoundaryProps) {
           <EmptyState
             level={1}
             icon={<TriangleAlert aria-hidden size={28} />}
-            title={t('shell.broken.title')}
+            title={t('shell.crashed.title')}
             action={
               <>
                 <Cause error={error} />
@@ -31,7 +31,7 @@ export function PageBoundary({ address, children }: PageBoundaryProps) {
               </>
             }
           >
-            {t('shell.broken.text')}
+            {t('shell.crashed.text')}
           </EmptyState>
         </div>
       )}
@@ -51,8 +51,8 @@ export function DialogBoundary({ onClose, children }: DialogBoundaryProps) {
       onReset={onClose}
       fallbackRender={({ error, resetErrorBoundary }) => (
         <Modal
-          title={t('shell.broken.title')}
-          description={t('shell.broken.text')}
+          title={t('shell.crashed.title')}
+          description={t('shell.crashed.text')}
           onClose={resetErrorBoundary}
         >
           <Cause error={error} />

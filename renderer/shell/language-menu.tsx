@@ -11,8 +11,8 @@ export function LanguageMenu({ request }: Readonly<{ request: DesktopRequestFn }
   const choice = useLanguage((state) => state.choice);
   return (
     <ChoiceMenu
-      label={t('settings.look.language')}
-      title={t('settings.look.language')}
+      label={t('settings.appearance.language')}
+      title={t('settings.appearance.language')}
       icon={<Languages aria-hidden size={16} />}
       options={languageOptions(translator)}
       value={choice}

@@ -14,7 +14,7 @@ export function LoadingScreen() {
     <div className="waiting" role="status">
       <ToneIcon tone={tone} size={28} />
       <h1>{short}</h1>
-      <p>{connection === 'connected' && mode !== 'starting' ? t('shell.readingRecords') : message}</p>
+      <p>{connection === 'connected' && mode !== 'starting' ? t('shell.loading') : message}</p>
       {connection === 'outdated' && <ReloadButton />}
     </div>
   );

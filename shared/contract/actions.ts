@@ -6,7 +6,7 @@ import { z } from 'zod';
 import type { Requirement } from './requirements.ts';
 
 /** In display order. */
-export const ACTION_GROUPS = ['add', 'records', 'go', 'look', 'help', 'app'] as const;
+export const ACTION_GROUPS = ['add', 'records', 'go', 'appearance', 'help', 'app'] as const;
 export type ActionGroup = (typeof ACTION_GROUPS)[number];
 
 export type MenuName = 'file' | 'edit' | 'view' | 'go' | 'help';
@@ -82,10 +82,10 @@ const DEFINITIONS = {
     tray: true,
   },
   settings: { group: 'go', keys: 'g e', chord: 'CmdOrCtrl+,', palette: true, menu: 'file' },
-  search: { group: 'look', keys: '/', palette: true, menu: 'edit' },
-  themeSystem: { group: 'look', palette: true, menu: 'view', withoutShop: true },
-  themeLight: { group: 'look', palette: true, menu: 'view', withoutShop: true },
-  themeDark: { group: 'look', palette: true, menu: 'view', withoutShop: true },
+  search: { group: 'appearance', keys: '/', palette: true, menu: 'edit' },
+  themeSystem: { group: 'appearance', palette: true, menu: 'view', withoutShop: true },
+  themeLight: { group: 'appearance', palette: true, menu: 'view', withoutShop: true },
+  themeDark: { group: 'appearance', palette: true, menu: 'view', withoutShop: true },
   palette: { group: 'help', chord: 'CmdOrCtrl+K', palette: true, menu: 'view' },
   shortcuts: { group: 'help', keys: '?', palette: true, menu: 'help' },
   about: { group: 'help', palette: true, menu: 'help', withoutShop: true },

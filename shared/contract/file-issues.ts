@@ -26,36 +26,36 @@ type SimpleIssues = Readonly<{
   unknownJson: NoParams;
   unknownTable: NoParams;
   notSpoolman: NoParams;
-  notState: NoParams;
-  tooLong: Readonly<{ megabytes: number }>;
+  notLegacyState: NoParams;
+  fileTooLarge: Readonly<{ megabytes: number }>;
   tooManyValues: NoParams;
-  tooManyRows: Readonly<{ most: number }>;
+  tooManyRows: Readonly<{ max: number }>;
   /* Encoding and CSV syntax. */
-  halfCharacter: NoParams;
-  cutCharacter: NoParams;
+  incompleteCharacter: NoParams;
+  truncatedCharacter: NoParams;
   mixedEncodings: NoParams;
-  noLetter: Readonly<{ byte: number }>;
+  invalidByte: Readonly<{ byte: number }>;
   nul: NoParams;
-  behindQuote: NoParams;
-  openQuote: NoParams;
+  textAfterQuote: NoParams;
+  unclosedQuote: NoParams;
   strayQuote: NoParams;
-  longRow: Readonly<{ most: number }>;
+  rowTooLong: Readonly<{ max: number }>;
   /* Columns and rows. */
-  tooManyColumns: Readonly<{ has: number; most: number }>;
+  tooManyColumns: Readonly<{ actual: number; max: number }>;
   noHeader: NoParams;
   noSuchColumn: Readonly<{ header: string }>;
   noSuchField: Readonly<{ field: string; fields: string }>;
-  columnTwice: Readonly<{ one: string; other: string }>;
-  tooManyCells: Readonly<{ has: number; header: number }>;
-  longCell: Readonly<{ has: number; most: number }>;
-  idTwice: Readonly<{ id: string; line: number }>;
-  sameFilament: Readonly<{ line: number }>;
-  enough: NoParams;
+  duplicateColumn: Readonly<{ one: string; other: string }>;
+  tooManyCells: Readonly<{ actual: number; header: number }>;
+  cellTooLong: Readonly<{ actual: number; max: number }>;
+  duplicateId: Readonly<{ id: string; line: number }>;
+  duplicateFilament: Readonly<{ line: number }>;
+  tooManyErrors: NoParams;
   /* A cell, or a field of a third-party record. */
   missing: NoParams;
   notYesNo: NoParams;
   notDate: NoParams;
-  noNumber: CellParams;
+  notNumber: CellParams;
   tooLarge: CellParams;
   ambiguousNumber: CellParams;
   ambiguousDate: Readonly<{ cell: string; one: string; other: string }>;
@@ -63,28 +63,28 @@ type SimpleIssues = Readonly<{
   tooManyDecimals: Readonly<{ cell: string; places: number }>;
   notList: NoParams;
   notListOrObject: NoParams;
-  shortened: Readonly<{ most: number }>;
+  shortened: Readonly<{ max: number }>;
   /* Invalid records. */
-  otherProduct: Readonly<{ filament: string; product: string }>;
-  materialStays: Readonly<{ material: string }>;
-  filamentStays: Readonly<{ filament: string }>;
-  totalStays: NoParams;
+  productMismatch: Readonly<{ filament: string; product: string }>;
+  materialImmutable: Readonly<{ material: string }>;
+  filamentImmutable: Readonly<{ filament: string }>;
+  totalImmutable: NoParams;
   totalAssumed: Readonly<{ grams: number }>;
   noSpools: NoParams;
-  slotAlone: NoParams;
-  inPrinter: Readonly<{ printer: string }>;
-  jobOver: Readonly<{ status: string }>;
-  noneLeft: Readonly<{ done: number; copies: number }>;
-  spoolGone: Readonly<{ spool: string; wanted: string }>;
+  slotNeedsPrinter: NoParams;
+  spoolLoaded: Readonly<{ printer: string }>;
+  jobEnded: Readonly<{ status: string }>;
+  noCopiesLeft: Readonly<{ done: number; copies: number }>;
+  spoolRetired: Readonly<{ spool: string; wanted: string }>;
   notInLibrary: NoParams;
-  notByFile: NoParams;
+  cannotEndJob: NoParams;
   knownFilament: Readonly<{ product: string; id: string }>;
   noFilament: Readonly<{ number: string }>;
   materialUnknown: Readonly<{ name: string }>;
   filamentSkipped: NoParams;
-  fullUnknown: NoParams;
-  anotherHere: NoParams;
-  equalHere: Readonly<{ id: string }>;
+  initialWeightMissing: NoParams;
+  idConflict: NoParams;
+  filamentExists: Readonly<{ id: string }>;
 }>;
 
 /** Issues that nest other messages or need their own formatter. */
@@ -93,16 +93,16 @@ type CompositeIssues = Readonly<{
   /** A file-level issue with its position. */
   at: Readonly<{ line: number; character: number; issue: FileIssue }>;
   inList: Readonly<{ issue: FileIssue }>;
-  leftOut: Readonly<{ issue: FileIssue }>;
+  skipped: Readonly<{ issue: FileIssue }>;
   shape: Readonly<{ shape: SchemaIssue }>;
   oneOf: Readonly<{ values: readonly string[] }>;
-  /** Each entry of `ways` is a sufficient set of columns. */
-  columnsMissing: Readonly<{ ways: readonly (readonly string[])[] }>;
+  /** Each entry of `alternatives` is a sufficient set of columns. */
+  columnsMissing: Readonly<{ alternatives: readonly (readonly string[])[] }>;
   /** `most` is the limit per import; `parts` is a number of rows or records that stays within it. */
-  tooMuch: Readonly<{
+  importTooLarge: Readonly<{
     unit: 'rows' | 'records';
     parts: number;
-    most: number;
+    max: number;
     of: 'changes' | 'spools' | 'kilobytes';
   }>;
 }>;
@@ -124,19 +124,21 @@ type Formatter<C extends keyof CompositeIssues> = (
 const FORMATTERS: { readonly [C in keyof CompositeIssues]: Formatter<C> } = {
   refusal: (translator, { refusal }) => formatRefusal(translator, refusal),
   at: (translator, { line, character, issue }) =>
-    translator.t('imports.wrong.at', { line, character, reason: formatFileIssue(translator, issue) }),
+    translator.t('imports.issues.at', { line, character, reason: formatFileIssue(translator, issue) }),
   inList: (translator, { issue }) =>
-    translator.t('imports.wrong.inList', { reason: formatFileIssue(translator, issue) }),
-  leftOut: (translator, { issue }) =>
-    translator.t('imports.wrong.leftOut', { reason: formatFileIssue(translator, issue) }),
+    translator.t('imports.issues.inList', { reason: formatFileIssue(translator, issue) }),
+  skipped: (translator, { issue }) =>
+    translator.t('imports.issues.skipped', { reason: formatFileIssue(translator, issue) }),
   shape: (translator, { shape }) => formatSchemaIssue(translator, shape),
-  oneOf: ({ t }, { values }) => t('imports.wrong.oneOf', { values: values.join(', ') }),
-  columnsMissing: ({ t, andList }, { ways }) =>
-    t('imports.wrong.columnsMissing', {
-      ways: ways.map(andList).reduce((one, other) => t('imports.orElse', { one, other })),
+  oneOf: ({ t }, { values }) => t('imports.issues.oneOf', { values: values.join(', ') }),
+  columnsMissing: ({ t, andList }, { alternatives }) =>
+    t('imports.issues.columnsMissing', {
+      alternatives: alternatives
+        .map(andList)
+        .reduce((one, other) => t('imports.alternatives', { one, other })),
     }),
-  tooMuch: ({ t }, { unit, parts, most, of }) =>
-    t(`imports.wrong.tooMuch.${unit}`, { parts, most: t(`imports.most.${of}`, { number: most }) }),
+  importTooLarge: ({ t }, { unit, parts, max, of }) =>
+    t(`imports.issues.importTooLarge.${unit}`, { parts, max: t(`imports.limits.${of}`, { number: max }) }),
 };
 
 const isComposite = (code: FileIssueCode): code is keyof CompositeIssues => code in FORMATTERS;
@@ -150,7 +152,7 @@ export function formatFileIssue(translator: Translator, { code, params }: FileIs
       params,
     );
   const translate = translator.t as (key: string, params: FileIssue['params']) => string;
-  return translate(`imports.wrong.${code satisfies keyof SimpleIssues}`, params);
+  return translate(`imports.issues.${code satisfies keyof SimpleIssues}`, params);
 }
 
 /** Builds the English message and translatable code for an issue. */

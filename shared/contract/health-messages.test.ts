@@ -25,7 +25,7 @@ const healths: fc.Arbitrary<Health> = fc
     members,
     mayFail: fc.integer({ min: 1, max: 8 }),
     waitingFor,
-    contradicted: fc.boolean(),
+    conflict: fc.boolean(),
   })
   .map((fields) => ({ ...NO_SHOP, ...fields }));
 
@@ -50,8 +50,8 @@ describe.each(TRANSLATORS)('formatShopHealth in $language', (translator) => {
       fc.property(healths, (health) => {
         const { message } = formatShopHealth(translator, health);
         const named = NAMES.filter((name) => message.includes(name));
-        const { mode, contradicted } = health;
-        if (mode === 'readOnly' && !contradicted)
+        const { mode, conflict } = health;
+        if (mode === 'readOnly' && !conflict)
           expect(named).toEqual(health.waitingFor?.names ?? unreachableVoters(health));
         else if (mode === 'readOnly') expect(named).toEqual(unreachableVoters(health));
         else if (mode !== 'degraded') expect(named).toEqual([]);

@@ -20,7 +20,12 @@ export function formatShopHealth(translator: Translator, health: Health): Health
   const { t } = translator;
   const isIncomplete = hasWarning(health, 'diverged') || hasWarning(health, 'lostChanges');
   if (isIncomplete && (health.mode === 'healthy' || health.mode === 'standalone'))
-    return { tone: 'warn', short: t('health.review'), message: t('health.reviewMessage'), urgent: false };
+    return {
+      tone: 'warn',
+      short: t('health.needsReview'),
+      message: t('health.needsReviewMessage'),
+      urgent: false,
+    };
   switch (health.mode) {
     case 'healthy':
       return {
@@ -77,16 +82,16 @@ export function formatHealthWarning(translator: Translator, warning: HealthWarni
   const { code } = warning;
   const help = t(`health.warnings.${code}Help`);
   switch (code) {
-    case 'records':
+    case 'dataDamaged':
       return {
-        message: t('health.warnings.records', {
+        message: t('health.warnings.dataDamaged', {
           detail: formatErrorReport(translator, { message: warning.detail, reason: warning.error }),
         }),
         help,
       };
     case 'backupFailed':
     case 'httpUnavailable':
-    case 'lanOff':
+    case 'lanUnavailable':
       return {
         message: t(`health.warnings.${code}`, {
           reason: formatErrorReport(translator, { message: warning.reason, reason: warning.error }),
@@ -95,9 +100,9 @@ export function formatHealthWarning(translator: Translator, warning: HealthWarni
       };
     case 'unreachable':
       return { message: t('health.warnings.unreachable', { port: String(warning.port) }), help };
-    case 'clock':
+    case 'clockSkew':
       return {
-        message: t('health.warnings.clock', { name: warning.name, span: duration(warning.ms) }),
+        message: t('health.warnings.clockSkew', { name: warning.name, span: duration(warning.ms) }),
         help,
       };
     case 'peerOutdated':
@@ -116,7 +121,7 @@ export function formatHealthWarning(translator: Translator, warning: HealthWarni
       return { message: t('health.warnings.diskLow', { free: megabytes(warning.freeBytes) }), help };
     case 'diskStalled':
     case 'behind':
-    case 'folderGone':
+    case 'folderMissing':
     case 'forked':
       return { message: t(`health.warnings.${code}`), help };
   }
@@ -130,7 +135,7 @@ export function formatNeededWorkstations(translator: Translator, health: Health)
   if (mode === 'readOnly' && waitingFor !== null && waitingFor.names.length > 0)
     return formatAwaited(translator, waitingFor);
   const unreachable = unreachableVoters(health);
-  const helps = mode === 'degraded' || health.contradicted;
+  const helps = mode === 'degraded' || health.conflict;
   return helps && unreachable.length > 0 ? translator.andList(unreachable) : null;
 }
 
@@ -176,12 +181,12 @@ function formatDegraded({ t, andList }: Translator, health: Health): string {
   const voters = health.members.filter(({ voter }) => voter);
   const [only] = voters;
   if (only !== undefined && voters.length === 1 && health.members.length > 1)
-    return t('health.changesNeed', { name: only.name });
+    return t('health.soleVoter', { name: only.name });
   const reached = voters.filter(({ reachable }) => reachable).map(({ name }) => name);
   const running = andList(reached.filter((name) => !impairedMembers(health).includes(name)));
   return unreachable.length === 0
-    ? t('health.everyOne', { running })
-    : t('health.untilBack', { running, names: andList(unreachable) });
+    ? t('health.allVotersNeeded', { running })
+    : t('health.votersUnreachable', { running, names: andList(unreachable) });
 }
 
 /** When states diverge, the one held by the majority wins. */
@@ -189,7 +194,7 @@ function formatTieBreakers({ t, andList }: Translator, health: Health): string {
   const unreachable = unreachableVoters(health);
   return unreachable.length === 0
     ? t('health.conflictUndecided')
-    : t('health.switchOnToTell', { names: andList(unreachable) });
+    : t('health.conflictNeedsVoters', { names: andList(unreachable) });
 }
 
 /** Omits staleness, which is shown separately because it grows between updates. */
@@ -198,13 +203,13 @@ function formatReadOnly(translator: Translator, health: Health): string {
   if (hasWarning(health, 'forked')) return translator.t('health.forked');
   if (hasWarning(health, 'diskStalled')) return translator.t('health.diskStalled');
   if (hasWarning(health, 'behind')) return translator.t('health.behind');
-  if (health.contradicted)
-    return translator.t('health.contradicted', { decides: formatTieBreakers(translator, health) });
+  if (health.conflict)
+    return translator.t('health.conflict', { advice: formatTieBreakers(translator, health) });
   if (waitingFor !== null && waitingFor.names.length > 0)
     return translator.t('health.waitingFor', { names: formatAwaited(translator, waitingFor) });
   // A majority is reachable, but may be following a leader that this workstation cannot reach.
   if (waitingFor === null && unreachableVoters(health).length > 0)
-    return translator.t('health.outOfReach', { names: translator.andList(unreachableVoters(health)) });
-  if (waitingFor === null || impairedMembers(health).length === 0) return translator.t('health.finding');
-  return translator.t(hasWarning(health, 'lostChanges') ? 'health.tooFew' : 'health.tooFewDisks');
+    return translator.t('health.leaderUnreachable', { names: translator.andList(unreachableVoters(health)) });
+  if (waitingFor === null || impairedMembers(health).length === 0) return translator.t('health.reconnecting');
+  return translator.t(hasWarning(health, 'lostChanges') ? 'health.tooFewInSync' : 'health.tooFewDisks');
 }

@@ -38,17 +38,17 @@ export type Member = z.infer<typeof Member>;
 /** A warning about this workstation, displayed with `formatHealthWarning`. */
 export const HealthWarning = z.discriminatedUnion('code', [
   /** Damaged data was found at startup. `detail` is an English sentence and `error` its translatable code. */
-  z.object({ code: z.literal('records'), detail: z.string(), error: OptionalMessageCode }),
+  z.object({ code: z.literal('dataDamaged'), detail: z.string(), error: OptionalMessageCode }),
   /** An HTTP port could not be opened, or an automatic backup failed. `reason` is an English sentence. */
   z.object({
-    code: z.enum(['httpUnavailable', 'lanOff', 'backupFailed']),
+    code: z.enum(['httpUnavailable', 'lanUnavailable', 'backupFailed']),
     reason: z.string(),
     error: OptionalMessageCode,
   }),
   /** No peer can connect to this port. */
   z.object({ code: z.literal('unreachable'), port: z.number() }),
   /** The local clock differs from the named workstation's by `ms`. */
-  z.object({ code: z.literal('clock'), name: z.string(), ms: z.number() }),
+  z.object({ code: z.literal('clockSkew'), name: z.string(), ms: z.number() }),
   /** `peerOutdated`: the named members run an older version. `outdated`: this workstation does. */
   z.object({ code: z.enum(['peerOutdated', 'outdated']), names: z.array(z.string()) }),
   /** The data disk is nearly full. */
@@ -67,7 +67,7 @@ export const HealthWarning = z.discriminatedUnion('code', [
   /** This shop was restored from a backup, and the named workstations still run the shop that it was made in. */
   z.object({ code: z.literal('originalRunning'), names: z.array(z.string()) }),
   /** The log directory was deleted or moved at runtime. */
-  z.object({ code: z.literal('folderGone') }),
+  z.object({ code: z.literal('folderMissing') }),
   /** This workstation holds changes that the rest of the shop has lost. */
   z.object({ code: z.literal('forked') }),
   /** The named members run on an older copy of their data folder, and cannot vote until they have resynced. */
@@ -95,7 +95,7 @@ export const Health = z.object({
   /** Writes resume once `count` of the named workstations are back. */
   waitingFor: z.object({ count: z.number(), names: z.array(z.string()) }).nullable(),
   /** States have diverged and no majority shows which is correct. Writes are blocked until one does. */
-  contradicted: z.boolean(),
+  conflict: z.boolean(),
   /** Milliseconds since this workstation was last known to be up to date; 0 while it is. */
   staleMs: z.number(),
   /** Recent changes are on this workstation only, because the others are off. */
@@ -146,7 +146,7 @@ export const NO_SHOP: Health = {
   members: [],
   mayFail: 0,
   waitingFor: null,
-  contradicted: false,
+  conflict: false,
   staleMs: 0,
   onlyCopy: false,
   warnings: [],

@@ -27,14 +27,14 @@ const EXAMPLES: { readonly [C in MembershipDetailCode]: Extract<MembershipDetail
   notRecovered: { code: 'notRecovered', params: {} },
   needsMajority: { code: 'needsMajority', params: {} },
   inShop: { code: 'inShop', params: {} },
-  itself: { code: 'itself', params: {} },
-  nobodyOn: { code: 'nobodyOn', params: {} },
-  notThere: { code: 'notThere', params: { name: 'Laser-PC', address: '192.168.1.7:7100' } },
-  former: { code: 'former', params: {} },
-  notSeen: { code: 'notSeen', params: {} },
+  cannotRemoveSelf: { code: 'cannotRemoveSelf', params: {} },
+  noPeerOnline: { code: 'noPeerOnline', params: {} },
+  notResponding: { code: 'notResponding', params: { name: 'Laser-PC', address: '192.168.1.7:7100' } },
+  hasPreviousData: { code: 'hasPreviousData', params: {} },
+  shopNotFound: { code: 'shopNotFound', params: {} },
   noShop: { code: 'noShop', params: {} },
-  fromDevice: { code: 'fromDevice', params: {} },
-  notDone: { code: 'notDone', params: {} },
+  workstationOnly: { code: 'workstationOnly', params: {} },
+  unavailable: { code: 'unavailable', params: {} },
   internal: { code: 'internal', params: {} },
   outcomeUnknown: { code: 'outcomeUnknown', params: {} },
   removedId: { code: 'removedId', params: id },
@@ -52,33 +52,36 @@ const EXAMPLES: { readonly [C in MembershipDetailCode]: Extract<MembershipDetail
   invitationExpired: { code: 'invitationExpired', params: {} },
   invitationUsedUp: { code: 'invitationUsedUp', params: {} },
   staleAuthority: { code: 'staleAuthority', params: {} },
-  cut: { code: 'cut', params: {} },
-  mistyped: { code: 'mistyped', params: {} },
-  newer: { code: 'newer', params: {} },
+  invitationIncomplete: { code: 'invitationIncomplete', params: {} },
+  invitationMistyped: { code: 'invitationMistyped', params: {} },
+  invitationTooNew: { code: 'invitationTooNew', params: {} },
   notAnInvitation: { code: 'notAnInvitation', params: {} },
-  asking: { code: 'asking', params: { addresses: '192.168.1.7:7100' } },
-  outOfSight: { code: 'outOfSight', params: {} },
-  notLetIn: { code: 'notLetIn', params: { refusal: { code: 'expired' } } },
-  nobody: { code: 'nobody', params: { address: '192.168.1.7:7100', reason: 'late' } },
-  answers: { code: 'answers', params: shop },
-  gettingIn: { code: 'gettingIn', params: { ...shop, reason: { code: 'cut', params: {} } } },
+  contacting: { code: 'contacting', params: { addresses: '192.168.1.7:7100' } },
+  shopNoLongerVisible: { code: 'shopNoLongerVisible', params: {} },
+  joinRefused: { code: 'joinRefused', params: { refusal: { code: 'expired' } } },
+  connectFailed: { code: 'connectFailed', params: { address: '192.168.1.7:7100', reason: 'timedOut' } },
+  waitingForResponse: { code: 'waitingForResponse', params: shop },
+  waitingToJoin: {
+    code: 'waitingToJoin',
+    params: { ...shop, reason: { code: 'invitationIncomplete', params: {} } },
+  },
   error: { code: 'error', params: { error: errorDetail('notAKeyFile', { path: 'shop.key' }) } },
   ended: { code: 'ended', params: { reason: 'copy' } },
-  reason: { code: 'reason', params: { reason: { kind: 'dismissed', who: ['CNC-PC'] } } },
+  voterChange: { code: 'voterChange', params: { reason: { kind: 'removed', who: ['CNC-PC'] } } },
 };
 
 const REASONS: { readonly [K in Reason['kind']]: Extract<Reason, { kind: K }> } = {
   swapped: { kind: 'swapped', in: 'Laser', out: 'Office', absence: { kind: 'silent', forMs: 260_000_000 } },
   promoted: { kind: 'promoted', who: ['CNC-PC', 'Laser'], all: NAMES },
-  lowered: { kind: 'lowered', out: ['CNC-PC', 'Laser'], all: ['Office'] },
+  reduced: { kind: 'reduced', out: ['CNC-PC', 'Laser'], all: ['Office'] },
   alwaysOn: { kind: 'alwaysOn', who: 'Office', all: ['Office'] },
   betterConnected: { kind: 'betterConnected', who: 'Office', all: NAMES },
   admitted: { kind: 'admitted', who: ['Laser'] },
-  dismissed: { kind: 'dismissed', who: ['Laser'] },
+  removed: { kind: 'removed', who: ['Laser'] },
   soleVoter: { kind: 'soleVoter', who: 'Office' },
-  noSubstitute: { kind: 'noSubstitute', who: 'Office', absence: { kind: 'leaving' } },
+  noReplacement: { kind: 'noReplacement', who: 'Office', absence: { kind: 'leaving' } },
   readOnly: { kind: 'readOnly', who: 'Office', needed: 2, of: NAMES },
-  removalWaits: { kind: 'removalWaits', who: ['Laser'], needed: 1, of: ['Office'] },
+  removalPending: { kind: 'removalPending', who: ['Laser'], needed: 1, of: ['Office'] },
   upgrade: { kind: 'upgrade', who: ['Laser'] },
 };
 const JOINING = Object.keys(
@@ -87,13 +90,13 @@ const JOINING = Object.keys(
 
 const ALL: readonly MembershipDetail[] = [
   ...Object.values(EXAMPLES),
-  ...Object.values(REASONS).map((reason) => ({ code: 'reason', params: { reason } }) as const),
+  ...Object.values(REASONS).map((reason) => ({ code: 'voterChange', params: { reason } }) as const),
   ...JOINING.flatMap((code) =>
     [30_000, 3_600_000].map(
-      (waitMs) => ({ code: 'notLetIn', params: { refusal: { code, waitMs } } }) as const,
+      (waitMs) => ({ code: 'joinRefused', params: { refusal: { code, waitMs } } }) as const,
     ),
   ),
-  { code: 'answers', params: { shop: null } },
+  { code: 'waitingForResponse', params: { shop: null } },
 ];
 
 describe('formatMembershipMessage', () => {
@@ -111,11 +114,16 @@ describe('formatMembershipMessage', () => {
     expect(formatMembershipMessage(GERMAN, membershipMessage('nameTaken', name))).toBe(
       'Ein anderer Arbeitsplatz heißt schon „Büro (alt)“.',
     );
-    expect(formatMembershipMessage(GERMAN, membershipMessage('reason', { reason: REASONS.promoted }))).toBe(
+    expect(
+      formatMembershipMessage(GERMAN, membershipMessage('voterChange', { reason: REASONS.promoted })),
+    ).toBe(
       'Office, CNC-PC und Laser bestätigen Änderungen: CNC-PC und Laser sind auf dem neuesten Stand und stabil',
     );
     expect(
-      formatMembershipMessage(GERMAN, membershipMessage('gettingIn', { shop: null, reason: EXAMPLES.cut })),
+      formatMembershipMessage(
+        GERMAN,
+        membershipMessage('waitingToJoin', { shop: null, reason: EXAMPLES.invitationIncomplete }),
+      ),
     ).toBe(
       'Warten auf den Beitritt zu der Werkstatt. Das Ende oder ein Teil der Einladung fehlt: ganz kopieren.',
     );
@@ -137,29 +145,35 @@ describe('formatMembershipMessage', () => {
   it.each([
     [
       'an unknown nested code',
-      '{"code":"gettingIn","params":{"shop":"S","reason":{"code":"else","params":{}}}}',
+      '{"code":"waitingToJoin","params":{"shop":"S","reason":{"code":"else","params":{}}}}',
     ],
     [
       'a nested code without parameters',
-      '{"code":"gettingIn","params":{"shop":"S","reason":{"code":"nameTaken"}}}',
+      '{"code":"waitingToJoin","params":{"shop":"S","reason":{"code":"nameTaken"}}}',
     ],
     ['an unknown system error', '{"code":"error","params":{"error":{"code":"hums","params":{}}}}'],
     [
       'an unknown nested system error',
-      '{"code":"gettingIn","params":{"shop":null,"reason":{"code":"error","params":{"error":{"code":"hums","params":{}}}}}}',
+      '{"code":"waitingToJoin","params":{"shop":null,"reason":{"code":"error","params":{"error":{"code":"hums","params":{}}}}}}',
     ],
-    ['an unknown reason kind', '{"code":"reason","params":{"reason":{"kind":"else","who":["A"]}}}'],
+    ['an unknown reason kind', '{"code":"voterChange","params":{"reason":{"kind":"else","who":["A"]}}}'],
     [
       'an unknown absence kind',
-      '{"code":"reason","params":{"reason":{"kind":"noSubstitute","who":"A","absence":{"kind":"else"}}}}',
+      '{"code":"voterChange","params":{"reason":{"kind":"noReplacement","who":"A","absence":{"kind":"else"}}}}',
     ],
-    ['a reason without its names', '{"code":"reason","params":{"reason":{"kind":"promoted","who":["A"]}}}'],
-    ['an unknown refusal', '{"code":"notLetIn","params":{"refusal":{"code":"else"}}}'],
-    ['an unknown connection failure', '{"code":"nobody","params":{"address":"a:1","reason":"asleep"}}'],
+    [
+      'a reason without its names',
+      '{"code":"voterChange","params":{"reason":{"kind":"promoted","who":["A"]}}}',
+    ],
+    ['an unknown refusal', '{"code":"joinRefused","params":{"refusal":{"code":"else"}}}'],
+    [
+      'an unknown connection failure',
+      '{"code":"connectFailed","params":{"address":"a:1","reason":"asleep"}}',
+    ],
     ['an unknown cause of ended membership', '{"code":"ended","params":{"reason":"else"}}'],
     ['a known code with a missing parameter', '{"code":"nameTaken","params":{}}'],
     ['a known code without any parameters', '{"code":"nameTaken"}'],
-    ['a composite code without any parameters', '{"code":"answers"}'],
+    ['a composite code without any parameters', '{"code":"waitingForResponse"}'],
     ['a code that names a catalogue group', '{"code":"joining","params":{}}'],
   ])('falls back to the sentence given %s', (_, sent) => {
     const reason = JSON.parse(sent) as MembershipDetail;

@@ -21,21 +21,21 @@ export type JoinRefusalCode = keyof Catalogue['joining'];
 export type JoinRefusal = Readonly<{ code: JoinRefusalCode; waitMs?: number | undefined }>;
 
 /** Why joining through an address failed. */
-export type ConnectFailureCode = keyof Catalogue['nobodyWhy'];
+export type ConnectFailureCode = keyof Catalogue['connectFailures'];
 
 /** Messages whose parameters are interpolated directly. */
 type SimpleMessages = Readonly<{
   /* Failed requests. */
   noRequest: NoParams;
   inShop: NoParams;
-  itself: NoParams;
-  nobodyOn: NoParams;
-  notThere: NameParams & Readonly<{ address: string }>;
-  former: NoParams;
-  notSeen: NoParams;
+  cannotRemoveSelf: NoParams;
+  noPeerOnline: NoParams;
+  notResponding: NameParams & Readonly<{ address: string }>;
+  hasPreviousData: NoParams;
+  shopNotFound: NoParams;
   noShop: NoParams;
-  fromDevice: NoParams;
-  notDone: NoParams;
+  workstationOnly: NoParams;
+  unavailable: NoParams;
   internal: NoParams;
   outcomeUnknown: NoParams;
   removedId: IdParams;
@@ -61,25 +61,25 @@ type SimpleMessages = Readonly<{
   notRecovered: NoParams;
   needsMajority: NoParams;
   /* Invalid invitation text. */
-  cut: NoParams;
-  mistyped: NoParams;
-  newer: NoParams;
+  invitationIncomplete: NoParams;
+  invitationMistyped: NoParams;
+  invitationTooNew: NoParams;
   notAnInvitation: NoParams;
   /* Join progress. */
-  asking: Readonly<{ addresses: string }>;
-  outOfSight: NoParams;
+  contacting: Readonly<{ addresses: string }>;
+  shopNoLongerVisible: NoParams;
 }>;
 
 /** Messages that nest other messages. `shop` is null if its name is unknown. */
 type CompositeMessages = Readonly<{
-  notLetIn: Readonly<{ refusal: JoinRefusal }>;
-  nobody: Readonly<{ address: string; reason: ConnectFailureCode }>;
-  answers: Readonly<{ shop: string | null }>;
-  gettingIn: Readonly<{ shop: string | null; reason: MembershipDetail }>;
+  joinRefused: Readonly<{ refusal: JoinRefusal }>;
+  connectFailed: Readonly<{ address: string; reason: ConnectFailureCode }>;
+  waitingForResponse: Readonly<{ shop: string | null }>;
+  waitingToJoin: Readonly<{ shop: string | null; reason: MembershipDetail }>;
   /** A local system error. */
   error: Readonly<{ error: ErrorDetail }>;
   ended: Readonly<{ reason: keyof Catalogue['ended'] }>;
-  reason: Readonly<{ reason: Reason }>;
+  voterChange: Readonly<{ reason: Reason }>;
 }>;
 
 export type MembershipDetailParams = SimpleMessages & CompositeMessages;
@@ -103,20 +103,20 @@ type Formatter<C extends keyof CompositeMessages> = (
 ) => string;
 
 const FORMATTERS: { readonly [C in keyof CompositeMessages]: Formatter<C> } = {
-  notLetIn: (translator, { refusal: { code, waitMs } }) =>
+  joinRefused: (translator, { refusal: { code, waitMs } }) =>
     translator.t(`membership.joining.${code}`, { wait: formatWait(translator, waitMs ?? 60_000) }),
-  nobody: ({ t }, { address, reason }) =>
-    t('membership.nobody', { address, reason: t(`membership.nobodyWhy.${reason}`) }),
-  answers: (translator, { shop }) =>
-    translator.t('membership.answers', { shop: formatShopName(translator, shop) }),
-  gettingIn: (translator, { shop, reason }) =>
-    translator.t('membership.gettingIn', {
+  connectFailed: ({ t }, { address, reason }) =>
+    t('membership.connectFailed', { address, reason: t(`membership.connectFailures.${reason}`) }),
+  waitingForResponse: (translator, { shop }) =>
+    translator.t('membership.waitingForResponse', { shop: formatShopName(translator, shop) }),
+  waitingToJoin: (translator, { shop, reason }) =>
+    translator.t('membership.waitingToJoin', {
       shop: formatShopName(translator, shop),
       reason: formatDetail(translator, reason),
     }),
   error: (translator, { error }) => formatErrorDetail(translator, error),
   ended: ({ t }, { reason }) => t(`membership.ended.${reason}`),
-  reason: (translator, { reason }) => formatReason(translator, reason),
+  voterChange: (translator, { reason }) => formatReason(translator, reason),
 };
 
 const isComposite = (code: MembershipDetailCode): code is keyof CompositeMessages =>
@@ -140,13 +140,13 @@ const Refusal = z.object({ code: keysOf(en.membership.joining), waitMs: z.number
 
 /** Validates the parameters of composite messages recursively. */
 const PARAM_SCHEMAS: { readonly [C in keyof CompositeMessages]: z.ZodType<CompositeMessages[C]> } = {
-  notLetIn: z.object({ refusal: Refusal }),
-  nobody: z.object({ address: z.string(), reason: keysOf(en.membership.nobodyWhy) }),
-  answers: z.object({ shop: Shop }),
-  gettingIn: z.object({ shop: Shop, reason: z.custom<MembershipDetail>((reason) => isKnown(reason)) }),
+  joinRefused: z.object({ refusal: Refusal }),
+  connectFailed: z.object({ address: z.string(), reason: keysOf(en.membership.connectFailures) }),
+  waitingForResponse: z.object({ shop: Shop }),
+  waitingToJoin: z.object({ shop: Shop, reason: z.custom<MembershipDetail>((reason) => isKnown(reason)) }),
   error: z.object({ error: KnownErrorDetail }),
   ended: z.object({ reason: keysOf(en.membership.ended) }),
-  reason: z.object({ reason: Reason }),
+  voterChange: z.object({ reason: Reason }),
 };
 
 /**
@@ -189,7 +189,7 @@ export function membershipMessage<C extends MembershipDetailCode>(
 }
 
 function formatShopName({ t }: Translator, shop: string | null): string {
-  return shop === null ? t('membership.theShop') : t('membership.namedShop', { shop });
+  return shop === null ? t('membership.unnamedShop') : t('membership.namedShop', { shop });
 }
 
 function formatWait({ t }: Translator, ms: number): string {

@@ -19,15 +19,15 @@ const cases: readonly (readonly [string, Reason])[] = [
   ['Without A: read-only until A and B are on', { kind: 'readOnly', who: 'A', needed: 2, of: ['A', 'B'] }],
   [
     'CNC-PC will be removed as soon as two of A, B, C are on',
-    { kind: 'removalWaits', who: ['CNC-PC'], needed: 2, of: ['A', 'B', 'C'] },
+    { kind: 'removalPending', who: ['CNC-PC'], needed: 2, of: ['A', 'B', 'C'] },
   ],
   [
     'CNC-PC will be removed as soon as A is on',
-    { kind: 'removalWaits', who: ['CNC-PC'], needed: 1, of: ['A'] },
+    { kind: 'removalPending', who: ['CNC-PC'], needed: 1, of: ['A'] },
   ],
   [
     'A keeps its role, though it is shutting down: no replacement is ready',
-    { kind: 'noSubstitute', who: 'A', absence: { kind: 'quitting' } },
+    { kind: 'noReplacement', who: 'A', absence: { kind: 'quitting' } },
   ],
   [
     'A, B and C confirm changes: C is up to date and stable',
@@ -49,7 +49,7 @@ describe('formatReason', () => {
     [72 * 3_600, '3 days'],
   ])('formats %d s as %s', (seconds, expected) => {
     const reason = { kind: 'silent', forMs: seconds * S } as const;
-    const message = formatReason(ENGLISH, { kind: 'noSubstitute', who: 'A', absence: reason });
+    const message = formatReason(ENGLISH, { kind: 'noReplacement', who: 'A', absence: reason });
     expect(message).toBe(
       `A keeps its role, though it has been offline for ${expected}: no replacement is ready`,
     );

@@ -20,19 +20,19 @@ export const Reason = z.discriminatedUnion('kind', [
   /** The voter set grew. `all` is the new set. */
   z.object({ kind: z.literal('promoted'), who: Names, all: Names }),
   /** The voter set shrank because a removed voter had no replacement. */
-  z.object({ kind: z.literal('lowered'), out: Names, all: Names }),
+  z.object({ kind: z.literal('reduced'), out: Names, all: Names }),
   /** `who` was preferred to other voters. `all` is the new set. */
   z.object({ kind: z.literal('alwaysOn'), who: Name, all: Names }),
   z.object({ kind: z.literal('betterConnected'), who: Name, all: Names }),
   /** Joiners were added and are receiving the data. */
   z.object({ kind: z.literal('admitted'), who: Names }),
-  z.object({ kind: z.literal('dismissed'), who: Names }),
+  z.object({ kind: z.literal('removed'), who: Names }),
   /** The remaining kinds describe blocked changes. */
   z.object({ kind: z.literal('soleVoter'), who: Name }),
-  z.object({ kind: z.literal('noSubstitute'), who: Name, absence: Absence }),
+  z.object({ kind: z.literal('noReplacement'), who: Name, absence: Absence }),
   /** There will be no quorum once this member is gone. */
   z.object({ kind: z.literal('readOnly'), who: Name, needed: z.number(), of: Names }),
-  z.object({ kind: z.literal('removalWaits'), who: Names, needed: z.number(), of: Names }),
+  z.object({ kind: z.literal('removalPending'), who: Names, needed: z.number(), of: Names }),
   /** Members that block a rules upgrade because their version is too old or unknown. */
   z.object({ kind: z.literal('upgrade'), who: Names }),
 ]);
@@ -54,35 +54,35 @@ export function formatReason(translator: Translator, reason: Reason): string {
         who: andList(reason.who),
         count: reason.who.length,
       });
-    case 'lowered':
-      return t('membership.reasons.lowered', {
-        decide: t('membership.reasons.decide', { all: andList(reason.all), count: reason.all.length }),
+    case 'reduced':
+      return t('membership.reasons.reduced', {
+        voters: t('membership.reasons.voters', { all: andList(reason.all), count: reason.all.length }),
         out: andList(reason.out),
         count: reason.out.length,
       });
     case 'alwaysOn':
     case 'betterConnected':
       return t(`membership.reasons.${reason.kind}`, {
-        decide: t('membership.reasons.decide', { all: andList(reason.all), count: reason.all.length }),
+        voters: t('membership.reasons.voters', { all: andList(reason.all), count: reason.all.length }),
         who: reason.who,
       });
     case 'admitted':
-    case 'dismissed':
+    case 'removed':
       return t(`membership.reasons.${reason.kind}`, { who: andList(reason.who), count: reason.who.length });
     case 'soleVoter':
       return t('membership.reasons.soleVoter', { who: reason.who });
-    case 'noSubstitute':
-      return t('membership.reasons.noSubstitute', {
+    case 'noReplacement':
+      return t('membership.reasons.noReplacement', {
         who: reason.who,
-        reason: formatAbsence(translator, 'still', reason.absence),
+        reason: formatAbsence(translator, 'ongoingAbsence', reason.absence),
       });
     case 'readOnly':
       return t('membership.reasons.readOnly', {
         who: reason.who,
         on: formatQuorum(translator, reason.needed, reason.of),
       });
-    case 'removalWaits':
-      return t('membership.reasons.removalWaits', {
+    case 'removalPending':
+      return t('membership.reasons.removalPending', {
         who: andList(reason.who),
         on: formatQuorum(translator, reason.needed, reason.of),
         count: reason.who.length,
@@ -92,8 +92,12 @@ export function formatReason(translator: Translator, reason: Reason): string {
   }
 }
 
-/** @param variant `absence` follows a colon; `still` describes a member that remains a voter */
-function formatAbsence(translator: Translator, variant: 'absence' | 'still', absence: Absence): string {
+/** @param variant `absence` follows a colon; `ongoingAbsence` describes a member that remains a voter */
+function formatAbsence(
+  translator: Translator,
+  variant: 'absence' | 'ongoingAbsence',
+  absence: Absence,
+): string {
   if (absence.kind === 'silent')
     return translator.t(`membership.reasons.${variant}.silent`, {
       time: formatDuration(translator, absence.forMs),
@@ -120,8 +124,8 @@ function formatDuration({ t }: Translator, ms: number): string {
 function formatQuorum(translator: Translator, needed: number, names: readonly string[]): string {
   const { t, andList } = translator;
   if (needed >= names.length)
-    return t('membership.reasons.on', { names: andList(names), count: names.length });
-  return t('membership.reasons.someOn', {
+    return t('membership.reasons.allOnline', { names: andList(names), count: names.length });
+  return t('membership.reasons.someOnline', {
     number: spellNumber(translator, needed),
     names: names.join(', '),
     count: needed,

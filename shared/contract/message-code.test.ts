@@ -14,7 +14,7 @@ const MALFORMED = [
   7,
   [],
   {},
-  { code: 'locked' },
+  { code: 'folderLocked' },
   { code: 7, params: {} },
   { code: 'x', params: 'y' },
 ];
@@ -34,8 +34,8 @@ describe('OptionalMessageCode', () => {
 
   it.each(MALFORMED)('drops a malformed code and keeps the sentence: %j', (reason) => {
     expect(Message.parse({ message, reason })).toEqual({ message });
-    expect(HealthWarning.parse({ code: 'records', detail: message, error: reason })).toEqual({
-      code: 'records',
+    expect(HealthWarning.parse({ code: 'dataDamaged', detail: message, error: reason })).toEqual({
+      code: 'dataDamaged',
       detail: message,
     });
     expect(MembershipResult.parse({ ok: false, code: 'x', message, reason })).toEqual({
@@ -46,7 +46,7 @@ describe('OptionalMessageCode', () => {
   });
 
   it('round-trips in health warnings and refusals', () => {
-    const warning = { code: 'lanOff', reason: message, error: errorDetail('otherProgram') };
+    const warning = { code: 'lanUnavailable', reason: message, error: errorDetail('addressInUse') };
     expect(HealthWarning.parse(warning)).toEqual(warning);
     const refused = { ok: false, code: 'x', ...membershipMessage('nameTaken', { name: 'Laser' }) };
     expect(MembershipResult.parse(refused)).toEqual(refused);

@@ -10,26 +10,29 @@ type ZodIssue = z.core.$ZodIssue;
 type Texts = typeof en.imports.shape;
 /** `none` is for unitless numbers. */
 type Unit = keyof Texts['units'] | 'none';
-type SimpleKind = Exclude<keyof Texts, 'units' | 'one' | 'longText' | 'whole' | 'least' | 'most'>;
+type SimpleKind = Exclude<
+  keyof Texts,
+  'units' | 'one' | 'textTooLong' | 'notIntegerWithUnit' | 'tooSmall' | 'tooBig'
+>;
 
 /** A value of the wrong type or size. Third-party files only produce a `SimpleKind`. */
 export type SchemaIssue =
   | Readonly<{ kind: SimpleKind }>
-  | Readonly<{ kind: 'longText'; most: number }>
-  | Readonly<{ kind: 'whole'; unit: Unit }>
-  | Readonly<{ kind: 'least' | 'most'; bound: number; unit: Unit }>;
+  | Readonly<{ kind: 'textTooLong'; max: number }>
+  | Readonly<{ kind: 'notIntegerWithUnit'; unit: Unit }>
+  | Readonly<{ kind: 'tooSmall' | 'tooBig'; bound: number; unit: Unit }>;
 
 /** Returns a fragment to follow the value's location: `must be at most 64 slots`. */
 export function formatSchemaIssue({ t }: Translator, issue: SchemaIssue): string {
   switch (issue.kind) {
-    case 'longText':
-      return t('imports.shape.longText', { most: issue.most });
-    case 'whole':
+    case 'textTooLong':
+      return t('imports.shape.textTooLong', { max: issue.max });
+    case 'notIntegerWithUnit':
       return issue.unit === 'none'
-        ? t('imports.shape.anyWhole')
-        : t('imports.shape.whole', { unit: t(`imports.shape.units.${issue.unit}`) });
-    case 'least':
-    case 'most':
+        ? t('imports.shape.notInteger')
+        : t('imports.shape.notIntegerWithUnit', { unit: t(`imports.shape.units.${issue.unit}`) });
+    case 'tooSmall':
+    case 'tooBig':
       return t(`imports.shape.${issue.kind}`, { bound: formatAmount(t, issue.bound, issue.unit) });
     default:
       return t(`imports.shape.${issue.kind}`);
@@ -100,7 +103,7 @@ export function toSchemaIssue(zodIssue: ZodIssue): SchemaIssue | null {
     case 'invalid_type':
       if (issue.expected === 'string') return { kind: 'text' };
       return issue.expected === 'number' || issue.expected === 'int'
-        ? { kind: 'whole', unit: unitOf(name) }
+        ? { kind: 'notIntegerWithUnit', unit: unitOf(name) }
         : null;
     case 'too_small':
       return tooSmall(issue.origin, Number(issue.minimum), name);
@@ -117,18 +120,18 @@ function customIssue(reason: unknown): SchemaIssue | null {
 
 function tooSmall(origin: string, minimum: number, name: string): SchemaIssue {
   if (origin === 'string') return { kind: 'blank' };
-  if (isTimestamp(name)) return { kind: 'early' };
+  if (isTimestamp(name)) return { kind: 'dateTooEarly' };
   if (name === 'priority') return { kind: 'priority' };
-  if (isMass(name) || name.includes('Cents')) return { kind: minimum > 0 ? 'nothing' : 'negative' };
-  return { kind: 'least', bound: minimum, unit: unitOf(name) };
+  if (isMass(name) || name.includes('Cents')) return { kind: minimum > 0 ? 'notPositive' : 'negative' };
+  return { kind: 'tooSmall', bound: minimum, unit: unitOf(name) };
 }
 
 function tooBig(origin: string, maximum: number, name: string): SchemaIssue {
-  if (origin === 'string') return { kind: 'longText', most: maximum };
-  if (isTimestamp(name)) return { kind: 'late' };
+  if (origin === 'string') return { kind: 'textTooLong', max: maximum };
+  if (isTimestamp(name)) return { kind: 'dateTooLate' };
   if (name === 'priority') return { kind: 'priority' };
   if (name.includes('Cents')) return { kind: 'priceTooHigh' };
-  if (isMass(name)) return { kind: 'heavy' };
+  if (isMass(name)) return { kind: 'weightTooHigh' };
   const unit = origin === 'array' && name === 'nozzlesUm' ? 'nozzles' : unitOf(name);
-  return { kind: 'most', bound: maximum, unit };
+  return { kind: 'tooBig', bound: maximum, unit };
 }

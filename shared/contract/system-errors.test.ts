@@ -32,7 +32,11 @@ describe('system error messages', () => {
   });
 
   it('nests another error without its full stop', () => {
-    const detail = errorDetail('logDamaged', { path: '1.db', detail: errorDetail('endsInLine'), offset: 7 });
+    const detail = errorDetail('logDamaged', {
+      path: '1.db',
+      detail: errorDetail('truncatedLine'),
+      offset: 7,
+    });
     const reason = errorDetail('damagedFilesAt', { detail, directory: '/damaged' });
     expect(toErrorReport(reason)).toEqual({
       message: 'The log file 1.db ends in the middle of a line (byte 7). The damaged files are in /damaged.',
@@ -59,9 +63,9 @@ describe('system error messages', () => {
     ],
     [
       'an unknown code nested two levels deep',
-      '{"code":"chooseAnother","params":{"flag":"--x","detail":{"code":"cannotAnswer","params":{"host":"h","port":1,"reason":{"code":"hums","params":{}}}}}}',
+      '{"code":"listenFailedWithHint","params":{"flag":"--x","detail":{"code":"httpListenFailed","params":{"host":"h","port":1,"reason":{"code":"hums","params":{}}}}}}',
     ],
-    ['a known code with a missing parameter', '{"code":"locked","params":{"directory":"/d"}}'],
+    ['a known code with a missing parameter', '{"code":"folderLocked","params":{"directory":"/d"}}'],
     [
       'a nested code with a missing parameter',
       '{"code":"damagedFilesAt","params":{"detail":{"code":"damaged","params":{}},"directory":"/d"}}',
@@ -86,7 +90,7 @@ describe('system error messages', () => {
 
 describe('formatThrown', () => {
   it('translates a SystemError', () => {
-    const cause = new SystemError(errorDetail('locked', { directory: '/data', pid: 7 }));
+    const cause = new SystemError(errorDetail('folderLocked', { directory: '/data', pid: 7 }));
     expect(cause.message).toBe('The data folder /data is in use by process 7.');
     expect(formatThrown(ENGLISH, cause)).toBe(cause.message);
     expect(formatThrown(GERMAN, cause)).toBe('Der Datenordner /data ist in Gebrauch durch den Prozess 7.');

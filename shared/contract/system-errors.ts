@@ -88,7 +88,7 @@ export function toErrorReport(reason: ErrorDetail): Required<LocalErrorReport> {
 export function formatThrown(translator: Translator, cause: unknown): string {
   const reason = detailOf(cause);
   return reason === null
-    ? translator.t('desktop.error.unforeseen', { message: errorMessage(cause) })
+    ? translator.t('desktop.error.unexpected', { message: errorMessage(cause) })
     : formatErrorDetail(translator, reason);
 }
 

@@ -24,7 +24,10 @@ describe('parseCsv', () => {
   ])('accepts rows up to MAX_ROW and rejects longer ones: %s', (_what, row) => {
     expect(lines(`a,b\n${row(MAX_ROW)}\nc`)).toEqual([1, 2, 3]);
     for (const more of [1, 2, 3])
-      expect(fault(`a,b\n${row(MAX_ROW + more)}\nc`)).toMatchObject({ line: 2, reason: { code: 'longRow' } });
+      expect(fault(`a,b\n${row(MAX_ROW + more)}\nc`)).toMatchObject({
+        line: 2,
+        reason: { code: 'rowTooLong' },
+      });
   });
 
   it('accepts CRLF, LF and CR, with or without a final line break', () => {
@@ -89,7 +92,7 @@ describe('parseCsv', () => {
     const row = '"ä""\r\n😀",b\r\n';
     for (let padding = 1; padding <= row.length; padding++) {
       const [, ...rows] = parseCsv(`${'x'.repeat(3_000 + padding)}\n${row.repeat(200)}ä,"`);
-      expect(rows.pop()).toMatchObject({ line: 402, column: 3, reason: { code: 'openQuote' } });
+      expect(rows.pop()).toMatchObject({ line: 402, column: 3, reason: { code: 'unclosedQuote' } });
       expect(rows.map((parsed) => parsed.kind === 'row' && [parsed.cells, parsed.positionOf(1)])).toEqual(
         Array.from({ length: 200 }, (_, n) => [['ä"\r\n😀', 'b'], { line: 2 * n + 3, column: 5 }]),
       );

@@ -95,7 +95,7 @@ export function* parseCsv(
       const { starts, end } = locateCells(source, start, cells);
       if (end - start > MAX_ROW) {
         const offset = starts.findLast((index) => index <= start + MAX_ROW) ?? start;
-        yield syntaxError(offset, fileMessage('longRow', { most: MAX_ROW }));
+        yield syntaxError(offset, fileMessage('rowTooLong', { max: MAX_ROW }));
         return;
       }
       // This row may be cut off, so the next chunk starts with it.
@@ -169,13 +169,13 @@ function locateError(
   const consumed = String(error['raw']);
   const end = start + consumed.length;
   if (error.code === 'INVALID_OPENING_QUOTE') return [end - 1, fileMessage('strayQuote')];
-  if (error.code === 'CSV_INVALID_CLOSING_QUOTE') return [end, fileMessage('behindQuote')];
+  if (error.code === 'CSV_INVALID_CLOSING_QUOTE') return [end, fileMessage('textAfterQuote')];
   // A quote is still open. Close it to find where its cell starts.
   const [cells = []] = parseChunk(`${consumed}"`, delimiter).records;
   const offset = locateCells(text, start, cells).starts.at(-1) ?? start;
   return [
     offset,
-    text.includes('"', end) ? fileMessage('longRow', { most: MAX_ROW }) : fileMessage('openQuote'),
+    text.includes('"', end) ? fileMessage('rowTooLong', { max: MAX_ROW }) : fileMessage('unclosedQuote'),
   ];
 }
 

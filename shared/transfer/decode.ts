@@ -49,8 +49,8 @@ function* utf16(bytes: Uint8Array, encoding: 'utf-16le' | 'utf-16be'): Generator
   }
   const text = parts.join('') + String.fromCharCode(...units);
   const lone = text.isWellFormed() ? -1 : text.search(/\p{Surrogate}/u);
-  if (lone >= 0) return failure(text.slice(0, lone), fileMessage('halfCharacter'));
-  if (bytes.length % 2 === 1) return failure(text, fileMessage('cutCharacter'));
+  if (lone >= 0) return failure(text.slice(0, lone), fileMessage('incompleteCharacter'));
+  if (bytes.length % 2 === 1) return failure(text, fileMessage('truncatedCharacter'));
   return { ok: true, text, encoding };
 }
 
@@ -64,7 +64,7 @@ function* windows1252(bytes: Uint8Array): Generator<undefined, Decoded> {
     const character = byte >= 0x80 && byte < 0xa0 ? HIGH.charAt(byte - 0x80) : String.fromCharCode(byte);
     const control = byte < 0x20 && byte !== 0x09 && byte !== 0x0a && byte !== 0x0d;
     if (control || (character === ' ') !== (byte === 0x20))
-      return failure(parts.join('') + part, fileMessage('noLetter', { byte }));
+      return failure(parts.join('') + part, fileMessage('invalidByte', { byte }));
     part += character;
     if (part.length < 4_096) continue;
     parts.push(part);

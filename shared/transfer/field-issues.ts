@@ -2,7 +2,7 @@
 import type { z } from 'zod';
 import { type FileMessage, fileMessage } from '../contract/file-issues.ts';
 
-const KINDS = ['id', 'text', 'number', 'grams', 'time', 'flag', 'record', 'status', 'oneStatus'] as const;
+const KINDS = ['id', 'text', 'number', 'grams', 'time', 'flag', 'record', 'status', 'unknownStatus'] as const;
 type Kind = (typeof KINDS)[number];
 
 /** Type-checks an issue kind for use as a zod error message. */

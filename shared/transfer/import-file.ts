@@ -82,17 +82,15 @@ export function* planFileSteps(
       : yield* jsonSteps(kind, stripsHistory ? yield* withoutHistory(decoded.text) : decoded.text, state);
   const unit = isSheet(kind) ? 'rows' : 'records';
   if (overflow !== null)
-    return failedFilePlan([tooLargeMessage(unit, overflow, { most: MAX_BATCH, of: 'changes' })]);
+    return failedFilePlan([tooLargeMessage(unit, overflow, { max: MAX_BATCH, of: 'changes' })]);
   const plan: FilePlan = { ...failedFilePlan([]), ...planned };
   if (countCreatedSpools(plan.commands) > MAX_BATCH_SPOOLS)
-    return failedFilePlan([
-      tooLargeMessage(unit, MAX_BATCH_SPOOLS, { most: MAX_BATCH_SPOOLS, of: 'spools' }),
-    ]);
+    return failedFilePlan([tooLargeMessage(unit, MAX_BATCH_SPOOLS, { max: MAX_BATCH_SPOOLS, of: 'spools' })]);
   const size = yield* batchBytesSteps(plan.commands);
   if (size <= MAX_CHANGE_BYTES) return plan;
   const rows = plan.creates.length + plan.same.length + plan.changes.length;
   const fitting = Math.floor((rows * MAX_CHANGE_BYTES) / size);
-  return failedFilePlan([tooLargeMessage(unit, fitting, { most: MAX_CHANGE_BYTES / 1024, of: 'kilobytes' })]);
+  return failedFilePlan([tooLargeMessage(unit, fitting, { max: MAX_CHANGE_BYTES / 1024, of: 'kilobytes' })]);
 }
 
 /** Returns a file's text, or the table that a supported archive converts to. */
@@ -138,7 +136,7 @@ export function* detectKindSteps(
   return detectFormat(decoded.text, options);
 }
 
-const TOO_LONG = fileMessage('tooLong', { megabytes: MAX_JSON_BYTES / 1024 / 1024 });
+const TOO_LONG = fileMessage('fileTooLarge', { megabytes: MAX_JSON_BYTES / 1024 / 1024 });
 
 /**
  * Suggests splitting the file into a round number of rows that fits.
@@ -147,12 +145,12 @@ const TOO_LONG = fileMessage('tooLong', { megabytes: MAX_JSON_BYTES / 1024 / 102
 function tooLargeMessage(
   unit: 'rows' | 'records',
   fitting: number,
-  limit: Pick<FileIssueParams['tooMuch'], 'most' | 'of'>,
+  limit: Pick<FileIssueParams['importTooLarge'], 'max' | 'of'>,
 ): FileMessage {
-  if (fitting >= MAX_ROWS) return fileMessage('tooManyRows', { most: MAX_ROWS });
+  if (fitting >= MAX_ROWS) return fileMessage('tooManyRows', { max: MAX_ROWS });
   const step = fitting > 100 ? 50 : fitting > 10 ? 5 : 1;
   const parts = Math.max(1, Math.floor(fitting / step) * step);
-  return fileMessage('tooMuch', { unit, parts, ...limit });
+  return fileMessage('importTooLarge', { unit, parts, ...limit });
 }
 
 const encoder = new TextEncoder();

@@ -108,7 +108,7 @@ export class ImportPlanner {
   /** Reports a duplicate within the file by line, since the user has never seen its generated id. */
   #duplicateInFile({ refusal }: DryRunError): FileMessage | null {
     const line = refusal?.code === 'duplicateProduct' ? this.#lines.get(refusal.params.id) : undefined;
-    return line === undefined ? null : fileMessage('sameFilament', { line });
+    return line === undefined ? null : fileMessage('duplicateFilament', { line });
   }
 
   /** The field to blame for an error: the innermost one that has a column in the sheet. */

@@ -89,7 +89,7 @@ export class JsonPlanBuilder {
   skip(path: string, { message, reason }: FileMessage): void {
     this.#skipped += 1;
     const notice =
-      reason === undefined ? { message: `skipped: ${message}` } : fileMessage('leftOut', { issue: reason });
+      reason === undefined ? { message: `skipped: ${message}` } : fileMessage('skipped', { issue: reason });
     this.warnings.push({ path, ...notice });
   }
 

@@ -27,7 +27,7 @@ const text = z.union([z.string(), z.number()], mustBe('text')).transform(String)
 const status = z
   .string(mustBe('status'))
   .transform((word) => word.trim().toLowerCase().replace('canceled', 'cancelled'))
-  .pipe(z.enum(['queued', 'running', 'done', 'cancelled'], mustBe('oneStatus')));
+  .pipe(z.enum(['queued', 'running', 'done', 'cancelled'], mustBe('unknownStatus')));
 
 const printer = z.object({ id, company: text, model: text }, mustBe('record'));
 const filament = z.object(
@@ -109,7 +109,7 @@ export function* readLegacyFile(
   }
   if (!['printers', 'filaments', 'jobs'].some((name) => name in root))
     return {
-      errors: [{ path: '', ...fileMessage('notState') }],
+      errors: [{ path: '', ...fileMessage('notLegacyState') }],
     };
   const file = {
     printers: yield* readCollection(printer, 'printers'),

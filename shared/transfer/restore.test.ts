@@ -142,7 +142,10 @@ describe('restoring into a non-empty shop', () => {
 
   it('fails entirely if the same filament exists under another id', () => {
     const other = shopOf([{ type: 'filament.create', id: 'Sample', ...product }]);
-    expect(restore(text, other)).toMatchObject({ commands: [], errors: [{ reason: { code: 'equalHere' } }] });
+    expect(restore(text, other)).toMatchObject({
+      commands: [],
+      errors: [{ reason: { code: 'filamentExists' } }],
+    });
   });
 
   it('skips only the job whose id belongs to a different job', () => {

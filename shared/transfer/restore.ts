@@ -93,8 +93,8 @@ class RestorePlanner {
     const path = formatPath([table, id]);
     if (IDENTITY[table].every((field) => existing[field] === row[field]))
       this.#builder.same.push({ path: table, id });
-    else if (table === 'jobs') this.#builder.skip(path, fileMessage('anotherHere'));
-    else this.#builder.errors.push({ path, ...fileMessage('anotherHere') });
+    else if (table === 'jobs') this.#builder.skip(path, fileMessage('idConflict'));
+    else this.#builder.errors.push({ path, ...fileMessage('idConflict') });
   }
 
   /** A task keeps its progress. Its log is history, which is not restored. */
@@ -156,7 +156,7 @@ class RestorePlanner {
     if (issues[0] !== undefined) return this.#builder.skip(path, issues[0]);
     const refused = this.#try(create === null ? before : [...before, create]);
     if (table === 'filaments' && refused?.refusal?.code === 'duplicateProduct')
-      return void errors.push({ path, ...fileMessage('equalHere', { id: refused.refusal.params.id }) });
+      return void errors.push({ path, ...fileMessage('filamentExists', { id: refused.refusal.params.id }) });
     if (refused !== undefined) return this.#builder.skip(path, refused.issue);
     creates.push({ path: table, id });
     const rest = [...after(id), ...(deferred?.(id) ?? [])];

@@ -43,7 +43,7 @@ export function* readRows(
     const { id } = row.given;
     const earlier = id === undefined ? undefined : lines.get(id);
     if (earlier !== undefined) {
-      errors.push(rowError(sheet, row, 'id', fileMessage('idTwice', { id: String(id), line: earlier })));
+      errors.push(rowError(sheet, row, 'id', fileMessage('duplicateId', { id: String(id), line: earlier })));
       return;
     }
     if (id !== undefined) lines.set(id, row.line);
@@ -74,7 +74,7 @@ export function* readRows(
 /** The final error, which says that the rest of the file was not checked. */
 const tooManyErrors = (errors: readonly LineError[]): LineError => ({
   ...{ line: errors.at(-1)?.line ?? 1, column: null, character: 1 },
-  ...fileMessage('enough'),
+  ...fileMessage('tooManyErrors'),
 });
 
 /** Whether a row certainly needs a command of its own. Identical spools can share one. */

@@ -35,7 +35,7 @@ export function cleanText(
 ): string {
   const line = (text ?? '').toWellFormed().replace(CONTROLS, ' ').trim();
   if (line.length <= maximum) return line;
-  warnings.push({ path, ...fileMessage('shortened', { most: maximum }) });
+  warnings.push({ path, ...fileMessage('shortened', { max: maximum }) });
   return line
     .slice(0, maximum)
     .toWellFormed()
@@ -96,7 +96,7 @@ export class SpoolmanProducts {
     const { shop } = this.#builder.dryRun;
     const known = shop.filaments.get(id);
     if (known !== undefined) {
-      if (isAnotherProduct(known, filament)) this.#builder.skip(path, fileMessage('anotherHere'));
+      if (isAnotherProduct(known, filament)) this.#builder.skip(path, fileMessage('idConflict'));
       else this.#mapToExisting(path, filament, known.id);
       return;
     }

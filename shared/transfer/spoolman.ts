@@ -80,7 +80,7 @@ function importSpool(
     typeof value.remaining_weight === 'number' ? value.remaining_weight + (value.used_weight ?? 0) : null,
   ];
   const totalMg = milli(total.find((weight) => (weight ?? 0) > 0));
-  if (totalMg === null) return builder.skip(`${path}.initial_weight`, fileMessage('fullUnknown'));
+  if (totalMg === null) return builder.skip(`${path}.initial_weight`, fileMessage('initialWeightMissing'));
   const leftMg = milli(value.remaining_weight);
   const usedMg = milli(value.used_weight) ?? (leftMg === null ? 0 : totalMg - leftMg);
   // A filament that the shop already had may have another price or reel.

@@ -35,12 +35,12 @@ async function setup(program: string) {
   const events = async () => (await readFile(log, 'utf8')).split('\n').slice(0, -1);
   const waitForEvents = (...expected: readonly string[]) =>
     until(expected.join(), async () => (await events()).join() === expected.join());
-  return { entry, launcher, words: events, untilWords: waitForEvents };
+  return { entry, launcher, events, waitForEvents };
 }
 
 describe.runIf(process.platform !== 'win32')('createLauncher', () => {
   it('restarts only after the previous process exits, and forwards reloads', async () => {
-    const { launcher, untilWords: waitForEvents } = await setup(LONG_RUNNING);
+    const { launcher, waitForEvents } = await setup(LONG_RUNNING);
     await launcher.restart();
     await waitForEvents('started');
     await launcher.restart();
@@ -50,7 +50,7 @@ describe.runIf(process.platform !== 'win32')('createLauncher', () => {
   });
 
   it('reports an unexpected exit and starts again on the next request', async () => {
-    const { entry, launcher, untilWords: waitForEvents } = await setup(FAILS);
+    const { entry, launcher, waitForEvents } = await setup(FAILS);
     await launcher.restart();
     await waitForEvents('failed', 'ended 3');
     await writeFile(entry, LONG_RUNNING);
@@ -59,7 +59,7 @@ describe.runIf(process.platform !== 'win32')('createLauncher', () => {
   });
 
   it('drops a pending restart once stopped', async () => {
-    const { launcher, words: events, untilWords: waitForEvents } = await setup(LONG_RUNNING);
+    const { launcher, events, waitForEvents } = await setup(LONG_RUNNING);
     await launcher.restart();
     await waitForEvents('started');
     const restarted = launcher.restart();

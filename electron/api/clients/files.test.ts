@@ -109,7 +109,7 @@ describe('an import preview', () => {
 
   it('returns error codes that the UI can translate', async () => {
     const [cell] = (await plan('ID,Maker,Model,Slots\nP1,Prusa,MK4S,many\n')).errors;
-    expect(cell?.reason).toEqual({ code: 'noNumber', params: { cell: 'many' } });
+    expect(cell?.reason).toEqual({ code: 'notNumber', params: { cell: 'many' } });
     const [whole] = (await plan('')).errors;
     expect(whole?.reason).toEqual({ code: 'empty', params: {} });
     // API clients get only the English message.

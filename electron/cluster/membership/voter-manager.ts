@@ -30,7 +30,7 @@ const ABANDONED_JOIN_MS = 30_000;
 const MAX_REASONS = 5;
 
 /** Joins and departures appear in the activity log and do not explain the current voter set. */
-const concernsVoters = ({ kind }: Reason) => kind !== 'admitted' && kind !== 'dismissed';
+const concernsVoters = ({ kind }: Reason) => kind !== 'admitted' && kind !== 'removed';
 
 export type VoterManagerPorts = Readonly<{
   self: NodeId;
@@ -300,4 +300,4 @@ export class VoterManager {
 const sameReasons = (reasons: readonly Reason[], others: readonly Reason[]) =>
   isDeepStrictEqual(reasons, others) ||
   isDeepStrictEqual(reasons.map(formatReason), others.map(formatReason));
-const formatReason = (reason: Reason): MembershipMessage => membershipMessage('reason', { reason });
+const formatReason = (reason: Reason): MembershipMessage => membershipMessage('voterChange', { reason });

@@ -263,11 +263,11 @@ describe('a node', () => {
       await shop.start(slow!);
       await shop.run(500);
       const lastOf = (id: string) => shop.node(id).running.core.lastIndex;
-      return { shop, leader, slow: slow!, other: other!, write, goOn: resume, lastOf };
+      return { shop, leader, slow: slow!, other: other!, write, resume, lastOf };
     }
 
     it('is throttled while the others form a quorum, and catches up', async () => {
-      const { shop, leader, slow, write, goOn: resume, lastOf } = await withBlockedFollower();
+      const { shop, leader, slow, write, resume, lastOf } = await withBlockedFollower();
       const before = lastOf(slow);
       await write(200);
       expect(lastOf(leader) - before).toBeGreaterThanOrEqual(200);
@@ -280,7 +280,7 @@ describe('a node', () => {
     });
 
     it('still completes a quorum, which then accepts writes only up to its backlog limit', async () => {
-      const { shop, leader, slow, other, goOn: resume, lastOf } = await withBlockedFollower();
+      const { shop, leader, slow, other, resume, lastOf } = await withBlockedFollower();
       await shop.stop(other);
       const write = () => shop.settled(shop.node(leader).running.submit(addPrinter('x'.repeat(80))));
       expect(await write()).toMatchObject({ ok: true });

@@ -88,7 +88,7 @@ type Search = Readonly<{
 type DialResult =
   | Readonly<{ kind: 'in' }>
   | Readonly<{ kind: 'no'; refusal: Rejection }>
-  | Readonly<{ kind: 'nobody'; detail: MembershipMessage }>;
+  | Readonly<{ kind: 'connectFailed'; detail: MembershipMessage }>;
 
 /** Starts a join attempt. Progress and failures are reported through `events`. */
 export function startJoining(
@@ -136,14 +136,14 @@ class JoinClient implements JoinAttempt {
   }
 
   async #joinByCode(addresses: readonly Address[], clusterId: string | null): Promise<void> {
-    const progress = membershipMessage('asking', { addresses: addresses.map(formatAddress).join(', ') });
+    const progress = membershipMessage('contacting', { addresses: addresses.map(formatAddress).join(', ') });
     this.#emit({ phase: 'connecting', ...progress });
-    let last: MembershipMessage = membershipMessage('outOfSight');
+    let last: MembershipMessage = membershipMessage('shopNoLongerVisible');
     for (const address of addresses) {
       const result = await this.#tryAddress(address, { way: 'digits', clusterId });
       if (this.#isCancelled() || result.kind === 'in') return;
       last =
-        result.kind === 'no' ? membershipMessage('notLetIn', { refusal: result.refusal }) : result.detail;
+        result.kind === 'no' ? membershipMessage('joinRefused', { refusal: result.refusal }) : result.detail;
       // A member responded. Trying another would give an attacker a second guess.
       if (result.kind === 'no') break;
     }
@@ -160,10 +160,10 @@ class JoinClient implements JoinAttempt {
       for (const address of addresses) {
         const result = await this.#tryAddress(address, search.credential);
         if (this.#isCancelled() || result.kind === 'in') return;
-        if (result.kind === 'nobody') continue;
+        if (result.kind === 'connectFailed') continue;
         const { refusal } = result;
         if (refusal.code === 'otherShop') continue;
-        reason = membershipMessage('notLetIn', { refusal });
+        reason = membershipMessage('joinRefused', { refusal });
         if (refusal.code === 'unknownInvitation') unknown += 1;
         if (!RETRYABLE_CODES.includes(refusal.code) || unknown >= MAX_UNKNOWN_INVITATION_REFUSALS) {
           this.#fail(reason);
@@ -199,7 +199,7 @@ class JoinClient implements JoinAttempt {
         showDigits: (comparison) => this.#emit({ phase: 'compare', ...comparison }),
       });
     } catch (cause) {
-      return { kind: 'nobody', detail: describeFailure(cause) };
+      return { kind: 'connectFailed', detail: describeFailure(cause) };
     }
     if (this.#cancelled) this.#handshake.cancel();
     const outcome = await this.#handshake.outcome;
@@ -269,6 +269,6 @@ function describeFailure(cause: unknown): MembershipMessage {
 
 function waitingMessage({ shop }: Search, reason: LocalMembershipMessage | null): MembershipMessage {
   return reason === null
-    ? membershipMessage('answers', { shop })
-    : membershipMessage('gettingIn', { shop, reason: reason.reason });
+    ? membershipMessage('waitingForResponse', { shop })
+    : membershipMessage('waitingToJoin', { shop, reason: reason.reason });
 }

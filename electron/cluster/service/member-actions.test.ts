@@ -59,7 +59,7 @@ describe('manageMember', () => {
     const find = (id: string, host: string) => manage({ action: 'find', id, address: { host, port: 7100 } });
     expect(await find('b', '10.0.0.2')).toMatchObject({ ok: true });
     expect(await find('b', 'fd00::3')).toMatchObject({
-      code: 'notThere',
+      code: 'notResponding',
       message: expect.stringContaining('b is not responding at [fd00::3]:7100.') as string,
     });
     expect(await find('c', '10.0.0.2')).toMatchObject({ code: 'notAMember' });
@@ -107,7 +107,7 @@ describe('manageMember', () => {
 
   it('refuses to leave unless a remaining member is online', async () => {
     const { manage, submitted } = setup([], 'off');
-    expect(await manage({ action: 'leave' })).toMatchObject({ ok: false, code: 'nobodyOn' });
+    expect(await manage({ action: 'leave' })).toMatchObject({ ok: false, code: 'noPeerOnline' });
     expect(submitted).toEqual([]);
   });
 

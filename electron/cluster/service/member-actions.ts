@@ -83,13 +83,13 @@ async function find(ports: MemberActionPorts, { id, address }: ActionOf<'find'>)
   if (member === null) return membershipRefusal('notAMember', membershipMessage('notAMember', { id }));
   if (id === ports.self || (await ports.find(id, address))) return DONE;
   return membershipRefusal(
-    'notThere',
-    membershipMessage('notThere', { name: member.name, address: formatAddress(address) }),
+    'notResponding',
+    membershipMessage('notResponding', { name: member.name, address: formatAddress(address) }),
   );
 }
 
 async function remove({ self, roster, submit }: MemberActionPorts, id: string): Promise<MembershipResult> {
-  if (id === self) return membershipRefusal('self', membershipMessage('itself'));
+  if (id === self) return membershipRefusal('self', membershipMessage('cannotRemoveSelf'));
   const member = findMember(roster(), id);
   if (member !== null && member.leaving !== null) return DONE;
   return toActionResult(await submit({ type: 'roster.remove', id, reason: 'removed' }));
@@ -99,7 +99,7 @@ async function replace(
   { self, roster, submit }: MemberActionPorts,
   { id, by }: ActionOf<'replace'>,
 ): Promise<MembershipResult> {
-  if (id === self) return membershipRefusal('self', membershipMessage('itself'));
+  if (id === self) return membershipRefusal('self', membershipMessage('cannotRemoveSelf'));
   // The roster rules would rename a leaving member even though they then refuse the rest.
   if (findMember(roster(), by)?.leaving)
     return membershipRefusal('notAMember', membershipMessage('notAMember', { id: by }));
@@ -111,7 +111,7 @@ async function leave({ self, roster, isConnected, submit }: MemberActionPorts): 
   // Leaving is irreversible and a leaving node cannot admit joiners, so it could never finish if all
   // remaining members were dead.
   if (remaining.length > 0 && !remaining.some(({ id }) => isConnected(id)))
-    return membershipRefusal('nobodyOn', membershipMessage('nobodyOn'));
+    return membershipRefusal('noPeerOnline', membershipMessage('noPeerOnline'));
   return toActionResult(await submit({ type: 'roster.remove', id: self, reason: 'left' }));
 }
 

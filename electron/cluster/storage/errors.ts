@@ -46,7 +46,7 @@ export class LockedError extends StorageError {
 /** Wraps an error from an operation on `directory` in a `StorageError`. */
 export function toStorageError(directory: string, cause: unknown): StorageError {
   if (cause instanceof StorageError) return cause;
-  if (isDiskFull(cause)) return new FullError(errorDetail('full', { directory }), { cause });
+  if (isDiskFull(cause)) return new FullError(errorDetail('diskFull', { directory }), { cause });
   switch (errorCode(cause)) {
     case 'EROFS':
     case 'EACCES':
@@ -54,10 +54,10 @@ export function toStorageError(directory: string, cause: unknown): StorageError 
       return new ReadOnlyError(errorDetail('notWritable', { directory }), { cause });
     case 'ENOTDIR':
     case 'EEXIST':
-      return new StorageError(errorDetail('fileInPlace', { directory }), { cause });
+      return new StorageError(errorDetail('notADirectory', { directory }), { cause });
     default: {
       const detail = errorMessage(cause);
-      return new StorageError(errorDetail('failed', { directory, detail }), { cause });
+      return new StorageError(errorDetail('folderAccessFailed', { directory, detail }), { cause });
     }
   }
 }

@@ -80,7 +80,7 @@ async function assertFree(directory: string, path: string): Promise<void> {
   // Released, or truncated by a power failure. A live holder's file is always complete.
   if (found === null) return;
   if (found.boot !== (await bootId()) || found.start !== (await startTime(found.pid))) return;
-  throw new LockedError(errorDetail('locked', { directory, pid: found.pid }));
+  throw new LockedError(errorDetail('folderLocked', { directory, pid: found.pid }));
 }
 
 async function tryCreate(create: () => Promise<void>): Promise<boolean> {
@@ -102,7 +102,7 @@ async function listLockNumbers(directory: string): Promise<readonly number[]> {
 
 async function currentHolder(): Promise<Holder> {
   const start = await startTime(process.pid);
-  if (start === null) throw new StorageError(errorDetail('noStartTime'));
+  if (start === null) throw new StorageError(errorDetail('startTimeUnknown'));
   return { pid: process.pid, boot: await bootId(), start };
 }
 

@@ -101,11 +101,11 @@ class Scan implements LogScan {
     const write = readLine(line, this.#covered);
     if (write === 'newer') throw newerFormatError(segment.path);
     if (write === 'damaged') {
-      this.#recordDamage(segment, start, errorDetail('badLine'));
+      this.#recordDamage(segment, start, errorDetail('badLineChecksum'));
       return;
     }
     if (this.damage === null) {
-      if (!this.#follows(segment, write)) this.#recordDamage(segment, start, errorDetail('doesNotFollow'));
+      if (!this.#follows(segment, write)) this.#recordDamage(segment, start, errorDetail('outOfSequence'));
       else this.#applyWrite(segment, write, end);
     }
     this.hardState = write.hardState;
@@ -119,7 +119,7 @@ class Scan implements LogScan {
 
   #applyWrite(segment: SegmentInfo, write: Write, end: number): void {
     if (!replay(this.log, write)) {
-      this.#recordDamage(segment, segment.bytes, errorDetail('leavesOut'));
+      this.#recordDamage(segment, segment.bytes, errorDetail('entriesSkipped'));
       return;
     }
     this.lastWrite = write.number;
@@ -131,7 +131,7 @@ class Scan implements LogScan {
   #scanTail(segment: SegmentInfo, data: Buffer, start: number, isLast: boolean): void {
     if (!isLast) {
       this.written = true;
-      this.#recordDamage(segment, start, errorDetail('endsInLine'));
+      this.#recordDamage(segment, start, errorDetail('truncatedLine'));
       return;
     }
     // A crash leaves a prefix of a line. A complete line plus one byte means that the line break is corrupt.
@@ -143,7 +143,7 @@ class Scan implements LogScan {
       return;
     }
     this.written = true;
-    this.#recordDamage(segment, start, errorDetail('badEnd'));
+    this.#recordDamage(segment, start, errorDetail('badLineEnding'));
     this.hardState = write.hardState;
     this.highestNumber = Math.max(this.highestNumber, write.number);
   }

@@ -128,7 +128,7 @@ export async function loadEntries(
       const write = readDocument(document, covered);
       if (write !== 'damaged' && replay(log, write)) replayed += 1;
     }
-    if (replayed !== documents) throw new StorageError(errorDetail('logNotKept', { path }));
+    if (replayed !== documents) throw new StorageError(errorDetail('logWriteLost', { path }));
   }
   return afterSnapshot(log, snapshot).entries;
 }

@@ -89,5 +89,5 @@ async function repairAndInspect(directory: string, damaged: Inspection): Promise
   await repair(directory, damaged);
   const inspection = await inspect(directory);
   if (inspection.warnings.length === 0) return inspection;
-  throw new StorageError(errorDetail('unrepaired', { directory }));
+  throw new StorageError(errorDetail('repairFailed', { directory }));
 }

@@ -28,7 +28,7 @@ export async function lockPipe(directory: string, name: string): Promise<{ relea
     });
   } catch (error) {
     if (errorCode(error) !== 'EADDRINUSE') throw error;
-    throw new LockedError(errorDetail('locked', { directory, pid: await readHolderPid(name) }), {
+    throw new LockedError(errorDetail('folderLocked', { directory, pid: await readHolderPid(name) }), {
       cause: error,
     });
   }

@@ -85,6 +85,6 @@ async function loadForAppending(path: string): Promise<Datastore<LogDocument>> {
   } catch (cause) {
     if (errorCode(cause) !== '') throw cause;
     // When a sync fails, NeDB throws an error without the system's error code.
-    throw new StorageError(errorDetail('logNotKept', { path }), { cause });
+    throw new StorageError(errorDetail('logWriteLost', { path }), { cause });
   }
 }

@@ -174,7 +174,7 @@ async function* readLineBlocks(path: string): AsyncGenerator<Block> {
       const { bytesRead } = await handle.read(buffer, carry.length, readSize, null);
       if (bytesRead === 0) break;
       const filled = buffer.subarray(0, carry.length + bytesRead);
-      if (filled.length > MAX_LINE_BYTES) throw damagedError(path, errorDetail('endlessLine'));
+      if (filled.length > MAX_LINE_BYTES) throw damagedError(path, errorDetail('unterminatedLine'));
       const last = filled.subarray(0, filled.lastIndexOf(NEWLINE)).lastIndexOf(NEWLINE) + 1;
       if (last > 0) yield { bytes: filled.subarray(0, last), isLast: false };
       carry = filled.subarray(last);

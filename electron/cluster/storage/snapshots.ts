@@ -52,7 +52,7 @@ export async function scanSnapshots(directory: string): Promise<SnapshotScan> {
       if (fileNameOf(newest.meta) === name) return { newest, damaged };
       damaged.push({
         path,
-        reason: errorDetail('snapshotDamaged', { path, detail: errorDetail('otherName') }),
+        reason: errorDetail('snapshotDamaged', { path, detail: errorDetail('nameMismatch') }),
       });
     } catch (error) {
       if (!(error instanceof DamagedSnapshotError)) throw error;
@@ -201,7 +201,7 @@ export class Snapshots {
   }
 
   async #recordDiskFull(cause: unknown): Promise<SnapshotTooLargeError> {
-    const error = new SnapshotTooLargeError(errorDetail('full', { directory: this.#dataDirectory }), {
+    const error = new SnapshotTooLargeError(errorDetail('diskFull', { directory: this.#dataDirectory }), {
       cause,
     });
     this.#lastDiskFull = { bytes: await this.#free(this.#dataDirectory), error };

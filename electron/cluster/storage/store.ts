@@ -106,8 +106,10 @@ export class Store implements Storage {
   }
 
   #assertUsable(): void {
-    if (this.#closed) throw new StorageError(errorDetail('closed', { directory: this.#directory }));
+    if (this.#closed) throw new StorageError(errorDetail('folderClosed', { directory: this.#directory }));
     if (this.#failure === null) return;
-    throw new StorageError(errorDetail('unused', { directory: this.#directory }), { cause: this.#failure });
+    throw new StorageError(errorDetail('earlierWriteFailed', { directory: this.#directory }), {
+      cause: this.#failure,
+    });
   }
 }

@@ -35,13 +35,16 @@ export function listenError(address: Address, cause: unknown): TransportListenEr
   const code = cause instanceof Error && 'code' in cause ? String(cause.code) : 'unknown error';
   const reason =
     code === 'EADDRINUSE'
-      ? errorDetail('otherProgram')
+      ? errorDetail('addressInUse')
       : code === 'EACCES'
-        ? errorDetail('notThisPort')
+        ? errorDetail('portNotAllowed')
         : code === 'EADDRNOTAVAIL'
-          ? errorDetail('notThisAddress')
+          ? errorDetail('addressNotAvailable')
           : code;
-  return new TransportListenError(errorDetail('cannotListen', { address: formatAddress(address), reason }), {
-    cause,
-  });
+  return new TransportListenError(
+    errorDetail('peerListenFailed', { address: formatAddress(address), reason }),
+    {
+      cause,
+    },
+  );
 }

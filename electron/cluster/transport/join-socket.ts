@@ -54,7 +54,7 @@ export class JoinDialError extends Error {
   readonly detail: MembershipMessage;
 
   constructor(address: Address, reason: ConnectFailureCode) {
-    const localised = membershipMessage('nobody', { address: formatAddress(address), reason });
+    const localised = membershipMessage('connectFailed', { address: formatAddress(address), reason });
     super(localised.message);
     this.detail = localised;
   }
@@ -103,11 +103,11 @@ export async function dialJoin(
           return true;
         },
         message: (value) => handlers?.message(value),
-        fault: (fault) => fail(dialFaults[fault] ?? 'else'),
+        fault: (fault) => fail(dialFaults[fault] ?? 'otherService'),
         closed: () => {
           if (tickTimer !== null) clearInterval(tickTimer);
           handlers?.closed();
-          fail('else');
+          fail('otherService');
         },
       },
     );
@@ -115,8 +115,8 @@ export async function dialJoin(
 }
 
 const dialFaults: Partial<Record<ConnectionFault, ConnectFailureCode>> = {
-  'handshake failed': 'nothing',
-  'hello timeout': 'late',
+  'handshake failed': 'noResponse',
+  'hello timeout': 'timedOut',
 };
 
 const joinLimits = {

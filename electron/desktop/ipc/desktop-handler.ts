@@ -100,7 +100,7 @@ export function createDesktopHandler(
       const reason =
         cause instanceof OsError
           ? cause.message
-          : (describeFsError(translator(), cause) ?? translator().t('desktop.reason.fault'));
+          : (describeFsError(translator(), cause) ?? translator().t('desktop.reason.internal'));
       return translator().t(`settings.problem.${kind}`, { reason });
     }
   };

@@ -45,8 +45,8 @@ function formatRaw(
       };
     case 'asks':
       return {
-        title: t('desktop.notices.asks'),
-        body: t('desktop.notices.asksText', { name: sanitiseName(notification.name) }),
+        title: t('desktop.notices.joinRequest'),
+        body: t('desktop.notices.joinRequestText', { name: sanitiseName(notification.name) }),
       };
     case 'attention':
       return {

@@ -74,7 +74,7 @@ describe('trayView', () => {
   });
 
   it('names the workstations that could resolve conflicting data', () => {
-    const view = viewOf({ mode: 'readOnly', contradicted: true, members: members('Laser-PC') });
+    const view = viewOf({ mode: 'readOnly', conflict: true, members: members('Laser-PC') });
     expect(view.tooltip).toContain('Read-only: the workstations have conflicting data.');
     expect(labels(view)).toContain('To fix this, turn on Laser-PC or check the network.');
   });
@@ -122,7 +122,7 @@ describe('trayView', () => {
 
   it('shows at most two health warnings', () => {
     const warnings = ['One record was damaged.', 'Two were.', 'Three were.'].map(
-      (detail) => ({ code: 'records', detail }) as const,
+      (detail) => ({ code: 'dataDamaged', detail }) as const,
     );
     expect(labels(viewOf({ warnings })).slice(1, 4)).toEqual([
       ...warnings
@@ -158,7 +158,7 @@ describe('trayView with arbitrary names and states', () => {
       mayFail: fc.nat({ max: 9 }),
       members: fc.array(member, { maxLength: 9 }),
       waitingFor: fc.option(fc.record({ count: fc.integer({ min: 1, max: 5 }), names: fc.array(name) })),
-      warnings: fc.array(fc.record({ code: fc.constant('records' as const), detail: name }), {
+      warnings: fc.array(fc.record({ code: fc.constant('dataDamaged' as const), detail: name }), {
         maxLength: 4,
       }),
     })

@@ -56,8 +56,8 @@ export function failedView(translator: Translator, reason: string): TrayView {
   const { t } = translator;
   return {
     icon: 'readOnly',
-    tooltip: sanitiseLine(t('actions.tray.failsFor', { reason }), MAX_TOOLTIP_LENGTH),
-    menu: [textItem(t('actions.tray.fails')), textItem(reason), SEPARATOR, ...actionItems(translator, null)],
+    tooltip: sanitiseLine(t('actions.tray.failedWithReason', { reason }), MAX_TOOLTIP_LENGTH),
+    menu: [textItem(t('actions.tray.failed')), textItem(reason), SEPARATOR, ...actionItems(translator, null)],
   };
 }
 

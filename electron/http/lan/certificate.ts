@@ -59,7 +59,7 @@ export function createSelfSignedSource(directory: string, now: () => number = Da
         SECRET_MODE,
       );
     } catch (cause) {
-      throw new CertificateError(errorDetail('certificateNotKept', { path }), { cause });
+      throw new CertificateError(errorDetail('certificateNotSaved', { path }), { cause });
     }
     return generated;
   };

@@ -194,7 +194,7 @@ function withoutMembership(session: ClientSession): ClientSession {
     const authorized = session.workstation();
     authorized.manage = () => {
       authorized.require('workstations.manage');
-      return Promise.resolve(membershipRefusal('notFromDevices', membershipMessage('fromDevice')));
+      return Promise.resolve(membershipRefusal('notFromDevices', membershipMessage('workstationOnly')));
     };
     return authorized;
   };

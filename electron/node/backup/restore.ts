@@ -42,7 +42,7 @@ export const verifyBackup = (path: string): Promise<Manifest> =>
     const { external, blobs, summary } = manifest;
     if (!external || blobs.length === 0) return manifest;
     const folder = join(dirname(path), FILES);
-    if ((await fileSize(folder)) === null) throw new BackupError(errorDetail('backupFilesApart'));
+    if ((await fileSize(folder)) === null) throw new BackupError(errorDetail('backupFilesMissing'));
     const present = new Set(await listDirectory(folder));
     const gone = blobs
       .filter(({ name }) => !present.has(name) && name === fileIdOf(name))

@@ -89,7 +89,7 @@ export async function findPeerAddress(
   for (let port = peerAddress.port; port <= last; port += 1) {
     const address = { ...peerAddress, port };
     if (port === taken.port) {
-      failure ??= new ListenAddressError(errorDetail('samePort', { port }));
+      failure ??= new ListenAddressError(errorDetail('portConflict', { port }));
       continue;
     }
     try {
@@ -98,7 +98,7 @@ export async function findPeerAddress(
       failure ??= new ListenAddressError(withFlagHint(listenError(address, cause), '--link'), { cause });
     }
   }
-  throw failure ?? new ListenAddressError(errorDetail('noPort', { port: peerAddress.port }));
+  throw failure ?? new ListenAddressError(errorDetail('noFreePort', { port: peerAddress.port }));
 }
 
 /** Whether the address can be bound right now. */
@@ -123,5 +123,5 @@ async function tryListen(address: Readonly<{ host?: string; port: number }>): Pr
 /** Adds a hint about which flag to change. */
 function withFlagHint(cause: Error, flag: string): ErrorDetail {
   const { message, reason } = thrownToReport(cause);
-  return errorDetail('chooseAnother', { detail: reason ?? message.replace(/\.$/, ''), flag });
+  return errorDetail('listenFailedWithHint', { detail: reason ?? message.replace(/\.$/, ''), flag });
 }

@@ -33,6 +33,6 @@ export async function resolveStartupMode(
     await readKeyFile(path);
     return { kind: 'key', path, name };
   }
-  if (create === undefined) return { kind: 'goOn', name };
+  if (create === undefined) return { kind: 'resume', name };
   return { kind: 'create', shop: create, name: name ?? computerName() };
 }

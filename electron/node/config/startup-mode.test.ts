@@ -9,7 +9,7 @@ const { membership } = await createSingleNodeShop('Northside', { name: 'Office',
 
 describe('resolveMembership', () => {
   it('resumes the existing shop even if an invitation or key file is given', () => {
-    expect(resolveMembership('d', membership, { kind: 'goOn' })).toBe(membership);
+    expect(resolveMembership('d', membership, { kind: 'resume' })).toBe(membership);
     expect(resolveMembership('d', membership, { kind: 'join', invitation: 'PR1-…' })).toBe(membership);
     expect(resolveMembership('d', membership, { kind: 'key', path: 'shop.key' })).toBe(membership);
   });

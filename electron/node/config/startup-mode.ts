@@ -8,7 +8,7 @@ import type { RestoreRequest } from '../../../shared/contract/backups.ts';
 
 export type StartupMode =
   /** Resume the directory's shop, or wait unjoined if it has none. */
-  | Readonly<{ kind: 'goOn'; name?: string | undefined }>
+  | Readonly<{ kind: 'resume'; name?: string | undefined }>
   /** If unjoined, join with an invitation or key file as soon as the shop is reachable. */
   | Readonly<{ kind: 'join'; invitation: string; name?: string | undefined }>
   | Readonly<{ kind: 'key'; path: string; name?: string | undefined }>
@@ -29,14 +29,14 @@ export function resolveMembership(
   mode: StartupMode,
 ): MembershipRecord | null {
   switch (mode.kind) {
-    case 'goOn':
+    case 'resume':
     case 'join':
     case 'key':
     case 'restore':
       return stored;
     case 'create':
       if (stored !== null && stored.bootstrap.shop !== mode.shop) {
-        throw new ShopFileError(errorDetail('holdsShop', { directory, shop: stored.bootstrap.shop }));
+        throw new ShopFileError(errorDetail('shopExists', { directory, shop: stored.bootstrap.shop }));
       }
       return stored;
     case 'member': {
@@ -48,7 +48,7 @@ export function resolveMembership(
       if (stored.node === requested.node && isSameBootstrap(stored.bootstrap, requested.bootstrap))
         return stored;
       throw new ShopFileError(
-        errorDetail('holdsMember', {
+        errorDetail('memberMismatch', {
           directory,
           member: stored.node,
           shop: stored.bootstrap.shop,
@@ -69,7 +69,7 @@ function membershipFromClusterFile({
   const bootstrap = { v, clusterId, epoch: 0, shop, members, authority };
   if (!members.some(({ id }) => id === node)) {
     const ids = members.map(({ id }) => id).join(', ');
-    throw new ShopFileError(errorDetail('noMember', { path, member: node, ids }));
+    throw new ShopFileError(errorDetail('unknownMember', { path, member: node, ids }));
   }
   return { node, started: false, joined: null, bootstrap };
 }

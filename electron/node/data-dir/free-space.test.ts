@@ -34,5 +34,5 @@ it('warns while free space is low, checking at most once per interval', async ()
 
 it('warns if the directory is missing', async () => {
   const warnings = watchFreeSpace(join(await createTempDir(), 'log'));
-  await expect.poll(warnings).toEqual([{ code: 'folderGone' }]);
+  await expect.poll(warnings).toEqual([{ code: 'folderMissing' }]);
 });

@@ -29,7 +29,7 @@ export function watchFreeSpace(
     } catch (cause) {
       // Writes to an open file succeed even after it is deleted, so report that here. Other errors surface on
       // write.
-      warnings = errorCode(cause) === 'ENOENT' ? [{ code: 'folderGone' }] : [];
+      warnings = errorCode(cause) === 'ENOENT' ? [{ code: 'folderMissing' }] : [];
     }
   };
   return () => {

@@ -33,5 +33,5 @@ export async function prepareResync(
     );
   await withStorageErrors(directory, () => writeShopFile(directory, membership));
   // A fork is not a fault of this disk, and the export has its own warning.
-  await quarantineData(records, forked ? null : errorDetail('differed'));
+  await quarantineData(records, forked ? null : errorDetail('resyncing'));
 }

@@ -85,7 +85,7 @@ export async function readShopFile(directory: string): Promise<MembershipRecord 
     throw new ShopFileError(errorDetail('newerOwnFile', { path }));
   }
   if (format.success && format.data.format < FORMAT) {
-    throw new ShopFileError(errorDetail('earlierShop', { path }));
+    throw new ShopFileError(errorDetail('obsoleteFormat', { path }));
   }
   const parsed = MembershipRecord.safeParse(value);
   if (!parsed.success) {
@@ -94,8 +94,8 @@ export async function readShopFile(directory: string): Promise<MembershipRecord 
     const detail = issue?.message ?? 'unknown shape';
     throw new ShopFileError(
       where === ''
-        ? errorDetail('misshapen', { path, detail })
-        : errorDetail('misshapenAt', { path, where, detail }),
+        ? errorDetail('invalidContent', { path, detail })
+        : errorDetail('invalidContentAt', { path, where, detail }),
       { cause: parsed.error },
     );
   }

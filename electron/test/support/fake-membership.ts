@@ -100,7 +100,7 @@ export function fakeUnjoined(solo: Solo, overrides: Partial<UnjoinedState> = {})
       case 'joinAt':
         setJoining(solo, {
           phase: 'connecting',
-          ...membershipMessage('asking', { addresses: '192.168.1.20:7100' }),
+          ...membershipMessage('contacting', { addresses: '192.168.1.20:7100' }),
         });
         setJoining(solo, {
           phase: 'compare',
@@ -112,7 +112,7 @@ export function fakeUnjoined(solo: Solo, overrides: Partial<UnjoinedState> = {})
         return DONE;
       case 'joinWith':
         if (action.invitation !== INVITATION)
-          setJoining(solo, { phase: 'failed', ...membershipMessage('mistyped') });
+          setJoining(solo, { phase: 'failed', ...membershipMessage('invitationMistyped') });
         else {
           solo.setHealth({ members: soleMember(action.name) });
           fakeMembership(solo);

@@ -7,7 +7,7 @@ import { freePorts } from './free-ports.ts';
 /** Listens on free loopback ports, unless given the `ports` of an earlier run. */
 export async function startInProcess(
   directory: string,
-  startupMode: StartupMode = { kind: 'goOn' },
+  startupMode: StartupMode = { kind: 'resume' },
   ports?: readonly number[],
 ) {
   const [http = 0, peerPort = 0] = ports ?? (await freePorts(2));

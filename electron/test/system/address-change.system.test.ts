@@ -47,7 +47,7 @@ describe.runIf(canCreateNetworks)('a shop with a new router', () => {
 
     const { id } = await reportedAddress(voters[0] ?? first);
     const { address } = await reportedAddress(voters[1] ?? first);
-    expect(await learner.manage({ action: 'find', id, address })).toMatchObject({ code: 'notThere' });
+    expect(await learner.manage({ action: 'find', id, address })).toMatchObject({ code: 'notResponding' });
     for (const node of shown)
       expect(await learner.manage({ action: 'find', ...node })).toMatchObject({ ok: true });
     await until('full connectivity', allHealthy, TIMEOUT_MS);

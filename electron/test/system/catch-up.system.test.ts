@@ -61,7 +61,7 @@ async function shopWithHistory(changes: number) {
   if (!result.ok || result.invitation === null) throw new Error('no invitation was made');
   const restart = async (at?: Address) => {
     await node.stop();
-    return start({ kind: 'goOn' }, directory, at);
+    return start({ kind: 'resume' }, directory, at);
   };
   return { office, peerAddress, invitation: result.invitation.text, restart };
 }
@@ -70,7 +70,7 @@ const memberNames = (workstation: Workstation) => workstation.health().members.m
 
 it('a joiner keeps the current roster while replaying history, then follows the log', async () => {
   const { office, invitation } = await shopWithHistory(CHANGES);
-  const { workstation: joiner } = await start({ kind: 'goOn' }, await createTempDir());
+  const { workstation: joiner } = await start({ kind: 'resume' }, await createTempDir());
   const seen = new Set<string>();
   const record = () => void seen.add(memberNames(joiner).join(', '));
   joiner.watch({ changes: record, reset: record });
@@ -86,7 +86,7 @@ it('a joiner keeps the current roster while replaying history, then follows the 
 it('stopping a joiner waits for its pending shop.json write', async () => {
   const { invitation } = await shopWithHistory(0);
   const directory = await createTempDir();
-  const joiner = await start({ kind: 'goOn' }, directory);
+  const joiner = await start({ kind: 'resume' }, directory);
   const write = shopFile.writeShopFile;
   const slow = vi.spyOn(shopFile, 'writeShopFile').mockImplementation(async (dir, membership) => {
     if (membership.started) await pause(SLOW_DISK_MS);
@@ -102,7 +102,7 @@ it('stopping a joiner waits for its pending shop.json write', async () => {
 
 it('a leader that is still replaying does not remove members that joined later', async () => {
   const { office, invitation, restart } = await shopWithHistory(MANY_CHANGES);
-  const joiner = await start({ kind: 'goOn' }, await createTempDir());
+  const joiner = await start({ kind: 'resume' }, await createTempDir());
   await joiner.workstation.manage({ action: 'joinWith', name: 'CNC-PC', invitation });
   await until('replication to start', () => joiner.workstation.shop.printers.size > 0);
   await joiner.stop();
@@ -160,7 +160,7 @@ async function shopWithStolenDisk() {
   const shop = await shopWithHistory(0);
   const { office, invitation } = shop;
   const dataDir = await createTempDir();
-  const joiner = await start({ kind: 'goOn' }, dataDir);
+  const joiner = await start({ kind: 'resume' }, dataDir);
   await joiner.workstation.manage({ action: 'joinWith', name: 'CNC-PC', invitation });
   await until('the node to catch up', () => joiner.workstation.appliedIndex >= office.appliedIndex);
   const [officeId, id] = [office.health().details.node, joiner.workstation.health().details.node];

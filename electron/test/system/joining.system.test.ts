@@ -81,7 +81,7 @@ describe.runIf(canCreateNetworks)('a new workstation', () => {
     expect(await joinState(third)).toEqual({
       phase: 'failed',
       message: 'The invitation has reached its usage limit; ask for a new one.',
-      reason: { code: 'notLetIn', params: { refusal: { code: 'usedUp' } } },
+      reason: { code: 'joinRefused', params: { refusal: { code: 'usedUp' } } },
     });
     await third.manage({ action: 'joinWith', name: 'Third', invitation: text.slice(0, -7) });
     await until('another refusal', async () =>
@@ -127,7 +127,7 @@ describe.runIf(canCreateNetworks)('five workstations with a key file', () => {
       expect(await joinState(workstation)).toEqual({
         phase: 'connecting',
         message: 'Waiting for a workstation in "Northside" to respond. At least one must be on.',
-        reason: { code: 'answers', params: { shop: 'Northside' } },
+        reason: { code: 'waitingForResponse', params: { shop: 'Northside' } },
       });
       expect(existsSync(join(workstation.data, 'shop.json'))).toBe(false);
     }
@@ -183,7 +183,7 @@ describe.runIf(canCreateNetworks)('a removed workstation', () => {
     const again = await createInvitation(first, 'invitation', 1);
     expect(await second.manage({ action: 'joinWith', name: 'CNC-PC', invitation: again })).toMatchObject({
       ok: false,
-      code: 'former',
+      code: 'hasPreviousData',
     });
     await second.manage({ action: 'startOver' });
     await second.manage({ action: 'joinWith', name: 'CNC-PC', invitation: again });

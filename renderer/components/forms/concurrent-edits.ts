@@ -24,8 +24,8 @@ export function useConcurrentEditHint(name: string): string | undefined {
   // No conflict if the user entered the same value.
   if (current === undefined || current === getValues(name)) return undefined;
   return current === ''
-    ? translator.t('forms.emptiedMeanwhile')
-    : translator.t('forms.meanwhile', { value: formatValue(translator, name, current) });
+    ? translator.t('forms.clearedByOther')
+    : translator.t('forms.changedByOther', { value: formatValue(translator, name, current) });
 }
 
 /** Formats a raw form value for display. */

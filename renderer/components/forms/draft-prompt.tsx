@@ -12,12 +12,12 @@ export function DraftPrompt() {
       {recoverable && (
         <p>
           <History aria-hidden size={15} />
-          <span>{t('forms.unfinished.said', { when: dateAndTime(recoverable.at) })}</span>
+          <span>{t('forms.draft.notice', { when: dateAndTime(recoverable.at) })}</span>
           <button type="button" className="button small" onClick={recoverable.restore}>
-            {t('forms.unfinished.goOn')}
+            {t('forms.draft.restore')}
           </button>
           <button type="button" className="button small quiet" onClick={recoverable.discard}>
-            {t('forms.unfinished.forget')}
+            {t('forms.draft.discard')}
           </button>
         </p>
       )}

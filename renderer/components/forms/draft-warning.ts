@@ -5,5 +5,5 @@ import { formatOutcome } from '../../store/commands/format-outcome.ts';
 /** Returns a warning if the restored draft was submitted and its outcome is unknown. */
 export function formatDraftWarning(translator: Translator, draft: Draft | null): string | null {
   if (draft?.unconfirmed) return formatOutcome(translator, { kind: 'unknown' });
-  return draft?.lost ? translator.t('forms.unfinished.lost') : null;
+  return draft?.lost ? translator.t('forms.draft.lost') : null;
 }

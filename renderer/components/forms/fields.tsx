@@ -63,7 +63,7 @@ function formatFieldError(
 ): string | undefined {
   if (!error) return undefined;
   if (error.issue) return formatIssue(translator, error.issue, label, name);
-  if (error.message === undefined) return translator.t('forms.issues.wrong', { field: label });
+  if (error.message === undefined) return translator.t('forms.issues.invalid', { field: label });
   return error.type === REFUSED ? error.message : `${label} ${error.message}.`;
 }
 

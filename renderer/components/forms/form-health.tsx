@@ -11,7 +11,7 @@ export function FormHealth({ fields }: Readonly<{ fields: boolean }>) {
       {urgent && (
         <p>
           <ToneIcon tone={tone} size={14} />
-          {fields ? t('components.typedIsKept', { message }) : message}
+          {fields ? t('components.inputKept', { message }) : message}
         </p>
       )}
     </div>

@@ -74,16 +74,16 @@ export function formatIssue(translator: Translator, issue: Issue, field: string,
     case 'invalid_type': {
       const unit = unitOf(name);
       const isCounted = unit !== 'um' && unit !== 'density' && unit !== 'seconds';
-      return isCounted ? t(`forms.issues.whole.${unit}`, { field }) : t('forms.issues.wrong', { field });
+      return isCounted ? t(`forms.issues.whole.${unit}`, { field }) : t('forms.issues.invalid', { field });
     }
     default:
-      return t('forms.issues.wrong', { field });
+      return t('forms.issues.invalid', { field });
   }
 }
 
 function formatCustomIssue({ t, number, money }: Translator, params: unknown, field: string): string {
   const { data } = Params.safeParse(params);
-  if (data === undefined) return t('forms.issues.wrong', { field });
+  if (data === undefined) return t('forms.issues.invalid', { field });
   if (data.reason === 'password') return t('forms.issues.password', { least: MIN_PASSWORD_LENGTH });
   if (data.reason === 'twoWays') {
     const [whole = '', decimals = ''] = data.typed.split(/[.,]/);
@@ -92,7 +92,7 @@ function formatCustomIssue({ t, number, money }: Translator, params: unknown, fi
     const small = Number.isInteger(asDecimal)
       ? number(asDecimal + 0.5).replace(/5$/, '0')
       : number(asDecimal);
-    return t('forms.issues.twoWays', { field, thousands: whole + decimals, decimals: small });
+    return t('forms.issues.ambiguous', { field, thousands: whole + decimals, decimals: small });
   }
   if (data.reason !== 'number' && data.reason !== 'numbers')
     return t(`forms.issues.${data.reason}`, { field });
@@ -119,7 +119,7 @@ function formatTooSmall(
   if (isTimestamp(name)) return t('forms.issues.tooEarly', { field });
   if (name === 'priority') return t('forms.issues.priority', { field });
   if (isWeight(name) || name.includes('Cents'))
-    return t(Number(minimum) > 0 ? 'forms.issues.nothing' : 'forms.issues.negative', { field });
+    return t(Number(minimum) > 0 ? 'forms.issues.notPositive' : 'forms.issues.negative', { field });
   return t(`forms.issues.least.${unitOf(name)}`, { field, least: number(Number(minimum)) });
 }
 

@@ -27,7 +27,7 @@ export function ActivityBatchRow({ activities, undoneIds }: ActivityBatchRowProp
   const [newest, oldest] = [activities[0], activities.at(-1)];
   if (newest === undefined || oldest === undefined) return null;
   const { at, operator, workstation } = newest;
-  const label = t('activity.together.entries', { first: oldest.id, last: newest.id });
+  const label = t('activity.batch.entries', { first: oldest.id, last: newest.id });
   // Distinct from the newest entry's scope, which has its own notice.
   const scope = `activities:${newest.id}`;
   return (
@@ -78,7 +78,7 @@ function UndoAll({ activities, undoneIds, scope }: ActivityBatchRowProps & Reado
       busy={busy}
       kind="quiet"
       icon={<Undo2 aria-hidden size={14} />}
-      title={t('activity.takeBackAll', { first: ids.at(-1) ?? '', last: ids[0] ?? '' })}
+      title={t('activity.undoEntries', { first: ids.at(-1) ?? '', last: ids[0] ?? '' })}
       onClick={() => runUndo(ids, scope)}
     >
       {t('activity.undoAll')}

@@ -50,7 +50,7 @@ export function ActivityExportMenu({ filter }: Readonly<{ filter: ActivityFilter
       if (failed !== null)
         setNotice('page', { text: formatExportError(translator, failed), unconfirmed: null });
     } catch {
-      setNotice('page', { text: formatExportError(translator, { code: 'unreached' }), unconfirmed: null });
+      setNotice('page', { text: formatExportError(translator, { code: 'unreachable' }), unconfirmed: null });
     }
   };
   return (

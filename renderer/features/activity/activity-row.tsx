@@ -48,7 +48,7 @@ export const ActivityRow = memo(function ActivityRow({
           }}
         />
         {operator !== '' && workstation !== '' && <span className="muted"> · {workstation}</span>}
-        {undone && <span className="muted"> · {t('activity.takenBack')}</span>}
+        {undone && <span className="muted"> · {t('activity.undone')}</span>}
       </p>
       {undoable && (isInEffect || busy) && (
         <Allowed needs="activity.undo">
@@ -56,7 +56,7 @@ export const ActivityRow = memo(function ActivityRow({
             busy={busy}
             kind="quiet"
             icon={<Undo2 aria-hidden size={14} />}
-            title={t('activity.takeBack', { id })}
+            title={t('activity.undoEntry', { id })}
             onClick={() => runUndo([id], scope)}
           >
             <span className="activity-undo">{t('activity.undo')}</span>

@@ -41,7 +41,7 @@ export function ActivityScreen() {
       <>
         <ScreenHeader title={t('activity.title')} summary="" />
         <p className="muted" role="status">
-          {t(failed ? 'activity.unread' : 'activity.reading')}
+          {t(failed ? 'activity.unavailable' : 'activity.loading')}
         </p>
       </>
     );
@@ -100,13 +100,13 @@ function NoResults({ none, all }: Readonly<{ none: boolean; all: boolean }>) {
   if (none) {
     return (
       <EmptyState icon={<History aria-hidden size={32} />} title={t('activity.none')}>
-        {t('activity.noneWhy')}
+        {t('activity.noneHint')}
       </EmptyState>
     );
   }
   return (
     <EmptyState icon={<SearchX aria-hidden size={32} />} title={t('activity.notFound')}>
-      {t(all ? 'activity.noneAbout' : 'activity.noneShown')}
+      {t(all ? 'activity.noMatches' : 'activity.noMatchesSoFar')}
     </EmptyState>
   );
 }

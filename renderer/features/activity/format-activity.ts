@@ -129,7 +129,7 @@ const edited =
   };
 
 const lifecycleChange =
-  (verb: 'retired' | 'broughtBack', table: 'filaments' | 'spools' | 'printers'): ActionFormatter =>
+  (verb: 'retired' | 'restored', table: 'filaments' | 'spools' | 'printers'): ActionFormatter =>
   (context, activity) =>
     context.translator.t(`activity.phrases.${verb}.${table}`, { id: named(context, activity, table) });
 
@@ -178,7 +178,7 @@ const moved: ActionFormatter = ({ translator, printer }, activity) => {
   const id = change?.id ?? '';
   const slot = formatFieldValue(translator, 'slot', is.slot ?? was.slot);
   if (text(is.printer) !== '')
-    return t('activity.phrases.put', { id, printer: printer(text(is.printer)), slot });
+    return t('activity.phrases.loaded', { id, printer: printer(text(is.printer)), slot });
   if (is.printer === undefined && 'slot' in is) return t('activity.phrases.toSlot', { id, slot });
   const [from, place] = [text(was.printer), text(is.location)];
   if (from === '')
@@ -186,14 +186,16 @@ const moved: ActionFormatter = ({ translator, printer }, activity) => {
       ? t('activity.phrases.toNoPlace', { id })
       : t('activity.phrases.toPlace', { id, place });
   return place === ''
-    ? t('activity.phrases.out', { id, printer: printer(from) })
-    : t('activity.phrases.outTo', { id, printer: printer(from), place });
+    ? t('activity.phrases.unloaded', { id, printer: printer(from) })
+    : t('activity.phrases.unloadedTo', { id, printer: printer(from), place });
 };
 
 const maintained: ActionFormatter = (context, activity) => {
   const into = after(activity, 'printers', 'state') === 'maintenance';
   const printer = named(context, activity, 'printers');
-  return context.translator.t(`activity.phrases.${into ? 'intoMaintenance' : 'backToWork'}`, { printer });
+  return context.translator.t(`activity.phrases.${into ? 'maintenanceStarted' : 'maintenanceEnded'}`, {
+    printer,
+  });
 };
 
 /** The spools in a print's logged `materials`. */
@@ -250,7 +252,7 @@ const ended =
   };
 
 const job =
-  (phrase: (activity: Activity) => 'moved' | 'held' | 'goesOn' | 'approved' | 'declined'): ActionFormatter =>
+  (phrase: (activity: Activity) => 'moved' | 'held' | 'resumed' | 'approved' | 'declined'): ActionFormatter =>
   ({ translator: { t } }, activity) =>
     t(`activity.phrases.${phrase(activity)}`, { id: idOf(activity, 'jobs') });
 
@@ -315,13 +317,13 @@ const FORMATTERS: Readonly<Record<string, ActionFormatter>> = {
   'filament.create': added('filaments', productOf),
   'filament.edit': edited('filaments'),
   'filament.retire': lifecycleChange('retired', 'filaments'),
-  'filament.restore': lifecycleChange('broughtBack', 'filaments'),
+  'filament.restore': lifecycleChange('restored', 'filaments'),
   'spool.create': addedSpools,
   'spool.edit': edited('spools'),
   'spool.weigh': weighed,
   'spool.move': moved,
   'spool.retire': lifecycleChange('retired', 'spools'),
-  'spool.restore': lifecycleChange('broughtBack', 'spools'),
+  'spool.restore': lifecycleChange('restored', 'spools'),
   'spoolman.addFilament': added('filaments', productOf),
   'spoolman.updateFilament': edited('filaments'),
   'spoolman.addSpool': addedSpools,
@@ -339,7 +341,7 @@ const FORMATTERS: Readonly<Record<string, ActionFormatter>> = {
     context.translator.t('activity.phrases.cleared', { printer: named(context, activity, 'printers') }),
   'printer.maintain': maintained,
   'printer.retire': lifecycleChange('retired', 'printers'),
-  'printer.restore': lifecycleChange('broughtBack', 'printers'),
+  'printer.restore': lifecycleChange('restored', 'printers'),
   'task.create': taskChange('create'),
   'task.edit': taskChange('edit'),
   'task.complete': taskChange('complete'),
@@ -350,7 +352,7 @@ const FORMATTERS: Readonly<Record<string, ActionFormatter>> = {
     t('activity.phrases.repeated', { file: fileOf(activity), id: idOf(activity, 'jobs') }),
   'job.edit': edited('jobs'),
   'job.move': job(() => 'moved'),
-  'job.hold': job((activity) => (after(activity, 'jobs', 'held') === true ? 'held' : 'goesOn')),
+  'job.hold': job((activity) => (after(activity, 'jobs', 'held') === true ? 'held' : 'resumed')),
   'job.approve': job(() => 'approved'),
   'job.decline': job(() => 'declined'),
   'job.start': started,
@@ -372,6 +374,6 @@ const FORMATTERS: Readonly<Record<string, ActionFormatter>> = {
           id: activity.undoes ?? '',
           changes: changes(context, { ...activity, changes: primaryChanges(activity.changes) }),
         })
-      : t('activity.phrases.tookBack', { phrase: phrase({ ...context, depth: depth + 1 }, original) });
+      : t('activity.phrases.undid', { phrase: phrase({ ...context, depth: depth + 1 }, original) });
   },
 };

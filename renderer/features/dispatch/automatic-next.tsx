@@ -6,7 +6,7 @@ import { useReplica } from '../../store/replica/replica-store.ts';
 import { JobSummary } from '../jobs/job-summary.tsx';
 import { ClearPlate } from '../printers/clear-plate.tsx';
 import { usePlan } from './plan-store.ts';
-import { LastPrint, PrinterWait, WhatStarts } from './reasons.tsx';
+import { LastPrint, PrinterWait, NextStart } from './reasons.tsx';
 import { clearCommand } from './selectors.ts';
 
 /** Takes the place of the next job on an automatic printer's card, where the planner chooses instead of the queue. */
@@ -25,7 +25,7 @@ export function AutomaticNext({ printer, isConnected }: Readonly<{ printer: stri
       {canConfirm && (
         <>
           <LastPrint printer={printer} />
-          <WhatStarts printer={printer} />
+          <NextStart printer={printer} />
           <div className="card-actions">
             <ClearPlate printer={printer} primary />
           </div>

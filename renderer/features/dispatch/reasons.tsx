@@ -65,7 +65,7 @@ export function LastPrint({ printer }: Readonly<{ printer: string }>) {
 }
 
 /** What confirming an automatic printer's plate will start. */
-export function WhatStarts({ printer }: Readonly<{ printer: string }>) {
+export function NextStart({ printer }: Readonly<{ printer: string }>) {
   const translator = useTranslator();
   const { t } = translator;
   const { dispatchPaused, printerControl } = useReplica(({ tables }) => settingsOf(tables));

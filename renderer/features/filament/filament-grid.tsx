@@ -38,21 +38,21 @@ function NoResults({ search }: Readonly<{ search: string }>) {
   const { t } = useTranslator();
   if (search === '')
     return (
-      <EmptyState icon={<SearchX aria-hidden size={32} />} title={t('filament.nothing.title')}>
-        {t('filament.nothing.allRetired')}
+      <EmptyState icon={<SearchX aria-hidden size={32} />} title={t('filament.noResults.title')}>
+        {t('filament.noResults.allRetired')}
       </EmptyState>
     );
   return (
     <EmptyState
       icon={<SearchX aria-hidden size={32} />}
-      title={t('filament.nothing.title')}
+      title={t('filament.noResults.title')}
       action={
         <button type="button" className="button" onClick={() => setFilter('filament', { search: '' })}>
-          {t('filament.nothing.clear')}
+          {t('filament.noResults.clear')}
         </button>
       }
     >
-      {t('filament.nothing.called', { search })}
+      {t('filament.noResults.noSearchMatch', { search })}
     </EmptyState>
   );
 }

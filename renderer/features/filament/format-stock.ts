@@ -10,5 +10,5 @@ export function formatStock(
   const params = { count: spools, spools: number(spools), left: roughly(remainingMg) };
   return lowStock === 0
     ? t('filament.stock.all', params)
-    : t('filament.stock.little', { ...params, little: number(lowStock) });
+    : t('filament.stock.low', { ...params, little: number(lowStock) });
 }

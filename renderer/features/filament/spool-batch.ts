@@ -8,7 +8,7 @@ const MAX_LISTED = 6;
 /** Returns `S-1, S-2 and S-3`, truncating a long list. */
 export function formatSpoolIds({ t, andList: all, number }: Translator, ids: readonly string[]): string {
   if (ids.length <= MAX_LISTED + 1) return all(ids);
-  return t('filament.many.which', {
+  return t('filament.bulk.which', {
     first: ids.slice(0, MAX_LISTED).join(', '),
     more: number(ids.length - MAX_LISTED),
   });

@@ -25,7 +25,7 @@ export function ColumnMapping({ planned, options, enabled, onChange }: MappingPr
   const { t, locale } = translator;
   const { columns = [], fields = [], ignored } = planned;
   // Does not follow later previews, which would close it while it has the focus.
-  const [startsOpen] = useState(hasError(planned, 'columnsMissing', 'columnTwice'));
+  const [startsOpen] = useState(hasError(planned, 'columnsMissing', 'duplicateColumn'));
   if (columns.length === 0) return null;
   const choices = fields
     .map((field) => ({ field, label: formatImportField(translator, field) }))

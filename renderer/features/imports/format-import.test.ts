@@ -102,7 +102,7 @@ describe('in German', () => {
     );
   });
   it('translates an issue by code and falls back to its message', () => {
-    const reason = { code: 'noNumber', params: { cell: 'viele' } } as const;
+    const reason = { code: 'notNumber', params: { cell: 'viele' } } as const;
     expect(formatImportIssue(german, { line: 2, message: '“viele” is not a number', reason })).toBe(
       '„viele“ ist keine Zahl',
     );

@@ -54,7 +54,7 @@ export function formatImportFailure(
       return t('imports.unavailable');
     case 'failed':
       return t('imports.failed', {
-        message: outcome.internal === true ? t('imports.whyNot.internal') : outcome.message,
+        message: outcome.internal === true ? t('imports.checkFailures.internal') : outcome.message,
       });
   }
 }
@@ -76,27 +76,27 @@ export function formatImportPlan(translator: Translator, planned: ImportPreview)
   if (commands.length === 0 && planned.leftOut !== undefined) return withRemainder(translator, planned, '');
   if (commands.length === 0)
     return same === 0
-      ? t('imports.nothing')
-      : t('imports.allHere', { counted: counted(translator, planned, same) });
-  const part = (key: 'add' | 'change' | 'stay', count: number) =>
-    count > 0 ? [t(`imports.would.${key}`, { count, counted: counted(translator, planned, count) })] : [];
-  const parts = [...part('add', creates), ...part('change', changes), ...part('stay', same)];
-  return withRemainder(translator, planned, t('imports.would.message', { parts: parts.join(', ') }));
+      ? t('imports.nothingToImport')
+      : t('imports.upToDate', { counted: counted(translator, planned, same) });
+  const part = (key: 'add' | 'change' | 'unchanged', count: number) =>
+    count > 0 ? [t(`imports.planned.${key}`, { count, counted: counted(translator, planned, count) })] : [];
+  const parts = [...part('add', creates), ...part('change', changes), ...part('unchanged', same)];
+  return withRemainder(translator, planned, t('imports.planned.message', { parts: parts.join(', ') }));
 }
 
 /** Appends the numbers of deferred and skipped records. */
 function withRemainder({ t }: Translator, { left, leftOut }: ImportPreview, summary: string): string {
-  const later = left === undefined ? '' : t('imports.left', { count: left });
-  return joined(summary, later, leftOut === undefined ? '' : t('imports.leftOut', { count: leftOut }));
+  const later = left === undefined ? '' : t('imports.remaining', { count: left });
+  return joined(summary, later, leftOut === undefined ? '' : t('imports.skipped', { count: leftOut }));
 }
 
 /** Summarises a completed import. */
 export function formatImportResult(translator: Translator, planned: ImportPreview): string {
   const { t } = translator;
   const part = (key: 'added' | 'changed', count: number) =>
-    count > 0 ? [t(`imports.did.${key}`, { counted: counted(translator, planned, count) })] : [];
+    count > 0 ? [t(`imports.result.${key}`, { counted: counted(translator, planned, count) })] : [];
   const parts = [...part('added', planned.counts.creates), ...part('changed', planned.counts.changes)];
-  return withRemainder(translator, planned, t('imports.did.message', { parts: parts.join(', ') }));
+  return withRemainder(translator, planned, t('imports.result.message', { parts: parts.join(', ') }));
 }
 
 export type PreviewRow = Readonly<{ position: string; id: string; isNew: boolean; description: string }>;
@@ -139,11 +139,11 @@ const CHANGE_KEYS = {
   'spool.weigh': 'left',
   'spool.move': 'place',
   'spool.retire': 'retired',
-  'spool.restore': 'backInUse',
+  'spool.restore': 'restored',
   'filament.retire': 'retired',
-  'filament.restore': 'backInUse',
+  'filament.restore': 'restored',
   'printer.retire': 'retired',
-  'printer.restore': 'backInUse',
+  'printer.restore': 'restored',
   'printer.maintain': 'maintenance',
   'job.hold': 'onHold',
 } as const;

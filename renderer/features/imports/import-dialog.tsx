@@ -22,7 +22,7 @@ export function ImportDialog() {
     <Modal
       title={t('imports.title')}
       description={t(
-        step.step !== 'done' ? 'imports.before' : step.partial ? 'imports.afterPartly' : 'imports.after',
+        step.step !== 'done' ? 'imports.intro' : step.partial ? 'imports.partialHint' : 'imports.complete',
       )}
       wide
       onClose={close}
@@ -54,7 +54,7 @@ function ImportStatus({ importer: { step } }: Readonly<{ importer: ImportControl
         {step.step === 'looking' && (
           <p className={step.planned && 'sr-only'}>
             <LoaderCircle aria-hidden size={15} className="spin" />
-            {t('imports.looking')}
+            {t('imports.checking')}
           </p>
         )}
         {step.step === 'done' && (

@@ -116,11 +116,12 @@ export function afterSend(
       return {
         step: 'done',
         chosen,
-        message: planned === null ? translator.t('imports.did.all') : formatImportResult(translator, planned),
+        message:
+          planned === null ? translator.t('imports.result.all') : formatImportResult(translator, planned),
         ...(planned?.leftOut !== undefined && { partial: true as const }),
       };
     case 'unknown':
-      return { step: 'unconfirmed', chosen, message: translator.t('imports.unknown') };
+      return { step: 'unconfirmed', chosen, message: translator.t('imports.outcomeUnknown') };
     default: {
       const message = formatImportFailure(translator, outcome);
       return planned === null

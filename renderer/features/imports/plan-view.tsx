@@ -46,7 +46,7 @@ export function PlanView(props: PlanViewProps) {
       {counts.errors > 0 ? (
         formatFileError(translator, planned) === null && (
           <Notes
-            title={t('imports.whatIsWrong')}
+            title={t('imports.errorsTitle')}
             notes={errors}
             more={counts.errors - errors.length}
             isError
@@ -56,7 +56,7 @@ export function PlanView(props: PlanViewProps) {
         <Rows planned={planned} />
       )}
       {warnings.length > 0 && (
-        <Notes title={t('imports.otherwise')} notes={warnings} more={counts.warnings - warnings.length} />
+        <Notes title={t('imports.warningsTitle')} notes={warnings} more={counts.warnings - warnings.length} />
       )}
     </div>
   );
@@ -87,7 +87,7 @@ function KindField({ planned: { kind, sure }, chosen, enabled, onKind }: PlanVie
       </select>
       {!sure && (
         <p id={`${id}-below`} className="hint">
-          {t(kind === null ? 'imports.chooseWhat' : 'imports.guess')}
+          {t(kind === null ? 'imports.chooseFileType' : 'imports.detected')}
         </p>
       )}
     </div>
@@ -129,13 +129,13 @@ function Rows({ planned }: Readonly<{ planned: ImportPreview }>) {
   const more = counts.creates + counts.changes - creates.length - changes.length;
   if (counts.creates + counts.changes === 0) return null;
   return (
-    <div className="plan-list" tabIndex={0} role="region" aria-label={t('imports.rows')}>
+    <div className="plan-list" tabIndex={0} role="region" aria-label={t('imports.preview')}>
       <table className="plan-rows">
         <thead>
           <tr>
             <th scope="col">{t('imports.record')}</th>
-            <th scope="col">{t('imports.happens')}</th>
-            <th scope="col">{t('imports.from')}</th>
+            <th scope="col">{t('imports.action')}</th>
+            <th scope="col">{t('imports.source')}</th>
           </tr>
         </thead>
         <tbody>

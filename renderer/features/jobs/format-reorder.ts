@@ -15,7 +15,7 @@ export const formatDragStart = (translator: Translator, queue: readonly Job[], i
   translator.t('jobs.sort.pickedUp', positionParams(translator, queue, id));
 
 export const formatDragCancel = (translator: Translator, queue: readonly Job[], id: string): string =>
-  translator.t('jobs.sort.givenUp', positionParams(translator, queue, id));
+  translator.t('jobs.sort.cancelled', positionParams(translator, queue, id));
 
 /** Describes the position under the drag and the side effects of dropping there. */
 export function formatDragOver(
@@ -45,8 +45,8 @@ export function formatDragEnd(
   over: string | null,
 ): string {
   const move = over === null ? null : dropOn(queue, id, over);
-  if (move === null) return translator.t('jobs.sort.putBack', positionParams(translator, queue, id));
-  const message = translator.t('jobs.sort.putDown', positionParams(translator, applyMove(queue, move), id));
+  if (move === null) return translator.t('jobs.sort.unchanged', positionParams(translator, queue, id));
+  const message = translator.t('jobs.sort.dropped', positionParams(translator, applyMove(queue, move), id));
   return [message, ...formatMoveEffects(translator, getMoveEffects(queue, move))].join(' ');
 }
 

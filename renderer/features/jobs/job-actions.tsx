@@ -36,7 +36,7 @@ export function JobActions({ job }: Readonly<{ job: Job }>) {
             busy={pending === 'job.hold'}
             onClick={() => runCommand({ type: 'job.hold', id, held: false }, `job:${id}`)}
           >
-            {t('jobs.goOn')}
+            {t('jobs.resume')}
           </BusyButton>
         </Allowed>
       )}

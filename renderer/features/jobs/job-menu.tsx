@@ -63,7 +63,7 @@ export function useJobMenu(job: Job): () => readonly MenuEntry[] {
     };
     if (!isOpen(status)) return [edit, ...rejectActions(translator, job), repeat];
     const hold: MenuAction = {
-      label: held ? t('jobs.goOn') : t('jobs.hold'),
+      label: held ? t('jobs.resume') : t('jobs.hold'),
       icon: held ? <Play aria-hidden size={ICON_SIZE} /> : <Pause aria-hidden size={ICON_SIZE} />,
       needs: 'job.hold',
       run: () => runCommand({ type: 'job.hold', id, held: !held }, scope),
@@ -134,7 +134,7 @@ function formatPrinterLabel(
 
 function spoolHint({ t }: Translator, start: StartOption): string {
   const spool = formatSpoolsToLoad(start);
-  return spool === '' ? formatSpools(start.spools) : t('jobs.toBePutIn', { spool });
+  return spool === '' ? formatSpools(start.spools) : t('jobs.loadFirst', { spool });
 }
 
 /** Cancelled jobs cannot be reopened. */

@@ -15,13 +15,13 @@ export function DiscoveredShops({ shops, busy, join }: DiscoveredShopsProps) {
   const translator = useTranslator();
   const { t } = translator;
   return (
-    <section aria-label={t('onboarding.seen.title')}>
-      <h2 className="section-title">{t('onboarding.seen.title')}</h2>
+    <section aria-label={t('onboarding.discovered.title')}>
+      <h2 className="section-title">{t('onboarding.discovered.title')}</h2>
       <div aria-live="polite">
         {shops.length === 0 && (
           <p className="onboarding-searching">
             <Radar aria-hidden size={18} />
-            <span>{t('onboarding.seen.looking')}</span>
+            <span>{t('onboarding.discovered.searching')}</span>
           </p>
         )}
         <ul className="onboarding-shops">
@@ -39,10 +39,10 @@ export function DiscoveredShops({ shops, busy, join }: DiscoveredShopsProps) {
                 kind="primary"
                 busy={busy}
                 icon={<LogIn aria-hidden size={15} />}
-                aria-label={t('onboarding.seen.joinShop', { shop: shop.shop })}
+                aria-label={t('onboarding.discovered.joinShop', { shop: shop.shop })}
                 onClick={() => join(shop)}
               >
-                {t('onboarding.seen.join')}
+                {t('onboarding.discovered.join')}
               </BusyButton>
             </li>
           ))}

@@ -17,7 +17,7 @@ export function formatWorkstationNames(
   const names = workstations.map(({ name }) => name);
   if (names.length < 4) return all(names);
   const [first = '', second = ''] = names;
-  return t('onboarding.seen.more', { names: `${first}, ${second}`, count: names.length - 2 });
+  return t('onboarding.discovered.more', { names: `${first}, ${second}`, count: names.length - 2 });
 }
 
 /** Returns, for example, `3 workstations found, one at 192.168.1.7`. */
@@ -25,7 +25,10 @@ export function formatDiscoverySource(
   { t }: Pick<Translator, 't'>,
   { workstations }: Pick<DiscoveredShop, 'workstations'>,
 ): string {
-  return t('onboarding.seen.from', { count: workstations.length, host: workstations[0]?.address.host ?? '' });
+  return t('onboarding.discovered.from', {
+    count: workstations.length,
+    host: workstations[0]?.address.host ?? '',
+  });
 }
 
 /** A parsed value or an error message. */
@@ -45,12 +48,12 @@ export function checkName(
   const checked = line(MAX_NAME_LENGTH).safeParse(name);
   return checked.success
     ? { ok: true, value: checked.data }
-    : { ok: false, message: t(`onboarding.${field}.strange`) };
+    : { ok: false, message: t(`onboarding.${field}.controls`) };
 }
 
 /** Parses a host with an optional port: `192.168.1.7`, `cnc-pc.local:7101`, `[fe80::1]:7100`. */
 export function checkAddress({ t }: Pick<Translator, 't'>, text: string): ValidationResult<Address> {
   const value = parsePeerAddress(text);
   if (value !== null) return { ok: true, value };
-  return { ok: false, message: t('onboarding.address.wrong') };
+  return { ok: false, message: t('onboarding.address.invalid') };
 }

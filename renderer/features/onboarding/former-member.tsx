@@ -24,7 +24,7 @@ export function FormerMember({ former, membershipAction }: FormerMemberProps) {
         <MonitorOff aria-hidden size={22} />
         <h2 className="truncate">{former.shop}</h2>
         <p>{formatMembershipMessage(translator, former)}</p>
-        <p className="muted">{t('onboarding.former.goesOn')}</p>
+        <p className="muted">{t('onboarding.former.shopContinues')}</p>
       </div>
       {errorMessage !== null && <p role="alert">{errorMessage}</p>}
       <div className="onboarding-actions">
@@ -34,7 +34,7 @@ export function FormerMember({ former, membershipAction }: FormerMemberProps) {
       </div>
       {isConfirming && (
         <Modal
-          title={t('onboarding.former.over')}
+          title={t('onboarding.former.startOver')}
           description={t('onboarding.former.description')}
           onClose={() => setConfirming(false)}
         >

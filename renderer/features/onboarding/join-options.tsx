@@ -110,8 +110,8 @@ export function JoinOptions({ unjoined, membershipAction, values, onChange }: Jo
               <KeyRound aria-hidden size={16} />
               {t(
                 linkResult === 'invitation'
-                  ? 'onboarding.invitation.handed'
-                  : 'onboarding.invitation.handedNone',
+                  ? 'onboarding.invitation.received'
+                  : 'onboarding.invitation.missingFromLink',
               )}
             </p>
           )}

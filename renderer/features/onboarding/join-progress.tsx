@@ -17,7 +17,7 @@ export function JoinProgress({ joining, membershipAction }: JoinProgressProps) {
   const { busy, errorMessage, manage } = membershipAction;
   const cancel = () => void manage({ action: 'cancel' });
   return (
-    <section className="card onboarding-attempt" aria-label={t('onboarding.underWay.title')}>
+    <section className="card onboarding-attempt" aria-label={t('onboarding.joining.title')}>
       <div role="status" className="onboarding-status">
         <JoinStatus joining={joining} />
       </div>
@@ -30,11 +30,11 @@ export function JoinProgress({ joining, membershipAction }: JoinProgressProps) {
             icon={<Check aria-hidden size={15} />}
             onClick={() => void manage({ action: 'confirm' })}
           >
-            {t('onboarding.underWay.same')}
+            {t('onboarding.joining.same')}
           </BusyButton>
         )}
         <BusyButton busy={busy} onClick={cancel}>
-          {t(joining.phase === 'failed' ? 'onboarding.underWay.back' : 'onboarding.underWay.cancel')}
+          {t(joining.phase === 'failed' ? 'onboarding.joining.back' : 'onboarding.joining.cancel')}
         </BusyButton>
       </div>
     </section>
@@ -70,17 +70,17 @@ function CompareCodes({ shop, member, digits, confirmed }: Extract<JoinState, { 
       <h2 className="truncate">{shop}</h2>
       <p
         className="onboarding-digits"
-        aria-label={t('onboarding.underWay.digits', { digits: digits.split('').join(' ') })}
+        aria-label={t('onboarding.joining.digits', { digits: digits.split('').join(' ') })}
       >
         {groupDigits(digits)}
       </p>
       {confirmed ? (
         <p>
           <LoaderCircle aria-hidden size={16} className="spin" />{' '}
-          {t('onboarding.underWay.waiting', { member })}
+          {t('onboarding.joining.waiting', { member })}
         </p>
       ) : (
-        <p>{t('onboarding.underWay.compare', { member })}</p>
+        <p>{t('onboarding.joining.compare', { member })}</p>
       )}
     </>
   );

@@ -8,7 +8,7 @@ import { useLivePrinter } from '../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { pendingFor, usePendingCommands } from '../../store/commands/pending-store.ts';
 import { Allowed } from '../../components/allowed.tsx';
-import { LastPrint, PrinterWait, WhatStarts } from '../dispatch/reasons.tsx';
+import { LastPrint, PrinterWait, NextStart } from '../dispatch/reasons.tsx';
 import { clearCommand } from '../dispatch/selectors.ts';
 
 type ClearPlateProps = Readonly<{
@@ -53,7 +53,7 @@ export function ClearPlate({ printer, iconOnly = false, primary = false, asks = 
           <div className="dispatch-dialog">
             <PrinterWait printer={printer} except="plate" />
             <LastPrint printer={printer} />
-            <WhatStarts printer={printer} />
+            <NextStart printer={printer} />
           </div>
           <footer className="modal-foot">
             <button type="button" className="button" onClick={close}>

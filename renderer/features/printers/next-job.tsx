@@ -43,7 +43,7 @@ export function NextJob({ printer: { id: printer, state: storedState, connection
           <span className="card-label">{t('printers.next.label')}</span>
           {storedState === 'maintenance' ? (
             <span className="muted">
-              {t(state !== 'maintenance' ? 'printers.next.maintenance' : 'printers.next.untilBack')}
+              {t(state !== 'maintenance' ? 'printers.next.maintenance' : 'printers.next.inMaintenance')}
             </span>
           ) : (
             <span className={job ? 'truncate' : 'muted'} title={job?.file}>
@@ -72,7 +72,7 @@ export function NextJob({ printer: { id: printer, state: storedState, connection
           {start.blocked}
         </p>
       )}
-      {toLoad !== '' && <p className="muted">{t('printers.next.putIn', { spool: toLoad })}</p>}
+      {toLoad !== '' && <p className="muted">{t('printers.next.loadFirst', { spool: toLoad })}</p>}
       {connection !== null && job.fileId === null && <p className="muted">{t('live.manual')}</p>}
       <Actions printer={printer} start={start} job={job} />
     </div>

@@ -31,7 +31,7 @@ export function PrinterActions({ printer }: Readonly<{ printer: PrinterStatus }>
       run: () => openDialog({ form: 'printer.connect', id }),
     };
     const maintain: MenuAction = {
-      label: t(inMaintenance ? 'printers.actions.backToWork' : 'printers.actions.intoMaintenance'),
+      label: t(inMaintenance ? 'printers.actions.endMaintenance' : 'printers.actions.startMaintenance'),
       icon: <Wrench aria-hidden size={15} />,
       needs: 'printer.maintain',
       run: () => runCommand({ type: 'printer.maintain', id, on: !inMaintenance }, `printer:${id}`),

@@ -53,7 +53,7 @@ function StateDuration({ printer }: Readonly<{ printer: PrinterStatusValue }>) {
     <span className="printer-since">
       <Trans
         t={t}
-        i18nKey={getPrinterState(printer) === 'printing' ? 'printers.elapsed' : 'printers.lasting'}
+        i18nKey={getPrinterState(printer) === 'printing' ? 'printers.elapsed' : 'printers.duration'}
         components={{ since: reported ? <Reported text={reported} /> : <Elapsed at={at} /> }}
       />
     </span>

@@ -52,7 +52,7 @@ function EmptySlot({ printer, slot }: Readonly<{ printer: string; slot: number }
           type="button"
           className="button quiet small"
           aria-label={t('printers.slots.loadSlot', { slot })}
-          title={t('printers.slots.putInto', { slot })}
+          title={t('printers.slots.loadInto', { slot })}
           onClick={() => openDialog({ form: 'spool.load', printer, slot })}
         >
           <Plus aria-hidden size={13} />
@@ -86,8 +86,8 @@ function LoadedSpool({ printer, spool: id }: Readonly<{ printer: PrinterStatus; 
           <button
             type="button"
             className="button icon quiet small"
-            aria-label={t('printers.slots.takeOut', { spool: id })}
-            title={t('printers.slots.takeOut', { spool: id })}
+            aria-label={t('printers.slots.unload', { spool: id })}
+            title={t('printers.slots.unload', { spool: id })}
             onClick={() => runCommand({ type: 'spool.move', id, printer: null }, `printer:${printer.id}`)}
           >
             <ArrowUpFromLine aria-hidden size={13} />

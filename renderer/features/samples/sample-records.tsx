@@ -56,7 +56,7 @@ function RemoveSamples() {
         <Trash2 aria-hidden size={16} />
         {t('shop.samples.remove')}
       </button>
-      <p className="muted">{t('shop.samples.removeWhy')}</p>
+      <p className="muted">{t('shop.samples.removeText')}</p>
       {confirming && <RemoveSamplesDialog onClose={() => setConfirming(false)} />}
     </>
   );
@@ -69,7 +69,7 @@ function RemoveSamplesDialog({ onClose }: Readonly<{ onClose: () => void }>) {
     if (await send(removeSamplesCommand(useReplica.getState().tables))) onClose();
   };
   return (
-    <Modal title={t('shop.samples.remove')} description={t('shop.samples.removeWhy')} onClose={onClose}>
+    <Modal title={t('shop.samples.remove')} description={t('shop.samples.removeText')} onClose={onClose}>
       <FormError message={errorMessage} />
       <footer className="modal-foot">
         <BusyButton busy={false} onClick={onClose}>

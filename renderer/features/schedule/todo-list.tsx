@@ -20,7 +20,7 @@ import { useLivePrinter } from '../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { useTodo } from '../dispatch/plan-store.ts';
-import { LastPrint, PrinterWait, WhatStarts } from '../dispatch/reasons.tsx';
+import { LastPrint, PrinterWait, NextStart } from '../dispatch/reasons.tsx';
 import { SpoolLabel } from '../filament/spool-label.tsx';
 import { JobSummary } from '../jobs/job-summary.tsx';
 import { startLabel, startOptions } from '../jobs/queue-selectors.ts';
@@ -102,7 +102,7 @@ const PlateTask = memo(function PlateTask({ printer, next, needsSpool }: PlateTa
       {needsSpool && <p className="printer-alert">{t('schedule.todo.spoolFirst')}</p>}
       <PrinterWait printer={printer} except="plate" />
       <LastPrint printer={printer} />
-      {automatic && <WhatStarts printer={printer} />}
+      {automatic && <NextStart printer={printer} />}
       {!automatic && job && (
         <p className="muted dispatch-text">{t('schedule.todo.byHand', { job: job.id, file: job.file })}</p>
       )}

@@ -56,8 +56,8 @@ export function AboutRows({ about, request }: AboutProps) {
       </dl>
       <Allowed needs="settings.manage">
         <SettingsRow
-          name={t('settings.about.diagnosis')}
-          description={t('settings.about.diagnosisDescription')}
+          name={t('settings.about.diagnostics')}
+          description={t('settings.about.diagnosticsDescription')}
         >
           <div className="settings-act">
             <button type="button" className="button" onClick={() => void copy()}>

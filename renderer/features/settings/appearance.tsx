@@ -12,17 +12,19 @@ export function Appearance({ inApp, request }: Readonly<{ inApp: boolean; reques
   const theme = useTheme((state) => state.theme);
   const choice = useLanguage((state) => state.choice);
   return (
-    <SettingsGroup title={t('settings.look.title')}>
+    <SettingsGroup title={t('settings.appearance.title')}>
       <RadioSetting
-        name={t('settings.look.theme')}
-        description={t('settings.look.themeDescription')}
-        options={THEMES.map((value) => ({ value, label: t(`settings.look.${value}`) }))}
+        name={t('settings.appearance.theme')}
+        description={t('settings.appearance.themeDescription')}
+        options={THEMES.map((value) => ({ value, label: t(`settings.appearance.${value}`) }))}
         value={theme}
         choose={setTheme}
       />
       <RadioSetting
-        name={t('settings.look.language')}
-        description={t(inApp ? 'settings.look.languageDescriptionApp' : 'settings.look.languageDescription')}
+        name={t('settings.appearance.language')}
+        description={t(
+          inApp ? 'settings.appearance.languageDescriptionApp' : 'settings.appearance.languageDescription',
+        )}
         options={languageOptions(translator)}
         value={choice}
         choose={(language) => changeLanguage(request, language)}

@@ -40,7 +40,7 @@ export function ShopScreen() {
       : t('shop.reachable', { reachable: number(reachable), number: number(members.length) });
   return (
     <>
-      <ScreenHeader title={t('shop.title')} summary={connected ? summary : t('shop.lastHeard')}>
+      <ScreenHeader title={t('shop.title')} summary={connected ? summary : t('shop.lastKnown')}>
         {membership !== null && (
           <Allowed needs="workstations.manage">
             <button
@@ -100,8 +100,8 @@ export function ShopScreen() {
       </section>
       {membership !== null && <Invitations invitations={membership.invitations} />}
       {membership !== null && membership.reasons.length > 0 && (
-        <section className="reasons" aria-label={t('shop.safe')}>
-          <h2 className="section-title">{t('shop.safe')}</h2>
+        <section className="reasons" aria-label={t('shop.failoverHistory')}>
+          <h2 className="section-title">{t('shop.failoverHistory')}</h2>
           <ul>
             {membership.reasons.slice(0, MAX_REASONS).map((reason, n) => (
               // Messages are not unique.

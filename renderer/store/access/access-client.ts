@@ -60,7 +60,7 @@ export function requestFailed(error: unknown): Answer<never> {
   const outcome = errorToOutcome(error);
   return failed(
     outcome.kind === 'unknown'
-      ? translator().t('account.unknownOutcome')
+      ? translator().t('account.outcomeUnknown')
       : formatOutcome(translator(), outcome),
   );
 }

@@ -16,7 +16,7 @@ export function formatOutcome(
       return translator.t('jobs.outcome.unknown');
     case 'failed':
       return translator.t('jobs.outcome.failed', {
-        message: outcome.internal === true ? translator.t('imports.whyNot.internal') : outcome.message,
+        message: outcome.internal === true ? translator.t('imports.checkFailures.internal') : outcome.message,
       });
   }
 }

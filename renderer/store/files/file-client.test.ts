@@ -53,9 +53,9 @@ describe('export', () => {
 
   it('reports why a download failed', async () => {
     const refused = open({ fetch: () => Promise.resolve(new Response('', { status: 503 })), save: vi.fn() });
-    expect(await refused.files.save('everything')).toEqual({ code: 'answered', status: 503 });
+    expect(await refused.files.save('everything')).toEqual({ code: 'httpError', status: 503 });
     const lost = open({ fetch: () => Promise.reject(new TypeError('lost')), save: vi.fn() });
-    expect(await lost.files.save('jobs')).toEqual({ code: 'unreached' });
+    expect(await lost.files.save('jobs')).toEqual({ code: 'unreachable' });
   });
 
   it('delegates to the save dialog in the desktop app', async () => {

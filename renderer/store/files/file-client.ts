@@ -27,8 +27,8 @@ export type PreviewResult =
 
 /** Why an export failed. `said` carries the desktop app's message. */
 export type ExportError = Readonly<
-  | { code: 'unreached' | 'unknown' | 'tooMany' }
-  | { code: 'answered'; status: number }
+  | { code: 'unreachable' | 'unknown' | 'tooMany' }
+  | { code: 'httpError'; status: number }
   | { code: 'said'; message: string }
 >;
 
@@ -50,7 +50,7 @@ export type FileClient = Readonly<{
 
 /** Allowance for the request envelope. */
 const OVERHEAD = 1_024;
-const UNREACHABLE: ExportError = { code: 'unreached' };
+const UNREACHABLE: ExportError = { code: 'unreachable' };
 
 type Browser = Readonly<{ fetch: typeof fetch; save: SaveFile }>;
 
@@ -64,7 +64,7 @@ async function download(
   const query = new URLSearchParams({ ...params, consistency: 'local' }).toString();
   try {
     const response = await browser.fetch(`/api/v2/${path}?${query}`);
-    if (!response.ok) return { code: 'answered', status: response.status };
+    if (!response.ok) return { code: 'httpError', status: response.status };
     browser.save(name, await response.blob());
     return null;
   } catch {

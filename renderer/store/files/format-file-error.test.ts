@@ -18,8 +18,8 @@ it('formats preview errors', () => {
 });
 
 it('formats export errors', () => {
-  expect(formatExportError(ENGLISH, { code: 'answered', status: 503 })).toMatch(/^Not exported: .*503/);
-  expect(formatExportError(german, { code: 'unreached' })).toMatch(/^Nicht exportiert: /);
+  expect(formatExportError(ENGLISH, { code: 'httpError', status: 503 })).toMatch(/^Not exported: .*503/);
+  expect(formatExportError(german, { code: 'unreachable' })).toMatch(/^Nicht exportiert: /);
   expect(formatExportError(ENGLISH, { code: 'tooMany' })).toMatch(/too many entries/);
   expect(formatExportError(german, { code: 'said', message: 'Voll.' })).toBe('Voll.');
 });

@@ -6,22 +6,22 @@ import type { PreviewError, ExportError } from './file-client.ts';
 export function formatPreviewError({ t, megabytes }: Translator, error: PreviewError): string {
   switch (error.code) {
     case 'tooLarge':
-      return t('imports.tooLarge', { size: megabytes(error.bytes), most: megabytes(MAX_FILE_BYTES) });
+      return t('imports.tooLarge', { size: megabytes(error.bytes), max: megabytes(MAX_FILE_BYTES) });
     case 'unreadable':
       return t('imports.unreadable');
     case 'unavailable':
     case 'internal':
     case 'unknown':
-      return t('imports.notLooked', { reason: t(`imports.whyNot.${error.code}`) });
+      return t('imports.checkFailed', { reason: t(`imports.checkFailures.${error.code}`) });
     case 'failed':
-      return t('imports.notLooked', { reason: error.message });
+      return t('imports.checkFailed', { reason: error.message });
   }
 }
 
 export function formatExportError({ t }: Translator, error: ExportError): string {
   switch (error.code) {
-    case 'answered':
-      return t('imports.notExported.answered', { status: error.status });
+    case 'httpError':
+      return t('imports.notExported.httpError', { status: error.status });
     case 'said':
       return error.message;
     default:

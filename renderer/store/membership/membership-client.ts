@@ -34,7 +34,7 @@ function describeFailure(error: unknown): MembershipMessage & Readonly<{ code: s
     const { translator } = useLanguage.getState();
     return { code, message: formatRefusal(translator, { code: 'forbidden', params: { permission } }) };
   }
-  if (code === 'unavailable') return { code, ...membershipMessage('notDone') };
+  if (code === 'unavailable') return { code, ...membershipMessage('unavailable') };
   if (code === 'internal') return { code, ...membershipMessage('internal') };
   if (code === 'unknownOutcome') return { code, ...membershipMessage('outcomeUnknown') };
   return { code, message };

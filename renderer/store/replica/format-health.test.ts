@@ -47,7 +47,7 @@ describe('formatHealth', () => {
       aMember({ id: '2' }),
       aMember({ id: '3', name: 'Laser-PC', reachable: false }),
     ];
-    const split = { mode: 'readOnly', contradicted: true } as const;
+    const split = { mode: 'readOnly', conflict: true } as const;
     expect(messageOf({ ...split, members })).toBe(
       'Read-only: the workstations have conflicting data. Turn on Laser-PC to resolve the conflict.',
     );

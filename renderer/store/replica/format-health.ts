@@ -15,7 +15,12 @@ export function formatHealth(
   if (connection === 'outdated')
     return { tone: 'bad', short: t('health.outdated'), message: t('health.outdatedMessage'), urgent: true };
   if (connection === 'lost')
-    return { tone: 'bad', short: t('health.lost'), message: t('health.lostMessage'), urgent: true };
+    return {
+      tone: 'bad',
+      short: t('health.disconnected'),
+      message: t('health.disconnectedMessage'),
+      urgent: true,
+    };
   if (health === null || connection === 'connecting')
     return {
       tone: 'idle',

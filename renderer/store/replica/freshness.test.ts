@@ -22,8 +22,8 @@ describe('freshUntil', () => {
   });
 
   it('returns null on divergence, because the workstation still receives changes', () => {
-    const contradicted = { ...health('readOnly', 0), contradicted: true };
-    expect(freshUntil(null, { connection: 'connected', health: contradicted }, NOW)).toBeNull();
+    const conflict = { ...health('readOnly', 0), conflict: true };
+    expect(freshUntil(null, { connection: 'connected', health: conflict }, NOW)).toBeNull();
   });
 
   it('returns the time of the disconnect throughout reconnect attempts', () => {

@@ -14,7 +14,7 @@ export function freshUntil(
     case 'connecting':
       return null;
     case 'connected':
-      return health?.mode === 'readOnly' && !health.contradicted ? now - health.staleMs : null;
+      return health?.mode === 'readOnly' && !health.conflict ? now - health.staleMs : null;
     case 'lost':
     case 'outdated':
       return before ?? now;

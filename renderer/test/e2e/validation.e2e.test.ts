@@ -51,8 +51,8 @@ const note = [tooLong(500), control] as const;
 const notANumber = ['-1', '1e308', 'NaN'].map(
   (text) => [text, /must be a number like 120 or 12\.5/] as const,
 );
-const tooMuch = ['9'.repeat(400), /must be at most 100 kg/] as const;
-const grams = [...notANumber, tooMuch, empty] as const;
+const tooHeavy = ['9'.repeat(400), /must be at most 100 kg/] as const;
+const grams = [...notANumber, tooHeavy, empty] as const;
 const slots = [
   ['', /must not be empty/],
   ['none', /must be a number like 3/],
@@ -138,7 +138,7 @@ const FORMS: Readonly<Record<string, Form>> = {
     good: { Manufacturer: 'eSun', Colour: 'Blue', 'Hex colour': '', ID: '' },
     bad: {
       ...{ Manufacturer: [tooLong(80), control], Colour: name, 'Hex colour': colourValue, ID: id },
-      ...{ 'Empty spool (g)': [...notANumber, tooMuch, ambiguous], 'Article number': [tooLong(80)] },
+      ...{ 'Empty spool (g)': [...notANumber, tooHeavy, ambiguous], 'Article number': [tooLong(80)] },
       'Price per spool': [['free', /must be a number like 24\.90/]],
       'Bed (°C)': [['601', /must be at most 600 °C/]],
       'Additional colours': [['#fff', /must be a colour like #1a2b3c/]],
@@ -161,7 +161,7 @@ const FORMS: Readonly<Record<string, Form>> = {
     bad: {
       Filament: [empty],
       'Initial weight (g)': [...grams, ['0', /must be more than 0/]],
-      'Remaining (g)': [...notANumber, tooMuch, ambiguous],
+      'Remaining (g)': [...notANumber, tooHeavy, ambiguous],
       ...{ Lot: [tooLong(80), control], Location: [tooLong(80)], Quantity: count },
       ID: id,
       Note: note,

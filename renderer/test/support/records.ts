@@ -86,7 +86,7 @@ export function aHealth(fields: Partial<Health> = {}): Health {
     ],
     mayFail: 1,
     waitingFor: null,
-    contradicted: false,
+    conflict: false,
     staleMs: 0,
     onlyCopy: false,
     warnings: [],

@@ -26,7 +26,11 @@ export const failsToStart = ({ failedStarts }: Job, { failureLimit }: Settings):
 export type Unconfirmed = NonNullable<Confirmation['voided']> | 'missing';
 
 /** Returns null if the printer has a valid confirmation that is unused, or was used for `print`. */
-export function whyUnconfirmed(printer: Printer, now: number, print: Id | null = null): Unconfirmed | null {
+export function unconfirmedReason(
+  printer: Printer,
+  now: number,
+  print: Id | null = null,
+): Unconfirmed | null {
   const confirmation = printer.connection?.confirmation;
   if (printer.state !== 'ready' || confirmation?.usedBy !== print) return 'missing';
   return confirmation.voided ?? (hasLapsed(confirmation, now) ? 'unobserved' : null);
@@ -57,7 +61,7 @@ export function printerBlock(
   if (state === 'maintenance') return { code: state };
   if (isHeld(printer, settings)) return { code: 'failures', count: connection.failures };
   if (state === 'plate') return { code: state };
-  const reason = whyUnconfirmed(printer, now, print);
+  const reason = unconfirmedReason(printer, now, print);
   return reason === null ? null : { code: 'unconfirmed', reason };
 }
 

@@ -15,7 +15,7 @@ import {
   retired,
 } from '../handler.ts';
 import { unload } from './slots.ts';
-import { isAutomatic, whyUnconfirmed } from '../dispatch/rules.ts';
+import { isAutomatic, unconfirmedReason } from '../dispatch/rules.ts';
 import type { CommandResult } from '../results.ts';
 import { Id } from '../text.ts';
 import { editConnection, resetFailuresIfDone } from './connected.ts';
@@ -70,7 +70,8 @@ export const clearPrinter = command(
     if (printer === undefined) return notFound('printers', id);
     const { connection, state } = printer;
     const permitsStart = isAutomatic(printer) && printer.print === null;
-    const isRepeated = permitsStart && state === 'ready' && (resume || whyUnconfirmed(printer, at) !== null);
+    const isRepeated =
+      permitsStart && state === 'ready' && (resume || unconfirmedReason(printer, at) !== null);
     if (state !== 'plate' && !isRepeated) return refuse({ code: 'plateClear', params: { printer: id } });
     if (connection?.external) return refuse({ code: 'printing', params: { kind: 'printer', id } });
     const refusal = checkLastPrint(printer, after);

@@ -11,7 +11,7 @@ export const account: Translation<typeof english> = {
   lock: 'Sperren oder Person wechseln',
   notSignedOut: 'Die Anmeldung besteht weiter, weil der Arbeitsplatz nicht antwortet.',
   unreachable: 'Der Arbeitsplatz antwortet nicht.',
-  unknownOutcome:
+  outcomeUnknown:
     'Die Änderung wurde nicht bestätigt. Vor einem neuen Versuch prüfen, ob sie gespeichert wurde.',
   retryIn_one: 'Zu viele Versuche. In einer Minute noch einmal versuchen.',
   retryIn_other: 'Zu viele Versuche. In {{count}} Minuten noch einmal versuchen.',

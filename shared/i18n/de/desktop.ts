@@ -6,8 +6,8 @@ export const desktop: Translation<typeof english> = {
     lost: 'Nur Lesen',
     lostText: '{{message}} Änderungen können nicht gespeichert werden.',
     back: 'Änderungen sind wieder möglich',
-    asks: 'Beitrittsanfrage',
-    asksText:
+    joinRequest: 'Beitrittsanfrage',
+    joinRequestText:
       '{{name}} möchte der Werkstatt beitreten. Vor dem Zulassen die sechsstelligen Codes vergleichen.',
     finished: 'Druck fertig',
     finishedText: '{{file}} ({{job}})',
@@ -35,17 +35,18 @@ export const desktop: Translation<typeof english> = {
   error: {
     title: 'PrintRaft wurde angehalten',
     safe: 'Die gespeicherten Daten liegen sicher auf diesem Computer und den anderen Arbeitsplätzen.',
-    onlyOne:
+    onlyWorkstation:
       'Ist dies der einzige Arbeitsplatz der Werkstatt, hat niemand sonst ihre Daten: dann neu anfangen und aus einer Sicherung wiederherstellen.',
     again: 'Noch einmal versuchen',
     startOver: 'Neu anfangen',
     quit: 'Beenden',
-    unforeseen: 'Unerwarteter Fehler: „{{message}}“',
+    unexpected: 'Unerwarteter Fehler: „{{message}}“',
     window: 'Das Fenster ist innerhalb einer Minute mehrmals abgestürzt.',
-    fullHelp: 'Dort Platz schaffen und noch einmal versuchen: Es geht weiter, wo es aufgehört hat.',
+    diskFullHelp: 'Dort Platz schaffen und noch einmal versuchen: Es geht weiter, wo es aufgehört hat.',
     notWritableHelp:
       'Diesem Benutzer das Schreiben dort erlauben oder den Datenträger neu verbinden und noch einmal versuchen.',
-    lockedHelp: 'PrintRaft scheint dort schon zu laufen: diesen Prozess beenden und noch einmal versuchen.',
+    folderLockedHelp:
+      'PrintRaft scheint dort schon zu laufen: diesen Prozess beenden und noch einmal versuchen.',
     startOverHelp:
       '„Neu anfangen“ legt alles, was hier ist, in einen eigenen Ordner; nichts wird gelöscht. Danach der Werkstatt wieder beitreten, ihre Daten von den anderen erhalten und den früheren Arbeitsplatz unter „Werkstatt“ ersetzen.',
     newerHelp:
@@ -60,7 +61,7 @@ export const desktop: Translation<typeof english> = {
   },
   reason: {
     missing: 'diese Datei oder diesen Ordner gibt es nicht',
-    throughFile: 'ein Teil des Pfads ist kein Ordner',
+    notADirectory: 'ein Teil des Pfads ist kein Ordner',
     folder: 'es ist ein Ordner',
     noFile: 'es ist keine reguläre Datei',
     longName: 'der Name ist zu lang',
@@ -70,8 +71,8 @@ export const desktop: Translation<typeof english> = {
     full: 'das Laufwerk ist voll',
     tooLarge: 'die Datei ist zu groß für das Laufwerk',
     inUse: 'ein anderes Programm hat die Datei geöffnet',
-    broken: 'das Laufwerk meldet einen Fehler',
+    ioError: 'das Laufwerk meldet einen Fehler',
     other: 'das System meldet {{code}}',
-    fault: 'ein interner Fehler ist aufgetreten',
+    internal: 'ein interner Fehler ist aufgetreten',
   },
 };

@@ -1,35 +1,36 @@
 export const errors = {
-  full: 'Die Festplatte, auf der der Datenordner {{directory}} liegt, ist voll.',
+  diskFull: 'Die Festplatte, auf der der Datenordner {{directory}} liegt, ist voll.',
   notWritable: 'In den Datenordner {{directory}} lässt sich nicht schreiben.',
-  fileInPlace: 'Der Datenordner {{directory}} ist nicht zu gebrauchen: an seiner Stelle liegt eine Datei.',
-  failed:
+  notADirectory: 'Der Datenordner {{directory}} ist nicht zu gebrauchen: an seiner Stelle liegt eine Datei.',
+  folderAccessFailed:
     'Der Zugriff auf den Datenordner {{directory}} ist fehlgeschlagen (Meldung des Systems: {{detail}}).',
-  locked: 'Der Datenordner {{directory}} ist in Gebrauch durch den Prozess {{pid}}.',
-  unrepaired: 'Der Datenordner {{directory}} ist beschädigt und ließ sich nicht reparieren.',
-  closed: 'Der Datenordner {{directory}} ist geschlossen.',
-  unused: 'Der Datenordner {{directory}} wird nicht mehr benutzt: ein früheres Schreiben schlug fehl.',
+  folderLocked: 'Der Datenordner {{directory}} ist in Gebrauch durch den Prozess {{pid}}.',
+  repairFailed: 'Der Datenordner {{directory}} ist beschädigt und ließ sich nicht reparieren.',
+  folderClosed: 'Der Datenordner {{directory}} ist geschlossen.',
+  earlierWriteFailed:
+    'Der Datenordner {{directory}} wird nicht mehr benutzt: ein früheres Schreiben schlug fehl.',
   voteLost:
     'Der Synchronisationsstand in {{directory}} ist beschädigt: dieser Arbeitsplatz muss mit neuer Kennung wieder beitreten.',
-  logNotKept:
+  logWriteLost:
     'Die Log-Datei {{path}} ließ sich nicht öffnen: die Festplatte behält nicht, was geschrieben wird.',
-  noStartTime: 'Die Startzeit dieses Prozesses ließ sich nicht ermitteln.',
+  startTimeUnknown: 'Die Startzeit dieses Prozesses ließ sich nicht ermitteln.',
   logDamaged: 'Die Log-Datei {{path}} {{detail}} (Byte {{offset}}).',
   snapshotDamaged: 'Die Datendatei {{path}} {{detail}}.',
   entriesMissing: 'In {{directory}} fehlen Einträge hinter der neuesten Datendatei.',
   damagedFilesAt: '{{detail}}. Die beschädigten Dateien liegen in {{directory}}.',
   previousDataAt: '{{detail}}. Die bisherigen Daten liegen in {{directory}}.',
   empty: 'ist leer',
-  badLine: 'hat eine Zeile, die nicht zu ihrer Prüfsumme passt',
-  doesNotFollow: 'folgt nicht auf das, was davor liegt',
-  leavesOut: 'lässt Einträge aus',
-  endsInLine: 'endet mitten in einer Zeile',
-  badEnd: 'hat ein beschädigtes Ende der letzten Zeile',
+  badLineChecksum: 'hat eine Zeile, die nicht zu ihrer Prüfsumme passt',
+  outOfSequence: 'folgt nicht auf das, was davor liegt',
+  entriesSkipped: 'lässt Einträge aus',
+  truncatedLine: 'endet mitten in einer Zeile',
+  badLineEnding: 'hat ein beschädigtes Ende der letzten Zeile',
   incomplete: 'ist unvollständig',
   badChecksum: 'passt nicht zur eigenen Prüfsumme',
   badFirstLine: 'hat eine beschädigte erste Zeile',
-  otherName: 'passt nicht zu ihrem Dateinamen',
-  endlessLine: 'hat eine Zeile ohne Ende',
-  differed: 'Die Daten hier wichen von denen der anderen Arbeitsplätze ab und werden von ihnen neu geholt.',
+  nameMismatch: 'passt nicht zu ihrem Dateinamen',
+  unterminatedLine: 'hat eine Zeile ohne Ende',
+  resyncing: 'Die Daten hier wichen von denen der anderen Arbeitsplätze ab und werden von ihnen neu geholt.',
   diverged: 'Die Daten auf diesem Arbeitsplatz wichen von denen der anderen ab.',
   divergedAgain:
     'Die Daten in {{records}} wichen innerhalb eines Tages wieder von denen der anderen ab: der Speicher dieses Computers ist schuld oder PrintRaft. Was zuerst hier war, liegt in {{diverged}}.',
@@ -43,27 +44,27 @@ export const errors = {
   notJson: '{{path}} ist beschädigt: das ist kein JSON.',
   damaged: '{{path}} ist beschädigt.',
   damagedAt: '{{path}} ist bei {{where}} beschädigt.',
-  misshapen: '{{path}} ist beschädigt: {{detail}}.',
-  misshapenAt: '{{path}} ist bei {{where}} beschädigt: {{detail}}.',
-  earlierShop:
+  invalidContent: '{{path}} ist beschädigt: {{detail}}.',
+  invalidContentAt: '{{path}} ist bei {{where}} beschädigt: {{detail}}.',
+  obsoleteFormat:
     '{{path}} stammt von einer früheren PrintRaft-Version und bleibt unverändert. Um die Daten zu behalten: mit jener Version alles exportieren, in einem anderen Ordner eine Werkstatt anlegen und den Export importieren (die Demo mit --fresh).',
-  recordsWithoutShop:
+  shopFileMissing:
     '{{directory}} enthält Werkstattdaten, aber shop.json fehlt: die Datei wiederherstellen oder ein anderes --data wählen.',
-  recordsGone:
+  recordsMissing:
     'Die Daten in {{directory}} sind weg: dieser Arbeitsplatz muss der Werkstatt neu beitreten, als neuer.',
-  recordsOfAnother:
+  recordsNodeMismatch:
     'Die Daten in {{directory}} sind die eines anderen Arbeitsplatzes („{{theirs}}“) und nicht die von „{{own}}“: zurücklegen, was zusammengehört.',
-  recordsOfAnotherShop:
+  recordsShopMismatch:
     'Die Daten in {{directory}} sind die einer anderen Werkstatt („{{theirs}}“), als die shop.json dort sagt („{{own}}“): zurücklegen, was zusammengehört.',
-  identityGone:
+  identityMissing:
     'Die Kennung in {{path}} ist weg: die richtige zurücklegen oder der Werkstatt als neuer Arbeitsplatz beitreten.',
-  identityOfAnother:
+  identityMismatch:
     'Die Kennung in {{path}} ist die von „{{theirs}}“ und nicht die von „{{own}}“: die richtige zurücklegen oder der Werkstatt als neuer Arbeitsplatz beitreten.',
   noIdentity: 'Dieser Arbeitsplatz hat noch keine Kennung.',
-  identityNotOwn: '{{path}} gehört nicht zu diesem Arbeitsplatz oder ist beschädigt.',
+  identityInvalid: '{{path}} gehört nicht zu diesem Arbeitsplatz oder ist beschädigt.',
   secretUnreadable: '{{path}} lässt sich nicht lesen oder nicht vor anderen verbergen.',
   secretUnwritable: '{{path}} lässt sich nicht schreiben oder nicht vor anderen verbergen.',
-  certificateNotKept: 'Das Zertifikat für HTTPS lässt sich nicht in {{path}} ablegen.',
+  certificateNotSaved: 'Das Zertifikat für HTTPS lässt sich nicht in {{path}} ablegen.',
   keyFileMissing: 'Es gibt keine Schlüsseldatei {{path}}.',
   notAKeyFile: '{{path}} ist keine Schlüsseldatei von PrintRaft.',
   keyFileTooLarge: '{{path}} ist keine Schlüsseldatei von PrintRaft: dafür ist sie zu groß.',
@@ -71,13 +72,13 @@ export const errors = {
     'Die Schlüsseldatei {{path}} stammt von einem neueren PrintRaft: erst dieses hier aktualisieren.',
   keyFileDamaged: 'Die Schlüsseldatei {{path}} ist beschädigt: neu kopieren oder eine neue machen lassen.',
   keyFileUnreadable: 'Die Schlüsseldatei {{path}} lässt sich nicht lesen: {{reason}}.',
-  forbidden: 'Zugriff verweigert',
+  permissionDenied: 'Zugriff verweigert',
   isFolder: 'es ist ein Ordner',
-  holdsShop:
+  shopExists:
     '{{directory}} enthält schon die Werkstatt „{{shop}}“: --create weglassen, um mit ihr fortzufahren, oder für eine neue Werkstatt ein anderes --data wählen.',
-  holdsMember:
+  memberMismatch:
     '{{directory}} gehört schon zu „{{member}}“ der Werkstatt „{{shop}}“; {{path}} und --node {{asked}} sagen etwas anderes.',
-  noMember: '{{path}} hat kein Mitglied „{{member}}“; die Mitglieder sind {{ids}}.',
+  unknownMember: '{{path}} hat kein Mitglied „{{member}}“; die Mitglieder sind {{ids}}.',
   stopping: 'PrintRaft wird gerade beendet.',
   starting: 'PrintRaft startet noch.',
   backupDamaged:
@@ -89,7 +90,7 @@ export const errors = {
     'Diese Sicherung stammt von einer Entwicklungsversion und lässt sich hier nicht wiederherstellen. Die Sicherung aufbewahren, mit jener Version wiederherstellen, dort alles exportieren und den Export hier importieren.',
   backupNewer:
     'Diese Sicherung stammt von einer neueren PrintRaft-Version. Zum Wiederherstellen PrintRaft aktualisieren.',
-  backupFilesApart:
+  backupFilesMissing:
     'Diese automatische Sicherung braucht den Ordner „files“ daneben. Bitte über ihren Pfad im Sicherungsordner wiederherstellen.',
   backupNeedsPassphrase:
     'Diese Sicherung hat eine Passphrase. Bitte eingeben oder ohne Druckerschlüssel und andere Geheimnisse wiederherstellen.',
@@ -109,16 +110,17 @@ export const errors = {
     'Die Sicherung in {{path}} ließ sich nicht fehlerfrei zurücklesen. Bitte das Laufwerk prüfen.',
   backupFailed: '{{path}} ließ sich nicht verwenden ({{reason}}).',
   shopNotCreated: 'Eine Werkstatt ließ sich nicht gründen.',
-  portTaken: 'Port {{port}} auf {{host}} ist von einem anderen Programm belegt.',
-  cannotAnswer: 'Weboberfläche und REST-API können auf {{host}}, Port {{port}}, nicht antworten: {{reason}}.',
+  portInUse: 'Port {{port}} auf {{host}} ist von einem anderen Programm belegt.',
+  httpListenFailed:
+    'Weboberfläche und REST-API können auf {{host}}, Port {{port}}, nicht antworten: {{reason}}.',
   notLoopback:
     'Weboberfläche und REST-API antworten nur auf 127.0.0.1, localhost oder ::1, nicht auf {{host}}; --lan-http HOST:PORT öffnet sie für andere Geräte, mit HTTPS und einem Token für jedes Gerät.',
-  samePort:
+  portConflict:
     'Die Weboberfläche und die Verbindungen zu anderen Arbeitsplätzen können nicht beide Port {{port}} benutzen.',
-  noPort: 'Ab {{port}} ist kein Port frei.',
-  chooseAnother: '{{detail}}; mit {{flag}} HOST:PORT etwas anderes wählen.',
-  cannotListen: 'Auf {{address}} lassen sich keine anderen Arbeitsplätze annehmen: {{reason}}.',
-  otherProgram: 'der Port ist von einem anderen Programm belegt',
-  notThisPort: 'dieser Benutzer darf diesen Port nicht benutzen',
-  notThisAddress: 'dieser Computer hat diese Adresse nicht',
+  noFreePort: 'Ab {{port}} ist kein Port frei.',
+  listenFailedWithHint: '{{detail}}; mit {{flag}} HOST:PORT etwas anderes wählen.',
+  peerListenFailed: 'Auf {{address}} lassen sich keine anderen Arbeitsplätze annehmen: {{reason}}.',
+  addressInUse: 'der Port ist von einem anderen Programm belegt',
+  portNotAllowed: 'dieser Benutzer darf diesen Port nicht benutzen',
+  addressNotAvailable: 'dieser Computer hat diese Adresse nicht',
 };

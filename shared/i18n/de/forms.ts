@@ -4,8 +4,8 @@ import type { forms as english } from '../en/forms.ts';
 export const forms: Translation<typeof english> = {
   cancel: 'Abbrechen',
   keep: 'Behalten',
-  meanwhile: 'Inzwischen hat das jemand geändert: {{value}}',
-  emptiedMeanwhile: 'Inzwischen hat das jemand geleert.',
+  changedByOther: 'Inzwischen hat das jemand geändert: {{value}}',
+  clearedByOther: 'Inzwischen hat das jemand geleert.',
   close: 'Schließen',
   save: 'Speichern',
   checkAgain: 'Erneut prüfen',
@@ -16,10 +16,10 @@ export const forms: Translation<typeof english> = {
   shopTime: 'Zeitzone der Werkstatt: {{timeZone}}',
   pickColour: 'Farbe auswählen',
   hexExample: '#1a2b3c',
-  unfinished: {
-    said: 'Es gibt einen ungespeicherten Entwurf vom {{when}}.',
-    goOn: 'Entwurf fortsetzen',
-    forget: 'Verwerfen',
+  draft: {
+    notice: 'Es gibt einen ungespeicherten Entwurf vom {{when}}.',
+    restore: 'Entwurf fortsetzen',
+    discard: 'Verwerfen',
     lost: 'Das Formular wurde abgeschickt, aber möglicherweise nicht gespeichert. Bitte vor dem erneuten Abschicken prüfen.',
   },
   gone: {
@@ -46,7 +46,7 @@ export const forms: Translation<typeof english> = {
     addressInUse: 'Ein anderer Drucker verwendet diese Adresse bereits.',
     tooShort: '{{field}} muss mindestens {{least}} Zeichen haben.',
     mismatch: 'Die beiden Eingaben stimmen nicht überein.',
-    wrong: '{{field}} ist ungültig.',
+    invalid: '{{field}} ist ungültig.',
     exists: '{{field}} ist bereits vorhanden.',
     empty: '{{field}} darf nicht leer sein.',
     tooLong: '{{field}} darf höchstens {{most}} Zeichen haben.',
@@ -60,7 +60,7 @@ export const forms: Translation<typeof english> = {
     moment: '{{field}} muss ein Datum mit Uhrzeit sein.',
     tooEarly: '{{field}} darf nicht vor 1970 liegen.',
     tooLate: '{{field}} muss vor dem Jahr 2200 liegen.',
-    twoWays: '{{field}} ist mehrdeutig: {{thousands}} oder {{decimals}} eingeben.',
+    ambiguous: '{{field}} ist mehrdeutig: {{thousands}} oder {{decimals}} eingeben.',
     number: {
       grams: '{{field}} muss eine Zahl wie 120 oder {{example}} sein.',
       one: '{{field}} muss eine Zahl wie {{example}} sein.',
@@ -100,7 +100,7 @@ export const forms: Translation<typeof english> = {
       seconds: '{{field}}: höchstens {{most}} Sekunden.',
     },
     negative: '{{field}} darf nicht negativ sein.',
-    nothing: '{{field}} muss mehr als 0 sein.',
+    notPositive: '{{field}} muss mehr als 0 sein.',
     tooHeavy: '{{field}}: höchstens {{most}} kg.',
     priceTooHigh: '{{field}} ist zu hoch.',
     priority: '{{field}} muss zwischen -9 und 9 liegen.',

@@ -6,31 +6,31 @@ export const health: Translation<typeof english> = {
   healthy: 'Alles in Ordnung',
   mayFail_one: 'Ein beliebiger Arbeitsplatz darf ausfallen, und die Werkstatt arbeitet weiter.',
   mayFail_other: 'Beliebige {{number}} Arbeitsplätze dürfen ausfallen, und die Werkstatt arbeitet weiter.',
-  review: 'Prüfung nötig',
-  reviewMessage: 'Die Werkstatt läuft, aber gespeicherte Änderungen könnten fehlen.',
+  needsReview: 'Prüfung nötig',
+  needsReviewMessage: 'Die Werkstatt läuft, aber gespeicherte Änderungen könnten fehlen.',
   degraded: 'Kein Ausfallschutz',
-  changesNeed:
+  soleVoter:
     'Für Änderungen muss {{name}} eingeschaltet bleiben. Ausfallschutz erfordert einen dritten, synchronisierten Arbeitsplatz.',
   onlyCopy: 'Einzige Kopie',
   onlyCopyMessage: 'Neue Änderungen liegen nur auf diesem Computer. Zum Kopieren einen weiteren einschalten.',
-  everyOne: 'Änderungen brauchen {{running}}: keiner davon darf ausfallen.',
-  untilBack: 'Änderungen brauchen {{running}} bis zur Rückkehr von {{names}}.',
+  allVotersNeeded: 'Änderungen brauchen {{running}}: keiner davon darf ausfallen.',
+  votersUnreachable: 'Änderungen brauchen {{running}} bis zur Rückkehr von {{names}}.',
   standalone: 'Ein Arbeitsplatz',
   standaloneMessage:
     'Dies ist der einzige Arbeitsplatz. Solange er aus ist, ist die Werkstatt nicht verfügbar.',
   readOnly: 'Nur Lesen',
   waitingFor: 'Nur Lesen: wartet auf {{names}}.',
   someOf: '{{number}} von {{names}}',
-  outOfReach: 'Nur Lesen: von hier keine Verbindung zu {{names}}. Bleibt das so: das Netzwerk prüfen.',
-  finding: 'Nur Lesen: die Arbeitsplätze verbinden sich neu.',
-  contradicted: 'Nur Lesen: die Arbeitsplätze haben verschiedene Daten. {{decides}}',
+  leaderUnreachable: 'Nur Lesen: von hier keine Verbindung zu {{names}}. Bleibt das so: das Netzwerk prüfen.',
+  reconnecting: 'Nur Lesen: die Arbeitsplätze verbinden sich neu.',
+  conflict: 'Nur Lesen: die Arbeitsplätze haben verschiedene Daten. {{advice}}',
   forked: 'Nur Lesen: dieser Arbeitsplatz hat Änderungen, die die anderen verloren haben.',
-  tooFew: 'Nur Lesen: zu wenige Arbeitsplätze haben dieselben Daten.',
+  tooFewInSync: 'Nur Lesen: zu wenige Arbeitsplätze haben dieselben Daten.',
   diskStalled: 'Nur Lesen: die Festplatte dieses Computers antwortet nicht.',
   behind: 'Nur Lesen: dieser Arbeitsplatz holt auf, was die anderen geändert haben.',
   tooFewDisks: 'Nur Lesen: zu wenige Arbeitsplätze können Änderungen speichern.',
   conflictUndecided: 'PrintRaft kann nicht feststellen, welche Daten stimmen.',
-  switchOnToTell: '{{names}} einschalten, um den Konflikt zu lösen.',
+  conflictNeedsVoters: '{{names}} einschalten, um den Konflikt zu lösen.',
   starting: 'Startet',
   startingMessage: 'Startet: dieser Arbeitsplatz sucht die anderen.',
   noShop: 'Noch keine Werkstatt',
@@ -38,30 +38,30 @@ export const health: Translation<typeof english> = {
     'Dieser Arbeitsplatz gehört noch zu keiner Werkstatt: hier eine gründen oder einer beitreten.',
   connecting: 'Wird verbunden',
   connectingMessage: 'Verbindung zu diesem Arbeitsplatz wird aufgebaut.',
-  lost: 'Keine Verbindung',
-  lostMessage:
+  disconnected: 'Keine Verbindung',
+  disconnectedMessage:
     'Nur Lesen: PrintRaft auf diesem Arbeitsplatz antwortet nicht. Diese Seite verbindet sich von selbst wieder; wenn nicht, PrintRaft auf diesem Arbeitsplatz starten.',
   outdated: 'Versionskonflikt',
   outdatedMessage:
     'Nur Lesen: diese Seite und PrintRaft auf diesem Arbeitsplatz sind verschiedene Versionen. Die Seite neu laden; wenn das nicht hilft, PrintRaft aktualisieren.',
   help: {
     switchOn: '{{names}} einschalten oder dort das Netz prüfen.',
-    moment: 'Es geht gleich von selbst weiter.',
+    temporary: 'Es geht gleich von selbst weiter.',
   },
   warnings: {
-    records: 'Mit den Daten dieses Arbeitsplatzes stimmte etwas nicht: {{detail}}',
-    recordsHelp:
+    dataDamaged: 'Mit den Daten dieses Arbeitsplatzes stimmte etwas nicht: {{detail}}',
+    dataDamagedHelp:
       'Die Daten werden nach Möglichkeit von den anderen Arbeitsplätzen wiederhergestellt. Die Festplatte dieses Computers prüfen.',
     httpUnavailable: 'REST-API und Browserzugriff sind nicht verfügbar. {{reason}}',
     httpUnavailableHelp: 'Die App läuft ohne sie weiter.',
-    lanOff: 'HTTPS für andere Geräte ist hier aus. {{reason}}',
-    lanOffHelp: 'Telefone und Tablets erreichen diesen Arbeitsplatz so lange nicht.',
+    lanUnavailable: 'HTTPS für andere Geräte ist hier aus. {{reason}}',
+    lanUnavailableHelp: 'Telefone und Tablets erreichen diesen Arbeitsplatz so lange nicht.',
     unreachable:
       'Andere Arbeitsplätze erreichen diesen Computer nicht. Möglicherweise blockiert eine Firewall Port {{port}}.',
     unreachableHelp:
       'PrintRaft in der Firewall erlauben. Über Verbindungen, die er selbst öffnet, arbeitet dieser Arbeitsplatz weiter.',
-    clock: 'Die Uhr dieses Computers und die von {{name}} gehen um {{span}} auseinander.',
-    clockHelp: 'Die Uhr richtig stellen: Zeiten von Einträgen und Fälligkeiten hängen daran.',
+    clockSkew: 'Die Uhr dieses Computers und die von {{name}} gehen um {{span}} auseinander.',
+    clockSkewHelp: 'Die Uhr richtig stellen: Zeiten von Einträgen und Fälligkeiten hängen daran.',
     peerOutdated: 'Ein älteres PrintRaft läuft auf {{names}}.',
     peerOutdatedHelp: 'Dort aktualisieren, um die neuen Funktionen zu nutzen.',
     outdated: 'Auf diesem Arbeitsplatz läuft ein älteres PrintRaft als auf {{names}}.',
@@ -103,9 +103,9 @@ export const health: Translation<typeof english> = {
     backupFailed: 'Die automatische Sicherung ist fehlgeschlagen. {{reason}}',
     backupFailedHelp:
       'Den Sicherungsordner prüfen oder einen anderen wählen. PrintRaft versucht es später erneut.',
-    folderGone:
+    folderMissing:
       'Der Datenordner dieses Arbeitsplatzes wurde gelöscht oder verschoben: er kann nicht wieder mit seinen Daten starten.',
-    folderGoneHelp:
+    folderMissingHelp:
       'Den Ordner zurücklegen oder eine Sicherung speichern, bevor PrintRaft hier beendet wird.',
   },
 };

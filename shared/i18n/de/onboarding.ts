@@ -11,11 +11,11 @@ export const onboarding: Translation<typeof english> = {
     hint: 'Der Name, den andere Computer sehen. Er lässt sich später ändern.',
     empty: 'Der Name darf nicht leer sein.',
     long: 'Der Name darf höchstens 80 Zeichen haben.',
-    strange: 'Der Name darf keine Steuerzeichen enthalten.',
+    controls: 'Der Name darf keine Steuerzeichen enthalten.',
   },
-  seen: {
+  discovered: {
     title: 'Werkstätten in diesem Netz',
-    looking:
+    searching:
       'Suche läuft. Bisher ist keine Werkstatt zu sehen. Auf dem ersten Computer unten eine neue anlegen. Sonst prüfen, ob PrintRaft auf einem anderen Arbeitsplatz im selben Netz läuft.',
     join: 'Beitreten',
     joinShop: '{{shop}} beitreten',
@@ -31,7 +31,7 @@ export const onboarding: Translation<typeof english> = {
     submit: 'Gründen',
     empty: 'Der Name der neuen Werkstatt darf nicht leer sein.',
     long: 'Der Name der neuen Werkstatt darf höchstens 80 Zeichen haben.',
-    strange: 'Der Name der neuen Werkstatt darf keine Steuerzeichen enthalten.',
+    controls: 'Der Name der neuen Werkstatt darf keine Steuerzeichen enthalten.',
   },
   others: 'Weitere Möglichkeiten',
   invitation: {
@@ -40,16 +40,16 @@ export const onboarding: Translation<typeof english> = {
     submit: 'Einladung nutzen',
     empty: 'Die Einladung darf nicht leer sein.',
     none: 'In diesem Text steht keine Einladung: sie beginnt mit „PR1-“.',
-    handed: 'Einladung erhalten. Zum Beitreten „Einladung nutzen“ wählen.',
-    handedNone: 'Der Link enthält keine Einladung. Einladungen beginnen mit „PR1-“.',
+    received: 'Einladung erhalten. Zum Beitreten „Einladung nutzen“ wählen.',
+    missingFromLink: 'Der Link enthält keine Einladung. Einladungen beginnen mit „PR1-“.',
   },
   address: {
     label: 'Adresse eines Arbeitsplatzes',
     hint: 'Werkstatt nicht aufgeführt? Die IP-Adresse von ihrer Seite „Werkstatt“ eingeben.',
     submit: 'Verbinden',
-    wrong: 'Die Adresse muss aussehen wie 192.168.1.7 oder cnc-pc:7100.',
+    invalid: 'Die Adresse muss aussehen wie 192.168.1.7 oder cnc-pc:7100.',
   },
-  underWay: {
+  joining: {
     title: 'Beitritt',
     same: 'Codes stimmen überein',
     back: 'Zurück',
@@ -61,10 +61,10 @@ export const onboarding: Translation<typeof english> = {
   },
   former: {
     title: 'Nicht mehr in der Werkstatt',
-    goesOn:
+    shopContinues:
       'Die Werkstatt läuft ohne diesen Arbeitsplatz weiter. Seine lokalen Daten werden beim Neuanfang archiviert.',
     ask: 'Neu anfangen …',
-    over: 'Neu anfangen',
+    startOver: 'Neu anfangen',
     description:
       'Die Daten der früheren Werkstatt kommen in einen eigenen Ordner neben den neuen. Nichts wird gelöscht. Danach kann dieser Arbeitsplatz einer Werkstatt beitreten oder eine gründen.',
     submit: 'Archivieren und neu anfangen',

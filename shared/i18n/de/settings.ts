@@ -16,7 +16,7 @@ export const settings: Translation<typeof english> = {
     save: 'Speichern',
     saved: 'Gespeichert',
   },
-  look: {
+  appearance: {
     title: 'Darstellung',
     theme: 'Farben',
     themeDescription: 'Hell oder dunkel, oder wie im System.',
@@ -69,8 +69,8 @@ export const settings: Translation<typeof english> = {
     version: 'Version',
     versionIs: '{{version}} (Build {{build}})',
     records: 'Datenordner',
-    diagnosis: 'Diagnose',
-    diagnosisDescription:
+    diagnostics: 'Diagnose',
+    diagnosticsDescription:
       'Version, Zustand und die letzten Protokollzeilen zur Fehlersuche. Schlüssel, Einladungen und Adressen sind nicht enthalten.',
     copy: 'Diagnose kopieren',
     copied: 'In die Zwischenablage kopiert.',

@@ -23,8 +23,8 @@ export const shell: Translation<typeof english> = {
   },
   free: '{{number}} frei',
   health: 'Zustand der Werkstatt: {{short}}',
-  readingRecords: 'Die Daten der Werkstatt werden gelesen.',
-  broken: {
+  loading: 'Die Daten der Werkstatt werden gelesen.',
+  crashed: {
     title: 'Das lässt sich nicht anzeigen',
     text: 'Das ist ein Fehler in PrintRaft. Die Daten der Werkstatt sind nicht betroffen, und nichts Gespeichertes ist verloren.',
   },

@@ -5,7 +5,7 @@ export const shop: Translation<typeof english> = {
   title: 'Werkstatt',
   one: '1 Arbeitsplatz',
   reachable: '{{reachable}} von {{number}} Arbeitsplätzen online',
-  lastHeard: 'Letzter bekannter Stand',
+  lastKnown: 'Letzter bekannter Stand',
   health: 'Zustand',
   shownFrom: 'Zuletzt synchronisiert: <moment/>, vor <since/>.',
   clearWarning: {
@@ -17,7 +17,7 @@ export const shop: Translation<typeof english> = {
   workstations: 'Arbeitsplätze',
   explained:
     'Jeder Arbeitsplatz hält eine vollständige Kopie der Daten und holt nach dem Einschalten auf. Eine Änderung ist gespeichert, sobald die meisten der bestätigenden Arbeitsplätze sie haben.',
-  safe: 'Verlauf des Ausfallschutzes',
+  failoverHistory: 'Verlauf des Ausfallschutzes',
   more: {
     one: 'Ein zweiter Arbeitsplatz hält eine Kopie aller Daten, und noch jemand kann gleichzeitig arbeiten. Mit einem dritten darf jeder von ihnen ausfallen oder ausgeschaltet sein, und die Werkstatt läuft weiter.',
     two: 'Solange beide Arbeitsplätze laufen, hält jeder eine Kopie aller Daten. Fällt einer aus, müssen Änderungen unter Umständen auf ihn warten. Mit einem dritten darf jeder von ihnen ausfallen oder ausgeschaltet sein, und die Werkstatt läuft weiter.',
@@ -109,7 +109,7 @@ export const shop: Translation<typeof english> = {
       'PrintRaft auf dem anderen Computer installieren und dort diese Werkstatt wählen: auf beiden Bildschirmen erscheinen sechs Ziffern, und jemand hier stimmt zu. Oder ihm eine Einladung geben.',
     label: 'Bezeichnung',
     labelHint: 'Optional. Hilft, Einladungen zu unterscheiden.',
-    labelStrange: 'Die Bezeichnung darf keine Steuerzeichen enthalten.',
+    labelControls: 'Die Bezeichnung darf keine Steuerzeichen enthalten.',
     uses: 'Anzahl der Arbeitsplätze',
     any: 'Beliebig viele',
     hours: 'Gültig für',
@@ -136,10 +136,10 @@ export const shop: Translation<typeof english> = {
     title: 'Offene Einladungen',
     keyFile: 'Schlüsseldatei',
     invitation: 'Einladung',
-    withdraw: 'Zurückziehen',
-    withdrawNamed: '{{name}} zurückziehen',
-    ask: '{{name}} zurückziehen?',
-    askWhy: 'Niemand kann mehr damit beitreten. Wer schon beigetreten ist, bleibt.',
+    revoke: 'Zurückziehen',
+    revokeNamed: '{{name}} zurückziehen',
+    revokeTitle: '{{name}} zurückziehen?',
+    revokeText: 'Niemand kann mehr damit beitreten. Wer schon beigetreten ist, bleibt.',
     any: 'Beliebig viele Arbeitsplätze, noch {{time}}',
     uses_one: 'Noch 1 Arbeitsplatz, noch {{time}}',
     uses_other: 'Noch {{count}} Arbeitsplätze, noch {{time}}',
@@ -163,7 +163,7 @@ export const shop: Translation<typeof english> = {
     explained:
       'Sechs Drucker, vierzehn Spulen und zehn Aufträge zum Ausprobieren. Solange sie unverändert bleiben, nimmt ein Knopf sie wieder weg.',
     remove: 'Beispieldaten entfernen',
-    removeWhy:
+    removeText:
       'Aufträge des Beispiels werden abgebrochen; seine Drucker, Spulen und Filamente werden ausgemustert, sodass keine Liste sie mehr von sich aus zeigt. Gelöscht wird nie etwas: der Verlauf behält sie.',
     inUse:
       'Einige der Beispieldaten werden von eigenen Daten gebraucht. Sie bleiben: jedes dort ausmustern, wo es zu sehen ist, sobald nichts es mehr braucht.',
@@ -199,7 +199,7 @@ export const shop: Translation<typeof english> = {
     cluster: 'Cluster',
     digest: 'Prüfsumme (bis zu 1 s alt)',
     build: 'Stand dieser Seite',
-    lately: 'Dieser Arbeitsplatz in den letzten fünf Minuten',
+    recent: 'Dieser Arbeitsplatz in den letzten fünf Minuten',
     earliest: 'vor 5 Min.',
     latest: 'jetzt',
     lines: { median: 'Median', queue: 'längste Schlange' },

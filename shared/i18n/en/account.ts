@@ -9,7 +9,7 @@ export const account = {
   lock: 'Lock or switch user',
   notSignedOut: 'You are still signed in, because the workstation is not responding.',
   unreachable: 'The workstation is not responding.',
-  unknownOutcome: 'The change was not confirmed. Check whether it was saved before you try again.',
+  outcomeUnknown: 'The change was not confirmed. Check whether it was saved before you try again.',
   retryIn_one: 'Too many attempts. Try again in a minute.',
   retryIn_other: 'Too many attempts. Try again in {{count}} minutes.',
   noAuth: {

@@ -4,8 +4,8 @@ export const desktop = {
     lost: 'Read-only',
     lostText: '{{message}} Changes cannot be saved.',
     back: 'Changes can be saved again',
-    asks: 'Join request',
-    asksText: '{{name}} wants to join the shop. Compare the six-digit codes before you approve.',
+    joinRequest: 'Join request',
+    joinRequestText: '{{name}} wants to join the shop. Compare the six-digit codes before you approve.',
     finished: 'Print finished',
     finishedText: '{{file}} ({{job}})',
     finishedOn: '{{file}} on {{printer}} ({{job}})',
@@ -32,17 +32,17 @@ export const desktop = {
   error: {
     title: 'PrintRaft has stopped',
     safe: 'Your saved data is safe on this computer and on the other workstations.',
-    onlyOne:
+    onlyWorkstation:
       'If this is the shop’s only workstation, there is no other copy of the data. Start over, then restore from a backup.',
     again: 'Try again',
     startOver: 'Start over',
     quit: 'Quit',
     window: 'The window crashed several times within a minute.',
     /** An unexpected error that has no translation. */
-    unforeseen: '{{message}}',
-    fullHelp: 'Free up space on that disk and try again. PrintRaft will pick up where it left off.',
+    unexpected: '{{message}}',
+    diskFullHelp: 'Free up space on that disk and try again. PrintRaft will pick up where it left off.',
     notWritableHelp: 'Give this user write access to the folder, or reconnect the disk, then try again.',
-    lockedHelp: 'PrintRaft seems to be running already. Quit the other instance and try again.',
+    folderLockedHelp: 'PrintRaft seems to be running already. Quit the other instance and try again.',
     startOverHelp:
       '“Start over” moves the local data to a separate folder; nothing is deleted. Then rejoin the shop to sync its data, and replace the old workstation on the Shop page.',
     newerHelp:
@@ -58,7 +58,7 @@ export const desktop = {
   /** Causes of file system errors, worded to end a sentence. */
   reason: {
     missing: 'the file or folder does not exist',
-    throughFile: 'part of the path is not a folder',
+    notADirectory: 'part of the path is not a folder',
     folder: 'it is a folder',
     noFile: 'it is not a regular file',
     longName: 'the name is too long',
@@ -68,8 +68,8 @@ export const desktop = {
     full: 'the disk is full',
     tooLarge: 'the file is too large for this disk',
     inUse: 'another program has it open',
-    broken: 'the disk reported an error',
+    ioError: 'the disk reported an error',
     other: 'system error {{code}}',
-    fault: 'an internal error occurred',
+    internal: 'an internal error occurred',
   },
 } as const;

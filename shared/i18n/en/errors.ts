@@ -1,18 +1,18 @@
 /** Startup, storage and fatal errors. A message nested in another loses its full stop. */
 export const errors = {
   /* The data folder. */
-  full: 'The disk that holds the data folder {{directory}} is full.',
+  diskFull: 'The disk that holds the data folder {{directory}} is full.',
   notWritable: 'The data folder {{directory}} is not writable.',
-  fileInPlace: 'The data folder {{directory}} cannot be used: a file with that name exists.',
-  failed: 'Could not access the data folder {{directory}}: {{detail}}.',
-  locked: 'The data folder {{directory}} is in use by process {{pid}}.',
-  unrepaired: 'The data folder {{directory}} is damaged and could not be repaired.',
-  closed: 'The data folder {{directory}} has been closed.',
-  unused: 'The data folder {{directory}} is no longer in use: an earlier write failed.',
+  notADirectory: 'The data folder {{directory}} cannot be used: a file with that name exists.',
+  folderAccessFailed: 'Could not access the data folder {{directory}}: {{detail}}.',
+  folderLocked: 'The data folder {{directory}} is in use by process {{pid}}.',
+  repairFailed: 'The data folder {{directory}} is damaged and could not be repaired.',
+  folderClosed: 'The data folder {{directory}} has been closed.',
+  earlierWriteFailed: 'The data folder {{directory}} is no longer in use: an earlier write failed.',
   voteLost:
     'The sync state in {{directory}} is damaged: this workstation must rejoin the shop with a new identity.',
-  logNotKept: 'The log file {{path}} could not be opened: the disk is losing written data.',
-  noStartTime: 'Could not determine when this process started.',
+  logWriteLost: 'The log file {{path}} could not be opened: the disk is losing written data.',
+  startTimeUnknown: 'Could not determine when this process started.',
   /* Data corruption. */
   logDamaged: 'The log file {{path}} {{detail}} (byte {{offset}}).',
   snapshotDamaged: 'The data file {{path}} {{detail}}.',
@@ -20,18 +20,18 @@ export const errors = {
   damagedFilesAt: '{{detail}}. The damaged files are in {{directory}}.',
   previousDataAt: '{{detail}}. The previous data is in {{directory}}.',
   empty: 'is empty',
-  badLine: 'has a line that does not match its checksum',
-  doesNotFollow: 'is out of sequence',
-  leavesOut: 'has missing entries',
-  endsInLine: 'ends in the middle of a line',
-  badEnd: 'has a damaged final line ending',
+  badLineChecksum: 'has a line that does not match its checksum',
+  outOfSequence: 'is out of sequence',
+  entriesSkipped: 'has missing entries',
+  truncatedLine: 'ends in the middle of a line',
+  badLineEnding: 'has a damaged final line ending',
   incomplete: 'is incomplete',
   badChecksum: 'does not match its checksum',
   badFirstLine: 'has a damaged first line',
-  otherName: 'does not match its file name',
-  endlessLine: 'has an unterminated line',
+  nameMismatch: 'does not match its file name',
+  unterminatedLine: 'has an unterminated line',
   /* Divergence from other workstations. */
-  differed: 'This workstation’s data no longer matched the other workstations and is being synced again.',
+  resyncing: 'This workstation’s data no longer matched the other workstations and is being synced again.',
   diverged: 'This workstation’s data no longer matched the other workstations.',
   divergedAgain:
     'The data in {{records}} went out of sync twice within a day. This points to faulty memory or a bug in PrintRaft. The earlier data is in {{diverged}}.',
@@ -46,39 +46,40 @@ export const errors = {
   notJson: '{{path}} is damaged: it is not JSON.',
   damaged: '{{path}} is damaged.',
   damagedAt: '{{path}} is damaged at {{where}}.',
-  misshapen: '{{path}} is damaged: {{detail}}.',
-  misshapenAt: '{{path}} is damaged at {{where}}: {{detail}}.',
-  earlierShop:
+  invalidContent: '{{path}} is damaged: {{detail}}.',
+  invalidContentAt: '{{path}} is damaged at {{where}}: {{detail}}.',
+  obsoleteFormat:
     '{{path}} is from an earlier version of PrintRaft, and has been left as it is. To keep its records, export everything with that version, create a shop in another folder and import the export (for the demo, use --fresh).',
-  recordsWithoutShop:
+  shopFileMissing:
     '{{directory}} contains shop data, but shop.json is missing: restore it, or choose another --data.',
-  recordsGone: 'The data in {{directory}} is missing: this workstation must rejoin the shop as a new one.',
-  recordsOfAnother:
+  recordsMissing: 'The data in {{directory}} is missing: this workstation must rejoin the shop as a new one.',
+  recordsNodeMismatch:
     'The data in {{directory}} belongs to another workstation ("{{theirs}}"), not "{{own}}": restore the matching files.',
-  recordsOfAnotherShop:
+  recordsShopMismatch:
     'The data in {{directory}} belongs to another shop ("{{theirs}}"), not the one in shop.json ("{{own}}"): restore the matching files.',
-  identityGone: 'The identity in {{path}} is missing: restore it, or rejoin the shop as a new workstation.',
-  identityOfAnother:
+  identityMissing:
+    'The identity in {{path}} is missing: restore it, or rejoin the shop as a new workstation.',
+  identityMismatch:
     'The identity in {{path}} belongs to "{{theirs}}", not "{{own}}": restore the correct one, or rejoin the shop as a new workstation.',
   noIdentity: 'This workstation has no identity yet.',
-  identityNotOwn: '{{path}} does not belong to this workstation, or is damaged.',
+  identityInvalid: '{{path}} does not belong to this workstation, or is damaged.',
   secretUnreadable: '{{path}} cannot be read or made private.',
   secretUnwritable: '{{path}} cannot be written or made private.',
-  certificateNotKept: 'The HTTPS certificate cannot be saved to {{path}}.',
+  certificateNotSaved: 'The HTTPS certificate cannot be saved to {{path}}.',
   keyFileMissing: 'The key file {{path}} does not exist.',
   notAKeyFile: '{{path}} is not a PrintRaft key file.',
   keyFileTooLarge: '{{path}} is not a PrintRaft key file: it is too large.',
   keyFileNewer: 'The key file {{path}} is from a newer version of PrintRaft: update this workstation first.',
   keyFileDamaged: 'The key file {{path}} is damaged: copy it again, or create a new one.',
   keyFileUnreadable: 'The key file {{path}} cannot be read: {{reason}}.',
-  forbidden: 'permission denied',
+  permissionDenied: 'permission denied',
   isFolder: 'it is a folder',
   /* Startup options that conflict with the existing data. */
-  holdsShop:
+  shopExists:
     '{{directory}} already holds the shop "{{shop}}": omit --create to use it, or choose another --data for a new shop.',
-  holdsMember:
+  memberMismatch:
     '{{directory}} already belongs to "{{member}}" of the shop "{{shop}}", which does not match {{path}} and --node {{asked}}.',
-  noMember: '{{path}} has no member "{{member}}"; its members are {{ids}}.',
+  unknownMember: '{{path}} has no member "{{member}}"; its members are {{ids}}.',
   stopping: 'PrintRaft is stopping.',
   starting: 'PrintRaft is still starting.',
   backupDamaged: 'This file is not a PrintRaft backup, or it is incomplete or has been changed.',
@@ -87,7 +88,7 @@ export const errors = {
   backupOlder:
     'This backup was made by a development build, and this version cannot restore it. Keep it, restore it with that build, export everything there and import the export here.',
   backupNewer: 'This backup was made by a newer version of PrintRaft. Update PrintRaft to restore it.',
-  backupFilesApart:
+  backupFilesMissing:
     'This automatic backup needs the “files” folder next to it. Restore it from its backup folder, using its path.',
   backupNeedsPassphrase:
     'This backup has a passphrase. Enter it, or restore without printer keys and other secrets.',
@@ -106,15 +107,15 @@ export const errors = {
   backupFailed: 'Could not use {{path}} ({{reason}}).',
   shopNotCreated: 'The shop could not be created.',
   /* Listen addresses. */
-  portTaken: 'Port {{port}} on {{host}} is in use by another program.',
-  cannotAnswer: 'The web interface and REST API cannot listen on {{host}}, port {{port}}: {{reason}}.',
+  portInUse: 'Port {{port}} on {{host}} is in use by another program.',
+  httpListenFailed: 'The web interface and REST API cannot listen on {{host}}, port {{port}}: {{reason}}.',
   notLoopback:
     'The web interface and REST API listen on 127.0.0.1, localhost or ::1 only, not on {{host}}; --lan-http HOST:PORT opens them to other machines, with HTTPS and a token for each device.',
-  samePort: 'The web interface and workstation connections cannot both use port {{port}}.',
-  noPort: 'No free port found at or above {{port}}.',
-  chooseAnother: '{{detail}}; choose another with {{flag}} HOST:PORT.',
-  cannotListen: 'Cannot listen for other workstations on {{address}}: {{reason}}.',
-  otherProgram: 'the port is in use by another program',
-  notThisPort: 'this user is not allowed to use that port',
-  notThisAddress: 'this computer does not have that address',
+  portConflict: 'The web interface and workstation connections cannot both use port {{port}}.',
+  noFreePort: 'No free port found at or above {{port}}.',
+  listenFailedWithHint: '{{detail}}; choose another with {{flag}} HOST:PORT.',
+  peerListenFailed: 'Cannot listen for other workstations on {{address}}: {{reason}}.',
+  addressInUse: 'the port is in use by another program',
+  portNotAllowed: 'this user is not allowed to use that port',
+  addressNotAvailable: 'this computer does not have that address',
 } as const;

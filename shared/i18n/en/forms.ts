@@ -3,8 +3,8 @@ export const forms = {
   cancel: 'Cancel',
   keep: 'Keep',
   /** Shown if another user changes a field that is being edited. */
-  meanwhile: 'Someone else just changed this to: {{value}}',
-  emptiedMeanwhile: 'Someone else just cleared this field.',
+  changedByOther: 'Someone else just changed this to: {{value}}',
+  clearedByOther: 'Someone else just cleared this field.',
   close: 'Close',
   save: 'Save',
   checkAgain: 'Check again',
@@ -16,10 +16,10 @@ export const forms = {
   pickColour: 'Pick a colour',
   hexExample: '#1a2b3c',
   /** Drafts left by a closed window. */
-  unfinished: {
-    said: 'You have an unsaved draft from {{when}}.',
-    goOn: 'Restore draft',
-    forget: 'Discard draft',
+  draft: {
+    notice: 'You have an unsaved draft from {{when}}.',
+    restore: 'Restore draft',
+    discard: 'Discard draft',
     lost: 'This form was submitted, but may not have been saved. Check before you submit it again.',
   },
   gone: {
@@ -47,7 +47,7 @@ export const forms = {
     addressInUse: 'Another printer already uses this address.',
     tooShort: '{{field}} must have at least {{least}} characters.',
     mismatch: 'The two entries do not match.',
-    wrong: '{{field}} is not valid.',
+    invalid: '{{field}} is not valid.',
     exists: '{{field}} already exists.',
     empty: '{{field}} must not be empty.',
     tooLong: '{{field}} must be at most {{most}} characters.',
@@ -61,7 +61,7 @@ export const forms = {
     moment: '{{field}} must be a date and a time.',
     tooEarly: '{{field}} must be in 1970 or later.',
     tooLate: '{{field}} must be before the year 2200.',
-    twoWays: '{{field}} is ambiguous: enter {{thousands}} or {{decimals}}.',
+    ambiguous: '{{field}} is ambiguous: enter {{thousands}} or {{decimals}}.',
     number: {
       grams: '{{field}} must be a number like 120 or {{example}}.',
       one: '{{field}} must be a number like {{example}}.',
@@ -101,7 +101,7 @@ export const forms = {
       seconds: '{{field}} must be at most {{most}} seconds.',
     },
     negative: '{{field}} must not be negative.',
-    nothing: '{{field}} must be more than 0.',
+    notPositive: '{{field}} must be more than 0.',
     tooHeavy: '{{field}} must be at most {{most}} kg.',
     priceTooHigh: '{{field}} is too high.',
     priority: '{{field}} must be from -9 to 9.',

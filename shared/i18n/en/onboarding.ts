@@ -9,11 +9,11 @@ export const onboarding = {
     hint: 'The name other computers see. You can change it later.',
     empty: 'Name must not be empty.',
     long: 'Name must be at most 80 characters.',
-    strange: 'Name must not contain control characters.',
+    controls: 'Name must not contain control characters.',
   },
-  seen: {
+  discovered: {
     title: 'Shops on this network',
-    looking:
+    searching:
       'Searching… No shops found yet. If this is your first computer, create a shop below. Otherwise, check that PrintRaft is running on another workstation on the same network.',
     join: 'Join',
     joinShop: 'Join {{shop}}',
@@ -29,7 +29,7 @@ export const onboarding = {
     submit: 'Create shop',
     empty: 'Shop name must not be empty.',
     long: 'Shop name must be at most 80 characters.',
-    strange: 'Shop name must not contain control characters.',
+    controls: 'Shop name must not contain control characters.',
   },
   others: 'Other ways to join',
   invitation: {
@@ -38,16 +38,16 @@ export const onboarding = {
     submit: 'Use invitation',
     empty: 'Invitation must not be empty.',
     none: 'No invitation found in this text. Invitations start with "PR1-".',
-    handed: 'Invitation received. Choose "Use invitation" to join.',
-    handedNone: 'The link does not contain an invitation. Invitations start with "PR1-".',
+    received: 'Invitation received. Choose "Use invitation" to join.',
+    missingFromLink: 'The link does not contain an invitation. Invitations start with "PR1-".',
   },
   address: {
     label: 'Workstation address',
     hint: 'Shop not listed? Enter the IP address from its Shop page.',
     submit: 'Connect',
-    wrong: 'Enter an address like 192.168.1.7 or cnc-pc:7100.',
+    invalid: 'Enter an address like 192.168.1.7 or cnc-pc:7100.',
   },
-  underWay: {
+  joining: {
     title: 'Joining',
     same: 'Codes match',
     back: 'Back',
@@ -59,10 +59,10 @@ export const onboarding = {
   },
   former: {
     title: 'No longer in the shop',
-    goesOn:
+    shopContinues:
       'The shop continues without this workstation. Its local data is still here and will be archived when you start over.',
     ask: 'Start over…',
-    over: 'Start over',
+    startOver: 'Start over',
     description:
       'The old shop’s data will be moved to a separate folder. Nothing is deleted. You can then join a shop or create a new one.',
     submit: 'Archive and start over',

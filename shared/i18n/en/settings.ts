@@ -14,7 +14,7 @@ export const settings = {
     save: 'Save',
     saved: 'Saved',
   },
-  look: {
+  appearance: {
     title: 'Appearance',
     theme: 'Theme',
     themeDescription: 'Choose light or dark, or follow the system setting.',
@@ -67,8 +67,8 @@ export const settings = {
     version: 'Version',
     versionIs: '{{version}} (build {{build}})',
     records: 'Data folder',
-    diagnosis: 'Diagnostics',
-    diagnosisDescription:
+    diagnostics: 'Diagnostics',
+    diagnosticsDescription:
       'Version, status and recent log lines for troubleshooting. Keys, invitations and addresses are not included.',
     copy: 'Copy diagnostics',
     copied: 'Copied to clipboard.',

@@ -22,9 +22,9 @@ export const shell = {
   },
   free: '{{number}} idle',
   health: 'Shop health: {{short}}',
-  readingRecords: 'Loading shop data…',
+  loading: 'Loading shop data…',
   /** Error boundary fallbacks. */
-  broken: {
+  crashed: {
     title: 'Something went wrong',
     text: 'PrintRaft could not display this view. Your saved data is not affected.',
   },

@@ -3,7 +3,7 @@ export const shop = {
   title: 'Shop',
   one: '1 workstation',
   reachable: '{{reachable}} of {{number}} workstations online',
-  lastHeard: 'Last known status',
+  lastKnown: 'Last known status',
   health: 'Health',
   shownFrom: 'Last synced <moment/>, <since/> ago.',
   clearWarning: {
@@ -15,7 +15,7 @@ export const shop = {
   workstations: 'Workstations',
   explained:
     'Every workstation keeps a full copy of the data, and catches up after being off. A change is saved once most of the workstations that confirm changes have stored it.',
-  safe: 'Failover history',
+  failoverHistory: 'Failover history',
   more: {
     one: 'Add a second workstation to keep another copy of your data and let two people work at once. With three, the shop keeps running if any one goes offline.',
     two: 'While both workstations are on, each keeps a copy of your data. The shop may become read-only if one fails. With three, the shop keeps running if any one goes offline.',
@@ -107,7 +107,7 @@ export const shop = {
       'Install PrintRaft on the other computer and choose this shop. Check that both screens show the same six-digit code, then approve it here. Or create an invitation below.',
     label: 'Label',
     labelHint: 'Optional. Helps you tell invitations apart.',
-    labelStrange: 'Label must not contain control characters.',
+    labelControls: 'Label must not contain control characters.',
     uses: 'Number of workstations',
     any: 'Unlimited',
     hours: 'Expires after',
@@ -134,10 +134,10 @@ export const shop = {
     title: 'Open invitations',
     keyFile: 'Key file',
     invitation: 'Invitation',
-    withdraw: 'Revoke',
-    withdrawNamed: 'Revoke {{name}}',
-    ask: 'Revoke {{name}}?',
-    askWhy: 'It can no longer be used to join. Workstations that have already joined are not affected.',
+    revoke: 'Revoke',
+    revokeNamed: 'Revoke {{name}}',
+    revokeTitle: 'Revoke {{name}}?',
+    revokeText: 'It can no longer be used to join. Workstations that have already joined are not affected.',
     any: 'Unlimited uses, expires in {{time}}',
     uses_one: '1 use left, expires in {{time}}',
     uses_other: '{{count}} uses left, expires in {{time}}',
@@ -161,7 +161,7 @@ export const shop = {
     explained:
       'Adds six printers, fourteen spools and ten jobs to explore. You can remove them with one click as long as they are unchanged.',
     remove: 'Remove sample data',
-    removeWhy:
+    removeText:
       'Sample jobs will be cancelled. Sample printers, spools and filament will be retired and hidden from lists. They remain in the history.',
     inUse:
       'Some sample items are used by your own data and will be kept. Retire them individually when you no longer need them.',
@@ -198,7 +198,7 @@ export const shop = {
     cluster: 'Cluster',
     digest: 'State digest (up to 1 s old)',
     build: 'UI build',
-    lately: 'This workstation in the last five minutes',
+    recent: 'This workstation in the last five minutes',
     earliest: '5 min ago',
     latest: 'now',
     lines: { median: 'median', queue: 'longest queue' },

@@ -103,12 +103,12 @@ export function parseAmount(cell: string, quantity: Quantity, format: CellFormat
     return fail(fileMessage('tooLarge', { cell: `${cell.slice(0, MAX_LENGTH)}…` }));
   const amount = splitAmount(cell);
   const factor = amount === null ? undefined : unitFactor(quantity, amount.unit || format.unit);
-  if (amount === null || factor === undefined) return fail(fileMessage('noNumber', { cell }));
+  if (amount === null || factor === undefined) return fail(fileMessage('notNumber', { cell }));
   const mark = provenMark(cell, quantity, format.unit) ?? format.decimal;
   if (mark === undefined && AMBIGUOUS.test(amount.digits))
     return fail(fileMessage('ambiguousNumber', { cell }));
   const [, sign, whole, decimals = ''] = NOTATIONS[mark ?? 'point'].exec(amount.digits) ?? [];
-  if (whole === undefined) return fail(fileMessage('noNumber', { cell }));
+  if (whole === undefined) return fail(fileMessage('notNumber', { cell }));
   const fraction = decimals.replace(/0+$/, '');
   if (quantity === 'whole' && fraction !== '') return fail(fileMessage('notWhole', { cell }));
   // Longer fractions come from calculations and are rounded, but this may be a misread thousand.

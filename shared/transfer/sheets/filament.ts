@@ -28,7 +28,7 @@ export const filamentSheet: Sheet = {
     if (material !== undefined && MaterialName.safeParse(material).data !== filament.material)
       issues.push({
         field: 'material',
-        ...fileMessage('materialStays', { material: filament.material }),
+        ...fileMessage('materialImmutable', { material: filament.material }),
       });
     return {
       issues,

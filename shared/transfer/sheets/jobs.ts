@@ -37,7 +37,7 @@ function replaceRetiredSpools(row: Partial<Job>, { spools, filaments }: State) {
     if (spool === undefined || filament === undefined) return {};
     const { material, colour = null } = entry.material ? { ...entry, material: entry.material } : filament;
     const wanted = colour === null ? material : `${material} ${colour}`;
-    warnings.push({ field: 'spool', ...fileMessage('spoolGone', { spool: spool.id, wanted }) });
+    warnings.push({ field: 'spool', ...fileMessage('spoolRetired', { spool: spool.id, wanted }) });
     return { spool: null, material, colour };
   };
   const source: Partial<Job> = row.materials
@@ -69,11 +69,11 @@ function planNew(given: Partial<Job>): RowPlan {
   const { copies = 1, done = 0, parts = null, goodParts = 0, status = 'Queued', held } = given;
   const issues: RowIssue[] = [];
   if (isFinished({ status })) {
-    const skipReason = { field: 'status', ...fileMessage('jobOver', { status }) };
+    const skipReason = { field: 'status', ...fileMessage('jobEnded', { status }) };
     return { issues, skipReason, create: null, after: () => [] };
   }
   if (parts === null && (done < 0 || (done > 0 && done >= copies)))
-    issues.push({ field: 'done', ...fileMessage('noneLeft', { done, copies }) });
+    issues.push({ field: 'done', ...fileMessage('noCopiesLeft', { done, copies }) });
   const after = (id: string): UnvalidatedCommand[] => (held === true ? [{ type: 'job.hold', id, held }] : []);
   const remaining =
     parts === null
@@ -104,7 +104,7 @@ function planRow(row: Partial<Job>, job: Job | undefined, shop: State): RowPlan 
   );
   const issues: RowIssue[] = [...edit.issues];
   if (row.status !== undefined && isFinished({ status: row.status }) && !isFinished(job))
-    issues.push({ field: 'status', ...fileMessage('notByFile') });
+    issues.push({ field: 'status', ...fileMessage('cannotEndJob') });
   const { held } = row;
   const hold = (id: string): UnvalidatedCommand[] =>
     held === undefined || held === job.held ? [] : [{ type: 'job.hold', id, held }];

@@ -53,7 +53,7 @@ export function* readSheet(
     return;
   }
   if (header.cells.length > MAX_COLUMNS) {
-    const size = { has: header.cells.length, most: MAX_COLUMNS };
+    const size = { actual: header.cells.length, max: MAX_COLUMNS };
     yield error(header.positionOf(0), null, fileMessage('tooManyColumns', size));
     return;
   }
@@ -141,15 +141,15 @@ function* headerErrors(
     );
     if (header === '' || earlier === i) continue;
     const both = { one: cleanHeader(cells[earlier] ?? ''), other: header };
-    yield error(cellPosition(i), header, fileMessage('columnTwice', both));
+    yield error(cellPosition(i), header, fileMessage('duplicateColumn', both));
   }
   const fields = new Set(columns.map((column) => column?.field));
   const missing = sheet.requiredColumns.map((needed) => needed.filter((field) => !fields.has(field)));
   if (missing.some((needed) => needed.length === 0)) return;
   const headerOf = (field: string) =>
     mappableColumns(sheet).find((column) => column.field === field)?.header ?? field;
-  const ways = missing.map((needed) => needed.map(headerOf));
-  yield error(cellPosition(0), null, fileMessage('columnsMissing', { ways }));
+  const alternatives = missing.map((needed) => needed.map(headerOf));
+  yield error(cellPosition(0), null, fileMessage('columnsMissing', { alternatives }));
 }
 
 /** Other programs write a dash or `n/a` for nothing. Our exports escape a dash that is real text. */
@@ -171,7 +171,7 @@ function* readRow(
     yield error(
       cellPosition(columns.length),
       null,
-      fileMessage('tooManyCells', { has: cells.length, header: columns.length }),
+      fileMessage('tooManyCells', { actual: cells.length, header: columns.length }),
     );
     return;
   }
@@ -184,7 +184,7 @@ function* readRow(
     const codec = percentField === undefined ? column : PERCENT;
     const read: CellResult<unknown> =
       cell.length > MAX_CELL
-        ? { ok: false, ...fileMessage('longCell', { has: cell.length, most: MAX_CELL }) }
+        ? { ok: false, ...fileMessage('cellTooLong', { actual: cell.length, max: MAX_CELL }) }
         : codec.read(cellText(cell, column), format);
     if (read.ok) given[percentField ?? column.field] ??= read.value;
     else yield error(cellPosition(i), column.header, { message: read.message, reason: read.reason });

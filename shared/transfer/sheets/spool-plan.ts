@@ -38,7 +38,7 @@ function productIssues(
 ): readonly RowIssue[] {
   const mismatch = (field: string): RowIssue => ({
     field,
-    ...fileMessage('otherProduct', { filament: filament.id, product: productName(filament) }),
+    ...fileMessage('productMismatch', { filament: filament.id, product: productName(filament) }),
   });
   if (maker !== undefined && !sameText(maker, filament.maker)) return [mismatch('maker')];
   if (material !== undefined && MaterialName.safeParse(material).data !== filament.material)
@@ -61,11 +61,11 @@ function targetPosition(row: SpoolRow, spool: Spool | null, issues: RowIssue[]):
   }
   if (row.printer === undefined && row.slot === undefined && row.location === undefined) return null;
   if (printer === null) {
-    if (slot !== null) issues.push({ field: 'slot', ...fileMessage('slotAlone') });
+    if (slot !== null) issues.push({ field: 'slot', ...fileMessage('slotNeedsPrinter') });
     return { printer, slot: null, location: row.location ?? spool?.location ?? '' };
   }
   if ((row.location ?? '') !== '')
-    issues.push({ field: 'location', ...fileMessage('inPrinter', { printer }) });
+    issues.push({ field: 'location', ...fileMessage('spoolLoaded', { printer }) });
   const defaultSlot = printer === spool?.printer ? spool.slot : 1;
   return { printer, slot: slot ?? defaultSlot, location: '' };
 }
@@ -175,10 +175,10 @@ function planExisting(row: SpoolRow, spool: Spool, { filaments }: State): RowPla
   const edit = planEdit('spool.edit', row, spool);
   const issues: RowIssue[] = [...edit.issues];
   if (row.filament !== undefined && row.filament !== spool.filament)
-    issues.push({ field: 'filament', ...fileMessage('filamentStays', { filament: spool.filament }) });
+    issues.push({ field: 'filament', ...fileMessage('filamentImmutable', { filament: spool.filament }) });
   else if (filament !== undefined) issues.push(...productIssues(row, filament));
   if (row.totalMg !== undefined && row.totalMg !== spool.totalMg)
-    issues.push({ field: 'totalMg', ...fileMessage('totalStays') });
+    issues.push({ field: 'totalMg', ...fileMessage('totalImmutable') });
   const { retired } = row;
   const reelMg = row.emptyReelMg ?? spool.emptyReelMg ?? filament?.emptyReelMg ?? null;
   const remainingMg = remainingOf(row, spool.totalMg, reelMg, issues);

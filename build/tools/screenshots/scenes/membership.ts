@@ -102,7 +102,7 @@ export const MEMBERSHIP: readonly Scene[] = [
     stage: 'shopless',
     screen: 'printers',
     before: withOnboarding({
-      joining: { phase: 'failed', ...membershipMessage('notLetIn', { refusal: { code: 'declined' } }) },
+      joining: { phase: 'failed', ...membershipMessage('joinRefused', { refusal: { code: 'declined' } }) },
     }),
     act: ({ see }) => see('.onboarding-attempt'),
   },

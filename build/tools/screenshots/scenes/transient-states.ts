@@ -49,7 +49,7 @@ export const TRANSIENT_STATES: readonly Scene[] = [
       warnings: [
         { code: 'diskLow', freeBytes: 180_000_000 },
         { code: 'outdated', names: ['Laser-PC', 'Workshop'] },
-        { code: 'clock', name: 'Workshop', ms: 47 * 60_000 },
+        { code: 'clockSkew', name: 'Workshop', ms: 47 * 60_000 },
       ],
     })),
     act: ({ see }) => see('.banner[data-shown=true]'),

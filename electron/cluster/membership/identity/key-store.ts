@@ -127,7 +127,7 @@ class FileKeyStore implements KeyStore {
       });
     } catch (cause) {
       const path = join(this.#directory, 'authority.json');
-      throw new IdentityError(errorDetail('identityNotOwn', { path }), { cause });
+      throw new IdentityError(errorDetail('identityInvalid', { path }), { cause });
     }
   }
 

@@ -133,7 +133,7 @@ describe('a replayed handshake', () => {
     const replayed = new HostSide(shop.hostContext());
     for (const frame of joinerFrames) replayed.step(toInput(frame));
     expect(replayed.admissions).toEqual([]);
-    expect(replayed.refusal).toBe('wrong');
+    expect(replayed.refusal).toBe('invalidInvitation');
   });
 
   it('fails with another member or from another machine', () => {
@@ -145,7 +145,7 @@ describe('a replayed handshake', () => {
     for (const keys of [seenByMember, { ...context.keys, member: seeded('other') }]) {
       const other = new HostSide({ ...context, keys });
       for (const frame of joinerFrames) other.step(toInput(frame));
-      expect([other.refusal, other.admissions]).toEqual(['wrong', []]);
+      expect([other.refusal, other.admissions]).toEqual(['invalidInvitation', []]);
     }
   });
 

@@ -71,7 +71,7 @@ describe('joining with digits', () => {
 
   it.each(['differ', 'cancel'] as const)('ends on both sides when the joining user chooses %s', (type) => {
     const handshake = startHandshake(digits).onHost({ type: 'approve', by: 'n-0' }).onJoiner({ type });
-    const code = type === 'differ' ? 'digitsDiffer' : 'cancelled';
+    const code = type === 'differ' ? 'digitsMismatch' : 'cancelled';
     expect([handshake.host.refusal, handshake.joiner.refusal]).toEqual([code, code]);
     expect(handshake.host.admissions).toEqual([]);
   });
@@ -108,7 +108,7 @@ describe('joining with an invitation or key file', () => {
     const unknown = startHandshake({ ...invitation, id: 'i-none' });
     expect([unknown.host.refusal, unknown.joiner.refusal]).toEqual(Array(2).fill('unknownInvitation'));
     const wrong = startHandshake({ ...invitation, secret: shop.invite().secret });
-    expect([wrong.host.refusal, wrong.joiner.refusal]).toEqual(['wrong', 'wrong']);
+    expect([wrong.host.refusal, wrong.joiner.refusal]).toEqual(['invalidInvitation', 'invalidInvitation']);
   });
 
   it('sends no proof to another shop', async () => {

@@ -208,7 +208,7 @@ function onProof(
   const verifier = context.verifierOf(invitation);
   if (verifier === null) return failProof({ code: 'unknownInvitation' });
   if (!verifyProof(verifier, encodeTranscript(binding, { purpose: 'invitation', invitation }), proof))
-    return failProof({ code: 'wrong' });
+    return failProof({ code: 'invalidInvitation' });
   return admit(applicant, 'secret', { kind: 'invitation', id: invitation });
 }
 

@@ -104,7 +104,9 @@ describe('invitation text', () => {
     for (let at = 4; at < text.length; at++) {
       for (const letter of '0123456789ABCDEFGHJKMNPQRSTVWXYZU') {
         if (text[at] === '-' || letter === text[at]) continue;
-        expect(['mistyped', 'cut']).toContain(outcome(text.slice(0, at) + letter + text.slice(at + 1)));
+        expect(['invitationMistyped', 'invitationIncomplete']).toContain(
+          outcome(text.slice(0, at) + letter + text.slice(at + 1)),
+        );
       }
     }
   });
@@ -125,7 +127,8 @@ describe('invitation text', () => {
     fc.assert(
       fc.property(contents, (sample) => {
         const text = formatInvitation(sample);
-        for (let end = 1; end < text.length; end++) expect(outcome(text.slice(0, end))).toBe('cut');
+        for (let end = 1; end < text.length; end++)
+          expect(outcome(text.slice(0, end))).toBe('invitationIncomplete');
       }),
       { numRuns: fuzzRuns(20) },
     );
@@ -136,7 +139,7 @@ describe('invitation text', () => {
       fc.property(contents, fc.nat(), (sample, position) => {
         const text = normalise(formatInvitation(sample));
         const at = 8 + (position % (text.length - 8));
-        expect(outcome(text.slice(0, at) + text.slice(at + 1))).toBe('cut');
+        expect(outcome(text.slice(0, at) + text.slice(at + 1))).toBe('invitationIncomplete');
       }),
     );
   });
@@ -144,16 +147,16 @@ describe('invitation text', () => {
   it('rejects trailing characters', () => {
     fc.assert(
       fc.property(contents, fc.constantFrom('0', 'Z', '00000', '!'), (sample, suffix) => {
-        expect(outcome(formatInvitation(sample) + suffix)).toBe('mistyped');
+        expect(outcome(formatInvitation(sample) + suffix)).toBe('invitationMistyped');
       }),
     );
   });
 
   it('distinguishes a newer version from a mistyped one', () => {
     const text = formatInvitation(fc.sample(contents, { seed: 2, numRuns: 1 })[0]!);
-    expect(outcome('PR2-ABCDE-FGHJK')).toBe('newer');
-    expect(outcome(text.replace('PR1', 'PR2'))).toBe('mistyped');
-    expect(outcome(text.replace('PR1', 'PR0'))).toBe('mistyped');
+    expect(outcome('PR2-ABCDE-FGHJK')).toBe('invitationTooNew');
+    expect(outcome(text.replace('PR1', 'PR2'))).toBe('invitationMistyped');
+    expect(outcome(text.replace('PR1', 'PR0'))).toBe('invitationMistyped');
   });
 
   it('rejects unrelated text', () => {
@@ -177,7 +180,9 @@ describe('invitation text', () => {
     // Valid base 32 with arbitrary contents.
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 80 }), (body) => {
-        expect(['ok', 'newer', 'mistyped', 'cut']).toContain(outcome(`PR1${encodeBase32(body)}`));
+        expect(['ok', 'invitationTooNew', 'invitationMistyped', 'invitationIncomplete']).toContain(
+          outcome(`PR1${encodeBase32(body)}`),
+        );
       }),
     );
   });

@@ -22,7 +22,7 @@ const MAX_TEXT = 8_192;
 /** `id`: the invitation's ID in the roster (see `deriveInvitationId`). */
 type Invitation = InvitationContents & Readonly<{ id: string }>;
 
-type InvitationFault = 'cut' | 'mistyped' | 'newer' | 'notAnInvitation';
+type InvitationFault = 'invitationIncomplete' | 'invitationMistyped' | 'invitationTooNew' | 'notAnInvitation';
 
 export type ParsedInvitation =
   | Readonly<{ ok: true; invitation: Invitation }>
@@ -48,11 +48,11 @@ export function parseInvitation(text: string): ParsedInvitation {
   const compact = text.replaceAll(SEPARATORS, '');
   const [, digit, body] = PREFIX.exec(compact) ?? [];
   if (digit === undefined || body === undefined)
-    return fault(isTruncatedPrefix(compact) ? 'cut' : 'notAnInvitation');
+    return fault(isTruncatedPrefix(compact) ? 'invitationIncomplete' : 'notAnInvitation');
   const parsed = parseBody(body);
   if (parseDigit(digit) === VERSION) return parsed;
   // If the body is valid for this version, only the prefix was mistyped.
-  return fault(parseDigit(digit) > VERSION && !parsed.ok ? 'newer' : 'mistyped');
+  return fault(parseDigit(digit) > VERSION && !parsed.ok ? 'invitationTooNew' : 'invitationMistyped');
 }
 
 /** Accepts the same look-alike letters as the body. */
@@ -66,18 +66,18 @@ function isTruncatedPrefix(text: string): boolean {
 
 function parseBody(digits: string): ParsedInvitation {
   const decoded = decodeBase32(digits);
-  if (decoded === null) return fault('mistyped');
+  if (decoded === null) return fault('invitationMistyped');
   const bytes = Buffer.from(decoded.bytes);
-  if (bytes.length < LENGTH_BYTES) return fault('cut');
+  if (bytes.length < LENGTH_BYTES) return fault('invitationIncomplete');
   const length = LENGTH_BYTES + bytes.readUInt16BE() + CHECKSUM_BYTES;
-  if (digits.length < base32Length(length)) return fault('cut');
+  if (digits.length < base32Length(length)) return fault('invitationIncomplete');
   // Padding bits must be zero, or a change to the last character could go undetected.
-  if (digits.length > base32Length(length) || decoded.rest !== 0) return fault('mistyped');
+  if (digits.length > base32Length(length) || decoded.rest !== 0) return fault('invitationMistyped');
   const body = bytes.subarray(0, length - CHECKSUM_BYTES);
-  if (!checksumOf(body).equals(bytes.subarray(body.length, length))) return fault('mistyped');
+  if (!checksumOf(body).equals(bytes.subarray(body.length, length))) return fault('invitationMistyped');
   const contents = unpackContents(body.subarray(LENGTH_BYTES));
   // A valid checksum over unknown contents means a newer version.
-  if (contents === null) return fault('newer');
+  if (contents === null) return fault('invitationTooNew');
   return { ok: true, invitation: { ...contents, id: deriveInvitationId(contents.secret) } };
 }
 

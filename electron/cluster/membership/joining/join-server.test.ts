@@ -195,7 +195,8 @@ describe('JoinServer with an invitation or key file', () => {
     const server = createServer();
     const invitation = shop.invite();
     const wrong = { ...invitation, secret: shop.invite().secret };
-    for (let n = 0; n < 5; n++) expect(await outcomeCode(connectJoiner(server, wrong).join)).toBe('wrong');
+    for (let n = 0; n < 5; n++)
+      expect(await outcomeCode(connectJoiner(server, wrong).join)).toBe('invalidInvitation');
     expect(await outcomeCode(connectJoiner(server, invitation).join)).toBe('tooManyAttempts');
     expect(await outcomeCode(connectJoiner(server, invitation, { host: '10.0.0.8' }).join)).toBe('ok');
   });

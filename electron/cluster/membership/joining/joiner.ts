@@ -110,7 +110,7 @@ export function stepJoiner(context: JoinerContext, state: JoinerState, input: Jo
     case 'confirm':
       return state.at === 'comparing' ? confirm(state) : { state, effects: [] };
     case 'differ':
-      return state.at === 'comparing' ? abort({ code: 'digitsDiffer' }) : { state, effects: [] };
+      return state.at === 'comparing' ? abort({ code: 'digitsMismatch' }) : { state, effects: [] };
     case 'cancel':
       return abort({ code: 'cancelled' });
     case 'timeout':

@@ -129,7 +129,7 @@ function damagedError(path: string, cause?: unknown): KeyFileError {
 
 function reasonOf(cause: unknown): ErrorDetail | string {
   const code = codeOf(cause);
-  if (code === 'EACCES' || code === 'EPERM') return errorDetail('forbidden');
+  if (code === 'EACCES' || code === 'EPERM') return errorDetail('permissionDenied');
   if (code === 'EISDIR') return errorDetail('isFolder');
   return errorMessage(cause);
 }

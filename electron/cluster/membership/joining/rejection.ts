@@ -9,7 +9,7 @@ import type { RosterRefusal } from '../roster/types.ts';
 
 export const JOIN_REJECTION_CODES = [
   // Invitation or key file.
-  'wrong',
+  'invalidInvitation',
   'expired',
   'usedUp',
   'revoked',
@@ -17,7 +17,7 @@ export const JOIN_REJECTION_CODES = [
   'otherShop',
   // Digit comparison.
   'declined',
-  'digitsDiffer',
+  'digitsMismatch',
   'interference',
   'cancelled',
   // Admission by the cluster.
@@ -45,7 +45,7 @@ export type Rejection = JoinRefusal;
 
 /** Formats the rejection in English, for logs. */
 export function formatJoinRejection(refusal: Rejection): string {
-  return membershipMessage('notLetIn', { refusal }).message;
+  return membershipMessage('joinRefused', { refusal }).message;
 }
 
 /** Maps a roster refusal to the rejection sent to the joiner. */

@@ -90,7 +90,7 @@ function voterReasons({ voters, departures, reason }: VoterPlan, { configuration
     reasons.push({ kind: 'promoted', who: names(incoming), all: names(voters) });
   if (voters.length < before.size) {
     const removed = outgoing.filter(({ absence }) => absence.kind === 'leaving').map(({ member }) => member);
-    reasons.push({ kind: 'lowered', out: names(removed), all: names(voters) });
+    reasons.push({ kind: 'reduced', out: names(removed), all: names(voters) });
   }
   return reasons;
 }
@@ -105,7 +105,7 @@ function changeReasons(plan: VoterPlan, learners: readonly NodeId[], input: Poli
   const dismissed = configuration.learners.filter((id) => !learners.includes(id) && !includesId(voters, id));
   if (dismissed.length > 0) {
     const nameOf = (id: NodeId) => members.find((member) => member.id === id)?.name ?? id;
-    reasons.push({ kind: 'dismissed', who: dismissed.map(nameOf) });
+    reasons.push({ kind: 'removed', who: dismissed.map(nameOf) });
   }
   return reasons;
 }
@@ -116,7 +116,7 @@ function waitReasons({ voters, departures, removalNeeds }: VoterPlan, input: Pol
   const removed = departures.filter(({ absence }) => absence.kind === 'leaving').map(({ member }) => member);
   if (removalNeeds !== null)
     reasons.push({
-      kind: 'removalWaits',
+      kind: 'removalPending',
       who: names(removed),
       needed: majorityOf(removalNeeds.length),
       // If no voter would remain, any remaining member will do.
@@ -127,7 +127,7 @@ function waitReasons({ voters, departures, removalNeeds }: VoterPlan, input: Pol
     const { name } = member;
     if (absence.kind === 'quitting' && !canWrite(voters, input))
       reasons.push({ kind: 'readOnly', who: name, needed, of: names(voters) });
-    else reasons.push({ kind: 'noSubstitute', who: name, absence });
+    else reasons.push({ kind: 'noReplacement', who: name, absence });
   }
   const [only] = voters;
   const others = input.members.filter(({ id, leaving }) => !leaving && id !== only?.id);

@@ -44,16 +44,16 @@ export function MoveSpools({ ids }: BulkProps) {
   const location = useCommonValue(ids, (record) => record.location);
   return (
     <CommandForm
-      title={t('filament.many.moveTitle', { count: ids.length, spools: number(ids.length) })}
-      description={t('filament.many.together', { which: formatSpoolIds(translator, ids) })}
-      submit={t('filament.many.moveSubmit')}
+      title={t('filament.bulk.moveTitle', { count: ids.length, spools: number(ids.length) })}
+      description={t('filament.bulk.allOrNothing', { which: formatSpoolIds(translator, ids) })}
+      submit={t('filament.bulk.moveSubmit')}
       schema={moveSchema}
       defaults={{ location }}
       command={(body) =>
         batchFor(ids, (id) => ({ type: 'spool.move', id, printer: null, slot: null, ...body }))
       }
     >
-      <TextField name="location" label={t('filament.many.shelf')} hint={t('filament.many.shelfHint')} />
+      <TextField name="location" label={t('filament.bulk.shelf')} hint={t('filament.bulk.shelfHint')} />
     </CommandForm>
   );
 }
@@ -63,12 +63,12 @@ export function EditSpools({ ids }: BulkProps) {
   const { t, number } = translator;
   const note = useCommonValue(ids, (record) => record.note);
   const lot = useCommonValue(ids, (record) => record.lot);
-  const hint = t('filament.many.keeps');
+  const hint = t('filament.bulk.unchangedHint');
   return (
     <CommandForm
-      title={t('filament.many.editTitle', { count: ids.length, spools: number(ids.length) })}
-      description={t('filament.many.together', { which: formatSpoolIds(translator, ids) })}
-      submit={t('filament.many.save')}
+      title={t('filament.bulk.editTitle', { count: ids.length, spools: number(ids.length) })}
+      description={t('filament.bulk.allOrNothing', { which: formatSpoolIds(translator, ids) })}
+      submit={t('filament.bulk.save')}
       schema={editSchema}
       defaults={{ note, lot, openedNow: '', driedNow: '' }}
       command={({ openedNow, driedNow, ...texts }, changed) => {
@@ -85,10 +85,10 @@ export function EditSpools({ ids }: BulkProps) {
         }));
       }}
     >
-      <TextField name="note" label={t('filament.many.note')} hint={hint} />
-      <TextField name="lot" label={t('filament.many.lot')} hint={hint} />
-      <CheckboxField name="openedNow" label={t('filament.many.opened')} />
-      <CheckboxField name="driedNow" label={t('filament.many.dried')} />
+      <TextField name="note" label={t('filament.bulk.note')} hint={hint} />
+      <TextField name="lot" label={t('filament.bulk.lot')} hint={hint} />
+      <CheckboxField name="openedNow" label={t('filament.bulk.opened')} />
+      <CheckboxField name="driedNow" label={t('filament.bulk.dried')} />
     </CommandForm>
   );
 }
@@ -99,9 +99,9 @@ export function RetireSpools({ ids }: BulkProps) {
   const countParams = { count: ids.length, spools: number(ids.length) };
   return (
     <ConfirmForm
-      title={t('filament.many.retireTitle', countParams)}
-      description={t('filament.many.retireText', { which: formatSpoolIds(translator, ids) })}
-      submit={t('filament.many.retireSubmit', countParams)}
+      title={t('filament.bulk.retireTitle', countParams)}
+      description={t('filament.bulk.retireText', { which: formatSpoolIds(translator, ids) })}
+      submit={t('filament.bulk.retireSubmit', countParams)}
       command={batchFor(ids, (id) => ({ type: 'spool.retire', id }))}
     />
   );

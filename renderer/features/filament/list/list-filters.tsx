@@ -63,7 +63,7 @@ export function ListFilters({ shown }: Readonly<{ shown: number }>) {
         />
       </span>
       <CheckBox
-        label={t('filament.list.little')}
+        label={t('filament.list.lowOnly')}
         checked={lowStock}
         onChange={(chosen) => setListFilter({ lowStock: chosen })}
       />

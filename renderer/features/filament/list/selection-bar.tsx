@@ -34,21 +34,21 @@ export function SelectionBar({ shown }: Readonly<{ shown: readonly string[] }>) 
   return (
     <>
       <p role="status" className="sr-only">
-        {all.length > 0 && t('filament.many.chosen', countParams(all.length))}
+        {all.length > 0 && t('filament.bulk.chosen', countParams(all.length))}
       </p>
       {all.length > 0 && (
-        <div role="region" className="selected-bar" aria-label={t('filament.many.bar')}>
+        <div role="region" className="selected-bar" aria-label={t('filament.bulk.bar')}>
           <p className="selected-count">
-            <strong>{t('filament.many.chosen', countParams(all.length))}</strong>
+            <strong>{t('filament.bulk.chosen', countParams(all.length))}</strong>
             {hidden > 0 && (
-              <span className="muted">{t('filament.many.hidden', { spools: number(hidden) })}</span>
+              <span className="muted">{t('filament.bulk.hidden', { spools: number(hidden) })}</span>
             )}
           </p>
           <button
             type="button"
             className="button icon quiet"
-            aria-label={t('filament.many.clear')}
-            title={t('filament.many.clear')}
+            aria-label={t('filament.bulk.clear')}
+            title={t('filament.bulk.clear')}
             onClick={() => updateSelection(() => EMPTY_SELECTION)}
           >
             <X aria-hidden size={16} />
@@ -59,29 +59,29 @@ export function SelectionBar({ shown }: Readonly<{ shown: readonly string[] }>) 
               className="button small quiet"
               onClick={() => updateSelection((selection) => withAll(selection, shown))}
             >
-              {t('filament.many.all', { spools: number(shown.length) })}
+              {t('filament.bulk.all', { spools: number(shown.length) })}
             </button>
           )}
           {tooMany ? (
-            <p className="selected-most">{t('filament.many.tooMany', { most: number(MAX_BATCH) })}</p>
+            <p className="selected-most">{t('filament.bulk.tooMany', { most: number(MAX_BATCH) })}</p>
           ) : (
             <Allowed needs="spool.edit">
               <div className="selected-actions">
                 {usable.length > 0 && (
                   <button type="button" className="button" onClick={() => open('spools.move', usable)}>
                     <ArrowRightLeft aria-hidden size={15} />
-                    {t('filament.many.move')}
+                    {t('filament.bulk.move')}
                   </button>
                 )}
                 <button type="button" className="button" onClick={() => open('spools.edit', all)}>
                   <Pencil aria-hidden size={15} />
-                  {t('filament.many.edit')}
+                  {t('filament.bulk.edit')}
                 </button>
                 {usable.length > 0 && (
                   <>
                     <button type="button" className="button" onClick={() => open('spools.weigh', usable)}>
                       <Scale aria-hidden size={15} />
-                      {t('filament.many.weigh')}
+                      {t('filament.bulk.weigh')}
                     </button>
                     <button type="button" className="button" onClick={() => open('spools.label', usable)}>
                       <QrCode aria-hidden size={15} />
@@ -89,7 +89,7 @@ export function SelectionBar({ shown }: Readonly<{ shown: readonly string[] }>) 
                     </button>
                     <button type="button" className="button" onClick={() => open('spools.retire', usable)}>
                       <Archive aria-hidden size={15} />
-                      {t('filament.many.retire')}
+                      {t('filament.bulk.retire')}
                     </button>
                   </>
                 )}
@@ -99,7 +99,7 @@ export function SelectionBar({ shown }: Readonly<{ shown: readonly string[] }>) 
                     icon={<ArchiveRestore aria-hidden size={15} />}
                     onClick={() => restore(retired)}
                   >
-                    {t('filament.many.restore')}
+                    {t('filament.bulk.restore')}
                   </BusyButton>
                 )}
               </div>

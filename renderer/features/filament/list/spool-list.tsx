@@ -58,14 +58,14 @@ function NoResults() {
   return (
     <EmptyState
       icon={<SearchX aria-hidden size={32} />}
-      title={t('filament.nothing.title')}
+      title={t('filament.noResults.title')}
       action={
         <button type="button" className="button" onClick={showAll}>
-          {t('filament.nothing.all')}
+          {t('filament.noResults.all')}
         </button>
       }
     >
-      {t('filament.nothing.like')}
+      {t('filament.noResults.noFilterMatch')}
     </EmptyState>
   );
 }

@@ -28,7 +28,7 @@ export function useRestore(): readonly [boolean, (ids: readonly string[]) => voi
     const text =
       // The refusal may only name a retired filament, so add the spool's id.
       refusal?.code === 'inBatch'
-        ? translator.t('filament.many.refusedFor', {
+        ? translator.t('filament.bulk.refusedFor', {
             id: ids[refusal.params.at] ?? '',
             reason: formatRefusal(translator, refusal.params.refusal),
           })

@@ -50,7 +50,7 @@ function formatSummary(
 }
 
 function formatProgress({ t, number }: Translator, { progress }: HistorySearchState): string {
-  if (progress === null || progress.total === 0) return t('jobs.history.looking');
+  if (progress === null || progress.total === 0) return t('jobs.history.searching');
   const percent = number(Math.floor((100 * progress.scanned) / progress.total));
   return t('jobs.history.progress', { percent, jobs: number(progress.total) });
 }

@@ -48,7 +48,7 @@ function ArchivePages({ filter }: Readonly<{ filter: JobFilter }>) {
   const { t } = useTranslator();
   const { loaded, loading, failed, loadOlder } = useArchive('jobs');
   const jobs = filterJobs(loaded?.records ?? [], filter, '');
-  const emptyText = loaded === null ? t('jobs.reading') : t('jobs.nothingOlder');
+  const emptyText = loaded === null ? t('jobs.loading') : t('jobs.nothingOlder');
   return (
     <ArchiveSection jobs={jobs} summary={jobs.length === 0 && !failed ? emptyText : ''}>
       <LoadMore

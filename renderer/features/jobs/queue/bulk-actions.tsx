@@ -33,7 +33,7 @@ export function BulkActions({ jobs }: Readonly<{ jobs: readonly Job[] }>) {
                 className="button"
                 onClick={() => run(targets.map(({ id }) => ({ type: 'job.hold', id, held })))}
               >
-                {t(held ? 'jobs.hold' : 'jobs.goOn')} ({number(targets.length)})
+                {t(held ? 'jobs.hold' : 'jobs.resume')} ({number(targets.length)})
               </button>
             )
           );

@@ -75,7 +75,7 @@ export function SortableQueue({ queue, children }: SortableQueueProps) {
       modifiers={[verticalOnly]}
       autoScroll={AUTO_SCROLL}
       accessibility={{
-        screenReaderInstructions: { draggable: translator.t('jobs.sort.how') },
+        screenReaderInstructions: { draggable: translator.t('jobs.sort.instructions') },
         announcements: {
           onDragStart: pickUp,
           onDragOver: over,

@@ -38,7 +38,7 @@ export function useSortableJob(id: string, filtered: boolean): SortableJob {
         aria-describedby={filtered ? undefined : attributes['aria-describedby']}
         className="button icon quiet sort-handle"
         aria-label={t('jobs.sort.handle', { job: id })}
-        title={filtered ? t('jobs.sort.parted') : t('jobs.sort.hint')}
+        title={filtered ? t('jobs.sort.filtered') : t('jobs.sort.hint')}
       >
         <GripVertical aria-hidden size={15} />
       </button>

@@ -69,8 +69,8 @@ export function BulkActions({ ids, onDeselect }: BulkActionsProps) {
       <button
         type="button"
         className="button icon quiet"
-        aria-label={t('filament.many.clear')}
-        title={t('filament.many.clear')}
+        aria-label={t('filament.bulk.clear')}
+        title={t('filament.bulk.clear')}
         onClick={onDeselect}
       >
         <X aria-hidden size={16} />

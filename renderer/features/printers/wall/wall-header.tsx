@@ -83,7 +83,7 @@ function Pagination({
       </button>
       <button type="button" className="button" onClick={() => pause(!paused)}>
         {paused ? <Play aria-hidden size={16} /> : <Pause aria-hidden size={16} />}
-        {t(paused ? 'printers.wall.goOn' : 'printers.wall.pause')}
+        {t(paused ? 'printers.wall.resume' : 'printers.wall.pause')}
       </button>
     </>
   );

@@ -90,7 +90,7 @@ function InvitationForm({ onCreated }: Readonly<{ onCreated: (invitation: NewInv
             onChange={(event) => update({ label: event.target.value })}
           />
           <p id="invite-label-below" className={parsedLabel.success ? 'hint' : 'field-error'}>
-            {t(parsedLabel.success ? 'shop.add.labelHint' : 'shop.add.labelStrange')}
+            {t(parsedLabel.success ? 'shop.add.labelHint' : 'shop.add.labelControls')}
           </p>
         </div>
         <div className="field" data-width={3}>

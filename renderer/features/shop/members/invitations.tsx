@@ -37,16 +37,16 @@ function InvitationRow({ invitation }: Readonly<{ invitation: OpenInvitation }>)
       <button
         type="button"
         className="button"
-        aria-label={t('shop.invitations.withdrawNamed', { name })}
+        aria-label={t('shop.invitations.revokeNamed', { name })}
         onClick={() => setConfirming(true)}
       >
-        {t('shop.invitations.withdraw')}
+        {t('shop.invitations.revoke')}
       </button>
       {isConfirming && (
         <ActionDialog
-          title={t('shop.invitations.ask', { name })}
-          description={t('shop.invitations.askWhy')}
-          submit={t('shop.invitations.withdraw')}
+          title={t('shop.invitations.revokeTitle', { name })}
+          description={t('shop.invitations.revokeText')}
+          submit={t('shop.invitations.revoke')}
           danger
           action={{ action: 'revoke', id }}
           onClose={() => setConfirming(false)}

@@ -35,8 +35,8 @@ export function Charts({ details }: Readonly<{ details: Health['details'] }>) {
     series: seriesOf(trends, metric, now),
   });
   return (
-    <section className="charts" aria-label={t('shop.details.lately')}>
-      <p aria-hidden>{t('shop.details.lately')}</p>
+    <section className="charts" aria-label={t('shop.details.recent')}>
+      <p aria-hidden>{t('shop.details.recent')}</p>
       <dl>
         <Chart
           {...of('rate', rate === null ? null : perSecond(rate))}

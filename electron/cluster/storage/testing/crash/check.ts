@@ -15,13 +15,13 @@ export class DataLossError extends Error {
 type OpenedState = ReturnType<typeof toOpenedState>;
 
 /**
- * @param then with `goOn`, also appends an entry and checks the state again after reopening
+ * @param then with `append`, also appends an entry and checks the state again after reopening
  * @throws DataLossError, or StorageError if the directory does not open
  */
 export async function checkRecovery(
   directory: string,
   expectation: Expectation,
-  then: 'goOn' | 'as it is' = 'goOn',
+  then: 'append' | 'readOnly' = 'append',
 ): Promise<void> {
   const found = await withOpenStorage(directory, async (storage) => {
     const { warnings, ...actual } = storage.opened;
@@ -36,10 +36,10 @@ export async function checkRecovery(
     const wanted = actual.snapshot === null ? [] : [recordOf(actual.snapshot)];
     if (!isDeepStrictEqual(records, wanted))
       throw new DataLossError(`the snapshot holds ${records.join(', ')}`);
-    if (then === 'goOn') await storage.append(nextAppend(actual));
+    if (then === 'append') await storage.append(nextAppend(actual));
     return actual;
   });
-  if (then === 'as it is') return;
+  if (then === 'readOnly') return;
   const { hardState, entries } = nextAppend(found);
   await withOpenStorage(directory, (storage) => {
     const reopened = { ...storage.opened, warnings: [] };

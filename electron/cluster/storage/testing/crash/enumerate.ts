@@ -118,7 +118,7 @@ async function checkCrashDuringRecovery(
   const trace = await withTempDirectory((directory) => {
     writeFiles(directory, state);
     return Recording.of(directory, async (recording) => {
-      await checkRecovery(directory, expectation, 'as it is');
+      await checkRecovery(directory, expectation, 'readOnly');
       return { base: recording.base, ops: recording.ops };
     });
   });
