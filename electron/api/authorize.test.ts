@@ -94,9 +94,9 @@ it('allows the v1 client only the commands of the original API, until that is tu
     'spool.create',
     'printer.create',
     'job.create',
-    'job.cancel',
     'job.start',
     'job.finish',
+    'job.cancel',
   ]);
   await expect(client.manage({ action: 'leave' })).rejects.toThrow(Forbidden);
   await expect(authorize(solo, viaV1(VIEWER)).execute(job('J'))).rejects.toThrow(Forbidden);

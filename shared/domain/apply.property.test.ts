@@ -15,11 +15,12 @@ import { inQueueOrder } from './jobs/queue.ts';
 import type { Change, ArchiveAppend, Shop } from './model.ts';
 import { Tables } from './state/tables.ts';
 import { pacedMeta } from './testing/meta.ts';
-import { COLOURS, commandLogs, undoHeavyLogs, withSetup } from './testing/commands.ts';
+import { COLOURS, commandLogs, undoHeavyLogs } from './testing/commands.ts';
 import { partsLogs, runOutLogs, singleJobLogs } from './testing/single-job-logs.ts';
 import { overbooked, recount } from './testing/recount.ts';
 import { sumOf } from './quantities.ts';
 import { connectedLogs } from './testing/connected.ts';
+import { WALKTHROUGH_LOG } from './testing/walkthrough.ts';
 import { spoolmanLogs } from './testing/spoolman.ts';
 
 type Step = Readonly<{
@@ -451,19 +452,7 @@ describe('undo', () => {
 
   it('an immediate undo restores the previous state, and undoing that reapplies the command', () => {
     const examples = fc.sample(fc.tuple(commandLogs), { numRuns: 80, seed: 1 });
-    // Random logs seldom restore a filament, and have no maintenance tasks.
-    examples.push([
-      withSetup([
-        { type: 'filament.create', id: 'F', material: 'ASA', colour: 'Red' },
-        { type: 'filament.retire', id: 'F' },
-        { type: 'filament.restore', id: 'F' },
-        { type: 'task.create', id: 'M', printer: 'PR-0001', name: 'Oil' },
-        { type: 'task.edit', id: 'M', everyDays: 7 },
-        { type: 'task.complete', id: 'M' },
-        { type: 'task.retire', id: 'M' },
-        { type: 'task.restore', id: 'M' },
-      ]),
-    ]);
+    examples.push([WALKTHROUGH_LOG.filter(({ type }) => !type.startsWith('file.')) as Command[]]);
     const undone = new Map<string, number>();
     fc.assert(
       fc.property(fc.oneof(commandLogs, runOutLogs, partsLogs), (log) => {

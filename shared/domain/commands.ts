@@ -130,6 +130,14 @@ export type Command = SingleCommand | Batch;
 /** A command before defaults and validation. */
 export type CommandInput = SingleInput | Readonly<{ type: 'batch'; commands: readonly SingleInput[] }>;
 
+/** The field that receives the ID in a command's REST path. */
+export const idField = (type: CommandType) => COMMANDS[type].route?.idField ?? 'id';
+
+/** Builds a command from the path's ID, if any, and a body that matches its schema. */
+export function toCommand(type: CommandType, id: string | undefined, body: object): CommandInput {
+  return { ...body, ...(id !== undefined && { [idField(type)]: id }), type } as CommandInput;
+}
+
 /** The schema of each single command, including its `type`. */
 const OPTIONS = Object.entries(Commands).map(([type, body]) => body.extend({ type: z.literal(type) }));
 

@@ -1,18 +1,27 @@
 /**
  * The lowest role that may send each command. It is written by hand, without reference to the declared permissions, so
- * that a wrong declaration fails the tests. The types make it complete.
+ * that a wrong declaration fails the tests. A client command on the shop's records needs an operator unless it is
+ * listed here. The types require a case for every other command.
  */
 import type { MembershipAction } from '../../../shared/contract/membership.ts';
-import type { InternalCommand, SingleInput } from '../../../shared/domain/commands.ts';
+import { ALL_COMMANDS, type InternalCommand, type SingleInput } from '../../../shared/domain/commands.ts';
 import { file, fileId } from '../../../shared/domain/testing/files.ts';
 import { token, user } from '../../../shared/domain/testing/people.ts';
+import { WALKTHROUGH_LOG } from '../../../shared/domain/testing/walkthrough.ts';
 
 const LEVELS = ['viewer', 'submitter', 'operator', 'admin', 'owner', 'nobody'] as const;
 export type Level = (typeof LEVELS)[number];
 export const reaches = (level: Level, lowest: Level) => LEVELS.indexOf(level) >= LEVELS.indexOf(lowest);
 
 type AnyCommand = SingleInput | InternalCommand;
-type Cases = { [C in AnyCommand as C['type']]: readonly [lowest: Level, body: Omit<C, 'type'>] };
+type CasesOf<U extends AnyCommand> = {
+  [C in U as C['type']]: readonly [lowest: Level, body: Omit<C, 'type'>];
+};
+type RecordCommand = Extract<
+  SingleInput,
+  { type: `${'filament' | 'spool' | 'printer' | 'task' | 'job' | 'file'}.${string}` }
+>;
+type Cases = Partial<CasesOf<RecordCommand>> & CasesOf<Exclude<AnyCommand, RecordCommand>>;
 
 /** No such record exists, so most permitted commands are refused and leave the shop as it was. */
 const id = 'missing';
@@ -22,48 +31,12 @@ const aboutPrinter = { printer: id, generation: 1 };
 const aboutPrint = { print: id, generation: 1 };
 
 const CASES: Cases = {
-  'filament.create': ['operator', { material: 'PLA', colour: 'Red' }],
-  'filament.edit': ['operator', { id }],
-  'filament.retire': ['operator', { id }],
-  'filament.restore': ['operator', { id }],
-  'spool.create': ['operator', { filament: { id }, totalMg: 1, remainingMg: 1 }],
-  'spool.edit': ['operator', { id }],
-  'spool.weigh': ['operator', { id, remainingMg: 1 }],
-  'spool.move': ['operator', { id, printer: null }],
-  'spool.retire': ['operator', { id }],
-  'spool.restore': ['operator', { id }],
-  'printer.create': ['operator', { maker: 'Prusa', model: 'MK4S' }],
-  'printer.edit': ['operator', { id }],
-  'printer.disconnect': ['operator', { id }],
   'dispatch.pause': ['operator', { paused: false }],
-  'task.create': ['operator', { printer: id, name: 'Oil' }],
-  'task.edit': ['operator', { id }],
-  'task.complete': ['operator', { id }],
-  'task.retire': ['operator', { id }],
-  'task.restore': ['operator', { id }],
-  'printer.dismiss': ['operator', { id }],
-  'job.stop': ['operator', { id }],
-  'job.requeue': ['operator', { id }],
-  'printer.clear': ['operator', { id }],
-  'printer.maintain': ['operator', { id, on: true }],
-  'printer.retire': ['operator', { id }],
-  'printer.restore': ['operator', { id }],
   'job.create': ['submitter', { file: 'a.gcode', material: 'PLA', weightMg: 1 }],
   'job.repeat': ['submitter', { job: id }],
   'job.edit': ['submitter', { id }],
   'job.cancel': ['submitter', { id }],
-  'job.move': ['operator', { id, before: null }],
-  'job.hold': ['operator', { id, held: false }],
-  'job.approve': ['operator', { id }],
-  'job.decline': ['operator', { id }],
-  'job.start': ['operator', { id }],
-  'job.changeSpool': ['operator', { id, spool: id }],
-  'job.finish': ['operator', { id }],
-  'job.fail': ['operator', { id }],
-  'job.reject': ['operator', { id, reason: 'Warped' }],
   'file.add': ['submitter', file('a.gcode')],
-  'file.edit': ['operator', { id }],
-  'file.delete': ['operator', { id }],
   'file.addHolder': ['nobody', holdings],
   'file.removeHolder': ['nobody', holdings],
   'file.evict': ['nobody', { holder: 'node-1', id: fileId(id), others: [] }],
@@ -117,10 +90,11 @@ const CASES: Cases = {
   'alerts.update': ['nobody', { raise: [], clear: [] }],
 };
 
-export const COMMAND_CASES = Object.entries(CASES).map(([type, [lowest, body]]) => ({
-  lowest,
-  command: { ...body, type } as AnyCommand,
-}));
+export const COMMAND_CASES = (Object.keys(ALL_COMMANDS) as AnyCommand['type'][]).map((type) => {
+  const [lowest, body] = CASES[type] ?? ['operator', WALKTHROUGH_LOG.find((step) => step.type === type)];
+  if (body === undefined) throw new Error(`${type} has no step in the walkthrough`);
+  return { lowest, command: { ...body, type } as AnyCommand };
+});
 
 const name = 'Office';
 const address = { host: '127.0.0.1', port: 7100 };

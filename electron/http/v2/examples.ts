@@ -1,12 +1,15 @@
-/** The OpenAPI examples, at least one per command. Responses come from the real command handlers, so they stay current. */
-import { hash } from 'node:crypto';
+/** The OpenAPI examples. Responses come from the real command handlers, so they stay current. */
 import { apply } from '../../../shared/domain/apply.ts';
+import { CommandSchema } from '../../../shared/domain/commands.ts';
 import {
-  type CommandInput,
-  type CommandType,
-  CommandSchema,
-  type InternalCommand,
-} from '../../../shared/domain/commands.ts';
+  ADD_FILE,
+  commandOf,
+  type CommandStep,
+  type Step,
+  type StockStep,
+  type UploadStep,
+  WALKTHROUGH,
+} from '../../../shared/domain/sample/walkthrough.ts';
 import type { Meta } from '../../../shared/domain/results.ts';
 import { Tables } from '../../../shared/domain/state/tables.ts';
 import { RULES_VERSION } from '../../../shared/domain/versions.ts';
@@ -14,160 +17,7 @@ import { problemBody } from '../errors.ts';
 import type { Example } from '../plugins/openapi.ts';
 import { refusalToHttpError } from './errors.ts';
 import { StockQuery, readStock } from './stock.ts';
-import { toResponse, toCommand, routeFor } from './writes.ts';
-
-/** A request to a command's own route. `id` is the path parameter. */
-type Step = Readonly<{ summary: string; type: CommandType; id?: string; body: object }>;
-/** A step that goes through `POST /commands`. */
-type CommandStep = Readonly<{ summary: string; command: CommandInput }>;
-/** A query of `GET /stock`. */
-type StockStep = Readonly<{ summary: string; stock: Readonly<Record<string, string>> }>;
-/** An upload to `POST /files`. */
-type UploadStep = Readonly<{ summary: string; upload: string }>;
-
-const GCODE = 'G28\nG1 X100 E10\nM84\n';
-const FILE = hash('sha256', GCODE);
-/** What the library reports after storing `GCODE`. */
-const ADD_FILE = {
-  type: 'file.add',
-  id: FILE,
-  name: 'purge.gcode',
-  tags: [],
-  sizeBytes: GCODE.length,
-  thumbnails: [],
-  holder: 'node-1',
-  metadata: {
-    format: 'gcode',
-    slicer: null,
-    slicerVersion: null,
-    printerModel: null,
-    nozzleUm: null,
-    plates: [{ index: 1, estimateSeconds: null, filaments: [], objectCount: null, thumbnail: false }],
-  },
-} satisfies InternalCommand;
-
-const FILAMENT = 'F-0001';
-const [FIRST, SECOND] = ['S-0001', 'S-0002'];
-const [JOB, REPEAT_JOB] = ['J-0001', 'J-0002'];
-const PRINTER = 'MK4S-1';
-
-const step = (type: CommandType, id: string, body: object, summary: string): Step => ({
-  summary,
-  type,
-  id,
-  body,
-});
-const create = (type: CommandType, body: object, summary: string): Step => ({ summary, type, body });
-
-const product = {
-  ...{ maker: 'Prusament', material: 'PETG', colour: 'Orange', hex: '#ff6f1e' },
-  ...{ netMg: 1_000_000, emptyReelMg: 201_000, priceCents: 2_999 },
-};
-
-const pendingJob = { file: 'vase.gcode', weightMg: 80_000, material: 'PETG', approval: 'pending' };
-
-const STEPS: readonly (Step | CommandStep | StockStep | UploadStep)[] = [
-  create('filament.create', product, 'Add a filament with a generated ID.'),
-  step('filament.edit', FILAMENT, { reorderBelowMg: 500_000 }, 'Set its reorder threshold to 500 g.'),
-  { summary: 'With no stock yet, it needs reordering.', stock: { reorder: 'true' } },
-  create(
-    'spool.create',
-    { filament: { id: FILAMENT }, totalMg: 1_000_000, remainingMg: 1_000_000, location: 'Shelf A', count: 2 },
-    'Add two full spools.',
-  ),
-  step('spool.edit', FIRST, { lot: '2026-17' }, 'Set a lot number.'),
-  create(
-    'printer.create',
-    { id: PRINTER, maker: 'Prusa', model: 'MK4S', nozzlesUm: [400], group: 'Window' },
-    'Add a printer with a 0.4 mm nozzle.',
-  ),
-  step('printer.edit', PRINTER, { plate: 'Textured', tags: ['enclosed'] }, 'Set the build plate and a tag.'),
-  step('spool.move', FIRST, { printer: PRINTER, slot: 1 }, 'Load a spool into slot 1.'),
-  step(
-    'spool.weigh',
-    FIRST,
-    { grossMg: 1_101_000, note: 'opened' },
-    'Record a gross weight that leaves 900 g of filament.',
-  ),
-  create(
-    'job.create',
-    { file: 'bracket.gcode', weightMg: 120_000, material: 'PETG', copies: 3, customer: 'Ada Lovelace' },
-    'Queue three copies for any PETG spool and any suitable printer.',
-  ),
-  { summary: 'The job has reserved part of the stock.', stock: { material: 'PETG' } },
-  step('job.repeat', JOB, { copies: 1 }, 'Queue one more copy as a separate job.'),
-  step('job.edit', REPEAT_JOB, { note: 'without supports' }, 'Add a note.'),
-  step('job.move', REPEAT_JOB, { before: JOB }, 'Move the new job ahead of the first.'),
-  step('job.hold', REPEAT_JOB, { held: true }, 'Put it on hold.'),
-  step('job.start', JOB, { printer: PRINTER }, 'Start the first copy on the matching spool.'),
-  step('job.changeSpool', JOB, { spool: SECOND, usedMg: 40_000 }, 'Switch spools after 40 g.'),
-  step('job.finish', JOB, {}, 'Finish the copy with the planned usage.'),
-  {
-    summary: 'Rejected: the build plate has not been cleared.',
-    command: { type: 'job.start', id: JOB, printer: PRINTER },
-  },
-  step('printer.clear', PRINTER, {}, 'Clear the build plate.'),
-  { summary: 'Start the second copy.', command: { type: 'job.start', id: JOB, printer: PRINTER } },
-  step('job.stop', JOB, {}, 'Rejected: only a connected printer can be stopped.'),
-  step('job.requeue', JOB, {}, 'Rejected: the print was not sent to a printer.'),
-  step('job.fail', JOB, { usedMg: 15_000 }, 'Record a failure after 15 g and queue the copy again.'),
-  step('job.reject', JOB, { reason: 'Cracked' }, 'Reject the first copy, which is queued again.'),
-  step('job.cancel', REPEAT_JOB, {}, 'Cancel the other job.'),
-  step('printer.dismiss', PRINTER, {}, 'Dismiss the reason for a failure, if there is one.'),
-  step('printer.disconnect', PRINTER, {}, 'Remove the connection, if there is one.'),
-  step('printer.maintain', PRINTER, { on: true }, 'Turn maintenance mode on.'),
-  {
-    summary: 'Add a maintenance task.',
-    type: 'task.create',
-    body: { printer: PRINTER, name: 'Lubricate the rails', everyHours: 200 },
-  },
-  step('task.edit', 'M-0001', { everyHours: 150 }, 'Shorten its interval.'),
-  step('task.complete', 'M-0001', { note: 'The Y axis was dry' }, 'Log it as done.'),
-  step('task.retire', 'M-0001', {}, 'Retire the task.'),
-  step('task.restore', 'M-0001', {}, 'Restore the task.'),
-  step('activity.undo', '2', {}, 'Undo the change of the reorder threshold.'),
-  step('spool.retire', SECOND, {}, 'Retire a spool.'),
-  step('spool.restore', SECOND, {}, 'Restore the spool.'),
-  step('printer.retire', PRINTER, {}, 'Retire the printer.'),
-  step('printer.restore', PRINTER, {}, 'Restore the printer.'),
-  {
-    summary: 'Add a filament with a custom ID.',
-    command: { type: 'filament.create', id: 'clear-pc', maker: 'Polymaker', material: 'PC', colour: 'Clear' },
-  },
-  { summary: "Set the shop's time zone.", type: 'settings.edit', body: { timeZone: 'Europe/Prague' } },
-  { summary: 'Pause automatic dispatch.', type: 'dispatch.pause', body: { paused: true } },
-  step('filament.retire', 'clear-pc', {}, 'Retire the filament.'),
-  step('filament.restore', 'clear-pc', {}, 'Restore the filament.'),
-  {
-    summary: 'Run two commands atomically.',
-    command: {
-      type: 'batch',
-      commands: [
-        { type: 'job.create', id: 'lid', file: 'lid.gcode', weightMg: 30_000, material: 'PETG' },
-        { type: 'job.hold', id: 'lid', held: true },
-      ],
-    },
-  },
-  {
-    summary: 'Rejected as a whole: the printer does not exist.',
-    command: {
-      type: 'batch',
-      commands: [
-        { type: 'job.hold', id: 'lid', held: false },
-        { type: 'printer.clear', id: 'MK3' },
-      ],
-    },
-  },
-  create('job.create', { ...pendingJob, id: 'vase' }, 'Add a job that waits for approval.'),
-  step('job.approve', 'vase', {}, 'Approve it.'),
-  create('job.create', { ...pendingJob, id: 'vases', copies: 50 }, 'Add another.'),
-  step('job.decline', 'vases', { reason: 'Too many copies' }, 'Decline it.'),
-  { summary: 'Upload a G-code file.', upload: GCODE },
-  step('file.delete', FILE, {}, 'Delete the file.'),
-  { summary: 'Upload it again, which gives the same ID.', upload: GCODE },
-  step('file.edit', FILE, { tags: ['maintenance'] }, 'Tag the file.'),
-  step('filament.retire', FILAMENT, {}, 'Rejected: the filament still has active spools.'),
-];
+import { toResponse, routeFor } from './writes.ts';
 
 /** The time of the first step. */
 const START = Date.UTC(2026, 4, 4, 8);
@@ -178,22 +28,21 @@ const ACTOR = { operator: 'Ada', workstation: 'Front desk' };
 export function examples(): readonly Example[] {
   const tables = new Tables();
   let index = 0;
-  return STEPS.map((step, position) => {
+  return WALKTHROUGH.map((step, position) => {
     const label = { name: `step${String(position + 1).padStart(2, '0')}`, summary: step.summary };
     if ('stock' in step) return { ...label, ...stockExample(tables, index, step) };
     index += 1;
     const meta = { at: START + position * MINUTE, index, version: RULES_VERSION, actor: ACTOR };
     if ('upload' in step) return { ...label, ...uploadExample(tables, meta, step) };
-    const call = requestFor(step);
-    const { answer, changes, appends } = apply(tables, call.command, meta);
+    const command = CommandSchema.parse(commandOf(step));
+    const { answer, changes, appends } = apply(tables, command, meta);
     tables.commit(changes, appends);
-    const { method, path, params, body } = call;
-    const request = { ...label, method, path, params, body };
+    const request = { ...label, ...requestFor(step) };
     if (!answer.ok) {
       const error = refusalToHttpError(answer.refusal);
       return { ...request, status: error.status, response: problemBody(error) };
     }
-    const { body: response, status } = toResponse(tables, call.command, answer);
+    const { body: response, status } = toResponse(tables, command, answer);
     return { ...request, status, response };
   });
 }
@@ -201,7 +50,7 @@ export function examples(): readonly Example[] {
 function uploadExample(tables: Tables, meta: Meta, { upload: body }: UploadStep) {
   const { changes, appends } = apply(tables, ADD_FILE, meta);
   tables.commit(changes, appends);
-  const response = { id: FILE, created: true, entity: tables.files.get(FILE) };
+  const response = { id: ADD_FILE.id, created: true, entity: tables.files.get(ADD_FILE.id) };
   return {
     method: 'POST',
     path: '/api/v2/files',
@@ -219,12 +68,8 @@ function stockExample(tables: Tables, index: number, { stock: query }: StockStep
 }
 
 function requestFor(step: Step | CommandStep) {
-  if ('command' in step) {
-    const { command } = step;
-    const route = { method: 'POST', path: '/api/v2/commands', params: {} };
-    return { ...route, body: command, command: CommandSchema.parse(command) };
-  }
+  if ('command' in step) return { method: 'POST', path: '/api/v2/commands', params: {}, body: step.command };
   const { type, id, body } = step;
   const params: Readonly<Record<string, string>> = id === undefined ? {} : { id };
-  return { ...routeFor(type), params, body, command: CommandSchema.parse(toCommand(type, id, body)) };
+  return { ...routeFor(type), params, body };
 }

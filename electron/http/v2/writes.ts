@@ -13,6 +13,8 @@ import {
   type CommandInput,
   CommandSchema,
   type CommandType,
+  idField,
+  toCommand,
 } from '../../../shared/domain/commands.ts';
 import type { State } from '../../../shared/domain/model.ts';
 import { settingsOf } from '../../../shared/domain/settings/schema.ts';
@@ -26,9 +28,6 @@ import { IdParams, keyRequired, WRITE_PROBLEMS, WriteHeaders } from './schemas.t
 const partsOf = (type: CommandType) => type.split('.') as [subject: string, verb: string];
 
 const createsRecord = (type: CommandType) => COMMANDS[type].route?.creates ?? type.endsWith('.create');
-
-/** The command field that receives the path ID. */
-const idField = (type: CommandType) => COMMANDS[type].route?.idField ?? 'id';
 
 /** Returns the collection that a command acts on, or undefined if it acts on the shop's settings. */
 export function kindOf(type: CommandType): KindName | undefined {
@@ -45,12 +44,6 @@ export function routeFor(type: CommandType): Readonly<{ method: 'POST' | 'PATCH'
   if (verb === 'edit') return { method: 'PATCH', path };
   if (verb === 'delete') return { method: 'DELETE', path };
   return { method: 'POST', path: `${path}/${verb}` };
-}
-
-/** Builds a command from the path ID, if any, and a validated body. */
-export function toCommand(type: CommandType, id: string | undefined, body: object): CommandInput {
-  const idFields = id === undefined ? {} : { [idField(type)]: id };
-  return { ...body, ...idFields, type } as CommandInput;
 }
 
 /** Returns the type that determines the result's collection. For a batch, that is its first command. */
