@@ -24,7 +24,7 @@ export const hasPrinterControl = (draft: Draft): boolean => settingsIn(draft).pr
  * Whether a print's filament is deducted from Spoolman reports, and so must not be deducted in any other way. A print
  * with an attempt began while its printer was connected, when the reports were ignored.
  */
-export const reportsUsage = (draft: Draft, { printer: id, attempt }: Print): boolean =>
+export const isDeductedByClient = (draft: Draft, { printer: id, attempt }: Print): boolean =>
   attempt === null &&
   !isConnected(draft.get('printers', id)) &&
   [...draft.all('tokens')].some(({ printer }) => printer === id);

@@ -7,7 +7,7 @@ import { jobForTransition } from '../jobs/handlers.ts';
 import { Tool } from '../jobs/materials.ts';
 import { insufficient, inventoryOf, releasePrint, reservePrint } from '../jobs/reservations.ts';
 import type { Print, PrintMaterial } from '../model.ts';
-import { reportsUsage } from '../printers/connected.ts';
+import { isDeductedByClient } from '../printers/connected.ts';
 import { load, mount, slotOf, unload } from '../printers/slots.ts';
 import { ByPrint, deduct, runningPrint } from './handlers.ts';
 import type { SpoolReservation } from './schema.ts';
@@ -52,7 +52,7 @@ export const changeSpool = command(
     if (changes >= MAX_SPOOL_CHANGES)
       return refuse({ code: 'tooManySpoolChanges', params: { job: job.id, changes } });
 
-    const usedMg = reportsUsage(draft, print) ? weighedMg(old) : body.usedMg;
+    const usedMg = isDeductedByClient(draft, print) ? weighedMg(old) : body.usedMg;
     // Negative if the operator reports less than a weighing recorded. The operator's figure wins.
     const unrecordedMg = usedMg === undefined ? old.plannedMg : usedMg - weighedMg(old);
     const addedMg = unrecordedMg < 0 ? unrecordedMg : deduct(draft, old.spool, unrecordedMg);

@@ -22,7 +22,7 @@ import {
   editConnection,
   hasPrinterControl,
   occupyPlate,
-  reportsUsage,
+  isDeductedByClient,
 } from '../printers/connected.ts';
 import { type Attempt, type AttemptedPrint, hasLiveAttempt } from './schema.ts';
 
@@ -103,7 +103,7 @@ export function endPrint(
 ): CommandResult | null {
   const usage = usageByTool(print, outcome, reported);
   if (isResult(usage)) return usage;
-  const isDeducted = reportsUsage(draft, print);
+  const isDeducted = isDeductedByClient(draft, print);
   const materials = print.materials.map((material) => {
     releasePrint(draft, { materials: [material] });
     const unrecordedMg = Math.max(0, (usage.get(material.tool) ?? 0) - weighedMg(material));
