@@ -30,30 +30,40 @@ const MAX_UPLOADS = 3;
 const MAX_WITHDRAWALS = 3;
 const TRANSIENT: readonly AttemptReason['code'][] = ['unreachable', 'timeout', 'busy', 'fileUnavailable'];
 
-/** What this process knows about the current attempt. Losing it is always safe. Times are monotonic ms. */
+/**
+ * What this process knows about the current attempt. Losing it is always safe. A new generation starts afresh, apart
+ * from `run` and `doubtedRun`. Times are monotonic ms, and -Infinity means never.
+ */
 export type AttemptMemory = {
-  /** When the attempt's state or the printer's activity last changed. */
+  /** When the attempt's state, or the printer's state or file, last changed. Reports must settle after it. */
   changedAt: number;
-  /** When the attempt entered its state, or its upload finished. */
+  /** When the attempt entered its state, or an upload ended. Never before this memory began, so timeouts restart. */
   enteredAt: number;
+  /** The uploads begun. At most `MAX_UPLOADS`. */
   uploads: number;
+  /** The printer confirmed an upload by this process. Only then is a start proposed. */
   uploaded: boolean;
-  /** Why the last upload failed. */
+  /** Why the last upload failed. Cleared when the next begins. */
   uploadProblem: AttemptReason | null;
-  /** Why the print definitely did not and will not start. */
+  /** Why the print definitely did not and will not start. Never set if a start was sent and not refused. */
   failure: AttemptReason | null;
-  /** This process proposed `starting` and did not send the start, so nobody has. */
+  /** This process proposed `starting` and did not send the start, so nobody has. Cleared just before it is sent. */
   unsent: boolean;
-  /** The attempt's run, once the printer has reported it. */
+  /** The attempt's run, once the printer has reported it. Its `number` never changes: a later run is a reprint. */
   run: Run | null;
-  /** The number of a run that has the attempt's file name but may be an earlier print. */
+  /** The number of a run that has the attempt's file name but may be an earlier print. It never becomes `run`. */
   doubtedRun: number | null;
+  /** What the printer's history says about the file. Never null again, because deleting the file may erase it. */
   history: PastRun | 'interrupted' | null;
+  /** When the last history lookup began, whether or not it succeeded. */
   lookedUpAt: number;
-  /** The file was deleted, and the status and history were read afterwards. */
+  /** The file was deleted, and the status and history were read afterwards. Needed for a release from `starting`. */
   withdrawn: boolean;
+  /** The withdrawals begun. None begins once `withdrawn` is true. */
   withdrawals: number;
+  /** When the last withdrawal began. They are at least `TIMING.retry` apart. */
   withdrawalAt: number;
+  /** When the last cancel command was sent. They are at least `TIMING.retry` apart. */
   cancelledAt: number;
 };
 

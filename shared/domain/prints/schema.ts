@@ -27,13 +27,21 @@ export const ATTEMPT_STATES = ['uploading', 'starting', 'printing', 'unknown', '
 
 /** How far a print on a connected printer has got. */
 const Attempt = z.strictObject({
+  /** Never returns to `uploading`, and only `uploading` leads to `starting`, so at most one start is sent. */
   state: z.enum(ATTEMPT_STATES),
+  /** Never changes, and no other attempt has it. Its extension is the format that is uploaded. */
   fileName: z.string().meta({ description: 'The unique name of the upload.' }),
+  /** Null until the printer has reported the print with an id. Never null again. */
   runId: z.string().nullable().meta({ description: "The printer's own id for the print." }),
+  /** Set once, before the start may be sent. While it is null, no start has been sent. */
   sentAt: z.number().nullable().meta({ description: 'When it entered `starting`, in epoch milliseconds.' }),
+  /** Never reset. Once it is true, the owner cannot release the attempt. False does not prove that nothing ran. */
   began: z.boolean().meta({ description: 'The printer has reported the print.' }),
+  /** Never reset. An owner that sees it sends no start, and cancels until the printer has stopped. */
   cancelRequested: z.boolean(),
+  /** Never reset. Implies `cancelRequested`. */
   cancelsJob: z.boolean().meta({ description: 'The job is cancelled once its prints have stopped.' }),
+  /** Set on entering `unknown` or on release. Cleared when the printer reports the print or its ending. */
   reason: AttemptReason.nullable().meta({ description: 'Why it did not start, or its outcome is unknown.' }),
 });
 export type Attempt = Readonly<z.output<typeof Attempt>>;
