@@ -1,7 +1,6 @@
 /** Camera pictures through real workstations, from Debian's ustreamer and from simulated printers. */
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import type { ConnectionInput } from '../../../shared/contract/printer-control.ts';
-import { DRIVER_KINDS } from '../../../shared/drivers/manifests.ts';
 import { startSimulatedPrinter } from '../../printers/simulator/simulated-printers.ts';
 import { fetchAsOwner, seedAsOwner } from '../support/owner.ts';
 import { lacksServer, startRealServer } from '../support/real-server.ts';
@@ -48,7 +47,9 @@ const pictures = (id: string) =>
     ),
   );
 
-it.each(DRIVER_KINDS)('serves the camera of a %s printer on every workstation', async (kind) => {
+const WITH_CAMERA = ['moonraker', 'octoprint', 'prusalink', 'bambu'] as const;
+
+it.each(WITH_CAMERA)('serves the camera of a %s printer on every workstation', async (kind) => {
   await connect(kind, { kind });
   expect((await pictures(kind)).map((bytes) => bytes.equals(IMAGE))).toEqual([true, true, true]);
   expect((await fetch(`${printerUrl(kind)}/camera`)).status).toBe(401);
