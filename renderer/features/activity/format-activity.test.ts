@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { apply } from '../../../shared/domain/apply.ts';
-import { CommandSchema, Commands } from '../../../shared/domain/commands.ts';
+import { CommandSchema } from '../../../shared/domain/commands.ts';
 import type { CommandInput } from '../../../shared/domain/commands.ts';
 import type { Activity } from '../../../shared/domain/model.ts';
 import { Tables } from '../../../shared/domain/state/tables.ts';
@@ -16,6 +16,7 @@ import {
   formatActor,
 } from './format-activity.ts';
 import { job, ShopFixture } from '../../../shared/domain/testing/shop-fixture.ts';
+import { WALKTHROUGH_LOG } from '../../../shared/domain/testing/walkthrough.ts';
 import { token, user } from '../../../shared/domain/testing/people.ts';
 import { CONNECTED_SETUP, fileJob, reportsOf } from '../../../shared/domain/testing/connected.ts';
 
@@ -130,24 +131,23 @@ describe('formatActivity', () => {
     ]);
   });
 
-  it('describes every command type', () => {
+  it('describes each command', () => {
     const descriptions = ALL.map((activity) => formatActivity(ENGLISH, activity));
     expect(descriptions).toEqual(CASES.map(([, text]) => `Ada ${text}`));
-    const types = new Set(CASES.map(([{ type }]) => type as string));
-    const rest = Object.keys(Commands).filter((type) => !types.has(type) && type !== 'settings.edit');
-    expect(rest).toEqual([
-      'filament.retire',
-      'filament.restore',
-      'printer.disconnect',
-      'printer.dismiss',
-      'printer.retire',
-      'printer.restore',
-      'job.stop',
-      'job.requeue',
-      'dispatch.pause',
-      'file.edit',
-      'file.delete',
-    ]);
+  });
+
+  it('has a complete phrase for every command in the walkthrough', () => {
+    const shop = new ShopFixture();
+    for (const command of WALKTHROUGH_LOG) shop.try(command);
+    const { activity: archive } = shop.archive;
+    const activities = Array.from({ length: archive.length }, (_, n) => archive.at(n)!);
+    expect(activities.length).toBeGreaterThan(40);
+    for (const activity of activities) {
+      const fallback = formatAction(ENGLISH, { ...activity, action: 'unknown' });
+      expect(formatAction(ENGLISH, activity), activity.action).not.toBe(fallback);
+      for (const translator of [ENGLISH, german])
+        expect(formatAction(translator, activity), activity.action).not.toMatch(/\{\{|activityPhrases/);
+    }
   });
 
   it('attributes what a printer reports to PrintRaft, and commands to the person', () => {

@@ -1,8 +1,10 @@
 /** Formats an activity as a sentence: `Ada weighed spool S-0007: 412 g → 398 g`. */
 import type { LoggedTable } from '../../../shared/domain/activity/activity.ts';
+import { ENTITIES } from '../../../shared/domain/entities.ts';
 import type { Activity, PrintMaterial } from '../../../shared/domain/model.ts';
 import { unique } from '../../../shared/domain/text.ts';
 import { activity as catalogue } from '../../../shared/i18n/en/activity.ts';
+import { en } from '../../../shared/i18n/en/index.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
 import type { Task } from '../../../shared/domain/maintenance/schema.ts';
 import { formatChanges, withDetail, formatFieldChanges, primaryChanges } from './format-changes.ts';
@@ -92,7 +94,7 @@ function phrase(context: FormatContext, activity: Activity): string {
   }
   if (isPrinterAction(activity.action)) return formatPrinterEvent(context, activity, activity.action);
   const formatter = Object.hasOwn(FORMATTERS, activity.action) ? FORMATTERS[activity.action] : undefined;
-  const message = (formatter ?? changed)(context, activity);
+  const message = (formatter ?? fromCatalogue)(context, activity);
   // The note of a file's or task's activity is its name.
   return activity.note === '' || find(activity, 'files') || find(activity, 'tasks')
     ? message
@@ -115,9 +117,33 @@ const changes = ({ translator, printer }: FormatContext, activity: Activity) =>
     return table === 'printers' ? printer(id) : id;
   });
 
-/** Fallback for actions from a newer version. */
-const changed: ActionFormatter = (context, activity) =>
-  context.translator.t('activity.phrases.changed', { changes: changes(context, activity) });
+/** The catalogue key of each command type that a feature lists under `activityPhrases`. */
+const PHRASE_KEYS = new Map(
+  Object.entries(en).flatMap(([feature, texts]) =>
+    Object.keys('activityPhrases' in texts ? texts.activityPhrases : {}).map((type) => [
+      type,
+      `${feature}.activityPhrases.${type}`,
+    ]),
+  ),
+);
+
+/**
+ * Fills in the command's phrase with the `id` of its record and the `changes` to that record's fields. An action
+ * without a phrase, such as one from a newer version, gets a list of all its changes.
+ */
+const fromCatalogue: ActionFormatter = (context, activity) => {
+  const { translator } = context;
+  const key = PHRASE_KEYS.get(activity.action);
+  const change = activity.changes.find(({ table }) => activity.action.startsWith(`${ENTITIES[table].kind}.`));
+  if (key === undefined || change === undefined)
+    return translator.t('activity.phrases.changed', { changes: changes(context, activity) });
+  const params = {
+    id: named(context, activity, change.table),
+    changes: formatFieldChanges(translator, change),
+  };
+  // The key comes from the catalogue, but its type is lost on the way.
+  return (translator.t as (key: string, params: object) => string)(key, params);
+};
 
 const edited =
   (table: 'filaments' | 'spools' | 'printers' | 'jobs'): ActionFormatter =>
@@ -127,11 +153,6 @@ const edited =
     const message = translator.t(`activity.phrases.edited.${table}`, { id: named(context, activity, table) });
     return withDetail(translator, message, change ? formatFieldChanges(translator, change) : '');
   };
-
-const lifecycleChange =
-  (verb: 'retired' | 'restored', table: 'filaments' | 'spools' | 'printers'): ActionFormatter =>
-  (context, activity) =>
-    context.translator.t(`activity.phrases.${verb}.${table}`, { id: named(context, activity, table) });
 
 const added =
   (
@@ -251,11 +272,6 @@ const ended =
     return withDetail(translator, message, details.join(', '));
   };
 
-const job =
-  (phrase: (activity: Activity) => 'moved' | 'held' | 'resumed' | 'approved' | 'declined'): ActionFormatter =>
-  ({ translator: { t } }, activity) =>
-    t(`activity.phrases.${phrase(activity)}`, { id: idOf(activity, 'jobs') });
-
 const fileChange =
   (verb: 'added' | 'edited' | 'deleted'): ActionFormatter =>
   ({ translator }, activity) => {
@@ -313,35 +329,27 @@ function formatPrinterEvent(context: FormatContext, activity: Activity, action: 
 
 const fileOf = (activity: Activity) => text(after(activity, 'jobs', 'file'));
 
+/** The actions whose text takes more than a phrase from `activityPhrases`. */
 const FORMATTERS: Readonly<Record<string, ActionFormatter>> = {
   'filament.create': added('filaments', productOf),
   'filament.edit': edited('filaments'),
-  'filament.retire': lifecycleChange('retired', 'filaments'),
-  'filament.restore': lifecycleChange('restored', 'filaments'),
   'spool.create': addedSpools,
   'spool.edit': edited('spools'),
   'spool.weigh': weighed,
   'spool.move': moved,
-  'spool.retire': lifecycleChange('retired', 'spools'),
-  'spool.restore': lifecycleChange('restored', 'spools'),
   'spoolman.addFilament': added('filaments', productOf),
   'spoolman.updateFilament': edited('filaments'),
   'spoolman.addSpool': addedSpools,
   'spoolman.updateSpool': (context, activity) =>
-    (after(activity, 'spools', 'retired') ? lifecycleChange('retired', 'spools') : edited('spools'))(
-      context,
-      activity,
-    ),
+    after(activity, 'spools', 'retired')
+      ? fromCatalogue(context, { ...activity, action: 'spool.retire' })
+      : edited('spools')(context, activity),
   'spoolman.use': ({ translator }, activity) =>
     translator.t('activity.phrases.reportedUse', { id: idOf(activity, 'spools') }),
   'printer.create': added('printers'),
   'printer.edit': edited('printers'),
   'printer.identify': edited('printers'),
-  'printer.clear': (context, activity) =>
-    context.translator.t('activity.phrases.cleared', { printer: named(context, activity, 'printers') }),
   'printer.maintain': maintained,
-  'printer.retire': lifecycleChange('retired', 'printers'),
-  'printer.restore': lifecycleChange('restored', 'printers'),
   'task.create': taskChange('create'),
   'task.edit': taskChange('edit'),
   'task.complete': taskChange('complete'),
@@ -351,10 +359,10 @@ const FORMATTERS: Readonly<Record<string, ActionFormatter>> = {
   'job.repeat': ({ translator: { t } }, activity) =>
     t('activity.phrases.repeated', { file: fileOf(activity), id: idOf(activity, 'jobs') }),
   'job.edit': edited('jobs'),
-  'job.move': job(() => 'moved'),
-  'job.hold': job((activity) => (after(activity, 'jobs', 'held') === true ? 'held' : 'resumed')),
-  'job.approve': job(() => 'approved'),
-  'job.decline': job(() => 'declined'),
+  'job.hold': ({ translator: { t } }, activity) =>
+    t(`activity.phrases.${after(activity, 'jobs', 'held') === true ? 'held' : 'resumed'}`, {
+      id: idOf(activity, 'jobs'),
+    }),
   'job.start': started,
   'job.changeSpool': changedSpool,
   'job.finish': ended('finished'),

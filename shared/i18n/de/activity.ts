@@ -85,16 +85,6 @@ export const activity: Translation<typeof english> = {
       printers: 'Drucker {{id}} bearbeitet',
       jobs: 'Auftrag {{id}} bearbeitet',
     },
-    retired: {
-      filaments: 'Filament {{id}} ausgemustert',
-      spools: 'Spule {{id}} ausgemustert',
-      printers: 'Drucker {{id}} ausgemustert',
-    },
-    restored: {
-      filaments: 'Filament {{id}} zurückgeholt',
-      spools: 'Spule {{id}} zurückgeholt',
-      printers: 'Drucker {{id}} zurückgeholt',
-    },
     reportedUse: 'Verbrauch von Spule {{id}} gemeldet',
     weighed: 'Spule {{id}} gewogen: {{was}} → {{is}}',
     loaded: 'Spule {{id}} in {{printer}} eingelegt, Platz {{slot}}',
@@ -103,7 +93,6 @@ export const activity: Translation<typeof english> = {
     toNoPlace: 'Spule {{id}} umgelagert',
     unloadedTo: 'Spule {{id}} aus {{printer}} herausgenommen: {{place}}',
     unloaded: 'Spule {{id}} aus {{printer}} herausgenommen',
-    cleared: 'Platte von {{printer}} geräumt',
     connected: {
       unnamed: 'ein Druck',
       printer: {
@@ -129,10 +118,7 @@ export const activity: Translation<typeof english> = {
     maintenanceStarted: '{{printer}} in Wartung genommen',
     maintenanceEnded: '{{printer}} wieder in Betrieb genommen',
     repeated: '{{file}} erneut als Auftrag {{id}} eingereiht',
-    moved: 'Auftrag {{id}} verschoben',
     held: 'Auftrag {{id}} angehalten',
-    approved: 'Auftrag {{id}} freigegeben',
-    declined: 'Auftrag {{id}} abgelehnt',
     resumed: 'Auftrag {{id}} fortgesetzt',
     started: 'Auftrag {{id}} auf {{printer}} mit {{spool}} gestartet',
     changedSpool: 'Spule mitten im Druck gewechselt: {{was}} → {{is}}',

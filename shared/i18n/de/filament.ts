@@ -158,4 +158,10 @@ export const filament: Translation<typeof english> = {
     done_other: '{{spools}} Spulen wurden gewogen.',
     none: 'Keine Spule wurde gewogen.',
   },
+  activityPhrases: {
+    'filament.retire': 'Filament {{id}} ausgemustert',
+    'filament.restore': 'Filament {{id}} zurückgeholt',
+    'spool.retire': 'Spule {{id}} ausgemustert',
+    'spool.restore': 'Spule {{id}} zurückgeholt',
+  },
 };

@@ -186,4 +186,9 @@ export const jobs: Translation<typeof english> = {
     unknown: 'Die Änderung wurde nicht bestätigt. Bitte erneut prüfen; nichts wird doppelt gespeichert.',
     failed: 'Nicht gespeichert: {{message}}',
   },
+  activityPhrases: {
+    'job.move': 'Auftrag {{id}} verschoben',
+    'job.approve': 'Auftrag {{id}} freigegeben',
+    'job.decline': 'Auftrag {{id}} abgelehnt',
+  },
 };

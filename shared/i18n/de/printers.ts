@@ -127,4 +127,9 @@ export const printers: Translation<typeof english> = {
     note: 'Notiz',
     unknown: 'Nicht eingetragen',
   },
+  activityPhrases: {
+    'printer.retire': 'Drucker {{id}} ausgemustert',
+    'printer.restore': 'Drucker {{id}} zurückgeholt',
+    'printer.clear': 'Platte von {{id}} geräumt',
+  },
 };

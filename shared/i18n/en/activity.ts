@@ -87,16 +87,6 @@ export const activity = {
       printers: 'edited printer {{id}}',
       jobs: 'edited job {{id}}',
     },
-    retired: {
-      filaments: 'retired filament {{id}}',
-      spools: 'retired spool {{id}}',
-      printers: 'retired printer {{id}}',
-    },
-    restored: {
-      filaments: 'restored filament {{id}}',
-      spools: 'restored spool {{id}}',
-      printers: 'restored printer {{id}}',
-    },
     reportedUse: 'reported using filament from spool {{id}}',
     weighed: 'weighed spool {{id}}: {{was}} → {{is}}',
     loaded: 'loaded spool {{id}} into {{printer}}, slot {{slot}}',
@@ -105,7 +95,6 @@ export const activity = {
     toNoPlace: 'moved spool {{id}}',
     unloadedTo: 'unloaded spool {{id}} from {{printer}} to {{place}}',
     unloaded: 'unloaded spool {{id}} from {{printer}}',
-    cleared: 'cleared the plate on {{printer}}',
     connected: {
       unnamed: 'a print',
       printer: {
@@ -131,10 +120,7 @@ export const activity = {
     maintenanceStarted: 'started maintenance on {{printer}}',
     maintenanceEnded: 'ended maintenance on {{printer}}',
     repeated: 'queued {{file}} again as job {{id}}',
-    moved: 'moved job {{id}}',
     held: 'put job {{id}} on hold',
-    approved: 'approved job {{id}}',
-    declined: 'declined job {{id}}',
     resumed: 'resumed job {{id}}',
     started: 'started job {{id}} on {{printer}} with {{spool}}',
     changedSpool: 'swapped spool {{was}} for {{is}} mid-print',

@@ -156,4 +156,10 @@ export const filament = {
     done_other: '{{spools}} spools weighed.',
     none: 'No spools weighed.',
   },
+  activityPhrases: {
+    'filament.retire': 'retired filament {{id}}',
+    'filament.restore': 'restored filament {{id}}',
+    'spool.retire': 'retired spool {{id}}',
+    'spool.restore': 'restored spool {{id}}',
+  },
 } as const;

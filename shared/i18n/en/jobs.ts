@@ -179,4 +179,9 @@ export const jobs = {
     unknown: 'This change could not be confirmed. Check again to find out; it will not be saved twice.',
     failed: 'Not saved: {{message}}',
   },
+  activityPhrases: {
+    'job.move': 'moved job {{id}}',
+    'job.approve': 'approved job {{id}}',
+    'job.decline': 'declined job {{id}}',
+  },
 } as const;

@@ -127,4 +127,9 @@ export const printers = {
     note: 'Note',
     unknown: 'Not set',
   },
+  activityPhrases: {
+    'printer.retire': 'retired printer {{id}}',
+    'printer.restore': 'restored printer {{id}}',
+    'printer.clear': 'cleared the plate on {{id}}',
+  },
 } as const;
