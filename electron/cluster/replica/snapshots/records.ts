@@ -37,13 +37,14 @@ const refusal = z.strictObject({
   code: text,
   params: z.record(text, z.unknown()),
 });
+/** The digest hashes a result's fields in order, so this lists them in the order in which `apply` adds them. */
 const answer = z.discriminatedUnion('ok', [
   z.strictObject({
     ok: z.literal(true),
     id: text,
     ids: z.exactOptional(texts),
-    activityRange: z.exactOptional(z.tuple([nonNegativeInt, nonNegativeInt]).readonly()),
     conflicts: z.exactOptional(z.array(z.strictObject({ activity: text, refusal })).readonly()),
+    activityRange: z.exactOptional(z.tuple([nonNegativeInt, nonNegativeInt]).readonly()),
   }),
   z.strictObject({ ok: z.literal(false), refusal }),
 ]) as unknown as z.ZodType<LogResult>;
