@@ -347,6 +347,23 @@ describe('StateMachine', () => {
     expect([machine.index, machine.digest]).toEqual([index, digest]);
   });
 
+  it('restores the stored results of a batch and an undo list from a snapshot', () => {
+    const create = { type: 'printer.create', maker: 'Prusa', model: 'MK4' };
+    const runs = [
+      { type: 'batch', commands: [create, create] },
+      { type: 'activity.undo', id: ['2', '9'] },
+    ].map((input, n): Proposal => {
+      const command = CommandSchema.parse(input);
+      return { type: 'run', session: 'a:1', seq: n + 1, low: 1, key: `key-000${n}`, command };
+    });
+    const machine = new StateMachine();
+    applyAll(machine, logOf([{ type: 'open', node: 'a', session: 'a:1' }, ...runs]));
+    expect([...throughSnapshot(machine).resultsByKeyPrefix('key-').values()]).toMatchObject([
+      { activityRange: [0, 2] },
+      { activityRange: [2, 3], conflicts: [{ activity: '9' }] },
+    ]);
+  });
+
   it('isolates a frozen snapshot from later changes', () => {
     const machine = new StateMachine();
     const log = logOf([
