@@ -82,7 +82,7 @@ export function createStatusIndicators(options: StatusIndicatorOptions): StatusI
         watchNotifications(workstation, {
           ...{ notify, isFocused, translator: translatorStore.translator },
           // Whoever is at the computer should learn that the shop is read-only.
-          isEnabled: (kind) => settings.get().notices[kind] && (kind === 'majority' || allows('shop.view')),
+          isEnabled: (kind) => settings.get().notices[kind] && (kind === 'readOnly' || allows('shop.view')),
         }),
       ];
     },

@@ -14,7 +14,7 @@ type LoadMoreProps = Readonly<{
 export function LoadMore({ hasMore, loading, failed, onLoad }: LoadMoreProps) {
   const { t } = useTranslator();
   return (
-    <div className="read-on">
+    <div className="load-more">
       {hasMore && (
         <BusyButton busy={loading} icon={<ArrowDown aria-hidden size={15} />} onClick={onLoad}>
           {t('components.older')}

@@ -18,7 +18,7 @@ export function OperatorMenu() {
       <DropdownMenu.Trigger
         ref={trigger}
         className="operator"
-        data-nobody={picked === ''}
+        data-empty={picked === ''}
         // The accessible name must contain the visible text.
         aria-label={picked === '' ? undefined : t('shell.operator.label', { name: picked })}
         title={t('shell.operator.title')}

@@ -65,7 +65,7 @@ export const useUiStore = create<UiState>()(
   persist<UiState, [], [], Pick<UiState, 'dialog' | 'draft' | 'draftId' | 'shop'>>(
     () => ({ dialog: null, draft: null, draftId: null, shop: null, notices: {}, waiting: {} }),
     {
-      name: 'printraft.desk',
+      name: 'printraft.ui',
       version: 1,
       storage: createJSONStorage(() => sessionStorage),
       partialize: ({ dialog, draft, draftId, shop }) => ({ dialog, draft, draftId, shop }),

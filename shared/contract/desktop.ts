@@ -7,10 +7,10 @@ import { LANGUAGE_CHOICES } from '../i18n/language.ts';
 import { UpdateAction, UpdateSettings, UpdateState } from './updates.ts';
 
 /**
- * Notification categories that can be turned off. `majority`: the shop became read-only, or writable again.
+ * Notification categories that can be turned off. `readOnly`: the shop became read-only, or writable again.
  * `summary`: many print and spool events at once.
  */
-export const NOTICE_KINDS = ['finished', 'attention', 'low', 'asks', 'majority', 'summary'] as const;
+export const NOTICE_KINDS = ['finished', 'attention', 'low', 'joinRequest', 'readOnly', 'summary'] as const;
 export type NoticeKind = (typeof NOTICE_KINDS)[number];
 
 /** Invalid values in the settings file fall back to the default. */
@@ -23,11 +23,11 @@ export const DesktopSettings = z.object({
       finished: enabled,
       attention: enabled,
       low: enabled,
-      asks: enabled,
-      majority: enabled,
+      joinRequest: enabled,
+      readOnly: enabled,
       summary: enabled,
     })
-    .catch({ finished: true, attention: true, low: true, asks: true, majority: true, summary: true }),
+    .catch({ finished: true, attention: true, low: true, joinRequest: true, readOnly: true, summary: true }),
   updates: UpdateSettings.catch({ enabled: false, feed: '' }),
 });
 export type DesktopSettings = Readonly<z.output<typeof DesktopSettings>>;
@@ -42,15 +42,15 @@ export const SettingsChange = z.union([
 export type SettingsChange = z.output<typeof SettingsChange>;
 
 /** Requests from the window to the desktop app. Each returns the resulting `DesktopStatus`. */
-export const DesktopParams = z.discriminatedUnion('ask', [
-  z.object({ ask: z.literal('look') }),
-  z.object({ ask: z.literal('change'), change: SettingsChange }),
-  z.object({ ask: z.literal('startAtLogin'), on: z.boolean() }),
+export const DesktopParams = z.discriminatedUnion('type', [
+  z.object({ type: z.literal('status') }),
+  z.object({ type: z.literal('change'), change: SettingsChange }),
+  z.object({ type: z.literal('startAtLogin'), on: z.boolean() }),
   /** Copies a diagnostic report to the clipboard. */
-  z.object({ ask: z.literal('copyDiagnosis') }),
-  z.object({ ask: z.literal('openLogs') }),
-  z.object({ ask: z.literal('configureUpdates'), settings: UpdateSettings }),
-  z.object({ ask: z.literal('update'), action: UpdateAction }),
+  z.object({ type: z.literal('copyDiagnostics') }),
+  z.object({ type: z.literal('openLogs') }),
+  z.object({ type: z.literal('configureUpdates'), settings: UpdateSettings }),
+  z.object({ type: z.literal('update'), action: UpdateAction }),
 ]);
 export type DesktopParams = z.output<typeof DesktopParams>;
 

@@ -61,7 +61,7 @@ const StoredUiState = z.object({ state: z.object({ dialog: z.object({ form: z.st
 
 /** Reads the open form from the UI state in sessionStorage. */
 async function readOpenForm(page: Page): Promise<string | undefined> {
-  const stored = await page.evaluate(() => sessionStorage.getItem('printraft.desk'));
+  const stored = await page.evaluate(() => sessionStorage.getItem('printraft.ui'));
   return StoredUiState.parse(JSON.parse(stored ?? 'null')).state.dialog?.form;
 }
 

@@ -357,7 +357,7 @@ describe('ClientConnection', () => {
   it('rejects desktop requests from outside the desktop app', () => {
     const { hello, viewer: client, replies } = open(createSolo());
     hello();
-    client.receive({ id: 2, request: 'desktop', params: { ask: 'openLogs' } });
+    client.receive({ id: 2, request: 'desktop', params: { type: 'openLogs' } });
     expect(replies().at(-1)).toMatchObject({ id: 2, error: { code: 'badRequest' } });
   });
 

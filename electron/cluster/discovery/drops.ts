@@ -7,7 +7,7 @@ export type DropReason =
   | 'too many from one source'
   | 'too many from all sources'
   /** The source address is in none of this machine's subnets. */
-  | 'not of this network'
+  | 'outside the subnet'
   /** A response that did not come from port 5353 (RFC 6762 §6). */
   | 'from another port'
   /** The packet passed validation, but the parser rejected it. */

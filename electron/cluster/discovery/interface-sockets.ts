@@ -91,6 +91,6 @@ export class InterfaceSockets {
     if (!socket.isOpen) return;
     if (isInSubnet(socket.iface, host)) this.#handlers.received(received);
     else if (!this.all().some(({ iface }) => isInSubnet(iface, host)))
-      this.#handlers.drop('not of this network');
+      this.#handlers.drop('outside the subnet');
   }
 }

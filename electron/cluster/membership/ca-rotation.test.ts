@@ -252,7 +252,12 @@ describe('a rotation that does not commit in time', () => {
     const shop = await withPendingRotation();
     const { rotation } = shop.nodes.get('a')!;
     expect(rotation.signer()).toEqual({ generation: 0, privateKey: 'secret 0' });
-    shop.apply({ type: 'roster.succeed', generation: 1, certificate: 'another secret', tombstones: 1 });
+    shop.apply({
+      type: 'roster.rotateAuthority',
+      generation: 1,
+      certificate: 'another secret',
+      tombstones: 1,
+    });
     expect(rotation.signer()).toBeNull();
   });
 

@@ -164,7 +164,7 @@ export class CaRotation {
       if (findMember(roster(), peer) !== null)
         send(peer, { type: 'authorityKey', generation, key: privateKey });
     }
-    await submit({ type: 'roster.succeed', generation, certificate, tombstones });
+    await submit({ type: 'roster.rotateAuthority', generation, certificate, tombstones });
   }
 
   /** Reuses the proposal across retries, unless a member that may have its key has been removed since. */

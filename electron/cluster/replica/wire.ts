@@ -99,7 +99,7 @@ const Wire = z.discriminatedUnion('type', [
     /** The sender's wall clock, for display only. */
     wall: z.number(),
     /** Requests the receiver's status in reply. */
-    asks: z.boolean().optional(),
+    wantsReply: z.boolean().optional(),
   }),
   /** State digests, oldest first. With `all` they replace those sent earlier; otherwise they add to them. */
   z.object({
@@ -114,13 +114,13 @@ const Wire = z.discriminatedUnion('type', [
     lastTerm: z.int().nonnegative(),
     commit: z.int().nonnegative(),
     /** The sender's configuration, if it leads and has committed an entry in its term. */
-    leads: configuration.nullable(),
+    leaderConfiguration: configuration.nullable(),
     /** The sender's boot according to the committed entries on its disk. */
     registered: BootId.nullable(),
     /** The sender has evidence that the receiver was rolled back. */
     distrusts: z.boolean(),
     /** Requests the receiver's history in reply. */
-    asks: z.boolean(),
+    wantsReply: z.boolean(),
   }),
 ]);
 

@@ -108,7 +108,8 @@ export class MembershipService {
       versions: () => ({ activeVersion: replica.rules, known: replica.knownRules, age: replica.age }),
       upgrade: (to) => replica.upgradeRules(to),
       // Best effort: the leader samples again in an hour, and hours without a majority go unrecorded.
-      sample: (online) => void options.submit({ type: 'roster.sample', online }).catch(() => undefined),
+      sample: (online) =>
+        void options.submit({ type: 'roster.recordPresence', online }).catch(() => undefined),
       now: () => performance.now(),
     });
     this.#caRotation = this.#createCaRotation();

@@ -175,7 +175,7 @@ export class PeerLocator {
     if (isKnown || this.#registering) return;
     this.#registering = true;
     try {
-      await submit({ type: 'roster.arrive', id: this.#node, boot, addresses, http });
+      await submit({ type: 'roster.register', id: this.#node, boot, addresses, http });
     } catch {
       // No majority. The next call retries.
     } finally {

@@ -13,7 +13,7 @@ function setup(translator = ENGLISH, now = () => 0, can: (permission: string) =>
     configure: vi.fn(() => Promise.resolve()),
     run: vi.fn(() => Promise.resolve()),
     set: vi.fn(() => Promise.resolve()),
-    copyDiagnosis: vi.fn(() => Promise.resolve()),
+    copyDiagnostics: vi.fn(() => Promise.resolve()),
     openLogs: vi.fn(() => Promise.resolve()),
   };
   const request = createDesktopHandler({
@@ -22,13 +22,20 @@ function setup(translator = ENGLISH, now = () => 0, can: (permission: string) =>
     updates: { feed: '', state: { phase: 'off' }, configure: mocks.configure, run: mocks.run },
     languages: () => ['de-AT'],
     translator: () => translator,
-    ...{ about, copyDiagnostics: mocks.copyDiagnosis, openLogs: mocks.openLogs, log: testLogger(), now, can },
+    ...{
+      about,
+      copyDiagnostics: mocks.copyDiagnostics,
+      openLogs: mocks.openLogs,
+      log: testLogger(),
+      now,
+      can,
+    },
   });
   return { ask: request, ...mocks };
 }
 
 it('returns the current state', async () => {
-  expect(await setup().ask({ ask: 'look' })).toEqual({
+  expect(await setup().ask({ type: 'status' })).toEqual({
     settings: DEFAULT_SETTINGS,
     startAtLogin: { on: true, fixed: false, message: null },
     updates: { feed: '', state: { phase: 'off' } },
@@ -39,12 +46,12 @@ it('returns the current state', async () => {
 });
 
 it('routes each request to its service', async () => {
-  const { ask: request, change, set, copyDiagnosis: copyDiagnostics, openLogs } = setup();
-  await request({ ask: 'change', change: { language: 'de' } });
-  await request({ ask: 'startAtLogin', on: false });
-  await request({ ask: 'copyDiagnosis' });
+  const { ask: request, change, set, copyDiagnostics, openLogs } = setup();
+  await request({ type: 'change', change: { language: 'de' } });
+  await request({ type: 'startAtLogin', on: false });
+  await request({ type: 'copyDiagnostics' });
   expect(openLogs).not.toHaveBeenCalled();
-  await request({ ask: 'openLogs' });
+  await request({ type: 'openLogs' });
   expect(change).toHaveBeenCalledWith({ language: 'de' });
   expect(set).toHaveBeenCalledWith(false);
   expect(copyDiagnostics).toHaveBeenCalledOnce();
@@ -54,12 +61,12 @@ it('routes each request to its service', async () => {
 it('reports errors in the current language', async () => {
   const english = setup();
   english.change.mockRejectedValue(diskFull);
-  expect((await english.ask({ ask: 'change', change: { language: 'de' } })).problem).toBe(
+  expect((await english.ask({ type: 'change', change: { language: 'de' } })).problem).toBe(
     'This setting applies until you quit PrintRaft, but could not be saved: the disk is full.',
   );
   const german = setup(createTranslator({ language: 'de', locale: 'de' }));
   german.openLogs.mockRejectedValue(new OsError('kein Programm dafür'));
-  expect((await german.ask({ ask: 'openLogs' })).problem).toBe(
+  expect((await german.ask({ type: 'openLogs' })).problem).toBe(
     'Der Ordner ließ sich nicht öffnen: kein Programm dafür.',
   );
 });
@@ -67,34 +74,34 @@ it('reports errors in the current language', async () => {
 it('lets only admins configure and install updates', async () => {
   const { ask, configure, run } = setup(ENGLISH, undefined, (permission) => permission !== 'settings.manage');
   const settings = { enabled: true, feed: 'https://example.com/' };
-  await ask({ ask: 'configureUpdates', settings });
-  await ask({ ask: 'update', action: 'restart' });
+  await ask({ type: 'configureUpdates', settings });
+  await ask({ type: 'update', action: 'restart' });
   expect(configure).not.toHaveBeenCalled();
   expect(run).not.toHaveBeenCalled();
-  expect(DesktopParams.safeParse({ ask: 'change', change: { updates: settings } }).success).toBe(false);
+  expect(DesktopParams.safeParse({ type: 'change', change: { updates: settings } }).success).toBe(false);
 });
 
 it('rate-limits actions', async () => {
   let time = 0;
   const { ask: request, openLogs } = setup(ENGLISH, () => time);
-  for (let n = 0; n < 100; n += 1) await request({ ask: 'openLogs' });
+  for (let n = 0; n < 100; n += 1) await request({ type: 'openLogs' });
   expect(openLogs).toHaveBeenCalledTimes(30);
-  expect((await request({ ask: 'openLogs' })).problem).toMatch(/Too many requests/);
+  expect((await request({ type: 'openLogs' })).problem).toMatch(/Too many requests/);
   time += 60_000;
-  expect((await request({ ask: 'openLogs' })).problem).toBeNull();
+  expect((await request({ type: 'openLogs' })).problem).toBeNull();
 });
 
 it('lets a locked window change only the language', async () => {
-  const { ask, change, set, copyDiagnosis, openLogs } = setup(
+  const { ask, change, set, copyDiagnostics, openLogs } = setup(
     ENGLISH,
     () => 0,
     () => false,
   );
-  expect((await ask({ ask: 'startAtLogin', on: false })).problem).toContain('settings.manage');
-  await ask({ ask: 'copyDiagnosis' });
-  await ask({ ask: 'openLogs' });
-  await ask({ ask: 'change', change: { notice: 'low', enabled: false } });
-  await ask({ ask: 'change', change: { language: 'de' } });
-  for (const service of [set, copyDiagnosis, openLogs]) expect(service).not.toHaveBeenCalled();
+  expect((await ask({ type: 'startAtLogin', on: false })).problem).toContain('settings.manage');
+  await ask({ type: 'copyDiagnostics' });
+  await ask({ type: 'openLogs' });
+  await ask({ type: 'change', change: { notice: 'low', enabled: false } });
+  await ask({ type: 'change', change: { language: 'de' } });
+  for (const service of [set, copyDiagnostics, openLogs]) expect(service).not.toHaveBeenCalled();
   expect(change.mock.calls).toEqual([[{ language: 'de' }]]);
 });

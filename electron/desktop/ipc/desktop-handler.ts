@@ -41,8 +41,8 @@ export class OsError extends Error {
 
 /** The lock screen needs the status and the language. */
 function permissionFor(params: DesktopParams): Permission | null {
-  if (params.ask === 'look') return null;
-  if (params.ask === 'change') return 'language' in params.change ? null : 'shop.view';
+  if (params.type === 'status') return null;
+  if (params.type === 'change') return 'language' in params.change ? null : 'shop.view';
   return 'settings.manage';
 }
 
@@ -62,14 +62,14 @@ export function createDesktopHandler(
   } = options;
   let actionTimes: number[] = [];
   const actionFor = (params: DesktopParams): readonly [ActionKind, () => Promise<void>] | null => {
-    switch (params.ask) {
-      case 'look':
+    switch (params.type) {
+      case 'status':
         return null;
       case 'change':
         return ['kept', () => settings.update(params.change)];
       case 'startAtLogin':
         return ['login', () => login.set(params.on)];
-      case 'copyDiagnosis':
+      case 'copyDiagnostics':
         return ['copy', options.copyDiagnostics];
       case 'openLogs':
         return ['open', options.openLogs];

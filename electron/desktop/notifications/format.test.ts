@@ -36,7 +36,7 @@ it.each<[AppNotification, string, string]>([
     'To save changes, Office and Workshop must stay on until Laser-PC can be reached again.',
   ],
   [
-    { kind: 'asks', name: 'Laser-PC\n' },
+    { kind: 'joinRequest', name: 'Laser-PC\n' },
     'Join request',
     'Laser-PC wants to join the shop. Compare the six-digit codes before you approve.',
   ],

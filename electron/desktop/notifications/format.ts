@@ -43,7 +43,7 @@ function formatRaw(
         title: t('desktop.notices.back'),
         body: formatShopHealth(translator, notification.health).message,
       };
-    case 'asks':
+    case 'joinRequest':
       return {
         title: t('desktop.notices.joinRequest'),
         body: t('desktop.notices.joinRequestText', { name: sanitiseName(notification.name) }),

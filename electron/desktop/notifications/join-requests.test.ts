@@ -13,14 +13,14 @@ const healthWith = (...ids: readonly string[]) => ({
 describe('observeJoinRequests', () => {
   it('notifies immediately and only once per request', () => {
     const first = observeJoinRequests(NO_REQUESTS, healthWith('a'), 0);
-    expect(first.notification).toEqual({ kind: 'asks', name: 'PC a' });
+    expect(first.notification).toEqual({ kind: 'joinRequest', name: 'PC a' });
     expect(observeJoinRequests(first.requests, healthWith('a'), 100_000).notification).toBeNull();
   });
 
   it('notifies again for a new request', () => {
     const first = observeJoinRequests(NO_REQUESTS, healthWith('a'), 0);
     expect(observeJoinRequests(first.requests, healthWith('a', 'b'), 60_000).notification).toEqual({
-      kind: 'asks',
+      kind: 'joinRequest',
       name: 'PC b',
     });
   });

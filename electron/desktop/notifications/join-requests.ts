@@ -30,5 +30,5 @@ export function observeJoinRequests(
   if (added === undefined || (notifiedAt !== null && now - notifiedAt < MIN_INTERVAL_MS)) {
     return { requests: { known, notifiedAt }, notification: null };
   }
-  return { requests: { known, notifiedAt: now }, notification: { kind: 'asks', name: added.name } };
+  return { requests: { known, notifiedAt: now }, notification: { kind: 'joinRequest', name: added.name } };
 }

@@ -62,7 +62,7 @@ it('notifies of a join request immediately and only once', () => {
   const health = aHealth({ membership: { requests: [request], invitations: [], reasons: [] } });
   rules.onHealth(health, 5);
   expect(rules.nextAt).toBe(5);
-  expect(rules.takeDue(5)).toEqual([{ kind: 'asks', name: 'Laser-PC' }]);
+  expect(rules.takeDue(5)).toEqual([{ kind: 'joinRequest', name: 'Laser-PC' }]);
   rules.onHealth(health, 6);
   expect([rules.nextAt, rules.takeDue(MUCH_LATER)]).toEqual([null, []]);
 });

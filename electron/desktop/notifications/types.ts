@@ -11,7 +11,7 @@ export type QuorumNotification = Readonly<{ kind: 'lost' | 'back'; health: Healt
 type SummaryNotification = Readonly<{ kind: 'summary'; finished: number; low: number }>;
 
 /** A join request. `name` is chosen by the joiner. */
-export type JoinNotification = Readonly<{ kind: 'asks'; name: string }>;
+export type JoinNotification = Readonly<{ kind: 'joinRequest'; name: string }>;
 
 type AttentionNotification = Readonly<{ kind: 'attention'; alerts: readonly PrinterAlert[] }>;
 
@@ -20,5 +20,5 @@ export type AppNotification =
 
 /** Returns the setting that controls a notification. */
 export function settingFor({ kind }: AppNotification): NoticeKind {
-  return kind === 'lost' || kind === 'back' ? 'majority' : kind;
+  return kind === 'lost' || kind === 'back' ? 'readOnly' : kind;
 }

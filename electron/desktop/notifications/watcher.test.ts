@@ -78,7 +78,7 @@ describe('watchNotifications', () => {
   it('applies notification settings as soon as they change', () => {
     const workstation = new FakeWorkstation();
     const { titles, window } = setup(workstation);
-    window.unwanted.add('finished').add('majority');
+    window.unwanted.add('finished').add('readOnly');
     workstation.commit(jobChange('J-1', 'Running'), jobChange('J-1', 'Done'));
     workstation.commit(spoolChange('S-1', 500_000), spoolChange('S-1', 1));
     workstation.setHealth(readOnly);

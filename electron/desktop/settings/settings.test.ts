@@ -17,7 +17,7 @@ it('defaults to the system language with all notifications on', () => {
   expect(openSettings(file()).get()).toEqual({
     language: 'system',
     updates: { enabled: false, feed: '' },
-    notices: { finished: true, attention: true, low: true, asks: true, majority: true, summary: true },
+    notices: { finished: true, attention: true, low: true, joinRequest: true, readOnly: true, summary: true },
   });
 });
 
@@ -54,7 +54,7 @@ it.each([
   ['{"language":"tlh"}', DEFAULT_SETTINGS],
   ['{"language":"de","notices":7}', { ...DEFAULT_SETTINGS, language: 'de' }],
   [
-    '{"language":"de","notices":{"low":false,"asks":"no"},"more":1}',
+    '{"language":"de","notices":{"low":false,"joinRequest":"no"},"more":1}',
     { ...DEFAULT_SETTINGS, language: 'de', notices: { ...DEFAULT_SETTINGS.notices, low: false } },
   ],
 ])('keeps only the valid parts of %s', async (text, expected) => {

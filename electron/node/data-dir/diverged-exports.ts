@@ -55,7 +55,7 @@ export class DivergenceReporter {
     if (divergence === undefined || this.#isReporting) return;
     this.#isReporting = true;
     try {
-      await submit({ type: 'roster.diverge', divergence });
+      await submit({ type: 'roster.reportDivergence', divergence });
       this.#files = this.#files.slice(1);
       await removeFile(divergence.file + UNREPORTED);
     } catch {

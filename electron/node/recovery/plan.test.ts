@@ -24,7 +24,7 @@ it.each<[string, Report | null, string]>([
   ['a second voter', report('b'), 'majorityReachable'],
   ['a learner that reaches a second voter', report('d', { connected: ['b'] }), 'majorityReachable'],
   ['a learner that has a leader', report('d', { state: 'working' }), 'majorityReachable'],
-  ['a peer that has just started', report('d', { state: 'looking' }), 'stillLooking'],
+  ['a peer that has just started', report('d', { state: 'starting' }), 'stillLooking'],
   ['a silent peer', null, 'stillLooking'],
   ['a peer that is recovering', report('d', { state: 'recovering' }), 'recovering'],
   ['a second voter that cannot vote', report('b', { impaired: ['b'] }), 'from a'],
@@ -48,7 +48,7 @@ it('refuses without any records', () => {
 });
 
 it('follows only without a majority and without later entries', () => {
-  expect(canFollow(report('a', { state: 'looking' }), last)).toBe(true);
+  expect(canFollow(report('a', { state: 'starting' }), last)).toBe(true);
   expect(canFollow(report('a', { connected: ['b'] }), last)).toBe(false);
   expect(canFollow(report('a', { last: longer }), last)).toBe(false);
 });

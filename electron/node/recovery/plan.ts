@@ -25,8 +25,8 @@ export const Report = z.object({
   connected: Ids,
   /** Itself and those of its peers that cannot help to elect a leader, for example because of a damaged log. */
   impaired: Ids,
-  /** `looking`: it has only just started or woken up. */
-  state: z.enum(['working', 'looking', 'recovering', 'waiting']),
+  /** `starting`: it has only just started or woken up. */
+  state: z.enum(['working', 'starting', 'recovering', 'waiting']),
   /** Null if it has never been up to date. */
   unsyncedMs: z.number().nullable(),
 });
@@ -48,7 +48,7 @@ export function decide(own: Report, peers: readonly (Report | null)[]): Decision
   if (states.has('working') || isQuorum(source.configuration, (id) => reachable.has(id)))
     return { ok: false, code: 'majorityReachable' };
   if (states.has('recovering')) return { ok: false, code: 'recovering' };
-  if (states.has('looking')) return { ok: false, code: 'stillLooking' };
+  if (states.has('starting')) return { ok: false, code: 'stillLooking' };
   if (source.last.index === 0) return { ok: false, code: 'noRecords' };
   return { ok: true, source, own, others };
 }

@@ -262,7 +262,7 @@ export class Recovery {
       [core.id, { damaged: core.damaged, forked: status.forked }] as const,
       ...status.peers,
     ];
-    let state: Report['state'] = performance.now() < this.#lookingUntil ? 'looking' : 'waiting';
+    let state: Report['state'] = performance.now() < this.#lookingUntil ? 'starting' : 'waiting';
     if (isRecovering) state = 'recovering';
     if (core.leader !== null && hasQuorum(status)) state = 'working';
     return {

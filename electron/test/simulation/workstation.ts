@@ -163,7 +163,7 @@ export class SimWorkstation {
       transferLeadership: (to) => replica.transferLeadership(to),
       versions: () => ({ activeVersion: replica.rules, known: replica.knownRules, age: replica.age }),
       upgrade: (to) => replica.upgradeRules(to),
-      sample: (online) => void replica.submit({ type: 'roster.sample', online }).catch(noop),
+      sample: (online) => void replica.submit({ type: 'roster.recordPresence', online }).catch(noop),
       now: () => this.#now(),
       rules,
     });
@@ -209,7 +209,7 @@ export class SimWorkstation {
     if (!replica.status().rolledBack.includes(id)) return;
     if (this.exports === null) this.#environment.onViolation(new Error(`${id} was not rolled back`));
     const boot = { counter: this.#boot.counter, nonce: this.#boot.nonce };
-    replica.submit({ type: 'roster.arrive', id, boot, addresses: [], http: null }).catch(() => undefined);
+    replica.submit({ type: 'roster.register', id, boot, addresses: [], http: null }).catch(() => undefined);
   }
 
   /** Stops abruptly, like a power loss or kill -9. */

@@ -169,7 +169,8 @@ async function shopWithStolenDisk() {
   onTestFinished(() => submit.mockRestore());
   const hasNewKey = () =>
     submit.mock.calls.some(
-      ([{ type }], n) => type === 'roster.succeed' && submit.mock.settledResults[n]?.type === 'fulfilled',
+      ([{ type }], n) =>
+        type === 'roster.rotateAuthority' && submit.mock.settledResults[n]?.type === 'fulfilled',
     );
   const remove = async () => {
     await office.manage({ action: 'remove', id });

@@ -85,7 +85,7 @@ describe.runIf(canCreateNetworks)('discovery stays responsive and finds peers de
     await flooding.waitForOutput(/^sent$/m);
     const friend = await startNode(programs.node, createHost('10.77.0.2/16'), 'friend');
     await Promise.all([victim.waitForPeers(['friend']), friend.waitForPeers(['victim'])]);
-    expect((await expectUnharmed()).drops).toEqual({ 'not of this network': 10 });
+    expect((await expectUnharmed()).drops).toEqual({ 'outside the subnet': 10 });
   });
 
   it('100,000 fuzzed packets from 64 addresses', async () => {

@@ -31,7 +31,7 @@ export function ActivityBatchRow({ activities, undoneIds }: ActivityBatchRowProp
   // Distinct from the newest entry's scope, which has its own notice.
   const scope = `activities:${newest.id}`;
   return (
-    <li className="activity-together" aria-label={label}>
+    <li className="activity-batch" aria-label={label}>
       <div className="activity-group">
         <details onToggle={(event) => setOpen(event.currentTarget.open)}>
           <summary className="activity">

@@ -36,7 +36,7 @@ export function PlanView(props: PlanViewProps) {
       <ColumnMapping key={planned.kind} {...mapping} />
       <NotationField name="dateOrder" {...mapping} />
       <NotationField name="decimal" {...mapping} />
-      <p className="plan-summary" role="status" data-wrong={counts.errors > 0}>
+      <p className="plan-summary" role="status" data-invalid={counts.errors > 0}>
         {counts.errors > 0 && <CircleAlert aria-hidden size={16} />}
         {formatImportPlan(translator, planned)}
       </p>

@@ -2,7 +2,7 @@
 import { create } from 'zustand';
 import { z } from 'zod';
 
-const KEY = 'printraft.folded';
+const KEY = 'printraft.collapsedGroups';
 const StoredGroups = z.array(z.string());
 
 function loadGroups(): ReadonlySet<string> {

@@ -22,7 +22,7 @@ export function PrinterStatus({
   const failed = useReplica(({ tables }) => hasFailedPrint(tables.prints, printer));
   return (
     <div className="printer-state">
-      <p className="printer-does">
+      <p className="printer-activity">
         <StatusBadge state={state} />
         {(state === getPrinterState(printer) || state === 'paused') && <StateDuration printer={printer} />}
       </p>

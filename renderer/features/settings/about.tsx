@@ -43,7 +43,7 @@ export function AboutRows({ about, request }: AboutProps) {
   const [copied, setCopied] = useState(false);
   const copy = async () => {
     setCopied(false);
-    setCopied(await request({ ask: 'copyDiagnosis' }));
+    setCopied(await request({ type: 'copyDiagnostics' }));
   };
   const { version, build, records } = about;
   return (
@@ -59,7 +59,7 @@ export function AboutRows({ about, request }: AboutProps) {
           name={t('settings.about.diagnostics')}
           description={t('settings.about.diagnosticsDescription')}
         >
-          <div className="settings-act">
+          <div className="settings-action">
             <button type="button" className="button" onClick={() => void copy()}>
               <ClipboardCopy aria-hidden size={15} />
               {t('settings.about.copy')}
@@ -75,8 +75,8 @@ export function AboutRows({ about, request }: AboutProps) {
           </div>
         </SettingsRow>
         <SettingsRow name={t('settings.about.logs')} description={t('settings.about.logsDescription')}>
-          <div className="settings-act">
-            <button type="button" className="button" onClick={() => void request({ ask: 'openLogs' })}>
+          <div className="settings-action">
+            <button type="button" className="button" onClick={() => void request({ type: 'openLogs' })}>
               <FolderOpen aria-hidden size={15} />
               {t('settings.about.open')}
             </button>

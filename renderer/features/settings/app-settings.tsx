@@ -17,7 +17,7 @@ export function NotificationSettings({ notices, request }: NotificationSettingsP
           name={t(`settings.notices.${notice}`)}
           description={t(`settings.notices.${notice}Description`)}
           on={notices[notice]}
-          onChange={(enabled) => request({ ask: 'change', change: { notice, enabled } })}
+          onChange={(enabled) => request({ type: 'change', change: { notice, enabled } })}
         />
       ))}
     </SettingsGroup>
@@ -38,7 +38,7 @@ export function StartAtLoginSetting({
         description={fixed || message === null ? t('settings.login.description') : message}
         disabledReason={fixed ? (message ?? '') : null}
         on={on}
-        onChange={(enabled) => request({ ask: 'startAtLogin', on: enabled })}
+        onChange={(enabled) => request({ type: 'startAtLogin', on: enabled })}
       />
     </SettingsGroup>
   );

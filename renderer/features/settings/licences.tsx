@@ -23,7 +23,7 @@ export function LicencesRow() {
   };
   return (
     <SettingsRow name={title} description={t('settings.about.licencesDescription')}>
-      <div className="settings-act">
+      <div className="settings-action">
         <button type="button" className="button" onClick={show}>
           <ScrollText aria-hidden size={15} />
           {t('settings.about.showLicences')}

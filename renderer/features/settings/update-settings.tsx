@@ -25,13 +25,13 @@ export function UpdateSettings({ status }: Readonly<{ status: DesktopStatus }>) 
   useEffect(() => {
     if (!isSupported) return;
     const timer = setInterval(() => {
-      if (!document.hidden) void app?.request({ ask: 'look' });
+      if (!document.hidden) void app?.request({ type: 'status' });
     }, POLL_MS);
     return () => clearInterval(timer);
   }, [app, isSupported]);
 
   const save = async (enabled: boolean, address = draft ?? feed) => {
-    if (await request({ ask: 'configureUpdates', settings: { enabled, feed: address.trim() } }))
+    if (await request({ type: 'configureUpdates', settings: { enabled, feed: address.trim() } }))
       setDraft(null);
   };
   const button = (action: UpdateAction) => (
@@ -39,7 +39,7 @@ export function UpdateSettings({ status }: Readonly<{ status: DesktopStatus }>) 
       type="button"
       className={action === 'restart' ? 'button primary' : 'button'}
       aria-disabled={phase === 'checking' || phase === 'downloading' || phase === 'restarting'}
-      onClick={() => void request({ ask: 'update', action })}
+      onClick={() => void request({ type: 'update', action })}
     >
       {t(`updates.actions.${action}`)}
     </button>

@@ -98,8 +98,8 @@ describe('an unconfirmed command', () => {
 
   it('is discarded if its stored data is corrupt', async () => {
     const { open, storage } = fakeBrowser();
-    storage.setItem('printraft.act.a', '{');
-    storage.setItem('printraft.act.b', JSON.stringify({ at: 1, command: { type: 'rm' } }));
+    storage.setItem('printraft.command.a', '{');
+    storage.setItem('printraft.command.b', JSON.stringify({ at: 1, command: { type: 'rm' } }));
     expect(await open().claimOrphaned()).toEqual([]);
     expect(storage.length).toBe(0);
   });

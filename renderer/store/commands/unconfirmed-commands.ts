@@ -34,7 +34,7 @@ export type UnconfirmedStorage = Readonly<{
   claimOrphaned: () => Promise<readonly OrphanedCommand[]>;
 }>;
 
-const PREFIX = 'printraft.act.';
+const PREFIX = 'printraft.command.';
 
 const StoredCommand = z.object({
   /** Time of the first attempt, in epoch ms. */

@@ -18,9 +18,9 @@ it('stores the desktop state and applies its language', async () => {
   const transport = fakeTransport();
   const applied: unknown[] = [];
   const response = createDesktopClient(transport, (...language) => applied.push(language)).request({
-    ask: 'look',
+    type: 'status',
   });
-  expect(transport.requests[0]).toMatchObject({ request: 'desktop', params: { ask: 'look' } });
+  expect(transport.requests[0]).toMatchObject({ request: 'desktop', params: { type: 'status' } });
   transport.requests[0]?.resolve(STATE);
   expect(await response).toEqual(STATE);
   expect(useDesktopStore.getState().state).toEqual(STATE);
@@ -40,7 +40,7 @@ it.each([
 ])('keeps the last state if %s', async (_what, respond) => {
   useDesktopStore.setState({ state: STATE });
   const transport = fakeTransport();
-  const response = createDesktopClient(transport, () => expect.unreachable()).request({ ask: 'openLogs' });
+  const response = createDesktopClient(transport, () => expect.unreachable()).request({ type: 'openLogs' });
   respond(transport);
   expect(await response).toBeNull();
   expect(useDesktopStore.getState().state).toEqual(STATE);
@@ -51,7 +51,7 @@ describe('language choice', () => {
     const transport = fakeTransport();
     const applied: string[] = [];
     const desktop = createDesktopClient(transport, (choice) => applied.push(choice));
-    const choose = (language: 'de' | 'en') => desktop.request({ ask: 'change', change: { language } });
+    const choose = (language: 'de' | 'en') => desktop.request({ type: 'change', change: { language } });
     const respond = (nth: number, language: 'de' | 'en') =>
       transport.requests[nth]?.resolve({ ...STATE, settings: { ...DEFAULT_SETTINGS, language } });
     return { transport, applied, desktop, choose, respond };
@@ -64,13 +64,13 @@ describe('language choice', () => {
     expect(await chosen).toBeNull();
 
     const connected = desktop.connected();
-    expect(transport.requests[1]?.params).toEqual({ ask: 'change', change: { language: 'de' } });
+    expect(transport.requests[1]?.params).toEqual({ type: 'change', change: { language: 'de' } });
     respond(1, 'de');
     await connected;
     expect(applied).toEqual(['de']);
     // The choice is sent only once.
     void desktop.connected();
-    expect(transport.requests[2]?.params).toEqual({ ask: 'look' });
+    expect(transport.requests[2]?.params).toEqual({ type: 'status' });
   });
 
   it('is not overwritten by responses to older requests', async () => {

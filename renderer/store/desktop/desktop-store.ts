@@ -20,7 +20,7 @@ export type LanguageListener = (choice: LanguageChoice, preferred: readonly stri
 
 /** Returns the language that a request sets, or null. If such a request fails, it is resent on connect. */
 export const requestedLanguage = (params: DesktopParams): LanguageChoice | null =>
-  params.ask === 'change' && 'language' in params.change ? params.change.language : null;
+  params.type === 'change' && 'language' in params.change ? params.change.language : null;
 
 /**
  * Calls `onLanguage` after every response so that the window follows the app's language, unless a newer
@@ -51,8 +51,8 @@ export function createDesktopClient(
     connected: () =>
       request(
         pendingChoice === null
-          ? { ask: 'look' }
-          : { ask: 'change', change: { language: pendingChoice.language } },
+          ? { type: 'status' }
+          : { type: 'change', change: { language: pendingChoice.language } },
       ),
   };
 }

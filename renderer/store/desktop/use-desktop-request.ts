@@ -29,5 +29,5 @@ export function useDesktopRequest(): Readonly<{ request: DesktopRequestFn; probl
 /** Sets the language of this window and of the desktop app's menus and notifications. */
 export function changeLanguage(request: DesktopRequestFn, language: LanguageChoice): void {
   setLanguage(language);
-  void request({ ask: 'change', change: { language } });
+  void request({ type: 'change', change: { language } });
 }

@@ -24,7 +24,7 @@ const chooseInMenu = async (page: Page, item: string) => {
 };
 /** Storage keys of the unconfirmed commands that the next window would report. */
 const unconfirmedKeys = (page: Page) =>
-  page.evaluate(() => Object.keys(localStorage).filter((key) => key.startsWith('printraft.act.')));
+  page.evaluate(() => Object.keys(localStorage).filter((key) => key.startsWith('printraft.command.')));
 const unconfirmedNotice = (page: Page) =>
   page.locator('.notice').filter({ hasText: 'before this change was confirmed' });
 

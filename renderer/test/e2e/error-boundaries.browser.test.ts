@@ -62,8 +62,8 @@ describe('error boundaries', () => {
     const page = await fixture().ui.open(1);
     await page.getByRole('button', { name: 'Add printer' }).click();
     await page.evaluate(() => {
-      const stored = sessionStorage.getItem('printraft.desk') ?? '';
-      sessionStorage.setItem('printraft.desk', stored.replace('printer.create', 'spools.move'));
+      const stored = sessionStorage.getItem('printraft.ui') ?? '';
+      sessionStorage.setItem('printraft.ui', stored.replace('printer.create', 'spools.move'));
     });
     await page.reload();
     await page.getByRole('dialog', { name: BROKEN }).getByRole('button', { name: 'Close' }).click();

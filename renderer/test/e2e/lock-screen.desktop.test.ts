@@ -43,7 +43,7 @@ async function bypassUi(page: Page): Promise<unknown> {
         command: { type: 'printer.retire', id: 'MK4S-1' },
       }),
       save: await ask('save', { kind: 'everything' }),
-      desktop: await ask('desktop', { ask: 'copyDiagnosis' }),
+      desktop: await ask('desktop', { type: 'copyDiagnostics' }),
     };
   }, PROTOCOL_VERSION);
   await page.reload();

@@ -46,10 +46,10 @@ export const settings: Translation<typeof english> = {
     lowDescription: 'Wenn auf einer Spule nur noch wenig ist.',
     attention: 'Drucker, die Aufmerksamkeit brauchen',
     attentionDescription: 'Ein Druck schlägt fehl oder pausiert, oder sein Drucker geht offline.',
-    asks: 'Beitrittsanfragen',
-    asksDescription: 'Wenn ein anderer Computer in die Werkstatt aufgenommen werden möchte.',
-    majority: 'Schreibschutz',
-    majorityDescription:
+    joinRequest: 'Beitrittsanfragen',
+    joinRequestDescription: 'Wenn ein anderer Computer in die Werkstatt aufgenommen werden möchte.',
+    readOnly: 'Schreibschutz',
+    readOnlyDescription:
       'Wenn nichts geändert werden kann, weil zu wenige Arbeitsplätze laufen, und wenn es wieder geht.',
     summary: 'Zusammenfassungen',
     summaryDescription: 'Viele Drucke und Spulen auf einmal, in einer Mitteilung.',

@@ -45,10 +45,10 @@ export const settings = {
     lowDescription: 'When a spool is running low.',
     attention: 'Printers that need attention',
     attentionDescription: 'A print fails or pauses, or its printer goes offline.',
-    asks: 'Join requests',
-    asksDescription: 'When another computer asks to join the shop.',
-    majority: 'Read-only status',
-    majorityDescription:
+    joinRequest: 'Join requests',
+    joinRequestDescription: 'When another computer asks to join the shop.',
+    readOnly: 'Read-only status',
+    readOnlyDescription:
       'When the shop becomes read-only because too few workstations are online, and when it recovers.',
     summary: 'Summaries',
     summaryDescription: 'Combine several print and spool updates into one notification.',

@@ -47,7 +47,7 @@ export const IMPORTS: readonly Scene[] = [
     async act(driver) {
       const rows = [...PRINTERS, 'X1,,X1C,,wide,black', 'MK4S-1,Prusa,MK4S,,0.4,', ',Bambu Lab,,,0.4,'];
       await uploadFile(driver, 'printers.csv', rows.join('\n'));
-      await driver.see('.plan-summary[data-wrong=true]');
+      await driver.see('.plan-summary[data-invalid=true]');
     },
   },
   {
@@ -74,7 +74,7 @@ export const IMPORTS: readonly Scene[] = [
     screen: 'printers',
     async act(driver) {
       await uploadFile(driver, 'photo.png', '\u0089PNG\0\0');
-      await driver.see('.plan-summary[data-wrong=true]');
+      await driver.see('.plan-summary[data-invalid=true]');
     },
   },
   {

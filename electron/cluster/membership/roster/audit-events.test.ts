@@ -24,7 +24,7 @@ it('creates one audit event per user action, and none for automatic or repeated 
       { type: 'roster.admit', member: member('b', 'office'), consent },
       { action: 'member.join', about: 'office 2', at: 'office 2' },
     ],
-    [{ type: 'roster.arrive', id: 'a', boot, addresses: [], http: null }, null],
+    [{ type: 'roster.register', id: 'a', boot, addresses: [], http: null }, null],
     [
       { type: 'roster.rename', id: 'b', name: 'Laser-PC' },
       { action: 'member.rename', about: 'office 2 → Laser-PC' },
@@ -55,7 +55,7 @@ it('creates one audit event per user action, and none for automatic or repeated 
       { type: 'roster.revoke', id: 'i-1' },
       { action: 'member.revoke', about: 'Ben' },
     ],
-    [{ type: 'roster.sample', online: ['a'] }, null],
+    [{ type: 'roster.recordPresence', online: ['a'] }, null],
     [
       { type: 'roster.replace', id: 'b', by: 'a' },
       { action: 'member.replace', about: 'Laser-PC' },

@@ -51,12 +51,12 @@ export function toAuditEvent(
       const cleared = before.divergences?.find(({ id }) => id === command.id);
       return cleared === undefined ? null : { action: 'member.clearWarning', about: cleared.name };
     }
-    case 'roster.diverge':
-    case 'roster.arrive':
-    case 'roster.sample':
+    case 'roster.reportDivergence':
+    case 'roster.register':
+    case 'roster.recordPresence':
     case 'roster.lockRestart':
     case 'roster.unlockRestart':
-    case 'roster.succeed':
+    case 'roster.rotateAuthority':
       return null;
   }
 }

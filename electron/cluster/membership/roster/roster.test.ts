@@ -41,7 +41,7 @@ class Shop {
   }
 
   arrive(id: string, counter: number, nonce: string): string {
-    return this.apply({ type: 'roster.arrive', id, boot: { counter, nonce }, addresses: [], http: null });
+    return this.apply({ type: 'roster.register', id, boot: { counter, nonce }, addresses: [], http: null });
   }
 
   invite(id: string, uses: number | null, forMs: number): string {
@@ -159,7 +159,7 @@ describe('an invitation', () => {
   });
 });
 
-describe('roster.arrive', () => {
+describe('roster.register', () => {
   it('records the boot of a member', () => {
     const shop = new Shop();
     expect(shop.arrive('a', 1, 'x')).toBe('ok');
@@ -172,7 +172,7 @@ describe('roster.arrive', () => {
 it('keeps one warning per divergence until it is cleared', () => {
   const shop = new Shop();
   for (const id of ['x', 'y', 'y'])
-    shop.apply({ type: 'roster.diverge', divergence: { id, name: 'A', file: id } });
+    shop.apply({ type: 'roster.reportDivergence', divergence: { id, name: 'A', file: id } });
   expect(shop.apply({ type: 'roster.clearWarning', id: 'x' })).toBe('ok');
   expect(shop.apply({ type: 'roster.clearWarning', id: 'x' })).toBe('unknownWarning');
   expect(shop.roster.divergences).toMatchObject([{ id: 'y' }]);
@@ -225,7 +225,12 @@ describe('removing a member', () => {
     shop.admit('b');
     shop.apply({ type: 'roster.remove', id: 'b', reason: 'removed' });
     expect(needsCaRotation(shop.roster)).toBe(true);
-    const next = { type: 'roster.succeed', generation: 1, certificate: 'MII', tombstones: 1 } as const;
+    const next = {
+      type: 'roster.rotateAuthority',
+      generation: 1,
+      certificate: 'MII',
+      tombstones: 1,
+    } as const;
     expect([shop.apply(next), shop.apply(next)]).toEqual(['ok', 'staleAuthority']);
     expect(needsCaRotation(shop.roster)).toBe(false);
   });
@@ -255,13 +260,13 @@ it('formats a refusal as a sentence', () => {
   expect(message).toMatch(/\.$/);
 });
 
-describe('roster.sample', () => {
+describe('roster.recordPresence', () => {
   it('records presence by hour of log age', () => {
     const shop = new Shop();
     shop.admit('b');
     for (const online of [['a'], ['a', 'b'], ['a']]) {
       shop.age += HOUR;
-      expect(shop.apply({ type: 'roster.sample', online })).toBe('ok');
+      expect(shop.apply({ type: 'roster.recordPresence', online })).toBe('ok');
     }
     const { presence } = shop.roster;
     expect(presence.hour).toBe(3);
@@ -273,11 +278,11 @@ describe('roster.sample', () => {
     const shop = new Shop();
     shop.admit('b');
     shop.configure('a', 'b');
-    shop.apply({ type: 'roster.sample', online: ['a', 'b', 'x'] });
+    shop.apply({ type: 'roster.recordPresence', online: ['a', 'b', 'x'] });
     expect(shop.roster.presence.members.map(([id]) => id)).toEqual(['a', 'b']);
     shop.apply({ type: 'roster.remove', id: 'b', reason: 'removed' });
     shop.configure('a');
-    shop.apply({ type: 'roster.sample', online: ['a', 'b'] });
+    shop.apply({ type: 'roster.recordPresence', online: ['a', 'b'] });
     expect(shop.roster.presence.members.map(([id]) => id)).toEqual(['a']);
   });
 });

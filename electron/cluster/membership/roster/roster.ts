@@ -35,7 +35,7 @@ export function applyRoster(roster: Roster, command: RosterCommand, context: Ros
   switch (command.type) {
     case 'roster.admit':
       return admit(roster, command, context.age);
-    case 'roster.arrive':
+    case 'roster.register':
       return arrive(roster, command);
     case 'roster.rename':
       return rename(roster, command);
@@ -49,7 +49,7 @@ export function applyRoster(roster: Roster, command: RosterCommand, context: Ros
       return invite(roster, command, context.age);
     case 'roster.revoke':
       return revoke(roster, command);
-    case 'roster.diverge':
+    case 'roster.reportDivergence':
       return diverge(roster, command);
     case 'roster.clearWarning':
       return clearWarning(roster, command);
@@ -57,9 +57,9 @@ export function applyRoster(roster: Roster, command: RosterCommand, context: Ros
       return lockRestart(roster, command, context.age);
     case 'roster.unlockRestart':
       return unlockRestart(roster, command);
-    case 'roster.sample':
+    case 'roster.recordPresence':
       return sample(roster, command, context.age);
-    case 'roster.succeed':
+    case 'roster.rotateAuthority':
       return rotateCa(roster, command);
   }
 }
@@ -142,7 +142,7 @@ function redeemConsent(roster: Roster, consent: Consent, age: number): Roster | 
   return { ...roster, invitations };
 }
 
-function arrive(roster: Roster, { id, boot, addresses, http }: CommandOf<'roster.arrive'>): RosterResult {
+function arrive(roster: Roster, { id, boot, addresses, http }: CommandOf<'roster.register'>): RosterResult {
   return updateMember(roster, id, (row) => ({ ...row, boot, addresses, http }));
 }
 
@@ -196,7 +196,7 @@ function revoke(roster: Roster, { id }: CommandOf<'roster.revoke'>): RosterResul
   return accept({ ...roster, invitations }, id);
 }
 
-function diverge(roster: Roster, { divergence }: CommandOf<'roster.diverge'>): RosterResult {
+function diverge(roster: Roster, { divergence }: CommandOf<'roster.reportDivergence'>): RosterResult {
   const others = (roster.divergences ?? []).filter(({ id }) => id !== divergence.id);
   return accept({ ...roster, divergences: [...others, divergence].slice(-MAX_MEMBERS) }, divergence.id);
 }
@@ -223,7 +223,7 @@ function unlockRestart(roster: Roster, { id }: CommandOf<'roster.unlockRestart'>
 }
 
 /** The sample counts for the hour of log age in which it was appended. */
-function sample(roster: Roster, { online }: CommandOf<'roster.sample'>, age: number): RosterResult {
+function sample(roster: Roster, { online }: CommandOf<'roster.recordPresence'>, age: number): RosterResult {
   const hour = Math.floor(age / HOUR);
   const members = roster.members.map(({ id }) => id);
   return accept({ ...roster, presence: addSample(roster.presence, { hour, online, members }) }, String(hour));
@@ -233,7 +233,7 @@ function sample(roster: Roster, { online }: CommandOf<'roster.sample'>, age: num
  * Of two concurrent rotations, the first wins. A CA created before the latest removal is refused, because the
  * removed member may have its key.
  */
-function rotateCa(roster: Roster, command: CommandOf<'roster.succeed'>): RosterResult {
+function rotateCa(roster: Roster, command: CommandOf<'roster.rotateAuthority'>): RosterResult {
   const { generation, certificate, tombstones } = command;
   const newest = roster.authorities.at(-1)?.generation ?? -1;
   if (generation !== newest + 1 || tombstones !== roster.tombstones.length)

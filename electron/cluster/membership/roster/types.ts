@@ -136,7 +136,7 @@ export const RosterCommand = z.discriminatedUnion('type', [
   }),
   /** A member reports its boot and addresses, at startup and whenever they change. */
   z.strictObject({
-    type: z.literal('roster.arrive'),
+    type: z.literal('roster.register'),
     id: Id,
     boot: Boot,
     addresses: Addresses,
@@ -157,15 +157,18 @@ export const RosterCommand = z.discriminatedUnion('type', [
     forMs: z.int().min(1_000),
   }),
   z.strictObject({ type: z.literal('roster.revoke'), id: Id }),
-  z.strictObject({ type: z.literal('roster.diverge'), divergence: Divergence }),
+  z.strictObject({ type: z.literal('roster.reportDivergence'), divergence: Divergence }),
   z.strictObject({ type: z.literal('roster.clearWarning'), id: Id }),
   /** Has no effect while another member holds the lock. */
   z.strictObject({ type: z.literal('roster.lockRestart'), id: Id, forMs: z.int().min(1_000) }),
   z.strictObject({ type: z.literal('roster.unlockRestart'), id: Id }),
   /** The leader records which members are online. */
-  z.strictObject({ type: z.literal('roster.sample'), online: z.array(Id).max(MAX_MEMBERS).readonly() }),
   z.strictObject({
-    type: z.literal('roster.succeed'),
+    type: z.literal('roster.recordPresence'),
+    online: z.array(Id).max(MAX_MEMBERS).readonly(),
+  }),
+  z.strictObject({
+    type: z.literal('roster.rotateAuthority'),
     generation: z.int().positive(),
     certificate: z.string().min(1).max(4_096),
     /** Number of tombstones before the key was distributed. */

@@ -166,12 +166,12 @@ export class RollbackGuard {
       peer.forgotten = null;
       this.#options.boots.set(from, peer.boot);
     }
-    if (history.asks) this.#send(from, peer, false);
-    if (history.leads !== null && peer.fork !== null && this.#hasDiverged(from)) {
+    if (history.wantsReply) this.#send(from, peer, false);
+    if (history.leaderConfiguration !== null && peer.fork !== null && this.#hasDiverged(from)) {
       const { id, configuration: own, leader } = this.#options.view();
-      const sides = { own, other: history.leads, diverged: new Set(this.diverged) };
+      const sides = { own, other: history.leaderConfiguration, diverged: new Set(this.diverged) };
       if (mustYield({ ...sides, hasLeader: leader !== null, winsTie: peer.fork.winsTie }))
-        this.#options.onForked(isMember(history.leads, id));
+        this.#options.onForked(isMember(history.leaderConfiguration, id));
     }
     this.#options.changed();
   }
@@ -207,7 +207,7 @@ export class RollbackGuard {
     this.#send(id, peer, true);
   }
 
-  #send(to: NodeId, peer: Peer, asks: boolean): void {
+  #send(to: NodeId, peer: Peer, wantsReply: boolean): void {
     const { lastTerm, commit, stable, committedInTerm, configuration } = this.#options.view();
     const boot = this.#options.registeredBoot();
     if (boot?.nonce !== this.#registered.boot?.nonce) this.#registered = { boot, index: commit };
@@ -217,10 +217,10 @@ export class RollbackGuard {
       lineage: this.#lineage,
       lastTerm,
       commit,
-      leads: committedInTerm ? configuration : null,
+      leaderConfiguration: committedInTerm ? configuration : null,
       registered: stable >= this.#registered.index ? boot : null,
       distrusts: peer.forgotten !== null,
-      asks,
+      wantsReply,
     });
   }
 }

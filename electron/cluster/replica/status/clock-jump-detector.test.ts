@@ -28,7 +28,7 @@ describe('a workstation that missed a peer status', () => {
     let hasAsked = false;
     shop.intercept((from, to, message) => {
       if (message.type !== 'status') return 'pass';
-      hasAsked ||= from === one && to === other && message.asks === true;
+      hasAsked ||= from === one && to === other && message.wantsReply === true;
       return from === other && !hasAsked ? 'lose' : 'pass';
     });
     await shop.start(one);

@@ -87,7 +87,7 @@ describe('replica status', () => {
     backlogs.set('d', 0);
     exchange.onPeerUp('d');
     expect([nextRecipients(), nextRecipients()]).toEqual([['d'], ['d']]);
-    expect(lastTo.get('d')?.asks).toBe(true);
+    expect(lastTo.get('d')?.wantsReply).toBe(true);
     exchange.receive('d', PEER_STATUS);
     expect([nextRecipients(), nextRecipients()]).toEqual([['d'], []]);
   });
@@ -95,9 +95,9 @@ describe('replica status', () => {
   it('is sent on request without a request in return', () => {
     const { exchange, backlogs, sent, lastTo, toldInBeat: nextRecipients } = setup();
     backlogs.set('d', 0);
-    exchange.receive('d', { ...PEER_STATUS, asks: true });
+    exchange.receive('d', { ...PEER_STATUS, wantsReply: true });
     expect(sent.splice(0)).toEqual(['d']);
-    expect(lastTo.get('d')).not.toHaveProperty('asks');
+    expect(lastTo.get('d')).not.toHaveProperty('wantsReply');
     expect(nextRecipients()).toEqual([]);
   });
 
@@ -122,7 +122,7 @@ describe('replica status', () => {
   it('is resent to a peer that requested it during congestion', () => {
     const { exchange, backlogs, sent, toldInBeat: nextRecipients } = setup();
     backlogs.set('b', 8_000_000);
-    exchange.receive('b', { ...PEER_STATUS, asks: true });
+    exchange.receive('b', { ...PEER_STATUS, wantsReply: true });
     expect(sent.splice(0)).toEqual(['b']);
     backlogs.set('b', 0);
     expect([nextRecipients(), nextRecipients()]).toEqual([['b'], []]);

@@ -75,18 +75,18 @@ export class StatusExchange {
     const peers = isDue ? this.#options.transport.connected() : this.#pendingPeers;
     if (peers.size === 0) return;
     const isKnown = (peer: NodeId) => typeof this.#peers.get(peer)?.clockAheadMs === 'number';
-    this.#send([...peers], (peer) => (isKnown(peer) ? message : { ...message, asks: true }));
+    this.#send([...peers], (peer) => (isKnown(peer) ? message : { ...message, wantsReply: true }));
   }
 
   receive(
     peer: NodeId,
-    { applied, last, damaged, forked, stalled, rules, wall, asks }: WireMessageOf<'status'>,
+    { applied, last, damaged, forked, stalled, rules, wall, wantsReply }: WireMessageOf<'status'>,
   ): void {
     const clockAheadMs = wall - this.#options.clock.wall();
     const lag = Math.max(0, this.#options.commit() - applied);
     this.#peers.set(peer, { applied, last, lag, damaged, forked, stalled, rules, clockAheadMs });
     this.#knownRules.set(peer, rules);
-    if (asks === true) this.#send([peer], () => this.#message());
+    if (wantsReply === true) this.#send([peer], () => this.#message());
   }
 
   onPeerUp(peer: NodeId): void {

@@ -25,7 +25,7 @@ export function ArchiveSearchResults({ query }: Readonly<{ query: HistoryQuery }
       progress={searching && isSlow ? formatProgress(translator, view) : ''}
     >
       {!searching && !isComplete && (
-        <div className="read-on">
+        <div className="load-more">
           <button type="button" className="button" onClick={loadMore}>
             {failed ? <RefreshCw aria-hidden size={15} /> : <ArrowDown aria-hidden size={15} />}
             {failed ? t('jobs.history.tryAgain') : t('jobs.history.more')}

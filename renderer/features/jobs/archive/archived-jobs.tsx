@@ -32,7 +32,7 @@ export function ArchivedJobs({ endedCount, filter, search, dateRange }: Archived
     );
   if (expanded) return <ArchivePages filter={filter} />;
   return (
-    <div className="read-on">
+    <div className="load-more">
       <button type="button" className="button" onClick={() => setExpanded(true)}>
         <ArrowDown aria-hidden size={15} />
         {t('jobs.showOlder')}

@@ -52,7 +52,7 @@ export function WallScreen({ group, banner }: WallScreenProps) {
         <div ref={tiles} className="wall-tiles" style={style as CSSProperties}>
           {size !== null && pages[rotation.page]?.map((id) => <WallTile key={id} id={id} />)}
           {!loaded && <LoadingScreen />}
-          {loaded && ids.length === 0 && <p className="wall-nobody">{t('printers.wall.empty')}</p>}
+          {loaded && ids.length === 0 && <p className="wall-empty">{t('printers.wall.empty')}</p>}
         </div>
       </main>
     </div>

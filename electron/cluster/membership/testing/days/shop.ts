@@ -180,7 +180,7 @@ export class Shop {
       transferLeadership: (to) => this.cluster.transfer(node.id, to),
       versions: () => ({ activeVersion: RULES_VERSION, known: new Map(), age: 0 }),
       upgrade: () => undefined,
-      sample: (online) => this.#append(own(), { type: 'roster.sample', online }),
+      sample: (online) => this.#append(own(), { type: 'roster.recordPresence', online }),
       now: () => this.now,
       rules: this.#rules,
     });
@@ -240,7 +240,7 @@ export class Shop {
         const { writer } = this;
         if (writer === null || machine.boots !== boots) return null;
         const isMember = findMember(this.rosterOf(writer), id) !== null;
-        if (isMember) return { type: 'roster.arrive', id, boot, addresses: [], http: null };
+        if (isMember) return { type: 'roster.register', id, boot, addresses: [], http: null };
         const consent = { kind: 'approval' as const, by: writer.id };
         return { type: 'roster.admit', member: { id, name: id, key: keyOf(id), addresses: [] }, consent };
       },
