@@ -85,7 +85,7 @@ const ISSUES = Object.entries(EXAMPLES).map(
 /** Returns the parameter values that appear verbatim in the message. */
 const verbatimValues = (params: object) =>
   Object.entries(params).flatMap(([name, value]) =>
-    ['kind', 'of'].includes(name) || typeof value === 'object' ? [] : [String(value)],
+    ['unit', 'of'].includes(name) || typeof value === 'object' ? [] : [String(value)],
   );
 
 describe.each(LANGUAGES)('formatFileIssue in %s', (language) => {

@@ -56,14 +56,14 @@ export function formatReason(translator: Translator, reason: Reason): string {
       });
     case 'reduced':
       return t('membership.reasons.reduced', {
-        voters: t('membership.reasons.voters', { all: andList(reason.all), count: reason.all.length }),
+        outcome: t('membership.reasons.voters', { all: andList(reason.all), count: reason.all.length }),
         out: andList(reason.out),
         count: reason.out.length,
       });
     case 'alwaysOn':
     case 'betterConnected':
       return t(`membership.reasons.${reason.kind}`, {
-        voters: t('membership.reasons.voters', { all: andList(reason.all), count: reason.all.length }),
+        outcome: t('membership.reasons.voters', { all: andList(reason.all), count: reason.all.length }),
         who: reason.who,
       });
     case 'admitted':

@@ -549,9 +549,9 @@ const ALL_OUTCOMES = Object.entries({
   'printer.restore': 'ok notFound notRetired',
   'job.create': 'ok duplicateId notFound retired insufficientFilament noMaterial',
   'job.repeat': 'ok duplicateId notFound',
-  'job.edit': 'ok notFound over running insufficientFilament noMaterial',
+  'job.edit': 'ok notFound jobEnded running insufficientFilament noMaterial',
   'job.move': 'ok notFound notInQueue',
-  'job.hold': 'ok notFound over',
+  'job.hold': 'ok notFound jobEnded',
   'job.approve': 'ok notFound notPending',
   'job.decline': 'ok notFound notPending',
   'job.start':

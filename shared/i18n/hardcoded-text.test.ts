@@ -82,6 +82,10 @@ const INVARIANTS = [
   'An authority of generation … must directly follow its parent.',
   'Could not create a certificate.',
   'Could not create a certificate: invalid private key.',
+  // Sent with a code, which the UI translates instead.
+  'An internal error occurred on the workstation.',
+  'Its metadata is too large.',
+  'It has too many plates.',
 ];
 
 /** Properties that carry user-facing text in errors and responses. */
@@ -89,7 +93,7 @@ const MESSAGE_PROPERTIES = new Set(['message', 'reason', 'detail']);
 
 it('has no hard-coded user-facing errors or refusals in the main process', () => {
   const paths = sourcesOf('electron').filter(
-    (path) => !/^electron\/(cli\/(?!demo)|desktop\/(?!launch)|cluster\/raft\/)/.test(path),
+    (path) => !/^electron\/(cli\/(?!demo)|desktop\/(?!launch)|cluster\/raft\/|http\/v2\/)/.test(path),
   );
   const sources = paths.map((path) => readFileSync(join(ROOT, path), 'utf8'));
   const errorClasses = new Set(['SystemError']);

@@ -218,10 +218,10 @@ describe('saving an export', () => {
       return Promise.resolve({ outcome: 'dismissed' });
     });
     const rows = [
-      ['number', 'kind'],
+      ['number', 'detail'],
       ['1', "=cmd|' /C calc'!A0"],
     ];
     await client.ask('save', { kind: 'activity', rows });
-    expect(text).toBe("\uFEFFnumber,what\r\n1,'=cmd|' /C calc'!A0\r\n");
+    expect(text).toBe("\uFEFFnumber,detail\r\n1,'=cmd|' /C calc'!A0\r\n");
   });
 });

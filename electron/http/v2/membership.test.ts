@@ -53,14 +53,14 @@ describe('GET', () => {
     const { status, json, cache } = await send('GET');
     expect([status, cache]).toEqual([200, 'no-store']);
     expect(Object.keys(json as object).sort()).toEqual([
-      'warnings',
-      'unjoined',
       'members',
       'membership',
       'mode',
       'onlyCopy',
       'shop',
+      'unjoined',
       'waitingFor',
+      'warnings',
     ]);
     expect(MembershipResponse.parse(json)).toMatchObject({
       shop: 'Sample shop',

@@ -87,7 +87,7 @@ async function expectDetection(shop: Shop) {
   expect(await readFile(warning.file.replace(/json$/, 'csv'), 'utf8')).toContain(
     `printer.create,printers,${RECORDS.at(-1)}`,
   );
-  expect((await shop.health(A)).warnings.map(({ code }) => code)).not.toContain('records');
+  expect((await shop.health(A)).warnings.map(({ code }) => code)).not.toContain('dataDamaged');
   return warning;
 }
 

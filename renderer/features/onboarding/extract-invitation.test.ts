@@ -77,12 +77,16 @@ describe('extracts an invitation', () => {
 
 describe('passes a malformed invitation on for diagnosis', () => {
   it.each([
-    ['truncated', INVITATION.slice(0, -7), 'cut'],
-    ['prefix only', 'PR1-', 'cut'],
-    ['one wrong character', INVITATION.replace(/.$/, (last) => (last === '0' ? '1' : '0')), 'mistyped'],
-    ['a character outside the alphabet', INVITATION.replace(/.$/, 'U'), 'mistyped'],
-    ['garbage', 'PR1-nonsense', 'cut'],
-    ['a newer version', INVITATION.replace('PR1', 'PR2').slice(0, -3), 'newer'],
+    ['truncated', INVITATION.slice(0, -7), 'invitationIncomplete'],
+    ['prefix only', 'PR1-', 'invitationIncomplete'],
+    [
+      'one wrong character',
+      INVITATION.replace(/.$/, (last) => (last === '0' ? '1' : '0')),
+      'invitationMistyped',
+    ],
+    ['a character outside the alphabet', INVITATION.replace(/.$/, 'U'), 'invitationMistyped'],
+    ['garbage', 'PR1-nonsense', 'invitationIncomplete'],
+    ['a newer version', INVITATION.replace('PR1', 'PR2').slice(0, -3), 'invitationTooNew'],
   ])('%s', (_, text, fault) => {
     expect(parseInvitation(extractInvitation(text) ?? '')).toMatchObject({ ok: false, fault });
   });

@@ -45,10 +45,10 @@ describe('export', () => {
     const { files } = open({ fetch: fetched, save });
     expect(await files.save('spools')).toBeNull();
     expect(fetched).toHaveBeenCalledWith('/api/v2/export/spools?consistency=local');
-    expect(await files.saveActivity([['kind'], ['=1+1']])).toBeNull();
+    expect(await files.saveActivity([['detail'], ['=1+1']])).toBeNull();
     const [[name], [other, content]] = save.mock.calls as [[string], [string, Blob]];
     expect([name, other]).toEqual(['spools.csv', 'activity.csv']);
-    expect(await content.text()).toMatch(/^\uFEFF?what\r\n'=1\+1\r\n$/);
+    expect(await content.text()).toMatch(/^\uFEFF?detail\r\n'=1\+1\r\n$/);
   });
 
   it('reports why a download failed', async () => {
