@@ -17,7 +17,9 @@ function exportedRecord<T extends EntityTable>(table: T) {
     const fallback = defaultOf(field);
     return fallback === undefined ? storedSchema(field) : storedSchema(field).default(fallback);
   });
-  return z.object(shape) as z.ZodType as z.ZodType<Entities[T]>;
+  // Connections are not imported, so their shape need not be the current one.
+  const ignored = table === 'printers' && { connection: z.null().catch(null) };
+  return z.object({ ...shape, ...ignored }) as z.ZodType as z.ZodType<Entities[T]>;
 }
 
 const RECORDS = {

@@ -234,6 +234,17 @@ it('restores an export made before jobs had material lists, parts and approval',
   expect(shop.jobs.get('J')?.materials).toMatchObject([{ spool: 'S', weightMg: 1_000 }]);
 });
 
+it('ignores a printer’s connection, whatever its shape', () => {
+  const text = exported(
+    new ShopFixture().do({ type: 'printer.create', id: 'P', maker: 'Prusa', model: 'MK4S' }),
+  );
+  const older = text.replace('"connection":null', '"connection":{"kind":"prusalink"}');
+  expect(older).not.toBe(text);
+  const shop = new Tables();
+  expect(restore(older, shop).errors).toEqual([]);
+  expect(shop.printers.get('P')).toMatchObject({ model: 'MK4S', connection: null });
+});
+
 it('restores maintenance tasks with their progress, once', () => {
   const shop = new ShopFixture().do(
     { type: 'printer.create', id: 'P', maker: 'Prusa', model: 'MK4S' },
