@@ -86,3 +86,7 @@ it('any input either parses or gives a one-line error', () => {
     }),
   );
 });
+
+it('npm start accepts --found as an alias of --create', () => {
+  expect(parseStartOptions(['--found', 'Northside'])).toMatchObject({ create: 'Northside' });
+});
