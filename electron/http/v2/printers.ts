@@ -6,7 +6,7 @@ import {
   ConnectionTest,
   CONTROL_ACTIONS,
   controlFields,
-  type ControlRequest,
+  ControlRequest,
   TemperatureSample,
 } from '../../../shared/contract/printer-control.ts';
 import { CAMERA_STALE_MS } from '../../../shared/contract/camera.ts';
@@ -194,9 +194,13 @@ function registerControl(app: ZodApp, action: ControlAction): void {
     handler: async (request, reply) => {
       const { workstation, params, body, headers } = request;
       await requirePrinter(request, params.id);
-      const result = await workstation.printers.control(params.id, { ...body, action } as ControlRequest, {
-        operator: headers.operator,
-      });
+      const result = await workstation.printers.control(
+        params.id,
+        ControlRequest.parse({ ...body, action }),
+        {
+          operator: headers.operator,
+        },
+      );
       if (!result.ok) throw problemToHttpError(result.problem);
       return reply.code(204).send();
     },
