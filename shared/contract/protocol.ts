@@ -67,9 +67,11 @@ export type PageOf<R> = Readonly<{
 }>;
 export type Page<A extends ArchiveName = ArchiveName> = PageOf<Archived[A]>;
 
-/** Pairs the schema of a request's parameters with the type of its result. `_result` exists only as a type. */
+/** The schema of a request's parameters, paired with the type of its result. `_result` exists only as a type. */
+type RequestDefinition<P, R> = P & Readonly<{ _result: R }>;
+
 const request = <P extends z.ZodType>(params: P) => ({
-  returns: <R>() => params as P & Readonly<{ _result: R }>,
+  returns: <R>() => params as RequestDefinition<P, R>,
 });
 
 export const Requests = {
