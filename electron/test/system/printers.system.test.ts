@@ -250,5 +250,5 @@ it('starts one job per confirmed plate, also after the leader is killed', async 
   const { connection } = RECORDS.printers.parse(await send('GET', `/printers/${id}`));
   await execute({ type: 'printer.clear', id, after: connection?.lastPrint });
   await expectStatus(id, { state: 'printing' });
-  expect(farm.map(({ printer }) => printer.starts.length)).toEqual([2, 1, 1, 1]);
+  expect(farm.map(({ printer }) => printer.starts.length)).toEqual(farm.map((_, n) => (n === 0 ? 2 : 1)));
 });
