@@ -194,13 +194,8 @@ function registerControl(app: ZodApp, action: ControlAction): void {
     handler: async (request, reply) => {
       const { workstation, params, body, headers } = request;
       await requirePrinter(request, params.id);
-      const result = await workstation.printers.control(
-        params.id,
-        ControlRequest.parse({ ...body, action }),
-        {
-          operator: headers.operator,
-        },
-      );
+      const control = ControlRequest.parse({ ...body, action });
+      const result = await workstation.printers.control(params.id, control, { operator: headers.operator });
       if (!result.ok) throw problemToHttpError(result.problem);
       return reply.code(204).send();
     },
