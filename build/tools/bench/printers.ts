@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { WebSocket } from 'ws';
+import { defaultRules } from '../../../electron/cluster/membership/policy/types.ts';
 import { startSimulatedPrinter } from '../../../electron/printers/simulator/simulated-printers.ts';
 import { fetchMetrics } from '../../../electron/test/support/metrics.ts';
 import { ownerHeaders } from '../../../electron/test/support/owner.ts';
@@ -14,7 +15,8 @@ import { DRIVER_KINDS } from '../../../shared/drivers/manifests.ts';
 import { type Cluster, type ClusterNode, START_TIMEOUT_MS } from './cluster.ts';
 import { executeAll } from './printraft.ts';
 
-const SETTLE_MS = 5_000;
+/** A new leader logs who is online when its grace period ends, and then only hourly. That is not part of printing. */
+const SETTLE_MS = defaultRules.grace + 2_000;
 const STEADY_MS = 10_000;
 const EVENTS = 60;
 
