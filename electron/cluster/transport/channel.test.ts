@@ -12,7 +12,7 @@ function track(request: Promise<number>) {
   const outcome: { is: number | string } = { is: 'pending' };
   request.then(
     (result) => (outcome.is = result),
-    (error: RequestError) => (outcome.is = error.code),
+    (error: unknown) => (outcome.is = (error as RequestError).code),
   );
   return outcome;
 }
