@@ -37,7 +37,6 @@ const refusal = z.strictObject({
   code: text,
   params: z.record(text, z.unknown()),
 });
-/** The digest hashes a result's fields in order, so this lists them in the order in which `apply` adds them. */
 const answer = z.discriminatedUnion('ok', [
   z.strictObject({
     ok: z.literal(true),

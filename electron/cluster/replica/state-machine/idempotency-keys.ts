@@ -2,6 +2,7 @@
  * Replicated idempotency keys. A retried request is applied once and gets the original result, on any
  * workstation and across restarts.
  */
+import { canonical } from '../../../../shared/domain/state/canonical.ts';
 import { hashOf, type HashSum } from './digest.ts';
 import type { LogResult } from './envelope.ts';
 import { EXPIRY_AGE, type Outcome } from './sessions.ts';
@@ -14,7 +15,7 @@ export type KeyRecord = Readonly<{ key: string; command: string; age: number; an
 
 /** Digest text of a key. */
 export const keyItem = ({ key, command, age, answer }: KeyRecord): string =>
-  JSON.stringify(['key', key, command, age, answer]);
+  canonical(['key', key, command, age, answer]);
 
 export class IdempotencyKeys {
   /** In log order, so the oldest key comes first. */

@@ -3,6 +3,7 @@
  * original result. A leader change can reorder a session's commands, so a window of results is kept rather
  * than only the last sequence number.
  */
+import { canonical } from '../../../../shared/domain/state/canonical.ts';
 import { type DigestItem, createDigestItem, type DigestSink } from './digest.ts';
 import type { LogResult } from './envelope.ts';
 
@@ -42,7 +43,7 @@ type Session = {
 
 const header = (id: string, node: string, low: number, usedAge: number) =>
   JSON.stringify(['session', id, node, low, usedAge]);
-const item = (id: string, seq: number, outcome: Outcome) => JSON.stringify(['answer', id, seq, outcome]);
+const item = (id: string, seq: number, outcome: Outcome) => canonical(['answer', id, seq, outcome]);
 
 /** Digest texts of a session and its results. */
 export function* sessionItems(record: SessionRecord): Generator<string> {
