@@ -60,13 +60,14 @@ it('no form that is persisted has a credential field', () => {
   for (const { path, text } of withCredentials) expect(text, path).not.toMatch(/CommandForm|useDraft/);
 });
 
-it('only useDraftForm and the forms for credentials call useForm', () => {
+it('only useDraftForm, the forms for credentials and the confirmation of a control call useForm', () => {
   const filesMatching = (pattern: RegExp) =>
     sources.filter(({ text }) => pattern.test(text)).map(({ path }) => path);
   expect(filesMatching(/\buseForm\b/).sort()).toEqual([
     'components/forms/use-draft-form.ts',
     'features/access/access-form.tsx',
     'features/printers/connect/connection-form.ts',
+    'features/printers/live/confirm-action.tsx',
   ]);
   expect(readFileSync(new URL('components/forms/use-draft-form.ts', RENDERER), 'utf8')).toMatch(/useForm</);
 });

@@ -35,9 +35,8 @@ export type EntityTable = keyof typeof ENTITIES;
 export type NumberedTable = Exclude<EntityTable, 'files'> | 'users' | 'tokens';
 export const ENTITY_TABLES = Object.keys(ENTITIES) as readonly EntityTable[];
 
-const counterFields = { id: managed(z.string()), next: managed(Count) };
 /** The next number for the generated ids of one table. */
-export type Counter = RecordOf<typeof counterFields>;
+const counterFields = { id: managed(z.string()), next: managed(Count) };
 
 /** Tables that are replicated but never reach a client: `authorize` hides them, and the activity log skips them. */
 const PRIVATE = {

@@ -6,14 +6,7 @@ import type { Id } from './text.ts';
 import type { Principal } from './access/permissions.ts';
 import type { Scope } from './access/schema.ts';
 
-export {
-  type Change,
-  type Counter,
-  type Entities,
-  PUBLIC_TABLES,
-  type TableName,
-  TABLES,
-} from './entities.ts';
+export { type Change, type Entities, PUBLIC_TABLES, type TableName, TABLES } from './entities.ts';
 export { type Filament, type Material, MATERIALS } from './filaments/schema.ts';
 export type { LibraryFile } from './files/schema.ts';
 export { type Job, JOB_STATUSES, type JobMaterial, type JobStatus } from './jobs/schema.ts';

@@ -52,7 +52,6 @@ export const credentialFields = {
   pinHash: managed(Hash.nullable().default(null)),
   tokenHash: managed(Hash.nullable().default(null)),
 };
-export type Credential = RecordOf<typeof credentialFields>;
 
 /** Finds a person by sign-in name. */
 export const findUser = (shop: Readonly<{ users: ReadonlyMap<Id, User> }>, name: string): User | undefined =>

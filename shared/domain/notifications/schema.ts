@@ -105,12 +105,10 @@ export const channelFields = {
 export type Channel = RecordOf<typeof channelFields>;
 
 export const outboxFields = { id: managed(z.string()), event: managed(ShopEvent) };
-export type OutboxEntry = RecordOf<typeof outboxFields>;
 export const outboxId = (channel: Id, position: number): string => `${channel}/${position}`;
 
-export const alertFields = { id: managed(z.string()), raisedAt: managed(z.number()) };
 /** A lasting condition, such as a paused printer, that has been announced. */
-export type Alert = RecordOf<typeof alertFields>;
+export const alertFields = { id: managed(z.string()), raisedAt: managed(z.number()) };
 
 export const isSubscribed = ({ settings }: Channel, type: EventType): boolean =>
   settings.enabled && settings.events.includes(type);
