@@ -40,7 +40,7 @@ const COMMANDS: readonly CommandInput[] = [
 
 it('replays the golden log to the recorded answers and digests', async () => {
   const machine = new StateMachine();
-  machine.apply(firstEntry(['a']));
+  machine.apply(firstEntry(['a'], 1));
   const session = 'a:1';
   const bodies: Proposal[] = [
     { type: 'open', node: 'a', session },

@@ -4,6 +4,7 @@ import { fuzzRuns } from '../../../../shared/testing/depth.ts';
 import { canonical } from '../../../../shared/domain/state/canonical.ts';
 import { type Command, CommandSchema, type SingleCommand } from '../../../../shared/domain/commands.ts';
 import { TABLES } from '../../../../shared/domain/model.ts';
+import { toStored } from '../../../../shared/domain/state/stored-form.ts';
 import { RULES_VERSION } from '../../../../shared/domain/versions.ts';
 import type { Entry } from '../../raft/types.ts';
 import { hashOf, HashSum } from './digest.ts';
@@ -77,7 +78,8 @@ function recomputeDigest(machine: StateMachine): string {
   const sum = new HashSum();
   const add = (item: string) => sum.add(hashOf(item));
   const positions = new Map<string, number>();
-  for (const table of TABLES) for (const row of machine.shop[table].values()) add(canonical([table, row]));
+  for (const table of TABLES)
+    for (const row of machine.shop[table].values()) add(canonical([table, toStored(table, row)]));
   add(canonical(['version', machine.version]));
   if (machine.bootstrap) add(canonical(['bootstrap', machine.bootstrap]));
   add(canonical(['roster', machine.roster]));
@@ -92,7 +94,7 @@ function recomputeDigest(machine: StateMachine): string {
         answers: [number, unknown][];
       };
       add(JSON.stringify(['session', id, node, low, usedAge]));
-      for (const [seq, outcome] of answers) add(JSON.stringify(['answer', id, seq, outcome]));
+      for (const [seq, outcome] of answers) add(canonical(['answer', id, seq, outcome]));
     } else if (kind === 'segment') {
       const { archive, first, count, sha256, ids } = value as Record<string, unknown>;
       add(canonical(['segment', archive, first, count, sha256, ids]));
@@ -108,7 +110,7 @@ function recomputeDigest(machine: StateMachine): string {
         age: number;
         answer: unknown;
       };
-      add(JSON.stringify(['key', key, command, age, answer]));
+      add(canonical(['key', key, command, age, answer]));
     }
   }
   return sum.toString();

@@ -52,10 +52,10 @@ export function addPrinter(model: string): Command {
 }
 
 /** The bootstrap entry that every initial member writes locally. */
-export function firstEntry(ids: readonly NodeId[]): Entry {
+export function firstEntry(ids: readonly NodeId[], version = RULES_VERSION): Entry {
   const bootstrap: BootstrapRecord = {
     clusterId: 'cluster-1',
-    v: RULES_VERSION,
+    v: version,
     epoch: 0,
     shop: 'Test shop',
     members: ids.map((id) => ({ id, name: id, peerAddress: { host: 'memory', port: 1 }, http: null })),
