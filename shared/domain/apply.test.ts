@@ -114,8 +114,24 @@ it('archives finished jobs as fast as batches add them', () => {
       ),
     });
   }
-  expect(shop.jobs.size).toBe(RECENT_JOBS);
-  expect(shop.archive.jobs.length).toBe(1_000 - RECENT_JOBS);
+  // Each batch archives what the one before it left.
+  expect(shop.jobs.size).toBe(RECENT_JOBS + 100);
+  expect(shop.archive.jobs.length).toBe(1_000 - shop.jobs.size);
+});
+
+it('undoes a bulk cancellation of more jobs than stay out of the archive', () => {
+  const shop = new ShopFixture();
+  const cancelNewJobs = (prefix: string, length: number) => {
+    const ids = Array.from({ length }, (_, n) => `${prefix}${n}`);
+    for (const id of ids) shop.do({ type: 'job.create', id, file: 'a.gcode', material: 'PLA', weightMg: 1 });
+    shop.do({ type: 'batch', commands: ids.map((id) => ({ type: 'job.cancel', id })) });
+  };
+  cancelNewJobs('old', RECENT_JOBS);
+  cancelNewJobs('new', 500);
+  const last = shop.archive.activity.length;
+  for (let undone = 0; undone < 500; undone += 100)
+    shop.do({ type: 'activity.undo', id: Array.from({ length: 100 }, (_, n) => String(last - undone - n)) });
+  expect([...shop.index.openJobs()]).toHaveLength(500);
 });
 
 describe('for any command sequence', () => {

@@ -34,18 +34,23 @@ export function apply(state: State, command: Command | InternalCommand, meta: Me
   if (command.type === 'activity.undo' && Array.isArray(command.id)) return undoEach(state, command.id, meta);
   const draft = new Draft(state, meta.version);
   const answer = runCommand(draft, command, meta);
-  // An undo corrects the records; nothing happened in the shop.
-  if (answer.ok && state.channels.size > 0 && command.type !== 'activity.undo')
-    enqueue(draft, eventsIn(draft), meta);
-  return drain(finalise(draft, answer, 1));
+  // An undo corrects the records: nothing happened in the shop, and the next job to undo must not be archived.
+  if (answer.ok && command.type !== 'activity.undo') drain(followUp(state, draft, meta, 1));
+  return finalise(draft, answer);
 }
 
 /** Applies a batch incrementally, yielding after each command. `state` must not change until it finishes. */
 export function* applyBatch(state: State, batch: Batch, meta: Meta): Generator<undefined, Applied> {
   const draft = new Draft(state, meta.version);
   const answer = yield* runBatch(draft, batch, meta);
-  if (answer.ok && state.channels.size > 0) enqueue(draft, eventsIn(draft), meta);
-  return yield* finalise(draft, answer, batch.commands.length);
+  if (answer.ok) yield* followUp(state, draft, meta, batch.commands.length);
+  return finalise(draft, answer);
+}
+
+/** Queues the notifications for accepted commands, and archives old jobs. */
+function* followUp(state: State, draft: Draft, meta: Meta, commands: number): Generator<undefined, void> {
+  if (state.channels.size > 0) enqueue(draft, eventsIn(draft), meta);
+  yield* archiveFinishedJobs(draft, commands);
 }
 
 /** Applies an undo list. Each activity gets its own draft, so a refused one leaves nothing behind and the rest go ahead. */
@@ -75,9 +80,8 @@ function undoEach(state: State, activities: readonly Id[], meta: Meta): Applied 
 }
 
 /** Collects the draft's changes, or discards them if the command was refused. */
-function* finalise(draft: Draft, answer: CommandResult, commands: number): Generator<undefined, Applied> {
+function finalise(draft: Draft, answer: CommandResult): Applied {
   if (!answer.ok) return { answer, changes: [], appends: [] };
-  yield* archiveFinishedJobs(draft, commands);
   const appends = draft.archiveAppends();
   return { answer: withActivityRange(answer, appends), changes: draft.changes(), appends };
 }

@@ -56,10 +56,13 @@ function noteOf(command: SingleCommand | InternalCommand): string | null {
 
 /**
  * Archives the oldest finished jobs along with their prints, and yields after each.
- * @param commands how many the draft holds. A batch must archive as many jobs as it can finish, or they pile up.
+ * @param commands how many the draft holds
  */
 export function* archiveFinishedJobs(draft: Draft, commands: number): Generator<undefined, void> {
-  let excess = draft.finishedCount() - RECENT_JOBS;
+  const backlog = draft.finishedCount() - RECENT_JOBS;
+  // A batch clears what earlier ones left, or jobs would pile up. What it finishes itself can still be undone.
+  const limit = Math.max(MAX_ARCHIVED_PER_COMMAND, Math.min(backlog, commands * MAX_ARCHIVED_PER_COMMAND));
+  let excess = backlog;
   let reopened = 0;
   for (const job of draft.jobs()) {
     const before = draft.original('jobs', job.id);
@@ -67,7 +70,7 @@ export function* archiveFinishedJobs(draft: Draft, commands: number): Generator<
     if (isFinished(job) && !wasFinished) excess += 1;
     if (!isFinished(job) && wasFinished) reopened += 1;
   }
-  const count = Math.min(excess - reopened, commands * MAX_ARCHIVED_PER_COMMAND);
+  const count = Math.min(excess - reopened, limit);
   if (count <= 0) return;
   const oldest = draft.oldestFinished(count + reopened).filter((id) => {
     const job = draft.get('jobs', id);
