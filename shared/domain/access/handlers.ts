@@ -46,14 +46,15 @@ function removeWithCredential(draft: Draft, table: 'users' | 'tokens', id: Id): 
 export const createUser = command(
   { permission: 'access.manage' },
   createSchema(userFields).omit({ id: true }).extend(UserHashes.shape),
-  (draft, { name, role, ...hashes }, meta) => {
+  (draft, { passwordHash, pinHash, ...inputs }, meta) => {
+    const { name, role } = inputs;
     if (role !== 'admin' && !hasAdmin(draft)) return refuse({ code: 'firstAdmin', params: NO_PARAMS });
     if (isNameTaken(draft, name)) return duplicateName(name);
     logAccessEvent(draft, meta, 'user.create', name, role);
     return putUser(
       draft,
-      newRecord(userFields, { id: draft.newId('users'), name, role, createdAt: meta.at }),
-      hashes,
+      newRecord(userFields, { ...inputs, id: draft.newId('users'), createdAt: meta.at }),
+      { passwordHash, pinHash },
     );
   },
 );
@@ -69,7 +70,7 @@ export const editUser = command(
     if (role !== 'admin' && !hasAdmin(draft, id)) return lastAdmin(user);
     if (name !== user.name) logAccessEvent(draft, meta, 'user.rename', `${user.name} → ${name}`);
     if (role !== user.role) logAccessEvent(draft, meta, 'user.setRole', name, role);
-    draft.put('users', { ...user, name, role });
+    draft.put('users', { ...user, ...omitUndefined(fields) });
     return accept(id);
   },
 );
@@ -114,12 +115,12 @@ export const removeAllUsers = command(
 export const createToken = command(
   { permission: 'access.manage' },
   createSchema(tokenFields).omit({ id: true }).extend({ tokenHash: Hash, printer: Id.optional() }),
-  (draft, { name, scope, tokenHash, printer = null }, meta) => {
+  (draft, { tokenHash, printer = null, ...inputs }, meta) => {
     if (printer !== null && !draft.get('printers', printer)) return notFound('printers', printer);
     const id = draft.newId('tokens');
-    draft.put('tokens', { id, name, scope, printer, createdAt: meta.at, createdBy: meta.actor.operator });
+    draft.put('tokens', { ...inputs, id, printer, createdAt: meta.at, createdBy: meta.actor.operator });
     draft.put('credentials', newRecord(credentialFields, { id, tokenHash }));
-    logAccessEvent(draft, meta, 'token.create', name, scope);
+    logAccessEvent(draft, meta, 'token.create', inputs.name, inputs.scope);
     return accept(id);
   },
 );
