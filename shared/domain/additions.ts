@@ -6,8 +6,13 @@ import { z } from 'zod';
 import { isSameValue } from './state/canonical.ts';
 import { RULES_VERSION } from './versions.ts';
 
-/** `isOptional`: parsing leaves it missing instead of applying the default. */
-type Addition = Readonly<{ version: number; defaultValue: unknown; isOptional: boolean }>;
+type Addition = Readonly<{
+  version: number;
+  defaultValue: unknown;
+  managed: boolean;
+  /** Parsing leaves it missing instead of applying the default. */
+  isOptional: boolean;
+}>;
 type Schema = z.core.$ZodType;
 
 const ADDITIONS = z.registry<Addition>();
@@ -15,18 +20,24 @@ const ADDITIONS = z.registry<Addition>();
 /**
  * Marks a property of an object schema, at any depth of a record or command, as added in a rules version.
  * @param schema must have a default
- * @param marked an optional form of `schema` to mark instead, for an edit command
+ * @param managed for a value that a workstation fills in itself. An older shop drops it instead of refusing the command.
  * @throws TypeError if there is no default or no such version
  */
-export function since<S extends z.ZodType>(version: number, schema: S): S;
-export function since<S extends z.ZodType>(version: number, schema: z.ZodType, marked: S): S;
-export function since(version: number, schema: z.ZodType, marked = schema): z.ZodType {
+export function since<S extends z.ZodType>(version: number, schema: S, { managed = false } = {}): S {
   if (!(schema instanceof z.ZodDefault)) throw new TypeError('An added field needs a default.');
   if (version > RULES_VERSION) throw new TypeError(`Raise RULES_VERSION to ${version} first.`);
   // Schemas are shared between fields, so the mark goes on a copy.
-  const copy = marked.clone();
-  ADDITIONS.add(copy, { version, defaultValue: schema.def.defaultValue, isOptional: marked !== schema });
+  const copy: S = schema.clone();
+  ADDITIONS.add(copy, { version, defaultValue: schema.def.defaultValue, managed, isOptional: false });
   return copy;
+}
+
+/** Makes a property optional, without its default, as in an edit command. An addition stays one. */
+export function optionalWithoutDefault(schema: z.ZodType): z.ZodType {
+  const optional = z.optional(schema instanceof z.ZodDefault ? schema.unwrap() : schema);
+  const addition = ADDITIONS.get(schema);
+  if (addition) ADDITIONS.add(optional, { ...addition, isOptional: true });
+  return optional;
 }
 
 /** Removes the additions that hold their default, unless that would change the meaning of an edit. */
@@ -43,11 +54,12 @@ export const restoreAdditions = <T>(schema: Schema, value: T): T =>
 export const omitNewerThan = <T>(version: number, schema: Schema, value: T): T =>
   mapAdditions(schema, value, (given, addition) => (addition.version > version ? undefined : given)) as T;
 
-/** The newest version among the additions that do not hold their default, or 1. */
+/** The newest version among the additions that a person has changed from their default, or 1. */
 export function versionUsed(schema: Schema, value: unknown): number {
   let newest = 1;
-  mapAdditions(schema, value, (given, { version, defaultValue }) => {
-    if (given !== undefined && !isSameValue(given, defaultValue)) newest = Math.max(newest, version);
+  mapAdditions(schema, value, (given, { version, defaultValue, managed }) => {
+    if (!managed && given !== undefined && !isSameValue(given, defaultValue))
+      newest = Math.max(newest, version);
     return given;
   });
   return newest;

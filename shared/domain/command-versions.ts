@@ -4,7 +4,7 @@ import { ALL_COMMANDS, type CommandInput, type InternalCommand, type SingleInput
 
 export type ShopCommand = CommandInput | InternalCommand;
 
-/** The lowest rules version that has the command, and all the fields to which it gives a value other than the default. */
+/** The lowest rules version that has the command, and all the fields that a person has set in it. */
 export function requiredVersion(command: ShopCommand): number {
   if (command.type === 'batch') return Math.max(...command.commands.map(requiredVersion));
   const { schema, since = 1 } = ALL_COMMANDS[command.type];

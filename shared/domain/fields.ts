@@ -3,7 +3,7 @@
  * commands, CSV columns (`columnsFor`) and form parsers (`formSchema`) are all derived from that list.
  */
 import { z } from 'zod';
-import { since } from './additions.ts';
+import { optionalWithoutDefault, since } from './additions.ts';
 import { Id } from './text.ts';
 
 /** The stored unit of a number that forms and CSV files show differently, such as milligrams shown as grams. */
@@ -40,12 +40,13 @@ export type FieldMap = Readonly<Record<string, Field>>;
 
 /** A field that users set through the create and edit commands. It is required unless the schema has a default. */
 export function input<S extends z.ZodType>(schema: S, options: Options = {}): InputField<S> {
-  return { ...managed(schema, options), isInput: true };
+  return { ...options, schema: options.since ? since(options.since, schema) : schema, isInput: true };
 }
 
 /** A field that only command handlers write. The schema's default, if any, is its value in a new record. */
 export function managed<S extends z.ZodType>(schema: S, options: Options & ManagedOptions = {}): Field<S> {
-  return { ...options, schema: options.since ? since(options.since, schema) : schema, isInput: false };
+  const marked = options.since ? since(options.since, schema, { managed: true }) : schema;
+  return { ...options, schema: marked, isInput: false };
 }
 
 /** The record that the fields describe. */
@@ -126,10 +127,7 @@ type EditShape<F extends FieldMap> = {
 
 /** The body of an edit command: an id and any of the input fields. Omitted fields keep their value. */
 export function editSchema<F extends FieldMap>(fields: F) {
-  const shape = mapFields(inputFields(fields), (field) => {
-    const optional = valueSchema(field).optional();
-    return field.since ? since(field.since, field.schema, optional) : optional;
-  });
+  const shape = mapFields(inputFields(fields), ({ schema }) => optionalWithoutDefault(schema));
   return z.object({ id: Id, ...(shape as EditShape<F>) });
 }
 

@@ -20,6 +20,14 @@ const EDITS: readonly Pick<Mutant, 'file' | 'find' | 'replace'>[] = [
       customer: input(`,
   },
   {
+    // A nested property that the workstation fills in when it reads a file.
+    file: 'shared/domain/files/metadata.ts',
+    find: 'export const Plate = z.strictObject({',
+    replace: `import { since } from '../additions.ts';
+      export const Plate = z.strictObject({ layers: since(${NEXT}, z.int().default(0), { managed: true }),`,
+  },
+  { file: 'electron/files/slicer/raw.ts', find: 'objectCount: ', replace: 'layers: 7, objectCount: ' },
+  {
     file: 'shared/domain/entities.ts',
     find: 'counters: {',
     replace: `holds: { idPrefix: 'H', fields: counterFields, since: ${NEXT} }, counters: {`,

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
 import { writeSnapshot } from '../../../electron/cluster/replica/snapshots/snapshots.ts';
+import { samplePath } from '../../../electron/files/slicer/testing/files.ts';
 import { goldenDir, withState } from '../../../electron/test/golden/golden-data.ts';
 import { createTempDir } from '../../../electron/test/support/fixtures.ts';
 import { fetchAsOwner } from '../../../electron/test/support/owner.ts';
@@ -55,6 +56,16 @@ it('runs beside an older workstation, and uses its additions once that is update
   };
   const read = async (number: number, id: string): Promise<unknown> =>
     (await fetchAsOwner(`${shop.url(number)}/api/v2/jobs/${id}`)).json();
+  const upload = async (name: string): Promise<unknown> => {
+    const body = await readFile(samplePath(name));
+    const headers = { 'content-type': 'application/octet-stream' };
+    const response = await fetchAsOwner(`${shop.url(1)}/api/v2/files?name=${name}`, {
+      method: 'POST',
+      headers,
+      body,
+    });
+    return response.json();
+  };
   const job = (id: string) => ({ type: 'job.create', id, file: 'a.gcode', material: 'PLA', weightMg: 1_000 });
 
   expect(await send(3, job('old'))).toBe('ok');
@@ -70,6 +81,7 @@ it('runs beside an older workstation, and uses its additions once that is update
     expect(await send(1, { type: 'batch', commands })).toBe('ok');
   }
   expect(await read(1, 'new')).toMatchObject({ orderNumber: '', holds: 0, held: true });
+  expect(await upload('spacer.gcode')).toMatchObject({ file: { plates: [{ layers: 0 }] } });
 
   const numbered = { ...job('numbered'), orderNumber: 'A-1' };
   for (const command of [
@@ -87,7 +99,7 @@ it('runs beside an older workstation, and uses its additions once that is update
       digest,
       version,
       archived: archive.jobs.length,
-      mentionsAdditions: /orderNumber|shelve|"first"/.test(JSON.stringify(opened.entries)),
+      mentionsAdditions: /orderNumber|layers|shelve|"first"/.test(JSON.stringify(opened.entries)),
     }));
   const state = await stateOf(withState);
   expect(state).toMatchObject({ version: RULES_VERSION, archived: 1, mentionsAdditions: false });
@@ -104,6 +116,7 @@ it('runs beside an older workstation, and uses its additions once that is update
     { type: 'job.shelve', id: 'new', held: false },
   ])
     expect(await send(3, command)).toBe('ok');
+  expect(await upload('first-aid-sign.gcode')).toMatchObject({ file: { plates: [{ layers: 7 }] } });
   await shop.killAll('SIGTERM');
   await shop.startAll();
   await shop.waitForLeader();
