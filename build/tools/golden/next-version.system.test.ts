@@ -81,7 +81,7 @@ it('runs beside an older workstation, and uses its additions once that is update
     expect(await send(1, { type: 'batch', commands })).toBe('ok');
   }
   expect(await read(1, 'new')).toMatchObject({ orderNumber: '', holds: 0, held: true });
-  expect(await upload('spacer.gcode')).toMatchObject({ file: { plates: [{ layers: 0 }] } });
+  expect(await upload('spacer.gcode')).toMatchObject({ entity: { plates: [{ layers: 0 }] } });
 
   const numbered = { ...job('numbered'), orderNumber: 'A-1' };
   for (const command of [
@@ -116,7 +116,7 @@ it('runs beside an older workstation, and uses its additions once that is update
     { type: 'job.shelve', id: 'new', held: false },
   ])
     expect(await send(3, command)).toBe('ok');
-  expect(await upload('first-aid-sign.gcode')).toMatchObject({ file: { plates: [{ layers: 7 }] } });
+  expect(await upload('first-aid-sign.gcode')).toMatchObject({ entity: { plates: [{ layers: 7 }] } });
   await shop.killAll('SIGTERM');
   await shop.startAll();
   await shop.waitForLeader();
