@@ -42,9 +42,11 @@ export const ConnectionInput = z
         description: 'A snapshot or MJPEG URL to use instead of the camera that the printer reports.',
       }),
   })
-  .refine(({ kind, url }) => normaliseAddress(MANIFESTS[kind].address, url) !== null, {
-    path: ['url'],
-    error: 'must be a host, or a URL for this kind of printer without a password',
+  .superRefine(({ kind, url }, context) => {
+    const { address } = MANIFESTS[kind];
+    const schemes = Object.keys(address.schemes).join(' or ');
+    const message = `must be a host such as ${address.example}, or an ${schemes} URL without a password`;
+    if (normaliseAddress(address, url) === null) context.addIssue({ code: 'custom', path: ['url'], message });
   });
 export type ConnectionInput = z.output<typeof ConnectionInput>;
 
