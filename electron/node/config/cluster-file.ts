@@ -75,7 +75,7 @@ export async function readClusterFile(path: string): Promise<ClusterFile> {
   }
   if (header.success && header.data.format < FORMAT) {
     throw new ClusterFileError(
-      `The cluster file ${path} is from an earlier version of PrintRaft that is no longer supported: create a new shop (for the demo, use --fresh).`,
+      `The cluster file ${path} is from an earlier version of PrintRaft. Keep the data folders, export everything with that version, create a new shop and import the export (for the demo, use --fresh).`,
     );
   }
   const parsed = ClusterFile.safeParse(value);

@@ -47,7 +47,7 @@ export const errors = {
   invalidContent: '{{path}} ist beschädigt: {{detail}}.',
   invalidContentAt: '{{path}} ist bei {{where}} beschädigt: {{detail}}.',
   obsoleteFormat:
-    '{{path}} stammt von einer früheren PrintRaft-Version und bleibt unverändert. Um die Daten zu behalten: mit jener Version alles exportieren, in einem anderen Ordner eine Werkstatt anlegen und den Export importieren (die Demo mit --fresh).',
+    '{{path}} stammt von einer früheren PrintRaft-Version und bleibt unverändert. Den Ordner aufbewahren und in einem anderen eine Werkstatt anlegen (die Demo mit --fresh). Ein Export aus jener Version lässt sich importieren, aber ohne Verlauf, Dateien und Druckerverbindungen.',
   shopFileMissing:
     '{{directory}} enthält Werkstattdaten, aber shop.json fehlt: die Datei wiederherstellen oder ein anderes --data wählen.',
   recordsMissing:
@@ -87,7 +87,7 @@ export const errors = {
     '{{path}} ist beschädigt. Nach dem Löschen lässt sich die Sicherung ohne diese Datei wiederherstellen.',
   backupExists: '{{path}} gibt es schon. Bitte einen anderen Namen wählen.',
   backupOlder:
-    'Diese Sicherung stammt von einer Entwicklungsversion und lässt sich hier nicht wiederherstellen. Die Sicherung aufbewahren, mit jener Version wiederherstellen, dort alles exportieren und den Export hier importieren.',
+    'Diese Sicherung stammt von einer früheren PrintRaft-Version. Die Sicherung aufbewahren und mit jener Version wiederherstellen. Ein Export von dort lässt sich hier importieren, aber ohne Verlauf, Dateien und Druckerverbindungen.',
   backupNewer:
     'Diese Sicherung stammt von einer neueren PrintRaft-Version. Zum Wiederherstellen PrintRaft aktualisieren.',
   backupFilesMissing:

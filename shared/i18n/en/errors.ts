@@ -49,7 +49,7 @@ export const errors = {
   invalidContent: '{{path}} is damaged: {{detail}}.',
   invalidContentAt: '{{path}} is damaged at {{where}}: {{detail}}.',
   obsoleteFormat:
-    '{{path}} is from an earlier version of PrintRaft, and has been left as it is. To keep its records, export everything with that version, create a shop in another folder and import the export (for the demo, use --fresh).',
+    '{{path}} is from an earlier version of PrintRaft, and has been left as it is. Keep it, and create a shop in another folder (for the demo, use --fresh). You can export everything with that version and import it, except history, files and printer connections.',
   shopFileMissing:
     '{{directory}} contains shop data, but shop.json is missing: restore it, or choose another --data.',
   recordsMissing: 'The data in {{directory}} is missing: this workstation must rejoin the shop as a new one.',
@@ -86,7 +86,7 @@ export const errors = {
   backupFileDamaged: '{{path}} is damaged. Delete it to restore the backup without that file.',
   backupExists: '{{path}} already exists. Choose another name.',
   backupOlder:
-    'This backup was made by a development build, and this version cannot restore it. Keep it, restore it with that build, export everything there and import the export here.',
+    'This backup is from an earlier version of PrintRaft. Keep it, and restore it with that version. You can export everything there and import it here, except history, files and printer connections.',
   backupNewer: 'This backup was made by a newer version of PrintRaft. Update PrintRaft to restore it.',
   backupFilesMissing:
     'This automatic backup needs the “files” folder next to it. Restore it from its backup folder, using its path.',
