@@ -124,7 +124,7 @@ describe('tray menu', () => {
 });
 
 it('uses a different icon for each state', () => {
-  expect([...pixels.keys()].sort()).toEqual(['standalone', 'degraded', 'readOnly', 'starting', 'healthy']);
+  expect([...pixels.keys()].sort()).toEqual(['degraded', 'healthy', 'readOnly', 'standalone', 'starting']);
   expect(new Set(pixels.values()).size).toBe(5);
 });
 
