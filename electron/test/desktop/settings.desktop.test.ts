@@ -134,7 +134,7 @@ it('copies diagnostics without addresses or keys', async () => {
   await page.getByText('Copied to clipboard.').waitFor();
   const text = String(await evalInMain(app, `require('electron').clipboard.readText()`));
   expect(text).toMatch(/^PrintRaft \d+\.\d+\.\d+, build /);
-  expect(text).toContain('Health: alone; 1 of 1 workstations reachable');
+  expect(text).toContain('Health: standalone; 1 of 1 workstations reachable');
   expect(text).toContain('Last crash: none');
   expect(text).not.toMatch(/127\.0\.0\.1|BEGIN/);
 });
