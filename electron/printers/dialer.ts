@@ -83,6 +83,7 @@ export async function tryConnection(dial: Dial, signal: AbortSignal): Promise<Co
     const { info } = await dial({
       signal: attempt.signal,
       onReport: (next) => (report = next),
+      onAlive: () => undefined,
       onLost: abort,
     });
     return { ok: true, info: PrinterInfo.parse(info), report: PrinterReport.parse(report) };

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Tray } from '../../shared/contract/printer-status.ts';
+import { type Tray, unknownTray } from '../../shared/contract/printer-status.ts';
 import type { PrinterProblemCode } from '../../shared/domain/printers/connection.ts';
 import { LibraryError } from '../api/library-interface.ts';
 import { DriverError } from './drivers/driver.ts';
@@ -16,8 +16,7 @@ const NAMELESS = { file: null, runId: null, progress: null };
 
 const failWith = (code: PrinterProblemCode) => () => Promise.reject(new DriverError(code));
 const tray = (slot: number, material: string): Tray => ({
-  slot,
-  label: `A${slot}`,
+  ...unknownTray(slot, `A${slot}`),
   material,
   colourHex: '#000000',
   profileId: null,
@@ -170,14 +169,14 @@ describe('how dispatching has gone wrong in other farms', () => {
 
   it('10. wrong AMS slot', async () => {
     const farm = new LoopFixture('bambu');
-    farm.reported = { trays: [tray(1, 'PETG')] };
+    farm.reported = { toolMapping: 'mapped', trays: [tray(1, 'PETG')] };
     await farm.start();
     expect(farm.summary).toMatchObject({ ...RELEASED, reason: 'trayMissing' });
     expect(farm.connection.failure?.detail).toContain('PLA');
 
-    farm.reported = { trays: [tray(1, 'PLA')] };
+    farm.reported = { toolMapping: 'mapped', trays: [tray(1, 'PLA')] };
     farm.intercept('upload', (perform) => {
-      farm.reported = { trays: [tray(1, 'PETG'), tray(3, 'PLA')] };
+      farm.reported = { toolMapping: 'mapped', trays: [tray(1, 'PETG'), tray(3, 'PLA')] };
       return perform();
     });
     await farm.start();

@@ -57,6 +57,7 @@ const BACKOFF_MS = 500;
 const START_REFUSALS: readonly PrinterProblemCode[] = [
   'busy',
   'notReady',
+  'switchedOff',
   'fileMissing',
   'trayMissing',
   'wrongKey',
@@ -325,7 +326,8 @@ export class PrintLoop {
   }
 
   #mapTrays(print: AttemptedPrint, memory: AttemptMemory) {
-    const mapping = mapTrays(this.#ports.shop(), print, this.#report.trays);
+    const { toolMapping, trays } = this.#report;
+    const mapping = mapTrays(this.#ports.shop(), print, toolMapping === 'mapped' ? trays : []);
     if (mapping.ok) return mapping.trays;
     memory.failure = { code: 'trayMissing', detail: mapping.missing };
     return null;

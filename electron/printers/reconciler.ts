@@ -28,7 +28,13 @@ export const TIMING = {
 const MAX_UPLOADS = 3;
 /** After this many failures to delete an unsettled attempt's file, a person is asked anyway. */
 const MAX_WITHDRAWALS = 3;
-const TRANSIENT: readonly AttemptReason['code'][] = ['unreachable', 'timeout', 'busy', 'fileUnavailable'];
+const TRANSIENT: readonly AttemptReason['code'][] = [
+  'unreachable',
+  'timeout',
+  'busy',
+  'fileUnavailable',
+  'fileDiffers',
+];
 
 /**
  * What this process knows about the current attempt. Losing it is always safe. A new generation starts afresh, apart

@@ -9,7 +9,9 @@ const MAX_BACKOFF_MS = 10_000;
 const STABLE_MS = 10_000;
 
 /** Opens a connection to a particular printer. */
-export type Dial = (options: Pick<ConnectOptions, 'signal' | 'onReport' | 'onLost'>) => Promise<Driver>;
+export type Dial = (
+  options: Pick<ConnectOptions, 'signal' | 'onReport' | 'onAlive' | 'onLost'>,
+) => Promise<Driver>;
 
 /** An open connection. `signal` aborts when it closes. */
 export type Session = Readonly<{ driver: Driver; signal: AbortSignal; close: (cause: DriverError) => void }>;
@@ -81,7 +83,7 @@ export class Supervisor {
     };
 
     try {
-      const driver = await this.#dial({ signal, onReport, onLost });
+      const driver = await this.#dial({ signal, onReport, onAlive: () => undefined, onLost });
       if (signal.aborted) return;
       connectedAt = performance.now();
       if (first !== undefined) this.#events.report(first);

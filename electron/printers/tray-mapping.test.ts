@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Tray } from '../../shared/contract/printer-status.ts';
+import { type Tray, unknownTray } from '../../shared/contract/printer-status.ts';
 import { file, fileId, plate } from '../../shared/domain/testing/files.ts';
 import { printer, ShopFixture, spool as addSpool } from '../../shared/domain/testing/shop-fixture.ts';
 import { chooseTrays, mapTrays, type TrayNeed } from './tray-mapping.ts';
@@ -24,8 +24,7 @@ const need = (fields: Partial<TrayNeed> = {}): TrayNeed => ({
 });
 const trays = (...list: Partial<Tray>[]): Tray[] =>
   list.map((fields, i) => ({
-    slot: i + 1,
-    label: `A${i + 1}`,
+    ...unknownTray(i + 1, `A${i + 1}`),
     material: 'PLA',
     colourHex: '#ffffff',
     profileId: 'GFA00',
@@ -75,10 +74,10 @@ it('does not feed two spools from one tray', () => {
 });
 
 it('uses the external holder only if the spool is recorded there or there is no AMS', () => {
-  const withAms = trays(EMPTY, { label: 'Ext' });
+  const withAms = trays(EMPTY, { external: true });
   expect(chooseTrays([need()], [WHITE], withAms)).toEqual(MISSING);
   expect(chooseTrays([need()], [undefined, WHITE], withAms)).toEqual(uses(2, 'white'));
-  expect(chooseTrays([need()], [WHITE], trays({ label: 'Ext', ...EMPTY }))).toEqual(uses(1, 'white'));
+  expect(chooseTrays([need()], [WHITE], trays({ external: true, ...EMPTY }))).toEqual(uses(1, 'white'));
 });
 
 it("takes a print's tools and profiles from its file", () => {

@@ -2,7 +2,7 @@
  * Chooses the tray for each filament of a print. The shop's record of which spool is in which slot can be wrong, so
  * it is checked against what the printer reports just before the start.
  */
-import { EXTERNAL_TRAY, type Tray } from '../../shared/contract/printer-status.ts';
+import type { Tray } from '../../shared/contract/printer-status.ts';
 import { colourDistance, colourMatches, materialFamily } from '../../shared/domain/filaments/matching.ts';
 import { materialsFor } from '../../shared/domain/jobs/materials.ts';
 import type { Print, State } from '../../shared/domain/model.ts';
@@ -38,7 +38,7 @@ export type TrayMapping =
 /** By slot, starting with slot 1. */
 type Loaded = readonly (RecordedSpool | undefined)[];
 
-const isExternal = ({ label }: Tray) => label.startsWith(EXTERNAL_TRAY);
+const isExternal = ({ external }: Tray) => external;
 const colourOf = ({ colourHex }: Tray) => ({ colour: colourHex ?? '', hex: colourHex });
 const hasColour = (tray: Tray, ...colours: (string | null)[]) =>
   colours.some((colour) => colour !== null && colourMatches(colour, colourOf(tray)));

@@ -9,6 +9,7 @@ import {
   CircleStop,
   Clock,
   Hourglass,
+  PowerOff,
   SquareStack,
   TriangleAlert,
   Upload,
@@ -41,6 +42,7 @@ const ICONS = {
   starting: Hourglass,
   paused: CirclePause,
   stopping: Hourglass,
+  off: PowerOff,
   ended: CircleStop,
   unknown: CircleHelp,
 } as const;

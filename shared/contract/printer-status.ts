@@ -11,10 +11,11 @@ const Text = z
 const Amount = z.number().nonnegative().nullable();
 
 /**
- * Only `idle` accepts a print, and it says nothing about the plate. `busy` covers preparing, cancelling, calibrating
- * and any state that the driver does not recognise.
+ * Only `idle` accepts a print. It means that nobody is using the printer, and says nothing about the plate. `busy`
+ * covers preparing, cancelling, everything in `BusyWith`, and any state that the driver does not recognise. `off` means
+ * that the printer's host answers, and that the printer itself is switched off.
  */
-const REPORTED_STATES = ['offline', 'idle', 'busy', 'printing', 'paused', 'error'] as const;
+const REPORTED_STATES = ['offline', 'off', 'idle', 'busy', 'printing', 'paused', 'error'] as const;
 export type ReportedState = (typeof REPORTED_STATES)[number];
 
 /** Clients translate `code`. `detail` is the printer's own text, or empty. */
@@ -29,18 +30,60 @@ export const Temperature = z.object({
 });
 export type Temperature = z.output<typeof Temperature>;
 
-/** How the label of a spool holder outside an AMS begins. */
-export const EXTERNAL_TRAY = 'Ext';
+const BUSY_KINDS = ['heating', 'homing', 'calibrating', 'filament', 'command', 'question', 'other'] as const;
 
-/** A filament tray. `slot` counts from 1, like a printer's slots. `material` is null if the tray is empty. */
+/**
+ * What a `busy` printer is doing. `filament` is loading or unloading, `command` is a macro or a console command, and
+ * `question` waits for an answer at the printer. `text` is the printer's own, such as an unknown state, or empty.
+ */
+export const BusyWith = z.object({ kind: z.enum(BUSY_KINDS), text: Text });
+export type BusyWith = z.output<typeof BusyWith>;
+
+export const Nozzle = z.object({
+  diameterUm: z.int().positive().nullable(),
+  type: Text.nullable().meta({ description: "The printer's own term, such as hardened_steel or HS01." }),
+  side: z.enum(['left', 'right']).nullable(),
+});
+export type Nozzle = z.output<typeof Nozzle>;
+
+/** Where uploads are stored. */
+export const Storage = z.object({ state: z.enum(['ready', 'missing', 'unusable']), freeBytes: Amount });
+export type Storage = z.output<typeof Storage>;
+
+/** One of a printer's slots: an AMS tray, a changer's gate or lane, a tool head's feed, or a spool holder. */
 export const Tray = z.object({
-  slot: z.int().min(1),
+  slot: z.int().min(1).meta({ description: "Counts from 1, like a printer's slots." }),
   label: Text,
-  material: Text.nullable(),
+  external: z.boolean().meta({ description: 'A spool holder that bypasses the filament changer.' }),
+  loaded: z.boolean().nullable().meta({ description: 'Whether it holds filament. Null without a sensor.' }),
+  material: Text.nullable().meta({
+    description: 'Null if the tray is empty or its filament is undescribed.',
+  }),
   colourHex: Text.nullable(),
   profileId: Text.nullable().meta({ description: "The maker's filament profile, such as GFA00." }),
+  tag: Text.nullable().meta({ description: "The spool's RFID id, or `spoolman:` and its Spoolman id." }),
+  nozzles: z
+    .array(z.int().nonnegative())
+    .max(16)
+    .nullable()
+    .meta({ description: "The nozzles that it can feed, as indexes into the report's `nozzles`." }),
+  feeding: z.boolean().nullable().meta({ description: 'Whether its filament is in the nozzle that prints.' }),
 });
 export type Tray = z.output<typeof Tray>;
+
+/** A tray about which the printer says nothing. */
+export const unknownTray = (slot: number, label: string): Tray => ({
+  slot,
+  label,
+  external: false,
+  loaded: null,
+  material: null,
+  colourHex: null,
+  profileId: null,
+  tag: null,
+  nozzles: null,
+  feeding: null,
+});
 
 const FAULT_KINDS = ['runout', 'filament', 'temperature', 'firmware', 'attention', 'other'] as const;
 
@@ -52,7 +95,8 @@ export type PrinterFault = z.output<typeof PrinterFault>;
 export const PrinterReport = z.object({
   state: z.enum(REPORTED_STATES),
   problem: PrinterProblem.nullable().meta({ description: 'Why the printer is offline or ignores commands.' }),
-  faults: z.array(PrinterFault).max(8),
+  busyWith: BusyWith.nullable(),
+  faults: z.array(PrinterFault).max(8).meta({ description: 'The most serious first.' }),
   file: Text.nullable().meta({ description: 'The current print, or the last one if `outcome` is set.' }),
   runId: Text.nullable().meta({ description: "The printer's own id for that print, if it has one." }),
   outcome: z.enum(['done', 'cancelled', 'failed']).nullable(),
@@ -63,7 +107,13 @@ export const PrinterReport = z.object({
   layers: Amount,
   filamentUsedMm: Amount,
   temperatures: z.array(Temperature).max(12),
+  nozzles: z.array(Nozzle).max(16).meta({ description: 'One for each extruder, in the printer’s order.' }),
+  storage: Storage.nullable(),
   trays: z.array(Tray).max(40),
+  toolMapping: z.enum(['fixed', 'mapped']).meta({
+    description:
+      'With `fixed`, tool n feeds from slot n + 1. With `mapped`, each start says which slots to use.',
+  }),
 });
 export type PrinterReport = z.output<typeof PrinterReport>;
 
@@ -71,6 +121,7 @@ export type PrinterReport = z.output<typeof PrinterReport>;
 export const OFFLINE_REPORT: PrinterReport = {
   state: 'offline',
   problem: null,
+  busyWith: null,
   faults: [],
   file: null,
   runId: null,
@@ -82,7 +133,10 @@ export const OFFLINE_REPORT: PrinterReport = {
   layers: null,
   filamentUsedMm: null,
   temperatures: [],
+  nozzles: [],
+  storage: null,
   trays: [],
+  toolMapping: 'fixed',
 };
 
 /** What the connection adds to a report. */

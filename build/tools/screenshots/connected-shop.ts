@@ -1,4 +1,5 @@
 /** A shop whose simulated printers are each held in a different state. */
+import { unknownTray } from '../../../shared/contract/printer-status.ts';
 import {
   type RunningPrinter,
   type SimulationOptions,
@@ -19,11 +20,9 @@ const MINUTE_MS = 60_000;
 const PRUSAS = [1, 2, 3, 4, 5, 6, 7, 8].map((n) => `MK4S-${n}`);
 const PRODUCT = { maker: 'Prusament', material: 'PETG', colour: 'Orange', hex: '#ff6f1e' };
 const TRAYS = ['#2a2a2e', '#1f8a8a', '#f4f4f0', null].map((colourHex, n) => ({
-  slot: n + 1,
-  label: `A${n + 1}`,
+  ...unknownTray(n + 1, `A${n + 1}`),
   material: colourHex && 'PLA',
   colourHex,
-  profileId: null,
 }));
 
 const RECORDS: readonly CommandInput[] = [

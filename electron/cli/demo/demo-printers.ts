@@ -1,7 +1,7 @@
 /** The demo's simulated printers. They run in the demo's own process, so they outlive every workstation. */
 import { setTimeout as delay } from 'node:timers/promises';
 import { z } from 'zod';
-import { EXTERNAL_TRAY, PrinterStatus, type Tray } from '../../../shared/contract/printer-status.ts';
+import { PrinterStatus, type Tray, unknownTray } from '../../../shared/contract/printer-status.ts';
 import type { DriverKind } from '../../../shared/drivers/manifests.ts';
 import { cameraPicture } from '../../printers/simulator/camera.ts';
 import { SimulatedPrinter } from '../../printers/simulator/printer.ts';
@@ -23,11 +23,9 @@ type Machine = Readonly<{
 }>;
 
 const tray = (slot: number, material: string | null, colourHex: string | null): Tray => ({
-  slot,
-  label: `A${slot}`,
+  ...unknownTray(slot, `A${slot}`),
   material,
   colourHex,
-  profileId: null,
 });
 
 /** X1C-1 is left out, to show the manual workflow. */
@@ -47,7 +45,7 @@ export const MACHINES: readonly Machine[] = [
     kind: 'bambu',
     model: 'P1S',
     colour: '#77c4c9',
-    trays: [{ ...tray(1, 'PETG', '#77c4c9'), label: EXTERNAL_TRAY }],
+    trays: [{ ...tray(1, 'PETG', '#77c4c9'), label: 'Ext', external: true }],
     autoDispatch: true,
     opening: { job: 'J-0068', progress: 0.5 },
   },

@@ -33,6 +33,11 @@ export type ConnectOptions = Readonly<{
   signal: AbortSignal;
   /** Receives complete reports only: the first before `connect` resolves, and then each change. */
   onReport: (report: PrinterReport) => void;
+  /**
+   * Called whenever the printer is heard from. A driver asks often enough for that to happen at least every 2 s,
+   * because a printer that is silent for about 4 s is shown as stale, and may get another owner.
+   */
+  onAlive: () => void;
   /** Called once if an established connection breaks or falls silent. The caller reconnects. */
   onLost: (error: DriverError) => void;
   /** Overrides how often a polled printer is read, and how long an answer may take. */
@@ -54,7 +59,7 @@ export type Upload = Readonly<{
 export type StartRequest = Readonly<{
   name: string;
   plateIndex: number;
-  /** The tray for each tool that the plate uses. Printers without trays ignore it. */
+  /** The tray for each tool that the plate uses. Empty unless the report's `toolMapping` is `mapped`. */
   trays: readonly Readonly<{ tool: number; slot: number }>[];
 }>;
 
@@ -87,12 +92,15 @@ export interface Driver {
   readonly controls: Controls;
   /** Returns a report that is no older than the call. */
   status(): Promise<PrinterReport>;
-  /** Stores a file under exactly `name`, or rejects. Never starts it. */
+  /**
+   * Stores a file under exactly `name`, and verifies the stored file by the best means that the protocol has. Never
+   * starts it. Rejects with `fileDiffers` if the upload was damaged and another may succeed.
+   */
   upload(file: Upload): Promise<void>;
   /**
-   * Sends the start command once, with no preliminary request. Only a later report proves that the print began.
-   * `busy`, `notReady`, `fileMissing`, `trayMissing`, `wrongKey` and `refused` mean that it did not; after any other
-   * error it may have.
+   * Sends the start command once. Only a later report proves that the print began. A tool map may be sent first.
+   * `busy`, `notReady`, `switchedOff`, `fileMissing`, `trayMissing`, `wrongKey` and `refused` mean that the print did
+   * not begin; after any other error it may have.
    */
   start(request: StartRequest): Promise<void>;
   /** Deletes an uploaded file. Succeeds if it is already gone. */

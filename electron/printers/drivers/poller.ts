@@ -47,6 +47,7 @@ export class Poller {
     this.#queued = null;
     clearTimeout(this.#timer);
     const report = await this.#read();
+    this.#options.onAlive();
     this.publish(report);
     if (!signal.aborted) this.#timer = setTimeout(() => this.refresh(), pollMs);
     return report;

@@ -1,5 +1,5 @@
 /** A printer without a protocol. It is deterministic: time passes only in `advance`, and it does no I/O. */
-import type { PrinterFault } from '../../../shared/contract/printer-status.ts';
+import type { BusyWith, PrinterFault } from '../../../shared/contract/printer-status.ts';
 
 export type StoredFile = Readonly<{
   name: string;
@@ -10,6 +10,26 @@ export type StoredFile = Readonly<{
   /** Null if the file was not uploaded. */
   sha1: string | null;
 }>;
+
+/** A spool as it physically is, whatever anyone's records say. */
+export interface Spool {
+  readonly material: string;
+  readonly colourHex: string;
+  /** The id on its RFID tag. */
+  readonly tag?: string;
+  readonly profileId?: string;
+  remainingMm: number;
+}
+
+/** About 1 kg of 1.75 mm filament. */
+const FULL_SPOOL_MM = 335_000;
+
+export const newSpool = (material: string, colourHex: string, details: Partial<Spool> = {}): Spool => ({
+  material,
+  colourHex,
+  remainingMm: FULL_SPOOL_MM,
+  ...details,
+});
 
 /** `interrupted` means that the power failed. */
 export type RunOutcome = 'done' | 'cancelled' | 'failed' | 'interrupted';
@@ -43,6 +63,8 @@ export interface PrinterSettings {
   capacityBytes: number;
   /** Accepts start commands without printing. */
   ignoreStarts: boolean;
+  /** Whether a memory card or USB drive is inserted, on printers that need one. */
+  hasStorage: boolean;
 }
 
 const ROOM_CELSIUS = 23;
@@ -58,6 +80,18 @@ export class SimulatedPrinter {
   readonly starts: Readonly<{ name: string; result: StartResult }>[] = [];
   readonly nozzle = { actual: ROOM_CELSIUS, target: 0 };
   readonly bed = { actual: ROOM_CELSIUS, target: 0 };
+  /** What each slot holds, starting with slot 1. Null is empty. With no slots, filament is not modelled. */
+  slots: (Spool | null)[] = [];
+  /** One for each extruder. */
+  nozzles: { diameterUm: number }[] = [{ diameterUm: 400 }];
+  /** The slot, from 1, that each tool feeds from. Without an entry, tool n uses slot n + 1. */
+  toolMap: (number | undefined)[] = [];
+  /** The slot, from 1, whose filament is in the nozzle. */
+  feeding: number | null = null;
+  /** What occupies the printer outside a print, and until when on its clock. */
+  task: Readonly<{ kind: BusyWith['kind']; until: number }> | null = null;
+  /** False if the printer is switched off, although a separate host may still answer. */
+  powered = true;
   /** The current print, or the last one until the next start or reboot. */
   run: Run | null = null;
   fault: PrinterFault | null = null;
@@ -69,7 +103,8 @@ export class SimulatedPrinter {
 
   constructor(settings: Partial<PrinterSettings> = {}, now = 0) {
     const { printMs = 60_000, prepareMs = 0, capacityBytes = 8e9, ignoreStarts = false } = settings;
-    this.settings = { printMs, prepareMs, capacityBytes, ignoreStarts };
+    const { hasStorage = true } = settings;
+    this.settings = { printMs, prepareMs, capacityBytes, ignoreStarts, hasStorage };
     this.now = now;
   }
 
@@ -155,6 +190,27 @@ export class SimulatedPrinter {
     this.#emit('halted');
   }
 
+  /** Puts a spool into a slot, counted from 1, or empties it. */
+  load(slot: number, spool: Spool | null): void {
+    while (this.slots.length < slot) this.slots.push(null);
+    this.slots[slot - 1] = spool;
+    this.#emit('changed');
+  }
+
+  /** Keeps the printer busy without a print, as when someone homes it or waits for a heater. */
+  occupy(kind: BusyWith['kind'], ms = Infinity): void {
+    this.task = { kind, until: this.now + ms };
+    this.#emit('changed');
+  }
+
+  /** Switches the printer, but not its host. Any print is interrupted. */
+  setPower(on: boolean): void {
+    if (on === this.powered) return;
+    this.powered = on;
+    this.resetFirmware();
+    this.#emit('changed');
+  }
+
   /** Cycles the power, without an `ended` event. Only the files and the history remain. */
   reboot(): void {
     this.resetFirmware();
@@ -168,10 +224,12 @@ export class SimulatedPrinter {
     this.run = null;
     this.fault = null;
     this.halted = false;
+    this.task = null;
   }
 
   advance(ms: number): void {
     this.now += ms;
+    if (this.task !== null && this.now >= this.task.until) this.task = null;
     for (const heater of [this.nozzle, this.bed]) {
       const goal = Math.max(heater.target, ROOM_CELSIUS);
       const gap = (heater.actual - goal) * Math.exp(-ms / HEATER_TIME_CONSTANT_MS);
@@ -189,8 +247,8 @@ export class SimulatedPrinter {
 
   #begin(name: string): StartResult {
     const file = this.files.get(name);
-    if (this.halted) return 'notReady';
-    if (this.active) return 'busy';
+    if (this.halted || !this.powered) return 'notReady';
+    if (this.active || this.task) return 'busy';
     if (file === undefined) return 'fileMissing';
     if (this.settings.ignoreStarts) return 'ignored';
     this.run = {

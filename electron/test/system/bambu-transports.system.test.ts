@@ -75,6 +75,7 @@ describe.skipIf(lacksServer('mosquitto'))('mosquitto', () => {
         loopbackOnly: true,
         signal: testSignal(),
         onReport,
+        onAlive: () => undefined,
         onLost,
         ...options,
       });

@@ -31,6 +31,7 @@ export type LiveState =
   | DisplayedState
   | 'connecting'
   | 'offline'
+  | 'off'
   | 'error'
   | 'busy'
   | 'uploading'
@@ -51,7 +52,7 @@ export function liveStateOf({ printer, print, status }: LivePrinter): LiveState 
   if (status === undefined) return 'connecting';
   const { state } = status;
   if (state === 'offline') return status.problem === null ? 'connecting' : 'offline';
-  if (state === 'error') return state;
+  if (state === 'error' || state === 'off') return state;
   if (state === 'idle' && (attempt?.began || printer.connection.external)) return 'ended';
   if (attempt?.cancelRequested) return 'stopping';
   if (!isRunning(status) && (attempt?.state === 'uploading' || attempt?.state === 'starting'))
@@ -66,7 +67,7 @@ export type SummaryOf = (printer: Printer) => SummaryState;
 const SUMMARIES: Readonly<Record<LiveState, SummaryState>> = {
   ...{ free: 'free', plate: 'plate', ended: 'plate', maintenance: 'maintenance', retired: 'retired' },
   ...{ printing: 'printing', busy: 'printing', uploading: 'printing', starting: 'printing' },
-  ...{ stopping: 'printing', connecting: 'offline', offline: 'offline' },
+  ...{ stopping: 'printing', connecting: 'offline', off: 'offline', offline: 'offline' },
   ...{ error: 'attention', paused: 'attention', unknown: 'attention' },
 };
 

@@ -37,6 +37,7 @@ export const components: Translation<typeof english> = {
     uploading: 'Überträgt',
     starting: 'Startet',
     paused: 'Pausiert',
+    off: 'Ausgeschaltet',
     stopping: 'Bricht ab',
     ended: 'Beendet',
     unknown: 'Druck prüfen',

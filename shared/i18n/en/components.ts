@@ -35,6 +35,7 @@ export const components = {
     uploading: 'Uploading',
     starting: 'Starting',
     paused: 'Paused',
+    off: 'Switched off',
     stopping: 'Cancelling',
     ended: 'Ended',
     unknown: 'Check print',

@@ -1,4 +1,5 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { unknownTray } from '../../../../shared/contract/printer-status.ts';
 import { serveBambu } from './simulator/bambu.ts';
 import { Firmware } from './simulator/firmware.ts';
 import { SimulatedPrinter } from '../../simulator/printer.ts';
@@ -18,7 +19,7 @@ describeDriverContract('Bambu Lab', {
 });
 
 const START = { name: 'part.gcode.3mf', plateIndex: 1, trays: [] };
-const RED = { slot: 3, label: 'A3', material: 'PLA', colourHex: '#ff0000', profileId: 'GFA00' };
+const RED = { ...unknownTray(3, 'A3'), material: 'PLA', colourHex: '#ff0000', profileId: 'GFA00' };
 
 async function connected(quirks: Partial<Firmware> = {}, options: SimulationOptions = {}) {
   const running = await servePrinter(serveBambu, { tickMs: 0, ...options });

@@ -112,6 +112,7 @@ export class StatusTracker {
     return {
       state: stateOf(status),
       problem: needsDeveloperMode(status) ? { code: 'developerMode', detail: '' } : null,
+      busyWith: null,
       faults: faultsOf(status),
       file: hasRun ? run.file : null,
       // `subtask_id` is empty or 0 for most local prints.
@@ -124,7 +125,10 @@ export class StatusTracker {
       layers: active ? amount(status.total_layer_num) || null : null,
       filamentUsedMm: null,
       temperatures: temperaturesOf(status),
+      nozzles: [],
+      storage: null,
       trays: traysOf(status),
+      toolMapping: 'mapped',
     };
   }
 }

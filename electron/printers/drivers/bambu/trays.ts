@@ -1,5 +1,5 @@
 /** Translates between PrintRaft's slots and Bambu Lab's units and trays. */
-import { EXTERNAL_TRAY, type Tray } from '../../../../shared/contract/printer-status.ts';
+import { type Tray, unknownTray } from '../../../../shared/contract/printer-status.ts';
 import { DriverError, type StartRequest } from '../driver.ts';
 import { hasBit, type Print, type TrayFields } from './messages.ts';
 
@@ -42,18 +42,18 @@ function positionsOf({ ams, vir_slot, vt_tray }: Print): Position[] {
     // A single holder is addressed as 255, even where it reports itself as 254.
     const side = holders.length === 1 ? '' : fields.id === LEFT_HOLDER ? '-L' : '-R';
     const unit = side === '-L' ? LEFT_HOLDER : MAIN_HOLDER;
-    return { unit, index: 0, flatId: NO_AMS_TRAY, label: EXTERNAL_TRAY + side, fields };
+    return { unit, index: 0, flatId: NO_AMS_TRAY, label: `Ext${side}`, fields };
   });
   return [...internal, ...external].slice(0, MAX_TRAYS);
 }
 
 export const traysOf = (status: Print): Tray[] =>
-  positionsOf(status).map(({ label, fields }, index) => {
+  positionsOf(status).map(({ label, flatId, fields }, index) => {
     const loaded = fields?.tray_type ? fields : {};
     const [rgb] = /^[0-9a-f]{6}/.exec(loaded.tray_color?.toLowerCase() ?? '') ?? [];
     return {
-      slot: index + 1,
-      label,
+      ...unknownTray(index + 1, label),
+      external: flatId === NO_AMS_TRAY,
       material: loaded.tray_type ?? null,
       colourHex: rgb === undefined ? null : `#${rgb}`,
       profileId: loaded.tray_info_idx || null,

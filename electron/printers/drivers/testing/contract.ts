@@ -73,6 +73,7 @@ export async function openDriver(
     loopbackOnly: true,
     signal: lifetime.signal,
     onReport: (report) => reports.push(report),
+    onAlive: () => undefined,
     onLost: (error) => losses.push(error),
     pollMs: 10,
     ...overrides,

@@ -34,6 +34,7 @@ export async function connectToPlayback(
     loopbackOnly: true,
     signal: lifetime.signal,
     onReport: (report) => PrinterReport.parse(report),
+    onAlive: () => undefined,
     onLost: () => undefined,
     pollMs: 3_600_000,
   });

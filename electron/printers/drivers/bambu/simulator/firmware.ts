@@ -1,7 +1,7 @@
 /** The MQTT messages of a P1-series printer. Statuses follow captures; deltas and answers follow OpenBambuAPI. */
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
-import { EXTERNAL_TRAY, type Tray } from '../../../../../shared/contract/printer-status.ts';
+import type { Tray } from '../../../../../shared/contract/printer-status.ts';
 import type { PrinterEvent, SimulatedPrinter } from '../../../simulator/printer.ts';
 import type { ServerOptions } from '../../../simulator/server.ts';
 
@@ -40,7 +40,7 @@ const trayFields = (id: number, tray: Tray | undefined) => ({
 });
 
 function filamentFields(trays: readonly Tray[]) {
-  const external = trays.find(({ label }) => label.startsWith(EXTERNAL_TRAY));
+  const external = trays.find((tray) => tray.external);
   const internal = trays.filter((tray) => tray !== external);
   const loaded = internal.filter(({ material }) => material !== null);
   const units = Math.ceil(Math.max(0, ...internal.map(({ slot }) => slot)) / 4);
