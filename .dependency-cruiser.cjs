@@ -145,7 +145,7 @@ const rules = [
     '^renderer/(main\\.tsx|css\\.d\\.ts)$',
     '^renderer/(shell|features|components|store|net|lib|styles|test)/',
   ]),
-  misplaced('system-test-outside-test-folder', '\\.(system|desktop|browser|e2e)\\.test\\.ts$', [
+  misplaced('system-test-outside-test-folder', '\\.(system|real|desktop|browser|e2e)\\.test\\.ts$', [
     '^(electron/test|renderer/test|build)/',
   ]),
 

@@ -9,7 +9,7 @@ import { UI_TIMEOUT_MS } from '../../renderer/test/support/ui-driver.ts';
 const root = fileURLToPath(new URL('../..', import.meta.url));
 
 const MUTANTS = 'build/tools/mutants/*.test.ts';
-const NOT_UNIT = ['**/*.{system,browser,desktop,e2e}.test.ts', MUTANTS];
+const NOT_UNIT = ['**/*.{system,real,browser,desktop,e2e}.test.ts', MUTANTS];
 /** Unit tests that mock modules or use module-level stores. The others share a process, which saves imports. */
 const ISOLATED = [
   'renderer/store/**/*.test.ts',
@@ -45,6 +45,13 @@ const suites: Record<string, TestProjectInlineConfiguration['test']> = {
   mutants: { include: [MUTANTS], maxConcurrency: availableParallelism(), testTimeout: 900_000 },
   // Real processes, disks and sockets. One file at a time, because they depend on real timeouts.
   system: { ...needsBuild, include: ['{electron,build}/**/*.system.test.ts'], maxWorkers: 1, isolate: true },
+  // The drivers and simulators against other people's programs. Installing those takes minutes the first time.
+  real: {
+    ...needsBuild,
+    include: ['electron/test/real/**/*.real.test.ts'],
+    isolate: true,
+    hookTimeout: 1_200_000,
+  },
   // Behaviour specific to browsers, and the accessibility and translation checks of every screen.
   browser: {
     ...inBrowser,

@@ -70,7 +70,10 @@ async function runStage({ suite, files = [] }: Stage, vitestArgs: readonly strin
 const program = new Command('npm test --')
   .argument('[vitest arguments...]', 'file filters and Vitest options')
   .addOption(new Option('--tier <tier>', 'the tier to run').choices(Object.keys(TIERS)).default('quick'))
-  .option('--project <suite>', 'run one suite: mutants, system, keyboard, browser or desktop (default: unit)')
+  .option(
+    '--project <suite>',
+    'run one suite: mutants, system, real, keyboard, browser or desktop (default: unit)',
+  )
   .allowUnknownOption()
   .parse();
 const { tier, project } = program.opts<{ tier: keyof typeof TIERS; project?: string }>();
