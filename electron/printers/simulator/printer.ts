@@ -9,6 +9,8 @@ export type StoredFile = Readonly<{
   layers: number;
   /** Null if the file was not uploaded. */
   sha1: string | null;
+  /** The uploaded bytes. Null if the file was not uploaded. */
+  content: Buffer | null;
 }>;
 
 /** A spool as it physically is, whatever anyone's records say. */
@@ -131,10 +133,11 @@ export class SimulatedPrinter {
       filamentMm = 1000,
       layers = 100,
       sha1 = null,
+      content = null,
     } = details;
     if (this.active?.file.name === name) return 'inUse';
     if (sizeBytes > this.freeBytes) return 'storageFull';
-    this.files.set(name, { name, sizeBytes, durationMs, filamentMm, layers, sha1 });
+    this.files.set(name, { name, sizeBytes, durationMs, filamentMm, layers, sha1, content });
     return 'stored';
   }
 

@@ -114,6 +114,7 @@ export function storeUpload(printer: SimulatedPrinter, name: string, content: Bu
   return printer.store(name, {
     sizeBytes: content.length,
     sha1: createHash('sha1').update(content).digest('hex'),
+    content,
     ...(filamentMm > 0 && { filamentMm }),
     ...(layers !== undefined && { layers }),
   });
