@@ -4,6 +4,7 @@ import type { ControlAction, ControlParams } from '../../../shared/contract/cont
 import type { PrinterInfo, PrinterReport } from '../../../shared/contract/printer-status.ts';
 import type { FileMetadata } from '../../../shared/domain/files/metadata.ts';
 import type { PrinterProblemCode } from '../../../shared/domain/printers/connection.ts';
+import type { OnTraffic } from './traffic.ts';
 
 /** The only error that drivers reject with. `detail` is the printer's own text, and never contains the secret. */
 export class DriverError extends Error {
@@ -40,6 +41,8 @@ export type ConnectOptions = Readonly<{
   onAlive: () => void;
   /** Called once if an established connection breaks or falls silent. The caller reconnects. */
   onLost: (error: DriverError) => void;
+  /** Receives everything that is sent and received, except file contents. `HttpClient` and `tapSocket` call it. */
+  onTraffic?: OnTraffic | undefined;
   /** Overrides how often a polled printer is read, and how long an answer may take. */
   pollMs?: number;
   timeoutMs?: number;

@@ -20,7 +20,10 @@ const stallFactor = ({ sizeBytes }: Upload) =>
   6 + Math.min(sizeBytes, MAX_BUFFERED_BYTES) / MIN_BYTES_PER_TIMEOUT;
 
 type Fields = Readonly<Record<string, string>>;
-export type HttpOptions = Pick<ConnectOptions, 'url' | 'secret' | 'loopbackOnly' | 'signal' | 'timeoutMs'>;
+export type HttpOptions = Pick<
+  ConnectOptions,
+  'url' | 'secret' | 'loopbackOnly' | 'signal' | 'timeoutMs' | 'onTraffic'
+>;
 export type HttpMethod = 'GET' | 'HEAD' | 'POST' | 'PUT' | 'DELETE';
 
 export type HttpRequest = Readonly<{
@@ -91,9 +94,24 @@ export class HttpClient {
    * a read is then sent again. A command is never sent again, and therefore gets a new connection.
    */
   async request(method: HttpMethod, path: string, request: HttpRequest = {}): Promise<HttpResponse> {
+    const sentAt = performance.now();
+    const tap = (result: HttpResponse | { error: string }) =>
+      this.#options.onTraffic?.({
+        request: { ...request, method, path },
+        ms: performance.now() - sentAt,
+        ...result,
+      });
     try {
-      return await this.#exchange(method, this.url(path), request, method === 'GET' || method === 'HEAD');
+      const response = await this.#exchange(
+        method,
+        this.url(path),
+        request,
+        method === 'GET' || method === 'HEAD',
+      );
+      tap(response);
+      return response;
     } catch (error) {
+      tap({ error: networkError(error).code });
       throw networkError(error);
     }
   }

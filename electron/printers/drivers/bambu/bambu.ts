@@ -87,6 +87,7 @@ class Control {
     this.session = new Session(socket, {
       serial: pin.identity,
       secret: options.secret,
+      onTraffic: options.onTraffic,
       onMessage: (message) => this.receive(message),
       onClose: (error) => {
         clearTimeout(this.silence);

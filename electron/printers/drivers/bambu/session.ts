@@ -4,6 +4,7 @@ import type { TLSSocket } from 'node:tls';
 import { ErrorWithReasonCode, MqttClient } from 'mqtt';
 import { networkError } from '../address.ts';
 import { DriverError } from '../driver.ts';
+import type { OnTraffic } from '../traffic.ts';
 import { Message } from './messages.ts';
 import { USER } from './tls.ts';
 
@@ -23,6 +24,7 @@ type SessionOptions = Readonly<{
   secret: string;
   onMessage: (message: Message) => void;
   onClose: (error: DriverError) => void;
+  onTraffic: OnTraffic | undefined;
 }>;
 
 export class Session {
@@ -57,9 +59,11 @@ export class Session {
         this.close(new DriverError(/timeout/i.test(error.message) ? 'timeout' : 'badResponse'));
       else this.close(new DriverError(LOGIN_REFUSED.includes(error.code) ? 'wrongKey' : 'refused'));
     });
-    this.client.on('message', (_topic, payload, { retain }) => {
+    this.client.on('message', (topic, payload, { retain }) => {
       // A retained message may be of any age.
-      if (!retain) this.receive(payload);
+      if (retain) return;
+      options.onTraffic?.({ mqtt: 'received', topic, message: payload });
+      this.receive(payload);
     });
     let unparsedBytes = 0;
     this.client.on('packetreceive', () => (unparsedBytes = 0));
@@ -99,7 +103,9 @@ export class Session {
       const timer = setTimeout(waiter, waitMs, null);
       this.waiters.add(waiter);
       const payload = JSON.stringify({ [section]: { sequence_id: String(id), ...body } });
-      this.client.publish(`device/${this.options.serial}/request`, payload, { qos });
+      const topic = `device/${this.options.serial}/request`;
+      this.options.onTraffic?.({ mqtt: 'sent', topic, message: payload });
+      this.client.publish(topic, payload, { qos });
     });
   }
 

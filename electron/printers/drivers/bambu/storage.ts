@@ -24,6 +24,13 @@ function ftpError(error: unknown, secret: string): DriverError {
 
 async function withSession(endpoint: Endpoint, use: (client: Client) => Promise<void>): Promise<void> {
   const client = new Client(endpoint.timeoutMs);
+  client.ftp.log = (line) => {
+    if (/^[<>] /.test(line))
+      endpoint.onTraffic?.({
+        ftp: line.startsWith('>') ? 'sent' : 'received',
+        message: line.slice(2).trim(),
+      });
+  };
   const close = () => client.close();
   endpoint.signal.addEventListener('abort', close);
   try {

@@ -8,7 +8,7 @@ export const USER = 'bblp';
 
 export type Endpoint = Pick<
   ConnectOptions,
-  'secret' | 'identity' | 'fingerprint' | 'loopbackOnly' | 'signal'
+  'secret' | 'identity' | 'fingerprint' | 'loopbackOnly' | 'signal' | 'onTraffic'
 > &
   Readonly<{ hostname: string; port: number; timeoutMs: number }>;
 

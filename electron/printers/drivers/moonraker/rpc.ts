@@ -4,6 +4,7 @@ import { WebSocket } from 'ws';
 import { guardedHost, networkError } from '../address.ts';
 import { type ConnectOptions, DriverError } from '../driver.ts';
 import { DEFAULT_TIMEOUT_MS, readJson } from '../http.ts';
+import { tapSocket } from '../traffic.ts';
 import { RpcMessage } from './messages.ts';
 
 const MAX_MESSAGE_BYTES = 1024 * 1024;
@@ -30,6 +31,7 @@ export async function openRpc(
     // Lets a caller handle its answer before the notification that follows it.
     allowSynchronousEvents: false,
   });
+  const send = tapSocket(socket, options.onTraffic);
   const pending = new Map<number | null, (answer: RpcMessage | DriverError) => void>();
   let failure: DriverError | undefined;
   let lastId = 0;
@@ -80,6 +82,6 @@ export async function openRpc(
         if (answer instanceof DriverError) reject(answer);
         else resolve(answer);
       });
-      socket.send(JSON.stringify({ jsonrpc: '2.0', method, params, id }));
+      send(JSON.stringify({ jsonrpc: '2.0', method, params, id }));
     });
 }

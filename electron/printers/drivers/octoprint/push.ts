@@ -4,6 +4,7 @@ import { WebSocket } from 'ws';
 import { guardedHost } from '../address.ts';
 import type { ConnectOptions } from '../driver.ts';
 import { DEFAULT_TIMEOUT_MS, type HttpClient, parseJson, readJson } from '../http.ts';
+import { tapSocket } from '../traffic.ts';
 import { Login, Push } from './messages.ts';
 
 const RETRY_MS = 30_000;
@@ -36,12 +37,13 @@ async function listen(http: HttpClient, options: ConnectOptions, onPush: (push: 
     maxPayload: MAX_MESSAGE_BYTES,
     perMessageDeflate: false,
   });
+  const send = tapSocket(socket, options.onTraffic);
   const close = () => socket.terminate();
   const silence = setTimeout(close, SILENCE_MS);
   let received = { since: 0, bytes: 0 };
   signal.addEventListener('abort', close);
   socket.on('error', close);
-  socket.on('open', () => socket.send(JSON.stringify({ auth: `${name}:${session}` })));
+  socket.on('open', () => send(JSON.stringify({ auth: `${name}:${session}` })));
   socket.on('message', (data: Buffer) => {
     silence.refresh();
     const now = performance.now();
