@@ -55,7 +55,7 @@ export class AlertMonitor {
       const status = statuses.get(id);
       // Losing sight of a printer, as in a failover, does not mean that it has recovered.
       if (connection !== null && (status?.stale !== false || status.state === 'offline'))
-        for (const reason of ['error', 'paused', 'offline']) yield [`${reason}/${id}`, null];
+        for (const reason of ['error', 'paused', 'question', 'offline']) yield [`${reason}/${id}`, null];
       const attention = attentionOf({ connection, state }, shop.prints.get(printer.print ?? ''), status);
       // A failed print has its own event.
       if (attention === null || (attention === 'failed' && connection?.failure?.code === 'printFailed'))

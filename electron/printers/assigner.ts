@@ -6,11 +6,13 @@ import { assignOwners } from './ownership.ts';
 
 const MIN_PROBE_MS = 500;
 const MAX_PROBE_MS = 15_000;
+/** A workstation whose packets are dropped would take 10 s to say so. After this long, the search goes on without it. */
+const PATIENCE_MS = 1_000;
 /** Each move doubles the wait before the next, so that an unreliable printer does not fill the log. */
 const MAX_HOLD_MS = 30 * 60_000;
 
 export type AssignerPorts = Readonly<{
-  /** Whether `node` has reported that it cannot connect to the printer. */
+  /** Whether `node` has reported that it cannot connect to the printer, or no longer hears it. */
   hasFailed: (node: string, printer: string) => boolean;
   /** Tries to connect from `node`. Rejects if the workstation does not answer. */
   probe: (node: string, printer: string, revision: number) => Promise<boolean>;
@@ -18,7 +20,14 @@ export type AssignerPorts = Readonly<{
 }>;
 
 /** The search for a better owner during one generation. Times are monotonic milliseconds. */
-type Search = { generation: number; probes: number; nextAt: number; reachedBy: string[] };
+type Search = {
+  generation: number;
+  probes: number;
+  nextAt: number;
+  /** The workstations whose answer is outstanding. */
+  asked: Set<string>;
+  reachedBy: string[];
+};
 
 export class Assigner {
   readonly #ports: AssignerPorts;
@@ -59,6 +68,7 @@ export class Assigner {
       generation,
       probes: 0,
       nextAt: Math.max(performance.now() + MIN_PROBE_MS, at + holdMs),
+      asked: new Set(),
       reachedBy: [],
     };
   }
@@ -73,14 +83,24 @@ export class Assigner {
   ): Promise<void> {
     const others = available.filter((node) => node !== owner).sort();
     const candidate = others[search.probes % others.length];
-    if (candidate === undefined) return;
-    search.nextAt = Infinity;
-    const reaches = (node: string) => this.#ports.probe(node, id, revision).catch(() => null);
-    // The owner tries afterwards, because the printer may just have been switched on.
-    const isBetter = (await reaches(candidate)) === true && (await reaches(owner)) === false;
-    const now = performance.now();
+    if (candidate === undefined || search.asked.has(candidate)) return;
     const rounds = Math.floor(++search.probes / others.length);
-    search.nextAt = now + Math.min(MIN_PROBE_MS * 2 ** rounds, MAX_PROBE_MS);
+    const pauseMs = Math.min(MIN_PROBE_MS * 2 ** rounds, MAX_PROBE_MS);
+    const askedAt = performance.now();
+    const reaches = (node: string) => this.#ports.probe(node, id, revision).catch(() => null);
+    search.nextAt = askedAt + PATIENCE_MS + pauseMs;
+    search.asked.add(candidate);
+    let isBetter = (await reaches(candidate)) === true;
+    if (isBetter) {
+      search.nextAt = Infinity;
+      // The owner tries afterwards, because the printer may just have been switched on.
+      const limitMs = PATIENCE_MS + 1.5 * (performance.now() - askedAt);
+      const late = new Promise<false>((resolve) => setTimeout(resolve, limitMs, false).unref());
+      isBetter = (await Promise.race([reaches(owner), late])) === false;
+    }
+    search.asked.delete(candidate);
+    const now = performance.now();
+    search.nextAt = now + pauseMs;
     search.reachedBy = isBetter ? [candidate] : [];
     if (!isBetter) return;
     const last = this.#lastMoves.get(id);

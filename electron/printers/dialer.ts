@@ -6,7 +6,7 @@ import type { Connection } from '../../shared/domain/printers/connection.ts';
 import { normaliseAddress } from '../../shared/drivers/address.ts';
 import { DriverError } from './drivers/driver.ts';
 import type { Drivers } from './drivers/drivers.ts';
-import { type Dial, toProblem } from './supervisor.ts';
+import { checkReport, type Dial, toProblem } from './supervisor.ts';
 
 export type DialerPorts = Readonly<{
   shop: () => Pick<Shop, 'printers'>;
@@ -79,10 +79,10 @@ export async function tryConnection(dial: Dial, signal: AbortSignal): Promise<Co
   signal.addEventListener('abort', abort);
   try {
     signal.throwIfAborted();
-    let report = OFFLINE_REPORT;
+    let report: PrinterReport | undefined = OFFLINE_REPORT;
     const { info } = await dial({
       signal: attempt.signal,
-      onReport: (next) => (report = next),
+      onReport: (next) => (report = checkReport(next)),
       onAlive: () => undefined,
       onLost: abort,
     });

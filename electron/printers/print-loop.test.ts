@@ -22,6 +22,30 @@ const tray = (slot: number, material: string): Tray => ({
   profileId: null,
 });
 
+it.each([
+  ['switchedOff', { state: 'off' }],
+  ['storageMissing', { storage: { state: 'missing', freeBytes: null } }],
+] as const)('keeps the job queued at once, without an upload: %s', async (reason, reported) => {
+  const farm = new LoopFixture();
+  farm.reported = reported;
+  await farm.start();
+  expect(farm.summary).toMatchObject({ ...RELEASED, reason });
+  expect(farm.calls).not.toContain('upload');
+});
+
+it('uploads again when the stored file differs, and never starts one that keeps differing', async () => {
+  const [once, always] = [new LoopFixture(), new LoopFixture()];
+  const differ = () => {
+    always.intercept('upload', differ);
+    return failWith('fileDiffers')();
+  };
+  once.intercept('upload', failWith('fileDiffers'));
+  always.intercept('upload', differ);
+  for (const farm of [once, always]) await farm.start().then(() => farm.wait(10));
+  expect(once.summary).toMatchObject({ attempt: 'printing', starts: 1 });
+  expect(always.summary).toMatchObject({ ...RELEASED, reason: 'fileDiffers', starts: 0 });
+});
+
 it.each(IMITATED_KINDS)('prints on %s with no log entries or requests from telemetry', async (kind) => {
   const farm = new LoopFixture(kind);
   await farm.start();

@@ -38,6 +38,8 @@ export type LoopPorts = ShopAccess &
     journal: Journal;
     /** What the previous connection last reported, on whichever workstation. */
     lastReport?: PrinterReport | undefined;
+    /** Whether another printer's upload to the same host goes first. */
+    mustWaitForHost?: () => boolean;
     /** Monotonic ms. */
     now: () => number;
     /** From 0 to 1, then null when the upload is over. */
@@ -117,7 +119,7 @@ export class PrintLoop {
   wake(): void {
     const { now, onError } = this.#ports;
     const context = this.#observe();
-    if (context === null || this.#isBusy || now() < this.#resumeAt || reconcile(context) === null) return;
+    if (context === null || this.#isBusy || now() < this.#resumeAt || this.#next(context) === null) return;
     this.#isBusy = true;
     void this.#step()
       .catch((cause: unknown) => {
@@ -197,8 +199,13 @@ export class PrintLoop {
     await this.#ports.barrier().catch(notCommitted);
     const context = this.#observe();
     if (context === null) return;
-    const action = reconcile(context);
+    const action = this.#next(context);
     if (action !== null) await this.#perform(action, context);
+  }
+
+  #next(context: Context): Action | null {
+    const action = reconcile(context);
+    return action?.type === 'upload' && this.#ports.mustWaitForHost?.() ? null : action;
   }
 
   async #perform(action: Action, context: Context): Promise<void> {

@@ -13,7 +13,7 @@ import type { Logger } from '../platform/logging/logger.ts';
 import { type DialerPorts, dialPrinter, UNPINNED } from './dialer.ts';
 import { type LoopPorts, PrintLoop } from './print-loop.ts';
 import { type Session, Supervisor, toProblem } from './supervisor.ts';
-import type { Reading as SharedReading } from './telemetry.ts';
+import { type Reading as SharedReading, TICK_MS } from './telemetry.ts';
 
 export type ConnectionPorts = Omit<LoopPorts, 'printer' | 'manifest' | 'now' | 'onUpload' | 'onError'> &
   DialerPorts &
@@ -21,7 +21,17 @@ export type ConnectionPorts = Omit<LoopPorts, 'printer' | 'manifest' | 'now' | '
 
 type Reading = Omit<SharedReading, 'revision'>;
 
-const DISCONNECTED: Reading = { ...NO_CONNECTION_STATUS, connected: false, report: OFFLINE_REPORT };
+const DISCONNECTED: Reading = {
+  ...NO_CONNECTION_STATUS,
+  connected: false,
+  silent: false,
+  report: OFFLINE_REPORT,
+};
+
+/** Two missed signs of life. It is counted in ticks, so that a frozen process does not blame its printers. */
+const SILENT_TICKS = 4_250 / TICK_MS;
+/** How long a printer may take to show a command's effect. Clients give up on a request after 10 s. */
+const EFFECT_MS = 8_000;
 
 /** Connects at once. Each revision of the connection's settings needs a new instance. */
 export class PrinterConnection {
@@ -35,6 +45,9 @@ export class PrinterConnection {
   #session: Session | null = null;
   #reading = DISCONNECTED;
   #seen = UNPINNED;
+  #silentTicks = 0;
+  /** Called after each change of the reading. */
+  readonly #watchers = new Set<() => void>();
   /** The generation at which the current session's identity was submitted. */
   #identifiedAt: number | null = null;
 
@@ -48,7 +61,11 @@ export class PrinterConnection {
       printer: id,
       manifest: this.#manifest,
       now: () => performance.now(),
-      onUpload: (uploadProgress) => this.#update({ uploadProgress }),
+      onUpload: (uploadProgress) => {
+        // A small printer may answer nothing else while it receives a file.
+        if (uploadProgress) this.#onAlive();
+        this.#update({ uploadProgress });
+      },
       onError: (err) => ports.log.error({ err }, `Could not manage the print on printer ${id}.`),
     });
     this.#supervisor = new Supervisor((options) => dialPrinter(ports, id, this.#seen)(options), {
@@ -57,12 +74,23 @@ export class PrinterConnection {
         this.#loop.report(report);
       },
       connected: (session) => this.#onConnected(session),
+      alive: () => this.#onAlive(),
       disconnected: (cause) => this.#onDisconnected(cause),
     });
   }
 
   get session(): Session | null {
     return this.#session;
+  }
+
+  /** Whether the printer is connected and has been heard from lately. */
+  get isLive(): boolean {
+    return this.#session !== null && !this.#reading.silent;
+  }
+
+  /** Call every `TICK_MS`. */
+  tick(): void {
+    if (this.#session !== null && ++this.#silentTicks === SILENT_TICKS) this.#update({ silent: true });
   }
 
   /** Skips the backoff. */
@@ -83,23 +111,55 @@ export class PrinterConnection {
     this.#publish(null);
   }
 
-  /** Pausing a paused print, or resuming a running one, succeeds without a command. */
+  /**
+   * Pausing a paused print, or resuming a running one, succeeds without a command. A control that changes the state
+   * succeeds only once the printer reports that, because printers also accept commands that they then ignore.
+   */
   async control(driver: Driver, request: ControlRequest): Promise<void> {
     // The compiler cannot see that the action selects both the function and the parameters.
     const send = driver.controls[request.action] as ((params: unknown) => Promise<void>) | undefined;
     if (send === undefined) throw new DriverError('unsupportedControl');
     // A polled printer's last report can be a second or two old.
-    if (verdictOn(request, this.#reading.report) !== 'send') {
-      const verdict = verdictOn(request, await driver.status());
+    let { report } = this.#reading;
+    if (verdictOn(request, report) !== 'send') {
+      report = await driver.status();
+      const verdict = verdictOn(request, report);
       if (verdict === 'done') return;
       if (verdict !== 'send') throw new DriverError(verdict);
     }
-    await send(request);
+    const sending = send(request);
+    await (CONTROLS[request.action].changesState ? this.#awaitEffect(request, report, sending) : sending);
+  }
+
+  /** The effect counts even if the answer is lost or late. */
+  async #awaitEffect(request: ControlRequest, before: PrinterReport, sending: Promise<void>): Promise<void> {
+    let check: () => void = () => undefined;
+    let timer: NodeJS.Timeout | undefined;
+    await new Promise<void>((resolve, reject) => {
+      check = () => {
+        if (hasEffect(request, before, this.#reading.report)) resolve();
+      };
+      this.#watchers.add(check);
+      sending.then(check, reject);
+      timer = setTimeout(
+        () => reject(new DriverError('noEffect', this.#reading.report.faults[0]?.text)),
+        EFFECT_MS,
+      );
+    }).finally(() => {
+      clearTimeout(timer);
+      this.#watchers.delete(check);
+    });
+  }
+
+  #onAlive(): void {
+    this.#silentTicks = 0;
+    if (this.#reading.silent) this.#update({ silent: false });
   }
 
   #update(fields: Partial<Reading>): void {
     this.#reading = { ...this.#reading, ...fields };
     if (this.#session !== null) this.#publish(this.#reading);
+    for (const watcher of this.#watchers) watcher();
   }
 
   #onConnected(session: Session): void {
@@ -107,6 +167,7 @@ export class PrinterConnection {
     this.#session = session;
     this.#seen = { identity: this.#seen.identity ?? info.identity, fingerprint: info.fingerprint };
     this.#identifiedAt = null;
+    this.#silentTicks = 0;
     this.#update({
       connected: true,
       camera: camera !== null || typeof this.#record()?.cameraUrl === 'string',
@@ -157,6 +218,11 @@ function verdictOn({ action, file }: ControlRequest, report: PrinterReport) {
   const { states, forPrint, leadsTo } = CONTROLS[action];
   if (!forPrint) return states.includes(report.state) ? 'send' : 'notReady';
   const isAnother = typeof file === 'string' && report.file !== null && report.file !== file;
-  if (isAnother || report.state === 'idle' || report.state === 'offline') return 'notPrinting';
+  if (isAnother || ['idle', 'off', 'offline'].includes(report.state)) return 'notPrinting';
   return report.state === leadsTo ? 'done' : 'send';
+}
+
+/** A printer that is still parking or cooling is `busy`, and that counts. */
+function hasEffect({ action }: ControlRequest, before: PrinterReport, { state }: PrinterReport): boolean {
+  return state !== before.state && state !== 'offline' && !CONTROLS[action].states.includes(state);
 }

@@ -2,7 +2,11 @@
  * Decides what a printer's owner does next. It is pure: `PrintLoop` supplies the facts and performs the action.
  * See docs/development/printers.md.
  */
-import type { PrinterProblem, PrinterReport } from '../../shared/contract/printer-status.ts';
+import {
+  type PrinterProblem,
+  type PrinterReport,
+  storageProblem,
+} from '../../shared/contract/printer-status.ts';
 import type { AttemptReason, Connection } from '../../shared/domain/printers/connection.ts';
 import type { Attempt } from '../../shared/domain/prints/schema.ts';
 import type { Manifest } from '../../shared/drivers/manifest.ts';
@@ -150,15 +154,21 @@ export function endingOf({ run, history }: Readonly<AttemptMemory>): Ending | nu
   return history === null || history === 'interrupted' ? null : { ...history, progress };
 }
 
+const STATE_PROBLEMS = {
+  offline: 'unreachable',
+  off: 'switchedOff',
+  error: 'notReady',
+  busy: 'busy',
+  printing: 'busy',
+  paused: 'busy',
+} as const;
+
 /** Returns why a printer cannot take a print now, or null if it can. */
-function whyNotIdle({ state, problem }: PrinterReport): PrinterProblem | null {
-  if (state === 'idle') return null;
-  return (
-    problem ?? {
-      code: state === 'offline' ? 'unreachable' : state === 'error' ? 'notReady' : 'busy',
-      detail: '',
-    }
-  );
+function whyNotIdle(report: PrinterReport): PrinterProblem | null {
+  const { state, problem, busyWith, faults } = report;
+  if (state === 'idle') return storageProblem(report);
+  const detail = (state === 'error' ? faults[0]?.text : busyWith?.text) ?? '';
+  return problem ?? { code: STATE_PROBLEMS[state], detail };
 }
 
 /**

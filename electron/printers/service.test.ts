@@ -1,11 +1,13 @@
 /** Three services on one state, with an in-memory network, fake drivers and a fake clock. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { OFFLINE_REPORT, type PrinterReport } from '../../shared/contract/printer-status.ts';
+import { file, fileId } from '../../shared/domain/testing/files.ts';
+import { printer, spool } from '../../shared/domain/testing/shop-fixture.ts';
 import type { Manifest } from '../../shared/drivers/manifest.ts';
 import { type DriverKind, MANIFESTS } from '../../shared/drivers/manifests.ts';
 import { Unavailable } from '../api/workstation-interface.ts';
 import { ChannelNetwork } from '../cluster/transport/testing/channels.ts';
-import { type Connect, type ConnectOptions, DriverError } from './drivers/driver.ts';
+import { type Connect, type ConnectOptions, type Driver, DriverError } from './drivers/driver.ts';
 import { testLogger } from '../platform/logging/testing/test-logger.ts';
 import { createSolo } from '../test/support/solo.ts';
 import { Journal } from './journal.ts';
@@ -40,11 +42,14 @@ async function setUp(extra: Readonly<Record<string, Readonly<Record<string, Mani
     muted: '',
     keyless: '',
     blocked: [] as string[],
+    /** The workstations that the printer's packets do not reach. */
+    deaf: [] as string[],
     messages: 0,
   };
   const dials: (ConnectOptions & { node: string })[] = [];
   const open = () => dials.filter(({ signal }) => !signal.aborted);
-  const pause = vi.fn(() => Promise.resolve());
+  const pause = vi.fn(() => Promise.resolve().then(() => push({ state: 'paused' })));
+  const upload = vi.fn<Driver['upload']>();
   const unused = () => Promise.reject(new Error('unexpected call'));
   const barrier = () => (world.leader === null ? Promise.reject(new Unavailable()) : Promise.resolve());
   let report: PrinterReport = {
@@ -65,6 +70,10 @@ async function setUp(extra: Readonly<Record<string, Readonly<Record<string, Mani
     const connect: Connect = (options) => {
       dials.push({ ...options, node: self });
       if (world.blocked.includes(self)) return Promise.reject(new DriverError('unreachable'));
+      if (world.deaf.includes(self))
+        return new Promise((_, reject) => setTimeout(reject, 10_000, new DriverError('timeout')));
+      const timer = setInterval(() => world.deaf.includes(self) || options.onAlive(), 2_000);
+      options.signal.addEventListener('abort', () => clearInterval(timer));
       options.onReport(report);
       const status = () => Promise.resolve(report);
       return Promise.resolve({
@@ -72,8 +81,8 @@ async function setUp(extra: Readonly<Record<string, Readonly<Record<string, Mani
         camera: null,
         status,
         controls: { pause, cancel: unused },
-        upload: unused,
-        start: unused,
+        upload,
+        start: () => Promise.resolve(),
         remove: unused,
         findRun: unused,
       });
@@ -133,6 +142,7 @@ async function setUp(extra: Readonly<Record<string, Readonly<Record<string, Mani
     c,
     dials,
     pause,
+    upload,
     status,
     push,
     block,
@@ -148,6 +158,36 @@ describe('ownership', () => {
     await pass(3_000);
     expect(status()).toMatchObject({ owner: 'c', state: 'printing', stale: false });
     expect(holders()).toEqual(['c']);
+  });
+
+  it.each([[['a']], [['a', 'b']]])(
+    'is stale within 5 s and moves within 10 s when %j no longer hear the printer',
+    async (deaf) => {
+      const { world, status, holders } = await setUp();
+      await pass(1_750);
+      world.deaf = deaf;
+      await pass(3_500);
+      expect(status()).toMatchObject({ owner: 'a', stale: false });
+      await pass(1_000);
+      expect(status()).toMatchObject({ owner: 'a', state: 'printing', progress: 0.1, stale: true });
+      await pass(4_000);
+      expect(deaf).not.toContain(status()?.owner);
+      expect(status()?.stale).toBe(false);
+      await pass(10_000);
+      expect(holders()).toEqual([status()?.owner]);
+    },
+  );
+
+  it('keeps the owner and its connection when a printer is silent for everyone', async () => {
+    const { solo, world, dials, status } = await setUp();
+    const index = solo.appliedIndex;
+    world.deaf = NODES;
+    await pass(8_000);
+    expect(status()?.stale).toBe(true);
+    world.deaf = [];
+    await pass(15_000);
+    expect([status()?.owner, status()?.stale, solo.appliedIndex]).toEqual(['a', false, index]);
+    expect(dials[0]?.signal.aborted).toBe(false);
   });
 
   it('backs off and writes nothing while the printer is off, or when it returns', async () => {
@@ -257,7 +297,68 @@ describe('telemetry', () => {
   });
 });
 
+describe('controls', () => {
+  it('fails a command that the printer accepts and ignores, with the reason that it gives', async () => {
+    const { c, pause, push } = await setUp();
+    pause.mockResolvedValue();
+    const pausing = c.control(ID, { action: 'pause' });
+    await pass(1_000);
+    push({ progress: 0.2, faults: [{ kind: 'other', code: '', text: 'Must home first' }] });
+    await pass(8_000);
+    expect(await pausing).toEqual({ ok: false, problem: { code: 'noEffect', detail: 'Must home first' } });
+    expect(pause).toHaveBeenCalledOnce();
+  });
+
+  it.each(['paused', 'busy'] as const)(
+    'succeeds once the printer is %s, even without an answer',
+    async (state) => {
+      const { c, pause, push } = await setUp();
+      pause.mockReturnValue(new Promise(() => undefined));
+      const pausing = c.control(ID, { action: 'pause' });
+      await pass(3_000);
+      push({ state });
+      await pass(100);
+      expect(await pausing).toEqual({ ok: true });
+    },
+  );
+});
+
+it('uploads to one host at a time, across workstations', async () => {
+  const { solo, c, upload, push } = await setUp();
+  push({ state: 'idle', file: null });
+  const urls = { A: 'pi.local:7125', B: 'pi.local:7126', C: 'other.local:7125' };
+  await solo.execute(file('part'));
+  for (const [id, url] of Object.entries(urls)) {
+    await solo.execute(printer(id));
+    await solo.execute(spool(id));
+    await solo.execute({ type: 'job.create', id, fileId: fileId('part') });
+    await c.setConnection(id, { kind: 'moonraker', url });
+    await pass(500);
+    await solo.execute({ type: 'printer.clear', id });
+  }
+  expect(c.statuses().get('A')?.owner).not.toBe(c.statuses().get('B')?.owner);
+  upload.mockImplementation(() => new Promise((resolve) => setTimeout(resolve, 5_000)));
+  const uploaded = () => upload.mock.calls.map(([{ name }]) => name).sort();
+  const names = [];
+  for (const id of Object.keys(urls)) {
+    await solo.execute({ type: 'job.start', id, printer: id, spool: id });
+    names.push(solo.shop.prints.get(solo.shop.printers.get(id)!.print!)!.attempt!.fileName);
+  }
+  await pass(4_900);
+  expect(uploaded()).toEqual([names[0], names[2]].sort());
+  await pass(1_200);
+  expect(uploaded()).toEqual(names.sort());
+});
+
 describe('connections', () => {
+  it('asks for a memory card in the status and in the connection test', async () => {
+    const { c, push, status } = await setUp();
+    push({ state: 'idle', storage: { state: 'missing', freeBytes: null } });
+    await pass(100);
+    const asking = { state: 'idle', problem: { code: 'storageMissing' } };
+    expect([status(), await c.test(ADDRESS, ID)]).toMatchObject([asking, { report: asking }]);
+  });
+
   it('uses the stored key and identity only at the stored address', async () => {
     const { c, dials, block, status } = await setUp();
     const [stored, none] = [

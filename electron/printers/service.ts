@@ -32,7 +32,8 @@ import { monitorDelay } from './ownership.ts';
 import { definePrinterRequest } from './peer-requests.ts';
 import { StatusStore } from './status-store.ts';
 import { type Session, toProblem } from './supervisor.ts';
-import { type Reading, Telemetry, TelemetryMessage, TICK_MS } from './telemetry.ts';
+import { isLive, type Reading, Telemetry, TelemetryMessage, TICK_MS } from './telemetry.ts';
+import { mustWaitForHost } from './upload-order.ts';
 
 const WAKE_MS = 1_000;
 /** How long a request waits for a failover to finish. */
@@ -41,7 +42,7 @@ const FAILOVER_MS = 5_000;
 const COMMIT_MS = 1_000;
 const MAX_TESTS = 16;
 
-export type ServicePorts = Omit<ConnectionPorts, 'submit' | 'lastReport'> &
+export type ServicePorts = Omit<ConnectionPorts, 'submit' | 'lastReport' | 'mustWaitForHost'> &
   Readonly<{
     submit: (command: CommandInput | InternalCommand, author?: Author) => Promise<CommandResult>;
     saveConnection: (
@@ -73,6 +74,8 @@ export class PrinterService implements Printers {
   readonly #connections = new Map<string, PrinterConnection>();
   /** How long each printer has needed a monitor. */
   readonly #unattendedMs = new Map<string, number>();
+  /** The printers whose upload waits for another to the same host. */
+  readonly #waitingForHost = new Set<string>();
   readonly #stopping = new AbortController();
   #timers: NodeJS.Timeout[] = [];
   #isRunning = false;
@@ -102,7 +105,10 @@ export class PrinterService implements Printers {
     });
     this.#assigner = new Assigner({
       submit: ports.submit,
-      hasFailed: (node, id) => this.#telemetry.readingsOf(id).get(node)?.connected === false,
+      hasFailed: (node, id) => {
+        const reading = this.#telemetry.readingsOf(id).get(node);
+        return reading !== undefined && !isLive(reading);
+      },
       probe: definePrinterRequest(channel, 'probe', z.int(), z.boolean(), (id, revision) =>
         this.#probe(id, revision),
       ),
@@ -159,8 +165,11 @@ export class PrinterService implements Printers {
     if (!this.#isRunning) return;
     if (changes.length > 0) this.#dispatcher.invalidate();
     for (const { table, id } of changes) if (table === 'printers') this.#sync(id);
-    for (const change of changes)
-      if (change.table === 'prints' && change.entity) this.#connections.get(change.entity.printer)?.wake();
+    const changed = changes.flatMap((change) => (change.table === 'prints' && change.entity?.printer) || []);
+    if (changed.length === 0) return;
+    const waiting = [...this.#waitingForHost];
+    this.#waitingForHost.clear();
+    for (const id of new Set([...changed, ...waiting])) this.#connections.get(id)?.wake();
   }
 
   reset(): void {
@@ -279,10 +288,11 @@ export class PrinterService implements Printers {
     throw new DriverError('unreachable');
   }
 
-  /** Prefers a workstation that is connected, and then the owner. */
+  /** Prefers a workstation that hears the printer, then one that is connected, and then the owner. */
   #bestReading(id: string): readonly [node: string, reading: Reading] | undefined {
     const owner = this.#records.get(id)?.owner;
-    const rank = ([node, { connected }]: [string, Reading]) => 2 * Number(connected) + Number(node === owner);
+    const rank = ([node, reading]: [string, Reading]) =>
+      4 * Number(isLive(reading)) + 2 * Number(reading.connected) + Number(node === owner);
     return [...this.#telemetry.readingsOf(id)].sort((a, b) => rank(b) - rank(a))[0];
   }
 
@@ -320,9 +330,18 @@ export class PrinterService implements Printers {
 
   #open(id: string, { revision }: Connection): void {
     if (this.#connections.has(id)) return;
+    const ports: ConnectionPorts = {
+      ...this.#ports,
+      lastReport: this.#store.statuses.get(id),
+      mustWaitForHost: () => {
+        const mustWait = mustWaitForHost(this.#ports.shop(), this.#store.statuses, id);
+        if (mustWait) this.#waitingForHost.add(id);
+        return mustWait;
+      },
+    };
     this.#connections.set(
       id,
-      new PrinterConnection(id, { ...this.#ports, lastReport: this.#store.statuses.get(id) }, (reading) =>
+      new PrinterConnection(id, ports, (reading) =>
         this.#telemetry.publish(id, reading && { ...reading, revision }),
       ),
     );
@@ -336,7 +355,7 @@ export class PrinterService implements Printers {
 
   async #probe(id: string, revision: number): Promise<boolean> {
     if (this.#records.get(id)?.revision !== revision) throw new DriverError('notConnected');
-    if (this.#connections.get(id)?.session) return true;
+    if (this.#connections.get(id)?.isLive) return true;
     const { ok } = await tryConnection(dialPrinter(this.#ports, id), this.#stopping.signal);
     if (ok) this.#connections.get(id)?.retry();
     return ok;
@@ -346,6 +365,7 @@ export class PrinterService implements Printers {
     if (this.#records.size === 0) return;
     const { self, leader, isHealthy, channel } = this.#ports;
     this.#telemetry.tick();
+    for (const connection of this.#connections.values()) connection.tick();
     const available = this.#telemetry.available();
     channel.cancel((peer) => !available.includes(peer));
     if (leader() === self) this.#assigner.tick(this.#records, available.filter(isHealthy));
@@ -360,7 +380,7 @@ export class PrinterService implements Printers {
       const { owner } = connection;
       if (owner === self) continue;
       const connected = [...this.#telemetry.readingsOf(id)].flatMap(([node, reading]) =>
-        reading.connected ? node : [],
+        isLive(reading) ? node : [],
       );
       const delay = monitorDelay({ self, owner, available, hasLeader, connected });
       const waited = this.#unattendedMs.get(id) ?? 0;

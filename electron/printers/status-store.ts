@@ -11,7 +11,7 @@ import {
   type PrinterStatus,
 } from '../../shared/contract/printer-status.ts';
 import type { StatusListener } from '../api/printers-interface.ts';
-import type { Reading } from './telemetry.ts';
+import { isLive, type Reading } from './telemetry.ts';
 
 const NOTIFY_MS = 40;
 const MAX_SAMPLES = TEMPERATURE_HISTORY_MS / TEMPERATURE_INTERVAL_MS;
@@ -33,12 +33,12 @@ export class StatusStore {
   }
 
   /**
-   * Without a connection, the last values remain and are marked as stale.
+   * Without a connection, or while the printer is silent, the last values remain and are marked as stale.
    * @param reading undefined while no workstation knows whether the printer is reachable, as during a failover
    */
   update(printer: string, owner: string | null, reading: Reading | undefined): void {
-    if (reading?.connected) {
-      const { revision, connected, report, ...rest } = reading;
+    if (reading !== undefined && isLive(reading)) {
+      const { revision, connected, silent, report, ...rest } = reading;
       this.#statuses.set(printer, {
         printer,
         owner,
@@ -52,7 +52,7 @@ export class StatusStore {
       const last = this.#statuses.get(printer) ?? NEVER_SEEN;
       const status: PrinterStatus = {
         ...last,
-        ...(reading && { state: 'offline', problem: reading.report.problem }),
+        ...(reading?.connected === false && { state: 'offline', problem: reading.report.problem }),
         printer,
         owner,
         uploadProgress: null,

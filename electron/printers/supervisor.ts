@@ -1,6 +1,11 @@
 /** Keeps one printer connected. */
 import { setMaxListeners } from 'node:events';
-import { MAX_STATUS_TEXT, PrinterProblem, PrinterReport } from '../../shared/contract/printer-status.ts';
+import {
+  MAX_STATUS_TEXT,
+  PrinterProblem,
+  PrinterReport,
+  storageProblem,
+} from '../../shared/contract/printer-status.ts';
 import { type ConnectOptions, type Driver, DriverError } from './drivers/driver.ts';
 
 const MIN_BACKOFF_MS = 250;
@@ -20,6 +25,8 @@ export type SupervisorEvents = Readonly<{
   /** Receives valid reports only, the first just before `connected`. */
   report: (report: PrinterReport) => void;
   connected: (session: Session) => void;
+  /** The printer was heard from. */
+  alive: () => void;
   /** The connection broke, or an attempt to connect failed. */
   disconnected: (cause: unknown) => void;
 }>;
@@ -28,6 +35,12 @@ export type SupervisorEvents = Readonly<{
 export function toProblem(cause: unknown): PrinterProblem {
   if (!(cause instanceof DriverError)) return { code: 'badResponse', detail: '' };
   return PrinterProblem.parse({ code: cause.code, detail: cause.detail.slice(0, MAX_STATUS_TEXT) });
+}
+
+/** Validates a driver's report, and adds the problem that its storage implies. Returns undefined if it is invalid. */
+export function checkReport(value: PrinterReport): PrinterReport | undefined {
+  const report = PrinterReport.safeParse(value).data;
+  return report && { ...report, problem: report.problem ?? storageProblem(report) };
 }
 
 export class Supervisor {
@@ -72,10 +85,14 @@ export class Supervisor {
       this.#backoffMs = Math.min(this.#backoffMs * 2, MAX_BACKOFF_MS);
       this.#events.disconnected(cause);
     };
+    const onAlive = () => {
+      if (!signal.aborted) this.#events.alive();
+    };
     const onReport = (value: PrinterReport) => {
       if (signal.aborted) return;
+      onAlive();
       // Peers would drop the whole batch that contains an invalid report.
-      const report = PrinterReport.safeParse(value).data;
+      const report = checkReport(value);
       if (report === undefined) onLost(new DriverError('badResponse'));
       // Until the driver has checked the identity, this may be another printer.
       else if (connectedAt === undefined) first = report;
@@ -83,7 +100,7 @@ export class Supervisor {
     };
 
     try {
-      const driver = await this.#dial({ signal, onReport, onAlive: () => undefined, onLost });
+      const driver = await this.#dial({ signal, onReport, onAlive, onLost });
       if (signal.aborted) return;
       connectedAt = performance.now();
       if (first !== undefined) this.#events.report(first);

@@ -19,9 +19,14 @@ const Reading = ConnectionStatus.extend({
   /** The revision of the connection's settings that was used. */
   revision: z.int(),
   connected: z.boolean(),
+  /** The connection is open, but the printer has not been heard from for several seconds. */
+  silent: z.boolean(),
   report: PrinterReport,
 });
 export type Reading = z.output<typeof Reading>;
+
+/** Whether the reading's values are current. */
+export const isLive = ({ connected, silent }: Reading): boolean => connected && !silent;
 
 export const TelemetryMessage = z.discriminatedUnion('type', [
   z.object({

@@ -2,8 +2,11 @@
 import type { Print, Printer } from '../domain/model.ts';
 import type { PrinterStatus } from './printer-status.ts';
 
-/** `unknown`: a person must say how a print ended. `failed`: see `connection.failure`. */
-export type Attention = 'unknown' | 'failed' | 'error' | 'paused' | 'offline';
+/**
+ * `unknown`: a person must say how a print ended. `failed`: see `connection.failure`. `question`: the printer waits for
+ * an answer before it prints.
+ */
+export type Attention = 'unknown' | 'failed' | 'error' | 'paused' | 'question' | 'offline';
 
 /** These do not go away by themselves. */
 const SETUP_PROBLEMS: ReadonlySet<string> = new Set([
@@ -31,8 +34,13 @@ export function attentionOf(
   return status ? reportedAttention(status, isPrinting) : null;
 }
 
-function reportedAttention({ state, problem }: PrinterStatus, isPrinting: boolean): Attention | null {
+function reportedAttention(
+  { state, problem, busyWith }: PrinterStatus,
+  isPrinting: boolean,
+): Attention | null {
   if (state === 'error' || state === 'paused') return state;
+  // Without a print, whoever raised the question is standing at the printer.
+  if (state === 'busy' && busyWith?.kind === 'question' && isPrinting) return 'question';
   // Without a problem, the connection is only being opened or handed over.
   if (state !== 'offline' || problem === null) return null;
   return isPrinting || SETUP_PROBLEMS.has(problem.code) ? 'offline' : null;

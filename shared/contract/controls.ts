@@ -14,6 +14,8 @@ export type Control = Readonly<{
   forPrint: boolean;
   /** In this state, it succeeds without a command. */
   leadsTo?: ReportedState;
+  /** It succeeds only once the printer has left `states`. */
+  changesState?: true;
   /** The UI asks first. That dialog is also where a person enters the parameters. */
   confirm: boolean;
   /** By name, which must not be `action`, `file`, `printer` or `operator`. */
@@ -28,6 +30,7 @@ const TABLE = {
     states: ['printing'],
     forPrint: true,
     leadsTo: 'paused',
+    changesState: true,
     confirm: false,
   },
   resume: {
@@ -35,12 +38,14 @@ const TABLE = {
     states: ['paused'],
     forPrint: true,
     leadsTo: 'printing',
+    changesState: true,
     confirm: true,
   },
   cancel: {
     summary: 'Cancel the current print, or its upload.',
     states: ['printing', 'paused'],
     forPrint: true,
+    changesState: true,
     confirm: true,
   },
 } as const satisfies Record<string, Control & ({ confirm: true } | { params?: never })>;

@@ -1,6 +1,6 @@
 /** Puts what a printer reports into words. The printer's own text follows in parentheses, untranslated. */
 import type { Translator } from '../i18n/translator.ts';
-import type { PrinterFault } from './printer-status.ts';
+import type { BusyWith, PrinterFault } from './printer-status.ts';
 import type { AttemptReason } from '../domain/printers/connection.ts';
 
 const withDetail = ({ t }: Translator, message: string, detail: string): string =>
@@ -13,4 +13,8 @@ export function formatPrinterProblem(translator: Translator, { code, detail }: A
 
 export function formatPrinterFault(translator: Translator, { kind, code, text }: PrinterFault): string {
   return withDetail(translator, translator.t(`live.faults.${kind}`), [code, text].filter(Boolean).join(': '));
+}
+
+export function formatBusyWith(translator: Translator, { kind, text }: BusyWith): string {
+  return withDetail(translator, translator.t(`live.busyWith.${kind}`), text);
 }

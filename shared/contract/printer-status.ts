@@ -94,7 +94,9 @@ export type PrinterFault = z.output<typeof PrinterFault>;
 /** What a driver reads from a printer. */
 export const PrinterReport = z.object({
   state: z.enum(REPORTED_STATES),
-  problem: PrinterProblem.nullable().meta({ description: 'Why the printer is offline or ignores commands.' }),
+  problem: PrinterProblem.nullable().meta({
+    description: 'Why the printer is offline or cannot take a print.',
+  }),
   busyWith: BusyWith.nullable(),
   faults: z.array(PrinterFault).max(8).meta({ description: 'The most serious first.' }),
   file: Text.nullable().meta({ description: 'The current print, or the last one if `outcome` is set.' }),
@@ -138,6 +140,10 @@ export const OFFLINE_REPORT: PrinterReport = {
   trays: [],
   toolMapping: 'fixed',
 };
+
+/** A printer without usable storage cannot take a file, whichever driver reports that. */
+export const storageProblem = ({ storage }: PrinterReport): PrinterProblem | null =>
+  storage === null || storage.state === 'ready' ? null : { code: 'storageMissing', detail: '' };
 
 /** What the connection adds to a report. */
 export const ConnectionStatus = z.object({

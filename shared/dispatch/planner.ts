@@ -21,7 +21,7 @@ export type Wait =
   | PrinterBlock
   | Readonly<
       | { code: 'quietHours' | 'stagger'; until: number }
-      | { code: 'offline' | 'notReady' | 'noJob' | 'needsSpool' }
+      | { code: 'offline' | 'switchedOff' | 'notReady' | 'noJob' | 'needsSpool' }
       // The rest apply only to jobs.
       | { code: NonNullable<ReturnType<typeof jobBlock>> }
       | { code: 'failedStarts'; count: number; reason: AttemptReason }
@@ -39,14 +39,16 @@ export type Plan = Readonly<{
   jobs: ReadonlyMap<Id, Wait>;
 }>;
 
+/** A host that has lost its printer also reports `off`, and would not see a print from the printer's own card. */
 export const isObserved = (status: LiveStatus | undefined): status is LiveStatus =>
-  status !== undefined && !status.stale && status.state !== 'offline';
+  status !== undefined && !status.stale && status.state !== 'offline' && status.state !== 'off';
 
 /** Returns why a printer cannot take any job, apart from `shopWait`. Only an idle one can: a pause is never resumed. */
 export function printerWait({ shop, statuses, now }: PlanInput, printer: Printer): Wait | null {
   const block = printerBlock(printer, settingsOf(shop), now);
   if (block !== null && block.code !== 'unconfirmed') return block;
   const status = statuses.get(printer.id);
+  if (status?.state === 'off' && !status.stale) return { code: 'switchedOff' };
   if (!isObserved(status)) return { code: 'offline' };
   return status.state === 'idle' && status.problem === null ? block : { code: 'notReady' };
 }

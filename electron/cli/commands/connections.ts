@@ -3,7 +3,11 @@ import { Argument, type Command } from 'commander';
 import { z } from 'zod';
 import { type ControlAction, CONTROLS } from '../../../shared/contract/controls.ts';
 import { CONTROL_ACTIONS } from '../../../shared/contract/printer-control.ts';
-import { formatPrinterFault, formatPrinterProblem } from '../../../shared/contract/printer-messages.ts';
+import {
+  formatBusyWith,
+  formatPrinterFault,
+  formatPrinterProblem,
+} from '../../../shared/contract/printer-messages.ts';
 import { PrinterStatus } from '../../../shared/contract/printer-status.ts';
 import { Print, Printer } from '../../../shared/contract/v2.ts';
 import { DRIVER_KINDS } from '../../../shared/drivers/manifests.ts';
@@ -117,13 +121,14 @@ async function printStatus({ client, reader, print }: CliContext, only: string |
 async function formatNotes(
   shop: RecordsApi,
   { print, connection }: z.output<typeof Printer>,
-  { problem, faults }: PrinterStatus,
+  { problem, busyWith, faults }: PrinterStatus,
 ): Promise<string> {
   const attempt = print === null ? null : (await shop.get('prints', Print, print)).attempt;
   return [
     ...[problem, connection?.failure, attempt?.reason].flatMap((one) =>
       one ? formatPrinterProblem(ENGLISH, one) : [],
     ),
+    ...(busyWith === null ? [] : [formatBusyWith(ENGLISH, busyWith)]),
     ...faults.map((fault) => formatPrinterFault(ENGLISH, fault)),
   ].join(' ');
 }

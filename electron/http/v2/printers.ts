@@ -210,7 +210,9 @@ const PROBLEM_STATUS: Readonly<Partial<Record<PrinterProblem['code'], number>>> 
   notReady: 409,
   busy: 409,
   refused: 409,
+  switchedOff: 409,
   timeout: 504,
+  noEffect: 504,
 };
 
 function problemToHttpError(problem: PrinterProblem): HttpError {

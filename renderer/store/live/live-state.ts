@@ -85,8 +85,9 @@ export function unavailablePrinters({ tables, statuses }: LiveShop): Unavailable
   const found = new Map<string, 'offline' | 'notReady'>();
   for (const { id, connection, print } of tables.printers.values()) {
     if (connection === null || connection.external !== null || print !== null) continue;
-    const state = statuses.get(id)?.state ?? 'offline';
-    if (state !== 'idle') found.set(id, state === 'offline' ? state : 'notReady');
+    const { state = 'offline', problem } = statuses.get(id) ?? {};
+    if (state !== 'idle' || problem?.code === 'storageMissing')
+      found.set(id, state === 'offline' ? state : 'notReady');
   }
   return found;
 }

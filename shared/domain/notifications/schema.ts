@@ -34,7 +34,7 @@ const EventData = z
     print: z.object({ id: z.string(), startedAt: z.number(), usedMg: Count }),
     spool: Named.extend({ remainingMg: Count }),
     task: Named,
-    attention: z.enum(['unknown', 'failed', 'error', 'paused', 'offline']),
+    attention: z.enum(['unknown', 'failed', 'error', 'paused', 'question', 'offline']),
     /** The operator's or the printer's own words. */
     detail: reportedText(1_000),
     /** In a chat: how many other events of the same type this one stands for. */

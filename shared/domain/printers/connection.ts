@@ -34,6 +34,7 @@ export const PRINTER_PROBLEMS = [
   'fileMissing',
   'trayMissing',
   'refused',
+  'noEffect',
   'notConnected',
   'notPrinting',
   'controlOff',

@@ -30,6 +30,7 @@ export const desktop: Translation<typeof english> = {
     failed: 'Ein Druck auf {{name}} ist fehlgeschlagen oder nicht gestartet.',
     error: '{{name}} meldet einen Fehler.',
     paused: '{{name}} ist pausiert.',
+    question: '{{name}} wartet auf eine Antwort.',
     offline: '{{name}} ist offline.',
   },
   error: {

@@ -21,6 +21,7 @@ export const dispatch: Translation<typeof english> = {
     maintenance: 'Der Drucker wird gewartet.',
     plate: 'Wartet, bis die Platte geräumt ist.',
     offline: 'Der Drucker ist offline.',
+    switchedOff: 'Der Drucker ist ausgeschaltet.',
     notReady: 'Der Drucker ist nicht bereit.',
     noJob: 'Kein wartender Auftrag kann auf diesem Drucker automatisch starten.',
     needsSpool: 'Die wartenden Aufträge brauchen eine andere Spule.',

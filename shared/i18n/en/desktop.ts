@@ -27,6 +27,7 @@ export const desktop = {
     failed: 'A print on {{name}} failed or did not start.',
     error: '{{name}} reports an error.',
     paused: '{{name}} is paused.',
+    question: '{{name}} is waiting for an answer.',
     offline: '{{name}} is offline.',
   },
   error: {

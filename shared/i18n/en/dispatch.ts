@@ -19,6 +19,7 @@ export const dispatch = {
     maintenance: 'The printer is in maintenance.',
     plate: 'Waiting for the plate to be cleared.',
     offline: 'The printer is offline.',
+    switchedOff: 'The printer is switched off.',
     notReady: 'The printer is not ready.',
     noJob: 'No waiting job can start automatically on this printer.',
     needsSpool: 'The waiting jobs need another spool.',

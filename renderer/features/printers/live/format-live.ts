@@ -1,6 +1,10 @@
 /** Texts for connected printers. */
-import { formatPrinterFault, formatPrinterProblem } from '../../../../shared/contract/printer-messages.ts';
-import type { Temperature } from '../../../../shared/contract/printer-status.ts';
+import {
+  formatBusyWith,
+  formatPrinterFault,
+  formatPrinterProblem,
+} from '../../../../shared/contract/printer-messages.ts';
+import type { Nozzle, Temperature, Tray } from '../../../../shared/contract/printer-status.ts';
 import type { Shop } from '../../../../shared/domain/model.ts';
 import { unique } from '../../../../shared/domain/text.ts';
 import type { Translator } from '../../../../shared/i18n/translator.ts';
@@ -32,14 +36,52 @@ export function formatFailure(
     : translator.t('live.startFailed', { job, reason: formatPrinterProblem(translator, failure) });
 }
 
-/** The printer's current problem and faults. */
+/** The printer's current faults, question and problem, the most urgent first. */
 export function formatAlerts(translator: Translator, { status }: LivePrinter): readonly string[] {
   if (status === undefined) return [];
-  const { problem, faults } = status;
+  const { state, problem, busyWith, faults } = status;
   return unique([
-    ...(problem === null ? [] : [formatPrinterProblem(translator, problem)]),
     ...faults.map((fault) => formatPrinterFault(translator, fault)),
+    ...(state === 'busy' && busyWith?.kind === 'question' ? [formatBusyWith(translator, busyWith)] : []),
+    ...(problem === null ? [] : [formatPrinterProblem(translator, problem)]),
   ]);
+}
+
+/** What a busy printer is doing, unless that is an alert. */
+export function formatTask(translator: Translator, { status }: LivePrinter): string | null {
+  const busyWith = status?.state === 'busy' ? status.busyWith : null;
+  return busyWith === null || busyWith.kind === 'question' ? null : formatBusyWith(translator, busyWith);
+}
+
+/** `0.4 mm`, or `0.4 mm (right), 0.6 mm (left)`. Empty if the printer reports no diameter. */
+export function formatReportedNozzles({ t, millimetres }: Translator, nozzles: readonly Nozzle[]): string {
+  if (nozzles.every(({ diameterUm }) => diameterUm === null)) return '';
+  const format = ({ diameterUm, side }: Nozzle) => {
+    const message = diameterUm === null ? '?' : millimetres(diameterUm);
+    return side === null ? message : t('live.withDetail', { message, detail: t(`live.reported.${side}`) });
+  };
+  return nozzles.map(format).join(', ');
+}
+
+/** A tray's material, or as much as is known. */
+export function formatTrayContent({ t }: Translator, { loaded, material }: Tray): string {
+  if (loaded === false) return t('printers.slots.empty');
+  return material ?? t(loaded ? 'live.tray.undescribed' : 'live.tray.unknown');
+}
+
+/** Whether a tray is feeding, the nozzles that it can feed if that is not all of them, and its tag. One to a line. */
+export function formatTrayDetails({ t }: Translator, tray: Tray, all: readonly Nozzle[]): string {
+  const names = (tray.nozzles ?? []).map((index) => {
+    const side = all[index]?.side;
+    return side ? t(`live.reported.${side}`) : String(index + 1);
+  });
+  return [
+    tray.feeding && t('live.tray.feeding'),
+    names.length > 0 && names.length < all.length && t('live.tray.feeds', { nozzles: names.join(', ') }),
+    tray.tag !== null && t('live.tray.tag', { tag: tray.tag }),
+  ]
+    .filter(Boolean)
+    .join('\n');
 }
 
 /** The name of what is printing, or null if nothing is. */

@@ -3,16 +3,18 @@ import { Allowed } from '../../../components/allowed.tsx';
 import { useRunCommand } from '../../../store/commands/command-context.ts';
 import { useLivePrinter } from '../../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
-import { formatAlerts, formatFailure } from './format-live.ts';
+import { formatAlerts, formatFailure, formatTask } from './format-live.ts';
 
-/** What is wrong with a connected printer now, and why its last print failed or did not start. */
+/** What occupies a connected printer or is wrong with it now, and why its last print failed or did not start. */
 export function PrinterAlerts({ printer }: Readonly<{ printer: string }>) {
   const translator = useTranslator();
   const runCommand = useRunCommand();
   const alerts = useLivePrinter(printer, (live) => formatAlerts(translator, live));
+  const task = useLivePrinter(printer, (live) => formatTask(translator, live));
   const failure = useLivePrinter(printer, (live) => formatFailure(translator, live));
   return (
     <div aria-live="polite" className="printer-alerts">
+      {task && <p className="muted printer-task">{task}</p>}
       {alerts?.map((text) => (
         <p key={text} className="printer-alert">
           <TriangleAlert aria-hidden size={14} />

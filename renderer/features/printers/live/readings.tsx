@@ -1,11 +1,11 @@
 /** A connected printer's measurements. Each component subscribes to one printer's status. */
-import { Box, Heater, History, Thermometer } from 'lucide-react';
+import { ArrowDownToDot, Box, Heater, History, Thermometer } from 'lucide-react';
 import { useNow } from '../../../components/time.tsx';
 import { Swatch } from '../../../components/swatch.tsx';
 import { useLive, useLiveStatus } from '../../../store/live/live-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
-import { formatHeater, formatTemperature } from './format-live.ts';
+import { formatHeater, formatTemperature, formatTrayContent, formatTrayDetails } from './format-live.ts';
 
 type Props = Readonly<{ printer: string }>;
 
@@ -54,20 +54,33 @@ export function Temperatures({ printer, compact = false }: Props & Readonly<{ co
 }
 
 function Trays({ printer }: Props) {
-  const { t } = useTranslator();
+  const translator = useTranslator();
   const trays = useLive(({ statuses }) => statuses.get(printer)?.trays) ?? [];
+  const nozzles = useLive(({ statuses }) => statuses.get(printer)?.nozzles) ?? [];
   const stale = useIsStale(printer);
-  if (trays.length === 0) return null;
+  // Trays about which nothing is known would only repeat the slots.
+  if (trays.every(({ loaded, material }) => loaded === null && material === null)) return null;
   return (
-    <ul className="trays" data-stale={stale} aria-label={t('live.trays')}>
-      {trays.map(({ slot, label, material, colourHex }) => (
-        <li key={slot} data-empty={material === null}>
-          <span className="muted">
-            {material !== null && <Swatch hex={colourHex} />} {label}
-          </span>
-          <span className="truncate">{material ?? t('printers.slots.empty')}</span>
-        </li>
-      ))}
+    <ul className="trays" data-stale={stale} aria-label={translator.t('live.trays')}>
+      {trays.map((tray) => {
+        const { slot, label, loaded, material, colourHex, feeding } = tray;
+        const details = formatTrayDetails(translator, tray, nozzles);
+        return (
+          <li
+            key={slot}
+            data-empty={!loaded && material === null}
+            data-feeding={feeding}
+            title={details || undefined}
+          >
+            <span className="muted">
+              {material !== null && <Swatch hex={colourHex} />} <span className="truncate">{label}</span>
+              {feeding && <ArrowDownToDot aria-hidden size={12} />}
+            </span>
+            <span className="truncate">{formatTrayContent(translator, tray)}</span>
+            {details !== '' && <span className="sr-only">{details}</span>}
+          </li>
+        );
+      })}
     </ul>
   );
 }

@@ -1,7 +1,9 @@
 import type { ReactNode } from 'react';
 import type { Printer } from '../../../../shared/domain/model.ts';
 import type { Translator } from '../../../../shared/i18n/translator.ts';
+import { useLive } from '../../../store/live/live-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
+import { formatReportedNozzles } from '../live/format-live.ts';
 
 /** A printer's specifications. */
 export function PrinterDetails({ printer }: Readonly<{ printer: Printer }>) {
@@ -17,6 +19,7 @@ export function PrinterDetails({ printer }: Readonly<{ printer: Printer }>) {
         <Detail name={t('printers.page.model')}>{model}</Detail>
         <Detail name={t('printers.page.group')}>{group === '' ? t('printers.filter.noGroup') : group}</Detail>
         <Detail name={t('printers.page.nozzles')}>{formatNozzles(translator, printer)}</Detail>
+        <ReportedDetails printer={printer.id} />
         <Detail name={t('printers.page.plate')}>{plate}</Detail>
         <Detail name={t('printers.page.volume')}>{formatBuildVolume(translator, printer)}</Detail>
         <Detail name={t('printers.page.slots')}>{number(slots)}</Detail>
@@ -27,6 +30,27 @@ export function PrinterDetails({ printer }: Readonly<{ printer: Printer }>) {
         {note !== '' && <Detail name={t('printers.page.note')}>{note}</Detail>}
       </dl>
     </section>
+  );
+}
+
+/** What a connected printer says about itself now. */
+function ReportedDetails({ printer }: Readonly<{ printer: string }>) {
+  const translator = useTranslator();
+  const { t, fileSize } = translator;
+  const nozzles = useLive(({ statuses }) =>
+    formatReportedNozzles(translator, statuses.get(printer)?.nozzles ?? []),
+  );
+  const storage = useLive(({ statuses }) => {
+    const { state, freeBytes = null } = statuses.get(printer)?.storage ?? {};
+    if (state === 'ready' && freeBytes !== null)
+      return t('live.reported.free', { size: fileSize(freeBytes) });
+    return state && t(`live.reported.${state}`);
+  });
+  return (
+    <>
+      {nozzles !== '' && <Detail name={t('live.reported.nozzles')}>{nozzles}</Detail>}
+      {storage !== undefined && <Detail name={t('live.reported.storage')}>{storage}</Detail>}
+    </>
   );
 }
 

@@ -61,8 +61,9 @@ function Reported({ printer }: Readonly<{ printer: Printer }>) {
   const alert = useLivePrinter(id, (live) => {
     const state = liveStateOf(live);
     if (state === 'unknown') return translator.t('live.outcome.question');
-    const isHindered = state === 'offline' || state === 'error' || state === 'paused';
-    return (isHindered ? formatAlerts(translator, live).at(-1) : null) ?? formatFailure(translator, live);
+    const isHindered =
+      state === 'offline' || state === 'error' || state === 'paused' || live.status?.state === 'busy';
+    return (isHindered ? formatAlerts(translator, live)[0] : null) ?? formatFailure(translator, live);
   });
   const file = useLivePrinter(
     id,
