@@ -1,9 +1,6 @@
 /** Real workstation processes and simulated printers of every kind. */
-import { randomUUID } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { expect, it, onTestFinished } from 'vitest';
-import { z } from 'zod';
-import { PrinterStatus } from '../../../shared/contract/printer-status.ts';
 import { RECORDS } from '../../../shared/contract/v2.ts';
 import { DRIVER_KINDS, type DriverKind } from '../../../shared/drivers/manifests.ts';
 import { startFaultyLink } from '../../printers/drivers/testing/faulty-link.ts';
@@ -11,88 +8,26 @@ import { gcode } from '../../files/library/testing/gcode.ts';
 import { startSimulatedPrinter } from '../../printers/simulator/simulated-printers.ts';
 import { samplePath, zip } from '../../files/slicer/testing/files.ts';
 import { sendAsOwner } from '../support/canary.ts';
-import { fetchAsOwner } from '../support/owner.ts';
-import { type ShopOptions, startShop } from '../support/shop-processes.ts';
+import { PATIENT, SPOOL_MG, Written, openPrinterShop } from '../support/printer-shop.ts';
+import type { ShopOptions } from '../support/shop-processes.ts';
 import { until } from '../support/until.ts';
 
-const PATIENT = { timeout: 30_000 };
-const SPOOL_MG = 1_000_000;
 const PLATE = Buffer.concat([Buffer.from('; filament used [g] = 3\n; filament_type = PLA\n'), gcode('lid')]);
-const Written = z.object({ id: z.string() });
 
 async function openShop(options?: ShopOptions) {
-  const shop = await startShop(options);
-  onTestFinished(() => shop.stopAll());
-  const frozen = new Set<number>();
-  const running = () => shop.numbers.filter((number) => shop.isRunning(number) && !frozen.has(number));
-
-  /** Retries while there is no leader. */
-  async function send(method: string, path: string, body?: object, at = running()[0]!): Promise<unknown> {
-    const headers = {
-      'content-type': 'application/json',
-      ...(path === '/commands' && { 'idempotency-key': randomUUID() }),
-    };
-    const init = {
-      method,
-      ...(body && { headers, body: body instanceof Buffer ? new Uint8Array(body) : JSON.stringify(body) }),
-    };
-    const response = await until(`${method} ${path}`, async () => {
-      const answer = await fetchAsOwner(`${shop.url(at)}/api/v2${path}`, init);
-      return answer.status < 503 && answer;
-    });
-    const text = await response.text();
-    expect(response.ok, `${path}: ${text}`).toBe(true);
-    return text && JSON.parse(text);
-  }
-  const execute = async (command: object) => Written.parse(await send('POST', '/commands', command)).id;
-  const status = async (id: string, at?: number) =>
-    PrinterStatus.parse(await send('GET', `/printers/${id}/status`, undefined, at));
-  const expectRecord = (path: string, fields: object) =>
-    expect.poll(() => send('GET', path), PATIENT).toMatchObject(fields);
-  const expectStatus = async (id: string, fields: object) => {
-    for (const at of running()) await expect.poll(() => status(id, at), PATIENT).toMatchObject(fields);
-  };
-  const ownerOf = async (id: string) => {
-    const { owner } = await status(id);
-    return shop.numbers.find((number) => shop.id(number) === owner)!;
-  };
-  async function connect(kind: DriverKind, url: string, secret: string) {
-    const id = await execute({ type: 'printer.create', maker: 'Test', model: 'Box' });
-    await send('PUT', `/printers/${id}/connection`, { kind, url, secret });
-    return id;
-  }
-
+  const opened = await openPrinterShop(options);
   async function startPrint(kind: DriverKind, bytes = zip({ 'Metadata/plate_1.gcode': PLATE })) {
     const { url, secret, printer } = await simulate(kind);
-    const id = await connect(kind, url, secret);
-    await expectStatus(id, { state: 'idle', simulated: true });
-    const product = { maker: 'Test', material: 'PLA', colour: 'Black' };
-    const spool = await execute({
-      type: 'spool.create',
-      filament: { product },
-      totalMg: SPOOL_MG,
-      remainingMg: SPOOL_MG,
-    });
-    await execute({ type: 'spool.move', id: spool, printer: id });
-    await execute({ type: 'printer.clear', id });
-    const fileId = Written.parse(await send('POST', '/files?name=lid', bytes)).id;
-    const job = await execute({ type: 'job.create', fileId, spool });
-    await execute({ type: 'job.start', id: job, printer: id });
-    await expectStatus(id, { state: 'printing' });
-    const { print } = RECORDS.printers.parse(await send('GET', `/printers/${id}`));
-    await expectRecord(`/prints/${print!}`, { attempt: { state: 'printing' } });
-
+    const id = await opened.connect(kind, url, secret);
+    await opened.expectStatus(id, { state: 'idle', simulated: true });
+    const print = await opened.printFile(id, bytes);
     async function expectEnding(outcome: string) {
-      await expectRecord(`/prints/${print!}`, { outcome });
-      const { usedMg } = RECORDS.prints.parse(await send('GET', `/prints/${print!}`));
-      if (outcome === 'done') expect(usedMg).toBeGreaterThan(0);
-      await expectRecord(`/spools/${spool}`, { remainingMg: SPOOL_MG - usedMg });
-      await expectRecord(`/printers/${id}`, { state: 'plate' });
+      await print.expectEnding(outcome);
       expect(printer.starts).toHaveLength(1);
     }
     return { id, printer, expectEnding };
   }
-  return { shop, frozen, running, send, execute, expectRecord, connect, expectStatus, ownerOf, startPrint };
+  return { ...opened, startPrint };
 }
 
 async function simulate(kind: DriverKind) {

@@ -1,16 +1,16 @@
-/** The tests that every driver must pass against its simulated printer. */
-import { createHash } from 'node:crypto';
+/** The tests that every driver must pass, against its simulated printer and against real programs. */
 import { Readable } from 'node:stream';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { PrinterInfo, PrinterReport } from '../../../../shared/contract/printer-status.ts';
 import type { Serve } from '../../simulator/server.ts';
 import { servePrinter } from '../../simulator/simulated-printers.ts';
 import { type Connect, type ConnectOptions, DriverError, type Upload } from '../driver.ts';
 import { startFaultyLink } from './faulty-link.ts';
+import { type TestPrinter, sha1, simulatedTestPrinter } from './test-printer.ts';
 
-export type ContractSubject = Readonly<{
+type ContractSubject = Readonly<{
   connect: Connect;
-  serve: Serve;
   format: 'gcode' | 'bgcode' | '3mf';
   /** Whether the protocol reports an identity. */
   identity: boolean;
@@ -25,6 +25,17 @@ const CHUNKS = Array.from({ length: 4 }, (_, index) => Buffer.from(`G1 X${index}
 const CONTENT = Buffer.concat(CHUNKS);
 /** For tests that must connect first and then run into the limit. */
 const SHORT_TIMEOUT_MS = 400;
+/** A printer that is silent for this long is shown as stale. */
+const STALE_MS = 4000;
+const ignore = () => undefined;
+const DEFAULTS = {
+  identity: null,
+  fingerprint: null,
+  loopbackOnly: true,
+  onReport: ignore,
+  onAlive: ignore,
+  onLost: ignore,
+};
 
 export const eventually = <T>(read: () => T) => expect.poll(read, { interval: 5, timeout: 20_000 });
 
@@ -66,14 +77,11 @@ export async function openDriver(
     expect(losses.length).toBeLessThanOrEqual(1);
   });
   const driver = await connect({
+    ...DEFAULTS,
     url,
     secret,
-    identity: null,
-    fingerprint: null,
-    loopbackOnly: true,
     signal: lifetime.signal,
     onReport: (report) => reports.push(report),
-    onAlive: () => undefined,
     onLost: (error) => losses.push(error),
     pollMs: 10,
     ...overrides,
@@ -83,17 +91,186 @@ export async function openDriver(
   return { driver, reports, losses, reported, disconnect: () => lifetime.abort() };
 }
 
-export function describeDriverContract(title: string, subject: ContractSubject): void {
-  const { connect, serve, format } = subject;
+/** The names and requests that the tests use. */
+function fixtures({ format }: ContractSubject) {
   const extension = format === '3mf' ? 'gcode.3mf' : format;
   const name = `Corner_bracket-7k2m9x.${extension}`;
-  const other = `other.${extension}`;
-  const request = { name, plateIndex: 1, trays: [] };
-  const upload = (overrides: Partial<Upload> = {}) => testUpload(name, { format, ...overrides });
+  const upload = (content: Buffer = CONTENT, overrides: Partial<Upload> = {}) => {
+    const half = Math.floor(content.length / 2);
+    const open = () => Promise.resolve(Readable.from([content.subarray(0, half), content.subarray(half)]));
+    return testUpload(name, { format, sizeBytes: content.length, open, ...overrides });
+  };
+  return { name, other: `other.${extension}`, request: { name, plateIndex: 1, trays: [] }, upload };
+}
 
-  async function simulate() {
+/**
+ * The part of the contract that any printer can be put through, simulated or real. Each test calls `open` once, for a
+ * printer that is idle, without faults, stored files or recorded starts. It may remember its last print.
+ */
+export function describePrinterContract(
+  title: string,
+  subject: ContractSubject & Readonly<{ open: () => Promise<TestPrinter>; pollMs?: number }>,
+): void {
+  const { connect, open, pollMs = 10 } = subject;
+  const { name, other, request, upload } = fixtures(subject);
+
+  async function connected() {
+    const printer = await open();
+    return { printer, ...(await openDriver(connect, printer, { pollMs })) };
+  }
+
+  async function printing() {
+    const session = await connected();
+    await session.driver.upload(upload(session.printer.content));
+    await session.driver.start(request);
+    await session.reported({ state: 'printing', file: name, outcome: null });
+    await session.printer.advance?.();
+    await eventually(() => session.reports.at(-1)?.progress ?? 0).toBeGreaterThan(0);
+    return session;
+  }
+
+  describe(`${title}: connecting`, () => {
+    it('reports before it resolves', async () => {
+      const { driver, reports } = await connected();
+      expect(reports[0]).toMatchObject({ state: 'idle', problem: null, busyWith: null, faults: [] });
+      expect(reports[0]?.temperatures.map(({ heater }) => heater)).toContain('nozzle');
+      expect(PrinterInfo.parse(driver.info).version).toBeTruthy();
+    });
+
+    it.skipIf(subject.authenticates === false)('tells a wrong key from a missing one', async () => {
+      const { url } = await open();
+      expect(await problemOf(openDriver(connect, { url, secret: 'mistaken' }))).toBe('wrongKey');
+      expect(await problemOf(openDriver(connect, { url, secret: '' }))).toBe('keyMissing');
+    });
+
+    it('hears from an idle printer before it would be stale', async () => {
+      const { url, secret } = await open();
+      const lifetime = new AbortController();
+      onTestFinished(() => lifetime.abort());
+      let heard = 0;
+      // Not through `openDriver`, which shortens the driver's own interval.
+      await connect({ ...DEFAULTS, url, secret, signal: lifetime.signal, onAlive: () => (heard += 1) });
+      // Lets the answers to the opening requests arrive.
+      await sleep(300);
+      heard = 0;
+      await expect.poll(() => heard, { interval: 20, timeout: STALE_MS }).toBeGreaterThan(0);
+    });
+  });
+
+  describe(`${title}: printing`, () => {
+    it('stores exactly the uploaded bytes, with progress, does not start, and deletes idempotently', async () => {
+      const { driver, printer } = await connected();
+      const { content } = printer;
+      await printer.store(other, content);
+      const sent: number[] = [];
+      await driver.upload(upload(content, { onProgress: (bytes) => sent.push(bytes) }));
+      expect(await printer.storedSha1(name)).toBe(sha1(content));
+      expect(sent.at(-1)).toBe(content.length);
+      expect(await printer.starts()).toEqual([]);
+      await driver.remove(name);
+      await driver.remove(name);
+      expect(await printer.storedSha1(name)).toBeNull();
+      expect(await printer.storedSha1(other)).not.toBeNull();
+    });
+
+    it('replaces the file of an earlier upload', async () => {
+      const { driver, printer } = await connected();
+      await printer.store(name, Buffer.from('G28\n'));
+      await driver.upload(upload(printer.content));
+      expect(await printer.storedSha1(name)).toBe(sha1(printer.content));
+    });
+
+    it('aborts an upload and stays usable', async () => {
+      const { driver } = await connected();
+      const abort = new AbortController();
+      const open = () => Promise.resolve(new Readable({ read: () => abort.abort() }));
+      expect(await problemOf(driver.upload(upload(CONTENT, { open, signal: abort.signal })))).not.toBeNull();
+      expect((await driver.status()).state).toBe('idle');
+    });
+
+    it('follows a print to its end', async () => {
+      const { printer, reported } = await printing();
+      await printer.finish();
+      await reported({ state: 'idle', file: name, outcome: 'done' });
+      expect(await printer.starts()).toEqual([name]);
+    });
+
+    it.skipIf(subject.pauses === false)('pauses, resumes and cancels', async () => {
+      const { driver, reported } = await printing();
+      await driver.controls.pause?.();
+      await reported({ state: 'paused', file: name, outcome: null });
+      await driver.controls.resume?.();
+      await reported({ state: 'printing' });
+      await driver.controls.cancel();
+      await reported({ state: 'idle', file: name, outcome: 'cancelled' });
+    });
+
+    it('sees at once a print that began at the printer, and its cancellation there', async () => {
+      const { driver, printer, reported } = await connected();
+      await printer.store(other, printer.content);
+      await printer.start(other);
+      expect(await driver.status()).toMatchObject({ state: 'printing', file: other });
+      await printer.cancel();
+      await reported({ state: 'idle', file: other, outcome: 'cancelled' });
+    });
+
+    it('takes over a running print', async () => {
+      const { printer, disconnect } = await printing();
+      disconnect();
+      const { driver, reports, reported } = await openDriver(connect, printer, { pollMs });
+      expect(reports[0]).toMatchObject({ state: 'printing', file: name });
+      expect(reports[0]?.progress).toBeGreaterThan(0);
+      await driver.controls.cancel();
+      await reported({ outcome: 'cancelled' });
+    });
+
+    it('reports a firmware error', async ({ skip }) => {
+      const { printer, reports } = await printing();
+      if (!printer.halt) return skip();
+      await printer.halt();
+      await eventually(() => reports.at(-1)?.faults.length).toBeGreaterThan(0);
+      expect(reports.at(-1)?.state).toBeOneOf(['error', 'idle', 'offline']);
+      expect(reports.at(-1)?.outcome).toBeOneOf(['failed', null]);
+    });
+
+    it('rejects a start of a missing file or on a busy printer', async () => {
+      const { driver, printer } = await connected();
+      expect(await problemOf(driver.start(request))).toBeOneOf(['fileMissing', 'refused']);
+      await printer.store(name, printer.content);
+      await printer.store(other, printer.content);
+      await printer.start(other);
+      expect(await problemOf(driver.start(request))).toBeOneOf(['busy', 'refused']);
+      expect(await printer.starts()).toEqual([other]);
+    });
+
+    it.runIf(subject.history)('finds an earlier print', async () => {
+      const { driver, printer, reported } = await printing();
+      expect(await driver.findRun?.(`never-${other}`)).toBeNull();
+      await printer.finish();
+      await printer.store(other, printer.content);
+      await printer.start(other);
+      await reported({ file: other });
+      expect(await driver.findRun?.(name)).toMatchObject({ outcome: 'done' });
+    });
+  });
+}
+
+/** The whole contract against a simulated printer, including what needs control of its clock, power or storage. */
+export function describeDriverContract(
+  title: string,
+  subject: ContractSubject & Readonly<{ serve: Serve }>,
+): void {
+  const { connect, serve } = subject;
+  const { name, other, request, upload } = fixtures(subject);
+
+  async function serveEmpty() {
     const running = await servePrinter(serve, { tickMs: 0, printMs: 600_000 });
     onTestFinished(() => running.close());
+    return running;
+  }
+
+  async function simulate() {
+    const running = await serveEmpty();
     running.printer.store(other);
     return running;
   }
@@ -124,24 +301,17 @@ export function describeDriverContract(title: string, subject: ContractSubject):
     }
   }
 
-  describe(`${title}: connecting`, () => {
-    it('reports before it resolves', async () => {
-      const { driver, reports } = await connected();
-      expect(reports[0]).toMatchObject({
-        state: 'idle',
-        problem: null,
-        faults: [],
-        file: null,
-        outcome: null,
-      });
-      expect(reports[0]?.temperatures).toContainEqual({ heater: 'nozzle', actual: 23, target: 0 });
-      expect(PrinterInfo.parse(driver.info).version).toContain('simulated');
-    });
+  describePrinterContract(title, {
+    ...subject,
+    open: async () => simulatedTestPrinter(await serveEmpty(), CONTENT),
+  });
 
-    it.skipIf(subject.authenticates === false)('tells a wrong key from a missing one', async () => {
-      const { url } = await simulate();
-      expect(await problemOf(openDriver(connect, { url, secret: 'mistaken' }))).toBe('wrongKey');
-      expect(await problemOf(openDriver(connect, { url, secret: '' }))).toBe('keyMissing');
+  describe(`${title}: connecting`, () => {
+    it('reports a printer that has never printed', async () => {
+      const { driver, reports } = await connected();
+      expect(reports[0]).toMatchObject({ file: null, outcome: null });
+      expect(reports[0]?.temperatures).toContainEqual({ heater: 'nozzle', actual: 23, target: 0 });
+      expect(driver.info.version).toContain('simulated');
     });
 
     it('reports a printer that is switched off', async () => {
@@ -182,92 +352,11 @@ export function describeDriverContract(title: string, subject: ContractSubject):
   });
 
   describe(`${title}: printing`, () => {
-    it('uploads with progress, does not start, and deletes idempotently', async () => {
-      const { driver, printer } = await connected();
-      const sent: number[] = [];
-      await driver.upload(upload({ onProgress: (bytes) => sent.push(bytes) }));
-      expect(printer.files.get(name)?.sha1).toBe(createHash('sha1').update(CONTENT).digest('hex'));
-      expect(sent.at(-1)).toBe(CONTENT.length);
-      expect(printer.starts).toEqual([]);
-      await driver.remove(name);
-      await driver.remove(name);
-      expect([...printer.files.keys()]).toEqual([other]);
-    });
-
-    it('replaces the file of an earlier upload', async () => {
-      const { driver, printer } = await connected();
-      printer.store(name, { sizeBytes: 1 });
-      await driver.upload(upload());
-      expect(printer.files.get(name)?.sizeBytes).toBe(CONTENT.length);
-    });
-
-    it('aborts an upload and stays usable', async () => {
-      const { driver } = await connected();
-      const abort = new AbortController();
-      const open = () => Promise.resolve(new Readable({ read: () => abort.abort() }));
-      expect(await problemOf(driver.upload(upload({ open, signal: abort.signal })))).not.toBeNull();
-      expect((await driver.status()).state).toBe('idle');
-    });
-
-    it('follows a print to its end', async () => {
-      const { printer, reported } = await printing();
+    it('reports the progress and the remaining time, also after a takeover', async () => {
+      const { running, printer, reported } = await printing();
       await reported({ remainingSeconds: 300 });
-      printer.advance(300_000);
-      await reported({ state: 'idle', file: name, outcome: 'done' });
+      expect((await openDriver(connect, running)).reports[0]).toMatchObject({ progress: 0.5 });
       expect(printer.starts).toEqual([{ name, result: 'started' }]);
-    });
-
-    it.skipIf(subject.pauses === false)('pauses, resumes and cancels', async () => {
-      const { driver, reported } = await printing();
-      await driver.controls.pause?.();
-      await reported({ state: 'paused', file: name, outcome: null });
-      await driver.controls.resume?.();
-      await reported({ state: 'printing' });
-      await driver.controls.cancel();
-      await reported({ state: 'idle', file: name, outcome: 'cancelled' });
-    });
-
-    it('sees at once a print that began at the printer, and its cancellation there', async () => {
-      const { driver, printer, reported } = await connected();
-      printer.start(other);
-      expect(await driver.status()).toMatchObject({ state: 'printing', file: other });
-      printer.cancel();
-      await reported({ state: 'idle', file: other, outcome: 'cancelled' });
-    });
-
-    it('takes over a running print', async () => {
-      const { running, disconnect } = await printing();
-      disconnect();
-      const { driver, reports, reported } = await openDriver(connect, running);
-      expect(reports[0]).toMatchObject({ state: 'printing', file: name, progress: 0.5 });
-      await driver.controls.cancel();
-      await reported({ outcome: 'cancelled' });
-    });
-
-    it('reports a firmware error', async () => {
-      const { printer, reports } = await printing();
-      printer.halt();
-      await eventually(() => reports.at(-1)?.faults.length).toBeGreaterThan(0);
-      expect(reports.at(-1)?.state).toBeOneOf(['error', 'idle', 'offline']);
-      expect(reports.at(-1)?.outcome).toBeOneOf(['failed', null]);
-    });
-
-    it('rejects a start of a missing file or on a busy printer', async () => {
-      const { driver, printer } = await connected();
-      expect(await problemOf(driver.start(request))).toBeOneOf(['fileMissing', 'refused']);
-      printer.store(name);
-      printer.start(other);
-      expect(await problemOf(driver.start(request))).toBeOneOf(['busy', 'refused']);
-      expect(printer.history).toHaveLength(1);
-    });
-
-    it.runIf(subject.history)('finds an earlier print', async () => {
-      const { driver, printer, reported } = await printing();
-      expect(await driver.findRun?.(other)).toBeNull();
-      printer.finish();
-      printer.start(other);
-      await reported({ file: other });
-      expect(await driver.findRun?.(name)).toMatchObject({ outcome: 'done' });
     });
   });
 
