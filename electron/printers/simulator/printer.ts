@@ -1,10 +1,15 @@
 /** A printer without a protocol. It is deterministic: time passes only in `advance`, and it does no I/O. */
 import type { BusyWith, PrinterFault } from '../../../shared/contract/printer-status.ts';
+import { interpret } from './interpreter.ts';
+import { DEFAULT_LAYERS, DEFAULT_MM, evenProgram, type Program, type Step, totalMm } from './program.ts';
+import { unpackGcode } from './unpack.ts';
 
 export type StoredFile = Readonly<{
   name: string;
   sizeBytes: number;
   durationMs: number;
+  /** These three describe the first plate. A run has the program of its own plate. */
+  program: Program;
   filamentMm: number;
   layers: number;
   /** Null if the file was not uploaded. */
@@ -24,7 +29,7 @@ export interface Spool {
 }
 
 /** About 1 kg of 1.75 mm filament. */
-const FULL_SPOOL_MM = 335_000;
+export const FULL_SPOOL_MM = 335_000;
 
 export const newSpool = (material: string, colourHex: string, details: Partial<Spool> = {}): Spool => ({
   material,
@@ -36,10 +41,26 @@ export const newSpool = (material: string, colourHex: string, details: Partial<S
 /** `interrupted` means that the power failed. */
 export type RunOutcome = 'done' | 'cancelled' | 'failed' | 'interrupted';
 
+/** Filament that a run really extruded. */
+export interface Usage {
+  /** The file's tool, from 0. */
+  readonly tool: number;
+  /** From 1. The slot and the spool are null on a printer without `slots`. */
+  readonly slot: number | null;
+  readonly spool: Spool | null;
+  /** The diameter of the nozzle that it went through. */
+  readonly nozzleUm: number;
+  mm: number;
+}
+
 export interface Run {
   /** Counts from 1. */
   readonly id: number;
+  /** As it was at the start, even if it has been replaced or deleted since. */
   readonly file: StoredFile;
+  /** The plate that the start command named, from 1. */
+  readonly plate: number | null;
+  readonly program: Program;
   /** Milliseconds on the printer's clock. */
   readonly startedAt: number;
   endedAt: number | null;
@@ -48,8 +69,13 @@ export interface Run {
   elapsedMs: number;
   /** From 0 to 1. */
   progress: number;
+  /** One entry for each combination that has extruded so far, in the order of first use. */
+  readonly usage: Usage[];
+  /** The sum of `usage`. */
   filamentUsedMm: number;
   layer: number;
+  /** Those of the program's objects that are no longer extruded. */
+  readonly skipped: Set<string>;
 }
 
 export type StartResult = 'started' | 'busy' | 'notReady' | 'fileMissing' | 'ignored';
@@ -69,6 +95,7 @@ export interface PrinterSettings {
   hasStorage: boolean;
 }
 
+const RUNOUT: PrinterFault = { kind: 'runout', code: '', text: 'Filament ran out' };
 const ROOM_CELSIUS = 23;
 const HEATER_TIME_CONSTANT_MS = 3000;
 
@@ -84,7 +111,7 @@ export class SimulatedPrinter {
   readonly bed = { actual: ROOM_CELSIUS, target: 0 };
   /** What each slot holds, starting with slot 1. Null is empty. With no slots, filament is not modelled. */
   slots: (Spool | null)[] = [];
-  /** One for each extruder. */
+  /** One for each extruder. Slot n feeds the nth, and any further slots feed the last. */
   nozzles: { diameterUm: number }[] = [{ diameterUm: 400 }];
   /** The slot, from 1, that each tool feeds from. Without an entry, tool n uses slot n + 1. */
   toolMap: (number | undefined)[] = [];
@@ -94,6 +121,8 @@ export class SimulatedPrinter {
   task: Readonly<{ kind: BusyWith['kind']; until: number }> | null = null;
   /** False if the printer is switched off, although a separate host may still answer. */
   powered = true;
+  /** False during a power cut, which stops the host too. */
+  hasMains = true;
   /** The current print, or the last one until the next start or reboot. */
   run: Run | null = null;
   fault: PrinterFault | null = null;
@@ -101,6 +130,12 @@ export class SimulatedPrinter {
   halted = false;
   /** In milliseconds. */
   now: number;
+  /** The step of its program that the current print is in. */
+  #step = 0;
+  /** The tool whose filament the paused print is waiting for. */
+  #emptyTool: number | null = null;
+  /** By slot, the last spool that ran out or was taken out. */
+  readonly #removed = new Map<number, Spool>();
   readonly #listeners = new Set<(event: PrinterEvent) => void>();
 
   constructor(settings: Partial<PrinterSettings> = {}, now = 0) {
@@ -120,24 +155,36 @@ export class SimulatedPrinter {
     return Math.max(0, this.settings.capacityBytes - used);
   }
 
+  /** The slot that the print needs now. Between prints, the one that fed last, or the first. */
+  get currentSlot(): number {
+    const step = this.active?.program.steps[this.#step];
+    return step ? this.#slotOf(step.tool) : (this.feeding ?? 1);
+  }
+
+  /** The spool in a slot, or else the last one that was in it. */
+  lastSpool(slot: number): Spool | null {
+    return this.slots[slot - 1] ?? this.#removed.get(slot) ?? null;
+  }
+
   /** Calls `listener` after each change. Returns a function that unsubscribes. */
   subscribe(listener: (event: PrinterEvent) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   }
 
-  store(name: string, details: Partial<Omit<StoredFile, 'name'>> = {}): 'stored' | 'inUse' | 'storageFull' {
-    const {
-      sizeBytes = 1000,
-      durationMs = this.settings.printMs,
-      filamentMm = 1000,
-      layers = 100,
-      sha1 = null,
-      content = null,
-    } = details;
+  /** A file without `content` extrudes `filamentMm` from tool 0 at a constant rate. */
+  store(
+    name: string,
+    details: Partial<Omit<StoredFile, 'name' | 'program'>> = {},
+  ): 'stored' | 'inUse' | 'storageFull' {
+    const { sizeBytes = 1000, durationMs = this.settings.printMs, sha1 = null, content = null } = details;
     if (this.active?.file.name === name) return 'inUse';
     if (sizeBytes > this.freeBytes) return 'storageFull';
-    this.files.set(name, { name, sizeBytes, durationMs, filamentMm, layers, sha1, content });
+    const program =
+      (content && readProgram(content)) ??
+      evenProgram([details.filamentMm ?? DEFAULT_MM], details.layers ?? DEFAULT_LAYERS);
+    const [filamentMm, layers] = [rounded(totalMm(program.steps)), program.layers];
+    this.files.set(name, { name, sizeBytes, durationMs, program, filamentMm, layers, sha1, content });
     return 'stored';
   }
 
@@ -146,8 +193,9 @@ export class SimulatedPrinter {
     return this.files.delete(name) ? 'removed' : 'fileMissing';
   }
 
-  start(name: string): StartResult {
-    const result = this.#begin(name);
+  /** @param plate which plate of a 3MF to print, from 1. One that the file lacks is `fileMissing`. */
+  start(name: string, plate?: number): StartResult {
+    const result = this.#begin(name, plate);
     this.starts.push({ name, result });
     if (result === 'started') this.#emit('started');
     return result;
@@ -162,8 +210,11 @@ export class SimulatedPrinter {
     return true;
   }
 
+  /** After a run-out, it applies only once filament has been loaded. */
   resume(): boolean {
     if (this.run?.state !== 'paused') return false;
+    if (this.#emptyTool !== null && !this.slots[this.#slotOf(this.#emptyTool) - 1]) return false;
+    this.#emptyTool = null;
     this.run.state = 'printing';
     this.fault = null;
     this.#emit('resumed');
@@ -174,9 +225,20 @@ export class SimulatedPrinter {
     return this.#end('cancelled', null);
   }
 
-  /** Completes the print at once. */
+  /** Leaves out the rest of one of the program's `objects`. */
+  skipObject(object: string): boolean {
+    if (!this.active?.program.objects.includes(object)) return false;
+    this.active.skipped.add(object);
+    this.#emit('changed');
+    return true;
+  }
+
+  /** Completes the print at once, without stopping for filament that is missing. */
   finish(): boolean {
-    if (this.active) setElapsed(this.active, this.active.file.durationMs);
+    const run = this.active;
+    if (run === null) return false;
+    this.#printUntil(run, run.file.durationMs, { detectsRunout: false });
+    if (run.program.unloads) this.feeding = null;
     return this.#end('done', null);
   }
 
@@ -196,7 +258,24 @@ export class SimulatedPrinter {
   /** Puts a spool into a slot, counted from 1, or empties it. */
   load(slot: number, spool: Spool | null): void {
     while (this.slots.length < slot) this.slots.push(null);
-    this.slots[slot - 1] = spool;
+    if (spool === null) this.#empty(slot);
+    else this.slots[slot - 1] = spool;
+    this.#emit('changed');
+  }
+
+  /** Uses up the spool in a slot. A print that is feeding from it pauses. */
+  runOut(slot = this.currentSlot): void {
+    const step = this.active?.program.steps[this.#step];
+    const isNeeded = step !== undefined && slot === this.currentSlot;
+    const spool = this.slots[slot - 1];
+    if (spool) spool.remainingMm = 0;
+    this.load(slot, null);
+    if (isNeeded) this.#awaitFilament(step.tool);
+  }
+
+  /** Fits another nozzle to an extruder, counted from 0. */
+  fitNozzle(extruder: number, diameterUm: number): void {
+    this.nozzles[extruder] = { ...this.nozzles[extruder], diameterUm };
     this.#emit('changed');
   }
 
@@ -212,6 +291,14 @@ export class SimulatedPrinter {
     this.powered = on;
     this.resetFirmware();
     this.#emit('changed');
+  }
+
+  /** Cuts or restores the power of both the printer and its host. Their servers close meanwhile. */
+  setMains(on: boolean): void {
+    if (on === this.hasMains) return;
+    this.hasMains = on;
+    this.powered = on;
+    this.reboot();
   }
 
   /** Cycles the power, without an `ended` event. Only the files and the history remain. */
@@ -239,37 +326,105 @@ export class SimulatedPrinter {
       heater.actual = goal + Math.trunc(gap * 100) / 100;
     }
     const run = this.active;
-    if (run?.state === 'printing') setElapsed(run, run.elapsedMs + ms);
+    if (run?.state === 'printing') this.#printUntil(run, run.elapsedMs + ms);
     if (run?.state === 'preparing' && this.now >= run.startedAt + this.settings.prepareMs) {
       run.state = 'printing';
-      setElapsed(run, this.now - run.startedAt - this.settings.prepareMs);
+      this.#printUntil(run, this.now - run.startedAt - this.settings.prepareMs);
     }
-    if (run?.progress === 1) this.finish();
+    if (run?.state === 'printing' && run.progress === 1) this.finish();
     else this.#emit('changed');
   }
 
-  #begin(name: string): StartResult {
+  #begin(name: string, plate: number | undefined): StartResult {
     const file = this.files.get(name);
     if (this.halted || !this.powered) return 'notReady';
     if (this.active || this.task) return 'busy';
     if (file === undefined) return 'fileMissing';
+    const program = file.content && plate !== undefined ? readProgram(file.content, plate) : file.program;
+    if (program === null) return 'fileMissing';
     if (this.settings.ignoreStarts) return 'ignored';
+    this.#step = 0;
+    this.#emptyTool = null;
     this.run = {
       id: this.history.length + 1,
       file,
+      plate: plate ?? null,
+      program,
       startedAt: this.now,
       endedAt: null,
       state: this.settings.prepareMs > 0 ? 'preparing' : 'printing',
       elapsedMs: 0,
       progress: 0,
+      usage: [],
       filamentUsedMm: 0,
       layer: 0,
+      skipped: new Set(),
     };
     this.history.push(this.run);
     this.fault = null;
     this.nozzle.target = 215;
     this.bed.target = 60;
     return 'started';
+  }
+
+  /** Runs the program until the print is `elapsedMs` old, or until it lacks filament. */
+  #printUntil(run: Run, elapsedMs: number, { detectsRunout = true } = {}): void {
+    const { durationMs } = run.file;
+    const { steps, layers } = run.program;
+    const goal = Math.min(elapsedMs, durationMs) / durationMs;
+    let emptyTool: number | null = null;
+    for (let step = steps[this.#step]; step && run.progress < goal; step = steps[this.#step]) {
+      const stretch = Math.min(step.end, goal) - run.progress;
+      const isSkipped = step.object !== null && run.skipped.has(step.object);
+      const wantedMm = isSkipped ? 0 : (step.mm * stretch) / (step.end - (steps[this.#step - 1]?.end ?? 0));
+      const share = wantedMm > 0 ? this.#extrude(run, step, wantedMm) / wantedMm : 1;
+      if (share < 1 && detectsRunout) emptyTool = step.tool;
+      run.progress = emptyTool === null ? Math.min(step.end, goal) : run.progress + stretch * share;
+      run.layer = step.layer ?? Math.ceil(run.progress * layers);
+      if (emptyTool !== null) break;
+      if (step.end <= goal) this.#step++;
+    }
+    run.elapsedMs =
+      emptyTool === null ? Math.min(elapsedMs, durationMs) : Math.ceil(run.progress * durationMs);
+    run.filamentUsedMm = rounded(totalMm(run.usage));
+    if (emptyTool !== null) this.#awaitFilament(emptyTool);
+  }
+
+  /** Returns how many millimetres the tool's slot could supply. */
+  #extrude(run: Run, { tool }: Step, wantedMm: number): number {
+    const slot = this.#slotOf(tool);
+    const nozzleUm = (this.nozzles[slot - 1] ?? this.nozzles.at(-1))?.diameterUm ?? 0;
+    const spool = this.slots[slot - 1] ?? null;
+    const isModelled = this.slots.length > 0;
+    const leftMm = isModelled ? (spool?.remainingMm ?? 0) : Infinity;
+    const mm = rounded(wantedMm - leftMm) > 0 ? leftMm : wantedMm;
+    if (spool) {
+      spool.remainingMm = Math.max(0, leftMm - mm);
+      this.feeding = slot;
+    }
+    if (mm < wantedMm) this.#empty(slot);
+    if (mm > 0) addUsage(run.usage, { tool, slot: isModelled ? slot : null, spool, nozzleUm, mm });
+    return mm;
+  }
+
+  /** Firmware ignores a change to a tool that it lacks, and goes on with the filament that it has. */
+  #slotOf(tool: number): number {
+    const slot = this.toolMap[tool] ?? tool + 1;
+    return this.slots.length > 0 && slot > this.slots.length ? (this.feeding ?? 1) : slot;
+  }
+
+  #empty(slot: number): void {
+    const spool = this.slots[slot - 1];
+    if (spool) this.#removed.set(slot, spool);
+    this.slots[slot - 1] = null;
+    if (this.feeding === slot) this.feeding = null;
+  }
+
+  #awaitFilament(tool: number): void {
+    this.#emptyTool = tool;
+    if (this.pause(RUNOUT)) return;
+    this.fault = RUNOUT;
+    this.#emit('changed');
   }
 
   #end(outcome: RunOutcome, fault: PrinterFault | null): boolean {
@@ -292,10 +447,17 @@ export class SimulatedPrinter {
   }
 }
 
-function setElapsed(run: Run, ms: number): void {
-  const { durationMs, filamentMm, layers } = run.file;
-  run.elapsedMs = Math.min(ms, durationMs);
-  run.progress = run.elapsedMs / durationMs;
-  run.filamentUsedMm = run.progress * filamentMm;
-  run.layer = Math.ceil(run.progress * layers);
+function readProgram(content: Buffer, plate?: number): Program | null {
+  const gcode = unpackGcode(content, plate);
+  return gcode && interpret(gcode);
 }
+
+function addUsage(usage: Usage[], more: Usage): void {
+  const keys = ['tool', 'slot', 'spool', 'nozzleUm'] as const;
+  const same = usage.find((entry) => keys.every((key) => entry[key] === more[key]));
+  if (same) same.mm += more.mm;
+  else usage.push(more);
+}
+
+/** Hides the error that a sum of many lengths gathers. */
+const rounded = (mm: number) => Math.round(mm * 1e6) / 1e6;

@@ -37,7 +37,7 @@ export type Serve<S extends PrinterServer = PrinterServer> = (
   options: ServerOptions,
 ) => Promise<S>;
 
-/** Starts a TCP, TLS or HTTP server whose connections drop when the printer reboots. */
+/** Starts a TCP, TLS or HTTP server whose connections drop when the printer reboots. It closes during a power cut. */
 export async function listen(server: Server, printer: SimulatedPrinter, port: number, host = HOST) {
   const sockets = new Set<Socket>();
   const drop = () => sockets.forEach((socket) => socket.destroy());
@@ -46,11 +46,18 @@ export async function listen(server: Server, printer: SimulatedPrinter, port: nu
     socket.on('error', () => socket.destroy()).on('close', () => sockets.delete(socket));
   });
   await once(server.listen(port, host), 'listening');
+  const bound = (server.address() as AddressInfo).port;
+  let isOpen = true;
   const unsubscribe = printer.subscribe((event) => {
-    if (event === 'rebooted') drop();
+    if (event !== 'rebooted') return;
+    drop();
+    if (isOpen === printer.hasMains) return;
+    isOpen = printer.hasMains;
+    if (isOpen) server.listen(bound, host);
+    else server.close();
   });
   return {
-    port: (server.address() as AddressInfo).port,
+    port: bound,
     drop,
     close: async () => {
       unsubscribe();
@@ -104,18 +111,8 @@ export async function readUpload({ headers, body }: HttpCall) {
   return { name: file.name, content: Buffer.from(await file.arrayBuffer()), fields };
 }
 
-/** Stores an uploaded file, with the filament length and layer count from its comments if it is G-code. */
+/** Stores an uploaded file. Its content decides what a print of it extrudes. */
 export function storeUpload(printer: SimulatedPrinter, name: string, content: Buffer) {
-  const text = content.toString('latin1');
-  const mm = Number(/filament (?:used|length) \[mm\] ?[=:] ?([\d.]+)/.exec(text)?.[1]);
-  const metres = Number(/;Filament used: ([\d.]+)m/.exec(text)?.[1]);
-  const filamentMm = mm || metres * 1000;
-  const layers = text.match(/^;LAYER(?:_CHANGE|:)/gm)?.length;
-  return printer.store(name, {
-    sizeBytes: content.length,
-    sha1: createHash('sha1').update(content).digest('hex'),
-    content,
-    ...(filamentMm > 0 && { filamentMm }),
-    ...(layers !== undefined && { layers }),
-  });
+  const sha1 = createHash('sha1').update(content).digest('hex');
+  return printer.store(name, { sizeBytes: content.length, sha1, content });
 }

@@ -12,7 +12,8 @@ import { PATIENT, SPOOL_MG, Written, openPrinterShop } from '../support/printer-
 import type { ShopOptions } from '../support/shop-processes.ts';
 import { until } from '../support/until.ts';
 
-const PLATE = Buffer.concat([Buffer.from('; filament used [g] = 3\n; filament_type = PLA\n'), gcode('lid')]);
+const HEAD = '; filament used [g] = 3\n; filament_type = PLA\nG1 E1000\nG92 E0\n';
+const PLATE = Buffer.concat([Buffer.from(HEAD), gcode('lid')]);
 
 async function openShop(options?: ShopOptions) {
   const opened = await openPrinterShop(options);

@@ -1,0 +1,198 @@
+/**
+ * The simulated printer's G-code interpreter. It shares no code with PrintRaft's slicer parser, so that it can judge it.
+ * Progress is the share of the bytes between the first command and the last. Macros extrude nothing, and Bambu Lab's
+ * conditional blocks all run.
+ */
+import { DEFAULT_LAYERS, DEFAULT_MM, evenProgram, type Program, type Step, totalMm } from './program.ts';
+
+/** A step ends after this share of the file at the latest, which bounds both the error and the memory. */
+const STEP_SHARE = 1 / 2000;
+/** Bambu Lab uses higher numbers for other things, such as `T1000`. */
+const LAST_TOOL = 63;
+const UNLOAD_TOOLS = [255, 65_279, 65_535];
+
+const LAYER_MARK = /^;(LAYER_CHANGE|LAYER:| CHANGE_LAYER| layer (?=\d+,))/;
+const BAMBU_LABEL = /^; (start|stop) printing object, unique label id: *(\d+)/;
+const STATED_MM = /filament (?:used|length) \[mm\] ?[=:] ?([\d., ]+)/;
+const STATED_METRES = /^;Filament used: ([\d.m, ]+)/;
+
+const code = (character: string) => character.charCodeAt(0);
+const [NEWLINE, SPACE, SEMICOLON] = [code('\n'), code(' '), code(';')];
+const [G, E, ZERO, THREE, NINE] = [code('G'), code('E'), code('0'), code('3'), code('9')];
+const isDigit = (byte = 0) => byte >= ZERO && byte <= NINE;
+
+/** A file that extrudes nothing is taken to use what its comments state, or `DEFAULT_MM`. */
+export function interpret(gcode: Buffer): Program {
+  const interpreter = new Interpreter(gcode.length * STEP_SHARE);
+  for (let start = 0, end = 0; start < gcode.length; start = ++end) {
+    while (start < gcode.length && (gcode[start] ?? 0) <= SPACE) start++;
+    // Nearly every line is a move, so these are read without making a string of the whole line.
+    const isMove =
+      gcode[start] === G &&
+      isDigit(gcode[start + 1]) &&
+      (gcode[start + 1] ?? 0) <= THREE &&
+      !isDigit(gcode[start + 2]);
+    let [extrusion, inComment] = [-1, false];
+    for (end = start; end < gcode.length && gcode[end] !== NEWLINE; end++) {
+      if (gcode[end] === SEMICOLON) inComment = true;
+      else if (gcode[end] === E && !inComment) extrusion = end + 1;
+    }
+    if (start === end) break;
+    if (gcode[start] === SEMICOLON) {
+      interpreter.comment(gcode.toString('latin1', start, end));
+      continue;
+    }
+    interpreter.reach(start, end);
+    if (!isMove) interpreter.command(gcode.toString('utf8', start, end));
+    else if (extrusion >= 0) interpreter.move(readNumber(gcode, extrusion));
+  }
+  return interpreter.finish();
+}
+
+const [MINUS, POINT] = [code('-'), code('.')];
+
+function readNumber(bytes: Buffer, start: number): number {
+  const sign = bytes[start] === MINUS ? -1 : 1;
+  let [digits, divisor] = [0, 0];
+  for (let at = sign < 0 ? start + 1 : start; isDigit(bytes[at]) || bytes[at] === POINT; at++) {
+    if (bytes[at] === POINT) divisor = 1;
+    else [digits, divisor] = [digits * 10 + (bytes[at] ?? 0) - ZERO, divisor * 10];
+  }
+  return (sign * digits) / (divisor || 1);
+}
+
+function parameter(command: string, letter: string): number | null {
+  const value = new RegExp(`[\\d\\s]${letter}(-?\\d*\\.?\\d+)`).exec(command)?.[1];
+  return value === undefined ? null : Number(value);
+}
+
+class Interpreter {
+  readonly #stepBytes: number;
+  /** Until `finish`, `end` counts bytes from the first command. */
+  readonly #steps: Step[] = [];
+  #firstByte: number | null = null;
+  #position = 0;
+  #stepStart = 0;
+  #mm = 0;
+
+  /** Null until the file selects one. */
+  #tool: number | null = null;
+  /** The tool that the start code selects, and how many steps came before. */
+  #firstTool = { tool: 0, steps: 0 };
+  #layer = 0;
+  /** Custom G-code may repeat each layer's mark in another slicer's style. */
+  #layerMark: string | undefined;
+  #object: string | null = null;
+  readonly #objects = new Set<string>();
+  #unloads = false;
+  #statedMm: number[] = [];
+
+  /** As in Klipper, extrusion is relative after either `G91` or `M83`. */
+  #relativeMoves = false;
+  #relativeExtrusion = false;
+  #e = 0;
+  /** By tool. */
+  readonly #retractedMm: number[] = [];
+  readonly #flow: number[] = [];
+
+  constructor(stepBytes: number) {
+    this.#stepBytes = stepBytes;
+  }
+
+  /** Moves on to the command between these offsets. */
+  reach(start: number, end: number): void {
+    this.#firstByte ??= start;
+    if (this.#position - this.#stepStart >= this.#stepBytes) this.#endStep();
+    this.#position = end - this.#firstByte;
+  }
+
+  move(e: number): void {
+    const mm = this.#relativeMoves || this.#relativeExtrusion ? e : e - this.#e;
+    this.#e += mm;
+    this.#extrude(mm);
+  }
+
+  command(line: string): void {
+    const command = line.replace(/;.*/s, '').trimEnd().toUpperCase();
+    const word = /^(?:[GMT]\d+(?:\.\d+)?|\w+)/.exec(command)?.[0] ?? '';
+    if (/^T\d+$/.test(word)) this.#selectTool(Number(word.slice(1)));
+    else if (word === 'G90' || word === 'G91') this.#relativeMoves = word === 'G91';
+    else if (word === 'M82' || word === 'M83') this.#relativeExtrusion = word === 'M83';
+    else if (word === 'G92') this.#e = command === word ? 0 : (parameter(command, 'E') ?? this.#e);
+    else if (word === 'M221') this.#setFlow(parameter(command, 'S'), parameter(command, 'T'));
+    else if (word === 'EXCLUDE_OBJECT_START') this.#enter(/NAME=(\S+)/.exec(command)?.[1] ?? null);
+    else if (word === 'EXCLUDE_OBJECT_END') this.#enter(null);
+    else if (word === 'M486') {
+      // What follows `A` is the object's name.
+      const index = parameter(command.replace(/A.*/, ''), 'S');
+      if (index !== null) this.#enter(index < 0 ? null : String(index));
+    }
+  }
+
+  comment(line: string): void {
+    const mark = LAYER_MARK.exec(line)?.[1];
+    if (mark !== undefined && mark === (this.#layerMark ??= mark)) {
+      this.#endStep();
+      this.#layer++;
+    }
+    const label = BAMBU_LABEL.exec(line);
+    if (label) this.#enter(label[1] === 'start' ? (label[2] ?? null) : null);
+    // Bambu Studio's note of a purge that the firmware performs by itself.
+    if (line.startsWith(';VG1 ')) this.#extrude(parameter(line, 'E') ?? 0);
+    if (this.#statedMm.length > 0) return;
+    const [mm, metres] = [STATED_MM.exec(line)?.[1], STATED_METRES.exec(line)?.[1]];
+    const lengths = (mm ?? metres)?.split(',') ?? [];
+    this.#statedMm = lengths.map((length) => (Number.parseFloat(length) || 0) * (mm ? 1 : 1000));
+  }
+
+  finish(): Program {
+    this.#endStep();
+    const layers = this.#layer || DEFAULT_LAYERS;
+    if (totalMm(this.#steps) === 0)
+      return evenProgram(this.#statedMm.length > 0 ? this.#statedMm : [DEFAULT_MM], layers);
+    const hasLayers = this.#layer > 0;
+    const steps = this.#steps.map((step, n) => ({
+      ...step,
+      end: step.end / this.#position,
+      // Start code primes the nozzle before it names a tool, and needs no filament in tool 0 for that.
+      tool: hasLayers && n < this.#firstTool.steps ? this.#firstTool.tool : step.tool,
+      layer: hasLayers ? step.layer : null,
+    }));
+    return { steps, layers, objects: [...this.#objects], unloads: this.#unloads };
+  }
+
+  #extrude(mm: number): void {
+    const tool = this.#tool ?? 0;
+    const beyond = mm * (this.#flow[tool] ?? 1) - (this.#retractedMm[tool] ?? 0);
+    this.#retractedMm[tool] = Math.max(0, -beyond);
+    // Rounding errors would otherwise count as filament.
+    if (beyond > 1e-9) this.#mm += beyond;
+  }
+
+  #setFlow(percent: number | null, tool: number | null): void {
+    if (percent !== null) this.#flow[tool ?? this.#tool ?? 0] = percent / 100;
+  }
+
+  #selectTool(tool: number): void {
+    if (UNLOAD_TOOLS.includes(tool)) this.#unloads = true;
+    if (tool > LAST_TOOL) return;
+    this.#endStep();
+    if (this.#tool === null && this.#layer === 0) this.#firstTool = { tool, steps: this.#steps.length };
+    this.#tool = tool;
+    this.#unloads = false;
+  }
+
+  #enter(object: string | null): void {
+    this.#endStep();
+    this.#object = object;
+    if (object !== null) this.#objects.add(object);
+  }
+
+  #endStep(): void {
+    if (this.#position === this.#stepStart) return;
+    const [end, tool, layer, object] = [this.#position, this.#tool ?? 0, this.#layer, this.#object];
+    this.#steps.push({ end, tool, layer, object, mm: this.#mm });
+    this.#stepStart = end;
+    this.#mm = 0;
+  }
+}

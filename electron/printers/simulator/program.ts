@@ -1,0 +1,43 @@
+/** What a file makes a printer do, reduced to what uses filament. */
+
+/** A stretch of a print with one tool, in one layer and one object. */
+export type Step = Readonly<{
+  /** The progress at which it ends. It begins where the previous one ends. */
+  end: number;
+  /** Counts from 0, as in `T0`. */
+  tool: number;
+  /** Counts from 1, with 0 before the first. Null if the file marks no layers. */
+  layer: number | null;
+  /** One of the program's `objects`, or null between them. */
+  object: string | null;
+  /** New filament. Undoing a retraction takes none. */
+  mm: number;
+}>;
+
+export type Program = Readonly<{
+  /** In order. The last ends at 1. */
+  steps: readonly Step[];
+  layers: number;
+  /** What the firmware can skip: Klipper's names, or the numbers of `M486` or Bambu Lab's labels. */
+  objects: readonly string[];
+  /** Whether it ends by pulling the filament back into the changer. */
+  unloads: boolean;
+}>;
+
+/** What a file is taken to hold if it does not say. */
+export const DEFAULT_MM = 1000;
+export const DEFAULT_LAYERS = 100;
+
+export const totalMm = (parts: readonly Readonly<{ mm: number }>[]): number =>
+  parts.reduce((sum, { mm }) => sum + mm, 0);
+
+/** A program that extrudes at a constant rate, with one tool after the other. */
+export function evenProgram(mmByTool: readonly number[], layers: number): Program {
+  const total = mmByTool.reduce((sum, mm) => sum + mm, 0);
+  let done = 0;
+  const steps = mmByTool.flatMap((mm, tool) =>
+    mm > 0 ? [{ end: (done += mm) / total, tool, layer: null, object: null, mm }] : [],
+  );
+  if (steps.length === 0) steps.push({ end: 1, tool: 0, layer: null, object: null, mm: 0 });
+  return { steps, layers, objects: [], unloads: false };
+}
