@@ -48,8 +48,8 @@ export class PrinterConnection {
   #silentTicks = 0;
   /** Called after each change of the reading. */
   readonly #watchers = new Set<() => void>();
-  /** The generation at which the current session's identity was submitted. */
-  #identifiedAt: number | null = null;
+  /** The generation and number of slots at which the current session's identity was submitted. */
+  #identifiedAt: string | null = null;
 
   constructor(id: string, ports: ConnectionPorts, publish: (reading: Reading | null) => void) {
     this.#id = id;
@@ -195,15 +195,19 @@ export class PrinterConnection {
     return this.#ports.shop().printers.get(this.#id)?.connection;
   }
 
-  /** Records the printer's identity and details on first contact, and the driver's traits if they have changed. */
+  /** Records the printer's identity and details on first contact, and later any new slots or changed traits. */
   #identify(): void {
     const connection = this.#record();
     const [info, traits] = [this.#session?.driver.info, this.#manifest?.traits];
     if (info === undefined || traits === undefined || connection?.owner !== this.#ports.self) return;
     const { generation } = connection;
-    if (this.#identifiedAt === generation || !needsIdentifying(connection, info, traits)) return;
-    this.#identifiedAt = generation;
-    const { name, version, ...details } = info;
+    // A changer may be added later, or be unknown while the printer's firmware is down.
+    const slots = Math.max(info.slots ?? 0, this.#reading.report.trays.length) || null;
+    const hasMoreSlots = (slots ?? 0) > (this.#ports.shop().printers.get(this.#id)?.slots ?? Infinity);
+    const key = `${generation} ${slots}`;
+    if (this.#identifiedAt === key || !(hasMoreSlots || needsIdentifying(connection, info, traits))) return;
+    this.#identifiedAt = key;
+    const { name, version, ...details } = { ...info, slots };
     this.#ports.submit({ type: 'printer.identify', printer: this.#id, generation, traits, ...details }).then(
       (result) => {
         if (!result.ok && result.refusal.code === 'duplicatePrinter')

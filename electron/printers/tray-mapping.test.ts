@@ -30,7 +30,8 @@ const trays = (...list: Partial<Tray>[]): Tray[] =>
     profileId: 'GFA00',
     ...fields,
   }));
-const EMPTY = { material: null, colourHex: null };
+const UNDESCRIBED = { material: null, colourHex: null, profileId: null };
+const EMPTY = { ...UNDESCRIBED, loaded: false };
 const DARK = { colourHex: '#000000' };
 const MISSING = { ok: false, missing: 'PLA White' };
 const uses = (slot: number, id: string) => ({ ok: true, trays: [{ tool: 0, slot, spool: id }] });
@@ -77,7 +78,36 @@ it('uses the external holder only if the spool is recorded there or there is no 
   const withAms = trays(EMPTY, { external: true });
   expect(chooseTrays([need()], [WHITE], withAms)).toEqual(MISSING);
   expect(chooseTrays([need()], [undefined, WHITE], withAms)).toEqual(uses(2, 'white'));
-  expect(chooseTrays([need()], [WHITE], trays({ external: true, ...EMPTY }))).toEqual(uses(1, 'white'));
+  expect(chooseTrays([need()], [WHITE], trays({ external: true, ...UNDESCRIBED }))).toEqual(uses(1, 'white'));
+});
+
+it('uses an undescribed tray for the spool that is recorded there, and for no other', () => {
+  const required = [need({ colourRequired: true })];
+  const undescribed = trays(UNDESCRIBED, { ...UNDESCRIBED, loaded: true });
+  expect(chooseTrays(required, [WHITE], undescribed)).toEqual(uses(1, 'white'));
+  expect(chooseTrays(required, [MATTE, WHITE], undescribed)).toEqual(uses(2, 'white'));
+  expect(chooseTrays([need({ colour: null })], [MATTE], undescribed)).toEqual(MISSING);
+  expect(chooseTrays(required, [WHITE], trays(UNDESCRIBED, { profileId: null }))).toEqual(uses(1, 'white'));
+  expect(chooseTrays(required, [WHITE], trays({ ...UNDESCRIBED, ...DARK }))).toEqual(MISSING);
+});
+
+it('never uses an empty tray, whatever it last held', () => {
+  expect(chooseTrays([need()], [WHITE], trays({ loaded: false }))).toEqual(MISSING);
+  expect(chooseTrays([need()], [WHITE], trays({ ...EMPTY, external: true }))).toEqual(MISSING);
+  expect(chooseTrays([need()], [WHITE], trays({ loaded: false }, {}))).toEqual(uses(2, 'white'));
+});
+
+it('takes the colour of a tray that states none from the records', () => {
+  const [required, colourless] = [[need({ colourRequired: true })], { colourHex: null }];
+  expect(chooseTrays(required, [WHITE], trays(colourless))).toEqual(uses(1, 'white'));
+  expect(chooseTrays(required, [WHITE, MATTE], trays(EMPTY, colourless))).toEqual(uses(2, 'matte'));
+  expect(chooseTrays(required, [WHITE, BLACK], trays(EMPTY, colourless, colourless))).toEqual(MISSING);
+  expect(chooseTrays(required, [WHITE], trays({ ...colourless, material: 'PETG' }))).toEqual(MISSING);
+});
+
+it('treats a material that is only a code as undescribed', () => {
+  expect(chooseTrays([need()], [WHITE], trays({ material: '57' }))).toEqual(uses(1, 'white'));
+  expect(chooseTrays([need()], [], trays({ material: '57' }))).toEqual(MISSING);
 });
 
 it("takes a print's tools and profiles from its file", () => {

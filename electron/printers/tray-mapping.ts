@@ -38,14 +38,25 @@ export type TrayMapping =
 /** By slot, starting with slot 1. */
 type Loaded = readonly (RecordedSpool | undefined)[];
 
+type Content = Pick<RecordedSpool, 'material' | 'colour' | 'hex'>;
+
 const isExternal = ({ external }: Tray) => external;
-const colourOf = ({ colourHex }: Tray) => ({ colour: colourHex ?? '', hex: colourHex });
-const hasColour = (tray: Tray, ...colours: (string | null)[]) =>
-  colours.some((colour) => colour !== null && colourMatches(colour, colourOf(tray)));
-const hasMaterial = (tray: Tray, { material }: RecordedSpool) =>
-  tray.material !== null && materialFamily(tray.material) === materialFamily(material);
-const looksLike = (tray: Tray, spool: RecordedSpool) =>
-  hasMaterial(tray, spool) && hasColour(tray, spool.hex, spool.colour);
+/** A bare number is a code that the driver could not look up. It contradicts no material. */
+const materialOf = ({ material }: Tray) => (material === null || /^\d+$/.test(material) ? null : material);
+const hasColour = (content: Content, ...colours: (string | null)[]) =>
+  colours.some((colour) => colour !== null && colourMatches(colour, content));
+const hasMaterial = (content: Content, { material }: RecordedSpool) =>
+  materialFamily(content.material) === materialFamily(material);
+const looksLike = (content: Content, spool: RecordedSpool) =>
+  hasMaterial(content, spool) && hasColour(content, spool.hex, spool.colour);
+
+/** What a tray holds. The printer's word counts, and `spool` fills in what it leaves unsaid, unless the two disagree. */
+function contentOf(tray: Tray, spool: RecordedSpool | undefined): Content | null {
+  const material = materialOf(tray) ?? spool?.material;
+  if (material === undefined || tray.loaded === false) return null;
+  const content = { material, colour: tray.colourHex ?? '', hex: tray.colourHex };
+  return tray.colourHex === null && spool && hasMaterial(content, spool) ? spool : content;
+}
 
 /** Returns null if the tray is unusable. A lower `cost` is better. */
 function assess(need: TrayNeed, tray: Tray, loaded: Loaded, trays: readonly Tray[]) {
@@ -53,28 +64,35 @@ function assess(need: TrayNeed, tray: Tray, loaded: Loaded, trays: readonly Tray
   const isPlanned = recorded?.id === need.spool.id;
   // An external holder has no sensor: it reports what was last entered, even when it is empty.
   if (isExternal(tray) && !isPlanned && !trays.every(isExternal)) return null;
-  const isUndescribed = isExternal(tray) && trays.length === 1 && tray.material === null;
-  if (!isUndescribed && !hasMaterial(tray, need.spool)) return null;
+  const isUndescribed = materialOf(tray) === null;
+  const isOnlyHolder = isExternal(tray) && trays.length === 1;
+  if (isUndescribed && !isPlanned && !isOnlyHolder) return null;
+  const content = contentOf(tray, isUndescribed ? need.spool : recorded);
+  if (content === null || !hasMaterial(content, need.spool)) return null;
 
-  const matches = looksLike(tray, need.spool);
-  const isWanted = matches || hasColour(tray, need.colour);
-  if (!isWanted && !isUndescribed && need.colourRequired) return null;
+  const matches = looksLike(content, need.spool);
+  const isWanted = matches || hasColour(content, need.colour);
+  if (!isWanted && need.colourRequired) return null;
 
   // Unless the tray plausibly holds another recorded spool, the planned spool was put there.
-  const other = !isPlanned && recorded !== undefined && looksLike(tray, recorded) ? recorded : undefined;
+  const other =
+    !isPlanned && !isUndescribed && recorded !== undefined && looksLike(content, recorded)
+      ? recorded
+      : undefined;
   if (other && (need.assigned || other.remainingMg < need.weightMg)) return null;
   if (!isPlanned && !isWanted && need.colour !== null) return null;
 
   const hasProfile = need.assigned || need.profileId === null || tray.profileId === need.profileId;
   const flaws = [!isWanted, !matches, !(hasProfile && isWanted), !isPlanned];
   const rank = flaws.reduce((sum, flaw) => sum * 2 + Number(flaw), 0);
-  const cost = rank * 1000 + colourDistance(need.spool.hex ?? need.spool.colour, colourOf(tray));
+  const cost = rank * 1000 + colourDistance(need.spool.hex ?? need.spool.colour, content);
   return { need, slot: tray.slot, spool: (other ?? need.spool).id, cost };
 }
 
 /**
  * The material must match. Among such trays the colour counts most, then the filament profile, then the recorded
- * slot. Two filaments share a tray only if they were planned on the same spool.
+ * slot. An undescribed tray serves only the spool that is recorded there. Two filaments share a tray only if they were
+ * planned on the same spool.
  */
 export function chooseTrays(needs: readonly TrayNeed[], loaded: Loaded, trays: readonly Tray[]): TrayMapping {
   const options = needs.flatMap((need) => trays.flatMap((tray) => assess(need, tray, loaded, trays) ?? []));

@@ -20,6 +20,8 @@ export type ServerOptions = Readonly<{
   name: string;
   /** Such as `MK4` or `P1S`, for protocols that report it. */
   model?: string;
+  /** The filament changer, such as `happy-hare`, for protocols that have several. */
+  changer?: string;
   trays?: readonly Tray[];
   /** Returns the current picture as a JPEG. Without it, the printer has no camera. */
   camera?: () => Uint8Array;

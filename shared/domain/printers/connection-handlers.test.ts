@@ -96,6 +96,14 @@ it('fills in only the details that are missing', () => {
   expect(shop.printer('P1').model).toBe('MK4S');
 });
 
+it('adds slots that are reported later, and removes none', () => {
+  shop
+    .do(identify({ slots: null }))
+    .do(identify({ slots: 8 }))
+    .do(identify({ slots: 4 }));
+  expect(shop.printer('P1').slots).toBe(8);
+});
+
 it('assigns owners without an activity, and skips assignments from before a reconnection', () => {
   const stale = reportsOf(shop, 'P1').assign('node-1');
   const { length } = shop.do({ type: 'printer.disconnect', id: 'P1' }, connect('P1')).archive.activity;

@@ -195,8 +195,8 @@ const Description = AtGeneration.extend({
 });
 
 /**
- * Pins what is not pinned yet, and adopts the traits of the owner's driver, which an update may have changed. On first
- * contact, it also fills in the printer's details.
+ * Pins what is not pinned yet, and adopts the traits of the owner's driver, which an update may have changed. It adds
+ * any slots that the record lacks. On first contact, it also fills in the printer's details.
  */
 export const identifyPrinter = command({ permission: null }, Description, (draft, body) => {
   const printer = printerAt(draft, body.printer, body.generation);
@@ -209,9 +209,14 @@ export const identifyPrinter = command({ permission: null }, Description, (draft
     fingerprint: fingerprint ?? body.fingerprint,
     identified: true,
   };
+  const slots = Math.max(printer.slots, Slots.safeParse(body.slots).data ?? 1);
   return (
     checkUnique(draft, printer.id, connection) ??
-    edit(draft, 'printers', printer.id, { connection, ...(!identified && missingDetails(printer, body)) })
+    edit(draft, 'printers', printer.id, {
+      connection,
+      slots,
+      ...(!identified && missingDetails(printer, body)),
+    })
   );
 });
 
@@ -224,7 +229,6 @@ function missingDetails(printer: Printer, reported: z.output<typeof Description>
       model: printerFields.model.schema.safeParse(reported.model).data,
     }),
     ...(printer.nozzlesUm.length === 0 && nozzleUm !== undefined && { nozzlesUm: [nozzleUm] }),
-    slots: Math.max(printer.slots, Slots.safeParse(reported.slots).data ?? 1),
   };
 }
 

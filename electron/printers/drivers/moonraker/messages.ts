@@ -1,6 +1,6 @@
 /** The parts of Moonraker's API that PrintRaft reads. See https://moonraker.readthedocs.io/en/latest/web_api/. */
 import { z } from 'zod';
-import { Degrees, Nozzle, Seconds, Text, orNull } from '../fields.ts';
+import { Degrees, Seconds, Text, orNull } from '../fields.ts';
 
 const result = <T>(schema: z.ZodType<T>) => z.object({ result: schema }).transform((body) => body.result);
 const Amount = orNull(z.number().nonnegative());
@@ -19,7 +19,6 @@ const OBJECTS = {
     info: orNull(z.object({ current_layer: Amount, total_layer: Amount })),
   }),
   virtual_sdcard: z.object({ progress: Amount }),
-  extruder: Heater,
   heater_bed: Heater,
   'heater_generic chamber': Heater,
   'temperature_sensor chamber': Heater,
@@ -49,10 +48,6 @@ export const KlipperInfo = result(z.object({ hostname: Text }));
 export const DatabaseItem = result(z.object({ value: Text }));
 export const Metadata = result(z.object({ estimated_time: Seconds }));
 
-const Settings = z.object({ extruder: z.object({ nozzle_diameter: Nozzle }) });
-export const Config = result(
-  z.object({ status: z.object({ configfile: z.object({ settings: Settings }) }) }),
-);
 export const ObjectList = result(z.object({ objects: z.array(z.string()) }));
 
 const Webcam = z.object({

@@ -4,8 +4,9 @@ import type { PrinterProblemCode } from '../../../../shared/domain/printers/conn
 import { type CameraSource, type Connect, type ConnectOptions, type Driver, DriverError } from '../driver.ts';
 import { DEFAULT_TIMEOUT_MS, HttpClient, optionalJson, parseJson } from '../http.ts';
 import { Poller, withLifetime } from '../poller.ts';
+import { Equipment } from './changers/equipment.ts';
+import { sendToolMap } from './changers/tool-map.ts';
 import {
-  Config,
   DatabaseItem,
   History,
   HistoryChange,
@@ -42,7 +43,9 @@ async function open(options: ConnectOptions): Promise<Driver> {
   const { secret, timeoutMs = DEFAULT_TIMEOUT_MS } = options;
   const http = new HttpClient(options, secret === '' ? {} : { 'X-Api-Key': secret });
   const description = await describe(http, options.identity);
-  const poller = await watch(http, options);
+  const tracker = new Tracker();
+  const poller = await watch(http, tracker, options);
+  const { nozzles, trays } = tracker.report();
 
   async function command(action: string, limitMs = timeoutMs * COMMAND_TIMEOUT_FACTOR) {
     const response = await http.request('POST', `/printer/print/${action}`, { timeoutMs: limitMs });
@@ -52,6 +55,8 @@ async function open(options: ConnectOptions): Promise<Driver> {
 
   return {
     ...description,
+    // Without trays, one extruder may still be fed by an unknown changer with any number of slots.
+    info: { ...description.info, nozzleUm: nozzles[0]?.diameterUm ?? null, slots: trays.length || null },
     status: () => poller.status(),
     async upload(file) {
       if (file.format !== 'gcode') throw new DriverError('unsupportedFile');
@@ -63,7 +68,13 @@ async function open(options: ConnectOptions): Promise<Driver> {
       if (item.path !== file.name || (item.size ?? Infinity) < file.sizeBytes)
         throw new DriverError('badResponse');
     },
-    start: ({ name }) => command(`start?filename=${encodeURIComponent(name)}`, timeoutMs),
+    async start({ name, trays }) {
+      await sendToolMap(
+        { http, status: () => poller.status(), changer: () => tracker.changer, timeoutMs },
+        trays,
+      );
+      await command(`start?filename=${encodeURIComponent(name)}`, timeoutMs);
+    },
     controls: {
       pause: () => command('pause'),
       resume: () => command('resume'),
@@ -92,11 +103,9 @@ async function optional<T>(http: HttpClient, path: string, schema: z.ZodType<T>)
 
 async function describe(http: HttpClient, expected: string | null): Promise<Pick<Driver, 'info' | 'camera'>> {
   const server = await http.get('/server/info', ServerInfo);
-  const [instance, klipper, config, list, cameras] = await Promise.all([
+  const [instance, klipper, cameras] = await Promise.all([
     optional(http, '/server/database/item?namespace=moonraker&key=instance_id', DatabaseItem),
     optional(http, '/printer/info', KlipperInfo),
-    optional(http, '/printer/objects/query?configfile=settings', Config),
-    optional(http, '/printer/objects/list', ObjectList),
     optional(http, '/server/webcams/list', Webcams),
   ]);
   const name = klipper?.hostname ?? null;
@@ -105,7 +114,6 @@ async function describe(http: HttpClient, expected: string | null): Promise<Pick
   if (expected !== null && expected !== identity && expected !== name) {
     throw new DriverError(identity === null ? 'notReady' : 'identityChanged');
   }
-  const extruders = list?.objects.filter((object) => /^extruder\d*$/.test(object)).length ?? 0;
   return {
     info: {
       identity: expected ?? identity,
@@ -114,9 +122,8 @@ async function describe(http: HttpClient, expected: string | null): Promise<Pick
       maker: null,
       model: null,
       version: server.moonraker_version,
-      nozzleUm: config?.status.configfile.settings.extruder.nozzle_diameter ?? null,
-      // One extruder may be fed by a filament changer with any number of slots.
-      slots: extruders > 1 ? extruders : null,
+      nozzleUm: null,
+      slots: null,
     },
     camera: cameraOf(cameras?.webcams ?? [], http.url('/')),
   };
@@ -138,9 +145,8 @@ export function cameraOf(webcams: readonly Webcam[], api: URL): CameraSource | n
 }
 
 /** Subscribes to Klipper's objects, and resolves after the first report. */
-async function watch(http: HttpClient, options: ConnectOptions): Promise<Poller> {
+async function watch(http: HttpClient, tracker: Tracker, options: ConnectOptions): Promise<Poller> {
   const { secret, pollMs = POLL_MS } = options;
-  const tracker = new Tracker();
   const poller = new Poller({ ...options, pollMs }, read);
   let subscribed = false;
   let reported = false;
@@ -174,8 +180,12 @@ async function watch(http: HttpClient, options: ConnectOptions): Promise<Poller>
 
   /** Uses the socket, so that the answer is ordered with the pushed changes. Returns false if Klipper is away. */
   async function load(verb: 'query' | 'subscribe'): Promise<boolean> {
-    if (verb === 'subscribe')
-      tracker.findSensors((await optional(http, '/printer/objects/list', ObjectList))?.objects ?? []);
+    if (verb === 'subscribe') {
+      const objects = (await optional(http, '/printer/objects/list', ObjectList))?.objects ?? [];
+      const equipment = await Equipment.find(http, objects);
+      tracker.findSensors(objects);
+      tracker.equip(equipment);
+    }
     const { result, error } = await call(`printer.objects.${verb}`, { objects: tracker.fields });
     if (error) return false;
     const status = QueryResult.safeParse(result).data?.status;

@@ -6,6 +6,8 @@ import {
   type Temperature,
 } from '../../../../shared/contract/printer-status.ts';
 import type { PastRun } from '../driver.ts';
+import type { ChangerState } from './changers/changer.ts';
+import { Equipment } from './changers/equipment.ts';
 import { FIELDS, type Job, type RawStatus, SENSOR_FIELDS, SENSOR_TYPES, Status } from './messages.ts';
 
 /** The endings in `print_stats.state` and in the history. */
@@ -37,6 +39,7 @@ export class Tracker {
   estimate: Readonly<{ file: string; seconds: number | null }> | null = null;
   /** The fields to subscribe to, by object. */
   fields = FIELDS;
+  #equipment = new Equipment();
   #raw: RawStatus = {};
   #status: Status = {};
   /** The last progress before a cancellation, which resets it. */
@@ -53,6 +56,16 @@ export class Tracker {
   findSensors(objects: readonly string[]): void {
     const sensors = objects.filter((name) => SENSOR_TYPES.some((type) => name.startsWith(type)));
     this.fields = { ...FIELDS, ...Object.fromEntries(sensors.map((name) => [name, SENSOR_FIELDS])) };
+  }
+
+  /** Adds the extruders and the changer to `fields`. */
+  equip(equipment: Equipment): void {
+    this.#equipment = equipment;
+    this.fields = equipment.withFields(this.fields);
+  }
+
+  get changer(): ChangerState | null {
+    return this.#equipment.changer(this.#raw);
   }
 
   /** Merges changed fields. */
@@ -77,6 +90,11 @@ export class Tracker {
   }
 
   report(): PrinterReport {
+    const report = this.#printReport();
+    return report.state === 'offline' ? report : this.#equipment.describe(this.#raw, report);
+  }
+
+  #printReport(): PrinterReport {
     const { webhooks, print_stats: stats } = this.#status;
     const halted = webhooks?.state === 'shutdown' || webhooks?.state === 'error';
     if (!halted && webhooks?.state !== 'ready') {
@@ -150,7 +168,6 @@ function faultOf(message: string | null, otherwise: PrinterFault['kind']): Print
 
 function temperaturesOf(status: Status): Temperature[] {
   const sensors = [
-    ['nozzle', status.extruder],
     ['bed', status.heater_bed],
     ['chamber', status['heater_generic chamber']],
     ['chamber', status['temperature_sensor chamber']],

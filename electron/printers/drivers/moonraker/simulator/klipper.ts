@@ -49,7 +49,6 @@ export function klipperObjects(printer: SimulatedPrinter): Objects {
   const size = loaded?.file.sizeBytes ?? 0;
   return {
     webhooks: klipperState(printer),
-    configfile: { settings: { extruder: { nozzle_diameter: 0.4 } } },
     print_stats: {
       filename: run?.file.name ?? '',
       ...durations(printer, run),

@@ -16,9 +16,12 @@ import {
   readUpload,
   storeUpload,
 } from '../../../simulator/server.ts';
+import { CommandError } from './changers/changer.ts';
+import { SimulatedEquipment } from './changers/equipment.ts';
 import { type Objects, historyJob, jobStatus, klipperObjects, klipperState } from './klipper.ts';
 
 export interface MoonrakerServer extends PrinterServer {
+  readonly equipment: SimulatedEquipment;
   /** Kills Klipper, and with it any print. Moonraker and its sockets stay up. */
   stopKlipper(): void;
   startKlipper(): void;
@@ -32,6 +35,7 @@ export const serveMoonraker: Serve<MoonrakerServer> = async (printer, options) =
   const unsubscribe = printer.subscribe((event) => moonraker.push(event));
   return {
     url: `http://${HOST}:${port}`,
+    equipment: moonraker.equipment,
     stopKlipper: () => moonraker.stopKlipper(),
     startKlipper: () => moonraker.startKlipper(),
     close() {
@@ -44,6 +48,7 @@ export const serveMoonraker: Serve<MoonrakerServer> = async (printer, options) =
 
 const VERSION = 'v0.10.0 (simulated)';
 const FILES = '/server/files/gcodes/';
+const CONFIG = '/server/files/config/';
 const SNAPSHOT = '/webcam/?action=snapshot';
 const INVALID_PARAMS = -32602;
 const START_ERRORS = { busy: 'SD busy', fileMissing: 'Unable to open file', notReady: 'Unknown' };
@@ -52,6 +57,7 @@ const Params = z.object({
   /** Fields by object. Null means all. */
   objects: z.record(z.string(), z.array(z.string()).nullable()).default({}),
   filename: z.string().default(''),
+  script: z.string().default(''),
   limit: z.coerce.number().default(50),
   api_key: z.string().default(''),
 });
@@ -73,6 +79,7 @@ class ApiError extends Error {
 }
 
 class Moonraker {
+  readonly equipment: SimulatedEquipment;
   readonly #printer: SimulatedPrinter;
   readonly #options: ServerOptions;
   readonly #clients = new Map<WebSocket, Client>();
@@ -82,6 +89,7 @@ class Moonraker {
   constructor(printer: SimulatedPrinter, options: ServerOptions) {
     this.#printer = printer;
     this.#options = options;
+    this.equipment = new SimulatedEquipment(printer, options.changer);
   }
 
   async answer(call: HttpCall): Promise<HttpReply> {
@@ -92,6 +100,10 @@ class Moonraker {
     try {
       if (secret !== '' && call.headers['x-api-key'] !== secret) throw new ApiError(401, 'Unauthorized');
       if (pathname === '/server/files/upload') return { status: 201, body: await this.#upload(call) };
+      const config = pathname.startsWith(CONFIG) && this.equipment.file(pathname.slice(CONFIG.length));
+      if (config)
+        return { status: 200, headers: { 'content-type': 'text/plain' }, body: Buffer.from(config) };
+      const json = call.body.length > 0 ? (JSON.parse(call.body.toString()) as object) : {};
       const objects = Object.fromEntries(
         [...searchParams].map(([name, fields]) => [name, fields === '' ? null : fields.split(',')]),
       );
@@ -100,7 +112,7 @@ class Moonraker {
           ? this.#remove(decodeURIComponent(pathname.slice(FILES.length)))
           : await this.#invoke(
               pathname.slice(1).replaceAll('/', '.'),
-              Params.parse({ ...Object.fromEntries(searchParams), objects }),
+              Params.parse({ ...Object.fromEntries(searchParams), objects, ...json }),
             );
       return { status: 200, body: { result } };
     } catch (error) {
@@ -131,6 +143,7 @@ class Moonraker {
 
   /** Tells the clients what has changed. */
   push(event: PrinterEvent): void {
+    if (event === 'ended' || event === 'rebooted') this.equipment.reset();
     for (const [socket, { subscription }] of this.#clients) {
       if (subscription === null || this.#discarding) continue;
       const { status, eventtime } = this.#query(subscription.objects);
@@ -159,6 +172,7 @@ class Moonraker {
 
   startKlipper(): void {
     this.#klipperRuns = true;
+    this.equipment.reset();
     this.#notify('notify_klippy_ready');
   }
 
@@ -180,7 +194,7 @@ class Moonraker {
   }
 
   /** Runs a method. Its HTTP path is its name with slashes for dots. */
-  #invoke(method: string, { objects, filename, limit }: Params): unknown {
+  #invoke(method: string, { objects, filename, limit, script }: Params): unknown {
     const printer = this.#printer;
     const { name, identity, camera } = this.#options;
     if (method.startsWith('printer.') && !this.#klipperRuns)
@@ -222,7 +236,7 @@ class Moonraker {
       case 'printer.info':
         return { ...klipperState(printer), hostname: name };
       case 'printer.objects.list':
-        return { objects: Object.keys(klipperObjects(printer)) };
+        return { objects: Object.keys(this.equipment.extend(klipperObjects(printer))) };
       case 'printer.objects.query':
         return this.#query(objects);
       case 'printer.print.start': {
@@ -234,6 +248,8 @@ class Moonraker {
         if (result !== 'started' && result !== 'ignored') throw new ApiError(400, START_ERRORS[result]);
         return 'ok';
       }
+      case 'printer.gcode.script':
+        return this.#afterHeating(() => this.#runScript(script));
       case 'printer.print.pause':
         return this.#afterHeating(() => printer.pause());
       case 'printer.print.resume':
@@ -263,8 +279,19 @@ class Moonraker {
     return 'ok';
   }
 
+  /** An unknown command is no error. */
+  #runScript(script: string): void {
+    try {
+      for (const line of script.split('\n')) this.equipment.run(line);
+    } catch (error) {
+      throw error instanceof CommandError ? new ApiError(400, error.message) : error;
+    } finally {
+      this.push('changed');
+    }
+  }
+
   #query(wanted: Params['objects']) {
-    const objects = klipperObjects(this.#printer);
+    const objects = this.equipment.extend(klipperObjects(this.#printer));
     const status: Objects = {};
     for (const [name, fields] of Object.entries(wanted)) {
       const object = objects[name] ?? {};

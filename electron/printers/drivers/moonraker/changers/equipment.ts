@@ -1,0 +1,110 @@
+/** A Klipper printer's extruders, and the changer that feeds them. They change only when Klipper restarts. */
+import { z } from 'zod';
+import type { PrinterReport, Temperature, Tray } from '../../../../../shared/contract/printer-status.ts';
+import { Degrees, Nozzle, Text } from '../../fields.ts';
+import { type HttpClient, optionalJson } from '../../http.ts';
+import { QueryResult, RawStatus } from '../messages.ts';
+import { findAfc } from './afc.ts';
+import { type Changer, type ChangerState, type Fields, trayOf } from './changer.ts';
+import { findHappyHare } from './happy-hare.ts';
+import { findQidiBox } from './qidi-box.ts';
+import { findSnapmakerU1 } from './snapmaker-u1.ts';
+
+/** The first that is found is in charge. A U1 may imitate AFC, and an add-on may replace QIDI's modules. */
+const CHANGERS = [findSnapmakerU1, findHappyHare, findAfc, findQidiBox];
+/** The limits of a report. */
+const MAX_NOZZLES = 16;
+const MAX_TRAYS = 40;
+const MAX_TEMPERATURES = 12;
+
+/** Only a printer whose nozzle can be changed on its screen reports `nozzle_diameter` outside its configuration. */
+const Extruder = z.object({ temperature: Degrees, target: Degrees, nozzle_diameter: Nozzle });
+const Config = z.object({ result: QueryResult });
+
+export class Equipment {
+  /** The configured nozzle in micrometres, by extruder. */
+  readonly #extruders: ReadonlyMap<string, number | null>;
+  readonly #changer: Changer | null;
+
+  constructor(
+    extruders: ReadonlyMap<string, number | null> = new Map([['extruder', null]]),
+    changer: Changer | null = null,
+  ) {
+    this.#extruders = extruders;
+    this.#changer = changer;
+  }
+
+  /** @param objects the names of Klipper's objects */
+  static async find(http: HttpClient, objects: readonly string[]): Promise<Equipment> {
+    const config = optionalJson(
+      await http.request('GET', '/printer/objects/query?configfile=settings'),
+      Config,
+    );
+    const settings = RawStatus.catch({}).parse(config?.result.status.configfile?.settings);
+    // Klipper numbers its extruders without gaps.
+    const extruders = Array.from({ length: MAX_NOZZLES }, (_, index) => `extruder${index || ''}`).filter(
+      (name, index) => index === 0 || objects.includes(name),
+    );
+    async function readConfig(name: string) {
+      const { status, body } = await http.request('GET', `/server/files/config/${name}`);
+      return status === 200 ? body.toString() : null;
+    }
+    let changer: Changer | null = null;
+    for (const find of CHANGERS) changer ??= await find({ objects, extruders, readConfig });
+    const diameters = extruders.map((name) => [name, Nozzle.parse(settings[name]?.nozzle_diameter)] as const);
+    return new Equipment(new Map(diameters), changer);
+  }
+
+  /** Returns `fields` with those that `describe` needs. */
+  withFields(fields: Fields): Record<string, string[]> {
+    const extruders = [...this.#extruders.keys()];
+    const wanted: (readonly [string, readonly string[]])[] = [
+      ...Object.entries(fields),
+      ...extruders.map((name) => [name, Object.keys(Extruder.shape)] as const),
+      ...Object.entries(extruders.length > 1 ? { toolhead: ['extruder'] } : {}),
+      ...Object.entries(this.#changer?.fields ?? {}),
+    ];
+    const merged: Record<string, string[]> = {};
+    for (const [name, names] of wanted) merged[name] = [...new Set([...(merged[name] ?? []), ...names])];
+    return merged;
+  }
+
+  /** Returns null unless the printer maps tools. */
+  changer(status: RawStatus): ChangerState | null {
+    return this.#changer?.read(status) ?? null;
+  }
+
+  /** Adds the nozzles, their temperatures, the trays and what the changer is doing. */
+  describe(status: RawStatus, report: PrinterReport): PrinterReport {
+    const extruders = [...this.#extruders].map(([name, configured]) => {
+      const { temperature, target, nozzle_diameter } = Extruder.parse(status[name] ?? {});
+      return { temperature, target, diameterUm: nozzle_diameter ?? configured };
+    });
+    const hotends = extruders.flatMap(({ temperature, target }): Temperature[] =>
+      temperature === null ? [] : [{ heater: 'nozzle', actual: Number(temperature.toFixed(1)), target }],
+    );
+    const changer = this.changer(status);
+    const { busyWith = null, fault = null } = changer ?? {};
+    return {
+      ...report,
+      ...(busyWith && (report.state === 'idle' || report.state === 'busy') && { state: 'busy', busyWith }),
+      // The changer knows better than its sensors, which are empty in the middle of a tool change.
+      ...(fault && report.state === 'paused' && { faults: [fault] }),
+      temperatures: [
+        ...hotends.slice(0, MAX_TEMPERATURES - report.temperatures.length),
+        ...report.temperatures,
+      ],
+      nozzles: extruders.map(({ diameterUm }) => ({ diameterUm, type: null, side: null })),
+      trays: changer?.trays.slice(0, MAX_TRAYS) ?? this.#plainTrays(status),
+      toolMapping: changer ? 'mapped' : 'fixed',
+    };
+  }
+
+  #plainTrays(status: RawStatus): Tray[] {
+    if (this.#extruders.size < 2) return [];
+    const active = Text.parse(status.toolhead?.extruder);
+    return [...this.#extruders.keys()].map((name, index) =>
+      trayOf(index, `T${index}`, { nozzles: [index], feeding: active === null ? null : active === name }),
+    );
+  }
+}

@@ -1,0 +1,100 @@
+/** Tells a changer which slots a print uses, and confirms that it will. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { PrinterReport } from '../../../../../shared/contract/printer-status.ts';
+import { DriverError } from '../../driver.ts';
+import type { HttpClient } from '../../http.ts';
+import type { ChangerState, ToolMap } from './changer.ts';
+
+/** The caller has just checked that it may start, and that must still hold. A map takes a fraction of this. */
+const MAX_MAPPING_MS = 5000;
+const RECHECK_MS = 200;
+const UNCONFIRMED = 'The tool map was not confirmed';
+
+type Printer = Readonly<{
+  http: HttpClient;
+  /** Returns a report that is no older than the call. */
+  status: () => Promise<PrinterReport>;
+  /** The changer as last reported. */
+  changer: () => ChangerState | null;
+  timeoutMs: number;
+}>;
+
+/**
+ * Resolves once the printer is idle and reports the map, and the start must follow at once. Does nothing for a printer
+ * with fixed tools. Rejects only with errors that mean that the print did not begin (see `Driver.start`).
+ */
+export async function sendToolMap(printer: Printer, map: ToolMap): Promise<void> {
+  if (map.length === 0 && printer.changer() === null) return;
+  const deadline = performance.now() + Math.min(printer.timeoutMs, MAX_MAPPING_MS);
+  function remainingMs() {
+    const ms = deadline - performance.now();
+    if (ms <= 0) throw new DriverError('refused', UNCONFIRMED);
+    return ms;
+  }
+
+  try {
+    // Most changers accept a map in the middle of a print, and would change that print's filament.
+    const before = await printer.status();
+    requireIdle(before);
+    const script = commandsFor(printer.changer(), map).join('\n');
+    if (script !== '') {
+      const { http } = printer;
+      http.check(
+        await http.request('POST', '/printer/gcode/script', { json: { script }, timeoutMs: remainingMs() }),
+      );
+    }
+    let after = await printer.status();
+    // Klipper counts as busy for a moment after some commands, such as those that set a changer's lights.
+    while (after.state === 'busy' && performance.now() + 2 * RECHECK_MS < deadline) {
+      await sleep(RECHECK_MS);
+      after = await printer.status();
+    }
+    requireIdle(after);
+    if (after.file !== before.file || after.outcome !== before.outcome) throw new DriverError('busy');
+    verify(printer.changer(), map);
+    remainingMs();
+  } catch (cause) {
+    if (
+      !(cause instanceof DriverError) ||
+      ['busy', 'notReady', 'trayMissing', 'wrongKey'].includes(cause.code)
+    )
+      throw cause;
+    throw new DriverError('refused', cause.detail || UNCONFIRMED, { cause });
+  }
+}
+
+function requireIdle({ state, busyWith }: PrinterReport): void {
+  if (state === 'busy' || state === 'printing' || state === 'paused')
+    throw new DriverError('busy', busyWith?.text);
+  if (state !== 'idle') throw new DriverError('notReady');
+}
+
+/** Returns the changer if it can feed from all of the map's slots. */
+function requireTrays(changer: ChangerState | null, map: ToolMap): ChangerState {
+  // The changer was enabled or disabled after the trays were chosen.
+  if (changer === null || map.length === 0) throw new DriverError('trayMissing');
+  for (const { slot } of map) {
+    const tray = changer.trays[slot - 1];
+    if (tray === undefined || tray.loaded === false) throw new DriverError('trayMissing', tray?.label);
+    if (changer.isBypassed && !tray.external) throw new DriverError('refused', 'The bypass is in use');
+  }
+  return changer;
+}
+
+function commandsFor(state: ChangerState | null, map: ToolMap): string[] {
+  const changer = requireTrays(state, map);
+  return changer.isBypassed ? [] : changer.commands(map);
+}
+
+/** Changers answer "ok" to commands that they reject, and say why only in the console. */
+function verify(state: ChangerState | null, map: ToolMap): void {
+  const { trays, isBypassed, slotOf } = requireTrays(state, map);
+  for (const { tool, slot } of isBypassed ? [] : map) {
+    if (slotOf(tool) === slot) continue;
+    const [wanted, actual] = [slot, slotOf(tool) ?? 0].map((one) => trays[one - 1]?.label);
+    throw new DriverError(
+      'refused',
+      `T${tool} is mapped to ${actual ?? 'nothing'} instead of ${wanted ?? slot}`,
+    );
+  }
+}

@@ -1,0 +1,81 @@
+/** Presents a simulated printer's nozzles and slots as Klipper's extruders and, optionally, a filament changer. */
+import type { SimulatedPrinter } from '../../../../simulator/printer.ts';
+import type { Objects } from '../klipper.ts';
+import { afc } from './afc.ts';
+import type { ChangerSettings, Machine, SimulatedChanger } from './changer.ts';
+import { happyHare } from './happy-hare.ts';
+import { qidiBox } from './qidi-box.ts';
+import { snapmakerU1 } from './snapmaker-u1.ts';
+
+const CHANGERS = new Map<string, (machine: Machine) => SimulatedChanger>([
+  ['happy-hare', happyHare],
+  ['afc', afc],
+  ['snapmaker-u1', snapmakerU1],
+  ['qidi-box', (machine) => qidiBox(machine, 'new')],
+  ['qidi-box-old', (machine) => qidiBox(machine, 'old')],
+]);
+const MIN_GATES = 4;
+const COLD = { temperature: 23, target: 0 };
+
+const extruderName = (index: number) => `extruder${index || ''}`;
+
+export class SimulatedEquipment {
+  readonly settings: ChangerSettings = { enabled: true, described: true };
+  /** Every line that the changer has been sent. */
+  readonly received: string[] = [];
+  readonly #printer: SimulatedPrinter;
+  readonly #changer: SimulatedChanger | undefined;
+
+  /** The changer has as many slots as the printer has now, and at least four. */
+  constructor(printer: SimulatedPrinter, changer?: string) {
+    const gates = Array.from({ length: Math.max(printer.slots.length, MIN_GATES) }, (_, gate) => gate);
+    this.#printer = printer;
+    this.#changer = CHANGERS.get(changer ?? '')?.({ printer, settings: this.settings, gates });
+    if (changer !== undefined && this.#changer === undefined) throw new Error(`Unknown changer: ${changer}`);
+  }
+
+  /** Adds to the objects of a printer with one extruder. */
+  extend(objects: Objects): Objects {
+    const { nozzles, feeding } = this.#printer;
+    const active = feeding !== null && feeding <= nozzles.length ? feeding - 1 : 0;
+    const settings = Object.fromEntries(
+      nozzles.map(({ diameterUm }, index) => [extruderName(index), { nozzle_diameter: diameterUm / 1000 }]),
+    );
+    const added: Objects = {
+      configfile: { settings: { ...(objects.configfile?.settings as object), ...settings } },
+      ...(nozzles.length > 1 && { toolhead: { extruder: extruderName(active) } }),
+      ...Object.fromEntries(
+        nozzles.map((_, index) => [
+          extruderName(index),
+          { ...objects.extruder, ...(index !== active && COLD) },
+        ]),
+      ),
+      ...this.#changer?.objects(),
+    };
+    const merged = Object.entries(added).map(
+      ([name, fields]) => [name, { ...objects[name], ...fields }] as const,
+    );
+    return { ...objects, ...Object.fromEntries(merged) };
+  }
+
+  /** Runs a line of G-code, or returns false if it is not the changer's. Throws a `CommandError` if it fails. */
+  run(line: string): boolean {
+    const command = this.#changer?.commands[line.trim().split(' ')[0]?.toUpperCase() ?? ''];
+    if (command === undefined) return false;
+    this.received.push(line);
+    const pairs = [...line.matchAll(/(\w+)=(?:"([^"]*)"|(\S*))/g)];
+    command(
+      Object.fromEntries(pairs.map(([, name = '', quoted, plain]) => [name.toUpperCase(), quoted ?? plain])),
+    );
+    return true;
+  }
+
+  file(name: string): string | undefined {
+    return this.#changer?.files?.[name];
+  }
+
+  /** Call it when a print ends or Klipper restarts. */
+  reset(): void {
+    if (this.#changer?.resetsMap) this.#printer.toolMap = [];
+  }
+}

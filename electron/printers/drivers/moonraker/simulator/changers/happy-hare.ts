@@ -1,0 +1,52 @@
+/** Happy Hare 3. It keeps its map across prints and restarts, and accepts a new one in the middle of a print. */
+import {
+  type Machine,
+  type SimulatedChanger,
+  describedSpool,
+  gateOf,
+  integer,
+  pauseReason,
+  spoolIn,
+  spoolmanId,
+} from './changer.ts';
+
+const UNKNOWN = -1;
+const BYPASS = -2;
+
+export function happyHare(machine: Machine): SimulatedChanger {
+  const { printer, settings, gates } = machine;
+  return {
+    objects() {
+      const map = gates.map((tool) => gateOf(printer, tool));
+      const gate = printer.feeding === null ? UNKNOWN : (gates[printer.feeding - 1] ?? BYPASS);
+      const spools = gates.map((one) => describedSpool(machine, one));
+      return {
+        mmu: {
+          enabled: settings.enabled,
+          num_gates: gates.length,
+          action: printer.task?.kind === 'filament' ? 'Loading' : 'Idle',
+          reason_for_pause: pauseReason(printer) ?? '',
+          has_bypass: printer.slots.length > gates.length,
+          tool: gate < 0 ? gate : map.indexOf(gate),
+          gate,
+          filament: printer.feeding === null ? 'Unloaded' : 'Loaded',
+          ttg_map: map,
+          // A gate without a sensor is unknown until it is used or described.
+          gate_status: gates.map((one) =>
+            settings.described || one === gate ? Number(spoolIn(printer, one) !== null) : UNKNOWN,
+          ),
+          gate_material: spools.map((spool) => spool?.material ?? ''),
+          gate_color: spools.map((spool) => spool?.colourHex.slice(1) ?? ''),
+          gate_spool_id: spools.map((spool) => spoolmanId(spool) ?? UNKNOWN),
+        },
+      };
+    },
+    commands: {
+      MMU_TTG_MAP(params) {
+        if (!settings.enabled) return;
+        const gate = integer(params, 'GATE', gates.length - 1);
+        printer.toolMap[integer(params, 'TOOL', gates.length - 1)] = gate + 1;
+      },
+    },
+  };
+}
