@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { type Tray, unknownTray } from '../../shared/contract/printer-status.ts';
 import type { PrinterProblemCode } from '../../shared/domain/printers/connection.ts';
+import { connect } from '../../shared/domain/testing/connected.ts';
 import { LibraryError } from '../api/library-interface.ts';
 import { DriverError } from './drivers/driver.ts';
 import { FILE_MM, IMITATED_KINDS, MEMORY_LIBRARY, reportOf } from './testing/memory-driver.ts';
@@ -514,4 +515,16 @@ it("records the printer's message as the reason for a failure", async () => {
   farm.machine.fail();
   await farm.wait(2);
   expect(farm.shop.print('P-0001').failureReason).toBe('Move out of range');
+});
+
+it('starts with the options that were chosen during the upload, without uploading again', async () => {
+  const farm = new LoopFixture('bambu');
+  const resume = farm.hold('upload', 'after');
+  await farm.start();
+  farm.shop.do(connect('P', { kind: 'bambu', url: '127.0.0.1', startOptions: { timelapse: 'on' } }));
+  await farm.wait(2);
+  resume();
+  await farm.wait(2);
+  expect(farm.startRequests).toMatchObject([{ options: { timelapse: 'on' } }]);
+  expect(farm.calls.filter((call) => call === 'upload')).toHaveLength(1);
 });

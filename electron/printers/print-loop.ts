@@ -325,7 +325,12 @@ export class PrintLoop {
     if (memory.failure !== null) return;
     memory.unsent = false;
     try {
-      await driver.start({ name: print.attempt.fileName, plateIndex: print.plateIndex ?? 1, trays });
+      await driver.start({
+        name: print.attempt.fileName,
+        plateIndex: print.plateIndex ?? 1,
+        trays,
+        options: after.connection.startOptions,
+      });
     } catch (cause) {
       if (cause instanceof DriverError && START_REFUSALS.includes(cause.code)) memory.failure = cause;
       else throw cause;

@@ -1,4 +1,4 @@
-/** A driver and a control that exist only in the registries, from the service to the buttons, REST and the CLI. */
+/** A driver, a start option and a control that exist only in the registries, from the service to the buttons, REST and the CLI. */
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { z } from 'zod';
 import { controlTargetOf, livePrinter } from '../../renderer/store/live/live-state.ts';
@@ -19,6 +19,14 @@ const manifest = vi.hoisted((): Manifest => ({
   name: 'Example',
   address: { schemes: { ws: 3030 }, example: 'example.local' },
   fields: {},
+  startOptions: {
+    purge: {
+      label: { en: 'Purge', de: 'Spülen' },
+      choices: { short: { en: 'Short', de: 'Kurz' }, long: { en: 'Long', de: 'Lang' } },
+      default: 'long',
+      byModel: [{ models: ['One'], default: 'short' }],
+    },
+  },
   traits: { formats: ['gcode'], uniqueIdentity: false, reportsUsage: false },
 }));
 
@@ -43,6 +51,7 @@ vi.mock('../../shared/contract/controls.ts', async (original) => {
 let server: TestServer;
 let machine: SimulatedPrinter;
 let fanSpeeds: number[];
+let connections: number;
 
 const rest = (method: string, path: string, body?: object) =>
   call(server, method, `/api/v2/printers/P/${path}`, body);
@@ -52,6 +61,7 @@ const reported = (state: string) =>
 
 /** Has a fan, and cannot pause. */
 const connect: Connect = ({ onReport }) => {
+  connections += 1;
   const driver = memoryDriver(machine, 'moonraker', (_, perform) => Promise.resolve(perform()));
   const report = () => onReport(reportOf(machine, 'moonraker'));
   machine.subscribe(report);
@@ -61,7 +71,7 @@ const connect: Connect = ({ onReport }) => {
 };
 
 beforeEach(async () => {
-  [server, machine, fanSpeeds] = [await serveSolo(), new SimulatedPrinter({}), []];
+  [server, machine, fanSpeeds, connections] = [await serveSolo(), new SimulatedPrinter({}), [], 0];
   const { solo } = server;
   const service = new PrinterService({
     self: 'a',
@@ -133,4 +143,27 @@ it('refuses a control outside its states', async () => {
     body: { code: 'notReady' },
   });
   expect(fanSpeeds).toEqual([]);
+});
+
+it('changes a start option from REST and the CLI in mid-print, without connecting again', async () => {
+  const stored = () => server.solo.shop.printers.get('P')?.connection?.startOptions;
+  const save = (more: object) => rest('PUT', 'connection', { kind: 'example', url: 'one.local', ...more });
+  expect((await cli('options', 'P')).stdout).toMatch(/purge +short +short +short, long/);
+  expect((await cli('options', 'P', 'purge=long')).stdout).toMatch(/purge +long +short/);
+  expect((await cli('options', 'P', 'purge=default')).stdout).toMatch(/purge +short +short/);
+  expect(stored()).toBeUndefined();
+  expect((await save({ startOptions: { purge: 'long' } })).status).toBe(200);
+  expect(connections).toBe(1);
+  expect((await save({})).status).toBe(200);
+  expect(stored()).toEqual({ purge: 'long' });
+});
+
+it.each([
+  ['purge=never', 'must be one of short, long'],
+  ['constructor=on', 'is not a start option of example, which has purge'],
+  ['purge', 'OPTION=CHOICE'],
+])('refuses the start option %s', async (change, message) => {
+  const { code, stderr } = await cli('options', 'P', change);
+  expect(code).not.toBe(0);
+  expect(stderr).toContain(message);
 });

@@ -1,7 +1,7 @@
 /** Requests that configure or command a connected printer. */
 import { z } from 'zod';
 import { normaliseAddress } from '../drivers/address.ts';
-import { DRIVER_KINDS, MANIFESTS } from '../drivers/manifests.ts';
+import { DRIVER_KINDS, type DriverKind, MANIFESTS } from '../drivers/manifests.ts';
 import { type ControlAction, type ControlParams, CONTROLS } from './controls.ts';
 import {
   MAX_STATUS_TEXT,
@@ -10,6 +10,25 @@ import {
   PrinterReport,
   Temperature,
 } from './printer-status.ts';
+
+const optionsOf = (kind: DriverKind) => new Map(Object.entries(MANIFESTS[kind].startOptions ?? {}));
+
+const START_OPTIONS_HELP = DRIVER_KINDS.flatMap((kind) => {
+  const options = [...optionsOf(kind)].map(
+    ([name, { choices }]) => `\`${name}\` (${Object.keys(choices).join(', ')})`,
+  );
+  return options.length === 0 ? [] : `For \`${kind}\`: ${options.join(', ')}.`;
+});
+
+/** Says what is wrong with a choice, if anything. */
+function checkStartOption(kind: DriverKind, name: string, choice: string | null): string | undefined {
+  const options = optionsOf(kind);
+  const option = options.get(name);
+  if (option === undefined)
+    return `is not a start option of ${kind}, which has ${[...options.keys()].join(', ') || 'none'}`;
+  const choices = Object.keys(option.choices);
+  return choice === null || choices.includes(choice) ? undefined : `must be one of ${choices.join(', ')}`;
+}
 
 /** Has no traits: the workstation that receives it takes them from its own manifest. */
 export const ConnectionInput = z
@@ -41,8 +60,22 @@ export const ConnectionInput = z
       .meta({
         description: 'A snapshot or MJPEG URL to use instead of the camera that the printer reports.',
       }),
+    startOptions: z
+      .record(z.string().max(64), z.string().max(64).nullable())
+      .nullish()
+      .meta({
+        description: [
+          "Changes the named options, from the next print on. Null restores the model's default of one, or of all.",
+          'A choice that the model lacks has no effect.',
+          ...START_OPTIONS_HELP,
+        ].join(' '),
+      }),
   })
-  .superRefine(({ kind, url }, context) => {
+  .superRefine(({ kind, url, startOptions }, context) => {
+    for (const [name, choice] of Object.entries(startOptions ?? {})) {
+      const message = checkStartOption(kind, name, choice);
+      if (message !== undefined) context.addIssue({ code: 'custom', path: ['startOptions', name], message });
+    }
     const { address } = MANIFESTS[kind];
     const schemes = Object.keys(address.schemes).join(' or ');
     const message = `must be a host such as ${address.example}, or an ${schemes} URL without a password`;

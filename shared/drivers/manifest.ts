@@ -2,6 +2,7 @@
 import type { Traits } from '../domain/printers/connection.ts';
 import type { Language } from '../i18n/language.ts';
 import type { AddressSyntax } from './address.ts';
+import type { StartOptions } from './start-options.ts';
 
 /** Firmware behaviour that the reconciler has to allow for. */
 type Quirk =
@@ -25,6 +26,8 @@ export type Manifest = Readonly<{
     /** An optional serial number, which is pinned as the printer's identity. */
     serial?: true;
   }>;
+  /** In the order that the form lists them. */
+  startOptions?: StartOptions;
   traits: Traits;
   /** How long the printer may take to report a print after the start command. The default is 60 s. */
   startTimeoutMs?: number;

@@ -1,5 +1,5 @@
 /** The `printers` commands for connected printers. */
-import { Argument, type Command } from 'commander';
+import { Argument, type Command, InvalidArgumentError } from 'commander';
 import { z } from 'zod';
 import { type ControlAction, CONTROLS } from '../../../shared/contract/controls.ts';
 import { CONTROL_ACTIONS } from '../../../shared/contract/printer-control.ts';
@@ -10,9 +10,11 @@ import {
 } from '../../../shared/contract/printer-messages.ts';
 import { PrinterStatus } from '../../../shared/contract/printer-status.ts';
 import { Print, Printer } from '../../../shared/contract/v2.ts';
-import { DRIVER_KINDS } from '../../../shared/drivers/manifests.ts';
+import { DRIVER_KINDS, MANIFESTS } from '../../../shared/drivers/manifests.ts';
+import { optionFor, resolveStartOptions } from '../../../shared/drivers/start-options.ts';
 import { ENGLISH } from '../../../shared/i18n/translator.ts';
 import { type CliContext, keyOption } from '../context.ts';
+import { CliError } from '../errors.ts';
 import { formatList, NONE } from '../format.ts';
 import type { RecordsApi } from '../records-api.ts';
 
@@ -20,8 +22,17 @@ type ConnectOptions = Readonly<{ askSecret?: true; serial?: string; cameraUrl?: 
 
 const pathOf = (id: string, endpoint: string) => `/api/v2/printers/${encodeURIComponent(id)}/${endpoint}`;
 
+const saveConnection = ({ client }: CliContext, id: string, body: object) =>
+  client().writeWithoutRetry({
+    method: 'PUT',
+    path: pathOf(id, 'connection'),
+    body,
+    schema: z.object({ entity: Printer }),
+    hint: 'It is safe to run the command again.',
+  });
+
 export function addConnectionCommands(printers: Command, context: CliContext): void {
-  const { client, writer, readSecret, printSuccess } = context;
+  const { writer, readSecret, printSuccess } = context;
   printers
     .command('connect <printer>')
     .addArgument(new Argument('<kind>', 'kind of printer').choices(DRIVER_KINDS))
@@ -33,16 +44,13 @@ export function addConnectionCommands(printers: Command, context: CliContext): v
     .option('--retrust', 'accept a printer whose identity or certificate has changed')
     .action(async (printer: string, kind: string, url: string, { askSecret, ...options }: ConnectOptions) => {
       const { id, name } = await writer().findPrinter(printer);
-      const { entity } = await client().writeWithoutRetry({
-        method: 'PUT',
-        path: pathOf(id, 'connection'),
-        body: { kind, url, ...options, ...(askSecret && { secret: await readSecret() }) },
-        schema: z.object({ entity: Printer }),
-        hint: 'It is safe to run the command again.',
-      });
+      const body = { kind, url, ...options, ...(askSecret && { secret: await readSecret() }) };
+      const { entity } = await saveConnection(context, id, body);
       const next = entity.state === 'plate' ? ' Check its plate, then run "printers clear".' : '';
       printSuccess(`Saved the connection to ${name}.${next}`, { id });
     });
+
+  addOptionsCommand(printers, context);
 
   printers
     .command('disconnect <printer>')
@@ -61,6 +69,46 @@ export function addConnectionCommands(printers: Command, context: CliContext): v
     .action((printer: string | undefined) => printStatus(context, printer));
 
   for (const action of CONTROL_ACTIONS) addControlCommand(printers, context, action);
+}
+
+type OptionChanges = Readonly<Record<string, string | null>>;
+
+function parseChange(text: string, earlier: OptionChanges | undefined): OptionChanges {
+  const [, name, choice] = /^(\w+)=(\w+)$/.exec(text) ?? [];
+  if (name === undefined || choice === undefined) throw new InvalidArgumentError('Write OPTION=CHOICE.');
+  return { ...earlier, [name]: choice === 'default' ? null : choice };
+}
+
+function addOptionsCommand(printers: Command, context: CliContext): void {
+  printers
+    .command('options <printer>')
+    .argument('[changes...]', 'OPTION=CHOICE, or OPTION=default', parseChange)
+    .description('Show or change what a printer does at the start of each print.')
+    .action(async (reference: string, changes: OptionChanges | []) => {
+      const isChange = !Array.isArray(changes);
+      let printer = await (isChange ? context.writer() : context.reader()).findPrinter(reference);
+      if (printer.connection === null) throw new CliError('refused', `${printer.name} is not connected.`);
+      const { kind, url } = printer.connection;
+      if (isChange)
+        printer = (await saveConnection(context, printer.id, { kind, url, startOptions: changes })).entity;
+      const known = DRIVER_KINDS.find((candidate) => candidate === kind);
+      const options = (known && MANIFESTS[known].startOptions) ?? {};
+      const inEffect = resolveStartOptions(options, printer.model, printer.connection?.startOptions);
+      const rows = Object.entries(options).map(([name, option]) => ({
+        name,
+        choice: inEffect[name] ?? NONE,
+        ...optionFor(option, printer.model),
+      }));
+      context.print(
+        rows,
+        formatList('start options', rows, [
+          { title: 'OPTION', cell: ({ name }) => name },
+          { title: 'CHOICE', cell: ({ choice }) => choice },
+          { title: 'DEFAULT', cell: (row) => row.default },
+          { title: 'CHOICES', cell: ({ choices }) => choices.join(', ') },
+        ]),
+      );
+    });
 }
 
 /** The control's parameters follow the printer, as arguments. The workstation validates them. */

@@ -4,6 +4,7 @@ import type { ControlAction, ControlParams } from '../../../shared/contract/cont
 import type { PrinterInfo, PrinterReport } from '../../../shared/contract/printer-status.ts';
 import type { FileMetadata } from '../../../shared/domain/files/metadata.ts';
 import type { PrinterProblemCode } from '../../../shared/domain/printers/connection.ts';
+import type { StartChoices } from '../../../shared/drivers/start-options.ts';
 import type { OnTraffic } from './traffic.ts';
 
 /** The only error that drivers reject with. `detail` is the printer's own text, and never contains the secret. */
@@ -64,6 +65,8 @@ export type StartRequest = Readonly<{
   plateIndex: number;
   /** The tray for each tool that the plate uses. Empty unless the report's `toolMapping` is `mapped`. */
   trays: readonly Readonly<{ tool: number; slot: number }>[];
+  /** The shop's overrides of the manifest's start options. `resolveStartOptions` adds the model's defaults. */
+  options?: StartChoices;
 }>;
 
 export type PastRun = Readonly<{

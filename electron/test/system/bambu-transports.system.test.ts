@@ -94,7 +94,7 @@ describe.skipIf(lacksServer('mosquitto'))('mosquitto', () => {
     ]);
     await driver.controls.cancel();
     expect(commands).toMatchObject([
-      { command: 'project_file', url: `ftp:///${NAME}`, param: 'Metadata/plate_2.gcode', qos: 0 },
+      { command: 'project_file', url: `ftp:///${NAME}`, param: 'Metadata/plate_2.gcode', qos: 1 },
       { command: 'stop', qos: 1 },
     ]);
     await server.stop();

@@ -84,6 +84,7 @@ it('adds a connected printer by keyboard, never stores its key, and shows its ca
 
   await keyboard.press('Shift+Tab');
   await keyboard.press('Shift+Tab');
+  await keyboard.press('Shift+Tab');
   await keyboard.type(secret);
   await activate('Test connection');
   await expectText(dialog, 'The connection works');
@@ -155,6 +156,38 @@ it('keeps the connection for another try if only the printer could be saved', as
   await fill(dialog, { 'Serial number': 'OTHER' });
   await submit(dialog, 'Save');
   await expectStatus('A1-2', { problem: { code: 'unreachable' } });
+});
+
+it('changes start options without the key, and shows the defaults of the model', async () => {
+  const { url, secret } = await simulate('bambu', { model: 'P2S' });
+  const page = await fixture().ui.open(1);
+  const adding = await openByButton(page, 'Add printer', 'Add printer');
+  await button(adding, 'Enter an address').click();
+  await fill(adding, { 'Connection type': 'bambu', Address: url, 'Access code': secret });
+  await fill(adding, { Manufacturer: 'Bambu Lab', Model: 'P2S', ID: 'P2S-1' });
+  await adding.getByText('Start options').click();
+  await expectText(fieldOf(adding, 'Bed levelling'), 'Default (Automatic)');
+  expect(await fieldOf(adding, 'Nozzle offset calibration').count()).toBe(0);
+  await fill(adding, { Timelapse: 'on', 'Flow calibration': 'off' });
+  await submit(adding, 'Add printer');
+  await expectStatus('P2S-1', { state: 'idle' });
+
+  const dialog = await openByMenu(
+    printerOf(page, 'P2S-1'),
+    'P2S-1',
+    'Edit connection',
+    'Connection for P2S-1',
+  );
+  await dialog.getByText('Start options').click();
+  expect(await valuesOf(dialog, ['Timelapse'])).toEqual({ Timelapse: 'on' });
+  await fill(dialog, { Timelapse: '', 'Bed levelling': 'on' });
+  await submit(dialog, 'Save');
+  const response = await fetchAsOwner(`${fixture().shop.url(1)}/api/v2/printers/P2S-1`);
+  expect(await response.json()).toHaveProperty('connection.startOptions', {
+    bedLevelling: 'on',
+    flowCalibration: 'off',
+  });
+  await expectStatus('P2S-1', { state: 'idle' });
 });
 
 it.runIf(process.platform === 'linux')('offers a printer that announces itself', async () => {

@@ -1,6 +1,6 @@
-import { beforeEach, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { CommandSchema } from '../commands.ts';
-import { connect, CONNECTED_SETUP, fileJob, reportsOf } from '../testing/connected.ts';
+import { clearPlate, connect, CONNECTED_SETUP, fileJob, reportsOf } from '../testing/connected.ts';
 import { printer, ShopFixture } from '../testing/shop-fixture.ts';
 
 let shop: ShopFixture;
@@ -110,4 +110,43 @@ it('assigns owners without an activity, and skips assignments from before a reco
   expect(shop.try(stale)).toMatchObject({ ids: [] });
   shop.do(reportsOf(shop, 'P1').assign('node-2'));
   expect([connection()?.owner, shop.archive.activity.length]).toEqual(['node-2', length]);
+});
+
+describe('start options', () => {
+  const choose = (startOptions: object | null, more: object = {}) => connect('P1', { startOptions, ...more });
+
+  it('stores only what was chosen, until it is reset or the kind changes', () => {
+    shop.do(
+      choose({ a: 'on', b: 'off', c: 'on' }),
+      choose({ a: null, b: 'on' }),
+      connect('P1', { url: 'moved' }),
+    );
+    expect(connection()?.startOptions).toEqual({ b: 'on', c: 'on' });
+    for (const reset of [choose(null), choose({ b: null, c: null }), connect('P1', { kind: 'octoprint' })]) {
+      shop.do(choose({ b: 'on' }), reset);
+      expect(connection()).not.toHaveProperty('startOptions');
+    }
+  });
+
+  it('changes nothing else, so that the session, the key and a confirmation stay', () => {
+    shop.do(connect('P1', { secret }), { type: 'printer.edit', id: 'P1', autoDispatch: true });
+    const before = shop.do(clearPlate(shop, 'P1')).printer('P1');
+    expect(before.connection?.confirmation).toBeTruthy();
+    expect(shop.do(choose({ a: 'on' }, { cameraUrl: null })).printer('P1')).toEqual({
+      ...before,
+      connection: { ...before.connection, startOptions: { a: 'on' } },
+    });
+    expect(shop.archive.activity.get(String(shop.archive.activity.length))?.action).toBe(
+      'printer.startOptions',
+    );
+  });
+
+  it.each([{ secret }, { url: 'moved' }, { cameraUrl: 'http://camera' }, { retrust: true }])(
+    'reconnects if %j is saved too',
+    (more) => {
+      const before = connection()!.revision;
+      shop.do(choose({ a: 'on' }, more));
+      expect(connection()?.revision).toBeGreaterThan(before);
+    },
+  );
 });

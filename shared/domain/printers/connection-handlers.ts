@@ -9,6 +9,7 @@ import { Count, Nozzle, Slots } from '../quantities.ts';
 import type { CommandResult, Meta } from '../results.ts';
 import { EncryptedSecret, storeSecret } from '../secrets/handlers.ts';
 import { addPrintTime, secondsBetween } from '../maintenance/print-time.ts';
+import { isSameValue } from '../state/canonical.ts';
 import type { Draft } from '../state/draft.ts';
 import { byId, Id, requiredLine } from '../text.ts';
 import {
@@ -31,6 +32,8 @@ export const ConnectionSettings = ById.extend({
   serial: requiredLine(64).nullish(),
   /** Null removes it. If omitted, it is kept. */
   cameraUrl: requiredLine(MAX_ADDRESS).nullish(),
+  /** Changes only the options that it names. Null restores the default of one, or of all. */
+  startOptions: z.record(requiredLine(64), requiredLine(64).nullable()).nullish(),
   /** Forgets the pinned identity and certificate, for a printer that was replaced or reset. */
   retrust: z.boolean().optional(),
 });
@@ -77,9 +80,12 @@ export const connectPrinter = command(
     if (secretName !== printer.connection?.secretName) deleteKey(draft, printer);
     const refusal = checkUnique(draft, id, connection) ?? (secret ? storeSecret(draft, secret) : null);
     if (refusal !== null) return refusal;
-    draft.put('printers', { ...printer, connection: { ...connection, secretName } });
+    const saved = withStartOptions({ ...connection, secretName }, printer.connection, settings);
+    draft.put('printers', { ...printer, connection: saved });
     if (isNewMachine) occupyPlate(draft, id, null);
-    draft.event = { action: 'printer.connect', printer: id, note: connection.url };
+    const action =
+      saved.revision === printer.connection?.revision ? 'printer.startOptions' : 'printer.connect';
+    draft.event = { action, printer: id, note: connection.url };
     return accept(id);
   },
 );
@@ -107,6 +113,24 @@ function revise(
     ...{ kind, traits, url, cameraUrl, generation, revision: generation },
   };
   return { connection, isNewMachine };
+}
+
+/** Start options are read at each start. Changing only them keeps the revision, and so the session and any upload. */
+function withStartOptions(
+  { startOptions: stored, ...revised }: Connection,
+  old: Connection | null,
+  { startOptions: changes, retrust }: ConnectionSettings,
+): Connection {
+  const merged = { ...(old?.kind === revised.kind && changes !== null && stored), ...changes };
+  const chosen = Object.entries(merged).filter((entry): entry is [string, string] => entry[1] !== null);
+  const numbers = old && { revision: old.revision, generation: old.generation };
+  const isOnlyChange =
+    changes !== undefined && !retrust && isSameValue({ ...revised, ...numbers, startOptions: stored }, old);
+  return {
+    ...revised,
+    ...(isOnlyChange && numbers),
+    ...(chosen.length > 0 && { startOptions: Object.fromEntries(chosen) }),
+  };
 }
 
 /** Two records for one machine would each believe that they know the state of its plate. */

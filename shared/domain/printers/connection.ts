@@ -99,11 +99,16 @@ export const Connection = z.strictObject({
   traits: Traits,
   url: z.string(),
   cameraUrl: z.string().nullable(),
+  startOptions: z.record(z.string(), z.string()).readonly().optional().meta({
+    description: "The start options that the shop has chosen, if any. The others have their model's default.",
+  }),
   secretName: z.string().nullable().meta({ description: 'The name of the stored key, if there is one.' }),
   identity: z.string().nullable().meta({ description: 'The pinned serial number or other id.' }),
   fingerprint: z.string().nullable().meta({ description: 'The SHA-256 of the pinned certificate.' }),
   identified: z.boolean().meta({ description: 'The printer has described itself at this address.' }),
-  revision: Count.meta({ description: 'Increases whenever a person saves the connection.' }),
+  revision: Count.meta({
+    description: 'Increases whenever a person saves the connection, unless only start options change.',
+  }),
   owner: z.string().nullable().meta({ description: 'The id of the workstation that talks to the printer.' }),
   generation: Count.meta({ description: 'Increases with each owner and each revision.' }),
   owedFiles: z.array(z.string()).readonly().meta({ description: 'Uploads that have yet to be deleted.' }),
@@ -137,6 +142,7 @@ export const needsIdentifying = (connection: Connection, reported: Pins, traits:
 /** The activities of connected printers. None can be undone. Their note is the file's name or the address. */
 const PRINTER_ACTIONS = [
   'printer.connect',
+  'printer.startOptions',
   'printer.disconnect',
   'printer.runStart',
   'printer.runEnd',

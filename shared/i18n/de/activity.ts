@@ -97,6 +97,7 @@ export const activity: Translation<typeof english> = {
       unnamed: 'ein Druck',
       printer: {
         connect: '{{printer}} unter {{name}} verbunden',
+        startOptions: 'die Startoptionen von {{printer}} geändert',
         disconnect: 'die Verbindung zu {{printer}} getrennt',
         confirm: 'bestätigt, dass die Platte von {{printer}} noch frei ist',
         runStart: 'erkannt, dass {{name}} direkt an {{printer}} gestartet wurde',

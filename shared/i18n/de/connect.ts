@@ -20,6 +20,8 @@ export const connect: Translation<typeof english> = {
   keyKept: 'Gespeichert. Zum Beibehalten leer lassen.',
   keyCleared: 'Erneut eingeben: Ein gespeicherter Schlüssel wird nie an eine neue Adresse gesendet.',
   advanced: 'Erweiterte Verbindungseinstellungen',
+  startOptions: 'Startoptionen',
+  defaultChoice: 'Standard ({{choice}})',
   serial: 'Seriennummer',
   automatic: 'Wird vom Drucker gelesen',
   cameraUrl: 'Kameraadresse',

@@ -99,6 +99,7 @@ export const activity = {
       unnamed: 'a print',
       printer: {
         connect: 'connected {{printer}} at {{name}}',
+        startOptions: 'changed the start options of {{printer}}',
         disconnect: 'disconnected {{printer}}',
         confirm: 'confirmed that the plate on {{printer}} is still clear',
         runStart: 'detected that {{name}} was started directly on {{printer}}',

@@ -18,6 +18,8 @@ export const connect = {
   keyKept: 'Saved. Leave empty to keep it.',
   keyCleared: 'Enter it again: a saved key is never sent to a new address.',
   advanced: 'Advanced connection settings',
+  startOptions: 'Start options',
+  defaultChoice: 'Default ({{choice}})',
   serial: 'Serial number',
   automatic: 'Read from the printer',
   cameraUrl: 'Camera address',

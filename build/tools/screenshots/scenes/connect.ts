@@ -83,13 +83,24 @@ export const CONNECT: readonly Scene[] = [
     },
   },
   {
+    name: 'dialog-connect-options',
+    stage: 'busy',
+    screen: 'printers',
+    before: withFoundPrinters,
+    async act(driver) {
+      await driver.menu('MK4S-1', 'Connect');
+      await driver.dialog().getByText('P1S-Nord').click();
+      await driver.dialog().locator('summary').last().click();
+    },
+  },
+  {
     name: 'dialog-connect-replaced',
     stage: 'connected',
     screen: 'printers',
     before: stubRequests({ testConnection: { ok: false, problem: { code: 'identityChanged', detail: '' } } }),
     async act(driver) {
       await driver.menu('MK4S-6', 'Edit connection');
-      await driver.dialog().locator('summary').click();
+      await driver.dialog().locator('summary').first().click();
       await runTest(driver);
     },
   },

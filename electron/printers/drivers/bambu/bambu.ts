@@ -1,5 +1,4 @@
 /** Bambu Lab printers in LAN mode. The protocol is unofficial: see https://github.com/Doridian/OpenBambuAPI. */
-import { randomInt } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import type { PrinterReport } from '../../../../shared/contract/printer-status.ts';
 import { networkError } from '../address.ts';
@@ -7,10 +6,10 @@ import { type Connect, type ConnectOptions, DriverError, type StartRequest } fro
 import { readFrames } from './camera.ts';
 import { isFullStatus, isStatus, type Message, type Print } from './messages.ts';
 import { type Request, Session } from './session.ts';
+import { projectFile } from './start.ts';
 import { infoOf, isA1OrP1, StatusTracker } from './status.ts';
 import { removeFile, uploadFile } from './storage.ts';
 import { openTls } from './tls.ts';
-import { amsMapping } from './trays.ts';
 
 const TIMEOUT_MS = 10_000;
 /** A slow memory card can stall a transfer. */
@@ -31,41 +30,14 @@ const PUSH_ALL: Request = {
   isAnswer: ({ print }) => print !== undefined && isFullStatus(print),
 };
 
-const printRequest = (body: Request['body'], qos: 0 | 1 = 0): Request => ({
+const printRequest = (body: Request['body']): Request => ({
   section: 'print',
   body,
-  qos,
   isAnswer: ({ print }, id) => print?.command === body.command && (print.sequence_id ?? id) === id,
 });
 
 /** Only reads calibrations, but belongs to the commands that need Developer Mode. */
 const PROBE = printRequest({ command: 'extrusion_cali_get', filament_id: '', nozzle_diameter: '0.4' });
-
-function projectFile({ name, plateIndex, trays }: StartRequest, status: Print): Request {
-  // A printer can take a repeated id for the previous print, and ignore the command.
-  const id = String(randomInt(1, 2 ** 31 - 1));
-  return printRequest({
-    command: 'project_file',
-    url: `ftp:///${name}`,
-    file: name,
-    param: `Metadata/plate_${plateIndex}.gcode`,
-    subtask_name: name,
-    subtask_id: id,
-    task_id: id,
-    project_id: id,
-    profile_id: '0',
-    md5: '',
-    bed_type: 'auto',
-    // Firmware versions differ in the spelling.
-    bed_leveling: true,
-    bed_levelling: true,
-    flow_cali: false,
-    vibration_cali: true,
-    layer_inspect: false,
-    timelapse: false,
-    ...amsMapping(status, trays),
-  });
-}
 
 /** The printer's status and commands. */
 class Control {
@@ -126,10 +98,10 @@ class Control {
     return this.report();
   }
 
-  async start(request: StartRequest): Promise<void> {
+  async start(request: StartRequest, model: string | null): Promise<void> {
     // An A1 mini that refuses a start also aborts the print that is running.
     if (this.report().state !== 'idle') throw new DriverError('busy');
-    await this.command(projectFile(request, this.tracker.status));
+    await this.command(printRequest(projectFile(request, model, this.tracker.status)));
   }
 
   async command(request: Request): Promise<void> {
@@ -210,13 +182,14 @@ export const connectBambu: Connect = async (options) => {
   const storage = { ...pinned, port: ports.ftp, timeoutMs: options.timeoutMs ?? STORAGE_TIMEOUT_MS };
   const openCamera = (signal: AbortSignal) =>
     readFrames({ ...pinned, port: ports.camera, signal: AbortSignal.any([options.signal, signal]) });
-  const send = (command: string) => control.command(printRequest({ command, param: '' }, 1));
+  const send = (command: string) => control.command(printRequest({ command, param: '' }));
+  const info = infoOf(connection.pin, control.version, control.tracker.status);
   return {
-    info: infoOf(connection.pin, control.version, control.tracker.status),
+    info,
     camera: isA1OrP1(control.tracker.status) ? { kind: 'frames', open: openCamera } : null,
     status: () => control.status(),
     upload: (file) => uploadFile(storage, file),
-    start: (request) => control.start(request),
+    start: (request) => control.start(request, info.model),
     controls: {
       pause: () => send('pause'),
       resume: () => send('resume'),

@@ -15,7 +15,6 @@ const LOGIN_REFUSED = [4, 5];
 export type Request = Readonly<{
   section: 'print' | 'pushing' | 'info';
   body: Readonly<{ command: string } & Record<string, unknown>>;
-  qos?: 0 | 1;
   isAnswer: (message: Message, sequenceId: number) => boolean;
 }>;
 
@@ -89,7 +88,7 @@ export class Session {
   }
 
   /** Sends a request once. Resolves with null if no answer comes in time, and rejects if the session ends. */
-  request({ section, body, qos = 0, isAnswer }: Request, waitMs: number): Promise<Message | null> {
+  request({ section, body, isAnswer }: Request, waitMs: number): Promise<Message | null> {
     if (this.failure) return Promise.reject(this.failure);
     const id = ++this.sequenceId;
     return new Promise((resolve, reject) => {
@@ -105,7 +104,10 @@ export class Session {
       const payload = JSON.stringify({ [section]: { sequence_id: String(id), ...body } });
       const topic = `device/${this.options.serial}/request`;
       this.options.onTraffic?.({ mqtt: 'sent', topic, message: payload });
-      this.client.publish(topic, payload, { qos });
+      // A busy printer ignores QoS 0, but its acknowledgements are unreliable (Bambuddy, issue 1164). The client
+      // therefore forgets the packet at once, and neither waits for one nor can send the packet again.
+      this.client.publish(topic, payload, { qos: 1 });
+      this.client.removeOutgoingMessage(this.client.getLastMessageId());
     });
   }
 

@@ -52,7 +52,7 @@ export function ConnectionDialog({ id, form, error }: ConnectionDialogProps) {
         }}
       >
         <fieldset className="fields">
-          <ConnectionFields form={form} printer={printer} />
+          <ConnectionFields form={form} printer={printer} model={printer?.model ?? ''} />
         </fieldset>
         <FormError message={message} />
         <footer className="modal-foot">

@@ -20,13 +20,16 @@ import { MoreFields } from '../../../components/forms/more-fields.tsx';
 import type { Values } from '../../../components/forms/resolver.ts';
 import { useLive } from '../../../store/live/live-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
-import { type ConnectionForm, NO_CONNECTION, readConnection } from './connection-form.ts';
+import { type ConnectionForm, keptValues, readConnection } from './connection-form.ts';
 import { FoundPrinters } from './found-printers.tsx';
+import { StartOptionFields } from './start-option-fields.tsx';
 import { useClients } from '../../../store/clients.ts';
 
 type ConnectionFieldsProps = Readonly<{
   form: ConnectionForm;
   printer?: Printer;
+  /** Selects the defaults of the start options. */
+  model: string;
   /** Receives the name of the chosen printer, or an empty one if the user chose none. */
   onPick?: (name: string) => void;
   /** Receives what the printer says about itself in a test. */
@@ -42,9 +45,7 @@ export function ConnectionFields(props: ConnectionFieldsProps) {
   const kind = DRIVER_KINDS.find((candidate) => candidate === value);
   /** Also clears the key, which belongs to the previous choice. */
   const choose = (values: Values, name: string, focus: string) => {
-    flushSync(() =>
-      form.reset({ ...NO_CONNECTION, cameraUrl: props.printer?.connection?.cameraUrl ?? '', ...values }),
-    );
+    flushSync(() => form.reset({ ...keptValues(props.printer), ...values }));
     onPick?.(name);
     element.current?.querySelector<HTMLElement>(focus)?.focus();
   };
@@ -83,7 +84,7 @@ export function ConnectionFields(props: ConnectionFieldsProps) {
 
 type AddressFieldsProps = ConnectionFieldsProps & Readonly<{ kind: DriverKind; onBack: () => void }>;
 
-function AddressFields({ form, printer, kind, onInfo, onBack }: AddressFieldsProps) {
+function AddressFields({ form, printer, model, kind, onInfo, onBack }: AddressFieldsProps) {
   const { t, language } = useTranslator();
   const { address, fields } = MANIFESTS[kind];
   const client = useClients().devices;
@@ -151,6 +152,7 @@ function AddressFields({ form, printer, kind, onInfo, onBack }: AddressFieldsPro
           hint={t('connect.cameraHelp')}
         />
       </MoreFields>
+      <StartOptionFields kind={kind} model={model} />
       <div className="connection-actions">
         <BusyButton busy={busy} onClick={() => void test()}>
           {t('connect.test')}

@@ -2,9 +2,9 @@
 import { useForm, type UseFormReturn } from 'react-hook-form';
 import { z } from 'zod';
 import { ConnectionInput } from '../../../../shared/contract/printer-control.ts';
-import { type Connection, isSameEndpoint } from '../../../../shared/domain/printers/connection.ts';
+import { isSameEndpoint } from '../../../../shared/domain/printers/connection.ts';
 import { normaliseAddress } from '../../../../shared/drivers/address.ts';
-import { DRIVER_KINDS, MANIFESTS } from '../../../../shared/drivers/manifests.ts';
+import { DRIVER_KINDS, type DriverKind, MANIFESTS } from '../../../../shared/drivers/manifests.ts';
 import type { Printer } from '../../../../shared/domain/model.ts';
 import { createResolver, type Values } from '../../../components/forms/resolver.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
@@ -12,27 +12,41 @@ import { useReplica } from '../../../store/replica/replica-store.ts';
 export type ConnectionForm = UseFormReturn<Values, unknown, ConnectionInput>;
 
 /** An empty `kind` means that no connection has been chosen. */
-export const NO_CONNECTION = { kind: '', url: '', secret: '', serial: '', cameraUrl: '', retrust: '' };
+const NO_CONNECTION = { kind: '', url: '', secret: '', serial: '', cameraUrl: '', retrust: '' };
 
 export const isAddressOf = ({ connection }: Printer, url: string): boolean =>
   connection !== null && isSameEndpoint(connection.url, url);
 
 const text = z.string().trim();
-const Fields = z.object({
-  kind: z.enum(DRIVER_KINDS),
-  url: text.min(1),
-  secret: text,
-  serial: text,
-  cameraUrl: text,
-  retrust: text,
-});
+const Fields = z
+  .object({
+    kind: z.enum(DRIVER_KINDS),
+    url: text.min(1),
+    secret: text,
+    serial: text,
+    cameraUrl: text,
+    retrust: text,
+  })
+  .catchall(text.optional());
+
+export const startOptionField = (kind: string, name: string) => `${kind}-${name}`;
+
+/** Returns the start options that differ from the saved ones, with null for the default. */
+function changedStartOptions(kind: DriverKind, values: Partial<Values>, saved: Values) {
+  return Object.keys(MANIFESTS[kind].startOptions ?? {}).flatMap((name) => {
+    const field = startOptionField(kind, name);
+    const choice = values[field] ?? '';
+    return choice === (saved[field] ?? '') ? [] : [[name, choice || null] as const];
+  });
+}
 
 /** Selects a message in `formatIssue`. */
 const REASONS: Readonly<Record<PropertyKey, string>> = { url: 'printerAddress', cameraUrl: 'cameraAddress' };
 
-const connectionSchema = (id: string | undefined) =>
-  Fields.transform(({ kind, url, secret, serial, cameraUrl, retrust }, context): ConnectionInput => {
+const connectionSchema = (printer: Printer | undefined) =>
+  Fields.transform(({ kind, url, secret, serial, cameraUrl, retrust, ...rest }, context): ConnectionInput => {
     const manifest = MANIFESTS[kind];
+    const startOptions = changedStartOptions(kind, rest, keptValues(printer));
     const input = {
       kind,
       url,
@@ -40,6 +54,7 @@ const connectionSchema = (id: string | undefined) =>
       ...(manifest.fields.secret && secret !== '' && { secret }),
       ...(manifest.fields.serial && serial !== '' && { serial }),
       ...(retrust !== '' && { retrust: true }),
+      ...(startOptions.length > 0 && { startOptions: Object.fromEntries(startOptions) }),
     };
     const reject = (field: PropertyKey, reason = REASONS[field]) =>
       context.addIssue({ code: 'custom', path: [field], params: { reason } });
@@ -47,22 +62,26 @@ const connectionSchema = (id: string | undefined) =>
     const address = normaliseAddress(manifest.address, url);
     const printers = [...useReplica.getState().tables.printers.values()];
     if (address === null) reject('url');
-    else if (printers.some((other) => other.id !== id && isAddressOf(other, address)))
+    else if (printers.some((other) => other.id !== printer?.id && isAddressOf(other, address)))
       reject('url', 'addressInUse');
     return input;
   });
 
-const toValues = ({ kind, url, cameraUrl }: Connection): Values => ({
-  ...NO_CONNECTION,
-  kind,
-  url,
-  cameraUrl: cameraUrl ?? '',
-});
+/** The values that stay when another address is chosen. */
+export function keptValues(printer: Printer | undefined): Values {
+  if (!printer?.connection) return NO_CONNECTION;
+  const { kind, cameraUrl, startOptions = {} } = printer.connection;
+  const options = Object.entries(startOptions).map(
+    ([name, choice]) => [startOptionField(kind, name), choice] as const,
+  );
+  return { ...NO_CONNECTION, cameraUrl: cameraUrl ?? '', ...Object.fromEntries(options) };
+}
 
 export function useConnectionForm(printer?: Printer): ConnectionForm {
+  const { kind = '', url = '' } = printer?.connection ?? {};
   return useForm<Values, unknown, ConnectionInput>({
-    defaultValues: printer?.connection ? toValues(printer.connection) : NO_CONNECTION,
-    resolver: createResolver(connectionSchema(printer?.id)),
+    defaultValues: { ...keptValues(printer), kind, url },
+    resolver: createResolver(connectionSchema(printer)),
   });
 }
 

@@ -15,6 +15,7 @@ export function NewConnection({ form }: Readonly<{ form: ConnectionForm }>) {
   const headingId = useId();
   const { getValues, setValue, formState } = useFormContext<Values>();
   const hasChosen = useWatch({ control: form.control, name: 'kind' }) !== '';
+  const typedModel = useWatch<Values>({ name: 'model' });
   const filled = useRef<Values>({});
   const pickedName = useRef('');
   const fill = ({ name, maker, model, nozzleUm, slots }: Partial<PrinterInfo>) => {
@@ -40,7 +41,7 @@ export function NewConnection({ form }: Readonly<{ form: ConnectionForm }>) {
     <div className="new-connection" role="group" aria-labelledby={headingId}>
       <h3 id={headingId}>{t('connect.heading')}</h3>
       {!hasChosen && <p className="hint">{t('connect.optional')}</p>}
-      <ConnectionFields form={form} onPick={pick} onInfo={fill} />
+      <ConnectionFields form={form} model={typedModel} onPick={pick} onInfo={fill} />
     </div>
   );
 }

@@ -45,7 +45,8 @@ function serveMqtt(
         subscribers.add(socket);
       send({ cmd: 'suback', messageId: packet.messageId, granted: packet.subscriptions.map(() => 0) });
     } else if (packet.cmd === 'publish') {
-      if (packet.qos === 1) send({ cmd: 'puback', messageId: packet.messageId });
+      if (packet.qos === 0 && firmware.overloaded) return;
+      if (packet.qos === 1 && !firmware.overloaded) send({ cmd: 'puback', messageId: packet.messageId });
       if (packet.topic === `device/${identity}/request`) firmware.receive(packet.payload.toString());
     }
   });

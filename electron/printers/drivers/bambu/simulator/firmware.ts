@@ -58,6 +58,8 @@ function filamentFields(trays: readonly Tray[]) {
 /** Tests may change the public fields at any time. */
 export class Firmware {
   developerMode = true;
+  /** Drops requests with QoS 0, and acknowledges no others. */
+  overloaded = false;
   /** How long the printer keeps its old state after accepting a print. An H2D can take 210 s. */
   slowStartMs = 0;
   /** Without any, the printer has no AMS. */
