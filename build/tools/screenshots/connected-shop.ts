@@ -1,11 +1,11 @@
 /** A shop whose simulated printers are each held in a different state. */
-import { unknownTray } from '../../../shared/contract/printer-status.ts';
 import {
   type RunningPrinter,
   type SimulationOptions,
   startSimulatedPrinter,
 } from '../../../electron/printers/simulator/simulated-printers.ts';
 import { cameraPicture } from '../../../electron/printers/simulator/camera.ts';
+import { newSpool } from '../../../electron/printers/simulator/printer.ts';
 import { seedAsOwner } from '../../../electron/test/support/owner.ts';
 import {
   connectPrinter,
@@ -19,11 +19,7 @@ import { type RunningShop, startShop } from './shop.ts';
 const MINUTE_MS = 60_000;
 const PRUSAS = [1, 2, 3, 4, 5, 6, 7, 8].map((n) => `MK4S-${n}`);
 const PRODUCT = { maker: 'Prusament', material: 'PETG', colour: 'Orange', hex: '#ff6f1e' };
-const TRAYS = ['#2a2a2e', '#1f8a8a', '#f4f4f0', null].map((colourHex, n) => ({
-  ...unknownTray(n + 1, `A${n + 1}`),
-  material: colourHex && 'PLA',
-  colourHex,
-}));
+const AMS_COLOURS = ['#2a2a2e', '#1f8a8a', '#f4f4f0', null];
 
 const RECORDS: readonly CommandInput[] = [
   { type: 'printer.create', id: 'A1-1', maker: 'Bambu Lab', model: 'A1' },
@@ -86,7 +82,8 @@ async function seed(url: string, servers: Set<RunningPrinter>): Promise<void> {
     connect('MK4S-6', 'octoprint'),
     connect('MK4S-7', 'moonraker').then(({ printer }) => printer.halt()),
     start(8),
-    connect('A1-1', 'bambu', { model: 'A1', trays: TRAYS }).then(({ printer }) => {
+    connect('A1-1', 'bambu', { model: 'A1' }).then(({ printer }) => {
+      AMS_COLOURS.forEach((hex, n) => printer.load(n + 1, hex === null ? null : newSpool('PLA', hex)));
       printer.store('lamp-shade.gcode.3mf');
       printer.start('lamp-shade.gcode.3mf');
       printer.advance(180 * MINUTE_MS);

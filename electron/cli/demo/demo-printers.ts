@@ -1,10 +1,10 @@
 /** The demo's simulated printers. They run in the demo's own process, so they outlive every workstation. */
 import { setTimeout as delay } from 'node:timers/promises';
 import { z } from 'zod';
-import { PrinterStatus, type Tray, unknownTray } from '../../../shared/contract/printer-status.ts';
+import { PrinterStatus } from '../../../shared/contract/printer-status.ts';
 import type { DriverKind } from '../../../shared/drivers/manifests.ts';
 import { cameraPicture } from '../../printers/simulator/camera.ts';
-import { SimulatedPrinter } from '../../printers/simulator/printer.ts';
+import { newSpool, SimulatedPrinter, type Spool } from '../../printers/simulator/printer.ts';
 import { type RunningPrinter, startSimulatedPrinter } from '../../printers/simulator/simulated-printers.ts';
 import { type Target, callApi } from './demo-api.ts';
 import { SeedError } from './demo-fill.ts';
@@ -15,18 +15,12 @@ type Machine = Readonly<{
   model: string;
   /** The colour of the part in the camera picture. Without it, there is no camera. */
   colour?: string;
-  trays?: readonly Tray[];
+  slots?: readonly (Spool | null)[];
   /** Turned on once its opening print is running. */
   autoDispatch?: true;
   /** What it is printing when a new demo opens. */
   opening?: Readonly<{ job: string; progress: number }>;
 }>;
-
-const tray = (slot: number, material: string | null, colourHex: string | null): Tray => ({
-  ...unknownTray(slot, `A${slot}`),
-  material,
-  colourHex,
-});
 
 /** X1C-1 is left out, to show the manual workflow. */
 export const MACHINES: readonly Machine[] = [
@@ -45,7 +39,7 @@ export const MACHINES: readonly Machine[] = [
     kind: 'bambu',
     model: 'P1S',
     colour: '#77c4c9',
-    trays: [{ ...tray(1, 'PETG', '#77c4c9'), label: 'Ext', external: true }],
+    slots: [newSpool('PETG', '#77c4c9')],
     autoDispatch: true,
     opening: { job: 'J-0068', progress: 0.5 },
   },
@@ -54,12 +48,7 @@ export const MACHINES: readonly Machine[] = [
     id: 'X1C-2',
     kind: 'bambu',
     model: 'X1 Carbon',
-    trays: [
-      tray(1, 'PLA', '#fdfdfd'),
-      tray(2, 'PETG', '#77c4c9'),
-      tray(3, 'PC', '#dfe8ec'),
-      tray(4, null, null),
-    ],
+    slots: [newSpool('PLA', '#fdfdfd'), newSpool('PETG', '#77c4c9'), newSpool('PC', '#dfe8ec'), null],
   },
   { id: 'XL-1', kind: 'prusalink', model: 'XL' },
 ];
@@ -79,10 +68,11 @@ export type DemoPrinter = Machine & RunningPrinter;
 export function startDemoPrinters(printMs: number): Promise<DemoPrinter[]> {
   return Promise.all(
     MACHINES.map(async (machine) => {
-      const { id, kind, model, colour, trays } = machine;
+      const { id, kind, model, colour, slots = [] } = machine;
       const printer = new SimulatedPrinter({ printMs }, Date.now());
+      printer.slots = slots.map((spool) => spool && { ...spool });
       const camera = colour === undefined ? undefined : () => cameraPicture(printer, colour);
-      const options = { printer, name: id, identity: `SIM-${id}`, secret: SECRET, model, trays, camera };
+      const options = { printer, name: id, identity: `SIM-${id}`, secret: SECRET, model, camera };
       return { ...machine, ...(await startSimulatedPrinter(kind, options)) };
     }),
   );

@@ -4,7 +4,6 @@ import { once } from 'node:events';
 import { type IncomingMessage, type Server as HttpServer, createServer } from 'node:http';
 import type { AddressInfo, Server, Socket } from 'node:net';
 import { buffer } from 'node:stream/consumers';
-import type { Tray } from '../../../shared/contract/printer-status.ts';
 import type { SimulatedPrinter } from './printer.ts';
 
 export const HOST = '127.0.0.1';
@@ -22,7 +21,6 @@ export type ServerOptions = Readonly<{
   model?: string;
   /** The filament changer, such as `happy-hare`, for protocols that have several. */
   changer?: string;
-  trays?: readonly Tray[];
   /** Returns the current picture as a JPEG. Without it, the printer has no camera. */
   camera?: () => Uint8Array;
 }>;

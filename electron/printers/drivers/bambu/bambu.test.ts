@@ -1,8 +1,7 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { unknownTray } from '../../../../shared/contract/printer-status.ts';
 import { serveBambu } from './simulator/bambu.ts';
 import { Firmware } from './simulator/firmware.ts';
-import { SimulatedPrinter } from '../../simulator/printer.ts';
+import { newSpool, SimulatedPrinter } from '../../simulator/printer.ts';
 import { servePrinter, type SimulationOptions } from '../../simulator/simulated-printers.ts';
 import { describeDriverContract, openDriver, problemOf, testUpload } from '../testing/contract.ts';
 import { hasRecordings, readRecording } from '../testing/recordings.ts';
@@ -19,7 +18,7 @@ describeDriverContract('Bambu Lab', {
 });
 
 const START = { name: 'part.gcode.3mf', plateIndex: 1, trays: [] };
-const RED = { ...unknownTray(3, 'A3'), material: 'PLA', colourHex: '#ff0000', profileId: 'GFA00' };
+const RED = { label: 'A3', material: 'PLA', colourHex: '#ff0000', profileId: 'GFA00' };
 
 async function connected(quirks: Partial<Firmware> = {}, options: SimulationOptions = {}) {
   const running = await servePrinter(serveBambu, { tickMs: 0, ...options });
@@ -62,12 +61,14 @@ describe('Bambu Lab: quirks', () => {
   });
 
   it('starts only with a mapping to loaded trays', async () => {
-    const { driver, firmware, reports } = await connected({ trays: [RED] });
-    expect(reports[0]?.trays[2]).toEqual(RED);
+    const { driver, printer, firmware } = await connected();
+    printer.load(3, newSpool('PLA', '#ff0000', { profileId: 'GFA00' }));
+    expect((await driver.status()).trays[2]).toMatchObject(RED);
     for (const trays of [[], [{ tool: 0, slot: 1 }], [{ tool: 0, slot: 9 }]])
       expect(await problemOf(driver.start({ ...START, trays }))).toBe('trayMissing');
     await driver.start({ ...START, trays: [{ tool: 1, slot: 3 }] });
     expect(firmware.projects).toMatchObject([{ use_ams: true, ams_mapping: [-1, 2] }]);
+    expect(printer.toolMap).toEqual([undefined, 3]);
   });
 
   it('refuses plain G-code', async () => {
@@ -172,7 +173,11 @@ describe.skipIf(!hasRecordings('bambu'))('Bambu Lab: captures', () => {
     printer[action]();
     const sent: object[] = [];
     const trays = traysOf(statusOf(name));
-    const options = { port: 0, secret: '', identity: '', name: '', trays, camera: () => new Uint8Array() };
+    printer.slots = trays.map(({ material, colourHex, profileId, tag }) =>
+      newSpool(material!, colourHex!, { profileId: profileId!, ...(tag && { tag }) }),
+    );
+    printer.feeding = trays.find(({ feeding }) => feeding)?.slot ?? null;
+    const options = { port: 0, secret: '', identity: '', name: '', camera: () => new Uint8Array() };
     new Firmware(printer, options, (message) => sent.push(message)).receive(
       JSON.stringify({ info: { command: 'get_version' }, pushing: { command: 'pushall' } }),
     );

@@ -6,13 +6,15 @@ import type { SimulatedPrinter } from '../../../simulator/printer.ts';
 import { HOST, listen, type PrinterServer, type ServerOptions } from '../../../simulator/server.ts';
 import { type Certificate, createCertificate } from './certificate.ts';
 import { Firmware } from './firmware.ts';
-import { serveFtp } from './ftp.ts';
+import { type FtpQuirks, serveFtp } from './ftp.ts';
 
 const NOT_AUTHORIZED = 5;
 const FRAME_INTERVAL_MS = 1000;
 
 export interface BambuServer extends PrinterServer {
   readonly firmware: Firmware;
+  /** Tests may change these at any time. */
+  readonly ftp: FtpQuirks;
 }
 
 /** A printer keeps its certificate when its servers restart. */
@@ -104,20 +106,30 @@ export async function serveBambu(printer: SimulatedPrinter, options: ServerOptio
   });
   const serve = (port: number, handle: (socket: TLSSocket) => void) =>
     listen(
-      createServer(tls, (socket) => handle(socket.on('error', () => socket.destroy()))),
+      createServer(tls, (socket) => {
+        socket.on('error', () => socket.destroy());
+        if (printer.powered) handle(socket);
+        else socket.destroy();
+      }),
       printer,
       port,
     );
 
+  const quirks: FtpQuirks = {};
   const mqtt = await serve(options.port, (socket) => serveMqtt(socket, options, firmware, subscribers));
   const ftp = await serve(0, (socket) => {
-    serveFtp(socket, printer, options.secret, tls).catch(() => socket.destroy());
+    serveFtp(socket, printer, options.secret, tls, quirks).catch(() => socket.destroy());
   });
   const camera = await serve(0, (socket) => serveCamera(socket, options));
-  const unsubscribe = printer.subscribe((event) => firmware.notice(event));
+  const unsubscribe = printer.subscribe((event) => {
+    firmware.notice(event);
+    // The servers run on the printer itself.
+    if (!printer.powered) for (const server of [mqtt, ftp, camera]) server.drop();
+  });
   return {
     url: `mqtts://${HOST}:${mqtt.port}?ftp=${ftp.port}&camera=${camera.port}`,
     firmware,
+    ftp: quirks,
     close: async () => {
       unsubscribe();
       await Promise.all([mqtt, ftp, camera].map((server) => server.close()));

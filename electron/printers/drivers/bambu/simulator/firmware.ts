@@ -1,9 +1,9 @@
-/** The MQTT messages of a P1-series printer. Statuses follow captures; deltas and answers follow OpenBambuAPI. */
+/** A printer's MQTT messages. Statuses follow captures; deltas and answers follow OpenBambuAPI. */
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
-import type { Tray } from '../../../../../shared/contract/printer-status.ts';
 import type { PrinterEvent, SimulatedPrinter } from '../../../simulator/printer.ts';
 import type { ServerOptions } from '../../../simulator/server.ts';
+import { Hardware } from './hardware.ts';
 
 const STATES = {
   preparing: 'PREPARE',
@@ -23,36 +23,42 @@ const FAULT_CODES = {
   other: 0x03004000,
 };
 const CANCEL_CODE = 0x0300400c;
+const NO_MAPPING = { kind: 'filament', code: '0700-8012', text: '' } as const;
+/** What a status shows while the printer is occupied outside a print. */
+const TASKS = {
+  heating: { stg_cur: 7 },
+  homing: { stg_cur: 13 },
+  calibrating: {
+    gcode_state: 'RUNNING',
+    print_type: 'system',
+    subtask_name: 'auto_cali_for_user_param.gcode',
+    gcode_file: '/usr/etc/print/auto_cali_for_user_param.gcode',
+    stg_cur: 1,
+  },
+  filament: { ams_status: 0x0105 },
+  command: { stg_cur: 14 },
+  question: { ams_status: 0x0106 },
+  other: { upgrade_state: { status: 'FLASHING', dis_state: 2 } },
+};
 
 const Command = z.looseObject({
   command: z.string(),
   url: z.string().optional(),
   subtask_name: z.string().optional(),
+  use_ams: z.boolean().optional(),
+  ams_mapping: z.array(z.number()).optional().catch(undefined),
+  ams_mapping2: z.array(z.object({ ams_id: z.number(), slot_id: z.number() })).optional(),
 });
 type Command = z.output<typeof Command>;
 const Request = z.object({ info: Command, pushing: Command, print: Command }).partial();
 
-const trayFields = (id: number, tray: Tray | undefined) => ({
-  id: String(id),
-  tray_type: tray?.material ?? '',
-  tray_color: tray?.colourHex ? `${tray.colourHex.slice(1).toUpperCase()}FF` : '00000000',
-  tray_info_idx: tray?.profileId ?? '',
-});
-
-function filamentFields(trays: readonly Tray[]) {
-  const external = trays.find((tray) => tray.external);
-  const internal = trays.filter((tray) => tray !== external);
-  const loaded = internal.filter(({ material }) => material !== null);
-  const units = Math.ceil(Math.max(0, ...internal.map(({ slot }) => slot)) / 4);
-  const ams = Array.from({ length: units }, (_, unit) => ({
-    id: String(unit),
-    tray: [0, 1, 2, 3].map((id) => {
-      const tray = loaded.find(({ slot }) => slot === unit * 4 + id + 1);
-      return tray ? trayFields(id, tray) : { id: String(id) };
-    }),
-  }));
-  const bits = loaded.reduce((sum, { slot }) => sum + 2 ** (slot - 1), 0);
-  return { ams: { ams, tray_exist_bits: bits.toString(16) }, vt_tray: trayFields(254, external) };
+/** A fault keeps its code if that is a `print_error` (0300-8008) or an HMS code (0300-0200-0001-0001). */
+function faultFields(fault: SimulatedPrinter['fault']) {
+  const [first, second] = (fault?.code.replaceAll('-', '').match(/[\dA-F]{8}/g) ?? []).map((word) =>
+    parseInt(word, 16),
+  );
+  if (second !== undefined) return { print_error: 0, hms: [{ attr: first, code: second }] };
+  return { print_error: first ?? (fault ? FAULT_CODES[fault.kind] : 0), hms: [] };
 }
 
 /** Tests may change the public fields at any time. */
@@ -62,17 +68,18 @@ export class Firmware {
   overloaded = false;
   /** How long the printer keeps its old state after accepting a print. An H2D can take 210 s. */
   slowStartMs = 0;
-  /** Without any, the printer has no AMS. */
-  trays: readonly Tray[];
   /** Captured payloads to send instead of the printer's own. */
   capture: Readonly<{ info: object; print: object }> | null = null;
   /** Every `project_file` command received. */
   readonly projects: Command[] = [];
+  /** How often the whole status was requested. */
+  pushAlls = 0;
 
   readonly #printer: SimulatedPrinter;
   readonly #options: ServerOptions;
   readonly #publish: (message: object) => void;
-  #accepted: { file: string; at: number } | null = null;
+  readonly #hardware: Hardware;
+  #accepted: { begin: () => void; at: number } | null = null;
   readonly #titles = new Map<string, string>();
   #sent: Record<string, unknown> = {};
   #sequenceId = 0;
@@ -81,7 +88,7 @@ export class Firmware {
     this.#printer = printer;
     this.#options = options;
     this.#publish = publish;
-    this.trays = options.trays ?? [];
+    this.#hardware = new Hardware(printer, options.model ?? 'P1S');
   }
 
   /** Throws if the request is malformed. */
@@ -90,6 +97,7 @@ export class Firmware {
     if (info?.command === 'get_version')
       this.#publish({ info: this.capture?.info ?? { ...info, ...this.#version() } });
     if (pushing?.command === 'pushall') {
+      this.pushAlls += 1;
       if (this.capture) this.#publish({ print: this.capture.print });
       else this.#push((this.#sent = this.#status()), 0);
     }
@@ -103,11 +111,16 @@ export class Firmware {
   notice(event: PrinterEvent): void {
     if (event === 'rebooted') this.#accepted = null;
     if (this.#accepted && this.#printer.now >= this.#accepted.at) {
-      const { file } = this.#accepted;
+      const { begin } = this.#accepted;
       this.#accepted = null;
-      this.#printer.start(file);
+      begin();
     }
     if (this.capture) return;
+    if (!this.#printer.powered) {
+      // The last message of a printer that is shutting down.
+      this.#push({ ams: { tray_exist_bits: '0', power_on_flag: false } }, 1);
+      return;
+    }
     // The cancel code shows only briefly, before a lasting FAILED.
     if (event === 'ended' && this.#printer.run?.state === 'cancelled')
       this.#pushChanges({ print_error: CANCEL_CODE });
@@ -115,7 +128,8 @@ export class Firmware {
   }
 
   /** Returns the reason for a refusal, or an empty string. */
-  #execute({ command, url = '', subtask_name }: Command): string {
+  #execute(request: Command): string {
+    const { command, url = '', subtask_name, use_ams = false, ams_mapping = [], ams_mapping2 } = request;
     const printer = this.#printer;
     if (command === 'pause') printer.pause();
     if (command === 'resume') printer.resume();
@@ -124,11 +138,18 @@ export class Firmware {
 
     const file = url.replace(/^(ftp:\/\/|file:\/\/\/sdcard)\//, '');
     this.#titles.set(file, subtask_name ?? file);
+    const begin = () => {
+      const toolMap = this.#hardware.toolMap(use_ams, ams_mapping, ams_mapping2);
+      if (printer.active === null) printer.toolMap = toolMap ?? [];
+      const result = printer.start(file);
+      if (result === 'started' && toolMap === null) printer.pause(NO_MAPPING);
+      return result;
+    };
     if (this.slowStartMs > 0 && this.#accepted === null && printer.active === null) {
-      this.#accepted = { file, at: printer.now + this.slowStartMs };
+      this.#accepted = { begin, at: printer.now + this.slowStartMs };
       return '';
     }
-    const result = printer.start(file);
+    const result = begin();
     if (result === 'busy' && this.#options.model === 'A1 mini') printer.fail();
     return result === 'started' || result === 'ignored' ? '' : result;
   }
@@ -145,7 +166,7 @@ export class Firmware {
   }
 
   #status() {
-    const { run, fault, nozzle, bed } = this.#printer;
+    const { run, task, fault, nozzle, bed } = this.#printer;
     const state = run ? STATES[run.state] : 'IDLE';
     const file = run?.file.name ?? '';
     return {
@@ -157,18 +178,20 @@ export class Firmware {
       mc_remaining_time: run ? Math.ceil((run.file.durationMs - run.elapsedMs) / 60_000) : 0,
       layer_num: run?.layer ?? 0,
       total_layer_num: run?.file.layers ?? 0,
-      print_error: fault ? FAULT_CODES[fault.kind] : 0,
-      hms: [],
-      nozzle_diameter: '0.4',
+      ...faultFields(fault),
+      print_type: this.#printer.active ? 'local' : 'idle',
+      stg_cur: state === 'FINISH' ? 255 : 0,
+      ams_status: 0,
+      upgrade_state: { status: 'IDLE', dis_state: 0 },
       nozzle_temper: nozzle.actual,
       nozzle_target_temper: nozzle.target,
       bed_temper: bed.actual,
       bed_target_temper: bed.target,
-      sdcard: true,
       ...(this.#options.camera
         ? { ipcam: { ipcam_dev: '1' }, chamber_temper: 5 }
         : { ipcam: { rtsp_url: 'disable' } }),
-      ...filamentFields(this.trays),
+      ...this.#hardware.fields(),
+      ...(task && TASKS[task.kind]),
     };
   }
 

@@ -1,5 +1,5 @@
 /** The few FTP commands that an upload and a deletion need. Files live in the printer's memory. */
-import { once } from 'node:events';
+import { createServer as createTcpServer, type Socket } from 'node:net';
 import { createInterface } from 'node:readline';
 import { buffer } from 'node:stream/consumers';
 import { createServer, type TlsOptions, type TLSSocket } from 'node:tls';
@@ -12,15 +12,26 @@ const STORE_REPLIES = {
   storageFull: '452 No space left.',
 };
 
-/** Accepts one upload. `content` is null if the transfer breaks, or does not resume a TLS session as the X1 demands. */
-async function openDataPort(printer: SimulatedPrinter, tls: TlsOptions) {
-  const server = createServer(tls);
-  const content = (once(server, 'secureConnection') as Promise<[TLSSocket]>)
-    .then(([socket]) =>
-      socket.isSessionReused() ? buffer(socket.iterator({ destroyOnReturn: false })) : null,
-    )
-    .catch(() => null);
-  return { ...(await listen(server, printer, 0)), content };
+/** What some models and firmware versions do, according to Bambuddy's reports from hardware. */
+export interface FtpQuirks {
+  /** Replaces the 226 after an upload. Some P2S answer 426, and an A1 or H2D may say nothing (null). */
+  finalReply?: string | null;
+  /** How many bytes are lost from the end of each upload. */
+  lostBytes?: number;
+  /** Commands that are not implemented, such as SIZE. */
+  unknownCommands?: readonly string[];
+  /** Never answers the TLS handshake of a data connection, like some A1. */
+  clearDataOnly?: boolean;
+}
+
+/** Accepts one connection. `socket` is null if it does not resume a TLS session, as the X1 demands. */
+async function openDataPort(printer: SimulatedPrinter, tls: TlsOptions | 'clear' | 'stalled') {
+  const server = typeof tls === 'string' ? createTcpServer() : createServer(tls);
+  const socket = new Promise<Socket | null>((resolve) => {
+    if (tls === 'clear') server.once('connection', resolve);
+    server.once('secureConnection', (one: TLSSocket) => resolve(one.isSessionReused() ? one : null));
+  });
+  return { ...(await listen(server, printer, 0)), socket };
 }
 
 /** Serves one control connection. `tls` must include the control server's `ticketKeys`. */
@@ -29,14 +40,16 @@ export async function serveFtp(
   printer: SimulatedPrinter,
   secret: string,
   tls: TlsOptions,
+  quirks: FtpQuirks,
 ) {
   const reply = (line: string) => socket.write(`${line}\r\n`);
   let user = '';
   let loggedIn = false;
+  let isClear = false;
   let data: Awaited<ReturnType<typeof openDataPort>> | undefined;
   socket.once('close', () => void data?.close());
 
-  async function execute(verb: string, argument: string): Promise<string> {
+  async function execute(verb: string, argument: string): Promise<string | null> {
     if (verb === 'USER') {
       user = argument;
       return '331 Password required.';
@@ -44,23 +57,45 @@ export async function serveFtp(
     if (verb === 'PASS') loggedIn = user === 'bblp' && argument === secret;
     if (!loggedIn) return '530 Login incorrect.';
     const name = argument.replace(/^\//, '');
-    switch (verb) {
+    switch (quirks.unknownCommands?.includes(verb) ? '' : verb) {
       case 'PASS':
         return '230 Logged in.';
       case 'TYPE':
       case 'PBSZ':
-      case 'PROT':
         return '200 OK.';
+      case 'PROT':
+        isClear = argument === 'C';
+        return isClear && !quirks.clearDataOnly ? '522 Data connections must be encrypted.' : '200 OK.';
       case 'PASV':
         await data?.close();
-        data = await openDataPort(printer, tls);
+        data = await openDataPort(printer, quirks.clearDataOnly ? (isClear ? 'clear' : 'stalled') : tls);
         if (socket.destroyed) await data.close();
         return `227 Entering Passive Mode (${HOST.replaceAll('.', ',')},${data.port >> 8},${data.port & 255}).`;
       case 'STOR': {
         if (data === undefined) return '425 Use PASV first.';
+        if (!printer.settings.hasStorage) return '553 Could not create file.';
         reply('150 Ready.');
-        const content = await data.content;
-        return content ? STORE_REPLIES[storeUpload(printer, name, content)] : '426 Transfer failed.';
+        const stream = await data.socket;
+        const content =
+          stream && (await buffer(stream.iterator({ destroyOnReturn: false })).catch(() => null));
+        if (!content) return '426 Transfer failed.';
+        const result = storeUpload(
+          printer,
+          name,
+          content.subarray(0, content.length - (quirks.lostBytes ?? 0)),
+        );
+        return result === 'stored' && quirks.finalReply !== undefined
+          ? quirks.finalReply
+          : STORE_REPLIES[result];
+      }
+      case 'LIST': {
+        if (data === undefined) return '425 Use PASV first.';
+        reply('150 Here comes the directory listing.');
+        const lines = [...printer.files.values()].map(
+          (file) => `-rw-rw-rw-   1 root  root  ${file.sizeBytes} Jan 01 00:00 ${file.name}\r\n`,
+        );
+        (await data.socket)?.end(lines.join(''));
+        return '226 Directory send OK.';
       }
       case 'SIZE': {
         const file = printer.files.get(name);
@@ -80,6 +115,7 @@ export async function serveFtp(
     socket.destroy(),
   )) {
     const [verb = '', ...words] = line.split(' ');
-    reply(await execute(verb, words.join(' ')));
+    const answer = await execute(verb, words.join(' '));
+    if (answer !== null) reply(answer);
   }
 }

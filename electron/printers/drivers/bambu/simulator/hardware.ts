@@ -1,0 +1,138 @@
+/** How each model lays out its trays and nozzles, and reports them. The shapes follow captures of these models. */
+import type { SimulatedPrinter, Spool } from '../../../simulator/printer.ts';
+
+const AMS_LITE_OF_A2L = 16;
+const AMS_HT = 128;
+const LEFT_HOLDER = 254;
+const MAIN_HOLDER = 255;
+const NONE = 255;
+
+/** `bit` is its place in `tray_exist_bits`, and `flatId` its number in `ams_mapping`. A holder has neither. */
+type Bay = Readonly<{ unit: number; index: number; extruder: number; bit?: number; flatId?: number }>;
+
+const four = (unit: number, firstBit: number, firstId: number, extruder = 0): Bay[] =>
+  [0, 1, 2, 3].map((index) => ({ unit, index, extruder, bit: firstBit + index, flatId: firstId + index }));
+
+const hex = (bits: readonly number[]) => bits.reduce((sum, bit) => sum + 2 ** bit, 0).toString(16);
+
+const describeSpool = (spool: Spool | null | undefined) => ({
+  tray_type: spool?.material ?? '',
+  tray_color: spool ? `${spool.colourHex.slice(1).toUpperCase()}FF` : '00000000',
+  tray_info_idx: spool?.profileId ?? '',
+  tray_uuid: spool?.tag ?? '0'.repeat(32),
+});
+
+export class Hardware {
+  readonly #printer: SimulatedPrinter;
+  readonly #model: string;
+  /** An emptied AMS HT goes on describing its last spool. */
+  #lastInHt: Spool | null = null;
+
+  constructor(printer: SimulatedPrinter, model: string) {
+    this.#printer = printer;
+    this.#model = model;
+  }
+
+  get #isDual(): boolean {
+    return /^(H2D|H2C|X2D)/.test(this.#model);
+  }
+
+  /**
+   * One for each slot. A model with two nozzles has an AMS on the left, an AMS HT on the right and two holders. The
+   * others have as many AMS as the slots need, and then a holder, which is therefore slot 1 of a printer with one slot.
+   */
+  #bays(): Bay[] {
+    const holder = { unit: MAIN_HOLDER, index: 0, extruder: 0 };
+    if (this.#isDual) {
+      const ht = { unit: AMS_HT, index: 0, extruder: 0, bit: 16, flatId: AMS_HT };
+      return [...four(0, 0, 0, 1), ht, { unit: LEFT_HOLDER, index: 0, extruder: 1 }, holder];
+    }
+    const count = Math.max(0, Math.ceil((this.#printer.slots.length - 1) / 4));
+    const units = Array.from({ length: count }, (_, unit) =>
+      this.#model === 'A2L' && unit === count - 1
+        ? four(AMS_LITE_OF_A2L, 24, 0)
+        : four(unit, unit * 4, unit * 4),
+    );
+    return [...units.flat(), holder];
+  }
+
+  /** Returns the slot of each tool, or null if the mapping names a tray that does not exist. */
+  toolMap(
+    useAms: boolean,
+    flat: readonly number[],
+    detailed: readonly Readonly<{ ams_id: number; slot_id: number }>[] | undefined,
+  ): (number | undefined)[] | null {
+    const bays = this.#bays();
+    if (!useAms && !this.#isDual) return Array.from({ length: Math.max(1, flat.length) }, () => bays.length);
+    const slots =
+      detailed?.map(({ ams_id, slot_id }) =>
+        slot_id === NONE
+          ? undefined
+          : bays.findIndex((bay) => bay.unit === ams_id && bay.index === slot_id) + 1,
+      ) ?? flat.map((id) => (id < 0 ? undefined : bays.findIndex(({ flatId }) => flatId === id) + 1));
+    return slots.includes(0) ? null : slots;
+  }
+
+  /** The fields of a status that describe filament, nozzles and storage. */
+  fields() {
+    const { slots, nozzles, feeding, settings, nozzle } = this.#printer;
+    const isOld = /^[AP]1/.test(this.#model);
+    const bays = this.#bays().map((bay, index) => ({ ...bay, spool: slots[index] }));
+    const inAms = bays.filter(({ bit }) => bit !== undefined);
+    const now = bays[(feeding ?? 0) - 1];
+    this.#lastInHt = bays.find(({ unit }) => unit === AMS_HT)?.spool ?? this.#lastInHt;
+
+    const units = inAms.filter(({ index }) => index === 0);
+    const ams = {
+      ams: units.map(({ unit, extruder }) => ({
+        id: String(unit),
+        ...(!isOld && { info: `1${extruder}0${unit === AMS_HT ? 4 : unit === AMS_LITE_OF_A2L ? 5 : 1}` }),
+        tray: inAms
+          .filter((bay) => bay.unit === unit)
+          .map(({ index, spool }) => {
+            const described = unit === AMS_HT ? this.#lastInHt : spool;
+            return { id: String(index), ...(described && describeSpool(described)) };
+          }),
+      })),
+      ams_exist_bits: hex(
+        units.map(({ unit }) => (unit === AMS_HT ? 4 : unit === AMS_LITE_OF_A2L ? 12 : unit)),
+      ),
+      tray_exist_bits: hex(inAms.flatMap(({ spool, bit }) => (spool ? bit! : []))),
+      // With two nozzles, it does not say which unit is meant.
+      tray_now: String(now === undefined ? NONE : this.#isDual ? now.index : (now.flatId ?? 254)),
+      // Whether the AMS reads its tags when it is switched on.
+      power_on_flag: false,
+    };
+    const diameterOf = (id: number) => ((nozzles[id] ?? nozzles[0])?.diameterUm ?? 400) / 1000;
+    const common = {
+      ams,
+      nozzle_diameter: String(diameterOf(0)),
+      nozzle_type: 'hardened_steel',
+      sdcard: settings.hasStorage,
+      home_flag: Number(settings.hasStorage) << 8,
+    };
+    if (isOld) return { ...common, vt_tray: { id: '254', ...describeSpool(bays.at(-1)?.spool) } };
+
+    const ids = this.#isDual ? [0, 1] : [0];
+    const active = now?.extruder ?? 0;
+    return {
+      ...common,
+      aux: (Number(settings.hasStorage) << 12).toString(16),
+      vir_slot: bays
+        .slice(inAms.length)
+        .map(({ unit, spool }) => ({ id: String(unit), ...describeSpool(spool) })),
+      device: {
+        extruder: {
+          state: ids.length | (active << 4),
+          info: ids.map((id) => ({
+            id,
+            hnow: id,
+            snow: now?.extruder === id ? (now.unit << 8) | now.index : 0xffff,
+            temp: id === active ? Math.round(nozzle.actual) | (nozzle.target << 16) : 23,
+          })),
+        },
+        nozzle: { info: ids.map((id) => ({ id, diameter: diameterOf(id), type: 'HS01' })) },
+      },
+    };
+  }
+}
