@@ -1,6 +1,6 @@
 /** Finds the conditions that `apply` cannot see, because they depend on live status or on the time. */
 import { attentionOf } from '../../shared/contract/attention.ts';
-import type { PrinterStatus } from '../../shared/contract/printer-status.ts';
+import { faultDetail, type PrinterStatus } from '../../shared/contract/printer-status.ts';
 import type { InternalCommand } from '../../shared/domain/commands.ts';
 import type { Shop } from '../../shared/domain/model.ts';
 import { type EventType, isSubscribed, type NewEvent } from '../../shared/domain/notifications/schema.ts';
@@ -65,7 +65,7 @@ export class AlertMonitor {
         this.#offlineSince.set(id, since);
         if (now - since < OFFLINE_GRACE_MS) continue;
       }
-      const detail = connection?.failure?.detail ?? status?.faults[0]?.text ?? '';
+      const detail = connection?.failure?.detail ?? faultDetail(status?.faults[0]);
       yield [
         `${attention}/${id}`,
         { type: 'printer.attention', data: { printer: { id, name }, attention, detail } },

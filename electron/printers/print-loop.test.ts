@@ -507,14 +507,19 @@ describe('prints started at the printer', () => {
   });
 });
 
-it("records the printer's message as the reason for a failure", async () => {
+it.each([
+  ['', 'Move out of range', 'Move out of range'],
+  ['0500-C010', '', '0500-C010'],
+  ['0300-4006', 'Clogged', '0300-4006: Clogged'],
+  ['1', 'x'.repeat(300), `1: ${'x'.repeat(297)}`],
+])("records the printer's code and message as the reason for a failure (%#)", async (code, text, reason) => {
   const farm = new LoopFixture();
   await farm.start();
   await farm.wait(2);
-  farm.reported = { faults: [{ kind: 'other', code: '', text: 'Move out of range' }] };
+  farm.reported = { faults: [{ kind: 'other', code, text }] };
   farm.machine.fail();
   await farm.wait(2);
-  expect(farm.shop.print('P-0001').failureReason).toBe('Move out of range');
+  expect(farm.shop.print('P-0001').failureReason).toBe(reason);
 });
 
 it('starts with the options that were chosen during the upload, without uploading again', async () => {

@@ -2,6 +2,7 @@
 import { CONTROLS } from '../../shared/contract/controls.ts';
 import { CONTROL_ACTIONS, type ControlRequest } from '../../shared/contract/printer-control.ts';
 import {
+  faultDetail,
   NO_CONNECTION_STATUS,
   OFFLINE_REPORT,
   type PrinterReport,
@@ -142,7 +143,7 @@ export class PrinterConnection {
       this.#watchers.add(check);
       sending.then(check, reject);
       timer = setTimeout(
-        () => reject(new DriverError('noEffect', this.#reading.report.faults[0]?.text)),
+        () => reject(new DriverError('noEffect', faultDetail(this.#reading.report.faults[0]))),
         EFFECT_MS,
       );
     }).finally(() => {

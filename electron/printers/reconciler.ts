@@ -3,6 +3,7 @@
  * See docs/development/printers.md.
  */
 import {
+  faultDetail,
   type PrinterProblem,
   type PrinterReport,
   storageProblem,
@@ -167,7 +168,7 @@ const STATE_PROBLEMS = {
 function whyNotIdle(report: PrinterReport): PrinterProblem | null {
   const { state, problem, busyWith, faults } = report;
   if (state === 'idle') return storageProblem(report);
-  const detail = (state === 'error' ? faults[0]?.text : busyWith?.text) ?? '';
+  const detail = (state === 'error' ? faultDetail(faults[0]) : busyWith?.text) ?? '';
   return problem ?? { code: STATE_PROBLEMS[state], detail };
 }
 

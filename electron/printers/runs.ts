@@ -1,12 +1,12 @@
 /** Turns a printer's reports into runs. A run is one print as the printer tells it, whoever started it. */
-import type { PrinterReport } from '../../shared/contract/printer-status.ts';
+import { faultDetail, type PrinterReport } from '../../shared/contract/printer-status.ts';
 
 type RunIdentity = Pick<PrinterReport, 'file' | 'runId'>;
 
 export type Run = Readonly<
   RunIdentity &
     Pick<PrinterReport, 'outcome' | 'progress' | 'filamentUsedMm'> & {
-      /** The printer's message when the run failed. */
+      /** The printer's code and message when the run failed. */
       fault?: string | undefined;
       /** Counts the runs that this process has seen on the printer, from 1. */
       number: number;
@@ -56,7 +56,7 @@ export function trackRun(last: Run | null, report: PrinterReport): Run | null {
     outcome: running ? null : report.outcome,
     progress: latest(report.progress, earlier?.progress, running),
     filamentUsedMm: latest(report.filamentUsedMm, earlier?.filamentUsedMm, running),
-    ...(report.outcome === 'failed' && { fault: report.faults[0]?.text }),
+    ...(report.outcome === 'failed' && { fault: faultDetail(report.faults[0]) }),
   };
 }
 

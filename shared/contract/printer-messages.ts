@@ -1,6 +1,6 @@
 /** Puts what a printer reports into words. The printer's own text follows in parentheses, untranslated. */
 import type { Translator } from '../i18n/translator.ts';
-import type { BusyWith, PrinterFault } from './printer-status.ts';
+import { type BusyWith, faultDetail, type PrinterFault } from './printer-status.ts';
 import type { AttemptReason } from '../domain/printers/connection.ts';
 
 const withDetail = ({ t }: Translator, message: string, detail: string): string =>
@@ -11,8 +11,8 @@ export function formatPrinterProblem(translator: Translator, { code, detail }: A
   return withDetail(translator, translator.t(`live.problems.${code}`), detail);
 }
 
-export function formatPrinterFault(translator: Translator, { kind, code, text }: PrinterFault): string {
-  return withDetail(translator, translator.t(`live.faults.${kind}`), [code, text].filter(Boolean).join(': '));
+export function formatPrinterFault(translator: Translator, fault: PrinterFault): string {
+  return withDetail(translator, translator.t(`live.faults.${fault.kind}`), faultDetail(fault));
 }
 
 export function formatBusyWith(translator: Translator, { kind, text }: BusyWith): string {

@@ -91,6 +91,10 @@ const FAULT_KINDS = ['runout', 'filament', 'temperature', 'firmware', 'attention
 export const PrinterFault = z.object({ kind: z.enum(FAULT_KINDS), code: Text, text: Text });
 export type PrinterFault = z.output<typeof PrinterFault>;
 
+/** The printer's code and text in one line, such as `0300-4006: The nozzle is clogged.` Empty if it gave neither. */
+export const faultDetail = (fault: PrinterFault | undefined): string =>
+  [fault?.code, fault?.text].filter(Boolean).join(': ').slice(0, MAX_STATUS_TEXT);
+
 /** What a driver reads from a printer. */
 export const PrinterReport = z.object({
   state: z.enum(REPORTED_STATES),
