@@ -140,7 +140,7 @@ function buildProgram({ env, stdin, stdout, stderr, interruption }: CliEnvironme
   addImportExportCommands(program, context);
   addBackupCommands(program, context);
   addInspectCommand(program, context);
-  addSimulatePrinterCommand(program, context, signal);
+  addSimulatePrinterCommand(program, context, stdin, signal);
   program
     .command('client')
     .description('Open the interactive menu of the original Python client.')

@@ -10,5 +10,5 @@ export const MANIFESTS = { moonraker, octoprint, prusalink, bambu };
 export type DriverKind = keyof typeof MANIFESTS;
 export const DRIVER_KINDS = Object.keys(MANIFESTS) as readonly DriverKind[];
 
-/** What the connection form starts with, and what `printraft simulate-printer` runs. */
+/** What the connection form starts with, and what `printraft simulate-printer` runs by default. */
 export const DEFAULT_KIND: DriverKind = 'moonraker';

@@ -7,6 +7,7 @@ const DEFAULTS = {
   fresh: false,
   only: null,
   kill: null,
+  printer: null,
   printSeconds: 90,
   ports: { http: 5100, peer: 7100 },
 };
@@ -18,6 +19,7 @@ it.each([
   ['--only 2', { only: 2 }],
   ['--only=3', { only: 3 }],
   ['--kill Voron-24', { kill: 'Voron-24' }],
+  ['--printer XL-1 runout 2', { printer: ['XL-1', 'runout', '2'] }],
   ['--print-seconds 5', { printSeconds: 5 }],
 ])('parses "%s"', (line, options) => {
   expect(parseDemoOptions(line.split(' ').filter(Boolean))).toEqual({ ...DEFAULTS, ...options });

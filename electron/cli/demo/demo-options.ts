@@ -1,6 +1,7 @@
 /** The command line of `npm run demo`. */
 import { Option } from 'commander';
 import { createProgram, integerParser, UsageError } from '../../platform/flags.ts';
+import { ACTIONS_HELP } from '../../printers/simulator/actions.ts';
 
 export type DemoOptions = Readonly<{
   empty: boolean;
@@ -8,6 +9,8 @@ export type DemoOptions = Readonly<{
   only: number | null;
   /** A workstation's number, or the printer whose owner is meant. */
   kill: string | null;
+  /** A simulated printer, an action and its parameters. */
+  printer: readonly string[] | null;
   printSeconds: number;
   /** The first workstation's ports. The others use the ports that follow. */
   ports: Readonly<{ http: number; peer: number }>;
@@ -18,6 +21,9 @@ const WORKSTATIONS = 3;
 export const DEFAULT_PRINT_SECONDS = 90;
 
 const HELP_FOOTER = `
+Actions for --printer, as in --printer Voron-24 runout:
+${ACTIONS_HELP}
+
 Data is stored in .demo/1, .demo/2 and .demo/3. Each running workstation writes
 its process ID to printraft.pid in its folder.
 
@@ -34,6 +40,7 @@ export function parseDemoOptions(
     fresh = false,
     only = null,
     kill = null,
+    printer = null,
     printSeconds = DEFAULT_PRINT_SECONDS,
   } = createProgram('npm run demo --')
     .description('Run a demo shop with three workstations and simulated printers. Press Ctrl-C to stop.')
@@ -50,6 +57,14 @@ export function parseDemoOptions(
         'crash workstation 1, 2 or 3, or the one that controls a printer',
       ).conflicts(['fresh', 'empty', 'only']),
     )
+    .addOption(
+      new Option('--printer <name-and-action...>', 'make a simulated printer fail, or put it right').conflicts([
+        'fresh',
+        'empty',
+        'only',
+        'kill',
+      ]),
+    )
     .option(
       '--print-seconds <n>',
       `how long a simulated print takes (default: ${DEFAULT_PRINT_SECONDS})`,
@@ -58,7 +73,7 @@ export function parseDemoOptions(
     .addHelpText('after', HELP_FOOTER)
     .parse(argv, { from: 'user' })
     .opts<Partial<DemoOptions>>();
-  return { empty, fresh, only, kill, printSeconds, ports: parsePorts(env.PRINTRAFT_DEMO_PORTS) };
+  return { empty, fresh, only, kill, printer, printSeconds, ports: parsePorts(env.PRINTRAFT_DEMO_PORTS) };
 }
 
 function parsePorts(given: string | undefined): DemoOptions['ports'] {

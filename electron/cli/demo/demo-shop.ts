@@ -112,6 +112,15 @@ export class DemoShop {
     return writeAtomically(join(this.#root, 'printers'), `${urls.join('\n')}\n`);
   }
 
+  /** Returns where the last start took actions for its printers, or null if it had none. */
+  actionsAddress(): Promise<string | null> {
+    return readFile(join(this.#root, 'actions'), 'utf8').catch(() => null);
+  }
+
+  saveActionsAddress(url: string): Promise<void> {
+    return writeAtomically(join(this.#root, 'actions'), url);
+  }
+
   /**
    * Rejects with DemoError if the workstation's data is missing, since it must not restart empty under its
    * old ID.

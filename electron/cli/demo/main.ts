@@ -10,6 +10,7 @@ import { formatAddress } from '../../../shared/contract/address.ts';
 import { errorMessage } from '../../../shared/contract/error-message.ts';
 import type { ClusterFile } from '../../node/config/cluster-file.ts';
 import { setClockOffset } from './clock.ts';
+import { requestAction, serveActions } from './demo-control.ts';
 import { prepareDemoData } from './demo-data.ts';
 import { seedShop } from './demo-fill.ts';
 import { type DemoOptions, parseDemoOptions } from './demo-options.ts';
@@ -32,6 +33,10 @@ async function main(): Promise<void> {
   const options = parseDemoOptions(process.argv.slice(2), process.env);
   const shop = new DemoShop(resolve('.demo'));
   if (options.kill !== null) return kill(shop, options.kill);
+  if (options.printer !== null) {
+    print(await requestAction(await shop.actionsAddress(), options.printer));
+    return;
+  }
   const numbers: readonly number[] = options.only === null ? NUMBERS : [options.only];
   const cluster = await prepare(shop, options, numbers);
 
@@ -71,6 +76,7 @@ The printers are simulated, and print any file in ${printSeconds} seconds. To tr
   2. Press Start on Voron-24.
   3. In another terminal, crash the workstation that controls it: npm run demo -- --kill Voron-24
   4. Watch the print finish on another workstation.
+To make a printer fail: npm run demo -- --printer Voron-24 runout. --help lists the other ways.
 `;
 
 /** Runs the simulated printers until the demo stops. Returns false if the shop has none, or they did not connect. */
@@ -85,6 +91,9 @@ async function runPrinters(
   try {
     const printers = await startDemoPrinters(options.printSeconds * 1000);
     void stopped.then(() => Promise.all(printers.map((printer) => printer.close())));
+    const actions = await serveActions(printers);
+    void stopped.then(actions.close);
+    await shop.saveActionsAddress(actions.url);
     const addresses = printers.map((printer) => printer.url);
     // If this start is interrupted, the next one finds a mix of old and new addresses.
     await shop.savePrinterAddresses([...(previous ?? []), ...addresses]);

@@ -29,7 +29,7 @@ export interface Spool {
 }
 
 /** About 1 kg of 1.75 mm filament. */
-export const FULL_SPOOL_MM = 335_000;
+const FULL_SPOOL_MM = 335_000;
 
 export const newSpool = (material: string, colourHex: string, details: Partial<Spool> = {}): Spool => ({
   material,

@@ -1,0 +1,176 @@
+/** What a person can do to a simulated printer: the ways to make it fail, and to put it right again. */
+import { UsageError, integerParser } from '../../platform/flags.ts';
+import { newSpool, type SimulatedPrinter, type Spool } from './printer.ts';
+
+type Action = Readonly<{
+  /** Optional ones are in square brackets. */
+  parameters: readonly string[];
+  help: string;
+  /** Returns what happened, as sentences. Throws UsageError before it changes anything. */
+  perform: (printer: SimulatedPrinter, words: readonly (string | undefined)[]) => string;
+}>;
+
+const PANEL_FILE = 'from-the-panel.gcode';
+const DEFAULT_FILAMENT = { material: 'PLA', colourHex: '#ffffff' };
+
+const ACTIONS: Readonly<Record<string, Action>> = {
+  runout: {
+    parameters: ['[slot]'],
+    help: 'use up a spool; a print that needs it pauses',
+    perform(printer, [word]) {
+      const slot = parseSlot(printer, word);
+      printer.runOut(slot);
+      return `Slot ${slot} has run out. Refill it with "load ${slot}".`;
+    },
+  },
+  load: {
+    parameters: ['[slot]'],
+    help: 'load a full spool of the filament that the slot held last',
+    perform(printer, [word]) {
+      const slot = parseSlot(printer, word);
+      const { material, colourHex, profileId }: Omit<Spool, 'remainingMm'> =
+        printer.lastSpool(slot) ?? DEFAULT_FILAMENT;
+      printer.load(slot, newSpool(material, colourHex, { profileId }));
+      const hint = printer.active?.state === 'paused' ? ' The print can be resumed.' : '';
+      return `Slot ${slot} holds a full spool of ${material} ${colourHex}.${hint}`;
+    },
+  },
+  'swap-spool': {
+    parameters: ['<slot>', '<material>', '<colour>'],
+    help: 'load another filament, as in "swap-spool 1 PETG ff0000"',
+    perform(printer, [word, material = '', colour = '']) {
+      const slot = parseSlot(printer, word);
+      if (!/^[\w+-]{1,20}$/.test(material))
+        throw new UsageError(`The material must be a name such as PETG, not "${material}".`);
+      if (!/^#?[\da-f]{6}$/i.test(colour))
+        throw new UsageError(`The colour must be six hex digits such as ff0000, not "${colour}".`);
+      const old = printer.slots[slot - 1];
+      const spool = newSpool(material.toUpperCase(), `#${colour.slice(-6).toLowerCase()}`);
+      printer.load(slot, spool);
+      const hint = old ? ` Change back with "swap-spool ${slot} ${old.material} ${old.colourHex.slice(1)}".` : '';
+      return `Slot ${slot} holds ${spool.material} ${spool.colourHex}.${hint}`;
+    },
+  },
+  nozzle: {
+    parameters: ['<mm>', '[extruder]'],
+    help: 'fit another nozzle, as in "nozzle 0.6"',
+    perform(printer, [mm = '', word = '1']) {
+      const diameterUm = Math.round(Number(mm) * 1000);
+      if (!(diameterUm >= 100 && diameterUm <= 2000))
+        throw new UsageError(`The nozzle must be from 0.1 to 2 mm, not "${mm}".`);
+      const extruder = integerParser('The extruder', 1, printer.nozzles.length)(word);
+      if (printer.active) throw new UsageError('A nozzle cannot be changed during a print.');
+      const oldMm = (printer.nozzles[extruder - 1]?.diameterUm ?? 0) / 1000;
+      printer.fitNozzle(extruder - 1, diameterUm);
+      return `Extruder ${extruder} has a ${diameterUm / 1000} mm nozzle. Change back with "nozzle ${oldMm} ${extruder}".`;
+    },
+  },
+  'thermal-runaway': {
+    parameters: [],
+    help: 'make the heater fail, which stops the firmware',
+    perform(printer) {
+      assertPowered(printer);
+      printer.halt();
+      return 'The firmware has stopped. Recover with "restart".';
+    },
+  },
+  restart: {
+    parameters: [],
+    help: 'switch it off and on again',
+    perform(printer) {
+      assertPowered(printer);
+      printer.reboot();
+      return 'The printer has restarted.';
+    },
+  },
+  'power-cut': {
+    parameters: [],
+    help: 'cut the power of the printer and its host',
+    perform(printer) {
+      printer.setMains(false);
+      return 'The power is cut. Restore it with "power-on".';
+    },
+  },
+  'power-on': {
+    parameters: [],
+    help: 'restore the power',
+    perform(printer) {
+      printer.setMains(true);
+      printer.setPower(true);
+      return 'The power is on.';
+    },
+  },
+  'panel-print': {
+    parameters: [],
+    help: 'start a print at the printer',
+    perform(printer) {
+      assertPowered(printer);
+      if (printer.halted) throw new UsageError('The firmware has stopped. Use "restart" first.');
+      if (printer.active || printer.task) throw new UsageError('The printer is in use.');
+      printer.store(PANEL_FILE);
+      if (printer.start(PANEL_FILE) !== 'started') throw new UsageError('The printer refused the print.');
+      return `${PANEL_FILE} is printing. Stop it with "panel-cancel".`;
+    },
+  },
+  'panel-cancel': {
+    parameters: [],
+    help: 'cancel the print at the printer',
+    perform(printer) {
+      if (!printer.cancel()) throw new UsageError('Nothing is printing.');
+      return 'The print is cancelled.';
+    },
+  },
+  show: {
+    parameters: [],
+    help: 'show what it really holds, and what its last print used',
+    perform: describeMachine,
+  },
+};
+
+const usageOf = (name: string, { parameters }: Action) => [name, ...parameters].join(' ');
+
+/** One indented line for each action. */
+export const ACTIONS_HELP = Object.entries(ACTIONS)
+  .map(([name, action]) => `  ${usageOf(name, action).padEnd(38)} ${action.help}`)
+  .join('\n');
+
+/**
+ * Performs an action, given as its name and its parameters, and returns what happened.
+ * @throws UsageError if the words are invalid, or the printer's state does not allow it
+ */
+export function performAction(printer: SimulatedPrinter, [name = '', ...words]: readonly string[]): string {
+  const action = Object.hasOwn(ACTIONS, name) ? ACTIONS[name] : undefined;
+  if (action === undefined) {
+    const problem = name === '' ? 'The action is missing' : `Unknown action "${name}"`;
+    throw new UsageError(`${problem}. Use one of: ${Object.keys(ACTIONS).join(', ')}.`);
+  }
+  const required = action.parameters.filter((parameter) => parameter.startsWith('<'));
+  if (words.length < required.length || words.length > action.parameters.length)
+    throw new UsageError(`Expected "${usageOf(name, action)}".`);
+  return action.perform(printer, words);
+}
+
+function parseSlot(printer: SimulatedPrinter, word: string | undefined): number {
+  if (word === undefined) return printer.currentSlot;
+  return integerParser('The slot', 1, Math.max(1, printer.slots.length))(word);
+}
+
+function assertPowered(printer: SimulatedPrinter): void {
+  if (!printer.powered) throw new UsageError('The printer has no power. Use "power-on" first.');
+}
+
+function describeMachine({ slots, nozzles, history }: SimulatedPrinter): string {
+  const metres = (mm: number) => `${(mm / 1000).toFixed(2)} m`;
+  const filament = ({ material, colourHex }: Spool) => `${material} ${colourHex}`;
+  const lines = [
+    `Nozzle: ${nozzles.map(({ diameterUm }) => `${diameterUm / 1000} mm`).join(', ')}`,
+    ...slots.map(
+      (spool, n) => `Slot ${n + 1}: ${spool ? `${filament(spool)}, ${metres(spool.remainingMm)} left` : 'empty'}`,
+    ),
+  ];
+  const run = history.at(-1);
+  if (run) lines.push(`Last print: ${run.file.name}, ${run.state}, layer ${run.layer} of ${run.program.layers}`);
+  for (const { tool, slot, spool, mm } of run?.usage ?? [])
+    lines.push(`  T${tool} used ${metres(mm)}${spool ? ` of ${filament(spool)} from slot ${String(slot)}` : ''}`);
+  return lines.join('\n');
+}
