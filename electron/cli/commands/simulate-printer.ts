@@ -13,7 +13,13 @@ import type { CliContext } from '../context.ts';
 import { rethrowAs } from '../files.ts';
 import { escapeText } from '../format.ts';
 
-type Options = Readonly<{ kind: DriverKind; port: number; lan?: true; printSeconds: number; sample?: string }>;
+type Options = Readonly<{
+  kind: DriverKind;
+  port: number;
+  lan?: true;
+  printSeconds: number;
+  sample?: string;
+}>;
 
 /** The default kind's server runs without one. */
 const SECRET = 'printraft';

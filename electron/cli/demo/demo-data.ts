@@ -40,7 +40,10 @@ const RUNNING_JOBS = ['J-0033', 'J-0034', 'J-0036', 'J-0037', 'J-0038'];
 const SLOTS: Readonly<Record<string, number>> = { 'XL-1': 5, 'X1C-1': 4, 'X1C-2': 4 };
 
 function withSlots(command: CommandInput): CommandInput {
-  return command.type === 'printer.create' ? { ...command, slots: SLOTS[command.id ?? ''] ?? 1 } : command;
+  if (command.type !== 'printer.create') return command;
+  const slots = SLOTS[command.id ?? ''] ?? 1;
+  const hasToolChanger = command.id === 'XL-1';
+  return { ...command, slots, ...(hasToolChanger && { nozzlesUm: Array<number>(slots).fill(400) }) };
 }
 
 /** Uploads the sample files, and returns the events that are left to replay. */

@@ -58,12 +58,10 @@ export function parseDemoOptions(
       ).conflicts(['fresh', 'empty', 'only']),
     )
     .addOption(
-      new Option('--printer <name-and-action...>', 'make a simulated printer fail, or put it right').conflicts([
-        'fresh',
-        'empty',
-        'only',
-        'kill',
-      ]),
+      new Option(
+        '--printer <name-and-action...>',
+        'make a simulated printer fail, or put it right',
+      ).conflicts(['fresh', 'empty', 'only', 'kill']),
     )
     .option(
       '--print-seconds <n>',

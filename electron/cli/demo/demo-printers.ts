@@ -7,6 +7,7 @@ import { cameraPicture } from '../../printers/simulator/camera.ts';
 import { newSpool, SimulatedPrinter, type Spool } from '../../printers/simulator/printer.ts';
 import { type RunningPrinter, startSimulatedPrinter } from '../../printers/simulator/simulated-printers.ts';
 import { type Target, callApi } from './demo-api.ts';
+import { equipAsRecorded } from './demo-equipment.ts';
 import { SeedError } from './demo-fill.ts';
 
 type Machine = Readonly<{
@@ -79,7 +80,7 @@ export function startDemoPrinters(printMs: number): Promise<DemoPrinter[]> {
 }
 
 /**
- * Saves the printers' connections, because their ports and certificates are new on every start.
+ * Gives the printers their spools and nozzles, and saves their connections, because their ports and certificates are new on every start.
  * @param previous the addresses from the last start, so that a connection that someone has changed is left alone
  */
 export async function connectPrinters(
@@ -88,9 +89,10 @@ export async function connectPrinters(
   previous?: readonly string[],
 ): Promise<void> {
   const { items } = Printers.parse(await callApi(target, 'GET', 'printers'));
-  for (const { id, kind, url, secret } of printers) {
+  for (const { id, kind, url, secret, printer } of printers) {
     const current = items.find((item) => item.id === id)?.connection?.url ?? '';
     if (previous?.includes(current) === false) continue;
+    await equipAsRecorded(target, id, printer);
     await callApi(target, 'PUT', `printers/${id}/connection`, { kind, url, secret, retrust: true });
   }
 }

@@ -47,7 +47,9 @@ const ACTIONS: Readonly<Record<string, Action>> = {
       const old = printer.slots[slot - 1];
       const spool = newSpool(material.toUpperCase(), `#${colour.slice(-6).toLowerCase()}`);
       printer.load(slot, spool);
-      const hint = old ? ` Change back with "swap-spool ${slot} ${old.material} ${old.colourHex.slice(1)}".` : '';
+      const hint = old
+        ? ` Change back with "swap-spool ${slot} ${old.material} ${old.colourHex.slice(1)}".`
+        : '';
       return `Slot ${slot} holds ${spool.material} ${spool.colourHex}.${hint}`;
     },
   },
@@ -165,12 +167,16 @@ function describeMachine({ slots, nozzles, history }: SimulatedPrinter): string 
   const lines = [
     `Nozzle: ${nozzles.map(({ diameterUm }) => `${diameterUm / 1000} mm`).join(', ')}`,
     ...slots.map(
-      (spool, n) => `Slot ${n + 1}: ${spool ? `${filament(spool)}, ${metres(spool.remainingMm)} left` : 'empty'}`,
+      (spool, n) =>
+        `Slot ${n + 1}: ${spool ? `${filament(spool)}, ${metres(spool.remainingMm)} left` : 'empty'}`,
     ),
   ];
   const run = history.at(-1);
-  if (run) lines.push(`Last print: ${run.file.name}, ${run.state}, layer ${run.layer} of ${run.program.layers}`);
+  if (run)
+    lines.push(`Last print: ${run.file.name}, ${run.state}, layer ${run.layer} of ${run.program.layers}`);
   for (const { tool, slot, spool, mm } of run?.usage ?? [])
-    lines.push(`  T${tool} used ${metres(mm)}${spool ? ` of ${filament(spool)} from slot ${String(slot)}` : ''}`);
+    lines.push(
+      `  T${tool} used ${metres(mm)}${spool ? ` of ${filament(spool)} from slot ${String(slot)}` : ''}`,
+    );
   return lines.join('\n');
 }

@@ -1,0 +1,62 @@
+import { expect, it } from 'vitest';
+import { UsageError } from '../../platform/flags.ts';
+import { performAction } from './actions.ts';
+import { newSpool, SimulatedPrinter } from './printer.ts';
+
+function setup() {
+  const printer = new SimulatedPrinter();
+  printer.slots = [newSpool('PETG', '#77c4c9'), null];
+  const perform = (line: string) => performAction(printer, line.split(' '));
+  return { printer, perform };
+}
+
+it.each(['runout', 'swap-spool 1 pla #FF0000', 'nozzle 0.6', 'thermal-runaway', 'power-cut', 'panel-print'])(
+  'says how to put "%s" right',
+  (line) => {
+    const { printer, perform } = setup();
+    const state = () => {
+      const { slots, nozzles, halted, powered, hasMains, active } = printer;
+      return JSON.stringify({ slots, nozzles, halted, powered, hasMains, active });
+    };
+    const before = state();
+    const remedy = /"(.+)"/.exec(perform(line))?.[1] ?? '';
+    expect(state()).not.toBe(before);
+    perform(remedy);
+    expect(state()).toBe(before);
+  },
+);
+
+it.each([
+  ['explode', 'Unknown action "explode". Use one of: runout, load,'],
+  ['constructor', 'Unknown action'],
+  ['', 'The action is missing.'],
+  ['runout 3', 'The slot must be a whole number from 1 to 2, not "3".'],
+  ['runout 1 2', 'Expected "runout [slot]".'],
+  ['swap-spool 1 PLA', 'Expected "swap-spool <slot> <material> <colour>".'],
+  ['swap-spool 1 PLA red', 'The colour must be six hex digits'],
+  ['swap-spool 1 #ff0000 PLA', 'The material must be a name'],
+  ['nozzle wide', 'The nozzle must be from 0.1 to 2 mm, not "wide".'],
+  ['nozzle 0.6 2', 'The extruder must be a whole number from 1 to 1'],
+  ['panel-cancel', 'Nothing is printing.'],
+  ['panel-print, nozzle 0.6', 'cannot be changed during a print'],
+  ['panel-print, panel-print', 'The printer is in use.'],
+  ['thermal-runaway, panel-print', 'Use "restart" first.'],
+  ['power-cut, restart', 'Use "power-on" first.'],
+])('refuses "%s"', (lines, message) => {
+  const { perform } = setup();
+  const [last = '', ...earlier] = lines.split(', ').reverse();
+  earlier.forEach(perform);
+  expect(() => perform(last)).toThrow(UsageError);
+  expect(() => perform(last)).toThrow(message);
+});
+
+it('shows what the printer holds and has used', () => {
+  const { printer, perform } = setup();
+  perform('panel-print');
+  printer.advance(printer.settings.printMs / 2);
+  expect(perform('show')).toBe(`Nozzle: 0.4 mm
+Slot 1: PETG #77c4c9, 334.50 m left
+Slot 2: empty
+Last print: from-the-panel.gcode, printing, layer 50 of 100
+  T0 used 0.50 m of PETG #77c4c9 from slot 1`);
+});
