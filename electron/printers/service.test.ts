@@ -1,6 +1,6 @@
 /** Three services on one state, with an in-memory network, fake drivers and a fake clock. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { OFFLINE_REPORT, type PrinterReport } from '../../shared/contract/printer-status.ts';
+import { OFFLINE_REPORT, type PrinterReport, unknownTray } from '../../shared/contract/printer-status.ts';
 import { file, fileId } from '../../shared/domain/testing/files.ts';
 import { printer, spool } from '../../shared/domain/testing/shop-fixture.ts';
 import type { Manifest } from '../../shared/drivers/manifest.ts';
@@ -149,6 +149,13 @@ async function setUp(extra: Readonly<Record<string, Readonly<Record<string, Mani
     holders: () => open().map(({ node }) => node),
   };
 }
+
+it('adds slots to the record when the printer reports more', async () => {
+  const { solo, push } = await setUp();
+  push({ trays: [1, 2, 3].map((slot) => unknownTray(slot, `Gate ${slot}`)) });
+  await pass(1_500);
+  expect(solo.shop.printers.get(ID)?.slots).toBe(3);
+});
 
 describe('ownership', () => {
   it('moves to the one workstation that has the key and can reach the printer', async () => {

@@ -53,6 +53,9 @@ async function open(options: ConnectOptions): Promise<Driver> {
     http.check(response, { [response.status]: refusal?.[1] });
   }
 
+  const run = async (script: string, limitMs: number) =>
+    http.check(await http.request('POST', '/printer/gcode/script', { json: { script }, timeoutMs: limitMs }));
+
   return {
     ...description,
     // Without trays, one extruder may still be fed by an unknown changer with any number of slots.
@@ -70,7 +73,7 @@ async function open(options: ConnectOptions): Promise<Driver> {
     },
     async start({ name, trays }) {
       await sendToolMap(
-        { http, status: () => poller.status(), changer: () => tracker.changer, timeoutMs },
+        { run, status: () => poller.status(), changer: () => tracker.changer, timeoutMs },
         trays,
       );
       await command(`start?filename=${encodeURIComponent(name)}`, timeoutMs);

@@ -14,7 +14,7 @@ import {
   trayOf,
 } from './changer.ts';
 
-const LANE_OBJECT = /^AFC_(?:stepper|\w*lane) (.+)$/;
+const LANE_OBJECT = /^AFC_(?:stepper|\w*lane) (.+)$/s;
 const BYPASS_SENSOR = /^filament_switch_sensor (?:virtual_)?bypass$/;
 /** A lane's name goes into G-code, so it may contain nothing that ends a parameter or a line. */
 const SAFE_NAME = /^[\p{L}\p{N}_.-]+$/u;

@@ -91,14 +91,14 @@ describe.each(['happy-hare', 'afc', 'snapmaker-u1', 'qidi-box', 'qidi-box-old'])
 
 describe.each(['happy-hare', 'afc'])('%s', (changer) => {
   it('prints from the bypass only while that is in use, and then from nothing else', async () => {
-    const { printer, start, driver, equipment } = await connected(changer);
+    const { printer, start, slotOf, driver, equipment } = await connected(changer);
     printer.load(5, newSpool('TPU', '#000000'));
     expect(await problemOf(start({ 0: 5 }))).toBe('trayMissing');
     printer.feeding = 5;
     expect((await driver.status()).trays[4]).toMatchObject({ external: true, loaded: true, feeding: true });
     await expect(start({ 0: 1 })).rejects.toThrow('refused: The bypass is in use');
     await start({ 0: 5 });
-    expect([equipment.received, printer.starts.length]).toEqual([[], 1]);
+    expect([equipment.received, printer.starts.length, slotOf(0)]).toEqual([[], 1, 5]);
   });
 
   it('reports Spoolman ids', async () => {

@@ -5,7 +5,7 @@ import { Degrees, Nozzle, Text } from '../../fields.ts';
 import { type HttpClient, optionalJson } from '../../http.ts';
 import { QueryResult, RawStatus } from '../messages.ts';
 import { findAfc } from './afc.ts';
-import { type Changer, type ChangerState, type Fields, trayOf } from './changer.ts';
+import { type Changer, type ChangerState, type Fields, type Klipper, trayOf } from './changer.ts';
 import { findHappyHare } from './happy-hare.ts';
 import { findQidiBox } from './qidi-box.ts';
 import { findSnapmakerU1 } from './snapmaker-u1.ts';
@@ -41,14 +41,21 @@ export class Equipment {
       Config,
     );
     const settings = RawStatus.catch({}).parse(config?.result.status.configfile?.settings);
-    // Klipper numbers its extruders without gaps.
+    return Equipment.of(settings, objects, async (name) => {
+      const { status, body } = await http.request('GET', `/server/files/config/${name}`);
+      return status === 200 ? body.toString() : null;
+    });
+  }
+
+  /** @param settings Klipper's configuration, by section */
+  static async of(
+    settings: RawStatus,
+    objects: readonly string[],
+    readConfig: Klipper['readConfig'],
+  ): Promise<Equipment> {
     const extruders = Array.from({ length: MAX_NOZZLES }, (_, index) => `extruder${index || ''}`).filter(
       (name, index) => index === 0 || objects.includes(name),
     );
-    async function readConfig(name: string) {
-      const { status, body } = await http.request('GET', `/server/files/config/${name}`);
-      return status === 200 ? body.toString() : null;
-    }
     let changer: Changer | null = null;
     for (const find of CHANGERS) changer ??= await find({ objects, extruders, readConfig });
     const diameters = extruders.map((name) => [name, Nozzle.parse(settings[name]?.nozzle_diameter)] as const);

@@ -2,7 +2,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { PrinterReport } from '../../../../../shared/contract/printer-status.ts';
 import { DriverError } from '../../driver.ts';
-import type { HttpClient } from '../../http.ts';
 import type { ChangerState, ToolMap } from './changer.ts';
 
 /** The caller has just checked that it may start, and that must still hold. A map takes a fraction of this. */
@@ -11,7 +10,8 @@ const RECHECK_MS = 200;
 const UNCONFIRMED = 'The tool map was not confirmed';
 
 type Printer = Readonly<{
-  http: HttpClient;
+  /** Runs G-code, and rejects with Klipper's error or after `timeoutMs`. */
+  run: (script: string, timeoutMs: number) => Promise<unknown>;
   /** Returns a report that is no older than the call. */
   status: () => Promise<PrinterReport>;
   /** The changer as last reported. */
@@ -37,12 +37,7 @@ export async function sendToolMap(printer: Printer, map: ToolMap): Promise<void>
     const before = await printer.status();
     requireIdle(before);
     const script = commandsFor(printer.changer(), map).join('\n');
-    if (script !== '') {
-      const { http } = printer;
-      http.check(
-        await http.request('POST', '/printer/gcode/script', { json: { script }, timeoutMs: remainingMs() }),
-      );
-    }
+    if (script !== '') await printer.run(script, remainingMs());
     let after = await printer.status();
     // Klipper counts as busy for a moment after some commands, such as those that set a changer's lights.
     while (after.state === 'busy' && performance.now() + 2 * RECHECK_MS < deadline) {

@@ -143,7 +143,7 @@ class Moonraker {
 
   /** Tells the clients what has changed. */
   push(event: PrinterEvent): void {
-    if (event === 'ended' || event === 'rebooted') this.equipment.reset();
+    this.equipment.handle(event);
     for (const [socket, { subscription }] of this.#clients) {
       if (subscription === null || this.#discarding) continue;
       const { status, eventtime } = this.#query(subscription.objects);
@@ -172,7 +172,7 @@ class Moonraker {
 
   startKlipper(): void {
     this.#klipperRuns = true;
-    this.equipment.reset();
+    this.equipment.handle('rebooted');
     this.#notify('notify_klippy_ready');
   }
 

@@ -13,7 +13,7 @@ import {
 export function afc(machine: Machine): SimulatedChanger {
   const { printer, gates } = machine;
   const lanes = gates.map((gate) => `lane${gate + 1}`);
-  const toolOf = (gate: number) => gates.findIndex((tool) => gateOf(printer, tool) === gate);
+  const toolOf = (gate: number) => gates.findIndex((tool) => gateOf(machine, tool) === gate);
 
   function laneStatus(name: string, gate: number) {
     const [loaded, spool] = [spoolIn(printer, gate) !== null, describedSpool(machine, gate)];
@@ -31,6 +31,7 @@ export function afc(machine: Machine): SimulatedChanger {
   }
 
   return {
+    hasBypass: true,
     objects() {
       const reason = pauseReason(printer);
       const isBypassed = printer.feeding === gates.length + 1;
@@ -54,8 +55,8 @@ export function afc(machine: Machine): SimulatedChanger {
         const tool = gates.find((one) => `T${one}` === MAP.toUpperCase());
         // An unknown tool is only logged.
         if (tool === undefined) return;
-        printer.toolMap[toolOf(gate)] = gateOf(printer, tool) + 1;
-        printer.toolMap[tool] = gate + 1;
+        machine.toolMap()[toolOf(gate)] = gateOf(machine, tool) + 1;
+        machine.toolMap()[tool] = gate + 1;
       },
     },
   };

@@ -20,6 +20,8 @@ export type Machine = Readonly<{
   settings: ChangerSettings;
   /** The changer's slots, counted from 0. The printer's next slot is the bypass, if the changer has one. */
   gates: readonly number[];
+  /** The changer's own map. It is the printer's, except during a print from the bypass. */
+  toolMap: () => SimulatedPrinter['toolMap'];
 }>;
 
 export type SimulatedChanger = Readonly<{
@@ -30,10 +32,11 @@ export type SimulatedChanger = Readonly<{
   files?: Readonly<Partial<Record<string, string>>>;
   /** Whether it forgets its map when a print ends or Klipper restarts. */
   resetsMap?: boolean;
+  hasBypass?: boolean;
 }>;
 
 /** The slot that a tool feeds from, counted from 0. */
-export const gateOf = ({ toolMap }: SimulatedPrinter, tool: number) => (toolMap[tool] ?? tool + 1) - 1;
+export const gateOf = ({ toolMap }: Machine, tool: number) => (toolMap()[tool] ?? tool + 1) - 1;
 
 export const spoolIn = ({ slots }: SimulatedPrinter, gate: number): Spool | null => slots[gate] ?? null;
 

@@ -1,5 +1,6 @@
 /** Presents a simulated printer's nozzles and slots as Klipper's extruders and, optionally, a filament changer. */
-import type { SimulatedPrinter } from '../../../../simulator/printer.ts';
+import { MAX_TOOLS } from '../../../../../../shared/domain/files/metadata.ts';
+import type { PrinterEvent, SimulatedPrinter } from '../../../../simulator/printer.ts';
 import type { Objects } from '../klipper.ts';
 import { afc } from './afc.ts';
 import type { ChangerSettings, Machine, SimulatedChanger } from './changer.ts';
@@ -25,12 +26,16 @@ export class SimulatedEquipment {
   readonly received: string[] = [];
   readonly #printer: SimulatedPrinter;
   readonly #changer: SimulatedChanger | undefined;
+  readonly #bypass: number;
+  #mapBeforeBypass: SimulatedPrinter['toolMap'] | null = null;
 
   /** The changer has as many slots as the printer has now, and at least four. */
   constructor(printer: SimulatedPrinter, changer?: string) {
     const gates = Array.from({ length: Math.max(printer.slots.length, MIN_GATES) }, (_, gate) => gate);
+    const toolMap = () => this.#mapBeforeBypass ?? printer.toolMap;
     this.#printer = printer;
-    this.#changer = CHANGERS.get(changer ?? '')?.({ printer, settings: this.settings, gates });
+    this.#bypass = gates.length + 1;
+    this.#changer = CHANGERS.get(changer ?? '')?.({ printer, settings: this.settings, gates, toolMap });
     if (changer !== undefined && this.#changer === undefined) throw new Error(`Unknown changer: ${changer}`);
   }
 
@@ -74,8 +79,16 @@ export class SimulatedEquipment {
     return this.#changer?.files?.[name];
   }
 
-  /** Call it when a print ends or Klipper restarts. */
-  reset(): void {
-    if (this.#changer?.resetsMap) this.#printer.toolMap = [];
+  /** Call it with each of the printer's events. A restart of Klipper counts as `rebooted`. */
+  handle(event: PrinterEvent): void {
+    const printer = this.#printer;
+    if (event === 'started' && this.#changer?.hasBypass && printer.feeding === this.#bypass) {
+      // Tool changes are ignored while the bypass is in use.
+      this.#mapBeforeBypass = printer.toolMap;
+      printer.toolMap = Array.from({ length: MAX_TOOLS }, () => this.#bypass);
+    } else if (event === 'ended' || event === 'rebooted') {
+      printer.toolMap = this.#changer?.resetsMap ? [] : (this.#mapBeforeBypass ?? printer.toolMap);
+      this.#mapBeforeBypass = null;
+    }
   }
 }

@@ -16,8 +16,9 @@ const BYPASS = -2;
 export function happyHare(machine: Machine): SimulatedChanger {
   const { printer, settings, gates } = machine;
   return {
+    hasBypass: true,
     objects() {
-      const map = gates.map((tool) => gateOf(printer, tool));
+      const map = gates.map((tool) => gateOf(machine, tool));
       const gate = printer.feeding === null ? UNKNOWN : (gates[printer.feeding - 1] ?? BYPASS);
       const spools = gates.map((one) => describedSpool(machine, one));
       return {
@@ -45,7 +46,7 @@ export function happyHare(machine: Machine): SimulatedChanger {
       MMU_TTG_MAP(params) {
         if (!settings.enabled) return;
         const gate = integer(params, 'GATE', gates.length - 1);
-        printer.toolMap[integer(params, 'TOOL', gates.length - 1)] = gate + 1;
+        machine.toolMap()[integer(params, 'TOOL', gates.length - 1)] = gate + 1;
       },
     },
   };

@@ -30,7 +30,8 @@ function nearestColour({ colourHex }: Spool): number {
   return distances.indexOf(Math.min(...distances)) + 1;
 }
 
-export function qidiBox({ printer, settings, gates }: Machine, firmware: 'old' | 'new'): SimulatedChanger {
+export function qidiBox(machine: Machine, firmware: 'old' | 'new'): SimulatedChanger {
+  const { printer, settings, gates } = machine;
   return {
     files: { 'officiall_filas_list.cfg': DICTIONARY },
     objects() {
@@ -42,7 +43,7 @@ export function qidiBox({ printer, settings, gates }: Machine, firmware: 'old' |
       const box: Record<string, unknown> = {};
       for (const gate of gates) {
         const spool = spoolIn(printer, gate);
-        variables[`value_t${gate}`] = `slot${gateOf(printer, gate)}`;
+        variables[`value_t${gate}`] = `slot${gateOf(machine, gate)}`;
         // An empty slot keeps its last values.
         variables[`filament_slot${gate}`] = spool ? materialIndex(spool) : 1;
         variables[`color_slot${gate}`] = spool ? nearestColour(spool) : 1;
@@ -52,7 +53,7 @@ export function qidiBox({ printer, settings, gates }: Machine, firmware: 'old' |
         const [unit, position] = [Math.floor(gate / SLOTS_PER_BOX), gate % SLOTS_PER_BOX];
         box[`box${unit}_filament_info_${position}_filament_type`] = spool.material;
       }
-      printer.toolMap.forEach((_, tool) => (variables[`value_t${tool}`] = `slot${gateOf(printer, tool)}`));
+      machine.toolMap().forEach((_, tool) => (variables[`value_t${tool}`] = `slot${gateOf(machine, tool)}`));
       const current = printer.task?.kind === 'filament' ? 0 : -1;
       return {
         save_variables: { variables },
@@ -74,7 +75,7 @@ export function qidiBox({ printer, settings, gates }: Machine, firmware: 'old' |
         if (tool === undefined) return;
         const gate = /^'slot(\d+)'$/.exec(VALUE)?.[1];
         if (gate === undefined) throw new CommandError(`Unable to parse '${VALUE}' as a literal`);
-        printer.toolMap[Number(tool)] = Number(gate) + 1;
+        machine.toolMap()[Number(tool)] = Number(gate) + 1;
       },
     },
   };

@@ -38,7 +38,7 @@ export function snapmakerU1(machine: Machine): SimulatedChanger {
           filament_color_rgba: spools.map(
             (spool) => `${spool?.colourHex.slice(1).toUpperCase() ?? 'FFFFFF'}FF`,
           ),
-          extruder_map_table: Array.from({ length: TOOLS }, (_, tool) => HEADS[gateOf(printer, tool)] ?? 0),
+          extruder_map_table: Array.from({ length: TOOLS }, (_, tool) => HEADS[gateOf(machine, tool)] ?? 0),
         },
         filament_detect: { info: HEADS.map((head) => ({ CARD_UID: cardId(head) })) },
         machine_state_manager: { main_state: MAIN_STATES[state] },
@@ -49,7 +49,7 @@ export function snapmakerU1(machine: Machine): SimulatedChanger {
       SET_PRINT_EXTRUDER_MAP(params) {
         requireIdle();
         const head = integer(params, 'MAP_EXTRUDER', HEADS.length - 1);
-        printer.toolMap[integer(params, 'CONFIG_EXTRUDER', TOOLS - 1)] = head + 1;
+        machine.toolMap()[integer(params, 'CONFIG_EXTRUDER', TOOLS - 1)] = head + 1;
       },
       SET_PRINT_USED_EXTRUDERS: requireIdle,
     },
