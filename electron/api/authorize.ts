@@ -191,6 +191,14 @@ export function authorize(
         demand('shop.view');
         return workstation.printers.camera(id, waitMs);
       },
+      async record(id, action) {
+        demand('settings.manage');
+        return workstation.printers.record(id, action);
+      },
+      async readRecording(id) {
+        demand('settings.manage');
+        return workstation.printers.readRecording(id);
+      },
       async control(id, request, by) {
         demand('prints.control');
         return workstation.printers.control(id, request, author(by?.operator));

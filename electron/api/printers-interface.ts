@@ -9,6 +9,7 @@ import type {
 import type { CameraFrame } from '../../shared/contract/camera.ts';
 import type { DiscoveredPrinter } from '../../shared/contract/printer-discovery.ts';
 import type { PrinterStatus } from '../../shared/contract/printer-status.ts';
+import type { RecordingAction, RecordingResult } from '../../shared/contract/recordings.ts';
 import type { Author } from '../../shared/domain/access/permissions.ts';
 import type { CommandResult } from '../../shared/domain/results.ts';
 
@@ -39,4 +40,8 @@ export interface Printers {
   discover(): Promise<readonly DiscoveredPrinter[]>;
   /** Waits up to `waitMs` for a fresh camera image, then returns the latest, or null if there is none. */
   camera(id: string, waitMs: number): Promise<CameraFrame | null>;
+  /** Starts, stops or looks up a recording of the printer's traffic, on whichever workstation is connected to it. */
+  record(id: string, action: RecordingAction): Promise<RecordingResult>;
+  /** Returns the newest recording as JSON lines, or null unless it has finished. Rejects with Unavailable. */
+  readRecording(id: string): Promise<string | null>;
 }

@@ -126,6 +126,13 @@ it.each(ROLES)('agrees on what the %s role may do', async (role) => {
     ...(await both('control', { printer, action: 'cancel' })),
     await rest('POST', '/api/v2/printers/missing/cancel'),
   ]);
+  check('record', 'admin', [
+    ...(await both('record', { printer, action: 'start' })),
+    await rest('POST', '/api/v2/printers/missing/recording'),
+    await rest('GET', '/api/v2/printers/missing/recording'),
+    await rest('POST', '/api/v2/printers/missing/recording/stop'),
+    await rest('GET', '/api/v2/printers/missing/recording/file'),
+  ]);
   check('status', 'viewer', [
     ...(await both('camera', { printer })),
     await rest('GET', '/api/v2/printers/missing/camera'),

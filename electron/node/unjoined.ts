@@ -129,6 +129,8 @@ export function createUnjoinedWorkstation(ports: UnjoinedPorts): UnjoinedWorksta
       control: refuse,
       discover: refuse,
       camera: refuse,
+      record: refuse,
+      readRecording: refuse,
     },
     setSecret: refuse,
     manageChannels: refuse,

@@ -71,6 +71,8 @@ export function createWorkstationProxy(first: Workstation): WorkstationProxy {
       test: (...args) => inner.printers.test(...args),
       control: (...args) => inner.printers.control(...args),
       discover: () => inner.printers.discover(),
+      record: (...args) => inner.printers.record(...args),
+      readRecording: (id) => inner.printers.readRecording(id),
       camera: (...args) => inner.printers.camera(...args),
     },
     get shop() {

@@ -95,7 +95,7 @@ export async function tryConnection(dial: Dial, signal: AbortSignal): Promise<Co
   }
 }
 
-async function readKey({ readSecret }: DialerPorts, { secretName }: Connection): Promise<string> {
+export async function readKey({ readSecret }: DialerPorts, { secretName }: Connection): Promise<string> {
   const key = secretName === null ? '' : await readSecret(secretName).catch(() => null);
   if (key === null) throw new DriverError('keyMissing');
   return key;

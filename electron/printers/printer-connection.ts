@@ -13,6 +13,7 @@ import { type Driver, DriverError } from './drivers/driver.ts';
 import type { Logger } from '../platform/logging/logger.ts';
 import { type DialerPorts, dialPrinter, UNPINNED } from './dialer.ts';
 import { type LoopPorts, PrintLoop } from './print-loop.ts';
+import { Recorder } from './recording/recorder.ts';
 import { type Session, Supervisor, toProblem } from './supervisor.ts';
 import { type Reading as SharedReading, TICK_MS } from './telemetry.ts';
 
@@ -36,6 +37,7 @@ const EFFECT_MS = 8_000;
 
 /** Connects at once. Each revision of the connection's settings needs a new instance. */
 export class PrinterConnection {
+  readonly recorder = new Recorder();
   readonly #id: string;
   readonly #ports: ConnectionPorts;
   /** Undefined if this workstation lacks the driver. Every attempt to connect then fails. */
@@ -69,7 +71,8 @@ export class PrinterConnection {
       },
       onError: (err) => ports.log.error({ err }, `Could not manage the print on printer ${id}.`),
     });
-    this.#supervisor = new Supervisor((options) => dialPrinter(ports, id, this.#seen)(options), {
+    const dial = this.recorder.tap((options) => dialPrinter(ports, id, this.#seen)(options));
+    this.#supervisor = new Supervisor(dial, {
       report: (report) => {
         this.#update({ report });
         this.#loop.report(report);
@@ -109,6 +112,7 @@ export class PrinterConnection {
     this.#session = null;
     this.#loop.stop();
     this.#supervisor.stop();
+    this.recorder.stop();
     this.#publish(null);
   }
 

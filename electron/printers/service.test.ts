@@ -464,3 +464,34 @@ it('sends a command only for the print that it names, and only while printer con
   expect(await ask()).toMatchObject({ problem: { code: 'controlOff' } });
   expect(pause).toHaveBeenCalledOnce();
 });
+
+it('records from any workstation, and keeps the recording when the printer gets another owner', async () => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'performance'] });
+  const { b, c, dials, block, status } = await setUp();
+  const answer = async <T>(request: Promise<T>) => {
+    let isDone = false;
+    void request.finally(() => (isDone = true));
+    await vi.waitUntil(() => isDone, { timeout: 20_000, interval: 10 });
+    return request;
+  };
+  expect(await answer(c.record(ID, { action: 'status' }))).toEqual({ ok: true, recording: null });
+  await answer(c.record(ID, { action: 'start', seconds: 180 }));
+  await pass(10_000);
+  const again = await answer(b.record(ID, { action: 'start', seconds: 180 }));
+  expect(again.ok && again.recording?.state === 'recording' && again.recording.remainingSeconds).toBeLessThan(
+    171,
+  );
+  expect([dials.length, await answer(c.readRecording(ID))]).toEqual([1, null]);
+
+  // More than one frame's worth.
+  const message = JSON.stringify({ logs: Array<string>(30_000).fill('ok') });
+  dials[0]?.onTraffic?.({ ws: 'received', message });
+  block('a');
+  await pass(3_000);
+  expect(status()?.owner).not.toBe('a');
+  expect(await answer(b.record(ID, { action: 'stop' }))).toMatchObject({ recording: { state: 'finished' } });
+  expect(await answer(c.readRecording(ID))).toContain(message);
+  expect(await answer(c.record('other', { action: 'start', seconds: 1 }))).toMatchObject({
+    problem: { code: 'notConnected' },
+  });
+});

@@ -8,6 +8,7 @@ import {
   type ControlResult,
   TEMPERATURE_INTERVAL_MS,
 } from '../../shared/contract/printer-control.ts';
+import type { RecordingAction } from '../../shared/contract/recordings.ts';
 import type { Author } from '../../shared/domain/access/permissions.ts';
 import type { CommandInput, InternalCommand } from '../../shared/domain/commands.ts';
 import { refuse } from '../../shared/domain/handler.ts';
@@ -30,6 +31,7 @@ import { Dispatcher } from './dispatcher.ts';
 import { PrinterConnection, type ConnectionPorts } from './printer-connection.ts';
 import { monitorDelay } from './ownership.ts';
 import { definePrinterRequest } from './peer-requests.ts';
+import { Recordings } from './recording/recordings.ts';
 import { StatusStore } from './status-store.ts';
 import { type Session, toProblem } from './supervisor.ts';
 import { isLive, type Reading, Telemetry, TelemetryMessage, TICK_MS } from './telemetry.ts';
@@ -66,6 +68,7 @@ export class PrinterService implements Printers {
   readonly #store = new StatusStore();
   readonly #telemetry: Telemetry;
   readonly #cameras: Cameras;
+  readonly #recordings: Recordings;
   readonly #assigner: Assigner;
   readonly #dispatcher: Dispatcher;
   readonly #sendControl: (id: string, request: ControlRequest) => Promise<null>;
@@ -102,6 +105,11 @@ export class PrinterService implements Printers {
       loopbackOnly: ports.loopbackOnly,
       onError: (printer, cause) =>
         ports.log.warn({ printer, problem: toProblem(networkError(cause)) }, 'Could not read a camera.'),
+    });
+    this.#recordings = new Recordings({
+      ...ports,
+      holder: (id) => this.#bestReading(id)?.[0] ?? this.#records.get(id)?.owner ?? null,
+      recorder: (id) => this.#connections.get(id)?.recorder,
     });
     this.#assigner = new Assigner({
       submit: ports.submit,
@@ -197,6 +205,14 @@ export class PrinterService implements Printers {
 
   camera(id: string, waitMs: number) {
     return this.#cameras.frame(id, waitMs);
+  }
+
+  record(id: string, action: RecordingAction) {
+    return this.#recordings.run(id, action);
+  }
+
+  readRecording(id: string) {
+    return this.#recordings.text(id);
   }
 
   async setConnection(id: string, input: ConnectionInput | null, author?: Author): Promise<CommandResult> {

@@ -15,7 +15,7 @@ const STABLE_MS = 10_000;
 
 /** Opens a connection to a particular printer. */
 export type Dial = (
-  options: Pick<ConnectOptions, 'signal' | 'onReport' | 'onAlive' | 'onLost'>,
+  options: Pick<ConnectOptions, 'signal' | 'onReport' | 'onAlive' | 'onLost' | 'onTraffic'>,
 ) => Promise<Driver>;
 
 /** An open connection. `signal` aborts when it closes. */

@@ -45,6 +45,7 @@ import {
 import type { CameraReply } from './camera.ts';
 import type { DiscoveredPrinter } from './printer-discovery.ts';
 import type { PrinterStatus } from './printer-status.ts';
+import { RecordingAction, type RecordingResult } from './recordings.ts';
 import { type Report, ReportQuery } from './reports.ts';
 import { ChannelAction, type ChannelResult } from './channels.ts';
 
@@ -178,6 +179,8 @@ export const Requests = {
   temperatures: request(z.object({ printer: Id })).returns<
     Readonly<{ samples: readonly TemperatureSample[] }>
   >(),
+  /** Starts, stops or looks up a recording of a printer's traffic. `save` saves it. */
+  record: request(RecordingAction.and(z.object({ printer: Id }))).returns<RecordingResult>(),
   /** Starts or extends a search for printers, and returns those found so far. */
   discover: request(z.object({})).returns<Readonly<{ printers: readonly DiscoveredPrinter[] }>>(),
   /** Returns the latest camera image, without waiting for a camera that is still connecting. */

@@ -16,7 +16,7 @@ import { batchBytes } from '../../../shared/transfer/import-file.ts';
 import { truncateCommand } from './truncate-command.ts';
 import { formatIssues } from './format-issues.ts';
 import { toFailure } from './failures.ts';
-import { fileToSave, previewImport, type Saver } from './files.ts';
+import { fileToSave, previewImport, recordingToSave, type Saver } from './files.ts';
 import { readPage } from './pages.ts';
 import { readRecord } from './read-record.ts';
 import { readReport } from './reports.ts';
@@ -182,6 +182,8 @@ export function createClientConnection(
       runRequest<'temperatures'>(id, () =>
         enqueueRead(() => Promise.resolve({ samples: workstation().printers.temperatures(printer) })),
       ),
+    record: (id, { printer, ...action }) =>
+      runRequest<'record'>(id, () => workstation().printers.record(printer, action)),
     discover: (id) =>
       runRequest<'discover'>(id, async () => ({ printers: await workstation().printers.discover() })),
     camera: (id, { printer, known }) =>
@@ -207,6 +209,8 @@ export function createClientConnection(
     save: (id, params) => {
       const { save } = port;
       if (save === undefined) fail(id, 'badRequest', 'request: this client cannot show a save dialog');
+      else if (params.kind === 'recording')
+        runRequest<'save'>(id, async () => save(await recordingToSave(workstation(), params.printer)));
       else
         runRequest<'save'>(id, () =>
           save(fileToSave(workstation(params.kind === 'file' ? 'files.download' : 'data.export'), params)),

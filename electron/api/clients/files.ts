@@ -15,11 +15,12 @@ import { exportConsistently } from './consistent-export.ts';
 import { detectKindSteps, failedFilePlan } from '../../../shared/transfer/import-file.ts';
 import { SHEETS } from '../../../shared/transfer/sheets/index.ts';
 import { mappableColumns } from '../../../shared/transfer/sheets/sheet.ts';
-import type { Workstation } from '../workstation-interface.ts';
+import { Unavailable, type Workstation } from '../workstation-interface.ts';
 import { planFile, toUiSummary } from './import-plan.ts';
 import { runInSlices } from './time-slices.ts';
 import { downloadName } from '../../../shared/contract/uploads.ts';
 import { type Library, LibraryError } from '../library-interface.ts';
+import { RECORDING_FILE_NAME } from '../../../shared/contract/recordings.ts';
 import { reportFileName } from '../../../shared/contract/reports.ts';
 import { exportReport } from './reports.ts';
 
@@ -67,7 +68,7 @@ export async function previewImport(
 /** Returns the export or library file that a save request asks for. */
 export function fileToSave(
   { shop, library }: Pick<Workstation, 'shop' | 'library'>,
-  params: z.output<typeof SaveParams>,
+  params: Exclude<z.output<typeof SaveParams>, { kind: 'recording' }>,
 ): FileToSave {
   if (params.kind === 'file') {
     const file = shop.files.get(params.id);
@@ -79,6 +80,15 @@ export function fileToSave(
   if (params.kind === 'activity')
     return { name: exportFileName('activity'), parts: withByteOrderMark(writeCsv(params.rows)) };
   return exportConsistently(params.kind, shop);
+}
+
+export async function recordingToSave(
+  { printers }: Pick<Workstation, 'printers'>,
+  printer: string,
+): Promise<FileToSave> {
+  const text = await printers.readRecording(printer);
+  if (text === null) throw new Unavailable('No workstation has a finished recording of this printer.');
+  return { name: RECORDING_FILE_NAME, parts: [text] };
 }
 
 async function* readContent(library: Library, id: string): AsyncGenerator<Uint8Array> {

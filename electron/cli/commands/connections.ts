@@ -1,4 +1,5 @@
 /** The `printers` commands for connected printers. */
+import { setTimeout as delay } from 'node:timers/promises';
 import { Argument, type Command, InvalidArgumentError } from 'commander';
 import { z } from 'zod';
 import { type ControlAction, CONTROLS } from '../../../shared/contract/controls.ts';
@@ -9,16 +10,25 @@ import {
   formatPrinterProblem,
 } from '../../../shared/contract/printer-messages.ts';
 import { PrinterStatus } from '../../../shared/contract/printer-status.ts';
+import {
+  DEFAULT_RECORDING_SECONDS,
+  RECORDING_FILE_NAME,
+  RecordingStatus,
+} from '../../../shared/contract/recordings.ts';
 import { Print, Printer } from '../../../shared/contract/v2.ts';
 import { DRIVER_KINDS, MANIFESTS } from '../../../shared/drivers/manifests.ts';
 import { optionFor, resolveStartOptions } from '../../../shared/drivers/start-options.ts';
 import { ENGLISH } from '../../../shared/i18n/translator.ts';
 import { type CliContext, keyOption } from '../context.ts';
 import { CliError } from '../errors.ts';
+import { writeExportFile } from '../files.ts';
 import { formatList, NONE } from '../format.ts';
 import type { RecordsApi } from '../records-api.ts';
 
 type ConnectOptions = Readonly<{ askSecret?: true; serial?: string; cameraUrl?: string; retrust?: true }>;
+type RecordOptions = Readonly<{ seconds: string; out: string; stop?: true }>;
+
+const RECORDING_POLL_MS = 500;
 
 const pathOf = (id: string, endpoint: string) => `/api/v2/printers/${encodeURIComponent(id)}/${endpoint}`;
 
@@ -67,6 +77,14 @@ export function addConnectionCommands(printers: Command, context: CliContext): v
     .command('status [printer]')
     .description('Show the live status of one printer, or of all connected ones.')
     .action((printer: string | undefined) => printStatus(context, printer));
+
+  printers
+    .command('record <printer>')
+    .description("Save a few minutes of a printer's traffic, without keys, addresses or names.")
+    .option('--seconds <seconds>', 'how long to record, up to 600', String(DEFAULT_RECORDING_SECONDS))
+    .option('--out <file>', 'where to save it', RECORDING_FILE_NAME)
+    .option('--stop', 'finish and save the recording that was already started')
+    .action((printer: string, options: RecordOptions) => record(context, printer, options));
 
   for (const action of CONTROL_ACTIONS) addControlCommand(printers, context, action);
 }
@@ -135,6 +153,33 @@ function addControlCommand(
       });
       printSuccess(`Told ${name} to ${action.replaceAll('-', ' ')}.`, { id });
     });
+}
+
+async function record(
+  { client, reader, warn, printSuccess }: CliContext,
+  printer: string,
+  { seconds, out, stop }: RecordOptions,
+): Promise<void> {
+  const path = pathOf((await reader().findPrinter(printer)).id, 'recording');
+  const bytes = await writeExportFile(out, async () => {
+    let status = await client().writeWithoutRetry({
+      method: 'POST',
+      path: stop ? `${path}/stop` : path,
+      body: stop ? {} : { seconds: Number(seconds) },
+      schema: RecordingStatus,
+      hint: 'It is safe to run the command again.',
+    });
+    if (status.state === 'recording')
+      warn(
+        `Recording for ${status.remainingSeconds} s. To finish early, interrupt this and run it with --stop.`,
+      );
+    while (status.state === 'recording') {
+      await delay(RECORDING_POLL_MS);
+      status = await client().read(path, RecordingStatus);
+    }
+    return client().text(`${path}/file`, '{');
+  });
+  printSuccess(`Saved ${out}.`, { file: out, bytes });
 }
 
 async function printStatus({ client, reader, print }: CliContext, only: string | undefined): Promise<void> {

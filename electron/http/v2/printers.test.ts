@@ -19,6 +19,8 @@ it.each([
   ['GET', '/printers/live/temperatures', 200, { items: [] }],
   ['GET', '/printers/manual/status', 200, { state: 'offline', problem: { code: 'notConnected' } }],
   ['GET', '/printers/missing/status', 404, { code: 'notFound' }],
+  ['GET', '/printers/live/recording', 404, { code: 'noRecording' }],
+  ['GET', '/printers/live/recording/file', 404, { code: 'noRecording' }],
   ['POST', '/printers/live/pause', 204, ''],
   ['POST', '/printers/manual/cancel', 409, { code: 'notConnected' }],
 ])('answers %s %s with %i in a read-only shop', async (method, path, status, body) => {

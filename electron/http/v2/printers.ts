@@ -19,6 +19,12 @@ import {
   type PrinterProblem,
   PrinterStatus,
 } from '../../../shared/contract/printer-status.ts';
+import {
+  RECORDING_FILE_NAME,
+  type RecordingAction,
+  RecordingSeconds,
+  RecordingStatus,
+} from '../../../shared/contract/recordings.ts';
 import { RECORDS, writeResponseSchema } from '../../../shared/contract/v2.ts';
 import type { CommandResult } from '../../../shared/domain/results.ts';
 import { Id } from '../../../shared/domain/text.ts';
@@ -48,6 +54,7 @@ export function registerPrinters(app: ZodApp): void {
   registerConnections(app);
   registerStatuses(app);
   registerCamera(app);
+  registerRecording(app);
   for (const action of CONTROL_ACTIONS) registerControl(app, action);
 }
 
@@ -177,6 +184,63 @@ const allowEmptyBody: preValidationHookHandler = (request, _reply, done) => {
   request.body ??= {};
   done();
 };
+
+function registerRecording(app: ZodApp): void {
+  const config = { permission: 'settings.manage' } as const;
+  const failures = problems(404, 409, 502, 504);
+  const schema = { params: IdParams, response: { 200: RecordingStatus, ...failures } };
+  const missing = (message: string) => new HttpError(404, message, {}, 'noRecording');
+  async function record(request: Pick<FastifyRequest, 'workstation'>, id: string, action: RecordingAction) {
+    await requirePrinter(request, id);
+    const result = await request.workstation.printers.record(id, action);
+    if (!result.ok) throw problemToHttpError(result.problem);
+    if (result.recording === null) throw missing('This printer has no recording.');
+    return result.recording;
+  }
+  app.post(`${PATH}/recording`, {
+    config,
+    schema: {
+      summary: "Start recording a printer's traffic.",
+      description: 'It replaces a finished recording. One that is still running continues unchanged.',
+      body: z.strictObject({ seconds: RecordingSeconds }),
+      ...schema,
+    },
+    preValidation: allowEmptyBody,
+    handler: (request) => record(request, request.params.id, { action: 'start', ...request.body }),
+  });
+  app.get(`${PATH}/recording`, {
+    config,
+    schema: { summary: "Get the state of a printer's recording.", ...schema },
+    handler: (request) => record(request, request.params.id, { action: 'status' }),
+  });
+  app.post(`${PATH}/recording/stop`, {
+    config,
+    schema: { summary: 'Finish a recording early.', ...schema },
+    handler: (request) => record(request, request.params.id, { action: 'stop' }),
+  });
+  app.get(`${PATH}/recording/file`, {
+    config,
+    schema: {
+      summary:
+        'Download a finished recording as JSON lines, without keys, serial numbers, addresses or names.',
+      params: IdParams,
+      querystring: ReadQuery,
+      response: { 200: mediaResponse('application/x-ndjson'), ...problems(404) },
+    },
+    handler: async (request, reply) => {
+      await requirePrinter(request, request.params.id);
+      const text = await request.workstation.printers.readRecording(request.params.id);
+      if (text === null) throw missing('This printer has no finished recording.');
+      return reply
+        .type('application/x-ndjson')
+        .headers({
+          'cache-control': 'no-store',
+          'content-disposition': `attachment; filename="${RECORDING_FILE_NAME}"`,
+        })
+        .send(text);
+    },
+  });
+}
 
 function registerControl(app: ZodApp, action: ControlAction): void {
   app.post(`${PATH}/${action}`, {

@@ -36,6 +36,8 @@ export function createFakePrinters(): FakePrinters {
     temperatures: () => [],
     discover: () => Promise.resolve([]),
     camera: () => Promise.resolve(null),
+    record: () => Promise.resolve({ ok: true, recording: null }),
+    readRecording: () => Promise.resolve(null),
     setConnection: (id) =>
       Promise.resolve({ ok: false, refusal: { code: 'notFound', params: { kind: 'printer', id } } }),
     test: () => Promise.resolve({ ok: false, problem: { code: 'unreachable', detail: '' } }),

@@ -7,9 +7,11 @@ import { createServer as createTcpServer } from 'node:net';
 import type { Socket } from 'node:net';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { type CliResult, listen, runCli } from '../../cli/testing/run-cli.ts';
+import { startSimulatedPrinter } from '../../printers/simulator/simulated-printers.ts';
 import { createTempDir, startEntry } from '../support/fixtures.ts';
+import { seedAsOwner } from '../support/owner.ts';
 import type { EntryOptions, RunningEntry } from '../support/run-entry.ts';
 import { startShop } from '../support/shop-processes.ts';
 import type { ShopProcesses } from '../support/shop-processes.ts';
@@ -55,6 +57,25 @@ beforeAll(async () => {
 afterAll(() => shop.stopAll());
 
 describe('against a three-node shop', () => {
+  it('records a printer', async () => {
+    const server = await startSimulatedPrinter('prusalink', { secret: '' });
+    onTestFinished(() => server.close());
+    await shop.waitForLeader();
+    await seedAsOwner(shop.url(1), [
+      { type: 'printer.create', id: 'Recorded', maker: 'Prusa', model: 'MK4S' },
+    ]);
+    await cli(1, 'printers connect Recorded prusalink', server.url);
+    await until('an answer', async () => /idle|key/i.test((await cli(2, 'printers status Recorded')).stdout));
+    const [first, second] = [join(await createTempDir(), 'a.jsonl'), join(await createTempDir(), 'b.jsonl')];
+    expect(await cli(2, 'printers record Recorded --seconds 1 --out', first)).toMatchObject({ code: 0 });
+    expect(await readFile(first, 'utf8')).toMatch(
+      /^\{"t":0,"driver":"prusalink"[^]*"\/api\/version"[^]*time was up/,
+    );
+    await cli(1, 'printers record Recorded --stop --out', second);
+    expect(await readFile(second, 'utf8')).toBe(await readFile(first, 'utf8'));
+    await cli(1, 'printers disconnect Recorded');
+  });
+
   it('reports the leader and peers', async () => {
     const leader = await shop.waitForLeader();
     // The followers may not have connected to each other yet.

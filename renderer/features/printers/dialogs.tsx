@@ -1,6 +1,7 @@
 import { BY_ID, dialog, recordDialog } from '../../components/define-dialog.tsx';
 import { RetireForm } from '../../components/forms/confirm-form.tsx';
 import { ConnectPrinter, DisconnectPrinter } from './connect/connect-printer.tsx';
+import { RecordPrinter } from './connect/record-printer.tsx';
 import { AddPrinter, EditPrinter } from './printer-forms.tsx';
 
 export const PRINTER_DIALOGS = {
@@ -8,5 +9,6 @@ export const PRINTER_DIALOGS = {
   'printer.edit': recordDialog('printer', EditPrinter),
   'printer.connect': recordDialog('printer', ConnectPrinter),
   'printer.disconnect': dialog(DisconnectPrinter, BY_ID),
+  'printer.record': recordDialog('printer', RecordPrinter),
   'printer.retire': recordDialog('printer', ({ id }) => <RetireForm kind="printer" id={id} />),
 };

@@ -1,4 +1,4 @@
-import { Check, Plug, RefreshCcw, Wrench, Zap, ZapOff } from 'lucide-react';
+import { Check, CircleDot, Plug, RefreshCcw, Wrench, Zap, ZapOff } from 'lucide-react';
 import { ActionMenu } from '../../components/action-menu.tsx';
 import type { MenuAction } from '../../components/action-menu.tsx';
 import { useRecordActions } from '../../components/record-actions.tsx';
@@ -29,6 +29,12 @@ export function PrinterActions({ printer }: Readonly<{ printer: PrinterStatus }>
       icon: <Plug aria-hidden size={15} />,
       needs: 'printers.manage',
       run: () => openDialog({ form: 'printer.connect', id }),
+    };
+    const record: MenuAction = {
+      label: t('connect.record.menu'),
+      icon: <CircleDot aria-hidden size={15} />,
+      needs: 'settings.manage',
+      run: () => openDialog({ form: 'printer.record', id }),
     };
     const maintain: MenuAction = {
       label: t(inMaintenance ? 'printers.actions.endMaintenance' : 'printers.actions.startMaintenance'),
@@ -66,6 +72,7 @@ export function PrinterActions({ printer }: Readonly<{ printer: PrinterStatus }>
       maintain,
       connect,
       ...(printer.connection || autoDispatch ? [dispatch] : []),
+      ...(printer.connection ? [record] : []),
       ...common.slice(-1),
     ];
   };

@@ -14,6 +14,7 @@ import { BYTE_ORDER_MARK, writeCsv } from '../../../shared/transfer/csv.ts';
 import { RequestFailure } from '../../net/transport.ts';
 import type { Transport } from '../../net/transport.ts';
 import type { SaveFile } from '../../lib/save-file.ts';
+import { RECORDING_FILE_NAME } from '../../../shared/contract/recordings.ts';
 import { reportFileName, type ReportScope } from '../../../shared/contract/reports.ts';
 
 /** Why a file could not be previewed. `failed` carries the workstation's message. */
@@ -41,6 +42,7 @@ export type FileClient = Readonly<{
   /** Exports records. Resolves with the error, or null on success. */
   save: (kind: ExportName) => Promise<ExportError | null>;
   saveReport: (scope: ReportScope) => Promise<ExportError | null>;
+  saveRecording: (printer: string) => Promise<ExportError | null>;
   /**
    * Like `save`, for a table built by this page.
    * @param rows the header row comes first
@@ -107,6 +109,10 @@ export function createFileClient(transport: Pick<Transport, 'request'>, browser:
     async saveReport(scope) {
       if (browser === null) return saveByApp({ kind: 'report', scope });
       return download(browser, reportFileName(scope), 'reports/csv', scope);
+    },
+    async saveRecording(printer) {
+      if (browser === null) return saveByApp({ kind: 'recording', printer });
+      return download(browser, RECORDING_FILE_NAME, `printers/${encodeURIComponent(printer)}/recording/file`);
     },
     async saveActivity(rows) {
       if (browser !== null) {

@@ -1,7 +1,9 @@
-/** Finds and connects printers, and reads their cameras. Unlike commands, these requests are never stored. */
+/** Finds, connects and records printers, and reads their cameras. Unlike commands, these requests are never stored. */
 import type { CameraReply } from '../../../shared/contract/camera.ts';
 import type { ConnectionInput, ConnectionTest } from '../../../shared/contract/printer-control.ts';
 import type { DiscoveredPrinter } from '../../../shared/contract/printer-discovery.ts';
+import { formatPrinterProblem } from '../../../shared/contract/printer-messages.ts';
+import type { RecordingAction, RecordingStatus } from '../../../shared/contract/recordings.ts';
 import { formatRefusal } from '../../../shared/contract/refusal-messages.ts';
 import type { Transport } from '../../net/transport.ts';
 import { type Answer, requestFailed } from '../access/access-client.ts';
@@ -14,6 +16,10 @@ export type DeviceClient = Readonly<{
   /** Returns null if the workstation did not answer. */
   test: (connection: ConnectionInput, printer?: string) => Promise<ConnectionTest | null>;
   connect: (printer: string, connection: ConnectionInput) => Promise<Answer>;
+  record: (
+    printer: string,
+    action: RecordingAction['action'],
+  ) => Promise<Answer<{ recording: RecordingStatus | null }>>;
   /** @param known the id of the frame that is already shown */
   frame: (printer: string, known: string | undefined, signal: AbortSignal) => Promise<CameraReply | null>;
 }>;
@@ -41,6 +47,17 @@ export function createDeviceClient(transport: Pick<Transport, 'request'>): Devic
               : { ok: false, message: formatRefusal(useLanguage.getState().translator, result.refusal) },
           requestFailed,
         ),
+    record: (printer, action) =>
+      transport.request('record', { printer, action }).then(
+        (result) =>
+          result.ok
+            ? result
+            : {
+                ok: false,
+                message: formatPrinterProblem(useLanguage.getState().translator, result.problem),
+              },
+        requestFailed,
+      ),
     frame(printer, known, signal) {
       const reply = Promise.resolve(queues.shift())
         .then(async () =>

@@ -35,6 +35,20 @@ export const connect: Translation<typeof english> = {
   disconnectTitle: '{{printer}} trennen?',
   disconnectHelp:
     'Der gespeicherte Schlüssel wird gelöscht, und Drucke werden wieder von Hand erfasst. Ein laufender Druck läuft weiter.',
+  record: {
+    menu: 'Diesen Drucker aufzeichnen',
+    title: '{{printer}} aufzeichnen',
+    help: 'Zeichnet drei Minuten lang die Meldungen dieses Druckers für einen Fehlerbericht auf. Der Druck läuft ungestört weiter.',
+    privacy:
+      'Schlüssel, Seriennummern, Adressen, Namen und Bilder werden entfernt. Die Datei lässt sich vor dem Senden lesen.',
+    running: 'Die Aufzeichnung läuft, auch wenn dieser Dialog geschlossen wird.',
+    left: 'Noch {{time}}',
+    ready: 'Die Aufzeichnung ist fertig.',
+    start: 'Aufzeichnung starten',
+    again: 'Neu aufzeichnen',
+    stop: 'Aufzeichnung beenden',
+    save: 'Aufzeichnung speichern',
+  },
   camera: {
     picture: 'Kamerabild von {{printer}}',
     loading: 'Kamera wird verbunden …',

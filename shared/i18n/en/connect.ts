@@ -33,6 +33,20 @@ export const connect = {
   disconnectTitle: 'Disconnect {{printer}}?',
   disconnectHelp:
     'Its saved key is deleted, and you record its prints by hand again. A running print continues.',
+  record: {
+    menu: 'Record this printer',
+    title: 'Record {{printer}}',
+    help: 'Records three minutes of this printer’s messages, to attach to a bug report. Printing is not affected.',
+    privacy:
+      'Keys, serial numbers, addresses, names and pictures are removed. You can read the file before you send it.',
+    running: 'Recording. You can close this and save it later.',
+    left: '{{time}} left',
+    ready: 'The recording is ready.',
+    start: 'Start recording',
+    again: 'Record again',
+    stop: 'Stop recording',
+    save: 'Save recording',
+  },
   camera: {
     picture: 'Camera picture of {{printer}}',
     loading: 'Connecting to the camera…',

@@ -54,6 +54,13 @@ export const CONNECT_FORMS = {
       await driver.press('Disconnect');
     },
   },
+  'printer.record': {
+    name: 'dialog-record',
+    stage: 'connected',
+    screen: 'printers',
+    before: stubRequests({ record: { ok: true, recording: { state: 'recording', remainingSeconds: 134 } } }),
+    act: menu('MK4S-6', 'Record this printer'),
+  },
 } satisfies Record<string, Scene>;
 
 export const CONNECT: readonly Scene[] = [

@@ -24,7 +24,17 @@ export type RecordedLine = Readonly<{
   error?: string;
   /** A WebSocket event, as the client saw it. */
   ws?: 'open' | 'sent' | 'received' | 'ping' | 'closed';
+  mqtt?: 'sent' | 'received';
+  topic?: string;
+  ftp?: 'sent' | 'received';
   message?: unknown;
+  /** The size of a picture or file that is left out. */
+  omittedBytes?: number;
+  /** "Record this printer" names the driver in the first line, and notes each connection and each reported state. */
+  driver?: string;
+  connection?: 'opening' | 'open' | 'closed';
+  problem?: string | null;
+  reported?: string;
 }>;
 
 /**

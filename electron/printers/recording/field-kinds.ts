@@ -1,0 +1,78 @@
+/** Tells from a field's name what it holds. A field that no rule knows is `text`, of which only known words stay. */
+import { partsOf } from './vocabulary.ts';
+
+export type FieldKind =
+  /** Removed, with everything inside. */
+  | 'secret'
+  | 'picture'
+  /** Replaced. */
+  | 'id'
+  | 'host'
+  | 'name'
+  /** A name, path or URL, in which a known word such as `usb` or `lane1` may stay. */
+  | 'path'
+  /** Kept if it has the expected shape: one word, a few words, hexadecimal digits, or a field's name. */
+  | 'code'
+  | 'product'
+  | 'hex'
+  | 'field'
+  | 'text';
+
+/** Matches the last words of `parent.field`, in singular or plural. */
+const ending = (words: string) => new RegExp(`[._](${words.trim().split(/\s+/).join('|')})(e?s)?(_\\d+)?$`);
+
+/** The first match applies. */
+const RULES: readonly (readonly [FieldKind, RegExp])[] = [
+  ['secret', /\..*(passw|passphrase|passcode|secret|token|cookie|credential|api_?key|nonce|authoriz)/],
+  ['secret', /\.pin$/],
+  [
+    'secret',
+    ending(`key pass pwd psk auth session session_?id sid salt signature sign cert certificate jwt otp ttcode
+      (access|pin|check|auth|pair|pairing|bind|verify|security|device|user|lan|activation|recovery)_?code`),
+  ],
+  ['picture', ending('thumbnail thumb image img picture photo snapshot preview icon polygon')],
+  [
+    'product',
+    /^modules?\.(project_)?name$|^(filament|vendor)\.name$|\.(product|vendor|material|firmware)_name$/,
+  ],
+  ['code', /\.(sequence_id|fila(ment)?_id|setting_id|tray_info_idx|tray_id_name|fail_reason)$/],
+  [
+    'id',
+    ending(`serial serial_?(number|no|num) sn uid uuid guid rfid mac mac_address bssid imei fingerprint hash md_5 sha
+      checksum etag lat latitude lon lng longitude phone
+      (task|subtask|project|design|model|profile|user|dev|device|machine|instance|chat|client|cloud|tag|card|board)_?id`),
+  ],
+  ['host', ending('ip ip_?v ip_?addr addr address host host_?name domain gateway gw dns broker')],
+  [
+    'name',
+    ending(`file file_?name display user user_?name login owner author email ssid essid wifi object customer
+      (?<!filament_|color_|colour_|client_)(?<=_)name nickname`),
+  ],
+  ['name', /^(objects?|files?|jobs?|appearance|users?)\.name$|\.location$/],
+  ['path', ending('name path dir directory folder url uri link href resource download topic')],
+  ['hex', ending('colou?r color_m col rgba? hex bit bits_raw flag fun stat cfg aux info')],
+  ['code', ending('state status stage phase code err mode method command action event result kind service')],
+  ['product', ending('type material brand vendor manufacturer model version ver firmware original server')],
+];
+
+/** Fields whose large numbers are measurements or codes. Elsewhere, one may be an address or an account. */
+const MEASUREMENT = new RegExp(
+  `[._](${`time timestamp ts utc date modified uptime duration size bytes? free total used space memory position length len
+    temp freq code err error reason attr flags? bits stat state status info version ver colou?r rgba? sequence baudrates? range fan exist`
+    .split(/\s+/)
+    .join('|')})(_[^.]*)?$`,
+);
+
+/** Objects whose fields are named by a person. */
+const NAMED_ENTRIES = /\.(users|accounts|profiles|files|folders|hosts|printers|networks|clients)$/;
+
+/** Of a field such as Klipper's `TYPE NAME`, only the first word tells what it holds. */
+const normalise = (field: string) => partsOf(field.split(' ')[0] ?? '').join('_');
+
+export function describeField(parent: string, field: string) {
+  const path = `${normalise(parent)}.${normalise(field)}`;
+  // Klipper lists the names of its status fields as `objects`.
+  const kind =
+    path === 'result.objects' ? 'field' : (RULES.find(([, rule]) => rule.test(path))?.[0] ?? 'text');
+  return { kind, isMeasurement: MEASUREMENT.test(path), hasNamedEntries: NAMED_ENTRIES.test(path) };
+}

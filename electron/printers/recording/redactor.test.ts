@@ -1,0 +1,62 @@
+import { expect, it } from 'vitest';
+import { Redactor } from './redactor.ts';
+
+function redact(value: unknown, secret = 'k7Qx2mZp') {
+  const redactor = new Redactor({
+    secret,
+    url: 'http://10.0.0.7',
+    identity: '01P09C471500932',
+    name: 'Printer',
+  });
+  redactor.value(value);
+  redactor.restart();
+  return redactor.value(value);
+}
+
+it.each([
+  { message: 'Heater extruder not heating at expected rate' },
+  { message: "MCU 'mcu' shutdown: Timer too close" },
+  { params: ['!! Move out of range: 250.000 0.000 -3.200 [0.000]', '!! Must home axis first'] },
+  { logs: ['Recv: Error:Thermal Runaway, system stopped! Heater_ID: bed', 'Recv: ok T:210.3 /210.0'] },
+  { reason: 'mqtt message verify failed [0300-400C] at 12:04:59' },
+  { gcode_state: 'FROBNICATING', print_error: 50348044, hms: [{ attr: 117448704, code: 131073 }] },
+  { tray_type: 'PAHT-CF', tray_color: 'FF6F1EFF', tray_info_idx: 'GFN04', tag_uid: '0000000000000000' },
+  { module: [{ name: 'n3s/129', sw_ver: '01.08.02.00', product_name: 'Bambu Lab Z9 Ultra' }] },
+  { result: { objects: ['AFC_stepper lane1', 'filament_switch_sensor runout', 'qidi_widget'] } },
+  { storage: { path: '/usb/', name: 'usb', free_space: 27429449728 }, printer: { flux_level: 0.25 } },
+])('keeps %j', (value) => {
+  expect(redact(value)).toEqual(value);
+});
+
+it('gives a name one placeholder, even before it is known to be a name', () => {
+  expect(
+    redact([
+      'Unable to open FRONT_DOOR, sent by Ada',
+      { subtask_name: 'front door', url: 'ftp:///front%20door.gcode.3mf', path: '/usb/front door.bgcode' },
+      { filename: 'other.gcode' },
+    ]),
+  ).toEqual([
+    'Unable to open <name-2>, sent by <text-1>',
+    { subtask_name: '<name-2>', url: 'ftp:///<name-2>.gcode.3mf', path: '/usb/<name-2>.bgcode' },
+    { filename: '<file-1>.gcode' },
+  ]);
+});
+
+it("keeps the model's part of a serial number, and tells tags apart", () => {
+  expect(redact([{ sn: '01P09C471500932' }, { tag_uid: '5AE1C39B' }, { tag_uid: '77E1C39B' }])).toEqual([
+    { sn: '01PSERIAL000001' },
+    { tag_uid: 'AAAA0001' },
+    { tag_uid: 'AAAA0002' },
+  ]);
+});
+
+it.each(['12345678', '4711', 'open the door', 'maker:heater'])(
+  'removes the key %s, which looks harmless',
+  (key) => {
+    const password = key.replace('maker:', '');
+    const text = JSON.stringify(
+      redact({ zq: `Wrong: ${password}`, temp: Number(key) || 0, zr: [password] }, key),
+    );
+    expect(text).not.toContain(password);
+  },
+);
