@@ -22,6 +22,7 @@ import {
   newAttemptMemory,
   reconcile,
   TIMING,
+  trackQuestion,
   usesFile,
   whyNotSend,
 } from './reconciler.ts';
@@ -93,6 +94,8 @@ export class PrintLoop {
     const attempt = prints.get(printers.get(ports.printer)?.print ?? '')?.attempt;
     if (attempt?.state === 'printing' && last?.file === attempt.fileName)
       this.#latestRun = trackRun(null, { ...last, state: 'printing', outcome: null });
+    if (attempt && last)
+      this.#memory.question = trackQuestion(null, { now: ports.now(), attempt, report: last });
   }
 
   /** Must receive every report, because an outcome may appear in only one. */
@@ -160,6 +163,7 @@ export class PrintLoop {
     const [memory, latestRun] = [this.#memoryFor({ attempt, connection }, now), this.#latestRun];
 
     Object.assign(memory, matchRun({ manifest, attempt, latestRun, memory }));
+    memory.question = trackQuestion(memory.question, { now, attempt, report: this.#report });
     const isExternal =
       connection.external !== null && latestRun !== null && matchesKey(latestRun, connection.lastRun ?? '');
     if (latestRun !== null && (latestRun === memory.run || isExternal)) this.#recordedRun = latestRun.number;
@@ -184,8 +188,8 @@ export class PrintLoop {
     this.#previous = current;
     const isSameAttempt = previous.attempt?.fileName === current.attempt?.fileName;
     if (!isSameAttempt || previous.connection.generation !== current.connection.generation) {
-      const { run, doubtedRun } = this.#memory;
-      this.#memory = { ...newAttemptMemory(now), ...(isSameAttempt && { run, doubtedRun }) };
+      const { run, doubtedRun, question } = this.#memory;
+      this.#memory = { ...newAttemptMemory(now), ...(isSameAttempt && { run, doubtedRun, question }) };
       this.#upload?.abort();
     } else if (previous.attempt?.state !== current.attempt?.state) {
       this.#memory.enteredAt = now;

@@ -12,7 +12,7 @@ import type { AttemptReason, Connection } from '../../shared/domain/printers/con
 import type { Attempt } from '../../shared/domain/prints/schema.ts';
 import type { Manifest } from '../../shared/drivers/manifest.ts';
 import type { PastRun } from './drivers/driver.ts';
-import { isBlank, isInProgress, isRunning, matchesKey, mayBeSameRun, type Run } from './runs.ts';
+import { isAsking, isBlank, isInProgress, isRunning, matchesKey, mayBeSameRun, type Run } from './runs.ts';
 
 /** In ms. */
 export const TIMING = {
@@ -43,7 +43,7 @@ const TRANSIENT: readonly AttemptReason['code'][] = [
 
 /**
  * What this process knows about the current attempt. Losing it is always safe. A new generation starts afresh, apart
- * from `run` and `doubtedRun`. Times are monotonic ms, and -Infinity means never.
+ * from `run`, `doubtedRun` and `question`. Times are monotonic ms, and -Infinity means never.
  */
 export type AttemptMemory = {
   /** When the attempt's state, or the printer's state or file, last changed. Reports must settle after it. */
@@ -64,8 +64,13 @@ export type AttemptMemory = {
   run: Run | null;
   /** The number of a run that has the attempt's file name but may be an earlier print. It never becomes `run`. */
   doubtedRun: number | null;
+  /**
+   * When the printer last asked about the attempt's file, and under which run id. `isRepeated` means that it has also
+   * asked under another, so a print may have run in between.
+   */
+  question: Readonly<{ at: number; runId: string | null; isRepeated: boolean }> | null;
   /** What the printer's history says about the file. Never null again, because deleting the file may erase it. */
-  history: PastRun | 'interrupted' | null;
+  history: PastRun | 'interrupted' | 'declined' | null;
   /** When the last history lookup began, whether or not it succeeded. */
   lookedUpAt: number;
   /** The file was deleted, and the status and history were read afterwards. Needed for a release from `starting`. */
@@ -88,6 +93,7 @@ export const newAttemptMemory = (now: number): AttemptMemory => ({
   unsent: false,
   run: null,
   doubtedRun: null,
+  question: null,
   history: null,
   lookedUpAt: -Infinity,
   withdrawn: false,
@@ -142,6 +148,19 @@ export function matchRun(
   return isDoubtful ? { run, doubtedRun: latest.number } : { run: latest, doubtedRun };
 }
 
+const isAskedAbout = (report: PrinterReport, attempt: Attempt | null) =>
+  isAsking(report) && report.file === attempt?.fileName && attempt.state !== 'uploading';
+
+/** Returns the memory's `question` after `report`. */
+export function trackQuestion(
+  last: AttemptMemory['question'],
+  { now, report, attempt }: Pick<Facts, 'now' | 'report' | 'attempt'>,
+): AttemptMemory['question'] {
+  if (!isAskedAbout(report, attempt)) return last;
+  const { runId } = report;
+  return { at: now, runId, isRepeated: last !== null && (last.isRepeated || last.runId !== runId) };
+}
+
 /** Returns how the attempt ended, if known. A report outranks the history, which can be wrong after a crash. */
 export function endingOf({ run, history }: Readonly<AttemptMemory>): Ending | null {
   const progress = run?.progress ?? null;
@@ -152,7 +171,7 @@ export function endingOf({ run, history }: Readonly<AttemptMemory>): Ending | nu
       filamentUsedMm: run.filamentUsedMm,
       ...(run.fault && { fault: run.fault }),
     };
-  return history === null || history === 'interrupted' ? null : { ...history, progress };
+  return history === null || typeof history === 'string' ? null : { ...history, progress };
 }
 
 const STATE_PROBLEMS = {
@@ -193,6 +212,8 @@ export function reconcile(facts: Facts): Action | null {
   if (attempt === null) return cleanUp(facts);
   // Earlier files go first, so that a late start of one cannot land on this print.
   if (attempt.state === 'uploading') return (memory.uploads === 0 ? cleanUp(facts) : null) ?? prepare(facts);
+  // A question has no time limit, and its file must stay.
+  if (isAskedAbout(facts.report, attempt)) return cancelIfDue(facts, attempt) ?? cleanUp(facts);
   if (isActive(facts)) return follow(facts, attempt) ?? cleanUp(facts);
   const began = attempt.began || memory.run !== null;
   return (began ? findEnding(facts, attempt) : awaitStart(facts, attempt)) ?? cleanUp(facts);
@@ -203,7 +224,7 @@ const because = (code: AttemptReason['code'], detail = ''): AttemptReason => ({ 
 const mayCommand = ({ printerControl, report }: Facts) => printerControl && report.state !== 'offline';
 
 export const usesFile = (report: PrinterReport, name: string): boolean =>
-  report.file === name && isInProgress(report);
+  report.file === name && (isInProgress(report) || isAsking(report));
 
 /** An error has stopped a print that may yet continue. */
 const isHalted = ({ state, file, outcome }: PrinterReport) =>
@@ -259,8 +280,10 @@ function prepare({ now, printerControl, isRevoked, report, memory }: Facts): Act
     : { type: 'release', reason };
 }
 
-function follow(facts: Facts, attempt: Attempt): Action | null {
-  if (attempt.state !== 'printing') return { type: 'markPrinting' };
+const follow = (facts: Facts, attempt: Attempt): Action | null =>
+  attempt.state === 'printing' ? cancelIfDue(facts, attempt) : { type: 'markPrinting' };
+
+function cancelIfDue(facts: Facts, attempt: Attempt): Action | null {
   const isDue = attempt.cancelRequested && facts.now - facts.memory.cancelledAt >= TIMING.retry;
   return isDue && mayCommand(facts) ? { type: 'cancel' } : null;
 }
@@ -271,12 +294,19 @@ const ask = (attempt: Attempt, reason: AttemptReason): Action | null =>
 /** The start may have been sent, and the printer has not reported it. */
 function awaitStart(facts: Facts, attempt: Attempt): Action | null {
   const { now, manifest, report, memory } = facts;
-  const isOverdue = now - memory.enteredAt >= (manifest?.startTimeoutMs ?? TIMING.start);
-  if (report.state === 'offline')
-    return isOverdue ? ask(attempt, report.problem ?? because('unreachable')) : null;
+  const { question } = memory;
+  const waited = now - Math.max(memory.enteredAt, question?.at ?? -Infinity);
+  const isOverdue = waited >= (manifest?.startTimeoutMs ?? TIMING.start);
+  if (report.state === 'offline') {
+    const isLost = question === null ? isOverdue : waited >= TIMING.offline;
+    return isLost ? ask(attempt, report.problem ?? because('unreachable')) : null;
+  }
   const isSettled = now - memory.changedAt >= TIMING.settle;
-  const failure = memory.failure ?? (memory.unsent ? because('notStarted') : null);
-  const mayHaveEnded = memory.doubtedRun !== null || (report.outcome !== null && report.file === null);
+  const isDeclined = memory.history === 'declined' && question?.isRepeated !== true;
+  const failure =
+    memory.failure ?? (isDeclined ? because('declined') : memory.unsent ? because('notStarted') : null);
+  const mayHaveEnded =
+    question !== null || memory.doubtedRun !== null || (report.outcome !== null && report.file === null);
   let doubt = isOverdue ? (report.problem ?? because('notStarted')) : null;
   if ((memory.history === 'interrupted' && isSettled) || (mayHaveEnded && isOverdue))
     doubt = because('endUnseen');
@@ -286,7 +316,8 @@ function awaitStart(facts: Facts, attempt: Attempt): Action | null {
     failure !== null || doubt !== null || attempt.cancelRequested || attempt.state === 'unknown';
   if (isUnwanted && !memory.withdrawn && mayCommand(facts) && now - memory.withdrawalAt >= TIMING.retry)
     return { type: 'withdraw' };
-  if (failure !== null && memory.withdrawn && memory.history === null && attempt.state === 'starting')
+  const hasNotRun = memory.history === null || isDeclined;
+  if (failure !== null && memory.withdrawn && hasNotRun && attempt.state === 'starting')
     return { type: 'release', reason: failure };
   const mayAsk = memory.withdrawn || memory.withdrawals >= MAX_WITHDRAWALS || !facts.printerControl;
   if (doubt !== null && mayAsk && attempt.state !== 'unknown') return ask(attempt, doubt);

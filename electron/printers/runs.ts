@@ -19,9 +19,16 @@ export type Run = Readonly<
 
 export const isRunning = ({ state }: PrinterReport): boolean => state === 'printing' || state === 'paused';
 
+const isBusyWithFile = ({ state, file, outcome }: PrinterReport) =>
+  state === 'busy' && file !== null && outcome === null;
+
+/** Whether the printer waits for an answer about `report.file`. A question alone is no run: it may be declined. */
+export const isAsking = (report: PrinterReport): boolean =>
+  isBusyWithFile(report) && report.busyWith?.kind === 'question';
+
 /** Whether the printer is preparing, running or finishing a print. */
 export const isInProgress = (report: PrinterReport): boolean =>
-  isRunning(report) || (report.state === 'busy' && report.file !== null && report.outcome === null);
+  isRunning(report) || (isBusyWithFile(report) && !isAsking(report));
 
 const agree = (a: string | null, b: string | null) => a === null || b === null || a === b;
 

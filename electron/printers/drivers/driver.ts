@@ -114,9 +114,10 @@ export interface Driver {
   /**
    * Looks up the last print of a file in the printer's history. Returns `interrupted` if it began but its ending is
    * not known, and null if there is no record, which does not prove that it never ran. Omit it if the printer keeps
-   * no history.
+   * no history. `declined` means that the printer asked a question before printing, and that this connection saw it
+   * give up the print without beginning it.
    */
-  findRun?(name: string): Promise<PastRun | 'interrupted' | null>;
+  findRun?(name: string): Promise<PastRun | 'interrupted' | 'declined' | null>;
 }
 
 /** Connects, checks the identity and waits for the first complete report. */

@@ -75,6 +75,7 @@ export const reportedText = (maximum = 300) =>
 const ATTEMPT_REASONS = [
   ...PRINTER_PROBLEMS,
   'notStarted',
+  'declined',
   'wrongFile',
   'endUnseen',
   'fileUnavailable',

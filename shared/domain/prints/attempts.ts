@@ -144,7 +144,12 @@ function release(draft: Draft, job: Job, print: AttemptedPrint, meta: Meta): Com
 }
 
 /** These are no fault of the printer. */
-const WITHDRAWN: readonly AttemptReason['code'][] = ['controlOff', 'dispatchStopped', 'plateOccupied'];
+const WITHDRAWN: readonly AttemptReason['code'][] = [
+  'controlOff',
+  'dispatchStopped',
+  'plateOccupied',
+  'declined',
+];
 
 /** Returns the job, which is put on hold before it uses up one printer's plate confirmation after another. */
 function countFailedStart(draft: Draft, job: Job, printer: Id, reason: AttemptReason): Job {

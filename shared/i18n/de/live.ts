@@ -34,6 +34,7 @@ export const live: Translation<typeof english> = {
     notPrinting: 'Dieser Druck läuft nicht mehr.',
     controlOff: 'Die Druckersteuerung ist in den Einstellungen abgeschaltet.',
     notStarted: 'Der Drucker hat den Start nicht bestätigt.',
+    declined: 'Der Druck wurde am Drucker abgelehnt.',
     wrongFile: 'Der Drucker hat eine andere Datei gemeldet.',
     endUnseen: 'Der Drucker hat aufgehört, ohne ein Ergebnis zu melden.',
     dispatchStopped: 'Der automatische Start wurde angehalten, oder die Platte muss erneut bestätigt werden.',

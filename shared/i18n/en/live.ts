@@ -29,6 +29,7 @@ export const live = {
     notPrinting: 'This print is no longer running.',
     controlOff: 'Printer control is turned off in Settings.',
     notStarted: 'The printer did not confirm the start.',
+    declined: 'The print was declined at the printer.',
     wrongFile: 'The printer reported a different file.',
     endUnseen: 'The printer stopped without reporting a result.',
     dispatchStopped: 'Automatic dispatch was stopped, or the plate must be confirmed again.',
