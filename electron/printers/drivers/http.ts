@@ -185,7 +185,7 @@ async function sendFile(
   onChunk: () => void,
 ) {
   const { type, head, tail } = form ? multipart(file.name, form) : RAW_BODY;
-  outgoing.setHeader('Content-Type', type);
+  if (!outgoing.hasHeader('Content-Type')) outgoing.setHeader('Content-Type', type);
   outgoing.setHeader('Content-Length', Buffer.byteLength(head + tail) + file.sizeBytes);
   async function* withProgress(source: AsyncIterable<Uint8Array>) {
     let sent = 0;

@@ -7,32 +7,54 @@ import {
   type HttpRequest,
   type HttpResponse,
 } from '../http.ts';
+import type { ConnectOptions } from '../driver.ts';
 import { type Challenge, answerChallenge, parseChallenge } from './digest.ts';
 
 const DEFAULT_USER = 'maker';
+const PING_MS = 1500;
 
 /** The secret is an API key, the password of the user `maker`, or `USER:PASSWORD`. */
 export class PrusaLinkClient extends HttpClient {
   readonly #secret: string;
+  readonly #onAlive: () => void;
   #scheme: 'unknown' | 'key' | 'digest';
   #nonce: { challenge: Challenge; cnonce: string; count: number } | null = null;
   #queue: Promise<unknown> = Promise.resolve();
 
-  constructor(options: HttpOptions) {
+  constructor(options: HttpOptions & Pick<ConnectOptions, 'onAlive'>) {
     super(options, { Accept: 'application/json' });
     this.#secret = options.secret;
+    this.#onAlive = options.onAlive;
     this.#scheme = /^[!-~]+$/.test(options.secret) ? 'unknown' : 'digest';
   }
 
   override request(method: HttpMethod, path: string, request: HttpRequest = {}): Promise<HttpResponse> {
-    const response = this.#queue.then(() => this.#authenticate(method, path, request));
+    const response = this.#queue.then(() => this.#withPings(this.#authenticate(method, path, request)));
     this.#queue = response.catch(() => undefined);
+    return response;
+  }
+
+  /** No status is read during an upload or a slow start. Even a refusal then shows that the printer is there. */
+  async #withPings(response: Promise<HttpResponse>): Promise<HttpResponse> {
+    let ping: Promise<unknown> | null = null;
+    const timer = setInterval(() => {
+      ping ??= this.#send('GET', '/api/version')
+        .catch(() => undefined)
+        .finally(() => (ping = null));
+    }, PING_MS);
+    return response.finally(() => clearInterval(timer));
+  }
+
+  async #send(method: HttpMethod, path: string, request?: HttpRequest): Promise<HttpResponse> {
+    const response = await super.request(method, path, request);
+    // Higher statuses come from a proxy that cannot reach the printer.
+    if (response.status < 502) this.#onAlive();
     return response;
   }
 
   async #authenticate(method: HttpMethod, path: string, request: HttpRequest): Promise<HttpResponse> {
     const send = (headers: Record<string, string>) =>
-      super.request(method, path, { ...request, headers: { ...request.headers, ...headers } });
+      this.#send(method, path, { ...request, headers: { ...request.headers, ...headers } });
 
     if (this.#scheme !== 'digest') {
       const response = await send({ 'X-Api-Key': this.#secret });
@@ -42,7 +64,7 @@ export class PrusaLinkClient extends HttpClient {
       this.#scheme = 'digest';
     }
     // Buddy's nonces last five seconds, and a challenge that interrupts an upload can be lost with the connection.
-    if (request.file) this.#acceptChallenge(await super.request('GET', '/api/version'));
+    if (request.file) this.#acceptChallenge(await this.#send('GET', '/api/version'));
     const response = await send(this.#authorization(method, path));
     // A request that was challenged has had no effect, so even a command can be sent again.
     return this.#acceptChallenge(response) ? send(this.#authorization(method, path)) : response;

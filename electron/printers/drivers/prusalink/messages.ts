@@ -1,5 +1,6 @@
 /** The parts of PrusaLink's API that the driver reads (spec/openapi.yaml in prusa3d/Prusa-Link-Web). */
 import { z } from 'zod';
+import { MAX_STATUS_TEXT, type Storage } from '../../../../shared/contract/printer-status.ts';
 import { Degrees, Nozzle, Progress, Seconds, Text, orNull } from '../fields.ts';
 
 export const Version = z.object({
@@ -9,27 +10,42 @@ export const Version = z.object({
   hostname: Text,
   nozzle_diameter: Nozzle,
 });
+export type Version = z.output<typeof Version>;
 
 export const Info = z.object({ serial: Text, name: Text, nozzle_diameter: Nozzle, mmu: orNull(z.boolean()) });
+export const NO_INFO = Info.parse({});
 
-const Storage = z.object({
+const Drive = z.object({
   path: z.string(),
   read_only: orNull(z.boolean()),
   available: orNull(z.boolean()),
+  free_space: orNull(z.number().nonnegative()),
 });
 
-/** The name of the first storage that takes uploads. Buddy's status has one object, and the Pi's has a list. */
-const WritableStorage = z.union([Storage, z.array(Storage)]).transform((storages) => {
-  const writable = [storages].flat().find((storage) => !storage.read_only && storage.available !== false);
-  return writable?.path.match(/[\w-]+/)?.[0] ?? null;
+/** Where uploads go. `name` is the first segment of a file's path. */
+export type UploadStorage = Storage & Readonly<{ name: string | null }>;
+
+/** The first drive that takes uploads. Buddy's status has one object, and the Pi's has a list. */
+const UploadStorage = z.union([Drive, z.array(Drive)]).transform((given): UploadStorage => {
+  const present = [given].flat().filter(({ available }) => available !== false);
+  const drive = present.find(({ read_only }) => !read_only);
+  if (drive === undefined)
+    return { name: null, state: present.length > 0 ? 'unusable' : 'missing', freeBytes: null };
+  return { name: /[\w-]+/.exec(drive.path)?.[0] ?? null, state: 'ready', freeBytes: drive.free_space };
 });
 
-export const StorageList = z.object({ storage_list: WritableStorage }).transform((body) => body.storage_list);
+export const StorageList = z.object({ storage_list: UploadStorage }).transform((body) => body.storage_list);
+
+export const FileInfo = z.object({
+  size: orNull(z.int()),
+  refs: orNull(z.object({ download: z.string().startsWith('/') })),
+});
 
 export const Cameras = z.object({ camera_list: z.array(z.unknown()).min(1) });
 
 const JobProgress = z.object({
-  id: z.int(),
+  // The Pi has none until it has read the last one from the printer.
+  id: orNull(z.int()),
   progress: Progress,
   time_remaining: Seconds,
   time_printing: Seconds,
@@ -37,7 +53,7 @@ const JobProgress = z.object({
 
 export const Status = z.object({
   printer: z.object({
-    state: z.string(),
+    state: z.string().transform((state) => state.slice(0, MAX_STATUS_TEXT)),
     temp_nozzle: Degrees,
     target_nozzle: Degrees,
     temp_bed: Degrees,
@@ -45,7 +61,8 @@ export const Status = z.object({
     status_printer: orNull(z.object({ ok: z.boolean(), message: Text })),
   }),
   job: orNull(JobProgress),
-  storage: orNull(WritableStorage),
+  storage: orNull(UploadStorage),
+  transfer: orNull(z.object({})),
 });
 export type Status = z.output<typeof Status>;
 

@@ -1,14 +1,22 @@
+import { Readable } from 'node:stream';
 import { assert, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { type PrusaLinkOptions, servePrusaLink } from './simulator/prusalink.ts';
+import { type PrusaLinkOptions, type PrusaLinkServer, servePrusaLink } from './simulator/prusalink.ts';
 import type { Serve } from '../../simulator/server.ts';
 import { servePrinter } from '../../simulator/simulated-printers.ts';
-import { describeDriverContract, openDriver, problemOf, testUpload } from '../testing/contract.ts';
+import {
+  describeDriverContract,
+  eventually,
+  openDriver,
+  problemOf,
+  testUpload,
+} from '../testing/contract.ts';
 import { connectToPlayback } from '../testing/playback.ts';
 import { hasRecordings, readRecording } from '../testing/recordings.ts';
+import type { ConnectOptions } from '../driver.ts';
 import { connectPrusaLink } from './prusalink.ts';
 
 const serve =
-  (variant: Partial<PrusaLinkOptions>): Serve =>
+  (variant: Partial<PrusaLinkOptions>): Serve<PrusaLinkServer> =>
   (printer, options) =>
     servePrusaLink(printer, { ...options, ...variant });
 
@@ -24,25 +32,32 @@ describeDriverContract('PrusaLink on a Pi, with digest', {
   serve: serve({ board: 'pi', apiKey: false }),
 });
 
-async function connected(variant: Partial<PrusaLinkOptions> = {}) {
+async function connected(variant: Partial<PrusaLinkOptions> = {}, options: Partial<ConnectOptions> = {}) {
   const running = await servePrinter(serve(variant), { tickMs: 0 });
   onTestFinished(() => running.close());
   return {
     running,
     printer: running.printer,
-    ...(await openDriver(connectPrusaLink, running, { pollMs: 3_600_000 })),
+    ...(await openDriver(connectPrusaLink, running, { pollMs: 3_600_000, ...options })),
   };
 }
 
+const START = { name: 'a.gcode', plateIndex: 1, trays: [] };
+
 describe('PrusaLink', () => {
   it("uploads and starts once although Buddy's nonces expire", async () => {
-    const { driver, printer } = await connected({ apiKey: false });
-    const open = vi.fn(testUpload('a.gcode').open);
+    const uploads: unknown[] = [];
+    const { driver, printer } = await connected(
+      { apiKey: false },
+      {
+        onTraffic: (traffic) => 'request' in traffic && traffic.request.file && uploads.push(traffic.status),
+      },
+    );
     printer.advance(6000);
-    await driver.upload(testUpload('a.gcode', { open }));
+    await driver.upload(testUpload('a.gcode'));
     printer.advance(6000);
-    await driver.start({ name: 'a.gcode', plateIndex: 1, trays: [] });
-    expect(open).toHaveBeenCalledOnce();
+    await driver.start(START);
+    expect(uploads).toEqual([201]);
     expect(printer.starts).toEqual([{ name: 'a.gcode', result: 'started' }]);
   });
 
@@ -50,7 +65,7 @@ describe('PrusaLink', () => {
     const { driver, printer } = await connected();
     let removal: Promise<void> | undefined;
     const open = async () => {
-      removal = driver.remove('a.gcode');
+      removal ??= driver.remove('a.gcode');
       await new Promise((resolve) => setTimeout(resolve, 30));
       return testUpload('a.gcode').open();
     };
@@ -71,6 +86,109 @@ describe('PrusaLink', () => {
     expect(losses).toMatchObject([{ code: 'identityChanged' }]);
   });
 
+  it('is heard from during an upload that makes no progress', async () => {
+    const body = new Readable({ read: () => undefined });
+    const onAlive = vi.fn();
+    const { driver } = await connected({}, { onAlive });
+    const open = vi.fn(() => Promise.resolve(body));
+    const abort = new AbortController();
+    const uploading = problemOf(driver.upload(testUpload('a.gcode', { open, signal: abort.signal })));
+    await eventually(() => open).toHaveBeenCalled();
+    onAlive.mockClear();
+    await eventually(() => onAlive).toHaveBeenCalled();
+    abort.abort();
+    await uploading;
+  });
+
+  it('needs fewer than two requests for each poll of a print, and still notices changes', async () => {
+    const paths: string[] = [];
+    const { printer, reported } = await connected(
+      {},
+      { pollMs: 1, onTraffic: (traffic) => 'request' in traffic && paths.push(traffic.request.path) },
+    );
+    printer.store('a.gcode');
+    printer.start('a.gcode');
+    await reported({ state: 'printing' });
+    paths.length = 0;
+    printer.fitNozzle(0, 600);
+    printer.load(5, null);
+    printer.settings.hasStorage = false;
+    await reported({
+      nozzles: [{ diameterUm: 600, type: null, side: null }],
+      storage: { state: 'missing', freeBytes: null },
+      toolMapping: 'fixed',
+      trays: expect.objectContaining({ length: 5 }) as never,
+    });
+    await eventually(() => paths.length).toBeGreaterThan(40);
+    expect(paths.filter((path) => path === '/api/v1/status').length).toBeGreaterThan(paths.length / 2);
+  });
+
+  it('connects without a USB drive, and uploads once there is one', async () => {
+    const { running, printer } = await connected();
+    printer.settings.hasStorage = false;
+    const { driver, reports } = await openDriver(connectPrusaLink, running);
+    expect(reports[0]).toMatchObject({ state: 'idle', storage: { state: 'missing' } });
+    expect(await problemOf(driver.upload(testUpload('a.gcode')))).toBe('storageMissing');
+    printer.settings.hasStorage = true;
+    await driver.upload(testUpload('a.gcode'));
+  });
+
+  it.each([
+    ['buddy', 'shorter', (content: Buffer) => content.subarray(1)],
+    ['buddy', 'altered', (content: Buffer) => Buffer.from(content).fill(0, 100, 200)],
+    ['pi', 'altered', (content: Buffer) => Buffer.from(content).fill(0, 100, 200)],
+  ] as const)('deletes a file that %s has stored %s', async (board, _, damage) => {
+    const { driver, printer } = await connected({ board });
+    const store = printer.store.bind(printer);
+    vi.spyOn(printer, 'store').mockImplementation((name, details) => {
+      const content = damage(details!.content!);
+      return store(name, { content, sizeBytes: content.length });
+    });
+    expect(await problemOf(driver.upload(testUpload('a.gcode')))).toBe('fileDiffers');
+    expect(printer.files.size).toBe(0);
+  });
+
+  it('repeats the start of a new file that the printer does not know yet', async () => {
+    const { driver, printer } = await connected();
+    await driver.upload(testUpload('a.gcode'));
+    vi.spyOn(printer, 'start').mockReturnValueOnce('fileMissing');
+    await driver.start(START);
+    expect(printer.history).toHaveLength(1);
+  });
+
+  it('waits until a Pi no longer shows a result, during which it refuses starts', async () => {
+    const { driver, printer, running } = await connected({ board: 'pi' });
+    printer.store('other.gcode');
+    printer.start('other.gcode');
+    printer.finish();
+    const timer = setTimeout(() => running.printer.advance(12_000), 500);
+    onTestFinished(() => clearTimeout(timer));
+    await driver.upload(testUpload('a.gcode'));
+    await driver.start(START);
+    expect(printer.active?.file.name).toBe('a.gcode');
+  });
+
+  it('sends no binary G-code to a Pi', async () => {
+    const { driver } = await connected({ board: 'pi' });
+    expect(await problemOf(driver.upload(testUpload('a.bgcode', { format: 'bgcode' })))).toBe(
+      'unsupportedFile',
+    );
+  });
+
+  it('can cancel a question, but not resume it', async () => {
+    const { driver, running, printer } = await connected();
+    await driver.upload(testUpload('a.gcode'));
+    running.server.askBeforePrinting();
+    await driver.start(START);
+    expect(await driver.status()).toMatchObject({ busyWith: { kind: 'question' }, file: 'a.gcode' });
+    expect(await problemOf(driver.controls.resume!())).toBe('refused');
+    expect(await driver.findRun?.('a.gcode')).toBeNull();
+    await driver.controls.cancel();
+    expect(await driver.status()).toMatchObject({ state: 'idle', outcome: null });
+    expect(await driver.findRun?.('a.gcode')).toBe('declined');
+    expect(printer.history).toEqual([]);
+  });
+
   it("reads a Pi's camera until it is told to stop", async () => {
     const picture = Buffer.from([0xff, 0xd8, 0xff, 0xd9]);
     const { camera } = (await connected({ camera: () => picture, apiKey: false })).driver;
@@ -82,6 +200,30 @@ describe('PrusaLink', () => {
       viewer.abort();
     }
     expect(frames).toEqual([picture]);
+  });
+});
+
+describe('a Pi that started while its printer was switched off', () => {
+  it('stays connected without a serial number, and checks it once the printer answers', async () => {
+    const serial = { current: undefined as string | undefined };
+    const running = await servePrinter(
+      (printer, options) =>
+        servePrusaLink(printer, {
+          ...options,
+          board: 'pi',
+          get identity() {
+            return serial.current!;
+          },
+        }),
+      { tickMs: 0 },
+    );
+    onTestFinished(() => running.close());
+    running.printer.setPower(false);
+    const { reports, losses } = await openDriver(connectPrusaLink, running, { identity: 'OURS' });
+    serial.current = 'OTHER';
+    running.printer.setPower(true);
+    await eventually(() => losses).toMatchObject([{ code: 'identityChanged' }]);
+    expect(reports.map(({ state }) => state)).toEqual(['off']);
   });
 });
 

@@ -1,46 +1,60 @@
 /** The driver for PrusaLink: in the Buddy firmware (MINI, MK4, XL, CORE One), or on a Raspberry Pi (MK3). */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { PrinterInfo } from '../../../../shared/contract/printer-status.ts';
-import { type Connect, type ConnectOptions, type Driver, DriverError } from '../driver.ts';
-import { type HttpClient, type HttpMethod, optionalJson, parseJson } from '../http.ts';
+import { storageProblem } from '../../../../shared/contract/printer-status.ts';
+import { type Connect, type ConnectOptions, type Driver, DriverError, type Upload } from '../driver.ts';
+import { type HttpClient, type HttpMethod, optionalJson } from '../http.ts';
 import { Poller, withLifetime } from '../poller.ts';
 import { PrusaLinkClient } from './client.ts';
-import { Cameras, Info, Job, Status, StorageList, Version } from './messages.ts';
-import { Tracker } from './tracker.ts';
+import { Files, repeat } from './files.ts';
+import { Cameras, type Status, Version } from './messages.ts';
+import { Reader } from './reader.ts';
 
-const MMU_SLOTS = 5;
 const SNAPSHOT_INTERVAL_MS = 2000;
 const MAX_SNAPSHOT_BYTES = 8 * 1024 * 1024;
+/** The Pi refuses starts for the 11 s that it shows a result. Buddy gives up on a silent upload after 10 s. */
+const WAIT_MS = 15_000;
+const WAIT_POLL_MS = 500;
 
 export const connectPrusaLink: Connect = (options) => withLifetime(options, open);
 
 async function open(options: ConnectOptions): Promise<Driver> {
   const http = new PrusaLinkClient(options);
-  const info = await identify(http, options.identity);
+  const reader = new Reader(http, await http.get('/api/version', Version), options.identity);
   const hasCamera = optionalJson(await http.request('GET', '/api/v1/cameras'), Cameras) !== null;
-  let storage = optionalJson(await http.request('GET', '/api/v1/storage'), StorageList);
-  const filePath = (name: string) => `/api/v1/files/${storage ?? 'usb'}/${encodeURIComponent(name)}`;
-
-  async function readJob() {
-    const response = http.check(await http.request('GET', '/api/v1/job'));
-    return response.status === 204 ? null : parseJson(response.body, Job);
-  }
-
-  const tracker = new Tracker();
-  const poller = new Poller(options, async () => {
-    const status = await http.get('/api/v1/status', Status);
-    storage ??= status.storage;
-    return tracker.read(
-      status,
-      status.printer.state === 'IDLE' && status.job === null ? null : await readJob(),
-    );
-  });
+  const files = new Files(http, reader);
+  const poller = new Poller(options, () => reader.read());
   await poller.status();
 
+  function status() {
+    reader.expire();
+    return poller.status();
+  }
+
+  /** Polls for as long as the status meets `condition`, but at most `WAIT_MS`. */
+  async function waitWhile(condition: (status: Status) => boolean, signal: AbortSignal) {
+    const isOver = () => signal.aborted || reader.status === null || !condition(reader.status);
+    if (!isOver()) await repeat(() => poller.status(), isOver, WAIT_MS, WAIT_POLL_MS);
+  }
+
+  async function upload(file: Upload) {
+    // The Pi would accept the file, and then fail to read it.
+    if (reader.isPi && file.format === 'bgcode') throw new DriverError('unsupportedFile');
+    const report = await status();
+    const problem = storageProblem(report);
+    if (problem !== null) throw new DriverError(problem.code);
+    // Once the Pi has run out of space in an upload, it takes no other until it is restarted.
+    if (file.sizeBytes > (report.storage?.freeBytes ?? Infinity)) throw new DriverError('storageFull');
+    await waitWhile(({ transfer }) => transfer !== null, file.signal);
+    if (reader.status?.transfer) throw new DriverError('busy');
+    await files.upload(file);
+    if (reader.isPi)
+      await waitWhile(({ printer }) => ['FINISHED', 'STOPPED'].includes(printer.state), file.signal);
+  }
+
   async function commandJob(method: HttpMethod, action = '') {
-    const { runId } = await poller.status();
-    if (runId === null) throw new DriverError('refused');
-    http.check(await http.request(method, `/api/v1/job/${runId}${action}`), {
+    await poller.status();
+    if (reader.jobId === null) throw new DriverError('refused');
+    http.check(await http.request(method, `/api/v1/job/${reader.jobId}${action}`), {
       404: 'refused',
       409: 'refused',
     });
@@ -48,21 +62,12 @@ async function open(options: ConnectOptions): Promise<Driver> {
   }
 
   return {
-    info,
+    info: reader.info,
     camera: hasCamera ? { kind: 'frames', open: (signal) => snapshots(http, signal) } : null,
-    status: () => poller.status(),
-    async upload(file) {
-      // Polling does not notice if another printer takes the address between two reads.
-      await identify(http, info.identity).catch((error: unknown) => {
-        if (error instanceof DriverError) options.onLost(error);
-        throw error;
-      });
-      const response = await http.request('PUT', filePath(file.name), { file, headers: { Overwrite: '?1' } });
-      // 404 means that there is no USB drive.
-      http.check(response, { 404: 'notReady' });
-    },
+    status,
+    upload,
     async start({ name }) {
-      http.check(await http.request('POST', filePath(name)), { 404: 'fileMissing' });
+      await files.start(name);
       poller.refresh();
     },
     controls: {
@@ -70,30 +75,8 @@ async function open(options: ConnectOptions): Promise<Driver> {
       resume: () => commandJob('PUT', '/resume'),
       cancel: () => commandJob('DELETE'),
     },
-    async remove(name) {
-      const response = await http.request('DELETE', filePath(name));
-      if (response.status !== 404) http.check(response);
-    },
-  };
-}
-
-async function identify(http: HttpClient, expected: string | null): Promise<PrinterInfo> {
-  const version = await http.get('/api/version', Version);
-  const response = await http.request('GET', '/api/v1/info');
-  const info = response.status === 404 ? null : parseJson(http.check(response).body, Info);
-  const identity = info?.serial ?? null;
-  if (expected !== null && identity !== expected) throw new DriverError('identityChanged', identity ?? '');
-  return {
-    identity,
-    fingerprint: null,
-    name: info?.name ?? version.hostname,
-    maker: 'Prusa',
-    // Only the Pi reports a model, as in "PrusaLink I3MK3S".
-    model: version.original?.match(/I3(MK\w+)/)?.[1]?.replace('MK25', 'MK2.5') ?? null,
-    version: version.server ?? version.text,
-    nozzleUm: info?.nozzle_diameter ?? version.nozzle_diameter,
-    // Without an MMU the number is unknown: an XL has up to five tools.
-    slots: info?.mmu ? MMU_SLOTS : null,
+    remove: (name) => files.remove(name),
+    findRun: (name) => Promise.resolve(reader.tracker.declined === name ? 'declined' : null),
   };
 }
 

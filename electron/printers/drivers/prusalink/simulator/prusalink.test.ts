@@ -5,7 +5,7 @@ import { expectRecordedAnswer } from '../../../simulator/testing/replay.ts';
 import { servePrusaLink } from './prusalink.ts';
 
 const TOLERANCE = {
-  varying: /\.(server|hostname|id|size|temp_\w+|time_\w+)$/,
+  varying: /\.(server|hostname|id|size|free_space|temp_\w+|time_\w+)$/,
   required: /\.(serial|storage|printer|state|job|id|progress|file|display_name)$/,
 };
 

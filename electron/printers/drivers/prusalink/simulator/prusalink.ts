@@ -1,4 +1,7 @@
-/** Serves a simulated printer over PrusaLink. Uploads, commands and endings follow Prusa's sources, not captures. */
+/**
+ * Serves a simulated printer over PrusaLink. The Pi follows PrusaLink 0.8.1 as it runs in electron/test/real/prusalink,
+ * and Buddy follows the sources of firmware 6.3.
+ */
 import { STATUS_CODES } from 'node:http';
 import type { Run, SimulatedPrinter, StoredFile } from '../../../simulator/printer.ts';
 import {
@@ -20,6 +23,19 @@ export type PrusaLinkOptions = ServerOptions &
     /** False accepts digest authentication only. */
     apiKey?: boolean;
   }>;
+
+export type PrusaLinkServer = PrinterServer &
+  Readonly<{
+    /** Makes Buddy ask a question before its next print, as it does about the filament or the printer's model. */
+    askBeforePrinting: () => void;
+    /** Answers at the printer. */
+    answer: (accept: boolean) => void;
+  }>;
+
+/** How long the Pi shows a result, on the printer's clock. It refuses starts meanwhile. */
+const RESULT_MS = 11_000;
+/** How long the Pi takes to notice an uploaded file, in real time. The real one takes up to a second. */
+const INDEX_MS = 50;
 
 const STATES: Record<Run['state'], string> = {
   preparing: 'PRINTING',
@@ -43,6 +59,9 @@ const STATUSES = {
   storageFull: 507,
 };
 
+/** The Pi's status omits a time of 0. */
+const NO_TIME = { time_printing: undefined };
+
 const ok = (body: unknown): HttpReply => ({ status: 200, body });
 const reply = (status: number): HttpReply =>
   status < 400
@@ -52,119 +71,238 @@ const reply = (status: number): HttpReply =>
 export async function servePrusaLink(
   printer: SimulatedPrinter,
   options: PrusaLinkOptions,
-): Promise<PrinterServer> {
-  const { secret, camera, board = camera ? 'pi' : 'buddy', apiKey = true, name: hostname } = options;
+): Promise<PrusaLinkServer> {
+  const { secret, camera, board = camera ? 'pi' : 'buddy', apiKey = true } = options;
   const isPi = board === 'pi';
-  const storage = isPi
-    ? { path: '/local', name: 'PrusaLink gcodes', read_only: false }
-    : { path: '/usb/', name: 'usb', read_only: false };
-  const files = `/api/v1/files/${isPi ? 'local' : 'usb'}/`;
-  const version = isPi
-    ? {
-        api: '0.9.0-legacy',
-        server: '0.7.2 (simulated)',
-        text: 'PrusaLink 0.7.2',
-        original: `PrusaLink I3${options.model ?? 'MK3S'}`,
-      }
-    : { api: '2.0.0', server: '2.1.2 (simulated)', text: 'PrusaLink', nozzle_diameter: 0.4 };
-  // The API allows for a job that has ended, but Buddy drops it.
-  const job = () => (isPi ? printer.run : printer.active);
-
-  const resources: Partial<Record<string, () => HttpReply>> = {
-    '/api/version': () => ok({ ...version, hostname, capabilities: { 'upload-by-put': true } }),
-    '/api/v1/info': () =>
-      ok({ serial: options.identity, hostname, nozzle_diameter: 0.4, ...(!isPi && { mmu: false }) }),
-    '/api/v1/storage': () =>
-      ok({ storage_list: [{ ...storage, type: isPi ? 'LOCAL' : 'USB', available: true }] }),
-    '/api/v1/status'() {
-      const run = job();
-      return ok({
-        storage: isPi ? [storage] : storage,
-        printer: describePrinter(printer),
-        ...(run && { job: describeProgress(run) }),
-      });
-    },
-    '/api/v1/job'() {
-      const run = job();
-      if (run === null) return reply(204);
-      return ok({
-        ...describeProgress(run),
-        state: STATES[run.state],
-        time_printing: Math.round(run.elapsedMs / 1000),
-        file: describeFile(run.file, isPi),
-      });
-    },
-    ...(isPi && {
-      '/api/v1/cameras': () =>
-        ok({ camera_list: camera ? [{ camera_id: 'simulated', connected: true }] : [] }),
-      '/api/v1/cameras/snap': () =>
-        camera ? { ...ok(camera()), headers: { 'content-type': 'image/jpeg' } } : reply(204),
-    }),
-  };
-  const server = createHttpServer((call) => {
-    const { pathname } = call.url;
-    const refusal = authenticate(call, { secret, isPi, apiKey, now: printer.now });
-    if (refusal) return refusal;
-    if (pathname.startsWith(files))
-      return handleFile(printer, call, decodeURIComponent(pathname.slice(files.length)), isPi);
-    return call.method === 'GET' ? (resources[pathname]?.() ?? reply(404)) : commandJob(printer, call);
+  const link = new PrusaLink(printer, options, isPi);
+  const server = createHttpServer(
+    (call) => authenticate(call, { secret, isPi, apiKey, now: printer.now }) ?? link.handle(call),
+  );
+  // Buddy's server is part of the printer.
+  server.prependListener('request', ({ socket }) => {
+    if (!isPi && !printer.powered) socket.destroy();
   });
   const { port, close } = await listen(server, printer, options.port);
-  return { url: `http://${HOST}:${port}`, close };
-}
-
-function describePrinter({ run, active, halted, fault, nozzle, bed }: SimulatedPrinter) {
-  let state = run ? STATES[run.state] : 'IDLE';
-  if (active && fault) state = 'ATTENTION';
-  if (halted) state = 'ERROR';
   return {
-    state,
-    temp_nozzle: nozzle.actual,
-    target_nozzle: nozzle.target,
-    temp_bed: bed.actual,
-    target_bed: bed.target,
+    url: `http://${HOST}:${port}`,
+    close,
+    askBeforePrinting: () => void (link.willAsk = true),
+    answer: (accept) => link.answer(accept),
   };
 }
 
-function describeProgress({ id, progress, file, elapsedMs }: Run) {
-  return {
-    id,
-    progress: Math.floor(progress * 100),
-    time_remaining: Math.round((file.durationMs - elapsedMs) / 1000),
-  };
-}
+class PrusaLink {
+  willAsk = false;
+  readonly #printer: SimulatedPrinter;
+  readonly #options: PrusaLinkOptions;
+  readonly #isPi: boolean;
+  readonly #files: string;
+  #question: StoredFile | null = null;
+  /** A declined job uses up an id. */
+  #declined = 0;
+  #upload = { name: '', at: 0 };
 
-function describeFile({ name, sizeBytes }: StoredFile, isPi: boolean) {
-  const shortName = name.replace(/^([^.]{1,6}).*\.(\w{1,3})\w*$/, '$1~1.$2').toUpperCase();
-  return { name: isPi ? name : shortName, display_name: name, size: sizeBytes };
-}
+  constructor(printer: SimulatedPrinter, options: PrusaLinkOptions, isPi: boolean) {
+    this.#printer = printer;
+    this.#options = options;
+    this.#isPi = isPi;
+    this.#files = `/api/v1/files/${isPi ? 'local' : 'usb'}/`;
+  }
 
-function commandJob(printer: SimulatedPrinter, { method, url }: HttpCall): HttpReply {
-  const job = `/api/v1/job/${printer.run?.id ?? 0}`;
-  const commands = {
-    [`PUT ${job}/pause`]: 'pause',
-    [`PUT ${job}/resume`]: 'resume',
-    [`DELETE ${job}`]: 'cancel',
-  } as const;
-  const command = commands[`${method} ${url.pathname}`];
-  if (command === undefined) return reply(404);
-  return reply(printer[command]() ? 204 : 409);
-}
+  answer(accept: boolean): void {
+    const file = this.#asked();
+    if (file === null) return;
+    this.#printer.task = null;
+    this.#question = null;
+    if (accept) this.#printer.start(file.name);
+    else this.#declined += 1;
+  }
 
-function handleFile(
-  printer: SimulatedPrinter,
-  { method, headers, body }: HttpCall,
-  name: string,
-  isPi: boolean,
-): HttpReply {
-  if (method === 'POST') return reply(STATUSES[printer.start(name)]);
-  if (method === 'DELETE') return reply(STATUSES[printer.remove(name)]);
-  const file = printer.files.get(name);
-  if (method !== 'PUT') return file ? ok(describeFile(file, isPi)) : reply(404);
-  if (headers['content-length'] === undefined) return reply(411);
-  if (!/\.b?gcode$/i.test(name)) return reply(415);
-  if (file && headers.overwrite !== '?1') return reply(409);
-  const result = storeUpload(printer, name, body);
-  if (result === 'stored' && headers['print-after-upload'] === '?1') printer.start(name);
-  return reply(STATUSES[result]);
+  handle(call: HttpCall): HttpReply {
+    const path = decodeURIComponent(call.url.pathname);
+    if (path.startsWith(this.#files)) return this.#handleFile(call, path.slice(this.#files.length));
+    return call.method === 'GET' ? this.#get(path) : this.#commandJob(`${call.method} ${path}`);
+  }
+
+  #get(path: string): HttpReply {
+    const [printer, isPi] = [this.#printer, this.#isPi];
+    const { name: hostname, identity: serial, model = 'MK3S', camera } = this.#options;
+    const nozzle_diameter = (printer.nozzles[0]?.diameterUm ?? 400) / 1000;
+    const storage = isPi
+      ? { path: '/local', name: 'PrusaLink gcodes', read_only: false, free_space: printer.freeBytes }
+      : { path: '/usb/', name: 'usb', read_only: false };
+    const job = this.#job();
+    switch (path) {
+      case '/api/version':
+        return ok({
+          ...(isPi
+            ? {
+                api: '0.9.0-legacy',
+                server: '0.7.2 (simulated)',
+                text: 'PrusaLink 0.7.2',
+                original: `PrusaLink I3${model}`,
+              }
+            : { api: '2.0.0', server: '2.1.2 (simulated)', text: 'PrusaLink', nozzle_diameter }),
+          hostname,
+          capabilities: { 'upload-by-put': true },
+        });
+      case '/api/v1/info': {
+        const mmu = printer.slots.length === 5 && printer.nozzles.length === 1;
+        return ok({ serial, hostname, nozzle_diameter, ...(!isPi && { mmu }) });
+      }
+      case '/api/v1/storage':
+        return ok({
+          storage_list: [{ ...storage, type: isPi ? 'LOCAL' : 'USB', available: this.#hasStorage() }],
+        });
+      case '/api/v1/status':
+        return ok({
+          storage: isPi ? [storage] : storage,
+          printer: this.#describePrinter(),
+          ...(job && { job: { ...job.progress, ...(isPi && !job.progress.time_printing && NO_TIME) } }),
+        });
+      case '/api/v1/job': {
+        if (job === null) return reply(204);
+        const state = isPi ? this.#state() : this.#state().replace('ATTENTION', 'PAUSED');
+        return ok({ ...job.progress, state, file: this.#describeFile(job.file) });
+      }
+      case '/api/v1/cameras':
+        if (!isPi) return reply(404);
+        return ok({ camera_list: camera ? [{ camera_id: 'simulated', connected: true }] : [] });
+      case '/api/v1/cameras/snap':
+        if (!isPi) return reply(404);
+        return camera ? { ...ok(camera()), headers: { 'content-type': 'image/jpeg' } } : reply(204);
+      default: {
+        const file = [...printer.files.values()].find((one) => this.#download(one) === path);
+        return file?.content ? ok(file.content) : reply(404);
+      }
+    }
+  }
+
+  /** A reboot ends the question. */
+  #asked(): StoredFile | null {
+    return this.#printer.task === null ? null : this.#question;
+  }
+
+  #hasStorage(): boolean {
+    return this.#isPi || this.#printer.settings.hasStorage;
+  }
+
+  #state(): string {
+    const { run, active, halted, fault, task, powered, now } = this.#printer;
+    if (halted || !powered) return 'ERROR';
+    if ((active && fault) || task?.kind === 'question') return 'ATTENTION';
+    if (task && !active) return 'BUSY';
+    const hasExpired = this.#isPi && now - (run?.endedAt ?? now) > RESULT_MS;
+    return run && !hasExpired ? STATES[run.state] : 'IDLE';
+  }
+
+  #describePrinter() {
+    const { nozzle, bed, halted, powered } = this.#printer;
+    const trouble = halted ? 'Firmware detected a hardware issue' : 'Serial device does not exist';
+    const isWell = powered && !halted;
+    return {
+      state: this.#state(),
+      temp_nozzle: nozzle.actual,
+      target_nozzle: nozzle.target,
+      temp_bed: bed.actual,
+      target_bed: bed.target,
+      ...(this.#isPi && { status_printer: { ok: isWell, message: isWell ? 'OK' : trouble } }),
+    };
+  }
+
+  /** Neither server has a job once the print has ended. */
+  #job() {
+    const { active, history } = this.#printer;
+    const id = history.length + this.#declined;
+    // Buddy's timer runs only during a print, and keeps its value until the next.
+    const time_printing = Math.round((history.at(-1)?.elapsedMs ?? 0) / 1000);
+    const asked = this.#asked();
+    if (asked) return { file: asked, progress: { id: id + 1, progress: 0, time_printing } };
+    if (active === null) return null;
+    const { file, progress, elapsedMs } = active;
+    if (this.#isPi && this.#state() === 'ATTENTION')
+      return { file, progress: { id, progress: 0, time_printing: 0 } };
+    const time_remaining = Math.round((file.durationMs - elapsedMs) / 1000);
+    return { file, progress: { id, progress: Math.floor(progress * 100), time_remaining, time_printing } };
+  }
+
+  #describeFile(file: StoredFile) {
+    return {
+      name: this.#isPi ? file.name : this.#shortName(file),
+      display_name: file.name,
+      size: file.sizeBytes,
+    };
+  }
+
+  /** FAT numbers the files whose names begin alike. */
+  #shortName({ name }: StoredFile): string {
+    const shorten = (long: string) => long.replace(/^([^.]{1,6}).*\.(\w{1,3})\w*$/, '$1~.$2').toUpperCase();
+    const alike = [...this.#printer.files.keys()].filter((other) => shorten(other) === shorten(name));
+    return shorten(name).replace('~', `~${alike.indexOf(name) + 1}`);
+  }
+
+  #download(file: StoredFile): string {
+    return this.#isPi
+      ? `/api/files/local/PrusaLink gcodes/${file.name}/raw`
+      : `/usb/${this.#shortName(file)}`;
+  }
+
+  #commandJob(request: string): HttpReply {
+    const job = `/api/v1/job/${this.#job()?.progress.id ?? 0}`;
+    const commands = {
+      [`PUT ${job}/pause`]: 'pause',
+      [`PUT ${job}/resume`]: 'resume',
+      [`DELETE ${job}`]: 'cancel',
+    } as const;
+    const command = commands[request];
+    if (command === undefined) return reply(404);
+    // Only a person at the printer can continue, and only Buddy can be told to stop.
+    if (this.#state() === 'ATTENTION' && (this.#isPi || command !== 'cancel')) return reply(409);
+    if (this.#asked() === null) return reply(this.#printer[command]() ? 204 : 409);
+    this.answer(false);
+    return reply(204);
+  }
+
+  #handleFile(call: HttpCall, name: string): HttpReply {
+    if (call.method === 'PUT') return this.#store(call, name);
+    const isUnnoticed =
+      this.#isPi && name === this.#upload.name && performance.now() - this.#upload.at < INDEX_MS;
+    if (isUnnoticed || !this.#hasStorage()) return reply(404);
+    if (call.method === 'POST') return this.#start(name);
+    if (call.method === 'DELETE') return reply(STATUSES[this.#printer.remove(name)]);
+    const file = this.#printer.files.get(name);
+    return file ? ok({ ...this.#describeFile(file), refs: { download: this.#download(file) } }) : reply(404);
+  }
+
+  #store({ headers, body }: HttpCall, name: string): HttpReply {
+    const exists = this.#printer.files.has(name);
+    if (headers['content-length'] === undefined) return reply(411);
+    if (!this.#hasStorage()) return reply(507);
+    const type = headers['content-type'];
+    // For this type the Pi inspects the file under its final name, before it is there.
+    if (this.#isPi && type === 'application/octet-stream') return reply(500);
+    if (this.#isPi ? (type ?? 'text/x.gcode') !== 'text/x.gcode' : !/\.b?gcode$/i.test(name))
+      return reply(415);
+    if (exists && headers.overwrite !== '?1') return reply(409);
+    const result = storeUpload(this.#printer, name, body);
+    if (result === 'storageFull' && this.#isPi) return reply(500);
+    if (result === 'stored' && headers['print-after-upload'] === '?1') this.#start(name);
+    else if (!exists) this.#upload = { name, at: performance.now() };
+    return reply(STATUSES[result]);
+  }
+
+  #start(name: string): HttpReply {
+    const printer = this.#printer;
+    const hasResult = ['FINISHED', 'STOPPED'].includes(this.#state());
+    if (this.#isPi && hasResult) return reply(409);
+    const file = printer.files.get(name);
+    if (!this.willAsk || file === undefined || !(hasResult || this.#state() === 'IDLE'))
+      return reply(STATUSES[printer.start(name)]);
+    this.willAsk = false;
+    this.#question = file;
+    // Loading a file dismisses the last result.
+    printer.run = null;
+    printer.occupy('question');
+    return reply(204);
+  }
 }
