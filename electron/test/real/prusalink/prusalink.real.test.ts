@@ -1,0 +1,112 @@
+import { Readable } from 'node:stream';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { connectPrusaLink } from '../../../printers/drivers/prusalink/prusalink.ts';
+import {
+  describePrinterContract,
+  eventually,
+  openDriver,
+  problemOf,
+  testUpload,
+} from '../../../printers/drivers/testing/contract.ts';
+import { printWithFailover } from '../failover.ts';
+import { managePrograms } from '../program.ts';
+import { startPrusaLink } from './prusalink.ts';
+
+const POLL_MS = 200;
+const START = { name: 'a.gcode', plateIndex: 1, trays: [] };
+
+const programs = managePrograms();
+let link: Awaited<ReturnType<typeof startPrusaLink>>;
+beforeAll(async () => {
+  link = await startPrusaLink(programs);
+});
+
+describePrinterContract('PrusaLink', {
+  connect: connectPrusaLink,
+  open: () => link.open(),
+  pollMs: POLL_MS,
+  format: 'gcode',
+  identity: true,
+  history: false,
+});
+
+/** Uses the API key, since the contract uses the password. */
+async function connected() {
+  const printer = await link.open();
+  const session = await openDriver(connectPrusaLink, { ...printer, secret: link.key }, { pollMs: POLL_MS });
+  const upload = (content: Buffer) =>
+    session.driver.upload(
+      testUpload(START.name, {
+        sizeBytes: content.length,
+        open: () => Promise.resolve(Readable.from([content])),
+      }),
+    );
+  return { printer, upload, ...session };
+}
+
+describe('PrusaLink on a Pi', () => {
+  it('fails on the usual content type, as the simulated one does', async () => {
+    const { content } = await link.open();
+    const { status } = await link.api('PUT', '/files/local/b.gcode', content, 'application/octet-stream');
+    expect(status).toBe(500);
+  });
+
+  it('is left with no part of an aborted upload', async () => {
+    const { driver } = await connected();
+    const abort = new AbortController();
+    const body = new Readable({ read: () => undefined });
+    body.push(Buffer.alloc(100_000, ';'));
+    const open = () => Promise.resolve(body);
+    const uploading = problemOf(driver.upload(testUpload('cut.gcode', { open, signal: abort.signal })));
+    await eventually(link.files).toContain('.cut.gcode.part');
+    abort.abort();
+    await uploading;
+    await driver.remove('cut.gcode');
+    expect((await link.files()).filter((name) => name.includes('cut'))).toEqual([]);
+  });
+
+  it('takes a print straight after another, although it refuses starts while it shows a result', async () => {
+    const { driver, printer, upload } = await connected();
+    await printer.store('first.gcode', printer.content);
+    await printer.start('first.gcode');
+    await link.panel('keep_result/5');
+    await printer.cancel();
+    expect((await link.api('POST', '/files/local/first.gcode')).status).toBe(409);
+    await upload(printer.content);
+    await driver.start(START);
+    expect(await printer.starts()).toEqual(['first.gcode', START.name]);
+  });
+
+  it('is paused, and keeps its progress, while it waits for a person in mid-print', async () => {
+    const { driver, printer, upload, reported } = await connected();
+    await upload(printer.content);
+    await driver.start(START);
+    await reported({ state: 'printing', progress: 0.05 });
+    await link.panel('wait_for_user');
+    const faults = [{ kind: 'attention', code: '', text: '' } as const];
+    await reported({ state: 'paused', file: START.name, progress: 0.05, faults });
+    expect(await problemOf(driver.controls.cancel())).toBe('refused');
+  });
+
+  it('reports a busy printer, one that is switched off, and a new nozzle', async () => {
+    const { driver, reported, losses } = await connected();
+    expect(driver.info).toMatchObject({ model: 'MK3S', version: '0.8.1', nozzleUm: 400 });
+    expect((await driver.status()).storage?.freeBytes).toBeGreaterThan(0);
+    await link.panel('home');
+    await reported({ state: 'busy', busyWith: { kind: 'other', text: '' } });
+    await link.panel('proceed');
+    await link.panel('switch_off');
+    await reported({ state: 'off', faults: [] });
+    await link.panel('fit_nozzle/0.60');
+    await link.panel('switch_on');
+    await reported({ state: 'idle', nozzles: [{ diameterUm: 600, type: null, side: null }] });
+    await link.panel('fit_nozzle/0.40');
+    expect(losses).toEqual([]);
+  });
+
+  it('finishes a print although its owner is killed', async () => {
+    const printer = await link.open();
+    await link.panel('keep_result');
+    await printWithFailover('prusalink', printer);
+  });
+});
