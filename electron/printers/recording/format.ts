@@ -64,7 +64,10 @@ export function capture(traffic: Traffic): Captured {
 }
 
 /** Returns a `RecordedLine`, without its time. */
-export function toLine({ safe, request, headers, topic, payload }: Captured, redactor: Redactor): object {
+export function* toLine(
+  { safe, request, headers, topic, payload }: Captured,
+  redactor: Redactor,
+): Generator<undefined, object> {
   const [field, text = ''] = payload ?? [];
   // An FTP command such as `STOR NAME` is the only place that calls its argument a file.
   const [, file] = ('ftp' in safe && /^(?:STOR|DELE|SIZE|RETR) (.+)/.exec(text)) || [];
@@ -82,6 +85,6 @@ export function toLine({ safe, request, headers, topic, payload }: Captured, red
     ...safe,
     headers: redactor.value(headers),
     topic: topic && redactor.path(topic),
-    ...(field && { [field]: redactor.value(readJson(text) ?? text) }),
+    ...(field && { [field]: yield* redactor.steps(readJson(text) ?? text) }),
   };
 }

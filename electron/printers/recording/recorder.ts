@@ -145,12 +145,12 @@ async function write(entries: readonly Entry[], options: RecordingOptions, info:
   });
   const began = entries[0]?.at ?? 0;
   function* steps() {
-    for (const entry of entries) yield toLine(entry, redactor);
+    for (const entry of entries) yield* toLine(entry, redactor);
     redactor.restart();
     const printer = redactor.value({ model: info?.model ?? options.model, firmware: info?.version ?? null });
     let text = `${JSON.stringify({ t: 0, driver: options.driver, ...(printer as object), printraft: __VERSION__ })}\n`;
     for (const entry of entries) {
-      text += `${JSON.stringify({ t: Math.round(entry.at - began), ...toLine(entry, redactor) })}\n`;
+      text += `${JSON.stringify({ t: Math.round(entry.at - began), ...(yield* toLine(entry, redactor)) })}\n`;
       yield;
     }
     return text;

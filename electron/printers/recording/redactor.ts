@@ -2,6 +2,7 @@
  * Removes what is private from a printer's messages. It has to be safe for fields that nobody has seen, so it keeps
  * only what it recognises: the names of fields, small numbers, known words, and the values of fields such as `state`.
  */
+import { drain } from '../../../shared/domain/steps.ts';
 import { describeField, type FieldKind } from './field-kinds.ts';
 import { type Match, Placeholders } from './placeholders.ts';
 import { isGeneric, partsOf } from './vocabulary.ts';
@@ -65,6 +66,8 @@ function decode(text: string): string {
 /** A rule that replaces the matches of `pattern`, except those for which `replace` returns null. */
 const rule = (pattern: RegExp, replace: (match: string) => string | null): Rule =>
   function* (text) {
+    // Most texts have no match, and `matchAll` is slow to begin.
+    if (text.search(pattern) < 0) return;
     for (const { 0: match, index: start } of text.matchAll(pattern)) {
       const replacement = replace(match);
       if (replacement !== null) yield { start, end: start + match.length, replacement };
@@ -128,30 +131,44 @@ export class Redactor {
     this.#results.clear();
   }
 
-  /** Redacts a JSON value, which is the field `name` of the field `parent`. */
-  value(value: unknown, name = '', parent = '', inherited?: Field, depth = 0): unknown {
+  /** Redacts a JSON value, which is the field `name` of the field `parent`. It yields often, because one can be large. */
+  *steps(
+    value: unknown,
+    name = '',
+    parent = '',
+    inherited?: Field,
+    depth = 0,
+  ): Generator<undefined, unknown> {
     const field = inherited ?? memoise(this.#fields, `${parent}\n${name}`, () => describeField(parent, name));
     if (typeof value === 'number') return this.#number(value, field);
     if (typeof value === 'string') {
+      yield;
       // In a database, `key` is the name of an entry.
       const isEntryName = name === 'key' && /^[a-z]+(_[a-z]+)+$/.test(value) && isGeneric(value);
       return this.#string(value, isEntryName ? 'text' : field.kind);
     }
     if (typeof value !== 'object' || value === null) return value;
     if (depth > MAX_DEPTH) return null;
+    yield;
     if (Array.isArray(value)) {
-      const isNumbers = value.every((item) => typeof item === 'number');
-      const isAddress = value.length === 4 && /^(10|172|192\.168)\./.test(value.join('.'));
-      if (field.kind === 'picture' || (isNumbers && (value.length > MAX_NUMBERS || isAddress))) return [];
-      return value.map((item) => this.value(item, name, parent, field, depth + 1));
+      if (field.kind === 'picture') return [];
+      if (value.every((item) => typeof item === 'number')) return this.#numbers(value, field);
+      const items = [];
+      for (const item of value) items.push(yield* this.steps(item, name, parent, field, depth + 1));
+      return items;
     }
     const passedOn = field.kind === 'secret' || field.kind === 'picture' ? field : undefined;
-    return Object.fromEntries(
-      Object.entries(value).map(([key, item]) => [
-        this.#string(key, field.hasNamedEntries ? 'path' : 'field'),
-        this.value(item, key, name, passedOn, depth + 1),
-      ]),
-    );
+    const entries: [string, unknown][] = [];
+    for (const [key, item] of Object.entries(value)) {
+      const redacted = yield* this.steps(item, key, name, passedOn, depth + 1);
+      entries.push([this.#string(key, field.hasNamedEntries ? 'path' : 'field'), redacted]);
+    }
+    return Object.fromEntries(entries);
+  }
+
+  /** Like `steps`, for a small value. */
+  value(value: unknown, name = ''): unknown {
+    return drain(this.steps(value, name));
   }
 
   /** Redacts a path that a driver asked for, or an MQTT topic. The result is not URL-encoded. */
@@ -168,6 +185,16 @@ export class Redactor {
       ([name, value]) => this.#string(name, 'field') + (value && `=${this.value(value, name) as string}`),
     );
     return pairs.length === 0 ? '' : `?${pairs.join('&')}`;
+  }
+
+  #numbers(values: readonly number[], field: Field): number[] {
+    const joined = values.join('.');
+    if (values.length > MAX_NUMBERS || (values.length === 4 && /^(10|172|192\.168)\./.test(joined)))
+      return [];
+    if (field.kind !== 'id' || isBlank(joined)) return values.map((value) => this.#number(value, field));
+    // An id in bytes, such as a tag's, becomes other bytes.
+    const count = Number(this.#placeholders.for('id', values.join('').replace(/\D/g, '')));
+    return values.map((_, index) => (index < 3 ? (count >> (8 * index)) & 0xff : 0));
   }
 
   #number(value: number, { kind, isMeasurement }: Field): number {

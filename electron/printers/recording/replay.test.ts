@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it, vi } from 'vitest';
 import { DRIVER_KINDS, type DriverKind } from '../../../shared/drivers/manifests.ts';
+import { newSpool, SimulatedPrinter } from '../simulator/printer.ts';
 import { connectRecorder } from './testing/record.ts';
 import { formatStates, parseRecording, replay } from './testing/replay.ts';
 
@@ -59,6 +60,25 @@ describe.each(DRIVER_KINDS)('a recording of %s', { timeout: TIMEOUT_MS }, (kind)
     expect(text).not.toMatch(/"form"|STOR/);
     const states = formatStates(await replay(text)).join('\n');
     expect(states).toMatch(/^idle\nprinting, <.*\n(.*\n)*idle, .*done$/);
+  });
+});
+
+it.each([
+  ['bambu', undefined],
+  ...['happy-hare', 'afc', 'snapmaker-u1', 'qidi-box'].map((changer) => ['moonraker', changer] as const),
+] as const)('keeps the slots and nozzles of %s %s', { timeout: TIMEOUT_MS }, async (kind, changer) => {
+  const printer = new SimulatedPrinter();
+  printer.slots = [newSpool('PLA', '#ffffff', { tag: '5AE1C39B' }), null, newSpool('PETG', '#1eff6f'), null];
+  printer.feeding = 3;
+  const { reports, record } = await connectRecorder(kind, { printer, ...(changer && { changer }) });
+  const recording = record();
+  recording.stop();
+  const { nozzles, toolMapping, trays } = reports.at(-1) ?? expect.unreachable();
+  expect(trays).toContainEqual(expect.objectContaining({ material: 'PETG' }));
+  expect((await replay(await recording.text)).at(-1)).toMatchObject({
+    nozzles,
+    toolMapping,
+    trays: trays.map((tray) => ({ ...tray, tag: tray.tag && (expect.any(String) as string) })),
   });
 });
 
