@@ -15,7 +15,8 @@ it('records a printer across closing the dialog, and saves the same file that ev
   const { shop, ui } = fixture();
   const server = await startSimulatedPrinter('moonraker', { tickMs: 0 });
   const folder = await mkdtemp(join(tmpdir(), 'printraft-recording-'));
-  onTestFinished(async () => void (await Promise.all([server.close(), rm(folder, { recursive: true })])));
+  onTestFinished(() => server.close());
+  onTestFinished(() => rm(folder, { recursive: true }));
   await connectPrinter(shop.url(1), 'A', 'moonraker', server);
   const page = await ui.open(2);
   const open = () => openByMenu(printerOf(page, 'A'), 'A', 'Record this printer', 'Record A');

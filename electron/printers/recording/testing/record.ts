@@ -48,7 +48,7 @@ export async function connectRecorder(
     extension,
     record: () =>
       recorder.start({ seconds: 60, driver: kind, model: 'Simulated', secret, url, identity: null }),
-    async print(stem: string) {
+    print: async (stem: string) => {
       const name = `${stem}.${extension}`;
       await driver.upload(testUpload(name, { format }));
       await driver.start({ name, plateIndex: 1, trays: [] });
