@@ -66,9 +66,11 @@ export const TIERS = {
     },
   ],
 
-  /** `npm run test:real`: also needs Python. */
-  real: [{ suite: 'real' }],
+  /** `npm run test:real`: also needs Python and Electron. */
+  real: [{ suite: 'real' }, { suite: 'boringssl' }],
 
   /** `npm run test:full`: every test, at full depth. */
-  full: ['unit*', 'mutants', 'system', 'real', 'keyboard', 'browser', 'desktop'].map((suite) => ({ suite })),
+  full: ['unit*', 'mutants', 'system', 'real', 'boringssl', 'keyboard', 'browser', 'desktop'].map(
+    (suite) => ({ suite }),
+  ),
 } satisfies Record<string, readonly Stage[]>;

@@ -52,6 +52,14 @@ const suites: Record<string, TestProjectInlineConfiguration['test']> = {
     isolate: true,
     hookTimeout: 1_200_000,
   },
+  // Tests of other suites again, with Electron in place of Node, because it has another TLS library.
+  boringssl: {
+    include: [
+      'electron/printers/drivers/bambu/**/*.test.ts',
+      'electron/test/system/bambu-transports.system.test.ts',
+    ],
+    setupFiles: ['build/tools/test/boringssl-setup.ts'],
+  },
   // Behaviour specific to browsers, and the accessibility and translation checks of every screen.
   browser: {
     ...inBrowser,

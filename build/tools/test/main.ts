@@ -3,28 +3,23 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, rmSync } from 'node:fs';
 import { constants } from 'node:os';
+import { join } from 'node:path';
 import { Command, Option } from 'commander';
 import { ELECTRON } from '../../../electron/test/support/app-process.ts';
 import { findBrowser } from './browser.ts';
 import { NoBrowserError } from './choose-browser.ts';
-import { NoDesktopError } from './choose-electron.ts';
+import { electronPaths, NoDesktopError } from './choose-electron.ts';
 import { type Stage, TIERS } from '../../config/test-tiers.ts';
-import { findElectron, isRoot } from './electron-runtime.ts';
-import { isolated } from './isolation.ts';
+import { findElectron, findRuntime, isRoot } from './electron-runtime.ts';
+import { isolated, offline } from './isolation.ts';
 import { printSummary } from './sum-results.ts';
 
-const VITEST = [
-  process.execPath,
-  'node_modules/vitest/vitest.mjs',
-  'run',
-  '--config',
-  'build/config/vitest.ts',
-];
+const VITEST = ['node_modules/vitest/vitest.mjs', 'run', '--config', 'build/config/vitest.ts'];
 
 /** Runs a command in its own process group, so that no workstation or browser outlives it. */
-async function run([file = '', ...args]: readonly string[]): Promise<boolean> {
+async function run([file = '', ...args]: readonly string[], env = {}): Promise<boolean> {
   const detached = process.platform !== 'win32';
-  const child = spawn(file, args, { stdio: 'inherit', detached });
+  const child = spawn(file, args, { stdio: 'inherit', detached, env: { ...process.env, ...env } });
   const killGroup = (signal: NodeJS.Signals) => {
     try {
       if (child.pid !== undefined) process.kill(detached ? -child.pid : child.pid, signal);
@@ -51,10 +46,16 @@ async function runStage({ suite, files = [] }: Stage, vitestArgs: readonly strin
   // Vitest ignores a filter that matches nothing, so a renamed file would silently leave its tier.
   const missing = files.find((file) => !existsSync(file));
   if (missing !== undefined) throw new Error(`test-tiers.ts lists ${missing}, which does not exist.`);
-  const command = [...VITEST, `--project=${suite}`, ...files, ...vitestArgs];
+  const args = [...VITEST, `--project=${suite}`, ...files, ...vitestArgs];
+  const command = [process.execPath, ...args];
   try {
     // Found once here, so that parallel workers do not both try to install a browser.
     if (suite === 'keyboard' || suite === 'browser') process.env.PRINTRAFT_BROWSER = await findBrowser();
+    if (suite === 'boringssl') {
+      const inElectron = [join(await findRuntime(), electronPaths(process.platform).executable), ...args];
+      const isLinux = process.platform === 'linux';
+      return await run(isLinux ? offline(inElectron, isRoot) : inElectron, { ELECTRON_RUN_AS_NODE: '1' });
+    }
     if (suite !== 'desktop') return await run(command);
     process.env[ELECTRON] = await findElectron();
     // Keeps GTK from starting the accessibility bus.
@@ -72,7 +73,7 @@ const program = new Command('npm test --')
   .addOption(new Option('--tier <tier>', 'the tier to run').choices(Object.keys(TIERS)).default('quick'))
   .option(
     '--project <suite>',
-    'run one suite: mutants, system, real, keyboard, browser or desktop (default: unit)',
+    'run one suite: mutants, system, real, boringssl, keyboard, browser or desktop (default: unit)',
   )
   .allowUnknownOption()
   .parse();

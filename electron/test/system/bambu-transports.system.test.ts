@@ -1,7 +1,7 @@
 /** The Bambu Lab driver against a real MQTT broker and a real FTPS server. */
 import { execFileSync } from 'node:child_process';
 import { randomBytes, X509Certificate } from 'node:crypto';
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { chmod, mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { userInfo } from 'node:os';
 import { join } from 'node:path';
@@ -125,8 +125,11 @@ describe.skipIf(lacksServer('mosquitto'))('mosquitto', () => {
 const PAM_MODULE = (existsSync('/usr/lib') ? readdirSync('/usr/lib') : [])
   .map((architecture) => `/usr/lib/${architecture}/pam_wrapper/pam_matrix.so`)
   .find(existsSync);
-/** Unless it is root, vsftpd accepts only anonymous users. */
-const canLogIn = PAM_MODULE !== undefined && process.getuid?.() === 0;
+/** Unless it is root, vsftpd accepts only anonymous users. Being root of a namespace with one user is not enough. */
+const canLogIn =
+  PAM_MODULE !== undefined &&
+  process.getuid?.() === 0 &&
+  !/\s1\n$/.test(readFileSync('/proc/self/uid_map', 'utf8'));
 const skipFtp = lacksServer('vsftpd') || (!canLogIn && process.env.CI === undefined);
 
 describe.skipIf(skipFtp)('vsftpd with session reuse required', () => {
