@@ -74,9 +74,10 @@ function serveCamera(socket: TLSSocket, { camera, secret }: ServerOptions) {
       return;
     }
     const send = () => {
-      if (socket.writableNeedDrain) return;
+      if (socket.writableLength > 0) return;
       const image = camera();
-      socket.write(Buffer.concat([header(image.length, 0, 1, 0), image]));
+      // Other clients recognise the header by its having a TLS record of its own.
+      socket.write(header(image.length, 0, 1, 0), () => socket.write(image));
     };
     const timer = setInterval(send, FRAME_INTERVAL_MS);
     socket.on('close', () => clearInterval(timer));

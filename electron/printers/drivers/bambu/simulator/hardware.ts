@@ -15,7 +15,25 @@ const four = (unit: number, firstBit: number, firstId: number, extruder = 0): Ba
 
 const hex = (bits: readonly number[]) => bits.reduce((sum, bit) => sum + 2 ** bit, 0).toString(16);
 
-const describeSpool = (spool: Spool | null | undefined) => ({
+/** What a tray has when nobody has said more about its filament. Other clients rely on each of these fields. */
+const UNDESCRIBED = {
+  tag_uid: '0'.repeat(16),
+  tray_id_name: '',
+  tray_sub_brands: '',
+  tray_weight: '0',
+  tray_diameter: '0.00',
+  tray_temp: '0',
+  tray_time: '0',
+  bed_temp_type: '0',
+  bed_temp: '0',
+  nozzle_temp_max: '0',
+  nozzle_temp_min: '0',
+  xcam_info: '0'.repeat(24),
+};
+
+const describeSpool = (spool: Spool | null | undefined, isOld: boolean) => ({
+  ...UNDESCRIBED,
+  ...(isOld && { k: 0.02, n: 1 }),
   tray_type: spool?.material ?? '',
   tray_color: spool ? `${spool.colourHex.slice(1).toUpperCase()}FF` : '00000000',
   tray_info_idx: spool?.profileId ?? '',
@@ -91,7 +109,7 @@ export class Hardware {
           .filter((bay) => bay.unit === unit)
           .map(({ index, spool }) => {
             const described = unit === AMS_HT ? this.#lastInHt : spool;
-            return { id: String(index), ...(described && describeSpool(described)) };
+            return { id: String(index), ...(described && describeSpool(described, isOld)) };
           }),
       })),
       ams_exist_bits: hex(
@@ -111,7 +129,7 @@ export class Hardware {
       sdcard: settings.hasStorage,
       home_flag: Number(settings.hasStorage) << 8,
     };
-    if (isOld) return { ...common, vt_tray: { id: '254', ...describeSpool(bays.at(-1)?.spool) } };
+    if (isOld) return { ...common, vt_tray: { id: '254', ...describeSpool(bays.at(-1)?.spool, isOld) } };
 
     const ids = this.#isDual ? [0, 1] : [0];
     const active = now?.extruder ?? 0;
@@ -120,7 +138,7 @@ export class Hardware {
       aux: (Number(settings.hasStorage) << 12).toString(16),
       vir_slot: bays
         .slice(inAms.length)
-        .map(({ unit, spool }) => ({ id: String(unit), ...describeSpool(spool) })),
+        .map(({ unit, spool }) => ({ id: String(unit), ...describeSpool(spool, isOld) })),
       device: {
         extruder: {
           state: ids.length | (active << 4),
