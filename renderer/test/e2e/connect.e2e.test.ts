@@ -153,6 +153,7 @@ it('keeps the connection for another try if only the printer could be saved', as
   const dialog = dialogOf(page, 'Connection for A1-2');
   await expectText(dialog, 'The printer was added, but', 'A1-1');
   expect(await fieldOf(dialog, 'Access code').inputValue()).toBe('12345678');
+  await dialog.getByText('Advanced connection settings').click();
   await fill(dialog, { 'Serial number': 'OTHER' });
   await submit(dialog, 'Save');
   await expectStatus('A1-2', { problem: { code: 'unreachable' } });
