@@ -72,6 +72,8 @@ export type StartRequest = Readonly<{
 export type PastRun = Readonly<{
   outcome: NonNullable<PrinterReport['outcome']>;
   filamentUsedMm: number | null;
+  /** The printer's reason for a failure. */
+  fault?: string;
 }>;
 
 export type CameraSource =

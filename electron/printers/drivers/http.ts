@@ -35,6 +35,10 @@ export type HttpRequest = Readonly<{
   /** Limits the whole exchange or, for an upload, the time without progress. */
   timeoutMs?: number;
   maxBytes?: number;
+  /** Receives the body of a 200 response, which is then not kept. The time limit is then that without progress. */
+  onData?: (chunk: Buffer) => void;
+  /** Aborts the request. An upload has a signal of its own. */
+  signal?: AbortSignal;
 }>;
 
 export type HttpResponse = Readonly<{ status: number; headers: IncomingHttpHeaders; body: Buffer }>;
@@ -118,9 +122,9 @@ export class HttpClient {
 
   #exchange(method: HttpMethod, url: URL, request: HttpRequest, reuse: boolean): Promise<HttpResponse> {
     const { signal, loopbackOnly, timeoutMs = DEFAULT_TIMEOUT_MS } = this.#options;
-    const { file, maxBytes = DEFAULT_MAX_BYTES } = request;
+    const { file, onData, maxBytes = DEFAULT_MAX_BYTES, signal: own = file?.signal } = request;
     return new Promise((resolve, reject) => {
-      if (signal.aborted || file?.signal.aborted) throw new DriverError('unreachable');
+      if (signal.aborted || own?.aborted) throw new DriverError('unreachable');
       const outgoing = this.#transport.request({
         ...guardedHost(url.hostname, loopbackOnly),
         port: url.port,
@@ -129,10 +133,11 @@ export class HttpClient {
         headers: { ...this.#headers, ...request.headers },
         agent: reuse ? this.#agent : false,
       });
+      let size = 0;
       /** Returns false if the exchange had already ended. */
       const end = () => {
         clearTimeout(timer);
-        file?.signal.removeEventListener('abort', abort);
+        own?.removeEventListener('abort', abort);
         return this.#pending.delete(abort);
       };
       const fail = (error: unknown) => {
@@ -144,20 +149,22 @@ export class HttpClient {
       const limitMs = request.timeoutMs ?? timeoutMs * (file ? stallFactor(file) : 1);
       const timer = setTimeout(() => fail(new DriverError('timeout')), limitMs);
       this.#pending.add(abort);
-      file?.signal.addEventListener('abort', abort);
+      own?.addEventListener('abort', abort);
 
       outgoing.on('error', (error) => {
-        if (!outgoing.reusedSocket) fail(error);
+        if (!outgoing.reusedSocket || size > 0) fail(error);
         else if (end()) resolve(this.#exchange(method, url, request, false));
       });
       outgoing.on('response', (incoming) => {
         const chunks: Buffer[] = [];
-        let size = 0;
         incoming.on('error', fail);
         incoming.on('data', (chunk: Buffer) => {
           size += chunk.length;
           if (size > maxBytes) fail(new DriverError('badResponse'));
-          else chunks.push(chunk);
+          else if (onData && incoming.statusCode === 200) {
+            timer.refresh();
+            onData(chunk);
+          } else chunks.push(chunk);
         });
         incoming.on('end', () => {
           end();

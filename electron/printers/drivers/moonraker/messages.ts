@@ -7,6 +7,7 @@ const Amount = orNull(z.number().nonnegative());
 /** A retraction before the first extrusion makes the length negative. */
 const Length = orNull(z.number().transform((mm) => Math.max(mm, 0)));
 const Heater = z.object({ temperature: Degrees, target: Degrees });
+const Dialogue = z.object({ is_active: orNull(z.boolean()) });
 
 const OBJECTS = {
   webhooks: z.object({ state: Text, state_message: Text }),
@@ -15,10 +16,14 @@ const OBJECTS = {
     filename: Text,
     message: Text,
     print_duration: Seconds,
+    total_duration: Seconds,
     filament_used: Length,
     info: orNull(z.object({ current_layer: Amount, total_layer: Amount })),
   }),
   virtual_sdcard: z.object({ progress: Amount }),
+  idle_timeout: z.object({ state: Text, printing_time: Seconds }),
+  manual_probe: Dialogue,
+  bed_screws: Dialogue,
   heater_bed: Heater,
   'heater_generic chamber': Heater,
   'temperature_sensor chamber': Heater,
@@ -38,7 +43,14 @@ export const RawStatus = z.record(z.string(), z.record(z.string(), z.unknown()).
 export type RawStatus = z.output<typeof RawStatus>;
 export const QueryResult = z.object({ status: RawStatus });
 
-export const Job = z.object({ job_id: Text, filename: Text, status: Text, filament_used: Length });
+export const Job = z.object({
+  job_id: Text,
+  filename: Text,
+  status: Text,
+  filament_used: Length,
+  start_time: Seconds,
+  end_time: Seconds,
+});
 export type Job = z.output<typeof Job>;
 export const HistoryChange = z.object({ job: Job });
 export const History = result(z.object({ jobs: z.array(Job) }));
@@ -46,7 +58,27 @@ export const History = result(z.object({ jobs: z.array(Job) }));
 export const ServerInfo = result(z.object({ klippy_state: z.string(), moonraker_version: Text }));
 export const KlipperInfo = result(z.object({ hostname: Text }));
 export const DatabaseItem = result(z.object({ value: Text }));
-export const Metadata = result(z.object({ estimated_time: Seconds }));
+export const Metadata = result(
+  z.object({ estimated_time: Seconds, file_processors: orNull(z.array(z.string())) }),
+);
+export const Directory = result(z.object({ disk_usage: z.object({ free: Amount }) }));
+export const GcodeStore = result(
+  z.object({ gcode_store: z.array(z.object({ message: z.string(), type: Text, time: z.number() })) }),
+);
+
+export const PowerDevice = z.object({ device: z.string(), status: Text, type: Text });
+export type PowerDevice = z.output<typeof PowerDevice>;
+export const PowerDevices = result(z.object({ devices: z.array(PowerDevice) }));
+/** The sections of `moonraker.conf`, as far as they concern power. */
+const PowerConfig = z.record(
+  z.string(),
+  z.object({
+    bound_services: orNull(z.array(z.string())),
+    restart_klipper_when_powered: orNull(z.boolean()),
+  }),
+);
+export type PowerConfig = z.output<typeof PowerConfig>;
+export const ServerConfig = result(z.object({ config: PowerConfig }));
 
 export const ObjectList = result(z.object({ objects: z.array(z.string()) }));
 

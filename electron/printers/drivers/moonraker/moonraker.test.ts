@@ -73,6 +73,88 @@ describe('Moonraker', () => {
     expect(await driver.status()).toMatchObject({ state: 'paused', faults: [] });
   });
 
+  it('reports a print that an error cancelled as failed, from the first report on', async () => {
+    const { server, printer, driver, reports, reported, url, secret } = await connected();
+    const failed = { outcome: 'failed', faults: [{ text: 'Move out of range' }] };
+    server.settings.cancelsOnError = true;
+    printer.start('a.gcode');
+    printer.fail();
+    await reported({ outcome: 'failed' });
+    expect(reports.find(({ outcome }) => outcome !== null)).toMatchObject(failed);
+    printer.advance(600_000);
+    expect((await openDriver(connectMoonraker, { url, secret })).reports[0]).toMatchObject(failed);
+    expect(await driver.findRun?.('a.gcode')).toMatchObject({
+      outcome: 'failed',
+      fault: 'Move out of range',
+    });
+  });
+
+  it('loses no cancellation to a print that follows at once', async () => {
+    const { printer, reports, reported } = await connected();
+    printer.store('b.gcode');
+    printer.start('a.gcode');
+    printer.cancel();
+    printer.start('b.gcode');
+    await reported({ file: 'b.gcode' });
+    expect(reports).toContainEqual(expect.objectContaining({ file: 'a.gcode', outcome: 'cancelled' }));
+  });
+
+  it('tells why a print failed although the cancel macro switches the printer off', async () => {
+    const { server, printer, reports, reported } = await connected();
+    server.settings.cancelsOnError = true;
+    printer.start('a.gcode');
+    printer.fail();
+    printer.setPower(false);
+    await reported({ state: 'off', outcome: 'failed', faults: [] });
+    expect(reports.find(({ outcome }) => outcome !== null)?.faults).toMatchObject([
+      { text: 'Move out of range' },
+    ]);
+  });
+
+  it('sends no start to a printer that is heating, paused or off', async () => {
+    const { driver, printer, reported } = await connected();
+    const start = () => problemOf(driver.start({ name: 'a.gcode', plateIndex: 1, trays: [] }));
+    printer.occupy('heating', 1000);
+    await reported({ state: 'busy', busyWith: { kind: 'heating', text: '' } });
+    expect(await start()).toBe('busy');
+    printer.advance(1000);
+    printer.setPower(false);
+    await reported({ state: 'off' });
+    expect(await start()).toBe('switchedOff');
+    printer.setPower(true);
+    await reported({ state: 'idle' });
+    printer.start('a.gcode');
+    printer.pause();
+    await reported({ state: 'paused' });
+    expect(await start()).toBe('busy');
+    expect(printer.starts).toHaveLength(1);
+  });
+
+  it('fails a print that loses its power', async () => {
+    const { printer, reported } = await connected();
+    printer.start('a.gcode');
+    printer.setPower(false);
+    await reported({ state: 'error', file: 'a.gcode', outcome: 'failed' });
+  });
+
+  it('reports an emergency stop until the firmware restarts', async () => {
+    const { url, secret, reported } = await connected();
+    const post = (path: string) => fetch(url + path, { method: 'POST', headers: { 'x-api-key': secret } });
+    expect(await (await post('/printer/emergency_stop')).json()).toEqual({ result: 'ok' });
+    await reported({
+      state: 'error',
+      faults: [{ kind: 'firmware', code: '', text: 'Shutdown due to webhooks request' }],
+    });
+    await post('/printer/firmware_restart');
+    await reported({ state: 'idle', faults: [] });
+  });
+
+  it('reports the free space', async () => {
+    const { driver, printer } = await connected();
+    await driver.upload(testUpload('b.gcode'));
+    expect((await driver.status()).storage).toEqual({ state: 'ready', freeBytes: printer.freeBytes });
+  });
+
   it('uploads only G-code', async () => {
     const { driver } = await connected();
     expect(await problemOf(driver.upload(testUpload('a.bgcode', { format: 'bgcode' })))).toBe(

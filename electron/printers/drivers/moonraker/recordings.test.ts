@@ -163,7 +163,7 @@ it.each([
   ['02:12', 'fileMissing', start('missing.gcode')],
   ['03:3', null, upload('short.gcode')],
   ['03:3', 'badResponse', upload('renamed.gcode')],
-  ['03:3', 'badResponse', upload('short.gcode', 2000)],
+  ['03:3', 'fileDiffers', upload('short.gcode', 2000)],
   ['03:16', null, remove('cube.gcode')],
   ['04:2', null, start('short.gcode')],
   ['06:16', null, (driver: Driver) => driver.controls.pause!()],

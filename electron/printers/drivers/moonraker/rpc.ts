@@ -11,6 +11,8 @@ const MAX_MESSAGE_BYTES = 1024 * 1024;
 /** A flood would hold up the other printers. These leave room for a chatty macro. */
 const MAX_BYTES_PER_SECOND = 4 * MAX_MESSAGE_BYTES;
 const MIN_MESSAGE_COST = 1024;
+/** Moonraker pushes its statistics every second, so it is normally never pinged. */
+const QUIET_MS = 1300;
 
 /** Resolves with the answer, which may hold an `error`. Rejects only if the connection is lost. */
 export type Call = (method: string, params: object) => Promise<RpcMessage>;
@@ -36,16 +38,25 @@ export async function openRpc(
   let failure: DriverError | undefined;
   let lastId = 0;
   let received = { since: 0, bytes: 0 };
+  let quiet: NodeJS.Timeout | undefined;
 
   const fail = (error: DriverError) => {
     if (failure) return;
     failure = error;
+    clearInterval(quiet);
     socket.terminate();
     for (const settle of pending.values()) settle(error);
     options.onLost(error);
   };
+  const heard = () => {
+    if (failure) return;
+    quiet?.refresh();
+    options.onAlive();
+  };
   const startTimer = () => setTimeout(() => fail(new DriverError('timeout')), timeoutMs);
   signal.addEventListener('abort', () => fail(new DriverError('unreachable')), { once: true });
+  socket.on('open', () => (quiet = setInterval(() => socket.ping(), QUIET_MS)));
+  socket.on('pong', heard);
   socket.on('close', () => fail(new DriverError('unreachable')));
   socket.on('error', (error) => fail(networkError(error)));
   socket.on('unexpected-response', (_request, { headers }) =>
@@ -60,6 +71,7 @@ export async function openRpc(
     if (message === undefined || received.bytes > MAX_BYTES_PER_SECOND) fail(new DriverError('badResponse'));
     else if (message.method === null) pending.get(message.id)?.(message);
     else onNotification(message.method, message.params[0]);
+    heard();
   });
 
   const handshake = startTimer();

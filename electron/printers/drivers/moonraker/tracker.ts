@@ -1,4 +1,4 @@
-/** Turns Klipper's objects and Moonraker's history into reports. It does no I/O. */
+/** Turns Klipper's objects, its console and Moonraker's history into reports. It does no I/O. */
 import {
   OFFLINE_REPORT,
   type PrinterFault,
@@ -6,8 +6,11 @@ import {
   type Temperature,
 } from '../../../../shared/contract/printer-status.ts';
 import type { PastRun } from '../driver.ts';
+import { Activity } from './activity.ts';
 import type { ChangerState } from './changers/changer.ts';
 import { Equipment } from './changers/equipment.ts';
+import { Console, lastError, storedCause } from './console.ts';
+import type { Host, StoredConsole } from './host.ts';
 import { FIELDS, type Job, type RawStatus, SENSOR_FIELDS, SENSOR_TYPES, Status } from './messages.ts';
 
 /** The endings in `print_stats.state` and in the history. */
@@ -23,14 +26,27 @@ const OUTCOMES = new Map<string | null | undefined, PastRun['outcome']>([
 /** Below this progress, the time so far says too little about the rest. */
 const MIN_PROGRESS_TO_EXTRAPOLATE = 0.05;
 
+/** Klipper's words for a board that has lost power, in operation and at startup. */
+const BOARD_LOST = /^Lost communication with MCU|^MCU '.*' spontaneous restart/;
+const BOARD_MISSING = /Unable to connect/;
+const COLD_CELSIUS = 50;
+
 /** A job that outlived Moonraker keeps the status and length from that moment, however it ended. */
-export function pastRun(job: Job): PastRun | 'interrupted' {
+export function pastRun(job: Job, { lines, toLocal }: StoredConsole): PastRun | 'interrupted' {
   const outcome = OUTCOMES.get(job.status);
-  return outcome === undefined ? 'interrupted' : { outcome, filamentUsedMm: job.filament_used };
+  if (outcome === undefined) return 'interrupted';
+  const run = { outcome, filamentUsedMm: job.filament_used };
+  if (outcome === 'done' || job.end_time === null) return run;
+  // Moonraker notes the start a moment late.
+  const fault = storedCause(lines, toLocal(job.end_time), toLocal((job.start_time ?? 0) - 1));
+  return fault === null ? run : { ...run, outcome: 'failed', fault };
 }
 
+const isHalted = ({ webhooks }: Status) => webhooks?.state === 'shutdown' || webhooks?.state === 'error';
 const isActive = ({ print_stats }: Status) =>
   print_stats?.state === 'printing' || print_stats?.state === 'paused';
+
+type HostState = Readonly<Pick<Host, 'supply' | 'switchedOnAt' | 'storage'>>;
 
 export class Tracker {
   /** The newest job in the history. Moonraker adds it a moment after Klipper begins. */
@@ -44,9 +60,86 @@ export class Tracker {
   #status: Status = {};
   /** The last progress before a cancellation, which resets it. */
   #progress: number | null = null;
+  readonly console = new Console();
+  readonly #activity = new Activity(this.console);
+  readonly #host: HostState;
+  readonly #now: () => number;
+  /**
+   * The cancellation or pause that Klipper is in. `at` is null if it happened unseen, and `cause` is undefined until
+   * the console has been searched. With Mainsail's `on_error_gcode`, only that tells an error from a person's cancel.
+   */
+  #stop: { at: number | null; cause?: string | null } | null = null;
+  /** When we last asked to cancel this print. */
+  #cancelledAt = Infinity;
+  /** How the printer was when Klipper halted. */
+  #halt: Readonly<{ at: number; wasPrinting: boolean; wasAtRest: boolean; wasOff: boolean }> | null = null;
+
+  /** @param now monotonic ms */
+  constructor(host: HostState, now: () => number) {
+    this.#host = host;
+    this.#now = now;
+  }
+
+  get isReady(): boolean {
+    return this.#status.webhooks?.state === 'ready';
+  }
+
+  /** How long it will take to tell a busy printer from an idle one, in ms. */
+  get doubtMs(): number {
+    return this.#activity.doubtMs(this.#now());
+  }
+
+  /** Whether a cancellation is being held back until `explain` is called. */
+  get isHolding(): boolean {
+    return this.#status.print_stats?.state === 'cancelled' && this.#isUnexplained;
+  }
+
+  /** Whether `explain` would add to the report. */
+  get needsConsole(): boolean {
+    return this.#isUnexplained || this.#activity.needsConsole(this.#now());
+  }
+
+  /** When the unexplained cancellation or pause was seen, or null. */
+  get stoppedAt(): number | null {
+    return this.#isUnexplained ? (this.#stop?.at ?? null) : null;
+  }
+
+  get #isUnexplained(): boolean {
+    return this.#stop !== null && this.#stop.cause === undefined;
+  }
+
+  /** Why the last print failed, if Klipper has told. */
+  get printFault(): PrinterFault | null {
+    const stats = this.#status.print_stats;
+    if (stats?.state === 'error') return faultOf(stats.message, 'other');
+    return this.#stop?.cause ? faultOf(this.#stop.cause, 'other') : null;
+  }
+
+  /** Errors from now on come from the cancel macro, and are not the print's. */
+  noteCancel(): void {
+    this.#cancelledAt = Math.min(this.#cancelledAt, this.#now());
+  }
+
+  /** Finds in the console why the print stopped, and what Klipper is working on. */
+  explain({ lines, toLocal }: StoredConsole): void {
+    const [stop, stats, now] = [this.#stop, this.#status.print_stats, this.#now()];
+    if (this.#activity.isWorking(now)) this.#activity.explain(lines);
+    if (stop === null || stop.cause !== undefined) return;
+    if (stop.at !== null) stop.cause = this.console.cause(lines, stop.at, this.#cancelledAt);
+    else if (stats?.state === 'paused')
+      stop.cause = lastError(lines, now - ((stats.total_duration ?? 0) - (stats.print_duration ?? 0)) * 1000);
+    else {
+      const end = this.job?.filename === stats?.filename ? (this.job?.end_time ?? null) : null;
+      stop.cause = storedCause(lines, end === null ? now : toLocal(end));
+    }
+  }
 
   /** Forgets Klipper's state, because it has gone away. */
   reset(): void {
+    this.console.clear();
+    this.#activity.update({}, false, this.#now());
+    this.#stop = null;
+    this.#halt = null;
     this.#raw = {};
     this.#status = {};
     this.#progress = null;
@@ -77,7 +170,13 @@ export class Tracker {
       }
     }
     const before = this.#status;
-    const status = (this.#status = Status.parse(this.#raw));
+    const status = Status.parse(this.#raw);
+    const wasWorking = this.#activity.isWorking(this.#now());
+    this.#status = status;
+    this.#followPrint(before, status);
+    this.#activity.update(status, isActive(status), this.#now());
+    if (!isHalted(status)) this.#halt = null;
+    else this.#halt ??= this.#describeHalt(before, wasWorking);
     if (
       (isActive(status) && !isActive(before)) ||
       status.print_stats?.filename !== before.print_stats?.filename
@@ -90,30 +189,100 @@ export class Tracker {
   }
 
   report(): PrinterReport {
-    const report = this.#printReport();
-    return report.state === 'offline' ? report : this.#equipment.describe(this.#raw, report);
+    const { storage } = this.#host;
+    const basic = this.#printReport();
+    const report =
+      basic.state === 'offline' ? basic : { ...this.#equipment.describe(this.#raw, basic), storage };
+    if (this.#isOff(this.#host.supply)) {
+      // The temperatures are the last before the power went.
+      return {
+        ...report,
+        state: 'off',
+        problem: null,
+        busyWith: null,
+        faults: [],
+        temperatures: [],
+        storage,
+      };
+    }
+    // Switched on again, but Klipper has yet to be restarted.
+    if (this.#isSwitchedOn && this.#isOff('off'))
+      return { ...OFFLINE_REPORT, problem: { code: 'notReady', detail: report.faults[0]?.text ?? '' } };
+    if (report.state !== 'idle') return report;
+    const busyWith = this.#activity.busyWith(this.#status, report.temperatures, this.#now());
+    return busyWith === null ? report : { ...report, state: 'busy', busyWith };
+  }
+
+  #followPrint(before: Status, status: Status): void {
+    const [from = null, to, now] = [before.print_stats?.state, status.print_stats?.state, this.#now()];
+    const advance = (status.virtual_sdcard?.progress ?? 0) - (before.virtual_sdcard?.progress ?? 0);
+    if (from === 'printing' && to === 'printing') this.console.notePrinting(advance > 0, now);
+    if (from === to && before.print_stats?.filename === status.print_stats?.filename) return;
+    if (to === 'printing') {
+      this.#cancelledAt = Infinity;
+      if (from !== null) this.console.noteStart(from === 'paused', now);
+    }
+    this.#stop = to === 'cancelled' || to === 'paused' ? { at: from === null ? null : now } : null;
+    // No line of the file runs during a pause.
+    if (this.#stop !== null && from === 'paused') this.#stop.cause = null;
+  }
+
+  #describeHalt(before: Status, wasWorking: boolean) {
+    const stats = this.#status.print_stats;
+    const { temperatures } = this.#equipment.describe(this.#raw, this.#printReport());
+    const isCold = temperatures.every(({ actual, target }) => actual < COLD_CELSIUS && !target);
+    const wasFailed = stats?.state === 'error' && (isActive(before) || BOARD_LOST.test(stats.message ?? ''));
+    return {
+      at: this.#now(),
+      wasPrinting: isActive(this.#status) || wasFailed,
+      wasAtRest: isCold && !wasWorking,
+      wasOff: before.webhooks?.state === 'ready' && this.#host.supply === 'off',
+    };
+  }
+
+  get #isSwitchedOn(): boolean {
+    return this.#halt !== null && this.#halt.at < this.#host.switchedOnAt;
+  }
+
+  /** Any other halt stays an error, even if Moonraker has switched the printer off because of it. */
+  #isOff(supply: Host['supply']): boolean {
+    const halt = this.#halt;
+    if (isActive(this.#status) || this.isHolding || halt?.wasPrinting) return false;
+    // A board that is fed through USB keeps answering.
+    if (this.isReady) return supply === 'off';
+    const message = firstLine(this.#status.webhooks?.state_message);
+    if (halt !== null && BOARD_LOST.test(message))
+      return supply !== 'unknown' || (halt.wasAtRest && !this.#isSwitchedOn);
+    return supply !== 'unknown' && (halt === null || halt.wasOff || BOARD_MISSING.test(message));
   }
 
   #printReport(): PrinterReport {
     const { webhooks, print_stats: stats } = this.#status;
-    const halted = webhooks?.state === 'shutdown' || webhooks?.state === 'error';
-    if (!halted && webhooks?.state !== 'ready') {
+    const halted = isHalted(this.#status);
+    if (!halted && !this.isReady) {
       return { ...OFFLINE_REPORT, problem: { code: 'notReady', detail: firstLine(webhooks?.state_message) } };
     }
+    const fault = this.printFault;
+    const state = this.isHolding
+      ? 'printing'
+      : stats?.state === 'cancelled' && fault
+        ? 'error'
+        : stats?.state;
     // After a shutdown, the lost print reads as paused.
-    const outcome = halted && isActive(this.#status) ? 'failed' : (OUTCOMES.get(stats?.state) ?? null);
+    const outcome = halted && isActive(this.#status) ? 'failed' : (OUTCOMES.get(state) ?? null);
     const report: PrinterReport = {
       ...OFFLINE_REPORT,
-      state: halted ? 'error' : stateOf(stats?.state),
+      state: halted ? 'error' : stateOf(state),
       temperatures: temperaturesOf(this.#status),
     };
-    if (halted) report.faults = [faultOf(webhooks.state_message, 'firmware')];
-    else if (stats?.state === 'error') report.faults = [faultOf(stats.message, 'other')];
-    else if (stats?.state === 'paused' && this.#hasRunOut())
-      report.faults = [{ kind: 'runout', code: '', text: '' }];
+    if (report.state === 'busy') report.busyWith = { kind: 'other', text: state ?? '' };
+    if (halted) report.faults = [faultOf(webhooks?.state_message ?? null, 'firmware')];
+    else if (state === 'paused' && this.#hasRunOut())
+      report.faults = [{ kind: 'runout', code: '', text: fault?.text ?? '' }];
+    else if (fault !== null) report.faults = [fault];
     if (!stats?.filename || stats.state === 'standby') return report;
 
-    const jobIsOlder = outcome === null && OUTCOMES.has(this.job?.status);
+    const jobIsOlder = outcome === null && !this.isHolding && OUTCOMES.has(this.job?.status);
     return {
       ...report,
       file: stats.filename,

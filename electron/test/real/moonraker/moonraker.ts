@@ -20,7 +20,12 @@ const here = (name: string) => new URL(name, import.meta.url);
 /** Each step takes about a quarter of a second. */
 export const gcode = (...parts: (string | number)[]) =>
   Buffer.from(
-    ['SET_GCODE_VARIABLE MACRO=STEP VARIABLE=fast VALUE=0', 'SET_KINEMATIC_POSITION X=0 Y=0 Z=0', 'M83', ...parts]
+    [
+      'SET_GCODE_VARIABLE MACRO=STEP VARIABLE=fast VALUE=0',
+      'SET_KINEMATIC_POSITION X=0 Y=0 Z=0',
+      'M83',
+      ...parts,
+    ]
       .map((part) => (typeof part === 'number' ? 'STEP\n'.repeat(part) : `${part}\n`))
       .join(''),
   );
@@ -45,8 +50,8 @@ export async function startMoonraker(programs: Programs, temporary: string, more
   await mkdir(join(home, 'config'));
   await mkdir(join(home, 'gcodes'));
   await writeFile(
-      join(home, 'config', 'moonraker.conf'),
-      `[server]
+    join(home, 'config', 'moonraker.conf'),
+    `[server]
 host: 127.0.0.1
 port: ${port}
 klippy_uds_address: ${join(home, 'klippy.sock')}
@@ -60,7 +65,7 @@ dev_mode: True
 [history]
 [authorization]
 ${moreConfig}`,
-    );
+  );
   let secret = '';
 
   /** Sends a request, and throws unless it succeeds. */
@@ -177,7 +182,10 @@ export async function startKlipperPrinter(programs: Programs, temporary: string)
       starts: async () => (await jobs()).slice(earlier).map(({ filename }) => filename),
       async start(name) {
         await api('POST', `/printer/print/start?filename=${name}`);
-        await until('the job is recorded', async () => (await jobs()).slice(earlier).at(-1)?.filename === name);
+        await until(
+          'the job is recorded',
+          async () => (await jobs()).slice(earlier).at(-1)?.filename === name,
+        );
       },
       cancel,
       async finish() {

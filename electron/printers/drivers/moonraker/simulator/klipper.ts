@@ -24,11 +24,23 @@ const JOB_STATES = {
 } as const;
 
 /** Jobs whose status differs from how the print went. Like Moonraker's database, this outlives a server. */
-export const jobStatus = new WeakMap<Run, 'interrupted' | 'klippy_shutdown' | 'klippy_disconnect'>();
+export const jobStatus = new WeakMap<
+  Run,
+  'interrupted' | 'cancelled' | 'klippy_shutdown' | 'klippy_disconnect'
+>();
 
-export function klipperState({ halted, fault }: SimulatedPrinter) {
-  return halted
-    ? { state: 'shutdown', state_message: `${fault?.text ?? ''}\nPrinter is shutdown\n` }
+/** A prompt does not hold up other commands. */
+export const isRunningCommand = ({ task }: SimulatedPrinter) => task !== null && task.kind !== 'question';
+
+/** What Klipper remembers after the printer was switched off. `run` is undefined if it never reached the board. */
+export type Outage = Readonly<{ run?: Run | null; wasPrinting: boolean }>;
+
+export function klipperState({ halted, fault }: SimulatedPrinter, outage: Outage | null) {
+  if (outage !== null && outage.run === undefined)
+    return { state: 'error', state_message: "mcu 'mcu': Unable to connect\nError configuring printer\n" };
+  const cause = outage ? "Lost communication with MCU 'mcu'" : (fault?.text ?? '');
+  return halted || outage
+    ? { state: 'shutdown', state_message: `${cause}\nPrinter is shutdown\n` }
     : { state: 'ready', state_message: 'Printer is ready' };
 }
 
@@ -39,16 +51,24 @@ function durations(printer: SimulatedPrinter, run: Run | null) {
   };
 }
 
-export function klipperObjects(printer: SimulatedPrinter): Objects {
-  const { run, nozzle, bed } = printer;
-  const lost = printer.halted && run?.state === 'failed';
-  const state = run === null ? 'standby' : lost ? 'paused' : PRINT_STATES[run.state];
+export function klipperObjects(
+  printer: SimulatedPrinter,
+  outage: Outage | null,
+  workSeconds: number,
+): Objects {
+  const { nozzle, bed } = printer;
+  const run = outage ? (outage.run ?? null) : printer.run;
+  const lost = outage ? outage.wasPrinting : printer.halted && run?.state === 'failed';
+  const ending = run && jobStatus.get(run) === 'cancelled' ? 'cancelled' : null;
+  const state = run === null ? 'standby' : (ending ?? (lost ? 'paused' : PRINT_STATES[run.state]));
+  const isWorking = state === 'printing' || isRunningCommand(printer);
   // Cancelling unloads the file.
   const loaded = state === 'cancelled' ? null : run;
   const progress = loaded?.progress ?? 0;
   const size = loaded?.file.sizeBytes ?? 0;
   return {
-    webhooks: klipperState(printer),
+    webhooks: klipperState(printer, outage),
+    idle_timeout: { state: isWorking ? 'Printing' : 'Ready', printing_time: isWorking ? workSeconds : 0 },
     print_stats: {
       filename: run?.file.name ?? '',
       ...durations(printer, run),

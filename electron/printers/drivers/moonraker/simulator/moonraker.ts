@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import { type WebSocket, WebSocketServer } from 'ws';
 import { z } from 'zod';
-import type { PrinterEvent, SimulatedPrinter } from '../../../simulator/printer.ts';
+import type { PrinterEvent, Run, SimulatedPrinter } from '../../../simulator/printer.ts';
 import {
   HOST,
   type HttpCall,
@@ -18,10 +18,22 @@ import {
 } from '../../../simulator/server.ts';
 import { CommandError } from './changers/changer.ts';
 import { SimulatedEquipment } from './changers/equipment.ts';
-import { type Objects, historyJob, jobStatus, klipperObjects, klipperState } from './klipper.ts';
+import { SimulatedConsole } from './console.ts';
+import {
+  type Objects,
+  type Outage,
+  historyJob,
+  isRunningCommand,
+  jobStatus,
+  klipperObjects,
+  klipperState,
+} from './klipper.ts';
 
 export interface MoonrakerServer extends PrinterServer {
   readonly equipment: SimulatedEquipment;
+  readonly console: SimulatedConsole;
+  /** `cancelsOnError` is Mainsail's `on_error_gcode: CANCEL_PRINT`. `damage` changes an upload as it is stored. */
+  readonly settings: { cancelsOnError: boolean; damage: ((content: Buffer) => Buffer) | null };
   /** Kills Klipper, and with it any print. Moonraker and its sockets stay up. */
   stopKlipper(): void;
   startKlipper(): void;
@@ -29,13 +41,18 @@ export interface MoonrakerServer extends PrinterServer {
 
 export const serveMoonraker: Serve<MoonrakerServer> = async (printer, options) => {
   const moonraker = new Moonraker(printer, options);
-  const server = createHttpServer((call) => moonraker.answer(call));
+  const server = createHttpServer(async (call) => {
+    const reply = await moonraker.answer(call);
+    return { ...reply, headers: { date: new Date(printer.now).toUTCString(), ...reply.headers } };
+  });
   const { port, close } = await listen(server, printer, options.port, options.host);
   new WebSocketServer({ server, path: '/websocket' }).on('connection', (socket) => moonraker.accept(socket));
   const unsubscribe = printer.subscribe((event) => moonraker.push(event));
   return {
     url: `http://${HOST}:${port}`,
     equipment: moonraker.equipment,
+    console: moonraker.console,
+    settings: moonraker.settings,
     stopKlipper: () => moonraker.stopKlipper(),
     startKlipper: () => moonraker.startKlipper(),
     close() {
@@ -80,16 +97,24 @@ class ApiError extends Error {
 
 class Moonraker {
   readonly equipment: SimulatedEquipment;
+  readonly console: SimulatedConsole;
+  readonly settings: MoonrakerServer['settings'] = { cancelsOnError: false, damage: null };
   readonly #printer: SimulatedPrinter;
   readonly #options: ServerOptions;
   readonly #clients = new Map<WebSocket, Client>();
   #klipperRuns = true;
   #discarding = false;
+  #outage: Outage | null;
+  /** The print as of the last change, because the printer forgets it when it is switched off. */
+  #lastRun: Run | null;
 
   constructor(printer: SimulatedPrinter, options: ServerOptions) {
     this.#printer = printer;
     this.#options = options;
     this.equipment = new SimulatedEquipment(printer, options.changer);
+    this.console = new SimulatedConsole(printer, (line) => this.#notify('notify_gcode_response', [line]));
+    this.#outage = printer.powered ? null : { wasPrinting: false };
+    this.#lastRun = printer.run;
   }
 
   async answer(call: HttpCall): Promise<HttpReply> {
@@ -100,6 +125,11 @@ class Moonraker {
     try {
       if (secret !== '' && call.headers['x-api-key'] !== secret) throw new ApiError(401, 'Unauthorized');
       if (pathname === '/server/files/upload') return { status: 201, body: await this.#upload(call) };
+      if (call.method === 'GET' && pathname.startsWith(FILES)) {
+        const content = this.#printer.files.get(decodeURIComponent(pathname.slice(FILES.length)))?.content;
+        if (!content) throw new ApiError(404, 'Not Found');
+        return { status: 200, headers: { 'content-type': 'application/octet-stream' }, body: content };
+      }
       const config = pathname.startsWith(CONFIG) && this.equipment.file(pathname.slice(CONFIG.length));
       if (config)
         return { status: 200, headers: { 'content-type': 'text/plain' }, body: Buffer.from(config) };
@@ -144,6 +174,17 @@ class Moonraker {
   /** Tells the clients what has changed. */
   push(event: PrinterEvent): void {
     this.equipment.handle(event);
+    this.console.follow(event);
+    if (this.#printer.powered === (this.#outage !== null)) return this.#followPower();
+    const { run, halted } = this.#printer;
+    this.#lastRun = run;
+    const isCancelledByError =
+      event === 'ended' &&
+      run?.state === 'failed' &&
+      this.settings.cancelsOnError &&
+      !halted &&
+      this.#klipperRuns;
+    if (isCancelledByError) jobStatus.set(run, 'cancelled');
     for (const [socket, { subscription }] of this.#clients) {
       if (subscription === null || this.#discarding) continue;
       const { status, eventtime } = this.#query(subscription.objects);
@@ -153,13 +194,32 @@ class Moonraker {
         send(socket, { method: 'notify_status_update', params: [changes, eventtime] });
     }
     if (event === 'halted') this.#notify('notify_klippy_shutdown');
-    const { run, halted } = this.#printer;
-    if (run === null || jobStatus.has(run) || (event !== 'started' && event !== 'ended')) return;
+    if (run === null || (event !== 'started' && event !== 'ended')) return;
+    if (jobStatus.has(run) && !isCancelledByError) return;
     if (halted) jobStatus.set(run, 'klippy_shutdown');
     else if (!this.#klipperRuns) jobStatus.set(run, 'klippy_disconnect');
     this.#notify('notify_history_changed', [
       { action: event === 'started' ? 'added' : 'finished', job: historyJob(this.#printer, run) },
     ]);
+  }
+
+  /** The printer is on a `[power]` device with `restart_klipper_when_powered`. */
+  #followPower(): void {
+    this.#notify('notify_power_changed', [this.#powerDevice()]);
+    if (this.#printer.powered) {
+      this.#outage = null;
+      this.stopKlipper();
+      return this.startKlipper();
+    }
+    const run = this.#lastRun;
+    this.#outage = { run, wasPrinting: run?.state === 'interrupted' };
+    if (run?.state === 'interrupted') jobStatus.set(run, 'klippy_shutdown');
+    this.push('halted');
+  }
+
+  #powerDevice() {
+    const status = this.#printer.powered ? 'on' : 'off';
+    return { device: 'printer', status, locked_while_printing: false, type: 'tasmota' };
   }
 
   stopKlipper(): void {
@@ -172,6 +232,9 @@ class Moonraker {
 
   startKlipper(): void {
     this.#klipperRuns = true;
+    this.#lastRun = null;
+    this.#outage &&= { wasPrinting: false };
+    this.console.follow('changed');
     this.equipment.handle('rebooted');
     this.#notify('notify_klippy_ready');
   }
@@ -203,7 +266,7 @@ class Moonraker {
       case 'server.info':
         return {
           klippy_connected: this.#klipperRuns,
-          klippy_state: this.#klipperRuns ? klipperState(printer).state : 'disconnected',
+          klippy_state: this.#klipperRuns ? klipperState(printer, this.#outage).state : 'disconnected',
           moonraker_version: VERSION,
           api_version: [1, 5, 0],
           api_version_string: '1.5.0',
@@ -233,29 +296,47 @@ class Moonraker {
         if (file === undefined) throw new ApiError(404, 'Not Found');
         return { filename, size: file.sizeBytes, estimated_time: file.durationMs / 1000 };
       }
+      case 'server.files.directory': {
+        const { freeBytes: free, settings } = printer;
+        const files = [...printer.files.values()].map(({ name, sizeBytes }) => ({
+          filename: name,
+          size: sizeBytes,
+        }));
+        return {
+          dirs: [],
+          files,
+          disk_usage: { total: settings.capacityBytes, used: settings.capacityBytes - free, free },
+        };
+      }
+      case 'server.gcode_store':
+        return { gcode_store: this.console.lines };
+      case 'machine.device_power.devices':
+        return { devices: [this.#powerDevice()] };
+      case 'printer.emergency_stop':
+        if (!printer.halted && printer.powered)
+          printer.halt({ kind: 'firmware', code: '', text: 'Shutdown due to webhooks request' });
+        return 'ok';
       case 'printer.info':
-        return { ...klipperState(printer), hostname: name };
+        return { ...klipperState(printer, this.#outage), hostname: name };
       case 'printer.objects.list':
-        return { objects: Object.keys(this.equipment.extend(klipperObjects(printer))) };
+        return { objects: Object.keys(this.#objects()) };
       case 'printer.objects.query':
         return this.#query(objects);
-      case 'printer.print.start': {
-        // Klipper throws a paused print away, and only the history tells.
-        this.#discarding = printer.run?.state === 'paused';
-        if (this.#discarding) printer.cancel();
-        this.#discarding = false;
-        const result = printer.start(filename);
-        if (result !== 'started' && result !== 'ignored') throw new ApiError(400, START_ERRORS[result]);
-        return 'ok';
-      }
+      case 'printer.print.start':
+        this.console.command(`SDCARD_PRINT_FILE FILENAME="${filename}"`);
+        return isRunningCommand(printer)
+          ? this.#whenFree(() => this.#start(filename))
+          : this.#start(filename);
       case 'printer.gcode.script':
-        return this.#afterHeating(() => this.#runScript(script));
+        this.console.command(script);
+        if (/^M112\b/im.test(script)) return this.#invoke('printer.emergency_stop', Params.parse({}));
+        return this.#whenFree(() => this.#runScript(script));
       case 'printer.print.pause':
-        return this.#afterHeating(() => printer.pause());
+        return this.#whenFree(() => printer.pause());
       case 'printer.print.resume':
-        return this.#afterHeating(() => printer.resume());
+        return this.#whenFree(() => printer.resume());
       case 'printer.print.cancel':
-        return this.#afterHeating(() => printer.cancel());
+        return this.#whenFree(() => printer.cancel());
       case 'printer.firmware_restart':
         this.stopKlipper();
         this.startKlipper();
@@ -265,9 +346,20 @@ class Moonraker {
     }
   }
 
+  #start(filename: string): 'ok' {
+    const printer = this.#printer;
+    // Klipper throws a paused print away, and only the history tells.
+    this.#discarding = printer.run?.state === 'paused';
+    if (this.#discarding) printer.cancel();
+    this.#discarding = false;
+    const result = printer.start(filename);
+    if (result !== 'started' && result !== 'ignored') throw new ApiError(400, START_ERRORS[result]);
+    return 'ok';
+  }
+
   /** A command waits for the running G-code command, and answers "ok" even if it does not apply. */
-  async #afterHeating(command: () => void): Promise<'ok'> {
-    while (this.#printer.run?.state === 'preparing') {
+  async #whenFree(command: () => void): Promise<'ok'> {
+    while (this.#printer.run?.state === 'preparing' || isRunningCommand(this.#printer)) {
       await new Promise<void>((resolve) => {
         const unsubscribe = this.#printer.subscribe(() => {
           unsubscribe();
@@ -284,14 +376,20 @@ class Moonraker {
     try {
       for (const line of script.split('\n')) this.equipment.run(line);
     } catch (error) {
-      throw error instanceof CommandError ? new ApiError(400, error.message) : error;
+      if (!(error instanceof CommandError)) throw error;
+      this.console.respond(`!! ${error.message}`);
+      throw new ApiError(400, error.message);
     } finally {
       this.push('changed');
     }
   }
 
+  #objects(): Objects {
+    return this.equipment.extend(klipperObjects(this.#printer, this.#outage, this.console.workSeconds));
+  }
+
   #query(wanted: Params['objects']) {
-    const objects = this.equipment.extend(klipperObjects(this.#printer));
+    const objects = this.#objects();
     const status: Objects = {};
     for (const [name, fields] of Object.entries(wanted)) {
       const object = objects[name] ?? {};
@@ -309,14 +407,16 @@ class Moonraker {
       throw new ApiError(422, 'Unprocessable Entity');
     }
     const path = folder ? `${folder}/${name}` : name;
-    const result = storeUpload(this.#printer, path, content);
+    const stored = this.settings.damage?.(content) ?? content;
+    const result = storeUpload(this.#printer, path, stored);
     if (result === 'inUse') throw new ApiError(403, 'Forbidden');
     if (result === 'storageFull') throw new ApiError(500, '[Errno 28] No space left on device');
+    this.#notify('notify_filelist_changed', [{ action: 'create_file', item: { path, root: 'gcodes' } }]);
     return {
       action: 'create_file',
       item: {
         modified: this.#printer.now / 1000,
-        size: content.length,
+        size: stored.length,
         permissions: 'rw',
         path,
         root: 'gcodes',
@@ -330,6 +430,7 @@ class Moonraker {
     const result = this.#printer.remove(path);
     if (result === 'inUse') throw new ApiError(403, 'Forbidden');
     if (result === 'fileMissing') throw new ApiError(400, `Invalid file path: gcodes/${path}`);
+    this.#notify('notify_filelist_changed', [{ action: 'delete_file', item: { path, root: 'gcodes' } }]);
     return { action: 'delete_file', item: { modified: 0, size: 0, permissions: '', path, root: 'gcodes' } };
   }
 }

@@ -1,0 +1,145 @@
+/**
+ * What only Klipper's console tells: why a print stopped, what a macro is asking, and which command is running.
+ * Times are monotonic ms.
+ */
+import { type BusyWith, MAX_STATUS_TEXT } from '../../../../shared/contract/printer-status.ts';
+
+/** A line of Moonraker's `gcode_store`. Commands are not pushed, so they are known only from there. */
+export type ConsoleLine = Readonly<{ text: string; isCommand: boolean; at: number }>;
+
+/** Klipper prints these once a second while it waits for a heater. */
+const TEMPERATURES = /^[A-Z]\w*:-?[\d.]+ \//;
+/** See https://docs.mainsail.xyz/overview/features/macro-prompts. Fluidd and KlipperScreen use them too. */
+const PROMPT = /^\/\/ ?action:prompt_(begin|show|end)\b ?(.*)/;
+const FILE_OPENED = /^File opened:/;
+const RESTARTED = /^\/\/ Klipper state: (?:Disconnect|Ready)/;
+
+/** A typed command runs between two lines of the file, so its error follows within this time. */
+const ANSWER_MS = 3000;
+/** How far apart the status, the console and Moonraker's clock may be. */
+const SKEW_MS = 1500;
+/** How long a cancel macro may take. If the print was watched, its lack of progress is evidence too. */
+const MACRO_MS = { watched: 180_000, unwatched: 30_000 };
+
+const COMMAND_KINDS: readonly (readonly [RegExp, BusyWith['kind']])[] = [
+  [/CALIBRAT|PROBE|LEVEL|TILT|SCREWS|RESONANCES|^G29\b/im, 'calibrating'],
+  [/^\w*(?:LOAD_|_(?:UN)?LOAD\b)|^M(?:600|70[12])\b/im, 'filament'],
+  [/^(?:M109|M19[01]|TEMPERATURE_WAIT)\b/im, 'heating'],
+  [/^G28\b/im, 'homing'],
+];
+
+const errorOf = (text: string) => /^!! (.+)/.exec(text)?.[1]?.trim().slice(0, MAX_STATUS_TEXT) ?? null;
+
+/** Lists the errors since the last print began, and whether each was the answer to a command that somebody sent. */
+function errorsIn(lines: readonly ConsoleLine[]) {
+  let errors: { text: string; at: number; isAnswer: boolean }[] = [];
+  let commandAt = -Infinity;
+  for (const { text, isCommand, at } of lines) {
+    const error = isCommand ? null : errorOf(text);
+    if (isCommand) commandAt = at;
+    else if (error !== null) errors.push({ text: error, at, isAnswer: at - commandAt <= ANSWER_MS });
+    else if (FILE_OPENED.test(text)) [errors, commandAt] = [[], -Infinity];
+  }
+  return errors;
+}
+
+/** The error that stopped a print at `stoppedAt`, judged by the stored console alone. */
+export function storedCause(
+  lines: readonly ConsoleLine[],
+  stoppedAt: number,
+  since = -Infinity,
+): string | null {
+  const from = Math.max(since, stoppedAt - MACRO_MS.unwatched);
+  // The next print may have begun at once.
+  const earlier = lines.filter(({ text, at }) => at <= stoppedAt + (FILE_OPENED.test(text) ? 0 : SKEW_MS));
+  return errorsIn(earlier).find(({ at, isAnswer }) => at >= from && !isAnswer)?.text ?? null;
+}
+
+/** The last error since `since` that no command caused. */
+export const lastError = (lines: readonly ConsoleLine[], since: number): string | null =>
+  errorsIn(lines).findLast(({ at, isAnswer }) => at >= since - MACRO_MS.unwatched && !isAnswer)?.text ?? null;
+
+/** What the command that was sent at about `since` does, or null if there was none. */
+export function commandAt(lines: readonly ConsoleLine[], since: number): BusyWith | null {
+  const script = lines.findLast(({ isCommand, at }) => isCommand && Math.abs(at - since) <= SKEW_MS)?.text;
+  if (script === undefined) return null;
+  const kind = COMMAND_KINDS.find(([pattern]) => pattern.test(script))?.[1] ?? 'command';
+  return { kind, text: /\w{1,60}/.exec(script)?.[0].toUpperCase() ?? '' };
+}
+
+export class Console {
+  /** The title of the prompt that is being shown. */
+  question: string | null = null;
+  /** When Klipper last said that it was waiting for a heater. */
+  heatingAt = -Infinity;
+  #title = '';
+  /** The last errors. `updates` counts the status updates since, and `passed` means that the print went on. */
+  #errors: { text: string; at: number; updates: number; passed: boolean }[] = [];
+  #advancedAt = -Infinity;
+
+  /** Takes a pushed line. */
+  hear(text: string, now: number): void {
+    this.#follow(text, now);
+    const error = errorOf(text);
+    if (error !== null)
+      this.#errors = [...this.#errors.slice(-20), { text: error, at: now, updates: 0, passed: false }];
+  }
+
+  /** Forgets the last print's errors and any question. */
+  clear(): void {
+    this.question = null;
+    this.#errors = [];
+  }
+
+  /** Catches up with what was said before the connection. */
+  replay(lines: readonly ConsoleLine[]): void {
+    const errors = this.#errors;
+    for (const { text, isCommand, at } of lines) if (!isCommand) this.#follow(text, at);
+    this.#errors = errors;
+  }
+
+  /** Call it for each status of a running print. The first after an error may still tell of the lines before it. */
+  notePrinting(hasAdvanced: boolean, now: number): void {
+    if (hasAdvanced) this.#advancedAt = now;
+    for (const error of this.#errors) {
+      error.passed ||= hasAdvanced && (error.updates > 0 || now - error.at > SKEW_MS);
+      error.updates += 1;
+    }
+  }
+
+  /** Call it when a print begins or resumes, which settles what was said before. */
+  noteStart(isResumed: boolean, now: number): void {
+    if (isResumed) this.question = null;
+    this.#advancedAt = now;
+    // A new file's first lines may have failed before its status arrives.
+    for (const error of this.#errors) error.passed ||= isResumed || now - error.at > SKEW_MS;
+  }
+
+  /**
+   * The error that stopped the print: one that nobody's command caused, and after which the file did not advance.
+   * @param before errors from then on do not count
+   */
+  cause(lines: readonly ConsoleLine[], stoppedAt: number, before: number): string | null {
+    const stored = errorsIn(lines);
+    const heard = this.#errors.find(
+      ({ text, at, passed }) =>
+        !passed &&
+        at < before &&
+        stoppedAt - at <= MACRO_MS.watched &&
+        stored.findLast((error) => error.text === text)?.isAnswer !== true,
+    );
+    const unheard = lines.filter(
+      ({ text, at }) => at < before && !this.#errors.some((error) => error.text === errorOf(text)),
+    );
+    return heard?.text ?? storedCause(unheard, stoppedAt, this.#advancedAt - SKEW_MS);
+  }
+
+  #follow(text: string, at: number): void {
+    const [, action, title = ''] = PROMPT.exec(text) ?? [];
+    if (action === 'begin') this.#title = title.trim().slice(0, MAX_STATUS_TEXT);
+    else if (action === 'show') this.question = this.#title;
+    else if (action === 'end') this.question = null;
+    else if (TEMPERATURES.test(text)) this.heatingAt = at;
+    else if (FILE_OPENED.test(text) || RESTARTED.test(text)) this.clear();
+  }
+}

@@ -1,0 +1,113 @@
+/** What Moonraker knows apart from Klipper. All of it is optional, so a failure to read it is not an error. */
+import type { z } from 'zod';
+import type { Storage } from '../../../../shared/contract/printer-status.ts';
+import { type HttpClient, optionalJson } from '../http.ts';
+import type { ConsoleLine } from './console.ts';
+import {
+  Directory,
+  GcodeStore,
+  type PowerConfig,
+  PowerDevice,
+  PowerDevices,
+  ServerConfig,
+} from './messages.ts';
+import { type Supply, printerSwitches, supplyOf } from './power.ts';
+
+/** The free space comes only with a list of all files, so it is read rarely. */
+const STORAGE_MS = 60_000;
+const MAX_BYTES = 8 * 1024 * 1024;
+
+/** `toLocal` turns Moonraker's epoch seconds into monotonic ms. */
+export type StoredConsole = Readonly<{ lines: readonly ConsoleLine[]; toLocal: (seconds: number) => number }>;
+
+export class Host {
+  storage: Storage | null = null;
+  /** When the printer's supply was last seen to come on, in monotonic ms. */
+  switchedOnAt = -Infinity;
+  readonly #http: HttpClient;
+  #storageAt = -Infinity;
+  /** Null until they have been read. */
+  #devices: PowerDevice[] | null = null;
+  #config: PowerConfig | null = null;
+  #isAsking = false;
+
+  constructor(http: HttpClient) {
+    this.#http = http;
+  }
+
+  get supply(): Supply {
+    return supplyOf(this.#devices ?? [], this.#config ?? {});
+  }
+
+  /** Takes the parameter of `notify_power_changed`. */
+  notePower(param: unknown): void {
+    const changed = PowerDevice.safeParse(param).data;
+    const others = (this.#devices ?? []).filter(({ device }) => device !== changed?.device);
+    if (changed) this.#setDevices([...others, changed]);
+  }
+
+  noteFileChange(): void {
+    this.#storageAt = -Infinity;
+  }
+
+  /** Reads what may have changed. Devices are read again only while Klipper is down, or one seems to be off. */
+  async refresh(isKlipperReady: boolean): Promise<void> {
+    const isDoubtful = this.#devices === null || !isKlipperReady || this.supply === 'off';
+    await Promise.all([isDoubtful && this.#readPower(), this.#readStorage()]);
+    if (isKlipperReady && this.supply === 'off') void this.#askSwitches();
+  }
+
+  async readConsole(): Promise<StoredConsole> {
+    const response = await this.#request('/server/gcode_store');
+    // The host's clock may be far from ours. The header is rounded down to a second.
+    const offset = performance.now() - (Date.parse(response?.headers.date ?? '') + 500 || Date.now());
+    const toLocal = (seconds: number) => seconds * 1000 + offset;
+    const entries = (response && optionalJson(response, GcodeStore))?.gcode_store ?? [];
+    const lines = entries.map(({ message, type, time }) => ({
+      text: message,
+      isCommand: type === 'command',
+      at: toLocal(time),
+    }));
+    return { lines, toLocal };
+  }
+
+  #setDevices(devices: PowerDevice[]): void {
+    const wasOff = this.supply !== 'unknown';
+    this.#devices = devices;
+    if (wasOff && this.supply === 'unknown') this.switchedOnAt = performance.now();
+  }
+
+  async #readPower(): Promise<void> {
+    const known = this.#devices;
+    const list = await this.#get('/machine/device_power/devices', PowerDevices);
+    // A change that was pushed meanwhile is newer.
+    if (this.#devices === known || known === null) this.#setDevices(list?.devices ?? known ?? []);
+    if (this.#devices?.length)
+      this.#config ??= (await this.#get('/server/config', ServerConfig))?.config ?? {};
+  }
+
+  /** Moonraker does not notice a plug that was switched on by hand until it is asked. It then pushes the change. */
+  async #askSwitches(): Promise<void> {
+    if (this.#isAsking) return;
+    this.#isAsking = true;
+    for (const { device } of printerSwitches(this.#devices ?? [], this.#config ?? {}))
+      await this.#request(`/machine/device_power/device?device=${encodeURIComponent(device)}`);
+    this.#isAsking = false;
+  }
+
+  async #readStorage(): Promise<void> {
+    if (performance.now() - this.#storageAt < STORAGE_MS) return;
+    this.#storageAt = performance.now();
+    const directory = await this.#get('/server/files/directory?path=gcodes', Directory);
+    this.storage = directory && { state: 'ready', freeBytes: directory.disk_usage.free };
+  }
+
+  async #get<T>(path: string, schema: z.ZodType<T>): Promise<T | null> {
+    const response = await this.#request(path);
+    return response && optionalJson(response, schema);
+  }
+
+  #request(path: string) {
+    return this.#http.request('GET', path, { maxBytes: MAX_BYTES }).catch(() => null);
+  }
+}

@@ -1,0 +1,44 @@
+import { Readable } from 'node:stream';
+import { expect, it, onTestFinished } from 'vitest';
+import { servePrinter } from '../../simulator/simulated-printers.ts';
+import { openDriver, problemOf, testUpload } from '../testing/contract.ts';
+import { connectMoonraker } from './moonraker.ts';
+import { serveMoonraker } from './simulator/moonraker.ts';
+
+const FILE = ';TIME:60\r\nM486 T1\r\nM73 P0 R1\r\nM486 S0\r\nG1 X1 E1\r\nG1 X2 E2\r\n; filament_type = PLA';
+const labelled = (text: string) =>
+  text
+    .replaceAll('\r\n', '\n')
+    .replace(
+      'M486 T1',
+      '\n\n; Pre-Processed for Cancel-Object support by preprocess_cancellation v0.2.0\n; 2 known objects\n' +
+        'EXCLUDE_OBJECT_DEFINE NAME=0 CENTER=1.000,1.000\n; M486 T1',
+    )
+    .replace('M486 S0', 'EXCLUDE_OBJECT_START NAME=0\n; M486 S0');
+const estimated = (text: string) =>
+  `${text.replace(':60', ':4000').replace('R1', 'R67')}\n; Processed by klipper_estimator v3.7.3, no slicer detected\n`;
+
+it.each<[string, string | null, (text: string) => string]>([
+  ['unchanged', null, (text) => text],
+  ['with object labels', null, labelled],
+  ['with new estimates', null, estimated],
+  ['with both', null, (text) => estimated(labelled(text))],
+  ['with another byte', 'fileDiffers', (text) => text.replace('X2', 'X3')],
+  ['without its last byte', 'fileDiffers', (text) => text.slice(0, -1)],
+  ['with the end of another', 'fileDiffers', (text) => `${text}\nG1 X9\n`],
+  ['with labels that no processor added', 'fileDiffers', (text) => `EXCLUDE_OBJECT_START NAME=0\n${text}`],
+  ['with labels and another byte', 'fileDiffers', (text) => labelled(text.replace('X2', 'X3'))],
+  ['with labels and cut short', 'fileDiffers', (text) => labelled(text.slice(0, -3))],
+])('reads a file that is stored %s as %s', async (_, problem, change) => {
+  const running = await servePrinter(serveMoonraker, { tickMs: 0 });
+  onTestFinished(() => running.close());
+  running.server.settings.damage = (content) => Buffer.from(change(content.toString()));
+  const { driver } = await openDriver(connectMoonraker, running, { pollMs: 3_600_000 });
+  // Small chunks split lines and line endings.
+  const chunks = FILE.match(/[^]{1,3}/g)!.map((chunk) => Buffer.from(chunk));
+  const file = testUpload('a.gcode', {
+    sizeBytes: FILE.length,
+    open: () => Promise.resolve(Readable.from(chunks)),
+  });
+  expect(await problemOf(driver.upload(file))).toBe(problem);
+});

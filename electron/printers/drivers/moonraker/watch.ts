@@ -1,0 +1,174 @@
+/** Keeps a `Tracker` up to date from Moonraker's WebSocket, and passes on its reports. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { z } from 'zod';
+import type { PrinterReport } from '../../../../shared/contract/printer-status.ts';
+import { type ConnectOptions, DriverError } from '../driver.ts';
+import { type HttpClient, optionalJson } from '../http.ts';
+import { Poller } from '../poller.ts';
+import { Equipment } from './changers/equipment.ts';
+import type { Host } from './host.ts';
+import { History, HistoryChange, Metadata, ObjectList, QueryResult, RawStatus } from './messages.ts';
+import { openRpc } from './rpc.ts';
+import type { Tracker } from './tracker.ts';
+
+/** Changes are pushed, so polling only has to notice a printer that hangs. */
+const POLL_MS = 5000;
+/** Moonraker passes on the console and the status separately, so an error may follow the stop that it caused. */
+const ERROR_LAG_MS = 250;
+const CLIENT = { client_name: 'PrintRaft', version: '1', type: 'desktop', url: 'about:blank' };
+
+export async function optional<T>(http: HttpClient, path: string, schema: z.ZodType<T>): Promise<T | null> {
+  return optionalJson(await http.request('GET', path), schema);
+}
+
+/** Resolves after the first report, with the driver's `status`. */
+export async function watch(
+  http: HttpClient,
+  host: Host,
+  tracker: Tracker,
+  options: ConnectOptions,
+): Promise<() => Promise<PrinterReport>> {
+  const { secret, signal, pollMs = POLL_MS } = options;
+  const poller = new Poller({ ...options, pollMs, onReport }, read);
+  let subscribed = false;
+  /** Counts the notifications that end the subscription. One may overtake the answer to a query. */
+  let interruptions = 0;
+  let last: PrinterReport | null = null;
+  let doubtTimer: NodeJS.Timeout | undefined;
+  signal.addEventListener('abort', () => clearTimeout(doubtTimer), { once: true });
+
+  function onReport(report: PrinterReport) {
+    // A cancel macro may switch the printer off. The reason for the failure goes first, because `off` has no faults.
+    const fault = report.state === 'off' && report.outcome === 'failed' ? tracker.printFault : null;
+    if (fault && last?.outcome !== 'failed') options.onReport({ ...report, state: 'busy', faults: [fault] });
+    last = report;
+    options.onReport(report);
+  }
+
+  /** Reports a cancellation with what is known, because Klipper is about to forget it. */
+  function release() {
+    if (!tracker.isHolding || last === null) return;
+    tracker.explain({ lines: [], toLocal: () => 0 });
+    poller.publish(tracker.report());
+  }
+
+  function update(changes: RawStatus) {
+    if ((changes.print_stats?.state ?? 'cancelled') !== 'cancelled') release();
+    tracker.update(changes);
+    clearTimeout(doubtTimer);
+    if (tracker.doubtMs > 0 && !signal.aborted) doubtTimer = setTimeout(changed, tracker.doubtMs + 20);
+  }
+
+  function changed() {
+    if (last === null) return;
+    if (!tracker.isHolding) poller.publish(tracker.report());
+    if (tracker.needsConsole) poller.refresh();
+  }
+
+  const call = await openRpc(http.url('/websocket'), options, (method, param) => {
+    switch (method) {
+      case 'notify_status_update': {
+        const changes = RawStatus.safeParse(param).data;
+        if (changes === undefined) return options.onLost(new DriverError('badResponse'));
+        if (subscribed) update(changes);
+        break;
+      }
+      case 'notify_gcode_response':
+        if (typeof param === 'string') tracker.console.hear(param, performance.now());
+        break;
+      case 'notify_history_changed':
+        tracker.job = HistoryChange.safeParse(param).data?.job ?? null;
+        break;
+      case 'notify_power_changed':
+        host.notePower(param);
+        break;
+      case 'notify_filelist_changed':
+        return host.noteFileChange();
+      case 'notify_klippy_disconnected':
+        subscribed = false;
+        interruptions += 1;
+        release();
+        tracker.reset();
+        break;
+      case 'notify_klippy_ready':
+      case 'notify_klippy_shutdown':
+        // A restart of Klipper ends the subscription, although the socket stays open.
+        subscribed = false;
+        interruptions += 1;
+        if (last !== null) poller.refresh();
+        return;
+      default:
+        return;
+    }
+    changed();
+  });
+
+  /** Uses the socket, so that the answer is ordered with the pushed changes. Returns false if Klipper is away. */
+  async function load(verb: 'query' | 'subscribe'): Promise<boolean> {
+    if (verb === 'subscribe') {
+      const objects = (await optional(http, '/printer/objects/list', ObjectList))?.objects ?? [];
+      const equipment = await Equipment.find(http, objects);
+      tracker.findSensors(objects);
+      tracker.equip(equipment);
+    }
+    const { result, error } = await call(`printer.objects.${verb}`, { objects: tracker.fields });
+    if (error) return false;
+    const status = QueryResult.safeParse(result).data?.status;
+    if (status === undefined) throw new DriverError('badResponse');
+    update(status);
+    return true;
+  }
+
+  async function read() {
+    for (let known = -1; known !== interruptions;) {
+      const mayQuery = subscribed && known === -1;
+      known = interruptions;
+      subscribed = (mayQuery && (await load('query'))) || (await load('subscribe'));
+    }
+    if (!subscribed) tracker.reset();
+    const { file, runId, outcome } = tracker.report();
+    if (file !== null && runId === null) {
+      const known = tracker.job;
+      const history = await optional(http, '/server/history/list?limit=1', History);
+      if (tracker.job === known) tracker.job = history?.jobs[0] ?? null;
+    }
+    if (file !== null && outcome === null && tracker.estimate?.file !== file) {
+      const metadata = await optional(
+        http,
+        `/server/files/metadata?filename=${encodeURIComponent(file)}`,
+        Metadata,
+      );
+      tracker.estimate = { file, seconds: metadata?.estimated_time ?? null };
+    }
+    await host.refresh(tracker.isReady);
+    if (last === null || tracker.needsConsole) await readConsole();
+    return tracker.report();
+  }
+
+  async function readConsole() {
+    const { stoppedAt } = tracker;
+    if (stoppedAt !== null) await sleep(Math.max(0, stoppedAt + ERROR_LAG_MS - performance.now()));
+    const stored = await host.readConsole();
+    if (last === null) tracker.console.replay(stored.lines);
+    // What was read says nothing about a stop that came meanwhile.
+    if (tracker.stoppedAt === null || tracker.stoppedAt === stoppedAt) tracker.explain(stored);
+    else await readConsole();
+  }
+
+  /** Does not call a printer idle that has only just become busy. */
+  async function status() {
+    const report = await poller.status();
+    if (report.state !== 'idle' || tracker.doubtMs === 0) return report;
+    await sleep(tracker.doubtMs + 20);
+    return poller.status();
+  }
+
+  const { error } = await call('server.connection.identify', {
+    ...CLIENT,
+    ...(secret !== '' && { api_key: secret }),
+  });
+  if (/Unauthorized|API Key/i.test(error?.message ?? ''))
+    throw new DriverError(secret === '' ? 'keyMissing' : 'wrongKey');
+  await poller.status();
+  return status;
+}
