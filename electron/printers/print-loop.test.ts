@@ -276,6 +276,20 @@ describe('starting', () => {
     expect(farm.machine.starts).toMatchObject([{ result: 'fileMissing' }]);
   });
 
+  it('keeps the file while Klipper holds the start back behind a long command', async () => {
+    const farm = new LoopFixture();
+    const resume = farm.hold('start', 'before');
+    await farm.start();
+    farm.failOver();
+    farm.reported = { state: 'busy', busyWith: { kind: 'heating', text: '' } };
+    await farm.wait(900);
+    expect(farm.calls).not.toContain('remove');
+    farm.reported = {};
+    resume();
+    await farm.wait(2);
+    expect(farm.summary).toMatchObject(PRINTING);
+  });
+
   it('follows a start that arrives just before the deletion', async () => {
     const farm = new LoopFixture();
     farm.intercept('start', failWith('refused'));

@@ -296,7 +296,11 @@ function awaitStart(facts: Facts, attempt: Attempt): Action | null {
   const { now, manifest, report, memory } = facts;
   const { question } = memory;
   const waited = now - Math.max(memory.enteredAt, question?.at ?? -Infinity);
-  const isOverdue = waited >= (manifest?.startTimeoutMs ?? TIMING.start);
+  const isQueued =
+    manifest?.quirks?.includes('queuedStart') &&
+    report.busyWith !== null &&
+    report.busyWith.kind !== 'question';
+  const isOverdue = !isQueued && waited >= (manifest?.startTimeoutMs ?? TIMING.start);
   if (report.state === 'offline') {
     const isLost = question === null ? isOverdue : waited >= TIMING.offline;
     return isLost ? ask(attempt, report.problem ?? because('unreachable')) : null;

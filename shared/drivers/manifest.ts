@@ -8,6 +8,8 @@ import type { StartOptions } from './start-options.ts';
 type Quirk =
   /** During a slow start, the previous result is reported under the new file's name. */
   | 'staleResultDuringStart'
+  /** A start waits behind the running command, however long that takes. */
+  | 'queuedStart'
   /** Results may have neither a name nor an id, so that they all look alike. */
   | 'anonymousResults';
 

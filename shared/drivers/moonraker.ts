@@ -14,4 +14,5 @@ export const moonraker: Manifest = {
     },
   },
   traits: { formats: ['gcode'], uniqueIdentity: false, reportsUsage: true },
+  quirks: ['queuedStart'],
 };

@@ -72,9 +72,9 @@ export class Host {
   }
 
   #setDevices(devices: PowerDevice[]): void {
-    const wasOff = this.supply !== 'unknown';
+    const before = this.supply;
     this.#devices = devices;
-    if (wasOff && this.supply === 'unknown') this.switchedOnAt = performance.now();
+    if (before !== 'unknown' && this.supply === 'unknown') this.switchedOnAt = performance.now();
   }
 
   async #readPower(): Promise<void> {
