@@ -113,6 +113,8 @@ export class SimulatedPrinter {
   slots: (Spool | null)[] = [];
   /** One for each extruder. Slot n feeds the nth, and any further slots feed the last. */
   nozzles: { diameterUm: number }[] = [{ diameterUm: 400 }];
+  /** The extruder, from 0, that each slot feeds, on a printer that is plumbed differently. */
+  slotExtruders: number[] = [];
   /** The slot, from 1, that each tool feeds from. Without an entry, tool n uses slot n + 1. */
   toolMap: (number | undefined)[] = [];
   /** The slot, from 1, whose filament is in the nozzle. */
@@ -393,7 +395,8 @@ export class SimulatedPrinter {
   /** Returns how many millimetres the tool's slot could supply. */
   #extrude(run: Run, { tool }: Step, wantedMm: number): number {
     const slot = this.#slotOf(tool);
-    const nozzleUm = (this.nozzles[slot - 1] ?? this.nozzles.at(-1))?.diameterUm ?? 0;
+    const nozzleUm =
+      (this.nozzles[this.slotExtruders[slot - 1] ?? slot - 1] ?? this.nozzles.at(-1))?.diameterUm ?? 0;
     const spool = this.slots[slot - 1] ?? null;
     const isModelled = this.slots.length > 0;
     const leftMm = isModelled ? (spool?.remainingMm ?? 0) : Infinity;

@@ -1,12 +1,19 @@
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { serveBambu } from './simulator/bambu.ts';
 import { Firmware } from './simulator/firmware.ts';
 import { newSpool, SimulatedPrinter } from '../../simulator/printer.ts';
 import { servePrinter, type SimulationOptions } from '../../simulator/simulated-printers.ts';
-import { describeDriverContract, openDriver, problemOf, testUpload } from '../testing/contract.ts';
+import {
+  describeDriverContract,
+  eventually,
+  openDriver,
+  problemOf,
+  testUpload,
+} from '../testing/contract.ts';
 import { hasRecordings, readRecording } from '../testing/recordings.ts';
 import { connectBambu } from './bambu.ts';
 import { Message } from './messages.ts';
+import { StatusTracker } from './status.ts';
 import { amsMapping, traysOf } from './trays.ts';
 
 describeDriverContract('Bambu Lab', {
@@ -71,6 +78,65 @@ describe('Bambu Lab: quirks', () => {
     expect(printer.toolMap).toEqual([undefined, 3]);
   });
 
+  it('starts without asking for the whole status again', async () => {
+    const { driver, printer, firmware } = await connected();
+    printer.occupy('homing', 1);
+    expect(await driver.status()).toMatchObject({ state: 'busy', busyWith: { kind: 'homing' } });
+    expect(await problemOf(driver.start(START))).toBe('busy');
+    printer.advance(1);
+    await driver.status();
+    await driver.start(START);
+    expect(firmware.pushAlls).toBe(1);
+  });
+
+  it('reports a failure that only an HMS entry explains, without a further message', async () => {
+    const { printer, reported, reports } = await connected();
+    printer.start(START.name);
+    printer.fail({ kind: 'other', code: '0300-0200-0001-0001', text: '' });
+    await reported({ state: 'idle', outcome: 'failed' });
+    expect(reports.find(({ outcome }) => outcome !== null)?.faults).toMatchObject([
+      { kind: 'temperature', code: '0300-0200-0001-0001' },
+    ]);
+  });
+
+  it("hears from a quiet printer, and does not take a broker's answers for those of a printing one", async () => {
+    const [idle, hung] = await Promise.all([connected(), connected()]);
+    hung.printer.start(START.name);
+    const [heardIdle, heardHung] = [vi.fn(), vi.fn()];
+    await openDriver(connectBambu, hung, { onAlive: heardHung });
+    await openDriver(connectBambu, idle, { onAlive: heardIdle });
+    const requests = vi.spyOn(idle.firmware, 'receive');
+    vi.spyOn(hung.firmware, 'receive').mockReturnValue();
+    for (const heard of [heardIdle, heardHung]) heard.mockClear();
+    await eventually(() => heardIdle.mock.calls.length).toBeGreaterThan(0);
+    expect(requests).not.toHaveBeenCalled();
+    expect(heardHung).not.toHaveBeenCalled();
+  });
+
+  it.each([
+    ['P1S', 1, 'Ext', 0, [-1], [255, 0]],
+    ['X1 Carbon', 7, 'B3', 0, [6], [1, 2]],
+    ['A1', 5, 'Ext', 0, [-1], [255, 0]],
+    ['A2L', 2, 'Lite-2', 0, [1], [16, 1]],
+    ['H2D', 2, 'A2', 1, [1], [0, 1]],
+    ['H2D', 5, 'HT-A', 0, [128], [128, 0]],
+    ['H2D', 6, 'Ext-L', 1, [-1], [254, 0]],
+  ])('feeds a %s from slot %i', async (model, slot, label, nozzle, ams_mapping, [ams_id, slot_id]) => {
+    const printer = new SimulatedPrinter();
+    printer.load(slot, newSpool('PETG', '#00ff00', { tag: 'AB12' }));
+    printer.fitNozzle(nozzle, 600);
+    const { driver, firmware } = await connected({}, { model, printer });
+    await driver.start({ ...START, trays: [{ tool: 0, slot }] });
+    expect(firmware.projects).toMatchObject([{ ams_mapping, ams_mapping2: [{ ams_id, slot_id }] }]);
+    printer.advance(1000);
+    expect(printer.run?.usage).toMatchObject([{ slot, nozzleUm: 600 }]);
+    const { trays, nozzles } = await driver.status();
+    expect(trays.filter(({ feeding }) => feeding)).toMatchObject([
+      { slot, label, material: 'PETG', tag: 'AB12', nozzles: [nozzle] },
+    ]);
+    expect(nozzles[nozzle]?.diameterUm).toBe(600);
+  });
+
   it('refuses plain G-code', async () => {
     const { driver } = await connected();
     expect(await problemOf(driver.upload(testUpload('part.gcode')))).toBe('unsupportedFile');
@@ -95,6 +161,54 @@ describe('Bambu Lab: quirks', () => {
   });
 });
 
+describe('Bambu Lab: uploads', () => {
+  const FILE = testUpload('new.gcode.3mf', { format: '3mf' });
+  const BROKEN = '426 Failure reading network stream.';
+
+  it.each([
+    [{ finalReply: BROKEN }, null],
+    [{ finalReply: '451 Local error.' }, null],
+    [{ finalReply: null }, null],
+    [{ unknownCommands: ['SIZE', 'LIST'] }, null],
+    [{ unknownCommands: ['SIZE'], finalReply: BROKEN }, null],
+    [{ lostBytes: 1 }, 'fileDiffers'],
+    [{ lostBytes: 1, finalReply: BROKEN }, 'fileDiffers'],
+    [{ lostBytes: 1, finalReply: null }, 'fileDiffers'],
+    [{ lostBytes: 1, finalReply: '552 Quota exceeded.' }, 'storageFull'],
+    [{ lostBytes: 1, finalReply: '553 Not allowed.' }, 'refused'],
+    [{ lostBytes: 1, unknownCommands: ['SIZE'] }, 'fileDiffers'],
+    [{ unknownCommands: ['SIZE', 'LIST'], finalReply: BROKEN }, 'fileDiffers'],
+    [{ clearDataOnly: true }, 'timeout'],
+  ])('with %j end as %s', async (quirks, problem) => {
+    const running = await connected();
+    Object.assign(running.server.ftp, quirks);
+    const { driver } = await openDriver(connectBambu, running, { timeoutMs: 1500 });
+    expect(await problemOf(driver.upload(FILE))).toBe(problem);
+  });
+
+  it('do not wait out the time limit for a reply, and reach an A1 that takes only unencrypted data', async () => {
+    const running = await connected({}, { model: 'A1' });
+    Object.assign(running.server.ftp, { clearDataOnly: true, finalReply: null });
+    const { driver } = await openDriver(connectBambu, running, { timeoutMs: 6000 });
+    const begin = performance.now();
+    await driver.upload(FILE);
+    expect(performance.now() - begin).toBeLessThan(6000);
+    expect(running.printer.files.get(FILE.name)?.sizeBytes).toBe(FILE.sizeBytes);
+  });
+
+  it('are not tried without a memory card', async () => {
+    const { driver, printer, reports } = await connected({}, { hasStorage: false });
+    expect(reports[0]?.storage?.state).toBe('missing');
+    const open = vi.fn(FILE.open);
+    expect(await problemOf(driver.upload({ ...FILE, open }))).toBe('storageMissing');
+    expect(open).not.toHaveBeenCalled();
+    printer.settings.hasStorage = true;
+    printer.advance(1);
+    await driver.status();
+    await driver.upload(FILE);
+  });
+});
+
 describe.skipIf(!hasRecordings('bambu'))('Bambu Lab: captures', () => {
   type Capture = Record<'info' | 'print', Record<string, unknown>>;
   const combine = (messages: object[]) => Object.assign({}, ...messages) as Capture;
@@ -111,7 +225,7 @@ describe.skipIf(!hasRecordings('bambu'))('Bambu Lab: captures', () => {
       { state: 'idle', file: null, outcome: null, temperatures: heaters('nozzle', 'bed') },
     ],
     ['a1mini', 'A1 mini', 5, { state: 'idle', problem: null }],
-    ['p1p-failed', 'P1P', 5, { state: 'idle', outcome: 'cancelled', progress: null, remainingSeconds: null }],
+    ['p1p-failed', 'P1P', 5, { state: 'idle', outcome: 'failed', progress: null, remainingSeconds: null }],
     ['p1p-finish', 'P1P', 1, { state: 'idle', outcome: 'done', file: 'part', trays: [{ material: 'PETG' }] }],
     [
       'x1c',
@@ -147,6 +261,92 @@ describe.skipIf(!hasRecordings('bambu'))('Bambu Lab: captures', () => {
     expect(mapping.ams_mapping2.map(({ ams_id, slot_id }) => ams_id * 256 + slot_id)).toEqual(
       read(name).print.mapping,
     );
+  });
+
+  /** The report for a capture in whose text each pair of strings has been swapped in. */
+  function edited(name: string, ...edits: (readonly [string, string])[]) {
+    let text = JSON.stringify(read(name));
+    for (const [from, to] of edits) {
+      expect(text).toContain(from);
+      text = text.replace(from, to);
+    }
+    const tracker = new StatusTracker();
+    tracker.update(Message.parse(JSON.parse(text)).print!, 0);
+    return { ...tracker.report(0), status: tracker.status };
+  }
+
+  // One character for each slot: whether it is loaded, whether it has a tag, and the nozzle that it feeds.
+  it.each([
+    ['a1-idle', 'ready', 'stainless_steel', '1111?', '00000', '00000', undefined],
+    ['a1mini', 'ready', 'stainless_steel', '1111?', '11110', '00000', undefined],
+    ['p1p-failed', 'ready', 'hardened_steel', '1111?', '00000', '00000', 'A1'],
+    ['p1p-finish', 'ready', 'stainless_steel', '?', '0', '0', 'Ext'],
+    ['p2s', 'ready', 'HS01', '1111?', '11000', '00000', 'A4'],
+    ['x1c', 'ready', 'HX01', '1111111101111?', '11111111011110', '00000000000000', undefined],
+    ['h2c', 'missing', 'right HS01,left HS01', '0000??', '000000', '000010', undefined],
+    ['h2d-running-2ams', 'ready', 'right HS01,left HS01', '11111111??', '1111111100', '1111000010', 'B4'],
+    [
+      'h2d-running-external',
+      'missing',
+      'right HS01,left HS01',
+      '101101111101110111??',
+      '00000101010010000000',
+      '11111111111111110010',
+      'Ext-R',
+    ],
+  ])("reads the machine's state of %s", (name, state, fitted, loaded, tags, feeds, feeding) => {
+    const { storage, nozzles, trays, busyWith } = edited(name);
+    expect({ storage, busyWith }).toMatchObject({ storage: { state }, busyWith: null });
+    expect(nozzles.map(({ side, type }) => `${side ?? ''} ${type}`.trim()).join()).toBe(fitted);
+    expect(nozzles.every(({ diameterUm }) => diameterUm === 400)).toBe(true);
+    expect(trays.map((tray) => (tray.loaded === null ? '?' : Number(tray.loaded))).join('')).toBe(loaded);
+    expect(trays.map(({ tag }) => Number(tag !== null)).join('')).toBe(tags);
+    expect(trays.map((tray) => String(tray.nozzles)).join('')).toBe(feeds);
+    expect(trays.filter((tray) => tray.feeding !== false).map(({ label }) => label)).toEqual(
+      feeding ? [feeding] : [],
+    );
+  });
+
+  it('sees that an AMS HT is empty, although it describes a spool', () => {
+    const { trays, status } = edited('h2d-running-external', ['exist_bits":"3bbed', 'exist_bits":"2bbed']);
+    expect(trays.slice(16, 18)).toMatchObject([
+      { label: 'HT-A', loaded: false, material: null },
+      { label: 'HT-B', loaded: true, material: 'PETG' },
+    ]);
+    expect(() => amsMapping(status, [{ tool: 0, slot: 17 }])).toThrow('trayMissing');
+  });
+
+  it("reads an A2L's AMS lite", () => {
+    const { trays, status } = edited(
+      'a1mini',
+      ['"id":"0","info"', '"id":"16","info"'],
+      ['"tray_exist_bits":"f"', '"tray_exist_bits":"f000000"'],
+    );
+    expect(trays.filter(({ loaded, material }) => loaded && material)).toHaveLength(4);
+    expect(amsMapping(status, [{ tool: 0, slot: 4 }])).toEqual({
+      use_ams: true,
+      ams_mapping: [3],
+      ams_mapping2: [{ ams_id: 16, slot_id: 3 }],
+    });
+  });
+
+  it('follows the active extruder, and lets a track switch feed both', () => {
+    const { trays } = edited(
+      'h2d-running-2ams',
+      ['"info":"2103"', '"info":"2E03"'],
+      ['"snow":65279', '"snow":2'],
+      ['],"state":2}', '],"state":18}'],
+    );
+    expect(trays.filter(({ feeding }) => feeding)).toMatchObject([{ label: 'A3', nozzles: [0, 1] }]);
+  });
+
+  it.each([
+    ['p2s', '"nozzle_diameter":"0.4"', [600]],
+    ['p2s', '"diameter":0.4', [600]],
+    ['h2d-running-2ams', '"diameter":0.4,"id":1', [400, 600]],
+  ])('sees a changed nozzle in %s, from %s', (name, field, diameters) => {
+    const { nozzles } = edited(name, [field, field.replace('0.4', '0.6')]);
+    expect(nozzles.map(({ diameterUm }) => diameterUm)).toEqual(diameters);
   });
 
   it('addresses an AMS HT by its unit', () => {

@@ -16,6 +16,10 @@ const TIMEOUT_MS = 10_000;
 const STORAGE_TIMEOUT_MS = 60_000;
 /** How long to wait for an answer that not every firmware gives. */
 const OPTIONAL_ANSWER_MS = 2000;
+/** After this long without a packet, the printer is asked for one. */
+const QUIET_MS = 1500;
+/** OpenBambuAPI advises this for a P1, which lags while it builds its whole status. */
+const PUSH_ALL_INTERVAL_MS = 300_000;
 
 const GET_VERSION: Request = {
   section: 'info',
@@ -23,7 +27,6 @@ const GET_VERSION: Request = {
   isAnswer: ({ info }) => info !== undefined,
 };
 
-/** This is expensive for a P1, so it is not used for polling. */
 const PUSH_ALL: Request = {
   section: 'pushing',
   body: { command: 'pushall', version: 1, push_target: 1 },
@@ -50,7 +53,12 @@ class Control {
   /** Null until the connection is established. */
   private published: PrinterReport | null = null;
   private rejectsUnsigned = false;
+  private pushedAllAt = performance.now();
+  /** The firmware has been asked because of its silence, and has yet to answer. */
+  private isOverdue = false;
   private silence: NodeJS.Timeout | undefined;
+  private quiet: NodeJS.Timeout | undefined;
+  private nextChange: NodeJS.Timeout | undefined;
 
   constructor({ socket, pin }: Awaited<ReturnType<typeof openTls>>, options: ConnectOptions) {
     this.options = options;
@@ -61,8 +69,12 @@ class Control {
       secret: options.secret,
       onTraffic: options.onTraffic,
       onMessage: (message) => this.receive(message),
+      onPacket: () => {
+        // The broker's packets say nothing about firmware that does not answer.
+        if (!this.isOverdue && !this.needsFirmware()) this.alive();
+      },
       onClose: (error) => {
-        clearTimeout(this.silence);
+        for (const timer of [this.silence, this.quiet, this.nextChange]) clearTimeout(timer);
         if (this.published !== null && !options.signal.aborted) options.onLost(error);
       },
     });
@@ -87,15 +99,28 @@ class Control {
     if (session.failure) throw session.failure;
     // An idle A1 or P1 may have nothing to say for minutes.
     this.silence = setTimeout(() => {
+      this.isOverdue = true;
       this.ping().catch((error: unknown) => session.close(networkError(error)));
     }, this.timeoutMs / 2);
+    this.quiet = setInterval(() => {
+      if (this.needsFirmware()) session.request(GET_VERSION, QUIET_MS).catch(() => undefined);
+      else session.ping();
+    }, QUIET_MS);
     this.publish();
   }
 
   async status(): Promise<PrinterReport> {
-    // If the printer skips a full status but still answers, its deltas have kept ours current.
-    if ((await this.session.request(PUSH_ALL, this.optionalMs)) === null) await this.ping();
+    const isDue = this.version === undefined || performance.now() - this.pushedAllAt >= PUSH_ALL_INTERVAL_MS;
+    if (isDue) this.pushedAllAt = performance.now();
+    // Messages arrive in order, so any answer comes after the deltas that were sent before it.
+    if ((await this.session.request(isDue ? PUSH_ALL : GET_VERSION, this.optionalMs)) === null)
+      await this.ping();
     return this.report();
+  }
+
+  /** Throws `storageMissing` unless the printer has somewhere to store a file, as far as it says. */
+  requireStorage(): void {
+    if ((this.report().storage?.state ?? 'ready') !== 'ready') throw new DriverError('storageMissing');
   }
 
   async start(request: StartRequest, model: string | null): Promise<void> {
@@ -135,22 +160,39 @@ class Control {
     return this.require({ ...(this.version ? GET_VERSION : PUSH_ALL), isAnswer: () => true });
   }
 
+  /** Firmware that is printing reports every second or two, so asking it instead of the broker costs little. */
+  private needsFirmware(): boolean {
+    return this.version !== undefined && this.published?.state === 'printing';
+  }
+
+  private alive(): void {
+    this.quiet?.refresh();
+    if (!this.options.signal.aborted) this.options.onAlive();
+  }
+
   private receive({ info, print }: Message): void {
+    this.isOverdue = false;
     this.silence?.refresh();
+    this.alive();
     if (info?.module) this.version = info;
     if (print === undefined || !isStatus(print)) return;
     if (this.tracker.status.gcode_state === undefined && !isFullStatus(print)) return;
-    this.tracker.update(print);
+    this.tracker.update(print, performance.now());
     if (this.published !== null) this.publish();
   }
 
-  private report(): PrinterReport {
-    const report = this.tracker.report();
+  private report(now = performance.now()): PrinterReport {
+    const report = this.tracker.report(now);
     return this.rejectsUnsigned ? { ...report, problem: { code: 'developerMode', detail: '' } } : report;
   }
 
   private publish(): void {
-    const report = this.report();
+    const now = performance.now();
+    const waitMs = this.tracker.nextChange(now) - now;
+    clearTimeout(this.nextChange);
+    if (waitMs < Infinity && !this.session.failure)
+      this.nextChange = setTimeout(() => this.publish(), waitMs);
+    const report = this.report(now);
     if (this.options.signal.aborted || isDeepStrictEqual(report, this.published)) return;
     this.published = report;
     this.options.onReport(report);
@@ -188,7 +230,14 @@ export const connectBambu: Connect = async (options) => {
     info,
     camera: isA1OrP1(control.tracker.status) ? { kind: 'frames', open: openCamera } : null,
     status: () => control.status(),
-    upload: (file) => uploadFile(storage, file),
+    upload: async (file) => {
+      control.requireStorage();
+      await uploadFile(storage, file, /^A1/.test(info.model ?? '')).catch((error: unknown) => {
+        // The card may have been taken out meanwhile.
+        control.requireStorage();
+        throw error;
+      });
+    },
     start: (request) => control.start(request, info.model),
     controls: {
       pause: () => send('pause'),

@@ -8,12 +8,18 @@ const SIGNATURE_REJECTED = '0500-0500-0001-0007';
 const CANCELLED = ['0300-400C', '0500-400E'];
 /** By a person, or by a command in the file. */
 const PAUSED = ['0300-8001', '0300-8013'];
-/** HMS severities run from 1 (fatal) to 4 (information). */
+/** HMS severities run from 1 to 4. A `print_error` is about the print itself, so it ranks before them. */
+export const PRINT_ERROR = 0;
+export const FATAL = 1;
+export const SERIOUS = 2;
+const COMMON = 3;
 const INFORMATION = 4;
+
+export type Code = Readonly<{ code: string; severity: number }>;
 
 /** The first match wins. Modules 07, 12 and 18 are the AMS, AMS lite and AMS HT. */
 const DESCRIPTIONS: readonly (readonly [RegExp, PrinterFault['kind'], string])[] = [
-  [/^0300-80(04|15)$|^(07|12|18)..-(8011|2.00-0002-0001)$/, 'runout', ''],
+  [/^0300-80(04|15)$|^(07|12|18)..-(8011|2.00-0002-0001)$/, 'runout', 'The spool is empty.'],
   [/^0300-4006$/, 'filament', 'The nozzle is clogged.'],
   [/^(07|12|18)..-8010$/, 'filament', 'The spool or filament is stuck.'],
   [/^(07|12|18)..-8012$/, 'filament', 'The AMS does not know which tray to use.'],
@@ -30,6 +36,7 @@ const DESCRIPTIONS: readonly (readonly [RegExp, PrinterFault['kind'], string])[]
   [/^0300-800F$/, 'attention', 'The door is open.'],
   [/^0300-8017$/, 'attention', 'There is an object on the bed.'],
   [/^0500-400[23]$/, 'attention', 'The printer cannot read the file.'],
+  [/^0500-C010$/, 'attention', 'The memory card cannot be read or written.'],
 ];
 
 /** Formats 32-bit numbers as the printer's screen and Bambu Lab's wiki do, such as `0300-400C`. */
@@ -39,24 +46,38 @@ const formatCode = (...numbers: number[]) =>
     .map((half) => half.toString(16).toUpperCase().padStart(4, '0'))
     .join('-');
 
-const hmsCodes = ({ hms = [] }: Print) =>
-  hms.flatMap(({ attr = 0, code = 0 }) => (code >>> 16 < INFORMATION ? formatCode(attr, code) : []));
+const hmsCodes = ({ hms = [] }: Print): Code[] =>
+  hms.flatMap(({ attr = 0, code = 0 }) => {
+    const level = code >>> 16;
+    // Some firmware repeats a cancellation here, split between the two numbers.
+    if (level === INFORMATION || isCancelCode((attr & 0xffff0000) | (code & 0xffff))) return [];
+    return { code: formatCode(attr, code), severity: level === FATAL || level === SERIOUS ? level : COMMON };
+  });
 
 export const isCancelCode = (code = 0) => CANCELLED.includes(formatCode(code));
-export const isFailureCode = (code = 0) =>
-  code !== 0 && !isCancelCode(code) && !PAUSED.includes(formatCode(code));
+
+/** Returns a `print_error` or `fail_reason`, unless it only says that someone paused or cancelled. */
+export const errorCode = (code = 0): Code[] =>
+  code === 0 || isCancelCode(code) || PAUSED.includes(formatCode(code))
+    ? []
+    : [{ code: formatCode(code), severity: PRINT_ERROR }];
 
 /** Whether the printer accepts only commands that Bambu Lab's own software has signed. */
 export const needsDeveloperMode = (status: Print) =>
   status.fun === undefined
-    ? hmsCodes(status).includes(SIGNATURE_REJECTED)
+    ? hmsCodes(status).some(({ code }) => code === SIGNATURE_REJECTED)
     : hasBit(status.fun, SIGNATURE_REQUIRED_BIT);
 
-export function faultsOf(status: Print): PrinterFault[] {
-  const { print_error: error = 0 } = status;
-  const codes = new Set([...(isFailureCode(error) ? [formatCode(error)] : []), ...hmsCodes(status)]);
-  codes.delete(SIGNATURE_REJECTED);
-  return [...codes].slice(0, MAX_FAULTS).map((code) => {
+/** The errors that stand now. */
+export const codesOf = (status: Print): Code[] => [
+  ...errorCode(status.print_error),
+  ...hmsCodes(status).filter(({ code }) => code !== SIGNATURE_REJECTED),
+];
+
+/** Lists each group in turn, with its most serious code first. */
+export function faultsOf(...groups: (readonly Code[])[]): PrinterFault[] {
+  const sorted = groups.flatMap((group) => group.toSorted((a, b) => a.severity - b.severity));
+  return [...new Set(sorted.map(({ code }) => code))].slice(0, MAX_FAULTS).map((code) => {
     const [, kind = 'other', text = ''] = DESCRIPTIONS.find(([pattern]) => pattern.test(code)) ?? [];
     return { kind, code, text };
   });

@@ -13,9 +13,21 @@ const Text = lenient(z.string().transform((text) => text.slice(0, MAX_STATUS_TEX
 const Bits = lenient(z.string().regex(/^[0-9a-f]{1,64}$/i));
 /** Many numbers come as strings. */
 const Numeric = lenient(z.union([z.number(), z.string().min(1).transform(Number).pipe(z.number())]));
-const Id = z.coerce.number().int().min(0).max(255);
+const Id = z.coerce.number().int().min(0).max(0xffff);
+/** A boolean, a number or a name such as `HAS_SDCARD_NORMAL`, depending on the firmware. */
+const Presence = lenient(
+  z
+    .union([z.boolean(), z.number(), z.string()])
+    .transform((value) => !/^(false|0|NO_SDCARD)$/i.test(String(value))),
+);
 
-const TrayFields = z.object({ id: lenient(Id), tray_type: Text, tray_color: Text, tray_info_idx: Text });
+const TrayFields = z.object({
+  id: lenient(Id),
+  tray_type: Text,
+  tray_color: Text,
+  tray_info_idx: Text,
+  tray_uuid: Text,
+});
 export type TrayFields = z.output<typeof TrayFields>;
 
 /** A tray that has been emptied is sent as nothing but its id, and on newer firmware its state. */
@@ -24,11 +36,15 @@ const Tray = z.preprocess(
     isObject(tray) &&
     Object.keys(tray).every((key) => key === 'id' || key === 'state') &&
     !isPresent(tray.state)
-      ? { ...tray, tray_type: '' }
+      ? { ...tray, tray_type: '', tray_color: '', tray_info_idx: '', tray_uuid: '' }
       : tray,
   TrayFields,
 );
 const isPresent = (state: unknown) => typeof state === 'number' && (state & 1) === 1;
+
+const Unit = z.object({ id: Id, info: Bits, tray: list(Tray) });
+/** `unplugged` is not the printer's: see `keepUnplugged`. */
+export type Unit = z.output<typeof Unit> & { unplugged?: boolean };
 
 const Print = z.object({
   command: Text,
@@ -40,6 +56,15 @@ const Print = z.object({
   /** Feature flags. */
   fun: Bits,
   gcode_state: Text,
+  /** `system` during the printer's own calibration. */
+  print_type: Text,
+  /** The current stage, such as homing. */
+  stg_cur: Numeric,
+  ams_status: Numeric,
+  upgrade_state: object({ status: Text, dis_state: Numeric }),
+  sdcard: Presence,
+  home_flag: Numeric,
+  aux: Bits,
   subtask_name: Text,
   gcode_file: Text,
   mc_percent: Numeric,
@@ -51,6 +76,7 @@ const Print = z.object({
   fail_reason: Numeric,
   hms: list(z.object({ attr: Numeric, code: Numeric })),
   nozzle_diameter: Numeric,
+  nozzle_type: Text,
   nozzle_temper: Numeric,
   nozzle_target_temper: Numeric,
   bed_temper: Numeric,
@@ -59,10 +85,22 @@ const Print = z.object({
   /** Each `temp` holds the target in its upper 16 bits. */
   device: object({
     ctc: object({ info: object({ temp: Numeric }) }),
-    extruder: object({ info: list(z.object({ id: Id, temp: Numeric })) }),
+    /** Bits 4–7 of `state` are the active extruder. `hnow` is its nozzle, and `snow` its unit and tray, a byte each. */
+    extruder: object({
+      state: Numeric,
+      info: list(z.object({ id: Id, temp: Numeric, hnow: Numeric, snow: Numeric })),
+    }),
+    nozzle: object({ info: list(z.object({ id: Id, diameter: Numeric, type: Text })) }),
   }),
   ipcam: object({ rtsp_url: Text }),
-  ams: object({ ams: list(z.object({ id: Id, tray: list(Tray) })), tray_exist_bits: Bits }),
+  ams: object({
+    ams: list(Unit),
+    ams_exist_bits: Bits,
+    tray_exist_bits: Bits,
+    tray_reading_bits: Bits,
+    tray_now: Numeric,
+    power_on_flag: lenient(z.boolean()),
+  }),
   vt_tray: lenient(Tray),
   vir_slot: list(Tray),
 });
@@ -84,7 +122,9 @@ export const isFullStatus = (print: Print) =>
   print.gcode_state !== undefined &&
   (print.msg === undefined ? print.subtask_name !== undefined : print.msg === 0);
 
-export const hasBit = (hex: string, bit: number) => ((BigInt(`0x${hex}`) >> BigInt(bit)) & 1n) === 1n;
+export const bitsOf = (hex: string, first: number, count: number) =>
+  Number(BigInt.asUintN(count, BigInt(`0x${hex}`) >> BigInt(first)));
+export const hasBit = (hex: string, bit: number) => bitsOf(hex, bit, 1) === 1;
 
 const isObject = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);

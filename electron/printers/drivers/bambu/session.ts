@@ -22,6 +22,8 @@ type SessionOptions = Readonly<{
   serial: string;
   secret: string;
   onMessage: (message: Message) => void;
+  /** Called for every packet from the broker. */
+  onPacket: () => void;
   onClose: (error: DriverError) => void;
   onTraffic: OnTraffic | undefined;
 }>;
@@ -65,7 +67,10 @@ export class Session {
       this.receive(payload);
     });
     let unparsedBytes = 0;
-    this.client.on('packetreceive', () => (unparsedBytes = 0));
+    this.client.on('packetreceive', () => {
+      unparsedBytes = 0;
+      if (!this.failure) options.onPacket();
+    });
     socket.on('data', (chunk: Buffer) => {
       if ((unparsedBytes += chunk.length) > MAX_PACKET_BYTES) this.close(new DriverError('badResponse'));
     });
@@ -109,6 +114,11 @@ export class Session {
       this.client.publish(topic, payload, { qos: 1 });
       this.client.removeOutgoingMessage(this.client.getLastMessageId());
     });
+  }
+
+  /** Asks the broker for the smallest possible answer. */
+  ping(): void {
+    if (!this.failure) this.client.sendPing();
   }
 
   close(error: DriverError): void {

@@ -1,21 +1,23 @@
 /** Builds reports from a printer's messages. */
 import type {
+  BusyWith,
   PrinterInfo,
   PrinterReport,
-  ReportedState,
   Temperature,
+  Tray,
 } from '../../../../shared/contract/printer-status.ts';
-import { faultsOf, isCancelCode, isFailureCode, needsDeveloperMode } from './faults.ts';
+import { CODE_DELAY_MS, Ending } from './ending.ts';
+import { codesOf, faultsOf, needsDeveloperMode } from './faults.ts';
+import { nozzlesOf, storageOf, taskOf } from './machine.ts';
 import { mergeStatus, type Message, type Print } from './messages.ts';
-import { traysOf } from './trays.ts';
+import { keepUnplugged, traysOf } from './trays.ts';
 
-const STATES = new Map<string | undefined, ReportedState>([
-  ['IDLE', 'idle'],
-  ['FINISH', 'idle'],
-  ['FAILED', 'idle'],
-  ['RUNNING', 'printing'],
-  ['PAUSE', 'paused'],
-]);
+/** How long the reason for a failure is shown if the printer no longer does. */
+const REASON_MS = 60_000;
+/** How long a printer must go on answering until its report that every tray is empty is believed. */
+const SHUTDOWN_MS = 60_000;
+/** The same if only one tray was loaded, which is more likely to have been emptied. */
+const LAST_SPOOL_MS = 5000;
 
 /** Older firmware has no `product_name`. These are project names and the first characters of serial numbers. */
 const MODELS = new Map(
@@ -30,7 +32,8 @@ const MODELS = new Map(
   }),
 );
 
-const stateOf = ({ gcode_state }: Print) => STATES.get(gcode_state) ?? 'busy';
+const isAtRest = ({ gcode_state = '' }: Print) => ['IDLE', 'FINISH', 'FAILED'].includes(gcode_state);
+const isRunning = ({ gcode_state }: Print) => gcode_state === 'RUNNING' || gcode_state === 'PAUSE';
 const isActive = ({ gcode_state = '' }: Print) =>
   ['PREPARE', 'SLICING', 'RUNNING', 'PAUSE'].includes(gcode_state);
 const amount = (value: number | undefined, factor = 1) =>
@@ -56,64 +59,119 @@ function temperaturesOf(status: Print): Temperature[] {
   ];
 }
 
-type Run = { file: string | null; progress: number | null; cancelled: boolean; failed: boolean };
-const newRun = (file: string | null): Run => ({ file, progress: null, cancelled: false, failed: false });
+/** The printer runs its own calibration like a print. One that leaves test lines on the plate counts as a print. */
+function isCalibration(before: Print, status: Print): boolean | undefined {
+  const changed = (['print_type', 'subtask_name', 'gcode_file'] as const)
+    .flatMap((key) => (status[key] === before[key] ? [] : (status[key] ?? [])))
+    .filter((value) => value !== '' && value !== 'idle');
+  // Only changes count, because each field can be left over from the run before.
+  if (changed.length === 0) return undefined;
+  return (
+    changed.some((value) => /^system$|^\/usr\/|^auto_cali_for_user/.test(value)) &&
+    !changed.some((value) => /filament_cali|pa_line/.test(value))
+  );
+}
 
-/** Merges deltas, and remembers what the printer says about a run only briefly. */
+/** A printer says this as it shuts down (Bambuddy, issue 765), but also once its last spool has been taken out. */
+const mayBeShuttingDown = ({ ams }: Print) =>
+  ams?.power_on_flag === false && /^0+$/.test(ams.tray_exist_bits ?? '');
+
+type Run = { file: string | null; progress: number | null; isCalibration: boolean; ending: Ending };
+const newRun = (file: string | null, isCalibration: boolean): Run => ({
+  file,
+  progress: null,
+  isCalibration,
+  ending: new Ending(),
+});
+
+/** Merges deltas, and remembers what the printer says about a run only briefly. Times are monotonic ms. */
 export class StatusTracker {
   status: Print = {};
-  private run = newRun(null);
+  private run = newRun(null, false);
+  private namesCalibration = false;
+  /** `stg_cur` is left over from a print. */
+  private isStageOld = false;
+  private held: Readonly<{ trays: Tray[]; until: number }> | null = null;
 
-  update(message: Print): void {
+  update(message: Print, now: number): void {
     const before = this.status;
-    const status = (this.status = mergeStatus(before, message));
+    const status = (this.status = keepUnplugged(before, mergeStatus(before, message)));
+    this.followRun(before, status, now);
+
+    // A P1 does not reset the stage when a print is stopped.
+    if (!isAtRest(status)) this.isStageOld = true;
+    else if (before.gcode_state === undefined)
+      this.isStageOld = status.gcode_state === 'FAILED' && status.print_type === 'idle';
+    else if (status.stg_cur !== before.stg_cur) this.isStageOld = false;
+
+    if (!mayBeShuttingDown(status)) this.held = null;
+    else if (!mayBeShuttingDown(before)) {
+      const trays = traysOf(before);
+      const count = trays.filter(({ loaded }) => loaded).length;
+      if (count > 0) this.held = { trays, until: now + (count > 1 ? SHUTDOWN_MS : LAST_SPOOL_MS) };
+    }
+  }
+
+  private followRun(before: Print, status: Print, now: number): void {
     const file = status.subtask_name || status.gcode_file || null;
+    this.namesCalibration = isCalibration(before, status) ?? this.namesCalibration;
     // During a slow start, the new name can appear while the state is still the previous print's ending.
     const lingers = !isActive(status) && status.gcode_state === before.gcode_state;
     const begins = isActive(status) && !isActive(before);
-    if (begins || (!lingers && file !== null && file !== this.run.file)) this.run = newRun(file);
+    const failsAtOnce = status.gcode_state === 'FAILED' && isAtRest(before);
+    const isOther =
+      failsAtOnce || before.gcode_state === undefined || (file !== null && file !== this.run.file);
+    if (begins || (!lingers && isOther)) this.run = newRun(file, this.namesCalibration);
 
     const { run } = this;
-    if (status.print_error !== before.print_error) run.cancelled ||= isCancelCode(status.print_error);
-    if (status.gcode_state === 'FAILED') {
-      // The H2C puts the code in `fail_reason`.
-      const code = status.print_error || status.fail_reason;
-      run.cancelled ||= isCancelCode(code);
-      run.failed ||= isFailureCode(code);
-    }
+    if (isActive(status)) run.isCalibration = this.namesCalibration;
+    run.ending.observe(before, status, !isAtRest(status), now);
     // The percentage is the previous print's while preparing, and can drop to 0 when a print is stopped.
     const percent = amount(status.mc_percent);
     const isCurrent = isActive(status)
-      ? stateOf(status) !== 'busy'
+      ? isRunning(status)
       : !lingers && before.gcode_state !== 'PREPARE' && percent !== 0;
     if (isCurrent && percent !== null) run.progress = Math.min(1, percent / 100);
     else if (begins) run.progress = 0;
   }
 
-  private outcome(): PrinterReport['outcome'] {
-    const { cancelled, failed } = this.run;
-    switch (this.status.gcode_state) {
-      case 'FINISH':
-        return 'done';
-      case 'FAILED':
-        return failed && !cancelled ? 'failed' : 'cancelled';
-      case 'IDLE':
-        return cancelled ? 'cancelled' : null;
-      default:
-        return null;
-    }
+  /** When the report may next change without a message. Infinity if never. */
+  nextChange(now: number): number {
+    const stoppedAt = this.run.ending.stoppedAt ?? Infinity;
+    const times = [stoppedAt + CODE_DELAY_MS, stoppedAt + REASON_MS, this.held?.until ?? Infinity];
+    return Math.min(...times.filter((time) => time > now));
   }
 
-  report(): PrinterReport {
+  private outcome(now: number) {
     const { status, run } = this;
-    const outcome = this.outcome();
-    const active = isActive(status);
-    const hasRun = active || outcome !== null;
+    if (!isAtRest(status) || run.isCalibration) return null;
+    return status.gcode_state === 'FINISH'
+      ? 'done'
+      : run.ending.outcome(status.gcode_state === 'FAILED', now);
+  }
+
+  private busyWith(): BusyWith | null {
+    const { status, run } = this;
+    if (isActive(status)) return run.isCalibration ? { kind: 'calibrating', text: '' } : null;
+    if (!isAtRest(status)) return { kind: 'other', text: status.gcode_state ?? '' };
+    return taskOf(this.isStageOld ? { ...status, stg_cur: undefined } : status);
+  }
+
+  report(now: number): PrinterReport {
+    const { status, run, held } = this;
+    const ending = this.outcome(now);
+    const outcome = ending === 'undecided' ? null : ending;
+    const busyWith = this.busyWith();
+    const active = isActive(status) && !run.isCalibration;
+    const hasRun = active || ending !== null;
+    const isIdle = isAtRest(status) && ending !== 'undecided' && busyWith === null;
+    const isRecent = outcome === 'failed' && now < (run.ending.stoppedAt ?? 0) + REASON_MS;
+    const running = status.gcode_state === 'PAUSE' ? 'paused' : 'printing';
     return {
-      state: stateOf(status),
+      state: isIdle ? 'idle' : active && isRunning(status) ? running : 'busy',
       problem: needsDeveloperMode(status) ? { code: 'developerMode', detail: '' } : null,
-      busyWith: null,
-      faults: faultsOf(status),
+      busyWith,
+      faults: faultsOf(isRecent ? run.ending.reasons() : [], codesOf(status)),
       file: hasRun ? run.file : null,
       // `subtask_id` is empty or 0 for most local prints.
       runId: null,
@@ -125,9 +183,9 @@ export class StatusTracker {
       layers: active ? amount(status.total_layer_num) || null : null,
       filamentUsedMm: null,
       temperatures: temperaturesOf(status),
-      nozzles: [],
-      storage: null,
-      trays: traysOf(status),
+      nozzles: nozzlesOf(status),
+      storage: storageOf(status),
+      trays: held !== null && now < held.until ? held.trays : traysOf(status),
       toolMapping: 'mapped',
     };
   }
@@ -145,9 +203,12 @@ export function infoOf(
     name: null,
     maker: 'Bambu Lab',
     model:
-      product || (MODELS.get(firmware?.project_name ?? '') ?? MODELS.get(pin.identity.slice(0, 3)) ?? null),
+      product ||
+      (MODELS.get(firmware?.project_name ?? '') ?? MODELS.get(pin.identity.slice(0, 3))) ||
+      firmware?.project_name ||
+      null,
     version: firmware?.sw_ver ?? null,
-    nozzleUm: Math.round(amount(status.nozzle_diameter, 1000) ?? 0) || null,
+    nozzleUm: nozzlesOf(status)[0]?.diameterUm ?? null,
     slots: traysOf(status).length || null,
   };
 }

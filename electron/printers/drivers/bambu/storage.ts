@@ -1,6 +1,9 @@
 /** The printer's memory card, over implicit FTPS. Each operation has its own session, because printers allow few. */
+import { once } from 'node:events';
+import { connect } from 'node:net';
+import type { Readable } from 'node:stream';
 import { setTimeout as delay } from 'node:timers/promises';
-import type { TLSSocket } from 'node:tls';
+import { TLSSocket } from 'node:tls';
 import { Client, FTPError } from 'basic-ftp';
 import { networkError } from '../address.ts';
 import { DriverError, type Upload } from '../driver.ts';
@@ -11,6 +14,9 @@ const FILE_UNAVAILABLE = 550;
 /** vsftpd, which the X1 runs, answers 451 to a failed write. */
 const STORAGE_FULL = [451, 452, 552];
 const LATE_REPLY_MS = 1000;
+/** Shares of the time limit: between checks of a file that is not confirmed, and for an A1's TLS handshake. */
+const CHECK_SHARE = 1 / 12;
+const HANDSHAKE_SHARE = 1 / 6;
 
 function ftpError(error: unknown, secret: string): DriverError {
   if (!(error instanceof FTPError))
@@ -22,7 +28,7 @@ function ftpError(error: unknown, secret: string): DriverError {
   return new DriverError(STORAGE_FULL.includes(error.code) ? 'storageFull' : 'refused', detail);
 }
 
-async function withSession(endpoint: Endpoint, use: (client: Client) => Promise<void>): Promise<void> {
+async function withSession<T>(endpoint: Endpoint, use: (client: Client) => Promise<T>): Promise<T> {
   const client = new Client(endpoint.timeoutMs);
   client.ftp.log = (line) => {
     if (/^[<>] /.test(line))
@@ -41,7 +47,7 @@ async function withSession(endpoint: Endpoint, use: (client: Client) => Promise<
     checkCertificate(client.ftp.socket as TLSSocket, endpoint);
     await client.login(USER, endpoint.secret);
     await client.useDefaultSettings();
-    await use(client);
+    return await use(client);
   } catch (error) {
     throw ftpError(error, endpoint.secret);
   } finally {
@@ -50,12 +56,21 @@ async function withSession(endpoint: Endpoint, use: (client: Client) => Promise<
   }
 }
 
-/** Returns null if the file is missing or the server does not support SIZE. */
-const sizeOf = (client: Client, name: string) =>
+/** Resolves with the size of a file, or with the server's refusal. */
+const askSize = (client: Client, name: string) =>
   client.size(name).catch((error: unknown) => {
-    if (error instanceof FTPError) return null;
+    if (error instanceof FTPError) return error;
     throw error;
   });
+
+/** Returns the size of a file, 0 if it is missing, or null if the server does not say. */
+async function sizeOf(client: Client, name: string): Promise<number | null> {
+  const answer = await askSize(client, name);
+  if (typeof answer === 'number') return answer;
+  // SIZE is optional, and some servers refuse it with the code for a missing file.
+  const files = await client.list().catch(() => []);
+  return files.find((file) => file.name === name)?.size ?? (answer.code === FILE_UNAVAILABLE ? 0 : null);
+}
 
 /**
  * Resolves with the next refusal of a transfer. A full printer resets the data connection and only then says why,
@@ -74,28 +89,127 @@ function watchRefusal({ ftp }: Client): Promise<FTPError> {
   });
 }
 
-export async function uploadFile(endpoint: Endpoint, file: Upload): Promise<void> {
+/** Makes the next transfer unencrypted, which basic-ftp cannot do on an encrypted session. */
+async function useClearData(client: Client): Promise<void> {
+  await client.send('PROT C');
+  client.prepareTransfer = async (ftp) => {
+    const reply = await ftp.request('PASV');
+    const [, high, low] = /(?:\d+,){4}(\d+),(\d+)/.exec(reply.message) ?? [];
+    const socket = connect({ host: ftp.socket.remoteAddress, port: Number(high) * 256 + Number(low) });
+    ftp.dataSocket = socket;
+    await once(socket, 'connect', { signal: AbortSignal.timeout(ftp.timeout) });
+    return reply;
+  };
+}
+
+/** With `preferTls`, a handshake that stalls is given up early. */
+type DataChannel = 'tls' | 'preferTls' | 'clear';
+
+/** One attempt to store a file. */
+class Transfer {
+  stage: 'login' | 'opening' | 'sending' | 'sent' = 'login';
+  readonly #endpoint: Endpoint;
+  readonly #file: Upload;
+  readonly #done = new AbortController();
+
+  constructor(endpoint: Endpoint, file: Upload) {
+    const signal = AbortSignal.any([endpoint.signal, file.signal, this.#done.signal]);
+    this.#endpoint = { ...endpoint, signal };
+    this.#file = file;
+  }
+
+  /**
+   * The stored size decides, not the server's reply: some P2S answer 426 to a complete upload, and an A1 or H2D may
+   * answer late or never (Bambuddy, issues 1417 and 271).
+   */
+  async run(data: DataChannel): Promise<void> {
+    const { sizeBytes } = this.#file;
+    const differs = (stored: number) => new DriverError('fileDiffers', `${stored}/${sizeBytes} B`);
+    try {
+      const stored = await withSession(this.#endpoint, (client) => this.#send(client, data)).catch(
+        async (cause: unknown) => {
+          const error = networkError(cause);
+          const size = this.stage === 'sent' ? await this.#measure() : null;
+          if (size === sizeBytes) return size;
+          // A reply of 4xx is temporary, and one of 5xx final.
+          if (error.code === 'refused' && error.detail.startsWith('4'))
+            throw new DriverError('fileDiffers', error.detail);
+          throw size === null || error.code === 'refused' || error.code === 'storageFull'
+            ? error
+            : differs(size);
+        },
+      );
+      if (stored !== null && stored !== sizeBytes) throw differs(stored);
+    } finally {
+      this.#done.abort();
+    }
+  }
+
+  /** Resolves with the stored size, if the server says it. */
+  async #send(client: Client, data: DataChannel): Promise<number | null> {
+    const { name, sizeBytes, open, onProgress } = this.#file;
+    const source = await open();
+    const refusal = watchRefusal(client);
+    client.trackProgress(({ type, bytes }) => type === 'upload' && onProgress(Math.min(bytes, sizeBytes)));
+    this.stage = 'opening';
+    const stall = setTimeout(() => {
+      if (data === 'preferTls' && this.stage === 'opening')
+        client.ftp.closeWithError(new DriverError('timeout'));
+    }, this.#endpoint.timeoutMs * HANDSHAKE_SHARE);
+    const isWhole = new Promise<void>((resolve) => {
+      this.#follow(client, source).then(resolve, () => undefined);
+    });
+    try {
+      if (data === 'clear') await useClearData(client);
+      if ((await Promise.race([client.uploadFrom(source, name), isWhole])) === undefined) return sizeBytes;
+    } catch (error) {
+      if (error instanceof FTPError || client.closed) throw error;
+      throw await Promise.race([refusal, delay(LATE_REPLY_MS, error)]);
+    } finally {
+      clearTimeout(stall);
+      source.destroy();
+    }
+    return sizeOf(client, name);
+  }
+
+  /** Updates `stage`, and resolves if the whole file is seen on the printer. */
+  async #follow({ ftp }: Client, source: Readable): Promise<void> {
+    await once(source, 'resume');
+    // basic-ftp begins to read the file before the handshake is over.
+    const socket = ftp.dataSocket;
+    if (socket instanceof TLSSocket && !socket.getPeerFinished()) await once(socket, 'secureConnect');
+    this.stage = 'sending';
+    if (!source.readableEnded) await once(source, 'end');
+    this.stage = 'sent';
+    // The first session stays open meanwhile, because the printer may still be writing.
+    const { timeoutMs, signal } = this.#endpoint;
+    do await delay(timeoutMs * CHECK_SHARE, undefined, { signal });
+    while ((await this.#measure()) !== this.#file.sizeBytes);
+  }
+
+  #measure(): Promise<number | null> {
+    return withSession(this.#endpoint, (client) => sizeOf(client, this.#file.name)).catch(() => null);
+  }
+}
+
+/**
+ * Stores a file and checks its size.
+ * @param allowsClearData whether the file may travel unencrypted if no encrypted data connection comes about, as on
+ *   some A1. The access code never does.
+ */
+export async function uploadFile(endpoint: Endpoint, file: Upload, allowsClearData = false): Promise<void> {
   if (file.format !== '3mf') throw new DriverError('unsupportedFile');
-  await withSession(
-    { ...endpoint, signal: AbortSignal.any([endpoint.signal, file.signal]) },
-    async (client) => {
-      const refusal = watchRefusal(client);
-      client.trackProgress(({ bytes }) => file.onProgress(Math.min(bytes, file.sizeBytes)));
-      const source = await file.open();
-      try {
-        await client.uploadFrom(source, file.name);
-      } catch (error) {
-        if (error instanceof FTPError || client.closed) throw error;
-        throw await Promise.race([refusal, delay(LATE_REPLY_MS, error)]);
-      } finally {
-        source.destroy();
-      }
-      const stored = await sizeOf(client, file.name);
-      if (stored !== null && stored !== file.sizeBytes)
-        throw new DriverError('storageFull', `${stored}/${file.sizeBytes} B`);
-      file.onProgress(file.sizeBytes);
-    },
-  );
+  const transfer = new Transfer(endpoint, file);
+  try {
+    await transfer.run(allowsClearData ? 'preferTls' : 'tls');
+  } catch (error) {
+    if (!allowsClearData || transfer.stage !== 'opening') throw error;
+    const retry = new Transfer(endpoint, file);
+    await retry.run('clear').catch((again: unknown) => {
+      throw retry.stage === 'opening' ? error : again;
+    });
+  }
+  file.onProgress(file.sizeBytes);
 }
 
 export const removeFile = (endpoint: Endpoint, name: string): Promise<void> =>
@@ -105,6 +219,6 @@ export const removeFile = (endpoint: Endpoint, name: string): Promise<void> =>
     } catch (error) {
       // A missing file and a protected one get the same code.
       const isUnavailable = error instanceof FTPError && error.code === FILE_UNAVAILABLE;
-      if (!isUnavailable || (await sizeOf(client, name)) !== null) throw error;
+      if (!isUnavailable || typeof (await askSize(client, name)) === 'number') throw error;
     }
   });

@@ -1,74 +1,170 @@
-/** Translates between PrintRaft's slots and Bambu Lab's units and trays. */
-import { type Tray, unknownTray } from '../../../../shared/contract/printer-status.ts';
+/** Translates between PrintRaft's slots and Bambu Lab's units and trays. The numbering follows Bambu Studio. */
+import type { Tray } from '../../../../shared/contract/printer-status.ts';
 import { DriverError, type StartRequest } from '../driver.ts';
-import { hasBit, type Print, type TrayFields } from './messages.ts';
+import { nozzlesOf } from './machine.ts';
+import { bitsOf, hasBit, type Print, type TrayFields, type Unit } from './messages.ts';
 
 const MAX_TRAYS = 40;
 const TRAYS_PER_AMS = 4;
+const MAX_AMS = 4;
+const MAX_HT = 8;
+const AMS_LITE_OF_A2L = 16;
+const FIRST_LITE_BIT = 24;
 /** An AMS HT has one tray. */
 const FIRST_HT_UNIT = 128;
 const LEFT_HOLDER = 254;
 const MAIN_HOLDER = 255;
 const NO_AMS_TRAY = -1;
-const UNUSED = { ams_id: 255, slot_id: 255 };
+const NONE = 255;
+const UNUSED = { ams_id: NONE, slot_id: NONE };
+/** In place of a unit's extruder, if a Filament Track Switch lets it feed either. */
+const TRACK_SWITCH = 0xe;
 
-/** `flatId` is the tray's number in `ams_mapping`. */
+/** `firstBit` is in `tray_exist_bits`, `unitBit` in `ams_exist_bits`, and `firstId` in `ams_mapping`. */
+function layoutOf(unit: number) {
+  const letter = (index: number) => String.fromCharCode('A'.charCodeAt(0) + index);
+  const numbered = (name: string) =>
+    Array.from({ length: TRAYS_PER_AMS }, (_, index) => `${name}${index + 1}`);
+  const first = unit * TRAYS_PER_AMS;
+  const ht = unit - FIRST_HT_UNIT;
+  if (unit < MAX_AMS)
+    return { labels: numbered(letter(unit)), unitBit: unit, firstBit: first, firstId: first };
+  if (unit === AMS_LITE_OF_A2L)
+    return { labels: numbered('Lite-'), unitBit: 12, firstBit: FIRST_LITE_BIT, firstId: 0 };
+  if (ht >= 0 && ht < MAX_HT)
+    return { labels: [`HT-${letter(ht)}`], unitBit: 4 + ht, firstBit: 16 + ht, firstId: unit };
+  return null;
+}
+
 type Position = Readonly<{
   unit: number;
   index: number;
-  flatId: number;
+  /** Its number in `ams_mapping`. Null in an unknown unit. */
+  flatId: number | null;
   label: string;
+  loaded: boolean | null;
+  /** Undefined if the printer does not say which extruder it feeds. */
+  extruder: number | undefined;
   fields: TrayFields | undefined;
 }>;
 
-const letter = (index: number) => String.fromCharCode('A'.charCodeAt(0) + index);
-
-/** In slot order: each AMS, each AMS HT, then the external holders. */
-function positionsOf({ ams, vir_slot, vt_tray }: Print): Position[] {
-  const bits = ams?.tray_exist_bits;
-  const units = (ams?.ams ?? []).toSorted((a, b) => a.id - b.id);
-  const internal = units.flatMap(({ id: unit, tray = [] }): Position[] => {
-    if (unit >= FIRST_HT_UNIT)
-      return [{ unit, index: 0, flatId: unit, label: `HT-${letter(unit - FIRST_HT_UNIT)}`, fields: tray[0] }];
-    return Array.from({ length: TRAYS_PER_AMS }, (_, index) => {
-      const flatId = unit * TRAYS_PER_AMS + index;
-      const fields =
-        bits === undefined || hasBit(bits, flatId) ? tray.find(({ id }) => id === index) : undefined;
-      return { unit, index, flatId, label: `${letter(unit)}${index + 1}`, fields };
+/** An unplugged unit leaves a null for each tray. */
+function unitPositions({ id: unit, info, tray = [], unplugged }: Unit, bits?: string): (Position | null)[] {
+  const layout = layoutOf(unit);
+  const extruder = info === undefined ? undefined : bitsOf(info, 8, 4);
+  const known = layout?.labels.map((label, index): Position => {
+    const loaded = bits === undefined ? null : hasBit(bits, layout.firstBit + index);
+    // An emptied AMS HT goes on describing its last spool.
+    const fields = loaded === false ? undefined : tray.find(({ id = 0 }) => id === index);
+    return { unit, index, flatId: layout.firstId + index, label, loaded, extruder, fields };
+  });
+  const positions =
+    known ??
+    tray.map((fields, order): Position => {
+      const index = fields.id ?? order;
+      return { unit, index, flatId: null, label: `AMS ${unit}-${index + 1}`, loaded: null, extruder, fields };
     });
-  });
-  const holders = vir_slot?.length ? vir_slot : vt_tray ? [vt_tray] : [];
-  const external = holders.map((fields): Position => {
-    // A single holder is addressed as 255, even where it reports itself as 254.
-    const side = holders.length === 1 ? '' : fields.id === LEFT_HOLDER ? '-L' : '-R';
-    const unit = side === '-L' ? LEFT_HOLDER : MAIN_HOLDER;
-    return { unit, index: 0, flatId: NO_AMS_TRAY, label: `Ext${side}`, fields };
-  });
-  return [...internal, ...external].slice(0, MAX_TRAYS);
+  return positions.map((position) => (unplugged ? null : position));
 }
 
-export const traysOf = (status: Print): Tray[] =>
-  positionsOf(status).map(({ label, flatId, fields }, index) => {
-    const loaded = fields?.tray_type ? fields : {};
-    const [rgb] = /^[0-9a-f]{6}/.exec(loaded.tray_color?.toLowerCase() ?? '') ?? [];
+/** In slot order: each AMS, each AMS HT, the external holders, then unknown units. */
+function positionsOf({ ams, vir_slot, vt_tray }: Print): (Position | null)[] {
+  const units = (ams?.ams ?? []).toSorted((a, b) => a.id - b.id);
+  const internal = (isKnown: boolean) =>
+    units
+      .filter(({ id }) => (layoutOf(id) !== null) === isKnown)
+      .flatMap((unit) => unitPositions(unit, ams?.tray_exist_bits));
+  const holders = vir_slot?.length ? vir_slot : vt_tray ? [vt_tray] : [];
+  const external = holders
+    .toSorted((a, b) => (a.id ?? 0) - (b.id ?? 0))
+    .map((fields): Position => {
+      // A single holder is addressed as 255, even where it reports itself as 254.
+      const side = holders.length === 1 ? '' : fields.id === LEFT_HOLDER ? '-L' : '-R';
+      const [unit, extruder] = side === '-L' ? [LEFT_HOLDER, 1] : [MAIN_HOLDER, 0];
+      return { unit, index: 0, flatId: NO_AMS_TRAY, label: `Ext${side}`, loaded: null, extruder, fields };
+    });
+  return [...internal(true), ...external, ...internal(false)].slice(0, MAX_TRAYS);
+}
+
+/** Returns the tray that feeds the active extruder, `none`, or undefined if that is not known. */
+function feedingOf({ ams, device }: Print, positions: readonly Position[]): Position | 'none' | undefined {
+  const { info: extruders = [], state = 0 } = device?.extruder ?? {};
+  const snow = extruders.find(({ id }) => id === ((state >> 4) & 0xf))?.snow;
+  const named = positions.find(({ unit, index }) => ((unit << 8) | index) === snow);
+  if (named) return named;
+  const isNone = snow !== undefined && (snow & 0xff) === NONE;
+  // With two extruders, `tray_now` does not say which unit is meant.
+  const now = extruders.length > 1 ? undefined : ams?.tray_now;
+  if (now === undefined) return isNone ? 'none' : undefined;
+  if (now === NONE) return 'none';
+  const flatId = now === LEFT_HOLDER ? NO_AMS_TRAY : now;
+  // An A2L numbers its AMS lite like its presence bits, or from 0.
+  return positions.find(
+    (one) => one.flatId === flatId || (one.unit === AMS_LITE_OF_A2L && FIRST_LITE_BIT + one.index === now),
+  );
+}
+
+function feedableNozzles({ extruder }: Position, count: number): number[] | null {
+  if (count === 1 || (count > 1 && extruder === TRACK_SWITCH)) return [...Array(count).keys()];
+  return extruder !== undefined && extruder < count ? [extruder] : null;
+}
+
+/** The slots of an unplugged unit are left out, and the others keep their numbers. */
+export function traysOf(status: Print): Tray[] {
+  const positions = positionsOf(status);
+  const feeding = feedingOf(
+    status,
+    positions.filter((position) => position !== null),
+  );
+  const nozzleCount = nozzlesOf(status).length;
+  return positions.flatMap((position, index) => {
+    if (position === null) return [];
+    const { label, flatId, loaded, fields } = position;
+    const described = fields?.tray_type ? fields : {};
+    const [rgb] = /^[0-9a-f]{6}/.exec(described.tray_color?.toLowerCase() ?? '') ?? [];
     return {
-      ...unknownTray(index + 1, label),
+      slot: index + 1,
+      label,
       external: flatId === NO_AMS_TRAY,
-      material: loaded.tray_type ?? null,
+      loaded,
+      material: described.tray_type ?? null,
       colourHex: rgb === undefined ? null : `#${rgb}`,
-      profileId: loaded.tray_info_idx || null,
+      profileId: described.tray_info_idx || null,
+      // `tag_uid` differs between the two sides of a spool.
+      tag: fields?.tray_uuid && /[^0]/.test(fields.tray_uuid) ? fields.tray_uuid : null,
+      nozzles: feedableNozzles(position, nozzleCount),
+      feeding: feeding === undefined ? null : feeding === position,
     };
   });
+}
+
+/** Marks the units that have gone since `before`, and keeps them, so that the slots after them do not move. */
+export function keepUnplugged(before: Print, status: Print): Print {
+  if (status.ams === undefined || status.ams === before.ams) return status;
+  const [oldBits, bits] = [before.ams?.ams_exist_bits, status.ams.ams_exist_bits];
+  const listed = (status.ams.ams ?? []).map((unit) => {
+    const bit = layoutOf(unit.id)?.unitBit;
+    if (bit === undefined || oldBits === undefined || bits === undefined) return unit;
+    // A delta cannot remove a unit from the list.
+    return hasBit(bits, bit) === hasBit(oldBits, bit) ? unit : { ...unit, unplugged: !hasBit(bits, bit) };
+  });
+  const missing = (before.ams?.ams ?? []).filter(({ id }) => !listed.some((unit) => unit.id === id));
+  const units = [...listed, ...missing.map((unit) => ({ ...unit, unplugged: true }))];
+  return { ...status, ams: { ...status.ams, ams: units } };
+}
 
 /** Returns the mapping fields of `project_file`, indexed by tool. Throws `trayMissing` rather than let the printer guess. */
 export function amsMapping(status: Print, trays: StartRequest['trays']) {
   const positions = positionsOf(status);
-  const isInAms = (position?: Position) => position !== undefined && position.flatId !== NO_AMS_TRAY;
+  const isInAms = (position?: Position | null) => (position ? position.flatId !== NO_AMS_TRAY : false);
   if (trays.length === 0 && positions.some(isInAms)) throw new DriverError('trayMissing');
   const byTool: (Position | undefined)[] = [];
   for (const { tool, slot } of trays) {
     const position = positions[slot - 1];
-    if (position === undefined || (isInAms(position) && !position.fields?.tray_type))
+    if (
+      typeof position?.flatId !== 'number' ||
+      (isInAms(position) && !(position.loaded ?? position.fields?.tray_type))
+    )
       throw new DriverError('trayMissing', position?.label);
     byTool[tool] = position;
   }

@@ -50,7 +50,10 @@ export function PastPrint({
       <span className="past-state">
         <StatusBadge state={STATES[print.outcome]}>{t(`printers.page.outcome.${print.outcome}`)}</StatusBadge>
       </span>
-      <span className="past-file">{children}</span>
+      <span className="past-file">
+        {children}
+        {print.failureReason !== '' && <span className="past-reason muted">{print.failureReason}</span>}
+      </span>
       <span>
         {usageBySpool(print).map(({ spool, usedMg }, n) => (
           <span key={n} className="past-spool">

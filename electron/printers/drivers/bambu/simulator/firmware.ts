@@ -44,6 +44,8 @@ const TASKS = {
 const Command = z.looseObject({
   command: z.string(),
   url: z.string().optional(),
+  /** The plate's G-code in the 3MF. */
+  param: z.coerce.string().optional(),
   subtask_name: z.string().optional(),
   use_ams: z.boolean().optional(),
   ams_mapping: z.array(z.number()).optional().catch(undefined),
@@ -140,8 +142,12 @@ export class Firmware {
     this.#titles.set(file, subtask_name ?? file);
     const begin = () => {
       const toolMap = this.#hardware.toolMap(use_ams, ams_mapping, ams_mapping2);
-      if (printer.active === null) printer.toolMap = toolMap ?? [];
-      const result = printer.start(file);
+      if (printer.active === null) {
+        printer.toolMap = toolMap ?? [];
+        printer.slotExtruders = this.#hardware.slotExtruders();
+      }
+      const plate = /plate_(\d+)\.gcode$/.exec(request.param ?? '')?.[1];
+      const result = printer.start(file, plate === undefined ? undefined : Number(plate));
       if (result === 'started' && toolMap === null) printer.pause(NO_MAPPING);
       return result;
     };

@@ -74,6 +74,10 @@ export class Hardware {
     return [...units.flat(), holder];
   }
 
+  slotExtruders(): number[] {
+    return this.#bays().map(({ extruder }) => extruder);
+  }
+
   /** Returns the slot of each tool, or null if the mapping names a tray that does not exist. */
   toolMap(
     useAms: boolean,
@@ -115,7 +119,7 @@ export class Hardware {
       ams_exist_bits: hex(
         units.map(({ unit }) => (unit === AMS_HT ? 4 : unit === AMS_LITE_OF_A2L ? 12 : unit)),
       ),
-      tray_exist_bits: hex(inAms.flatMap(({ spool, bit }) => (spool ? bit! : []))),
+      tray_exist_bits: hex(inAms.flatMap(({ spool, bit }) => (spool ? (bit ?? []) : []))),
       // With two nozzles, it does not say which unit is meant.
       tray_now: String(now === undefined ? NONE : this.#isDual ? now.index : (now.flatId ?? 254)),
       // Whether the AMS reads its tags when it is switched on.
