@@ -183,7 +183,7 @@ describe.skipIf(skipFtp)('vsftpd with session reuse required', () => {
     return { endpoint, card: join(server.dir, 'card') };
   }
 
-  it.each(['PASV', 'EPSV'])('stores and deletes a file without %s', async (command) => {
+  it.each(['PASV', 'EPSV', 'SIZE'])('stores and deletes a file without %s', async (command) => {
     const { endpoint, card } = await setUp(`cmds_denied=${command}`);
     await uploadFile(endpoint, file());
     expect(part.equals(await readFile(join(card, NAME)))).toBe(true);

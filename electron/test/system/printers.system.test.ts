@@ -100,6 +100,17 @@ it('monitors, pauses and cancels without a majority or an owner, and records the
   await expectEnding('cancelled');
 });
 
+it('records why a Bambu Lab print failed, and counts the failure', async () => {
+  const { send, startPrint } = await openShop({ workstations: 1 });
+  const { id, printer, expectEnding } = await startPrint('bambu');
+  printer.fail({ kind: 'other', code: '0300-0200-0001-0001', text: '' });
+  await expectEnding('failed');
+  expect(await send('GET', '/prints')).toMatchObject({
+    items: [{ failureReason: '0300-0200-0001-0001: The nozzle temperature is abnormal.' }],
+  });
+  expect(await send('GET', `/printers/${id}`)).toMatchObject({ connection: { failures: 1 } });
+});
+
 it('follows running prints through a recovery', async () => {
   const { shop, send, expectStatus, startPrint } = await openShop({ workstations: 2 });
   const [ended, running] = await Promise.all([startPrint('moonraker'), startPrint('octoprint')]);

@@ -182,7 +182,9 @@ describe('Bambu Lab: uploads', () => {
   ])('with %j end as %s', async (quirks, problem) => {
     const running = await connected();
     Object.assign(running.server.ftp, quirks);
-    const { driver } = await openDriver(connectBambu, running, { timeoutMs: 1500 });
+    const { finalReply, clearDataOnly } = running.server.ftp;
+    const limit = finalReply === null || clearDataOnly ? { timeoutMs: 2000 } : {};
+    const { driver } = await openDriver(connectBambu, running, limit);
     expect(await problemOf(driver.upload(FILE))).toBe(problem);
   });
 
