@@ -21,7 +21,7 @@ export async function openPrinterShop(options?: ShopOptions) {
   const running = () => shop.numbers.filter((number) => shop.isRunning(number) && !frozen.has(number));
 
   /** Retries while there is no leader. */
-  async function send(method: string, path: string, body?: object, at = running()[0]!): Promise<unknown> {
+  async function send(method: string, path: string, body?: object, at = running()[0] ?? 1): Promise<unknown> {
     const headers = {
       'content-type': 'application/json',
       ...(path === '/commands' && { 'idempotency-key': randomUUID() }),
@@ -48,7 +48,9 @@ export async function openPrinterShop(options?: ShopOptions) {
   };
   const ownerOf = async (id: string) => {
     const { owner } = await status(id);
-    return shop.numbers.find((number) => shop.id(number) === owner)!;
+    const number = shop.numbers.find((candidate) => shop.id(candidate) === owner);
+    if (number === undefined) throw new Error(`Printer ${id} has no owner.`);
+    return number;
   };
   async function connect(kind: DriverKind, url: string, secret: string) {
     const id = await execute({ type: 'printer.create', maker: 'Test', model: 'Box' });
@@ -71,12 +73,12 @@ export async function openPrinterShop(options?: ShopOptions) {
     const job = await execute({ type: 'job.create', fileId, spool });
     await execute({ type: 'job.start', id: job, printer: id });
     await expectStatus(id, { state: 'printing' });
-    const { print } = RECORDS.printers.parse(await send('GET', `/printers/${id}`));
-    await expectRecord(`/prints/${print!}`, { attempt: { state: 'printing' } });
+    const print = z.string().parse(RECORDS.printers.parse(await send('GET', `/printers/${id}`)).print);
+    await expectRecord(`/prints/${print}`, { attempt: { state: 'printing' } });
 
     async function expectEnding(outcome: string) {
-      await expectRecord(`/prints/${print!}`, { outcome });
-      const { usedMg } = RECORDS.prints.parse(await send('GET', `/prints/${print!}`));
+      await expectRecord(`/prints/${print}`, { outcome });
+      const { usedMg } = RECORDS.prints.parse(await send('GET', `/prints/${print}`));
       if (outcome === 'done') expect(usedMg).toBeGreaterThan(0);
       await expectRecord(`/spools/${spool}`, { remainingMg: SPOOL_MG - usedMg });
       await expectRecord(`/printers/${id}`, { state: 'plate' });

@@ -6,7 +6,7 @@ import { z } from 'zod';
 import type { Temperature } from '../../../../shared/contract/printer-status.ts';
 import { Degrees, Nozzle, Progress, Seconds, Text, orNull } from '../fields.ts';
 
-const MAX_TOOLS = 10;
+export const MAX_TOOLS = 10;
 const HEATERS = [
   ...Array.from({ length: MAX_TOOLS }, (_, tool) => [`tool${tool}`, 'nozzle'] as const),
   ['bed', 'bed'],
@@ -46,6 +46,20 @@ export const LastPrint = z
   .object({ prints: orNull(z.object({ last: z.object({ success: z.boolean() }) })) })
   .transform((file) => file.prints?.last.success ?? null);
 
+/** `hash` is the SHA-1 of the stored file. */
+export const FileDetails = z.object({
+  size: orNull(z.int().nonnegative()),
+  hash: orNull(z.string().regex(/^[\da-f]{40}$/)),
+});
+export type FileDetails = z.output<typeof FileDetails>;
+
+export const FreeBytes = z.object({ free: z.number().nonnegative() }).transform((body) => body.free);
+
+/** The firmware's error, if that cancelled the last print. OctoPrint forgets it when the next one starts. */
+export const CancellingError = z
+  .object({ error: Text, consequence: Text })
+  .transform(({ error, consequence }) => (consequence === 'cancel' ? error : null));
+
 const StoredFile = z.object({ path: Text, name: Text }).transform((file) => file.path ?? file.name);
 export const UploadedPath = z.union([
   z.object({ files: z.object({ local: StoredFile }) }).transform((body) => body.files.local),
@@ -55,11 +69,18 @@ export const UploadedPath = z.union([
 const Profile = z.object({
   current: orNull(z.boolean()),
   model: Text,
-  extruder: orNull(z.object({ count: orNull(z.int().positive()), nozzleDiameter: Nozzle })),
+  extruder: orNull(
+    z.object({
+      count: orNull(z.int().positive()),
+      nozzleDiameter: Nozzle,
+      sharedNozzle: orNull(z.boolean()),
+    }),
+  ),
 });
+export type Profile = z.output<typeof Profile>;
 export const CurrentProfile = z
   .object({ profiles: z.record(z.string(), Profile) })
-  .transform(({ profiles }) => Object.values(profiles).find((profile) => profile.current));
+  .transform(({ profiles }) => Object.values(profiles).find((profile) => profile.current) ?? null);
 
 export const Settings = z.object({
   appearance: orNull(z.object({ name: Text })),
@@ -73,12 +94,14 @@ const Current = z.object({
   ...selection,
   state: z.object({ text: z.string() }),
   temps: orNull(z.array(Temperatures)),
+  /** The terminal's new lines, if the user may see them. */
+  logs: orNull(z.array(z.string())),
 });
 export type Current = z.output<typeof Current>;
 
 const PushedEvent = z.object({
   type: z.string(),
-  payload: orNull(z.object({ path: Text, reason: Text, error: Text })),
+  payload: orNull(z.object({ path: Text, reason: Text, error: Text, firmwareError: Text })),
 });
 export type PushedEvent = z.output<typeof PushedEvent>;
 

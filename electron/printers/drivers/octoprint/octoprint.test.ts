@@ -1,7 +1,8 @@
+import { Readable } from 'node:stream';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { serveOctoPrint } from './simulator/octoprint.ts';
+import { type OctoPrintOptions, serveOctoPrint } from './simulator/octoprint.ts';
 import { servePrinter } from '../../simulator/simulated-printers.ts';
-import { describeDriverContract, openDriver } from '../testing/contract.ts';
+import { describeDriverContract, openDriver, problemOf, testUpload } from '../testing/contract.ts';
 import { cameraOf, connectOctoPrint } from './octoprint.ts';
 
 const subject = { connect: connectOctoPrint, format: 'gcode', identity: false, history: true } as const;
@@ -11,7 +12,116 @@ describeDriverContract('OctoPrint 2.0 without its socket', {
   serve: (printer, options) => serveOctoPrint(printer, { ...options, version: '2.0.0rc3', push: false }),
 });
 
+async function connected(variant: Partial<OctoPrintOptions> = {}) {
+  const running = await servePrinter(
+    (printer, options) => serveOctoPrint(printer, { ...options, ...variant }),
+    { tickMs: 0 },
+  );
+  onTestFinished(() => running.close());
+  running.printer.store('a.gcode');
+  return { running, printer: running.printer, ...(await openDriver(connectOctoPrint, running)) };
+}
+
+const START = { name: 'a.gcode', plateIndex: 1, trays: [] };
+
+describe.each(['1.11.8', '2.0.0rc3'] as const)('OctoPrint %s', (version) => {
+  /** Large enough to be read back in two parts. */
+  const gcode = `; part\nM104 S210\n${`G1 X1 E1 ; ${'wall'.repeat(250)}\n`.repeat(1100)}G1 X2\nM104 S0\n`;
+
+  it.each<[string, string | null, (text: string) => string]>([
+    ['unchanged', null, (text) => text],
+    [
+      'given more commands',
+      null,
+      (text) => `M117 Hello\n${text.replaceAll('G1 X2', '@Object a\nG1 X2')}M300\n`,
+    ],
+    ['stripped of comments', null, (text) => text.replace(/ ?;.*/g, '')],
+    ['given other line endings', null, (text) => text.replaceAll('\n', '\r\n')],
+    ['cut short', 'fileDiffers', (text) => text.slice(0, 5000)],
+    ['cut after its last move', 'fileDiffers', (text) => text.replace('M104 S0\n', '')],
+    ['changed in one byte', 'fileDiffers', (text) => text.replace('S210', 'S290')],
+    ['spliced with another', 'fileDiffers', (text) => `${text}G1 X9 E1\nM104 S0\n`],
+    ['emptied', 'fileDiffers', () => ''],
+  ])('judges an upload that was %s: %s', async (_, code, change) => {
+    const preprocess = (content: Buffer) => Buffer.from(change(content.toString()));
+    const { driver, printer } = await connected({ version, preprocess });
+    const open = () => Promise.resolve(Readable.from([Buffer.from(gcode)]));
+    expect(await problemOf(driver.upload(testUpload('b.gcode', { open, sizeBytes: gcode.length })))).toBe(
+      code,
+    );
+    expect(printer.files.has('b.gcode')).toBe(code === null);
+  });
+
+  it('is busy from the first report while someone uses the printer, and sends no start', async () => {
+    const { running, printer } = await connected({ version });
+    printer.occupy('heating', 1000);
+    const { driver, reports, reported } = await openDriver(connectOctoPrint, running);
+    expect(reports[0]).toMatchObject({ state: 'busy', busyWith: { kind: 'heating' } });
+    expect(await problemOf(driver.start(START))).toBe('busy');
+    printer.advance(1000);
+    await reported({ state: 'idle', busyWith: null });
+    expect(printer.starts).toEqual([]);
+  });
+
+  it('is off if the power goes while it is idle, also for the next owner', async () => {
+    const { running, driver, printer, reported } = await connected({ version });
+    printer.setPower(false);
+    await reported({ state: 'off', faults: [] });
+    expect(await problemOf(driver.start(START))).toBe('switchedOff');
+    expect((await openDriver(connectOctoPrint, running)).reports[0]).toMatchObject({ state: 'off' });
+  });
+
+  it('fails a print if the power goes', async () => {
+    const { printer, reported } = await connected({ version });
+    printer.start('a.gcode');
+    await reported({ state: 'printing' });
+    printer.setPower(false);
+    const text = expect.stringContaining('SerialException') as string;
+    await reported({ state: 'error', outcome: 'failed', faults: [{ kind: 'other', code: '', text }] });
+  });
+
+  it.each([true, false])('fails a print that an error cancelled (socket: %s)', async (push) => {
+    const { running, printer, reports, reported } = await connected({ version, push });
+    printer.start('a.gcode');
+    await reported({ state: 'printing' });
+    printer.fail({ kind: 'firmware', code: '', text: 'Probing failed' });
+    await reported({ state: 'idle' });
+    const failed = { outcome: 'failed', faults: [{ text: 'Probing failed' }] };
+    expect(reports.find(({ outcome }) => outcome !== null)).toMatchObject(failed);
+    expect((await openDriver(connectOctoPrint, running)).reports[0]).toMatchObject(failed);
+    printer.start('a.gcode');
+    await reported({ state: 'printing', faults: [] });
+    printer.cancel();
+    await reported({ outcome: 'cancelled', faults: [] });
+  });
+});
+
 describe('OctoPrint', () => {
+  it('gives the reason for a failure that happened before it connected', async () => {
+    const { running, printer } = await connected();
+    printer.start('a.gcode');
+    printer.halt();
+    const { driver } = await openDriver(connectOctoPrint, running);
+    expect(await driver.findRun?.('a.gcode')).toMatchObject({ outcome: 'failed', fault: 'Thermal runaway' });
+  });
+
+  it('follows the profile and the free space', async () => {
+    const { printer, reports, reported } = await connected({ push: false });
+    expect(reports[0]).toMatchObject({ nozzles: [{ diameterUm: 400 }], trays: [], toolMapping: 'fixed' });
+    printer.nozzles = [{ diameterUm: 600 }, { diameterUm: 600 }];
+    printer.settings.capacityBytes = 5000;
+    await reported({ storage: { state: 'ready', freeBytes: 4000 } });
+    await expect
+      .poll(() => reports.at(-1))
+      .toMatchObject({
+        nozzles: [{ diameterUm: 600 }, { diameterUm: 600 }],
+        trays: [
+          { slot: 1, label: 'T0', nozzles: [0], loaded: null },
+          { slot: 2, label: 'T1', nozzles: [1] },
+        ],
+      });
+  });
+
   it('reports pushed changes without waiting for a poll', async () => {
     const running = await servePrinter(serveOctoPrint, { tickMs: 0, printMs: 1000 });
     onTestFinished(() => running.close());

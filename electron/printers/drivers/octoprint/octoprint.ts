@@ -1,13 +1,49 @@
 /** The driver for OctoPrint 1.x and 2.0. */
-import { type CameraSource, type Connect, type ConnectOptions, type Driver, DriverError } from '../driver.ts';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { z } from 'zod';
+import type { PrinterReport } from '../../../../shared/contract/printer-status.ts';
+import {
+  type CameraSource,
+  type Connect,
+  type ConnectOptions,
+  type Driver,
+  DriverError,
+  type Upload,
+} from '../driver.ts';
 import { HttpClient, type StatusProblems, optionalJson, parseJson } from '../http.ts';
 import { Poller, withLifetime } from '../poller.ts';
-import { CurrentProfile, Job, LastPrint, Printer, Settings, UploadedPath, Version } from './messages.ts';
+import { extrudersOf } from './extruders.ts';
+import {
+  CancellingError,
+  CurrentProfile,
+  FileDetails,
+  FreeBytes,
+  Job,
+  LastPrint,
+  Printer,
+  type Profile,
+  Settings,
+  UploadedPath,
+  Version,
+} from './messages.ts';
 import { watchPushes } from './push.ts';
+import { isIntact } from './stored-file.ts';
 import { Tracker } from './tracker.ts';
 
 /** The model in a profile that nobody has edited. */
 const PLACEHOLDER_MODEL = 'Generic RepRap Printer';
+/** Leaves time for the answer within the 2 s that `onAlive` allows. */
+const POLL_MS = 1800;
+/** The profile and the free space are read with every so many polls, and when they are known to have changed. */
+const POLLS_PER_PROFILE = 5;
+const POLLS_PER_STORAGE = 30;
+/** How long the first report waits for the terminal, without which a printer in use would look idle. */
+const TERMINAL_WAIT_MS = 2000;
+const CONFLICTS: Partial<Record<PrinterReport['state'], DriverError['code']>> = {
+  off: 'switchedOff',
+  offline: 'notReady',
+  error: 'notReady',
+};
 
 /** Passing through a buffer replaces lone surrogates, which `encodeURIComponent` refuses. */
 const filePath = (path: string) =>
@@ -16,52 +52,125 @@ const filePath = (path: string) =>
 export const connectOctoPrint: Connect = (options) => withLifetime(options, open);
 
 async function open(options: ConnectOptions): Promise<Driver> {
-  const http = new HttpClient(options, options.secret === '' ? {} : { 'X-Api-Key': options.secret });
-  const description = await describe(http);
+  const headers: Record<string, string> = options.secret === '' ? {} : { 'X-Api-Key': options.secret };
+  const http = new HttpClient(options, headers);
+  /** Null if this version lacks the resource, or the key's user may not read it. */
+  const optional = async <T>(path: string, schema: z.ZodType<T>) =>
+    optionalJson(await http.request('GET', path), schema);
+  const version = await readVersion(http);
+  const settings = await optional('/api/settings', Settings);
+
+  let profile = null as Profile | null;
+  let storage: PrinterReport['storage'] = null;
+  const pollsUntil = { profile: 0, storage: 0 };
+  async function readMachine() {
+    if (--pollsUntil.profile <= 0) {
+      pollsUntil.profile = POLLS_PER_PROFILE;
+      profile = (await optional('/api/printerprofiles', CurrentProfile)) ?? profile;
+    }
+    if (--pollsUntil.storage <= 0) {
+      pollsUntil.storage = POLLS_PER_STORAGE;
+      // The free space comes with a list of all files, which can be too long to read. Version 1.11 fails to filter it.
+      const freeBytes = await optional('/api/files/local', FreeBytes).catch(() => null);
+      if (freeBytes === null) pollsUntil.storage *= 10;
+      storage = freeBytes === null ? null : { state: 'ready', freeBytes };
+    }
+  }
 
   async function lastPrintSucceeded(name: string) {
     const response = await http.request('GET', filePath(name));
     return response.status === 404 ? null : parseJson(http.check(response).body, LastPrint);
   }
 
-  const tracker = new Tracker(lastPrintSucceeded);
-  const poller = new Poller(options, async () => {
+  const tracker = new Tracker({
+    succeeded: lastPrintSucceeded,
+    cancellingError: () => optional('/api/printer/error', CancellingError),
+  });
+  const report = (): PrinterReport => ({ ...tracker.report, ...extrudersOf(profile), storage });
+  const poller = new Poller({ pollMs: POLL_MS, ...options }, async () => {
+    await readMachine();
     const response = await http.request('GET', '/api/printer');
     const printer = response.status === 409 ? null : parseJson(http.check(response).body, Printer);
+    options.onAlive();
     await tracker.read(await http.get('/api/job', Job), printer);
-    return tracker.report;
+    return report();
+  });
+  function status() {
+    pollsUntil.profile = 0;
+    return poller.status();
+  }
+
+  await new Promise<void>((resolve) => {
+    const { terminal } = tracker;
+    void sleep(TERMINAL_WAIT_MS, undefined, { signal: options.signal }).then(resolve, resolve);
+    void watchPushes(http, options, {
+      onPush({ history, current = history, event }) {
+        options.onAlive();
+        if (history) terminal.reset();
+        for (const line of current?.logs ?? []) terminal.read(line);
+        if (current) resolve();
+        if (current && tracker.push(current)) poller.publish(report());
+        else if (current || (event && tracker.event(event))) poller.refresh();
+        else if (event && /^(PrinterProfile|Connected$)/.test(event.type)) void status();
+      },
+      onClose() {
+        terminal.reset();
+        resolve();
+      },
+    });
   });
   await poller.status();
-  void watchPushes(http, options, ({ history, current = history, event }) => {
-    if (current && tracker.push(current)) poller.publish(tracker.report);
-    else if (current || (event && tracker.event(event))) poller.refresh();
-  });
 
   async function command(path: string, json: object, problems: StatusProblems = { 409: 'refused' }) {
     http.check(await http.request('POST', path, { json }), problems);
     poller.refresh();
   }
 
+  /** File contents are kept out of recordings. */
+  const downloads = new HttpClient({ ...options, onTraffic: undefined }, headers);
+  async function verify(file: Upload) {
+    const details = await optional(filePath(file.name), FileDetails);
+    if (await isIntact(downloads, file, details ?? { size: null, hash: null })) return;
+    await remove(file.name);
+    throw new DriverError('fileDiffers');
+  }
+
   async function remove(name: string) {
     const response = await http.request('DELETE', filePath(name));
+    pollsUntil.storage = 0;
     if (response.status !== 404) http.check(response);
   }
 
   return {
-    ...description,
-    status: () => poller.status(),
+    // OctoPrint reports no identity, but another instance at the same address refuses the key.
+    info: {
+      identity: null,
+      fingerprint: null,
+      name: settings?.appearance?.name ?? null,
+      maker: null,
+      model: profile?.model === PLACEHOLDER_MODEL ? null : (profile?.model ?? null),
+      version,
+      nozzleUm: profile?.extruder?.nozzleDiameter ?? null,
+      slots: profile?.extruder?.count ?? null,
+    },
+    camera: cameraOf(settings?.webcam ?? null, http.url('/')),
+    status,
     async upload(file) {
       const response = await http.request('POST', '/api/files/local', { file, form: {} });
       const path = parseJson(http.check(response).body, UploadedPath);
-      if (path === file.name) return;
+      pollsUntil.storage = 0;
+      if (path === file.name) return verify(file);
       // OctoPrint renamed the file, so nobody else would know what to delete.
       if (path !== null) await remove(path);
       throw new DriverError('badResponse', path ?? '');
     },
-    start({ name }) {
-      // OctoPrint also answers "already printing" while it is not connected to the printer.
-      const conflict = ['offline', 'error'].includes(tracker.report.state) ? 'notReady' : 'busy';
-      return command(
+    async start({ name }) {
+      const { state, busyWith } = tracker.report;
+      // OctoPrint would accept the start, and begin whenever the firmware is free.
+      if (busyWith !== null) throw new DriverError('busy', busyWith.text);
+      // It also answers "already printing" while it is not connected to the printer.
+      const conflict = CONFLICTS[state] ?? 'busy';
+      await command(
         filePath(name),
         { command: 'select', print: true },
         { 404: 'fileMissing', 409: conflict },
@@ -75,35 +184,25 @@ async function open(options: ConnectOptions): Promise<Driver> {
     remove,
     async findRun(name) {
       // The history counts a cancel as a failure, so what the driver saw comes first.
-      const { file, outcome } = await poller.status();
-      if (file === name && outcome !== null) return { outcome, filamentUsedMm: null };
-      const success = await lastPrintSucceeded(name);
-      return success === null ? null : { outcome: success ? 'done' : 'failed', filamentUsedMm: null };
+      const { file, outcome: seen, faults } = await poller.status();
+      let outcome = file === name ? seen : null;
+      if (outcome === null) {
+        const success = await lastPrintSucceeded(name);
+        if (success === null) return null;
+        outcome = success ? 'done' : 'failed';
+      }
+      // After an error OctoPrint has forgotten the file, but gives the reason until it is reconnected.
+      const fault = outcome === 'failed' && (file ?? name) === name ? faults[0]?.text : undefined;
+      return { outcome, filamentUsedMm: null, ...(fault && { fault }) };
     },
   };
 }
 
-/** OctoPrint reports no identity, but another instance at the same address refuses the key. */
-async function describe(http: HttpClient): Promise<Pick<Driver, 'info' | 'camera'>> {
-  const version = await http.get('/api/version', Version);
+async function readVersion(http: HttpClient): Promise<string | null> {
+  const { text, server } = await http.get('/api/version', Version);
   // These imitate enough of OctoPrint to look idle, but not to track a print.
-  if (version.text !== null && /Moonraker|PrusaLink/.test(version.text))
-    throw new DriverError('badResponse', version.text);
-  const profile = optionalJson(await http.request('GET', '/api/printerprofiles'), CurrentProfile);
-  const settings = optionalJson(await http.request('GET', '/api/settings'), Settings);
-  return {
-    info: {
-      identity: null,
-      fingerprint: null,
-      name: settings?.appearance?.name ?? null,
-      maker: null,
-      model: profile?.model === PLACEHOLDER_MODEL ? null : (profile?.model ?? null),
-      version: version.text ?? version.server,
-      nozzleUm: profile?.extruder?.nozzleDiameter ?? null,
-      slots: profile?.extruder?.count ?? null,
-    },
-    camera: cameraOf(settings?.webcam ?? null, http.url('/')),
-  };
+  if (text !== null && /Moonraker|PrusaLink/.test(text)) throw new DriverError('badResponse', text);
+  return text ?? server;
 }
 
 /**

@@ -1,4 +1,4 @@
-/** OctoPrint's push socket. It only makes reports arrive sooner, so its failures are not reported. */
+/** OctoPrint's push socket. The driver works without it, knowing less, so its failures are not reported. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { WebSocket } from 'ws';
 import { guardedHost } from '../address.ts';
@@ -7,6 +7,7 @@ import { DEFAULT_TIMEOUT_MS, type HttpClient, parseJson, readJson } from '../htt
 import { tapSocket } from '../traffic.ts';
 import { Login, Push } from './messages.ts';
 
+/** The least time between two attempts to open it. */
 const RETRY_MS = 30_000;
 /** A connected printer's temperatures are pushed every few seconds. */
 const SILENCE_MS = 120_000;
@@ -15,12 +16,18 @@ const MAX_MESSAGE_BYTES = 2 * 1024 * 1024;
 const MAX_BYTES_PER_SECOND = 2 * MAX_MESSAGE_BYTES;
 const MIN_MESSAGE_COST = 8192;
 
-/** Delivers pushed messages until the signal aborts, and reopens the socket if it closes. Never rejects. */
-export async function watchPushes(http: HttpClient, options: ConnectOptions, onPush: (push: Push) => void) {
+/** Delivers pushed messages until the signal aborts, and reopens the socket after `onClose`. Never rejects. */
+export async function watchPushes(
+  http: HttpClient,
+  options: ConnectOptions,
+  { onPush, onClose }: Readonly<{ onPush: (push: Push) => void; onClose: () => void }>,
+) {
   const { signal } = options;
   while (!signal.aborted) {
+    const retry = sleep(RETRY_MS, undefined, { signal }).catch(() => undefined);
     await listen(http, options, onPush).catch(() => undefined);
-    await sleep(RETRY_MS, undefined, { signal }).catch(() => undefined);
+    onClose();
+    await retry;
   }
 }
 

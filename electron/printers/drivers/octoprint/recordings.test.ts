@@ -29,12 +29,12 @@ describe.each(['octoprint/1.11', 'octoprint/2.0rc'])('the driver and the recordi
   it('reports a wrong key', () => expect(connect('01-auth')).rejects.toMatchObject({ code: 'wrongKey' }));
 
   it.each([
-    ['02-idle', false, ['offline', 'idle']],
+    ['02-idle', false, ['off', 'idle']],
     ['04-start-progress-finish', false, ['printing short', 'idle short done']],
     ['05-same-file-twice', false, ['idle short done', 'printing short', 'idle short done']],
     ['08-firmware-error', true, ['error long failed', 'idle long failed']],
-    ['09-disconnect', true, ['offline long failed']],
-    ['10-server-restart', false, ['printing lost', 'offline']],
+    ['09-disconnect', true, ['off long failed']],
+    ['10-server-restart', false, ['printing lost', 'off']],
   ])('follows %s by polling', async (name, inMidPrint, expected) => {
     let ahead = inMidPrint ? read('06-pause-resume-cancel') : [];
     const driver = await connectToPlayback(connectOctoPrint, () => [...ahead, ...idle]);
@@ -56,7 +56,10 @@ describe.each(['octoprint/1.11', 'octoprint/2.0rc'])('the driver and the recordi
 
   /** Stands in for each poll that a push would cause with the pushed values. */
   async function followPushes(name: string) {
-    const tracker = new Tracker(() => Promise.resolve(null));
+    const tracker = new Tracker({
+      succeeded: () => Promise.resolve(null),
+      cancellingError: () => Promise.resolve(null),
+    });
     const reports = [];
     for (const line of read(name).filter(({ ws }) => ws === 'received')) {
       const { current, event } = Push.parse(line.message);
@@ -102,9 +105,11 @@ describe.each(['octoprint/1.11', 'octoprint/2.0rc'])('the driver and the recordi
     expect(await (await connect(recording)).findRun!(name)).toEqual(expected);
   });
 
-  it.each([
+  it.each<readonly [string, string | null]>([
     ['short.gcode', null],
-    [folder === 'octoprint/1.11' ? 'cube.gcode' : 'new.gcode', null],
+    // The recorded size is that of other content.
+    ['cube.gcode', 'fileDiffers'],
+    ...(folder === 'octoprint/1.11' ? [] : [['new.gcode', null] as const]),
     ['x.bgcode', 'unsupportedFile'],
     ['Würfel #1 (a&b).gcode', 'badResponse'],
   ])('reads the answer to uploading %s', async (name, code) => {

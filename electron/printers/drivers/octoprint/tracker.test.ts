@@ -1,11 +1,19 @@
 import { describe, expect, it } from 'vitest';
-import { Job } from './messages.ts';
+import { Job, Printer } from './messages.ts';
 import { Tracker } from './tracker.ts';
 
 type Poll = readonly [state: string, path: string, completion: number | null];
 
-async function after(history: Partial<Record<string, boolean>>, ...polls: Poll[]) {
-  const tracker = new Tracker((file) => Promise.resolve(history[file] ?? null));
+type Successes = Partial<Record<string, boolean>>;
+
+const newTracker = (history: Successes = {}) =>
+  new Tracker({
+    succeeded: (file) => Promise.resolve(history[file] ?? null),
+    cancellingError: () => Promise.resolve(null),
+  });
+
+async function after(history: Successes, ...polls: Poll[]) {
+  const tracker = newTracker(history);
   for (const [state, path, completion] of polls) {
     await tracker.read(Job.parse({ state, job: { file: { path } }, progress: { completion } }), null);
   }
@@ -13,6 +21,40 @@ async function after(history: Partial<Record<string, boolean>>, ...polls: Poll[]
 }
 
 describe('OctoPrint reports', () => {
+  it.each(['Sending file to SD', 'Transferring file to SD', 'Unknown State (77)'])(
+    'show "%s" as busy',
+    async (text) => {
+      expect(await after({}, [text, 'a', 5])).toMatchObject({
+        state: 'busy',
+        busyWith: { kind: 'other', text },
+        file: null,
+      });
+    },
+  );
+
+  it.each([
+    ['Too many consecutive timeouts, printer still connected and alive?', 0, 'off'],
+    ['Too many consecutive timeouts, printer still connected and alive?', 200, 'error'],
+    ["Lost communication with MCU 'mcu'", 0, 'off'],
+    ['MINTEMP triggered', 0, 'error'],
+    ['', 0, 'error'],
+  ])('read "%s" with a heater set to %i as %s', async (error, target, state) => {
+    const tracker = newTracker();
+    const printer = Printer.parse({ state: { flags: {} }, temperature: { tool0: { actual: 40, target } } });
+    await tracker.read(Job.parse({ state: 'Operational' }), printer);
+    await tracker.read(Job.parse({ state: 'Offline after error', error }), null);
+    expect(tracker.report.state).toBe(state);
+  });
+
+  it('show a print as paused while the firmware waits for a person', async () => {
+    const tracker = newTracker();
+    await tracker.read(Job.parse({ state: 'Printing', job: { file: { path: 'a' } } }), null);
+    tracker.terminal.read('Recv: echo:busy: paused for user');
+    expect(tracker.report).toMatchObject({ state: 'paused', faults: [{ kind: 'attention' }] });
+    tracker.terminal.read('Recv: ok');
+    expect(tracker.report).toMatchObject({ state: 'printing', faults: [] });
+  });
+
   it('leave out a file that is only selected', async () => {
     expect(await after({}, ['Operational', 'a', null])).toMatchObject({ file: null, outcome: null });
   });

@@ -3,18 +3,33 @@
  * progress on a cancel and even the file on an error.
  */
 import {
+  type BusyWith,
+  MAX_STATUS_TEXT,
   OFFLINE_REPORT,
+  type PrinterFault,
   type PrinterReport,
   type ReportedState,
   type Temperature,
 } from '../../../../shared/contract/printer-status.ts';
 import type { Current, Job, Printer, PushedEvent } from './messages.ts';
+import { Terminal } from './terminal.ts';
 
 type Outcome = PrinterReport['outcome'];
 type Run = { file: string; outcome: Outcome; progress: number | null; elapsedSeconds: number | null };
 
-/** Whether the last print of a file succeeded, or null if there is no record. */
-export type History = (file: string) => Promise<boolean | null>;
+type Ending = Readonly<{ outcome: Outcome; reason?: string }>;
+
+/** What OctoPrint remembers of prints that have ended. */
+export type History = Readonly<{
+  /** Whether the last print of a file succeeded, or null if there is no record. */
+  succeeded: (file: string) => Promise<boolean | null>;
+  /** The firmware's error, if that cancelled the last print. */
+  cancellingError: () => Promise<string | null>;
+}>;
+
+/** The errors with which OctoPrint, or Klipper behind it, loses or fails to find a printer without power. */
+const PORT_GONE =
+  /Serial\w*Exception|OSError|consecutive timeouts|could not write to serial|connection error|no more candidates|lost communication with MCU/i;
 
 const STATES: readonly (readonly [RegExp, ReportedState])[] = [
   [/^Operational$/, 'idle'],
@@ -22,62 +37,79 @@ const STATES: readonly (readonly [RegExp, ReportedState])[] = [
   [/^Paused/, 'paused'],
   [/^(Starting|Cancelling|Sending|Transferring)/, 'busy'],
   [/^(Error|Offline.*error)/i, 'error'],
-  [/^(Offline|Closed|Opening|Detecting|Connecting)/, 'offline'],
+  [/^(Offline|Closed)$/, 'off'],
+  [/^(Opening|Detecting|Connecting)/, 'offline'],
 ];
 
 /** Prefers the job's text, which was read together with its file. The flags are from a moment earlier. */
 function stateOf(job: Job, printer: Printer | null): ReportedState {
   const known = STATES.find(([pattern]) => pattern.test(job.state));
   if (known) return known[1];
-  if (printer === null) return 'offline';
   // Version 2.0 keeps `printing` set while paused.
   return (
-    (['error', 'paused', 'printing'] as const).find((flag) => printer.state.flags[flag] === true) ?? 'busy'
+    (['error', 'paused', 'printing'] as const).find((flag) => printer?.state.flags[flag] === true) ?? 'busy'
   );
 }
 
 export class Tracker {
+  readonly terminal = new Terminal();
   readonly #history: History;
   #state: ReportedState = 'offline';
   #job: Job | null = null;
   #temperatures: Temperature[] = [];
   #run: Run | null = null;
+  /** Why `#run` failed. Cleared once someone has reconnected the printer. */
+  #reason: string | null = null;
   /** An ending that was announced before the printer stopped. */
-  #announced: Readonly<{ file: string; outcome: Outcome }> | null = null;
+  #announced: (Ending & Readonly<{ file: string }>) | null = null;
   /** Version 2.0 gives the firmware's message only in an event. */
   #error: string | null = null;
+  /** Whether the printer was printing or heating when it was last connected. */
+  #wasInUse = false;
 
   constructor(history: History) {
     this.#history = history;
   }
 
   get report(): PrinterReport {
-    const state = this.#state;
-    const active = this.#job !== null && isActive(state, this.#job);
-    const error = this.#job?.error ?? this.#error ?? '';
+    const active = this.#job !== null && isActive(this.#state, this.#job);
+    const text = this.#job?.state.slice(0, MAX_STATUS_TEXT) ?? '';
+    const { activity, awaitsPerson } = this.terminal;
+    let state = this.#state;
+    if (state === 'error' && !this.#wasInUse && PORT_GONE.test(this.#errorText)) state = 'off';
+    if (state === 'idle' && activity !== null) state = 'busy';
+    if (state === 'printing' && awaitsPerson) state = 'paused';
     return {
       ...OFFLINE_REPORT,
       ...(active || this.#run?.outcome ? this.#run : null),
       state,
-      problem: state === 'offline' ? { code: 'notReady', detail: '' } : null,
-      faults:
-        state === 'error'
-          ? [
-              {
-                kind: /thermal|m(in|ax)temp|heating/i.test(error) ? 'temperature' : 'firmware',
-                code: '',
-                text: error,
-              },
-            ]
-          : [],
+      problem: state === 'offline' ? { code: 'notReady', detail: text } : null,
+      busyWith: state === 'busy' ? (activity ?? (active ? null : { kind: 'other', text })) : null,
+      faults: this.#faults(state, activity),
       remainingSeconds: active ? (this.#job?.progress?.printTimeLeft ?? null) : null,
       temperatures: this.#temperatures,
     };
   }
 
+  get #errorText(): string {
+    return this.#job?.error ?? this.#error ?? this.terminal.portError ?? '';
+  }
+
+  #faults(state: ReportedState, activity: BusyWith | null): PrinterFault[] {
+    if (state === 'error') return [faultOf(this.#errorText)];
+    if (state === 'paused' && activity?.kind === 'question')
+      return [
+        { kind: /run ?out/i.test(activity.text) ? 'runout' : 'attention', code: '', text: activity.text },
+      ];
+    if (this.#run?.outcome !== 'failed' || this.#reason === null) return [];
+    return [state === 'off' ? { kind: 'other', code: '', text: this.#reason } : faultOf(this.#reason)];
+  }
+
   /** Applies a poll. `printer` is null while OctoPrint is not connected to it. */
   async read(job: Job, printer: Printer | null): Promise<void> {
     const state = stateOf(job, printer);
+    const isConnected = (reported: ReportedState) => !['error', 'off', 'offline'].includes(reported);
+    if (isConnected(state) && !isConnected(this.#state)) this.#reason = null;
     if (isActive(state, job)) this.#follow(job);
     else this.#run = await this.#lastRun(job, state);
     if (this.#run?.outcome) this.#announced = null;
@@ -85,6 +117,13 @@ export class Tracker {
     this.#state = state;
     this.#job = job;
     this.#temperatures = printer?.temperature ?? [];
+    this.#noteUse();
+  }
+
+  #noteUse(): void {
+    if (this.#state === 'error') return;
+    const isHeating = this.#temperatures.some(({ target }) => (target ?? 0) > 0);
+    this.#wasInUse = isHeating || (this.#job !== null && isActive(this.#state, this.#job));
   }
 
   /**
@@ -96,6 +135,7 @@ export class Tracker {
     this.#job = { ...this.#job, progress };
     this.#temperatures = temps?.at(-1) ?? this.#temperatures;
     if (isActive(this.#state, this.#job)) this.#follow(this.#job);
+    this.#noteUse();
     return true;
   }
 
@@ -105,10 +145,17 @@ export class Tracker {
     if (type === 'Error') this.#error = payload?.error ?? null;
     if (type === 'PrintStarted') this.#announced = null;
     if (type === 'PrintDone' && file) this.#announced = { file, outcome: 'done' };
-    if (type === 'PrintCancelled' && file) this.#announced = { file, outcome: 'cancelled' };
+    if (type === 'PrintCancelling' && file && payload.firmwareError)
+      this.#announced = { file, outcome: 'failed', reason: payload.firmwareError };
+    if (type === 'PrintCancelled' && file) this.#announceCancel(file);
     if (type === 'PrintFailed' && file && payload.reason === 'error')
       this.#announced = { file, outcome: 'failed' };
     return /^(Print|Error$|Disconnected$)/.test(type);
+  }
+
+  /** An error that cancels is announced first. */
+  #announceCancel(file: string): void {
+    if (this.#announced?.file !== file) this.#announced = { file, outcome: 'cancelled' };
   }
 
   #follow({ state, job, progress }: Job): void {
@@ -124,35 +171,54 @@ export class Tracker {
             elapsedSeconds: progress?.printTime ?? previous?.elapsedSeconds ?? null,
           };
     if (previous === null) this.#announced = null;
-    if (file !== null && state === 'Cancelling') this.#announced = { file, outcome: 'cancelled' };
+    if (file !== null && state === 'Cancelling') this.#announceCancel(file);
   }
 
-  async #lastRun({ job, progress }: Job, state: ReportedState): Promise<Run | null> {
+  async #lastRun({ job, progress, state: text }: Job, state: ReportedState): Promise<Run | null> {
     const selected = state === 'idle' ? (job?.file ?? null) : null;
     const run = this.#run;
     if (selected !== null && progress?.completion === 1) {
       // Just after a file is selected, the progress may still be that of the previous print.
-      const isDone = run === null || run.file === selected || (await this.#history(selected)) === true;
+      const isDone =
+        run === null || run.file === selected || (await this.#history.succeeded(selected)) === true;
       if (isDone) return { file: selected, outcome: 'done', progress: 1, elapsedSeconds: progress.printTime };
     }
     if (run?.outcome === null) {
-      const outcome = await this.#outcomeOf(run.file, selected, state);
-      if (outcome !== null) return { ...run, outcome, progress: outcome === 'done' ? 1 : run.progress };
+      const ending = await this.#endingOf(run.file, selected, state);
+      if (ending.outcome !== null)
+        return this.#end(run, state === 'off' ? { reason: text, ...ending } : ending);
     }
     // A cancelled print looks like a file that is merely selected, except in the history.
-    if (selected !== null && selected !== run?.file && (await this.#history(selected)) === false) {
-      return { file: selected, outcome: 'cancelled', progress: null, elapsedSeconds: null };
+    if (selected !== null && selected !== run?.file && (await this.#history.succeeded(selected)) === false) {
+      const unseen = { file: selected, outcome: null, progress: null, elapsedSeconds: null };
+      return this.#end(unseen, { outcome: 'cancelled' });
     }
     return run;
   }
 
-  async #outcomeOf(file: string, selected: string | null, state: ReportedState): Promise<Outcome> {
-    if (this.#announced?.file === file) return this.#announced.outcome;
-    const success = await this.#history(file);
-    if (success === true) return 'done';
-    if (selected === file) return 'cancelled';
-    return success === false || state === 'error' ? 'failed' : null;
+  async #endingOf(file: string, selected: string | null, state: ReportedState): Promise<Ending> {
+    if (this.#announced?.file === file) return this.#announced;
+    const success = await this.#history.succeeded(file);
+    if (success === true) return { outcome: 'done' };
+    if (selected === file) return { outcome: 'cancelled' };
+    return { outcome: success === false || state === 'error' ? 'failed' : null };
   }
+
+  /** OctoPrint can be set to cancel on a firmware error. That is a failure, although it looks like a person's cancel. */
+  async #end(run: Run, { outcome, reason }: Ending): Promise<Run> {
+    const error = outcome === 'cancelled' ? await this.#history.cancellingError() : null;
+    this.#reason = error ?? reason ?? null;
+    return {
+      ...run,
+      outcome: error === null ? outcome : 'failed',
+      progress: outcome === 'done' ? 1 : run.progress,
+    };
+  }
+}
+
+function faultOf(text: string): PrinterFault {
+  if (PORT_GONE.test(text)) return { kind: 'other', code: '', text };
+  return { kind: /thermal|m(in|ax)temp|heating/i.test(text) ? 'temperature' : 'firmware', code: '', text };
 }
 
 function isActive(state: ReportedState, job: Job): boolean {

@@ -46,7 +46,7 @@ export function simulatedTestPrinter({ url, secret, printer }: RunningPrinter, c
     start: (name) => Promise.resolve(printer.start(name)),
     cancel: () => Promise.resolve(printer.cancel()),
     finish: () => Promise.resolve(printer.finish()),
-    advance: () => Promise.resolve(printer.advance(printer.settings.printMs / 2)),
-    halt: () => Promise.resolve(printer.halt()),
+    advance: () => Promise.resolve().then(() => printer.advance(printer.settings.printMs / 2)),
+    halt: () => Promise.resolve().then(() => printer.halt()),
   };
 }

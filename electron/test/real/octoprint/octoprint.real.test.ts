@@ -1,6 +1,14 @@
-import { beforeAll, it } from 'vitest';
+import { Readable } from 'node:stream';
+import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { connectOctoPrint } from '../../../printers/drivers/octoprint/octoprint.ts';
-import { describePrinterContract } from '../../../printers/drivers/testing/contract.ts';
+import {
+  describePrinterContract,
+  eventually,
+  openDriver,
+  problemOf,
+  testUpload,
+} from '../../../printers/drivers/testing/contract.ts';
+import { until } from '../../support/until.ts';
 import { printWithFailover } from '../failover.ts';
 import { managePrograms } from '../program.ts';
 import { startOctoPrint } from './octoprint.ts';
@@ -18,6 +26,132 @@ describePrinterContract('OctoPrint', {
   format: 'gcode',
   identity: false,
   history: true,
+});
+
+const START = { name: 'part.gcode', plateIndex: 1, trays: [] };
+const containing = (text: string) => expect.stringContaining(text) as string;
+
+async function connected() {
+  const printer = await octoprint.open();
+  const connect = () => openDriver(connectOctoPrint, printer, { pollMs: 300 });
+  await printer.store(START.name, printer.content);
+  return { printer, ...(await connect()), firstReport: async () => (await connect()).reports[0] };
+}
+
+async function printing() {
+  const session = await connected();
+  await session.driver.start(START);
+  await session.reported({ state: 'printing' });
+  const before = session.reports.length;
+  /** The first report with an outcome, which is the one that is recorded. */
+  const ending = () =>
+    until('an ending', () => session.reports.slice(before).find(({ outcome }) => outcome !== null));
+  return { ...session, ending };
+}
+
+describe('OctoPrint', () => {
+  it.each([
+    ['annotated.gcode', null],
+    ['truncated.gcode', 'fileDiffers'],
+    ['garbled.gcode', 'fileDiffers'],
+  ])('judges the upload %s, which a plugin changes: %s', async (name, code) => {
+    const { driver, printer } = await connected();
+    // Large enough to be read back in two parts.
+    const content = Buffer.from(`G1 X1 E1 ; ${'wall'.repeat(250)}\n`.repeat(1100));
+    const open = () => Promise.resolve(Readable.from([content]));
+    expect(await problemOf(driver.upload(testUpload(name, { open, sizeBytes: content.length })))).toBe(code);
+    expect((await printer.storedSha1(name)) !== null).toBe(code === null);
+  });
+
+  it('is busy while someone waits for the bed, also for a new connection', async () => {
+    const { driver, printer, reported, firstReport } = await connected();
+    await octoprint.send('M190 S50', 'M140 S0');
+    const heating = { state: 'busy', busyWith: { kind: 'heating', text: 'M190 S50' } } as const;
+    await reported(heating);
+    expect(await firstReport()).toMatchObject(heating);
+    expect(await problemOf(driver.start(START))).toBe('busy');
+    await reported({ state: 'idle', busyWith: null });
+    expect(await printer.starts()).toEqual([]);
+  });
+
+  it('accepts a start while the firmware is busy, as the simulated one does', async () => {
+    const { printer, reported } = await connected();
+    await octoprint.send('G4 S3');
+    await octoprint.api('POST', `/files/local/${START.name}`, { command: 'select', print: true });
+    expect(await octoprint.api('GET', '/job')).toMatchObject({ state: 'Starting' });
+    await reported({ state: 'printing' });
+    expect(await printer.starts()).toEqual([START.name]);
+  });
+
+  it('is busy while the firmware asks a question', async () => {
+    const { reported } = await connected();
+    const actions = ['prompt_begin Purge more?', 'prompt_button Yes', 'prompt_show'];
+    await octoprint.send(...actions.map((action) => `!!DEBUG:action_custom ${action}`));
+    await reported({ state: 'busy', busyWith: { kind: 'question', text: 'Purge more?' } });
+    await octoprint.send('M876 S0');
+    await reported({ state: 'idle' });
+  });
+
+  it.each([
+    ['is closed', () => octoprint.api('POST', '/connection', { command: 'disconnect' })],
+    ['vanishes', () => octoprint.send('!!DEBUG:drop_connection', 'M105')],
+  ])('is off if the port %s while the printer is idle', async (_, close) => {
+    const { driver, reported, firstReport } = await connected();
+    await close();
+    await reported({ state: 'off', faults: [] });
+    expect(await firstReport()).toMatchObject({ state: 'off', faults: [] });
+    expect(await problemOf(driver.start(START))).toBe('switchedOff');
+  });
+
+  it('fails a print whose port vanishes', async () => {
+    const { ending } = await printing();
+    await octoprint.send('!!DEBUG:drop_connection');
+    expect(await ending()).toMatchObject({
+      state: 'error',
+      outcome: 'failed',
+      faults: [{ text: containing('Serial') }],
+    });
+  });
+
+  it('fails a print that a firmware error cancels, with the reason', async () => {
+    const cancelOnErrors = async (cancel: boolean) => {
+      await octoprint.api('POST', '/settings', { serial: { disconnectOnErrors: !cancel } });
+      // The setting is read on connecting.
+      await octoprint.api('POST', '/connection', { command: 'disconnect' });
+    };
+    await cancelOnErrors(true);
+    onTestFinished(() => cancelOnErrors(false));
+    const { ending, firstReport, reported } = await printing();
+    await octoprint.send('!!DEBUG:send Error:Probing Failed');
+    const failed = { outcome: 'failed', faults: [{ text: 'Probing Failed' }] };
+    expect(await ending()).toMatchObject(failed);
+    await reported({ state: 'idle' });
+    expect(await firstReport()).toMatchObject(failed);
+  });
+
+  it('follows the printer profile, and reports the free space', async () => {
+    const { reports } = await connected();
+    const edit = (extruder: object) =>
+      octoprint.api('PATCH', '/printerprofiles/_default', { profile: { extruder } });
+    expect(reports[0]).toMatchObject({ nozzles: [{ diameterUm: 400 }], trays: [] });
+    expect(reports[0]?.storage?.freeBytes).toBeGreaterThan(0);
+    await edit({
+      count: 2,
+      nozzleDiameter: 0.6,
+      sharedNozzle: true,
+      offsets: [
+        [0, 0],
+        [0, 0],
+      ],
+    });
+    onTestFinished(async () => {
+      await edit({ count: 1, nozzleDiameter: 0.4, offsets: [[0, 0]] });
+    });
+    await eventually(() => reports.at(-1)).toMatchObject({
+      nozzles: [{ diameterUm: 600 }],
+      trays: [{ nozzles: [0] }, { nozzles: [0] }],
+    });
+  });
 });
 
 it('finishes a print although its owner is killed', async () => {

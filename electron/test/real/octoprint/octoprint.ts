@@ -1,7 +1,7 @@
 /** The real OctoPrint with its virtual printer. */
 import { randomUUID } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { readFile, readdir, writeFile } from 'node:fs/promises';
+import { copyFile, mkdir, readFile, readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { type TestPrinter, sha1 } from '../../../printers/drivers/testing/test-printer.ts';
@@ -32,7 +32,7 @@ const CONFIG = {
       'softwareupdate',
       'tracking',
     ],
-    virtual_printer: { enabled: true, throttle: 0, simulated_errors: [] },
+    virtual_printer: { enabled: true, throttle: 0, simulated_errors: [], simulateReset: false },
   },
 };
 
@@ -49,6 +49,9 @@ export async function startOctoPrint(programs: ReturnType<typeof managePrograms>
   await writeFile(join(home, 'config.yaml'), JSON.stringify(CONFIG));
   const user = { active: true, apikey: secret, password: '', groups: ['admins', 'users'], permissions: [] };
   await writeFile(join(home, 'users.yaml'), JSON.stringify({ shop: user }));
+
+  await mkdir(join(home, 'plugins'));
+  await copyFile(new URL('preprocessor.py', import.meta.url), join(home, 'plugins', 'preprocessor.py'));
 
   /** Sends a request, and throws unless it succeeds. */
   async function api(method: string, path: string, body?: object): Promise<unknown> {
@@ -106,7 +109,7 @@ export async function startOctoPrint(programs: ReturnType<typeof managePrograms>
         existsSync(join(uploads, name)) ? sha1(await readFile(join(uploads, name))) : null,
       starts() {
         const lines = child.stdout.slice(logged).matchAll(/Print job started - origin: local, path: (.*?),/g);
-        return Promise.resolve([...lines].map(([, name]) => name!));
+        return Promise.resolve([...lines].map(([, name = '']) => name));
       },
       async start(name) {
         await api('POST', `/files/local/${name}`, { command: 'select', print: true });
@@ -123,5 +126,5 @@ export async function startOctoPrint(programs: ReturnType<typeof managePrograms>
       },
     };
   }
-  return { open, api, send, reach, connect };
+  return { open, api, send };
 }

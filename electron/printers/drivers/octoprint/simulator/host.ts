@@ -1,4 +1,5 @@
 /** A simulated printer as OctoPrint sees and describes it. */
+import type { BusyWith } from '../../../../../shared/contract/printer-status.ts';
 import type { PrinterEvent, Run, SimulatedPrinter, StoredFile } from '../../../simulator/printer.ts';
 
 export type OctoPrintVersion = '1.11.8' | '2.0.0rc3';
@@ -9,11 +10,28 @@ const ACTIVE_STATES: Partial<Record<Run['state'], string>> = {
   paused: 'Paused',
 };
 
+const PORT_GONE =
+  'SerialException: device reports readiness to read but returned no data (device disconnected or multiple access on port?)';
+
+const TASK_COMMANDS: Record<BusyWith['kind'], string> = {
+  heating: 'M190 S60',
+  homing: 'G28',
+  calibrating: 'G29',
+  filament: 'M701',
+  command: 'G4 S600',
+  question: 'M226',
+  other: 'M400',
+};
+
 export const fileLocation = (path: string) => ({ name: path.split('/').at(-1), path, origin: 'local' });
 
 export class OctoPrintHost {
   /** Whether the serial port is open. */
   connected = true;
+  /** A start that was accepted while the firmware was busy, and waits for it. */
+  waiting: string | null = null;
+  /** The run whose file was deselected by opening or closing the port. */
+  deselected: Run | null = null;
   readonly #printer: SimulatedPrinter;
   readonly #isV2: boolean;
 
@@ -23,25 +41,53 @@ export class OctoPrintHost {
   }
 
   get operational(): boolean {
-    return this.connected && !this.#printer.halted;
+    return this.connected && this.#printer.powered && !this.#printer.halted;
   }
 
-  /** A file stays selected after it finishes or is cancelled, but not after an error. */
+  /** A file stays selected after it finishes or is cancelled, but not after the port has closed. */
   get selected(): Run | null {
     const { run, files } = this.#printer;
-    return this.operational && run !== null && run.state !== 'failed' && files.has(run.file.name)
+    return this.operational && run !== null && run !== this.deselected && files.has(run.file.name)
       ? run
       : null;
   }
 
+  /** An error that leaves the firmware running cancels the print, as OctoPrint can be set to. */
+  get cancellingError(): string | null {
+    return this.selected?.state === 'failed' ? (this.#printer.fault?.text ?? null) : null;
+  }
+
+  get lastError() {
+    const { halted, fault } = this.#printer;
+    if (halted && !this.#isV2) return { error: fault?.text, reason: 'firmware', consequence: 'emergency' };
+    const error = this.cancellingError;
+    return error === null ? { error: '', reason: '' } : { error, reason: 'firmware', consequence: 'cancel' };
+  }
+
+  /** The terminal's lines for what the firmware is doing now. */
+  get terminal(): string[] {
+    const { task, powered } = this.#printer;
+    const [sent, received] = this.#isV2 ? ['>>>', '<<<'] : ['Send:', 'Recv:'];
+    if (!this.connected) return [];
+    if (!powered)
+      return [
+        `Unexpected error while reading serial port, please consult octoprint.log for details: ${PORT_GONE}`,
+      ];
+    if (task === null) return [`${received} ok`];
+    const busy = `${received} echo:busy: ${task.kind === 'question' ? 'paused for user' : 'processing'}`;
+    return [`${sent} ${TASK_COMMANDS[task.kind]}`, busy];
+  }
+
   get state() {
-    const { active, halted, fault } = this.#printer;
+    const { active, halted, powered, fault } = this.#printer;
     const { operational } = this;
     const paused = active?.state === 'paused';
-    const offline = halted ? 'Offline after error' : 'Offline';
+    const hasError = halted || (this.connected && !powered);
+    const offline = hasError ? 'Offline after error' : 'Offline';
+    const idle = this.waiting === null ? 'Operational' : 'Starting';
     return {
-      text: operational ? ((active && ACTIVE_STATES[active.state]) ?? 'Operational') : offline,
-      error: halted && !this.#isV2 ? (fault?.text ?? '') : '',
+      text: operational ? ((active && ACTIVE_STATES[active.state]) ?? idle) : offline,
+      error: hasError && !this.#isV2 ? (halted ? (fault?.text ?? '') : PORT_GONE) : '',
       flags: {
         operational,
         printing: active !== null && (!paused || this.#isV2),
@@ -65,11 +111,13 @@ export class OctoPrintHost {
 
   get job() {
     const { selected } = this;
-    const run = selected?.state === 'cancelled' ? null : selected;
+    const waiting = this.waiting === null ? undefined : this.#printer.files.get(this.waiting);
+    const file = waiting ?? selected?.file;
+    const run = waiting || selected?.state === 'cancelled' || selected?.state === 'failed' ? null : selected;
     return {
       job: {
-        file: selected
-          ? { ...fileLocation(selected.file.name), size: selected.file.sizeBytes }
+        file: file
+          ? { ...fileLocation(file.name), size: file.sizeBytes }
           : { name: null, path: null, origin: null, size: null },
       },
       progress: {
@@ -108,16 +156,20 @@ export class OctoPrintHost {
     const { run, fault } = this.#printer;
     if (change === 'halted') return [{ type: 'Error', payload: { error: fault?.text, reason: 'firmware' } }];
     if (run === null) return [];
-    const event = (type: string, reason?: string) => ({
+    const event = (type: string, details: object = {}) => ({
       type,
-      payload: { ...fileLocation(run.file.name), reason },
+      payload: { ...fileLocation(run.file.name), ...details },
     });
     if (change === 'started') return [event('PrintStarted')];
     if (change === 'paused') return [event('PrintPaused')];
     if (change === 'resumed') return [event('PrintResumed')];
     if (change !== 'ended') return [];
-    if (run.state === 'cancelled')
-      return [event('PrintCancelling'), event('PrintCancelled'), event('PrintFailed', 'cancelled')];
-    return [run.state === 'done' ? event('PrintDone') : event('PrintFailed', 'error')];
+    if (run.state === 'done') return [event('PrintDone')];
+    if (!this.operational || run === this.deselected) return [event('PrintFailed', { reason: 'error' })];
+    return [
+      event('PrintCancelling', { firmwareError: this.cancellingError ?? undefined }),
+      event('PrintCancelled'),
+      event('PrintFailed', { reason: 'cancelled' }),
+    ];
   }
 }

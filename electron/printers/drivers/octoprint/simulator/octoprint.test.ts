@@ -7,7 +7,7 @@ import { servePrinter } from '../../../simulator/simulated-printers.ts';
 import { expectRecordedAnswer } from '../../../simulator/testing/replay.ts';
 import { serveOctoPrint } from './octoprint.ts';
 
-const NOT_SIMULATED = /appkeys|^GET \/api\/(connection|printer\/error|files\/local\?)/;
+const NOT_SIMULATED = /appkeys|^GET \/api\/(connection|files\/local\?)/;
 const VARYING = /^body\.(text|hash|progress\.\w+|temperature\.\w+\.\w+)$/;
 /** The real server has no estimate in the first seconds. */
 const IGNORED = /printTimeLeft/;
@@ -16,6 +16,19 @@ const stateOf = ({ body }: RecordedLine) => (body as { state?: unknown } | undef
 const eventOf = (message: unknown) =>
   (message as { event?: { type: string } } | undefined)?.event?.type ?? '';
 const printEvents = (messages: unknown[]) => messages.map(eventOf).filter((type) => /^Print[A-Z]/.test(type));
+
+it('the simulated OctoPrint accepts a start while the firmware is busy, and prints afterwards', async () => {
+  const running = await servePrinter(serveOctoPrint, { tickMs: 0, secret: '' });
+  onTestFinished(() => running.close());
+  const { url, printer } = running;
+  printer.store('a.gcode');
+  printer.occupy('heating', 1000);
+  const body = JSON.stringify({ command: 'select', print: true });
+  expect((await fetch(`${url}/api/files/local/a.gcode`, { method: 'POST', body })).status).toBe(204);
+  expect(await (await fetch(`${url}/api/job`)).json()).toMatchObject({ state: 'Starting' });
+  printer.advance(1000);
+  expect(printer.active?.file.name).toBe('a.gcode');
+});
 
 it.each([
   ['octoprint/1.11', '1.11.8'],

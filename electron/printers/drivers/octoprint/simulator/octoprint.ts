@@ -21,9 +21,12 @@ export type OctoPrintOptions = ServerOptions &
     version?: OctoPrintVersion;
     /** False imitates a proxy that does not pass WebSockets on. */
     push?: boolean;
+    /** Changes each upload before it is stored, as a plugin or a bad disk would. */
+    preprocess?: (content: Buffer) => Buffer;
   }>;
 
 const FILES = '/api/files/local/';
+const DOWNLOADS = '/downloads/files/local/';
 const Command = z.object({
   command: z.string(),
   action: z.string().optional(),
@@ -42,13 +45,27 @@ export async function serveOctoPrint(
   printer: SimulatedPrinter,
   options: OctoPrintOptions,
 ): Promise<PrinterServer> {
-  const { version = '1.11.8', push = true, secret, camera } = options;
+  const {
+    version = '1.11.8',
+    push = true,
+    preprocess = (content: Buffer) => content,
+    secret,
+    camera,
+  } = options;
   const host = new OctoPrintHost(printer, version);
   const session = randomUUID();
-  const profile = {
-    current: true,
-    model: options.model ?? 'Generic RepRap Printer',
-    extruder: { count: 1, nozzleDiameter: 0.4 },
+  const profile = () => {
+    const { nozzles, slots } = printer;
+    const count = Math.max(nozzles.length, slots.length);
+    return {
+      current: true,
+      model: options.model ?? 'Generic RepRap Printer',
+      extruder: {
+        count,
+        nozzleDiameter: (nozzles[0]?.diameterUm ?? 400) / 1000,
+        sharedNozzle: count > nozzles.length,
+      },
+    };
   };
   const webcam = {
     webcamEnabled: true,
@@ -59,17 +76,25 @@ export async function serveOctoPrint(
   const routes: Partial<Record<string, (call: HttpCall) => HttpReply | Promise<HttpReply>>> = {
     'GET /api/version': () => ok({ api: '0.1', server: version, text: `OctoPrint ${version} (simulated)` }),
     'POST /api/login': () => ok({ name: '_api', session }),
-    'GET /api/printerprofiles': () => ok({ profiles: { _default: profile } }),
+    'GET /api/printerprofiles': () => ok({ profiles: { _default: profile() } }),
     'GET /api/settings': () => ok({ appearance: { name: options.name }, webcam }),
     'GET /api/printer': () =>
       host.operational ? ok({ state: host.state, temperature: host.temperatures }) : NOT_OPERATIONAL,
+    'GET /api/printer/error': () => ok(host.lastError),
+    'GET /api/files/local': () => {
+      const files = [...printer.files.values()];
+      const { freeBytes: free, settings } = printer;
+      return ok({ files: files.map((file) => host.describeFile(file)), free, total: settings.capacityBytes });
+    },
     'GET /api/job': () => ok({ ...host.job, state: host.state.text, error: host.state.error || undefined }),
     'POST /api/job': (call) => commandJob(printer, host, call),
-    'POST /api/files/local': (call) => upload(printer, host, call),
+    'POST /api/files/local': (call) => upload(printer, host, call, preprocess),
     'POST /api/connection'(call) {
       host.connected = commandOf(call).command === 'connect';
       // Opening or closing the serial port resets the firmware.
       printer.halted = false;
+      host.deselected = printer.run;
+      host.waiting = null;
       printer.fail();
       return DONE;
     },
@@ -81,9 +106,16 @@ export async function serveOctoPrint(
     if (secret !== '' && call.headers['x-api-key'] !== secret)
       return refuse(403, "You don't have the permission to access the requested resource.");
     if (pathname.startsWith(FILES)) return handleFile(printer, host, call);
+    if (pathname.startsWith(DOWNLOADS)) return download(printer, call);
     return routes[`${call.method} ${pathname}`]?.(call) ?? NOT_FOUND;
   });
   const { port, close } = await listen(server, printer, options.port);
+  const unsubscribe = printer.subscribe(() => {
+    const name = host.waiting;
+    if (name === null || printer.task !== null) return;
+    host.waiting = null;
+    printer.start(name);
+  });
   if (push) {
     new WebSocketServer({ server, path: '/sockjs/websocket' }).on('connection', (socket) => {
       socket.on('error', () => socket.terminate());
@@ -93,7 +125,13 @@ export async function serveOctoPrint(
       });
     });
   }
-  return { url: `http://${HOST}:${port}`, close };
+  return {
+    url: `http://${HOST}:${port}`,
+    close() {
+      unsubscribe();
+      return close();
+    },
+  };
 }
 
 function pushChanges(printer: SimulatedPrinter, host: OctoPrintHost, socket: WebSocket): void {
@@ -101,6 +139,7 @@ function pushChanges(printer: SimulatedPrinter, host: OctoPrintHost, socket: Web
   const current = () => ({
     ...host.job,
     state: host.state,
+    logs: host.terminal,
     temps: host.operational ? [{ time: Math.floor(printer.now / 1000), ...host.temperatures }] : [],
   });
   send({ history: current() });
@@ -121,6 +160,10 @@ function commandJob(printer: SimulatedPrinter, host: OctoPrintHost, call: HttpCa
       ? refuse(409, "Printer already has an active print job, did you mean 'restart'?")
       : DONE;
   }
+  if (command === 'cancel' && host.waiting !== null) {
+    host.waiting = null;
+    return DONE;
+  }
   if (!printer.active)
     return refuse(409, `Printer is neither printing nor paused, '${command}' command cannot be performed`);
   if (command === 'cancel') printer.cancel();
@@ -129,11 +172,16 @@ function commandJob(printer: SimulatedPrinter, host: OctoPrintHost, call: HttpCa
   return DONE;
 }
 
-async function upload(printer: SimulatedPrinter, host: OctoPrintHost, call: HttpCall): Promise<HttpReply> {
+async function upload(
+  printer: SimulatedPrinter,
+  host: OctoPrintHost,
+  call: HttpCall,
+  preprocess: (content: Buffer) => Buffer,
+): Promise<HttpReply> {
   const { name, content, fields } = await readUpload(call);
   if (!/\.(gcode|gco|g)$/i.test(name)) return refuse(415, 'Could not upload file, invalid type');
   const path = (fields.path ? `${fields.path}/` : '') + name.replaceAll('&', '');
-  const result = storeUpload(printer, path, content);
+  const result = storeUpload(printer, path, preprocess(content));
   if (result === 'inUse') return refuse(409, 'Trying to overwrite file that is currently being printed');
   if (result === 'storageFull') return refuse(500, 'No space left on device');
   const effectivePrint = fields.print === 'true' && host.operational && printer.start(path) === 'started';
@@ -143,12 +191,28 @@ async function upload(printer: SimulatedPrinter, host: OctoPrintHost, call: Http
   };
 }
 
+function download(printer: SimulatedPrinter, { url, headers }: HttpCall): HttpReply {
+  const content = printer.files.get(decodeURIComponent(url.pathname.slice(DOWNLOADS.length)))?.content;
+  if (!content) return NOT_FOUND;
+  const [, first = 0, last = Infinity] = /^bytes=(\d+)-(\d+)$/.exec(headers.range ?? '') ?? [];
+  const body = content.subarray(Number(first), Number(last) + 1);
+  return {
+    status: body.length < content.length ? 206 : 200,
+    headers: { 'content-type': 'text/plain' },
+    body,
+  };
+}
+
 function handleFile(printer: SimulatedPrinter, host: OctoPrintHost, call: HttpCall): HttpReply {
   const name = decodeURIComponent(call.url.pathname.slice(FILES.length));
   if (call.method === 'POST') {
     const { command, print } = commandOf(call);
     if (command !== 'select' || !print) return UNSUPPORTED;
-    const result = host.connected ? printer.start(name) : 'notReady';
+    if (host.state.text === 'Operational' && printer.task !== null && printer.files.has(name)) {
+      host.waiting = name;
+      return DONE;
+    }
+    const result = host.connected && host.waiting === null ? printer.start(name) : 'notReady';
     if (result === 'busy' || result === 'notReady')
       return refuse(409, 'Printer is already printing, cannot select a new file');
     return result === 'fileMissing' ? NOT_FOUND : DONE;

@@ -1,0 +1,40 @@
+import { expect, it } from 'vitest';
+import { Terminal } from './terminal.ts';
+
+const HOUR = 3_600_000;
+const BUSY = 'Recv: echo:busy: processing';
+const prompt = (text: string, button: string) =>
+  [`begin ${text}`, `button ${button}`, 'show'].map((action) => `Recv: //action:prompt_${action}`);
+
+/** A number lets that many ms pass. */
+it.each<[string, (string | number)[], string | null]>([
+  ['a wait for the bed', ['Send: M190 S60', 'Recv:  T:21 /0 B:30 /60', 90_000], 'heating M190 S60'],
+  ['a numbered line of version 2.0', ['>>> N7 G28 X*18', '<<< echo:busy: processing'], 'homing G28 X'],
+  ['levelling, with a poll behind it', ['Send: G29', 'Send: M105', 10_000], 'calibrating G29'],
+  ['a finished command', ['Send: G28', BUSY, 'Recv: ok'], null],
+  ['a brief command', ['Send: M140 S60', 500], null],
+  ['a macro that takes long', ['Send: CLEAN_NOZZLE', 3000], 'command CLEAN_NOZZLE'],
+  ['homing from the panel', ['Send: M105', 3000, BUSY], 'other processing'],
+  ['the end of that', [BUSY, 6000], null],
+  ['a wait whose command has scrolled away', ['Recv:  T:90 /200 B:60 /60 W:?', BUSY], 'heating '],
+  ['a very long wait', ['Send: M190 S110', HOUR, 'Recv:  T:21 /0 B:99 /110 W:?'], 'heating '],
+  ['a lost ok', ['Send: G28', HOUR], null],
+  ['a lost ok and idle firmware', ['Send: G28', 'Recv: wait'], null],
+  ['a reset', ['Send: M109 S200', 'Recv: start'], null],
+  ['a new connection', ['Send: G28', 'Changing monitoring state from "Offline" to "Connecting"'], null],
+  ['a wait for a person', ['Send: M600', 'Recv: echo:busy: paused for user'], 'question paused for user'],
+  ['a prompt', [...prompt('Nozzle parked', 'Continue'), 'Recv: ok', 60_000], 'question Nozzle parked'],
+  ['an answered prompt', [...prompt('Purge?', 'Yes'), 'Send: M876 S0', 'Recv: ok'], null],
+  ['a withdrawn prompt', [...prompt('Purge?', 'Yes'), 'Recv: //action:prompt_end'], null],
+  ['a forgotten prompt', [...prompt('Purge?', 'Yes'), HOUR], null],
+  ['a notice', prompt('Print aborted', 'Dismiss'), null],
+])('reads %s', (_, steps, expected) => {
+  let now = 0;
+  const terminal = new Terminal(() => now);
+  for (const step of steps) {
+    if (typeof step === 'number') now += step;
+    else terminal.read(step);
+  }
+  const { activity } = terminal;
+  expect(activity && `${activity.kind} ${activity.text}`).toBe(expected);
+});

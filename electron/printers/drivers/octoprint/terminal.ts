@@ -1,0 +1,116 @@
+/**
+ * Reads what the firmware is doing from OctoPrint's terminal, because OctoPrint itself says "Operational" whenever no
+ * file is printing. It sends one command at a time, and the firmware answers `ok` once it has carried that out.
+ */
+import { type BusyWith, MAX_STATUS_TEXT } from '../../../../shared/contract/printer-status.ts';
+
+/** Commands that hold back their `ok` (reprap.org/wiki/G-code). */
+const SLOW_COMMANDS: readonly (readonly [RegExp, BusyWith['kind']])[] = [
+  [/^(M109|M116|M19[01])\b/i, 'heating'],
+  [/^G28\b/i, 'homing'],
+  [/^(G29|G3[02-5]|G76|G8[01]|G425|M48|M30[36])\b/i, 'calibrating'],
+  [/^(M600|M70[12])\b/i, 'filament'],
+];
+/** OctoPrint polls with these, or sends them without waiting for the last `ok`. */
+const OUT_OF_TURN = /^(M27|M105|M108|M112|M410|M876)\b/i;
+
+/** Any other command counts as use of the printer once it has taken this long. */
+const GRACE_MS = 2000;
+/** Marlin repeats its `busy:` line every 2 s, and its temperatures every second while it waits for them. */
+const KEEPALIVE_MS = 5000;
+/** An `ok` can get lost, and firmware need not withdraw a prompt that was answered at the printer. */
+const GIVE_UP_MS = 30 * 60_000;
+
+type Activity = BusyWith & Readonly<{ at: number }>;
+
+export class Terminal {
+  /** Why the serial port last failed. Version 2.0 says so nowhere else. */
+  portError: string | null = null;
+  readonly #now: () => number;
+  #command: Activity | null = null;
+  #keepalive: Activity | null = null;
+  #prompt: Activity | null = null;
+  #draft: { text: string; isQuestion: boolean } | null = null;
+
+  /** `now` is a monotonic clock in ms. */
+  constructor(now = () => performance.now()) {
+    this.#now = now;
+  }
+
+  /** Null if nothing is known to occupy the firmware. */
+  get activity(): BusyWith | null {
+    const keepalive = this.#within(this.#keepalive, KEEPALIVE_MS);
+    const command = this.#within(this.#command, GIVE_UP_MS);
+    const isBrief = command?.kind === 'command' && this.#now() - command.at < GRACE_MS;
+    const activity =
+      this.#within(this.#prompt, GIVE_UP_MS) ??
+      (keepalive?.kind === 'question' || isBrief || OUT_OF_TURN.test(command?.text ?? '')
+        ? keepalive
+        : null) ??
+      (isBrief ? null : (command ?? keepalive));
+    return activity && { kind: activity.kind, text: activity.text.slice(0, MAX_STATUS_TEXT) };
+  }
+
+  /** Whether the firmware has stopped until someone answers. */
+  get awaitsPerson(): boolean {
+    return this.#within(this.#keepalive, KEEPALIVE_MS)?.kind === 'question';
+  }
+
+  reset(): void {
+    this.#command = this.#keepalive = this.#prompt = this.#draft = this.portError = null;
+  }
+
+  /** Version 1 marks lines with `Send:` and `Recv:`, and version 2.0 with `>>>` and `<<<`. */
+  read(line: string): void {
+    const [, sent] = /^(?:Send:|>>>) (?:N\d+ )?([^*]*)/.exec(line) ?? [];
+    const [, received] = /^(?:Recv:|<<<) (.*)/.exec(line) ?? [];
+    const [, state] = /^Changing monitoring state from ".*?" to "(.*)"/.exec(line) ?? [];
+    if (sent !== undefined) this.#onSent(sent.trim());
+    else if (received !== undefined) this.#onReceived(received.trim());
+    else if (state !== undefined) this.#onState(state);
+    else if (line.startsWith('Unexpected error while')) this.portError = line.slice(0, MAX_STATUS_TEXT);
+  }
+
+  #onSent(text: string): void {
+    if (/^M876 S/i.test(text)) this.#prompt = null;
+    if (this.#command !== null && OUT_OF_TURN.test(text)) return;
+    const kind = SLOW_COMMANDS.find(([pattern]) => pattern.test(text))?.[1] ?? 'command';
+    this.#command = { kind, text, at: this.#now() };
+  }
+
+  #onReceived(line: string): void {
+    const at = this.#now();
+    const [, busy] = /^(?:echo:)?busy[: ] ?(.*)/.exec(line) ?? [];
+    const [, action, text = ''] = /^\/\/ ?action:prompt_(\w+) ?(.*)/.exec(line) ?? [];
+    // `wait` means that the firmware has nothing to do, and `start` that it has been reset.
+    if (/^(ok\b|wait$)/.test(line)) this.#command = this.#keepalive = null;
+    else if (line === 'start') this.reset();
+    else if (busy?.startsWith('paused')) this.#keepalive = { kind: 'question', text: busy, at };
+    else if (/ W:[?\d]/.test(line)) this.#keepalive = { kind: 'heating', text: '', at };
+    else if (busy !== undefined) {
+      const isHeating = this.#within(this.#keepalive, KEEPALIVE_MS)?.kind === 'heating';
+      if (!isHeating) this.#keepalive = { kind: 'other', text: busy, at };
+    } else if (action !== undefined) this.#onPrompt(action, text);
+  }
+
+  /** docs.octoprint.org/en/main/bundledplugins/action_command_prompt.html */
+  #onPrompt(action: string, text: string): void {
+    if (action === 'begin') this.#draft = { text, isQuestion: false };
+    if (action === 'end') this.#prompt = null;
+    const draft = this.#draft;
+    if (draft === null) return;
+    // Marlin also shows mere notices this way.
+    if (action === 'button' || action === 'choice') draft.isQuestion ||= text !== 'Dismiss';
+    if (action === 'show')
+      this.#prompt = draft.isQuestion ? { kind: 'question', text: draft.text, at: this.#now() } : null;
+  }
+
+  #onState(state: string): void {
+    if (/^(Opening|Detecting|Connecting)/.test(state)) this.reset();
+    else if (/^(Operational|Starting|Resuming|Printing)/.test(state)) this.#prompt = null;
+  }
+
+  #within(activity: Activity | null, ms: number): Activity | null {
+    return activity !== null && this.#now() - activity.at < ms ? activity : null;
+  }
+}
