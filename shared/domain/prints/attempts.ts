@@ -213,7 +213,7 @@ export const endAttempt = command(
     if (refusal !== null) return refusal;
     editConnection(draft, printer.id, {
       lastRun: ending.run ?? printer.connection.lastRun,
-      failure: outcome === 'failed' ? { job: job.id, code: 'printFailed', detail: '' } : null,
+      failure: outcome === 'failed' ? { job: job.id, code: 'printFailed', detail: ending.fault ?? '' } : null,
     });
     draft.event = { action: `print.${outcome}`, printer: printer.id, note: job.file };
     if (outcome === 'done') return finishCopy(draft, job, print, BadParts.parse({}), meta.at);

@@ -4,7 +4,12 @@ import {
   formatPrinterFault,
   formatPrinterProblem,
 } from '../../../../shared/contract/printer-messages.ts';
-import type { Nozzle, Temperature, Tray } from '../../../../shared/contract/printer-status.ts';
+import {
+  faultDetail,
+  type Nozzle,
+  type Temperature,
+  type Tray,
+} from '../../../../shared/contract/printer-status.ts';
 import type { Shop } from '../../../../shared/domain/model.ts';
 import { unique } from '../../../../shared/domain/text.ts';
 import type { Translator } from '../../../../shared/i18n/translator.ts';
@@ -26,14 +31,18 @@ export function formatTemperature({ t }: Translator, actual: number, target: num
 /** Why the last print failed or did not start; null if there is nothing to report. */
 export function formatFailure(
   translator: Translator,
-  { printer }: Pick<LivePrinter, 'printer'>,
+  { printer, status }: Pick<LivePrinter, 'printer'> & Partial<LivePrinter>,
 ): string | null {
   const failure = printer.connection?.failure;
   if (!failure) return null;
-  const { job } = failure;
-  return failure.code === 'printFailed'
-    ? translator.t('live.printFailed', { job })
-    : translator.t('live.startFailed', { job, reason: formatPrinterProblem(translator, failure) });
+  const { t } = translator;
+  const { job, code, detail } = failure;
+  if (code !== 'printFailed')
+    return t('live.startFailed', { job, reason: formatPrinterProblem(translator, failure) });
+  const message = t('live.printFailed', { job });
+  // The printer forgets its fault when it restarts. Until then, it is shown already.
+  const isShown = detail === '' || status?.faults.some((fault) => faultDetail(fault) === detail);
+  return isShown ? message : t('live.withDetail', { message, detail });
 }
 
 /** The printer's current faults, question and problem, the most urgent first. */
