@@ -5,7 +5,7 @@ import type { Language } from '../i18n/language.ts';
 type Label = Readonly<Record<Language, string>>;
 
 /** The names of an option and its choices are stored in connections, so they never change. */
-export type StartOption = Readonly<{
+type StartOption = Readonly<{
   label: Label;
   choices: Readonly<Record<string, Label>>;
   /** For a model that is unknown or not listed, so it must be safe on any. */
