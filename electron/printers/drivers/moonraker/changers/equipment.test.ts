@@ -4,7 +4,7 @@ import { OFFLINE_REPORT, PrinterReport } from '../../../../../shared/contract/pr
 import type { RawStatus } from '../messages.ts';
 import { Equipment } from './equipment.ts';
 
-async function read(status: RawStatus, dictionary: string | null = null) {
+async function read(status: RawStatus, dictionary: string | null = null, base: Partial<PrinterReport> = {}) {
   const equipment = await Equipment.of({}, Object.keys(status), () => Promise.resolve(dictionary));
   // Klipper sends only the fields that were asked for.
   const asked = Object.entries(equipment.withFields({})).map(
@@ -12,7 +12,7 @@ async function read(status: RawStatus, dictionary: string | null = null) {
       [name, Object.fromEntries(fields.map((one) => [one, status[name]?.[one] ?? null]))] as const,
   );
   const raw = Object.fromEntries(asked);
-  const report = PrinterReport.parse(equipment.describe(raw, { ...OFFLINE_REPORT, state: 'idle' }));
+  const report = PrinterReport.parse(equipment.describe(raw, { ...OFFLINE_REPORT, state: 'idle', ...base }));
   return { ...report, changer: equipment.changer(raw) };
 }
 
@@ -86,6 +86,17 @@ describe('AFC', () => {
       [`AFC_lane ${name}`]: {},
     });
     expect(() => changer?.commands(T0_FROM_SLOT_2)).toThrow('refused: Invalid name of lane 2');
+  });
+
+  it.each([
+    ['warning', 'Blade is worn', ['lane2 failed to load']],
+    ['error', 'lane2 failed to load', ['lane2 failed to load']],
+    ['error', 'An older error', ['An older error', 'lane2 failed to load']],
+  ])('keeps the console’s error beside the %s “%s”', async (type, message, texts) => {
+    const AFC = { lanes: ['a'], error_state: true, message: { type, message } };
+    const faults = [{ kind: 'other', code: '', text: 'lane2 failed to load' } as const];
+    const report = await read({ AFC, 'AFC_lane a': {} }, null, { state: 'paused', faults });
+    expect(report.faults.map(({ text }) => text)).toEqual(texts);
   });
 
   it('is idle after an error, which the next start clears', async () => {

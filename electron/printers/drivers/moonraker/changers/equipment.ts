@@ -1,6 +1,11 @@
 /** A Klipper printer's extruders, and the changer that feeds them. They change only when Klipper restarts. */
 import { z } from 'zod';
-import type { PrinterReport, Temperature, Tray } from '../../../../../shared/contract/printer-status.ts';
+import type {
+  PrinterFault,
+  PrinterReport,
+  Temperature,
+  Tray,
+} from '../../../../../shared/contract/printer-status.ts';
 import { Degrees, Nozzle, Text } from '../../fields.ts';
 import { type HttpClient, optionalJson } from '../../http.ts';
 import { QueryResult, RawStatus } from '../messages.ts';
@@ -95,8 +100,7 @@ export class Equipment {
     return {
       ...report,
       ...(busyWith && (report.state === 'idle' || report.state === 'busy') && { state: 'busy', busyWith }),
-      // The changer knows better than its sensors, which are empty in the middle of a tool change.
-      ...(fault && report.state === 'paused' && { faults: [fault] }),
+      ...(fault && report.state === 'paused' && { faults: withReason(fault, report.faults) }),
       temperatures: [
         ...hotends.slice(0, MAX_TEMPERATURES - report.temperatures.length),
         ...report.temperatures,
@@ -114,4 +118,14 @@ export class Equipment {
       trayOf(index, `T${index}`, { nozzles: [index], feeding: active === null ? null : active === name }),
     );
   }
+}
+
+/**
+ * Puts a changer's reason for a pause first. A run-out without a text is dropped, because sensors are empty during a
+ * tool change. Another error from the console stays, because AFC may give an older one.
+ */
+function withReason(reason: PrinterFault, faults: readonly PrinterFault[]): PrinterFault[] {
+  const told = faults.filter(({ text }) => text !== '');
+  if (reason.text === '') return told.length > 0 ? told : [reason];
+  return [reason, ...told.filter(({ text }) => !text.includes(reason.text) && !reason.text.includes(text))];
 }

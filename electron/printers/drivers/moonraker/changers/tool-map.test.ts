@@ -38,6 +38,7 @@ it.each<[Partial<PrinterReport>, string]>([
   [{ state: 'paused', file: 'other.gcode' }, 'busy'],
   [{ file: 'other.gcode', outcome: 'cancelled' }, 'busy'],
   [{ state: 'offline' }, 'notReady'],
+  [{ state: 'off' }, 'switchedOff'],
 ])('does not go on if the printer then reports %j', async (report, code) => {
   await expect(map({ later: [report], timeoutMs: 700 })).rejects.toMatchObject({ code });
 });
@@ -54,6 +55,6 @@ it.each(['timeout', 'unreachable', 'badResponse'] as const)(
 it('does not go on after this process was frozen', async () => {
   vi.useFakeTimers({ toFake: ['performance'] });
   onTestFinished(() => void vi.useRealTimers());
-  const run = () => Promise.resolve(void vi.advanceTimersByTime(6000));
+  const run = () => Promise.resolve(void vi.advanceTimersByTime(9000));
   await expect(map({ run })).rejects.toMatchObject({ code: 'refused' });
 });

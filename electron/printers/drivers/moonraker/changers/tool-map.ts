@@ -4,8 +4,8 @@ import type { PrinterReport } from '../../../../../shared/contract/printer-statu
 import { DriverError } from '../../driver.ts';
 import type { ChangerState, ToolMap } from './changer.ts';
 
-/** The caller has just checked that it may start, and that must still hold. A map takes a fraction of this. */
-const MAX_MAPPING_MS = 5000;
+/** The caller has just checked that it may start, and that must still hold. A status alone can take over 2 s. */
+const MAX_MAPPING_MS = 8000;
 const RECHECK_MS = 200;
 const UNCONFIRMED = 'The tool map was not confirmed';
 
@@ -51,7 +51,7 @@ export async function sendToolMap(printer: Printer, map: ToolMap): Promise<void>
   } catch (cause) {
     if (
       !(cause instanceof DriverError) ||
-      ['busy', 'notReady', 'trayMissing', 'wrongKey'].includes(cause.code)
+      ['busy', 'notReady', 'switchedOff', 'trayMissing', 'wrongKey'].includes(cause.code)
     )
       throw cause;
     throw new DriverError('refused', cause.detail || UNCONFIRMED, { cause });
@@ -61,7 +61,7 @@ export async function sendToolMap(printer: Printer, map: ToolMap): Promise<void>
 function requireIdle({ state, busyWith }: PrinterReport): void {
   if (state === 'busy' || state === 'printing' || state === 'paused')
     throw new DriverError('busy', busyWith?.text);
-  if (state !== 'idle') throw new DriverError('notReady');
+  if (state !== 'idle') throw new DriverError(state === 'off' ? 'switchedOff' : 'notReady');
 }
 
 /** Returns the changer if it can feed from all of the map's slots. */

@@ -5,7 +5,7 @@ import type { Objects } from '../klipper.ts';
 /** Fails a G-code script. */
 export class CommandError extends Error {}
 
-export type Params = Readonly<Partial<Record<string, string>>>;
+type Params = Readonly<Partial<Record<string, string>>>;
 
 /** What a person can change while it runs. */
 export interface ChangerSettings {
