@@ -61,11 +61,16 @@ export class Files {
   async remove(name: string): Promise<void> {
     // The Pi keeps an incomplete upload as a hidden file, which only a complete one of the same name replaces.
     if (this.#reader.isPi && this.#last?.name === name && !this.#last.isComplete) {
-      const { status } = await this.#put(placeholder(name));
+      // It fails until it has noticed that the other upload is over.
+      const put = () => this.#put(placeholder(name));
+      const { status } = await repeat(put, (response) => response.status !== 500, INDEX_MS);
       this.#last = status < 300 ? { name, isComplete: true } : null;
     }
+    // Until its next scan, the Pi answers 404 for a new file, and 500 for one that has just been deleted.
+    const isNew = this.#indexMs(name) > 0;
+    const isSettled = ({ status }: HttpResponse) => status !== 500 && (status !== 404 || !isNew);
     const send = () => this.#http.request('DELETE', this.#path(name));
-    const response = await repeat(send, isFound, this.#reader.isPi ? this.#indexMs(name) : 0);
+    const response = await repeat(send, isSettled, this.#reader.isPi ? INDEX_MS : 0);
     if (isFound(response)) this.#http.check(response);
     if (this.#last?.name === name) this.#last = null;
   }

@@ -34,7 +34,7 @@ export type PrusaLinkServer = PrinterServer &
 
 /** How long the Pi shows a result, on the printer's clock. It refuses starts meanwhile. */
 const RESULT_MS = 11_000;
-/** How long the Pi takes to notice an uploaded file, in real time. The real one takes up to a second. */
+/** How long the Pi takes to notice a new or deleted file, in real time. The real one takes up to a second. */
 const INDEX_MS = 50;
 
 const STATES: Record<Run['state'], string> = {
@@ -61,6 +61,9 @@ const STATUSES = {
 
 /** The Pi's status omits a time of 0. */
 const NO_TIME = { time_printing: undefined };
+
+const isRecent = (change: Readonly<{ name: string; at: number }>, name: string) =>
+  change.name === name && performance.now() - change.at < INDEX_MS;
 
 const ok = (body: unknown): HttpReply => ({ status: 200, body });
 const reply = (status: number): HttpReply =>
@@ -101,6 +104,7 @@ class PrusaLink {
   /** A declined job uses up an id. */
   #declined = 0;
   #upload = { name: '', at: 0 };
+  #removal = { name: '', at: 0 };
 
   constructor(printer: SimulatedPrinter, options: PrusaLinkOptions, isPi: boolean) {
     this.#printer = printer;
@@ -265,13 +269,18 @@ class PrusaLink {
 
   #handleFile(call: HttpCall, name: string): HttpReply {
     if (call.method === 'PUT') return this.#store(call, name);
-    const isUnnoticed =
-      this.#isPi && name === this.#upload.name && performance.now() - this.#upload.at < INDEX_MS;
-    if (isUnnoticed || !this.#hasStorage()) return reply(404);
+    if ((this.#isPi && isRecent(this.#upload, name)) || !this.#hasStorage()) return reply(404);
     if (call.method === 'POST') return this.#start(name);
-    if (call.method === 'DELETE') return reply(STATUSES[this.#printer.remove(name)]);
+    if (call.method === 'DELETE') return this.#remove(name);
     const file = this.#printer.files.get(name);
     return file ? ok({ ...this.#describeFile(file), refs: { download: this.#download(file) } }) : reply(404);
+  }
+
+  #remove(name: string): HttpReply {
+    if (this.#isPi && isRecent(this.#removal, name) && !this.#printer.files.has(name)) return reply(500);
+    const result = this.#printer.remove(name);
+    if (result === 'removed') this.#removal = { name, at: performance.now() };
+    return reply(STATUSES[result]);
   }
 
   #store({ headers, body }: HttpCall, name: string): HttpReply {
