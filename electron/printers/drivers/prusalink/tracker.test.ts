@@ -158,6 +158,14 @@ describe('a Pi', () => {
     expect(tracker.declined).toBeNull();
   });
 
+  it('may ask before it is first seen printing', () => {
+    const { read } = follow('pi');
+    read('IDLE');
+    expect(read('ATTENTION', {})).toMatchObject(ASKING);
+    expect(read('ATTENTION', {})).toMatchObject(ASKING);
+    expect(read('STOPPED')).toMatchObject({ file: 'a.gcode', outcome: 'cancelled' });
+  });
+
   it('fails a print when its printer is switched off, which is otherwise no fault', () => {
     const { read } = follow('pi');
     const text = 'Serial device does not exist';

@@ -66,7 +66,7 @@ export class Tracker {
     const hasGap = Math.abs(now - this.#last.readAt) > MAX_GAP_MS;
     const previous = this.#job && { ...this.#job, watched: this.#job.watched && !hasGap };
     const dismissed = isBlank || (this.#outcome !== null && ending !== this.#outcome);
-    const run = job ? this.#follow(previous, job, printer.state) : dismissed ? null : previous;
+    const run = job ? this.#follow(previous, job, printer.state, hasGap) : dismissed ? null : previous;
     const outcome = run === null && ending === 'failed' ? null : ending;
     const hasJustFailed = outcome === 'failed' && this.#outcome === null;
     // Buddy returns to IDLE if a question is declined, and to STOPPED if a print is stopped.
@@ -116,15 +116,18 @@ export class Tracker {
     return this.#last.state === 'PRINTING' || this.#last.isAsking;
   }
 
-  #follow(previous: FollowedJob | null, job: Job, state: string): FollowedJob {
+  #follow(previous: FollowedJob | null, job: Job, state: string, hasGap: boolean): FollowedJob {
     const isSame = previous?.id === job.id && (job.file === null || job.file === (previous.file ?? job.file));
     const earlier = isSame ? previous : null;
     // The Pi reports no progress and no times while it needs attention.
     const values = this.#isPi && state === 'ATTENTION' ? (earlier ?? { ...job, progress: null }) : job;
+    // A job on the Pi may have begun, unless it has needed attention ever since it appeared.
+    const isWatched = !hasGap && (earlier !== null || STATES.get(this.#last.state) === 'idle');
+    const mayHaveBegun = this.#isPi && (state !== 'ATTENTION' || !isWatched);
     return {
       ...values,
       file: job.file ?? earlier?.file ?? null,
-      begun: this.#isPi || earlier?.begun === true || hasBegun(job, earlier, state),
+      begun: mayHaveBegun || earlier?.begun === true || hasBegun(job, earlier, state),
       watched: true,
     };
   }
