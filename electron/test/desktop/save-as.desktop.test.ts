@@ -3,8 +3,10 @@ import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import type { Bridge } from '../../../shared/contract/bridge.ts';
+import { startSimulatedPrinter } from '../../printers/simulator/simulated-printers.ts';
+import { fetchAsOwner, seedAsOwner } from '../support/owner.ts';
 import { until } from '../support/until.ts';
 import { connectToPage } from '../../desktop/testing/app-page.ts';
 import { startVictim } from '../../desktop/testing/attacker.ts';
@@ -121,6 +123,26 @@ describe('import and export', () => {
     await clickMenuItem('Export as CSV');
     await page.getByText('Not saved: the file or folder does not exist.').waitFor();
   });
+});
+
+it("saves a printer's recording", async () => {
+  const server = await startSimulatedPrinter('moonraker');
+  onTestFinished(() => server.close());
+  const url = `http://${victim.args[victim.args.indexOf('--http') + 1]}`;
+  await seedAsOwner(url, [{ type: 'printer.create', id: 'R', maker: 'Voron', model: '2.4' }]);
+  await fetchAsOwner(`${url}/api/v2/printers/R/connection`, {
+    method: 'PUT',
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify({ kind: 'moonraker', url: server.url, secret: server.secret }),
+  });
+  const card = page.getByRole('article', { name: 'Printer R' });
+  await card.getByText('Simulated').waitFor();
+  await card.getByRole('button', { name: 'More actions for R' }).click();
+  await page.getByRole('menuitem', { name: 'Record this printer' }).click();
+  await stubSaveDialog('mine');
+  for (const name of ['Start recording', 'Stop recording', 'Save recording'])
+    await page.getByRole('button', { name }).click();
+  expect(await waitForFile('mine.jsonl')).toMatch(/^\{"t":0,"driver":"moonraker"/);
 });
 
 describe('compromised renderer', () => {

@@ -1,8 +1,5 @@
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { readFile } from 'node:fs/promises';
 import { expect, inject, it, onTestFinished } from 'vitest';
-import { evalInMain } from '../../../electron/desktop/testing/main-process.ts';
 import { startSimulatedPrinter } from '../../../electron/printers/simulator/simulated-printers.ts';
 import { fetchAsOwner } from '../../../electron/test/support/owner.ts';
 import { connectPrinter, waitForPrinter } from '../support/connected-printers.ts';
@@ -14,9 +11,7 @@ const fixture = setupE2e([{ type: 'printer.create', id: 'A', maker: 'Voron', mod
 it('records a printer across closing the dialog, and saves the same file that every workstation serves', async () => {
   const { shop, ui } = fixture();
   const server = await startSimulatedPrinter('moonraker', { tickMs: 0 });
-  const folder = await mkdtemp(join(tmpdir(), 'printraft-recording-'));
   onTestFinished(() => server.close());
-  onTestFinished(() => rm(folder, { recursive: true }));
   await connectPrinter(shop.url(1), 'A', 'moonraker', server);
   const page = await ui.open(2);
   const open = () => openByMenu(printerOf(page, 'A'), 'A', 'Record this printer', 'Record A');
@@ -32,24 +27,18 @@ it('records a printer across closing the dialog, and saves the same file that ev
   await button(dialog, 'Stop recording').click();
   await expectText(dialog, 'The recording is ready.');
 
-  const filePath = join(folder, 'saved.jsonl');
-  const save = () => button(dialog, 'Save recording').click();
-  if (inject('host') === 'browser') {
-    const [download] = await Promise.all([page.waitForEvent('download'), save()]);
-    await download.saveAs(filePath);
-  } else {
-    const chosen = JSON.stringify({ canceled: false, filePath });
-    await evalInMain(
-      shop.app(2),
-      `void (require('electron').dialog.showSaveDialog = async () => (${chosen}))`,
-    );
-    await save();
-  }
-  await expect.poll(() => readFile(filePath, 'utf8'), { timeout: 20_000 }).toContain('"state":"printing"');
-  const text = await readFile(filePath, 'utf8');
+  const served = async (number: number) =>
+    (await fetchAsOwner(`${shop.url(number)}/api/v2/printers/A/recording/file`)).text();
+  const text = await served(1);
+  expect(text).toContain('"state":"printing"');
   expect(text).not.toMatch(new RegExp(`Lovelace|${server.secret}|${server.identity}`));
-  for (const number of [1, 3])
-    expect(await (await fetchAsOwner(`${shop.url(number)}/api/v2/printers/A/recording/file`)).text()).toBe(
-      text,
-    );
+  expect([await served(2), await served(3)]).toEqual([text, text]);
+  // The app's native dialog is covered by save-as.desktop.test.ts.
+  if (inject('host') === 'browser') {
+    const [download] = await Promise.all([
+      page.waitForEvent('download'),
+      button(dialog, 'Save recording').click(),
+    ]);
+    expect(await readFile(await download.path(), 'utf8')).toBe(text);
+  }
 });
