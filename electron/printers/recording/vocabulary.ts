@@ -94,7 +94,7 @@ self selftest send sense sensitivity sensor sent sequence serial server service 
 setup several severe shake shall shape shaper shared sheet shift short shortage should show shown shut
 shutdown side signal signalled signature silent silk silver simulated simulation since single size skew skip
 skipped slack sleep slice slicer slightly slip slope slot slow small smart smoke smooth snapmaker snapshot
-so soak socket soft some something sometimes soon source sovol space spaghetti span spare speaker specified
+so soak socket soft software some something sometimes soon source sovol space spaghetti span spare speaker specified
 specify speed spelling spi spin spinning splice spool spooler spoolman sql stable stack stage stainless
 stale stall standard standby start starting startup state statistic stats status stay steel step
 stepcompress stepper stick sticky still stock stop stopped stor storage store stored str strategy stream

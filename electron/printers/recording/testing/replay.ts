@@ -1,5 +1,5 @@
 /** Plays a file from "Record this printer" to the real driver, as fast as the driver reads it. */
-import { setImmediate as nextTurn } from 'node:timers/promises';
+import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import { vi } from 'vitest';
 import { PrinterReport } from '../../../../shared/contract/printer-status.ts';
 import { type Connect, DriverError } from '../../drivers/driver.ts';
@@ -10,6 +10,9 @@ import { asObject, Script } from './script.ts';
 
 /** Both ends are in this process, so an exchange takes a few turns of the event loop however busy the machine is. */
 const QUIET_TURNS = 25;
+/** A driver's own timers run in real time, so it gets this long for a state that it reported in the recording. */
+const TIMER_WAIT_MS = 3_000;
+const TIMER_STEP_MS = 20;
 
 /** A report, or why a connection failed. */
 export type Observation = PrinterReport | DriverError;
@@ -67,6 +70,8 @@ async function play(connect: Connect, script: Script, observe: (seen: Observatio
     if (!lifetime.signal.aborted) observe(error);
     lifetime.abort();
   };
+  /** The states since the last one that was waited for. */
+  const states: string[] = [];
   let quietTurns = 0;
   const settle = async () => {
     for (quietTurns = 0; quietTurns < QUIET_TURNS; quietTurns++) await nextTurn();
@@ -79,7 +84,10 @@ async function play(connect: Connect, script: Script, observe: (seen: Observatio
       fingerprint: null,
       loopbackOnly: true,
       signal: lifetime.signal,
-      onReport: observe,
+      onReport(report) {
+        states.push(report.state);
+        observe(report);
+      },
       onAlive: () => undefined,
       onLost,
       onTraffic: () => (quietTurns = 0),
@@ -101,7 +109,16 @@ async function play(connect: Connect, script: Script, observe: (seen: Observatio
       script.position = index;
       vi.advanceTimersByTime(Math.max(0, (line.t ?? now) - now));
       now = line.t ?? now;
-      if (key === null) {
+      if (line.reported !== undefined) {
+        for (
+          let waited = 0;
+          !states.includes(line.reported) && waited < TIMER_WAIT_MS;
+          waited += TIMER_STEP_MS
+        )
+          await sleep(TIMER_STEP_MS);
+        states.splice(0, states.indexOf(line.reported));
+        await settle();
+      } else if (key === null) {
         if ((line.ws ?? line.mqtt) === 'received' && server.push(line)) await settle();
       } else if (!script.used.has(index)) {
         if (polled.has(key) || 'status' in asObject(asObject(line.message).result)) await driver.status();
