@@ -160,7 +160,7 @@ it('changes a start option from REST and the CLI in mid-print, without connectin
 
 it.each([
   ['purge=never', 'must be one of short, long'],
-  ['constructor=on', 'is not a start option of example, which has purge'],
+  ['constructor=on', 'must be a start option of example, which has purge'],
   ['purge', 'OPTION=CHOICE'],
 ])('refuses the start option %s', async (change, message) => {
   const { code, stderr } = await cli('options', 'P', change);

@@ -25,7 +25,7 @@ function checkStartOption(kind: DriverKind, name: string, choice: string | null)
   const options = optionsOf(kind);
   const option = options.get(name);
   if (option === undefined)
-    return `is not a start option of ${kind}, which has ${[...options.keys()].join(', ') || 'none'}`;
+    return `must be a start option of ${kind}, which has ${[...options.keys()].join(', ') || 'none'}`;
   const choices = Object.keys(option.choices);
   return choice === null || choices.includes(choice) ? undefined : `must be one of ${choices.join(', ')}`;
 }
