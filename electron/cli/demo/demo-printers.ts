@@ -4,7 +4,7 @@ import { z } from 'zod';
 import { PrinterStatus } from '../../../shared/contract/printer-status.ts';
 import type { DriverKind } from '../../../shared/drivers/manifests.ts';
 import { cameraPicture } from '../../printers/simulator/camera.ts';
-import { newSpool, SimulatedPrinter, type Spool } from '../../printers/simulator/printer.ts';
+import { SimulatedPrinter } from '../../printers/simulator/printer.ts';
 import { type RunningPrinter, startSimulatedPrinter } from '../../printers/simulator/simulated-printers.ts';
 import { type Target, callApi } from './demo-api.ts';
 import { equipAsRecorded } from './demo-equipment.ts';
@@ -16,7 +16,6 @@ type Machine = Readonly<{
   model: string;
   /** The colour of the part in the camera picture. Without it, there is no camera. */
   colour?: string;
-  slots?: readonly (Spool | null)[];
   /** Turned on once its opening print is running. */
   autoDispatch?: true;
   /** What it is printing when a new demo opens. */
@@ -40,17 +39,11 @@ export const MACHINES: readonly Machine[] = [
     kind: 'bambu',
     model: 'P1S',
     colour: '#77c4c9',
-    slots: [newSpool('PETG', '#77c4c9')],
     autoDispatch: true,
     opening: { job: 'J-0068', progress: 0.5 },
   },
   { id: 'Voron-24', kind: 'moonraker', model: '2.4 350', colour: '#f2f2f2' },
-  {
-    id: 'X1C-2',
-    kind: 'bambu',
-    model: 'X1 Carbon',
-    slots: [newSpool('PLA', '#fdfdfd'), newSpool('PETG', '#77c4c9'), newSpool('PC', '#dfe8ec'), null],
-  },
+  { id: 'X1C-2', kind: 'bambu', model: 'X1 Carbon' },
   { id: 'XL-1', kind: 'prusalink', model: 'XL' },
 ];
 
@@ -69,9 +62,8 @@ export type DemoPrinter = Machine & RunningPrinter;
 export function startDemoPrinters(printMs: number): Promise<DemoPrinter[]> {
   return Promise.all(
     MACHINES.map(async (machine) => {
-      const { id, kind, model, colour, slots = [] } = machine;
+      const { id, kind, model, colour } = machine;
       const printer = new SimulatedPrinter({ printMs }, Date.now());
-      printer.slots = slots.map((spool) => spool && { ...spool });
       const camera = colour === undefined ? undefined : () => cameraPicture(printer, colour);
       const options = { printer, name: id, identity: `SIM-${id}`, secret: SECRET, model, camera };
       return { ...machine, ...(await startSimulatedPrinter(kind, options)) };
@@ -80,7 +72,8 @@ export function startDemoPrinters(printMs: number): Promise<DemoPrinter[]> {
 }
 
 /**
- * Gives the printers their spools and nozzles, and saves their connections, because their ports and certificates are new on every start.
+ * Gives the printers their spools and nozzles, and saves their connections, because their ports and certificates are
+ * new on every start.
  * @param previous the addresses from the last start, so that a connection that someone has changed is left alone
  */
 export async function connectPrinters(

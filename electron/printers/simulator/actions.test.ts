@@ -38,13 +38,16 @@ it.each([
   ['nozzle wide', 'The nozzle must be from 0.1 to 2 mm, not "wide".'],
   ['nozzle 0.6 2', 'The extruder must be a whole number from 1 to 1'],
   ['panel-cancel', 'Nothing is printing.'],
+  ['panel-resume', 'Nothing is paused.'],
+  ['panel-print, runout, panel-resume', 'Slot 1 is empty.'],
   ['panel-print, nozzle 0.6', 'cannot be changed during a print'],
   ['panel-print, panel-print', 'The printer is in use.'],
   ['thermal-runaway, panel-print', 'Use "restart" first.'],
   ['power-cut, restart', 'Use "power-on" first.'],
 ])('refuses "%s"', (lines, message) => {
   const { perform } = setup();
-  const [last = '', ...earlier] = lines.split(', ').reverse();
+  const earlier = lines.split(', ');
+  const last = earlier.pop() ?? '';
   earlier.forEach(perform);
   expect(() => perform(last)).toThrow(UsageError);
   expect(() => perform(last)).toThrow(message);

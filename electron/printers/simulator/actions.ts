@@ -31,7 +31,7 @@ const ACTIONS: Readonly<Record<string, Action>> = {
       const { material, colourHex, profileId }: Omit<Spool, 'remainingMm'> =
         printer.lastSpool(slot) ?? DEFAULT_FILAMENT;
       printer.load(slot, newSpool(material, colourHex, { profileId }));
-      const hint = printer.active?.state === 'paused' ? ' The print can be resumed.' : '';
+      const hint = printer.active?.state === 'paused' ? ' Continue with "panel-resume".' : '';
       return `Slot ${slot} holds a full spool of ${material} ${colourHex}.${hint}`;
     },
   },
@@ -112,6 +112,15 @@ const ACTIONS: Readonly<Record<string, Action>> = {
       printer.store(PANEL_FILE);
       if (printer.start(PANEL_FILE) !== 'started') throw new UsageError('The printer refused the print.');
       return `${PANEL_FILE} is printing. Stop it with "panel-cancel".`;
+    },
+  },
+  'panel-resume': {
+    parameters: [],
+    help: 'resume the print at the printer',
+    perform(printer) {
+      if (printer.active?.state !== 'paused') throw new UsageError('Nothing is paused.');
+      if (!printer.resume()) throw new UsageError(`Slot ${printer.currentSlot} is empty. Use "load" first.`);
+      return 'The print goes on.';
     },
   },
   'panel-cancel': {

@@ -130,6 +130,12 @@ describe('a run-out', () => {
     expect(printer.currentSlot).toBe(2);
   });
 
+  it('happens in a mapped slot that was never loaded', () => {
+    const { printer, run, printLayers } = printing({ toolMap: [4] });
+    printLayers(1);
+    expect([run.state, run.filamentUsedMm, printer.currentSlot]).toEqual(['paused', 0, 4]);
+  });
+
   it.each([false, true])('can be caused in the slot that is feeding (paused: %s)', (isPaused) => {
     const { printer, run, red, printLayers } = printing();
     printLayers(2.5);

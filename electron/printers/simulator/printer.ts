@@ -1,7 +1,7 @@
 /** A printer without a protocol. It is deterministic: time passes only in `advance`, and it does no I/O. */
 import type { BusyWith, PrinterFault } from '../../../shared/contract/printer-status.ts';
 import { interpret } from './interpreter.ts';
-import { DEFAULT_LAYERS, DEFAULT_MM, evenProgram, type Program, type Step, totalMm } from './program.ts';
+import { DEFAULT_LAYERS, DEFAULT_MM, evenProgram, type Program, totalMm } from './program.ts';
 import { unpackGcode } from './unpack.ts';
 
 export type StoredFile = Readonly<{
@@ -111,9 +111,9 @@ export class SimulatedPrinter {
   readonly bed = { actual: ROOM_CELSIUS, target: 0 };
   /** What each slot holds, starting with slot 1. Null is empty. With no slots, filament is not modelled. */
   slots: (Spool | null)[] = [];
-  /** One for each extruder. Slot n feeds the nth, and any further slots feed the last. */
+  /** One for each extruder. */
   nozzles: { diameterUm: number }[] = [{ diameterUm: 400 }];
-  /** The extruder, from 0, that each slot feeds, on a printer that is plumbed differently. */
+  /** The extruder, from 0, that each slot feeds. Without an entry, slot n feeds the nth, or else the last. */
   slotExtruders: number[] = [];
   /** The slot, from 1, that each tool feeds from. Without an entry, tool n uses slot n + 1. */
   toolMap: (number | undefined)[] = [];
@@ -259,9 +259,7 @@ export class SimulatedPrinter {
 
   /** Puts a spool into a slot, counted from 1, or empties it. */
   load(slot: number, spool: Spool | null): void {
-    while (this.slots.length < slot) this.slots.push(null);
-    if (spool === null) this.#empty(slot);
-    else this.slots[slot - 1] = spool;
+    this.#put(slot, spool);
     this.#emit('changed');
   }
 
@@ -379,7 +377,7 @@ export class SimulatedPrinter {
       const stretch = Math.min(step.end, goal) - run.progress;
       const isSkipped = step.object !== null && run.skipped.has(step.object);
       const wantedMm = isSkipped ? 0 : (step.mm * stretch) / (step.end - (steps[this.#step - 1]?.end ?? 0));
-      const share = wantedMm > 0 ? this.#extrude(run, step, wantedMm) / wantedMm : 1;
+      const share = wantedMm > 0 ? this.#extrude(run, step.tool, wantedMm) / wantedMm : 1;
       if (share < 1 && detectsRunout) emptyTool = step.tool;
       run.progress = emptyTool === null ? Math.min(step.end, goal) : run.progress + stretch * share;
       run.layer = step.layer ?? Math.ceil(run.progress * layers);
@@ -393,10 +391,10 @@ export class SimulatedPrinter {
   }
 
   /** Returns how many millimetres the tool's slot could supply. */
-  #extrude(run: Run, { tool }: Step, wantedMm: number): number {
+  #extrude(run: Run, tool: number, wantedMm: number): number {
     const slot = this.#slotOf(tool);
-    const nozzleUm =
-      (this.nozzles[this.slotExtruders[slot - 1] ?? slot - 1] ?? this.nozzles.at(-1))?.diameterUm ?? 0;
+    const nozzle = this.nozzles[this.slotExtruders[slot - 1] ?? slot - 1] ?? this.nozzles.at(-1);
+    const nozzleUm = nozzle?.diameterUm ?? 0;
     const spool = this.slots[slot - 1] ?? null;
     const isModelled = this.slots.length > 0;
     const leftMm = isModelled ? (spool?.remainingMm ?? 0) : Infinity;
@@ -405,22 +403,23 @@ export class SimulatedPrinter {
       spool.remainingMm = Math.max(0, leftMm - mm);
       this.feeding = slot;
     }
-    if (mm < wantedMm) this.#empty(slot);
+    if (mm < wantedMm) this.#put(slot, null);
     if (mm > 0) addUsage(run.usage, { tool, slot: isModelled ? slot : null, spool, nozzleUm, mm });
     return mm;
   }
 
   /** Firmware ignores a change to a tool that it lacks, and goes on with the filament that it has. */
   #slotOf(tool: number): number {
-    const slot = this.toolMap[tool] ?? tool + 1;
-    return this.slots.length > 0 && slot > this.slots.length ? (this.feeding ?? 1) : slot;
+    const isLacking = this.slots.length > 0 && tool >= this.slots.length;
+    return this.toolMap[tool] ?? (isLacking ? (this.feeding ?? 1) : tool + 1);
   }
 
-  #empty(slot: number): void {
-    const spool = this.slots[slot - 1];
-    if (spool) this.#removed.set(slot, spool);
-    this.slots[slot - 1] = null;
-    if (this.feeding === slot) this.feeding = null;
+  #put(slot: number, spool: Spool | null): void {
+    while (this.slots.length < slot) this.slots.push(null);
+    const old = this.slots[slot - 1];
+    if (old) this.#removed.set(slot, old);
+    this.slots[slot - 1] = spool;
+    if (spool === null && this.feeding === slot) this.feeding = null;
   }
 
   #awaitFilament(tool: number): void {

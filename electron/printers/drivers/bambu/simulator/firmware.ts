@@ -183,7 +183,7 @@ export class Firmware {
       mc_percent: run && state !== 'FAILED' ? Math.floor(run.progress * 100) : 0,
       mc_remaining_time: run ? Math.ceil((run.file.durationMs - run.elapsedMs) / 60_000) : 0,
       layer_num: run?.layer ?? 0,
-      total_layer_num: run?.file.layers ?? 0,
+      total_layer_num: run?.program.layers ?? 0,
       ...faultFields(fault),
       print_type: this.#printer.active ? 'local' : 'idle',
       stg_cur: state === 'FINISH' ? 255 : 0,
