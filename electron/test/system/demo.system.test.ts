@@ -90,6 +90,13 @@ it('finishes the print of a dropped file after its owner is killed', async () =>
   await expect.poll(printing).toEqual(ONE_OF_EACH_KIND);
   expect(await get('printers/K1-Max')).toMatchObject({ autoDispatch: true });
 
+  expect(await fatalMessage(run('--printer', 'X1C-1', 'runout'))).toMatch(/^X1C-1 is not a simulated /);
+  await run('--printer', 'P1S-1', 'runout').ended;
+  await eventually('printers/P1S-1/status').toMatchObject({ state: 'paused', faults: [{ kind: 'runout' }] });
+  // It loads the filament that the shop's records gave it.
+  await run('--printer', 'P1S-1', 'load').waitForOutput(/PETG #77c4c9/);
+  await run('--printer', 'P1S-1', 'panel-resume').ended;
+
   const { remainingMg } = (await get('spools/S-0013')) as { remainingMg: number };
   const content = await readFile(new URL('../../cli/demo/samples/sensor-case.gcode', import.meta.url));
   const file = await post('files?name=sensor-case.gcode', content);
@@ -163,6 +170,7 @@ it('refuses to restart a workstation whose data is missing', async () => {
 
 it.each([
   { args: ['--kill', '1'], expected: 'The demo is not running.' },
+  { args: ['--printer', 'XL-1', 'show'], expected: "The demo's simulated printers are not running." },
   { args: ['--quick'], expected: "Unknown option '--quick'. See --help." },
   {
     args: ['--only', '1'],
