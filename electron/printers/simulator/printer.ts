@@ -42,7 +42,7 @@ export const newSpool = (material: string, colourHex: string, details: Partial<S
 export type RunOutcome = 'done' | 'cancelled' | 'failed' | 'interrupted';
 
 /** Filament that a run really extruded. */
-export interface Usage {
+interface Usage {
   /** The file's tool, from 0. */
   readonly tool: number;
   /** From 1. The slot and the spool are null on a printer without `slots`. */
