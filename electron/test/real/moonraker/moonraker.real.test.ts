@@ -115,7 +115,9 @@ describe('a printer in use', () => {
   it('is idle while a macro blinks a light', async () => {
     const { reports } = await connected();
     const blink = (seconds: number) => klipper.send(`UPDATE_DELAYED_GCODE ID=blink DURATION=${seconds}`);
-    onTestFinished(async () => void (await blink(0)));
+    onTestFinished(async () => {
+      await blink(0);
+    });
     await blink(0.1);
     await klipper.reach('idle_timeout', /Printing/);
     await sleep(3000);

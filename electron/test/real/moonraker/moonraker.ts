@@ -83,7 +83,8 @@ ${moreConfig}`,
     env: { TMPDIR: temporary },
     async isReady() {
       secret ||= await readKey(join(home, 'comms', 'moonraker.sock'));
-      return Boolean(await api('GET', '/server/info'));
+      await api('GET', '/server/info');
+      return true;
     },
   });
   const stored = (name: string) => readFile(join(home, 'gcodes', name)).catch(() => null);
@@ -93,6 +94,7 @@ ${moreConfig}`,
 async function startKlipper(programs: Programs, home: string) {
   const python = await installPython(here('requirements.txt'));
   const packages = join(await installPython(here('klipper.txt')), 'lib');
+  const [version = ''] = await readdir(packages);
   await writeFile(join(home, 'dictionary.json'), JSON.stringify(DICTIONARY));
   await programs.start({
     name: 'Klipper',
@@ -102,7 +104,7 @@ async function startKlipper(programs: Programs, home: string) {
       ...['-o', '/dev/null', '-d', 'dictionary.json', '-a', 'klippy.sock', '-I', 'printer'],
     ],
     cwd: home,
-    env: { PYTHONPATH: join(packages, (await readdir(packages))[0]!, 'site-packages') },
+    env: { PYTHONPATH: join(packages, version, 'site-packages') },
     isReady: () => Promise.resolve(existsSync(join(home, 'klippy.sock'))),
   });
 }
