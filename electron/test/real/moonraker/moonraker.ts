@@ -24,6 +24,7 @@ export const gcode = (...parts: (string | number)[]) =>
       'SET_GCODE_VARIABLE MACRO=STEP VARIABLE=fast VALUE=0',
       'SET_KINEMATIC_POSITION X=0 Y=0 Z=0',
       'M83',
+      'G1 X1 Y1 E0.1 F6000',
       ...parts,
     ]
       .map((part) => (typeof part === 'number' ? 'STEP\n'.repeat(part) : `${part}\n`))
