@@ -5,7 +5,18 @@ import { openDriver, problemOf, testUpload } from '../testing/contract.ts';
 import { connectMoonraker } from './moonraker.ts';
 import { serveMoonraker } from './simulator/moonraker.ts';
 
-const FILE = ';TIME:60\r\nM486 T1\r\nM73 P0 R1\r\nM486 S0\r\nG1 X1 E1\r\nG1 X2 E2\r\n; filament_type = PLA';
+const FILE = [
+  ...[';TIME:60', 'M486 T1', 'M73 P0 R1', 'MMU_START_SETUP TOOLS=!referenced_tools! COLORS=!colors!'],
+  ...[
+    'T0 ; first',
+    'M486 S0',
+    'G1 X1 Y1 E1',
+    '; CP TOOLCHANGE END',
+    'G1 X2 E2',
+    'T2',
+    '; filament_type = PLA',
+  ],
+].join('\r\n');
 const labelled = (text: string) =>
   text
     .replaceAll('\r\n', '\n')
@@ -17,12 +28,27 @@ const labelled = (text: string) =>
     .replace('M486 S0', 'EXCLUDE_OBJECT_START NAME=0\n; M486 S0');
 const estimated = (text: string) =>
   `${text.replace(':60', ':4000').replace('R1', 'R67')}\n; Processed by klipper_estimator v3.7.3, no slicer detected\n`;
+const forChanger = (text: string) =>
+  `; processed by HappyHare\n${text}\n; referenced_tools = 0,2\n`
+    .replaceAll('\r\n', '\n')
+    .replace('!referenced_tools! COLORS=!colors!', '0,2 COLORS=FF8000,0000FF')
+    .replace('T0 ; first', 'MMU_CHANGE_TOOL TOOL=0 NEXT_POS="1,1" ; T0')
+    .replace('TOOLCHANGE END', '$&\n_MMU_STEP_SET_ACTION RESTORE=1')
+    .replace('T2', 'T2\nMMU_CHANGE_TOOL TOOL=2 ; T2');
 
 it.each<[string, string | null, (text: string) => string]>([
   ['unchanged', null, (text) => text],
   ['with object labels', null, labelled],
   ['with new estimates', null, estimated],
   ['with both', null, (text) => estimated(labelled(text))],
+  ['for Happy Hare', null, forChanger],
+  ['for Happy Hare, with labels', null, (text) => labelled(forChanger(text))],
+  [
+    'for Happy Hare, with another tool',
+    'fileDiffers',
+    (text) => forChanger(text).replace('TOOL=0', 'TOOL=1'),
+  ],
+  ['for Happy Hare, with another byte', 'fileDiffers', (text) => forChanger(text.replace('X2', 'X3'))],
   ['with another byte', 'fileDiffers', (text) => text.replace('X2', 'X3')],
   ['without its last byte', 'fileDiffers', (text) => text.slice(0, -1)],
   ['with the end of another', 'fileDiffers', (text) => `${text}\nG1 X9\n`],

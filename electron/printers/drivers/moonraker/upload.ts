@@ -15,8 +15,17 @@ const OBJECT_LABELS =
 /** What `enable_auto_analysis` adds or rewrites. See `post_process.rs` in klipper_estimator. */
 const ESTIMATES =
   /^M73 .*|^; *(?:Processed by klipper_estimator|estimated printing time|(?:Print|Build) [Tt]ime:|[A-Z_.]*TIME[A-Z_]*:).*/;
-const PROCESSED = new RegExp(`${OBJECT_LABELS.source}|${ESTIMATES.source}`, 'gm');
-const SIGNATURE = /^; (?:Pre-Processed for Cancel-Object|Processed by klipper_estimator)/gm;
+/** What Happy Hare adds. It also rewrites tool changes and fills in placeholders. See its `mmu_server.py`. */
+const CHANGER_NOTES = /^; processed by HappyHare$|; referenced_tools = [\d,]*$|_MMU_STEP_SET_ACTION .*/;
+const TOOL_CHANGE = /^(?:T(\d+)[ \t]*(?:;.*)?|MMU_CHANGE_TOOL TOOL=(\d+)(?: NEXT_POS="[-\d.,]*")? ; T\d+)$/gm;
+const BEFORE_PLACEHOLDER = /^\w[^!\n]*(?=![a-z_]+!)/gm;
+const PROCESSED = new RegExp(
+  [OBJECT_LABELS, ESTIMATES, CHANGER_NOTES].map(({ source }) => source).join('|'),
+  'gm',
+);
+const SIGNATURE =
+  /^; (?:Pre-Processed for Cancel-Object|Processed by klipper_estimator|processed by HappyHare)/gm;
+const MAX_TEMPLATES = 32;
 const MAX_LINE_LENGTH = 1024 * 1024;
 /** Another upload may still be writing to the file. A download that is longer still is taken to be endless. */
 const MAX_EXCESS_BYTES = 1024 ** 3;
@@ -26,7 +35,16 @@ class ProcessedHash {
   /** How many processors have signed the file. */
   signatures = 0;
   readonly #hash = createHash('sha256');
+  readonly #original: ProcessedHash | undefined;
+  /** How the lines with placeholders begin, as patterns. The rest of such a line is not compared. */
+  readonly #templates = new Set<string>();
+  #tool = '';
   #rest = '';
+
+  /** @param original the hash of the file before it was processed, unless this is that */
+  constructor(original?: ProcessedHash) {
+    this.#original = original;
+  }
 
   update(chunk: Buffer): void {
     const text = this.#rest + chunk.toString('latin1').replaceAll('\r', '\n');
@@ -35,12 +53,34 @@ class ProcessedHash {
     const lines = text.slice(0, end);
     this.#rest = text.slice(end);
     this.signatures += lines.match(SIGNATURE)?.length ?? 0;
-    this.#hash.update(lines.replace(PROCESSED, '').replace(/\n\n+/g, '\n').replace(/^\n/, ''), 'latin1');
+    const kept = this.#withoutPlaceholders(lines)
+      .replace(PROCESSED, '')
+      .replace(TOOL_CHANGE, (_, plain?: string, rewritten?: string) =>
+        this.#select(plain ?? rewritten ?? ''),
+      );
+    this.#hash.update(kept.replace(/\n\n+/g, '\n').replace(/^\n/, ''), 'latin1');
   }
 
   digest(): string {
     this.update(Buffer.from('\n'));
     return this.#hash.digest('hex');
+  }
+
+  #withoutPlaceholders(lines: string): string {
+    const templates = (this.#original ?? this).#templates;
+    if (this.#original === undefined && lines.includes('!'))
+      for (const start of lines.match(BEFORE_PLACEHOLDER) ?? [])
+        if (templates.size < MAX_TEMPLATES) templates.add(start.replace(/\W/g, '\\$&'));
+    return templates.size === 0
+      ? lines
+      : lines.replace(new RegExp(`^(${[...templates].join('|')}).*`, 'gm'), '$1');
+  }
+
+  /** Happy Hare repeats a tool change that no move follows. */
+  #select(tool: string): string {
+    if (tool === this.#tool) return '';
+    this.#tool = tool;
+    return `T${tool}`;
   }
 }
 
@@ -74,7 +114,8 @@ export async function upload(http: HttpClient, file: Upload): Promise<void> {
 async function isStored(http: HttpClient, file: Upload, checksum: string, size: number | null) {
   const name = encodeURIComponent(file.name);
   const exact = createHash('sha256');
-  const processed = size === file.sizeBytes ? null : new ProcessedHash();
+  const original = size === file.sizeBytes ? null : await feed(new ProcessedHash(), file);
+  const processed = original && new ProcessedHash(original);
   const response = await http.request('GET', `/server/files/gcodes/${name}`, {
     signal: file.signal,
     maxBytes: Math.max(size ?? 0, file.sizeBytes) + MAX_EXCESS_BYTES,
@@ -94,7 +135,6 @@ async function isStored(http: HttpClient, file: Upload, checksum: string, size: 
   }
   http.check(response);
   if (exact.digest('hex') === checksum) return true;
-  if (processed === null) return false;
-  const original = await feed(new ProcessedHash(), file);
+  if (original === null || processed === null) return false;
   return processed.digest() === original.digest() && processed.signatures > original.signatures;
 }
