@@ -142,7 +142,11 @@ export class PrinterConnection {
     let timer: NodeJS.Timeout | undefined;
     await new Promise<void>((resolve, reject) => {
       check = () => {
-        if (hasEffect(request, before, this.#reading.report)) resolve();
+        const { report } = this.#reading;
+        if (!hasEffect(request, before, report)) return;
+        const isLost = CONTROLS[request.action].leadsTo && (hasNoPrint(report) || report.state === 'error');
+        if (isLost) reject(new DriverError('notPrinting', faultDetail(report.faults[0])));
+        else resolve();
       };
       this.#watchers.add(check);
       sending.then(check, reject);
@@ -223,11 +227,17 @@ export class PrinterConnection {
   }
 }
 
+/** A printer that is busy with something `other` may be loading a print that it has yet to name. */
+function hasNoPrint({ state, busyWith, file, outcome }: PrinterReport): boolean {
+  if (state !== 'busy') return ['idle', 'off', 'offline'].includes(state);
+  return busyWith !== null && (outcome !== null || (file === null && busyWith.kind !== 'other'));
+}
+
 function verdictOn({ action, file }: ControlRequest, report: PrinterReport) {
   const { states, forPrint, leadsTo } = CONTROLS[action];
   if (!forPrint) return states.includes(report.state) ? 'send' : 'notReady';
   const isAnother = typeof file === 'string' && report.file !== null && report.file !== file;
-  if (isAnother || ['idle', 'off', 'offline'].includes(report.state)) return 'notPrinting';
+  if (isAnother || hasNoPrint(report)) return 'notPrinting';
   return report.state === leadsTo ? 'done' : 'send';
 }
 

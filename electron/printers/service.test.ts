@@ -316,6 +316,33 @@ describe('controls', () => {
     expect(pause).toHaveBeenCalledOnce();
   });
 
+  it.each([
+    { busyWith: { kind: 'heating', text: '' }, file: null },
+    { busyWith: { kind: 'other', text: '' }, outcome: 'done' },
+  ] as const)('sends no pause to a printer that is busy without a print: %j', async (fields) => {
+    const { c, pause, push } = await setUp();
+    push({ state: 'busy', ...fields });
+    await pass(1_000);
+    const pausing = c.control(ID, { action: 'pause' });
+    await pass(9_000);
+    expect(await pausing).toMatchObject({ ok: false, problem: { code: 'notPrinting' } });
+    expect(pause).not.toHaveBeenCalled();
+  });
+
+  it('does not take the end of a print for a pause', async () => {
+    const { c, pause, push } = await setUp();
+    pause.mockResolvedValue();
+    const pausing = c.control(ID, { action: 'pause' });
+    await pass(1_000);
+    push({
+      state: 'error',
+      outcome: 'failed',
+      faults: [{ kind: 'firmware', code: '', text: 'Timer too close' }],
+    });
+    await pass(100);
+    expect(await pausing).toEqual({ ok: false, problem: { code: 'notPrinting', detail: 'Timer too close' } });
+  });
+
   it.each(['paused', 'busy'] as const)(
     'succeeds once the printer is %s, even without an answer',
     async (state) => {
