@@ -43,6 +43,8 @@ const RULES: readonly (readonly [FieldKind, RegExp])[] = [
       (task|subtask|project|design|model|profile|user|dev|device|machine|instance|chat|client|cloud|tag|card|board)_?id`),
   ],
   ['host', ending('ip ip_?v ip_?addr addr address host host_?name domain gateway gw dns broker')],
+  // Only at the top of an answer, or as a header, is `server` a version.
+  ['host', /.\.(\w+_)?server$/],
   [
     'name',
     ending(`file file_?name display user user_?name login owner author email ssid essid wifi object customer

@@ -42,6 +42,16 @@ it('gives a name one placeholder, even before it is known to be a name', () => {
   ]);
 });
 
+it.each(['spoolnas:7912', 'spools.example.fr', '203.0.113.7'])(
+  'removes the server %s, but not a version',
+  (server) => {
+    expect(redact({ server: '2.0.0rc3', config: { spoolman: { server } } })).toEqual({
+      server: '2.0.0rc3',
+      config: { spoolman: { server: 'host-2.example' } },
+    });
+  },
+);
+
 it("keeps the model's part of a serial number, and tells tags apart", () => {
   expect(redact([{ sn: '01P09C471500932' }, { tag_uid: '5AE1C39B' }, { tag_uid: '77E1C39B' }])).toEqual([
     { sn: '01PSERIAL000001' },
