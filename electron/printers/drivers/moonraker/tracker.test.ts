@@ -210,6 +210,8 @@ describe('power', () => {
     [{ printer: 'on', lights: 'off' }, 'unknown'],
     [{ printer: 'error' }, 'unknown'],
     [{ printer_led: 'off' }, 'unknown'],
+    [{ printer_enclosure: 'off' }, 'unknown'],
+    [{ printer: 'on', printer_shelf: 'off' }, 'maybeOff'],
     [{ voron: 'off', lamp: 'on' }, 'maybeOff'],
     [{ voron: 'on', plug2: 'off' }, 'unknown'],
     [{ bound: 'off', printer: 'on' }, 'off'],

@@ -40,6 +40,11 @@ describe.each(['1.11.8', '2.0.0rc3'] as const)('OctoPrint %s', (version) => {
     ['cut short', 'fileDiffers', (text) => text.slice(0, 5000)],
     ['cut after its last move', 'fileDiffers', (text) => text.replace('M104 S0\n', '')],
     ['changed in one byte', 'fileDiffers', (text) => text.replace('S210', 'S290')],
+    [
+      'given comments and another temperature',
+      'fileDiffers',
+      (text) => `; a\n${text.replace('S210', 'S290')}`,
+    ],
     ['spliced with another', 'fileDiffers', (text) => `${text}G1 X9 E1\nM104 S0\n`],
     ['emptied', 'fileDiffers', () => ''],
   ])('judges an upload that was %s: %s', async (_, code, change) => {

@@ -10,10 +10,13 @@ type Chunks = AsyncIterable<Uint8Array>;
 
 /** Small enough to arrive within a request's time limit on weak Wi-Fi. */
 const RANGE_BYTES = 1024 * 1024;
+/** These tell apart two files of one part for different filaments. */
+const HEATER_OR_TOOL = /^(M10[49] |M1[49][01] |T\d)/;
 
 /**
  * Whether the stored file prints what the upload does. Plugins such as Cancel Objects and DisplayLayerProgress add or
- * remove comments and commands as a file is stored, so one of another size passes if its moves are unchanged.
+ * remove comments and commands as a file is stored, so one of another size passes if its moves,
+ * temperatures and tools are unchanged.
  */
 export async function isIntact(
   http: HttpClient,
@@ -64,6 +67,7 @@ async function readMoves(chunks: Chunks): Promise<{ digest: string; commandsAfte
       hash.update(`${command}\n`);
       commandsAfter = 0;
     } else if (command !== '') commandsAfter += 1;
+    if (HEATER_OR_TOOL.test(command)) hash.update(`${command}\n`);
   }
   return { digest: hash.digest('hex'), commandsAfter };
 }
