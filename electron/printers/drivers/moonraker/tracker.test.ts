@@ -91,6 +91,17 @@ describe('a cancelled print', () => {
     expect(tracker.report().outcome).toBe('cancelled');
   });
 
+  it('has failed if its first lines did, although we cancelled the print before it', () => {
+    const { tracker, stored } = play(PRINTING);
+    tracker.noteCancel();
+    tracker.update(CANCEL);
+    tracker.explain(stored);
+    for (const line of ['File opened:b.gcode Size:9', `!! ${ERROR}`]) tracker.console.hear(line, 60_001);
+    tracker.update(stats('cancelled', { filename: 'b.gcode' }));
+    tracker.explain(stored);
+    expect(tracker.report()).toMatchObject({ file: 'b.gcode', outcome: 'failed' });
+  });
+
   it('has failed if the connection began between the error and the end of the macro', () => {
     expect(play([3000, CANCEL], [...PRINTING, `!! ${ERROR}`, 3000]).outcome).toBe('failed');
     expect(play([3000, progress(0.3), CANCEL], [...PRINTING, `!! ${ERROR}`, 3000]).outcome).toBe('cancelled');

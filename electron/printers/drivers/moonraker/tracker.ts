@@ -217,11 +217,11 @@ export class Tracker {
     const [from = null, to, now] = [before.print_stats?.state, status.print_stats?.state, this.#now()];
     const advance = (status.virtual_sdcard?.progress ?? 0) - (before.virtual_sdcard?.progress ?? 0);
     if (from === 'printing' && to === 'printing') this.console.notePrinting(advance > 0, now);
-    if (from === to && before.print_stats?.filename === status.print_stats?.filename) return;
-    if (to === 'printing') {
-      this.#cancelledAt = Infinity;
-      if (from !== null) this.console.noteStart(from === 'paused', now);
-    }
+    const isSameFile = before.print_stats?.filename === status.print_stats?.filename;
+    if (from === to && isSameFile) return;
+    // A file can fail before Klipper has reported it as printing.
+    if (to === 'printing' || !isSameFile) this.#cancelledAt = Infinity;
+    if (to === 'printing' && from !== null) this.console.noteStart(from === 'paused', now);
     this.#stop = to === 'cancelled' || to === 'paused' ? { at: from === null ? null : now } : null;
     // No line of the file runs during a pause.
     if (this.#stop !== null && from === 'paused') this.#stop.cause = null;
