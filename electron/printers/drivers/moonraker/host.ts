@@ -39,6 +39,11 @@ export class Host {
     return supplyOf(this.#devices ?? [], this.#config ?? {});
   }
 
+  /** Whether Moonraker can tell if the printer has power. */
+  get hasSwitch(): boolean {
+    return printerSwitches(this.#devices ?? [], this.#config ?? {}).length > 0;
+  }
+
   /** Takes the parameter of `notify_power_changed`. */
   notePower(param: unknown): void {
     const changed = PowerDevice.safeParse(param).data;

@@ -22,12 +22,12 @@ const halted = (message: string, state = 'shutdown') => ({
 const LOST = halted("Lost communication with MCU 'mcu'");
 
 /** A number waits that many ms, `> …` is a typed command, other text is a response, and an object is a status. */
-type Step = number | string | RawStatus | { supply: Supply };
+type Step = number | string | RawStatus | { supply: Supply; hasSwitch?: boolean };
 
 /** Plays `unseen` before connecting, which leaves only the stored console and the last status. */
 function play(steps: readonly Step[], unseen: readonly Step[] = []) {
   let now = 0;
-  const host = { supply: 'unknown' as Supply, switchedOnAt: -Infinity, storage: null };
+  const host = { supply: 'unknown' as Supply, hasSwitch: false, switchedOnAt: -Infinity, storage: null };
   const lines: ConsoleLine[] = [];
   const stored = { lines, toLocal: (seconds: number) => seconds * 1000 };
   const tracker = new Tracker(host, () => now);
@@ -189,6 +189,7 @@ describe('power', () => {
     ['a plug of unknown purpose does', [HOT, { supply: 'maybeOff' }, LOST]],
     ['the sensors fail after the plug went off', [OFF, halted("MCU 'mcu' shutdown: ADC out of range")]],
     ['Klipper starts with the plug off', [OFF, halted('Printer is not ready', 'startup'), MISSING]],
+    ['Klipper starts without its board, and there is no plug', [MISSING]],
   ])('is off if %s', (_, steps) => {
     expect(play(steps)).toMatchObject({ state: 'off', faults: [], problem: null, temperatures: [] });
   });
@@ -199,7 +200,8 @@ describe('power', () => {
     ['the board is lost in mid-print', [stats('printing'), OFF, LOST, stats('error')]],
     ['the plug goes off because of a fault', [halted('Heater extruder not heating at expected rate'), OFF]],
     ['the configuration is wrong', [{ supply: 'maybeOff' }, halted("Option 'x' is not valid", 'error')]],
-    ['the board is missing and no plug is off', [MISSING]],
+    ['the board is missing although its plug is on', [{ supply: 'unknown', hasSwitch: true }, 1000, MISSING]],
+    ['only a toolhead board is missing', [halted("mcu 'EBB': Unable to connect", 'error')]],
   ])('is an error if %s', (_, steps) => {
     expect(play(steps)).toMatchObject({ state: 'error', faults: [{}] });
   });

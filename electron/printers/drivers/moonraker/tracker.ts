@@ -29,6 +29,7 @@ const MIN_PROGRESS_TO_EXTRAPOLATE = 0.05;
 /** Klipper's words for a board that has lost power, in operation and at startup. */
 const BOARD_LOST = /^Lost communication with MCU|^MCU '.*' spontaneous restart/;
 const BOARD_MISSING = /Unable to connect/;
+const MAIN_BOARD_MISSING = /^mcu 'mcu': Unable to connect/;
 const COLD_CELSIUS = 50;
 
 /** A job that outlived Moonraker keeps the status and length from that moment, however it ended. */
@@ -46,7 +47,7 @@ const isHalted = ({ webhooks }: Status) => webhooks?.state === 'shutdown' || web
 const isActive = ({ print_stats }: Status) =>
   print_stats?.state === 'printing' || print_stats?.state === 'paused';
 
-type HostState = Readonly<Pick<Host, 'supply' | 'switchedOnAt' | 'storage'>>;
+type HostState = Readonly<Pick<Host, 'supply' | 'hasSwitch' | 'switchedOnAt' | 'storage'>>;
 
 export class Tracker {
   /** The newest job in the history. Moonraker adds it a moment after Klipper begins. */
@@ -253,6 +254,8 @@ export class Tracker {
     const message = firstLine(this.#status.webhooks?.state_message);
     if (halt !== null && BOARD_LOST.test(message))
       return supply !== 'unknown' || (halt.wasAtRest && !this.#isSwitchedOn);
+    // The host has started without the printer, which is switched by hand.
+    if (MAIN_BOARD_MISSING.test(message) && !this.#host.hasSwitch && !this.#isSwitchedOn) return true;
     return supply !== 'unknown' && (halt === null || halt.wasOff || BOARD_MISSING.test(message));
   }
 
