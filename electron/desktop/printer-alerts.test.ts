@@ -70,3 +70,13 @@ it('reports an unknown outcome and a failure, but not in the tray of a locked wi
   expect(seen.notices.join()).toMatch(/Check what happened.*failed/);
   expect(seen.tray).not.toContain('P1');
 });
+
+it('reports a pause after a print did not start, and the failure only once', () => {
+  const { shop, seen, report } = setup();
+  shop.do(reportsOf(shop, 'P1').release());
+  for (const state of ['idle', 'paused', 'printing'] as const) report({ state });
+  expect(seen.notices).toEqual([
+    expect.stringContaining('did not start'),
+    expect.stringContaining('P1 is paused.'),
+  ]);
+});

@@ -1,5 +1,5 @@
 /** Tracks the printers that need attention, for the tray and notifications. */
-import { type Attention, attentionOf } from '../../shared/contract/attention.ts';
+import { type Attention, attentionsOf } from '../../shared/contract/attention.ts';
 import type { Translator } from '../../shared/i18n/translator.ts';
 import type { Printers } from '../api/printers-interface.ts';
 import type { Workstation } from '../api/workstation-interface.ts';
@@ -24,22 +24,29 @@ export function watchPrinterAlerts(
 ): () => void {
   let alerts = new Map<string, PrinterAlert>();
   const offlineMs = new Map<string, number>();
+  /** A failure is not new when it shows again after something more urgent. */
+  let failed = new Set<string>();
   const timer = setInterval(() => {
     const { printers, prints } = source.shop;
     const statuses = source.printers.statuses();
     const previous = alerts;
+    const hadFailed = failed;
     alerts = new Map();
+    failed = new Set();
     for (const [id, printer] of printers) {
-      const reason = attentionOf(printer, prints.get(printer.print ?? ''), statuses.get(id));
+      const reasons = attentionsOf(printer, prints.get(printer.print ?? ''), statuses.get(id));
+      const [reason] = reasons;
+      if (reasons.includes('failed')) failed.add(id);
       const waitedMs = reason === 'offline' ? (offlineMs.get(id) ?? 0) + SAMPLE_MS : 0;
       offlineMs.set(id, waitedMs);
       const shown = reason === 'offline' && waitedMs < OFFLINE_GRACE_MS ? previous.get(id)?.reason : reason;
       if (shown) alerts.set(id, { name: printer.name, reason: shown });
     }
-    const added = [...alerts].flatMap(([id, alert]) =>
-      previous.get(id)?.reason === alert.reason ? [] : [alert],
+    const changed = [...alerts].filter(([id, { reason }]) => previous.get(id)?.reason !== reason);
+    const added = changed.flatMap(([id, alert]) =>
+      alert.reason === 'failed' && hadFailed.has(id) ? [] : [alert],
     );
-    if (added.length > 0 || alerts.size !== previous.size) onChange([...alerts.values()], added);
+    if (changed.length > 0 || alerts.size !== previous.size) onChange([...alerts.values()], added);
   }, SAMPLE_MS);
   return () => clearInterval(timer);
 }

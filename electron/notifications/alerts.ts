@@ -1,5 +1,5 @@
 /** Finds the conditions that `apply` cannot see, because they depend on live status or on the time. */
-import { attentionOf } from '../../shared/contract/attention.ts';
+import { attentionsOf } from '../../shared/contract/attention.ts';
 import { faultDetail, type PrinterStatus } from '../../shared/contract/printer-status.ts';
 import type { InternalCommand } from '../../shared/domain/commands.ts';
 import type { Shop } from '../../shared/domain/model.ts';
@@ -46,30 +46,28 @@ export class AlertMonitor {
     const offlineSince = this.#offlineSince;
     this.#offlineSince = new Map();
     for (const printer of shop.printers.values()) {
-      const { id, name, state } = printer;
-      // An earlier failure must not hide what happens to a print that was then started at the printer.
-      const connection =
-        printer.connection?.external && printer.connection.failure?.code === 'printFailed'
-          ? { ...printer.connection, failure: null }
-          : printer.connection;
+      const { id, name, connection } = printer;
       const status = statuses.get(id);
       // Losing sight of a printer, as in a failover, does not mean that it has recovered.
       if (connection !== null && (status?.stale !== false || status.state === 'offline'))
         for (const reason of ['error', 'paused', 'question', 'offline']) yield [`${reason}/${id}`, null];
-      const attention = attentionOf({ connection, state }, shop.prints.get(printer.print ?? ''), status);
-      // A failed print has its own event.
-      if (attention === null || (attention === 'failed' && connection?.failure?.code === 'printFailed'))
-        continue;
-      if (attention === 'offline') {
-        const since = offlineSince.get(id) ?? now;
-        this.#offlineSince.set(id, since);
-        if (now - since < OFFLINE_GRACE_MS) continue;
+      for (const attention of attentionsOf(printer, shop.prints.get(printer.print ?? ''), status)) {
+        const failure = attention === 'failed' ? connection?.failure : null;
+        // A failed print has its own event.
+        if (failure?.code === 'printFailed') continue;
+        if (attention === 'offline') {
+          const since = offlineSince.get(id) ?? now;
+          this.#offlineSince.set(id, since);
+          if (now - since < OFFLINE_GRACE_MS) continue;
+        }
+        const why = failure
+          ? { reason: failure.code, detail: failure.detail }
+          : { detail: faultDetail(status?.faults[0]) };
+        yield [
+          `${attention}/${id}`,
+          { type: 'printer.attention', data: { printer: { id, name }, attention, ...why } },
+        ];
       }
-      const detail = connection?.failure?.detail ?? faultDetail(status?.faults[0]);
-      yield [
-        `${attention}/${id}`,
-        { type: 'printer.attention', data: { printer: { id, name }, attention, detail } },
-      ];
     }
   }
 }

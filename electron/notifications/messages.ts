@@ -1,5 +1,6 @@
 /** The JSON that webhooks and MQTT subscribers receive. It is a public format: see docs/guide/notifications.md. */
 import { attentionOf } from '../../shared/contract/attention.ts';
+import { formatPrinterProblem } from '../../shared/contract/printer-messages.ts';
 import type { PrinterStatus } from '../../shared/contract/printer-status.ts';
 import type { Printer, Shop, State } from '../../shared/domain/model.ts';
 import { summariseJob } from '../../shared/domain/notifications/outbox.ts';
@@ -18,7 +19,9 @@ export function toMessage(event: Event, shop: string, language: Language): Messa
   const { id, type, at, data } = event;
   const translator = (translators[language] ??= createTranslator({ language, locale: language }));
   const more = data.more && translator.t('channels.messages.more', { number: translator.number(data.more) });
-  const text = [describe(translator, event), data.detail, more].filter(Boolean).join('\n');
+  const { reason, detail = '' } = data;
+  const why = reason ? formatPrinterProblem(translator, { code: reason, detail }) : detail;
+  const text = [describe(translator, event), why, more].filter(Boolean).join('\n');
   return { id, type, timestamp: new Date(at).toISOString(), shop, text, data };
 }
 

@@ -222,6 +222,38 @@ it('announces a pause after a failed print was restarted at the printer', async 
   expect(check()).toMatchObject({ raise: [{ id: 'paused/P1' }] });
 });
 
+it('says why a print did not start, and still announces what happens to the printer afterwards', async () => {
+  const { shop, printers, add, tick } = setUp();
+  const { url, requests } = await startReceiver();
+  await add('a', url, {}, { events: ['printer.attention'] });
+  shop.do(...CONNECTED_SETUP, fileJob('J'), { type: 'job.start', id: 'J', printer: 'P1' });
+  shop.do(reportsOf(shop, 'P1').release());
+  const faults = [{ kind: 'temperature', code: '', text: 'Thermal runaway' } as const];
+  for (const state of ['idle', 'paused', 'printing', 'error', 'idle'] as const) {
+    printers.set('P1', { state, faults: state === 'error' ? faults : [] });
+    await tick(0, 2);
+  }
+  expect(requests.map(({ json }) => json.text)).toEqual([
+    expect.stringMatching(/^A print on P1 failed or did not start.\n.*full/),
+    'P1 is paused.',
+    'P1 reports an error.\nThermal runaway',
+  ]);
+});
+
+it('announces an error that is not the one with which the last print failed', async () => {
+  const { shop, printers, add } = setUp();
+  await add('a', 'http://localhost', {}, { events: ['printer.attention'] });
+  shop.do(...CONNECTED_SETUP, fileJob('J'), { type: 'job.start', id: 'J', printer: 'P1' });
+  shop.do(reportsOf(shop, 'P1').advance('starting'));
+  shop.do(reportsOf(shop, 'P1').end('failed', { fault: 'Out of range' }));
+  const check = (text: string) => {
+    printers.set('P1', { state: 'error', faults: [{ kind: 'other', code: '', text }] });
+    return new AlertMonitor().check(shop, printers.statuses(), 0);
+  };
+  expect(check('Out of range')).toBeNull();
+  expect(check('Thermal runaway')).toMatchObject({ raise: [{ id: 'error/P1' }] });
+});
+
 it('announces maintenance once each time it becomes due, on any leader', async () => {
   const { shop, add } = setUp();
   await add('a', 'http://localhost', {}, { events: ['maintenance.due'] });

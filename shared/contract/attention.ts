@@ -1,6 +1,6 @@
 /** Decides whether a printer needs a person. The cards, the tray and notifications all use this. */
 import type { Print, Printer } from '../domain/model.ts';
-import type { PrinterStatus } from './printer-status.ts';
+import { faultDetail, type PrinterStatus } from './printer-status.ts';
 
 /**
  * `unknown`: a person must say how a print ended. `failed`: see `connection.failure`. `question`: the printer waits for
@@ -17,22 +17,32 @@ const SETUP_PROBLEMS: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Returns the most urgent reason, or null. A plate to clear is routine, and so is an idle printer that is switched
+ * Returns every reason, the most urgent first. A plate to clear is routine, and so is an idle printer that is switched
  * off or under maintenance.
  * @param print the printer's running print
  */
-export function attentionOf(
+export function attentionsOf(
   { connection, state }: Pick<Printer, 'connection' | 'state'>,
   print: Pick<Print, 'attempt'> | null | undefined,
   status: PrinterStatus | null | undefined,
-): Attention | null {
-  if (print?.attempt?.state === 'unknown') return 'unknown';
-  if (connection === null) return null;
+): Attention[] {
+  if (print?.attempt?.state === 'unknown') return ['unknown'];
+  if (connection === null) return [];
   const isPrinting = Boolean(print ?? connection.external);
-  if (state === 'maintenance' && !isPrinting) return null;
-  if (connection.failure !== null) return 'failed';
-  return status ? reportedAttention(status, isPrinting) : null;
+  if (state === 'maintenance' && !isPrinting) return [];
+  const reported = status ? reportedAttention(status, isPrinting) : null;
+  const { failure } = connection;
+  if (failure === null) return reported === null ? [] : [reported];
+  // A failure stays until someone dismisses it, so it must not hide what happens to the printer afterwards.
+  const isSameFault =
+    failure.code === 'printFailed' && !isPrinting && faultDetail(status?.faults[0]) === failure.detail;
+  if (reported === null || (reported === 'error' && isSameFault)) return ['failed'];
+  return reported === 'offline' ? ['failed', reported] : [reported, 'failed'];
 }
+
+/** Returns the most urgent of `attentionsOf`, or null. */
+export const attentionOf = (...subject: Parameters<typeof attentionsOf>): Attention | null =>
+  attentionsOf(...subject)[0] ?? null;
 
 function reportedAttention(
   { state, problem, busyWith }: PrinterStatus,

@@ -217,11 +217,12 @@ async function formatNotes(
   { problem, busyWith, faults }: PrinterStatus,
 ): Promise<string> {
   const attempt = print === null ? null : (await shop.get('prints', Print, print)).attempt;
-  return [
+  const notes = [
     ...[problem, connection?.failure, attempt?.reason].flatMap((one) =>
       one ? formatPrinterProblem(ENGLISH, one) : [],
     ),
     ...(busyWith === null ? [] : [formatBusyWith(ENGLISH, busyWith)]),
     ...faults.map((fault) => formatPrinterFault(ENGLISH, fault)),
-  ].join(' ');
+  ];
+  return [...new Set(notes)].join(' ');
 }

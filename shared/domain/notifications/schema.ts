@@ -1,7 +1,7 @@
 /** Notification channels and the events that wait for them. See docs/development/notifications.md. */
 import { z } from 'zod';
 import { managed, type RecordOf } from '../fields.ts';
-import { reportedText } from '../printers/connection.ts';
+import { AttemptReason, reportedText } from '../printers/connection.ts';
 import { Count } from '../quantities.ts';
 import { Id, requiredLine } from '../text.ts';
 
@@ -35,6 +35,8 @@ const EventData = z
     spool: Named.extend({ remainingMg: Count }),
     task: Named,
     attention: z.enum(['unknown', 'failed', 'error', 'paused', 'question', 'offline']),
+    /** Why a print did not start. */
+    reason: AttemptReason.shape.code,
     /** The operator's or the printer's own words. */
     detail: reportedText(1_000),
     /** In a chat: how many other events of the same type this one stands for. */
