@@ -95,6 +95,8 @@ describe('a printer in use', () => {
     expect(await driver.status()).toMatchObject({ state: 'busy', busyWith });
     await sent;
     await reported({ state: 'idle', busyWith: null });
+    // For a moment, the console's last temperature line would make the next test's command look like heating.
+    if (busyWith.kind === 'heating') await sleep(3500);
   });
 
   it('is busy while it waits for a person, also to a new connection', async () => {
