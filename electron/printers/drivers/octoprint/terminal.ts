@@ -82,6 +82,8 @@ export class Terminal {
     const at = this.#now();
     const [, busy] = /^(?:echo:)?busy[: ] ?(.*)/.exec(line) ?? [];
     const [, action, text = ''] = /^\/\/ ?action:prompt_(\w+) ?(.*)/.exec(line) ?? [];
+    // It may have been on its way when the command was sent. Idle firmware repeats it every second.
+    if (line === 'wait' && this.#within(this.#command, GRACE_MS) !== null) return;
     // `wait` means that the firmware has nothing to do, and `start` that it has been reset.
     if (/^(ok\b|wait$)/.test(line)) this.#command = this.#keepalive = null;
     else if (line === 'start') this.reset();
