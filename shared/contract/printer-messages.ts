@@ -1,6 +1,12 @@
 /** Puts what a printer reports into words. The printer's own text follows in parentheses, untranslated. */
 import type { Translator } from '../i18n/translator.ts';
-import { type BusyWith, faultDetail, type PrinterFault } from './printer-status.ts';
+import {
+  type BusyWith,
+  faultDetail,
+  type PrinterFault,
+  type PrinterReport,
+  storageProblem,
+} from './printer-status.ts';
 import type { AttemptReason } from '../domain/printers/connection.ts';
 
 const withDetail = ({ t }: Translator, message: string, detail: string): string =>
@@ -17,4 +23,12 @@ export function formatPrinterFault(translator: Translator, fault: PrinterFault):
 
 export function formatBusyWith(translator: Translator, { kind, text }: BusyWith): string {
   return withDetail(translator, translator.t(`live.busyWith.${kind}`), text);
+}
+
+/** Everything that keeps a printer from taking a print. A report has room for one problem, which may hide its storage. */
+export function formatReportedProblems(translator: Translator, report: PrinterReport): string[] {
+  const problems = [report.problem, report.state === 'offline' ? null : storageProblem(report)];
+  return [
+    ...new Set(problems.flatMap((problem) => (problem ? formatPrinterProblem(translator, problem) : []))),
+  ];
 }

@@ -128,6 +128,9 @@ describe('planDispatch', () => {
 
   it.each([
     [{ state: 'paused' }, 'notReady'],
+    [{ state: 'off' }, 'switchedOff'],
+    [{ state: 'busy' }, 'inUse'],
+    [{ problem: { code: 'storageMissing', detail: '' } }, 'noStorage'],
     [{ stale: true }, 'offline'],
   ] as const)('starts nothing on a printer that reports %o', (status, code) => {
     shop.do(fileJob('A'));

@@ -21,7 +21,7 @@ export type Wait =
   | PrinterBlock
   | Readonly<
       | { code: 'quietHours' | 'stagger'; until: number }
-      | { code: 'offline' | 'switchedOff' | 'notReady' | 'noJob' | 'needsSpool' }
+      | { code: 'offline' | 'switchedOff' | 'inUse' | 'noStorage' | 'notReady' | 'noJob' | 'needsSpool' }
       // The rest apply only to jobs.
       | { code: NonNullable<ReturnType<typeof jobBlock>> }
       | { code: 'failedStarts'; count: number; reason: AttemptReason }
@@ -50,6 +50,8 @@ export function printerWait({ shop, statuses, now }: PlanInput, printer: Printer
   const status = statuses.get(printer.id);
   if (status?.state === 'off' && !status.stale) return { code: 'switchedOff' };
   if (!isObserved(status)) return { code: 'offline' };
+  if (status.state === 'busy') return { code: 'inUse' };
+  if (status.problem?.code === 'storageMissing') return { code: 'noStorage' };
   return status.state === 'idle' && status.problem === null ? block : { code: 'notReady' };
 }
 

@@ -8,6 +8,7 @@ import {
   formatBusyWith,
   formatPrinterFault,
   formatPrinterProblem,
+  formatReportedProblems,
 } from '../../../shared/contract/printer-messages.ts';
 import { PrinterStatus } from '../../../shared/contract/printer-status.ts';
 import {
@@ -214,11 +215,13 @@ async function printStatus({ client, reader, print }: CliContext, only: string |
 async function formatNotes(
   shop: RecordsApi,
   { print, connection }: z.output<typeof Printer>,
-  { problem, busyWith, faults }: PrinterStatus,
+  status: PrinterStatus,
 ): Promise<string> {
+  const { busyWith, faults } = status;
   const attempt = print === null ? null : (await shop.get('prints', Print, print)).attempt;
   const notes = [
-    ...[problem, connection?.failure, attempt?.reason].flatMap((one) =>
+    ...formatReportedProblems(ENGLISH, status),
+    ...[connection?.failure, attempt?.reason].flatMap((one) =>
       one ? formatPrinterProblem(ENGLISH, one) : [],
     ),
     ...(busyWith === null ? [] : [formatBusyWith(ENGLISH, busyWith)]),

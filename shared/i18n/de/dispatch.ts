@@ -22,6 +22,8 @@ export const dispatch: Translation<typeof english> = {
     plate: 'Wartet, bis die Platte geräumt ist.',
     offline: 'Der Drucker ist offline.',
     switchedOff: 'Der Drucker ist ausgeschaltet.',
+    inUse: 'Der Drucker wird gerade benutzt.',
+    noStorage: 'Der Drucker braucht eine Speicherkarte oder einen USB-Stick.',
     notReady: 'Der Drucker ist nicht bereit.',
     noJob: 'Kein wartender Auftrag kann auf diesem Drucker automatisch starten.',
     needsSpool: 'Die wartenden Aufträge brauchen eine andere Spule.',

@@ -20,6 +20,8 @@ export const dispatch = {
     plate: 'Waiting for the plate to be cleared.',
     offline: 'The printer is offline.',
     switchedOff: 'The printer is switched off.',
+    inUse: 'Someone is using the printer.',
+    noStorage: 'The printer needs a memory card or USB drive.',
     notReady: 'The printer is not ready.',
     noJob: 'No waiting job can start automatically on this printer.',
     needsSpool: 'The waiting jobs need another spool.',

@@ -3,7 +3,10 @@ import { useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { FormProvider, useWatch } from 'react-hook-form';
 import type { ConnectionTest } from '../../../../shared/contract/printer-control.ts';
-import { formatPrinterProblem } from '../../../../shared/contract/printer-messages.ts';
+import {
+  formatPrinterProblem,
+  formatReportedProblems,
+} from '../../../../shared/contract/printer-messages.ts';
 import type { PrinterInfo } from '../../../../shared/contract/printer-status.ts';
 import type { Printer } from '../../../../shared/domain/model.ts';
 import { normaliseAddress } from '../../../../shared/drivers/address.ts';
@@ -185,8 +188,8 @@ function describeTest(
   if (result === null) return ['bad', t('account.unreachable')];
   if (!result.ok) return ['bad', formatPrinterProblem(translator, result.problem)];
   const { info, report } = result;
-  if (report.problem !== null)
-    return ['warning', `${t('connect.works')} ${formatPrinterProblem(translator, report.problem)}`];
+  const problems = formatReportedProblems(translator, report);
+  if (problems.length > 0) return ['warning', [t('connect.works'), ...problems].join(' ')];
   const description = [info.model ?? info.name, info.version].filter(Boolean).join(', ');
   return ['good', description === '' ? t('connect.works') : t('connect.worksWith', { description })];
 }

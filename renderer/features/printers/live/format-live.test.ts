@@ -45,6 +45,17 @@ it('raises an alert for a question, but not for other use of the printer', () =>
   expect(describe({ kind: 'other', text: 'WARP' })).toEqual([[], expect.stringContaining('WARP')]);
 });
 
+it('asks for a memory card even if the printer has another problem', () => {
+  const storage = { state: 'missing', freeBytes: null } as const;
+  const alerts = (code: 'developerMode' | 'storageMissing') =>
+    formatAlerts(ENGLISH, failedPrinter({ state: 'idle', problem: { code, detail: '' }, storage }));
+  expect(alerts('developerMode')).toEqual([
+    expect.stringContaining('Developer'),
+    ...alerts('storageMissing'),
+  ]);
+  expect(alerts('storageMissing')).toEqual([expect.stringContaining('memory card')]);
+});
+
 it('calls a tray empty only if the printer does', () => {
   const content = (loaded: boolean | null) => formatTrayContent(ENGLISH, { ...unknownTray(1, 'A1'), loaded });
   expect([false, true, null].map(content)).toEqual(['Empty', 'Loaded', 'Unknown']);

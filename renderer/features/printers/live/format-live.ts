@@ -3,6 +3,7 @@ import {
   formatBusyWith,
   formatPrinterFault,
   formatPrinterProblem,
+  formatReportedProblems,
 } from '../../../../shared/contract/printer-messages.ts';
 import {
   faultDetail,
@@ -48,11 +49,11 @@ export function formatFailure(
 /** The printer's current faults, question and problem, the most urgent first. */
 export function formatAlerts(translator: Translator, { status }: LivePrinter): readonly string[] {
   if (status === undefined) return [];
-  const { state, problem, busyWith, faults } = status;
+  const { state, busyWith, faults } = status;
   return unique([
     ...faults.map((fault) => formatPrinterFault(translator, fault)),
     ...(state === 'busy' && busyWith?.kind === 'question' ? [formatBusyWith(translator, busyWith)] : []),
-    ...(problem === null ? [] : [formatPrinterProblem(translator, problem)]),
+    ...formatReportedProblems(translator, status),
   ]);
 }
 
