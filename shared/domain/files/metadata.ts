@@ -24,8 +24,17 @@ export const PlateFilament = z.strictObject({
   volumeMm3: z.number().positive().optional(),
   /** Bambu Lab's id of the filament profile (`tray_info_idx`), such as `GFA00`. */
   profileId: requiredLine(40).optional(),
+  /** The colour is the slicer's factory default, so nobody chose it. */
+  defaultColour: z.literal(true).optional(),
+  /** The nozzle that prints it. If absent, the file's `nozzleUm` applies. */
+  nozzleUm: Nozzle.optional(),
+  /** Present on a printer whose slots are shared between two nozzles. */
+  side: z.enum(['left', 'right']).optional(),
 });
 export type PlateFilament = z.output<typeof PlateFilament>;
+
+const Extent = z.number().positive().nullable();
+const Volume = z.strictObject({ widthMm: Extent, depthMm: Extent, heightMm: Extent });
 
 export const Plate = z.strictObject({
   /** The plate's number in the slicer, counted from 1. Unsliced plates are left out, so there can be gaps. */
@@ -36,6 +45,14 @@ export const Plate = z.strictObject({
   objectCount: Count.min(1).nullable(),
   /** Whether the plate has a picture. */
   thumbnail: z.boolean(),
+  /** The build plate that it was sliced for, such as `Textured PEI Plate`. */
+  plateType: requiredLine(40).optional(),
+  /** The build volume of the slicer's printer profile. */
+  buildVolume: Volume.optional(),
+  /** The smallest build volume that holds the print where it is placed. */
+  requiredVolume: Volume.optional(),
+  /** A filament changer that the G-code drives even if it has only one filament, such as `MMU3`. */
+  changer: requiredLine(40).optional(),
 });
 export type Plate = z.output<typeof Plate>;
 
