@@ -3,6 +3,7 @@ import { productName } from '../../../shared/contract/refusal-messages.ts';
 import type { Filament, Shop, Spool } from '../../../shared/domain/model.ts';
 import { type FilamentStock, needsReorder, stockOf } from '../../../shared/domain/filaments/stock.ts';
 import { colourMatches, materialFamily, normalizeColour } from '../../../shared/domain/filaments/matching.ts';
+import { familyOf } from '../../../shared/domain/filaments/materials.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
 import { byId, groupBy, weakMemo } from '../../lib/collections.ts';
 import { getSpoolWarning } from '../../../shared/domain/spools/warning.ts';
@@ -61,7 +62,7 @@ export const isStocked = (filaments: Shop['filaments'], material: string, colour
   filamentsInOrder(filaments).some(
     (filament) =>
       filament.spools > 0 &&
-      materialFamily(filament.material) === materialFamily(material) &&
+      familyOf(filament) === materialFamily(material) &&
       (colour === null || colourMatches(colour, filament)),
   );
 
@@ -69,7 +70,7 @@ export const isStocked = (filaments: Shop['filaments'], material: string, colour
 export function coloursOf(filaments: Shop['filaments'], material: string): readonly string[] {
   const colours = new Map<string, string>();
   for (const filament of filamentsInOrder(filaments)) {
-    if (filament.retired || materialFamily(filament.material) !== materialFamily(material)) continue;
+    if (filament.retired || familyOf(filament) !== materialFamily(material)) continue;
     const key = normalizeColour(filament.colour);
     if (!colours.has(key)) colours.set(key, filament.colour);
   }

@@ -3,12 +3,21 @@ import { lowerCase, upperCase } from '../letter-case.ts';
 import { unique } from '../text.ts';
 import { difference, toOklab, type Oklab } from './colour-space.ts';
 import type { Filament } from './schema.ts';
-import { BASIC_COLOURS, GRADES, OTHER_COLOURS, PALETTE, POLYMERS, SHADES, VARIANTS } from './vocabulary.ts';
+import {
+  BASIC_COLOURS,
+  GRADES,
+  IMPLIED_POLYMERS,
+  OTHER_COLOURS,
+  PALETTE,
+  POLYMERS,
+  SHADES,
+  VARIANTS,
+} from './vocabulary.ts';
 
 const CACHE_SIZE = 4_096;
 
 /** A shop has few distinct names, and the queue compares them for every job and spool. */
-function memoize<T>(compute: (text: string) => T): (text: string) => T {
+export function memoize<T>(compute: (text: string) => T): (text: string) => T {
   const cache = new Map<string, T>();
   return (text) => {
     let value = cache.get(text);
@@ -32,33 +41,48 @@ function splitCompound(word: string, accepts: (head: string, tail: string) => bo
 
 const isMaterialWord = (word: string) => POLYMERS.has(word) || VARIANTS.has(word) || GRADES.has(word);
 
+/** The upper-case words and numbers of a material's name: `PA`, `6` and `CF` for `pa6cf`. */
+export const materialWords = (name: string): string[] =>
+  wordsOf(upperCase(name).replace(/['’]S\b/g, ''))
+    .join(' ')
+    .replace(/PET G\b/g, 'PETG')
+    .replace('LIGHT WEIGHT', 'LW')
+    .replace(/\b(METAL|STEEL|BRONZE|COPPER|BRASS)L? FILL(?:ED)?\b/, '$1FILL')
+    // Bambu Lab's earlier names.
+    .replace(/\bSUPPORT W\b/, 'SUPPORT FOR PLA')
+    .replace(/\bSUPPORT G\b/, 'SUPPORT FOR PA')
+    .split(' ')
+    .flatMap((word) =>
+      isMaterialWord(word) ? word : splitCompound(word, (a, b) => isMaterialWord(a) && isMaterialWord(b)),
+    );
+
+/** Slicers file a support material under one polymer, even if it serves two. Soluble ones are just that polymer. */
+function supportFamily(polymers: readonly string[]): string {
+  const soluble = ['PVA', 'BVOH', 'HIPS'].find((polymer) => polymers.includes(polymer));
+  return soluble ?? `${['PLA', 'PA'].find((polymer) => polymers.includes(polymer)) ?? polymers[0]}-SUPPORT`;
+}
+
 /**
  * Returns the name shared by materials that can replace each other: the polymers, then any fillers. Brands,
  * grades and finishes are dropped, so `Silk PLA+` is `PLA` and `Carbon Fiber PLA` is `PLA-CF`. An unknown
  * material is its own family, ignoring case and punctuation. A family is its own family.
  */
 export const materialFamily = memoize((name): string => {
-  const text = upperCase(name);
-  const words = wordsOf(text.replace(/['’]S\b/g, ''))
-    .join(' ')
-    .replace(/PET G\b/g, 'PETG')
-    .replace('LIGHT WEIGHT', 'LW')
-    .split(' ')
-    .flatMap((word) =>
-      isMaterialWord(word) ? word : splitCompound(word, (a, b) => isMaterialWord(a) && isMaterialWord(b)),
-    );
-  // Descending, which gives the usual PC-ABS and PLA-PHA.
-  const polymers = unique(words.flatMap((word) => POLYMERS.get(word) ?? []))
-    .sort()
-    .reverse();
+  const words = materialWords(name);
   // Carbon black is a colour, not a fibre.
   const fillers = words.filter(
     (word, i) => !(word === 'CARBON' && /^(BLACK|SCHWARZ)$/.test(words[i + 1] ?? '')),
   );
   const variants = unique(fillers.flatMap((word) => VARIANTS.get(word) ?? [])).sort();
-  // PrusaSlicer calls TPU "FLEX".
-  if (polymers.length === 0 && variants.includes('FLEX')) polymers.push('TPU');
-  if (polymers.length === 0) return words.join('-') || text;
+  const named = words.flatMap((word) => POLYMERS.get(word) ?? []);
+  const implied = [...variants, ...words].flatMap((word) => IMPLIED_POLYMERS.get(word) ?? []).slice(0, 1);
+  // Descending, which gives the usual PC-ABS. PLA/PHA is sold and sliced as PLA.
+  const polymers = unique(named.length > 0 ? named : implied)
+    .filter((polymer) => !(polymer === 'PHA' && named.includes('PLA')))
+    .sort()
+    .reverse();
+  if (polymers.length === 0) return words.join('-') || upperCase(name);
+  if (variants.includes('SUPPORT')) return supportFamily(polymers);
   const isElastomer = polymers.includes('TPU') || polymers.includes('TPE');
   return [...polymers, ...variants.filter((variant) => !(isElastomer && variant === 'FLEX'))].join('-');
 });

@@ -1,32 +1,174 @@
 /** Compares materials, and works out a material from everything that is said about it. */
-import { materialFamily } from './matching.ts';
-import type { Filament } from './schema.ts';
-import { POLYMERS } from './vocabulary.ts';
+import { upperCase } from '../letter-case.ts';
+import { unique } from '../text.ts';
+import { materialFamily, materialWords, memoize } from './matching.ts';
+import { MaterialName, type Filament } from './schema.ts';
+import { BASIC_COLOURS, POLYMERS, PROFILE_IDS, SHADES } from './vocabulary.ts';
 
 /** What a slicer or a printer says about a filament besides its type. */
 export type FilamentProfile = Readonly<{ name?: string | null; profileId?: string | null }>;
+
+const anyOf = (words: Iterable<string>) => `(?:${[...words].map(upperCase).join('|')})`;
+const POLYMER = `${anyOf(POLYMERS.keys())}(?: \\d+)?`;
+const COLOUR = anyOf([...BASIC_COLOURS.keys(), ...SHADES.keys(), 'grün', 'colou?r(?:ed)?', 'look', 'effect']);
+const FILLED = '(?:FIB(?:ER|RE)S?|FASER|FILL?(?:ED)?|COMPOSITE|REINFORCED)';
+
+/** Matches whole words of a phrase. */
+const phrase = (source: string, flags = '') => new RegExp(`(?<![^ ])(?:${source})(?![^ ])`, flags);
+type Patterns = readonly (readonly [variant: string, pattern: RegExp])[];
+const patterns = (table: Record<string, string>): Patterns =>
+  Object.entries(table).map(([variant, source]) => [variant, phrase(source)]);
+
+/** Phrases that state a variant wherever they stand. Names also hold colours, so Steel or Flame alone never does. */
+const CERTAIN = patterns({
+  CF: `[RL]?CF|CFJET|CARBON ?${FILLED}|CARBONX|FILACARBON|KOHLEFASER|(?:RIGID|ADURA) X`,
+  GF: `GF|GLASS? ?${FILLED}|FIB(?:ER|RE) ?GLASS`,
+  AF: 'ARAMID|KEVLAR',
+  WOOD: `(?:WOOD|HOLZ|TIMBER|BAMBOO|CORK) ?${FILLED}|(?:FIBER|EASY)WOOD`,
+  METALFILL: `(?:METAL|STEEL|IRON|BRONZE|COPPER|BRASS) ?${FILLED}|(?:COMPOSITE|MAGNETIC) (?:IRON|STEEL)|MAGNETITE|TUNGSTEN \\d+`,
+  STONE: `STONE ?${FILLED}`,
+  GLOW: 'GLOW IN(?: THE)? DARK|GITD|GLOWFILL|GLOWEX|ULTRAGLOW|NACHTLEUCHTEND',
+  LW: 'LW|FOAMING',
+  ESD: 'ESD|STATIC DISSIPATIVE',
+  CONDUCTIVE: 'CONDUCTIVE',
+  FR: 'FLAME RETARDANT|FRJET|PRUSAMENT PETG V 0',
+});
+
+/** Words that state a variant in a product's name, but could mean anything in a printer's. */
+const LIKELY = patterns({
+  CF: `${POLYMER} CARBON(?! (?:ROD )?${COLOUR})|CARBON ${POLYMER}`,
+  // After another grade, as in Matte PLA Wood, it is a colour.
+  WOOD: `(?:(?<!(?:MATTE|SILK|LW) )${POLYMER} |^(?=WOOD ))(?:WOOD|HOLZ)(?! (?:BROWN|BRAUN|COLO|LOOK|EFFECT))|(?:WOOD|HOLZ) ${POLYMER}`,
+  // Luminous Bright Orange is a RAL colour.
+  GLOW: 'GLOW|LUMINOUS(?! BRIGHT)',
+  LW: 'AERO(?! BLUE)',
+  FR: 'FR',
+  FLEX: `(?:SOFT|FLEX|FLEXIBLE) PLA|PLA FLEX(?:IBLE)?(?! PLATE)`,
+});
+
+/** A profile is named after its product. As the whole name of a spool, these are usually its colour. */
+const IN_PROFILES = patterns({ CF: `CARBON(?! (?:ROD )?${COLOUR})`, WOOD: `WOOD(?! ${COLOUR})` });
+
+/** Printers, nozzles and denials, whose words say nothing about the filament. */
+const IRRELEVANT = phrase(
+  '(?:X 1|CENTAURI(?: 2)?) CARBON|CARBON (?:X 1|STEEL)|X CF PRO|(?:NO|NON|NOT|WITHOUT|OHNE|KEINE?)(?: FOR)? [^ ]+(?: FIB[^ ]+)?',
+  'g',
+);
+
+/** A support material's name, with the polymers that it is for, if any. Not a remark such as "tree supports". */
+const SUPPORT = phrase(
+  `(?:(?:POLY)?SUPPORT|STÜTZMATERIAL)(?: MATERIAL| FILAMENT)? (?:FOR|FÜR)((?: ${POLYMER})+)|` +
+    `SUPPORT (?:MATERIAL|FILAMENT)|POLYSUPPORT|BREAKAWAY|STÜTZMATERIAL|` +
+    `^SUPPORT (?:${POLYMER}|${COLOUR})|${POLYMER} SUPPORT(?=$| ${COLOUR})`,
+);
+
+/** Materials that slicers file under a related type, having none of their own for them. */
+const FILED_UNDER = new Map(
+  Object.entries({
+    ABS: ['ASA', 'PC ABS'],
+    PC: ['PC ABS', 'PC PBT'],
+    PET: ['PETG'],
+    PETG: ['PCTG'],
+    PVA: ['BVOH'],
+    TPU: ['TPE', 'PEBA'],
+  }),
+);
+
+const polymersOf = memoize((family) => family.split('-').filter((word) => POLYMERS.has(word)));
+
+/** Splits a name at punctuation that ends a phrase, so that `PLA Wood - Brown` is not the colour Wood Brown. */
+const phrasesOf = (name: string): string[] =>
+  name.split(/ [-–] |[(),|]/).map((part) => materialWords(part).join(' ').replace(IRRELEVANT, '').trim());
+
+const variantsIn = (phrases: readonly string[], ...tables: Patterns[]): string[] =>
+  tables.flat().flatMap(([variant, pattern]) => (phrases.some((text) => pattern.test(text)) ? variant : []));
+
+/** Whether a name can be about a material of this family. One of no known polymer, such as `Support`, allows any. */
+const allows = (family: string, polymers: readonly string[]) =>
+  polymersOf(family).length === 0 || polymersOf(family).some((polymer) => polymers.includes(polymer));
+
+/** Returns the support material that the phrases name. Plain PETG that is used as "support for PLA" is none. */
+function supportIn(phrases: readonly string[], family: string): string | undefined {
+  const match = phrases.map((text) => SUPPORT.exec(text)).find((found) => found !== null);
+  if (match === undefined) return undefined;
+  const targets = match[1];
+  if (targets === undefined) return materialFamily(`${family} SUPPORT`);
+  return allows(family, polymersOf(materialFamily(targets)))
+    ? materialFamily(`SUPPORT${targets}`)
+    : undefined;
+}
+
+/** Returns `type` with what the `phrases` of its name say about the polymer, and with the `variants` it lacks. */
+function refine(type: string, phrases: readonly string[], variants: readonly string[]): string {
+  const family = materialFamily(type);
+  const support = supportIn(phrases, family);
+  if (support !== undefined) return support === family ? type : support;
+  const polymers = polymersOf(family).join('-');
+  const named = unique(
+    phrases.flatMap((text) => text.split(' ').flatMap((word) => POLYMERS.get(word) ?? [])),
+  );
+  const actual = FILED_UNDER.get(polymers)?.find((other) => other === named.join(' '));
+  const base = actual === undefined ? type : actual.replace(' ', '-') + family.slice(polymers.length);
+  return variants.reduce((material, variant) => {
+    const refined = `${material}-${variant}`;
+    const [before, after] = [materialFamily(material), materialFamily(refined)];
+    return before === after || before.split('-').includes(variant) ? material : refined;
+  }, base);
+}
 
 /**
  * Adds the filler or purpose that only a profile states: `PETG` with `Prusament PETG Carbon Fiber` is `PETG-CF`. Returns
  * `type` unchanged if the profile adds nothing.
  */
-export function refineMaterial(type: string, _profile: FilamentProfile): string {
-  return type;
+export const refineMaterial = (type: string, { name, profileId }: FilamentProfile): string =>
+  refinedTypes(type)(profileId ?? '')(name ?? '');
+
+const refinedTypes = memoize((type) =>
+  memoize((profileId) => memoize((name) => refineByProfile(type, profileId, name))),
+);
+
+function refineByProfile(type: string, profileId: string, name: string): string {
+  if (type.trim() === '') return type;
+  // The printer follows the @. Bambu Studio appends the name of the project that a profile came from.
+  const [product = '', ...rest] = name.replace(/\([^@]*\.3mf\)/gi, '').split('@');
+  const phrases = phrasesOf(product);
+  const variants = [
+    ...variantsIn(phrases, CERTAIN, LIKELY, IN_PROFILES),
+    ...variantsIn(rest.flatMap(phrasesOf), CERTAIN),
+  ];
+  const refined = refine(withProfileId(type, profileId), phrases, variants);
+  return MaterialName.safeParse(refined).success ? refined : type;
 }
 
-/** The material family of a product in stock. */
-export const familyOf = ({ material }: Pick<Filament, 'material' | 'colour'>): string =>
-  materialFamily(material);
+/** Other makers' profiles reuse Bambu Lab's ids, so an id counts only for its own polymer. */
+function withProfileId(type: string, profileId: string): string {
+  const [family, known] = [materialFamily(type), PROFILE_IDS.get(profileId)];
+  if (known === undefined) return type;
+  return family === polymersOf(known).join('-') || family === 'SUPPORT' ? known : type;
+}
+
+const families = memoize((material) =>
+  memoize((name) => {
+    const phrases = phrasesOf(name);
+    return materialFamily(refine(material, phrases, variantsIn(phrases, CERTAIN, LIKELY)));
+  }),
+);
+
+/**
+ * The material family of a product in stock. Its colour is read too, because that holds the whole name of a product
+ * from Spoolman or a spreadsheet: `PLA` in `Support for PLA White` is `PLA-SUPPORT`.
+ */
+export const familyOf = ({ material, colour }: Pick<Filament, 'material' | 'colour'>): string =>
+  families(material)(colour);
 
 /** Polymers that print with nearly the same settings. */
 const CLOSE_POLYMERS = [
   ['ABS', 'ASA'],
-  ['PETG', 'PCTG', 'CPE'],
-  ['TPU', 'TPE'],
+  ['PETG', 'PCTG', 'CPE', 'PET'],
+  ['PA', 'PPA'],
+  ['TPU', 'TPE', 'PEBA'],
   ['PVA', 'BVOH'],
 ];
-
-const polymersOf = (family: string) => family.split('-').filter((word) => POLYMERS.has(word));
 
 const isClose = (a: string, b: string) =>
   a === b || CLOSE_POLYMERS.some((group) => group.includes(a) && group.includes(b));

@@ -1,5 +1,5 @@
 /**
- * The words that `matching.ts` understands. `apply` depends on them, so after a release a change needs a new
+ * The words that `matching.ts` and `materials.ts` understand. `apply` depends on them, so after a release a change needs a new
  * rules version.
  */
 
@@ -13,16 +13,23 @@ const spellings = (table: Record<string, string>): ReadonlyMap<string, string> =
 
 export const POLYMERS = spellings({
   PLA: 'EPLA RPLA HTPLA',
-  PETG: 'EPETG RPETG',
+  PETG: 'EPETG RPETG XPETG',
   PET: 'RPET',
-  ABS: 'EABS',
+  ABS: 'EABS RABS ABST',
   ASA: 'EASA',
   TPU: 'ETPU',
-  PA: 'NYLON POLYAMIDE POLYAMID COPA EPA PAHT',
+  PA: 'NYLON POLYAMIDE POLYAMID COPA EPA PAHT ULTRAPA',
   PC: 'POLYCARBONATE POLYCARBONAT EPC',
   PP: 'POLYPROPYLENE POLYPROPYLEN',
   ...{ BVOH: '', CPE: '', HIPS: '', PBT: '', PCTG: '', PEBA: '', PEEK: '', PEI: '', PEKK: '', PHA: '' },
   ...{ PMMA: '', POM: '', PPA: '', PPS: '', PTFE: '', PVA: '', PVB: '', TPE: '' },
+  ...{ EVA: '', PE: '', PVDF: '' },
+});
+
+/** Names that slicers and SpoolmanDB use in place of a polymer. PrusaSlicer calls TPU "FLEX". */
+export const IMPLIED_POLYMERS = spellings({
+  PLA: 'WOOD SILK GREENTEC BIOFUSION FLAX PEARL',
+  TPU: 'FLEX',
 });
 
 /** Fillers and variants that need another nozzle or profile, or give the part other properties. */
@@ -31,7 +38,8 @@ export const VARIANTS = spellings({
   GF: 'GLASS GLASSFIBER GLASSFIBRE FIBERGLASS FIBREGLASS GLASFASER',
   AF: 'ARAMID KEVLAR',
   WOOD: 'WOODFILL HOLZ BAMBOO CORK',
-  METAL: 'METALL METALFILL STEEL IRON TUNGSTEN MAGNETIC BRONZEFILL COPPERFILL STEELFILL',
+  // Not METAL: in Bambu Lab's, QIDI's and Snapmaker's "PLA Metal", that is only a look.
+  METALFILL: 'MAGNETITE BRASSFILL STEEL IRON TUNGSTEN MAGNETIC BRONZEFILL COPPERFILL STEELFILL',
   STONE: 'STONEFILL CERAMIC',
   GLOW: 'GITD LUMINOUS',
   LW: 'AERO FOAM FOAMING LIGHTWEIGHT',
@@ -39,7 +47,29 @@ export const VARIANTS = spellings({
   CONDUCTIVE: '',
   FR: 'FLAME',
   FLEX: 'FLEXIBLE SOFT',
-  SUPPORT: 'S BREAKAWAY POLYSUPPORT',
+  SUPPORT: 'S SUP BREAKAWAY POLYSUPPORT STÜTZMATERIAL',
+});
+
+/**
+ * What Bambu Studio's `filament_id` (a tray's `tray_info_idx`) stands for, where the type that comes with it can
+ * leave something out.
+ */
+export const PROFILE_IDS = spellings({
+  'PLA-CF': 'GFA50 GFL98',
+  'PLA-GLOW': 'GFA12',
+  'PLA-LW': 'GFA11',
+  'PLA-SUPPORT': 'GFS00 GFS02 GFS05',
+  'PLA-WOOD': 'GFA16',
+  'PETG-CF': 'GFG50 GFG98 GFL55',
+  'PETG-ESD': 'GFL06',
+  'ABS-GF': 'GFB50',
+  'ABS-SUPPORT': 'GFS06',
+  'ASA-CF': 'GFB51',
+  'ASA-LW': 'GFB02',
+  'PA-CF': 'GFL50 GFL52 GFL53 GFN03 GFN04 GFN05',
+  'PA-GF': 'GFL51 GFN08',
+  'PA-SUPPORT': 'GFS01 GFS03',
+  'PC-FR': 'GFC01',
 });
 
 /** Grades that are often written without a space, as in `PLAPLUS`. They do not change the family. */
