@@ -1,14 +1,25 @@
 /** Values as a parser found them, and their conversion to valid metadata. Implausible values become null. */
 import type { z } from 'zod';
+import { refineMaterial } from '../../../shared/domain/filaments/materials.ts';
 import { FileMetadata, MAX_TOOLS, Plate, PlateFilament } from '../../../shared/domain/files/metadata.ts';
 import { crossSection, weightOf } from '../../../shared/domain/files/weight.ts';
 import { Density, Diameter } from '../../../shared/domain/quantities.ts';
 import type { Thumbnail } from './thumbnails.ts';
+import { type Box, volumes } from './volume.ts';
 
-export interface RawFilament {
+export interface Extruder {
+  nozzleMm?: number;
+  side?: PlateFilament['side'];
+}
+
+export interface RawFilament extends Extruder {
   tool: number;
+  /** The commands print with it, even if no amount is stated. */
+  selected?: boolean;
   material?: string;
   colour?: string;
+  defaultColour?: boolean;
+  profileName?: string;
   profileId?: string;
   grams?: number;
   lengthMm?: number;
@@ -16,8 +27,6 @@ export interface RawFilament {
   diameterMm?: number;
   /** In g/cm³. */
   density?: number;
-  /** Of the tool that prints this filament. */
-  nozzleMm?: number;
   /** Cura's id for the material profile. */
   guid?: string;
 }
@@ -27,12 +36,21 @@ export interface RawPrint {
   slicer?: string;
   slicerVersion?: string;
   printerModel?: string;
-  /** Applies unless the first used filament has its own. */
+  /** Applies to the filaments that do not have their own. */
   nozzleMm?: number;
   seconds?: number;
   /** May include unused tools, which have no amounts. */
   filaments: RawFilament[];
+  /** The settings of every tool, used or not, by its number. */
+  profiles?: RawFilament[];
+  extruders?: Extruder[];
   objectCount?: number;
+  plateType?: string;
+  changer?: string;
+  /** The printer profile's build volume. */
+  bed?: Box;
+  /** Where the print is. */
+  extent?: Box;
 }
 
 export interface RawPlate extends RawPrint {
@@ -53,7 +71,8 @@ const plausible = (schema: z.ZodType, value?: number) =>
   valid(schema, round(value, 1000)) ? value : undefined;
 const threeDecimals = (value: number | undefined) => value && Math.round(value * 1000) / 1000;
 
-export const isUsed = (raw: RawFilament) => (raw.grams ?? raw.lengthMm ?? raw.volumeMm3) !== undefined;
+export const isUsed = (raw: RawFilament) =>
+  raw.selected === true || (raw.grams ?? raw.lengthMm ?? raw.volumeMm3) !== undefined;
 
 function usedFilaments({ filaments }: RawPrint): RawFilament[] {
   // A print with a single filament uses it, even if the amount is missing.
@@ -61,7 +80,18 @@ function usedFilaments({ filaments }: RawPrint): RawFilament[] {
   return Array.from({ length: MAX_TOOLS }, (_, tool) => used.find((raw) => raw.tool === tool) ?? []).flat();
 }
 
-function toFilament(raw: RawFilament): PlateFilament {
+function materialOf({ material, profileName, profileId }: RawFilament): string | null {
+  const schema = PlateFilament.shape.material;
+  // Braces are left by placeholders that the slicer did not fill in.
+  const type = material?.includes('{') ? null : valid(schema, material);
+  return (
+    type && (valid(schema, refineMaterial(type, { name: profileName?.slice(0, 200), profileId })) ?? type)
+  );
+}
+
+const toNozzle = (mm: number | undefined) => valid(FileMetadata.shape.nozzleUm, round(mm, 1000));
+
+function toFilament(raw: RawFilament, print: RawPrint, fileNozzleUm: number | null): PlateFilament {
   const { shape } = PlateFilament;
   const diameter = plausible(Diameter, raw.diameterMm);
   const density = plausible(Density, raw.density);
@@ -70,21 +100,40 @@ function toFilament(raw: RawFilament): PlateFilament {
   const volume = area && raw.lengthMm ? area * raw.lengthMm : raw.volumeMm3;
   const volumeMm3 = valid(shape.volumeMm3, threeDecimals(volume)) ?? undefined;
   const lengthMm = valid(shape.lengthMm, threeDecimals(raw.lengthMm ?? (area && volume && volume / area)));
-  // Braces are left by placeholders that the slicer did not fill in.
-  const material = raw.material?.includes('{') ? null : valid(shape.material, raw.material);
+  const material = materialOf(raw);
   const weightMg =
     valid(shape.weightMg, round(raw.grams, 1000)) ??
     valid(shape.weightMg, density && round(volume, density)) ??
     weightOf({ weightMg: null, lengthMm, volumeMm3 }, material);
   const profileId = valid(shape.profileId, raw.profileId);
+  const colourHex = valid(shape.colourHex, raw.colour?.slice(0, '#rrggbb'.length));
+  const nozzleUm = toNozzle(raw.nozzleMm ?? print.nozzleMm);
   return {
     tool: raw.tool,
     material,
-    colourHex: valid(shape.colourHex, raw.colour?.slice(0, '#rrggbb'.length)),
+    colourHex,
     weightMg,
     lengthMm,
     ...(weightMg === null && volumeMm3 !== undefined && { volumeMm3 }),
     ...(profileId && { profileId }),
+    ...(colourHex && raw.defaultColour && { defaultColour: true }),
+    ...(nozzleUm && nozzleUm !== fileNozzleUm && { nozzleUm }),
+    ...(raw.side && { side: raw.side }),
+  };
+}
+
+function toPlate(plate: RawPlate, fileNozzleUm: number | null): Plate {
+  const { shape } = Plate;
+  const plateType = valid(shape.plateType, plate.plateType);
+  return {
+    index: plate.index,
+    estimateSeconds: valid(shape.estimateSeconds, round(plate.seconds)),
+    filaments: usedFilaments(plate).map((raw) => toFilament(raw, plate, fileNozzleUm)),
+    objectCount: valid(shape.objectCount, plate.objectCount),
+    thumbnail: plate.thumbnail !== undefined,
+    ...(plateType && { plateType }),
+    ...volumes(plate.bed, plate.extent),
+    ...(plate.changer && { changer: plate.changer }),
   };
 }
 
@@ -92,19 +141,15 @@ export function toMetadata({ format, plates, project }: RawFile): FileMetadata {
   const { shape } = FileMetadata;
   const [first] = plates;
   const producer = first?.slicer ? first : project;
-  const nozzleMm = (first && usedFilaments(first)[0]?.nozzleMm) ?? first?.nozzleMm ?? project?.nozzleMm;
+  const nozzleUm = toNozzle(
+    (first && usedFilaments(first)[0]?.nozzleMm) ?? first?.nozzleMm ?? project?.nozzleMm,
+  );
   return {
     format,
     slicer: valid(shape.slicer, producer?.slicer),
     slicerVersion: valid(shape.slicerVersion, producer?.slicerVersion),
     printerModel: valid(shape.printerModel, first?.printerModel ?? project?.printerModel),
-    nozzleUm: valid(shape.nozzleUm, round(nozzleMm, 1000)),
-    plates: plates.map((plate) => ({
-      index: plate.index,
-      estimateSeconds: valid(Plate.shape.estimateSeconds, round(plate.seconds)),
-      filaments: usedFilaments(plate).map(toFilament),
-      objectCount: valid(Plate.shape.objectCount, plate.objectCount),
-      thumbnail: plate.thumbnail !== undefined,
-    })),
+    nozzleUm,
+    plates: plates.map((plate) => toPlate(plate, nozzleUm)),
   };
 }

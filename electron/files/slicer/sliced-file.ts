@@ -4,7 +4,8 @@ import type { FileMetadata } from '../../../shared/domain/files/metadata.ts';
 import { Archive } from './archive.ts';
 import { type ReadAt, readBgcode } from './bgcode.ts';
 import { blameFile, SlicedFileError } from './errors.ts';
-import { HEAD_BYTES, readGcode, TAIL_BYTES, toExcerpt } from './gcode.ts';
+import { readExcerpt } from './excerpt.ts';
+import { readGcode } from './gcode.ts';
 import { type RawFile, toMetadata } from './raw.ts';
 import { is3mf, read3mf } from './three-mf.ts';
 import { bestThumbnail, embeddedImages, type Thumbnail } from './thumbnails.ts';
@@ -32,9 +33,7 @@ function readPackage(archive: Archive): Promise<RawFile> {
 }
 
 async function readText(read: ReadAt, size: number): Promise<RawFile> {
-  const head = await read(0, HEAD_BYTES);
-  const tail = await read(Math.max(head.length, size - TAIL_BYTES), TAIL_BYTES);
-  const excerpt = toExcerpt(head, tail, size);
+  const excerpt = await readExcerpt(read, size);
   const print = readGcode(excerpt);
   const thumbnail = await bestThumbnail(embeddedImages(excerpt.head + (excerpt.tail ?? '')));
   return { format: 'gcode', plates: [{ ...print, index: 1, thumbnail }] };

@@ -2,11 +2,21 @@
 import { z } from 'zod';
 import { MAX_PLATES } from '../../../shared/domain/files/metadata.ts';
 import type { Archive } from './archive.ts';
+import { orcaColour } from './colours.ts';
+import { toExtruders } from './dialects.ts';
 import { SlicedFileError } from './errors.ts';
-import { positive } from './fields.ts';
+import { positive, unanimous } from './fields.ts';
 import { readGcode } from './gcode.ts';
-import { isUsed, type RawFilament, type RawFile, type RawPlate } from './raw.ts';
+import {
+  type Extruder,
+  isUsed,
+  type RawFilament,
+  type RawFile,
+  type RawPlate,
+  type RawPrint,
+} from './raw.ts';
 import { bestThumbnail, embeddedImages, MAX_IMAGE_BYTES } from './thumbnails.ts';
+import { type Box, range } from './volume.ts';
 
 const MODEL = '3d/3dmodel.model';
 export const plateEntry = (index: number) => `metadata/plate_${index}.gcode`;
@@ -15,10 +25,19 @@ const MAX_SETTINGS_BYTES = 1024 * 1024;
 
 const Text = z.string().optional().catch(undefined);
 const Elements = z.array(z.record(z.string(), Text).catch({})).catch([]);
-const Summary = z.object({ metadata: Elements, object: Elements, filament: Elements });
+const Summary = z.object({ metadata: Elements, object: Elements, filament: Elements, nozzle: Elements });
 type Summary = z.output<typeof Summary>;
 const SliceInfo = z.object({ config: z.object({ plate: z.array(Summary) }) });
-const Settings = z.object({ printer_model: Text, nozzle_diameter: z.array(Text).catch([]) });
+const Texts = z.array(Text).catch([]);
+const Settings = z.object({
+  printer_model: Text,
+  nozzle_diameter: Texts,
+  physical_extruder_map: Texts,
+  filament_settings_id: Texts,
+});
+type Settings = z.output<typeof Settings>;
+/** The lower bounds of X and Y, then the upper ones. */
+const Layout = z.object({ bbox_all: z.tuple([z.number(), z.number(), z.number(), z.number()]) });
 
 const property = (summary: Summary | undefined, name: string) =>
   summary?.metadata.find(({ key }) => key === name)?.value;
@@ -26,32 +45,94 @@ const property = (summary: Summary | undefined, name: string) =>
 /** Some numbers follow the locale of the computer that sliced the file. */
 const decimal = (text: string | undefined, factor = 1) => positive(text?.replace(',', '.'), factor);
 
+async function readJson<T>(archive: Archive, name: string, schema: z.ZodType<T>): Promise<T | undefined> {
+  const json = await archive.read(name, MAX_SETTINGS_BYTES);
+  try {
+    return schema.parse(JSON.parse(json.toString()));
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * The extruder of a filament on a printer with two sides. Bambu Studio itself goes by `filament_maps`, which counts
+ * from 1. `group_id` comes last, because with a nozzle rack it numbers the nozzles instead of the extruders.
+ */
+function extruderOf(
+  summary: Summary,
+  tool: number,
+  group: string | undefined,
+  extruders: Extruder[],
+  stated?: Extruder,
+) {
+  const number =
+    property(summary, 'filament_maps')?.split(/[ ,]/)[tool] ??
+    summary.nozzle.find(({ id }) => id === group)?.extruder_id;
+  return extruders[Number(number) - 1] ?? (stated?.side ? stated : extruders[Number.parseInt(group ?? '')]);
+}
+
 /** The summary knows best which filaments are used, but it rounds lengths to centimetres. */
-function mergeFilaments(summary: Summary | undefined, fromGcode: RawFilament[]): RawFilament[] {
-  const merged = (summary?.filament ?? []).map((filament): RawFilament => {
+function mergeFilaments(summary: Summary | undefined, print: RawPrint, settings?: Settings): RawFilament[] {
+  const extruders = print.extruders?.length
+    ? print.extruders
+    : toExtruders(
+        settings?.printer_model,
+        settings?.nozzle_diameter ?? [],
+        settings?.physical_extruder_map ?? [],
+      );
+  const merged = summary?.filament.map((filament): RawFilament => {
     const tool = Number(filament.id) - 1;
     const lengthMm = decimal(filament.used_m, 1000);
-    const same = fromGcode.find(
+    const profile = print.profiles?.[tool];
+    const same = print.filaments.find(
       (raw) => raw.tool === tool && Math.abs((raw.lengthMm ?? 0) - (lengthMm ?? 0)) <= 10,
     );
+    const extruder = extruders[0]?.side && extruderOf(summary, tool, filament.group_id, extruders, profile);
     return {
+      ...profile,
       ...same,
       tool,
-      material: filament.type ?? same?.material,
-      colour: filament.color ?? same?.colour,
+      material: filament.type ?? profile?.material,
+      ...orcaColour({ colour: filament.color ?? profile?.colour }),
+      profileName: profile?.profileName ?? settings?.filament_settings_id[tool],
       profileId: filament.tray_info_idx,
       grams: decimal(filament.used_g) ?? same?.grams,
       lengthMm: same?.lengthMm ?? lengthMm,
-      nozzleMm: decimal(filament.nozzle_diameter) ?? same?.nozzleMm,
+      nozzleMm:
+        decimal(filament.nozzle_diameter) ??
+        extruder?.nozzleMm ??
+        profile?.nozzleMm ??
+        extruders[tool]?.nozzleMm,
+      side: extruder?.side,
     };
   });
-  return merged.some(isUsed) ? merged : fromGcode;
+  return merged?.some(isUsed) ? merged : print.filaments;
 }
 
-async function readPlate(archive: Archive, index: number, summary: Summary | undefined): Promise<RawPlate> {
+/** Inflates the end of large G-code only if it has something to add. OrcaSlicer puts the settings there. */
+async function readProgram(archive: Archive, name: string, isSummarised: boolean) {
+  const start = await archive.gcode(name, { needsTail: !isSummarised });
+  const needsTail = start.tail === null && !start.head.includes('; CONFIG_BLOCK_START');
+  return needsTail ? archive.gcode(name, { needsTail }) : start;
+}
+
+/** The plate's layout adds the prime tower to the objects, but covers only the first layer. */
+async function readExtent(archive: Archive, index: number, objects: Box = {}): Promise<Box> {
+  const box = (await readJson(archive, `metadata/plate_${index}.json`, Layout))?.bbox_all;
+  if (!box) return objects;
+  const { x = [], y = [], height } = objects;
+  return { x: range([box[0], box[2], ...x]), y: range([box[1], box[3], ...y]), height };
+}
+
+async function readPlate(
+  archive: Archive,
+  index: number,
+  summary: Summary | undefined,
+  settings: Settings | undefined,
+): Promise<RawPlate> {
   const seconds = positive(property(summary, 'prediction'));
-  const needsTail = seconds === undefined || mergeFilaments(summary, []).length === 0;
-  const excerpt = await archive.gcode(plateEntry(index), { needsTail });
+  const isSummarised = seconds !== undefined && mergeFilaments(summary, { filaments: [] }).length > 0;
+  const excerpt = await readProgram(archive, plateEntry(index), isSummarised);
   const print = readGcode(excerpt);
   const picture = await archive.read(`metadata/plate_${index}.png`, MAX_IMAGE_BYTES);
   const objects = summary?.object.filter(({ skipped }) => skipped !== 'true') ?? [];
@@ -59,32 +140,25 @@ async function readPlate(archive: Archive, index: number, summary: Summary | und
     ...print,
     index,
     seconds: seconds ?? print.seconds,
-    nozzleMm: print.nozzleMm ?? positive(property(summary, 'nozzle_diameters')),
-    filaments: mergeFilaments(summary, print.filaments),
+    nozzleMm:
+      print.nozzleMm ?? positive(unanimous(property(summary, 'nozzle_diameters')?.split(/[ ,]/) ?? [])),
+    filaments: mergeFilaments(summary, print, settings),
     objectCount: objects.length || print.objectCount,
+    extent: await readExtent(archive, index, print.extent),
     thumbnail: (await bestThumbnail([picture])) ?? (await bestThumbnail(embeddedImages(excerpt.head))),
   };
 }
 
-function parseSettings(json: Buffer) {
-  try {
-    return Settings.parse(JSON.parse(json.toString()));
-  } catch {
-    return undefined;
-  }
-}
-
-async function readProject(archive: Archive): Promise<RawFile['project']> {
+async function readProject(archive: Archive, settings: Settings | undefined): Promise<RawFile['project']> {
   // The model can hold hundreds of megabytes of meshes, so it is not parsed.
   const model = (await archive.head(MODEL, 16 * 1024)).toString();
   const [, slicer, slicerVersion] =
     /name="Application">([A-Za-z_ ]{1,40})[- ]V?(\d[^<+ ]{0,40})/.exec(model) ?? [];
-  const settings = parseSettings(await archive.read('metadata/project_settings.config', MAX_SETTINGS_BYTES));
   return {
     slicer: slicer?.replace('_', ' '),
     slicerVersion,
     printerModel: settings?.printer_model,
-    nozzleMm: positive(settings?.nozzle_diameter[0]),
+    nozzleMm: positive(unanimous(settings?.nozzle_diameter ?? [])),
   };
 }
 
@@ -98,10 +172,11 @@ export async function read3mf(archive: Archive): Promise<RawFile> {
     throw new SlicedFileError('unsafeArchive', { detail: 'It has too many plates.' });
   const info = await archive.xml('metadata/slice_info.config', ['plate', ...Object.keys(Summary.shape)]);
   const summaries = SliceInfo.safeParse(info).data?.config.plate ?? [];
+  const settings = await readJson(archive, 'metadata/project_settings.config', Settings);
   const plates: RawPlate[] = [];
   for (const index of indexes.sort((a, b) => a - b)) {
     const summary = summaries.find((plate) => property(plate, 'index') === String(index));
-    plates.push(await readPlate(archive, index, summary));
+    plates.push(await readPlate(archive, index, summary, settings));
   }
-  return { format: '3mf', plates, project: await readProject(archive) };
+  return { format: '3mf', plates, project: await readProject(archive, settings) };
 }

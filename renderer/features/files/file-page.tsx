@@ -1,6 +1,6 @@
 import { ArrowLeft, SearchX } from 'lucide-react';
 import { type ReactNode, useMemo } from 'react';
-import type { Plate } from '../../../shared/domain/files/metadata.ts';
+import type { Plate, PlateFilament } from '../../../shared/domain/files/metadata.ts';
 import { ANY_TIME } from '../../../shared/domain/jobs/search.ts';
 import type { LibraryFile } from '../../../shared/domain/model.ts';
 import { EmptyState } from '../../components/empty-state.tsx';
@@ -76,8 +76,8 @@ export function FilePage({ file }: Readonly<{ file: LibraryFile | undefined }>) 
 }
 
 function PlateDetails({ file, plate }: FileProps & Readonly<{ plate: Plate }>) {
-  const { t, duration, grams } = useTranslator();
-  const { index, estimateSeconds, objectCount, filaments } = plate;
+  const { t, duration } = useTranslator();
+  const { index, estimateSeconds, objectCount, filaments, plateType, changer } = plate;
   const title = t('files.plate', { number: index });
   return (
     <section className="file-plate" aria-label={title}>
@@ -88,13 +88,12 @@ function PlateDetails({ file, plate }: FileProps & Readonly<{ plate: Plate }>) {
           {joinFacts(
             estimateSeconds !== null && duration(estimateSeconds * 1_000),
             objectCount !== null && t('files.objects', { count: objectCount }),
+            plateType ?? false,
+            changer !== undefined && t('files.page.changer', { changer }),
           )}
         </p>
-        {filaments.map(({ tool, material, colourHex, weightMg }) => (
-          <p key={tool} className="product">
-            <Swatch hex={colourHex} />
-            {joinFacts(material ?? t('files.unknownMaterial'), weightMg !== null && grams(weightMg))}
-          </p>
+        {filaments.map((filament) => (
+          <FilamentLine key={filament.tool} file={file} filament={filament} />
         ))}
         <div className="card-actions">
           {file.plates.length > 1 && <QueueButton file={file} plateIndex={index} />}
@@ -113,12 +112,42 @@ function PlateDetails({ file, plate }: FileProps & Readonly<{ plate: Plate }>) {
   );
 }
 
+/** Every nozzle size that the file uses, in µm. */
+const nozzlesOf = ({ nozzleUm, plates }: LibraryFile) =>
+  [...new Set([nozzleUm, ...plates.flatMap(({ filaments }) => filaments.map((one) => one.nozzleUm))])].filter(
+    (um) => typeof um === 'number',
+  );
+
+function FilamentLine({ file, filament }: FileProps & Readonly<{ filament: PlateFilament }>) {
+  const { t, grams, millimetres } = useTranslator();
+  const { tool, material, colourHex, defaultColour, weightMg, side, nozzleUm = file.nozzleUm } = filament;
+  const hasTools = file.plates.some(({ filaments }) => filaments.some((one) => one.tool > 0));
+  return (
+    <p className="product">
+      <Swatch hex={colourHex} />
+      {joinFacts(
+        hasTools && t('files.page.tool', { number: tool + 1 }),
+        material ?? t('files.unknownMaterial'),
+        weightMg !== null && grams(weightMg),
+        side !== undefined && t(`files.page.side.${side}`),
+        nozzleUm !== null && nozzlesOf(file).length > 1 && millimetres(nozzleUm),
+        defaultColour === true && t('files.page.defaultColour'),
+      )}
+    </p>
+  );
+}
+
 function FileDetails({ file }: FileProps) {
   const { t, millimetres, fileSize, dateAndTime } = useTranslator();
-  const { printerModel, nozzleUm, slicer, slicerVersion, tags } = file;
+  const { printerModel, slicer, slicerVersion, tags } = file;
   const facts: readonly (readonly [string, ReactNode])[] = [
     [t('files.page.model'), printerModel],
-    [t('files.page.nozzle'), nozzleUm === null ? null : millimetres(nozzleUm)],
+    [
+      t('files.page.nozzle'),
+      nozzlesOf(file)
+        .map((um) => millimetres(um))
+        .join(' · ') || null,
+    ],
     [t('files.page.slicer'), slicer === null ? null : `${slicer} ${slicerVersion ?? ''}`],
     [t('files.page.size'), fileSize(file.sizeBytes)],
     [t('files.page.added'), dateAndTime(file.createdAt)],
