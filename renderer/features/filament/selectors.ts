@@ -3,7 +3,7 @@ import { productName } from '../../../shared/contract/refusal-messages.ts';
 import type { Filament, Shop, Spool } from '../../../shared/domain/model.ts';
 import { type FilamentStock, needsReorder, stockOf } from '../../../shared/domain/filaments/stock.ts';
 import { colourMatches, materialFamily, normalizeColour } from '../../../shared/domain/filaments/matching.ts';
-import { familyOf } from '../../../shared/domain/filaments/materials.ts';
+import { familyOf, fullMaterial } from '../../../shared/domain/filaments/materials.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
 import { byId, groupBy, weakMemo } from '../../lib/collections.ts';
 import { getSpoolWarning } from '../../../shared/domain/spools/warning.ts';
@@ -54,6 +54,15 @@ export const materialsOf = weakMemo((filaments: Shop['filaments']): readonly str
     filamentsInOrder(filaments)
       .filter(({ retired }) => !retired)
       .map(({ material }) => material),
+  ),
+]);
+
+/** The same with what only a product's name states, as a job must ask for them. */
+export const fullMaterialsOf = weakMemo((filaments: Shop['filaments']): readonly string[] => [
+  ...new Set(
+    filamentsInOrder(filaments)
+      .filter(({ retired }) => !retired)
+      .map(fullMaterial),
   ),
 ]);
 

@@ -1,11 +1,12 @@
 import { useRef, useState } from 'react';
+import { PLATES } from '../../../shared/domain/printers/plates.ts';
 import type { ConnectionInput } from '../../../shared/contract/printer-control.ts';
 import type { Printer } from '../../../shared/domain/model.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { pickChanged } from '../../components/forms/pick-changed.ts';
 import { CommandForm } from '../../components/forms/command-form.tsx';
 import { printerDefaults } from '../../components/forms/schemas/defaults.ts';
-import { TextField } from '../../components/forms/fields.tsx';
+import { SuggestField, TextField } from '../../components/forms/fields.tsx';
 import { MoreFields } from '../../components/forms/more-fields.tsx';
 import { formatNumberListInput } from '../../components/forms/format-input.ts';
 import { useSchemas } from '../../components/forms/schemas/use-schemas.ts';
@@ -103,8 +104,9 @@ function CapabilityFields() {
         width={2}
         placeholder={formatNumberListInput([400, 600], decimal, 1_000)}
       />
-      <TextField
+      <SuggestField
         name="plate"
+        suggestions={PLATES}
         label={t('forms.fields.plate')}
         width={2}
         placeholder={t('forms.printer.plateExample')}

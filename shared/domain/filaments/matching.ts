@@ -1,5 +1,6 @@
 /** Decides whether a filament has the material and colour that a job asks for. */
 import { lowerCase, upperCase } from '../letter-case.ts';
+import { memoize } from '../memoize.ts';
 import { unique } from '../text.ts';
 import { difference, toOklab, type Oklab } from './colour-space.ts';
 import type { Filament } from './schema.ts';
@@ -13,21 +14,6 @@ import {
   SHADES,
   VARIANTS,
 } from './vocabulary.ts';
-
-const CACHE_SIZE = 4_096;
-
-/** A shop has few distinct names, and the queue compares them for every job and spool. */
-export function memoize<T>(compute: (text: string) => T): (text: string) => T {
-  const cache = new Map<string, T>();
-  return (text) => {
-    let value = cache.get(text);
-    if (value === undefined) {
-      if (cache.size >= CACHE_SIZE) cache.clear();
-      cache.set(text, (value = compute(text)));
-    }
-    return value;
-  };
-}
 
 /** Runs of letters or of digits. Explicit ranges, because `\p{L}` depends on the Unicode version. */
 const wordsOf = (text: string): string[] => text.match(/[0-9]+|[a-zA-Z\u00c0-\u1fff\u3001-\uffff]+/g) ?? [];

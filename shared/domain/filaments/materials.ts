@@ -1,7 +1,8 @@
 /** Compares materials, and works out a material from everything that is said about it. */
 import { upperCase } from '../letter-case.ts';
+import { memoize } from '../memoize.ts';
 import { unique } from '../text.ts';
-import { materialFamily, materialWords, memoize } from './matching.ts';
+import { materialFamily, materialWords } from './matching.ts';
 import { MaterialName, type Filament } from './schema.ts';
 import { BASIC_COLOURS, POLYMERS, PROFILE_IDS, SHADES } from './vocabulary.ts';
 
@@ -92,7 +93,8 @@ function supportIn(phrases: readonly string[], family: string): string | undefin
   const match = phrases.map((text) => SUPPORT.exec(text)).find((found) => found !== null);
   if (match === undefined) return undefined;
   const targets = match[1];
-  if (targets === undefined) return materialFamily(`${family} SUPPORT`);
+  if (targets === undefined)
+    return polymersOf(family).length === 0 ? undefined : materialFamily(`${family} SUPPORT`);
   return allows(family, polymersOf(materialFamily(targets)))
     ? materialFamily(`SUPPORT${targets}`)
     : undefined;
@@ -109,11 +111,12 @@ function refine(type: string, phrases: readonly string[], variants: readonly str
   );
   const actual = FILED_UNDER.get(polymers)?.find((other) => other === named.join(' '));
   const base = actual === undefined ? type : actual.replace(' ', '-') + family.slice(polymers.length);
-  return variants.reduce((material, variant) => {
+  const result = variants.reduce((material, variant) => {
     const refined = `${material}-${variant}`;
     const [before, after] = [materialFamily(material), materialFamily(refined)];
     return before === after || before.split('-').includes(variant) ? material : refined;
   }, base);
+  return MaterialName.safeParse(result).success ? result : type;
 }
 
 /**
@@ -136,8 +139,7 @@ function refineByProfile(type: string, profileId: string, name: string): string 
     ...variantsIn(phrases, CERTAIN, LIKELY, IN_PROFILES),
     ...variantsIn(rest.flatMap(phrasesOf), CERTAIN),
   ];
-  const refined = refine(withProfileId(type, profileId), phrases, variants);
-  return MaterialName.safeParse(refined).success ? refined : type;
+  return refine(withProfileId(type, profileId), phrases, variants);
 }
 
 /** Other makers' profiles reuse Bambu Lab's ids, so an id counts only for its own polymer. */
@@ -147,19 +149,23 @@ function withProfileId(type: string, profileId: string): string {
   return family === polymersOf(known).join('-') || family === 'SUPPORT' ? known : type;
 }
 
-const families = memoize((material) =>
+const fullMaterials = memoize((material) =>
   memoize((name) => {
     const phrases = phrasesOf(name);
-    return materialFamily(refine(material, phrases, variantsIn(phrases, CERTAIN, LIKELY)));
+    return refine(material, phrases, variantsIn(phrases, CERTAIN, LIKELY));
   }),
 );
 
+type Named = Pick<Filament, 'material' | 'colour'>;
+
 /**
- * The material family of a product in stock. Its colour is read too, because that holds the whole name of a product
+ * The material of a product in stock, with what only its colour states. That field holds the whole name of a product
  * from Spoolman or a spreadsheet: `PLA` in `Support for PLA White` is `PLA-SUPPORT`.
  */
-export const familyOf = ({ material, colour }: Pick<Filament, 'material' | 'colour'>): string =>
-  families(material)(colour);
+export const fullMaterial = ({ material, colour }: Named): string => fullMaterials(material)(colour);
+
+/** The material family of a product in stock. */
+export const familyOf = (filament: Named): string => materialFamily(fullMaterial(filament));
 
 /** Polymers that print with nearly the same settings. */
 const CLOSE_POLYMERS = [

@@ -3,6 +3,7 @@
  * the file is deleted.
  */
 import { z } from 'zod';
+import { fullMaterial } from '../filaments/materials.ts';
 import { omitUndefined } from '../fields.ts';
 import { fileIdsOf } from '../files/handlers.ts';
 import type { Plate, PlateFilament } from '../files/metadata.ts';
@@ -135,7 +136,8 @@ function completeMaterials(
 ): PartialMaterial[] {
   const filaments = filamentsOf(plate);
   const spool = draft.get('spools', body.spool ?? old[0]?.spool ?? '');
-  const fallback = body.material ?? (spool && draft.get('filaments', spool.filament)?.material) ?? null;
+  const assigned = spool && draft.get('filaments', spool.filament);
+  const fallback = body.material ?? (assigned && fullMaterial(assigned)) ?? null;
   const only: Body = filaments.length === 1 ? body : {};
   return materialsOf(
     filaments.map((filament) => ({ ...filament, material: only.material ?? filament.material ?? fallback })),

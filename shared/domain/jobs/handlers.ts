@@ -4,6 +4,7 @@
  * (`reservations.ts`); `../prints/` handles the printing.
  */
 import { z } from 'zod';
+import { fullMaterial } from '../filaments/materials.ts';
 import type { CommandResult, Meta } from '../results.ts';
 import { canonical, isSameValue } from '../state/canonical.ts';
 import type { Draft } from '../state/draft.ts';
@@ -213,7 +214,7 @@ export function unassignSpools(
       return {
         ...entry,
         spool: null,
-        material: filament.material,
+        material: fullMaterial(filament),
         colour: filament.colour,
         colourRequired: true,
       };

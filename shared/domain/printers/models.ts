@@ -4,82 +4,160 @@
  * key, and the keys must be equal: a prefix is not enough, because an A1 is not an A1 mini.
  */
 import { lowerCase } from '../letter-case.ts';
+import { memoize } from '../memoize.ts';
 import type { Printer } from './schema.ts';
 
 const MAKERS =
-  /\b(anker|anycubic|artillery|bambu|creality|elegoo|flashforge|flsun|lulzbot|prusa|qidi|raise|snapmaker|sovol|ultimaker|voron)(?: ?(?:3d|design|labs?|make|research|tech))?(?![a-z])/g;
-/** Nozzle sizes and remarks, as in `P1S 0.4 nozzle` or `MK4 (left)`. */
-const REMARKS = /\([^)]*\)|(?:hf)?\d\.\d+ ?(?:mm)? nozzle|#\d+/g;
-/** Accessories and filler words, which do not make a different model. */
+  /\b(anker|anycubic|artillery|bambu|creality|elegoo|flashforge|flsun|flying ?bear|geeetech|jgaurora|lulzbot|prusa|qidi|raise|rat ?rig|snapmaker|sovol|ultimaker|voron)(?: ?(?:3d|design|labs?|make|research|tech|technology))?(?![a-z])/g;
+/** Remarks, as in `MK4 (left)` or `Mini 2 | SE`. The brackets in `K1 (Max)` hold part of the model. */
+const REMARKS = /\((?!(?:mini|pro|plus|max|neo|[sk]e|[sv]\d)\))[^)]*\)|#\d+|\|.*/g;
+/** `0.4 nozzle`, `HF0.4`, `0,6 mm`. A Voron 0.2 is no nozzle size. */
+const NOZZLE =
+  /(?:hf)?\d[.,]\d+ ?(?:(?:mm ?)?(?:nozzle|düse)|mm\b)|(?<!voron.*|^)(?:\bhf|(?<=[ _]))0[.,]\d+/g;
+/** Filament changers. A `+` before one means "and", but the Plus in `K2 Plus CFS` belongs to the model. */
+const CHANGERS =
+  /(?:\+ *|\bwith |\bmit |\b\dx ?|\b)(?:ams(?:[ -]?(?:lite|ht|2(?: pro)?))?|cfs(?:-c)?|ace(?: 2)? pro|(?:qidi )?box|mmu ?\d?s?(?: single)?)\b/g;
+/** Hotends, bundles and filler words, which do not make a different model. */
 const EXTRAS =
-  /\b(?:(?:with |w |plus )?(?:ams(?: lite| 2 pro)?|cfs|mmu ?\d?s?)|combo|input shaper|hyper speed|original|i3|kit|(?:3d )?printer)\b/g;
+  /\b(?:hf|high flow|all metal hot ?end|(?:laser )?(?:full )?combo|laser|input shaper|hyper speed|corexz|original(?= +(?:i3|mk|mini|xl|core))|kit|firmware|(?:3d )?printer)\b/g;
+/** Some printers have a profile for each firmware. */
+const FIRMWARE = /\b(?:klipper|marlin|rrf)\b/;
 /** Profiles that say nothing about the machine, such as OrcaSlicer's `Generic Klipper Printer`. */
 const GENERIC =
-  /^(?:generic|custom|unknown|default|my(?:klipper|marlin|rrf|toolchanger)|(?:fdmprinter|fff|my)?$)/;
+  /^(?:generic|(?:smoothie)?custom|unknown|default|my(?:klipper|marlin|rrf|toolchanger)|(?:fdmprinter|fff|my|i3)?$)/;
 
 /** Applied in order to the name without its maker, spaces and punctuation. */
 const SYNONYMS: readonly (readonly [RegExp, string])[] = [
-  // Prusa's profile ids add input shaping, the MMU and the XL's tool count to the model.
-  [/^(mk\d+s?|mini|xl|coreonel?)(?:plus|is|mmu\d?s?|[125](?:t|tools?|toolheads?)?)*$/, '$1'],
-  [/^(?:i3|sidewinder)(?=.)|(?:bl|cr)touch$/, ''],
-  [/^mk3s$/, 'mk3'],
+  [/^(?:i3|sidewinder|sw(?=x))(?=.)|(?:bl|cr)touch$/, ''],
+  // Prusa's profile ids add input shaping, the MMU and the tool count to the model.
+  [/^(mk\d+s?|mini|xl|coreonel?)(?:plus|is|mmu?\d?s?)*$/, '$1'],
+  [/^(xl|coreonel?(?=plus|indx))(?:plus)?(indx)?(?:is|[1-8](?:t|tools?|toolheads?)?)*$/, '$1$2'],
+  // Prusa's firmware and profiles treat each of these pairs as one.
+  [/^(mk35?)s$/, '$1'],
+  [/^signatureoak$/, 'coreoneoak'],
   [/^x1carbon$/, 'x1c'],
   [/^a1m$/, 'a1mini'],
-  [/^ad(?=5m)/, 'adventurer'],
+  [/^(?:ad|adventurer)?(?=5[mx](?:pro)?$)/, 'adventurer'],
+  [/^(adventurer[34])(?:series|pro2?|lite|c)$/, '$1'],
+  [/^x(?=(?:plus|max|smart)\d)/, ''],
+  [/^(?:20?)?(a[123]50)t?/, '$1'],
+  [/^j1s$/, 'j1'],
+  [/^neptune1$/, 'neptune'],
+  [/^4maxpro20$/, '4maxpro2'],
+  [/^mega0$/, 'megazero'],
+  [/^ak$/, 'kosselpulley'],
+  [/^aklp$/, 'kossellinearplus'],
+  [/^qqsp$/, 'qqspro'],
+  [/^sr$/, 'superracer'],
 ];
-/** Vorons are named by series, revision and bed size: `Voron 2.4 350`, `Voron_v2_300_afterburner`. */
-const VORON = /^v?([012]|trident|switchwire).*?(?:(120|250|300|350).*)?$/;
 
-/** `maker` and `size` are undefined if the name does not state them. */
-type Model = Readonly<{ key: string; maker: string | undefined; size?: string | undefined }>;
+/** Kits are named by series, revision and bed size: `Voron 2.4 350`, `V2_350`, `V-Core 3.1 300mm`, `VC3_300`. */
+const KIT_SIZE = /(120|200|250|[345]00|350)(?:x\1)?(?!\d)(?:mm)?/;
+const KIT_SERIES: readonly (readonly [maker: string, pattern: RegExp, key: string])[] = [
+  ['voron', /^(?:v?0|zero).*/, '0'],
+  ['voron', /^v?([12]).*/, '$1'],
+  ['voron', /^(?:vt$|trident).*/, 'trident'],
+  ['voron', /^(?:vs|sw).*/, 'switchwire'],
+  ['ratrig', /^vc(?:ore)?(\d)\d?(?:(?:core)?xy|(hy)(?:brid)?|(idex.*))?$/, 'vcore$1$2$3'],
+];
 
-function parse(name: string): Model {
-  const words = lowerCase(name)
+/** The makers of profile ids that name none, and that another maker's model could be mistaken for. */
+const IMPLIED_MAKERS = [
+  ['prusa', /^(?:mini|xl\d?)(?:is)?$/],
+  ['voron', /^(?:v[02t]_\d{3}|vs_mk52)$/],
+  ['ratrig', /^vc\d_|^v-?core/],
+] as const;
+
+/**
+ * Different models that print each other's files, by `compatible_machine` in Bambu Studio's printer definitions and
+ * the compatibility groups in Prusa's firmware. An MK4S needs a compatibility mode for an MK4's file, so it is left out.
+ */
+const COMPATIBLE = [
+  { maker: 'bambu', keys: ['x1', 'x1c', 'x1e', 'p1p', 'p1s'] },
+  { maker: 'bambu', keys: ['h2d', 'h2dpro'] },
+  { maker: 'prusa', keys: ['mk4', 'mk39'] },
+  { maker: 'prusa', keys: ['mk4s', 'mk39s'] },
+];
+
+/** All but `key` are undefined if the name does not state them. */
+type Model = Readonly<Record<'maker' | 'size' | 'firmware', string | undefined> & { key: string }>;
+
+const modelOf = memoize((name): Model => {
+  const text = lowerCase(name).trim();
+  const words = text
+    .replace(/\b(?:bamboo|bbl)/, 'bambu')
     .replace(REMARKS, ' ')
+    .replace(NOZZLE, ' ')
+    .replaceAll('_', ' ')
+    .replace(/\bw\/ ?/, 'with ')
+    .replace(CHANGERS, ' ')
     .replaceAll('+', ' plus ')
     .replace(/[ !-/:-@[-`{-~]+/g, ' ');
-  const maker = [...words.matchAll(MAKERS)][0]?.[1];
-  const key = words.replace(MAKERS, '').replace(EXTRAS, '').replaceAll(' ', '');
-  const voron = maker === 'voron' ? VORON.exec(key) : null;
-  if (voron !== null) return { maker, key: voron[1] ?? key, size: voron[2] };
-  return { maker, key: SYNONYMS.reduce((text, [pattern, to]) => text.replace(pattern, to), key) };
-}
+  const maker =
+    [...words.matchAll(MAKERS)][0]?.[1]?.replace(' ', '') ??
+    IMPLIED_MAKERS.find(([, pattern]) => pattern.test(text))?.[0];
+  const firmware = FIRMWARE.exec(words)?.[0];
+  const key = words.replace(MAKERS, '').replace(EXTRAS, '').replace(FIRMWARE, '').replaceAll(' ', '');
+  const series = key.replace(KIT_SIZE, '');
+  const kit = KIT_SERIES.find(([kitMaker, pattern]) => kitMaker === maker && pattern.test(series));
+  if (kit !== undefined)
+    return { maker, firmware, key: series.replace(kit[1], kit[2]), size: KIT_SIZE.exec(key)?.[1] };
+  const usualKey = SYNONYMS.reduce((result, [pattern, to]) => result.replace(pattern, to), key);
+  return { maker, firmware, key: usualKey, size: undefined };
+});
 
-/** The queue compares every job with every printer, but a shop has few distinct names. */
-const parsed = new Map<string, Model>();
-const MAX_CACHED = 1_000;
+/**
+ * The models of a name that may list several, as in `MK3.5 & MK3.5S`, `Creality Ender-3 / Ender-3 v2` or
+ * `Tronxy X5SA/X5ST/Pro 400`. They share the maker and the size, and a bare `Pro` is a variant of the first.
+ */
+const modelsOf = memoize((name): readonly Model[] => {
+  const whole = modelOf(name);
+  const size = / \d{3}$/.exec(name)?.[0] ?? '';
+  const parts = name.slice(0, name.length - size.length).split(/(?<!\b[wW])\/|&+/);
+  if (parts.length === 1) return [whole];
+  const models = parts
+    .map((part) => modelOf((/^pro$/i.test(part) ? `${parts[0]} pro` : part) + size))
+    .filter(({ key }) => key !== '');
+  return [whole, ...models.map((model) => ({ ...model, maker: model.maker ?? whole.maker }))];
+});
 
-function modelOf(name: string): Model {
-  if (parsed.size > MAX_CACHED) parsed.clear();
-  const model = parsed.get(name) ?? parse(name);
-  parsed.set(name, model);
-  return model;
-}
+/** An unlisted maker stays in the key, so the model counts with and without it. */
+const printerModels = memoize((maker) =>
+  memoize((model) => [
+    ...modelsOf(`${maker} ${model}`),
+    ...(modelOf(maker).key === '' ? [] : modelsOf(model)),
+  ]),
+);
 
 /** Whether the name is a placeholder, such as `Unknown`. */
-export const isGenericModel = (name: string) => GENERIC.test(modelOf(name).key);
+export const isGenericModel = memoize((name) => GENERIC.test(modelOf(name).key));
 
 const agree = (a: string | undefined, b: string | undefined) => a === undefined || b === undefined || a === b;
 
-export function isSameModel(name: string, other: string): boolean {
-  const [a, b] = [modelOf(name), modelOf(other)];
-  return a.key === b.key && agree(a.maker, b.maker) && agree(a.size, b.size);
-}
+const isSame = (a: Model, b: Model) =>
+  a.key === b.key && agree(a.maker, b.maker) && agree(a.size, b.size) && agree(a.firmware, b.firmware);
+
+/** A bare `X1` is also PrusaSlicer's id of an Artillery printer, so it belongs to no group. */
+const belongsTo = ({ maker, keys }: (typeof COMPATIBLE)[number], model: Model) =>
+  keys.includes(model.key) && (model.maker === undefined ? model.key !== 'x1' : model.maker === maker);
+
+const isCompatible = (a: Model, b: Model) =>
+  COMPATIBLE.some((group) => belongsTo(group, a) && belongsTo(group, b));
+
+export const isSameModel = (name: string, other: string): boolean => isSame(modelOf(name), modelOf(other));
 
 /**
- * How well a file sliced for `slicedFor` suits a printer. It is `accepted` if it names no real model, or one of
- * the printer's `slicerModels`.
+ * How well a file sliced for `slicedFor` suits a printer. It is `accepted` if it names no real model, a compatible
+ * one, or one of the printer's `slicerModels`.
  */
 export function matchModel(
   slicedFor: string | null,
   { maker, model, slicerModels }: Pick<Printer, 'maker' | 'model' | 'slicerModels'>,
 ): 'same' | 'accepted' | 'other' {
   if (slicedFor === null || isGenericModel(slicedFor)) return 'accepted';
-  // An unlisted maker stays in the key, so try the model with and without it.
-  const names = modelOf(maker).key === '' ? [`${maker} ${model}`] : [`${maker} ${model}`, model];
-  // Some of Cura's profiles serve two models, such as `Creality Ender-3 / Ender-3 v2`.
-  const targets = [slicedFor, ...slicedFor.split('/')];
-  const isTarget = (name: string) => targets.some((target) => isSameModel(target, name));
-  if (names.some(isTarget)) return 'same';
-  return slicerModels.some(isTarget) ? 'accepted' : 'other';
+  const [targets, own] = [modelsOf(slicedFor), printerModels(maker)(model)];
+  const isTarget = (one: Model) => targets.some((target) => isSame(target, one));
+  if (own.some(isTarget)) return 'same';
+  if (own.some((one) => targets.some((target) => isCompatible(target, one)))) return 'accepted';
+  return slicerModels.some((name) => isTarget(modelOf(name))) ? 'accepted' : 'other';
 }

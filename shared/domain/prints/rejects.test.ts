@@ -121,6 +121,13 @@ describe('job.reject', () => {
     expect(shop.spool('S').reservedMg).toBe(850 * G);
   });
 
+  it('asks for the filler that only the name of the spool it gave up states', () => {
+    const shop = new ShopFixture().do(printer('P'), spool('S', {}, { colour: 'Carbon Fiber Black' }));
+    shop.do(job('J', { printer: 'P', spool: 'S', material: undefined }), start, finish);
+    shop.do({ type: 'spool.retire', id: 'S' }, reject);
+    expect(shop.job('J')).toMatchObject({ spool: null, material: 'PLA-CF' });
+  });
+
   it('blocks undoing the finish of a print whose parts were rejected since', () => {
     const shop = shopWith(CLIPS).do(start, finish);
     const undoFinish = undoLast(shop);

@@ -1,7 +1,8 @@
 import type { ReactNode } from 'react';
+import { PLATES } from '../../../../shared/domain/printers/plates.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { priorityOptions, formatPriority } from '../../../lib/format-job.ts';
-import { DeadlineField, SelectField, TextField } from '../../../components/forms/fields.tsx';
+import { DeadlineField, SelectField, SuggestField, TextField } from '../../../components/forms/fields.tsx';
 import { MoreFields } from '../../../components/forms/more-fields.tsx';
 import { PrinterOptions } from './record-options.tsx';
 import { useAllows } from '../../../store/access/auth-store.ts';
@@ -48,7 +49,13 @@ export function OrderFields({ priority, children }: Readonly<{ priority: number;
           placeholder={t('forms.any')}
           numeric
         />
-        <TextField name="plate" label={t('forms.fields.plate')} width={2} placeholder={t('forms.any')} />
+        <SuggestField
+          name="plate"
+          suggestions={PLATES}
+          label={t('forms.fields.plate')}
+          width={2}
+          placeholder={t('forms.any')}
+        />
         <TextField
           name="tags"
           label={t('forms.fields.tags')}

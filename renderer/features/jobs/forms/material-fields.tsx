@@ -11,7 +11,7 @@ import { materialValues, parseTools, toolField } from '../../../components/forms
 import { Swatch } from '../../../components/swatch.tsx';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
-import { coloursOf, freeMg, isStocked, materialsOf } from '../../filament/selectors.ts';
+import { coloursOf, freeMg, fullMaterialsOf, isStocked } from '../../filament/selectors.ts';
 import { SpoolBar } from '../../filament/spool-bar.tsx';
 import { SpoolLabel } from '../../filament/spool-label.tsx';
 import { SpoolOptions } from './record-options.tsx';
@@ -99,7 +99,7 @@ function MaterialRow({ tool }: Readonly<{ tool: number }>) {
             name={name('material')}
             label={t('forms.fields.material')}
             width={3}
-            suggestions={unique([...materialsOf(filaments), ...MATERIALS])}
+            suggestions={unique([...fullMaterialsOf(filaments), ...MATERIALS])}
           />
           <SuggestField
             name={name('colour')}
