@@ -14,6 +14,7 @@ import type { StoredBoots } from './data-dir/known-boots.ts';
 import type { Discovery } from '../cluster/discovery/types.ts';
 import { DRIVERS } from '../printers/drivers/drivers.ts';
 import type { Journal } from '../printers/journal.ts';
+import { checkLiveStart } from '../printers/live-preflight.ts';
 import { PrinterService } from '../printers/service.ts';
 import { BlobStore } from '../files/library/blob-store.ts';
 import { FileLibrary } from '../files/library/library.ts';
@@ -178,7 +179,8 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
   return {
     peerAddress,
     backupSource: { state: () => replica.state, barrier, library, shopKey: (id) => secrets.obtainKey(id) },
-    execute: (command, meta) => core.submit(command, meta),
+    execute: async (command, meta) =>
+      checkLiveStart(replica.shop, printers.statuses(), command) ?? core.submit(command, meta),
     library,
     printers,
     setSecret: (...args) => secrets.set(...args),

@@ -7,6 +7,9 @@ import {
 } from '../../shared/contract/printer-status.ts';
 import type { InternalCommand } from '../../shared/domain/commands.ts';
 import { printerBlock } from '../../shared/domain/dispatch/rules.ts';
+import type { Blocker } from '../../shared/domain/preflight/blockers.ts';
+import { ShopFacts } from '../../shared/domain/preflight/facts.ts';
+import { newBlockers } from '../../shared/domain/preflight/preflight.ts';
 import type { AttemptReason, PrinterProblemCode } from '../../shared/domain/printers/connection.ts';
 import { type AttemptedPrint, hasLiveAttempt } from '../../shared/domain/prints/schema.ts';
 import { settingsOf } from '../../shared/domain/settings/schema.ts';
@@ -26,8 +29,8 @@ import {
   usesFile,
   whyNotSend,
 } from './reconciler.ts';
+import { settledMachine, type TrackedMachine, trackMachine } from './settled-machine.ts';
 import { matchesKey, type Run, runKey, trackRun } from './runs.ts';
-import { mapTrays } from './tray-mapping.ts';
 
 export type LoopPorts = ShopAccess &
   Readonly<{
@@ -67,16 +70,23 @@ const START_REFUSALS: readonly PrinterProblemCode[] = [
   'refused',
 ];
 
-const toReason = ({ code, detail }: AttemptReason): AttemptReason => ({
+const toReason = ({ code, detail, blockers }: AttemptReason): AttemptReason => ({
   code,
   detail: detail.slice(0, MAX_STATUS_TEXT),
+  ...(blockers && { blockers }),
 });
+
+const blockedBy = (blockers: readonly Blocker[]): AttemptReason =>
+  blockers.some(({ code }) => code === 'plate')
+    ? { code: 'plateOccupied', detail: '' }
+    : { code: 'preflight', detail: '', blockers };
 
 export class PrintLoop {
   readonly #ports: LoopPorts;
   #driver: Driver | null = null;
   #report = OFFLINE_REPORT;
   #latestRun: Run | null = null;
+  #machine: TrackedMachine | null = null;
   #recordedRun = 0;
   #memory: AttemptMemory;
   #previous: Pick<Facts, 'attempt' | 'connection'> | null = null;
@@ -103,6 +113,7 @@ export class PrintLoop {
     if (report.state !== this.#report.state || report.file !== this.#report.file)
       this.#memory.changedAt = this.#ports.now();
     this.#report = report;
+    this.#machine = trackMachine(this.#machine, report, this.#ports.now());
     this.#latestRun = trackRun(this.#latestRun, report);
     this.wake();
   }
@@ -179,6 +190,7 @@ export class PrintLoop {
       isRecorded: latestRun?.number === this.#recordedRun,
       hasEnding: attempt !== null && journal.has(attempt.fileName),
       failedRemoval: this.#failedRemoval,
+      machine: settledMachine(this.#machine, connection.machine, now),
     };
   }
 
@@ -217,6 +229,10 @@ export class PrintLoop {
     const { generation } = context.connection;
     if (action.type === 'remove') return this.#remove(action.name, context);
     if (action.type === 'recordRun') return this.#recordRun(action.run, action.active, generation);
+    if (action.type === 'reportMachine') {
+      const { printer } = this.#ports;
+      return this.#commit({ type: 'printer.report', printer, generation, machine: action.machine });
+    }
     if (print === null) return;
     const { state: from, fileName } = print.attempt;
     const subject = { print: print.id, generation, from };
@@ -254,7 +270,8 @@ export class PrintLoop {
     const name = print.attempt.fileName;
     const file = shop().files.get(print.fileId ?? '');
     if (file === undefined) memory.failure = { code: 'fileUnavailable', detail: '' };
-    if (file === undefined || this.#mapTrays(print, memory) === null) return;
+    else memory.failure = this.#preflight(print);
+    if (file === undefined || memory.failure !== null) return;
     this.#upload = new AbortController();
     const { signal } = this.#upload;
     memory.uploads += 1;
@@ -298,8 +315,8 @@ export class PrintLoop {
     });
     const before = this.#observe();
     if (before?.memory !== memory || reconcile(before)?.type !== 'start') return;
-    const trays = this.#mapTrays(print, memory);
-    if (trays === null) return;
+    memory.failure = this.#preflight(print);
+    if (memory.failure !== null) return;
 
     const proposedAt = now();
     memory.unsent = true;
@@ -309,15 +326,10 @@ export class PrintLoop {
       ...subject,
       from: 'uploading',
       to: 'starting',
-      trays,
     }).catch(notCommitted);
     if (!result.ok) {
       const { refusal } = result;
-      if (refusal.code === 'doesNotFit')
-        memory.failure = {
-          code: refusal.params.reasons[0]?.code === 'plate' ? 'plateOccupied' : 'notReady',
-          detail: '',
-        };
+      if (refusal.code === 'doesNotFit') memory.failure = blockedBy(refusal.params.reasons);
       throw new NotCommitted();
     }
 
@@ -325,14 +337,14 @@ export class PrintLoop {
     // Nothing may be awaited between this check and the start.
     const after = this.#observe();
     if (after?.memory !== memory) return;
-    memory.failure = whyNotSend(after, before.latestRun, proposedAt);
+    memory.failure = whyNotSend(after, before.latestRun, proposedAt) ?? this.#preflight(after.print ?? print);
     if (memory.failure !== null) return;
     memory.unsent = false;
     try {
       await driver.start({
         name: print.attempt.fileName,
         plateIndex: print.plateIndex ?? 1,
-        trays,
+        trays: traysFor(after.print ?? print, this.#report),
         options: after.connection.startOptions,
       });
     } catch (cause) {
@@ -341,12 +353,13 @@ export class PrintLoop {
     }
   }
 
-  #mapTrays(print: AttemptedPrint, memory: AttemptMemory) {
-    const { toolMapping, trays } = this.#report;
-    const mapping = mapTrays(this.#ports.shop(), print, toolMapping === 'mapped' ? trays : []);
-    if (mapping.ok) return mapping.trays;
-    memory.failure = { code: 'trayMissing', detail: mapping.missing };
-    return null;
+  /** Checks a print against the latest report. Returns null if nothing blocks it that was not accepted. */
+  #preflight(print: AttemptedPrint): AttemptReason | null {
+    const shop = this.#ports.shop();
+    const [job, printer] = [shop.jobs.get(print.job), shop.printers.get(print.printer)];
+    if (job === undefined || printer === undefined) return { code: 'notStarted', detail: '' };
+    const blockers = newBlockers(new ShopFacts(shop, { get: () => this.#report }), job, printer, print);
+    return blockers.length === 0 ? null : blockedBy(blockers);
   }
 
   async #lookUp(name: string, memory: AttemptMemory): Promise<void> {
@@ -412,6 +425,11 @@ export class PrintLoop {
     return this.#driver;
   }
 }
+
+const traysFor = ({ materials }: AttemptedPrint, { toolMapping, trays }: PrinterReport) =>
+  toolMapping === 'mapped' && trays.length > 0
+    ? materials.flatMap(({ tool, slot }) => (slot === null ? [] : { tool, slot }))
+    : [];
 
 function notCommitted(cause: unknown): never {
   throw new NotCommitted('', { cause });

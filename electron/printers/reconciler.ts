@@ -6,8 +6,9 @@ import {
   faultDetail,
   type PrinterProblem,
   type PrinterReport,
-  storageProblem,
 } from '../../shared/contract/printer-status.ts';
+import { stateBlocker } from '../../shared/domain/preflight/availability.ts';
+import type { Machine } from '../../shared/domain/printers/machine.ts';
 import type { AttemptReason, Connection } from '../../shared/domain/printers/connection.ts';
 import type { Attempt } from '../../shared/domain/prints/schema.ts';
 import type { Manifest } from '../../shared/drivers/manifest.ts';
@@ -120,6 +121,8 @@ export type Facts = Readonly<{
   /** Whether the journal holds the attempt's ending. */
   hasEnding: boolean;
   failedRemoval: Readonly<{ name: string; at: number }> | null;
+  /** The printer's slow facts, if they have settled and differ from the committed ones. */
+  machine: Machine | null;
   memory: Readonly<AttemptMemory>;
 }>;
 
@@ -127,6 +130,7 @@ export type Action = Readonly<
   | { type: 'upload' | 'start' | 'cancel' | 'lookUp' | 'withdraw' | 'markPrinting' | 'end' }
   | { type: 'markUnknown' | 'release'; reason: AttemptReason }
   | { type: 'recordRun'; run: Run | null; active: boolean }
+  | { type: 'reportMachine'; machine: Machine }
   | { type: 'remove'; name: string }
 >;
 
@@ -176,19 +180,18 @@ export function endingOf({ run, history }: Readonly<AttemptMemory>): Ending | nu
 
 const STATE_PROBLEMS = {
   offline: 'unreachable',
-  off: 'switchedOff',
-  error: 'notReady',
-  busy: 'busy',
-  printing: 'busy',
-  paused: 'busy',
+  switchedOff: 'switchedOff',
+  inUse: 'busy',
+  noStorage: 'storageMissing',
+  notReady: 'notReady',
 } as const;
 
-/** Returns why a printer cannot take a print now, or null if it can. */
+/** Gives preflight's verdict on the printer's state in the printer's own words. Null if it can take a print. */
 function whyNotIdle(report: PrinterReport): PrinterProblem | null {
   const { state, problem, busyWith, faults } = report;
-  if (state === 'idle') return storageProblem(report);
+  const blocker = stateBlocker(report);
   const detail = (state === 'error' ? faultDetail(faults[0]) : busyWith?.text) ?? '';
-  return problem ?? { code: STATE_PROBLEMS[state], detail };
+  return blocker && (problem ?? { code: STATE_PROBLEMS[blocker.code], detail });
 }
 
 /**
@@ -209,6 +212,7 @@ export function reconcile(facts: Facts): Action | null {
   if (facts.hasEnding) return { type: 'end' };
   const other = recordOtherRun(facts);
   if (other !== null) return other;
+  if (facts.machine !== null) return { type: 'reportMachine', machine: facts.machine };
   if (attempt === null) return cleanUp(facts);
   // Earlier files go first, so that a late start of one cannot land on this print.
   if (attempt.state === 'uploading') return (memory.uploads === 0 ? cleanUp(facts) : null) ?? prepare(facts);

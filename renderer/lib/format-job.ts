@@ -1,7 +1,7 @@
 /** Short labels for a job's copies, materials, weight and priority. */
-import { colourName, isHex } from '../../shared/domain/filaments/matching.ts';
+import { formatMaterial } from '../../shared/contract/blocker-messages.ts';
 import type { JobMaterial } from '../../shared/domain/jobs/schema.ts';
-import type { MappedMaterial } from '../../shared/domain/jobs/spool-plan.ts';
+import type { MappedMaterial } from '../../shared/domain/preflight/mapping.ts';
 import type { Job } from '../../shared/domain/model.ts';
 import type { Translator } from '../../shared/i18n/translator.ts';
 
@@ -35,12 +35,6 @@ export function formatJobWeight(
 ): string {
   const weight = grams(weightMg);
   return copies > 1 ? t('jobs.weight', { copies: number(copies), weight }) : weight;
-}
-
-/** Returns `PLA Red`. A hex colour is described by name. */
-export function formatMaterial({ t }: Translator, { material, colour }: Partial<JobMaterial>): string {
-  const name = colour && isHex(colour) ? t(`materials.colours.${colourName(colour)}`) : colour;
-  return [material, name].filter(Boolean).join(' ');
 }
 
 /** Returns `80 g PLA Red`, noting if the colour is only preferred, or `80 g from S-0001`. */

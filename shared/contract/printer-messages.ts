@@ -1,5 +1,6 @@
 /** Puts what a printer reports into words. The printer's own text follows in parentheses, untranslated. */
 import type { Translator } from '../i18n/translator.ts';
+import { formatBlockers } from './blocker-messages.ts';
 import {
   type BusyWith,
   faultDetail,
@@ -13,7 +14,12 @@ const withDetail = ({ t }: Translator, message: string, detail: string): string 
   detail === '' ? message : t('live.withDetail', { message, detail });
 
 /** Formats a `PrinterProblem`, or the reason why a print did not go as planned. */
-export function formatPrinterProblem(translator: Translator, { code, detail }: AttemptReason): string {
+export function formatPrinterProblem(
+  translator: Translator,
+  { code, detail, blockers = [] }: AttemptReason,
+): string {
+  if (code === 'preflight')
+    return translator.t('live.problems.preflight', { blockers: formatBlockers(translator, blockers) });
   return withDetail(translator, translator.t(`live.problems.${code}`), detail);
 }
 

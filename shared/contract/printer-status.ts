@@ -1,13 +1,12 @@
 /** Live printer data. It travels outside the log, and the latest value wins. Null means "not reported". */
 import { z } from 'zod';
 import { PRINTER_PROBLEMS } from '../domain/printers/connection.ts';
+import { Machine, PrinterFault, reportedText, TrayFacts } from '../domain/printers/machine.ts';
+
+export { type Nozzle, PrinterFault } from '../domain/printers/machine.ts';
 
 export const MAX_STATUS_TEXT = 300;
-/** Unpaired surrogates are replaced, because a peer closes a connection that carries one. */
-const Text = z
-  .string()
-  .max(MAX_STATUS_TEXT)
-  .overwrite((text) => text.replace(/\p{Surrogate}/gu, '\ufffd'));
+const Text = reportedText(MAX_STATUS_TEXT);
 const Amount = z.number().nonnegative().nullable();
 
 /**
@@ -39,34 +38,11 @@ const BUSY_KINDS = ['heating', 'homing', 'calibrating', 'filament', 'command', '
 export const BusyWith = z.object({ kind: z.enum(BUSY_KINDS), text: Text });
 export type BusyWith = z.output<typeof BusyWith>;
 
-export const Nozzle = z.object({
-  diameterUm: z.int().positive().nullable(),
-  type: Text.nullable().meta({ description: "The printer's own term, such as hardened_steel or HS01." }),
-  side: z.enum(['left', 'right']).nullable(),
-});
-export type Nozzle = z.output<typeof Nozzle>;
-
 /** Where uploads are stored. */
 export const Storage = z.object({ state: z.enum(['ready', 'missing', 'unusable']), freeBytes: Amount });
 export type Storage = z.output<typeof Storage>;
 
-/** One of a printer's slots: an AMS tray, a changer's gate or lane, a tool head's feed, or a spool holder. */
-export const Tray = z.object({
-  slot: z.int().min(1).meta({ description: "Counts from 1, like a printer's slots." }),
-  label: Text,
-  external: z.boolean().meta({ description: 'A spool holder that bypasses the filament changer.' }),
-  loaded: z.boolean().nullable().meta({ description: 'Whether it holds filament. Null without a sensor.' }),
-  material: Text.nullable().meta({
-    description: 'Null if the tray is empty or its filament is undescribed.',
-  }),
-  colourHex: Text.nullable(),
-  profileId: Text.nullable().meta({ description: "The maker's filament profile, such as GFA00." }),
-  tag: Text.nullable().meta({ description: "The spool's RFID id, or `spoolman:` and its Spoolman id." }),
-  nozzles: z
-    .array(z.int().nonnegative())
-    .max(16)
-    .nullable()
-    .meta({ description: "The nozzles that it can feed, as indexes into the report's `nozzles`." }),
+export const Tray = TrayFacts.extend({
   feeding: z.boolean().nullable().meta({ description: 'Whether its filament is in the nozzle that prints.' }),
 });
 export type Tray = z.output<typeof Tray>;
@@ -84,12 +60,6 @@ export const unknownTray = (slot: number, label: string): Tray => ({
   nozzles: null,
   feeding: null,
 });
-
-const FAULT_KINDS = ['runout', 'filament', 'temperature', 'firmware', 'attention', 'other'] as const;
-
-/** An error that the printer reports. Clients translate `kind`; `code` and `text` are the printer's, or empty. */
-export const PrinterFault = z.object({ kind: z.enum(FAULT_KINDS), code: Text, text: Text });
-export type PrinterFault = z.output<typeof PrinterFault>;
 
 /** The printer's code and text in one line, such as `0300-4006: The nozzle is clogged.` Empty if it gave neither. */
 export const faultDetail = (fault: PrinterFault | undefined): string =>
@@ -113,13 +83,10 @@ export const PrinterReport = z.object({
   layers: Amount,
   filamentUsedMm: Amount,
   temperatures: z.array(Temperature).max(12),
-  nozzles: z.array(Nozzle).max(16).meta({ description: 'One for each extruder, in the printer’s order.' }),
+  nozzles: Machine.shape.nozzles,
   storage: Storage.nullable(),
   trays: z.array(Tray).max(40),
-  toolMapping: z.enum(['fixed', 'mapped']).meta({
-    description:
-      'With `fixed`, tool n feeds from slot n + 1. With `mapped`, each start says which slots to use.',
-  }),
+  toolMapping: Machine.shape.toolMapping,
 });
 export type PrinterReport = z.output<typeof PrinterReport>;
 

@@ -1,9 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Refusal, RefusalCode } from '../domain/results.ts';
-import type { Mismatch, MismatchCode } from '../domain/jobs/fit.ts';
 import { LANGUAGES } from '../i18n/language.ts';
 import { createTranslator, ENGLISH } from '../i18n/translator.ts';
-import { formatMismatch, productName, formatRefusal } from './refusal-messages.ts';
+import { productName, formatRefusal } from './refusal-messages.ts';
 
 /** One example per code. Adding a code without one is a type error. */
 const EXAMPLES: { [C in RefusalCode]: Extract<Refusal, { code: C }> } = {
@@ -66,7 +65,6 @@ const EXAMPLES: { [C in RefusalCode]: Extract<Refusal, { code: C }> } = {
   controlOff: { code: 'controlOff', params: {} },
   printerReports: { code: 'printerReports', params: { printer: 'P-1' } },
   manualPrint: { code: 'manualPrint', params: { job: 'J-1' } },
-  wrongFormat: { code: 'wrongFormat', params: { printer: 'P-1', format: 'bgcode' } },
   connectedToV1: { code: 'connectedToV1', params: { printer: 'P-1' } },
   undoClearsPlate: { code: 'undoClearsPlate', params: { printer: 'P-1' } },
   reelUnknown: { code: 'reelUnknown', params: { spool: 'S-1' } },
@@ -91,35 +89,6 @@ const EXAMPLES: { [C in RefusalCode]: Extract<Refusal, { code: C }> } = {
   updateRequired: { code: 'updateRequired', params: { workstations: ['Office', 'Lab'] } },
 };
 
-/** One example per mismatch code. */
-const MISMATCHES: { [C in MismatchCode]: Extract<Mismatch, { code: C }> } = {
-  otherPrinter: { code: 'otherPrinter', printer: 'P-1' },
-  busy: { code: 'busy' },
-  plate: { code: 'plate' },
-  maintenance: { code: 'maintenance' },
-  retired: { code: 'retired' },
-  nozzle: { code: 'nozzle', wantsUm: 600, hasUm: [400, 250] },
-  model: { code: 'model', wants: ['MK4IS'], has: 'P1S' },
-  plateType: { code: 'plateType', wants: 'PEI', has: 'Glass' },
-  volume: { code: 'volume', axis: 'width', wantsMm: 300, hasMm: 250 },
-  tag: { code: 'tag', wants: 'hardened' },
-  notAllowed: { code: 'notAllowed', material: 'TPU' },
-  unapproved: { code: 'unapproved' },
-  noPrinter: { code: 'noPrinter' },
-  offline: { code: 'offline' },
-  notReady: { code: 'notReady' },
-  noSpool: { code: 'noSpool' },
-  otherSpool: { code: 'otherSpool', spool: 'S-1' },
-  material: { code: 'material', wants: 'PETG', has: 'PLA' },
-  colour: { code: 'colour', wants: 'Red', has: 'Blue' },
-  shortfall: { code: 'shortfall', material: 'ASA', colour: 'White', shortMg: 600_000 },
-  slots: { code: 'slots', wants: 2, has: 1 },
-  runsOut: { code: 'runsOut', spool: 'S-1', leftMg: 60_000, next: 'S-2' },
-  neededLater: { code: 'neededLater', spool: 'S-1' },
-  grams: { code: 'grams', spool: 'S-1', wantsMg: 12_500, freeMg: 1_000 },
-  spoolElsewhere: { code: 'spoolElsewhere', printer: 'P-2' },
-};
-
 /** Matches Raft jargon, unfilled placeholders and missing translations. */
 const FORBIDDEN =
   /undefined|\bNaN\b|\{\{|\}\}|\braft\b|leader|quorum|commit|\bterm\b|\blog\b|replica|cluster|\bnode\b|\bMg\b|(?:refusals|misfits|kinds)\.\w/iu;
@@ -135,26 +104,14 @@ describe.each(TRANSLATORS)('refusal messages in $language', (translator) => {
       if (['id', 'spool', 'printer', 'job'].includes(name)) expect(text).toContain(String(value));
     expect(text).not.toMatch(FORBIDDEN);
   });
-
-  it.each(Object.values(MISMATCHES))(
-    'formats mismatch $code as a fragment that includes its parameters',
-    (mismatch) => {
-      const text = formatMismatch(translator, mismatch);
-      expect(text).toMatch(/^\S.*[^.]$/u);
-      for (const value of Object.values({ ...mismatch, code: '', axis: '' }))
-        if (typeof value === 'string') expect(text).toContain(value);
-      expect(text).not.toMatch(FORBIDDEN);
-    },
-  );
 });
 
-it('translates every refusal and mismatch into German', () => {
+it('translates every refusal into German', () => {
   for (const refusal of Object.values(EXAMPLES))
     expect(formatRefusal(german!, refusal)).not.toBe(formatRefusal(ENGLISH, refusal));
-  for (const mismatch of Object.values(MISMATCHES))
-    expect(formatMismatch(german!, mismatch)).not.toBe(formatMismatch(ENGLISH, mismatch));
   expect(formatRefusal(german!, EXAMPLES.doesNotFit)).toBe(
-    'J-1 passt nicht auf P-1: Platte nicht geräumt · Düse 0,6 mm verlangt, hat 0,4 mm.',
+    'J-1 passt nicht auf P-1: Platte nicht geräumt (Die Platte räumen) · ' +
+      'Düse 0,6 mm verlangt, hat 0,4 mm (Düse 0,6 mm einbauen und beim Drucker eintragen).',
   );
 });
 

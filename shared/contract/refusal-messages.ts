@@ -1,8 +1,8 @@
-/** Formats refusals, mismatches and product names using the catalogue in `shared/i18n/`. */
+/** Formats refusals and product names using the catalogue in `shared/i18n/`. */
 import type { Refusal, RefusalCode } from '../domain/results.ts';
-import type { Mismatch, MismatchCode } from '../domain/jobs/fit.ts';
 import type { Filament } from '../domain/model.ts';
 import type { Translator } from '../i18n/translator.ts';
+import { formatBlockers } from './blocker-messages.ts';
 import { USUAL_DIAMETER_UM } from '../domain/filaments/schema.ts';
 
 type Params<C extends RefusalCode> = Extract<Refusal, { code: C }>['params'];
@@ -44,7 +44,7 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
     translator.t('refusals.doesNotFit', {
       job,
       printer,
-      reasons: reasons.map((reason) => formatMismatch(translator, reason)).join(' · '),
+      reasons: formatBlockers(translator, reasons),
     }),
   unapproved: ({ t }, { job }) => t('refusals.unapproved', { job }),
   notPending: ({ t }, { job }) => t('refusals.notPending', { job }),
@@ -86,7 +86,6 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
   controlOff: ({ t }) => t('refusals.controlOff'),
   printerReports: ({ t }, params) => t('refusals.printerReports', params),
   manualPrint: ({ t }, params) => t('refusals.manualPrint', params),
-  wrongFormat: ({ t }, params) => t('refusals.wrongFormat', params),
   connectedToV1: ({ t }, params) => t('refusals.connectedToV1', params),
   undoClearsPlate: ({ t }, params) => t('refusals.undoClearsPlate', params),
   reelUnknown: ({ t }, { spool }) => t('refusals.reelUnknown', { spool }),
@@ -116,59 +115,6 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
       ? t('refusals.upgradePending')
       : t('refusals.updateRequired', { workstations: andList(workstations) }),
 };
-
-const MISMATCH_FORMATTERS: {
-  [C in MismatchCode]: (translator: Translator, mismatch: Extract<Mismatch, { code: C }>) => string;
-} = {
-  otherPrinter: ({ t }, { printer }) => t('mismatches.otherPrinter', { printer }),
-  busy: ({ t }) => t('mismatches.busy'),
-  plate: ({ t }) => t('mismatches.plate'),
-  maintenance: ({ t }) => t('mismatches.maintenance'),
-  retired: ({ t }) => t('mismatches.retired'),
-  nozzle: ({ t, number, millimetres }, { wantsUm, hasUm }) =>
-    t('mismatches.nozzle', {
-      wants: millimetres(wantsUm),
-      has: `${hasUm.map((um) => number(um / 1_000)).join(', ')} mm`,
-    }),
-  model: ({ t, andList }, { wants, has }) =>
-    has === null
-      ? t('mismatches.noSuchModel', { wants: andList(wants) })
-      : t('mismatches.model', { wants: andList(wants), has }),
-  plateType: ({ t }, { wants, has }) => t('mismatches.plateType', { wants, has }),
-  volume: ({ t }, { axis, wantsMm, hasMm }) =>
-    t(`mismatches.volume.${axis}`, { wants: String(wantsMm), has: String(hasMm) }),
-  tag: ({ t }, { wants }) => t('mismatches.tag', { wants }),
-  notAllowed: ({ t }, { material }) => t('mismatches.notAllowed', { material }),
-  unapproved: ({ t }) => t('mismatches.unapproved'),
-  offline: ({ t }) => t('mismatches.offline'),
-  notReady: ({ t }) => t('mismatches.notReady'),
-  noPrinter: ({ t }) => t('mismatches.noPrinter'),
-  noSpool: ({ t }) => t('mismatches.noSpool'),
-  otherSpool: ({ t }, { spool }) => t('mismatches.otherSpool', { spool }),
-  material: ({ t }, { wants, has }) => t('mismatches.material', { wants, has }),
-  colour: ({ t }, { wants, has }) => t('mismatches.colour', { wants, has }),
-  grams: ({ t, grams }, { spool, wantsMg, freeMg }) =>
-    t('mismatches.grams', { spool, wants: grams(wantsMg), free: grams(Math.max(0, freeMg)) }),
-  shortfall: ({ t, grams }, { material, colour, shortMg }) =>
-    t('mismatches.shortfall', {
-      short: grams(shortMg),
-      product: colour === null ? material : `${material} ${colour}`,
-    }),
-  slots: ({ t }, { wants, has }) => t('mismatches.slots', { wants, has }),
-  runsOut: ({ t, grams }, { spool, leftMg, next }) =>
-    t('mismatches.runsOut', { spool, left: grams(leftMg), next }),
-  neededLater: ({ t }, { spool }) => t('mismatches.neededLater', { spool }),
-  spoolElsewhere: ({ t }, { printer }) => t('mismatches.spoolElsewhere', { printer }),
-};
-
-/** Formats a reason why a job does not fit, as a sentence fragment. */
-export function formatMismatch(translator: Translator, mismatch: Mismatch): string {
-  // See the cast in `formatRefusal`.
-  return (MISMATCH_FORMATTERS[mismatch.code] as (translator: Translator, mismatch: Mismatch) => string)(
-    translator,
-    mismatch,
-  );
-}
 
 /** Returns a sentence explaining why a command was refused. */
 export function formatRefusal(translator: Translator, refusal: Refusal): string {

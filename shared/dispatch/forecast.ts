@@ -67,6 +67,7 @@ export type Todo = Readonly<{
 
 const isInService = ({ settings, statuses }: Model, printer: Printer) =>
   printer.state !== 'maintenance' &&
+  !printer.connection?.fault &&
   !(isAutomatic(printer) && isHeld(printer, settings)) &&
   statuses.get(printer.id)?.state !== 'offline';
 
@@ -115,7 +116,11 @@ export function* todo(input: PlanInput): Generator<undefined, Todo> {
 }
 
 function unblockedBy({ printer, supplies }: Match): Pick<SpoolChange, 'jobs' | 'workMs'> {
-  const changed = { ...printer, slots: supplies.map(({ spool }) => spool) };
+  const changed: PrinterState = { ...printer, slots: [] };
+  for (const { need, spool } of supplies) {
+    const slot = need.slots?.find((one) => !changed.slots[one - 1]) ?? changed.slots.length + 1;
+    changed.slots[slot - 1] = spool;
+  }
   const fits = [...printer.group.fits.values()].filter(
     (fit) => hasFilament(changed, fit) && !hasFilament(printer, fit),
   );

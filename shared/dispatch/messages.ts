@@ -1,5 +1,5 @@
 /** Formats the planner's reasons as sentences. */
-import { formatPrinterProblem } from '../contract/printer-messages.ts';
+import { formatPrinterFault, formatPrinterProblem } from '../contract/printer-messages.ts';
 import type { Decision } from '../domain/dispatch/schema.ts';
 import type { Translator } from '../i18n/translator.ts';
 import type { Wait } from './planner.ts';
@@ -23,6 +23,8 @@ export function formatWait(translator: Translator, wait: Wait, now: number): str
     case 'quietHours':
     case 'stagger':
       return t(`dispatch.${wait.code}`, { time: timestamp(wait.until, now) });
+    case 'fault':
+      return t('dispatch.fault', { fault: formatPrinterFault(translator, wait.fault) });
     default:
       return t(`dispatch.waits.${wait.code}`);
   }

@@ -1,12 +1,15 @@
 /** A working copy of the shop, in which the planner books prints. It resolves all matching up front. */
 import type { PrinterStatus } from '../contract/printer-status.ts';
-import { isAutomatic, isSlicedFor, jobBlock } from '../domain/dispatch/rules.ts';
+import { isAutomatic, jobBlock } from '../domain/dispatch/rules.ts';
 import { colourMatches } from '../domain/filaments/matching.ts';
-import { filamentMismatches, printerMismatches } from '../domain/jobs/fit.ts';
 import { inQueueOrder } from '../domain/jobs/queue.ts';
 import { holdsStock, waitingCopies } from '../domain/jobs/schema.ts';
-import { SpoolPlanner } from '../domain/jobs/spool-plan.ts';
-import { variantFor } from '../domain/jobs/variants.ts';
+import { severityOf } from '../domain/preflight/blockers.ts';
+import { ShopFacts } from '../domain/preflight/facts.ts';
+import { filamentSuits } from '../domain/preflight/filament.ts';
+import type { ToolNeed } from '../domain/preflight/requirements.ts';
+import type { MachineStatus } from '../domain/printers/machine.ts';
+import type { SlotState } from '../domain/printers/slot-states.ts';
 import type { Filament, Job, JobMaterial, Printer, Shop } from '../domain/model.ts';
 import { type Settings, settingsOf } from '../domain/settings/schema.ts';
 import { freeOn } from '../domain/spools/schema.ts';
@@ -18,7 +21,7 @@ export const DEFAULT_PRINT_MS = 2 * HOUR;
 /** Covers the forecast and the prints that start at its end. */
 export const CALENDAR_DAYS = 21;
 
-export type LiveStatus = Pick<PrinterStatus, 'state' | 'stale' | 'problem' | 'remainingSeconds'>;
+export type LiveStatus = MachineStatus & Pick<PrinterStatus, 'stale' | 'remainingSeconds'>;
 type Records = Pick<Shop, 'settings' | 'printers' | 'jobs' | 'prints' | 'spools' | 'filaments' | 'files'>;
 
 /** `now` is in epoch milliseconds. The tables are copied in a generator's first step, and may change afterwards. */
@@ -33,8 +36,14 @@ export type SpoolState = {
 
 /** The spools that suit a material, and whether each has the wanted colour. Equal materials share one. */
 export type Requirement = ReadonlyMap<SpoolState, boolean>;
-/** `mg` is 0 for an assigned spool, where the filament is already reserved. */
-export type Need = Readonly<{ requirement: Requirement; mg: number; tools: readonly number[] }>;
+export type Need = Readonly<{
+  requirement: Requirement;
+  /** 0 for an assigned spool, where the filament is already reserved. */
+  mg: number;
+  tools: readonly number[];
+  /** The slots that can feed those tools, counted from 1. Null means any. */
+  slots: readonly number[] | null;
+}>;
 
 export type JobState = {
   readonly job: Job;
@@ -60,7 +69,7 @@ export type Fit = Readonly<{
 
 /** Printers that fit the same jobs. */
 type Group = Readonly<{
-  /** One of them, as if it were idle. */
+  /** One of them. */
   sample: Printer;
   printers: PrinterState[];
   /** The jobs that have copies waiting, in queue order. */
@@ -72,7 +81,10 @@ type Group = Readonly<{
 export type PrinterState = {
   readonly printer: Printer;
   readonly group: Group;
+  /** The spools that can be trusted to be in their slots. */
   readonly slots: (SpoolState | undefined)[];
+  /** The slots as they are before anything is booked. */
+  readonly present: readonly SlotState[];
   busyUntil: number;
   /** Its last print was chosen for having waited. */
   servedOldest: boolean;
@@ -85,7 +97,7 @@ export type Model = PlanInput &
     printers: readonly PrinterState[];
     /** Approved jobs that have waiting copies and are not on hold. */
     jobs: ReadonlyMap<Id, JobState>;
-    spoolPlanner: SpoolPlanner;
+    facts: ShopFacts;
   }>;
 
 export function* buildModel({ now, ...input }: PlanInput): Generator<undefined, Model> {
@@ -97,7 +109,8 @@ export function* buildModel({ now, ...input }: PlanInput): Generator<undefined, 
     if (filament)
       spools.set(spool.id, { id: spool.id, filament, leftMg: Math.max(0, freeOn(spool)), holder: null });
   }
-  const printers = groupPrinters(shop, spools);
+  const facts = new ShopFacts(shop, statuses);
+  const printers = groupPrinters(shop, facts, spools);
   const groups = new Set(printers.map(({ group }) => group));
   yield;
 
@@ -114,21 +127,21 @@ export function* buildModel({ now, ...input }: PlanInput): Generator<undefined, 
       waiting: 0,
       waitingSince,
     };
-    const ownNeeds = needsOf(job.materials);
     for (const group of groups) {
       const { sample } = group;
-      if (printerMismatches(job, sample).length > 0) continue;
-      const { materials, estimateSeconds, fileId } = variantFor(job, sample);
-      if (materials.length > sample.slots) continue;
-      const file = shop.files.get(fileId ?? '');
+      if (sample.id !== (job.printer ?? sample.id)) continue;
+      const { requirements, blockers } = facts.compatibility(job, sample);
+      if (blockers.some((blocker) => severityOf(blocker) !== 'manual')) continue;
+      const { estimateSeconds } = requirements.variant;
       work.printers += group.printers.length;
       work.fits.push({
         work,
         group,
         ms: estimateSeconds ? estimateSeconds * 1_000 : DEFAULT_PRINT_MS,
         estimated: estimateSeconds !== null,
-        automatic: isAutomatic(sample) && jobBlock(job) === null && !!file && isSlicedFor(file, sample),
-        needs: materials === job.materials ? ownNeeds : needsOf(materials),
+        automatic:
+          isAutomatic(sample) && jobBlock(job) === null && requirements.isSent && blockers.length === 0,
+        needs: needsOf(requirements.tools),
       });
     }
     addCopies(work, waitingCopies(job));
@@ -136,7 +149,7 @@ export function* buildModel({ now, ...input }: PlanInput): Generator<undefined, 
     yield;
   }
   const staffed = periodsOf(settings.staffedHours, settings.timeZone, now, CALENDAR_DAYS);
-  return { shop, statuses, now, settings, staffed, printers, jobs, spoolPlanner: new SpoolPlanner(shop) };
+  return { shop, statuses, now, settings, staffed, printers, jobs, facts };
 }
 
 /** Changes the number of waiting copies. */
@@ -169,31 +182,25 @@ const activeInOrder = <T extends Readonly<{ id: Id; retired: boolean }>>(table: 
   [...table.values()].filter(({ retired }) => !retired).sort((a, b) => byId(a.id, b.id));
 
 /** Everything that decides which jobs fit a printer. */
-function groupKey(printer: Printer): string {
-  const { maker, model, slicerModels, nozzlesUm, plate, widthMm, depthMm, heightMm, tags, slots } = printer;
-  return JSON.stringify([
-    [maker, model, slicerModels, nozzlesUm, plate, widthMm, depthMm, heightMm, tags, slots],
-    [printer.materials, printer.autoDispatch, printer.connection?.traits, printer.state === 'maintenance'],
+const groupKey = (printer: Printer, facts: ShopFacts): string =>
+  JSON.stringify([
+    facts.about(printer).profile,
+    [printer.materials, printer.autoDispatch, printer.state === 'maintenance'],
     printer.openJobs > 0 && printer.id,
   ]);
-}
 
 /** The longest idle printer comes first, so that it wins a tie. */
-function groupPrinters(shop: Records, spools: ReadonlyMap<Id, SpoolState>): PrinterState[] {
+function groupPrinters(shop: Records, facts: ShopFacts, spools: ReadonlyMap<Id, SpoolState>): PrinterState[] {
   const groups = new Map<string, Group>();
   const lastPrint = ({ print, connection }: Printer) => shop.prints.get(print ?? connection?.lastPrint ?? '');
   return activeInOrder(shop.printers)
     .sort((a, b) => (lastPrint(a)?.endedAt ?? 0) - (lastPrint(b)?.endedAt ?? 0))
     .map((printer) => {
       const { connection } = printer;
-      const key = groupKey(printer);
+      const key = groupKey(printer, facts);
+      const present = facts.about(printer).slots;
       const group: Group = groups.get(key) ?? {
-        sample: {
-          ...printer,
-          print: null,
-          state: 'ready',
-          connection: connection && { ...connection, external: null },
-        },
+        sample: printer,
         printers: [],
         fits: new Map(),
         demand: new Map(),
@@ -201,7 +208,10 @@ function groupPrinters(shop: Records, spools: ReadonlyMap<Id, SpoolState>): Prin
       const state: PrinterState = {
         printer,
         group,
-        slots: Array.from({ length: printer.slots }, (_, n) => spools.get(printer.loaded[n] ?? '')),
+        slots: present.map(({ linked, inDoubt }) =>
+          inDoubt ? undefined : spools.get(linked?.spool.id ?? ''),
+        ),
+        present,
         busyUntil: printer.print !== null || connection?.external ? Infinity : -Infinity,
         servedOldest: lastPrint(printer)?.decision === 'waited',
       };
@@ -223,27 +233,38 @@ function needResolver(spools: ReadonlyMap<Id, SpoolState>) {
     if (entry.spool !== null) return new Map(assigned && [[assigned, true]]);
     const requirement = new Map<SpoolState, boolean>();
     for (const [filament, same] of byFilament) {
-      if (filamentMismatches(entry, filament).length > 0) continue;
+      if (!filamentSuits(entry, filament)) continue;
       const hasColour = entry.colour === null || colourMatches(entry.colour, filament);
       for (const spool of same) requirement.set(spool, hasColour);
     }
     return requirement;
   }
 
-  /** The need with the fewest spools comes first, so that another does not take its spool. */
-  return (materials: readonly JobMaterial[]): Need[] => {
-    const needs = new Map<Requirement, Need>();
-    for (const entry of materials) {
-      const key = JSON.stringify(entry.spool ?? [entry.material, entry.colour, entry.colourRequired]);
-      const requirement = requirements.get(key) ?? resolve(entry);
-      requirements.set(key, requirement);
-      const { mg = 0, tools = [] } = needs.get(requirement) ?? {};
-      needs.set(requirement, {
+  const byEntry = new WeakMap<JobMaterial, Requirement>();
+  function requirementOf(entry: JobMaterial): Requirement {
+    const key = JSON.stringify(entry.spool ?? [entry.material, entry.colour, entry.colourRequired]);
+    const requirement = requirements.get(key) ?? resolve(entry);
+    requirements.set(key, requirement);
+    byEntry.set(entry, requirement);
+    return requirement;
+  }
+
+  /** Tools that can share a spool share a need. The one with the fewest spools comes first, so that another does not take its spool. */
+  return (tools: readonly ToolNeed[]): Need[] => {
+    const needs: Need[] = [];
+    for (const { entry, slots } of tools) {
+      const requirement = byEntry.get(entry) ?? requirementOf(entry);
+      const index = needs.findIndex(
+        (one) => one.requirement === requirement && String(one.slots) === String(slots),
+      );
+      const { mg = 0, tools: earlier = [] } = needs[index] ?? {};
+      needs[index < 0 ? needs.length : index] = {
         requirement,
         mg: entry.spool === null ? mg + entry.weightMg : 0,
-        tools: [...tools, entry.tool],
-      });
+        tools: [...earlier, entry.tool],
+        slots,
+      };
     }
-    return [...needs.values()].sort((a, b) => a.requirement.size - b.requirement.size);
+    return needs.sort((a, b) => a.requirement.size - b.requirement.size);
   };
 }

@@ -6,12 +6,13 @@ import { file, fileId } from '../domain/testing/files.ts';
 import { job, type ShopFixture, spool } from '../domain/testing/shop-fixture.ts';
 import { forecast, todo } from './forecast.ts';
 import { DAY, HOUR, periodsOf } from './hours.ts';
+import { OFFLINE_REPORT } from '../contract/printer-status.ts';
 import type { LiveStatus } from './model.ts';
 import { planDispatch } from './planner.ts';
 
 const MONDAY = Date.UTC(2030, 0, 7);
 const WEEKDAYS = [{ days: [1, 2, 3, 4, 5], from: '08:00', to: '18:00' }];
-const IDLE: LiveStatus = { state: 'idle', stale: false, problem: null, remainingSeconds: null };
+const IDLE: LiveStatus = { ...OFFLINE_REPORT, state: 'idle', stale: false };
 let shop: ShopFixture;
 let now: number;
 let statuses: Map<string, LiveStatus>;

@@ -9,6 +9,7 @@ import {
 import type { Decision } from '../domain/dispatch/schema.ts';
 import { waitingCopies } from '../domain/jobs/schema.ts';
 import type { Job, Printer } from '../domain/model.ts';
+import { statusBlockers } from '../domain/preflight/availability.ts';
 import type { AttemptReason } from '../domain/printers/connection.ts';
 import { settingsOf } from '../domain/settings/schema.ts';
 import type { Id } from '../domain/text.ts';
@@ -21,7 +22,7 @@ export type Wait =
   | PrinterBlock
   | Readonly<
       | { code: 'quietHours' | 'stagger'; until: number }
-      | { code: 'offline' | 'switchedOff' | 'inUse' | 'noStorage' | 'notReady' | 'noJob' | 'needsSpool' }
+      | { code: 'noJob' | 'needsSpool' }
       // The rest apply only to jobs.
       | { code: NonNullable<ReturnType<typeof jobBlock>> }
       | { code: 'failedStarts'; count: number; reason: AttemptReason }
@@ -43,16 +44,11 @@ export type Plan = Readonly<{
 export const isObserved = (status: LiveStatus | undefined): status is LiveStatus =>
   status !== undefined && !status.stale && status.state !== 'offline' && status.state !== 'off';
 
-/** Returns why a printer cannot take any job, apart from `shopWait`. Only an idle one can: a pause is never resumed. */
+/** Returns why a printer cannot take any job, apart from `shopWait`. */
 export function printerWait({ shop, statuses, now }: PlanInput, printer: Printer): Wait | null {
   const block = printerBlock(printer, settingsOf(shop), now);
   if (block !== null && block.code !== 'unconfirmed') return block;
-  const status = statuses.get(printer.id);
-  if (status?.state === 'off' && !status.stale) return { code: 'switchedOff' };
-  if (!isObserved(status)) return { code: 'offline' };
-  if (status.state === 'busy') return { code: 'inUse' };
-  if (status.problem?.code === 'storageMissing') return { code: 'noStorage' };
-  return status.state === 'idle' && status.problem === null ? block : { code: 'notReady' };
+  return statusBlockers(printer, statuses.get(printer.id))[0] ?? block;
 }
 
 /** Returns why no printer may start at this time. */
@@ -118,7 +114,7 @@ export function* planDispatch(input: PlanInput): Generator<undefined, Plan> {
   return { starts, printers, jobs };
 }
 
-function jobWait({ jobs, settings, spoolPlanner }: Model, job: Job, waits: Plan['printers']): Wait {
+function jobWait({ jobs, settings, facts }: Model, job: Job, waits: Plan['printers']): Wait {
   const block = jobBlock(job);
   const reason = job.failedStarts.at(-1);
   if (block === 'held' && reason !== undefined && failsToStart(job, settings))
@@ -129,7 +125,7 @@ function jobWait({ jobs, settings, spoolPlanner }: Model, job: Job, waits: Plan[
   if (!fits.some(({ automatic }) => automatic)) return { code: 'unknownModel' };
   if (!settings.printerControl) return { code: 'controlOff' };
   if (settings.dispatchPaused) return { code: 'paused' };
-  if (!spoolPlanner.allocation.coversNextCopy(job)) return { code: 'shortfall' };
+  if (!facts.allocation.coversNextCopy(job)) return { code: 'shortfall' };
   const isLoaded = fits.some(
     (fit) =>
       fit.automatic &&

@@ -1,16 +1,18 @@
 /** Gives jobs to the printers that are free at one time. Dispatch, the to-do list and the forecast all use it. */
-import { isAutomatic, isLoaded } from '../domain/dispatch/rules.ts';
+import { isAutomatic } from '../domain/dispatch/rules.ts';
 import type { Decision } from '../domain/dispatch/schema.ts';
-import { isAllowed } from '../domain/jobs/fit.ts';
-import { materialsFor } from '../domain/jobs/materials.ts';
+import { isUnavailability, needsLoading } from '../domain/preflight/blockers.ts';
+import { isAllowed } from '../domain/preflight/filament.ts';
+import { mayAlreadyHold } from '../domain/preflight/mapping.ts';
+import { allBlockers, preflight } from '../domain/preflight/preflight.ts';
 import type { Id } from '../domain/text.ts';
 import { addCopies, type Fit, type Model, type Need, type PrinterState, type SpoolState } from './model.ts';
 import { changeCost, isNearlyEmpty, POINTS, Scorer } from './score.ts';
 
-/** A spool to put into a slot, which counts from 1. */
-export type Load = Readonly<{ spool: Id; slot: number; replaces: Id | null }>;
+/** A spool to put into a slot, which counts from 1. With `link`, the printer reports that it may be there already. */
+export type Load = Readonly<{ spool: Id; slot: number; replaces: Id | null; link?: true }>;
 
-type Supply = Readonly<{ need: Need; spool: SpoolState }>;
+type Supply = Readonly<{ need: Need; spool: SpoolState; isLoaded: boolean }>;
 export type Match = Readonly<{ printer: PrinterState; fit: Fit; supplies: readonly Supply[]; score: number }>;
 
 /**
@@ -72,12 +74,10 @@ export class Round {
     printer.busyUntil = startAt + fit.ms;
     fit.work.waitingSince = startAt;
     addCopies(fit.work, -1);
-    const loads = supplies.flatMap((supply) =>
-      supply.spool.holder === printer ? [] : load(printer, supply, supplies),
-    );
+    const loads = supplies.flatMap((supply) => (supply.isLoaded ? [] : load(printer, supply, supplies)));
     for (const { need, spool } of supplies) {
       let { mg } = need;
-      for (const source of [spool, ...printer.slots]) {
+      for (const source of [spool, ...feeding(printer, need)]) {
         if (source?.filament !== spool.filament) continue;
         const takenMg = Math.min(mg, source.leftMg);
         source.leftMg -= takenMg;
@@ -111,17 +111,18 @@ export class Round {
     const supplies: Supply[] = [];
     for (const need of fit.needs) {
       let spool = loadedSpool(printer, need, supplies);
+      const isLoaded = spool !== undefined;
       if (spool === undefined) {
         if (this.#mode === 'start' || score - POINTS.spoolChange + POINTS.lastingChange <= toBeat)
           return null;
-        score -= changeCost(printer, need.requirement);
+        if (!isReported(printer, need)) score -= changeCost(printer, need.requirement);
         spool = score > toBeat ? this.#spareSpool(printer, need, supplies) : undefined;
         if (spool === undefined) return null;
       }
       if (!need.requirement.get(spool)) score -= POINTS.otherColour;
-      supplies.push({ need, spool });
+      supplies.push({ need, spool, isLoaded });
     }
-    const isReady = supplies.every(({ spool }) => spool.holder === printer);
+    const isReady = supplies.every(({ isLoaded }) => isLoaded);
     // The more of the remainder a print uses, the less is thrown away.
     const ending = isReady ? supplies.find(({ spool }) => isNearlyEmpty(spool)) : undefined;
     if (ending) score += POINTS.usesUpSpool * Math.min(1, ending.need.mg / (ending.spool.leftMg + 1));
@@ -129,48 +130,75 @@ export class Round {
     return score > toBeat && this.#isPermitted(match, isReady) ? match : null;
   }
 
-  /** Asks the rules of `job.start`, which also protect the filament of other jobs. */
+  /** Asks preflight, which also protects the filament of other jobs. Callers choose the printers that are available. */
   #isPermitted({ printer: { printer }, fit, supplies }: Match, isReady: boolean): boolean {
-    const { spoolPlanner } = this.#model;
+    const { facts } = this.#model;
     const { job } = fit.work;
-    if (this.#mode === 'predict') return spoolPlanner.allocation.coversNextCopy(job);
-    if (isReady) return isLoaded(spoolPlanner.plan(job, printer), materialsFor(job, printer));
-    const chosen = supplies.flatMap(({ need, spool }) =>
-      need.tools.map((tool) => ({ tool, spool: spool.id })),
+    if (this.#mode === 'predict') return facts.allocation.coversNextCopy(job);
+    const chosen = isReady
+      ? []
+      : supplies.flatMap(({ need, spool }) => need.tools.map((tool) => ({ tool, spool: spool.id })));
+    const result = preflight(facts, job, printer, { chosen });
+    if (isReady && result.changes > 0) return false;
+    return (this.#mode === 'start' ? allBlockers(result) : result.blockers).every(
+      (blocker) => isUnavailability(blocker) || (!isReady && needsLoading(blocker)),
     );
-    return spoolPlanner.plan(job, printer, { chosen }).mismatches.length === 0;
   }
 
-  /** Prefers the wanted colour, then the shelf, then the emptiest spool that lasts for the waiting work, or else the fullest. */
-  #spareSpool(printer: PrinterState, { requirement, mg }: Need, taken: readonly Supply[]) {
+  /** Prefers the wanted colour, then what a slot reports, then the shelf, then the emptiest spool that lasts for the waiting work, or else the fullest. */
+  #spareSpool(printer: PrinterState, need: Need, taken: readonly Supply[]) {
+    const { requirement, mg } = need;
+    const isSomeReported = isReported(printer, need);
     const wantedMg = printer.group.demand.get(requirement)?.mg ?? mg;
     let best: SpoolState | undefined;
     let [bestFlaws, bestGap] = [Infinity, Infinity];
     for (const [spool, hasColour] of requirement) {
       const { holder, leftMg } = spool;
-      const flaws = 4 * Number(!hasColour) + 2 * Number(holder !== null) + Number(leftMg < wantedMg);
+      const isUnreported = isSomeReported && reportedSlot(printer, need, spool) < 0;
+      const isElsewhere = holder !== null && holder !== printer;
+      const flaws =
+        8 * Number(!hasColour) +
+        4 * Number(isUnreported) +
+        2 * Number(isElsewhere) +
+        Number(leftMg < wantedMg);
       const gap = Math.abs(leftMg - wantedMg);
       if (leftMg < mg || (flaws - bestFlaws || gap - bestGap) >= 0 || !isUsable(printer, spool, taken))
         continue;
-      if (holder !== null && (holder.busyUntil > this.#at || demandMs(holder, spool) > 0)) continue;
+      if (isElsewhere && (holder.busyUntil > this.#at || demandMs(holder, spool) > 0)) continue;
       [best, bestFlaws, bestGap] = [spool, flaws, gap];
     }
     return best;
   }
 }
 
-const isUsable = ({ printer }: PrinterState, spool: SpoolState, taken: readonly Supply[]) =>
+const isUsable = ({ printer }: PrinterState, spool: SpoolState, taken: readonly Pick<Supply, 'spool'>[]) =>
   !taken.some((supply) => supply.spool === spool) && isAllowed(printer, spool.filament);
 
-function loadedSpool(printer: PrinterState, { requirement, mg }: Need, taken: readonly Supply[]) {
+const canFeed = ({ slots }: Need, index: number) => slots?.includes(index + 1) ?? true;
+
+/** What is in the slots that can feed a need. */
+const feeding = ({ slots }: PrinterState, need: Need) =>
+  need.slots === null ? slots : need.slots.map((slot) => slots[slot - 1]);
+
+/** The index of a slot that may hold the spool without being linked to it, or -1. */
+const reportedSlot = ({ present, slots }: PrinterState, need: Need, spool: SpoolState) =>
+  present.findIndex((slot, index) => !slots[index] && canFeed(need, index) && mayAlreadyHold(slot, spool));
+
+/** Whether a suitable spool may only have to be linked. */
+const isReported = (printer: PrinterState, need: Need) =>
+  printer.present.some(({ content }, index) => content !== null && !printer.slots[index]) &&
+  [...need.requirement.keys()].some(
+    (spool) => spool.holder === null && reportedSlot(printer, need, spool) >= 0,
+  );
+
+function loadedSpool(printer: PrinterState, need: Need, taken: readonly Pick<Supply, 'spool'>[]) {
+  const { requirement, mg } = need;
+  const slots = feeding(printer, need);
   let found: SpoolState | undefined;
-  for (const spool of printer.slots) {
+  for (const spool of slots) {
     if (spool === undefined || !requirement.has(spool) || !isUsable(printer, spool, taken)) continue;
     // A printer continues on another spool of the same filament by itself.
-    const leftMg = printer.slots.reduce(
-      (sum, one) => sum + (one?.filament === spool.filament ? one.leftMg : 0),
-      0,
-    );
+    const leftMg = slots.reduce((sum, one) => sum + (one?.filament === spool.filament ? one.leftMg : 0), 0);
     if (leftMg < mg) continue;
     if (requirement.get(spool)) return spool;
     found ??= spool;
@@ -180,11 +208,11 @@ function loadedSpool(printer: PrinterState, { requirement, mg }: Need, taken: re
 
 /** Whether a printer has enough of each filament for one copy. */
 export function hasFilament(printer: PrinterState, { needs }: Fit): boolean {
-  const taken: Supply[] = [];
+  const taken: Pick<Supply, 'spool'>[] = [];
   for (const need of needs) {
     const spool = loadedSpool(printer, need, taken);
     if (spool === undefined) return false;
-    taken.push({ need, spool });
+    taken.push({ spool });
   }
   return true;
 }
@@ -198,18 +226,28 @@ function demandMs({ printer, group }: PrinterState, spool: SpoolState): number {
   return total;
 }
 
-/** Uses an empty slot, or else replaces the spool with the least work ahead of it. */
-function load(printer: PrinterState, { spool }: Supply, keep: readonly Supply[]): Load {
-  const values = printer.slots.map((one) =>
-    one === undefined ? -1 : keep.some((supply) => supply.spool === one) ? Infinity : demandMs(printer, one),
-  );
-  const index = values.indexOf(Math.min(...values));
+/** Uses a slot that reports the filament, or an empty one, or else replaces the spool with the least work ahead of it. */
+function load(printer: PrinterState, { need, spool }: Supply, keep: readonly Supply[]): Load {
+  const values = printer.slots.map((one, index) => {
+    const { content, tray } = printer.present[index] ?? {};
+    if (!canFeed(need, index)) return Infinity;
+    if (keep.some((supply) => supply.spool === one)) return Number.MAX_VALUE;
+    // Changers cannot switch to a spool holder, and a person has to take out filament that has no record.
+    return one ? demandMs(printer, one) : tray?.external ? -0.25 : content ? -0.5 : -1;
+  });
+  const reported = reportedSlot(printer, need, spool);
+  const index = reported >= 0 ? reported : values.indexOf(Math.min(...values));
   const replaced = printer.slots[index];
   if (replaced) replaced.holder = null;
   if (spool.holder) spool.holder.slots[spool.holder.slots.indexOf(spool)] = undefined;
   spool.holder = printer;
   printer.slots[index] = spool;
-  return { spool: spool.id, slot: index + 1, replaces: replaced?.id ?? null };
+  return {
+    spool: spool.id,
+    slot: index + 1,
+    replaces: replaced?.id ?? null,
+    ...(reported >= 0 && { link: true }),
+  };
 }
 
 /** Whether the print would not have the colours that its job prefers. */

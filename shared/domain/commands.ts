@@ -47,6 +47,7 @@ import {
   identifyPrinter,
   recordFileRemoved,
   recordRun,
+  reportMachine,
 } from './printers/connection-handlers.ts';
 import { advanceAttempt, endAttempt, releaseAttempt, requeuePrint, stopPrint } from './prints/attempts.ts';
 import { removeChannel, reportDelivery, saveChannel, updateAlerts } from './notifications/handlers.ts';
@@ -184,6 +185,7 @@ const INTERNAL_COMMANDS = {
   'printer.connect': connectPrinter,
   'printer.assign': assignOwners,
   'printer.identify': identifyPrinter,
+  'printer.report': reportMachine,
   'printer.run': recordRun,
   'printer.fileRemoved': recordFileRemoved,
   'printer.observe': observePrinters,

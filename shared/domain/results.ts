@@ -2,7 +2,7 @@
  * The results of `apply`. Refusals are codes with parameters, formatted by
  * `shared/contract/refusal-messages.ts`.
  */
-import type { Mismatch } from './jobs/fit.ts';
+import type { Blocker } from './preflight/blockers.ts';
 import type { JobStatus } from './model.ts';
 import type { Id } from './text.ts';
 import type { Permission, Principal } from './access/permissions.ts';
@@ -41,7 +41,7 @@ export type Refusal =
   | RefusalOf<'choiceRequired', { job: Id; detail: 'printer' | 'spool' | 'print' | 'tool' }>
   /** The job specifies a different one. */
   | RefusalOf<'notOfJob', { job: Id; kind: 'printer' | 'spool' | 'print'; id: Id }>
-  | RefusalOf<'doesNotFit', { job: Id; printer: Id; reasons: readonly Mismatch[] }>
+  | RefusalOf<'doesNotFit', { job: Id; printer: Id; reasons: readonly Blocker[] }>
   | RefusalOf<'unapproved', { job: Id }>
   | RefusalOf<'notPending', { job: Id }>
   | RefusalOf<'closedToV1', { job: Id }>
@@ -83,7 +83,6 @@ export type Refusal =
   | RefusalOf<'controlOff', Readonly<Record<string, never>>>
   | RefusalOf<'printerReports', { printer: Id }>
   | RefusalOf<'manualPrint', { job: Id }>
-  | RefusalOf<'wrongFormat', { printer: Id; format: string }>
   | RefusalOf<'connectedToV1', { printer: Id }>
   | RefusalOf<'undoClearsPlate', { printer: Id }>
   | RefusalOf<'reelUnknown', { spool: Id }>

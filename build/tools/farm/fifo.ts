@@ -1,8 +1,10 @@
 /** The baselines. Both follow the queue, which is ordered by priority and due date, and never leave a printer idle. */
-import { filamentMismatches, printerMismatches } from '../../../shared/domain/jobs/fit.ts';
 import { inQueueOrder } from '../../../shared/domain/jobs/queue.ts';
 import { holdsStock } from '../../../shared/domain/jobs/schema.ts';
-import { SpoolPlanner } from '../../../shared/domain/jobs/spool-plan.ts';
+import { needsLoading } from '../../../shared/domain/preflight/blockers.ts';
+import { ShopFacts } from '../../../shared/domain/preflight/facts.ts';
+import { filamentSuits } from '../../../shared/domain/preflight/filament.ts';
+import { preflight } from '../../../shared/domain/preflight/preflight.ts';
 import type { Job, Printer, Spool } from '../../../shared/domain/model.ts';
 import type { Farm, Policy } from './week.ts';
 
@@ -22,12 +24,12 @@ function startInOrder(farm: Farm, mayLoad: boolean): void {
 
 function startFirst(farm: Farm, mayLoad: boolean): boolean {
   const queue = [...farm.shop.jobs.values()].filter(holdsStock).sort(inQueueOrder);
-  const [planner, idle] = [new SpoolPlanner(farm.shop), farm.idle()];
+  const [facts, idle] = [new ShopFacts(farm.shop), farm.idle()];
   for (const job of queue) {
-    const fitting = idle.filter((printer) => printerMismatches(job, printer).length === 0);
+    const fitting = idle.filter((printer) => facts.compatibility(job, printer).blockers.length === 0);
     const printer =
-      fitting.find((one) => planner.plan(job, one).mismatches.length === 0) ??
-      fitting.find((one) => mayLoad && loadFor(farm, planner, job, one, queue));
+      fitting.find((one) => preflight(facts, job, one).blockers.length === 0) ??
+      fitting.find((one) => mayLoad && loadFor(farm, facts, job, one, queue));
     if (printer === undefined) continue;
     farm.do({ type: 'job.start', id: job.id, printer: printer.id });
     return true;
@@ -36,30 +38,24 @@ function startFirst(farm: Farm, mayLoad: boolean): boolean {
 }
 
 /** Loads the fullest spool in place of the one that the queue needs last, which keeps changes few. */
-function loadFor(
-  farm: Farm,
-  planner: SpoolPlanner,
-  job: Job,
-  printer: Printer,
-  queue: readonly Job[],
-): boolean {
+function loadFor(farm: Farm, facts: ShopFacts, job: Job, printer: Printer, queue: readonly Job[]): boolean {
   const { spools, filaments } = farm.shop;
   const supplies = (spool: Spool | undefined, { materials, weightMg }: Job) => {
     const filament = spool && filaments.get(spool.filament);
     return (
       !!filament &&
       spool.remainingMg >= weightMg &&
-      materials.every((entry) => filamentMismatches(entry, filament).length === 0)
+      materials.every((entry) => filamentSuits(entry, filament))
     );
   };
   const spool = [...spools.values()]
     .filter((one) => one.printer === null && supplies(one, job))
     .sort((a, b) => b.remainingMg - a.remainingMg)
-    .find(
-      ({ id }) => planner.plan(job, printer, { chosen: [{ tool: 0, spool: id }] }).mismatches.length === 0,
+    .find(({ id }) =>
+      preflight(facts, job, printer, { chosen: [{ tool: 0, spool: id }] }).blockers.every(needsLoading),
     );
   if (spool === undefined) return false;
-  const fitting = queue.filter((other) => printerMismatches(other, printer).length === 0);
+  const fitting = queue.filter((other) => facts.compatibility(other, printer).blockers.length === 0);
   const nextUses = printer.loaded
     .map((id) => fitting.findIndex((other) => supplies(spools.get(id ?? ''), other)))
     .map((position) => (position < 0 ? Infinity : position));

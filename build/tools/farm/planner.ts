@@ -1,11 +1,12 @@
 import { todo } from '../../../shared/dispatch/forecast.ts';
+import { OFFLINE_REPORT } from '../../../shared/contract/printer-status.ts';
 import type { LiveStatus, PlanInput } from '../../../shared/dispatch/model.ts';
 import { planDispatch } from '../../../shared/dispatch/planner.ts';
 import { drain } from '../../../shared/domain/steps.ts';
 import { clearPlate } from '../../../shared/domain/testing/connected.ts';
 import type { Farm, Policy } from './week.ts';
 
-const IDLE: LiveStatus = { state: 'idle', stale: false, problem: null, remainingSeconds: null };
+const IDLE: LiveStatus = { ...OFFLINE_REPORT, state: 'idle', stale: false };
 
 export const planInput = (farm: Farm): PlanInput => ({
   shop: farm.shop,

@@ -17,8 +17,8 @@ export const PRINTER_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
     rule: 'the plate is checked again when `starting` is committed',
     caughtBy: /^occupied plate/,
     file: '../shared/domain/prints/attempts.ts',
-    find: "printer.state !== 'ready'",
-    replace: "printer.state === 'maintenance'",
+    find: 'if (reasons.length > 0)',
+    replace: "if (reasons.some(({ code }) => code !== 'plate'))",
   },
   {
     name: 'ending-applied-twice',

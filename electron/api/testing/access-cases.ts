@@ -55,6 +55,10 @@ const CASES: Cases = {
       slots: null,
     },
   ],
+  'printer.report': [
+    'nobody',
+    { ...aboutPrinter, machine: { nozzles: [], trays: [], toolMapping: 'fixed' } },
+  ],
   'printer.run': ['nobody', { ...aboutPrinter, run: '', file: null, active: false }],
   'printer.observe': ['nobody', { seen: [], unseen: [], at: 0 }],
   'job.dispatch': ['nobody', { id, printer: id, after: null, decision: 'next' }],

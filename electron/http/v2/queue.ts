@@ -1,8 +1,8 @@
 /** `GET /api/v2/queue` lists jobs with copies left to print, their suitable printers and any blockers. */
 import { z } from 'zod';
-import { formatMismatch } from '../../../shared/contract/refusal-messages.ts';
+import { formatBlocker } from '../../../shared/contract/blocker-messages.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
-import type { Mismatch } from '../../../shared/domain/jobs/fit.ts';
+import type { Blocker } from '../../../shared/domain/preflight/blockers.ts';
 import type { Shop } from '../../../shared/domain/model.ts';
 import { type JobSuggestions, waitingJobs } from '../../../shared/domain/jobs/suggest.ts';
 import { runInSlices } from '../../api/clients/time-slices.ts';
@@ -59,7 +59,7 @@ function toWaitingJob(
   translator: Translator,
   { job, held, places, reasons, shortfalls }: JobSuggestions,
 ): z.input<typeof WaitingJob> {
-  const toReason = (mismatch: Mismatch) => ({ ...mismatch, words: formatMismatch(translator, mismatch) });
+  const toReason = (mismatch: Blocker) => ({ ...mismatch, words: formatBlocker(translator, mismatch) });
   const printers = places.map(({ printer, spool, spools, changes, obstacles }) => ({
     printer,
     spool,

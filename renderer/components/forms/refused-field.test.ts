@@ -119,7 +119,6 @@ const CASES: {
   controlOff: [[job, { code: 'controlOff', params: {} }, null]],
   printerReports: [[job, { code: 'printerReports', params: { printer: 'P-1' } }, null]],
   manualPrint: [[job, { code: 'manualPrint', params: { job: 'J-1' } }, null]],
-  wrongFormat: [[job, { code: 'wrongFormat', params: { printer: 'P-1', format: 'bgcode' } }, null]],
   connectedToV1: [[job, { code: 'connectedToV1', params: { printer: 'P-1' } }, null]],
   undoClearsPlate: [[job, { code: 'undoClearsPlate', params: { printer: 'P-1' } }, null]],
   reelUnknown: [[job, { code: 'reelUnknown', params: { spool: 'S-1' } }, null]],

@@ -8,7 +8,7 @@ import { TICK_MS } from '../../lib/clock.ts';
 import { createSlicedStore } from '../../lib/sliced-store.ts';
 import { shareStructure } from '../../lib/structural-sharing.ts';
 import { getLiveShop, subscribeToLiveShop } from '../../store/live/use-live-shop.ts';
-import { countAutomatic, toPlanInput } from './selectors.ts';
+import { availabilityKey, countAutomatic, toPlanInput } from './selectors.ts';
 
 /** Printers report every second, so mere progress waits for the next tick. */
 function watchShop(listener: () => void): () => void {
@@ -16,12 +16,7 @@ function watchShop(listener: () => void): () => void {
   const timer = setInterval(listener, TICK_MS);
   const unsubscribe = subscribeToLiveShop(() => {
     const after = getLiveShop();
-    const hasChanged =
-      after.tables !== before.tables ||
-      [...after.statuses].some(([id, { state, stale, problem }]) => {
-        const old = before.statuses.get(id);
-        return old?.state !== state || old.stale !== stale || old.problem !== problem;
-      });
+    const hasChanged = after.tables !== before.tables || availabilityKey(after) !== availabilityKey(before);
     before = after;
     if (hasChanged) listener();
   });

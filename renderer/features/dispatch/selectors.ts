@@ -1,6 +1,9 @@
 import type { PlanInput } from '../../../shared/dispatch/model.ts';
 import { isAutomatic, isHeld } from '../../../shared/domain/dispatch/rules.ts';
 import type { Printer, Shop } from '../../../shared/domain/model.ts';
+import { statusBlockers } from '../../../shared/domain/preflight/availability.ts';
+import { type MachineStatus, reportedMachine } from '../../../shared/domain/printers/machine.ts';
+import { OFFLINE_REPORT } from '../../../shared/contract/printer-status.ts';
 import { settingsOf } from '../../../shared/domain/settings/schema.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
 import { weakMemo } from '../../lib/collections.ts';
@@ -9,6 +12,18 @@ import { activePrinters, lastPrintOn } from '../../store/replica/printer-selecto
 
 export const countAutomatic = weakMemo(
   (printers: Shop['printers']) => activePrinters(printers).filter(isAutomatic).length,
+);
+
+/** Changes when the statuses do in a way that matters to preflight, and not with mere progress or temperatures. */
+export const availabilityKey = ({ tables, statuses }: LiveShop): string =>
+  activePrinters(tables.printers)
+    .map((printer) => printerKeys(printer)(statuses.get(printer.id) ?? OFFLINE_REPORT))
+    .join();
+
+const printerKeys = weakMemo((printer: Printer) =>
+  weakMemo((status: MachineStatus) =>
+    JSON.stringify([statusBlockers(printer, status), reportedMachine(status)]),
+  ),
 );
 
 /** A phone's clock may be wrong, so a confirmation counts until the shop has voided it. */

@@ -2,7 +2,7 @@
  * Suggests each printer's next job. In queue order, each job goes to its best-fitting printers, one per
  * waiting copy, so idle printers do not all suggest the same job or spool.
  */
-import type { Mismatch } from '../../../shared/domain/jobs/fit.ts';
+import type { Blocker } from '../../../shared/domain/preflight/blockers.ts';
 import type { Job } from '../../../shared/domain/model.ts';
 import { waitingCopies } from '../../../shared/domain/jobs/reservations.ts';
 import type { Placement, JobSuggestions } from '../../../shared/domain/jobs/suggest.ts';
@@ -10,7 +10,7 @@ import type { Placement, JobSuggestions } from '../../../shared/domain/jobs/sugg
 export type Assignment = Readonly<{ to: JobSuggestions; place: Placement }>;
 
 /** Obstacles that clear soon. Maintenance is excluded because it has no known end. */
-const TRANSIENT_OBSTACLES: ReadonlySet<Mismatch['code']> = new Set(['busy', 'plate']);
+const TRANSIENT_OBSTACLES: ReadonlySet<Blocker['code']> = new Set(['busy', 'plate']);
 
 /**
  * @param queue in queue order

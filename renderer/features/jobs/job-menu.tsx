@@ -34,7 +34,8 @@ import {
 } from './queue-selectors.ts';
 import { openStartForm, startOrReview } from './start-job.tsx';
 import { awaitsApproval } from '../../../shared/domain/jobs/schema.ts';
-import { isOverridable, printerMismatches } from '../../../shared/domain/jobs/fit.ts';
+import { isUnavailability } from '../../../shared/domain/preflight/blockers.ts';
+import { planStart } from './start-plan.ts';
 import { endsByHand } from '../../store/replica/printer-selectors.ts';
 import { useQueueShop } from './queue-store.ts';
 
@@ -89,11 +90,9 @@ function startActions(translator: Translator, job: Job, runCommand: Act): readon
   if (best === null) return [];
   const actions = startOptions(translator, tables, id).map((start): MenuAction => {
     const { blocked } = start;
-    const printer = tables.printers.get(start.printer ?? '');
-    const isFree =
-      printer !== undefined &&
-      !tables.unavailable?.has(printer.id) &&
-      printerMismatches(job, printer).every(({ code }) => code === 'plate' || isOverridable(code, printer));
+    const isFree = planStart(tables, job, { printer: start.printer ?? '' }).blockers.every(
+      (blocker) => !isUnavailability(blocker),
+    );
     return {
       label: formatPrinterLabel(translator, start, isFree),
       icon: <Play aria-hidden size={ICON_SIZE} />,

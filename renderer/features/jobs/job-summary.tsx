@@ -1,7 +1,7 @@
 import { plateName } from '../../../shared/domain/jobs/files.ts';
 import { variantFor } from '../../../shared/domain/jobs/variants.ts';
 import type { Job, Print } from '../../../shared/domain/model.ts';
-import type { MappedMaterial } from '../../../shared/domain/jobs/spool-plan.ts';
+import type { MappedMaterial } from '../../../shared/domain/preflight/mapping.ts';
 import { sumOf } from '../../../shared/domain/quantities.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
@@ -16,7 +16,7 @@ type JobSummaryProps = Readonly<{
   /** The print in progress, if the job has started on this printer. */
   print?: Print;
   /** The actual or proposed spools. If any is missing, the job's requirements are shown instead. */
-  spools?: readonly MappedMaterial[];
+  spools?: readonly Omit<MappedMaterial, 'loadInto'>[];
 }>;
 
 /** A job's file, materials and weight on one printer. An alternate file is shown under its own name. */

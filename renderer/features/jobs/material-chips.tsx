@@ -1,6 +1,7 @@
 import type { JobMaterial } from '../../../shared/domain/jobs/schema.ts';
 import { Swatch } from '../../components/swatch.tsx';
-import { formatMaterial, formatMaterialNeed } from '../../lib/format-job.ts';
+import { formatMaterial } from '../../../shared/contract/blocker-messages.ts';
+import { formatMaterialNeed } from '../../lib/format-job.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { SpoolLabel } from '../filament/spool-label.tsx';

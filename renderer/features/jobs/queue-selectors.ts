@@ -1,10 +1,10 @@
 /** Queue selectors: where each job can start, what each printer could print next, and what blocks them. */
-import { formatMismatch } from '../../../shared/contract/refusal-messages.ts';
-import type { Mismatch } from '../../../shared/domain/jobs/fit.ts';
+import { formatBlocker } from '../../../shared/contract/blocker-messages.ts';
+import { type Blocker, isHard, isUnavailability } from '../../../shared/domain/preflight/blockers.ts';
 import type { Job, Printer, Shop } from '../../../shared/domain/model.ts';
 import { type Placement, type JobSuggestions, waitingJobs } from '../../../shared/domain/jobs/suggest.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
-import type { MappedMaterial } from '../../../shared/domain/jobs/spool-plan.ts';
+import type { MappedMaterial } from '../../../shared/domain/preflight/mapping.ts';
 import { unique } from '../../../shared/domain/text.ts';
 import { chosenSpools, type QueueShop } from './start-plan.ts';
 import { assignNextJobs } from './assign-next-jobs.ts';
@@ -33,20 +33,8 @@ type Queue = Readonly<{
 }>;
 type Next = Readonly<{ candidate: Candidate; count: number }>;
 
-/** Temporary obstacles. A job blocked only by these can still be next. */
-const TRANSIENT_OBSTACLES: ReadonlySet<Mismatch['code']> = new Set([
-  'busy',
-  'plate',
-  'maintenance',
-  'offline',
-  'notReady',
-]);
-
-/** Obstacles that an operator resolves by confirming or changing the spools. */
-const SPOOL_WARNINGS: ReadonlySet<Mismatch['code']> = new Set(['runsOut', 'neededLater', 'slots']);
-
 const queueOf = weakMemo((shop: QueueShop): Queue => {
-  const queue = new Map([...waitingJobs(shop, shop.unavailable)].map((item) => [item.job, item] as const));
+  const queue = new Map([...waitingJobs(shop, shop.statuses)].map((item) => [item.job, item] as const));
   return { waiting: queue, order: [...queue.keys()], next: nextJobs(shop, queue) };
 });
 
@@ -54,7 +42,7 @@ type Candidate = Readonly<{
   job: string;
   place: Placement | null;
   printer: string;
-  reasons: readonly Mismatch[];
+  reasons: readonly Blocker[];
 }>;
 
 /**
@@ -78,7 +66,7 @@ function nextJobs({ jobs }: Shop, queue: ReadonlyMap<string, JobSuggestions>): R
       }
     };
     for (const place of places) {
-      const startable = place.obstacles.every(({ code }) => TRANSIENT_OBSTACLES.has(code));
+      const startable = place.obstacles.every(isUnavailability);
       if (startable || named !== null) candidate(place.printer, place, startable);
     }
     if (named !== null && places.length === 0) candidate(named, null, false);
@@ -101,8 +89,8 @@ function startOf(
     : startAt(translator, shop, job, place);
 }
 
-const formatMismatches = (translator: Translator, reasons: readonly Mismatch[]) =>
-  reasons.map((reason) => formatMismatch(translator, reason)).join(' · ');
+const formatObstacles = (translator: Translator, reasons: readonly Blocker[]) =>
+  reasons.map((reason) => formatBlocker(translator, reason)).join(' · ');
 
 function startAt(
   translator: Translator,
@@ -116,18 +104,14 @@ function startAt(
   // A connected printer starts at once, with whatever is loaded.
   const mustLoad = changes > 0 && Boolean(shop.printers.get(printer)?.connection);
   const isUncertain = sharesSpool || mustLoad || (spools.length > 1 && (changes > 0 || otherColours > 0));
-  // The rules cannot see the live status, so they would not refuse this start.
-  const isUnavailable = others.some(({ code }) => code === 'offline' || code === 'notReady');
   const clearPlate = others.length < obstacles.length;
   return {
     job,
     printer,
     spools,
-    needsReview:
-      isUnavailable ||
-      (others.length === 0 ? isUncertain : others.every(({ code }) => SPOOL_WARNINGS.has(code))),
+    needsReview: others.length === 0 ? isUncertain : !others.some(isHard),
     clearPlate,
-    blocked: formatMismatches(translator, others),
+    blocked: formatObstacles(translator, others),
   };
 }
 
@@ -135,7 +119,7 @@ function unplacedStart(
   translator: Translator,
   job: string,
   printer: string | null,
-  reasons: readonly Mismatch[],
+  reasons: readonly Blocker[],
 ): StartOption {
   return {
     job,
@@ -143,7 +127,7 @@ function unplacedStart(
     spools: [],
     needsReview: false,
     clearPlate: false,
-    blocked: formatMismatches(translator, reasons),
+    blocked: formatObstacles(translator, reasons),
   };
 }
 
@@ -165,7 +149,7 @@ export function jobsFor(shop: QueueShop, printer: string): readonly string[] {
     if (shop.jobs.get(id)?.printer === printer) return true;
     const { held = true, places = [] } = waiting.get(id) ?? {};
     const place = held ? undefined : places.find((item) => item.printer === printer);
-    return place?.obstacles.every(({ code }) => TRANSIENT_OBSTACLES.has(code)) === true;
+    return place?.obstacles.every(isUnavailability) === true;
   });
 }
 
@@ -198,13 +182,13 @@ export const formatSpoolsToLoad = ({ spools }: StartOption): string =>
 export function queueNotes(translator: Translator, shop: QueueShop, job: Job) {
   const { shortfalls = [], reasons = [] } = queueOf(shop).waiting.get(job.id) ?? {};
   const start = bestStart(translator, shop, job.id);
-  const blocked = formatMismatches(
+  const blocked = formatObstacles(
     translator,
     reasons.filter(({ code }) => code !== 'shortfall' && code !== 'plate'),
   );
   return {
     /** For all waiting copies, so the next one may still be able to start. */
-    shortfall: formatMismatches(
+    shortfall: formatObstacles(
       translator,
       shortfalls.map((shortfall) => ({ code: 'shortfall', ...shortfall })),
     ),
@@ -231,7 +215,7 @@ export function startLabel({ t }: Translator, { clearPlate, blocked }: StartOpti
 
 /** Formats all obstacles; empty if there are none. */
 export function obstacles(translator: Translator, { clearPlate, blocked }: StartOption): string {
-  const plate = clearPlate ? formatMismatch(translator, { code: 'plate' }) : '';
+  const plate = clearPlate ? formatBlocker(translator, { code: 'plate' }) : '';
   return [plate, blocked].filter((item) => item !== '').join(' · ');
 }
 

@@ -7,7 +7,7 @@ import { useRef } from 'react';
 import { create, type StoreApi, useStore } from 'zustand';
 import { type Shop, TABLES } from '../../../shared/domain/model.ts';
 import { shareStructure } from '../../lib/structural-sharing.ts';
-import { unavailablePrinters } from '../../store/live/live-state.ts';
+import { availabilityKey } from '../dispatch/selectors.ts';
 import { getLiveShop, subscribeToLiveShop } from '../../store/live/use-live-shop.ts';
 import type { QueueShop } from './start-plan.ts';
 
@@ -44,7 +44,7 @@ export function throttleTables(
 
 /** Whether the queue may have changed. No rule reads `note`. */
 export function mayAffectQueue(before: QueueShop, after: QueueShop): boolean {
-  if (before.unavailable !== after.unavailable) return true;
+  if (before.statuses !== after.statuses) return true;
   return TABLES.some((table) => before[table] !== after[table] && differ(before[table], after[table]));
 }
 
@@ -82,17 +82,18 @@ function timed<T>(tables: Shop, select: (tables: Shop) => T): T {
 }
 
 let records = getLiveShop().tables;
+let availability: string | null = null;
 
-/** Unthrottled. A printer's report changes it only if that printer becomes available or unavailable. */
+/** Unthrottled. A printer's report changes it only if preflight would judge that printer differently. */
 export const useQueueShop = create<TablesState>()(() => ({ tables: records }));
 
 subscribeToLiveShop(() => {
   const shop = getLiveShop();
-  const [before, after] = [useQueueShop.getState().tables.unavailable, unavailablePrinters(shop)];
-  const isSame = before?.size === after.size && [...after].every(([id, code]) => before.get(id) === code);
-  if (isSame && shop.tables === records) return;
-  records = shop.tables;
-  useQueueShop.setState({ tables: { ...records, unavailable: isSame ? before : after } });
+  const key = availabilityKey(shop);
+  if (key === availability && shop.tables === records) return;
+  const statuses = key === availability ? useQueueShop.getState().tables.statuses : new Map(shop.statuses);
+  [records, availability] = [shop.tables, key];
+  useQueueShop.setState({ tables: { ...records, ...(statuses && { statuses }) } });
 });
 
 const current = throttleTables(useQueueShop, () => costMs);

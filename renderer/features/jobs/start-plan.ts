@@ -1,15 +1,17 @@
 /** What the start form shows and sends: a spool for each material, and the reasons against starting. */
-import { type Mismatch, isOverridable, printerMismatches } from '../../../shared/domain/jobs/fit.ts';
+import { type Blocker, isHard } from '../../../shared/domain/preflight/blockers.ts';
+import { ShopFacts } from '../../../shared/domain/preflight/facts.ts';
+import { preflight } from '../../../shared/domain/preflight/preflight.ts';
+import type { MachineStatus } from '../../../shared/domain/printers/machine.ts';
 import { materialsFor } from '../../../shared/domain/jobs/materials.ts';
 import type { JobMaterial } from '../../../shared/domain/jobs/schema.ts';
-import { type MappedMaterial, SpoolPlanner } from '../../../shared/domain/jobs/spool-plan.ts';
+import type { Choice, MappedMaterial } from '../../../shared/domain/preflight/mapping.ts';
 import type { Job, Shop } from '../../../shared/domain/model.ts';
 import { toolField } from '../../components/forms/schemas/material-list.ts';
 import { weakMemo } from '../../lib/collections.ts';
-import type { Unavailable } from '../../../shared/domain/jobs/suggest.ts';
 
-/** The records, and the printers that must not be suggested although the records would allow it. */
-export type QueueShop = Shop & Readonly<{ unavailable?: Unavailable }>;
+/** The records, and the connected printers' statuses as of the last change that matters to preflight. */
+export type QueueShop = Shop & Readonly<{ statuses?: ReadonlyMap<string, MachineStatus> }>;
 
 export type StartPlan = Readonly<{
   /** What the job needs on the selected printer. */
@@ -17,12 +19,12 @@ export type StartPlan = Readonly<{
   spools: readonly MappedMaterial[];
   clearPlate: boolean;
   /** Overridden by starting anyway. */
-  warnings: readonly Mismatch[];
+  warnings: readonly Blocker[];
   /** Cannot be overridden. */
-  blockers: readonly Mismatch[];
+  blockers: readonly Blocker[];
 }>;
 
-const plannerOf = weakMemo((shop: Shop) => new SpoolPlanner(shop));
+const factsOf = weakMemo((shop: QueueShop) => new ShopFacts(shop, shop.statuses));
 
 /** @param values the form's `printer` and a `spool` per tool; a blank spool is chosen automatically */
 export function planStart(shop: QueueShop, job: Job, values: Partial<Record<string, string>>): StartPlan {
@@ -33,19 +35,21 @@ export function planStart(shop: QueueShop, job: Job, values: Partial<Record<stri
   const chosen = materials
     .map(({ tool }) => ({ tool, spool: values[toolField(tool, 'spool')] ?? '' }))
     .filter(({ spool }) => spool !== '');
-  const { spools, mismatches } = plannerOf(shop).plan(job, printer, { chosen, shelf: true });
-  const reasons = [...printerMismatches(job, printer), ...mismatches];
-  const unavailable = shop.unavailable?.get(printer.id);
-  if (unavailable !== undefined) reasons.push({ code: unavailable });
+  const { mapping: spools, blockers: reasons } = preflight(factsOf(shop), job, printer, {
+    chosen,
+    shelf: true,
+  });
   return {
     materials,
     spools,
     clearPlate: reasons.some(({ code }) => code === 'plate'),
-    warnings: reasons.filter(({ code }) => isOverridable(code, printer) && code !== 'plate'),
-    blockers: reasons.filter(({ code }) => !isOverridable(code, printer) && code !== 'plate'),
+    warnings: reasons.filter((reason) => !isHard(reason)),
+    blockers: reasons.filter((reason) => isHard(reason) && reason.code !== 'plate'),
   };
 }
 
 /** The `spools` of a start command, so that the shop uses exactly what the operator saw. */
 export const chosenSpools = (spools: readonly MappedMaterial[]) =>
-  spools.flatMap(({ tool, spool }) => (spool === null ? [] : [{ tool, spool }]));
+  spools.flatMap(({ tool, spool, slot }): Choice[] =>
+    spool !== null ? [{ tool, spool }] : slot !== null ? [{ tool, slot }] : [],
+  );

@@ -3,7 +3,6 @@ import { attentionOf } from '../../../shared/contract/attention.ts';
 import { type ControlAction, CONTROLS } from '../../../shared/contract/controls.ts';
 import { CONTROL_ACTIONS } from '../../../shared/contract/printer-control.ts';
 import type { PrinterStatus } from '../../../shared/contract/printer-status.ts';
-import type { Unavailable } from '../../../shared/domain/jobs/suggest.ts';
 import type { Print, Printer, Shop } from '../../../shared/domain/model.ts';
 import { type DisplayedState, getPrinterState } from '../../../shared/domain/printers/state.ts';
 import type { Statuses } from './live-store.ts';
@@ -78,18 +77,6 @@ export function summaryIn(shop: LiveShop): SummaryOf {
       ? SUMMARIES[liveStateOf(live)]
       : 'attention';
   };
-}
-
-/** The connected printers that would not accept a print now, although their records allow one. */
-export function unavailablePrinters({ tables, statuses }: LiveShop): Unavailable {
-  const found = new Map<string, 'offline' | 'notReady'>();
-  for (const { id, connection, print } of tables.printers.values()) {
-    if (connection === null || connection.external !== null || print !== null) continue;
-    const { state = 'offline', problem } = statuses.get(id) ?? {};
-    if (state !== 'idle' || problem?.code === 'storageMissing')
-      found.set(id, state === 'offline' ? state : 'notReady');
-  }
-  return found;
 }
 
 /** Returns the status if its progress belongs to the print being shown, and not to an earlier or a different one. */

@@ -2,9 +2,8 @@
 import { z } from 'zod';
 import { logAccessEvent } from '../access/events.ts';
 import { accept, ById, command, edit } from '../handler.ts';
-import { inventoryOf } from '../jobs/reservations.ts';
-import { SpoolPlanner } from '../jobs/spool-plan.ts';
-import { variantFor } from '../jobs/variants.ts';
+import { factsIn } from '../preflight/facts.ts';
+import { allBlockers, preflight } from '../preflight/preflight.ts';
 import {
   editConfirmation,
   editConnection,
@@ -14,7 +13,7 @@ import {
 } from '../printers/connected.ts';
 import { startJob } from '../prints/start.ts';
 import { Id } from '../text.ts';
-import { hasLapsed, isLoaded, isSlicedFor, jobBlock, printerBlock } from './rules.ts';
+import { hasLapsed, jobBlock, printerBlock } from './rules.ts';
 import { Decision } from './schema.ts';
 
 /** Starts a job for the planner: `job.start`, under stricter conditions. `after` is the `lastPrint` that it saw. */
@@ -25,15 +24,11 @@ export const dispatchJob = command(
     const [job, printer] = [draft.get('jobs', id), draft.get('printers', body.printer)];
     if (job === undefined || !isConnected(printer)) return STALE_REPORT;
     const { confirmation, lastPrint } = printer.connection;
-    const { fileId, materials } = variantFor(job, printer);
-    const file = draft.get('files', fileId ?? '');
     const isPermitted =
       lastPrint === after &&
       printerBlock(printer, settingsIn(draft), meta.at) === null &&
       jobBlock(job) === null &&
-      file !== undefined &&
-      isSlicedFor(file, printer) &&
-      isLoaded(new SpoolPlanner(inventoryOf(draft)).plan(job, printer), materials);
+      allBlockers(preflight(factsIn(draft), job, printer)).length === 0;
     if (!isPermitted) return STALE_REPORT;
 
     const result = startJob.handle(draft, { id, printer: printer.id, cleared: false, anyway: false }, meta);

@@ -1,8 +1,7 @@
 /** What may start without a person. The planner, `apply` and the printer's owner all ask these functions. */
-import type { SpoolPlan } from '../jobs/spool-plan.ts';
-import type { Job, JobMaterial, LibraryFile, Printer } from '../model.ts';
-import { uploadFormat } from '../printers/connection.ts';
-import { isGenericModel, isSameModel, matchModel } from '../printers/models.ts';
+import type { Job, Printer } from '../model.ts';
+import { recordBlockers } from '../preflight/availability.ts';
+import type { Unavailability } from '../preflight/blockers.ts';
 import type { Settings } from '../settings/schema.ts';
 import type { Id } from '../text.ts';
 import type { Confirmation } from './schema.ts';
@@ -37,7 +36,8 @@ export function unconfirmedReason(
 }
 
 export type PrinterBlock = Readonly<
-  | { code: 'manual' | 'notConnected' | 'controlOff' | 'paused' | 'busy' | 'maintenance' | 'plate' }
+  | { code: 'manual' | 'notConnected' | 'controlOff' | 'paused' }
+  | Unavailability
   | { code: 'failures'; count: number }
   | { code: 'unconfirmed'; reason: Unconfirmed }
 >;
@@ -52,15 +52,15 @@ export function printerBlock(
   now: number,
   print: Id | null = null,
 ): PrinterBlock | null {
-  const { connection, state } = printer;
+  const { connection } = printer;
   if (!printer.autoDispatch) return { code: 'manual' };
   if (connection === null) return { code: 'notConnected' };
   if (!settings.printerControl) return { code: 'controlOff' };
   if (settings.dispatchPaused) return { code: 'paused' };
-  if (printer.print !== print || connection.external !== null) return { code: 'busy' };
-  if (state === 'maintenance') return { code: state };
+  const [blocker] = recordBlockers(printer, print);
+  if (blocker !== undefined && blocker.code !== 'plate') return blocker;
   if (isHeld(printer, settings)) return { code: 'failures', count: connection.failures };
-  if (state === 'plate') return { code: state };
+  if (blocker !== undefined) return blocker;
   const reason = unconfirmedReason(printer, now, print);
   return reason === null ? null : { code: 'unconfirmed', reason };
 }
@@ -72,25 +72,3 @@ export function jobBlock(job: Job): 'unapproved' | 'held' | 'recordOnly' | 'noFi
   if (job.recordOnly) return 'recordOnly';
   return job.fileId === null ? 'noFile' : null;
 }
-
-/**
- * Whether the file itself says that it was sliced for this printer. A generic profile, which a manual start accepts
- * anywhere, counts only if the printer lists it.
- */
-export function isSlicedFor({ printerModel, format }: LibraryFile, printer: Printer): boolean {
-  const { connection, slicerModels } = printer;
-  if (printerModel === null || connection === null || uploadFormat(connection.traits, format) === null)
-    return false;
-  return isGenericModel(printerModel)
-    ? slicerModels.some((model) => isSameModel(model, printerModel))
-    : matchModel(printerModel, printer) !== 'other';
-}
-
-/** Whether the print needs no spool change, and has a separate spool for each of its colours. */
-export const isLoaded = ({ changes, mismatches, spools }: SpoolPlan, materials: readonly JobMaterial[]) =>
-  changes === 0 &&
-  mismatches.length === 0 &&
-  spools.every(
-    ({ spool }, n) =>
-      materials[spools.findIndex((one) => one.spool === spool)]?.colour === materials[n]?.colour,
-  );

@@ -1,6 +1,6 @@
 /** Stock levels of spools and filaments, shared by everything that displays them. */
-import { Allocation, type Inventory } from '../jobs/allocation.ts';
-import { filamentMismatches, type Shortfall } from '../jobs/fit.ts';
+import { Allocation, type Inventory, type Shortfall } from '../jobs/allocation.ts';
+import { filamentSuits } from '../preflight/filament.ts';
 import { inQueueOrder } from '../jobs/queue.ts';
 import { colourDistance, materialFamily, normalizeColour } from './matching.ts';
 import type { Filament, Spool } from '../model.ts';
@@ -96,10 +96,7 @@ export function shortagesOf(shop: Inventory, allocation = new Allocation(shop)):
 function bestMatch({ filaments }: Inventory, { material, colour }: Shortfall): Id | null {
   const distance = (filament: Filament) => (colour === null ? 0 : colourDistance(colour, filament));
   const [best] = [...filaments.values()]
-    .filter(
-      (one) =>
-        !one.retired && filamentMismatches({ material, colour, colourRequired: true }, one).length === 0,
-    )
+    .filter((one) => !one.retired && filamentSuits({ material, colour, colourRequired: true }, one))
     .sort(
       (a, b) =>
         distance(a) - distance(b) ||

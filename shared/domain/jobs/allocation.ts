@@ -4,7 +4,7 @@
  * demand and never stored, so it follows every delivery, weighing and move in the queue.
  */
 import { type Demand, StockPool } from '../filaments/stock-pool.ts';
-import { filamentMismatches, type Shortfall } from './fit.ts';
+import { filamentSuits } from '../preflight/filament.ts';
 import type { Filament, Job, JobMaterial, Spool } from '../model.ts';
 import { inQueueOrder } from './queue.ts';
 import { sumOf } from '../quantities.ts';
@@ -26,6 +26,9 @@ type Requirement = Readonly<{ material: string; colour: string | null; filaments
 
 /** What a job's waiting copies need of one requirement, and how much of that they get. */
 type Claim = Readonly<{ job: Job; requirement: Requirement }> & { perCopyMg: number; coveredMg: number };
+
+/** Filament that a job needs and the shop does not have for it. A null `colour` means any. */
+export type Shortfall = Readonly<{ material: string; colour: string | null; shortMg: number }>;
 
 /** An amount to take from a filament's unreserved stock. */
 export type Draw = Readonly<{ filament: Id; mg: number }>;
@@ -133,9 +136,7 @@ export class Allocation {
     const requirement = this.#requirements.get(key) ?? {
       material,
       colour,
-      filaments: this.#filaments
-        .filter((filament) => filamentMismatches(entry, filament).length === 0)
-        .map(({ id }) => id),
+      filaments: this.#filaments.filter((filament) => filamentSuits(entry, filament)).map(({ id }) => id),
     };
     this.#requirements.set(key, requirement);
     return requirement;

@@ -118,7 +118,14 @@ function resolveMainFile(draft: Draft, body: Resolved, job?: Job): Resolved | Re
   if ('code' in found) return found;
   const { file, plate } = found;
   const filled = { ...jobFromFile(file, plate), ...omitUndefined(body), plateIndex: plate.index };
-  if (body.materials !== undefined) return { ...filled, materials: body.materials };
+  if (body.materials !== undefined) {
+    const withTools = body.materials.map((entry, n) => ({
+      ...entry,
+      tool: entry.tool ?? plate.filaments[n]?.tool,
+    }));
+    const isValid = new Set(withTools.map(({ tool }, n) => tool ?? n)).size === withTools.length;
+    return { ...filled, materials: isValid ? withTools : body.materials };
+  }
   const materials = completeMaterials(draft, plate, body, job?.materials ?? []);
   if (!materials.every(isComplete))
     return { code: 'fileIncomplete', params: { file: file.name, missing: missingFrom(materials, plate) } };

@@ -3,11 +3,14 @@
  * obstacles, then fewest filament changes, then preferred colours, then longest idle time to spread wear.
  * Suggestions are advisory: `job.start` checks again.
  */
-import { type Mismatch, printerMismatches, type Shortfall } from './fit.ts';
+import type { Shortfall } from './allocation.ts';
 import type { Job, Printer, Shop } from '../model.ts';
 import { waitingCopies } from './reservations.ts';
 import { inQueueOrder } from './queue.ts';
-import { type MappedMaterial, SpoolPlanner } from './spool-plan.ts';
+import { type Blocker, severityOf } from '../preflight/blockers.ts';
+import { ShopFacts, type Statuses } from '../preflight/facts.ts';
+import type { MappedMaterial } from '../preflight/mapping.ts';
+import { preflight } from '../preflight/preflight.ts';
 import type { Id } from '../text.ts';
 import { awaitsApproval } from './schema.ts';
 
@@ -22,7 +25,9 @@ export type Placement = Readonly<{
   /** Number of materials that do not get their preferred colour. */
   otherColours: number;
   /** Empty if the job can start now. */
-  obstacles: readonly Mismatch[];
+  obstacles: readonly Blocker[];
+  /** What prevents only an automatic start. */
+  manual: readonly Blocker[];
 }>;
 
 export type JobSuggestions = Readonly<{
@@ -30,23 +35,17 @@ export type JobSuggestions = Readonly<{
   held: boolean;
   places: readonly Placement[];
   /** Why the job is waiting. Empty if it can start on the first placement. */
-  reasons: readonly Mismatch[];
+  reasons: readonly Blocker[];
   /** What is missing for all the waiting copies. The next copy may still be able to start. */
   shortfalls: readonly Shortfall[];
 }>;
-
-/** Connected printers that cannot start a print now, according to their live status. */
-export type Unavailable = ReadonlyMap<Id, 'offline' | 'notReady'>;
-
-/** Mismatches that clear up without editing the job or the printer. */
-const TRANSIENT: ReadonlySet<Mismatch['code']> = new Set(['busy', 'plate', 'maintenance']);
 
 /**
  * Yields suggestions for each job with waiting copies, in queue order.
  * @param shop read once, on the first iteration
  */
-export function* waitingJobs(shop: Shop, unavailable?: Unavailable): Generator<JobSuggestions> {
-  const matcher = new Matcher(shop, unavailable);
+export function* waitingJobs(shop: Shop, statuses?: Statuses): Generator<JobSuggestions> {
+  const matcher = new Matcher(shop, statuses);
   const jobs = [...shop.jobs.values()].filter((job) => job.completedAt === null && waitingCopies(job) > 0);
   for (const job of jobs.sort(inQueueOrder)) yield matcher.suggest(job);
 }
@@ -56,29 +55,22 @@ export function waitingJob(shop: Shop, job: Job): JobSuggestions {
   return new Matcher(shop).suggest(job);
 }
 
-type CompatiblePrinter = Readonly<{ printer: Printer; transient: readonly Mismatch[]; idleSince: number }>;
-type Compatibility = Readonly<{ compatible: readonly CompatiblePrinter[]; nearest: readonly Mismatch[] }>;
 type ScoredPlacement = Readonly<{
   placement: Placement;
   weight: number;
   idleSince: number;
 }>;
 
-class Matcher {
-  readonly #planner: SpoolPlanner;
-  readonly #printers: readonly Printer[];
-  readonly #unavailable: Unavailable;
-  readonly #idleSince = new Map<Id, number>();
-  /** Cached by requirements, since many jobs differ only in weight. */
-  readonly #cache = new Map<string, Compatibility>();
+const FROM_SHELF = { shelf: true };
 
-  constructor(shop: Shop, unavailable: Unavailable = new Map()) {
-    this.#unavailable = unavailable;
-    this.#planner = new SpoolPlanner({
-      filaments: new Map(shop.filaments),
-      spools: new Map(shop.spools),
-      jobs: [...shop.jobs.values()],
-    });
+class Matcher {
+  readonly #facts: ShopFacts;
+  readonly #printers: readonly Printer[];
+  readonly #idleSince = new Map<Id, number>();
+
+  constructor(shop: Shop, statuses?: Statuses) {
+    const [filaments, spools, files] = [new Map(shop.filaments), new Map(shop.spools), new Map(shop.files)];
+    this.#facts = new ShopFacts({ filaments, spools, files, jobs: [...shop.jobs.values()] }, statuses);
     this.#printers = [...shop.printers.values()].filter(({ retired }) => !retired);
     for (const { printer, endedAt } of shop.prints.values())
       this.#idleSince.set(printer, Math.max(this.#idleSince.get(printer) ?? 0, endedAt ?? Infinity));
@@ -92,7 +84,7 @@ class Matcher {
       .map((candidate) => this.#score(job, candidate))
       .sort(compareByScore)
       .map(({ placement }) => placement);
-    const { allocation } = this.#planner;
+    const { allocation } = this.#facts;
     const shortfalls = allocation.shortfalls(job);
     const reasons = places[0]?.obstacles ?? [
       ...(nearest.length > 0 ? nearest : [NO_PRINTER]),
@@ -104,31 +96,17 @@ class Matcher {
     return { job: job.id, held: job.held, places, reasons: job.held ? [] : reasons, shortfalls };
   }
 
-  /** Returns the compatible printers, even if busy, and the mismatches of the closest incompatible one. */
-  #compatibilityFor(job: Job): Compatibility {
-    const { printer, plate, widthMm, depthMm, heightMm, tags } = job;
-    const files = [job, ...job.alternateFiles].map(({ printerModel, nozzleUm }) => [printerModel, nozzleUm]);
-    const requirements = [printer, files, plate, widthMm, depthMm, heightMm, tags];
-    const key = JSON.stringify(requirements);
-    const cached = this.#cache.get(key) ?? this.#computeCompatibility(job);
-    this.#cache.set(key, cached);
-    return cached;
-  }
-
-  #computeCompatibility(job: Job): Compatibility {
-    const compatible: CompatiblePrinter[] = [];
-    let nearest: readonly Mismatch[] = [];
+  /** Returns the compatible printers, even if busy, and the blockers of the closest incompatible one. */
+  #compatibilityFor(job: Job) {
+    const compatible: Printer[] = [];
+    let nearest: readonly Blocker[] = [];
     for (const printer of this.#printers) {
-      const transient = printerMismatches(job, printer);
-      const permanent = transient.filter(({ code }) => !TRANSIENT.has(code));
-      if (permanent.length > 0) {
-        if (nearest.length === 0 || distanceOf(permanent) < distanceOf(nearest)) nearest = permanent;
-        continue;
-      }
-      const code = this.#unavailable.get(printer.id);
-      if (code !== undefined) transient.push({ code });
-      const idleSince = this.#idleSince.get(printer.id) ?? 0;
-      compatible.push({ printer, transient, idleSince });
+      if (job.printer !== null && job.printer !== printer.id) continue;
+      const { blockers } = this.#facts.compatibility(job, printer);
+      // A shortage of slots can be made up for by changing spools.
+      const permanent = blockers.filter((one) => severityOf(one) !== 'manual' && one.code !== 'slots');
+      if (permanent.length === 0) compatible.push(printer);
+      else if (nearest.length === 0 || distanceOf(permanent) < distanceOf(nearest)) nearest = permanent;
     }
     // If several printers are all the wrong model, naming one of them would be arbitrary.
     if (job.printer === null && this.#printers.length > 1)
@@ -136,18 +114,23 @@ class Matcher {
     return { compatible, nearest };
   }
 
-  #score(job: Job, { printer, transient, idleSince }: CompatiblePrinter): ScoredPlacement {
-    const { spools, changes, otherColours, mismatches } = this.#planner.plan(job, printer, { shelf: true });
-    const obstacles = mismatches.length === 0 ? transient : [...transient, ...mismatches];
+  #score(job: Job, printer: Printer): ScoredPlacement {
+    const { mapping, changes, otherColours, blockers, manual } = preflight(
+      this.#facts,
+      job,
+      printer,
+      FROM_SHELF,
+    );
     const placement = {
       printer: printer.id,
-      spool: spools[0]?.spool ?? null,
-      spools,
+      spool: mapping[0]?.spool ?? null,
+      spools: mapping,
       changes,
       otherColours,
-      obstacles,
+      obstacles: blockers,
+      manual,
     };
-    return { placement, weight: weightOf(obstacles), idleSince };
+    return { placement, weight: weightOf(blockers), idleSince: this.#idleSince.get(printer.id) ?? 0 };
   }
 }
 
@@ -162,17 +145,17 @@ function compareByScore(candidate: ScoredPlacement, other: ScoredPlacement): num
   );
 }
 
-/** The most useful reasons come from the job's own printer, or else from one of the right model. */
-const DISTANCE: Partial<Record<Mismatch['code'], number>> = { otherPrinter: 10_000, model: 100 };
-const distanceOf = (reasons: readonly Mismatch[]) =>
+/** The most useful reasons come from a printer of the right model. */
+const DISTANCE: Partial<Record<Blocker['code'], number>> = { model: 100 };
+const distanceOf = (reasons: readonly Blocker[]) =>
   reasons.reduce((sum, { code }) => sum + (DISTANCE[code] ?? 1), 0);
 
-const UNAPPROVED: Mismatch = { code: 'unapproved' };
-const NO_PRINTER: Mismatch = { code: 'noPrinter' };
+const UNAPPROVED: Blocker = { code: 'unapproved' };
+const NO_PRINTER: Blocker = { code: 'noPrinter' };
 
 /** Clearing a plate is quick, whereas an offline printer may not come back. Other obstacles weigh 2. */
-const WEIGHTS: Partial<Record<Mismatch['code'], number>> = { plate: 1, offline: 5 };
+const WEIGHTS: Partial<Record<Blocker['code'], number>> = { plate: 1, offline: 5 };
 
-function weightOf(obstacles: readonly Mismatch[]): number {
+function weightOf(obstacles: readonly Blocker[]): number {
   return obstacles.reduce((sum, { code }) => sum + (WEIGHTS[code] ?? 2), 0);
 }

@@ -15,8 +15,11 @@ export type Variant = Pick<
 /** A material as far as a file describes it. */
 export type PartialMaterial = Omit<JobMaterial, 'weightMg'> & Readonly<{ weightMg: number | null }>;
 
-export const hasNozzle = ({ nozzlesUm }: Printer, nozzleUm: number | null) =>
-  nozzleUm === null || nozzlesUm.length === 0 || nozzlesUm.includes(nozzleUm);
+function hasNozzle({ nozzlesUm, connection }: Printer, nozzleUm: number | null): boolean {
+  const reported = connection?.machine.nozzles.flatMap(({ diameterUm }) => diameterUm ?? []) ?? [];
+  const sizes = reported.length > 0 ? reported : nozzlesUm;
+  return nozzleUm === null || sizes.length === 0 || sizes.includes(nozzleUm);
+}
 
 /** A wrong model is worse than a wrong nozzle, which is worse than a generic profile. */
 const PENALTY = { same: 0, accepted: 1, nozzle: 2, other: 4 };
@@ -28,6 +31,16 @@ export function variantFor(job: Job, printer: Printer): Variant {
   let best: AlternateFile | undefined;
   for (const file of job.alternateFiles) if (penalty(file) < penalty(best ?? job)) best = file;
   return best === undefined ? job : variantOf(job, best);
+}
+
+/** Returns the variant that has this plate. If the job no longer has it, the job supplies the rest. */
+export function variantWithFile(
+  job: Job,
+  { fileId, plateIndex }: Pick<Job, 'fileId' | 'plateIndex'>,
+): Variant {
+  const isSame = (file: Job | AlternateFile) => file.fileId === fileId && file.plateIndex === plateIndex;
+  const alternate = isSame(job) ? undefined : job.alternateFiles.find(isSame);
+  return alternate === undefined ? { ...job, fileId, plateIndex } : variantOf(job, alternate);
 }
 
 /** The job supplies whatever the file does not state. */

@@ -1,7 +1,8 @@
 /** Notification channels and the events that wait for them. See docs/development/notifications.md. */
 import { z } from 'zod';
 import { managed, type RecordOf } from '../fields.ts';
-import { AttemptReason, reportedText } from '../printers/connection.ts';
+import { AttemptReason } from '../printers/connection.ts';
+import { reportedText } from '../printers/machine.ts';
 import { Count } from '../quantities.ts';
 import { Id, requiredLine } from '../text.ts';
 

@@ -20,9 +20,11 @@ import {
   printerAt,
   STALE_REPORT,
 } from './connected.ts';
-import { type Connection, isSameEndpoint, MAX_ADDRESS, reportedText, Traits } from './connection.ts';
+import { type Connection, isSameEndpoint, MAX_ADDRESS, Traits } from './connection.ts';
+import { Machine, reportedText, UNKNOWN_MACHINE } from './machine.ts';
 import { isGenericModel } from './models.ts';
 import { printerFields } from './schema.ts';
+import { slotCount } from './slot-states.ts';
 
 /** What a person enters, apart from the key. The workstation that submits it normalises the addresses and adds the traits. */
 export const ConnectionSettings = ById.extend({
@@ -40,7 +42,14 @@ export const ConnectionSettings = ById.extend({
 export type ConnectionSettings = z.output<typeof ConnectionSettings>;
 
 const UNPINNED = { identity: null, fingerprint: null };
-const UNSEEN = { ...UNPINNED, identified: false, lastRun: null, external: null, failure: null };
+const UNSEEN = {
+  ...UNPINNED,
+  identified: false,
+  machine: UNKNOWN_MACHINE,
+  lastRun: null,
+  external: null,
+  failure: null,
+};
 const NEW_CONNECTION = {
   ...UNSEEN,
   cameraUrl: null,
@@ -51,6 +60,7 @@ const NEW_CONNECTION = {
   lastPrint: null,
   confirmation: null,
   failures: 0,
+  fault: null,
 };
 
 /** Follows the log index, so that a generation is not reused after the printer was disconnected. */
@@ -255,6 +265,22 @@ function missingDetails(printer: Printer, reported: z.output<typeof Description>
     ...(printer.nozzlesUm.length === 0 && nozzleUm !== undefined && { nozzlesUm: [nozzleUm] }),
   };
 }
+
+/** Records a printer's nozzles and slots once they have settled. It adds any slots that the record lacks. */
+export const reportMachine = command(
+  { permission: null },
+  AtGeneration.extend({ machine: Machine }),
+  (draft, body) => {
+    const printer = printerAt(draft, body.printer, body.generation);
+    if (printer === undefined) return STALE_REPORT;
+    const slots = Math.max(printer.slots, Slots.safeParse(slotCount(printer, body.machine)).data ?? 1);
+    draft.event = 'unlogged';
+    return edit(draft, 'printers', printer.id, {
+      slots,
+      connection: { ...printer.connection, machine: body.machine },
+    });
+  },
+);
 
 /** Records the start or the end of a print that was started at the printer. */
 export const recordRun = command(

@@ -2,7 +2,9 @@
 import { z } from 'zod';
 import { Confirmation } from '../dispatch/schema.ts';
 import { FILE_FORMATS, type FileMetadata } from '../files/metadata.ts';
+import { Blocker } from '../preflight/blockers.ts';
 import { Count } from '../quantities.ts';
+import { Machine, PrinterFault, reportedText } from './machine.ts';
 
 export const MAX_ADDRESS = 500;
 
@@ -65,13 +67,6 @@ export function uploadFormat({ formats }: Traits, format: Format): Format | null
   return format !== 'bgcode' && formats.includes('gcode') ? 'gcode' : null;
 }
 
-/** Text from a printer. Lone surrogates are replaced, because they would not survive the log's UTF-8. */
-export const reportedText = (maximum = 300) =>
-  z
-    .string()
-    .max(maximum)
-    .overwrite((text) => text.toWellFormed());
-
 const ATTEMPT_REASONS = [
   ...PRINTER_PROBLEMS,
   'notStarted',
@@ -83,10 +78,15 @@ const ATTEMPT_REASONS = [
   'dispatchStopped',
   'disconnected',
   'printFailed',
+  'preflight',
 ] as const;
 
 /** Why a print did not start, failed or has an unknown outcome. `detail` is the printer's own text, or empty. */
-export const AttemptReason = z.object({ code: z.enum(ATTEMPT_REASONS), detail: reportedText() });
+export const AttemptReason = z.object({
+  code: z.enum(ATTEMPT_REASONS),
+  detail: reportedText(),
+  blockers: z.array(Blocker).readonly().optional().meta({ description: 'With the code `preflight`.' }),
+});
 export type AttemptReason = Readonly<z.output<typeof AttemptReason>>;
 
 const ExternalPrint = z.strictObject({
@@ -107,6 +107,8 @@ export const Connection = z.strictObject({
   identity: z.string().nullable().meta({ description: 'The pinned serial number or other id.' }),
   fingerprint: z.string().nullable().meta({ description: 'The SHA-256 of the pinned certificate.' }),
   identified: z.boolean().meta({ description: 'The printer has described itself at this address.' }),
+  machine: Machine.meta({ description: 'What the printer last reported about its nozzles and slots.' }),
+  fault: PrinterFault.nullable().meta({ description: 'Holds the printer until a person releases it.' }),
   revision: Count.meta({
     description: 'Increases whenever a person saves the connection, unless only start options change.',
   }),

@@ -1,6 +1,6 @@
 /** Slot assignments are stored on both the spool and the printer. These functions keep the two in sync. */
 import type { Draft } from '../state/draft.ts';
-import { isPrintingElsewhere } from '../jobs/fit.ts';
+import { isPrintingElsewhere } from '../preflight/filament.ts';
 import type { Printer } from '../model.ts';
 import type { Id } from '../text.ts';
 
@@ -24,7 +24,7 @@ export function unload(draft: Draft, id: Id, location: string): void {
       draft.put('printers', { ...printer, loaded: withSlot(printer, spool.slot, null) });
   }
   if (spool.printer !== null || spool.location !== location)
-    draft.put('spools', { ...spool, printer: null, slot: null, location });
+    draft.put('spools', { ...spool, printer: null, slot: null, location, doubt: null });
 }
 
 function withSlot({ loaded }: Printer, slot: number, spool: Id | null): readonly (Id | null)[] {

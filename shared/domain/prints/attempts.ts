@@ -6,13 +6,11 @@ import { z } from 'zod';
 import { failsToStart, printerBlock } from '../dispatch/rules.ts';
 import { accept, command, edit, isResult, refuse } from '../handler.ts';
 import { jobForTransition } from '../jobs/handlers.ts';
-import { Tool } from '../jobs/materials.ts';
-import { setMaterials } from '../spools/weighing.ts';
-import { MAX_TOOLS } from '../files/metadata.ts';
 import type { Job, Printer } from '../model.ts';
 import {
   CONTROL_OFF,
   countFailure,
+  editConfirmation,
   editConnection,
   hasPrinterControl,
   isConnected,
@@ -21,7 +19,10 @@ import {
   settingsIn,
   STALE_REPORT,
 } from '../printers/connected.ts';
-import { AttemptReason, type PrinterAction, reportedText } from '../printers/connection.ts';
+import { AttemptReason, type PrinterAction } from '../printers/connection.ts';
+import { reportedText } from '../printers/machine.ts';
+import { factsIn } from '../preflight/facts.ts';
+import { newBlockers } from '../preflight/preflight.ts';
 import { Count } from '../quantities.ts';
 import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
@@ -39,7 +40,6 @@ import {
 import { BadParts } from './rejects.ts';
 import { reportedUsage } from './reported-usage.ts';
 import { type Attempt, ATTEMPT_STATES, type AttemptedPrint, hasLiveAttempt } from './schema.ts';
-import { expectedUsageMg, weighedMg } from './usage.ts';
 
 export const RunKey = reportedText(2_000);
 /** About 30 kg. A greater length is a printer's mistake, and must not empty the spool. */
@@ -75,11 +75,6 @@ const NEXT_STATES: Readonly<Record<Attempt['state'], readonly Attempt['state'][]
   ended: [],
 };
 
-const Trays = z
-  .array(z.object({ tool: Tool, slot: Count.min(1), spool: Id }))
-  .max(MAX_TOOLS)
-  .readonly();
-
 export const advanceAttempt = command(
   { permission: null },
   Report.extend({
@@ -87,23 +82,18 @@ export const advanceAttempt = command(
     to: State,
     runId: reportedText().nullish(),
     reason: AttemptReason.nullish(),
-    /** With `starting`: the trays that the printer will be told to use. */
-    trays: Trays.optional(),
   }),
-  (draft, { from, to, runId, reason = null, trays = [], ...report }, { at }) => {
+  (draft, { from, to, runId, reason = null, ...report }, { at }) => {
     const subject = subjectOf(draft, report);
     if (subject?.print.attempt.state !== from || !NEXT_STATES[from].includes(to)) return STALE_REPORT;
     const { print, printer, job } = subject;
     if (to === 'starting') {
       if (!hasPrinterControl(draft)) return CONTROL_OFF;
-      if (printer.state !== 'ready')
-        return refuse({
-          code: 'doesNotFit',
-          params: { job: job.id, printer: printer.id, reasons: [{ code: printer.state }] },
-        });
+      const reasons = newBlockers(factsIn(draft), job, printer, print);
+      if (reasons.length > 0)
+        return refuse({ code: 'doesNotFit', params: { job: job.id, printer: printer.id, reasons } });
       if (print.decision !== null && printerBlock(printer, settingsIn(draft), at, print.id) !== null)
         return STALE_REPORT;
-      assignTrays(draft, print, trays);
     }
     if (to === 'printing' && job.failedStarts.length > 0) edit(draft, 'jobs', job.id, { failedStarts: [] });
     const began = print.attempt.began || to === 'printing';
@@ -114,29 +104,6 @@ export const advanceAttempt = command(
     return accept(print.id);
   },
 );
-
-/** Moves each material's reservation to the spool that will really be used. */
-function assignTrays(draft: Draft, print: AttemptedPrint, trays: z.output<typeof Trays>): void {
-  if (trays.length === 0) return;
-  const materials = print.materials.map((material) => {
-    const tray = trays.find(({ tool }) => tool === material.tool);
-    if (tray === undefined) return material;
-    const { slot, spool } = tray;
-    if (spool === material.spool || draft.get('spools', spool)?.printer !== print.printer)
-      return { ...material, slot };
-    const weighed = { spool: material.spool, usedMg: weighedMg(material) };
-    const earlier = weighed.usedMg > 0 ? [...material.earlier, weighed] : material.earlier;
-    return {
-      ...material,
-      slot,
-      spool,
-      earlier,
-      plannedMg: expectedUsageMg(material) - weighed.usedMg,
-      next: [],
-    };
-  });
-  setMaterials(draft, print, materials);
-}
 
 function release(draft: Draft, job: Job, print: AttemptedPrint, meta: Meta): CommandResult {
   discardPrint(draft, print);
@@ -149,6 +116,7 @@ const WITHDRAWN: readonly AttemptReason['code'][] = [
   'dispatchStopped',
   'plateOccupied',
   'declined',
+  'preflight',
 ];
 
 /** Returns the job, which is put on hold before it uses up one printer's plate confirmation after another. */
@@ -172,6 +140,9 @@ export const releaseAttempt = command(
     const { print, printer, job } = subject;
     if (!print.attempt.cancelRequested)
       editConnection(draft, printer.id, { failure: { ...reason, job: job.id } });
+    // Nothing was sent, so the plate is as clear as it was.
+    if (from === 'uploading' && reason.code === 'preflight')
+      editConfirmation(draft, printer.id, { usedBy: null });
     const isWithdrawn = print.attempt.cancelRequested || WITHDRAWN.includes(reason.code);
     const counted =
       print.decision === null || isWithdrawn ? job : countFailedStart(draft, job, printer.id, reason);

@@ -2,7 +2,7 @@
 import type { CommandResult } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { accept, command, isResult, notFound, refuse, retired } from '../handler.ts';
-import { isPrintingElsewhere } from '../jobs/fit.ts';
+import { isPrintingElsewhere } from '../preflight/filament.ts';
 import { jobForTransition } from '../jobs/handlers.ts';
 import { Tool } from '../jobs/materials.ts';
 import { insufficient, inventoryOf, releasePrint, reservePrint } from '../jobs/reservations.ts';

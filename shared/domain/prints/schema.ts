@@ -13,7 +13,9 @@ export type SpoolReservation = z.output<typeof SpoolReservation>;
 /** One material of a print, and the spools that supply it. */
 const PrintMaterial = z.strictObject({
   tool: Count,
-  spool: z.string().meta({ description: 'The current spool, or the last one if the print has ended.' }),
+  spool: z.string().meta({
+    description: 'The current spool, or the last one if the print has ended. Empty if it is not known.',
+  }),
   slot: Count.nullable().meta({ description: 'The slot that the spool was mapped to, counted from 1.' }),
   weightMg: Count.meta({ description: 'Planned for the whole print.' }),
   plannedMg: Count.meta({ description: 'Still reserved on `spool`.' }),
@@ -37,6 +39,11 @@ const Attempt = z.strictObject({
   sentAt: z.number().nullable().meta({ description: 'When it entered `starting`, in epoch milliseconds.' }),
   /** Never reset. Once it is true, the owner cannot release the attempt. False does not prove that nothing ran. */
   began: z.boolean().meta({ description: 'The printer has reported the print.' }),
+  /** Never changes. Empty for an automatic start. */
+  accepted: z
+    .array(z.string())
+    .readonly()
+    .meta({ description: 'Opaque keys of the blockers that a person accepted.' }),
   /** Never reset. An owner that sees it sends no start, and cancels until the printer has stopped. */
   cancelRequested: z.boolean(),
   /** Never reset. Implies `cancelRequested`. */

@@ -6,22 +6,25 @@ import { z } from 'zod';
 import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { newRecord } from '../fields.ts';
-import { isOverridable, printerMismatches } from '../jobs/fit.ts';
 import { jobForTransition } from '../jobs/handlers.ts';
 import { materialsFor, perTool, Tool } from '../jobs/materials.ts';
 import type { Job, LibraryFile, Printer, PrintMaterial } from '../model.ts';
 import { type Attempt, printFields } from './schema.ts';
 import {
   insufficient,
-  inventoryOf,
   releaseWaiting,
   reservePrint,
   reserveWaiting,
   waitingCopies,
 } from '../jobs/reservations.ts';
-import { type SpoolPlan, SpoolPlanner } from '../jobs/spool-plan.ts';
+import { acceptanceKey, type Blocker, type BlockerCode, isHard } from '../preflight/blockers.ts';
+import { factsIn } from '../preflight/facts.ts';
+import { isPrintingElsewhere } from '../preflight/filament.ts';
+import type { Choice } from '../preflight/mapping.ts';
+import { type Preflight, preflight } from '../preflight/preflight.ts';
 import { ById, command, isResult, notFound, refuse, retired } from '../handler.ts';
-import { mount, slotOf } from '../printers/slots.ts';
+import { load, mount, slotOf, unload } from '../printers/slots.ts';
+import { Slots } from '../quantities.ts';
 import { Id } from '../text.ts';
 import { reservationsOf, summarise } from './usage.ts';
 import { plateOf } from '../jobs/variants.ts';
@@ -35,11 +38,9 @@ import {
   resetFailuresIfDone,
 } from '../printers/connected.ts';
 import { type Traits, uploadFormat } from '../printers/connection.ts';
-import { matchModel } from '../printers/models.ts';
 import { runningPrints } from './handlers.ts';
 
-const Choice = z.object({ tool: Tool, spool: Id });
-type Choice = z.output<typeof Choice>;
+const ToolChoice = z.object({ tool: Tool, spool: Id.optional(), slot: Slots.optional() });
 
 export const startJob = command(
   {
@@ -52,11 +53,11 @@ export const startJob = command(
     printer: Id.optional(),
     /** The spool for the first material. */
     spool: Id.optional(),
-    /** The spools for any of the materials. The others get their assigned spool, or else a loaded one. */
-    spools: perTool(Choice).optional(),
+    /** The spool or slot for any of the tools. The others get their assigned spool, or else what is loaded. */
+    spools: perTool(ToolChoice).optional(),
     /** The operator confirms that the build plate is clear. */
     cleared: z.boolean().default(false),
-    /** Ignores the job's requirements. The printer must still be free and there must be enough filament. */
+    /** Accepts the soft blockers, such as another colour. The hard ones cannot be overridden. */
     anyway: z.boolean().default(false),
   }),
   (draft, body, meta) => {
@@ -76,12 +77,13 @@ export const startJob = command(
       const running = draft.get('prints', printer.print);
       return refuse({ code: 'printerBusy', params: { printer: printer.id, job: running?.job ?? '' } });
     }
-    const ready =
-      body.cleared && printer.state === 'plate' ? { ...printer, state: 'ready' as const } : printer;
     const chosen = checkChoices(draft, job, printer, body);
     if (isResult(chosen)) return chosen;
-    const plan = new SpoolPlanner(inventoryOf(draft)).plan(job, printer, { chosen });
-    return checkPlan(job, ready, plan, body.anyway) ?? createPrint(draft, job, printer, plan, meta);
+    const checked = preflight(factsIn(draft), job, printer, { chosen });
+    const refused = isFromV1(meta)
+      ? checkRecord(job, printer, checked)
+      : checkStart(job, printer, checked, body);
+    return refused ?? createPrint(draft, job, printer, checked, body.anyway, meta);
   },
 );
 
@@ -103,22 +105,19 @@ function checkConnection(draft: Draft, job: Job, printer: Printer, meta: Meta): 
   const { fileId } = plateOf(job, printer);
   if (fileId === null) return null;
   if (!hasPrinterControl(draft)) return CONTROL_OFF;
-  const file = draft.get('files', fileId);
-  if (file === undefined) return refuse({ code: 'fileDeleted', params: { job: job.id } });
-  // The job's copy of the model can be edited, so ask the file.
-  if (file.printerModel !== null && matchModel(file.printerModel, printer) === 'other') {
-    const reasons = [{ code: 'model', wants: [file.printerModel], has: printer.model }] as const;
-    return refuse({ code: 'doesNotFit', params: { job: job.id, printer: id, reasons } });
-  }
-  if (uploadFormat(connection.traits, file.format) !== null) return null;
-  return refuse({ code: 'wrongFormat', params: { printer: id, format: file.format } });
+  return draft.get('files', fileId) ? null : refuse({ code: 'fileDeleted', params: { job: job.id } });
 }
 
 /**
  * The upload is named like `Bracket-P-0042-m5d4ruo0.gcode`. The time keeps the name unique when a restored backup
  * reuses print ids.
  */
-function newAttempt({ name, format }: LibraryFile, traits: Traits, print: Id, at: number): Attempt {
+function newAttempt(
+  { name, format }: LibraryFile,
+  traits: Traits,
+  print: Id,
+  at: number,
+): Omit<Attempt, 'accepted'> {
   const words =
     name
       .replace(/(?:\.gcode)?\.\w+$/i, '')
@@ -137,18 +136,31 @@ function newAttempt({ name, format }: LibraryFile, traits: Traits, print: Id, at
   };
 }
 
+type Requested = Readonly<{ spool?: Id | undefined; spools?: readonly Choice[] | undefined }>;
+
+/** Expands `spool`, the shorthand for the first tool. */
+export const choicesOf = (
+  job: Job,
+  printer: Printer,
+  { spool, spools = [] }: Requested,
+): readonly Choice[] =>
+  spool === undefined ? spools : [...spools, { tool: materialsFor(job, printer)[0]?.tool ?? 0, spool }];
+
 /** Returns the requested spools, or a refusal if one is unusable or contradicts the job. */
 function checkChoices(
   draft: Draft,
   job: Job,
   printer: Printer,
-  { spool: first, spools = [] }: Readonly<{ spool?: Id; spools?: readonly Choice[] }>,
+  requested: Requested,
 ): readonly Choice[] | CommandResult {
   const materials = materialsFor(job, printer);
-  const chosen = first === undefined ? spools : [...spools, { tool: materials[0]?.tool ?? 0, spool: first }];
-  for (const { tool, spool: id } of chosen) {
+  const chosen = choicesOf(job, printer, requested);
+  for (const { tool, spool: id, slot = 1 } of chosen) {
     const entry = materials.find((material) => material.tool === tool);
     if (entry === undefined) return refuse({ code: 'noSuchTool', params: { job: job.id, tool } });
+    if (slot > printer.slots)
+      return refuse({ code: 'noSuchSlot', params: { printer: printer.id, slots: printer.slots } });
+    if (id === undefined) continue;
     if (chosen.some((other) => other.tool === tool && other.spool !== id))
       return refuse({ code: 'materialsConflict', params: { field: 'spool' } });
     if (entry.spool !== null && entry.spool !== id)
@@ -160,39 +172,69 @@ function checkChoices(
   return chosen;
 }
 
-/** Returns a refusal if the print cannot start as planned, otherwise null. */
-function checkPlan(
+/** Returns a refusal if a person cannot start the print as they have asked, otherwise null. */
+export function checkStart(
   job: Job,
   printer: Printer,
-  { spools, mismatches }: SpoolPlan,
-  anyway: boolean,
+  { mapping, blockers }: Preflight,
+  { cleared = false, anyway = false }: Readonly<{ cleared?: boolean; anyway?: boolean }>,
 ): CommandResult | null {
-  const reasons = [...printerMismatches(job, printer), ...mismatches].filter(({ code }) => code !== 'grams');
-  const doesNotFit = refuse({ code: 'doesNotFit', params: { job: job.id, printer: printer.id, reasons } });
-  if (reasons.some(({ code }) => code === 'shortfall')) return doesNotFit;
-  if (spools.some(({ spool }) => spool === null))
+  const reasons = blockers.filter(({ code }) => !(cleared && code === 'plate'));
+  const left = anyway ? reasons.filter(isHard) : reasons;
+  const isUnfed = mapping.some(({ spool, slot }) => spool === null && slot === null);
+  if (left.length === 0 && !isUnfed) return null;
+  if (left.length > 0 && left.every(({ code }) => code === 'noSpool'))
     return refuse({ code: 'choiceRequired', params: { job: job.id, detail: 'spool' } });
-  if (reasons.some(({ code }) => !anyway || !isOverridable(code, printer))) return doesNotFit;
-  const short = mismatches.find((mismatch) => mismatch.code === 'grams');
-  return short === undefined ? null : insufficient(short.spool, short.freeMg, short.wantsMg);
+  const [short] = left;
+  if (short?.code === 'grams' && left.every(({ code }) => code === 'grams'))
+    return insufficient(short.spool, short.freeMg, short.wantsMg);
+  return refuse({ code: 'doesNotFit', params: { job: job.id, printer: printer.id, reasons } });
 }
 
-/** Loads the plan's spools into the printer and returns the new print's materials. */
-function mountSpools(draft: Draft, printer: Id, { spools }: SpoolPlan): readonly PrintMaterial[] {
-  const materials = spools.map((mapped) => ({
-    ...mapped,
-    spool: mapped.spool ?? '',
-    usedMg: 0,
-    earlier: [],
-  }));
+const REFUSED_IN_V1: ReadonlySet<BlockerCode> = new Set(['busy', 'retired', 'noSpool', 'shortfall', 'grams']);
+
+/** `/api/v1` only keeps records. Like the original system, it asks for no more than a free printer and enough filament. */
+function checkRecord(job: Job, printer: Printer, checked: Preflight): CommandResult | null {
+  const blockers = checked.blockers.filter(({ code }) => REFUSED_IN_V1.has(code));
+  return checkStart(job, printer, { ...checked, blockers }, {});
+}
+
+/** Loads the mapping's spools into the printer and returns the new print's materials. */
+function mountSpools(
+  draft: Draft,
+  printer: Printer,
+  { mapping, requirements }: Preflight,
+): readonly PrintMaterial[] {
+  const materials = mapping.map(({ loadInto, ...mapped }) => {
+    const spool = draft.get('spools', mapped.spool ?? '');
+    const hasPlace =
+      loadInto !== null && mapped.slot === null && (requirements.isFixed || requirements.isSent);
+    if (spool && hasPlace && !isPrintingElsewhere(spool, printer.id)) {
+      unload(draft, draft.get('printers', printer.id)?.loaded[loadInto - 1] ?? '', '');
+      load(draft, spool.id, printer.id, loadInto);
+    }
+    return { ...mapped, spool: mapped.spool ?? '', usedMg: 0, earlier: [] };
+  });
   const current = materials.map(({ spool }) => spool);
   // A spool that is only needed after a run-out gives up its slot as a last resort.
   for (const keep of [reservationsOf({ materials }).map(({ spool }) => spool), current])
-    for (const spool of current) mount(draft, spool, printer, keep);
-  return materials.map((material) => ({ ...material, slot: slotOf(draft, material.spool, printer) }));
+    for (const spool of current) mount(draft, spool, printer.id, keep);
+  return materials.map((material) =>
+    material.spool === '' ? material : { ...material, slot: slotOf(draft, material.spool, printer.id) },
+  );
 }
 
-function createPrint(draft: Draft, job: Job, printer: Printer, plan: SpoolPlan, meta: Meta): CommandResult {
+/** Only the owner sees the heaters, so `anyway` always includes them. */
+const HEATERS: Blocker = { code: 'heaters', heater: 'bed', target: 0 };
+
+function createPrint(
+  draft: Draft,
+  job: Job,
+  printer: Printer,
+  checked: Preflight,
+  anyway: boolean,
+  meta: Meta,
+): CommandResult {
   const { operator, workstation } = meta.actor;
   const id = draft.newId('prints');
   const started: Job = { ...job, status: 'Running', print: id, running: job.running + 1 };
@@ -204,7 +246,10 @@ function createPrint(draft: Draft, job: Job, printer: Printer, plan: SpoolPlan, 
   resetFailuresIfDone(draft, printer);
   const plate = plateOf(job, printer);
   const upload = printer.connection && draft.get('files', plate.fileId ?? '');
-  const materials = mountSpools(draft, printer.id, plan);
+  const materials = mountSpools(draft, printer, checked);
+  const accepted = anyway
+    ? [...checked.blockers.filter((one) => !isHard(one)), HEATERS].map(acceptanceKey)
+    : [];
   draft.put(
     'prints',
     newRecord(printFields, {
@@ -214,7 +259,7 @@ function createPrint(draft: Draft, job: Job, printer: Printer, plan: SpoolPlan, 
       ...summarise(materials),
       ...plate,
       recordOnly: plate.fileId === null,
-      attempt: upload ? newAttempt(upload, printer.connection.traits, id, meta.at) : null,
+      attempt: upload ? { ...newAttempt(upload, printer.connection.traits, id, meta.at), accepted } : null,
       startedAt: meta.at,
       operator,
       workstation,

@@ -50,6 +50,11 @@ export const spoolFields = {
     description: 'The part of reservedMg that is being printed.',
     derived: true,
   }),
+  doubt: managed(z.enum(['changed', 'edited']).nullable().default(null), {
+    description:
+      'Why the spool may not be what its slot holds: the printer has reported a change, or a bookkeeping client has edited its filament.',
+    derived: true,
+  }),
   spoolman: managed(SpoolExtras.default(NEW_SPOOL), {
     description: 'What only Spoolman clients use.',
     derived: true,

@@ -1,7 +1,9 @@
 /** Finds the spools that suit a job's material. Results are cached, since the queue asks for every job and printer. */
-import { colourDistance, colourMatches, materialFamily } from '../filaments/matching.ts';
+import { colourDistance, colourMatches } from '../filaments/matching.ts';
+import { familyOf } from '../filaments/materials.ts';
 import type { Inventory } from '../jobs/allocation.ts';
-import { filamentMismatches, isAllowed, type SpoolWithFilament } from '../jobs/fit.ts';
+import { filamentSuits, isAllowed } from '../preflight/filament.ts';
+import type { SpoolWithFilament } from '../printers/slot-states.ts';
 import type { Filament, JobMaterial, Printer } from '../model.ts';
 import { freeOn } from './schema.ts';
 import { byId, type Id } from '../text.ts';
@@ -120,7 +122,7 @@ function candidates(
   filament: Filament,
   spools: readonly SpoolWithFilament[],
 ): Candidate[] {
-  if (filamentMismatches(entry, filament).length > 0) return [];
+  if (!filamentSuits(entry, filament)) return [];
   const distance = entry.colour === null ? 0 : colourDistance(entry.colour, filament);
   return spools.map(({ spool }) => ({ spool, filament, distance }));
 }
@@ -132,5 +134,5 @@ const emptiestFirst = ({ spool: a }: SpoolWithFilament, { spool: b }: SpoolWithF
 export const isSubstitute = (filament: Filament, other: Filament) =>
   other.id === filament.id ||
   (other.diameterUm === filament.diameterUm &&
-    materialFamily(other.material) === materialFamily(filament.material) &&
+    familyOf(other) === familyOf(filament) &&
     colourMatches(filament.colour, other));

@@ -4,6 +4,7 @@ import { normaliseAddress } from '../../drivers/address.ts';
 import { type DriverKind, MANIFESTS } from '../../drivers/manifests.ts';
 import { type CommandInput, CommandSchema, InternalCommand, isInternalCommand } from '../commands.ts';
 import type { Shop } from '../model.ts';
+import { type Machine, type Nozzle, type TrayFacts, UNKNOWN_MACHINE } from '../printers/machine.ts';
 import type { Attempt } from '../prints/schema.ts';
 import { type } from './commands.ts';
 import { file, fileId } from './files.ts';
@@ -47,6 +48,18 @@ export const CONNECTED_SETUP: readonly AnyInput[] = [
 /** Confirms that the plate is clear after the printer's last print. */
 export const clearPlate = (shop: Shop, id: string) =>
   ({ type: 'printer.clear', id, after: shop.printers.get(id)?.connection?.lastPrint ?? null }) as const;
+
+export const nozzle = (diameterUm: number, side: Nozzle['side'] = null): Nozzle => ({
+  diameterUm,
+  type: null,
+  side,
+});
+
+export const tray = (slot: number, facts: Partial<TrayFacts> = {}): TrayFacts => ({
+  ...{ slot, label: String(slot), external: false, loaded: null, material: null, colourHex: null },
+  ...{ profileId: null, tag: null, nozzles: null },
+  ...facts,
+});
 
 /** Builds the reports that a printer's owner would send in the shop's current state. */
 export function reportsOf(shop: Shop, id: string) {
@@ -99,6 +112,11 @@ export function reportsOf(shop: Shop, id: string) {
       ...unreported,
       ...more,
     }),
+    machine: (facts: Partial<Machine>): InternalCommand => ({
+      type: 'printer.report',
+      ...subject,
+      machine: { ...UNKNOWN_MACHINE, ...facts },
+    }),
     removed: (name: string): InternalCommand => ({ type: 'printer.fileRemoved', ...subject, name }),
     assign: (owner: string): InternalCommand => ({
       type: 'printer.assign',
@@ -149,7 +167,11 @@ const other = fc.constantFrom<Step>(
   (shop, id) => reportsOf(shop, id).run(shop.printer(id).state === 'ready'),
   (shop, id) => reportsOf(shop, id).release(),
   (shop, id) => reportsOf(shop, id).assign('node-2'),
-  (shop, id) => reportsOf(shop, id).advance('starting', { trays: [{ tool: 0, slot: 2, spool: 'S3' }] }),
+  (shop, id) =>
+    reportsOf(shop, id).machine({
+      toolMapping: 'mapped',
+      trays: [tray(1, { material: 'PLA', colourHex: '#ff0000' }), tray(2)],
+    }),
   (shop) => ({ type: 'spool.weigh', id: 'S1', remainingMg: Math.floor(shop.spool('S1').remainingMg * 0.98) }),
 );
 const resume = jobId.map((id): Step => () => ({ type: 'job.hold', id, held: false }));

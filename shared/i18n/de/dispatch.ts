@@ -25,6 +25,9 @@ export const dispatch: Translation<typeof english> = {
     inUse: 'Der Drucker wird gerade benutzt.',
     noStorage: 'Der Drucker braucht eine Speicherkarte oder einen USB-Stick.',
     notReady: 'Der Drucker ist nicht bereit.',
+    retired: 'Der Drucker ist ausgemustert.',
+    heaters: 'Jemand hat eine Heizung angelassen.',
+    settling: 'Die Düsen oder Fächer des Druckers haben sich gerade geändert.',
     noJob: 'Kein wartender Auftrag kann auf diesem Drucker automatisch starten.',
     needsSpool: 'Die wartenden Aufträge brauchen eine andere Spule.',
     unapproved: 'Wartet auf Freigabe.',
@@ -43,6 +46,7 @@ export const dispatch: Translation<typeof english> = {
       'Zum Drucker bestand etwa eine Minute oder länger kein Kontakt. Bitte die Platte erneut bestätigen.',
     controlOff: 'Die Druckersteuerung war ausgeschaltet. Bitte die Platte erneut bestätigen.',
   },
+  fault: 'Angehalten, bis jemand ihn geprüft hat. {{fault}}',
   failures_one: 'Nach einem Fehlschlag angehalten. Bitte den Drucker prüfen und dann fortsetzen.',
   failures_other:
     'Nach {{count}} Fehlschlägen in Folge angehalten. Bitte den Drucker prüfen und dann fortsetzen.',

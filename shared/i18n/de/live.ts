@@ -40,6 +40,7 @@ export const live: Translation<typeof english> = {
     dispatchStopped: 'Der automatische Start wurde angehalten, oder die Platte muss erneut bestätigt werden.',
     plateOccupied: 'Die Platte gilt nicht mehr als geräumt.',
     disconnected: 'Die Verbindung wurde während des Drucks geändert oder entfernt.',
+    preflight: 'Nicht gestartet: {{blockers}}.',
     printFailed: 'Der Druck ist fehlgeschlagen.',
     fileUnavailable: 'Kein laufender Arbeitsplatz hat die Datei.',
   },

@@ -68,7 +68,6 @@ export const refusals: Translation<typeof english> = {
   printerReports:
     '{{printer}} meldet das Ende dieses Drucks selbst. Zum vorzeitigen Beenden den Druck stoppen.',
   manualPrint: 'Dieser Druck von {{job}} wird von Hand erfasst: als fertig oder fehlgeschlagen markieren.',
-  wrongFormat: '{{printer}} kann keine .{{format}}-Dateien drucken: das Modell für diesen Drucker slicen.',
   connectedToV1: '{{printer}} ist verbunden, daher kann /api/v1 dort keine Drucke starten oder beenden.',
   undoClearsPlate:
     'Rückgängig kann die Platte von {{printer}} nicht freigeben: am Drucker nachsehen und selbst bestätigen.',

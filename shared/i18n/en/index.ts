@@ -25,7 +25,7 @@ import { libraryErrors } from './library-errors.ts';
 import { live } from './live.ts';
 import { onboarding } from './onboarding.ts';
 import { membership } from './membership.ts';
-import { mismatches } from './mismatches.ts';
+import { blockers } from './blockers.ts';
 import { connect } from './connect.ts';
 import { checklist } from './checklist.ts';
 import { components } from './components.ts';
@@ -69,7 +69,7 @@ export const en = {
   live,
   onboarding,
   membership,
-  mismatches,
+  blockers,
   checklist,
   components,
   connect,

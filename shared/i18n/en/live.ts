@@ -35,6 +35,7 @@ export const live = {
     dispatchStopped: 'Automatic dispatch was stopped, or the plate must be confirmed again.',
     plateOccupied: 'The plate is no longer known to be clear.',
     disconnected: 'The connection was changed or removed during the print.',
+    preflight: 'Not started: {{blockers}}.',
     printFailed: 'The print failed.',
     fileUnavailable: 'No running workstation has the file.',
   },

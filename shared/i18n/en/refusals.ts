@@ -59,7 +59,6 @@ export const refusals = {
   controlOff: 'Printer control is turned off for this shop. An admin can turn it on.',
   printerReports: '{{printer}} reports when this print ends. To end it early, stop the print.',
   manualPrint: 'This print of {{job}} is recorded by hand. Mark it as finished or failed.',
-  wrongFormat: '{{printer}} cannot print .{{format}} files. Slice the model for this printer.',
   connectedToV1: '{{printer}} is connected, so /api/v1 cannot start or end its prints.',
   undoClearsPlate:
     'Undo cannot mark the plate on {{printer}} as clear. Check the printer and confirm it yourself.',

@@ -1,10 +1,10 @@
 import { CircleAlert, type LucideIcon, TriangleAlert } from 'lucide-react';
 import { useWatch } from 'react-hook-form';
 import { z } from 'zod';
-import { formatMismatch } from '../../../../shared/contract/refusal-messages.ts';
-import type { Mismatch } from '../../../../shared/domain/jobs/fit.ts';
+import { formatBlocker } from '../../../../shared/contract/blocker-messages.ts';
+import type { Blocker } from '../../../../shared/domain/preflight/blockers.ts';
 import type { JobMaterial } from '../../../../shared/domain/jobs/schema.ts';
-import type { MappedMaterial } from '../../../../shared/domain/jobs/spool-plan.ts';
+import type { MappedMaterial } from '../../../../shared/domain/preflight/mapping.ts';
 import type { Job } from '../../../../shared/domain/model.ts';
 import { Id, unique } from '../../../../shared/domain/text.ts';
 import { CommandForm } from '../../../components/forms/command-form.tsx';
@@ -141,7 +141,7 @@ function SpoolField({ label, material, mapped }: SpoolFieldProps) {
 type ReasonListProps = Readonly<{
   title: string;
   icon: LucideIcon;
-  reasons: readonly Mismatch[];
+  reasons: readonly Blocker[];
   blocking: boolean;
 }>;
 
@@ -156,7 +156,7 @@ function ReasonList({ title, icon: Icon, reasons, blocking }: ReasonListProps) {
         {t('forms.job.start.list', { title })}
       </p>
       <ul>
-        {unique(reasons.map((reason) => formatMismatch(translator, reason))).map((reason) => (
+        {unique(reasons.map((reason) => formatBlocker(translator, reason))).map((reason) => (
           <li key={reason}>{reason}</li>
         ))}
       </ul>

@@ -21,6 +21,8 @@ const connection: Connection = {
   traits: { formats: ['gcode'], uniqueIdentity: false, reportsUsage: true },
   url: 'http://voron',
   cameraUrl: null,
+  machine: { nozzles: [], trays: [], toolMapping: 'fixed' },
+  fault: null,
   secretName: null,
   identity: null,
   fingerprint: null,
@@ -66,6 +68,7 @@ function attempting(state: Attempt['state'], status: Partial<PrinterStatus>): Li
     cancelRequested: false,
     sentAt: null,
     cancelsJob: false,
+    accepted: [],
     reason: null,
   };
   return {

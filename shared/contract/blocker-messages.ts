@@ -1,0 +1,181 @@
+/** Puts preflight's blockers and their fixes into words. */
+import { colourName, isHex } from '../domain/filaments/matching.ts';
+import type { Blocker, Product } from '../domain/preflight/blockers.ts';
+import { PRINTER_PROBLEMS } from '../domain/printers/connection.ts';
+import { unique } from '../domain/text.ts';
+import type { Translator } from '../i18n/translator.ts';
+
+/** Returns `PLA Red`. A hex colour is described by name. */
+export function formatMaterial({ t }: Translator, { material, colour }: Partial<Product>): string {
+  const name = colour && isHex(colour) ? t(`materials.colours.${colourName(colour)}`) : colour;
+  return [material, name].filter(Boolean).join(' ');
+}
+
+/** Two shades may have one everyday name, and then only their values tell them apart. */
+function formatColours(translator: Translator, wants: string, has: string) {
+  const named = {
+    wants: formatMaterial(translator, { colour: wants }),
+    has: formatMaterial(translator, { colour: has }),
+  };
+  return named.wants === named.has ? { wants, has } : named;
+}
+
+const formatFormats = ({ t }: Translator, formats: readonly string[]) =>
+  formats.map((format) => (format === '3mf' ? t('blockers.slicedPlate') : `.${format}`)).join(' / ');
+
+/** Says what is wrong, with both values, as a sentence fragment. */
+export function formatBlocker(translator: Translator, blocker: Blocker): string {
+  const { t, grams, number, millimetres, andList } = translator;
+  const product = (one: Product) => formatMaterial(translator, one);
+  switch (blocker.code) {
+    case 'fault':
+      return t(`blockers.fault.${blocker.fault.kind === 'temperature' ? 'temperature' : 'other'}`);
+    case 'heaters':
+      return t(`blockers.heaters.${blocker.heater}`, { target: number(blocker.target) });
+    case 'otherPrinter':
+    case 'spoolElsewhere':
+      return t(`blockers.${blocker.code}`, { printer: blocker.printer });
+    case 'model': {
+      const [wants, { has }] = [andList(blocker.wants), blocker];
+      return has === null ? t('blockers.noSuchModel', { wants }) : t('blockers.model', { wants, has });
+    }
+    case 'format':
+      return t('blockers.format', { wants: formatFormats(translator, blocker.wants), has: blocker.has });
+    case 'changer':
+    case 'tag':
+      return t(`blockers.${blocker.code}`, { wants: blocker.wants });
+    case 'missingTool':
+      return t('blockers.missingTool', { tool: blocker.tool + 1, count: blocker.slots });
+    case 'unlistedTool':
+      return t('blockers.unlistedTool', { tool: blocker.tool + 1 });
+    case 'slots':
+    case 'plateType':
+      return t(`blockers.${blocker.code}`, { wants: blocker.wants, has: blocker.has });
+    case 'nozzle': {
+      const has = `${blocker.hasUm.map((um) => number(um / 1_000)).join(', ')} mm`;
+      const text = t('blockers.nozzle', { wants: millimetres(blocker.wantsUm), has });
+      return blocker.tool === undefined ? text : t('blockers.forTool', { tool: blocker.tool + 1, text });
+    }
+    case 'volume':
+      return t(`blockers.volume.${blocker.axis}`, {
+        wants: String(blocker.wantsMm),
+        has: String(blocker.hasMm),
+      });
+    case 'material':
+    case 'colour': {
+      const { wants, has, slot } = blocker;
+      const values = blocker.code === 'colour' ? formatColours(translator, wants, has) : { wants, has };
+      return slot === undefined
+        ? t('blockers.filament', values)
+        : t('blockers.filamentIn', { ...values, slot });
+    }
+    case 'notAllowed':
+      return t('blockers.notAllowed', { material: blocker.material });
+    case 'otherSpool':
+    case 'neededLater':
+      return t(`blockers.${blocker.code}`, { spool: blocker.spool });
+    case 'slotEmpty':
+    case 'unlinked':
+    case 'slotChanged':
+      return t(`blockers.${blocker.code}`, { slot: blocker.slot });
+    case 'slotInDoubt': {
+      const params = { slot: blocker.slot, linked: product(blocker.linked) };
+      return blocker.has === null
+        ? t('blockers.slotInDoubt', params)
+        : t('blockers.slotDiffers', { ...params, has: product(blocker.has) });
+    }
+    case 'wrongSlot':
+      return t('blockers.wrongSlot', {
+        wants: product(blocker.wants),
+        from: blocker.from,
+        tool: blocker.tool + 1,
+      });
+    case 'notLoaded': {
+      const [wants, { slot, has }] = [product(blocker.wants), blocker];
+      return slot === null || has === null
+        ? t('blockers.notLoaded', { wants })
+        : t('blockers.filamentIn', { wants, slot, has: product(has) });
+    }
+    case 'grams': {
+      const { spool, wantsMg, freeMg } = blocker;
+      return t('blockers.grams', { spool, wants: grams(wantsMg), free: grams(Math.max(0, freeMg)) });
+    }
+    case 'shortfall':
+      return t('blockers.shortfall', { short: grams(blocker.shortMg), product: product(blocker) });
+    case 'runsOut':
+      return t('blockers.runsOut', { spool: blocker.spool, left: grams(blocker.leftMg), next: blocker.next });
+    default:
+      return t(`blockers.${blocker.code}`);
+  }
+}
+
+/** Says what to do about a blocker, as a sentence without its full stop. */
+export function formatFix(translator: Translator, blocker: Blocker): string {
+  const { t, millimetres } = translator;
+  const product = (one: Partial<Product>) => formatMaterial(translator, one);
+  const put = (verb: 'load' | 'move', wants: string, slot: string | null | undefined) =>
+    slot ? t(`blockers.fixes.${verb}`, { wants, slot }) : t('blockers.fixes.loadAnywhere', { wants });
+  switch (blocker.code) {
+    case 'notReady': {
+      const problem = PRINTER_PROBLEMS.find((code) => code === blocker.problem && code !== 'notReady');
+      return problem ? t(`live.problems.${problem}`).replace(/\.$/, '') : t('blockers.fixes.notReady');
+    }
+    case 'format':
+      return t('blockers.fixes.format', { wants: formatFormats(translator, blocker.wants) });
+    case 'nozzle':
+      return t(`blockers.fixes.${blocker.reported ? 'reportedNozzle' : 'nozzle'}`, {
+        wants: millimetres(blocker.wantsUm),
+      });
+    case 'plateType':
+      return t('blockers.fixes.plateType', { wants: blocker.wants });
+    case 'material':
+    case 'colour':
+      return blocker.spare && blocker.slot
+        ? put('move', product(blocker.spare), blocker.slot)
+        : put('load', product({ [blocker.code]: blocker.wants }), blocker.slot);
+    case 'wrongSlot':
+      return blocker.slot ? put('move', product(blocker.wants), blocker.slot) : t('blockers.fixes.slice');
+    case 'notLoaded':
+      return put('load', product(blocker.wants), blocker.slot);
+    case 'slotEmpty':
+    case 'slotInDoubt':
+    case 'unlinked':
+      return t(`blockers.fixes.${blocker.code}`, { slot: blocker.slot });
+    case 'model':
+    case 'changer':
+    case 'missingTool':
+    case 'slots':
+    case 'volume':
+      return t('blockers.fixes.slice');
+    case 'otherPrinter':
+    case 'otherSpool':
+    case 'unlistedTool':
+    case 'fileDeleted':
+    case 'tag':
+      return t('blockers.fixes.editJob');
+    case 'notAllowed':
+    case 'spoolElsewhere':
+    case 'grams':
+    case 'neededLater':
+    case 'runsOut':
+    case 'sharedSpool':
+      return t('blockers.fixes.otherSpool');
+    case 'busy':
+    case 'inUse':
+    case 'settling':
+      return t('blockers.fixes.wait');
+    default:
+      return t(`blockers.fixes.${blocker.code}`);
+  }
+}
+
+/** Lists blockers with their fixes: `needs PLA in slot 1, has PETG (Move PLA Black to slot 1)`. */
+export const formatBlockers = (translator: Translator, blockers: readonly Blocker[]): string =>
+  unique(
+    blockers.map((blocker) =>
+      translator.t('blockers.withFix', {
+        blocker: formatBlocker(translator, blocker),
+        fix: formatFix(translator, blocker),
+      }),
+    ),
+  ).join(' · ');

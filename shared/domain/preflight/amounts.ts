@@ -1,0 +1,118 @@
+/** Checks that the spools of a print hold enough, without taking what other jobs were promised. */
+import type { Draw } from '../jobs/allocation.ts';
+import { assignedMg } from '../jobs/reservations.ts';
+import type { Job, Printer, Spool } from '../model.ts';
+import type { SpoolWithFilament } from '../printers/slot-states.ts';
+import { sumOf } from '../quantities.ts';
+import { freeOn } from '../spools/schema.ts';
+import type { Blocker } from './blockers.ts';
+import type { ShopFacts } from './facts.ts';
+import type { Requirements, ToolNeed } from './requirements.ts';
+
+export type Part = Readonly<{ spool: Spool; mg: number }>;
+/** A material's spools in order of use. */
+export type Supply = Readonly<{ parts: readonly Part[]; blockers: readonly Blocker[] }>;
+
+/** The most spools that are planned to follow one that runs out. */
+const MAX_NEXT_SPOOLS = 8;
+
+/** Each material is checked against what the ones before it have left. */
+export class Amounts {
+  readonly #facts: ShopFacts;
+  readonly #requirements: Requirements;
+  readonly #job: Job;
+  readonly #printer: Printer;
+  readonly #parts: Part[] = [];
+
+  constructor(facts: ShopFacts, requirements: Requirements, job: Job, printer: Printer) {
+    this.#facts = facts;
+    this.#requirements = requirements;
+    this.#job = job;
+    this.#printer = printer;
+  }
+
+  take(parts: readonly Part[]): void {
+    this.#parts.push(...parts);
+  }
+
+  supply(need: ToolNeed, found: SpoolWithFilament): Supply {
+    const [{ spool }, { weightMg }] = [found, need.entry];
+    const whole = [{ spool, mg: weightMg }];
+    const tooLittle = (freeMg: number): Supply => ({
+      parts: whole,
+      blockers: [{ code: 'grams', spool: spool.id, wantsMg: weightMg, freeMg }],
+    });
+    const leftMg = this.#leftOn(spool);
+    const parts = weightMg <= leftMg ? whole : this.#runOut(need, found);
+    if (parts === null) return tooLittle(leftMg);
+    const { aheadMg, totalMg } = this.#losses(parts);
+    if (aheadMg > 0) return tooLittle(Math.min(leftMg, weightMg - aheadMg));
+    const blockers: Blocker[] = [];
+    // A heavier file for this printer has no choice but to take the difference from later jobs.
+    const extraMg = Math.max(0, sumOf(this.#requirements.variant.materials, 'weightMg') - this.#job.weightMg);
+    if (totalMg > extraMg && totalMg > this.#losses([]).totalMg)
+      blockers.push({ code: 'neededLater', spool: spool.id });
+    const manual = parts.find((part, position) => position > 0 && !this.#isBackup(need, part.spool, spool));
+    if (manual) blockers.push({ code: 'runsOut', spool: spool.id, leftMg, next: manual.spool.id });
+    return { parts, blockers };
+  }
+
+  /** Plans to use up a spool and continue on others. Returns null if that is not possible. */
+  #runOut(need: ToolNeed, { spool: first, filament }: SpoolWithFilament): readonly Part[] | null {
+    const { entry } = need;
+    // A printer does not stop at a reservation, so it can only use up a spool that has none.
+    const canUseUp = (spool: Spool) => spool.reservedMg === 0 && this.#leftOn(spool) > 0;
+    if (entry.spool !== null || !canUseUp(first)) return null;
+    const rank = (spool: Spool) =>
+      this.#isBackup(need, spool, first) ? 0 : spool.printer === this.#printer.id ? 1 : 2;
+    const others = this.#facts.finder
+      .substitutesFor(filament)
+      .map(({ spool }) => spool)
+      .filter(
+        ({ id, printer, printingMg }) =>
+          id !== first.id && (printer === this.#printer.id || (printer === null && printingMg === 0)),
+      )
+      .sort((a, b) => rank(a) - rank(b));
+    const parts = [{ spool: first, mg: this.#leftOn(first) }];
+    for (const spool of others.slice(0, MAX_NEXT_SPOOLS)) {
+      const mg = entry.weightMg - sumOf(parts, 'mg');
+      if (mg <= this.#leftOn(spool)) return [...parts, { spool, mg }];
+      if (canUseUp(spool)) parts.push({ spool, mg: this.#leftOn(spool) });
+    }
+    return null;
+  }
+
+  /** Whether the printer can switch to `spool` by itself when `first` runs out. */
+  #isBackup(need: ToolNeed, spool: Spool, first: Spool): boolean {
+    const { slots } = this.#facts.about(this.#printer);
+    const canSwitch = ({ printer, slot }: Spool) => {
+      const state = printer === this.#printer.id ? slots[(slot ?? 0) - 1] : undefined;
+      return state?.inDoubt === false && !state.tray?.external && (need.slots?.includes(state.slot) ?? true);
+    };
+    return spool.filament === first.filament && canSwitch(spool) && canSwitch(first);
+  }
+
+  /** What this print can still take from a spool. */
+  #leftOn(spool: Spool): number {
+    const ownMg = assignedMg(this.#job, spool.id) + Math.max(0, freeOn(spool));
+    // A weighing may have left less than is reserved. Running prints take precedence.
+    const availableMg = Math.min(ownMg, spool.remainingMg - spool.printingMg);
+    return availableMg - takenFrom(this.#parts, spool);
+  }
+
+  /** What other jobs would lose if the print also took `more`. */
+  #losses(more: readonly Part[]) {
+    const parts = this.#parts.concat(more);
+    const draws: Draw[] = [];
+    for (const part of parts) {
+      const { spool } = part;
+      if (parts.find((other) => other.spool.id === spool.id) !== part) continue;
+      const mg = takenFrom(parts, spool) - assignedMg(this.#job, spool.id);
+      if (mg > 0) draws.push({ filament: spool.filament, mg });
+    }
+    return draws.length === 0 ? { aheadMg: 0, totalMg: 0 } : this.#facts.allocation.losses(this.#job, draws);
+  }
+}
+
+const takenFrom = (parts: readonly Part[], { id }: Spool) =>
+  parts.reduce((sum, { spool, mg }) => sum + (spool.id === id ? mg : 0), 0);

@@ -1,0 +1,47 @@
+/** Whether a printer can take any print now. */
+import type { Printer } from '../model.ts';
+import { type MachineStatus, reportedMachine } from '../printers/machine.ts';
+import { isSameValue } from '../state/canonical.ts';
+import type { Id } from '../text.ts';
+import type { BlockerOf, Unavailability } from './blockers.ts';
+
+/**
+ * What the records have against a print.
+ * @param print a print that already holds the printer, to check it again
+ */
+export function recordBlockers(printer: Printer, print: Id | null = null): Unavailability[] {
+  const { connection, state } = printer;
+  const blockers: Unavailability[] = [];
+  if (printer.retired) blockers.push({ code: 'retired' });
+  if (printer.print !== print || connection?.external) blockers.push({ code: 'busy' });
+  if (connection?.fault) blockers.push({ code: 'fault', fault: connection.fault });
+  if (state !== 'ready') blockers.push({ code: state });
+  return blockers;
+}
+
+type StateBlocker = BlockerOf<'offline' | 'switchedOff' | 'inUse' | 'noStorage' | 'notReady'>;
+
+/** Returns null only for an idle printer that has no problem. A paused print is never resumed or replaced. */
+export function stateBlocker(status: MachineStatus | undefined): StateBlocker | null {
+  if (status === undefined || status.stale || status.state === 'offline') return { code: 'offline' };
+  const { state, problem, storage } = status;
+  if (state === 'off') return { code: 'switchedOff' };
+  if (state !== 'idle' && state !== 'error') return { code: 'inUse' };
+  if (state === 'idle' && (problem?.code === 'storageMissing' || (storage?.state ?? 'ready') !== 'ready'))
+    return { code: 'noStorage' };
+  if (problem !== null) return { code: 'notReady', problem: problem.code };
+  return state === 'error' ? { code: 'notReady' } : null;
+}
+
+/** What a connected printer's live status has against a print. */
+export function statusBlockers({ connection }: Printer, status: MachineStatus | undefined): Unavailability[] {
+  if (connection === null) return [];
+  const blocker = stateBlocker(status);
+  if (blocker !== null) return [blocker];
+  const blockers: Unavailability[] = [];
+  const hot = status?.temperatures.find(({ target }) => target !== null && target > 0);
+  if (hot) blockers.push({ code: 'heaters', heater: hot.heater, target: hot.target ?? 0 });
+  // `apply` would judge a start by facts that no longer hold.
+  if (!isSameValue(reportedMachine(status), connection.machine)) blockers.push({ code: 'settling' });
+  return blockers;
+}

@@ -1,0 +1,165 @@
+/** Why a plate cannot print on a printer. `wants` is what the job or its file needs, and `has` is what is there. */
+import { z } from 'zod';
+import { compareMaterials } from '../filaments/materials.ts';
+import { PrinterFault } from '../printers/machine.ts';
+
+const of = <const C extends string, S extends z.ZodRawShape>(code: C, shape: S) =>
+  z.object({ code: z.literal(code), ...shape });
+const [text, number] = [z.string(), z.number()];
+
+/** `slot` is the printer's own label, such as A2, or the slot's number. */
+const InSlot = { tool: number, slot: text };
+/** `material` is a family. `colour` is a name or `#rrggbb`. */
+const Product = z.object({ material: text.nullable(), colour: text.nullable() });
+export type Product = z.output<typeof Product>;
+
+const Difference = {
+  wants: text,
+  has: text,
+  tool: number.optional(),
+  slot: text.optional(),
+  /** A suitable filament in another of the printer's slots. */
+  spare: Product.optional(),
+};
+
+export const Blocker = z.discriminatedUnion('code', [
+  // The printer cannot take any print now.
+  z.object({ code: z.enum(['busy', 'plate', 'maintenance', 'retired']) }),
+  of('fault', { fault: PrinterFault }),
+  z.object({ code: z.enum(['offline', 'switchedOff', 'inUse', 'noStorage', 'settling']) }),
+  /** `problem` is the code of a `PrinterProblem`. */
+  of('notReady', { problem: text.optional() }),
+  of('heaters', { heater: z.enum(['nozzle', 'bed', 'chamber']), target: number }),
+
+  // The plate does not suit the printer.
+  of('otherPrinter', { printer: text }),
+  /** `has` is null if the blocker applies to every printer. */
+  of('model', { wants: z.array(text).readonly(), has: text.nullable() }),
+  z.object({ code: z.enum(['unknownModel', 'noPrinter', 'unapproved', 'fileDeleted']) }),
+  of('format', { wants: z.array(text).readonly(), has: text }),
+  of('changer', { wants: text }),
+  of('missingTool', { tool: number, slots: number }),
+  /** The file uses a tool that the job's materials leave out. */
+  of('unlistedTool', { tool: number }),
+  of('slots', { wants: number, has: number }),
+  /** `reported` means that the printer says so, and not only its record. */
+  of('nozzle', {
+    wantsUm: number,
+    hasUm: z.array(number).readonly(),
+    reported: z.literal(true).optional(),
+    tool: number.optional(),
+  }),
+  of('plateType', { wants: text, has: text }),
+  of('volume', { axis: z.enum(['width', 'depth', 'height']), wantsMm: number, hasMm: number }),
+  of('tag', { wants: text }),
+
+  // A tool would get the wrong filament, or none.
+  of('material', Difference),
+  of('colour', Difference),
+  of('notAllowed', { material: text }),
+  z.object({ code: z.enum(['noSpool', 'sharedSpool']) }),
+  of('otherSpool', { spool: text }),
+  of('spoolElsewhere', { printer: text }),
+  of('slotEmpty', InSlot),
+  /** `has` is what the printer reports, if that differs from the `linked` spool. */
+  of('slotInDoubt', { ...InSlot, linked: Product, has: Product.nullable() }),
+  of('unlinked', InSlot),
+  /** The slot's spool is no longer the one with which the print was started. */
+  of('slotChanged', InSlot),
+  /** The filament is in the slot `from`, which cannot feed the tool. `slot` could, unless it is null. */
+  of('wrongSlot', {
+    tool: number,
+    slot: text.nullable(),
+    from: text,
+    wants: Product,
+    connected: z.boolean(),
+  }),
+  /** The spool has to be put into `slot`. `certain` means that it cannot be there already. */
+  of('notLoaded', {
+    tool: number,
+    slot: text.nullable(),
+    wants: Product,
+    has: Product.nullable(),
+    certain: z.boolean(),
+  }),
+
+  // There is too little filament.
+  of('grams', { spool: text, wantsMg: number, freeMg: number }),
+  of('shortfall', { material: text, colour: text.nullable(), shortMg: number }),
+  /** Someone will have to change the spool during the print. */
+  of('runsOut', { spool: text, leftMg: number, next: text }),
+  /** Using this spool would leave a job further back in the queue short. */
+  of('neededLater', { spool: text }),
+]);
+export type Blocker = Readonly<z.output<typeof Blocker>>;
+export type BlockerCode = Blocker['code'];
+export type BlockerOf<C extends BlockerCode> = Blocker & Readonly<{ code: C }>;
+
+/**
+ * - `hard`: nothing starts.
+ * - `soft`: a person may start after seeing and accepting it (`anyway`).
+ * - `manual`: a person may start, and need not accept anything.
+ *
+ * Each of them prevents an automatic start.
+ */
+export type Severity = 'hard' | 'soft' | 'manual';
+
+const SOFT = new Set<BlockerCode>([
+  // The start waits a little for a printer that is offline, and is checked again once it answers.
+  'offline',
+  ...([
+    'heaters',
+    'slots',
+    'plateType',
+    'tag',
+    'colour',
+    'notAllowed',
+    'spoolElsewhere',
+    'slotInDoubt',
+  ] as const),
+  ...(['grams', 'shortfall', 'runsOut', 'neededLater'] as const),
+]);
+const MANUAL = new Set<BlockerCode>(['settling', 'unknownModel', 'sharedSpool', 'unlinked']);
+
+export function severityOf(blocker: Blocker): Severity {
+  switch (blocker.code) {
+    case 'material':
+      return compareMaterials(blocker.wants, blocker.has) === 'other' ? 'hard' : 'soft';
+    case 'nozzle':
+      return blocker.reported ? 'hard' : 'soft';
+    case 'wrongSlot':
+      // A person who starts the print at the printer can choose its slots there.
+      return blocker.connected ? 'hard' : 'soft';
+    case 'notLoaded':
+      return blocker.certain ? 'hard' : blocker.has === null ? 'manual' : 'soft';
+    default:
+      return SOFT.has(blocker.code) ? 'soft' : MANUAL.has(blocker.code) ? 'manual' : 'hard';
+  }
+}
+
+export const isHard = (blocker: Blocker): boolean => severityOf(blocker) === 'hard';
+
+const UNAVAILABLE = [
+  ...(['busy', 'plate', 'maintenance', 'retired', 'fault', 'offline', 'switchedOff', 'inUse'] as const),
+  ...(['noStorage', 'notReady', 'heaters', 'settling'] as const),
+];
+
+/** A blocker that is about the printer's present state, and so applies to every job alike. */
+export type Unavailability = BlockerOf<(typeof UNAVAILABLE)[number]>;
+
+export const isUnavailability = (blocker: Blocker): blocker is Unavailability =>
+  UNAVAILABLE.some((code) => code === blocker.code);
+
+/** Whether putting the mapping's spools into their slots would remove the blocker. */
+export const needsLoading = ({ code }: Blocker): boolean => code === 'notLoaded' || code === 'wrongSlot';
+
+/** Identifies what a person accepted, so that the same blocker with other values is not taken for it. */
+export function acceptanceKey(blocker: Blocker): string {
+  // A person who accepts hot heaters does not mean one temperature.
+  if (blocker.code === 'heaters') return blocker.code;
+  // A spool from the shelf has no slot yet.
+  if (blocker.code === 'material' || blocker.code === 'colour')
+    return JSON.stringify([blocker.code, blocker.wants, blocker.has]);
+  const values = Object.entries(blocker);
+  return JSON.stringify(values.sort(([a], [b]) => (a < b ? -1 : 1)).map(([, value]) => value));
+}

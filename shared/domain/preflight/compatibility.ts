@@ -1,0 +1,130 @@
+/** Whether a plate suits a printer, whatever it is doing and whatever is loaded. A fact that either side leaves unstated blocks nothing. */
+import type { Job, Printer } from '../model.ts';
+import { uploadFormat } from '../printers/connection.ts';
+import type { Machine } from '../printers/machine.ts';
+import { isGenericModel, isSameModel, matchModel } from '../printers/models.ts';
+import { isSamePlate } from '../printers/plates.ts';
+import { slotCount } from '../printers/slot-states.ts';
+import { sameText, unique } from '../text.ts';
+import type { Blocker } from './blockers.ts';
+import { nozzleFor, reachableNozzles, type Requirements, type ToolNeed } from './requirements.ts';
+
+/** Everything about a printer that `compatibilityBlockers` and `requirementsOf` read, apart from its id. */
+export function profileKey(printer: Printer, { nozzles, trays, toolMapping }: Machine): string {
+  const { maker, model, slicerModels, nozzlesUm, plate, widthMm, depthMm, heightMm, tags, slots } = printer;
+  return JSON.stringify([
+    [maker, model, slicerModels, nozzlesUm, plate, widthMm, depthMm, heightMm, tags, slots],
+    [printer.connection?.traits, printer.connection?.machine.nozzles, nozzles, toolMapping],
+    trays.map((tray) => [tray.slot, tray.external, tray.nozzles]),
+  ]);
+}
+
+export function compatibilityBlockers(
+  requirements: Requirements,
+  job: Job,
+  printer: Printer,
+  machine: Machine,
+): Blocker[] {
+  const blockers = [
+    ...fileBlockers(requirements, job, printer),
+    ...toolBlockers(requirements, slotCount(printer, machine)),
+    ...nozzleBlockers(requirements, printer, machine),
+    ...volumeBlockers(requirements, job, printer),
+  ];
+  const wants = job.plate ?? requirements.plate?.plateType;
+  if (wants !== undefined && printer.plate !== '' && !isSamePlate(wants, printer.plate))
+    blockers.push({ code: 'plateType', wants, has: printer.plate });
+  for (const tag of job.tags)
+    if (!printer.tags.some((has) => sameText(has, tag))) blockers.push({ code: 'tag', wants: tag });
+  return blockers;
+}
+
+function fileBlockers({ variant, file, isSent }: Requirements, job: Job, printer: Printer): Blocker[] {
+  const { connection, model: has } = printer;
+  if (matchModel(variant.printerModel, printer) === 'other') {
+    const wants = unique([job, ...job.alternateFiles].flatMap(({ printerModel }) => printerModel ?? []));
+    return [{ code: 'model', wants, has }];
+  }
+  if (!isSent || connection === null) return [];
+  if (file === undefined) return [{ code: 'fileDeleted' }];
+  // The job's copy of the model can be edited, so ask the file.
+  const { printerModel, format } = file;
+  if (printerModel !== null && matchModel(printerModel, printer) === 'other')
+    return [{ code: 'model', wants: [printerModel], has }];
+  if (uploadFormat(connection.traits, format) === null)
+    return [{ code: 'format', wants: connection.traits.formats, has: format }];
+  // A generic profile counts as naming the printer only if the printer lists it.
+  const isNamed =
+    printerModel !== null &&
+    (!isGenericModel(printerModel) || printer.slicerModels.some((one) => isSameModel(one, printerModel)));
+  return isNamed ? [] : [{ code: 'unknownModel' }];
+}
+
+function toolBlockers({ plate, tools, isFixed, isSent }: Requirements, slots: number): Blocker[] {
+  if (plate?.changer !== undefined && slots === 1) return [{ code: 'changer', wants: plate.changer }];
+  const unlisted = plate?.filaments.find(({ tool }) => !tools.some(({ entry }) => entry.tool === tool));
+  if (isSent && unlisted) return [{ code: 'unlistedTool', tool: unlisted.tool }];
+  const missing = tools.find(({ entry }) => entry.tool >= slots);
+  if (isFixed && missing) return [{ code: 'missingTool', tool: missing.entry.tool, slots }];
+  return tools.length > slots ? [{ code: 'slots', wants: tools.length, has: slots }] : [];
+}
+
+function nozzleBlockers(requirements: Requirements, printer: Printer, machine: Machine): Blocker[] {
+  const blockers = new Map<string, Blocker>();
+  for (const need of requirements.tools) {
+    const wantsUm = nozzleFor(requirements, need);
+    const reported = reportedNozzles(requirements, need, printer, machine);
+    const hasUm = [...new Set(reported ?? recordedNozzles(requirements, need, printer))];
+    const key = `${wantsUm} ${hasUm.join()}`;
+    if (wantsUm === null || hasUm.length === 0 || hasUm.includes(wantsUm) || blockers.has(key)) continue;
+    const isPerTool = machine.nozzles.length > 1 || requirements.tools.length > 1;
+    blockers.set(key, {
+      ...{ code: 'nozzle', wantsUm, hasUm },
+      ...(reported && { reported: true }),
+      ...(isPerTool && { tool: need.entry.tool }),
+    });
+  }
+  return [...blockers.values()];
+}
+
+/** The sizes of the nozzles through which the tool could print, or null unless the printer reports them all. */
+function reportedNozzles({ isFixed }: Requirements, need: ToolNeed, printer: Printer, machine: Machine) {
+  const { tool } = need.entry;
+  let indexes = isFixed ? (machine.trays.find(({ slot }) => slot === tool + 1)?.nozzles ?? null) : null;
+  // A tool changer may report only its first nozzle. Its record then knows more.
+  if (isFixed && indexes === null && (machine.nozzles.length > 1 || printer.nozzlesUm.length > 1))
+    indexes = [tool];
+  const sizes = reachableNozzles(machine, need, indexes).map(({ diameterUm }) => diameterUm);
+  return sizes.length > 0 && sizes.every((size) => size !== null) ? sizes : null;
+}
+
+/** A record that lists one nozzle for each slot lists them in order. */
+const recordedNozzles = ({ isFixed }: Requirements, { entry: { tool } }: ToolNeed, printer: Printer) =>
+  isFixed && printer.nozzlesUm.length === printer.slots
+    ? printer.nozzlesUm.slice(tool, tool + 1)
+    : printer.nozzlesUm;
+
+const AXES = [
+  ['width', 'widthMm'],
+  ['depth', 'depthMm'],
+  ['height', 'heightMm'],
+] as const;
+
+/** Makers and slicers give slightly different sizes for one printer, such as 220 and 235 mm for an Ender-3. */
+const SAME_SIZE = 1.1;
+
+function volumeBlockers({ plate }: Requirements, job: Job, printer: Printer): Blocker[] {
+  return AXES.flatMap(([axis, name]) => {
+    const [hasMm, slicedFor, required] = [
+      printer[name],
+      plate?.buildVolume?.[name],
+      plate?.requiredVolume?.[name],
+    ];
+    if (hasMm === null) return [];
+    // The slicer has already checked the print against a bed of this size.
+    const isChecked = typeof slicedFor === 'number' && slicedFor <= hasMm * SAME_SIZE;
+    const stated = isChecked && (axis !== 'height' || !required) ? 0 : (required ?? slicedFor ?? 0);
+    const wantsMm = Math.max(job[name] ?? 0, Math.round(stated));
+    return wantsMm > hasMm ? [{ code: 'volume', axis, wantsMm, hasMm } as const] : [];
+  });
+}

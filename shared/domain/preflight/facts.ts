@@ -1,0 +1,88 @@
+/** The shop as preflight sees it. It caches what the queue would otherwise work out for every job and printer. */
+import { Allocation, type Inventory } from '../jobs/allocation.ts';
+import { inventoryOf } from '../jobs/reservations.ts';
+import { type Variant, variantFor } from '../jobs/variants.ts';
+import type { Job, LibraryFile, Printer } from '../model.ts';
+import { type Machine, type MachineStatus, reportedMachine, UNKNOWN_MACHINE } from '../printers/machine.ts';
+import { type SlotState, slotStates } from '../printers/slot-states.ts';
+import { SpoolFinder } from '../spools/spool-finder.ts';
+import type { Draft } from '../state/draft.ts';
+import type { Id } from '../text.ts';
+import { statusBlockers } from './availability.ts';
+import type { Blocker } from './blockers.ts';
+import { compatibilityBlockers, profileKey } from './compatibility.ts';
+import { type Requirements, requirementsOf } from './requirements.ts';
+
+export type Records = Inventory & Readonly<{ files: Readonly<{ get: (id: Id) => LibraryFile | undefined }> }>;
+export type Statuses = Pick<ReadonlyMap<Id, MachineStatus>, 'get'>;
+
+export type PrinterFacts = Readonly<{
+  /** What the printer reports now, or else what its owner last committed. */
+  machine: Machine;
+  slots: readonly SlotState[];
+  /** Equal for printers that suit the same plates. */
+  profile: string;
+  /** Empty if the live statuses are not known. */
+  statusBlockers: readonly Blocker[];
+}>;
+
+export type Compatibility = Readonly<{ requirements: Requirements; blockers: readonly Blocker[] }>;
+
+export class ShopFacts {
+  readonly finder: SpoolFinder;
+  readonly #records: Records;
+  readonly #statuses: Statuses | undefined;
+  readonly #printers = new Map<Printer, PrinterFacts>();
+  #allocation: Allocation | null = null;
+  readonly #compatibility = new Map<Job, Map<string, Compatibility>>();
+
+  /**
+   * @param records must not change while the facts are in use
+   * @param statuses omitted by `apply`, which knows only what was committed
+   */
+  constructor(records: Records, statuses?: Statuses) {
+    this.#records = records;
+    this.#statuses = statuses;
+    this.finder = new SpoolFinder(records);
+  }
+
+  /** Computed on first use, since jobs with assigned spools do not need it. */
+  get allocation(): Allocation {
+    return (this.#allocation ??= new Allocation(this.#records));
+  }
+
+  about(printer: Printer): PrinterFacts {
+    let facts = this.#printers.get(printer);
+    if (facts === undefined) {
+      const status = this.#statuses?.get(printer.id);
+      const { connection } = printer;
+      const machine = connection ? (reportedMachine(status) ?? connection.machine) : UNKNOWN_MACHINE;
+      facts = {
+        machine,
+        slots: slotStates(printer, machine, (id) => this.finder.get(id)),
+        profile: profileKey(printer, machine),
+        statusBlockers: this.#statuses ? statusBlockers(printer, status) : [],
+      };
+      this.#printers.set(printer, facts);
+    }
+    return facts;
+  }
+
+  /** @param variant the file to check, if not the one that suits the printer best */
+  compatibility(job: Job, printer: Printer, variant?: Variant): Compatibility {
+    const { machine, profile } = this.about(printer);
+    const compute = (chosen: Variant) => {
+      const file = this.#records.files.get(chosen.fileId ?? '');
+      const requirements = requirementsOf(chosen, file, printer, machine);
+      return { requirements, blockers: compatibilityBlockers(requirements, job, printer, machine) };
+    };
+    if (variant !== undefined) return compute(variant);
+    const byProfile = this.#compatibility.get(job) ?? new Map<string, Compatibility>();
+    const found = byProfile.get(profile) ?? compute(variantFor(job, printer));
+    this.#compatibility.set(job, byProfile.set(profile, found));
+    return found;
+  }
+}
+
+export const factsIn = (draft: Draft): ShopFacts =>
+  new ShopFacts({ ...inventoryOf(draft), files: { get: (id) => draft.get('files', id) } });

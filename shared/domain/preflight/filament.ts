@@ -1,0 +1,46 @@
+/** Whether a filament has the material and colour that a job asks for. */
+import { colourMatches, materialFamily } from '../filaments/matching.ts';
+import { compareMaterials, familyOf } from '../filaments/materials.ts';
+import type { Filament, JobMaterial, Printer, Spool } from '../model.ts';
+import type { Content } from '../printers/slot-states.ts';
+import type { BlockerOf } from './blockers.ts';
+import type { ToolNeed } from './requirements.ts';
+
+type Wanted = Pick<JobMaterial, 'material' | 'colour' | 'colourRequired'>;
+
+/** Checks the material family, and the colour if the job requires one. */
+export const filamentSuits = ({ material, colour, colourRequired }: Wanted, filament: Filament): boolean =>
+  (material === null || materialFamily(material) === familyOf(filament)) &&
+  (!colourRequired || colour === null || colourMatches(colour, filament));
+
+export const hasColour = (wanted: string, { colour, hex }: Content): boolean =>
+  colour === null || colourMatches(wanted, { colour, hex });
+
+/**
+ * Compares a tool with a filament.
+ * @param isSent a job may ask for a similar material than its file does, but a file is never sent for another polymer
+ */
+export function contentBlockers(
+  { entry, stated }: ToolNeed,
+  content: Content,
+  isSent: boolean,
+): BlockerOf<'material' | 'colour'>[] {
+  const blockers: BlockerOf<'material' | 'colour'>[] = [];
+  const { material: has } = content;
+  const sliced = isSent || entry.material === null ? (stated?.material ?? null) : null;
+  if (has !== null) {
+    const isOtherPolymer = sliced !== null && compareMaterials(sliced, has) === 'other';
+    const wants = isOtherPolymer ? sliced : (entry.material ?? sliced);
+    if (wants !== null && materialFamily(wants) !== has) blockers.push({ code: 'material', wants, has });
+  }
+  if (entry.colourRequired && entry.colour !== null && !hasColour(entry.colour, content))
+    blockers.push({ code: 'colour', wants: entry.colour, has: content.colour ?? '' });
+  return blockers;
+}
+
+export const isAllowed = ({ materials }: Printer, filament: Filament): boolean =>
+  materials.length === 0 || materials.some((allowed) => materialFamily(allowed) === familyOf(filament));
+
+/** Whether a spool is physically in use in a printer other than this one. */
+export const isPrintingElsewhere = (spool: Spool, printer: string): boolean =>
+  spool.printingMg > 0 && spool.printer !== null && spool.printer !== printer;

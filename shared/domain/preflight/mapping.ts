@@ -1,0 +1,434 @@
+/** Chooses the slot and spool for each tool of a plate, and lists what is wrong with them. */
+import { colourDistance } from '../filaments/matching.ts';
+import type { Job, Print, Printer } from '../model.ts';
+import {
+  type Content,
+  contentOf,
+  contradicts,
+  reportedContent,
+  type SlotState,
+  type SpoolWithFilament,
+} from '../printers/slot-states.ts';
+import type { SpoolReservation } from '../prints/schema.ts';
+import { freeOn } from '../spools/schema.ts';
+import type { Id } from '../text.ts';
+import { Amounts, type Part } from './amounts.ts';
+import { type Blocker, type BlockerCode, isHard, type Product } from './blockers.ts';
+import type { ShopFacts } from './facts.ts';
+import { contentBlockers, hasColour, isAllowed, isPrintingElsewhere } from './filament.ts';
+import type { Requirements, ToolNeed } from './requirements.ts';
+
+/** Where one material will come from. Slots count from 1. */
+export type MappedMaterial = Readonly<{
+  tool: number;
+  weightMg: number;
+  /** The spool to charge. Null if none is suitable, or if `slot` has no spool that can be trusted. */
+  spool: Id | null;
+  /** Null if the filament is not in this printer yet. */
+  slot: number | null;
+  /** Where the spool has to be put first. Null if it is in place, or if no slot can take it. */
+  loadInto: number | null;
+  /** The amount to take from `spool`. */
+  plannedMg: number;
+  /** The spools that supply the rest, if `spool` will run out. */
+  next: readonly SpoolReservation[];
+}>;
+
+export type Mapping = Readonly<{
+  /** In tool order. */
+  mapping: readonly MappedMaterial[];
+  /** Number of spools to load or move first. */
+  changes: number;
+  /** Number of materials that do not get their preferred colour. */
+  otherColours: number;
+  blockers: readonly Blocker[];
+}>;
+
+/** A person's choice for a tool. If it has both a spool and a slot, the spool is to feed from that slot. */
+export type Choice = Readonly<{ tool: number; spool?: Id | undefined; slot?: number | undefined }>;
+
+export type MappingOptions = Readonly<{
+  /** Other materials get their assigned spool, or else what is loaded. */
+  chosen?: readonly Choice[];
+  /** Also considers spools that would have to be loaded first. */
+  shelf?: boolean;
+  /** Checks the mapping of a print that was already started. Its filament is reserved, so amounts are not checked. */
+  print?: Pick<Print, 'id' | 'materials' | 'fileId' | 'plateIndex'>;
+}>;
+
+/** The most filaments that are tried for a material that is not loaded. Bounds the cost of a long queue. */
+const MAX_SHELF_CANDIDATES = 64;
+
+/** One way to feed a tool. It has a `slot` if the filament is in the printer, and `parts` if a spool can be charged. */
+type Option = Readonly<{
+  need: ToolNeed;
+  slot?: SlotState | undefined;
+  loadInto?: SlotState | undefined;
+  content: Content | null;
+  parts: readonly Part[];
+  blockers: readonly Blocker[];
+}>;
+
+/** These leave no doubt that the filament is the right one and that there is enough. */
+const HARMLESS: ReadonlySet<BlockerCode> = new Set(['runsOut', 'neededLater', 'unlinked']);
+const isUsable = ({ blockers }: Option) => blockers.every(({ code }) => HARMLESS.has(code));
+
+export const mapTools = (...args: ConstructorParameters<typeof Mapper>): Mapping =>
+  new Mapper(...args).complete();
+
+class Mapper {
+  readonly #facts: ShopFacts;
+  readonly #requirements: Requirements;
+  readonly #job: Job;
+  readonly #printer: Printer;
+  readonly #options: MappingOptions;
+  readonly #slots: readonly SlotState[];
+  readonly #amounts: Amounts;
+  readonly #accepted: Option[] = [];
+
+  constructor(
+    facts: ShopFacts,
+    requirements: Requirements,
+    job: Job,
+    printer: Printer,
+    options: MappingOptions,
+  ) {
+    this.#facts = facts;
+    this.#requirements = requirements;
+    this.#job = job;
+    this.#printer = printer;
+    this.#options = options;
+    this.#slots = facts.about(printer).slots;
+    this.#amounts = new Amounts(facts, requirements, job, printer);
+  }
+
+  complete(): Mapping {
+    const { tools, variant, isFixed } = this.#requirements;
+    for (const need of tools) this.#accept(this.#asStarted(need) ?? this.#asChosen(need));
+    let isShort = false;
+    if (this.#accepted.length < tools.length) {
+      isShort = !this.#facts.allocation.coversNextCopy(this.#job);
+      // The file for this printer may need less than the job's own.
+      const hasStock = !isShort || variant.materials !== this.#job.materials;
+      if (hasStock && !isFixed) this.#mapLoaded();
+      for (const need of this.#unmapped()) this.#accept(this.#bestOption(need, hasStock));
+    }
+    return this.#result(isShort);
+  }
+
+  #asStarted(need: ToolNeed): Option | undefined {
+    if (this.#options.print === undefined) return undefined;
+    const { tool } = need.entry;
+    const { slot: number = null, spool = '' } =
+      this.#options.print.materials.find((one) => one.tool === tool) ?? {};
+    const slot = this.#slots[(number ?? 0) - 1];
+    if (slot !== undefined && (spool === '' || spool === slot.linked?.spool.id))
+      return this.#place(this.#fromSlot(need, slot));
+    const label = slot?.label ?? String(number ?? tool + 1);
+    return { need, content: null, parts: [], blockers: [{ code: 'slotChanged', tool, slot: label }] };
+  }
+
+  #asChosen(need: ToolNeed): Option | undefined {
+    const choice = this.#options.chosen?.find(({ tool }) => tool === need.entry.tool);
+    const slot = this.#slots[(choice?.slot ?? 0) - 1];
+    const found = this.#facts.finder.get(choice?.spool ?? (slot ? null : need.entry.spool));
+    if (found === undefined) return slot && this.#place(this.#fromSlot(need, slot));
+    return this.#place(this.#fromSpool(need, found), slot);
+  }
+
+  /**
+   * Maps materials to loaded spools without blockers: required colours first, then the nearest colours, then the
+   * file's own filament profile. Different colours share a spool only as a last resort, in `#bestOption`.
+   */
+  #mapLoaded(): void {
+    const pairs = [];
+    for (const need of this.#unmapped())
+      for (const { spool, distance } of this.#facts.finder.loadedIn(this.#printer, need.entry)) {
+        const slot = this.#slots[(spool.slot ?? 0) - 1];
+        if (slot === undefined || !canFeed(need, slot)) continue;
+        const otherProfile = Number(slot.tray?.profileId !== need.stated?.profileId);
+        pairs.push({
+          need,
+          slot,
+          distance,
+          otherProfile,
+          runsOut: Number(freeOn(spool) < need.entry.weightMg),
+        });
+      }
+    pairs.sort(
+      (a, b) =>
+        strictness(b.need) - strictness(a.need) ||
+        a.distance - b.distance ||
+        b.need.entry.weightMg - a.need.entry.weightMg ||
+        a.runsOut - b.runsOut ||
+        a.otherProfile - b.otherProfile,
+    );
+    for (const { need, slot } of pairs) {
+      if (this.#optionFor(need)) continue;
+      const option = this.#fromSlot(need, slot);
+      if (option.blockers.length === 0 && !this.#isShared(option)) this.#accept(option);
+    }
+  }
+
+  /** Prefers the right filament in place, then the right filament elsewhere, then the least wrong one in place. */
+  #bestOption(need: ToolNeed, hasStock: boolean): Option | undefined {
+    const { isFixed, file } = this.#requirements;
+    // A tool that the printer lacks has its own blocker.
+    if (isFixed && need.entry.tool >= this.#slots.length) return undefined;
+    const { finder } = this.#facts;
+    const loaded = finder.loadedIn(this.#printer, need.entry);
+    // Without a file, nothing says that a person means to print from a slot with other filament.
+    const inPlace = this.#slots
+      .filter((slot) => canFeed(need, slot) && this.#holdsFilament(slot))
+      .filter(({ linked }) => file !== undefined || loaded.some(({ spool }) => spool === linked?.spool))
+      .map((slot) => this.#fromSlot(need, slot));
+    const misplaced = loaded.filter(
+      ({ spool }) => !inPlace.some(({ slot }) => slot?.linked?.spool === spool),
+    );
+    const onShelf = this.#options.shelf && hasStock ? finder.inShop(need.entry) : [];
+
+    let best = this.#cheapest(inPlace);
+    if (best !== undefined && isUsable(best) && best.blockers.length === 0 && !this.#isShared(best))
+      return best;
+    // What a fixed tool holds is what it prints, so only the queue suggests another spool.
+    const isDecided = best !== undefined && isFixed && !this.#options.shelf;
+    const isAwaitingAnswer = best?.blockers.every(
+      ({ code }) => code === 'unlinked' || code === 'slotInDoubt',
+    );
+    if (!isDecided && !(isAwaitingAnswer && best && !this.#isShared(best))) {
+      const others: Option[] = [];
+      for (const found of misplaced.concat(onShelf.slice(0, MAX_SHELF_CANDIDATES))) {
+        const option = this.#fromSpool(need, found);
+        // A spool that another tool prints from cannot be moved.
+        if (option.slot && this.#isReserved(option.slot, need)) continue;
+        others.push(option);
+        if (this.#cost(option) === 0 || !isAllowed(this.#printer, found.filament)) break;
+      }
+      const other = this.#cheapest(others);
+      if (other && (best === undefined || (isUsable(other) && this.#cost(other) < this.#cost(best)))) {
+        // An unusable spool from the shelf only explains why there is none.
+        return isUsable(other) || other.slot ? this.#place(other) : { ...other, content: null, parts: [] };
+      }
+    }
+    if (best === undefined) return undefined;
+    if (!isFixed && best.blockers.some(isHard)) return undefined;
+    const spare = misplaced.find(({ spool }) => spool.doubt === null);
+    if (spare !== undefined) {
+      const withSpare = (blocker: Blocker) =>
+        blocker.code === 'material' || blocker.code === 'colour'
+          ? { ...blocker, spare: productOf(contentOf(spare.filament)) }
+          : blocker;
+      best = { ...best, blockers: best.blockers.map(withSpare) };
+    }
+    return best;
+  }
+
+  /** Whether anything is known to be in the slot, or to be missing from the only slot that a tool has. */
+  #holdsFilament({ linked, content, empty, tray }: SlotState): boolean {
+    if (linked !== undefined) return true;
+    if (this.#requirements.isFixed) return content !== null || tray?.loaded === true;
+    // A spool holder has no sensor, and reports what was last entered even when it is empty.
+    return content !== null && !empty && (!tray?.external || this.#slots.length === 1);
+  }
+
+  #isReserved(slot: SlotState, need: ToolNeed): boolean {
+    const { isFixed, tools } = this.#requirements;
+    const isNeeded = (other: ToolNeed) =>
+      other !== need &&
+      canFeed(other, slot) &&
+      slot.content !== null &&
+      contentBlockers(other, slot.content, false).length === 0;
+    return this.#accepted.some((option) => option.slot === slot) || (isFixed && tools.some(isNeeded));
+  }
+
+  #cheapest(options: readonly Option[]): Option | undefined {
+    if (options.length < 2) return options[0];
+    const distance = ({ need: { entry }, content }: Option) =>
+      entry.colour === null
+        ? 0
+        : colourDistance(entry.colour, { colour: content?.colour ?? '', hex: content?.hex ?? null });
+    return options.reduce((best, option) =>
+      (this.#cost(option) - this.#cost(best) || distance(option) - distance(best)) < 0 ? option : best,
+    );
+  }
+
+  #cost(option: Option): number {
+    const cost = (blocker: Blocker) =>
+      HARMLESS.has(blocker.code) ? 2 : isHard(blocker) ? 100 : blocker.code === 'material' ? 20 : 10;
+    return option.blockers.reduce((sum, blocker) => sum + cost(blocker), 3 * Number(this.#isShared(option)));
+  }
+
+  /** Checks what a slot holds, whether or not it can feed the tool. */
+  #fromSlot(need: ToolNeed, slot: SlotState): Option {
+    const { linked, content, inDoubt, tray } = slot;
+    const where = { tool: need.entry.tool, slot: slot.label };
+    const option = { need, slot, content, parts: [] };
+    // A holder's sensor may sit behind the extruder, so a person may know better.
+    if (slot.empty && !(tray?.external && linked))
+      return { ...option, blockers: [{ code: 'slotEmpty', ...where }] };
+    const blockers: Blocker[] = [];
+    // The printer and the spool may each describe one colour in their own way.
+    const isWantedColour = need.entry.colour?.toLowerCase() === tray?.colourHex;
+    for (const blocker of content ? contentBlockers(need, content, this.#requirements.isSent) : [])
+      if (blocker.code !== 'colour' || !isWantedColour)
+        blockers.push(this.#requirements.file && this.#slots.length > 1 ? { ...blocker, ...where } : blocker);
+    if (need.entry.spool !== null && need.entry.spool !== linked?.spool.id)
+      blockers.push({ code: 'otherSpool', spool: need.entry.spool });
+    if (linked === undefined) return { ...option, blockers: [...blockers, { code: 'unlinked', ...where }] };
+    if (!inDoubt) return this.#withSpool({ ...option, blockers }, linked);
+    const has = contradicts(tray, linked.filament) ? reportedContent(tray) : null;
+    const recorded = productOf(contentOf(linked.filament));
+    blockers.unshift({ code: 'slotInDoubt', ...where, linked: recorded, has: has && productOf(has) });
+    return { ...option, blockers };
+  }
+
+  /** Checks a spool, wherever it is. */
+  #fromSpool(need: ToolNeed, found: SpoolWithFilament): Option {
+    const { spool, filament } = found;
+    const slot = spool.printer === this.#printer.id ? this.#slots[(spool.slot ?? 0) - 1] : undefined;
+    if (slot !== undefined) return this.#fromSlot(need, slot);
+    const content = contentOf(filament);
+    const blockers: Blocker[] = contentBlockers(need, content, this.#requirements.isSent);
+    if (need.entry.spool !== null && need.entry.spool !== spool.id)
+      blockers.push({ code: 'otherSpool', spool: need.entry.spool });
+    if (spool.retired) blockers.push({ code: 'retired' });
+    if (isPrintingElsewhere(spool, this.#printer.id))
+      blockers.push({ code: 'spoolElsewhere', printer: spool.printer ?? '' });
+    return this.#withSpool({ need, content, parts: [], blockers }, found);
+  }
+
+  #withSpool(option: Option, found: SpoolWithFilament): Option {
+    const { spool, filament } = found;
+    const { parts, blockers } = this.#options.print
+      ? { parts: [{ spool, mg: 0 }], blockers: [] }
+      : this.#amounts.supply(option.need, found);
+    const all = option.blockers.concat(blockers);
+    if (!isAllowed(this.#printer, filament)) all.push({ code: 'notAllowed', material: filament.material });
+    return { ...option, parts, blockers: all };
+  }
+
+  /** Adds what it takes to get the filament into a slot that feeds the tool. */
+  #place(option: Option, chosen?: SlotState): Option {
+    const { need, slot, content } = option;
+    if (slot !== undefined && canFeed(need, slot) && (chosen ?? slot) === slot) return option;
+    const { isSent } = this.#requirements;
+    const found = this.#facts.finder.get(option.parts[0]?.spool.id ?? null);
+    const taken = this.#accepted.map((other) => other.loadInto ?? other.slot);
+    const free = this.#slots.filter((one) => !taken.includes(one) && one !== slot);
+    const loadInto = chosen && canFeed(need, chosen) ? chosen : slotToLoad(need, free, found);
+    const where = { tool: need.entry.tool, slot: loadInto?.label ?? null, wants: productOf(content) };
+    const placed = { ...option, loadInto };
+    if (slot !== undefined) {
+      const blocker = { code: 'wrongSlot', ...where, from: slot.label, connected: isSent } as const;
+      return { ...placed, blockers: [blocker, ...option.blockers] };
+    }
+    if (!isSent || found === undefined) return placed;
+    const present = loadInto?.content ?? null;
+    const isReplaced = loadInto?.linked !== undefined;
+    const certain =
+      loadInto === undefined ||
+      loadInto.empty ||
+      isPrintingElsewhere(found.spool, this.#printer.id) ||
+      contradicts(loadInto.tray, found.filament) ||
+      (present !== null && contentBlockers(need, present, true).some(isHard));
+    const has = present !== null && (certain || isReplaced) ? productOf(present) : null;
+    return { ...placed, blockers: [{ code: 'notLoaded', ...where, has, certain }, ...option.blockers] };
+  }
+
+  /** Whether the option's filament also feeds a material whose colour differs, or may differ. */
+  #isShared(option: Option): boolean {
+    const source = ({ slot, parts }: Option) => slot ?? parts[0]?.spool.id;
+    const { colour } = option.need.entry;
+    return this.#accepted.some(
+      (other) =>
+        other !== option &&
+        source(other) !== undefined &&
+        source(other) === source(option) &&
+        (colour === null || other.need.entry.colour !== colour),
+    );
+  }
+
+  #optionFor(need: ToolNeed): Option | undefined {
+    return this.#accepted.find((option) => option.need === need);
+  }
+
+  #unmapped(): readonly ToolNeed[] {
+    return this.#requirements.tools.filter((need) => this.#optionFor(need) === undefined);
+  }
+
+  #accept(option: Option | undefined): void {
+    if (option === undefined) return;
+    this.#accepted.push(option);
+    this.#amounts.take(option.parts);
+  }
+
+  /** @param isShort the stock does not cover the next copy, which then explains the materials that get too little */
+  #result(isShort: boolean): Mapping {
+    const { tools, isFixed } = this.#requirements;
+    const blockers: Blocker[] = [];
+    const toLoad = new Set<Id | number>();
+    let [otherColours, isLacking] = [0, false];
+    const mapping = tools.map((need): MappedMaterial => {
+      const { tool, weightMg, colour, colourRequired } = need.entry;
+      const option = this.#optionFor(need);
+      const { slot, loadInto, content = null, parts: [first, ...rest] = [] } = option ?? {};
+      const isMissing = isFixed && tool >= this.#slots.length;
+      for (const blocker of option?.blockers ?? (isMissing ? [] : [this.#noSpool(need)])) {
+        const isExplained = isShort && (blocker.code === 'grams' || blocker.code === 'noSpool');
+        if (isExplained) isLacking = true;
+        else blockers.push(blocker);
+      }
+      if (option && this.#isShared(option)) blockers.push({ code: 'sharedSpool' });
+      if (slot === undefined || loadInto !== undefined) toLoad.add(first?.spool.id ?? tool);
+      if (colour !== null && !colourRequired && content && !hasColour(colour, content)) otherColours += 1;
+      return {
+        tool,
+        weightMg,
+        spool: first?.spool.id ?? null,
+        slot: slot?.slot ?? null,
+        loadInto: loadInto?.slot ?? null,
+        plannedMg: first?.mg ?? 0,
+        next: rest.map(({ spool, mg }) => ({ spool: spool.id, plannedMg: mg })),
+      };
+    });
+    const shortfalls = isLacking ? this.#facts.allocation.shortfalls(this.#job) : [];
+    blockers.unshift(...shortfalls.map((shortfall) => ({ code: 'shortfall' as const, ...shortfall })));
+    return { mapping, changes: toLoad.size, otherColours, blockers: distinct(blockers) };
+  }
+
+  #noSpool({ entry: { tool } }: ToolNeed): Blocker {
+    const slot = this.#requirements.isFixed ? this.#slots[tool] : undefined;
+    return slot?.empty ? { code: 'slotEmpty', tool, slot: slot.label } : { code: 'noSpool' };
+  }
+}
+
+const canFeed = ({ slots }: Pick<ToolNeed, 'slots'>, { slot }: SlotState) => slots?.includes(slot) ?? true;
+
+/** Whether the printer reports a filament like this one in a slot whose spool is not known. */
+export const mayAlreadyHold = (
+  { linked, inDoubt, tray }: SlotState,
+  { filament }: Pick<SpoolWithFilament, 'filament'>,
+) => (linked === undefined || inDoubt) && reportedContent(tray) !== null && !contradicts(tray, filament);
+
+/** Prefers a slot that may hold the spool already, then a vacant one, then the last. A spool holder is a last resort. */
+function slotToLoad(need: ToolNeed, slots: readonly SlotState[], found: SpoolWithFilament | undefined) {
+  const usable = slots.filter((slot) => canFeed(need, slot));
+  const internal = usable.filter(({ tray }) => !tray?.external);
+  const candidates = internal.length > 0 ? internal : usable;
+  return (
+    (found && candidates.find((slot) => mayAlreadyHold(slot, found))) ??
+    candidates.find(({ linked, content }) => linked === undefined && content === null) ??
+    candidates.at(-1)
+  );
+}
+
+const productOf = (content: Content | null): Product => ({
+  material: content?.material ?? null,
+  colour: content?.colour ?? null,
+});
+
+const strictness = ({ entry: { colour, colourRequired } }: ToolNeed) =>
+  colourRequired ? 2 : colour === null ? 0 : 1;
+
+const distinct = (blockers: readonly Blocker[]) =>
+  blockers.length < 2 ? blockers : [...new Map(blockers.map((one) => [JSON.stringify(one), one])).values()];

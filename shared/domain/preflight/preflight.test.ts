@@ -1,0 +1,396 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { apply } from '../apply.ts';
+import { CommandSchema } from '../commands.ts';
+import type { FileMetadata, Plate, PlateFilament } from '../files/metadata.ts';
+import { awaitsApproval, waitingCopies } from '../jobs/schema.ts';
+import { type Machine, type MachineStatus, type TrayFacts, UNKNOWN_MACHINE } from '../printers/machine.ts';
+import { commandLogs } from '../testing/commands.ts';
+import { clearPlate, connect, nozzle, reportsOf, tray } from '../testing/connected.ts';
+import { file, fileId, plate } from '../testing/files.ts';
+import { metaOf } from '../testing/meta.ts';
+import { printer, ShopFixture, spool } from '../testing/shop-fixture.ts';
+import { type BlockerCode, isHard, severityOf } from './blockers.ts';
+import { ShopFacts } from './facts.ts';
+import type { MappingOptions } from './mapping.ts';
+import { allBlockers, preflight } from './preflight.ts';
+
+const BLACK = { colour: 'Black', hex: '#000000' };
+const WHITE = { colour: 'White', hex: '#ffffff' };
+
+type Setup = Readonly<{
+  record?: object;
+  /** Null leaves the printer unconnected. */
+  machine?: Partial<Machine> | null;
+  /** Products by slot. The spool in slot n is `Sn`. */
+  loaded?: readonly (object | null)[];
+  tools?: readonly Partial<PlateFilament>[];
+  plate?: Partial<Plate>;
+  file?: Partial<FileMetadata>;
+  job?: object;
+}>;
+
+/** An automatic printer P with a confirmed plate, and a job J whose file needs 50 g of black PLA for each tool. */
+function shopWith({ record, machine = {}, loaded = [BLACK], tools = [{}], ...rest }: Setup = {}) {
+  const filaments = tools.map((more, tool): PlateFilament => ({
+    ...{ tool, material: 'PLA', colourHex: '#000000', weightMg: 50_000, lengthMm: null },
+    ...more,
+  }));
+  const shop = new ShopFixture().do(
+    file('part.gcode', { plates: [plate({ filaments, ...rest.plate })], ...rest.file }),
+    printer('P', { slots: 4, autoDispatch: true, ...record }),
+  );
+  loaded.forEach((product, index) => {
+    const id = `S${index + 1}`;
+    if (product) shop.do(spool(id, {}, product), { type: 'spool.move', id, printer: 'P', slot: index + 1 });
+  });
+  if (machine !== null) {
+    shop.do(connect('P'));
+    shop.do(reportsOf(shop, 'P').machine(machine), clearPlate(shop, 'P'));
+  }
+  const materials = filaments.map(({ tool, material, colourHex, weightMg }) => ({
+    ...{ tool, material, weightMg: weightMg ?? 0, colour: colourHex },
+  }));
+  return shop.do({ type: 'job.create', id: 'J', fileId: fileId('part.gcode'), materials, ...rest.job });
+}
+
+const check = (shop: ShopFixture, options?: MappingOptions, status?: MachineStatus) =>
+  preflight(new ShopFacts(shop, status && { get: () => status }), shop.job('J'), shop.printer('P'), options);
+
+/** Such as `hard material`. */
+const verdict = (...args: Parameters<typeof check>) =>
+  allBlockers(check(...args)).map((blocker) => `${severityOf(blocker)} ${blocker.code}`);
+
+const start = (shop: ShopFixture, more: object = {}) =>
+  shop.refusal({ type: 'job.start', id: 'J', printer: 'P', ...more });
+const dispatch = (shop: ShopFixture) =>
+  shop.try({ type: 'job.dispatch', id: 'J', printer: 'P', after: null, decision: 'next' }).ok;
+const running = (shop: ShopFixture) => shop.print(shop.printer('P').print ?? '');
+
+const ams = (...trays: readonly Partial<TrayFacts>[]): Partial<Machine> => ({
+  toolMapping: 'mapped',
+  nozzles: [nozzle(400)],
+  trays: trays.map((facts, index) => tray(index + 1, { loaded: true, material: 'PLA', ...facts })),
+});
+
+describe('fixed tools', () => {
+  it('never prints PLA from a tool that holds PETG, and names the spool to move', () => {
+    const shop = shopWith({ loaded: [{ ...BLACK, material: 'PETG' }, BLACK] });
+    expect(check(shop).blockers).toEqual([
+      {
+        code: 'material',
+        wants: 'PLA',
+        has: 'PETG',
+        tool: 0,
+        slot: '1',
+        spare: { material: 'PLA', colour: 'Black' },
+      },
+    ]);
+    expect(dispatch(shop)).toBe(false);
+    for (const choice of [{}, { spool: 'S2' }, { spools: [{ tool: 0, slot: 2 }] }])
+      expect(start(shop, { anyway: true, ...choice })).toMatchObject({ code: 'doesNotFit' });
+    expect(check(shop, { shelf: true }).mapping).toMatchObject([{ spool: 'S2', slot: 2, loadInto: 1 }]);
+  });
+
+  it.each([{}, null])(
+    'charges the spool in the tool once a person accepts its colour (machine %j)',
+    (machine) => {
+      const shop = shopWith({ machine, loaded: [WHITE, BLACK] });
+      expect(start(shop)).toMatchObject({ params: { reasons: [{ code: 'colour', has: 'White' }] } });
+      expect(start(shop, { anyway: true })).toBe('accepted');
+      expect(running(shop).materials).toMatchObject([{ spool: 'S1', slot: 1, plannedMg: 50_000 }]);
+    },
+  );
+
+  it('accepts another colour when the wanted one is not in stock at all', () => {
+    expect(start(shopWith({ loaded: [WHITE] }), { anyway: true })).toBe('accepted');
+  });
+
+  it('ties each tool that is used to its own slot', () => {
+    const shop = shopWith({
+      loaded: [WHITE, BLACK, BLACK, WHITE],
+      tools: [{ tool: 2 }, { tool: 3, colourHex: '#ffffff' }],
+    });
+    expect(dispatch(shop)).toBe(true);
+    expect(running(shop).materials.map(({ spool }) => spool)).toEqual(['S3', 'S4']);
+  });
+
+  it('does not count on the printer to continue from another tool', () => {
+    const shop = shopWith({ loaded: [BLACK, BLACK] }).do({
+      type: 'spool.weigh',
+      id: 'S1',
+      remainingMg: 20_000,
+    });
+    expect(verdict(shop)).toEqual(['soft runsOut']);
+  });
+
+  it('loads a chosen spool into the slot of its tool, unless that holds another polymer', () => {
+    const shop = shopWith({ loaded: [], tools: [{ tool: 1 }] }).do(spool('X', {}, BLACK));
+    expect(start(shop, { spool: 'X' })).toBe('accepted');
+    expect(shop.printer('P').loaded).toEqual([null, 'X']);
+    const chosen = [{ tool: 0, spool: 'X' }];
+    const holding = (product: object) => shopWith({ loaded: [product] }).do(spool('X', {}, BLACK));
+    expect(verdict(holding(WHITE), { chosen })).toEqual(['soft notLoaded']);
+    expect(verdict(holding({ material: 'ABS' }), { chosen })).toEqual(['hard notLoaded']);
+  });
+
+  it('asks the file for the polymer, whatever the job says', () => {
+    const job = { materials: [{ material: 'PETG', weightMg: 1_000 }] };
+    expect(verdict(shopWith({ job, loaded: [{ material: 'PETG' }] }))).toEqual(['hard material']);
+  });
+
+  it('leaves the slots open if nothing says which one a tool uses', () => {
+    const loaded = [{ material: 'PETG' }, BLACK];
+    expect(verdict(shopWith({ machine: null, loaded, job: { fileId: null, file: 'a.gcode' } }))).toEqual([]);
+    expect(verdict(shopWith({ machine: null, loaded, file: { format: '3mf' } }))).toEqual([]);
+  });
+});
+
+describe('what the file states', () => {
+  const volume = (mm: number) => ({ widthMm: mm, depthMm: mm, heightMm: null });
+  const twoTools = {
+    trays: [tray(1, { nozzles: [0] }), tray(2, { nozzles: [1] })],
+    nozzles: [nozzle(400), nozzle(600)],
+  };
+
+  it.each<[string, Setup, string[]]>([
+    ['a tool that is missing', { record: { slots: 1 }, tools: [{ tool: 2 }] }, ['hard missingTool']],
+    [
+      'a tool that the printer does not report',
+      { machine: twoTools, tools: [{ tool: 2 }] },
+      ['hard missingTool'],
+    ],
+    ['a changer', { record: { slots: 1 }, plate: { changer: 'MMU3' } }, ['hard changer']],
+    ['a variant', { tools: [{ material: 'PLA-CF' }] }, ['soft material']],
+    [
+      'a close polymer',
+      { tools: [{ material: 'ASA' }], loaded: [{ ...BLACK, material: 'ABS' }] },
+      ['soft material'],
+    ],
+    [
+      'a plate type',
+      { record: { plate: 'Cool Plate' }, plate: { plateType: 'Textured PEI Plate' } },
+      ['soft plateType'],
+    ],
+    ['a plate type that the record leaves open', { plate: { plateType: 'Textured PEI Plate' } }, []],
+    ['a recorded nozzle', { record: { nozzlesUm: [600] } }, ['soft nozzle']],
+    [
+      'a reported nozzle',
+      { record: { nozzlesUm: [400] }, machine: { nozzles: [nozzle(600)] } },
+      ['hard nozzle'],
+    ],
+    ['an outdated record', { record: { nozzlesUm: [600] }, machine: { nozzles: [nozzle(400)] } }, []],
+    [
+      'a nozzle that the job overrides',
+      { job: { nozzleUm: 600 }, machine: { nozzles: [nozzle(600)] } },
+      ['hard nozzle'],
+    ],
+    [
+      'the nozzle of its own tool',
+      { machine: twoTools, loaded: [null, BLACK], tools: [{ tool: 1 }] },
+      ['hard nozzle'],
+    ],
+    [
+      'a nozzle for each tool',
+      { machine: twoTools, loaded: [BLACK, BLACK], tools: [{}, { nozzleUm: 600 }] },
+      [],
+    ],
+    ['a larger bed', { record: { widthMm: 250 }, plate: { buildVolume: volume(350) } }, ['hard volume']],
+    ['a bed of about the same size', { record: { widthMm: 220 }, plate: { buildVolume: volume(235) } }, []],
+    [
+      'a small print on a larger bed',
+      { record: { widthMm: 250 }, plate: { buildVolume: volume(350), requiredVolume: volume(200) } },
+      [],
+    ],
+    ['a format', { file: { format: 'bgcode' } }, ['hard format']],
+    [
+      'a tool that the job leaves out',
+      { job: { materials: [{ tool: 1, material: 'PLA', weightMg: 1 }] }, loaded: [BLACK, BLACK] },
+      ['hard unlistedTool'],
+    ],
+    [
+      'nothing',
+      { file: { printerModel: null, nozzleUm: null }, plate: { filaments: [] } },
+      ['manual unknownModel'],
+    ],
+  ])('judges %s', (_, setup, expected) => {
+    const shop = shopWith(setup);
+    expect(verdict(shop)).toEqual(expected);
+    expect(dispatch(shop)).toBe(expected.length === 0);
+    const startsAnyway = start(shopWith(setup), { anyway: true }) === 'accepted';
+    expect(startsAnyway).toBe(!expected.some((one) => one.startsWith('hard')));
+  });
+});
+
+describe('mapped tools', () => {
+  const [black, white, red] = [{ colourHex: '#000000' }, { colourHex: '#ffffff' }, { colourHex: '#ff0000' }];
+
+  it('takes each filament from wherever it is, and lets a person choose another slot', () => {
+    const setup = { machine: ams(white, black, black), loaded: [WHITE, BLACK, BLACK] };
+    expect(check(shopWith(setup)).mapping).toMatchObject([{ slot: 2, spool: 'S2' }]);
+    const shop = shopWith(setup);
+    expect(start(shop, { spools: [{ tool: 0, slot: 3 }] })).toBe('accepted');
+    expect(running(shop).materials).toMatchObject([{ slot: 3, spool: 'S3' }]);
+  });
+
+  it('feeds a nozzle only from its own side', () => {
+    const nozzles = [nozzle(400, 'right'), nozzle(400, 'left')];
+    const withLeft = (left: object, product: object) =>
+      shopWith({
+        machine: { ...ams({ ...black, nozzles: [0] }, { ...left, nozzles: [1] }), nozzles },
+        loaded: [BLACK, product],
+        tools: [{ side: 'left' }],
+      });
+    expect(check(withLeft(black, BLACK)).mapping).toMatchObject([{ slot: 2 }]);
+    const shop = withLeft({ material: 'PETG' }, { material: 'PETG' });
+    expect(check(shop).blockers).toMatchObject([{ code: 'wrongSlot', from: '1', slot: '2' }]);
+    expect(start(shop, { anyway: true })).toMatchObject({ code: 'doesNotFit' });
+  });
+
+  it('chooses the tool head whose nozzle has the right size', () => {
+    const machine = {
+      ...ams({ ...black, nozzles: [0] }, { ...black, nozzles: [1] }),
+      nozzles: [nozzle(600), nozzle(400)],
+    };
+    expect(check(shopWith({ machine, loaded: [BLACK, BLACK] })).mapping).toMatchObject([{ slot: 2 }]);
+  });
+
+  it('neither dispatches on a slot that differs from its record, nor charges its spool', () => {
+    const shop = shopWith({ machine: ams(red) });
+    expect(check(shop).blockers).toMatchObject([
+      { code: 'slotInDoubt', slot: '1', linked: { colour: 'Black' }, has: { colour: '#ff0000' } },
+      { code: 'colour', wants: '#000000', has: '#ff0000' },
+    ]);
+    expect(dispatch(shop)).toBe(false);
+    expect(start(shop, { anyway: true, spool: 'S1' })).toBe('accepted');
+    shop.do(reportsOf(shop, 'P').advance('starting')).do(reportsOf(shop, 'P').end('done'));
+    expect([shop.job('J').status, shop.spool('S1').remainingMg]).toEqual(['Done', 1_000_000]);
+  });
+
+  it('prefers a slot that can be trusted', () => {
+    const shop = shopWith({ machine: ams(red, black), loaded: [BLACK, BLACK] });
+    expect(dispatch(shop)).toBe(true);
+    expect(running(shop).spool).toBe('S2');
+  });
+
+  it.each([{ material: 'PETG' }, { loaded: false }])('never starts from a tray that reports %j', (facts) => {
+    for (const choice of [{}, { spool: 'S1' }])
+      expect(start(shopWith({ machine: ams(facts) }), { anyway: true, ...choice })).not.toBe('accepted');
+  });
+
+  it('lets only a person start from a tray without a linked spool', () => {
+    const shop = shopWith({ machine: ams({ material: 'PETG' }, black), loaded: [] });
+    expect(verdict(shop)).toEqual(['manual unlinked']);
+    expect(dispatch(shop)).toBe(false);
+    expect(start(shop)).toBe('accepted');
+    expect(running(shop).materials).toMatchObject([{ slot: 2, spool: '' }]);
+  });
+
+  it('links a chosen spool to the tray that reports it', () => {
+    const shop = shopWith({ machine: ams({ material: 'PETG' }, black), loaded: [] }).do(
+      spool('X', {}, BLACK),
+    );
+    expect(start(shop, { spool: 'X' })).toBe('accepted');
+    expect(shop.printer('P').loaded).toEqual([null, 'X']);
+  });
+
+  it('does not believe a spool holder that has no linked spool', () => {
+    const shop = shopWith({
+      machine: ams({ loaded: false }, { ...black, external: true, loaded: null }),
+      loaded: [],
+    });
+    expect(start(shop, { anyway: true })).not.toBe('accepted');
+  });
+});
+
+describe('the live status', () => {
+  const IDLE: MachineStatus = {
+    ...UNKNOWN_MACHINE,
+    state: 'idle',
+    problem: null,
+    storage: null,
+    temperatures: [],
+  };
+
+  it.each<[Partial<MachineStatus>, string[]]>([
+    [{}, []],
+    [{ state: 'busy' }, ['hard inUse']],
+    [{ state: 'off' }, ['hard switchedOff']],
+    [{ state: 'error' }, ['hard notReady']],
+    [{ stale: true }, ['soft offline']],
+    [{ storage: { state: 'missing' } }, ['hard noStorage']],
+    [{ temperatures: [{ heater: 'bed', target: 60 }] }, ['soft heaters']],
+    [{ nozzles: [nozzle(600)] }, ['hard nozzle', 'manual settling']],
+  ])('judges %j', (status, expected) => {
+    expect(verdict(shopWith(), {}, { ...IDLE, ...status })).toEqual(expected);
+  });
+});
+
+describe('the check before `starting`', () => {
+  const commit = (shop: ShopFixture) => shop.refusal(reportsOf(shop, 'P').advance('starting'));
+  const refusedFor = (code: BlockerCode) => ({ code: 'doesNotFit', params: { reasons: [{ code }] } });
+
+  it('refuses a print whose spool has changed slots', () => {
+    const shop = shopWith();
+    start(shop);
+    expect(commit(shop.do({ type: 'spool.move', id: 'S1', printer: 'P', slot: 2 }))).toMatchObject(
+      refusedFor('slotChanged'),
+    );
+  });
+
+  it('lets through what a person accepted, and nothing else', () => {
+    const accepted = () => {
+      const shop = shopWith({ machine: ams({ colourHex: '#ffffff' }), loaded: [] });
+      expect(start(shop, { anyway: true })).toBe('accepted');
+      return shop;
+    };
+    expect(commit(accepted())).toBe('accepted');
+    const shop = accepted();
+    shop.do(reportsOf(shop, 'P').machine(ams({ colourHex: '#ff0000' })));
+    expect(commit(shop)).toMatchObject(refusedFor('colour'));
+  });
+
+  it('checks the file that was uploaded, although another would now suit the nozzle', () => {
+    const shop = shopWith({ machine: { nozzles: [nozzle(400)] } }).do(file('wide.gcode', { nozzleUm: 600 }), {
+      type: 'job.edit',
+      id: 'J',
+      alternateFiles: [{ fileId: fileId('wide.gcode') }],
+    });
+    expect(dispatch(shop)).toBe(true);
+    shop.do(reportsOf(shop, 'P').machine({ nozzles: [nozzle(600)] }));
+    expect(commit(shop)).toMatchObject(refusedFor('nozzle'));
+
+    const reason = { code: 'preflight', detail: '' };
+    shop.do({ ...reportsOf(shop, 'P').release(), reason } as never);
+    expect(dispatch(shop)).toBe(true);
+    expect(running(shop).fileId).toBe(fileId('wide.gcode'));
+  });
+});
+
+it('starts anyway exactly if no blocker is hard', () => {
+  const [overridden, blocked] = [new Set<BlockerCode>(), new Set<BlockerCode>()];
+  fc.assert(
+    fc.property(commandLogs, (log) => {
+      const shop = new ShopFixture();
+      for (const command of log) shop.try(command);
+      for (const job of shop.jobs.values()) {
+        if (job.completedAt !== null || waitingCopies(job) === 0 || job.held || awaitsApproval(job)) continue;
+        for (const printer of shop.printers.values())
+          for (const spool of shop.spools.values()) {
+            const spools = job.materials.map(({ tool }) => ({ tool, spool: spool.id }));
+            const { blockers } = preflight(new ShopFacts(shop), job, printer, { chosen: spools });
+            const command = { type: 'job.start', id: job.id, printer: printer.id, spools, anyway: true };
+            const { answer } = apply(shop, CommandSchema.parse(command), metaOf(9_999));
+            const hard = blockers.filter(isHard);
+            expect([answer.ok, hard]).toEqual([hard.length === 0, hard]);
+            for (const { code } of answer.ok ? blockers : hard) (answer.ok ? overridden : blocked).add(code);
+          }
+      }
+    }),
+    { numRuns: 200 },
+  );
+  expect([...overridden]).toEqual(expect.arrayContaining(['colour', 'grams']));
+  expect([...blocked]).toEqual(
+    expect.arrayContaining(['busy', 'plate', 'maintenance', 'material', 'otherSpool']),
+  );
+});

@@ -1,0 +1,59 @@
+/**
+ * Decides whether a job's plate can print on a printer, and from which slots. The screens, the planner, `job.start` and
+ * the owner's last check all ask here, and nothing else decides what fits. See docs/development/preflight.md.
+ */
+import { variantWithFile } from '../jobs/variants.ts';
+import type { Job, Printer } from '../model.ts';
+import type { AttemptedPrint } from '../prints/schema.ts';
+import { recordBlockers } from './availability.ts';
+import { acceptanceKey, type Blocker, severityOf } from './blockers.ts';
+import type { ShopFacts } from './facts.ts';
+import { type Mapping, type MappingOptions, mapTools } from './mapping.ts';
+import type { Requirements } from './requirements.ts';
+
+export type Preflight = Omit<Mapping, 'blockers'> &
+  Readonly<{
+    requirements: Requirements;
+    /** The hard and soft blockers. A person may start without being asked if there are none. */
+    blockers: readonly Blocker[];
+    /** What prevents only an automatic start. */
+    manual: readonly Blocker[];
+  }>;
+
+export function preflight(
+  facts: ShopFacts,
+  job: Job,
+  printer: Printer,
+  options: MappingOptions = {},
+): Preflight {
+  const { print } = options;
+  const { requirements, blockers: incompatible } = facts.compatibility(
+    job,
+    printer,
+    print && variantWithFile(job, print),
+  );
+  const mapped = mapTools(facts, requirements, job, printer, options);
+  const all: Blocker[] = recordBlockers(printer, print?.id);
+  // The status says nothing new about a printer that is known to be printing, nor about a print that is only recorded.
+  if (requirements.isSent && !all.some(({ code }) => code === 'busy'))
+    all.push(...facts.about(printer).statusBlockers);
+  if (job.printer !== null && job.printer !== printer.id)
+    all.unshift({ code: 'otherPrinter', printer: job.printer });
+  const [blockers, manual]: [Blocker[], Blocker[]] = [[], []];
+  for (const blocker of all.concat(incompatible, mapped.blockers))
+    (severityOf(blocker) === 'manual' ? manual : blockers).push(blocker);
+  const { mapping, changes, otherColours } = mapped;
+  return { requirements, mapping, changes, otherColours, blockers, manual };
+}
+
+/** Everything that prevents an automatic start. */
+export const allBlockers = ({ blockers, manual }: Preflight): readonly Blocker[] => blockers.concat(manual);
+
+/** Checks a print again before its start is sent. Returns the blockers that have appeared since it was started. */
+export function newBlockers(facts: ShopFacts, job: Job, printer: Printer, print: AttemptedPrint): Blocker[] {
+  const result = preflight(facts, job, printer, { print });
+  return (print.decision === null ? result.blockers : allBlockers(result)).filter(
+    // This check reads the status itself, so it need not wait for the log.
+    (blocker) => blocker.code !== 'settling' && !print.attempt.accepted.includes(acceptanceKey(blocker)),
+  );
+}

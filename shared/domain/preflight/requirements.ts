@@ -1,0 +1,82 @@
+/** What one copy of a job needs on a printer, from the job and from its file. */
+import type { Plate, PlateFilament } from '../files/metadata.ts';
+import type { Variant } from '../jobs/variants.ts';
+import type { JobMaterial, LibraryFile, Printer } from '../model.ts';
+import type { Machine, Nozzle } from '../printers/machine.ts';
+
+/** One tool of a plate. `stated` is what the file says about it. */
+export type ToolNeed = Readonly<{
+  entry: JobMaterial;
+  stated: PlateFilament | undefined;
+  /** The slots that can feed it through the right nozzle, counted from 1. Null means any. */
+  slots: readonly number[] | null;
+}>;
+
+export type Requirements = Readonly<{
+  variant: Variant;
+  file: LibraryFile | undefined;
+  plate: Plate | undefined;
+  /** PrintRaft sends the file and starts it. Otherwise the print is only recorded. */
+  isSent: boolean;
+  /** Tool n feeds from slot n + 1. */
+  isFixed: boolean;
+  tools: readonly ToolNeed[];
+}>;
+
+export function requirementsOf(
+  variant: Variant,
+  file: LibraryFile | undefined,
+  printer: Printer,
+  machine: Machine,
+): Requirements {
+  const plate = file?.plates.find(({ index }) => index === variant.plateIndex);
+  const isSent = variant.fileId !== null && printer.connection !== null;
+  // A job without a file has no tools, and whoever sends a 3MF package from a slicer chooses its slots there.
+  const isFixed = isSent ? machine.toolMapping === 'fixed' : file !== undefined && file.format !== '3mf';
+  const requirements = { variant, file, plate, isSent, isFixed, tools: [] };
+  const tools = variant.materials.map((entry): ToolNeed => {
+    const need = { entry, stated: plate?.filaments.find(({ tool }) => tool === entry.tool), slots: null };
+    if (isFixed) return { ...need, slots: [entry.tool + 1] };
+    return isSent ? { ...need, slots: feedingSlots(requirements, need, machine) } : need;
+  });
+  return { ...requirements, tools };
+}
+
+/** The nozzle that a tool needs. The job's own value can be edited, so the file decides for a print that is sent. */
+export function nozzleFor({ variant, file, isSent }: Requirements, { stated }: ToolNeed): number | null {
+  const isEdited = !isSent && variant.nozzleUm !== file?.nozzleUm;
+  return isEdited ? variant.nozzleUm : (stated?.nozzleUm ?? file?.nozzleUm ?? variant.nozzleUm);
+}
+
+/** The reported nozzles through which a tool could print, if it fed from a tray with these `nozzles`. */
+export const reachableNozzles = (
+  { nozzles }: Machine,
+  { stated }: ToolNeed,
+  indexes: readonly number[] | null,
+): Nozzle[] =>
+  nozzles.filter(
+    ({ side }, index) =>
+      (indexes?.includes(index) ?? true) && (side === null || side === (stated?.side ?? side)),
+  );
+
+function feedingSlots(requirements: Requirements, need: ToolNeed, machine: Machine): number[] | null {
+  const { trays, nozzles } = machine;
+  const wantsUm = nozzleFor(requirements, need);
+  const onItsSide = trays.filter(
+    (tray) => nozzles.length === 0 || reachableNozzles(machine, need, tray.nozzles).length > 0,
+  );
+  const fitting = onItsSide.filter((tray) =>
+    reachableNozzles(machine, need, tray.nozzles).some(
+      ({ diameterUm }) => (diameterUm ?? wantsUm) === wantsUm,
+    ),
+  );
+  // If no nozzle has the size, that is the blocker, and not the slot.
+  const usable = fitting.length > 0 ? fitting : onItsSide;
+  // A printer cannot switch to or from a spool holder by itself.
+  const sharesNozzle = requirements.plate?.filaments.some(
+    ({ tool, side }) => tool !== need.entry.tool && side === need.stated?.side,
+  );
+  const internal = usable.filter(({ external }) => !external);
+  const slots = sharesNozzle && internal.length > 0 ? internal : usable;
+  return slots.length === trays.length ? null : slots.map(({ slot }) => slot);
+}
