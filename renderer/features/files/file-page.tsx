@@ -130,7 +130,7 @@ function FilamentLine({ file, filament }: FileProps & Readonly<{ filament: Plate
         material ?? t('files.unknownMaterial'),
         weightMg !== null && grams(weightMg),
         side !== undefined && t(`files.page.side.${side}`),
-        nozzleUm !== null && nozzlesOf(file).length > 1 && millimetres(nozzleUm),
+        nozzleUm !== null && nozzlesOf(file).length > 1 && millimetres(nozzleUm).replace(' ', '\u00a0'),
         defaultColour === true && t('files.page.defaultColour'),
       )}
     </p>
