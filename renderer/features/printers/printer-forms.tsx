@@ -97,18 +97,17 @@ function CapabilityFields() {
   const { decimal } = useSchemas();
   return (
     <MoreFields names={CAPABILITY_FIELDS}>
-      <TextField name="slots" label={t('forms.fields.slots')} width={2} numeric />
+      <TextField name="slots" label={t('forms.fields.slots')} width={3} numeric />
       <TextField
         name="nozzlesUm"
         label={t('forms.fields.nozzles')}
-        width={2}
+        width={3}
         placeholder={formatNumberListInput([400, 600], decimal, 1_000)}
       />
       <SuggestField
         name="plate"
         suggestions={PLATES}
         label={t('forms.fields.plate')}
-        width={2}
         placeholder={t('forms.printer.plateExample')}
       />
       <TextField
