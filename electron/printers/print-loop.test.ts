@@ -196,17 +196,38 @@ describe('how dispatching has gone wrong in other farms', () => {
     const farm = new LoopFixture('bambu');
     farm.reported = { toolMapping: 'mapped', trays: [tray(1, 'PETG')] };
     await farm.start();
-    expect(farm.summary).toMatchObject({ ...RELEASED, reason: 'trayMissing' });
-    expect(farm.connection.failure?.detail).toContain('PLA');
+    expect(farm.summary).toMatchObject({ ...RELEASED, reason: 'preflight' });
+    expect(farm.connection.failure?.blockers).toContainEqual(
+      expect.objectContaining({ code: 'material', wants: 'PLA', has: 'PETG' }),
+    );
 
-    farm.reported = { toolMapping: 'mapped', trays: [tray(1, 'PLA')] };
-    farm.intercept('upload', (perform) => {
-      farm.reported = { toolMapping: 'mapped', trays: [tray(1, 'PETG'), tray(3, 'PLA')] };
-      return perform();
-    });
+    farm.reported = { toolMapping: 'mapped', trays: [tray(1, 'PETG'), tray(3, 'PLA')] };
+    farm.shop.do({ type: 'spool.move', id: 'S', printer: 'P', slot: 3 });
+    await farm.wait(5);
     await farm.start();
     expect(farm.startRequests).toMatchObject([{ trays: [{ tool: 0, slot: 3 }] }]);
   });
+
+  it.each(['upload', 'starting'] as const)(
+    '10a. a spool or nozzle that is changed during %s',
+    async (call) => {
+      const changes = [
+        { trays: [tray(1, 'PETG')] },
+        { nozzles: [{ diameterUm: 600, type: null, side: null }] },
+        { temperatures: [{ heater: 'nozzle' as const, actual: 25, target: 215 }] },
+      ];
+      for (const change of changes) {
+        const farm = new LoopFixture();
+        farm.intercept(call, (perform) => {
+          farm.reported = change;
+          return perform();
+        });
+        await farm.start();
+        await farm.wait(2);
+        expect(farm.summary).toMatchObject({ ...RELEASED, reason: 'preflight' });
+      }
+    },
+  );
 
   it('11. one cancel, several endings', async () => {
     const farm = new LoopFixture('bambu');

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { drain } from '../domain/steps.ts';
-import { clearPlate, fileJob, reportsOf } from '../domain/testing/connected.ts';
+import { clearPlate, fileJob, reportsOf, tray } from '../domain/testing/connected.ts';
 import { automaticShop, dispatch, endAs } from '../domain/testing/dispatch.ts';
 import { file, fileId } from '../domain/testing/files.ts';
 import { job, type ShopFixture, spool } from '../domain/testing/shop-fixture.ts';
@@ -77,7 +77,8 @@ describe('planDispatch', () => {
   it('gives a job to the printer with its preferred colour', () => {
     automateP2().do(
       spool('Red', {}, { colour: 'Red' }),
-      { type: 'spool.move', id: 'Red', printer: 'P2', slot: 2 },
+      { type: 'spool.move', id: 'S2', printer: 'P2', slot: 2 },
+      { type: 'spool.move', id: 'Red', printer: 'P2', slot: 1 },
       fileJob('A', {
         materials: [{ tool: 0, material: 'PLA', colour: 'Red', colourRequired: false, weightMg: 1_000 }],
       }),
@@ -128,7 +129,9 @@ describe('planDispatch', () => {
   });
 
   it.each([
-    [{ state: 'paused' }, 'notReady'],
+    [{ state: 'paused' }, 'inUse'],
+    [{ state: 'error' }, 'notReady'],
+    [{ temperatures: [{ heater: 'bed', actual: 20, target: 60 }] }, 'heaters'],
     [{ state: 'off' }, 'switchedOff'],
     [{ state: 'busy' }, 'inUse'],
     [{ problem: { code: 'storageMissing', detail: '' } }, 'noStorage'],
@@ -136,7 +139,7 @@ describe('planDispatch', () => {
   ] as const)('starts nothing on a printer that reports %o', (status, code) => {
     shop.do(fileJob('A'));
     statuses.set('P1', { ...IDLE, ...status });
-    expect([starts(), plan().printers.get('P1')]).toEqual([[], { code }]);
+    expect([starts(), plan().printers.get('P1')]).toMatchObject([[], { code }]);
   });
 
   it('says why each job waits', () => {
@@ -193,8 +196,10 @@ describe('todo', () => {
   });
 
   it('warns when a spool differs from the preferred colour', () => {
-    const materials = [{ tool: 0, material: 'ASA', colour: 'White', colourRequired: false, weightMg: 1_000 }];
-    shop.do(spool('ASA', {}, { material: 'ASA' }), fileJob('A', { materials }));
+    const materials = [
+      { tool: 0, material: 'PLA-CF', colour: 'White', colourRequired: false, weightMg: 1_000 },
+    ];
+    shop.do(spool('CF', {}, { material: 'PLA-CF' }), fileJob('A', { materials }));
     expect(drain(todo(input())).spoolChanges).toMatchObject([{ otherColour: true }]);
   });
 
@@ -211,24 +216,45 @@ describe('todo', () => {
   it('asks for the spool that unblocks the most work', () => {
     shop.do(
       { type: 'printer.retire', id: 'P2' },
-      ...['ASA', 'PETG'].map((material) => spool(material, {}, { material })),
-      fileJob('A', { material: 'ASA' }),
-      fileJob('B', { material: 'PETG', copies: 5 }),
-      fileJob('C', { material: 'PETG' }),
+      ...['PLA-CF', 'PLA-GF'].map((material) => spool(material, {}, { material })),
+      fileJob('A', { material: 'PLA-CF' }),
+      fileJob('B', { material: 'PLA-GF', copies: 5 }),
+      fileJob('C', { material: 'PLA-GF' }),
     );
     expect(plan().printers.get('P1')).toEqual({ code: 'needsSpool' });
     expect(drain(todo(input())).spoolChanges).toEqual([
       {
         printer: 'P1',
         job: 'B',
-        loads: [{ spool: 'PETG', slot: 2, replaces: null }],
+        loads: [{ spool: 'PLA-GF', slot: 1, replaces: 'S1' }],
         otherColour: false,
         jobs: 2,
         workMs: 6 * HOUR,
       },
     ]);
-    shop.do({ type: 'spool.move', id: 'PETG', printer: 'P1', slot: 2 });
+    shop.do({ type: 'spool.move', id: 'S1' }, { type: 'spool.move', id: 'PLA-GF', printer: 'P1', slot: 1 });
     expect([starts(), drain(todo(input())).spoolChanges]).toEqual([['B P1 next'], []]);
+  });
+
+  it('asks to move a spool to the slot of its tool', () => {
+    shop.do(
+      { type: 'printer.retire', id: 'P2' },
+      { type: 'spool.move', id: 'S1', printer: 'P1', slot: 2 },
+      fileJob('A'),
+    );
+    expect(starts()).toEqual([]);
+    expect(drain(todo(input())).spoolChanges).toMatchObject([
+      { loads: [{ spool: 'S1', slot: 1, replaces: null }], jobs: 1 },
+    ]);
+  });
+
+  it('offers to link a tray that already reports the filament', () => {
+    const trays = [tray(1, { material: 'PETG' }), tray(2, { material: 'PLA', colourHex: '#000000' })];
+    shop.do({ type: 'printer.retire', id: 'P2' }, { type: 'spool.move', id: 'S1' }, fileJob('A'));
+    shop.do(reportsOf(shop, 'P1').machine({ toolMapping: 'mapped', trays }));
+    statuses.set('P1', { ...IDLE, toolMapping: 'mapped', trays });
+    expect(starts()).toEqual([]);
+    expect(drain(todo(input())).spoolChanges).toMatchObject([{ loads: [{ slot: 2, link: true }] }]);
   });
 });
 

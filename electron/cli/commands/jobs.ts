@@ -226,7 +226,7 @@ async function toStart(shop: RecordsApi, id: string, options: StartOptions): Pro
     id,
     printer: printer?.id,
     spools: spools?.map(([tool, spool]) => ({ tool, spool })),
-    cleared: options.cleared,
+    cleared: options.cleared ?? (isLegacy && !printer?.connection),
     anyway: options.anyway ?? isLegacy,
   };
 }

@@ -54,7 +54,7 @@ describe('jobs that compete for stock', () => {
       code: 'insufficientFilament',
       params: { spool: 'A', availableMg: 200 * G, requiredMg: 800 * G },
     };
-    expect(fixture.refusal(start('J2', 'A', true))).toEqual(refusal);
+    expect(fixture.refusal(start('J2', 'A'))).toEqual(refusal);
     expect(fixture.refusal({ type: 'job.edit', id: 'J2', spool: 'A' })).toEqual(refusal);
     fixture.do({ type: 'job.move', id: 'J2', before: 'J1' });
     expect(shortGrams(fixture, 'J1', 'J2')).toEqual([600, 0]);

@@ -22,8 +22,7 @@ describe('a job without an assigned spool', () => {
 
   it('moves its reservation to the spool it starts on, if that has enough unreserved', () => {
     const fixture = shop().do(job('A', { spool: 'S1', weightMg: 950 * G }), job('B', { copies: 2 }));
-    expect(code(fixture.refusal(start('B', 'P1', 'S1')))).toBe('insufficientFilament');
-    expect(fixture.refusal({ ...start('B', 'P1', 'S1'), anyway: true })).toEqual({
+    expect(fixture.refusal(start('B', 'P1', 'S1'))).toEqual({
       code: 'insufficientFilament',
       params: { spool: 'S1', availableMg: 50 * G, requiredMg: 100 * G },
     });

@@ -72,7 +72,7 @@ it('judges files by the traits alone, for a kind that this build does not know',
     { type: 'printer.clear', id: 'P1' },
     fileJob('J'),
   );
-  expect(shop.refusal(start)).toMatchObject({ code: 'wrongFormat' });
+  expect(shop.refusal(start)).toMatchObject({ params: { reasons: [{ code: 'format' }] } });
   expect(shop.do(identify({ traits: { ...traits, formats: ['gcode'] } })).try(start).ok).toBe(true);
 });
 

@@ -61,7 +61,7 @@ describe('starting', () => {
 
   it.each([
     [{ printerModel: 'XL' }, 'doesNotFit'],
-    [{ format: 'bgcode' }, 'wrongFormat'],
+    [{ format: 'bgcode' }, 'doesNotFit'],
   ] as const)('refuses a file with %o', (metadata, code) => {
     shop.do(file('other', metadata), fileJob('K', { fileId: fileId('other'), printerModel: null }));
     expect(codeOf({ ...START, id: 'K', anyway: true })).toBe(code);
@@ -117,17 +117,14 @@ describe('ending', () => {
   });
 
   it('deducts from the spool in the chosen tray, at its density', () => {
-    start();
-    shop.do(spool('S3', {}, { colour: 'Steel', densityMgPerCm3: 2_000 }), {
+    shop.do(spool('S3', {}, { densityMgPerCm3: 2_000, maker: 'Heavy' }), {
       type: 'spool.move',
       id: 'S3',
       printer: 'P1',
       slot: 2,
     });
-    shop.do(
-      owner().advance('starting', { trays: [{ tool: 0, slot: 2, spool: 'S3' }] }),
-      owner().end('done', { filamentUsedMm: 10_000 }),
-    );
+    shop.do(owner().machine({ toolMapping: 'mapped' }), { ...START, spool: 'S3' });
+    shop.do(owner().advance('starting'), owner().end('done', { filamentUsedMm: 10_000 }));
     expect(usedGrams()).toBe(0);
     expect(usedGrams('S3')).toBeCloseTo(48.1, 1);
   });

@@ -16,7 +16,7 @@ const start = (id: string, from = 'S1', on = 'P1') =>
   ({ type: 'job.start', id, printer: on, spool: from }) as const;
 
 describe('job.start', () => {
-  it('reports all mismatches at once', () => {
+  it('reports all blockers at once', () => {
     const fixture = shop({ plate: 'PEI', tags: ['dry'], heightMm: 200, materials: ['PLA'] });
     fixture.do(job('X'), start('X'), { type: 'job.finish', id: 'X' }, spool('S3', {}, { material: 'PETG' }));
     fixture.do(
@@ -30,15 +30,16 @@ describe('job.start', () => {
         reasons: [
           { code: 'plate' },
           { code: 'nozzle', wantsUm: 600, hasUm: [400] },
-          { code: 'plateType', wants: 'glass', has: 'PEI' },
           { code: 'volume', axis: 'height', wantsMm: 250, hasMm: 200 },
+          { code: 'plateType', wants: 'glass', has: 'PEI' },
           { code: 'tag', wants: 'enclosed' },
           { code: 'material', wants: 'PLA', has: 'PETG' },
           { code: 'notAllowed', material: 'PETG' },
         ],
       },
     });
-    fixture.do({ ...start('A'), anyway: true });
+    expect(fixture.try({ ...start('A'), cleared: true, anyway: true }).ok).toBe(false);
+    fixture.do({ type: 'job.edit', id: 'A', heightMm: null }, { ...start('A'), cleared: true, anyway: true });
   });
 
   it('requires a clear plate, which the operator can confirm in the command', () => {

@@ -165,11 +165,10 @@ describe('a print of 200 g on the last 60 g of a spool', () => {
       () => loaded([60], [1000]).do(job('K', { spool: 'A', weightMg: G })),
     ],
     ['an earlier job needs the rest', () => loaded([60], [1000]).do(job('K', { weightMg: 900 * G }))],
-  ])('is refused if %s', (_what, shop) => {
-    expect(
-      shop()
-        .do(JOB)
-        .refusal({ ...ON_A, anyway: true }),
-    ).toMatchObject({ code: 'insufficientFilament' });
+  ])('starts only if a person accepts that %s', (_what, shop) => {
+    const fixture = shop().do(JOB);
+    expect(fixture.refusal({ ...ON_A, anyway: false })).toMatchObject({ code: 'insufficientFilament' });
+    fixture.do({ ...ON_A, anyway: true }, { type: 'job.finish', id: 'J' });
+    expect(fixture.spool('A').remainingMg).toBe(0);
   });
 });
