@@ -87,6 +87,9 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
   printerReports: ({ t }, params) => t('refusals.printerReports', params),
   manualPrint: ({ t }, params) => t('refusals.manualPrint', params),
   connectedToV1: ({ t }, params) => t('refusals.connectedToV1', params),
+  inConnectedPrinter: ({ t }, params) => t('refusals.inConnectedPrinter', params),
+  wouldStart: ({ t }, params) => t('refusals.wouldStart', params),
+  printerToken: ({ t }) => t('refusals.printerToken'),
   undoClearsPlate: ({ t }, params) => t('refusals.undoClearsPlate', params),
   reelUnknown: ({ t }, { spool }) => t('refusals.reelUnknown', { spool }),
   belowEmptyWeight: ({ t, grams }, { spool, emptyReelMg }) =>

@@ -18,6 +18,7 @@ import { type CommandDefinition, forbidden, refuse } from './handler.ts';
 import { drain } from './steps.ts';
 import type { Id } from './text.ts';
 import { MAX_UNDO_RECORDS } from './activity/undo.ts';
+import { checkPrinterToken, guardPrinters, isBookkeeping } from './access/bookkeeping.ts';
 import { missingPermission } from './access/check.ts';
 import { enqueue, eventsIn } from './notifications/outbox.ts';
 
@@ -112,14 +113,13 @@ function* runBatch(draft: Draft, { commands }: Batch, meta: Meta): Generator<und
   return { ok: true, id: ids[0] ?? '', ids };
 }
 
-function dispatch(
-  draft: Draft,
-  { type, ...body }: SingleCommand | InternalCommand,
-  meta: Meta,
-): CommandResult {
+function dispatch(draft: Draft, command: SingleCommand | InternalCommand, meta: Meta): CommandResult {
+  const { type, ...body } = command;
   const { principal } = meta.actor;
   const missing = principal === undefined ? null : missingPermission(draft.access, principal, type);
   if (missing !== null) return forbidden(missing);
   // Each type is paired with the handler for its body, but TypeScript cannot correlate them across a union.
-  return (ALL_COMMANDS[type] as unknown as CommandDefinition).handle(draft, body, meta);
+  const { handle } = ALL_COMMANDS[type] as unknown as CommandDefinition;
+  const answer = checkPrinterToken(draft, command, meta) ?? handle(draft, body, meta);
+  return (answer.ok && isBookkeeping(command, meta) ? guardPrinters(draft, command, meta) : null) ?? answer;
 }

@@ -26,6 +26,7 @@ import {
   weighSpool,
 } from './spools/handlers.ts';
 import { addFile, addHolder, deleteFile, editFile, evictFile, removeHolder } from './files/handlers.ts';
+import { deleteField, saveField } from './spoolman/extra-fields.ts';
 import * as spoolman from './spoolman/handlers.ts';
 import { undoActivity } from './activity/undo.ts';
 import { editSettings } from './settings/handlers.ts';
@@ -200,6 +201,8 @@ const INTERNAL_COMMANDS = {
   'spoolman.addSpool': spoolman.addSpool,
   'spoolman.updateSpool': spoolman.updateSpool,
   'spoolman.use': spoolman.use,
+  'spoolman.saveField': saveField,
+  'spoolman.deleteField': deleteField,
   'user.create': createUser,
   'user.edit': editUser,
   'user.setCredentials': setCredentials,

@@ -84,6 +84,11 @@ export type Refusal =
   | RefusalOf<'printerReports', { printer: Id }>
   | RefusalOf<'manualPrint', { job: Id }>
   | RefusalOf<'connectedToV1', { printer: Id }>
+  /** A client that only keeps records tried to move a connected printer's spool, or to print from it. */
+  | RefusalOf<'inConnectedPrinter', { spool: Id; printer: Id }>
+  /** Its change to the stock would let dispatch start this job. */
+  | RefusalOf<'wouldStart', { job: Id; printer: Id }>
+  | RefusalOf<'printerToken', Readonly<Record<string, never>>>
   | RefusalOf<'undoClearsPlate', { printer: Id }>
   | RefusalOf<'reelUnknown', { spool: Id }>
   | RefusalOf<'belowEmptyWeight', { spool: Id; emptyReelMg: number }>

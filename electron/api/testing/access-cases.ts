@@ -7,6 +7,7 @@ import type { MembershipAction } from '../../../shared/contract/membership.ts';
 import { ALL_COMMANDS, type InternalCommand, type SingleInput } from '../../../shared/domain/commands.ts';
 import { file, fileId } from '../../../shared/domain/testing/files.ts';
 import { token, user } from '../../../shared/domain/testing/people.ts';
+import { TAG_FIELD } from '../../../shared/domain/testing/spoolman.ts';
 import { WALKTHROUGH_LOG } from '../../../shared/domain/testing/walkthrough.ts';
 
 const LEVELS = ['viewer', 'submitter', 'operator', 'admin', 'owner', 'nobody'] as const;
@@ -73,6 +74,8 @@ const CASES: Cases = {
   'spoolman.addSpool': ['operator', { filament: id }],
   'spoolman.updateSpool': ['operator', { id }],
   'spoolman.use': ['operator', { id, mg: 1 }],
+  'spoolman.saveField': ['operator', { field: TAG_FIELD }],
+  'spoolman.deleteField': ['operator', { entity: 'spool', key: id }],
   'activity.undo': ['operator', { id }],
   'settings.edit': ['admin', {}],
   'user.create': ['admin', user('Eve', 'admin')],

@@ -58,6 +58,8 @@ export function refusalToHttpError(refusal: Refusal): HttpError {
       return new HttpError(400, `Invalid status transition: ${refusal.params.from} → ${refusal.params.to}`);
     case 'closedToV1':
     case 'connectedToV1':
+    case 'inConnectedPrinter':
+    case 'wouldStart':
       return new HttpError(409, formatRefusal(ENGLISH, refusal));
     default:
       return new HttpError(400, formatRefusal(ENGLISH, refusal));

@@ -110,7 +110,7 @@ function registerWrites(app: ZodApp): void {
       summary: 'Add a spool, and its filament product if that is new.',
       headers: schemas.WriteHeaders,
       body: schemas.FilamentBody,
-      response: { 201: answers.Success, ...writeErrors() },
+      response: { 201: answers.Success, ...writeErrors(409) },
     },
     errorHandler: legacyValidationErrors('spool'),
     handler: ({ workstation, headers, body }, reply) => {

@@ -15,7 +15,7 @@ it('serves the same spools on every workstation, and answers 503 without a major
   const [port = 0] = await freePorts(1);
   expect(await cli('integrations')).toContain('is off');
   await cli(`integrations on --port ${port}`);
-  const { url } = JSON.parse(await cli('tokens add Voron --scope spoolman --printer P1 --json')) as {
+  const { url } = JSON.parse(await cli('tokens add Scale --scope spoolman --json')) as {
     url: string;
   };
   const api = `${new URL(url).pathname}/api/v1`;

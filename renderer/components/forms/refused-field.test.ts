@@ -120,6 +120,9 @@ const CASES: {
   printerReports: [[job, { code: 'printerReports', params: { printer: 'P-1' } }, null]],
   manualPrint: [[job, { code: 'manualPrint', params: { job: 'J-1' } }, null]],
   connectedToV1: [[job, { code: 'connectedToV1', params: { printer: 'P-1' } }, null]],
+  inConnectedPrinter: [[job, { code: 'inConnectedPrinter', params: { spool: 'S-1', printer: 'P-1' } }, null]],
+  wouldStart: [[job, { code: 'wouldStart', params: { job: 'J-1', printer: 'P-1' } }, null]],
+  printerToken: [[job, { code: 'printerToken', params: {} }, null]],
   undoClearsPlate: [[job, { code: 'undoClearsPlate', params: { printer: 'P-1' } }, null]],
   reelUnknown: [[job, { code: 'reelUnknown', params: { spool: 'S-1' } }, null]],
   belowEmptyWeight: [

@@ -15,12 +15,16 @@ import {
   usesV1,
 } from './permissions.ts';
 import { isConnected } from '../printers/connected.ts';
-import { byId } from '../text.ts';
+import { byId, type Id } from '../text.ts';
 
 export const actorCan = (draft: Draft, { actor }: Meta, permission: Permission): boolean =>
   can(draft.access, actor.principal ?? OWNER, permission);
 
 export const isFromV1 = ({ actor }: Meta): boolean => usesV1(actor.principal ?? OWNER);
+
+/** The printer that the actor's Spoolman token names, or null. */
+export const printerOfToken = (draft: Draft, { actor }: Meta): Id | null =>
+  draft.access.tokens.get(principalId(actor.principal ?? OWNER))?.printer ?? null;
 
 /** Whether the jobs that the actor creates or edits must wait for approval. The original client cannot wait. */
 export const needsApproval = (draft: Draft, meta: Meta): boolean =>

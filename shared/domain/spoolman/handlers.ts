@@ -1,10 +1,10 @@
 /** One atomic command for each write of the Spoolman-compatible API. They build on our own commands and their rules. */
 import { z } from 'zod';
-import { OWNER, principalId } from '../access/permissions.ts';
+import { printerOfToken } from '../access/jobs.ts';
 import { editSchema, omitUndefined } from '../fields.ts';
 import { createFilament, editFilament } from '../filaments/handlers.ts';
 import { filamentFields, Product } from '../filaments/schema.ts';
-import { accept, ById, command, edit, inUse, notFound, refuse, retired } from '../handler.ts';
+import { accept, ById, command, edit, inUse, NO_PARAMS, notFound, refuse, retired } from '../handler.ts';
 import { lowerCase } from '../letter-case.ts';
 import type { Print, PrintMaterial, Spool } from '../model.ts';
 import { isConnected, onlySpool } from '../printers/connected.ts';
@@ -16,6 +16,7 @@ import { spoolFields } from '../spools/schema.ts';
 import { recordWeighedUsage, setMaterials } from '../spools/weighing.ts';
 import type { Draft } from '../state/draft.ts';
 import { byId, Id, sameText } from '../text.ts';
+import { ExtraEdit, withExtra } from './extra-fields.ts';
 import { ensureVendor } from './ids.ts';
 import { ColourDirection, ExternalId, vendorFields } from './schema.ts';
 
@@ -24,15 +25,24 @@ const ByMaker = z.object({ maker: vendorFields.name.schema });
 /** Creates or changes the vendor called `maker`. A new name also applies to its filaments. */
 export const saveVendor = command(
   { permission: 'filament.manage' },
-  editSchema(vendorFields).omit({ id: true }).extend(ByMaker.shape),
-  (draft, { maker, ...fields }, meta) => {
+  editSchema(vendorFields)
+    .omit({ id: true })
+    .extend({ ...ByMaker.shape, extra: ExtraEdit.optional() }),
+  (draft, { maker, extra, ...fields }, meta) => {
+    if (printerOfToken(draft, meta) !== null && !draft.isTaken('vendors', lowerCase(maker)))
+      return refuse({ code: 'printerToken', params: NO_PARAMS });
     const old = ensureVendor(draft, maker, meta.at);
     const { name = old.name } = fields;
     const id = lowerCase(name);
     if (id !== old.id && draft.isTaken('vendors', id))
       return refuse({ code: 'duplicateName', params: { name } });
     draft.remove('vendors', old.id);
-    draft.put('vendors', { ...old, ...omitUndefined(fields), id });
+    draft.put('vendors', {
+      ...old,
+      ...omitUndefined(fields),
+      id,
+      extra: withExtra(draft, 'vendor', old.extra, extra),
+    });
     return (name === old.name ? null : replaceMaker(draft, maker, name, meta)) ?? accept(id);
   },
 );
@@ -56,6 +66,7 @@ function replaceMaker(draft: Draft, old: string, maker: string, meta: Meta): Com
 const FilamentUpdate = editSchema(filamentFields).extend({
   externalId: ExternalId.optional(),
   colourDirection: ColourDirection.optional(),
+  extra: ExtraEdit.optional(),
 });
 
 /** Returns an identical filament instead, if there is one. */
@@ -74,7 +85,7 @@ export const addFilament = command(
 export const updateFilament = command(
   { permission: 'filament.manage' },
   FilamentUpdate,
-  (draft, { externalId, colourDirection, material, ...fields }, meta) => {
+  (draft, { externalId, colourDirection, extra, material, ...fields }, meta) => {
     const { id } = fields;
     const filament = draft.get('filaments', id);
     if (filament === undefined) return notFound('filaments', id);
@@ -83,7 +94,11 @@ export const updateFilament = command(
       return inUse('filaments', id, 'jobs');
     edit(draft, 'filaments', id, {
       material,
-      spoolman: { ...filament.spoolman, ...omitUndefined({ externalId, colourDirection }) },
+      spoolman: {
+        ...filament.spoolman,
+        ...omitUndefined({ externalId, colourDirection }),
+        extra: withExtra(draft, 'filament', filament.spoolman.extra, extra),
+      },
     });
     return editFilament.handle(draft, fields, meta);
   },
@@ -99,6 +114,7 @@ const SpoolUpdate = editSchema(spoolFields).extend({
   lastUsedAt: Timestamp.nullable().optional(),
   archived: z.boolean().optional(),
   deleted: z.literal(true).optional(),
+  extra: ExtraEdit.optional(),
 });
 
 /** Spoolman allows spools of unknown weight, but our stock needs one. */
@@ -125,6 +141,7 @@ export const updateSpool = command({ permission: 'filament.manage' }, SpoolUpdat
     lastUsedAt,
     deleted,
     archived = deleted,
+    extra,
     ...fields
   } = body;
   const spool = draft.get('spools', id);
@@ -132,11 +149,19 @@ export const updateSpool = command({ permission: 'filament.manage' }, SpoolUpdat
   // As in Spoolman, a new total keeps the used weight.
   const balanceMg =
     remainingMg ?? (fields.totalMg ?? spool.totalMg) - (usedMg ?? spool.totalMg - balanceOf(spool));
-  const lostMg = setBalance(draft, spool, balanceMg, { lastUsedAt, deleted });
+  const holder = draft.get('printers', spool.printer ?? '');
+  // Happy Hare calls each gate a location. That must neither fail nor unload the spool.
+  const isLabel = location !== undefined && isConnected(holder) && printerOfToken(draft, meta) !== null;
+  const lostMg = setBalance(draft, spool, balanceMg, {
+    lastUsedAt,
+    deleted,
+    location: isLabel ? { printer: holder.id, name: location } : undefined,
+    extra: withExtra(draft, 'spool', spool.spoolman.extra, extra),
+  });
   if (lostMg !== 0) recordWeighedUsage(draft, id, lostMg, meta.at);
   let result = edit(draft, 'spools', id, fields);
   if (isChange(filament, spool.filament)) result = changeFilament(draft, spool, filament);
-  if (result.ok && location !== undefined)
+  if (result.ok && location !== undefined && !isLabel)
     result = spool.retired
       ? edit(draft, 'spools', id, { location })
       : moveSpool.handle(draft, { id, location, printer: null, slot: null }, meta);
@@ -179,11 +204,11 @@ const PAUSE_MS = 10 * 60_000;
 export const use = command(
   { permission: 'filament.manage' },
   ById.extend({ mg: z.int().min(-MAX_MG).max(MAX_MG) }),
-  (draft, { id, mg }, { at, actor }) => {
+  (draft, { id, mg }, meta) => {
+    const { at } = meta;
     const spool = draft.get('spools', id);
     if (spool === undefined) return notFound('spools', id);
-    const token = draft.get('tokens', principalId(actor.principal ?? OWNER));
-    const printer = draft.get('printers', token?.printer ?? '');
+    const printer = draft.get('printers', printerOfToken(draft, meta) ?? '');
     const [print] =
       printer === undefined
         ? draft.runningPrintsOf(id).toSorted((a, b) => byId(a.id, b.id))

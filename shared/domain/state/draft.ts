@@ -61,6 +61,11 @@ export class Draft {
     return this.#state;
   }
 
+  /** A new draft without this one's changes. */
+  unchanged(): Draft {
+    return new Draft(this.#state, this.#version);
+  }
+
   /** Starts tracking the next command of a batch. */
   beginCommand(): void {
     this.event = null;

@@ -11,8 +11,8 @@ export class ShopFixture extends Tables {
   #elapsedMs = 0;
   #principal: Principal | undefined;
 
-  /** Sends the following commands as `principal`. */
-  as(principal: Principal): this {
+  /** Sends the following commands as `principal`, or without one as the workstation. */
+  as(principal?: Principal): this {
     this.#principal = principal;
     return this;
   }

@@ -1,8 +1,14 @@
 /** Random logs in which Spoolman clients change spools while people print from them. */
 import fc from 'fast-check';
 import { InternalCommand } from '../commands.ts';
+import type { ExtraField } from '../spoolman/schema.ts';
 import { commandLogs, maybe, mg } from './commands.ts';
 import { runOutLogs, singleJobLogs } from './single-job-logs.ts';
+
+export const TAG_FIELD: ExtraField = {
+  ...{ entity: 'spool', key: 'tag', name: 'Tag', type: 'text', order: 0 },
+  ...{ unit: null, defaultValue: null, choices: null, isMultiple: null },
+};
 
 const spool = fc.constantFrom('S-0001', 'S-0002', '🧵e\u0301');
 const filament = fc.constantFrom('F-0001', 'F-0002');

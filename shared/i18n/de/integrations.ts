@@ -13,7 +13,8 @@ export const integrations: Translation<typeof english> = {
   nameHint: 'Erscheint im Verlauf und bei den API-Tokens.',
   printer: 'Drucker',
   noPrinter: 'Keiner',
-  printerHint: 'Für Moonraker den zugehörigen Drucker wählen, damit Filament nur einmal gezählt wird.',
+  printerHint:
+    'Für Moonraker den zugehörigen Drucker wählen. Filament wird dann nur einmal gezählt, und die Adresse kann den Bestand nicht bearbeiten.',
   address: { name: 'Adresse', copy: 'Adresse kopieren', copied: 'Adresse kopiert' },
   key: { name: 'API-Schlüssel', copy: 'API-Schlüssel kopieren', copied: 'API-Schlüssel kopiert' },
   slicer: {

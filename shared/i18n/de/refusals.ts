@@ -69,6 +69,9 @@ export const refusals: Translation<typeof english> = {
     '{{printer}} meldet das Ende dieses Drucks selbst. Zum vorzeitigen Beenden den Druck stoppen.',
   manualPrint: 'Dieser Druck von {{job}} wird von Hand erfasst: als fertig oder fehlgeschlagen markieren.',
   connectedToV1: '{{printer}} ist verbunden, daher kann /api/v1 dort keine Drucke starten oder beenden.',
+  inConnectedPrinter: '{{spool}} ist im verbundenen Drucker {{printer}}: zuerst in PrintRaft entladen.',
+  wouldStart: 'Dadurch würde {{job}} auf {{printer}} starten: die Änderung in PrintRaft vornehmen.',
+  printerToken: 'Das Token eines Druckers kann nur Verbrauch melden sowie Lagerorte und Zusatzfelder setzen.',
   undoClearsPlate:
     'Rückgängig kann die Platte von {{printer}} nicht freigeben: am Drucker nachsehen und selbst bestätigen.',
   reelUnknown:

@@ -11,7 +11,8 @@ export const integrations = {
   nameHint: 'Shown in the activity log and under API tokens.',
   printer: 'Printer',
   noPrinter: 'None',
-  printerHint: 'For Moonraker, choose its printer so that filament is counted only once.',
+  printerHint:
+    'For Moonraker, choose its printer. Filament is then counted only once, and the address cannot edit your stock.',
   address: { name: 'Address', copy: 'Copy address', copied: 'Address copied' },
   key: { name: 'API key', copy: 'Copy API key', copied: 'API key copied' },
   slicer: {

@@ -60,6 +60,9 @@ export const refusals = {
   printerReports: '{{printer}} reports when this print ends. To end it early, stop the print.',
   manualPrint: 'This print of {{job}} is recorded by hand. Mark it as finished or failed.',
   connectedToV1: '{{printer}} is connected, so /api/v1 cannot start or end its prints.',
+  inConnectedPrinter: '{{spool}} is in {{printer}}, which is connected. Unload it in PrintRaft first.',
+  wouldStart: 'This would start {{job}} on {{printer}}. Make the change in PrintRaft.',
+  printerToken: "A printer's token can only report usage, and set locations and extra fields.",
   undoClearsPlate:
     'Undo cannot mark the plate on {{printer}} as clear. Check the printer and confirm it yourself.',
   reelUnknown:

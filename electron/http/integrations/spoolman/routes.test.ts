@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
+import { connect } from '../../../../shared/domain/testing/connected.ts';
 import { printer, spool } from '../../../../shared/domain/testing/shop-fixture.ts';
 import { Unavailable } from '../../../api/workstation-interface.ts';
 import { addToken } from '../../auth/testing/sessions.ts';
@@ -131,6 +132,58 @@ it('creates, updates and deletes', async () => {
   await solo.execute({ type: 'filament.restore', id: 'F-0002' });
   await solo.execute({ type: 'spool.restore', id: 'S-0001' });
   expect(await ids('/spool')).toEqual([1]);
+});
+
+it("serves Happy Hare's extra fields and locations to a printer's token", async () => {
+  const served = await serve();
+  const { solo, auth, lanUrl, send, ok } = served;
+  for (const command of [printer('Voron'), spool('S-0001'), connect('Voron')]) await solo.execute(command);
+  await solo.execute({ type: 'spool.move', id: 'S-0001', printer: 'Voron' });
+  const { token } = await addToken(auth, 'spoolman', 'Voron', 'Voron');
+  const asPrinter = (method: string, path: string, body?: unknown) =>
+    call({ ...served, url: `${lanUrl}/spoolman/${token}/api/v1` }, method, path, body);
+
+  const gate = { name: 'MMU Gate', field_type: 'integer', default_value: '-1' };
+  await asPrinter('POST', '/field/spool/printer_name', { name: 'Printer Name', field_type: 'text' });
+  expect((await asPrinter('POST', '/field/spool/mmu_gate_map', gate)).body).toMatchObject([
+    { key: 'printer_name' },
+    { ...gate, key: 'mmu_gate_map', entity_type: 'spool', order: 0 },
+  ]);
+  const assigned = { extra: { printer_name: '"voron"', mmu_gate_map: '0' }, location: 'voron @ MMU Gate:0' };
+  expect((await asPrinter('PATCH', '/spool/1', assigned)).body).toMatchObject(assigned);
+  expect(
+    (await asPrinter('PATCH', '/spool/1', { extra: { mmu_gate_map: '-1' }, location: '' })).body,
+  ).toMatchObject({
+    extra: { printer_name: '"voron"', mmu_gate_map: '-1' },
+    location: 'Voron',
+  });
+  expect(solo.shop.printers.get('Voron')?.loaded).toEqual(['S-0001']);
+
+  const refused: [number, string, string, unknown?][] = [
+    [400, 'PATCH', '/spool/1', { extra: { mmu_gate_map: '"0"' } }],
+    [400, 'PATCH', '/spool/1', { extra: { printer_name: 'voron' } }],
+    [400, 'PATCH', '/filament/1', { extra: { mmu_gate_map: '0' } }],
+    [400, 'POST', '/field/spool/mmu_gate_map', { name: 'Gate', field_type: 'text' }],
+    [400, 'POST', '/field/spool/side', { name: 'Side', field_type: 'choice' }],
+    [422, 'POST', '/field/spool/Gate', gate],
+    [403, 'DELETE', '/field/spool/mmu_gate_map'],
+    [403, 'PUT', '/spool/1/measure', { weight: 5 }],
+    [403, 'PATCH', '/filament/1', { material: 'ABS' }],
+  ];
+  for (const [status, ...request] of refused)
+    expect((await asPrinter(...request)).status, JSON.stringify(request)).toBe(status);
+
+  await ok('POST', '/vendor', { name: 'Acme' });
+  for (const name of ['vendor', 'filament', 'spool']) {
+    await asPrinter('POST', `/field/${name}/dry`, { name: 'Dry', field_type: 'boolean' });
+    expect((await asPrinter('PATCH', `/${name}/1`, { extra: { dry: 'true' } })).body).toHaveProperty(
+      'extra.dry',
+      'true',
+    );
+    await ok('DELETE', `/field/${name}/dry`);
+    expect(await ok('GET', `/${name}/1`)).not.toHaveProperty('extra.dry');
+    expect((await send('DELETE', `/field/${name}/dry`)).status).toBe(404);
+  }
 });
 
 it("filters, sorts and pages the shop's own spools", async () => {

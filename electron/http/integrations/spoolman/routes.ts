@@ -7,8 +7,8 @@ import { formatRefusal } from '../../../../shared/contract/refusal-messages.ts';
 import type { InternalCommand, SingleInput } from '../../../../shared/domain/commands.ts';
 import { omitUndefined } from '../../../../shared/domain/fields.ts';
 import type { Shop } from '../../../../shared/domain/model.ts';
+import type { RefusalCode } from '../../../../shared/domain/results.ts';
 import { unique } from '../../../../shared/domain/text.ts';
-import { ENGLISH } from '../../../../shared/i18n/translator.ts';
 import { Unavailable, UnknownOutcome } from '../../../api/workstation-interface.ts';
 import type { Caller } from '../../auth/authenticator.ts';
 import { toHttpError } from '../../error-handler.ts';
@@ -16,8 +16,10 @@ import { HttpError } from '../../errors.ts';
 import { setAccess } from '../../plugins/authentication.ts';
 import { disableCaching } from '../../plugins/security.ts';
 import { sendJson, streamBody } from '../../responses.ts';
+import { translatorFor } from '../../v2/errors.ts';
 import { admit, identify, type IntegrationOptions } from '../access.ts';
 import { serveEvents } from './events.ts';
+import { deleteField, listFields, saveField } from './extra-fields.ts';
 import { parseListQuery } from './lists.ts';
 import { InvalidRequest, parse } from './validation.ts';
 import {
@@ -150,7 +152,21 @@ function registerResource<R>(
   remove: (record: R) => Command,
 ): void {
   const { name, view } = resource;
-  app.get(`/field/${name}`, () => []);
+  app.get(`/field/${name}`, ({ workstation }) => listFields(workstation.shop, name));
+  for (const [method, toCommand] of [
+    ['POST', saveField],
+    ['DELETE', deleteField],
+  ] as const)
+    app.route({
+      ...WRITE,
+      method,
+      url: `/field/${name}/:key`,
+      async handler(request) {
+        const { workstation, params, body } = request;
+        await execute(request, toCommand(workstation.shop, name, params, body));
+        return listFields(workstation.shop, name);
+      },
+    });
   for (const path of [`/${name}`, `/${name}/`]) {
     app.get(path, async ({ workstation: { shop }, query }, reply) => {
       const { matches, page } = parseListQuery(name, query);
@@ -183,18 +199,32 @@ const update =
 /** Resolves with the record that the command wrote, or null if it is gone. */
 async function run<R>(
   { records, view }: Resource<R>,
-  { workstation, method }: FastifyRequest,
+  request: FastifyRequest,
   command: Command,
 ): Promise<View | null> {
+  const id = await execute(request, command);
+  const { shop } = request.workstation;
+  const record = records(shop).get(id);
+  return record === undefined ? null : view(record, shop);
+}
+
+/** Spoolman answers any other refusal with 400, or with 403 for a deletion. */
+const STATUS: Readonly<Partial<Record<RefusalCode, number>>> = {
+  printerToken: 403,
+  inConnectedPrinter: 409,
+  wouldStart: 409,
+};
+
+/** Resolves with the id of the command's record. Rejects with HttpError if it is refused. */
+async function execute({ workstation, method }: FastifyRequest, command: Command): Promise<string> {
   const result = await workstation.execute(omitUndefined(command) as Command);
-  if (!result.ok) {
-    const { refusal } = result;
-    const message =
-      refusal.code === 'duplicateName' ? 'Another vendor has this name.' : formatRefusal(ENGLISH, refusal);
-    throw new HttpError(method === 'DELETE' ? 403 : 400, message);
-  }
-  const record = records(workstation.shop).get(result.id);
-  return record === undefined ? null : view(record, workstation.shop);
+  if (result.ok) return result.id;
+  const { refusal } = result;
+  const message =
+    refusal.code === 'duplicateName'
+      ? 'Another vendor has this name.'
+      : formatRefusal(translatorFor(workstation.shop), refusal);
+  throw new HttpError(STATUS[refusal.code] ?? (method === 'DELETE' ? 403 : 400), message);
 }
 
 async function* slices<T>(items: readonly T[]): AsyncGenerator<T[]> {

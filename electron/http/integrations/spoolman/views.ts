@@ -24,9 +24,14 @@ export function filamentOf(spool: Spool, shop: Shop): Filament {
   return filament;
 }
 
-/** A loaded spool is located at its printer. */
-export const locationOf = ({ printer, location }: Spool, shop: Shop): string =>
-  shop.printers.get(printer ?? '')?.name ?? location;
+/** A loaded spool is located at its printer, unless a printer's token has named the place. */
+export function locationOf({ printer, location, spoolman }: Spool, shop: Shop): string {
+  const label = spoolman.location?.printer === printer ? spoolman.location.name : '';
+  return label || (shop.printers.get(printer ?? '')?.name ?? location);
+}
+
+const extraView = (values: Vendor['extra']) =>
+  Object.fromEntries(values.map(({ key, value }) => [key, value]));
 
 const vendorView = (vendor: Vendor) => ({
   id: vendor.spoolmanId,
@@ -35,7 +40,7 @@ const vendorView = (vendor: Vendor) => ({
   comment: text(vendor.note),
   empty_spool_weight: divided(vendor.emptyReelMg),
   external_id: text(vendor.externalId),
-  extra: {},
+  extra: extraView(vendor.extra),
 });
 
 function filamentView(filament: Filament, shop: Shop) {
@@ -61,7 +66,7 @@ function filamentView(filament: Filament, shop: Shop) {
     multi_color_hexes: isMulti ? hexes.join(',') : undefined,
     multi_color_direction: isMulti ? filament.spoolman.colourDirection : undefined,
     external_id: text(filament.spoolman.externalId),
-    extra: {},
+    extra: extraView(filament.spoolman.extra),
   };
 }
 
@@ -85,7 +90,7 @@ function spoolView(spool: Spool, shop: Shop) {
     lot_nr: text(spool.lot),
     comment: text(spool.note),
     archived: spool.retired,
-    extra: {},
+    extra: extraView(spool.spoolman.extra),
   };
 }
 

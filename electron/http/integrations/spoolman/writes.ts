@@ -19,6 +19,7 @@ import {
 import { ColourDirection, ExternalId, type Vendor } from '../../../../shared/domain/spoolman/schema.ts';
 import { line, Note, requiredLine } from '../../../../shared/domain/text.ts';
 import { HttpError } from '../../errors.ts';
+import { Extra, extraEdit } from './extra-fields.ts';
 import { parse } from './validation.ts';
 import {
   filamentOf,
@@ -69,21 +70,15 @@ const Hexes = z
   .nullable()
   .transform((list) => (list?.match(/\w+/g) ?? []).map((hex) => `#${hex.slice(0, 6).toLowerCase()}`));
 
-const common = { comment: text(Note), extra: z.record(z.string(), z.unknown()).nullable() };
-
-function rejectExtraFields(extra: object | null | undefined): void {
-  const [name] = Object.keys(extra ?? {});
-  if (name !== undefined) throw new HttpError(400, `Unknown extra field ${name}.`);
-}
+const common = { comment: text(Note), extra: Extra };
 
 const VendorBody = z
   .object({ ...common, name: requiredLine(80), empty_spool_weight: Weight, external_id: text(ExternalId) })
   .partial();
 const NewVendor = VendorBody.required({ name: true });
 
-export function saveVendor(input: unknown, _shop: Shop, vendor?: Vendor): InternalCommand {
+export function saveVendor(input: unknown, shop: Shop, vendor?: Vendor): InternalCommand {
   const body = parse(VendorBody, input);
-  rejectExtraFields(body.extra);
   return {
     type: 'spoolman.saveVendor',
     maker: (vendor ?? parse(NewVendor, input)).name,
@@ -91,6 +86,7 @@ export function saveVendor(input: unknown, _shop: Shop, vendor?: Vendor): Intern
     note: body.comment,
     emptyReelMg: body.empty_spool_weight,
     externalId: body.external_id,
+    extra: extraEdit(shop, 'vendor', body.extra),
   };
 }
 
@@ -118,7 +114,6 @@ const NewFilament = FilamentBody.required({ density: true, diameter: true });
 
 export function saveFilament(input: unknown, shop: Shop, filament?: Filament): InternalCommand {
   const body = parse(filament ? FilamentBody : NewFilament, input);
-  rejectExtraFields(body.extra);
   const vendor = typeof body.vendor_id === 'number' ? findById(VENDORS, shop, body.vendor_id) : undefined;
   const { color_hex: single, multi_color_hexes: multi } = body;
   // Clearing the field that is not in use leaves the colour as it is.
@@ -140,6 +135,7 @@ export function saveFilament(input: unknown, shop: Shop, filament?: Filament): I
     moreHexes: hexes?.slice(1),
     colourDirection: body.multi_color_direction ?? undefined,
     externalId: body.external_id,
+    extra: extraEdit(shop, 'filament', body.extra),
   };
   if (filament) return { ...fields, type: 'spoolman.updateFilament', id: filament.id };
   return {
@@ -171,7 +167,6 @@ const NewSpool = SpoolBody.required({ filament_id: true });
 
 export function saveSpool(input: unknown, shop: Shop, spool?: Spool): InternalCommand {
   const body = parse(SpoolBody, input);
-  rejectExtraFields(body.extra);
   const fields = {
     openedAt: body.first_used,
     lastUsedAt: body.last_used,
@@ -185,6 +180,7 @@ export function saveSpool(input: unknown, shop: Shop, spool?: Spool): InternalCo
     lot: body.lot_nr,
     note: body.comment,
     archived: body.archived,
+    extra: extraEdit(shop, 'spool', body.extra),
   };
   if (fields.remainingMg !== undefined && fields.usedMg !== undefined)
     throw new HttpError(400, 'Only specify either remaining_weight or used_weight.');

@@ -1,0 +1,68 @@
+/** Spoolman's extra fields. The API checks a value's type; these rules only bound what is stored. */
+import { z } from 'zod';
+import { accept, command, edit } from '../handler.ts';
+import type { Draft } from '../state/draft.ts';
+import {
+  ExtraField,
+  type ExtraValues,
+  FieldEntity,
+  FieldKey,
+  FieldValue,
+  MAX_EXTRA_FIELDS,
+} from './schema.ts';
+
+type Value = z.infer<typeof ExtraValues>[number];
+
+const fieldsIn = (draft: Draft, entity: FieldEntity) => draft.get('extraFields', entity)?.fields ?? [];
+
+/** Null removes a value. */
+export const ExtraEdit = z
+  .array(z.object({ key: FieldKey, value: FieldValue.nullable() }))
+  .max(MAX_EXTRA_FIELDS);
+
+/** Applies an edit to a record's values. As in Spoolman, a spool keeps those that it does not name, and others do not. */
+export function withExtra(
+  draft: Draft,
+  entity: FieldEntity,
+  old: readonly Value[],
+  changes: z.infer<typeof ExtraEdit> | undefined,
+): Value[] {
+  if (changes === undefined) return [...old];
+  const values = entity === 'spool' ? [...changes, ...old] : changes;
+  return fieldsIn(draft, entity).flatMap(({ key }) => {
+    const value = values.find((one) => one.key === key)?.value ?? null;
+    return value === null ? [] : [{ key, value }];
+  });
+}
+
+/** Defines a field, or replaces the one with its key. */
+export const saveField = command(
+  { permission: 'filament.manage' },
+  z.object({ field: ExtraField }),
+  (draft, { field }) => {
+    const others = fieldsIn(draft, field.entity).filter(({ key }) => key !== field.key);
+    if (others.length < MAX_EXTRA_FIELDS)
+      draft.put('extraFields', { id: field.entity, fields: [...others, field] });
+    return accept(field.entity);
+  },
+);
+
+/** Also deletes the field's values. */
+export const deleteField = command(
+  { permission: 'filament.manage' },
+  z.object({ entity: FieldEntity, key: FieldKey }),
+  (draft, { entity, key }) => {
+    const without = <T extends { key: string }>(list: readonly T[]) => list.filter((one) => one.key !== key);
+    draft.put('extraFields', { id: entity, fields: without(fieldsIn(draft, entity)) });
+    if (entity === 'vendor')
+      for (const vendor of [...draft.all('vendors')])
+        draft.put('vendors', { ...vendor, extra: without(vendor.extra) });
+    if (entity === 'filament')
+      for (const { id, spoolman } of [...draft.all('filaments')])
+        edit(draft, 'filaments', id, { spoolman: { ...spoolman, extra: without(spoolman.extra) } });
+    if (entity === 'spool')
+      for (const { id, spoolman } of [...draft.all('spools')])
+        edit(draft, 'spools', id, { spoolman: { ...spoolman, extra: without(spoolman.extra) } });
+    return accept(entity);
+  },
+);
