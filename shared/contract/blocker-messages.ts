@@ -69,6 +69,13 @@ export function formatBlocker(translator: Translator, blocker: Blocker): string 
         ? t('blockers.filament', values)
         : t('blockers.filamentIn', { ...values, slot });
     }
+    case 'noSpool':
+      return blocker.wants && blocker.has
+        ? t('blockers.filament', {
+            wants: product(blocker.wants),
+            has: andList(unique(blocker.has.map(product))),
+          })
+        : t('blockers.noSpool');
     case 'notAllowed':
       return t('blockers.notAllowed', { material: blocker.material });
     case 'otherSpool':
@@ -135,6 +142,8 @@ export function formatFix(translator: Translator, blocker: Blocker): string {
         : put('load', product({ [blocker.code]: blocker.wants }), blocker.slot);
     case 'wrongSlot':
       return blocker.slot ? put('move', product(blocker.wants), blocker.slot) : t('blockers.fixes.slice');
+    case 'noSpool':
+      return blocker.wants ? put('load', product(blocker.wants), null) : t('blockers.fixes.noSpool');
     case 'notLoaded':
       return put('load', product(blocker.wants), blocker.slot);
     case 'slotEmpty':

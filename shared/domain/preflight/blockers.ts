@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { compareMaterials } from '../filaments/materials.ts';
 import { PrinterFault } from '../printers/machine.ts';
+import { isGenericModel } from '../printers/models.ts';
 
 const of = <const C extends string, S extends z.ZodRawShape>(code: C, shape: S) =>
   z.object({ code: z.literal(code), ...shape });
@@ -57,7 +58,9 @@ export const Blocker = z.discriminatedUnion('code', [
   of('material', Difference),
   of('colour', Difference),
   of('notAllowed', { material: text }),
-  z.object({ code: z.enum(['noSpool', 'sharedSpool']) }),
+  /** `has` lists what the slots that could feed the tool hold. */
+  of('noSpool', { wants: Product.optional(), has: z.array(Product).readonly().optional() }),
+  of('sharedSpool', {}),
   of('otherSpool', { spool: text }),
   of('spoolElsewhere', { printer: text }),
   of('slotEmpty', InSlot),
@@ -125,6 +128,9 @@ export function severityOf(blocker: Blocker): Severity {
   switch (blocker.code) {
     case 'material':
       return compareMaterials(blocker.wants, blocker.has) === 'other' ? 'hard' : 'soft';
+    case 'model':
+      // Nobody has said what this printer is.
+      return blocker.has !== null && isGenericModel(blocker.has) ? 'soft' : 'hard';
     case 'nozzle':
       return blocker.reported ? 'hard' : 'soft';
     case 'wrongSlot':

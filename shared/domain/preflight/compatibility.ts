@@ -6,7 +6,7 @@ import { isGenericModel, isSameModel, matchModel } from '../printers/models.ts';
 import { isSamePlate } from '../printers/plates.ts';
 import { slotCount } from '../printers/slot-states.ts';
 import { sameText, unique } from '../text.ts';
-import type { Blocker } from './blockers.ts';
+import { type Blocker, isHard } from './blockers.ts';
 import { nozzleFor, reachableNozzles, type Requirements, type ToolNeed } from './requirements.ts';
 
 /** Everything about a printer that `compatibilityBlockers` and `requirementsOf` read, apart from its id. */
@@ -41,23 +41,23 @@ export function compatibilityBlockers(
 
 function fileBlockers({ variant, file, isSent }: Requirements, job: Job, printer: Printer): Blocker[] {
   const { connection, model: has } = printer;
+  const blockers: Blocker[] = [];
+  // The job's copy of the model can be edited, so a print that is sent asks the file too.
   if (matchModel(variant.printerModel, printer) === 'other') {
     const wants = unique([job, ...job.alternateFiles].flatMap(({ printerModel }) => printerModel ?? []));
-    return [{ code: 'model', wants, has }];
-  }
-  if (!isSent || connection === null) return [];
+    blockers.push({ code: 'model', wants, has });
+  } else if (isSent && file?.printerModel && matchModel(file.printerModel, printer) === 'other')
+    blockers.push({ code: 'model', wants: [file.printerModel], has });
+  if (!isSent || connection === null || blockers.some(isHard)) return blockers;
   if (file === undefined) return [{ code: 'fileDeleted' }];
-  // The job's copy of the model can be edited, so ask the file.
   const { printerModel, format } = file;
-  if (printerModel !== null && matchModel(printerModel, printer) === 'other')
-    return [{ code: 'model', wants: [printerModel], has }];
   if (uploadFormat(connection.traits, format) === null)
     return [{ code: 'format', wants: connection.traits.formats, has: format }];
   // A generic profile counts as naming the printer only if the printer lists it.
   const isNamed =
     printerModel !== null &&
     (!isGenericModel(printerModel) || printer.slicerModels.some((one) => isSameModel(one, printerModel)));
-  return isNamed ? [] : [{ code: 'unknownModel' }];
+  return isNamed ? blockers : [{ code: 'unknownModel' }];
 }
 
 function toolBlockers({ plate, tools, isFixed, isSent }: Requirements, slots: number): Blocker[] {

@@ -62,12 +62,15 @@ const MAX_SHELF_CANDIDATES = 64;
 /** One way to feed a tool. It has a `slot` if the filament is in the printer, and `parts` if a spool can be charged. */
 type Option = Readonly<{
   need: ToolNeed;
-  slot?: SlotState | undefined;
+  slot: SlotState | undefined;
   loadInto?: SlotState | undefined;
   content: Content | null;
   parts: readonly Part[];
   blockers: readonly Blocker[];
 }>;
+
+/** A tool's best spool from the shelf is the same for most printers, and a long queue asks for each of them. */
+const shelfOptions = new WeakMap<ToolNeed, Option | undefined>();
 
 /** These leave no doubt that the filament is the right one and that there is enough. */
 const HARMLESS: ReadonlySet<BlockerCode> = new Set(['runsOut', 'neededLater', 'unlinked']);
@@ -125,7 +128,13 @@ class Mapper {
     if (slot !== undefined && (spool === '' || spool === slot.linked?.spool.id))
       return this.#place(this.#fromSlot(need, slot));
     const label = slot?.label ?? String(number ?? tool + 1);
-    return { need, content: null, parts: [], blockers: [{ code: 'slotChanged', tool, slot: label }] };
+    return {
+      need,
+      slot: undefined,
+      content: null,
+      parts: [],
+      blockers: [{ code: 'slotChanged', tool, slot: label }],
+    };
   }
 
   #asChosen(need: ToolNeed): Option | undefined {
@@ -175,52 +184,63 @@ class Mapper {
     const { isFixed, file } = this.#requirements;
     // A tool that the printer lacks has its own blocker.
     if (isFixed && need.entry.tool >= this.#slots.length) return undefined;
-    const { finder } = this.#facts;
-    const loaded = finder.loadedIn(this.#printer, need.entry);
+    const { shelf = false } = this.#options;
+    const loaded = this.#facts.finder.loadedIn(this.#printer, need.entry);
+    const isSuitable = ({ linked }: SlotState) => loaded.some(({ spool }) => spool === linked?.spool);
     // Without a file, nothing says that a person means to print from a slot with other filament.
-    const inPlace = this.#slots
-      .filter((slot) => canFeed(need, slot) && this.#holdsFilament(slot))
-      .filter(({ linked }) => file !== undefined || loaded.some(({ spool }) => spool === linked?.spool))
-      .map((slot) => this.#fromSlot(need, slot));
-    const misplaced = loaded.filter(
-      ({ spool }) => !inPlace.some(({ slot }) => slot?.linked?.spool === spool),
+    const slots = this.#slots.filter(
+      (slot) => canFeed(need, slot) && this.#holdsFilament(slot) && (file !== undefined || isSuitable(slot)),
     );
-    const onShelf = this.#options.shelf && hasStock ? finder.inShop(need.entry) : [];
+    const misplaced = loaded.filter(({ spool }) => !slots.some(({ linked }) => linked?.spool === spool));
+    const isAllWrong =
+      loaded.length === 0 &&
+      slots.every(({ linked, inDoubt, tray }) => linked && !inDoubt && !tray?.colourHex);
+    const fromShelf = shelf && hasStock && isAllWrong ? this.#fromShelf(need) : undefined;
+    if (fromShelf !== undefined && isUsable(fromShelf)) return this.#place(fromShelf);
 
-    let best = this.#cheapest(inPlace);
-    if (best !== undefined && isUsable(best) && best.blockers.length === 0 && !this.#isShared(best))
-      return best;
+    const best = this.#cheapest(slots.map((slot) => this.#fromSlot(need, slot)));
+    const onlyAsks = ({ code }: Blocker) => code === 'unlinked' || code === 'slotInDoubt';
+    if (best?.blockers.every(onlyAsks) && !this.#isShared(best)) return best;
     // What a fixed tool holds is what it prints, so only the queue suggests another spool.
-    const isDecided = best !== undefined && isFixed && !this.#options.shelf;
-    const isAwaitingAnswer = best?.blockers.every(
-      ({ code }) => code === 'unlinked' || code === 'slotInDoubt',
-    );
-    if (!isDecided && !(isAwaitingAnswer && best && !this.#isShared(best))) {
-      const others: Option[] = [];
-      for (const found of misplaced.concat(onShelf.slice(0, MAX_SHELF_CANDIDATES))) {
-        const option = this.#fromSpool(need, found);
-        // A spool that another tool prints from cannot be moved.
-        if (option.slot && this.#isReserved(option.slot, need)) continue;
-        others.push(option);
-        if (this.#cost(option) === 0 || !isAllowed(this.#printer, found.filament)) break;
-      }
-      const other = this.#cheapest(others);
-      if (other && (best === undefined || (isUsable(other) && this.#cost(other) < this.#cost(best)))) {
+    if (best === undefined || !isFixed || shelf) {
+      const other = this.#bestOf(need, shelf && hasStock ? misplaced.concat(this.#inShop(need)) : misplaced);
+      if (other && (best === undefined || (isUsable(other) && this.#cost(other) < this.#cost(best))))
         // An unusable spool from the shelf only explains why there is none.
         return isUsable(other) || other.slot ? this.#place(other) : { ...other, content: null, parts: [] };
-      }
     }
-    if (best === undefined) return undefined;
-    if (!isFixed && best.blockers.some(isHard)) return undefined;
+    if (best === undefined || (!isFixed && this.#slots.length > 1 && best.blockers.some(isHard)))
+      return undefined;
     const spare = misplaced.find(({ spool }) => spool.doubt === null);
-    if (spare !== undefined) {
-      const withSpare = (blocker: Blocker) =>
-        blocker.code === 'material' || blocker.code === 'colour'
-          ? { ...blocker, spare: productOf(contentOf(spare.filament)) }
-          : blocker;
-      best = { ...best, blockers: best.blockers.map(withSpare) };
+    if (spare === undefined) return best;
+    const withSpare = (blocker: Blocker) =>
+      blocker.code === 'material' || blocker.code === 'colour'
+        ? { ...blocker, spare: productOf(contentOf(spare.filament)) }
+        : blocker;
+    return { ...best, blockers: best.blockers.map(withSpare) };
+  }
+
+  #inShop(need: ToolNeed) {
+    return this.#facts.finder.inShop(need.entry).slice(0, MAX_SHELF_CANDIDATES);
+  }
+
+  #fromShelf(need: ToolNeed): Option | undefined {
+    const isGeneral = this.#accepted.length === 0 && this.#printer.materials.length === 0;
+    if (isGeneral && shelfOptions.has(need)) return shelfOptions.get(need);
+    const option = this.#bestOf(need, this.#inShop(need));
+    if (isGeneral) shelfOptions.set(need, option);
+    return option;
+  }
+
+  #bestOf(need: ToolNeed, spools: readonly SpoolWithFilament[]): Option | undefined {
+    const options: Option[] = [];
+    for (const found of spools) {
+      const option = this.#fromSpool(need, found);
+      // A spool that another tool prints from cannot be moved.
+      if (option.slot && this.#isReserved(option.slot, need)) continue;
+      options.push(option);
+      if (this.#cost(option) === 0 || !isAllowed(this.#printer, found.filament)) break;
     }
-    return best;
+    return this.#cheapest(options);
   }
 
   /** Whether anything is known to be in the slot, or to be missing from the only slot that a tool has. */
@@ -261,25 +281,30 @@ class Mapper {
   /** Checks what a slot holds, whether or not it can feed the tool. */
   #fromSlot(need: ToolNeed, slot: SlotState): Option {
     const { linked, content, inDoubt, tray } = slot;
-    const where = { tool: need.entry.tool, slot: slot.label };
-    const option = { need, slot, content, parts: [] };
+    const { tool, colour, spool: assigned } = need.entry;
+    const { label } = slot;
     // A holder's sensor may sit behind the extruder, so a person may know better.
     if (slot.empty && !(tray?.external && linked))
-      return { ...option, blockers: [{ code: 'slotEmpty', ...where }] };
+      return { need, slot, content, parts: [], blockers: [{ code: 'slotEmpty', tool, slot: label }] };
     const blockers: Blocker[] = [];
-    // The printer and the spool may each describe one colour in their own way.
-    const isWantedColour = need.entry.colour?.toLowerCase() === tray?.colourHex;
-    for (const blocker of content ? contentBlockers(need, content, this.#requirements.isSent) : [])
-      if (blocker.code !== 'colour' || !isWantedColour)
-        blockers.push(this.#requirements.file && this.#slots.length > 1 ? { ...blocker, ...where } : blocker);
-    if (need.entry.spool !== null && need.entry.spool !== linked?.spool.id)
-      blockers.push({ code: 'otherSpool', spool: need.entry.spool });
-    if (linked === undefined) return { ...option, blockers: [...blockers, { code: 'unlinked', ...where }] };
-    if (!inDoubt) return this.#withSpool({ ...option, blockers }, linked);
-    const has = contradicts(tray, linked.filament) ? reportedContent(tray) : null;
-    const recorded = productOf(contentOf(linked.filament));
-    blockers.unshift({ code: 'slotInDoubt', ...where, linked: recorded, has: has && productOf(has) });
-    return { ...option, blockers };
+    if (linked !== undefined && inDoubt) {
+      const has = contradicts(tray, linked.filament) ? reportedContent(tray) : null;
+      const recorded = productOf(contentOf(linked.filament));
+      blockers.push({ code: 'slotInDoubt', tool, slot: label, linked: recorded, has: has && productOf(has) });
+    }
+    const namesSlot = this.#requirements.file !== undefined && this.#slots.length > 1;
+    for (const { code, wants, has } of content
+      ? contentBlockers(need, content, this.#requirements.isSent)
+      : []) {
+      // The printer and the spool may each describe one colour in their own way.
+      if (code === 'colour' && colour?.toLowerCase() === tray?.colourHex) continue;
+      blockers.push(namesSlot ? { code, wants, has, tool, slot: label } : { code, wants, has });
+    }
+    if (assigned !== null && assigned !== linked?.spool.id)
+      blockers.push({ code: 'otherSpool', spool: assigned });
+    if (linked === undefined) blockers.push({ code: 'unlinked', tool, slot: label });
+    const parts = linked === undefined || inDoubt ? [] : this.#draw(need, linked, blockers);
+    return { need, slot, content, parts, blockers };
   }
 
   /** Checks a spool, wherever it is. */
@@ -294,35 +319,41 @@ class Mapper {
     if (spool.retired) blockers.push({ code: 'retired' });
     if (isPrintingElsewhere(spool, this.#printer.id))
       blockers.push({ code: 'spoolElsewhere', printer: spool.printer ?? '' });
-    return this.#withSpool({ need, content, parts: [], blockers }, found);
+    return { need, slot, content, parts: this.#draw(need, found, blockers), blockers };
   }
 
-  #withSpool(option: Option, found: SpoolWithFilament): Option {
+  /** Plans to print from a spool, and adds what is against that to `blockers`. */
+  #draw(need: ToolNeed, found: SpoolWithFilament, blockers: Blocker[]): readonly Part[] {
     const { spool, filament } = found;
-    const { parts, blockers } = this.#options.print
-      ? { parts: [{ spool, mg: 0 }], blockers: [] }
-      : this.#amounts.supply(option.need, found);
-    const all = option.blockers.concat(blockers);
-    if (!isAllowed(this.#printer, filament)) all.push({ code: 'notAllowed', material: filament.material });
-    return { ...option, parts, blockers: all };
+    if (!isAllowed(this.#printer, filament))
+      blockers.push({ code: 'notAllowed', material: filament.material });
+    if (this.#options.print) return [{ spool, mg: 0 }];
+    const supply = this.#amounts.supply(need, found);
+    blockers.push(...supply.blockers);
+    return supply.parts;
   }
 
   /** Adds what it takes to get the filament into a slot that feeds the tool. */
   #place(option: Option, chosen?: SlotState): Option {
-    const { need, slot, content } = option;
+    const { need, slot, content, parts, blockers } = option;
     if (slot !== undefined && canFeed(need, slot) && (chosen ?? slot) === slot) return option;
     const { isSent } = this.#requirements;
     const found = this.#facts.finder.get(option.parts[0]?.spool.id ?? null);
     const taken = this.#accepted.map((other) => other.loadInto ?? other.slot);
     const free = this.#slots.filter((one) => !taken.includes(one) && one !== slot);
     const loadInto = chosen && canFeed(need, chosen) ? chosen : slotToLoad(need, free, found);
-    const where = { tool: need.entry.tool, slot: loadInto?.label ?? null, wants: productOf(content) };
-    const placed = { ...option, loadInto };
-    if (slot !== undefined) {
-      const blocker = { code: 'wrongSlot', ...where, from: slot.label, connected: isSent } as const;
-      return { ...placed, blockers: [blocker, ...option.blockers] };
-    }
-    if (!isSent || found === undefined) return placed;
+    const [{ tool }, into, wants] = [need.entry, loadInto?.label ?? null, productOf(content)];
+    const placed = (...more: Blocker[]) => ({
+      need,
+      slot,
+      loadInto,
+      content,
+      parts,
+      blockers: more.concat(blockers),
+    });
+    if (slot !== undefined)
+      return placed({ code: 'wrongSlot', tool, slot: into, wants, from: slot.label, connected: isSent });
+    if (!isSent || found === undefined) return placed();
     const present = loadInto?.content ?? null;
     const isReplaced = loadInto?.linked !== undefined;
     const certain =
@@ -332,7 +363,7 @@ class Mapper {
       contradicts(loadInto.tray, found.filament) ||
       (present !== null && contentBlockers(need, present, true).some(isHard));
     const has = present !== null && (certain || isReplaced) ? productOf(present) : null;
-    return { ...placed, blockers: [{ code: 'notLoaded', ...where, has, certain }, ...option.blockers] };
+    return placed({ code: 'notLoaded', tool, slot: into, wants, has, certain });
   }
 
   /** Whether the option's filament also feeds a material whose colour differs, or may differ. */
@@ -375,8 +406,8 @@ class Mapper {
       const isMissing = isFixed && tool >= this.#slots.length;
       for (const blocker of option?.blockers ?? (isMissing ? [] : [this.#noSpool(need)])) {
         const isExplained = isShort && (blocker.code === 'grams' || blocker.code === 'noSpool');
-        if (isExplained) isLacking = true;
-        else blockers.push(blocker);
+        isLacking ||= isExplained;
+        if (!isExplained || 'has' in blocker) blockers.push(blocker);
       }
       if (option && this.#isShared(option)) blockers.push({ code: 'sharedSpool' });
       if (slot === undefined || loadInto !== undefined) toLoad.add(first?.spool.id ?? tool);
@@ -396,9 +427,16 @@ class Mapper {
     return { mapping, changes: toLoad.size, otherColours, blockers: distinct(blockers) };
   }
 
-  #noSpool({ entry: { tool } }: ToolNeed): Blocker {
-    const slot = this.#requirements.isFixed ? this.#slots[tool] : undefined;
-    return slot?.empty ? { code: 'slotEmpty', tool, slot: slot.label } : { code: 'noSpool' };
+  #noSpool(need: ToolNeed): Blocker {
+    const { isFixed, file } = this.#requirements;
+    const { tool, material, colour, colourRequired } = need.entry;
+    const slot = isFixed ? this.#slots[tool] : undefined;
+    if (slot?.empty) return { code: 'slotEmpty', tool, slot: slot.label };
+    const has = this.#slots.flatMap((one) =>
+      canFeed(need, one) && one.content ? productOf(one.content) : [],
+    );
+    const wants = { material, colour: colourRequired ? colour : null };
+    return file === undefined || has.length === 0 ? { code: 'noSpool' } : { code: 'noSpool', wants, has };
   }
 }
 

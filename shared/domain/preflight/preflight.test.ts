@@ -202,6 +202,12 @@ describe('what the file states', () => {
       { record: { widthMm: 250 }, plate: { buildVolume: volume(350), requiredVolume: volume(200) } },
       [],
     ],
+    [
+      'a model, on a printer whose own is unknown',
+      { record: { maker: 'Generic', model: 'Unknown' } },
+      ['soft model'],
+    ],
+    ['another model', { record: { model: 'XL' } }, ['hard model']],
     ['a format', { file: { format: 'bgcode' } }, ['hard format']],
     [
       'a tool that the job leaves out',
@@ -265,6 +271,19 @@ describe('mapped tools', () => {
     expect(start(shop, { anyway: true, spool: 'S1' })).toBe('accepted');
     shop.do(reportsOf(shop, 'P').advance('starting')).do(reportsOf(shop, 'P').end('done'));
     expect([shop.job('J').status, shop.spool('S1').remainingMg]).toEqual(['Done', 1_000_000]);
+  });
+
+  it('says what is loaded if no tray has the polymer', () => {
+    const shop = shopWith({ machine: ams({ material: 'PETG' }, { material: 'ABS' }), loaded: [] }).do(
+      spool('X', {}, BLACK),
+    );
+    expect(start(shop)).toMatchObject({
+      params: {
+        reasons: [
+          { code: 'noSpool', wants: { material: 'PLA' }, has: [{ material: 'PETG' }, { material: 'ABS' }] },
+        ],
+      },
+    });
   });
 
   it('prefers a slot that can be trusted', () => {

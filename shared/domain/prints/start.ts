@@ -183,7 +183,7 @@ export function checkStart(
   const left = anyway ? reasons.filter(isHard) : reasons;
   const isUnfed = mapping.some(({ spool, slot }) => spool === null && slot === null);
   if (left.length === 0 && !isUnfed) return null;
-  if (left.length > 0 && left.every(({ code }) => code === 'noSpool'))
+  if (left.length > 0 && left.every((one) => one.code === 'noSpool' && one.has === undefined))
     return refuse({ code: 'choiceRequired', params: { job: job.id, detail: 'spool' } });
   const [short] = left;
   if (short?.code === 'grams' && left.every(({ code }) => code === 'grams'))
