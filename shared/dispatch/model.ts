@@ -46,7 +46,8 @@ export type Need = Readonly<{
 }>;
 
 export type JobState = {
-  readonly job: Job;
+  /** With the colours of the copies that are booked. */
+  job: Job;
   /** In the queue, from 0 up to 1. */
   readonly position: number;
   readonly fits: Fit[];
@@ -64,8 +65,7 @@ export type Fit = Readonly<{
   ms: number;
   estimated: boolean;
   automatic: boolean;
-  needs: readonly Need[];
-}>;
+}> & { needs: readonly Need[] };
 
 /** Printers that fit the same jobs. */
 type Group = Readonly<{
@@ -98,6 +98,7 @@ export type Model = PlanInput &
     /** Approved jobs that have waiting copies and are not on hold. */
     jobs: ReadonlyMap<Id, JobState>;
     facts: ShopFacts;
+    needsOf: (tools: readonly ToolNeed[]) => Need[];
   }>;
 
 export function* buildModel({ now, ...input }: PlanInput): Generator<undefined, Model> {
@@ -149,22 +150,36 @@ export function* buildModel({ now, ...input }: PlanInput): Generator<undefined, 
     yield;
   }
   const staffed = periodsOf(settings.staffedHours, settings.timeZone, now, CALENDAR_DAYS);
-  return { shop, statuses, now, settings, staffed, printers, jobs, facts };
+  return { shop, statuses, now, settings, staffed, printers, jobs, facts, needsOf };
 }
 
 /** Changes the number of waiting copies. */
 export function addCopies(work: JobState, copies: number): void {
   work.waiting += copies;
   for (const fit of work.fits) {
-    const { fits, demand } = fit.group;
-    if (work.waiting > 0) fits.set(work, fit);
-    else fits.delete(work);
-    for (const { requirement, mg } of fit.needs) {
-      const total = demand.get(requirement) ?? { ms: 0, mg: 0 };
-      total.ms += copies * fit.ms;
-      total.mg += copies * mg;
-      demand.set(requirement, total);
-    }
+    if (work.waiting > 0) fit.group.fits.set(work, fit);
+    else fit.group.fits.delete(work);
+    addDemand(fit, copies);
+  }
+}
+
+function addDemand({ group: { demand }, needs, ms }: Fit, copies: number): void {
+  for (const { requirement, mg } of needs) {
+    const total = demand.get(requirement) ?? { ms: 0, mg: 0 };
+    total.ms += copies * ms;
+    total.mg += copies * mg;
+    demand.set(requirement, total);
+  }
+}
+
+/** Replaces a job with one that differs only in its colours. */
+export function recolour({ facts, needsOf }: Model, work: JobState, job: Job): void {
+  if (job === work.job) return;
+  work.job = job;
+  for (const fit of work.fits) {
+    addDemand(fit, -work.waiting);
+    fit.needs = needsOf(facts.compatibility(job, fit.group.sample).requirements.tools);
+    addDemand(fit, work.waiting);
   }
 }
 

@@ -78,12 +78,15 @@ export function* planDispatch(input: PlanInput): Generator<undefined, Plan> {
   yield* round.assign(ready, (match) => {
     const { id: printer, connection } = match.printer.printer;
     const after = connection?.lastPrint ?? null;
+    const job = match.fit.work.job.id;
+    // The copy that decides the colour has to start first.
+    const limit = chosen.findLast((start) => start.job === job)?.score ?? Infinity;
     chosen.push({
-      job: match.fit.work.job.id,
+      job,
       printer,
       after,
       decision: round.explain(match),
-      score: match.score,
+      score: Math.min(match.score, limit),
     });
     round.book(match);
   });

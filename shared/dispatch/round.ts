@@ -1,12 +1,22 @@
 /** Gives jobs to the printers that are free at one time. Dispatch, the to-do list and the forecast all use it. */
 import { isAutomatic } from '../domain/dispatch/rules.ts';
 import type { Decision } from '../domain/dispatch/schema.ts';
+import { keepColours } from '../domain/jobs/colours.ts';
 import { isUnavailability, needsLoading } from '../domain/preflight/blockers.ts';
 import { isAllowed } from '../domain/preflight/filament.ts';
 import { mayAlreadyHold } from '../domain/preflight/mapping.ts';
-import { allBlockers, preflight } from '../domain/preflight/preflight.ts';
+import { allBlockers, mappedContent, preflight } from '../domain/preflight/preflight.ts';
+import { contentOf } from '../domain/printers/slot-states.ts';
 import type { Id } from '../domain/text.ts';
-import { addCopies, type Fit, type Model, type Need, type PrinterState, type SpoolState } from './model.ts';
+import {
+  addCopies,
+  type Fit,
+  type Model,
+  type Need,
+  type PrinterState,
+  recolour,
+  type SpoolState,
+} from './model.ts';
 import { changeCost, isNearlyEmpty, POINTS, Scorer } from './score.ts';
 
 /** A spool to put into a slot, which counts from 1. With `link`, the printer reports that it may be there already. */
@@ -69,11 +79,13 @@ export class Round {
   }
 
   /** Records the print in the model, and returns the spool changes that it needs. */
-  book({ printer, fit, supplies }: Match, startAt = this.#at): Load[] {
+  book(match: Match, startAt = this.#at): Load[] {
+    const { printer, fit, supplies } = match;
     printer.servedOldest = this.#scorer.explain(fit, printer, fit) === 'waited';
     printer.busyUntil = startAt + fit.ms;
     fit.work.waitingSince = startAt;
     addCopies(fit.work, -1);
+    if (fit.work.waiting > 0) this.#keepColours(match);
     const loads = supplies.flatMap((supply) => (supply.isLoaded ? [] : load(printer, supply, supplies)));
     for (const { need, spool } of supplies) {
       let { mg } = need;
@@ -85,6 +97,22 @@ export class Round {
       }
     }
     return loads;
+  }
+
+  /** Does to the model what starting the copy will do to its job. */
+  #keepColours({ printer: { printer }, fit: { work }, supplies }: Match): void {
+    const { facts } = this.#model;
+    const { job } = work;
+    if (job.materials.every(({ colourRequired, spool }) => colourRequired || spool !== null)) return;
+    const supplied = (tool: number) => {
+      const supply = supplies.find(({ need }) => need.tools.includes(tool));
+      return supply ? contentOf(supply.spool.filament) : null;
+    };
+    // Among several loaded spools, it is preflight that chooses.
+    const isDecided = this.#mode !== 'predict' && supplies.every(({ isLoaded }) => isLoaded);
+    const content = isDecided ? mappedContent(facts, printer, preflight(facts, job, printer)) : supplied;
+    const { variant } = facts.compatibility(job, printer).requirements;
+    recolour(this.#model, work, keepColours(job, variant, '', content));
   }
 
   #bestJob(printer: PrinterState, best: Match | null): Match | null {

@@ -52,7 +52,12 @@ export function jobsFor(
       };
     });
     const materials = materialsOf(filaments);
-    return materials.every(isMaterialComplete) ? { ...job, materials } : job;
+    if (!materials.every(isMaterialComplete)) return job;
+    // Without colours, so that the file's apply.
+    return {
+      ...job,
+      materials: materials.map(({ tool, material, weightMg }) => ({ tool, material, weightMg })),
+    };
   });
 }
 

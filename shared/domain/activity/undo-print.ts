@@ -17,6 +17,7 @@ import { edit, refuse } from '../handler.ts';
 import { moveSpool } from '../spools/handlers.ts';
 import type { Id } from '../text.ts';
 import { summarise } from '../prints/usage.ts';
+import { restoreColours } from '../jobs/colours.ts';
 import { checkFilesExist } from '../jobs/files.ts';
 import { countParts, finishedOutcome } from '../jobs/parts.ts';
 
@@ -128,7 +129,7 @@ function restoreJob(
   for (const entry of changes) restoreRecord(draft, entry);
   restoreSpoolLocations(draft, changes, meta);
   const prints = [...draft.printsOf(job.id)];
-  const counted = countParts(restored, prints, meta.at);
+  const counted = countParts(restoreColours(draft, restored, job), prints, meta.at);
   if (losesRejects(job, change, prints))
     return refuse({ code: 'changedSince', params: { kind: 'job', id: job.id } });
   const missing = checkFilesExist(draft, counted);

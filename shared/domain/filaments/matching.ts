@@ -178,6 +178,16 @@ export function colourMatches(wanted: string, filament: Coloured): boolean {
   return key === actual.plainKey || (!actual.isBasic && hex !== null && describes(byKey.get(key), hex));
 }
 
+/** Makers give these very different values, or no value can express them. */
+const KNOWN_BY_NAME = /^(black|white)$|\b(clear|natural|silver|gold|bronze|copper)\b/;
+
+/** Returns the colour to ask for to get more of this one from any maker: `Black` for Jet Black, or else its value. */
+export function sharedColour({ colour, hex }: Coloured): string {
+  const { key, plainKey } = parseName(colour);
+  if (hex !== null && !KNOWN_BY_NAME.test(plainKey)) return hex;
+  return key === plainKey ? colour : (byKey.get(plainKey)?.name ?? colour);
+}
+
 /** Ranks filaments for `wanted`: 0 for the same name or value, then other matches, then the rest. Finite. */
 export function colourDistance(wanted: string, filament: Coloured): number {
   if (sameName(wanted, filament.colour) || lowerCase(wanted) === filament.hex) return 0;

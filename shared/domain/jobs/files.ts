@@ -9,11 +9,13 @@ import { fileIdsOf } from '../files/handlers.ts';
 import type { Plate, PlateFilament } from '../files/metadata.ts';
 import type { LibraryFile } from '../files/schema.ts';
 import { weightOf } from '../files/weight.ts';
+import { settingsIn } from '../printers/connected.ts';
 import { isSameModel } from '../printers/models.ts';
 import { PlateIndex } from '../quantities.ts';
 import type { Refusal } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { Id } from '../text.ts';
+import { fileColours } from './colours.ts';
 import type { MaterialsInput } from './materials.ts';
 import type { AlternateFile, Job, JobMaterial } from './schema.ts';
 import { isComplete, materialsOf, type PartialMaterial } from './variants.ts';
@@ -54,7 +56,7 @@ export const plateName = ({ name, plates }: LibraryFile, plateIndex: number): st
   plates.length > 1 ? `${name} #${plateIndex}` : name;
 
 /** The job fields that a plate provides. There is at least one material, but its name and weight may be null. */
-export function jobFromFile(file: LibraryFile, plate: Plate) {
+export function jobFromFile(file: LibraryFile, plate: Plate, anyColour = false) {
   return {
     file: plateName(file, plate.index),
     fileId: file.id,
@@ -63,7 +65,7 @@ export function jobFromFile(file: LibraryFile, plate: Plate) {
     nozzleUm: file.nozzleUm,
     estimateSeconds: plate.estimateSeconds,
     partsPerPlate: plate.objectCount ?? 1,
-    materials: materialsOf(filamentsOf(plate)),
+    materials: materialsOf(filamentsOf(plate), { anyColour }),
   };
 }
 
@@ -126,7 +128,7 @@ function resolveMainFile(draft: Draft, body: Resolved, job?: Job): Resolved | Re
     const isValid = new Set(withTools.map(({ tool }, n) => tool ?? n)).size === withTools.length;
     return { ...filled, materials: isValid ? withTools : body.materials };
   }
-  const materials = completeMaterials(draft, plate, body, job?.materials ?? []);
+  const materials = completeMaterials(draft, plate, body, job);
   if (!materials.every(isComplete))
     return { code: 'fileIncomplete', params: { file: file.name, missing: missingFrom(materials, plate) } };
   // Once `material` has filled the gaps, it need not agree with the first material too.
@@ -135,12 +137,8 @@ function resolveMainFile(draft: Draft, body: Resolved, job?: Job): Resolved | Re
 }
 
 /** Applies the one-material shorthand. With several filaments, `material` only names those that the file does not. */
-function completeMaterials(
-  draft: Draft,
-  plate: Plate,
-  body: Body,
-  old: readonly JobMaterial[],
-): PartialMaterial[] {
+function completeMaterials(draft: Draft, plate: Plate, body: Body, job?: Job): PartialMaterial[] {
+  const old = job === undefined ? [] : withoutFileColours(draft, job);
   const filaments = filamentsOf(plate);
   const spool = draft.get('spools', body.spool ?? old[0]?.spool ?? '');
   const assigned = spool && draft.get('filaments', spool.filament);
@@ -148,8 +146,7 @@ function completeMaterials(
   const only: Body = filaments.length === 1 ? body : {};
   return materialsOf(
     filaments.map((filament) => ({ ...filament, material: only.material ?? filament.material ?? fallback })),
-    // The operator's choices outlive a change of file, but the old slicer's colours do not.
-    old.map((entry) => (entry.colourRequired ? entry : { ...entry, colour: null })),
+    { materials: old, anyColour: job?.anyColour ?? settingsIn(draft).anyColour },
   ).map((entry) => ({
     ...entry,
     material: only.material ?? entry.material,
@@ -157,6 +154,15 @@ function completeMaterials(
     spool: only.spool ?? entry.spool,
     ...(only.colour && { colour: only.colour, colourRequired: true }),
   }));
+}
+
+/** A person's colours, and those of the copies so far, outlive a change of file. The old file's do not. */
+function withoutFileColours(draft: Draft, job: Job): JobMaterial[] {
+  const stated = fileColours(draft, job);
+  return job.materials.map((entry) => {
+    const isKept = job.askedColours.some(({ tool }) => tool === entry.tool);
+    return entry.colour === stated.get(entry.tool) && !isKept ? { ...entry, colour: null } : entry;
+  });
 }
 
 function lookUp(

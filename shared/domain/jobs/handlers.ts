@@ -43,6 +43,8 @@ import {
 } from '../handler.ts';
 import { Id, Note } from '../text.ts';
 import { AlternateFilesInput, checkFilesExist, resolveFiles, withoutDeletedFiles } from './files.ts';
+import { differOnlyInColour, followShop, resolveColours } from './colours.ts';
+import { askedMaterials } from './variants.ts';
 import { resolveCopies } from './parts.ts';
 import { actorCan, canUseJob, checkJobAccess, isFromV1, needsApproval } from '../access/jobs.ts';
 import { OWNER } from '../access/permissions.ts';
@@ -60,6 +62,10 @@ type JobInputs = Omit<NewRecord<typeof jobFields>, 'id' | 'createdAt' | 'rank'>;
 const JobEdit = editSchema(jobFields).extend({
   materials: MaterialsInput.optional(),
   alternateFiles: AlternateFilesInput.optional(),
+  anyColour: z.boolean().nullable().optional().meta({
+    description:
+      "True lets the next copy start in any colour, which the rest then keep. False requires the job's colours. Null follows the shop's setting.",
+  }),
 });
 
 /** Fields that can follow from a file or from other fields have no default, to tell whether they were given. */
@@ -70,6 +76,7 @@ const NewJob = createSchema(jobFields)
       weightMg: true,
       materials: true,
       alternateFiles: true,
+      anyColour: true,
       copies: true,
       partsPerPlate: true,
       printerModel: true,
@@ -90,7 +97,7 @@ const NewJob = createSchema(jobFields)
 export const createJob = command(
   { permission: 'jobs.submit', summary: 'Add a job to the queue and reserve its filament.' },
   NewJob,
-  (draft, { id, anyway, ...body }, meta) => {
+  (draft, { id, anyway, anyColour, ...body }, meta) => {
     if (id !== undefined && draft.isTaken('jobs', id)) return duplicateId('jobs', id);
     if ((anyway === true || body.priority > 0) && !actorCan(draft, meta, 'jobs.manage'))
       return forbidden('jobs.manage');
@@ -98,11 +105,13 @@ export const createJob = command(
       return forbidden('jobs.approve');
     const inputs = resolveFiles(draft, body);
     if ('code' in inputs) return refuse(inputs);
-    const { file } = inputs;
+    const { file, fileId = null, plateIndex = null } = inputs;
     if (file === undefined) return refuse({ code: 'noFile', params: {} });
     const materials = resolveMaterials(inputs);
     if ('code' in materials) return refuse(materials);
-    return addJob(draft, id, { ...inputs, ...materials, file }, meta, anyway);
+    const request = { anyColour, colour: body.colour, materials: body.materials && inputs.materials };
+    const colours = resolveColours(draft, { ...materials, fileId, plateIndex }, request);
+    return addJob(draft, id, { ...inputs, ...colours, file }, meta, anyway);
   },
 );
 
@@ -132,7 +141,7 @@ function addJob(
   const refusal = checkAssignment(draft, job) ?? tryReserve(draft, job, { anyway });
   if (refusal !== null) return refusal;
   const id = requestedId ?? draft.newId('jobs');
-  draft.put('jobs', { ...job, id });
+  draft.put('jobs', followShop(draft, { ...job, id }));
   adjustOpenJobs(draft, job.printer, 1);
   return accept(id);
 }
@@ -178,7 +187,7 @@ export const repeatJob = command(
     const queued = { ...job, priority, id: '', orderDueAt: null, rank: newRank(meta) };
     const materials = unassignSpools(
       draft,
-      job,
+      { ...job, materials: askedMaterials(job) },
       (spool, mg) => spool.retired || availableOn(draft, spool, queued) < inputs.copies * mg,
     );
     const printer = job.printer === null ? undefined : draft.get('printers', job.printer);
@@ -189,6 +198,8 @@ export const repeatJob = command(
         ...inputsOf(jobFields, inputs),
         ...materials,
         ...withoutDeletedFiles(draft, job),
+        anyColour: job.anyColour,
+        ownColourRule: job.ownColourRule,
         recordOnly: job.recordOnly,
         printer: printer && !printer.retired ? printer.id : null,
       },
@@ -229,10 +240,10 @@ const changedFields = (fields: Partial<Job>, job: Job) =>
 export const editJob = command(
   {
     permission: 'jobs.submit',
-    summary: 'Update a job. Its filament settings cannot change while it is printing.',
+    summary: 'Update a job. Of its filament settings, only colours can change while it is printing.',
   },
   JobEdit,
-  (draft, { id, ...body }, meta) => {
+  (draft, { id, anyColour, ...body }, meta) => {
     const job = draft.get('jobs', id) ?? draft.getArchived('jobs', id);
     if (job === undefined) return notFound('jobs', id);
     const denied = checkJobAccess(draft, job, meta);
@@ -243,8 +254,11 @@ export const editJob = command(
     if ('code' in fields) return refuse(fields);
     const materials = resolveMaterials(fields, job);
     if ('code' in materials) return refuse(materials);
+    const { fileId = job.fileId, plateIndex = job.plateIndex } = fields;
+    const request = { anyColour, colour: body.colour, materials: body.materials && fields.materials };
+    const colours = resolveColours(draft, { ...materials, fileId, plateIndex }, request, job);
     const position = ordersQueue ? {} : { orderDueAt: job.orderDueAt };
-    const result = updateJob(draft, job, { ...fields, ...materials, ...position }, meta);
+    const result = updateJob(draft, job, { ...fields, ...colours, ...position }, meta);
     const edited = draft.get('jobs', id) ?? job;
     // This includes an edit that completes the job, since rejecting a part would reopen it.
     const needsReview = result.ok && edited !== job && job.completedAt === null && needsApproval(draft, meta);
@@ -257,7 +271,9 @@ export function revertJobEdit(draft: Draft, id: Id, before: Partial<Job>, meta: 
   const job = draft.get('jobs', id) ?? draft.getArchived('jobs', id);
   if (job === undefined) return notFound('jobs', id);
   const fields: Partial<Job> = Object.fromEntries(
-    Object.entries(before).filter(([name]) => name in JobEdit.shape),
+    Object.entries(before).filter(
+      ([name]) => name in JobEdit.shape || name === 'ownColourRule' || name === 'askedColours',
+    ),
   );
   const restored = { ...job, ...fields };
   const missing = checkFilesExist(draft, restored);
@@ -269,13 +285,19 @@ function updateJob(draft: Draft, job: Job, fields: Partial<Job>, meta: Meta): Co
   const { id } = job;
   if (draft.get('jobs', id) === undefined) return editArchivedJob(draft, job, fields);
   const changed = changedFields(fields, job);
-  const requirement = changed.find((name) => jobFields[name].lockedWhen === 'printing');
-  const needsOpenJob =
-    requirement !== undefined || changed.some((name) => jobFields[name].lockedWhen === 'finished');
+  const needsOpenJob = changed.some((name) =>
+    ['printing', 'finished'].includes(jobFields[name].lockedWhen ?? ''),
+  );
   if (!needsOpenJob) return edit(draft, 'jobs', id, withQueueDate(job, fields));
   if (job.completedAt !== null) return refuse({ code: 'jobEnded', params: { job: id } });
-  if (requirement !== undefined && job.running > 0)
-    return refuse({ code: 'running', params: { job: id, field: requirement } });
+  const isRecoloured = differOnlyInColour(job.materials, fields.materials ?? job.materials);
+  const locked = changed.find(
+    (name) =>
+      jobFields[name].lockedWhen === 'printing' &&
+      !(isRecoloured && (name === 'materials' || name === 'colour')),
+  );
+  if (locked !== undefined && job.running > 0)
+    return refuse({ code: 'running', params: { job: id, field: locked } });
   const copies = resolveCopies(fields, job, [...draft.printsOf(id)]);
   if (typeof copies !== 'number') return refuse(copies);
   return replaceJob(draft, job, { ...job, ...omitUndefined(withQueueDate(job, fields)), copies }, meta);
@@ -297,7 +319,8 @@ function replaceJob(draft: Draft, job: Job, edited: Job, { at }: Meta): CommandR
   if (refusal !== null) return refusal;
   adjustOpenJobs(draft, job.printer, -1);
   adjustOpenJobs(draft, edited.printer, 1);
-  draft.put('jobs', edited);
+  // An undo may bring back colours from before the shop's setting changed.
+  draft.put('jobs', followShop(draft, edited));
   if (waitingCopies(edited) === 0 && edited.running === 0) closeJob(draft, edited, 'Done', at);
   return accept(job.id);
 }

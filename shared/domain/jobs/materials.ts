@@ -32,8 +32,10 @@ export const MaterialsInput = perTool(
   z.object({
     tool: Tool.optional(),
     material: MaterialName.nullable().default(null),
-    colour: requiredLine(80).nullable().default(null),
-    colourRequired: z.boolean().default(true),
+    colour: requiredLine(80).nullable().optional().meta({
+      description: "Null accepts any. If it is omitted, a job with a library file keeps the file's.",
+    }),
+    colourRequired: z.boolean().optional().meta({ description: 'By default, true for a given colour.' }),
     weightMg: PositiveMg,
     spool: Id.nullable().default(null),
   }),
@@ -44,12 +46,12 @@ export const MaterialsInput = perTool(
 const SHORTHAND = ['weightMg', 'material', 'colour', 'spool'] as const;
 type Shorthand = Pick<Job, (typeof SHORTHAND)[number]>;
 export type MaterialFields = Shorthand & Pick<Job, 'materials'>;
-type GivenMaterials = readonly z.output<typeof MaterialsInput>[number][];
+export type GivenMaterials = readonly z.output<typeof MaterialsInput>[number][];
 
 /** Returns the normalised list, in tool order, with the job fields that summarise it. */
 export function withMaterials(given: GivenMaterials): MaterialFields {
   const materials = given
-    .map(({ tool, material, colour, colourRequired, weightMg, spool }, position) => ({
+    .map(({ tool, material, colour = null, colourRequired = true, weightMg, spool }, position) => ({
       tool: tool ?? position,
       material,
       colour,

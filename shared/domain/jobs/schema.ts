@@ -43,6 +43,11 @@ export const JobMaterial = z.strictObject({
 });
 export type JobMaterial = Readonly<z.output<typeof JobMaterial>>;
 
+/** What a material asked for before `print` decided its colour. */
+const AskedColour = JobMaterial.pick({ tool: true, colour: true, colourRequired: true })
+  .extend({ print: z.string() })
+  .readonly();
+
 export const jobFields = {
   id: managed(z.string(), { csv: ['ID', 'job', 'job id', 'job_id'] }),
   file: input(requiredLine(1024), { csv: ['File', 'filepath', 'path', 'file name'] }),
@@ -82,6 +87,18 @@ export const jobFields = {
       'In tool order. `weightMg` is their total; `material`, `colour` and `spool` repeat the first.',
     csv: ['Materials'],
     lockedWhen: 'printing',
+  }),
+  // Commands set these three through `colours.ts`.
+  anyColour: managed(z.boolean().default(false), {
+    description:
+      "The colours of the job's files are only preferences. `materials` says what is required now.",
+  }),
+  ownColourRule: managed(z.boolean().default(false), {
+    description: "A person has decided `anyColour` for this job, so the shop's setting does not change it.",
+  }),
+  askedColours: managed(z.array(AskedColour).default([]), {
+    description:
+      'For each material that now requires the colour of the first copy, what it asked for before.',
   }),
   nozzleUm: input(Nozzle.nullable().default(null), {
     unit: 'um',

@@ -1,5 +1,5 @@
 /** Chooses which of a job's files to print on a printer, and works out what that file needs. */
-import { materialFamily } from '../filaments/matching.ts';
+import { colourMatches, materialFamily } from '../filaments/matching.ts';
 import type { PlateFilament } from '../files/metadata.ts';
 import { weightOf } from '../files/weight.ts';
 import { matchModel } from '../printers/models.ts';
@@ -45,7 +45,7 @@ export function variantWithFile(
 
 /** The job supplies whatever the file does not state. */
 function variantOf(job: Job, { filaments, objectCount, ...file }: AlternateFile): Variant {
-  const materials = materialsOf(filaments, job.materials);
+  const materials = materialsOf(filaments, job);
   return {
     ...file,
     estimateSeconds: file.estimateSeconds ?? job.estimateSeconds,
@@ -69,34 +69,75 @@ export function plateOf(job: Job, printer: Printer) {
   };
 }
 
+/** The colour that somebody chose for a filament. A slicer's default counts as none. */
+export const statedColour = ({ colourHex, defaultColour }: PlateFilament): string | null =>
+  defaultColour ? null : colourHex;
+
+/** The job's materials with the colours that they had before a copy decided them. */
+export const askedMaterials = ({
+  materials,
+  askedColours,
+}: Pick<Job, 'materials' | 'askedColours'>): readonly JobMaterial[] =>
+  materials.map((entry) => {
+    const asked = askedColours.find(({ tool }) => tool === entry.tool);
+    return asked ? { ...entry, colour: asked.colour, colourRequired: asked.colourRequired } : entry;
+  });
+
+type Chosen = Pick<Job, 'materials' | 'askedColours' | 'anyColour'>;
+
+/** Each filament's counterpart among the job's materials, since two files of one part may number their tools differently. */
+function counterpartsOf(filaments: readonly PlateFilament[], job: Chosen): (JobMaterial | undefined)[] {
+  const asked = askedMaterials(job);
+  const pairs: (number | undefined)[] = [];
+  const tests: ((wanted: string | null, hex: string | null) => boolean)[] = [
+    (wanted, hex) => wanted !== null && wanted === hex,
+    (wanted, hex) => wanted !== null && hex !== null && colourMatches(wanted, { colour: hex, hex }),
+    () => true,
+  ];
+  for (const accepts of tests)
+    filaments.forEach((filament, position) => {
+      const found = asked.findIndex(
+        ({ material, colour }, index) =>
+          !pairs.includes(index) &&
+          canBeSame(filament.material, material) &&
+          accepts(colour, statedColour(filament)),
+      );
+      if (found >= 0) pairs[position] ??= found;
+    });
+  return filaments.map((_, position) => job.materials[pairs[position] ?? -1]);
+}
+
+/** For each of a variant's materials, the tool of its counterpart among the job's. */
+export function jobToolsOf(job: Job, { fileId, plateIndex, materials }: Variant): (number | undefined)[] {
+  const file = job.alternateFiles.find((one) => one.fileId === fileId && one.plateIndex === plateIndex);
+  const isOwn = file === undefined || materials === job.materials;
+  return (isOwn ? materials : counterpartsOf(file.filaments, job)).map((entry) => entry?.tool);
+}
+
 /**
- * Converts a plate's filaments to materials. The slicer's colour is only a preference.
- * @param chosen the job's materials. A filament takes the colour and spool of its counterpart among them, since
- * two files of one part may number their tools differently.
+ * Converts a plate's filaments to materials.
+ * @param job a filament takes the colour and spool of its counterpart among the job's materials
  */
 export function materialsOf(
   filaments: readonly PlateFilament[],
-  chosen: readonly JobMaterial[] = [],
+  job: Partial<Chosen> = {},
 ): PartialMaterial[] {
-  const unpaired = new Set(chosen);
-  const pair = ({ material }: PlateFilament, accepts: (entry: JobMaterial) => boolean) => {
-    const found = [...unpaired].find((entry) => accepts(entry) && canBeSame(material, entry.material));
-    if (found !== undefined) unpaired.delete(found);
-    return found;
-  };
-  const byColour = filaments.map((filament) =>
-    pair(filament, ({ colour }) => colour !== null && colour === filament.colourHex),
-  );
+  const { materials = [], askedColours = [], anyColour = false } = job;
+  const counterparts = counterpartsOf(filaments, { materials, askedColours, anyColour });
   return filaments.map((filament, position) => {
-    const counterpart = byColour[position] ?? pair(filament, () => true);
+    const counterpart = counterparts[position];
     const material = counterpart?.material ?? filament.material;
+    const spool = counterpart?.spool ?? null;
+    const colour = counterpart?.colour ?? statedColour(filament);
     return {
       tool: filament.tool,
       material,
-      colour: counterpart?.colour ?? filament.colourHex,
-      colourRequired: counterpart?.colourRequired ?? false,
+      colour,
+      colourRequired: counterpart?.colour
+        ? counterpart.colourRequired
+        : colour !== null && spool === null && !anyColour,
       weightMg: weightOf(filament, material) ?? counterpart?.weightMg ?? null,
-      spool: counterpart?.spool ?? null,
+      spool,
     };
   });
 }

@@ -4,6 +4,7 @@
  */
 import { variantWithFile } from '../jobs/variants.ts';
 import type { Job, Printer } from '../model.ts';
+import { type Content, contentOf } from '../printers/slot-states.ts';
 import type { AttemptedPrint } from '../prints/schema.ts';
 import { recordBlockers } from './availability.ts';
 import { acceptanceKey, type Blocker, severityOf } from './blockers.ts';
@@ -45,6 +46,15 @@ export function preflight(
   const { mapping, changes, otherColours } = mapped;
   return { requirements, mapping, changes, otherColours, blockers, manual };
 }
+
+/** Returns what each tool of a mapping would print from, or null if that is unknown. */
+export const mappedContent =
+  (facts: ShopFacts, printer: Printer, { mapping }: Pick<Mapping, 'mapping'>) =>
+  (tool: number): Content | null => {
+    const { spool = null, slot } = mapping.find((one) => one.tool === tool) ?? {};
+    const found = facts.finder.get(spool);
+    return found ? contentOf(found.filament) : (facts.about(printer).slots[(slot ?? 0) - 1]?.content ?? null);
+  };
 
 /** Everything that prevents an automatic start. */
 export const allBlockers = ({ blockers, manual }: Preflight): readonly Blocker[] => blockers.concat(manual);

@@ -5,6 +5,7 @@
 import { z } from 'zod';
 import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
+import { releaseColours } from '../jobs/colours.ts';
 import { closeJob, jobForTransition, unassignSpools } from '../jobs/handlers.ts';
 import { perTool, Tool } from '../jobs/materials.ts';
 import type { Job, Print, PrintMaterial } from '../model.ts';
@@ -194,12 +195,12 @@ export function finishCopy(
 
 /** Returns the copy of a print that has just ended to the queue. It gets its reservation back even if that overbooks. */
 export function requeueCopy(draft: Draft, job: Job, print: Print, at: number): CommandResult {
-  const next = {
+  const next = releaseColours(draft, {
     ...job,
     ...unassignSpools(draft, job, ({ retired }) => retired),
     running: job.running - 1,
     print: lastPrintOf(draft, job.id)?.id ?? null,
-  };
+  });
   releaseWaiting(draft, job);
   reserveWaiting(draft, next);
   updateJobStatus(draft, next, at);
@@ -268,7 +269,7 @@ export const failJob = command(
       closeJob(draft, after, 'Cancelled', meta.at);
       return accept(job.id);
     }
-    const next = { ...after, copies: job.copies - 1 };
+    const next = releaseColours(draft, { ...after, copies: job.copies - 1 });
     releaseWaiting(draft, job);
     reserveWaiting(draft, next);
     updateJobStatus(draft, next, meta.at);

@@ -6,6 +6,7 @@ import { z } from 'zod';
 import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { newRecord } from '../fields.ts';
+import { keepColours } from '../jobs/colours.ts';
 import { jobForTransition } from '../jobs/handlers.ts';
 import { materialsFor, perTool, Tool } from '../jobs/materials.ts';
 import type { Job, LibraryFile, Printer, PrintMaterial } from '../model.ts';
@@ -21,7 +22,7 @@ import { acceptanceKey, type Blocker, type BlockerCode, isHard } from '../prefli
 import { factsIn } from '../preflight/facts.ts';
 import { isPrintingElsewhere } from '../preflight/filament.ts';
 import type { Choice } from '../preflight/mapping.ts';
-import { type Preflight, preflight } from '../preflight/preflight.ts';
+import { mappedContent, type Preflight, preflight } from '../preflight/preflight.ts';
 import { ById, command, isResult, notFound, refuse, retired } from '../handler.ts';
 import { load, mount, slotOf, unload } from '../printers/slots.ts';
 import { Slots } from '../quantities.ts';
@@ -237,7 +238,10 @@ function createPrint(
 ): CommandResult {
   const { operator, workstation } = meta.actor;
   const id = draft.newId('prints');
-  const started: Job = { ...job, status: 'Running', print: id, running: job.running + 1 };
+  const kept = isFromV1(meta)
+    ? job
+    : keepColours(job, checked.requirements.variant, id, mappedContent(factsIn(draft), printer, checked));
+  const started: Job = { ...kept, status: 'Running', print: id, running: job.running + 1 };
   draft.put('jobs', started);
   // Keeping a record must not put a printer back into service.
   const state = isFromV1(meta) && printer.state === 'maintenance' ? 'maintenance' : 'ready';

@@ -2,6 +2,7 @@ import { editSchema, omitUndefined } from '../fields.ts';
 import { accept, command } from '../handler.ts';
 import { DEFAULT_SETTINGS, settingsFields } from './schema.ts';
 import { logAccessEvent } from '../access/events.ts';
+import { applyShopColours } from '../jobs/colours.ts';
 import { editConfirmation } from '../printers/connected.ts';
 import { byId } from '../text.ts';
 
@@ -13,6 +14,7 @@ export const editSettings = command(
     const current = draft.get('settings', DEFAULT_SETTINGS.id) ?? DEFAULT_SETTINGS;
     const next = { ...current, ...omitUndefined(fields) };
     draft.put('settings', next);
+    if (next.anyColour !== current.anyColour) applyShopColours(draft);
     if (next.approvalRequired !== current.approvalRequired)
       logAccessEvent(draft, meta, next.approvalRequired ? 'approval.enable' : 'approval.disable');
     if (next.v1Enabled !== current.v1Enabled)

@@ -22,6 +22,10 @@ export const settingsFields = {
     description:
       'If false, connected printers are only monitored: nothing is uploaded, started, stopped or deleted.',
   }),
+  anyColour: input(z.boolean().default(false), {
+    description:
+      "If true, a file's colours are only preferences. It also applies to jobs that have not started, but not to a colour that a person chose.",
+  }),
   dispatchPaused: managed(z.boolean().default(false), {
     description: 'If true, nothing starts automatically.',
   }),

@@ -226,7 +226,7 @@ export class Draft {
     this.#set(change);
   }
 
-  /** Writes a job that was re-ranked to make room for another. The change is left out of the activity log. */
+  /** Writes a job that only follows another change, such as a move. It is left out of the activity log. */
   shift(job: Job): void {
     this.#set({ table: 'jobs', id: job.id, entity: job });
   }

@@ -1,0 +1,182 @@
+/**
+ * Decides which colours a job requires: its file's unless the job or the shop allows any, a person's, and those of its
+ * first copy. The result is in `materials`, so nothing else needs to know these rules.
+ */
+import { sharedColour } from '../filaments/matching.ts';
+import { settingsIn } from '../printers/connected.ts';
+import type { Content } from '../printers/slot-states.ts';
+import { hasColour } from '../preflight/filament.ts';
+import type { Draft } from '../state/draft.ts';
+import { byId, type Id } from '../text.ts';
+import { type GivenMaterials, type MaterialFields, withMaterials } from './materials.ts';
+import type { Job, JobMaterial } from './schema.ts';
+import { askedMaterials, jobToolsOf, statedColour, type Variant } from './variants.ts';
+
+type PlateRef = Pick<Job, 'fileId' | 'plateIndex'>;
+type ColourFields = MaterialFields & Pick<Job, 'anyColour' | 'ownColourRule' | 'askedColours'>;
+
+/** The colours that a plate states, by tool. */
+export function fileColours(draft: Draft, { fileId, plateIndex }: PlateRef): ReadonlyMap<number, string> {
+  const plate = draft.get('files', fileId ?? '')?.plates.find(({ index }) => index === plateIndex);
+  return new Map(
+    plate?.filaments.flatMap((filament) => {
+      const colour = statedColour(filament);
+      return colour === null ? [] : [[filament.tool, colour] as const];
+    }),
+  );
+}
+
+/** What a create or edit command says about colours. `materials` has the tools that the job will have. */
+type Request = Readonly<{
+  anyColour?: boolean | null | undefined;
+  colour?: string | null | undefined;
+  materials?: GivenMaterials | undefined;
+}>;
+
+/**
+ * Completes the colours of a new or edited job.
+ * @param next the job's plate and materials after the command
+ */
+export function resolveColours(
+  draft: Draft,
+  next: PlateRef & MaterialFields,
+  request: Request,
+  job?: Job,
+): ColourFields {
+  const stated = fileColours(draft, next);
+  const current = job?.fileId === next.fileId && job.plateIndex === next.plateIndex ? job : undefined;
+  const anyColour = job?.anyColour ?? settingsIn(draft).anyColour;
+  const overridden: number[] = [];
+  const materials = next.materials.map((resolved): JobMaterial => {
+    const { tool, spool } = resolved;
+    const ofFile = { colour: stated.get(tool) ?? null, colourRequired: stated.has(tool) && !anyColour };
+    const old = current?.materials.find((one) => one.tool === tool);
+    const given = request.materials?.find((one, position) => (one.tool ?? position) === tool);
+    const { colour, colourRequired } = old ?? ofFile;
+    const entry =
+      given !== undefined && given.colour === undefined && next.fileId !== null
+        ? { ...resolved, colour, colourRequired: given.colourRequired ?? colourRequired }
+        : resolved;
+    const isTyped = given
+      ? Boolean(given.colour) && given.colourRequired === undefined
+      : Boolean(request.colour) && request.colour !== old?.colour;
+    const isChanged = isTyped || entry.colour !== colour || entry.colourRequired !== colourRequired;
+    const isOfFile = entry.colour === ofFile.colour;
+    // Whoever assigns a spool has chosen its colour.
+    if (spool !== null)
+      return isOfFile || (!isChanged && spool !== old?.spool) ? { ...entry, colourRequired: false } : entry;
+    if (!isChanged) return old?.spool ? { ...entry, colourRequired: !isOfFile || !anyColour } : entry;
+    if (stated.has(tool) && (isOfFile || entry.colour === null)) overridden.push(tool);
+    return entry;
+  });
+  const isStillKept = ({ tool }: Pick<JobMaterial, 'tool'>) => {
+    const [before, after] = [current?.materials, materials].map((list) =>
+      list?.find((one) => one.tool === tool),
+    );
+    return after?.colourRequired === true && after.colour === before?.colour;
+  };
+  const fields: ColourFields = {
+    ...withMaterials(materials),
+    anyColour: overridden.length > 0 ? materials.every((entry) => !entry.colourRequired) : anyColour,
+    ownColourRule: overridden.length > 0 || (job?.ownColourRule ?? false),
+    askedColours: current?.askedColours.filter(isStillKept) ?? [],
+  };
+  if (request.anyColour === undefined) return fields;
+  const allowsAny = request.anyColour ?? settingsIn(draft).anyColour;
+  // Only an explicit yes gives up the colour of the first copy.
+  const isReleased = request.anyColour === true;
+  const isAffected = ({ tool, colour }: JobMaterial) =>
+    request.anyColour !== null ||
+    (colour === stated.get(tool) && !fields.askedColours.some((asked) => asked.tool === tool));
+  return {
+    ...withMaterials(
+      (isReleased ? askedMaterials(fields) : fields.materials).map((entry) =>
+        isAffected(entry) ? { ...entry, colourRequired: !allowsAny && entry.spool === null } : entry,
+      ),
+    ),
+    anyColour: allowsAny,
+    ownColourRule: request.anyColour !== null,
+    askedColours: isReleased ? [] : fields.askedColours,
+  };
+}
+
+/** The job's prints that have made, or are making, a copy. */
+const copiesOf = (draft: Draft, job: Id) =>
+  [...draft.printsOf(job)].filter(({ outcome }) => outcome === 'running' || outcome === 'done');
+
+/** Applies the shop's setting to the colours that come from the job's file. A job that has a copy keeps its colours. */
+export function followShop(draft: Draft, job: Job): Job {
+  const { anyColour } = settingsIn(draft);
+  if (job.ownColourRule || job.anyColour === anyColour || copiesOf(draft, job.id).length > 0) return job;
+  const stated = fileColours(draft, job);
+  const materials = job.materials.map((entry) =>
+    entry.spool === null && entry.colour === stated.get(entry.tool)
+      ? { ...entry, colourRequired: !anyColour }
+      : entry,
+  );
+  return { ...job, anyColour, materials };
+}
+
+/** Call it when the shop's setting has changed. */
+export function applyShopColours(draft: Draft): void {
+  for (const job of [...draft.openJobs()].sort((a, b) => byId(a.id, b.id))) {
+    const next = followShop(draft, job);
+    if (next !== job) draft.shift(next);
+  }
+}
+
+/**
+ * Makes the colours in which a copy starts required for the rest. A colour that a person accepts for a later copy is
+ * an exception, and changes nothing.
+ * @param job as it was before the start
+ * @param contentOf what one of the variant's tools prints from
+ */
+export function keepColours(
+  job: Job,
+  variant: Variant,
+  print: Id,
+  contentOf: (tool: number) => Content | null,
+): Job {
+  const isFirst = job.running + job.done === 0;
+  const jobTools = jobToolsOf(job, variant);
+  const askedColours = [...job.askedColours];
+  const materials = job.materials.map((entry) => {
+    const { tool, colour, colourRequired, spool } = entry;
+    const content = contentOf(variant.materials[jobTools.indexOf(tool)]?.tool ?? -1);
+    if (spool !== null || !content?.colour) return entry;
+    if (colourRequired && (!isFirst || hasColour(colour ?? '', content))) return entry;
+    if (!askedColours.some((asked) => asked.tool === tool))
+      askedColours.push({ tool, colour, colourRequired, print });
+    return { ...entry, colour: sharedColour({ ...content, colour: content.colour }), colourRequired: true };
+  });
+  const isChanged = materials.some((entry, position) => entry !== job.materials[position]);
+  return isChanged ? { ...job, ...withMaterials(materials), askedColours } : job;
+}
+
+/** Gives the job back the colours that it asked for, unless a copy in the kept colour exists or is printing. */
+export function releaseColours(draft: Draft, job: Job): Job {
+  if (job.askedColours.length === 0) return followShop(draft, job);
+  const copies = copiesOf(draft, job.id);
+  const kept = job.askedColours.filter(({ print }) => copies.some(({ id }) => byId(id, print) >= 0));
+  const released = job.askedColours.filter((asked) => !kept.includes(asked));
+  const materials = askedMaterials({ materials: job.materials, askedColours: released });
+  return followShop(draft, { ...job, ...withMaterials(materials), askedColours: kept });
+}
+
+/** For an undo: the `restored` job keeps the colours of the `current` one for as long as another copy has them. */
+export function restoreColours(draft: Draft, restored: Job, current: Job): Job {
+  if (restored.askedColours.length >= current.askedColours.length) return releaseColours(draft, restored);
+  const { askedColours } = current;
+  const materials = restored.materials.map((entry) => {
+    const isKept = askedColours.some(({ tool }) => tool === entry.tool);
+    return (isKept ? current.materials.find(({ tool }) => tool === entry.tool) : undefined) ?? entry;
+  });
+  return releaseColours(draft, { ...restored, ...withMaterials(materials), askedColours });
+}
+
+/** Whether two lists differ in nothing but their colours, which may change while a copy prints. */
+export const differOnlyInColour = (a: readonly JobMaterial[], b: readonly JobMaterial[]): boolean =>
+  a.length === b.length &&
+  a.every((entry, position) =>
+    (['tool', 'material', 'weightMg', 'spool'] as const).every((name) => entry[name] === b[position]?.[name]),
+  );
