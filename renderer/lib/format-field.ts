@@ -14,7 +14,17 @@ const HIDDEN_FIELDS: Readonly<Record<LoggedTable, ReadonlySet<string>>> = {
   spools: new Set(['id', 'createdAt']),
   printers: new Set(['id', 'createdAt']),
   tasks: new Set(['id', 'createdAt', 'sinceAt', 'sinceSeconds', 'log']),
-  jobs: new Set(['id', 'createdAt', 'rank', 'orderDueAt', 'submittedBy', 'failedStarts']),
+  jobs: new Set([
+    'id',
+    'createdAt',
+    'rank',
+    'orderDueAt',
+    'submittedBy',
+    'failedStarts',
+    'anyColour',
+    'ownColourRule',
+    'askedColours',
+  ]),
   prints: new Set(['id', 'earlier', 'rejects', 'recordOnly']),
 };
 

@@ -91,6 +91,21 @@ describe('planDispatch', () => {
     expect(starts()).toEqual(['A P1 next', 'A P2 next']);
   });
 
+  it('plans all copies of a job in the colour of the first', () => {
+    automateP2().do(
+      spool('Red', {}, { colour: 'Red' }),
+      { type: 'spool.move', id: 'S2' },
+      { type: 'spool.move', id: 'Red', printer: 'P2', slot: 1 },
+      fileJob('A', { copies: 3, anyColour: true }),
+    );
+    expect(starts()).toEqual(['A P1 next']);
+    const black = [{ spool: 'S2' }];
+    expect(drain(todo(input())).spoolChanges).toMatchObject([{ printer: 'P2', loads: black }]);
+    expect(drain(forecast(input())).timelines.get('P2')?.[0]?.loads).toMatchObject(black);
+    expect(shop.do(dispatch(shop, 'A', 'P1')).try(dispatch(shop, 'A', 'P2')).ok).toBe(false);
+    expect(starts()).toEqual([]);
+  });
+
   it('gives every other print to a job that has waited for a week', () => {
     shop.do(fileJob('A'), fileJob('B'));
     wait(8 * DAY);

@@ -23,6 +23,7 @@ type Options = Readonly<{
   /** Milligrams per material. */
   grams?: number[];
   colour?: string;
+  anyColour?: true;
   spool?: string;
   printer?: string;
   priority?: keyof typeof PRIORITIES;
@@ -55,6 +56,7 @@ export function addJobCreation(jobs: Command, context: CliContext): void {
     .addOption(aliasOf('grams', gramsListOption('--weight <grams>', '')))
     .option('--colour <name>', 'require this colour')
     .addOption(aliasOf('colour', '--color <name>'))
+    .option('--any-colour', "accept another colour than the file's")
     .option('--spool <id>', 'require this spool')
     .addOption(aliasOf('spool', '--filament <id>'))
     .option('--printer <printer>', 'require this printer')
@@ -93,6 +95,7 @@ async function addJob(context: CliContext, path: string | undefined, options: Op
     copies,
     parts,
     partsPerPlate,
+    anyColour: options.anyColour,
     dueAt,
     customer,
     note,

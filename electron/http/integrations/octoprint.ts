@@ -147,6 +147,9 @@ function registerUploads(app: FastifyInstance): void {
   });
 }
 
+/** The name is all that every slicer lets a sender type. */
+const ANY_COLOUR = /(?<![a-z])any[ _-]?colou?r(?![a-z])/i;
+
 function jobFor({ file, name }: UploadForm, requestedPlate: number | undefined): SingleInput {
   // G-code holds one plate, whichever number it had in the slicer.
   const plateIndex = file.format === '3mf' ? requestedPlate : undefined;
@@ -157,6 +160,7 @@ function jobFor({ file, name }: UploadForm, requestedPlate: number | undefined):
     fileId: file.id,
     ...(plateIndex && { plateIndex }),
     ...(material && { material }),
+    ...(ANY_COLOUR.test(name) && { anyColour: true }),
   };
 }
 

@@ -21,7 +21,7 @@ it('asks for each missing detail and puts the answers on the right plate and too
     {
       plateIndex: 2,
       materials: [
-        { tool: 0, material: 'PLA', weightMg: 100_000, colourRequired: false },
+        { tool: 0, material: 'PLA', weightMg: 100_000 },
         { tool: 3, material: 'PETG', weightMg: expect.closeTo(3_050, -2) as number },
       ],
     },

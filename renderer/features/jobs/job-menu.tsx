@@ -6,6 +6,7 @@ import {
   Check,
   CopyPlus,
   PackageX,
+  Palette,
   Pause,
   Pencil,
   Play,
@@ -22,6 +23,7 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { usePendingCommands } from '../../store/commands/pending-store.ts';
 import { selectAvailableMoves } from './optimistic-queue.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
+import { colourChoice } from './job-colour.tsx';
 import { isOpen } from './selectors.ts';
 import type { StartOption } from './queue-selectors.ts';
 import {
@@ -73,6 +75,7 @@ export function useJobMenu(job: Job): () => readonly MenuEntry[] {
       edit,
       ...(awaitsApproval(job) ? [] : startActions(translator, job, runCommand)),
       hold,
+      ...colourActions(translator, job, runCommand),
       ...moveActions(translator, job, runCommand),
       ...printActions(translator, job),
       ...rejectActions(translator, job),
@@ -134,6 +137,19 @@ function formatPrinterLabel(
 function spoolHint({ t }: Translator, start: StartOption): string {
   const spool = formatSpoolsToLoad(start);
   return spool === '' ? formatSpools(start.spools) : t('jobs.loadFirst', { spool });
+}
+
+function colourActions({ t }: Translator, job: Job, runCommand: Act): readonly MenuAction[] {
+  const anyColour = colourChoice(job);
+  if (anyColour === null) return [];
+  return [
+    {
+      label: t(anyColour ? 'materials.allowAnyColour' : 'materials.requireColour'),
+      icon: <Palette aria-hidden size={ICON_SIZE} />,
+      needs: job.running > 0 ? 'jobs.manage' : 'job.edit',
+      run: () => runCommand({ type: 'job.edit', id: job.id, anyColour }, `job:${job.id}`),
+    },
+  ];
 }
 
 /** Cancelled jobs cannot be reopened. */

@@ -14,6 +14,7 @@ import { useReplica } from '../../store/replica/replica-store.ts';
 import { formatJobWeight } from '../../lib/format-job.ts';
 import { isOpen, formatJobPrinters, materialsPrinting } from './selectors.ts';
 import { JobActions } from './job-actions.tsx';
+import { AnyColourButton, ColourNote } from './job-colour.tsx';
 import { DueDate, JobBadges } from './job-badges.tsx';
 import { type SortableJob, useSortableJob } from './queue/use-sortable-job.tsx';
 import { JobThumbnail } from '../files/thumbnail.tsx';
@@ -110,6 +111,7 @@ const Cells = memo(function Cells({ job, actions: Actions }: Readonly<{ job: Job
       </td>
       <td role="cell" className="job-spool">
         <JobSpool job={job} />
+        <AnyColourButton job={job} />
       </td>
       <td role="cell" className="job-weight end">
         {formatJobWeight(translator, job)}
@@ -134,6 +136,7 @@ export function JobSpool({ job }: Readonly<{ job: Job }>) {
       {(printed.length > 0 ? printed : [job.materials]).map((materials, position) => (
         <MaterialChips key={position} materials={materials} />
       ))}
+      <ColourNote job={job} />
     </span>
   );
 }

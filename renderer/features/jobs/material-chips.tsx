@@ -24,8 +24,7 @@ export function MaterialChips({ materials }: Readonly<{ materials: readonly Show
   if (only.spool !== null) return <SpoolLabel id={only.spool} />;
   return (
     <span className="product" title={formatMaterialNeed(translator, only)}>
-      {only.colour && <Swatch colour={only.colour} />}
-      <span className="truncate">{formatMaterial(translator, only)}</span>
+      <Wanted {...only} />
     </span>
   );
 }
@@ -35,11 +34,31 @@ function Chip(material: ShownMaterial) {
   const filament = useReplica(({ tables }) =>
     tables.filaments.get(tables.spools.get(material.spool ?? '')?.filament ?? ''),
   );
-  const shown = filament ?? material;
   return (
     <span className="product" title={formatMaterialNeed(translator, material)}>
-      {shown.colour && <Swatch hex={filament?.hex} more={filament?.moreHexes} colour={shown.colour} />}
-      <span className="truncate">{formatMaterial(translator, shown)}</span>
+      {filament ? (
+        <>
+          <Swatch hex={filament.hex} more={filament.moreHexes} colour={filament.colour} />
+          <span className="truncate">{formatMaterial(translator, filament)}</span>
+        </>
+      ) : (
+        <Wanted {...material} />
+      )}
     </span>
+  );
+}
+
+/** A colour that is only preferred is left out, because another may print. */
+function Wanted({ material = null, colour = null, colourRequired }: ShownMaterial) {
+  const translator = useTranslator();
+  if (colour !== null && colourRequired === false)
+    return (
+      <span className="truncate">{translator.t('materials.inAnyColour', { material: material ?? '' })}</span>
+    );
+  return (
+    <>
+      {colour && <Swatch colour={colour} />}
+      <span className="truncate">{formatMaterial(translator, { material, colour })}</span>
+    </>
   );
 }

@@ -57,6 +57,11 @@ export function ShopSettings() {
         name={t('settings.shop.printerControl')}
         description={t('settings.shop.printerControlDescription')}
       />
+      <ShopToggle
+        setting="anyColour"
+        name={t('materials.anyColour')}
+        description={t('settings.shop.anyColourDescription')}
+      />
       <SettingsRow name={t('schedule.dispatch')} description={t('schedule.settings.summary')}>
         <DispatchSettingsButton />
       </SettingsRow>
@@ -68,7 +73,7 @@ export function ShopSettings() {
 }
 
 type ShopToggleProps = Readonly<{
-  setting: 'approvalRequired' | 'v1Enabled' | 'printerControl';
+  setting: 'approvalRequired' | 'v1Enabled' | 'printerControl' | 'anyColour';
   name: string;
   description: string;
 }>;

@@ -174,6 +174,17 @@ export function restoreColours(draft: Draft, restored: Job, current: Job): Job {
   return releaseColours(draft, { ...restored, ...withMaterials(materials), askedColours });
 }
 
+/** Gives a job that replaces some of the parts of `original` the colours in which the others were printed. */
+export function matchColours(draft: Draft, id: Id, original: Job): void {
+  const job = draft.get('jobs', id);
+  if (job === undefined) return;
+  const materials = job.materials.map((entry, position) => {
+    const printed = original.materials[position];
+    return printed?.spool === null ? printed : entry;
+  });
+  draft.put('jobs', { ...job, ...withMaterials(materials), ownColourRule: true });
+}
+
 /** Whether two lists differ in nothing but their colours, which may change while a copy prints. */
 export const differOnlyInColour = (a: readonly JobMaterial[], b: readonly JobMaterial[]): boolean =>
   a.length === b.length &&

@@ -44,7 +44,7 @@ describe('a job from a file', () => {
       nozzleUm: 400,
       estimateSeconds: 3_600,
       partsPerPlate: 12,
-      materials: [{ material: 'PLA', colour: '#000000', colourRequired: false, weightMg: 100 * G }],
+      materials: [{ material: 'PLA', colour: '#000000', colourRequired: true, weightMg: 100 * G }],
     });
   });
 

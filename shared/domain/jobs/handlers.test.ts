@@ -49,7 +49,10 @@ describe('a job without an assigned spool', () => {
 
 describe('copies', () => {
   it('can print in parallel, and the last one completes the job', () => {
-    const fixture = shop().do(job('A', { copies: 3 }), start('A', 'P1', 'S1'), start('A', 'P2', 'S2'));
+    const fixture = shop().do(job('A', { copies: 3 }), start('A', 'P1', 'S1'), {
+      ...start('A', 'P2', 'S2'),
+      anyway: true,
+    });
     expect(fixture.job('A')).toMatchObject({ status: 'Running', running: 2, done: 0 });
     expect(fixture.refusal({ type: 'job.finish', id: 'A' })).toEqual({
       code: 'choiceRequired',
@@ -93,7 +96,10 @@ describe('copies', () => {
   });
 
   it('are cancelled with the job, recording the given usage', () => {
-    const fixture = shop().do(job('A', { copies: 3 }), start('A', 'P1', 'S1'), start('A', 'P2', 'S2'));
+    const fixture = shop().do(job('A', { copies: 3 }), start('A', 'P1', 'S1'), {
+      ...start('A', 'P2', 'S2'),
+      anyway: true,
+    });
     const cancel = { type: 'job.cancel', id: 'A' } as const;
     expect(code(fixture.refusal({ ...cancel, used: [{ print: 'P-0009', usedMg: 1 }] }))).toBe('notOfJob');
     fixture.do({ ...cancel, used: [{ print: 'P-0002', usedMg: 40 * G }] });

@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { accept, ById, command, notFound, refuse } from '../handler.ts';
 import { withoutDeletedFiles } from '../jobs/files.ts';
+import { matchColours } from '../jobs/colours.ts';
 import { adjustOpenJobs, repeatJob, unassignSpools } from '../jobs/handlers.ts';
 import { countParts, expectedParts, finishedOutcome, goodPartsOn } from '../jobs/parts.ts';
 import { availableOn, releaseWaiting, reserveWaiting, waitingCopies } from '../jobs/reservations.ts';
@@ -60,7 +61,9 @@ function rejectArchived(draft: Draft, job: Job, requested: number | undefined, m
   const spares = Math.max(0, goodParts - (job.parts ?? goodParts));
   if (parts <= spares) return accept(id);
   const replacement = repeatJob.handle(draft, { job: id, parts: parts - spares }, meta);
-  return replacement.ok ? { ...replacement, id, ids: [id, replacement.id] } : replacement;
+  if (!replacement.ok) return replacement;
+  matchColours(draft, replacement.id, job);
+  return { ...replacement, id, ids: [id, replacement.id] };
 }
 
 /** Sets how many of an archived job's parts are bad. The rest are good. */

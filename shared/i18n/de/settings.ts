@@ -10,6 +10,8 @@ export const settings: Translation<typeof english> = {
     printerControl: 'Druckersteuerung',
     printerControlDescription:
       'Ist sie aus, werden verbundene Drucker nur überwacht. Nichts wird hochgeladen, gestartet oder gestoppt.',
+    anyColourDescription:
+      'Aufträge dürfen in einer anderen Farbe als in ihrer Datei gedruckt werden. Eine von Hand gewählte Farbe bleibt erforderlich.',
     timeZone: 'Zeitzone',
     timeZoneDescription:
       'Ein Auftrag mit Fälligkeitsdatum ist nach Mitternacht in dieser Zeitzone überfällig. Bestehende Termine verschieben sich nicht.',

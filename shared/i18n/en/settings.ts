@@ -8,6 +8,8 @@ export const settings = {
     printerControl: 'Printer control',
     printerControlDescription:
       'When off, connected printers are only monitored. Nothing is uploaded, started or stopped.',
+    anyColourDescription:
+      'Jobs may print in another colour than their file’s. A colour that a person chose is still required.',
     timeZone: 'Time zone',
     timeZoneDescription:
       'A job that is due on a date is late after midnight in this time zone. Existing deadlines do not move.',

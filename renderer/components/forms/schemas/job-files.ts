@@ -39,8 +39,13 @@ export const PLATE_FIELDS: ReadonlySet<string> = new Set<keyof ReturnType<typeof
 ]);
 
 /** The form values for a plate. What its file does not state is blank. */
-export function plateValues(file: LibraryFile, plate: Plate, decimal: DecimalSeparator): Values {
-  const job = jobFromFile(file, plate);
+export function plateValues(
+  file: LibraryFile,
+  plate: Plate,
+  decimal: DecimalSeparator,
+  anyColour: boolean,
+): Values {
+  const job = jobFromFile(file, plate, anyColour);
   return {
     file: job.file,
     fileId: job.fileId,

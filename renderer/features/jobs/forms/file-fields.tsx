@@ -22,7 +22,7 @@ const formatOption = ({ millimetres }: Translator, name: string, { printerModel,
   [name, printerModel, nozzleUm && millimetres(nozzleUm)].filter(Boolean).join(' · ');
 
 /** A job's name and library files. Choosing a file or a plate fills in the rest of the form. */
-export function FileFields() {
+export function FileFields({ anyColour }: Readonly<{ anyColour: boolean }>) {
   const translator = useTranslator();
   const { t, number, duration, locale } = translator;
   const { decimal } = useSchemas();
@@ -42,7 +42,9 @@ export function FileFields() {
     const chosen = table.get(id);
     const plate = chosen && findPlate(chosen, index);
     // A spool that was chosen first stays chosen.
-    const values = plate ? { ...plateValues(chosen, plate, decimal), spool: getValues('spool') } : NO_FILE;
+    const values = plate
+      ? { ...plateValues(chosen, plate, decimal, anyColour), spool: getValues('spool') }
+      : NO_FILE;
     for (const [name, value] of Object.entries(values)) setValue(name, value, { shouldDirty: true });
     clearErrors(Object.keys(values));
   };

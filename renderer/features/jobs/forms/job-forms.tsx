@@ -3,6 +3,7 @@ import type { Job } from '../../../../shared/domain/model.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { isOpen } from '../selectors.ts';
 import { pickChanged } from '../../../components/forms/pick-changed.ts';
+import { settingsOf } from '../../../../shared/domain/settings/schema.ts';
 import { CommandForm } from '../../../components/forms/command-form.tsx';
 import { jobDefaults } from '../../../components/forms/schemas/defaults.ts';
 import { TextField } from '../../../components/forms/fields.tsx';
@@ -28,6 +29,7 @@ export function NewJob({ printer, spool, fileId = '', plateIndex }: NewJobProps)
   const { t } = useTranslator();
   const { jobCreate, decimal } = useSchemas();
   const file = useReplica(({ tables }) => tables.files.get(fileId));
+  const anyColour = useReplica(({ tables }) => settingsOf(tables).anyColour);
   const plate = file && findPlate(file, plateIndex);
   return (
     <CommandForm
@@ -36,14 +38,14 @@ export function NewJob({ printer, spool, fileId = '', plateIndex }: NewJobProps)
       schema={jobCreate}
       defaults={{
         ...jobDefaults(decimal, null),
-        ...(plate && plateValues(file, plate, decimal)),
+        ...(plate && plateValues(file, plate, decimal, anyColour)),
         printer: printer ?? '',
         spool: spool ?? '',
         id: '',
       }}
       command={(body) => ({ type: 'job.create', ...withoutDerivedCopies(body) })}
     >
-      <FileFields />
+      <FileFields anyColour={anyColour} />
       <MaterialFields />
       <PartsFields />
       <OrderFields priority={0}>
@@ -77,7 +79,7 @@ export function EditJob({ job }: Readonly<{ job: Job }>) {
         return { type: 'job.edit', id, ...pickChanged(withoutDerivedCopies(body), touched) };
       }}
     >
-      <FileFields />
+      <FileFields anyColour={job.anyColour} />
       <MaterialFields />
       <PartsFields job={id} />
       <OrderFields priority={job.priority} />
