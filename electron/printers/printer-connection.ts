@@ -3,6 +3,7 @@ import { CONTROLS } from '../../shared/contract/controls.ts';
 import { CONTROL_ACTIONS, type ControlRequest } from '../../shared/contract/printer-control.ts';
 import {
   faultDetail,
+  type NewAddress,
   NO_CONNECTION_STATUS,
   OFFLINE_REPORT,
   type PrinterReport,
@@ -97,6 +98,13 @@ export class PrinterConnection {
     if (this.#session !== null && ++this.#silentTicks === SILENT_TICKS) this.#update({ silent: true });
   }
 
+  /** Shows where the printer was found, until it connects. */
+  offer(newAddress: NewAddress | null): void {
+    if (this.#session !== null) return;
+    this.#reading = { ...this.#reading, newAddress };
+    this.#publish(this.#reading);
+  }
+
   /** Skips the backoff. */
   retry(): void {
     this.#supervisor.retry();
@@ -179,6 +187,7 @@ export class PrinterConnection {
     this.#silentTicks = 0;
     this.#update({
       connected: true,
+      newAddress: null,
       camera: camera !== null || typeof this.#record()?.cameraUrl === 'string',
       simulated: /simulated/i.test(info.version ?? ''),
       controls: CONTROL_ACTIONS.filter((action) => controls[action] !== undefined),
@@ -195,7 +204,8 @@ export class PrinterConnection {
       else this.#ports.log.error({ err: cause }, `Could not connect to printer ${this.#id}.`);
     }
     this.#session = null;
-    this.#reading = { ...DISCONNECTED, report: { ...OFFLINE_REPORT, problem } };
+    const { newAddress } = this.#reading;
+    this.#reading = { ...DISCONNECTED, newAddress, report: { ...OFFLINE_REPORT, problem } };
     this.#publish(this.#reading);
     this.#loop.disconnected(problem);
   }

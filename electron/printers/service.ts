@@ -17,7 +17,7 @@ import type { ConnectionSettings } from '../../shared/domain/printers/connection
 import { hasLiveAttempt } from '../../shared/domain/prints/schema.ts';
 import type { CommandResult } from '../../shared/domain/results.ts';
 import { settingsOf } from '../../shared/domain/settings/schema.ts';
-import { normaliseCameraAddress } from '../../shared/drivers/address.ts';
+import { hostOf, normaliseCameraAddress, withHost } from '../../shared/drivers/address.ts';
 import type { Printers, StatusListener } from '../api/printers-interface.ts';
 import { type ChangeBatch, Unavailable } from '../api/workstation-interface.ts';
 import type { Channel } from '../cluster/transport/channel.ts';
@@ -25,8 +25,9 @@ import { type CameraRoute, Cameras } from './cameras/cameras.ts';
 import { CameraMessage } from './cameras/messages.ts';
 import { networkError } from './drivers/address.ts';
 import { DriverError } from './drivers/driver.ts';
+import { AddressFinder } from './address-finder.ts';
 import { Assigner } from './assigner.ts';
-import { applyManifest, dialInput, dialPrinter, tryConnection } from './dialer.ts';
+import { applyManifest, dialInput, dialMoved, dialPrinter, mustProve, tryConnection } from './dialer.ts';
 import { Dispatcher } from './dispatcher.ts';
 import { PrinterConnection, type ConnectionPorts } from './printer-connection.ts';
 import { monitorDelay } from './ownership.ts';
@@ -43,6 +44,8 @@ const FAILOVER_MS = 5_000;
 /** A cancellation that takes longer to commit is sent to the printer directly. */
 const COMMIT_MS = 1_000;
 const MAX_TESTS = 16;
+/** How long a printer has to prove itself at a new address. Clients give up on a request after 10 s. */
+const PROOF_MS = 7_000;
 
 export type ServicePorts = Omit<ConnectionPorts, 'submit' | 'lastReport' | 'mustWaitForHost'> &
   Readonly<{
@@ -70,6 +73,7 @@ export class PrinterService implements Printers {
   readonly #cameras: Cameras;
   readonly #recordings: Recordings;
   readonly #assigner: Assigner;
+  readonly #finder: AddressFinder;
   readonly #dispatcher: Dispatcher;
   readonly #sendControl: (id: string, request: ControlRequest) => Promise<null>;
   /** The stored connections of all the shop's printers. */
@@ -120,6 +124,16 @@ export class PrinterService implements Printers {
       probe: definePrinterRequest(channel, 'probe', z.int(), z.boolean(), (id, revision) =>
         this.#probe(id, revision),
       ),
+    });
+    this.#finder = new AddressFinder({
+      records: this.#records,
+      problemOf: (id) => {
+        const [, reading] = this.#bestReading(id) ?? [];
+        return reading?.connected === false ? (reading.report.problem?.code ?? null) : null;
+      },
+      discover: ports.discover,
+      proves: (id, url) => this.#proves(id, url),
+      onResult: (id, address) => this.#connections.get(id)?.offer(address),
     });
     this.#dispatcher = new Dispatcher({
       ...ports,
@@ -217,12 +231,28 @@ export class PrinterService implements Printers {
 
   async setConnection(id: string, input: ConnectionInput | null, author?: Author): Promise<CommandResult> {
     if (input === null) return this.#ports.submit({ type: 'printer.disconnect', id }, author);
-    const { url, ...settings } = applyManifest(this.#ports, input);
+    const { url, samePrinter, ...settings } = applyManifest(this.#ports, input);
     const cameraUrl = input.cameraUrl && normaliseCameraAddress(input.cameraUrl);
     // The rules cannot check this: refused commands are logged too, and a bad address may contain a password.
     if (url === null || (input.cameraUrl && cameraUrl === null))
       return refuse({ code: 'badAddress', params: { field: url === null ? 'url' : 'cameraUrl' } });
+    const stored = this.#ports.shop().printers.get(id)?.connection;
+    if (stored && mustProve(stored, { ...settings, url, samePrinter })) {
+      if (await this.#proves(id, url, settings.secret)) {
+        const camera = cameraUrl === undefined ? stored.cameraUrl : cameraUrl;
+        const hasMovedToo = camera !== null && hostOf(camera) === hostOf(stored.url);
+        const moved = { url, cameraUrl: hasMovedToo ? withHost(camera, hostOf(url)) : camera };
+        return this.#ports.saveConnection({ ...settings, ...moved, id, provenAt: stored.revision }, author);
+      }
+      if (samePrinter) return refuse({ code: 'notSamePrinter', params: { printer: id } });
+    }
     return this.#ports.saveConnection({ ...settings, id, url, cameraUrl }, author);
+  }
+
+  /** Whether the printer that was pinned answers at another address. */
+  async #proves(id: string, url: string, secret?: string): Promise<boolean> {
+    const signal = AbortSignal.any([this.#stopping.signal, AbortSignal.timeout(PROOF_MS)]);
+    return (await tryConnection(dialMoved(this.#ports, id, url, secret), signal)).ok;
   }
 
   async test(input: ConnectionInput, id?: string): Promise<ConnectionTest> {
@@ -409,5 +439,9 @@ export class PrinterService implements Printers {
   #wake(): void {
     for (const connection of this.#connections.values()) connection.wake();
     void this.#ports.journal.flush(this.#ports);
+    const { self, log } = this.#ports;
+    this.#finder
+      .tick([...this.#records].flatMap(([id, { owner }]) => (owner === self ? id : [])))
+      .catch((err: unknown) => log.warn({ err }, 'Could not look for missing printers.'));
   }
 }

@@ -53,6 +53,7 @@ export class StatusStore {
       const status: PrinterStatus = {
         ...last,
         ...(reading?.connected === false && { state: 'offline', problem: reading.report.problem }),
+        newAddress: reading?.newAddress ?? null,
         printer,
         owner,
         uploadProgress: null,

@@ -42,7 +42,7 @@ export const ConnectionInput = z
       .nullish()
       .meta({
         description:
-          'The API key, password or access code; empty for none. If omitted, the stored one is kept unless the kind or address changes.',
+          'The API key, password or access code; empty for none. If omitted, the stored one is kept unless the kind changes, or the address does and the printer cannot prove its identity there.',
       }),
     serial: z
       .string()
@@ -51,6 +51,9 @@ export const ConnectionInput = z
       .meta({ description: 'For the kinds that take one. By default it is read from the printer.' }),
     retrust: z.boolean().optional().meta({
       description: 'Forgets the pinned identity and certificate of a printer that was replaced or reset.',
+    }),
+    samePrinter: z.boolean().optional().meta({
+      description: 'Refuses a new address, and changes nothing, unless the same printer answers there.',
     }),
     cameraUrl: z
       .url({ protocol: /^https?$/ })

@@ -1,6 +1,7 @@
 /** Live printer data. It travels outside the log, and the latest value wins. Null means "not reported". */
 import { z } from 'zod';
-import { PRINTER_PROBLEMS } from '../domain/printers/connection.ts';
+import { MAX_ADDRESS, PRINTER_PROBLEMS } from '../domain/printers/connection.ts';
+import { Marks } from '../domain/printers/identity.ts';
 import { Machine, PrinterFault, reportedText, TrayFacts } from '../domain/printers/machine.ts';
 
 export { type Nozzle, PrinterFault } from '../domain/printers/machine.ts';
@@ -116,11 +117,23 @@ export const OFFLINE_REPORT: PrinterReport = {
 export const storageProblem = ({ storage }: PrinterReport): PrinterProblem | null =>
   storage === null || storage.state === 'ready' ? null : { code: 'storageMissing', detail: '' };
 
+const NewAddress = z.object({
+  url: z.string().max(MAX_ADDRESS),
+  needsKey: z.boolean().meta({
+    description:
+      'The printer cannot prove who it is, so its stored key is not sent there. Give the key again.',
+  }),
+});
+export type NewAddress = z.output<typeof NewAddress>;
+
 /** What the connection adds to a report. */
 export const ConnectionStatus = z.object({
   uploadProgress: z.number().min(0).max(1).nullable(),
   camera: z.boolean(),
   simulated: z.boolean(),
+  newAddress: NewAddress.nullish().meta({
+    description: 'Where an unreachable printer was found. To accept, save the connection with `samePrinter`.',
+  }),
   // Not an enum, because a newer workstation may know more.
   controls: z
     .array(Text)
@@ -132,6 +145,7 @@ export const NO_CONNECTION_STATUS: z.output<typeof ConnectionStatus> = {
   uploadProgress: null,
   camera: false,
   simulated: false,
+  newAddress: null,
   controls: [],
 };
 
@@ -149,6 +163,7 @@ export type PrinterStatus = z.output<typeof PrinterStatus>;
 export const PrinterInfo = z.object({
   identity: Text.nullable().meta({ description: 'A serial number or another id that survives restarts.' }),
   fingerprint: Text.nullable().meta({ description: 'The SHA-256 of a TLS certificate to pin.' }),
+  marks: Marks.optional(),
   name: Text.nullable(),
   maker: Text.nullable(),
   model: Text.nullable(),

@@ -60,6 +60,7 @@ const EXAMPLES: { [C in RefusalCode]: Extract<Refusal, { code: C }> } = {
   printNotNamed: { code: 'printNotNamed', params: { printer: 'P-1' } },
   plateClear: { code: 'plateClear', params: { printer: 'P-1' } },
   badAddress: { code: 'badAddress', params: { field: 'url' } },
+  notSamePrinter: { code: 'notSamePrinter', params: { printer: 'P-1' } },
   duplicatePrinter: { code: 'duplicatePrinter', params: { printer: 'P-1' } },
   staleReport: { code: 'staleReport', params: {} },
   controlOff: { code: 'controlOff', params: {} },

@@ -81,6 +81,7 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
   printNotNamed: ({ t }, params) => t('refusals.printNotNamed', params),
   plateClear: ({ t }, { printer }) => t('refusals.plateClear', { printer }),
   badAddress: ({ t }) => t('refusals.badAddress'),
+  notSamePrinter: ({ t }, params) => t('refusals.notSamePrinter', params),
   duplicatePrinter: ({ t }, params) => t('refusals.duplicatePrinter', params),
   staleReport: ({ t }) => t('refusals.staleReport'),
   controlOff: ({ t }) => t('refusals.controlOff'),

@@ -504,6 +504,7 @@ describe('undo', () => {
       'dispatch.pause',
       'printer.disconnect',
       'printer.dismiss',
+      'printer.recognise',
       'job.stop',
       'job.requeue',
     ];

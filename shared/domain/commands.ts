@@ -10,6 +10,7 @@ import {
   restorePrinter,
   retirePrinter,
 } from './printers/handlers.ts';
+import { confirmIdentity } from './printers/lookalikes.ts';
 import { changeSpool } from './prints/change-spool.ts';
 import { cancelJob, failJob, finishJob } from './prints/handlers.ts';
 import { rejectParts } from './prints/rejects.ts';
@@ -73,6 +74,7 @@ export const COMMANDS = {
   'printer.maintain': maintainPrinter,
   'printer.disconnect': disconnectPrinter,
   'printer.dismiss': dismissFailure,
+  'printer.recognise': confirmIdentity,
   'printer.retire': retirePrinter,
   'printer.restore': restorePrinter,
   'task.create': createTask,

@@ -79,6 +79,7 @@ export type Refusal =
   | RefusalOf<'plateClear', { printer: Id }>
   | RefusalOf<'badAddress', { field: 'url' | 'cameraUrl' }>
   | RefusalOf<'duplicatePrinter', { printer: Id }>
+  | RefusalOf<'notSamePrinter', { printer: Id }>
   | RefusalOf<'staleReport', Readonly<Record<string, never>>>
   | RefusalOf<'controlOff', Readonly<Record<string, never>>>
   | RefusalOf<'printerReports', { printer: Id }>

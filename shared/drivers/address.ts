@@ -45,3 +45,10 @@ export function normaliseCameraAddress(text: string): string | null {
     ? null
     : parts.origin + parts.path + parts.query;
 }
+
+const HOST = /(?<=^\w+:\/\/)(?:\[[^\]]*\]|[^:/?]+)/;
+
+/** Of a normalised address, without the port. */
+export const hostOf = (url: string): string => HOST.exec(url)?.[0] ?? '';
+
+export const withHost = (url: string, host: string): string => url.replace(HOST, () => host);

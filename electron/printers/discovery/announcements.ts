@@ -43,6 +43,7 @@ export function readMdns(bytes: Buffer, sender: string): DiscoveredPrinter[] {
       url,
       name: record.name.slice(0, -matcher.service.length - 1),
       serial: null,
+      ...announcedId(fields.get('uuid')),
     });
   });
 }
@@ -53,9 +54,10 @@ export function readSsdp(bytes: Buffer, sender: string): DiscoveredPrinter[] {
   const [start = '', ...lines] = bytes.toString().split('\n');
   const headers = toFields(lines, ':');
   if (!/^(NOTIFY |HTTP\/1\.1 200)/.test(start) || headers.get('nts') === 'ssdp:byebye') return [];
+  const uuid = /^uuid:([^:]+)/.exec(headers.get('usn') ?? '')?.[1];
   return SSDP_MATCHERS.flatMap(({ kind, read }) => {
     const printer = read(headers, sender);
-    return printer === null ? [] : validated(kind, printer);
+    return printer === null ? [] : validated(kind, { ...printer, ...announcedId(uuid) });
   });
 }
 
@@ -78,6 +80,8 @@ function toFields(lines: readonly string[], separator: string): Map<string, stri
     }),
   );
 }
+
+const announcedId = (id?: string) => (id && DiscoveredPrinter.shape.id.safeParse(id).success ? { id } : {});
 
 function validated(kind: string, printer: Omit<DiscoveredPrinter, 'kind'>): DiscoveredPrinter[] {
   const name = printer.name.slice(0, 80).replace(/\p{C}/gu, '').trim();

@@ -1,4 +1,4 @@
-/** Finds printers on the local network. Its sockets are open only while someone is searching. */
+/** Finds printers on the local network. Its sockets are open only during a search. */
 import { networkInterfaces } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { DiscoveredPrinter } from '../../../shared/contract/printer-discovery.ts';

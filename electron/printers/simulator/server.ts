@@ -14,9 +14,11 @@ export type ServerOptions = Readonly<{
   /** 0 picks a free port. */
   port: number;
   secret: string;
-  /** The serial number, or whatever else identifies a printer in the protocol. */
+  /** The serial number, or whatever else identifies a printer in the protocol. Clones have the same. */
   identity: string;
   name: string;
+  /** The serial number of the server's processor, for protocols that report it. */
+  cpuSerial?: string;
   /** Such as `MK4` or `P1S`, for protocols that report it. */
   model?: string;
   /** The filament changer, such as `happy-hare`, for protocols that have several. */

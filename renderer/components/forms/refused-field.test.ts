@@ -114,6 +114,7 @@ const CASES: {
   printNotNamed: [[job, { code: 'printNotNamed', params: { printer: 'P-1' } }, null]],
   plateClear: [[job, { code: 'plateClear', params: { printer: 'P-1' } }, null]],
   badAddress: [[job, { code: 'badAddress', params: { field: 'url' } }, null]],
+  notSamePrinter: [[job, { code: 'notSamePrinter', params: { printer: 'P-1' } }, null]],
   duplicatePrinter: [[job, { code: 'duplicatePrinter', params: { printer: 'P-1' } }, null]],
   staleReport: [[job, { code: 'staleReport', params: {} }, null]],
   controlOff: [[job, { code: 'controlOff', params: {} }, null]],

@@ -1,3 +1,4 @@
+import { z } from 'zod';
 import { BY_ID, dialog, recordDialog } from '../../components/define-dialog.tsx';
 import { RetireForm } from '../../components/forms/confirm-form.tsx';
 import { ConnectPrinter, DisconnectPrinter } from './connect/connect-printer.tsx';
@@ -7,7 +8,7 @@ import { AddPrinter, EditPrinter } from './printer-forms.tsx';
 export const PRINTER_DIALOGS = {
   'printer.create': dialog(AddPrinter, {}),
   'printer.edit': recordDialog('printer', EditPrinter),
-  'printer.connect': recordDialog('printer', ConnectPrinter),
+  'printer.connect': recordDialog('printer', ConnectPrinter, { url: z.string().optional() }),
   'printer.disconnect': dialog(DisconnectPrinter, BY_ID),
   'printer.record': recordDialog('printer', RecordPrinter),
   'printer.retire': recordDialog('printer', ({ id }) => <RetireForm kind="printer" id={id} />),

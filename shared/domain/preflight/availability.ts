@@ -15,6 +15,7 @@ export function recordBlockers(printer: Printer, print: Id | null = null): Unava
   if (printer.retired) blockers.push({ code: 'retired' });
   if (printer.print !== print || connection?.external) blockers.push({ code: 'busy' });
   if (connection?.fault) blockers.push({ code: 'fault', fault: connection.fault });
+  if (connection?.identityInDoubt) blockers.push({ code: 'identityInDoubt' });
   if (state !== 'ready') blockers.push({ code: state });
   return blockers;
 }

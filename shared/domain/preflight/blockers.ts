@@ -26,6 +26,8 @@ const Difference = {
 export const Blocker = z.discriminatedUnion('code', [
   // The printer cannot take any print now.
   z.object({ code: z.enum(['busy', 'plate', 'maintenance', 'retired']) }),
+  /** It cannot be told from another printer, and they may have swapped addresses. */
+  of('identityInDoubt', {}),
   of('fault', { fault: PrinterFault }),
   z.object({ code: z.enum(['offline', 'switchedOff', 'inUse', 'noStorage', 'settling']) }),
   /** `problem` is the code of a `PrinterProblem`. */
@@ -147,7 +149,7 @@ export const isHard = (blocker: Blocker): boolean => severityOf(blocker) === 'ha
 
 const UNAVAILABLE = [
   ...(['busy', 'plate', 'maintenance', 'retired', 'fault', 'offline', 'switchedOff', 'inUse'] as const),
-  ...(['noStorage', 'notReady', 'heaters', 'settling'] as const),
+  ...(['noStorage', 'notReady', 'heaters', 'settling', 'identityInDoubt'] as const),
 ];
 
 /** A blocker that is about the printer's present state, and so applies to every job alike. */

@@ -21,6 +21,8 @@ import {
   STALE_REPORT,
 } from './connected.ts';
 import { type Connection, isSameEndpoint, MAX_ADDRESS, Traits } from './connection.ts';
+import { looksAlike, Marks, mergeMarks, NO_MARKS } from './identity.ts';
+import { updateLookalikes } from './lookalikes.ts';
 import { Machine, reportedText, UNKNOWN_MACHINE } from './machine.ts';
 import { isGenericModel } from './models.ts';
 import { printerFields } from './schema.ts';
@@ -38,13 +40,16 @@ export const ConnectionSettings = ById.extend({
   startOptions: z.record(requiredLine(64), requiredLine(64).nullable()).nullish(),
   /** Forgets the pinned identity and certificate, for a printer that was replaced or reset. */
   retrust: z.boolean().optional(),
+  /** The connection's `revision` whose printer has proved that it is at `url`. The key and all that is known stay. */
+  provenAt: Count.optional(),
 });
 export type ConnectionSettings = z.output<typeof ConnectionSettings>;
 
-const UNPINNED = { identity: null, fingerprint: null };
+const UNPINNED = { identity: null, fingerprint: null, marks: NO_MARKS };
 const UNSEEN = {
   ...UNPINNED,
   identified: false,
+  identityInDoubt: false,
   machine: UNKNOWN_MACHINE,
   lastRun: null,
   external: null,
@@ -53,6 +58,7 @@ const UNSEEN = {
 const NEW_CONNECTION = {
   ...UNSEEN,
   cameraUrl: null,
+  lookalikes: [],
   secretName: null,
   owner: null,
   generation: 0,
@@ -66,7 +72,7 @@ const NEW_CONNECTION = {
 /** Follows the log index, so that a generation is not reused after the printer was disconnected. */
 const nextGeneration = (generation: number, { index }: Meta) => Math.max(generation + 1, index);
 
-/** Saves a connection together with its key. An omitted key is kept only if the address stays the same. */
+/** Saves a connection together with its key. An omitted key is kept only if the address stays the same, or with `provenAt`. */
 export const connectPrinter = command(
   { permission: 'printers.manage' },
   ConnectionSettings.extend({ secret: EncryptedSecret.nullish() }),
@@ -79,6 +85,8 @@ export const connectPrinter = command(
     if (isPrinting && printer.connection !== null && printer.connection.kind !== settings.kind)
       return refuse({ code: 'printing', params: { kind: 'printer', id } });
 
+    if (settings.provenAt !== undefined && settings.provenAt !== printer.connection?.revision)
+      return refuse({ code: 'notSamePrinter', params: { printer: id } });
     const isSwap =
       printer.connection?.kind === settings.kind &&
       [...draft.all('printers')].some(
@@ -92,6 +100,7 @@ export const connectPrinter = command(
     if (refusal !== null) return refusal;
     const saved = withStartOptions({ ...connection, secretName }, printer.connection, settings);
     draft.put('printers', { ...printer, connection: saved });
+    updateLookalikes(draft);
     if (isNewMachine) occupyPlate(draft, id, null);
     const action =
       saved.revision === printer.connection?.revision ? 'printer.startOptions' : 'printer.connect';
@@ -109,14 +118,14 @@ function revise(
 ) {
   const base = old ?? NEW_CONNECTION;
   const { kind, traits, url, serial, cameraUrl = base.cameraUrl } = settings;
-  const hasMoved = old?.kind !== kind || old.url !== url;
+  const hasMoved = old?.kind !== kind || (old.url !== url && settings.provenAt === undefined);
   const isReplaced = settings.retrust === true || (serial ?? base.identity) !== base.identity;
   const isNewMachine = (hasMoved || isReplaced) && !isPrinting;
   const generation = nextGeneration(base.generation, meta);
   const connection: Connection = {
     ...base,
     ...(isNewMachine && UNSEEN),
-    ...(isSwap && { identity: base.identity, fingerprint: base.fingerprint }),
+    ...(isSwap && { identity: base.identity, fingerprint: base.fingerprint, marks: base.marks }),
     ...(isReplaced && UNPINNED),
     ...(hasMoved && { secretName: null }),
     ...(serial && { identity: serial }),
@@ -144,11 +153,15 @@ function withStartOptions(
 }
 
 /** Two records for one machine would each believe that they know the state of its plate. */
-function checkUnique(draft: Draft, id: Id, { traits, url, identity }: Connection): CommandResult | null {
+function checkUnique(
+  draft: Draft,
+  id: Id,
+  { traits, url, identity, marks }: Connection,
+): CommandResult | null {
   const hasSerial = identity !== null && traits.uniqueIdentity;
   // Swapped addresses are corrected one at a time. Meanwhile, only the record with the right identity connects.
   const isDistinct = (other: Connection) =>
-    identity !== null && other.identity !== null && other.identity !== identity;
+    identity !== null && other.identity !== null && !looksAlike(other, { identity, marks });
   const isSame = (other: Connection) =>
     (isSameEndpoint(other.url, url) && !isDistinct(other)) || (hasSerial && other.identity === identity);
   const [printer] = [...draft.all('printers')]
@@ -169,6 +182,7 @@ export function removeConnection(draft: Draft, printer: Printer, meta: Meta): vo
   if (print !== undefined) abandonAttempt(draft, print, meta);
   deleteKey(draft, printer);
   edit(draft, 'printers', printer.id, { connection: null });
+  updateLookalikes(draft);
 }
 
 export const disconnectPrinter = command(
@@ -222,6 +236,7 @@ const Description = AtGeneration.extend({
   traits: Traits,
   identity: Reported,
   fingerprint: Reported,
+  marks: Marks.optional(),
   maker: Reported,
   model: Reported,
   nozzleUm: Count.nullable(),
@@ -241,17 +256,19 @@ export const identifyPrinter = command({ permission: null }, Description, (draft
     traits: body.traits,
     identity: identity ?? body.identity,
     fingerprint: fingerprint ?? body.fingerprint,
+    marks: mergeMarks(printer.connection.marks, body.marks),
     identified: true,
   };
   const slots = Math.max(printer.slots, Slots.safeParse(body.slots).data ?? 1);
-  return (
+  const result =
     checkUnique(draft, printer.id, connection) ??
     edit(draft, 'printers', printer.id, {
       connection,
       slots,
       ...(!identified && missingDetails(printer, body)),
-    })
-  );
+    });
+  if (result.ok) updateLookalikes(draft);
+  return result;
 });
 
 /** What a person entered wins, because a printer's profile is often left at its defaults. */

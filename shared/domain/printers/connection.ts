@@ -4,9 +4,12 @@ import { Confirmation } from '../dispatch/schema.ts';
 import { FILE_FORMATS, type FileMetadata } from '../files/metadata.ts';
 import { Blocker } from '../preflight/blockers.ts';
 import { Count } from '../quantities.ts';
+import { isSameValue } from '../state/canonical.ts';
+import { Marks, mergeMarks } from './identity.ts';
 import { Machine, PrinterFault, reportedText } from './machine.ts';
 
 export const MAX_ADDRESS = 500;
+export const MAX_LOOKALIKES = 10;
 
 /** Whether two normalised addresses lead to the same printer, without resolving host names. */
 export function isSameEndpoint(url: string, other: string): boolean {
@@ -106,6 +109,16 @@ export const Connection = z.strictObject({
   secretName: z.string().nullable().meta({ description: 'The name of the stored key, if there is one.' }),
   identity: z.string().nullable().meta({ description: 'The pinned serial number or other id.' }),
   fingerprint: z.string().nullable().meta({ description: 'The SHA-256 of the pinned certificate.' }),
+  marks: Marks.meta({ description: 'What tells it from another printer with the same identity.' }),
+  lookalikes: z
+    .array(z.string())
+    .readonly()
+    .meta({
+      description: `A warning: the printers that it cannot be told from, up to ${MAX_LOOKALIKES}.`,
+    }),
+  identityInDoubt: z.boolean().meta({
+    description: 'It may have swapped addresses with a lookalike. Nothing starts until `printer.recognise`.',
+  }),
   identified: z.boolean().meta({ description: 'The printer has described itself at this address.' }),
   machine: Machine.meta({ description: 'What the printer last reported about its nozzles and slots.' }),
   fault: PrinterFault.nullable().meta({ description: 'Holds the printer until a person releases it.' }),
@@ -133,12 +146,13 @@ export type Connection = Readonly<z.output<typeof Connection>>;
 /** Parsing puts the keys in one order. */
 const traitsKey = (traits: Traits) => JSON.stringify(Traits.parse(traits));
 
-type Pins = Pick<Connection, 'identity' | 'fingerprint'>;
+type Pins = Pick<Connection, 'identity' | 'fingerprint'> & Readonly<{ marks?: Marks | undefined }>;
 
 /** Whether `printer.identify` would record anything. */
 export const needsIdentifying = (connection: Connection, reported: Pins, traits: Traits): boolean =>
   !connection.identified ||
   traitsKey(connection.traits) !== traitsKey(traits) ||
+  !isSameValue(mergeMarks(connection.marks, reported.marks), connection.marks) ||
   (connection.identity === null && reported.identity !== null) ||
   (connection.fingerprint === null && reported.fingerprint !== null);
 
@@ -147,6 +161,7 @@ const PRINTER_ACTIONS = [
   'printer.connect',
   'printer.startOptions',
   'printer.disconnect',
+  'printer.recognise',
   'printer.runStart',
   'printer.runEnd',
   'print.release',

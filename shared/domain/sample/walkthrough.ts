@@ -103,6 +103,12 @@ export const WALKTHROUGH: readonly (Step | CommandStep | StockStep | UploadStep)
   step('job.reject', JOB, { reason: 'Cracked' }, 'Reject the first copy, which is queued again.'),
   step('job.cancel', REPEAT_JOB, {}, 'Cancel the other job.'),
   step('printer.dismiss', PRINTER, {}, 'Dismiss the reason for a failure, if there is one.'),
+  step(
+    'printer.recognise',
+    PRINTER,
+    {},
+    'Confirm that it is the printer at its address, if that is in doubt.',
+  ),
   step('printer.disconnect', PRINTER, {}, 'Remove the connection, if there is one.'),
   step('printer.maintain', PRINTER, { on: true }, 'Turn maintenance mode on.'),
   {

@@ -100,6 +100,7 @@ export const activity: Translation<typeof english> = {
         startOptions: 'die Startoptionen von {{printer}} geändert',
         disconnect: 'die Verbindung zu {{printer}} getrennt',
         confirm: 'bestätigt, dass die Platte von {{printer}} noch frei ist',
+        recognise: 'bestätigt, dass {{printer}} die Adresse {{name}} hat',
         runStart: 'erkannt, dass {{name}} direkt an {{printer}} gestartet wurde',
         runEnd: 'erkannt, dass {{name}} auf {{printer}} beendet ist',
       },

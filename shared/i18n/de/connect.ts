@@ -18,7 +18,8 @@ export const connect: Translation<typeof english> = {
   address: 'Adresse',
   keys: { apiKey: 'API-Schlüssel', password: 'Passwort', accessCode: 'Zugangscode' },
   keyKept: 'Gespeichert. Zum Beibehalten leer lassen.',
-  keyCleared: 'Erneut eingeben: Ein gespeicherter Schlüssel wird nie an eine neue Adresse gesendet.',
+  keyCleared: 'Erneut eingeben: Dieser Drucker kann sich unter einer neuen Adresse nicht ausweisen.',
+  keyKeptIfSame: 'Gespeichert. Bleibt, wenn derselbe Drucker antwortet.',
   advanced: 'Erweiterte Verbindungseinstellungen',
   startOptions: 'Startoptionen',
   defaultChoice: 'Standard ({{choice}})',
@@ -35,6 +36,18 @@ export const connect: Translation<typeof english> = {
   disconnectTitle: '{{printer}} trennen?',
   disconnectHelp:
     'Der gespeicherte Schlüssel wird gelöscht, und Drucke werden wieder von Hand erfasst. Ein laufender Druck läuft weiter.',
+  identity: {
+    likeOne: 'Nicht von {{name}} zu unterscheiden.',
+    likeSeveral: 'Nicht von {{name}} und weiteren zu unterscheiden.',
+    check: 'Bitte prüfen, ob dieser Drucker noch die Adresse {{address}} hat.',
+    confirm: 'Adresse bestätigen',
+    confirmBoth: 'Beide bestätigen',
+    confirmAll: 'Alle bestätigen',
+    foundAt: 'Unter {{address}} gefunden.',
+    maybeAt: 'Jetzt vielleicht unter {{address}}. Bitte vor der Eingabe des Schlüssels prüfen.',
+    useAddress: 'Adresse übernehmen',
+    trust: 'Es ist derselbe Drucker',
+  },
   record: {
     menu: 'Diesen Drucker aufzeichnen',
     title: '{{printer}} aufzeichnen',

@@ -27,6 +27,7 @@ export const dispatch: Translation<typeof english> = {
     notReady: 'Der Drucker ist nicht bereit.',
     retired: 'Der Drucker ist ausgemustert.',
     heaters: 'Jemand hat eine Heizung angelassen.',
+    identityInDoubt: 'Wartet, bis jemand seine Adresse bestätigt.',
     settling: 'Die Düsen oder Fächer des Druckers haben sich gerade geändert.',
     noJob: 'Kein wartender Auftrag kann auf diesem Drucker automatisch starten.',
     needsSpool: 'Die wartenden Aufträge brauchen eine andere Spule.',

@@ -61,6 +61,7 @@ export const refusals: Translation<typeof english> = {
   plateClear: 'Die Platte von {{printer}} ist schon frei.',
   badAddress:
     'Eine Adresse wie 192.168.1.20 oder drucker.local angeben, ohne Benutzername, Passwort oder Schlüssel.',
+  notSamePrinter: '{{printer}} wurde unter dieser Adresse nicht erkannt. Bitte Adresse und Schlüssel prüfen.',
   duplicatePrinter:
     'Dieser Drucker ist schon als {{printer}} verbunden. Haben sich die Adressen geändert, erst dort die Verbindung trennen.',
   staleReport: 'Diese Meldung des Druckers ist veraltet.',

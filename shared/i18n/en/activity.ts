@@ -102,6 +102,7 @@ export const activity = {
         startOptions: 'changed the start options of {{printer}}',
         disconnect: 'disconnected {{printer}}',
         confirm: 'confirmed that the plate on {{printer}} is still clear',
+        recognise: 'confirmed that {{printer}} is at {{name}}',
         runStart: 'detected that {{name}} was started directly on {{printer}}',
         runEnd: 'detected that {{name}} ended on {{printer}}',
       },

@@ -16,7 +16,8 @@ export const connect = {
   address: 'Address',
   keys: { apiKey: 'API key', password: 'Password', accessCode: 'Access code' },
   keyKept: 'Saved. Leave empty to keep it.',
-  keyCleared: 'Enter it again: a saved key is never sent to a new address.',
+  keyCleared: 'Enter it again: this printer cannot prove who it is at a new address.',
+  keyKeptIfSame: 'Saved. It is kept if the same printer answers.',
   advanced: 'Advanced connection settings',
   startOptions: 'Start options',
   defaultChoice: 'Default ({{choice}})',
@@ -33,6 +34,18 @@ export const connect = {
   disconnectTitle: 'Disconnect {{printer}}?',
   disconnectHelp:
     'Its saved key is deleted, and you record its prints by hand again. A running print continues.',
+  identity: {
+    likeOne: 'Cannot be told from {{name}}.',
+    likeSeveral: 'Cannot be told from {{name}} and others.',
+    check: 'Check that this printer is still the one at {{address}}.',
+    confirm: 'Confirm address',
+    confirmBoth: 'Confirm both',
+    confirmAll: 'Confirm all',
+    foundAt: 'Found at {{address}}.',
+    maybeAt: 'May now be at {{address}}. Check that before you enter its key.',
+    useAddress: 'Use this address',
+    trust: 'It is the same printer',
+  },
   record: {
     menu: 'Record this printer',
     title: 'Record {{printer}}',

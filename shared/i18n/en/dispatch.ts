@@ -25,6 +25,7 @@ export const dispatch = {
     notReady: 'The printer is not ready.',
     retired: 'The printer is retired.',
     heaters: 'Someone has left a heater on.',
+    identityInDoubt: 'Waiting for someone to confirm its address.',
     settling: 'The printer’s nozzles or slots have just changed.',
     noJob: 'No waiting job can start automatically on this printer.',
     needsSpool: 'The waiting jobs need another spool.',

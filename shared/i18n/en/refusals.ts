@@ -53,6 +53,7 @@ export const refusals = {
     '{{printer}} starts jobs automatically. Send its connection.lastPrint as “after” to confirm the plate.',
   plateClear: 'The plate on {{printer}} is already clear.',
   badAddress: 'Enter an address such as 192.168.1.20 or printer.local, without a user name, password or key.',
+  notSamePrinter: '{{printer}} was not recognised at that address. Check the address and the key.',
   duplicatePrinter:
     'This printer is already connected as {{printer}}. If the addresses have changed, disconnect that one first.',
   staleReport: 'This report from the printer is out of date.',

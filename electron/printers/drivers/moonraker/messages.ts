@@ -56,7 +56,15 @@ export const HistoryChange = z.object({ job: Job });
 export const History = result(z.object({ jobs: z.array(Job) }));
 
 export const ServerInfo = result(z.object({ klippy_state: z.string(), moonraker_version: Text }));
-export const KlipperInfo = result(z.object({ hostname: Text }));
+export const KlipperInfo = result(z.object({ hostname: Text, config_file: Text }));
+export const SystemInfo = result(
+  z.object({
+    system_info: z.object({
+      cpu_info: orNull(z.object({ serial_number: Text })),
+      network: orNull(z.record(z.string(), z.object({ mac_address: Text }))),
+    }),
+  }),
+).transform((body) => body.system_info);
 export const DatabaseItem = result(z.object({ value: Text }));
 export const Metadata = result(
   z.object({ estimated_time: Seconds, file_processors: orNull(z.array(z.string())) }),

@@ -5,7 +5,16 @@ import { DEFAULT_TIMEOUT_MS, HttpClient, parseJson } from '../http.ts';
 import { withLifetime } from '../poller.ts';
 import { sendToolMap } from './changers/tool-map.ts';
 import { Host } from './host.ts';
-import { DatabaseItem, History, KlipperInfo, ServerInfo, type Webcam, Webcams } from './messages.ts';
+import { marksOf } from './marks.ts';
+import {
+  DatabaseItem,
+  History,
+  KlipperInfo,
+  ServerInfo,
+  SystemInfo,
+  type Webcam,
+  Webcams,
+} from './messages.ts';
 import { Tracker, pastRun } from './tracker.ts';
 import { upload } from './upload.ts';
 import { optional, watch } from './watch.ts';
@@ -26,10 +35,11 @@ export const connectMoonraker: Connect = (options) => withLifetime(options, open
 async function open(options: ConnectOptions): Promise<Driver> {
   const { secret, timeoutMs = DEFAULT_TIMEOUT_MS } = options;
   const http = new HttpClient(options, secret === '' ? {} : { 'X-Api-Key': secret });
-  const description = await describe(http, options.identity);
+  const { awaitsKlipper, ...description } = await describe(http, options.identity);
   const host = new Host(http);
   const tracker = new Tracker(host, () => performance.now());
-  const status = await watch(http, host, tracker, options);
+  const status = await watch(http, host, tracker, awaitsKlipper ? untilKlipperRuns(options) : options);
+  if (options.signal.aborted) throw new DriverError('notReady');
   const { nozzles, trays } = tracker.report();
 
   async function command(action: string, limitMs = timeoutMs * COMMAND_TIMEOUT_FACTOR) {
@@ -80,12 +90,24 @@ async function open(options: ConnectOptions): Promise<Driver> {
   };
 }
 
-async function describe(http: HttpClient, expected: string | null): Promise<Pick<Driver, 'info' | 'camera'>> {
+/** Only Klipper knows the host name. Connecting again has it checked before the printer counts as usable. */
+const untilKlipperRuns = (options: ConnectOptions): ConnectOptions => ({
+  ...options,
+  onReport(report) {
+    if (['offline', 'off', 'error'].includes(report.state)) options.onReport(report);
+    else options.onLost(new DriverError('notReady'));
+  },
+});
+
+type Description = Pick<Driver, 'info' | 'camera'> & Readonly<{ awaitsKlipper: boolean }>;
+
+async function describe(http: HttpClient, expected: string | null): Promise<Description> {
   const server = await http.get('/server/info', ServerInfo);
-  const [instance, klipper, cameras] = await Promise.all([
+  const [instance, klipper, cameras, system] = await Promise.all([
     optional(http, '/server/database/item?namespace=moonraker&key=instance_id', DatabaseItem),
     optional(http, '/printer/info', KlipperInfo),
     optional(http, '/server/webcams/list', Webcams),
+    optional(http, '/machine/system_info', SystemInfo),
   ]);
   const name = klipper?.hostname ?? null;
   // The host name stands in for a missing instance id, but is known only while Klipper runs.
@@ -97,6 +119,7 @@ async function describe(http: HttpClient, expected: string | null): Promise<Pick
     info: {
       identity: expected ?? identity,
       fingerprint: null,
+      marks: marksOf(klipper, system),
       name,
       maker: null,
       model: null,
@@ -104,6 +127,7 @@ async function describe(http: HttpClient, expected: string | null): Promise<Pick
       nozzleUm: null,
       slots: null,
     },
+    awaitsKlipper: klipper === null && server.klippy_state !== 'ready',
     camera: cameraOf(cameras?.webcams ?? [], http.url('/')),
   };
 }

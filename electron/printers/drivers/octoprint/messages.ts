@@ -84,6 +84,7 @@ export const CurrentProfile = z
 
 export const Settings = z.object({
   appearance: orNull(z.object({ name: Text })),
+  plugins: orNull(z.object({ discovery: orNull(z.object({ upnpUuid: Text })) })),
   webcam: orNull(z.object({ webcamEnabled: orNull(z.boolean()), snapshotUrl: Text, streamUrl: Text })),
 });
 export type Settings = z.output<typeof Settings>;

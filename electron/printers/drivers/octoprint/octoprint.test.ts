@@ -5,7 +5,7 @@ import { servePrinter } from '../../simulator/simulated-printers.ts';
 import { describeDriverContract, openDriver, problemOf, testUpload } from '../testing/contract.ts';
 import { cameraOf, connectOctoPrint } from './octoprint.ts';
 
-const subject = { connect: connectOctoPrint, format: 'gcode', identity: false, history: true } as const;
+const subject = { connect: connectOctoPrint, format: 'gcode', identity: true, history: true } as const;
 describeDriverContract('OctoPrint 1.11', { ...subject, serve: serveOctoPrint });
 describeDriverContract('OctoPrint 2.0 without its socket', {
   ...subject,

@@ -2,6 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { z } from 'zod';
 import type { PrinterReport } from '../../../../shared/contract/printer-status.ts';
+import { NO_MARKS } from '../../../../shared/domain/printers/identity.ts';
 import {
   type CameraSource,
   type Connect,
@@ -59,6 +60,19 @@ async function open(options: ConnectOptions): Promise<Driver> {
     optionalJson(await http.request('GET', path), schema);
   const version = await readVersion(http);
   const settings = await optional('/api/settings', Settings);
+  const { identity, name } = identityOf(settings);
+  if (options.identity !== null && options.identity !== identity)
+    throw new DriverError('identityChanged', name ?? '');
+
+  // Only an open socket shows that the same server still answers at this address.
+  const server = { hasSocket: false, isChecked: true };
+  async function checkServer() {
+    if (server.isChecked) return;
+    server.isChecked = true;
+    const now = identityOf(await optional('/api/settings', Settings));
+    if (now.identity !== identity || now.name !== name)
+      throw new DriverError('identityChanged', now.name ?? '');
+  }
 
   let profile = null as Profile | null;
   let storage: PrinterReport['storage'] = null;
@@ -88,6 +102,7 @@ async function open(options: ConnectOptions): Promise<Driver> {
   });
   const report = (): PrinterReport => ({ ...tracker.report, ...extrudersOf(profile), storage });
   const poller = new Poller({ pollMs: POLL_MS, ...options }, async () => {
+    await checkServer();
     await readMachine();
     const response = await http.request('GET', '/api/printer');
     const printer = response.status === 409 ? null : parseJson(http.check(response).body, Printer);
@@ -96,6 +111,7 @@ async function open(options: ConnectOptions): Promise<Driver> {
     return report();
   });
   function status() {
+    server.isChecked &&= server.hasSocket;
     pollsUntil.profile = 0;
     return poller.status();
   }
@@ -106,6 +122,7 @@ async function open(options: ConnectOptions): Promise<Driver> {
     void watchPushes(http, options, {
       onPush({ history, current = history, event }) {
         options.onAlive();
+        server.hasSocket = true;
         if (history) terminal.reset();
         for (const line of current?.logs ?? []) terminal.read(line);
         if (current) resolve();
@@ -114,6 +131,7 @@ async function open(options: ConnectOptions): Promise<Driver> {
         else if (event && /^(PrinterProfile|Connected$)/.test(event.type)) void status();
       },
       onClose() {
+        server.hasSocket = server.isChecked = false;
         terminal.reset();
         resolve();
       },
@@ -142,11 +160,11 @@ async function open(options: ConnectOptions): Promise<Driver> {
   }
 
   return {
-    // OctoPrint reports no identity, but another instance at the same address refuses the key.
     info: {
-      identity: null,
+      identity,
       fingerprint: null,
-      name: settings?.appearance?.name ?? null,
+      marks: { ...NO_MARKS, name },
+      name,
       maker: null,
       model: profile?.model === PLACEHOLDER_MODEL ? null : (profile?.model ?? null),
       version,
@@ -197,6 +215,12 @@ async function open(options: ConnectOptions): Promise<Driver> {
     },
   };
 }
+
+/** The bundled discovery plugin makes up the id when it first runs. */
+const identityOf = (settings: Settings | null) => ({
+  identity: settings?.plugins?.discovery?.upnpUuid ?? null,
+  name: settings?.appearance?.name ?? null,
+});
 
 async function readVersion(http: HttpClient): Promise<string | null> {
   const { text, server } = await http.get('/api/version', Version);

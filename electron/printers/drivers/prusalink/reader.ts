@@ -4,6 +4,7 @@ import {
   type PrinterReport,
   unknownTray,
 } from '../../../../shared/contract/printer-status.ts';
+import { NO_MARKS } from '../../../../shared/domain/printers/identity.ts';
 import { DriverError } from '../driver.ts';
 import { type HttpClient, optionalJson, parseJson } from '../http.ts';
 import { Info, Job, NO_INFO, Status, StorageList, type UploadStorage, type Version } from './messages.ts';
@@ -42,6 +43,7 @@ export class Reader {
     return {
       identity: info.serial,
       fingerprint: null,
+      marks: { ...NO_MARKS, name: version.hostname },
       name: info.name ?? version.hostname,
       maker: 'Prusa',
       // Only the Pi reports a model, as in "PrusaLink I3MK3S".

@@ -13,8 +13,8 @@ import { type ConnectionForm, readConnection, useConnectionForm } from './connec
 import { useReplica } from '../../../store/replica/replica-store.ts';
 import { useClients } from '../../../store/clients.ts';
 
-export function ConnectPrinter({ printer }: Readonly<{ printer: Printer }>) {
-  return <ConnectionDialog id={printer.id} form={useConnectionForm(printer)} />;
+export function ConnectPrinter({ printer, url }: Readonly<{ printer: Printer; url?: string }>) {
+  return <ConnectionDialog id={printer.id} form={useConnectionForm(printer, url)} />;
 }
 
 type ConnectionDialogProps = Readonly<{ id: string; form: ConnectionForm; error?: string }>;

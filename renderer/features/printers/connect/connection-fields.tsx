@@ -112,6 +112,8 @@ function AddressFields({ form, printer, model, kind, onInfo, onBack }: AddressFi
   const saved = printer?.connection ?? null;
   const hasKey = saved !== null && saved.secretName !== null;
   const hasMoved = saved?.kind !== kind || saved.url !== normaliseAddress(address, url);
+  // The workstation checks the pinned certificate before it sends the key.
+  const losesKey = hasMoved && (saved?.kind !== kind || saved.fingerprint === null);
   const liveProblem = useLive(({ statuses }) => statuses.get(printer?.id ?? '')?.problem?.code);
   const isReplaced = [liveProblem, tested?.result?.ok === false && tested.result.problem.code].some(
     (code) => code === 'identityChanged' || code === 'certificateChanged',
@@ -132,8 +134,10 @@ function AddressFields({ form, printer, model, kind, onInfo, onBack }: AddressFi
             kind="deviceKey"
             name="secret"
             label={t(`connect.keys.${fields.secret.label}`)}
-            hint={(hasKey && hasMoved ? `${t('connect.keyCleared')} ` : '') + fields.secret.help[language]}
-            placeholder={hasKey && !hasMoved ? t('connect.keyKept') : undefined}
+            hint={(hasKey && losesKey ? `${t('connect.keyCleared')} ` : '') + fields.secret.help[language]}
+            placeholder={
+              hasKey && !losesKey ? t(hasMoved ? 'connect.keyKeptIfSame' : 'connect.keyKept') : undefined
+            }
           />
         )}
         {saved !== null && (isReplaced || retrust !== '') && (

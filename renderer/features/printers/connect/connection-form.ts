@@ -43,7 +43,7 @@ function changedStartOptions(kind: DriverKind, values: Partial<Values>, saved: V
 /** Selects a message in `formatIssue`. */
 const REASONS: Readonly<Record<PropertyKey, string>> = { url: 'printerAddress', cameraUrl: 'cameraAddress' };
 
-const connectionSchema = (printer: Printer | undefined) =>
+const connectionSchema = (printer: Printer | undefined, offered: string | undefined) =>
   Fields.transform(({ kind, url, secret, serial, cameraUrl, retrust, ...rest }, context): ConnectionInput => {
     const manifest = MANIFESTS[kind];
     const startOptions = changedStartOptions(kind, rest, keptValues(printer));
@@ -54,6 +54,7 @@ const connectionSchema = (printer: Printer | undefined) =>
       ...(manifest.fields.secret && secret !== '' && { secret }),
       ...(manifest.fields.serial && serial !== '' && { serial }),
       ...(retrust !== '' && { retrust: true }),
+      ...(url === offered && retrust === '' && { samePrinter: true }),
       ...(startOptions.length > 0 && { startOptions: Object.fromEntries(startOptions) }),
     };
     const reject = (field: PropertyKey, reason = REASONS[field]) =>
@@ -62,7 +63,10 @@ const connectionSchema = (printer: Printer | undefined) =>
     const address = normaliseAddress(manifest.address, url);
     const printers = [...useReplica.getState().tables.printers.values()];
     if (address === null) reject('url');
-    else if (printers.some((other) => other.id !== printer?.id && isAddressOf(other, address)))
+    else if (
+      url !== offered &&
+      printers.some((other) => other.id !== printer?.id && isAddressOf(other, address))
+    )
       reject('url', 'addressInUse');
     return input;
   });
@@ -77,11 +81,12 @@ export function keptValues(printer: Printer | undefined): Values {
   return { ...NO_CONNECTION, cameraUrl: cameraUrl ?? '', ...Object.fromEntries(options) };
 }
 
-export function useConnectionForm(printer?: Printer): ConnectionForm {
+/** @param offered the address at which the printer seems to be now */
+export function useConnectionForm(printer?: Printer, offered?: string): ConnectionForm {
   const { kind = '', url = '' } = printer?.connection ?? {};
   return useForm<Values, unknown, ConnectionInput>({
-    defaultValues: { ...keptValues(printer), kind, url },
-    resolver: createResolver(connectionSchema(printer)),
+    defaultValues: { ...keptValues(printer), kind, url: offered ?? url },
+    resolver: createResolver(connectionSchema(printer, offered)),
   });
 }
 

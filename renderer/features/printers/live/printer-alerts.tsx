@@ -3,6 +3,7 @@ import { Allowed } from '../../../components/allowed.tsx';
 import { useRunCommand } from '../../../store/commands/command-context.ts';
 import { useLivePrinter } from '../../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
+import { AddressAlert, LookalikeAlert } from '../connect/identity-alerts.tsx';
 import { formatAlerts, formatFailure, formatTask } from './format-live.ts';
 
 /** What occupies a connected printer or is wrong with it now, and why its last print failed or did not start. */
@@ -21,6 +22,8 @@ export function PrinterAlerts({ printer }: Readonly<{ printer: string }>) {
           {text}
         </p>
       ))}
+      <AddressAlert printer={printer} />
+      <LookalikeAlert printer={printer} />
       {failure && (
         <p className="printer-alert">
           <TriangleAlert aria-hidden size={14} />

@@ -259,7 +259,7 @@ class Moonraker {
   /** Runs a method. Its HTTP path is its name with slashes for dots. */
   #invoke(method: string, { objects, filename, limit, script }: Params): unknown {
     const printer = this.#printer;
-    const { name, identity, camera } = this.#options;
+    const { name, identity, camera, cpuSerial } = this.#options;
     if (method.startsWith('printer.') && !this.#klipperRuns)
       throw new ApiError(503, 'Klippy Host not connected');
     switch (method) {
@@ -273,6 +273,8 @@ class Moonraker {
         };
       case 'server.database.item':
         return { namespace: 'moonraker', key: 'instance_id', value: identity };
+      case 'machine.system_info':
+        return { system_info: { cpu_info: { serial_number: cpuSerial ?? '' }, network: {} } };
       case 'server.webcams.list':
         return {
           webcams: camera

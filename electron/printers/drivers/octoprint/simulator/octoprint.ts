@@ -73,11 +73,14 @@ export async function serveOctoPrint(
     snapshotUrl: camera ? '/webcam/?action=snapshot' : '',
   };
 
+  // An empty identity imitates a server whose discovery plugin is turned off.
+  const plugins = options.identity === '' ? {} : { discovery: { upnpUuid: options.identity } };
+
   const routes: Partial<Record<string, (call: HttpCall) => HttpReply | Promise<HttpReply>>> = {
     'GET /api/version': () => ok({ api: '0.1', server: version, text: `OctoPrint ${version} (simulated)` }),
     'POST /api/login': () => ok({ name: '_api', session }),
     'GET /api/printerprofiles': () => ok({ profiles: { _default: profile() } }),
-    'GET /api/settings': () => ok({ appearance: { name: options.name }, webcam }),
+    'GET /api/settings': () => ok({ appearance: { name: options.name }, webcam, plugins }),
     'GET /api/printer': () =>
       host.operational ? ok({ state: host.state, temperature: host.temperatures }) : NOT_OPERATIONAL,
     'GET /api/printer/error': () => ok(host.lastError),

@@ -1,0 +1,68 @@
+/** Printers that cannot be told apart, and so may swap addresses unnoticed. */
+import { z } from 'zod';
+import { accept, ById, command, edit, notFound } from '../handler.ts';
+import type { Printer } from '../model.ts';
+import { isSameValue } from '../state/canonical.ts';
+import type { Draft } from '../state/draft.ts';
+import { byId, type Id } from '../text.ts';
+import { type Connection, MAX_LOOKALIKES } from './connection.ts';
+import { looksAlike } from './identity.ts';
+
+/** A printer that has yet to answer cannot be compared. */
+const isLookalike = (one: Connection | null, other: Connection | null): boolean =>
+  one?.identified === true && other?.identified === true && one.kind === other.kind && looksAlike(one, other);
+
+const lookalikesOf = ({ id, connection }: Printer, printers: readonly Printer[]): Printer[] =>
+  printers.filter((other) => other.id !== id && isLookalike(connection, other.connection));
+
+/** Call when a connection's pins have changed, or it was removed. */
+export function updateLookalikes(draft: Draft): void {
+  const printers = [...draft.all('printers')].sort((a, b) => byId(a.id, b.id));
+  for (const printer of printers) {
+    const { id, connection } = printer;
+    if (connection === null) continue;
+    const lookalikes = lookalikesOf(printer, printers)
+      .slice(0, MAX_LOOKALIKES)
+      .map((other) => other.id);
+    if (!isSameValue(lookalikes, connection.lookalikes))
+      edit(draft, 'printers', id, { connection: { ...connection, lookalikes } });
+  }
+}
+
+function withLookalikes(draft: Draft, printer: Printer): Printer[] {
+  return [printer, ...lookalikesOf(printer, [...draft.all('printers')])].sort((a, b) => byId(a.id, b.id));
+}
+
+function setDoubt(draft: Draft, printers: readonly Printer[], identityInDoubt: boolean): void {
+  for (const { id, connection } of printers)
+    if (connection !== null && connection.identityInDoubt !== identityInDoubt)
+      edit(draft, 'printers', id, { connection: { ...connection, identityInDoubt } });
+}
+
+/** Call when a printer has restarted or gone unobserved. Any of its lookalikes may now be at any of their addresses. */
+export function doubtIdentity(draft: Draft, id: Id): void {
+  const printer = draft.get('printers', id);
+  if (printer?.connection?.lookalikes.length) setDoubt(draft, withLookalikes(draft, printer), true);
+}
+
+/** Clearing the plate does not do this: after a swap, a person looks at one machine while its card talks to another. */
+export const confirmIdentity = command(
+  {
+    permission: 'prints.control',
+    summary: 'Confirm that a printer which cannot be told from another is still the one at its address.',
+  },
+  ById.extend({
+    all: z
+      .boolean()
+      .optional()
+      .meta({ description: 'Also confirms the printers that it cannot be told from.' }),
+  }),
+  (draft, { id, all }) => {
+    const printer = draft.get('printers', id);
+    if (printer === undefined) return notFound('printers', id);
+    setDoubt(draft, all ? withLookalikes(draft, printer) : [printer], false);
+    if (printer.connection?.identityInDoubt)
+      draft.event = { action: 'printer.recognise', printer: id, note: printer.connection.url };
+    return accept(id);
+  },
+);
