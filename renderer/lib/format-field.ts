@@ -11,7 +11,7 @@ import { shopTimeZone } from '../store/replica/time-zone.ts';
 const HIDDEN_FIELDS: Readonly<Record<LoggedTable, ReadonlySet<string>>> = {
   filaments: new Set(['id', 'createdAt']),
   files: new Set(['id', 'createdAt']),
-  spools: new Set(['id', 'createdAt']),
+  spools: new Set(['id', 'createdAt', 'doubt']),
   printers: new Set(['id', 'createdAt']),
   tasks: new Set(['id', 'createdAt', 'sinceAt', 'sinceSeconds', 'log']),
   jobs: new Set([
