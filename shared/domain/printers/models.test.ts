@@ -58,6 +58,7 @@ it.each([
   ['Creality K1C_CFS-C', 'Creality', 'K1C', 'same'],
   ['Anycubic Kobra 3', 'Anycubic', 'Kobra 3 + ACE Pro', 'same'],
   ['X-Plus 4 + BOX', 'QIDI', 'Plus4', 'same'],
+  ['Box', 'Test', 'Box', 'same'],
   ['Flashforge AD5X', 'Flashforge', 'Adventurer 5X', 'same'],
   ['Flashforge Adventurer 3 Series', 'Flashforge', 'Adventurer 3 Pro', 'same'],
   ['Snapmaker A350', 'Snapmaker', '2.0 A350T', 'same'],

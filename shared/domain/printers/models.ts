@@ -16,7 +16,7 @@ const NOZZLE =
   /(?:hf)?\d[.,]\d+ ?(?:(?:mm ?)?(?:nozzle|düse)|mm\b)|(?<!voron.*|^)(?:\bhf|(?<=[ _]))0[.,]\d+/g;
 /** Filament changers. A `+` before one means "and", but the Plus in `K2 Plus CFS` belongs to the model. */
 const CHANGERS =
-  /(?:\+ *|\bwith |\bmit |\b\dx ?|\b)(?:ams(?:[ -]?(?:lite|ht|2(?: pro)?))?|cfs(?:-c)?|ace(?: 2)? pro|(?:qidi )?box|mmu ?\d?s?(?: single)?)\b/g;
+  /(?:\+ *|\bwith |\bmit |\b\dx ?|\b)(?:ams(?:[ -]?(?:lite|ht|2(?: pro)?))?|cfs(?:-c)?|ace(?: 2)? pro|(?:qidi )?(?<!^)box|mmu ?\d?s?(?: single)?)\b/g;
 /** Hotends, bundles and filler words, which do not make a different model. */
 const EXTRAS =
   /\b(?:hf|high flow|all metal hot ?end|(?:laser )?(?:full )?combo|laser|input shaper|hyper speed|corexz|original(?= +(?:i3|mk|mini|xl|core))|kit|firmware|(?:3d )?printer)\b/g;
