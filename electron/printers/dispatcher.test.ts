@@ -1,13 +1,24 @@
 import { beforeEach, expect, it } from 'vitest';
 import { createFakePrinters } from '../test/support/fake-printers.ts';
 import { Dispatcher } from './dispatcher.ts';
+import { Observer } from './observer.ts';
 import { LoopFixture } from './testing/loop-fixture.ts';
 
 const printers = createFakePrinters();
 let farm: LoopFixture;
 let leader: Dispatcher | null;
+let observer: Observer;
 
 function elect() {
+  observer = new Observer({
+    shop: () => farm.shop,
+    submit: (command) => Promise.resolve(farm.shop.try(command)),
+    self: 'a',
+    leader: () => 'a',
+    statuses: printers.statuses(),
+    now: () => farm.machine.now,
+    uptime: () => farm.machine.now,
+  });
   leader = new Dispatcher({
     shop: () => farm.shop,
     barrier: () => Promise.resolve(),
@@ -25,7 +36,7 @@ async function wait(seconds: number) {
   for (let second = 0; second < seconds; second++) {
     farm.shop.advance(1_000);
     await farm.wait(1);
-    await leader?.tick();
+    if (leader) await Promise.all([observer.tick(), leader.tick()]);
   }
 }
 
@@ -76,7 +87,7 @@ it('releases an upload that an outage interrupted', async () => {
   farm.failOver();
   elect();
   await wait(5);
-  expect(farm.summary).toMatchObject({ job: 'Queued', reason: 'dispatchStopped', starts: 0 });
+  expect(farm.summary).toMatchObject({ job: 'Queued', reason: 'unobserved', starts: 0 });
 });
 
 it.each(['upload', 'starting'] as const)('sends no start if dispatch is paused after %s', async (call) => {

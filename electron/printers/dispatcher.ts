@@ -1,11 +1,8 @@
-/** Runs on the leader. It submits the planner's starts, and renews the confirmations of printers that are in sight. */
+/** Runs on the leader. It submits the planner's starts. */
 import type { PlanInput } from '../../shared/dispatch/model.ts';
-import { isObserved, planDispatch, printerWait, shopWait } from '../../shared/dispatch/planner.ts';
-import { hasLapsed } from '../../shared/domain/dispatch/rules.ts';
+import { planDispatch, printerWait, shopWait } from '../../shared/dispatch/planner.ts';
 import { runInSlices } from '../api/clients/time-slices.ts';
 import type { ShopAccess } from './journal.ts';
-
-const RENEW_MS = 10_000;
 
 export type DispatcherPorts = ShopAccess &
   Readonly<{
@@ -21,7 +18,6 @@ export class Dispatcher {
   /** The printers that were ready for the last plan. Null if the records have changed since. */
   #plannedFor: string | null = null;
   #isDispatching = false;
-  #isRenewing = false;
 
   constructor(ports: DispatcherPorts) {
     this.#ports = ports;
@@ -34,8 +30,7 @@ export class Dispatcher {
 
   /** Call several times a second. Calls may overlap, and never reject. */
   async tick(): Promise<void> {
-    if (this.#ports.isLeader())
-      await Promise.all([this.#renew(), this.#dispatch()]).catch(this.#ports.onError);
+    if (this.#ports.isLeader()) await this.#dispatch().catch(this.#ports.onError);
   }
 
   #input(): PlanInput {
@@ -61,27 +56,5 @@ export class Dispatcher {
     } finally {
       this.#isDispatching = false;
     }
-  }
-
-  async #renew(): Promise<void> {
-    if (this.#isRenewing) return;
-    const { shop, statuses, now } = this.#input();
-    const seen: string[] = [];
-    const unseen: string[] = [];
-    let isDue = false;
-    for (const { id, state, connection } of shop.printers.values()) {
-      const confirmation = connection?.confirmation;
-      if (state !== 'ready' || confirmation?.voided !== null) continue;
-      const { usedBy, observedAt } = confirmation;
-      if (usedBy !== null && shop.prints.get(usedBy)?.attempt?.state !== 'uploading') continue;
-      const isSeen = isObserved(statuses.get(id));
-      (isSeen ? seen : unseen).push(id);
-      isDue ||= isSeen ? Math.abs(now - observedAt) >= RENEW_MS : hasLapsed(confirmation, now);
-    }
-    if (!isDue) return;
-    this.#isRenewing = true;
-    await this.#ports
-      .submit({ type: 'printer.observe', seen, unseen, at: now })
-      .finally(() => (this.#isRenewing = false));
   }
 }

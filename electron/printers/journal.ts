@@ -1,7 +1,8 @@
-/** Keeps the endings that this workstation has seen until they are committed. Printers soon forget them. */
+/** Keeps the endings and faults that this workstation has seen until they are committed. Printers soon forget them. */
 import { z } from 'zod';
 import type { InternalCommand } from '../../shared/domain/commands.ts';
 import type { LiveState } from '../../shared/domain/model.ts';
+import { FaultSighting } from '../../shared/domain/printers/faults.ts';
 import { hasLiveAttempt } from '../../shared/domain/prints/schema.ts';
 import type { CommandResult } from '../../shared/domain/results.ts';
 
@@ -14,7 +15,7 @@ export type ShopAccess = Readonly<{
   barrier: () => Promise<void>;
 }>;
 
-export const JournalEntry = z.object({
+const Ending = z.object({
   print: z.string(),
   /** Identifies the attempt, even if a restored backup reuses the print's id. */
   fileName: z.string(),
@@ -25,7 +26,12 @@ export const JournalEntry = z.object({
   run: z.string().nullable(),
   endedAt: z.number(),
 });
+type Ending = Readonly<z.output<typeof Ending>>;
+
+export const JournalEntry = z.union([Ending, FaultSighting]);
 export type JournalEntry = Readonly<z.output<typeof JournalEntry>>;
+
+const keyOf = (entry: JournalEntry) => ('fileName' in entry ? entry.fileName : JSON.stringify(entry));
 
 export class Journal {
   readonly #entries: Map<string, JournalEntry>;
@@ -41,7 +47,7 @@ export class Journal {
     write: (entries: readonly JournalEntry[]) => Promise<void>,
     wallClock: () => number,
   ) {
-    this.#entries = new Map(entries.map((entry) => [entry.fileName, entry]));
+    this.#entries = new Map(entries.map((entry) => [keyOf(entry), entry]));
     this.#write = write;
     this.#wallClock = wallClock;
   }
@@ -51,9 +57,20 @@ export class Journal {
   }
 
   /** Stores an attempt's first ending, in the background. */
-  add(ending: Omit<JournalEntry, 'endedAt'>): void {
+  add(ending: Omit<Ending, 'endedAt'>): void {
     if (this.has(ending.fileName)) return;
     this.#entries.set(ending.fileName, { ...ending, endedAt: this.#wallClock() });
+    this.#save();
+  }
+
+  hasFault(printer: string): boolean {
+    return [...this.#entries.values()].some((entry) => 'printer' in entry && entry.printer === printer);
+  }
+
+  /** Stores a fault, in the background. */
+  addFault(sighting: FaultSighting): void {
+    if (this.#entries.has(keyOf(sighting))) return;
+    this.#entries.set(keyOf(sighting), sighting);
     this.#save();
   }
 
@@ -74,16 +91,12 @@ export class Journal {
     return this.#saved;
   }
 
-  async #commit({ fileName, ...ending }: JournalEntry, { shop, submit, barrier }: ShopAccess): Promise<void> {
-    await barrier();
-    const print = shop().prints.get(ending.print);
-    const connection = print && shop().printers.get(print.printer)?.connection;
-    if (connection && hasLiveAttempt(print) && print.attempt.fileName === fileName) {
-      // An ending stays true when the owner changes, so it is reported at the current generation.
-      const result = await submit({ type: 'print.end', generation: connection.generation, ...ending });
-      if (!result.ok) return;
-    }
-    this.#entries.delete(fileName);
+  async #commit(entry: JournalEntry, access: ShopAccess): Promise<void> {
+    await access.barrier();
+    const command =
+      'fileName' in entry ? endCommand(entry, access.shop()) : { type: 'printer.fault' as const, ...entry };
+    if (command !== null && !(await access.submit(command)).ok) return;
+    this.#entries.delete(keyOf(entry));
     this.#save();
   }
 
@@ -95,4 +108,16 @@ export class Journal {
       return this.#write([...this.#entries.values()]);
     });
   }
+}
+
+/** Returns null if the attempt is over. */
+function endCommand(
+  { fileName, ...ending }: Ending,
+  { prints, printers }: LiveState,
+): InternalCommand | null {
+  const print = prints.get(ending.print);
+  const connection = print && printers.get(print.printer)?.connection;
+  if (!connection || !hasLiveAttempt(print) || print.attempt.fileName !== fileName) return null;
+  // An ending stays true when the owner changes, so it is reported at the current generation.
+  return { type: 'print.end', generation: connection.generation, ...ending };
 }

@@ -114,7 +114,7 @@ describe('how dispatching has gone wrong in other farms', () => {
     await farm.wait(2);
     farm.machine[ending]();
     await farm.wait(1);
-    farm.shop.do({ type: 'job.hold', id: 'J', held: false });
+    farm.shop.do({ type: 'job.hold', id: 'J', held: false }, { type: 'printer.release', id: 'P' });
     expect(farm.shop.refusal({ type: 'job.start', id: 'J', printer: 'P', anyway: true })).toMatchObject({
       params: { reasons: [{ code: 'plate' }] },
     });

@@ -6,13 +6,16 @@ import {
   type PrinterReport,
 } from '../../shared/contract/printer-status.ts';
 import type { InternalCommand } from '../../shared/domain/commands.ts';
-import { printerBlock } from '../../shared/domain/dispatch/rules.ts';
+import { MAX_UNOBSERVED_MS, printerBlock, unconfirmedReason } from '../../shared/domain/dispatch/rules.ts';
+import type { Printer } from '../../shared/domain/model.ts';
 import type { Blocker } from '../../shared/domain/preflight/blockers.ts';
 import { ShopFacts } from '../../shared/domain/preflight/facts.ts';
 import { newBlockers } from '../../shared/domain/preflight/preflight.ts';
 import type { AttemptReason, PrinterProblemCode } from '../../shared/domain/printers/connection.ts';
+import { endedFaults, type FaultSighting, isKnownFault } from '../../shared/domain/printers/faults.ts';
+import { latchingFaults } from '../../shared/domain/printers/machine.ts';
 import { type AttemptedPrint, hasLiveAttempt } from '../../shared/domain/prints/schema.ts';
-import { settingsOf } from '../../shared/domain/settings/schema.ts';
+import { type Settings, settingsOf } from '../../shared/domain/settings/schema.ts';
 import { LibraryError, type PrintableFiles } from '../api/library-interface.ts';
 import { type Driver, DriverError } from './drivers/driver.ts';
 import type { Journal, ShopAccess } from './journal.ts';
@@ -29,13 +32,14 @@ import {
   usesFile,
   whyNotSend,
 } from './reconciler.ts';
+import { RestartDetector } from './restarts.ts';
 import { settledMachine, type TrackedMachine, trackMachine } from './settled-machine.ts';
 import { matchesKey, type Run, runKey, trackRun } from './runs.ts';
 
 export type LoopPorts = ShopAccess &
   Readonly<{
     printer: string;
-    /** This workstation's id. Unless it is the owner, the loop only journals endings. */
+    /** This workstation's id. Unless it is the owner, the loop only journals endings and faults. */
     self: string;
     manifest: Facts['manifest'];
     library: PrintableFiles;
@@ -44,6 +48,8 @@ export type LoopPorts = ShopAccess &
     lastReport?: PrinterReport | undefined;
     /** Whether another printer's upload to the same host goes first. */
     mustWaitForHost?: () => boolean;
+    /** See `Observer.unobservedMs`. */
+    unobservedMs?: () => number;
     /** Monotonic ms. */
     now: () => number;
     /** From 0 to 1, then null when the upload is over. */
@@ -81,6 +87,17 @@ const blockedBy = (blockers: readonly Blocker[]): AttemptReason =>
     ? { code: 'plateOccupied', detail: '' }
     : { code: 'preflight', detail: '', blockers };
 
+function revocationOf(printer: Printer, print: AttemptedPrint, settings: Settings): Facts['revocation'] {
+  // Only the leader's clock decides whether a confirmation has lapsed.
+  const observedAt = printer.connection?.confirmation?.observedAt ?? 0;
+  const lapse = unconfirmedReason(printer, observedAt, print.id);
+  if (lapse !== null && lapse !== 'missing') return lapse;
+  if (print.decision !== null)
+    return printerBlock(printer, settings, observedAt, print.id) && 'dispatchStopped';
+  // In any other state, preflight says what is in the way.
+  return lapse !== null && printer.state === 'ready' ? 'plateOccupied' : null;
+}
+
 export class PrintLoop {
   readonly #ports: LoopPorts;
   #driver: Driver | null = null;
@@ -88,6 +105,8 @@ export class PrintLoop {
   #latestRun: Run | null = null;
   #machine: TrackedMachine | null = null;
   #recordedRun = 0;
+  readonly #restarts = new RestartDetector();
+  #recordedRestarts = 0;
   #memory: AttemptMemory;
   #previous: Pick<Facts, 'attempt' | 'connection'> | null = null;
   #upload: AbortController | null = null;
@@ -121,6 +140,10 @@ export class PrintLoop {
   connected(driver: Driver): void {
     this.#driver = driver;
     this.#failedRemoval = null;
+    const { lastShutdown } = driver;
+    const isFirstContact = this.#ports.shop().printers.get(this.#ports.printer)?.connection?.lastRun === null;
+    const source = isFirstContact ? 'baseline' : 'history';
+    if (lastShutdown) this.#noteFault({ fault: lastShutdown.fault, run: lastShutdown.runId, source });
     this.wake();
   }
 
@@ -164,13 +187,14 @@ export class PrintLoop {
     const attempt = print?.attempt ?? null;
     const settings = settingsOf(shop);
     const { printerControl } = settings;
-    // Only the leader's clock decides whether a confirmation has lapsed.
-    const observedAt = connection.confirmation?.observedAt ?? 0;
-    const isRevoked =
-      print !== null &&
-      print.decision !== null &&
-      printerBlock(printer, settings, observedAt, print.id) !== null;
-    if (!printerControl || isRevoked) this.#upload?.abort();
+    const revocation = print && revocationOf(printer, print, settings);
+    if (!printerControl || revocation !== null) this.#upload?.abort();
+    const unobservedMs = () => this.#ports.unobservedMs?.() ?? 0;
+    if (this.#driver !== null)
+      this.#restarts.observe(this.#report, this.#driver.uptime?.() ?? null, now, unobservedMs);
+    const { runId, outcome } = this.#report;
+    for (const fault of latchingFaults(this.#report))
+      this.#noteFault({ fault, run: outcome === 'failed' ? runId : null, source: 'report' });
     const [memory, latestRun] = [this.#memoryFor({ attempt, connection }, now), this.#latestRun];
 
     Object.assign(memory, matchRun({ manifest, attempt, latestRun, memory }));
@@ -185,13 +209,25 @@ export class PrintLoop {
     }
     if (connection.owner !== self) return null;
     return {
-      ...{ now, manifest, connection, print, attempt, printerControl, isRevoked, latestRun, memory },
+      ...{ now, manifest, connection, print, attempt, printerControl, revocation, latestRun, memory },
+      isOverdue: attempt?.state === 'uploading' && unobservedMs() > MAX_UNOBSERVED_MS,
+      hasRestarted: this.#restarts.count > this.#recordedRestarts,
+      hasFault: journal.hasFault(printer.id),
+      // While the printer is held, a fault that comes and goes causes no log entries.
+      endedFaults:
+        printer.fault === null && this.#driver !== null ? endedFaults(connection, this.#report) : [],
       report: this.#driver === null ? { ...OFFLINE_REPORT, problem: this.#report.problem } : this.#report,
       isRecorded: latestRun?.number === this.#recordedRun,
       hasEnding: attempt !== null && journal.has(attempt.fileName),
       failedRemoval: this.#failedRemoval,
       machine: settledMachine(this.#machine, connection.machine, now),
     };
+  }
+
+  #noteFault(seen: Omit<FaultSighting, 'printer'>): void {
+    const { printer, shop, journal } = this.#ports;
+    const [connection, sighting] = [shop().printers.get(printer)?.connection, { printer, ...seen }];
+    if (connection && !isKnownFault(connection, sighting)) journal.addFault(sighting);
   }
 
   /** Replaces the memory when it no longer applies, so that an action still in flight cannot affect its successor. */
@@ -227,6 +263,12 @@ export class PrintLoop {
   async #perform(action: Action, context: Context): Promise<void> {
     const { print, memory, now } = context;
     const { generation } = context.connection;
+    if (action.type === 'latchFault') return this.#latchFault();
+    if (action.type === 'recordRestart') return this.#recordRestart();
+    if (action.type === 'forgetFaults') {
+      const { printer } = this.#ports;
+      return this.#commit({ type: 'printer.faultsEnded', printer, generation, keys: context.endedFaults });
+    }
     if (action.type === 'remove') return this.#remove(action.name, context);
     if (action.type === 'recordRun') return this.#recordRun(action.run, action.active, generation);
     if (action.type === 'reportMachine') {
@@ -406,6 +448,18 @@ export class PrintLoop {
       filamentUsedMm,
     });
     this.#recordedRun = Math.max(this.#recordedRun, number);
+  }
+
+  async #latchFault(): Promise<void> {
+    const { journal, printer } = this.#ports;
+    await journal.flush(this.#ports);
+    if (journal.hasFault(printer)) throw new NotCommitted();
+  }
+
+  async #recordRestart(): Promise<void> {
+    const { count } = this.#restarts;
+    await this.#commit({ type: 'printer.restarted', printer: this.#ports.printer });
+    this.#recordedRestarts = count;
   }
 
   async #refresh(): Promise<void> {

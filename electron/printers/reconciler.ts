@@ -111,8 +111,16 @@ export type Facts = Readonly<{
   /** The attempt that holds the printer. */
   attempt: Attempt | null;
   printerControl: boolean;
-  /** The attempt is automatic, and is no longer permitted to start. */
-  isRevoked: boolean;
+  /** Why the attempt is no longer permitted to start. */
+  revocation: AttemptReason['code'] | null;
+  /** By this workstation's own measure, the attempt's lease is over. The leader will void or renew it. */
+  isOverdue: boolean;
+  /** The printer has restarted, and that is not committed yet. */
+  hasRestarted: boolean;
+  /** Whether the journal holds a fault of the printer. */
+  hasFault: boolean;
+  /** The keys of released faults that the printer has stopped reporting. */
+  endedFaults: readonly string[];
   /** `offline` until the first complete report. */
   report: PrinterReport;
   latestRun: Run | null;
@@ -128,6 +136,7 @@ export type Facts = Readonly<{
 
 export type Action = Readonly<
   | { type: 'upload' | 'start' | 'cancel' | 'lookUp' | 'withdraw' | 'markPrinting' | 'end' }
+  | { type: 'latchFault' | 'recordRestart' | 'forgetFaults' }
   | { type: 'markUnknown' | 'release'; reason: AttemptReason }
   | { type: 'recordRun'; run: Run | null; active: boolean }
   | { type: 'reportMachine'; machine: Machine }
@@ -201,7 +210,9 @@ function whyNotIdle(report: PrinterReport): PrinterProblem | null {
 export function whyNotSend(facts: Facts, runBefore: Run | null, proposedAt: number): AttemptReason | null {
   const { now, attempt, printerControl, report, latestRun } = facts;
   if (!printerControl) return because('controlOff');
-  if (facts.isRevoked) return because('dispatchStopped');
+  if (facts.hasRestarted) return because('restarted');
+  if (facts.revocation !== null) return because(facts.revocation);
+  if (facts.hasFault) return whyNotIdle(report) ?? because('notReady');
   if (attempt?.cancelRequested !== false || now - proposedAt > TIMING.send) return because('notStarted');
   return whyNotIdle(report) ?? (latestRun?.number === runBefore?.number ? null : because('plateOccupied'));
 }
@@ -210,6 +221,9 @@ export function whyNotSend(facts: Facts, runBefore: Run | null, proposedAt: numb
 export function reconcile(facts: Facts): Action | null {
   const { attempt, memory } = facts;
   if (facts.hasEnding) return { type: 'end' };
+  if (facts.hasFault) return { type: 'latchFault' };
+  if (facts.hasRestarted) return { type: 'recordRestart' };
+  if (facts.endedFaults.length > 0) return { type: 'forgetFaults' };
   const other = recordOtherRun(facts);
   if (other !== null) return other;
   if (facts.machine !== null) return { type: 'reportMachine', machine: facts.machine };
@@ -268,15 +282,16 @@ function cleanUp(facts: Facts): Action | null {
 }
 
 /** Nothing can have been started in `uploading`, so the attempt can be released at any time. */
-function prepare({ now, printerControl, isRevoked, report, memory }: Facts): Action | null {
+function prepare({ now, printerControl, revocation, isOverdue, report, memory }: Facts): Action | null {
   if (!printerControl) return { type: 'release', reason: because('controlOff') };
-  if (isRevoked) return { type: 'release', reason: because('dispatchStopped') };
+  if (revocation !== null) return { type: 'release', reason: because(revocation) };
   if (memory.failure !== null) return { type: 'release', reason: memory.failure };
   const problem = whyNotIdle(report);
   if (problem !== null) {
     const mayPass = report.state === 'offline' || report.state === 'busy';
     return mayPass && now - memory.enteredAt < TIMING.ready ? null : { type: 'release', reason: problem };
   }
+  if (isOverdue) return null;
   if (memory.uploaded) return { type: 'start' };
   const reason = memory.uploadProblem ?? because('unreachable');
   return memory.uploads < MAX_UPLOADS && TRANSIENT.includes(reason.code)

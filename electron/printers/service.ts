@@ -1,5 +1,6 @@
 /** Connects to the printers that this workstation owns, and serves all printers to its clients. See docs/development/printers.md. */
 import { setMaxListeners } from 'node:events';
+import { uptime } from 'node:os';
 import { z } from 'zod';
 import {
   type ConnectionInput,
@@ -30,6 +31,7 @@ import { Assigner } from './assigner.ts';
 import { applyManifest, dialInput, dialMoved, dialPrinter, mustProve, tryConnection } from './dialer.ts';
 import { Dispatcher } from './dispatcher.ts';
 import { PrinterConnection, type ConnectionPorts } from './printer-connection.ts';
+import { Observer } from './observer.ts';
 import { monitorDelay } from './ownership.ts';
 import { definePrinterRequest } from './peer-requests.ts';
 import { Recordings } from './recording/recordings.ts';
@@ -47,7 +49,10 @@ const MAX_TESTS = 16;
 /** How long a printer has to prove itself at a new address. Clients give up on a request after 10 s. */
 const PROOF_MS = 7_000;
 
-export type ServicePorts = Omit<ConnectionPorts, 'submit' | 'lastReport' | 'mustWaitForHost'> &
+export type ServicePorts = Omit<
+  ConnectionPorts,
+  'submit' | 'lastReport' | 'mustWaitForHost' | 'unobservedMs'
+> &
   Readonly<{
     submit: (command: CommandInput | InternalCommand, author?: Author) => Promise<CommandResult>;
     saveConnection: (
@@ -74,6 +79,7 @@ export class PrinterService implements Printers {
   readonly #recordings: Recordings;
   readonly #assigner: Assigner;
   readonly #finder: AddressFinder;
+  readonly #observer: Observer;
   readonly #dispatcher: Dispatcher;
   readonly #sendControl: (id: string, request: ControlRequest) => Promise<null>;
   /** The stored connections of all the shop's printers. */
@@ -134,6 +140,13 @@ export class PrinterService implements Printers {
       discover: ports.discover,
       proves: (id, url) => this.#proves(id, url),
       onResult: (id, address) => this.#connections.get(id)?.offer(address),
+    });
+    this.#observer = new Observer({
+      ...ports,
+      statuses: this.#store.statuses,
+      now: () => Date.now(),
+      // Unlike `performance.now()`, it goes on during sleep and outlasts the process.
+      uptime: () => uptime() * 1_000,
     });
     this.#dispatcher = new Dispatcher({
       ...ports,
@@ -379,6 +392,7 @@ export class PrinterService implements Printers {
     const ports: ConnectionPorts = {
       ...this.#ports,
       lastReport: this.#store.statuses.get(id),
+      unobservedMs: () => this.#observer.unobservedMs(id),
       mustWaitForHost: () => {
         const mustWait = mustWaitForHost(this.#ports.shop(), this.#store.statuses, id);
         if (mustWait) this.#waitingForHost.add(id);
@@ -408,6 +422,7 @@ export class PrinterService implements Printers {
   }
 
   #tick(): void {
+    void this.#observer.tick();
     if (this.#records.size === 0) return;
     const { self, leader, isHealthy, channel } = this.#ports;
     this.#telemetry.tick();

@@ -67,7 +67,7 @@ export type Todo = Readonly<{
 
 const isInService = ({ settings, statuses }: Model, printer: Printer) =>
   printer.state !== 'maintenance' &&
-  !printer.connection?.fault &&
+  printer.fault === null &&
   !(isAutomatic(printer) && isHeld(printer, settings)) &&
   statuses.get(printer.id)?.state !== 'offline';
 

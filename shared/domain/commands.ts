@@ -15,7 +15,7 @@ import { changeSpool } from './prints/change-spool.ts';
 import { cancelJob, failJob, finishJob } from './prints/handlers.ts';
 import { rejectParts } from './prints/rejects.ts';
 import { startJob } from './prints/start.ts';
-import { dispatchJob, observePrinters, pauseDispatch } from './dispatch/handlers.ts';
+import { dispatchJob, observePrinters, pauseDispatch, recordRestart } from './dispatch/handlers.ts';
 import { moveJob } from './jobs/queue.ts';
 import { completeTask, createTask, editTask, restoreTask, retireTask } from './maintenance/handlers.ts';
 import {
@@ -51,6 +51,7 @@ import {
   recordRun,
   reportMachine,
 } from './printers/connection-handlers.ts';
+import { forgetFaults, latchFault, releasePrinter } from './printers/faults.ts';
 import { advanceAttempt, endAttempt, releaseAttempt, requeuePrint, stopPrint } from './prints/attempts.ts';
 import { removeChannel, reportDelivery, saveChannel, updateAlerts } from './notifications/handlers.ts';
 
@@ -75,6 +76,7 @@ export const COMMANDS = {
   'printer.disconnect': disconnectPrinter,
   'printer.dismiss': dismissFailure,
   'printer.recognise': confirmIdentity,
+  'printer.release': releasePrinter,
   'printer.retire': retirePrinter,
   'printer.restore': restorePrinter,
   'task.create': createTask,
@@ -192,6 +194,9 @@ const INTERNAL_COMMANDS = {
   'printer.run': recordRun,
   'printer.fileRemoved': recordFileRemoved,
   'printer.observe': observePrinters,
+  'printer.restarted': recordRestart,
+  'printer.fault': latchFault,
+  'printer.faultsEnded': forgetFaults,
   'job.dispatch': dispatchJob,
   'print.advance': advanceAttempt,
   'print.release': releaseAttempt,

@@ -1,7 +1,7 @@
 /** The interface of all printer drivers. A driver speaks one protocol and knows nothing of Raft, jobs or spools. */
 import type { Readable } from 'node:stream';
 import type { ControlAction, ControlParams } from '../../../shared/contract/controls.ts';
-import type { PrinterInfo, PrinterReport } from '../../../shared/contract/printer-status.ts';
+import type { PrinterFault, PrinterInfo, PrinterReport } from '../../../shared/contract/printer-status.ts';
 import type { FileMetadata } from '../../../shared/domain/files/metadata.ts';
 import type { PrinterProblemCode } from '../../../shared/domain/printers/connection.ts';
 import type { StartChoices } from '../../../shared/drivers/start-options.ts';
@@ -76,6 +76,9 @@ export type PastRun = Readonly<{
   fault?: string;
 }>;
 
+/** When the printer last started, by `performance.now()`, or else a number that only a restart lowers. */
+export type Uptime = Readonly<{ startedAt: number } | { counter: number }>;
+
 export type CameraSource =
   | Readonly<{ kind: 'snapshot' | 'mjpeg'; url: string }>
   /** A camera that needs the printer's credentials. Yields JPEG images until `signal` aborts. */
@@ -98,6 +101,10 @@ export interface Driver {
   readonly info: PrinterInfo;
   readonly camera: CameraSource | null;
   readonly controls: Controls;
+  /** The latest run in the printer's history that a shutdown ended, as of connecting. */
+  readonly lastShutdown?: Readonly<{ runId: string; fault: PrinterFault }> | undefined;
+  /** What the printer has revealed of its last start, or null. A report of `off` or `offline` also means a restart. */
+  uptime?(): Uptime | null;
   /** Returns a report that is no older than the call. */
   status(): Promise<PrinterReport>;
   /**

@@ -76,6 +76,8 @@ export interface Run {
   layer: number;
   /** Those of the program's objects that are no longer extruded. */
   readonly skipped: Set<string>;
+  /** The fault with which the firmware stopped during it. */
+  haltedBy?: PrinterFault;
 }
 
 export type StartResult = 'started' | 'busy' | 'notReady' | 'fileMissing' | 'ignored';
@@ -96,6 +98,7 @@ export interface PrinterSettings {
 }
 
 const RUNOUT: PrinterFault = { kind: 'runout', code: '', text: 'Filament ran out' };
+const FIRST_UPTIME_MS = 86_400_000;
 const ROOM_CELSIUS = 23;
 const HEATER_TIME_CONSTANT_MS = 3000;
 
@@ -132,6 +135,10 @@ export class SimulatedPrinter {
   halted = false;
   /** In milliseconds. */
   now: number;
+  /** When the host last started, on the printer's clock. */
+  bootedAt: number;
+  /** The same for the firmware, which also restarts alone. */
+  firmwareStartedAt: number;
   /** The step of its program that the current print is in. */
   #step = 0;
   /** The tool whose filament the paused print is waiting for. */
@@ -145,6 +152,7 @@ export class SimulatedPrinter {
     const { hasStorage = true } = settings;
     this.settings = { printMs, prepareMs, capacityBytes, ignoreStarts, hasStorage };
     this.now = now;
+    this.bootedAt = this.firmwareStartedAt = now - FIRST_UPTIME_MS;
   }
 
   /** The print that is preparing, printing or paused. */
@@ -252,6 +260,7 @@ export class SimulatedPrinter {
   /** Stops the firmware, which fails any print. */
   halt(fault: PrinterFault = { kind: 'temperature', code: '', text: 'Thermal runaway' }): void {
     this.halted = true;
+    if (this.active) this.active.haltedBy = fault;
     this.fault = fault;
     this.#end('failed', fault);
     this.#emit('halted');
@@ -303,6 +312,7 @@ export class SimulatedPrinter {
 
   /** Cycles the power, without an `ended` event. Only the files and the history remain. */
   reboot(): void {
+    this.bootedAt = this.now;
     this.resetFirmware();
     this.#emit('rebooted');
   }
@@ -311,6 +321,7 @@ export class SimulatedPrinter {
   resetFirmware(): void {
     const run = this.active;
     if (run) this.#stop(run, 'interrupted');
+    this.firmwareStartedAt = this.now;
     this.run = null;
     this.fault = null;
     this.halted = false;

@@ -10,7 +10,9 @@ import type { Run, SimulatedPrinter } from '../simulator/printer.ts';
 /** The kinds whose habits `memoryDriver` imitates. */
 export const IMITATED_KINDS = ['moonraker', 'octoprint', 'prusalink', 'bambu'] as const;
 
-export type Operation = Exclude<keyof Driver, 'info' | 'camera' | 'controls'> | keyof Driver['controls'];
+export type Operation =
+  | Exclude<keyof Driver, 'info' | 'camera' | 'controls' | 'lastShutdown' | 'uptime'>
+  | keyof Driver['controls'];
 
 /** Carries a request to the printer, where `perform` runs, and its answer back. Faults are injected here. */
 export type Wire = <T>(operation: Operation, perform: () => T) => Promise<T>;
@@ -26,13 +28,15 @@ export const MEMORY_LIBRARY: PrintableFiles = {
 const outcomeOf = ({ state }: Run) =>
   state === 'done' || state === 'cancelled' || state === 'failed' ? state : null;
 
-export function reportOf({ run, halted }: SimulatedPrinter, kind: DriverKind): PrinterReport {
-  const resting = halted ? 'error' : 'idle';
-  if (run === null) return { ...OFFLINE_REPORT, state: resting };
+export function reportOf({ run, halted, fault }: SimulatedPrinter, kind: DriverKind): PrinterReport {
+  const resting = halted && kind !== 'bambu' ? 'error' : 'idle';
+  const faults = fault === null ? [] : [fault];
+  if (run === null) return { ...OFFLINE_REPORT, state: resting, faults };
   const { state } = run;
   return {
     ...OFFLINE_REPORT,
     state: state === 'printing' || state === 'paused' ? state : state === 'preparing' ? 'busy' : resting,
+    faults,
     file: run.file.name,
     runId: kind === 'moonraker' || kind === 'prusalink' ? String(run.id) : null,
     outcome: outcomeOf(run),
@@ -41,8 +45,26 @@ export function reportOf({ run, halted }: SimulatedPrinter, kind: DriverKind): P
   };
 }
 
-export function memoryDriver(printer: SimulatedPrinter, kind: DriverKind, wire: Wire): Driver {
+/** @param now the clock of the loop that uses the driver */
+export function memoryDriver(
+  printer: SimulatedPrinter,
+  kind: DriverKind,
+  wire: Wire,
+  now = () => printer.now,
+): Driver {
+  const halted = kind === 'moonraker' ? printer.history.findLast(({ haltedBy }) => haltedBy) : undefined;
+  let start = { onPrinter: NaN, startedAt: 0 };
   return {
+    lastShutdown: halted?.haltedBy && { runId: String(halted.id), fault: halted.haltedBy },
+    uptime() {
+      const onPrinter = printer.firmwareStartedAt;
+      if (kind === 'bambu') return { counter: printer.now - onPrinter };
+      // OctoPrint tells only of the restarts that happen during a connection.
+      const isUntold = kind === 'octoprint' && Number.isNaN(start.onPrinter);
+      if (onPrinter !== start.onPrinter)
+        start = { onPrinter, startedAt: isUntold ? -Infinity : now() - (printer.now - onPrinter) };
+      return { startedAt: start.startedAt };
+    },
     info: {
       identity: null,
       fingerprint: null,

@@ -1,5 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { V1_CLIENT } from '../access/permissions.ts';
+import type { InternalCommand } from '../commands.ts';
 import { settingsOf } from '../settings/schema.ts';
 import { clearPlate, connect, fileJob, reportsOf } from '../testing/connected.ts';
 import { automaticShop, dispatch, endAs } from '../testing/dispatch.ts';
@@ -11,7 +12,13 @@ const clear = () => clearPlate(shop, 'P1');
 const starts = (id = 'A') => shop.try(dispatch(shop, id)).ok;
 const report = () => reportsOf(shop, 'P1');
 const observe = (at = Number.MAX_SAFE_INTEGER) =>
-  ({ type: 'printer.observe', seen: ['P1'], unseen: [], at }) as const;
+  ({
+    type: 'printer.observe',
+    seen: ['P1'],
+    lost: [],
+    at,
+    witness: { workstation: 'a', uptimeMs: 0 },
+  }) as const;
 
 beforeEach(() => {
   shop = automaticShop('P1').do(fileJob('A', { copies: 6 }));
@@ -52,6 +59,14 @@ describe('a plate confirmation', () => {
     expect(starts()).toBe(true);
   });
 
+  it('that a person’s Start gave outlasts opting out, and permits no other start', () => {
+    shop.do({ type: 'job.start', id: 'A', printer: 'P1' });
+    for (const autoDispatch of [false, true]) shop.do({ type: 'printer.edit', id: 'P1', autoDispatch });
+    expect(shop.printer('P1').connection?.confirmation).toMatchObject({ usedBy: 'P-0001', voided: null });
+    shop.do({ ...report().release(), reason: { code: 'preflight', detail: '' } } as InternalCommand);
+    expect(starts()).toBe(false);
+  });
+
   describe.each<[string, () => unknown]>([
     ['a print started at the printer', () => shop.do(report().run(true), report().run(false))],
     ['61 s without observation', () => shop.advance(61_000)],
@@ -60,6 +75,8 @@ describe('a plate confirmation', () => {
       'a gap that a delayed observation would hide',
       () => shop.advance(50_000).do(observe(1_100)).advance(20_000),
     ],
+    ['a restart', () => shop.do({ type: 'printer.restarted', printer: 'P1' })],
+    ['a gap that only the leader measured', () => shop.do({ ...observe(), lost: ['P1'] })],
     ['a clock that was set back', () => shop.advance(-61_000)],
     ['maintenance', () => [true, false].map((on) => shop.do({ type: 'printer.maintain', id: 'P1', on }))],
     [
@@ -73,13 +90,21 @@ describe('a plate confirmation', () => {
         shop.do({ type: 'settings.edit', printerControl: true });
       },
     ],
-  ])('is voided by %s', (_, happen) => {
+  ])('is voided by %s', (cause, happen) => {
     it('until it is given again', () => {
       happen();
       expect(starts()).toBe(false);
       shop.do(clear());
       expect(starts()).toBe(true);
     });
+
+    if (cause !== 'opting out')
+      it('during the upload for a person’s Start', () => {
+        shop.do({ type: 'job.start', id: 'A', printer: 'P1' });
+        happen();
+        shop.try(clear());
+        expect(shop.try(report().advance('starting')).ok).toBe(false);
+      });
 
     it('during the upload', () => {
       expect(starts()).toBe(true);

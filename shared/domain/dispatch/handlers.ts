@@ -8,13 +8,14 @@ import {
   editConfirmation,
   editConnection,
   isConnected,
+  loseSight,
   settingsIn,
   STALE_REPORT,
 } from '../printers/connected.ts';
 import { startJob } from '../prints/start.ts';
 import { Id } from '../text.ts';
 import { hasLapsed, jobBlock, printerBlock } from './rules.ts';
-import { Decision } from './schema.ts';
+import { Decision, Witness } from './schema.ts';
 
 /** Starts a job for the planner: `job.start`, under stricter conditions. `after` is the `lastPrint` that it saw. */
 export const dispatchJob = command(
@@ -41,19 +42,32 @@ export const dispatchJob = command(
   },
 );
 
-/** Renews the confirmations of the printers that were seen at `at`, and voids those that have lapsed. */
+const Ids = z.array(Id).readonly();
+
+/** Renews the confirmations of the printers that were `seen` at `at`. Those in `lost` went unobserved for too long. */
 export const observePrinters = command(
   { permission: null },
-  z.object({ seen: z.array(Id).readonly(), unseen: z.array(Id).readonly(), at: z.number() }),
-  (draft, { seen, unseen, at }, meta) => {
-    for (const id of [...seen, ...unseen]) {
+  z.object({ seen: Ids, lost: Ids, at: z.number(), witness: Witness }),
+  (draft, { seen, lost, at, witness }, meta) => {
+    for (const id of lost) loseSight(draft, id, 'unobserved');
+    for (const id of seen) {
       const confirmation = draft.get('printers', id)?.connection?.confirmation;
       if (confirmation?.voided !== null) continue;
-      if (hasLapsed(confirmation, meta.at)) editConfirmation(draft, id, { voided: 'unobserved' });
+      if (hasLapsed(confirmation, meta.at)) loseSight(draft, id, 'unobserved');
       // The command may have been delayed, so its own time counts.
-      else if (seen.includes(id)) editConfirmation(draft, id, { observedAt: Math.min(at, meta.at) });
+      else editConfirmation(draft, id, { observedAt: Math.min(at, meta.at), witness });
     }
     return accept('');
+  },
+);
+
+/** A restart stays true when the owner changes, so it names no generation. */
+export const recordRestart = command(
+  { permission: null },
+  z.object({ printer: Id }),
+  (draft, { printer }) => {
+    loseSight(draft, printer, 'restarted');
+    return accept(printer);
   },
 );
 

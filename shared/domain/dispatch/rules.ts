@@ -1,4 +1,4 @@
-/** What may start without a person. The planner, `apply` and the printer's owner all ask these functions. */
+/** How long a start is permitted, and what may start without a person. The planner, `apply` and the printer's owner all ask these functions. */
 import type { Job, Printer } from '../model.ts';
 import { recordBlockers } from '../preflight/availability.ts';
 import type { Unavailability } from '../preflight/blockers.ts';
@@ -6,7 +6,7 @@ import type { Settings } from '../settings/schema.ts';
 import type { Id } from '../text.ts';
 import type { Confirmation } from './schema.ts';
 
-const MAX_UNOBSERVED_MS = 60_000;
+export const MAX_UNOBSERVED_MS = 60_000;
 
 /** A clock that was set back also counts, since the length of the gap is then unknown. */
 export const hasLapsed = ({ observedAt }: Confirmation, now: number): boolean =>

@@ -1,6 +1,6 @@
 /** Whether a printer can take any print now. */
 import type { Printer } from '../model.ts';
-import { type MachineStatus, reportedMachine } from '../printers/machine.ts';
+import { type MachineStatus, reportedMachine, standingFault } from '../printers/machine.ts';
 import { isSameValue } from '../state/canonical.ts';
 import type { Id } from '../text.ts';
 import type { BlockerOf, Unavailability } from './blockers.ts';
@@ -14,7 +14,7 @@ export function recordBlockers(printer: Printer, print: Id | null = null): Unava
   const blockers: Unavailability[] = [];
   if (printer.retired) blockers.push({ code: 'retired' });
   if (printer.print !== print || connection?.external) blockers.push({ code: 'busy' });
-  if (connection?.fault) blockers.push({ code: 'fault', fault: connection.fault });
+  if (printer.fault) blockers.push({ code: 'fault', fault: printer.fault });
   if (connection?.identityInDoubt) blockers.push({ code: 'identityInDoubt' });
   if (state !== 'ready') blockers.push({ code: state });
   return blockers;
@@ -35,11 +35,15 @@ export function stateBlocker(status: MachineStatus | undefined): StateBlocker | 
 }
 
 /** What a connected printer's live status has against a print. */
-export function statusBlockers({ connection }: Printer, status: MachineStatus | undefined): Unavailability[] {
+export function statusBlockers(
+  { connection, fault }: Printer,
+  status: MachineStatus | undefined,
+): Unavailability[] {
   if (connection === null) return [];
   const blocker = stateBlocker(status);
   if (blocker !== null) return [blocker];
   const blockers: Unavailability[] = [];
+  if (fault === null && status && standingFault(status)) blockers.push({ code: 'faultReported' });
   const hot = status?.temperatures.find(({ target }) => target !== null && target > 0);
   if (hot) blockers.push({ code: 'heaters', heater: hot.heater, target: hot.target ?? 0 });
   // `apply` would judge a start by facts that no longer hold.

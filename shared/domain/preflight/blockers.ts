@@ -29,7 +29,7 @@ export const Blocker = z.discriminatedUnion('code', [
   /** It cannot be told from another printer, and they may have swapped addresses. */
   of('identityInDoubt', {}),
   of('fault', { fault: PrinterFault }),
-  z.object({ code: z.enum(['offline', 'switchedOff', 'inUse', 'noStorage', 'settling']) }),
+  z.object({ code: z.enum(['offline', 'switchedOff', 'inUse', 'noStorage', 'settling', 'faultReported']) }),
   /** `problem` is the code of a `PrinterProblem`. */
   of('notReady', { problem: text.optional() }),
   of('heaters', { heater: z.enum(['nozzle', 'bed', 'chamber']), target: number }),
@@ -149,7 +149,7 @@ export const isHard = (blocker: Blocker): boolean => severityOf(blocker) === 'ha
 
 const UNAVAILABLE = [
   ...(['busy', 'plate', 'maintenance', 'retired', 'fault', 'offline', 'switchedOff', 'inUse'] as const),
-  ...(['noStorage', 'notReady', 'heaters', 'settling', 'identityInDoubt'] as const),
+  ...(['noStorage', 'notReady', 'heaters', 'settling', 'identityInDoubt', 'faultReported'] as const),
 ];
 
 /** A blocker that is about the printer's present state, and so applies to every job alike. */

@@ -327,6 +327,7 @@ describe('the live status', () => {
     ...UNKNOWN_MACHINE,
     state: 'idle',
     problem: null,
+    faults: [],
     storage: null,
     temperatures: [],
   };

@@ -53,6 +53,15 @@ export function editConfirmation(draft: Draft, id: Id, fields: Partial<Confirmat
   if (confirmation) editConnection(draft, id, { confirmation: { ...confirmation, ...fields } });
 }
 
+/**
+ * Called whenever a printer has restarted or gone unobserved for 60 s, possibly more than once for the same gap. Either
+ * can hide a print from its panel, so it voids the confirmation, whether or not a start rests on it.
+ */
+export function loseSight(draft: Draft, id: Id, reason: 'restarted' | 'unobserved'): void {
+  if (draft.get('printers', id)?.connection?.confirmation?.voided === null)
+    editConfirmation(draft, id, { voided: reason });
+}
+
 export function countFailure(draft: Draft, id: Id): void {
   editConnection(draft, id, { failures: (draft.get('printers', id)?.connection?.failures ?? 0) + 1 });
 }

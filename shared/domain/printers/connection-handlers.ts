@@ -66,7 +66,8 @@ const NEW_CONNECTION = {
   lastPrint: null,
   confirmation: null,
   failures: 0,
-  fault: null,
+  knownFaults: [],
+  faultRun: null,
 };
 
 /** Follows the log index, so that a generation is not reused after the printer was disconnected. */

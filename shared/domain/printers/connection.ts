@@ -6,7 +6,7 @@ import { Blocker } from '../preflight/blockers.ts';
 import { Count } from '../quantities.ts';
 import { isSameValue } from '../state/canonical.ts';
 import { Marks, mergeMarks } from './identity.ts';
-import { Machine, PrinterFault, reportedText } from './machine.ts';
+import { Machine, reportedText } from './machine.ts';
 
 export const MAX_ADDRESS = 500;
 export const MAX_LOOKALIKES = 10;
@@ -79,6 +79,8 @@ const ATTEMPT_REASONS = [
   'fileUnavailable',
   'plateOccupied',
   'dispatchStopped',
+  'unobserved',
+  'restarted',
   'disconnected',
   'printFailed',
   'preflight',
@@ -121,7 +123,13 @@ export const Connection = z.strictObject({
   }),
   identified: z.boolean().meta({ description: 'The printer has described itself at this address.' }),
   machine: Machine.meta({ description: 'What the printer last reported about its nozzles and slots.' }),
-  fault: PrinterFault.nullable().meta({ description: 'Holds the printer until a person releases it.' }),
+  knownFaults: z.array(z.string()).readonly().meta({
+    description: 'Opaque keys of the faults that have latched and that the printer may still report.',
+  }),
+  faultRun: z
+    .string()
+    .nullable()
+    .meta({ description: "The printer's id for the last run that a fault ended." }),
   revision: Count.meta({
     description: 'Increases whenever a person saves the connection, unless only start options change.',
   }),
@@ -156,7 +164,7 @@ export const needsIdentifying = (connection: Connection, reported: Pins, traits:
   (connection.identity === null && reported.identity !== null) ||
   (connection.fingerprint === null && reported.fingerprint !== null);
 
-/** The activities of connected printers. None can be undone. Their note is the file's name or the address. */
+/** The activities of connected printers. None can be undone. Their note is the file's name, the address or the fault. */
 const PRINTER_ACTIONS = [
   'printer.connect',
   'printer.startOptions',
@@ -170,6 +178,8 @@ const PRINTER_ACTIONS = [
   'print.cancelled',
   'print.failed',
   'printer.confirm',
+  'printer.fault',
+  'printer.release',
   'job.dispatch',
   'job.stop',
   'job.requeue',

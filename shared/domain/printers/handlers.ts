@@ -16,6 +16,7 @@ import {
 } from '../handler.ts';
 import { unload } from './slots.ts';
 import { isAutomatic, unconfirmedReason } from '../dispatch/rules.ts';
+import { newConfirmation } from '../dispatch/schema.ts';
 import type { CommandResult } from '../results.ts';
 import { Id } from '../text.ts';
 import { editConnection, resetFailuresIfDone } from './connected.ts';
@@ -50,7 +51,8 @@ export const editPrinter = command(
       const slot = printer.loaded.indexOf(displaced) + 1;
       return refuse({ code: 'slotTaken', params: { printer: id, slot, spool: displaced } });
     }
-    if (fields.autoDispatch === false) editConnection(draft, id, { confirmation: null });
+    const isStartedByHand = draft.get('prints', printer.print ?? '')?.decision === null;
+    if (fields.autoDispatch === false && !isStartedByHand) editConnection(draft, id, { confirmation: null });
     return edit(draft, 'printers', id, fields.name === '' ? { ...fields, name: id } : fields);
   },
 );
@@ -80,7 +82,7 @@ export const clearPrinter = command(
     resetFailuresIfDone(draft, printer);
     editConnection(draft, id, {
       failure: null,
-      confirmation: permitsStart ? { observedAt: at, usedBy: null, voided: null } : null,
+      confirmation: permitsStart ? newConfirmation(at, null) : null,
       ...(resume && { failures: 0 }),
     });
     if (isRepeated) draft.event = { action: 'printer.confirm', printer: id, note: '' };

@@ -54,14 +54,30 @@ export const UNKNOWN_MACHINE: Machine = { nozzles: [], trays: [], toolMapping: '
 const FAULT_KINDS = ['runout', 'filament', 'temperature', 'firmware', 'attention', 'other'] as const;
 
 /** An error that the printer reports. Clients translate `kind`; `code` and `text` are the printer's, or empty. */
-export const PrinterFault = z.object({ kind: z.enum(FAULT_KINDS), code: Text, text: Text });
+export const PrinterFault = z.object({
+  kind: z.enum(FAULT_KINDS),
+  code: Text,
+  text: Text,
+  past: z.literal(true).optional().meta({ description: 'It is over, and only explains the last print.' }),
+});
 export type PrinterFault = z.output<typeof PrinterFault>;
+
+/** The faults that hold a printer: those of a heater or the firmware, and whatever has halted it. */
+export const latchingFaults = ({ state, faults }: Pick<MachineStatus, 'state' | 'faults'>): PrinterFault[] =>
+  faults.filter(
+    ({ kind }, index) => kind === 'temperature' || kind === 'firmware' || (state === 'error' && index === 0),
+  );
+
+/** The first such fault that is not over. */
+export const standingFault = (status: Pick<MachineStatus, 'state' | 'faults'>): PrinterFault | undefined =>
+  latchingFaults(status).find(({ past }) => !past);
 
 /** The part of a printer's live status that the rules read. See `PrinterStatus` in the contract. */
 export type MachineStatus = Machine &
   Readonly<{
     state: 'offline' | 'off' | 'idle' | 'busy' | 'printing' | 'paused' | 'error';
     stale?: boolean;
+    faults: readonly PrinterFault[];
     problem: Readonly<{ code: string; detail: string }> | null;
     storage: Readonly<{ state: 'ready' | 'missing' | 'unusable' }> | null;
     temperatures: readonly Readonly<{ heater: 'nozzle' | 'bed' | 'chamber'; target: number | null }>[];

@@ -4,6 +4,7 @@ import { MaterialName } from '../filaments/schema.ts';
 import { Count, Length, Nozzle, Price, Slots, Watts } from '../quantities.ts';
 import { line, Note, requiredLine, Tags, unique } from '../text.ts';
 import { Connection } from './connection.ts';
+import { PrinterFault } from './machine.ts';
 
 /** `plate` means that the build plate must be cleared before the next print. */
 const PRINTER_STATES = ['ready', 'plate', 'maintenance'] as const;
@@ -67,6 +68,11 @@ export const printerFields = {
     derived: true,
   }),
   print: managed(z.string().nullable().default(null), { description: 'The running print.', derived: true }),
+  /** Not part of the connection, so that it outlasts one. */
+  fault: managed(PrinterFault.nullable().default(null), {
+    description: 'A heater or firmware fault. It holds the printer until a person releases it.',
+    derived: true,
+  }),
   connection: managed(Connection.nullable().default(null), {
     description: 'Null if prints are recorded by hand.',
     derived: true,

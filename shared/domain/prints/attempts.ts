@@ -3,7 +3,7 @@
  * state that they name, so a repeated or late report changes nothing.
  */
 import { z } from 'zod';
-import { failsToStart, printerBlock } from '../dispatch/rules.ts';
+import { failsToStart, printerBlock, unconfirmedReason } from '../dispatch/rules.ts';
 import { accept, command, edit, isResult, refuse } from '../handler.ts';
 import { jobForTransition } from '../jobs/handlers.ts';
 import type { Job, Printer } from '../model.ts';
@@ -92,6 +92,7 @@ export const advanceAttempt = command(
       const reasons = newBlockers(factsIn(draft), job, printer, print);
       if (reasons.length > 0)
         return refuse({ code: 'doesNotFit', params: { job: job.id, printer: printer.id, reasons } });
+      if (unconfirmedReason(printer, at, print.id) !== null) return STALE_REPORT;
       if (print.decision !== null && printerBlock(printer, settingsIn(draft), at, print.id) !== null)
         return STALE_REPORT;
     }
@@ -114,6 +115,8 @@ function release(draft: Draft, job: Job, print: AttemptedPrint, meta: Meta): Com
 const WITHDRAWN: readonly AttemptReason['code'][] = [
   'controlOff',
   'dispatchStopped',
+  'unobserved',
+  'restarted',
   'plateOccupied',
   'declined',
   'preflight',
@@ -140,8 +143,8 @@ export const releaseAttempt = command(
     const { print, printer, job } = subject;
     if (!print.attempt.cancelRequested)
       editConnection(draft, printer.id, { failure: { ...reason, job: job.id } });
-    // Nothing was sent, so the plate is as clear as it was.
-    if (from === 'uploading' && reason.code === 'preflight')
+    // Nothing was sent, so the plate is as clear as it was. A person's Start permits no other.
+    if (print.decision !== null && from === 'uploading' && reason.code === 'preflight')
       editConfirmation(draft, printer.id, { usedBy: null });
     const isWithdrawn = print.attempt.cancelRequested || WITHDRAWN.includes(reason.code);
     const counted =

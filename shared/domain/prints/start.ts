@@ -5,6 +5,7 @@
 import { z } from 'zod';
 import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
+import { newConfirmation } from '../dispatch/schema.ts';
 import { newRecord } from '../fields.ts';
 import { keepColours } from '../jobs/colours.ts';
 import { jobForTransition } from '../jobs/handlers.ts';
@@ -246,10 +247,13 @@ function createPrint(
   // Keeping a record must not put a printer back into service.
   const state = isFromV1(meta) && printer.state === 'maintenance' ? 'maintenance' : 'ready';
   draft.put('printers', { ...printer, print: id, state });
-  editConnection(draft, printer.id, { failure: null, confirmation: null });
   resetFailuresIfDone(draft, printer);
   const plate = plateOf(job, printer);
   const upload = printer.connection && draft.get('files', plate.fileId ?? '');
+  editConnection(draft, printer.id, {
+    failure: null,
+    confirmation: upload ? newConfirmation(meta.at, id) : null,
+  });
   const materials = mountSpools(draft, printer, checked);
   const accepted = anyway
     ? [...checked.blockers.filter((one) => !isHard(one)), HEATERS].map(acceptanceKey)

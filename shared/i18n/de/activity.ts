@@ -101,6 +101,8 @@ export const activity: Translation<typeof english> = {
         disconnect: 'die Verbindung zu {{printer}} getrennt',
         confirm: 'bestätigt, dass die Platte von {{printer}} noch frei ist',
         recognise: 'bestätigt, dass {{printer}} die Adresse {{name}} hat',
+        fault: '{{printer}} nach einer Störung gesperrt',
+        release: '{{printer}} nach einer Störung freigegeben',
         runStart: 'erkannt, dass {{name}} direkt an {{printer}} gestartet wurde',
         runEnd: 'erkannt, dass {{name}} auf {{printer}} beendet ist',
       },

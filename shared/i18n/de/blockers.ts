@@ -36,6 +36,7 @@ export const blockers: Translation<typeof english> = {
   identityInDoubt: 'hat vielleicht die Adresse mit einem anderen Drucker getauscht',
   switchedOff: 'ausgeschaltet',
   inUse: 'in Benutzung',
+  faultReported: 'der Drucker meldet noch eine Störung',
   noStorage: 'keine Speicherkarte und kein USB-Stick',
   settling: 'Düsen oder Spulenplätze haben sich gerade geändert',
   heaters: {
@@ -70,6 +71,7 @@ export const blockers: Translation<typeof english> = {
     identityInDoubt: 'Die Adresse prüfen und auf der Karte des Druckers bestätigen',
     offline: 'Strom und Netzwerk des Druckers prüfen',
     switchedOff: 'Den Drucker einschalten',
+    faultReported: 'Störung am Drucker quittieren oder ihn neu starten',
     noStorage: 'Speicherkarte oder USB-Stick einstecken',
     notReady: 'Den Drucker prüfen',
     heaters: 'Die Heizungen ausschalten',

@@ -23,6 +23,7 @@ export const dispatch: Translation<typeof english> = {
     offline: 'Der Drucker ist offline.',
     switchedOff: 'Der Drucker ist ausgeschaltet.',
     inUse: 'Der Drucker wird gerade benutzt.',
+    faultReported: 'Der Drucker meldet noch eine Störung. Am Drucker quittieren oder ihn neu starten.',
     noStorage: 'Der Drucker braucht eine Speicherkarte oder einen USB-Stick.',
     notReady: 'Der Drucker ist nicht bereit.',
     retired: 'Der Drucker ist ausgemustert.',
@@ -43,6 +44,7 @@ export const dispatch: Translation<typeof english> = {
   },
   unconfirmed: {
     missing: 'Für den nächsten Start bitte bestätigen, dass die Platte frei ist.',
+    restarted: 'Der Drucker wurde neu gestartet. Die Platte muss erneut bestätigt werden.',
     unobserved:
       'Zum Drucker bestand etwa eine Minute oder länger kein Kontakt. Bitte die Platte erneut bestätigen.',
     controlOff: 'Die Druckersteuerung war ausgeschaltet. Bitte die Platte erneut bestätigen.',

@@ -38,6 +38,8 @@ export const live: Translation<typeof english> = {
     wrongFile: 'Der Drucker hat eine andere Datei gemeldet.',
     endUnseen: 'Der Drucker hat aufgehört, ohne ein Ergebnis zu melden.',
     dispatchStopped: 'Der automatische Start wurde angehalten, oder die Platte muss erneut bestätigt werden.',
+    unobserved: 'Der Drucker war mindestens eine Minute ohne Kontakt. Platte prüfen und erneut starten.',
+    restarted: 'Der Drucker wurde inzwischen neu gestartet. Platte prüfen und erneut starten.',
     plateOccupied: 'Die Platte gilt nicht mehr als geräumt.',
     disconnected: 'Die Verbindung wurde während des Drucks geändert oder entfernt.',
     preflight: 'Nicht gestartet: {{blockers}}.',

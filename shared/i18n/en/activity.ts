@@ -103,6 +103,8 @@ export const activity = {
         disconnect: 'disconnected {{printer}}',
         confirm: 'confirmed that the plate on {{printer}} is still clear',
         recognise: 'confirmed that {{printer}} is at {{name}}',
+        fault: 'put {{printer}} on hold after a fault',
+        release: 'released {{printer}} after a fault',
         runStart: 'detected that {{name}} was started directly on {{printer}}',
         runEnd: 'detected that {{name}} ended on {{printer}}',
       },

@@ -34,6 +34,7 @@ export const blockers = {
   identityInDoubt: 'may have swapped addresses with another printer',
   switchedOff: 'switched off',
   inUse: 'in use',
+  faultReported: 'the printer still reports a fault',
   noStorage: 'no memory card or USB drive',
   settling: 'its nozzles or slots have just changed',
   heaters: {
@@ -68,6 +69,7 @@ export const blockers = {
     identityInDoubt: 'Check its address, and confirm it on its card',
     offline: 'Check the printer’s power and network',
     switchedOff: 'Switch the printer on',
+    faultReported: 'Dismiss the fault at the printer, or restart it',
     noStorage: 'Insert a memory card or USB drive',
     notReady: 'Check the printer',
     heaters: 'Turn the heaters off',

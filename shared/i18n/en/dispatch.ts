@@ -21,6 +21,7 @@ export const dispatch = {
     offline: 'The printer is offline.',
     switchedOff: 'The printer is switched off.',
     inUse: 'Someone is using the printer.',
+    faultReported: 'The printer still reports a fault. Dismiss it at the printer, or restart it.',
     noStorage: 'The printer needs a memory card or USB drive.',
     notReady: 'The printer is not ready.',
     retired: 'The printer is retired.',
@@ -41,6 +42,7 @@ export const dispatch = {
   },
   unconfirmed: {
     missing: 'Confirm that the plate is clear to allow the next start.',
+    restarted: 'The printer has restarted. Confirm the plate again.',
     unobserved: 'The printer was out of contact for about a minute or more. Confirm the plate again.',
     controlOff: 'Printer control was off. Confirm the plate again.',
   },

@@ -33,6 +33,8 @@ export const live = {
     wrongFile: 'The printer reported a different file.',
     endUnseen: 'The printer stopped without reporting a result.',
     dispatchStopped: 'Automatic dispatch was stopped, or the plate must be confirmed again.',
+    unobserved: 'The printer was out of contact for a minute or more. Check the plate, then start again.',
+    restarted: 'The printer has restarted since. Check the plate, then start again.',
     plateOccupied: 'The plate is no longer known to be clear.',
     disconnected: 'The connection was changed or removed during the print.',
     preflight: 'Not started: {{blockers}}.',

@@ -177,7 +177,7 @@ export class PrinterHost {
     const { printer, kind } = machine;
     loop.report(reportOf(printer, kind));
     const wire: Wire = (operation, perform) => this.#request(machine, operation, perform);
-    loop.connected(memoryDriver(printer, kind, wire));
+    loop.connected(memoryDriver(printer, kind, wire, () => this.#process.now() * TIME_SCALE));
     return printer.subscribe((event) => {
       if (event === 'changed' && printer.active === null) return;
       const report = reportOf(printer, kind);

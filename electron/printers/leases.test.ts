@@ -1,0 +1,146 @@
+import { beforeEach, describe, expect, it } from 'vitest';
+import type { InternalCommand } from '../../shared/domain/commands.ts';
+import type { DriverKind } from '../../shared/drivers/manifests.ts';
+import { createFakePrinters } from '../test/support/fake-printers.ts';
+import { Observer } from './observer.ts';
+import { LoopFixture } from './testing/loop-fixture.ts';
+
+const printers = createFakePrinters();
+let farm: LoopFixture;
+let observer: Observer;
+let submitted: InternalCommand[];
+/** How far the clock and the computer's uptime are from the true time. */
+let offsets: { clock: number; uptime: number };
+let finishUpload: () => void;
+
+/** Starts the process that leads and owns the printer. */
+function boot(self = 'a') {
+  observer = new Observer({
+    shop: () => farm.shop,
+    submit: (command) => Promise.resolve(submitted.push(command)).then(() => farm.shop.try(command)),
+    self,
+    leader: () => self,
+    statuses: printers.statuses(),
+    now: () => farm.machine.now + offsets.clock,
+    uptime: () => farm.machine.now + offsets.uptime,
+  });
+  farm.boot(self, { unobservedMs: () => observer.unobservedMs('P') });
+}
+
+/** Passes time in which no workstation runs. */
+function skip(seconds: number) {
+  farm.machine.advance(seconds * 1_000);
+  farm.shop.advance(seconds * 1_000);
+}
+
+function setClock(seconds: number) {
+  offsets.clock += seconds * 1_000;
+  farm.shop.advance(seconds * 1_000);
+}
+
+async function wait(seconds: number) {
+  for (let second = 0; second < seconds; second++) {
+    farm.shop.advance(1_000);
+    await farm.wait(1);
+    printers.set('P', { state: farm.isReachable ? 'idle' : 'offline' });
+    await observer.tick();
+  }
+}
+
+async function setUp(kind?: DriverKind) {
+  farm = new LoopFixture(kind);
+  [submitted, offsets] = [[], { clock: 0, uptime: 3_600_000 }];
+  boot();
+  await wait(3);
+}
+
+async function beginUpload(kind?: DriverKind) {
+  await setUp(kind);
+  finishUpload = farm.hold('upload', 'after');
+  await farm.start();
+  await wait(2);
+}
+
+async function outcome() {
+  finishUpload();
+  await wait(4);
+  return farm.summary;
+}
+
+const STARTED = { attempt: 'printing', starts: 1 };
+const lapsed = (reason: string) => ({ job: 'Queued', attempt: null, reason, starts: 0 });
+
+describe('a person’s Start', () => {
+  beforeEach(() => beginUpload());
+
+  it.each<[string, () => unknown]>([
+    ['a slow upload', () => wait(300)],
+    ['a quick restart of the only workstation', () => (skip(30), boot())],
+    ['a change of owner and leader', () => (farm.failOver(), boot('b'))],
+  ])('outlasts %s', async (_, happen) => {
+    await happen();
+    expect(await outcome()).toMatchObject(STARTED);
+  });
+
+  it.each<[string, () => unknown]>([
+    ['a night without a workstation', () => (skip(50_000), boot())],
+    ['a night that the clock missed', () => (skip(50_000), setClock(-50_000), boot())],
+    [
+      'a restart of a computer whose clock goes on where it stopped',
+      () => (skip(600), setClock(-600), (offsets.uptime = -600_000), boot()),
+    ],
+    ['sleep', () => skip(61)],
+    ['sleep that the clock missed', () => (skip(61), setClock(-61))],
+  ])('lapses after %s', async (_, happen) => {
+    await happen();
+    expect(await outcome()).toMatchObject(lapsed('unobserved'));
+  });
+
+  it('lapses if the printer restarts during a change of owner', async () => {
+    farm.failOver();
+    skip(5);
+    farm.machine.reboot();
+    skip(20);
+    boot('b');
+    expect(await outcome()).toMatchObject(lapsed('restarted'));
+  });
+
+  it('lapses if the printer was switched off for a moment', async () => {
+    farm.reported = { state: 'off' };
+    await wait(1);
+    farm.reported = {};
+    expect(await outcome()).toMatchObject(lapsed('restarted'));
+  });
+
+  it('is not sent if the printer restarts just after it was committed', async () => {
+    farm.intercept('starting', (commit) => (farm.machine.reboot(), commit()));
+    expect(await outcome()).toMatchObject(lapsed('restarted'));
+  });
+});
+
+it.each([
+  ['moonraker', false],
+  ['moonraker', true],
+  ['bambu', false],
+  ['bambu', true],
+] as const)('on %s, tells a reconnect from a restart (%s)', async (kind, restarts) => {
+  await beginUpload(kind);
+  farm.isReachable = false;
+  await wait(5);
+  if (restarts) farm.machine.reboot();
+  await wait(10);
+  farm.isReachable = true;
+  await wait(1);
+  expect(await outcome()).toMatchObject(restarts ? lapsed('restarted') : STARTED);
+});
+
+it('reports each gap once for a printer without a confirmation, and otherwise logs nothing', async () => {
+  await setUp();
+  expect(submitted).toMatchObject([{ lost: ['P'] }]);
+  await wait(100);
+  farm.isReachable = false;
+  await wait(59);
+  expect(submitted).toHaveLength(1);
+  await wait(200);
+  expect(submitted).toMatchObject([{ lost: ['P'] }, { lost: ['P'] }]);
+});

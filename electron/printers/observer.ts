@@ -1,0 +1,128 @@
+/**
+ * Times how long each printer has gone unobserved. On the leader, it renews the confirmations of those in sight and
+ * reports the gaps. `apply` judges a gap by the clock, which may be wrong or be set, so this also measures it by the
+ * computer's uptime.
+ */
+import type { PlanInput } from '../../shared/dispatch/model.ts';
+import { isObserved } from '../../shared/dispatch/planner.ts';
+import { hasLapsed, MAX_UNOBSERVED_MS } from '../../shared/domain/dispatch/rules.ts';
+import type { Confirmation } from '../../shared/domain/dispatch/schema.ts';
+import type { ShopAccess } from './journal.ts';
+
+const RENEW_MS = 10_000;
+
+export type ObserverPorts = Pick<ShopAccess, 'shop' | 'submit'> &
+  Readonly<{
+    self: string;
+    leader: () => string | null;
+    statuses: PlanInput['statuses'];
+    /** Epoch ms. */
+    now: () => number;
+    /** Ms since the computer started, including any time asleep. */
+    uptime: () => number;
+  }>;
+
+/** Times are uptimes. */
+type Sight = {
+  seenAt: number;
+  /** The gap since `seenAt` has been noticed. */
+  isLost: boolean;
+  /** The confirmation's latest renewal, and when it happened. */
+  renewal: Readonly<{ observedAt: number; at: number }> | null;
+};
+
+export class Observer {
+  readonly #ports: ObserverPorts;
+  readonly #sights = new Map<string, Sight>();
+  /** The gaps that this leader has yet to commit. */
+  readonly #lost = new Set<string>();
+  /** The printers that the shop had when this process began, until it learns of a leader. */
+  #inherited: readonly string[] | null = null;
+  #isSubmitting = false;
+
+  constructor(ports: ObserverPorts) {
+    this.#ports = ports;
+  }
+
+  /** How long ago a printer's confirmation was renewed or, without one, the printer was seen. Infinity if unknown. */
+  unobservedMs(id: string): number {
+    const uptime = this.#ports.uptime();
+    return uptime - this.#observedAt(id, uptime);
+  }
+
+  /** Call several times a second, on every workstation. Calls may overlap, and never reject. */
+  async tick(): Promise<void> {
+    const { self, shop, statuses, submit } = this.#ports;
+    const [leader, now, uptime] = [this.#ports.leader(), this.#ports.now(), this.#ports.uptime()];
+    const ids = [...shop().printers.values()].flatMap(({ id, connection }) => (connection ? id : []));
+    const seen: string[] = [];
+    const lapsed: string[] = [];
+    let isDue = false;
+    for (const id of ids) {
+      const ageMs = uptime - this.#observedAt(id, uptime);
+      const [lease, sight] = [this.#leaseOf(id), this.#sightOf(id, uptime)];
+      const isSeen = isObserved(statuses.get(id));
+      if (lease === null) {
+        if (ageMs > MAX_UNOBSERVED_MS && !sight.isLost) this.#lost.add(id);
+      } else if (ageMs > MAX_UNOBSERVED_MS || hasLapsed(lease, now)) lapsed.push(id);
+      else if (isSeen) {
+        seen.push(id);
+        isDue ||= lease.witness === null || Math.max(ageMs, Math.abs(now - lease.observedAt)) >= RENEW_MS;
+      }
+      sight.isLost = !isSeen && (sight.isLost || ageMs > MAX_UNOBSERVED_MS);
+      if (isSeen) sight.seenAt = uptime;
+    }
+    this.#inherited ??= ids;
+    if (leader === null) return;
+    // If the first leader is this one, the shop may have been down. Only a confirmation shows that it was not for long.
+    if (this.#inherited.every((id) => this.#leaseOf(id) === null || lapsed.includes(id)))
+      for (const id of this.#inherited) this.#lost.add(id);
+    this.#inherited = [];
+    // A follower may have missed what the leader saw.
+    if (leader !== self) return this.#lost.clear();
+    const lost = [...new Set([...lapsed, ...this.#lost])];
+    if (this.#isSubmitting || (!isDue && lost.length === 0)) return;
+    this.#isSubmitting = true;
+    try {
+      const witness = { workstation: self, uptimeMs: Math.floor(uptime) };
+      await submit({ type: 'printer.observe', seen, lost, at: now, witness });
+      for (const id of lost) this.#lost.delete(id);
+    } catch {
+      // There is no majority. The next tick tries again.
+    } finally {
+      this.#isSubmitting = false;
+    }
+  }
+
+  /** The confirmation on which a start may yet rest. */
+  #leaseOf(id: string): Confirmation | null {
+    const { printers, prints } = this.#ports.shop();
+    const printer = printers.get(id);
+    const confirmation = printer?.connection?.confirmation;
+    if (printer?.state !== 'ready' || confirmation?.voided !== null) return null;
+    const { usedBy } = confirmation;
+    return usedBy === null || prints.get(usedBy)?.attempt?.state === 'uploading' ? confirmation : null;
+  }
+
+  #sightOf(id: string, uptime: number): Sight {
+    const sight = this.#sights.get(id) ?? { seenAt: uptime, isLost: false, renewal: null };
+    this.#sights.set(id, sight);
+    return sight;
+  }
+
+  #observedAt(id: string, uptime: number): number {
+    const isFirst = !this.#sights.has(id);
+    const [lease, sight] = [this.#leaseOf(id), this.#sightOf(id, uptime)];
+    if (lease === null) return sight.seenAt;
+    const { observedAt, witness } = lease;
+    // A lower uptime means that the computer has restarted, after any time at all.
+    if (witness?.workstation === this.#ports.self)
+      return witness.uptimeMs <= uptime ? witness.uptimeMs : -Infinity;
+    if (sight.renewal?.observedAt !== observedAt) {
+      // Only the clock can date a renewal from before this process.
+      const ageMs = isFirst ? Math.min(this.#ports.now() - observedAt, MAX_UNOBSERVED_MS - RENEW_MS) : 0;
+      sight.renewal = { observedAt, at: uptime - Math.max(0, ageMs) };
+    }
+    return sight.renewal.at;
+  }
+}

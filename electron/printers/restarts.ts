@@ -1,0 +1,47 @@
+/** Tells a printer's restarts from mere reconnects. Times are monotonic ms. */
+import type { PrinterReport } from '../../shared/contract/printer-status.ts';
+import { MAX_UNOBSERVED_MS } from '../../shared/domain/dispatch/rules.ts';
+import type { Uptime } from './drivers/driver.ts';
+
+/** Uptimes come in whole seconds, and over the network. */
+const TOLERANCE_MS = 2_000;
+/** A start that is this much older than the last contact is no restart, however far the two clocks have drifted. */
+const DRIFT_MS = 60_000;
+
+export class RestartDetector {
+  /** The restarts so far. */
+  count = 0;
+  #isDown = false;
+  #startedAt: number | null = null;
+  #counter: number | null = null;
+  #contactAt = -Infinity;
+
+  /**
+   * Call it while the printer, or its host, answers. A restart counts once it is over.
+   * @param unobservedMs how long ago anyone saw the printer, which matters before this has
+   */
+  observe({ state }: PrinterReport, uptime: Uptime | null, now: number, unobservedMs: () => number): void {
+    const wasDown = this.#isDown;
+    // The host is there, and the firmware is not.
+    this.#isDown = state === 'off' || state === 'offline';
+    if (this.#isDown) return;
+    let hasRestarted = wasDown;
+    if (uptime !== null && 'counter' in uptime) {
+      hasRestarted ||= uptime.counter < (this.#counter ?? 0);
+      this.#counter = uptime.counter;
+    } else if (uptime !== null) {
+      const { startedAt } = uptime;
+      // A longer gap is reported as such.
+      const gapMs = () => (unobservedMs() > MAX_UNOBSERVED_MS ? 0 : unobservedMs());
+      if (this.#contactAt === -Infinity) hasRestarted ||= now - startedAt < gapMs();
+      else
+        hasRestarted ||=
+          startedAt > Math.max((this.#startedAt ?? -Infinity) + TOLERANCE_MS, this.#contactAt - DRIFT_MS);
+      this.#startedAt = Math.max(this.#startedAt ?? -Infinity, startedAt);
+    }
+    this.#contactAt = now;
+    if (!hasRestarted) return;
+    this.count += 1;
+    this.#startedAt = now;
+  }
+}

@@ -1,0 +1,90 @@
+/** Holds a printer after a heater or firmware fault, until a person releases it. See docs/development/dispatch.md. */
+import { z } from 'zod';
+import { accept, ById, command, edit, notFound } from '../handler.ts';
+import { Count } from '../quantities.ts';
+import { Id } from '../text.ts';
+import { editConnection, isConnected, printerAt, STALE_REPORT } from './connected.ts';
+import type { Connection } from './connection.ts';
+import { latchingFaults, type MachineStatus, PrinterFault, reportedText } from './machine.ts';
+
+const MAX_KNOWN_FAULTS = 32;
+
+/** A fault is known under two keys, because a printer may name it as a run's reason long after it is over. */
+const faultKey = ({ code, text, past }: Omit<PrinterFault, 'kind'>) =>
+  `${past ? 'past' : 'standing'} ${code || text}`;
+const bothKeys = ({ code, text }: PrinterFault) => [
+  faultKey({ code, text }),
+  faultKey({ code, text, past: true }),
+];
+
+export const FaultSighting = z.object({
+  printer: Id,
+  fault: PrinterFault,
+  /** The printer's id for the run that the fault ended, if any. */
+  run: reportedText().nullable(),
+  /** `history` is an entry in the printer's history, and `baseline` one from before it was first connected. */
+  source: z.enum(['report', 'history', 'baseline']),
+});
+export type FaultSighting = Readonly<z.output<typeof FaultSighting>>;
+
+/** Whether the fault has latched before, and may since have been released. */
+export const isKnownFault = (connection: Connection, { fault, run, source }: FaultSighting): boolean =>
+  source === 'report' ? connection.knownFaults.includes(faultKey(fault)) : run === connection.faultRun;
+
+/** The known faults that the printer has stopped reporting, and that would be new if they came back. */
+export function endedFaults(
+  { knownFaults }: Connection,
+  report: Pick<MachineStatus, 'state' | 'faults'> & Readonly<{ outcome: string | null }>,
+): string[] {
+  if (report.state === 'offline' || knownFaults.length === 0) return [];
+  const reported = latchingFaults(report).flatMap((fault) =>
+    fault.past ? faultKey(fault) : bothKeys(fault),
+  );
+  const explainsRun = (key: string) => report.outcome === 'failed' && key.startsWith('past ');
+  return knownFaults.filter((key) => !reported.includes(key) && !explainsRun(key));
+}
+
+/** Any workstation may report a fault, so it names no generation. A held printer keeps its first fault. */
+export const latchFault = command({ permission: null }, FaultSighting, (draft, sighting) => {
+  const { printer: id, run, source } = sighting;
+  const printer = draft.get('printers', id);
+  if (!isConnected(printer) || isKnownFault(printer.connection, sighting)) return accept(id);
+  const { knownFaults, faultRun } = printer.connection;
+  const { kind, code, text } = sighting.fault;
+  const keys = source === 'report' ? bothKeys(sighting.fault) : [];
+  editConnection(draft, id, {
+    knownFaults: [...new Set([...knownFaults, ...keys])].slice(-MAX_KNOWN_FAULTS),
+    faultRun: run ?? faultRun,
+  });
+  if (printer.fault !== null || source === 'baseline') return accept(id);
+  draft.event = { action: 'printer.fault', printer: id, note: text || code };
+  return edit(draft, 'printers', id, { fault: { kind, code, text } });
+});
+
+export const forgetFaults = command(
+  { permission: null },
+  z.object({ printer: Id, generation: Count, keys: z.array(z.string()).max(MAX_KNOWN_FAULTS).readonly() }),
+  (draft, { printer: id, generation, keys }) => {
+    const known = printerAt(draft, id, generation)?.connection.knownFaults;
+    if (known === undefined) return STALE_REPORT;
+    editConnection(draft, id, { knownFaults: known.filter((key) => !keys.includes(key)) });
+    return accept(id);
+  },
+);
+
+export const releasePrinter = command(
+  {
+    permission: 'prints.control',
+    summary:
+      'Release a printer that a fault holds. Nothing starts while the printer still reports the fault.',
+    sets: ['printers.fault'],
+  },
+  ById,
+  (draft, { id }) => {
+    const fault = draft.get('printers', id)?.fault;
+    if (fault === undefined) return notFound('printers', id);
+    if (fault === null) return accept(id);
+    draft.event = { action: 'printer.release', printer: id, note: fault.text || fault.code };
+    return edit(draft, 'printers', id, { fault: null });
+  },
+);
