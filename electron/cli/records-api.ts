@@ -2,6 +2,7 @@
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
 import { DispatchStatus } from '../../shared/contract/dispatch.ts';
+import { JobPreflight } from '../../shared/contract/preflight.ts';
 import { JobList, type JobRow } from '../../shared/contract/v1.ts';
 import { Job, LibraryFile, Printer, Settings } from '../../shared/contract/v2.ts';
 import type { SingleInput } from '../../shared/domain/commands.ts';
@@ -76,6 +77,10 @@ export class RecordsApi {
 
   dispatch(): Promise<DispatchStatus> {
     return this.#read('/api/v2/dispatch', DispatchStatus);
+  }
+
+  preflight(job: string): Promise<JobPreflight> {
+    return this.#read(`/api/v2/jobs/${encodeURIComponent(job)}/preflight`, JobPreflight);
   }
 
   async timeZone(): Promise<string> {

@@ -151,6 +151,7 @@ export function formatFix(translator: Translator, blocker: Blocker): string {
     case 'unlinked':
       return t(`blockers.fixes.${blocker.code}`, { slot: blocker.slot });
     case 'model':
+      return t(blocker.has === null ? 'blockers.fixes.sliceForShop' : 'blockers.fixes.slice');
     case 'changer':
     case 'missingTool':
     case 'slots':

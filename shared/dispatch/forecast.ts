@@ -5,6 +5,7 @@
 import { isAutomatic, isHeld } from '../domain/dispatch/rules.ts';
 import { waitingCopies } from '../domain/jobs/schema.ts';
 import type { Printer } from '../domain/model.ts';
+import type { Choice } from '../domain/preflight/mapping.ts';
 import type { Id } from '../domain/text.ts';
 import { DAY, nextOutside, nextWithin, periodsOf } from './hours.ts';
 import {
@@ -65,6 +66,12 @@ export type Todo = Readonly<{
   starts: readonly Readonly<{ printer: Id; job: Id }>[];
 }>;
 
+/** `chosen` has the spools that must be loaded first. */
+export type NextJob = Readonly<{ job: Id; chosen: readonly Choice[] }>;
+
+/** `next` is by printer, and leaves out those that get no job. */
+export type Agenda = Todo & Readonly<{ next: ReadonlyMap<Id, NextJob> }>;
+
 const isInService = ({ settings, statuses }: Model, printer: Printer) =>
   printer.state !== 'maintenance' &&
   printer.fault === null &&
@@ -80,22 +87,54 @@ const readyPrinters = (model: Model) =>
   model.printers.filter(({ printer }) => printerWait(model, printer) === null);
 
 export function* todo(input: PlanInput): Generator<undefined, Todo> {
+  return yield* planTodo(yield* buildModel(input), new Map());
+}
+
+/** The to-do list with each printer's next job. Every screen shows this one answer. */
+export function* agenda(input: PlanInput): Generator<undefined, Agenda> {
   const model = yield* buildModel(input);
+  const next = new Map<Id, NextJob>();
+  const running = model.printers.flatMap((state) => {
+    const entry = isInService(model, state.printer) ? runningEntry(model, state.printer) : null;
+    return entry ? [{ state, freeAt: nextWithin(model.staffed, entry.endAt + TURNAROUND_MS) }] : [];
+  });
+  const tasks = yield* planTodo(model, next);
+  for (const { state, freeAt } of running.sort((a, b) => a.freeAt - b.freeAt)) {
+    const round = new Round(model, 'predict', freeAt);
+    yield* round.assign([state], (match) => bookNext(round, match, next));
+  }
+  return { ...tasks, next };
+}
+
+function bookNext(round: Round, match: Match, next: Map<Id, NextJob>): Load[] {
+  const job = match.fit.work.job.id;
+  const loads = round.book(match);
+  const chosen = loads.flatMap(({ spool, slot }) => {
+    const tools = match.supplies.find((supply) => supply.spool.id === spool)?.need.tools ?? [];
+    return tools.map((tool) => ({ tool, spool, slot }));
+  });
+  next.set(match.printer.printer.id, { job, chosen });
+  return loads;
+}
+
+/** @param next receives the job of each printer that is not printing */
+function* planTodo(model: Model, next: Map<Id, NextJob>): Generator<undefined, Todo> {
   const starting = new Round(model, 'start', model.now);
-  yield* starting.assign(readyPrinters(model), (match) => starting.book(match));
+  yield* starting.assign(readyPrinters(model), (match) => bookNext(starting, match, next));
 
   const idle = model.printers.filter(({ busyUntil }) => busyUntil <= model.now);
   const round = new Round(model, 'prepare', model.now);
-  const next = new Map<Id, Id>();
   const spoolChanges: SpoolChange[] = [];
   const starts: Todo['starts'][number][] = [];
   yield* round.assign(
-    idle.filter(({ printer }) => isInService(model, printer)),
+    // A clear plate wins a tie.
+    idle
+      .filter(({ printer }) => isInService(model, printer))
+      .sort((a, b) => Number(a.printer.state === 'plate') - Number(b.printer.state === 'plate')),
     (match) => {
       const [printer, job] = [match.printer.printer.id, match.fit.work.job.id];
       const unblocked = unblockedBy(match);
-      const loads = round.book(match);
-      next.set(printer, job);
+      const loads = bookNext(round, match, next);
       if (loads.length > 0)
         spoolChanges.push({ printer, job, loads, otherColour: hasOtherColour(match), ...unblocked });
       else if (needsManualStart(match)) starts.push({ printer, job });
@@ -106,7 +145,7 @@ export function* todo(input: PlanInput): Generator<undefined, Todo> {
     .map(({ printer: { id, connection } }) => ({
       printer: id,
       after: connection?.lastPrint ?? null,
-      next: next.get(id) ?? null,
+      next: next.get(id)?.job ?? null,
     }));
   return {
     plates: plates.sort((a, b) => Number(a.next === null) - Number(b.next === null)),

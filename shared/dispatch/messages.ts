@@ -1,4 +1,5 @@
 /** Formats the planner's reasons as sentences. */
+import { formatBlockers } from '../contract/blocker-messages.ts';
 import { formatPrinterFault, formatPrinterProblem } from '../contract/printer-messages.ts';
 import type { Decision } from '../domain/dispatch/schema.ts';
 import type { Translator } from '../i18n/translator.ts';
@@ -25,6 +26,17 @@ export function formatWait(translator: Translator, wait: Wait, now: number): str
       return t(`dispatch.${wait.code}`, { time: timestamp(wait.until, now) });
     case 'fault':
       return t('dispatch.fault', { fault: formatPrinterFault(translator, wait.fault) });
+    case 'noJob':
+    case 'needsSpool':
+    case 'noPrinter':
+    case 'notLoaded': {
+      if (wait.nearest === undefined) return t(`dispatch.waits.${wait.code}`);
+      const { job, printer } = wait.nearest;
+      const blockers = formatBlockers(translator, wait.nearest.blockers);
+      return wait.code === 'noJob' || wait.code === 'needsSpool'
+        ? t('dispatch.blockedJob', { job, blockers })
+        : t('dispatch.blockedOn', { printer, blockers });
+    }
     default:
       return t(`dispatch.waits.${wait.code}`);
   }

@@ -13,8 +13,9 @@ import { statusBlockers } from '../domain/preflight/availability.ts';
 import type { AttemptReason } from '../domain/printers/connection.ts';
 import { settingsOf } from '../domain/settings/schema.ts';
 import type { Id } from '../domain/text.ts';
+import { incompatibilities, type Nearest, nearestFilament } from './explain.ts';
 import { nextOutside, periodsOf } from './hours.ts';
-import { buildModel, type LiveStatus, type Model, type PlanInput } from './model.ts';
+import { buildModel, type LiveStatus, type Model, type PlanInput, type PrinterState } from './model.ts';
 import { hasFilament, Round } from './round.ts';
 
 /** Why a printer or a job does not start automatically now. `until` is in epoch milliseconds. */
@@ -22,11 +23,12 @@ export type Wait =
   | PrinterBlock
   | Readonly<
       | { code: 'quietHours' | 'stagger'; until: number }
-      | { code: 'noJob' | 'needsSpool' }
+      | { code: 'noJob' | 'needsSpool'; nearest?: Nearest | undefined }
       // The rest apply only to jobs.
       | { code: NonNullable<ReturnType<typeof jobBlock>> }
       | { code: 'failedStarts'; count: number; reason: AttemptReason }
-      | { code: 'noPrinter' | 'unknownModel' | 'shortfall' | 'notLoaded' | 'noFreePrinter' }
+      | { code: 'noPrinter' | 'notLoaded'; nearest?: Nearest | undefined }
+      | { code: 'unknownModel' | 'shortfall' | 'noFreePrinter' }
     >;
 
 /** `after` is the print that the plate's confirmation follows. */
@@ -103,28 +105,40 @@ export function* planDispatch(input: PlanInput): Generator<undefined, Plan> {
     if (settings.staggerSeconds > 0)
       delay ??= { code: 'stagger', until: now + settings.staggerSeconds * 1_000 };
   }
-  for (const { printer, group } of model.printers) {
+  const incompatible = incompatibilities(model);
+  for (const state of model.printers) {
+    const { printer } = state;
     if (chosen.some((start) => start.printer === printer.id)) continue;
-    const hasWork = () => [...group.fits.values()].some(({ automatic }) => automatic);
-    printers.set(printer.id, printerWait(model, printer) ?? { code: hasWork() ? 'needsSpool' : 'noJob' });
+    const wait = printerWait(model, printer) ?? spoolWait(model, state);
+    printers.set(printer.id, wait ?? { code: 'noJob', nearest: incompatible.ofPrinter(state) });
+    yield;
   }
   for (const job of model.shop.jobs.values()) {
     const waiting = model.jobs.get(job.id)?.waiting ?? waitingCopies(job);
     if (job.completedAt === null && waiting > 0 && !jobs.has(job.id))
-      jobs.set(job.id, jobWait(model, job, printers));
+      jobs.set(job.id, jobWait(model, job, printers) ?? { code: 'noPrinter', nearest: incompatible.ofJob(job) });
     yield;
   }
   return { starts, printers, jobs };
 }
 
-function jobWait({ jobs, settings, facts }: Model, job: Job, waits: Plan['printers']): Wait {
+/** Returns null if no waiting job could start on the printer, whatever is loaded. */
+function spoolWait(model: Model, { printer, group }: PrinterState): Wait | null {
+  const jobs = [...group.fits.values()].filter(({ automatic }) => automatic);
+  if (jobs.length === 0) return null;
+  return { code: 'needsSpool', nearest: nearestFilament(model, jobs.map(({ work }) => [work.job, printer] as const)) };
+}
+
+/** Returns null if the job fits no automatic printer. */
+function jobWait(model: Model, job: Job, waits: Plan['printers']): Wait | null {
+  const { jobs, settings, facts } = model;
   const block = jobBlock(job);
   const reason = job.failedStarts.at(-1);
   if (block === 'held' && reason !== undefined && failsToStart(job, settings))
     return { code: 'failedStarts', count: job.failedStarts.length, reason };
   if (block !== null) return { code: block };
   const fits = jobs.get(job.id)?.fits.filter(({ group }) => isAutomatic(group.sample)) ?? [];
-  if (fits.length === 0) return { code: 'noPrinter' };
+  if (fits.length === 0) return null;
   if (!fits.some(({ automatic }) => automatic)) return { code: 'unknownModel' };
   if (!settings.printerControl) return { code: 'controlOff' };
   if (settings.dispatchPaused) return { code: 'paused' };
@@ -136,5 +150,9 @@ function jobWait({ jobs, settings, facts }: Model, job: Job, waits: Plan['printe
         (one) => hasFilament(one, fit) && waits.get(one.printer.id)?.code !== 'needsSpool',
       ),
   );
-  return { code: isLoaded ? 'noFreePrinter' : 'notLoaded' };
+  if (isLoaded) return { code: 'noFreePrinter' };
+  const printers = fits.flatMap(({ automatic, group }) => (automatic ? group.printers : []));
+  const idle = printers.filter(({ printer }) => waits.get(printer.id)?.code === 'needsSpool');
+  const pairs = (idle.length > 0 ? idle : printers).map(({ printer }) => [job, printer] as const);
+  return { code: 'notLoaded', nearest: nearestFilament(model, pairs) };
 }

@@ -22,6 +22,10 @@ export function addJobCommands(program: Command, context: CliContext): void {
     .description('List open and recently finished jobs, oldest first.')
     .option('--status <status>', 'show only Queued, Printing, Done or Cancelled jobs', toApiStatus)
     .action(({ status }: { status?: string }) => listJobs(context, status));
+  jobs
+    .command('preflight <id>')
+    .description('Show what keeps a job from starting on each printer.')
+    .action((id: string) => showPreflight(context, id));
   addJobCreation(jobs, context);
   addJobActions(jobs, context);
 
@@ -50,6 +54,18 @@ async function listJobs({ reader, print }: CliContext, status: string | undefine
       },
       // Last, since it may be long.
       { title: 'FILE', cell: ({ file }) => file },
+    ]),
+  );
+}
+
+async function showPreflight({ reader, print }: CliContext, id: string): Promise<void> {
+  const { printers } = await reader().preflight(id);
+  print(
+    printers,
+    formatList('printers', printers, [
+      { title: 'PRINTER', cell: ({ name }) => name },
+      { title: 'START', cell: (row) => (row.canStart ? 'Yes' : row.canStartAnyway ? 'With --anyway' : 'No') },
+      { title: 'BLOCKERS', cell: ({ blockers }) => blockers.map(({ message, fix }) => `${message} (${fix})`).join('; ') || NONE },
     ]),
   );
 }

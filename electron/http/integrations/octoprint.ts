@@ -5,13 +5,19 @@
 import { randomUUID } from 'node:crypto';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import { z } from 'zod';
+import { formatBlocker, formatFix } from '../../../shared/contract/blocker-messages.ts';
 import { formatRefusal } from '../../../shared/contract/refusal-messages.ts';
 import { nameOf, principalId } from '../../../shared/domain/access/permissions.ts';
-import type { SingleInput } from '../../../shared/domain/commands.ts';
+import { apply } from '../../../shared/domain/apply.ts';
+import { CommandSchema, type SingleInput } from '../../../shared/domain/commands.ts';
 import { MATERIALS } from '../../../shared/domain/filaments/schema.ts';
 import { findPlate, missingFromPlate } from '../../../shared/domain/jobs/files.ts';
+import type { State } from '../../../shared/domain/model.ts';
+import { ShopFacts } from '../../../shared/domain/preflight/facts.ts';
+import { slicingBlocker } from '../../../shared/domain/preflight/job-blockers.ts';
 import { PlateIndex } from '../../../shared/domain/quantities.ts';
 import type { Refusal } from '../../../shared/domain/results.ts';
+import { RULES_VERSION } from '../../../shared/domain/versions.ts';
 import { ENGLISH } from '../../../shared/i18n/translator.ts';
 import { LibraryError } from '../../api/library-interface.ts';
 import { Unavailable, UnknownOutcome } from '../../api/workstation-interface.ts';
@@ -124,6 +130,9 @@ function registerUploads(app: FastifyInstance): void {
     const submission = { command: jobFor(form, fields.plateindex), key: randomUUID() };
     remember(keyOf(request, name), submission);
     if (fields.print) await submit(request, submission);
+    const unprintable = describeUnprintable(request.workstation.shop, submission.command);
+    // Slicers show nothing of a successful response.
+    if (unprintable !== null) throw new HttpError(422, `${fields.print ? 'Queued' : 'Saved'}, but ${unprintable}`);
     const resource = `http://${request.host}${PREFIX}/files/local/${encodeURIComponent(name)}`;
     return reply
       .code(201)
@@ -174,6 +183,19 @@ function materialIn(name: string): string | undefined {
 async function submit({ workstation }: FastifyRequest, { command, key }: Submission): Promise<void> {
   const result = await workstation.execute(command, { key });
   if (!result.ok) throw notQueued(describeRefusal(result.refusal));
+}
+
+/** Says why no printer can take the job's file as it is, and what to do. Returns null if one can, even if not now. */
+function describeUnprintable(shop: State, command: SingleInput): string | null {
+  // A plain upload creates no job, so try the command without committing it.
+  const meta = { at: Date.now(), index: 0, version: RULES_VERSION, actor: { operator: '', workstation: '' } };
+  const { changes } = apply(shop, CommandSchema.parse(command), meta);
+  const job = changes.find((change) => change.table === 'jobs')?.value;
+  const printers = [...shop.printers.values()].filter(({ retired }) => !retired);
+  const blocker = job && slicingBlocker(new ShopFacts(shop), job, printers);
+  if (!blocker) return null;
+  const fix = blocker.code === 'format' ? formatFix(ENGLISH, blocker) : ENGLISH.t('blockers.fixes.sliceForShop');
+  return `${formatBlocker(ENGLISH, blocker)}. ${fix}.`;
 }
 
 /** Not 409, for which Cura shows a text of its own. */

@@ -1,7 +1,9 @@
 /** Maps refusals to problem details that include the refusal's code and parameters. */
+import { toReason } from '../../../shared/contract/preflight.ts';
 import { formatRefusal } from '../../../shared/contract/refusal-messages.ts';
 import { ENGLISH, type Translator, withPrinterNames } from '../../../shared/i18n/translator.ts';
 import type { Shop } from '../../../shared/domain/model.ts';
+import type { Blocker } from '../../../shared/domain/preflight/blockers.ts';
 import type { Refusal, RefusalCode } from '../../../shared/domain/results.ts';
 import { HttpError } from '../errors.ts';
 import { printerNames } from '../../../shared/domain/printers/names.ts';
@@ -27,11 +29,18 @@ const STATUS: Readonly<Partial<Record<RefusalCode, 404 | 409>>> = {
 export const translatorFor = ({ printers }: Pick<Shop, 'printers'>): Translator =>
   withPrinterNames(ENGLISH, printerNames(printers));
 
-export function refusalToHttpError(refusal: Refusal, translator = ENGLISH): HttpError {
+/** @param blockers those of a refused start, unless the refusal has its own */
+export function refusalToHttpError(refusal: Refusal, translator = ENGLISH, blockers: readonly Blocker[] = []): HttpError {
   const { code, params } = refusal;
+  const reasons = (ownBlockers(refusal) ?? blockers).map((blocker) => toReason(translator, blocker));
   return new HttpError(statusOf(refusal), formatRefusal(translator, refusal), {}, code, {
-    params: { ...params },
+    params: { ...params, ...(reasons.length > 0 && { reasons }) },
   });
+}
+
+function ownBlockers(refusal: Refusal): readonly Blocker[] | null {
+  if (refusal.code === 'inBatch') return ownBlockers(refusal.params.refusal);
+  return refusal.code === 'doesNotFit' ? refusal.params.reasons : null;
 }
 
 /** A batch takes the status of the command that was refused. */

@@ -1,8 +1,9 @@
 /** `GET /api/v2/queue` lists jobs with copies left to print, their suitable printers and any blockers. */
 import { z } from 'zod';
-import { formatBlocker } from '../../../shared/contract/blocker-messages.ts';
+import { MappedMaterial, Reason, toReason } from '../../../shared/contract/preflight.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
 import type { Blocker } from '../../../shared/domain/preflight/blockers.ts';
+import type { Statuses } from '../../../shared/domain/preflight/facts.ts';
 import type { Shop } from '../../../shared/domain/model.ts';
 import { type JobSuggestions, waitingJobs } from '../../../shared/domain/jobs/suggest.ts';
 import { runInSlices } from '../../api/clients/time-slices.ts';
@@ -14,21 +15,7 @@ import { Shortfall } from './stock.ts';
 
 const LIST = 'queue';
 
-const Reason = z
-  .looseObject({ code: z.string(), words: z.string() })
-  .meta({ id: 'Reason', description: 'A reason code, its parameters, and an English message in `words`.' });
 const Reasons = z.array(Reason);
-const MappedMaterial = z.object({
-  tool: z.int(),
-  weightMg: z.int(),
-  spool: z.string().nullable().meta({ description: 'Null if none is suitable.' }),
-  slot: z.int().nullable().meta({ description: 'Null if the spool must be loaded first.' }),
-  plannedMg: z.int().meta({ description: 'The amount to take from `spool`.' }),
-  next: z
-    .array(z.object({ spool: z.string(), plannedMg: z.int() }))
-    .readonly()
-    .meta({ description: 'The spools that supply the rest if `spool` runs out.' }),
-});
 export const WaitingJob = z
   .object({
     job: z.string(),
@@ -50,6 +37,7 @@ export const WaitingJob = z
         spools: z.array(MappedMaterial).readonly(),
         changes: z.int().meta({ description: 'Number of spools to load first.' }),
         obstacles: Reasons.meta({ description: 'What blocks the job on this printer.' }),
+        manual: Reasons.meta({ description: 'What prevents only an automatic start.' }),
       }),
     ),
   })
@@ -59,15 +47,16 @@ function toWaitingJob(
   translator: Translator,
   { job, held, places, reasons, shortfalls }: JobSuggestions,
 ): z.input<typeof WaitingJob> {
-  const toReason = (mismatch: Blocker) => ({ ...mismatch, words: formatBlocker(translator, mismatch) });
-  const printers = places.map(({ printer, spool, spools, changes, obstacles }) => ({
+  const explain = (blockers: readonly Blocker[]) => blockers.map((blocker) => toReason(translator, blocker));
+  const printers = places.map(({ printer, spool, spools, changes, obstacles, manual }) => ({
     printer,
     spool,
     spools,
     changes,
-    obstacles: obstacles.map(toReason),
+    obstacles: explain(obstacles),
+    manual: explain(manual),
   }));
-  return { job, held, waits: reasons.map(toReason), shortfalls, printers };
+  return { job, held, waits: explain(reasons), shortfalls, printers };
 }
 
 type PageQuery = Readonly<{ limit?: number | undefined; cursor?: string | undefined }>;
@@ -76,10 +65,10 @@ type PageQuery = Readonly<{ limit?: number | undefined; cursor?: string | undefi
  * Returns one page as JSON, consistent even if building it takes several turns.
  * @throws HttpError 400 for an invalid cursor
  */
-export const readQueue = (shop: Shop, index: number, query: PageQuery): Promise<string> =>
-  runInSlices(queueSteps(shop, index, query));
+export const readQueue = (shop: Shop, index: number, query: PageQuery, statuses?: Statuses): Promise<string> =>
+  runInSlices(queueSteps(shop, index, query, statuses));
 
-function* queueSteps(shop: Shop, index: number, { limit, cursor }: PageQuery): Generator<undefined, string> {
+function* queueSteps(shop: Shop, index: number, { limit, cursor }: PageQuery, statuses?: Statuses): Generator<undefined, string> {
   const place = cursor === undefined ? null : decodeCursor(LIST, cursor);
   if (place !== null && (place.in !== 'table' || place.stage !== order.name)) throw badCursor();
   const follows = place === null ? () => true : order.afterCursor(place.after);
@@ -88,7 +77,7 @@ function* queueSteps(shop: Shop, index: number, { limit, cursor }: PageQuery): G
   const translator = translatorFor(shop);
   let lastKey: unknown;
   // The iterator captures its state on the first step, so later changes do not affect it.
-  for (const waiting of waitingJobs(shop)) {
+  for (const waiting of waitingJobs(shop, statuses)) {
     yield;
     const job = jobs.get(waiting.job);
     if (job === undefined || !follows(job)) continue;

@@ -1,6 +1,7 @@
 /** The read routes: a list and a lookup for each collection, the queue and the stock. */
 import { z } from 'zod';
 import { DispatchStatus } from '../../../shared/contract/dispatch.ts';
+import { JobPreflight } from '../../../shared/contract/preflight.ts';
 import { type KindName, pageSchema, RECORDS, Settings } from '../../../shared/contract/v2.ts';
 import { settingsOf } from '../../../shared/domain/settings/schema.ts';
 import type { State } from '../../../shared/domain/model.ts';
@@ -13,6 +14,7 @@ import { sendJson } from '../responses.ts';
 import { KIND_OF, findRecord } from './collections.ts';
 import { readDispatch } from './dispatch.ts';
 import { listQuery, PAGING, readPage } from './pagination/list.ts';
+import { readPreflight } from './preflight.ts';
 import { readQueue, WaitingJob } from './queue.ts';
 import { refusalToHttpError } from './errors.ts';
 import { IdParams, problems, ReadQuery } from './schemas.ts';
@@ -111,7 +113,25 @@ export function registerReads(app: ZodApp, changes: Pick<Workstation, 'watch'>):
       querystring: z.strictObject(PAGING),
       response: pageResponses(WaitingJob),
     },
-    handler: ({ query }, reply) => sendPage(reply, query, readQueue),
+    handler: ({ workstation, query }, reply) =>
+      sendPage(reply, query, (shop, index) => readQueue(shop, index, query, new Map(workstation.printers.statuses()))),
+  });
+
+  app.get('/api/v2/jobs/:id/preflight', {
+    schema: {
+      summary: 'Check a job against each printer.',
+      description:
+        'Shows what a start without options would do now: the slot and spool for each tool, and every blocker with its fix.',
+      params: IdParams,
+      querystring: ReadQuery,
+      response: { 200: JobPreflight, ...problems(404) },
+    },
+    handler: async ({ workstation, params: { id }, query }) => {
+      await awaitConsistency(workstation, query.consistency);
+      const job = workstation.shop.jobs.get(id) ?? workstation.shop.archive.jobs.get(id);
+      if (job === undefined) throw refusalToHttpError({ code: 'notFound', params: { kind: 'job', id } });
+      return readPreflight(workstation, job);
+    },
   });
 
   app.get('/api/v2/stock', {

@@ -7,6 +7,7 @@ import type { FastifyReply, preValidationHookHandler } from 'fastify';
 import { z } from 'zod';
 import { isJsonObject } from '../../../shared/contract/json-object.ts';
 import { type KindName, RECORDS, Settings, writeResponseSchema } from '../../../shared/contract/v2.ts';
+import type { Statuses } from '../../../shared/domain/preflight/facts.ts';
 import type { CommandResult } from '../../../shared/domain/results.ts';
 import {
   COMMANDS,
@@ -23,6 +24,7 @@ import { truncateCommand } from '../../api/clients/truncate-command.ts';
 import { invalidRequest, type ZodApp } from '../plugins/validation.ts';
 import { locationOf, PATH_OF, findRecord } from './collections.ts';
 import { refusalToHttpError, translatorFor } from './errors.ts';
+import { startBlockers } from './preflight.ts';
 import { IdParams, keyRequired, WRITE_PROBLEMS, WriteHeaders } from './schemas.ts';
 
 const partsOf = (type: CommandType) => type.split('.') as [subject: string, verb: string];
@@ -58,8 +60,8 @@ function primaryType(command: CommandInput): CommandType {
  * Builds the response to an executed command.
  * @throws HttpError if the command was refused
  */
-export function toResponse(shop: State, command: CommandInput, result: CommandResult) {
-  if (!result.ok) throw refusalToHttpError(result.refusal, translatorFor(shop));
+export function toResponse(shop: State, command: CommandInput, result: CommandResult, statuses?: Statuses) {
+  if (!result.ok) throw refusalToHttpError(result.refusal, translatorFor(shop), startBlockers(shop, statuses, command));
   const { id, ids, conflicts } = result;
   const kind = kindOf(primaryType(command));
   if (kind === undefined)

@@ -34,6 +34,9 @@ export const Blocker = z.discriminatedUnion('code', [
   of('notReady', { problem: text.optional() }),
   of('heaters', { heater: z.enum(['nozzle', 'bed', 'chamber']), target: number }),
 
+  // The job cannot start now, however well it fits.
+  z.object({ code: z.enum(['noCopies', 'held', 'controlOff']) }),
+
   // The plate does not suit the printer.
   of('otherPrinter', { printer: text }),
   /** `has` is null if the blocker applies to every printer. */
@@ -160,6 +163,11 @@ export const isUnavailability = (blocker: Blocker): blocker is Unavailability =>
 
 /** Whether putting the mapping's spools into their slots would remove the blocker. */
 export const needsLoading = ({ code }: Blocker): boolean => code === 'notLoaded' || code === 'wrongSlot';
+
+const SLICED_IN: ReadonlySet<BlockerCode> = new Set(['model', 'format', 'changer', 'missingTool', 'volume']);
+
+/** Whether only another file would remove the blocker. */
+export const needsSlicing = ({ code }: Blocker): boolean => SLICED_IN.has(code);
 
 /** Identifies what a person accepted, so that the same blocker with other values is not taken for it. */
 export function acceptanceKey(blocker: Blocker): string {

@@ -61,6 +61,8 @@ export const startJob = command(
     cleared: z.boolean().default(false),
     /** Accepts the soft blockers, such as another colour. The hard ones cannot be overridden. */
     anyway: z.boolean().default(false),
+    /** Limits `anyway` to the blockers that a person has seen, by their `key`. */
+    seen: z.array(z.string().max(2_000)).max(500).optional(),
   }),
   (draft, body, meta) => {
     const job = jobForTransition(draft, body.id, ['Queued', 'Running'], 'Running', meta);
@@ -85,7 +87,7 @@ export const startJob = command(
     const refused = isFromV1(meta)
       ? checkRecord(job, printer, checked)
       : checkStart(job, printer, checked, body);
-    return refused ?? createPrint(draft, job, printer, checked, body.anyway, meta);
+    return refused ?? createPrint(draft, job, printer, checked, body, meta);
   },
 );
 
@@ -174,15 +176,20 @@ function checkChoices(
   return chosen;
 }
 
+type Acceptance = Readonly<{ anyway?: boolean; seen?: readonly string[] | undefined }>;
+
+const accepts = ({ anyway = false, seen }: Acceptance, blocker: Blocker) =>
+  anyway && !isHard(blocker) && (seen?.includes(acceptanceKey(blocker)) ?? true);
+
 /** Returns a refusal if a person cannot start the print as they have asked, otherwise null. */
 export function checkStart(
   job: Job,
   printer: Printer,
   { mapping, blockers }: Preflight,
-  { cleared = false, anyway = false }: Readonly<{ cleared?: boolean; anyway?: boolean }>,
+  { cleared = false, ...acceptance }: Acceptance & Readonly<{ cleared?: boolean }>,
 ): CommandResult | null {
   const reasons = blockers.filter(({ code }) => !(cleared && code === 'plate'));
-  const left = anyway ? reasons.filter(isHard) : reasons;
+  const left = reasons.filter((blocker) => !accepts(acceptance, blocker));
   const isUnfed = mapping.some(({ spool, slot }) => spool === null && slot === null);
   if (left.length === 0 && !isUnfed) return null;
   if (left.length > 0 && left.every((one) => one.code === 'noSpool' && one.has === undefined))
@@ -226,7 +233,7 @@ function mountSpools(
   );
 }
 
-/** Only the owner sees the heaters, so `anyway` always includes them. */
+/** Only the owner sees the heaters, so `anyway` includes them unless `seen` leaves them out. */
 const HEATERS: Blocker = { code: 'heaters', heater: 'bed', target: 0 };
 
 function createPrint(
@@ -234,7 +241,7 @@ function createPrint(
   job: Job,
   printer: Printer,
   checked: Preflight,
-  anyway: boolean,
+  acceptance: Acceptance,
   meta: Meta,
 ): CommandResult {
   const { operator, workstation } = meta.actor;
@@ -255,9 +262,7 @@ function createPrint(
     confirmation: upload ? newConfirmation(meta.at, id) : null,
   });
   const materials = mountSpools(draft, printer, checked);
-  const accepted = anyway
-    ? [...checked.blockers.filter((one) => !isHard(one)), HEATERS].map(acceptanceKey)
-    : [];
+  const accepted = [...checked.blockers, HEATERS].filter((one) => accepts(acceptance, one)).map(acceptanceKey);
   draft.put(
     'prints',
     newRecord(printFields, {

@@ -37,7 +37,7 @@ export const dispatch: Translation<typeof english> = {
     recordOnly: 'Aufträge aus /api/v1 starten nie automatisch.',
     noFile: 'Nur Aufträge mit einer Datei aus der Bibliothek starten automatisch.',
     noPrinter: 'Er passt zu keinem Drucker mit automatischem Start.',
-    unknownModel: 'Seine Datei nennt kein passendes Druckermodell oder hat das falsche Format.',
+    unknownModel: 'Seine Datei nennt kein passendes Druckermodell.',
     shortfall: 'Es ist nicht genug Filament auf Lager.',
     notLoaded: 'Kein passender Drucker hat genug von seinem Filament geladen.',
     noFreePrinter: 'Wartet, bis ein Drucker mit seinem Filament bereit ist.',
@@ -50,6 +50,8 @@ export const dispatch: Translation<typeof english> = {
     controlOff: 'Die Druckersteuerung war ausgeschaltet. Bitte die Platte erneut bestätigen.',
   },
   fault: 'Angehalten, bis jemand ihn geprüft hat. {{fault}}',
+  blockedJob: '{{job}} wartet: {{blockers}}.',
+  blockedOn: '{{printer}}: {{blockers}}.',
   failures_one: 'Nach einem Fehlschlag angehalten. Bitte den Drucker prüfen und dann fortsetzen.',
   failures_other:
     'Nach {{count}} Fehlschlägen in Folge angehalten. Bitte den Drucker prüfen und dann fortsetzen.',

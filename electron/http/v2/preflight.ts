@@ -1,0 +1,59 @@
+/** `GET /api/v2/jobs/:id/preflight` says what a start would do on each printer. */
+import { type JobPreflight, toReason } from '../../../shared/contract/preflight.ts';
+import { formatWait } from '../../../shared/dispatch/messages.ts';
+import { printerWait, shopWait, type Wait } from '../../../shared/dispatch/planner.ts';
+import type { CommandInput } from '../../../shared/domain/commands.ts';
+import { jobBlock } from '../../../shared/domain/dispatch/rules.ts';
+import type { Job, Shop } from '../../../shared/domain/model.ts';
+import type { Blocker } from '../../../shared/domain/preflight/blockers.ts';
+import { ShopFacts, type Statuses } from '../../../shared/domain/preflight/facts.ts';
+import { jobBlockers } from '../../../shared/domain/preflight/job-blockers.ts';
+import { preflight } from '../../../shared/domain/preflight/preflight.ts';
+import { checkStart, choicesOf, startJob } from '../../../shared/domain/prints/start.ts';
+import { settingsOf } from '../../../shared/domain/settings/schema.ts';
+import { byId } from '../../../shared/domain/text.ts';
+import type { Workstation } from '../../api/workstation-interface.ts';
+import { translatorFor } from './errors.ts';
+
+export function readPreflight(workstation: Workstation, job: Job): JobPreflight {
+  const { shop } = workstation;
+  const input = { shop, statuses: workstation.printers.statuses(), now: Date.now() };
+  const [facts, translator] = [new ShopFacts(shop, input.statuses), translatorFor(shop)];
+  const block = jobBlock(job);
+  const otherWait: Wait | null = block ? { code: block } : shopWait(input);
+  const active = [...shop.printers.values()].filter(({ retired }) => !retired);
+  const printers = active
+    .sort((a, b) => byId(a.id, b.id))
+    .map((printer) => {
+      const result = preflight(facts, job, printer);
+      const all = [...jobBlockers(job, result.requirements, settingsOf(shop)), ...result.blockers];
+      // A start waits for a printer that is offline.
+      const blockers = all.filter(({ code }) => code !== 'offline');
+      const isAccepted = (anyway: boolean) => checkStart(job, printer, { ...result, blockers }, { anyway }) === null;
+      const wait = printerWait(input, printer) ?? otherWait;
+      const { slots } = facts.about(printer);
+      return {
+        printer: printer.id,
+        name: translator.printerName(printer.id),
+        canStart: isAccepted(false),
+        canStartAnyway: isAccepted(true),
+        canDispatch: wait === null && all.length + result.manual.length + result.changes === 0,
+        dispatchWait: wait && { code: wait.code, message: formatWait(translator, wait, input.now) },
+        mapping: result.mapping.map((one) => ({ ...one, label: slots[(one.slot ?? 0) - 1]?.label ?? null })),
+        blockers: [...all, ...result.manual].map((blocker) => toReason(translator, blocker)),
+      };
+    });
+  return { job: job.id, printers };
+}
+
+/** The blockers of a start whose refusal does not list them. Empty for other commands. */
+export function startBlockers(shop: Shop, statuses: Statuses | undefined, command: CommandInput): Blocker[] {
+  const body = command.type === 'job.start' ? startJob.schema.safeParse(command).data : undefined;
+  const job = body && shop.jobs.get(body.id);
+  const printer = shop.printers.get(body?.printer ?? job?.printer ?? '');
+  if (!body || !job || !printer) return [];
+  const result = preflight(new ShopFacts(shop, statuses), job, printer, { chosen: choicesOf(job, printer, body) });
+  return [...jobBlockers(job, result.requirements, settingsOf(shop)), ...result.blockers].filter(
+    ({ code }) => !(body.cleared && code === 'plate'),
+  );
+}

@@ -1,0 +1,67 @@
+/** Finds the blockers behind a wait. It tries only a few pairs, so that planning stays cheap. */
+import { isAutomatic } from '../domain/dispatch/rules.ts';
+import type { Job, Printer } from '../domain/model.ts';
+import { type Blocker, isUnavailability, severityOf } from '../domain/preflight/blockers.ts';
+import { allBlockers, preflight } from '../domain/preflight/preflight.ts';
+import type { Id } from '../domain/text.ts';
+import type { Model, PrinterState } from './model.ts';
+
+/** A job and a printer that nearly suit each other, and what is in the way. */
+export type Nearest = Readonly<{ job: Id; printer: Id; blockers: readonly Blocker[] }>;
+
+const MAX_PAIRS = 4;
+
+/** A question about a slot takes one click, and may unblock other jobs too. */
+const isQuestion = ({ code }: Blocker) => code === 'slotInDoubt' || code === 'unlinked';
+
+/** Of the first pairs, the one whose filament is the least trouble. */
+export function nearestFilament(
+  { facts }: Model,
+  pairs: Iterable<readonly [Job, Printer]>,
+): Nearest | undefined {
+  let [nearest, tried]: [Nearest | undefined, number] = [undefined, 0];
+  for (const [job, printer] of pairs) {
+    let result = preflight(facts, job, printer);
+    // A spool from the shelf lets the blocker name what to load.
+    if (result.blockers.some(({ code }) => code === 'noSpool'))
+      result = preflight(facts, job, printer, { shelf: true });
+    const blockers = allBlockers(result).filter((blocker) => !isUnavailability(blocker));
+    const found = { job: job.id, printer: printer.id, blockers };
+    if (blockers.some(isQuestion)) return found;
+    if (blockers.length > 0) nearest ??= found;
+    if (++tried === MAX_PAIRS) break;
+  }
+  return nearest;
+}
+
+/** The first pair that is meant for each other by its model, and yet incompatible. */
+function nearestIncompatible(
+  { facts }: Model,
+  pairs: Iterable<readonly [Job, Printer]>,
+): Nearest | undefined {
+  for (const [job, printer] of pairs) {
+    if ((job.printer ?? printer.id) !== printer.id) continue;
+    const blockers = facts.compatibility(job, printer).blockers.filter((one) => severityOf(one) !== 'manual');
+    if (blockers.length > 0 && blockers.every(({ code }) => code !== 'model'))
+      return { job: job.id, printer: printer.id, blockers };
+  }
+  return undefined;
+}
+
+/** Explains why a job fits no automatic printer, and why no job fits one. Equal printers are checked once. */
+export function incompatibilities(model: Model) {
+  const groups = [...new Set(model.printers.map(({ group }) => group))];
+  const samples = groups.map(({ sample }) => sample).filter(isAutomatic);
+  const jobs = [...model.jobs.values()].map(({ job }) => job).filter(({ fileId }) => fileId !== null);
+  const byGroup = new Map<PrinterState['group'], Nearest | undefined>();
+  return {
+    ofJob: (job: Job) =>
+      nearestIncompatible(model, samples.map((sample) => [job, sample] as const)),
+    ofPrinter({ printer, group }: PrinterState): Nearest | undefined {
+      if (!byGroup.has(group))
+        byGroup.set(group, nearestIncompatible(model, jobs.map((job) => [job, group.sample] as const)));
+      const nearest = byGroup.get(group);
+      return nearest && { ...nearest, printer: printer.id };
+    },
+  };
+}
