@@ -8,7 +8,8 @@ export const Reason = z
   .looseObject({
     code: z.string(),
     severity: z.enum(['hard', 'soft', 'manual']).meta({
-      description: 'Nothing overrides `hard`, `anyway` overrides `soft`, and `manual` stops only an automatic start.',
+      description:
+        'Nothing overrides `hard`, `anyway` overrides `soft`, and `manual` stops only an automatic start.',
     }),
     message: z.string(),
     fix: z.string(),
@@ -17,18 +18,29 @@ export const Reason = z
   })
   .meta({
     id: 'Reason',
-    description: 'A blocker. Its other fields depend on `code`: `wants…` is what is needed, and `has…` is what is there.',
+    description:
+      'A blocker. Its other fields depend on `code`: `wants…` is what is needed, and `has…` is what is there.',
   });
 
 export function toReason(translator: Translator, blocker: Blocker): z.output<typeof Reason> {
   const [message, fix] = [formatBlocker(translator, blocker), formatFix(translator, blocker)];
-  return { ...blocker, severity: severityOf(blocker), message, fix, key: acceptanceKey(blocker), words: message };
+  return {
+    ...blocker,
+    severity: severityOf(blocker),
+    message,
+    fix,
+    key: acceptanceKey(blocker),
+    words: message,
+  };
 }
 
 export const MappedMaterial = z.object({
   tool: z.int().meta({ description: 'Counts from 0.' }),
   weightMg: z.int(),
-  spool: z.string().nullable().meta({ description: 'Null if none is suitable, or the slot’s spool is not known.' }),
+  spool: z
+    .string()
+    .nullable()
+    .meta({ description: 'Null if none is suitable, or the slot’s spool is not known.' }),
   slot: z.int().nullable().meta({ description: 'Counts from 1. Null if the spool must be loaded first.' }),
   loadInto: z.int().nullable().meta({ description: 'The slot that the spool must be put into first.' }),
   plannedMg: z.int().meta({ description: 'The amount to take from `spool`.' }),
@@ -54,7 +66,10 @@ export const JobPreflight = z.object({
         .meta({ description: 'Why automatic dispatch would wait even if the job fitted.' }),
       mapping: z.array(
         MappedMaterial.extend({
-          label: z.string().nullable().meta({ description: 'The printer’s own name for `slot`, such as A2.' }),
+          label: z
+            .string()
+            .nullable()
+            .meta({ description: 'The printer’s own name for `slot`, such as A2.' }),
         }),
       ),
       blockers: z.array(Reason),

@@ -56,10 +56,19 @@ export function incompatibilities(model: Model) {
   const byGroup = new Map<PrinterState['group'], Nearest | undefined>();
   return {
     ofJob: (job: Job) =>
-      nearestIncompatible(model, samples.map((sample) => [job, sample] as const)),
+      nearestIncompatible(
+        model,
+        samples.map((sample) => [job, sample] as const),
+      ),
     ofPrinter({ printer, group }: PrinterState): Nearest | undefined {
       if (!byGroup.has(group))
-        byGroup.set(group, nearestIncompatible(model, jobs.map((job) => [job, group.sample] as const)));
+        byGroup.set(
+          group,
+          nearestIncompatible(
+            model,
+            jobs.map((job) => [job, group.sample] as const),
+          ),
+        );
       const nearest = byGroup.get(group);
       return nearest && { ...nearest, printer: printer.id };
     },

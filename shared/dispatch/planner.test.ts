@@ -1,10 +1,12 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { drain } from '../domain/steps.ts';
-import { clearPlate, fileJob, reportsOf, tray } from '../domain/testing/connected.ts';
+import { clearPlate, fileJob, nozzle, reportsOf, tray } from '../domain/testing/connected.ts';
 import { automaticShop, dispatch, endAs } from '../domain/testing/dispatch.ts';
 import { file, fileId } from '../domain/testing/files.ts';
 import { job, type ShopFixture, spool } from '../domain/testing/shop-fixture.ts';
-import { forecast, todo } from './forecast.ts';
+import { ENGLISH } from '../i18n/translator.ts';
+import { agenda, forecast, todo } from './forecast.ts';
+import { formatWait } from './messages.ts';
 import { DAY, HOUR, periodsOf } from './hours.ts';
 import { OFFLINE_REPORT } from '../contract/printer-status.ts';
 import type { LiveStatus } from './model.ts';
@@ -170,7 +172,27 @@ describe('planDispatch', () => {
       fileJob('notLoaded', { material: 'PETG' }),
       fileJob('noFreePrinter', { copies: 2 }),
     );
-    expect([...plan().jobs]).toEqual([...shop.jobs.keys()].map((code) => [code, { code }]));
+    expect([...plan().jobs]).toMatchObject([...shop.jobs.keys()].map((code) => [code, { code }]));
+  });
+
+  it.each([
+    ['noJob', { nozzles: [nozzle(600)] }, 'needs a 0.4 mm nozzle, has 0.6 mm'],
+    ['needsSpool', { trays: [tray(1, { material: 'PETG' })] }, 'slot 1 reports PETG, but is recorded as PLA'],
+  ])('names the blocker behind %s, for the printer and the job', (code, machine, text) => {
+    shop.do(fileJob('A'), reportsOf(shop, 'P1').machine(machine));
+    statuses.set('P1', { ...IDLE, ...shop.printer('P1').connection?.machine } as LiveStatus);
+    const { printers, jobs } = plan();
+    expect(printers.get('P1')?.code).toBe(code);
+    for (const wait of [printers.get('P1'), jobs.get('A')])
+      expect(formatWait(ENGLISH, wait!, now)).toContain(text);
+  });
+
+  it('gives a busy printer the next job that the idle ones leave', () => {
+    shop.do(fileJob('A'), fileJob('B'), fileJob('C'));
+    shop.do(dispatch(shop, 'A'));
+    const { next, starts } = drain(agenda(input()));
+    expect(starts).toEqual([{ printer: 'P2', job: 'B' }]);
+    expect([next.get('P2')?.job, next.get('P1')?.job]).toEqual(['B', 'C']);
   });
 });
 
@@ -236,7 +258,7 @@ describe('todo', () => {
       fileJob('B', { material: 'PLA-GF', copies: 5 }),
       fileJob('C', { material: 'PLA-GF' }),
     );
-    expect(plan().printers.get('P1')).toEqual({ code: 'needsSpool' });
+    expect(plan().printers.get('P1')).toMatchObject({ code: 'needsSpool' });
     expect(drain(todo(input())).spoolChanges).toEqual([
       {
         printer: 'P1',

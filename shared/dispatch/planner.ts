@@ -116,7 +116,10 @@ export function* planDispatch(input: PlanInput): Generator<undefined, Plan> {
   for (const job of model.shop.jobs.values()) {
     const waiting = model.jobs.get(job.id)?.waiting ?? waitingCopies(job);
     if (job.completedAt === null && waiting > 0 && !jobs.has(job.id))
-      jobs.set(job.id, jobWait(model, job, printers) ?? { code: 'noPrinter', nearest: incompatible.ofJob(job) });
+      jobs.set(
+        job.id,
+        jobWait(model, job, printers) ?? { code: 'noPrinter', nearest: incompatible.ofJob(job) },
+      );
     yield;
   }
   return { starts, printers, jobs };
@@ -126,7 +129,13 @@ export function* planDispatch(input: PlanInput): Generator<undefined, Plan> {
 function spoolWait(model: Model, { printer, group }: PrinterState): Wait | null {
   const jobs = [...group.fits.values()].filter(({ automatic }) => automatic);
   if (jobs.length === 0) return null;
-  return { code: 'needsSpool', nearest: nearestFilament(model, jobs.map(({ work }) => [work.job, printer] as const)) };
+  return {
+    code: 'needsSpool',
+    nearest: nearestFilament(
+      model,
+      jobs.map(({ work }) => [work.job, printer] as const),
+    ),
+  };
 }
 
 /** Returns null if the job fits no automatic printer. */

@@ -65,7 +65,10 @@ async function showPreflight({ reader, print }: CliContext, id: string): Promise
     formatList('printers', printers, [
       { title: 'PRINTER', cell: ({ name }) => name },
       { title: 'START', cell: (row) => (row.canStart ? 'Yes' : row.canStartAnyway ? 'With --anyway' : 'No') },
-      { title: 'BLOCKERS', cell: ({ blockers }) => blockers.map(({ message, fix }) => `${message} (${fix})`).join('; ') || NONE },
+      {
+        title: 'BLOCKERS',
+        cell: ({ blockers }) => blockers.map(({ message, fix }) => `${message} (${fix})`).join('; ') || NONE,
+      },
     ]),
   );
 }

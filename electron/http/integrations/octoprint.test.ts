@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { request } from 'node:http';
 import { describe, expect, it } from 'vitest';
 import { SESSION_PATH } from '../../../shared/contract/access.ts';
+import { connect } from '../../../shared/domain/testing/connected.ts';
 import { Unavailable } from '../../api/workstation-interface.ts';
 import { addToken, OWNER_TOKEN } from '../auth/testing/sessions.ts';
 import { gcode } from '../../files/library/testing/gcode.ts';
@@ -53,6 +54,29 @@ describe('sending from a slicer', () => {
     await solo.execute({ type: 'settings.edit', approvalRequired: true });
     await upload('Würfel.gcode', BRACKET, PRINT);
     expect(jobs()).toMatchObject([{ approval: null }, { approval: 'pending' }]);
+  });
+
+  it('says when no printer can take the file as it is, but not when it only has to wait', async () => {
+    const { solo, upload, jobs } = await serve();
+    const send = async (fields = PRINT) => {
+      const response = await upload('bracket.gcode', BRACKET, fields);
+      return [response.status, (await response.text()).slice(0, 100)];
+    };
+    await solo.execute({ type: 'printer.create', id: 'A', maker: 'Bambu Lab', model: 'P1S' });
+    expect(await send({ print: 'false' })).toEqual([
+      422,
+      expect.stringMatching(/^Saved, but sliced for .* Slice it/),
+    ]);
+    await solo.execute({ type: 'printer.edit', id: 'A', slicerModels: ['MK4S'] });
+    await solo.execute(connect('A', { kind: 'bambu', url: '10.0.0.2' }) as never);
+    expect(await send()).toEqual([
+      422,
+      expect.stringMatching(/^Queued, but needs a sliced plate \(.gcode.3mf\).* Export/),
+    ]);
+    expect(jobs()).toHaveLength(1);
+    await solo.execute({ type: 'printer.create', id: 'B', maker: 'Prusa', model: 'MK4S', nozzlesUm: [800] });
+    await solo.execute({ type: 'printer.maintain', id: 'B', on: true });
+    expect((await send())[0]).toBe(201);
   });
 
   it('queues the plate that OrcaSlicer names', async () => {

@@ -132,7 +132,8 @@ function registerUploads(app: FastifyInstance): void {
     if (fields.print) await submit(request, submission);
     const unprintable = describeUnprintable(request.workstation.shop, submission.command);
     // Slicers show nothing of a successful response.
-    if (unprintable !== null) throw new HttpError(422, `${fields.print ? 'Queued' : 'Saved'}, but ${unprintable}`);
+    if (unprintable !== null)
+      throw new HttpError(422, `${fields.print ? 'Queued' : 'Saved'}, but ${unprintable}`);
     const resource = `http://${request.host}${PREFIX}/files/local/${encodeURIComponent(name)}`;
     return reply
       .code(201)
@@ -190,11 +191,12 @@ function describeUnprintable(shop: State, command: SingleInput): string | null {
   // A plain upload creates no job, so try the command without committing it.
   const meta = { at: Date.now(), index: 0, version: RULES_VERSION, actor: { operator: '', workstation: '' } };
   const { changes } = apply(shop, CommandSchema.parse(command), meta);
-  const job = changes.find((change) => change.table === 'jobs')?.value;
+  const job = changes.find((change) => change.table === 'jobs')?.entity;
   const printers = [...shop.printers.values()].filter(({ retired }) => !retired);
   const blocker = job && slicingBlocker(new ShopFacts(shop), job, printers);
   if (!blocker) return null;
-  const fix = blocker.code === 'format' ? formatFix(ENGLISH, blocker) : ENGLISH.t('blockers.fixes.sliceForShop');
+  const fix =
+    blocker.code === 'format' ? formatFix(ENGLISH, blocker) : ENGLISH.t('blockers.fixes.sliceForShop');
   return `${formatBlocker(ENGLISH, blocker)}. ${fix}.`;
 }
 

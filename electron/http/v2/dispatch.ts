@@ -19,7 +19,9 @@ export async function readDispatch({ shop, printers }: Workstation): Promise<Dis
         id,
         code: wait.code,
         message: formatWait(translator, wait, now),
-        ...(nearest && { nearest: { ...nearest, blockers: nearest.blockers.map((one) => toReason(translator, one)) } }),
+        ...(nearest && {
+          nearest: { ...nearest, blockers: nearest.blockers.map((one) => toReason(translator, one)) },
+        }),
       };
     });
   return {

@@ -30,7 +30,11 @@ export const translatorFor = ({ printers }: Pick<Shop, 'printers'>): Translator 
   withPrinterNames(ENGLISH, printerNames(printers));
 
 /** @param blockers those of a refused start, unless the refusal has its own */
-export function refusalToHttpError(refusal: Refusal, translator = ENGLISH, blockers: readonly Blocker[] = []): HttpError {
+export function refusalToHttpError(
+  refusal: Refusal,
+  translator = ENGLISH,
+  blockers: readonly Blocker[] = [],
+): HttpError {
   const { code, params } = refusal;
   const reasons = (ownBlockers(refusal) ?? blockers).map((blocker) => toReason(translator, blocker));
   return new HttpError(statusOf(refusal), formatRefusal(translator, refusal), {}, code, {

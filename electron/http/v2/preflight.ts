@@ -29,7 +29,8 @@ export function readPreflight(workstation: Workstation, job: Job): JobPreflight 
       const all = [...jobBlockers(job, result.requirements, settingsOf(shop)), ...result.blockers];
       // A start waits for a printer that is offline.
       const blockers = all.filter(({ code }) => code !== 'offline');
-      const isAccepted = (anyway: boolean) => checkStart(job, printer, { ...result, blockers }, { anyway }) === null;
+      const isAccepted = (anyway: boolean) =>
+        checkStart(job, printer, { ...result, blockers }, { anyway }) === null;
       const wait = printerWait(input, printer) ?? otherWait;
       const { slots } = facts.about(printer);
       return {
@@ -52,7 +53,9 @@ export function startBlockers(shop: Shop, statuses: Statuses | undefined, comman
   const job = body && shop.jobs.get(body.id);
   const printer = shop.printers.get(body?.printer ?? job?.printer ?? '');
   if (!body || !job || !printer) return [];
-  const result = preflight(new ShopFacts(shop, statuses), job, printer, { chosen: choicesOf(job, printer, body) });
+  const result = preflight(new ShopFacts(shop, statuses), job, printer, {
+    chosen: choicesOf(job, printer, body),
+  });
   return [...jobBlockers(job, result.requirements, settingsOf(shop)), ...result.blockers].filter(
     ({ code }) => !(body.cleared && code === 'plate'),
   );

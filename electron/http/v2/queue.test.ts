@@ -43,9 +43,10 @@ describe('GET /api/v2/queue', () => {
           {
             printer: 'P1',
             spool: 'S1',
-            spools: [{ tool: 0, weightMg: 1, spool: 'S1', slot: null, plannedMg: 1, next: [] }],
+            spools: [{ tool: 0, weightMg: 1, spool: 'S1', slot: null, loadInto: 1, plannedMg: 1, next: [] }],
             changes: 1,
             obstacles: [],
+            manual: [],
           },
         ],
       },
@@ -56,7 +57,11 @@ describe('GET /api/v2/queue', () => {
   it('explains why a job is waiting with codes and messages', async () => {
     await execute(...SHOP, { type: 'printer.maintain', id: 'P1', on: true });
     const { items } = await queue();
-    expect(items).toMatchObject([{ waits: [{ code: 'maintenance', words: 'maintenance' }] }]);
+    expect(items).toMatchObject([
+      {
+        waits: [{ code: 'maintenance', words: 'maintenance', severity: 'hard', fix: 'End the maintenance' }],
+      },
+    ]);
     expect(WaitingJob.parse(items[0])).toEqual(items[0]);
   });
 

@@ -65,10 +65,19 @@ type PageQuery = Readonly<{ limit?: number | undefined; cursor?: string | undefi
  * Returns one page as JSON, consistent even if building it takes several turns.
  * @throws HttpError 400 for an invalid cursor
  */
-export const readQueue = (shop: Shop, index: number, query: PageQuery, statuses?: Statuses): Promise<string> =>
-  runInSlices(queueSteps(shop, index, query, statuses));
+export const readQueue = (
+  shop: Shop,
+  index: number,
+  query: PageQuery,
+  statuses?: Statuses,
+): Promise<string> => runInSlices(queueSteps(shop, index, query, statuses));
 
-function* queueSteps(shop: Shop, index: number, { limit, cursor }: PageQuery, statuses?: Statuses): Generator<undefined, string> {
+function* queueSteps(
+  shop: Shop,
+  index: number,
+  { limit, cursor }: PageQuery,
+  statuses?: Statuses,
+): Generator<undefined, string> {
   const place = cursor === undefined ? null : decodeCursor(LIST, cursor);
   if (place !== null && (place.in !== 'table' || place.stage !== order.name)) throw badCursor();
   const follows = place === null ? () => true : order.afterCursor(place.after);

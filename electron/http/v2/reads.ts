@@ -114,7 +114,9 @@ export function registerReads(app: ZodApp, changes: Pick<Workstation, 'watch'>):
       response: pageResponses(WaitingJob),
     },
     handler: ({ workstation, query }, reply) =>
-      sendPage(reply, query, (shop, index) => readQueue(shop, index, query, new Map(workstation.printers.statuses()))),
+      sendPage(reply, query, (shop, index) =>
+        readQueue(shop, index, query, new Map(workstation.printers.statuses())),
+      ),
   });
 
   app.get('/api/v2/jobs/:id/preflight', {

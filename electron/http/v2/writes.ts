@@ -61,7 +61,8 @@ function primaryType(command: CommandInput): CommandType {
  * @throws HttpError if the command was refused
  */
 export function toResponse(shop: State, command: CommandInput, result: CommandResult, statuses?: Statuses) {
-  if (!result.ok) throw refusalToHttpError(result.refusal, translatorFor(shop), startBlockers(shop, statuses, command));
+  if (!result.ok)
+    throw refusalToHttpError(result.refusal, translatorFor(shop), startBlockers(shop, statuses, command));
   const { id, ids, conflicts } = result;
   const kind = kindOf(primaryType(command));
   if (kind === undefined)
@@ -108,7 +109,12 @@ export function registerWrites(app: ZodApp): void {
     const { workstation } = reply.request;
     requireKnownTimeZone(command);
     const result = await workstation.execute(command, operator === undefined ? { key } : { key, operator });
-    const { status, headers, body } = toResponse(workstation.shop, command, result);
+    const { status, headers, body } = toResponse(
+      workstation.shop,
+      command,
+      result,
+      workstation.printers.statuses(),
+    );
     return reply.code(status).headers(headers).send(body);
   };
 

@@ -1,6 +1,6 @@
 import { useId, useRef, useState } from 'react';
 import type { ComponentProps, ReactNode } from 'react';
-import { FormProvider } from 'react-hook-form';
+import { FormProvider, useWatch } from 'react-hook-form';
 import type { z } from 'zod';
 import type { CommandInput } from '../../../shared/domain/commands.ts';
 import { formatRefusal } from '../../../shared/contract/refusal-messages.ts';
@@ -29,6 +29,8 @@ type CommandFormProps<Body> = Readonly<{
   description?: string;
   /** Label of the submit button. */
   submit: ReactNode;
+  /** Disables the submit button while it returns true. The fields must say why. */
+  isBlocked?: (values: Partial<Values>) => boolean;
   /** Whether the action is destructive. */
   danger?: boolean;
   schema: z.ZodType<Body>;
@@ -160,12 +162,24 @@ export function CommandForm<Body>(props: CommandFormProps<Body>) {
             <button type="button" className="button" onClick={close}>
               {t(unconfirmed ? 'forms.close' : danger ? 'forms.keep' : 'forms.cancel')}
             </button>
-            <BusyButton type="submit" kind={danger ? 'danger' : 'primary'} busy={busy}>
+            <SubmitButton
+              kind={danger ? 'danger' : 'primary'}
+              busy={busy}
+              isBlocked={busy || unconfirmed ? undefined : props.isBlocked}
+            >
               {unconfirmed ? t('forms.checkAgain') : submit}
-            </BusyButton>
+            </SubmitButton>
           </footer>
         </form>
       </FormProvider>
     </Modal>
   );
+}
+
+type SubmitButtonProps = ComponentProps<typeof BusyButton> &
+  Readonly<{ isBlocked: CommandFormProps<unknown>['isBlocked'] }>;
+
+function SubmitButton({ isBlocked, ...props }: SubmitButtonProps) {
+  const values = useWatch<Values>();
+  return <BusyButton {...props} type="submit" disabled={isBlocked?.(values)} />;
 }

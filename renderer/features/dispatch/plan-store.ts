@@ -1,11 +1,12 @@
 /** Runs the planner on this window's records, to show what the shop will do. Nothing here starts a print. */
 import { useRef, useSyncExternalStore } from 'react';
-import { forecast, todo } from '../../../shared/dispatch/forecast.ts';
+import { type Agenda, agenda, forecast } from '../../../shared/dispatch/forecast.ts';
 import type { PlanInput } from '../../../shared/dispatch/model.ts';
 import { planDispatch, shopWait } from '../../../shared/dispatch/planner.ts';
 import { previewStarts } from '../../../shared/dispatch/preview.ts';
 import { TICK_MS } from '../../lib/clock.ts';
-import { createSlicedStore } from '../../lib/sliced-store.ts';
+import { weakMemo } from '../../lib/collections.ts';
+import { createSlicedStore, type SlicedStore } from '../../lib/sliced-store.ts';
 import { shareStructure } from '../../lib/structural-sharing.ts';
 import { getLiveShop, subscribeToLiveShop } from '../../store/live/use-live-shop.ts';
 import { availabilityKey, countAutomatic, toPlanInput } from './selectors.ts';
@@ -29,7 +30,7 @@ function watchShop(listener: () => void): () => void {
 const storeOf = <T>(compute: (input: PlanInput) => Generator<undefined, T>) =>
   createSlicedStore(() => compute(toPlanInput(getLiveShop(), Date.now())), watchShop);
 
-const todoStore = storeOf(todo);
+const todoStore = storeOf(agenda);
 const forecastStore = storeOf(function* (input) {
   return { ...(yield* forecast(input)), now: input.now };
 });
@@ -45,11 +46,27 @@ export const useTodo = () => useSyncExternalStore(todoStore.subscribe, todoStore
 /** Null until it has been computed. */
 export const useForecast = () => useSyncExternalStore(forecastStore.subscribe, forecastStore.get);
 
-/** Selects plain data from the plan. Null until it has been computed, and in a shop without automatic printers. */
-export function usePlan<T>(select: (plan: NonNullable<ReturnType<typeof planStore.get>>) => T): T | null {
+function useSelection<S, T>(store: SlicedStore<S>, select: (value: NonNullable<S>) => T): T | null {
   const last = useRef<T>(null);
-  return useSyncExternalStore(planStore.subscribe, () => {
-    const plan = planStore.get();
-    return (last.current = plan && shareStructure(last.current, select(plan)));
+  return useSyncExternalStore(store.subscribe, () => {
+    const value = store.get();
+    return (last.current = value ? shareStructure(last.current, select(value)) : null);
   });
 }
+
+/** Selects plain data from the plan. Null until it has been computed, and in a shop without automatic printers. */
+export const usePlan = <T>(select: (plan: NonNullable<ReturnType<typeof planStore.get>>) => T): T | null =>
+  useSelection(planStore, select);
+
+/** Selects plain data from the to-do list and the printers' next jobs. Null until they have been computed. */
+export const useAgenda = <T>(select: (agenda: Agenda) => T): T | null => useSelection(todoStore, select);
+
+/** The printers on which a job is next, or null if there are none. */
+export const usePlannedPrinters = (job: string): readonly string[] | null =>
+  useAgenda(({ next }) => printersByJob(next).get(job) ?? null);
+
+const printersByJob = weakMemo((next: Agenda['next']) => {
+  const printers = new Map<string, string[]>();
+  for (const [printer, { job }] of next) printers.set(job, [...(printers.get(job) ?? []), printer]);
+  return printers;
+});

@@ -6,6 +6,7 @@ import { useRunCommand } from '../../store/commands/command-context.ts';
 import { openDialog } from '../../store/ui-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { pendingFor, usePendingCommands } from '../../store/commands/pending-store.ts';
+import { usePlannedPrinters } from '../dispatch/plan-store.ts';
 import { useQueue } from './queue-store.ts';
 import { isOpen } from './selectors.ts';
 import { bestStart } from './queue-selectors.ts';
@@ -22,10 +23,11 @@ export function JobActions({ job }: Readonly<{ job: Job }>) {
   const { id, held, status, running } = job;
   const translator = useTranslator();
   const { t } = translator;
-  const start = useQueue((tables) => bestStart(translator, tables, id));
+  const planned = usePlannedPrinters(id);
+  const start = useQueue((tables) => bestStart(translator, tables, id, planned));
   const pending = usePendingCommands((pendingCommands) => pendingFor(pendingCommands, 'job', id)?.type);
   const runCommand = useRunCommand();
-  const menu = useJobMenu(job);
+  const menu = useJobMenu(job, planned);
   const canReview = useAllows()('job.approve') && awaitsApproval(job);
   return (
     <div className="actions">

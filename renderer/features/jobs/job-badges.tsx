@@ -1,9 +1,10 @@
-import { CalendarClock, ChevronsUp, Pause, ShoppingCart, UserRound } from 'lucide-react';
+import { CalendarClock, ChevronsUp, Palette, Pause, ShoppingCart, UserRound } from 'lucide-react';
 import { Trans } from 'react-i18next';
 import type { Job } from '../../../shared/domain/model.ts';
 import { Deadline, useNow } from '../../components/time.tsx';
 import { TextWithIds } from '../../components/text-with-ids.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
+import { usePlannedPrinters } from '../dispatch/plan-store.ts';
 import { useQueue } from './queue-store.ts';
 import { formatJobProgress, formatPriority } from '../../lib/format-job.ts';
 import { isOpen } from './selectors.ts';
@@ -14,13 +15,15 @@ import { awaitsApproval } from '../../../shared/domain/jobs/schema.ts';
 /** A job's hold status, copies, priority, customer and reason for waiting. */
 export function JobBadges({ job }: Readonly<{ job: Job }>) {
   const translator = useTranslator();
-  const { shortfall, waitReason, fits, runOut } = useQueue((tables) => queueNotes(translator, tables, job));
+  const planned = usePlannedPrinters(job.id);
+  const notes = useQueue((tables) => queueNotes(translator, tables, job, planned));
+  const { shortfall, waitReason, fits, substitution, runOut } = notes;
   const { t } = translator;
   const copies = formatJobProgress(translator, job);
   const open = isOpen(job.status);
   const hasNoBadges =
     job.approval === null && copies === '' && !job.held && job.priority === 0 && job.customer === '';
-  if (hasNoBadges && [waitReason, fits, runOut, shortfall].every((text) => text === '')) return null;
+  if (hasNoBadges && Object.values(notes).every((text) => text === '')) return null;
   return (
     <div className="job-marks">
       {job.approval !== null && <ApprovalBadges job={job} />}
@@ -55,6 +58,12 @@ export function JobBadges({ job }: Readonly<{ job: Job }>) {
       {fits !== '' && (
         <span className="job-reason">
           <TextWithIds>{t('jobs.fits', { where: fits })}</TextWithIds>
+        </span>
+      )}
+      {substitution !== '' && (
+        <span className="job-mark job-shortfall">
+          <Palette aria-hidden size={13} />
+          {substitution}
         </span>
       )}
       {runOut !== '' && <span className="job-reason">{runOut}</span>}

@@ -36,8 +36,6 @@ import {
 } from './queue-selectors.ts';
 import { openStartForm, startOrReview } from './start-job.tsx';
 import { awaitsApproval } from '../../../shared/domain/jobs/schema.ts';
-import { isUnavailability } from '../../../shared/domain/preflight/blockers.ts';
-import { planStart } from './start-plan.ts';
 import { endsByHand } from '../../store/replica/printer-selectors.ts';
 import { useQueueShop } from './queue-store.ts';
 
@@ -45,7 +43,7 @@ const ICON_SIZE = 15;
 type Act = ReturnType<typeof useRunCommand>;
 
 /** A job's menu entries, computed when the menu opens. */
-export function useJobMenu(job: Job): () => readonly MenuEntry[] {
+export function useJobMenu(job: Job, planned: readonly string[] | null): () => readonly MenuEntry[] {
   const runCommand = useRunCommand();
   const translator = useTranslator();
   const { t } = translator;
@@ -73,7 +71,7 @@ export function useJobMenu(job: Job): () => readonly MenuEntry[] {
     };
     return [
       edit,
-      ...(awaitsApproval(job) ? [] : startActions(translator, job, runCommand)),
+      ...(awaitsApproval(job) ? [] : startActions(translator, job, planned, runCommand)),
       hold,
       ...colourActions(translator, job, runCommand),
       ...moveActions(translator, job, runCommand),
@@ -85,19 +83,21 @@ export function useJobMenu(job: Job): () => readonly MenuEntry[] {
 }
 
 /** One start action per compatible printer, with any blockers, plus the start form. */
-function startActions(translator: Translator, job: Job, runCommand: Act): readonly MenuEntry[] {
+function startActions(
+  translator: Translator,
+  job: Job,
+  planned: readonly string[] | null,
+  runCommand: Act,
+): readonly MenuEntry[] {
   const { id } = job;
   const { tables } = useQueueShop.getState();
   const { t } = translator;
-  const best = bestStart(translator, tables, id);
+  const best = bestStart(translator, tables, id, planned);
   if (best === null) return [];
   const actions = startOptions(translator, tables, id).map((start): MenuAction => {
-    const { blocked } = start;
-    const isFree = planStart(tables, job, { printer: start.printer ?? '' }).blockers.every(
-      (blocker) => !isUnavailability(blocker),
-    );
+    const { blocked, isFree } = start;
     return {
-      label: formatPrinterLabel(translator, start, isFree),
+      label: formatPrinterLabel(translator, start),
       icon: <Play aria-hidden size={ICON_SIZE} />,
       hint: blocked === '' ? spoolHint(translator, start) : obstacles(translator, start),
       // On a free printer, the blockers can be overridden after confirmation.
@@ -126,8 +126,7 @@ function startActions(translator: Translator, job: Job, runCommand: Act): readon
 /** The printer's name, noting a plate to clear or a required override. */
 function formatPrinterLabel(
   { t, printerName }: Translator,
-  { printer, clearPlate, blocked }: StartOption,
-  isFree: boolean,
+  { printer, clearPlate, blocked, isFree }: StartOption,
 ): string {
   const id = printer ?? '';
   if (blocked === '') return clearPlate ? t('jobs.placeClear', { printer: id }) : printerName(id);
@@ -136,7 +135,8 @@ function formatPrinterLabel(
 
 function spoolHint({ t }: Translator, start: StartOption): string {
   const spool = formatSpoolsToLoad(start);
-  return spool === '' ? formatSpools(start.spools) : t('jobs.loadFirst', { spool });
+  const hint = spool === '' ? formatSpools(start.spools) : t('jobs.loadFirst', { spool });
+  return [hint, start.substitution].filter(Boolean).join(' · ');
 }
 
 function colourActions({ t }: Translator, job: Job, runCommand: Act): readonly MenuAction[] {

@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { agenda } from '../../../shared/dispatch/forecast.ts';
+import { drain } from '../../../shared/domain/steps.ts';
 import type { Job, Printer, Shop, Spool } from '../../../shared/domain/model.ts';
 import { ShopTables } from '../../../shared/domain/state/tables.ts';
 import { connect } from '../../../shared/domain/testing/connected.ts';
@@ -28,6 +30,10 @@ function shopOf(
 const loaded = { loaded: ['S-0001'] };
 const any = { printer: null, spool: null, material: 'PLA' };
 
+const nextJobs = (shop: Shop) => drain(agenda({ shop, statuses: new Map(), now: 0 })).next;
+const nextOn = (shop: Shop, printer: string) =>
+  queue.nextOn(ENGLISH, shop, printer, nextJobs(shop).get(printer));
+
 describe('nextOn', () => {
   it.each([
     ['Red', false],
@@ -47,7 +53,7 @@ describe('nextOn', () => {
       { type: 'spool.move', id: 'B', printer: 'XL', slot: 2 },
       { type: 'job.create', file: 'sign.gcode', materials },
     );
-    expect(queue.nextOn(ENGLISH, shop, 'XL')).toMatchObject({
+    expect(nextOn(shop, 'XL')).toMatchObject({
       spools: [{ spool: 'A' }, { spool: 'B' }],
       needsReview,
     });
@@ -66,13 +72,13 @@ describe('nextOn', () => {
       shop().do(connect('XL')),
       shop().do(connect('XL'), { type: 'spool.move', id: 'A', printer: 'XL' }),
     ];
-    expect(shops.map((one) => queue.nextOn(ENGLISH, one, 'XL')?.needsReview)).toEqual([false, true, false]);
+    expect(shops.map((one) => nextOn(one, 'XL')?.needsReview)).toEqual([false, true, false]);
   });
 
   it('returns the first job that could start on the printer, named or not', () => {
     const jobs = [aJob({ id: 'J-1', ...any, rank: 1 }), aJob({ id: 'J-2', rank: 2 })];
     const shop = shopOf(jobs, [aPrinter(loaded), aPrinter({ id: 'XL-1' })]);
-    expect(queue.nextOn(ENGLISH, shop, 'MK4S-1')).toMatchObject({
+    expect(nextOn(shop, 'MK4S-1')).toMatchObject({
       job: 'J-1',
       printer: 'MK4S-1',
       spools: [{ spool: 'S-0001', slot: 1 }],
@@ -80,37 +86,47 @@ describe('nextOn', () => {
       clearPlate: false,
       blocked: '',
     });
-    expect(queue.nextOn(ENGLISH, shop, 'XL-1')).toMatchObject({ job: 'J-1', spools: [{ slot: null }] });
+    expect(nextOn(shop, 'XL-1')).toMatchObject({ job: 'J-1', spools: [{ slot: null }] });
     expect([queue.countFor(shop, 'MK4S-1'), queue.countFor(shop, 'XL-1')]).toEqual([2, 1]);
-    expect(queue.nextOn(ENGLISH, shop, 'other')).toBeNull();
+    expect(nextOn(shop, 'other')).toBeNull();
   });
 
   it('falls back to the first job if there are more printers than jobs', () => {
     const printers = [aPrinter(loaded), aPrinter({ id: 'XL-1', loaded: ['S-0002'] })];
     const spools = [aSpool(), aSpool({ id: 'S-0002' })];
     const shop = shopOf([aJob({ id: 'J-1', ...any })], printers, spools);
-    expect(printers.map(({ id }) => queue.nextOn(ENGLISH, shop, id)?.job)).toEqual(['J-1', 'J-1']);
+    expect(printers.map(({ id }) => nextOn(shop, id)?.job)).toEqual(['J-1', 'J-1']);
   });
 
   it('falls back to a blocked job that names the printer, with the reason', () => {
     const heavy = aJob({ id: 'J-1', weightMg: 900_000, rank: 1 });
     const light = aJob({ id: 'J-2', weightMg: 1_000, rank: 2 });
     const printers = [aPrinter(loaded)];
-    expect(queue.nextOn(ENGLISH, shopOf([heavy], printers), 'MK4S-1')).toMatchObject({
+    expect(nextOn(shopOf([heavy], printers), 'MK4S-1')).toMatchObject({
       job: 'J-1',
       blocked: 'needs 900 g, 800 g left after reservations on S-0001',
     });
-    expect(queue.nextOn(ENGLISH, shopOf([heavy, light], printers), 'MK4S-1')).toMatchObject({ job: 'J-2' });
+    expect(nextOn(shopOf([heavy, light], printers), 'MK4S-1')).toMatchObject({ job: 'J-2' });
     const wideNozzleJob = aJob({ nozzleUm: 600 });
     const narrow = aPrinter({ ...loaded, nozzlesUm: [400] });
-    expect(queue.nextOn(ENGLISH, shopOf([wideNozzleJob], [narrow]), 'MK4S-1')?.blocked).toContain(
-      'needs a 0.6 mm nozzle',
-    );
+    expect(nextOn(shopOf([wideNozzleJob], [narrow]), 'MK4S-1')?.blocked).toContain('needs a 0.6 mm nozzle');
+  });
+
+  it('gives cards, rows and printer pages the same answer as the planner', () => {
+    const printers = [aPrinter(loaded), aPrinter({ id: 'XL-1', loaded: ['S-0002'] })];
+    const jobs = [aJob({ id: 'J-1', ...any, rank: 1 }), aJob({ id: 'J-2', ...any, rank: 2 })];
+    const shop = shopOf(jobs, printers, [aSpool(), aSpool({ id: 'S-0002' })]);
+    for (const { id } of printers) {
+      const job = nextJobs(shop).get(id)?.job ?? '';
+      expect([nextOn(shop, id)?.job, queue.jobsFor(shop, id, job)[0]]).toEqual([job, job]);
+      expect(queue.bestStart(ENGLISH, shop, job, [id])?.printer).toBe(id);
+    }
+    expect(printers.map(({ id }) => nextOn(shop, id)?.job).sort()).toEqual(['J-1', 'J-2']);
   });
 
   it('skips held jobs', () => {
     const shop = shopOf([aJob({ held: true })], [aPrinter(loaded)]);
-    expect(queue.nextOn(ENGLISH, shop, 'MK4S-1')).toBeNull();
+    expect(nextOn(shop, 'MK4S-1')).toBeNull();
     expect(queue.bestStart(ENGLISH, shop, 'J-0001')).toBeNull();
   });
 });
@@ -127,7 +143,7 @@ describe('start options', () => {
       type: 'job.start',
       id: 'J-0001',
       printer: 'MK4S-1',
-      spools: [{ tool: 0, spool: 'S-0001' }],
+      spools: [{ tool: 0, spool: 'S-0001', slot: 1 }],
       cleared: true,
     });
     expect(queue.formatWaitReason(ENGLISH, start)).toBe('MK4S-1: plate not cleared');

@@ -1,13 +1,26 @@
 /** Queue selectors: where each job can start, what each printer could print next, and what blocks them. */
-import { formatBlocker } from '../../../shared/contract/blocker-messages.ts';
-import { type Blocker, isHard, isUnavailability } from '../../../shared/domain/preflight/blockers.ts';
+import { formatBlocker, formatMaterial } from '../../../shared/contract/blocker-messages.ts';
+import type { NextJob } from '../../../shared/dispatch/forecast.ts';
+import { materialsFor } from '../../../shared/domain/jobs/materials.ts';
+import { hasColour } from '../../../shared/domain/preflight/filament.ts';
+import { contentOf } from '../../../shared/domain/printers/slot-states.ts';
+import {
+  type Blocker,
+  isHard,
+  isUnavailability,
+  needsLoading,
+} from '../../../shared/domain/preflight/blockers.ts';
 import type { Job, Printer, Shop } from '../../../shared/domain/model.ts';
-import { type Placement, type JobSuggestions, waitingJobs } from '../../../shared/domain/jobs/suggest.ts';
+import {
+  type Placement,
+  type JobSuggestions,
+  placementOf,
+  waitingJobs,
+} from '../../../shared/domain/jobs/suggest.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
 import type { MappedMaterial } from '../../../shared/domain/preflight/mapping.ts';
 import { unique } from '../../../shared/domain/text.ts';
-import { chosenSpools, type QueueShop } from './start-plan.ts';
-import { assignNextJobs } from './assign-next-jobs.ts';
+import { chosenSpools, factsOf, needsLoad, type QueueShop } from './start-plan.ts';
 import { formatRunOut } from '../../lib/format-job.ts';
 import { weakMemo } from '../../lib/collections.ts';
 
@@ -23,96 +36,78 @@ export type StartOption = Readonly<{
   clearPlate: boolean;
   /** The other obstacles as text; empty if there are none. */
   blocked: string;
+  /** Says which colours would replace the preferred ones; empty if none would. */
+  substitution: string;
+  /** Whether the printer could take a print, once its plate is clear. */
+  isFree: boolean;
 }>;
 
 type Queue = Readonly<{
   /** Jobs with waiting copies, in queue order. */
   waiting: ReadonlyMap<string, JobSuggestions>;
-  order: readonly string[];
-  next: ReadonlyMap<string, Next>;
+  /** By printer, the jobs that name or fit it, in queue order. */
+  byPrinter: ReadonlyMap<string, readonly string[]>;
 }>;
-type Next = Readonly<{ candidate: Candidate; count: number }>;
 
 const queueOf = weakMemo((shop: QueueShop): Queue => {
-  const queue = new Map([...waitingJobs(shop, shop.statuses)].map((item) => [item.job, item] as const));
-  return { waiting: queue, order: [...queue.keys()], next: nextJobs(shop, queue) };
+  const waiting = new Map([...waitingJobs(shop, shop.statuses)].map((item) => [item.job, item] as const));
+  const byPrinter = new Map([...shop.printers.keys()].map((id): [string, string[]] => [id, []]));
+  for (const { job, held, places } of waiting.values()) {
+    const named = shop.jobs.get(job)?.printer ?? null;
+    if (named !== null) byPrinter.get(named)?.push(job);
+    else if (!held)
+      for (const { printer, obstacles } of places)
+        if (obstacles.every((one) => isUnavailability(one) || needsLoading(one)))
+          byPrinter.get(printer)?.push(job);
+  }
+  return { waiting, byPrinter };
 });
 
-type Candidate = Readonly<{
-  job: string;
-  place: Placement | null;
-  printer: string;
-  reasons: readonly Blocker[];
-}>;
-
-/**
- * Returns each printer's next job and waiting count. The next job is the one assigned to it, else the first
- * that could start there, else the first that names it.
- */
-function nextJobs({ jobs }: Shop, queue: ReadonlyMap<string, JobSuggestions>): ReadonlyMap<string, Next> {
-  const found = new Map<string, { candidate: Candidate; sure: boolean; count: number }>();
-  for (const { job, held, places, reasons } of queue.values()) {
-    if (held || reasons.some(({ code }) => code === 'unapproved')) continue;
-    const named = jobs.get(job)?.printer ?? null;
-    const candidate = (printer: string, place: Placement | null, startable: boolean) => {
-      const known = found.get(printer);
-      if (known === undefined)
-        found.set(printer, { candidate: { job, place, printer, reasons }, sure: startable, count: 1 });
-      else {
-        known.count += 1;
-        if (known.sure || !startable) return;
-        known.candidate = { job, place, printer, reasons };
-        known.sure = true;
-      }
-    };
-    for (const place of places) {
-      const startable = place.obstacles.every(isUnavailability);
-      if (startable || named !== null) candidate(place.printer, place, startable);
-    }
-    if (named !== null && places.length === 0) candidate(named, null, false);
-  }
-  for (const [printer, { to, place }] of assignNextJobs(jobs, queue.values())) {
-    const next = found.get(printer);
-    if (next !== undefined) next.candidate = { job: to.job, place, printer, reasons: to.reasons };
-  }
-  return found;
-}
-
-// Format on demand: a thousand jobs can have two hundred thousand placements.
-function startOf(
-  translator: Translator,
-  shop: QueueShop,
-  { job, place, printer, reasons }: Candidate,
-): StartOption {
-  return place === null
-    ? unplacedStart(translator, job, printer, reasons)
-    : startAt(translator, shop, job, place);
-}
+const isReleased = (entry: JobSuggestions | undefined): entry is JobSuggestions =>
+  entry !== undefined && !entry.held && entry.reasons[0]?.code !== 'unapproved';
 
 const formatObstacles = (translator: Translator, reasons: readonly Blocker[]) =>
-  reasons.map((reason) => formatBlocker(translator, reason)).join(' · ');
+  unique(reasons.map((reason) => formatBlocker(translator, reason))).join(' · ');
 
-function startAt(
-  translator: Translator,
-  shop: QueueShop,
-  job: string,
-  { printer, spools, changes, otherColours, obstacles }: Placement,
-): StartOption {
+// Formats on demand: a thousand jobs can have two hundred thousand placements.
+function startAt(translator: Translator, shop: QueueShop, job: string, place: Placement): StartOption {
+  const { printer, spools, changes, otherColours, obstacles, manual } = place;
   const others = obstacles.filter(({ code }) => code !== 'plate');
-  // Two materials on one spool would print in one colour.
-  const sharesSpool = new Set(spools.map(({ spool }) => spool)).size < spools.length;
+  const isFinal = (blocker: Blocker) => isUnavailability(blocker) && isHard(blocker);
   // A connected printer starts at once, with whatever is loaded.
   const mustLoad = changes > 0 && Boolean(shop.printers.get(printer)?.connection);
-  const isUncertain = sharesSpool || mustLoad || (spools.length > 1 && (changes > 0 || otherColours > 0));
-  const clearPlate = others.length < obstacles.length;
+  const isUncertain =
+    mustLoad ||
+    manual.some(({ code }) => code === 'sharedSpool' || code === 'unlinked') ||
+    (spools.length > 1 && (changes > 0 || otherColours > 0));
   return {
     job,
     printer,
     spools,
-    needsReview: others.length === 0 ? isUncertain : !others.some(isHard),
-    clearPlate,
+    needsReview: isUncertain || !others.every(isFinal),
+    clearPlate: others.length < obstacles.length,
     blocked: formatObstacles(translator, others),
+    substitution: otherColours > 0 ? formatSubstitution(translator, shop, job, place) : '',
+    isFree: !others.some(isFinal),
   };
+}
+
+/** `Prints in White instead of Green`. */
+function formatSubstitution(translator: Translator, shop: QueueShop, id: string, place: Placement): string {
+  const [job, printer] = [shop.jobs.get(id), shop.printers.get(place.printer)];
+  if (!job || !printer) return '';
+  const facts = factsOf(shop);
+  const texts = materialsFor(job, printer).flatMap(({ tool, colour }) => {
+    const { spool = null, slot = null } = place.spools.find((one) => one.tool === tool) ?? {};
+    const found = facts.finder.get(spool);
+    const content = found ? contentOf(found.filament) : facts.about(printer).slots[(slot ?? 0) - 1]?.content;
+    if (colour === null || !content || hasColour(colour, content)) return [];
+    return translator.t('jobs.substitution', {
+      has: formatMaterial(translator, { colour: content.colour }),
+      wants: formatMaterial(translator, { colour }),
+    });
+  });
+  return unique(texts).join(' · ');
 }
 
 function unplacedStart(
@@ -125,42 +120,80 @@ function unplacedStart(
     job,
     printer,
     spools: [],
-    needsReview: false,
+    needsReview: reasons.every(({ code }) => code !== 'noPrinter' && code !== 'unapproved'),
     clearPlate: false,
     blocked: formatObstacles(translator, reasons),
+    substitution: '',
+    isFree: false,
   };
 }
 
-/** Returns the printer's next job, or null if none is waiting. */
-export function nextOn(translator: Translator, shop: QueueShop, printer: string): StartOption | null {
-  const next = queueOf(shop).next.get(printer);
-  return next === undefined ? null : startOf(translator, shop, next.candidate);
+/**
+ * Returns the job that the planner gives the printer. Without one, returns the first that waits for it, if any.
+ * @param planned may lag behind `shop`
+ */
+export function nextOn(
+  translator: Translator,
+  shop: QueueShop,
+  printerId: string,
+  planned: NextJob | null | undefined,
+): StartOption | null {
+  const { waiting, byPrinter } = queueOf(shop);
+  const id = [planned?.job ?? '', ...(byPrinter.get(printerId) ?? [])].find((one) =>
+    isReleased(waiting.get(one)),
+  );
+  const [entry, job, printer] = [
+    waiting.get(id ?? ''),
+    shop.jobs.get(id ?? ''),
+    shop.printers.get(printerId),
+  ];
+  if (!entry || !job || !printer) return null;
+  const place =
+    planned?.job === job.id && planned.chosen.length > 0
+      ? placementOf(factsOf(shop), job, printer, planned.chosen)
+      : entry.places.find((one) => one.printer === printerId);
+  return place
+    ? startAt(translator, shop, job.id, place)
+    : unplacedStart(translator, job.id, printerId, entry.reasons);
 }
 
-/** Counts the waiting jobs that name or fit the printer. */
+/** Counts the jobs that name or fit the printer, and are neither on hold nor awaiting approval. */
 export function countFor(shop: QueueShop, printer: string): number {
-  return queueOf(shop).next.get(printer)?.count ?? 0;
+  const { waiting } = queueOf(shop);
+  return jobsFor(shop, printer).filter((id) => isReleased(waiting.get(id))).length;
 }
 
-/** Returns the jobs that name or fit the printer, in queue order. */
-export function jobsFor(shop: QueueShop, printer: string): readonly string[] {
-  const { waiting, order } = queueOf(shop);
-  return order.filter((id) => {
-    if (shop.jobs.get(id)?.printer === printer) return true;
-    const { held = true, places = [] } = waiting.get(id) ?? {};
-    const place = held ? undefined : places.find((item) => item.printer === printer);
-    return place?.obstacles.every(isUnavailability) === true;
-  });
+/** Returns the jobs that name or fit the printer: `next` first, and then in queue order. */
+export function jobsFor(shop: QueueShop, printer: string, next?: string): readonly string[] {
+  const jobs = queueOf(shop).byPrinter.get(printer) ?? [];
+  return next !== undefined && jobs.includes(next) ? unique([next, ...jobs]) : jobs;
 }
 
-/** Returns the best start option, or null if the job is held or has no waiting copies. */
-export function bestStart(translator: Translator, shop: QueueShop, job: string): StartOption | null {
+/**
+ * Returns the best start option, or null if the job is held or has no waiting copies.
+ * @param planned the printers on which the job is next. One of them wins unless it takes more work.
+ */
+export function bestStart(
+  translator: Translator,
+  shop: QueueShop,
+  job: string,
+  planned: readonly string[] | null = null,
+): StartOption | null {
   const found = queueOf(shop).waiting.get(job);
   if (found === undefined || found.held) return null;
-  const [best] = found.places;
+  const best = bestPlace(found, planned);
   return best === undefined
     ? unplacedStart(translator, job, shop.jobs.get(job)?.printer ?? null, found.reasons)
     : startAt(translator, shop, job, best);
+}
+
+function bestPlace({ places }: JobSuggestions, planned: readonly string[] | null): Placement | undefined {
+  const work = ({ changes, otherColours, obstacles }: Placement) =>
+    [changes, otherColours, ...obstacles.map(({ code }) => code)].join();
+  const [first] = places;
+  return (
+    places.find((place) => first && planned?.includes(place.printer) && work(place) === work(first)) ?? first
+  );
 }
 
 /** Returns all start options, best first. */
@@ -175,13 +208,19 @@ export const formatSpools = (materials: readonly Pick<MappedMaterial, 'spool'>[]
   unique(materials.flatMap(({ spool }) => spool ?? [])).join(', ');
 
 /** Lists the spools that must be loaded first; empty if there are none. */
-export const formatSpoolsToLoad = ({ spools }: StartOption): string =>
-  formatSpools(spools.filter(({ slot }) => slot === null));
+export const formatSpoolsToLoad = ({ spools }: StartOption): string => formatSpools(spools.filter(needsLoad));
 
 /** The texts under a job in the queue. Each is empty if it does not apply. */
-export function queueNotes(translator: Translator, shop: QueueShop, job: Job) {
-  const { shortfalls = [], reasons = [] } = queueOf(shop).waiting.get(job.id) ?? {};
-  const start = bestStart(translator, shop, job.id);
+export function queueNotes(
+  translator: Translator,
+  shop: QueueShop,
+  job: Job,
+  planned: readonly string[] | null = null,
+) {
+  const found = queueOf(shop).waiting.get(job.id);
+  const { shortfalls = [] } = found ?? {};
+  const reasons = found ? (bestPlace(found, planned)?.obstacles ?? found.reasons) : [];
+  const start = bestStart(translator, shop, job.id, planned);
   const blocked = formatObstacles(
     translator,
     reasons.filter(({ code }) => code !== 'shortfall' && code !== 'plate'),
@@ -194,6 +233,7 @@ export function queueNotes(translator: Translator, shop: QueueShop, job: Job) {
     ),
     waitReason: start ? formatWaitReason(translator, { ...start, blocked }) : '',
     fits: start ? formatSuggestedPlacement(translator, start, job) : '',
+    substitution: start?.blocked === '' ? start.substitution : '',
     runOut: start?.blocked === '' ? formatRunOut(translator, start.spools) : '',
   };
 }
@@ -203,7 +243,7 @@ export function startCommand({ job, printer, spools, clearPlate, blocked }: Star
     type: 'job.start',
     id: job,
     ...(printer !== null && { printer }),
-    ...(spools.length > 0 && { spools: chosenSpools(spools) }),
+    ...(spools.length > 0 && { spools: chosenSpools(spools, true) }),
     // The button's label makes the operator confirm that the plate is clear.
     ...(clearPlate && blocked === '' && { cleared: true }),
   } as const;

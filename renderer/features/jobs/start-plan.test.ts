@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { CONNECTED_SETUP, fileJob, reportsOf, tray } from '../../../shared/domain/testing/connected.ts';
+import { OFFLINE_REPORT } from '../../../shared/contract/printer-status.ts';
 import { job, printer, ShopFixture, spool } from '../../../shared/domain/testing/shop-fixture.ts';
 import { ENGLISH } from '../../../shared/i18n/translator.ts';
 import { bestStart, queueNotes, startCommand } from './queue-selectors.ts';
@@ -21,36 +23,112 @@ const shopWith = (overrides: object = {}) =>
 
 describe('planStart', () => {
   const plan = (shop: ShopFixture, values = {}) =>
-    planStart(shop, shop.job('J'), { printer: 'P', ...values });
+    planStart(shop, shop.job('J'), { printer: 'P', ...values })!;
 
   it('proposes loaded spools, then spools from the shelf', () => {
     expect(plan(shopWith())).toMatchObject({
-      spools: [
-        { spool: 'PLA', slot: 3 },
-        { spool: 'PETG', slot: null },
-      ],
-      warnings: [],
-      blockers: [],
+      canStart: true,
+      shown: {
+        mapping: [
+          { spool: 'PLA', slot: 3 },
+          { spool: 'PETG', slot: null },
+        ],
+        loads: 1,
+        warnings: [],
+      },
     });
   });
 
-  it('warns about another nozzle or material', () => {
+  it('warns about another nozzle, and blocks another polymer', () => {
     expect(plan(shopWith({ nozzleUm: 600 }), { tool1_spool: 'PLA' })).toMatchObject({
-      warnings: [{ code: 'nozzle' }, { code: 'material' }],
-      blockers: [],
+      canStart: false,
+      shown: { warnings: [{ code: 'nozzle' }], blockers: [{ code: 'material' }] },
     });
   });
 
-  it('blocks a spool with too little filament', () => {
+  it('accepts too little filament only on a spool that the person has chosen', () => {
     const shop = shopWith().do({ type: 'spool.weigh', id: 'PETG', remainingMg: 1_000 });
-    expect(plan(shop, { spool: 'PLA', tool1_spool: 'PETG' })).toMatchObject({
-      warnings: [],
-      blockers: [{ code: 'grams' }],
+    expect(plan(shop).canStart).toBe(false);
+    const { shown } = plan(shop, { spool: 'PLA', tool1_spool: 'PETG' });
+    expect([shown.warnings, shop.refusal(shown.command)]).toMatchObject([[{ code: 'grams' }], 'accepted']);
+  });
+
+  it('accepts only the warnings that were shown', () => {
+    const shop = shopWith({ nozzleUm: 600 });
+    const { command } = plan(shop).shown;
+    shop.do({ type: 'printer.edit', id: 'P', nozzlesUm: [250] });
+    expect(shop.refusal(command)).toMatchObject({ code: 'doesNotFit' });
+    expect(shop.refusal(plan(shop).shown.command)).toBe('accepted');
+  });
+
+  it('blocks a job on hold', () => {
+    const shop = shopWith().do({ type: 'job.hold', id: 'J', held: true });
+    expect(plan(shop)).toMatchObject({ canStart: false, shown: { blockers: [{ code: 'held' }] } });
+  });
+});
+
+describe('planStart on a connected printer', () => {
+  /** J needs blue PLA, which is on the shelf. */
+  const blueShop = () =>
+    new ShopFixture().do(
+      ...CONNECTED_SETUP,
+      spool('BLUE', {}, { material: 'PLA', colour: 'Blue' }),
+      fileJob('J', { colour: 'Blue', colourRequired: true }),
+    );
+  const plan = (shop: ShopFixture, values = {}) =>
+    planStart(shop, shop.job('J'), { printer: 'P1', ...values })!;
+
+  it.each([
+    [0, ['BLUE'], []],
+    [1, ['S1'], [{ code: 'colour' }]],
+  ])('makes the person choose between loading and another colour (%i)', (position, loaded, warnings) => {
+    const shop = blueShop();
+    const { canStart, supplies } = plan(shop);
+    expect([canStart, supplies.length]).toEqual([false, 2]);
+    const { shown } = plan(shop, { supply: supplies[position]?.key });
+    expect(shown.warnings).toMatchObject(warnings);
+    expect(shop.do(shown.command).printer('P1')).toMatchObject({ loaded, print: 'P-0001' });
+  });
+
+  it('replaces another polymer, and never offers to print with it', () => {
+    const shop = blueShop().do(
+      spool('PETG', {}, { material: 'PETG' }),
+      { type: 'spool.move', id: 'S1' },
+      { type: 'spool.move', id: 'PETG', printer: 'P1' },
+    );
+    const { canStart, supplies, shown } = plan(shop);
+    expect([canStart, supplies.length, shown.loads]).toEqual([true, 1, 1]);
+    expect(shop.do(shown.command).printer('P1').loaded).toEqual(['BLUE']);
+  });
+
+  it('moves a spool to the slot of a fixed tool', () => {
+    const shop = blueShop().do({ type: 'spool.move', id: 'BLUE', printer: 'P1', slot: 2 });
+    const [moved] = plan(shop).supplies;
+    expect(shop.do(moved!.command).printer('P1').loaded).toEqual(['BLUE']);
+  });
+
+  it('does not start while the printer reports other filament than the spool to load', () => {
+    const shop = blueShop();
+    shop.do(reportsOf(shop, 'P1').machine({ trays: [tray(1, { material: 'PETG', loaded: true })] }));
+    expect(plan(shop)).toMatchObject({
+      canStart: false,
+      shown: { blockers: [{ code: 'notLoaded' }], recordLoads: { type: 'batch' } },
     });
   });
 
-  it('lists the materials before a printer is chosen', () => {
-    expect(plan(shopWith(), { printer: '' })).toMatchObject({ materials, spools: [] });
+  it('maps a tool to a slot without a spool', () => {
+    const shop = blueShop();
+    const trays = [tray(1), tray(2, { material: 'PLA', colourHex: '#0000ff', loaded: true })];
+    shop.do(reportsOf(shop, 'P1').machine({ toolMapping: 'mapped', trays }));
+    shop.do(plan(shop, { spool: '/2' }).shown.command);
+    expect(shop.prints.get('P-0001')?.materials).toMatchObject([{ slot: 2, spool: '' }]);
+  });
+
+  it('reads the live status', () => {
+    const shop = blueShop();
+    const statuses = new Map([['P1', { ...OFFLINE_REPORT, state: 'busy' as const }]]);
+    const live = Object.assign(shop, { statuses });
+    expect(planStart(live, shop.job('J'), { printer: 'P1' })?.shown.blockers).toEqual([{ code: 'inUse' }]);
   });
 });
 
@@ -70,6 +148,13 @@ describe('the queue', () => {
       weightMg: 50_000,
     }));
     expect(bestStart(ENGLISH, shopWith({ materials: colours }), 'J')?.needsReview).toBe(true);
+  });
+
+  it('says when a preferred colour will be replaced', () => {
+    const shop = shopWith({
+      materials: [{ material: 'PLA', colour: '#00ff00', colourRequired: false, weightMg: 100_000 }],
+    });
+    expect(queueNotes(ENGLISH, shop, shop.job('J')).substitution).toMatch(/^Prints in \w+ instead of Green$/);
   });
 
   it('shows a shortfall once', () => {

@@ -1,55 +1,178 @@
-/** What the start form shows and sends: a spool for each material, and the reasons against starting. */
-import { type Blocker, isHard } from '../../../shared/domain/preflight/blockers.ts';
+/** What the start form shows and sends: a slot and spool for each tool, and the reasons against starting. */
+import type { NextJob } from '../../../shared/dispatch/forecast.ts';
+import type { CommandInput, SingleInput } from '../../../shared/domain/commands.ts';
+import type { Job, Printer, Shop } from '../../../shared/domain/model.ts';
+import {
+  acceptanceKey,
+  type Blocker,
+  isHard,
+  isUnavailability,
+} from '../../../shared/domain/preflight/blockers.ts';
 import { ShopFacts } from '../../../shared/domain/preflight/facts.ts';
-import { preflight } from '../../../shared/domain/preflight/preflight.ts';
-import type { MachineStatus } from '../../../shared/domain/printers/machine.ts';
-import { materialsFor } from '../../../shared/domain/jobs/materials.ts';
-import type { JobMaterial } from '../../../shared/domain/jobs/schema.ts';
+import { isPrintingElsewhere } from '../../../shared/domain/preflight/filament.ts';
+import { jobBlockers } from '../../../shared/domain/preflight/job-blockers.ts';
 import type { Choice, MappedMaterial } from '../../../shared/domain/preflight/mapping.ts';
-import type { Job, Shop } from '../../../shared/domain/model.ts';
+import { type Preflight, preflight } from '../../../shared/domain/preflight/preflight.ts';
+import type { Requirements } from '../../../shared/domain/preflight/requirements.ts';
+import type { MachineStatus } from '../../../shared/domain/printers/machine.ts';
+import type { SlotState } from '../../../shared/domain/printers/slot-states.ts';
+import { settingsOf } from '../../../shared/domain/settings/schema.ts';
 import { toolField } from '../../components/forms/schemas/material-list.ts';
 import { weakMemo } from '../../lib/collections.ts';
 
 /** The records, and the connected printers' statuses as of the last change that matters to preflight. */
 export type QueueShop = Shop & Readonly<{ statuses?: ReadonlyMap<string, MachineStatus> }>;
 
-export type StartPlan = Readonly<{
-  /** What the job needs on the selected printer. */
-  materials: readonly JobMaterial[];
-  spools: readonly MappedMaterial[];
+/** One way to feed the tools: after loading spools, or from what is loaded. */
+export type Supply = Readonly<{
+  /** Changes with the mapping, so that a choice does not carry over to other spools. */
+  key: string;
+  mapping: readonly MappedMaterial[];
+  /** The number of spools that the person has to load or move first. */
+  loads: number;
   clearPlate: boolean;
-  /** Overridden by starting anyway. */
+  /** Accepted by starting anyway. */
   warnings: readonly Blocker[];
-  /** Cannot be overridden. */
+  /** Nothing starts while there are any. */
   blockers: readonly Blocker[];
+  /** Records the loads and starts. It accepts no blocker but `warnings`. */
+  command: CommandInput;
+  /** Only records the loads. Null unless the printer still reports something else in their slots. */
+  recordLoads: CommandInput | null;
 }>;
 
-const factsOf = weakMemo((shop: QueueShop) => new ShopFacts(shop, shop.statuses));
+export type StartPlan = Readonly<{
+  requirements: Requirements;
+  slots: readonly SlotState[];
+  /** With two, the person has to choose. */
+  supplies: readonly Supply[];
+  /** The chosen supply, or else the first. */
+  shown: Supply;
+  canStart: boolean;
+}>;
 
-/** @param values the form's `printer` and a `spool` per tool; a blank spool is chosen automatically */
-export function planStart(shop: QueueShop, job: Job, values: Partial<Record<string, string>>): StartPlan {
+export const factsOf = weakMemo((shop: QueueShop) => new ShopFacts(shop, shop.statuses));
+
+/** The value of a tool's field that chooses a slot, whatever its spool. */
+export const slotValue = (slot: number) => `/${slot}`;
+
+/**
+ * Returns null until a printer is chosen.
+ * @param values the form's `printer`, its `supply`, and for each tool a spool or `slotValue`, or else a blank
+ * @param next the planner's next jobs, whose spools are suggested
+ */
+export function planStart(
+  shop: QueueShop,
+  job: Job,
+  values: Partial<Record<string, string>>,
+  next?: ReadonlyMap<string, NextJob> | null,
+): StartPlan | null {
   const printer = shop.printers.get(values.printer ?? '');
-  if (!printer)
-    return { materials: job.materials, spools: [], clearPlate: false, warnings: [], blockers: [] };
-  const materials = materialsFor(job, printer);
-  const chosen = materials
-    .map(({ tool }) => ({ tool, spool: values[toolField(tool, 'spool')] ?? '' }))
-    .filter(({ spool }) => spool !== '');
-  const { mapping: spools, blockers: reasons } = preflight(factsOf(shop), job, printer, {
-    chosen,
+  if (!printer) return null;
+  const facts = factsOf(shop);
+  const { requirements } = facts.compatibility(job, printer);
+  const chosen = requirements.tools.flatMap(({ entry: { tool } }): Choice[] => {
+    const value = values[toolField(tool, 'spool')] ?? '';
+    if (value === '') return [];
+    return [shop.spools.has(value) ? { tool, spool: value } : { tool, slot: Number(value.slice(1)) }];
+  });
+  const planned = next?.get(printer.id);
+  const suggested = preflight(facts, job, printer, {
+    chosen: chosen.length === 0 && planned?.job === job.id ? planned.chosen : chosen,
     shelf: true,
   });
+  const first = supplyOf(shop, job, printer, suggested, suggested.mapping.filter(needsLoad));
+  const asLoaded =
+    first.loads > 0 && [preflight(facts, job, printer, { chosen }), suggested].find(printsAsLoaded);
+  const supplies = asLoaded ? [first, supplyOf(shop, job, printer, asLoaded, [])] : [first];
+  const picked = asLoaded ? supplies.find(({ key }) => key === values.supply) : first;
+  const { slots } = facts.about(printer);
+  return { requirements, slots, supplies, shown: picked ?? first, canStart: picked?.blockers.length === 0 };
+}
+
+export const needsLoad = ({ spool, slot, loadInto }: MappedMaterial): boolean =>
+  spool !== null && (slot === null || loadInto !== null);
+
+const printsAsLoaded = ({ mapping, blockers }: Preflight) =>
+  mapping.every(({ slot }) => slot !== null) &&
+  blockers.every((one) => !isHard(one) || isUnavailability(one));
+
+function supplyOf(
+  shop: QueueShop,
+  job: Job,
+  printer: Printer,
+  checked: Preflight,
+  loads: readonly MappedMaterial[],
+): Supply {
+  const { mapping, requirements } = checked;
+  const moves = new Map<string, number>();
+  for (const { spool: id, slot, loadInto } of loads) {
+    const spool = shop.spools.get(id ?? '');
+    if (!spool || loadInto === null || moves.has(spool.id) || isPrintingElsewhere(spool, printer.id))
+      continue;
+    // A print that is only recorded takes its spools from the shelf by itself.
+    if (requirements.isSent || slot !== null) moves.set(spool.id, loadInto);
+  }
+  const spools = chosenSpools(
+    mapping.map((one) => ({ ...one, slot: moves.get(one.spool ?? '') ?? one.slot })),
+    requirements.isSent,
+  );
+  const after = afterMoves(shop, printer, moves);
+  const isContradicted = [...moves.values()].some(
+    (slot) => after.facts.about(after.printer).slots[slot - 1]?.inDoubt,
+  );
+  const isUnfed = spools.length < mapping.length;
+  const { blockers: all } =
+    isContradicted || isUnfed ? checked : preflight(after.facts, job, after.printer, { chosen: spools });
+  const reasons = [
+    ...jobBlockers(job, requirements, settingsOf(shop)),
+    ...all.filter(({ code }) => code !== 'plate'),
+  ];
+  // Without filament for each tool, there is nothing to accept.
+  const isFinal = (blocker: Blocker) => isHard(blocker) || (isUnfed && !isUnavailability(blocker));
+  const warnings = reasons.filter((blocker) => !isFinal(blocker));
+  const clearPlate = all.some(({ code }) => code === 'plate');
+  const start: SingleInput = {
+    ...{ type: 'job.start', id: job.id, printer: printer.id, spools, cleared: clearPlate },
+    ...(warnings.length > 0 && { anyway: true, seen: warnings.map(acceptanceKey) }),
+  };
+  // With `replace`, a spool could end up in a slot that nobody has confirmed.
+  const replaced = [...moves.values()].flatMap((slot) => printer.loaded[slot - 1] ?? []);
+  const commands: SingleInput[] = [
+    ...replaced.map((id) => ({ type: 'spool.move', id }) as const),
+    ...[...moves].map(([id, slot]) => ({ type: 'spool.move', id, printer: printer.id, slot }) as const),
+  ];
   return {
-    materials,
-    spools,
-    clearPlate: reasons.some(({ code }) => code === 'plate'),
-    warnings: reasons.filter((reason) => !isHard(reason)),
-    blockers: reasons.filter((reason) => isHard(reason) && reason.code !== 'plate'),
+    key: JSON.stringify([printer.id, loads.length, spools]),
+    mapping,
+    loads: new Set(loads.map(({ spool }) => spool)).size,
+    clearPlate,
+    warnings,
+    blockers: reasons.filter(isFinal),
+    command: commands.length === 0 ? start : { type: 'batch', commands: [...commands, start] },
+    recordLoads: isContradicted ? { type: 'batch', commands } : null,
   };
 }
 
+/** The shop as it will be once the spools are recorded in their slots. */
+function afterMoves(shop: QueueShop, printer: Printer, moves: ReadonlyMap<string, number>) {
+  if (moves.size === 0) return { facts: factsOf(shop), printer };
+  const spools = new Map(shop.spools);
+  const loaded = printer.loaded.map((id) => (moves.has(id ?? '') ? null : id));
+  for (const [id, slot] of moves) {
+    const [spool, replaced] = [spools.get(id), spools.get(loaded[slot - 1] ?? '')];
+    if (replaced) spools.set(replaced.id, { ...replaced, printer: null, slot: null });
+    if (spool) spools.set(id, { ...spool, printer: printer.id, slot, doubt: null });
+    loaded[slot - 1] = id;
+  }
+  const { filaments, jobs, files, statuses } = shop;
+  const facts = new ShopFacts({ filaments, jobs, files, spools }, statuses);
+  return { facts, printer: { ...printer, loaded: Array.from(loaded, (id) => id ?? null) } };
+}
+
 /** The `spools` of a start command, so that the shop uses exactly what the operator saw. */
-export const chosenSpools = (spools: readonly MappedMaterial[]) =>
-  spools.flatMap(({ tool, spool, slot }): Choice[] =>
-    spool !== null ? [{ tool, spool }] : slot !== null ? [{ tool, slot }] : [],
-  );
+export const chosenSpools = (mapping: readonly MappedMaterial[], withSlots: boolean) =>
+  mapping.flatMap(({ tool, spool, slot }): Choice[] => {
+    if (spool === null) return slot === null ? [] : [{ tool, slot }];
+    return [{ tool, spool, ...(withSlots && slot !== null && { slot }) }];
+  });

@@ -1,4 +1,4 @@
-import { CircleAlert, Play, Plus } from 'lucide-react';
+import { CircleAlert, Palette, Play, Plus } from 'lucide-react';
 import type { Job } from '../../../shared/domain/model.ts';
 import { BusyButton } from '../../components/busy-button.tsx';
 import { JobSummary, JobLabel } from '../jobs/job-summary.tsx';
@@ -13,6 +13,7 @@ import type { PrinterStatus } from '../../store/replica/printer-selectors.ts';
 import { countFor, formatSpools, formatSpoolsToLoad, nextOn, startLabel } from '../jobs/queue-selectors.ts';
 import { startOrReview } from '../jobs/start-job.tsx';
 import type { StartOption } from '../jobs/queue-selectors.ts';
+import { useAgenda, usePlannedPrinters } from '../dispatch/plan-store.ts';
 import { ClearPlate } from './clear-plate.tsx';
 import { Allowed } from '../../components/allowed.tsx';
 import { canClearPlate, type LiveState } from '../../store/live/live-state.ts';
@@ -24,10 +25,13 @@ type NextJobProps = Readonly<{ printer: PrinterStatus; state: LiveState }>;
 export function NextJob({ printer: { id: printer, state: storedState, connection }, state }: NextJobProps) {
   const translator = useTranslator();
   const { t } = translator;
-  const start = useQueue((tables) => nextOn(translator, tables, printer));
+  const planned = useAgenda(({ next }) => next.get(printer) ?? null);
+  const start = useQueue((tables) => nextOn(translator, tables, printer, planned));
   const job = useReplica(({ tables }) => tables.jobs.get(start?.job ?? ''));
   const others = useQueue((tables) => countFor(tables, printer) - 1);
   const canClear = useLivePrinter(printer, canClearPlate);
+  const isNext = start === null || start.job === planned?.job;
+  const label = t(isNext ? 'printers.next.label' : 'printers.next.waiting');
   const ready = state === 'free' || state === 'plate';
   if (!ready) {
     return (
@@ -40,7 +44,7 @@ export function NextJob({ printer: { id: printer, state: storedState, connection
           </div>
         )}
         <p className="card-next">
-          <span className="card-label">{t('printers.next.label')}</span>
+          <span className="card-label">{label}</span>
           {storedState === 'maintenance' ? (
             <span className="muted">
               {t(state !== 'maintenance' ? 'printers.next.maintenance' : 'printers.next.inMaintenance')}
@@ -58,9 +62,13 @@ export function NextJob({ printer: { id: printer, state: storedState, connection
   if (!start || !job) return <NoNextJob printer={printer} state={state} />;
   const toLoad = formatSpoolsToLoad(start);
   return (
-    <div role="group" className="card-part" aria-label={t('printers.next.ofJob', { job: job.id })}>
+    <div
+      role="group"
+      className="card-part"
+      aria-label={t(isNext ? 'printers.next.ofJob' : 'printers.next.waitingJob', { job: job.id })}
+    >
       <p className="card-label">
-        <span>{t('printers.next.label')}</span>
+        <span>{label}</span>
         <JobLabel job={job} />
         <SavingIndicator subject="job" id={job.id} />
         <More count={others} />
@@ -72,14 +80,29 @@ export function NextJob({ printer: { id: printer, state: storedState, connection
           {start.blocked}
         </p>
       )}
+      {start.substitution !== '' && (
+        <p className="mark card-reason" data-mark="short">
+          <Palette aria-hidden size={13} />
+          {start.substitution}
+        </p>
+      )}
+      {!isNext && <PlannedElsewhere job={job.id} />}
       {toLoad !== '' && <p className="muted">{t('printers.next.loadFirst', { spool: toLoad })}</p>}
       {connection !== null && job.fileId === null && <p className="muted">{t('live.manual')}</p>}
-      <Actions printer={printer} start={start} job={job} />
+      <Actions printer={printer} start={start} job={job} isNext={isNext} />
     </div>
   );
 }
 
-function Actions({ printer, start, job }: Readonly<{ printer: string; start: StartOption; job: Job }>) {
+function PlannedElsewhere({ job }: Readonly<{ job: string }>) {
+  const { t } = useTranslator();
+  const [printer] = usePlannedPrinters(job) ?? [];
+  return printer === undefined ? null : <p className="muted">{t('printers.next.elsewhere', { printer })}</p>;
+}
+
+type ActionsProps = Readonly<{ printer: string; start: StartOption; job: Job; isNext: boolean }>;
+
+function Actions({ printer, start, job, isNext }: ActionsProps) {
   const { t } = useTranslator();
   const runCommand = useRunCommand();
   const spool = formatSpools(start.spools);
@@ -91,7 +114,7 @@ function Actions({ printer, start, job }: Readonly<{ printer: string; start: Sta
       <Allowed needs="job.start">
         <BusyButton
           busy={starting}
-          kind={start.blocked === '' ? 'primary' : 'plain'}
+          kind={isNext && start.blocked === '' ? 'primary' : 'plain'}
           icon={<Play aria-hidden size={15} />}
           title={spool === '' ? undefined : t('printers.actions.startFrom', { job: job.id, spool })}
           onClick={() => startOrReview(runCommand, start, `printer:${printer}`)}

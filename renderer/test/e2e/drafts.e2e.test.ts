@@ -265,7 +265,7 @@ const FORMS: {
   'job.start': {
     title: 'Start J-2',
     open: async (page) => openByMenu(await job(page, 'J-2'), 'J-2', 'Start with options…', 'Start J-2'),
-    ...{ refused: { printer: 'XL-1' }, expectedError: /XL-1 is still printing J-1/ },
+    ...{ refused: { printer: 'XL-1', spool: 'S-2' }, expectedError: null },
   },
   'job.finish': {
     title: 'Finish J-1 on XL-1',

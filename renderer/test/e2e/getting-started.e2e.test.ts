@@ -53,7 +53,10 @@ it('leads through the checklist to a print that survives a crash', { timeout: 24
   await button(checklist, 'Print a file').click();
   await (await chooser).setFiles(sample);
   const card = printerOf(office, 'Trial');
-  await submit(await openByButton(card, 'Plate is clear, start', 'Start J-0001'), 'Plate is clear, start');
+  await submit(
+    await openByButton(card, 'Plate is clear, start', 'Start J-0001'),
+    'Plate is clear and spool is loaded, start',
+  );
   await checklist.getByText('3 of 4').waitFor(SLOW);
 
   await openByButton(checklist, 'Add a second computer', 'Add a workstation');

@@ -66,6 +66,24 @@ it('starts, follows, pauses and resumes a print, and clears its plate', async ()
   await page.getByRole('img', { name: 'Recent temperatures of A' }).waitFor();
 });
 
+it('asks whether to load the right colour or to print in the loaded one', async () => {
+  await addPrinter('L');
+  const url = fixture().shop.url(1);
+  const product = { material: 'PETG', colour: 'Blue' };
+  await seedAsOwner(url, [
+    { type: 'spool.create', id: 'S-BLUE', filament: { product }, totalMg: 1_000_000, remainingMg: 1_000_000 },
+    { type: 'job.edit', id: 'J-L', materials: [{ ...product, colourRequired: true, weightMg: 20_000 }] },
+  ]);
+  const card = printerOf(await fixture().ui.open(1), 'L');
+  const dialog = await openByButton(card, 'Start', 'Start J-L');
+  expect(await button(dialog, 'Start').isDisabled()).toBe(true);
+  await dialog.getByRole('radio', { name: 'Use what is loaded' }).check();
+  await expectText(dialog, 'needs Blue, has Orange', 'Plate is clear, start anyway');
+  await dialog.getByRole('radio', { name: 'Load a spool first' }).check();
+  await submit(dialog, 'Plate is clear and spool is loaded, start');
+  await expectText(card, 'Printing', 'S-BLUE');
+});
+
 it('explains a failed start, and asks about a print that a reboot interrupted', async () => {
   const printer = await addPrinter('B');
   const card = printerOf(await fixture().ui.open(1), 'B');

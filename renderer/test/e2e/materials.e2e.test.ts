@@ -50,8 +50,8 @@ it('queues two materials before one is in stock, then prints them and deducts fr
 
   await goTo(page, 'Jobs');
   const start = await openByButton(row, 'Start', 'Start J-0001');
-  await expectText(start, /S-PLA PLA\+ Gray\s+Slot 2/, /S-RED PET-G Rot\s+Load it first/);
-  await submit(start, 'Start');
+  await expectText(start, /S-PLA PLA\+ Gray\s+Slot 2/, /S-RED PET-G Rot\s+Load it into slot 1/);
+  await submit(start, 'Spool is loaded, start');
   await toastOf(page, 'with S-PLA and S-RED').waitFor();
 
   const change = await openByMenu(row, 'J-0001', 'Change spool…', 'Change spool for J-0001');

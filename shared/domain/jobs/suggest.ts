@@ -9,7 +9,7 @@ import { waitingCopies } from './reservations.ts';
 import { inQueueOrder } from './queue.ts';
 import { type Blocker, severityOf } from '../preflight/blockers.ts';
 import { ShopFacts, type Statuses } from '../preflight/facts.ts';
-import type { MappedMaterial } from '../preflight/mapping.ts';
+import type { Choice, MappedMaterial } from '../preflight/mapping.ts';
 import { preflight } from '../preflight/preflight.ts';
 import type { Id } from '../text.ts';
 import { awaitsApproval } from './schema.ts';
@@ -61,7 +61,20 @@ type ScoredPlacement = Readonly<{
   idleSince: number;
 }>;
 
-const FROM_SHELF = { shelf: true };
+/** How a job would print on a printer, with spools from the shelf where necessary. */
+export function placementOf(
+  facts: ShopFacts,
+  job: Job,
+  printer: Printer,
+  chosen: readonly Choice[] = [],
+): Placement {
+  const { mapping, changes, otherColours, blockers, manual } = preflight(facts, job, printer, {
+    chosen,
+    shelf: true,
+  });
+  const spool = mapping[0]?.spool ?? null;
+  return { printer: printer.id, spool, spools: mapping, changes, otherColours, obstacles: blockers, manual };
+}
 
 class Matcher {
   readonly #facts: ShopFacts;
@@ -115,22 +128,12 @@ class Matcher {
   }
 
   #score(job: Job, printer: Printer): ScoredPlacement {
-    const { mapping, changes, otherColours, blockers, manual } = preflight(
-      this.#facts,
-      job,
-      printer,
-      FROM_SHELF,
-    );
-    const placement = {
-      printer: printer.id,
-      spool: mapping[0]?.spool ?? null,
-      spools: mapping,
-      changes,
-      otherColours,
-      obstacles: blockers,
-      manual,
+    const placement = placementOf(this.#facts, job, printer);
+    return {
+      placement,
+      weight: weightOf(placement.obstacles),
+      idleSince: this.#idleSince.get(printer.id) ?? 0,
     };
-    return { placement, weight: weightOf(blockers), idleSince: this.#idleSince.get(printer.id) ?? 0 };
   }
 }
 

@@ -262,7 +262,9 @@ function createPrint(
     confirmation: upload ? newConfirmation(meta.at, id) : null,
   });
   const materials = mountSpools(draft, printer, checked);
-  const accepted = [...checked.blockers, HEATERS].filter((one) => accepts(acceptance, one)).map(acceptanceKey);
+  const accepted = [...checked.blockers, HEATERS]
+    .filter((one) => accepts(acceptance, one))
+    .map(acceptanceKey);
   draft.put(
     'prints',
     newRecord(printFields, {

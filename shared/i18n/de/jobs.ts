@@ -76,6 +76,7 @@ export const jobs: Translation<typeof english> = {
   due: 'Fällig <moment/>',
   wasDue: 'War fällig <moment/>',
   fits: 'Druckbar auf {{where}}',
+  substitution: 'Druckt in {{has}} statt {{wants}}',
   waitsFor: '{{printer}}: {{reason}}',
 
   start: 'Starten',

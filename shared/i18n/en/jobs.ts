@@ -64,6 +64,7 @@ export const jobs = {
   due: 'Due <moment/>',
   wasDue: 'Was due <moment/>',
   fits: 'Can print on {{where}}',
+  substitution: 'Prints in {{has}} instead of {{wants}}',
   waitsFor: '{{printer}}: {{reason}}',
 
   /** Job actions. */

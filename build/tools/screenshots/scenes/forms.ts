@@ -149,7 +149,7 @@ export const FORMS: Readonly<Record<OpenDialog['form'], Scene>> = {
     async act({ menu, field, see }) {
       await menu('J-0047', 'Start with options…');
       await field('Printer').selectOption('X1C-2');
-      await field('Spool').selectOption({ index: 3 });
+      await field('Spool').selectOption({ index: 1 });
       await see('.overruled');
     },
   },

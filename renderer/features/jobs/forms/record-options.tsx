@@ -2,7 +2,7 @@
  * Select options built from live records. The selected option stays listed when it becomes unavailable, so
  * the shop can refuse it; otherwise the select would silently submit its first option.
  */
-import { memo, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { memo, type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { useWatch } from 'react-hook-form';
 import { productName } from '../../../../shared/contract/refusal-messages.ts';
 import type { Filament, Shop, Spool } from '../../../../shared/domain/model.ts';
@@ -53,6 +53,10 @@ type SpoolOptionsProps = Readonly<{
   printer?: string;
   /** A spool to leave out. */
   except?: string;
+  /** Limits the spools that are not in `printer`. */
+  accepts?: (spool: Spool, filament: Filament) => boolean;
+  /** Replaces the options for the printer's slots. */
+  children?: ReactNode;
 }>;
 
 /** Spools rendered per batch. */
@@ -62,7 +66,8 @@ const BATCH_SIZE = 250;
  * Options for the `spool` field: active spools grouped by filament, with free weight and location. Renders in
  * batches, the selected spool first, so the form opens quickly with thousands of spools.
  */
-export function SpoolOptions({ name = 'spool', none, printer = '', except }: SpoolOptionsProps) {
+export function SpoolOptions(props: SpoolOptionsProps) {
+  const { name = 'spool', none, printer = '', except, accepts, children } = props;
   const filaments = useReplica(({ tables }) => tables.filaments);
   const spools = useReplica(({ tables }) => tables.spools);
   const chosen = useWatch<Partial<Record<string, string>>>({ name }) ?? '';
@@ -83,9 +88,9 @@ export function SpoolOptions({ name = 'spool', none, printer = '', except }: Spo
       <option ref={first} value="">
         {none}
       </option>
-      <LoadedSpools printer={printer} except={except} />
+      {children ?? <LoadedSpools printer={printer} except={except} />}
       {groupsOf(filamentsInOrder(filaments), spools, renderedCount, chosen).map((group) => (
-        <SpoolGroup key={group.filament.id} {...group} except={except} printer={printer} />
+        <SpoolGroup key={group.filament.id} {...group} except={except} printer={printer} accepts={accepts} />
       ))}
     </>
   );
@@ -120,7 +125,7 @@ function groupsOf(
   spools: Shop['spools'],
   renderedCount: number,
   chosen: string,
-): readonly Omit<SpoolGroupProps, 'except' | 'printer'>[] {
+): readonly Omit<SpoolGroupProps, 'except' | 'printer' | 'accepts'>[] {
   const groups = [];
   let before = 0;
   for (const filament of filaments) {
@@ -141,13 +146,14 @@ type SpoolGroupProps = Readonly<{
   /** If false, only the selected spool is rendered. */
   isRendered: boolean;
   except: string | undefined;
+  accepts: SpoolOptionsProps['accepts'];
   /** Unless empty, excludes spools that are loaded in this printer or printing on another. */
   printer: string;
 }>;
 
 /** Memoised so later batches do not re-render it. */
 const SpoolGroup = memo(function SpoolGroup(props: SpoolGroupProps) {
-  const { filament, all, chosen, isRendered, except, printer } = props;
+  const { filament, all, chosen, isRendered, except, printer, accepts } = props;
   const { t, roundedWeight: roughly } = useTranslator();
   const name = productName(filament);
   const isElsewhere = (spool: Spool) => printer !== '' && spool.printingMg > 0 && spool.printer !== null;
@@ -155,7 +161,12 @@ const SpoolGroup = memo(function SpoolGroup(props: SpoolGroupProps) {
     .filter((spool) => spool.printer !== printer)
     .filter(
       (spool) =>
-        spool.id === chosen || (isRendered && !spool.retired && spool.id !== except && !isElsewhere(spool)),
+        spool.id === chosen ||
+        (isRendered &&
+          !spool.retired &&
+          spool.id !== except &&
+          !isElsewhere(spool) &&
+          (accepts?.(spool, filament) ?? true)),
     );
   if (shown.length === 0) return null;
   return (

@@ -1,140 +1,150 @@
 import { CircleAlert, type LucideIcon, TriangleAlert } from 'lucide-react';
-import { useWatch } from 'react-hook-form';
+import { createContext, use, useId, useMemo } from 'react';
+import { useFormContext, useWatch } from 'react-hook-form';
 import { z } from 'zod';
-import { formatBlocker } from '../../../../shared/contract/blocker-messages.ts';
-import type { Blocker } from '../../../../shared/domain/preflight/blockers.ts';
-import type { JobMaterial } from '../../../../shared/domain/jobs/schema.ts';
-import type { MappedMaterial } from '../../../../shared/domain/preflight/mapping.ts';
+import { formatBlocker, formatFix } from '../../../../shared/contract/blocker-messages.ts';
 import type { Job } from '../../../../shared/domain/model.ts';
-import { Id, unique } from '../../../../shared/domain/text.ts';
+import type { Blocker } from '../../../../shared/domain/preflight/blockers.ts';
+import { Id } from '../../../../shared/domain/text.ts';
 import { CommandForm } from '../../../components/forms/command-form.tsx';
 import { SelectField } from '../../../components/forms/fields.tsx';
 import type { Values } from '../../../components/forms/resolver.ts';
 import { toolField } from '../../../components/forms/schemas/material-list.ts';
-import { formatRunOut } from '../../../lib/format-job.ts';
+import { useRunCommand } from '../../../store/commands/command-context.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
-import { SpoolLabel } from '../../filament/spool-label.tsx';
-import { MaterialChips } from '../material-chips.tsx';
-import { chosenSpools, planStart } from '../start-plan.ts';
-import { PrinterOptions, SpoolOptions } from './record-options.tsx';
+import { useTodo } from '../../dispatch/plan-store.ts';
 import { useQueueShop } from '../queue-store.ts';
+import { planStart, type StartPlan } from '../start-plan.ts';
+import { PrinterOptions } from './record-options.tsx';
+import { MappedFilament, ToolField } from './tool-field.tsx';
 
-/** The other fields are the spools, which depend on the printer. */
+/** The other fields depend on the printer. See `planStart`. */
 const schema = z.object({ printer: Id }).catchall(z.string().optional());
 
-type JobProps = Readonly<{ job: Job }>;
+type PlanFor = (values: Partial<Record<string, string>>) => StartPlan | null;
+const PlanContext = createContext<PlanFor>(() => null);
+const usePlan = () => use(PlanContext)(useWatch<Values>());
 
-/** Starts a job on a chosen printer with a spool for each material, overriding any warnings shown. */
-export function StartPrint({ job, printer }: JobProps & Readonly<{ printer: string }>) {
+/** Starts a job on a chosen printer, with exactly the slots, spools and warnings that it shows. */
+export function StartPrint({ job, printer }: Readonly<{ job: Job; printer: string }>) {
   const { id, file } = job;
   const { t } = useTranslator();
+  const { tables } = useQueueShop();
+  const next = useTodo()?.next;
+  const planFor = useMemo((): PlanFor => {
+    const plans = new Map<string, StartPlan | null>();
+    return (values) => {
+      const key = JSON.stringify(values);
+      if (!plans.has(key)) plans.set(key, planStart(tables, job, values, next));
+      return plans.get(key) ?? null;
+    };
+  }, [tables, job, next]);
   const automatic = Object.fromEntries(job.materials.map(({ tool }) => [toolField(tool, 'spool'), '']));
   return (
-    <CommandForm
-      title={t('forms.job.start.title', { id })}
-      description={t('forms.job.start.description', { file })}
-      submit={<SubmitLabel job={job} />}
-      schema={schema}
-      defaults={{ printer: job.printer ?? printer, ...automatic }}
-      command={(values) => {
-        const { spools, clearPlate, warnings } = planStart(useReplica.getState().tables, job, values);
-        return {
-          type: 'job.start',
-          id,
-          printer: values.printer,
-          spools: chosenSpools(spools),
-          cleared: clearPlate,
-          anyway: warnings.length > 0,
-        };
-      }}
-    >
-      <SelectField name="printer" label={t('forms.fields.printer')}>
-        <PrinterOptions none={t('forms.choose.printer')} />
-      </SelectField>
-      <PlanFields job={job} />
-    </CommandForm>
+    <PlanContext value={planFor}>
+      <CommandForm
+        title={t('forms.job.start.title', { id })}
+        description={t('forms.job.start.description', { file })}
+        submit={<SubmitLabel />}
+        isBlocked={(values) => planFor(values)?.canStart === false}
+        schema={schema}
+        defaults={{ printer: job.printer ?? printer, supply: '', ...automatic }}
+        command={(values) =>
+          planFor(values)?.shown.command ?? { type: 'job.start', id, printer: values.printer }
+        }
+      >
+        <PlanFields job={job} />
+      </CommandForm>
+    </PlanContext>
   );
 }
 
-function usePlan(job: Job) {
-  const { tables } = useQueueShop();
-  const values = useWatch<Values>();
-  const isConnected = Boolean(tables.printers.get(values.printer ?? '')?.connection);
-  return { ...planStart(tables, job, values), isConnected };
-}
-
-function SubmitLabel({ job }: JobProps) {
+/** Says everything that a click confirms. */
+function SubmitLabel() {
   const { t } = useTranslator();
-  const { warnings, clearPlate, isConnected } = usePlan(job);
-  if (warnings.length > 0)
-    return t(clearPlate && isConnected ? 'live.startClearAnyway' : 'forms.job.start.submit');
+  const plan = usePlan();
+  if (!plan?.canStart) return t('jobs.start');
+  const { warnings, clearPlate, loads: count } = plan.shown;
+  const isAnyway = warnings.length > 0;
+  if (count > 0)
+    return t(`forms.job.start.${clearPlate ? 'clearLoaded' : 'loaded'}`, {
+      count,
+      action: t(`forms.job.start.actions.${isAnyway ? 'anyway' : 'start'}`),
+    });
+  if (isAnyway) return t(clearPlate ? 'live.startClearAnyway' : 'forms.job.start.submit');
   return t(clearPlate ? 'jobs.startClear' : 'jobs.start');
 }
 
-function PlanFields({ job }: JobProps) {
-  const { t, number } = useTranslator();
-  const { materials, spools, clearPlate, warnings, blockers, isConnected } = usePlan(job);
-  // "Start anyway" does not mention the plate, so the list must.
-  const ignored =
-    clearPlate && !isConnected && warnings.length > 0 ? [{ code: 'plate' } as const, ...warnings] : warnings;
+function PlanFields({ job }: Readonly<{ job: Job }>) {
+  const { t } = useTranslator();
+  const runCommand = useRunCommand();
+  const { getValues, setValue } = useFormContext<Values>();
+  const printer = useWatch<Values>({ name: 'printer' });
+  const isConnected = useReplica(({ tables }) => Boolean(tables.printers.get(printer)?.connection));
+  const plan = usePlan();
+  const { warnings = [], blockers = [], recordLoads = null, loads = 0 } = plan?.shown ?? {};
+  // A choice of slots and spools was made for one printer.
+  const resetTools = () => {
+    for (const name of Object.keys(getValues())) if (name !== 'printer') setValue(name, '');
+  };
   return (
     <>
+      <SelectField name="printer" label={t('forms.fields.printer')} onPick={resetTools}>
+        <PrinterOptions none={t('forms.choose.printer')} />
+      </SelectField>
+      {plan && plan.supplies.length > 1 && <SupplyField plan={plan} />}
       <div role="status" className="reasons-overruled">
+        <ReasonList title={t('forms.job.start.final')} icon={CircleAlert} reasons={blockers} blocking />
         <ReasonList
           title={t('forms.job.start.overruled')}
           icon={TriangleAlert}
-          reasons={ignored}
+          reasons={warnings}
           blocking={false}
         />
-        <ReasonList title={t('forms.job.start.final')} icon={CircleAlert} reasons={blockers} blocking />
       </div>
+      {recordLoads && (
+        <p className="record-loads">
+          <span className="hint">{t('forms.job.start.stillReported')}</span>
+          <button type="button" className="button" onClick={() => runCommand(recordLoads, 'page')}>
+            {t('forms.job.start.recordLoads', { count: loads })}
+          </button>
+        </p>
+      )}
       {isConnected && job.fileId === null && <p className="hint">{t('live.manual')}</p>}
-      {materials.map((material) => (
-        <SpoolField
-          key={material.tool}
-          label={
-            materials.length > 1
-              ? t('materials.spoolFor', { number: number(material.tool + 1) })
-              : t('forms.fields.spool')
-          }
-          material={material}
-          mapped={spools.find(({ tool }) => tool === material.tool)}
-        />
+      {plan?.requirements.tools.map((need) => (
+        <ToolField key={need.entry.tool} printer={printer} plan={plan} need={need} />
       ))}
     </>
   );
 }
 
-type SpoolFieldProps = Readonly<{ label: string; material: JobMaterial; mapped: MappedMaterial | undefined }>;
-
-/** What one material needs, the choice of its spool, and where that spool is. */
-function SpoolField({ label, material, mapped }: SpoolFieldProps) {
-  const translator = useTranslator();
-  const { t, grams, number } = translator;
-  const printer = useWatch<Values>({ name: 'printer' });
-  const name = toolField(material.tool, 'spool');
+/** Has no default, so that neither a load nor another colour is confirmed by accident. */
+function SupplyField({ plan: { supplies, slots } }: Readonly<{ plan: StartPlan }>) {
+  const { t } = useTranslator();
+  const { setValue } = useFormContext<Values>();
+  const chosen = useWatch<Values>({ name: 'supply' });
+  const group = useId();
   return (
-    <div className="material-mapping">
-      <p className="material-head">
-        <MaterialChips materials={[material]} />
-        <span className="amount">{grams(material.weightMg)}</span>
-      </p>
-      <SelectField name={name} label={label}>
-        <SpoolOptions name={name} none={t('materials.bestMatch')} printer={printer} />
-      </SelectField>
-      {mapped?.spool && (
-        <p role="status" className="chosen-spool">
-          <SpoolLabel id={mapped.spool} />
+    <fieldset className="supplies">
+      <legend>{t('forms.job.start.supply')}</legend>
+      {supplies.map(({ key, loads, mapping }) => (
+        <label key={key}>
+          <input
+            type="radio"
+            name={group}
+            checked={chosen === key}
+            onChange={() => setValue('supply', key, { shouldDirty: true })}
+          />
           <strong>
-            {mapped.slot === null
-              ? t('materials.loadFirst')
-              : t('materials.slot', { slot: number(mapped.slot) })}
+            {loads > 0 ? t('forms.job.start.loadFirst', { count: loads }) : t('forms.job.start.asLoaded')}
           </strong>
-          {mapped.next.length > 0 && <span>{formatRunOut(translator, [mapped])}</span>}
-        </p>
-      )}
-    </div>
+          {mapping.map((mapped) => (
+            <MappedFilament key={mapped.tool} mapped={mapped} slots={slots} />
+          ))}
+        </label>
+      ))}
+    </fieldset>
   );
 }
 
@@ -149,6 +159,7 @@ function ReasonList({ title, icon: Icon, reasons, blocking }: ReasonListProps) {
   const translator = useTranslator();
   const { t } = translator;
   if (reasons.length === 0) return null;
+  const fixes = new Map(reasons.map((one) => [formatBlocker(translator, one), formatFix(translator, one)]));
   return (
     <section className="overruled" data-final={blocking} aria-label={title}>
       <p>
@@ -156,8 +167,10 @@ function ReasonList({ title, icon: Icon, reasons, blocking }: ReasonListProps) {
         {t('forms.job.start.list', { title })}
       </p>
       <ul>
-        {unique(reasons.map((reason) => formatBlocker(translator, reason))).map((reason) => (
-          <li key={reason}>{reason}</li>
+        {[...fixes].map(([reason, fix]) => (
+          <li key={reason}>
+            {reason} <span className="fix">{fix}</span>
+          </li>
         ))}
       </ul>
     </section>

@@ -4,6 +4,7 @@ import type { Printer } from '../../../../shared/domain/model.ts';
 import type { Connection } from '../../../../shared/domain/printers/connection.ts';
 import type { Attempt } from '../../../../shared/domain/prints/schema.ts';
 import { ShopTables } from '../../../../shared/domain/state/tables.ts';
+import { fileRecord } from '../../../../shared/domain/testing/files.ts';
 import { ENGLISH } from '../../../../shared/i18n/translator.ts';
 import { controlTargetOf, type LivePrinter, liveStateOf } from '../../../store/live/live-state.ts';
 import { applyStatuses, markStatusesStale, useLive } from '../../../store/live/live-store.ts';
@@ -11,7 +12,6 @@ import { useReplica } from '../../../store/replica/replica-store.ts';
 import { aJob, aPrint, aPrinter, table } from '../../../test/support/records.ts';
 import { bestStart } from '../../jobs/queue-selectors.ts';
 import { useQueueShop } from '../../jobs/queue-store.ts';
-import { planStart } from '../../jobs/start-plan.ts';
 import { planBulkActions, sortPrinters } from '../list/list-selectors.ts';
 import { temperatureSeries } from '../page/temperature-series.ts';
 import { reportedProgressOf } from '../progress-selectors.ts';
@@ -121,7 +121,9 @@ it('keeps the last values as stale until that printer reports again', () => {
 });
 
 it('suggests an available printer, and does not recompute the queue for other reports', () => {
-  useReplica.setState({ tables: shopOf({ id: 'A' }, { id: 'B' }) });
+  const file = fileRecord('a.gcode');
+  const tables = { jobs: table({ ...job, fileId: file.id, plateIndex: 1 }), files: table(file) };
+  useReplica.setState({ tables: Object.assign(shopOf({ id: 'A' }, { id: 'B' }), tables) });
   const report = (status: Partial<PrinterStatus>) => {
     applyStatuses({ statuses: [aStatus(status)], removed: [] });
     return useQueueShop.getState().tables;
@@ -132,12 +134,6 @@ it('suggests an available printer, and does not recompute the queue for other re
   const shop = report({ state: 'idle' });
   expect(bestStart(ENGLISH, shop, job.id)?.printer).toBe('A');
   expect(report({ state: 'idle', updatedAt: 2 })).toBe(shop);
-});
-
-it('offers to override maintenance only on an unconnected printer', () => {
-  const shop = shopOf({ id: 'A', state: 'maintenance' }, { id: 'B', state: 'maintenance', connection: null });
-  expect(planStart(shop, job, { printer: 'A' }).blockers).toContainEqual({ code: 'maintenance' });
-  expect(planStart(shop, job, { printer: 'B' }).warnings).toContainEqual({ code: 'maintenance' });
 });
 
 const farm = {

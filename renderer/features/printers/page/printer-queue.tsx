@@ -1,16 +1,18 @@
 import { Pause, Pin } from 'lucide-react';
 import { JobSummary, JobLabel } from '../../jobs/job-summary.tsx';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
+import { useAgenda } from '../../dispatch/plan-store.ts';
 import { useQueue } from '../../jobs/queue-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
 import { jobsFor } from '../../jobs/queue-selectors.ts';
 
 const MAX_VISIBLE_JOBS = 10;
 
-/** Jobs waiting for a printer, in queue order. */
+/** Jobs waiting for a printer, starting with its next one. */
 export function PrinterQueue({ printer }: Readonly<{ printer: string }>) {
   const { t } = useTranslator();
-  const jobs = useQueue((tables) => jobsFor(tables, printer));
+  const next = useAgenda((agenda) => agenda.next.get(printer)?.job) ?? undefined;
+  const jobs = useQueue((tables) => jobsFor(tables, printer, next));
   return (
     <section className="card page-part" aria-labelledby="printer-queue">
       <h2 id="printer-queue">{t('printers.page.queue')}</h2>

@@ -22,7 +22,7 @@ import { SimulatedMark, StaleMark, Temperatures } from '../live/readings.tsx';
 import { PrinterCamera } from '../camera/printer-camera.tsx';
 import { formatWait } from '../../../../shared/dispatch/messages.ts';
 import { isAutomatic } from '../../../../shared/domain/dispatch/rules.ts';
-import { usePlan } from '../../dispatch/plan-store.ts';
+import { useAgenda, usePlan } from '../../dispatch/plan-store.ts';
 
 /** A printer on the wall. Subscribes only to its own records. */
 export const WallTile = memo(function WallTile({ id }: Readonly<{ id: string }>) {
@@ -148,7 +148,10 @@ function Idle({ printer }: Readonly<{ printer: Printer }>) {
   const fileOnPlate = useReplica(
     ({ tables }) => tables.jobs.get(lastPrintOn(tables.prints, id)?.job ?? '')?.file,
   );
-  const next = useQueue((tables) => tables.jobs.get(nextOn(translator, tables, id)?.job ?? '')?.file);
+  const planned = useAgenda((agenda) => agenda.next.get(id) ?? null);
+  const next = useQueue(
+    (tables) => tables.jobs.get(nextOn(translator, tables, id, planned)?.job ?? '')?.file,
+  );
   const wait = usePlan(({ printers, now }) => {
     const found = printers.get(id);
     return found && isAutomatic(printer) ? formatWait(translator, found, now) : null;
@@ -162,7 +165,11 @@ function Idle({ printer }: Readonly<{ printer: Printer }>) {
         {state === 'ready' && wait}
         {showsNext && next === undefined && t('printers.wall.nothingNext')}
         {showsNext && next !== undefined && (
-          <Trans t={t} i18nKey="printers.wall.nextFile" components={{ file: <FileName file={next} /> }} />
+          <Trans
+            t={t}
+            i18nKey={planned ? 'printers.wall.nextFile' : 'printers.wall.waitingFile'}
+            components={{ file: <FileName file={next} /> }}
+          />
         )}
       </p>
       <SinceTime at={since} />

@@ -1,0 +1,132 @@
+/** One tool in the start form: what it needs, the choice of its slot or spool, and what it will get. */
+import { useCallback } from 'react';
+import { formatMaterial } from '../../../../shared/contract/blocker-messages.ts';
+import { productName } from '../../../../shared/contract/refusal-messages.ts';
+import type { Filament, Spool } from '../../../../shared/domain/model.ts';
+import { isHard } from '../../../../shared/domain/preflight/blockers.ts';
+import { contentBlockers } from '../../../../shared/domain/preflight/filament.ts';
+import type { MappedMaterial } from '../../../../shared/domain/preflight/mapping.ts';
+import type { ToolNeed } from '../../../../shared/domain/preflight/requirements.ts';
+import { contentOf, type SlotState } from '../../../../shared/domain/printers/slot-states.ts';
+import type { Translator } from '../../../../shared/i18n/translator.ts';
+import { SelectField } from '../../../components/forms/fields.tsx';
+import { toolField } from '../../../components/forms/schemas/material-list.ts';
+import { Swatch } from '../../../components/swatch.tsx';
+import { formatRunOut } from '../../../lib/format-job.ts';
+import { useTranslator } from '../../../store/preferences/language-store.ts';
+import { freeMg } from '../../filament/selectors.ts';
+import { SpoolLabel } from '../../filament/spool-label.tsx';
+import { MaterialChips } from '../material-chips.tsx';
+import { needsLoad, slotValue, type StartPlan } from '../start-plan.ts';
+import { SpoolOptions } from './record-options.tsx';
+
+type ToolFieldProps = Readonly<{ printer: string; plan: StartPlan; need: ToolNeed }>;
+
+export function ToolField({ printer, plan, need }: ToolFieldProps) {
+  const translator = useTranslator();
+  const { t, grams, number } = translator;
+  const {
+    requirements: { tools, isSent, file },
+    slots,
+    shown,
+  } = plan;
+  const { entry } = need;
+  const name = toolField(entry.tool, 'spool');
+  const tool = number(entry.tool + 1);
+  const mapped = shown.mapping.find((one) => one.tool === entry.tool);
+  const accepts = useCallback(
+    (spool: Spool, filament: Filament) =>
+      (entry.spool ?? spool.id) === spool.id &&
+      !contentBlockers(need, contentOf(filament), isSent).some(isHard),
+    [need, entry.spool, isSent],
+  );
+  const options = slots.flatMap((slot) => {
+    const { linked, inDoubt, content, tray, empty } = slot;
+    const feeds = need.slots?.includes(slot.slot) ?? true;
+    const known = inDoubt ? undefined : linked;
+    const isOffered = feeds
+      ? linked !== undefined || (!empty && (content !== null || tray?.loaded === true))
+      : known && accepts(known.spool, known.filament);
+    if (!isOffered) return [];
+    const value = known?.spool.id ?? slotValue(slot.slot);
+    return (
+      <option key={value} value={value}>
+        {t(feeds ? 'materials.slot' : 'materials.moveFrom', { slot: slot.label })}:{' '}
+        {formatContent(translator, slot)}
+      </option>
+    );
+  });
+  return (
+    <div className="material-mapping">
+      <p className="material-head">
+        {file && slots.length > 1 && <span className="tool">{t('materials.tool', { number: tool })}</span>}
+        <MaterialChips materials={[entry]} />
+        <span className="amount">{grams(entry.weightMg)}</span>
+      </p>
+      <SelectField
+        name={name}
+        label={tools.length > 1 ? t('materials.spoolFor', { number: tool }) : t('forms.fields.spool')}
+      >
+        <SpoolOptions name={name} none={t('materials.bestMatch')} printer={printer} accepts={accepts}>
+          {options.length > 0 && (
+            <optgroup label={t('forms.choose.inPrinter', { printer })}>{options}</optgroup>
+          )}
+        </SpoolOptions>
+      </SelectField>
+      {mapped && (
+        <p role="status" className="chosen-spool">
+          <MappedFilament mapped={mapped} slots={slots} />
+          <strong>{formatPlace(translator, plan, need, mapped)}</strong>
+          {mapped.next.length > 0 && <span>{formatRunOut(translator, [mapped])}</span>}
+        </p>
+      )}
+    </div>
+  );
+}
+
+type MappedFilamentProps = Readonly<{ mapped: MappedMaterial; slots: readonly SlotState[] }>;
+
+/** The spool that a tool gets, or else what the printer says about its slot. */
+export function MappedFilament({ mapped: { spool, slot }, slots }: MappedFilamentProps) {
+  const translator = useTranslator();
+  if (spool !== null) return <SpoolLabel id={spool} />;
+  const state = slots[(slot ?? 0) - 1];
+  if (state === undefined) return <span className="muted">{translator.t('materials.noSpool')}</span>;
+  return (
+    <span className="product">
+      <Swatch hex={state.content?.hex} colour={state.content?.colour} />
+      <span className="truncate">{formatContent(translator, state)}</span>
+    </span>
+  );
+}
+
+function formatContent(translator: Translator, { linked, inDoubt, content, empty }: SlotState): string {
+  const { t, roundedWeight } = translator;
+  if (linked && !inDoubt)
+    return t('forms.choose.spoolFree', {
+      spool: linked.spool.id,
+      name: productName(linked.filament),
+      free: roundedWeight(Math.max(0, freeMg(linked.spool))),
+    });
+  if (empty) return t('materials.emptySlot');
+  return content
+    ? t('materials.unlinked', { product: formatMaterial(translator, content) })
+    : t('materials.unknown');
+}
+
+/** The slot that feeds a tool, and what has to be done to it first. */
+function formatPlace(
+  { t }: Translator,
+  { slots, shown }: StartPlan,
+  need: ToolNeed,
+  mapped: MappedMaterial,
+): string {
+  const labelOf = (slot: number | null | undefined) => slots[(slot ?? 0) - 1]?.label;
+  const [from, slot] = [labelOf(mapped.slot), labelOf(mapped.loadInto)];
+  if (shown.loads > 0 && needsLoad(mapped)) {
+    if (slot === undefined || slots.length === 1) return t('materials.loadFirst');
+    return from === undefined ? t('materials.loadInto', { slot }) : t('materials.moveInto', { from, slot });
+  }
+  const label = from ?? (need.slots?.length === 1 ? labelOf(need.slots[0]) : undefined);
+  return label === undefined ? '' : t('materials.slot', { slot: label });
+}
