@@ -16,6 +16,7 @@ import { endedFaults, type FaultSighting, isKnownFault } from '../../shared/doma
 import { latchingFaults } from '../../shared/domain/printers/machine.ts';
 import { type AttemptedPrint, hasLiveAttempt } from '../../shared/domain/prints/schema.ts';
 import { type Settings, settingsOf } from '../../shared/domain/settings/schema.ts';
+import { isSameValue } from '../../shared/domain/state/canonical.ts';
 import { LibraryError, type PrintableFiles } from '../api/library-interface.ts';
 import { type Driver, DriverError } from './drivers/driver.ts';
 import type { Journal, ShopAccess } from './journal.ts';
@@ -35,6 +36,7 @@ import {
 import { RestartDetector } from './restarts.ts';
 import { settledMachine, type TrackedMachine, trackMachine } from './settled-machine.ts';
 import { matchesKey, type Run, runKey, trackRun } from './runs.ts';
+import { type DueTray, dueTray } from './tray-settings.ts';
 
 export type LoopPorts = ShopAccess &
   Readonly<{
@@ -65,6 +67,7 @@ class NotCommitted extends Error {}
 
 /** The pause after a failed action. */
 const BACKOFF_MS = 500;
+const MAX_LOST_TRAY_SETTINGS = 3;
 /** See `Driver.start`. */
 const START_REFUSALS: readonly PrinterProblemCode[] = [
   'busy',
@@ -107,6 +110,7 @@ export class PrintLoop {
   #recordedRun = 0;
   readonly #restarts = new RestartDetector();
   #recordedRestarts = 0;
+  #lostTraySettings = 0;
   #memory: AttemptMemory;
   #previous: Pick<Facts, 'attempt' | 'connection'> | null = null;
   #upload: AbortController | null = null;
@@ -221,6 +225,7 @@ export class PrintLoop {
       hasEnding: attempt !== null && journal.has(attempt.fileName),
       failedRemoval: this.#failedRemoval,
       machine: settledMachine(this.#machine, connection.machine, now),
+      tray: this.#driver?.setTray ? dueTray(shop, printer, this.#report) : null,
     };
   }
 
@@ -271,6 +276,7 @@ export class PrintLoop {
     }
     if (action.type === 'remove') return this.#remove(action.name, context);
     if (action.type === 'recordRun') return this.#recordRun(action.run, action.active, generation);
+    if (action.type === 'setTray') return this.#setTray(action.tray);
     if (action.type === 'reportMachine') {
       const { printer } = this.#ports;
       return this.#commit({ type: 'printer.report', printer, generation, machine: action.machine });
@@ -432,6 +438,23 @@ export class PrintLoop {
       throw cause;
     }
     await this.#commit({ type: 'printer.fileRemoved', printer, generation: connection.generation, name });
+  }
+
+  /** Sends it again only if the connection was lost, or the owner changed, before the outcome was committed. */
+  async #setTray(tray: DueTray): Promise<void> {
+    const { spool, ...setting } = tray;
+    await this.#refresh();
+    const context = this.#observe();
+    if (context === null || !isSameValue(reconcile(context), { type: 'setTray', tray })) return;
+    try {
+      await this.#requireDriver().setTray?.(setting);
+    } catch (cause) {
+      const isLost = cause instanceof DriverError && cause.code === 'unreachable';
+      if (isLost ? ++this.#lostTraySettings < MAX_LOST_TRAY_SETTINGS : !(cause instanceof DriverError))
+        throw cause;
+    }
+    this.#lostTraySettings = 0;
+    await this.#commit({ type: 'printer.traySet', printer: this.#ports.printer, spool, slot: setting.slot });
   }
 
   async #recordRun(run: Run | null, active: boolean, generation: number): Promise<void> {

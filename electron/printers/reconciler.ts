@@ -14,6 +14,7 @@ import type { Attempt } from '../../shared/domain/prints/schema.ts';
 import type { Manifest } from '../../shared/drivers/manifest.ts';
 import type { PastRun } from './drivers/driver.ts';
 import { isAsking, isBlank, isInProgress, isRunning, matchesKey, mayBeSameRun, type Run } from './runs.ts';
+import type { DueTray } from './tray-settings.ts';
 
 /** In ms. */
 export const TIMING = {
@@ -131,6 +132,8 @@ export type Facts = Readonly<{
   failedRemoval: Readonly<{ name: string; at: number }> | null;
   /** The printer's slow facts, if they have settled and differ from the committed ones. */
   machine: Machine | null;
+  /** A tray that the printer can be told about. */
+  tray: DueTray | null;
   memory: Readonly<AttemptMemory>;
 }>;
 
@@ -140,6 +143,7 @@ export type Action = Readonly<
   | { type: 'markUnknown' | 'release'; reason: AttemptReason }
   | { type: 'recordRun'; run: Run | null; active: boolean }
   | { type: 'reportMachine'; machine: Machine }
+  | { type: 'setTray'; tray: DueTray }
   | { type: 'remove'; name: string }
 >;
 
@@ -227,6 +231,8 @@ export function reconcile(facts: Facts): Action | null {
   const other = recordOtherRun(facts);
   if (other !== null) return other;
   if (facts.machine !== null) return { type: 'reportMachine', machine: facts.machine };
+  if (facts.tray !== null && mayCommand(facts) && (attempt?.state ?? 'uploading') === 'uploading')
+    return { type: 'setTray', tray: facts.tray };
   if (attempt === null) return cleanUp(facts);
   // Earlier files go first, so that a late start of one cannot land on this print.
   if (attempt.state === 'uploading') return (memory.uploads === 0 ? cleanUp(facts) : null) ?? prepare(facts);

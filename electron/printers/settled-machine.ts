@@ -1,19 +1,63 @@
-/** Decides when a printer's slow facts have settled enough to be committed. Times are monotonic ms. */
+/**
+ * Decides when a printer's slow facts have settled enough to be committed. The nozzles, the list of trays and each tray
+ * settle on their own, so that one flapping sensor holds up nothing else. Times are monotonic ms.
+ */
 import type { PrinterReport } from '../../shared/contract/printer-status.ts';
 import { type Machine, reportedMachine, UNKNOWN_MACHINE } from '../../shared/domain/printers/machine.ts';
 import { isSameValue } from '../../shared/domain/state/canonical.ts';
 
 const SETTLE_MS = 2_000;
+/** A print moves its own filament past sensors. */
+const MOVING_MS = 60_000;
+/** Swapping a spool or two takes this many changes. Each further one has to last twice as long. */
+const FREE_CHANGES = 6;
+/** The longest wait. A fact that lasts twice as long has stopped flapping. */
+const MAX_SETTLE_MS = 300_000;
 
-export type TrackedMachine = Readonly<{ machine: Machine; since: number }>;
+/** `changes` counts the earlier values that settled. `isMoving` means that a print may have caused this one. */
+type Fact = Readonly<{ value: unknown; since: number; changes: number; isMoving: boolean }>;
+
+export type TrackedMachine = Readonly<{
+  report: PrinterReport;
+  /** Null while the printer does not tell. */
+  machine: Machine | null;
+  /** By `nozzles`, `layout` or slot. */
+  facts: ReadonlyMap<string | number, Fact>;
+}>;
+
+const layoutOf = ({ toolMapping, trays }: Machine) => [
+  toolMapping,
+  ...trays.map(({ slot, label }) => [slot, label]),
+];
+
+const waitMs = ({ changes }: Fact) =>
+  Math.min(MAX_SETTLE_MS, SETTLE_MS * 2 ** Math.max(0, changes - FREE_CHANGES));
 
 export function trackMachine(
   last: TrackedMachine | null,
   report: PrinterReport,
   now: number,
-): TrackedMachine | null {
+): TrackedMachine {
   const machine = reportedMachine(report);
-  return machine && (isSameValue(machine, last?.machine) ? last : { machine, since: now });
+  const facts = new Map(last?.facts);
+  function track(key: string | number, value: unknown, isMoving = false) {
+    const old = facts.get(key);
+    if (old !== undefined && isSameValue(old.value, value)) return;
+    const lastedMs = now - (old?.since ?? -Infinity);
+    const isCalm = old === undefined || lastedMs >= 2 * MAX_SETTLE_MS;
+    const changes = isCalm ? 0 : old.changes + Number(lastedMs >= waitMs(old));
+    facts.set(key, { value, since: now, changes, isMoving });
+  }
+  if (machine !== null && !isSameValue(machine, last?.machine)) {
+    track('nozzles', machine.nozzles);
+    track('layout', layoutOf(machine));
+    for (const tray of machine.trays) {
+      const before = last?.report.trays.find(({ slot }) => slot === tray.slot);
+      const isUsed = tray.external || (before?.feeding === true && tray.loaded === false);
+      track(tray.slot, tray, isUsed && before?.loaded !== tray.loaded);
+    }
+  }
+  return { report, machine, facts };
 }
 
 /** Returns the facts to commit, or null. A printer's first report need not settle. */
@@ -22,6 +66,23 @@ export function settledMachine(
   committed: Machine,
   now: number,
 ): Machine | null {
-  if (tracked === null || isSameValue(tracked.machine, committed)) return null;
-  return now - tracked.since >= SETTLE_MS || isSameValue(committed, UNKNOWN_MACHINE) ? tracked.machine : null;
+  if (!tracked?.machine || isSameValue(tracked.machine, committed)) return null;
+  const { machine, facts, report } = tracked;
+  if (isSameValue(committed, UNKNOWN_MACHINE)) return machine;
+  function hasSettled(key: string | number) {
+    const fact = facts.get(key);
+    const movingMs = fact?.isMoving && report.state === 'printing' ? MOVING_MS : 0;
+    return fact !== undefined && now - fact.since >= Math.max(waitMs(fact), movingMs);
+  }
+  const { toolMapping, trays } = hasSettled('layout') ? machine : committed;
+  const settled: Machine = {
+    nozzles: hasSettled('nozzles') ? machine.nozzles : committed.nozzles,
+    trays: trays.map((tray) => {
+      const { slot, label } = tray;
+      const source = hasSettled(slot) ? machine : committed;
+      return source.trays.find((other) => other.slot === slot && other.label === label) ?? tray;
+    }),
+    toolMapping,
+  };
+  return isSameValue(settled, committed) ? null : settled;
 }

@@ -54,6 +54,7 @@ const EXAMPLES: { [C in RefusalCode]: Extract<Refusal, { code: C }> } = {
   materialsConflict: { code: 'materialsConflict', params: { field: 'weightMg' } },
   noSuchTool: { code: 'noSuchTool', params: { job: 'J-1', tool: 2 } },
   slotTaken: { code: 'slotTaken', params: { printer: 'P-1', slot: 2, spool: 'S-1' } },
+  trayUndescribed: { code: 'trayUndescribed', params: { printer: 'P-1', slot: 2 } },
   noSuchSlot: { code: 'noSuchSlot', params: { printer: 'P-1', slots: 4 } },
   printing: { code: 'printing', params: { kind: 'spool', id: 'S-1' } },
   plateUsedAgain: { code: 'plateUsedAgain', params: { printer: 'P-1' } },

@@ -75,6 +75,7 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
   materialsConflict: ({ t }, { field }) => t('refusals.materialsConflict', { field }),
   noSuchTool: ({ t }, { job, tool }) => t('refusals.noSuchTool', { job, tool }),
   slotTaken: ({ t }, { printer, slot, spool }) => t('refusals.slotTaken', { printer, slot, spool }),
+  trayUndescribed: ({ t }, { printer }) => t('refusals.trayUndescribed', { printer }),
   noSuchSlot: ({ t }, { printer, slots }) => t('refusals.noSuchSlot', { printer, count: slots }),
   printing: ({ t }, { kind, id }) => t('refusals.printing', { the: t(`kinds.the.${kind}`), id }),
   plateUsedAgain: ({ t }, params) => t('refusals.plateUsedAgain', params),

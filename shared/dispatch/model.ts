@@ -30,6 +30,8 @@ export type PlanInput = Readonly<{ shop: Records; statuses: ReadonlyMap<Id, Live
 export type SpoolState = {
   readonly id: Id;
   readonly filament: Filament;
+  /** Its RFID tag, or empty. */
+  readonly tag: string;
   leftMg: number;
   holder: PrinterState | null;
 };
@@ -108,7 +110,13 @@ export function* buildModel({ now, ...input }: PlanInput): Generator<undefined, 
   for (const spool of activeInOrder(shop.spools)) {
     const filament = shop.filaments.get(spool.filament);
     if (filament)
-      spools.set(spool.id, { id: spool.id, filament, leftMg: Math.max(0, freeOn(spool)), holder: null });
+      spools.set(spool.id, {
+        id: spool.id,
+        filament,
+        tag: spool.tag,
+        leftMg: Math.max(0, freeOn(spool)),
+        holder: null,
+      });
   }
   const facts = new ShopFacts(shop, statuses);
   const printers = groupPrinters(shop, facts, spools);

@@ -210,7 +210,9 @@ const feeding = ({ slots }: PrinterState, need: Need) =>
 
 /** The index of a slot that may hold the spool without being linked to it, or -1. */
 const reportedSlot = ({ present, slots }: PrinterState, need: Need, spool: SpoolState) =>
-  present.findIndex((slot, index) => !slots[index] && canFeed(need, index) && mayAlreadyHold(slot, spool));
+  present.findIndex(
+    (slot, index) => !slots[index] && canFeed(need, index) && mayAlreadyHold(slot, spool.filament, spool.tag),
+  );
 
 /** Whether a suitable spool may only have to be linked. */
 const isReported = (printer: PrinterState, need: Need) =>
@@ -266,6 +268,8 @@ function load(printer: PrinterState, { need, spool }: Supply, keep: readonly Sup
   const reported = reportedSlot(printer, need, spool);
   const index = reported >= 0 ? reported : values.indexOf(Math.min(...values));
   const replaced = printer.slots[index];
+  const { linked, inDoubt } = printer.present[index] ?? {};
+  const doubted = inDoubt && linked ? linked.spool.id : null;
   if (replaced) replaced.holder = null;
   if (spool.holder) spool.holder.slots[spool.holder.slots.indexOf(spool)] = undefined;
   spool.holder = printer;
@@ -273,7 +277,7 @@ function load(printer: PrinterState, { need, spool }: Supply, keep: readonly Sup
   return {
     spool: spool.id,
     slot: index + 1,
-    replaces: replaced?.id ?? null,
+    replaces: replaced?.id ?? (doubted === spool.id ? null : doubted),
     ...(reported >= 0 && { link: true }),
   };
 }

@@ -11,6 +11,7 @@ import {
   retirePrinter,
 } from './printers/handlers.ts';
 import { confirmIdentity } from './printers/lookalikes.ts';
+import { addSpoolFromTray, linkSpool, recordTraySet } from './printers/slot-handlers.ts';
 import { changeSpool } from './prints/change-spool.ts';
 import { cancelJob, failJob, finishJob } from './prints/handlers.ts';
 import { rejectParts } from './prints/rejects.ts';
@@ -67,11 +68,13 @@ export const COMMANDS = {
   'spool.edit': editSpool,
   'spool.weigh': weighSpool,
   'spool.move': moveSpool,
+  'spool.link': linkSpool,
   'spool.retire': retireSpool,
   'spool.restore': restoreSpool,
   'printer.create': createPrinter,
   'printer.edit': editPrinter,
   'printer.clear': clearPrinter,
+  'printer.addSpool': addSpoolFromTray,
   'printer.maintain': maintainPrinter,
   'printer.disconnect': disconnectPrinter,
   'printer.dismiss': dismissFailure,
@@ -191,6 +194,7 @@ const INTERNAL_COMMANDS = {
   'printer.assign': assignOwners,
   'printer.identify': identifyPrinter,
   'printer.report': reportMachine,
+  'printer.traySet': recordTraySet,
   'printer.run': recordRun,
   'printer.fileRemoved': recordFileRemoved,
   'printer.observe': observePrinters,

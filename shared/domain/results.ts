@@ -72,6 +72,7 @@ export type Refusal =
   | RefusalOf<'materialsConflict', { field: string }>
   | RefusalOf<'noSuchTool', { job: Id; tool: number }>
   | RefusalOf<'slotTaken', { printer: Id; slot: number; spool: Id }>
+  | RefusalOf<'trayUndescribed', { printer: Id; slot: number }>
   | RefusalOf<'noSuchSlot', { printer: Id; slots: number }>
   | RefusalOf<'printing', { kind: 'printer' | 'spool'; id: Id }>
   | RefusalOf<'plateUsedAgain', { printer: Id }>

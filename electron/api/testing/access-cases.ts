@@ -60,6 +60,7 @@ const CASES: Cases = {
     'nobody',
     { ...aboutPrinter, machine: { nozzles: [], trays: [], toolMapping: 'fixed' } },
   ],
+  'printer.traySet': ['nobody', { spool: id, printer: id, slot: 1 }],
   'printer.run': ['nobody', { ...aboutPrinter, run: '', file: null, active: false }],
   'printer.observe': ['nobody', { seen: [], lost: [], at: 0, witness: { workstation: id, uptimeMs: 0 } }],
   'printer.restarted': ['nobody', { printer: id }],

@@ -69,6 +69,14 @@ export type StartRequest = Readonly<{
   options?: StartChoices;
 }>;
 
+/** `material` is a family, such as `PLA-CF`. Null means that the value is not known. */
+export type TraySetting = Readonly<{
+  slot: number;
+  material: string;
+  colourHex: string | null;
+  nozzleC: number | null;
+}>;
+
 export type PastRun = Readonly<{
   outcome: NonNullable<PrinterReport['outcome']>;
   filamentUsedMm: number | null;
@@ -118,6 +126,11 @@ export interface Driver {
    * not begin; after any other error it may have.
    */
   start(request: StartRequest): Promise<void>;
+  /**
+   * Tells the printer which filament a tray holds. Only a later report proves that it has taken it. Rejects with
+   * `refused` if this tray or filament cannot be set. Omit it if no printer of this kind can be told.
+   */
+  setTray?(setting: TraySetting): Promise<void>;
   /** Deletes an uploaded file. Succeeds if it is already gone. */
   remove(name: string): Promise<void>;
   /**

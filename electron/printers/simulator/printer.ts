@@ -28,6 +28,8 @@ export interface Spool {
   remainingMm: number;
 }
 
+type Description = Partial<Pick<Spool, 'material' | 'colourHex' | 'profileId'>>;
+
 /** About 1 kg of 1.75 mm filament. */
 const FULL_SPOOL_MM = 335_000;
 
@@ -144,6 +146,7 @@ export class SimulatedPrinter {
   /** The tool whose filament the paused print is waiting for. */
   #emptyTool: number | null = null;
   /** By slot, the last spool that ran out or was taken out. */
+  readonly #descriptions = new WeakMap<Spool, Description>();
   readonly #removed = new Map<number, Spool>();
   readonly #listeners = new Set<(event: PrinterEvent) => void>();
 
@@ -270,6 +273,21 @@ export class SimulatedPrinter {
   load(slot: number, spool: Spool | null): void {
     this.#put(slot, spool);
     this.#emit('changed');
+  }
+
+  /** Changes what the printer says about a slot's spool, but not the spool. Returns false if it is empty or has a tag. */
+  describe(slot: number, description: Description): boolean {
+    const spool = this.slots[slot - 1];
+    if (!spool || spool.tag !== undefined) return false;
+    this.#descriptions.set(spool, { ...this.#descriptions.get(spool), ...description });
+    this.#emit('changed');
+    return true;
+  }
+
+  /** What the printer believes that a slot holds. */
+  described(slot: number): Spool | null {
+    const spool = this.slots[slot - 1];
+    return spool ? { ...spool, ...this.#descriptions.get(spool) } : null;
   }
 
   /** Uses up the spool in a slot. A print that is feeding from it pauses. */

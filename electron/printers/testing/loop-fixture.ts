@@ -163,11 +163,12 @@ export class LoopFixture {
       this.startRequests.push(request);
       return driver.start(request);
     };
+    const setTray = () => this.#call('setTray', () => undefined);
     for (const node of this.#nodes.values()) {
       if (this.isReachable) {
         node.loop.report(report());
         if (!node.isConnected)
-          node.loop.connected({ ...driver, start, status: () => this.#call('status', report) });
+          node.loop.connected({ ...driver, start, setTray, status: () => this.#call('status', report) });
       } else node.loop.disconnected({ code: 'unreachable', detail: '' });
       node.isConnected = this.isReachable;
       void node.journal.flush(this.#access);

@@ -108,6 +108,7 @@ const CASES: {
   materialsConflict: [[new Set(), { code: 'materialsConflict', params: { field: 'weightMg' } }, null]],
   noSuchTool: [[new Set(), { code: 'noSuchTool', params: { job: 'J-1', tool: 2 } }, null]],
   slotTaken: [[job, { code: 'slotTaken', params: { printer: 'P-1', slot: 2, spool: 'S-1' } }, null]],
+  trayUndescribed: [[job, { code: 'trayUndescribed', params: { printer: 'P-1', slot: 2 } }, null]],
   noSuchSlot: [[job, { code: 'noSuchSlot', params: { printer: 'P-1', slots: 4 } }, null]],
   printing: [[job, { code: 'printing', params: { kind: 'spool', id: 'S-1' } }, null]],
   plateUsedAgain: [[job, { code: 'plateUsedAgain', params: { printer: 'P-1' } }, null]],

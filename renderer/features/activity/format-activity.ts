@@ -228,7 +228,11 @@ const started: ActionFormatter = ({ translator, printer }, activity) =>
     // Starting another copy of a running job changes no job field.
     id: idOf(activity, 'jobs') || text(after(activity, 'prints', 'job')),
     printer: printer(text(after(activity, 'prints', 'printer'))),
-    spool: translator.andList(unique(spoolsOf(after(activity, 'prints', 'materials')))),
+    spool: translator.andList(
+      unique(spoolsOf(after(activity, 'prints', 'materials'))).map(
+        (id) => id || translator.t('materials.unknownSpool'),
+      ),
+    ),
   });
 
 const changedSpool: ActionFormatter = ({ translator: { t }, printer }, activity) => {
@@ -337,6 +341,8 @@ const FORMATTERS: Readonly<Record<string, ActionFormatter>> = {
   'spool.edit': edited('spools'),
   'spool.weigh': weighed,
   'spool.move': moved,
+  'spool.link': moved,
+  'printer.addSpool': addedSpools,
   'spoolman.addFilament': added('filaments', productOf),
   'spoolman.updateFilament': edited('filaments'),
   'spoolman.addSpool': addedSpools,

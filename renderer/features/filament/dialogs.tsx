@@ -16,7 +16,7 @@ export const FILAMENT_DIALOGS = {
   'spool.edit': recordDialog('spool', EditSpool),
   'spool.weigh': recordDialog('spool', WeighSpool),
   'spool.move': recordDialog('spool', MoveSpool),
-  'spool.load': dialog(SlotForm, { printer: z.string(), slot: z.int() }),
+  'spool.load': dialog(SlotForm, { printer: z.string(), slot: z.int(), link: z.boolean().optional() }),
   'spool.retire': recordDialog('spool', ({ id }) => <RetireForm kind="spool" id={id} />),
   'spools.edit': dialog(EditSpools, BY_IDS),
   'spools.weigh': dialog(WeighSpools, BY_IDS),
@@ -24,7 +24,13 @@ export const FILAMENT_DIALOGS = {
   'spools.retire': dialog(RetireSpools, BY_IDS),
 };
 
-function SlotForm({ printer: id, slot }: Readonly<{ printer: string; slot: number }>) {
+type SlotFormProps = Readonly<{ printer: string; slot: number; link?: boolean | undefined }>;
+
+function SlotForm({ printer: id, slot, link = false }: SlotFormProps) {
   const printer = useReplica(({ tables }) => tables.printers.get(id));
-  return printer ? <LoadSlot printer={printer} slot={slot} /> : <NotFoundDialog kind="printer" id={id} />;
+  return printer ? (
+    <LoadSlot printer={printer} slot={slot} link={link} />
+  ) : (
+    <NotFoundDialog kind="printer" id={id} />
+  );
 }

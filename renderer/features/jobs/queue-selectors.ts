@@ -205,7 +205,7 @@ export function startOptions(translator: Translator, shop: QueueShop, job: strin
 
 /** Returns `S-0001, S-0002`. */
 export const formatSpools = (materials: readonly Pick<MappedMaterial, 'spool'>[]): string =>
-  unique(materials.flatMap(({ spool }) => spool ?? [])).join(', ');
+  unique(materials.flatMap(({ spool }) => spool || [])).join(', ');
 
 /** Lists the spools that must be loaded first; empty if there are none. */
 export const formatSpoolsToLoad = ({ spools }: StartOption): string => formatSpools(spools.filter(needsLoad));

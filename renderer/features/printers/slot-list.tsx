@@ -1,4 +1,5 @@
 import { ArrowUpFromLine, Plus } from 'lucide-react';
+import { Fragment, useState } from 'react';
 import { reservationsOf } from '../../../shared/domain/prints/usage.ts';
 import { Swatch } from '../../components/swatch.tsx';
 import { useRunCommand } from '../../store/commands/command-context.ts';
@@ -8,45 +9,85 @@ import { useReplica } from '../../store/replica/replica-store.ts';
 import { type PrinterStatus, slotsOf } from '../../store/replica/printer-selectors.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { useLivePrinter } from '../../store/live/use-live-shop.ts';
+import { useDeepSelector } from '../../store/replica/use-deep-selector.ts';
+import { SlotAlert, SlotAnswers } from './slot-question.tsx';
+import { formatReported, type SlotQuestion, slotQuestions } from './slot-selectors.ts';
 
 /** A printer's spool slots with load and unload buttons. They are collapsed if its trays are already shown. */
 export function SlotList({ printer }: Readonly<{ printer: PrinterStatus }>) {
   const { t } = useTranslator();
   const slots = slotsOf(printer);
   const trays = useLivePrinter(printer.id, ({ status }) => status?.trays) ?? [];
+  const questions = useDeepSelector(({ tables }) => slotQuestions(tables, printer.id));
+  const [isOpen, setOpen] = useState(false);
+  const unlinked = questions.filter(({ spool }) => spool === null);
+  const isCollapsible = trays.length > 1;
   const list = (
     <ul className="slots" aria-label={t('printers.slots.label', { printer: printer.id })}>
-      {slots.map(({ slot, spool }) => (
-        <li key={slot} className="slot">
-          {slots.length > 1 && (
-            <span className="slot-number">
-              <span className="sr-only">{t('printers.slots.slot')} </span>
-              {trays.find((tray) => tray.slot === slot)?.label ?? slot}
-            </span>
-          )}
-          {spool === null ? (
-            <EmptySlot printer={printer.id} slot={slot} />
-          ) : (
-            <LoadedSpool printer={printer} spool={spool} />
-          )}
-        </li>
-      ))}
+      {slots.map(({ slot, spool }) => {
+        const question = unlinked.find((one) => one.slot === slot);
+        return (
+          <Fragment key={slot}>
+            <li className="slot">
+              {slots.length > 1 && (
+                <span className="slot-number">
+                  <span className="sr-only">{t('printers.slots.slot')} </span>
+                  {trays.find((tray) => tray.slot === slot)?.label ?? slot}
+                </span>
+              )}
+              {spool === null ? (
+                <EmptySlot printer={printer.id} slot={slot} question={question} />
+              ) : (
+                <LoadedSpool printer={printer} spool={spool} />
+              )}
+            </li>
+            {question && (isOpen || !isCollapsible) && (
+              <li>
+                <SlotAnswers printer={printer.id} question={question} />
+              </li>
+            )}
+          </Fragment>
+        );
+      })}
     </ul>
   );
-  if (trays.length < 2) return list;
   return (
-    <details className="tray-spools">
-      <summary>{t('live.assigned', { count: slots.filter(({ spool }) => spool !== null).length })}</summary>
-      {list}
-    </details>
+    <>
+      {questions.map(
+        (question) =>
+          question.spool !== null && (
+            <SlotAlert key={question.slot} printer={printer.id} question={question} />
+          ),
+      )}
+      {isCollapsible ? (
+        <details className="tray-spools" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+          <summary>
+            {t('live.assigned', { count: slots.filter(({ spool }) => spool !== null).length })}
+            {unlinked.length > 0 && (
+              <strong> · {t('printers.slots.unlinked', { count: unlinked.length })}</strong>
+            )}
+          </summary>
+          {list}
+        </details>
+      ) : (
+        list
+      )}
+    </>
   );
 }
 
-function EmptySlot({ printer, slot }: Readonly<{ printer: string; slot: number }>) {
-  const { t } = useTranslator();
+type EmptySlotProps = Readonly<{ printer: string; slot: number; question: SlotQuestion | undefined }>;
+
+function EmptySlot({ printer, slot, question }: EmptySlotProps) {
+  const translator = useTranslator();
+  const { t } = translator;
   return (
     <>
-      <span className="muted slot-label">{t('printers.slots.empty')}</span>
+      <span className="muted slot-label">
+        {question
+          ? t('printers.slots.doubt.unlinked', { reported: formatReported(translator, question.tray) })
+          : t('printers.slots.empty')}
+      </span>
       <Allowed needs="spool.move">
         <button
           type="button"

@@ -49,7 +49,10 @@ export function Overview({ report }: Props) {
         />
         <Ranking
           title={t('reports.materials')}
-          items={materials.map(({ material, usedMg }) => [material, usedMg])}
+          items={materials.map(({ material, usedMg }) => [
+            material || t('filament.spool.unknownFilament'),
+            usedMg,
+          ])}
           format={roundedWeight}
         />
       </div>

@@ -1,9 +1,11 @@
-import { CircleCheck, Play, RefreshCcw } from 'lucide-react';
+import { CircleCheck, Link, Play, RefreshCcw } from 'lucide-react';
 import { memo, type ReactNode, useState } from 'react';
 import type { SpoolChange } from '../../../shared/dispatch/forecast.ts';
 import type { Load } from '../../../shared/dispatch/round.ts';
-import type { SingleInput } from '../../../shared/domain/commands.ts';
+import type { CommandInput, SingleInput } from '../../../shared/domain/commands.ts';
 import { isAutomatic } from '../../../shared/domain/dispatch/rules.ts';
+import type { Printer } from '../../../shared/domain/model.ts';
+import { slotLabel } from '../../../shared/domain/printers/slot-states.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { BusyButton } from '../../components/busy-button.tsx';
 import { EmptyState } from '../../components/empty-state.tsx';
@@ -144,6 +146,10 @@ function SpoolTask({ change, onOpen }: Readonly<{ change: SpoolChange; onOpen: (
   const busy = usePendingCommands((pending) =>
     loads.some(({ spool }) => pendingFor(pending, 'spool', spool)),
   );
+  const run = useRunCommand();
+  // The filament is in the printer already, so there is nothing to fetch.
+  const isLinking = loads.every(({ link }) => link);
+  const Icon = isLinking ? Link : RefreshCcw;
   return (
     <Task printer={printer}>
       <p>{t('schedule.todo.unblocks', { count: jobs, duration: duration(workMs) })}</p>
@@ -155,12 +161,29 @@ function SpoolTask({ change, onOpen }: Readonly<{ change: SpoolChange; onOpen: (
         <LoadSteps key={load.slot} printer={printer} load={load} />
       ))}
       <Allowed needs="spool.move">
-        <BusyButton busy={busy} kind="primary" icon={<RefreshCcw aria-hidden size={15} />} onClick={onOpen}>
-          {t('schedule.todo.change', { count: loads.length })}
+        <BusyButton
+          busy={busy}
+          kind="primary"
+          icon={<Icon aria-hidden size={15} />}
+          onClick={isLinking ? () => run(loadCommand(printer, loads), 'page') : onOpen}
+        >
+          {t(isLinking ? 'schedule.todo.link' : 'schedule.todo.change', { count: loads.length })}
         </BusyButton>
       </Allowed>
     </Task>
   );
+}
+
+/** @param loaded what the printer holds now. A spool that someone else has loaded meanwhile is not taken out. */
+function loadCommand(printer: string, loads: readonly Load[], loaded?: Printer['loaded']): CommandInput {
+  const commands = loads.flatMap(({ spool: id, slot, replaces, link }): SingleInput[] => {
+    if (link) return [{ type: 'spool.link', id, printer, slot }];
+    const move = { type: 'spool.move', id, printer, slot } as const;
+    return replaces !== null && loaded?.[slot - 1] === replaces
+      ? [{ type: 'spool.move', id: replaces }, move]
+      : [move];
+  });
+  return { type: 'batch', commands };
 }
 
 /** Holds one suggestion still while a person fetches the spools, even if the plan changes. */
@@ -173,14 +196,8 @@ function SpoolDialog({
   const automatic = useLivePrinter(printer, (live) => isAutomatic(live.printer));
   const loaded = useReplica(({ tables }) => tables.printers.get(printer)?.loaded);
   const confirm = () => {
-    const commands: SingleInput[] = [];
-    for (const { spool, slot, replaces } of loads) {
-      if (replaces !== null && loaded?.[slot - 1] === replaces)
-        commands.push({ type: 'spool.move', id: replaces });
-      commands.push({ type: 'spool.move', id: spool, printer, slot });
-    }
     onClose();
-    run({ type: 'batch', commands }, 'page');
+    run(loadCommand(printer, loads, loaded), 'page');
   };
   return (
     <Modal
@@ -205,10 +222,15 @@ function SpoolDialog({
   );
 }
 
-function LoadSteps({ printer, load: { spool, slot, replaces } }: Readonly<{ printer: string; load: Load }>) {
+function LoadSteps({
+  printer,
+  load: { spool, slot, replaces, link },
+}: Readonly<{ printer: string; load: Load }>) {
   const { t, printerName } = useTranslator();
   const hasSlots = useReplica(({ tables }) => tables.printers.get(printer)?.slots !== 1);
   const record = useReplica(({ tables }) => tables.spools.get(spool));
+  const label = useReplica(({ tables }) => slotLabel(tables.printers.get(printer), slot));
+  const action = link ? 'linkSlot' : hasSlots ? 'loadSlot' : 'load';
   const place = record?.printer ? printerName(record.printer) : record?.location;
   return (
     <dl className="todo-load">
@@ -220,11 +242,11 @@ function LoadSteps({ printer, load: { spool, slot, replaces } }: Readonly<{ prin
           </dd>
         </>
       )}
-      <dt>{hasSlots ? t('schedule.todo.loadSlot', { slot: String(slot) }) : t('schedule.todo.load')}</dt>
+      <dt>{t(`schedule.todo.${action}`, { slot: label })}</dt>
       <dd>
         <SpoolLabel id={spool} />
       </dd>
-      {place && (
+      {place && !link && (
         <>
           <dt>{t('schedule.todo.location')}</dt>
           <dd>{place}</dd>

@@ -14,7 +14,7 @@ import { Copies } from '../quantities.ts';
 import { detachJob, reattachJob } from '../prints/accounting.ts';
 import { updatePrintTime } from '../maintenance/print-time.ts';
 import { edit, refuse } from '../handler.ts';
-import { moveSpool } from '../spools/handlers.ts';
+import { placeSpool } from '../spools/handlers.ts';
 import type { Id } from '../text.ts';
 import { summarise } from '../prints/usage.ts';
 import { restoreColours } from '../jobs/colours.ts';
@@ -127,7 +127,7 @@ function restoreJob(
   const before = { job, prints: runningPrints(draft, job) };
   detachJob(draft, before);
   for (const entry of changes) restoreRecord(draft, entry);
-  restoreSpoolLocations(draft, changes, meta);
+  restoreSpoolLocations(draft, changes);
   const prints = [...draft.printsOf(job.id)];
   const counted = countParts(restoreColours(draft, restored, job), prints, meta.at);
   if (losesRejects(job, change, prints))
@@ -185,7 +185,7 @@ function restoreRecord(draft: Draft, { table, id, before }: ActivityChange): voi
  * Returns spools that have not moved since to their previous location. Best effort: a failed move does not
  * block the undo.
  */
-function restoreSpoolLocations(draft: Draft, changes: readonly ActivityChange[], meta: Meta): void {
+function restoreSpoolLocations(draft: Draft, changes: readonly ActivityChange[]): void {
   const moves = changes.flatMap(({ table, id, before, after }) => {
     const spool = table === 'spools' ? draft.get('spools', id) : undefined;
     if (spool === undefined || before === null || after === null) return [];
@@ -195,5 +195,5 @@ function restoreSpoolLocations(draft: Draft, changes: readonly ActivityChange[],
     return [{ id, printer, slot, location }];
   });
   // Two passes, because one spool may occupy another's old slot.
-  for (const move of [...moves, ...moves]) moveSpool.handle(draft, move, meta);
+  for (const move of [...moves, ...moves]) placeSpool(draft, move, false);
 }

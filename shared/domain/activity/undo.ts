@@ -22,7 +22,7 @@ import { changesCompletion, isPrintAction, undoPrintActivity } from './undo-prin
 import { accept, command, type CommandDefinition, edit, refuse, retired } from '../handler.ts';
 import {
   editSpool,
-  moveSpool,
+  placeSpool,
   restoreSpool,
   retireSpool,
   setWeight,
@@ -147,7 +147,9 @@ function undoCompletingEdit(draft: Draft, activity: Activity, meta: Meta): Comma
  */
 function revertAll(draft: Draft, activity: Activity, action: string, meta: Meta): CommandResult | null {
   const changes =
-    action === 'spool.create' ? withoutSharedFilament(draft, activity.changes) : activity.changes;
+    action === 'spool.create' || action === 'printer.addSpool'
+      ? withoutSharedFilament(draft, activity.changes)
+      : activity.changes;
   for (const change of changes) {
     const { table, id } = change;
     const record = draft.get(table, id) ?? (table === 'jobs' ? draft.getArchived(table, id) : undefined);
@@ -166,18 +168,19 @@ const removesRecord = ({ before }: ActivityChange) => before === null || before.
 
 /** Keeps a filament that was created together with spools if other spools now use it. */
 function withoutSharedFilament(draft: Draft, changes: readonly ActivityChange[]): readonly ActivityChange[] {
-  const spools = changes.filter(({ table }) => table === 'spools');
+  const spools = changes.filter((change) => change.table === 'spools' && removesRecord(change));
   const isShared = changes.some(
     (change) =>
       change.table === 'filaments' &&
       removesRecord(change) &&
       (draft.get('filaments', change.id)?.spools ?? 0) > spools.length,
   );
-  return isShared ? spools : changes;
+  return isShared ? changes.filter(({ table }) => table !== 'filaments') : changes;
 }
 
-/** Spools refer to filaments and printers, so those are restored first and retired last. */
+/** Spools refer to filaments and printers, so those are restored first and retired last. A print must release a spool before it moves. */
 function phaseOf(change: ActivityChange): number {
+  if (change.table === 'prints') return -1;
   if (change.table !== 'filaments' && change.table !== 'printers') return 0;
   return removesRecord(change) ? 1 : -1;
 }
@@ -239,10 +242,15 @@ function revertFields(
     }
     case 'spools':
       if ('remainingMg' in before) return runHandler({ ...weighSpool, handle: setWeight });
+      if (typeof before.tag === 'string') edit(draft, 'spools', id, { tag: before.tag });
       if ('slot' in before || 'location' in before || 'printer' in before) {
         const spool = draft.get('spools', id);
         const { printer = null, slot = null, location = '' } = { ...spool, ...before };
-        return moveSpool.handle(draft, { id, printer, slot, location }, meta);
+        const occupant = draft.get('printers', printer ?? '')?.loaded[(slot ?? 0) - 1];
+        const { changes = [] } = draft.getArchived('activity', activity) ?? {};
+        // Two spools have changed places.
+        const replace = changes.some((other) => other.table === 'spools' && other.id === occupant);
+        return placeSpool(draft, { id, printer, slot, location, replace }, false);
       }
       return runHandler(editSpool);
     case 'jobs': {

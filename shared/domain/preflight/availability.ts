@@ -1,6 +1,12 @@
 /** Whether a printer can take any print now. */
 import type { Printer } from '../model.ts';
-import { type MachineStatus, reportedMachine, standingFault } from '../printers/machine.ts';
+import {
+  type Machine,
+  type MachineStatus,
+  reportedMachine,
+  standingFault,
+  type TrayFacts,
+} from '../printers/machine.ts';
 import { isSameValue } from '../state/canonical.ts';
 import type { Id } from '../text.ts';
 import type { BlockerOf, Unavailability } from './blockers.ts';
@@ -47,6 +53,23 @@ export function statusBlockers(
   const hot = status?.temperatures.find(({ target }) => target !== null && target > 0);
   if (hot) blockers.push({ code: 'heaters', heater: hot.heater, target: hot.target ?? 0 });
   // `apply` would judge a start by facts that no longer hold.
-  if (!isSameValue(reportedMachine(status), connection.machine)) blockers.push({ code: 'settling' });
+  if (isRebuilt(reportedMachine(status) ?? connection.machine, connection.machine))
+    blockers.push({ code: 'settling' });
   return blockers;
+}
+
+/** Whether the reported facts differ from the committed ones in a way that concerns every print. */
+const isRebuilt = (now: Machine, committed: Machine) =>
+  now.toolMapping !== committed.toolMapping ||
+  !isSameValue(now.nozzles, committed.nozzles) ||
+  (now.trays.length === 0) !== (committed.trays.length === 0) ||
+  now.trays.some(({ slot, label }) =>
+    committed.trays.some((old) => old.slot === slot && old.label !== label),
+  );
+
+/** The trays whose reports have yet to be committed. They hold up only the prints that might use them. */
+export function unsettledTrays(now: Machine, committed: Machine): readonly TrayFacts[] {
+  if (isSameValue(now.trays, committed.trays)) return [];
+  const changed = committed.trays.filter((old) => !now.trays.some((tray) => isSameValue(tray, old)));
+  return [...changed, ...now.trays.filter(({ slot }) => !committed.trays.some((old) => old.slot === slot))];
 }

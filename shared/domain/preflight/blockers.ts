@@ -29,7 +29,9 @@ export const Blocker = z.discriminatedUnion('code', [
   /** It cannot be told from another printer, and they may have swapped addresses. */
   of('identityInDoubt', {}),
   of('fault', { fault: PrinterFault }),
-  z.object({ code: z.enum(['offline', 'switchedOff', 'inUse', 'noStorage', 'settling', 'faultReported']) }),
+  z.object({ code: z.enum(['offline', 'switchedOff', 'inUse', 'noStorage', 'faultReported']) }),
+  /** With `slot`, only that slot has changed, and other jobs may start. */
+  of('settling', { slot: text.optional() }),
   /** `problem` is the code of a `PrinterProblem`. */
   of('notReady', { problem: text.optional() }),
   of('heaters', { heater: z.enum(['nozzle', 'bed', 'chamber']), target: number }),
@@ -159,7 +161,7 @@ const UNAVAILABLE = [
 export type Unavailability = BlockerOf<(typeof UNAVAILABLE)[number]>;
 
 export const isUnavailability = (blocker: Blocker): blocker is Unavailability =>
-  UNAVAILABLE.some((code) => code === blocker.code);
+  UNAVAILABLE.some((code) => code === blocker.code) && !('slot' in blocker);
 
 /** Whether putting the mapping's spools into their slots would remove the blocker. */
 export const needsLoading = ({ code }: Blocker): boolean => code === 'notLoaded' || code === 'wrongSlot';

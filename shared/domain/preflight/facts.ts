@@ -3,12 +3,18 @@ import { Allocation, type Inventory } from '../jobs/allocation.ts';
 import { inventoryOf } from '../jobs/reservations.ts';
 import { type Variant, variantFor } from '../jobs/variants.ts';
 import type { Job, LibraryFile, Printer } from '../model.ts';
-import { type Machine, type MachineStatus, reportedMachine, UNKNOWN_MACHINE } from '../printers/machine.ts';
+import {
+  type Machine,
+  type MachineStatus,
+  reportedMachine,
+  type TrayFacts,
+  UNKNOWN_MACHINE,
+} from '../printers/machine.ts';
 import { type SlotState, slotStates } from '../printers/slot-states.ts';
 import { SpoolFinder } from '../spools/spool-finder.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
-import { statusBlockers } from './availability.ts';
+import { statusBlockers, unsettledTrays } from './availability.ts';
 import type { Blocker } from './blockers.ts';
 import { compatibilityBlockers, profileKey } from './compatibility.ts';
 import { type Requirements, requirementsOf } from './requirements.ts';
@@ -24,6 +30,7 @@ export type PrinterFacts = Readonly<{
   profile: string;
   /** Empty if the live statuses are not known. */
   statusBlockers: readonly Blocker[];
+  unsettled: readonly TrayFacts[];
 }>;
 
 export type Compatibility = Readonly<{ requirements: Requirements; blockers: readonly Blocker[] }>;
@@ -62,6 +69,7 @@ export class ShopFacts {
         slots: slotStates(printer, machine, (id) => this.finder.get(id)),
         profile: profileKey(printer, machine),
         statusBlockers: this.#statuses ? statusBlockers(printer, status) : [],
+        unsettled: unsettledTrays(machine, connection?.machine ?? machine),
       };
       this.#printers.set(printer, facts);
     }

@@ -1,10 +1,11 @@
 /** Chooses the slot and spool for each tool of a plate, and lists what is wrong with them. */
 import { colourDistance } from '../filaments/matching.ts';
-import type { Job, Print, Printer } from '../model.ts';
+import type { Filament, Job, Print, Printer } from '../model.ts';
 import {
   type Content,
   contentOf,
   contradicts,
+  hasOtherTag,
   reportedContent,
   type SlotState,
   type SpoolWithFilament,
@@ -296,8 +297,9 @@ class Mapper {
     for (const { code, wants, has } of content
       ? contentBlockers(need, content, this.#requirements.isSent)
       : []) {
-      // The printer and the spool may each describe one colour in their own way.
-      if (code === 'colour' && colour?.toLowerCase() === tray?.colourHex) continue;
+      // The printer and the spool may each describe one colour in their own way, unless a person has overruled the printer.
+      const isReported = code === 'colour' && colour?.toLowerCase() === tray?.colourHex;
+      if (isReported && !(linked && !inDoubt && contradicts(tray, linked.filament))) continue;
       blockers.push(namesSlot ? { code, wants, has, tool, slot: label } : { code, wants, has });
     }
     if (assigned !== null && assigned !== linked?.spool.id)
@@ -443,10 +445,11 @@ class Mapper {
 const canFeed = ({ slots }: Pick<ToolNeed, 'slots'>, { slot }: SlotState) => slots?.includes(slot) ?? true;
 
 /** Whether the printer reports a filament like this one in a slot whose spool is not known. */
-export const mayAlreadyHold = (
-  { linked, inDoubt, tray }: SlotState,
-  { filament }: Pick<SpoolWithFilament, 'filament'>,
-) => (linked === undefined || inDoubt) && reportedContent(tray) !== null && !contradicts(tray, filament);
+export const mayAlreadyHold = ({ linked, inDoubt, tray }: SlotState, filament: Filament, tag: string) =>
+  (linked === undefined || inDoubt) &&
+  reportedContent(tray) !== null &&
+  !contradicts(tray, filament) &&
+  !hasOtherTag(tray, tag);
 
 /** Prefers a slot that may hold the spool already, then a vacant one, then the last. A spool holder is a last resort. */
 function slotToLoad(need: ToolNeed, slots: readonly SlotState[], found: SpoolWithFilament | undefined) {
@@ -454,7 +457,7 @@ function slotToLoad(need: ToolNeed, slots: readonly SlotState[], found: SpoolWit
   const internal = usable.filter(({ tray }) => !tray?.external);
   const candidates = internal.length > 0 ? internal : usable;
   return (
-    (found && candidates.find((slot) => mayAlreadyHold(slot, found))) ??
+    (found && candidates.find((slot) => mayAlreadyHold(slot, found.filament, found.spool.tag))) ??
     candidates.find(({ linked, content }) => linked === undefined && content === null) ??
     candidates.at(-1)
   );

@@ -5,6 +5,7 @@
 import { variantWithFile } from '../jobs/variants.ts';
 import type { Job, Printer } from '../model.ts';
 import { type Content, contentOf } from '../printers/slot-states.ts';
+import type { TrayFacts } from '../printers/machine.ts';
 import type { AttemptedPrint } from '../prints/schema.ts';
 import { recordBlockers } from './availability.ts';
 import { acceptanceKey, type Blocker, severityOf } from './blockers.ts';
@@ -37,7 +38,7 @@ export function preflight(
   const all: Blocker[] = recordBlockers(printer, print?.id);
   // The status says nothing new about a printer that is known to be printing, nor about a print that is only recorded.
   if (requirements.isSent && !all.some(({ code }) => code === 'busy'))
-    all.push(...facts.about(printer).statusBlockers);
+    all.push(...facts.about(printer).statusBlockers, ...settlingSlots(facts, printer, requirements, mapped));
   if (job.printer !== null && job.printer !== printer.id)
     all.unshift({ code: 'otherPrinter', printer: job.printer });
   const [blockers, manual]: [Blocker[], Blocker[]] = [[], []];
@@ -55,6 +56,28 @@ export const mappedContent =
     const found = facts.finder.get(spool);
     return found ? contentOf(found.filament) : (facts.about(printer).slots[(slot ?? 0) - 1]?.content ?? null);
   };
+
+/** `apply` maps by the committed facts, so a slot that has changed matters if either mapping might use it. */
+function settlingSlots(
+  facts: ShopFacts,
+  printer: Printer,
+  { tools }: Requirements,
+  { mapping }: Mapping,
+): Blocker[] {
+  const { unsettled, statusBlockers } = facts.about(printer);
+  const mightUse = ({ slot, loaded }: TrayFacts) =>
+    mapping.some((mapped) => mapped.slot === slot) ||
+    tools.some(
+      ({ entry, slots }) =>
+        loaded !== false &&
+        (slots?.includes(slot) ?? true) &&
+        facts.finder
+          .loadedIn(printer, entry)
+          .some(({ spool }) => spool.slot === slot && spool.doubt === null),
+    );
+  const tray = statusBlockers.length === 0 ? unsettled.find(mightUse) : undefined;
+  return tray ? [{ code: 'settling', slot: tray.label }] : [];
+}
 
 /** Everything that prevents an automatic start. */
 export const allBlockers = ({ blockers, manual }: Preflight): readonly Blocker[] => blockers.concat(manual);

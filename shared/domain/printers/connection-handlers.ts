@@ -26,7 +26,9 @@ import { updateLookalikes } from './lookalikes.ts';
 import { Machine, reportedText, UNKNOWN_MACHINE } from './machine.ts';
 import { isGenericModel } from './models.ts';
 import { printerFields } from './schema.ts';
+import { followTrays } from './slot-links.ts';
 import { slotCount } from './slot-states.ts';
+import { slotsIn } from './slots.ts';
 
 /** What a person enters, apart from the key. The workstation that submits it normalises the addresses and adds the traits. */
 export const ConnectionSettings = ById.extend({
@@ -293,10 +295,12 @@ export const reportMachine = command(
     if (printer === undefined) return STALE_REPORT;
     const slots = Math.max(printer.slots, Slots.safeParse(slotCount(printer, body.machine)).data ?? 1);
     draft.event = 'unlogged';
-    return edit(draft, 'printers', printer.id, {
+    edit(draft, 'printers', printer.id, {
       slots,
       connection: { ...printer.connection, machine: body.machine },
     });
+    followTrays(draft, printer.id, printer.connection.machine.trays);
+    return accept(printer.id);
   },
 );
 
@@ -321,12 +325,16 @@ export const recordRun = command(
     occupyPlate(draft, id, `run-${index}`);
     const isSame = external !== null && (external.file ?? file) === file;
     if (active) {
-      const begun = isSame ? external : { startedAt: at, recorded: isRecorded(draft, printer, file) };
+      const doubt = slotsIn(draft, id).some(({ inDoubt }) => inDoubt) && { inDoubt: true as const };
+      const begun = isSame
+        ? external
+        : { startedAt: at, recorded: isRecorded(draft, printer, file), ...doubt };
       editConnection(draft, id, { external: { ...begun, file } });
       if (!isSame) draft.event = { action: 'printer.runStart', printer: id, note: file ?? '' };
     } else {
       if (isSame && !external.recorded) {
-        deductLength(draft, printer, filamentUsedMm ?? 0);
+        const isDoubted = external.inDoubt && slotsIn(draft, id).some(({ inDoubt }) => inDoubt);
+        if (!isDoubted) deductLength(draft, printer, filamentUsedMm ?? 0);
         addPrintTime(draft, id, secondsBetween(external.startedAt, at));
       }
       editConnection(draft, id, { external: null });

@@ -98,6 +98,10 @@ const ExternalPrint = z.strictObject({
   file: z.string().nullable(),
   startedAt: z.number(),
   recorded: z.boolean().meta({ description: "A job's print already accounts for its filament." }),
+  inDoubt: z
+    .literal(true)
+    .optional()
+    .meta({ description: 'It began with a spool in doubt, which is not charged.' }),
 });
 
 export const Connection = z.strictObject({
@@ -130,6 +134,9 @@ export const Connection = z.strictObject({
     .string()
     .nullable()
     .meta({ description: "The printer's id for the last run that a fault ended." }),
+  vacated: z.array(z.string()).readonly().optional().meta({
+    description: 'The labels of the trays that still report a spool that was unloaded in the records.',
+  }),
   revision: Count.meta({
     description: 'Increases whenever a person saves the connection, unless only start options change.',
   }),
@@ -180,6 +187,7 @@ const PRINTER_ACTIONS = [
   'printer.confirm',
   'printer.fault',
   'printer.release',
+  'printer.confirmSpool',
   'job.dispatch',
   'job.stop',
   'job.requeue',

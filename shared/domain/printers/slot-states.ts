@@ -1,8 +1,16 @@
 /** What each of a printer's slots holds: what the printer reports, the spool that is linked to it, and whether they agree. */
-import { colourHex, colourMatches, materialFamily } from '../filaments/matching.ts';
+import { difference, toOklab } from '../filaments/colour-space.ts';
+import {
+  colourDistance,
+  colourHex,
+  colourMatches,
+  materialFamily,
+  normalizeColour,
+} from '../filaments/matching.ts';
 import { familyOf, refineMaterial } from '../filaments/materials.ts';
+import { memoize } from '../memoize.ts';
 import type { Filament, Printer, Spool } from '../model.ts';
-import type { Id } from '../text.ts';
+import { byId, type Id } from '../text.ts';
 import type { Machine, TrayFacts } from './machine.ts';
 
 export type SpoolWithFilament = Readonly<{ spool: Spool; filament: Filament }>;
@@ -41,19 +49,68 @@ export function reportedContent(tray: TrayFacts | undefined): Content | null {
   return material === null && hex === null ? null : { material, colour: hex, hex };
 }
 
+/** The colours that a printer's screen offers for a spool without a tag. These are Bambu Lab's. */
+const SCREEN_COLOURS = (
+  '#ffffff #fff144 #dcf478 #0acc38 #057748 #0d6284 #0ee2a0 #76d9f4 #46a8f9 #2850e0 #443089 #a03cf7 ' +
+  '#f330f9 #d4b1dd #f95d73 #f72323 #7c4b00 #f98c36 #fcecd6 #d3c5a3 #af7933 #898989 #bcbcbc #161616'
+).split(' ');
+
+/** The screen's colours that a person might choose for this one: the nearest, and any that are nearly as close. */
+const choicesFor = memoize((hex) => {
+  const distances = SCREEN_COLOURS.map((choice) => difference(toOklab(choice), toOklab(hex)));
+  const limit = 1.25 * Math.min(...distances);
+  return SCREEN_COLOURS.filter((_, index) => (distances[index] ?? Infinity) <= limit);
+});
+
+/** Whether a printer may describe the filament by this colour. */
+function mayLookLike(reported: string, filament: Filament): boolean {
+  const { colour, moreHexes } = filament;
+  const own = filament.hex ?? colourHex(colour);
+  if (own === null || colourMatches(reported, filament) || colourMatches(reported, { colour, hex: null }))
+    return true;
+  const isColourless = /^(clear|natural)$/.test(normalizeColour(colour));
+  return [own, ...moreHexes, ...(isColourless ? ['#ffffff', '#bcbcbc'] : [])].some(
+    (hex) => colourMatches(reported, { colour: hex, hex }) || choicesFor(hex).includes(reported),
+  );
+}
+
 /** Whether a tray cannot be holding this filament. A printer that names only the polymer leaves the variant open. */
 export function contradicts(tray: TrayFacts | undefined, filament: Filament): boolean {
   if (tray?.loaded === false) return true;
   const { material = null, hex = null } = reportedContent(tray) ?? {};
   if (material !== null && !`${familyOf(filament)}-`.startsWith(`${material}-`)) return true;
-  return (
-    hex !== null && (filament.hex ?? colourHex(filament.colour)) !== null && !colourMatches(hex, filament)
-  );
+  return hex !== null && !mayLookLike(hex, filament);
 }
+
+/** A tray's tag, unless it is only a Spoolman id that someone has entered. */
+export const rfidOf = ({ tag }: TrayFacts): string | null => (tag?.startsWith('spoolman:') ? null : tag);
+
+/** @param tag a spool's, which is empty if it is not known */
+export const hasOtherTag = (tray: TrayFacts | undefined, tag: string): boolean =>
+  tray !== undefined && tag !== '' && (rfidOf(tray) ?? tag) !== tag;
+
+/** Equal for reports that describe the same filament. */
+export const descriptionOf = (tray: TrayFacts | undefined): string =>
+  JSON.stringify([tray?.material, tray?.colourHex, tray?.profileId, tray?.tag]);
+
+/** Whether a tray cannot be holding this spool, and no person has said that it does. */
+export function disagrees(tray: TrayFacts, { spool, filament }: SpoolWithFilament): boolean {
+  if (tray.loaded !== false && spool.link.accepted !== null && spool.link.accepted === descriptionOf(tray))
+    return false;
+  return hasOtherTag(tray, spool.tag) || contradicts(tray, filament);
+}
+
+/** Whether a tray has this spool's tag. A changer's Spoolman may be another server, whose ids mean other spools. */
+export const hasTagOf = (tray: TrayFacts, { spool, filament }: SpoolWithFilament): boolean =>
+  tray.tag === spool.tag || (tray.tag === `spoolman:${spool.spoolman.id}` && !contradicts(tray, filament));
 
 /** A printer that lists its slots knows better than its record. */
 export const slotCount = (printer: Printer, { trays }: Machine): number =>
   trays.length === 0 ? printer.slots : Math.max(...trays.map(({ slot }) => slot));
+
+/** The printer's own name for a slot, or else its number. */
+export const slotLabel = (printer: Printer | undefined, slot: number): string =>
+  printer?.connection?.machine.trays.find((tray) => tray.slot === slot)?.label ?? String(slot);
 
 /** Returns one state for each slot, starting with slot 1. */
 export function slotStates(
@@ -67,7 +124,7 @@ export function slotStates(
     const tray = trays.find((one) => one.slot === slot);
     const linked = find(printer.loaded[index] ?? '');
     const empty = tray === undefined ? trays.length > 0 : tray.loaded === false;
-    const isContradicted = linked !== undefined && (empty || contradicts(tray, linked.filament));
+    const isContradicted = linked !== undefined && (tray === undefined ? empty : disagrees(tray, linked));
     return {
       slot,
       label: tray?.label ?? String(slot),
@@ -78,4 +135,31 @@ export function slotStates(
       content: linked && !isContradicted ? contentOf(linked.filament) : reportedContent(tray),
     };
   });
+}
+
+/**
+ * The spools that a tray may be holding, best first: the one with its tag, then those that are not in a printer, the
+ * exact material, the nearest colour, and the emptiest. Empty if the tray describes nothing.
+ */
+export function likelySpools(
+  tray: TrayFacts,
+  spools: Iterable<SpoolWithFilament>,
+): readonly SpoolWithFilament[] {
+  const content = reportedContent(tray);
+  const ranked = [...spools].flatMap((found) => {
+    const { spool, filament } = found;
+    const isTagged = hasTagOf(tray, found);
+    if (spool.retired || spool.printingMg > 0) return [];
+    if (!isTagged && (content === null || spool.remainingMg === 0 || disagrees(tray, found))) return [];
+    const isOtherVariant = familyOf(filament) !== content?.material;
+    const distance = content?.hex ? colourDistance(content.hex, filament) : 0;
+    const ranks = [!isTagged, spool.printer !== null, isOtherVariant, distance, spool.remainingMg];
+    return { found, ranks: ranks.map(Number) };
+  });
+  ranked.sort(
+    (a, b) =>
+      a.ranks.map((rank, index) => rank - (b.ranks[index] ?? 0)).find(Boolean) ??
+      byId(a.found.spool.id, b.found.spool.id),
+  );
+  return ranked.map(({ found }) => found);
 }

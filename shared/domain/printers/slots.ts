@@ -1,30 +1,156 @@
 /** Slot assignments are stored on both the spool and the printer. These functions keep the two in sync. */
+import { colourMatches } from '../filaments/matching.ts';
+import { familyOf } from '../filaments/materials.ts';
+import { edit } from '../handler.ts';
 import type { Draft } from '../state/draft.ts';
 import { isPrintingElsewhere } from '../preflight/filament.ts';
-import type { Printer } from '../model.ts';
-import type { Id } from '../text.ts';
+import type { Filament, Printer, Spool } from '../model.ts';
+import { NO_LINK } from '../spools/schema.ts';
+import { byId, type Id, unique } from '../text.ts';
+import { editConnection } from './connected.ts';
+import { type TrayFacts, UNKNOWN_MACHINE } from './machine.ts';
+import {
+  descriptionOf,
+  disagrees,
+  hasTagOf,
+  reportedContent,
+  rfidOf,
+  type SlotState,
+  slotStates,
+  type SpoolWithFilament,
+} from './slot-states.ts';
 
-/** Moves a spool into an empty slot (1-based). */
-export function load(draft: Draft, id: Id, printer: Id, slot: number): void {
-  unload(draft, id, '');
+export function withFilament(draft: Draft, id: Id): SpoolWithFilament | undefined {
   const spool = draft.get('spools', id);
+  const filament = draft.get('filaments', spool?.filament ?? '');
+  return spool && filament && { spool, filament };
+}
+
+export const spoolIn = (draft: Draft, printer: Id, slot: number): Spool | undefined =>
+  draft.get('spools', draft.get('printers', printer)?.loaded[slot - 1] ?? '');
+
+/** What the printer last reported about a spool's slot. */
+export const trayOf = (
+  draft: Draft,
+  { printer, slot }: Pick<Spool, 'printer' | 'slot'>,
+): TrayFacts | undefined =>
+  draft.get('printers', printer ?? '')?.connection?.machine.trays.find((tray) => tray.slot === slot);
+
+export function slotsIn(draft: Draft, id: Id): readonly SlotState[] {
+  const printer = draft.get('printers', id);
+  const machine = printer?.connection?.machine ?? UNKNOWN_MACHINE;
+  return printer ? slotStates(printer, machine, (spool) => withFilament(draft, spool)) : [];
+}
+
+/** The active spool that a tray's tag names. */
+export function spoolWithTag(draft: Draft, tray: TrayFacts): Spool | undefined {
+  if (tray.tag === null || tray.loaded === false) return undefined;
+  const matches = [...draft.all('spools')].filter((spool) => {
+    const filament = draft.get('filaments', spool.filament);
+    return !spool.retired && filament !== undefined && hasTagOf(tray, { spool, filament });
+  });
+  return matches.sort((a, b) => byId(a.id, b.id))[0];
+}
+
+/** Gives a spool the tray's RFID tag, if it has one, and takes that from any other spool. */
+export function teachTag(draft: Draft, id: Id, tray: TrayFacts): void {
+  const tag = rfidOf(tray);
+  if (tag === null || tray.loaded === false || draft.get('spools', id)?.tag === tag) return;
+  const others = [...draft.all('spools')].filter((spool) => spool.tag === tag).map((spool) => spool.id);
+  edit(draft, 'spools', id, { tag });
+  for (const other of others.sort(byId)) edit(draft, 'spools', other, { tag: '' });
+}
+
+/** A tray with a tag describes itself. One that is right already may have a profile that someone has calibrated. */
+function needsSetting(tray: TrayFacts, filament: Filament): boolean {
+  const { material = null, hex = null } = reportedContent(tray) ?? {};
+  return (
+    tray.tag === null && (material !== familyOf(filament) || hex === null || !colourMatches(hex, filament))
+  );
+}
+
+/**
+ * Moves a spool into an empty slot (1-based). It may be in the printer already, or be put there next.
+ * @param isStated a person has named the slot, so the printer may be told, and the spool may learn the slot's tag
+ */
+export function load(draft: Draft, id: Id, printer: Id, slot: number, isStated = true): void {
+  unload(draft, id, '');
+  const found = withFilament(draft, id);
   const target = draft.get('printers', printer);
-  if (spool === undefined || target === undefined) return;
+  if (found === undefined || target === undefined) return;
+  const { spool, filament } = found;
   draft.put('spools', { ...spool, printer, slot, location: '' });
   draft.put('printers', { ...target, loaded: withSlot(target, slot, id) });
+  const tray = trayOf(draft, { printer, slot });
+  if (tray === undefined) return;
+  const wasVacated = forgetVacated(draft, printer, tray);
+  const tagged = spoolWithTag(draft, tray);
+  if (tagged?.id === id) return;
+  const expected = tagged !== undefined || wasVacated || disagrees(tray, found);
+  const link = { ...spool.link, expected, setsTray: isStated && needsSetting(tray, filament) };
+  edit(draft, 'spools', id, { link, doubt: tagged === undefined ? null : 'changed' });
+  if (isStated && !expected) teachTag(draft, id, tray);
+}
+
+/** Returns whether the tray was still reporting a spool that had been unloaded in the records. */
+export function forgetVacated(draft: Draft, printer: Id, { label }: TrayFacts): boolean {
+  const vacated = draft.get('printers', printer)?.connection?.vacated ?? [];
+  if (!vacated.includes(label)) return false;
+  editConnection(draft, printer, { vacated: vacated.filter((other) => other !== label) });
+  return true;
+}
+
+/** Takes a person's word that a spool is in its slot, until the printer reports something else. */
+export function vouchFor(draft: Draft, id: Id): void {
+  const found = withFilament(draft, id);
+  const tray = found && trayOf(draft, found.spool);
+  edit(draft, 'spools', id, { doubt: null });
+  if (found === undefined || tray === undefined) return;
+  const expected = tray.loaded === false;
+  const accepted = expected ? found.spool.link.accepted : descriptionOf(tray);
+  edit(draft, 'spools', id, { link: { expected, accepted, setsTray: needsSetting(tray, found.filament) } });
+  teachTag(draft, id, tray);
 }
 
 /** Moves a spool to `location`, freeing its slot if it has one. */
 export function unload(draft: Draft, id: Id, location: string): void {
   const spool = draft.get('spools', id);
   if (spool === undefined) return;
-  if (spool.printer !== null && spool.slot !== null) {
-    const printer = draft.get('printers', spool.printer);
-    if (printer !== undefined)
-      draft.put('printers', { ...printer, loaded: withSlot(printer, spool.slot, null) });
+  const printer = draft.get('printers', spool.printer ?? '');
+  if (printer !== undefined && spool.slot !== null) {
+    const { tray, inDoubt } = slotsIn(draft, printer.id)[spool.slot - 1] ?? {};
+    draft.put('printers', { ...printer, loaded: withSlot(printer, spool.slot, null) });
+    const vacated = printer.connection?.vacated ?? [];
+    if (tray !== undefined && !inDoubt)
+      editConnection(draft, printer.id, { vacated: unique([...vacated, tray.label]) });
   }
+  // A tag describes its spool in the same way in every tray.
+  const link = { ...NO_LINK, accepted: spool.tag === '' ? null : spool.link.accepted };
   if (spool.printer !== null || spool.location !== location)
-    draft.put('spools', { ...spool, printer: null, slot: null, location, doubt: null });
+    draft.put('spools', { ...spool, printer: null, slot: null, location, doubt: null, link });
+}
+
+/**
+ * Gives slots new numbers, and leaves their links as they are.
+ * @param numbers each new number is of an empty slot, or of one that is renumbered too
+ */
+export function relocate(draft: Draft, id: Id, numbers: ReadonlyMap<number, number>): void {
+  const before = draft.get('printers', id);
+  if (before === undefined) return;
+  let printer: Printer = { ...before, loaded: [] };
+  before.loaded.forEach((spool, index) => {
+    if (spool === null) return;
+    const slot = numbers.get(index + 1) ?? index + 1;
+    printer = { ...printer, loaded: withSlot(printer, slot, spool) };
+    edit(draft, 'spools', spool, { slot });
+  });
+  draft.put('printers', printer);
+}
+
+/** A spool that a print has drawn on is no longer on its way. */
+export function markUsed(draft: Draft, id: Id): void {
+  const link = draft.get('spools', id)?.link;
+  if (link?.expected) edit(draft, 'spools', id, { link: { ...link, expected: false } });
 }
 
 function withSlot({ loaded }: Printer, slot: number, spool: Id | null): readonly (Id | null)[] {
@@ -53,5 +179,5 @@ export function mount(draft: Draft, id: Id, printerId: Id, keep: readonly Id[]):
     : slots.findLast((other) => other !== null && !keep.includes(other));
   if (occupant === undefined) return;
   if (occupant !== null) unload(draft, occupant, '');
-  load(draft, id, printerId, slots.indexOf(occupant) + 1);
+  load(draft, id, printerId, slots.indexOf(occupant) + 1, false);
 }

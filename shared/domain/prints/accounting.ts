@@ -52,7 +52,7 @@ export function reattachJob(draft: Draft, next: Job, before: JobWithPrints): Com
     if (refusal !== null) return refusal;
     const held = previous === undefined ? [] : reservationsOf(previous);
     for (const { spool, plannedMg } of reservationsOf(print)) {
-      const isNeeded = plannedMg > 0 || !held.some((other) => other.spool === spool);
+      const isNeeded = spool !== '' && (plannedMg > 0 || !held.some((other) => other.spool === spool));
       if (isNeeded && draft.get('spools', spool)?.retired !== false) return retired('spools', spool);
     }
     edit(draft, 'printers', print.printer, { print: print.id });

@@ -8,6 +8,7 @@ import { Tool } from '../jobs/materials.ts';
 import { insufficient, inventoryOf, releasePrint, reservePrint } from '../jobs/reservations.ts';
 import type { Print, PrintMaterial } from '../model.ts';
 import { isDeductedByClient } from '../printers/connected.ts';
+import { linkSpool } from '../printers/slot-handlers.ts';
 import { load, mount, slotOf, unload } from '../printers/slots.ts';
 import { ByPrint, deduct, runningPrint } from './handlers.ts';
 import type { SpoolReservation } from './schema.ts';
@@ -40,6 +41,15 @@ export const changeSpool = command(
     if (isResult(print)) return print;
     const old = chooseMaterial(draft, print, body.spool, body.tool);
     if (isResult(old)) return old;
+    // Nothing says that the slot ever held another spool.
+    if (old.spool === '' && old.slot !== null) {
+      const linked = linkSpool.handle(
+        draft,
+        { id: body.spool, printer: print.printer, slot: old.slot },
+        meta,
+      );
+      return linked.ok ? accept(job.id) : linked;
+    }
     releasePrint(draft, { materials: [old] });
     const to = draft.get('spools', body.spool);
     if (to === undefined) return notFound('spools', body.spool);

@@ -13,7 +13,7 @@ import { releasePrint, releaseWaiting, reserveWaiting, waitingCopies } from '../
 import { Mg, sumOf } from '../quantities.ts';
 import { updatePrintTime } from '../maintenance/print-time.ts';
 import { accept, ById, command, edit, isResult, refuse } from '../handler.ts';
-import { slotOf } from '../printers/slots.ts';
+import { markUsed, slotOf } from '../printers/slots.ts';
 import { byId, Id } from '../text.ts';
 import { expectedUsageMg, split, summarise, weighedMg } from './usage.ts';
 import { BadParts, finishParts, recountParts } from './rejects.ts';
@@ -107,6 +107,7 @@ export function endPrint(
   const isDeducted = isDeductedByClient(draft, print);
   const materials = print.materials.map((material) => {
     releasePrint(draft, { materials: [material] });
+    markUsed(draft, material.spool);
     const unrecordedMg = Math.max(0, (usage.get(material.tool) ?? 0) - weighedMg(material));
     return consume(draft, print.printer, material, isDeducted ? 0 : unrecordedMg);
   });
@@ -158,7 +159,8 @@ function consume(draft: Draft, printer: Id, material: PrintMaterial, mg: number)
   const { remainingMg = 0, printingMg = 0 } = draft.get('spools', material.spool) ?? {};
   // Leave the share of any other material that is printing from this spool.
   const limitMg = following === undefined ? mg : Math.max(material.plannedMg, remainingMg - printingMg);
-  const deductedMg = deduct(draft, material.spool, Math.min(mg, limitMg));
+  // Filament from an unknown spool was used all the same.
+  const deductedMg = material.spool === '' ? mg : deduct(draft, material.spool, Math.min(mg, limitMg));
   const used = { ...material, usedMg: material.usedMg + deductedMg, plannedMg: 0, next: [] };
   if (following === undefined || deductedMg === mg) return used;
   const earlier = [...used.earlier, { spool: used.spool, usedMg: weighedMg(used) }];

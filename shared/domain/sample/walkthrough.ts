@@ -102,6 +102,13 @@ export const WALKTHROUGH: readonly (Step | CommandStep | StockStep | UploadStep)
   step('job.fail', JOB, { usedMg: 15_000 }, 'Record a failure after 15 g and queue the copy again.'),
   step('job.reject', JOB, { reason: 'Cracked' }, 'Reject the first copy, which is queued again.'),
   step('job.cancel', REPEAT_JOB, {}, 'Cancel the other job.'),
+  step('printer.addSpool', PRINTER, { slot: 1 }, 'Rejected: the printer does not report its filament.'),
+  step(
+    'spool.link',
+    FIRST,
+    { printer: PRINTER, slot: 1 },
+    'Confirm that slot 1 holds the first spool again.',
+  ),
   step('printer.dismiss', PRINTER, {}, 'Dismiss the reason for a failure, if there is one.'),
   step(
     'printer.recognise',

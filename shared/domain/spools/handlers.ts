@@ -24,7 +24,8 @@ import {
 } from '../handler.ts';
 import { newSpoolmanId } from '../spoolman/ids.ts';
 import { NEW_SPOOL } from '../spoolman/schema.ts';
-import { load, unload } from '../printers/slots.ts';
+import { load, slotsIn, unload, vouchFor } from '../printers/slots.ts';
+import { adoptSpools, continueOn } from '../prints/adoption.ts';
 
 const NewSpools = createSchema(spoolFields).extend({
   /** An existing filament, or a product that is created unless an equal one exists. */
@@ -118,47 +119,83 @@ export function setWeight(draft: Draft, { id, remainingMg, grossMg }: Weight): C
   return edit(draft, 'spools', id, { remainingMg: netMg ?? 0 });
 }
 
+const Move = ById.extend({
+  /** Null unloads the spool and puts it at `location`. */
+  printer: Id.nullable().default(null),
+  slot: z
+    .int('must be a whole number')
+    .min(1, 'must be at least 1')
+    .max(64, 'must be at most 64')
+    .nullable()
+    .default(null),
+  location: spoolFields.location.schema,
+  replace: z.boolean().optional().meta({
+    description: 'Unloads the spool that is in the slot. If both are in this printer, they change places.',
+  }),
+});
+
 export const moveSpool = command(
   {
     permission: 'filament.manage',
     summary: 'Load a spool into a printer slot, or move it to a storage location.',
     sets: ['spools.printer', 'spools.slot', 'spools.location', 'printers.loaded'],
   },
-  ById.extend({
-    /** Null unloads the spool and puts it at `location`. */
-    printer: Id.nullable().default(null),
-    slot: z
-      .int('must be a whole number')
-      .min(1, 'must be at least 1')
-      .max(64, 'must be at most 64')
-      .nullable()
-      .default(null),
-    location: spoolFields.location.schema,
-  }),
-  (draft, { id, printer, slot, location }) => {
-    const spool = draft.get('spools', id);
-    if (spool === undefined) return notFound('spools', id);
-    if (spool.retired) return retired('spools', id);
-    const isSamePrinter = spool.printer !== null && spool.printer === printer;
-    if (spool.printingMg > 0 && spool.printer !== null && !isSamePrinter)
-      return refuse({ code: 'printing', params: { kind: 'spool', id } });
-    if (printer === null) {
-      unload(draft, id, location);
-      return accept(id);
-    }
-    const to = draft.get('printers', printer);
-    if (to === undefined) return notFound('printers', printer);
-    if (to.retired) return retired('printers', printer);
-    const targetSlot = slot ?? 1;
-    if (targetSlot > to.slots) return refuse({ code: 'noSuchSlot', params: { printer, slots: to.slots } });
-    const occupant = to.loaded[targetSlot - 1] ?? null;
-    if (occupant === id) return accept(id);
-    if (occupant !== null)
-      return refuse({ code: 'slotTaken', params: { printer, slot: targetSlot, spool: occupant } });
-    load(draft, id, printer, targetSlot);
-    return accept(id);
+  Move,
+  (draft, move) => {
+    const { linked, inDoubt } = slotsIn(draft, move.printer ?? '')[(move.slot ?? 1) - 1] ?? {};
+    return inDoubt && linked?.spool.id === move.id ? confirmSpool(draft, move.id) : placeSpool(draft, move);
   },
 );
+
+/** @param isStated false for an undo, which says nothing about what a slot holds */
+export function placeSpool(draft: Draft, move: z.output<typeof Move>, isStated = true): CommandResult {
+  const { id, printer, location } = move;
+  const spool = draft.get('spools', id);
+  if (spool === undefined) return notFound('spools', id);
+  if (spool.retired) return retired('spools', id);
+  const isSamePrinter = spool.printer !== null && spool.printer === printer;
+  if (spool.printingMg > 0 && spool.printer !== null && !isSamePrinter)
+    return refuse({ code: 'printing', params: { kind: 'spool', id } });
+  if (printer === null) {
+    unload(draft, id, location);
+    return accept(id);
+  }
+  const to = draft.get('printers', printer);
+  if (to === undefined) return notFound('printers', printer);
+  if (to.retired) return retired('printers', printer);
+  const slot = move.slot ?? 1;
+  if (slot > to.slots) return refuse({ code: 'noSuchSlot', params: { printer, slots: to.slots } });
+  const occupant = draft.get('spools', to.loaded[slot - 1] ?? '');
+  if (occupant?.id === id) return accept(id);
+  // The activity is about the spool that it lists first.
+  draft.put('spools', spool);
+  const isGone = slotsIn(draft, printer)[slot - 1]?.inDoubt === true;
+  const vacatedSlot = isSamePrinter && !isGone ? spool.slot : null;
+  if (occupant !== undefined) {
+    if (!move.replace) return refuse({ code: 'slotTaken', params: { printer, slot, spool: occupant.id } });
+    if (occupant.printingMg > 0 && !isGone && vacatedSlot === null)
+      return refuse({ code: 'printing', params: { kind: 'spool', id: occupant.id } });
+    if (isGone) continueOn(draft, occupant, id);
+    unload(draft, occupant.id, '');
+  }
+  load(draft, id, printer, slot, isStated);
+  if (occupant !== undefined && vacatedSlot !== null)
+    load(draft, occupant.id, printer, vacatedSlot, isStated);
+  if (isStated) adoptSpools(draft, printer);
+  return accept(id);
+}
+
+/** Settles a loaded spool's slot in its favour. */
+export function confirmSpool(draft: Draft, id: Id): CommandResult {
+  const { printer = null, slot } = draft.get('spools', id) ?? {};
+  if (printer === null) return accept(id);
+  vouchFor(draft, id);
+  adoptSpools(draft, printer);
+  const before = draft.original('spools', id);
+  if (before?.printer === printer && before.slot === slot)
+    draft.event = { action: 'printer.confirmSpool', printer, note: id };
+  return accept(id);
+}
 
 export const retireSpool = command(
   {

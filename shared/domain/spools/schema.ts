@@ -4,6 +4,19 @@ import { Count, Mg, Timestamp, PositiveMg, Price } from '../quantities.ts';
 import { NEW_SPOOL, SpoolExtras } from '../spoolman/schema.ts';
 import { line, Note } from '../text.ts';
 
+const Link = z.strictObject({
+  expected: z
+    .boolean()
+    .meta({ description: 'The load was recorded, and the printer has yet to see the spool arrive.' }),
+  setsTray: z.boolean().meta({ description: 'The printer has yet to be told the filament.' }),
+  accepted: z
+    .string()
+    .nullable()
+    .meta({ description: 'An opaque key of the report that a person has overruled.' }),
+});
+
+export const NO_LINK: Readonly<z.output<typeof Link>> = { expected: false, setsTray: false, accepted: null };
+
 export const spoolFields = {
   id: managed(z.string(), { csv: ['ID', 'spool', 'spool id', 'spool_id'] }),
   filament: managed(z.string(), { csv: ['Filament', 'filament id', 'filament_id', 'product'] }),
@@ -48,6 +61,13 @@ export const spoolFields = {
   }),
   printingMg: managed(Count.default(0), {
     description: 'The part of reservedMg that is being printed.',
+    derived: true,
+  }),
+  tag: managed(z.string().default(''), {
+    description: 'The id of its RFID tag, which it learns when it is linked to a slot that reports one.',
+  }),
+  link: managed(Link.readonly().default(NO_LINK), {
+    description: 'How it relates to what the printer reports about its slot.',
     derived: true,
   }),
   doubt: managed(z.enum(['changed', 'edited']).nullable().default(null), {

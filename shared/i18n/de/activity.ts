@@ -103,6 +103,7 @@ export const activity: Translation<typeof english> = {
         recognise: 'bestätigt, dass {{printer}} die Adresse {{name}} hat',
         fault: '{{printer}} nach einer Störung gesperrt',
         release: '{{printer}} nach einer Störung freigegeben',
+        confirmSpool: 'bestätigt, dass Spule {{name}} in {{printer}} ist',
         runStart: 'erkannt, dass {{name}} direkt an {{printer}} gestartet wurde',
         runEnd: 'erkannt, dass {{name}} auf {{printer}} beendet ist',
       },

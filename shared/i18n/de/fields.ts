@@ -9,6 +9,7 @@ export const fields: Translation<typeof english> = {
   celsius: '{{number}} °C',
   mm: '{{numbers}} mm',
   names: {
+    tag: 'RFID-Tag',
     maker: 'Hersteller',
     name: 'Name',
     model: 'Modell',

@@ -86,6 +86,7 @@ export const live: Translation<typeof english> = {
   },
   reported: {
     nozzles: 'Gemeldete Düsen',
+    differs: 'Weicht vom Eintrag ab. Aufträge werden mit dieser Größe geprüft.',
     left: 'links',
     right: 'rechts',
     storage: 'Speicher',

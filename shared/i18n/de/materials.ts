@@ -29,6 +29,7 @@ export const materials: Translation<typeof english> = {
   loadFirst: 'Zuerst einlegen',
   runsOut: '{{spool}} ist nach {{weight}} leer; der Druck geht mit {{next}} weiter.',
   oldSpool: 'Zu ersetzende Spule',
+  unknownSpool: 'unbekannter Spule',
   usedFromOn: 'Verbrauch von {{spool}} auf {{printer}} (g)',
   shortForJobs: '{{missing}} fehlen für wartende Aufträge',
   colours: {

@@ -52,6 +52,7 @@ export const refusals: Translation<typeof english> = {
     'Das Feld „{{field}}“ passt nicht zur Materialliste. Bitte stattdessen die Liste ändern.',
   noSuchTool: '{{job}} hat kein Material für Werkzeug {{tool}}.',
   slotTaken: 'In Platz {{slot}} von {{printer}} steckt {{spool}}: erst herausnehmen.',
+  trayUndescribed: '{{printer}} meldet für diesen Platz kein Material und keine Farbe.',
   noSuchSlot_one: '{{printer}} hat einen Spulenplatz.',
   noSuchSlot_other: '{{printer}} hat {{count}} Spulenplätze.',
   printing: '{{the}} {{id}} druckt gerade.',

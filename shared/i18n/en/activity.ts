@@ -105,6 +105,7 @@ export const activity = {
         recognise: 'confirmed that {{printer}} is at {{name}}',
         fault: 'put {{printer}} on hold after a fault',
         release: 'released {{printer}} after a fault',
+        confirmSpool: 'confirmed that spool {{name}} is in {{printer}}',
         runStart: 'detected that {{name}} was started directly on {{printer}}',
         runEnd: 'detected that {{name}} ended on {{printer}}',
       },

@@ -8,6 +8,7 @@ export const fields = {
   mm: '{{numbers}} mm',
   /** Used mid-sentence: “note nothing → dry”. */
   names: {
+    tag: 'RFID tag',
     maker: 'manufacturer',
     name: 'name',
     model: 'model',

@@ -81,6 +81,7 @@ export const live = {
   },
   reported: {
     nozzles: 'Reported nozzles',
+    differs: 'Differs from the record. Jobs are checked against this size.',
     left: 'left',
     right: 'right',
     storage: 'Storage',

@@ -27,6 +27,7 @@ export const materials = {
   loadFirst: 'Load it first',
   runsOut: '{{spool}} runs out after {{weight}}; the print continues on {{next}}.',
   oldSpool: 'Spool to replace',
+  unknownSpool: 'an unknown spool',
   usedFromOn: 'Used from {{spool}} on {{printer}} (g)',
   shortForJobs: '{{missing}} short for queued jobs',
   /** Names for hex colours. */

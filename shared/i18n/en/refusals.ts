@@ -45,6 +45,7 @@ export const refusals = {
   materialsConflict: 'The field "{{field}}" does not match the list of materials. Change the list instead.',
   noSuchTool: '{{job}} has no material for tool {{tool}}.',
   slotTaken: 'Slot {{slot}} of {{printer}} already holds {{spool}}. Unload it first.',
+  trayUndescribed: '{{printer}} reports no material and colour for this slot.',
   noSuchSlot_one: '{{printer}} has one slot.',
   noSuchSlot_other: '{{printer}} has {{count}} slots.',
   printing: '{{the}} {{id}} is printing now.',

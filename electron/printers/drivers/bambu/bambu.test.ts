@@ -67,6 +67,31 @@ describe('Bambu Lab: quirks', () => {
     await reported({ state: 'printing', problem: null });
   });
 
+  it.each([
+    ['P1S', 2],
+    ['P1S', 5],
+    ['H2D', 5],
+    ['H2D', 6],
+    ['H2D', 7],
+  ])('sets the filament of a tray without a tag (%s, slot %i)', async (model, slot) => {
+    const printer = new SimulatedPrinter();
+    printer.slots = Array.from({ length: model === 'H2D' ? 7 : 5 }, (_, index) =>
+      newSpool('PLA', '#ff0000', index === 0 ? { tag: 'A'.repeat(32) } : {}),
+    );
+    const { driver } = await connected({}, { model, printer });
+    const setting = { slot, material: 'PETG-GF', colourHex: '#00aa11', nozzleC: null };
+    await driver.setTray?.(setting);
+    const changed = (await driver.status()).trays.filter(({ material }) => material !== 'PLA');
+    expect(changed).toMatchObject([{ slot, material: 'PETG', colourHex: '#00aa11', profileId: 'GFG99' }]);
+    for (const refused of [{ slot: 1 }, { material: 'PEEK' }])
+      await expect(driver.setTray?.({ ...setting, ...refused })).rejects.toMatchObject({ code: 'refused' });
+  });
+
+  it('does not read clear filament as black', () => {
+    const [tray] = traysOf({ vt_tray: { id: 254, tray_type: 'PETG', tray_color: '00000000' } });
+    expect(tray).toMatchObject({ material: 'PETG', colourHex: null });
+  });
+
   it('starts only with a mapping to loaded trays', async () => {
     const { driver, printer, firmware } = await connected();
     printer.load(3, newSpool('PLA', '#ff0000', { profileId: 'GFA00' }));

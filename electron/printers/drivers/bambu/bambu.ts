@@ -10,6 +10,7 @@ import { projectFile } from './start.ts';
 import { infoOf, isA1OrP1, StatusTracker } from './status.ts';
 import { removeFile, uploadFile } from './storage.ts';
 import { openTls } from './tls.ts';
+import { filamentSetting } from './tray-setting.ts';
 
 const TIMEOUT_MS = 10_000;
 /** A slow memory card can stall a transfer. */
@@ -239,6 +240,8 @@ export const connectBambu: Connect = async (options) => {
       });
     },
     start: (request) => control.start(request, info.model),
+    setTray: async (setting) =>
+      control.command(printRequest(filamentSetting(setting, control.tracker.status))),
     controls: {
       pause: () => send('pause'),
       resume: () => send('resume'),

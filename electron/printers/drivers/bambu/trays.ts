@@ -104,6 +104,10 @@ function feedingOf({ ams, device }: Print, positions: readonly Position[]): Posi
   );
 }
 
+/** `tag_uid` differs between the two sides of a spool. */
+const tagOf = ({ fields }: Position) =>
+  fields?.tray_uuid && /[^0]/.test(fields.tray_uuid) ? fields.tray_uuid : null;
+
 function feedableNozzles({ extruder }: Position, count: number): number[] | null {
   if (count === 1 || (count > 1 && extruder === TRACK_SWITCH)) return [...Array(count).keys()];
   return extruder !== undefined && extruder < count ? [extruder] : null;
@@ -121,7 +125,8 @@ export function traysOf(status: Print): Tray[] {
     if (position === null) return [];
     const { label, flatId, loaded, fields } = position;
     const described = fields?.tray_type ? fields : {};
-    const [rgb] = /^[0-9a-f]{6}/.exec(described.tray_color?.toLowerCase() ?? '') ?? [];
+    // Clear filament is a fully transparent black.
+    const [rgb] = /^[0-9a-f]{6}(?!00)/.exec(described.tray_color?.toLowerCase() ?? '') ?? [];
     return {
       slot: index + 1,
       label,
@@ -130,8 +135,7 @@ export function traysOf(status: Print): Tray[] {
       material: described.tray_type ?? null,
       colourHex: rgb === undefined ? null : `#${rgb}`,
       profileId: described.tray_info_idx || null,
-      // `tag_uid` differs between the two sides of a spool.
-      tag: fields?.tray_uuid && /[^0]/.test(fields.tray_uuid) ? fields.tray_uuid : null,
+      tag: tagOf(position),
       nozzles: feedableNozzles(position, nozzleCount),
       feeding: feeding === undefined ? null : feeding === position,
     };
@@ -151,6 +155,15 @@ export function keepUnplugged(before: Print, status: Print): Print {
   const missing = (before.ams?.ams ?? []).filter(({ id }) => !listed.some((unit) => unit.id === id));
   const units = [...listed, ...missing.map((unit) => ({ ...unit, unplugged: true }))];
   return { ...status, ams: { ...status.ams, ams: units } };
+}
+
+/** How `ams_filament_setting` names a slot. Null if it has a tag, or if its unit is unknown. */
+export function trayAddress(status: Print, slot: number) {
+  const position = positionsOf(status)[slot - 1];
+  if (typeof position?.flatId !== 'number' || tagOf(position) !== null) return null;
+  const { unit, index, label } = position;
+  // A P1S refuses a `tray_id` of 0 for its holder (Bambuddy, issue 1279).
+  return { ams_id: unit, tray_id: label === 'Ext' ? LEFT_HOLDER : index, slot_id: index };
 }
 
 /** Returns the mapping fields of `project_file`, indexed by tool. Throws `trayMissing` rather than let the printer guess. */

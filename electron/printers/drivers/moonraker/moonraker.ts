@@ -3,6 +3,7 @@ import type { PrinterProblemCode } from '../../../../shared/domain/printers/conn
 import { type CameraSource, type Connect, type ConnectOptions, type Driver, DriverError } from '../driver.ts';
 import { DEFAULT_TIMEOUT_MS, HttpClient, parseJson } from '../http.ts';
 import { withLifetime } from '../poller.ts';
+import { SAFE_NAME } from './changers/changer.ts';
 import { sendToolMap } from './changers/tool-map.ts';
 import { Host } from './host.ts';
 import { marksOf } from './marks.ts';
@@ -64,6 +65,14 @@ async function open(options: ConnectOptions): Promise<Driver> {
       if (state === 'off') throw new DriverError('switchedOff');
       if (state === 'busy' || state === 'paused') throw new DriverError('busy', busyWith?.text);
       await command(`start?filename=${encodeURIComponent(name)}`, timeoutMs);
+    },
+    async setTray(setting) {
+      const { changer } = tracker;
+      const tray = changer?.trays[setting.slot - 1];
+      const isSettable = tray?.external === false && tray.tag === null && SAFE_NAME.test(setting.material);
+      const script = isSettable ? changer?.describe?.(setting).join('\n') : undefined;
+      if (!script) throw new DriverError('refused');
+      await run(script, timeoutMs);
     },
     controls: {
       pause: () => command('pause'),

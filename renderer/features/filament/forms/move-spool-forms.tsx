@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { useWatch } from 'react-hook-form';
 import type { Printer, Spool } from '../../../../shared/domain/model.ts';
+import { slotLabel } from '../../../../shared/domain/printers/slot-states.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { CommandForm } from '../../../components/forms/command-form.tsx';
 import { useReplica } from '../../../store/replica/replica-store.ts';
@@ -8,21 +9,22 @@ import { SelectField, TextField } from '../../../components/forms/fields.tsx';
 import { SlotOptions, SpoolOptions } from '../../jobs/forms/record-options.tsx';
 import { spoolLoad, spoolMove } from '../../../components/forms/schemas/entity-schemas.ts';
 
-/** Puts a spool into an empty slot. */
-export function LoadSlot({ printer, slot }: Readonly<{ printer: Printer; slot: number }>) {
+type LoadSlotProps = Readonly<{ printer: Printer; slot: number; link: boolean }>;
+
+/** Puts a spool into an empty slot or, with `link`, says which spool a slot holds already. */
+export function LoadSlot({ printer, slot, link }: LoadSlotProps) {
   const { t } = useTranslator();
   const { id } = printer;
+  const where = { printer: id, slot: slotLabel(printer, slot) };
+  const loadTitle =
+    printer.slots === 1 ? t('forms.printer.load', { printer: id }) : t('forms.printer.loadSlot', where);
   return (
     <CommandForm
-      title={
-        printer.slots === 1
-          ? t('forms.printer.load', { printer: id })
-          : t('forms.printer.loadSlot', { printer: id, slot: String(slot) })
-      }
-      submit={t('forms.printer.loadSubmit')}
+      title={link ? t('printers.slots.linkTitle', where) : loadTitle}
+      submit={t(link ? 'printers.slots.linkSubmit' : 'forms.printer.loadSubmit')}
       schema={spoolLoad}
       defaults={{ spool: '' }}
-      command={({ spool }) => ({ type: 'spool.move', id: spool, printer: id, slot })}
+      command={({ spool }) => ({ type: link ? 'spool.link' : 'spool.move', id: spool, printer: id, slot })}
     >
       <SelectField name="spool" label={t('forms.fields.spool')}>
         <SpoolOptions none={t('forms.choose.spool')} />

@@ -79,13 +79,13 @@ function UsageFields({ print: { materials, printer }, defaults, field, hint = ''
   const spoolName = useSpoolName();
   const labelOf = (material: PrintMaterial) => {
     if (materials.length === 1) return field ? t('forms.fields.usedOn', { printer }) : t('forms.fields.used');
-    const spool = formatSpools([material, ...material.next]);
+    const spool = formatSpools([material, ...material.next]) || t('materials.unknownSpool');
     return field ? t('materials.usedFromOn', { spool, printer }) : t('forms.fields.usedFrom', { spool });
   };
   return materials.map((material) => {
     const name = toolField(material.tool, field ?? 'usedMg');
     const hints = [
-      `${spoolName(material.spool)}.`,
+      material.spool && `${spoolName(material.spool)}.`,
       formatRunOut(translator, [material]),
       material === materials.at(-1) ? hint : '',
     ];
@@ -117,7 +117,7 @@ export function FinishPrint({ job, print }: PrintProps) {
       title={t('forms.job.finish.title', { id: job.id, printer: print.printer })}
       description={t('forms.job.finish.description', {
         file: job.file,
-        spool: formatSpools(reservationsOf(print)),
+        spool: formatSpools(reservationsOf(print)) || t('materials.unknownSpool'),
       })}
       submit={t('jobs.finish')}
       schema={jobFinish(print.materials)}
@@ -139,7 +139,10 @@ export function FailJob({ job, print }: PrintProps) {
   return (
     <CommandForm
       title={t('forms.job.fail.title', { id: job.id, printer: print.printer })}
-      description={t('forms.job.fail.description', { file: job.file, spool: formatSpools(print.materials) })}
+      description={t('forms.job.fail.description', {
+        file: job.file,
+        spool: formatSpools(print.materials) || t('materials.unknownSpool'),
+      })}
       submit={t('forms.job.fail.submit')}
       danger
       schema={jobFail(print.materials)}
@@ -175,7 +178,7 @@ export function ChangeSpool({ job, print }: PrintProps) {
       description={t('forms.job.changeSpool.description', {
         file: job.file,
         printer,
-        spool: formatSpools(materials),
+        spool: formatSpools(materials) || t('materials.unknownSpool'),
       })}
       submit={t('forms.job.changeSpool.submit')}
       schema={jobChangeSpool}

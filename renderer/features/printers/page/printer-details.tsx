@@ -19,7 +19,7 @@ export function PrinterDetails({ printer }: Readonly<{ printer: Printer }>) {
         <Detail name={t('printers.page.model')}>{model}</Detail>
         <Detail name={t('printers.page.group')}>{group === '' ? t('printers.filter.noGroup') : group}</Detail>
         <Detail name={t('printers.page.nozzles')}>{formatNozzles(translator, printer)}</Detail>
-        <ReportedDetails printer={printer.id} />
+        <ReportedDetails printer={printer} />
         <Detail name={t('printers.page.plate')}>{plate}</Detail>
         <Detail name={t('printers.page.volume')}>{formatBuildVolume(translator, printer)}</Detail>
         <Detail name={t('printers.page.slots')}>{number(slots)}</Detail>
@@ -33,13 +33,18 @@ export function PrinterDetails({ printer }: Readonly<{ printer: Printer }>) {
   );
 }
 
-/** What a connected printer says about itself now. */
-function ReportedDetails({ printer }: Readonly<{ printer: string }>) {
+/** What a connected printer says about itself now, or last said. */
+function ReportedDetails({
+  printer: { id: printer, nozzlesUm, connection },
+}: Readonly<{ printer: Printer }>) {
   const translator = useTranslator();
   const { t, fileSize } = translator;
-  const nozzles = useLive(({ statuses }) =>
-    formatReportedNozzles(translator, statuses.get(printer)?.nozzles ?? []),
-  );
+  const live = useLive(({ statuses }) => statuses.get(printer)?.nozzles);
+  const reported = live?.length ? live : (connection?.machine.nozzles ?? []);
+  const nozzles = formatReportedNozzles(translator, reported);
+  const differs =
+    nozzlesUm.length > 0 &&
+    reported.some(({ diameterUm }) => diameterUm !== null && !nozzlesUm.includes(diameterUm));
   const storage = useLive(({ statuses }) => {
     const { state, freeBytes = null } = statuses.get(printer)?.storage ?? {};
     if (state === 'ready' && freeBytes !== null)
@@ -48,7 +53,12 @@ function ReportedDetails({ printer }: Readonly<{ printer: string }>) {
   });
   return (
     <>
-      {nozzles !== '' && <Detail name={t('live.reported.nozzles')}>{nozzles}</Detail>}
+      {nozzles !== '' && (
+        <Detail name={t('live.reported.nozzles')}>
+          {nozzles}
+          {differs && <p className="printer-alert">{t('live.reported.differs')}</p>}
+        </Detail>
+      )}
       {storage !== undefined && <Detail name={t('live.reported.storage')}>{storage}</Detail>}
     </>
   );

@@ -52,6 +52,15 @@ const Command = z.looseObject({
   ams_mapping2: z.array(z.object({ ams_id: z.number(), slot_id: z.number() })).optional(),
 });
 type Command = z.output<typeof Command>;
+const FilamentSetting = z.object({
+  ams_id: z.int(),
+  tray_id: z.int(),
+  tray_info_idx: z.string(),
+  tray_type: z.string(),
+  tray_color: z.string().regex(/^[\dA-F]{8}$/),
+  nozzle_temp_min: z.int(),
+  nozzle_temp_max: z.int(),
+});
 const Request = z.object({ info: Command, pushing: Command, print: Command }).partial();
 
 /** A fault keeps its code if that is a `print_error` (0300-8008) or an HMS code (0300-0200-0001-0001). */
@@ -136,6 +145,7 @@ export class Firmware {
     if (command === 'pause') printer.pause();
     if (command === 'resume') printer.resume();
     if (command === 'stop') printer.cancel();
+    if (command === 'ams_filament_setting') return this.#setFilament(request) ? '' : 'fail';
     if (command !== 'project_file') return '';
 
     const file = url.replace(/^(ftp:\/\/|file:\/\/\/sdcard)\//, '');
@@ -158,6 +168,16 @@ export class Firmware {
     const result = begin();
     if (result === 'busy' && this.#options.model === 'A1 mini') printer.fail();
     return result === 'started' || result === 'ignored' ? '' : result;
+  }
+
+  #setFilament(request: Command): boolean {
+    const setting = FilamentSetting.safeParse(request).data;
+    if (setting === undefined) return false;
+    return this.#printer.describe(this.#hardware.slotAt(setting.ams_id, setting.tray_id), {
+      material: setting.tray_type,
+      colourHex: `#${setting.tray_color.slice(0, 6).toLowerCase()}`,
+      profileId: setting.tray_info_idx,
+    });
   }
 
   #version() {

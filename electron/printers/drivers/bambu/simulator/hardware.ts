@@ -78,6 +78,12 @@ export class Hardware {
     return this.#bays().map(({ extruder }) => extruder);
   }
 
+  /** The slot that `ams_filament_setting` names, or 0. A single holder has the tray id 254. */
+  slotAt(unit: number, tray: number): number {
+    const index = unit === MAIN_HOLDER && !this.#isDual ? tray - LEFT_HOLDER : tray;
+    return this.#bays().findIndex((bay) => bay.unit === unit && bay.index === index) + 1;
+  }
+
   /** Returns the slot of each tool, or null if the mapping names a tray that does not exist. */
   toolMap(
     useAms: boolean,
@@ -97,9 +103,9 @@ export class Hardware {
 
   /** The fields of a status that describe filament, nozzles and storage. */
   fields() {
-    const { slots, nozzles, feeding, settings, nozzle } = this.#printer;
+    const { nozzles, feeding, settings, nozzle } = this.#printer;
     const isOld = /^[AP]1/.test(this.#model);
-    const bays = this.#bays().map((bay, index) => ({ ...bay, spool: slots[index] }));
+    const bays = this.#bays().map((bay, index) => ({ ...bay, spool: this.#printer.described(index + 1) }));
     const inAms = bays.filter(({ bit }) => bit !== undefined);
     const now = bays[(feeding ?? 0) - 1];
     this.#lastInHt = bays.find(({ unit }) => unit === AMS_HT)?.spool ?? this.#lastInHt;

@@ -6,6 +6,7 @@ import { Text, orNull } from '../../fields.ts';
 import {
   type FindChanger,
   Flag,
+  SAFE_NAME,
   SpoolmanTag,
   hexOf,
   listOf,
@@ -16,8 +17,6 @@ import {
 
 const LANE_OBJECT = /^AFC_(?:stepper|\w*lane) (.+)$/s;
 const BYPASS_SENSOR = /^filament_switch_sensor (?:virtual_)?bypass$/;
-/** A lane's name goes into G-code, so it may contain nothing that ends a parameter or a line. */
-const SAFE_NAME = /^[\p{L}\p{N}_.-]+$/u;
 /** An error outlasts its print, and the next start clears it. */
 const AT_REST = [null, 'Initialized', 'Idle', 'Error'];
 
@@ -101,6 +100,12 @@ export const findAfc: FindChanger = (klipper) => {
               throw new DriverError('refused', `T${tool} and T${other.tool} cannot share ${name}`);
             return `SET_MAP LANE=${name} MAP=T${tool}`;
           }),
+        describe({ slot, material, colourHex }) {
+          const name = lanes[slot - 1]?.name ?? '';
+          if (!SAFE_NAME.test(name)) return [];
+          const colour = colourHex === null ? [] : [`SET_COLOR LANE=${name} COLOR=${colourHex.slice(1)}`];
+          return [`SET_MATERIAL LANE=${name} MATERIAL=${material}`, ...colour];
+        },
         slotOf(tool) {
           const slots = lanes.flatMap(({ map }, index) => (map.includes(`T${tool}`) ? [index + 1] : []));
           return slots.length === 1 ? (slots[0] ?? null) : null;

@@ -6,7 +6,7 @@ import {
   type Tray,
   unknownTray,
 } from '../../../../../shared/contract/printer-status.ts';
-import type { StartRequest } from '../../driver.ts';
+import type { StartRequest, TraySetting } from '../../driver.ts';
 import { orNull } from '../../fields.ts';
 import type { RawStatus } from '../messages.ts';
 
@@ -24,6 +24,8 @@ export type ChangerState = Readonly<{
   fault: PrinterFault | null;
   /** The G-code that sets a map of existing slots other than a bypass. Throws a `DriverError` if there is none. */
   commands: (map: ToolMap) => string[];
+  /** The G-code that describes the filament in one of its own slots, if it can be told. */
+  describe?: (setting: TraySetting) => string[];
   /** The slot that the map gives a tool, or null if that is not known. */
   slotOf: (tool: number) => number | null;
 }>;
@@ -45,6 +47,9 @@ export type Klipper = Readonly<{
 
 /** Returns null if the printer does not have this changer. */
 export type FindChanger = (klipper: Klipper) => Changer | null | Promise<Changer | null>;
+
+/** A name that goes into G-code may contain nothing that ends a parameter or a line. */
+export const SAFE_NAME = /^[\p{L}\p{N}_.-]+$/u;
 
 export const Flag = orNull(z.union([z.boolean(), z.number().transform((value) => value !== 0)]));
 export const Integer = orNull(z.int());

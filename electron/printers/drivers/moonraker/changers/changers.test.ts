@@ -180,3 +180,17 @@ describe('without a changer', () => {
     await expect.poll(() => reports.at(-1)).toMatchObject({ nozzles: [{ diameterUm: 800 }], trays: [] });
   });
 });
+
+it.each(['happy-hare', 'afc'])(
+  'tells %s what a slot holds, and sends no name that could be G-code',
+  async (changer) => {
+    const { driver, equipment } = await connected(changer);
+    const setting = { slot: 3, material: 'ASA-CF', colourHex: '#00aa11', nozzleC: 260 };
+    await expect(driver.setTray?.({ ...setting, material: 'PLA\nG28' })).rejects.toMatchObject({
+      code: 'refused',
+    });
+    expect(equipment.received).toEqual([]);
+    await driver.setTray?.(setting);
+    expect((await driver.status()).trays[2]).toMatchObject({ material: 'ASA-CF', colourHex: '#00aa11' });
+  },
+);

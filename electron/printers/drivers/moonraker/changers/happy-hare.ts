@@ -85,6 +85,10 @@ export const findHappyHare: FindChanger = (klipper) => {
           // Otherwise the start macro replaces the map. This lasts for one print.
           ...(automaps ? ['MMU_SLICER_TOOL_MAP SKIP_AUTOMAP=1'] : []),
         ],
+        // Leaving `TEMP` out would reset the gate's temperature. 0 keeps it.
+        describe: ({ slot, material, colourHex: hex, nozzleC }) => [
+          `MMU_GATE_MAP GATE=${slot - 1} MATERIAL=${material} COLOR=${hex?.slice(1) ?? '""'} TEMP=${nozzleC ?? 0} QUIET=1`,
+        ],
         slotOf(tool) {
           const gate = mmu.ttg_map[tool] ?? null;
           return gate === null ? null : gate + 1;

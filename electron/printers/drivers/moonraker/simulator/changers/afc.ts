@@ -49,6 +49,10 @@ export function afc(machine: Machine): SimulatedChanger {
       };
     },
     commands: {
+      SET_MATERIAL: ({ LANE = '', MATERIAL = '' }) =>
+        void printer.describe(lanes.indexOf(LANE) + 1, { material: MATERIAL }),
+      SET_COLOR: ({ LANE = '', COLOR = '' }) =>
+        void printer.describe(lanes.indexOf(LANE) + 1, { colourHex: `#${COLOR}` }),
       SET_MAP({ LANE = '', MAP = '' }) {
         const gate = lanes.indexOf(LANE);
         if (gate < 0) throw new CommandError(`The value '${LANE}' is not valid for LANE`);

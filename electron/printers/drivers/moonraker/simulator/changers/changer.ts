@@ -41,7 +41,7 @@ export const gateOf = ({ toolMap }: Machine, tool: number) => (toolMap()[tool] ?
 export const spoolIn = ({ slots }: SimulatedPrinter, gate: number): Spool | null => slots[gate] ?? null;
 
 export const describedSpool = ({ printer, settings }: Machine, gate: number): Spool | null =>
-  settings.described ? spoolIn(printer, gate) : null;
+  settings.described ? printer.described(gate + 1) : null;
 
 /** A spool's tag may be `spoolman:` and an id. */
 export const spoolmanId = (spool: Spool | null) =>

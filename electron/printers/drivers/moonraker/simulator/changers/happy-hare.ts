@@ -43,6 +43,11 @@ export function happyHare(machine: Machine): SimulatedChanger {
       };
     },
     commands: {
+      MMU_GATE_MAP(params) {
+        const { MATERIAL = '', COLOR = '' } = params;
+        const slot = integer(params, 'GATE', gates.length - 1) + 1;
+        printer.describe(slot, { material: MATERIAL.toUpperCase(), colourHex: `#${COLOR.toLowerCase()}` });
+      },
       MMU_TTG_MAP(params) {
         if (!settings.enabled) return;
         const gate = integer(params, 'GATE', gates.length - 1);

@@ -1,0 +1,64 @@
+/** Command handlers that say which spool a slot holds. */
+import { z } from 'zod';
+import { colourName } from '../filaments/matching.ts';
+import { familyOf } from '../filaments/materials.ts';
+import { accept, ById, command, edit, notFound, refuse } from '../handler.ts';
+import { PositiveMg, Slots } from '../quantities.ts';
+import { confirmSpool, createSpool, placeSpool } from '../spools/handlers.ts';
+import { byId, Id } from '../text.ts';
+import { reportedContent } from './slot-states.ts';
+
+const USUAL_SPOOL_MG = 1_000_000;
+
+export const linkSpool = command(
+  {
+    permission: 'filament.manage',
+    summary:
+      'Confirm that a slot holds this spool, whatever the printer reports. It replaces the slot’s spool.',
+    sets: ['spools.doubt'],
+  },
+  ById.extend({ printer: Id, slot: Slots.default(1) }),
+  (draft, { id, printer, slot }) => {
+    const placed = placeSpool(draft, { id, printer, slot, location: '', replace: true });
+    return placed.ok ? confirmSpool(draft, id) : placed;
+  },
+);
+
+export const addSpoolFromTray = command(
+  {
+    permission: 'filament.manage',
+    summary: 'Add a spool of the filament that the printer reports in a slot, and link it to that slot.',
+    batchable: false,
+  },
+  ById.extend({ slot: Slots.default(1), totalMg: PositiveMg.optional() }),
+  (draft, { id: printer, slot, totalMg }, meta) => {
+    const record = draft.get('printers', printer);
+    if (record === undefined) return notFound('printers', printer);
+    const tray = record.connection?.machine.trays.find((one) => one.slot === slot);
+    const { material = null, hex = null } = reportedContent(tray) ?? {};
+    const [known] = [...draft.all('filaments')]
+      .filter((one) => !one.retired && one.hex === hex && familyOf(one) === material)
+      .sort((a, b) => byId(a.id, b.id));
+    const weightMg = totalMg ?? known?.netMg ?? USUAL_SPOOL_MG;
+    const body = createSpool.schema.safeParse({
+      filament: known ? { id: known.id } : { product: { material, colour: hex && colourName(hex), hex } },
+      totalMg: weightMg,
+      remainingMg: weightMg,
+    }).data;
+    if (body === undefined || hex === null)
+      return refuse({ code: 'trayUndescribed', params: { printer, slot } });
+    const created = createSpool.handle(draft, body, meta);
+    return created.ok ? linkSpool.handle(draft, { id: created.id, printer, slot }, meta) : created;
+  },
+);
+
+/** The owner has told the printer what a slot holds, or has given up. */
+export const recordTraySet = command(
+  { permission: null },
+  z.object({ spool: Id, printer: Id, slot: Slots }),
+  (draft, body) => {
+    const spool = draft.get('spools', body.spool);
+    if (spool?.printer !== body.printer || spool.slot !== body.slot) return accept(body.spool);
+    return edit(draft, 'spools', spool.id, { link: { ...spool.link, setsTray: false } });
+  },
+);

@@ -1,0 +1,144 @@
+/** Keeps the links between spools and slots in step with what a printer reports. See docs/development/printers.md. */
+import { edit } from '../handler.ts';
+import type { Spool } from '../model.ts';
+import { adoptSpools, continueOn, renumberPrint } from '../prints/adoption.ts';
+import { NO_LINK } from '../spools/schema.ts';
+import type { Draft } from '../state/draft.ts';
+import { byId, type Id } from '../text.ts';
+import { editConnection } from './connected.ts';
+import type { TrayFacts } from './machine.ts';
+import { descriptionOf, disagrees, reportedContent, rfidOf } from './slot-states.ts';
+import {
+  forgetVacated,
+  load,
+  relocate,
+  spoolIn,
+  spoolWithTag,
+  teachTag,
+  trayOf,
+  unload,
+  withFilament,
+} from './slots.ts';
+
+/** `before` is the same tray in the previous report, which may have given it another number. */
+type TrayChange = Readonly<{ before: TrayFacts | undefined; tray: TrayFacts }>;
+
+/**
+ * Call once the printer's new trays are stored. Only a change counts, so a printer that was off and still reports an old
+ * tag cannot take a spool back.
+ */
+export function followTrays(draft: Draft, printer: Id, previous: readonly TrayFacts[]): void {
+  const { trays = [] } = draft.get('printers', printer)?.connection?.machine ?? {};
+  followLabels(draft, printer, previous, trays);
+  const changes = trays
+    .map((tray): TrayChange => ({ before: previous.find(({ label }) => label === tray.label), tray }))
+    .filter(
+      ({ before, tray }) => before?.loaded !== tray.loaded || descriptionOf(before) !== descriptionOf(tray),
+    );
+  const found = new Set<Id>();
+  for (const { tray } of changes) followTag(draft, printer, tray, found);
+  for (const change of changes) {
+    forgetVacated(draft, printer, change.tray);
+    const spool = spoolIn(draft, printer, change.tray.slot);
+    if (spool !== undefined && !found.has(spool.id)) review(draft, spool, change);
+    const tag = change.before?.tag ?? null;
+    if (tag !== null && !trays.some((tray) => tray.tag === tag)) askAgainFor(draft, tag);
+  }
+  adoptSpools(draft, printer);
+}
+
+/** Adding or removing a unit renumbers the slots after it. */
+function followLabels(
+  draft: Draft,
+  printer: Id,
+  previous: readonly TrayFacts[],
+  trays: readonly TrayFacts[],
+) {
+  const numbers = new Map<number, number>();
+  for (const { label, slot } of previous) {
+    const now = trays.find((tray) => tray.label === label)?.slot;
+    if (now !== undefined && now !== slot) numbers.set(slot, now);
+  }
+  if (numbers.size === 0) return;
+  for (const slot of numbers.values())
+    if (!numbers.has(slot)) unload(draft, spoolIn(draft, printer, slot)?.id ?? '', '');
+  relocate(draft, printer, numbers);
+  renumberPrint(draft, printer, numbers);
+}
+
+/** Links the spool that a tray's tag names, and adds it to `found`. */
+function followTag(draft: Draft, printer: Id, tray: TrayFacts, found: Set<Id>): void {
+  const spool = spoolWithTag(draft, tray);
+  if (spool === undefined || found.has(spool.id)) return;
+  const isLinked = spool.printer === printer && spool.slot === tray.slot;
+  if (!isLinked) {
+    // It cannot have left a printer that is printing from it and still reads its tag.
+    if (spool.printingMg > 0 && trayOf(draft, spool)?.tag === tray.tag) return;
+    const occupant = spoolIn(draft, printer, tray.slot);
+    if (occupant !== undefined) continueOn(draft, occupant, spool.id);
+    unload(draft, occupant?.id ?? '', '');
+    load(draft, spool.id, printer, tray.slot);
+  }
+  const link = { ...NO_LINK, accepted: spool.link.accepted };
+  // A changer copies its description from the record, so that cannot confirm an edit of the record.
+  const isEdited = isLinked && spool.doubt === 'edited' && rfidOf(tray) === null;
+  edit(draft, 'spools', spool.id, { link, doubt: isEdited ? 'edited' : null });
+  found.add(spool.id);
+}
+
+/** Judges the link of a tray that has changed, and that has no tag of the linked spool. */
+function review(draft: Draft, spool: Spool, { before, tray }: TrayChange): void {
+  const { id, link, doubt } = spool;
+  const latch = () =>
+    edit(draft, 'spools', id, {
+      doubt: doubt ?? 'changed',
+      link: { ...NO_LINK, accepted: spool.tag === '' ? null : link.accepted },
+    });
+  if (tray.loaded === false) {
+    // A holder's sensor may sit behind the extruder.
+    if (link.expected || tray.external || before?.loaded !== true) return;
+    // Its tag will find it again.
+    if (spool.printingMg === 0 && spoolWithTag(draft, before)?.id === id) unload(draft, id, '');
+    else latch();
+    return;
+  }
+  const linked = withFilament(draft, id);
+  if (linked === undefined) return;
+  const isNewTag = before !== undefined && before.tag !== tray.tag;
+  const hasArrived = link.expected && (before?.loaded === false || isNewTag);
+  const isDescribed = reportedContent(tray) !== null;
+  const agrees = !disagrees(tray, linked);
+  // An AMS notices filament some seconds before it has read the tag.
+  const isReplaced =
+    isNewTag && (before.tag !== null || (rfidOf(tray) !== null && reportedContent(before) !== null));
+  const hasTurned = before !== undefined && !disagrees(before, linked) && !agrees;
+  if (spoolWithTag(draft, tray) !== undefined || (!hasArrived && (isReplaced || hasTurned))) {
+    latch();
+    return;
+  }
+  const settled = hasArrived && doubt === 'changed' ? null : doubt;
+  edit(draft, 'spools', id, {
+    doubt: settled,
+    link: {
+      expected: link.expected && !(hasArrived && agrees),
+      // Whoever has described the tray since the load has the last word.
+      setsTray: !isDescribed && tray.tag === null && (link.setsTray || hasArrived),
+      accepted:
+        isDescribed && spool.tag === '' && link.accepted !== descriptionOf(tray) ? null : link.accepted,
+    },
+  });
+  if (agrees && settled === null) teachTag(draft, id, tray);
+}
+
+/**
+ * A tag has left one printer, and another reported it earlier. That report was stale, unless the spool has gone back.
+ * Forgetting the tag makes it news if the printer reports it again.
+ */
+function askAgainFor(draft: Draft, tag: string): void {
+  for (const { id, connection, loaded } of [...draft.all('printers')].sort((a, b) => byId(a.id, b.id))) {
+    const isUnlinked = (tray: TrayFacts) => tray.tag === tag && (loaded[tray.slot - 1] ?? null) === null;
+    if (connection?.machine.trays.some(isUnlinked) !== true) continue;
+    const trays = connection.machine.trays.map((tray) => (isUnlinked(tray) ? { ...tray, tag: null } : tray));
+    editConnection(draft, id, { machine: { ...connection.machine, trays } });
+  }
+}

@@ -1,0 +1,48 @@
+/** Keeps a running print's materials in step with the links of its printer's slots. */
+import type { Print, PrintMaterial, Spool } from '../model.ts';
+import { slotsIn } from '../printers/slots.ts';
+import { freeOn } from '../spools/schema.ts';
+import { setMaterials } from '../spools/weighing.ts';
+import type { Draft } from '../state/draft.ts';
+import type { Id } from '../text.ts';
+
+const printOn = (draft: Draft, printer: Id | null): Print | undefined =>
+  draft.get('prints', draft.get('printers', printer ?? '')?.print ?? '');
+
+function editMaterials(draft: Draft, printer: Id | null, change: (material: PrintMaterial) => PrintMaterial) {
+  const print = printOn(draft, printer);
+  const materials = print?.materials.map(change) ?? [];
+  if (print && materials.some((one, index) => one !== print.materials[index]))
+    setMaterials(draft, print, materials);
+}
+
+/** A material that has no spool takes the one that is now known to be in its slot. */
+export function adoptSpools(draft: Draft, printer: Id): void {
+  for (const { tool, spool, slot, weightMg } of printOn(draft, printer)?.materials ?? []) {
+    const state = spool === '' ? slotsIn(draft, printer)[(slot ?? 0) - 1] : undefined;
+    if (state?.linked === undefined || state.inDoubt) continue;
+    const adopted = state.linked.spool;
+    const plannedMg = Math.min(weightMg, Math.max(0, freeOn(adopted)));
+    editMaterials(draft, printer, (one) =>
+      one.tool === tool ? { ...one, spool: adopted.id, plannedMg } : one,
+    );
+  }
+}
+
+/** Call before `next` takes the slot of a spool that has run out. The old spool is still charged all that it had. */
+export function continueOn(draft: Draft, old: Spool, next: Id): void {
+  editMaterials(draft, old.printer, (material) => {
+    const spools = [material, ...material.next].map(({ spool }) => spool);
+    return spools.includes(old.id) && !spools.includes(next)
+      ? { ...material, next: [...material.next, { spool: next, plannedMg: 0 }] }
+      : material;
+  });
+}
+
+/** @param numbers the new number of each slot that has one */
+export function renumberPrint(draft: Draft, printer: Id, numbers: ReadonlyMap<number, number>): void {
+  editMaterials(draft, printer, (material) => {
+    const slot = numbers.get(material.slot ?? 0);
+    return slot === undefined ? material : { ...material, slot };
+  });
+}
