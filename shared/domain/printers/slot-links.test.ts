@@ -288,6 +288,7 @@ it('holds up only the jobs that might use a slot which has yet to settle', () =>
       nozzles: [],
       state: 'idle' as const,
       problem: null,
+      faults: [],
       storage: null,
       temperatures: [],
     };

@@ -1,4 +1,4 @@
-/** Keeps the links between spools and slots in step with what a printer reports. See docs/development/printers.md. */
+/** Keeps the links between spools and slots in step with what a printer reports. See docs/development/preflight.md. */
 import { edit } from '../handler.ts';
 import type { Spool } from '../model.ts';
 import { adoptSpools, continueOn, renumberPrint } from '../prints/adoption.ts';
