@@ -15,7 +15,7 @@ import { readNotices } from './recovery/notice.ts';
 import { readBootstrapRecord } from '../cluster/replica/read-bootstrap.ts';
 import { assertSupportedEntries } from '../cluster/replica/state-machine/envelope.ts';
 import type { Keychain } from '../platform/keychain.ts';
-import { openJournal } from '../printers/journal-file.ts';
+import { openControlJournal, openJournal } from '../printers/journal-file.ts';
 import { KeyFiles } from '../cluster/secrets/key-files.ts';
 import { storagePaths } from '../cluster/storage/paths.ts';
 import { openStorage } from '../cluster/storage/open.ts';
@@ -66,7 +66,9 @@ export async function startMember(
       sync: await SyncTracker.open(recordsDir(directory), log),
       knownBoots: await openKnownBoots(directory, log),
       divergences: await DivergenceReporter.open(directory),
-      journal: await openJournal(directory, log),
+      openJournal: (now) => openJournal(directory, log, now),
+      controls: await openControlJournal(directory, log),
+      trustsClock: process.env.PRINTRAFT_TRUST_CLOCK === '1',
       shopKeys: new KeyFiles(shopKeysDir(directory), options.keychain, log),
       flushWrites: () => pendingWrite,
     });

@@ -1,7 +1,11 @@
 /** Composes storage, transport, replica and services into a running workstation. Independent of Electron. */
 import { randomBytes } from 'node:crypto';
 import type { HealthWarning, Health } from '../../shared/contract/health.ts';
+import { DONE } from '../../shared/contract/membership.ts';
+import type { CommandInput, InternalCommand } from '../../shared/domain/commands.ts';
+import { NO_PARAMS, refuse } from '../../shared/domain/handler.ts';
 import { systemTimeZone } from '../../shared/i18n/zoned-time.ts';
+import { ShopClock } from './clock/shop-clock.ts';
 import { computeHealth, observeSync } from './health.ts';
 import { ServiceList } from './service-list.ts';
 import type { SyncTracker } from './sync-tracker.ts';
@@ -13,6 +17,7 @@ import type { DivergenceReporter } from './data-dir/diverged-exports.ts';
 import type { StoredBoots } from './data-dir/known-boots.ts';
 import type { Discovery } from '../cluster/discovery/types.ts';
 import { DRIVERS } from '../printers/drivers/drivers.ts';
+import type { ControlJournal } from '../printers/control-journal.ts';
 import type { Journal } from '../printers/journal.ts';
 import { checkLiveStart } from '../printers/live-preflight.ts';
 import { PrinterService } from '../printers/service.ts';
@@ -41,6 +46,7 @@ import { initialRoster } from '../cluster/replica/state-machine/initial-roster.t
 import { initialConfiguration, restoreOrBootstrap } from './bootstrap-log.ts';
 import type { RestoredState } from '../cluster/raft/types.ts';
 import { Replica } from '../cluster/replica/replica.ts';
+import { systemClock } from '../cluster/replica/timestamper.ts';
 import { parseWire } from '../cluster/replica/wire.ts';
 import type { KeyFiles } from '../cluster/secrets/key-files.ts';
 import { SecretStore } from '../cluster/secrets/secret-store.ts';
@@ -114,8 +120,11 @@ type WorkstationOptions = Readonly<{
   notices: Notices;
   knownBoots: StoredBoots;
   divergences: DivergenceReporter;
-  /** Print endings that were seen but not committed yet. */
-  journal: Journal;
+  /** Opens the print endings that were seen but not committed yet. */
+  openJournal: (now: () => number) => Promise<Journal>;
+  controls: ControlJournal;
+  /** Skips the checks of this computer's clock. The demo sets it back to make up a history. */
+  trustsClock: boolean;
   /** Resolves once the caller's pending writes for this member are durable. `stop` waits for it. */
   flushWrites: () => Promise<void>;
 }> &
@@ -145,13 +154,19 @@ const DRAIN_TIMEOUT_MS = 1_500;
  */
 export async function startWorkstation(options: WorkstationOptions): Promise<RunningWorkstation> {
   const restored = await restoreOrBootstrap(options.storage, options.bootstrap, options.joined !== null);
+  const journal = await options.openJournal(() => core.clock.now());
   const services = new ServiceList();
   const watch = addWatchers(services);
-  const core = addCore(services, options, restored);
+  const core: Core = addCore(services, options, restored);
   const { replica, membership, recovery, barrier } = core;
   const health = addHealth(services, options, core);
   const watchHealth = addHealthListeners(services, health);
-  const { library, replicator, secrets, printers, notifications } = addFeatures(services, options, core);
+  const { library, replicator, secrets, printers, notifications } = addFeatures(
+    services,
+    options,
+    core,
+    journal,
+  );
   const restart = services.add(createRollingRestart(options.node, core, printers, health));
 
   const { removals, sync, knownBoots } = options;
@@ -161,7 +176,10 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
       [{ stop: () => membership.drain(DRAIN_TIMEOUT_MS) }],
       [replicator, library, membership, { stop: () => replica.stop() }],
       [secrets, ...[removals, sync, knownBoots].map((file) => ({ stop: () => file.flush() }))],
-      [{ stop: () => options.journal.saved() }, { stop: options.flushWrites }],
+      [
+        ...[journal, options.controls].map((file) => ({ stop: () => file.saved() })),
+        { stop: options.flushWrites },
+      ],
       [{ stop: () => core.wasRemoved() && options.shopKeys.erase() }],
     ]);
 
@@ -180,15 +198,23 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     peerAddress,
     backupSource: { state: () => replica.state, barrier, library, shopKey: (id) => secrets.obtainKey(id) },
     execute: async (command, meta) =>
-      checkLiveStart(replica.shop, printers.statuses(), command) ?? core.submit(command, meta),
+      recovery.isSuperseded && startsPrint(command)
+        ? refuse({ code: 'superseded', params: NO_PARAMS })
+        : (checkLiveStart(replica.shop, printers.statuses(), command) ?? core.submit(command, meta)),
     library,
     printers,
     setSecret: (...args) => secrets.set(...args),
     manageChannels: (...args) => notifications.manage(...args),
     resultsByKeyPrefix: (prefix) => replica.resultsByKeyPrefix(prefix),
-    manage: async (action, operator, principal) =>
-      (await recovery.manage(action, { operator, principal })) ??
-      membership.manage(action, { operator, principal }),
+    async manage(action, operator, principal) {
+      const author = { operator, principal };
+      if (action.action !== 'confirmClock')
+        return (await recovery.manage(action, author)) ?? membership.manage(action, author);
+      core.clock.confirm();
+      // The entry carries the confirmed time, so the log no longer contradicts it after a restart.
+      await core.submit({ type: 'clock.confirm' }, author);
+      return DONE;
+    },
     prepareRestart: (request) => restart.prepare(request),
     sleep() {
       printers.suspend();
@@ -212,6 +238,9 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     stop,
   };
 }
+
+const startsPrint = (command: CommandInput | InternalCommand) =>
+  (command.type === 'batch' ? command.commands : [command]).some(({ type }) => type === 'job.start');
 
 /** Passes changes on to clients. Returns the function that subscribes one. */
 function addWatchers(services: ServiceList): Workstation['watch'] {
@@ -258,7 +287,7 @@ function addHealthListeners(services: ServiceList, health: () => Health): Workst
 
 type Core = ReturnType<typeof addCore>;
 
-/** The transport, the replica, and the two services that they cannot run without. */
+/** The transport, the replica, and the services that they cannot run without. */
 function addCore(services: ServiceList, options: WorkstationOptions, restored: RestoredState) {
   const onChange = () => services.emit('statusChanged');
   // The transport calls this before the membership service exists.
@@ -269,7 +298,16 @@ function addCore(services: ServiceList, options: WorkstationOptions, restored: R
     () => isQuitting(),
   );
   const { transport, roster, trusted } = network;
-  const { replica, replayed } = createReplica(services, options, restored, network);
+  const { replica, replayed } = createReplica(services, options, restored, network, () => clock.now());
+  const clock: ShopClock = services.add(
+    new ShopClock({
+      self: options.node,
+      clock: systemClock,
+      peerClocks: () => replica.peerClocks,
+      logTime: () => replica.logTime,
+      isTrusted: options.trustsClock,
+    }),
+  );
   const submit = <C extends LogInput>(command: C, context?: WriteContext) =>
     withApiErrors(() => replica.submit(command, context));
   const barrier = () => withApiErrors(() => replica.barrier());
@@ -284,6 +322,7 @@ function addCore(services: ServiceList, options: WorkstationOptions, restored: R
       channel: transport.channel('membership'),
       submit,
       onChange,
+      hasWrongClock: (id) => clock.isWrong(id),
       answerOther: (socket, value) => recovery.notices.answer(socket, value),
       onEnded: (reason) => {
         wasRemoved ||= reason === 'removed';
@@ -297,6 +336,7 @@ function addCore(services: ServiceList, options: WorkstationOptions, restored: R
       ...options,
       replica,
       trusted,
+      now: () => clock.now(),
       peers: () => membership.peers(),
       connected: () => transport.connected(),
       channel: transport.channel('recovery'),
@@ -307,6 +347,7 @@ function addCore(services: ServiceList, options: WorkstationOptions, restored: R
     ...network,
     replica,
     replayed,
+    clock,
     submit,
     barrier,
     membership,
@@ -369,6 +410,7 @@ function createReplica(
   options: WorkstationOptions,
   restored: RestoredState,
   { transport, roster, setRoster }: ReturnType<typeof createNetwork>,
+  timestamp: () => number,
 ) {
   let endReplay: () => void = () => undefined;
   const replayed = new Promise<void>((resolve) => (endReplay = resolve));
@@ -380,6 +422,7 @@ function createReplica(
     restored,
     fallbackConfiguration: initialConfiguration(options.bootstrap),
     transport,
+    timestamp,
     timeZone: systemTimeZone,
     metrics: options.metrics,
     on: {
@@ -417,7 +460,7 @@ function createReplica(
 /** Tracks what only health reports need. Returns the function that computes one. */
 function addHealth(services: ServiceList, options: WorkstationOptions, core: Core): () => Health {
   const { node, sync, divergences } = options;
-  const { replica, membership, recovery, ownName } = core;
+  const { replica, membership, recovery, clock, ownName } = core;
   const storedCommit = replica.core.commit;
   const handshakes = new Map<string, { http: Address | null }>([[node, { http: options.http }]]);
   services.add({
@@ -450,7 +493,12 @@ function addHealth(services: ServiceList, options: WorkstationOptions, core: Cor
       membership: membership.membership(),
       handshakes,
       addresses: membership.addresses,
-      warnings: [...recovery.warnings(), ...options.warnings(), ...membership.warnings()],
+      warnings: [
+        ...recovery.warnings(),
+        ...clock.warnings(status.core.leader, (id) => findMember(roster, id)?.name ?? id),
+        ...options.warnings(),
+        ...membership.warnings(),
+      ],
       latencies: options.metrics.recentLatencies(),
       residentBytes: residentBytes(),
     });
@@ -460,7 +508,8 @@ function addHealth(services: ServiceList, options: WorkstationOptions, core: Cor
 function addFeatures(
   services: ServiceList,
   options: WorkstationOptions,
-  { transport, replica, submit, barrier }: Core,
+  { transport, replica, submit, barrier, clock, recovery }: Core,
+  journal: Journal,
 ) {
   const { node: self, log } = options;
   const loopbackOnly = options.noAuth === true;
@@ -489,7 +538,10 @@ function addFeatures(
       ...common,
       channel: transport.channel('printers'),
       library,
-      journal: options.journal,
+      journal,
+      controls: options.controls,
+      clock,
+      isSuperseded: () => recovery.isSuperseded,
       drivers: DRIVERS,
       discover: () => discovery.search(),
       readSecret: (name) => secrets.read(name),

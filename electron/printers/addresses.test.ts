@@ -7,6 +7,7 @@ import { testLogger } from '../platform/logging/testing/test-logger.ts';
 import { createSolo } from '../test/support/solo.ts';
 import { DRIVERS } from './drivers/drivers.ts';
 import { serveMoonraker } from './drivers/moonraker/simulator/moonraker.ts';
+import { ControlJournal } from './control-journal.ts';
 import { Journal } from './journal.ts';
 import { PrinterService } from './service.ts';
 import {
@@ -31,6 +32,8 @@ function setUp({ expect, onTestFinished }: TestContext) {
     barrier: () => Promise.resolve(),
     library: { openContent: unused, openGcode: unused },
     journal: new Journal([], unused, Date.now),
+    controls: new ControlJournal([], () => Promise.resolve()),
+    clock: { now: () => Date.now(), isPlausible: true },
     drivers: new Map(
       [...DRIVERS].map(([kind, { manifest, connect }]) => [
         kind,

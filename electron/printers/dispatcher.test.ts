@@ -9,7 +9,7 @@ let farm: LoopFixture;
 let leader: Dispatcher | null;
 let observer: Observer;
 
-function elect() {
+function elect(halt: 'clock' | null = null) {
   observer = new Observer({
     shop: () => farm.shop,
     submit: (command) => Promise.resolve(farm.shop.try(command)),
@@ -26,6 +26,7 @@ function elect() {
     isLeader: () => true,
     statuses: printers.statuses(),
     now: () => farm.machine.now,
+    halt: () => halt,
     onError: (cause) => {
       throw cause;
     },
@@ -68,6 +69,15 @@ it.each([
   await wait(20);
   await loadSpool();
   expect(farm.summary.starts).toBe(starts);
+});
+
+it('dispatches nothing while its clock is implausible', async () => {
+  elect('clock');
+  await loadSpool();
+  expect(farm.summary.starts).toBe(0);
+  elect();
+  await wait(5);
+  expect(farm.summary.starts).toBe(1);
 });
 
 it('keeps the confirmation through a slow upload', async () => {

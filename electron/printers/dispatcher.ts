@@ -10,6 +10,7 @@ export type DispatcherPorts = ShopAccess &
     statuses: PlanInput['statuses'];
     /** Epoch ms. */
     now: () => number;
+    halt?: () => PlanInput['halt'];
     onError: (cause: unknown) => void;
   }>;
 
@@ -34,8 +35,8 @@ export class Dispatcher {
   }
 
   #input(): PlanInput {
-    const { shop, statuses, now } = this.#ports;
-    return { shop: shop(), statuses, now: now() };
+    const { shop, statuses, now, halt } = this.#ports;
+    return { shop: shop(), statuses, now: now(), halt: halt?.() };
   }
 
   async #dispatch(): Promise<void> {

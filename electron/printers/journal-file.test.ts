@@ -9,7 +9,7 @@ it('replaces a damaged journal, and keeps endings across a restart', async () =>
   onTestFinished(() => rm(directory, { recursive: true, force: true }));
   await writeFile(join(directory, 'print-endings.json'), '{"version":');
   const log = { warn: vi.fn() };
-  const journal = await openJournal(directory, log);
+  const journal = await openJournal(directory, log, Date.now);
   journal.add({
     print: 'P-1',
     fileName: 'a.gcode',
@@ -19,6 +19,6 @@ it('replaces a damaged journal, and keeps endings across a restart', async () =>
     run: null,
   });
   await journal.saved();
-  expect((await openJournal(directory, log)).has('a.gcode')).toBe(true);
+  expect((await openJournal(directory, log, Date.now)).has('a.gcode')).toBe(true);
   expect(log.warn).toHaveBeenCalledOnce();
 });

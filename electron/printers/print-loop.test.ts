@@ -381,6 +381,36 @@ describe('starting', () => {
   });
 });
 
+describe('a superseded shop', () => {
+  function setUp() {
+    const [farm, shop] = [new LoopFixture(), { isSuperseded: false }];
+    farm.boot('a', { isSuperseded: () => shop.isSuperseded });
+    return { farm, supersede: () => (shop.isSuperseded = true) };
+  }
+
+  it.each(['upload', 'starting'] as const)('sends no start if it finds out after %s', async (call) => {
+    const { farm, supersede } = setUp();
+    const resume = farm.hold(call, 'after');
+    await farm.start();
+    supersede();
+    resume();
+    await farm.wait(30);
+    expect(farm.summary).toMatchObject({ job: 'Queued', reason: 'superseded', starts: 0 });
+    // The other shop may have taken over the upload.
+    if (call === 'upload') expect(farm.calls).not.toContain('remove');
+  });
+
+  it('still cancels a print', async () => {
+    const { farm, supersede } = setUp();
+    await farm.start();
+    supersede();
+    const print = farm.shop.prints.get(farm.shop.printers.get('P')?.print ?? '');
+    farm.shop.do({ type: 'job.stop', id: print?.job ?? '' });
+    await farm.wait(5);
+    expect(farm.calls).toContain('cancel');
+  });
+});
+
 describe('cancelling', () => {
   it.each([
     ['upload', 'before', []],

@@ -52,6 +52,8 @@ export type LoopPorts = ShopAccess &
     mustWaitForHost?: () => boolean;
     /** See `Observer.unobservedMs`. */
     unobservedMs?: () => number;
+    /** Whether the shop goes on elsewhere, and may be using this printer. */
+    isSuperseded?: () => boolean;
     /** Monotonic ms. */
     now: () => number;
     /** From 0 to 1, then null when the upload is over. */
@@ -192,7 +194,8 @@ export class PrintLoop {
     const settings = settingsOf(shop);
     const { printerControl } = settings;
     const revocation = print && revocationOf(printer, print, settings);
-    if (!printerControl || revocation !== null) this.#upload?.abort();
+    const isSuperseded = this.#ports.isSuperseded?.() ?? false;
+    if (!printerControl || isSuperseded || revocation !== null) this.#upload?.abort();
     const unobservedMs = () => this.#ports.unobservedMs?.() ?? 0;
     if (this.#driver !== null)
       this.#restarts.observe(this.#report, this.#driver.uptime?.() ?? null, now, unobservedMs);
@@ -224,6 +227,7 @@ export class PrintLoop {
       isRecorded: latestRun?.number === this.#recordedRun,
       hasEnding: attempt !== null && journal.has(attempt.fileName),
       failedRemoval: this.#failedRemoval,
+      isSuperseded,
       machine: settledMachine(this.#machine, connection.machine, now),
       tray: this.#driver?.setTray ? dueTray(shop, printer, this.#report) : null,
     };

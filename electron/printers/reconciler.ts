@@ -112,6 +112,8 @@ export type Facts = Readonly<{
   /** The attempt that holds the printer. */
   attempt: Attempt | null;
   printerControl: boolean;
+  /** Another shop may be using the printer, and the files that both know. Nothing is started or cleaned up. */
+  isSuperseded: boolean;
   /** Why the attempt is no longer permitted to start. */
   revocation: AttemptReason['code'] | null;
   /** By this workstation's own measure, the attempt's lease is over. The leader will void or renew it. */
@@ -214,6 +216,7 @@ function whyNotIdle(report: PrinterReport): PrinterProblem | null {
 export function whyNotSend(facts: Facts, runBefore: Run | null, proposedAt: number): AttemptReason | null {
   const { now, attempt, printerControl, report, latestRun } = facts;
   if (!printerControl) return because('controlOff');
+  if (facts.isSuperseded) return because('superseded');
   if (facts.hasRestarted) return because('restarted');
   if (facts.revocation !== null) return because(facts.revocation);
   if (facts.hasFault) return whyNotIdle(report) ?? because('notReady');
@@ -234,6 +237,8 @@ export function reconcile(facts: Facts): Action | null {
   if (facts.tray !== null && mayCommand(facts) && (attempt?.state ?? 'uploading') === 'uploading')
     return { type: 'setTray', tray: facts.tray };
   if (attempt === null) return cleanUp(facts);
+  if (attempt.state === 'uploading' && facts.isSuperseded)
+    return { type: 'release', reason: because('superseded') };
   // Earlier files go first, so that a late start of one cannot land on this print.
   if (attempt.state === 'uploading') return (memory.uploads === 0 ? cleanUp(facts) : null) ?? prepare(facts);
   // A question has no time limit, and its file must stay.
@@ -280,6 +285,7 @@ function recordOtherRun(facts: Facts): Action | null {
 
 function cleanUp(facts: Facts): Action | null {
   const { now, connection, report, failedRemoval } = facts;
+  if (facts.isSuperseded) return null;
   if (failedRemoval !== null && now - failedRemoval.at < TIMING.retry) return null;
   const files = connection.owedFiles.filter((file) => !usesFile(report, file));
   // Files take turns, so that one that cannot be deleted does not block the rest.

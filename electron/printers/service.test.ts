@@ -10,6 +10,7 @@ import { ChannelNetwork } from '../cluster/transport/testing/channels.ts';
 import { type Connect, type ConnectOptions, type Driver, DriverError } from './drivers/driver.ts';
 import { testLogger } from '../platform/logging/testing/test-logger.ts';
 import { createSolo } from '../test/support/solo.ts';
+import { ControlJournal } from './control-journal.ts';
 import { Journal } from './journal.ts';
 import { PrinterService } from './service.ts';
 
@@ -45,6 +46,7 @@ async function setUp(extra: Readonly<Record<string, Readonly<Record<string, Mani
     /** The workstations that the printer's packets do not reach. */
     deaf: [] as string[],
     messages: 0,
+    isSuperseded: false,
   };
   const dials: (ConnectOptions & { node: string })[] = [];
   const open = () => dials.filter(({ signal }) => !signal.aborted);
@@ -90,10 +92,13 @@ async function setUp(extra: Readonly<Record<string, Readonly<Record<string, Mani
     const service = new PrinterService({
       self,
       shop: () => solo.shop,
-      submit: (command) => barrier().then(() => solo.execute(command)),
+      submit: (command, context) => barrier().then(() => solo.execute(command, context)),
       barrier,
       library: { openContent: unused, openGcode: unused },
       journal: new Journal([], unused, Date.now),
+      controls: new ControlJournal([], () => Promise.resolve()),
+      clock: { now: () => Date.now(), isPlausible: true },
+      isSuperseded: () => world.isSuperseded,
       drivers: new Map(
         Object.entries({ ...MANIFESTS, ...extra[self] }).map(([kind, manifest]) => [
           kind,
@@ -490,6 +495,28 @@ it('sends a command only for the print that it names, and only while printer con
   await solo.execute({ type: 'settings.edit', printerControl: false });
   expect(await ask()).toMatchObject({ problem: { code: 'controlOff' } });
   expect(pause).toHaveBeenCalledOnce();
+});
+
+it.each([
+  ['with a majority', { leader: 'c' }],
+  ['without a majority', { leader: null }],
+  ['in a superseded shop', { isSuperseded: true }],
+])('sends a pause %s, and logs it once', async (_, situation) => {
+  const { solo, world, b, pause } = await setUp();
+  Object.assign(world, situation);
+  const { activity } = solo.shop.archive;
+  const [count, at] = [activity.length, Date.now()];
+  await Promise.all([b.control(ID, { action: 'pause' }, { operator: 'Ada' }), pass(10_000)]);
+  expect([pause.mock.calls.length, activity.length - count]).toEqual([1, world.leader === null ? 0 : 1]);
+  world.leader = 'c';
+  await pass(5_000);
+  expect(activity.length).toBe(count + 1);
+  expect(activity.at(count)).toMatchObject({
+    action: 'printer.pause',
+    note: 'lid.gcode',
+    operator: 'Ada',
+    at,
+  });
 });
 
 it('records from any workstation, and keeps the recording when the printer gets another owner', async () => {

@@ -9,10 +9,12 @@ import {
   type ControlResult,
   TEMPERATURE_INTERVAL_MS,
 } from '../../shared/contract/printer-control.ts';
+import { MAX_STATUS_TEXT } from '../../shared/contract/printer-status.ts';
 import type { RecordingAction } from '../../shared/contract/recordings.ts';
 import type { Author } from '../../shared/domain/access/permissions.ts';
 import type { CommandInput, InternalCommand } from '../../shared/domain/commands.ts';
 import { refuse } from '../../shared/domain/handler.ts';
+import type { Print } from '../../shared/domain/model.ts';
 import type { Connection } from '../../shared/domain/printers/connection.ts';
 import type { ConnectionSettings } from '../../shared/domain/printers/connection-handlers.ts';
 import { hasLiveAttempt } from '../../shared/domain/prints/schema.ts';
@@ -29,6 +31,7 @@ import { DriverError } from './drivers/driver.ts';
 import { AddressFinder } from './address-finder.ts';
 import { Assigner } from './assigner.ts';
 import { applyManifest, dialInput, dialMoved, dialPrinter, mustProve, tryConnection } from './dialer.ts';
+import type { ControlJournal } from './control-journal.ts';
 import { Dispatcher } from './dispatcher.ts';
 import { PrinterConnection, type ConnectionPorts } from './printer-connection.ts';
 import { Observer } from './observer.ts';
@@ -54,7 +57,10 @@ export type ServicePorts = Omit<
   'submit' | 'lastReport' | 'mustWaitForHost' | 'unobservedMs'
 > &
   Readonly<{
-    submit: (command: CommandInput | InternalCommand, author?: Author) => Promise<CommandResult>;
+    submit: (
+      command: CommandInput | InternalCommand,
+      context?: Author & { key?: string },
+    ) => Promise<CommandResult>;
     saveConnection: (
       settings: ConnectionSettings & { secret?: string },
       author?: Author,
@@ -64,6 +70,9 @@ export type ServicePorts = Omit<
     /** Whether a workstation can keep up with the log. One with a stalled disk cannot. */
     isHealthy: (node: string) => boolean;
     channel: Channel;
+    controls: ControlJournal;
+    /** `now` is a plausible time in epoch ms, even if this computer's clock is not. */
+    clock: Readonly<{ now: () => number; isPlausible: boolean }>;
   }>;
 
 /** An open connection on this workstation. */
@@ -144,15 +153,16 @@ export class PrinterService implements Printers {
     this.#observer = new Observer({
       ...ports,
       statuses: this.#store.statuses,
-      now: () => Date.now(),
+      now: () => ports.clock.now(),
       // Unlike `performance.now()`, it goes on during sleep and outlasts the process.
       uptime: () => uptime() * 1_000,
     });
     this.#dispatcher = new Dispatcher({
       ...ports,
-      isLeader: () => this.#isRunning && ports.leader() === ports.self,
+      isLeader: () => this.#isRunning && ports.leader() === ports.self && !ports.isSuperseded?.(),
       statuses: this.#store.statuses,
-      now: () => Date.now(),
+      now: () => ports.clock.now(),
+      halt: () => (ports.clock.isPlausible ? null : 'clock'),
       onError: (err) => ports.log.warn({ err }, 'Automatic dispatch was interrupted.'),
     });
     this.#sendControl = this.#onHolder(
@@ -285,10 +295,16 @@ export class PrinterService implements Printers {
       // An older workstation could not even parse a control that it lacks.
       if (status?.updatedAt && !status.stale && !status.controls.includes(request.action))
         throw new DriverError('unsupportedControl');
-      if (request.action === 'cancel' && (await this.#commitCancel(id, file, isActive, author)))
-        return { ok: true };
+      const stopping = request.action === 'cancel' ? this.#printToStop(id, file, isActive) : undefined;
+      if (stopping && (await this.#commitCancel(stopping, isActive, author))) return { ok: true };
       this.#requireControl();
-      await this.#sendControl(id, { ...request, file });
+      const { controls, clock, submit } = this.#ports;
+      const sent = { printer: id, action: request.action, name: this.#nameOf(id, file), at: clock.now() };
+      await controls.record(
+        { ...sent, ...author, operator: author?.operator ?? '', stopping: stopping?.id },
+        () => this.#sendControl(id, { ...request, file }),
+      );
+      void controls.flush(submit);
       return { ok: true };
     } catch (cause) {
       if (!(cause instanceof DriverError)) throw cause;
@@ -296,20 +312,32 @@ export class PrinterService implements Printers {
     }
   }
 
-  /**
-   * Cancels a job's print through the log, which records who did it and survives a failover.
-   * @returns false if the command has to go to the printer directly
-   */
-  async #commitCancel(id: string, file: string | null, isActive: boolean, author?: Author): Promise<boolean> {
+  /** What people call the print that the printer knows as `file`. */
+  #nameOf(id: string, file: string | null): string {
+    const { printers, prints, jobs } = this.#ports.shop();
+    const print = prints.get(printers.get(id)?.print ?? '');
+    const job = print?.attempt?.fileName === file ? jobs.get(print.job) : undefined;
+    return (job?.file ?? file ?? '').slice(0, MAX_STATUS_TEXT);
+  }
+
+  /** The job's print that a cancellation is meant for, unless it has to go to the printer directly. */
+  #printToStop(id: string, file: string | null, isActive: boolean): Print | undefined {
     const { printers, prints } = this.#ports.shop();
     const print = prints.get(printers.get(id)?.print ?? '');
-    if (!hasLiveAttempt(print) || this.#ports.leader() === null) return false;
+    if (!hasLiveAttempt(print) || this.#ports.leader() === null) return undefined;
     const { state, fileName, cancelRequested } = print.attempt;
     // Until a print starts, the status names the previous one.
     const isMeant = isActive
       ? file === fileName && !cancelRequested
       : state === 'uploading' || state === 'starting';
-    if (!isMeant) return false;
+    return isMeant ? print : undefined;
+  }
+
+  /**
+   * Cancels a job's print through the log, which records who did it and survives a failover.
+   * @returns false if the command has to go to the printer directly
+   */
+  async #commitCancel(print: Print, isActive: boolean, author?: Author): Promise<boolean> {
     const stopping = this.#ports.submit({ type: 'job.stop', id: print.job, print: print.id }, author);
     if (!isActive) return (await stopping).ok;
     return (await Promise.race([stopping.catch(() => undefined), sleep(COMMIT_MS)]))?.ok === true;
@@ -458,5 +486,6 @@ export class PrinterService implements Printers {
     this.#finder
       .tick([...this.#records].flatMap(([id, { owner }]) => (owner === self ? id : [])))
       .catch((err: unknown) => log.warn({ err }, 'Could not look for missing printers.'));
+    void this.#ports.controls.flush(this.#ports.submit);
   }
 }

@@ -9,6 +9,7 @@ import { runCli } from '../cli/testing/run-cli.ts';
 import { ChannelNetwork } from '../cluster/transport/testing/channels.ts';
 import { testLogger } from '../platform/logging/testing/test-logger.ts';
 import type { Connect } from '../printers/drivers/driver.ts';
+import { ControlJournal } from '../printers/control-journal.ts';
 import { Journal } from '../printers/journal.ts';
 import { PrinterService } from '../printers/service.ts';
 import { SimulatedPrinter } from '../printers/simulator/printer.ts';
@@ -80,6 +81,8 @@ beforeEach(async () => {
     barrier: () => solo.barrier(),
     library: MEMORY_LIBRARY,
     journal: new Journal([], () => Promise.resolve(), Date.now),
+    controls: new ControlJournal([], () => Promise.resolve()),
+    clock: { now: Date.now, isPlausible: true },
     drivers: new Map([['example', { manifest, connect }]]),
     discover: () => Promise.resolve([]),
     loopbackOnly: false,

@@ -1,6 +1,7 @@
 /** An ongoing problem shown in the banner on every screen, with its remedy. */
 import type { HealthWarning, Health } from '../../shared/contract/health.ts';
 import {
+  canConfirmClock,
   formatHealthWarning,
   hasWarning,
   impairedMembers,
@@ -18,7 +19,8 @@ export type BannerAlert = Readonly<{
   /** Advice, or empty if there is none beyond `message`. */
   help: string;
   /** The action offered: reload the page, open the shop screen, or open a recovery dialog. */
-  action: 'reload' | 'shop' | 'recover' | 'rejoin' | 'printerControl' | null;
+  action:
+    'reload' | 'shop' | 'recover' | 'rejoin' | 'staySeparate' | 'confirmClock' | 'printerControl' | null;
 }>;
 
 /** The shop screen lists the rest. */
@@ -31,11 +33,13 @@ const CRITICAL: readonly HealthWarning['code'][] = [
   'diverged',
   'rolledBack',
   'originalRunning',
+  'oldShopRunning',
   'diskLow',
   'peerDiskStalled',
 ];
 const URGENT: readonly HealthWarning['code'][] = [
   ...CRITICAL,
+  'clockImplausible',
   'outdated',
   'unreachable',
   'clockSkew',
@@ -57,17 +61,25 @@ export function selectAlerts(
   const shop = shopAlerts(translator, health, connection);
   // Health warnings are stale while disconnected.
   const warnings = connection === 'connected' ? (health?.warnings ?? []) : [];
-  const warningAlerts = URGENT.flatMap((code) => warnings.filter((warning) => warning.code === code)).map(
+  // One line about clocks is enough. The leader's matters most, because dispatch waits for it.
+  const clock = warnings.findLast(({ code }) => code === 'clockImplausible');
+  const shown = warnings.filter((one) => !clock || one === clock || !one.code.startsWith('clock'));
+  const warningAlerts = URGENT.flatMap((code) => shown.filter((warning) => warning.code === code)).map(
     (warning): BannerAlert => ({
       key: warning.code === 'diverged' ? warning.id : warning.code,
       tone: CRITICAL.includes(warning.code) ? 'bad' : 'warn',
       ...formatHealthWarning(translator, warning),
-      action: 'shop',
+      action: actionFor(warning),
     }),
   );
   // Turning control on needs a writable shop, and is unsafe while a second shop is known to run.
   const control = isControlOff && shop.length === 0 ? [controlAlert(translator)] : [];
   return [...shop, ...warningAlerts, ...control].slice(0, MAX_ALERTS);
+}
+
+function actionFor(warning: HealthWarning): BannerAlert['action'] {
+  if (warning.code === 'oldShopRunning') return 'staySeparate';
+  return canConfirmClock(warning) ? 'confirmClock' : 'shop';
 }
 
 const controlAlert = ({ t }: Translator): BannerAlert => ({

@@ -3,6 +3,7 @@ import { Trans } from 'react-i18next';
 import { InlineNotice } from '../components/inline-notice.tsx';
 import { Timestamp, Elapsed } from '../components/time.tsx';
 import { ToneIcon } from '../components/tone-icon.tsx';
+import { ConfirmClock } from '../features/shop/confirm-clock.tsx';
 import { useFreshness } from '../store/replica/freshness-store.ts';
 import { useTranslator } from '../store/preferences/language-store.ts';
 import { useReplica } from '../store/replica/replica-store.ts';
@@ -90,11 +91,12 @@ function BannerActions({ alerts }: Readonly<{ alerts: readonly BannerAlert[] }>)
           <p>{t('recovery.askAdmin')}</p>
         ))}
       {hasAction('rejoin') && mayRecover && (
-        <>
-          <DialogButton form="recovery.rejoin" label={t('recovery.rejoin.open')} />
-          <DialogButton form="recovery.staySeparate" label={t('recovery.separate.open')} />
-        </>
+        <DialogButton form="recovery.rejoin" label={t('recovery.rejoin.open')} />
       )}
+      {(hasAction('rejoin') || hasAction('staySeparate')) && mayRecover && (
+        <DialogButton form="recovery.staySeparate" label={t('recovery.separate.open')} />
+      )}
+      {hasAction('confirmClock') && mayRecover && <ConfirmClock />}
       {hasAction('printerControl') && allows('settings.edit') && (
         <DialogButton form="recovery.printerControl" label={t('recovery.control.open')} />
       )}

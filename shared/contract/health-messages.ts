@@ -26,6 +26,11 @@ export function formatShopHealth(translator: Translator, health: Health): Health
       message: t('health.needsReviewMessage'),
       urgent: false,
     };
+  const [halt] = health.mode === 'readOnly' || health.mode === 'starting' ? [] : haltingWarnings(health);
+  if (halt !== undefined) {
+    const { message, help } = formatHealthWarning(translator, halt);
+    return { tone: 'warn', short: t('health.needsReview'), message: `${message} ${help}`, urgent: false };
+  }
   switch (health.mode) {
     case 'healthy':
       return {
@@ -105,11 +110,17 @@ export function formatHealthWarning(translator: Translator, warning: HealthWarni
         message: t('health.warnings.clockSkew', { name: warning.name, span: duration(warning.ms) }),
         help,
       };
+    case 'clockImplausible':
+      return {
+        message: t(`health.warnings.clockImplausible.${warning.problem}`, { name: warning.name }),
+        help: warning.leader ? t('health.warnings.leaderClockHelp') : help,
+      };
     case 'peerOutdated':
     case 'outdated':
     case 'lostChanges':
     case 'rolledBack':
     case 'originalRunning':
+    case 'oldShopRunning':
     case 'peerDiskStalled':
       return { message: t(`health.warnings.${code}`, { names: andList(warning.names) }), help };
     case 'recoveredElsewhere':
@@ -150,6 +161,35 @@ export function quittingStopsWrites(health: Health): boolean {
 
 export const hasWarning = ({ warnings }: Health, code: HealthWarning['code']): boolean =>
   warnings.some((warning) => warning.code === code);
+
+/** Whether the shop goes on elsewhere, and no person has chosen between the two yet. */
+export const isSuperseded = (health: Health): boolean =>
+  hasWarning(health, 'recoveredElsewhere') || hasWarning(health, 'recoveredTwice');
+
+const haltingWarnings = ({ warnings }: Health) =>
+  warnings.filter(
+    (warning) =>
+      warning.code === 'recoveredElsewhere' ||
+      warning.code === 'recoveredTwice' ||
+      (warning.code === 'clockImplausible' && warning.leader),
+  );
+
+/** What stops automatic dispatch whatever the records say, or null. */
+export function dispatchHalt(health: Health | null): 'superseded' | 'clock' | null {
+  if (health === null || haltingWarnings(health).length === 0) return null;
+  return isSuperseded(health) ? 'superseded' : 'clock';
+}
+
+/** Corrects a reading of this workstation's clock, in epoch ms, if that is implausible. */
+export const plausibleTime = ({ warnings }: Health, now: number): number =>
+  warnings.reduce((time, one) => time - (one.code === 'clockImplausible' ? (one.aheadMs ?? 0) : 0), now);
+
+/** Whether the action `confirmClock` would end the warning. */
+export const canConfirmClock = (warning: HealthWarning): boolean =>
+  warning.code === 'clockImplausible' &&
+  warning.aheadMs !== null &&
+  warning.leader &&
+  (warning.problem === 'beforeRecords' || warning.problem === 'longAfterRecords');
 
 /** Names of members that are reachable but cannot help commit writes. */
 export const impairedMembers = ({ warnings }: Health): readonly string[] =>

@@ -35,6 +35,15 @@ export const Member = z.object({
 });
 export type Member = z.infer<typeof Member>;
 
+/**
+ * Why a clock is implausible.
+ * - `unset`: it is older than PrintRaft.
+ * - `outvoted`: more of the other workstations agree on another time. `disputed`: as many do.
+ * - `beforeRecords`, `longAfterRecords`: it contradicts the shop's last record.
+ */
+const ClockProblem = z.enum(['unset', 'outvoted', 'disputed', 'beforeRecords', 'longAfterRecords']);
+export type ClockProblem = z.infer<typeof ClockProblem>;
+
 /** A warning about this workstation, displayed with `formatHealthWarning`. */
 export const HealthWarning = z.discriminatedUnion('code', [
   /** Damaged data was found at startup. `detail` is an English sentence and `error` its translatable code. */
@@ -49,6 +58,17 @@ export const HealthWarning = z.discriminatedUnion('code', [
   z.object({ code: z.literal('unreachable'), port: z.number() }),
   /** The local clock differs from the named workstation's by `ms`. */
   z.object({ code: z.literal('clockSkew'), name: z.string(), ms: z.number() }),
+  /**
+   * The clock of this workstation or the leader is implausible. While it is the `leader`'s, nothing is dispatched.
+   * `aheadMs` is the difference from the time that records get, or null if the clock is another workstation's.
+   */
+  z.object({
+    code: z.literal('clockImplausible'),
+    name: z.string(),
+    problem: ClockProblem,
+    leader: z.boolean(),
+    aheadMs: z.number().nullable(),
+  }),
   /** `peerOutdated`: the named members run an older version. `outdated`: this workstation does. */
   z.object({ code: z.enum(['peerOutdated', 'outdated']), names: z.array(z.string()) }),
   /** The data disk is nearly full. */
@@ -61,9 +81,11 @@ export const HealthWarning = z.discriminatedUnion('code', [
   z.object({ code: z.literal('behind') }),
   /**
    * Workstation `name` recovered the shop without this one at `at` (epoch ms). `recoveredTwice`: this side was recovered
-   * too. Lasts until the action `rejoin` or `staySeparate`.
+   * too. No print starts and slicers are refused until the action `rejoin` or `staySeparate`.
    */
   z.object({ code: z.enum(['recoveredElsewhere', 'recoveredTwice']), name: z.string(), at: z.number() }),
+  /** This shop was recovered without the named workstations, which still run the old one. */
+  z.object({ code: z.literal('oldShopRunning'), names: z.array(z.string()) }),
   /** This shop was restored from a backup, and the named workstations still run the shop that it was made in. */
   z.object({ code: z.literal('originalRunning'), names: z.array(z.string()) }),
   /** The log directory was deleted or moved at runtime. */

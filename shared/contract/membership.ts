@@ -130,8 +130,10 @@ export const MembershipAction = z.discriminatedUnion('action', [
   z.object({ action: z.literal('recover') }),
   /** After a `recoveredElsewhere` or `recoveredTwice` warning: archives the data and starts joining that shop by code. */
   z.object({ action: z.literal('rejoin') }),
-  /** Clears those warnings on this workstation, which stays in a separate shop. */
+  /** Clears those warnings and `oldShopRunning`. The shop stays separate, and starts prints again. */
   z.object({ action: z.literal('staySeparate') }),
+  /** Says that this workstation's clock is right, although it is before the last record or long after it. */
+  z.object({ action: z.literal('confirmClock') }),
 ]);
 export type MembershipAction = z.output<typeof MembershipAction>;
 

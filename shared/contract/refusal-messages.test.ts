@@ -65,6 +65,7 @@ const EXAMPLES: { [C in RefusalCode]: Extract<Refusal, { code: C }> } = {
   duplicatePrinter: { code: 'duplicatePrinter', params: { printer: 'P-1' } },
   staleReport: { code: 'staleReport', params: {} },
   controlOff: { code: 'controlOff', params: {} },
+  superseded: { code: 'superseded', params: {} },
   printerReports: { code: 'printerReports', params: { printer: 'P-1' } },
   manualPrint: { code: 'manualPrint', params: { job: 'J-1' } },
   connectedToV1: { code: 'connectedToV1', params: { printer: 'P-1' } },

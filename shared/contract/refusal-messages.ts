@@ -86,6 +86,7 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
   duplicatePrinter: ({ t }, params) => t('refusals.duplicatePrinter', params),
   staleReport: ({ t }) => t('refusals.staleReport'),
   controlOff: ({ t }) => t('refusals.controlOff'),
+  superseded: ({ t }) => t('refusals.superseded'),
   printerReports: ({ t }, params) => t('refusals.printerReports', params),
   manualPrint: ({ t }, params) => t('refusals.manualPrint', params),
   connectedToV1: ({ t }, params) => t('refusals.connectedToV1', params),

@@ -25,7 +25,13 @@ export type LiveStatus = MachineStatus & Pick<PrinterStatus, 'stale' | 'remainin
 type Records = Pick<Shop, 'settings' | 'printers' | 'jobs' | 'prints' | 'spools' | 'filaments' | 'files'>;
 
 /** `now` is in epoch milliseconds. The tables are copied in a generator's first step, and may change afterwards. */
-export type PlanInput = Readonly<{ shop: Records; statuses: ReadonlyMap<Id, LiveStatus>; now: number }>;
+export type PlanInput = Readonly<{
+  shop: Records;
+  statuses: ReadonlyMap<Id, LiveStatus>;
+  now: number;
+  /** Why the shop's workstations dispatch nothing at present. */
+  halt?: 'superseded' | 'clock' | null | undefined;
+}>;
 
 export type SpoolState = {
   readonly id: Id;
@@ -103,7 +109,7 @@ export type Model = PlanInput &
     needsOf: (tools: readonly ToolNeed[]) => Need[];
   }>;
 
-export function* buildModel({ now, ...input }: PlanInput): Generator<undefined, Model> {
+export function* buildModel({ now, halt, ...input }: PlanInput): Generator<undefined, Model> {
   const [shop, statuses] = [copyRecords(input.shop), new Map(input.statuses)];
   const settings = settingsOf(shop);
   const spools = new Map<Id, SpoolState>();
@@ -158,7 +164,7 @@ export function* buildModel({ now, ...input }: PlanInput): Generator<undefined, 
     yield;
   }
   const staffed = periodsOf(settings.staffedHours, settings.timeZone, now, CALENDAR_DAYS);
-  return { shop, statuses, now, settings, staffed, printers, jobs, facts, needsOf };
+  return { shop, statuses, now, halt, settings, staffed, printers, jobs, facts, needsOf };
 }
 
 /** Changes the number of waiting copies. */

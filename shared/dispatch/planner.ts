@@ -24,6 +24,7 @@ export type Wait =
   | Readonly<
       | { code: 'quietHours' | 'stagger'; until: number }
       | { code: 'noJob' | 'needsSpool'; nearest?: Nearest | undefined }
+      | { code: NonNullable<PlanInput['halt']> }
       // The rest apply only to jobs.
       | { code: NonNullable<ReturnType<typeof jobBlock>> }
       | { code: 'failedStarts'; count: number; reason: AttemptReason }
@@ -47,9 +48,10 @@ export const isObserved = (status: LiveStatus | undefined): status is LiveStatus
   status !== undefined && !status.stale && status.state !== 'offline' && status.state !== 'off';
 
 /** Returns why a printer cannot take any job, apart from `shopWait`. */
-export function printerWait({ shop, statuses, now }: PlanInput, printer: Printer): Wait | null {
+export function printerWait({ shop, statuses, now, halt }: PlanInput, printer: Printer): Wait | null {
   const block = printerBlock(printer, settingsOf(shop), now);
   if (block !== null && block.code !== 'unconfirmed') return block;
+  if (halt) return { code: halt };
   return statusBlockers(printer, statuses.get(printer.id))[0] ?? block;
 }
 
@@ -140,7 +142,7 @@ function spoolWait(model: Model, { printer, group }: PrinterState): Wait | null 
 
 /** Returns null if the job fits no automatic printer. */
 function jobWait(model: Model, job: Job, waits: Plan['printers']): Wait | null {
-  const { jobs, settings, facts } = model;
+  const { jobs, settings, facts, halt } = model;
   const block = jobBlock(job);
   const reason = job.failedStarts.at(-1);
   if (block === 'held' && reason !== undefined && failsToStart(job, settings))
@@ -149,6 +151,7 @@ function jobWait(model: Model, job: Job, waits: Plan['printers']): Wait | null {
   const fits = jobs.get(job.id)?.fits.filter(({ group }) => isAutomatic(group.sample)) ?? [];
   if (fits.length === 0) return null;
   if (!fits.some(({ automatic }) => automatic)) return { code: 'unknownModel' };
+  if (halt) return { code: halt };
   if (!settings.printerControl) return { code: 'controlOff' };
   if (settings.dispatchPaused) return { code: 'paused' };
   if (!facts.allocation.coversNextCopy(job)) return { code: 'shortfall' };

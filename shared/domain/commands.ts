@@ -31,7 +31,8 @@ import { addFile, addHolder, deleteFile, editFile, evictFile, removeHolder } fro
 import { deleteField, saveField } from './spoolman/extra-fields.ts';
 import * as spoolman from './spoolman/handlers.ts';
 import { undoActivity } from './activity/undo.ts';
-import { editSettings } from './settings/handlers.ts';
+import { logControl } from './printers/control-log.ts';
+import { confirmClock, editSettings } from './settings/handlers.ts';
 import {
   createToken,
   createUser,
@@ -201,6 +202,7 @@ const INTERNAL_COMMANDS = {
   'printer.restarted': recordRestart,
   'printer.fault': latchFault,
   'printer.faultsEnded': forgetFaults,
+  'printer.logControl': logControl,
   'job.dispatch': dispatchJob,
   'print.advance': advanceAttempt,
   'print.release': releaseAttempt,
@@ -214,6 +216,7 @@ const INTERNAL_COMMANDS = {
   'spoolman.use': spoolman.use,
   'spoolman.saveField': saveField,
   'spoolman.deleteField': deleteField,
+  'clock.confirm': confirmClock,
   'user.create': createUser,
   'user.edit': editUser,
   'user.setCredentials': setCredentials,

@@ -83,6 +83,7 @@ export type Refusal =
   | RefusalOf<'notSamePrinter', { printer: Id }>
   | RefusalOf<'staleReport', Readonly<Record<string, never>>>
   | RefusalOf<'controlOff', Readonly<Record<string, never>>>
+  | RefusalOf<'superseded', Readonly<Record<string, never>>>
   | RefusalOf<'printerReports', { printer: Id }>
   | RefusalOf<'manualPrint', { job: Id }>
   | RefusalOf<'connectedToV1', { printer: Id }>

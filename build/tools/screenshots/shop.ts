@@ -132,6 +132,7 @@ function start(
   const addresses = ['--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${peerPort}`];
   return spawn(process.execPath, ['--require', CLOCK_OFFSET_MODULE, ENTRY, ...args, ...addresses], {
     stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
+    env: { ...process.env, PRINTRAFT_TRUST_CLOCK: '1' },
   });
 }
 

@@ -63,6 +63,8 @@ const CASES: Cases = {
   'printer.traySet': ['nobody', { spool: id, printer: id, slot: 1 }],
   'printer.run': ['nobody', { ...aboutPrinter, run: '', file: null, active: false }],
   'printer.observe': ['nobody', { seen: [], lost: [], at: 0, witness: { workstation: id, uptimeMs: 0 } }],
+  'printer.logControl': ['nobody', { printer: id, action: 'pause', name: '', at: 0, operator: '' }],
+  'clock.confirm': ['admin', {}],
   'printer.restarted': ['nobody', { printer: id }],
   'printer.fault': [
     'nobody',
@@ -136,6 +138,7 @@ const ACTIONS: { [A in MembershipAction as A['action']]: Omit<A, 'action'> } = {
   recover: {},
   rejoin: {},
   staySeparate: {},
+  confirmClock: {},
 };
 
 /** All of them need an admin. */

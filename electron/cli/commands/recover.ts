@@ -44,7 +44,7 @@ export function addRecoverCommand(program: Command, context: CliContext): void {
 
   recover
     .command('stay-separate')
-    .description('Clear the warning that the shop was recovered on another workstation.')
+    .description('Keep this shop beside another copy of it: clear the warning, and start prints again.')
     .action(async () => {
       await api().manage({ action: 'staySeparate' });
       printSuccess('Cleared the warning.');

@@ -2,7 +2,11 @@
 import type { Command } from 'commander';
 import { formatAddress } from '../../../shared/contract/address.ts';
 import type { HealthWarning } from '../../../shared/contract/health.ts';
-import { formatAwaited, formatHealthWarning } from '../../../shared/contract/health-messages.ts';
+import {
+  formatAwaited,
+  canConfirmClock,
+  formatHealthWarning,
+} from '../../../shared/contract/health-messages.ts';
 import type { MembershipResponse } from '../../../shared/contract/membership-rest.ts';
 import type { Leader, NodeStatusResponse, Peer } from '../../../shared/contract/v1.ts';
 import { ENGLISH } from '../../../shared/i18n/translator.ts';
@@ -35,18 +39,26 @@ export function addStatusCommands(program: Command, { api, print, printSuccess }
       );
     });
 
-  program
+  const warningsCommand = program
     .command('warnings')
     .description('List or clear warnings.')
     .action(async () => {
       const { warnings } = await api().membership();
       print(warnings, warnings.map(formatWarning).join('\n') || 'No warnings.\n');
-    })
+    });
+  warningsCommand
     .command('clear <id>')
     .description('Clear a warning about missing changes on every workstation.')
     .action(async (id: string) => {
       await api().manage({ action: 'clearWarning', id });
       printSuccess('Cleared the warning.');
+    });
+  warningsCommand
+    .command('confirm-clock')
+    .description("Confirm that this computer's clock is right, although the shop's records contradict it.")
+    .action(async () => {
+      await api().manage({ action: 'confirmClock' });
+      printSuccess('Confirmed the time.');
     });
 
   program
@@ -72,6 +84,8 @@ function formatWarning(warning: HealthWarning): string {
 }
 
 function commandHint(warning: HealthWarning): string {
+  if (canConfirmClock(warning)) return ' If it is right, run "printraft warnings confirm-clock".';
+  if (warning.code === 'oldShopRunning') return ' To keep both, run "printraft recover stay-separate".';
   if (warning.code === 'diverged') return ` To clear it, run "printraft warnings clear ${warning.id}".`;
   if (warning.code === 'recoveredElsewhere' || warning.code === 'recoveredTwice')
     return ' Run "printraft recover rejoin", or "printraft recover stay-separate" to keep this shop.';

@@ -188,6 +188,7 @@ function start(shop: DemoShop, number: number, { http, peerAddress }: Member): S
   // Inherit stderr so that the child can still log if this process is killed.
   const child = spawn(process.execPath, ['--require', preload, entry, ...args], {
     stdio: ['ignore', 'pipe', 'inherit', 'ipc'],
+    env: { ...process.env, PRINTRAFT_TRUST_CLOCK: '1' },
   });
   child.once('exit', (code, signal) =>
     print(`Workstation ${number} exited (${signal ?? `code ${String(code)}`}).`),

@@ -43,6 +43,8 @@ export type VoterManagerPorts = Readonly<{
   damaged: (peer: NodeId) => boolean;
   /** Whether the peer reports a stalled disk. It is then treated as offline. */
   stalled: (peer: NodeId) => boolean;
+  /** Whether a member's wall clock is implausible. The member may be this node. */
+  hasWrongClock?: (id: NodeId) => boolean;
   reconfigure: (change: MembershipChange) => void;
   transferLeadership: (to: NodeId) => void;
   /** The cluster's rules version, the newest version that each peer supports, and the log age in ms. */
@@ -153,7 +155,7 @@ export class VoterManager {
 
   /** Checks whether anything has changed since the last call. */
   #detectActivity(now: number): 'quiet' | 'eventful' {
-    const { view, roster, connected, stalled } = this.#ports;
+    const { self, view, roster, connected, stalled, hasWrongClock } = this.#ports;
     const { term, role, lastIndex, commit } = view();
     // Arrivals are reported through `markRestarted` or `setQuitting`, so the count is enough to detect
     // departures.
@@ -165,6 +167,7 @@ export class VoterManager {
       roster(),
       connected().size,
       [...connected()].some(stalled),
+      hasWrongClock?.(self),
     ];
     if (summary.some((part, i) => part !== this.#summary[i])) this.#lastActivityAt = now;
     this.#summary = summary;
@@ -277,6 +280,7 @@ export class VoterManager {
         caughtUpSince: this.#caughtUp.get(id) ?? null,
         readsVersion: (known.get(id) ?? activeVersion) >= activeVersion,
         damaged: id === self ? core.damaged : damaged(id),
+        hasWrongClock: this.#ports.hasWrongClock?.(id) ?? false,
         failureDomain: null,
         onMainsPower: null,
         presence: presenceOf(presence, id),

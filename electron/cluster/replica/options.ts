@@ -69,6 +69,8 @@ export type ReplicaOptions = Readonly<{
   transport: Transport<WireMessage>;
   timing?: Timing;
   clock?: Clock;
+  /** Returns the time for new entries, in epoch ms. Defaults to the wall clock. */
+  timestamp?: () => number;
   /** Returns this computer's time zone. A new shop adopts that of its first leader. */
   timeZone?: () => string;
   random?: () => number;

@@ -80,7 +80,7 @@ export class Replica {
     this.#timing = options.timing ?? defaultTiming;
     this.#clock = options.clock ?? systemClock;
     this.#metrics = options.metrics ?? NO_METRICS;
-    this.#timestamper = new Timestamper(this.#clock);
+    this.#timestamper = new Timestamper({ ...this.#clock, wall: options.timestamp ?? this.#clock.wall });
     this.#leadership = new LeaderTracker(this.#clock.monotonic());
     this.#components = createComponents(options, {
       tick: (ticks) => this.#tick(ticks),
@@ -141,6 +141,14 @@ export class Replica {
   /** The locally applied log age in ms, used for expiry. */
   get age(): number {
     return this.#components.state.machine.age;
+  }
+  /** When the last applied command was logged, in epoch ms, or 0 if there is none. */
+  get logTime(): number {
+    return this.#components.state.machine.time;
+  }
+  /** What the connected peers' clocks show now, in epoch ms. */
+  get peerClocks(): ReadonlyMap<NodeId, number> {
+    return this.#components.exchange.peerClocks();
   }
   /** The shop's active rules version. */
   get rules(): number {

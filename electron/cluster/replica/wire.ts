@@ -96,7 +96,7 @@ const Wire = z.discriminatedUnion('type', [
     stalled: z.boolean(),
     /** The highest rules version the sender supports. */
     rules: z.int().positive(),
-    /** The sender's wall clock, for display only. */
+    /** The sender's wall clock. Consensus does not depend on it. */
     wall: z.number(),
     /** Requests the receiver's status in reply. */
     wantsReply: z.boolean().optional(),

@@ -60,6 +60,7 @@ export type MembershipServiceOptions = PeerLocatorOptions &
     >;
     transport: Pick<Transport<WireMessage>, 'disconnect'>;
     channel: Channel;
+    hasWrongClock: (id: string) => boolean;
     /** Called if this node was removed or is a clone. It must stop. */
     onEnded: (reason: 'removed' | 'copy') => void;
     /** Called when health changes. */
@@ -103,6 +104,7 @@ export class MembershipService {
       connected: () => transport.connected(),
       stalled: (peer) => replica.peers.get(peer)?.stalled ?? false,
       damaged: (peer) => replica.peers.get(peer)?.damaged ?? false,
+      hasWrongClock: options.hasWrongClock,
       reconfigure: (change) => replica.reconfigure(change),
       transferLeadership: (to) => replica.transferLeadership(to),
       versions: () => ({ activeVersion: replica.rules, known: replica.knownRules, age: replica.age }),

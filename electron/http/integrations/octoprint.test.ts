@@ -46,6 +46,15 @@ describe('sending from a slicer', () => {
     ]);
   });
 
+  it('is refused by a shop that was recovered elsewhere', async () => {
+    const { solo, lanUrl, headers, upload, jobs } = await serve();
+    solo.setHealth({ warnings: [{ code: 'recoveredElsewhere', name: 'Office', at: 0 }] });
+    expect((await fetch(`${lanUrl}/octoprint/api/version`, { headers })).status).toBe(503);
+    const response = await upload('lid.gcode', BRACKET, PRINT);
+    expect([response.status, await response.text()]).toEqual([503, expect.stringContaining('recovered')]);
+    expect([jobs(), solo.shop.files.size]).toEqual([[], 0]);
+  });
+
   it('only stores an upload, and queues a job for each print, subject to approval', async () => {
     const { solo, upload, jobs } = await serve();
     await upload('Würfel.gcode', BRACKET, { print: 'false' });

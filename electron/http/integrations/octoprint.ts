@@ -6,6 +6,7 @@ import { randomUUID } from 'node:crypto';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import { z } from 'zod';
 import { formatBlocker, formatFix } from '../../../shared/contract/blocker-messages.ts';
+import { isSuperseded } from '../../../shared/contract/health-messages.ts';
 import { formatRefusal } from '../../../shared/contract/refusal-messages.ts';
 import { nameOf, principalId } from '../../../shared/domain/access/permissions.ts';
 import { apply } from '../../../shared/domain/apply.ts';
@@ -88,6 +89,7 @@ export function registerOctoPrint(app: FastifyInstance, options: IntegrationOpti
       disableCaching(scope);
       scope.addHook('onRequest', async ({ headers }, reply) => {
         admit(options.auth, await identify(options, 'slicer', String(headers['x-api-key'])), reply);
+        requireCurrentShop(reply.request);
       });
       scope.addContentTypeParser('*', (_request, _body, parsed) => parsed(null));
       scope.setErrorHandler((error, _request, reply) => {
@@ -104,6 +106,15 @@ export function registerOctoPrint(app: FastifyInstance, options: IntegrationOpti
     },
     { prefix: PREFIX },
   );
+}
+
+/** A job that is sent to a superseded shop would never reach the people who print it. */
+function requireCurrentShop({ workstation }: FastifyRequest): void {
+  if (isSuperseded(workstation.health()))
+    throw new HttpError(
+      503,
+      'This shop was recovered on another computer. Send the file there, or ask an admin.',
+    );
 }
 
 function registerUploads(app: FastifyInstance): void {
@@ -124,6 +135,8 @@ function registerUploads(app: FastifyInstance): void {
     if (release === null) throw new HttpError(503, 'Too many uploads are in progress. Try again shortly.');
     allowSlowBody(request.raw);
     const form = await receiveForm(request.raw, request.workstation.library).finally(release);
+    // The upload may have taken minutes.
+    requireCurrentShop(request);
     const { name } = form;
     const fields = Fields.safeParse(form.fields).data;
     if (fields === undefined) throw notQueued('The plate number must be 1 or higher.');

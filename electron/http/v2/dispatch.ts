@@ -1,5 +1,6 @@
 /** `GET /api/v2/dispatch` says why printers and jobs do not start automatically. */
 import type { DispatchStatus } from '../../../shared/contract/dispatch.ts';
+import { dispatchHalt, plausibleTime } from '../../../shared/contract/health-messages.ts';
 import { toReason } from '../../../shared/contract/preflight.ts';
 import { formatWait } from '../../../shared/dispatch/messages.ts';
 import { type Plan, planDispatch } from '../../../shared/dispatch/planner.ts';
@@ -8,9 +9,11 @@ import { runInSlices } from '../../api/clients/time-slices.ts';
 import type { Workstation } from '../../api/workstation-interface.ts';
 import { translatorFor } from './errors.ts';
 
-export async function readDispatch({ shop, printers }: Workstation): Promise<DispatchStatus> {
-  const now = Date.now();
-  const plan = await runInSlices(planDispatch({ shop, statuses: printers.statuses(), now }));
+export async function readDispatch(workstation: Workstation): Promise<DispatchStatus> {
+  const { shop, printers } = workstation;
+  const health = workstation.health();
+  const [now, halt] = [plausibleTime(health, Date.now()), dispatchHalt(health)];
+  const plan = await runInSlices(planDispatch({ shop, statuses: printers.statuses(), now, halt }));
   const translator = translatorFor(shop);
   const explain = (waits: Plan['jobs']) =>
     [...waits].map(([id, wait]) => {

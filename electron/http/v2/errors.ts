@@ -23,6 +23,7 @@ const STATUS: Readonly<Partial<Record<RefusalCode, 404 | 409>>> = {
   printing: 409,
   changedSince: 409,
   updateRequired: 409,
+  superseded: 409,
 };
 
 /** Messages show printers by name. Their parameters keep the ids. */

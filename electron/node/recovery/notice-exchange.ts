@@ -10,15 +10,18 @@ import type { NodeIdentity } from '../../cluster/membership/identity/key-store.t
 import { toTrustStore, type TrustState } from '../../cluster/membership/identity/trust.ts';
 import { certificateKeyFingerprint } from '../../cluster/membership/joining/certificate-key.ts';
 import type { BootstrapRecord } from '../../cluster/replica/state-machine/envelope.ts';
+import type { Channel } from '../../cluster/transport/channel.ts';
 import { dialJoin, type FramedSocket } from '../../cluster/transport/join-socket.ts';
 import type { Address, Peer } from '../../cluster/transport/types.ts';
 import {
   classifyNotice,
   type Grant,
+  MAX_RECEIVED,
+  mergeReceived,
   Notice,
   type Notices,
   type Origin,
-  type Received,
+  Received,
   type Recipient,
   writeNotices,
 } from './notice.ts';
@@ -27,12 +30,15 @@ import { OriginalShop } from './original-shop.ts';
 const DIAL_INTERVAL_MS = 5_000;
 /** After this, a lost workstation is told only if it dials or announces itself. */
 const SEARCH_MS = 30 * 24 * 3_600_000;
-const MAX_RECEIVED = 16;
+/** A member of the old shop counts as running for this long after its last answer. */
+const RUNNING_MS = 2.5 * DIAL_INTERVAL_MS;
 
 const Frame = z.object({
   type: z.literal('recovery'),
   port: z.int().min(1).max(65_535),
   notice: Notice.nullable(),
+  /** The sender was told of a recovery, and has not followed. */
+  leftBehind: z.boolean().default(false),
 });
 
 export type ExchangePorts = Readonly<{
@@ -44,6 +50,9 @@ export type ExchangePorts = Readonly<{
   trusted: () => TrustState;
   peers: () => readonly Peer[];
   connected: () => ReadonlySet<string>;
+  channel: Channel;
+  /** A plausible time, in epoch ms. */
+  now: () => number;
   onChange: () => void;
   log: Logger;
 }>;
@@ -51,7 +60,6 @@ export type ExchangePorts = Readonly<{
 type Responses = Readonly<{
   /** Returns whether this workstation follows into the new epoch. */
   follow: (grant: Grant, origin: Origin) => boolean;
-  mustStopControl: (origin: Origin) => boolean;
 }>;
 
 export class NoticeExchange {
@@ -60,11 +68,15 @@ export class NoticeExchange {
   readonly #responses: Responses;
   /** Addresses that have answered since this workstation started. */
   readonly #answered = new Set<string>();
+  /** When each recipient that still runs the old shop last answered, in monotonic ms, by key. */
+  readonly #heardAt = new Map<string, number>();
+  readonly #share: (member: string, received: Received[]) => void;
   #notices: Notices;
   /** Null unless running. */
   #port: number | null = null;
   #nextDialAt = 0;
   #shouldAsk = false;
+  #isStopped = false;
   #writes = Promise.resolve();
 
   constructor(ports: ExchangePorts, responses: Responses) {
@@ -76,6 +88,9 @@ export class NoticeExchange {
       onChange: ports.onChange,
     });
     this.#notices = ports.notices;
+    this.#share = ports.channel.defineMessage('notices', z.array(Received).max(MAX_RECEIVED), (_, theirs) =>
+      this.#update({ received: mergeReceived(this.#notices.received, theirs) }),
+    ).send;
   }
 
   get recipients(): readonly Recipient[] {
@@ -87,13 +102,22 @@ export class NoticeExchange {
     return this.#notices.received.findLast(({ cleared }) => !cleared);
   }
 
+  /** The members of an earlier epoch that are running without this shop. */
+  get leftBehind(): readonly Recipient[] {
+    const now = performance.now();
+    return this.recipients.filter(({ key }) => now - (this.#heardAt.get(key) ?? -Infinity) < RUNNING_MS);
+  }
+
   start(port: number): void {
     this.#port = port;
+    // What members shared during the replay.
+    if (this.#notices !== this.#ports.notices) this.#save();
     this.tick();
   }
 
   stop(): Promise<void> {
     this.#port = null;
+    this.#isStopped = true;
     return this.#writes;
   }
 
@@ -102,21 +126,19 @@ export class NoticeExchange {
     this.#shouldAsk = true;
   }
 
-  clear(matches: (notice: Received) => boolean = () => true): Promise<void> {
-    this.#update({
-      received: this.#notices.received.map((one) => (matches(one) ? { ...one, cleared: true } : one)),
-    });
+  /** Ends the warnings about other shops. Those about a recovery elsewhere end on every member. */
+  staySeparate(): Promise<void> {
+    const { leftBehind } = this;
+    this.#update({ recipients: this.recipients.filter((one) => !leftBehind.includes(one)) });
+    this.#clear(() => true);
     return this.#writes;
-  }
-
-  markControlStopped(): void {
-    this.#update({ received: this.#notices.received.map((one) => ({ ...one, mustStopControl: false })) });
   }
 
   /** A survivor that connects has followed, and a member at the other shop's address has rejoined from it. */
   onPeerConnected(peer: string, address: Address): void {
+    if (this.#notices.received.length > 0) this.#share(peer, this.#notices.received);
     this.#update({ recipients: this.recipients.filter(({ id }) => id !== peer) });
-    void this.clear((one) => one.code === 'recoveredTwice' && isDeepStrictEqual(one.address, address));
+    this.#clear((one) => one.code === 'recoveredTwice' && isDeepStrictEqual(one.address, address));
   }
 
   tick(): void {
@@ -164,8 +186,10 @@ export class NoticeExchange {
         return {
           message: (value) => {
             if (this.#receive(opened, value)) {
-              this.#answered.add(formatAddress(address));
-              resolve(keyOf(opened));
+              const key = keyOf(opened);
+              // One that is left behind is asked again, to learn when it has gone.
+              if (!this.#heardAt.has(key ?? '')) this.#answered.add(formatAddress(address));
+              resolve(key);
             }
             end();
           },
@@ -185,7 +209,8 @@ export class NoticeExchange {
     if (this.#port === null) return socket.end();
     const peer = keyOf(socket);
     const notice = this.recipients.find(({ key }) => key === peer)?.notice ?? null;
-    const frame = { type: 'recovery', port: this.#port };
+    const leftBehind = this.#notices.received.some(({ code }) => code === 'recoveredElsewhere');
+    const frame = { type: 'recovery', port: this.#port, leftBehind };
     try {
       socket.send({ ...frame, notice });
     } catch (cause) {
@@ -199,6 +224,8 @@ export class NoticeExchange {
     const frame = Frame.safeParse(value).data;
     if (frame === undefined) return false;
     const sender = keyOf(socket);
+    if (frame.leftBehind && sender !== null && this.recipients.some(({ key }) => key === sender))
+      this.#heardAt.set(sender, performance.now());
     if (frame.notice !== null && sender !== null && this.#port !== null)
       this.#accept(frame.notice, sender, { host: socket.remoteAddress, port: frame.port });
     return true;
@@ -211,27 +238,37 @@ export class NoticeExchange {
     if (code === null) return;
     const { received } = this.#notices;
     const known = received.find(({ epoch }) => epoch === origin.epoch);
+    // A survivor may have heard of the recovery from another member first.
+    const mayFollow = code === 'recoveredElsewhere' && grant !== null && known?.cleared !== true;
+    if (mayFollow && this.#responses.follow(grant, origin)) return;
     if (known !== undefined)
       return this.#update({ received: received.map((one) => (one === known ? { ...one, address } : one)) });
-    if (code === 'recoveredElsewhere' && grant !== null && this.#responses.follow(grant, origin)) return;
     log.warn(`${formatHealthWarning(ENGLISH, { code, ...origin }).message} See "printraft recover --help".`);
-    const mustStopControl = code === 'recoveredElsewhere' && this.#responses.mustStopControl(origin);
+    this.#update({ received: mergeReceived(received, [{ ...origin, code, address, cleared: false }]) });
+  }
+
+  #clear(matches: (notice: Received) => boolean): void {
     this.#update({
-      received: [...received, { ...origin, code, address, cleared: false, mustStopControl }].slice(
-        -MAX_RECEIVED,
-      ),
+      received: this.#notices.received.map((one) => (matches(one) ? { ...one, cleared: true } : one)),
     });
   }
 
   #update(change: Partial<Notices>): void {
-    const { directory, log, onChange } = this.#ports;
-    const notices = { ...this.#notices, ...change };
-    if (this.#port === null || isDeepStrictEqual(notices, this.#notices)) return;
+    const { connected, onChange } = this.#ports;
+    const [before, notices] = [this.#notices, { ...this.#notices, ...change }];
+    if (this.#isStopped || isDeepStrictEqual(notices, before)) return;
     this.#notices = notices;
+    if (this.#port !== null) this.#save();
+    if (!isDeepStrictEqual(notices.received, before.received))
+      for (const member of connected()) this.#share(member, notices.received);
+    onChange();
+  }
+
+  #save(): void {
+    const [{ directory, log }, notices] = [this.#ports, this.#notices];
     this.#writes = this.#writes
       .then(() => writeNotices(directory, notices))
       .catch((cause: unknown) => log.error({ err: cause }, 'Could not save a recovery notice.'));
-    onChange();
   }
 }
 

@@ -31,6 +31,7 @@ export type Notice = z.output<typeof Notice>;
 
 const Recipient = z.object({
   id: z.string(),
+  name: z.string().default(''),
   /** Fingerprint of its public key. */
   key: z.string(),
   addresses: z.array(Address).readonly(),
@@ -40,19 +41,17 @@ const Recipient = z.object({
 });
 export type Recipient = z.output<typeof Recipient>;
 
-const Received = Origin.extend({
+export const Received = Origin.extend({
   code: z.enum(['recoveredElsewhere', 'recoveredTwice']),
   /** Where to rejoin. */
   address: Address,
+  /** A person has chosen to stay separate, or the other shop has rejoined. */
   cleared: z.boolean(),
-  /** This workstation has yet to turn printer control off. */
-  mustStopControl: z.boolean(),
 });
 export type Received = z.output<typeof Received>;
 
 /** A member of the shop whose backup was restored here at `restoredAt` (epoch ms). */
-const Original = Recipient.pick({ id: true, key: true, addresses: true }).extend({
-  name: z.string(),
+const Original = Recipient.pick({ id: true, name: true, key: true, addresses: true }).extend({
   restoredAt: z.number(),
 });
 export type Original = z.output<typeof Original>;
@@ -80,6 +79,18 @@ export function classifyNotice(
   return recipients.some(({ key, epoch }) => key === sender && epoch !== origin.epoch)
     ? 'recoveredTwice'
     : null;
+}
+
+export const MAX_RECEIVED = 16;
+
+/** Adds what another member of this shop knows. A choice that was made on either counts for both. Pure. */
+export function mergeReceived(own: readonly Received[], theirs: readonly Received[]): Received[] {
+  const merged = new Map(own.map((one) => [one.epoch, one]));
+  for (const one of theirs) {
+    const known = merged.get(one.epoch) ?? one;
+    merged.set(one.epoch, { ...known, cleared: known.cleared || one.cleared });
+  }
+  return [...merged.values()].slice(-MAX_RECEIVED);
 }
 
 const pathIn = (directory: string) => join(directory, 'identity', 'recovery.json');

@@ -14,7 +14,6 @@ import { discardEpoch } from '../data-dir/new-epoch.ts';
 import type { MembershipRecord } from '../data-dir/shop-file.ts';
 import { publicKeyOf } from '../../cluster/membership/identity/keys.ts';
 import { findMember, isRevoked } from '../../cluster/membership/roster/roster.ts';
-import { isQuorum } from '../../cluster/raft/configuration.ts';
 import type { Replica } from '../../cluster/replica/replica.ts';
 import { hasQuorum } from '../../cluster/replica/status/status.ts';
 import type { Address, Hello, RejectionCode } from '../../cluster/transport/types.ts';
@@ -22,7 +21,7 @@ import { type ExchangePorts, NoticeExchange } from './notice-exchange.ts';
 import type { Grant, Origin } from './notice.ts';
 import { canFollow, compareLogs, decide, type Decision, describePlan, type Report } from './plan.ts';
 import { stageAsLearner, stageAsVoter } from './stage.ts';
-import { Survey, type SurveyPorts } from './survey.ts';
+import { Survey } from './survey.ts';
 
 /** Time to find the other members after starting or waking up. */
 const LOOKING_MS = 5_000;
@@ -39,9 +38,8 @@ export type RecoveryPorts = ExchangePorts &
   RecoveryEvents &
   Readonly<{
     peerAddress: Address;
-    replica: Pick<Replica, 'status' | 'copyLog' | 'shop' | 'submit'>;
+    replica: Pick<Replica, 'status' | 'copyLog' | 'shop'>;
     sync: Readonly<{ syncedAt: number | null }>;
-    channel: SurveyPorts['channel'];
   }>;
 
 const refuse = (code: Extract<Decision, { ok: false }>['code'] | 'notRecovered' | 'needsMajority') =>
@@ -52,9 +50,6 @@ export class Recovery {
   readonly #survey: Survey;
   readonly #ports: RecoveryPorts;
   #lookingUntil = Infinity;
-  /** Epoch ms of the last start or wake-up. */
-  #awakeSince = 0;
-  #isStoppingControl = false;
   /** Set while this workstation is on its way to another epoch. */
   #isBusy = false;
   #isStopped = false;
@@ -69,8 +64,12 @@ export class Recovery {
     });
     this.notices = new NoticeExchange(ports, {
       follow: (grant, origin) => this.#follow(grant, origin),
-      mustStopControl: (origin) => this.#isReturningSoleVoter(origin),
     });
+  }
+
+  /** Whether the shop goes on elsewhere, and no person has chosen between the two yet. */
+  get isSuperseded(): boolean {
+    return this.notices.received !== undefined;
   }
 
   start({ port }: Address): void {
@@ -80,7 +79,6 @@ export class Recovery {
 
   wake(): void {
     this.#lookingUntil = performance.now() + LOOKING_MS;
-    this.#awakeSince = Date.now();
   }
 
   peerConnected(peer: string, hello: Hello, host: string): void {
@@ -93,7 +91,6 @@ export class Recovery {
 
   periodicTick(): void {
     this.notices.tick();
-    if (this.notices.received?.mustStopControl && !this.#isStoppingControl) void this.#stopControl();
   }
 
   /** Resolves once nothing more is written. */
@@ -103,9 +100,11 @@ export class Recovery {
   }
 
   warnings(): readonly HealthWarning[] {
-    const { received, original } = this.notices;
+    const { received, original, leftBehind } = this.notices;
     const warnings: HealthWarning[] = [];
     if (received !== undefined) warnings.push({ code: received.code, name: received.name, at: received.at });
+    if (leftBehind.length > 0)
+      warnings.push({ code: 'oldShopRunning', names: leftBehind.map(({ name }) => name) });
     if (original.running.length > 0) warnings.push({ code: 'originalRunning', names: [...original.running] });
     return warnings;
   }
@@ -120,7 +119,7 @@ export class Recovery {
       case 'rejoin':
         return this.#exclusively(() => this.#rejoin());
       case 'staySeparate':
-        await this.notices.clear();
+        await this.notices.staySeparate();
         return DONE;
       case 'remove':
       case 'replace':
@@ -129,31 +128,6 @@ export class Recovery {
         return hasQuorum(this.#ports.replica.status()) ? null : refuse('needsMajority');
       default:
         return null;
-    }
-  }
-
-  /**
-   * A sole voter elects itself, so its majority is no sign that the shop is still in use. A shop that has run since
-   * before the recovery, or has several voters, is left alone.
-   */
-  #isReturningSoleVoter({ at }: Origin): boolean {
-    const { id, configuration } = this.#ports.replica.status().core;
-    return at < this.#awakeSince && isQuorum(configuration, (voter) => voter === id);
-  }
-
-  /** Happens once per notice, so a person can turn it on again. */
-  async #stopControl(): Promise<void> {
-    this.#isStoppingControl = true;
-    try {
-      await this.#ports.replica.submit({ type: 'settings.edit', printerControl: false });
-      this.notices.markControlStopped();
-      this.#ports.log.warn(
-        'Printer control is now off, because the recovered shop may use the same printers.',
-      );
-    } catch {
-      // No leader yet. The next tick retries.
-    } finally {
-      this.#isStoppingControl = false;
     }
   }
 

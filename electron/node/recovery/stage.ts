@@ -40,7 +40,7 @@ export async function stageAsVoter(
   const before = machine.roster;
   const rowOf = ({ member }: Report) => ({ ...(findMember(before, member.id) ?? member), leaving: null });
   const { id, name, key, http, addresses } = rowOf(own);
-  const [epoch, at] = [randomEpoch(), Date.now()];
+  const [epoch, at] = [randomEpoch(), survivor.now()];
   const authority = await createAuthority({ clusterId, generation: 0 });
   const leafOf = ({ member, publicKey }: Report) =>
     issueLeaf(authority, { clusterId, epoch, node: member.id, publicKey });
@@ -118,8 +118,9 @@ function addNotices(
     .authorities.slice(-NOTICE_CHAIN)
     .map(({ certificate }) => certificate);
   const earlier = recipients.map((one) => ({ ...one, notice: { ...one.notice, origin, grant: null } }));
-  const added = members.map(({ id, key, addresses }) => ({
+  const added = members.map(({ id, name, key, addresses }) => ({
     id,
+    name,
     key,
     addresses: peers().find((peer) => peer.id === id)?.addresses ?? addresses,
     epoch: bootstrap.epoch,

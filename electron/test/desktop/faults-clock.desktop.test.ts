@@ -61,7 +61,7 @@ describe('leader goes to sleep', () => {
 });
 
 describe('leader clock set back by a day', () => {
-  it('keeps leading and replicating writes', async () => {
+  it('hands over, and keeps replicating writes', async () => {
     await untilAppLeads();
     const page = await waitForShopUi(shop.app(APP));
     await evalInMain(shop.app(APP), `globalThis.clockOffMs = ${-DAY_MS}`);
@@ -70,7 +70,7 @@ describe('leader clock set back by a day', () => {
     for (const number of shop.numbers) await addPrinterWithRetry(shop.url(number), `back-in-time-${number}`);
     for (const number of shop.numbers) await printerOf(page, `back-in-time-${number}`).waitFor();
     for (const number of shop.numbers) await waitForPrinter(number, `back-in-time-${APP}`);
-    expect(await shop.waitForLeader()).toBe(APP);
+    await until('another leader', async () => (await shop.waitForLeader()) !== APP);
   });
 
   it('keeps working after the clock is corrected', async () => {

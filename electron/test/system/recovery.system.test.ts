@@ -111,14 +111,18 @@ it('continues without a dead creator, which is told when it returns and rejoins'
   creator = await start(office);
   expect(await told(creator.url)).toBe('recoveredElsewhere');
   expect(await cli(office, 'status')).toMatch(/recovered on Bench.*printraft recover rejoin/);
-  await until('printer control to go off', async () =>
-    (await read(creator.url, '/v2/settings')).includes('"printerControl":false'),
+  await until('a warning on the other side', async () =>
+    (await read(url, '/v2/membership')).includes('"oldShopRunning","names":["Office"]'),
   );
-  await cli(office, 'settings', '--printer-control', 'on');
   await creator.child.kill('SIGTERM');
   creator = await start(office);
   await addPrinterWithRetry(creator.url, 'stranded');
-  expect(await cli(office, 'settings')).toContain('Printer control: on');
+  const started = await fetchAsOwner(`${creator.url}/api/v2/jobs/J/start`, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json', 'idempotency-key': 'start-once' },
+    body: '{}',
+  });
+  expect(await started.json()).toMatchObject({ status: 409, code: 'superseded' });
   expect(await notices(url)).toEqual([]);
   expect(await cli(office, 'recover', 'rejoin')).toContain('Your code is');
   await approve(url, creator.url);
@@ -223,7 +227,7 @@ it('recovers when the only other voter has been rolled back', async () => {
 }, 180_000);
 
 it.runIf(canCreateNetworks)(
-  'leaves a working shop running when the other side of a partition recovers',
+  'keeps a working shop writable, but starts nothing there, when the other side of a partition recovers',
   async ({ annotate }) => {
     const lan = createNetwork();
     const office = await bootstrapShop(lan);
@@ -245,7 +249,11 @@ it.runIf(canCreateNetworks)(
     expect(await office.addPrinter('on-office')).toBe(true);
     expect(await office.request('GET', '/api/v1/printers')).not.toContain('on-bench');
     expect(await bench.request('GET', '/api/v1/printers')).not.toContain('on-office');
-    expect(await office.request('GET', '/api/v2/settings')).toContain('"printerControl":true');
+    expect(await office.request('GET', '/api/v2/health')).toContain('no print starts here');
+    const isWarned = async () => (await bench.healthWarnings()).some(({ code }) => code === 'oldShopRunning');
+    await until('a warning on the other side', isWarned);
+    await bench.manage({ action: 'staySeparate' });
+    expect(await isWarned()).toBe(false);
     await office.manage({ action: 'staySeparate' });
     expect(await office.healthWarnings()).not.toContainEqual(
       expect.objectContaining({ code: 'recoveredElsewhere' }),

@@ -119,6 +119,7 @@ const CASES: {
   duplicatePrinter: [[job, { code: 'duplicatePrinter', params: { printer: 'P-1' } }, null]],
   staleReport: [[job, { code: 'staleReport', params: {} }, null]],
   controlOff: [[job, { code: 'controlOff', params: {} }, null]],
+  superseded: [[job, { code: 'superseded', params: {} }, null]],
   printerReports: [[job, { code: 'printerReports', params: { printer: 'P-1' } }, null]],
   manualPrint: [[job, { code: 'manualPrint', params: { job: 'J-1' } }, null]],
   connectedToV1: [[job, { code: 'connectedToV1', params: { printer: 'P-1' } }, null]],

@@ -1,5 +1,6 @@
 /** Runs the planner on this window's records, to show what the shop will do. Nothing here starts a print. */
 import { useRef, useSyncExternalStore } from 'react';
+import { dispatchHalt } from '../../../shared/contract/health-messages.ts';
 import { type Agenda, agenda, forecast } from '../../../shared/dispatch/forecast.ts';
 import type { PlanInput } from '../../../shared/dispatch/model.ts';
 import { planDispatch, shopWait } from '../../../shared/dispatch/planner.ts';
@@ -9,16 +10,24 @@ import { weakMemo } from '../../lib/collections.ts';
 import { createSlicedStore, type SlicedStore } from '../../lib/sliced-store.ts';
 import { shareStructure } from '../../lib/structural-sharing.ts';
 import { getLiveShop, subscribeToLiveShop } from '../../store/live/use-live-shop.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
 import { availabilityKey, countAutomatic, toPlanInput } from './selectors.ts';
+
+const getHalt = () => dispatchHalt(useReplica.getState().health);
 
 /** Printers report every second, so mere progress waits for the next tick. */
 function watchShop(listener: () => void): () => void {
   let before = getLiveShop();
+  let halt = getHalt();
   const timer = setInterval(listener, TICK_MS);
   const unsubscribe = subscribeToLiveShop(() => {
     const after = getLiveShop();
-    const hasChanged = after.tables !== before.tables || availabilityKey(after) !== availabilityKey(before);
+    const hasChanged =
+      after.tables !== before.tables ||
+      halt !== getHalt() ||
+      availabilityKey(after) !== availabilityKey(before);
     before = after;
+    halt = getHalt();
     if (hasChanged) listener();
   });
   return () => {
@@ -28,7 +37,7 @@ function watchShop(listener: () => void): () => void {
 }
 
 const storeOf = <T>(compute: (input: PlanInput) => Generator<undefined, T>) =>
-  createSlicedStore(() => compute(toPlanInput(getLiveShop(), Date.now())), watchShop);
+  createSlicedStore(() => compute({ ...toPlanInput(getLiveShop(), Date.now()), halt: getHalt() }), watchShop);
 
 const todoStore = storeOf(agenda);
 const forecastStore = storeOf(function* (input) {
@@ -37,7 +46,12 @@ const forecastStore = storeOf(function* (input) {
 const planStore = storeOf(function* (input) {
   if (countAutomatic(input.shop.printers) === 0) return null;
   const plan = yield* planDispatch(input);
-  return { ...plan, previews: yield* previewStarts(input), delay: shopWait(input), now: input.now };
+  return {
+    ...plan,
+    previews: yield* previewStarts(input),
+    delay: input.halt ? { code: input.halt } : shopWait(input),
+    now: input.now,
+  };
 });
 
 /** Null until it has been computed. */

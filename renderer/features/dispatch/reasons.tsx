@@ -13,7 +13,13 @@ import { useQueue } from '../jobs/queue-store.ts';
 import { usePlan } from './plan-store.ts';
 import { formatLastPrint } from './selectors.ts';
 
-const NEEDS_PERSON: ReadonlySet<Wait['code']> = new Set(['failures', 'unconfirmed', 'needsSpool']);
+const NEEDS_PERSON: ReadonlySet<Wait['code']> = new Set([
+  'superseded',
+  'clock',
+  'failures',
+  'unconfirmed',
+  'needsSpool',
+]);
 
 function Reason({ text, urgent = false }: Readonly<{ text: string; urgent?: boolean }>) {
   const Icon = urgent ? TriangleAlert : Zap;

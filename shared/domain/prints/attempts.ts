@@ -117,6 +117,7 @@ const WITHDRAWN: readonly AttemptReason['code'][] = [
   'dispatchStopped',
   'unobserved',
   'restarted',
+  'superseded',
   'plateOccupied',
   'declined',
   'preflight',

@@ -1,3 +1,4 @@
+import { z } from 'zod';
 import { editSchema, omitUndefined } from '../fields.ts';
 import { accept, command } from '../handler.ts';
 import { DEFAULT_SETTINGS, settingsFields } from './schema.ts';
@@ -28,3 +29,9 @@ export const editSettings = command(
     return accept(current.id);
   },
 );
+
+/** Records that a person has vouched for a workstation's clock. */
+export const confirmClock = command({ permission: 'workstations.manage' }, z.object({}), (draft, _, meta) => {
+  logAccessEvent(draft, meta, 'clock.confirm');
+  return accept('');
+});

@@ -62,6 +62,17 @@ export const health: Translation<typeof english> = {
       'PrintRaft in der Firewall erlauben. Über Verbindungen, die er selbst öffnet, arbeitet dieser Arbeitsplatz weiter.',
     clockSkew: 'Die Uhr dieses Computers und die von {{name}} gehen um {{span}} auseinander.',
     clockSkewHelp: 'Die Uhr richtig stellen: Zeiten von Einträgen und Fälligkeiten hängen daran.',
+    clockImplausible: {
+      unset: 'Die Uhr von {{name}} ist nicht gestellt.',
+      outvoted: 'Die Uhr von {{name}} weicht von denen der anderen Arbeitsplätze ab.',
+      disputed:
+        'Die Uhr von {{name}} weicht von der eines anderen Arbeitsplatzes ab. Jede der beiden kann falsch gehen.',
+      beforeRecords: 'Die Uhr von {{name}} steht vor dem letzten Eintrag der Werkstatt.',
+      longAfterRecords:
+        'Die Uhr von {{name}} steht fast ein Jahr oder mehr nach dem letzten Eintrag der Werkstatt.',
+    },
+    clockImplausibleHelp: 'Datum und Uhrzeit prüfen.',
+    leaderClockHelp: 'Datum und Uhrzeit prüfen. Bis sie stimmen, startet nichts automatisch.',
     peerOutdated: 'Ein älteres PrintRaft läuft auf {{names}}.',
     peerOutdatedHelp: 'Dort aktualisieren, um die neuen Funktionen zu nutzen.',
     outdated: 'Auf diesem Arbeitsplatz läuft ein älteres PrintRaft als auf {{names}}.',
@@ -91,11 +102,14 @@ export const health: Translation<typeof english> = {
     recoveredElsewhere:
       'Die Werkstatt wurde auf {{name}} ohne diesen Arbeitsplatz wiederhergestellt. Änderungen von hier kommen dort nicht mehr an.',
     recoveredElsewhereHelp:
-      'Der Werkstatt erneut beitreten. Die Daten dieses Arbeitsplatzes bleiben zur Durchsicht in einem Ordner erhalten.',
+      'Bis ein Admin erneut beitritt oder getrennt bleibt, startet hier kein Druck, und Slicer werden abgewiesen.',
     recoveredTwice:
       'Die Werkstatt wurde auch auf {{name}} wiederhergestellt. Es gibt jetzt zwei getrennte Werkstätten.',
     recoveredTwiceHelp:
-      'Eine Werkstatt wählen und ihr von jedem Arbeitsplatz der anderen erneut beitreten. Deren Daten bleiben zur Durchsicht in einem Ordner erhalten.',
+      'Bis ein Admin wählt, startet kein Druck. In der einen Werkstatt getrennt bleiben und ihr von jedem Arbeitsplatz der anderen erneut beitreten.',
+    oldShopRunning: 'Auf {{names}} läuft noch die Werkstatt von vor der Wiederherstellung.',
+    oldShopRunningHelp:
+      'Änderungen von dort kommen hier nicht an. Dort erneut beitreten oder PrintRaft beenden.',
     originalRunning:
       'Diese Werkstatt stammt aus einer Sicherung, aber das Original läuft noch auf {{names}}.',
     originalRunningHelp:

@@ -33,6 +33,7 @@ export const live: Translation<typeof english> = {
     notConnected: 'Dieser Drucker ist nicht verbunden.',
     notPrinting: 'Dieser Druck läuft nicht mehr.',
     controlOff: 'Die Druckersteuerung ist in den Einstellungen abgeschaltet.',
+    superseded: 'Die Werkstatt wurde auf einem anderen Computer wiederhergestellt.',
     notStarted: 'Der Drucker hat den Start nicht bestätigt.',
     declined: 'Der Druck wurde am Drucker abgelehnt.',
     wrongFile: 'Der Drucker hat eine andere Datei gemeldet.',

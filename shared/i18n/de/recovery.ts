@@ -49,7 +49,7 @@ export const recovery: Translation<typeof english> = {
     open: 'Getrennt bleiben…',
     title: 'Diese Werkstatt getrennt weiterführen?',
     description:
-      'Die Warnung und das Angebot zum erneuten Beitritt verschwinden an diesem Arbeitsplatz. Die beiden Werkstätten tauschen nie Änderungen aus. Nur eine von ihnen darf die Drucker steuern.',
+      'Die Warnung verschwindet, und diese Werkstatt kann Drucke starten und Aufträge von Slicern annehmen. Die beiden Werkstätten tauschen nie Änderungen aus. Nur eine von ihnen darf die Drucker steuern.',
     submit: 'Getrennt bleiben',
   },
   control: {

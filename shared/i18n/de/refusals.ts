@@ -66,6 +66,8 @@ export const refusals: Translation<typeof english> = {
   duplicatePrinter:
     'Dieser Drucker ist schon als {{printer}} verbunden. Haben sich die Adressen geändert, erst dort die Verbindung trennen.',
   staleReport: 'Diese Meldung des Druckers ist veraltet.',
+  superseded:
+    'Die Werkstatt wurde auf einem anderen Computer wiederhergestellt. Den Druck dort starten oder einen Admin fragen.',
   controlOff: 'Die Druckersteuerung ist ausgeschaltet. Ein Admin kann sie einschalten.',
   printerReports:
     '{{printer}} meldet das Ende dieses Drucks selbst. Zum vorzeitigen Beenden den Druck stoppen.',

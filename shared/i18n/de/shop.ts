@@ -8,6 +8,13 @@ export const shop: Translation<typeof english> = {
   lastKnown: 'Letzter bekannter Stand',
   health: 'Zustand',
   shownFrom: 'Zuletzt synchronisiert: <moment/>, vor <since/>.',
+  confirmClock: {
+    open: 'Die Uhr stimmt…',
+    title: 'Stimmen Datum und Uhrzeit?',
+    description:
+      'Die Uhr dieses Computers zeigt {{time}}. Nach der Bestätigung richten sich neue Einträge und automatische Starts danach.',
+    submit: 'Zeit bestätigen',
+  },
   clearWarning: {
     submit: 'Warnung entfernen',
     title: 'Diese Warnung an allen Arbeitsplätzen entfernen?',

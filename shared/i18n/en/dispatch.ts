@@ -14,6 +14,8 @@ export const dispatch = {
     manual: 'Automatic dispatch is off for this printer.',
     notConnected: 'Automatic dispatch needs a connection to the printer.',
     controlOff: 'Printer control is off.',
+    superseded: 'The shop was recovered on another computer.',
+    clock: 'A workstation’s clock needs to be checked.',
     paused: 'Automatic dispatch is paused.',
     busy: 'Waiting for the current print to end.',
     maintenance: 'The printer is in maintenance.',

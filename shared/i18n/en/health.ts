@@ -59,6 +59,15 @@ export const health = {
       'Allow PrintRaft through the firewall. Until then, it keeps working over outgoing connections.',
     clockSkew: 'The clocks on this computer and {{name}} differ by {{span}}.',
     clockSkewHelp: 'Correct the clock. Timestamps and due dates depend on it.',
+    clockImplausible: {
+      unset: 'The clock on {{name}} is not set.',
+      outvoted: 'The clock on {{name}} differs from those of the other workstations.',
+      disputed: 'The clock on {{name}} differs from another workstation’s, and either could be wrong.',
+      beforeRecords: 'The clock on {{name}} is earlier than the shop’s last record.',
+      longAfterRecords: 'The clock on {{name}} is nearly a year or more after the shop’s last record.',
+    },
+    clockImplausibleHelp: 'Check the date and time.',
+    leaderClockHelp: 'Check the date and time. Automatic dispatch waits until they are right.',
     peerOutdated: 'An older version of PrintRaft is running on {{names}}.',
     peerOutdatedHelp: 'Update it to enable the new features.',
     outdated: 'This workstation has an older version of PrintRaft than {{names}}.',
@@ -87,10 +96,14 @@ export const health = {
     lostChangesHelp: 'Export everything from there now and compare. That workstation shows the next steps.',
     recoveredElsewhere:
       'The shop was recovered on {{name}} without this workstation. Changes made here no longer reach it.',
-    recoveredElsewhereHelp: 'Rejoin the shop. This workstation’s records are kept in a folder for review.',
+    recoveredElsewhereHelp:
+      'Until an admin rejoins it or stays separate, no print starts here and slicers are refused.',
     recoveredTwice: 'The shop was also recovered on {{name}}. There are now two separate shops.',
     recoveredTwiceHelp:
-      'Choose the shop to keep, and rejoin it from each workstation of the other. Their records are kept in a folder for review.',
+      'No print starts until an admin chooses. Stay separate in the shop to keep, and rejoin it from each workstation of the other.',
+    oldShopRunning: 'The shop from before the recovery is still running on {{names}}.',
+    oldShopRunningHelp:
+      'Changes made there do not reach this shop. Rejoin from there, or quit PrintRaft there.',
     originalRunning: 'This shop was restored from a backup, but the original is still running on {{names}}.',
     originalRunningHelp:
       'The two do not share changes, and both could start prints. Choose one to keep, and quit PrintRaft in the other.',

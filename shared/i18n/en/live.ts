@@ -28,6 +28,7 @@ export const live = {
     notConnected: 'This printer is not connected.',
     notPrinting: 'This print is no longer running.',
     controlOff: 'Printer control is turned off in Settings.',
+    superseded: 'The shop was recovered on another computer.',
     notStarted: 'The printer did not confirm the start.',
     declined: 'The print was declined at the printer.',
     wrongFile: 'The printer reported a different file.',

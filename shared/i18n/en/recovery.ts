@@ -44,7 +44,7 @@ export const recovery = {
     open: 'Stay separate…',
     title: 'Keep this shop separate?',
     description:
-      'This removes the warning and the offer to rejoin from this workstation. The two shops will never share changes. Make sure that only one of them controls the printers.',
+      'This removes the warning, and this shop can start prints and take jobs from slicers. The two shops will never share changes. Make sure that only one of them controls the printers.',
     submit: 'Stay separate',
   },
   control: {

@@ -58,6 +58,7 @@ export const refusals = {
   duplicatePrinter:
     'This printer is already connected as {{printer}}. If the addresses have changed, disconnect that one first.',
   staleReport: 'This report from the printer is out of date.',
+  superseded: 'The shop was recovered on another computer. Start the print there, or ask an admin.',
   controlOff: 'Printer control is turned off for this shop. An admin can turn it on.',
   printerReports: '{{printer}} reports when this print ends. To end it early, stop the print.',
   manualPrint: 'This print of {{job}} is recorded by hand. Mark it as finished or failed.',

@@ -6,6 +6,13 @@ export const shop = {
   lastKnown: 'Last known status',
   health: 'Health',
   shownFrom: 'Last synced <moment/>, <since/> ago.',
+  confirmClock: {
+    open: 'The clock is right…',
+    title: 'Is this the right date and time?',
+    description:
+      'This computer’s clock shows {{time}}. If you confirm, new records and automatic dispatch use it.',
+    submit: 'Confirm time',
+  },
   clearWarning: {
     submit: 'Clear warning',
     title: 'Clear this warning on every workstation?',

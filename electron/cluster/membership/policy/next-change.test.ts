@@ -646,6 +646,28 @@ describe('an always-on member', () => {
   ]);
 });
 
+describe('wrong clocks', () => {
+  const wrong = { hasWrongClock: true };
+  check([
+    {
+      rule: 'make the leader hand over to a voter with a plausible one',
+      given: shop('ABC', 'ABC', { A: wrong, B: wrong }),
+      then: '-',
+      transfersTo: 'C',
+    },
+    {
+      rule: 'cause no transfer if all are wrong',
+      given: shop('ABC', 'ABC', { A: wrong, B: wrong, C: wrong }),
+      then: '-',
+    },
+    {
+      rule: 'keep a better connected voter from taking the lead back',
+      given: shop('ABC', 'ABC', { B: { ...wrong, reach: 'more' }, C: offlineFor(5_000) }),
+      then: '-',
+    },
+  ]);
+});
+
 describe('a member that cannot reach the leader', () => {
   const partial = { B: { reach: 'more' }, C: offlineFor(5_000) } as const;
   check([

@@ -34,7 +34,7 @@ export function nextChange(input: PolicyInput, rules: PolicyRules = defaultRules
     return {
       change: null,
       reasons: waitReasons(plan, input),
-      transferTarget: pickTransferTarget(input, rules) ?? pickBetterConnected(input, rules),
+      transferTarget: pickTransferTarget(input, rules) ?? pickBetterLeader(input, rules),
     };
   return {
     change: { basedOn: configurationIndex, voters, learners },
@@ -60,12 +60,18 @@ function pickTransferTarget(input: PolicyInput, rules: PolicyRules): NodeId | nu
   return rankMembers(caughtUp.length > 0 || !isQuitting ? caughtUp : eligible, [])[0]?.id ?? null;
 }
 
-/** A member that cannot reach the leader cannot write, so a voter that reaches more members should lead. */
-function pickBetterConnected(input: PolicyInput, rules: PolicyRules): NodeId | null {
+/**
+ * A member that cannot reach the leader cannot write, so a voter that reaches more members should lead. A leader with a
+ * wrong clock dispatches nothing, which weighs more.
+ */
+function pickBetterLeader(input: PolicyInput, rules: PolicyRules): NodeId | null {
   const voters = input.members.filter(
     ({ id }) => id !== input.self && input.configuration.voters.includes(id),
   );
-  const eligible = voters.filter((voter) => voter.reach === 'more' && isReady(voter, input, rules));
+  const mustYield = input.members.some(({ id, hasWrongClock }) => id === input.self && hasWrongClock);
+  const eligible = voters.filter(
+    (voter) => !voter.hasWrongClock && (mustYield || voter.reach === 'more') && isReady(voter, input, rules),
+  );
   return rankMembers(eligible, [])[0]?.id ?? null;
 }
 

@@ -29,6 +29,8 @@ export type MemberState = Readonly<{
   readsVersion: boolean;
   /** The member lost log data and must not vote until it is repaired. */
   damaged: boolean;
+  /** Its wall clock is implausible, so it should not lead. */
+  hasWrongClock?: boolean;
   /** A group that fails together, such as a room or power circuit. Null if unknown. */
   failureDomain: string | null;
   /** On mains power; null: unknown. */

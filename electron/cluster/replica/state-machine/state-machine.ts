@@ -105,6 +105,8 @@ export class StateMachine {
   #configuration: Configuration = { voters: [], outgoing: [], learners: [] };
   #lineage: Lineage = [];
   #age = 0;
+  /** Not in snapshots or the digest, so no command may depend on it. */
+  #time: number | null = null;
   #version = 1;
   #bootstrap: BootstrapRecord | null = null;
   #roster: Roster = EMPTY_ROSTER;
@@ -133,6 +135,11 @@ export class StateMachine {
   /** Accumulated leader-monotonic milliseconds, as of the last entry. */
   get age(): number {
     return this.#age;
+  }
+  /** When the last command was logged, in epoch ms. Straight after a snapshot, the last activity's time, or 0. */
+  get time(): number {
+    const { activity } = this.#tables.archive;
+    return this.#time ?? (activity.length > 0 ? activity.at(activity.length - 1)?.at : undefined) ?? 0;
   }
   /** The shop's active rules version. */
   get version(): number {
@@ -253,6 +260,8 @@ export class StateMachine {
       if (body.to > this.#version) this.#setVersion(body.to);
       return emptyResult({ index });
     }
+    // Not for a session, which a leader may open before it has replayed the log and can judge its clock.
+    this.#time = at;
     let done = NO_CHANGES;
     const run = (): LogResult => {
       const { command } = body;

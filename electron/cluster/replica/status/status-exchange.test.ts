@@ -66,6 +66,14 @@ describe('peer lag', () => {
   });
 });
 
+it("keeps a peer's time when the local clock jumps, until the peer disconnects", () => {
+  const { exchange, time } = setup();
+  time.wall = 3_600_000;
+  exchange.sendDue();
+  exchange.onPeerDown('c');
+  expect([...exchange.peerClocks()]).toEqual([['b', PEER_STATUS.wall]]);
+});
+
 describe('replica status', () => {
   it('is broadcast once per change', () => {
     const { own, toldInBeat: nextRecipients } = setup();

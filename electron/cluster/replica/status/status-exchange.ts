@@ -32,6 +32,8 @@ export class StatusExchange {
   readonly #clockJumps: ClockJumpDetector;
   readonly #throttle = new StatusThrottle();
   readonly #peers = new Map<NodeId, PeerStatus>();
+  /** Each peer's wall clock minus the local monotonic clock, which stays valid when the local wall clock jumps. */
+  readonly #clockOffsets = new Map<NodeId, number>();
   readonly #knownRules = new Map<NodeId, number>();
   /** Peers that get the next status even if it is unchanged. */
   readonly #pendingPeers = new Set<NodeId>();
@@ -46,6 +48,12 @@ export class StatusExchange {
   /** The last status of each connected peer. */
   get peers(): ReadonlyMap<NodeId, PeerStatus> {
     return this.#peers;
+  }
+
+  /** What the connected peers' clocks show now, in epoch ms. */
+  peerClocks(): ReadonlyMap<NodeId, number> {
+    const now = this.#options.clock.monotonic();
+    return new Map(Array.from(this.#clockOffsets, ([peer, offset]) => [peer, now + offset]));
   }
 
   /** Connected peers that are not forked. They can confirm a leader, which is enough for reads. */
@@ -86,6 +94,7 @@ export class StatusExchange {
     const lag = Math.max(0, this.#options.commit() - applied);
     this.#peers.set(peer, { applied, last, lag, damaged, forked, stalled, rules, clockAheadMs });
     this.#knownRules.set(peer, rules);
+    this.#clockOffsets.set(peer, wall - this.#options.clock.monotonic());
     if (wantsReply === true) this.#send([peer], () => this.#message());
   }
 
@@ -95,6 +104,7 @@ export class StatusExchange {
 
   onPeerDown(peer: NodeId): void {
     this.#peers.delete(peer);
+    this.#clockOffsets.delete(peer);
     this.#pendingPeers.delete(peer);
   }
 

@@ -1,0 +1,56 @@
+/** Decides which workstations' clocks can be believed. Pure. See docs/development/clocks.md. Times are epoch ms. */
+import type { ClockProblem } from '../../../shared/contract/health.ts';
+
+const DAY_MS = 86_400_000;
+
+/** No build of PrintRaft is older. */
+export const EARLIEST = Date.UTC(2026, 0, 1);
+/** Clocks that differ by less agree. */
+export const TOLERANCE_MS = 5 * 60_000;
+/** Just under a year, so that a mistyped year is noticed. */
+const MAX_PAUSE_MS = 330 * DAY_MS;
+/** A shop that was created without a clock counts from `EARLIEST`, which says nothing about today's date. */
+const DATED_FROM = EARLIEST + 90 * DAY_MS;
+
+/** What the log says. A clock should be after `notBefore`, and not long after `latest`. Both are 0 for an empty log. */
+export type LogTimes = Readonly<{ notBefore: number; latest: number }>;
+
+export type Verdict = Readonly<{
+  /** The best guess among the clocks, or null if none can be right. */
+  time: number | null;
+  /** The workstations whose clock is implausible. */
+  problems: ReadonlyMap<string, ClockProblem>;
+}>;
+
+/**
+ * Clocks that agree outweigh the log, or a wrong time in it would stop the shop for good.
+ * @param clocks the current reading of each running workstation
+ * @param log null if a person has vouched for the time
+ */
+export function judgeClocks(clocks: ReadonlyMap<string, number>, log: LogTimes | null): Verdict {
+  const times = [...clocks.values()].filter((time) => time >= EARLIEST).sort((a, b) => a - b);
+  // The log is worth half a clock.
+  const support = (time: number) =>
+    times.filter((other) => agree(time, other)).length + (contradiction(time, log) === null ? 0.5 : 0);
+  const most = Math.max(1.5, ...times.map(support));
+  const best = times.filter((time) => support(time) === most);
+  // In a tie, the earlier time does less harm: once in the log, the later one would rule out the other.
+  const [time = null] = best;
+  const isDisputed = time !== null && best.some((other) => !agree(time, other));
+
+  const problems = new Map<string, ClockProblem>();
+  for (const [id, own] of clocks) {
+    if (own < EARLIEST) problems.set(id, 'unset');
+    else if (time === null || !agree(time, own) || isDisputed)
+      problems.set(id, contradiction(own, log) ?? (isDisputed ? 'disputed' : 'outvoted'));
+  }
+  return { time, problems };
+}
+
+const agree = (a: number, b: number) => Math.abs(a - b) <= TOLERANCE_MS;
+
+function contradiction(time: number, log: LogTimes | null): ClockProblem | null {
+  if (log === null) return null;
+  if (time < log.notBefore - TOLERANCE_MS) return 'beforeRecords';
+  return log.latest >= DATED_FROM && time > log.latest + MAX_PAUSE_MS ? 'longAfterRecords' : null;
+}

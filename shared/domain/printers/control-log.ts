@@ -1,0 +1,48 @@
+/** Puts a command that went straight to a printer into the activity, which may be long after it was sent. */
+import { z } from 'zod';
+import { Principal } from '../access/permissions.ts';
+import { accept, command } from '../handler.ts';
+import { Id } from '../text.ts';
+import { reportedText } from './machine.ts';
+
+export const SentControl = z.object({
+  printer: Id,
+  /** A key of `CONTROLS`, perhaps of a later build. */
+  action: z.string().max(40),
+  /** The print's name, or empty. */
+  name: reportedText(),
+  /** When it was sent, in epoch ms. */
+  at: z.number(),
+  /** The sender is part of the command, because it stays true when they have lost their role since. */
+  operator: z.string().max(80),
+  principal: Principal.optional(),
+  /** The print for which `job.stop` was also submitted, without an answer. */
+  stopping: Id.optional(),
+});
+export type SentControl = Readonly<z.output<typeof SentControl>>;
+
+const NAMED = ['pause', 'resume', 'cancel'];
+
+export const logControl = command({ permission: null }, SentControl, (draft, sent, meta) => {
+  const { printer, action, operator, principal, stopping = '' } = sent;
+  const print = draft.get('prints', stopping) ?? draft.getArchived('prints', stopping);
+  // `job.stop` got through after all, and has its own activity.
+  if (print?.attempt?.cancelRequested || draft.get('printers', printer) === undefined) return accept(printer);
+  const isNamed = NAMED.includes(action);
+  draft.appendToArchive({
+    archive: 'activity',
+    entity: {
+      action: isNamed ? `printer.${action}` : 'printer.control',
+      at: Math.min(sent.at, meta.at),
+      // An empty change puts it in the printer's history.
+      changes: [{ after: {}, before: {}, id: printer, table: 'printers' }],
+      id: String(draft.archiveLength('activity') + 1),
+      note: isNamed ? sent.name : action,
+      operator,
+      ...(principal && { principal }),
+      undoes: null,
+      workstation: meta.actor.workstation,
+    },
+  });
+  return accept(printer);
+});
