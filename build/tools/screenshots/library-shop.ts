@@ -54,6 +54,7 @@ async function seed(url: string): Promise<void> {
       id: 'J-0007',
       fileId: bracket,
       parts: 10,
+      anyColour: true,
       alternateFiles: [{ fileId: bracketForXl }],
     },
     ...[0, 1, 0].flatMap((badParts): CommandInput[] => [

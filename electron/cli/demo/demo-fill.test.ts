@@ -1,8 +1,12 @@
 /** Loads the sample data into a single workstation over a real WebSocket. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { isUnavailability } from '../../../shared/domain/preflight/blockers.ts';
+import { ShopFacts } from '../../../shared/domain/preflight/facts.ts';
+import { preflight } from '../../../shared/domain/preflight/preflight.ts';
 import { sampleShop } from '../../../shared/domain/sample/shop.ts';
 import { prepareDemoData } from './demo-data.ts';
 import { seedShop } from './demo-fill.ts';
+import { MACHINES } from './demo-printers.ts';
 import { dumpRecords, type TestServer, serveSolo } from '../../test/support/http.ts';
 import { UnknownOutcome } from '../../api/workstation-interface.ts';
 
@@ -39,6 +43,15 @@ it('uploads the sample files and makes jobs from them', async () => {
   expect([files.size, jobs.size]).toEqual([9, 81]);
   expect(jobs.get('J-0061')).toMatchObject({ estimateSeconds: 3259 });
   expect(jobs.get('J-0063')?.materials).toMatchObject([{ material: 'PLA' }, { material: 'PETG' }]);
+  const { shop } = served.solo;
+  const fits = (id: string) =>
+    [...shop.printers.values()].flatMap((printer) => {
+      const { blockers, changes } = preflight(new ShopFacts(shop), jobs.get(id)!, printer);
+      return changes === 0 && blockers.every(isUnavailability) ? printer.id : [];
+    });
+  const expected = { 'J-0061': 'X1C-2', 'J-0062': 'X1C-2', 'J-0063': 'XL-1' };
+  for (const [job, printer] of Object.entries(expected)) expect(fits(job), job).toContain(printer);
+  for (const { id, opening } of MACHINES) if (opening) expect(fits(opening.job), id).toContain(id);
 });
 
 it('resumes after an interruption', async () => {

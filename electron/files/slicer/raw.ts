@@ -1,5 +1,6 @@
 /** Values as a parser found them, and their conversion to valid metadata. Implausible values become null. */
 import type { z } from 'zod';
+import { isColourless } from '../../../shared/domain/filaments/matching.ts';
 import { refineMaterial } from '../../../shared/domain/filaments/materials.ts';
 import { FileMetadata, MAX_TOOLS, Plate, PlateFilament } from '../../../shared/domain/files/metadata.ts';
 import { crossSection, weightOf } from '../../../shared/domain/files/weight.ts';
@@ -106,7 +107,9 @@ function toFilament(raw: RawFilament, print: RawPrint, fileNozzleUm: number | nu
     valid(shape.weightMg, density && round(volume, density)) ??
     weightOf({ weightMg: null, lengthMm, volumeMm3 }, material);
   const profileId = valid(shape.profileId, raw.profileId);
-  const colourHex = valid(shape.colourHex, raw.colour?.slice(0, '#rrggbb'.length));
+  const colourHex = isColourless(raw.colour ?? '')
+    ? null
+    : valid(shape.colourHex, raw.colour?.slice(0, '#rrggbb'.length));
   const nozzleUm = toNozzle(raw.nozzleMm ?? print.nozzleMm);
   return {
     tool: raw.tool,

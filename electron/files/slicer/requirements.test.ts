@@ -155,6 +155,15 @@ describe('colours', () => {
   });
 
   it.each([
+    ['#00000000', null],
+    ['#FFFFFF00', null],
+    ['#000000FF', '#000000'],
+    ['#77EDD780', '#77edd7'],
+  ])('reads %s, with its opacity, as %s', async (colour, colourHex) => {
+    expect((await filamentsOf(prusa({ filament_colour: colour })))[0]?.colourHex).toBe(colourHex);
+  });
+
+  it.each([
     ['#26A69A', true],
     ['#00AE42', undefined],
     ['#FF8000', undefined],

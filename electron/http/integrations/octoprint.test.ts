@@ -127,6 +127,12 @@ describe('sending from a slicer', () => {
     expect(jobs().map(({ material }) => material)).toEqual(['PETG', expect.not.stringContaining('HIPS')]);
   });
 
+  it("requires the file's colour, unless its name asks for any", async () => {
+    const { upload, jobs } = await serve();
+    for (const name of ['many colours.gcode', 'bracket_AnyColor.gcode']) await upload(name, BRACKET, PRINT);
+    expect(jobs().map(({ materials }) => materials[0]?.colourRequired)).toEqual([true, false]);
+  });
+
   it('refuses with a sentence in plain text', async () => {
     const { solo, upload, uploadUrl, headers } = await serve();
     const post = (type: string, body: string) =>

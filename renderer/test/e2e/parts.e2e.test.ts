@@ -25,7 +25,7 @@ const fixture = setupE2e(
     {
       type: 'spool.create',
       id: 'S-1',
-      filament: { product: { material: 'PLA', colour: 'Black' } },
+      filament: { product: { material: 'PLA', colour: 'White' } },
       totalMg: 1_000_000,
       remainingMg: 1_000_000,
     },

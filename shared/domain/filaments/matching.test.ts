@@ -1,6 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { toOklab } from './colour-space.ts';
-import { colourDistance, colourHex, colourMatches, colourName, materialFamily } from './matching.ts';
+import {
+  colourDistance,
+  colourHex,
+  colourMatches,
+  colourName,
+  materialFamily,
+  sharedColour,
+} from './matching.ts';
 
 describe('materialFamily', () => {
   it.each([
@@ -57,12 +64,31 @@ describe('colourMatches', () => {
     ['#FF0000', 'Red, A=#f50505, A=#c12e1f, A=#e53935', 'Orange, Pink, A=#ff8000, A=#800000, Lava'],
     ['#000000', 'Jet Black, A=#1c1c1c', 'Grey, A=#555555, A=#000080'],
     ['#ffffff', 'White, A=#f4f4f0', 'Yellow, Silver, A=#c0c0c0, A=#ffc0cb'],
+    ['#000000', 'Galaxy Black=#3d3e3d, Jet Black=#24292a, Charcoal=#000000, Charcoal', 'Black=#ababab'],
+    ['#161616', 'Black=#000000, Black', 'Dark Grey=#282a2e, Navy Blue=#1d1e33, Anthracite=#293133, Navy'],
+    ['#FFFFFF', 'Jade White=#ffffff, Jade White, Cotton White=#f5f1e6', 'Clear=#ffffff, Transparent'],
+    ['#ffffff', 'Snow=#ffffff', 'Light Grey=#d7d7d7, Beige=#f7e6de, Pink=#ffe0e1, Bone White=#cbc6b8'],
+    ['#0a2989', 'Blue, Blue=#0a2989', 'Blue=#2578d8, Light Blue, Black'],
+    ['#0000ff', 'Blue=#0a2989, Blue=#005eb8', 'Blue=#7ac0e9, Navy Blue=#0c2340, Army Blue=#3f5b7b'],
+    ['#0acc38', 'Green=#009639', 'Dark Green=#68724d, Bright Green=#becf00'],
     ['#0000ff', 'Blue, A=#1030e0', 'Purple, A=#8000ff, A=#87ceeb'],
     ['#00ae42', 'Grün, A=#2e9e44', 'Gray, A=#808080, A=#ffff00'],
   ])('%s accepts %s but not %s', (wanted, accepted, refused) => {
     const all = `${accepted}, ${refused}`.split(', ');
     expect(all.filter((text) => colourMatches(wanted, filament(text)))).toEqual(accepted.split(', '));
   });
+});
+
+it.each([
+  ['Galaxy Black=#3d3e3d', 'Black'],
+  ['Jade White=#ffffff', 'White'],
+  ['Bone White=#cbc6b8', '#cbc6b8'],
+  ['Clear=#ffffff', 'Clear'],
+  ['Bright Green=#becf00', '#becf00'],
+  ['Lipstick Red', 'Red'],
+  ['Plum', 'Plum'],
+])('asks for more of %s as %s', (text, colour) => {
+  expect(sharedColour(filament(text))).toBe(colour);
 });
 
 it('ranks the same name first, then other matches, near colours and unknown ones', () => {

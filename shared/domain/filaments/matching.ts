@@ -11,6 +11,8 @@ import {
   OTHER_COLOURS,
   PALETTE,
   POLYMERS,
+  PRODUCT_COLOURS,
+  SCREEN_COLOURS,
   SHADES,
   VARIANTS,
 } from './vocabulary.ts';
@@ -75,6 +77,9 @@ export const materialFamily = memoize((name): string => {
 
 /** Whether `colour` is `#rrggbb` rather than a name. */
 export const isHex = (colour: string): boolean => /^#[0-9a-fA-F]{6}$/.test(colour);
+
+/** Whether `RRGGBBAA` is transparent black or white, which stands for clear filament or for none. `#` is optional. */
+export const isColourless = (rgba: string): boolean => /^#?(000000|ffffff)00$/i.test(rgba);
 
 const isColourWord = (word: string) => BASIC_COLOURS.has(word) || SHADES.has(word);
 const UMLAUTS: Readonly<Record<string, string>> = { ä: 'ae', ö: 'oe', ü: 'ue', ß: 'ss' };
@@ -154,7 +159,30 @@ const UNKNOWN_DISTANCE = 200;
 
 function describes(named: NamedColour | undefined, hex: string): boolean {
   const { value, nearest } = parseHex(hex);
-  return named !== undefined && (named === nearest || distanceTo(named, value) <= TOLERANCE / 2);
+  if (named === undefined) return false;
+  if (PRODUCT_COLOURS[named.name]?.includes(lowerCase(hex))) return true;
+  return named === nearest || distanceTo(named, value) <= TOLERANCE / 2;
+}
+
+/** Whoever takes one of a colour picker's presets means "blue", and not that very shade. */
+const isPreset = (hex: string) => /^#(00|80|ff){3}$/.test(hex) || SCREEN_COLOURS.includes(hex);
+
+/** Compares a `#rrggbb` in lower case with a filament's name and value. */
+function hasValue(wanted: string, name: string, hex: string | null): boolean {
+  const { key, plainKey, named } = parseName(name);
+  const { value, nearest } = parseHex(wanted);
+  // Makers give clear filament the value of white.
+  if (plainKey === 'clear' && nearest.name === 'White') return false;
+  if (hex === null) return describes(named, wanted);
+  const distance = difference(value, parseHex(hex).value);
+  const isBlackOrWhite = nearest.name === 'Black' || nearest.name === 'White';
+  if (named === nearest)
+    return (
+      distance <= (nearest.name === 'Black' || (isPreset(wanted) && key === plainKey) ? 2 : 1) * TOLERANCE
+    );
+  // Navy is as close to black, and beige to white, as two makers' blacks are to each other.
+  const isOtherColour = isBlackOrWhite && named !== undefined && !/^#(000000|ffffff)$/.test(hex);
+  return distance <= (isOtherColour ? TOLERANCE / 5 : TOLERANCE);
 }
 
 function sameName(a: string, b: string): boolean {
@@ -170,22 +198,23 @@ export function colourMatches(wanted: string, filament: Coloured): boolean {
   if (sameName(wanted, filament.colour)) return true;
   const actual = parseName(filament.colour);
   const hex = filament.hex ?? (isHex(filament.colour) ? filament.colour : null);
-  if (isHex(wanted))
-    return hex === null
-      ? describes(actual.named, wanted)
-      : difference(parseHex(wanted).value, parseHex(hex).value) <= TOLERANCE;
+  if (isHex(wanted)) return hasValue(lowerCase(wanted), filament.colour, hex);
   const { key } = parseName(wanted);
   return key === actual.plainKey || (!actual.isBasic && hex !== null && describes(byKey.get(key), hex));
 }
 
-/** Makers give these very different values, or no value can express them. */
-const KNOWN_BY_NAME = /^(black|white)$|\b(clear|natural|silver|gold|bronze|copper)\b/;
+/** No value can express these. */
+const FINISHES = /\b(clear|natural|silver|gold|bronze|copper)\b/;
 
 /** Returns the colour to ask for to get more of this one from any maker: `Black` for Jet Black, or else its value. */
 export function sharedColour({ colour, hex }: Coloured): string {
   const { key, plainKey } = parseName(colour);
-  if (hex !== null && !KNOWN_BY_NAME.test(plainKey)) return hex;
-  return key === plainKey ? colour : (byKey.get(plainKey)?.name ?? colour);
+  const plain = byKey.get(plainKey);
+  // Makers' values for black and white differ more than their filaments do.
+  const isNeutral = plain?.name === 'Black' || plain?.name === 'White';
+  if (hex !== null && !FINISHES.test(plainKey) && !(isNeutral && hasValue(plain.hex, colour, hex)))
+    return hex;
+  return key === plainKey ? colour : (plain?.name ?? colour);
 }
 
 /** Ranks filaments for `wanted`: 0 for the same name or value, then other matches, then the rest. Finite. */

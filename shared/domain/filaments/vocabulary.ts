@@ -159,3 +159,35 @@ export const OTHER_COLOURS: Readonly<Record<string, string>> = {
   Navy: '#14285a #000080',
   Lavender: '#b9a5e2',
 };
+
+/**
+ * Values that Bambu Lab and Prusament publish for these names, although they are far from the typical ones. Slicers and
+ * trays repeat them exactly. From SpoolmanDB.
+ */
+export const PRODUCT_COLOURS: Readonly<Record<string, string>> = {
+  Beige: '#f7e6de',
+  Black: '#3d3e3d',
+  Blue: '#0a2989 #001489',
+  Bronze: '#847d48',
+  Brown: '#9d432c',
+  Charcoal: '#000000',
+  Cream: '#f9dfb9',
+  Cyan: '#0086d6',
+  'Dark Green': '#68724d',
+  'Dark Red': '#bb3d43',
+  Gold: '#f4a925 #b28b33',
+  Green: '#becf00',
+  Grey: '#c6c6c6',
+  Lime: '#6ee53c',
+  Navy: '#0c2340',
+  Olive: '#789d4a',
+  Silver: '#87909a',
+  Sky: '#56b7e6',
+  Turquoise: '#00b1b7',
+};
+
+/** The colours that a printer's screen offers for a spool without a tag. These are Bambu Lab's. */
+export const SCREEN_COLOURS = (
+  '#ffffff #fff144 #dcf478 #0acc38 #057748 #0d6284 #0ee2a0 #76d9f4 #46a8f9 #2850e0 #443089 #a03cf7 ' +
+  '#f330f9 #d4b1dd #f95d73 #f72323 #7c4b00 #f98c36 #fcecd6 #d3c5a3 #af7933 #898989 #bcbcbc #161616'
+).split(' ');

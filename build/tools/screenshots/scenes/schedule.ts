@@ -21,7 +21,7 @@ const inHours = (hours: number) => `${new Date(Date.now() + hours * HOUR).toISOS
 export async function setUpDispatch(url: string, servers: Set<RunningPrinter>): Promise<void> {
   const bracket = await uploadSample(url, 'corner-bracket.gcode');
   const clips = await uploadSample(url, 'cable-clips.gcode');
-  const product = { maker: 'Prusament', material: 'PLA', colour: 'Azure Blue', hex: '#1f7ac2' };
+  const product = { maker: 'Prusament', material: 'PLA', colour: 'Army Blue', hex: '#3f5b7b' };
   await seedAsOwner(url, [
     {
       type: 'settings.edit',

@@ -1,4 +1,5 @@
 /** Translates between PrintRaft's slots and Bambu Lab's units and trays. The numbering follows Bambu Studio. */
+import { isColourless } from '../../../../shared/domain/filaments/matching.ts';
 import type { Tray } from '../../../../shared/contract/printer-status.ts';
 import { DriverError, type StartRequest } from '../driver.ts';
 import { nozzlesOf } from './machine.ts';
@@ -133,7 +134,7 @@ export function traysOf(status: Print): Tray[] {
       external: flatId === NO_AMS_TRAY,
       loaded,
       material: described.tray_type ?? null,
-      colourHex: rgb === undefined ? null : `#${rgb}`,
+      colourHex: rgb === undefined || isColourless(described.tray_color ?? '') ? null : `#${rgb}`,
       profileId: described.tray_info_idx || null,
       tag: tagOf(position),
       nozzles: feedableNozzles(position, nozzleCount),
