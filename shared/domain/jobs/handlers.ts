@@ -43,7 +43,7 @@ import {
 } from '../handler.ts';
 import { Id, Note } from '../text.ts';
 import { AlternateFilesInput, checkFilesExist, resolveFiles, withoutDeletedFiles } from './files.ts';
-import { differOnlyInColour, followShop, resolveColours } from './colours.ts';
+import { differOnlyInColour, followShop, releaseColours, resolveColours } from './colours.ts';
 import { askedMaterials } from './variants.ts';
 import { resolveCopies } from './parts.ts';
 import { actorCan, canUseJob, checkJobAccess, isFromV1, needsApproval } from '../access/jobs.ts';
@@ -426,6 +426,6 @@ export function jobForTransition(
 
 /** Completes a job that has no running or waiting copies. */
 export function closeJob(draft: Draft, job: Job, status: 'Done' | 'Cancelled', at: number): void {
-  draft.put('jobs', { ...job, status, held: false, completedAt: at });
+  draft.put('jobs', { ...releaseColours(draft, job), status, held: false, completedAt: at });
   adjustOpenJobs(draft, job.printer, -1);
 }

@@ -5,7 +5,6 @@
 import { z } from 'zod';
 import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
-import { releaseColours } from '../jobs/colours.ts';
 import { closeJob, jobForTransition, unassignSpools } from '../jobs/handlers.ts';
 import { perTool, Tool } from '../jobs/materials.ts';
 import type { Job, Print, PrintMaterial } from '../model.ts';
@@ -197,12 +196,12 @@ export function finishCopy(
 
 /** Returns the copy of a print that has just ended to the queue. It gets its reservation back even if that overbooks. */
 export function requeueCopy(draft: Draft, job: Job, print: Print, at: number): CommandResult {
-  const next = releaseColours(draft, {
+  const next = {
     ...job,
     ...unassignSpools(draft, job, ({ retired }) => retired),
     running: job.running - 1,
     print: lastPrintOf(draft, job.id)?.id ?? null,
-  });
+  };
   releaseWaiting(draft, job);
   reserveWaiting(draft, next);
   updateJobStatus(draft, next, at);
@@ -271,7 +270,7 @@ export const failJob = command(
       closeJob(draft, after, 'Cancelled', meta.at);
       return accept(job.id);
     }
-    const next = releaseColours(draft, { ...after, copies: job.copies - 1 });
+    const next = { ...after, copies: job.copies - 1 };
     releaseWaiting(draft, job);
     reserveWaiting(draft, next);
     updateJobStatus(draft, next, meta.at);

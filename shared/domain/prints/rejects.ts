@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { accept, ById, command, notFound, refuse } from '../handler.ts';
 import { withoutDeletedFiles } from '../jobs/files.ts';
-import { matchColours } from '../jobs/colours.ts';
+import { matchColours, releaseColours } from '../jobs/colours.ts';
 import { adjustOpenJobs, repeatJob, unassignSpools } from '../jobs/handlers.ts';
 import { countParts, expectedParts, finishedOutcome, goodPartsOn } from '../jobs/parts.ts';
 import { availableOn, releaseWaiting, reserveWaiting, waitingCopies } from '../jobs/reservations.ts';
@@ -131,7 +131,7 @@ export function recountParts(draft: Draft, id: Id, at: number, dropMissing = fal
 
 /** Replaces `job` with `changed`, recounted, and updates what is reserved for it. This can reopen the job. */
 function replan(draft: Draft, job: Job, changed: Job, at: number): CommandResult {
-  let next = countParts(changed, [...draft.printsOf(job.id)], at);
+  let next = countParts(releaseColours(draft, changed), [...draft.printsOf(job.id)], at);
   if (waitingCopies(next) !== waitingCopies(job)) {
     releaseWaiting(draft, job);
     if (job.completedAt === null) adjustOpenJobs(draft, job.printer, -1);
