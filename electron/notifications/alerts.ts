@@ -51,7 +51,11 @@ export class AlertMonitor {
       // Losing sight of a printer, as in a failover, does not mean that it has recovered.
       if (connection !== null && (status?.stale !== false || status.state === 'offline'))
         for (const reason of ['error', 'paused', 'question', 'offline']) yield [`${reason}/${id}`, null];
-      for (const attention of attentionsOf(printer, shop.prints.get(printer.print ?? ''), status)) {
+      for (const reason of attentionsOf(printer, shop.prints.get(printer.print ?? ''), status)) {
+        // The hold continues the error that caused it, unless a failed print has told of that.
+        if (reason === 'fault' && shop.prints.get(connection?.lastPrint ?? '')?.outcome === 'failed')
+          continue;
+        const attention = reason === 'fault' ? 'error' : reason;
         const failure = attention === 'failed' ? connection?.failure : null;
         // A failed print has its own event.
         if (failure?.code === 'printFailed') continue;
@@ -62,7 +66,7 @@ export class AlertMonitor {
         }
         const why = failure
           ? { reason: failure.code, detail: failure.detail }
-          : { detail: faultDetail(status?.faults[0]) };
+          : { detail: faultDetail(reason === 'fault' ? (printer.fault ?? undefined) : status?.faults[0]) };
         yield [
           `${attention}/${id}`,
           { type: 'printer.attention', data: { printer: { id, name }, attention, ...why } },

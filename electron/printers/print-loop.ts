@@ -97,7 +97,7 @@ function revocationOf(printer: Printer, print: AttemptedPrint, settings: Setting
   const observedAt = printer.connection?.confirmation?.observedAt ?? 0;
   const lapse = unconfirmedReason(printer, observedAt, print.id);
   if (lapse !== null && lapse !== 'missing') return lapse;
-  if (print.decision !== null)
+  if (print.decision !== null && printer.fault === null)
     return printerBlock(printer, settings, observedAt, print.id) && 'dispatchStopped';
   // In any other state, preflight says what is in the way.
   return lapse !== null && printer.state === 'ready' ? 'plateOccupied' : null;
@@ -155,6 +155,7 @@ export class PrintLoop {
 
   disconnected(problem: PrinterProblem | null): void {
     this.#driver = null;
+    this.#restarts.disconnected();
     this.report({ ...OFFLINE_REPORT, problem });
   }
 

@@ -12,9 +12,15 @@ export class RestartDetector {
   /** The restarts so far. */
   count = 0;
   #isDown = false;
+  #isDisconnected = false;
   #startedAt: number | null = null;
   #counter: number | null = null;
   #contactAt = -Infinity;
+
+  /** A counter that drops during a connection has only wrapped around. */
+  disconnected(): void {
+    this.#isDisconnected = true;
+  }
 
   /**
    * Call it while the printer, or its host, answers. A restart counts once it is over.
@@ -25,9 +31,11 @@ export class RestartDetector {
     // The host is there, and the firmware is not.
     this.#isDown = state === 'off' || state === 'offline';
     if (this.#isDown) return;
+    const isReconnected = this.#isDisconnected;
+    this.#isDisconnected = false;
     let hasRestarted = wasDown;
     if (uptime !== null && 'counter' in uptime) {
-      hasRestarted ||= uptime.counter < (this.#counter ?? 0);
+      hasRestarted ||= isReconnected && uptime.counter < (this.#counter ?? 0);
       this.#counter = uptime.counter;
     } else if (uptime !== null) {
       const { startedAt } = uptime;

@@ -364,7 +364,7 @@ describe('controls', () => {
 
 it('uploads to one host at a time, across workstations', async () => {
   const { solo, c, upload, push } = await setUp();
-  push({ state: 'idle', file: null });
+  push({ state: 'idle', file: null, temperatures: [] });
   const urls = { A: 'pi.local:7125', B: 'pi.local:7126', C: 'other.local:7125' };
   await solo.execute(file('part'));
   for (const [id, url] of Object.entries(urls)) {

@@ -1,12 +1,13 @@
 /** Decides whether a printer needs a person. The cards, the tray and notifications all use this. */
 import type { Print, Printer } from '../domain/model.ts';
+import { standingFault } from '../domain/printers/machine.ts';
 import { faultDetail, type PrinterStatus } from './printer-status.ts';
 
 /**
  * `unknown`: a person must say how a print ended. `failed`: see `connection.failure`. `question`: the printer waits for
- * an answer before it prints.
+ * an answer before it prints. `fault`: see `printer.fault`.
  */
-export type Attention = 'unknown' | 'failed' | 'error' | 'paused' | 'question' | 'offline';
+export type Attention = 'unknown' | 'fault' | 'failed' | 'error' | 'paused' | 'question' | 'offline';
 
 /** These do not go away by themselves. */
 const SETUP_PROBLEMS: ReadonlySet<string> = new Set([
@@ -22,6 +23,16 @@ const SETUP_PROBLEMS: ReadonlySet<string> = new Set([
  * @param print the printer's running print
  */
 export function attentionsOf(
+  printer: Pick<Printer, 'connection' | 'state' | 'fault'>,
+  print: Pick<Print, 'attempt'> | null | undefined,
+  status: PrinterStatus | null | undefined,
+): Attention[] {
+  const others = otherAttentions(printer, print, status);
+  // Whoever put the printer into maintenance knows.
+  return printer.fault === null || printer.state === 'maintenance' ? others : ['fault', ...others];
+}
+
+function otherAttentions(
   { connection, state }: Pick<Printer, 'connection' | 'state'>,
   print: Pick<Print, 'attempt'> | null | undefined,
   status: PrinterStatus | null | undefined,
@@ -45,10 +56,11 @@ export const attentionOf = (...subject: Parameters<typeof attentionsOf>): Attent
   attentionsOf(...subject)[0] ?? null;
 
 function reportedAttention(
-  { state, problem, busyWith }: PrinterStatus,
+  { state, problem, busyWith, faults }: PrinterStatus,
   isPrinting: boolean,
 ): Attention | null {
   if (state === 'error' || state === 'paused') return state;
+  if (state === 'idle' && standingFault({ state, faults })) return 'error';
   // Without a print, whoever raised the question is standing at the printer.
   if (state === 'busy' && busyWith?.kind === 'question' && isPrinting) return 'question';
   // Without a problem, the connection is only being opened or handed over.

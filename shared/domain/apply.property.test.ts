@@ -504,6 +504,7 @@ describe('undo', () => {
       'dispatch.pause',
       'printer.disconnect',
       'printer.dismiss',
+      'printer.release',
       'printer.recognise',
       'job.stop',
       'job.requeue',

@@ -51,7 +51,11 @@ export function addPrinterCommands(program: Command, context: CliContext): void 
           { title: 'ID', cell: ({ id }) => id },
           { title: 'NAME', cell: ({ name }) => name },
           { title: 'MODEL', cell: ({ maker, model }) => `${maker} ${model}` },
-          { title: 'STATE', cell: (printer) => ENGLISH.t(`components.states.${getPrinterState(printer)}`) },
+          {
+            title: 'STATE',
+            cell: (printer) =>
+              printer.fault ? 'On hold' : ENGLISH.t(`components.states.${getPrinterState(printer)}`),
+          },
           { title: 'JOB', cell: ({ id }) => jobs.get(id) ?? NONE },
           { title: 'SPOOLS', cell: ({ loaded }) => loaded.map((spool) => spool ?? NONE).join(', ') || NONE },
         ]),
@@ -103,6 +107,17 @@ export function addPrinterCommands(program: Command, context: CliContext): void 
       const lastPrint = autoDispatch ? connection?.lastPrint : undefined;
       await shop.execute({ type: 'printer.clear', id, after: after ?? lastPrint, resume }, Printer);
       printSuccess(`The plate on ${name} is clear.`, { id });
+    });
+
+  printers
+    .command('release <printer>')
+    .description('Release a printer that is on hold after a heater or firmware fault.')
+    .addOption(keyOption())
+    .action(async (printer: string) => {
+      const shop = writer();
+      const { id, name, fault } = await shop.findPrinter(printer);
+      await shop.execute({ type: 'printer.release', id }, Printer);
+      printSuccess(fault ? `Released ${name}.` : `No fault holds ${name}.`, { id });
     });
 
   printers

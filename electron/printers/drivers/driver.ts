@@ -84,7 +84,7 @@ export type PastRun = Readonly<{
   fault?: string;
 }>;
 
-/** When the printer last started, by `performance.now()`, or else a number that only a restart lowers. */
+/** When the printer last started, by `performance.now()`, or else a count that a restart resets. */
 export type Uptime = Readonly<{ startedAt: number } | { counter: number }>;
 
 export type CameraSource =

@@ -3,7 +3,6 @@ import { TriangleAlert, Zap } from 'lucide-react';
 import { formatBlocker } from '../../../shared/contract/blocker-messages.ts';
 import { formatDecision, formatWait } from '../../../shared/dispatch/messages.ts';
 import type { Wait } from '../../../shared/dispatch/planner.ts';
-import { settingsOf } from '../../../shared/domain/settings/schema.ts';
 import { TextWithIds } from '../../components/text-with-ids.tsx';
 import { useLivePrinter } from '../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
@@ -11,7 +10,7 @@ import { useReplica } from '../../store/replica/replica-store.ts';
 import { bestStart } from '../jobs/queue-selectors.ts';
 import { useQueue } from '../jobs/queue-store.ts';
 import { usePlan } from './plan-store.ts';
-import { formatLastPrint } from './selectors.ts';
+import { formatLastPrint, isReadyAfter } from './selectors.ts';
 
 const NEEDS_PERSON: ReadonlySet<Wait['code']> = new Set([
   'superseded',
@@ -31,12 +30,13 @@ function Reason({ text, urgent = false }: Readonly<{ text: string; urgent?: bool
   );
 }
 
-/** Why a printer that has opted in starts nothing now. */
+/** Why a printer that has opted in starts nothing now. `FaultHold` shows a fault. */
 export function PrinterWait({ printer, except }: Readonly<{ printer: string; except?: Wait['code'] }>) {
   const translator = useTranslator();
   const reason = usePlan(({ printers, now }) => {
     const wait = printers.get(printer);
-    if (wait === undefined || wait.code === 'manual' || wait.code === except) return null;
+    if (wait === undefined || wait.code === 'manual' || wait.code === 'fault' || wait.code === except)
+      return null;
     return { text: formatWait(translator, wait, now), urgent: NEEDS_PERSON.has(wait.code) };
   });
   return reason && <Reason {...reason} />;
@@ -81,15 +81,17 @@ export function LastPrint({ printer }: Readonly<{ printer: string }>) {
 export function NextStart({ printer }: Readonly<{ printer: string }>) {
   const translator = useTranslator();
   const { t } = translator;
-  const { dispatchPaused, printerControl } = useReplica(({ tables }) => settingsOf(tables));
   const next = usePlan(({ previews, delay, now }) => ({
     preview: previews.get(printer),
     delay: delay && formatWait(translator, delay, now),
   }));
   const job = useReplica(({ tables }) => tables.jobs.get(next?.preview?.job ?? ''));
+  const isHeld = useLivePrinter(printer, (live) => live.printer.fault !== null);
+  const isReady = useLivePrinter(printer, (live, tables) => isReadyAfter('clear', live, tables));
+  if (isHeld) return <p className="muted">{t('schedule.plate.held')}</p>;
   if (next === null) return null;
   if (!job || !next.preview) return <p className="muted">{t('schedule.plate.nothing')}</p>;
-  const isLater = dispatchPaused || !printerControl || next.delay !== null;
+  const isLater = !isReady || next.delay !== null;
   return (
     <p className="dispatch-text">
       <strong>

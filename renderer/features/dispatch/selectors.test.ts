@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import type { PrinterStatus } from '../../../shared/contract/printer-status.ts';
+import { OFFLINE_REPORT, type PrinterStatus } from '../../../shared/contract/printer-status.ts';
 import { printerWait } from '../../../shared/dispatch/planner.ts';
 import { automaticShop } from '../../../shared/domain/testing/dispatch.ts';
 import { livePrinter } from '../../store/live/live-state.ts';
-import { clearCommand, toPlanInput } from './selectors.ts';
+import { clearCommand, isReadyAfter, toPlanInput } from './selectors.ts';
 
-const statuses = new Map([['P1', { state: 'idle', stale: false, problem: null } as PrinterStatus]]);
+const statuses = new Map([['P1', { ...OFFLINE_REPORT, state: 'idle', stale: false } as PrinterStatus]]);
 
 it('trusts a confirmation even if this device has the wrong time', () => {
   const input = toPlanInput({ tables: automaticShop('P1'), statuses }, 9e12);
@@ -20,4 +20,21 @@ it('offers to confirm a clear plate again only after the confirmation was voided
   expect(offered()).toEqual({ type: 'printer.clear', id: 'P1', after: null, resume: false });
   shop.do(offered()!);
   expect(offered()).toBeNull();
+});
+
+it('knows whether clearing the plate or releasing the printer lets a print start', () => {
+  const shop = automaticShop('P1');
+  const isReady = (step: 'clear' | 'release', id = 'P1') =>
+    isReadyAfter(step, livePrinter({ tables: shop, statuses }, shop.printer(id)), shop);
+  expect([isReady('clear'), isReady('clear', 'P2')]).toEqual([true, false]);
+  shop.do({
+    type: 'printer.fault',
+    printer: 'P1',
+    fault: { kind: 'firmware', code: '', text: 'M112' },
+    run: null,
+    source: 'report',
+  });
+  expect([isReady('clear'), isReady('release')]).toEqual([false, true]);
+  shop.do({ type: 'printer.restarted', printer: 'P1' });
+  expect(isReady('release')).toBe(false);
 });

@@ -1,5 +1,6 @@
 import type { PlanInput } from '../../../shared/dispatch/model.ts';
-import { isAutomatic, isHeld } from '../../../shared/domain/dispatch/rules.ts';
+import { isAutomatic, isHeld, printerBlock } from '../../../shared/domain/dispatch/rules.ts';
+import { newConfirmation } from '../../../shared/domain/dispatch/schema.ts';
 import type { Printer, Shop } from '../../../shared/domain/model.ts';
 import { statusBlockers } from '../../../shared/domain/preflight/availability.ts';
 import { type MachineStatus, reportedMachine } from '../../../shared/domain/printers/machine.ts';
@@ -62,4 +63,27 @@ export function formatLastPrint(
   const print = connection ? prints.get(connection.lastPrint ?? '') : lastPrintOn(prints, id);
   const job = jobs.get(print?.job ?? '');
   return job ? t('schedule.plate.after', { job: job.id, file: job.file }) : '';
+}
+
+/** Whether nothing about the printer would keep an automatic start from it after a person's next step. */
+export function isReadyAfter(
+  step: 'clear' | 'release',
+  { printer, status }: LivePrinter,
+  shop: Shop,
+): boolean {
+  const { connection } = printer;
+  if (connection === null) return false;
+  const changed: Printer =
+    step === 'release'
+      ? { ...printer, fault: null }
+      : {
+          ...printer,
+          state: 'ready',
+          connection: { ...connection, failures: 0, confirmation: newConfirmation(0, null) },
+        };
+  const observedAt = changed.connection?.confirmation?.observedAt ?? 0;
+  return (
+    printerBlock(changed, settingsOf(shop), observedAt) === null &&
+    statusBlockers(changed, status).length === 0
+  );
 }

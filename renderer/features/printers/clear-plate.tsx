@@ -10,6 +10,8 @@ import { pendingFor, usePendingCommands } from '../../store/commands/pending-sto
 import { Allowed } from '../../components/allowed.tsx';
 import { LastPrint, PrinterWait, NextStart } from '../dispatch/reasons.tsx';
 import { clearCommand } from '../dispatch/selectors.ts';
+import { useStartsPrint } from '../dispatch/use-starts-print.ts';
+import { FaultHold } from './fault-hold.tsx';
 
 type ClearPlateProps = Readonly<{
   printer: string;
@@ -30,8 +32,11 @@ export function ClearPlate({ printer, iconOnly = false, primary = false, asks = 
   const busy = usePendingCommands(
     (pendingCommands) => pendingFor(pendingCommands, 'printer', printer)?.type === 'printer.clear',
   );
+  const starts = useStartsPrint(printer, 'clear');
   if (!command) return null;
-  const label = t(command.resume ? 'schedule.plate.resume' : 'printers.actions.clear');
+  const label = command.resume
+    ? t(starts ? 'schedule.plate.resumeStart' : 'schedule.plate.resume')
+    : t(starts ? 'schedule.plate.start' : 'printers.actions.clear');
   const close = () => setAsking(null);
   const confirm = () => {
     close();
@@ -51,6 +56,7 @@ export function ClearPlate({ printer, iconOnly = false, primary = false, asks = 
       {asking === command && (
         <Modal title={t('schedule.plate.question', { printer })} onClose={close}>
           <div className="dispatch-dialog">
+            <FaultHold printer={printer} readOnly />
             <PrinterWait printer={printer} except="plate" />
             <LastPrint printer={printer} />
             <NextStart printer={printer} />

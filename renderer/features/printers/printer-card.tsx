@@ -11,6 +11,7 @@ import {
   toPrinterStatus,
   type PrinterStatus as PrinterFields,
 } from '../../store/replica/printer-selectors.ts';
+import { FaultHold } from './fault-hold.tsx';
 import { NextJob } from './next-job.tsx';
 import { DueTasks } from '../maintenance/tasks.tsx';
 import { PrinterActions } from './printer-actions.tsx';
@@ -70,6 +71,7 @@ export function PrinterBody({ printer, state }: Readonly<{ printer: PrinterField
     <>
       <PrinterStatus printer={printer} state={state} />
       <div className="printer-work">
+        <FaultHold printer={id} />
         {isConnected && <PrinterAlerts printer={id} />}
         <DueTasks printer={id} />
         {print !== null && <RunningJob print={print} />}

@@ -28,6 +28,7 @@ import { JobSummary } from '../jobs/job-summary.tsx';
 import { startLabel, startOptions } from '../jobs/queue-selectors.ts';
 import { useQueue } from '../jobs/queue-store.ts';
 import { openStartForm } from '../jobs/start-job.tsx';
+import { FaultHold } from '../printers/fault-hold.tsx';
 import { ClearPlate } from '../printers/clear-plate.tsx';
 import { ShortList } from './short-list.tsx';
 
@@ -101,6 +102,7 @@ const PlateTask = memo(function PlateTask({ printer, next, needsSpool }: PlateTa
   const job = useReplica(({ tables }) => tables.jobs.get(next ?? ''));
   return (
     <Task printer={printer}>
+      <FaultHold printer={printer} />
       {needsSpool && <p className="printer-alert">{t('schedule.todo.spoolFirst')}</p>}
       <PrinterWait printer={printer} except="plate" />
       <LastPrint printer={printer} />

@@ -56,7 +56,8 @@ export function liveStateOf({ printer, print, status }: LivePrinter): LiveState 
   if (attempt?.cancelRequested) return 'stopping';
   if (!isRunning(status) && (attempt?.state === 'uploading' || attempt?.state === 'starting'))
     return attempt.state;
-  return state === 'idle' ? recorded : state;
+  if (state !== 'idle') return state;
+  return printer.fault === null ? recorded : 'error';
 }
 
 /** The coarser states by which printers are counted and filtered. */

@@ -73,7 +73,27 @@ it('sets up automatic dispatch, works through the to-do list and releases a hold
   await expectText(card, 'Printing', 'Started automatically. It is due soon.');
   server.printer.fail();
   await expectText(card, 'On hold after a failure.', 'Last print: corner-bracket.gcode (J-1)');
-  await button(card, 'Plate is clear, resume').click();
+  await button(card, 'Plate is clear, resume and start next').click();
   await expectText(card, 'Printing');
   expect(server.printer.starts).toHaveLength(2);
+
+  server.printer.halt();
+  await expectText(card, 'On hold until someone has checked it.', 'Thermal runaway');
+  server.printer.reboot();
+  await seedAsOwner(url, [{ type: 'job.create', id: 'J-3', fileId }]);
+  await goTo(page, 'Schedule');
+  const dialog = await openByButton(main, 'Plate is clear, resume', 'Is the plate on A clear?');
+  await expectText(dialog, 'Thermal runaway', 'Nothing starts until the printer is released.');
+  await expect
+    .poll(async () => (await fetchAsOwner(`${url}/api/v2/printers/A/status`)).json(), { timeout: 15_000 })
+    .toMatchObject({ state: 'idle' });
+  await submit(dialog, 'Plate is clear, resume');
+  await goTo(page, 'Printers');
+  await button(card, 'Release and start next').waitFor();
+  expect(await (await fetchAsOwner(`${url}/api/v2/dispatch`)).json()).toMatchObject({
+    printers: [{ id: 'A', code: 'fault' }],
+  });
+  expect(server.printer.starts).toHaveLength(2);
+  await button(card, 'Release and start next').click();
+  await expect.poll(() => server.printer.starts, { timeout: 15_000 }).toHaveLength(3);
 });

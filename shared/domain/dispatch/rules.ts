@@ -53,6 +53,8 @@ export function printerBlock(
   print: Id | null = null,
 ): PrinterBlock | null {
   const { connection } = printer;
+  // It also stops a start by hand, and outlasts the other reasons.
+  if (printer.fault !== null) return { code: 'fault', fault: printer.fault };
   if (!printer.autoDispatch) return { code: 'manual' };
   if (connection === null) return { code: 'notConnected' };
   if (!settings.printerControl) return { code: 'controlOff' };

@@ -69,7 +69,7 @@ const NEW_CONNECTION = {
   confirmation: null,
   failures: 0,
   knownFaults: [],
-  faultRun: null,
+  faultRuns: [],
 };
 
 /** Follows the log index, so that a generation is not reused after the printer was disconnected. */

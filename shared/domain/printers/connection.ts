@@ -131,13 +131,13 @@ export const Connection = z.strictObject({
   knownFaults: z.array(z.string()).readonly().meta({
     description: 'Opaque keys of the faults that have latched and that the printer may still report.',
   }),
-  faultRun: z
-    .string()
-    .nullable()
-    .meta({ description: "The printer's id for the last run that a fault ended." }),
   vacated: z.array(z.string()).readonly().optional().meta({
     description: 'The labels of the trays that still report a spool that was unloaded in the records.',
   }),
+  faultRuns: z
+    .array(z.string())
+    .readonly()
+    .meta({ description: "The printer's ids for the last runs that a fault ended." }),
   revision: Count.meta({
     description: 'Increases whenever a person saves the connection, unless only start options change.',
   }),

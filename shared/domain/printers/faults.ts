@@ -17,6 +17,9 @@ const bothKeys = ({ code, text }: PrinterFault) => [
   faultKey({ code, text, past: true }),
 ];
 
+const remember = (old: readonly string[], more: readonly string[]) =>
+  [...new Set([...old, ...more])].slice(-MAX_KNOWN_FAULTS);
+
 export const FaultSighting = z.object({
   printer: Id,
   fault: PrinterFault,
@@ -29,7 +32,8 @@ export type FaultSighting = Readonly<z.output<typeof FaultSighting>>;
 
 /** Whether the fault has latched before, and may since have been released. */
 export const isKnownFault = (connection: Connection, { fault, run, source }: FaultSighting): boolean =>
-  source === 'report' ? connection.knownFaults.includes(faultKey(fault)) : run === connection.faultRun;
+  (run === null || connection.faultRuns.includes(run)) &&
+  (source !== 'report' || connection.knownFaults.includes(faultKey(fault)));
 
 /** The known faults that the printer has stopped reporting, and that would be new if they came back. */
 export function endedFaults(
@@ -49,12 +53,12 @@ export const latchFault = command({ permission: null }, FaultSighting, (draft, s
   const { printer: id, run, source } = sighting;
   const printer = draft.get('printers', id);
   if (!isConnected(printer) || isKnownFault(printer.connection, sighting)) return accept(id);
-  const { knownFaults, faultRun } = printer.connection;
+  const { knownFaults, faultRuns } = printer.connection;
   const { kind, code, text } = sighting.fault;
   const keys = source === 'report' ? bothKeys(sighting.fault) : [];
   editConnection(draft, id, {
-    knownFaults: [...new Set([...knownFaults, ...keys])].slice(-MAX_KNOWN_FAULTS),
-    faultRun: run ?? faultRun,
+    knownFaults: remember(knownFaults, keys),
+    faultRuns: remember(faultRuns, run === null ? [] : [run]),
   });
   if (printer.fault !== null || source === 'baseline') return accept(id);
   draft.event = { action: 'printer.fault', printer: id, note: text || code };

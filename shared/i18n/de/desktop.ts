@@ -28,6 +28,7 @@ export const desktop: Translation<typeof english> = {
     title_other: '{{count}} Drucker brauchen Aufmerksamkeit',
     unknown: 'Nachsehen, was aus dem Druck auf {{name}} wurde.',
     failed: 'Ein Druck auf {{name}} ist fehlgeschlagen oder nicht gestartet.',
+    fault: '{{name}} ist nach einer Störung gesperrt.',
     error: '{{name}} meldet einen Fehler.',
     paused: '{{name}} ist pausiert.',
     question: '{{name}} wartet auf eine Antwort.',

@@ -22,6 +22,9 @@ export const schedule: Translation<typeof english> = {
     startsLater: 'Nach der Bestätigung kann {{file}} ({{job}}) später starten.',
     nothing:
       'Noch kann hier kein Auftrag starten. Nach der Bestätigung startet der erste passende von selbst.',
+    start: 'Platte ist geräumt, nächsten starten',
+    resumeStart: 'Platte ist geräumt, fortsetzen und nächsten starten',
+    held: 'Bis zur Freigabe des Druckers startet nichts.',
     resume: 'Platte ist geräumt, fortsetzen',
   },
   todo: {

@@ -25,6 +25,7 @@ export const desktop = {
     title_other: '{{count}} printers need attention',
     unknown: 'Check what happened to the print on {{name}}.',
     failed: 'A print on {{name}} failed or did not start.',
+    fault: '{{name}} is on hold after a fault.',
     error: '{{name}} reports an error.',
     paused: '{{name}} is paused.',
     question: '{{name}} is waiting for an answer.',

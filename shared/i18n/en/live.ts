@@ -42,6 +42,8 @@ export const live = {
     printFailed: 'The print failed.',
     fileUnavailable: 'No running workstation has the file.',
   },
+  release: 'Release printer',
+  releaseStart: 'Release and start next',
   faults: {
     runout: 'The filament has run out.',
     filament: 'The filament is not feeding properly.',

@@ -19,6 +19,9 @@ export const schedule = {
     starts: 'Confirming starts {{file}} ({{job}}).',
     startsLater: 'Confirming lets {{file}} ({{job}}) start later.',
     nothing: 'No job can start here yet. After you confirm, the first suitable job will start automatically.',
+    start: 'Plate is clear, start next',
+    resumeStart: 'Plate is clear, resume and start next',
+    held: 'Nothing starts until the printer is released.',
     resume: 'Plate is clear, resume',
   },
   todo: {

@@ -61,11 +61,11 @@ export const SCHEDULE: readonly Scene[] = [
     name: 'schedule-cards',
     stage,
     screen: 'printers',
-    act: ({ button }) => button('Plate is clear, resume').waitFor(),
+    act: ({ button }) => button('Plate is clear, resume and start next').waitFor(),
   },
   { name: 'schedule-queue', stage, screen: 'jobs' },
   { name: 'schedule-todo', stage, screen: 'schedule' },
-  { name: 'schedule-plate', stage, screen: 'schedule', act: press('Plate is clear') },
+  { name: 'schedule-plate', stage, screen: 'schedule', act: press('Plate is clear, start next') },
   { name: 'schedule-spool', stage, screen: 'schedule', act: press('Change spool') },
   {
     name: 'schedule-timeline',

@@ -22,6 +22,9 @@ const QUIET_MS = 1500;
 /** OpenBambuAPI advises this for a P1, which lags while it builds its whole status. */
 const PUSH_ALL_INTERVAL_MS = 300_000;
 
+/** A higher number is that of a request. */
+const MAX_STATUS_NUMBER = 0xffff;
+
 const GET_VERSION: Request = {
   section: 'info',
   body: { command: 'get_version' },
@@ -47,6 +50,8 @@ const PROBE = printRequest({ command: 'extrusion_cali_get', filament_id: '', noz
 class Control {
   readonly tracker = new StatusTracker();
   version: Message['info'];
+  /** The number of the last status. The printer counts them from its start, except the H2D. */
+  counter: number | null = null;
   private readonly options: ConnectOptions;
   private readonly session: Session;
   private readonly timeoutMs: number;
@@ -178,6 +183,8 @@ class Control {
     if (info?.module) this.version = info;
     if (print === undefined || !isStatus(print)) return;
     if (this.tracker.status.gcode_state === undefined && !isFullStatus(print)) return;
+    if (print.sequence_id !== undefined && print.sequence_id <= MAX_STATUS_NUMBER)
+      this.counter = print.sequence_id;
     this.tracker.update(print, performance.now());
     if (this.published !== null) this.publish();
   }
@@ -230,6 +237,7 @@ export const connectBambu: Connect = async (options) => {
   return {
     info,
     camera: isA1OrP1(control.tracker.status) ? { kind: 'frames', open: openCamera } : null,
+    uptime: () => (control.counter === null ? null : { counter: control.counter }),
     status: () => control.status(),
     upload: async (file) => {
       control.requireStorage();

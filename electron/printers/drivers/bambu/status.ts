@@ -166,12 +166,15 @@ export class StatusTracker {
     const hasRun = active || ending !== null;
     const isIdle = isAtRest(status) && ending !== 'undecided' && busyWith === null;
     const isRecent = outcome === 'failed' && now < (run.ending.stoppedAt ?? 0) + REASON_MS;
+    const standing = codesOf(status);
     const running = status.gcode_state === 'PAUSE' ? 'paused' : 'printing';
     return {
       state: isIdle ? 'idle' : active && isRunning(status) ? running : 'busy',
       problem: needsDeveloperMode(status) ? { code: 'developerMode', detail: '' } : null,
       busyWith,
-      faults: faultsOf(isRecent ? run.ending.reasons() : [], codesOf(status)),
+      faults: faultsOf(isRecent ? run.ending.reasons() : [], standing).map((fault) =>
+        standing.some(({ code }) => code === fault.code) ? fault : { ...fault, past: true },
+      ),
       file: hasRun ? run.file : null,
       // `subtask_id` is empty or 0 for most local prints.
       runId: null,

@@ -55,6 +55,10 @@ export function storedCause(
   return errorsIn(earlier).find(({ at, isAnswer }) => at >= from && !isAnswer)?.text ?? null;
 }
 
+/** When Klipper last stopped for a restart, or -Infinity. */
+export const lastRestart = (lines: readonly ConsoleLine[]): number =>
+  lines.findLast(({ text, isCommand }) => !isCommand && RESTARTED.test(text))?.at ?? -Infinity;
+
 /** The last error since `since` that no command caused. */
 export const lastError = (lines: readonly ConsoleLine[], since: number): string | null =>
   errorsIn(lines).findLast(({ at, isAnswer }) => at >= since - MACRO_MS.unwatched && !isAnswer)?.text ?? null;

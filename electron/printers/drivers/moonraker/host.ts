@@ -24,6 +24,8 @@ export class Host {
   storage: Storage | null = null;
   /** When the printer's supply was last seen to come on, in monotonic ms. */
   switchedOnAt = -Infinity;
+  /** When the host or Klipper last started before this connection, in monotonic ms. */
+  startedAt = -Infinity;
   readonly #http: HttpClient;
   #storageAt = -Infinity;
   /** Null until they have been read. */

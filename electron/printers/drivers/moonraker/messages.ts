@@ -41,7 +41,11 @@ export type Status = z.output<typeof Status>;
 
 export const RawStatus = z.record(z.string(), z.record(z.string(), z.unknown()).catch({}));
 export type RawStatus = z.output<typeof RawStatus>;
-export const QueryResult = z.object({ status: RawStatus });
+export const QueryResult = z.object({
+  status: RawStatus,
+  /** Klipper's monotonic clock, which counts the seconds since its host started. */
+  eventtime: orNull(z.number().positive()),
+});
 
 export const Job = z.object({
   job_id: Text,

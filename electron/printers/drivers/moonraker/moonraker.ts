@@ -16,7 +16,7 @@ import {
   type Webcam,
   Webcams,
 } from './messages.ts';
-import { Tracker, pastRun } from './tracker.ts';
+import { Tracker, pastRun, shutdownFault } from './tracker.ts';
 import { upload } from './upload.ts';
 import { optional, watch } from './watch.ts';
 
@@ -42,6 +42,11 @@ async function open(options: ConnectOptions): Promise<Driver> {
   const status = await watch(http, host, tracker, awaitsKlipper ? untilKlipperRuns(options) : options);
   if (options.signal.aborted) throw new DriverError('notReady');
   const { nozzles, trays } = tracker.report();
+  const history = await optional(http, '/server/history/list?limit=50', History);
+  const halted = history?.jobs.find((job) => job.status === 'klippy_shutdown');
+  const lastShutdown = halted?.job_id
+    ? { runId: halted.job_id, fault: shutdownFault(halted, await host.readConsole()) }
+    : undefined;
 
   async function command(action: string, limitMs = timeoutMs * COMMAND_TIMEOUT_FACTOR) {
     const response = await http.request('POST', `/printer/print/${action}`, { timeoutMs: limitMs });
@@ -56,6 +61,8 @@ async function open(options: ConnectOptions): Promise<Driver> {
     ...description,
     // Without trays, one extruder may still be fed by an unknown changer with any number of slots.
     info: { ...description.info, nozzleUm: nozzles[0]?.diameterUm ?? null, slots: trays.length || null },
+    lastShutdown,
+    uptime: () => ({ startedAt: host.startedAt }),
     status,
     upload: (file) => upload(http, file),
     async start({ name, trays }) {

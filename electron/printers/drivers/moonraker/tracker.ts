@@ -30,6 +30,7 @@ const MIN_PROGRESS_TO_EXTRAPOLATE = 0.05;
 const BOARD_LOST = /^Lost communication with MCU|^MCU '.*' spontaneous restart/;
 const BOARD_MISSING = /Unable to connect/;
 const MAIN_BOARD_MISSING = /^mcu 'mcu': Unable to connect/;
+const HEATER_FAULT = /not heating at expected rate|thermal runaway|\bADC\b/i;
 const COLD_CELSIUS = 50;
 
 /** A job that outlived Moonraker keeps the status and length from that moment, however it ended. */
@@ -41,6 +42,12 @@ export function pastRun(job: Job, { lines, toLocal }: StoredConsole): PastRun | 
   // Moonraker notes the start a moment late.
   const fault = storedCause(lines, toLocal(job.end_time), toLocal((job.start_time ?? 0) - 1));
   return fault === null ? run : { ...run, outcome: 'failed', fault };
+}
+
+/** Why Klipper shut down during a job, if the console still tells. */
+export function shutdownFault(job: Job, stored: StoredConsole): PrinterFault {
+  const run = pastRun(job, stored);
+  return faultOf(run === 'interrupted' ? null : (run.fault ?? null), 'firmware');
 }
 
 const isHalted = ({ webhooks }: Status) => webhooks?.state === 'shutdown' || webhooks?.state === 'error';
@@ -112,8 +119,8 @@ export class Tracker {
   /** Why the last print failed, if Klipper has told. */
   get printFault(): PrinterFault | null {
     const stats = this.#status.print_stats;
-    if (stats?.state === 'error') return faultOf(stats.message, 'other');
-    return this.#stop?.cause ? faultOf(this.#stop.cause, 'other') : null;
+    if (stats?.state === 'error') return commandFault(stats.message);
+    return this.#stop?.cause ? commandFault(this.#stop.cause) : null;
   }
 
   /** Errors from now on come from the cancel macro, and are not the print's. */
@@ -336,6 +343,17 @@ function faultOf(message: string | null, otherwise: PrinterFault['kind']): Print
     code: '',
     text,
   };
+}
+
+/**
+ * An error that Klipper survived, and keeps until the next print. Most that mention a temperature are the file's
+ * mistakes, such as "Extrude below minimum temp".
+ */
+function commandFault(message: string | null): PrinterFault {
+  const text = firstLine(message);
+  return HEATER_FAULT.test(text)
+    ? { kind: 'temperature', code: '', text, past: true }
+    : { kind: 'other', code: '', text };
 }
 
 function temperaturesOf(status: Status): Temperature[] {

@@ -6,6 +6,7 @@ import { type ConnectOptions, DriverError } from '../driver.ts';
 import { type HttpClient, optionalJson } from '../http.ts';
 import { Poller } from '../poller.ts';
 import { Equipment } from './changers/equipment.ts';
+import { lastRestart } from './console.ts';
 import type { Host } from './host.ts';
 import { History, HistoryChange, Metadata, ObjectList, QueryResult, RawStatus } from './messages.ts';
 import { openRpc } from './rpc.ts';
@@ -113,8 +114,9 @@ export async function watch(
     }
     const { result, error } = await call(`printer.objects.${verb}`, { objects: tracker.fields });
     if (error) return false;
-    const status = QueryResult.safeParse(result).data?.status;
+    const { status, eventtime } = QueryResult.safeParse(result).data ?? {};
     if (status === undefined) throw new DriverError('badResponse');
+    if (last === null && eventtime) host.startedAt = performance.now() - eventtime * 1000;
     update(status);
     return true;
   }
@@ -149,7 +151,10 @@ export async function watch(
     const { stoppedAt } = tracker;
     if (stoppedAt !== null) await sleep(Math.max(0, stoppedAt + ERROR_LAG_MS - performance.now()));
     const stored = await host.readConsole();
-    if (last === null) tracker.console.replay(stored.lines);
+    if (last === null) {
+      tracker.console.replay(stored.lines);
+      host.startedAt = Math.max(host.startedAt, lastRestart(stored.lines));
+    }
     // What was read says nothing about a stop that came meanwhile.
     if (tracker.stoppedAt === null || tracker.stoppedAt === stoppedAt) tracker.explain(stored);
     else await readConsole();

@@ -40,6 +40,8 @@ const POLLS_PER_PROFILE = 5;
 const POLLS_PER_STORAGE = 30;
 /** How long the first report waits for the terminal, without which a printer in use would look idle. */
 const TERMINAL_WAIT_MS = 2000;
+/** What Marlin says first after a reset. Opening the serial port usually causes one. */
+const FIRMWARE_START = /^(?:Recv:|<<<) start\s*$/;
 const CONFLICTS: Partial<Record<PrinterReport['state'], DriverError['code']>> = {
   off: 'switchedOff',
   offline: 'notReady',
@@ -116,6 +118,8 @@ async function open(options: ConnectOptions): Promise<Driver> {
     return poller.status();
   }
 
+  /** OctoPrint gives no uptime, so only a restart during this connection is known. */
+  let startedAt = -Infinity;
   await new Promise<void>((resolve) => {
     const { terminal } = tracker;
     void sleep(TERMINAL_WAIT_MS, undefined, { signal: options.signal }).then(resolve, resolve);
@@ -125,6 +129,11 @@ async function open(options: ConnectOptions): Promise<Driver> {
         server.hasSocket = true;
         if (history) terminal.reset();
         for (const line of current?.logs ?? []) terminal.read(line);
+        if (
+          event?.type === 'Connected' ||
+          (!history && current?.logs?.some((line) => FIRMWARE_START.test(line)))
+        )
+          startedAt = performance.now();
         if (current) resolve();
         if (current && tracker.push(current)) poller.publish(report());
         else if (current || (event && tracker.event(event))) poller.refresh();
@@ -172,6 +181,7 @@ async function open(options: ConnectOptions): Promise<Driver> {
       slots: profile?.extruder?.count ?? null,
     },
     camera: cameraOf(settings?.webcam ?? null, http.url('/')),
+    uptime: () => ({ startedAt }),
     status,
     async upload(file) {
       const response = await http.request('POST', '/api/files/local', { file, form: {} });

@@ -102,7 +102,8 @@ export class Tracker {
         { kind: /run ?out/i.test(activity.text) ? 'runout' : 'attention', code: '', text: activity.text },
       ];
     if (this.#run?.outcome !== 'failed' || this.#reason === null) return [];
-    return [state === 'off' ? { kind: 'other', code: '', text: this.#reason } : faultOf(this.#reason)];
+    if (state === 'off') return [{ kind: 'other', code: '', text: this.#reason }];
+    return [{ ...faultOf(this.#reason), past: true }];
   }
 
   /** Applies a poll. `printer` is null while OctoPrint is not connected to it. */
@@ -218,7 +219,11 @@ export class Tracker {
 
 function faultOf(text: string): PrinterFault {
   if (PORT_GONE.test(text)) return { kind: 'other', code: '', text };
-  return { kind: /thermal|m(in|ax)temp|heating/i.test(text) ? 'temperature' : 'firmware', code: '', text };
+  return {
+    kind: /thermal|m(in|ax)temp|heating|heater/i.test(text) ? 'temperature' : 'firmware',
+    code: '',
+    text,
+  };
 }
 
 function isActive(state: ReportedState, job: Job): boolean {

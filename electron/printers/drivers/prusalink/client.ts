@@ -13,8 +13,16 @@ import { type Challenge, answerChallenge, parseChallenge } from './digest.ts';
 const DEFAULT_USER = 'maker';
 const PING_MS = 1500;
 
+/** Buddy's nonce ends with the seconds since it started (lib/WUI/nhttp/req_parser.cpp, 6.x). */
+const uptimeIn = (challenge: Challenge | null) =>
+  challenge?.realm === 'Printer API' && /^[\da-f]{16}$/.test(challenge.nonce)
+    ? parseInt(challenge.nonce.slice(8), 16)
+    : null;
+
 /** The secret is an API key, the password of the user `maker`, or `USER:PASSWORD`. */
 export class PrusaLinkClient extends HttpClient {
+  /** When the printer started, in monotonic ms. Only Buddy's challenges tell. */
+  startedAt: number | null = null;
   readonly #secret: string;
   readonly #onAlive: () => void;
   #scheme: 'unknown' | 'key' | 'digest';
@@ -34,6 +42,14 @@ export class PrusaLinkClient extends HttpClient {
     return response;
   }
 
+  /** Updates `startedAt`. A request with an API key is never challenged, so this sends one without. */
+  async readUptime(): Promise<void> {
+    if (this.#scheme !== 'key') return;
+    const response = this.#queue.then(() => this.#send('GET', '/api/version'));
+    this.#queue = response.catch(() => undefined);
+    await this.#queue;
+  }
+
   /** No status is read during an upload or a slow start. Even a refusal then shows that the printer is there. */
   async #withPings(response: Promise<HttpResponse>): Promise<HttpResponse> {
     let ping: Promise<unknown> | null = null;
@@ -49,6 +65,8 @@ export class PrusaLinkClient extends HttpClient {
     const response = await super.request(method, path, request);
     // Higher statuses come from a proxy that cannot reach the printer.
     if (response.status < 502) this.#onAlive();
+    const seconds = uptimeIn(parseChallenge(response.headers['www-authenticate']));
+    if (seconds !== null) this.startedAt = performance.now() - seconds * 1000;
     return response;
   }
 

@@ -23,9 +23,12 @@ async function open(options: ConnectOptions): Promise<Driver> {
   const hasCamera = optionalJson(await http.request('GET', '/api/v1/cameras'), Cameras) !== null;
   const files = new Files(http, reader);
   const poller = new Poller(options, () => reader.read());
+  const readUptime = () => (reader.isPi ? undefined : http.readUptime());
+  await readUptime();
   await poller.status();
 
-  function status() {
+  async function status() {
+    await readUptime();
     reader.expire();
     return poller.status();
   }
@@ -64,6 +67,7 @@ async function open(options: ConnectOptions): Promise<Driver> {
   return {
     info: reader.info,
     camera: hasCamera ? { kind: 'frames', open: (signal) => snapshots(http, signal) } : null,
+    uptime: () => (http.startedAt === null ? null : { startedAt: http.startedAt }),
     status,
     upload,
     async start({ name }) {

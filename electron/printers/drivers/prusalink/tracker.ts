@@ -162,6 +162,8 @@ function temperature(
 
 /** Only the Pi says what is wrong. */
 function faultsOf(state: string, text: string, isAsking: boolean): PrinterFault[] {
+  if (/thermal|m(in|ax)temp|(pre)?heat(ing|er)? error/i.test(text))
+    return [{ kind: 'temperature', code: '', text }];
   if (state === 'ATTENTION' && (!isAsking || text !== '')) return [{ kind: 'attention', code: '', text }];
   return state === 'ERROR' || text !== '' ? [{ kind: 'other', code: '', text }] : [];
 }

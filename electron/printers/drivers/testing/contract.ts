@@ -3,6 +3,7 @@ import { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { PrinterInfo, PrinterReport } from '../../../../shared/contract/printer-status.ts';
+import { latchingFaults } from '../../../../shared/domain/printers/machine.ts';
 import type { Serve } from '../../simulator/server.ts';
 import { servePrinter } from '../../simulator/simulated-printers.ts';
 import { type Connect, type ConnectOptions, DriverError, type Upload } from '../driver.ts';
@@ -229,6 +230,7 @@ export function describePrinterContract(
       if (!printer.halt) return skip();
       await printer.halt();
       await eventually(() => reports.at(-1)?.faults.length).toBeGreaterThan(0);
+      expect(reports.flatMap(latchingFaults)).not.toEqual([]);
       expect(reports.at(-1)?.state).toBeOneOf(['error', 'idle', 'offline']);
       expect(reports.at(-1)?.outcome).toBeOneOf(['failed', null]);
     });

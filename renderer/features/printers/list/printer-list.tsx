@@ -11,6 +11,7 @@ import { useLivePrinter, useLiveShop } from '../../../store/live/use-live-shop.t
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { toPrinterStatus } from '../../../store/replica/printer-selectors.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
+import { FaultHold } from '../fault-hold.tsx';
 import { ClearPlate } from '../clear-plate.tsx';
 import { formatRunName } from '../live/format-live.ts';
 import { LiveProgress } from '../live/live-progress.tsx';
@@ -141,6 +142,7 @@ const Cells = memo(function Cells({ id }: Readonly<{ id: string }>) {
         <PrinterActions printer={printer} />
       </td>
       <td role="cell" className="list-messages">
+        <FaultHold printer={id} />
         {isConnected && <PrinterAlerts printer={id} />}
         <PrinterWait printer={id} />
         <InlineNotice scope={`printer:${id}`} />

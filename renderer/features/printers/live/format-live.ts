@@ -42,16 +42,24 @@ export function formatFailure(
     return t('live.startFailed', { job, reason: formatPrinterProblem(translator, failure) });
   const message = t('live.printFailed', { job });
   // The printer forgets its fault when it restarts. Until then, it is shown already.
-  const isShown = detail === '' || status?.faults.some((fault) => faultDetail(fault) === detail);
+  const isShown =
+    detail === '' ||
+    [...(status?.faults ?? []), printer.fault ?? undefined].some((fault) => faultDetail(fault) === detail);
   return isShown ? message : t('live.withDetail', { message, detail });
 }
 
-/** The printer's current faults, question and problem, the most urgent first. */
-export function formatAlerts(translator: Translator, { status }: LivePrinter): readonly string[] {
+/** The fault that holds the printer, or null. */
+export const formatHold = (translator: Translator, { printer: { fault } }: LivePrinter): string | null =>
+  fault && translator.t('dispatch.fault', { fault: formatPrinterFault(translator, fault) });
+
+/** The printer's current faults, question and problem, the most urgent first. `formatHold` has the one that holds it. */
+export function formatAlerts(translator: Translator, { printer, status }: LivePrinter): readonly string[] {
   if (status === undefined) return [];
   const { state, busyWith, faults } = status;
   return unique([
-    ...faults.map((fault) => formatPrinterFault(translator, fault)),
+    ...faults
+      .filter((fault) => !printer.fault || faultDetail(fault) !== faultDetail(printer.fault))
+      .map((fault) => formatPrinterFault(translator, fault)),
     ...(state === 'busy' && busyWith?.kind === 'question' ? [formatBusyWith(translator, busyWith)] : []),
     ...formatReportedProblems(translator, status),
   ]);

@@ -23,7 +23,7 @@ const connection: Connection = {
   cameraUrl: null,
   machine: { nozzles: [], trays: [], toolMapping: 'fixed' },
   knownFaults: [],
-  faultRun: null,
+  faultRuns: [],
   secretName: null,
   identity: null,
   fingerprint: null,

@@ -16,7 +16,7 @@ import { nextOn } from '../../jobs/queue-selectors.ts';
 import { ProgressBar } from '../print-progress.tsx';
 import { liveStateOf } from '../../../store/live/live-state.ts';
 import { useLivePrinter } from '../../../store/live/use-live-shop.ts';
-import { formatAlerts, formatFailure, formatRunName } from '../live/format-live.ts';
+import { formatAlerts, formatHold, formatFailure, formatRunName } from '../live/format-live.ts';
 import { Layer, LiveProgress } from '../live/live-progress.tsx';
 import { SimulatedMark, StaleMark, Temperatures } from '../live/readings.tsx';
 import { PrinterCamera } from '../camera/printer-camera.tsx';
@@ -63,7 +63,11 @@ function Reported({ printer }: Readonly<{ printer: Printer }>) {
     if (state === 'unknown') return translator.t('live.outcome.question');
     const isHindered =
       state === 'offline' || state === 'error' || state === 'paused' || live.status?.state === 'busy';
-    return (isHindered ? formatAlerts(translator, live)[0] : null) ?? formatFailure(translator, live);
+    return (
+      formatHold(translator, live) ??
+      (isHindered ? formatAlerts(translator, live)[0] : null) ??
+      formatFailure(translator, live)
+    );
   });
   const file = useLivePrinter(
     id,

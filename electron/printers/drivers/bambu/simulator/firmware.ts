@@ -18,7 +18,7 @@ const FAULT_CODES = {
   runout: 0x07008011,
   filament: 0x07008010,
   temperature: 0x03008008,
-  firmware: 0x05004003,
+  firmware: 0x0300804a,
   attention: 0x03008003,
   other: 0x03004000,
 };
@@ -93,7 +93,8 @@ export class Firmware {
   #accepted: { begin: () => void; at: number } | null = null;
   readonly #titles = new Map<string, string>();
   #sent: Record<string, unknown> = {};
-  #sequenceId = 0;
+  /** The printer has been on for a while. */
+  #sequenceId = 1000;
 
   constructor(printer: SimulatedPrinter, options: ServerOptions, publish: (message: object) => void) {
     this.#printer = printer;
@@ -120,7 +121,7 @@ export class Firmware {
   }
 
   notice(event: PrinterEvent): void {
-    if (event === 'rebooted') this.#accepted = null;
+    if (event === 'rebooted') [this.#accepted, this.#sequenceId] = [null, 0];
     if (this.#accepted && this.#printer.now >= this.#accepted.at) {
       const { begin } = this.#accepted;
       this.#accepted = null;
@@ -231,7 +232,7 @@ export class Firmware {
 
   #push(fields: object, msg: 0 | 1): void {
     this.#publish({
-      print: { ...fields, command: 'push_status', msg, sequence_id: String(this.#sequenceId++) },
+      print: { ...fields, command: 'push_status', msg, sequence_id: String(this.#sequenceId++ % 0x10000) },
     });
   }
 }

@@ -224,6 +224,7 @@ class Moonraker {
 
   stopKlipper(): void {
     this.#klipperRuns = false;
+    this.console.respond('// Klipper state: Disconnect');
     for (const client of this.#clients.values()) client.subscription = null;
     this.#notify('notify_klippy_disconnected');
     this.#printer.fail();
@@ -399,7 +400,7 @@ class Moonraker {
         ? Object.fromEntries(fields.map((field) => [field, object[field] ?? null]))
         : object;
     }
-    return { eventtime: this.#printer.now / 1000, status };
+    return { eventtime: (this.#printer.now - this.#printer.bootedAt + 1) / 1000, status };
   }
 
   async #upload(call: HttpCall) {

@@ -2,15 +2,15 @@
 import { createHash } from 'node:crypto';
 import type { HttpCall, HttpReply } from '../../../simulator/server.ts';
 
-const NONCE_LIFETIME_MS = 5000;
+const NONCE_LIFETIME_SECONDS = 5;
 const md5 = (...parts: string[]) => createHash('md5').update(parts.join(':')).digest('hex');
 
-type Access = Readonly<{ secret: string; isPi: boolean; apiKey: boolean; now: number }>;
+type Access = Readonly<{ secret: string; isPi: boolean; apiKey: boolean; uptimeMs: number }>;
 
 /** Returns the refusal, or null if the request may proceed. Buddy's digest has no qop, and the Pi's is MD5-sess. */
 export function authenticate(
   { method, url, headers }: HttpCall,
-  { secret, isPi, apiKey, now }: Access,
+  { secret, isPi, apiKey, uptimeMs }: Access,
 ): HttpReply | null {
   if (secret === '') return null;
   const realm = isPi ? 'Administrator' : 'Printer API';
@@ -33,8 +33,10 @@ export function authenticate(
     ? md5(md5(user, nonce, field('cnonce')), nonce, field('nc'), field('cnonce'), 'auth', target)
     : md5(user, nonce, target);
   const isCorrect = field('response') === expected;
-  if (isCorrect && now - parseInt(nonce, 16) < NONCE_LIFETIME_MS) return null;
-  const fresh = Math.floor(now).toString(16).padStart(16, '0');
+  const seconds = Math.floor(uptimeMs / 1000);
+  const age = seconds - parseInt(nonce.slice(8), 16);
+  if (isCorrect && age >= 0 && age < NONCE_LIFETIME_SECONDS) return null;
+  const fresh = `5eed5eed${seconds.toString(16).padStart(8, '0')}`;
   const variant = isPi ? ', qop="auth", algorithm="MD5-sess"' : '';
   return challenge(`Digest realm="${realm}", nonce="${fresh}", stale=${isCorrect}${variant}`);
 }

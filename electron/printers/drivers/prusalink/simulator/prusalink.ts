@@ -79,7 +79,9 @@ export async function servePrusaLink(
   const isPi = board === 'pi';
   const link = new PrusaLink(printer, options, isPi);
   const server = createHttpServer(
-    (call) => authenticate(call, { secret, isPi, apiKey, now: printer.now }) ?? link.handle(call),
+    (call) =>
+      authenticate(call, { secret, isPi, apiKey, uptimeMs: printer.now - printer.bootedAt }) ??
+      link.handle(call),
   );
   // Buddy's server is part of the printer.
   server.prependListener('request', ({ socket }) => {
