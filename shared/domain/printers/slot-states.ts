@@ -8,6 +8,7 @@ import {
   normalizeColour,
 } from '../filaments/matching.ts';
 import { familyOf, refineMaterial } from '../filaments/materials.ts';
+import { SCREEN_COLOURS } from '../filaments/vocabulary.ts';
 import { memoize } from '../memoize.ts';
 import type { Filament, Printer, Spool } from '../model.ts';
 import { byId, type Id } from '../text.ts';
@@ -48,12 +49,6 @@ export function reportedContent(tray: TrayFacts | undefined): Content | null {
   const hex = tray.colourHex;
   return material === null && hex === null ? null : { material, colour: hex, hex };
 }
-
-/** The colours that a printer's screen offers for a spool without a tag. These are Bambu Lab's. */
-const SCREEN_COLOURS = (
-  '#ffffff #fff144 #dcf478 #0acc38 #057748 #0d6284 #0ee2a0 #76d9f4 #46a8f9 #2850e0 #443089 #a03cf7 ' +
-  '#f330f9 #d4b1dd #f95d73 #f72323 #7c4b00 #f98c36 #fcecd6 #d3c5a3 #af7933 #898989 #bcbcbc #161616'
-).split(' ');
 
 /** The screen's colours that a person might choose for this one: the nearest, and any that are nearly as close. */
 const choicesFor = memoize((hex) => {
