@@ -163,8 +163,10 @@ function jobWait(model: Model, job: Job, waits: Plan['printers']): Wait | null {
       ),
   );
   if (isLoaded) return { code: 'noFreePrinter' };
+  // Only one printer is checked, since a queue can be long.
   const printers = fits.flatMap(({ automatic, group }) => (automatic ? group.printers : []));
   const idle = printers.filter(({ printer }) => waits.get(printer.id)?.code === 'needsSpool');
-  const pairs = (idle.length > 0 ? idle : printers).map(({ printer }) => [job, printer] as const);
+  const chosen = idle.find(({ present }) => present.some(({ inDoubt }) => inDoubt)) ?? idle[0] ?? printers[0];
+  const pairs = chosen ? [[job, chosen.printer] as const] : [];
   return { code: 'notLoaded', nearest: nearestFilament(model, pairs) };
 }

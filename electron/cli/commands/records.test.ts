@@ -56,6 +56,7 @@ describe('printers', () => {
     expect(await ok('printers list')).toContain('Idle');
     await ok('printers maintenance David on');
     expect(await ok('queue')).toMatch(/J-0001 +Hook .*Waiting: .*maintenance/);
+    expect(await ok('jobs preflight J-0001')).toMatch(/ No +maintenance \(End the maintenance\)/);
   });
 
   it('does not guess between printers with the same name', async () => {

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { CONNECTED_SETUP, fileJob, reportsOf, tray } from '../../../shared/domain/testing/connected.ts';
 import { OFFLINE_REPORT } from '../../../shared/contract/printer-status.ts';
+import { file, fileId, plate } from '../../../shared/domain/testing/files.ts';
 import { job, printer, ShopFixture, spool } from '../../../shared/domain/testing/shop-fixture.ts';
 import { ENGLISH } from '../../../shared/i18n/translator.ts';
 import { bestStart, queueNotes, startCommand } from './queue-selectors.ts';
@@ -105,6 +106,25 @@ describe('planStart on a connected printer', () => {
     const shop = blueShop().do({ type: 'spool.move', id: 'BLUE', printer: 'P1', slot: 2 });
     const [moved] = plan(shop).supplies;
     expect(shop.do(moved!.command).printer('P1').loaded).toEqual(['BLUE']);
+  });
+
+  it('records two spools that change places', () => {
+    const filaments = ['#0000ff', '#000000'].map((colourHex, tool) => ({
+      ...plate().filaments[0]!,
+      tool,
+      colourHex,
+    }));
+    const shop = new ShopFixture().do(
+      ...CONNECTED_SETUP,
+      file('two', { plates: [plate({ filaments })] }),
+      ...['Black', 'Blue'].flatMap((colour, index) => [
+        spool(colour, {}, { material: 'PLA', colour }),
+        { type: 'spool.move', id: colour, printer: 'P1', slot: index + 1, replace: true } as const,
+      ]),
+      fileJob('J', { fileId: fileId('two') }),
+    );
+    const [moved] = plan(shop).supplies;
+    expect(shop.do(moved!.command).printer('P1').loaded).toEqual(['Blue', 'Black']);
   });
 
   it('does not start while the printer reports other filament than the spool to load', () => {

@@ -7,6 +7,7 @@ import {
   type Blocker,
   isHard,
   isUnavailability,
+  needsLoading,
 } from '../../../shared/domain/preflight/blockers.ts';
 import { ShopFacts } from '../../../shared/domain/preflight/facts.ts';
 import { isPrintingElsewhere } from '../../../shared/domain/preflight/filament.ts';
@@ -122,26 +123,30 @@ function supplyOf(
     (slot) => after.facts.about(after.printer).slots[slot - 1]?.inDoubt,
   );
   const isUnfed = spools.length < mapping.length;
-  const { blockers: all } =
-    isContradicted || isUnfed ? checked : preflight(after.facts, job, after.printer, { chosen: spools });
+  const all =
+    isContradicted || isUnfed
+      ? [...checked.blockers, ...checked.manual.filter(needsLoading)]
+      : preflight(after.facts, job, after.printer, { chosen: spools }).blockers;
   const reasons = [
     ...jobBlockers(job, requirements, settingsOf(shop)),
     ...all.filter(({ code }) => code !== 'plate'),
   ];
   // Without filament for each tool, there is nothing to accept.
-  const isFinal = (blocker: Blocker) => isHard(blocker) || (isUnfed && !isUnavailability(blocker));
+  const isFinal = (blocker: Blocker) =>
+    isHard(blocker) || (isUnfed && !isUnavailability(blocker)) || (isContradicted && needsLoading(blocker));
   const warnings = reasons.filter((blocker) => !isFinal(blocker));
   const clearPlate = all.some(({ code }) => code === 'plate');
   const start: SingleInput = {
     ...{ type: 'job.start', id: job.id, printer: printer.id, spools, cleared: clearPlate },
     ...(warnings.length > 0 && { anyway: true, seen: warnings.map(acceptanceKey) }),
   };
-  // With `replace`, a spool could end up in a slot that nobody has confirmed.
-  const replaced = [...moves.values()].flatMap((slot) => printer.loaded[slot - 1] ?? []);
-  const commands: SingleInput[] = [
-    ...replaced.map((id) => ({ type: 'spool.move', id }) as const),
-    ...[...moves].map(([id, slot]) => ({ type: 'spool.move', id, printer: printer.id, slot }) as const),
-  ];
+  const commands = [...moves].flatMap(([id, slot]): SingleInput[] => {
+    const move = { type: 'spool.move', id, printer: printer.id, slot, replace: true } as const;
+    const replaced = printer.loaded[slot - 1];
+    // Otherwise the two would change places, which nobody has confirmed.
+    const unloads = replaced && !moves.has(replaced) && shop.spools.get(id)?.printer === printer.id;
+    return unloads ? [{ type: 'spool.move', id: replaced }, move] : [move];
+  });
   return {
     key: JSON.stringify([printer.id, loads.length, spools]),
     mapping,

@@ -39,7 +39,7 @@ it('sets up automatic dispatch, works through the to-do list and releases a hold
   await button(page, 'Turn on automatic dispatch (1)').click();
   await button(page, 'Cards').click();
   await goTo(page, 'Jobs');
-  await expectText(jobOf(page, 'J-1'), /A: PETG Orange is not loaded/);
+  await expectText(jobOf(page, 'J-1'), 'Automatic dispatch: A: needs PETG, has PLA (Load PETG).');
 
   await goTo(page, 'Schedule');
   const settings = await openByButton(page, 'Dispatch settings', 'Dispatch settings');
