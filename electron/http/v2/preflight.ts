@@ -1,4 +1,5 @@
 /** `GET /api/v2/jobs/:id/preflight` says what a start would do on each printer. */
+import { dispatchHalt, plausibleTime } from '../../../shared/contract/health-messages.ts';
 import { type JobPreflight, toReason } from '../../../shared/contract/preflight.ts';
 import { formatWait } from '../../../shared/dispatch/messages.ts';
 import { printerWait, shopWait, type Wait } from '../../../shared/dispatch/planner.ts';
@@ -17,7 +18,9 @@ import { translatorFor } from './errors.ts';
 
 export function readPreflight(workstation: Workstation, job: Job): JobPreflight {
   const { shop } = workstation;
-  const input = { shop, statuses: workstation.printers.statuses(), now: Date.now() };
+  const health = workstation.health();
+  const [now, halt] = [plausibleTime(health, Date.now()), dispatchHalt(health)];
+  const input = { shop, statuses: workstation.printers.statuses(), now, halt };
   const [facts, translator] = [new ShopFacts(shop, input.statuses), translatorFor(shop)];
   const block = jobBlock(job);
   const otherWait: Wait | null = block ? { code: block } : shopWait(input);
@@ -27,6 +30,7 @@ export function readPreflight(workstation: Workstation, job: Job): JobPreflight 
     .map((printer) => {
       const result = preflight(facts, job, printer);
       const all = [...jobBlockers(job, result.requirements, settingsOf(shop)), ...result.blockers];
+      if (halt === 'superseded') all.unshift({ code: halt });
       // A start waits for a printer that is offline.
       const blockers = all.filter(({ code }) => code !== 'offline');
       const isAccepted = (anyway: boolean) =>
@@ -39,7 +43,7 @@ export function readPreflight(workstation: Workstation, job: Job): JobPreflight 
         canStart: isAccepted(false),
         canStartAnyway: isAccepted(true),
         canDispatch: wait === null && all.length + result.manual.length + result.changes === 0,
-        dispatchWait: wait && { code: wait.code, message: formatWait(translator, wait, input.now) },
+        dispatchWait: wait && { code: wait.code, message: formatWait(translator, wait, now) },
         mapping: result.mapping.map((one) => ({ ...one, label: slots[(one.slot ?? 0) - 1]?.label ?? null })),
         blockers: [...all, ...result.manual].map((blocker) => toReason(translator, blocker)),
       };

@@ -37,7 +37,7 @@ export const Blocker = z.discriminatedUnion('code', [
   of('heaters', { heater: z.enum(['nozzle', 'bed', 'chamber']), target: number }),
 
   // The job cannot start now, however well it fits.
-  z.object({ code: z.enum(['noCopies', 'held', 'controlOff']) }),
+  z.object({ code: z.enum(['noCopies', 'held', 'controlOff', 'superseded']) }),
 
   // The plate does not suit the printer.
   of('otherPrinter', { printer: text }),
