@@ -120,6 +120,21 @@ describe.concurrent('addresses', { timeout: 60_000 }, () => {
     await shows('A', { state: 'idle', stale: false });
   });
 
+  it('doubts both OctoPrints without an identity after a short break in one connection', async (context) => {
+    const { record, shows, simulate, add, move } = setUp(context);
+    const [a, b] = [
+      await simulate('octoprint', { identity: '' }),
+      await simulate('octoprint', { identity: '' }),
+    ];
+    await add('A', 'octoprint', a);
+    await add('B', 'octoprint', b);
+    context.expect(record('A')?.connection).toMatchObject({ lookalikes: ['B'], identityInDoubt: false });
+    await b.close();
+    await shows('B', { state: 'offline' });
+    await move('octoprint', b, { port: portOf(b) });
+    await context.expect.poll(() => record('A')?.connection?.identityInDoubt, { timeout: 25_000 }).toBe(true);
+  });
+
   it('follows a new host name on the same board', async (context) => {
     const { record, simulate, add, move } = setUp(context);
     const a = await simulate('moonraker', { name: 'old', cpuSerial: '1' });

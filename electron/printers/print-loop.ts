@@ -113,6 +113,8 @@ export class PrintLoop {
   readonly #restarts = new RestartDetector();
   #recordedRestarts = 0;
   #lostTraySettings = 0;
+  /** A connection to the printer has failed, here or at the previous owner. A change of owner alone is no failure. */
+  #wasCutOff: boolean;
   #memory: AttemptMemory;
   #previous: Pick<Facts, 'attempt' | 'connection'> | null = null;
   #upload: AbortController | null = null;
@@ -126,6 +128,7 @@ export class PrintLoop {
     this.#memory = newAttemptMemory(ports.now());
     // If the print ends during a failover, the printer may no longer tell its name or how far it got.
     const [{ printers, prints }, last] = [ports.shop(), ports.lastReport];
+    this.#wasCutOff = last?.state === 'offline' && last.problem !== null;
     const attempt = prints.get(printers.get(ports.printer)?.print ?? '')?.attempt;
     if (attempt?.state === 'printing' && last?.file === attempt.fileName)
       this.#latestRun = trackRun(null, { ...last, state: 'printing', outcome: null });
@@ -146,6 +149,7 @@ export class PrintLoop {
   connected(driver: Driver): void {
     this.#driver = driver;
     this.#failedRemoval = null;
+    if (this.#wasCutOff) this.#suspectSwap(driver);
     const { lastShutdown } = driver;
     const isFirstContact = this.#ports.shop().printers.get(this.#ports.printer)?.connection?.lastRun === null;
     const source = isFirstContact ? 'baseline' : 'history';
@@ -157,6 +161,15 @@ export class PrintLoop {
     this.#driver = null;
     this.#restarts.disconnected();
     this.report({ ...OFFLINE_REPORT, problem });
+    this.#wasCutOff = true;
+  }
+
+  /** Without an uptime, a break cannot be told from a restart, in which lookalikes may have swapped addresses. */
+  #suspectSwap(driver: Driver): void {
+    const { shop, printer } = this.#ports;
+    const uptime = driver.uptime?.() ?? null;
+    const isKnown = uptime !== null && ('counter' in uptime || Number.isFinite(uptime.startedAt));
+    if (!isKnown && shop().printers.get(printer)?.connection?.lookalikes.length) this.#restarts.count += 1;
   }
 
   /** Call it when the printer's or its print's record changes, and about once a second. */

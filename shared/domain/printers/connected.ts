@@ -6,6 +6,7 @@ import { DEFAULT_SETTINGS, type Settings } from '../settings/schema.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
 import type { Connection } from './connection.ts';
+import { doubtIdentity } from './lookalikes.ts';
 
 export type ConnectedPrinter = Printer & Readonly<{ connection: Connection }>;
 
@@ -58,6 +59,7 @@ export function editConfirmation(draft: Draft, id: Id, fields: Partial<Confirmat
  * can hide a print from its panel, so it voids the confirmation, whether or not a start rests on it.
  */
 export function loseSight(draft: Draft, id: Id, reason: 'restarted' | 'unobserved'): void {
+  doubtIdentity(draft, id);
   if (draft.get('printers', id)?.connection?.confirmation?.voided === null)
     editConfirmation(draft, id, { voided: reason });
 }

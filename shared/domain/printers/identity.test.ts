@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { connect, CONNECTED_SETUP, fileJob, reportsOf } from '../testing/connected.ts';
+import { clearPlate, connect, CONNECTED_SETUP, fileJob, nozzle, reportsOf } from '../testing/connected.ts';
 import { printer, ShopFixture } from '../testing/shop-fixture.ts';
 import { type Marks, NO_MARKS, recognise } from './identity.ts';
 
@@ -55,6 +55,44 @@ describe('lookalikes', () => {
     const { shop, each } = setUp(described({}), described({}));
     shop.do({ type: 'printer.disconnect', id: 'P2' });
     expect(each('lookalikes')).toEqual([[], undefined, []]);
+  });
+
+  it('holds all of them after one has restarted, until a person confirms', () => {
+    const { shop, each } = setUp(described({}), described({}), described({}, 'unique'));
+    const start = { type: 'job.start', id: 'J', printer: 'P1', anyway: true, cleared: true } as const;
+    shop.do({ type: 'printer.edit', id: 'P1', autoDispatch: true }, clearPlate(shop, 'P1'));
+    shop.do(reportsOf(shop, 'P2').assign('node-2'), { type: 'printer.restarted', printer: 'P3' });
+    expect(each('identityInDoubt')).toEqual([false, false, false]);
+
+    shop.do({ type: 'printer.restarted', printer: 'P2' }).try(clearPlate(shop, 'P1'));
+    expect(each('identityInDoubt')).toEqual([true, true, false]);
+    const dispatch = { type: 'job.dispatch', id: 'J', printer: 'P1', after: null, decision: 'next' } as const;
+    expect(shop.try(dispatch).ok).toBe(false);
+    expect(shop.refusal(start)).toMatchObject({ params: { reasons: [{ code: 'identityInDoubt' }] } });
+    shop.do({ type: 'printer.recognise', id: 'P1' });
+    expect(each('identityInDoubt')).toEqual([false, true, false]);
+    expect(shop.try(dispatch).ok).toBe(true);
+  });
+
+  it('stops an upload when another goes unobserved, and confirms all at once', () => {
+    const { shop, each } = setUp(described({}, null), described({}, null), described({}, null));
+    shop.do({ type: 'job.start', id: 'J', printer: 'P1' });
+    const witness = { workstation: 'node-1', uptimeMs: 0 };
+    shop.do({ type: 'printer.observe', seen: [], lost: ['P3'], at: 0, witness });
+    expect(shop.try(reportsOf(shop, 'P1').advance('starting')).ok).toBe(false);
+    shop.do({ type: 'printer.recognise', id: 'P2', all: true });
+    expect(each('identityInDoubt')).toEqual([false, false, false]);
+  });
+
+  it('keeps all that is known, and a running print, at an address where the printer proved itself', () => {
+    const { shop } = setUp(described({ name: 'a' }));
+    shop.do(connect('P1', { secret: { id: 'printer.1', keyId: '0'.repeat(64), ciphertext: 'AAAA' } }));
+    shop.do(reportsOf(shop, 'P1').machine({ nozzles: [nozzle(400)] }));
+    shop.do({ type: 'job.start', id: 'J', printer: 'P1' }).do(reportsOf(shop, 'P1').advance('starting'));
+    const { url, revision, generation, ...known } = shop.printer('P1').connection!;
+    shop.do(connect('P1', { url: 'elsewhere', provenAt: revision }));
+    expect(shop.printer('P1').connection).toMatchObject({ ...known, url: 'http://elsewhere' });
+    expect(shop.do(reportsOf(shop, 'P1').end('done')).job('J').status).toBe('Done');
   });
 
   it('refuses a proof that was made before the connection last changed', () => {

@@ -1,3 +1,4 @@
+import { hostname } from 'node:os';
 import { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
@@ -45,6 +46,13 @@ describePrinterContract('Moonraker', {
 
 it('finishes a print although its owner is killed', async () => {
   await printWithFailover('moonraker', await klipper.open());
+});
+
+it('is identified apart from another instance on its computer', async () => {
+  const { info } = (await connected()).driver;
+  expect(info.marks).toMatchObject({ name: hostname(), instance: expect.stringMatching(/\.cfg$/) as string });
+  const opening = openDriver(connectMoonraker, neighbour, { identity: info.identity });
+  expect(await problemOf(opening)).toBe('identityChanged');
 });
 
 describe('uploads', () => {

@@ -11,7 +11,7 @@ import {
 import { until } from '../../support/until.ts';
 import { printWithFailover } from '../failover.ts';
 import { managePrograms } from '../program.ts';
-import { startOctoPrint } from './octoprint.ts';
+import { startOctoPrint, UUID } from './octoprint.ts';
 
 const programs = managePrograms();
 let octoprint: Awaited<ReturnType<typeof startOctoPrint>>;
@@ -24,7 +24,7 @@ describePrinterContract('OctoPrint', {
   open: () => octoprint.open(),
   pollMs: 200,
   format: 'gcode',
-  identity: false,
+  identity: true,
   history: true,
 });
 
@@ -156,4 +156,8 @@ describe('OctoPrint', () => {
 
 it('finishes a print although its owner is killed', async () => {
   await printWithFailover('octoprint', await octoprint.open());
+});
+
+it('is identified by the id that it announces', async () => {
+  expect((await connected()).driver.info.identity).toBe(UUID);
 });

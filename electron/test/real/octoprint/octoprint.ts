@@ -13,6 +13,8 @@ import { installPython } from '../python.ts';
 /** The virtual printer takes 0.1 s for each move, until `M220` speeds it up. */
 const CONTENT = Buffer.from(`M220 S100\nG91\nG1 F60\n${'G1 X1 E0.001\n'.repeat(1200)}`);
 
+export const UUID = randomUUID();
+
 const CONFIG = {
   server: {
     firstRun: false,
@@ -25,13 +27,13 @@ const CONFIG = {
     // These use the network.
     _disabled: [
       'announcements',
-      'discovery',
       'errortracking',
       'health_check',
       'pluginmanager',
       'softwareupdate',
       'tracking',
     ],
+    discovery: { addresses: ['127.0.0.1'], upnpUuid: UUID },
     virtual_printer: { enabled: true, throttle: 0, simulated_errors: [], simulateReset: false },
   },
 };

@@ -62,11 +62,10 @@ const connectionSchema = (printer: Printer | undefined, offered: string | undefi
     for (const { path } of ConnectionInput.safeParse(input).error?.issues ?? []) reject(path[0] ?? 'url');
     const address = normaliseAddress(manifest.address, url);
     const printers = [...useReplica.getState().tables.printers.values()];
+    // Printers that can be told apart exchange addresses one at a time.
+    const maySwap = Boolean(printer?.connection?.identity) && printer?.connection?.lookalikes.length === 0;
     if (address === null) reject('url');
-    else if (
-      url !== offered &&
-      printers.some((other) => other.id !== printer?.id && isAddressOf(other, address))
-    )
+    else if (!maySwap && printers.some((other) => other.id !== printer?.id && isAddressOf(other, address)))
       reject('url', 'addressInUse');
     return input;
   });
