@@ -95,7 +95,7 @@ async function setUp(extra: Readonly<Record<string, Readonly<Record<string, Mani
       submit: (command, context) => barrier().then(() => solo.execute(command, context)),
       barrier,
       library: { openContent: unused, openGcode: unused },
-      journal: new Journal([], unused, Date.now),
+      journal: new Journal([], () => Promise.resolve(), Date.now),
       controls: new ControlJournal([], () => Promise.resolve()),
       clock: { now: () => Date.now(), isPlausible: true },
       isSuperseded: () => world.isSuperseded,
