@@ -1,5 +1,6 @@
 /** Chooses the slot and spool for each tool of a plate, and lists what is wrong with them. */
 import { colourDistance } from '../filaments/matching.ts';
+import { lowerCase } from '../letter-case.ts';
 import type { Filament, Job, Print, Printer } from '../model.ts';
 import {
   type Content,
@@ -298,7 +299,7 @@ class Mapper {
       ? contentBlockers(need, content, this.#requirements.isSent)
       : []) {
       // The printer and the spool may each describe one colour in their own way, unless a person has overruled the printer.
-      const isReported = code === 'colour' && colour?.toLowerCase() === tray?.colourHex;
+      const isReported = code === 'colour' && colour !== null && lowerCase(colour) === tray?.colourHex;
       if (isReported && !(linked && !inDoubt && contradicts(tray, linked.filament))) continue;
       blockers.push(namesSlot ? { code, wants, has, tool, slot: label } : { code, wants, has });
     }

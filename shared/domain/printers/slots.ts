@@ -45,9 +45,10 @@ export function slotsIn(draft: Draft, id: Id): readonly SlotState[] {
 /** The active spool that a tray's tag names. */
 export function spoolWithTag(draft: Draft, tray: TrayFacts): Spool | undefined {
   if (tray.tag === null || tray.loaded === false) return undefined;
-  const matches = [...draft.all('spools')].filter((spool) => {
-    const filament = draft.get('filaments', spool.filament);
-    return !spool.retired && filament !== undefined && hasTagOf(tray, { spool, filament });
+  const spoolmanId = rfidOf(tray) === null ? Number(tray.tag.split(':')[1]) : null;
+  const matches = [...draft.all('spools')].filter(({ id, retired, tag, spoolman }) => {
+    const found = !retired && (tag === tray.tag || spoolman.id === spoolmanId) && withFilament(draft, id);
+    return found && hasTagOf(tray, found);
   });
   return matches.sort((a, b) => byId(a.id, b.id))[0];
 }

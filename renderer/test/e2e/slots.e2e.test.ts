@@ -1,0 +1,70 @@
+/** Spools in a simulated AMS, whose trays change without anyone telling PrintRaft. */
+import { expect, it, onTestFinished } from 'vitest';
+import { newSpool, SimulatedPrinter } from '../../../electron/printers/simulator/printer.ts';
+import { startSimulatedPrinter } from '../../../electron/printers/simulator/simulated-printers.ts';
+import { fetchAsOwner, seedAsOwner } from '../../../electron/test/support/owner.ts';
+import { connectPrinter } from '../support/connected-printers.ts';
+import { setupE2e } from '../support/e2e-fixture.ts';
+import { button, expectText, printerOf } from '../support/pages.ts';
+
+const fixture = setupE2e();
+const WAIT = { timeout: 20_000 };
+
+const spool = (id: string, material: string, colour: string, hex: string) =>
+  ({
+    type: 'spool.create',
+    id,
+    filament: { product: { maker: 'Polymaker PolyTerra', material, colour, hex } },
+    totalMg: 1_000_000,
+    remainingMg: 800_000,
+  }) as const;
+
+it('sets a tray, asks about a changed one, and follows a tag', async () => {
+  const url = fixture().shop.url(1);
+  const printer = new SimulatedPrinter();
+  const tagged = newSpool('PETG', '#008080', { tag: 'A'.repeat(32) });
+  printer.slots = [newSpool('ABS', '#0000ff'), tagged, null, null, null];
+  const server = await startSimulatedPrinter('bambu', { printer, tickMs: 0 });
+  onTestFinished(() => server.close());
+  await seedAsOwner(url, [
+    { type: 'printer.create', id: 'A', maker: 'Bambu Lab', model: 'P1S', nozzlesUm: [600] },
+    spool('S-white', 'PLA', 'Cotton White', '#ffffff'),
+    spool('S-red', 'PLA', 'Lava Red', '#e01b24'),
+  ]);
+  await connectPrinter(url, 'A', 'bambu', server);
+  const record = async (): Promise<unknown> => (await fetchAsOwner(`${url}/api/v2/printers/A`)).json();
+  const page = await fixture().ui.open(1);
+  const card = printerOf(page, 'A');
+  await expectText(card, '2 to link');
+
+  await seedAsOwner(url, [{ type: 'spool.move', id: 'S-white', printer: 'A', slot: 1 }]);
+  await expect
+    .poll(() => printer.described(1), WAIT)
+    .toMatchObject({ material: 'PLA', colourHex: '#ffffff' });
+  await card.getByText('Slot A1: The printer reports').waitFor({ state: 'detached' });
+
+  printer.load(1, newSpool('PLA', '#f72323'));
+  await expectText(card, 'Slot A1: The printer reports PLA Red, but S-white is PLA Cotton White.');
+  await card.locator('summary').click();
+  await card.getByRole('button', { name: 'Link S-red' }).click();
+  await card.getByText('Slot A1: The printer reports').waitFor({ state: 'detached' });
+  await button(card, 'Add as new spool').click();
+  await expect.poll(record, WAIT).toMatchObject({ loaded: ['S-red', 'S-0001'] });
+
+  printer.load(2, null);
+  printer.load(4, tagged);
+  await expect.poll(record, WAIT).toMatchObject({ loaded: ['S-red', null, null, 'S-0001'] });
+
+  printer.load(1, newSpool('ABS', '#0000ff'));
+  await button(card, 'Keep S-red').waitFor();
+  const response = await fetchAsOwner(`${url}/api/v2/spools/S-red/link`, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json', 'idempotency-key': 'keep-red' },
+    body: JSON.stringify({ printer: 'A', slot: 1 }),
+  });
+  expect(await response.json()).toMatchObject({ doubt: null });
+  await button(card, 'Keep S-red').waitFor({ state: 'detached' });
+
+  await card.getByRole('link', { name: 'A', exact: true }).click();
+  await expectText(page.getByRole('main'), 'Differs from the record');
+});
