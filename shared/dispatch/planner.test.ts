@@ -180,7 +180,7 @@ describe('planDispatch', () => {
     ['needsSpool', { trays: [tray(1, { material: 'PETG' })] }, 'slot 1 reports PETG, but is recorded as PLA'],
   ])('names the blocker behind %s, for the printer and the job', (code, machine, text) => {
     shop.do(fileJob('A'), reportsOf(shop, 'P1').machine(machine));
-    statuses.set('P1', { ...IDLE, ...shop.printer('P1').connection?.machine } as LiveStatus);
+    statuses.set('P1', { ...IDLE, ...shop.printer('P1').connection?.machine });
     const { printers, jobs } = plan();
     expect(printers.get('P1')?.code).toBe(code);
     for (const wait of [printers.get('P1'), jobs.get('A')])

@@ -77,7 +77,7 @@ describe('sending from a slicer', () => {
       expect.stringMatching(/^Saved, but sliced for .* Slice it/),
     ]);
     await solo.execute({ type: 'printer.edit', id: 'A', slicerModels: ['MK4S'] });
-    await solo.execute(connect('A', { kind: 'bambu', url: '10.0.0.2' }) as never);
+    await solo.execute(connect('A', { kind: 'bambu', url: '10.0.0.2' }));
     expect(await send()).toEqual([
       422,
       expect.stringMatching(/^Queued, but needs a sliced plate \(.gcode.3mf\).* Export/),

@@ -26,20 +26,26 @@ type PlanFor = (values: Partial<Record<string, string>>) => StartPlan | null;
 const PlanContext = createContext<PlanFor>(() => null);
 const usePlan = () => use(PlanContext)(useWatch<Values>());
 
+/** The fields, the button and the command share one plan. */
+function cached(planFor: PlanFor): PlanFor {
+  const plans = new Map<string, StartPlan | null>();
+  return (values) => {
+    const key = JSON.stringify(values);
+    if (!plans.has(key)) plans.set(key, planFor(values));
+    return plans.get(key) ?? null;
+  };
+}
+
 /** Starts a job on a chosen printer, with exactly the slots, spools and warnings that it shows. */
 export function StartPrint({ job, printer }: Readonly<{ job: Job; printer: string }>) {
   const { id, file } = job;
   const { t } = useTranslator();
   const { tables } = useQueueShop();
   const next = useTodo()?.next;
-  const planFor = useMemo((): PlanFor => {
-    const plans = new Map<string, StartPlan | null>();
-    return (values) => {
-      const key = JSON.stringify(values);
-      if (!plans.has(key)) plans.set(key, planStart(tables, job, values, next));
-      return plans.get(key) ?? null;
-    };
-  }, [tables, job, next]);
+  const planFor = useMemo(
+    () => cached((values) => planStart(tables, job, values, next)),
+    [tables, job, next],
+  );
   const automatic = Object.fromEntries(job.materials.map(({ tool }) => [toolField(tool, 'spool'), '']));
   return (
     <PlanContext value={planFor}>
