@@ -38,6 +38,12 @@ function setClock(seconds: number) {
   farm.shop.advance(seconds * 1_000);
 }
 
+function restartAfter(seconds: number, clockError = 0) {
+  skip(seconds);
+  setClock(clockError);
+  boot();
+}
+
 async function wait(seconds: number) {
   for (let second = 0; second < seconds; second++) {
     farm.shop.advance(1_000);
@@ -75,22 +81,37 @@ describe('a person’s Start', () => {
 
   it.each<[string, () => unknown]>([
     ['a slow upload', () => wait(300)],
-    ['a quick restart of the only workstation', () => (skip(30), boot())],
-    ['a change of owner and leader', () => (farm.failOver(), boot('b'))],
+    ['a quick restart of the only workstation', () => restartAfter(30)],
+    [
+      'a change of owner and leader',
+      () => {
+        farm.failOver();
+        boot('b');
+      },
+    ],
   ])('outlasts %s', async (_, happen) => {
     await happen();
     expect(await outcome()).toMatchObject(STARTED);
   });
 
   it.each<[string, () => unknown]>([
-    ['a night without a workstation', () => (skip(50_000), boot())],
-    ['a night that the clock missed', () => (skip(50_000), setClock(-50_000), boot())],
+    ['a night without a workstation', () => restartAfter(50_000)],
+    ['a night that the clock missed', () => restartAfter(50_000, -50_000)],
     [
       'a restart of a computer whose clock goes on where it stopped',
-      () => (skip(600), setClock(-600), (offsets.uptime = -600_000), boot()),
+      () => {
+        offsets.uptime = -600_000;
+        restartAfter(600, -600);
+      },
     ],
     ['sleep', () => skip(61)],
-    ['sleep that the clock missed', () => (skip(61), setClock(-61))],
+    [
+      'sleep that the clock missed',
+      () => {
+        skip(61);
+        setClock(-61);
+      },
+    ],
   ])('lapses after %s', async (_, happen) => {
     await happen();
     expect(await outcome()).toMatchObject(lapsed('unobserved'));

@@ -79,7 +79,10 @@ export class Observer {
       for (const id of this.#inherited) this.#lost.add(id);
     this.#inherited = [];
     // A follower may have missed what the leader saw.
-    if (leader !== self) return this.#lost.clear();
+    if (leader !== self) {
+      this.#lost.clear();
+      return;
+    }
     const lost = [...new Set([...lapsed, ...this.#lost])];
     if (this.#isSubmitting || (!isDue && lost.length === 0)) return;
     this.#isSubmitting = true;
