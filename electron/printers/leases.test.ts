@@ -104,6 +104,10 @@ describe('a person’s Start', () => {
         restartAfter(600, -600);
       },
     ],
+    [
+      'the same, if another such computer then leads',
+      () => (skip(600), setClock(-600), (offsets.uptime = -600_000), farm.failOver(), boot('b')),
+    ],
     ['sleep', () => skip(61)],
     [
       'sleep that the clock missed',

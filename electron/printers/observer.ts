@@ -10,6 +10,8 @@ import type { Confirmation } from '../../shared/domain/dispatch/schema.ts';
 import type { ShopAccess } from './journal.ts';
 
 const RENEW_MS = 10_000;
+/** A clock that stood still while its computer was off hides the outage until the computer has run for a whole lease. */
+const JUST_BOOTED_MS = 2 * MAX_UNOBSERVED_MS;
 
 export type ObserverPorts = Pick<ShopAccess, 'shop' | 'submit'> &
   Readonly<{
@@ -75,7 +77,8 @@ export class Observer {
     this.#inherited ??= ids;
     if (leader === null) return;
     // If the first leader is this one, the shop may have been down. Only a confirmation shows that it was not for long.
-    if (this.#inherited.every((id) => this.#leaseOf(id) === null || lapsed.includes(id)))
+    const hasNoLease = (id: string) => this.#leaseOf(id) === null || lapsed.includes(id);
+    if (uptime < JUST_BOOTED_MS || this.#inherited.every(hasNoLease))
       for (const id of this.#inherited) this.#lost.add(id);
     this.#inherited = [];
     // A follower may have missed what the leader saw.
@@ -123,7 +126,8 @@ export class Observer {
       return witness.uptimeMs <= uptime ? witness.uptimeMs : -Infinity;
     if (sight.renewal?.observedAt !== observedAt) {
       // Only the clock can date a renewal from before this process.
-      const ageMs = isFirst ? Math.min(this.#ports.now() - observedAt, MAX_UNOBSERVED_MS - RENEW_MS) : 0;
+      const byClock = Math.min(this.#ports.now() - observedAt, MAX_UNOBSERVED_MS - RENEW_MS);
+      const ageMs = !isFirst ? 0 : uptime < JUST_BOOTED_MS ? Infinity : byClock;
       sight.renewal = { observedAt, at: uptime - Math.max(0, ageMs) };
     }
     return sight.renewal.at;
