@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { OFFLINE_REPORT } from '../../contract/printer-status.ts';
 import type { Filament } from '../model.ts';
 import { ShopFacts } from '../preflight/facts.ts';
 import { allBlockers, preflight } from '../preflight/preflight.ts';
@@ -73,6 +74,7 @@ describe('doubt', () => {
     ['other filament, even after it has gone again', [RED, WHITE]],
     ['a slot that was emptied and refilled', [EMPTY, WHITE]],
     ['a tag on what had none', [tagged('T')]],
+    ['a slot that no longer says what it holds', [UNDESCRIBED]],
   ])('latches on %s', (_, states) => {
     const shop = new Shop(WHITE).move('W');
     expect(shop.held()).toBe('W');
@@ -90,6 +92,13 @@ describe('doubt', () => {
     expect(shop.held()).toBe('W?');
     expect(shop.sees(...states).held()).toBe('W');
     expect(shop.sees(EMPTY, WHITE).held()).not.toBe('W');
+  });
+
+  it.each([WHITE, tagged('T')])('arises before a lost description is committed (%#)', (before) => {
+    const shop = new Shop(before).move('W');
+    const status = { ...OFFLINE_REPORT, state: 'idle' as const, trays: [tray(1, UNDESCRIBED)] };
+    const { slots } = new ShopFacts(shop, new Map([['P', status]])).about(shop.printer('P'));
+    expect(slots).toMatchObject([{ inDoubt: true }]);
   });
 
   it('allows a spool to be replaced by its like in either order, once', () => {

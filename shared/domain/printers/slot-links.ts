@@ -7,7 +7,7 @@ import type { Draft } from '../state/draft.ts';
 import { byId, type Id } from '../text.ts';
 import { editConnection } from './connected.ts';
 import type { TrayFacts } from './machine.ts';
-import { descriptionOf, disagrees, reportedContent, rfidOf } from './slot-states.ts';
+import { descriptionOf, disagrees, hasGoneBlank, reportedContent, rfidOf } from './slot-states.ts';
 import {
   forgetVacated,
   load,
@@ -111,7 +111,8 @@ function review(draft: Draft, spool: Spool, { before, tray }: TrayChange): void 
   // An AMS notices filament some seconds before it has read the tag.
   const isReplaced =
     isNewTag && (before.tag !== null || (rfidOf(tray) !== null && reportedContent(before) !== null));
-  const hasTurned = before !== undefined && !disagrees(before, linked) && !agrees;
+  const hasTurned =
+    before !== undefined && !disagrees(before, linked) && (!agrees || hasGoneBlank(before, tray));
   if (spoolWithTag(draft, tray) !== undefined || (!hasArrived && (isReplaced || hasTurned))) {
     latch();
     return;

@@ -95,6 +95,13 @@ export function disagrees(tray: TrayFacts, { spool, filament }: SpoolWithFilamen
   return hasOtherTag(tray, spool.tag) || contradicts(tray, filament);
 }
 
+/** A printer forgets a tray's filament when its spool is taken out, which may be the only sign of a quick swap. */
+export const hasGoneBlank = (before: TrayFacts | undefined, tray: TrayFacts): boolean =>
+  before?.label === tray.label &&
+  tray.loaded !== false &&
+  reportedContent(before) !== null &&
+  reportedContent(tray) === null;
+
 /** Whether a tray has this spool's tag. A changer's Spoolman may be another server, whose ids mean other spools. */
 export const hasTagOf = (tray: TrayFacts, { spool, filament }: SpoolWithFilament): boolean =>
   tray.tag === spool.tag || (tray.tag === `spoolman:${spool.spoolman.id}` && !contradicts(tray, filament));
@@ -119,7 +126,10 @@ export function slotStates(
     const tray = trays.find((one) => one.slot === slot);
     const linked = find(printer.loaded[index] ?? '');
     const empty = tray === undefined ? trays.length > 0 : tray.loaded === false;
-    const isContradicted = linked !== undefined && (tray === undefined ? empty : disagrees(tray, linked));
+    const committed = printer.connection?.machine.trays.find((one) => one.slot === slot);
+    const isContradicted =
+      linked !== undefined &&
+      (tray === undefined ? empty : disagrees(tray, linked) || hasGoneBlank(committed, tray));
     return {
       slot,
       label: tray?.label ?? String(slot),
