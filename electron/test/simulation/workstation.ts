@@ -42,6 +42,8 @@ export type SimEnvironment = Readonly<{
   timing: Partial<Timing>;
   /** Reports a failure that no injected fault explains. */
   onViolation: (cause: unknown) => void;
+  /** Dates a workstation's entries, in place of its wall clock. */
+  timestamp?: (id: NodeId) => number;
   onBoot?: (id: NodeId, process: SimProcess) => Watcher;
 }>;
 
@@ -99,7 +101,7 @@ export class SimWorkstation {
 
   start(): void {
     if (this.isOn) return;
-    const { timeline, network, random, rules, timing, onViolation } = this.#environment;
+    const { timeline, network, random, rules, timing, onViolation, timestamp } = this.#environment;
     const boot = ++this.boots;
     this.#boot = nextBoot(this.#boot, `${this.id}.${boot}`);
     const storage = this.disk.open();
@@ -133,6 +135,7 @@ export class SimWorkstation {
         monotonic: () => this.#now(),
         every: (ms, work) => this.#every(ms, work),
       },
+      ...(timestamp && { timestamp: () => timestamp(this.id) }),
       random: random.next,
       on: {
         changes: (batch) => watcher?.changes(batch),

@@ -1,21 +1,27 @@
-/** Stands in for the printer service on a simulated workstation. The loops, journal and ownership policy are real. */
+/**
+ * Stands in for the printer service on a simulated workstation. The loops, dialer, journal, observer, dispatcher, shop clock
+ * and ownership policy are real.
+ */
+import type { PrinterReport } from '../../../../shared/contract/printer-status.ts';
+import type { LiveStatus } from '../../../../shared/dispatch/model.ts';
 import { InternalCommand } from '../../../../shared/domain/commands.ts';
+import { needsIdentifying } from '../../../../shared/domain/printers/connection.ts';
 import { MANIFESTS } from '../../../../shared/drivers/manifests.ts';
-import { DriverError } from '../../../printers/drivers/driver.ts';
+import { ShopClock } from '../../../node/clock/shop-clock.ts';
+import { dialPrinter } from '../../../printers/dialer.ts';
+import { Dispatcher } from '../../../printers/dispatcher.ts';
+import { type Driver, DriverError } from '../../../printers/drivers/driver.ts';
 import { Journal, type JournalEntry, type ShopAccess } from '../../../printers/journal.ts';
+import { Observer } from '../../../printers/observer.ts';
 import { assignOwners, monitorDelay } from '../../../printers/ownership.ts';
 import { PrintLoop } from '../../../printers/print-loop.ts';
-import {
-  MEMORY_LIBRARY,
-  memoryDriver,
-  type Operation,
-  reportOf,
-  type Wire,
-} from '../../../printers/testing/memory-driver.ts';
-import type { Random } from '../../../cluster/raft/testing/random.ts';
-import type { Timeline } from '../timeline.ts';
+import { toProblem } from '../../../printers/supervisor.ts';
+import type { Operation, Wire } from '../../../printers/testing/memory-driver.ts';
 import type { SimProcess } from '../workstation.ts';
-import type { Machine } from './machine.ts';
+import { LIBRARY } from './catalogue.ts';
+import type { Floor } from './disturbances.ts';
+import { type Machine, TIME_SCALE } from './machine.ts';
+import { type Intent, Witness } from './witness.ts';
 
 /** The moments in a print at which a fault can hit its owner. */
 export const STEPS = [
@@ -32,30 +38,41 @@ export const STEPS = [
   'after remove',
 ] as const;
 
-export type HostEnvironment = Readonly<{
-  timeline: Timeline;
-  random: Random;
-  machines: readonly Machine[];
-  /** Each workstation's journal file. */
-  journals: Map<string, readonly JournalEntry[]>;
-  /** Called at each step, including those that are not in `STEPS`. */
-  onStep: (node: string, step: string) => void;
-  onViolation: (cause: unknown) => void;
-}>;
+/** What outlasts a workstation's process. `bootedAt` is on the timeline. */
+export type Computer = {
+  journal: readonly JournalEntry[];
+  clockErrorMs: number;
+  bootedAt: number;
+  host: PrinterHost | null;
+};
 
-/** The loops' clock runs this much faster than the replicas', so that faults of a few seconds outlast their timeouts. */
-const TIME_SCALE = 10;
+export type HostEnvironment = Floor &
+  Readonly<{
+    computer: (node: string) => Computer;
+    /** Called at each step, including those that are not in `STEPS`. */
+    onStep: (node: string, step: string, machine?: Machine) => void;
+    onViolation: (cause: unknown) => void;
+  }>;
+
+const EPOCH = Date.UTC(2027, 0, 4);
 const TICK_MS = 100;
 const LATENCY_MS = 10;
 
-type Held = { readonly loop: PrintLoop; unsubscribe: (() => void) | null };
+/** `report` is null until the dialer has accepted the machine. */
+type Session = { readonly machine: Machine; report: PrinterReport | null; close: () => void };
+type Held = { readonly loop: PrintLoop; readonly witnesses: Map<Machine, Witness>; session: Session | null };
 
 export class PrinterHost {
+  readonly clock: ShopClock;
+  readonly dispatcher: Dispatcher;
+  readonly #observer: Observer;
+  readonly #statuses = new Map<string, LiveStatus>();
   readonly #self: string;
   readonly #process: SimProcess;
   readonly #environment: HostEnvironment;
   readonly #access: ShopAccess;
   readonly #journal: Journal;
+  /** By the machine whose record it is, which need not be the one that answers. */
   readonly #held = new Map<Machine, Held>();
   readonly #unattendedSince = new Map<Machine, number>();
   #isAssigning = false;
@@ -64,7 +81,7 @@ export class PrinterHost {
     this.#self = self;
     this.#process = process;
     this.#environment = environment;
-    const { timeline, journals, onStep } = environment;
+    const { timeline, computer, onStep } = environment;
     const { replica } = process;
     this.#access = {
       shop: () => replica.shop,
@@ -87,9 +104,33 @@ export class PrinterHost {
     const write = async (entries: readonly JournalEntry[]) => {
       await timeline.sleep(LATENCY_MS);
       await this.#awake();
-      journals.set(self, entries);
+      computer(self).journal = entries;
     };
-    this.#journal = new Journal(journals.get(self) ?? [], write, () => 1_700_000_000_000 + timeline.now);
+    const wall = (node: string) =>
+      EPOCH + Math.round(timeline.now * TIME_SCALE) + computer(node).clockErrorMs;
+    this.clock = new ShopClock({
+      self,
+      clock: { wall: () => wall(self), monotonic: () => process.now() * TIME_SCALE },
+      peerClocks: () => new Map(process.responsive().map((node) => [node, wall(node)])),
+      logTime: () => replica.logTime,
+      isTrusted: false,
+    });
+    const ports = { ...this.#access, statuses: this.#statuses, now: () => this.clock.now() };
+    this.#journal = new Journal(computer(self).journal, write, ports.now);
+    this.#observer = new Observer({
+      ...ports,
+      self,
+      leader: () => replica.core.leader,
+      uptime: () => (timeline.now - computer(self).bootedAt) * TIME_SCALE,
+    });
+    this.dispatcher = new Dispatcher({
+      ...ports,
+      isLeader: () => replica.core.role === 'leader',
+      halt: () => (this.clock.isPlausible ? null : 'clock'),
+      // A refused barrier or command is tried again, and anything else stops prints.
+      onError: () => undefined,
+    });
+    computer(self).host = this;
     process.every(TICK_MS, () => this.#tick());
   }
 
@@ -103,6 +144,7 @@ export class PrinterHost {
     const self = this.#self;
     const available = [self, ...responsive()];
     const { role, leader } = replica.core;
+    this.clock.start();
     if (role === 'leader') this.#assign(available);
     for (const machine of this.#environment.machines) {
       const owner = replica.shop.printers.get(machine.id)?.connection?.owner ?? null;
@@ -114,8 +156,24 @@ export class PrinterHost {
       else if (now() - (this.#unattendedSince.get(machine) ?? 0) >= delay) this.#hold(machine);
       if (owner === self && (machine.printer.active?.progress ?? 0) > 0.5)
         this.#environment.onStep(self, 'in mid-print');
+      this.#updateStatus(
+        machine,
+        [owner ?? self, ...available].filter((node) => available.includes(node)),
+      );
     }
     void this.#journal.flush(this.#access);
+    void this.#observer.tick();
+    void this.dispatcher.tick();
+  }
+
+  /** Stands in for telemetry: the status is that of the first of `nodes` that is connected. */
+  #updateStatus(machine: Machine, nodes: readonly string[]): void {
+    for (const node of nodes) {
+      const { host } = this.#environment.computer(node);
+      const report = host && host.#held.get(machine)?.session?.report;
+      if (report) return void this.#statuses.set(machine.id, { ...report, stale: false });
+    }
+    this.#statuses.delete(machine.id);
   }
 
   #assign(available: readonly string[]): void {
@@ -144,28 +202,39 @@ export class PrinterHost {
   #drop(machine: Machine): void {
     const held = this.#held.get(machine);
     held?.loop.stop();
-    held?.unsubscribe?.();
+    held?.session?.close();
     this.#held.delete(machine);
   }
 
-  #hold(machine: Machine): void {
-    const held = this.#held.get(machine) ?? { loop: this.#createLoop(machine), unsubscribe: null };
-    this.#held.set(machine, held);
-    if (machine.cutOff.has(this.#self)) {
-      held.unsubscribe?.();
-      held.unsubscribe = null;
+  #hold(record: Machine): void {
+    const held: Held = this.#held.get(record) ?? {
+      ...{ loop: this.#createLoop(record), session: null },
+      witnesses: new Map(),
+    };
+    this.#held.set(record, held);
+    const machine = this.#environment.machines.find((one) => this.#reaches(one, record.id));
+    if (held.session?.machine !== machine || machine === undefined) {
+      held.session?.close();
+      held.session = null;
       held.loop.disconnected({ code: 'unreachable', detail: '' });
-    } else held.unsubscribe ??= this.#connect(machine, held.loop);
+    }
+    if (machine !== undefined && held.session === null) void this.#connect(record.id, machine, held);
+    if (held.session?.report && machine?.printer.powered) machine.observedAt = machine.printer.now;
     held.loop.wake();
   }
 
-  #createLoop({ id, kind }: Machine): PrintLoop {
+  #reaches({ address, printer, cutOff }: Machine, id: string): boolean {
+    return address === id && printer.hasMains && !cutOff.has(this.#self);
+  }
+
+  #createLoop({ id, build: { kind } }: Machine): PrintLoop {
     return new PrintLoop({
       ...this.#access,
       printer: id,
       manifest: MANIFESTS[kind],
       self: this.#self,
-      library: MEMORY_LIBRARY,
+      library: LIBRARY,
+      unobservedMs: () => this.#observer.unobservedMs(id),
       journal: this.#journal,
       now: () => this.#process.now() * TIME_SCALE,
       onUpload: () => undefined,
@@ -173,31 +242,141 @@ export class PrinterHost {
     });
   }
 
-  #connect(machine: Machine, loop: PrintLoop): () => void {
-    const { printer, kind } = machine;
-    loop.report(reportOf(printer, kind));
-    const wire: Wire = (operation, perform) => this.#request(machine, operation, perform);
-    loop.connected(memoryDriver(printer, kind, wire, () => this.#process.now() * TIME_SCALE));
-    return printer.subscribe((event) => {
-      if (event === 'changed' && printer.active === null) return;
-      const report = reportOf(printer, kind);
-      this.#environment.timeline.after(LATENCY_MS, () => this.#process.whenAwake(() => loop.report(report)));
+  /** Connects record `id` to the machine at its address. */
+  async #connect(id: string, machine: Machine, held: Held): Promise<void> {
+    const { timeline } = this.#environment;
+    const { printer, build } = machine;
+    const witness = held.witnesses.get(machine) ?? new Witness(machine);
+    held.witnesses.set(machine, witness);
+    const closing = new AbortController();
+    const session: Session = { machine, report: null, close: () => closing.abort() };
+    held.session = session;
+    const driver = this.#driver(id, machine, witness, closing.signal);
+    const manifest = MANIFESTS[build.kind];
+    const dial = dialPrinter(
+      {
+        shop: this.#access.shop,
+        drivers: new Map([[build.kind, { manifest, connect: () => Promise.resolve(driver) }]]),
+        readSecret: () => Promise.resolve(null),
+        loopbackOnly: false,
+      },
+      id,
+    );
+    const noop = () => undefined;
+    try {
+      await dial({ signal: closing.signal, onReport: noop, onAlive: noop, onLost: noop });
+    } catch (cause) {
+      held.session = null;
+      return held.loop.disconnected(toProblem(cause));
+    }
+    const makeReport = () => {
+      const [report, onArrival] = [machine.report(), witness.reported()];
+      return () => {
+        if (closing.signal.aborted) return;
+        session.report = report;
+        void this.#share(onArrival());
+        held.loop.report(report);
+      };
+    };
+    witness.connected();
+    makeReport()();
+    held.loop.connected(driver);
+    let last = '';
+    const unsubscribe = printer.subscribe((event) => {
+      if (!printer.hasMains || (event === 'rebooted' && build.kind === 'bambu')) {
+        held.session = null;
+        session.close();
+        return this.#process.whenAwake(() => held.loop.disconnected({ code: 'unreachable', detail: '' }));
+      }
+      const text = JSON.stringify([machine.report(), printer.firmwareStartedAt]);
+      if (text === last || !this.#reaches(machine, id)) return;
+      last = text;
+      const deliver = makeReport();
+      timeline.after(LATENCY_MS, () => this.#process.whenAwake(deliver));
     });
+    closing.signal.addEventListener('abort', unsubscribe);
+    const connection = this.#access.shop().printers.get(id)?.connection;
+    if (connection?.owner !== this.#self || !needsIdentifying(connection, driver.info, manifest.traits))
+      return;
+    const { name, version, ...details } = driver.info;
+    const subject = { printer: id, generation: connection.generation, traits: manifest.traits };
+    await this.#access.submit({ type: 'printer.identify', ...subject, ...details }).catch(noop);
+  }
+
+  /** A fault counts against every workstation once this one has had the time and a majority to pass it on. */
+  async #share(fault: Machine['fault']): Promise<void> {
+    if (fault === null) return;
+    try {
+      for (let round = 0; round < 3; round++) {
+        await this.#environment.timeline.sleep(2 * TICK_MS);
+        await this.#access.barrier();
+      }
+      fault.isShared = true;
+    } catch {
+      // It stays in this workstation's journal.
+    }
+  }
+
+  /** The machine's driver, with `witness` looking on. */
+  #driver(id: string, machine: Machine, witness: Witness, closed: AbortSignal): Driver {
+    const { random, count, onViolation } = this.#environment;
+    const { printer } = machine;
+    let intent: Intent = { job: '', plateIndex: 0, isAutomatic: false };
+    function judge() {
+      if (printer.run === null) return;
+      count(
+        intent.isAutomatic ? 'automatic prints' : 'prints by hand',
+        `${printer.run.file.name} on ${machine.id}`,
+      );
+      if (printer.run.program.steps.length > 1) count('prints with two tools');
+      try {
+        for (const wrong of witness.judge(printer.run, id, intent)) count(`unknowable: ${wrong}`);
+      } catch (cause) {
+        onViolation(cause);
+      }
+    }
+    const wire: Wire = (operation, perform) =>
+      this.#request(machine, operation, () => {
+        // A request that was already on its way still arrives, unless the printer has gone.
+        if (!this.#reaches(machine, id) || (closed.aborted && printer.bootedAt > connectedAt))
+          throw new DriverError('timeout');
+        if (operation === 'status') witness.read();
+        const before = printer.history.length;
+        const answer = perform();
+        if (operation === 'upload') witness.uploaded();
+        if (printer.history.length > before) judge();
+        return answer;
+      });
+    const connectedAt = printer.now - 1;
+    const driver = machine.driver(wire, () => this.#process.now() * TIME_SCALE, random);
+    return {
+      ...driver,
+      start: (request) => {
+        const { printers, prints } = this.#access.shop();
+        const print = prints.get(printers.get(id)?.print ?? '');
+        intent = {
+          job: print?.job ?? '',
+          plateIndex: request.plateIndex,
+          isAutomatic: Boolean(print?.decision),
+        };
+        return driver.start(request);
+      },
+    };
   }
 
   /** A process that freezes here sends its request on waking, however late that is. */
-  async #request<T>({ cutOff }: Machine, operation: Operation, perform: () => T): Promise<T> {
+  async #request<T>(machine: Machine, operation: Operation, perform: () => T): Promise<T> {
     const { timeline, random, onStep } = this.#environment;
     const mayGetLost = () => {
-      if (cutOff.has(this.#self) || random.chance(0.01)) throw new DriverError('timeout');
+      if (machine.cutOff.has(this.#self) || random.chance(0.01)) throw new DriverError('timeout');
     };
-    onStep(this.#self, `before ${operation}`);
+    onStep(this.#self, `before ${operation}`, machine);
     await this.#awake();
     await timeline.sleep(operation === 'upload' ? random.pick([50, 200, 600]) : LATENCY_MS);
     try {
       mayGetLost();
       const answer = perform();
-      onStep(this.#self, `after ${operation}`);
+      onStep(this.#self, `after ${operation}`, machine);
       mayGetLost();
       return answer;
     } finally {

@@ -1,8 +1,10 @@
 /** Compares the shop's records with what the printers physically did. */
 import type { Change, LiveState, Print } from '../../../../shared/domain/model.ts';
+import type { Run } from '../../../printers/simulator/printer.ts';
 import { FILE_MM } from '../../../printers/testing/memory-driver.ts';
 import { ensure } from '../../../cluster/raft/testing/violation.ts';
-import { commandedRun, type Machine, PRINT_MG, SPOOL_MG } from './machine.ts';
+import { PRINT_MG, SPOOL_MG } from './catalogue.ts';
+import type { Machine } from './machine.ts';
 
 /** Allows for rounding. */
 const TOLERANCE_MG = 100;
@@ -50,15 +52,15 @@ export function checkStarts({ id, printer, panelRuns }: Machine): void {
     ensure(count <= 1, () => `double start: ${id} was told ${count} times to print ${name}`);
 }
 
+const weightOf = (runs: readonly Run[]) =>
+  runs.reduce((sum, run) => sum + (run.filamentUsedMm / FILE_MM) * PRINT_MG, 0);
+
 /** Checks a printer's records once all its prints have ended. */
-export function checkRecords(machine: Machine, prints: readonly Print[], shop: LiveState): void {
-  const { id, printer, panelRuns } = machine;
-  const weightOf = (runs: typeof printer.history) =>
-    runs.reduce((sum, run) => sum + (run.filamentUsedMm / FILE_MM) * PRINT_MG, 0);
-  let unexplainedMg = SPOOL_MG - (shop.spools.get(id)?.remainingMg ?? 0);
+export function checkRecords(machine: Machine, prints: readonly Print[]): void {
+  const { printer } = machine;
   for (const print of prints) {
     const name = print.attempt?.fileName ?? '';
-    const run = commandedRun(machine, name);
+    const run = machine.commandedRun(name);
     const isReleased = print.endedAt === print.startedAt;
     ensure(!isReleased || run === undefined, () => `double start: ${name} ran, but its job was queued again`);
     // A reprint that nobody saw begin can pass for the original.
@@ -71,12 +73,20 @@ export function checkRecords(machine: Machine, prints: readonly Print[], shop: L
       () => `${name} is recorded as ${print.outcome}, but was ${run?.state ?? 'never started'}`,
     );
     ensure(!isDone || print.usedMg >= PRINT_MG - TOLERANCE_MG, () => `only ${print.usedMg} mg for ${name}`);
-    unexplainedMg -= print.usedMg;
   }
-  const panelMg = weightOf(printer.history.filter((run) => panelRuns.has(run.id)));
-  ensure(unexplainedMg >= 0, () => `${-unexplainedMg} mg were not deducted from ${id}`);
-  ensure(
-    unexplainedMg <= panelMg + TOLERANCE_MG,
-    () => `double deduction: ${unexplainedMg - panelMg} mg from ${id}`,
+}
+
+/** Spools move between printers, so this compares the whole shop's stock with its prints. */
+export function checkStock(machines: readonly Machine[], { spools, prints }: LiveState): void {
+  let unexplainedMg = [...spools.values()].reduce((sum, { remainingMg }) => sum + SPOOL_MG - remainingMg, 0);
+  for (const { materials } of prints.values())
+    for (const { spool, usedMg, earlier } of materials)
+      unexplainedMg -= earlier.reduce((sum, part) => sum + part.usedMg, spool === '' ? 0 : usedMg);
+  const measured = machines.flatMap(({ build, printer, panelRuns }) =>
+    build.kind === 'moonraker' ? printer.history.filter((run) => panelRuns.has(run.id)) : [],
   );
+  // These are charged by their length, and PETG is denser.
+  const panelMg = 1.05 * weightOf(measured);
+  ensure(unexplainedMg >= 0, () => `${-unexplainedMg} mg were not deducted`);
+  ensure(unexplainedMg <= panelMg + TOLERANCE_MG, () => `double deduction: ${unexplainedMg - panelMg} mg`);
 }

@@ -1,21 +1,174 @@
+/** The physical printers, and how much each tells about itself. */
+import { buffer } from 'node:stream/consumers';
+import {
+  OFFLINE_REPORT,
+  type PrinterReport,
+  type Tray,
+  unknownTray,
+} from '../../../../shared/contract/printer-status.ts';
+import { NO_MARKS } from '../../../../shared/domain/printers/identity.ts';
+import { nozzle } from '../../../../shared/domain/testing/connected.ts';
 import type { DriverKind } from '../../../../shared/drivers/manifests.ts';
-import type { SimulatedPrinter } from '../../../printers/simulator/printer.ts';
+import type { Random } from '../../../cluster/raft/testing/random.ts';
+import { type Driver, DriverError } from '../../../printers/drivers/driver.ts';
+import { type Run, SimulatedPrinter } from '../../../printers/simulator/printer.ts';
+import { memoryDriver, reportOf, type Wire } from '../../../printers/testing/memory-driver.ts';
+import type { Reel } from './catalogue.ts';
 
-/** A physical printer. Its record and its only spool share its id. */
-export type Machine = Readonly<{
+/** The printers' and the services' clocks run this much faster than the replicas', so that a short fault outlasts a lease. */
+export const TIME_SCALE = 10;
+
+type Build = Readonly<{
+  /** That of its record, and its proper address. */
   id: string;
   kind: DriverKind;
-  printer: SimulatedPrinter;
-  /** The workstations that cannot reach it. */
-  cutOff: Set<string>;
-  /** The ids of the runs that were started at its panel. */
-  panelRuns: Set<number>;
+  model: string;
+  /** `tools` has two tool heads, and `ams` three trays that read tags. Only these report their filament. */
+  changer?: 'tools' | 'ams';
+  reportsNozzles?: true;
+  /** The printer from which its SD card was copied, or to which. */
+  clone?: string;
+  /** A name that tells it from its clone. */
+  hostName?: string;
 }>;
 
-export const SPOOL_MG = 10_000_000;
-/** What one complete print uses. */
-export const PRINT_MG = 100_000;
+export const BUILDS: readonly Build[] = [
+  { id: 'twin-0', kind: 'moonraker', model: 'Voron 2.4', clone: 'twin-1' },
+  { id: 'twin-1', kind: 'moonraker', model: 'Voron 2.4', clone: 'twin-0' },
+  { id: 'tools', kind: 'moonraker', model: 'Voron 2.4', changer: 'tools', reportsNozzles: true },
+  { id: 'octo-0', kind: 'octoprint', model: 'MK4S', clone: 'octo-1', hostName: 'left' },
+  { id: 'octo-1', kind: 'octoprint', model: 'MK4S', clone: 'octo-0', hostName: 'right' },
+  { id: 'prusa-0', kind: 'prusalink', model: 'MK4S', reportsNozzles: true },
+  { id: 'prusa-1', kind: 'prusalink', model: 'MK4S', reportsNozzles: true },
+  { id: 'bambu-0', kind: 'bambu', model: 'P1S', changer: 'ams', reportsNozzles: true },
+  { id: 'bambu-1', kind: 'bambu', model: 'P1S', changer: 'ams', reportsNozzles: true },
+];
 
-/** The run that PrintRaft started with this file, if any. */
-export const commandedRun = ({ printer, panelRuns }: Machine, name: string) =>
-  printer.history.find(({ id, file }) => file.name === name && !panelRuns.has(id));
+/** All times are the printer's, which every printer shares. */
+export class Machine {
+  readonly build: Build;
+  readonly id: string;
+  readonly printer = new SimulatedPrinter();
+  /** The id of the record that reaches it. */
+  address: string;
+  /** The workstations that cannot reach it. */
+  readonly cutOff = new Set<string>();
+  /** The ids of the runs that were started at its panel. */
+  readonly panelRuns = new Set<number>();
+  /** The nozzles that it is set up for, which need not be the fitted ones. */
+  readonly nozzleSettings: number[];
+  /** The runs whose parts are on the plate. Clearing it replaces the list. */
+  parts: Run[] = [];
+  /** The heater fault that nobody has released. `isShared` means that a workstation had time to pass it on. */
+  fault: { readonly run: Run | null; isShared: boolean } | null = null;
+  /** Its operator stands at it, waiting for PrintRaft's answer. Nobody else touches it meanwhile. */
+  isAttended = false;
+  /** When a person last confirmed its plate, or pressed Start. Infinity while they are doing so. */
+  vouchedAt = 0;
+  /** When any workstation last heard it. */
+  observedAt = 0;
+  /** When it was last more than a lease since both of those. */
+  lapsedAt = -Infinity;
+  /** By slot, the spool that a person has recorded since it was put there, and when. */
+  readonly told = new Map<number, Readonly<{ reel: Reel; at: number }>>();
+  /** By slot, a wrong description against which a person has given their word. */
+  readonly overruled = new Map<number, string>();
+  /** The slots that described their filament when PrintRaft printed from them, until a person next records a spool. */
+  readonly printedFrom = new Map<number, Run>();
+
+  constructor(build: Build) {
+    this.build = build;
+    this.id = this.address = build.id;
+    const { printer } = this;
+    printer.slots = Array.from(
+      { length: { none: 1, tools: 2, ams: 3 }[build.changer ?? 'none'] },
+      () => null,
+    );
+    if (build.changer === 'tools') printer.fitNozzle(1, 400);
+    this.nozzleSettings = printer.nozzles.map(({ diameterUm }) => diameterUm);
+    printer.subscribe((event) => {
+      if (event === 'started' && printer.run) this.parts.push(printer.run);
+    });
+  }
+
+  /** The slots' numbers, from 1. */
+  get slots(): number[] {
+    return this.printer.slots.map((_, index) => index + 1);
+  }
+
+  reelIn(slot: number): Reel | null {
+    return (this.printer.slots[slot - 1] ?? null) as Reel | null;
+  }
+
+  /** The extruder, from 0, that a slot feeds. */
+  extruderOf(slot: number): number {
+    return this.build.changer === 'tools' ? slot - 1 : 0;
+  }
+
+  /** The run that PrintRaft started with this file, if any. */
+  commandedRun(name: string): Run | undefined {
+    return this.printer.history.find(({ id, file }) => file.name === name && !this.panelRuns.has(id));
+  }
+
+  /** Null if the printer reports no filament. */
+  tray(slot: number): Tray | null {
+    if (this.build.changer === undefined) return null;
+    const spool = this.printer.described(slot);
+    return {
+      ...unknownTray(slot, `T${slot}`),
+      loaded: spool !== null,
+      ...(spool?.material && { material: spool.material, colourHex: spool.colourHex }),
+      tag: spool?.tag ?? null,
+      nozzles: [this.extruderOf(slot)],
+    };
+  }
+
+  report(): PrinterReport {
+    const { kind, changer, reportsNozzles } = this.build;
+    if (!this.printer.powered) return { ...OFFLINE_REPORT, state: 'off' };
+    return {
+      ...reportOf(this.printer, kind),
+      nozzles: reportsNozzles ? this.nozzleSettings.map((diameterUm) => nozzle(diameterUm)) : [],
+      trays: this.slots.flatMap((slot) => this.tray(slot) ?? []),
+      toolMapping: changer === 'ams' ? 'mapped' : 'fixed',
+    };
+  }
+
+  /** @param now the clock of the loop that uses the driver */
+  driver(wire: Wire, now: () => number, random: Random): Driver {
+    const { printer } = this;
+    const { id, kind, clone, hostName = null, changer } = this.build;
+    const base = memoryDriver(printer, kind, wire, now);
+    const driver: Driver = {
+      ...base,
+      info: { ...base.info, identity: clone ? kind : id, marks: { ...NO_MARKS, name: hostName } },
+      status: () => wire('status', () => this.report()),
+      upload: async ({ name, open, signal }) => {
+        const sent = await buffer(await open());
+        await wire('upload', () => {
+          if (signal.aborted) throw new DriverError('unreachable');
+          const content = random.chance(0.03) ? sent.subarray(1) : sent;
+          const result = printer.store(name, { content });
+          if (result !== 'stored') throw new DriverError(result === 'inUse' ? 'busy' : result);
+          if (content !== sent) throw new DriverError('fileDiffers');
+        });
+      },
+      start: ({ name, trays }) =>
+        wire('start', () => {
+          if (printer.active === null) printer.toolMap = [];
+          if (printer.active === null) for (const { tool, slot } of trays) printer.toolMap[tool] = slot;
+          const result = printer.start(name);
+          if (result !== 'started' && result !== 'ignored') throw new DriverError(result);
+        }),
+    };
+    if (changer !== 'ams') return driver;
+    return {
+      ...driver,
+      setTray: ({ slot, material, colourHex }) =>
+        wire('setTray', () => {
+          if (!printer.describe(slot, { material, colourHex: colourHex ?? '' }))
+            throw new DriverError('refused');
+        }),
+    };
+  }
+}

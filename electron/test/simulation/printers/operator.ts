@@ -1,75 +1,141 @@
 /** A person who keeps one printer busy. They see the machine as it is, and records that may be out of date. */
 import type { CommandInput, InternalCommand } from '../../../../shared/domain/commands.ts';
-import type { LiveState } from '../../../../shared/domain/model.ts';
+import { isHeld, unconfirmedReason } from '../../../../shared/domain/dispatch/rules.ts';
+import type { LiveState, Printer } from '../../../../shared/domain/model.ts';
+import { ShopFacts } from '../../../../shared/domain/preflight/facts.ts';
 import { type AttemptedPrint, hasLiveAttempt } from '../../../../shared/domain/prints/schema.ts';
-import { connect } from '../../../../shared/domain/testing/connected.ts';
-import { fileId } from '../../../../shared/domain/testing/files.ts';
-import { printer, spool } from '../../../../shared/domain/testing/shop-fixture.ts';
-import type { Random } from '../../../cluster/raft/testing/random.ts';
-import { commandedRun, type Machine, PRINT_MG, SPOOL_MG } from './machine.ts';
+import { settingsOf } from '../../../../shared/domain/settings/schema.ts';
+import { clearPlate, connect } from '../../../../shared/domain/testing/connected.ts';
+import { printer } from '../../../../shared/domain/testing/shop-fixture.ts';
+import { ORDERS, PRINT_MG } from './catalogue.ts';
+import { type Floor, swapSpool } from './disturbances.ts';
+import type { Machine } from './machine.ts';
+import { descriptionIn } from './witness.ts';
 
-/** Creates the machine's printer, spool and job. The files `gcode` and `3mf` must exist. */
-export const setUp = ({ id, kind }: Machine): (CommandInput | InternalCommand)[] => [
-  printer(id),
-  spool(id, { totalMg: SPOOL_MG, remainingMg: SPOOL_MG }),
-  { type: 'job.create', id, fileId: fileId(kind === 'bambu' ? '3mf' : 'gcode'), copies: 99 },
-  connect(id, { kind }),
-];
+/** A command, and what the person knows once it is answered. */
+export type Request = Readonly<{ command: CommandInput; onAnswer?: (isAccepted: boolean) => void }>;
 
-/** Now and then, does something at the printer itself. */
-export function usePanel({ printer, panelRuns }: Machine, random: Random): void {
-  printer.settings.printMs = random.pick([1, 400, 1_000, 2_000]);
-  printer.settings.prepareMs = random.pick([0, 0, 300]);
-  printer.settings.ignoreStarts = random.chance(0.01);
-  const action = random.weighted({
-    nothing: 400,
-    cancel: 2,
-    fail: 2,
-    pause: 2,
-    resume: 100,
-    reboot: 2,
-    print: 5,
-    reprint: 2,
-  });
-  if (action === 'nothing') return;
-  if (action !== 'print' && action !== 'reprint') return void printer[action]();
-  if (printer.active !== null || printer.settings.ignoreStarts) return;
-  const name = action === 'print' ? `panel-${printer.history.length}` : (printer.run?.file.name ?? '');
-  if (action === 'print') printer.store(name, { filamentMm: 0 });
-  if (!printer.files.has(name)) return;
-  panelRuns.add(printer.history.length + 1);
-  printer.start(name);
+/** `busy` also forgets plates, stops prints, changes spools and starts automatic printers by hand. `idle` starts nothing. */
+export type Mood = 'busy' | 'careful' | 'idle';
+
+/** Loads the machine, and creates its record. Its operator has yet to record the spools. */
+export function setUp(
+  machine: Machine,
+  floor: Floor,
+  autoDispatch: boolean,
+): (CommandInput | InternalCommand)[] {
+  const { id, kind, model, changer } = machine.build;
+  for (const slot of machine.slots)
+    swapSpool(
+      machine,
+      floor,
+      slot,
+      changer === 'ams' && slot < 3 ? 'tagged spool' : 'described spool',
+      false,
+    );
+  const maker = { P1S: 'Bambu Lab', MK4S: 'Prusa' }[model] ?? 'Voron';
+  const details = { maker, model, autoDispatch, slots: machine.slots.length, nozzlesUm: [400] };
+  return [printer(id, details), connect(id, { kind })];
 }
 
-/** @param wantsMore whether to start further prints */
-export function nextCommand(
-  machine: Machine,
-  shop: LiveState,
-  random: Random,
-  wantsMore: boolean,
-): CommandInput | null {
+export function nextRequest(machine: Machine, shop: LiveState, floor: Floor, mood: Mood): Request | null {
   const { id } = machine;
+  const { random } = floor;
   const record = shop.printers.get(id);
-  const print = shop.prints.get(record?.print ?? '');
+  if (!record?.connection?.identified || !machine.printer.powered) return null;
+  const print = shop.prints.get(record.print ?? '');
+  // The other steps come first at times, and the shop must then wait.
+  const asked = random.chance(0.4) ? answerScreen(machine, record, shop, floor) : null;
+  if (asked !== null) return asked;
   if (hasLiveAttempt(print)) {
     if (print.attempt.state === 'unknown') return random.chance(0.3) ? settle(machine, print) : null;
-    return wantsMore && random.chance(0.005) ? { type: 'job.stop', id, print: print.id } : null;
+    const stop = { type: 'job.stop', id: print.job, print: print.id } as const;
+    return mood === 'busy' && random.chance(0.005) ? { command: stop } : null;
   }
-  if (!wantsMore || record?.connection?.external !== null) return null;
-  if (shop.jobs.get(id)?.held) return { type: 'job.hold', id, held: false };
+  if (mood === 'idle' || record.connection.external !== null || machine.printer.active !== null) return null;
+  const orders = ORDERS.filter(({ design }) => design.model === machine.build.model);
+  const held = orders.find((order) => shop.jobs.get(order.id)?.held);
+  if (held) return { command: { type: 'job.hold', id: held.id, held: false } };
+  const slot = random.pick(machine.slots);
+  if (mood === 'busy' && machine.reelIn(slot) !== null && random.chance(0.04)) {
+    swapSpool(machine, floor, slot, random.pick(['undescribed spool', 'unreported spool']), false);
+    return recordSpool(machine, slot, 'spool.move');
+  }
+  const resume = isHeld(record, settingsOf(shop));
+  const { observedAt = 0 } = record.connection.confirmation ?? {};
+  const isAsked = record.autoDispatch
+    ? resume || unconfirmedReason(record, observedAt) !== null
+    : record.state === 'plate';
   // Sometimes they forget the plate, and the shop must refuse.
-  if (record.state === 'plate' && random.chance(0.9)) return { type: 'printer.clear', id };
-  return { type: 'job.start', id, printer: id, spool: id, anyway: true };
+  if (isAsked && (mood !== 'busy' || random.chance(0.9))) {
+    machine.parts = [];
+    return vouch(machine, { ...clearPlate(shop, id), resume });
+  }
+  if (record.autoDispatch && !(mood === 'busy' && random.chance(0.1))) return null;
+  const seemsToFit = orders.filter(
+    ({ design, tools }) =>
+      design.nozzleUm === machine.nozzleSettings[0] && tools.length <= machine.slots.length,
+  );
+  const first = machine.reelIn(1);
+  const fits = seemsToFit.filter(
+    ({ tools }) => tools[0]?.material === first?.material && tools[0]?.colourHex === first?.colourHex,
+  );
+  const order = random.pick(fits.length > 0 && random.chance(0.8) ? fits : seemsToFit);
+  return vouch(machine, { type: 'job.start', id: order.id, printer: id });
 }
 
-function settle(machine: Machine, { id: print, job: id, attempt }: AttemptedPrint): CommandInput | null {
-  const run = commandedRun(machine, attempt.fileName);
+function vouch(machine: Machine, command: CommandInput): Request {
+  const before = machine.vouchedAt;
+  machine.vouchedAt = Infinity;
+  return {
+    command,
+    onAnswer: (isAccepted) => (machine.vouchedAt = isAccepted ? machine.printer.now : before),
+  };
+}
+
+/** Deals truthfully with whatever the printer's card asks about. */
+function answerScreen(machine: Machine, record: Printer, shop: LiveState, floor: Floor): Request | null {
+  const { id, build } = machine;
+  const isInDoubt = record.connection?.identityInDoubt === true;
+  // A clone with another name is shown as another printer.
+  if (machine.address !== id && (isInDoubt || build.hostName) && floor.random.chance(0.3))
+    for (const one of floor.machines) if (one === machine || one.id === build.clone) one.address = one.id;
+  if (machine.address !== id) return null;
+  if (isInDoubt) return { command: { type: 'printer.recognise', id } };
+  if (record.fault !== null && !machine.printer.halted && floor.random.chance(0.4)) {
+    machine.fault = null;
+    return { command: { type: 'printer.release', id } };
+  }
+  const unsettled = new ShopFacts(shop).about(record).slots.find(({ slot, tray, linked, inDoubt }) => {
+    const isShown = [tray?.material, tray?.colourHex, tray?.tag].join() === descriptionIn(machine, slot);
+    return (inDoubt || !linked) && isShown && tray?.loaded !== false && machine.reelIn(slot) !== null;
+  });
+  return unsettled ? recordSpool(machine, unsettled.slot, 'spool.link') : null;
+}
+
+function recordSpool(machine: Machine, slot: number, type: 'spool.link' | 'spool.move'): Request | null {
+  const [reel, tray] = [machine.reelIn(slot), machine.tray(slot)];
+  if (reel === null) return null;
+  machine.printedFrom.clear();
+  if (tray?.material !== reel.material || tray.colourHex !== reel.colourHex)
+    machine.overruled.set(slot, descriptionIn(machine, slot));
+  const place = { id: reel.id, printer: machine.id, slot };
+  return {
+    command: type === 'spool.link' ? { type, ...place } : { type, ...place, replace: true },
+    onAnswer: (isAccepted) => isAccepted && machine.told.set(slot, { reel, at: machine.printer.now }),
+  };
+}
+
+function settle(machine: Machine, { id: print, job: id, attempt }: AttemptedPrint): Request | null {
+  const run = machine.commandedRun(attempt.fileName);
   // While the file could not be deleted, a late start remains possible. This person waits.
   if (run === undefined)
     return attempt.reason?.code === 'unreachable' && machine.printer.files.has(attempt.fileName)
       ? null
-      : { type: 'job.requeue', id, print };
+      : { command: { type: 'job.requeue', id, print } };
   if (run.endedAt === null) return null;
-  if (run.state === 'done') return { type: 'job.finish', id, print };
-  return { type: 'job.fail', id, print, retry: true, usedMg: Math.round(run.progress * PRINT_MG) };
+  if (run.state === 'done') return { command: { type: 'job.finish', id, print } };
+  return {
+    command: { type: 'job.fail', id, print, retry: true, usedMg: Math.round(run.progress * PRINT_MG) },
+  };
 }

@@ -1,4 +1,7 @@
-/** One seeded simulation of a shop with connected printers, whose owners crash, freeze and are cut off at every step. */
+/**
+ * One seeded simulation of a shop with connected printers. Their owners crash, freeze and are cut off at every step, and
+ * people change the printers without saying so.
+ */
 import {
   type CommandInput,
   CommandSchema,
@@ -6,21 +9,22 @@ import {
   isInternalCommand,
 } from '../../../../shared/domain/commands.ts';
 import type { LiveState } from '../../../../shared/domain/model.ts';
-import { file } from '../../../../shared/domain/testing/files.ts';
+import { MAX_UNOBSERVED_MS } from '../../../../shared/domain/dispatch/rules.ts';
+import { settingsOf } from '../../../../shared/domain/settings/schema.ts';
 import { defaultRules } from '../../../cluster/membership/policy/types.ts';
 import { Random } from '../../../cluster/raft/testing/random.ts';
 import type { RunOptions } from '../../../cluster/raft/testing/run-options.ts';
 import { ensure } from '../../../cluster/raft/testing/violation.ts';
-import { SimulatedPrinter } from '../../../printers/simulator/printer.ts';
-import { IMITATED_KINDS } from '../../../printers/testing/memory-driver.ts';
 import { bootstrapShop } from '../bootstrap.ts';
 import { SimNetwork } from '../network.ts';
 import { Timeline } from '../timeline.ts';
 import type { SimEnvironment, SimWorkstation } from '../workstation.ts';
-import { type HostEnvironment, PrinterHost, STEPS } from './host.ts';
-import { checkRecords, checkStarts, PlateChecker } from './invariants.ts';
-import type { Machine } from './machine.ts';
-import { nextCommand, setUp, usePanel } from './operator.ts';
+import { createJobs, createSpool, newStock } from './catalogue.ts';
+import { disturb, type Floor, LONG_OUTAGE_MS, usePanel } from './disturbances.ts';
+import { type Computer, type HostEnvironment, PrinterHost, STEPS } from './host.ts';
+import { checkRecords, checkStarts, checkStock, PlateChecker } from './invariants.ts';
+import { BUILDS, Machine, TIME_SCALE } from './machine.ts';
+import { type Mood, nextRequest, type Request, setUp } from './operator.ts';
 
 const FAULTS = ['crash', 'freeze', 'partition'] as const;
 type Fault = (typeof FAULTS)[number];
@@ -31,14 +35,27 @@ export const FAULT_POINTS = FAULTS.flatMap((fault) => STEPS.map((step) => `${fau
 export const DEFAULT_STEPS = 450;
 
 const STEP_MS = 200;
-const PRINTERS_PER_KIND = 2;
-/** Longer than a new owner waits for a start. */
-const LONG_OUTAGE_MS = 9_000;
+const MANUAL_PRINTERS = ['twin-1', 'prusa-1'];
+const BLACKOUT_EVERY_STEPS = 300;
+/** A gap is timed from when the status goes stale, and noticed on a tick. */
+const LAPSE_MS = MAX_UNOBSERVED_MS + 10_000;
+const DAY_MS = 86_400_000;
+/** None is as long as an outage, which it would hide. */
+const CLOCK_ERRORS_MS = [
+  -50 * 365 * DAY_MS,
+  -DAY_MS,
+  -240_000,
+  -10_000,
+  10_000,
+  240_000,
+  DAY_MS,
+  730 * DAY_MS,
+];
 const OUTAGES_MS = [100, 300, 500, 1_000, 1_500, 3_000, LONG_OUTAGE_MS];
-const RECOVERY_TIMEOUT_MS = 120_000;
+const RECOVERY_TIMEOUT_MS = 60_000;
 
 /**
- * Returns event counts by kind. `prints` counts those that PrintRaft really started.
+ * Even seeds have one workstation. Returns event counts by kind. `prints` counts those that PrintRaft really started.
  * @throws Violation, or a replica's error, at the first failure
  */
 export function runPrinters(seed: number, options: RunOptions): Promise<Record<string, number>> {
@@ -57,12 +74,15 @@ class Run {
   readonly #shop: readonly SimWorkstation[];
   readonly #machines: readonly Machine[];
   readonly #counts: Record<string, number> = {};
-  /** The machines whose operator is waiting for an answer. */
-  readonly #waiting = new Set<Machine>();
+  readonly #floor: Floor;
+  readonly #computers = new Map<string, Computer>();
   readonly #faulty = new Map<SimWorkstation, Fault>();
   /** Each fault point is used once before any is repeated. */
   #unusedPoints = new Set<string>();
   #isFaultDue = false;
+  #isBlackoutDue = false;
+  #isCalm = true;
+  #requests = 0;
   #failure: Error | null = null;
 
   constructor(seed: number, options: RunOptions) {
@@ -71,31 +91,32 @@ class Run {
     this.#options = options;
     this.#random = random;
     this.#network = new SimNetwork(timeline, random);
-    this.#machines = IMITATED_KINDS.flatMap((kind) =>
-      Array.from({ length: PRINTERS_PER_KIND }, (_, n) => ({
-        id: `${kind}-${n}`,
-        kind,
-        printer: new SimulatedPrinter(),
-        cutOff: new Set<string>(),
-        panelRuns: new Set<number>(),
-      })),
-    );
+    this.#machines = BUILDS.map((build) => new Machine(build));
+    this.#floor = {
+      ...{ timeline, random, machines: this.#machines, shelf: newStock() },
+      count: (kind, detail = '') => {
+        this.#count(kind);
+        this.#trace(`${kind} ${detail}`);
+      },
+    };
     const onViolation = (cause: unknown) =>
       (this.#failure ??= cause instanceof Error ? cause : new Error(String(cause)));
     const hosts: HostEnvironment = {
-      timeline,
-      random,
+      ...this.#floor,
       onViolation,
-      machines: this.#machines,
-      journals: new Map(),
-      onStep: (node, step) => this.#onStep(node, step),
+      computer: (node) => this.#computer(node),
+      onStep: (node, step, machine) => this.#onStep(node, step, machine),
     };
     const onBoot: SimEnvironment['onBoot'] = (id, process) => {
-      new PrinterHost(id, process, hosts);
+      const { dispatcher } = new PrinterHost(id, process, hosts);
       let plates = new PlateChecker(process.replica.shop);
       return {
-        reset: () => (plates = new PlateChecker(process.replica.shop)),
+        reset: () => {
+          dispatcher.invalidate();
+          plates = new PlateChecker(process.replica.shop);
+        },
         changes: ({ changes }) => {
+          if (changes.length > 0) dispatcher.invalidate();
           try {
             plates.check(changes);
           } catch (cause) {
@@ -104,7 +125,8 @@ class Run {
         },
       };
     };
-    const ids = Array.from({ length: options.nodes ?? random.pick([3, 3, 4]) }, (_, n) => `w${n + 1}`);
+    const nodes = options.nodes ?? (seed % 2 === 0 ? 1 : random.pick([3, 3, 4]));
+    const ids = Array.from({ length: nodes }, (_, n) => `w${n + 1}`);
     this.#shop = bootstrapShop(
       { voters: ids.slice(0, 3), outgoing: [], learners: ids.slice(3) },
       {
@@ -115,6 +137,7 @@ class Run {
         timing: { snapshotCommands: 400 },
         onViolation,
         onBoot,
+        timestamp: (node) => this.#computer(node).host?.clock.now() ?? 0,
       },
     );
   }
@@ -123,14 +146,21 @@ class Run {
     const { steps, without } = this.#options;
     const random = this.#random;
     await this.#setUp();
+    this.#isCalm = false;
     for (let step = 0; step < steps; step++) {
-      // Overlapping faults, which can cost the majority, are rarer.
-      this.#isFaultDue ||= random.chance(this.#faulty.size === 0 ? 0.6 : 0.02) && without?.has(step) !== true;
+      // Faults that can cost the majority are rarer.
+      const faultChance = this.#faulty.size === 0 && this.#shop.length > 1 ? 0.6 : 0.015;
+      this.#isFaultDue ||= random.chance(faultChance) && without?.has(step) !== true;
       if (random.chance(0.03)) this.#cutOffPrinter();
-      for (const machine of this.#machines) usePanel(machine, random);
-      await this.#step(() => true);
+      if (random.chance(0.015)) this.#setClockWrong();
+      this.#isBlackoutDue ||= step % BLACKOUT_EVERY_STEPS === BLACKOUT_EVERY_STEPS / 10;
+      for (const machine of this.#machines) {
+        usePanel(machine, random);
+        if (random.chance(0.02)) disturb(machine, this.#floor);
+      }
+      await this.#step(() => 'busy');
     }
-    this.#isFaultDue = false;
+    this.#isCalm = true;
     this.#machines.forEach(checkStarts);
     await this.#recover();
     this.#verify();
@@ -141,72 +171,105 @@ class Run {
     for (const workstation of this.#shop) workstation.start();
     await this.#until('a leader', () => this.#shop.every(({ view }) => view?.leader));
     const first = this.#random.pick(this.#shop);
-    const inputs = [file('gcode'), file('3mf', { format: '3mf' }), ...this.#machines.flatMap(setUp)];
-    for (const input of inputs) {
-      const answer = first.submit(parse(input));
-      await this.timeline.run(50, () => undefined);
-      const result = await answer;
-      ensure(result.ok, () => `${input.type} was refused: ${JSON.stringify(result)}`);
-    }
+    const spools = this.#floor.shelf.map(createSpool);
+    const printers = this.#machines.flatMap((machine) =>
+      setUp(machine, this.#floor, !MANUAL_PRINTERS.includes(machine.id)),
+    );
+    const inputs = [...spools, ...createJobs(), ...printers];
+    const answers = Promise.all(inputs.map((input) => first.submit(parse(input))));
+    await this.timeline.run(1_000, () => undefined);
+    (await answers).forEach((result, n) =>
+      ensure(result.ok, () => `${inputs[n]?.type} was refused: ${JSON.stringify(result)}`),
+    );
+    const isIdentified = ({ id }: Machine) => this.#state().printers.get(id)?.connection?.identified;
+    await this.#until('all printers have answered', () => this.#machines.every(isIdentified));
   }
 
-  /** Without faults, every printer must complete another print and then come to rest. */
+  /** Once left in peace, every printer must complete another print, by itself if it is automatic, and come to rest. */
   async #recover(): Promise<void> {
-    for (const { printer } of this.#machines) {
-      printer.settings.ignoreStarts = false;
-      printer.resume();
-    }
+    for (const { printer } of this.#machines) printer.settings.ignoreStarts = false;
     const isLevel = () => new Set(this.#shop.map(({ replica }) => replica?.appliedIndex)).size === 1;
     await this.#until('all workstations have caught up', () => this.#faulty.size === 0 && isLevel());
-    const doneOn = ({ id }: Machine) => this.#state().jobs.get(id)?.done;
-    const before = new Map(this.#machines.map((machine) => [machine, doneOn(machine)]));
-    const isBehind = (machine: Machine) => doneOn(machine) === before.get(machine);
-    await this.#until('another print on every printer', () => !this.#machines.some(isBehind), isBehind);
+    const before = new Map(this.#machines.map((machine) => [machine, machine.printer.history.length]));
+    const isBehind = (machine: Machine) =>
+      !machine.printer.history.slice(before.get(machine)).some(({ state }) => state === 'done');
+    await this.#until(
+      'another print on every printer',
+      () => !this.#machines.some(isBehind),
+      (machine) => (isBehind(machine) ? 'careful' : 'idle'),
+    );
+    const pause = { command: { type: 'dispatch.pause', paused: true } } as const;
+    void this.#ask(pause);
+    await this.#until('dispatch is paused', () => settingsOf(this.#state()).dispatchPaused);
     const isIdle = () =>
       [...this.#state().printers.values()].every(
         ({ print, connection }) =>
           print === null && connection?.external === null && connection.owedFiles.length === 0,
-      );
+      ) && !this.#machines.some(({ isAttended }) => isAttended);
     await this.#until('all prints have ended and their files are deleted', () => isIdle() && isLevel());
   }
 
   async #until(
     description: string,
     isDone: () => boolean,
-    wantsMore: (machine: Machine) => boolean = () => false,
+    moodOf: (machine: Machine) => Mood = () => 'idle',
   ): Promise<void> {
     const end = this.timeline.now + RECOVERY_TIMEOUT_MS;
     while (!isDone()) {
       ensure(this.timeline.now < end, () => `timed out without faults: ${description}`);
-      await this.#step(wantsMore);
+      await this.#step(moodOf);
     }
   }
 
-  async #step(wantsMore: (machine: Machine) => boolean): Promise<void> {
+  async #step(moodOf: (machine: Machine) => Mood): Promise<void> {
     for (const machine of this.#machines) {
-      machine.printer.advance(STEP_MS);
-      this.#operate(machine, wantsMore(machine));
+      const { printer, observedAt, vouchedAt } = machine;
+      if (printer.now - Math.max(observedAt, vouchedAt) > LAPSE_MS) machine.lapsedAt = printer.now;
+      printer.advance(STEP_MS * TIME_SCALE);
+      if (this.#isCalm) printer.resume();
+      this.#operate(machine, moodOf(machine));
     }
+    // A lone clock that was put right contradicts the log, and the screen asks about it.
+    for (const { host, clockErrorMs } of this.#computers.values())
+      if (this.#shop.length === 1 && Math.abs(clockErrorMs) < DAY_MS / 2 && !host?.clock.isPlausible)
+        host?.clock.confirm();
     await this.timeline.run(STEP_MS, () => undefined);
     if (this.#failure !== null) throw this.#failure;
   }
 
-  #operate(machine: Machine, wantsMore: boolean): void {
+  #operate(machine: Machine, mood: Mood): void {
     const workstation = this.#random.pick(this.#shop);
-    if (this.#waiting.has(machine) || workstation.replica === null || !workstation.isAwake) return;
-    const command = nextCommand(machine, workstation.replica.shop, this.#random, wantsMore);
-    if (command === null) return;
-    this.#waiting.add(machine);
-    const giveUp = this.timeline.sleep(1_000);
-    const answer = workstation.submit(parse(command)).then(
-      ({ ok }) => ok && this.#count(command.type),
-      () => undefined,
-    );
-    void Promise.race([answer, giveUp]).then(() => this.#waiting.delete(machine));
+    if (machine.isAttended || workstation.replica === null || !workstation.isAwake) return;
+    const request = nextRequest(machine, workstation.replica.shop, this.#floor, mood);
+    if (request === null) return;
+    machine.isAttended = true;
+    void this.#ask(request).then(() => (machine.isAttended = false));
   }
 
-  #onStep(node: string, step: string): void {
-    if (!this.#isFaultDue) return;
+  /** Repeats a request with one idempotency key until it is answered, so that none can take effect later. */
+  async #ask({ command, onAnswer }: Request): Promise<void> {
+    const key = `request-${++this.#requests}`;
+    for (;;) {
+      const awake = this.#shop.filter(({ isAwake }) => isAwake);
+      const giveUp = this.timeline.sleep(400);
+      const answer = awake.length > 0 && this.#random.pick(awake).submit(parse(command), key);
+      const result = await Promise.race([giveUp, answer ? answer.catch(() => giveUp) : giveUp]);
+      if (!result) continue;
+      if (result.ok) this.#count(command.type);
+      this.#trace(`${JSON.stringify(command)} ${result.ok ? '' : JSON.stringify(result.refusal)}`);
+      onAnswer?.(result.ok);
+      return;
+    }
+  }
+
+  #onStep(node: string, step: string, machine?: Machine): void {
+    if (this.#isCalm) return;
+    if (machine !== undefined && (step === 'before upload' || step === 'after upload')) {
+      if (this.#isBlackoutDue && this.#faulty.size === 0 && !machine.isAttended) return this.#blackOut();
+      const hazard = this.#random.chance(0.12) ? disturb(machine, this.#floor) : null;
+      if (hazard !== null) this.#count(`${hazard} during a start`);
+    }
+    if (!this.#isFaultDue || this.#isBlackoutDue) return;
     const victim = this.#shop.find(({ id }) => id === node);
     if (victim === undefined || this.#faulty.has(victim)) return;
     if (this.#unusedPoints.size === 0) this.#unusedPoints = new Set(FAULT_POINTS);
@@ -217,8 +280,8 @@ class Run {
     const ms = isLateStart ? LONG_OUTAGE_MS : this.#random.pick(OUTAGES_MS);
     this.#isFaultDue = false;
     this.#unusedPoints.delete(`${fault} ${step}`);
-    this.#count(`${fault} ${step}`);
-    this.#options.trace?.(`${Math.round(this.timeline.now)} ${fault} ${step}: ${node} for ${ms} ms`);
+    if (this.#shop.length > 1) this.#count(`${fault} ${step}`);
+    this.#trace(`${fault} ${step}: ${node} for ${ms} ms`);
     this.#faulty.set(victim, fault);
     if (fault === 'crash') victim.crash();
     else if (fault === 'freeze') victim.sleep(this.#random.pick(['frozen', 'sleeps']));
@@ -229,6 +292,57 @@ class Run {
       victim.start();
       this.#applyPartitions();
     });
+  }
+
+  /** Stops every workstation for longer than a lease, while people go on using the printers. */
+  #blackOut(): void {
+    const { timeline } = this;
+    const random = this.#random;
+    const how = random.pick(['quit', 'frozen', 'without power', 'with stopped clocks'] as const);
+    this.#isBlackoutDue = false;
+    this.#floor.count('long outage', how);
+    for (const workstation of this.#shop) {
+      this.#faulty.set(workstation, how === 'frozen' ? 'freeze' : 'crash');
+      if (how === 'frozen') workstation.sleep('frozen');
+      else workstation.crash();
+    }
+    timeline.after(LONG_OUTAGE_MS / 2, () => {
+      for (const machine of this.#machines)
+        if (random.chance(0.6)) disturb(machine, this.#floor, 'hidden print');
+    });
+    timeline.after(LONG_OUTAGE_MS, () => {
+      this.#faulty.clear();
+      for (const workstation of this.#shop) {
+        const computer = this.#computer(workstation.id);
+        if (how.startsWith('with')) computer.bootedAt = timeline.now;
+        // A computer without a battery goes on from the last time that it saved.
+        if (how === 'with stopped clocks') computer.clockErrorMs -= LONG_OUTAGE_MS * TIME_SCALE;
+        workstation.wake();
+        workstation.start();
+      }
+    });
+  }
+
+  #setClockWrong(): void {
+    const { id } = this.#random.pick(this.#shop);
+    const [computer, errorMs] = [this.#computer(id), this.#random.pick(CLOCK_ERRORS_MS)];
+    this.#floor.count('wrong clock', `${id} by ${errorMs} ms`);
+    computer.clockErrorMs += errorMs;
+    this.timeline.after(
+      this.#random.pick([1_000, 3_000, LONG_OUTAGE_MS]),
+      () => (computer.clockErrorMs -= errorMs),
+    );
+  }
+
+  #computer(node: string): Computer {
+    const computer = this.#computers.get(node) ?? {
+      journal: [],
+      clockErrorMs: 0,
+      bootedAt: -DAY_MS,
+      host: null,
+    };
+    this.#computers.set(node, computer);
+    return computer;
   }
 
   /** A partitioned workstation still reaches the printers, which is the dangerous case. */
@@ -251,16 +365,15 @@ class Run {
     const shop = this.#state();
     const prints = [...shop.prints.values()];
     ensure(prints.length >= (this.#counts['job.start'] ?? 0), () => 'prints are missing from the records');
+    checkStock(this.#machines, shop);
     for (const machine of this.#machines) {
       checkStarts(machine);
       checkRecords(
         machine,
         prints.filter(({ printer }) => printer === machine.id),
-        shop,
       );
       const { history, starts } = machine.printer;
       this.#count('prints', history.length - machine.panelRuns.size);
-      this.#count('prints from the panel', machine.panelRuns.size);
       this.#count(
         'late starts without a file',
         starts.filter(({ result }) => result === 'fileMissing').length,
@@ -272,6 +385,10 @@ class Run {
     const shop = this.#shop[0]?.replica?.shop;
     if (shop === undefined) throw new Error('The first workstation is down.');
     return shop;
+  }
+
+  #trace(line: string): void {
+    this.#options.trace?.(`${Math.round(this.timeline.now)} ${line}`);
   }
 
   #count(kind: string, count = 1): void {

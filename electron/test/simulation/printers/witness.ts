@@ -1,0 +1,148 @@
+/**
+ * Judges each print that PrintRaft starts, by what the machine physically holds and runs. A wrong start is a violation if
+ * the printer had given evidence of it. See docs/development/testing.md.
+ */
+import { ensure } from '../../../cluster/raft/testing/violation.ts';
+import type { Run } from '../../../printers/simulator/printer.ts';
+import { orderIn, type Reel } from './catalogue.ts';
+import type { Machine } from './machine.ts';
+
+/** What was meant to be printed. */
+export type Intent = Readonly<{ job: string; plateIndex: number; isAutomatic: boolean }>;
+
+/** Null stands for whatever could not be known. */
+type Evidence = Readonly<{
+  slots: readonly (Readonly<{ reel: Reel | null; material: boolean; colour: boolean }> | null)[];
+  nozzles: readonly (number | null)[];
+  parts: Machine['parts'] | null;
+  fault: Machine['fault'];
+}>;
+
+export const descriptionIn = (machine: Machine, slot: number): string => {
+  const tray = machine.tray(slot);
+  return [tray?.material, tray?.colourHex, tray?.tag].join();
+};
+
+const hasRunIds = ({ build }: Machine) => build.kind === 'moonraker' || build.kind === 'prusalink';
+
+/** What one print loop has been shown of one machine. */
+export class Witness {
+  readonly #machine: Machine;
+  readonly #seen = new WeakSet<object>();
+  /** Any restart after this time has been shown. */
+  #watchedSince = Infinity;
+  /** The printer's uptime in the last report. */
+  #uptimeMs = 0;
+  #uploadedAt = -Infinity;
+  #evidence: Evidence | null = null;
+
+  constructor(machine: Machine) {
+    this.#machine = machine;
+  }
+
+  connected(): void {
+    const { printer, build, fault } = this.#machine;
+    // Two kinds tell their uptime. Bambu Lab's counter must be seen to drop, and OctoPrint tells only whoever stays connected.
+    const hasDropped = printer.now - printer.firmwareStartedAt < this.#uptimeMs;
+    const showsRestart = hasRunIds(this.#machine) || (build.kind === 'bambu' && hasDropped);
+    this.#watchedSince = showsRestart ? Math.min(this.#watchedSince, printer.now) : printer.now;
+    // Moonraker's history keeps a shutdown that ended a print.
+    if (build.kind === 'moonraker' && fault?.run) this.#seen.add(fault);
+  }
+
+  /** Call when a report is made. Call the result when it arrives, which returns the fault that was news in it. */
+  reported(): () => Machine['fault'] {
+    const { printer } = this.#machine;
+    this.#uptimeMs = printer.now - printer.firmwareStartedAt;
+    const [run, fault] = [
+      printer.run?.state === 'preparing' ? null : printer.active,
+      printer.halted ? this.#machine.fault : null,
+    ];
+    return () => {
+      if (run !== null) this.#seen.add(run);
+      if (fault === null || this.#seen.has(fault)) return null;
+      this.#seen.add(fault);
+      return fault;
+    };
+  }
+
+  /** The status could be read now, so an owner that leaves out its last check is not excused. */
+  uploaded(): void {
+    this.#uploadedAt = this.#machine.printer.now;
+    this.read();
+  }
+
+  /** The status is being read. Whatever changes after the last read cannot be known. */
+  read(): void {
+    const machine = this.#machine;
+    const { printer, fault, parts, nozzleSettings } = machine;
+    const isFaultKnown = fault !== null && (printer.halted || fault.isShared || this.#seen.has(fault));
+    this.#evidence = {
+      slots: machine.slots.map((slot) => this.#slotEvidence(slot)),
+      nozzles: printer.nozzles.map(({ diameterUm }, n) =>
+        nozzleSettings[n] === diameterUm ? diameterUm : null,
+      ),
+      parts: parts.some((run) => this.#isEvident(run)) ? parts : null,
+      fault: isFaultKnown ? fault : null,
+    };
+  }
+
+  #slotEvidence(slot: number): Evidence['slots'][number] {
+    const machine = this.#machine;
+    const [reel, tray, told] = [machine.reelIn(slot), machine.tray(slot), machine.told.get(slot)];
+    const isTold = told?.reel === reel && told.at < this.#uploadedAt;
+    const hasLostDescription = tray?.material === null && machine.printedFrom.get(slot)?.state === 'done';
+    if (isTold || tray?.loaded === false || hasLostDescription) return { reel, material: true, colour: true };
+    if (tray === null || machine.overruled.get(slot) === descriptionIn(machine, slot)) return null;
+    return { reel, material: tray.material === reel?.material, colour: tray.colourHex === reel?.colourHex };
+  }
+
+  /** Whether the printer has shown that a run took place, or that one may have since a person vouched for the plate. */
+  #isEvident(run: Run): boolean {
+    const { printer, panelRuns, vouchedAt, lapsedAt } = this.#machine;
+    if (!panelRuns.has(run.id) || this.#seen.has(run)) return true;
+    const isReprint = printer.history[run.id - 2]?.file.name === run.file.name;
+    if (printer.run === run && (hasRunIds(this.#machine) || !isReprint)) return true;
+    return lapsedAt > vouchedAt || printer.firmwareStartedAt > Math.max(vouchedAt, this.#watchedSince);
+  }
+
+  /**
+   * Call when a start has just begun `run`.
+   * @param address the record for which it was sent
+   * @returns the wrongs that nobody could have known of
+   * @throws Violation
+   */
+  judge(run: Run, address: string, { job, plateIndex, isAutomatic }: Intent): string[] {
+    const [machine, known] = [this.#machine, this.#evidence];
+    const { id, printer, build, parts, fault } = machine;
+    const unknowable = new Set<string>();
+    function wrong(what: string, isEvident: boolean, detail: string) {
+      const how = isAutomatic ? 'automatically' : 'by hand';
+      ensure(!isEvident, () => `${what}: ${run.file.name} was started ${how} on ${id}, ${detail}`);
+      unknowable.add(what);
+    }
+    if (address !== id) wrong('wrong machine', true, `in place of ${address}`);
+    const order = orderIn(run.file.content, plateIndex);
+    if (order?.id !== job || order.design.model !== build.model)
+      wrong('wrong file', true, `which runs ${order?.id ?? 'a damaged file'} for ${job}`);
+    if (fault !== null) wrong('unreleased fault', known?.fault === fault, 'after a thermal runaway');
+    if (parts.length > 1) wrong('part on the plate', known?.parts === parts, `onto ${parts[0]?.file.name}`);
+    order?.tools.forEach(({ material, colourHex }, tool) => {
+      const slot = printer.toolMap[tool] ?? tool + 1;
+      const [reel, extruder] = [machine.reelIn(slot), machine.extruderOf(slot)];
+      const hasUm = printer.nozzles[extruder]?.diameterUm;
+      const seen = known?.slots[slot - 1]?.reel === reel ? known.slots[slot - 1] : null;
+      // A person may accept what an automatic start must not.
+      if (isAutomatic) {
+        const from = `from ${reel?.id ?? 'nothing'} in slot ${slot} (${descriptionIn(machine, slot)})`;
+        if (hasUm !== order.design.nozzleUm)
+          wrong('wrong nozzle', known?.nozzles[extruder] === hasUm, `with ${hasUm} µm`);
+        if (reel?.material !== material) wrong('wrong material', seen?.material === true, from);
+        if (reel?.colourHex !== colourHex) wrong('wrong colour', seen?.colour === true, from);
+      }
+      if (isAutomatic && seen?.material && machine.tray(slot)?.material && !machine.isAttended)
+        machine.printedFrom.set(slot, run);
+    });
+    return [...unknowable];
+  }
+}
