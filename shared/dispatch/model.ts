@@ -6,7 +6,7 @@ import { inQueueOrder } from '../domain/jobs/queue.ts';
 import { holdsStock, waitingCopies } from '../domain/jobs/schema.ts';
 import { severityOf } from '../domain/preflight/blockers.ts';
 import { ShopFacts } from '../domain/preflight/facts.ts';
-import { filamentSuits } from '../domain/preflight/filament.ts';
+import { filamentSuits, suitsByTray, trayColour } from '../domain/preflight/filament.ts';
 import type { ToolNeed } from '../domain/preflight/requirements.ts';
 import type { MachineStatus } from '../domain/printers/machine.ts';
 import type { SlotState } from '../domain/printers/slot-states.ts';
@@ -38,6 +38,7 @@ export type SpoolState = {
   readonly filament: Filament;
   /** Its RFID tag, or empty. */
   readonly tag: string;
+  readonly trayColour: string | null;
   leftMg: number;
   holder: PrinterState | null;
 };
@@ -120,6 +121,7 @@ export function* buildModel({ now, halt, ...input }: PlanInput): Generator<undef
         id: spool.id,
         filament,
         tag: spool.tag,
+        trayColour: trayColour(shop.printers.get(spool.printer ?? ''), { spool, filament }),
         leftMg: Math.max(0, freeOn(spool)),
         holder: null,
       });
@@ -256,6 +258,7 @@ function needResolver(spools: ReadonlyMap<Id, SpoolState>) {
   const byFilament = new Map<Filament, SpoolState[]>();
   for (const spool of spools.values())
     byFilament.set(spool.filament, [...(byFilament.get(spool.filament) ?? []), spool]);
+  const inTrays = [...spools.values()].filter((spool) => spool.trayColour !== null);
 
   function resolve(entry: JobMaterial): Requirement {
     const assigned = spools.get(entry.spool ?? '');
@@ -266,6 +269,8 @@ function needResolver(spools: ReadonlyMap<Id, SpoolState>) {
       const hasColour = entry.colour === null || colourMatches(entry.colour, filament);
       for (const spool of same) requirement.set(spool, hasColour);
     }
+    for (const spool of inTrays)
+      if (suitsByTray(entry, spool.filament, spool.trayColour)) requirement.set(spool, true);
     return requirement;
   }
 

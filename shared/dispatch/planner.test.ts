@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { drain } from '../domain/steps.ts';
 import { clearPlate, fileJob, nozzle, reportsOf, tray } from '../domain/testing/connected.ts';
 import { automaticShop, dispatch, endAs } from '../domain/testing/dispatch.ts';
-import { file, fileId } from '../domain/testing/files.ts';
+import { file, fileId, plate } from '../domain/testing/files.ts';
 import { job, type ShopFixture, spool } from '../domain/testing/shop-fixture.ts';
 import { ENGLISH } from '../i18n/translator.ts';
 import { agenda, forecast, todo } from './forecast.ts';
@@ -40,6 +40,22 @@ beforeEach(() => {
 });
 
 describe('planDispatch', () => {
+  it('starts a file that took its colour from the tray, whose spool describes it in another way', () => {
+    const filaments = [{ tool: 0, material: 'PLA', colourHex: '#0d6284', weightMg: 50_000, lengthMm: null }];
+    const trays = [tray(1, { loaded: true, material: 'PLA', colourHex: '#0d6284' })];
+    statuses.set('P1', { ...IDLE, toolMapping: 'mapped', trays });
+    shop.do(
+      reportsOf(shop, 'P1').machine({ toolMapping: 'mapped', trays }),
+      spool('X', {}, { colour: 'Deep Dream' }),
+      { type: 'spool.move', id: 'X', printer: 'P1', slot: 1, replace: true },
+      file('synced.gcode', { plates: [plate({ filaments })] }),
+      fileJob('A', { fileId: fileId('synced.gcode'), copies: 2 }),
+    );
+    expect(starts()).toEqual(['A P1 next']);
+    shop.do(dispatch(shop, 'A', 'P1'));
+    expect(plan().jobs.get('A')).toEqual({ code: 'noFreePrinter' });
+  });
+
   it('says why a job that failed to start is on hold', () => {
     automateP2().do(fileJob('A'));
     for (const id of ['P1', 'P2']) shop.do(dispatch(shop, 'A', id)).do(reportsOf(shop, id).release());

@@ -14,8 +14,11 @@ export function ReorderList() {
   const filaments = useReplica(({ tables }) => tables.filaments);
   const spools = useReplica(({ tables }) => tables.spools);
   const jobs = useReplica(({ tables }) => tables.jobs);
-  const short = shortages({ filaments, spools, jobs });
-  const unlisted = shortagesOf({ filaments, spools, jobs }).filter(({ filament }) => filament === null);
+  const printers = useReplica(({ tables }) => tables.printers);
+  const short = shortages({ filaments, spools, jobs, printers });
+  const unlisted = shortagesOf({ filaments, spools, jobs, printers }).filter(
+    ({ filament }) => filament === null,
+  );
   const count = short.length + unlisted.length;
   if (count === 0) return null;
   return (

@@ -128,11 +128,11 @@ it('lists filament below its reorder level, scarcest first', () => {
     aSpool({ id: 'S-1', filament: 'F-1', remainingMg: 800_000, reservedMg: 400_000 }),
     aSpool({ id: 'S-2', filament: 'F-1', remainingMg: 900_000, retired: true }),
   );
-  const found = shortages({ filaments, spools, jobs: new Map() });
+  const found = shortages({ filaments, spools, jobs: new Map(), printers: new Map() });
   expect(found.map(({ filament, freeMg: free }) => [filament.id, free])).toEqual([
     ['F-2', 0],
     ['F-1', 400_000],
   ]);
   const more = table(...spools.values(), aSpool({ id: 'S-3', filament: 'F-1', remainingMg: 100_000 }));
-  expect(shortages({ filaments, spools: more, jobs: new Map() })).toHaveLength(1);
+  expect(shortages({ filaments, spools: more, jobs: new Map(), printers: new Map() })).toHaveLength(1);
 });

@@ -87,7 +87,9 @@ export function coloursOf(filaments: Shop['filaments'], material: string): reado
 }
 
 /** Returns the filament to reorder, scarcest first. */
-export function shortages(tables: Pick<Shop, 'filaments' | 'spools' | 'jobs'>): readonly FilamentStock[] {
+export function shortages(
+  tables: Pick<Shop, 'filaments' | 'spools' | 'jobs' | 'printers'>,
+): readonly FilamentStock[] {
   const ratio = ({ freeMg, shortMg, filament: { reorderBelowMg } }: FilamentStock) =>
     (freeMg - shortMg) / (reorderBelowMg ?? 1);
   return stockOf(tables)

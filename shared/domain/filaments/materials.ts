@@ -149,6 +149,20 @@ function withProfileId(type: string, profileId: string): string {
   return family === polymersOf(known).join('-') || family === 'SUPPORT' ? known : type;
 }
 
+/** A maker's generic profiles are numbered from 90. */
+const isGenericProfile = (id: string) => /^GF[A-Z]9\d$/.test(id);
+
+/**
+ * Whether a filament of this family would have had another profile. A generic one also stands in for the variants that
+ * have no generic profile of their own.
+ */
+export const hasOtherProfile = (family: string, profileId: string): boolean =>
+  /^GF[A-Z]\d\d$/.test(profileId) &&
+  [...PROFILE_IDS].some(
+    ([id, known]) =>
+      known === family && id !== family && (isGenericProfile(id) || !isGenericProfile(profileId)),
+  );
+
 const fullMaterials = memoize((material) =>
   memoize((name) => {
     const phrases = phrasesOf(name);

@@ -4,8 +4,8 @@
  * demand and never stored, so it follows every delivery, weighing and move in the queue.
  */
 import { type Demand, StockPool } from '../filaments/stock-pool.ts';
-import { filamentSuits } from '../preflight/filament.ts';
-import type { Filament, Job, JobMaterial, Spool } from '../model.ts';
+import { filamentSuits, suitsByTray, trayColour } from '../preflight/filament.ts';
+import type { Filament, Job, JobMaterial, Printer, Spool } from '../model.ts';
 import { inQueueOrder } from './queue.ts';
 import { sumOf } from '../quantities.ts';
 import { needsAllocation, waitingCopies } from './schema.ts';
@@ -19,6 +19,7 @@ export type Inventory = Readonly<{
   filaments: Table<Filament>;
   spools: Table<Spool>;
   jobs: Pick<Table<Job>, 'values'>;
+  printers: Pick<Table<Printer>, 'get'>;
 }>;
 
 /** A material, in a required colour or (null) any, with the filaments that match it. */
@@ -37,6 +38,8 @@ export class Allocation {
   readonly #filaments: readonly Filament[];
   /** Unreserved milligrams by filament, before the allocation. */
   readonly #free = new Map<Id, number>();
+  /** The colours by which printers describe each filament. */
+  readonly #trayColours = new Map<Id, Set<string>>();
   readonly #requirements = new Map<string, Requirement>();
   /** In queue order. */
   readonly #claims: Claim[] = [];
@@ -46,14 +49,19 @@ export class Allocation {
   /** A pool with only the first `count` claims. It is reused while jobs are asked about in queue order. */
   #front: { pool: StockPool; count: number } | null = null;
 
-  constructor({ filaments, spools, jobs }: Inventory) {
+  constructor({ filaments, spools, jobs, printers }: Inventory) {
     this.#filaments = [...filaments.values()]
       .filter(({ retired }) => !retired)
       .sort((a, b) => byId(a.id, b.id));
     // An overbooked spool counts as empty, so it does not reduce what other spools offer.
-    for (const spool of spools.values())
+    for (const spool of spools.values()) {
       if (!spool.retired && freeOn(spool) > 0)
         this.#free.set(spool.filament, (this.#free.get(spool.filament) ?? 0) + freeOn(spool));
+      if (spool.printer === null) continue;
+      const filament = filaments.get(spool.filament);
+      const hex = filament && trayColour(printers.get(spool.printer), { spool, filament });
+      if (hex) this.#trayColours.set(filament.id, new Set(this.#trayColours.get(filament.id)).add(hex));
+    }
     this.#pool = new StockPool(this.#free);
     const exhausted = new Set<Requirement>();
     for (const job of [...jobs.values()].filter(needsAllocation).sort(inQueueOrder)) {
@@ -133,10 +141,13 @@ export class Allocation {
   #requirementOf(entry: JobMaterial, material: string): Requirement {
     const colour = entry.colourRequired ? entry.colour : null;
     const key = `${material}\n${colour ?? ''}`;
+    const suits = (filament: Filament) =>
+      filamentSuits(entry, filament) ||
+      [...(this.#trayColours.get(filament.id) ?? [])].some((hex) => suitsByTray(entry, filament, hex));
     const requirement = this.#requirements.get(key) ?? {
       material,
       colour,
-      filaments: this.#filaments.filter((filament) => filamentSuits(entry, filament)).map(({ id }) => id),
+      filaments: this.#filaments.filter(suits).map(({ id }) => id),
     };
     this.#requirements.set(key, requirement);
     return requirement;

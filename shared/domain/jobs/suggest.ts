@@ -83,7 +83,11 @@ class Matcher {
 
   constructor(shop: Shop, statuses?: Statuses) {
     const [filaments, spools, files] = [new Map(shop.filaments), new Map(shop.spools), new Map(shop.files)];
-    this.#facts = new ShopFacts({ filaments, spools, files, jobs: [...shop.jobs.values()] }, statuses);
+    const printers = new Map(shop.printers);
+    this.#facts = new ShopFacts(
+      { filaments, spools, files, printers, jobs: [...shop.jobs.values()] },
+      statuses,
+    );
     this.#printers = [...shop.printers.values()].filter(({ retired }) => !retired);
     for (const { printer, endedAt } of shop.prints.values())
       this.#idleSince.set(printer, Math.max(this.#idleSince.get(printer) ?? 0, endedAt ?? Infinity));

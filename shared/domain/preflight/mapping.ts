@@ -156,7 +156,7 @@ class Mapper {
     for (const need of this.#unmapped())
       for (const { spool, distance } of this.#facts.finder.loadedIn(this.#printer, need.entry)) {
         const slot = this.#slots[(spool.slot ?? 0) - 1];
-        if (slot === undefined || !canFeed(need, slot)) continue;
+        if (slot === undefined || !canFeed(need, slot) || this.#isReloaded(slot)) continue;
         const otherProfile = Number(slot.tray?.profileId !== need.stated?.profileId);
         pairs.push({
           need,
@@ -191,7 +191,11 @@ class Mapper {
     const isSuitable = ({ linked }: SlotState) => loaded.some(({ spool }) => spool === linked?.spool);
     // Without a file, nothing says that a person means to print from a slot with other filament.
     const slots = this.#slots.filter(
-      (slot) => canFeed(need, slot) && this.#holdsFilament(slot) && (file !== undefined || isSuitable(slot)),
+      (slot) =>
+        canFeed(need, slot) &&
+        this.#holdsFilament(slot) &&
+        !this.#isReloaded(slot) &&
+        (file !== undefined || isSuitable(slot)),
     );
     const misplaced = loaded.filter(({ spool }) => !slots.some(({ linked }) => linked?.spool === spool));
     const isAllWrong =
@@ -238,7 +242,7 @@ class Mapper {
     for (const found of spools) {
       const option = this.#fromSpool(need, found);
       // A spool that another tool prints from cannot be moved.
-      if (option.slot && this.#isReserved(option.slot, need)) continue;
+      if (option.slot && (this.#isReserved(option.slot, need) || this.#isReloaded(option.slot))) continue;
       options.push(option);
       if (this.#cost(option) === 0 || !isAllowed(this.#printer, found.filament)) break;
     }
@@ -251,6 +255,11 @@ class Mapper {
     if (this.#requirements.isFixed) return content !== null || tray?.loaded === true;
     // A spool holder has no sensor, and reports what was last entered even when it is empty.
     return content !== null && !empty && (!tray?.external || this.#slots.length === 1);
+  }
+
+  /** Whether another tool's spool is to take the place of what the slot holds. */
+  #isReloaded(slot: SlotState): boolean {
+    return this.#accepted.some(({ loadInto }) => loadInto === slot);
   }
 
   #isReserved(slot: SlotState, need: ToolNeed): boolean {
@@ -340,10 +349,18 @@ class Mapper {
   #place(option: Option, chosen?: SlotState): Option {
     const { need, slot, content, parts, blockers } = option;
     if (slot !== undefined && canFeed(need, slot) && (chosen ?? slot) === slot) return option;
-    const { isSent } = this.#requirements;
+    const { isSent, isFixed } = this.#requirements;
     const found = this.#facts.finder.get(option.parts[0]?.spool.id ?? null);
     const taken = this.#accepted.map((other) => other.loadInto ?? other.slot);
-    const free = this.#slots.filter((one) => !taken.includes(one) && one !== slot);
+    const isChosen = (one: SlotState) =>
+      this.#options.chosen?.some(
+        (choice) =>
+          choice.tool !== need.entry.tool &&
+          (choice.slot ? choice.slot === one.slot : one.linked && choice.spool === one.linked.spool.id),
+      );
+    const free = this.#slots.filter(
+      (one) => !taken.includes(one) && one !== slot && (isFixed || !isChosen(one)),
+    );
     const loadInto = chosen && canFeed(need, chosen) ? chosen : slotToLoad(need, free, found);
     const [{ tool }, into, wants] = [need.entry, loadInto?.label ?? null, productOf(content)];
     const placed = (...more: Blocker[]) => ({
@@ -364,6 +381,8 @@ class Mapper {
       loadInto.empty ||
       isPrintingElsewhere(found.spool, this.#printer.id) ||
       contradicts(loadInto.tray, found.filament) ||
+      hasOtherTag(loadInto.tray, found.spool.tag) ||
+      (loadInto.linked !== undefined && loadInto.tray?.tag === loadInto.linked.spool.tag) ||
       (present !== null && contentBlockers(need, present, true).some(isHard));
     const has = present !== null && (certain || isReplaced) ? productOf(present) : null;
     return placed({ code: 'notLoaded', tool, slot: into, wants, has, certain });

@@ -229,6 +229,30 @@ describe('what the file states', () => {
 });
 
 describe('mapped tools', () => {
+  it('gives no other tool the slot into which a chosen spool goes', () => {
+    const shop = shopWith({ machine: ams({}, {}), loaded: [BLACK, BLACK], tools: [{}, {}] });
+    shop.do(spool('X', {}, BLACK));
+    expect(start(shop, { anyway: true, spools: [{ tool: 0, spool: 'X', slot: 1 }] })).toBe('accepted');
+    expect(shop.printer('P').loaded).toEqual(['X', 'S2']);
+    expect(running(shop).materials.map(({ spool }) => spool)).toEqual(['X', 'S2']);
+  });
+
+  it('puts a chosen spool into no slot that was chosen for a later tool', () => {
+    const shop = shopWith({ machine: ams({}, {}), loaded: [BLACK, BLACK], tools: [{}, {}] });
+    shop.do(spool('X', {}, BLACK));
+    const chosen = [
+      { tool: 0, spool: 'X' },
+      { tool: 1, slot: 2 },
+    ];
+    expect(check(shop, { chosen }).mapping).toMatchObject([{ loadInto: 1 }, { slot: 2 }]);
+  });
+
+  it('does not take a chosen spool to be in a slot that reads the tag of another', () => {
+    const shop = shopWith({ machine: ams({ tag: 'T' }) });
+    shop.do({ type: 'spool.link', id: 'S1', printer: 'P' }, spool('X', {}, BLACK));
+    expect(verdict(shop, { chosen: [{ tool: 0, spool: 'X' }] })).toEqual(['hard notLoaded']);
+  });
+
   const [black, white, red] = [{ colourHex: '#000000' }, { colourHex: '#ffffff' }, { colourHex: '#ff0000' }];
 
   it('takes each filament from wherever it is, and lets a person choose another slot', () => {

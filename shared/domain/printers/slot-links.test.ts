@@ -110,6 +110,19 @@ describe('doubt', () => {
     }
   });
 
+  it('latches when a slot that named the variant names only the polymer', () => {
+    const shop = new Shop({ ...WHITE, material: 'PLA-CF' });
+    shop.do(spool('CF', {}, { material: 'PLA-CF', colour: 'White' })).move('CF');
+    expect(shop.held()).toBe('CF');
+    expect(shop.sees(WHITE).held()).toBe('CF?');
+  });
+
+  it('arises from an edit of a spool that was linked without overruling the printer', () => {
+    const shop = new Shop(tagged('T')).link('W').sees(EMPTY);
+    shop.do({ type: 'spoolman.updateFilament', id: shop.spool('W').filament, material: 'ABS' });
+    expect(shop.sees(tagged('T')).held()).toBe('W?');
+  });
+
   it('stops expecting a spool once it has printed', () => {
     const shop = new Shop(RED).move('W').sees(WHITE).start().finish();
     expect(shop.sees(EMPTY, WHITE).held()).toBe('W?');
@@ -324,6 +337,11 @@ it.each<[Facts, Partial<Filament>, boolean]>([
   [{ material: 'PLA', profileId: 'GFL99' }, { material: 'PLA+WOOD' }, false],
   [{ material: 'PLA', profileId: 'GFA16' }, { material: 'PLA+WOOD' }, false],
   [{ material: 'PLA', profileId: 'GFA16' }, {}, true],
+  [{ material: 'PLA', profileId: 'GFA00' }, { material: 'PLA+WOOD' }, true],
+  [{ material: 'PLA', profileId: 'GFA07' }, { material: 'PLA Stone Fill' }, false],
+  [{ material: 'PETG', profileId: 'GFG99' }, { material: 'PETG-CF' }, true],
+  [{ material: 'PETG' }, { material: 'PETG-CF' }, false],
+  [{ material: 'ASA', profileId: 'GFB98' }, { material: 'ASA-CF' }, false],
   [{ material: 'PLA-S', profileId: 'GFS02' }, { colour: 'Support for PLA White' }, false],
   [{ material: 'PLA-S', profileId: 'GFS02' }, {}, true],
   [{ material: 'PA-CF', profileId: 'GFN04' }, { material: 'PAHT-CF' }, false],

@@ -1,4 +1,5 @@
 /** Keeps the links between spools and slots in step with what a printer reports. See docs/development/preflight.md. */
+import { familyOf } from '../filaments/materials.ts';
 import { edit } from '../handler.ts';
 import type { Spool } from '../model.ts';
 import { adoptSpools, continueOn, renumberPrint } from '../prints/adoption.ts';
@@ -111,8 +112,12 @@ function review(draft: Draft, spool: Spool, { before, tray }: TrayChange): void 
   // An AMS notices filament some seconds before it has read the tag.
   const isReplaced =
     isNewTag && (before.tag !== null || (rfidOf(tray) !== null && reportedContent(before) !== null));
+  const [was, now] = [before, tray].map((one) => reportedContent(one)?.material ?? null);
+  const hasLostVariant = was === familyOf(linked.filament) && now !== null && now !== was;
   const hasTurned =
-    before !== undefined && !disagrees(before, linked) && (!agrees || hasGoneBlank(before, tray));
+    before !== undefined &&
+    !disagrees(before, linked) &&
+    (!agrees || hasLostVariant || hasGoneBlank(before, tray));
   if (spoolWithTag(draft, tray) !== undefined || (!hasArrived && (isReplaced || hasTurned))) {
     latch();
     return;

@@ -7,7 +7,7 @@ import {
   materialFamily,
   normalizeColour,
 } from '../filaments/matching.ts';
-import { familyOf, refineMaterial } from '../filaments/materials.ts';
+import { familyOf, hasOtherProfile, refineMaterial } from '../filaments/materials.ts';
 import { SCREEN_COLOURS } from '../filaments/vocabulary.ts';
 import { memoize } from '../memoize.ts';
 import type { Filament, Printer, Spool } from '../model.ts';
@@ -69,11 +69,13 @@ function mayLookLike(reported: string, filament: Filament): boolean {
   );
 }
 
-/** Whether a tray cannot be holding this filament. A printer that names only the polymer leaves the variant open. */
+/** Whether a tray cannot be holding this filament. The polymer alone leaves the variant open, unless the profile tells. */
 export function contradicts(tray: TrayFacts | undefined, filament: Filament): boolean {
   if (tray?.loaded === false) return true;
   const { material = null, hex = null } = reportedContent(tray) ?? {};
-  if (material !== null && !`${familyOf(filament)}-`.startsWith(`${material}-`)) return true;
+  const family = familyOf(filament);
+  if (material !== null && material !== family)
+    if (!family.startsWith(`${material}-`) || hasOtherProfile(family, tray?.profileId ?? '')) return true;
   return hex !== null && !mayLookLike(hex, filament);
 }
 

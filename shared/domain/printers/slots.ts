@@ -10,6 +10,7 @@ import { byId, type Id, unique } from '../text.ts';
 import { editConnection } from './connected.ts';
 import { type TrayFacts, UNKNOWN_MACHINE } from './machine.ts';
 import {
+  contradicts,
   descriptionOf,
   disagrees,
   hasTagOf,
@@ -108,7 +109,9 @@ export function vouchFor(draft: Draft, id: Id): void {
   edit(draft, 'spools', id, { doubt: null });
   if (found === undefined || tray === undefined) return;
   const expected = tray.loaded === false;
-  const accepted = expected ? found.spool.link.accepted : descriptionOf(tray);
+  // Where there is nothing to overrule, a later edit of the filament must still be compared with the tray.
+  const overruled = contradicts(tray, found.filament) ? descriptionOf(tray) : null;
+  const accepted = expected ? found.spool.link.accepted : overruled;
   edit(draft, 'spools', id, { link: { expected, accepted, setsTray: needsSetting(tray, found.filament) } });
   teachTag(draft, id, tray);
 }

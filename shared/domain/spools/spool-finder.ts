@@ -2,7 +2,7 @@
 import { colourDistance, colourMatches } from '../filaments/matching.ts';
 import { familyOf } from '../filaments/materials.ts';
 import type { Inventory } from '../jobs/allocation.ts';
-import { filamentSuits, isAllowed } from '../preflight/filament.ts';
+import { filamentSuits, isAllowed, suitsByTray, trayColour } from '../preflight/filament.ts';
 import type { SpoolWithFilament } from '../printers/slot-states.ts';
 import type { Filament, JobMaterial, Printer } from '../model.ts';
 import { freeOn } from './schema.ts';
@@ -44,9 +44,11 @@ export class SpoolFinder {
       loaded = printer.loaded
         .flatMap((id) => {
           const found = this.get(id);
-          return found && isAllowed(printer, found.filament)
-            ? candidates(entry, found.filament, [found])
-            : [];
+          if (found === undefined || !isAllowed(printer, found.filament)) return [];
+          const suitable = candidates(entry, found.filament, [found]);
+          return suitable.length === 0 && suitsByTray(entry, found.filament, trayColour(printer, found))
+            ? [{ ...found, distance: 0 }]
+            : suitable;
         })
         .sort((a, b) => a.distance - b.distance);
       byPrinter.set(printer.id, loaded);
