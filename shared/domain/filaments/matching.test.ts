@@ -72,6 +72,11 @@ describe('colourMatches', () => {
     ['#0000ff', 'Blue=#0a2989, Blue=#005eb8', 'Blue=#7ac0e9, Navy Blue=#0c2340, Army Blue=#3f5b7b'],
     ['#0acc38', 'Green=#009639', 'Dark Green=#68724d, Bright Green=#becf00'],
     ['#0000ff', 'Blue, A=#1030e0', 'Purple, A=#8000ff, A=#87ceeb'],
+    ['#ff0000', 'Red=#c12e1f', 'Orange=#ff6a13, Prusa Orange=#fe6e32, Pink=#f55a74'],
+    ['#c12e1f', 'Red=#ff0000, Maroon Red=#9d2235', 'Brown=#9d432c'],
+    ['#9d432c', 'Brown=#9d432c, Brown=#8b4a2b', 'Red=#c12e1f'],
+    ['#f4ee2a', 'Yellow=#ffff00', 'Bright Green=#becf00'],
+    ['#f7e6de', 'Beige=#f7e6de', 'Jade White=#ffffff'],
     ['#00ae42', 'Grün, A=#2e9e44', 'Gray, A=#808080, A=#ffff00'],
   ])('%s accepts %s but not %s', (wanted, accepted, refused) => {
     const all = `${accepted}, ${refused}`.split(', ');

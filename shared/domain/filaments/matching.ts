@@ -164,18 +164,30 @@ function describes(named: NamedColour | undefined, hex: string): boolean {
   return named === nearest || distanceTo(named, value) <= TOLERANCE / 2;
 }
 
+const hueOf = (name: string) => name.split(' ').at(-1);
+
+/** Whether a `#rrggbb` in lower case is a shade of this colour. A product's value is what its maker calls it. */
+function mayBeCalled(hex: string, named: NamedColour): boolean {
+  const product = Object.entries(PRODUCT_COLOURS).find(([, hexes]) => hexes.includes(hex))?.[0];
+  if (product !== undefined && product in PALETTE) return hueOf(product) === hueOf(named.name);
+  return hueOf(parseHex(hex).nearest.name) === hueOf(named.name) || describes(named, hex);
+}
+
 /** Whoever takes one of a colour picker's presets means "blue", and not that very shade. */
 const isPreset = (hex: string) => /^#(00|80|ff){3}$/.test(hex) || SCREEN_COLOURS.includes(hex);
 
 /** Compares a `#rrggbb` in lower case with a filament's name and value. */
 function hasValue(wanted: string, name: string, hex: string | null): boolean {
-  const { key, plainKey, named } = parseName(name);
+  const { key, plainKey, named, isBasic } = parseName(name);
   const { value, nearest } = parseHex(wanted);
   // Makers give clear filament the value of white.
   if (plainKey === 'clear' && nearest.name === 'White') return false;
   if (hex === null) return describes(named, wanted);
   const distance = difference(value, parseHex(hex).value);
   const isBlackOrWhite = nearest.name === 'Black' || nearest.name === 'White';
+  // Red is as close to some oranges and browns as two makers' reds are to each other.
+  const isOtherHue = isBasic && named !== undefined && !mayBeCalled(wanted, named);
+  if (isOtherHue && distance > TOLERANCE / 2) return false;
   if (named === nearest)
     return (
       distance <= (nearest.name === 'Black' || (isPreset(wanted) && key === plainKey) ? 2 : 1) * TOLERANCE
