@@ -376,6 +376,12 @@ describe.skipIf(!hasRecordings('bambu'))('Bambu Lab: captures', () => {
     expect(nozzles.map(({ diameterUm }) => diameterUm)).toEqual(diameters);
   });
 
+  it('knows the side of each unit, even if the extruders are not listed', () => {
+    const { nozzles, trays } = edited('h2d-running-2ams', ['"device":', '"other":']);
+    expect(nozzles.map(({ side }) => side)).toEqual(['right', 'left']);
+    expect(trays.map((tray) => String(tray.nozzles)).join('')).toBe('1111000010');
+  });
+
   it('addresses an AMS HT by its unit', () => {
     expect(traysOf(statusOf('x1c'))[12]).toMatchObject({ label: 'HT-A', material: 'PA-CF' });
     expect(amsMapping(statusOf('x1c'), [{ tool: 0, slot: 13 }]).ams_mapping).toEqual([128]);

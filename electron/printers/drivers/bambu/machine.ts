@@ -8,13 +8,14 @@ const SIDES = ['right', 'left'] as const;
 const micrometres = (mm = 0) => (mm >= 0.001 && mm < 10 ? Math.round(mm * 1000) : null);
 
 /** Extruder 0 is the right one. The nozzles in an H2C's rack are not listed. */
-export function nozzlesOf({ device, nozzle_diameter, nozzle_type }: Print): Nozzle[] {
+export function nozzlesOf({ ams, device, nozzle_diameter, nozzle_type }: Print): Nozzle[] {
   const extruders = device?.extruder?.info ?? [];
   const fittedTo = (extruder: number) => {
     const nozzle = extruders.find(({ id }) => id === extruder)?.hnow ?? extruder;
     return device?.nozzle?.info?.find(({ id }) => id === nozzle);
   };
-  if (extruders.length > 1)
+  const feedsLeft = ams?.ams?.some(({ info }) => info !== undefined && SIDES[bitsOf(info, 8, 4)] === 'left');
+  if (extruders.length > 1 || (extruders.length === 0 && feedsLeft))
     return SIDES.map((side, extruder) => {
       const { diameter, type } = fittedTo(extruder) ?? {};
       return { diameterUm: micrometres(diameter), type: type || null, side };
