@@ -90,6 +90,8 @@ class Mapper {
   readonly #slots: readonly SlotState[];
   readonly #amounts: Amounts;
   readonly #accepted: Option[] = [];
+  /** The spools that a blocker already advises to move. */
+  readonly #spares: Id[] = [];
 
   constructor(
     facts: ShopFacts,
@@ -216,8 +218,9 @@ class Mapper {
     }
     if (best === undefined || (!isFixed && this.#slots.length > 1 && best.blockers.some(isHard)))
       return undefined;
-    const spare = misplaced.find(({ spool }) => spool.doubt === null);
+    const spare = misplaced.find(({ spool }) => spool.doubt === null && !this.#spares.includes(spool.id));
     if (spare === undefined) return best;
+    this.#spares.push(spare.spool.id);
     const withSpare = (blocker: Blocker) =>
       blocker.code === 'material' || blocker.code === 'colour'
         ? { ...blocker, spare: productOf(contentOf(spare.filament)) }
@@ -426,6 +429,7 @@ class Mapper {
       const option = this.#optionFor(need);
       const { slot, loadInto, content = null, parts: [first, ...rest] = [] } = option ?? {};
       const isMissing = isFixed && tool >= this.#slots.length;
+      blockers.push(...this.#doubts(need, option));
       for (const blocker of option?.blockers ?? (isMissing ? [] : [this.#noSpool(need)])) {
         const isExplained = isShort && (blocker.code === 'grams' || blocker.code === 'noSpool');
         isLacking ||= isExplained;
@@ -447,6 +451,19 @@ class Mapper {
     const shortfalls = isLacking ? this.#facts.allocation.shortfalls(this.#job) : [];
     blockers.unshift(...shortfalls.map((shortfall) => ({ code: 'shortfall' as const, ...shortfall })));
     return { mapping, changes: toLoad.size, otherColours, blockers: distinct(blockers) };
+  }
+
+  /** Explains why a tool does not get its filament, although the records have that in one of its slots. */
+  #doubts(need: ToolNeed, option: Option | undefined): Blocker[] {
+    const { chosen, print } = this.#options;
+    if (print || chosen?.some(({ tool }) => tool === need.entry.tool)) return [];
+    if (option && (option.loadInto || isUsable(option))) return [];
+    const { isSent } = this.#requirements;
+    const wouldSuit = ({ linked }: SlotState) =>
+      linked !== undefined && contentBlockers(need, contentOf(linked.filament), isSent).length === 0;
+    return this.#slots
+      .filter((slot) => slot.inDoubt && canFeed(need, slot) && wouldSuit(slot))
+      .flatMap((slot) => this.#fromSlot(need, slot).blockers.filter(({ code }) => code === 'slotInDoubt'));
   }
 
   #noSpool(need: ToolNeed): Blocker {

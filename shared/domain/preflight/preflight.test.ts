@@ -106,6 +106,15 @@ describe('fixed tools', () => {
     expect(start(shopWith({ loaded: [WHITE] }), { anyway: true })).toBe('accepted');
   });
 
+  it('names another spool for each tool', () => {
+    const petg = { material: 'PETG' };
+    const tools = [{ colourHex: null }, { colourHex: null }];
+    expect(check(shopWith({ loaded: [petg, petg, BLACK, WHITE], tools })).blockers).toMatchObject([
+      { slot: '1', spare: { colour: 'Black' } },
+      { slot: '2', spare: { colour: 'White' } },
+    ]);
+  });
+
   it('ties each tool that is used to its own slot', () => {
     const shop = shopWith({
       loaded: [WHITE, BLACK, BLACK, WHITE],
@@ -295,6 +304,15 @@ describe('mapped tools', () => {
     expect(start(shop, { anyway: true, spool: 'S1' })).toBe('accepted');
     shop.do(reportsOf(shop, 'P').advance('starting')).do(reportsOf(shop, 'P').end('done'));
     expect([shop.job('J').status, shop.spool('S1').remainingMg]).toEqual(['Done', 1_000_000]);
+  });
+
+  it.each([red, { material: 'PETG' }])('names the slot that should have had the filament (%j)', (now) => {
+    const shop = shopWith({ machine: ams(now, white), loaded: [BLACK, WHITE] });
+    expect(check(shop).blockers).toMatchObject([
+      { code: 'slotInDoubt', slot: '1' },
+      { code: 'colour', slot: '2' },
+    ]);
+    expect(verdict(shop, { chosen: [{ tool: 0, slot: 2 }] })).toEqual(['soft colour']);
   });
 
   it('says what is loaded if no tray has the polymer', () => {
