@@ -5,6 +5,7 @@
 import { isAutomatic, isHeld } from '../domain/dispatch/rules.ts';
 import { waitingCopies } from '../domain/jobs/schema.ts';
 import type { Printer } from '../domain/model.ts';
+import { stateBlocker } from '../domain/preflight/availability.ts';
 import type { Choice } from '../domain/preflight/mapping.ts';
 import type { Id } from '../domain/text.ts';
 import { DAY, nextOutside, nextWithin, periodsOf } from './hours.ts';
@@ -17,7 +18,7 @@ import {
   type PrinterState,
 } from './model.ts';
 import { isObserved, printerWait, shopWait, type Wait } from './planner.ts';
-import { hasFilament, hasOtherColour, type Load, type Match, Round } from './round.ts';
+import { hasFilament, hasOtherColour, hasUnlinkedSlot, type Load, type Match, Round } from './round.ts';
 
 const HORIZON_MS = 14 * DAY;
 const MAX_PRINTS = 5_000;
@@ -76,7 +77,8 @@ const isInService = ({ settings, statuses }: Model, printer: Printer) =>
   printer.state !== 'maintenance' &&
   printer.fault === null &&
   !(isAutomatic(printer) && isHeld(printer, settings)) &&
-  statuses.get(printer.id)?.state !== 'offline';
+  statuses.get(printer.id)?.state !== 'offline' &&
+  stateBlocker(statuses.get(printer.id))?.code !== 'noStorage';
 
 const needsConfirmation = (wait: Wait | null) => wait?.code === 'unconfirmed' || wait?.code === 'failures';
 
@@ -127,10 +129,14 @@ function* planTodo(model: Model, next: Map<Id, NextJob>): Generator<undefined, T
   const spoolChanges: SpoolChange[] = [];
   const starts: Todo['starts'][number][] = [];
   yield* round.assign(
-    // A clear plate wins a tie.
+    // A clear plate wins a tie. Next come the printers that may hold a spool that the records have on the shelf.
     idle
       .filter(({ printer }) => isInService(model, printer))
-      .sort((a, b) => Number(a.printer.state === 'plate') - Number(b.printer.state === 'plate')),
+      .sort(
+        (a, b) =>
+          Number(a.printer.state === 'plate') - Number(b.printer.state === 'plate') ||
+          Number(hasUnlinkedSlot(b)) - Number(hasUnlinkedSlot(a)),
+      ),
     (match) => {
       const [printer, job] = [match.printer.printer.id, match.fit.work.job.id];
       const unblocked = unblockedBy(match);

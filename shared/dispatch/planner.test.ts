@@ -309,6 +309,36 @@ describe('todo', () => {
     expect(starts()).toEqual([]);
     expect(drain(todo(input())).spoolChanges).toMatchObject([{ loads: [{ slot: 2, link: true }] }]);
   });
+
+  describe('with black PLA in an unlinked tray of P2', () => {
+    const changes = () => drain(todo(input())).spoolChanges;
+    beforeEach(() => {
+      const trays = [tray(1, { material: 'PLA', colourHex: '#000000' }), tray(2, { loaded: false })];
+      automateP2().do({ type: 'spool.move', id: 'S2' });
+      shop.do(reportsOf(shop, 'P2').machine({ toolMapping: 'mapped', trays }));
+      statuses.set('P2', { ...IDLE, toolMapping: 'mapped', trays });
+    });
+
+    it('does not link a spool that is in another printer', () => {
+      shop.do({ type: 'spool.retire', id: 'S2' }, fileJob('A', { printer: 'P2' }));
+      expect(changes().map(({ loads }) => loads)).toEqual([[{ spool: 'S1', slot: 2, replaces: null }]]);
+    });
+
+    it('does not send for the spool that is probably in that tray', () => {
+      shop.do({ type: 'spool.move', id: 'S1' }, { type: 'spool.retire', id: 'S1' });
+      shop.do(spool('Red', {}, { colour: 'Red' }));
+      shop.do(fileJob('A', { printer: 'P1', anyColour: true }), fileJob('B', { printer: 'P2' }));
+      expect(changes().find(({ printer }) => printer === 'P2')?.loads).toMatchObject([
+        { spool: 'S2', link: true },
+      ]);
+    });
+  });
+
+  it('plans nothing for a printer without a memory card', () => {
+    automateP2().do({ type: 'spool.move', id: 'S2' }, fileJob('A'));
+    statuses.set('P1', { ...IDLE, storage: { state: 'missing' } });
+    expect(drain(todo(input())).spoolChanges).toMatchObject([{ printer: 'P2', job: 'A' }]);
+  });
 });
 
 it('merges whole days across a change to summer time', () => {

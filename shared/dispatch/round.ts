@@ -208,18 +208,23 @@ const canFeed = ({ slots }: Need, index: number) => slots?.includes(index + 1) ?
 const feeding = ({ slots }: PrinterState, need: Need) =>
   need.slots === null ? slots : need.slots.map((slot) => slots[slot - 1]);
 
-/** The index of a slot that may hold the spool without being linked to it, or -1. */
+/** The index of a slot that may hold the spool without being linked to it, or -1. A spool is in one place only. */
 const reportedSlot = ({ present, slots }: PrinterState, need: Need, spool: SpoolState) =>
-  present.findIndex(
-    (slot, index) => !slots[index] && canFeed(need, index) && mayAlreadyHold(slot, spool.filament, spool.tag),
-  );
+  spool.holder !== null
+    ? -1
+    : present.findIndex(
+        (slot, index) =>
+          !slots[index] && canFeed(need, index) && mayAlreadyHold(slot, spool.filament, spool.tag),
+      );
+
+/** Whether the printer reports filament in a slot whose spool is not known. */
+export const hasUnlinkedSlot = ({ present, slots }: PrinterState): boolean =>
+  present.some(({ content }, index) => content !== null && !slots[index]);
 
 /** Whether a suitable spool may only have to be linked. */
 const isReported = (printer: PrinterState, need: Need) =>
-  printer.present.some(({ content }, index) => content !== null && !printer.slots[index]) &&
-  [...need.requirement.keys()].some(
-    (spool) => spool.holder === null && reportedSlot(printer, need, spool) >= 0,
-  );
+  hasUnlinkedSlot(printer) &&
+  [...need.requirement.keys()].some((spool) => reportedSlot(printer, need, spool) >= 0);
 
 function loadedSpool(printer: PrinterState, need: Need, taken: readonly Pick<Supply, 'spool'>[]) {
   const { requirement, mg } = need;
