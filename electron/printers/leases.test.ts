@@ -106,7 +106,13 @@ describe('a person’s Start', () => {
     ],
     [
       'the same, if another such computer then leads',
-      () => (skip(600), setClock(-600), (offsets.uptime = -600_000), farm.failOver(), boot('b')),
+      () => {
+        skip(600);
+        setClock(-600);
+        offsets.uptime = -600_000;
+        farm.failOver();
+        boot('b');
+      },
     ],
     ['sleep', () => skip(61)],
     [

@@ -10,15 +10,20 @@ export const PRINTER_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
     find: "      case 'lookUp':\n",
     replace: `      case 'lookUp':
         if (from === 'starting' && !memory.uploaded)
-          await this.#requireDriver().start({ name: fileName, plateIndex: 1, trays: [] });\n`,
+          await this.#requireDriver().start({
+            name: fileName,
+            plateIndex: print.plateIndex,
+            trays: traysFor(print, this.#report),
+          });\n`,
   },
   {
     name: 'start-on-occupied-plate',
-    rule: 'the plate is checked again when `starting` is committed',
+    rule: 'nothing starts while the plate is recorded as occupied',
     caughtBy: /^occupied plate/,
-    file: '../shared/domain/prints/attempts.ts',
-    find: 'if (reasons.length > 0)',
-    replace: "if (reasons.some(({ code }) => code !== 'plate'))",
+    foundAt: 2,
+    file: '../shared/domain/preflight/availability.ts',
+    find: "if (state !== 'ready') blockers",
+    replace: "if (state === 'maintenance') blockers",
   },
   {
     name: 'ending-applied-twice',

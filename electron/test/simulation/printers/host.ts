@@ -267,7 +267,8 @@ export class PrinterHost {
       await dial({ signal: closing.signal, onReport: noop, onAlive: noop, onLost: noop });
     } catch (cause) {
       held.session = null;
-      return held.loop.disconnected(toProblem(cause));
+      held.loop.disconnected(toProblem(cause));
+      return;
     }
     const makeReport = () => {
       const [report, onArrival] = [machine.report(), witness.reported()];

@@ -159,9 +159,9 @@ class Run {
         if (random.chance(0.02)) disturb(machine, this.#floor);
       }
       await this.#step(() => 'busy');
+      if (step % 10 === 0) this.#machines.forEach(checkStarts);
     }
     this.#isCalm = true;
-    this.#machines.forEach(checkStarts);
     await this.#recover();
     this.#verify();
     return this.#counts;
