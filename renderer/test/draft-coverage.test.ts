@@ -36,6 +36,7 @@ const EXEMPT = [
 const PERSISTED = {
   // Relies on react-hook-form, which only `useDraftForm` sets up.
   'components/forms/fields.tsx': /useFormContext/,
+  'features/jobs/forms/start-form.tsx': /useFormContext/,
   'features/dispatch/hours-field.tsx': /useController/,
   'features/filament/forms/weigh-spools.tsx': /useWeighing/,
   'features/shop/members/add-workstation.tsx': /useDraftFields\(/,

@@ -188,7 +188,8 @@ describe('undo is refused for', () => {
       finish('A'),
     );
     const ended = lastActivityId(inMaintenance);
-    inMaintenance.do({ ...start('B', 'S2'), anyway: true });
+    const maintain = (on: boolean) => ({ type: 'printer.maintain', id: 'P1', on }) as const;
+    inMaintenance.do(maintain(false), { ...start('B', 'S2'), anyway: true }, maintain(true));
     expect(inMaintenance.refusal(undo(inMaintenance, ended))).toEqual({
       code: 'printerBusy',
       params: { printer: 'P1', job: 'B' },

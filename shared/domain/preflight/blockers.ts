@@ -178,6 +178,6 @@ export function acceptanceKey(blocker: Blocker): string {
   // A spool from the shelf has no slot yet.
   if (blocker.code === 'material' || blocker.code === 'colour')
     return JSON.stringify([blocker.code, blocker.wants, blocker.has]);
-  const values = Object.entries(blocker);
+  const values = Object.entries<unknown>(blocker);
   return JSON.stringify(values.sort(([a], [b]) => (a < b ? -1 : 1)).map(([, value]) => value));
 }

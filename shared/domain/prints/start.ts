@@ -62,7 +62,7 @@ export const startJob = command(
     /** Accepts the soft blockers, such as another colour. The hard ones cannot be overridden. */
     anyway: z.boolean().default(false),
     /** Limits `anyway` to the blockers that a person has seen, by their `key`. */
-    seen: z.array(z.string().max(2_000)).max(500).optional(),
+    seen: z.array(z.string().max(2_000)).max(200).optional(),
   }),
   (draft, body, meta) => {
     const job = jobForTransition(draft, body.id, ['Queued', 'Running'], 'Running', meta);
