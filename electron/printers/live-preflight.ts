@@ -1,7 +1,7 @@
 /** Refuses a person's start at once if the printer's live status forbids it. `apply` cannot see that status. */
 import type { PrinterStatus } from '../../shared/contract/printer-status.ts';
 import type { Shop } from '../../shared/domain/model.ts';
-import { acceptanceKey } from '../../shared/domain/preflight/blockers.ts';
+import { acceptanceKey, isHard } from '../../shared/domain/preflight/blockers.ts';
 import { ShopFacts } from '../../shared/domain/preflight/facts.ts';
 import { preflight } from '../../shared/domain/preflight/preflight.ts';
 import { checkStart, choicesOf, startJob } from '../../shared/domain/prints/start.ts';
@@ -22,7 +22,7 @@ export function checkLiveStart(
   const recorded = preflight(new ShopFacts(shop), job, printer, options).blockers.map(acceptanceKey);
   const live = preflight(new ShopFacts(shop, statuses), job, printer, options);
   // The attempt waits for a printer that is offline, as it is during a change of owner.
-  const blockers = live.blockers.filter(({ code }) => code !== 'offline');
+  const blockers = live.blockers.filter((blocker) => blocker.code !== 'offline' || isHard(blocker));
   if (blockers.every((blocker) => recorded.includes(acceptanceKey(blocker)))) return null;
   return checkStart(job, printer, { ...live, blockers }, body);
 }

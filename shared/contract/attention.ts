@@ -1,6 +1,7 @@
 /** Decides whether a printer needs a person. The cards, the tray and notifications all use this. */
 import type { Print, Printer } from '../domain/model.ts';
 import { standingFault } from '../domain/printers/machine.ts';
+import { SETUP_PROBLEMS } from '../domain/printers/connection.ts';
 import { faultDetail, type PrinterStatus } from './printer-status.ts';
 
 /**
@@ -8,14 +9,6 @@ import { faultDetail, type PrinterStatus } from './printer-status.ts';
  * an answer before it prints. `fault`: see `printer.fault`.
  */
 export type Attention = 'unknown' | 'fault' | 'failed' | 'error' | 'paused' | 'question' | 'offline';
-
-/** These do not go away by themselves. */
-const SETUP_PROBLEMS: ReadonlySet<string> = new Set([
-  'wrongKey',
-  'keyMissing',
-  'identityChanged',
-  'certificateChanged',
-]);
 
 /**
  * Returns every reason, the most urgent first. A plate to clear is routine, and so is an idle printer that is switched

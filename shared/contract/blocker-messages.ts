@@ -123,9 +123,10 @@ export function formatFix(translator: Translator, blocker: Blocker): string {
   const put = (verb: 'load' | 'move', wants: string, slot: string | null | undefined) =>
     slot ? t(`blockers.fixes.${verb}`, { wants, slot }) : t('blockers.fixes.loadAnywhere', { wants });
   switch (blocker.code) {
+    case 'offline':
     case 'notReady': {
       const problem = PRINTER_PROBLEMS.find((code) => code === blocker.problem && code !== 'notReady');
-      return problem ? t(`live.problems.${problem}`).replace(/\.$/, '') : t('blockers.fixes.notReady');
+      return problem ? t(`live.problems.${problem}`).replace(/\.$/, '') : t(`blockers.fixes.${blocker.code}`);
     }
     case 'format':
       return t('blockers.fixes.format', { wants: formatFormats(translator, blocker.wants) });

@@ -498,7 +498,10 @@ describe('undo', () => {
       { examples, numRuns: examples.length + 600 },
     );
     // Clients cannot add files, so the generated logs have none. See files/handlers.test.ts.
-    const all = Object.keys(Commands).filter((type) => !type.startsWith('file.'));
+    // Nor do they have a tray to add a spool from. See printers/slot-links.test.ts.
+    const all = Object.keys(Commands).filter(
+      (type) => !type.startsWith('file.') && type !== 'printer.addSpool',
+    );
     const permanent = [
       'settings.edit',
       'dispatch.pause',

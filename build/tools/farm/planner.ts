@@ -11,7 +11,14 @@ const IDLE: LiveStatus = { ...OFFLINE_REPORT, state: 'idle', stale: false };
 export const planInput = (farm: Farm): PlanInput => ({
   shop: farm.shop,
   now: farm.now,
-  statuses: new Map(farm.idle().map(({ id }) => [id, IDLE])),
+  statuses: new Map(
+    farm
+      .idle()
+      .map(({ id, connection }) => [
+        id,
+        { ...IDLE, ...(connection && { toolMapping: connection.machine.toolMapping }) },
+      ]),
+  ),
 });
 
 /** The operator makes the spool changes on the to-do list. Each plate that they then confirm is dispatched at once. */

@@ -33,6 +33,9 @@ export class Farm {
       });
       if (!answer.ok) throw new Error(`${input.type} was refused: ${JSON.stringify(answer.refusal)}`);
       this.shop.commit(changes, appends);
+      // A P1S has an AMS, which its owner reports on connecting.
+      if (input.type === 'printer.connect' && this.shop.printers.get(input.id)?.model === 'P1S')
+        this.do(reportsOf(this.shop, input.id).machine({ toolMapping: 'mapped' }));
     }
   }
 

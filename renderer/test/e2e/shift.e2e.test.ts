@@ -188,7 +188,7 @@ it('starts a job on an incompatible printer by overriding the warnings', async (
   await choose(page, 'J-WIDE', 'Start with options…');
   const start = dialogOf(page, 'Start J-WIDE');
   await fill(start, { Printer: 'XL-1', Spool: 'S-TEAL' });
-  await expectText(start, /Warnings to ignore:/, /needs a 0\.8 mm nozzle, has 0\.4, 0\.6 mm/);
+  await expectText(start, /Check before you start:/, /needs a 0\.8 mm nozzle, has 0\.4, 0\.6 mm/);
   await submit(start, 'Spool is loaded, start anyway');
   await expectText(jobOf(page, 'J-WIDE'), /Printing/, /XL-1/);
   await button(jobOf(page, 'J-WIDE'), 'Finish').click();

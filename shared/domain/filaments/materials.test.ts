@@ -5,6 +5,8 @@ import { compareMaterials, familyOf, refineMaterial } from './materials.ts';
 describe('refineMaterial', () => {
   it.each([
     ['PETG', 'Prusament PETG Carbon Fiber @MK4S', 'PETG-CF'],
+    ['PA', 'MatterHackers NylonX', 'PA-CF'],
+    ['ASA', 'Fiberlogy ASA+AF', 'ASA-AF'],
     ['PETG', 'ColorFabb XT-CF20 @PG', 'PETG-CF'],
     ['PETG', 'Generic PETG @MK4S - carbon fibre', 'PETG-CF'],
     ['PLA', 'Extrudr GreenTEC Pro Carbon', 'PLA-CF'],

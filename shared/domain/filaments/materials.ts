@@ -22,9 +22,9 @@ const patterns = (table: Record<string, string>): Patterns =>
 
 /** Phrases that state a variant wherever they stand. Names also hold colours, so Steel or Flame alone never does. */
 const CERTAIN = patterns({
-  CF: `[RL]?CF|CFJET|CARBON ?${FILLED}|CARBONX|FILACARBON|KOHLEFASER|(?:RIGID|ADURA) X`,
-  GF: `GF|GLASS? ?${FILLED}|FIB(?:ER|RE) ?GLASS`,
-  AF: 'ARAMID|KEVLAR',
+  CF: `[RL]?CF|CFJET|CARBON ?${FILLED}|CARBONX|NYLONX|FILACARBON|KOHLEFASER|(?:RIGID|ADURA) X`,
+  GF: `GF|NYLONG|GLASS? ?${FILLED}|FIB(?:ER|RE) ?GLASS`,
+  AF: `ARAMID|KEVLAR|NYLONK|${POLYMER} AF`,
   WOOD: `(?:WOOD|HOLZ|TIMBER|BAMBOO|CORK) ?${FILLED}|(?:FIBER|EASY)WOOD`,
   METALFILL: `(?:METAL|STEEL|IRON|BRONZE|COPPER|BRASS) ?${FILLED}|(?:COMPOSITE|MAGNETIC) (?:IRON|STEEL)|MAGNETITE|TUNGSTEN \\d+`,
   STONE: `STONE ?${FILLED}`,

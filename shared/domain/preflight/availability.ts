@@ -7,6 +7,7 @@ import {
   standingFault,
   type TrayFacts,
 } from '../printers/machine.ts';
+import { SETUP_PROBLEMS } from '../printers/connection.ts';
 import { isSameValue } from '../state/canonical.ts';
 import type { Id } from '../text.ts';
 import type { BlockerOf, Unavailability } from './blockers.ts';
@@ -30,6 +31,8 @@ type StateBlocker = BlockerOf<'offline' | 'switchedOff' | 'inUse' | 'noStorage' 
 
 /** Returns null only for an idle printer that has no problem. A paused print is never resumed or replaced. */
 export function stateBlocker(status: MachineStatus | undefined): StateBlocker | null {
+  if (status?.state === 'offline' && status.problem && SETUP_PROBLEMS.has(status.problem.code))
+    return { code: 'offline', problem: status.problem.code };
   if (status === undefined || status.stale || status.state === 'offline') return { code: 'offline' };
   const { state, problem, storage } = status;
   if (state === 'off') return { code: 'switchedOff' };

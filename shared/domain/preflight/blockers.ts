@@ -29,10 +29,11 @@ export const Blocker = z.discriminatedUnion('code', [
   /** It cannot be told from another printer, and they may have swapped addresses. */
   of('identityInDoubt', {}),
   of('fault', { fault: PrinterFault }),
-  z.object({ code: z.enum(['offline', 'switchedOff', 'inUse', 'noStorage', 'faultReported']) }),
+  z.object({ code: z.enum(['switchedOff', 'inUse', 'noStorage', 'faultReported']) }),
   /** With `slot`, only that slot has changed, and other jobs may start. */
   of('settling', { slot: text.optional() }),
   /** `problem` is the code of a `PrinterProblem`. */
+  of('offline', { problem: text.optional() }),
   of('notReady', { problem: text.optional() }),
   of('heaters', { heater: z.enum(['nozzle', 'bed', 'chamber']), target: number }),
 
@@ -115,8 +116,6 @@ export type BlockerOf<C extends BlockerCode> = Blocker & Readonly<{ code: C }>;
 export type Severity = 'hard' | 'soft' | 'manual';
 
 const SOFT = new Set<BlockerCode>([
-  // The start waits a little for a printer that is offline, and is checked again once it answers.
-  'offline',
   ...([
     'heaters',
     'slots',
@@ -135,6 +134,9 @@ export function severityOf(blocker: Blocker): Severity {
   switch (blocker.code) {
     case 'material':
       return compareMaterials(blocker.wants, blocker.has) === 'other' ? 'hard' : 'soft';
+    case 'offline':
+      // Without a lasting problem, the start waits a little, and is checked again once the printer answers.
+      return blocker.problem === undefined ? 'soft' : 'hard';
     case 'model':
       // Nobody has said what this printer is.
       return blocker.has !== null && isGenericModel(blocker.has) ? 'soft' : 'hard';

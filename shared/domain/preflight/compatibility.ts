@@ -113,7 +113,7 @@ const AXES = [
 /** Makers and slicers give slightly different sizes for one printer, such as 220 and 235 mm for an Ender-3. */
 const SAME_SIZE = 1.1;
 
-function volumeBlockers({ plate }: Requirements, job: Job, printer: Printer): Blocker[] {
+function volumeBlockers({ plate, variant }: Requirements, job: Job, printer: Printer): Blocker[] {
   return AXES.flatMap(([axis, name]) => {
     const [hasMm, slicedFor, required] = [
       printer[name],
@@ -121,9 +121,10 @@ function volumeBlockers({ plate }: Requirements, job: Job, printer: Printer): Bl
       plate?.requiredVolume?.[name],
     ];
     if (hasMm === null) return [];
-    // The slicer has already checked the print against a bed of this size.
-    const isChecked = typeof slicedFor === 'number' && slicedFor <= hasMm * SAME_SIZE;
-    const stated = isChecked && (axis !== 'height' || !required) ? 0 : (required ?? slicedFor ?? 0);
+    const isSameSize = typeof slicedFor === 'number' && slicedFor <= hasMm * SAME_SIZE;
+    // The slicer has placed the print on this very bed, whose edges the record may put elsewhere.
+    const isPlaced = isSameSize && axis !== 'height' && matchModel(variant.printerModel, printer) === 'same';
+    const stated = isPlaced ? 0 : (required ?? (isSameSize ? 0 : (slicedFor ?? 0)));
     const wantsMm = Math.max(job[name] ?? 0, Math.round(stated));
     return wantsMm > hasMm ? [{ code: 'volume', axis, wantsMm, hasMm } as const] : [];
   });

@@ -217,6 +217,15 @@ describe('what the file states', () => {
       ['soft model'],
     ],
     ['another model', { record: { model: 'XL' } }, ['hard model']],
+    [
+      'a print at the edge of another printer’s bed',
+      {
+        record: { widthMm: 235, slicerModels: ['P1S'] },
+        file: { printerModel: 'P1S' },
+        plate: { buildVolume: volume(256), requiredVolume: volume(250) },
+      },
+      ['hard volume'],
+    ],
     ['a format', { file: { format: 'bgcode' } }, ['hard format']],
     [
       'a tool that the job leaves out',
@@ -380,6 +389,7 @@ describe('the live status', () => {
     [{ state: 'off' }, ['hard switchedOff']],
     [{ state: 'error' }, ['hard notReady']],
     [{ stale: true }, ['soft offline']],
+    [{ state: 'offline', problem: { code: 'identityChanged', detail: '' } }, ['hard offline']],
     [{ storage: { state: 'missing' } }, ['hard noStorage']],
     [{ temperatures: [{ heater: 'bed', target: 60 }] }, ['soft heaters']],
     [{ nozzles: [nozzle(600)] }, ['hard nozzle', 'manual settling']],

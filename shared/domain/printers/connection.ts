@@ -49,6 +49,14 @@ export const PRINTER_PROBLEMS = [
 ] as const;
 export type PrinterProblemCode = (typeof PRINTER_PROBLEMS)[number];
 
+/** These do not go away by themselves. */
+export const SETUP_PROBLEMS: ReadonlySet<string> = new Set([
+  'wrongKey',
+  'keyMissing',
+  'identityChanged',
+  'certificateChanged',
+]);
+
 /** All that the rules know about a driver. It is copied from the manifest, so a workstation without the driver agrees. */
 export const Traits = z.strictObject({
   formats: z

@@ -321,7 +321,7 @@ export const forms: Translation<typeof english> = {
       stillReported: 'Der Drucker meldet dieses Filament noch nicht.',
       recordLoads_one: 'Spule ist eingelegt',
       recordLoads_other: 'Spulen sind eingelegt',
-      overruled: 'Ignorierte Warnungen',
+      overruled: 'Vor dem Start prüfen',
       final: 'Zuerst zu beheben',
       list: '{{title}}:',
     },

@@ -322,7 +322,7 @@ export const forms = {
       stillReported: 'The printer does not report this filament yet.',
       recordLoads_one: 'Spool is loaded',
       recordLoads_other: 'Spools are loaded',
-      overruled: 'Warnings to ignore',
+      overruled: 'Check before you start',
       final: 'Must be fixed first',
       list: '{{title}}:',
     },

@@ -7,18 +7,38 @@ import { useWatch } from 'react-hook-form';
 import { productName } from '../../../../shared/contract/refusal-messages.ts';
 import type { Filament, Shop, Spool } from '../../../../shared/domain/model.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
+import { formatBlocker } from '../../../../shared/contract/blocker-messages.ts';
+import type { Printer } from '../../../../shared/domain/model.ts';
+import { recordBlockers, statusBlockers } from '../../../../shared/domain/preflight/availability.ts';
+import { severityOf } from '../../../../shared/domain/preflight/blockers.ts';
+import type { Translator } from '../../../../shared/i18n/translator.ts';
+import { useQueueShop } from '../queue-store.ts';
+import type { QueueShop } from '../start-plan.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
 import { filamentsInOrder, freeMg, spoolsOf } from '../../filament/selectors.ts';
 import { waitingJobCounts } from '../selectors.ts';
 import { printersInOrder, slotsOf, getPrinterState } from '../../../store/replica/printer-selectors.ts';
+
+/** A printer without a print is idle only if it could take one. */
+function formatState(translator: Translator, printer: Printer, statuses: QueueShop['statuses']): string {
+  const state = getPrinterState(printer);
+  const [blocker] = [
+    ...recordBlockers(printer),
+    ...(statuses ? statusBlockers(printer, statuses.get(printer.id)) : []),
+  ];
+  return state === 'free' && blocker && severityOf(blocker) !== 'manual'
+    ? formatBlocker(translator, blocker)
+    : translator.t(`forms.choose.state.${state}`);
+}
 
 /**
  * Options for the `printer` field.
  * @param none label of the empty option
  */
 export function PrinterOptions({ none }: Readonly<{ none: string }>) {
-  const { t } = useTranslator();
-  const printers = useReplica(({ tables }) => tables.printers);
+  const translator = useTranslator();
+  const { t } = translator;
+  const { printers, statuses } = useQueueShop(({ tables }) => tables);
   const chosen = useWatch<Record<string, string>>({ name: 'printer' });
   const queuedCounts = useReplica(({ tables }) => waitingJobCounts(tables.jobs));
   return (
@@ -31,7 +51,7 @@ export function PrinterOptions({ none }: Readonly<{ none: string }>) {
           const params = {
             printer: printer.id,
             name: `${printer.maker} ${printer.model}`,
-            state: t(`forms.choose.state.${getPrinterState(printer)}`),
+            state: formatState(translator, printer, statuses),
           };
           return (
             <option key={printer.id} value={printer.id}>
