@@ -25,7 +25,7 @@ import { weakMemo } from '../../lib/collections.ts';
 export type QueueShop = Shop & Readonly<{ statuses?: ReadonlyMap<string, MachineStatus> }>;
 
 /** One way to feed the tools: after loading spools, or from what is loaded. */
-export type Supply = Readonly<{
+type Supply = Readonly<{
   /** Changes with the mapping, so that a choice does not carry over to other spools. */
   key: string;
   mapping: readonly MappedMaterial[];

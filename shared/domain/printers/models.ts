@@ -5,7 +5,6 @@
  */
 import { lowerCase } from '../letter-case.ts';
 import { memoize } from '../memoize.ts';
-import type { Printer } from './schema.ts';
 
 const MAKERS =
   /\b(anker|anycubic|artillery|bambu|creality|elegoo|flashforge|flsun|flying ?bear|geeetech|jgaurora|lulzbot|prusa|qidi|raise|rat ?rig|snapmaker|sovol|ultimaker|voron)(?: ?(?:3d|design|labs?|make|research|tech|technology))?(?![a-z])/g;
@@ -152,7 +151,7 @@ export const isSameModel = (name: string, other: string): boolean => isSame(mode
  */
 export function matchModel(
   slicedFor: string | null,
-  { maker, model, slicerModels }: Pick<Printer, 'maker' | 'model' | 'slicerModels'>,
+  { maker, model, slicerModels }: Readonly<{ maker: string; model: string; slicerModels: readonly string[] }>,
 ): 'same' | 'accepted' | 'other' {
   if (slicedFor === null || isGenericModel(slicedFor)) return 'accepted';
   const [targets, own] = [modelsOf(slicedFor), printerModels(maker)(model)];

@@ -17,7 +17,7 @@ const PETG = { ...BLACK, material: 'PETG' };
 const FILAMENTS = [BLACK, BLUE, PETG];
 export const NOZZLES_UM = [400, 600];
 
-export type Filament = typeof BLACK;
+type Filament = typeof BLACK;
 /** `id` is that of its record. */
 export type Reel = Spool & Readonly<{ id: string; colour: string }>;
 
