@@ -63,6 +63,8 @@ export function runPrinters(seed: number, options: RunOptions): Promise<Record<s
   return run.timeline.withVirtualClock(() => run.run());
 }
 
+const SET_UP_ROUNDS = 5;
+
 const parse = (input: CommandInput | InternalCommand) =>
   (isInternalCommand(input) ? InternalCommand : CommandSchema).parse(input);
 
@@ -175,12 +177,15 @@ class Run {
     const printers = this.#machines.flatMap((machine) =>
       setUp(machine, this.#floor, !MANUAL_PRINTERS.includes(machine.id)),
     );
-    const inputs = [...spools, ...createJobs(), ...printers];
-    const answers = Promise.all(inputs.map((input) => first.submit(parse(input))));
-    await this.timeline.run(1_000, () => undefined);
-    (await answers).forEach((result, n) =>
-      ensure(result.ok, () => `${inputs[n]?.type} was refused: ${JSON.stringify(result)}`),
-    );
+    let inputs = [...spools, ...createJobs(), ...printers];
+    // The network may reorder commands that a follower forwards at once, so those that came too early are sent again.
+    for (let round = 0; inputs.length > 0; round++) {
+      ensure(round < SET_UP_ROUNDS, () => `${inputs[0]?.type} was refused`);
+      const pending = Promise.all(inputs.map((input) => first.submit(parse(input))));
+      await this.timeline.run(1_000, () => undefined);
+      const answers = await pending;
+      inputs = inputs.filter((_, n) => answers[n]?.ok !== true);
+    }
     const isIdentified = ({ id }: Machine) => this.#state().printers.get(id)?.connection?.identified;
     await this.#until('all printers have answered', () => this.#machines.every(isIdentified));
   }
