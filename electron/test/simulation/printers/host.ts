@@ -296,12 +296,18 @@ export class PrinterHost {
       timeline.after(LATENCY_MS, () => this.#process.whenAwake(deliver));
     });
     closing.signal.addEventListener('abort', unsubscribe);
-    const connection = this.#access.shop().printers.get(id)?.connection;
-    if (connection?.owner !== this.#self || !needsIdentifying(connection, driver.info, manifest.traits))
-      return;
-    const { name, version, ...details } = driver.info;
-    const subject = { printer: id, generation: connection.generation, traits: manifest.traits };
-    await this.#access.submit({ type: 'printer.identify', ...subject, ...details }).catch(noop);
+    // A workstation may connect before it becomes the owner.
+    while (!closing.signal.aborted) {
+      const connection = this.#access.shop().printers.get(id)?.connection;
+      if (connection?.owner === this.#self && needsIdentifying(connection, driver.info, manifest.traits)) {
+        const { name, version, ...details } = driver.info;
+        const subject = { printer: id, generation: connection.generation, traits: manifest.traits };
+        await this.#access.submit({ type: 'printer.identify', ...subject, ...details }).catch(noop);
+      }
+      if (this.#access.shop().printers.get(id)?.connection?.identified !== false) return;
+      await timeline.sleep(5 * TICK_MS);
+      await this.#awake();
+    }
   }
 
   /** A fault counts against every workstation once this one has had the time and a majority to pass it on. */
