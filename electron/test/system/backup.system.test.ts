@@ -63,7 +63,7 @@ const readBackup = (path: string) =>
 /** Parses JSON without what a new epoch resets. */
 const parseStable = (text: string): unknown =>
   JSON.parse(text, (key, value: unknown) =>
-    ['holders', 'owner', 'generation', 'printerControl'].includes(key) ? undefined : value,
+    ['holders', 'owner', 'generation', 'printerControl', 'voided'].includes(key) ? undefined : value,
   );
 
 it('restores the demo’s shop identically from a backup made while it is read-only', async () => {
