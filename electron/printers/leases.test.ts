@@ -14,12 +14,12 @@ let offsets: { clock: number; uptime: number };
 let finishUpload: () => void;
 
 /** Starts the process that leads and owns the printer. */
-function boot(self = 'a') {
+function boot(self = 'a', leader = () => self) {
   observer = new Observer({
     shop: () => farm.shop,
     submit: (command) => Promise.resolve(submitted.push(command)).then(() => farm.shop.try(command)),
     self,
-    leader: () => self,
+    leader,
     statuses: printers.statuses(),
     now: () => farm.machine.now + offsets.clock,
     uptime: () => farm.machine.now + offsets.uptime,
@@ -174,4 +174,18 @@ it('reports each gap once for a printer without a confirmation, and otherwise lo
   expect(submitted).toHaveLength(1);
   await wait(200);
   expect(submitted).toMatchObject([{ lost: ['P'] }, { lost: ['P'] }]);
+});
+
+it('reports a gap that it noticed as a follower, if it becomes the leader before the gap ends', async () => {
+  await setUp();
+  submitted.length = 0;
+  let leader = 'b';
+  boot('a', () => leader);
+  await wait(1);
+  farm.isReachable = false;
+  await wait(70);
+  expect(submitted).toEqual([]);
+  leader = 'a';
+  await wait(5);
+  expect(submitted).toMatchObject([{ lost: ['P'] }]);
 });

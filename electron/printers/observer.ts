@@ -27,8 +27,8 @@ export type ObserverPorts = Pick<ShopAccess, 'shop' | 'submit'> &
 /** Times are uptimes. */
 type Sight = {
   seenAt: number;
-  /** The gap since `seenAt` has been noticed. */
-  isLost: boolean;
+  /** The `seenAt` of the last gap that this process committed. It cannot know whether an earlier leader got to that. */
+  reportedGap: number | null;
   /** The confirmation's latest renewal, and when it happened. */
   renewal: Readonly<{ observedAt: number; at: number }> | null;
 };
@@ -65,13 +65,12 @@ export class Observer {
       const [lease, sight] = [this.#leaseOf(id), this.#sightOf(id, uptime)];
       const isSeen = isObserved(statuses.get(id));
       if (lease === null) {
-        if (ageMs > MAX_UNOBSERVED_MS && !sight.isLost) this.#lost.add(id);
+        if (ageMs > MAX_UNOBSERVED_MS && sight.reportedGap !== sight.seenAt) this.#lost.add(id);
       } else if (ageMs > MAX_UNOBSERVED_MS || hasLapsed(lease, now)) lapsed.push(id);
       else if (isSeen) {
         seen.push(id);
         isDue ||= lease.witness === null || Math.max(ageMs, Math.abs(now - lease.observedAt)) >= RENEW_MS;
       }
-      sight.isLost = !isSeen && (sight.isLost || ageMs > MAX_UNOBSERVED_MS);
       if (isSeen) sight.seenAt = uptime;
     }
     this.#inherited ??= ids;
@@ -89,10 +88,12 @@ export class Observer {
     const lost = [...new Set([...lapsed, ...this.#lost])];
     if (this.#isSubmitting || (!isDue && lost.length === 0)) return;
     this.#isSubmitting = true;
+    const gaps = lost.map((id) => [this.#sightOf(id, uptime), this.#sightOf(id, uptime).seenAt] as const);
     try {
       const witness = { workstation: self, uptimeMs: Math.floor(uptime) };
       await submit({ type: 'printer.observe', seen, lost, at: now, witness });
       for (const id of lost) this.#lost.delete(id);
+      for (const [sight, seenAt] of gaps) if (uptime - seenAt > MAX_UNOBSERVED_MS) sight.reportedGap = seenAt;
     } catch {
       // There is no majority. The next tick tries again.
     } finally {
@@ -111,7 +112,7 @@ export class Observer {
   }
 
   #sightOf(id: string, uptime: number): Sight {
-    const sight = this.#sights.get(id) ?? { seenAt: uptime, isLost: false, renewal: null };
+    const sight = this.#sights.get(id) ?? { seenAt: uptime, reportedGap: null, renewal: null };
     this.#sights.set(id, sight);
     return sight;
   }
