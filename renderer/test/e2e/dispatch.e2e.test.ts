@@ -85,7 +85,9 @@ it('sets up automatic dispatch, works through the to-do list and releases a hold
   const dialog = await openByButton(main, 'Plate is clear, resume', 'Is the plate on A clear?');
   await expectText(dialog, 'Thermal runaway', 'Nothing starts until the printer is released.');
   await expect
-    .poll(async () => (await fetchAsOwner(`${url}/api/v2/printers/A/status`)).json(), { timeout: 15_000 })
+    .poll(async (): Promise<unknown> => (await fetchAsOwner(`${url}/api/v2/printers/A/status`)).json(), {
+      timeout: 15_000,
+    })
     .toMatchObject({ state: 'idle' });
   await submit(dialog, 'Plate is clear, resume');
   await goTo(page, 'Printers');
