@@ -62,7 +62,7 @@ it('sets a tray, asks about a changed one, and follows a tag', async () => {
     headers: { 'content-type': 'application/json', 'idempotency-key': 'keep-red' },
     body: JSON.stringify({ printer: 'A', slot: 1 }),
   });
-  expect(await response.json()).toMatchObject({ doubt: null });
+  expect(await response.json()).toMatchObject({ entity: { doubt: null } });
   await button(card, 'Keep S-red').waitFor({ state: 'detached' });
 
   await card.getByRole('link', { name: 'A', exact: true }).click();
