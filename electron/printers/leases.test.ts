@@ -1,5 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { InternalCommand } from '../../shared/domain/commands.ts';
+import { connect, reportsOf } from '../../shared/domain/testing/connected.ts';
+import { printer } from '../../shared/domain/testing/shop-fixture.ts';
 import type { DriverKind } from '../../shared/drivers/manifests.ts';
 import { createFakePrinters } from '../test/support/fake-printers.ts';
 import { Observer } from './observer.ts';
@@ -188,4 +190,24 @@ it('reports a gap that it noticed as a follower, if it becomes the leader before
   leader = 'a';
   await wait(5);
   expect(submitted).toMatchObject([{ lost: ['P'] }]);
+});
+
+it('doubts lookalikes whose restart the last owner saw, but could not commit', async () => {
+  await setUp();
+  farm.shop.do(printer('Clone'), connect('Clone'));
+  for (const id of ['P', 'Clone']) farm.shop.do(reportsOf(farm.shop, id).identify({ identity: 'same' }));
+  await wait(3);
+  farm.hasMajority = false;
+  farm.isReachable = false;
+  await wait(2);
+  farm.machine.reboot();
+  farm.isReachable = true;
+  await wait(8);
+  expect(farm.connection.identityInDoubt).toBe(false);
+  farm.kill('a');
+  farm.hasMajority = true;
+  farm.assign('b');
+  farm.boot('b', { unobservedMs: () => observer.unobservedMs('P') });
+  await wait(4);
+  expect(farm.connection.identityInDoubt).toBe(true);
 });

@@ -10,6 +10,8 @@ import type { Confirmation } from '../../shared/domain/dispatch/schema.ts';
 import type { ShopAccess } from './journal.ts';
 
 const RENEW_MS = 10_000;
+/** An owner that has seen a restart has committed it by then, or has been replaced. */
+const COMMITTED_MS = 30_000;
 /** A clock that stood still while its computer was off hides the outage until the computer has run for a whole lease. */
 const JUST_BOOTED_MS = 2 * MAX_UNOBSERVED_MS;
 
@@ -29,6 +31,10 @@ type Sight = {
   seenAt: number;
   /** The `seenAt` of the last gap that this process committed. It cannot know whether an earlier leader got to that. */
   reportedGap: number | null;
+  /** Since when it has been seen without a break. Null during a gap. */
+  seenSince: number | null;
+  /** Any restart before this time is in the log. Null until the printer has been seen. */
+  accountedAt: number | null;
   /** The confirmation's latest renewal, and when it happened. */
   renewal: Readonly<{ observedAt: number; at: number }> | null;
 };
@@ -49,7 +55,11 @@ export class Observer {
   /** How long ago a printer's confirmation was renewed or, without one, the printer was seen. Infinity if unknown. */
   unobservedMs(id: string): number {
     const uptime = this.#ports.uptime();
-    return uptime - this.#observedAt(id, uptime);
+    const ageMs = uptime - this.#observedAt(id, uptime);
+    if (!this.#ports.shop().printers.get(id)?.connection?.lookalikes.length) return ageMs;
+    // The last owner may have seen lookalikes restart, and failed before it could commit that.
+    const { accountedAt } = this.#sightOf(id, uptime);
+    return Math.max(ageMs, Math.min(uptime - (accountedAt ?? uptime), MAX_UNOBSERVED_MS));
   }
 
   /** Call several times a second, on every workstation. Calls may overlap, and never reject. */
@@ -71,7 +81,12 @@ export class Observer {
         seen.push(id);
         isDue ||= lease.witness === null || Math.max(ageMs, Math.abs(now - lease.observedAt)) >= RENEW_MS;
       }
-      if (isSeen) sight.seenAt = uptime;
+      sight.seenSince = isSeen ? (sight.seenSince ?? uptime) : null;
+      if (sight.seenSince === null) continue;
+      sight.seenAt = uptime;
+      const isInDoubt = shop().printers.get(id)?.connection?.identityInDoubt;
+      if (sight.accountedAt === null || isInDoubt || uptime - sight.seenSince >= COMMITTED_MS)
+        sight.accountedAt = uptime;
     }
     this.#inherited ??= ids;
     if (leader === null) return;
@@ -112,7 +127,13 @@ export class Observer {
   }
 
   #sightOf(id: string, uptime: number): Sight {
-    const sight = this.#sights.get(id) ?? { seenAt: uptime, reportedGap: null, renewal: null };
+    const sight = this.#sights.get(id) ?? {
+      seenAt: uptime,
+      reportedGap: null,
+      seenSince: null,
+      accountedAt: null,
+      renewal: null,
+    };
     this.#sights.set(id, sight);
     return sight;
   }

@@ -245,7 +245,9 @@ class Mapper {
     for (const found of spools) {
       const option = this.#fromSpool(need, found);
       // A spool that another tool prints from cannot be moved.
-      if (option.slot && (this.#isReserved(option.slot, need) || this.#isReloaded(option.slot))) continue;
+      if (option.slot && this.#isReserved(option.slot, need)) continue;
+      // One that has to make way can be moved, but cannot feed from where it is.
+      if (option.slot && this.#isReloaded(option.slot) && canFeed(need, option.slot)) continue;
       options.push(option);
       if (this.#cost(option) === 0 || !isAllowed(this.#printer, found.filament)) break;
     }
