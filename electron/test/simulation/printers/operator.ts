@@ -48,7 +48,7 @@ export function nextRequest(machine: Machine, shop: LiveState, floor: Floor, moo
   const asked = random.chance(0.4) ? answerScreen(machine, record, shop, floor) : null;
   if (asked !== null) return asked;
   if (hasLiveAttempt(print)) {
-    if (print.attempt.state === 'unknown') return random.chance(0.3) ? settle(machine, print) : null;
+    if (print.attempt.state === 'unknown') return random.chance(0.3) ? settle(machine, print, mood) : null;
     const stop = { type: 'job.stop', id: print.job, print: print.id } as const;
     return mood === 'busy' && random.chance(0.005) ? { command: stop } : null;
   }
@@ -126,11 +126,17 @@ function recordSpool(machine: Machine, slot: number, type: 'spool.link' | 'spool
   };
 }
 
-function settle(machine: Machine, { id: print, job: id, attempt }: AttemptedPrint): Request | null {
+function settle(
+  machine: Machine,
+  { id: print, job: id, attempt }: AttemptedPrint,
+  mood: Mood,
+): Request | null {
   const run = machine.commandedRun(attempt.fileName);
-  // While the file could not be deleted, a late start remains possible. This person waits.
+  // While the file could not be deleted, a late start remains possible. This person waits until the faults are over.
   if (run === undefined)
-    return attempt.reason?.code === 'unreachable' && machine.printer.files.has(attempt.fileName)
+    return mood !== 'careful' &&
+      attempt.reason?.code === 'unreachable' &&
+      machine.printer.files.has(attempt.fileName)
       ? null
       : { command: { type: 'job.requeue', id, print } };
   if (run.endedAt === null) return null;
