@@ -4,7 +4,7 @@ import type { DriverKind } from '../../../shared/drivers/manifests.ts';
 import { type TestPrinter, sha1 } from '../../printers/drivers/testing/test-printer.ts';
 import { PATIENT, openPrinterShop } from '../support/printer-shop.ts';
 
-const SLICER_COMMENTS = Buffer.from('; filament used [g] = 3\n; filament_type = PLA\n');
+const SLICER_COMMENTS = Buffer.from('\n; filament used [g] = 3\n; filament_type = PLA\n');
 
 /** Kills the printer's owner in mid-print. `printer` must be idle and print G-code. Call it inside a test. */
 export async function printWithFailover(kind: DriverKind, printer: TestPrinter): Promise<void> {
@@ -12,7 +12,7 @@ export async function printWithFailover(kind: DriverKind, printer: TestPrinter):
   const id = await connect(kind, printer.url, printer.secret);
   await expectStatus(id, { state: 'idle', simulated: false });
 
-  const content = Buffer.concat([SLICER_COMMENTS, printer.content]);
+  const content = Buffer.concat([printer.content, SLICER_COMMENTS]);
   const { job, expectEnding } = await printFile(id, content);
   await expect.poll(() => printer.starts(), PATIENT).toHaveLength(1);
   const [name] = (await printer.starts()) as [string];

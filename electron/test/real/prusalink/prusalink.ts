@@ -12,7 +12,7 @@ import type { managePrograms } from '../program.ts';
 import { installPython } from '../python.ts';
 
 /** The firmware takes 0.1 s for each move, until it is told to hurry. */
-const CONTENT = Buffer.from(`M73 P5 R2\nM83\n${'G1 X1 E0.001\n'.repeat(900)}M104 S0\n`);
+const CONTENT = Buffer.from(`M73 P5 R2\nM83\n${'G1 X1 E0.001\n'.repeat(900)}`);
 const PASSWORD = 'Correct-horse-1';
 
 const Status = z.object({
