@@ -128,9 +128,17 @@ describe('a printer', () => {
     expect(held()).toEqual(RUNAWAY);
   });
 
-  it('logs a fault that comes and goes once', async () => {
+  it('does not flood the log with a fault that comes and goes', async () => {
     for (let n = 0; n < 20; n++) await report(...(n % 2 ? [] : [RUNAWAY]));
-    expect(farm.calls.filter((call) => call.startsWith('printer.fault'))).toHaveLength(1);
+    expect(farm.calls.filter((call) => call.startsWith('printer.fault'))).toHaveLength(3);
+  });
+
+  it('is held again if a fault returns straight after its release', async () => {
+    await report(RUNAWAY);
+    await report();
+    farm.shop.do({ type: 'printer.release', id: 'P' });
+    await report(RUNAWAY);
+    expect(held()).toEqual(RUNAWAY);
   });
 
   it.each(['runout', 'filament', 'attention', 'other'] as const)('is not held for %s', async (kind) => {

@@ -211,3 +211,17 @@ it('doubts lookalikes whose restart the last owner saw, but could not commit', a
   await wait(4);
   expect(farm.connection.identityInDoubt).toBe(true);
 });
+
+it('doubts lookalikes after an outage of the shop, although its first leader fails', async () => {
+  await setUp();
+  farm.shop.do(printer('Clone'), connect('Clone'));
+  for (const id of ['P', 'Clone']) farm.shop.do(reportsOf(farm.shop, id).identify({ identity: 'same' }));
+  skip(90);
+  let leader = 'b';
+  boot('a', () => leader);
+  await wait(5);
+  expect(farm.connection.identityInDoubt).toBe(false);
+  leader = 'a';
+  await wait(2);
+  expect(farm.connection.identityInDoubt).toBe(true);
+});

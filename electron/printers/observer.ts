@@ -46,6 +46,8 @@ export class Observer {
   readonly #lost = new Set<string>();
   /** The printers that the shop had when this process began, until it learns of a leader. */
   #inherited: readonly string[] | null = null;
+  /** When this process first learnt of a leader. */
+  #firstLeaderAt: number | null = null;
   #isSubmitting = false;
 
   constructor(ports: ObserverPorts) {
@@ -95,9 +97,14 @@ export class Observer {
     if (uptime < JUST_BOOTED_MS || this.#inherited.every(hasNoLease))
       for (const id of this.#inherited) this.#lost.add(id);
     this.#inherited = [];
-    // A follower may have missed what the leader saw.
+    this.#firstLeaderAt ??= uptime;
+    // A follower may have missed what the leader saw. But the first leader may fail before it has doubted any lookalikes.
     if (leader !== self) {
-      this.#lost.clear();
+      const isEarly = uptime - this.#firstLeaderAt < COMMITTED_MS;
+      for (const id of this.#lost) {
+        const connection = shop().printers.get(id)?.connection;
+        if (!isEarly || !connection?.lookalikes.length || connection.identityInDoubt) this.#lost.delete(id);
+      }
       return;
     }
     const lost = [...new Set([...lapsed, ...this.#lost])];

@@ -112,6 +112,7 @@ export class PrintLoop {
   #recordedRun = 0;
   readonly #restarts = new RestartDetector();
   #recordedRestarts = 0;
+  #forgotWhileHeld = false;
   #lostTraySettings = 0;
   /** A connection to the printer has failed, here or at the previous owner. A change of owner alone is no failure. */
   #wasCutOff: boolean;
@@ -214,6 +215,7 @@ export class PrintLoop {
     if (this.#driver !== null)
       this.#restarts.observe(this.#report, this.#driver.uptime?.() ?? null, now, unobservedMs);
     const { runId, outcome } = this.#report;
+    if (printer.fault === null) this.#forgotWhileHeld = false;
     for (const fault of latchingFaults(this.#report))
       this.#noteFault({ fault, run: outcome === 'failed' ? runId : null, source: 'report' });
     const [memory, latestRun] = [this.#memoryFor({ attempt, connection }, now), this.#latestRun];
@@ -234,9 +236,9 @@ export class PrintLoop {
       isOverdue: attempt?.state === 'uploading' && unobservedMs() > MAX_UNOBSERVED_MS,
       hasRestarted: this.#restarts.count > this.#recordedRestarts,
       hasFault: journal.hasFault(printer.id),
-      // While the printer is held, a fault that comes and goes causes no log entries.
+      // A fault that returns just after a release must be new. But once for each hold is enough, in case it comes and goes.
       endedFaults:
-        printer.fault === null && this.#driver !== null ? endedFaults(connection, this.#report) : [],
+        !this.#forgotWhileHeld && this.#driver !== null ? endedFaults(connection, this.#report) : [],
       report: this.#driver === null ? { ...OFFLINE_REPORT, problem: this.#report.problem } : this.#report,
       isRecorded: latestRun?.number === this.#recordedRun,
       hasEnding: attempt !== null && journal.has(attempt.fileName),
@@ -290,7 +292,9 @@ export class PrintLoop {
     if (action.type === 'recordRestart') return this.#recordRestart();
     if (action.type === 'forgetFaults') {
       const { printer } = this.#ports;
-      return this.#commit({ type: 'printer.faultsEnded', printer, generation, keys: context.endedFaults });
+      await this.#commit({ type: 'printer.faultsEnded', printer, generation, keys: context.endedFaults });
+      this.#forgotWhileHeld = true;
+      return;
     }
     if (action.type === 'remove') return this.#remove(action.name, context);
     if (action.type === 'recordRun') return this.#recordRun(action.run, action.active, generation);

@@ -12,7 +12,8 @@ const WORKER_ENTRY = fileURLToPath(new URL('worker.ts', import.meta.url));
  * A core seed takes 30 ms and a shop seed a few seconds, so one that takes this long has hung. Both wall and
  * CPU time must exceed it: a busy machine may starve the process, and other workers add to its CPU time.
  */
-const HANG_TIMEOUT_MS = 60_000;
+/** A seed of the printer simulation runs 200 prints, which can take a minute on a busy machine. */
+const hangTimeoutMs = (level: string) => (level === 'printers' ? 300_000 : 60_000);
 const POLL_MS = 1_000;
 
 /** `seeds` is the number of seeds it took to catch the mutant. */
@@ -84,7 +85,7 @@ function waitForResult(worker: Worker, { from }: MutantRunOptions): Promise<Muta
       by,
     });
     timer = setInterval(() => {
-      if (elapsedMs() > HANG_TIMEOUT_MS) resolve(caught(currentSeed, 'hang'));
+      if (elapsedMs() > hangTimeoutMs(options.level)) resolve(caught(currentSeed, 'hang'));
     }, POLL_MS);
     worker.on('error', reject);
     // The event loop drained with a promise still pending. A posted result always arrives before `exit`.
