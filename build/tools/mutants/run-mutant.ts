@@ -74,7 +74,7 @@ function stopwatch(): () => number {
   return () => Math.min(performance.now() - at, process.cpuUsage(used).user / 1_000);
 }
 
-function waitForResult(worker: Worker, { from }: MutantRunOptions): Promise<MutantResult> {
+function waitForResult(worker: Worker, { from, level }: MutantRunOptions): Promise<MutantResult> {
   let currentSeed = from;
   let elapsedMs = stopwatch();
   let timer: NodeJS.Timeout | undefined;
@@ -85,7 +85,7 @@ function waitForResult(worker: Worker, { from }: MutantRunOptions): Promise<Muta
       by,
     });
     timer = setInterval(() => {
-      if (elapsedMs() > hangTimeoutMs(options.level)) resolve(caught(currentSeed, 'hang'));
+      if (elapsedMs() > hangTimeoutMs(level)) resolve(caught(currentSeed, 'hang'));
     }, POLL_MS);
     worker.on('error', reject);
     // The event loop drained with a promise still pending. A posted result always arrives before `exit`.
