@@ -29,6 +29,7 @@ export const PRINTER_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
     name: 'ending-applied-twice',
     rule: 'an ending is deducted once, however many workstations report it',
     caughtBy: /^double deduction/,
+    foundAt: 3,
     file: '../shared/domain/prints/attempts.ts',
     find: '    const subject = subjectOf(draft, ending);\n',
     replace: `    const subject = subjectOf(draft, ending);
