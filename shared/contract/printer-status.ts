@@ -1,5 +1,6 @@
 /** Live printer data. It travels outside the log, and the latest value wins. Null means "not reported". */
 import { z } from 'zod';
+import { MAX_TOOLS } from '../domain/files/metadata.ts';
 import { MAX_ADDRESS, PRINTER_PROBLEMS } from '../domain/printers/connection.ts';
 import { Marks } from '../domain/printers/identity.ts';
 import { Machine, PrinterFault, reportedText, TrayFacts } from '../domain/printers/machine.ts';
@@ -66,6 +67,11 @@ export const unknownTray = (slot: number, label: string): Tray => ({
 export const faultDetail = (fault: PrinterFault | undefined): string =>
   [fault?.code, fault?.text].filter(Boolean).join(': ').slice(0, MAX_STATUS_TEXT);
 
+export const MAX_SKIPPED = 200;
+
+/** `sizeBytes` is that of the printer's copy, which its host may have processed. */
+const FilePosition = z.object({ byte: z.number().nonnegative(), sizeBytes: z.number().positive() });
+
 /** What a driver reads from a printer. */
 export const PrinterReport = z.object({
   state: z.enum(REPORTED_STATES),
@@ -82,7 +88,24 @@ export const PrinterReport = z.object({
   remainingSeconds: Amount,
   layer: Amount,
   layers: Amount,
-  filamentUsedMm: Amount,
+  filamentUsedMm: Amount.meta({
+    description: "The printer's counter, as the file commands it: before `flow`, and with skipped objects.",
+  }),
+  filePosition: FilePosition.nullable().meta({
+    description: 'How far it has read the file, if that is plain G-code.',
+  }),
+  plateIndex: z
+    .int()
+    .positive()
+    .nullable()
+    .meta({ description: 'The plate of a 3MF that it prints, from 1.' }),
+  flow: z.number().positive().nullable().meta({ description: 'The extrusion factor. 1 is 100%.' }),
+  skipped: z.array(Text).max(MAX_SKIPPED).meta({
+    description: "The objects that the print leaves out, by Klipper's names or by the file's numbers.",
+  }),
+  toolSlots: z.array(z.int().positive().nullable()).max(MAX_TOOLS).meta({
+    description: "The slot that each of the print's tools feeds from. Empty unless a `mapped` printer tells.",
+  }),
   temperatures: z.array(Temperature).max(12),
   nozzles: Machine.shape.nozzles,
   storage: Storage.nullable(),
@@ -106,6 +129,11 @@ export const OFFLINE_REPORT: PrinterReport = {
   layer: null,
   layers: null,
   filamentUsedMm: null,
+  filePosition: null,
+  plateIndex: null,
+  flow: null,
+  skipped: [],
+  toolSlots: [],
   temperatures: [],
   nozzles: [],
   storage: null,

@@ -2,7 +2,7 @@
 import type { Readable } from 'node:stream';
 import type { ControlAction, ControlParams } from '../../../shared/contract/controls.ts';
 import type { PrinterFault, PrinterInfo, PrinterReport } from '../../../shared/contract/printer-status.ts';
-import type { FileMetadata } from '../../../shared/domain/files/metadata.ts';
+import type { FileMetadata, PlateFilament } from '../../../shared/domain/files/metadata.ts';
 import type { PrinterProblemCode } from '../../../shared/domain/printers/connection.ts';
 import type { StartChoices } from '../../../shared/drivers/start-options.ts';
 import type { OnTraffic } from './traffic.ts';
@@ -84,6 +84,37 @@ export type PastRun = Readonly<{
   fault?: string;
 }>;
 
+/** One run in a printer's history. Null means that the printer does not remember it. */
+export type HistoryEntry = Readonly<{
+  /** The same values as in the reports of that run. */
+  file: string;
+  runId: string | null;
+  /** Identifies the entry among all of this printer's, and never changes. */
+  key: string;
+  /** `interrupted` means that it began and its ending is not known, as after a power cut. */
+  outcome: NonNullable<PrinterReport['outcome']> | 'interrupted';
+  /** How long ago it ended, by the printer's own clock. */
+  endedAgoMs: number | null;
+  /** From its start to its end, including any pauses. */
+  durationSeconds: number | null;
+  /** As in `PrinterReport`. */
+  filamentUsedMm: number | null;
+  fault?: string;
+}>;
+
+/** What a printer's host has read from one of its files. Null means that it does not say. */
+export type StoredFileInfo = Readonly<{
+  sizeBytes: number | null;
+  estimateSeconds: number | null;
+  /** In tool order, and only those that it uses. */
+  filaments: readonly Pick<PlateFilament, 'tool' | 'material' | 'colourHex' | 'weightMg' | 'lengthMm'>[];
+  /** Fetches its largest picture, a PNG or JPEG. */
+  thumbnail: (() => Promise<Uint8Array>) | null;
+}>;
+
+/** `fileName` has the extension of the real format, which the name in a report may lack. */
+export type Download = Readonly<{ fileName: string; sizeBytes: number | null; stream: Readable }>;
+
 /** When the printer last started, by `performance.now()`, or else a count that a restart resets. */
 export type Uptime = Readonly<{ startedAt: number } | { counter: number }>;
 
@@ -140,6 +171,15 @@ export interface Driver {
    * give up the print without beginning it.
    */
   findRun?(name: string): Promise<PastRun | 'interrupted' | 'declined' | null>;
+  /** The latest runs that have ended, newest first and at most `limit`. Omit it if the printer keeps no history. */
+  listRuns?(limit: number): Promise<readonly HistoryEntry[]>;
+  /** @param name a `file` of a report or of the history. Rejects with `fileMissing` if it is gone. */
+  describeFile?(name: string): Promise<StoredFileInfo>;
+  /**
+   * Fetches a file without disturbing a print. It has no time limit while data flows. The caller must consume or destroy
+   * the stream, which fails if it is cut short. Rejects with `fileMissing`, or `busy` if it can only be read later.
+   */
+  download?(name: string, signal: AbortSignal): Promise<Download>;
 }
 
 /** Connects, checks the identity and waits for the first complete report. */

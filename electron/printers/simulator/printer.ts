@@ -75,6 +75,8 @@ export interface Run {
   readonly usage: Usage[];
   /** The sum of `usage`. */
   filamentUsedMm: number;
+  /** What the file has commanded so far: before `flow`, and with skipped objects. */
+  commandedMm: number;
   layer: number;
   /** Those of the program's objects that are no longer extruded. */
   readonly skipped: Set<string>;
@@ -124,6 +126,10 @@ export class SimulatedPrinter {
   toolMap: (number | undefined)[] = [];
   /** The slot, from 1, whose filament is in the nozzle. */
   feeding: number | null = null;
+  /** The extrusion factor, as `M221` or the panel sets it. It lasts until the firmware restarts. */
+  flow = 1;
+  /** Whether a tool whose spool runs out goes on from another slot with the same material and colour. */
+  usesBackups = false;
   /** What occupies the printer outside a print, and until when on its clock. */
   task: Readonly<{ kind: BusyWith['kind']; until: number }> | null = null;
   /** False if the printer is switched off, although a separate host may still answer. */
@@ -246,6 +252,21 @@ export class SimulatedPrinter {
     return true;
   }
 
+  setFlow(flow: number): void {
+    this.flow = flow;
+    this.#emit('changed');
+  }
+
+  /** Goes back to the beginning of a paused print, as OctoPrint's Restart does. */
+  restartPrint(): boolean {
+    const run = this.active;
+    if (run?.state !== 'paused' || this.#emptyTool !== null) return false;
+    this.#step = 0;
+    Object.assign(run, { state: 'printing', elapsedMs: 0, progress: 0, layer: 0 });
+    this.#emit('resumed');
+    return true;
+  }
+
   /** Completes the print at once, without stopping for filament that is missing. */
   finish(): boolean {
     const run = this.active;
@@ -344,6 +365,7 @@ export class SimulatedPrinter {
     this.fault = null;
     this.halted = false;
     this.task = null;
+    this.flow = 1;
   }
 
   advance(ms: number): void {
@@ -386,6 +408,7 @@ export class SimulatedPrinter {
       progress: 0,
       usage: [],
       filamentUsedMm: 0,
+      commandedMm: 0,
       layer: 0,
       skipped: new Set(),
     };
@@ -405,9 +428,14 @@ export class SimulatedPrinter {
     for (let step = steps[this.#step]; step && run.progress < goal; step = steps[this.#step]) {
       const stretch = Math.min(step.end, goal) - run.progress;
       const isSkipped = step.object !== null && run.skipped.has(step.object);
-      const wantedMm = isSkipped ? 0 : (step.mm * stretch) / (step.end - (steps[this.#step - 1]?.end ?? 0));
-      const share = wantedMm > 0 ? this.#extrude(run, step.tool, wantedMm) / wantedMm : 1;
+      const commandedMm = (step.mm * stretch) / (step.end - (steps[this.#step - 1]?.end ?? 0));
+      const wantedMm = isSkipped ? 0 : commandedMm * this.flow;
+      let fedMm = wantedMm > 0 ? this.#extrude(run, step.tool, wantedMm) : 0;
+      while (fedMm < wantedMm && rounded(wantedMm - fedMm) > 0 && this.#switchToBackup(step.tool))
+        fedMm += this.#extrude(run, step.tool, wantedMm - fedMm);
+      const share = rounded(wantedMm - fedMm) > 0 ? fedMm / wantedMm : 1;
       if (share < 1 && detectsRunout) emptyTool = step.tool;
+      run.commandedMm += commandedMm * (emptyTool === null ? 1 : share);
       run.progress = emptyTool === null ? Math.min(step.end, goal) : run.progress + stretch * share;
       run.layer = step.layer ?? Math.ceil(run.progress * layers);
       if (emptyTool !== null) break;
@@ -435,6 +463,16 @@ export class SimulatedPrinter {
     if (mm < wantedMm) this.#put(slot, null);
     if (mm > 0) addUsage(run.usage, { tool, slot: isModelled ? slot : null, spool, nozzleUm, mm });
     return mm;
+  }
+
+  #switchToBackup(tool: number): boolean {
+    const empty = this.usesBackups ? this.lastSpool(this.#slotOf(tool)) : null;
+    const index = this.slots.findIndex(
+      (spool) => spool?.material === empty?.material && spool?.colourHex === empty?.colourHex,
+    );
+    if (empty === null || index < 0) return false;
+    this.toolMap[tool] = index + 1;
+    return true;
   }
 
   /** Firmware ignores a change to a tool that it lacks, and goes on with the filament that it has. */

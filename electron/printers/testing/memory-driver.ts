@@ -11,7 +11,10 @@ import type { Run, SimulatedPrinter } from '../simulator/printer.ts';
 export const IMITATED_KINDS = ['moonraker', 'octoprint', 'prusalink', 'bambu'] as const;
 
 export type Operation =
-  | Exclude<keyof Driver, 'info' | 'camera' | 'controls' | 'lastShutdown' | 'uptime'>
+  | Exclude<
+      keyof Driver,
+      'info' | 'camera' | 'controls' | 'lastShutdown' | 'uptime' | 'describeFile' | 'download'
+    >
   | keyof Driver['controls'];
 
 /** Carries a request to the printer, where `perform` runs, and its answer back. Faults are injected here. */
