@@ -67,6 +67,18 @@ describe.each(['moonraker', 'bambu'] as const)('on %s, a fault', (kind) => {
     expect(held()).toEqual(RUNAWAY);
   });
 
+  it('that returns after its release latches, although the owner had no time to forget it', async () => {
+    await report(RUNAWAY);
+    await release();
+    farm.hasMajority = false;
+    await report();
+    await report(RUNAWAY);
+    await report();
+    farm.hasMajority = true;
+    await farm.wait(2);
+    expect(held()).toEqual(RUNAWAY);
+  });
+
   it('that is released while it stands lets nothing start, and latches again only if it returns', async () => {
     await report(RUNAWAY);
     await release();

@@ -2,7 +2,8 @@
 import { z } from 'zod';
 import type { InternalCommand } from '../../shared/domain/commands.ts';
 import type { LiveState } from '../../shared/domain/model.ts';
-import { FaultSighting } from '../../shared/domain/printers/faults.ts';
+import { isConnected } from '../../shared/domain/printers/connected.ts';
+import { FaultSighting, isNews } from '../../shared/domain/printers/faults.ts';
 import { hasLiveAttempt } from '../../shared/domain/prints/schema.ts';
 import type { CommandResult } from '../../shared/domain/results.ts';
 
@@ -93,8 +94,8 @@ export class Journal {
 
   async #commit(entry: JournalEntry, access: ShopAccess): Promise<void> {
     await access.barrier();
-    const command =
-      'fileName' in entry ? endCommand(entry, access.shop()) : { type: 'printer.fault' as const, ...entry };
+    const shop = access.shop();
+    const command = 'fileName' in entry ? endCommand(entry, shop) : faultCommand(entry, shop);
     if (command !== null && !(await access.submit(command)).ok) return;
     this.#entries.delete(keyOf(entry));
     this.#save();
@@ -108,6 +109,12 @@ export class Journal {
       return this.#write([...this.#entries.values()]);
     });
   }
+}
+
+/** Returns null if it would change nothing, so that a fault that comes and goes does not flood the log. */
+function faultCommand(sighting: FaultSighting, { printers }: LiveState): InternalCommand | null {
+  const printer = printers.get(sighting.printer);
+  return isConnected(printer) && isNews(printer, sighting) ? { type: 'printer.fault', ...sighting } : null;
 }
 
 /** Returns null if the attempt is over. */

@@ -202,7 +202,7 @@ it('doubts lookalikes whose restart the last owner saw, but could not commit', a
   await wait(2);
   farm.machine.reboot();
   farm.isReachable = true;
-  await wait(8);
+  await wait(45);
   expect(farm.connection.identityInDoubt).toBe(false);
   farm.kill('a');
   farm.hasMajority = true;
@@ -210,6 +210,12 @@ it('doubts lookalikes whose restart the last owner saw, but could not commit', a
   farm.boot('b', { unobservedMs: () => observer.unobservedMs('P') });
   await wait(4);
   expect(farm.connection.identityInDoubt).toBe(true);
+
+  farm.shop.do({ type: 'printer.recognise', id: 'P', all: true });
+  farm.assign('a');
+  farm.boot('a');
+  await wait(4);
+  expect(farm.connection.identityInDoubt).toBe(false);
 });
 
 it('doubts lookalikes after an outage of the shop, although its first leader fails', async () => {

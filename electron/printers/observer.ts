@@ -1,5 +1,5 @@
 /**
- * Times how long each printer has gone unobserved. On the leader, it renews the confirmations of those in sight and
+ * Times how long each printer has gone unobserved. On the leader, it renews the confirmations of those that are seen and
  * reports the gaps. `apply` judges a gap by the clock, which may be wrong or be set, so this also measures it by the
  * computer's uptime.
  */
@@ -10,7 +10,7 @@ import type { Confirmation } from '../../shared/domain/dispatch/schema.ts';
 import type { ShopAccess } from './journal.ts';
 
 const RENEW_MS = 10_000;
-/** An owner that has seen a restart has committed it by then, or has been replaced. */
+/** A leader has committed the gaps that it knows of by then, or has been replaced. */
 const COMMITTED_MS = 30_000;
 /** A clock that stood still while its computer was off hides the outage until the computer has run for a whole lease. */
 const JUST_BOOTED_MS = 2 * MAX_UNOBSERVED_MS;
@@ -27,21 +27,17 @@ export type ObserverPorts = Pick<ShopAccess, 'shop' | 'submit'> &
   }>;
 
 /** Times are uptimes. */
-type Sight = {
+type Contact = {
   seenAt: number;
   /** The `seenAt` of the last gap that this process committed. It cannot know whether an earlier leader got to that. */
   reportedGap: number | null;
-  /** Since when it has been seen without a break. Null during a gap. */
-  seenSince: number | null;
-  /** Any restart before this time is in the log. Null until the printer has been seen. */
-  accountedAt: number | null;
   /** The confirmation's latest renewal, and when it happened. */
   renewal: Readonly<{ observedAt: number; at: number }> | null;
 };
 
 export class Observer {
   readonly #ports: ObserverPorts;
-  readonly #sights = new Map<string, Sight>();
+  readonly #contacts = new Map<string, Contact>();
   /** The gaps that this leader has yet to commit. */
   readonly #lost = new Set<string>();
   /** The printers that the shop had when this process began, until it learns of a leader. */
@@ -57,11 +53,7 @@ export class Observer {
   /** How long ago a printer's confirmation was renewed or, without one, the printer was seen. Infinity if unknown. */
   unobservedMs(id: string): number {
     const uptime = this.#ports.uptime();
-    const ageMs = uptime - this.#observedAt(id, uptime);
-    if (!this.#ports.shop().printers.get(id)?.connection?.lookalikes.length) return ageMs;
-    // The last owner may have seen lookalikes restart, and failed before it could commit that.
-    const { accountedAt } = this.#sightOf(id, uptime);
-    return Math.max(ageMs, Math.min(uptime - (accountedAt ?? uptime), MAX_UNOBSERVED_MS));
+    return uptime - this.#observedAt(id, uptime);
   }
 
   /** Call several times a second, on every workstation. Calls may overlap, and never reject. */
@@ -74,21 +66,16 @@ export class Observer {
     let isDue = false;
     for (const id of ids) {
       const ageMs = uptime - this.#observedAt(id, uptime);
-      const [lease, sight] = [this.#leaseOf(id), this.#sightOf(id, uptime)];
+      const [lease, contact] = [this.#leaseOf(id), this.#contactOf(id, uptime)];
       const isSeen = isObserved(statuses.get(id));
       if (lease === null) {
-        if (ageMs > MAX_UNOBSERVED_MS && sight.reportedGap !== sight.seenAt) this.#lost.add(id);
+        if (ageMs > MAX_UNOBSERVED_MS && contact.reportedGap !== contact.seenAt) this.#lost.add(id);
       } else if (ageMs > MAX_UNOBSERVED_MS || hasLapsed(lease, now)) lapsed.push(id);
       else if (isSeen) {
         seen.push(id);
-        isDue ||= lease.witness === null || Math.max(ageMs, Math.abs(now - lease.observedAt)) >= RENEW_MS;
+        isDue ||= lease.observedBy === null || Math.max(ageMs, Math.abs(now - lease.observedAt)) >= RENEW_MS;
       }
-      sight.seenSince = isSeen ? (sight.seenSince ?? uptime) : null;
-      if (sight.seenSince === null) continue;
-      sight.seenAt = uptime;
-      const isInDoubt = shop().printers.get(id)?.connection?.identityInDoubt;
-      if (sight.accountedAt === null || isInDoubt || uptime - sight.seenSince >= COMMITTED_MS)
-        sight.accountedAt = uptime;
+      if (isSeen) contact.seenAt = uptime;
     }
     this.#inherited ??= ids;
     if (leader === null) return;
@@ -110,12 +97,13 @@ export class Observer {
     const lost = [...new Set([...lapsed, ...this.#lost])];
     if (this.#isSubmitting || (!isDue && lost.length === 0)) return;
     this.#isSubmitting = true;
-    const gaps = lost.map((id) => [this.#sightOf(id, uptime), this.#sightOf(id, uptime).seenAt] as const);
+    const gaps = lost.map((id) => [this.#contactOf(id, uptime), this.#contactOf(id, uptime).seenAt] as const);
     try {
-      const witness = { workstation: self, uptimeMs: Math.floor(uptime) };
-      await submit({ type: 'printer.observe', seen, lost, at: now, witness });
+      const observedBy = { workstation: self, uptimeMs: Math.floor(uptime) };
+      await submit({ type: 'printer.observe', seen, lost, at: now, observedBy });
       for (const id of lost) this.#lost.delete(id);
-      for (const [sight, seenAt] of gaps) if (uptime - seenAt > MAX_UNOBSERVED_MS) sight.reportedGap = seenAt;
+      for (const [contact, seenAt] of gaps)
+        if (uptime - seenAt > MAX_UNOBSERVED_MS) contact.reportedGap = seenAt;
     } catch {
       // There is no majority. The next tick tries again.
     } finally {
@@ -133,32 +121,30 @@ export class Observer {
     return usedBy === null || prints.get(usedBy)?.attempt?.state === 'uploading' ? confirmation : null;
   }
 
-  #sightOf(id: string, uptime: number): Sight {
-    const sight = this.#sights.get(id) ?? {
+  #contactOf(id: string, uptime: number): Contact {
+    const contact = this.#contacts.get(id) ?? {
       seenAt: uptime,
       reportedGap: null,
-      seenSince: null,
-      accountedAt: null,
       renewal: null,
     };
-    this.#sights.set(id, sight);
-    return sight;
+    this.#contacts.set(id, contact);
+    return contact;
   }
 
   #observedAt(id: string, uptime: number): number {
-    const isFirst = !this.#sights.has(id);
-    const [lease, sight] = [this.#leaseOf(id), this.#sightOf(id, uptime)];
-    if (lease === null) return sight.seenAt;
-    const { observedAt, witness } = lease;
+    const isFirst = !this.#contacts.has(id);
+    const [lease, contact] = [this.#leaseOf(id), this.#contactOf(id, uptime)];
+    if (lease === null) return contact.seenAt;
+    const { observedAt, observedBy } = lease;
     // A lower uptime means that the computer has restarted, after any time at all.
-    if (witness?.workstation === this.#ports.self)
-      return witness.uptimeMs <= uptime ? witness.uptimeMs : -Infinity;
-    if (sight.renewal?.observedAt !== observedAt) {
+    if (observedBy?.workstation === this.#ports.self)
+      return observedBy.uptimeMs <= uptime ? observedBy.uptimeMs : -Infinity;
+    if (contact.renewal?.observedAt !== observedAt) {
       // Only the clock can date a renewal from before this process.
       const byClock = Math.min(this.#ports.now() - observedAt, MAX_UNOBSERVED_MS - RENEW_MS);
       const ageMs = !isFirst ? 0 : uptime < JUST_BOOTED_MS ? Infinity : byClock;
-      sight.renewal = { observedAt, at: uptime - Math.max(0, ageMs) };
+      contact.renewal = { observedAt, at: uptime - Math.max(0, ageMs) };
     }
-    return sight.renewal.at;
+    return contact.renewal.at;
   }
 }

@@ -11,14 +11,14 @@ import type { Printer } from '../../shared/domain/model.ts';
 import type { Blocker } from '../../shared/domain/preflight/blockers.ts';
 import { ShopFacts } from '../../shared/domain/preflight/facts.ts';
 import { newBlockers } from '../../shared/domain/preflight/preflight.ts';
+import { isConnected } from '../../shared/domain/printers/connected.ts';
 import type { AttemptReason, PrinterProblemCode } from '../../shared/domain/printers/connection.ts';
-import { endedFaults, type FaultSighting, isKnownFault } from '../../shared/domain/printers/faults.ts';
-import { latchingFaults } from '../../shared/domain/printers/machine.ts';
 import { type AttemptedPrint, hasLiveAttempt } from '../../shared/domain/prints/schema.ts';
 import { type Settings, settingsOf } from '../../shared/domain/settings/schema.ts';
 import { isSameValue } from '../../shared/domain/state/canonical.ts';
 import { LibraryError, type PrintableFiles } from '../api/library-interface.ts';
 import { type Driver, DriverError } from './drivers/driver.ts';
+import { FaultTracker } from './fault-tracker.ts';
 import type { Journal, ShopAccess } from './journal.ts';
 import {
   type Action,
@@ -33,7 +33,7 @@ import {
   usesFile,
   whyNotSend,
 } from './reconciler.ts';
-import { RestartDetector } from './restarts.ts';
+import { hasRestartedSinceRecognised, mayHideRestart, RestartDetector } from './restarts.ts';
 import { settledMachine, type TrackedMachine, trackMachine } from './settled-machine.ts';
 import { matchesKey, type Run, runKey, trackRun } from './runs.ts';
 import { type DueTray, dueTray } from './tray-settings.ts';
@@ -56,6 +56,8 @@ export type LoopPorts = ShopAccess &
     isSuperseded?: () => boolean;
     /** Monotonic ms. */
     now: () => number;
+    /** Epoch ms, by the clock that dates commands. */
+    shopTime: () => number;
     /** From 0 to 1, then null when the upload is over. */
     onUpload: (fraction: number | null) => void;
     /** Receives unexpected errors. The loop carries on. */
@@ -112,7 +114,7 @@ export class PrintLoop {
   #recordedRun = 0;
   readonly #restarts = new RestartDetector();
   #recordedRestarts = 0;
-  #forgotWhileHeld = false;
+  readonly #faults: FaultTracker;
   #lostTraySettings = 0;
   /** A connection to the printer has failed, here or at the previous owner. A change of owner alone is no failure. */
   #wasCutOff: boolean;
@@ -127,6 +129,7 @@ export class PrintLoop {
   constructor(ports: LoopPorts) {
     this.#ports = ports;
     this.#memory = newAttemptMemory(ports.now());
+    this.#faults = new FaultTracker(ports.journal);
     // If the print ends during a failover, the printer may no longer tell its name or how far it got.
     const [{ printers, prints }, last] = [ports.shop(), ports.lastReport];
     this.#wasCutOff = last?.state === 'offline' && last.problem !== null;
@@ -150,11 +153,12 @@ export class PrintLoop {
   connected(driver: Driver): void {
     this.#driver = driver;
     this.#failedRemoval = null;
-    if (this.#wasCutOff) this.#suspectSwap(driver);
-    const { lastShutdown } = driver;
-    const isFirstContact = this.#ports.shop().printers.get(this.#ports.printer)?.connection?.lastRun === null;
-    const source = isFirstContact ? 'baseline' : 'history';
-    if (lastShutdown) this.#noteFault({ fault: lastShutdown.fault, run: lastShutdown.runId, source });
+    const printer = this.#ports.shop().printers.get(this.#ports.printer);
+    if (isConnected(printer)) {
+      if (this.#wasCutOff && mayHideRestart(printer.connection, driver.uptime?.() ?? null))
+        this.#restarts.count += 1;
+      this.#faults.connected(printer, driver);
+    }
     this.wake();
   }
 
@@ -163,14 +167,6 @@ export class PrintLoop {
     this.#restarts.disconnected();
     this.report({ ...OFFLINE_REPORT, problem });
     this.#wasCutOff = true;
-  }
-
-  /** Without an uptime, a break cannot be told from a restart, in which lookalikes may have swapped addresses. */
-  #suspectSwap(driver: Driver): void {
-    const { shop, printer } = this.#ports;
-    const uptime = driver.uptime?.() ?? null;
-    const isKnown = uptime !== null && ('counter' in uptime || Number.isFinite(uptime.startedAt));
-    if (!isKnown && shop().printers.get(printer)?.connection?.lookalikes.length) this.#restarts.count += 1;
   }
 
   /** Call it when the printer's or its print's record changes, and about once a second. */
@@ -201,7 +197,7 @@ export class PrintLoop {
     const { self, journal, manifest } = this.#ports;
     const [shop, now] = [this.#ports.shop(), this.#ports.now()];
     const printer = shop.printers.get(this.#ports.printer);
-    if (!printer?.connection) return null;
+    if (!isConnected(printer)) return null;
     const { connection } = printer;
     const running = shop.prints.get(printer.print ?? '');
     const print = hasLiveAttempt(running) ? running : null;
@@ -212,12 +208,9 @@ export class PrintLoop {
     const isSuperseded = this.#ports.isSuperseded?.() ?? false;
     if (!printerControl || isSuperseded || revocation !== null) this.#upload?.abort();
     const unobservedMs = () => this.#ports.unobservedMs?.() ?? 0;
-    if (this.#driver !== null)
-      this.#restarts.observe(this.#report, this.#driver.uptime?.() ?? null, now, unobservedMs);
-    const { runId, outcome } = this.#report;
-    if (printer.fault === null) this.#forgotWhileHeld = false;
-    for (const fault of latchingFaults(this.#report))
-      this.#noteFault({ fault, run: outcome === 'failed' ? runId : null, source: 'report' });
+    const uptime = this.#driver?.uptime?.() ?? null;
+    if (this.#driver !== null) this.#restarts.observe(this.#report, uptime, now, unobservedMs);
+    this.#faults.observe(printer, this.#report);
     const [memory, latestRun] = [this.#memoryFor({ attempt, connection }, now), this.#latestRun];
 
     Object.assign(memory, matchRun({ manifest, attempt, latestRun, memory }));
@@ -234,11 +227,11 @@ export class PrintLoop {
     return {
       ...{ now, manifest, connection, print, attempt, printerControl, revocation, latestRun, memory },
       isOverdue: attempt?.state === 'uploading' && unobservedMs() > MAX_UNOBSERVED_MS,
-      hasRestarted: this.#restarts.count > this.#recordedRestarts,
+      hasRestarted:
+        this.#restarts.count > this.#recordedRestarts ||
+        hasRestartedSinceRecognised(connection, uptime, now, this.#ports.shopTime()),
       hasFault: journal.hasFault(printer.id),
-      // A fault that returns just after a release must be new. But once for each hold is enough, in case it comes and goes.
-      endedFaults:
-        !this.#forgotWhileHeld && this.#driver !== null ? endedFaults(connection, this.#report) : [],
+      endedFaults: this.#driver === null ? [] : this.#faults.ended(printer, this.#report),
       report: this.#driver === null ? { ...OFFLINE_REPORT, problem: this.#report.problem } : this.#report,
       isRecorded: latestRun?.number === this.#recordedRun,
       hasEnding: attempt !== null && journal.has(attempt.fileName),
@@ -247,12 +240,6 @@ export class PrintLoop {
       machine: settledMachine(this.#machine, connection.machine, now),
       tray: this.#driver?.setTray ? dueTray(shop, printer, this.#report) : null,
     };
-  }
-
-  #noteFault(seen: Omit<FaultSighting, 'printer'>): void {
-    const { printer, shop, journal } = this.#ports;
-    const [connection, sighting] = [shop().printers.get(printer)?.connection, { printer, ...seen }];
-    if (connection && !isKnownFault(connection, sighting)) journal.addFault(sighting);
   }
 
   /** Replaces the memory when it no longer applies, so that an action still in flight cannot affect its successor. */
@@ -293,7 +280,7 @@ export class PrintLoop {
     if (action.type === 'forgetFaults') {
       const { printer } = this.#ports;
       await this.#commit({ type: 'printer.faultsEnded', printer, generation, keys: context.endedFaults });
-      this.#forgotWhileHeld = true;
+      this.#faults.forgot();
       return;
     }
     if (action.type === 'remove') return this.#remove(action.name, context);

@@ -1,12 +1,32 @@
 /** Tells a printer's restarts from mere reconnects. Times are monotonic ms. */
 import type { PrinterReport } from '../../shared/contract/printer-status.ts';
 import { MAX_UNOBSERVED_MS } from '../../shared/domain/dispatch/rules.ts';
+import type { Connection } from '../../shared/domain/printers/connection.ts';
 import type { Uptime } from './drivers/driver.ts';
 
 /** Uptimes come in whole seconds, and over the network. */
 const TOLERANCE_MS = 2_000;
 /** A start that is this much older than the last contact is no restart, however far the two clocks have drifted. */
 const DRIFT_MS = 60_000;
+
+/** Without an uptime, a break cannot be told from a restart, in which lookalikes may have swapped addresses. */
+export const mayHideRestart = ({ lookalikes }: Connection, uptime: Uptime | null): boolean =>
+  lookalikes.length > 0 && (uptime === null || ('startedAt' in uptime && !Number.isFinite(uptime.startedAt)));
+
+/**
+ * Whether a printer that has lookalikes started after a person last recognised it. This rests on the log alone, so it
+ * holds even if the workstation that saw the restart failed before it could commit that.
+ * @param shopTime epoch ms at `now`
+ */
+export function hasRestartedSinceRecognised(
+  { lookalikes, identityInDoubt, recognisedAt }: Connection,
+  uptime: Uptime | null,
+  now: number,
+  shopTime: number,
+): boolean {
+  if (lookalikes.length === 0 || identityInDoubt || uptime === null || 'counter' in uptime) return false;
+  return now - uptime.startedAt + TOLERANCE_MS < shopTime - recognisedAt;
+}
 
 export class RestartDetector {
   /** The restarts so far. */

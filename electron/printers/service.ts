@@ -54,7 +54,7 @@ const PROOF_MS = 7_000;
 
 export type ServicePorts = Omit<
   ConnectionPorts,
-  'submit' | 'lastReport' | 'mustWaitForHost' | 'unobservedMs'
+  'submit' | 'lastReport' | 'mustWaitForHost' | 'unobservedMs' | 'shopTime'
 > &
   Readonly<{
     submit: (
@@ -421,6 +421,7 @@ export class PrinterService implements Printers {
       ...this.#ports,
       lastReport: this.#store.statuses.get(id),
       unobservedMs: () => this.#observer.unobservedMs(id),
+      shopTime: () => this.#ports.clock.now(),
       mustWaitForHost: () => {
         const mustWait = mustWaitForHost(this.#ports.shop(), this.#store.statuses, id);
         if (mustWait) this.#waitingForHost.add(id);

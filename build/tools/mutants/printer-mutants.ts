@@ -29,7 +29,7 @@ export const PRINTER_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
     name: 'ending-applied-twice',
     rule: 'an ending is deducted once, however many workstations report it',
     caughtBy: /^double deduction/,
-    foundAt: 3,
+    foundAt: 1,
     file: '../shared/domain/prints/attempts.ts',
     find: '    const subject = subjectOf(draft, ending);\n',
     replace: `    const subject = subjectOf(draft, ending);
@@ -82,7 +82,7 @@ export const PRINTER_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
     caughtBy: /^wrong machine/,
     foundAt: 2,
     file: '../shared/domain/printers/lookalikes.ts',
-    find: 'setDoubt(draft, withLookalikes(draft, printer), true);',
+    find: 'setDoubt(draft, withLookalikes(draft, printer), null);',
     replace: 'return;',
   },
   {

@@ -62,7 +62,7 @@ const CASES: Cases = {
   ],
   'printer.traySet': ['nobody', { spool: id, printer: id, slot: 1 }],
   'printer.run': ['nobody', { ...aboutPrinter, run: '', file: null, active: false }],
-  'printer.observe': ['nobody', { seen: [], lost: [], at: 0, witness: { workstation: id, uptimeMs: 0 } }],
+  'printer.observe': ['nobody', { seen: [], lost: [], at: 0, observedBy: { workstation: id, uptimeMs: 0 } }],
   'printer.logControl': ['nobody', { printer: id, action: 'pause', name: '', at: 0, operator: '' }],
   'clock.confirm': ['admin', {}],
   'printer.restarted': ['nobody', { printer: id }],

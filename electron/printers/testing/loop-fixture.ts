@@ -138,6 +138,7 @@ export class LoopFixture {
       library: MEMORY_LIBRARY,
       journal,
       now,
+      shopTime: () => this.shop.now,
       onUpload: () => undefined,
       onError,
       ...ports,

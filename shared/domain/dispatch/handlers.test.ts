@@ -17,7 +17,7 @@ const observe = (at = Number.MAX_SAFE_INTEGER) =>
     seen: ['P1'],
     lost: [],
     at,
-    witness: { workstation: 'a', uptimeMs: 0 },
+    observedBy: { workstation: 'a', uptimeMs: 0 },
   }) as const;
 
 beforeEach(() => {

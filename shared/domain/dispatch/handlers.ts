@@ -8,14 +8,14 @@ import {
   editConfirmation,
   editConnection,
   isConnected,
-  loseSight,
+  recordGap,
   settingsIn,
   STALE_REPORT,
 } from '../printers/connected.ts';
 import { startJob } from '../prints/start.ts';
 import { Id } from '../text.ts';
 import { hasLapsed, jobBlock, printerBlock } from './rules.ts';
-import { Decision, Witness } from './schema.ts';
+import { Decision, ObservedBy } from './schema.ts';
 
 /** Starts a job for the planner: `job.start`, under stricter conditions. `after` is the `lastPrint` that it saw. */
 export const dispatchJob = command(
@@ -47,15 +47,15 @@ const Ids = z.array(Id).readonly();
 /** Renews the confirmations of the printers that were `seen` at `at`. Those in `lost` went unobserved for too long. */
 export const observePrinters = command(
   { permission: null },
-  z.object({ seen: Ids, lost: Ids, at: z.number(), witness: Witness }),
-  (draft, { seen, lost, at, witness }, meta) => {
-    for (const id of lost) loseSight(draft, id, 'unobserved');
+  z.object({ seen: Ids, lost: Ids, at: z.number(), observedBy: ObservedBy }),
+  (draft, { seen, lost, at, observedBy }, meta) => {
+    for (const id of lost) recordGap(draft, id, 'unobserved');
     for (const id of seen) {
       const confirmation = draft.get('printers', id)?.connection?.confirmation;
       if (confirmation?.voided !== null) continue;
-      if (hasLapsed(confirmation, meta.at)) loseSight(draft, id, 'unobserved');
+      if (hasLapsed(confirmation, meta.at)) recordGap(draft, id, 'unobserved');
       // The command may have been delayed, so its own time counts.
-      else editConfirmation(draft, id, { observedAt: Math.min(at, meta.at), witness });
+      else editConfirmation(draft, id, { observedAt: Math.min(at, meta.at), observedBy });
     }
     return accept('');
   },
@@ -66,7 +66,7 @@ export const recordRestart = command(
   { permission: null },
   z.object({ printer: Id }),
   (draft, { printer }) => {
-    loseSight(draft, printer, 'restarted');
+    recordGap(draft, printer, 'restarted');
     return accept(printer);
   },
 );

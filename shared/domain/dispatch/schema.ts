@@ -33,12 +33,12 @@ export const Decision = z.enum([
 export type Decision = z.output<typeof Decision>;
 
 /** A workstation and its computer's uptime, which unlike its clock is never set. */
-export const Witness = z.strictObject({ workstation: z.string().max(64), uptimeMs: z.number() });
+export const ObservedBy = z.strictObject({ workstation: z.string().max(64), uptimeMs: z.number() });
 
 /** A person's word that the plate is clear, given with `printer.clear` or `job.start`. It is a lease on one start. */
 export const Confirmation = z.strictObject({
   observedAt: z.number().meta({ description: 'When the printer was last seen, in epoch milliseconds.' }),
-  witness: Witness.nullable().meta({ description: 'Who saw it then. Null until the first renewal.' }),
+  observedBy: ObservedBy.nullable().meta({ description: 'Who saw it then. Null until the first renewal.' }),
   usedBy: z.string().nullable().meta({ description: 'The print that it has permitted.' }),
   voided: z.enum(['unobserved', 'restarted', 'controlOff']).nullable(),
 });
@@ -46,7 +46,7 @@ export type Confirmation = Readonly<z.output<typeof Confirmation>>;
 
 export const newConfirmation = (at: number, usedBy: string | null): Confirmation => ({
   observedAt: at,
-  witness: null,
+  observedBy: null,
   usedBy,
   voided: null,
 });

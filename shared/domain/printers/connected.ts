@@ -58,7 +58,7 @@ export function editConfirmation(draft: Draft, id: Id, fields: Partial<Confirmat
  * Called whenever a printer has restarted or gone unobserved for 60 s, possibly more than once for the same gap. Either
  * can hide a print from its panel, so it voids the confirmation, whether or not a start rests on it.
  */
-export function loseSight(draft: Draft, id: Id, reason: 'restarted' | 'unobserved'): void {
+export function recordGap(draft: Draft, id: Id, reason: 'restarted' | 'unobserved'): void {
   doubtIdentity(draft, id);
   if (draft.get('printers', id)?.connection?.confirmation?.voided === null)
     editConfirmation(draft, id, { voided: reason });

@@ -61,6 +61,7 @@ const NEW_CONNECTION = {
   ...UNSEEN,
   cameraUrl: null,
   lookalikes: [],
+  recognisedAt: 0,
   secretName: null,
   owner: null,
   generation: 0,
@@ -103,7 +104,7 @@ export const connectPrinter = command(
     if (refusal !== null) return refusal;
     const saved = withStartOptions({ ...connection, secretName }, printer.connection, settings);
     draft.put('printers', { ...printer, connection: saved });
-    updateLookalikes(draft);
+    updateLookalikes(draft, meta.at);
     if (isNewMachine) occupyPlate(draft, id, null);
     const action =
       saved.revision === printer.connection?.revision ? 'printer.startOptions' : 'printer.connect';
@@ -185,7 +186,7 @@ export function removeConnection(draft: Draft, printer: Printer, meta: Meta): vo
   if (print !== undefined) abandonAttempt(draft, print, meta);
   deleteKey(draft, printer);
   edit(draft, 'printers', printer.id, { connection: null });
-  updateLookalikes(draft);
+  updateLookalikes(draft, meta.at);
 }
 
 export const disconnectPrinter = command(
@@ -250,7 +251,7 @@ const Description = AtGeneration.extend({
  * Pins what is not pinned yet, and adopts the traits of the owner's driver, which an update may have changed. It adds
  * any slots that the record lacks. On first contact, it also fills in the printer's details.
  */
-export const identifyPrinter = command({ permission: null }, Description, (draft, body) => {
+export const identifyPrinter = command({ permission: null }, Description, (draft, body, meta) => {
   const printer = printerAt(draft, body.printer, body.generation);
   if (printer === undefined) return STALE_REPORT;
   const { identity, fingerprint, identified } = printer.connection;
@@ -270,7 +271,7 @@ export const identifyPrinter = command({ permission: null }, Description, (draft
       slots,
       ...(!identified && missingDetails(printer, body)),
     });
-  if (result.ok) updateLookalikes(draft);
+  if (result.ok) updateLookalikes(draft, meta.at);
   return result;
 });
 

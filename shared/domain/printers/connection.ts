@@ -134,6 +134,9 @@ export const Connection = z.strictObject({
   identityInDoubt: z.boolean().meta({
     description: 'It may have swapped addresses with a lookalike. Nothing starts until `printer.recognise`.',
   }),
+  recognisedAt: z.number().meta({
+    description: 'When it gained lookalikes or was last told from them, in epoch milliseconds. 0 if never.',
+  }),
   identified: z.boolean().meta({ description: 'The printer has described itself at this address.' }),
   machine: Machine.meta({ description: 'What the printer last reported about its nozzles and slots.' }),
   knownFaults: z.array(z.string()).readonly().meta({

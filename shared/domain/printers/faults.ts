@@ -3,14 +3,14 @@ import { z } from 'zod';
 import { accept, ById, command, edit, notFound } from '../handler.ts';
 import { Count } from '../quantities.ts';
 import { Id } from '../text.ts';
-import { editConnection, isConnected, printerAt, STALE_REPORT } from './connected.ts';
+import { type ConnectedPrinter, editConnection, isConnected, printerAt, STALE_REPORT } from './connected.ts';
 import type { Connection } from './connection.ts';
 import { latchingFaults, type MachineStatus, PrinterFault, reportedText } from './machine.ts';
 
 const MAX_KNOWN_FAULTS = 32;
 
 /** A fault is known under two keys, because a printer may name it as a run's reason long after it is over. */
-const faultKey = ({ code, text, past }: Omit<PrinterFault, 'kind'>) =>
+export const faultKey = ({ code, text, past }: Omit<PrinterFault, 'kind'>) =>
   `${past ? 'past' : 'standing'} ${code || text}`;
 const bothKeys = ({ code, text }: PrinterFault) => [
   faultKey({ code, text }),
@@ -25,15 +25,23 @@ export const FaultSighting = z.object({
   fault: PrinterFault,
   /** The printer's id for the run that the fault ended, if any. */
   run: reportedText().nullable(),
-  /** `history` is an entry in the printer's history, and `baseline` one from before it was first connected. */
-  source: z.enum(['report', 'history', 'baseline']),
+  /**
+   * `onset` is a fault that the report before did not have. `history` is an entry in the printer's history, and `baseline`
+   * one from before it was first connected.
+   */
+  source: z.enum(['onset', 'report', 'history', 'baseline']),
 });
 export type FaultSighting = Readonly<z.output<typeof FaultSighting>>;
 
-/** Whether the fault has latched before, and may since have been released. */
-export const isKnownFault = (connection: Connection, { fault, run, source }: FaultSighting): boolean =>
-  (run === null || connection.faultRuns.includes(run)) &&
-  (source !== 'report' || connection.knownFaults.includes(faultKey(fault)));
+/** Whether `printer.fault` would record anything. A fault that has latched before is news only if it has begun again. */
+export function isNews(printer: ConnectedPrinter, { fault, run, source }: FaultSighting): boolean {
+  const { faultRuns, knownFaults } = printer.connection;
+  if (run !== null && !faultRuns.includes(run)) return true;
+  if (source === 'onset' && printer.fault === null) return true;
+  return isReported(source) && !knownFaults.includes(faultKey(fault));
+}
+
+const isReported = (source: FaultSighting['source']) => source === 'onset' || source === 'report';
 
 /** The known faults that the printer has stopped reporting, and that would be new if they came back. */
 export function endedFaults(
@@ -52,10 +60,10 @@ export function endedFaults(
 export const latchFault = command({ permission: null }, FaultSighting, (draft, sighting) => {
   const { printer: id, run, source } = sighting;
   const printer = draft.get('printers', id);
-  if (!isConnected(printer) || isKnownFault(printer.connection, sighting)) return accept(id);
+  if (!isConnected(printer) || !isNews(printer, sighting)) return accept(id);
   const { knownFaults, faultRuns } = printer.connection;
   const { kind, code, text } = sighting.fault;
-  const keys = source === 'report' ? bothKeys(sighting.fault) : [];
+  const keys = isReported(source) ? bothKeys(sighting.fault) : [];
   editConnection(draft, id, {
     knownFaults: remember(knownFaults, keys),
     faultRuns: remember(faultRuns, run === null ? [] : [run]),

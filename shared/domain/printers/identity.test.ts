@@ -77,8 +77,8 @@ describe('lookalikes', () => {
   it('stops an upload when another goes unobserved, and confirms all at once', () => {
     const { shop, each } = setUp(described({}, null), described({}, null), described({}, null));
     shop.do({ type: 'job.start', id: 'J', printer: 'P1' });
-    const witness = { workstation: 'node-1', uptimeMs: 0 };
-    shop.do({ type: 'printer.observe', seen: [], lost: ['P3'], at: 0, witness });
+    const observedBy = { workstation: 'node-1', uptimeMs: 0 };
+    shop.do({ type: 'printer.observe', seen: [], lost: ['P3'], at: 0, observedBy });
     expect(shop.try(reportsOf(shop, 'P1').advance('starting')).ok).toBe(false);
     shop.do({ type: 'printer.recognise', id: 'P2', all: true });
     expect(each('identityInDoubt')).toEqual([false, false, false]);

@@ -16,7 +16,7 @@ const lookalikesOf = ({ id, connection }: Printer, printers: readonly Printer[])
   printers.filter((other) => other.id !== id && isLookalike(connection, other.connection));
 
 /** Call when a connection's pins have changed, or it was removed. */
-export function updateLookalikes(draft: Draft): void {
+export function updateLookalikes(draft: Draft, at: number): void {
   const printers = [...draft.all('printers')].sort((a, b) => byId(a.id, b.id));
   for (const printer of printers) {
     const { id, connection } = printer;
@@ -24,8 +24,9 @@ export function updateLookalikes(draft: Draft): void {
     const lookalikes = lookalikesOf(printer, printers)
       .slice(0, MAX_LOOKALIKES)
       .map((other) => other.id);
-    if (!isSameValue(lookalikes, connection.lookalikes))
-      edit(draft, 'printers', id, { connection: { ...connection, lookalikes } });
+    if (isSameValue(lookalikes, connection.lookalikes)) continue;
+    const recognisedAt = connection.lookalikes.length === 0 ? at : connection.recognisedAt;
+    edit(draft, 'printers', id, { connection: { ...connection, lookalikes, recognisedAt } });
   }
 }
 
@@ -33,16 +34,18 @@ function withLookalikes(draft: Draft, printer: Printer): Printer[] {
   return [printer, ...lookalikesOf(printer, [...draft.all('printers')])].sort((a, b) => byId(a.id, b.id));
 }
 
-function setDoubt(draft: Draft, printers: readonly Printer[], identityInDoubt: boolean): void {
+/** @param recognisedAt null puts them in doubt */
+function setDoubt(draft: Draft, printers: readonly Printer[], recognisedAt: number | null): void {
+  const fields = recognisedAt === null ? { identityInDoubt: true } : { identityInDoubt: false, recognisedAt };
   for (const { id, connection } of printers)
-    if (connection !== null && connection.identityInDoubt !== identityInDoubt)
-      edit(draft, 'printers', id, { connection: { ...connection, identityInDoubt } });
+    if (connection !== null && connection.identityInDoubt !== fields.identityInDoubt)
+      edit(draft, 'printers', id, { connection: { ...connection, ...fields } });
 }
 
 /** Call when a printer has restarted or gone unobserved. Any of its lookalikes may now be at any of their addresses. */
 export function doubtIdentity(draft: Draft, id: Id): void {
   const printer = draft.get('printers', id);
-  if (printer?.connection?.lookalikes.length) setDoubt(draft, withLookalikes(draft, printer), true);
+  if (printer?.connection?.lookalikes.length) setDoubt(draft, withLookalikes(draft, printer), null);
 }
 
 /** Clearing the plate does not do this: after a swap, a person looks at one machine while its card talks to another. */
@@ -57,10 +60,10 @@ export const confirmIdentity = command(
       .optional()
       .meta({ description: 'Also confirms the printers that it cannot be told from.' }),
   }),
-  (draft, { id, all }) => {
+  (draft, { id, all }, { at }) => {
     const printer = draft.get('printers', id);
     if (printer === undefined) return notFound('printers', id);
-    setDoubt(draft, all ? withLookalikes(draft, printer) : [printer], false);
+    setDoubt(draft, all ? withLookalikes(draft, printer) : [printer], at);
     if (printer.connection?.identityInDoubt)
       draft.event = { action: 'printer.recognise', printer: id, note: printer.connection.url };
     return accept(id);

@@ -17,6 +17,11 @@ export class ShopFixture extends Tables {
     return this;
   }
 
+  /** The time of the last command, or later if the clock has advanced. */
+  get now(): number {
+    return metaOf(this.#index).at + this.#elapsedMs;
+  }
+
   /** Advances the clock. */
   advance(ms: number): this {
     this.#elapsedMs += ms;

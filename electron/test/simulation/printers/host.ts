@@ -21,7 +21,7 @@ import type { SimProcess } from '../workstation.ts';
 import { LIBRARY } from './catalogue.ts';
 import type { Floor } from './disturbances.ts';
 import { type Machine, TIME_SCALE } from './machine.ts';
-import { type Intent, Witness } from './witness.ts';
+import { type Intent, StartChecker } from './start-checker.ts';
 
 /** The moments in a print at which a fault can hit its owner. */
 export const STEPS = [
@@ -60,7 +60,11 @@ const LATENCY_MS = 10;
 
 /** `report` is null until the dialer has accepted the machine. */
 type Session = { readonly machine: Machine; report: PrinterReport | null; close: () => void };
-type Held = { readonly loop: PrintLoop; readonly witnesses: Map<Machine, Witness>; session: Session | null };
+type Held = {
+  readonly loop: PrintLoop;
+  readonly checkers: Map<Machine, StartChecker>;
+  session: Session | null;
+};
 
 export class PrinterHost {
   readonly clock: ShopClock;
@@ -209,7 +213,7 @@ export class PrinterHost {
   #hold(record: Machine): void {
     const held: Held = this.#held.get(record) ?? {
       ...{ loop: this.#createLoop(record), session: null },
-      witnesses: new Map(),
+      checkers: new Map(),
     };
     this.#held.set(record, held);
     const machine = this.#environment.machines.find((one) => this.#reaches(one, record.id));
@@ -237,6 +241,7 @@ export class PrinterHost {
       unobservedMs: () => this.#observer.unobservedMs(id),
       journal: this.#journal,
       now: () => this.#process.now() * TIME_SCALE,
+      shopTime: () => this.clock.now(),
       onUpload: () => undefined,
       onError: this.#environment.onViolation,
     });
@@ -246,12 +251,12 @@ export class PrinterHost {
   async #connect(id: string, machine: Machine, held: Held): Promise<void> {
     const { timeline } = this.#environment;
     const { printer, build } = machine;
-    const witness = held.witnesses.get(machine) ?? new Witness(machine);
-    held.witnesses.set(machine, witness);
+    const checker = held.checkers.get(machine) ?? new StartChecker(machine);
+    held.checkers.set(machine, checker);
     const closing = new AbortController();
     const session: Session = { machine, report: null, close: () => closing.abort() };
     held.session = session;
-    const driver = this.#driver(id, machine, witness, closing.signal);
+    const driver = this.#driver(id, machine, checker, closing.signal);
     const manifest = MANIFESTS[build.kind];
     const dial = dialPrinter(
       {
@@ -271,7 +276,7 @@ export class PrinterHost {
       return;
     }
     const makeReport = () => {
-      const [report, onArrival] = [machine.report(), witness.reported()];
+      const [report, onArrival] = [machine.report(), checker.reported()];
       return () => {
         if (closing.signal.aborted) return;
         session.report = report;
@@ -279,7 +284,7 @@ export class PrinterHost {
         held.loop.report(report);
       };
     };
-    witness.connected();
+    checker.connected();
     makeReport()();
     held.loop.connected(driver);
     let last = '';
@@ -324,8 +329,8 @@ export class PrinterHost {
     }
   }
 
-  /** The machine's driver, with `witness` looking on. */
-  #driver(id: string, machine: Machine, witness: Witness, closed: AbortSignal): Driver {
+  /** The machine's driver, with `checker` looking on. */
+  #driver(id: string, machine: Machine, checker: StartChecker, closed: AbortSignal): Driver {
     const { random, count, onViolation } = this.#environment;
     const { printer } = machine;
     let intent: Intent = { job: '', plateIndex: 0, isAutomatic: false };
@@ -337,7 +342,7 @@ export class PrinterHost {
       );
       if (printer.run.program.steps.length > 1) count('prints with two tools');
       try {
-        for (const wrong of witness.judge(printer.run, id, intent)) count(`unknowable: ${wrong}`);
+        for (const wrong of checker.judge(printer.run, id, intent)) count(`unknowable: ${wrong}`);
       } catch (cause) {
         onViolation(cause);
       }
@@ -347,10 +352,10 @@ export class PrinterHost {
         // A request that was already on its way still arrives, unless the printer has gone.
         if (!this.#reaches(machine, id) || (closed.aborted && printer.bootedAt > connectedAt))
           throw new DriverError('timeout');
-        if (operation === 'status') witness.read();
+        if (operation === 'status') checker.read();
         const before = printer.history.length;
         const answer = perform();
-        if (operation === 'upload') witness.uploaded();
+        if (operation === 'upload') checker.uploaded();
         if (printer.history.length > before) judge();
         return answer;
       });

@@ -10,7 +10,7 @@ import { printer } from '../../../../shared/domain/testing/shop-fixture.ts';
 import { ORDERS, PRINT_MG } from './catalogue.ts';
 import { type Floor, swapSpool } from './disturbances.ts';
 import type { Machine } from './machine.ts';
-import { descriptionIn } from './witness.ts';
+import { descriptionIn } from './start-checker.ts';
 
 /** A command, and what the person knows once it is answered. */
 export type Request = Readonly<{ command: CommandInput; onAnswer?: (isAccepted: boolean) => void }>;

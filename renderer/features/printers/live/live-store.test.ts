@@ -30,6 +30,7 @@ const connection: Connection = {
   marks: { name: null, board: null, macs: [], instance: null },
   lookalikes: [],
   identityInDoubt: false,
+  recognisedAt: 0,
   identified: true,
   revision: 1,
   owner: 'a',

@@ -26,7 +26,7 @@ export const descriptionIn = (machine: Machine, slot: number): string => {
 const hasRunIds = ({ build }: Machine) => build.kind === 'moonraker' || build.kind === 'prusalink';
 
 /** What one print loop has been shown of one machine. */
-export class Witness {
+export class StartChecker {
   readonly #machine: Machine;
   readonly #seen = new WeakSet<object>();
   /** Any restart after this time has been shown. */
