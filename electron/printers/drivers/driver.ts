@@ -93,7 +93,7 @@ export type HistoryEntry = Readonly<{
   key: string;
   /** `interrupted` means that it began and its ending is not known, as after a power cut. */
   outcome: NonNullable<PrinterReport['outcome']> | 'interrupted';
-  /** How long ago it ended, by the printer's own clock. */
+  /** How long ago it ended, by the printer's own clock. If it was `interrupted`, when it was last known to run. */
   endedAgoMs: number | null;
   /** From its start to its end, including any pauses. */
   durationSeconds: number | null;

@@ -1,9 +1,12 @@
 /** What a person can do to a simulated printer: the ways to make it fail, and to put it right again. */
+import { readFileSync } from 'node:fs';
+import { basename } from 'node:path';
 import { UsageError, integerParser } from '../../platform/flags.ts';
 import { newSpool, type SimulatedPrinter, type Spool } from './printer.ts';
+import { storeUpload } from './server.ts';
 
 type Action = Readonly<{
-  /** Optional ones are in square brackets. */
+  /** Optional ones are in square brackets. A last one that ends in an ellipsis may contain spaces. */
   parameters: readonly string[];
   help: string;
   /** Returns what happened, as sentences. Throws UsageError before it changes anything. */
@@ -103,15 +106,23 @@ const ACTIONS: Readonly<Record<string, Action>> = {
     },
   },
   'panel-print': {
-    parameters: [],
-    help: 'start a print at the printer',
-    perform(printer) {
+    parameters: ['[file…]'],
+    help: 'start a print at the printer, of a file on it or on this computer',
+    perform(printer, words) {
       assertPowered(printer);
       if (printer.halted) throw new UsageError('The firmware has stopped. Use "restart" first.');
       if (printer.active || printer.task) throw new UsageError('The printer is in use.');
-      printer.store(PANEL_FILE);
-      if (printer.start(PANEL_FILE) !== 'started') throw new UsageError('The printer refused the print.');
-      return `${PANEL_FILE} is printing. Stop it with "panel-cancel".`;
+      const name = provideFile(printer, words.join(' '));
+      if (printer.start(name) !== 'started') throw new UsageError('The printer refused the print.');
+      return `${name} is printing. Stop it with "panel-cancel".`;
+    },
+  },
+  'panel-pause': {
+    parameters: [],
+    help: 'pause the print at the printer',
+    perform(printer) {
+      if (!printer.pause()) throw new UsageError('Nothing is printing.');
+      return 'The print is paused. Continue with "panel-resume".';
     },
   },
   'panel-resume': {
@@ -129,6 +140,40 @@ const ACTIONS: Readonly<Record<string, Action>> = {
     perform(printer) {
       if (!printer.cancel()) throw new UsageError('Nothing is printing.');
       return 'The print is cancelled.';
+    },
+  },
+  'panel-restart': {
+    parameters: [],
+    help: 'print the file again from its beginning, as OctoPrint can',
+    perform(printer) {
+      if (printer.active === null) throw new UsageError('Nothing is printing.');
+      printer.pause();
+      if (!printer.restartPrint())
+        throw new UsageError(`Slot ${printer.currentSlot} is empty. Use "load" first.`);
+      return 'The print begins again.';
+    },
+  },
+  'skip-object': {
+    parameters: ['[object]'],
+    help: 'leave out the rest of an object, or of the first that is left',
+    perform(printer, [word]) {
+      const run = printer.active;
+      if (run === null) throw new UsageError('Nothing is printing.');
+      const left = run.program.objects.filter((name) => !run.skipped.has(name));
+      if (left.length === 0) throw new UsageError('The print has no labelled object left.');
+      const object = left.find((name) => word === undefined || name === word.toUpperCase());
+      if (object === undefined) throw new UsageError(`The object must be one of: ${left.join(', ')}.`);
+      printer.skipObject(object);
+      return `Object ${object} is skipped.`;
+    },
+  },
+  flow: {
+    parameters: ['<percent>'],
+    help: 'extrude more or less than the file says, as in "flow 110"',
+    perform(printer, [word = '']) {
+      const [old, percent] = [Math.round(printer.flow * 100), integerParser('The flow', 10, 300)(word)];
+      printer.setFlow(percent / 100);
+      return `The flow is ${percent}%. Change back with "flow ${old}".`;
     },
   },
   show: {
@@ -156,9 +201,25 @@ export function performAction(printer: SimulatedPrinter, [name = '', ...words]: 
     throw new UsageError(`${problem}. Use one of: ${Object.keys(ACTIONS).join(', ')}.`);
   }
   const required = action.parameters.filter((parameter) => parameter.startsWith('<'));
-  if (words.length < required.length || words.length > action.parameters.length)
+  const most = action.parameters.at(-1)?.includes('…') ? Infinity : action.parameters.length;
+  if (words.length < required.length || words.length > most)
     throw new UsageError(`Expected "${usageOf(name, action)}".`);
   return action.perform(printer, words);
+}
+
+/** Returns the name of a file on the printer. Any other `path` is copied there from this computer. */
+function provideFile(printer: SimulatedPrinter, path: string): string {
+  if (path === '') printer.store(PANEL_FILE);
+  if (path === '' || printer.files.has(path)) return path || PANEL_FILE;
+  let content: Buffer;
+  try {
+    content = readFileSync(path);
+  } catch {
+    throw new UsageError(`"${path}" is neither on the printer nor a file on this computer.`);
+  }
+  if (storeUpload(printer, basename(path), content) !== 'stored')
+    throw new UsageError("The printer's storage is full.");
+  return basename(path);
 }
 
 function parseSlot(printer: SimulatedPrinter, word: string | undefined): number {

@@ -158,7 +158,9 @@ class Interpreter {
       tool: hasLayers && n < this.#firstTool.steps ? this.#firstTool.tool : step.tool,
       layer: hasLayers ? step.layer : null,
     }));
-    return { steps, layers, objects: [...this.#objects], unloads: this.#unloads };
+    const first = this.#firstByte ?? 0;
+    const span = [first, first + this.#position] as const;
+    return { steps, layers, objects: [...this.#objects], unloads: this.#unloads, span };
   }
 
   #extrude(mm: number): void {
@@ -170,7 +172,9 @@ class Interpreter {
   }
 
   #setFlow(percent: number | null, tool: number | null): void {
-    if (percent !== null) this.#flow[tool ?? this.#tool ?? 0] = percent / 100;
+    if (!percent) return;
+    this.#endStep();
+    this.#flow[tool ?? this.#tool ?? 0] = percent / 100;
   }
 
   #selectTool(tool: number): void {
@@ -191,7 +195,7 @@ class Interpreter {
   #endStep(): void {
     if (this.#position === this.#stepStart) return;
     const [end, tool, layer, object] = [this.#position, this.#tool ?? 0, this.#layer, this.#object];
-    this.#steps.push({ end, tool, layer, object, mm: this.#mm });
+    this.#steps.push({ end, tool, layer, object, mm: this.#mm, flow: this.#flow[tool] });
     this.#stepStart = end;
     this.#mm = 0;
   }

@@ -71,6 +71,8 @@ export interface Run {
   elapsedMs: number;
   /** From 0 to 1. */
   progress: number;
+  /** How far a plain G-code file has been read. */
+  byte: number;
   /** One entry for each combination that has extruded so far, in the order of first use. */
   readonly usage: Usage[];
   /** The sum of `usage`. */
@@ -196,7 +198,8 @@ export class SimulatedPrinter {
     name: string,
     details: Partial<Omit<StoredFile, 'name' | 'program'>> = {},
   ): 'stored' | 'inUse' | 'storageFull' {
-    const { sizeBytes = 1000, durationMs = this.settings.printMs, sha1 = null, content = null } = details;
+    const { durationMs = this.settings.printMs, sha1 = null, content = null } = details;
+    const { sizeBytes = content?.length ?? 1000 } = details;
     if (this.active?.file.name === name) return 'inUse';
     if (sizeBytes > this.freeBytes) return 'storageFull';
     const program =
@@ -262,7 +265,7 @@ export class SimulatedPrinter {
     const run = this.active;
     if (run?.state !== 'paused' || this.#emptyTool !== null) return false;
     this.#step = 0;
-    Object.assign(run, { state: 'printing', elapsedMs: 0, progress: 0, layer: 0 });
+    Object.assign(run, { state: 'printing', elapsedMs: 0, progress: 0, byte: 0, layer: 0 });
     this.#emit('resumed');
     return true;
   }
@@ -272,6 +275,7 @@ export class SimulatedPrinter {
     const run = this.active;
     if (run === null) return false;
     this.#printUntil(run, run.file.durationMs, { detectsRunout: false });
+    run.byte = run.file.sizeBytes;
     if (run.program.unloads) this.feeding = null;
     return this.#end('done', null);
   }
@@ -406,6 +410,7 @@ export class SimulatedPrinter {
       state: this.settings.prepareMs > 0 ? 'preparing' : 'printing',
       elapsedMs: 0,
       progress: 0,
+      byte: 0,
       usage: [],
       filamentUsedMm: 0,
       commandedMm: 0,
@@ -428,7 +433,10 @@ export class SimulatedPrinter {
     for (let step = steps[this.#step]; step && run.progress < goal; step = steps[this.#step]) {
       const stretch = Math.min(step.end, goal) - run.progress;
       const isSkipped = step.object !== null && run.skipped.has(step.object);
-      const commandedMm = (step.mm * stretch) / (step.end - (steps[this.#step - 1]?.end ?? 0));
+      const previous = steps[this.#step - 1];
+      const begin = previous?.end ?? 0;
+      if (run.progress === begin && step.flow !== previous?.flow) this.flow = step.flow ?? 1;
+      const commandedMm = ((step.mm / (step.flow ?? 1)) * stretch) / (step.end - begin);
       const wantedMm = isSkipped ? 0 : commandedMm * this.flow;
       let fedMm = wantedMm > 0 ? this.#extrude(run, step.tool, wantedMm) : 0;
       while (fedMm < wantedMm && rounded(wantedMm - fedMm) > 0 && this.#switchToBackup(step.tool))
@@ -443,6 +451,9 @@ export class SimulatedPrinter {
     }
     run.elapsedMs =
       emptyTool === null ? Math.min(elapsedMs, durationMs) : Math.ceil(run.progress * durationMs);
+    const [first, last] = run.program.span ?? [0, run.file.sizeBytes];
+    run.byte = Math.round(first + run.progress * (last - first));
+    run.commandedMm = rounded(run.commandedMm);
     run.filamentUsedMm = rounded(totalMm(run.usage));
     if (emptyTool !== null) this.#awaitFilament(emptyTool);
   }

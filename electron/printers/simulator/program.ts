@@ -12,6 +12,8 @@ export type Step = Readonly<{
   object: string | null;
   /** New filament. Undoing a retraction takes none. */
   mm: number;
+  /** The factor that the file has set with `M221`, if any. `mm` includes it. */
+  flow?: number | undefined;
 }>;
 
 export type Program = Readonly<{
@@ -22,6 +24,8 @@ export type Program = Readonly<{
   objects: readonly string[];
   /** Whether it ends by pulling the filament back into the changer. */
   unloads: boolean;
+  /** The offsets in the G-code at which the progress is 0 and 1. Absent if the steps were not read from commands. */
+  span?: readonly [first: number, last: number];
 }>;
 
 /** What a file is taken to hold if it does not say. */
@@ -30,6 +34,13 @@ export const DEFAULT_LAYERS = 100;
 
 export const totalMm = (parts: readonly Readonly<{ mm: number }>[]): number =>
   parts.reduce((sum, { mm }) => sum + mm, 0);
+
+/** The tools that extrude, in order, and how much. */
+export const toolLengths = ({ steps }: Program): { tool: number; mm: number }[] =>
+  [...new Set(steps.map(({ tool }) => tool))]
+    .sort((a, b) => a - b)
+    .map((tool) => ({ tool, mm: totalMm(steps.filter((step) => step.tool === tool)) }))
+    .filter(({ mm }) => mm > 0);
 
 /** A program that extrudes at a constant rate, with one tool after the other. */
 export function evenProgram(mmByTool: readonly number[], layers: number): Program {

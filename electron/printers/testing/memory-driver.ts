@@ -4,17 +4,15 @@ import { OFFLINE_REPORT, type PrinterReport } from '../../../shared/contract/pri
 import type { DriverKind } from '../../../shared/drivers/manifests.ts';
 import { fileRecord } from '../../../shared/domain/testing/files.ts';
 import type { PrintableFiles } from '../../api/library-interface.ts';
-import { type Driver, DriverError } from '../drivers/driver.ts';
+import { type Driver, DriverError, type HistoryEntry } from '../drivers/driver.ts';
 import type { Run, SimulatedPrinter } from '../simulator/printer.ts';
+import { toolLengths } from '../simulator/program.ts';
 
 /** The kinds whose habits `memoryDriver` imitates. */
 export const IMITATED_KINDS = ['moonraker', 'octoprint', 'prusalink', 'bambu'] as const;
 
 export type Operation =
-  | Exclude<
-      keyof Driver,
-      'info' | 'camera' | 'controls' | 'lastShutdown' | 'uptime' | 'describeFile' | 'download'
-    >
+  | Exclude<keyof Driver, 'info' | 'camera' | 'controls' | 'lastShutdown' | 'uptime'>
   | keyof Driver['controls'];
 
 /** Carries a request to the printer, where `perform` runs, and its answer back. Faults are injected here. */
@@ -31,7 +29,17 @@ export const MEMORY_LIBRARY: PrintableFiles = {
 const outcomeOf = ({ state }: Run) =>
   state === 'done' || state === 'cancelled' || state === 'failed' ? state : null;
 
-export function reportOf({ run, halted, fault }: SimulatedPrinter, kind: DriverKind): PrinterReport {
+const isHost = (kind: DriverKind) => kind === 'moonraker' || kind === 'octoprint';
+const runIdOf = (run: Run, kind: DriverKind) =>
+  kind === 'moonraker' || kind === 'prusalink' ? String(run.id) : null;
+
+/** @param connectedAt on the printer's clock. Less is known of a print that had ended by then. */
+export function reportOf(
+  printer: SimulatedPrinter,
+  kind: DriverKind,
+  connectedAt = -Infinity,
+): PrinterReport {
+  const { run, halted, fault } = printer;
   const resting = halted && kind !== 'bambu' ? 'error' : 'idle';
   const faults = fault === null ? [] : [fault];
   if (run === null) return { ...OFFLINE_REPORT, state: resting, faults };
@@ -41,11 +49,63 @@ export function reportOf({ run, halted, fault }: SimulatedPrinter, kind: DriverK
     state: state === 'printing' || state === 'paused' ? state : state === 'preparing' ? 'busy' : resting,
     faults,
     file: run.file.name,
-    runId: kind === 'moonraker' || kind === 'prusalink' ? String(run.id) : null,
+    runId: runIdOf(run, kind),
     outcome: outcomeOf(run),
-    progress: run.progress,
-    filamentUsedMm: kind === 'moonraker' ? run.filamentUsedMm : null,
+    ...usageOf(printer, run, kind, run.endedAt !== null && run.endedAt < connectedAt),
   };
+}
+
+function usageOf(
+  { flow, toolMap }: SimulatedPrinter,
+  run: Run,
+  kind: DriverKind,
+  wasMissed: boolean,
+): Partial<PrinterReport> {
+  const elapsedSeconds = Math.round(run.elapsedMs / 1000);
+  const skipped = [...run.skipped];
+  const toolSlots = wasMissed ? [] : Array.from(toolMap, (slot, tool) => slot ?? tool + 1);
+  const layers = { layer: run.layer, layers: run.program.layers };
+  const percent = { progress: Math.floor(run.progress * 100 + 1e-9) / 100 };
+  const position = {
+    progress: run.progress,
+    filePosition: { byte: run.byte, sizeBytes: run.file.sizeBytes },
+  };
+  if (kind === 'bambu') return { ...percent, ...layers, skipped, toolSlots, plateIndex: run.plate };
+  if (kind === 'prusalink') return wasMissed ? {} : { ...percent, elapsedSeconds, flow };
+  if (kind === 'moonraker') {
+    const known = { ...layers, elapsedSeconds, flow, skipped, toolSlots, filamentUsedMm: run.commandedMm };
+    return wasMissed && run.state === 'cancelled' ? known : { ...known, ...position };
+  }
+  if (!wasMissed) return { ...position, elapsedSeconds, skipped, flow: flow === 1 ? null : flow };
+  return run.state === 'done' ? { ...position, elapsedSeconds } : {};
+}
+
+/** OctoPrint remembers only the last print of each file that it still has, and calls a cancel a failure. */
+function historyOf({ history, files, now }: SimulatedPrinter, kind: DriverKind): HistoryEntry[] {
+  const ended = history.filter(({ endedAt }) => endedAt !== null).reverse();
+  const entryOf = (run: Run): HistoryEntry => {
+    const outcome = outcomeOf(run);
+    const endedAt = (outcome && run.endedAt) ?? run.startedAt;
+    return {
+      file: run.file.name,
+      runId: runIdOf(run, kind),
+      key: String(run.id),
+      outcome: outcome ?? 'interrupted',
+      endedAgoMs: now - endedAt,
+      durationSeconds: outcome && Math.round((endedAt - run.startedAt) / 1000),
+      filamentUsedMm: outcome && run.commandedMm,
+    };
+  };
+  if (kind === 'moonraker') return ended.map(entryOf);
+  const seen = new Set<string>();
+  return ended
+    .filter((run) => outcomeOf(run) !== null && files.has(run.file.name))
+    .filter(({ file }) => !seen.has(file.name) && seen.add(file.name))
+    .map((run) => ({
+      ...entryOf(run),
+      filamentUsedMm: null,
+      ...(run.state !== 'done' && { outcome: 'failed', durationSeconds: null }),
+    }));
 }
 
 /** @param now the clock of the loop that uses the driver */
@@ -57,7 +117,35 @@ export function memoryDriver(
 ): Driver {
   const halted = kind === 'moonraker' ? printer.history.findLast(({ haltedBy }) => haltedBy) : undefined;
   let start = { onPrinter: NaN, startedAt: 0 };
+  const connectedAt = printer.now;
+  function stored(name: string) {
+    const file = printer.files.get(name);
+    if (file === undefined) throw new DriverError('fileMissing');
+    return file;
+  }
+  const hostOnly: Pick<Driver, 'listRuns' | 'describeFile'> = {
+    listRuns: (limit) => wire('listRuns', () => historyOf(printer, kind).slice(0, limit)),
+    describeFile: (name) =>
+      wire('describeFile', () => {
+        const { sizeBytes, durationMs, program } = stored(name);
+        const filaments = toolLengths(program).map(({ tool, mm }) => ({
+          tool,
+          material: null,
+          colourHex: null,
+          weightMg: null,
+          lengthMm: mm,
+        }));
+        return { sizeBytes, estimateSeconds: durationMs / 1000, filaments, thumbnail: null };
+      }),
+  };
   return {
+    ...(isHost(kind) && hostOnly),
+    download: (name) =>
+      wire('download', () => {
+        const { content } = stored(name);
+        if (content === null) throw new DriverError('fileMissing');
+        return { fileName: name, sizeBytes: content.length, stream: Readable.from([content]) };
+      }),
     lastShutdown: halted?.haltedBy && { runId: String(halted.id), fault: halted.haltedBy },
     uptime() {
       const onPrinter = printer.firmwareStartedAt;
@@ -79,7 +167,7 @@ export function memoryDriver(
       slots: null,
     },
     camera: null,
-    status: () => wire('status', () => reportOf(printer, kind)),
+    status: () => wire('status', () => reportOf(printer, kind, connectedAt)),
     upload: async ({ name, open, signal }) => {
       await open();
       await wire('upload', () => {
@@ -109,7 +197,7 @@ export function memoryDriver(
         if (!hasHistory || run === undefined) return null;
         const outcome = outcomeOf(run);
         if (kind === 'octoprint') return outcome && { outcome, filamentUsedMm: null };
-        return outcome === null ? 'interrupted' : { outcome, filamentUsedMm: run.filamentUsedMm };
+        return outcome === null ? 'interrupted' : { outcome, filamentUsedMm: run.commandedMm };
       }),
   };
 }
