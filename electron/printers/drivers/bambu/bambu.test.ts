@@ -290,6 +290,16 @@ describe.skipIf(!hasRecordings('bambu'))('Bambu Lab: captures', () => {
     );
   });
 
+  it.each([
+    ['p2s', { runId: '6456', plateIndex: 1, toolSlots: [4], layer: 170 }],
+    ['h2d-running-external', { runId: '100000023', toolSlots: [20] }],
+    ['h2c', { toolSlots: [null, null, 1, 2], layer: null, layers: 332, progress: null }],
+    ['x1c', { toolSlots: [7], layer: 480 }],
+    ['p1p-failed', { runId: null, plateIndex: null, toolSlots: [], layer: 1, layers: 70 }],
+  ])('reads the run of %s', (name, facts) => {
+    expect(edited(name)).toMatchObject(facts);
+  });
+
   /** The report for a capture in whose text each pair of strings has been swapped in. */
   function edited(name: string, ...edits: (readonly [string, string])[]) {
     let text = JSON.stringify(read(name));

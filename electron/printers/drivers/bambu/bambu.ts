@@ -4,7 +4,9 @@ import type { PrinterReport } from '../../../../shared/contract/printer-status.t
 import { networkError } from '../address.ts';
 import { type Connect, type ConnectOptions, DriverError, type StartRequest } from '../driver.ts';
 import { readFrames } from './camera.ts';
-import { isFullStatus, isStatus, type Message, type Print } from './messages.ts';
+import { Downloads } from './download.ts';
+import { placesOf } from './locate.ts';
+import { isFullStatus, isRefusal, isRunning, isStatus, type Message, type Print } from './messages.ts';
 import { type Request, Session } from './session.ts';
 import { projectFile } from './start.ts';
 import { infoOf, isA1OrP1, StatusTracker } from './status.ts';
@@ -145,7 +147,7 @@ class Control {
       if (this.report().problem !== null) throw new DriverError('developerMode');
     } else if (this.rejectsUnsigned) {
       throw new DriverError('developerMode');
-    } else if (/^(fail|error)/i.test(answer.result ?? '')) {
+    } else if (isRefusal(answer)) {
       const reason = answer.reason?.replaceAll(this.options.secret, '…') ?? '';
       throw new DriverError(/busy/i.test(reason) ? 'busy' : 'refused', reason);
     }
@@ -181,6 +183,10 @@ class Control {
     this.silence?.refresh();
     this.alive();
     if (info?.module) this.version = info;
+    if (print?.command === 'project_file' && !isRefusal(print)) {
+      this.tracker.noteStart(print, performance.now());
+      if (this.published !== null) this.publish();
+    }
     if (print === undefined || !isStatus(print)) return;
     if (this.tracker.status.gcode_state === undefined && !isFullStatus(print)) return;
     if (print.sequence_id !== undefined && print.sequence_id <= MAX_STATUS_NUMBER)
@@ -234,6 +240,8 @@ export const connectBambu: Connect = async (options) => {
     readFrames({ ...pinned, port: ports.camera, signal: AbortSignal.any([options.signal, signal]) });
   const send = (command: string) => control.command(printRequest({ command, param: '' }));
   const info = infoOf(connection.pin, control.version, control.tracker.status);
+  const allowsClearData = /^A1/.test(info.model ?? '');
+  const downloads = new Downloads(storage, allowsClearData);
   return {
     info,
     camera: isA1OrP1(control.tracker.status) ? { kind: 'frames', open: openCamera } : null,
@@ -241,11 +249,13 @@ export const connectBambu: Connect = async (options) => {
     status: () => control.status(),
     upload: async (file) => {
       control.requireStorage();
-      await uploadFile(storage, file, /^A1/.test(info.model ?? '')).catch((error: unknown) => {
-        // The card may have been taken out meanwhile.
-        control.requireStorage();
-        throw error;
-      });
+      await downloads
+        .giveWayTo(() => uploadFile(storage, file, allowsClearData))
+        .catch((error: unknown) => {
+          // The card may have been taken out meanwhile.
+          control.requireStorage();
+          throw error;
+        });
     },
     start: (request) => control.start(request, info.model),
     setTray: async (setting) =>
@@ -255,6 +265,14 @@ export const connectBambu: Connect = async (options) => {
       resume: () => send('resume'),
       cancel: () => send('stop'),
     },
-    remove: (name) => removeFile(storage, name),
+    remove: (name) => downloads.giveWayTo(() => removeFile(storage, name)),
+    download: async (name, signal) => {
+      const { status } = control.tracker;
+      const { run, isCurrent } = control.tracker.runNamed(name);
+      // The printer is fetching or unpacking it. An X1 is still writing a cloud print's copy when it says RUNNING.
+      if (isCurrent && (!isRunning(status) || (status.print_type === 'cloud' && !run?.isUnderWay)))
+        throw new DriverError('busy');
+      return downloads.open({ places: placesOf(name, run, status), isPrinting: isCurrent, signal });
+    },
   };
 };

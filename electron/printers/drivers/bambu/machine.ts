@@ -45,7 +45,7 @@ export function storageOf({ sdcard, aux, home_flag }: Print): Storage | null {
 }
 
 /** The values of `stg_cur` outside a stage. An idle A1 or P1 may report 0, which otherwise means printing. */
-const NO_STAGE = [-1, 0, 255];
+export const NO_STAGE = [-1, 0, 255];
 const STAGES: readonly (readonly [BusyWith['kind'], readonly number[]])[] = [
   ['heating', [2, 7, 15, 49, 54, 58, 63]],
   ['homing', [13, 59]],

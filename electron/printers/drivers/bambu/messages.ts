@@ -3,7 +3,7 @@
  * and one of an unexpected type is ignored.
  */
 import { z } from 'zod';
-import { MAX_STATUS_TEXT } from '../../../../shared/contract/printer-status.ts';
+import { MAX_SKIPPED, MAX_STATUS_TEXT } from '../../../../shared/contract/printer-status.ts';
 
 const MAX_ITEMS = 64;
 const lenient = <S extends z.ZodType>(schema: S) => schema.optional().catch(undefined);
@@ -13,6 +13,7 @@ const Text = lenient(z.string().transform((text) => text.slice(0, MAX_STATUS_TEX
 const Bits = lenient(z.string().regex(/^[0-9a-f]{1,64}$/i));
 /** Many numbers come as strings. */
 const Numeric = lenient(z.union([z.number(), z.string().min(1).transform(Number).pipe(z.number())]));
+const Label = lenient(z.union([z.string().max(MAX_STATUS_TEXT), z.number().transform(String)]));
 const Id = z.coerce.number().int().min(0).max(0xffff);
 /** A boolean, a number or a name such as `HAS_SDCARD_NORMAL`, depending on the firmware. */
 const Presence = lenient(
@@ -67,6 +68,23 @@ const Print = z.object({
   aux: Bits,
   subtask_name: Text,
   gcode_file: Text,
+  task_id: Label,
+  subtask_id: Label,
+  /** In epoch seconds. */
+  gcode_start_time: Label,
+  plate_idx: lenient(Id),
+  /** The unit and the tray of each tool, a byte each. The A1 and P1 leave it out. */
+  mapping: list(z.int()),
+  /** The `identify_id` of each skipped object. */
+  s_obj: lenient(z.array(z.coerce.number().int()).transform((ids) => ids.slice(0, MAX_SKIPPED))),
+  /** Settings. */
+  cfg: Bits,
+  /** These five belong to `project_file`. */
+  url: Text,
+  param: Text,
+  use_ams: lenient(z.boolean()),
+  ams_mapping: list(z.int()),
+  ams_mapping2: list(z.object({ ams_id: z.int(), slot_id: z.int() })),
   mc_percent: Numeric,
   /** In minutes. */
   mc_remaining_time: Numeric,
@@ -121,6 +139,15 @@ export const isFullStatus = (print: Print) =>
   isStatus(print) &&
   print.gcode_state !== undefined &&
   (print.msg === undefined ? print.subtask_name !== undefined : print.msg === 0);
+
+export const isRefusal = ({ result = '' }: Print) => /^(fail|error)/i.test(result);
+
+export const isAtRest = ({ gcode_state = '' }: Print) => ['IDLE', 'FINISH', 'FAILED'].includes(gcode_state);
+export const isRunning = ({ gcode_state }: Print) => gcode_state === 'RUNNING' || gcode_state === 'PAUSE';
+export const isActive = ({ gcode_state = '' }: Print) =>
+  ['PREPARE', 'SLICING', 'RUNNING', 'PAUSE'].includes(gcode_state);
+export const amount = (value: number | undefined, factor = 1) =>
+  value !== undefined && value >= 0 && value < 1e9 ? value * factor : null;
 
 export const bitsOf = (hex: string, first: number, count: number) =>
   Number(BigInt.asUintN(count, BigInt(`0x${hex}`) >> BigInt(first)));

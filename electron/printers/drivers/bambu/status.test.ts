@@ -4,6 +4,7 @@ import { Message } from './messages.ts';
 import { infoOf, StatusTracker } from './status.ts';
 import { amsMapping } from './trays.ts';
 
+const EPOCH = 1_700_000_000;
 const CANCEL = 0x0300400c;
 const tray = (id: string) => ({ id, tray_type: 'PLA', tray_color: 'FF0000FF' });
 const RUNNING = {
@@ -23,7 +24,10 @@ function track(first: object, ...steps: (object | number)[]) {
   let now = 0;
   for (const step of [first, ...steps]) {
     if (typeof step === 'number') now += step * 1000;
-    else tracker.update(Message.parse({ print: { msg: 1, ...step } }).print!, now);
+    else {
+      const print = Message.parse({ print: { msg: 1, ...step } }).print!;
+      tracker[print.command ? 'noteStart' : 'update'](print, now, EPOCH * 1000 + now);
+    }
   }
   return PrinterReport.parse(tracker.report(now));
 }
@@ -214,6 +218,17 @@ describe('trays', () => {
     expect(slots(track(both, status, both))).toEqual(plugged);
   });
 
+  it('does not take a tray of the second unit for one of the first during a change', () => {
+    const feeding = (snow: number) =>
+      track({
+        ...full({ ams: [unit(0, '1'), unit(1, '1')], tray_now: '1' }),
+        device: { extruder: { info: [{ id: 0, snow }] } },
+      })
+        .trays.filter((one) => one.feeding)
+        .map(({ label }) => label);
+    expect([feeding(0x101), feeding(0xffff)]).toEqual([['B2'], []]);
+  });
+
   it('shows an unknown unit as it is, after the known slots, and does not map it', () => {
     const print = full({ ams: [unit(32, '0', '8'), unit(128, '0')], tray_exist_bits: '10000' });
     expect(slots(track(print))).toEqual(['1 HT-A', '2 Ext', '3 AMS 32-1', '4 AMS 32-9']);
@@ -234,6 +249,98 @@ it("credits neither the last print's ending nor its progress to a slow start", (
   const preparing = [...accepted, { gcode_state: 'PREPARE' }];
   expect(after(...preparing)).toMatchObject({ state: 'busy', file: 'b.3mf', outcome: null });
   expect(after(...preparing, { gcode_state: 'FAILED' }, {}, 3)).toMatchObject({ file: 'b.3mf', progress: 0 });
+});
+
+describe('a run', () => {
+  const LAST = { ...RUNNING, mc_percent: 100, layer_num: 80, total_layer_num: 80, s_obj: [7], task_id: '11' };
+  const next = (...steps: (object | number)[]) => track(LAST, { gcode_state: 'FINISH' }, ...steps);
+  const GO = { gcode_state: 'RUNNING' };
+  const STOP = { gcode_state: 'FAILED', print_error: CANCEL };
+  const start = (fields: object) => ({ command: 'project_file', subtask_name: 'b', ...fields });
+
+  it.each([[[GO]], [[{ gcode_state: 'PREPARE' }, GO, STOP]], [[STOP]]])(
+    'gets nothing that is left over from the last after %j',
+    (steps) => {
+      expect(next(...steps)).toMatchObject({ runId: null, progress: 0, layer: 0, layers: null, skipped: [] });
+    },
+  );
+
+  it('takes each value once it has changed, and keeps it when the print stops', () => {
+    const steps = [GO, { task_id: '12', mc_percent: 3 }, { layer_num: 2 }];
+    const facts = { runId: '12', progress: 0.03, layer: 2, layers: 80, skipped: ['7'] };
+    expect(next(...steps)).toMatchObject(facts);
+    const reset = { ...STOP, mc_percent: 0, layer_num: 0, total_layer_num: 0, s_obj: [], task_id: '0' };
+    expect(next(...steps, reset, { task_id: '13', layer_num: 9 })).toMatchObject(facts);
+  });
+
+  it('has no position if it is first seen while it may be preparing', () => {
+    expect(track({ ...LAST, stg_cur: 2 })).toMatchObject({ progress: null, layer: null });
+    expect(track({ ...LAST, stg_cur: 4, mc_percent: 9 }, { layer_num: 81 })).toMatchObject({ layer: 81 });
+    expect(track({ ...LAST, gcode_state: 'PAUSE', stg_cur: 16, mc_percent: 9 }).layer).toBe(80);
+  });
+
+  it('goes on through a state that is not known', () => {
+    const steps = [{ layer_num: 5 }, { gcode_state: 'INIT' }, GO];
+    expect(after(...steps)).toMatchObject({ progress: 0.4, layer: 5 });
+  });
+
+  it("does not appear under the last one's name, if its own comes late", () => {
+    expect(next(start({}), GO).file).toBeNull();
+    expect(next(start({ param: 'plate_3.gcode' }), GO, { subtask_name: 'b' })).toMatchObject({
+      file: 'b',
+      plateIndex: 3,
+    });
+    const plate2 = { ...LAST, gcode_state: 'FINISH', subtask_name: 'Box - Plate 2' };
+    expect(track(plate2, { ...GO, gcode_file: '/data/Metadata/plate_1.gcode' }).file).toBeNull();
+  });
+
+  it('takes nothing from a start that came to nothing', () => {
+    const lost = start({ param: 'plate_3.gcode', ams_mapping: [1] });
+    const own = { plateIndex: null, toolSlots: [] };
+    expect(next(lost, { ...GO, subtask_name: 'c' })).toMatchObject({ file: 'c', ...own });
+    expect(next(lost, GO, { layer_num: 1 })).toMatchObject({ file: 'a.3mf', ...own });
+    expect(next(lost, 400, { ...GO, subtask_name: 'b' })).toMatchObject(own);
+  });
+
+  it.each([
+    [{ ams_mapping: [-1, 3, 0] }, [null, 4, 1]],
+    [{ ams_mapping: [254] }, [5]],
+    [{ ams_mapping: [0], use_ams: false }, [5]],
+    [{ ams_mapping: '', use_ams: false }, [5]],
+    [{ ams_mapping: [-1], ams_mapping2: [{ ams_id: 254, slot_id: 0 }] }, [5]],
+    [{ ams_mapping: [40] }, []],
+  ])('reads its slots from %j, before or after the state', (fields, toolSlots) => {
+    const [first, begun] = [
+      { ...IDLE, vt_tray: { id: '254' } },
+      { ...GO, subtask_name: 'b' },
+    ];
+    expect(track(first, start(fields), begun).toolSlots).toEqual(toolSlots);
+    expect(track(first, begun, start(fields)).toolSlots).toEqual(toolSlots);
+  });
+
+  it('is named after its file if it has no title, and never after a plate', () => {
+    const untitled = { ...GO, gcode_file: '/data/Metadata/plate_2.gcode' };
+    expect(track(IDLE, untitled)).toMatchObject({ file: null, plateIndex: 2 });
+    const command = start({ subtask_name: '', url: 'file:///userdata/model/history/Hook.gcode.3mf' });
+    expect(track(IDLE, command, untitled).file).toBe('Hook.gcode.3mf');
+  });
+
+  it("does not give test lines the last part's name", () => {
+    const lines = { ...GO, gcode_file: '/usr/etc/print/auto_filament_cali.gcode' };
+    expect(next(lines).file).toBe('auto_filament_cali.gcode');
+  });
+
+  it('believes a start time that fits the progress, and counts on only as the print moves', () => {
+    const began = (seconds: number) => ({
+      ...RUNNING,
+      mc_remaining_time: 90,
+      gcode_start_time: EPOCH - seconds,
+    });
+    expect(track(began(3600), 5, {}).elapsedSeconds).toBe(3600);
+    expect(track(began(3600), 5, { gcode_state: 'FINISH' }, 900, {}).elapsedSeconds).toBe(3605);
+    for (const seconds of [-60, 8 * 3600]) expect(track(began(seconds)).elapsedSeconds).toBeNull();
+    expect(track({ ...began(3600), gcode_state: 'FINISH' }).elapsedSeconds).toBeNull();
+  });
 });
 
 it('describes errors until they are cleared', () => {

@@ -1,15 +1,17 @@
 /** Builds reports from a printer's messages. */
-import type {
-  BusyWith,
-  PrinterInfo,
-  PrinterReport,
-  Temperature,
-  Tray,
+import {
+  type BusyWith,
+  OFFLINE_REPORT,
+  type PrinterInfo,
+  type PrinterReport,
+  type Temperature,
+  type Tray,
 } from '../../../../shared/contract/printer-status.ts';
-import { CODE_DELAY_MS, Ending } from './ending.ts';
+import { CODE_DELAY_MS } from './ending.ts';
 import { codesOf, faultsOf, needsDeveloperMode } from './faults.ts';
 import { nozzlesOf, storageOf, taskOf } from './machine.ts';
-import { mergeStatus, type Message, type Print } from './messages.ts';
+import { amount, isActive, isAtRest, isRunning, mergeStatus, type Message, type Print } from './messages.ts';
+import { baseName, mayHaveStarted, nameOf, Run } from './run.ts';
 import { keepUnplugged, traysOf } from './trays.ts';
 
 /** How long the reason for a failure is shown if the printer no longer does. */
@@ -18,6 +20,10 @@ const REASON_MS = 60_000;
 const SHUTDOWN_MS = 60_000;
 /** The same if only one tray was loaded, which is more likely to have been emptied. */
 const LAST_SPOOL_MS = 5000;
+/** How long an accepted start may take to show. An H2D has taken 210 s. */
+const START_MS = 300_000;
+/** How many runs' files can still be found by what the printer said at the time. */
+const KEPT_RUNS = 20;
 
 /** Older firmware has no `product_name`. These are project names and the first characters of serial numbers. */
 const MODELS = new Map(
@@ -31,13 +37,6 @@ const MODELS = new Map(
     '03W': 'X1E',
   }),
 );
-
-const isAtRest = ({ gcode_state = '' }: Print) => ['IDLE', 'FINISH', 'FAILED'].includes(gcode_state);
-const isRunning = ({ gcode_state }: Print) => gcode_state === 'RUNNING' || gcode_state === 'PAUSE';
-const isActive = ({ gcode_state = '' }: Print) =>
-  ['PREPARE', 'SLICING', 'RUNNING', 'PAUSE'].includes(gcode_state);
-const amount = (value: number | undefined, factor = 1) =>
-  value !== undefined && value >= 0 && value < 1e9 ? value * factor : null;
 
 /** The other series have an RTSP camera and a chamber sensor. */
 export const isA1OrP1 = ({ ipcam }: Print) => ipcam?.rtsp_url === undefined;
@@ -59,44 +58,41 @@ function temperaturesOf(status: Print): Temperature[] {
   ];
 }
 
-/** The printer runs its own calibration like a print. One that leaves test lines on the plate counts as a print. */
-function isCalibration(before: Print, status: Print): boolean | undefined {
+/**
+ * The printer runs its own calibration like a print. One that leaves test lines on the plate counts as a print, under
+ * the name of the printer's own file. Returns null for any other print, and undefined if the message does not tell.
+ */
+function calibrationOf(before: Print, status: Print): Readonly<{ lines: string | null }> | null | undefined {
   const changed = (['print_type', 'subtask_name', 'gcode_file'] as const)
     .flatMap((key) => (status[key] === before[key] ? [] : (status[key] ?? [])))
     .filter((value) => value !== '' && value !== 'idle');
   // Only changes count, because each field can be left over from the run before.
   if (changed.length === 0) return undefined;
-  return (
-    changed.some((value) => /^system$|^\/usr\/|^auto_cali_for_user/.test(value)) &&
-    !changed.some((value) => /filament_cali|pa_line/.test(value))
-  );
+  if (!changed.some((value) => /^system$|^\/usr\/|^auto_cali_for_user/.test(value))) return null;
+  const lines = changed.findLast((value) => /filament_cali|pa_line/.test(value));
+  return { lines: lines === undefined ? null : baseName(lines) };
 }
 
 /** A printer says this as it shuts down (Bambuddy, issue 765), but also once its last spool has been taken out. */
 const mayBeShuttingDown = ({ ams }: Print) =>
   ams?.power_on_flag === false && /^0+$/.test(ams.tray_exist_bits ?? '');
 
-type Run = { file: string | null; progress: number | null; isCalibration: boolean; ending: Ending };
-const newRun = (file: string | null, isCalibration: boolean): Run => ({
-  file,
-  progress: null,
-  isCalibration,
-  ending: new Ending(),
-});
-
 /** Merges deltas, and remembers what the printer says about a run only briefly. Times are monotonic ms. */
 export class StatusTracker {
   status: Print = {};
-  private run = newRun(null, false);
-  private namesCalibration = false;
+  private run = new Run(null, {});
+  private earlier: readonly Run[] = [];
+  private calibration: ReturnType<typeof calibrationOf> = null;
+  /** A start that the printer has accepted, and has yet to show. */
+  private accepted: Readonly<{ command: Print; at: number }> | null = null;
   /** `stg_cur` is left over from a print. */
   private isStageOld = false;
   private held: Readonly<{ trays: Tray[]; until: number }> | null = null;
 
-  update(message: Print, now: number): void {
+  update(message: Print, now: number, epochMs = Date.now()): void {
     const before = this.status;
     const status = (this.status = keepUnplugged(before, mergeStatus(before, message)));
-    this.followRun(before, status, now);
+    this.followRun(before, status, now, epochMs);
 
     // A P1 does not reset the stage when a print is stopped.
     if (!isAtRest(status)) this.isStageOld = true;
@@ -112,27 +108,48 @@ export class StatusTracker {
     }
   }
 
-  private followRun(before: Print, status: Print, now: number): void {
-    const file = status.subtask_name || status.gcode_file || null;
-    this.namesCalibration = isCalibration(before, status) ?? this.namesCalibration;
+  /** Takes note of a `project_file` that the printer has accepted. Its answer can come before or after the new state. */
+  noteStart(command: Print, now: number, epochMs = Date.now()): void {
+    const { run, status } = this;
+    if (!isActive(status)) this.accepted = { command, at: now };
+    else if (run.command === null && !run.isUnderWay && mayHaveStarted(command, run.file)) {
+      run.command = command;
+      run.observe(status, run.file, now, epochMs);
+    }
+  }
+
+  /** The latest run with this name, and whether it is going on. */
+  runNamed(name: string): Readonly<{ run: Run | undefined; isCurrent: boolean }> {
+    const run = [this.run, ...this.earlier].find(({ file }) => file === name);
+    return { run, isCurrent: run === this.run && isActive(this.status) };
+  }
+
+  private followRun(before: Print, status: Print, now: number, epochMs: number): void {
+    const calibration = calibrationOf(before, status);
+    if (calibration !== undefined) this.calibration = calibration;
+    const file = this.calibration?.lines ?? nameOf(status);
+    const isCalibration = this.calibration?.lines === null;
     // During a slow start, the new name can appear while the state is still the previous print's ending.
     const lingers = !isActive(status) && status.gcode_state === before.gcode_state;
-    const begins = isActive(status) && !isActive(before);
+    const begins = isActive(status) && !isActive(before) && !this.run.isGoingOn;
     const failsAtOnce = status.gcode_state === 'FAILED' && isAtRest(before);
-    const isOther =
-      failsAtOnce || before.gcode_state === undefined || (file !== null && file !== this.run.file);
-    if (begins || (!lingers && isOther)) this.run = newRun(file, this.namesCalibration);
+    const isFirst = before.gcode_state === undefined;
+    const isRenamed = file !== null && file !== (this.run.file ?? file);
+    const isResult = status.gcode_state === 'FINISH' && isAtRest(before) && this.run.file === null;
+    if (isFirst || begins || (!lingers && (failsAtOnce || isRenamed || isResult))) {
+      this.earlier = [this.run, ...this.earlier].slice(0, KEPT_RUNS);
+      this.run = isFirst ? new Run(null, status) : new Run(this.run, before);
+      this.run.isCalibration = isCalibration;
+      if (this.accepted !== null && (isActive(status) || failsAtOnce)) {
+        if (now - this.accepted.at < START_MS) this.run.command = this.accepted.command;
+        this.accepted = null;
+      }
+    }
 
     const { run } = this;
-    if (isActive(status)) run.isCalibration = this.namesCalibration;
+    if (isActive(status)) run.isCalibration = isCalibration;
     run.ending.observe(before, status, !isAtRest(status), now);
-    // The percentage is the previous print's while preparing, and can drop to 0 when a print is stopped.
-    const percent = amount(status.mc_percent);
-    const isCurrent = isActive(status)
-      ? isRunning(status)
-      : !lingers && before.gcode_state !== 'PREPARE' && percent !== 0;
-    if (isCurrent && percent !== null) run.progress = Math.min(1, percent / 100);
-    else if (begins) run.progress = 0;
+    run.observe(status, file, now, epochMs);
   }
 
   /** When the report may next change without a message. Infinity if never. */
@@ -169,27 +186,17 @@ export class StatusTracker {
     const standing = codesOf(status);
     const running = status.gcode_state === 'PAUSE' ? 'paused' : 'printing';
     return {
+      ...OFFLINE_REPORT,
       state: isIdle ? 'idle' : active && isRunning(status) ? running : 'busy',
       problem: needsDeveloperMode(status) ? { code: 'developerMode', detail: '' } : null,
       busyWith,
       faults: faultsOf(isRecent ? run.ending.reasons() : [], standing).map((fault) =>
         standing.some(({ code }) => code === fault.code) ? fault : { ...fault, past: true },
       ),
-      file: hasRun ? run.file : null,
-      // `subtask_id` is empty or 0 for most local prints.
-      runId: null,
+      ...(hasRun && { ...run.facts, file: run.file }),
       outcome,
-      progress: outcome === 'done' ? 1 : hasRun ? run.progress : null,
-      elapsedSeconds: null,
+      ...(outcome === 'done' && { progress: 1 }),
       remainingSeconds: active ? amount(status.mc_remaining_time, 60) : null,
-      layer: active ? amount(status.layer_num) : null,
-      layers: active ? amount(status.total_layer_num) || null : null,
-      filamentUsedMm: null,
-      filePosition: null,
-      plateIndex: null,
-      flow: null,
-      skipped: [],
-      toolSlots: [],
       temperatures: temperaturesOf(status),
       nozzles: nozzlesOf(status),
       storage: storageOf(status),

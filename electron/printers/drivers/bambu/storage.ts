@@ -10,13 +10,13 @@ import { DriverError, type Upload } from '../driver.ts';
 import { checkCertificate, type Endpoint, tlsOptions, USER } from './tls.ts';
 
 const NOT_LOGGED_IN = 530;
-const FILE_UNAVAILABLE = 550;
+export const FILE_UNAVAILABLE = 550;
 /** vsftpd, which the X1 runs, answers 451 to a failed write. */
 const STORAGE_FULL = [451, 452, 552];
 const LATE_REPLY_MS = 1000;
 /** Shares of the time limit: between checks of a file that is not confirmed, and for an A1's TLS handshake. */
 const CHECK_SHARE = 1 / 12;
-const HANDSHAKE_SHARE = 1 / 6;
+export const HANDSHAKE_SHARE = 1 / 6;
 
 function ftpError(error: unknown, secret: string): DriverError {
   if (!(error instanceof FTPError))
@@ -28,7 +28,7 @@ function ftpError(error: unknown, secret: string): DriverError {
   return new DriverError(STORAGE_FULL.includes(error.code) ? 'storageFull' : 'refused', detail);
 }
 
-async function withSession<T>(endpoint: Endpoint, use: (client: Client) => Promise<T>): Promise<T> {
+export async function withSession<T>(endpoint: Endpoint, use: (client: Client) => Promise<T>): Promise<T> {
   const client = new Client(endpoint.timeoutMs);
   client.ftp.log = (line) => {
     if (/^[<>] /.test(line))
@@ -57,7 +57,7 @@ async function withSession<T>(endpoint: Endpoint, use: (client: Client) => Promi
 }
 
 /** Resolves with the size of a file, or with the server's refusal. */
-const askSize = (client: Client, name: string) =>
+export const askSize = (client: Client, name: string) =>
   client.size(name).catch((error: unknown) => {
     if (error instanceof FTPError) return error;
     throw error;
@@ -90,7 +90,7 @@ function watchRefusal({ ftp }: Client): Promise<FTPError> {
 }
 
 /** Makes the next transfer unencrypted, which basic-ftp cannot do on an encrypted session. */
-async function useClearData(client: Client): Promise<void> {
+export async function useClearData(client: Client): Promise<void> {
   await client.send('PROT C');
   client.prepareTransfer = async (ftp) => {
     const reply = await ftp.request('PASV');

@@ -1,6 +1,7 @@
 /** Translates between PrintRaft's slots and Bambu Lab's units and trays. The numbering follows Bambu Studio. */
 import { isColourless } from '../../../../shared/domain/filaments/matching.ts';
 import type { Tray } from '../../../../shared/contract/printer-status.ts';
+import { MAX_TOOLS } from '../../../../shared/domain/files/metadata.ts';
 import { DriverError, type StartRequest } from '../driver.ts';
 import { nozzlesOf } from './machine.ts';
 import { bitsOf, hasBit, type Print, type TrayFields, type Unit } from './messages.ts';
@@ -98,6 +99,8 @@ function feedingOf({ ams, device }: Print, positions: readonly Position[]): Posi
   const now = extruders.length > 1 ? undefined : ams?.tray_now;
   if (now === undefined) return isNone ? 'none' : undefined;
   if (now === NONE) return 'none';
+  // A P2S counts within the unit (Bambuddy, issue 420), which only `snow` would name.
+  if (isNone && now < TRAYS_PER_AMS && (ams?.ams?.length ?? 0) > 1) return undefined;
   const flatId = now === LEFT_HOLDER ? NO_AMS_TRAY : now;
   // An A2L numbers its AMS lite like its presence bits, or from 0.
   return positions.find(
@@ -165,6 +168,45 @@ export function trayAddress(status: Print, slot: number) {
   const { unit, index, label } = position;
   // A P1S refuses a `tray_id` of 0 for its holder (Bambuddy, issue 1279).
   return { ams_id: unit, tray_id: label === 'Ext' ? LEFT_HOLDER : index, slot_id: index };
+}
+
+/** Empty if no tool has a slot that is known. */
+function slotsWhere<T>(
+  status: Print,
+  tools: readonly T[],
+  isNamed: (position: Position, tool: T) => boolean,
+) {
+  const positions = positionsOf(status);
+  const slots = tools
+    .slice(0, MAX_TOOLS)
+    .map(
+      (tool) => positions.findIndex((position) => position !== null && isNamed(position, tool)) + 1 || null,
+    );
+  return slots.some((slot) => slot !== null) ? slots : [];
+}
+
+/** The slot of each tool, from numbers that hold a unit and a tray in a byte each. */
+export const mappedSlots = (status: Print, mapping: readonly number[]): (number | null)[] =>
+  slotsWhere(
+    status,
+    mapping,
+    ({ unit, index, label }, both) =>
+      ((unit << 8) | index) === both || (label === 'Ext' && both === LEFT_HOLDER << 8),
+  );
+
+/** The slot of each tool, from anyone's `project_file`. */
+export function commandedSlots(status: Print, command: Print): (number | null)[] {
+  const { use_ams, ams_mapping = [], ams_mapping2 = [] } = command;
+  const detailed = mappedSlots(
+    status,
+    ams_mapping2.map(({ ams_id, slot_id }) => (ams_id << 8) | slot_id),
+  );
+  if (detailed.length > 0) return detailed;
+  if (use_ams === false)
+    return slotsWhere(status, ams_mapping.length > 0 ? ams_mapping : [0], ({ label }) => label === 'Ext');
+  return slotsWhere(status, ams_mapping, ({ flatId, label }, id) =>
+    label === 'Ext' ? id === LEFT_HOLDER : id !== NO_AMS_TRAY && id === flatId,
+  );
 }
 
 /** Returns the mapping fields of `project_file`, indexed by tool. Throws `trayMissing` rather than let the printer guess. */

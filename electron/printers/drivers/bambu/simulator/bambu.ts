@@ -118,8 +118,11 @@ export async function serveBambu(printer: SimulatedPrinter, options: ServerOptio
 
   const quirks: FtpQuirks = {};
   const mqtt = await serve(options.port, (socket) => serveMqtt(socket, options, firmware, subscribers));
+  let sessions = 0;
   const ftp = await serve(0, (socket) => {
-    serveFtp(socket, printer, options.secret, tls, quirks).catch(() => socket.destroy());
+    socket.on('close', () => sessions--);
+    if (++sessions > (quirks.maxSessions ?? Infinity)) socket.end('421 There are too many connections.\r\n');
+    else serveFtp(socket, printer, options.secret, tls, quirks).catch(() => socket.destroy());
   });
   const camera = await serve(0, (socket) => serveCamera(socket, options));
   const unsubscribe = printer.subscribe((event) => {

@@ -1,8 +1,9 @@
 /** A printer's MQTT messages. Statuses follow captures; deltas and answers follow OpenBambuAPI. */
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
-import type { PrinterEvent, SimulatedPrinter } from '../../../simulator/printer.ts';
-import type { ServerOptions } from '../../../simulator/server.ts';
+import type { PrinterEvent, Run, SimulatedPrinter } from '../../../simulator/printer.ts';
+import { type ServerOptions, storeUpload } from '../../../simulator/server.ts';
+import { INTERNAL } from './ftp.ts';
 import { Hardware } from './hardware.ts';
 
 const STATES = {
@@ -47,6 +48,8 @@ const Command = z.looseObject({
   /** The plate's G-code in the 3MF. */
   param: z.coerce.string().optional(),
   subtask_name: z.string().optional(),
+  task_id: z.coerce.string().optional(),
+  obj_list: z.array(z.number()).optional(),
   use_ams: z.boolean().optional(),
   ams_mapping: z.array(z.number()).optional().catch(undefined),
   ams_mapping2: z.array(z.object({ ams_id: z.number(), slot_id: z.number() })).optional(),
@@ -63,6 +66,10 @@ const FilamentSetting = z.object({
 });
 const Request = z.object({ info: Command, pushing: Command, print: Command }).partial();
 
+const fileAt = (url: string) =>
+  url.replace(CLOUD, 'cache/').replace(/^(ftp:\/\/|brtc:\/\/|file:\/\/\/sdcard)\/?/, '');
+const baseName = (file: string) => file.replace(/.*\//, '');
+
 /** A fault keeps its code if that is a `print_error` (0300-8008) or an HMS code (0300-0200-0001-0001). */
 function faultFields(fault: SimulatedPrinter['fault']) {
   const [first, second] = (fault?.code.replaceAll('-', '').match(/[\dA-F]{8}/g) ?? []).map((word) =>
@@ -71,6 +78,24 @@ function faultFields(fault: SimulatedPrinter['fault']) {
   if (second !== undefined) return { print_error: 0, hms: [{ attr: first, code: second }] };
   return { print_error: first ?? (fault ? FAULT_CODES[fault.kind] : 0), hms: [] };
 }
+
+const CLOUD = 'https://cloud.invalid/';
+
+/** What the firmware knows about a run, besides its file. */
+type Job = Readonly<{ title: string; id: string; isCloud: boolean; mapping: readonly number[] }>;
+/** It outlasts a restart of the servers. */
+const jobs = new WeakMap<Run, Job>();
+
+export type StudioPrint = Readonly<{
+  /** The project's name, without an extension. */
+  name: string;
+  content: Buffer;
+  plate?: number;
+  /** The slot of each tool, from 1. */
+  slots?: readonly (number | undefined)[];
+  /** `internal` is the built-in storage of the H2 series and the P2S. */
+  via?: 'lan' | 'cloud' | 'internal';
+}>;
 
 /** Tests may change the public fields at any time. */
 export class Firmware {
@@ -91,7 +116,8 @@ export class Firmware {
   readonly #publish: (message: object) => void;
   readonly #hardware: Hardware;
   #accepted: { begin: () => void; at: number } | null = null;
-  readonly #titles = new Map<string, string>();
+  /** The command that is starting a print at this moment. */
+  #starting: Command | null = null;
   #sent: Record<string, unknown> = {};
   /** The printer has been on for a while. */
   #sequenceId = 1000;
@@ -120,7 +146,34 @@ export class Firmware {
     }
   }
 
+  /** Stores a file and starts it as Bambu Studio does, which needs no Developer Mode. Throws if that is refused. */
+  printFromStudio({ name, content, plate = 1, slots = [1], via = 'lan' }: StudioPrint): void {
+    const { use_ams, ams_mapping, ams_mapping2 } = this.#hardware.addresses(slots);
+    const url = {
+      lan: `ftp://${name}.gcode.3mf`,
+      cloud: `${CLOUD}${name}.3mf`,
+      internal: `brtc://${INTERNAL}${name}.gcode.3mf`,
+    }[via];
+    const command = {
+      command: 'project_file',
+      sequence_id: '20001',
+      url,
+      param: `Metadata/plate_${plate}.gcode`,
+      subtask_name: name,
+      task_id: via === 'cloud' ? String(600_000_001 + this.#printer.history.length) : '0',
+      use_ams,
+      ams_mapping,
+      ams_mapping2,
+    };
+    const stored = storeUpload(this.#printer, fileAt(url), content);
+    const reason = stored === 'stored' ? this.#execute(command) : stored;
+    if (reason !== '') throw new Error(`The printer refused the print: ${reason}.`);
+    this.#publish({ print: { ...command, result: 'success', reason } });
+  }
+
   notice(event: PrinterEvent): void {
+    const { run } = this.#printer;
+    if (event === 'started' && run) jobs.set(run, this.#newJob(run, this.#starting));
     if (event === 'rebooted') [this.#accepted, this.#sequenceId] = [null, 0];
     if (this.#accepted && this.#printer.now >= this.#accepted.at) {
       const { begin } = this.#accepted;
@@ -141,16 +194,15 @@ export class Firmware {
 
   /** Returns the reason for a refusal, or an empty string. */
   #execute(request: Command): string {
-    const { command, url = '', subtask_name, use_ams = false, ams_mapping = [], ams_mapping2 } = request;
+    const { command, url = '', use_ams = false, ams_mapping = [], ams_mapping2 } = request;
     const printer = this.#printer;
     if (command === 'pause') printer.pause();
     if (command === 'resume') printer.resume();
     if (command === 'stop') printer.cancel();
+    if (command === 'skip_objects') for (const id of request.obj_list ?? []) printer.skipObject(String(id));
     if (command === 'ams_filament_setting') return this.#setFilament(request) ? '' : 'fail';
     if (command !== 'project_file') return '';
 
-    const file = url.replace(/^(ftp:\/\/|file:\/\/\/sdcard)\//, '');
-    this.#titles.set(file, subtask_name ?? file);
     const begin = () => {
       const toolMap = this.#hardware.toolMap(use_ams, ams_mapping, ams_mapping2);
       if (printer.active === null) {
@@ -158,7 +210,9 @@ export class Firmware {
         printer.slotExtruders = this.#hardware.slotExtruders();
       }
       const plate = /plate_(\d+)\.gcode$/.exec(request.param ?? '')?.[1];
-      const result = printer.start(file, plate === undefined ? undefined : Number(plate));
+      this.#starting = request;
+      const result = printer.start(fileAt(url), plate === undefined ? undefined : Number(plate));
+      this.#starting = null;
       if (result === 'started' && toolMap === null) printer.pause(NO_MAPPING);
       return result;
     };
@@ -192,21 +246,55 @@ export class Firmware {
     return { module: [ota], result: 'success', reason: '' };
   }
 
+  #newJob({ id, file, program }: Run, command: Command | null): Job {
+    const { subtask_name = baseName(file.name), task_id = '0', url = '' } = command ?? {};
+    const slots: (number | undefined)[] = [];
+    for (const { tool, mm } of program.steps)
+      if (mm > 0) slots[tool] = this.#printer.toolMap[tool] ?? tool + 1;
+    return {
+      title: subtask_name,
+      // The newer series number a local print themselves.
+      id: task_id !== '0' || this.#hardware.isOld ? task_id : String(6000 + id),
+      isCloud: url.startsWith(CLOUD),
+      mapping: this.#hardware.addresses(slots).mapping,
+    };
+  }
+
+  #runFields() {
+    const { run, active, history } = this.#printer;
+    const { isOld } = this.#hardware;
+    const job = run && (jobs.get(run) ?? this.#newJob(run, null));
+    // While it prepares, it still shows how far the last print got.
+    const shown = run?.state === 'preparing' ? history.at(-2) : run;
+    const hasStopped = shown && STATES[shown.state] === 'FAILED';
+    const plate = run?.plate ?? 1;
+    return {
+      subtask_name: job?.title ?? '',
+      subtask_id: '0',
+      task_id: job?.id ?? '0',
+      print_type: active ? (job?.isCloud ? 'cloud' : 'local') : 'idle',
+      mc_percent: shown && !hasStopped ? Math.floor(shown.progress * 100) : 0,
+      mc_remaining_time: run ? Math.ceil((run.file.durationMs - run.elapsedMs) / 60_000) : 0,
+      layer_num: shown && (isOld || !hasStopped) ? shown.layer : 0,
+      total_layer_num: shown?.program.layers ?? 0,
+      s_obj: [...(shown?.skipped ?? [])].map(Number),
+      ...(isOld
+        ? { gcode_file: baseName(active?.file.name ?? '') }
+        : {
+            gcode_file: run ? `/data/Metadata/plate_${plate}.gcode` : '',
+            plate_idx: plate,
+            mapping: job?.mapping ?? [],
+          }),
+    };
+  }
+
   #status() {
     const { run, task, fault, nozzle, bed } = this.#printer;
     const state = run ? STATES[run.state] : 'IDLE';
-    const file = run?.file.name ?? '';
     return {
       gcode_state: state,
-      subtask_name: this.#titles.get(file) ?? file,
-      subtask_id: '0',
-      gcode_file: '',
-      mc_percent: run && state !== 'FAILED' ? Math.floor(run.progress * 100) : 0,
-      mc_remaining_time: run ? Math.ceil((run.file.durationMs - run.elapsedMs) / 60_000) : 0,
-      layer_num: run?.layer ?? 0,
-      total_layer_num: run?.program.layers ?? 0,
+      ...this.#runFields(),
       ...faultFields(fault),
-      print_type: this.#printer.active ? 'local' : 'idle',
       stg_cur: state === 'FINISH' ? 255 : 0,
       ams_status: 0,
       upgrade_state: { status: 'IDLE', dis_state: 0 },

@@ -1,10 +1,13 @@
-/** The few FTP commands that an upload and a deletion need. Files live in the printer's memory. */
+/** The few FTP commands that an upload, a download and a deletion need. A file's name includes its folder. */
 import { createServer as createTcpServer, type Socket } from 'node:net';
 import { createInterface } from 'node:readline';
 import { buffer } from 'node:stream/consumers';
 import { createServer, type TlsOptions, type TLSSocket } from 'node:tls';
 import type { SimulatedPrinter } from '../../../simulator/printer.ts';
 import { HOST, listen, storeUpload } from '../../../simulator/server.ts';
+
+/** The folder that stands for the internal storage, which FTP does not reach. */
+export const INTERNAL = 'emmc/';
 
 const STORE_REPLIES = {
   stored: '226 Transfer complete.',
@@ -14,14 +17,18 @@ const STORE_REPLIES = {
 
 /** What some models and firmware versions do, according to Bambuddy's reports from hardware. */
 export interface FtpQuirks {
-  /** Replaces the 226 after an upload. Some P2S answer 426, and an A1 or H2D may say nothing (null). */
+  /** Replaces the 226 after a transfer. Some P2S answer 426, and an A1 or H2D may say nothing (null). */
   finalReply?: string | null;
-  /** How many bytes are lost from the end of each upload. */
+  /** How many bytes are lost from the end of each transfer. */
   lostBytes?: number;
   /** Commands that are not implemented, such as SIZE. */
   unknownCommands?: readonly string[];
   /** Never answers the TLS handshake of a data connection, like some A1. */
   clearDataOnly?: boolean;
+  /** Refuses to send the file that is printing, like some P2S. */
+  locksPrint?: boolean;
+  /** Refuses further sessions. */
+  maxSessions?: number;
 }
 
 /** Accepts one connection. `socket` is null if it does not resume a TLS session, as the X1 demands. */
@@ -57,6 +64,7 @@ export async function serveFtp(
     if (verb === 'PASS') loggedIn = user === 'bblp' && argument === secret;
     if (!loggedIn) return '530 Login incorrect.';
     const name = argument.replace(/^\//, '');
+    const file = name.startsWith(INTERNAL) ? undefined : printer.files.get(name);
     switch (quirks.unknownCommands?.includes(verb) ? '' : verb) {
       case 'PASS':
         return '230 Logged in.';
@@ -91,16 +99,30 @@ export async function serveFtp(
       case 'LIST': {
         if (data === undefined) return '425 Use PASV first.';
         reply('150 Here comes the directory listing.');
-        const lines = [...printer.files.values()].map(
-          (file) => `-rw-rw-rw-   1 root  root  ${file.sizeBytes} Jan 01 00:00 ${file.name}\r\n`,
-        );
+        const folder = argument.replace(/^(-a ?)?\/?/, '').replace(/[^/]$/, '$&/');
+        const lines = [...printer.files.values()]
+          .filter((one) => one.name.startsWith(folder) && !one.name.includes('/', folder.length))
+          .map(
+            (one) =>
+              `-rw-rw-rw-   1 root  root  ${one.sizeBytes} Jan 01 00:00 ${one.name.slice(folder.length)}\r\n`,
+          );
         (await data.socket)?.end(lines.join(''));
         return '226 Directory send OK.';
       }
-      case 'SIZE': {
-        const file = printer.files.get(name);
-        return file ? `213 ${file.sizeBytes}` : '550 No such file.';
+      case 'RETR': {
+        if (data === undefined) return '425 Use PASV first.';
+        if (!file || (quirks.locksPrint && printer.active?.file === file)) return '550 Failed to open file.';
+        reply('150 Opening BINARY mode data connection.');
+        const content = file.content ?? Buffer.alloc(file.sizeBytes);
+        const stream = await data.socket;
+        if (!stream) return '522 SSL connection failed.';
+        await new Promise<void>((sent) =>
+          stream.end(content.subarray(0, content.length - (quirks.lostBytes ?? 0)), sent),
+        );
+        return quirks.finalReply === undefined ? STORE_REPLIES.stored : quirks.finalReply;
       }
+      case 'SIZE':
+        return file ? `213 ${file.sizeBytes}` : '550 No such file.';
       case 'DELE':
         return printer.remove(name) === 'removed' ? '250 Deleted.' : '550 Delete failed.';
       case 'QUIT':

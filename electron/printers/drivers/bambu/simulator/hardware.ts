@@ -51,6 +51,11 @@ export class Hardware {
     this.#model = model;
   }
 
+  /** An A1 or P1, which says less than the other series. */
+  get isOld(): boolean {
+    return /^[AP]1/.test(this.#model);
+  }
+
   get #isDual(): boolean {
     return /^(H2D|H2C|X2D)/.test(this.#model);
   }
@@ -101,10 +106,21 @@ export class Hardware {
     return slots.includes(0) ? null : slots;
   }
 
+  /** How the messages name each tool's slot: `mapping` is a status's, and the others are a command's. */
+  addresses(slots: readonly (number | undefined)[]) {
+    const bays = Array.from(slots, (slot) => this.#bays()[(slot ?? 0) - 1]);
+    return {
+      mapping: bays.map((bay) => (bay ? (bay.unit << 8) | bay.index : 0xffff)),
+      use_ams: bays.some((bay) => bay?.flatId !== undefined),
+      ams_mapping: bays.map((bay) => bay?.flatId ?? -1),
+      ams_mapping2: bays.map((bay) => ({ ams_id: bay?.unit ?? NONE, slot_id: bay?.index ?? NONE })),
+    };
+  }
+
   /** The fields of a status that describe filament, nozzles and storage. */
   fields() {
     const { nozzles, feeding, settings, nozzle } = this.#printer;
-    const isOld = /^[AP]1/.test(this.#model);
+    const { isOld } = this;
     const bays = this.#bays().map((bay, index) => ({ ...bay, spool: this.#printer.described(index + 1) }));
     const inAms = bays.filter(({ bit }) => bit !== undefined);
     const now = bays[(feeding ?? 0) - 1];
