@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { type RequestListener, createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { Readable } from 'node:stream';
+import { buffer } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { z } from 'zod';
@@ -131,5 +132,45 @@ describe('HttpClient', () => {
     await expect(http.request('POST', '/', { file, form: {} })).rejects.toMatchObject({
       code: 'fileMissing',
     });
+  });
+});
+
+describe('a download', () => {
+  const read = async (http: HttpClient, signal?: AbortSignal) =>
+    buffer((await http.download('/a', { signal })).stream);
+
+  it('waits for a slow reader, without a time limit and without buffering the file', async () => {
+    let sent = 0;
+    const source = Readable.from(endless()).on('data', (chunk: Buffer) => (sent += chunk.length));
+    const http = await serve((_, response) => source.pipe(response), 400);
+    const { stream, sizeBytes } = await http.download('/a', {});
+    await once(stream, 'readable');
+    await sleep(600);
+    expect([sizeBytes, sent < 50e6]).toEqual([null, true]);
+    let received = 0;
+    for await (const chunk of stream) if ((received += (chunk as Buffer).length) > 60e6) break;
+    expect(received).toBeGreaterThan(60e6);
+  });
+
+  it.each<[string, RequestListener]>([
+    ['fileMissing', (_, response) => response.writeHead(404).end()],
+    ['redirected', (_, response) => response.writeHead(302).end()],
+    ['badResponse', (_, response) => response.writeHead(206).end('G28')],
+    [
+      'unreachable',
+      (_, response) =>
+        response.writeHead(200, { 'content-length': 9 }).write('G28', () => response.destroy()),
+    ],
+    ['timeout', (_, response) => response.writeHead(200).write('G28')],
+    ['timeout', () => undefined],
+  ])('fails as %s', async (code, listener) => {
+    await expect(read(await serve(listener, code === 'timeout' ? 100 : undefined))).rejects.toMatchObject({
+      code,
+    });
+  });
+
+  it('fails if it is aborted, also without a length', async () => {
+    const http = await serve(({ socket }) => socket.write('HTTP/1.0 200 OK\r\n\r\nG28'));
+    await expect(read(http, AbortSignal.timeout(100))).rejects.toMatchObject({ code: 'unreachable' });
   });
 });

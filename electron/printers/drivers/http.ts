@@ -1,13 +1,15 @@
 /** An HTTP client for one printer. Responses are limited in time and size, and redirects are never followed. */
 import { randomUUID } from 'node:crypto';
-import http, { type ClientRequest, type IncomingHttpHeaders } from 'node:http';
+import { once } from 'node:events';
+import http, { type ClientRequest, type IncomingHttpHeaders, type IncomingMessage } from 'node:http';
 import https from 'node:https';
+import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { z } from 'zod';
 import { MAX_STATUS_TEXT } from '../../../shared/contract/printer-status.ts';
 import type { PrinterProblemCode } from '../../../shared/domain/printers/connection.ts';
 import { guardedHost, networkError } from './address.ts';
-import { type ConnectOptions, DriverError, type Upload } from './driver.ts';
+import { type ConnectOptions, type Download, DriverError, type Upload } from './driver.ts';
 
 export const DEFAULT_TIMEOUT_MS = 10_000;
 const DEFAULT_MAX_BYTES = 1024 * 1024;
@@ -118,6 +120,68 @@ export class HttpClient {
       tap({ error: networkError(error).code });
       throw networkError(error);
     }
+  }
+
+  /**
+   * Opens a file on a connection of its own, and reads only as fast as the caller does. The time limit applies to each
+   * wait for data. 404 is `fileMissing`. Nothing goes to `onTraffic`.
+   */
+  async download(
+    path: string,
+    { headers, signal, problems }: Pick<HttpRequest, 'headers' | 'signal'> & { problems?: StatusProblems },
+  ): Promise<Omit<Download, 'fileName'>> {
+    const { signal: lifetime, loopbackOnly, timeoutMs = DEFAULT_TIMEOUT_MS } = this.#options;
+    if (lifetime.aborted || signal?.aborted) throw new DriverError('unreachable');
+    const url = this.url(path);
+    const outgoing = this.#transport.get({
+      ...guardedHost(url.hostname, loopbackOnly),
+      port: url.port,
+      path: url.pathname + url.search,
+      headers: { ...this.#headers, ...headers },
+      agent: false,
+    });
+    let failure: DriverError | undefined;
+    const close = (code: PrinterProblemCode) => {
+      failure ??= new DriverError(code);
+      signal?.removeEventListener('abort', abort);
+      this.#pending.delete(abort);
+      outgoing.destroy();
+    };
+    const abort = () => close('unreachable');
+    this.#pending.add(abort);
+    signal?.addEventListener('abort', abort);
+    // Errors surface in whatever is awaited next.
+    outgoing.on('error', () => undefined);
+    async function inTime<T>(step: Promise<T>): Promise<T> {
+      const timer = setTimeout(close, timeoutMs, 'timeout');
+      try {
+        return await step;
+      } catch (error) {
+        failure ??= networkError(error);
+        abort();
+        throw failure;
+      } finally {
+        clearTimeout(timer);
+      }
+    }
+
+    const [incoming] = (await inTime(once(outgoing, 'response'))) as [IncomingMessage];
+    const chunks = incoming[Symbol.asyncIterator]() as AsyncIterator<Buffer, undefined>;
+    const next = async () => (await inTime(chunks.next())).value;
+    if (incoming.statusCode !== 200) {
+      const body = (await next()) ?? Buffer.alloc(0);
+      abort();
+      const response = { status: incoming.statusCode ?? 0, headers: incoming.headers, body };
+      this.check(response, { 404: 'fileMissing', ...problems });
+      throw new DriverError('badResponse');
+    }
+    async function* read() {
+      for (let chunk = await next(); chunk; chunk = await next()) yield chunk;
+      // Without a length, a connection that we have closed looks like the end of the file.
+      if (failure) throw failure;
+    }
+    const stream = Readable.from(read(), { objectMode: false }).once('close', abort);
+    return { sizeBytes: contentLength(incoming), stream };
   }
 
   #exchange(method: HttpMethod, url: URL, request: HttpRequest, reuse: boolean): Promise<HttpResponse> {
@@ -242,6 +306,13 @@ function statusProblem(status: number, secret: string): PrinterProblemCode {
   if (status >= 502 && status <= 504) return 'unreachable';
   return status === 404 || status >= 500 ? 'badResponse' : 'refused';
 }
+
+export const contentLength = ({ headers }: Pick<HttpResponse, 'headers'>): number | null =>
+  /^\d{1,15}$/.test(headers['content-length'] ?? '') ? Number(headers['content-length']) : null;
+
+/** Encodes each part of a file's path. The buffer replaces lone surrogates, which `encodeURIComponent` refuses. */
+export const encodePath = (path: string): string =>
+  Buffer.from(path).toString().split('/').map(encodeURIComponent).join('/');
 
 /** Returns undefined if `body` is not JSON. */
 export function readJson(body: Buffer | string): unknown {
