@@ -14,8 +14,7 @@ it('replaces a damaged journal, and keeps endings across a restart', async () =>
     print: 'P-1',
     fileName: 'a.gcode',
     outcome: 'done',
-    progress: 1,
-    filamentUsedMm: null,
+    reading: { usage: [], duration: null, skippedParts: 0 },
     run: null,
   });
   await journal.saved();

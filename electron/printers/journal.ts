@@ -4,6 +4,7 @@ import type { InternalCommand } from '../../shared/domain/commands.ts';
 import type { LiveState } from '../../shared/domain/model.ts';
 import { isConnected } from '../../shared/domain/printers/connected.ts';
 import { FaultSighting, isNews } from '../../shared/domain/printers/faults.ts';
+import { Reading } from '../../shared/domain/prints/figures.ts';
 import { hasLiveAttempt } from '../../shared/domain/prints/schema.ts';
 import type { CommandResult } from '../../shared/domain/results.ts';
 
@@ -21,8 +22,7 @@ const Ending = z.object({
   /** Identifies the attempt, even if a restored backup reuses the print's id. */
   fileName: z.string(),
   outcome: z.enum(['done', 'cancelled', 'failed']),
-  progress: z.number().min(0).max(1).nullable(),
-  filamentUsedMm: z.number().nonnegative().nullable(),
+  reading: Reading,
   fault: z.string().optional(),
   run: z.string().nullable(),
   endedAt: z.number(),

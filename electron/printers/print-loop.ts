@@ -13,6 +13,7 @@ import { ShopFacts } from '../../shared/domain/preflight/facts.ts';
 import { newBlockers } from '../../shared/domain/preflight/preflight.ts';
 import { isConnected } from '../../shared/domain/printers/connected.ts';
 import type { AttemptReason, PrinterProblemCode } from '../../shared/domain/printers/connection.ts';
+import { readingAtEnd } from '../../shared/domain/prints/reported-usage.ts';
 import { type AttemptedPrint, hasLiveAttempt } from '../../shared/domain/prints/schema.ts';
 import { type Settings, settingsOf } from '../../shared/domain/settings/schema.ts';
 import { isSameValue } from '../../shared/domain/state/canonical.ts';
@@ -221,7 +222,8 @@ export class PrintLoop {
     const ending = endingOf(memory);
     if (print !== null && ending !== null) {
       const run = latestRun !== null && latestRun === memory.run ? runKey(latestRun) : null;
-      journal.add({ print: print.id, fileName: print.attempt.fileName, run, ...ending });
+      const [{ outcome, fault }, reading] = [ending, readingAtEnd(shop, printer.id, print, ending)];
+      journal.add({ print: print.id, fileName: print.attempt.fileName, run, outcome, fault, reading });
     }
     if (connection.owner !== self) return null;
     return {
@@ -468,7 +470,7 @@ export class PrintLoop {
 
   async #recordRun(run: Run | null, active: boolean, generation: number): Promise<void> {
     const { printer } = this.#ports;
-    const { file = null, filamentUsedMm = null } = run ?? {};
+    const { file = null, outcome = null, fault } = run ?? {};
     const number = this.#latestRun?.number ?? 0;
     await this.#commit({
       type: 'printer.run',
@@ -477,7 +479,9 @@ export class PrintLoop {
       run: runKey(run),
       file,
       active,
-      filamentUsedMm,
+      outcome,
+      fault,
+      reading: run && readingAtEnd(this.#ports.shop(), printer, undefined, run),
     });
     this.#recordedRun = Math.max(this.#recordedRun, number);
   }

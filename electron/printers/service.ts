@@ -14,10 +14,9 @@ import type { RecordingAction } from '../../shared/contract/recordings.ts';
 import type { Author } from '../../shared/domain/access/permissions.ts';
 import type { CommandInput, InternalCommand } from '../../shared/domain/commands.ts';
 import { refuse } from '../../shared/domain/handler.ts';
-import type { Print } from '../../shared/domain/model.ts';
 import type { Connection } from '../../shared/domain/printers/connection.ts';
 import type { ConnectionSettings } from '../../shared/domain/printers/connection-handlers.ts';
-import { hasLiveAttempt } from '../../shared/domain/prints/schema.ts';
+import { type AttemptedPrint, hasLiveAttempt } from '../../shared/domain/prints/schema.ts';
 import type { CommandResult } from '../../shared/domain/results.ts';
 import { settingsOf } from '../../shared/domain/settings/schema.ts';
 import { hostOf, normaliseCameraAddress, withHost } from '../../shared/drivers/address.ts';
@@ -316,12 +315,12 @@ export class PrinterService implements Printers {
   #nameOf(id: string, file: string | null): string {
     const { printers, prints, jobs } = this.#ports.shop();
     const print = prints.get(printers.get(id)?.print ?? '');
-    const job = print?.attempt?.fileName === file ? jobs.get(print.job) : undefined;
+    const job = print?.attempt?.fileName === file ? jobs.get(print.job ?? '') : undefined;
     return (job?.file ?? file ?? '').slice(0, MAX_STATUS_TEXT);
   }
 
   /** The job's print that a cancellation is meant for, unless it has to go to the printer directly. */
-  #printToStop(id: string, file: string | null, isActive: boolean): Print | undefined {
+  #printToStop(id: string, file: string | null, isActive: boolean): AttemptedPrint | undefined {
     const { printers, prints } = this.#ports.shop();
     const print = prints.get(printers.get(id)?.print ?? '');
     if (!hasLiveAttempt(print) || this.#ports.leader() === null) return undefined;
@@ -337,7 +336,7 @@ export class PrinterService implements Printers {
    * Cancels a job's print through the log, which records who did it and survives a failover.
    * @returns false if the command has to go to the printer directly
    */
-  async #commitCancel(print: Print, isActive: boolean, author?: Author): Promise<boolean> {
+  async #commitCancel(print: AttemptedPrint, isActive: boolean, author?: Author): Promise<boolean> {
     const stopping = this.#ports.submit({ type: 'job.stop', id: print.job, print: print.id }, author);
     if (!isActive) return (await stopping).ok;
     return (await Promise.race([stopping.catch(() => undefined), sleep(COMMIT_MS)]))?.ok === true;

@@ -14,6 +14,7 @@ import { confirmIdentity } from './printers/lookalikes.ts';
 import { addSpoolFromTray, linkSpool, recordTraySet } from './printers/slot-handlers.ts';
 import { changeSpool } from './prints/change-spool.ts';
 import { cancelJob, failJob, finishJob } from './prints/handlers.ts';
+import { meterPrint, recordRun } from './prints/outside.ts';
 import { rejectParts } from './prints/rejects.ts';
 import { startJob } from './prints/start.ts';
 import { dispatchJob, observePrinters, pauseDispatch, recordRestart } from './dispatch/handlers.ts';
@@ -50,7 +51,6 @@ import {
   dismissFailure,
   identifyPrinter,
   recordFileRemoved,
-  recordRun,
   reportMachine,
 } from './printers/connection-handlers.ts';
 import { forgetFaults, latchFault, releasePrinter } from './printers/faults.ts';
@@ -206,6 +206,7 @@ const INTERNAL_COMMANDS = {
   'job.dispatch': dispatchJob,
   'print.advance': advanceAttempt,
   'print.release': releaseAttempt,
+  'print.meter': meterPrint,
   'print.end': endAttempt,
   'spoolman.saveVendor': spoolman.saveVendor,
   'spoolman.deleteVendor': spoolman.deleteVendor,

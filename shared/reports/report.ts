@@ -38,7 +38,7 @@ function labelOf(shop: State, by: ReportScope['by'], print: Print, job: Job | un
     case 'printer':
       return { id: print.printer, name: shop.printers.get(print.printer)?.name ?? '' };
     case 'job':
-      return { id: print.job, name: job?.file ?? '' };
+      return { id: print.job, name: job?.file ?? print.outside?.file ?? '' };
     case 'customer':
       return named(job?.customer ?? '');
     case 'person': {
@@ -106,7 +106,8 @@ export function* aggregate(shop: State, scope: ReportScope, now: number): Genera
     const endedAt = print.endedAt ?? now;
     printer.end = Math.max(printer.end, endedAt);
     if (endedAt < period.start || Math.min(print.startedAt, endedAt) >= period.end) continue;
-    const job = shop.jobs.get(print.job) ?? shop.archive.jobs.get(print.job);
+    const job =
+      print.job === null ? undefined : (shop.jobs.get(print.job) ?? shop.archive.jobs.get(print.job));
     const span = printingSpan(print, job, now);
     printer.busyMs += overlapMs(span, period);
     if (print.outcome !== 'running' && endedAt < period.end) count(print, job, span, endedAt);

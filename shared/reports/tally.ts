@@ -1,28 +1,22 @@
 /** What one print took and cost, and sums over several. */
 import type { Cost, Figures } from '../contract/reports.ts';
 import type { Job, Print, Shop } from '../domain/model.ts';
-import { usageBySpool } from '../domain/prints/usage.ts';
+import { durationByClock, printingSince } from '../domain/prints/duration.ts';
+import type { Rates } from '../domain/prints/figures.ts';
+import { centsPerKgOf, ratesOf } from '../domain/prints/prices.ts';
 import { sumOf } from '../domain/quantities.ts';
 import { settingsOf } from '../domain/settings/schema.ts';
 import type { Span } from './period.ts';
 
 const HOUR_MS = 3_600_000;
 const WATTS_PER_MEGAWATT = 1e6;
-const MAX_OVERRUN = 1.5;
-const WARM_UP_MS = HOUR_MS / 2;
+const MG_PER_KG = 1e6;
 
-/**
- * When the machine was working. A person may record an ending days late, and a printer's report waits while the
- * workstations are off. An ending that is implausibly late is therefore replaced by the estimate.
- */
+/** When the machine was working. */
 export function printingSpan(print: Print, job: Job | undefined, now: number): Span {
-  const { attempt } = print;
-  const start = attempt?.sentAt ?? print.startedAt;
-  const end = Math.max(start, print.endedAt ?? now);
-  const isReported = attempt !== null && attempt.reason === null;
-  const estimateMs = (print.estimateSeconds ?? job?.estimateSeconds ?? Infinity) * 1_000;
-  const limitMs = isReported ? estimateMs * MAX_OVERRUN + WARM_UP_MS : estimateMs;
-  return { start, end: end - start > limitMs ? start + estimateMs : end };
+  const start = printingSince(print);
+  const { seconds } = print.duration ?? durationByClock(print, job, print.endedAt ?? now);
+  return { start, end: start + seconds * 1_000 };
 }
 
 /** Null is unknown, but zero of anything is free. */
@@ -31,28 +25,27 @@ function times(a: number | null, b: number | null): number | null {
   return a === null || b === null ? null : a * b;
 }
 
-/** Prices a print at the current rates, in fractional cents. Null means that a price is missing. */
+/**
+ * Prices a print at the rates of its time, in fractional cents. Where none was set then, today's applies. Null means that
+ * a price is missing.
+ */
 export function measure(shop: Shop, print: Print, { start, end }: Span) {
-  const settings = settingsOf(shop);
-  const printer = shop.printers.get(print.printer);
+  const today = ratesOf(shop.printers.get(print.printer), settingsOf(shop));
+  const rate = (name: keyof Rates) => print.rates?.[name] ?? today[name];
   const hours = (end - start) / HOUR_MS;
-  const megawattHours = times(hours / WATTS_PER_MEGAWATT, printer?.powerWatts ?? settings.powerWatts);
-  const spools = usageBySpool(print).map(({ spool: id, usedMg }) => {
-    const spool = shop.spools.get(id);
+  const megawattHours = times(hours / WATTS_PER_MEGAWATT, rate('powerWatts'));
+  const spools = print.usage.map(({ spool: id, usedMg, centsPerKg }) => {
+    const spool = shop.spools.get(id ?? '');
     const filament = spool && shop.filaments.get(spool.filament);
-    if (spool === undefined || filament === undefined) return { material: '', usedMg, cents: null };
-    const cents =
-      spool.priceCents === null
-        ? times(usedMg / (filament.netMg ?? spool.totalMg), filament.priceCents)
-        : times(usedMg / spool.totalMg, spool.priceCents);
-    return { material: filament.material, usedMg, cents };
+    const cents = times(usedMg / MG_PER_KG, centsPerKg ?? centsPerKgOf(spool, filament));
+    return { material: filament?.material ?? '', usedMg, cents };
   });
   return {
     print,
     ms: end - start,
     spools,
-    machineCents: times(hours, printer?.hourlyRateCents ?? settings.hourlyRateCents),
-    energyCents: times(megawattHours, settings.electricityCentsPerMwh),
+    machineCents: times(hours, rate('hourlyRateCents')),
+    energyCents: times(megawattHours, rate('electricityCentsPerMwh')),
   };
 }
 
@@ -76,7 +69,7 @@ class CostSum {
 
 /** Adds up ended prints. */
 export class Tally {
-  readonly #outcomes = { done: 0, failed: 0, cancelled: 0, running: 0 };
+  readonly #outcomes = { done: 0, failed: 0, cancelled: 0, unknown: 0, running: 0 };
   readonly #material = new CostSum();
   readonly #machine = new CostSum();
   readonly #energy = new CostSum();
@@ -85,7 +78,8 @@ export class Tally {
   #wastedMg = 0;
 
   add({ print, ms, spools, machineCents, energyCents }: ReturnType<typeof measure>): void {
-    const wasted = print.outcome === 'done' ? sumOf(print.rejects, 'parts') / Math.max(1, print.parts) : 1;
+    const isSpoilt = print.outcome === 'failed' || print.outcome === 'cancelled';
+    const wasted = isSpoilt ? 1 : sumOf(print.rejects, 'parts') / Math.max(1, print.parts);
     this.#outcomes[print.outcome] += 1;
     this.#ms += ms;
     this.#usedMg += print.usedMg;
@@ -96,13 +90,13 @@ export class Tally {
   }
 
   figures(utilisation: number | null = null): Figures {
-    const { done, failed, cancelled } = this.#outcomes;
+    const { done, failed, cancelled, unknown } = this.#outcomes;
     const materialCost = this.#material.rounded();
     const machineCost = this.#machine.rounded();
     const energyCost = this.#energy.rounded();
     const costs = [materialCost, machineCost, energyCost];
     return {
-      prints: done + failed + cancelled,
+      prints: done + failed + cancelled + unknown,
       done,
       failed,
       cancelled,

@@ -34,7 +34,7 @@ export function addPrinterCommands(program: Command, context: CliContext): void 
       const jobs = new Map<string, string>();
       for (const printer of rows)
         if (printer.print !== null)
-          jobs.set(printer.id, (await shop.get('prints', Print, printer.print)).job);
+          jobs.set(printer.id, (await shop.get('prints', Print, printer.print)).job ?? '');
       const json = rows.map((printer) => {
         const shown = getPrinterState(printer);
         // `company` is the name that `/api/v1` uses, and scripts read.

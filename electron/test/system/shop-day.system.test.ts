@@ -145,7 +145,7 @@ it('recorded spool weights match the scale after a full day', async () => {
     for (const printer of (await me.list<Printer>('printers')).filter(mine)) {
       const print = printer.print === null ? undefined : prints.get(printer.print);
       if (print !== undefined) {
-        await endPrint(me, print, jobs.get(print.job), spools);
+        await endPrint(me, print, jobs.get(print.job ?? ''), spools);
         continue;
       }
       const next = [...jobs.values()].find(({ status }) => status === 'Queued');

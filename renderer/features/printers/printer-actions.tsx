@@ -49,7 +49,7 @@ export function PrinterActions({ printer }: Readonly<{ printer: PrinterStatus }>
       run: () => runCommand({ type: 'printer.edit', id, autoDispatch: !autoDispatch }, `printer:${id}`),
     };
     const printActions: readonly MenuAction[] =
-      print === null || job === undefined
+      print === null || !job
         ? []
         : [
             {

@@ -91,7 +91,9 @@ function OutcomeQuestion({ print: { attempt } }: Readonly<{ print: Print }>) {
   );
 }
 
-function EndButtons({ print: { id, job, printer, attempt } }: Readonly<{ print: Print }>) {
+function EndButtons({ print }: Readonly<{ print: Print }>) {
+  const { id, printer, attempt } = print;
+  const job = print.job ?? '';
   const { t } = useTranslator();
   const pending = usePendingCommands((pendingCommands) => pendingFor(pendingCommands, 'job', job)?.type);
   const runCommand = useRunCommand();

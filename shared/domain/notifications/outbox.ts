@@ -89,7 +89,7 @@ function printEvents(draft: Draft, print: Print): readonly NewEvent[] {
   const { id, startedAt, usedMg } = print;
   const type = printEventType(draft.original('prints', id), print);
   const printer = draft.get('printers', print.printer);
-  const job = draft.get('jobs', print.job);
+  const job = draft.get('jobs', print.job ?? '');
   if (type === null || printer === undefined || job === undefined) return [];
   const data = {
     printer: { id: printer.id, name: printer.name },

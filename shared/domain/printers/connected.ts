@@ -30,12 +30,6 @@ export const isDeductedByClient = (draft: Draft, { printer: id, attempt }: Print
   !isConnected(draft.get('printers', id)) &&
   [...draft.all('tokens')].some(({ printer }) => printer === id);
 
-/** The spool that a print started at the printer is charged to. With several loaded, there is no telling which it uses. */
-export function onlySpool({ loaded }: Printer): Id | undefined {
-  const [spool, another] = loaded.filter((id) => id !== null);
-  return another === undefined ? spool : undefined;
-}
-
 /** Returns the printer, unless its owner or connection has changed since `generation`. */
 export function printerAt(draft: Draft, id: Id, generation: number): ConnectedPrinter | undefined {
   const printer = draft.get('printers', id);

@@ -2,24 +2,15 @@
 import { z } from 'zod';
 import { accept, ById, command, edit, notFound, refuse, retired } from '../handler.ts';
 import type { Printer } from '../model.ts';
-import { abandonAttempt, attemptOn, FilamentUsedMm, RunKey } from '../prints/attempts.ts';
-import { deduct } from '../prints/handlers.ts';
-import { mgPerMm } from '../prints/reported-usage.ts';
+import { abandonAttempt, attemptOn } from '../prints/attempts.ts';
+import { endExternal } from '../prints/outside.ts';
 import { Count, Nozzle, Slots } from '../quantities.ts';
 import type { CommandResult, Meta } from '../results.ts';
 import { EncryptedSecret, storeSecret } from '../secrets/handlers.ts';
-import { addPrintTime, secondsBetween } from '../maintenance/print-time.ts';
 import { isSameValue } from '../state/canonical.ts';
 import type { Draft } from '../state/draft.ts';
 import { byId, Id, requiredLine } from '../text.ts';
-import {
-  type ConnectedPrinter,
-  editConnection,
-  occupyPlate,
-  onlySpool,
-  printerAt,
-  STALE_REPORT,
-} from './connected.ts';
+import { editConnection, occupyPlate, printerAt, STALE_REPORT } from './connected.ts';
 import { type Connection, isSameEndpoint, MAX_ADDRESS, Traits } from './connection.ts';
 import { looksAlike, Marks, mergeMarks, NO_MARKS } from './identity.ts';
 import { updateLookalikes } from './lookalikes.ts';
@@ -28,7 +19,6 @@ import { isGenericModel } from './models.ts';
 import { printerFields } from './schema.ts';
 import { followTrays } from './slot-links.ts';
 import { slotCount } from './slot-states.ts';
-import { slotsIn } from './slots.ts';
 
 /** What a person enters, apart from the key. The workstation that submits it normalises the addresses and adds the traits. */
 export const ConnectionSettings = ById.extend({
@@ -103,7 +93,8 @@ export const connectPrinter = command(
     const refusal = checkUnique(draft, id, connection) ?? (secret ? storeSecret(draft, secret) : null);
     if (refusal !== null) return refusal;
     const saved = withStartOptions({ ...connection, secretName }, printer.connection, settings);
-    draft.put('printers', { ...printer, connection: saved });
+    if (isNewMachine) endExternal(draft, id, {}, meta.at);
+    edit(draft, 'printers', id, { connection: saved });
     updateLookalikes(draft, meta.at);
     if (isNewMachine) occupyPlate(draft, id, null);
     const action =
@@ -184,6 +175,7 @@ function deleteKey(draft: Draft, { connection }: Printer): void {
 export function removeConnection(draft: Draft, printer: Printer, meta: Meta): void {
   const print = attemptOn(draft, printer);
   if (print !== undefined) abandonAttempt(draft, print, meta);
+  endExternal(draft, printer.id, {}, meta.at);
   deleteKey(draft, printer);
   edit(draft, 'printers', printer.id, { connection: null });
   updateLookalikes(draft, meta.at);
@@ -304,60 +296,6 @@ export const reportMachine = command(
     return accept(printer.id);
   },
 );
-
-/** Records the start or the end of a print that was started at the printer. */
-export const recordRun = command(
-  { permission: null },
-  AtGeneration.extend({
-    run: RunKey,
-    file: Reported,
-    active: z.boolean(),
-    filamentUsedMm: FilamentUsedMm.optional(),
-  }),
-  (draft, { printer: id, generation, run, file, active, filamentUsedMm }, { at, index }) => {
-    const printer = printerAt(draft, id, generation);
-    if (printer === undefined) return STALE_REPORT;
-    const { external, lastRun } = printer.connection;
-    editConnection(draft, id, { lastRun: run });
-    // The last result was dismissed, and nothing has run.
-    if (run === '' && external === null) return accept(id);
-    // The first report only says what the printer did before it was connected.
-    if (!active && lastRun === null) return accept(id);
-    occupyPlate(draft, id, `run-${index}`);
-    const isSame = external !== null && (external.file ?? file) === file;
-    if (active) {
-      const doubt = slotsIn(draft, id).some(({ inDoubt }) => inDoubt) && { inDoubt: true as const };
-      const begun = isSame
-        ? external
-        : { startedAt: at, recorded: isRecorded(draft, printer, file), ...doubt };
-      editConnection(draft, id, { external: { ...begun, file } });
-      if (!isSame) draft.event = { action: 'printer.runStart', printer: id, note: file ?? '' };
-    } else {
-      if (isSame && !external.recorded) {
-        const isDoubted = external.inDoubt && slotsIn(draft, id).some(({ inDoubt }) => inDoubt);
-        if (!isDoubted) deductLength(draft, printer, filamentUsedMm ?? 0);
-        addPrintTime(draft, id, secondsBetween(external.startedAt, at));
-      }
-      editConnection(draft, id, { external: null });
-      draft.event = { action: 'printer.runEnd', printer: id, note: file ?? external?.file ?? '' };
-    }
-    return accept(id);
-  },
-);
-
-/** Whether the run is a print that a person records by hand, or an attempt that they have already settled. */
-function isRecorded(draft: Draft, { print, connection }: ConnectedPrinter, file: string | null): boolean {
-  const isManual = print !== null && draft.get('prints', print)?.attempt === null;
-  // Disconnecting forgets the owed files.
-  const isReconnected =
-    connection.lastRun === null && [...draft.all('prints')].some(({ attempt }) => attempt?.fileName === file);
-  return isManual || isReconnected || (file !== null && connection.owedFiles.includes(file));
-}
-
-function deductLength(draft: Draft, printer: Printer, lengthMm: number): void {
-  const spool = onlySpool(printer);
-  if (spool !== undefined) deduct(draft, spool, Math.round(lengthMm * mgPerMm(draft, spool)));
-}
 
 export const recordFileRemoved = command(
   { permission: null },

@@ -106,11 +106,9 @@ export type AttemptReason = Readonly<z.output<typeof AttemptReason>>;
 const ExternalPrint = z.strictObject({
   file: z.string().nullable(),
   startedAt: z.number(),
-  recorded: z.boolean().meta({ description: "A job's print already accounts for its filament." }),
-  inDoubt: z
-    .literal(true)
-    .optional()
-    .meta({ description: 'It began with a spool in doubt, which is not charged.' }),
+  print: z
+    .string()
+    .meta({ description: 'The print that records it, which may be one that a person records by hand.' }),
 });
 
 export const Connection = z.strictObject({

@@ -228,14 +228,6 @@ describe('a running print', () => {
     expect(shop.finish().usedGrams('W', 'R')).toEqual([0, 100]);
     expect([shop.spool('W').reservedMg, shop.spool('R').reservedMg]).toEqual([0, 0]);
   });
-
-  it('that was started at the printer is charged after a run-out, but not to a spool in doubt', () => {
-    const run = (shop: Shop, active: boolean) =>
-      shop.do(reportsOf(shop, 'P').run(active, { filamentUsedMm: 10_000 }));
-    const ranOut = run(run(new Shop(WHITE).move('W'), true).sees(EMPTY, WHITE), false);
-    const swapped = run(run(new Shop(WHITE).move('W').sees(RED), true), false);
-    expect([ranOut, swapped].map((shop) => Math.round(shop.usedGrams('W')[0] ?? 0))).toEqual([30, 0]);
-  });
 });
 
 describe('a tag', () => {

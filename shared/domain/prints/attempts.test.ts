@@ -106,7 +106,7 @@ describe('ending', () => {
     const run = { file: shop.print('P-0001').attempt?.fileName, filamentUsedMm: 33_500 };
     shop.do({ type: 'printer.disconnect', id: 'P1' }, { type: 'job.finish', id: 'J' }, connect('P1'));
     shop.do(owner().run(true, run), owner().run(false, run));
-    expect(usedGrams()).toBe(100);
+    expect(usedGrams()).toBeCloseTo(100, 0);
   });
 
   it('allows for spool changes and weighings', () => {
@@ -187,10 +187,10 @@ describe('prints started at the printer', () => {
     expect(usedGrams()).toBeCloseTo(29.8, 1);
   });
 
-  it('leaves the deduction to a job without a file that records the same print', () => {
+  it('is the print of a job without a file, whose plan its measurement replaces', () => {
     shop.do(job('K'), { ...START, id: 'K' }, owner().run(true), { type: 'job.finish', id: 'K' });
     shop.do(owner().run(false, { filamentUsedMm: 10_000 }));
-    expect(usedGrams()).toBe(100);
+    expect([shop.prints.size, Math.round(usedGrams())]).toEqual([1, 30]);
   });
 });
 

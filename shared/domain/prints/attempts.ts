@@ -37,18 +37,11 @@ import {
   requeueCopy,
   runningPrint,
 } from './handlers.ts';
+import { Reading } from './figures.ts';
 import { BadParts } from './rejects.ts';
-import { reportedUsage } from './reported-usage.ts';
 import { type Attempt, ATTEMPT_STATES, type AttemptedPrint, hasLiveAttempt } from './schema.ts';
 
 export const RunKey = reportedText(2_000);
-/** About 30 kg. A greater length is a printer's mistake, and must not empty the spool. */
-const MAX_LENGTH_MM = 10_000_000;
-export const FilamentUsedMm = z
-  .number()
-  .nonnegative()
-  .nullable()
-  .overwrite((mm) => (mm !== null && mm > MAX_LENGTH_MM ? null : mm));
 const State = z.enum(ATTEMPT_STATES);
 const Report = z.object({ print: Id, generation: Count });
 
@@ -160,8 +153,8 @@ export const endAttempt = command(
   { permission: null },
   Report.extend({
     outcome: z.enum(['done', 'cancelled', 'failed']),
-    progress: z.number().min(0).max(1).nullable(),
-    filamentUsedMm: FilamentUsedMm,
+    /** If omitted, the last checkpoint stands, or else the plan. */
+    reading: Reading.nullish(),
     /** The printer's message about a failure. */
     fault: reportedText().optional(),
     /** Epoch ms, for an ending that could not be committed when it was seen. */
@@ -172,7 +165,12 @@ export const endAttempt = command(
     const subject = subjectOf(draft, ending);
     if (subject === undefined || subject.print.attempt.state === 'uploading') return STALE_REPORT;
     const { printer, job } = subject;
-    const print = { ...subject.print, attempt: { ...subject.print.attempt, began: true, reason: null } };
+    const reading = ending.reading ?? subject.print.reading;
+    const print = {
+      ...subject.print,
+      reading,
+      attempt: { ...subject.print.attempt, began: true, reason: null },
+    };
     // Some printers report a cancellation as a failure.
     const outcome =
       ending.outcome === 'failed' && print.attempt.cancelRequested ? 'cancelled' : ending.outcome;
@@ -182,7 +180,7 @@ export const endAttempt = command(
       draft,
       { ...print, failureReason: outcome === 'failed' ? (ending.fault ?? '') : '' },
       outcome,
-      { materials: reportedUsage(draft, print, ending) },
+      {},
       { ...meta, at },
     );
     if (refusal !== null) return refusal;

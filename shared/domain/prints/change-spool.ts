@@ -92,10 +92,11 @@ export const changeSpool = command(
 /** Returns the requested material, or else the only one that the new spool can continue. */
 function chooseMaterial(
   draft: Draft,
-  { job, materials }: Print,
+  print: Print,
   spool: Id,
   tool: number | undefined,
 ): PrintMaterial | CommandResult {
+  const [job, { materials }] = [print.job ?? '', print];
   if (tool !== undefined)
     return (
       materials.find((one) => one.tool === tool) ?? refuse({ code: 'noSuchTool', params: { job, tool } })

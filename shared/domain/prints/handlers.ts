@@ -7,15 +7,17 @@ import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { closeJob, jobForTransition, unassignSpools } from '../jobs/handlers.ts';
 import { perTool, Tool } from '../jobs/materials.ts';
-import type { Job, Print, PrintMaterial } from '../model.ts';
+import type { Job, Print } from '../model.ts';
 import { releasePrint, releaseWaiting, reserveWaiting, waitingCopies } from '../jobs/reservations.ts';
 import { Mg, sumOf } from '../quantities.ts';
-import { updatePrintTime } from '../maintenance/print-time.ts';
 import { accept, ById, command, edit, isResult, refuse } from '../handler.ts';
-import { markUsed, slotOf } from '../printers/slots.ts';
+import { markUsed } from '../printers/slots.ts';
 import { byId, Id } from '../text.ts';
-import { expectedUsageMg, split, summarise, weighedMg } from './usage.ts';
-import { BadParts, finishParts, recountParts } from './rejects.ts';
+import { expectedUsageMg, split, summarise } from './usage.ts';
+import { Allocation } from './allocation.ts';
+import { book } from './booking.ts';
+import { durationByClock } from './duration.ts';
+import { BadParts, finishParts, recountParts, SKIPPED } from './rejects.ts';
 import {
   CONTROL_OFF,
   countFailure,
@@ -72,7 +74,7 @@ const Usage = z.object({
   materials: perTool(z.object({ tool: Tool, usedMg: Mg })).optional(),
 });
 type Usage = z.output<typeof Usage>;
-type Outcome = Exclude<Print['outcome'], 'running'>;
+type Outcome = Exclude<Print['outcome'], 'running' | 'unknown'>;
 
 /** Returns the usage by tool. By default, a finished print used what was planned and any other nothing. */
 function usageByTool(
@@ -81,7 +83,7 @@ function usageByTool(
   { usedMg, materials: listed = [] }: Usage,
 ): ReadonlyMap<number, number> | CommandResult {
   const unknown = listed.find(({ tool }) => !print.materials.some((material) => material.tool === tool));
-  if (unknown) return refuse({ code: 'noSuchTool', params: { job: print.job, tool: unknown.tool } });
+  if (unknown) return refuse({ code: 'noSuchTool', params: { job: print.job ?? '', tool: unknown.tool } });
   const usage = new Map(listed.map((material) => [material.tool, material.usedMg]));
   const others = print.materials.filter(({ tool }) => !usage.has(tool));
   const restMg = usedMg === undefined ? 0 : usedMg - sumOf(listed, 'usedMg');
@@ -93,27 +95,38 @@ function usageByTool(
   return usage;
 }
 
-/** Ends a print: deducts its usage, releases its reservations and frees the printer. Returns a refusal or null. */
+/**
+ * Ends a job's print: books its usage, releases its reservations and frees the printer. Returns a refusal or null.
+ * @param stated a person's figures, which outrank the print's `reading`
+ */
 export function endPrint(
   draft: Draft,
   print: Print,
   outcome: Outcome,
-  reported: Usage,
+  stated: Usage,
   { at }: Meta,
 ): CommandResult | null {
-  const usage = usageByTool(print, outcome, reported);
+  const usage = usageByTool(print, outcome, stated);
   if (isResult(usage)) return usage;
+  const { printer, reading, materials } = print;
   const isDeducted = isDeductedByClient(draft, print);
-  const materials = print.materials.map((material) => {
+  const isStated = (tool: number) =>
+    stated.usedMg !== undefined || stated.materials?.some((one) => one.tool === tool) === true;
+  const planned = outcome === 'done' ? 'computed' : 'unknown';
+  const allocation = new Allocation(draft, printer);
+  for (const material of materials) {
+    const { tool } = material;
     releasePrint(draft, { materials: [material] });
     markUsed(draft, material.spool);
-    const unrecordedMg = Math.max(0, (usage.get(material.tool) ?? 0) - weighedMg(material));
-    return consume(draft, print.printer, material, isDeducted ? 0 : unrecordedMg);
-  });
-  updatePrintTime(draft, print, { ...print, endedAt: at });
-  occupyPlate(draft, print.printer, print.id);
-  if (outcome === 'failed') countFailure(draft, print.printer);
-  closePrint(draft, { ...print, ...summarise(materials), endedAt: at, outcome });
+    const metered = reading?.usage.filter((figure) => figure.tool === tool) ?? [];
+    if (isDeducted) allocation.addStated(material, 0, 'measured');
+    else if (metered.length > 0 && !isStated(tool)) allocation.addMetered(material, metered);
+    else allocation.addStated(material, usage.get(tool) ?? 0, isStated(tool) ? 'entered' : planned);
+  }
+  const duration = reading?.duration ?? durationByClock(print, draft.get('jobs', print.job ?? ''), at);
+  occupyPlate(draft, printer, print.id);
+  if (outcome === 'failed') countFailure(draft, printer);
+  closePrint(draft, book(draft, print, { ...print, endedAt: at, outcome, duration }, allocation.figures));
   return null;
 }
 
@@ -152,21 +165,6 @@ export function checkSettleable(draft: Draft, { attempt, printer }: Print): Comm
   return refuse({ code: 'printerReports', params: { printer } });
 }
 
-/** Deducts `mg` from a material's spool and, as each runs out, from the next. Returns its final state. */
-function consume(draft: Draft, printer: Id, material: PrintMaterial, mg: number): PrintMaterial {
-  const [following, ...next] = material.next;
-  const { remainingMg = 0, printingMg = 0 } = draft.get('spools', material.spool) ?? {};
-  // Leave the share of any other material that is printing from this spool.
-  const limitMg = following === undefined ? mg : Math.max(material.plannedMg, remainingMg - printingMg);
-  // Filament from an unknown spool was used all the same.
-  const deductedMg = material.spool === '' ? mg : deduct(draft, material.spool, Math.min(mg, limitMg));
-  const used = { ...material, usedMg: material.usedMg + deductedMg, plannedMg: 0, next: [] };
-  if (following === undefined || deductedMg === mg) return used;
-  const earlier = [...used.earlier, { spool: used.spool, usedMg: weighedMg(used) }];
-  const slot = slotOf(draft, following.spool, printer);
-  return consume(draft, printer, { ...used, ...following, slot, earlier, next }, mg - deductedMg);
-}
-
 /** Deducts up to `mg` from a spool and returns the amount deducted. */
 export function deduct(draft: Draft, spool: Id, mg: number): number {
   const remainingMg = draft.get('spools', spool)?.remainingMg ?? 0;
@@ -189,7 +187,10 @@ export function finishCopy(
   at: number,
 ): CommandResult {
   updateJobStatus(draft, { ...job, done: job.done + 1, running: job.running - 1 }, at);
-  const result = finishParts(draft, print, job.held, bad, at);
+  const skipped = Math.min(print.parts, print.reading?.skippedParts ?? 0);
+  // A person who counts the bad parts has seen the plate.
+  const counted = bad.badParts === 0 && skipped > 0 ? { badParts: skipped, reason: SKIPPED } : bad;
+  const result = finishParts(draft, job, print, counted, at);
   completeCancellation(draft, print, at);
   return result;
 }
@@ -212,7 +213,7 @@ export function requeueCopy(draft: Draft, job: Job, print: Print, at: number): C
 
 /** Closes a job whose cancellation was waiting for this print to stop. */
 function completeCancellation(draft: Draft, print: Print, at: number): void {
-  const job = draft.get('jobs', print.job);
+  const job = draft.get('jobs', print.job ?? '');
   if (print.attempt?.cancelsJob !== true || job?.status !== 'Queued') return;
   releaseWaiting(draft, job);
   closeJob(draft, job, 'Cancelled', at);

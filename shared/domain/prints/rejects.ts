@@ -14,6 +14,8 @@ import { byId, Id, line, requiredLine } from '../text.ts';
 import { countFailure } from '../printers/connected.ts';
 
 const MAX_REASON = 200;
+/** The reason for parts that the printer left out. */
+export const SKIPPED = 'Skipped';
 
 /** The fields of `job.finish` that report bad parts. */
 export const BadParts = z.object({
@@ -74,18 +76,18 @@ export function setArchivedRejects(draft: Draft, job: Job, rejectedParts: number
 
 /**
  * Counts the parts of a print that has just finished.
- * @param held whether the job was on hold, which it still is if bad parts keep it open
+ * @param before the job as it was. If it was on hold, it still is if bad parts keep it open.
  */
 export function finishParts(
   draft: Draft,
+  before: Job,
   print: Print,
-  held: boolean,
   { badParts, reason }: z.output<typeof BadParts>,
   at: number,
 ): CommandResult {
-  const job = draft.get('jobs', print.job);
-  if (job === undefined || badParts === 0) return recountParts(draft, print.job, at);
-  return reject(draft, { ...job, held }, { print: print.id, parts: badParts, reason }, at);
+  const job = draft.get('jobs', before.id);
+  if (job === undefined || badParts === 0) return recountParts(draft, before.id, at);
+  return reject(draft, { ...job, held: before.held }, { print: print.id, parts: badParts, reason }, at);
 }
 
 type Rejection = Readonly<{ print: Id | undefined; parts: number | undefined; reason: string }>;

@@ -3,6 +3,7 @@ import { Decision } from '../dispatch/schema.ts';
 import { managed, type RecordOf } from '../fields.ts';
 import { Count } from '../quantities.ts';
 import { AttemptReason } from '../printers/connection.ts';
+import { BookedFigure, Duration, Rates, Reading } from './figures.ts';
 
 const SpoolUsage = z.strictObject({ spool: z.string(), usedMg: Count }).readonly();
 export type SpoolUsage = z.output<typeof SpoolUsage>;
@@ -53,9 +54,16 @@ const Attempt = z.strictObject({
 });
 export type Attempt = Readonly<z.output<typeof Attempt>>;
 
+/** A run that was started in a slicer, on the printer's own web page or at its panel. */
+const Outside = z.strictObject({
+  file: z.string().nullable().meta({ description: "The printer's name for the file, if it gave one." }),
+});
+
 export const printFields = {
   id: managed(z.string()),
-  job: managed(z.string()),
+  job: managed(z.string().nullable(), {
+    description: 'Null for an outside print that nobody has assigned to one.',
+  }),
   printer: managed(z.string()),
   materials: managed(z.array(PrintMaterial).default([]), {
     description:
@@ -67,12 +75,28 @@ export const printFields = {
   earlier: managed(z.array(SpoolUsage).default([])),
   startedAt: managed(z.number(), { unit: 'epochMs' }),
   endedAt: managed(z.number().nullable().default(null), { unit: 'epochMs' }),
-  outcome: managed(z.enum(['running', 'done', 'failed', 'cancelled']).default('running')),
+  outcome: managed(z.enum(['running', 'done', 'failed', 'cancelled', 'unknown']).default('running'), {
+    description: 'Only an outside print can end as `unknown`.',
+  }),
   failureReason: managed(z.string().default(''), {
     description: 'From the operator or the printer, if given.',
   }),
   /** Total deducted from all its spools so far. */
   usedMg: managed(Count.default(0)),
+  usage: managed(z.array(BookedFigure).default([]), {
+    description:
+      'What each spool was charged, and the source of that figure. Empty until the print has ended.',
+  }),
+  duration: managed(Duration.nullable().default(null), {
+    description: 'How long the printer worked. Null until the print has ended.',
+  }),
+  rates: managed(Rates.nullable().default(null), { description: 'The rates when it ended.' }),
+  reading: managed(Reading.nullable().default(null), {
+    description: "The last figures from the printer's owner, whether or not they are the ones booked.",
+    derived: true,
+  }),
+  reviewed: managed(z.boolean().default(false), { description: 'A person has checked its figures.' }),
+  outside: managed(Outside.nullable().default(null), { description: 'Null if it was started in PrintRaft.' }),
   // The operator and workstation that started the print; empty if unknown.
   operator: managed(z.string().default('')),
   workstation: managed(z.string().default('')),
@@ -97,10 +121,10 @@ export const printFields = {
   rejects: managed(z.array(z.strictObject({ parts: Count, reason: z.string() }).readonly()).default([])),
 };
 
-/** One attempt to print one copy of a job. */
+/** One attempt to print one copy of a job, or a run that a connected printer has reported. */
 export type Print = RecordOf<typeof printFields>;
 
-export type AttemptedPrint = Print & Readonly<{ attempt: Attempt }>;
+export type AttemptedPrint = Print & Readonly<{ job: string; attempt: Attempt }>;
 
 export const hasLiveAttempt = (print: Print | undefined): print is AttemptedPrint =>
   print?.outcome === 'running' && print.attempt !== null;

@@ -7,12 +7,12 @@ import { filamentFields, Product } from '../filaments/schema.ts';
 import { accept, ById, command, edit, inUse, NO_PARAMS, notFound, refuse, retired } from '../handler.ts';
 import { lowerCase } from '../letter-case.ts';
 import type { Print, PrintMaterial, Spool } from '../model.ts';
-import { isConnected, onlySpool } from '../printers/connected.ts';
+import { isConnected } from '../printers/connected.ts';
 import { weighedMg } from '../prints/usage.ts';
 import { MAX_MG, Mg, sumOf, Timestamp } from '../quantities.ts';
 import type { CommandResult, Meta } from '../results.ts';
 import { createSpool, moveSpool, restoreSpool, retireSpool } from '../spools/handlers.ts';
-import { spoolFields } from '../spools/schema.ts';
+import { balanceOf, spoolFields } from '../spools/schema.ts';
 import { recordWeighedUsage, setMaterials } from '../spools/weighing.ts';
 import type { Draft } from '../state/draft.ts';
 import { byId, Id, sameText } from '../text.ts';
@@ -182,10 +182,6 @@ function changeFilament(draft: Draft, spool: Spool, filament: Id): CommandResult
   return edit(draft, 'spools', spool.id, { filament });
 }
 
-/** The remaining milligrams. Negative if more was reported than the spool held. */
-export const balanceOf = ({ remainingMg, spoolman }: Spool): number =>
-  remainingMg > 0 ? remainingMg : -spoolman.overdrawnMg;
-
 /** Returns the weight that the spool lost. */
 function setBalance(draft: Draft, spool: Spool, mg: number, extras: Partial<Spool['spoolman']>): number {
   const clamp = (value: number) => Math.min(MAX_MG, Math.max(0, value));
@@ -224,11 +220,10 @@ export const use = command(
   },
 );
 
-/** Whether the spool feeds a print that was started at the printer and will be deducted by length. */
+/** Whether the spool is in a printer whose owner meters an outside print. */
 function isMeasured(draft: Draft, spool: Spool): boolean {
-  const printer = draft.get('printers', spool.printer ?? '');
-  if (!printer?.connection?.traits.reportsUsage) return false;
-  return printer.connection.external?.recorded === false && onlySpool(printer) === spool.id;
+  const print = draft.get('printers', spool.printer ?? '')?.connection?.external?.print;
+  return Boolean(draft.get('prints', print ?? '')?.outside);
 }
 
 /**

@@ -96,6 +96,7 @@ export const weighSpool = command(
     const answer = setWeight(draft, body);
     const lostMg = (before?.remainingMg ?? 0) - (draft.get('spools', body.id)?.remainingMg ?? 0);
     if (lostMg !== 0) recordWeighedUsage(draft, body.id, lostMg, meta.at);
+    edit(draft, 'spools', body.id, { weighedAt: meta.at });
     return answer;
   },
 );

@@ -63,6 +63,10 @@ export const spoolFields = {
     description: 'The part of reservedMg that is being printed.',
     derived: true,
   }),
+  weighedAt: managed(z.number().nullable().default(null), {
+    description:
+      'When it was last weighed, in epoch milliseconds. Earlier prints no longer change its weight.',
+  }),
   tag: managed(z.string().default(''), {
     description: 'The id of its RFID tag, which it learns when it is linked to a slot that reports one.',
   }),
@@ -95,3 +99,7 @@ export const editableSpoolFields = omitFields(spoolFields, 'totalMg', 'remaining
 /** Unreserved milligrams on a spool. Negative if a weighing found less than is reserved. */
 export const freeOn = ({ remainingMg, reservedMg }: Pick<Spool, 'remainingMg' | 'reservedMg'>) =>
   remainingMg - reservedMg;
+
+/** The remaining milligrams. Negative if more was used than the spool held. */
+export const balanceOf = ({ remainingMg, spoolman }: Spool): number =>
+  remainingMg > 0 ? remainingMg : -spoolman.overdrawnMg;

@@ -16,7 +16,7 @@ export function recordWeighedUsage(draft: Draft, spool: Id, lostMg: number, at: 
   const [print, other] = draft.runningPrintsOf(spool);
   // With two prints, the loss cannot be attributed.
   if (print === undefined || other !== undefined) return;
-  const seconds = print.estimateSeconds ?? draft.get('jobs', print.job)?.estimateSeconds ?? null;
+  const seconds = print.estimateSeconds ?? draft.get('jobs', print.job ?? '')?.estimateSeconds ?? null;
   const progress = seconds === null ? null : estimatedProgress(at, print.startedAt, seconds);
   let leftMg = lostMg;
   const materials = print.materials.map((recorded) => {

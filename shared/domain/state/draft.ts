@@ -155,9 +155,13 @@ export class Draft {
       if (table === 'jobs' && entity !== null && belongs(entity)) yield entity;
   }
 
-  *printsOf(job: Id): Generator<Entities['prints']> {
-    yield* this.#resolve('prints', this.#state.index.printsOf(job));
-    for (const print of this.#added('prints')) if (print.job === job) yield print;
+  /** @param job null for the prints without one */
+  *printsOf(job: Id | null): Generator<Entities['prints']> {
+    const ids = new Set([
+      ...this.#state.index.printsOf(job ?? ''),
+      ...(this.#changesFor('prints')?.keys() ?? NONE),
+    ]);
+    for (const print of this.#resolve('prints', ids)) if (print.job === job) yield print;
   }
 
   /** The running prints that use a spool. */

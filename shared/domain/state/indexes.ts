@@ -100,7 +100,7 @@ export class ShopIndexes implements Indexes {
         this.#products.update(id, before as Filament | undefined, entity);
         return;
       case 'prints':
-        this.#prints.move(id, (before as Print | undefined)?.job, entity?.job);
+        this.#prints.move(id, jobOf(before as Print | undefined), jobOf(entity));
         for (const spool of runningSpools(before as Print | undefined))
           this.#running.move(id, spool, undefined);
         for (const spool of runningSpools(entity)) this.#running.move(id, undefined, spool);
@@ -129,3 +129,5 @@ export class ShopIndexes implements Indexes {
 const completionIfFinished = (job: Job): Completion | null => (isFinished(job) ? completionOf(job) : null);
 const runningSpools = (print: Print | null | undefined) =>
   print?.outcome === 'running' ? reservationsOf(print).map(({ spool }) => spool) : [];
+/** Prints without a job are under the empty id. */
+const jobOf = (print: Print | null | undefined) => (print ? (print.job ?? '') : undefined);

@@ -9,6 +9,9 @@ import type { Attempt } from '../prints/schema.ts';
 import { type } from './commands.ts';
 import { file, fileId } from './files.ts';
 import { printer, ShopFixture, spool } from './shop-fixture.ts';
+import { readingAtEnd } from '../prints/reported-usage.ts';
+
+const UNMETERED = { outcome: null, progress: null, filamentUsedMm: null };
 
 type AnyInput = CommandInput | InternalCommand;
 
@@ -94,8 +97,11 @@ export function reportsOf(shop: Shop, id: string) {
       type: 'print.end',
       ...subject,
       outcome,
-      progress: null,
-      filamentUsedMm: null,
+      reading: readingAtEnd(shop, subject.printer, shop.prints.get(subject.print), {
+        ...UNMETERED,
+        outcome,
+        ...more,
+      }),
       ...more,
     }),
     run: (active: boolean, more: object = {}): InternalCommand => ({
@@ -104,6 +110,7 @@ export function reportsOf(shop: Shop, id: string) {
       run: '1',
       file: 'own.gcode',
       active,
+      reading: readingAtEnd(shop, subject.printer, undefined, { ...UNMETERED, ...more }),
       ...more,
     }),
     identify: (more: object): InternalCommand => ({

@@ -2,7 +2,7 @@
 import { crossSection, FALLBACK_DENSITY, typicalDensity } from '../../../../shared/domain/files/weight.ts';
 import { lowerCase } from '../../../../shared/domain/letter-case.ts';
 import type { Filament, Shop, Spool } from '../../../../shared/domain/model.ts';
-import { balanceOf } from '../../../../shared/domain/spoolman/handlers.ts';
+import { balanceOf } from '../../../../shared/domain/spools/schema.ts';
 import type { Vendor } from '../../../../shared/domain/spoolman/schema.ts';
 import { HttpError } from '../../errors.ts';
 

@@ -104,7 +104,7 @@ export function formatTrayDetails({ t }: Translator, tray: Tray, all: readonly N
 
 /** The name of what is printing, or null if nothing is. */
 export function formatRunName({ t }: Translator, live: LivePrinter, { jobs }: Shop): string | null {
-  if (live.print) return jobs.get(live.print.job)?.file ?? t('printers.now.unknown');
+  if (live.print) return jobs.get(live.print.job ?? '')?.file ?? t('printers.now.unknown');
   const run = live.printer.connection?.external ?? runStatusOf(live);
   return run ? (run.file ?? t('printers.now.unknown')) : null;
 }

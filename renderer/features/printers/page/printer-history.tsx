@@ -26,7 +26,8 @@ export function PrinterHistory({ printer }: Readonly<{ printer: string }>) {
         <VirtualList as="ul" className="page-prints" items={prints} getKey={idOf} rowHeight={ROW_HEIGHT}>
           {(print, position) => (
             <PastPrint print={print} {...position}>
-              <span className="id muted">{print.job}</span> <FileName file={job(print.job)?.file ?? ''} />
+              <span className="id muted">{print.job}</span>{' '}
+              <FileName file={print.outside?.file ?? job(print.job ?? '')?.file ?? ''} />
             </PastPrint>
           )}
         </VirtualList>
@@ -36,7 +37,13 @@ export function PrinterHistory({ printer }: Readonly<{ printer: string }>) {
   );
 }
 
-const STATES = { done: 'Done', failed: 'failed', cancelled: 'Cancelled', running: 'Running' } as const;
+const STATES = {
+  done: 'Done',
+  failed: 'failed',
+  cancelled: 'Cancelled',
+  unknown: 'Cancelled',
+  running: 'Running',
+} as const;
 
 /** A row of a print history. `children` name its job or its printer. */
 export function PastPrint({

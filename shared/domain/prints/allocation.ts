@@ -1,0 +1,60 @@
+/** Divides what an ending print's tools have used between its spools, one material after another. */
+import type { PrintMaterial } from '../model.ts';
+import { slotOf } from '../printers/slots.ts';
+import { sumOf } from '../quantities.ts';
+import type { Draft } from '../state/draft.ts';
+import type { Id } from '../text.ts';
+import { type Figure, type Source, worstSource } from './figures.ts';
+import { weighedMg } from './usage.ts';
+
+/** Add each material once its reservations are released. */
+export class Allocation {
+  readonly figures: Figure[] = [];
+  readonly #draft: Draft;
+  readonly #printer: Id;
+  /** By spool, what earlier materials have taken. */
+  readonly #takenMg = new Map<Id, number>();
+
+  constructor(draft: Draft, printer: Id) {
+    this.#draft = draft;
+    this.#printer = printer;
+  }
+
+  /**
+   * For an amount from a person or the plan. It takes no more than the spools hold.
+   * @param mg since the last spool change, including what a weighing has deducted
+   */
+  addStated(material: PrintMaterial, mg: number, source: Source): void {
+    this.#spread(material, mg, source, false);
+  }
+
+  /** The meter knows a tool's total, but not of a spool change that the printer did not show. */
+  addMetered(material: PrintMaterial, metered: readonly Figure[]): void {
+    const { earlier, usedMg, spool } = material;
+    const isAsPlanned = metered.every((one) => one.spool === (spool || null));
+    if (earlier.length === 0 && usedMg === 0 && !isAsPlanned) this.figures.push(...metered);
+    else
+      this.#spread(material, sumOf(metered, 'usedMg') - sumOf(earlier, 'usedMg'), worstSource(metered), true);
+  }
+
+  /** Takes `mg` from the current spool and, as each runs out, from the next. */
+  #spread(material: PrintMaterial, mg: number, source: Source, mayOverdraw: boolean): void {
+    const { tool, earlier, next } = material;
+    for (const { spool, usedMg } of earlier)
+      this.figures.push({ tool, slot: null, spool: spool || null, usedMg, source: 'entered' });
+    let leftMg = Math.max(0, mg - weighedMg(material));
+    for (const [n, { spool, plannedMg }] of [material, ...next].entries()) {
+      if (n > 0 && leftMg === 0) break;
+      const { remainingMg = Infinity, printingMg = 0 } = this.#draft.get('spools', spool) ?? {};
+      const heldMg = Math.max(0, remainingMg - (this.#takenMg.get(spool) ?? 0));
+      // Leave the share of any other material that is printing from this spool.
+      const shareMg = Math.min(heldMg, Math.max(plannedMg, heldMg - printingMg));
+      const takenMg = Math.min(leftMg, n < next.length ? shareMg : mayOverdraw ? leftMg : heldMg);
+      leftMg -= takenMg;
+      this.#takenMg.set(spool, (this.#takenMg.get(spool) ?? 0) + takenMg);
+      const slot = n === 0 ? material.slot : slotOf(this.#draft, spool, this.#printer);
+      const usedMg = takenMg + (n === 0 ? weighedMg(material) : 0);
+      this.figures.push({ tool, slot, spool: spool || null, usedMg, source });
+    }
+  }
+}

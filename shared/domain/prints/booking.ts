@@ -1,0 +1,109 @@
+/** The only place that charges an ended print to spools and to its printer's hours. See docs/development/usage.md. */
+import { edit } from '../handler.ts';
+import { updatePrintTime } from '../maintenance/print-time.ts';
+import type { Print, PrintMaterial } from '../model.ts';
+import { settingsIn } from '../printers/connected.ts';
+import { markUsed } from '../printers/slots.ts';
+import { MAX_MG, sumOf } from '../quantities.ts';
+import { balanceOf } from '../spools/schema.ts';
+import type { Draft } from '../state/draft.ts';
+import { type Id, unique } from '../text.ts';
+import { type BookedFigure, type Figure, isBetter, type Reading, worstSource } from './figures.ts';
+import { centsPerKgOf, ratesOf } from './prices.ts';
+import { summarise, usageBySpool } from './usage.ts';
+
+/**
+ * Stores an ended print with `figures` in place of whatever it was charged so far, and charges the spools the difference.
+ * @param before the stored print, or undefined if it is new
+ * @param next the print with its outcome, end and duration
+ */
+export function book(
+  draft: Draft,
+  before: Print | undefined,
+  next: Print,
+  figures: readonly Figure[],
+): Print {
+  const usage = figures.map((figure) => priced(draft, figure, before?.usage ?? []));
+  const charged = before === undefined ? [] : usageBySpool(before);
+  for (const spool of unique([...charged, ...usage].flatMap((one) => one.spool ?? []))) {
+    const mgIn = (list: readonly Pick<Figure, 'spool' | 'usedMg'>[]) =>
+      sumOf(
+        list.filter((one) => one.spool === spool),
+        'usedMg',
+      );
+    // A weighing since the end has already found the truth.
+    const isWeighed = (draft.get('spools', spool)?.weighedAt ?? -Infinity) > (next.endedAt ?? Infinity);
+    if (!isWeighed) charge(draft, spool, mgIn(usage) - mgIn(charged));
+  }
+  const rates = next.rates ?? ratesOf(draft.get('printers', next.printer), settingsIn(draft));
+  const print = { ...next, ...summarise(materialsFrom(next.materials, usage)), usage, rates };
+  updatePrintTime(draft, before, print);
+  draft.put('prints', print);
+  return print;
+}
+
+/** A spool keeps the price at which the print first charged it. */
+function priced(draft: Draft, figure: Figure, booked: readonly BookedFigure[]): BookedFigure {
+  const spool = draft.get('spools', figure.spool ?? '');
+  const centsPerKg =
+    booked.find((one) => one.spool === figure.spool)?.centsPerKg ??
+    centsPerKgOf(spool, draft.get('filaments', spool?.filament ?? ''));
+  return { ...figure, spool: spool?.id ?? null, centsPerKg };
+}
+
+/** What a spool cannot cover is kept as overdrawn, so that a later correction gives back no more than it took. */
+function charge(draft: Draft, id: Id, mg: number): void {
+  const spool = draft.get('spools', id);
+  if (spool === undefined || mg === 0) return;
+  const balanceMg = Math.max(-MAX_MG, Math.min(MAX_MG, balanceOf(spool) - mg));
+  const spoolman = { ...spool.spoolman, overdrawnMg: Math.max(0, -balanceMg) };
+  edit(draft, 'spools', id, { remainingMg: Math.max(0, balanceMg), spoolman });
+  if (mg > 0) markUsed(draft, id);
+}
+
+const UNPLANNED = { spool: '', slot: null, weightMg: 0 };
+
+/** Repeats the figures by tool. A tool that used nothing keeps the spool that was planned. */
+function materialsFrom(planned: readonly PrintMaterial[], usage: readonly Figure[]): PrintMaterial[] {
+  const tools = [...new Set([...planned, ...usage].map(({ tool }) => tool))].sort((a, b) => a - b);
+  return tools.map((tool) => {
+    const { weightMg, ...plan } = planned.find((one) => one.tool === tool) ?? UNPLANNED;
+    const figures = usage.filter((one) => one.tool === tool);
+    const { spool, slot } = figures.at(-1) ?? plan;
+    return {
+      ...{
+        tool,
+        spool: spool ?? '',
+        slot,
+        weightMg,
+        plannedMg: 0,
+        usedMg: sumOf(figures, 'usedMg'),
+        next: [],
+      },
+      earlier: figures.slice(0, -1).map((one) => ({ spool: one.spool ?? '', usedMg: one.usedMg })),
+    };
+  });
+}
+
+/** Replaces an ended print's figures and duration where `reading` has better ones. */
+export function improve(draft: Draft, print: Print, reading: Reading): void {
+  const tools = [...new Set([...print.usage, ...reading.usage].map(({ tool }) => tool))].sort(
+    (a, b) => a - b,
+  );
+  const isUpgrade = isBetter(worstSource(reading.usage), worstSource(print.usage));
+  const figures = tools.flatMap((tool) => {
+    const [old = [], offered = []] = [print.usage, reading.usage].map((list) =>
+      list.filter((one) => one.tool === tool),
+    );
+    const isStated = old.some(({ source }) => isBetter(source, 'measured'));
+    return isUpgrade && !isStated ? offered : old;
+  });
+  const isBetterTimed =
+    reading.duration && isBetter(reading.duration.source, print.duration?.source ?? 'unknown');
+  book(
+    draft,
+    print,
+    { ...print, reading, duration: isBetterTimed ? reading.duration : print.duration },
+    figures,
+  );
+}

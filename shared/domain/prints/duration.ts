@@ -1,0 +1,22 @@
+/** How long a print kept its printer working. */
+import type { Job, Print } from '../model.ts';
+import type { Duration } from './figures.ts';
+
+const MAX_OVERRUN = 1.5;
+const WARM_UP_SECONDS = 1_800;
+
+/** Epoch ms. An upload is not printing. */
+export const printingSince = ({ attempt, startedAt }: Print): number => attempt?.sentAt ?? startedAt;
+
+/**
+ * For a print that nobody has timed. A person may record an ending days late, and a printer's report waits while the
+ * workstations are off, so a time that is implausibly long is replaced by the estimate.
+ * @param until epoch ms
+ */
+export function durationByClock(print: Print, job: Job | undefined, until: number): Duration {
+  const seconds = Math.max(0, Math.round((until - printingSince(print)) / 1_000));
+  const isReported = print.outside !== null || print.attempt?.reason === null;
+  const estimate = print.estimateSeconds ?? job?.estimateSeconds ?? Infinity;
+  const limit = isReported ? estimate * MAX_OVERRUN + WARM_UP_SECONDS : estimate;
+  return { seconds: seconds > limit ? estimate : seconds, source: 'estimated' };
+}

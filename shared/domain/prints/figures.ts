@@ -1,0 +1,60 @@
+/** What a print used and how well that is known. See docs/development/usage.md. */
+import { z } from 'zod';
+import { MAX_TOOLS } from '../files/metadata.ts';
+import { Count, Mg } from '../quantities.ts';
+
+/**
+ * Best first. `entered` is a person's figure, and `weighed` follows from weighing the spool. `measured` is the printer's
+ * count, `computed` follows from the position in the file, and `estimated` from progress or time. An `unknown` figure is a
+ * guess.
+ */
+export const SOURCES = ['entered', 'weighed', 'measured', 'computed', 'estimated', 'unknown'] as const;
+export const Source = z.enum(SOURCES);
+export type Source = z.output<typeof Source>;
+
+export const isBetter = (one: Source, other: Source): boolean =>
+  SOURCES.indexOf(one) < SOURCES.indexOf(other);
+
+/** `unknown` if there are no figures. */
+export const worstSource = (figures: readonly Readonly<{ source: Source }>[]): Source =>
+  SOURCES.findLast((source) => figures.some((figure) => figure.source === source)) ?? 'unknown';
+
+/** What one of a print's tools took from one spool. */
+export const Figure = z.strictObject({
+  tool: Count.max(MAX_TOOLS - 1),
+  slot: Count.nullable().meta({ description: 'The slot that fed, counted from 1.' }),
+  spool: z.string().nullable().meta({ description: 'Null if it is not known, and nothing was charged.' }),
+  usedMg: Mg,
+  source: Source,
+});
+export type Figure = Readonly<z.output<typeof Figure>>;
+
+export const MAX_FIGURES = 100;
+export const Figures = z.array(Figure).max(MAX_FIGURES).readonly();
+
+export const BookedFigure = Figure.extend({
+  centsPerKg: z
+    .number()
+    .nullable()
+    .meta({ description: "The spool's price when it was charged, if it had one." }),
+});
+export type BookedFigure = Readonly<z.output<typeof BookedFigure>>;
+
+export const Duration = z.strictObject({ seconds: Count, source: Source });
+export type Duration = Readonly<z.output<typeof Duration>>;
+
+/** What a printer's owner has made of a run so far. */
+export const Reading = z.strictObject({
+  usage: Figures,
+  duration: Duration.nullable(),
+  skippedParts: Count.meta({ description: 'The parts that the printer was told to leave out.' }),
+});
+export type Reading = Readonly<z.output<typeof Reading>>;
+
+/** The rates when a print ended. Null means that none was set. */
+export const Rates = z.strictObject({
+  hourlyRateCents: z.number().nullable(),
+  powerWatts: z.number().nullable(),
+  electricityCentsPerMwh: z.number().nullable(),
+});
+export type Rates = Readonly<z.output<typeof Rates>>;
