@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
-import type { InlineConfig, Plugin } from 'vite';
+import { build, type InlineConfig, type Plugin, type Rolldown } from 'vite';
 import { noticePlugins } from '../notices/notices.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
@@ -60,10 +60,32 @@ const common: InlineConfig = {
 };
 const forNode = { ssr: true, outDir: 'dist/node', emptyOutDir: false, target: 'node20', sourcemap: true };
 
+/** Replaces each `worker-script.ts` with the bundle of the `worker.ts` beside it, as a string. */
+const inlineWorkers: Plugin = {
+  name: 'inline-workers',
+  async load(id) {
+    if (!id.endsWith('/worker-script.ts')) return null;
+    const { output } = (await build({
+      ...common,
+      ssr: { noExternal: true },
+      build: {
+        ssr: join(id, '..', 'worker.ts'),
+        target: forNode.target,
+        write: false,
+        minify: true,
+        rolldownOptions: { output: { format: 'cjs', strict: true, codeSplitting: false } },
+      },
+    })) as Rolldown.RolldownOutput;
+    const [{ code, moduleIds }] = output;
+    for (const module of moduleIds) if (!module.startsWith('\0')) this.addWatchFile(module);
+    return `export const WORKER_SCRIPT = ${JSON.stringify(code)};`;
+  },
+};
+
 /** The entry points that run under plain Node. Dependencies are bundled, so dist/ is self-contained. */
 export const node: InlineConfig = {
   ...common,
-  plugins: [commonJsManifest, notices.collect],
+  plugins: [commonJsManifest, inlineWorkers, notices.collect],
   ssr: { noExternal: true },
   build: {
     ...forNode,
@@ -92,7 +114,7 @@ export const node: InlineConfig = {
  */
 export const main: InlineConfig = {
   ...common,
-  plugins: [packagedEntry, notices.collect],
+  plugins: [packagedEntry, inlineWorkers, notices.collect],
   ssr: { noExternal: true, external: ['electron'] },
   build: {
     ...forNode,

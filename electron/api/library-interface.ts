@@ -1,10 +1,12 @@
 /** Access to the contents of library files. Their records are in the `files` table. */
 import type { Readable } from 'node:stream';
 import { formatLibraryError, type LibraryErrorCode } from '../../shared/contract/library.ts';
+import type { FileMetadata, Plate } from '../../shared/domain/files/metadata.ts';
 import type { Thumbnail } from '../../shared/domain/files/schema.ts';
 import type { LibraryFile } from '../../shared/domain/model.ts';
 import { ENGLISH } from '../../shared/i18n/translator.ts';
 import type { Author } from '../../shared/domain/access/permissions.ts';
+import type { UsageProfile } from './usage-profile.ts';
 
 /** A file could not be added or read. Clients translate `code`; the message is in English. */
 export class LibraryError extends Error {
@@ -27,9 +29,31 @@ export type AddOptions = Author &
 /** `created` is false if the library already had these contents. The file then keeps its name and tags. */
 export type AddedFile = Readonly<{ file: LibraryFile; created: boolean }>;
 
+/** What a file that is not being added to the library holds. */
+export type InspectedFile = Readonly<{
+  /** The library's file with exactly these contents, if there is one. */
+  fileId: string | null;
+  metadata: FileMetadata;
+  /** The plate that was asked for, or else the only one. Null if that leaves it open, and so are the next two then. */
+  plate: Plate | null;
+  thumbnail: Readonly<{ type: Thumbnail['type']; bytes: Uint8Array }> | null;
+  profile: UsageProfile | null;
+}>;
+
 export interface PrintableFiles extends Pick<Library, 'openContent'> {
   /** Like `openContent`, for the plain G-code of one plate of a 3MF or UFP. */
   openGcode(id: string, plateIndex: number): Promise<Readonly<{ sizeBytes: number; stream: Readable }>>;
+  /**
+   * A plate's usage profile. The first call may take seconds, and fetches the file from another workstation if
+   * necessary. Never rejects: null means that the file has none, or cannot be read at the moment.
+   */
+  usageProfile(id: string, plateIndex: number): Promise<UsageProfile | null>;
+  /**
+   * Reads a file, such as one from a printer, within the library's limits of size and free space. Nothing is kept, and
+   * no majority is needed. To cancel, make `source` throw. Rejects with LibraryError, or Unavailable while stopping.
+   * @param name for the log. The format follows from the contents.
+   */
+  inspect(name: string, source: AsyncIterable<Uint8Array>, plateIndex: number | null): Promise<InspectedFile>;
 }
 
 export interface Library {

@@ -30,7 +30,7 @@ function setUp({ expect, onTestFinished }: TestContext) {
     shop: () => solo.shop,
     submit: (command) => solo.execute(command),
     barrier: () => Promise.resolve(),
-    library: { openContent: unused, openGcode: unused },
+    library: { openContent: unused, openGcode: unused, usageProfile: unused, inspect: unused },
     journal: new Journal([], unused, Date.now),
     controls: new ControlJournal([], () => Promise.resolve()),
     clock: { now: () => Date.now(), isPlausible: true },

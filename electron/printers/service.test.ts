@@ -94,7 +94,7 @@ async function setUp(extra: Readonly<Record<string, Readonly<Record<string, Mani
       shop: () => solo.shop,
       submit: (command, context) => barrier().then(() => solo.execute(command, context)),
       barrier,
-      library: { openContent: unused, openGcode: unused },
+      library: { openContent: unused, openGcode: unused, usageProfile: unused, inspect: unused },
       journal: new Journal([], () => Promise.resolve(), Date.now),
       controls: new ControlJournal([], () => Promise.resolve()),
       clock: { now: () => Date.now(), isPlausible: true },

@@ -57,10 +57,10 @@ export class BlobStore {
     this.#measure = measure;
   }
 
-  /** The names of all blobs and partial downloads. */
+  /** The names of all blobs, partial downloads and usage profiles. */
   async list(): Promise<readonly string[]> {
     return (await listDirectory(this.#directory)).filter(
-      (name) => BlobName.safeParse(name.replace(/\.part$/, '')).success,
+      (name) => BlobName.safeParse(name.replace(/\.(part|\d+\.usage)$/, '')).success,
     );
   }
 
@@ -146,7 +146,7 @@ export class BlobStore {
     await removeFile(this.path(name));
   }
 
-  /** Removes a file's contents, thumbnails and partial downloads. */
+  /** Removes a file's contents, thumbnails, partial downloads and usage profiles. */
   async removeAllOf(id: string): Promise<void> {
     for (const name of await this.list()) if (fileIdOf(name) === id) await this.remove(name);
   }

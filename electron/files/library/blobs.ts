@@ -16,5 +16,8 @@ export const thumbnailBlob = (id: string, { hash, sizeBytes }: Thumbnail): BlobR
   sizeBytes,
 });
 
+/** A plate's usage profile is stored beside the blobs, but is never sent to a peer. */
+export const profileName = (id: string, plateIndex: number): string => `${id}.${plateIndex}.usage`;
+
 export const fileIdOf = (name: string): string => name.slice(0, HASH_LENGTH);
 export const hashOf = (name: string): string => name.slice(-HASH_LENGTH);

@@ -7,7 +7,14 @@ import { MIN_COPIES } from '../../../shared/domain/files/handlers.ts';
 import type { LibraryFile, Thumbnail } from '../../../shared/domain/files/schema.ts';
 import type { State } from '../../../shared/domain/model.ts';
 import type { CommandResult } from '../../../shared/domain/results.ts';
-import { type AddedFile, type AddOptions, type Library, LibraryError } from '../../api/library-interface.ts';
+import {
+  type AddedFile,
+  type AddOptions,
+  type InspectedFile,
+  type Library,
+  LibraryError,
+} from '../../api/library-interface.ts';
+import type { UsageProfile } from '../../api/usage-profile.ts';
 import { Unavailable, UnknownOutcome } from '../../api/workstation-interface.ts';
 import type { Channel } from '../../cluster/transport/channel.ts';
 import type { Logger } from '../../platform/logging/logger.ts';
@@ -18,6 +25,7 @@ import { type BlobRef, contentBlob, thumbnailBlob } from './blobs.ts';
 import { KeyedLock } from './keyed-lock.ts';
 import { openPlateGcode } from '../slicer/plate-gcode.ts';
 import { Peers, TransferError } from './peers.ts';
+import { Profiles } from './profiles.ts';
 import { checkedSource, checkSize, parseFileName, parseUpload } from './upload.ts';
 import type { Author } from '../../../shared/domain/access/permissions.ts';
 import { Forbidden } from '../../api/authorize.ts';
@@ -41,6 +49,7 @@ export class FileLibrary implements Library {
   readonly #ports: LibraryPorts;
   readonly #store: BlobStore;
   readonly #peers: Peers;
+  readonly #profiles: Profiles;
   /** By blob name. The lock on a file's contents also covers the commands about this workstation's copy. */
   readonly #locks = new KeyedLock();
   readonly #stopping = new AbortController();
@@ -53,6 +62,18 @@ export class FileLibrary implements Library {
       read: (name, offset, length) => this.#store.read(name, offset, length),
       store: async (id) => this.hold(await this.#find(id)),
       verify: (name) => this.verify(name),
+    });
+    this.#profiles = new Profiles({
+      store: ports.store,
+      signal: this.#signal,
+      obtain: async (file) => {
+        // An intact copy is checked without its lock, which a start would have to wait for.
+        if ((await this.#store.verify(file.id, this.#signal)) !== 'intact')
+          await this.#withBlob(file, contentBlob(file), () => Promise.resolve());
+      },
+      onError: (err) => {
+        if (!(err instanceof LibraryError)) ports.log.warn({ err }, 'Could not prepare a usage profile.');
+      },
     });
   }
 
@@ -70,6 +91,7 @@ export class FileLibrary implements Library {
         return this.#locked(upload.hash, () => this.#register(fileName, upload, sliced, options));
       })
       .catch(rethrow);
+    void this.#profiles.prepare(() => this.#ports.shop().files.get(id));
     await this.#storeOnPeer(await this.#find(id));
     await this.#tryToCatchUp();
     return { file: await this.#find(id), created };
@@ -94,6 +116,41 @@ export class FileLibrary implements Library {
     if (format !== '3mf' && format !== 'ufp') return { sizeBytes: file.sizeBytes, stream };
     stream.destroy();
     return openPlateGcode(this.#store.path(id), format, plateIndex);
+  }
+
+  async usageProfile(id: string, plateIndex: number): Promise<UsageProfile | null> {
+    const file = await this.#find(id).catch(() => undefined);
+    const plate = file?.plates.find(({ index }) => index === plateIndex);
+    return file && plate ? this.#profiles.get(file, plate) : null;
+  }
+
+  async inspect(
+    name: string,
+    source: AsyncIterable<Uint8Array>,
+    plateIndex: number | null,
+  ): Promise<InspectedFile> {
+    const inspect = async ({ path, hash }: Upload) => {
+      // An upload must not wait for this, so it does not share the parser's lock.
+      const { metadata, thumbnails } = await this.#locked('inspector', () => parseUpload(path));
+      const { format, plates } = metadata;
+      const plate =
+        (plates.length === 1 ? plates[0] : plates.find(({ index }) => index === plateIndex)) ?? null;
+      const file = this.#ports.shop().files.get(hash);
+      const found = { fileId: file?.id ?? null, metadata, plate };
+      if (plate === null) return { ...found, thumbnail: null, profile: null };
+      const stored = file && (await this.#store.has(hash)) ? await this.#profiles.get(file, plate) : null;
+      const profile = stored ?? (await this.#profiles.compute({ path, format, plate }));
+      return { ...found, thumbnail: thumbnails.get(plate.index) ?? null, profile };
+    };
+    try {
+      return await this.#store
+        .withUpload(checkedSource(source, undefined, this.#signal), inspect)
+        .catch(rethrow);
+    } catch (cause) {
+      if (cause instanceof LibraryError || cause instanceof Unavailable) throw cause;
+      this.#ports.log.warn({ err: cause }, `Could not inspect ${name}.`);
+      throw new LibraryError('fileUnavailable', { cause });
+    }
   }
 
   async openThumbnail(id: string, plateIndex?: number) {
@@ -161,10 +218,10 @@ export class FileLibrary implements Library {
   }
 
   /** Interrupts all transfers. Resolves once no blob is being changed. */
-  stop(): Promise<void> {
+  async stop(): Promise<void> {
     this.#stopping.abort(new Unavailable('The workstation is shutting down.'));
     this.#ports.channel.close();
-    return this.#locks.idle();
+    await Promise.all([this.#locks.idle(), this.#profiles.idle()]);
   }
 
   async #register(

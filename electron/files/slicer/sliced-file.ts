@@ -2,7 +2,7 @@
 import { open } from 'node:fs/promises';
 import type { FileMetadata } from '../../../shared/domain/files/metadata.ts';
 import { Archive } from './archive.ts';
-import { type ReadAt, readBgcode } from './bgcode.ts';
+import { type ReadAt, readBgcode, readerOf } from './bgcode.ts';
 import { blameFile, SlicedFileError } from './errors.ts';
 import { readExcerpt } from './excerpt.ts';
 import { readGcode } from './gcode.ts';
@@ -56,10 +56,7 @@ async function readAnyFormat(path: string, read: ReadAt, size: number): Promise<
  */
 export async function readSlicedFile(path: string): Promise<SlicedFile> {
   const file = await open(path);
-  const read: ReadAt = async (position, length) => {
-    const { buffer, bytesRead } = await file.read(Buffer.allocUnsafe(length), 0, length, position);
-    return buffer.subarray(0, bytesRead);
-  };
+  const read = readerOf(file);
   try {
     const stats = await file.stat();
     // Windows reports a folder's size as 0, so nothing else would run into the system's error.

@@ -1,6 +1,6 @@
 /** 3MF projects. Bambu Studio and its forks add G-code, a picture and a summary for each sliced plate. */
 import { z } from 'zod';
-import { MAX_PLATES } from '../../../shared/domain/files/metadata.ts';
+import { MAX_PLATES, MAX_TOOLS } from '../../../shared/domain/files/metadata.ts';
 import type { Archive } from './archive.ts';
 import { orcaColour } from './colours.ts';
 import { toExtruders } from './dialects.ts';
@@ -25,7 +25,13 @@ const MAX_SETTINGS_BYTES = 1024 * 1024;
 
 const Text = z.string().optional().catch(undefined);
 const Elements = z.array(z.record(z.string(), Text).catch({})).catch([]);
-const Summary = z.object({ metadata: Elements, object: Elements, filament: Elements, nozzle: Elements });
+const Summary = z.object({
+  metadata: Elements,
+  object: Elements,
+  filament: Elements,
+  nozzle: Elements,
+  layer_filament_lists: z.array(z.object({ layer_filament_list: Elements })).catch([]),
+});
 type Summary = z.output<typeof Summary>;
 const SliceInfo = z.object({ config: z.object({ plate: z.array(Summary) }) });
 const Texts = z.array(Text).catch([]);
@@ -162,6 +168,27 @@ async function readProject(archive: Archive, settings: Settings | undefined): Pr
   };
 }
 
+/** Returns a function that finds a plate's summary by its index. */
+async function readSummaries(archive: Archive) {
+  const lists = ['plate', 'layer_filament_list', ...Object.keys(Summary.shape)];
+  const info = await archive.xml('metadata/slice_info.config', lists);
+  const summaries = SliceInfo.safeParse(info).data?.config.plate ?? [];
+  return (index: number) => summaries.find((plate) => property(plate, 'index') === String(index));
+}
+
+/** Layers that all use the same tools. Both count from 0, and `last` is included. */
+export type LayerRange = Readonly<{ tools: readonly number[]; first: number; last: number }>;
+
+/** Empty if the slicer does not list the filaments of each layer. */
+export async function readLayerRanges(archive: Archive, index: number): Promise<LayerRange[]> {
+  const lists = (await readSummaries(archive))(index)?.layer_filament_lists[0]?.layer_filament_list ?? [];
+  return lists.flatMap(({ filament_list = '', layer_ranges = '' }) => {
+    const tools = [...new Set(filament_list.match(/\d+/g)?.map(Number))].filter((tool) => tool < MAX_TOOLS);
+    const ranges = layer_ranges.matchAll(/(\d{1,9}) (\d{1,9})/g);
+    return Array.from(ranges, ([, first, last]) => ({ tools, first: Number(first), last: Number(last) }));
+  });
+}
+
 export const is3mf = (archive: Archive) =>
   archive.names.some((name) => name === MODEL || PLATE_GCODE.test(name));
 
@@ -170,13 +197,10 @@ export async function read3mf(archive: Archive): Promise<RawFile> {
   const indexes = archive.names.flatMap((name) => positive(PLATE_GCODE.exec(name)?.[1]) ?? []);
   if (indexes.length > MAX_PLATES)
     throw new SlicedFileError('unsafeArchive', { detail: 'It has too many plates.' });
-  const info = await archive.xml('metadata/slice_info.config', ['plate', ...Object.keys(Summary.shape)]);
-  const summaries = SliceInfo.safeParse(info).data?.config.plate ?? [];
+  const summaryOf = await readSummaries(archive);
   const settings = await readJson(archive, 'metadata/project_settings.config', Settings);
   const plates: RawPlate[] = [];
-  for (const index of indexes.sort((a, b) => a - b)) {
-    const summary = summaries.find((plate) => property(plate, 'index') === String(index));
-    plates.push(await readPlate(archive, index, summary, settings));
-  }
+  for (const index of indexes.sort((a, b) => a - b))
+    plates.push(await readPlate(archive, index, summaryOf(index), settings));
   return { format: '3mf', plates, project: await readProject(archive, settings) };
 }

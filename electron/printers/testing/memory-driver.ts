@@ -3,7 +3,7 @@ import { Readable } from 'node:stream';
 import { OFFLINE_REPORT, type PrinterReport } from '../../../shared/contract/printer-status.ts';
 import type { DriverKind } from '../../../shared/drivers/manifests.ts';
 import { fileRecord } from '../../../shared/domain/testing/files.ts';
-import type { PrintableFiles } from '../../api/library-interface.ts';
+import { LibraryError, type PrintableFiles } from '../../api/library-interface.ts';
 import { type Driver, DriverError, type HistoryEntry } from '../drivers/driver.ts';
 import type { Run, SimulatedPrinter } from '../simulator/printer.ts';
 import { toolLengths } from '../simulator/program.ts';
@@ -24,6 +24,8 @@ export const FILE_MM = 33_500;
 export const MEMORY_LIBRARY: PrintableFiles = {
   openGcode: () => Promise.resolve({ sizeBytes: 0, stream: Readable.from([]) }),
   openContent: () => Promise.resolve({ file: fileRecord('part'), stream: Readable.from([]) }),
+  usageProfile: () => Promise.resolve(null),
+  inspect: () => Promise.reject(new LibraryError('unsupportedFile')),
 };
 
 const outcomeOf = ({ state }: Run) =>

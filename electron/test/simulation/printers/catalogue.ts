@@ -5,7 +5,7 @@ import { file, fileId, fileRecord, plate } from '../../../../shared/domain/testi
 import { spool } from '../../../../shared/domain/testing/shop-fixture.ts';
 import type { PrintableFiles } from '../../../api/library-interface.ts';
 import { newSpool, type Spool } from '../../../printers/simulator/printer.ts';
-import { FILE_MM } from '../../../printers/testing/memory-driver.ts';
+import { FILE_MM, MEMORY_LIBRARY } from '../../../printers/testing/memory-driver.ts';
 
 export const SPOOL_MG = 100_000_000;
 /** What one complete print uses. */
@@ -105,4 +105,4 @@ function open(id: string) {
   });
 }
 
-export const LIBRARY: PrintableFiles = { openGcode: open, openContent: open };
+export const LIBRARY: PrintableFiles = { ...MEMORY_LIBRARY, openGcode: open, openContent: open };

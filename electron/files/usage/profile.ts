@@ -1,0 +1,119 @@
+/** What a usage profile says about a position in a print. Pure. See docs/development/usage.md. */
+import type { Curve, Series, UsageProfile } from '../../api/usage-profile.ts';
+
+export type { UsageProfile };
+export { buildProfile } from './build.ts';
+
+/** What a printer says about how far it is. Null means that it does not say. */
+export type Position = Readonly<{
+  /** The printer's byte position, divided by the size of its copy. */
+  fileShare: number | null;
+  /** Counts from 1. */
+  layer: number | null;
+  /** From 0 to 1: the file's own `M73 P`, or else the share of the bytes between the first command and the last. */
+  progress: number | null;
+}>;
+
+type Range = readonly [from: number, to: number];
+
+const clamp = (value: number, [from, to]: Range) => Math.min(Math.max(value, from), to);
+const middle = ([from, to]: Range) => (from + to) / 2;
+
+/** The index of the last item that is at most `value`, or -1. */
+function lastAtMost(sorted: readonly number[], value: number): number {
+  let [low, high] = [0, sorted.length];
+  while (low < high) {
+    const index = (low + high) >>> 1;
+    if ((sorted[index] ?? 0) <= value) low = index + 1;
+    else high = index;
+  }
+  return low - 1;
+}
+
+function interpolate(xs: readonly number[], ys: readonly number[], x: number): number {
+  const index = lastAtMost(xs, x);
+  const [x0, x1, y0, y1] = [xs[index], xs[index + 1], ys[index], ys[index + 1]];
+  if (x0 === undefined || x1 === undefined || y0 === undefined || y1 === undefined) return y0 ?? y1 ?? 0;
+  return y0 + ((y1 - y0) * (x - x0)) / (x1 - x0);
+}
+
+function progressRange({ percentages: { places, values } }: UsageProfile, progress: number): Range {
+  if (progress <= 0) return [0, 0];
+  if (progress >= 1) return [1, 1];
+  const at = (percent: number) => interpolate(values, places, percent);
+  if (values.length <= 2) return [at(progress * 100), at(progress * 100)];
+  // 0.29 * 100 is just below 29.
+  const percent = Math.floor(progress * 100 + 1e-6);
+  return [at(percent), at(percent + 1)];
+}
+
+/**
+ * The place that a position stands for: from 0, the start, to 1, the end. It grows with the position, and has no other
+ * meaning. A layer and a progress narrow each other, and the layer wins if they disagree. Null if nothing tells.
+ */
+export function locate(profile: UsageProfile, { fileShare, layer, progress }: Position): number | null {
+  if (fileShare !== null) return clamp(fileShare, [0, 1]);
+  const range = progress === null ? null : progressRange(profile, progress);
+  // Layer 0 is also what a printer reports if the file never tells it the layer.
+  const [from, to] = [profile.layers[(layer ?? 0) - 1], profile.layers[layer ?? 0]];
+  if (from === undefined || to === undefined) return range && middle(range);
+  if (range === null) return middle([from, to]);
+  const bounds: Range = [from, to === profile.layers.at(-1) ? 1 : to];
+  return middle([clamp(range[0], bounds), clamp(range[1], bounds)]);
+}
+
+function sum(curves: readonly Curve[], from: number, to: number): number {
+  let mm = 0;
+  for (const { places, values } of curves)
+    mm += interpolate(places, values, to) - interpolate(places, values, from);
+  return mm;
+}
+
+/**
+ * The new filament between two places, in millimetres by tool. Tools that extrude nothing there are left out.
+ * @param skipped the objects that the printer leaves out between these places. Unknown names are ignored.
+ */
+export function extrudedMm(
+  profile: UsageProfile,
+  from: number,
+  to: number,
+  skipped: readonly string[],
+): ReadonlyMap<number, number> {
+  const names = new Set(skipped.map((name) => name.toUpperCase()));
+  const isSkipped = profile.objects.map((name) => names.has(name));
+  const result = new Map<number, number>();
+  for (const [tool, totalMm] of to > from ? profile.totalMm : []) {
+    const isOwn = (curve: Curve) => curve.tool === tool;
+    const parts = names.size === 0 ? [] : profile.parts.filter(isOwn);
+    const omitted = parts.filter(({ object }) => object !== null && isSkipped[object]);
+    const printed = parts.filter(({ object }) => object === null || !isSkipped[object]);
+    // The parts are coarser than a tool's own curves, so as few of them as possible are used.
+    const mm =
+      sum(omitted, 0, 1) > totalMm / 2
+        ? sum(printed, from, to)
+        : sum(profile.curves.filter(isOwn), from, to) - sum(omitted, from, to);
+    if (mm > 0) result.set(tool, mm);
+  }
+  return result;
+}
+
+const valueAt = ({ places, values }: Series, place: number) => values[lastAtMost(places, place)];
+
+/** The tool that is selected at a place. Null if that is one that never extrudes. */
+export function toolAt(profile: UsageProfile, place: number): number | null {
+  const tool = valueAt(profile.toolChanges, place);
+  return tool !== undefined && profile.totalMm.has(tool) ? tool : null;
+}
+
+/**
+ * The extrusion factor that the file itself has set at a place, where 1 is 100%. The profile's lengths include it, and
+ * so does the factor that real firmware reports.
+ */
+export const flowAt = (profile: UsageProfile, place: number): number =>
+  valueAt(profile.flowChanges, place) ?? 1;
+
+/** Those of a printer's object names that the profile has, spelled as they were given. */
+export function knownObjects(profile: UsageProfile, names: readonly string[]): readonly string[] {
+  const objects = new Set(profile.objects);
+  return names.filter((name) => objects.has(name.toUpperCase()));
+}

@@ -1,0 +1,322 @@
+/** Follows the extrusion of G-code, chunk by chunk. Nearly every line is a move, so those never become strings. */
+import { MAX_TOOLS } from '../../../shared/domain/files/metadata.ts';
+import { crossSection } from '../../../shared/domain/files/weight.ts';
+import { type Draft, MAX_LAYERS, Recording, renumber } from './recording.ts';
+
+/** The rest of a longer line is ignored. */
+const MAX_LINE_BYTES = 512;
+/** Sixty times a 5 kg spool. No real file gets there. */
+const MAX_MM = 1e8;
+/** Stands for the tool until the file selects one. */
+const UNSELECTED = MAX_TOOLS;
+
+const [NEWLINE, SPACE, PLUS, MINUS, POINT, ZERO, NINE, SEMICOLON] = [10, 32, 43, 45, 46, 48, 57, 59];
+/** Letters are compared after setting the bit that makes them lower case. */
+const [LOWER_CASE, E, G, M, N, T] = [32, 101, 103, 109, 110, 116];
+const isDigit = (byte: number) => byte >= ZERO && byte <= NINE;
+
+/** A file may label its objects in several ways at once. A printer goes by the highest one. */
+const LABELS = { comment: 0, number: 1, klipper: 2 };
+const LAYER_COMMENTS = [';LAYER_CHANGE', ';LAYER:', '; CHANGE_LAYER', '; layer '];
+/** The other lines that matter, besides G, M and T codes. */
+const PREFIXES = [
+  ...LAYER_COMMENTS,
+  ';VG1 ',
+  ';MESH:',
+  ';PRINTING:',
+  ';FLAVOR:UltiGCode',
+  '; printing object ',
+  '; stop printing object',
+  '; start printing object',
+  'EXCLUDE_OBJECT_',
+  'SET_PRINT_STATS_INFO',
+];
+const M_CODES = new Set([73, 82, 83, 200, 221, 486]);
+
+const decoder = new TextDecoder();
+
+function hasPrefix(bytes: Uint8Array, start: number): boolean {
+  for (const prefix of PREFIXES) {
+    let length = 0;
+    while (length < prefix.length && bytes[start + length] === prefix.charCodeAt(length)) length++;
+    if (length === prefix.length) return true;
+  }
+  return false;
+}
+
+/** NaN if there is no number. G-code has no exponents. */
+function readNumber(bytes: Uint8Array, start: number): number {
+  let at = start;
+  let byte = bytes[at] ?? 0;
+  const sign = byte === MINUS ? -1 : 1;
+  if (byte === MINUS || byte === PLUS) byte = bytes[++at] ?? 0;
+  if (!isDigit(byte) && byte !== POINT) return NaN;
+  let digits = 0;
+  let divisor = 1;
+  for (; isDigit(byte); byte = bytes[++at] ?? 0) digits = digits * 10 + byte - ZERO;
+  if (byte === POINT) {
+    for (byte = bytes[++at] ?? 0; isDigit(byte); byte = bytes[++at] ?? 0) {
+      digits = digits * 10 + byte - ZERO;
+      divisor *= 10;
+    }
+  }
+  return (sign * digits) / divisor;
+}
+
+/** The numeric parameters after a code, by their letter in upper case. */
+function parameters(text: string): Partial<Record<string, number>> {
+  const words = text.replace(/;.*/, '').matchAll(/([A-Z])(-?[\d.]+)/gi);
+  return Object.fromEntries(
+    Array.from(words, ([, letter = '', value]) => [letter.toUpperCase(), Number(value)]),
+  );
+}
+
+/** The name that Moonraker's object processing gives to the object of a comment. */
+const processedName = (text: string) => text.replace(/[^\p{L}\p{N}_]+/gu, '_').replace(/^_+|_+$/g, '');
+
+export type Scan = Readonly<{
+  draft: Draft;
+  /** By tool, without the file's own `M221`, which slicers leave out of the lengths that they state. */
+  commandedMm: ReadonlyMap<number, number>;
+}>;
+
+export class Scanner {
+  readonly #recording = new Recording();
+  #size = 0;
+  #isDamaged = false;
+  /** The start of a line that the last chunk did not finish. */
+  readonly #line = new Uint8Array(MAX_LINE_BYTES + 1);
+  #lineBytes = 0;
+  #lineOffset = 0;
+  #firstCommand = -1;
+  #lastCommand = 0;
+
+  #tool = UNSELECTED;
+  /** The tool that the start code selects. It may prime the nozzle before it does. */
+  #firstTool: number | null = null;
+  /** As in Klipper and in the firmware of Prusa and Bambu Lab, `G90` does not undo `M83`. */
+  #isRelative = false;
+  #isRelativeE = false;
+  #e = 0;
+  /** These are by tool. */
+  readonly #retractedMm = new Float64Array(UNSELECTED + 1);
+  readonly #commandedMm = new Float64Array(UNSELECTED + 1);
+  readonly #flow = new Float64Array(UNSELECTED + 1).fill(1);
+  readonly #mmPerUnit = new Float64Array(UNSELECTED + 1).fill(1);
+
+  #labels = LABELS.comment;
+  /** Custom G-code may repeat each layer's comment in another slicer's style. */
+  #layerComment: string | undefined;
+  readonly #commentedLayers: number[] = [];
+  /** The layers as the file tells them to the printer. */
+  readonly #announcedLayers: number[] = [];
+  readonly #percentages = { places: new Array<number>(), values: new Array<number>() };
+
+  constructor() {
+    this.#recording.selectTool(UNSELECTED, 0);
+  }
+
+  write(chunk: Uint8Array): void {
+    this.#isDamaged ||= chunk.includes(0);
+    if (this.#isDamaged) return;
+    // The loop is faster if it sees only one class of array.
+    const bytes = new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.length);
+    const [first, last] = [bytes.indexOf(NEWLINE), bytes.lastIndexOf(NEWLINE)];
+    if (first >= 0) {
+      this.#keep(bytes.subarray(0, first));
+      this.#endLine();
+      this.#scan(bytes, first + 1, last + 1, this.#size);
+      this.#lineOffset = this.#size + last + 1;
+    }
+    this.#keep(bytes.subarray(last + 1));
+    this.#size += bytes.length;
+  }
+
+  /** Null if the G-code is damaged or extrudes nothing. */
+  finish(): Scan | null {
+    this.#endLine();
+    const recorded = this.#recording.finish();
+    if (this.#isDamaged || recorded.curves.length === 0) return null;
+    const starts = this.#announcedLayers.length > 1 ? this.#announcedLayers : this.#commentedLayers;
+    const end = Math.max(this.#lastCommand, starts.at(-1) ?? 0);
+    const { places, values } = this.#percentages;
+    const draft = {
+      ...recorded,
+      size: this.#size,
+      layers: starts.length === 0 || starts.length > MAX_LAYERS ? [] : [...starts, end],
+      percentages: {
+        places: [this.#firstCommand, ...places, this.#lastCommand],
+        values: [0, ...values, 100],
+      },
+    };
+    // Without layers, nothing tells start code from a print that begins with tool 0.
+    const firstTool = starts.length === 0 ? 0 : (this.#firstTool ?? 0);
+    const commandedMm = new Map(this.#commandedMm.subarray(0, UNSELECTED).entries());
+    commandedMm.set(firstTool, (commandedMm.get(firstTool) ?? 0) + (this.#commandedMm[UNSELECTED] ?? 0));
+    return { draft: renumber(draft, (tool) => (tool === UNSELECTED ? firstTool : tool)), commandedMm };
+  }
+
+  #keep(bytes: Uint8Array): void {
+    const kept = bytes.subarray(0, MAX_LINE_BYTES - this.#lineBytes);
+    this.#line.set(kept, this.#lineBytes);
+    this.#lineBytes += kept.length;
+  }
+
+  #endLine(): void {
+    this.#line[this.#lineBytes] = NEWLINE;
+    this.#scan(this.#line, 0, this.#lineBytes + 1, this.#lineOffset);
+    this.#lineBytes = 0;
+  }
+
+  /** Reads whole lines. `bytes[0]` is at `offset` in the file. */
+  #scan(bytes: Uint8Array, from: number, to: number, offset: number): void {
+    for (let at = from; at < to; at++) {
+      let byte = bytes[at] ?? NEWLINE;
+      if ((byte | LOWER_CASE) === N)
+        do byte = bytes[++at] ?? NEWLINE;
+        while (isDigit(byte));
+      while (byte <= SPACE && byte !== NEWLINE) byte = bytes[++at] ?? NEWLINE;
+      if (byte === NEWLINE) continue;
+
+      const start = at;
+      const letter = byte | LOWER_CASE;
+      let code = 0;
+      for (byte = bytes[++at] ?? NEWLINE; isDigit(byte); byte = bytes[++at] ?? NEWLINE)
+        code = code * 10 + byte - ZERO;
+      // `M73.2` is not `M73`.
+      const hasCode = at > start + 1 && byte !== POINT;
+      const rest = at;
+      const isMove = hasCode && letter === G && code <= 3;
+      let e = -1;
+      if (isMove) {
+        for (; byte !== NEWLINE && byte !== SEMICOLON; byte = bytes[++at] ?? NEWLINE)
+          if ((byte | LOWER_CASE) === E) e = at + 1;
+      }
+      while (byte !== NEWLINE) byte = bytes[++at] ?? NEWLINE;
+
+      if (letter !== SEMICOLON) {
+        if (this.#firstCommand < 0) this.#firstCommand = offset + start;
+        this.#lastCommand = offset + at;
+      }
+      if (isMove) {
+        if (e >= 0) this.#move(readNumber(bytes, e), offset + start, offset + at);
+      } else if (!hasCode) {
+        if (hasPrefix(bytes, start)) this.#readText(textOf(bytes, start, at), offset + start, offset + at);
+      } else if (letter === T) this.#selectTool(code, offset + start);
+      else if (letter === M && M_CODES.has(code)) this.#readM(code, textOf(bytes, rest, at), offset + start);
+      else if (letter === G && (code === 90 || code === 91)) this.#isRelative = code === 91;
+      else if (letter === G && code === 92) this.#setPosition(bytes, rest);
+    }
+  }
+
+  #move(e: number, start: number, end: number): void {
+    if (Number.isNaN(e)) return;
+    const units = this.#isRelative || this.#isRelativeE ? e : e - this.#e;
+    this.#e += units;
+    this.#extrude(units * (this.#mmPerUnit[this.#tool] ?? 1), start, end);
+  }
+
+  /** Undoing a retraction takes no new filament. */
+  #extrude(mm: number, start: number, end: number): void {
+    const tool = this.#tool;
+    const newMm = mm - (this.#retractedMm[tool] ?? 0);
+    this.#retractedMm[tool] = newMm < 0 ? -newMm : 0;
+    if (!(Math.abs(newMm) < MAX_MM)) this.#isDamaged = true;
+    // Anything smaller is a rounding error.
+    else if (newMm > 1e-7) {
+      this.#commandedMm[tool] = (this.#commandedMm[tool] ?? 0) + newMm;
+      this.#recording.extrude(newMm * (this.#flow[tool] ?? 1), start, end);
+    }
+  }
+
+  /** `G92`, which some slicers write at every retraction. Without parameters, it resets every axis. */
+  #setPosition(bytes: Uint8Array, from: number): void {
+    let isBare = true;
+    for (let at = from; bytes[at] !== NEWLINE && bytes[at] !== SEMICOLON; at++) {
+      const byte = bytes[at] ?? 0;
+      if ((byte | LOWER_CASE) === E) this.#e = readNumber(bytes, at + 1) || 0;
+      isBare &&= byte <= SPACE;
+    }
+    if (isBare) this.#e = 0;
+  }
+
+  #selectTool(tool: number, offset: number): void {
+    // Bambu Lab uses higher numbers for other things, such as `T255` to unload.
+    if (tool >= MAX_TOOLS) return;
+    if (this.#tool === UNSELECTED) {
+      this.#firstTool = this.#commentedLayers.length + this.#announcedLayers.length === 0 ? tool : 0;
+      this.#retractedMm[this.#firstTool] = this.#retractedMm[UNSELECTED] ?? 0;
+    }
+    this.#tool = tool;
+    this.#recording.selectTool(tool, offset);
+    this.#recordFlow(offset);
+  }
+
+  #readM(code: number, text: string, offset: number): void {
+    // What follows `A` in `M486` is the object's name.
+    const { D, L, P, S, T: tool } = parameters(code === 486 ? text.replace(/A.*/i, '') : text);
+    // Without `T`, a setting applies to every tool, as it does where a changer feeds one extruder.
+    const set = (byTool: Float64Array, value: number) =>
+      byTool.fill(value, tool, tool === undefined ? undefined : tool + 1);
+    if (code === 82 || code === 83) this.#isRelativeE = code === 83;
+    else if (code === 486 && S !== undefined) this.#label(LABELS.number, S >= 0 ? String(S) : null);
+    else if (code === 200 && (S === 0 || D === 0)) set(this.#mmPerUnit, 1);
+    else if (code === 200 && D !== undefined && D >= 1 && D < 10) set(this.#mmPerUnit, 1 / crossSection(D));
+    else if (code === 221 && S !== undefined && S >= 1 && S < 1000) {
+      set(this.#flow, S / 100);
+      this.#recordFlow(offset);
+    } else if (code === 73) {
+      if (L !== undefined) this.#announceLayer(L, offset);
+      const { places, values } = this.#percentages;
+      if (P === undefined || !(Math.floor(P) > (values.at(-1) ?? 0) && P < 100)) return;
+      places.push(offset);
+      values.push(Math.floor(P));
+    }
+  }
+
+  #recordFlow(offset: number): void {
+    this.#recording.flowChanges.set(offset, this.#flow[this.#tool] ?? 1);
+  }
+
+  /** A line that has one of the `PREFIXES`. */
+  #readText(line: string, start: number, end: number): void {
+    const layerComment = LAYER_COMMENTS.find((prefix) => line.startsWith(prefix));
+    if (layerComment !== undefined) {
+      // Simplify3D also writes `; layer end`, and others `; layer num/total_layer_count`.
+      if (/^; layer (?!\d+,)/.test(line) || layerComment !== (this.#layerComment ??= layerComment)) return;
+      if (this.#commentedLayers.length <= MAX_LAYERS) this.#commentedLayers.push(start);
+    } else if (line.startsWith('SET_'))
+      this.#announceLayer(Number(/CURRENT_LAYER=(\d+)/i.exec(line)?.[1]), start);
+    // Bambu Studio's note of a purge that the firmware performs by itself.
+    else if (line.startsWith(';VG1')) this.#extrude(parameters(line.slice(4)).E ?? 0, start, end);
+    // The Ultimaker 2 always takes volumes.
+    else if (line.startsWith(';FLAVOR')) this.#mmPerUnit.fill(1 / crossSection(2.85));
+    else this.#readLabel(line);
+  }
+
+  #readLabel(line: string): void {
+    const klipper = /^EXCLUDE_OBJECT_(?:END|START\s.*?NAME=(?:'([^']*)'|"([^"]*)"|([^\s;]+)))/i.exec(line);
+    const bambu = /^; (?:stop|(start)) printing object, unique label id: *(\d+)/.exec(line);
+    const comment = /^;(?: stop printing object|(?: printing object|MESH:|PRINTING:) *(.*))/.exec(line);
+    if (klipper) this.#label(LABELS.klipper, klipper[1] ?? klipper[2] ?? klipper[3]);
+    else if (bambu) this.#label(LABELS.number, bambu[1] && bambu[2]);
+    else if (comment) {
+      const [, name = ''] = comment;
+      this.#label(LABELS.comment, name === 'NONMESH' || name === 'NON-OBJECT' ? null : processedName(name));
+    }
+  }
+
+  #label(labels: number, name: string | null | undefined): void {
+    if (labels < this.#labels) return;
+    this.#labels = labels;
+    this.#recording.selectObject(name ? name.toUpperCase() : null);
+  }
+
+  #announceLayer(layer: number, offset: number): void {
+    while (this.#announcedLayers.length < Math.min(layer, MAX_LAYERS + 1)) this.#announcedLayers.push(offset);
+  }
+}
+
+function textOf(bytes: Uint8Array, start: number, end: number): string {
+  return decoder.decode(bytes.subarray(start, Math.min(end, start + MAX_LINE_BYTES))).trimEnd();
+}
