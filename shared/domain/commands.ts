@@ -31,6 +31,7 @@ import {
 import { addFile, addHolder, deleteFile, editFile, evictFile, removeHolder } from './files/handlers.ts';
 import { deleteField, saveField } from './spoolman/extra-fields.ts';
 import * as spoolman from './spoolman/handlers.ts';
+import { use } from './spoolman/use.ts';
 import { undoActivity } from './activity/undo.ts';
 import { logControl } from './printers/control-log.ts';
 import { confirmClock, editSettings } from './settings/handlers.ts';
@@ -214,7 +215,7 @@ const INTERNAL_COMMANDS = {
   'spoolman.updateFilament': spoolman.updateFilament,
   'spoolman.addSpool': spoolman.addSpool,
   'spoolman.updateSpool': spoolman.updateSpool,
-  'spoolman.use': spoolman.use,
+  'spoolman.use': use,
   'spoolman.saveField': saveField,
   'spoolman.deleteField': deleteField,
   'clock.confirm': confirmClock,
