@@ -140,13 +140,15 @@ describe('a download', () => {
     buffer((await http.download('/a', { signal })).stream);
 
   it('waits for a slow reader, without a time limit and without buffering the file', async () => {
-    let sent = 0;
-    const source = Readable.from(endless()).on('data', (chunk: Buffer) => (sent += chunk.length));
-    const http = await serve((_, response) => source.pipe(response), 400);
+    let sent = () => Infinity;
+    const http = await serve(({ socket }, response) => {
+      sent = () => socket.bytesWritten;
+      Readable.from(endless()).pipe(response);
+    }, 400);
     const { stream, sizeBytes } = await http.download('/a', {});
     await once(stream, 'readable');
     await sleep(600);
-    expect([sizeBytes, sent < 50e6]).toEqual([null, true]);
+    expect([sizeBytes, sent() < 50e6]).toEqual([null, true]);
     let received = 0;
     for await (const chunk of stream) if ((received += (chunk as Buffer).length) > 60e6) break;
     expect(received).toBeGreaterThan(60e6);
