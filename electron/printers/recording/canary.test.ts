@@ -166,6 +166,13 @@ const KNOWN_PLACES: Record<DriverKind, readonly Traffic[]> = {
     answer('/api/v1/job', {
       file: { name: 'MULLER~1.GCO', display_name: FILE, refs: { icon: '/thumb/s/usb/MULLER~1.GCO' } },
     }),
+    answer(`/api/v1/files/local/${USER}/${encodeURIComponent(FILE)}`, {
+      refs: { thumbnail: `/api/thumbnails/PrusaLink gcodes/${USER}/${FILE}.orig.png` },
+    }),
+    answer(
+      `/api/thumbnails/PrusaLink%20gcodes/${USER}/${encodeURIComponent(FILE)}.orig.png`,
+      Buffer.from(PICTURE, 'base64').fill(0xff, 0, 1),
+    ),
     answer('/api/v1/cameras/snap', Buffer.from(PICTURE, 'base64').fill(0xff, 0, 1)),
     answer(
       '/api/v1/status',
@@ -187,6 +194,14 @@ const KNOWN_PLACES: Record<DriverKind, readonly Traffic[]> = {
     report({ system: { command: 'get_access_code', access_code: KEY } }),
     { ftp: 'received', message: `227 Entering Passive Mode (${IP.replaceAll('.', ',')},195,80)` },
     { ftp: 'received', message: `550 ${FILE}: No such file` },
+    report({ print: { command: 'project_file', url: `brtc://emmc/${FILE}`, subtask_id: ACCOUNT } }),
+    report({ print: { command: 'project_file', url: `ftp://${FILE}.3mf` } }),
+    report({ print: { command: 'project_file', url: `file:///userdata/model/history/${FILE}.3mf` } }),
+    { ftp: 'sent', message: `RETR /cache/${PLAIN_FILE}.3mf` },
+    {
+      ftp: 'received',
+      message: `150 Opening BINARY mode data connection for /cache/${PLAIN_FILE}.3mf (9 bytes).`,
+    },
   ],
 };
 

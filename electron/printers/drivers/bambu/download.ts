@@ -14,7 +14,7 @@ const RELEASE_MS = 250;
 
 type Found = Readonly<{ path: string; sizeBytes: number }>;
 
-export type Wanted = Readonly<{
+type Wanted = Readonly<{
   places: Places;
   /** Some firmware locks the file that it prints (Bambuddy, issue 1533). */
   isPrinting: boolean;
@@ -60,7 +60,10 @@ function receive(client: Client, { path, sizeBytes }: Found, output: Writable, o
       write(chunk: Buffer, _encoding, done) {
         onData();
         received += chunk.length;
-        if (received > sizeBytes) return reject(differs());
+        if (received > sizeBytes) {
+          reject(differs());
+          return;
+        }
         if (output.write(chunk)) done();
         else output.once('drain', done);
         if (received === sizeBytes) resolve();

@@ -42,6 +42,18 @@ export class PrusaLinkClient extends HttpClient {
     return response;
   }
 
+  /** Waits for its turn, but holds back other requests only until the file begins to arrive. */
+  override download(...[path, request]: Parameters<HttpClient['download']>) {
+    const response = this.#queue.then(async () => {
+      const hasKey = this.#scheme === 'key';
+      if (!hasKey) this.#acceptChallenge(await this.#send('GET', '/api/version'));
+      const proof = hasKey ? { 'X-Api-Key': this.#secret } : this.#authorization('GET', path);
+      return this.#withPings(super.download(path, { ...request, headers: { ...request.headers, ...proof } }));
+    });
+    this.#queue = response.catch(() => undefined);
+    return response;
+  }
+
   /** Updates `startedAt`. A request with an API key is never challenged, so this sends one without. */
   async readUptime(): Promise<void> {
     if (this.#scheme !== 'key') return;
@@ -51,7 +63,7 @@ export class PrusaLinkClient extends HttpClient {
   }
 
   /** No status is read during an upload or a slow start. Even a refusal then shows that the printer is there. */
-  async #withPings(response: Promise<HttpResponse>): Promise<HttpResponse> {
+  async #withPings<T>(response: Promise<T>): Promise<T> {
     let ping: Promise<unknown> | null = null;
     const timer = setInterval(() => {
       ping ??= this.#send('GET', '/api/version')

@@ -80,8 +80,7 @@ export class Files {
   }
 
   #path(name: string): string {
-    const storage = this.#reader.storage?.name ?? (this.#reader.isPi ? 'local' : 'usb');
-    return `/api/v1/files/${storage}/${encodeURIComponent(name)}`;
+    return `/api/v1/files/${this.#reader.storageName}/${encodeURIComponent(name)}`;
   }
 
   /** The Pi fails on `application/octet-stream`. Prusa's slicer sends this type, for binary G-code too. */
@@ -97,7 +96,7 @@ export class Files {
     const stored = await repeat(describe, (info) => info?.size === sizeBytes, isPi ? INDEX_MS : 0);
     if ((stored?.size ?? sizeBytes) !== sizeBytes) return true;
     const download = stored?.refs?.download;
-    if (download === undefined || sizeBytes > MAX_READ_BACK_BYTES[isPi ? 'pi' : 'buddy']) return false;
+    if (!download || sizeBytes > MAX_READ_BACK_BYTES[isPi ? 'pi' : 'buddy']) return false;
     const request = { headers: { Accept: '*/*' }, maxBytes: 2 * sizeBytes + 1024, timeoutMs: READ_BACK_MS };
     const copy = await this.#http.request('GET', encodeURI(download), request).catch(() => null);
     return copy?.status === 200 && !copy.body.equals(await buffer(await open()));

@@ -1,7 +1,8 @@
 import { Readable } from 'node:stream';
+import { buffer } from 'node:stream/consumers';
 import { assert, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { type PrusaLinkOptions, type PrusaLinkServer, servePrusaLink } from './simulator/prusalink.ts';
-import type { Serve } from '../../simulator/server.ts';
+import { type Serve, storeUpload } from '../../simulator/server.ts';
 import { servePrinter } from '../../simulator/simulated-printers.ts';
 import {
   describeDriverContract,
@@ -12,8 +13,9 @@ import {
 } from '../testing/contract.ts';
 import { connectToPlayback } from '../testing/playback.ts';
 import { hasRecordings, readRecording } from '../testing/recordings.ts';
-import type { ConnectOptions } from '../driver.ts';
+import type { ConnectOptions, Driver } from '../driver.ts';
 import { connectPrusaLink } from './prusalink.ts';
+import { DESCRIPTION, PICTURE, SLICED } from './testing/sliced.ts';
 
 const serve =
   (variant: Partial<PrusaLinkOptions>): Serve<PrusaLinkServer> =>
@@ -203,6 +205,66 @@ describe('PrusaLink', () => {
   });
 });
 
+describe('a print that began at the printer', () => {
+  const NAME = 'Tür #2_PLA,PETG.gcode';
+  const open = (driver: Driver, name = NAME) => driver.download!(name, new AbortController().signal);
+  const read = async (driver: Driver) => buffer((await open(driver)).stream);
+
+  async function printing(variant: Partial<PrusaLinkOptions> = {}) {
+    const session = await connected(variant);
+    const { printer, driver } = session;
+    storeUpload(printer, NAME, Buffer.from('another file'));
+    storeUpload(printer, `orders/${NAME}`, SLICED);
+    printer.start(`orders/${NAME}`);
+    printer.advance(6000);
+    expect(await driver.status()).toMatchObject({ file: NAME, flow: 0.95, elapsedSeconds: 6 });
+    return session;
+  }
+
+  it.each([
+    ['buddy', { sizeBytes: SLICED.length, estimateSeconds: null, filaments: [] }],
+    ['pi', DESCRIPTION],
+  ] as const)('is described and fetched from its folder (%s)', async (board, description) => {
+    const { driver, printer } = await printing({ board, apiKey: false });
+    const info = await driver.describeFile!(NAME);
+    expect(info).toMatchObject(description);
+    expect(await info.thumbnail?.()).toEqual(PICTURE);
+    printer.advance(6000);
+    expect(await read(driver)).toEqual(SLICED);
+  });
+
+  it('is fetched after its end if Buddy hides it until then', async () => {
+    const { driver, printer } = await printing({ locksPrint: true });
+    expect(await problemOf(open(driver))).toBe('busy');
+    printer.finish();
+    await driver.status();
+    expect(await read(driver)).toEqual(SLICED);
+  });
+
+  it('is not confused with a file that has taken its place', async () => {
+    const { driver, printer } = await printing();
+    printer.finish();
+    await driver.status();
+    storeUpload(printer, `orders/${NAME}`, Buffer.from('sliced again'));
+    expect(await problemOf(open(driver))).toBe('fileMissing');
+    printer.remove(`orders/${NAME}`);
+    storeUpload(printer, 'orders/Tür #2 for another.gcode', SLICED);
+    expect(await problemOf(open(driver))).toBe('fileMissing');
+    expect(await problemOf(driver.describeFile!('../../version'))).toBe('fileMissing');
+  });
+
+  it('is watched during a download, which gives way to an upload', async () => {
+    const { driver, printer } = await printing();
+    const { stream } = await open(driver);
+    printer.setFlow(1.1);
+    expect((await driver.status()).flow).toBe(1.1);
+    const upload = driver.upload(testUpload('a.gcode'));
+    expect(await problemOf(open(driver))).toBe('busy');
+    await upload;
+    expect(await problemOf(buffer(stream))).toBe('busy');
+  });
+});
+
 describe('a Pi that started while its printer was switched off', () => {
   it('stays connected without a serial number, and checks it once the printer answers', async () => {
     const serial = { current: undefined as string | undefined };
@@ -254,8 +316,13 @@ describe.runIf(hasRecordings('prusalink'))('PrusaLink and the captures', () => {
       state: 'printing',
       runId: '113',
       remainingSeconds: 26_040,
+      flow: 0.95,
       faults: [],
     });
+    // It prints from the SD card, which the Pi cannot read.
+    const file = (await driver.status()).file!;
+    expect(await driver.describeFile?.(file)).toMatchObject({ estimateSeconds: 26_160, thumbnail: null });
+    expect(await problemOf(driver.download!(file, new AbortController().signal))).toBe('fileMissing');
   });
 
   it("reports the long name of Buddy's job", async () => {

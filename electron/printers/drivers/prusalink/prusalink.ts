@@ -8,6 +8,7 @@ import { PrusaLinkClient } from './client.ts';
 import { Files, repeat } from './files.ts';
 import { Cameras, type Status, Version } from './messages.ts';
 import { Reader } from './reader.ts';
+import { StoredFiles } from './stored-files.ts';
 
 const SNAPSHOT_INTERVAL_MS = 2000;
 const MAX_SNAPSHOT_BYTES = 8 * 1024 * 1024;
@@ -22,6 +23,7 @@ async function open(options: ConnectOptions): Promise<Driver> {
   const reader = new Reader(http, await http.get('/api/version', Version), options.identity);
   const hasCamera = optionalJson(await http.request('GET', '/api/v1/cameras'), Cameras) !== null;
   const files = new Files(http, reader);
+  const stored = new StoredFiles(http, reader);
   const poller = new Poller(options, () => reader.read());
   const readUptime = () => (reader.isPi ? undefined : http.readUptime());
   await readUptime();
@@ -69,7 +71,7 @@ async function open(options: ConnectOptions): Promise<Driver> {
     camera: hasCamera ? { kind: 'frames', open: (signal) => snapshots(http, signal) } : null,
     uptime: () => (http.startedAt === null ? null : { startedAt: http.startedAt }),
     status,
-    upload,
+    upload: (file) => stored.giveWayTo(() => upload(file)),
     async start({ name }) {
       await files.start(name);
       poller.refresh();
@@ -79,7 +81,9 @@ async function open(options: ConnectOptions): Promise<Driver> {
       resume: () => commandJob('PUT', '/resume'),
       cancel: () => commandJob('DELETE'),
     },
-    remove: (name) => files.remove(name),
+    remove: (name) => stored.giveWayTo(() => files.remove(name)),
+    describeFile: (name) => stored.describe(name),
+    download: (name, signal) => stored.download(name, signal),
     findRun: (name) => Promise.resolve(reader.tracker.declined === name ? 'declined' : null),
   };
 }

@@ -7,10 +7,20 @@ import {
 import { NO_MARKS } from '../../../../shared/domain/printers/identity.ts';
 import { DriverError } from '../driver.ts';
 import { type HttpClient, optionalJson, parseJson } from '../http.ts';
-import { Info, Job, NO_INFO, Status, StorageList, type UploadStorage, type Version } from './messages.ts';
+import {
+  Info,
+  Job,
+  JobFile,
+  NO_INFO,
+  Status,
+  StorageList,
+  type UploadStorage,
+  type Version,
+} from './messages.ts';
 import { Tracker } from './tracker.ts';
 
 const MMU_SLOTS = 5;
+const KEPT_FILES = 20;
 const TURNS = ['nothing', 'info', 'job', 'storage'] as const;
 
 export class Reader {
@@ -20,7 +30,11 @@ export class Reader {
   status: Status | null = null;
   /** The id to send commands for. Reports omit it while a job is loading. */
   jobId: number | null = null;
+  /** The name of that job's file. */
+  jobFile: string | null = null;
   storage: UploadStorage | null = null;
+  /** The files of the latest jobs, by their names in reports. */
+  readonly printed = new Map<string, JobFile>();
   readonly #http: HttpClient;
   readonly #version: Version;
   #identity: string | null;
@@ -55,6 +69,11 @@ export class Reader {
     };
   }
 
+  /** Where uploads go. */
+  get storageName(): string {
+    return this.storage?.name ?? (this.isPi ? 'local' : 'usb');
+  }
+
   /** Makes the next read a complete one, which also checks the printer's identity. */
   expire(): void {
     this.#isAllDue = true;
@@ -74,6 +93,7 @@ export class Reader {
         optionalJson(await this.#http.request('GET', '/api/v1/storage'), StorageList) ?? status.storage;
     this.status = status;
     this.jobId = job?.id ?? null;
+    this.jobFile = job?.file ?? null;
 
     const { nozzleUm, slots } = this.info;
     return {
@@ -111,6 +131,13 @@ export class Reader {
     const response = await this.#http.request('GET', '/api/v1/job');
     // The Pi fails if it cannot find the file, as for some prints from the SD card.
     if (response.status === 204 || response.status === 500) return null;
-    return parseJson(this.#http.check(response).body, Job);
+    const job = parseJson(this.#http.check(response).body, Job);
+    const file = optionalJson(response, JobFile);
+    if (job.file !== null && file !== null) {
+      this.printed.delete(job.file);
+      this.printed.set(job.file, file);
+      for (const name of [...this.printed.keys()].slice(0, -KEPT_FILES)) this.printed.delete(name);
+    }
+    return job;
   }
 }

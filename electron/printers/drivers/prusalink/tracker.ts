@@ -104,6 +104,7 @@ export class Tracker {
       progress: outcome === 'done' ? 1 : (shown?.progress ?? null),
       elapsedSeconds: isPending ? null : (run?.time_printing ?? null),
       remainingSeconds: outcome === null ? (shown?.time_remaining ?? null) : null,
+      flow: printer.flow === null ? null : printer.flow / 100,
       temperatures: [
         ...temperature('nozzle', printer.temp_nozzle, printer.target_nozzle),
         ...temperature('bed', printer.temp_bed, printer.target_bed),

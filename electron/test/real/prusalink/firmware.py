@@ -13,7 +13,6 @@ ANSWERS = {
     "PRUSA SN": "CZPX1234X004XK12345",
     "M862.2 Q": "302",
     "M220": "100%",
-    "M221": "100%",
     "M20 LT": "Begin file list\nEnd file list",
     "M21": "echo:SD init fail",
     "M420": "Num X,Y: 1,1\n  0.00000",
@@ -73,6 +72,7 @@ class Firmware:
         self.blocked = None
         self.move_seconds = MOVE_SECONDS
         self.percent = self.minutes = -1
+        self.flow = "100"
 
     def _say(self, text):
         if self.terminal is not None:
@@ -101,6 +101,10 @@ class Firmware:
             time.sleep(self.move_seconds)
         elif command == "M862.1 Q":
             return self.nozzle
+        elif command.startswith("M221 S"):
+            self.flow = command[6:]
+        elif command == "M221":
+            return f"{self.flow}%"
         elif command == "M27 P":
             return "Print saved" if self.paused else "Not SD printing"
         elif command == "M601":

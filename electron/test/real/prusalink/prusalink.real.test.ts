@@ -1,6 +1,8 @@
 import { Readable } from 'node:stream';
+import { buffer } from 'node:stream/consumers';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { connectPrusaLink } from '../../../printers/drivers/prusalink/prusalink.ts';
+import { DESCRIPTION, PICTURE, SLICED } from '../../../printers/drivers/prusalink/testing/sliced.ts';
 import {
   describePrinterContract,
   eventually,
@@ -86,6 +88,31 @@ describe('PrusaLink on a Pi', () => {
     const faults = [{ kind: 'attention', code: '', text: '' } as const];
     await reported({ state: 'paused', file: START.name, progress: 0.05, faults });
     expect(await problemOf(driver.controls.cancel())).toBe('refused');
+  });
+
+  it('tells the flow and the file of a print that began elsewhere, in a folder', async () => {
+    const name = 'Tür 2_PLA,PETG.gcode';
+    const printer = await link.open();
+    await printer.store(`orders/${name}`, SLICED);
+    await printer.start(`orders/${name}`);
+    for (const secret of [printer.secret, link.key]) {
+      const { driver, reported } = await openDriver(
+        connectPrusaLink,
+        { ...printer, secret },
+        { pollMs: POLL_MS },
+      );
+      await reported({ state: 'printing', file: name });
+      const info = await driver.describeFile!(name);
+      expect(info).toMatchObject(DESCRIPTION);
+      expect(await info.thumbnail?.()).toEqual(PICTURE);
+      const { signal } = new AbortController();
+      expect(await buffer((await driver.download!(name, signal)).stream)).toEqual(SLICED);
+      expect(await problemOf(driver.download!('gone.gcode', signal))).toBe('fileMissing');
+    }
+    // It asks for the flow only while the firmware's buffer is full, which ours never is, or nothing is being sent.
+    const { driver, reported } = await openDriver(connectPrusaLink, printer, { pollMs: POLL_MS });
+    await driver.controls.pause?.();
+    await reported({ state: 'paused', flow: 0.95 });
   });
 
   it('reports a busy printer, one that is switched off, and a new nozzle', async () => {

@@ -86,7 +86,7 @@ type Job = Readonly<{ title: string; id: string; isCloud: boolean; mapping: read
 /** It outlasts a restart of the servers. */
 const jobs = new WeakMap<Run, Job>();
 
-export type StudioPrint = Readonly<{
+type StudioPrint = Readonly<{
   /** The project's name, without an extension. */
   name: string;
   content: Buffer;

@@ -2,10 +2,10 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { hasRecordings, readRecording } from '../../testing/recordings.ts';
 import { servePrinter } from '../../../simulator/simulated-printers.ts';
 import { expectRecordedAnswer } from '../../../simulator/testing/replay.ts';
-import { servePrusaLink } from './prusalink.ts';
+import { SD_CARD, servePrusaLink } from './prusalink.ts';
 
 const TOLERANCE = {
-  varying: /\.(server|hostname|id|size|free_space|temp_\w+|time_\w+)$/,
+  varying: /\.(server|hostname|id|size|free_space|temp_\w+|time_\w+|flow|estimated_print_time)$/,
   required: /\.(serial|storage|printer|state|job|id|progress|file|display_name)$/,
 };
 
@@ -26,7 +26,7 @@ describe.runIf(hasRecordings('prusalink'))('the simulated PrusaLink', () => {
   ] as const)('answers as captured in %s/%s', async (folder, capture, board) => {
     const running = await simulate(board, '');
     const lines = readRecording(folder, capture).filter(({ status }) => status !== 401);
-    const name = /"display_name":"(.*?)"/.exec(JSON.stringify(lines))![1]!;
+    const name = (board === 'pi' ? SD_CARD : '') + /"display_name":"(.*?)"/.exec(JSON.stringify(lines))![1]!;
     running.printer.store(name);
     if (capture.endsWith('printing')) running.printer.start(name);
     for (const line of lines) await expectRecordedAnswer(running, { status: 200, ...line }, TOLERANCE);

@@ -3,6 +3,7 @@
  * and Buddy follows the sources of firmware 6.3.
  */
 import { STATUS_CODES } from 'node:http';
+import { posix } from 'node:path';
 import type { Run, SimulatedPrinter, StoredFile } from '../../../simulator/printer.ts';
 import {
   HOST,
@@ -15,6 +16,7 @@ import {
   storeUpload,
 } from '../../../simulator/server.ts';
 import { authenticate } from './authentication.ts';
+import { metaOf, pictureIn } from './meta.ts';
 
 export type PrusaLinkOptions = ServerOptions &
   Readonly<{
@@ -22,6 +24,8 @@ export type PrusaLinkOptions = ServerOptions &
     board?: 'buddy' | 'pi';
     /** False accepts digest authentication only. */
     apiKey?: boolean;
+    /** Makes Buddy hide the file that it prints, as it does with one from Prusa Connect. */
+    locksPrint?: boolean;
   }>;
 
 export type PrusaLinkServer = PrinterServer &
@@ -31,6 +35,9 @@ export type PrusaLinkServer = PrinterServer &
     /** Answers at the printer. */
     answer: (accept: boolean) => void;
   }>;
+
+/** The folder that stands for an MK3's own card, whose files the Pi can name but not read. */
+export const SD_CARD = 'SD Card/';
 
 /** How long the Pi shows a result, on the printer's clock. It refuses starts meanwhile. */
 const RESULT_MS = 11_000;
@@ -169,7 +176,11 @@ class PrusaLink {
       case '/api/v1/job': {
         if (job === null) return reply(204);
         const state = isPi ? this.#state() : this.#state().replace('ATTENTION', 'PAUSED');
-        return ok({ ...job.progress, state, file: this.#describeFile(job.file) });
+        return ok({
+          ...job.progress,
+          state,
+          file: { ...this.#describeFile(job.file), path: this.#jobPath(job.file) },
+        });
       }
       case '/api/v1/cameras':
         if (!isPi) return reply(404);
@@ -178,8 +189,12 @@ class PrusaLink {
         if (!isPi) return reply(404);
         return camera ? { ...ok(camera()), headers: { 'content-type': 'image/jpeg' } } : reply(204);
       default: {
-        const file = [...printer.files.values()].find((one) => this.#download(one) === path);
-        return file?.content ? ok(file.content) : reply(404);
+        const files = [...printer.files.values()];
+        const pictured = files.find((one) => this.#thumbnail(one) === path);
+        const file = files.find((one) => this.#download(one) === path);
+        const isLocked = this.#options.locksPrint && file === printer.active?.file;
+        const body = pictured ? pictureIn(pictured) : isLocked ? null : file?.content;
+        return body ? { ...ok(body), headers: { 'content-length': String(body.length) } } : reply(404);
       }
     }
   }
@@ -212,6 +227,7 @@ class PrusaLink {
       target_nozzle: nozzle.target,
       temp_bed: bed.actual,
       target_bed: bed.target,
+      flow: Math.round(this.#printer.flow * 100),
       ...(this.#isPi && { status_printer: { ok: isWell, message: isWell ? 'OK' : trouble } }),
     };
   }
@@ -233,16 +249,35 @@ class PrusaLink {
   }
 
   #describeFile(file: StoredFile) {
+    const thumbnail = this.#isPi && pictureIn(file) === null ? null : this.#thumbnail(file);
     return {
-      name: this.#isPi ? file.name : this.#shortName(file),
-      display_name: file.name,
+      name: posix.basename(this.#isPi ? file.name : this.#shortName(file)),
+      display_name: posix.basename(file.name),
       size: file.sizeBytes,
+      refs: file.name.startsWith(SD_CARD)
+        ? { download: null, thumbnail: null }
+        : { download: this.#download(file), thumbnail },
+      ...(this.#isPi && { meta: metaOf(file) }),
     };
+  }
+
+  #jobPath({ name }: StoredFile): string {
+    if (name.startsWith(SD_CARD)) return `/${name}`;
+    return this.#isPi ? `/PrusaLink gcodes/${name}` : posix.dirname(`/usb/${name}`);
+  }
+
+  #thumbnail(file: StoredFile): string {
+    return this.#isPi
+      ? `/api/thumbnails/PrusaLink gcodes/${file.name}.orig.png`
+      : `/thumb/l${this.#download(file)}`;
   }
 
   /** FAT numbers the files whose names begin alike. */
   #shortName({ name }: StoredFile): string {
-    const shorten = (long: string) => long.replace(/^([^.]{1,6}).*\.(\w{1,3})\w*$/, '$1~.$2').toUpperCase();
+    const shorten = (long: string) =>
+      long.replace(/([^./]{1,6})[^/]*\.(\w{1,3})\w*$/, (_, stem: string, type: string) =>
+        `${stem}~.${type}`.toUpperCase(),
+      );
     const alike = [...this.#printer.files.keys()].filter((other) => shorten(other) === shorten(name));
     return shorten(name).replace('~', `~${alike.indexOf(name) + 1}`);
   }
@@ -274,8 +309,10 @@ class PrusaLink {
     if ((this.#isPi && isRecent(this.#upload, name)) || !this.#hasStorage()) return reply(404);
     if (call.method === 'POST') return this.#start(name);
     if (call.method === 'DELETE') return this.#remove(name);
-    const file = this.#printer.files.get(name);
-    return file ? ok({ ...this.#describeFile(file), refs: { download: this.#download(file) } }) : reply(404);
+    const { files } = this.#printer;
+    const file =
+      files.get(name) ?? [...files.values()].find((one) => !this.#isPi && this.#shortName(one) === name);
+    return file ? ok(this.#describeFile(file)) : reply(404);
   }
 
   #remove(name: string): HttpReply {
