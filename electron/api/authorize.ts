@@ -199,6 +199,14 @@ export function authorize(
         demand('settings.manage');
         return workstation.printers.readRecording(id);
       },
+      async printThumbnail(print) {
+        demand('shop.view');
+        return workstation.printers.printThumbnail(print);
+      },
+      async savePrintFile(print, by) {
+        demand('files.upload');
+        return workstation.printers.savePrintFile(print, author(by?.operator));
+      },
       async control(id, request, by) {
         demand('prints.control');
         return workstation.printers.control(id, request, author(by?.operator));

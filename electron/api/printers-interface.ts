@@ -7,16 +7,20 @@ import type {
   TemperatureSample,
 } from '../../shared/contract/printer-control.ts';
 import type { CameraFrame } from '../../shared/contract/camera.ts';
+import type { SavedPrintFile } from '../../shared/contract/print-files.ts';
 import type { DiscoveredPrinter } from '../../shared/contract/printer-discovery.ts';
 import type { PrinterStatus } from '../../shared/contract/printer-status.ts';
 import type { RecordingAction, RecordingResult } from '../../shared/contract/recordings.ts';
 import type { Author } from '../../shared/domain/access/permissions.ts';
+import type { Thumbnail } from '../../shared/domain/files/schema.ts';
 import type { CommandResult } from '../../shared/domain/results.ts';
 
 /** Receives the ids of printers whose status has changed, appeared or been removed. */
 export type StatusListener = (ids: readonly string[]) => void;
 
-/** Only `setConnection` needs a majority. */
+export type Picture = Readonly<{ type: Thumbnail['type']; bytes: Uint8Array }>;
+
+/** Only `setConnection` and `savePrintFile` need a majority. */
 export interface Printers {
   /** The latest status of every printer that has a connection, by printer id. Do not retain the map. */
   statuses(): ReadonlyMap<string, PrinterStatus>;
@@ -44,4 +48,8 @@ export interface Printers {
   record(id: string, action: RecordingAction): Promise<RecordingResult>;
   /** Returns the newest recording as JSON lines, or null unless it has finished. Rejects with Unavailable. */
   readRecording(id: string): Promise<string | null>;
+  /** A print's picture, from the library or else from its printer. Null if there is none, or none at the moment. */
+  printThumbnail(print: string): Promise<Picture | null>;
+  /** Copies an outside print's file from its printer into the library, and sets its `fileId`. Retrying is safe. */
+  savePrintFile(print: string, author?: Author): Promise<SavedPrintFile>;
 }

@@ -198,7 +198,7 @@ async function open(options: DesktopOptions, quitState: QuitState, linkInbox: Li
           translatorStore.translator(),
           startupError?.(translatorStore.translator()) ?? NO_ERROR,
         ),
-      () => authorized()?.library,
+      () => authorized() ?? undefined,
     ),
   );
 

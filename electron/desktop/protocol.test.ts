@@ -4,10 +4,13 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { createTempDir } from '../test/support/fixtures.ts';
 import { listAssets } from './assets.ts';
 import { createProtocolHandler } from './protocol.ts';
+import { UI_HOST } from './origin.ts';
+import { printThumbnailPath } from '../../shared/contract/print-files.ts';
 import { thumbnailPath } from '../../shared/contract/uploads.ts';
 import { LibraryError } from '../api/library-interface.ts';
 
 const FILE_ID = 'a'.repeat(64);
+const PICTURE = { type: 'image/png', bytes: Buffer.from('picture') } as const;
 
 let handle: ReturnType<typeof createProtocolHandler>;
 
@@ -22,10 +25,13 @@ beforeEach(async () => {
     () => assets,
     () => '<h1>No disk</h1>',
     () => ({
-      openThumbnail: (id, plate) =>
-        id === FILE_ID && plate === 2
-          ? Promise.resolve({ type: 'image/png', bytes: Buffer.from('picture') })
-          : Promise.reject(new LibraryError('noThumbnail')),
+      library: {
+        openThumbnail: (id, plate) =>
+          id === FILE_ID && plate === 2
+            ? Promise.resolve(PICTURE)
+            : Promise.reject(new LibraryError('noThumbnail')),
+      },
+      printers: { printThumbnail: (id) => Promise.resolve(id === 'P-0001' ? PICTURE : null) },
     }),
   );
 });
@@ -92,4 +98,10 @@ describe('app://', () => {
       expect(headers.get('x-content-type-options')).toBe('nosniff');
     },
   );
+});
+
+it("serves a print's picture if it has one", async () => {
+  const picture = (id: string) => get(`app://${UI_HOST}${printThumbnailPath(id)}`);
+  expect(await (await picture('P-0001')).text()).toBe('picture');
+  expect((await picture('P-0002')).status).toBe(404);
 });

@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises';
 import type { Asset } from './assets.ts';
 import { UI_HOST, ERROR_PAGE_HOST } from './origin.ts';
 import type { Library } from '../api/library-interface.ts';
+import type { Picture, Printers } from '../api/printers-interface.ts';
 
 /** Inline styles are allowed because dialogs set them at run time. IPC needs no `connect-src`. */
 const CSP = [
@@ -31,18 +32,23 @@ const HEADERS = {
 
 /** Matches `thumbnailPath`. */
 const THUMBNAIL_PATH = /^\/api\/v2\/files\/([0-9a-f]{64})\/thumbnail$/;
-type Thumbnails = Pick<Library, 'openThumbnail'>;
+/** Matches `printThumbnailPath`. */
+const PRINT_THUMBNAIL_PATH = /^\/api\/v2\/prints\/([\w-]+)\/thumbnail$/;
+type Thumbnails = Readonly<{
+  library: Pick<Library, 'openThumbnail'>;
+  printers: Pick<Printers, 'printThumbnail'>;
+}>;
 
 /**
  * Handles `app://` requests.
  * @param assets returns the UI files
  * @param errorPage returns the complete HTML of the error page
- * @param library returns the running workstation's library, if any
+ * @param workstation returns the running workstation, if any
  */
 export function createProtocolHandler(
   assets: () => ReadonlyMap<string, Asset>,
   errorPage: () => string,
-  library: () => Thumbnails | undefined,
+  workstation: () => Thumbnails | undefined,
 ): (request: Request) => Promise<Response> {
   return async ({ method, url }) => {
     if (method !== 'GET') return errorResponse(405);
@@ -50,20 +56,19 @@ export function createProtocolHandler(
     if (host === ERROR_PAGE_HOST && pathname === '/')
       return okResponse(errorPage(), 'text/html; charset=utf-8');
     const fileId = host === UI_HOST ? THUMBNAIL_PATH.exec(pathname)?.[1] : undefined;
-    if (fileId !== undefined) return thumbnailResponse(library(), fileId, Number(searchParams.get('plate')));
+    const plate = Number(searchParams.get('plate'));
+    if (fileId !== undefined) return pictureResponse(workstation()?.library.openThumbnail(fileId, plate));
+    const print = host === UI_HOST ? PRINT_THUMBNAIL_PATH.exec(pathname)?.[1] : undefined;
+    if (print !== undefined) return pictureResponse(workstation()?.printers.printThumbnail(print));
     const asset = host === UI_HOST ? assets().get(pathname) : undefined;
     if (asset === undefined) return errorResponse(404);
     return okResponse(await readFile(asset.file), asset.type);
   };
 }
 
-async function thumbnailResponse(
-  library: Thumbnails | undefined,
-  id: string,
-  plate: number,
-): Promise<Response> {
-  const image = await library?.openThumbnail(id, plate).catch(() => undefined);
-  return image === undefined ? errorResponse(404) : okResponse(new Uint8Array(image.bytes), image.type);
+async function pictureResponse(opening: Promise<Picture | null> | undefined): Promise<Response> {
+  const picture = await opening?.catch(() => null);
+  return picture ? okResponse(new Uint8Array(picture.bytes), picture.type) : errorResponse(404);
 }
 
 function okResponse(body: string | Uint8Array<ArrayBuffer>, type: string): Response {

@@ -126,6 +126,11 @@ it.each(ROLES)('agrees on what the %s role may do', async (role) => {
     ...(await both('control', { printer, action: 'cancel' })),
     await rest('POST', '/api/v2/printers/missing/cancel'),
   ]);
+  check('savePrintFile', 'submitter', [
+    ...(await both('savePrintFile', { print: 'missing' })),
+    await rest('POST', '/api/v2/prints/missing/save'),
+  ]);
+  check('printThumbnail', 'viewer', [await rest('GET', '/api/v2/prints/missing/thumbnail')]);
   check('record', 'admin', [
     ...(await both('record', { printer, action: 'start' })),
     await rest('POST', '/api/v2/printers/missing/recording'),

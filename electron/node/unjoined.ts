@@ -131,6 +131,8 @@ export function createUnjoinedWorkstation(ports: UnjoinedPorts): UnjoinedWorksta
       camera: refuse,
       record: refuse,
       readRecording: refuse,
+      printThumbnail: refuse,
+      savePrintFile: refuse,
     },
     setSecret: refuse,
     manageChannels: refuse,

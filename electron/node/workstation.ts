@@ -539,6 +539,7 @@ function addFeatures(
       channel: transport.channel('printers'),
       library,
       journal,
+      findPrint: (id) => common.shop().prints.get(id) ?? common.shop().archive.prints.get(id),
       controls: options.controls,
       clock,
       isSuperseded: () => recovery.isSuperseded,

@@ -16,6 +16,7 @@ import {
   type SimulationOptions,
   startSimulatedPrinter,
 } from './simulator/simulated-printers.ts';
+import { MEMORY_LIBRARY } from './testing/memory-driver.ts';
 
 const portOf = ({ url }: RunningPrinter) => Number(new URL(url).port);
 
@@ -30,7 +31,8 @@ function setUp({ expect, onTestFinished }: TestContext) {
     shop: () => solo.shop,
     submit: (command) => solo.execute(command),
     barrier: () => Promise.resolve(),
-    library: { openContent: unused, openGcode: unused, usageProfile: unused, inspect: unused },
+    library: { ...MEMORY_LIBRARY, openContent: unused, add: unused, openThumbnail: unused },
+    findPrint: (id) => solo.shop.prints.get(id),
     journal: new Journal([], unused, Date.now),
     controls: new ControlJournal([], () => Promise.resolve()),
     clock: { now: () => Date.now(), isPlausible: true },

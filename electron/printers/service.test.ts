@@ -13,6 +13,7 @@ import { createSolo } from '../test/support/solo.ts';
 import { ControlJournal } from './control-journal.ts';
 import { Journal } from './journal.ts';
 import { PrinterService } from './service.ts';
+import { MEMORY_LIBRARY } from './testing/memory-driver.ts';
 
 const NODES = ['a', 'b', 'c'];
 const ID = 'P';
@@ -94,7 +95,8 @@ async function setUp(extra: Readonly<Record<string, Readonly<Record<string, Mani
       shop: () => solo.shop,
       submit: (command, context) => barrier().then(() => solo.execute(command, context)),
       barrier,
-      library: { openContent: unused, openGcode: unused, usageProfile: unused, inspect: unused },
+      library: { ...MEMORY_LIBRARY, openContent: unused, add: unused, openThumbnail: unused },
+      findPrint: (id) => solo.shop.prints.get(id),
       journal: new Journal([], () => Promise.resolve(), Date.now),
       controls: new ControlJournal([], () => Promise.resolve()),
       clock: { now: () => Date.now(), isPlausible: true },

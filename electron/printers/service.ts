@@ -14,6 +14,7 @@ import type { RecordingAction } from '../../shared/contract/recordings.ts';
 import type { Author } from '../../shared/domain/access/permissions.ts';
 import type { CommandInput, InternalCommand } from '../../shared/domain/commands.ts';
 import { refuse } from '../../shared/domain/handler.ts';
+import type { Print } from '../../shared/domain/model.ts';
 import type { Connection } from '../../shared/domain/printers/connection.ts';
 import type { ConnectionSettings } from '../../shared/domain/printers/connection-handlers.ts';
 import { type AttemptedPrint, hasLiveAttempt } from '../../shared/domain/prints/schema.ts';
@@ -41,6 +42,7 @@ import { StatusStore } from './status-store.ts';
 import { type Session, toProblem } from './supervisor.ts';
 import { isLive, type Reading, Telemetry, TelemetryMessage, TICK_MS } from './telemetry.ts';
 import { mustWaitForHost } from './upload-order.ts';
+import { type PrintFilePorts, PrintFiles } from './usage/print-files.ts';
 
 const WAKE_MS = 1_000;
 /** How long a request waits for a failover to finish. */
@@ -55,7 +57,10 @@ export type ServicePorts = Omit<
   ConnectionPorts,
   'submit' | 'lastReport' | 'mustWaitForHost' | 'unobservedMs' | 'shopTime'
 > &
+  Pick<PrintFilePorts, 'library'> &
   Readonly<{
+    /** Also searches the archive. */
+    findPrint: (id: string) => Print | undefined;
     submit: (
       command: CommandInput | InternalCommand,
       context?: Author & { key?: string },
@@ -85,6 +90,7 @@ export class PrinterService implements Printers {
   readonly #telemetry: Telemetry;
   readonly #cameras: Cameras;
   readonly #recordings: Recordings;
+  readonly #printFiles: PrintFiles;
   readonly #assigner: Assigner;
   readonly #finder: AddressFinder;
   readonly #observer: Observer;
@@ -129,6 +135,7 @@ export class PrinterService implements Printers {
       holder: (id) => this.#bestReading(id)?.[0] ?? this.#records.get(id)?.owner ?? null,
       recorder: (id) => this.#connections.get(id)?.recorder,
     });
+    this.#printFiles = new PrintFiles(ports, (...args) => this.#onHolder(...args));
     this.#assigner = new Assigner({
       submit: ports.submit,
       hasFailed: (node, id) => {
@@ -249,6 +256,17 @@ export class PrinterService implements Printers {
 
   readRecording(id: string) {
     return this.#recordings.text(id);
+  }
+
+  async printThumbnail(id: string) {
+    const print = this.#ports.findPrint(id);
+    return print ? this.#printFiles.thumbnail(print) : null;
+  }
+
+  async savePrintFile(id: string, author?: Author) {
+    const print = this.#ports.findPrint(id);
+    if (print) return this.#printFiles.save(print, author);
+    return { ok: false, problem: toProblem(new DriverError('fileMissing')) } as const;
   }
 
   async setConnection(id: string, input: ConnectionInput | null, author?: Author): Promise<CommandResult> {

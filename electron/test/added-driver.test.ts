@@ -71,6 +71,8 @@ const connect: Connect = ({ onReport }) => {
   return Promise.resolve({ ...driver, controls: { cancel: driver.controls.cancel, 'set-fan': setFan } });
 };
 
+const unused = () => Promise.reject(new Error('unused'));
+
 beforeEach(async () => {
   [server, machine, fanSpeeds, connections] = [await serveSolo(), new SimulatedPrinter({}), [], 0];
   const { solo } = server;
@@ -79,7 +81,8 @@ beforeEach(async () => {
     shop: () => solo.shop,
     submit: (command) => solo.execute(command),
     barrier: () => solo.barrier(),
-    library: MEMORY_LIBRARY,
+    library: { ...MEMORY_LIBRARY, add: unused, openThumbnail: unused },
+    findPrint: () => undefined,
     journal: new Journal([], () => Promise.resolve(), Date.now),
     controls: new ControlJournal([], () => Promise.resolve()),
     clock: { now: Date.now, isPlausible: true },

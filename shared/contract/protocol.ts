@@ -43,6 +43,7 @@ import {
   type TemperatureSample,
 } from './printer-control.ts';
 import type { CameraReply } from './camera.ts';
+import type { SavedPrintFile } from './print-files.ts';
 import type { DiscoveredPrinter } from './printer-discovery.ts';
 import type { PrinterStatus } from './printer-status.ts';
 import { RecordingAction, type RecordingResult } from './recordings.ts';
@@ -181,6 +182,8 @@ export const Requests = {
   >(),
   /** Starts, stops or looks up a recording of a printer's traffic. `save` saves it. */
   record: request(RecordingAction.and(z.object({ printer: Id }))).returns<RecordingResult>(),
+  /** Copies an outside print's file from its printer into the library. */
+  savePrintFile: request(z.object({ print: Id, operator: line(80).optional() })).returns<SavedPrintFile>(),
   /** Starts or extends a search for printers, and returns those found so far. */
   discover: request(z.object({})).returns<Readonly<{ printers: readonly DiscoveredPrinter[] }>>(),
   /** Returns the latest camera image, without waiting for a camera that is still connecting. */

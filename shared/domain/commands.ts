@@ -14,7 +14,7 @@ import { confirmIdentity } from './printers/lookalikes.ts';
 import { addSpoolFromTray, linkSpool, recordTraySet } from './printers/slot-handlers.ts';
 import { changeSpool } from './prints/change-spool.ts';
 import { cancelJob, failJob, finishJob } from './prints/handlers.ts';
-import { meterPrint, recordRun } from './prints/outside.ts';
+import { linkFile, meterPrint, recordRun } from './prints/outside.ts';
 import { rejectParts } from './prints/rejects.ts';
 import { startJob } from './prints/start.ts';
 import { dispatchJob, observePrinters, pauseDispatch, recordRestart } from './dispatch/handlers.ts';
@@ -208,6 +208,7 @@ const INTERNAL_COMMANDS = {
   'print.advance': advanceAttempt,
   'print.release': releaseAttempt,
   'print.meter': meterPrint,
+  'print.linkFile': linkFile,
   'print.end': endAttempt,
   'spoolman.saveVendor': spoolman.saveVendor,
   'spoolman.deleteVendor': spoolman.deleteVendor,

@@ -184,6 +184,8 @@ export function createClientConnection(
       ),
     record: (id, { printer, ...action }) =>
       runRequest<'record'>(id, () => workstation().printers.record(printer, action)),
+    savePrintFile: (id, { print, operator }) =>
+      runRequest<'savePrintFile'>(id, () => workstation().printers.savePrintFile(print, { operator })),
     discover: (id) =>
       runRequest<'discover'>(id, async () => ({ printers: await workstation().printers.discover() })),
     camera: (id, { printer, known }) =>

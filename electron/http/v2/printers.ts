@@ -275,11 +275,12 @@ const PROBLEM_STATUS: Readonly<Partial<Record<PrinterProblem['code'], number>>> 
   busy: 409,
   refused: 409,
   switchedOff: 409,
+  fileMissing: 409,
   timeout: 504,
   noEffect: 504,
 };
 
-function problemToHttpError(problem: PrinterProblem): HttpError {
+export function problemToHttpError(problem: PrinterProblem): HttpError {
   const { code, detail } = problem;
   return new HttpError(PROBLEM_STATUS[code] ?? 502, formatPrinterProblem(ENGLISH, problem), {}, code, {
     params: { detail },

@@ -11,6 +11,7 @@ import { registerExports } from './exports.ts';
 import { registerFiles } from './files.ts';
 import { registerImports } from './imports.ts';
 import { registerLanAccess } from './lan-access.ts';
+import { registerPrintFiles } from './print-files.ts';
 import { registerPrinters } from './printers.ts';
 import { registerReads } from './reads.ts';
 import { registerReports } from './reports.ts';
@@ -69,6 +70,7 @@ export function registerV2(
     registerEvents(scope, shared, options);
     registerFiles(scope);
     registerPrinters(scope);
+    registerPrintFiles(scope);
     registerBackups(scope);
     registerExports(scope);
     registerReports(scope);

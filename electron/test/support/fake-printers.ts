@@ -38,6 +38,8 @@ export function createFakePrinters(): FakePrinters {
     camera: () => Promise.resolve(null),
     record: () => Promise.resolve({ ok: true, recording: null }),
     readRecording: () => Promise.resolve(null),
+    printThumbnail: () => Promise.resolve(null),
+    savePrintFile: () => Promise.resolve({ ok: false, problem: { code: 'notConnected', detail: '' } }),
     setConnection: (id) =>
       Promise.resolve({ ok: false, refusal: { code: 'notFound', params: { kind: 'printer', id } } }),
     test: () => Promise.resolve({ ok: false, problem: { code: 'unreachable', detail: '' } }),

@@ -1,5 +1,6 @@
 /** Finds, connects and records printers, and reads their cameras. Unlike commands, these requests are never stored. */
 import type { CameraReply } from '../../../shared/contract/camera.ts';
+import { formatLibraryError } from '../../../shared/contract/library.ts';
 import type { ConnectionInput, ConnectionTest } from '../../../shared/contract/printer-control.ts';
 import type { DiscoveredPrinter } from '../../../shared/contract/printer-discovery.ts';
 import { formatPrinterProblem } from '../../../shared/contract/printer-messages.ts';
@@ -20,6 +21,8 @@ export type DeviceClient = Readonly<{
     printer: string,
     action: RecordingAction['action'],
   ) => Promise<Answer<{ recording: RecordingStatus | null }>>;
+  /** Copies an outside print's file from its printer into the library. */
+  savePrintFile: (print: string) => Promise<Answer<{ fileId: string }>>;
   /** @param known the id of the frame that is already shown */
   frame: (printer: string, known: string | undefined, signal: AbortSignal) => Promise<CameraReply | null>;
 }>;
@@ -58,6 +61,16 @@ export function createDeviceClient(transport: Pick<Transport, 'request'>): Devic
               },
         requestFailed,
       ),
+    savePrintFile: (print) =>
+      transport.request('savePrintFile', { print, operator: getOperator() || undefined }).then((result) => {
+        if (result.ok) return result;
+        const { translator } = useLanguage.getState();
+        const message =
+          'problem' in result
+            ? formatPrinterProblem(translator, result.problem)
+            : formatLibraryError(translator, result.error);
+        return { ok: false, message };
+      }, requestFailed),
     frame(printer, known, signal) {
       const reply = Promise.resolve(queues.shift())
         .then(async () =>

@@ -143,3 +143,17 @@ export const meterPrint = command(
     return accept(print.id);
   },
 );
+
+/** An outside print's file has been copied into the library. */
+export const linkFile = command(
+  { permission: null },
+  z.object({ print: Id, fileId: z.string(), plateIndex: Count.nullable() }),
+  (draft, { print: id, fileId, plateIndex }) => {
+    const plates = draft.get('files', fileId)?.plates ?? [];
+    const plate = plates.length === 1 ? plates[0] : plates.find(({ index }) => index === plateIndex);
+    draft.event = 'unlogged';
+    if (plates.length > 0 && draft.get('prints', id)?.outside)
+      edit(draft, 'prints', id, { fileId, plateIndex: plate?.index ?? null });
+    return accept(id);
+  },
+);
