@@ -36,7 +36,10 @@ async function openDataPort(printer: SimulatedPrinter, tls: TlsOptions | 'clear'
   const server = typeof tls === 'string' ? createTcpServer() : createServer(tls);
   const socket = new Promise<Socket | null>((resolve) => {
     if (tls === 'clear') server.once('connection', resolve);
-    server.once('secureConnection', (one: TLSSocket) => resolve(one.isSessionReused() ? one : null));
+    server.once('secureConnection', (one: TLSSocket) => {
+      one.on('error', () => one.destroy());
+      resolve(one.isSessionReused() ? one : null);
+    });
   });
   return { ...(await listen(server, printer, 0)), socket };
 }
