@@ -29,9 +29,13 @@ import {
   weighSpool,
 } from './spools/handlers.ts';
 import { addFile, addHolder, deleteFile, editFile, evictFile, removeHolder } from './files/handlers.ts';
-import { deleteField, saveField } from './spoolman/extra-fields.ts';
+import { deleteField, replaceFields, saveField } from './spoolman/extra-fields.ts';
+import { addFilament, deleteFilament, updateFilament } from './spoolman/filaments.ts';
+import { renameLocation, renameValue } from './spoolman/rename.ts';
+import { saveSetting } from './spoolman/settings.ts';
+import { addVendor, deleteVendor, updateVendor } from './spoolman/vendors.ts';
 import * as spoolman from './spoolman/handlers.ts';
-import { use } from './spoolman/use.ts';
+import { useExactly } from './spoolman/fractions.ts';
 import { undoActivity } from './activity/undo.ts';
 import { logControl } from './printers/control-log.ts';
 import { confirmClock, editSettings } from './settings/handlers.ts';
@@ -210,15 +214,21 @@ const INTERNAL_COMMANDS = {
   'print.meter': meterPrint,
   'print.linkFile': linkFile,
   'print.end': endAttempt,
-  'spoolman.saveVendor': spoolman.saveVendor,
-  'spoolman.deleteVendor': spoolman.deleteVendor,
-  'spoolman.addFilament': spoolman.addFilament,
-  'spoolman.updateFilament': spoolman.updateFilament,
+  'spoolman.addVendor': addVendor,
+  'spoolman.updateVendor': updateVendor,
+  'spoolman.deleteVendor': deleteVendor,
+  'spoolman.addFilament': addFilament,
+  'spoolman.updateFilament': updateFilament,
+  'spoolman.deleteFilament': deleteFilament,
   'spoolman.addSpool': spoolman.addSpool,
   'spoolman.updateSpool': spoolman.updateSpool,
-  'spoolman.use': use,
+  'spoolman.use': useExactly,
   'spoolman.saveField': saveField,
   'spoolman.deleteField': deleteField,
+  'spoolman.replaceFields': replaceFields,
+  'spoolman.renameLocation': renameLocation,
+  'spoolman.renameValue': renameValue,
+  'spoolman.saveSetting': saveSetting,
   'clock.confirm': confirmClock,
   'user.create': createUser,
   'user.edit': editUser,

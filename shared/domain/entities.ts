@@ -15,7 +15,7 @@ import { spoolFields } from './spools/schema.ts';
 import type { Id } from './text.ts';
 import { settingsFields } from './settings/schema.ts';
 import { credentialFields, tokenFields, userFields } from './access/schema.ts';
-import { extraFieldFields, vendorFields } from './spoolman/schema.ts';
+import { extraFieldFields, spoolmanSettingFields, vendorFields } from './spoolman/schema.ts';
 import { secretFields } from './secrets/schema.ts';
 import { alertFields, channelFields, outboxFields } from './notifications/schema.ts';
 
@@ -54,6 +54,7 @@ const ALL_TABLES = {
   counters: { fields: counterFields },
   vendors: { fields: vendorFields },
   extraFields: { fields: extraFieldFields },
+  spoolmanSettings: { fields: spoolmanSettingFields },
   users: { idPrefix: 'U', fields: userFields },
   tokens: { idPrefix: 'T', fields: tokenFields },
   ...PRIVATE,

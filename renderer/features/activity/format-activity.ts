@@ -345,6 +345,8 @@ const FORMATTERS: Readonly<Record<string, ActionFormatter>> = {
   'printer.addSpool': addedSpools,
   'spoolman.addFilament': added('filaments', productOf),
   'spoolman.updateFilament': edited('filaments'),
+  'spoolman.deleteFilament': (context, activity) =>
+    fromCatalogue(context, { ...activity, action: 'filament.retire' }),
   'spoolman.addSpool': addedSpools,
   'spoolman.updateSpool': (context, activity) =>
     after(activity, 'spools', 'retired')

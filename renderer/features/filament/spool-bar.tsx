@@ -21,12 +21,14 @@ export function SpoolBar({ spool }: Readonly<{ spool: Spool }>) {
           />
         </span>
       </div>
-      <span className="spool-amount">
-        {t('filament.spool.of', {
-          remaining: roughly(spool.remainingMg),
-          total: roughly(spool.totalMg),
-        })}
-      </span>
+      {mark !== 'unweighed' && (
+        <span className="spool-amount">
+          {t('filament.spool.of', {
+            remaining: roughly(spool.remainingMg),
+            total: roughly(spool.totalMg),
+          })}
+        </span>
+      )}
       {mark !== null && (
         <span className="mark" data-mark={mark}>
           <Icon aria-hidden size={13} />

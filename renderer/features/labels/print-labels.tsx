@@ -131,7 +131,8 @@ const Label = memo(function Label({ id }: Readonly<{ id: string }>) {
         </b>
         <span>{filament.maker}</span>
         <small>
-          {grams(spool.totalMg)} · {millimetres(filament.diameterUm)}
+          {!spool.spoolman.weightUnknown && `${grams(spool.totalMg)} · `}
+          {millimetres(filament.diameterUm)}
         </small>
       </div>
     </>

@@ -39,7 +39,11 @@ export function ScannedSpool({ code }: Readonly<{ code: string }>) {
     >
       <div className="scanned-spool">
         <SpoolLabel id={id} />
-        <p>{t('labels.scan.left', { left: grams(spool.remainingMg), total: grams(spool.totalMg) })}</p>
+        <p>
+          {spool.spoolman.weightUnknown
+            ? t('filament.spool.unweighed')
+            : t('labels.scan.left', { left: grams(spool.remainingMg), total: grams(spool.totalMg) })}
+        </p>
         {place !== '' && <p>{t('labels.scan.place', { place })}</p>}
       </div>
       <footer className="modal-foot">

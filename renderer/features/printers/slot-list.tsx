@@ -119,7 +119,9 @@ function LoadedSpool({ printer, spool: id }: Readonly<{ printer: PrinterStatus; 
       <span className="truncate slot-label" title={`${id}: ${filament?.maker ?? ''}`}>
         {filament?.material ?? id} <span className="muted">{filament?.colour}</span>
       </span>
-      <span className="amount">{spool && roughly(spool.remainingMg)}</span>
+      <span className="amount">
+        {spool && (spool.spoolman.weightUnknown ? '?' : roughly(spool.remainingMg))}
+      </span>
       {isPrinting ? (
         <span className="slot-busy" title={t('printers.slots.printing', { spool: id })} />
       ) : (

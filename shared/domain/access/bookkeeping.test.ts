@@ -93,7 +93,7 @@ describe('stock that a job waits for', () => {
     );
 
   it.each<[Principal, CommandInput | InternalCommand]>([
-    [SPOOLMAN, { type: 'spoolman.addSpool', filament: 'F-0001' }],
+    [SPOOLMAN, { type: 'spoolman.addSpool', filament: 'F-0001', totalMg: 500 * G }],
     [SPOOLMAN, { type: 'spoolman.updateSpool', id: 'Archived', archived: false }],
     [SPOOLMAN, { type: 'spoolman.updateSpool', id: 'Empty', remainingMg: 500 * G }],
     [SPOOLMAN, { type: 'spoolman.updateSpool', id: 'Shelf', filament: 'F-0001' }],
@@ -162,10 +162,14 @@ describe.each([OF_P1, OF_MANUAL])("a printer's token (%o)", (client) => {
     { type: 'spoolman.updateSpool', id: 'Shelf', archived: true },
     { type: 'spoolman.addSpool', filament: 'F-0001' },
     { type: 'spoolman.addFilament', material: 'PLA', colour: 'Red' },
-    { type: 'spoolman.saveVendor', maker: 'New' },
-    { type: 'spoolman.deleteVendor', maker: 'New' },
+    { type: 'spoolman.addVendor', name: 'New' },
+    { type: 'spoolman.updateVendor', vendor: 1, name: 'New' },
+    { type: 'spoolman.deleteVendor', vendor: 1 },
+    { type: 'spoolman.renameLocation', from: 'A', to: 'B' },
+    { type: 'spoolman.replaceFields', entity: 'spool', fields: [] },
+    { type: 'spoolman.saveSetting', key: 'currency', value: null },
     { type: 'spoolman.deleteField', entity: 'spool', key: 'tag' },
-    { type: 'filament.retire', id: 'F-0002' },
+    { type: 'spoolman.deleteFilament', id: 'F-0002' },
   ])('cannot send %o', (command) => {
     expect(shop().as(client).refusal(command)).toMatchObject({ code: 'printerToken' });
   });

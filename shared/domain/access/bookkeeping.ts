@@ -20,11 +20,11 @@ export const isBookkeeping = ({ type }: AnyCommand, meta: Meta): boolean =>
 
 /** The commands and fields that a printer's token may send. Anyone who can open its Mainsail can read the token. */
 const OPEN_TO_PRINTERS: Readonly<Partial<Record<AnyCommand['type'], readonly string[]>>> = {
-  'spoolman.use': ['id', 'mg'],
+  'spoolman.use': ['id', 'mg', 'ng'],
   'spoolman.saveField': ['field'],
   'spoolman.updateSpool': ['id', 'extra', 'location'],
   'spoolman.updateFilament': ['id', 'extra'],
-  'spoolman.saveVendor': ['maker', 'extra'],
+  'spoolman.updateVendor': ['vendor', 'extra'],
 };
 
 /** Returns a refusal if the command comes from a printer's token and is not open to it, otherwise null. */

@@ -18,7 +18,7 @@ const V1_COMMANDS: ReadonlySet<AnyCommandType> = new Set([
 function isOutOfScope(shop: AccessTables, principal: Principal, type: AnyCommandType): boolean {
   const scope = scopeOf(shop, principal);
   if (scope === 'slicer') return type !== 'file.add' && type !== 'job.create';
-  return scope === 'spoolman' && type !== 'filament.retire' && !type.startsWith('spoolman.');
+  return scope === 'spoolman' && !type.startsWith('spoolman.');
 }
 
 /**

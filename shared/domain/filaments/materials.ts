@@ -3,7 +3,7 @@ import { upperCase } from '../letter-case.ts';
 import { memoize } from '../memoize.ts';
 import { unique } from '../text.ts';
 import { materialFamily, materialWords } from './matching.ts';
-import { MaterialName, type Filament } from './schema.ts';
+import { MaterialName, NO_MATERIAL, type Filament } from './schema.ts';
 import { BASIC_COLOURS, POLYMERS, PROFILE_IDS, SHADES } from './vocabulary.ts';
 
 /** What a slicer or a printer says about a filament besides its type. */
@@ -176,7 +176,8 @@ type Named = Pick<Filament, 'material' | 'colour'>;
  * The material of a product in stock, with what only its colour states. That field holds the whole name of a product
  * from Spoolman or a spreadsheet: `PLA` in `Support for PLA White` is `PLA-SUPPORT`.
  */
-export const fullMaterial = ({ material, colour }: Named): string => fullMaterials(material)(colour);
+export const fullMaterial = ({ material, colour }: Named): string =>
+  material === NO_MATERIAL ? material : fullMaterials(material)(colour);
 
 /** The material family of a product in stock. */
 export const familyOf = (filament: Named): string => materialFamily(fullMaterial(filament));

@@ -57,7 +57,7 @@ function charge(draft: Draft, id: Id, mg: number): void {
   if (spool === undefined || mg === 0) return;
   const balanceMg = Math.max(-MAX_MG, Math.min(MAX_MG, balanceOf(spool) - mg));
   const spoolman = { ...spool.spoolman, overdrawnMg: Math.max(0, -balanceMg) };
-  edit(draft, 'spools', id, { remainingMg: Math.max(0, balanceMg), spoolman });
+  edit(draft, 'spools', id, { remainingMg: spoolman.weightUnknown ? 0 : Math.max(0, balanceMg), spoolman });
   if (mg > 0) markUsed(draft, id);
 }
 

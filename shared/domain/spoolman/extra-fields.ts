@@ -15,12 +15,21 @@ type Value = z.infer<typeof ExtraValues>[number];
 
 const fieldsIn = (draft: Draft, entity: FieldEntity) => draft.get('extraFields', entity)?.fields ?? [];
 
+/** Returns undefined if there is no value, or if it is not JSON. */
+export function parseValue(json: string | undefined): unknown {
+  try {
+    return JSON.parse(json ?? '');
+  } catch {
+    return undefined;
+  }
+}
+
 /** Null removes a value. */
 export const ExtraEdit = z
   .array(z.object({ key: FieldKey, value: FieldValue.nullable() }))
   .max(MAX_EXTRA_FIELDS);
 
-/** Applies an edit to a record's values. As in Spoolman, a spool keeps those that it does not name, and others do not. */
+/** Applies an edit to a record's values. Those that it does not name are kept. */
 export function withExtra(
   draft: Draft,
   entity: FieldEntity,
@@ -28,7 +37,7 @@ export function withExtra(
   changes: z.infer<typeof ExtraEdit> | undefined,
 ): Value[] {
   if (changes === undefined) return [...old];
-  const values = entity === 'spool' ? [...changes, ...old] : changes;
+  const values = [...changes, ...old];
   return fieldsIn(draft, entity).flatMap(({ key }) => {
     const value = values.find((one) => one.key === key)?.value ?? null;
     return value === null ? [] : [{ key, value }];
@@ -51,18 +60,36 @@ export const saveField = command(
 export const deleteField = command(
   { permission: 'filament.manage' },
   z.object({ entity: FieldEntity, key: FieldKey }),
-  (draft, { entity, key }) => {
-    const without = <T extends { key: string }>(list: readonly T[]) => list.filter((one) => one.key !== key);
-    draft.put('extraFields', { id: entity, fields: without(fieldsIn(draft, entity)) });
+  (draft, { entity, key }, meta) =>
+    replaceFields.handle(
+      draft,
+      { entity, fields: fieldsIn(draft, entity).filter((field) => field.key !== key) },
+      meta,
+    ),
+);
+
+/** Also deletes the values of the fields that are gone or have another type. */
+export const replaceFields = command(
+  { permission: 'filament.manage' },
+  z.object({ entity: FieldEntity, fields: z.array(ExtraField).max(MAX_EXTRA_FIELDS) }),
+  (draft, { entity, fields }) => {
+    const kept = fieldsIn(draft, entity).filter((old) =>
+      fields.some(
+        ({ key, type, isMultiple }) => key === old.key && type === old.type && isMultiple === old.isMultiple,
+      ),
+    );
+    const keys = new Set(kept.map(({ key }) => key));
+    const pruned = (values: readonly Value[]) => values.filter(({ key }) => keys.has(key));
+    draft.put('extraFields', { id: entity, fields });
     if (entity === 'vendor')
       for (const vendor of [...draft.all('vendors')])
-        draft.put('vendors', { ...vendor, extra: without(vendor.extra) });
+        draft.put('vendors', { ...vendor, extra: pruned(vendor.extra) });
     if (entity === 'filament')
       for (const { id, spoolman } of [...draft.all('filaments')])
-        edit(draft, 'filaments', id, { spoolman: { ...spoolman, extra: without(spoolman.extra) } });
+        edit(draft, 'filaments', id, { spoolman: { ...spoolman, extra: pruned(spoolman.extra) } });
     if (entity === 'spool')
       for (const { id, spoolman } of [...draft.all('spools')])
-        edit(draft, 'spools', id, { spoolman: { ...spoolman, extra: without(spoolman.extra) } });
+        edit(draft, 'spools', id, { spoolman: { ...spoolman, extra: pruned(spoolman.extra) } });
     return accept(entity);
   },
 );

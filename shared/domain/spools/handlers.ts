@@ -117,7 +117,10 @@ export function setWeight(draft: Draft, { id, remainingMg, grossMg }: Weight): C
       return refuse({ code: 'belowEmptyWeight', params: { spool: id, emptyReelMg } });
     netMg = grossMg - emptyReelMg;
   }
-  return edit(draft, 'spools', id, { remainingMg: netMg ?? 0 });
+  const spoolman = spool.spoolman.weightUnknown
+    ? { ...spool.spoolman, weightUnknown: false, overdrawnMg: 0 }
+    : undefined;
+  return edit(draft, 'spools', id, { remainingMg: netMg ?? 0, spoolman });
 }
 
 const Move = ById.extend({

@@ -2,10 +2,11 @@
 import { isLow } from '../filaments/stock.ts';
 import type { Spool } from './schema.ts';
 
-/** `short`: less remains than jobs have reserved. */
-export type SpoolWarning = 'short' | 'empty' | 'low' | null;
+/** `short`: less remains than jobs have reserved. `unweighed`: a Spoolman client added it without a weight. */
+export type SpoolWarning = 'unweighed' | 'short' | 'empty' | 'low' | null;
 
 export function getSpoolWarning(spool: Spool): SpoolWarning {
+  if (spool.spoolman.weightUnknown) return 'unweighed';
   if (spool.remainingMg < spool.reservedMg) return 'short';
   if (spool.remainingMg === 0) return 'empty';
   return isLow(spool) ? 'low' : null;
@@ -14,7 +15,7 @@ export function getSpoolWarning(spool: Spool): SpoolWarning {
 /** Whether the spool passes the "Low stock" filter. */
 export const isLowStock = (spool: Spool): boolean => !spool.retired && getSpoolWarning(spool) !== null;
 
-export const SPOOL_STATES = ['ok', 'low', 'empty', 'short', 'retired'] as const;
+export const SPOOL_STATES = ['ok', 'low', 'empty', 'short', 'unweighed', 'retired'] as const;
 
 export function getSpoolState(spool: Spool): (typeof SPOOL_STATES)[number] {
   return spool.retired ? 'retired' : (getSpoolWarning(spool) ?? 'ok');

@@ -12,11 +12,12 @@ export const TAG_FIELD: ExtraField = {
 
 const spool = fc.constantFrom('S-0001', 'S-0002', '🧵e\u0301');
 const filament = fc.constantFrom('F-0001', 'F-0002');
-const maker = fc.constantFrom('eSun', 'ESUN', 'Acme');
+const name = fc.constantFrom('eSun', 'ESUN', 'Acme', '');
+const vendor = fc.constantFrom(1, 2, 3);
 const material = fc.constantFrom('PLA', 'PETG');
 
-const write = (name: string, fields: Record<string, fc.Arbitrary<unknown>>) =>
-  fc.record(fields).map((body) => InternalCommand.parse({ type: `spoolman.${name}`, ...body }));
+const write = (type: string, fields: Record<string, fc.Arbitrary<unknown>>) =>
+  fc.record(fields).map((body) => InternalCommand.parse({ type: `spoolman.${type}`, ...body }));
 
 const writes = fc.oneof(
   { weight: 6, arbitrary: write('use', { id: spool, mg: fc.integer({ min: -20, max: 60 }) }) },
@@ -26,10 +27,13 @@ const writes = fc.oneof(
   write('updateSpool', { id: spool, filament }),
   write('updateSpool', { id: spool, deleted: fc.constant(true) }),
   write('addSpool', { filament, archived: fc.boolean() }),
-  write('addFilament', { maker, material, colour: fc.constant('Red') }),
-  write('updateFilament', { id: filament, maker, material }),
-  write('saveVendor', { maker, name: maker }),
-  write('deleteVendor', { maker }),
+  write('addFilament', { vendor, material, colour: fc.constant('Red') }),
+  write('updateFilament', { id: filament, vendor, material }),
+  write('deleteFilament', { id: filament }),
+  write('addVendor', { name }),
+  write('updateVendor', { vendor, name }),
+  write('deleteVendor', { vendor }),
+  write('renameLocation', { from: fc.constant('Shelf'), to: fc.constant('Box') }),
 );
 
 export const spoolmanLogs = fc

@@ -55,6 +55,7 @@ export const filament: Translation<typeof english> = {
     of: '{{remaining}} von {{total}}',
     low: 'Knapp',
     empty: 'Leer',
+    unweighed: 'Gewicht unbekannt',
     short: 'Es fehlen {{amount}}',
     unknownFilament: 'Unbekanntes Filament',
     unknownColour: 'Farbwert unbekannt',

@@ -53,6 +53,7 @@ export const filament = {
     of: '{{remaining}} of {{total}}',
     low: 'Low',
     empty: 'Empty',
+    unweighed: 'Weight unknown',
     short: 'Short by {{amount}}',
     unknownFilament: 'Unknown filament',
     unknownColour: 'No colour set',

@@ -1,9 +1,9 @@
-/** Spoolman's WebSockets: at the API's root, at each list and at each record. */
+/** Spoolman's WebSockets: at the API's root, at each list, and at each record and setting. */
 import type { IncomingMessage, Server } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { type WebSocket, WebSocketServer } from 'ws';
 import { OWNER } from '../../../../shared/domain/access/permissions.ts';
-import type { Shop } from '../../../../shared/domain/model.ts';
+import type { Shop, TableName } from '../../../../shared/domain/model.ts';
 import { authorize } from '../../../api/authorize.ts';
 import type { Workstation } from '../../../api/workstation-interface.ts';
 import type { Caller } from '../../auth/authenticator.ts';
@@ -11,15 +11,22 @@ import { toHttpError } from '../../error-handler.ts';
 import { HttpError, rawErrorResponse } from '../../errors.ts';
 import { pathOf } from '../../plugins/security.ts';
 import type { IntegrationOptions } from '../access.ts';
-import { allOf, FILAMENTS, type Resource, type ResourceName, SPOOLS, VENDORS, type View } from './views.ts';
+import { getSetting, SETTING_KEYS } from './settings.ts';
+import { allOf, FILAMENTS, type Resource, type ResourceName, SPOOLS, VENDORS } from './views.ts';
 
-const PATH = /^\/spoolman\/([^/]+)\/api\/v1(?:\/((?:spool|filament|vendor)(?:\/\d+)?))?\/?$/;
+const TOPIC = `(?:spool|filament|vendor)(?:/\\d+)?|setting(?:/(?:${SETTING_KEYS.join('|')}))?`;
+const PATH = new RegExp(`^/spoolman/([^/]+)/api/v1(?:/(${TOPIC}))?/?$`);
 /** One for each printer, and one for each open Fluidd. */
 const MAX_SOCKETS = 512;
 const MAX_BUFFERED_BYTES = 2 * 1024 * 1024;
 const KEEP_ALIVE_MS = 30_000;
 
-type Event = Readonly<{ type: 'added' | 'updated' | 'deleted'; resource: ResourceName; payload: View }>;
+type Event = Readonly<{
+  type: 'added' | 'updated' | 'deleted';
+  resource: ResourceName | 'setting';
+  id: number | string;
+  payload: object;
+}>;
 type UpgradeListener = (request: IncomingMessage, stream: Duplex, head: Buffer) => void;
 
 /**
@@ -37,8 +44,8 @@ export function serveEvents(
   const disconnectAll = () => {
     for (const socket of clients.keys()) socket.terminate();
   };
-  const publish = (event: Event) => {
-    const topics = ['', event.resource, `${event.resource}/${event.payload.id}`];
+  const publish = ({ id, ...event }: Event) => {
+    const topics = ['', event.resource, `${event.resource}/${id}`];
     const message = JSON.stringify({ ...event, date: new Date().toISOString() });
     for (const [socket, { topic, caller }] of clients)
       if (topics.includes(topic) && caller.isValid()) send(socket, message);
@@ -105,6 +112,7 @@ function watchEvents(
       spools: track(SPOOLS, shop),
     });
   let trackers = trackAll(workstation);
+  const settingEvents = trackSettings(workstation.shop);
   return workstation.watch({
     changes({ changes }) {
       for (const [name, eventsFor] of trackers)
@@ -112,9 +120,12 @@ function watchEvents(
           changes.filter(({ table }) => table === name).map(({ id }) => id),
           workstation.shop,
         ).forEach(publish);
+      if (changes.some(({ table }) => SETTING_TABLES.includes(table)))
+        settingEvents(workstation.shop).forEach(publish);
     },
     reset() {
       trackers = trackAll(workstation);
+      settingEvents(workstation.shop);
       reset();
     },
   });
@@ -140,7 +151,28 @@ function track<R extends { id: string }>(resource: Resource<R>, initial: Shop) {
       const [old, payload] = [before.get(id), view(record, shop)];
       const type = old === undefined ? 'added' : after.has(id) ? 'updated' : 'deleted';
       const isSame = type === 'updated' && JSON.stringify(old && view(old, shop)) === JSON.stringify(payload);
-      return isSame ? [] : [{ type, resource: name, payload }];
+      return isSame ? [] : [{ type, resource: name, id, payload }];
     });
   };
+}
+
+const SETTING_TABLES: readonly TableName[] = ['settings', 'spoolmanSettings', 'extraFields'];
+
+/** Returns a function that gives the events for the settings that have changed since it was last called. */
+function trackSettings(initial: Shop) {
+  const known = new Map(SETTING_KEYS.map((key) => [key, getSetting(initial, key)]));
+  return (shop: Shop): Event[] =>
+    [...known].flatMap(([key, old]): Event[] => {
+      const setting = getSetting(shop, key);
+      if (setting.value === old.value && setting.is_set === old.is_set) return [];
+      known.set(key, setting);
+      return [
+        {
+          type: setting.is_set ? 'updated' : 'deleted',
+          resource: 'setting',
+          id: key,
+          payload: { key, setting },
+        },
+      ];
+    });
 }

@@ -1,137 +1,149 @@
-/** Filters, sorts and pages lists like Spoolman. */
+/** Sorts, pages and groups lists like Spoolman. */
 import { z } from 'zod';
-import { toOklab } from '../../../../shared/domain/filaments/colour-space.ts';
+import type { Shop } from '../../../../shared/domain/model.ts';
+import { parseValue } from '../../../../shared/domain/spoolman/extra-fields.ts';
 import { HttpError } from '../../errors.ts';
+import { fieldsOf, plainSpoolField } from './extra-fields.ts';
 import { parse } from './validation.ts';
-import type { ResourceName, View } from './views.ts';
-
-/** The fields that can be filtered. Each is also the name of its query parameter. */
-const FILTERS: Readonly<Record<ResourceName, readonly string[]>> = {
-  vendor: ['name', 'external_id'],
-  filament: ['vendor.name', 'vendor.id', 'name', 'material', 'article_number', 'external_id'],
-  spool: [
-    'filament.name',
-    'filament.id',
-    'filament.material',
-    'filament.vendor.name',
-    'filament.vendor.id',
-    'location',
-    'lot_nr',
-  ],
-};
-/** `filament.vendor.id` used to be `vendor_id`. */
-const oldNameOf = (field: string) => field.split('.').slice(-2).join('_');
+import { columnsOf, extraAt, type ResourceName, type Value, valueAt, type View } from './views.ts';
 
 const Size = z.coerce.number().int().nonnegative();
-const Query = z.object({
-  allow_archived: z.stringbool().default(false),
-  color_hex: z
-    .string()
-    .regex(/^#?([\da-f]{2}){3,4}$/i)
-    .optional(),
-  color_similarity_threshold: z.coerce.number().default(20),
+const Paging = z.object({
   sort: z.string().max(500).default(''),
   limit: Size.optional(),
   offset: Size.default(0),
 });
-const Terms = z.record(z.string(), z.string().max(2_000));
-const IdTerms = z.record(z.string(), z.string().regex(/^-?\d+(,-?\d+)*$/, 'must be a list of IDs'));
 
-/** A parsed query. `page` takes the views that `matches` accepts. */
-export type ListQuery = Readonly<{
-  matches: (view: View) => boolean;
-  page: (views: readonly View[]) => View[];
-}>;
+type SortKey<T> = (item: T) => Value;
 
-/** @throws InvalidRequest, HttpError */
-export function parseListQuery(resource: ResourceName, input: unknown): ListQuery {
-  const query = parse(Query, input, 'query');
-  const terms = parse(Terms, input, 'query');
-  const filters = FILTERS[resource].flatMap((field) => {
-    const list = terms[field] ?? terms[oldNameOf(field)];
-    return list === undefined ? [] : [fieldFilter(field, list)];
+/**
+ * Returns a function that sorts and pages. Unset values come last in either direction.
+ * @param keysFor what a field of the `sort` parameter stands for
+ * @param lastKeys break ties, so that every workstation pages alike
+ */
+function parsePaging<T>(input: unknown, keysFor: (field: string) => SortKey<T>[], lastKeys: SortKey<T>[]) {
+  const { sort, limit, offset } = parse(Paging, input, 'query');
+  const asked = (sort.match(/[^,\s][^,]*/g) ?? []).flatMap((item) => {
+    const [, field, direction] = /^([^:]+):\s*(asc|desc)\s*$/i.exec(item) ?? [];
+    if (field === undefined)
+      throw new HttpError(400, `Invalid sort '${item}'. Use 'field:asc' or 'field:desc'.`);
+    return keysFor(field).map((key) => ({ key, sign: direction?.toLowerCase() === 'asc' ? 1 : -1 }));
   });
-  if (!query.allow_archived) filters.push((view) => view.archived !== true);
-  if (resource === 'filament' && query.color_hex !== undefined)
-    filters.push(colourFilter(query.color_hex, query.color_similarity_threshold));
-  const order = query.sort.split(',').filter(Boolean).flatMap(parseSortKey);
-  const { limit, offset } = query;
-  return {
-    matches: (view) => filters.every((filter) => filter(view)),
-    page: (views) =>
-      limit === undefined ? sorted(views, order) : sorted(views, order).slice(offset, offset + limit),
+  const order = [...asked, ...lastKeys.map((key) => ({ key, sign: 1 }))];
+  return (items: readonly T[]): T[] => {
+    const rows = items.map((item) => ({ item, keys: order.map(({ key }) => key(item)) }));
+    rows.sort((one, other) => {
+      for (const [position, { sign }] of order.entries()) {
+        const [a, b] = [one.keys[position], other.keys[position]];
+        if (a === b) continue;
+        if (a === undefined || b === undefined) return a === undefined ? 1 : -1;
+        return a < b ? -sign : sign;
+      }
+      return 0;
+    });
+    return (limit === undefined ? rows : rows.slice(offset, offset + limit)).map(({ item }) => item);
   };
 }
 
-type Value = string | number | boolean | undefined;
+const at = (path: string) => (view: View) => valueAt(view, path);
 
-/** @param field such as `filament.vendor.name` */
-function valueAt(view: View, field: string): Value {
-  const invalid = () => new HttpError(400, `Invalid field name '${field}'.`);
-  let value: unknown = view;
-  for (const name of field.split('.')) {
-    if (value === undefined) return undefined;
-    if (!Object.hasOwn(value as object, name)) throw invalid();
-    value = (value as View)[name];
+const SPOOL_KEYS = new Map<string, SortKey<View>[]>([
+  ...['remaining_weight', 'remaining_length', 'used_length'].map((name): [string, SortKey<View>[]] => [
+    name,
+    [at(name)],
+  ]),
+  ['filament.combined_name', [at('filament.vendor.name'), at('filament.name')]],
+  ['price', [(view) => valueAt(view, 'price') ?? valueAt(view, 'filament.price')]],
+]);
+
+/** A range sorts by its lower end. */
+function extraKey(view: View, key: string, isRange: boolean): Value {
+  const json = extraAt(view, key);
+  const value = parseValue(json);
+  if (!Array.isArray(value)) return value as Value;
+  return isRange ? ((value[0] as number | null) ?? undefined) : json;
+}
+
+/** @throws InvalidRequest, HttpError */
+export const parseListOrder = (shop: Shop, resource: ResourceName, input: unknown) =>
+  parsePaging<View>(
+    input,
+    (name) => {
+      if (name.startsWith('extra.'))
+        return fieldsOf(shop, resource)
+          .filter(({ key }) => name === `extra.${key}`)
+          .map(
+            ({ key, type }) =>
+              (view) =>
+                extraKey(view, key, type.endsWith('_range')),
+          );
+      const computed = resource === 'spool' ? SPOOL_KEYS.get(name) : undefined;
+      if (computed === undefined && !columnsOf(resource).includes(name))
+        throw new HttpError(400, `Invalid field name '${name}'.`);
+      return computed ?? [at(name)];
+    },
+    [at('id')],
+  );
+
+/** The field that makes a group, and the one that names it. */
+const GROUPS = new Map<string, readonly [SortKey<View>, SortKey<View>?]>([
+  ['filament', [at('filament.id'), at('filament.name')]],
+  ['vendor', [at('filament.vendor.id'), at('filament.vendor.name')]],
+  ['material', [at('filament.material')]],
+  ['location', [at('location')]],
+]);
+
+function summarise(group_by: string, key: Value, spools: readonly View[]) {
+  const filament = spools[0]?.filament as View;
+  return {
+    group_by,
+    key: key?.toString(),
+    spool_count: spools.length,
+    in_use_count: spools.filter((spool) => spool.used_weight !== 0).length,
+    total_remaining_weight: spools.reduce((sum, spool) => sum + Number(spool.remaining_weight ?? 0), 0),
+    last_used: spools
+      .flatMap((spool) => valueAt(spool, 'last_used') ?? [])
+      .sort()
+      .at(-1),
+    filament: group_by === 'filament' ? filament : undefined,
+    vendor: group_by === 'vendor' ? filament.vendor : undefined,
+  };
+}
+
+type Group = Readonly<{ title: Value; summary: ReturnType<typeof summarise> }>;
+
+const byTitle: SortKey<Group> = ({ title }) => title;
+const GROUP_KEYS = new Map<string, SortKey<Group>[]>([
+  ['group.spool_count', [({ summary }) => summary.spool_count]],
+  ['group.in_use_count', [({ summary }) => summary.in_use_count]],
+  ['group.total_remaining', [({ summary }) => summary.total_remaining_weight]],
+  ['group.last_used', [({ summary }) => summary.last_used]],
+  ['group.title', [byTitle]],
+]);
+
+const GroupBy = z.object({ group_by: z.string() });
+
+/**
+ * Answers `/spool/group` for the spools that have passed the filters.
+ * @throws InvalidRequest, HttpError
+ */
+export function groupSpools(shop: Shop, spools: readonly View[], input: unknown) {
+  const { group_by: name } = parse(GroupBy, input, 'query');
+  const byExtra = (key: string) => (view: View) => extraKey(view, key, false) || undefined;
+  const [keyOf, titleOf = keyOf] = GROUPS.get(name) ?? [byExtra(plainSpoolField(shop, name).key)];
+  const page = parsePaging<Group>(input, (field) => GROUP_KEYS.get(field) ?? [], [
+    byTitle,
+    ({ summary }) => summary.key,
+  ]);
+  const byKey = new Map<Value, View[]>();
+  for (const spool of spools) {
+    const key = keyOf(spool);
+    if (!byKey.has(key)) byKey.set(key, []);
+    byKey.get(key)?.push(spool);
   }
-  if (typeof value === 'object') throw invalid();
-  return value as Value;
-}
-
-function fieldFilter(field: string, list: string): ListQuery['matches'] {
-  const terms = list.split(',');
-  if (!field.endsWith('.id'))
-    return (view) => terms.some((term) => matchesText(String(valueAt(view, field) ?? ''), term));
-  parse(IdTerms, { [field]: list }, 'query');
-  const ids = new Set<Value>(terms.map(Number));
-  return (view) => ids.has(valueAt(view, field) ?? -1);
-}
-
-/** An empty term matches an unset field, a quoted one the exact text, and any other a part of it in any case. */
-function matchesText(text: string, term: string): boolean {
-  return /^(".*")?$/.test(term)
-    ? text === term.slice(1, -1)
-    : text.toLowerCase().includes(term.toLowerCase());
-}
-
-/** @param threshold from 0 for the same colour to 100 for black and white */
-function colourFilter(hex: string, threshold: number): ListQuery['matches'] {
-  const wanted = toOklab(hex.replace(/^#?/, '#'));
-  return (view) =>
-    String(valueAt(view, 'multi_color_hexes') ?? valueAt(view, 'color_hex') ?? '')
-      .split(',')
-      .filter(Boolean)
-      .map((other) => toOklab(`#${other}`))
-      .some(
-        ({ lightness, a, b }) =>
-          100 * Math.hypot(lightness - wanted.lightness, a - wanted.a, b - wanted.b) <= threshold,
-      );
-}
-
-type SortKey = Readonly<{ field: string; sign: number }>;
-
-function parseSortKey(item: string): SortKey[] {
-  const [, name, direction] = /^([\w.]+):(asc|desc)$/.exec(item.trim().toLowerCase()) ?? [];
-  if (name === undefined)
-    throw new HttpError(400, `Invalid sort '${item}'. Use 'field:asc' or 'field:desc'.`);
-  const fields =
-    name === 'filament.combined_name'
-      ? ['filament.vendor.name', 'filament.name']
-      : [name.replace(/(filament|vendor)_id$/, '$1.id')];
-  return fields.map((field) => ({ field, sign: direction === 'asc' ? 1 : -1 }));
-}
-
-/** Unset values come last in either direction. Ties go by id, so that every workstation pages alike. */
-function sorted(views: readonly View[], order: readonly SortKey[]): View[] {
-  const rows = views.map((view) => ({ view, keys: order.map(({ field }) => valueAt(view, field)) }));
-  rows.sort((one, other) => {
-    for (const [position, { sign }] of order.entries()) {
-      const [a, b] = [one.keys[position], other.keys[position]];
-      if (a === b) continue;
-      if (a === undefined || b === undefined) return a === undefined ? 1 : -1;
-      return a < b ? -sign : sign;
-    }
-    return one.view.id - other.view.id;
-  });
-  return rows.map(({ view }) => view);
+  const groups = [...byKey].map(([key, members]) => ({
+    title: members[0] && titleOf(members[0]),
+    summary: summarise(name, key, members),
+  }));
+  return { total: groups.length, items: page(groups).map(({ summary }) => summary) };
 }

@@ -1,13 +1,15 @@
 /** `/spoolman/TOKEN/api/v1`: Spoolman's REST API (https://donkie.github.io/Spoolman/). Never log these paths. */
 import type { IncomingMessage } from 'node:http';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import type { FastifyInstance, FastifyRequest } from 'fastify';
+import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { z } from 'zod';
 import { formatRefusal } from '../../../../shared/contract/refusal-messages.ts';
 import type { InternalCommand, SingleInput } from '../../../../shared/domain/commands.ts';
 import { omitUndefined } from '../../../../shared/domain/fields.ts';
 import type { Shop } from '../../../../shared/domain/model.ts';
-import type { RefusalCode } from '../../../../shared/domain/results.ts';
+import type { Accepted, RefusalCode } from '../../../../shared/domain/results.ts';
+import { parseValue } from '../../../../shared/domain/spoolman/extra-fields.ts';
+import { FieldEntity, FieldKey } from '../../../../shared/domain/spoolman/schema.ts';
 import { unique } from '../../../../shared/domain/text.ts';
 import { Unavailable, UnknownOutcome } from '../../../api/workstation-interface.ts';
 import type { Caller } from '../../auth/authenticator.ts';
@@ -19,22 +21,34 @@ import { sendJson, streamBody } from '../../responses.ts';
 import { translatorFor } from '../../v2/errors.ts';
 import { admit, identify, type IntegrationOptions } from '../access.ts';
 import { serveEvents } from './events.ts';
-import { deleteField, listFields, saveField } from './extra-fields.ts';
-import { parseListQuery } from './lists.ts';
+import { exportParts } from './export.ts';
+import { findField, listFields, saveField } from './extra-fields.ts';
+import { type Filter, parseFilters } from './filters.ts';
+import { groupSpools, parseListOrder } from './lists.ts';
+import { search } from './search.ts';
+import { getSetting, saveSetting, SETTING_KEYS } from './settings.ts';
 import { InvalidRequest, parse } from './validation.ts';
 import {
   allOf,
+  extraAt,
   FILAMENTS,
   findById,
-  locationOf,
-  NO_MATERIAL,
   type Resource,
   SPOOLS,
+  valueAt,
   VENDORS,
   type View,
 } from './views.ts';
-import { Integer, measure, reportUse, saveFilament, saveSpool, saveVendor } from './writes.ts';
-import { DEFAULT_SETTINGS, settingsOf } from '../../../../shared/domain/settings/schema.ts';
+import {
+  Integer,
+  measure,
+  renameLocation,
+  renameValue,
+  reportUse,
+  saveFilament,
+  saveSpool,
+  saveVendor,
+} from './writes.ts';
 
 /** Clients choose features by `version`, so it is that of the Spoolman whose recordings we match. */
 const INFO = {
@@ -50,13 +64,14 @@ const INFO = {
   build_date: null,
 };
 
-function currencySetting({ workstation }: FastifyRequest) {
-  const { currency } = settingsOf(workstation.shop);
-  return { value: JSON.stringify(currency), is_set: currency !== DEFAULT_SETTINGS.currency, type: 'string' };
-}
-
 const WRITE = { config: { permission: 'filament.manage' } } as const;
 const ById = z.object({ id: Integer });
+const ByName = z.object({ name: z.string() });
+const ByEntity = z.object({ entity: FieldEntity });
+const ByField = ByEntity.extend({ key: FieldKey });
+const Export = z.object({ fmt: z.enum(['csv', 'json']), allow_archived: z.stringbool().default(false) });
+/** A setting can have 65,535 characters, and is JSON inside JSON. */
+const MAX_SETTING_BYTES = 256 * 1024;
 /** Lists are unpaged by default, so they are built in slices that leave the event loop free. */
 const RECORDS_PER_TURN = 250;
 
@@ -83,8 +98,10 @@ export function registerSpoolman(
     (scope, _options, done) => {
       setAccess(scope, 'integration');
       disableCaching(scope);
-      scope.addHook<{ Params: { token: string } }>('onRequest', async ({ params }, reply) => {
+      scope.addHook<{ Params: { token: string } }>('onRequest', async ({ params, headers }, reply) => {
         admit(options.auth, await authenticate(options, params.token), reply);
+        // Happy Hare sends its JSON without a type, which Spoolman accepts.
+        if (Number(headers['content-length']) > 0) headers['content-type'] ??= 'application/json';
       });
       scope.setErrorHandler((error, _request, reply) => {
         if (error instanceof InvalidRequest) return reply.code(422).send({ detail: error.detail });
@@ -94,10 +111,18 @@ export function registerSpoolman(
           .headers(headers)
           .send({ message });
       });
-      registerRoutes(scope);
+      // Mainsail and Fluidd link to this address, and some clients probe it.
+      scope.get('/', () => "This is PrintRaft's Spoolman API. Manage your spools in PrintRaft.");
+      void scope.register(
+        (api, _options, registered) => {
+          registerRoutes(api);
+          registered();
+        },
+        { prefix: '/api/v1' },
+      );
       done();
     },
-    { prefix: '/spoolman/:token/api/v1' },
+    { prefix: '/spoolman/:token' },
   );
 }
 
@@ -123,26 +148,99 @@ function registerRoutes(app: FastifyInstance): void {
   });
   app.get('/info', () => INFO);
   app.get('/health', () => ({ status: 'healthy' }));
-  for (const path of ['/setting', '/setting/'])
-    app.get(path, (request) => ({ currency: currencySetting(request) }));
-  app.get('/setting/currency', currencySetting);
+  registerSettings(app);
+  registerFields(app);
 
-  registerResource(app, VENDORS, saveVendor, ({ name }) => ({ type: 'spoolman.deleteVendor', maker: name }));
-  registerResource(app, FILAMENTS, saveFilament, ({ id }) => ({ type: 'filament.retire', id }));
+  registerResource(app, VENDORS, saveVendor, ({ spoolmanId }) => ({
+    type: 'spoolman.deleteVendor',
+    vendor: spoolmanId,
+  }));
+  registerResource(app, FILAMENTS, saveFilament, ({ id }) => ({ type: 'spoolman.deleteFilament', id }));
   registerResource(app, SPOOLS, saveSpool, ({ id }) => ({ type: 'spoolman.updateSpool', id, deleted: true }));
   app.put('/spool/:id/use', WRITE, update(SPOOLS, reportUse));
   app.put('/spool/:id/measure', WRITE, update(SPOOLS, measure));
+  app.get('/spool/group', async ({ workstation: { shop }, query }, reply) => {
+    const spools = await viewsOf(SPOOLS, shop, parseFilters(shop, 'spool', query));
+    const { total, items } = groupSpools(shop, spools, query);
+    return sendList(reply, total, items);
+  });
+  app.get('/search', async ({ workstation: { shop }, query }) => {
+    const views = {
+      spool: await viewsOf(SPOOLS, shop),
+      filament: await viewsOf(FILAMENTS, shop),
+      vendor: await viewsOf(VENDORS, shop),
+    };
+    return search(shop, views, query);
+  });
 
-  const distinct = <R>(path: string, resource: Resource<R>, valueOf: (record: R, shop: Shop) => string) =>
-    app.get(path, ({ workstation: { shop } }) =>
-      unique(allOf(resource, shop).map((record) => valueOf(record, shop)))
-        .filter(Boolean)
-        .sort(),
+  const listValues = <R>(path: string, resource: Resource<R>, field: string) =>
+    app.get(path, async ({ workstation: { shop } }) =>
+      distinct((await viewsOf(resource, shop)).map((view) => String(valueAt(view, field) ?? ''))),
     );
-  distinct('/material', FILAMENTS, ({ material }) => (material === NO_MATERIAL ? '' : material));
-  distinct('/article-number', FILAMENTS, ({ article }) => article);
-  distinct('/lot-number', SPOOLS, ({ lot }) => lot);
-  distinct('/location', SPOOLS, locationOf);
+  listValues('/material', FILAMENTS, 'material');
+  listValues('/article-number', FILAMENTS, 'article_number');
+  listValues('/lot-number', SPOOLS, 'lot_nr');
+  listValues('/location', SPOOLS, 'location');
+  app.patch('/location/:name', WRITE, async (request, reply) => {
+    const command = renameLocation(request.workstation.shop, nameIn(request), request.body);
+    await execute(request, command);
+    return sendJson(reply, JSON.stringify(parse(ByName, request.body).name));
+  });
+  app.patch('/spool/field/:name', WRITE, async (request) => {
+    const { ids = [] } = await execute(
+      request,
+      renameValue(request.workstation.shop, nameIn(request), request.body),
+    );
+    return { spools_updated: ids.length };
+  });
+}
+
+const nameIn = ({ params }: FastifyRequest) => parse(ByName, params, 'path').name;
+const distinct = (values: readonly string[]) => unique(values).filter(Boolean).sort();
+
+function registerSettings(app: FastifyInstance): void {
+  for (const path of ['/setting', '/setting/'])
+    app.get(path, ({ workstation: { shop } }) =>
+      Object.fromEntries(SETTING_KEYS.map((key) => [key, getSetting(shop, key)])),
+    );
+  app.get('/setting/:name', (request) => getSetting(request.workstation.shop, nameIn(request)));
+  app.post('/setting/:name', { ...WRITE, bodyLimit: MAX_SETTING_BYTES }, async (request) => {
+    await execute(request, saveSetting(request.workstation.shop, nameIn(request), request.body));
+    return getSetting(request.workstation.shop, nameIn(request));
+  });
+}
+
+function registerFields(app: FastifyInstance): void {
+  app.get('/field/:entity', ({ workstation, params }) =>
+    listFields(workstation.shop, parse(ByEntity, params, 'path').entity),
+  );
+  app.post('/field/:entity/:key', WRITE, async (request) => {
+    const { entity, key } = parse(ByField, request.params, 'path');
+    await execute(request, saveField(request.workstation.shop, entity, key, request.body));
+    return listFields(request.workstation.shop, entity);
+  });
+  app.delete('/field/:entity/:key', WRITE, async (request) => {
+    const { entity, key } = parse(ByField, request.params, 'path');
+    findField(request.workstation.shop, entity, key);
+    await execute(request, { type: 'spoolman.deleteField', entity, key });
+    return listFields(request.workstation.shop, entity);
+  });
+  app.get('/field/:entity/:key/values', async ({ workstation: { shop }, params }) => {
+    const { entity, key } = parse(ByField, params, 'path');
+    findField(shop, entity, key);
+    const views = {
+      vendor: () => viewsOf(VENDORS, shop),
+      filament: () => viewsOf(FILAMENTS, shop),
+      spool: () => viewsOf(SPOOLS, shop),
+    };
+    return distinct(
+      (await views[entity]()).map((view) => {
+        const json = extraAt(view, key) ?? '';
+        const value = parseValue(json);
+        return typeof value === 'string' ? value : json;
+      }),
+    );
+  });
 }
 
 function registerResource<R>(
@@ -152,38 +250,26 @@ function registerResource<R>(
   remove: (record: R) => Command,
 ): void {
   const { name, view } = resource;
-  app.get(`/field/${name}`, ({ workstation }) => listFields(workstation.shop, name));
-  for (const [method, toCommand] of [
-    ['POST', saveField],
-    ['DELETE', deleteField],
-  ] as const)
-    app.route({
-      ...WRITE,
-      method,
-      url: `/field/${name}/:key`,
-      async handler(request) {
-        const { workstation, params, body } = request;
-        await execute(request, toCommand(workstation.shop, name, params, body));
-        return listFields(workstation.shop, name);
-      },
-    });
   for (const path of [`/${name}`, `/${name}/`]) {
     app.get(path, async ({ workstation: { shop }, query }, reply) => {
-      const { matches, page } = parseListQuery(name, query);
-      const views: View[] = [];
-      for await (const records of slices(allOf(resource, shop)))
-        views.push(...records.map((record) => view(record, shop)).filter(matches));
-      return sendJson(
-        reply.header('x-total-count', views.length),
-        streamBody(reply.raw, jsonArray(page(views))),
-      );
+      const page = parseListOrder(shop, name, query);
+      const views = await viewsOf(resource, shop, parseFilters(shop, name, query));
+      return sendList(reply, views.length, page(views));
     });
     app.post(path, WRITE, (request) => run(resource, request, save(request.body, request.workstation.shop)));
   }
+  app.get(`/export/${name}s`, async ({ workstation: { shop }, query }, reply) => {
+    const { fmt, allow_archived } = parse(Export, query, 'query');
+    const views = await viewsOf(resource, shop, ({ archived }) => allow_archived || archived !== true);
+    return reply
+      .type(`${fmt === 'csv' ? 'text/csv' : 'application/json'}; charset=utf-8`)
+      .header('content-disposition', `attachment; filename="${name}s.${fmt}"`)
+      .send(streamBody(reply.raw, joined(exportParts(shop, name, views, fmt))));
+  });
   app.get(`/${name}/:id`, (request) => view(requested(resource, request), request.workstation.shop));
   app.patch(`/${name}/:id`, WRITE, update(resource, save));
   app.delete(`/${name}/:id`, WRITE, async (request) => {
-    await run(resource, request, remove(requested(resource, request)));
+    await execute(request, remove(requested(resource, request)));
     return { message: 'Success!' };
   });
 }
@@ -196,16 +282,17 @@ const update =
   (request: FastifyRequest) =>
     run(resource, request, toCommand(request.body, request.workstation.shop, requested(resource, request)));
 
-/** Resolves with the record that the command wrote, or null if it is gone. */
+/** Resolves with the record that the command wrote. */
 async function run<R>(
-  { records, view }: Resource<R>,
+  { name, records, view }: Resource<R>,
   request: FastifyRequest,
   command: Command,
-): Promise<View | null> {
-  const id = await execute(request, command);
+): Promise<View> {
+  const { id } = await execute(request, command);
   const { shop } = request.workstation;
   const record = records(shop).get(id);
-  return record === undefined ? null : view(record, shop);
+  if (record === undefined) throw new HttpError(404, `The ${name} has been deleted.`);
+  return view(record, shop);
 }
 
 /** Spoolman answers any other refusal with 400, or with 403 for a deletion. */
@@ -215,31 +302,44 @@ const STATUS: Readonly<Partial<Record<RefusalCode, number>>> = {
   wouldStart: 409,
 };
 
-/** Resolves with the id of the command's record. Rejects with HttpError if it is refused. */
-async function execute({ workstation, method }: FastifyRequest, command: Command): Promise<string> {
+/** Rejects with HttpError if the command is refused. */
+async function execute({ workstation, method }: FastifyRequest, command: Command): Promise<Accepted> {
   const result = await workstation.execute(omitUndefined(command) as Command);
-  if (result.ok) return result.id;
+  if (result.ok) return result;
   const { refusal } = result;
-  const message =
-    refusal.code === 'duplicateName'
-      ? 'Another vendor has this name.'
-      : formatRefusal(translatorFor(workstation.shop), refusal);
+  const message = formatRefusal(translatorFor(workstation.shop), refusal);
   throw new HttpError(STATUS[refusal.code] ?? (method === 'DELETE' ? 403 : 400), message);
 }
 
-async function* slices<T>(items: readonly T[]): AsyncGenerator<T[]> {
-  for (let from = 0; from < items.length; from += RECORDS_PER_TURN) {
-    if (from > 0) await nextTurn();
-    yield items.slice(from, from + RECORDS_PER_TURN);
+async function* slices<T>(items: Iterable<T>): AsyncGenerator<T[]> {
+  let slice: T[] = [];
+  for (const item of items) {
+    if (slice.push(item) < RECORDS_PER_TURN) continue;
+    yield slice;
+    slice = [];
+    await nextTurn();
   }
+  if (slice.length > 0) yield slice;
 }
 
-async function* jsonArray(items: readonly View[]): AsyncGenerator<string> {
-  let separator = '';
+/** In the order of their ids. */
+async function viewsOf<R>(resource: Resource<R>, shop: Shop, matches: Filter = () => true): Promise<View[]> {
+  const views: View[] = [];
+  for await (const records of slices(allOf(resource, shop)))
+    views.push(...records.map((record) => resource.view(record, shop)).filter(matches));
+  return views.sort((a, b) => a.id - b.id);
+}
+
+async function* joined(parts: Iterable<string>): AsyncGenerator<string> {
+  for await (const slice of slices(parts)) yield slice.join('');
+}
+
+function* jsonArray(items: readonly object[]): Generator<string, undefined> {
   yield '[';
-  for await (const slice of slices(items)) {
-    yield separator + JSON.stringify(slice).slice(1, -1);
-    separator = ',';
-  }
+  for (const [position, item] of items.entries()) yield (position === 0 ? '' : ',') + JSON.stringify(item);
   yield ']';
 }
+
+/** @param total the number of items on all pages */
+const sendList = (reply: FastifyReply, total: number, items: readonly object[]) =>
+  sendJson(reply.header('x-total-count', total), streamBody(reply.raw, joined(jsonArray(items))));

@@ -1,4 +1,4 @@
-import type { z } from 'zod';
+import { z } from 'zod';
 
 /** A request that is answered with 422 and FastAPI's list of problems. */
 export class InvalidRequest extends Error {
@@ -24,3 +24,16 @@ export function parse<T>(schema: z.ZodType<T>, input: unknown, part: 'body' | 'q
     })),
   );
 }
+
+/** Parses to epoch milliseconds. A time without an offset is UTC. Python writes a space instead of the `T`. */
+export const Time = z
+  .string()
+  .overwrite((time) => time.replace(' ', 'T'))
+  .pipe(
+    z.union([
+      z.iso.datetime({ offset: true }),
+      z.iso.date(),
+      z.iso.datetime({ local: true }).transform((time) => `${time}Z`),
+    ]),
+  )
+  .transform((time) => Date.parse(time));

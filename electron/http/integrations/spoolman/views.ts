@@ -1,13 +1,13 @@
 /** Our records in Spoolman's shapes and units: grams, millimetres and g/cm³. A field without a value is absent. */
+import { NO_MATERIAL } from '../../../../shared/domain/filaments/schema.ts';
 import { crossSection, FALLBACK_DENSITY, typicalDensity } from '../../../../shared/domain/files/weight.ts';
-import { lowerCase } from '../../../../shared/domain/letter-case.ts';
 import type { Filament, Shop, Spool } from '../../../../shared/domain/model.ts';
-import { balanceOf } from '../../../../shared/domain/spools/schema.ts';
+import { plainArticle } from '../../../../shared/domain/spoolman/filaments.ts';
+import { usedOf } from '../../../../shared/domain/spoolman/handlers.ts';
+import { vendorOf } from '../../../../shared/domain/spoolman/ids.ts';
 import type { Vendor } from '../../../../shared/domain/spoolman/schema.ts';
 import { HttpError } from '../../errors.ts';
-
-/** Stored for a filament without a name or a material, which Spoolman allows and we do not. */
-export const [NO_NAME, NO_MATERIAL] = ['Unnamed', 'UNKNOWN'];
+import { NO_NAME, originalOf, toHexes, toMaterial, toNote } from './originals.ts';
 
 const text = (value: string, unset = '') => (value === unset ? undefined : value);
 const divided = (value: number | null, by = 1_000) => (value === null ? undefined : value / by);
@@ -44,22 +44,27 @@ const vendorView = (vendor: Vendor) => ({
 });
 
 function filamentView(filament: Filament, shop: Shop) {
-  const vendor = shop.vendors.get(lowerCase(filament.maker));
-  const hexes = [filament.hex ?? [], filament.moreHexes].flat().map((hex) => hex.slice(1).toUpperCase());
+  const { originals } = filament.spoolman;
+  const vendor = vendorOf(filament, (key) => shop.vendors.get(key));
+  const stored = [filament.hex ?? [], filament.moreHexes].flat();
+  const hexes =
+    originalOf(originals.hexes, toHexes, stored)?.split(',') ??
+    stored.map((hex) => hex.slice(1).toUpperCase());
   const isMulti = hexes.length > 1;
   return {
     id: filament.spoolman.id,
     registered: date(filament.createdAt),
     name: text(filament.colour, NO_NAME),
     vendor: vendor && vendorView(vendor),
-    material: text(filament.material, NO_MATERIAL),
+    material:
+      originalOf(originals.material, toMaterial, filament.material) ?? text(filament.material, NO_MATERIAL),
     price: divided(filament.priceCents, 100),
     density: densityOf(filament),
     diameter: divided(filament.diameterUm),
     weight: divided(filament.netMg),
     spool_weight: divided(filament.emptyReelMg),
-    article_number: text(filament.article),
-    comment: text(filament.note),
+    article_number: text(plainArticle(filament)),
+    comment: originalOf(originals.comment, toNote, filament.note) ?? text(filament.note),
     settings_extruder_temp: filament.nozzleC ?? undefined,
     settings_bed_temp: filament.bedC ?? undefined,
     color_hex: isMulti ? undefined : hexes[0],
@@ -72,7 +77,8 @@ function filamentView(filament: Filament, shop: Shop) {
 
 function spoolView(spool: Spool, shop: Shop) {
   const filament = filamentOf(spool, shop);
-  const usedMg = Math.max(0, spool.totalMg - balanceOf(spool));
+  const usedMg = usedOf(spool);
+  const ifKnown = (mg: number) => (spool.spoolman.weightUnknown ? null : mg);
   return {
     id: spool.spoolman.id,
     registered: date(spool.createdAt),
@@ -80,15 +86,15 @@ function spoolView(spool: Spool, shop: Shop) {
     last_used: date(spool.spoolman.lastUsedAt),
     filament: filamentView(filament, shop),
     price: divided(spool.priceCents, 100),
-    remaining_weight: divided(spool.remainingMg),
-    initial_weight: divided(spool.totalMg),
+    remaining_weight: divided(ifKnown(spool.remainingMg)),
+    initial_weight: divided(ifKnown(spool.totalMg)),
     spool_weight: divided(spool.emptyReelMg ?? filament.emptyReelMg),
     used_weight: divided(usedMg),
-    remaining_length: spool.remainingMg / mgPerMm(filament),
+    remaining_length: divided(ifKnown(spool.remainingMg), mgPerMm(filament)),
     used_length: usedMg / mgPerMm(filament),
     location: text(locationOf(spool, shop)),
     lot_nr: text(spool.lot),
-    comment: text(spool.note),
+    comment: originalOf(spool.spoolman.originals.comment, toNote, spool.note) ?? text(spool.note),
     archived: spool.retired,
     extra: extraView(spool.spoolman.extra),
   };
@@ -96,6 +102,47 @@ function spoolView(spool: Spool, shop: Shop) {
 
 export type ResourceName = 'vendor' | 'filament' | 'spool';
 export type View = Readonly<{ id: number } & Record<string, unknown>>;
+export type Value = string | number | boolean | undefined;
+
+/** The records that a view holds, itself included, and the start of the path to their fields. */
+export const PARENTS: Readonly<Record<ResourceName, readonly (readonly [string, ResourceName])[]>> = {
+  vendor: [['', 'vendor']],
+  filament: [
+    ['', 'filament'],
+    ['vendor.', 'vendor'],
+  ],
+  spool: [
+    ['', 'spool'],
+    ['filament.', 'filament'],
+    ['filament.vendor.', 'vendor'],
+  ],
+};
+
+const COLUMNS: Readonly<Record<ResourceName, string>> = {
+  vendor: 'name empty_spool_weight external_id',
+  filament:
+    'name vendor_id material price density diameter weight spool_weight article_number settings_extruder_temp ' +
+    'settings_bed_temp color_hex multi_color_hexes multi_color_direction external_id',
+  spool:
+    'first_used last_used filament_id price initial_weight spool_weight used_weight location lot_nr archived',
+};
+
+/** The paths to what Spoolman stores, which is what it sorts by and exports. */
+export const columnsOf = (resource: ResourceName): string[] =>
+  PARENTS[resource].flatMap(([prefix, name]) =>
+    `id registered comment ${COLUMNS[name]}`.split(' ').map((column) => prefix + column),
+  );
+
+/** @param path such as `filament.vendor.name`, `filament_id` or `extra.tag` */
+export function valueAt(view: View, path: string): Value {
+  let value: unknown = view;
+  for (const name of path.replace(/(?<!extra\.)\b(filament|vendor)_id$/, '$1.id').split('.'))
+    value = value !== undefined && Object.hasOwn(value as object, name) ? (value as View)[name] : undefined;
+  return value as Value;
+}
+
+/** The JSON text of one of the record's own extra fields. */
+export const extraAt = (view: View, key: string) => valueAt(view, `extra.${key}`)?.toString();
 
 /** One of our tables, as Spoolman clients see it. */
 export type Resource<R> = Readonly<{

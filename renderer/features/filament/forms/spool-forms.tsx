@@ -120,15 +120,17 @@ export function WeighSpool({ spool }: Readonly<{ spool: Spool }>) {
     <CommandForm
       title={t('forms.spool.weigh.title', { id })}
       description={
-        reservedMg > 0
-          ? t('forms.spool.weigh.reserved', { total, reserved: grams(reservedMg) })
-          : t('forms.spool.weigh.description', { total })
+        spool.spoolman.weightUnknown
+          ? t('filament.spool.unweighed')
+          : reservedMg > 0
+            ? t('forms.spool.weigh.reserved', { total, reserved: grams(reservedMg) })
+            : t('forms.spool.weigh.description', { total })
       }
       submit={t('forms.spool.weigh.submit')}
       edits
       schema={reelMg === null ? spoolWeighReel : spoolWeigh}
       defaults={{
-        remainingMg: formatNumberInput(spool.remainingMg, decimal, 1_000),
+        remainingMg: spool.spoolman.weightUnknown ? '' : formatNumberInput(spool.remainingMg, decimal, 1_000),
         ...{ grossMg: '', emptyReelMg: '', withReel: '', note: '' },
       }}
       command={(body) => buildWeighCommand(id, body)}

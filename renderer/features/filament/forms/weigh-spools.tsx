@@ -125,7 +125,12 @@ function WeightFields({ spool, controller }: Readonly<{ spool: Spool; controller
   return (
     <>
       <p className="muted">
-        {t('filament.weighing.now', { remaining: grams(spool.remainingMg), total: grams(spool.totalMg) })}{' '}
+        {spool.spoolman.weightUnknown
+          ? t('filament.spool.unweighed')
+          : t('filament.weighing.now', {
+              remaining: grams(spool.remainingMg),
+              total: grams(spool.totalMg),
+            })}{' '}
         {spool.reservedMg > 0 && t('filament.weighing.reserved', { amount: grams(spool.reservedMg) })}
       </p>
       <fieldset className="fields" disabled={controller.unconfirmed !== null}>
