@@ -149,6 +149,13 @@ describe('records', () => {
     const jobs = await cli('jobs list');
     expect(jobs.stdout).toMatch(/^JOB +STATUS .*\nJ1 +Done .*\nJ2 +Printing .*\nJ\/3 ü +Cancelled .*\n$/);
     expect((await cli('spools list')).stdout).toMatch(/S1 +PLA +Black +900 g +100 g /);
+    expect((await cli('prints list --job J1')).stdout).toMatch(
+      /\nP-0001 +a.gcode +P1 +J1 +done .* 100 g S1 \(computed\) /,
+    );
+    expect((await cli('prints list --without-job')).stdout).toBe('No prints found.\n');
+    expect((await cli('export prints')).stdout).toMatch(
+      /\nP-0001,a.gcode,P1,J1,,no,done,.*,100,computed,S1: 100 g computed,/,
+    );
   });
 
   it.each([

@@ -14,6 +14,7 @@ import { addFilamentCommands, addSpoolCommands } from './commands/filament.ts';
 import { addJobCommands, withStatusLabels } from './commands/jobs.ts';
 import { addLibraryCommands } from './commands/library.ts';
 import { addPrinterCommands } from './commands/printers.ts';
+import { addPrintCommands } from './commands/prints.ts';
 import { addDispatchCommands } from './commands/dispatch.ts';
 import { addSettingsCommand } from './commands/settings.ts';
 import { addRecoverCommand } from './commands/recover.ts';
@@ -136,6 +137,7 @@ function buildProgram({ env, stdin, stdout, stderr, interruption }: CliEnvironme
   addFilamentCommands(program, context);
   addSpoolCommands(program, context);
   addJobCommands(program, context);
+  addPrintCommands(program, context);
   addLibraryCommands(program, context);
   addImportExportCommands(program, context);
   addBackupCommands(program, context);

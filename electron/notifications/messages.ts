@@ -6,6 +6,7 @@ import type { Printer, Shop, State } from '../../shared/domain/model.ts';
 import { summariseJob } from '../../shared/domain/notifications/outbox.ts';
 import type { EventType, ShopEvent } from '../../shared/domain/notifications/schema.ts';
 import { getPrinterState } from '../../shared/domain/printers/state.ts';
+import { printName } from '../../shared/domain/prints/names.ts';
 import { settingsOf } from '../../shared/domain/settings/schema.ts';
 import type { Language } from '../../shared/i18n/language.ts';
 import { createTranslator, type Translator } from '../../shared/i18n/translator.ts';
@@ -21,17 +22,21 @@ export function toMessage(event: Event, shop: string, language: Language): Messa
   const more = data.more && translator.t('channels.messages.more', { number: translator.number(data.more) });
   const { reason, detail = '' } = data;
   const why = reason ? formatPrinterProblem(translator, { code: reason, detail }) : detail;
-  const text = [describe(translator, event), why, more].filter(Boolean).join('\n');
+  const questions = data.questions
+    ?.map((question) => translator.t(`history.questions.${question}`))
+    .join(' ');
+  const muted = data.muted && translator.t('channels.messages.muted');
+  const text = [describe(translator, event), why, questions, more, muted].filter(Boolean).join('\n');
   return { id, type, timestamp: new Date(at).toISOString(), shop, text, data };
 }
 
 function describe({ t, roundedWeight }: Translator, { type, data }: Event): string {
-  const { printer, job, spool, task, attention = 'error' } = data;
+  const { printer, job, print, spool, task, attention = 'error' } = data;
   const name = printer?.name ?? '';
   if (type === 'printer.attention') return t(`desktop.attention.${attention}`, { name });
   return t(`channels.messages.${type}`, {
     name,
-    job: job ? `${job.file} (${job.id})` : '',
+    job: job ? `${job.file} (${job.id})` : print?.name || t('history.unnamed'),
     spool: spool ? `${spool.id} (${spool.name})` : '',
     weight: roundedWeight(spool?.remainingMg ?? 0),
     task: task?.name ?? '',
@@ -63,6 +68,7 @@ const round = (value: number | null | undefined, factor = 1) =>
 /** Readings are rounded, so that noise causes few messages. */
 function printerState(shop: Shop, printer: Printer, status: PrinterStatus | undefined) {
   const print = shop.prints.get(printer.print ?? '');
+  const running = print ?? shop.prints.get(printer.connection?.external?.print ?? '');
   const job = shop.jobs.get(print?.job ?? '');
   const live = status?.stale === false ? status : undefined;
   const celsius = (name: string) => round(live?.temperatures.find(({ heater }) => heater === name)?.actual);
@@ -73,6 +79,7 @@ function printerState(shop: Shop, printer: Printer, status: PrinterStatus | unde
     reported: printer.connection === null ? null : (live?.state ?? 'offline'),
     attention: attentionOf(printer, print, status),
     job: job ? summariseJob(job) : null,
+    print: running ? { id: running.id, name: printName(running, job) } : null,
     progressPercent: round(live?.progress, 100),
     remainingMinutes: round(live?.remainingSeconds, 1 / 60),
     nozzleC: celsius('nozzle'),

@@ -6,6 +6,7 @@ import { FilamentScreen } from '../features/filament/filament-screen.tsx';
 import { JobsScreen } from '../features/jobs/jobs-screen.tsx';
 import { PrintersScreen } from '../features/printers/printers-screen.tsx';
 import { WallScreen } from '../features/printers/wall/wall-screen.tsx';
+import { PrintsScreen } from '../features/history/prints-screen.tsx';
 import { ReportsScreen } from '../features/reports/reports-screen.tsx';
 import { ScheduleScreen } from '../features/schedule/schedule-screen.tsx';
 import { SettingsScreen } from '../features/settings/settings-screen.tsx';
@@ -41,6 +42,7 @@ const SCREENS: Readonly<Record<Screen, () => React.ReactNode>> = {
   jobs: JobsScreen,
   schedule: ScheduleScreen,
   files: FilesScreen,
+  prints: PrintsScreen,
   reports: ReportsScreen,
   activity: ActivityScreen,
   shop: ShopScreen,

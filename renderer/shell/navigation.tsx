@@ -1,6 +1,7 @@
 import {
   CalendarClock,
   ChartColumn,
+  ClipboardList,
   Ellipsis,
   FileBox,
   History,
@@ -15,6 +16,7 @@ import { useRef } from 'react';
 import { MenuContent } from '../components/menu-content.tsx';
 import { useTranslator } from '../store/preferences/language-store.ts';
 import { jobCounts } from '../features/jobs/selectors.ts';
+import { uncheckedCount } from '../features/history/selectors.ts';
 import { freePrinters } from '../store/replica/printer-selectors.ts';
 import { routeHref, SCREENS } from './route.ts';
 import type { Screen } from './route.ts';
@@ -27,6 +29,7 @@ const ICONS = {
   jobs: ListChecks,
   schedule: CalendarClock,
   files: FileBox,
+  prints: ClipboardList,
   reports: ChartColumn,
   activity: History,
   shop: MonitorCheck,
@@ -110,7 +113,8 @@ function Count({ screen }: Readonly<{ screen: Screen }>) {
         : t('shell.free', { number: number(freePrinters(tables.printers, summaryIn(shop))) });
     if (screen === 'jobs')
       return jobCounts(tables.jobs).Queued > 0 ? number(jobCounts(tables.jobs).Queued) : '';
-    return '';
+    const unchecked = screen === 'prints' ? uncheckedCount(tables.prints) : 0;
+    return unchecked > 0 ? number(unchecked) : '';
   });
   return text === '' ? null : (
     <span aria-hidden className="nav-count">

@@ -47,6 +47,7 @@ export function usePageActions(): Readonly<Record<PageActionId, () => void>> {
     goJobs: go('#/jobs'),
     goSchedule: go('#/schedule'),
     goFiles: go('#/files'),
+    goPrints: go('#/prints'),
     goReports: go('#/reports'),
     goActivity: go('#/activity'),
     goShop: go('#/shop'),

@@ -7,6 +7,7 @@ export const SCREENS = [
   'jobs',
   'schedule',
   'files',
+  'prints',
   'reports',
   'activity',
   'shop',

@@ -69,6 +69,7 @@ const DEFINITIONS = {
   goJobs: { group: 'go', keys: 'g j', chord: 'CmdOrCtrl+3', chordInApp: true, palette: true, menu: 'go' },
   goSchedule: { group: 'go', keys: 'g t', palette: true, menu: 'go' },
   goFiles: { group: 'go', keys: 'g l', chord: 'CmdOrCtrl+4', chordInApp: true, palette: true, menu: 'go' },
+  goPrints: { group: 'go', keys: 'g h', palette: true, menu: 'go' },
   goReports: { group: 'go', keys: 'g r', palette: true, menu: 'go' },
   goActivity: { group: 'go', keys: 'g a', chord: 'CmdOrCtrl+5', chordInApp: true, palette: true, menu: 'go' },
   goShop: { group: 'go', keys: 'g s', chord: 'CmdOrCtrl+6', chordInApp: true, palette: true, menu: 'go' },

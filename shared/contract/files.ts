@@ -107,7 +107,7 @@ export type ImportPreview = Readonly<{
   Remainder;
 
 /** The available exports. */
-export const EXPORTS = [...SHEET_NAMES, 'everything'] as const;
+export const EXPORTS = [...SHEET_NAMES, 'prints', 'everything'] as const;
 export type ExportName = (typeof EXPORTS)[number];
 
 /** Returns the default file name for an export. */

@@ -34,13 +34,16 @@ export type ReportQuery = z.output<typeof ReportQuery>;
 
 const Cost = z.object({
   cents: z.number().nullable().meta({ description: 'Hundredths of the currency. Null if unknown.' }),
-  complete: z.boolean().meta({ description: 'If false, a price is missing and `cents` is a lower bound.' }),
+  complete: z.boolean().meta({
+    description: 'If false, a price or an amount is unknown. `cents` has what is known or guessed.',
+  }),
 });
 export type Cost = z.output<typeof Cost>;
 
 const Outcomes = z.object({ done: z.int(), failed: z.int(), cancelled: z.int() });
 
 const Figures = Outcomes.extend({
+  unknown: z.int().meta({ description: 'Prints whose outcome the printer did not tell.' }),
   prints: z.int().meta({ description: 'Prints that ended in the period.' }),
   successRate: z.number().nullable().meta({ description: 'done / (done + failed).' }),
   printSeconds: z.int(),
@@ -49,6 +52,8 @@ const Figures = Outcomes.extend({
   }),
   usedMg: z.int(),
   wastedMg: z.int().meta({ description: 'Used by failed and cancelled prints, and by rejected parts.' }),
+  estimatedMg: z.int().meta({ description: 'The part of `usedMg` that is estimated or guessed.' }),
+  unknownAmounts: z.int().meta({ description: 'Prints that used an unknown amount of filament.' }),
   materialCost: Cost,
   machineCost: Cost,
   energyCost: Cost,
@@ -57,7 +62,10 @@ const Figures = Outcomes.extend({
 export type Figures = z.output<typeof Figures>;
 
 const ReportRow = Figures.extend({
-  id: z.string().nullable().meta({ description: 'Of the job or printer.' }),
+  id: z
+    .string()
+    .nullable()
+    .meta({ description: 'Of the job or printer. Prints without a job are grouped by name.' }),
   name: z.string().meta({ description: 'Empty for prints without a person or customer.' }),
 });
 export type ReportRow = z.output<typeof ReportRow>;

@@ -1,5 +1,5 @@
 /**
- * Record schemas for `/api/v2`: the domain model plus `displayState`.
+ * Record schemas for `/api/v2`: the domain model plus computed fields, such as `displayState`.
  * Amounts are integers in the unit that ends the field's name; times are epoch milliseconds.
  */
 import { z } from 'zod';
@@ -7,6 +7,8 @@ import { ENTITY_TABLES, SHAPES } from '../domain/entities.ts';
 import type * as model from '../domain/model.ts';
 import { Principal } from '../domain/access/permissions.ts';
 import { Scope } from '../domain/access/schema.ts';
+import { Source } from '../domain/prints/figures.ts';
+import { USAGE_QUESTIONS } from '../domain/prints/questions.ts';
 import { SPOOL_STATES } from '../domain/spools/warning.ts';
 
 const text = z.string();
@@ -25,7 +27,14 @@ export const Printer = z
   .object({ ...SHAPES.printers, displayState: displayState(PRINTER_STATES) })
   .meta({ id: 'Printer' });
 export const Job = z.object(SHAPES.jobs).meta({ id: 'Job' });
-export const Print = z.object(SHAPES.prints).meta({ id: 'Print' });
+export const Print = z
+  .object({
+    ...SHAPES.prints,
+    name: text.meta({ description: 'Its file, as the screens show it. Empty if the printer gave no name.' }),
+    source: Source.nullable().meta({ description: 'The worst source in `usage`. Null while it is running.' }),
+    questions: z.array(z.enum(USAGE_QUESTIONS)).meta({ description: 'What a person should check.' }),
+  })
+  .meta({ id: 'Print' });
 export const LibraryFile = z.object(SHAPES.files).meta({ id: 'File' });
 export const User = z.object(SHAPES.users).meta({ id: 'User' });
 export const Token = z.object(SHAPES.tokens).meta({ id: 'Token' });

@@ -21,6 +21,7 @@ import { MAX_UNDO_RECORDS } from './activity/undo.ts';
 import { checkPrinterToken, guardPrinters, isBookkeeping } from './access/bookkeeping.ts';
 import { missingPermission } from './access/check.ts';
 import { enqueue, eventsIn } from './notifications/outbox.ts';
+import { rememberFirstPrices } from './prints/first-prices.ts';
 
 /** A command's result, with the complete new entities and the records to archive. A refusal has neither. */
 export type Applied = Readonly<{
@@ -97,7 +98,9 @@ export function withActivityRange<R extends Accepted>(result: R, appends: readon
 function runCommand(draft: Draft, command: SingleCommand | InternalCommand, meta: Meta): CommandResult {
   draft.beginCommand();
   const answer = dispatch(draft, command, meta);
-  if (answer.ok) logActivity(draft, command, meta);
+  if (!answer.ok) return answer;
+  rememberFirstPrices(draft, command.type === 'activity.undo');
+  logActivity(draft, command, meta);
   return answer;
 }
 

@@ -8,7 +8,7 @@ import { filamentFields } from './filaments/schema.ts';
 import { fileFields } from './files/schema.ts';
 import { jobFields } from './jobs/schema.ts';
 import { printerFields } from './printers/schema.ts';
-import { printFields } from './prints/schema.ts';
+import { firstPriceFields, printFields } from './prints/schema.ts';
 import { Count } from './quantities.ts';
 import { taskFields } from './maintenance/schema.ts';
 import { spoolFields } from './spools/schema.ts';
@@ -52,6 +52,7 @@ const ALL_TABLES = {
   ...ENTITIES,
   settings: { fields: settingsFields },
   counters: { fields: counterFields },
+  firstPrices: { fields: firstPriceFields },
   vendors: { fields: vendorFields },
   extraFields: { fields: extraFieldFields },
   spoolmanSettings: { fields: spoolmanSettingFields },

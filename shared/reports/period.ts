@@ -9,6 +9,10 @@ export type Span = Readonly<{ start: number; end: number }>;
 export const overlapMs = (a: Span, b: Span) =>
   Math.max(0, Math.min(a.end, b.end) - Math.max(a.start, b.start));
 
+/** A time in `timeZone` on the day that `at` fell on in `recordedIn`. Times are epoch milliseconds. */
+export const sameDayIn = (timeZone: string, at: number, recordedIn: string): number =>
+  timeZone === recordedIn ? at : parseDate(dayOf(at, recordedIn)).toDate(knownZone(timeZone)).getTime();
+
 export const PRESETS = ['last7', 'last30', 'thisMonth', 'lastMonth', 'thisYear', 'lastYear'] as const;
 export type Preset = (typeof PRESETS)[number];
 

@@ -90,8 +90,10 @@ it('counts a print on the day it ends, and its utilisation when it ran', () => {
   const second = report(shop, { from: '1970-01-02' }, 36 * HOUR);
   expect(second.total).toMatchObject({ prints: 1, printSeconds: 9 * 3_600 });
   expect(second.rows.map((row) => row.utilisation?.toFixed(2))).toEqual(['0.25', '0.75']);
-  shop.do({ type: 'settings.edit', timeZone: 'America/Chicago' });
-  expect(report(shop).series.map(({ prints }) => prints)).toEqual([1, 0]);
+  const chicago = newShop().do({ type: 'settings.edit', timeZone: 'America/Chicago' });
+  expect(report(print(chicago.advance(18 * HOUR), 'J1', 9)).series.map(({ prints }) => prints)).toEqual([
+    1, 0,
+  ]);
 });
 
 it('counts printers only while they are in service', () => {

@@ -5,9 +5,10 @@
 import type { Report, ReportQuery, ReportRow, ReportScope } from '../contract/reports.ts';
 import type { Job, Print, State } from '../domain/model.ts';
 import { isUndoneStart } from '../domain/prints/handlers.ts';
+import { printName } from '../domain/prints/names.ts';
 import { sumOf } from '../domain/quantities.ts';
 import { settingsOf } from '../domain/settings/schema.ts';
-import { overlapMs, resolvePeriod, type Span } from './period.ts';
+import { overlapMs, resolvePeriod, sameDayIn, type Span } from './period.ts';
 import { measure, printingSpan, Tally } from './tally.ts';
 
 const MAX_REASONS = 10;
@@ -33,12 +34,15 @@ const newSum = () => ({ sum: 0 });
 const largestFirst = (groups: Groups<{ sum: number }>) =>
   [...groups.values()].filter(({ sum }) => sum > 0).sort((a, b) => b.sum - a.sum);
 
+export const jobOf = ({ jobs, archive }: State, { job }: Print): Job | undefined =>
+  job === null ? undefined : (jobs.get(job) ?? archive.jobs.get(job));
+
 function labelOf(shop: State, by: ReportScope['by'], print: Print, job: Job | undefined): Label {
   switch (by) {
     case 'printer':
       return { id: print.printer, name: shop.printers.get(print.printer)?.name ?? '' };
     case 'job':
-      return { id: print.job, name: job?.file ?? print.outside?.file ?? '' };
+      return { id: print.job, name: job?.file ?? printName(print, job) };
     case 'customer':
       return named(job?.customer ?? '');
     case 'person': {
@@ -95,7 +99,7 @@ export function* aggregate(shop: State, scope: ReportScope, now: number): Genera
     total.add(measured);
     series.findLast(({ start }) => start <= endedAt)?.tally.add(measured);
     groups.of(labelOf(shop, by, print, job), newTally).tally.add(measured);
-    for (const { material, usedMg } of measured.spools) materials.of(named(material), newSum).sum += usedMg;
+    for (const { material, usedMg } of print.usage) materials.of(named(material), newSum).sum += usedMg;
     for (const reason of reasonsOf(print)) reasons.of(named(reason), newSum).sum += 1;
   };
 
@@ -105,12 +109,15 @@ export function* aggregate(shop: State, scope: ReportScope, now: number): Genera
     if (printer === undefined || isUndoneStart(print)) continue;
     const endedAt = print.endedAt ?? now;
     printer.end = Math.max(printer.end, endedAt);
-    if (endedAt < period.start || Math.min(print.startedAt, endedAt) >= period.end) continue;
-    const job =
-      print.job === null ? undefined : (shop.jobs.get(print.job) ?? shop.archive.jobs.get(print.job));
+    // A printer's own history can begin before it was added.
+    if (print.outside) printer.start = Math.min(printer.start, print.startedAt);
+    const countsAt = sameDayIn(timeZone, endedAt, print.timeZone ?? timeZone);
+    const isCounted = print.outcome !== 'running' && countsAt >= period.start && countsAt < period.end;
+    if (!isCounted && (endedAt < period.start || Math.min(print.startedAt, endedAt) >= period.end)) continue;
+    const job = jobOf(shop, print);
     const span = printingSpan(print, job, now);
     printer.busyMs += overlapMs(span, period);
-    if (print.outcome !== 'running' && endedAt < period.end) count(print, job, span, endedAt);
+    if (isCounted) count(print, job, span, countsAt);
   }
 
   const inService = [...printers.values()].filter((printer) => overlapMs(printer, period) > 0);

@@ -2,50 +2,47 @@
 import type { Cost, Figures } from '../contract/reports.ts';
 import type { Job, Print, Shop } from '../domain/model.ts';
 import { durationByClock, printingSince } from '../domain/prints/duration.ts';
-import type { Rates } from '../domain/prints/figures.ts';
-import { centsPerKgOf, ratesOf } from '../domain/prints/prices.ts';
+import { worstSource } from '../domain/prints/figures.ts';
+import { centsPerKgFor, rateFor } from '../domain/prints/first-prices.ts';
+import { MG_PER_KG } from '../domain/prints/prices.ts';
 import { sumOf } from '../domain/quantities.ts';
-import { settingsOf } from '../domain/settings/schema.ts';
 import type { Span } from './period.ts';
 
 const HOUR_MS = 3_600_000;
 const WATTS_PER_MEGAWATT = 1e6;
-const MG_PER_KG = 1e6;
 
-/** When the machine was working. */
+/** When the machine was working. A duration from the printer or a person can be longer than the shop has watched. */
 export function printingSpan(print: Print, job: Job | undefined, now: number): Span {
-  const start = printingSince(print);
-  const { seconds } = print.duration ?? durationByClock(print, job, print.endedAt ?? now);
-  return { start, end: start + seconds * 1_000 };
+  const until = print.endedAt ?? now;
+  const ms = (print.duration ?? durationByClock(print, job, until)).seconds * 1_000;
+  const start = Math.min(printingSince(print), until - ms);
+  return { start, end: start + ms };
 }
 
-/** Null is unknown, but zero of anything is free. */
-function times(a: number | null, b: number | null): number | null {
-  if (a === 0 || b === 0) return 0;
-  return a === null || b === null ? null : a * b;
+/** In fractional cents. A null price is missing, but zero of anything is free, unless the zero is a guess. */
+function costOf(amount: number, isGuess: boolean, price: number | null) {
+  const complete = price === 0 || (!isGuess && (price !== null || amount === 0));
+  return { cents: amount * (price ?? 0), complete };
 }
 
-/**
- * Prices a print at the rates of its time, in fractional cents. Where none was set then, today's applies. Null means that
- * a price is missing.
- */
+/** Prices an ended print at the rates of its time. */
 export function measure(shop: Shop, print: Print, { start, end }: Span) {
-  const today = ratesOf(shop.printers.get(print.printer), settingsOf(shop));
-  const rate = (name: keyof Rates) => print.rates?.[name] ?? today[name];
   const hours = (end - start) / HOUR_MS;
-  const megawattHours = times(hours / WATTS_PER_MEGAWATT, rate('powerWatts'));
-  const spools = print.usage.map(({ spool: id, usedMg, centsPerKg }) => {
-    const spool = shop.spools.get(id ?? '');
-    const filament = spool && shop.filaments.get(spool.filament);
-    const cents = times(usedMg / MG_PER_KG, centsPerKg ?? centsPerKgOf(spool, filament));
-    return { material: filament?.material ?? '', usedMg, cents };
-  });
+  const isGuess = print.duration?.source === 'unknown';
+  const watts = rateFor(shop, print, 'powerWatts');
+  const centsPerMwh = rateFor(shop, print, 'electricityCentsPerMwh');
+  const isFree = watts === 0 || centsPerMwh === 0;
+  const energyRate =
+    watts === null || centsPerMwh === null ? null : (watts * centsPerMwh) / WATTS_PER_MEGAWATT;
+  const materials = print.usage.map((figure) =>
+    costOf(figure.usedMg / MG_PER_KG, figure.source === 'unknown', centsPerKgFor(shop, figure)),
+  );
   return {
     print,
     ms: end - start,
-    spools,
-    machineCents: times(hours, rate('hourlyRateCents')),
-    energyCents: times(megawattHours, rate('electricityCentsPerMwh')),
+    materials: materials.length > 0 ? materials : [costOf(0, true, null)],
+    machine: costOf(hours, isGuess, rateFor(shop, print, 'hourlyRateCents')),
+    energy: costOf(hours, isGuess, isFree ? 0 : energyRate),
   };
 }
 
@@ -58,9 +55,9 @@ class CostSum {
   #cents = 0;
   #complete = true;
 
-  add(cents: number | null): void {
-    if (cents === null) this.#complete = false;
-    else this.#cents += cents;
+  add({ cents, complete }: ReturnType<typeof costOf>): void {
+    this.#cents += cents;
+    this.#complete &&= complete;
   }
   rounded(): Cost {
     return toCost(Math.round(this.#cents), this.#complete);
@@ -76,17 +73,22 @@ export class Tally {
   #ms = 0;
   #usedMg = 0;
   #wastedMg = 0;
+  #estimatedMg = 0;
+  #unknownAmounts = 0;
 
-  add({ print, ms, spools, machineCents, energyCents }: ReturnType<typeof measure>): void {
+  add({ print, ms, materials, machine, energy }: ReturnType<typeof measure>): void {
     const isSpoilt = print.outcome === 'failed' || print.outcome === 'cancelled';
     const wasted = isSpoilt ? 1 : sumOf(print.rejects, 'parts') / Math.max(1, print.parts);
     this.#outcomes[print.outcome] += 1;
     this.#ms += ms;
     this.#usedMg += print.usedMg;
     this.#wastedMg += print.usedMg * wasted;
-    for (const { cents } of spools) this.#material.add(cents);
-    this.#machine.add(machineCents);
-    this.#energy.add(energyCents);
+    for (const { source, usedMg } of print.usage)
+      if (source === 'estimated' || source === 'unknown') this.#estimatedMg += usedMg;
+    if (worstSource(print.usage) === 'unknown') this.#unknownAmounts += 1;
+    for (const cost of materials) this.#material.add(cost);
+    this.#machine.add(machine);
+    this.#energy.add(energy);
   }
 
   figures(utilisation: number | null = null): Figures {
@@ -100,11 +102,14 @@ export class Tally {
       done,
       failed,
       cancelled,
+      unknown,
       successRate: done + failed === 0 ? null : done / (done + failed),
       printSeconds: Math.round(this.#ms / 1_000),
       utilisation,
       usedMg: this.#usedMg,
       wastedMg: Math.round(this.#wastedMg),
+      estimatedMg: this.#estimatedMg,
+      unknownAmounts: this.#unknownAmounts,
       materialCost,
       machineCost,
       energyCost,

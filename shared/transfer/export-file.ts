@@ -2,6 +2,7 @@
 import { type ExportName, exportFileName } from '../contract/files.ts';
 import type { State } from '../domain/model.ts';
 import { exportShop } from './export.ts';
+import { writePrints } from './prints-csv.ts';
 import { writeActivity } from './sheets/activity.ts';
 import { SHEETS } from './sheets/index.ts';
 import { writeSheet } from './sheets/write.ts';
@@ -17,6 +18,7 @@ export type ExportedFile = Readonly<{
 export function exportFile(kind: ExportName | 'activity', state: State): ExportedFile {
   const name = exportFileName(kind);
   if (kind === 'everything') return { name, type: 'application/json', parts: exportShop(state) };
+  if (kind === 'prints') return { name, type: 'text/csv', parts: writePrints(state) };
   const parts =
     kind === 'activity'
       ? writeActivity(state)

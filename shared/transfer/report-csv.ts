@@ -1,4 +1,4 @@
-import type { Cost, ReportRow } from '../contract/reports.ts';
+import type { Cost, Figures, ReportRow } from '../contract/reports.ts';
 import type { FullReport } from '../reports/report.ts';
 import { BYTE_ORDER_MARK, writeCsv } from './csv.ts';
 
@@ -6,6 +6,15 @@ const NAME_HEADERS = { printer: 'Printer', job: 'File', person: 'Person', custom
 
 const percent = (share: number | null) => (share === null ? null : (share * 100).toFixed(1));
 const money = ({ cents }: Cost) => (cents === null ? null : (cents / 100).toFixed(2));
+
+export const costColumns = (currency: string): Record<string, (row: Figures) => string | null> => ({
+  [`Material (${currency})`]: (row) => money(row.materialCost),
+  [`Machine (${currency})`]: (row) => money(row.machineCost),
+  [`Energy (${currency})`]: (row) => money(row.energyCost),
+  [`Total (${currency})`]: (row) => money(row.totalCost),
+  'Missing prices': (row) =>
+    (['material', 'machine', 'energy'] as const).filter((kind) => !row[`${kind}Cost`].complete).join(' '),
+});
 
 /** Yields every row of a report as CSV. Unknown values are empty. */
 export function* reportCsv({ by, currency, rows }: FullReport): Generator<string, undefined> {
@@ -21,12 +30,10 @@ export function* reportCsv({ by, currency, rows }: FullReport): Generator<string
     ...(by === 'printer' && { 'Utilisation (%)': (row) => percent(row.utilisation) }),
     'Filament (g)': (row) => row.usedMg / 1_000,
     'Waste (g)': (row) => row.wastedMg / 1_000,
-    [`Material (${currency})`]: (row) => money(row.materialCost),
-    [`Machine (${currency})`]: (row) => money(row.machineCost),
-    [`Energy (${currency})`]: (row) => money(row.energyCost),
-    [`Total (${currency})`]: (row) => money(row.totalCost),
-    'Missing prices': (row) =>
-      (['material', 'machine', 'energy'] as const).filter((kind) => !row[`${kind}Cost`].complete).join(' '),
+    ...costColumns(currency),
+    'Unknown outcome': (row) => row.unknown,
+    'Estimated (g)': (row) => row.estimatedMg / 1_000,
+    'Unknown amounts': (row) => row.unknownAmounts,
   };
   const cells = Object.values(columns);
   yield BYTE_ORDER_MARK;

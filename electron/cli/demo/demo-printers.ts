@@ -20,6 +20,8 @@ type Machine = Readonly<{
   autoDispatch?: true;
   /** What it is printing when a new demo opens. */
   opening?: Readonly<{ job: string; progress: number }>;
+  /** What was printed on it from a slicer. A print stops at `progress`. */
+  outside?: readonly Readonly<{ file: string; progress: number }>[];
 }>;
 
 /** X1C-1 is left out, to show the manual workflow. */
@@ -42,18 +44,29 @@ export const MACHINES: readonly Machine[] = [
     autoDispatch: true,
     opening: { job: 'J-0068', progress: 0.5 },
   },
-  { id: 'Voron-24', kind: 'moonraker', model: '2.4 350', colour: '#f2f2f2' },
+  {
+    id: 'Voron-24',
+    kind: 'moonraker',
+    model: '2.4 350',
+    colour: '#f2f2f2',
+    outside: [
+      { file: 'calibration/flow_test.gcode', progress: 1 },
+      { file: 'fan_duct_v3.gcode', progress: 1 },
+    ],
+  },
   { id: 'X1C-2', kind: 'bambu', model: 'X1 Carbon' },
-  { id: 'XL-1', kind: 'prusalink', model: 'XL' },
+  { id: 'XL-1', kind: 'prusalink', model: 'XL', outside: [{ file: 'shelf_hook.gcode', progress: 0.4 }] },
 ];
 
 /** The opening prints are slow, so that they are still running when someone first looks. */
 const OPENING_PRINT_MS = 10 * 60_000;
+const OUTSIDE_PRINT_MS = 40 * 60_000;
 const TIMEOUT_MS = 30_000;
 const SECRET = 'printraft';
 
 const Connected = z.object({ id: z.string(), connection: z.object({ url: z.string() }).nullable() });
 const Printers = z.object({ items: z.array(Connected) });
+const Prints = z.object({ items: z.array(z.unknown()) });
 const Statuses = z.object({ items: z.array(PrinterStatus) });
 
 export type DemoPrinter = Machine & RunningPrinter;
@@ -97,8 +110,9 @@ export async function readStatuses(target: Target): Promise<PrinterStatus[]> {
 /** Clears the plates and starts one print of each kind, the way a person would. Resolves once they are running. */
 export async function startOpeningPrints(target: Target, printers: readonly DemoPrinter[]): Promise<void> {
   await Promise.all(
-    printers.map(async ({ id, printer, opening, autoDispatch }) => {
+    printers.map(async ({ id, printer, opening, autoDispatch, outside = [] }) => {
       await waitForState(target, id, 'idle');
+      for (const run of outside) await printFromSlicer(target, id, printer, run);
       await callApi(target, 'POST', `printers/${id}/clear`, {});
       if (opening === undefined) return;
       const { printMs } = printer.settings;
@@ -115,11 +129,39 @@ export async function startOpeningPrints(target: Target, printers: readonly Demo
   );
 }
 
-async function waitForState(target: Target, id: string, state: PrinterStatus['state']): Promise<void> {
+/** Resolves once the shop has recorded the print's end. */
+async function printFromSlicer(
+  target: Target,
+  id: string,
+  printer: SimulatedPrinter,
+  { file, progress }: NonNullable<Machine['outside']>[number],
+): Promise<void> {
+  const isRunning = async () =>
+    Prints.parse(await callApi(target, 'GET', `prints?printer=${id}&outcome=running`)).items.length > 0;
+  printer.store(file, { durationMs: OUTSIDE_PRINT_MS });
+  printer.start(file);
+  await waitFor(isRunning, `${id} has no print`);
+  printer.advance(progress * OUTSIDE_PRINT_MS);
+  const hasAdvanced = async () =>
+    (await readStatuses(target)).some(
+      (status) => status.printer === id && (status.progress ?? 0) > progress / 2,
+    );
+  if (progress === 1) printer.finish();
+  else await waitFor(hasAdvanced, `${id} reports no progress`).then(() => printer.cancel());
+  await waitFor(async () => !(await isRunning()), `${id} is still printing`);
+}
+
+const waitForState = (target: Target, id: string, state: PrinterStatus['state']) =>
+  waitFor(
+    async () =>
+      (await readStatuses(target)).some((status) => status.printer === id && status.state === state),
+    `${id} is not ${state}`,
+  );
+
+async function waitFor(isDone: () => Promise<boolean>, problem: string): Promise<void> {
   for (const deadline = performance.now() + TIMEOUT_MS; performance.now() < deadline;) {
-    if ((await readStatuses(target)).some((status) => status.printer === id && status.state === state))
-      return;
+    if (await isDone()) return;
     await delay(200);
   }
-  throw new SeedError(`${id} is not ${state}`);
+  throw new SeedError(problem);
 }

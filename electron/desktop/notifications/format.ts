@@ -6,6 +6,8 @@ import type { Translator } from '../../../shared/i18n/translator.ts';
 import { sanitiseLine } from '../native-text.ts';
 import type { AppNotification } from './types.ts';
 import { printerNames } from '../../../shared/domain/printers/names.ts';
+import { printName } from '../../../shared/domain/prints/names.ts';
+import { usageQuestions } from '../../../shared/domain/prints/questions.ts';
 import { formatAlert } from '../printer-alerts.ts';
 
 export type NotificationText = Readonly<{ title: string; body: string }>;
@@ -65,6 +67,16 @@ function formatRaw(
                 ...params,
                 printer: sanitiseName(printerNames(printers)(printer)),
               }),
+      };
+    }
+    case 'outside': {
+      const { print } = notification;
+      return {
+        title: t(`desktop.notices.outcomes.${print.outcome === 'running' ? 'unknown' : print.outcome}`),
+        body: t(`desktop.notices.${usageQuestions(print).length > 0 ? 'endedUnchecked' : 'endedOn'}`, {
+          file: sanitiseName(printName(print, undefined) || t('history.unnamed')),
+          printer: sanitiseName(printerNames(printers)(print.printer)),
+        }),
       };
     }
     case 'low': {

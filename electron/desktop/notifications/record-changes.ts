@@ -1,17 +1,21 @@
-/** Detects finished jobs and spools that run low. */
-import type { Change, Job, Shop, Spool } from '../../../shared/domain/model.ts';
+/** Detects finished jobs, outside prints that end, and spools that run low. */
+import type { Change, Job, Print, Shop, Spool } from '../../../shared/domain/model.ts';
 import { isLow } from '../../../shared/domain/filaments/stock.ts';
+import { isNews } from '../../../shared/domain/notifications/outbox.ts';
 import type { RecordNotification } from './types.ts';
 
 /** Tracks running jobs and spools above the low threshold, so that each transition is reported once. */
 export class RecordRules {
   readonly #running = new Set<string>();
+  readonly #endedPrints = new Set<string>();
   readonly #stocked = new Set<string>();
 
   /** Takes the current records as the baseline, without notifying. */
-  reset({ jobs, spools }: Pick<Shop, 'jobs' | 'spools'>): void {
+  reset({ jobs, prints, spools }: Pick<Shop, 'jobs' | 'prints' | 'spools'>): void {
     this.#running.clear();
+    this.#endedPrints.clear();
     this.#stocked.clear();
+    for (const print of prints.values()) this.#updatePrint(print.id, print);
     for (const job of jobs.values()) this.#updateJob(job.id, job);
     for (const spool of spools.values()) this.#updateSpool(spool.id, spool);
   }
@@ -20,6 +24,7 @@ export class RecordRules {
   apply(changes: readonly Change[]): readonly RecordNotification[] {
     return changes.flatMap((change) => {
       if (change.table === 'jobs') return this.#updateJob(change.id, change.entity);
+      if (change.table === 'prints') return this.#updatePrint(change.id, change.entity);
       if (change.table === 'spools') return this.#updateSpool(change.id, change.entity);
       return [];
     });
@@ -29,6 +34,13 @@ export class RecordRules {
     const wasRunning = this.#running.delete(id);
     if (job?.status === 'Running') this.#running.add(id);
     return wasRunning && job?.status === 'Done' ? [{ kind: 'finished', job }] : [];
+  }
+
+  #updatePrint(id: string, print: Print | null): readonly RecordNotification[] {
+    const hadEnded = this.#endedPrints.delete(id);
+    if (print === null || print.outcome === 'running') return [];
+    this.#endedPrints.add(id);
+    return !hadEnded && print.job === null && isNews(print) ? [{ kind: 'outside', print }] : [];
   }
 
   #updateSpool(id: string, spool: Spool | null): readonly RecordNotification[] {

@@ -1,7 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Mode } from '../../../shared/contract/health.ts';
-import { JOB_STATUSES, type Change } from '../../../shared/domain/model.ts';
+import { JOB_STATUSES, type Change, type Print } from '../../../shared/domain/model.ts';
+import { newRecord } from '../../../shared/domain/fields.ts';
+import { printFields } from '../../../shared/domain/prints/schema.ts';
 import { isLow } from '../../../shared/domain/filaments/stock.ts';
 import { Tables } from '../../../shared/domain/state/tables.ts';
 import { aHealth, jobChange, spoolChange } from '../testing/fake-workstation.ts';
@@ -32,6 +34,17 @@ function notificationsFor(rules: NotificationRules, ...changes: Change[]): reado
 }
 
 describe('finished prints', () => {
+  it('notifies once when an outside print ends, even if its start was not seen', () => {
+    const change = (id: string, fields: Partial<Print>): Change => {
+      const print = { id, job: null, printer: 'P', spool: '', startedAt: 0, outside: { file: 'own.gcode' } };
+      return { table: 'prints', id, entity: { ...newRecord(printFields, print), ...fields } };
+    };
+    const rules = rulesFor(change('P-1', { outcome: 'done' }));
+    expect(notificationsFor(rules, change('P-1', { outcome: 'failed' }), change('P-2', {}))).toEqual([]);
+    const endings = [change('P-2', { outcome: 'failed' }), change('P-3', { outcome: 'done' })];
+    expect(kinds(notificationsFor(rules, ...endings, ...endings))).toEqual(['outside', 'outside']);
+  });
+
   it('notifies once when a running job finishes', () => {
     const rules = rulesFor(jobChange('J-1', 'Running'));
     expect(notificationsFor(rules, jobChange('J-1', 'Done'))).toMatchObject([

@@ -23,7 +23,7 @@ export class NotificationRules {
   }
 
   /** Sets the baseline, at startup and after a snapshot. */
-  reset(shop: Pick<Shop, 'jobs' | 'spools'>): void {
+  reset(shop: Pick<Shop, 'jobs' | 'prints' | 'spools'>): void {
     this.#records.reset(shop);
   }
 

@@ -1,11 +1,13 @@
 /** The events that can produce a notification. */
 import type { NoticeKind } from '../../../shared/contract/desktop.ts';
 import type { Health } from '../../../shared/contract/health.ts';
-import type { Job, Spool } from '../../../shared/domain/model.ts';
+import type { Job, Print, Spool } from '../../../shared/domain/model.ts';
 import type { PrinterAlert } from '../printer-alerts.ts';
 
 export type RecordNotification =
-  Readonly<{ kind: 'finished'; job: Job }> | Readonly<{ kind: 'low'; spool: Spool }>;
+  | Readonly<{ kind: 'finished'; job: Job }>
+  | Readonly<{ kind: 'outside'; print: Print }>
+  | Readonly<{ kind: 'low'; spool: Spool }>;
 export type QuorumNotification = Readonly<{ kind: 'lost' | 'back'; health: Health }>;
 /** Replaces a burst of notifications, such as when a workstation catches up. */
 type SummaryNotification = Readonly<{ kind: 'summary'; finished: number; low: number }>;
@@ -20,5 +22,6 @@ export type AppNotification =
 
 /** Returns the setting that controls a notification. */
 export function settingFor({ kind }: AppNotification): NoticeKind {
+  if (kind === 'outside') return 'finished';
   return kind === 'lost' || kind === 'back' ? 'readOnly' : kind;
 }

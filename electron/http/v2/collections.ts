@@ -4,6 +4,10 @@ import type { Kind } from '../../../shared/domain/results.ts';
 import type { Activity, Entities, State } from '../../../shared/domain/model.ts';
 import { isDue } from '../../../shared/domain/maintenance/due.ts';
 import { getPrinterState } from '../../../shared/domain/printers/state.ts';
+import { worstSource } from '../../../shared/domain/prints/figures.ts';
+import { printName } from '../../../shared/domain/prints/names.ts';
+import { usageQuestions } from '../../../shared/domain/prints/questions.ts';
+import { jobOf } from '../../../shared/reports/report.ts';
 import { getSpoolState } from '../../../shared/domain/spools/warning.ts';
 
 /** The record type of each collection. */
@@ -32,11 +36,20 @@ export function printerDisplayState(printer: Records['printers']) {
   return state === 'free' ? 'idle' : state;
 }
 
+/** A print's `source`. */
+export const printSource = ({ outcome, usage }: Records['prints']) =>
+  outcome === 'running' ? null : worstSource(usage);
+
 /** Adds the fields that the API computes to a record of this kind. */
 export function present(shop: State, kind: KindName, record: object): object {
   if (kind === 'tasks') {
     const task = record as Records['tasks'];
     return { ...task, due: isDue(task, shop.printers.get(task.printer), Date.now()) };
+  }
+  if (kind === 'prints') {
+    const print = record as Records['prints'];
+    const name = printName(print, jobOf(shop, print));
+    return { ...print, name, source: printSource(print), questions: usageQuestions(print) };
   }
   if (kind === 'printers')
     return { ...record, displayState: printerDisplayState(record as Records['printers']) };
@@ -47,8 +60,10 @@ export function present(shop: State, kind: KindName, record: object): object {
 export function findRecord(shop: State, kind: KindName, id: string): object | undefined {
   switch (kind) {
     case 'jobs':
-    case 'prints':
-      return shop[kind].get(id) ?? shop.archive[kind].get(id);
+    case 'prints': {
+      const record = shop[kind].get(id) ?? shop.archive[kind].get(id);
+      return record && present(shop, kind, record);
+    }
     case 'activity':
       return shop.archive.activity.get(id);
     default: {

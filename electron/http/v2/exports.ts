@@ -44,8 +44,8 @@ export function registerExports(app: ZodApp, stallTimeoutMs?: number): void {
     config: { permission: 'data.export' },
     schema: {
       summary: 'Export a table as CSV.',
-      description: 'Every table except `activity` can be imported again.',
-      params: z.object({ sheet: z.enum([...SHEET_NAMES, 'activity']) }),
+      description: 'Every table except `prints` and `activity` can be imported again.',
+      params: z.object({ sheet: z.enum([...SHEET_NAMES, 'prints', 'activity']) }),
       querystring: ReadQuery,
       response: { 200: mediaResponse('text/csv'), ...problems() },
     },

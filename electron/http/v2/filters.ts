@@ -4,8 +4,10 @@ import { type KindName, PRINTER_STATES } from '../../../shared/contract/v2.ts';
 import { ENTITY_TABLES } from '../../../shared/domain/entities.ts';
 import { JOB_STATUSES } from '../../../shared/domain/model.ts';
 import { sameText } from '../../../shared/domain/text.ts';
-import { printerDisplayState, type Records } from './collections.ts';
+import { printerDisplayState, printSource, type Records } from './collections.ts';
 import { getSpoolState, isLowStock, SPOOL_STATES } from '../../../shared/domain/spools/warning.ts';
+import { SOURCES } from '../../../shared/domain/prints/figures.ts';
+import { usageQuestions } from '../../../shared/domain/prints/questions.ts';
 import { usageBySpool } from '../../../shared/domain/prints/usage.ts';
 
 type Query = Readonly<Record<string, string | undefined>>;
@@ -110,7 +112,11 @@ const FILTERS: Filters = {
   prints: {
     job: exact((print) => print.job),
     printer: exact((print) => print.printer),
-    outcome: oneOf(['running', 'done', 'failed', 'cancelled'], (print) => print.outcome),
+    outcome: oneOf(['running', 'done', 'failed', 'cancelled', 'unknown'], (print) => print.outcome),
+    hasJob: flag((print) => print.job !== null),
+    outside: flag((print) => print.outside !== null),
+    source: oneOf(SOURCES, (print) => printSource(print) ?? ''),
+    needsChecking: flag((print) => usageQuestions(print).length > 0),
     spool: anyOf((print) => usageBySpool(print).map(({ spool }) => spool)),
     ...timeRange<Records['prints']>((print) => print.startedAt),
   },

@@ -275,3 +275,12 @@ it('reports its health, with a 503 while the shop is read-only', async () => {
   served.solo.setMode('readOnly');
   expect(await get('/health')).toMatchObject(problem(503, { code: 'unavailable' }));
 });
+
+it('names prints, and filters them by job, source and questions', async () => {
+  await seedShop();
+  expect((await get('/prints/P-0001')).body).toMatchObject({ name: 'c', source: 'computed', questions: [] });
+  expect(await idsOf('/prints?source=computed&hasJob=true&outside=false')).toEqual(['P-0001']);
+  expect(await idsOf('/prints?needsChecking=false')).toEqual(['P-0002', 'P-0001']);
+  for (const query of ['hasJob=false', 'needsChecking=true', 'outcome=unknown', 'source=unknown'])
+    expect(await idsOf(`/prints?${query}`)).toEqual([]);
+});

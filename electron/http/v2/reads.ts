@@ -29,7 +29,7 @@ const SUMMARIES: Readonly<Record<KindName, Readonly<{ list: string; get: string 
     get: 'Get a job, even if it is archived.',
   },
   prints: {
-    list: 'List running prints, then finished and archived prints, newest first.',
+    list: 'List running prints, then finished and archived prints, newest first. Includes those started elsewhere.',
     get: 'Get a print, even if it is archived.',
   },
   tasks: { list: 'List maintenance tasks, oldest first.', get: 'Get a maintenance task with its log.' },

@@ -1,5 +1,6 @@
 /** Formats an activity as a sentence: `Ada weighed spool S-0007: 412 g → 398 g`. */
 import type { LoggedTable } from '../../../shared/domain/activity/activity.ts';
+import { runName } from '../../../shared/domain/prints/names.ts';
 import { ENTITIES } from '../../../shared/domain/entities.ts';
 import type { Activity, PrintMaterial } from '../../../shared/domain/model.ts';
 import { unique } from '../../../shared/domain/text.ts';
@@ -322,7 +323,9 @@ function formatPrinterEvent(context: FormatContext, activity: Activity, action: 
   const { t, grams } = context.translator;
   const message = t(`activity.phrases.connected.${action}`, {
     printer: named(context, activity, 'printers'),
-    name: activity.note || t('activity.phrases.connected.unnamed'),
+    name:
+      (action.startsWith('printer.run') ? runName(activity.note) : activity.note) ||
+      t('activity.phrases.connected.unnamed'),
   });
   const used = activity.changes.reduce(
     (sum, change) => sum + Number(change.before?.remainingMg ?? 0) - Number(change.after?.remainingMg ?? 0),

@@ -26,6 +26,7 @@ import { AccessForm } from '../access/access-form.tsx';
 const DEFAULT_EVENTS: readonly EventType[] = [
   'print.finished',
   'print.failed',
+  'print.review',
   'job.pending',
   'spool.low',
   'printer.attention',

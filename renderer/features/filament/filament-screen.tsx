@@ -16,11 +16,18 @@ import { formatStock } from './format-stock.ts';
 import { SpoolList } from './list/spool-list.tsx';
 import { FilamentGrid } from './filament-grid.tsx';
 import { ReorderList } from './reorder-list.tsx';
+import { SpoolPage } from './spool-page.tsx';
+import { useRoute } from '../../shell/route.ts';
 import { ViewSwitch } from './view-switch.tsx';
 import { Allowed } from '../../components/allowed.tsx';
 
-/** The inventory, grouped by filament or as a flat spool list. */
 export function FilamentScreen() {
+  const { item } = useRoute();
+  return item === null ? <Inventory /> : <SpoolPage key={item} id={item} />;
+}
+
+/** Grouped by filament or as a flat spool list. */
+function Inventory() {
   const { t } = useTranslator();
   const hasFilaments = useReplica(({ tables }) => tables.filaments.size > 0);
   const saving = (

@@ -1,7 +1,8 @@
-import { ArrowRightLeft, QrCode, Scale } from 'lucide-react';
+import { ArrowRightLeft, ClipboardList, QrCode, Scale } from 'lucide-react';
 import type { Spool } from '../../../shared/domain/model.ts';
 import { ActionMenu, type MenuAction } from '../../components/action-menu.tsx';
 import { useRecordActions } from '../../components/record-actions.tsx';
+import { routeHref } from '../../shell/route.ts';
 import { openDialog } from '../../store/ui-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { Allowed } from '../../components/allowed.tsx';
@@ -13,7 +14,12 @@ export function SpoolActions({ spool }: Readonly<{ spool: Spool }>) {
   const getRecordActions = useRecordActions('spool', spool);
   const actions = () => {
     const common = getRecordActions();
-    if (retired) return common;
+    const history: MenuAction = {
+      label: t('printers.page.history'),
+      icon: <ClipboardList aria-hidden size={15} />,
+      run: () => location.assign(routeHref('filament', id)),
+    };
+    if (retired) return [...common, history];
     const move: MenuAction = {
       label: t('filament.spool.move'),
       icon: <ArrowRightLeft aria-hidden size={15} />,
@@ -26,7 +32,7 @@ export function SpoolActions({ spool }: Readonly<{ spool: Spool }>) {
       needs: 'filament.manage',
       run: () => openDialog({ form: 'spools.label', ids: [id] }),
     };
-    return [...common.slice(0, -1), move, label, ...common.slice(-1)];
+    return [...common.slice(0, -1), move, label, history, ...common.slice(-1)];
   };
   return (
     <>

@@ -7,9 +7,9 @@ import { formatPriority } from '../../lib/format-job.ts';
 import { routeHref } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
-import { printsOf } from '../printers/history-selectors.ts';
+import { PastPrint } from '../history/past-print.tsx';
+import { endedPrints } from '../history/selectors.ts';
 import { Detail } from '../printers/page/printer-details.tsx';
-import { PastPrint } from '../printers/page/printer-history.tsx';
 import { JobRow } from './job-row.tsx';
 import { JobTableHeader } from './job-table.tsx';
 
@@ -82,7 +82,10 @@ function Details({ job }: Readonly<{ job: Job }>) {
 
 function History({ job }: Readonly<{ job: string }>) {
   const { t, printerName } = useTranslator();
-  const prints = printsOf(job, useReplica(({ tables }) => tables.prints).values());
+  const prints = endedPrints(
+    (print) => print.job === job,
+    useReplica(({ tables }) => tables.prints).values(),
+  );
   return (
     <section className="card page-part" aria-labelledby="job-history">
       <h2 id="job-history">{t('printers.page.history')}</h2>
@@ -91,7 +94,7 @@ function History({ job }: Readonly<{ job: string }>) {
       ) : (
         <ul className="page-prints">
           {prints.map((print) => (
-            <PastPrint key={print.id} print={print}>
+            <PastPrint key={print.id} print={print} name={print.id}>
               <a href={routeHref('printers', print.printer)}>{printerName(print.printer)}</a>
             </PastPrint>
           ))}

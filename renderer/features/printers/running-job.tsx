@@ -1,6 +1,7 @@
 import { Check, CircleHelp } from 'lucide-react';
 import { formatPrinterProblem } from '../../../shared/contract/printer-messages.ts';
 import type { Print } from '../../../shared/domain/model.ts';
+import { unique } from '../../../shared/domain/text.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { BusyButton } from '../../components/busy-button.tsx';
 import { FileName } from '../../components/file-name.tsx';
@@ -14,6 +15,8 @@ import { endsByHand } from '../../store/replica/printer-selectors.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { openDialog } from '../../store/ui-store.ts';
 import { JobSummary, JobLabel } from '../jobs/job-summary.tsx';
+import { SpoolLabel } from '../filament/spool-label.tsx';
+import { JobThumbnail } from '../files/thumbnail.tsx';
 import { formatRunName } from './live/format-live.ts';
 import { LiveProgress } from './live/live-progress.tsx';
 import { PrintControls } from './live/print-controls.tsx';
@@ -50,14 +53,24 @@ export function ExternalPrint({ printer }: Readonly<{ printer: string }>) {
   const translator = useTranslator();
   const { t } = translator;
   const name = useLivePrinter(printer, (live, tables) => formatRunName(translator, live, tables));
+  const print = useReplica(({ tables }) =>
+    tables.prints.get(tables.printers.get(printer)?.connection?.external?.print ?? ''),
+  );
   if (typeof name !== 'string') return null;
+  const spools = unique(print?.reading?.usage.flatMap(({ spool }) => spool ?? []) ?? []);
   return (
     <div role="group" className="card-part" aria-label={t('live.external')}>
       <p className="card-label">{t('live.external')}</p>
       <div className="job-facts">
+        {print && <JobThumbnail job={print} />}
         <p className="file" title={name}>
           <FileName file={name} />
         </p>
+        {spools.map((spool) => (
+          <p key={spool} className="job-spool">
+            <SpoolLabel id={spool} />
+          </p>
+        ))}
       </div>
       <ReportedRun printer={printer} />
     </div>

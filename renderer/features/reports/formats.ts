@@ -15,10 +15,14 @@ export function useReportFormats(currency: string) {
       if (cents === null) return t('reports.unknown');
       return complete ? money(cents) : `≥\u00a0${money(cents)}`;
     };
+    const filament = ({ usedMg, estimatedMg, unknownAmounts }: Figures) => {
+      if (usedMg === 0 && unknownAmounts > 0) return t('reports.unknown');
+      return `${estimatedMg + unknownAmounts > 0 ? '≈\u00a0' : ''}${roundedWeight(usedMg)}`;
+    };
     const figure = (figures: Figures, name: Figure): string => {
       if (name === 'prints') return number(figures.prints);
       if (name === 'printSeconds') return hours(figures.printSeconds / 3_600);
-      if (name === 'usedMg') return roundedWeight(figures.usedMg);
+      if (name === 'usedMg') return filament(figures);
       return name === 'successRate' || name === 'utilisation' ? percent(figures[name]) : cost(figures[name]);
     };
     return { money, hours, figure };

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import type { Figures, Report } from '../../../shared/contract/reports.ts';
 import { TimeChart } from '../../components/charts/time-chart.tsx';
+import { routeHref } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReportFormats } from './formats.ts';
 
@@ -12,13 +13,19 @@ export function Overview({ report }: Props) {
   const { figure, money } = useReportFormats(report.currency);
   const { total, reasons, materials } = report;
   const { cents, complete } = total.totalCost;
+  const outcomes = t('reports.outcomes', {
+    done: number(total.done),
+    failed: number(total.failed),
+    cancelled: number(total.cancelled),
+  });
+  const doubts = [
+    total.estimatedMg > 0 && t('reports.estimated', { weight: roundedWeight(total.estimatedMg) }),
+    total.unknownAmounts > 0 && t('reports.unknownAmounts', { count: total.unknownAmounts }),
+  ].filter(Boolean);
   const details = {
     utilisation: t('reports.printing', { time: figure(total, 'printSeconds') }),
-    successRate: t('reports.outcomes', {
-      done: number(total.done),
-      failed: number(total.failed),
-      cancelled: number(total.cancelled),
-    }),
+    successRate:
+      total.unknown === 0 ? outcomes : t('reports.withUnknown', { outcomes, unknown: number(total.unknown) }),
     usedMg: t('reports.wasted', { weight: roundedWeight(total.wastedMg) }),
     totalCost:
       complete && cents !== null
@@ -39,6 +46,11 @@ export function Overview({ report }: Props) {
           </div>
         ))}
       </dl>
+      {doubts.length > 0 && (
+        <p className="muted">
+          {doubts.join(' ')} <a href={routeHref('prints')}>{t('reports.check')}</a>
+        </p>
+      )}
       {!complete && <p className="muted">{missing.map((cost) => t(`reports.missing.${cost}`)).join(' ')}</p>}
       <div className="report-charts">
         <Trend report={report} />
@@ -68,6 +80,7 @@ const STACKS = {
     ['done', 'free', ({ done }: Figures) => done],
     ['failed', 'red', ({ failed }: Figures) => failed],
     ['cancelled', 'bar-hatch', ({ cancelled }: Figures) => cancelled],
+    ['unknown', 'amber', ({ unknown }: Figures) => unknown],
   ],
   printSeconds: [['printSeconds', 'blue', ({ printSeconds }: Figures) => printSeconds / 3_600]],
   usedMg: [

@@ -43,7 +43,7 @@ export function ReportTable({ report }: Readonly<{ report: Report }>) {
               <tr key={row.id ?? row.name}>
                 <th scope="row">
                   {row.name || <span className="muted">{t('reports.unnamed')}</span>}{' '}
-                  {by === 'job' && <span className="muted">{row.id}</span>}
+                  {by === 'job' && <span className="muted">{row.id ?? t('reports.noJob')}</span>}
                 </th>
                 {cells(row)}
               </tr>

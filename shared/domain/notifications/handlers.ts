@@ -17,7 +17,7 @@ import {
 
 export const noSuchChannel = (id: string) => refuse({ code: 'notFound', params: { kind: 'channel', id } });
 
-const NEW_CHANNEL = { head: 0, tail: 0, dropped: 0, deliveredAt: null };
+const NEW_CHANNEL = { head: 0, tail: 0, dropped: 0, latePrints: null, deliveredAt: null };
 
 function removeSecret(draft: Draft, { secretName }: Channel): void {
   if (draft.get('secrets', secretName) !== undefined) draft.remove('secrets', secretName);

@@ -59,7 +59,7 @@ it('announces a connected print only once the printer has begun', () => {
   shop.do(send).do(reportsOf(shop, 'P1').advance('starting'));
   expect(typesOf(shop)).toEqual([]);
   shop.do(reportsOf(shop, 'P1').advance('printing')).do(reportsOf(shop, 'P1').end('cancelled'));
-  expect(typesOf(shop)).toEqual(['print.started', 'print.cancelled']);
+  expect(typesOf(shop)).toEqual(['print.started', 'print.cancelled', 'print.review']);
 });
 
 it('drops the oldest events of a full backlog, and counts them', () => {
@@ -105,4 +105,43 @@ it('announces the end of every print once, in any log', () => {
     }),
     { numRuns: fuzzRuns(100) },
   );
+});
+
+const MEASURED = {
+  usage: [{ tool: 0, slot: 1, spool: 'S1', usedMg: 5_000, source: 'measured' }],
+  duration: null,
+  skippedParts: 0,
+};
+
+function watched(channel = save()) {
+  const shop = new ShopFixture().do(...CONNECTED_SETUP, channel);
+  return shop.do(reportsOf(shop, 'P1').run(false, { run: 'before' }));
+}
+
+it.each([
+  ['done', MEASURED, ['print.finished']],
+  ['failed', MEASURED, ['print.failed']],
+  ['cancelled', null, ['print.cancelled', 'print.review']],
+  [null, MEASURED, ['print.review']],
+])('announces an outside print that ends as %s', (outcome, reading, types) => {
+  const shop = watched();
+  shop.do(reportsOf(shop, 'P1').run(true, { file: 'parts/own.gcode' }));
+  shop.do(reportsOf(shop, 'P1').run(false, { file: 'parts/own.gcode', outcome, reading }));
+  expect(typesOf(shop)).toEqual(['print.started', ...types]);
+  expect(eventsOf(shop).at(-1)?.data).toMatchObject({ print: { name: 'own.gcode' } });
+});
+
+it.each([
+  ['webhook', 20],
+  ['ntfy', 5],
+] as const)('tells a %s channel of %d out of 20 prints that ended unobserved', (kind, count) => {
+  const secret = { id: 'first', keyId: '0'.repeat(64), ciphertext: 'AAAA' };
+  const shop = watched({ ...save(), destination: { kind, host: 'chat', secret } } as InternalCommand);
+  const find = (run: number) =>
+    shop.do(reportsOf(shop, 'P1').run(false, { run: String(run), outcome: 'done', reading: MEASURED }));
+  for (let run = 0; run < 20; run++) find(run);
+  expect(typesOf(shop)).toEqual(Array(count).fill('print.finished'));
+  expect(eventsOf(shop).at(-1)?.data.muted).toBe(kind === 'ntfy' || undefined);
+  shop.advance(3_600_000);
+  expect(typesOf(find(20))).toHaveLength(count + 1);
 });

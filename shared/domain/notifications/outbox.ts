@@ -1,6 +1,9 @@
 /** Queues events in the same log entry as the change that caused them, so that none can be lost in between. */
 import { isLow } from '../filaments/stock.ts';
 import type { Job, Print, Spool } from '../model.ts';
+import { worstSource } from '../prints/figures.ts';
+import { printName } from '../prints/names.ts';
+import { usageQuestions } from '../prints/questions.ts';
 import type { Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { byId } from '../text.ts';
@@ -36,6 +39,22 @@ function condense(events: readonly ShopEvent[]): readonly ShopEvent[] {
   }, events);
 }
 
+/** After this long without a late print, the next one is announced again. */
+const LATE_PAUSE_MS = 10 * 60_000;
+
+/** Keeps the first few events about late prints. After an outage, every printer's history arrives in many log entries. */
+function limitLatePrints(channel: Channel, events: readonly ShopEvent[], at: number) {
+  let { latePrints } = channel;
+  const kept = events.flatMap((event): ShopEvent[] => {
+    if (!event.data.late) return [event];
+    const count = latePrints && Math.abs(at - latePrints.at) < LATE_PAUSE_MS ? latePrints.count + 1 : 1;
+    latePrints = { count, at };
+    if (count < MAX_SEPARATE_EVENTS) return [event];
+    return count === MAX_SEPARATE_EVENTS ? [{ ...event, data: { ...event.data, muted: true } }] : [];
+  });
+  return { latePrints, wanted: kept };
+}
+
 /** Only one call per log entry may have events, or their ids would repeat. */
 export function enqueue(draft: Draft, newEvents: readonly NewEvent[], { at, index }: Meta): void {
   if (newEvents.length === 0) return;
@@ -43,15 +62,16 @@ export function enqueue(draft: Draft, newEvents: readonly NewEvent[], { at, inde
   const events = newEvents.map((event, n) => ({ ...event, at, id: `evt_${Math.trunc(at)}_${index}_${n}` }));
   for (const channel of [...draft.all('channels')].sort((a, b) => byId(a.id, b.id))) {
     const isForSoftware = channel.kind === 'webhook' || channel.kind === 'mqtt';
-    const wanted = (isForSoftware ? events : condense(events)).filter(({ type }) =>
-      isSubscribed(channel, type),
-    );
-    if (wanted.length === 0) continue;
+    const subscribed = events.filter(({ type }) => isSubscribed(channel, type));
+    if (subscribed.length === 0) continue;
+    const { latePrints, wanted } = isForSoftware
+      ? { latePrints: null, wanted: subscribed }
+      : limitLatePrints(channel, condense(subscribed), at);
     let { tail } = channel;
     for (const event of wanted.slice(-MAX_BACKLOG))
       draft.put('outbox', { id: outboxId(channel.id, tail++), event });
     const dropped = channel.dropped + Math.max(0, channel.tail - channel.head + wanted.length - MAX_BACKLOG);
-    draft.put('channels', trimBacklog(draft, { ...channel, tail, dropped }, tail - MAX_BACKLOG));
+    draft.put('channels', trimBacklog(draft, { ...channel, tail, dropped, latePrints }, tail - MAX_BACKLOG));
   }
 }
 
@@ -78,26 +98,39 @@ export const summariseJob = ({ id, file, customer, copies, done }: Job) => ({
 
 const hasBegun = (print: Print | undefined) => print !== undefined && print.attempt?.began !== false;
 
-function printEventType(before: Print | undefined, print: Print): EventType | null {
-  if (print.outcome === 'running') return hasBegun(print) && !hasBegun(before) ? 'print.started' : null;
-  if (before?.outcome !== 'running') return null;
-  if (print.outcome === 'cancelled') return hasBegun(print) ? 'print.cancelled' : null;
-  return print.outcome === 'done' ? 'print.finished' : 'print.failed';
+const ENDINGS = { done: 'print.finished', failed: 'print.failed', cancelled: 'print.cancelled' } as const;
+
+function printEventTypes(before: Print | undefined, print: Print): readonly EventType[] {
+  if (print.outcome === 'running') return hasBegun(print) && !hasBegun(before) ? ['print.started'] : [];
+  const hasJustEnded = before === undefined ? isNews(print) : before.outcome === 'running';
+  if (!hasJustEnded || (print.outcome === 'cancelled' && !hasBegun(print))) return [];
+  return [
+    ...(print.outcome === 'unknown' ? [] : [ENDINGS[print.outcome]]),
+    ...(usageQuestions(print).length > 0 ? (['print.review'] as const) : []),
+  ];
 }
 
+/** Whether to tell of a print that is first seen after its end. */
+export const isNews = ({ outside }: Print): boolean => outside !== null;
+
 function printEvents(draft: Draft, print: Print): readonly NewEvent[] {
-  const { id, startedAt, usedMg } = print;
-  const type = printEventType(draft.original('prints', id), print);
+  const { id, startedAt, endedAt, usedMg } = print;
+  const before = draft.original('prints', id);
   const printer = draft.get('printers', print.printer);
+  if (printer === undefined) return [];
   const job = draft.get('jobs', print.job ?? '');
-  if (type === null || printer === undefined || job === undefined) return [];
-  const data = {
-    printer: { id: printer.id, name: printer.name },
-    job: summariseJob(job),
-    print: { id, startedAt, usedMg },
-    ...(type === 'print.failed' && { detail: print.rejects[0]?.reason ?? print.failureReason }),
-  };
-  return [{ type, data }];
+  const source = endedAt === null ? null : worstSource(print.usage);
+  return printEventTypes(before, print).map((type) => ({
+    type,
+    data: {
+      printer: { id: printer.id, name: printer.name },
+      ...(job && { job: summariseJob(job) }),
+      print: { id, name: printName(print, job), startedAt, endedAt, usedMg, source },
+      ...(before === undefined && endedAt !== null && { late: true }),
+      ...(type === 'print.failed' && { detail: print.rejects[0]?.reason ?? print.failureReason }),
+      ...(type === 'print.review' && { questions: usageQuestions(print) }),
+    },
+  }));
 }
 
 function jobEvents(before: Job | undefined, job: Job): readonly NewEvent[] {

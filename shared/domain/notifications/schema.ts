@@ -3,6 +3,8 @@ import { z } from 'zod';
 import { managed, type RecordOf } from '../fields.ts';
 import { AttemptReason } from '../printers/connection.ts';
 import { reportedText } from '../printers/machine.ts';
+import { Source } from '../prints/figures.ts';
+import { USAGE_QUESTIONS } from '../prints/questions.ts';
 import { Count } from '../quantities.ts';
 import { Id, requiredLine } from '../text.ts';
 
@@ -13,6 +15,7 @@ export const EVENT_TYPES = [
   'print.finished',
   'print.failed',
   'print.cancelled',
+  'print.review',
   'job.created',
   'job.pending',
   'job.finished',
@@ -32,7 +35,20 @@ const EventData = z
   .object({
     printer: Named,
     job: z.object({ id: z.string(), file: z.string(), customer: z.string(), copies: Count, done: Count }),
-    print: z.object({ id: z.string(), startedAt: z.number(), usedMg: Count }),
+    print: z.object({
+      id: z.string(),
+      name: z.string(),
+      startedAt: z.number(),
+      endedAt: z.number().nullable(),
+      usedMg: Count,
+      /** Of `usedMg`. Null while it is running. */
+      source: Source.nullable(),
+    }),
+    questions: z.array(z.enum(USAGE_QUESTIONS)),
+    /** The print had already ended when it was first seen. */
+    late: z.literal(true),
+    /** In a chat: the next late prints are left out. */
+    muted: z.literal(true),
     spool: Named.extend({ remainingMg: Count }),
     task: Named,
     attention: z.enum(['unknown', 'failed', 'error', 'paused', 'question', 'offline']),
@@ -102,6 +118,8 @@ export const channelFields = {
   head: managed(Count),
   tail: managed(Count),
   dropped: managed(Count),
+  /** How many late prints have been found in a row, and when the last was. */
+  latePrints: managed(z.object({ count: Count, at: z.number() }).nullable()),
   deliveredAt: managed(z.number().nullable()),
   error: managed(DeliveryProblem.extend({ since: z.number() }).nullable()),
 };

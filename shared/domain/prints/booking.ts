@@ -36,19 +36,22 @@ export function book(
     if (!isWeighed) charge(draft, spool, mgIn(usage) - mgIn(charged));
   }
   const rates = next.rates ?? ratesOf(draft.get('printers', next.printer), settingsIn(draft));
-  const print = { ...next, ...summarise(materialsFrom(next.materials, usage)), usage, rates };
+  const timeZone = next.timeZone ?? settingsIn(draft).timeZone;
+  const print = { ...next, ...summarise(materialsFrom(next.materials, usage)), usage, rates, timeZone };
   updatePrintTime(draft, before, print);
   draft.put('prints', print);
   return print;
 }
 
-/** A spool keeps the price at which the print first charged it. */
+/** A spool keeps the price and material with which the print first charged it. */
 function priced(draft: Draft, figure: Figure, booked: readonly BookedFigure[]): BookedFigure {
   const spool = draft.get('spools', figure.spool ?? '');
-  const centsPerKg =
-    booked.find((one) => one.spool === figure.spool)?.centsPerKg ??
-    centsPerKgOf(spool, draft.get('filaments', spool?.filament ?? ''));
-  return { ...figure, spool: spool?.id ?? null, centsPerKg };
+  const filament = draft.get('filaments', spool?.filament ?? '');
+  const { centsPerKg, material } = booked.find((one) => one.spool === figure.spool) ?? {
+    centsPerKg: centsPerKgOf(spool, filament),
+    material: filament?.material ?? '',
+  };
+  return { ...figure, spool: spool?.id ?? null, centsPerKg, material };
 }
 
 /** What a spool cannot cover is kept as overdrawn, so that a later correction gives back no more than it took. */

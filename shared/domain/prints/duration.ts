@@ -14,9 +14,11 @@ export const printingSince = ({ attempt, startedAt }: Print): number => attempt?
  * @param until epoch ms
  */
 export function durationByClock(print: Print, job: Job | undefined, until: number): Duration {
-  const seconds = Math.max(0, Math.round((until - printingSince(print)) / 1_000));
+  const seconds = Math.round((until - printingSince(print)) / 1_000);
   const isReported = print.outside !== null || print.attempt?.reason === null;
   const estimate = print.estimateSeconds ?? job?.estimateSeconds ?? Infinity;
+  // The clock was set back.
+  if (seconds < 0) return { seconds: estimate === Infinity ? 0 : estimate, source: 'unknown' };
   const limit = isReported ? estimate * MAX_OVERRUN + WARM_UP_SECONDS : estimate;
   return { seconds: seconds > limit ? estimate : seconds, source: 'estimated' };
 }

@@ -37,6 +37,7 @@ export const BookedFigure = Figure.extend({
     .number()
     .nullable()
     .meta({ description: "The spool's price when it was charged, if it had one." }),
+  material: z.string().meta({ description: "The spool's material at that time. Empty without a spool." }),
 });
 export type BookedFigure = Readonly<z.output<typeof BookedFigure>>;
 

@@ -3,7 +3,7 @@ import type { Filament, Printer, Spool } from '../model.ts';
 import type { Settings } from '../settings/schema.ts';
 import type { Rates } from './figures.ts';
 
-const MG_PER_KG = 1e6;
+export const MG_PER_KG = 1e6;
 
 /** In fractional cents. Null if neither the spool nor its filament has a price. */
 export function centsPerKgOf(spool: Spool | undefined, filament: Filament | undefined): number | null {

@@ -3,7 +3,8 @@ import type { Print } from '../model.ts';
 import { isBetter, worstSource } from './figures.ts';
 
 /** `amount` was guessed or estimated. `spool` means that some filament was charged to none. */
-export type UsageQuestion = 'amount' | 'spool' | 'outcome';
+export const USAGE_QUESTIONS = ['amount', 'spool', 'outcome'] as const;
+export type UsageQuestion = (typeof USAGE_QUESTIONS)[number];
 
 /** A print that is recorded by hand has none, because a person has ended it. */
 export function usageQuestions({ outcome, usage, attempt, outside, reviewed }: Print): UsageQuestion[] {

@@ -91,6 +91,9 @@ export const printFields = {
     description: 'How long the printer worked. Null until the print has ended.',
   }),
   rates: managed(Rates.nullable().default(null), { description: 'The rates when it ended.' }),
+  timeZone: managed(z.string().nullable().default(null), {
+    description: "The shop's time zone when it ended, which decides its day in reports.",
+  }),
   reading: managed(Reading.nullable().default(null), {
     description: "The last figures from the printer's owner, whether or not they are the ones booked.",
     derived: true,
@@ -123,6 +126,14 @@ export const printFields = {
 
 /** One attempt to print one copy of a job, or a run that a connected printer has reported. */
 export type Print = RecordOf<typeof printFields>;
+
+/** The first value of a price or rate that had been left empty. */
+export const firstPriceFields = {
+  id: managed(z.string()),
+  value: managed(z.number()),
+  /** The weight of filament that a price is for. Null means a whole spool. */
+  perMg: managed(Count.nullable()),
+};
 
 export type AttemptedPrint = Print & Readonly<{ job: string; attempt: Attempt }>;
 

@@ -22,6 +22,7 @@ export const actions: Translation<typeof english> = {
     goJobs: 'Aufträge',
     goSchedule: 'Plan',
     goFiles: 'Dateien',
+    goPrints: 'Drucke',
     goReports: 'Berichte',
     goActivity: 'Verlauf',
     goShop: 'Werkstatt',

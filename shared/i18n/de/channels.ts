@@ -61,6 +61,7 @@ export const channels: Translation<typeof english> = {
       finished: 'Druck fertig',
       failed: 'Druck fehlgeschlagen',
       cancelled: 'Druck abgebrochen',
+      review: 'Druck ist zu prüfen',
     },
     job: { created: 'Auftrag hinzugefügt', pending: 'Auftrag braucht Freigabe', finished: 'Auftrag fertig' },
     spool: { low: 'Spule fast leer' },
@@ -73,6 +74,7 @@ export const channels: Translation<typeof english> = {
       finished: '{{name}} hat {{job}} fertig gedruckt.',
       failed: '{{job}} ist auf {{name}} fehlgeschlagen.',
       cancelled: '{{job}} wurde auf {{name}} abgebrochen.',
+      review: '{{job}} auf {{name}} ist zu prüfen.',
     },
     job: {
       created: 'Neuer Auftrag: {{job}}.',
@@ -82,6 +84,7 @@ export const channels: Translation<typeof english> = {
     spool: { low: 'Auf Spule {{spool}} sind noch {{weight}}.' },
     maintenance: { due: 'Wartung an {{name}} fällig: {{task}}' },
     more: 'Und {{number}} weitere.',
+    muted: 'Weitere unbeobachtet beendete Drucke stehen unter „Drucke“.',
     test: 'Dies ist ein Test von PrintRaft.',
   },
   problems: {

@@ -127,7 +127,6 @@ export const printers: Translation<typeof english> = {
     facts: 'Daten',
     history: 'Druckverlauf',
     historyEmpty: 'Hier wurde noch nichts gedruckt.',
-    historyNone: 'Keiner der bisher gelesenen Drucke war auf diesem Drucker.',
     took: 'Dauer {{time}}',
     by: 'von {{operator}}',
     outcome: {

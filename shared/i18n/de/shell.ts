@@ -13,6 +13,7 @@ export const shell: Translation<typeof english> = {
     printers: 'Drucker',
     filament: 'Filament',
     jobs: 'Aufträge',
+    prints: 'Drucke',
     reports: 'Berichte',
     schedule: 'Plan',
     files: 'Dateien',

@@ -21,6 +21,7 @@ export const actions = {
     goJobs: 'Jobs',
     goSchedule: 'Schedule',
     goFiles: 'Files',
+    goPrints: 'Prints',
     goReports: 'Reports',
     goActivity: 'Activity',
     goShop: 'Shop',

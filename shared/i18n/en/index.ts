@@ -12,6 +12,7 @@ import { filament } from './filament.ts';
 import { files } from './files.ts';
 import { forms } from './forms.ts';
 import { health } from './health.ts';
+import { history } from './history.ts';
 import { imports } from './imports.ts';
 import { integrations } from './integrations.ts';
 import { jobFiles } from './job-files.ts';
@@ -56,6 +57,7 @@ export const en = {
   files,
   forms,
   health,
+  history,
   imports,
   integrations,
   jobFiles,

@@ -127,7 +127,6 @@ export const printers = {
     facts: 'About',
     history: 'Print history',
     historyEmpty: 'No prints yet.',
-    historyNone: 'No prints from this printer in the history loaded so far.',
     took: 'in {{time}}',
     by: 'by {{operator}}',
     outcome: {

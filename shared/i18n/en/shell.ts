@@ -12,6 +12,7 @@ export const shell = {
     printers: 'Printers',
     filament: 'Filament',
     jobs: 'Jobs',
+    prints: 'Prints',
     reports: 'Reports',
     schedule: 'Schedule',
     files: 'Files',

@@ -38,6 +38,7 @@ export const SCREENS: readonly Scene[] = [
     fullPage: true,
     act: ({ see }) => see('.report canvas'),
   },
+  { name: 'prints', stage: 'history', screen: 'prints', act: ({ see }) => see('.page-prints li') },
   { name: 'reports-unpriced', stage: 'busy', screen: 'reports', act: ({ see }) => see('.report canvas') },
   { name: 'reports-empty', stage: 'empty', screen: 'reports', act: ({ see }) => see('.report .empty') },
   { name: 'schedule', stage: 'busy', screen: 'schedule/timeline', act: ({ see }) => see('.timeline') },

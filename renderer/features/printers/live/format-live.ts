@@ -12,6 +12,7 @@ import {
   type Tray,
 } from '../../../../shared/contract/printer-status.ts';
 import type { Shop } from '../../../../shared/domain/model.ts';
+import { runName } from '../../../../shared/domain/prints/names.ts';
 import { unique } from '../../../../shared/domain/text.ts';
 import type { Translator } from '../../../../shared/i18n/translator.ts';
 import { type LivePrinter, runStatusOf } from '../../../store/live/live-state.ts';
@@ -106,5 +107,6 @@ export function formatTrayDetails({ t }: Translator, tray: Tray, all: readonly N
 export function formatRunName({ t }: Translator, live: LivePrinter, { jobs }: Shop): string | null {
   if (live.print) return jobs.get(live.print.job ?? '')?.file ?? t('printers.now.unknown');
   const run = live.printer.connection?.external ?? runStatusOf(live);
-  return run ? (run.file ?? t('printers.now.unknown')) : null;
+  if (!run) return null;
+  return run.file ? runName(run.file) : t('printers.now.unknown');
 }

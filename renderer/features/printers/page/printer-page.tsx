@@ -10,7 +10,7 @@ import { PrinterActions } from '../printer-actions.tsx';
 import { PrinterMaintenance } from '../../maintenance/tasks.tsx';
 import { formatPrinterSubtitle, PrinterBody } from '../printer-card.tsx';
 import { PrinterDetails } from './printer-details.tsx';
-import { PrinterHistory } from './printer-history.tsx';
+import { PrintHistory } from '../../history/print-history.tsx';
 import { PrinterQueue } from './printer-queue.tsx';
 import { useLivePrinter } from '../../../store/live/use-live-shop.ts';
 import { liveStateOf } from '../../../store/live/live-state.ts';
@@ -69,7 +69,7 @@ function PrinterPageContent({ printer }: Readonly<{ printer: Printer }>) {
           <PrinterQueue printer={id} />
         </div>
         <PrinterDetails printer={printer} />
-        <PrinterHistory printer={id} />
+        <PrintHistory printer={id} />
       </div>
     </>
   );

@@ -2,6 +2,7 @@ import { TriangleAlert } from 'lucide-react';
 import { memo } from 'react';
 import { Trans } from 'react-i18next';
 import type { Job, Print, Printer } from '../../../../shared/domain/model.ts';
+import { printName } from '../../../../shared/domain/prints/names.ts';
 import { FileName } from '../../../components/file-name.tsx';
 import { StatusBadge } from '../../../components/status-badge.tsx';
 import { Timestamp, useNow } from '../../../components/time.tsx';
@@ -149,9 +150,10 @@ function Idle({ printer }: Readonly<{ printer: Printer }>) {
   const { t } = translator;
   const { id, state, note } = printer;
   const since = useReplica(({ tables }) => freeSince(tables.prints, printer));
-  const fileOnPlate = useReplica(
-    ({ tables }) => tables.jobs.get(lastPrintOn(tables.prints, id)?.job ?? '')?.file,
-  );
+  const fileOnPlate = useReplica(({ tables }) => {
+    const last = lastPrintOn(tables.prints, id);
+    return last && printName(last, tables.jobs.get(last.job ?? ''));
+  });
   const planned = useAgenda((agenda) => agenda.next.get(id) ?? null);
   const next = useQueue(
     (tables) => tables.jobs.get(nextOn(translator, tables, id, planned)?.job ?? '')?.file,

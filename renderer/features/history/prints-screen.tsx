@@ -1,0 +1,73 @@
+import { Download } from 'lucide-react';
+import { useDeferredValue, useState } from 'react';
+import { normaliseQuery, splitTerms } from '../../../shared/domain/jobs/search.ts';
+import type { Print } from '../../../shared/domain/model.ts';
+import { printName } from '../../../shared/domain/prints/names.ts';
+import { Allowed } from '../../components/allowed.tsx';
+import { ScreenHeader } from '../../components/screen-header.tsx';
+import { SearchBox } from '../../components/search-box.tsx';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+import { useExport } from '../imports/import-export-menu.tsx';
+import { PrintList } from './print-history.tsx';
+import { needsChecking, uncheckedCount } from './selectors.ts';
+import type { PrintFilter } from './use-print-history.ts';
+
+const VIEWS = ['all', 'unchecked', 'noJob'] as const;
+const SHOWS = { all: () => true, unchecked: needsChecking, noJob: ({ job }: Print) => job === null };
+
+/** Every ended print of the shop. */
+export function PrintsScreen() {
+  const { t, printerName } = useTranslator();
+  const [view, setView] = useState<(typeof VIEWS)[number]>('all');
+  const [search, setSearch] = useState('');
+  const terms = splitTerms(normaliseQuery(useDeferredValue(search)));
+  const unchecked = useReplica(({ tables }) => uncheckedCount(tables.prints));
+  const save = useExport();
+  const filter: PrintFilter = (print, job) => {
+    const spools = print.usage.flatMap(({ spool, material }) => [spool, material]);
+    const words = [
+      print.id,
+      printName(print, job),
+      printerName(print.printer),
+      print.job,
+      job?.customer,
+      ...spools,
+    ];
+    const text = words.join(' ').toLowerCase();
+    return SHOWS[view](print) && terms.every((term) => text.includes(term));
+  };
+  const isFiltered = view !== 'all' || terms.length > 0;
+  return (
+    <>
+      <ScreenHeader
+        title={t('shell.screens.prints')}
+        summary={unchecked > 0 ? t('history.summary', { count: unchecked }) : ''}
+      >
+        <SearchBox label={t('history.search')} value={search} onChange={setSearch} />
+        <Allowed needs="data.export">
+          <button type="button" className="button" onClick={() => save('prints')}>
+            <Download aria-hidden size={15} />
+            {t('history.export')}
+          </button>
+        </Allowed>
+      </ScreenHeader>
+      <div className="prints-filters">
+        <div className="segments" role="group" aria-label={t('history.show')}>
+          {VIEWS.map((name) => (
+            <button key={name} type="button" aria-pressed={name === view} onClick={() => setView(name)}>
+              {t(`history.filters.${name}`)}
+            </button>
+          ))}
+        </div>
+      </div>
+      <section className="card page-part" aria-label={t('printers.page.history')}>
+        <PrintList
+          filter={filter}
+          empty={t(isFiltered ? 'history.noMatch' : 'printers.page.historyEmpty')}
+          showsPrinter
+        />
+      </section>
+    </>
+  );
+}

@@ -1,0 +1,70 @@
+/**
+ * A print that ended without a price takes the first one that is set afterwards, and keeps it. Most prints are archived by
+ * then, so the price is remembered here instead of being copied into them.
+ */
+import type { Entities, Print, Shop, Spool } from '../model.ts';
+import { DEFAULT_SETTINGS } from '../settings/schema.ts';
+import type { Draft } from '../state/draft.ts';
+import { type BookedFigure, Rates } from './figures.ts';
+import { centsPerKgOf, MG_PER_KG } from './prices.ts';
+
+type FirstPrice = Entities['firstPrices'];
+type Lookup = (id: string) => FirstPrice | undefined;
+
+const RATES = Rates.keyof().options;
+const PRINTER_RATES = ['hourlyRateCents', 'powerWatts'] as const;
+const SPOOL_PRICING = ['priceCents', 'totalMg', 'filament'] as const;
+
+const filamentKey = (id: string) => `filament/${id}`;
+const spoolKey = (id: string) => `spool/${id}`;
+const rateKey = (name: keyof Rates, printer = '') => `${name}/${printer}`;
+
+function firstCentsPerKg(lookUp: Lookup, { id, filament, totalMg }: Spool): number | null {
+  const first = lookUp(spoolKey(id)) ?? lookUp(filamentKey(filament));
+  return first === undefined ? null : (first.value * MG_PER_KG) / (first.perMg ?? totalMg);
+}
+
+/** In fractional cents. Null if the spool has never had a price, or is not known. */
+export function centsPerKgFor(shop: Shop, { spool: id, centsPerKg }: BookedFigure): number | null {
+  const spool = centsPerKg === null ? shop.spools.get(id ?? '') : undefined;
+  return spool ? firstCentsPerKg((key) => shop.firstPrices.get(key), spool) : centsPerKg;
+}
+
+/** Null if it has never been set. */
+export const rateFor = ({ firstPrices }: Shop, { rates, printer }: Print, name: keyof Rates): number | null =>
+  rates?.[name] ?? (firstPrices.get(rateKey(name, printer)) ?? firstPrices.get(rateKey(name)))?.value ?? null;
+
+/**
+ * Notes the prices that the current command has set for the first time.
+ * @param isUndo a first price that is undone was a mistake, and is forgotten
+ */
+export function rememberFirstPrices(draft: Draft, isUndo: boolean): void {
+  const lookUp: Lookup = (id) => draft.get('firstPrices', id);
+  const track = (id: string, before: number | null, value: number | null, perMg: number | null = null) => {
+    if (before === null && value !== null && !lookUp(id)) draft.put('firstPrices', { id, value, perMg });
+    else if (isUndo && value === null && lookUp(id)?.value === before) draft.remove('firstPrices', id);
+  };
+  const priceOf = (spool: Spool) => centsPerKgOf(spool, draft.get('filaments', spool.filament));
+
+  for (const { table, id, before } of draft.touched()) {
+    if (table === 'filaments' && before) {
+      const { priceCents, netMg } = draft.get(table, id) ?? before;
+      if (priceCents !== before.priceCents) track(filamentKey(id), before.priceCents, priceCents, netMg);
+    } else if (table === 'spools' && before) {
+      const after = draft.get(table, id) ?? before;
+      if (SPOOL_PRICING.every((field) => after[field] === before[field])) continue;
+      // What its prints cost so far may depend on the fields that have changed.
+      const settled = isUndo ? null : firstCentsPerKg(lookUp, before);
+      if (settled === null) track(spoolKey(id), priceOf(before), priceOf(after), MG_PER_KG);
+      else track(spoolKey(id), null, settled, MG_PER_KG);
+    } else if (table === 'printers' && before) {
+      const after = draft.get(table, id) ?? before;
+      for (const name of PRINTER_RATES)
+        if (after[name] !== before[name] && (isUndo || !lookUp(rateKey(name))))
+          track(rateKey(name, id), before[name], after[name]);
+    } else if (table === 'settings') {
+      const after = draft.get(table, id) ?? DEFAULT_SETTINGS;
+      for (const name of RATES) track(rateKey(name), before?.[name] ?? null, after[name]);
+    }
+  }
+}

@@ -1,0 +1,25 @@
+/** What to call a print. Every list, message and export asks these functions. */
+import type { Job, Print } from '../model.ts';
+
+const FILE_EXTENSION = /\.(?:b?gcode|bgc|gco|gx?|3mf|ufp|gz)$/i;
+/** What `job.start` adds to make an upload's name unique. */
+const UPLOAD_SUFFIX = /-P-\d{4,}-[0-9a-z]+(?=\.[\w.]+$)/;
+
+/** A printer's name for a run as a person knows it: without folders, URL escapes or the suffix of an upload. */
+export function runName(reported: string): string {
+  // A title, such as "1/4 inch adapter", is no path.
+  if (!FILE_EXTENSION.test(reported)) return reported;
+  return unescaped(reported.split(/[/\\]/).at(-1) ?? reported).replace(UPLOAD_SUFFIX, '');
+}
+
+function unescaped(name: string): string {
+  try {
+    return name.includes(' ') ? name : decodeURIComponent(name);
+  } catch {
+    return name;
+  }
+}
+
+/** Empty if the printer gave no name and there is no job. */
+export const printName = ({ outside }: Pick<Print, 'outside'>, job: Pick<Job, 'file'> | undefined): string =>
+  outside?.file ? runName(outside.file) : (job?.file ?? '');

@@ -1,0 +1,36 @@
+import type { Translation } from '../language.ts';
+import type { history as english } from '../en/history.ts';
+
+export const history: Translation<typeof english> = {
+  search: 'Drucke suchen',
+  show: 'Anzeigen',
+  filters: { all: 'Alle', unchecked: 'Zu prüfen', noJob: 'Ohne Auftrag' },
+  summary_one: '1 Druck ist zu prüfen',
+  summary_other: '{{count}} Drucke sind zu prüfen',
+  export: 'CSV exportieren',
+  noMatch: 'Kein Druck passt.',
+  noneLoaded: 'Keiner unter den bisher geladenen Drucken.',
+  unnamed: 'Unbenannter Druck',
+  noSpool: 'Keine Spule',
+  unknownAmount: 'Menge unbekannt',
+  unknownTime: 'Dauer unbekannt',
+  sources: {
+    entered: 'eingegeben',
+    weighed: 'gewogen',
+    measured: 'gemessen',
+    computed: 'laut Datei',
+    estimated: 'geschätzt',
+    unknown: 'vermutet',
+  },
+  questions: {
+    amount: 'Die Filamentmenge ist unsicher.',
+    spool: 'Die Spule ist nicht bekannt.',
+    outcome: 'Der Drucker hat das Ergebnis nicht gemeldet.',
+  },
+  spool: {
+    title: 'Spule {{id}}',
+    back: 'Alle Filamente',
+    left: '{{product}}, noch {{weight}}',
+    missing: 'Bitte die Kennung der Spule in der Adresse prüfen.',
+  },
+};
