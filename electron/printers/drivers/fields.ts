@@ -22,3 +22,4 @@ export const Nozzle = orNull(
     .max(5)
     .transform((mm) => Math.round(mm * 1000)),
 );
+export const Positive = orNull(z.number().positive());

@@ -1,6 +1,7 @@
 /** The parts of Moonraker's API that PrintRaft reads. See https://moonraker.readthedocs.io/en/latest/web_api/. */
 import { z } from 'zod';
-import { Degrees, Seconds, Text, orNull } from '../fields.ts';
+import { MAX_SKIPPED } from '../../../../shared/contract/printer-status.ts';
+import { Degrees, Positive, Seconds, Text, orNull } from '../fields.ts';
 
 const result = <T>(schema: z.ZodType<T>) => z.object({ result: schema }).transform((body) => body.result);
 const Amount = orNull(z.number().nonnegative());
@@ -20,7 +21,13 @@ const OBJECTS = {
     filament_used: Length,
     info: orNull(z.object({ current_layer: Amount, total_layer: Amount })),
   }),
-  virtual_sdcard: z.object({ progress: Amount }),
+  virtual_sdcard: z.object({ progress: Amount, file_position: Amount, file_size: Positive }),
+  gcode_move: z.object({ extrude_factor: Positive }),
+  exclude_object: z.object({
+    excluded_objects: orNull(
+      z.array(Text).transform((names) => names.filter((name) => name !== null).slice(0, MAX_SKIPPED)),
+    ),
+  }),
   idle_timeout: z.object({ state: Text, printing_time: Seconds }),
   manual_probe: Dialogue,
   bed_screws: Dialogue,
@@ -54,6 +61,8 @@ export const Job = z.object({
   filament_used: Length,
   start_time: Seconds,
   end_time: Seconds,
+  print_duration: Seconds,
+  total_duration: Seconds,
 });
 export type Job = z.output<typeof Job>;
 export const HistoryChange = z.object({ job: Job });
@@ -73,6 +82,27 @@ export const DatabaseItem = result(z.object({ value: Text }));
 export const Metadata = result(
   z.object({ estimated_time: Seconds, file_processors: orNull(z.array(z.string())) }),
 );
+/** Moonraker gives several materials as a list in JSON, and older versions as the slicer wrote them. */
+const Materials = z.preprocess(
+  (value) => (typeof value === 'string' ? value.replace(/["[\]]/g, '').split(/[;,]/) : value),
+  z.array(Text).catch([]),
+);
+/** Its lists are by tool. */
+export const FileMetadata = result(
+  z.object({
+    size: Amount,
+    estimated_time: Positive,
+    filament_total: Positive,
+    filament_weight_total: Positive,
+    filament_weights: z.array(Positive).catch([]),
+    filament_type: Materials.catch([]),
+    filament_colors: z.array(Text).catch([]),
+    extruder_colors: z.array(Text).catch([]),
+    referenced_tools: z.array(z.int().nonnegative()).catch([]),
+    thumbnails: z.array(z.object({ width: Amount, height: Amount, relative_path: Text })).catch([]),
+  }),
+);
+export type FileMetadata = z.output<typeof FileMetadata>;
 export const Directory = result(z.object({ disk_usage: z.object({ free: Amount }) }));
 export const GcodeStore = result(
   z.object({ gcode_store: z.array(z.object({ message: z.string(), type: Text, time: z.number() })) }),

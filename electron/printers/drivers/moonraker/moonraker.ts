@@ -5,6 +5,8 @@ import { DEFAULT_TIMEOUT_MS, HttpClient, parseJson } from '../http.ts';
 import { withLifetime } from '../poller.ts';
 import { SAFE_NAME } from './changers/changer.ts';
 import { sendToolMap } from './changers/tool-map.ts';
+import { describeFile, download } from './files.ts';
+import { listRuns } from './history.ts';
 import { Host } from './host.ts';
 import { marksOf } from './marks.ts';
 import {
@@ -103,6 +105,9 @@ async function open(options: ConnectOptions): Promise<Driver> {
       );
       return job ? pastRun(job, await host.readConsole()) : null;
     },
+    listRuns: (limit) => listRuns(http, host, tracker, limit),
+    describeFile: (name) => describeFile(http, name),
+    download: (name, signal) => download(http, name, signal),
   };
 }
 

@@ -9,6 +9,7 @@ import type { PastRun } from '../driver.ts';
 import { Activity } from './activity.ts';
 import type { ChangerState } from './changers/changer.ts';
 import { Equipment } from './changers/equipment.ts';
+import { toolSlotsOf } from './changers/tool-map.ts';
 import { Console, lastError, storedCause } from './console.ts';
 import type { Host, StoredConsole } from './host.ts';
 import { FIELDS, type Job, type RawStatus, SENSOR_FIELDS, SENSOR_TYPES, Status } from './messages.ts';
@@ -22,6 +23,9 @@ const OUTCOMES = new Map<string | null | undefined, PastRun['outcome']>([
   ['klippy_shutdown', 'failed'],
   ['klippy_disconnect', 'failed'],
 ]);
+
+/** The statuses of a job during which Moonraker stopped. */
+const ORPHANED = ['interrupted', 'server_exit'];
 
 /** Below this progress, the time so far says too little about the rest. */
 const MIN_PROGRESS_TO_EXTRAPOLATE = 0.05;
@@ -68,6 +72,10 @@ export class Tracker {
   #status: Status = {};
   /** The last progress before a cancellation, which resets it. */
   #progress: number | null = null;
+  /** What the print's ending may reset. Null unless this connection saw it run. */
+  #running: Pick<PrinterReport, 'filePosition' | 'toolSlots'> | null = null;
+  /** How long it had printed when the pause began that it is in, or that it was cancelled in. */
+  #secondsAtPause: number | null = null;
   readonly console = new Console();
   readonly #activity = new Activity(this.console);
   readonly #host: HostState;
@@ -90,6 +98,11 @@ export class Tracker {
 
   get isReady(): boolean {
     return this.#status.webhooks?.state === 'ready';
+  }
+
+  /** How long the last print took, with its pauses. */
+  get totalSeconds(): number | null {
+    return this.#status.print_stats?.total_duration ?? null;
   }
 
   /** How long it will take to tell a busy printer from an idle one, in ms. */
@@ -150,7 +163,7 @@ export class Tracker {
     this.#halt = null;
     this.#raw = {};
     this.#status = {};
-    this.#progress = null;
+    this.#progress = this.#running = this.#secondsAtPause = null;
   }
 
   /** Adds the filament sensors among Klipper's objects to `fields`. */
@@ -189,11 +202,16 @@ export class Tracker {
       (isActive(status) && !isActive(before)) ||
       status.print_stats?.filename !== before.print_stats?.filename
     ) {
-      this.#progress = null;
+      this.#progress = this.#running = this.#secondsAtPause = null;
       if (this.job?.status !== 'in_progress') this.job = null;
     }
     const progress = status.virtual_sdcard?.progress ?? null;
     if (progress !== null && (progress > 0 || isActive(status))) this.#progress = Math.min(progress, 1);
+    if (!isActive(status)) return;
+    // A cancel macro may unload the file before the state changes.
+    const filePosition = positionOf(status) ?? this.#running?.filePosition ?? null;
+    this.#running = { filePosition, toolSlots: toolSlotsOf(this.changer) };
+    this.#secondsAtPause = status.print_stats?.state === 'paused' ? status.print_stats.print_duration : null;
   }
 
   report(): PrinterReport {
@@ -293,17 +311,39 @@ export class Tracker {
     if (!stats?.filename || stats.state === 'standby') return report;
 
     const jobIsOlder = outcome === null && !this.isHolding && OUTCOMES.has(this.job?.status);
+    const job = this.job?.filename === stats.filename && !jobIsOlder ? this.job : null;
     return {
       ...report,
+      ...this.#usage(stats, job, outcome !== null),
       file: stats.filename,
-      runId: this.job?.filename === stats.filename && !jobIsOlder ? this.job.job_id : null,
+      runId: job?.job_id ?? null,
       outcome,
       progress: outcome === 'done' ? 1 : this.#progress,
-      elapsedSeconds: stats.print_duration === null ? null : Math.round(stats.print_duration),
       remainingSeconds: outcome === null ? this.#remaining(stats.filename, stats.print_duration) : null,
-      layer: stats.info?.current_layer ?? null,
+    };
+  }
+
+  /** See `print_stats.py` in Klipper. */
+  #usage(stats: NonNullable<Status['print_stats']>, job: Job | null, hasEnded: boolean) {
+    // Klipper counts only when it is asked, which stops with Moonraker, and catches up only while the print runs.
+    const wasUnasked = hasEnded && this.#running === null && ORPHANED.includes(job?.status ?? '');
+    let seconds = stats.print_duration;
+    // Until it has counted filament, it takes all the time for heating.
+    if (wasUnasked && !stats.filament_used) seconds = stats.total_duration;
+    // A pause that ends in a cancellation is added to the printing time. The history has the time before that.
+    if (stats.state === 'cancelled')
+      seconds = this.#secondsAtPause ?? (job?.status === 'cancelled' ? job.print_duration : null) ?? seconds;
+    const layer = stats.info?.current_layer ?? null;
+    return {
+      elapsedSeconds: seconds === null ? null : Math.round(seconds),
+      // It stays at 0 if the file gives only the total.
+      layer: hasEnded && layer === 0 ? null : layer,
       layers: stats.info?.total_layer ?? null,
-      filamentUsedMm: stats.filament_used,
+      filamentUsedMm: wasUnasked ? null : stats.filament_used,
+      filePosition: positionOf(this.#status) ?? this.#running?.filePosition ?? null,
+      flow: this.#status.gcode_move?.extrude_factor ?? null,
+      skipped: this.#status.exclude_object?.excluded_objects ?? [],
+      toolSlots: this.#running?.toolSlots ?? [],
     };
   }
 
@@ -326,6 +366,12 @@ export class Tracker {
     const total = sliced === null ? elapsed / progress : elapsed + sliced * (1 - progress);
     return Number.isFinite(total) ? Math.round(total * (1 - progress)) : null;
   }
+}
+
+function positionOf({ virtual_sdcard: card }: Status): PrinterReport['filePosition'] {
+  const [byte = null, sizeBytes = null] = [card?.file_position, card?.file_size];
+  // Klipper counts a line ending after the last line, even if there is none.
+  return byte === null || sizeBytes === null ? null : { byte: Math.min(byte, sizeBytes), sizeBytes };
 }
 
 function stateOf(state: string | null | undefined): PrinterReport['state'] {

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { z } from 'zod';
 import type { PrinterReport } from '../../../../shared/contract/printer-status.ts';
 import { type ConnectOptions, DriverError } from '../driver.ts';
-import { type HttpClient, optionalJson } from '../http.ts';
+import { type HttpClient, encodePath, optionalJson } from '../http.ts';
 import { Poller } from '../poller.ts';
 import { Equipment } from './changers/equipment.ts';
 import { lastRestart } from './console.ts';
@@ -135,11 +135,7 @@ export async function watch(
       if (tracker.job === known) tracker.job = history?.jobs[0] ?? null;
     }
     if (file !== null && outcome === null && tracker.estimate?.file !== file) {
-      const metadata = await optional(
-        http,
-        `/server/files/metadata?filename=${encodeURIComponent(file)}`,
-        Metadata,
-      );
+      const metadata = await optional(http, `/server/files/metadata?filename=${encodePath(file)}`, Metadata);
       tracker.estimate = { file, seconds: metadata?.estimated_time ?? null };
     }
     await host.refresh(tracker.isReady);

@@ -3,8 +3,8 @@
  * shapes of 1.x unless asked otherwise.
  */
 import { z } from 'zod';
-import type { Temperature } from '../../../../shared/contract/printer-status.ts';
-import { Degrees, Nozzle, Progress, Seconds, Text, orNull } from '../fields.ts';
+import { MAX_SKIPPED, type Temperature } from '../../../../shared/contract/printer-status.ts';
+import { Degrees, Nozzle, Positive, Progress, Seconds, Text, orNull } from '../fields.ts';
 
 export const MAX_TOOLS = 10;
 const HEATERS = [
@@ -29,22 +29,54 @@ export const Printer = z.object({
 });
 export type Printer = z.output<typeof Printer>;
 
+const Byte = orNull(z.number().nonnegative());
 const selection = {
   job: orNull(
     z
-      .object({ file: z.object({ path: Text, name: Text }) })
-      .transform(({ file }) => ({ file: file.path ?? file.name })),
+      .object({ file: z.object({ path: Text, name: Text, origin: Text, size: Positive }) })
+      .transform(({ file: { path, name, origin, size } }) => ({
+        file: path ?? name,
+        sizeBytes: size,
+        /** Version 1 calls the printer's own storage `sdcard`, and 2.0 `printer`. */
+        isOnCard: origin !== null && origin !== 'local',
+      })),
   ),
-  progress: orNull(z.object({ completion: Progress, printTime: Seconds, printTimeLeft: Seconds })),
+  progress: orNull(
+    z.object({ completion: Progress, filepos: Byte, printTime: Seconds, printTimeLeft: Seconds }),
+  ),
 };
 
 export const Job = z.object({ ...selection, state: z.string(), error: Text });
 export type Job = z.output<typeof Job>;
 
-/** Whether a file's last print succeeded, or null if none has ended. */
-export const LastPrint = z
-  .object({ prints: orNull(z.object({ last: z.object({ success: z.boolean() }) })) })
-  .transform((file) => file.prints?.last.success ?? null);
+/** A file's last print that has ended. `date` is its end in epoch seconds, and only a success has a `printTime`. */
+const Last = z.object({ success: z.boolean(), date: Seconds, printTime: Seconds });
+const Prints = orNull(z.object({ last: Last }));
+export const LastPrint = z.object({ prints: Prints }).transform((file) => file.prints?.last ?? null);
+export type LastPrint = z.output<typeof Last>;
+
+/** A file or a folder. Its `children` are read one level at a time. */
+export const Entry = z.object({ path: Text, prints: Prints, children: z.array(z.unknown()).catch([]) });
+export const FileList = z.object({ files: z.array(z.unknown()) });
+
+/** The analysis is missing until OctoPrint has been idle for long enough. The Slicer Thumbnails plugin adds a picture. */
+export const FileAnalysis = z.object({
+  size: Byte,
+  thumbnail: orNull(z.string().startsWith('plugin/')),
+  gcodeAnalysis: orNull(
+    z.object({
+      estimatedPrintTime: Positive,
+      filament: z.record(z.string(), orNull(z.object({ length: Positive }))).catch({}),
+    }),
+  ),
+});
+
+/** From the Cancel Objects plugin. Its list is empty unless a print runs. */
+export const CancelledObjects = z
+  .object({ list: z.array(z.object({ object: Text, cancelled: z.boolean() })).min(1) })
+  .transform(({ list }) =>
+    list.flatMap(({ object, cancelled }) => (cancelled && object ? [object] : [])).slice(0, MAX_SKIPPED),
+  );
 
 /** `hash` is the SHA-1 of the stored file. */
 export const FileDetails = z.object({
@@ -84,7 +116,9 @@ export const CurrentProfile = z
 
 export const Settings = z.object({
   appearance: orNull(z.object({ name: Text })),
-  plugins: orNull(z.object({ discovery: orNull(z.object({ upnpUuid: Text })) })),
+  plugins: orNull(
+    z.object({ discovery: orNull(z.object({ upnpUuid: Text })), cancelobject: orNull(z.object({})) }),
+  ),
   webcam: orNull(z.object({ webcamEnabled: orNull(z.boolean()), snapshotUrl: Text, streamUrl: Text })),
 });
 export type Settings = z.output<typeof Settings>;
@@ -97,12 +131,23 @@ const Current = z.object({
   temps: orNull(z.array(Temperatures)),
   /** The terminal's new lines, if the user may see them. */
   logs: orNull(z.array(z.string())),
+  /** The events on the temperature chart, such as `print` and `cancel`, in epoch seconds. */
+  markings: orNull(z.array(z.object({ type: Text, time: z.number() }))),
 });
 export type Current = z.output<typeof Current>;
 
 const PushedEvent = z.object({
   type: z.string(),
-  payload: orNull(z.object({ path: Text, reason: Text, error: Text, firmwareError: Text })),
+  payload: orNull(
+    z.object({
+      path: Text,
+      reason: Text,
+      error: Text,
+      firmwareError: Text,
+      fileposition: Byte,
+      time: Seconds,
+    }),
+  ),
 });
 export type PushedEvent = z.output<typeof PushedEvent>;
 

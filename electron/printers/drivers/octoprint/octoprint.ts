@@ -15,6 +15,7 @@ import { HttpClient, type StatusProblems, optionalJson, parseJson } from '../htt
 import { Poller, withLifetime } from '../poller.ts';
 import { extrudersOf } from './extruders.ts';
 import {
+  CancelledObjects,
   CancellingError,
   CurrentProfile,
   FileDetails,
@@ -28,6 +29,7 @@ import {
   Version,
 } from './messages.ts';
 import { watchPushes } from './push.ts';
+import { describeFile, download, filePath, listRuns } from './records.ts';
 import { isIntact } from './stored-file.ts';
 import { Tracker } from './tracker.ts';
 
@@ -38,6 +40,7 @@ const POLL_MS = 1800;
 /** The profile and the free space are read with every so many polls, and when they are known to have changed. */
 const POLLS_PER_PROFILE = 5;
 const POLLS_PER_STORAGE = 30;
+const POLLS_PER_OBJECTS = 3;
 /** How long the first report waits for the terminal, without which a printer in use would look idle. */
 const TERMINAL_WAIT_MS = 2000;
 /** What Marlin says first after a reset. Opening the serial port usually causes one. */
@@ -47,10 +50,6 @@ const CONFLICTS: Partial<Record<PrinterReport['state'], DriverError['code']>> = 
   offline: 'notReady',
   error: 'notReady',
 };
-
-/** Passing through a buffer replaces lone surrogates, which `encodeURIComponent` refuses. */
-const filePath = (path: string) =>
-  `/api/files/local/${Buffer.from(path).toString().split('/').map(encodeURIComponent).join('/')}`;
 
 export const connectOctoPrint: Connect = (options) => withLifetime(options, open);
 
@@ -78,7 +77,7 @@ async function open(options: ConnectOptions): Promise<Driver> {
 
   let profile = null as Profile | null;
   let storage: PrinterReport['storage'] = null;
-  const pollsUntil = { profile: 0, storage: 0 };
+  const pollsUntil = { profile: 0, storage: 0, objects: 0 };
   async function readMachine() {
     if (--pollsUntil.profile <= 0) {
       pollsUntil.profile = POLLS_PER_PROFILE;
@@ -93,19 +92,34 @@ async function open(options: ConnectOptions): Promise<Driver> {
     }
   }
 
-  async function lastPrintSucceeded(name: string) {
+  async function lastPrint(name: string) {
     const response = await http.request('GET', filePath(name));
     return response.status === 404 ? null : parseJson(http.check(response).body, LastPrint);
   }
 
   const tracker = new Tracker({
-    succeeded: lastPrintSucceeded,
+    lastPrint,
     cancellingError: () => optional('/api/printer/error', CancellingError),
   });
   const report = (): PrinterReport => ({ ...tracker.report, ...extrudersOf(profile), storage });
+  /** The Cancel Objects plugin pushes nothing when an object is cancelled, and forgets its list at the end. */
+  async function readObjects() {
+    const { file, outcome } = tracker.report;
+    if (file === null || outcome !== null) pollsUntil.objects = 0;
+    else if (settings?.plugins?.cancelobject && --pollsUntil.objects <= 0) {
+      pollsUntil.objects = POLLS_PER_OBJECTS;
+      const response = await http
+        .request('POST', '/api/plugin/cancelobject', { json: { command: 'objlist' } })
+        .catch(() => null);
+      const objects = response && optionalJson(response, CancelledObjects);
+      if (objects) tracker.cancelledObjects = objects;
+    }
+  }
+
   const poller = new Poller({ pollMs: POLL_MS, ...options }, async () => {
     await checkServer();
     await readMachine();
+    await readObjects();
     const response = await http.request('GET', '/api/printer');
     const printer = response.status === 409 ? null : parseJson(http.check(response).body, Printer);
     options.onAlive();
@@ -134,6 +148,7 @@ async function open(options: ConnectOptions): Promise<Driver> {
           (!history && current?.logs?.some((line) => FIRMWARE_START.test(line)))
         )
           startedAt = performance.now();
+        if (current?.markings) tracker.markings = current.markings;
         if (current) resolve();
         if (current && tracker.push(current)) poller.publish(report());
         else if (current || (event && tracker.event(event))) poller.refresh();
@@ -215,13 +230,24 @@ async function open(options: ConnectOptions): Promise<Driver> {
       const { file, outcome: seen, faults } = await poller.status();
       let outcome = file === name ? seen : null;
       if (outcome === null) {
-        const success = await lastPrintSucceeded(name);
-        if (success === null) return null;
-        outcome = success ? 'done' : 'failed';
+        const last = await lastPrint(name);
+        if (last === null) return null;
+        outcome = last.success ? 'done' : 'failed';
       }
       // After an error OctoPrint has forgotten the file, but gives the reason until it is reconnected.
       const fault = outcome === 'failed' && (file ?? name) === name ? faults[0]?.text : undefined;
       return { outcome, filamentUsedMm: null, ...(fault && { fault }) };
+    },
+    listRuns: (limit) => listRuns(http, limit, tracker.markings, tracker.report),
+    // The printer's own card cannot be read, and a file of the same name in OctoPrint is another one.
+    async describeFile(name) {
+      if (name !== tracker.cardFile) return describeFile(http, name);
+      const sizeBytes = tracker.report.filePosition?.sizeBytes ?? null;
+      return { sizeBytes, estimateSeconds: null, filaments: [], thumbnail: null };
+    },
+    async download(name, signal) {
+      if (name === tracker.cardFile) throw new DriverError('fileMissing');
+      return download(http, name, signal);
     },
   };
 }

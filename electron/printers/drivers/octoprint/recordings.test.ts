@@ -57,7 +57,7 @@ describe.each(['octoprint/1.11', 'octoprint/2.0rc'])('the driver and the recordi
   /** Stands in for each poll that a push would cause with the pushed values. */
   async function followPushes(name: string) {
     const tracker = new Tracker({
-      succeeded: () => Promise.resolve(null),
+      lastPrint: () => Promise.resolve(null),
       cancellingError: () => Promise.resolve(null),
     });
     const reports = [];
@@ -79,7 +79,11 @@ describe.each(['octoprint/1.11', 'octoprint/2.0rc'])('the driver and the recordi
       'printing long',
       'idle long cancelled',
     ]);
-    expect(reports.at(-1)?.progress).toBeCloseTo(0.072, 3);
+    const byte = folder.endsWith('1.11') ? 1862 : 1640;
+    expect(reports.at(-1)).toMatchObject({
+      progress: byte / 13_542,
+      filePosition: { byte, sizeBytes: 13_542 },
+    });
   });
 
   it("takes the firmware's message from its event", async () => {
@@ -103,6 +107,14 @@ describe.each(['octoprint/1.11', 'octoprint/2.0rc'])('the driver and the recordi
     ['10-server-restart', 'lost.gcode', null],
   ])('looks up the print in %s', async (recording, name, expected) => {
     expect(await (await connect(recording)).findRun!(name)).toEqual(expected);
+  });
+
+  it('lists the last print of each file', async () => {
+    const runs = await (await connect('11-history')).listRuns!(10);
+    expect(runs).toMatchObject([
+      { file: 'long.gcode', outcome: 'failed', durationSeconds: null },
+      { file: 'short.gcode', outcome: 'done', durationSeconds: 3 },
+    ]);
   });
 
   it.each<readonly [string, string | null]>([

@@ -2,7 +2,7 @@
  * Reads what the firmware is doing from OctoPrint's terminal, because OctoPrint itself says "Operational" whenever no
  * file is printing. It sends one command at a time, and the firmware answers `ok` once it has carried that out.
  */
-import { type BusyWith, MAX_STATUS_TEXT } from '../../../../shared/contract/printer-status.ts';
+import { type BusyWith, MAX_SKIPPED, MAX_STATUS_TEXT } from '../../../../shared/contract/printer-status.ts';
 
 /** Commands that hold back their `ok` (reprap.org/wiki/G-code). */
 const SLOW_COMMANDS: readonly (readonly [RegExp, BusyWith['kind']])[] = [
@@ -26,6 +26,11 @@ type Activity = BusyWith & Readonly<{ at: number }>;
 export class Terminal {
   /** Why the serial port last failed. Version 2.0 says so nowhere else. */
   portError: string | null = null;
+  /** The last extrusion factor that was sent or told. A change at the printer's panel is not seen. */
+  flow: number | null = null;
+  /** The objects that the firmware was told to leave out of this print. */
+  readonly skipped = new Set<string>();
+  #object = '';
   readonly #now: () => number;
   #command: Activity | null = null;
   #keepalive: Activity | null = null;
@@ -72,13 +77,36 @@ export class Terminal {
   }
 
   #onSent(text: string): void {
+    const [, percent] = /^M221 ?(?:T0 )?S([\d.]+)(?: T0)?$/i.exec(text) ?? [];
+    this.#setFlow(percent);
+    if (/^M486 /i.test(text)) this.#onObjectCommand(text.toUpperCase());
     if (/^M876 S/i.test(text)) this.#prompt = null;
     if (this.#command !== null && OUT_OF_TURN.test(text)) return;
     const kind = SLOW_COMMANDS.find(([pattern]) => pattern.test(text))?.[1] ?? 'command';
     this.#command = { kind, text, at: this.#now() };
   }
 
+  #setFlow(percent: string | undefined): void {
+    if (Number(percent) > 0 && Number.isFinite(Number(percent))) this.flow = Number(percent) / 100;
+  }
+
+  /** marlinfw.org/docs/gcode/M486.html */
+  #onObjectCommand(text: string): void {
+    const [, letter, index = ''] = /^M486 ([SPUC])(\d*)/.exec(text) ?? [];
+    if (letter === 'S') this.#object = index;
+    else if (letter === 'U') this.skipped.delete(index);
+    else if (letter !== undefined) this.#skip(letter === 'C' ? this.#object : index);
+  }
+
+  #skip(object: string | undefined): void {
+    if (object && this.skipped.size < MAX_SKIPPED) this.skipped.add(object.slice(0, MAX_STATUS_TEXT));
+  }
+
   #onReceived(line: string): void {
+    if (line === 'start') this.flow = null;
+    this.#setFlow(/^echo:E0 Flow: (\d+)%/.exec(line)?.[1]);
+    // Klipper, behind OctoPrint.
+    this.#skip(/^\/\/ Excluding object (.+)/.exec(line)?.[1]);
     const at = this.#now();
     const [, busy] = /^(?:echo:)?busy[: ] ?(.*)/.exec(line) ?? [];
     const [, action, text = ''] = /^\/\/ ?action:prompt_(\w+) ?(.*)/.exec(line) ?? [];
@@ -108,6 +136,8 @@ export class Terminal {
   }
 
   #onState(state: string): void {
+    if (state.startsWith('Starting')) this.skipped.clear();
+    if (/^(Opening|Detecting|Connecting)/.test(state)) this.flow = null;
     if (/^(Opening|Detecting|Connecting)/.test(state)) this.reset();
     else if (/^(Operational|Starting|Resuming|Printing)/.test(state)) this.#prompt = null;
   }

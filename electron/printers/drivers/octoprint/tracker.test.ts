@@ -8,7 +8,10 @@ type Successes = Partial<Record<string, boolean>>;
 
 const newTracker = (history: Successes = {}) =>
   new Tracker({
-    succeeded: (file) => Promise.resolve(history[file] ?? null),
+    lastPrint(file) {
+      const success = history[file];
+      return Promise.resolve(success === undefined ? null : { success, date: null, printTime: null });
+    },
     cancellingError: () => Promise.resolve(null),
   });
 

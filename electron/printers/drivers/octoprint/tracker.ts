@@ -4,6 +4,7 @@
  */
 import {
   type BusyWith,
+  MAX_SKIPPED,
   MAX_STATUS_TEXT,
   OFFLINE_REPORT,
   type PrinterFault,
@@ -11,18 +12,31 @@ import {
   type ReportedState,
   type Temperature,
 } from '../../../../shared/contract/printer-status.ts';
-import type { Current, Job, Printer, PushedEvent } from './messages.ts';
+import type { Current, Job, LastPrint, Printer, PushedEvent } from './messages.ts';
+import { findCancel } from './records.ts';
 import { Terminal } from './terminal.ts';
 
 type Outcome = PrinterReport['outcome'];
-type Run = { file: string; outcome: Outcome; progress: number | null; elapsedSeconds: number | null };
+type Run = Pick<
+  PrinterReport,
+  'outcome' | 'progress' | 'elapsedSeconds' | 'filePosition' | 'flow' | 'skipped'
+> &
+  Readonly<{ file: string }>;
+const UNSEEN = {
+  outcome: null,
+  progress: null,
+  elapsedSeconds: null,
+  filePosition: null,
+  flow: null,
+  skipped: [],
+};
 
 type Ending = Readonly<{ outcome: Outcome; reason?: string }>;
 
 /** What OctoPrint remembers of prints that have ended. */
 export type History = Readonly<{
-  /** Whether the last print of a file succeeded, or null if there is no record. */
-  succeeded: (file: string) => Promise<boolean | null>;
+  /** The last print of a file, or null if there is no record. */
+  lastPrint: (file: string) => Promise<LastPrint | null>;
   /** The firmware's error, if that cancelled the last print. */
   cancellingError: () => Promise<string | null>;
 }>;
@@ -53,6 +67,11 @@ function stateOf(job: Job, printer: Printer | null): ReportedState {
 
 export class Tracker {
   readonly terminal = new Terminal();
+  markings: NonNullable<Current['markings']> = [];
+  /** What the Cancel Objects plugin leaves out of the current print. */
+  cancelledObjects: readonly string[] = [];
+  /** The last file that was selected, if it is on the printer's own card. */
+  cardFile: string | null = null;
   readonly #history: History;
   #state: ReportedState = 'offline';
   #job: Job | null = null;
@@ -111,6 +130,7 @@ export class Tracker {
     const state = stateOf(job, printer);
     const isConnected = (reported: ReportedState) => !['error', 'off', 'offline'].includes(reported);
     if (isConnected(state) && !isConnected(this.#state)) this.#reason = null;
+    if (job.job?.file) this.cardFile = job.job.isOnCard ? job.job.file : null;
     if (isActive(state, job)) this.#follow(job);
     else this.#run = await this.#lastRun(job, state);
     if (this.#run?.outcome) this.#announced = null;
@@ -144,7 +164,8 @@ export class Tracker {
   event({ type, payload }: PushedEvent): boolean {
     const file = payload?.path;
     if (type === 'Error') this.#error = payload?.error ?? null;
-    if (type === 'PrintStarted') this.#announced = null;
+    if (type === 'PrintStarted') [this.#announced, this.cancelledObjects] = [null, []];
+    if (/^Print(Cancelled|Failed)$/.test(type) && payload) this.#noteStop(payload);
     if (type === 'PrintDone' && file) this.#announced = { file, outcome: 'done' };
     if (type === 'PrintCancelling' && file && payload.firmwareError)
       this.#announced = { file, outcome: 'failed', reason: payload.firmwareError };
@@ -152,6 +173,18 @@ export class Tracker {
     if (type === 'PrintFailed' && file && payload.reason === 'error')
       this.#announced = { file, outcome: 'failed' };
     return /^(Print|Error$|Disconnected$)/.test(type);
+  }
+
+  /** The event has the exact position and time, which the job has already forgotten. */
+  #noteStop({ path, fileposition, time }: NonNullable<PushedEvent['payload']>): void {
+    const run = this.#run;
+    if (run?.file !== path || run.outcome === 'done') return;
+    const filePosition = positionOf(fileposition, run.filePosition?.sizeBytes ?? this.#job?.job?.sizeBytes);
+    this.#run = {
+      ...run,
+      ...(time !== null && { elapsedSeconds: Math.round(time) }),
+      ...(filePosition && { filePosition, progress: filePosition.byte / filePosition.sizeBytes }),
+    };
   }
 
   /** An error that cancels is announced first. */
@@ -162,6 +195,8 @@ export class Tracker {
   #follow({ state, job, progress }: Job): void {
     const file = job?.file ?? null;
     const previous = this.#run?.file === file && this.#run.outcome === null ? this.#run : null;
+    if (previous === null) this.cancelledObjects = [];
+    // After Restart it is still the same run, and the position and the time go back.
     this.#run =
       file === null
         ? null
@@ -170,6 +205,9 @@ export class Tracker {
             outcome: null,
             progress: progress?.completion ?? previous?.progress ?? null,
             elapsedSeconds: progress?.printTime ?? previous?.elapsedSeconds ?? null,
+            filePosition: positionOf(progress?.filepos, job?.sizeBytes) ?? previous?.filePosition ?? null,
+            flow: this.terminal.flow,
+            skipped: [...this.cancelledObjects, ...this.terminal.skipped].slice(0, MAX_SKIPPED),
           };
     if (previous === null) this.#announced = null;
     if (file !== null && state === 'Cancelling') this.#announceCancel(file);
@@ -181,8 +219,18 @@ export class Tracker {
     if (selected !== null && progress?.completion === 1) {
       // Just after a file is selected, the progress may still be that of the previous print.
       const isDone =
-        run === null || run.file === selected || (await this.#history.succeeded(selected)) === true;
-      if (isDone) return { file: selected, outcome: 'done', progress: 1, elapsedSeconds: progress.printTime };
+        run === null || run.file === selected || (await this.#lastPrint(selected))?.success === true;
+      const seen = run?.file === selected && run.outcome !== 'cancelled' ? run : UNSEEN;
+      const filePosition = positionOf(job?.sizeBytes, job?.sizeBytes);
+      if (isDone)
+        return {
+          ...seen,
+          file: selected,
+          outcome: 'done',
+          progress: 1,
+          elapsedSeconds: progress.printTime,
+          filePosition,
+        };
     }
     if (run?.outcome === null) {
       const ending = await this.#endingOf(run.file, selected, state);
@@ -190,16 +238,20 @@ export class Tracker {
         return this.#end(run, state === 'off' ? { reason: text, ...ending } : ending);
     }
     // A cancelled print looks like a file that is merely selected, except in the history.
-    if (selected !== null && selected !== run?.file && (await this.#history.succeeded(selected)) === false) {
-      const unseen = { file: selected, outcome: null, progress: null, elapsedSeconds: null };
-      return this.#end(unseen, { outcome: 'cancelled' });
-    }
-    return run;
+    const last = selected !== null && selected !== run?.file ? await this.#lastPrint(selected) : null;
+    if (selected === null || last?.success !== false) return this.#run;
+    const elapsedSeconds = findCancel(this.markings, last)?.printSeconds ?? null;
+    return this.#end({ ...UNSEEN, file: selected, elapsedSeconds }, { outcome: 'cancelled' });
+  }
+
+  /** OctoPrint keeps no history of the printer's own files. */
+  async #lastPrint(file: string): Promise<LastPrint | null> {
+    return file === this.cardFile ? null : this.#history.lastPrint(file);
   }
 
   async #endingOf(file: string, selected: string | null, state: ReportedState): Promise<Ending> {
     if (this.#announced?.file === file) return this.#announced;
-    const success = await this.#history.succeeded(file);
+    const success = (await this.#lastPrint(file))?.success;
     if (success === true) return { outcome: 'done' };
     if (selected === file) return { outcome: 'cancelled' };
     return { outcome: success === false || state === 'error' ? 'failed' : null };
@@ -209,12 +261,19 @@ export class Tracker {
   async #end(run: Run, { outcome, reason }: Ending): Promise<Run> {
     const error = outcome === 'cancelled' ? await this.#history.cancellingError() : null;
     this.#reason = error ?? reason ?? null;
+    // The event with the last position may have come meanwhile.
+    const latest = this.#run?.file === run.file ? this.#run : run;
+    const size = latest.filePosition?.sizeBytes;
     return {
-      ...run,
+      ...latest,
       outcome: error === null ? outcome : 'failed',
-      progress: outcome === 'done' ? 1 : run.progress,
+      ...(outcome === 'done' && { progress: 1, filePosition: positionOf(size, size) }),
     };
   }
+}
+
+function positionOf(byte: number | null = null, sizeBytes: number | null = null): Run['filePosition'] {
+  return byte === null || sizeBytes === null ? null : { byte: Math.min(byte, sizeBytes), sizeBytes };
 }
 
 function faultOf(text: string): PrinterFault {

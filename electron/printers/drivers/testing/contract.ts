@@ -1,5 +1,6 @@
 /** The tests that every driver must pass, against its simulated printer and against real programs. */
 import { Readable } from 'node:stream';
+import { buffer } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { PrinterInfo, PrinterReport } from '../../../../shared/contract/printer-status.ts';
@@ -255,6 +256,65 @@ export function describePrinterContract(
       expect(await driver.findRun?.(name)).toMatchObject({ outcome: 'done' });
     });
   });
+
+  describe(`${title}: usage`, () => {
+    const { signal } = new AbortController();
+
+    it('never puts the position of a cancelled print before the last one that it reported', async ({
+      skip,
+    }) => {
+      const { driver, printer, reported } = await printing();
+      const { filePosition } = await driver.status();
+      if (filePosition === null) return skip();
+      expect(filePosition.sizeBytes).toBe(printer.content.length);
+      await printer.cancel();
+      await reported({ outcome: 'cancelled' });
+      expect((await driver.status()).filePosition?.byte).toBeGreaterThanOrEqual(
+        Math.max(1, filePosition.byte),
+      );
+    });
+
+    it.runIf(subject.history)(
+      'lists the prints that it missed, newest first, without the current one',
+      async () => {
+        const printer = await open();
+        const outside = `Kunde Müller/Tür #2 (50%+).${other.slice('other.'.length)}`;
+        for (const file of [outside, other, name]) await printer.store(file, printer.content);
+        await printer.start(outside);
+        await printer.finish();
+        await printer.start(other);
+        await printer.advance?.();
+        await printer.cancel();
+        await printer.start(name);
+        const { driver } = await openDriver(connect, printer, { pollMs });
+        await eventually(() => driver.listRuns?.(2)).toMatchObject([
+          { file: other, outcome: expect.stringMatching(/cancelled|failed/) as string },
+          { file: outside, outcome: 'done', durationSeconds: expect.any(Number) as number },
+        ]);
+        const [newer, older] = (await driver.listRuns?.(2)) ?? [];
+        expect(newer?.key).not.toBe(older?.key);
+        expect(newer?.endedAgoMs).toBeLessThan(60_000);
+        expect(await driver.listRuns?.(1)).toMatchObject([{ key: newer?.key }]);
+
+        expect(await driver.describeFile?.(outside)).toMatchObject({ sizeBytes: printer.content.length });
+        const download = await driver.download?.(outside, signal);
+        expect(download).toMatchObject({
+          fileName: outside.split('/')[1],
+          sizeBytes: printer.content.length,
+        });
+        expect(download && sha1(await buffer(download.stream))).toBe(sha1(printer.content));
+        expect(await driver.status()).toMatchObject({ state: 'printing', file: name });
+      },
+    );
+
+    it('says that a file is missing', async ({ skip }) => {
+      const { driver } = await connected();
+      const calls = [driver.download?.(other, signal), driver.describeFile?.(other)];
+      const problems = await Promise.all(calls.flatMap((call) => (call ? [problemOf(call)] : [])));
+      if (problems.length === 0) return skip();
+      expect(new Set(problems)).toEqual(new Set(['fileMissing']));
+    });
+  });
 }
 
 /** The whole contract against a simulated printer, including what needs control of its clock, power or storage. */
@@ -359,6 +419,17 @@ export function describeDriverContract(
       await reported({ remainingSeconds: 300 });
       expect((await openDriver(connect, running)).reports[0]).toMatchObject({ progress: 0.5 });
       expect(printer.starts).toEqual([{ name, result: 'started' }]);
+    });
+  });
+
+  describe(`${title}: usage`, () => {
+    it('gives no false zero for a print that was cancelled before it connected', async () => {
+      const { running, printer, disconnect } = await printing();
+      disconnect();
+      printer.cancel();
+      const [report] = (await openDriver(connect, running)).reports;
+      const { elapsedSeconds, filamentUsedMm, filePosition } = report ?? expect.unreachable();
+      expect([elapsedSeconds, filamentUsedMm, filePosition?.byte]).not.toContain(0);
     });
   });
 

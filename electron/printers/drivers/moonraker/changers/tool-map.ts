@@ -1,6 +1,7 @@
 /** Tells a changer which slots a print uses, and confirms that it will. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { PrinterReport } from '../../../../../shared/contract/printer-status.ts';
+import { MAX_TOOLS } from '../../../../../shared/domain/files/metadata.ts';
 import { DriverError } from '../../driver.ts';
 import type { ChangerState, ToolMap } from './changer.ts';
 
@@ -56,6 +57,17 @@ export async function sendToolMap(printer: Printer, map: ToolMap): Promise<void>
       throw cause;
     throw new DriverError('refused', cause.detail || UNCONFIRMED, { cause });
   }
+}
+
+/** The map as it is now. A changer that goes on from another spool after a run-out changes it. */
+export function toolSlotsOf(changer: ChangerState | null): PrinterReport['toolSlots'] {
+  if (changer === null) return [];
+  const { trays, isBypassed, slotOf } = changer;
+  const slots = Array.from({ length: MAX_TOOLS }, (_, tool) => {
+    const tray = isBypassed ? trays.find(({ external }) => external) : trays[(slotOf(tool) ?? 0) - 1];
+    return tray?.slot ?? null;
+  });
+  return slots.slice(0, slots.findLastIndex((slot) => slot !== null) + 1);
 }
 
 function requireIdle({ state, busyWith }: PrinterReport): void {

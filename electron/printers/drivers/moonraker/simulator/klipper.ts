@@ -29,6 +29,9 @@ export const jobStatus = new WeakMap<
   'interrupted' | 'cancelled' | 'klippy_shutdown' | 'klippy_disconnect'
 >();
 
+/** Klipper adds to `filament_used` only when it is asked. This is where it stood when Moonraker stopped. */
+export const lastCounted = new WeakMap<Run, number>();
+
 /** A prompt does not hold up other commands. */
 export const isRunningCommand = ({ task }: SimulatedPrinter) => task !== null && task.kind !== 'question';
 
@@ -72,7 +75,7 @@ export function klipperObjects(
     print_stats: {
       filename: run?.file.name ?? '',
       ...durations(printer, run),
-      filament_used: run?.filamentUsedMm ?? 0,
+      filament_used: run ? (lastCounted.get(run) ?? run.commandedMm) : 0,
       state,
       message: state === 'error' ? (printer.fault?.text ?? '') : '',
       info: { total_layer: run?.file.layers ?? null, current_layer: run?.layer ?? null },
@@ -81,9 +84,11 @@ export function klipperObjects(
       file_path: loaded && state !== 'complete' ? `/gcodes/${loaded.file.name}` : null,
       progress,
       is_active: state === 'printing',
-      file_position: Math.round(progress * size),
+      file_position: loaded?.byte ?? 0,
       file_size: size,
     },
+    gcode_move: { extrude_factor: printer.flow },
+    exclude_object: { excluded_objects: [...(run?.skipped ?? [])].sort() },
     pause_resume: { is_paused: run?.state === 'paused' },
     'filament_switch_sensor runout': { enabled: true, filament_detected: printer.fault?.kind !== 'runout' },
     display_status: { progress, message: null },
@@ -104,7 +109,7 @@ export function historyJob(printer: SimulatedPrinter, run: Run) {
     start_time: run.startedAt / 1000,
     end_time: ended && (ended.endedAt ?? printer.now) / 1000,
     ...durations(printer, ended),
-    filament_used: ended?.filamentUsedMm ?? 0,
+    filament_used: ended?.commandedMm ?? 0,
     metadata: {},
     auxiliary_data: [],
     exists: printer.files.has(run.file.name),

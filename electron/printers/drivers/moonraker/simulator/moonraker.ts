@@ -1,5 +1,6 @@
 /** A simulated Moonraker, with the quirks of the recorded one. */
 import { createHash } from 'node:crypto';
+import { posix } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { type WebSocket, WebSocketServer } from 'ws';
 import { z } from 'zod';
@@ -27,7 +28,9 @@ import {
   jobStatus,
   klipperObjects,
   klipperState,
+  lastCounted,
 } from './klipper.ts';
+import { metadataOf, thumbnailsOf } from './metadata.ts';
 
 export interface MoonrakerServer extends PrinterServer {
   readonly equipment: SimulatedEquipment;
@@ -57,7 +60,10 @@ export const serveMoonraker: Serve<MoonrakerServer> = async (printer, options) =
     startKlipper: () => moonraker.startKlipper(),
     close() {
       unsubscribe();
-      if (printer.active) jobStatus.set(printer.active, 'interrupted');
+      if (printer.active) {
+        jobStatus.set(printer.active, 'interrupted');
+        lastCounted.set(printer.active, printer.active.commandedMm);
+      }
       return close();
     },
   };
@@ -76,6 +82,7 @@ const Params = z.object({
   filename: z.string().default(''),
   script: z.string().default(''),
   limit: z.coerce.number().default(50),
+  start: z.coerce.number().default(0),
   api_key: z.string().default(''),
 });
 type Params = z.output<typeof Params>;
@@ -115,6 +122,7 @@ class Moonraker {
     this.console = new SimulatedConsole(printer, (line) => this.#notify('notify_gcode_response', [line]));
     this.#outage = printer.powered ? null : { wasPrinting: false };
     this.#lastRun = printer.run;
+    if (printer.active) lastCounted.delete(printer.active);
   }
 
   async answer(call: HttpCall): Promise<HttpReply> {
@@ -125,10 +133,10 @@ class Moonraker {
     try {
       if (secret !== '' && call.headers['x-api-key'] !== secret) throw new ApiError(401, 'Unauthorized');
       if (pathname === '/server/files/upload') return { status: 201, body: await this.#upload(call) };
-      if (call.method === 'GET' && pathname.startsWith(FILES)) {
-        const content = this.#printer.files.get(decodeURIComponent(pathname.slice(FILES.length)))?.content;
-        if (!content) throw new ApiError(404, 'Not Found');
-        return { status: 200, headers: { 'content-type': 'application/octet-stream' }, body: content };
+      if (['GET', 'HEAD'].includes(call.method) && pathname.startsWith(FILES)) {
+        const body = this.#read(decodeURIComponent(pathname.slice(FILES.length)));
+        const headers = { 'content-type': 'application/octet-stream', 'content-length': String(body.length) };
+        return { status: 200, headers, body };
       }
       const config = pathname.startsWith(CONFIG) && this.equipment.file(pathname.slice(CONFIG.length));
       if (config)
@@ -258,7 +266,7 @@ class Moonraker {
   }
 
   /** Runs a method. Its HTTP path is its name with slashes for dots. */
-  #invoke(method: string, { objects, filename, limit, script }: Params): unknown {
+  #invoke(method: string, { objects, filename, limit, start, script }: Params): unknown {
     const printer = this.#printer;
     const { name, identity, camera, cpuSerial } = this.#options;
     if (method.startsWith('printer.') && !this.#klipperRuns)
@@ -291,13 +299,13 @@ class Moonraker {
             : [],
         };
       case 'server.history.list': {
-        const jobs = printer.history.slice(-limit).map((run) => historyJob(printer, run));
-        return { count: jobs.length, jobs: jobs.reverse() };
+        const runs = printer.history.toReversed().slice(start, limit > 0 ? start + limit : undefined);
+        return { count: runs.length, jobs: runs.map((run) => historyJob(printer, run)) };
       }
       case 'server.files.metadata': {
         const file = printer.files.get(filename);
         if (file === undefined) throw new ApiError(404, 'Not Found');
-        return { filename, size: file.sizeBytes, estimated_time: file.durationMs / 1000 };
+        return metadataOf(file);
       }
       case 'server.files.directory': {
         const { freeBytes: free, settings } = printer;
@@ -427,6 +435,16 @@ class Moonraker {
       print_started: print === 'true' && this.#klipperRuns && this.#printer.start(path) === 'started',
       print_queued: false,
     };
+  }
+
+  #read(path: string): Buffer {
+    const { files } = this.#printer;
+    const content = files.get(path)?.content;
+    if (content) return content;
+    for (const file of path.includes('.thumbs/') ? files.values() : [])
+      for (const picture of thumbnailsOf(file))
+        if (posix.join(posix.dirname(file.name), picture.relative_path) === path) return picture.content;
+    throw new ApiError(404, 'Not Found');
   }
 
   #remove(path: string) {

@@ -1,6 +1,7 @@
 /** A simulated printer as OctoPrint sees and describes it. */
 import type { BusyWith } from '../../../../../shared/contract/printer-status.ts';
 import type { PrinterEvent, Run, SimulatedPrinter, StoredFile } from '../../../simulator/printer.ts';
+import { toolLengths } from '../../../simulator/program.ts';
 
 export type OctoPrintVersion = '1.11.8' | '2.0.0rc3';
 
@@ -22,6 +23,9 @@ const TASK_COMMANDS: Record<BusyWith['kind'], string> = {
   question: 'M226',
   other: 'M400',
 };
+
+/** How long the temperature chart keeps a marking. */
+const CHART_MS = 30 * 60_000;
 
 export const fileLocation = (path: string) => ({ name: path.split('/').at(-1), path, origin: 'local' });
 
@@ -122,7 +126,7 @@ export class OctoPrintHost {
       },
       progress: {
         completion: run && run.progress * 100,
-        filepos: run && Math.round(run.progress * run.file.sizeBytes),
+        filepos: run && run.byte,
         printTime: run && Math.round(run.elapsedMs / 1000),
         printTimeLeft: run && Math.round((run.file.durationMs - run.elapsedMs) / 1000),
       },
@@ -130,7 +134,7 @@ export class OctoPrintHost {
   }
 
   /** A cancel counts as a failure, and a power cut leaves no record. Version 1 forgets a file that changes. */
-  describeFile({ name, sha1, sizeBytes }: StoredFile) {
+  describeFile({ name, sha1, sizeBytes, durationMs, program }: StoredFile) {
     const runs = this.#printer.history.filter(
       ({ file, state, endedAt }) =>
         file.name === name &&
@@ -145,10 +149,43 @@ export class OctoPrintHost {
       size: sizeBytes,
       type: 'machinecode',
       ...(!this.#isV2 && { hash: sha1 }),
+      gcodeAnalysis: {
+        estimatedPrintTime: durationMs / 1000,
+        filament: Object.fromEntries(
+          toolLengths(program).map(({ tool, mm }) => [`tool${tool}`, { length: mm }]),
+        ),
+      },
       ...(last && {
-        prints: { success, failure: runs.length - success, last: { success: last.state === 'done' } },
+        prints: {
+          success,
+          failure: runs.length - success,
+          last: {
+            success: last.state === 'done',
+            date: (last.endedAt ?? 0) / 1000,
+            ...(last.state === 'done' && { printTime: last.elapsedMs / 1000 }),
+          },
+        },
       }),
     };
+  }
+
+  /** The last print on the temperature chart. All of its pauses are shown as one at its end. */
+  get markings() {
+    const { run } = this.#printer;
+    if (run?.state !== 'cancelled' || run.endedAt === null) return [];
+    const { startedAt, elapsedMs, endedAt } = run;
+    return Object.entries({ print: startedAt, pause: startedAt + elapsedMs, cancel: endedAt })
+      .filter(([, at]) => at >= endedAt - CHART_MS)
+      .map(([type, at]) => ({ type, time: at / 1000 }));
+  }
+
+  /** The list of the Cancel Objects plugin. */
+  get objects() {
+    const { active } = this.#printer;
+    return (
+      active?.program.objects.map((object, id) => ({ id, object, cancelled: active.skipped.has(object) })) ??
+      []
+    );
   }
 
   /** The events that OctoPrint pushes for a change. */
@@ -162,13 +199,16 @@ export class OctoPrintHost {
     });
     if (change === 'started') return [event('PrintStarted')];
     if (change === 'paused') return [event('PrintPaused')];
-    if (change === 'resumed') return [event('PrintResumed')];
+    if (change === 'resumed')
+      return [
+        event(run.elapsedMs === 0 && run.startedAt < this.#printer.now ? 'PrintStarted' : 'PrintResumed'),
+      ];
     if (change !== 'ended') return [];
     if (run.state === 'done') return [event('PrintDone')];
     if (!this.operational || run === this.deselected) return [event('PrintFailed', { reason: 'error' })];
     return [
       event('PrintCancelling', { firmwareError: this.cancellingError ?? undefined }),
-      event('PrintCancelled'),
+      event('PrintCancelled', { fileposition: run.byte, time: run.elapsedMs / 1000 }),
       event('PrintFailed', { reason: 'cancelled' }),
     ];
   }

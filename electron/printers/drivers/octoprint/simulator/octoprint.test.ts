@@ -8,9 +8,9 @@ import { expectRecordedAnswer } from '../../../simulator/testing/replay.ts';
 import { serveOctoPrint } from './octoprint.ts';
 
 const NOT_SIMULATED = /appkeys|^GET \/api\/(connection|files\/local\?)/;
-const VARYING = /^body\.(text|hash|progress\.\w+|temperature\.\w+\.\w+)$/;
-/** The real server has no estimate in the first seconds, and the recordings leave out the plugins' settings. */
-const IGNORED = /printTimeLeft|^body\.plugins$/;
+const VARYING = /^body\.(text|hash|prints\.last\.(date|printTime)|progress\.\w+|temperature\.\w+\.\w+)$/;
+/** The real server has no estimate in the first seconds and analysed nothing, and the recordings leave out the plugins' settings. */
+const IGNORED = /printTimeLeft|gcodeAnalysis|^body\.plugins$/;
 
 const stateOf = ({ body }: RecordedLine) => (body as { state?: unknown } | undefined)?.state;
 const eventOf = (message: unknown) =>

@@ -74,7 +74,10 @@ export async function serveOctoPrint(
   };
 
   // An empty identity imitates a server whose discovery plugin is turned off.
-  const plugins = options.identity === '' ? {} : { discovery: { upnpUuid: options.identity } };
+  const plugins = {
+    cancelobject: {},
+    ...(options.identity !== '' && { discovery: { upnpUuid: options.identity } }),
+  };
 
   const routes: Partial<Record<string, (call: HttpCall) => HttpReply | Promise<HttpReply>>> = {
     'GET /api/version': () => ok({ api: '0.1', server: version, text: `OctoPrint ${version} (simulated)` }),
@@ -90,6 +93,7 @@ export async function serveOctoPrint(
       return ok({ files: files.map((file) => host.describeFile(file)), free, total: settings.capacityBytes });
     },
     'GET /api/job': () => ok({ ...host.job, state: host.state.text, error: host.state.error || undefined }),
+    'POST /api/plugin/cancelobject': () => ok({ list: host.objects }),
     'POST /api/job': (call) => commandJob(printer, host, call),
     'POST /api/files/local': (call) => upload(printer, host, call, preprocess),
     'POST /api/connection'(call) {
@@ -102,7 +106,7 @@ export async function serveOctoPrint(
       return DONE;
     },
   };
-  const server = createHttpServer((call) => {
+  function answer(call: HttpCall) {
     const { pathname } = call.url;
     if (camera && pathname === '/webcam/')
       return { ...ok(camera()), headers: { 'content-type': 'image/jpeg' } };
@@ -111,6 +115,10 @@ export async function serveOctoPrint(
     if (pathname.startsWith(FILES)) return handleFile(printer, host, call);
     if (pathname.startsWith(DOWNLOADS)) return download(printer, call);
     return routes[`${call.method} ${pathname}`]?.(call) ?? NOT_FOUND;
+  }
+  const server = createHttpServer(async (call) => {
+    const reply = await answer(call);
+    return { ...reply, headers: { date: new Date(printer.now).toUTCString(), ...reply.headers } };
   });
   const { port, close } = await listen(server, printer, options.port);
   const unsubscribe = printer.subscribe(() => {
@@ -139,10 +147,15 @@ export async function serveOctoPrint(
 
 function pushChanges(printer: SimulatedPrinter, host: OctoPrintHost, socket: WebSocket): void {
   const send = (message: object) => socket.send(JSON.stringify(message));
+  // During a print, an earlier `M221` has long scrolled out of the terminal.
+  let flow = printer.active ? printer.flow : 1;
+  const flowLines = () =>
+    flow === printer.flow ? [] : [`Send: M221 S${Math.round((flow = printer.flow) * 100)}`];
   const current = () => ({
     ...host.job,
     state: host.state,
-    logs: host.terminal,
+    logs: [...flowLines(), ...host.terminal],
+    markings: host.markings,
     temps: host.operational ? [{ time: Math.floor(printer.now / 1000), ...host.temperatures }] : [],
   });
   send({ history: current() });
@@ -170,6 +183,7 @@ function commandJob(printer: SimulatedPrinter, host: OctoPrintHost, call: HttpCa
   if (!printer.active)
     return refuse(409, `Printer is neither printing nor paused, '${command}' command cannot be performed`);
   if (command === 'cancel') printer.cancel();
+  else if (command === 'restart') return printer.restartPrint() ? DONE : refuse(409, 'Printer is not paused');
   else if (command === 'pause' && (action === 'pause' || action === 'resume')) printer[action]();
   else return UNSUPPORTED;
   return DONE;
@@ -201,7 +215,7 @@ function download(printer: SimulatedPrinter, { url, headers }: HttpCall): HttpRe
   const body = content.subarray(Number(first), Number(last) + 1);
   return {
     status: body.length < content.length ? 206 : 200,
-    headers: { 'content-type': 'text/plain' },
+    headers: { 'content-type': 'text/plain', 'content-length': String(body.length) },
     body,
   };
 }
