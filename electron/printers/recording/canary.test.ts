@@ -135,6 +135,10 @@ const KNOWN_PLACES: Record<DriverKind, readonly Traffic[]> = {
       result: { filename: FILE, thumbnails: [{ data: PICTURE, relative_path: `.thumbs/${FILE}.png` }] },
     }),
     answer('/server/files/gcodes/part.gcode', Buffer.from('G1 X117.25 Y3\n'.repeat(100))),
+    push({
+      method: 'notify_status_update',
+      params: [{ exclude_object: { excluded_objects: [OBJECT.toUpperCase()] } }],
+    }),
     push({ method: 'notify_status_update', params: [{ exclude_object: { objects: [{ name: OBJECT }] } }] }),
     push({
       method: 'notify_gcode_response',
@@ -159,6 +163,7 @@ const KNOWN_PLACES: Record<DriverKind, readonly Traffic[]> = {
     push({
       current: { logs: ['Send: N7 G1 X117.25 Y3*41', `Recv: ${FILE} 4711`, `Send: M117 ${IP} ${WIFI}`] },
     }),
+    answer('/api/plugin/cancelobject', { list: [{ object: OBJECT, cancelled: true }] }),
     push({ event: { type: 'ClientOpened', payload: { remoteAddress: `::ffff:${IP}` } } }),
   ],
   prusalink: [

@@ -56,6 +56,11 @@ describe('a cancelled print', () => {
   const PRINTING = ['File opened:a.gcode Size:9', stats('printing'), 60_000, progress(0.2)];
   const CANCEL = { ...stats('cancelled'), ...progress(0) };
 
+  it('does not count the pause that it was cancelled in as printing time', () => {
+    const steps = [stats('paused', { print_duration: 60 }), stats('cancelled', { print_duration: 223_200 })];
+    expect(play([...PRINTING, ...steps]).elapsedSeconds).toBe(60);
+  });
+
   it.each<[string, Step[]]>([
     ['an error comes first', [`!! ${ERROR}`, CANCEL]],
     ['the error comes second', [CANCEL, 50, `!! ${ERROR}`]],

@@ -132,7 +132,10 @@ export class Tracker {
     if (isConnected(state) && !isConnected(this.#state)) this.#reason = null;
     if (job.job?.file) this.cardFile = job.job.isOnCard ? job.job.file : null;
     if (isActive(state, job)) this.#follow(job);
-    else this.#run = await this.#lastRun(job, state);
+    else {
+      this.terminal.skipped.clear();
+      this.#run = await this.#lastRun(job, state);
+    }
     if (this.#run?.outcome) this.#announced = null;
     if (this.#state === 'error' && state !== 'error') this.#error = null;
     this.#state = state;

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { mkdir, readFile, readdir, rm, writeFile } from 'node:fs/promises';
 import { type AddressInfo, connect } from 'node:net';
-import { join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type TestPrinter, sha1 } from '../../../printers/drivers/testing/test-printer.ts';
 import { createHttpServer } from '../../../printers/simulator/server.ts';
@@ -78,18 +78,26 @@ ${moreConfig}`,
     return (JSON.parse(text) as { result: T }).result;
   }
 
-  await programs.start({
-    name: 'Moonraker',
-    command: [join(python, 'bin', 'python'), '-m', 'moonraker', '--datapath', home, '--nologfile'],
-    env: { TMPDIR: temporary },
-    async isReady() {
-      secret ||= await readKey(join(home, 'comms', 'moonraker.sock'));
-      await api('GET', '/server/info');
-      return true;
-    },
-  });
+  const launch = () =>
+    programs.start({
+      name: 'Moonraker',
+      command: [join(python, 'bin', 'python'), '-m', 'moonraker', '--datapath', home, '--nologfile'],
+      env: { TMPDIR: temporary },
+      async isReady() {
+        secret ||= await readKey(join(home, 'comms', 'moonraker.sock'));
+        await api('GET', '/server/info');
+        return true;
+      },
+    });
+  let child = await launch();
+  /** Kills Moonraker alone, and starts it again after `meanwhile`. */
+  async function crash(meanwhile: () => Promise<unknown>) {
+    await child.kill();
+    await meanwhile();
+    child = await launch();
+  }
   const stored = (name: string) => readFile(join(home, 'gcodes', name)).catch(() => null);
-  return { url, secret, home, api, stored };
+  return { url, secret, home, api, stored, crash };
 }
 
 async function startKlipper(programs: Programs, home: string) {
@@ -178,13 +186,14 @@ export async function startKlipperPrinter(programs: Programs, temporary: string)
       content: gcode(1000),
       store(name, content) {
         const form = new FormData();
-        form.set('file', new Blob([new Uint8Array(content)]), name);
+        form.set('file', new Blob([new Uint8Array(content)]), basename(name));
+        if (name.includes('/')) form.set('path', dirname(name));
         return api('POST', '/server/files/upload', form);
       },
       storedSha1: (name) => stored(name).then((content) => content && sha1(content)),
       starts: async () => (await jobs()).slice(earlier).map(({ filename }) => filename),
       async start(name) {
-        await api('POST', `/printer/print/start?filename=${name}`);
+        await api('POST', `/printer/print/start?filename=${encodeURIComponent(name)}`);
         await until(
           'the job is recorded',
           async () => (await jobs()).slice(earlier).at(-1)?.filename === name,
@@ -201,5 +210,5 @@ export async function startKlipperPrinter(programs: Programs, temporary: string)
       },
     };
   }
-  return { ...moonraker, open, send, reach, switchPlug, setPower };
+  return { ...moonraker, open, ready, send, reach, switchPlug, setPower };
 }

@@ -154,6 +154,37 @@ describe('OctoPrint', () => {
   });
 });
 
+describe('usage', () => {
+  it('shows a restart as the same run with its position going back, and the flow', async () => {
+    const { driver, reports, reported } = await printing();
+    const before = reports.length;
+    const byte = () => reports.at(-1)?.filePosition?.byte ?? 0;
+    await octoprint.send('M221 S90');
+    await until('some progress', () => byte() > 400);
+    await driver.controls.pause?.();
+    await reported({ state: 'paused', flow: 0.9 });
+    const reached = byte();
+    await octoprint.api('POST', '/job', { command: 'restart' });
+    await until('the restart', () => reports.at(-1)?.state === 'printing' && byte() < reached);
+    expect(reports.slice(before).filter(({ file, outcome }) => file !== START.name || outcome)).toEqual([]);
+  });
+
+  it('knows how long a print ran that was cancelled before it connected', async () => {
+    const { printer, driver, reports, ending, firstReport } = await printing();
+    await until('three seconds', () => (reports.at(-1)?.elapsedSeconds ?? 0) >= 3);
+    await printer.cancel();
+    const seconds = expect.closeTo((await ending()).elapsedSeconds ?? 0, -0.5) as number;
+    await eventually(() => driver.listRuns?.(1)).toMatchObject([
+      { outcome: 'cancelled', durationSeconds: seconds },
+    ]);
+    expect(await firstReport()).toMatchObject({
+      outcome: 'cancelled',
+      elapsedSeconds: seconds,
+      filePosition: null,
+    });
+  });
+});
+
 it('finishes a print although its owner is killed', async () => {
   await printWithFailover('octoprint', await octoprint.open());
 });

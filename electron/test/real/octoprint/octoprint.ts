@@ -2,8 +2,9 @@
 import { randomUUID } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { copyFile, mkdir, readFile, readdir, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { z } from 'zod';
+import { encodePath } from '../../../printers/drivers/http.ts';
 import { type TestPrinter, sha1 } from '../../../printers/drivers/testing/test-printer.ts';
 import { freePorts } from '../../support/free-ports.ts';
 import { until } from '../../support/until.ts';
@@ -96,7 +97,7 @@ export async function startOctoPrint(programs: ReturnType<typeof managePrograms>
     if (/^(Offline|Error)/.test(await state())) await connect();
     await reach(/^Operational/);
     for (const name of await readdir(uploads))
-      if (name.endsWith('.gcode')) await api('DELETE', `/files/local/${name}`);
+      if (!name.startsWith('.')) await api('DELETE', `/files/local/${encodePath(name)}`);
     const logged = child.stdout.length;
     return {
       url,
@@ -104,7 +105,8 @@ export async function startOctoPrint(programs: ReturnType<typeof managePrograms>
       content: CONTENT,
       store(name, content) {
         const form = new FormData();
-        form.set('file', new Blob([new Uint8Array(content)]), name);
+        form.set('file', new Blob([new Uint8Array(content)]), basename(name));
+        if (name.includes('/')) form.set('path', dirname(name));
         return api('POST', '/files/local', form);
       },
       storedSha1: async (name) =>
@@ -114,7 +116,7 @@ export async function startOctoPrint(programs: ReturnType<typeof managePrograms>
         return Promise.resolve([...lines].map(([, name = '']) => name));
       },
       async start(name) {
-        await api('POST', `/files/local/${name}`, { command: 'select', print: true });
+        await api('POST', `/files/local/${encodePath(name)}`, { command: 'select', print: true });
         await reach(/^Printing/);
       },
       cancel,
