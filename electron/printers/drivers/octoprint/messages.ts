@@ -56,7 +56,12 @@ export const LastPrint = z.object({ prints: Prints }).transform((file) => file.p
 export type LastPrint = z.output<typeof Last>;
 
 /** A file or a folder. Its `children` are read one level at a time. */
-export const Entry = z.object({ path: Text, prints: Prints, children: z.array(z.unknown()).catch([]) });
+export const Entry = z.object({
+  path: Text,
+  type: Text,
+  prints: Prints,
+  children: z.array(z.unknown()).catch([]),
+});
 export const FileList = z.object({ files: z.array(z.unknown()) });
 
 /** The analysis is missing until OctoPrint has been idle for long enough. The Slicer Thumbnails plugin adds a picture. */

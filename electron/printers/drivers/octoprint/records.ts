@@ -46,9 +46,10 @@ export async function listRuns(
   const { files: entries } = parseJson(http.check(response).body, FileList);
   const runs: (LastPrint & { file: string })[] = [];
   for (const entry of entries) {
-    const { path, prints, children = [] } = Entry.safeParse(entry).data ?? {};
+    const { path, type, prints, children = [] } = Entry.safeParse(entry).data ?? {};
     for (const child of children) entries.push(child);
-    if (path && prints) runs.push({ ...prints.last, file: path });
+    // A folder repeats the latest print of its files.
+    if (path && prints && type !== 'folder') runs.push({ ...prints.last, file: path });
   }
   runs.sort((a, b) => (b.date ?? 0) - (a.date ?? 0));
   return runs.slice(0, limit).map((run, index) => {

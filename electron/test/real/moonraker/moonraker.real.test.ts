@@ -181,6 +181,7 @@ describe('usage', () => {
     });
     const content = gcode(
       'PAUSE',
+      'M221 S50',
       part('a', 10),
       part('b', 20),
       'M400',
@@ -192,7 +193,7 @@ describe('usage', () => {
     await printer.store('a.gcode', content);
     await printer.start('a.gcode');
     await reported({ state: 'paused' });
-    await klipper.send('G1 E5\nM221 S50\nEXCLUDE_OBJECT NAME=b\nRESUME');
+    await klipper.send('G1 E5\nEXCLUDE_OBJECT NAME=b\nRESUME');
     await until(
       'the second pause',
       () => reports.at(-1)?.state === 'paused' && reports.at(-1)?.filamentUsedMm !== 0.1,
