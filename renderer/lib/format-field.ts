@@ -1,6 +1,8 @@
 /** Formats field names and values for the activity log. */
 import type { LoggedTable } from '../../shared/domain/activity/activity.ts';
 import type { JobMaterial } from '../../shared/domain/model.ts';
+import { isRemoved } from '../../shared/domain/prints/correction.ts';
+import type { Duration, Figure } from '../../shared/domain/prints/figures.ts';
 import { fields as catalogue } from '../../shared/i18n/en/fields.ts';
 import { forms } from '../../shared/i18n/en/forms.ts';
 import type { Translator } from '../../shared/i18n/translator.ts';
@@ -11,7 +13,7 @@ import { shopTimeZone } from '../store/replica/time-zone.ts';
 const HIDDEN_FIELDS: Readonly<Record<LoggedTable, ReadonlySet<string>>> = {
   filaments: new Set(['id', 'createdAt']),
   files: new Set(['id', 'createdAt']),
-  spools: new Set(['id', 'createdAt', 'doubt']),
+  spools: new Set(['id', 'createdAt', 'doubt', 'weighedAt']),
   printers: new Set(['id', 'createdAt']),
   tasks: new Set(['id', 'createdAt', 'sinceAt', 'sinceSeconds', 'log']),
   jobs: new Set([
@@ -25,7 +27,7 @@ const HIDDEN_FIELDS: Readonly<Record<LoggedTable, ReadonlySet<string>>> = {
     'ownColourRule',
     'askedColours',
   ]),
-  prints: new Set(['id', 'earlier', 'rejects', 'recordOnly']),
+  prints: new Set(['id', 'earlier', 'rejects', 'recordOnly', 'reviewed', 'rates', 'outside']),
 };
 
 export const isVisibleField = (table: LoggedTable, field: string) => !HIDDEN_FIELDS[table].has(field);
@@ -51,6 +53,7 @@ export function formatFieldValue(translator: Translator, field: string, value: u
   if (typeof value === 'boolean') return t(value ? 'fields.yes' : 'fields.no');
   if (field === 'priority') return formatPriority(translator, Number(value));
   if (typeof value === 'number') return formatNumber(translator, field, value);
+  if (field === 'duration') return translator.duration((value as Duration).seconds * 1_000);
   if (typeof value !== 'string') return JSON.stringify(value);
   if (field === 'printer') return translator.printerName(value);
   if (field === 'fileId') return value.slice(0, 8);
@@ -66,10 +69,20 @@ function formatList(translator: Translator, field: string, values: readonly unkn
   // A printer's materials are only names.
   if (field === 'materials' && typeof values[0] === 'object')
     return (values as readonly JobMaterial[]).map((need) => formatMaterialNeed(translator, need)).join(' + ');
+  if (field === 'usage') return formatFigures(translator, values as readonly Figure[]);
   if (field === 'alternateFiles') return number(values.length);
   if (field === 'nozzlesUm')
     return t('fields.mm', { numbers: values.map((um) => number(Number(um) / 1_000)).join(', ') });
   return values.map(String).join(', ');
+}
+
+function formatFigures({ t, grams }: Translator, figures: readonly Figure[]): string {
+  const texts = figures
+    .filter((figure) => !isRemoved(figure))
+    .map(({ spool, usedMg }) =>
+      t('usage.figure', { grams: grams(usedMg), spool: spool ?? t('usage.unknownSpool') }),
+    );
+  return texts.join(' + ') || t('fields.nothing');
 }
 
 function formatNumber({ t, ...translator }: Translator, field: string, value: number): string {

@@ -11,6 +11,7 @@ import { LABEL_DIALOGS } from '../features/labels/dialogs.tsx';
 import { MAINTENANCE_DIALOGS } from '../features/maintenance/dialogs.tsx';
 import { ONBOARDING_DIALOGS } from '../features/onboarding/dialogs.tsx';
 import { PRINTER_DIALOGS } from '../features/printers/dialogs.tsx';
+import { PRINT_DIALOGS } from '../features/prints/dialogs.tsx';
 import { RECOVERY_DIALOGS } from '../features/recovery/dialogs.tsx';
 import { REPORT_DIALOGS } from '../features/reports/dialogs.tsx';
 import { SHOP_DIALOGS } from '../features/shop/dialogs.tsx';
@@ -28,6 +29,7 @@ const DIALOGS = {
   ...MAINTENANCE_DIALOGS,
   ...ONBOARDING_DIALOGS,
   ...PRINTER_DIALOGS,
+  ...PRINT_DIALOGS,
   ...RECOVERY_DIALOGS,
   ...REPORT_DIALOGS,
   ...SHOP_DIALOGS,

@@ -66,6 +66,11 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
       ? t('refusals.noGoodParts', { job })
       : t('refusals.tooManyRejects', { job, count: goodParts }),
   archived: ({ t }, { job }) => t('refusals.archived', { job }),
+  notEnded: ({ t }, params) => t('refusals.notEnded', params),
+  notOutside: ({ t }, params) => t('refusals.notOutside', params),
+  noSuchFigure: ({ t }, params) => t('refusals.noSuchFigure', params),
+  printArchived: ({ t }, params) => t('refusals.printArchived', params),
+  noCopyLeft: ({ t }, params) => t('refusals.noCopyLeft', params),
   tooFewCopies: ({ t, number }, { job, copies }) =>
     t('refusals.tooFewCopies', { job, copies: number(copies) }),
   tooManySpoolChanges: ({ t, number }, { job, changes }) =>

@@ -499,8 +499,9 @@ describe('undo', () => {
     );
     // Clients cannot add files, so the generated logs have none. See files/handlers.test.ts.
     // Nor do they have a tray to add a spool from. See printers/slot-links.test.ts.
+    // Nor an outside print to assign. See prints/correction.test.ts.
     const all = Object.keys(Commands).filter(
-      (type) => !type.startsWith('file.') && type !== 'printer.addSpool',
+      (type) => !type.startsWith('file.') && type !== 'printer.addSpool' && type !== 'print.assign',
     );
     const permanent = [
       'settings.edit',

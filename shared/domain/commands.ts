@@ -12,6 +12,8 @@ import {
 } from './printers/handlers.ts';
 import { confirmIdentity } from './printers/lookalikes.ts';
 import { addSpoolFromTray, linkSpool, recordTraySet } from './printers/slot-handlers.ts';
+import { assignPrint } from './prints/assignment.ts';
+import { correctPrint } from './prints/correction.ts';
 import { changeSpool } from './prints/change-spool.ts';
 import { cancelJob, failJob, finishJob } from './prints/handlers.ts';
 import { linkFile, meterPrint, recordRun } from './prints/outside.ts';
@@ -108,6 +110,8 @@ export const COMMANDS = {
   'job.requeue': requeuePrint,
   'job.reject': rejectParts,
   'job.cancel': cancelJob,
+  'print.correct': correctPrint,
+  'print.assign': assignPrint,
   'dispatch.pause': pauseDispatch,
   'file.edit': editFile,
   'file.delete': deleteFile,

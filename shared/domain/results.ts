@@ -62,6 +62,12 @@ export type Refusal =
   | RefusalOf<'tooManyPlates', { copies: number }>
   | RefusalOf<'tooManyRejects', { job: Id; goodParts: number }>
   | RefusalOf<'archived', { job: Id }>
+  | RefusalOf<'notEnded', { print: Id }>
+  /** Only a print that was started outside PrintRaft can be given a job or an outcome. */
+  | RefusalOf<'notOutside', { print: Id }>
+  | RefusalOf<'noSuchFigure', { print: Id }>
+  | RefusalOf<'printArchived', { print: Id }>
+  | RefusalOf<'noCopyLeft', { job: Id }>
   | RefusalOf<'tooFewCopies', { job: Id; copies: number }>
   /** The print already has this many spool changes. */
   | RefusalOf<'tooManySpoolChanges', { job: Id; changes: number }>

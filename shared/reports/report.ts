@@ -57,12 +57,15 @@ function reasonsOf({ outcome, rejects, failureReason }: Print): Iterable<string>
   return outcome === 'failed' ? [failureReason] : [];
 }
 
-/** Unlike a job, a print is archived only once. */
+/** A corrected print is archived again, so the archive is read newest first. */
 function* allPrints({ archive, prints }: State): Generator<Print> {
   const live = [...prints.values()];
-  for (let position = 0; position < archive.prints.length; position++) {
+  const seen = new Set<string>();
+  for (let position = archive.prints.length - 1; position >= 0; position--) {
     const print = archive.prints.at(position);
-    if (print !== undefined) yield print;
+    if (print === undefined || seen.has(print.id)) continue;
+    seen.add(print.id);
+    yield print;
   }
   yield* live;
 }

@@ -13,5 +13,7 @@ export async function readRecord(
   { table, id, consistency }: ReadParams,
 ): Promise<Results['read']> {
   if (consistency === 'linearizable') await workstation.barrier();
-  return { index: workstation.appliedIndex, record: workstation.shop[table].get(id) ?? null };
+  const { shop, appliedIndex } = workstation;
+  const record = shop[table].get(id) ?? (table === 'prints' ? shop.archive.prints.get(id) : undefined);
+  return { index: appliedIndex, record: record ?? null };
 }

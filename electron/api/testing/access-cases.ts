@@ -73,6 +73,8 @@ const CASES: Cases = {
   'printer.faultsEnded': ['nobody', { ...aboutPrinter, keys: [] }],
   'job.dispatch': ['nobody', { id, printer: id, after: null, decision: 'next' }],
   'printer.fileRemoved': ['nobody', { ...aboutPrinter, name: id }],
+  'print.correct': ['operator', { id }],
+  'print.assign': ['operator', { id, job: null }],
   'print.advance': ['nobody', { ...aboutPrint, from: 'uploading', to: 'starting' }],
   'print.release': ['nobody', { ...aboutPrint, from: 'uploading', reason: { code: 'busy', detail: '' } }],
   'print.meter': ['nobody', { ...aboutPrint, reading: { usage: [], duration: null, skippedParts: 0 } }],

@@ -50,6 +50,8 @@ function candidateOf(refusal: Refusal): string | null {
     case 'notFound':
     case 'retired':
       return refusal.params.kind;
+    case 'noCopyLeft':
+      return 'job';
     case 'printerBusy':
       return 'printer';
     default:

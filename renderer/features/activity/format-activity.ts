@@ -24,7 +24,7 @@ export function formatActivity(translator: Translator, activity: Activity, origi
 }
 
 /** Activities that come from a printer's reports, not from a person. */
-const AUTOMATIC = /^(?:job\.dispatch|print\.|printer\.(?:run|identify))/;
+const AUTOMATIC = /^(?:job\.dispatch|print\.(?!correct|assign)|printer\.(?:run|identify))/;
 
 /** Returns the operator, or names the workstation if there is none. A token is marked, so it cannot pass for a person. */
 export function formatActor({ t }: Translator, who: Actor & Partial<Pick<Activity, 'action'>>): string {
@@ -190,7 +190,38 @@ const weighed: ActionFormatter = ({ translator }, activity) => {
   const [was = '', is = ''] = [change?.before, change?.after].map((side) =>
     formatFieldValue(translator, 'remainingMg', side?.remainingMg),
   );
-  return translator.t('activity.phrases.weighed', { id: change?.id ?? '', was, is });
+  const id = change?.id ?? '';
+  const message =
+    change?.after?.remainingMg === undefined
+      ? translator.t('usage.phrases.sameWeight', { id })
+      : translator.t('activity.phrases.weighed', { id, was, is });
+  return after(activity, 'prints', 'usage') === undefined
+    ? message
+    : translator.t('usage.phrases.settled', { phrase: message, id: idOf(activity, 'prints') });
+};
+
+const corrected: ActionFormatter = ({ translator }, activity) => {
+  const change = find(activity, 'prints');
+  const detail = change ? formatFieldChanges(translator, change) : '';
+  const verb = detail !== '' ? 'corrected' : change?.after?.reviewed === false ? 'reopened' : 'accepted';
+  return withDetail(translator, translator.t(`usage.phrases.${verb}`, { id: change?.id ?? '' }), detail);
+};
+
+const assigned: ActionFormatter = ({ translator: { t } }, activity) => {
+  const change = find(activity, 'prints');
+  const [id, job] = [change?.id ?? '', text(change?.after?.job)];
+  return job === ''
+    ? t('usage.phrases.unassigned', { id, job: text(change?.before?.job) })
+    : t('usage.phrases.assigned', { id, job });
+};
+
+const updatedByClient: ActionFormatter = (context, activity) => {
+  const fields = find(activity, 'spools')?.after ?? {};
+  if (fields.retired) return fromCatalogue(context, { ...activity, action: 'spool.retire' });
+  const isWeighing =
+    'weighedAt' in fields &&
+    Object.keys(fields).every((name) => ['weighedAt', 'remainingMg', 'openedAt'].includes(name));
+  return (isWeighing ? weighed : edited('spools'))(context, activity);
 };
 
 const moved: ActionFormatter = ({ translator, printer }, activity) => {
@@ -351,10 +382,7 @@ const FORMATTERS: Readonly<Record<string, ActionFormatter>> = {
   'spoolman.deleteFilament': (context, activity) =>
     fromCatalogue(context, { ...activity, action: 'filament.retire' }),
   'spoolman.addSpool': addedSpools,
-  'spoolman.updateSpool': (context, activity) =>
-    after(activity, 'spools', 'retired')
-      ? fromCatalogue(context, { ...activity, action: 'spool.retire' })
-      : edited('spools')(context, activity),
+  'spoolman.updateSpool': updatedByClient,
   'spoolman.use': ({ translator }, activity) =>
     translator.t('activity.phrases.reportedUse', { id: idOf(activity, 'spools') }),
   'printer.create': added('printers'),
@@ -381,6 +409,8 @@ const FORMATTERS: Readonly<Record<string, ActionFormatter>> = {
   'job.reject': ({ translator: { t } }, activity) =>
     t('parts.phrase', { id: idOf(activity, 'jobs'), count: partsRejected(activity) }),
   'job.cancel': ended('cancelled'),
+  'print.correct': corrected,
+  'print.assign': assigned,
   'file.add': fileChange('added'),
   'file.edit': fileChange('edited'),
   'file.delete': fileChange('deleted'),

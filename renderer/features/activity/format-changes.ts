@@ -11,6 +11,7 @@ function redundantFields(
   translator: Translator,
   { table, before, after }: ActivityChange,
 ): readonly string[] {
+  if (after?.usage !== undefined) return ['materials', 'spool', 'usedMg'];
   const [was, is] = [before?.materials, after?.materials];
   if (table === 'printers' || !Array.isArray(was) || !Array.isArray(is)) return [];
   const isSummarised =
@@ -57,7 +58,7 @@ export function formatChanges(
 }
 
 /** The fields that sum up a reverted job or print. Weights, times and counts follow from them. */
-const PRIMARY_FIELDS = { jobs: ['status'], prints: ['outcome', 'spool'] } as const;
+const PRIMARY_FIELDS = { jobs: ['status'], prints: ['outcome', 'spool', 'job'] } as const;
 
 /** Drops the changes that follow from others. */
 export function primaryChanges(changes: readonly ActivityChange[]): readonly ActivityChange[] {

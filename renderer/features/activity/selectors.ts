@@ -1,10 +1,11 @@
 /** Selectors for the activity screen. */
 import type { Activity, Shop } from '../../../shared/domain/model.ts';
+import { isUnchanged } from '../../../shared/domain/activity/activity.ts';
+import { isCorrection } from '../../../shared/domain/activity/undo-correction.ts';
 import { isUnchangedSince, isPrintAction } from '../../../shared/domain/activity/undo-print.ts';
 import {
   clearsConnectedPlate,
   isArchivedRejection,
-  isUnchanged,
   isUndoable,
 } from '../../../shared/domain/activity/undo.ts';
 import { withoutIsolates } from '../../../shared/i18n/bidi.ts';
@@ -135,6 +136,13 @@ export function shouldOfferUndo(activity: Activity, shop: Shop): boolean {
   // The page has no archived jobs, so only the replacement job, if any, can be checked.
   if (action === 'job.reject' && isArchivedRejection(activity))
     return isCurrent({ ...activity, changes: changes.filter(({ before }) => before === null) }, shop);
+  if (isCorrection(action))
+    return changes.every(
+      (change) =>
+        change.table !== 'prints' ||
+        !shop.prints.has(change.id) ||
+        isUnchanged(change, shop.prints.get(change.id)),
+    );
   if (!isPrintAction(action)) {
     const isEdit = changes.every(({ before }) => before !== null && !('retired' in before));
     return isEdit || isCurrent(activity, shop);

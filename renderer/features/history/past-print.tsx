@@ -5,6 +5,7 @@ import { StatusBadge } from '../../components/status-badge.tsx';
 import { Timestamp } from '../../components/time.tsx';
 import type { RowPosition } from '../../components/virtual-list.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
+import { openDialog } from '../../store/ui-store.ts';
 import { SpoolLabel } from '../filament/spool-label.tsx';
 import { type EndedPrint, formatAmount, formatPrintTime, needsChecking } from './selectors.ts';
 
@@ -31,7 +32,11 @@ export function PastPrint({ print, name, children, ...position }: PastPrintProps
         {needsChecking(print) && <span className="past-check">{t('history.filters.unchecked')}</span>}
       </span>
       <span className="past-file">
-        <button type="button" className="past-name">
+        <button
+          type="button"
+          className="past-name"
+          onClick={() => openDialog({ form: 'print.show', id: print.id })}
+        >
           <FileName file={name} />
         </button>
         <span className="past-reason muted">{children}</span>

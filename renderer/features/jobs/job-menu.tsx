@@ -194,7 +194,8 @@ function moveActions({ t }: Translator, { id }: Job, runCommand: Act): readonly 
 function printActions({ t }: Translator, job: Job): readonly MenuAction[] {
   const { tables } = useReplica.getState();
   const running = runningPrints(tables, job);
-  return running.flatMap(({ id: print, printer, attempt }): MenuAction[] => {
+  return running.flatMap(({ id: print, printer, attempt, outside }): MenuAction[] => {
+    if (outside !== null) return [];
     const several = running.length > 1;
     const endings: MenuAction[] = [
       {
@@ -211,7 +212,7 @@ function printActions({ t }: Translator, job: Job): readonly MenuAction[] {
       },
     ];
     return [
-      ...(endsByHand(tables, { attempt }) ? endings : []),
+      ...(endsByHand(tables, { attempt, outside }) ? endings : []),
       {
         label: several ? t('jobs.changeSpoolOn', { printer }) : t('jobs.changeSpool'),
         icon: <RefreshCcw aria-hidden size={ICON_SIZE} />,

@@ -9,13 +9,16 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useDeepSelector } from '../../store/replica/use-deep-selector.ts';
 import { formatFailure } from '../printers/live/format-live.ts';
 import { LiveProgress } from '../printers/live/live-progress.tsx';
+import { SkippedParts } from '../prints/print-check.tsx';
 import { runningPrints } from './queue-selectors.ts';
 import { StartReason } from '../dispatch/reasons.tsx';
 
 /** A job's state and progress on each connected printer. `children` stand for any other copies. */
 export function JobPrints({ job, children }: Readonly<{ job: Job; children?: ReactNode }>) {
   const printers = useDeepSelector(({ tables }) =>
-    runningPrints(tables, job).flatMap(({ attempt, printer }) => (attempt === null ? [] : [printer])),
+    runningPrints(tables, job).flatMap(({ attempt, outside, printer }) =>
+      attempt || outside ? [printer] : [],
+    ),
   );
   return (
     <>
@@ -42,7 +45,7 @@ function JobPrint({ printer, named }: Readonly<{ printer: string; named: boolean
   );
 }
 
-/** Why an open job failed or did not start on a connected printer. */
+/** Why an open job failed or did not start on a connected printer, or still lacks parts. */
 export function JobFailures({ job }: Readonly<{ job: Job }>) {
   const translator = useTranslator();
   const printers = useDeepSelector(({ tables }) =>
@@ -50,7 +53,7 @@ export function JobFailures({ job }: Readonly<{ job: Job }>) {
       ? [...tables.printers.values()].filter(({ connection }) => connection?.failure?.job === job.id)
       : [],
   );
-  return printers.map((printer) => (
+  const failures = printers.map((printer) => (
     <p key={printer.id} className="printer-alert">
       <TriangleAlert aria-hidden size={14} />
       <span>
@@ -59,4 +62,10 @@ export function JobFailures({ job }: Readonly<{ job: Job }>) {
       </span>
     </p>
   ));
+  return (
+    <>
+      <SkippedParts job={job} />
+      {failures}
+    </>
+  );
 }

@@ -282,8 +282,8 @@ function formatSuggestedPlacement(
 
 export function runningPrints({ prints, printers }: Pick<Shop, 'prints' | 'printers'>, job: Job) {
   if (job.running === 0) return [];
-  return [...printers.values()].flatMap(({ print }: Printer) => {
-    const running = prints.get(print ?? '');
-    return running?.job === job.id ? [running] : [];
+  return [...printers.values()].flatMap(({ print, connection }: Printer) => {
+    const running = prints.get(print ?? connection?.external?.print ?? '');
+    return running?.job === job.id && running.outcome === 'running' ? [running] : [];
   });
 }

@@ -15,7 +15,7 @@ export function PrinterActions({ printer }: Readonly<{ printer: PrinterStatus }>
   const { id, state, print, retired } = printer;
   const job = useReplica(({ tables }) => tables.prints.get(print ?? '')?.job);
   const byHand = useReplica(({ tables }) =>
-    endsByHand(tables, tables.prints.get(print ?? '') ?? { attempt: null }),
+    endsByHand(tables, tables.prints.get(print ?? '') ?? { attempt: null, outside: null }),
   );
   const autoDispatch = useReplica(({ tables }) => tables.printers.get(id)?.autoDispatch);
   const runCommand = useRunCommand();

@@ -14,6 +14,7 @@ import {
 import { FaultHold } from './fault-hold.tsx';
 import { NextJob } from './next-job.tsx';
 import { DueTasks } from '../maintenance/tasks.tsx';
+import { PrintCheck } from '../prints/print-check.tsx';
 import { PrinterActions } from './printer-actions.tsx';
 import { PrinterStatus } from './printer-status.tsx';
 import { ExternalPrint, RunningJob } from './running-job.tsx';
@@ -74,6 +75,7 @@ export function PrinterBody({ printer, state }: Readonly<{ printer: PrinterField
         <FaultHold printer={id} />
         {isConnected && <PrinterAlerts printer={id} />}
         <DueTasks printer={id} />
+        <PrintCheck printer={id} />
         {print !== null && <RunningJob print={print} />}
         {print === null && isConnected && <ExternalPrint printer={id} />}
         {!retired && !(autoDispatch && isConnected) && <NextJob printer={printer} state={state} />}

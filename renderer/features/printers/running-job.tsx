@@ -48,7 +48,7 @@ export function RunningJob({ print: id }: Readonly<{ print: string }>) {
   );
 }
 
-/** A print that belongs to no job. Renders nothing if there is none. */
+/** A print that PrintRaft did not start. Renders nothing if there is none. */
 export function ExternalPrint({ printer }: Readonly<{ printer: string }>) {
   const translator = useTranslator();
   const { t } = translator;
@@ -71,6 +71,17 @@ export function ExternalPrint({ printer }: Readonly<{ printer: string }>) {
             <SpoolLabel id={spool} />
           </p>
         ))}
+        {print?.outside && (
+          <Allowed needs="print.assign">
+            <button
+              type="button"
+              className="button small print-assign"
+              onClick={() => openDialog({ form: 'print.show', id: print.id })}
+            >
+              {print.job === null ? t('usage.assign') : t('usage.ofJob', { job: print.job })}
+            </button>
+          </Allowed>
+        )}
       </div>
       <ReportedRun printer={printer} />
     </div>

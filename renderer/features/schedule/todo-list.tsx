@@ -30,6 +30,9 @@ import { useQueue } from '../jobs/queue-store.ts';
 import { openStartForm } from '../jobs/start-job.tsx';
 import { FaultHold } from '../printers/fault-hold.tsx';
 import { ClearPlate } from '../printers/clear-plate.tsx';
+import { PrintCheck } from '../prints/print-check.tsx';
+import { printsToCheck } from '../prints/selectors.ts';
+import { useAllows } from '../../store/access/auth-store.ts';
 import { ShortList } from './short-list.tsx';
 
 /** What people should do now. Spool changes come first, since a confirmed plate may start a job for the old spool. */
@@ -38,13 +41,17 @@ export function TodoList() {
   const todo = useTodo();
   const now = useNow();
   const due = useDeepSelector(({ tables }) => dueTasks(tables, now));
+  const canCheck = useAllows()('print.correct');
+  const unchecked = useDeepSelector(({ tables }) =>
+    canCheck ? [...printsToCheck(tables.prints).keys()] : [],
+  );
   const [changing, setChanging] = useState<SpoolChange | null>(null);
   if (todo === null) return <p className="muted">{t('schedule.planning')}</p>;
   const { plates, spoolChanges, starts } = todo;
   const needSpool = new Set(spoolChanges.map(({ printer }) => printer));
   return (
     <>
-      {plates.length + spoolChanges.length + starts.length + due.length === 0 && (
+      {plates.length + spoolChanges.length + starts.length + due.length + unchecked.length === 0 && (
         <EmptyState
           icon={<CircleCheck aria-hidden size={32} />}
           title={t('schedule.todo.empty')}
@@ -70,6 +77,13 @@ export function TodoList() {
             <p className="dispatch-text">{task.name}</p>
             <TaskProgress task={task} />
             <CompleteButton task={task} />
+          </Task>
+        )}
+      </ShortList>
+      <ShortList title={t('usage.check.title')} className="todo-list" items={unchecked} initial={6}>
+        {(printer) => (
+          <Task key={printer} printer={printer}>
+            <PrintCheck printer={printer} />
           </Task>
         )}
       </ShortList>

@@ -1,6 +1,6 @@
 /** Reads pages from the workstation's archives. */
 import { type Page, type Params, MAX_PAGE } from '../../../shared/contract/protocol.ts';
-import type { Activity, ArchiveName } from '../../../shared/domain/model.ts';
+import type { Activity, ArchiveName, Print } from '../../../shared/domain/model.ts';
 import type { Transport } from '../../net/transport.ts';
 import type { Report, ReportQuery } from '../../../shared/contract/reports.ts';
 
@@ -21,6 +21,8 @@ export type ArchiveSearcher = Readonly<{
    * @param before the previous page's cursor; null for the newest
    */
   search: (query: HistoryQuery, before: number | null, limit: number) => Promise<Page<'jobs'>>;
+  /** Reads a live or archived print. Rejects with `RequestFailure`. */
+  print: (id: string) => Promise<Print | null>;
   /** Aggregates live and archived prints. Rejects with `RequestFailure`. */
   report: (query: ReportQuery) => Promise<Report>;
 }>;
@@ -44,6 +46,8 @@ export function createArchiveReader(transport: Pick<Transport, 'request'>): Arch
     // Safe cast: the records come from the requested archive.
     page: page as ArchiveReader['page'],
     search: (query, before, limit) => transport.request('search', { ...query, before, limit }),
+    print: async (id) =>
+      (await transport.request('read', { table: 'prints', id, consistency: 'local' })).record as Print | null,
     report: (query) => transport.request('report', query),
   };
 }

@@ -49,6 +49,9 @@ function formatTarget({ t, printerName }: Translator, command: CommandInput): st
     case 'task.retire':
     case 'task.restore':
       return t('maintenance.pending');
+    case 'print.correct':
+    case 'print.assign':
+      return t('usage.pending', { id: command.id });
     case 'filament.create':
       return t('shell.pending.subject.newFilament');
     case 'spool.create':

@@ -76,7 +76,8 @@ export function freePrinters(printers: Shop['printers'], stateOf: SummaryOf = ge
 }
 
 /** Whether a person, rather than the printer, says how the print ended. */
-export function endsByHand(shop: Shop, { attempt }: Pick<Print, 'attempt'>): boolean {
+export function endsByHand(shop: Shop, { attempt, outside }: Pick<Print, 'attempt' | 'outside'>): boolean {
+  if (outside !== null) return false;
   return attempt === null || attempt.state === 'unknown' || !settingsOf(shop).printerControl;
 }
 

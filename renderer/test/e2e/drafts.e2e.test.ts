@@ -287,6 +287,20 @@ const FORMS: {
     open: async (page) => openByMenu(await job(page, 'J-3'), 'J-3', 'Reject parts…', 'Reject parts of J-3'),
     ...{ refused: { badParts: '2' }, expectedError: /Only one part of J-3/ },
   },
+  'print.show': {
+    title: 'c.gcode',
+    async open(page) {
+      await printerOf(page, 'XL-1').getByRole('link', { name: 'XL-1', exact: true }).click();
+      await page.locator('.page-prints button').first().click();
+      const dialog = dialogOf(page, 'c.gcode');
+      await dialog.waitFor();
+      return dialog;
+    },
+    ...{
+      refused: { row0_usedMg: '-1', row0_spool: 'S-2', duration: '1:05' },
+      expectedError: /must be a number like 120/,
+    },
+  },
   'job.decline': {
     title: 'Decline job J-4?',
     open: async (page) => openByButton(await job(page, 'J-4'), 'Decline job', 'Decline job J-4?'),

@@ -17,7 +17,8 @@ export function collectChanges(draft: Draft): readonly ActivityChange[] {
   const changes: ActivityChange[] = [];
   for (const { table, id, before } of draft.touched()) {
     if (!isEntityTable(table)) continue;
-    const after = draft.get(table, id) ?? (table === 'jobs' ? draft.getArchived(table, id) : undefined);
+    const isArchivable = table === 'jobs' || table === 'prints';
+    const after = draft.get(table, id) ?? (isArchivable ? draft.getArchived(table, id) : undefined);
     if (table === 'files' && after === undefined && before !== undefined)
       changes.push({ after: null, before: withoutDerived(table, before), id, table });
     if (after === undefined) continue;
@@ -34,6 +35,11 @@ const withoutDerived = (table: LoggedTable, entity: object): Fields =>
 export function valuesAfter({ after }: ActivityChange): readonly (readonly [string, unknown])[] {
   return Object.entries(after ?? {});
 }
+
+/** Whether `record` exists and still has the values that `change` gave it. */
+export const isUnchanged = (change: ActivityChange, record: object | undefined) =>
+  record !== undefined &&
+  valuesAfter(change).every(([name, value]) => isSameValue(getField(record, name), value));
 
 /** Diffs two versions of a record. Returns an empty list if no logged field differs. */
 function diffRecord(table: LoggedTable, id: Id, before: object, after: object): readonly ActivityChange[] {

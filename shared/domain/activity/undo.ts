@@ -4,8 +4,7 @@
  * are in `undo-print.ts`.
  */
 import { z } from 'zod';
-import { type ActivityChange, getField, valuesAfter } from './activity.ts';
-import { isSameValue } from '../state/canonical.ts';
+import { type ActivityChange, isUnchanged } from './activity.ts';
 import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { ENTITIES } from '../entities.ts';
@@ -18,6 +17,7 @@ import { restoreTask, retireTask } from '../maintenance/handlers.ts';
 import { editPrinter, restorePrinter, retirePrinter } from '../printers/handlers.ts';
 import { cancelJob } from '../prints/handlers.ts';
 import { setArchivedRejects } from '../prints/rejects.ts';
+import { isCorrection, undoCorrection } from './undo-correction.ts';
 import { changesCompletion, isPrintAction, undoPrintActivity } from './undo-print.ts';
 import { accept, command, type CommandDefinition, edit, refuse, retired } from '../handler.ts';
 import {
@@ -53,6 +53,7 @@ const Undo = z.object({
 /** Whether the activity commanded a printer, or recorded what one did. */
 const involvesMachine = ({ action, changes }: Activity) =>
   isPrinterAction(action) ||
+  action === 'print.meter' ||
   changes.some(({ table, after }) => table === 'prints' && Boolean(after?.attempt));
 
 /**
@@ -66,11 +67,6 @@ export const isUndoable = (activity: Activity) =>
   activity.changes.every(
     ({ table, before, after }) => table !== 'files' || (before !== null && after !== null),
   );
-
-/** Whether `record` exists and still has the values that `change` gave it. */
-export const isUnchanged = (change: ActivityChange, record: object | undefined) =>
-  record !== undefined &&
-  valuesAfter(change).every(([name, value]) => isSameValue(getField(record, name), value));
 
 /** Whether reverting the change would mark the plate of a connected printer as clear. */
 export const clearsConnectedPlate = ({ table, before }: ActivityChange, printer: Printer | undefined) =>
@@ -105,6 +101,7 @@ export const undoActivity = command(
     if (cleared !== undefined) return refuse({ code: 'undoClearsPlate', params: { printer: cleared.id } });
     if (action === 'job.reject' && isArchivedRejection(activity))
       return revertAll(draft, activity, action, meta) ?? accept(id);
+    if (isCorrection(action)) return undoCorrection(draft, activity, meta.at) ?? accept(id);
     if (isPrintAction(action)) return undoPrintActivity(draft, activity, meta) ?? accept(id);
     if (action === 'job.approve') return undoApproval(draft, activity) ?? accept(id);
     // A job also ends when it is declined, its copies are reduced or its creation is undone.
@@ -273,6 +270,8 @@ function revertFields(
       });
     }
     case 'prints': {
+      // Reverts a figure that followed from a weighing. The spool gets its weight back separately.
+      if ('usage' in before) return edit(draft, 'prints', id, before);
       // Reverts a mid-print weighing. Once the print has ended, its final usage supersedes that.
       const print = draft.get('prints', id);
       if (print?.outcome !== 'running')

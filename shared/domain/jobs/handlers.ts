@@ -331,7 +331,7 @@ function editArchivedJob(draft: Draft, job: Job, fields: Partial<Job>): CommandR
   const changed = changedFields(fields, job);
   if (changed.some((name) => jobFields[name].lockedWhen !== undefined))
     return refuse({ code: 'jobEnded', params: { job: id } });
-  if (changed.length > 0) draft.updateArchived(job, { ...job, ...omitUndefined(fields) });
+  if (changed.length > 0) draft.updateArchived('jobs', job, { ...job, ...omitUndefined(fields) });
   return accept(id);
 }
 

@@ -24,7 +24,7 @@ export type JobWithPrints = Readonly<{ job: Job; prints: readonly Print[] }>;
 export function detachJob(draft: Draft, { job, prints }: JobWithPrints): void {
   for (const print of prints) {
     releasePrint(draft, print);
-    edit(draft, 'printers', print.printer, { print: null });
+    if (print.outside === null) edit(draft, 'printers', print.printer, { print: null });
   }
   if (job.completedAt !== null) return;
   adjustOpenJobs(draft, job.printer, -1);
@@ -46,7 +46,8 @@ export function reattachJob(draft: Draft, next: Job, before: JobWithPrints): Com
   const job: Job = { ...next, status, running, print: lastPrintOf(draft, next.id)?.id ?? null };
   if (waitingCopies(job) < 0) return refuse({ code: 'changedSince', params: { kind: 'job', id: job.id } });
   draft.put('jobs', job);
-  for (const print of prints) {
+  // An outside print holds neither its printer nor any filament.
+  for (const print of prints.filter(({ outside }) => outside === null)) {
     const previous = before.prints.find(({ id }) => id === print.id);
     const refusal = previous === undefined ? checkResumable(draft, print) : null;
     if (refusal !== null) return refusal;

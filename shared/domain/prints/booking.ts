@@ -6,11 +6,20 @@ import { settingsIn } from '../printers/connected.ts';
 import { markUsed } from '../printers/slots.ts';
 import { MAX_MG, sumOf } from '../quantities.ts';
 import { balanceOf } from '../spools/schema.ts';
+import { isSameValue } from '../state/canonical.ts';
 import type { Draft } from '../state/draft.ts';
 import { type Id, unique } from '../text.ts';
-import { type BookedFigure, type Figure, isBetter, type Reading, worstSource } from './figures.ts';
+import { recountJobs } from './assignment.ts';
+import {
+  type BookedFigure,
+  type Figure,
+  isBetter,
+  type Reading,
+  type Source,
+  worstSource,
+} from './figures.ts';
 import { centsPerKgOf, ratesOf } from './prices.ts';
-import { summarise, usageBySpool } from './usage.ts';
+import { split, summarise, usageBySpool } from './usage.ts';
 
 /**
  * Stores an ended print with `figures` in place of whatever it was charged so far, and charges the spools the difference.
@@ -23,7 +32,7 @@ export function book(
   next: Print,
   figures: readonly Figure[],
 ): Print {
-  const usage = figures.map((figure) => priced(draft, figure, before?.usage ?? []));
+  const usage = figures.map((figure) => priced(draft, figure, [...next.usage, ...(before?.usage ?? [])]));
   const charged = before === undefined ? [] : usageBySpool(before);
   for (const spool of unique([...charged, ...usage].flatMap((one) => one.spool ?? []))) {
     const mgIn = (list: readonly Pick<Figure, 'spool' | 'usedMg'>[]) =>
@@ -31,6 +40,9 @@ export function book(
         list.filter((one) => one.spool === spool),
         'usedMg',
       );
+    // A weighing in the future was dated by a wrong clock, and must not stop every charge until then.
+    if ((draft.get('spools', spool)?.weighedAt ?? 0) > draft.at)
+      edit(draft, 'spools', spool, { weighedAt: null });
     // A weighing since the end has already found the truth.
     const isWeighed = (draft.get('spools', spool)?.weighedAt ?? -Infinity) > (next.endedAt ?? Infinity);
     if (!isWeighed) charge(draft, spool, mgIn(usage) - mgIn(charged));
@@ -39,7 +51,11 @@ export function book(
   const timeZone = next.timeZone ?? settingsIn(draft).timeZone;
   const print = { ...next, ...summarise(materialsFrom(next.materials, usage)), usage, rates, timeZone };
   updatePrintTime(draft, before, print);
-  draft.put('prints', print);
+  const archived = draft.get('prints', print.id) ? undefined : draft.getArchived('prints', print.id);
+  if (archived === undefined) {
+    draft.put('prints', print);
+    if (before?.outside && before.outcome !== print.outcome) return recountJobs(draft, before, print);
+  } else if (!isSameValue(archived, print)) draft.updateArchived('prints', archived, print);
   return print;
 }
 
@@ -93,13 +109,14 @@ export function improve(draft: Draft, print: Print, reading: Reading): void {
   const tools = [...new Set([...print.usage, ...reading.usage].map(({ tool }) => tool))].sort(
     (a, b) => a - b,
   );
-  const isUpgrade = isBetter(worstSource(reading.usage), worstSource(print.usage));
   const figures = tools.flatMap((tool) => {
-    const [old = [], offered = []] = [print.usage, reading.usage].map((list) =>
-      list.filter((one) => one.tool === tool),
-    );
-    const isStated = old.some(({ source }) => isBetter(source, 'measured'));
-    return isUpgrade && !isStated ? offered : old;
+    const old = print.usage.filter((one) => one.tool === tool);
+    const offered = reading.usage.filter((one) => one.tool === tool);
+    const source = worstSource(offered.length > 0 ? offered : reading.usage);
+    // A person's grams may already include a tool that the print does not list.
+    if (old.length === 0)
+      return !print.usage.some(isStated) && isBetter(source, worstSource(print.usage)) ? offered : [];
+    return isBetter(source, worstSource(old)) ? improveTool(old, offered, source) : old;
   });
   const isBetterTimed =
     reading.duration && isBetter(reading.duration.source, print.duration?.source ?? 'unknown');
@@ -108,5 +125,40 @@ export function improve(draft: Draft, print: Print, reading: Reading): void {
     print,
     { ...print, reading, duration: isBetterTimed ? reading.duration : print.duration },
     figures,
+  );
+}
+
+const isStated = ({ source }: Figure) => isBetter(source, 'measured');
+
+/** Takes the printer's figures for one tool, but keeps the grams and the spools that came from a person. */
+function improveTool(
+  old: readonly BookedFigure[],
+  offered: readonly Figure[],
+  source: Source,
+): readonly Figure[] {
+  if (!old.some((one) => isStated(one) || one.spoolChosen)) return offered;
+  if (old.length === offered.length && old.every(({ slot }, n) => slot === offered[n]?.slot))
+    return old.map((one, n) => {
+      const better = offered[n] ?? one;
+      return isStated(one) ? one : { ...one, ...better, spool: one.spoolChosen ? one.spool : better.spool };
+    });
+  const restMg = Math.max(0, sumOf(offered, 'usedMg') - sumOf(old.filter(isStated), 'usedMg'));
+  return shareOut(old, (one) => !isStated(one), restMg, source);
+}
+
+/** Divides `mg` between the figures that `takes` selects, in proportion to their amounts. */
+export function shareOut(
+  figures: readonly Figure[],
+  takes: (figure: Figure) => boolean,
+  mg: number,
+  source: Source,
+): readonly Figure[] {
+  const taking = figures.filter(takes);
+  const shares = split(
+    mg,
+    taking.map(({ usedMg }) => usedMg),
+  );
+  return figures.map((one) =>
+    takes(one) ? { ...one, usedMg: shares[taking.indexOf(one)] ?? 0, source } : one,
   );
 }

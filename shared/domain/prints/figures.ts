@@ -15,6 +15,9 @@ export type Source = z.output<typeof Source>;
 export const isBetter = (one: Source, other: Source): boolean =>
   SOURCES.indexOf(one) < SOURCES.indexOf(other);
 
+/** Whether a person should check a figure from this source. */
+export const isUncertain = (source: Source): boolean => isBetter('computed', source);
+
 /** `unknown` if there are no figures. */
 export const worstSource = (figures: readonly Readonly<{ source: Source }>[]): Source =>
   SOURCES.findLast((source) => figures.some((figure) => figure.source === source)) ?? 'unknown';
@@ -38,6 +41,7 @@ export const BookedFigure = Figure.extend({
     .nullable()
     .meta({ description: "The spool's price when it was charged, if it had one." }),
   material: z.string().meta({ description: "The spool's material at that time. Empty without a spool." }),
+  spoolChosen: z.literal(true).optional().meta({ description: 'A person has named the spool.' }),
 });
 export type BookedFigure = Readonly<z.output<typeof BookedFigure>>;
 

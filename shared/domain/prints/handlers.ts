@@ -12,10 +12,13 @@ import { releasePrint, releaseWaiting, reserveWaiting, waitingCopies } from '../
 import { Mg, sumOf } from '../quantities.ts';
 import { accept, ById, command, edit, isResult, refuse } from '../handler.ts';
 import { markUsed } from '../printers/slots.ts';
-import { byId, Id } from '../text.ts';
+import { Id } from '../text.ts';
 import { expectedUsageMg, split, summarise } from './usage.ts';
 import { Allocation } from './allocation.ts';
+import { withJob } from './assignment.ts';
 import { book } from './booking.ts';
+import { readingWhenEnded } from './checkpoint.ts';
+import { lastPrintOf, runningPrints } from './lookup.ts';
 import { durationByClock } from './duration.ts';
 import { BadParts, finishParts, recountParts, SKIPPED } from './rejects.ts';
 import {
@@ -28,31 +31,7 @@ import {
 } from '../printers/connected.ts';
 import { type Attempt, type AttemptedPrint, hasLiveAttempt } from './schema.ts';
 
-/** The job's running prints, in start order. */
-export function runningPrints(draft: Draft, job: Job): readonly Print[] {
-  const running = [...draft.printsOf(job.id)].filter(({ outcome }) => outcome === 'running');
-  return running.sort(compareByStart);
-}
-
-/** Print ids are sequential. */
-const compareByStart = (a: Print, b: Print) => byId(a.id, b.id);
-
-/** Whether the print's start was undone, which leaves it cancelled with zero duration. */
-export const isUndoneStart = ({ outcome, startedAt, endedAt, usedMg }: Print) =>
-  outcome === 'cancelled' && endedAt === startedAt && usedMg === 0;
-
-const lastOf = (prints: Iterable<Print>): Print | undefined =>
-  [...prints]
-    .filter((print) => !isUndoneStart(print))
-    .sort(compareByStart)
-    .at(-1);
-
-/** The job's most recently started print. */
-export const lastPrintOf = (draft: Draft, job: Id) => lastOf(draft.printsOf(job));
-
-/** The printer's most recently started print, ignoring archived ones. */
-export const lastPrintOn = (draft: Draft, printer: Id) =>
-  lastOf([...draft.all('prints')].filter((print) => print.printer === printer));
+export { isUndoneStart, lastPrintOf, lastPrintOn, runningPrints } from './lookup.ts';
 
 /** Returns the requested or only running print, or a refusal. */
 export function runningPrint(draft: Draft, job: Job, requested: Id | undefined): Print | CommandResult {
@@ -71,7 +50,16 @@ export function runningPrint(draft: Draft, job: Job, requested: Id | undefined):
 const Usage = z.object({
   /** The total. It is split in proportion between the materials that `materials` does not list. */
   usedMg: Mg.optional(),
-  materials: perTool(z.object({ tool: Tool, usedMg: Mg })).optional(),
+  materials: perTool(
+    z.object({
+      tool: Tool,
+      usedMg: Mg,
+      estimated: z
+        .boolean()
+        .optional()
+        .meta({ description: 'A better figure from the printer may replace it.' }),
+    }),
+  ).optional(),
 });
 type Usage = z.output<typeof Usage>;
 type Outcome = Exclude<Print['outcome'], 'running' | 'unknown'>;
@@ -112,6 +100,8 @@ export function endPrint(
   const isDeducted = isDeductedByClient(draft, print);
   const isStated = (tool: number) =>
     stated.usedMg !== undefined || stated.materials?.some((one) => one.tool === tool) === true;
+  const sourceOf = (tool: number) =>
+    stated.materials?.find((one) => one.tool === tool)?.estimated ? 'estimated' : 'entered';
   const planned = outcome === 'done' ? 'computed' : 'unknown';
   const allocation = new Allocation(draft, printer);
   for (const material of materials) {
@@ -121,7 +111,7 @@ export function endPrint(
     const metered = reading?.usage.filter((figure) => figure.tool === tool) ?? [];
     if (isDeducted) allocation.addStated(material, 0, 'measured');
     else if (metered.length > 0 && !isStated(tool)) allocation.addMetered(material, metered);
-    else allocation.addStated(material, usage.get(tool) ?? 0, isStated(tool) ? 'entered' : planned);
+    else allocation.addStated(material, usage.get(tool) ?? 0, isStated(tool) ? sourceOf(tool) : planned);
   }
   const duration = reading?.duration ?? durationByClock(print, draft.get('jobs', print.job ?? ''), at);
   occupyPlate(draft, printer, print.id);
@@ -129,6 +119,11 @@ export function endPrint(
   closePrint(draft, book(draft, print, { ...print, endedAt: at, outcome, duration }, allocation.figures));
   return null;
 }
+
+const endByHand: typeof endPrint = (draft, print, outcome, stated, meta) => {
+  const reading = readingWhenEnded(print, draft.get('printers', print.printer), outcome === 'done');
+  return endPrint(draft, { ...print, reading }, outcome, stated, meta);
+};
 
 /** Ends a print that never started, like an undone start. It leaves the plate and the spools' weights as they are. */
 export function discardPrint(draft: Draft, print: Print): void {
@@ -160,9 +155,9 @@ export function editAttempt(draft: Draft, { id, attempt }: AttemptedPrint, field
 }
 
 /** Returns a refusal if only the printer may report this print's outcome. */
-export function checkSettleable(draft: Draft, { attempt, printer }: Print): CommandResult | null {
-  if (attempt === null || attempt.state === 'unknown' || !hasPrinterControl(draft)) return null;
-  return refuse({ code: 'printerReports', params: { printer } });
+export function checkSettleable(draft: Draft, { attempt, outside, printer }: Print): CommandResult | null {
+  const isReported = attempt !== null && attempt.state !== 'unknown' && hasPrinterControl(draft);
+  return isReported || outside !== null ? refuse({ code: 'printerReports', params: { printer } }) : null;
 }
 
 /** Deducts up to `mg` from a spool and returns the amount deducted. */
@@ -237,7 +232,7 @@ export const finishJob = command(
     if (isResult(job)) return job;
     const print = runningPrint(draft, job, body.print);
     if (isResult(print)) return print;
-    const refusal = checkSettleable(draft, print) ?? endPrint(draft, print, 'done', body, meta);
+    const refusal = checkSettleable(draft, print) ?? endByHand(draft, print, 'done', body, meta);
     if (refusal !== null) return refusal;
     return finishCopy(draft, job, print, body, meta.at);
   },
@@ -262,7 +257,7 @@ export const failJob = command(
     if (isResult(print)) return print;
     const refusal =
       checkSettleable(draft, print) ??
-      endPrint(draft, { ...print, failureReason: body.reason }, 'failed', body, meta);
+      endByHand(draft, { ...print, failureReason: body.reason }, 'failed', body, meta);
     if (refusal !== null) return refusal;
     if (body.retry || print.attempt?.cancelsJob)
       return requeueCopy(draft, { ...job, failed: job.failed + 1 }, print, meta.at);
@@ -279,10 +274,14 @@ export const failJob = command(
   },
 );
 
-/** Ends a print of a cancelled job, or asks its printer to stop. Returns a refusal or null. */
+/** Ends a print of a cancelled job, or asks its printer to stop. An outside print goes on. Returns a refusal or null. */
 function cancelPrint(draft: Draft, print: Print, usage: Usage, meta: Meta): CommandResult | null {
+  if (print.outside !== null) {
+    draft.put('prints', withJob(print, null));
+    return null;
+  }
   if (!hasLiveAttempt(print) || print.attempt.state === 'unknown')
-    return endPrint(draft, print, 'cancelled', usage, meta);
+    return endByHand(draft, print, 'cancelled', usage, meta);
   if (print.attempt.state === 'uploading') discardPrint(draft, print);
   else if (hasPrinterControl(draft)) editAttempt(draft, print, { cancelRequested: true, cancelsJob: true });
   else return CONTROL_OFF;

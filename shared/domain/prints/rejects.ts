@@ -71,7 +71,7 @@ function rejectArchived(draft: Draft, job: Job, requested: number | undefined, m
 /** Sets how many of an archived job's parts are bad. The rest are good. */
 export function setArchivedRejects(draft: Draft, job: Job, rejectedParts: number): void {
   const goodParts = job.goodParts + job.rejectedParts - rejectedParts;
-  draft.updateArchived(job, { ...job, goodParts, rejectedParts });
+  draft.updateArchived('jobs', job, { ...job, goodParts, rejectedParts });
 }
 
 /**
@@ -132,9 +132,9 @@ export function recountParts(draft: Draft, id: Id, at: number, dropMissing = fal
 }
 
 /** Replaces `job` with `changed`, recounted, and updates what is reserved for it. This can reopen the job. */
-function replan(draft: Draft, job: Job, changed: Job, at: number): CommandResult {
+export function replan(draft: Draft, job: Job, changed: Job, at: number): CommandResult {
   let next = countParts(releaseColours(draft, changed), [...draft.printsOf(job.id)], at);
-  if (waitingCopies(next) !== waitingCopies(job)) {
+  if (waitingCopies(next) !== waitingCopies(job) || next.completedAt !== job.completedAt) {
     releaseWaiting(draft, job);
     if (job.completedAt === null) adjustOpenJobs(draft, job.printer, -1);
     if (waitingCopies(next) > waitingCopies(job)) next = withoutUnavailable(draft, next);

@@ -100,6 +100,13 @@ export const WALKTHROUGH: readonly (Step | CommandStep | StockStep | UploadStep)
   step('job.stop', JOB, {}, 'Rejected: only a connected printer can be stopped.'),
   step('job.requeue', JOB, {}, 'Rejected: the print was not sent to a printer.'),
   step('job.fail', JOB, { usedMg: 15_000 }, 'Record a failure after 15 g and queue the copy again.'),
+  step(
+    'print.correct',
+    'P-0002',
+    { usage: [{ usedMg: 18_000 }], durationSeconds: 1_200 },
+    'Correct the failed print to 18 g and 20 minutes.',
+  ),
+  step('print.assign', 'P-0002', { job: REPEAT_JOB }, 'Rejected: the print was started in PrintRaft.'),
   step('job.reject', JOB, { reason: 'Cracked' }, 'Reject the first copy, which is queued again.'),
   step('job.cancel', REPEAT_JOB, {}, 'Cancel the other job.'),
   step('printer.addSpool', PRINTER, { slot: 1 }, 'Rejected: the printer does not report its filament.'),

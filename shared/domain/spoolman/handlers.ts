@@ -9,7 +9,7 @@ import { MAX_MG, Mg, Timestamp } from '../quantities.ts';
 import type { CommandResult } from '../results.ts';
 import { createSpool, moveSpool, restoreSpool, retireSpool } from '../spools/handlers.ts';
 import { balanceOf, spoolFields } from '../spools/schema.ts';
-import { recordWeighedUsage } from '../spools/weighing.ts';
+import { recordWeighedUsage, recordWeighing } from '../spools/weighing.ts';
 import type { Draft } from '../state/draft.ts';
 import { Id } from '../text.ts';
 import { ExtraEdit, withExtra } from './extra-fields.ts';
@@ -22,6 +22,8 @@ const SpoolUpdate = editSchema(spoolFields).extend({
   filament: Id.optional(),
   /** An alternative to `remainingMg`. It may exceed the total. */
   usedMg: Mg.optional(),
+  /** The weight comes from a scale, so it counts even if it is unchanged. */
+  measured: z.literal(true).optional(),
   lastUsedAt: Timestamp.nullable().optional(),
   archived: z.boolean().optional(),
   deleted: z.literal(true).optional(),
@@ -57,6 +59,7 @@ export const updateSpool = command({ permission: 'filament.manage' }, SpoolUpdat
     location,
     remainingMg,
     usedMg,
+    measured,
     lastUsedAt,
     deleted,
     archived = deleted,
@@ -88,7 +91,11 @@ export const updateSpool = command({ permission: 'filament.manage' }, SpoolUpdat
     originals: { ...spool.spoolman.originals, ...omitUndefined(originals ?? {}) },
     extra: withExtra(draft, 'spool', spool.spoolman.extra, extra),
   });
-  if (lostMg !== 0) recordWeighedUsage(draft, id, lostMg, meta.at);
+  // An edit form sends the weight back unchanged, and a new spool's weight says nothing about earlier prints.
+  const isNewWeight =
+    (remainingMg ?? usedMg) !== undefined && lostMg !== 0 && draft.original('spools', id) !== undefined;
+  if (measured || isNewWeight) recordWeighing(draft, spool, meta.at);
+  else if (lostMg !== 0) recordWeighedUsage(draft, id, lostMg, meta.at);
   let result = edit(draft, 'spools', id, { ...fields, totalMg });
   if (isChange(filament, spool.filament)) result = changeFilament(draft, spool, filament);
   if (result.ok && location !== undefined && !isLabel)

@@ -9,7 +9,7 @@ import type { Filament } from '../model.ts';
 import { Mg, Spools } from '../quantities.ts';
 import { editableSpoolFields, spoolFields } from './schema.ts';
 import { Id, Note } from '../text.ts';
-import { recordWeighedUsage } from './weighing.ts';
+import { recordWeighing } from './weighing.ts';
 import {
   accept,
   ById,
@@ -94,9 +94,7 @@ export const weighSpool = command(
   (draft, body, meta) => {
     const before = draft.get('spools', body.id);
     const answer = setWeight(draft, body);
-    const lostMg = (before?.remainingMg ?? 0) - (draft.get('spools', body.id)?.remainingMg ?? 0);
-    if (lostMg !== 0) recordWeighedUsage(draft, body.id, lostMg, meta.at);
-    edit(draft, 'spools', body.id, { weighedAt: meta.at });
+    if (answer.ok && before) recordWeighing(draft, before, meta.at);
     return answer;
   },
 );

@@ -1,11 +1,27 @@
-/** Attributes the weight that a spool has lost to the print that is running from it. */
+/** Attributes the weight that a spool has lost to the print that used it. */
 import type { Draft } from '../state/draft.ts';
-import type { Print, PrintMaterial } from '../model.ts';
+import { edit } from '../handler.ts';
+import type { Print, PrintMaterial, Spool } from '../model.ts';
 import { releasePrint, reservePrint } from '../jobs/reservations.ts';
 import { slotOf } from '../printers/slots.ts';
 import { deduct } from '../prints/handlers.ts';
 import { summarise, weighedMg } from '../prints/usage.ts';
+import { settleByWeight } from '../prints/weighed.ts';
 import type { Id } from '../text.ts';
+import { balanceOf } from './schema.ts';
+
+/**
+ * Call once a spool has the weight that was found. It attributes the difference to a print, if one explains it.
+ * @param before the spool before it was weighed
+ */
+export function recordWeighing(draft: Draft, before: Spool, at: number): void {
+  const { id } = before;
+  const spool = draft.get('spools', id) ?? before;
+  edit(draft, 'spools', id, { weighedAt: at });
+  const lostMg = before.remainingMg - spool.remainingMg;
+  if (lostMg !== 0) recordWeighedUsage(draft, id, lostMg, at);
+  settleByWeight(draft, before, balanceOf(before) - spool.remainingMg, at);
+}
 
 /**
  * Attributes a spool's weight loss to its running print, up to what the print should have used by now, so

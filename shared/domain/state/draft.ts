@@ -36,6 +36,9 @@ export class Draft {
   /** Set by a handler to replace the current command's usual entry in the activity log. */
   event: PrinterEvent | 'unlogged' | null = null;
 
+  /** The time of the command, in epoch milliseconds. */
+  readonly at: number;
+
   readonly #state: State;
   readonly #version: number;
   /** In `TABLES` order. Filled lazily, since every command needs a draft and most touch one table. */
@@ -51,7 +54,8 @@ export class Draft {
   #products: ProductIndex | null = null;
 
   /** @param version the shop's rules version. Writes to newer fields and tables are ignored, as older nodes make none. */
-  constructor(state: State, version = RULES_VERSION) {
+  constructor(state: State, version = RULES_VERSION, at = Infinity) {
+    this.at = at;
     this.#state = state;
     this.#version = version;
   }
@@ -252,10 +256,12 @@ export class Draft {
     this.#counts[append.archive] += 1;
   }
 
-  /** Appends a new version of an archived job. */
-  updateArchived(before: Job, after: Job): void {
-    this.#touch('jobs', before.id, before);
-    this.appendToArchive({ archive: 'jobs', entity: resetNewerFields(this.#version, 'jobs', after) });
+  /** Appends a new version of an archived record. It must differ, or lists would show the record twice. */
+  updateArchived<T extends 'jobs' | 'prints'>(table: T, before: Entities[T], after: Entities[T]): void {
+    const { id }: Entities['jobs' | 'prints'] = before;
+    this.#touch(table, id, before);
+    const entity = resetNewerFields(this.#version, table, after);
+    this.appendToArchive({ archive: table, entity } as ArchiveAppend);
   }
 
   /** Generates the table's next unused id, such as `J-0042`. */

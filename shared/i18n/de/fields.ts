@@ -78,6 +78,8 @@ export const fields: Translation<typeof english> = {
     estimateSeconds: 'Druckzeit',
     customer: 'Kunde',
     job: 'Auftrag',
+    usage: 'Filament',
+    duration: 'Druckzeit',
     usedMg: 'verbraucht',
     startedAt: 'gestartet',
     endedAt: 'beendet',
@@ -100,6 +102,7 @@ export const fields: Translation<typeof english> = {
     pending: 'ausstehend',
     approved: 'erteilt',
     declined: 'abgelehnt',
+    unknown: 'unbekannt',
     cancelled: 'abgebrochen',
   },
 };

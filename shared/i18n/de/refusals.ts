@@ -43,6 +43,13 @@ export const refusals: Translation<typeof english> = {
   noGoodParts: 'Von {{job}} gibt es keine fertigen Teile zum Aussortieren.',
   tooManyRejects_one: 'Hier lässt sich nur ein Teil von {{job}} aussortieren.',
   tooManyRejects_other: 'Hier lassen sich nur {{count}} Teile von {{job}} aussortieren.',
+  notEnded: 'Druck {{print}} läuft noch. Er lässt sich erst nach dem Ende korrigieren.',
+  notOutside:
+    'Druck {{print}} wurde in PrintRaft gestartet. Auftrag und Ergebnis lassen sich hier nicht ändern.',
+  noSuchFigure: 'Druck {{print}} hat diesen Eintrag nicht. Ein neuer Eintrag braucht ein Gewicht.',
+  printArchived: 'Druck {{print}} ist archiviert. Sein Auftrag lässt sich nicht mehr ändern.',
+  noCopyLeft:
+    'Für {{job}} ist kein Exemplar mehr offen. Bitte die Anzahl erhöhen oder einen anderen Auftrag wählen.',
   tooFewCopies: 'Von {{job}} sind {{copies}} Stück gedruckt oder im Druck: weniger geht nicht.',
   tooManySpoolChanges:
     'In diesem Druck von {{job}} wurde die Spule {{changes}}-mal gewechselt: mehr lässt sich nicht eintragen. Die Spulen bitte danach wiegen.',

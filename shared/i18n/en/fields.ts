@@ -77,6 +77,8 @@ export const fields = {
     estimateSeconds: 'print time',
     customer: 'customer',
     job: 'job',
+    usage: 'filament',
+    duration: 'print time',
     usedMg: 'used',
     startedAt: 'started',
     endedAt: 'ended',
@@ -100,6 +102,7 @@ export const fields = {
     pending: 'pending',
     approved: 'approved',
     declined: 'declined',
+    unknown: 'unknown',
     cancelled: 'cancelled',
   },
 } as const;

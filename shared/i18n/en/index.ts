@@ -42,6 +42,7 @@ import { shop } from './shop.ts';
 import { errors } from './errors.ts';
 import { units } from './units.ts';
 import { updates } from './updates.ts';
+import { usage } from './usage.ts';
 
 export const en = {
   account,
@@ -87,4 +88,5 @@ export const en = {
   errors,
   units,
   updates,
+  usage,
 } as const;

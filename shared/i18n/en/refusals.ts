@@ -37,6 +37,11 @@ export const refusals = {
   noGoodParts: 'There are no finished parts of {{job}} to reject.',
   tooManyRejects_one: 'Only one part of {{job}} can be rejected here.',
   tooManyRejects_other: 'Only {{count}} parts of {{job}} can be rejected here.',
+  notEnded: 'Print {{print}} is still running. Correct it when it has ended.',
+  notOutside: 'Print {{print}} was started in PrintRaft, so its job and outcome cannot be changed here.',
+  noSuchFigure: 'Print {{print}} has no such figure. To add one, enter its weight.',
+  printArchived: 'Print {{print}} is archived, so its job cannot be changed.',
+  noCopyLeft: '{{job}} has no copy left to print. Add one first, or choose another job.',
   tooFewCopies: '{{job}} already has {{copies}} copies printed or printing, so it cannot have fewer.',
   tooManySpoolChanges:
     'This print of {{job}} has reached the limit of {{changes}} spool changes. Weigh the spools when it ends.',

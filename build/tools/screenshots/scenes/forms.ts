@@ -167,6 +167,12 @@ export const FORMS: Readonly<Record<OpenDialog['form'], Scene>> = {
     act: menu('MK4S-1', 'Finish with details…'),
   },
   'job.fail': { name: 'dialog-failed', stage: 'busy', screen: 'printers', act: press('Failed…') },
+  'print.show': {
+    name: 'dialog-print',
+    stage: 'library',
+    screen: 'jobs/J-0007',
+    act: ({ page }) => page.locator('.page-prints button').first().click(),
+  },
   'job.changeSpool': {
     name: 'dialog-change-spool',
     stage: 'busy',

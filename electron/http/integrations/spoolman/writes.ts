@@ -246,6 +246,7 @@ export function measure(input: unknown, shop: Shop, spool: Spool): InternalComma
     id: spool.id,
     remainingMg,
     totalMg: remainingMg > spool.totalMg ? remainingMg : undefined,
+    measured: true,
     openedAt: spool.openedAt ?? now,
     lastUsedAt: now,
   };

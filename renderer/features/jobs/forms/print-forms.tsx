@@ -2,6 +2,8 @@ import { useState } from 'react';
 import { useFormContext, useWatch } from 'react-hook-form';
 import { productName } from '../../../../shared/contract/refusal-messages.ts';
 import { expectedUsageMg, reservationsOf, weighedMg } from '../../../../shared/domain/prints/usage.ts';
+import { readingWhenEnded } from '../../../../shared/domain/prints/checkpoint.ts';
+import { sumOf } from '../../../../shared/domain/quantities.ts';
 import type { Job, Print, PrintMaterial } from '../../../../shared/domain/model.ts';
 import type { Translator } from '../../../../shared/i18n/translator.ts';
 import { useUiStore } from '../../../store/ui-store.ts';
@@ -49,6 +51,49 @@ function useUsageEstimate(job: Job) {
           ? 'forms.job.notProposed'
           : 'forms.job.proposed',
       );
+    },
+  };
+}
+
+type Amounts = readonly Readonly<{ tool: number; usedMg: number }>[];
+
+/** The amounts that a form for ending prints starts with. A connected printer's own figures come first. */
+function useEndingUsage(job: Job, isDone: boolean) {
+  const { t } = useTranslator();
+  const { decimal } = useSchemas();
+  const estimate = useUsageEstimate(job);
+  const [{ tables }] = useState(getLiveShop);
+  const metered = (print: Print, tool: number) =>
+    readingWhenEnded(print, tables.printers.get(print.printer), isDone)?.usage.filter(
+      (one) => one.tool === tool,
+    ) ?? [];
+  const isMetered = (print: Print) => (print.reading?.usage.length ?? 0) > 0;
+  return {
+    values(print: Print, field = 'usedMg'): Values {
+      const estimates = estimate.values(print, field);
+      const text = (mg: number) => formatNumberInput(mg, decimal, 1_000);
+      const valueOf = (material: PrintMaterial, name: string) => {
+        const figures = metered(print, material.tool);
+        const mg = Math.max(0, sumOf(figures, 'usedMg') - sumOf(material.earlier, 'usedMg'));
+        if (isDone && figures.length === 0) return text(expectedUsageMg(material));
+        return isMetered(print) ? text(Math.round(mg / 100) * 100) : (estimates[name] ?? '');
+      };
+      return Object.fromEntries(
+        print.materials.map((material) => {
+          const name = toolField(material.tool, field);
+          return [name, valueOf(material, name)];
+        }),
+      );
+    },
+    hint: (print: Print) => (isMetered(print) ? t('usage.fromPrinter') : isDone ? '' : estimate.hint(print)),
+    /** On a connected printer, an amount that was left as it is does not count as a person's. */
+    stated(print: Print, amounts: Amounts, changed: (field: string) => boolean, field = 'usedMg') {
+      const stated = amounts.flatMap((amount) => {
+        if (changed(toolField(amount.tool, field)) || (print.attempt === null && !isMetered(print)))
+          return [amount];
+        return isDone || metered(print, amount.tool).length > 0 ? [] : [{ ...amount, estimated: true }];
+      });
+      return stated.length > 0 ? stated : undefined;
     },
   };
 }
@@ -105,13 +150,10 @@ function UsageFields({ print: { materials, printer }, defaults, field, hint = ''
 /** Finishes a print whose result differs from the plan. */
 export function FinishPrint({ job, print }: PrintProps) {
   const { t } = useTranslator();
-  const { jobFinish, decimal } = useSchemas();
-  const planned = Object.fromEntries(
-    print.materials.map((material) => [
-      toolField(material.tool, 'usedMg'),
-      formatNumberInput(expectedUsageMg(material), decimal, 1_000),
-    ]),
-  );
+  const { jobFinish } = useSchemas();
+  const usage = useEndingUsage(job, true);
+  const planned = usage.values(print);
+  const skipped = Math.min(print.parts, print.reading?.skippedParts ?? 0);
   return (
     <CommandForm
       title={t('forms.job.finish.title', { id: job.id, printer: print.printer })}
@@ -121,10 +163,19 @@ export function FinishPrint({ job, print }: PrintProps) {
       })}
       submit={t('jobs.finish')}
       schema={jobFinish(print.materials)}
-      defaults={{ ...planned, badParts: '0', reason: '' }}
-      command={(body) => ({ type: 'job.finish', id: job.id, print: print.id, ...body })}
+      defaults={{ ...planned, badParts: String(skipped), reason: '' }}
+      command={(body, changed) => ({
+        type: 'job.finish',
+        id: job.id,
+        print: print.id,
+        ...body,
+        materials: usage.stated(print, body.materials, changed),
+        // Skipped parts are counted without being stated.
+        badParts: changed('badParts') || changed('reason') ? body.badParts : 0,
+      })}
     >
-      <UsageFields print={print} defaults={planned} />
+      <UsageFields print={print} defaults={planned} hint={usage.hint(print)} />
+      {skipped > 0 && <p className="print-wide">{t('usage.owed', { count: skipped })}</p>}
       <BadPartsFields of={print.parts} />
     </CommandForm>
   );
@@ -134,7 +185,7 @@ export function FinishPrint({ job, print }: PrintProps) {
 export function FailJob({ job, print }: PrintProps) {
   const { t } = useTranslator();
   const { jobFail } = useSchemas();
-  const estimate = useUsageEstimate(job);
+  const estimate = useEndingUsage(job, false);
   const estimates = estimate.values(print);
   return (
     <CommandForm
@@ -147,7 +198,13 @@ export function FailJob({ job, print }: PrintProps) {
       danger
       schema={jobFail(print.materials)}
       defaults={{ ...estimates, reason: '', retry: 'yes' }}
-      command={(body) => ({ type: 'job.fail', id: job.id, print: print.id, ...body })}
+      command={(body, changed) => ({
+        type: 'job.fail',
+        id: job.id,
+        print: print.id,
+        ...body,
+        materials: estimate.stated(print, body.materials, changed),
+      })}
     >
       <UsageFields print={print} defaults={estimates} hint={estimate.hint(print)} />
       <ReasonField width={6} />
@@ -254,10 +311,11 @@ export function CancelJob({ job }: Readonly<{ job: Job }>) {
   const translator = useTranslator();
   const { t } = translator;
   const { jobCancel } = useSchemas();
-  const running = usePrintsToCancel(job);
+  // An outside print goes on without the job.
+  const running = usePrintsToCancel(job).filter(({ outside }) => outside === null);
   // Connected printers report their own usage.
   const prints = running.filter((print) => !isStoppedRemotely(print));
-  const estimate = useUsageEstimate(job);
+  const estimate = useEndingUsage(job, false);
   const estimates = Object.fromEntries(
     prints.flatMap((print, index) => Object.entries(estimate.values(print, `used${index}`))),
   );
@@ -269,7 +327,14 @@ export function CancelJob({ job }: Readonly<{ job: Job }>) {
       danger
       schema={jobCancel(prints)}
       defaults={estimates}
-      command={(body) => ({ type: 'job.cancel', id: job.id, ...body })}
+      command={({ used }, changed) => ({
+        type: 'job.cancel',
+        id: job.id,
+        used: prints.map((print, index) => ({
+          print: print.id,
+          materials: estimate.stated(print, used[index]?.materials ?? [], changed, `used${index}`),
+        })),
+      })}
     >
       {prints.length === 0
         ? undefined

@@ -1,0 +1,30 @@
+/** The prints that need a person's attention. */
+import type { Print, Shop } from '../../../shared/domain/model.ts';
+import { printName } from '../../../shared/domain/prints/names.ts';
+import { usageQuestions } from '../../../shared/domain/prints/questions.ts';
+import { SKIPPED } from '../../../shared/domain/prints/rejects.ts';
+import { sumOf } from '../../../shared/domain/quantities.ts';
+import { byId, groupBy, weakMemo } from '../../lib/collections.ts';
+
+/** By printer, the prints with open questions, newest first. */
+export const printsToCheck = weakMemo((prints: Shop['prints']): ReadonlyMap<string, readonly Print[]> => {
+  const open = [...prints.values()].filter((print) => usageQuestions(print).length > 0);
+  return groupBy(
+    open.sort((a, b) => byId(b, a)),
+    ({ printer }) => printer,
+  );
+});
+
+/** By job, the parts that its printers were told to leave out. */
+export const skippedByJob = weakMemo((prints: Shop['prints']): ReadonlyMap<string, number> => {
+  const counts = new Map<string, number>();
+  for (const { job, rejects } of prints.values()) {
+    const skipped = rejects.filter(({ reason }) => reason === SKIPPED);
+    if (job !== null && skipped.length > 0) counts.set(job, (counts.get(job) ?? 0) + sumOf(skipped, 'parts'));
+  }
+  return counts;
+});
+
+/** Empty if neither the printer nor a recent job names it. */
+export const nameOfPrint = ({ jobs, files }: Pick<Shop, 'jobs' | 'files'>, print: Print): string =>
+  printName(print, jobs.get(print.job ?? '')) || (files.get(print.fileId ?? '')?.name ?? '');

@@ -1,0 +1,263 @@
+import { describe, expect, it } from 'vitest';
+import type { InternalCommand } from '../commands.ts';
+import { RECENT_JOBS } from '../state/archive-append.ts';
+import { CONNECTED_SETUP, fileJob, reportsOf } from '../testing/connected.ts';
+import { recount } from '../testing/recount.ts';
+import { job, printer, ShopFixture, spool } from '../testing/shop-fixture.ts';
+import type { Figure, Reading } from './figures.ts';
+import { usageQuestions } from './questions.ts';
+
+const id = 'P-0001';
+const figure = (grams: number, more: Partial<Figure> = {}): Figure => ({
+  ...{ tool: 0, slot: 1, spool: 'S1', usedMg: grams * 1_000, source: 'estimated' },
+  ...more,
+});
+const reading = (usage: Figure[], skippedParts = 0): Reading => ({
+  usage,
+  duration: { seconds: 3_600, source: 'measured' },
+  skippedParts,
+});
+
+let runs = 0;
+const begin = (shop: ShopFixture) => shop.do(reportsOf(shop, 'P1').run(true, { run: `run-${++runs}` }));
+const end = (shop: ShopFixture, usage: Figure[], more: object = {}) =>
+  shop.do(
+    reportsOf(shop, 'P1').run(false, {
+      run: `run-${runs}`,
+      outcome: 'done',
+      reading: reading(usage),
+      ...more,
+    }),
+  );
+const run = (shop: ShopFixture, usage: Figure[], more: object = {}) => end(begin(shop), usage, more);
+const newShop = () => new ShopFixture().do(...CONNECTED_SETUP);
+
+const meter = (shop: ShopFixture, usage: Figure[], skippedParts = 0): InternalCommand => ({
+  type: 'print.meter',
+  print: id,
+  generation: shop.printer('P1').connection?.generation ?? 0,
+  reading: reading(usage, skippedParts),
+});
+const lastActivity = (shop: ShopFixture) => String(shop.archive.activity.length);
+const undo = (shop: ShopFixture, activity = lastActivity(shop)) =>
+  shop.do({ type: 'activity.undo', id: activity });
+const left = (shop: ShopFixture) => ['S1', 'S2'].map((one) => shop.spool(one).remainingMg / 1_000);
+const booked = (shop: ShopFixture, print = id) =>
+  shop.print(print).usage.map((one) => `${one.usedMg / 1_000} ${one.spool} ${one.source}`);
+
+describe('print.correct', () => {
+  it('splits a figure, and is undone and redone after a later print on the same spool', () => {
+    const shop = run(newShop(), [figure(100)]);
+    shop.do({
+      type: 'print.correct',
+      id,
+      usage: [{ usedMg: 70_000 }, { spool: 'S2', usedMg: 20_000 }],
+      durationSeconds: 600,
+    });
+    const correction = lastActivity(shop);
+    expect([...left(shop), shop.printer('P1').printedSeconds]).toEqual([930, 980, 600]);
+    expect(usageQuestions(shop.print(id))).toEqual([]);
+    undo(run(shop, [figure(10)]), correction);
+    const undone = lastActivity(shop);
+    expect([...left(shop), shop.printer('P1').printedSeconds]).toEqual([890, 1_000, 7_200]);
+    expect(usageQuestions(shop.print(id))).toEqual(['amount']);
+    undo(run(shop, [figure(10)]), undone);
+    expect(left(shop)).toEqual([910, 980]);
+  });
+
+  it('gives back no more than an overdrawn spool lost, and restores the old price on undo', () => {
+    const shop = newShop().do(spool('S3', { remainingMg: 30_000, priceCents: 2_000 }));
+    run(shop, [figure(100, { spool: 'S3' })]).do({ type: 'print.correct', id, usage: [{ spool: 'S2' }] });
+    const correction = lastActivity(shop);
+    expect(shop.spool('S3').remainingMg).toBe(30_000);
+    undo(shop.do({ type: 'spool.edit', id: 'S3', priceCents: 9_000 }), correction);
+    expect(shop.print(id).usage).toMatchObject([{ spool: 'S3', centsPerKg: 2_000 }]);
+  });
+
+  it('accepts an estimate, which a measurement still replaces', () => {
+    const shop = run(newShop(), [figure(100)]).do({ type: 'print.correct', id, reviewed: true });
+    expect(usageQuestions(shop.print(id))).toEqual([]);
+    expect(left(shop.do(meter(shop, [figure(90, { source: 'measured' })])))).toEqual([910, 1_000]);
+  });
+
+  it.each([
+    ['grams', [{ usedMg: 5_000 }, {}], ['5 S1 entered', '44 S1 measured']],
+    ['spool', [{ spool: 'S2' }, {}], ['80 S2 measured', '44 S1 measured']],
+    ['removal', [{ tool: 1 }], ['0 null entered', '44 S1 measured']],
+    [
+      'part of a tool',
+      [{}, { figure: null, spool: 'S2', usedMg: 30_000 }, { figure: 1 }],
+      ['50 S1 measured', '30 S2 entered', '44 S1 measured'],
+    ],
+  ])("keeps a person's %s when the printer has better figures", (_, usage, expected) => {
+    const shop = run(newShop(), [figure(100), figure(40, { tool: 1 })]).do({
+      type: 'print.correct',
+      id,
+      usage,
+    });
+    shop.do(meter(shop, [figure(80, { source: 'measured' }), figure(44, { tool: 1, source: 'measured' })]));
+    expect(booked(shop)).toEqual(expected);
+  });
+
+  it('does not add a late figure to grams that a person entered without knowing the tool', () => {
+    const shop = run(newShop(), []).do({
+      type: 'print.correct',
+      id,
+      usage: [{ spool: 'S1', usedMg: 50_000 }],
+    });
+    expect(left(shop.do(meter(shop, [figure(52, { tool: 2, source: 'measured' })])))).toEqual([950, 1_000]);
+  });
+
+  it('refuses what it cannot do', () => {
+    const shop = begin(newShop());
+    const refusal = (body: object) => shop.refusal({ type: 'print.correct', id, ...body });
+    expect(refusal({ reviewed: true })).toMatchObject({ code: 'notEnded' });
+    end(shop, [figure(100)]);
+    expect(refusal({ usage: [{ spool: 'S9' }] })).toMatchObject({ code: 'notFound' });
+    expect(refusal({ usage: [{}, { spool: 'S2' }] })).toMatchObject({ code: 'noSuchFigure' });
+    expect(refusal({ usage: [], seen: [] })).toMatchObject({ code: 'changedSince' });
+    shop.as({ kind: 'v1' });
+    expect(refusal({ reviewed: true })).toMatchObject({ code: 'forbidden' });
+  });
+
+  it('corrects an archived print, without repeating a version', () => {
+    const shop = new ShopFixture().do(printer('P'), spool('S1'), spool('S2'), job('J'));
+    shop.do({ type: 'job.start', id: 'J', printer: 'P', spool: 'S1' }, { type: 'job.finish', id: 'J' });
+    for (let n = 0; n <= RECENT_JOBS; n++) shop.do(job(`J${n}`), { type: 'job.cancel', id: `J${n}` });
+    const correction = { type: 'print.correct', id, usage: [{ usedMg: 60_000 }] } as const;
+    shop.do({ ...correction, usage: [...correction.usage] }, { ...correction, usage: [...correction.usage] });
+    expect([shop.prints.size, shop.archive.prints.length, ...left(shop)]).toEqual([0, 2, 940, 1_000]);
+    expect(booked(undo(shop))).toEqual(['100 S1 computed']);
+    expect(left(undo(shop))).toEqual([940, 1_000]);
+    expect(shop.refusal({ type: 'print.correct', id, outcome: 'failed' })).toMatchObject({
+      code: 'notOutside',
+    });
+  });
+});
+
+describe('print.assign', () => {
+  const withJob = (more: object = {}) => newShop().do(job('J', { spool: 'S1', printer: 'P1', ...more }));
+  const assign = { type: 'print.assign', id, job: 'J' } as const;
+  function expectJob(shop: ShopFixture, fields: object) {
+    expect(shop.job('J')).toMatchObject(fields);
+    const { reservedMg, openJobs } = recount(shop);
+    expect(shop.spool('S1').reservedMg).toBe(reservedMg.get('S1') ?? 0);
+    expect(shop.printer('P1').openJobs).toBe(openJobs.get('P1') ?? 0);
+  }
+
+  it('completes a job without charging again, and gives the copy back', () => {
+    const shop = run(withJob({ partsPerPlate: 4 }).do({ type: 'job.hold', id: 'J', held: true }), [
+      figure(90),
+    ]);
+    const before = shop.job('J');
+    expectJob(shop.do(assign), { status: 'Done', done: 1, goodParts: 4, print: id });
+    expect(shop.spool('S1')).toMatchObject({ remainingMg: 910_000, reservedMg: 0 });
+    const done = shop.job('J');
+    expectJob(undo(shop), before);
+    expectJob(undo(shop), done);
+    expectJob(shop.do({ ...assign, job: null }), { status: 'Queued', done: 0, goodParts: 0, print: null });
+  });
+
+  it.each([
+    ['done', { status: 'Done', done: 1 }],
+    ['failed', { status: 'Queued', failed: 1, held: true }],
+    [null, { status: 'Queued', done: 0, held: true }],
+  ])('follows a running print that ends as %s', (outcome, fields) => {
+    const shop = begin(withJob()).do(assign);
+    expectJob(shop, { status: 'Running', running: 1 });
+    expect(shop.refusal({ type: 'job.finish', id: 'J' })).toMatchObject({ code: 'printerReports' });
+    expectJob(end(shop, [figure(90)], { outcome }), { ...fields, running: 0 });
+    expectJob(shop.do({ type: 'print.correct', id, outcome: 'done' }), {
+      status: 'Done',
+      done: 1,
+      failed: 0,
+    });
+    expect(left(shop)).toEqual([910, 1_000]);
+  });
+
+  it('lets a running print go on when its job is cancelled', () => {
+    const shop = begin(withJob()).do(assign, { type: 'job.cancel', id: 'J' });
+    expect(shop.print(id)).toMatchObject({ job: null, outcome: 'running' });
+    expectJob(end(undo(shop), [figure(90)]), { status: 'Done', running: 0 });
+    expect(shop.printer('P1').print).toBeNull();
+  });
+
+  it('still owes a skipped part', () => {
+    const shop = run(withJob({ partsPerPlate: 4 }), [], { reading: reading([figure(75)], 1) });
+    const before = shop.job('J');
+    expectJob(shop.do(assign), { status: 'Queued', parts: 4, goodParts: 3, copies: 2 });
+    expectJob(undo(shop), before);
+  });
+
+  it('needs a waiting copy and an outside print', () => {
+    const shop = run(run(withJob(), [figure(1)]), [figure(1)]).do(assign);
+    expect(shop.refusal({ ...assign, id: 'P-0002' })).toMatchObject({ code: 'noCopyLeft' });
+    shop.do(fileJob('K'), { type: 'job.start', id: 'K', printer: 'P2' });
+    expect(shop.refusal({ ...assign, id: 'P-0003' })).toMatchObject({ code: 'notOutside' });
+  });
+});
+
+describe('weighing', () => {
+  const weigh = (grams: number) => ({ type: 'spool.weigh', id: 'S1', remainingMg: grams * 1_000 }) as const;
+
+  it.each([
+    [weigh(870), '120 S1 weighed'],
+    [weigh(890), '100 S1 weighed'],
+    [{ type: 'spoolman.updateSpool', id: 'S1', remainingMg: 870_000 } as const, '120 S1 weighed'],
+    [
+      { type: 'spoolman.updateSpool', id: 'S1', remainingMg: 890_000, measured: true } as const,
+      '100 S1 weighed',
+    ],
+    [{ type: 'spoolman.updateSpool', id: 'S1', remainingMg: 890_000 } as const, '100 S1 estimated'],
+    [weigh(87), '100 S1 estimated'],
+    [weigh(999), '100 S1 estimated'],
+  ])('%j makes the only estimate %s', (command, expected) => {
+    const shop = run(run(newShop(), [figure(100)]), [figure(10, { source: 'measured' })]);
+    expect(booked(shop.advance(1_000).do(command))).toEqual([expected]);
+    expect(shop.spool('S1').remainingMg).toBe(command.remainingMg);
+  });
+
+  it('is undone together with the figure', () => {
+    const shop = undo(
+      run(newShop(), [figure(100)])
+        .advance(1_000)
+        .do(weigh(880)),
+    );
+    expect([...booked(shop), ...left(shop), shop.spool('S1').weighedAt]).toEqual([
+      '100 S1 estimated',
+      900,
+      1_000,
+      null,
+    ]);
+    expect([...booked(undo(shop)), ...left(shop)]).toEqual(['120 S1 weighed', 880, 1_000]);
+  });
+
+  it('cannot choose between two estimates, but forgets those before the last weighing', () => {
+    const shop = run(run(newShop(), [figure(100)]), [figure(50)])
+      .advance(1_000)
+      .do(weigh(840));
+    expect(booked(shop)).toEqual(['100 S1 estimated']);
+    run(shop, [figure(40)])
+      .advance(1_000)
+      .do(weigh(795));
+    expect(booked(shop, 'P-0003')).toEqual(['45 S1 weighed']);
+    expect(left(shop.do({ type: 'print.correct', id, usage: [{ usedMg: 110_000 }] }))).toEqual([795, 1_000]);
+  });
+
+  it('does not stop later charges if its clock was ahead', () => {
+    const shop = newShop().advance(1e9).do(weigh(900)).advance(-1e9);
+    expect(left(run(shop, [figure(100)]))).toEqual([800, 1_000]);
+  });
+});
+
+describe('a person ends a print whose printer is out of reach', () => {
+  it.each([
+    ['job.finish', '100 S1 estimated'],
+    ['job.fail', '40 S1 estimated'],
+  ] as const)('%s books %s after a checkpoint at 40 g', (type, expected) => {
+    const shop = newShop().do(fileJob('J'), { type: 'job.start', id: 'J', printer: 'P1' });
+    for (const state of ['starting', 'printing'] as const) shop.do(reportsOf(shop, 'P1').advance(state));
+    shop.do(meter(shop, [figure(40, { source: 'measured' })]), reportsOf(shop, 'P1').advance('unknown'));
+    expect(booked(shop.do({ type, id: 'J' }))).toEqual([expected]);
+  });
+});

@@ -1,0 +1,54 @@
+/** Replaces an uncertain figure with what a weighing of its spool shows. */
+import type { Print, Spool } from '../model.ts';
+import { sumOf } from '../quantities.ts';
+import type { Draft } from '../state/draft.ts';
+import { book, shareOut } from './booking.ts';
+import { type Figure, isUncertain, worstSource } from './figures.ts';
+
+/** What a kitchen scale, the reel's weight and a purge line can account for. */
+const TOLERANCE_MG = 15_000;
+/** About 35 mm³/s, which is more than the fastest common hotends average. */
+const MAX_MG_PER_SECOND = 45;
+/** The limit for a print of which nothing is known. */
+const LARGE_PRINT_MG = 500_000;
+
+/**
+ * Does nothing unless exactly one print since the last weighing can explain the difference. Call it once the spool has
+ * its new weight and `weighedAt`, so that it is not charged again.
+ * @param before the spool before it was weighed
+ * @param lostMg how much lighter it was than the books said
+ */
+export function settleByWeight(draft: Draft, before: Spool, lostMg: number, at: number): void {
+  if (before.spoolman.weightUnknown || isFeeding(draft, before)) return;
+  const isOpen = ({ spool, source }: Figure) => spool === before.id && isUncertain(source);
+  const [print, other] = [...draft.all('prints')].filter(
+    ({ endedAt, usage }) => endedAt !== null && endedAt >= (before.weighedAt ?? 0) && usage.some(isOpen),
+  );
+  if (print === undefined || other !== undefined || (print.endedAt ?? at) >= at) return;
+  const open = print.usage.filter(isOpen);
+  const mg = sumOf(open, 'usedMg') + lostMg;
+  const [minMg, maxMg] = plausibleRange(print, open);
+  if (mg < minMg - TOLERANCE_MG || mg > maxMg + TOLERANCE_MG) return;
+  book(draft, print, print, shareOut(print.usage, isOpen, Math.max(0, mg), 'weighed'));
+}
+
+/** Whether a running print may have used some of it. */
+function isFeeding(draft: Draft, { id, printer }: Spool): boolean {
+  const run = draft.get('prints', draft.get('printers', printer ?? '')?.connection?.external?.print ?? '');
+  const mayFeed = run !== undefined && (run.reading?.usage.some(({ spool }) => spool === id) ?? true);
+  return mayFeed || draft.runningPrintsOf(id).length > 0;
+}
+
+function plausibleRange({ materials, outcome, duration }: Print, open: readonly Figure[]): [number, number] {
+  const bookedMg = sumOf(open, 'usedMg');
+  const plannedMg = sumOf(
+    materials.filter(({ tool }) => open.some((one) => one.tool === tool)),
+    'weightMg',
+  );
+  const isGuess = worstSource(open) === 'unknown';
+  const minMg = outcome === 'done' && !isGuess ? bookedMg / 2 : 0;
+  if (plannedMg > 0) return [minMg, 1.25 * Math.max(plannedMg, bookedMg)];
+  if (!isGuess) return [minMg, 2 * bookedMg];
+  const isTimed = duration !== null && duration.source !== 'unknown';
+  return [minMg, Math.max(2 * bookedMg, isTimed ? duration.seconds * MAX_MG_PER_SECOND : LARGE_PRINT_MG)];
+}
