@@ -11,6 +11,7 @@ import { printers } from './printers.ts';
 import { executeAll } from './printraft.ts';
 import { fetchAsOwner } from '../../../electron/test/support/owner.ts';
 import { replication } from './replication.ts';
+import { usageProfile } from './usage-profile.ts';
 import { backup } from './backup.ts';
 
 const CLIENTS = 16;
@@ -45,6 +46,7 @@ export const BENCHMARKS: readonly Benchmark[] = [
   { name: 'latency', supportsEtcd: true, prepare: warmUp, round: latency },
   { name: 'throughput', supportsEtcd: true, prepare: warmUp, round: throughput },
   { name: 'metadata', supportsEtcd: false, inProcess: true, round: metadata },
+  { name: 'usage-profile', supportsEtcd: false, inProcess: true, round: usageProfile },
   { name: 'planning', supportsEtcd: false, inProcess: true, round: planning },
   { name: 'dispatch', supportsEtcd: false, round: dispatch },
   { name: 'replication', supportsEtcd: false, round: replication },

@@ -9,7 +9,7 @@ import { median } from '../../../electron/test/support/statistics.ts';
 const READS = 15;
 
 /** Repeats the layers of a sample until the file has the given size. */
-async function writeGcode(directory: string, megabytes: number) {
+export async function writeGcode(directory: string, megabytes: number) {
   const sample = await readFile(samplePath('cable-clips.gcode'));
   const [start, end] = [sample.indexOf(';LAYER_CHANGE'), sample.lastIndexOf(';LAYER_CHANGE')];
   const layers = Array<Buffer>(Math.round((megabytes * 1e6) / (end - start))).fill(

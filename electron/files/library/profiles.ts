@@ -53,10 +53,10 @@ export class Profiles {
   }
 
   /** Computes a file's profiles soon. They take turns with those that someone is waiting for. Never rejects. */
-  async prepare(find: () => LibraryFile | undefined): Promise<void> {
-    await sleep(PREPARE_DELAY_MS, undefined, { ref: false });
+  async prepare(find: () => LibraryFile | undefined, delayMs = PREPARE_DELAY_MS): Promise<void> {
+    await sleep(delayMs, undefined, { ref: false });
     await this.#locks.run('prepare', async () => {
-      const file = find();
+      const file = this.#ports.signal.aborted ? undefined : find();
       if (file !== undefined) for (const plate of file.plates) await this.get(file, plate);
     });
   }

@@ -30,7 +30,9 @@ export function buildProfile(
 }
 
 export function profileOfScan(scan: Scan | null, filaments: readonly StatedFilament[]): UsageProfile | null {
-  if (scan === null) return null;
+  // One move cannot take much more than the whole print, unless its number is damaged.
+  const totalMm = filaments.reduce((sum, { lengthMm }) => sum + (lengthMm ?? Infinity), 0) || Infinity;
+  if (scan === null || scan.longestMoveMm > totalMm + MAX_PURGE_MM) return null;
   let { draft, commandedMm } = scan;
   const [counted, ...others] = new Set(draft.curves.map(({ tool }) => tool));
   const [only] = filaments;

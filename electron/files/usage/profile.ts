@@ -16,6 +16,9 @@ export type Position = Readonly<{
 
 type Range = readonly [from: number, to: number];
 
+/** Where a layer ends, the next one has begun, perhaps with another tool. */
+const JUST_BEFORE = 1e-12;
+
 const clamp = (value: number, [from, to]: Range) => Math.min(Math.max(value, from), to);
 const middle = ([from, to]: Range) => (from + to) / 2;
 
@@ -58,7 +61,7 @@ export function locate(profile: UsageProfile, { fileShare, layer, progress }: Po
   const [from, to] = [profile.layers[(layer ?? 0) - 1], profile.layers[layer ?? 0]];
   if (from === undefined || to === undefined) return range && middle(range);
   if (range === null) return middle([from, to]);
-  const bounds: Range = [from, to === profile.layers.at(-1) ? 1 : to];
+  const bounds: Range = [from, to === profile.layers.at(-1) ? 1 : Math.max(from, to - JUST_BEFORE)];
   return middle([clamp(range[0], bounds), clamp(range[1], bounds)]);
 }
 

@@ -1,5 +1,5 @@
 /** Computes the profile of a file on disk. This keeps a thread busy for seconds, so only the worker calls it. */
-import { open } from 'node:fs/promises';
+import { type FileHandle, open } from 'node:fs/promises';
 import type { FileMetadata, Plate } from '../../../shared/domain/files/metadata.ts';
 import type { UsageProfile } from '../../api/usage-profile.ts';
 import { Archive } from '../slicer/archive.ts';
@@ -30,13 +30,21 @@ async function scan(chunks: AsyncIterable<Uint8Array>, { plate }: ProfileRequest
   return profileOfScan(scanner.finish(), plate.filaments);
 }
 
+/** Each chunk is valid only until the next is requested. */
+async function* chunksOf(file: FileHandle): AsyncGenerator<Buffer> {
+  const buffer = Buffer.allocUnsafe(CHUNK_BYTES);
+  for (;;) {
+    const { bytesRead } = await file.read(buffer, 0, CHUNK_BYTES);
+    if (bytesRead === 0) return;
+    yield buffer.subarray(0, bytesRead);
+  }
+}
+
 async function scanFile(request: ProfileRequest) {
   const file = await open(request.path);
   try {
     const chunks =
-      request.format === 'bgcode'
-        ? decodeBgcode(readerOf(file), (await file.stat()).size)
-        : file.createReadStream({ highWaterMark: CHUNK_BYTES, autoClose: false });
+      request.format === 'bgcode' ? decodeBgcode(readerOf(file), (await file.stat()).size) : chunksOf(file);
     return await scan(chunks, request);
   } finally {
     await file.close();

@@ -5,8 +5,8 @@ import { type Draft, MAX_LAYERS, Recording, renumber } from './recording.ts';
 
 /** The rest of a longer line is ignored. */
 const MAX_LINE_BYTES = 512;
-/** Sixty times a 5 kg spool. No real file gets there. */
-const MAX_MM = 1e8;
+/** About 30 kg. A file that takes more from one tool is damaged. */
+const MAX_MM = 1e7;
 /** Stands for the tool until the file selects one. */
 const UNSELECTED = MAX_TOOLS;
 
@@ -78,6 +78,7 @@ export type Scan = Readonly<{
   draft: Draft;
   /** By tool, without the file's own `M221`, which slicers leave out of the lengths that they state. */
   commandedMm: ReadonlyMap<number, number>;
+  longestMoveMm: number;
 }>;
 
 export class Scanner {
@@ -98,6 +99,7 @@ export class Scanner {
   #isRelative = false;
   #isRelativeE = false;
   #e = 0;
+  #longestMoveMm = 0;
   /** These are by tool. */
   readonly #retractedMm = new Float64Array(UNSELECTED + 1);
   readonly #commandedMm = new Float64Array(UNSELECTED + 1);
@@ -136,7 +138,8 @@ export class Scanner {
   finish(): Scan | null {
     this.#endLine();
     const recorded = this.#recording.finish();
-    if (this.#isDamaged || recorded.curves.length === 0) return null;
+    if (this.#isDamaged || recorded.curves.length === 0 || this.#commandedMm.some((mm) => mm > MAX_MM))
+      return null;
     const starts = this.#announcedLayers.length > 1 ? this.#announcedLayers : this.#commentedLayers;
     const end = Math.max(this.#lastCommand, starts.at(-1) ?? 0);
     const { places, values } = this.#percentages;
@@ -153,7 +156,11 @@ export class Scanner {
     const firstTool = starts.length === 0 ? 0 : (this.#firstTool ?? 0);
     const commandedMm = new Map(this.#commandedMm.subarray(0, UNSELECTED).entries());
     commandedMm.set(firstTool, (commandedMm.get(firstTool) ?? 0) + (this.#commandedMm[UNSELECTED] ?? 0));
-    return { draft: renumber(draft, (tool) => (tool === UNSELECTED ? firstTool : tool)), commandedMm };
+    return {
+      draft: renumber(draft, (tool) => (tool === UNSELECTED ? firstTool : tool)),
+      commandedMm,
+      longestMoveMm: this.#longestMoveMm,
+    };
   }
 
   #keep(bytes: Uint8Array): void {
@@ -225,6 +232,7 @@ export class Scanner {
     // Anything smaller is a rounding error.
     else if (newMm > 1e-7) {
       this.#commandedMm[tool] = (this.#commandedMm[tool] ?? 0) + newMm;
+      if (newMm > this.#longestMoveMm) this.#longestMoveMm = newMm;
       this.#recording.extrude(newMm * (this.#flow[tool] ?? 1), start, end);
     }
   }

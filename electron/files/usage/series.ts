@@ -11,7 +11,7 @@ export class Counter {
   mm = 0;
   #stepMm = 0.001;
   #nextMm = 0;
-  #offsets: number[] = [];
+  readonly #offsets: number[] = [];
   #end = 0;
 
   /** Adds a positive length, spread evenly between two offsets. */
@@ -21,33 +21,39 @@ export class Counter {
     if (this.mm <= this.#nextMm) return;
     while (this.mm > this.#stepMm * MAX_LEVELS) {
       this.#stepMm *= 2;
-      this.#offsets = this.#offsets.filter((_, level) => level % 2 === 0);
+      const offsets = this.#offsets;
+      for (let level = 0; level < offsets.length; level += 2) offsets[level / 2] = offsets[level] ?? 0;
+      offsets.length = Math.ceil(offsets.length / 2);
     }
     while ((this.#nextMm = this.#offsets.length * this.#stepMm) < this.mm)
       this.#offsets.push(end - ((end - start) * (this.mm - this.#nextMm)) / mm);
   }
 
-  /** Leaves out the points that are within `tolerance`, a share of the total, of a straight line. Both ends are exact. */
-  simplify(tolerance: number): Series {
-    const last = this.#offsets.length;
-    const x = (level: number) => this.#offsets[level] ?? this.#end;
-    const y = (level: number) => (level < last ? level * this.#stepMm : this.mm);
-    const slackMm = tolerance * this.mm;
-    const kept = [0];
-    let [anchor, minSlope, maxSlope] = [0, -Infinity, Infinity];
-    for (let level = 1; level <= last; level++) {
-      const slope = (y(level) - y(anchor)) / (x(level) - x(anchor));
-      if (slope < minSlope || slope > maxSlope) {
-        [anchor, minSlope, maxSlope] = [level - 1, -Infinity, Infinity];
-        kept.push(anchor);
-      }
-      const [dx, dy] = [x(level) - x(anchor), y(level) - y(anchor)];
+  toSeries(): Series {
+    const values = this.#offsets.map((_, level) => level * this.#stepMm);
+    return { places: this.#offsets.concat(this.#end), values: values.concat(this.mm) };
+  }
+}
+
+/** Leaves out the points that are within `tolerance`, a share of the total, of a straight line. Both ends stay. */
+function simplify({ places, values }: Series, tolerance: number): Series {
+  const slackMm = tolerance * (values.at(-1) ?? 0);
+  const kept = [0];
+  let [anchor, minSlope, maxSlope] = [0, -Infinity, Infinity];
+  for (let n = 1; n < places.length; n++) {
+    const dx = (places[n] ?? 0) - (places[anchor] ?? 0);
+    const dy = (values[n] ?? 0) - (values[anchor] ?? 0);
+    if (dy / dx < minSlope || dy / dx > maxSlope) {
+      // Look at this point again, from the one before it.
+      [anchor, minSlope, maxSlope] = [--n, -Infinity, Infinity];
+      kept.push(anchor);
+    } else {
       minSlope = Math.max(minSlope, (dy - slackMm) / dx);
       maxSlope = Math.min(maxSlope, (dy + slackMm) / dx);
     }
-    kept.push(last);
-    return { places: kept.map(x), values: kept.map(y) };
   }
+  kept.push(places.length - 1);
+  return { places: kept.map((n) => places[n] ?? 0), values: kept.map((n) => values[n] ?? 0) };
 }
 
 /** Replaces each item's counter by a series, as exactly as `maxPoints` in all allow. That must be two for each. */
@@ -55,10 +61,16 @@ export function simplifyAll<T extends Readonly<{ counter: Counter }>>(
   items: readonly T[],
   maxPoints: number,
 ): (Omit<T, 'counter'> & Series)[] {
-  for (let tolerance = MIN_TOLERANCE; ; tolerance *= 1.5) {
-    const all = items.map(({ counter, ...rest }) => ({ ...rest, ...counter.simplify(tolerance) }));
-    if (tolerance > 1 || all.reduce((sum, { places }) => sum + places.length, 0) <= maxPoints) return all;
-  }
+  const finest = items.map(({ counter, ...rest }) => ({
+    ...rest,
+    ...simplify(counter.toSeries(), MIN_TOLERANCE),
+  }));
+  const isTooLarge = (all: readonly Series[]) =>
+    all.reduce((sum, { places }) => sum + places.length, 0) > maxPoints;
+  let all = finest;
+  for (let tolerance = MIN_TOLERANCE; tolerance < 2 && isTooLarge(all); tolerance *= 1.3)
+    all = finest.map((item) => ({ ...item, ...simplify(item, tolerance) }));
+  return all;
 }
 
 /** A value that changes in steps. Beyond `maxPoints`, the shortest steps are merged into the next. */

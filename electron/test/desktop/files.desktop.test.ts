@@ -7,7 +7,9 @@ import { pipeline } from 'node:stream/promises';
 import { expect, it } from 'vitest';
 import { evalInMain } from '../../desktop/testing/main-process.ts';
 import { startSolo, waitForShopUi } from '../../desktop/testing/solo-app.ts';
+import { profileName } from '../../files/library/blobs.ts';
 import { samplePath } from '../../files/slicer/testing/files.ts';
+import { filesDir } from '../../node/data-dir/access.ts';
 import { createTempDir } from '../support/fixtures.ts';
 import { until } from '../support/until.ts';
 import { dropFiles } from '../../../renderer/test/support/drop-files.ts';
@@ -33,7 +35,8 @@ it('streams a large file into the library and back to disk', { timeout: 3 * TIME
   const folder = await createTempDir();
   const [original, copy] = [join(folder, 'large.gcode'), join(folder, 'copy.gcode')];
   await writeLargeFile(original);
-  const { app } = await startSolo(await createTempDir());
+  const data = await createTempDir();
+  const { app } = await startSolo(data);
   const page = await waitForShopUi(app);
   await page.getByRole('link', { name: 'Files' }).click();
   const before = Number(await evalInMain(app, 'process.memoryUsage.rss()'));
@@ -50,7 +53,10 @@ it('streams a large file into the library and back to disk', { timeout: 3 * TIME
   await page.getByRole('menuitem', { name: 'Download' }).click();
   await until('the copy is saved', () => existsSync(copy), TIMEOUT_MS);
 
-  expect(await hashOf(copy)).toBe(await hashOf(original));
+  const id = await hashOf(original);
+  expect(await hashOf(copy)).toBe(id);
+  const profile = join(filesDir(data), profileName(id, 1));
+  await until('the usage profile is stored', () => existsSync(profile), TIMEOUT_MS);
   expect(Number(await evalInMain(app, 'globalThis.peak')) - before).toBeLessThan(0.75 * MEGABYTES * 1e6);
   expect(app.stderr).not.toContain('Policy violation');
 });

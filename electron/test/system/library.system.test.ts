@@ -6,7 +6,9 @@ import { expect, it, onTestFinished } from 'vitest';
 import { LibraryFile } from '../../../shared/contract/v2.ts';
 import { filesDir } from '../../node/data-dir/access.ts';
 import { gcode, sha256 } from '../../files/library/testing/gcode.ts';
-import { listDirectory } from '../../platform/files.ts';
+import { profileName } from '../../files/library/blobs.ts';
+import { decodeProfile } from '../../files/usage/stored.ts';
+import { listDirectory, readTextFile } from '../../platform/files.ts';
 import { addPrinter, addPrinterWithRetry } from '../support/add-printer.ts';
 import { canMount, mount } from '../support/disks.ts';
 import { createTempDir, startEntry } from '../support/fixtures.ts';
@@ -91,4 +93,9 @@ it('refuses a file that does not fit on the disk, and keeps running', async () =
   expect(await listDirectory(filesDir(data))).toEqual([]);
   expect(await addPrinter(url, 'P-2')).toBe(201);
   expect((await upload(url, gcode('small'))).status).toBe(201);
+
+  // The bundled worker computes its usage profile unasked.
+  const profile = join(filesDir(data), profileName(sha256(gcode('small')), 1));
+  await until('its usage profile', async () => (await readTextFile(profile)) !== null, 60_000);
+  expect(decodeProfile((await readTextFile(profile)) ?? '')?.tools).toEqual([0]);
 });

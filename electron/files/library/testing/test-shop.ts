@@ -60,7 +60,8 @@ export class TestShop extends ShopFixture {
       served: async (id: string) => sha256(await buffer((await library.openContent(id)).stream)),
       /** The hash of what is on disk. */
       onDisk: async (name: string) => sha256(await readFile(join(directory, name))),
-      names: () => listDirectory(directory),
+      /** Without usage profiles, which appear in their own time. */
+      names: async () => (await listDirectory(directory)).filter((name) => !name.endsWith('.usage')),
     };
   }
 }

@@ -1,0 +1,26 @@
+import type { Program } from '../../../printers/simulator/program.ts';
+import { extrudedMm, type UsageProfile } from '../profile.ts';
+
+const SAMPLES = 300;
+
+/** How far a profile ever is from the simulated printer's reading of the same G-code, as a share of a tool's total. */
+export function largestError(
+  profile: UsageProfile,
+  { steps }: Program,
+  skipped: readonly string[] = [],
+): number {
+  // The simulator measures from the first command to the last.
+  const [first = 0, last = 1] = [profile.percentages.places[0], profile.percentages.places.at(-1)];
+  const truth = new Map<number, number>();
+  let largest = 0;
+  steps.forEach(({ end, tool, object, mm }, n) => {
+    if (object === null || !skipped.includes(object)) truth.set(tool, (truth.get(tool) ?? 0) + mm);
+    if ((steps.length - 1 - n) % Math.ceil(steps.length / SAMPLES) !== 0) return;
+    const used = extrudedMm(profile, 0, first + end * (last - first), skipped);
+    for (const one of new Set([...truth.keys(), ...used.keys()])) {
+      const errorMm = Math.abs((used.get(one) ?? 0) - (truth.get(one) ?? 0));
+      if (errorMm > 0) largest = Math.max(largest, errorMm / (profile.totalMm.get(one) ?? 0));
+    }
+  });
+  return largest;
+}
