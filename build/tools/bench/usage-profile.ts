@@ -20,7 +20,7 @@ export async function usageProfile(): Promise<Record<string, number>> {
     const delay = monitorEventLoopDelay();
     delay.enable();
     const start = performance.now();
-    const request = { path, format: 'gcode', plate: { index: 1, filaments: [] } } as const;
+    const request = { path, format: 'gcode' as const, plate: { index: 1, filaments: [] } };
     const text = await computeProfile(request, new AbortController().signal);
     const ms = performance.now() - start;
     delay.disable();
