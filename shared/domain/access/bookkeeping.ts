@@ -20,7 +20,7 @@ export const isBookkeeping = ({ type }: AnyCommand, meta: Meta): boolean =>
 
 /** The commands and fields that a printer's token may send. Anyone who can open its Mainsail can read the token. */
 const OPEN_TO_PRINTERS: Readonly<Partial<Record<AnyCommand['type'], readonly string[]>>> = {
-  'spoolman.use': ['id', 'mg', 'ng'],
+  'spoolman.use': ['id', 'mg', 'ng', 'isLength', 'held'],
   'spoolman.saveField': ['field'],
   'spoolman.updateSpool': ['id', 'extra', 'location'],
   'spoolman.updateFilament': ['id', 'extra'],
@@ -45,6 +45,8 @@ export function checkPrinterToken(draft: Draft, command: AnyCommand, meta: Meta)
  * start, and otherwise null.
  */
 export function guardPrinters(draft: Draft, command: AnyCommand, meta: Meta): CommandResult | null {
+  // Filament that was used is gone, and Moonraker would repeat a refused report for ever.
+  if (command.type === 'spoolman.use' && command.mg >= 0) return null;
   const touched = draft.touched();
   const edited: Id[] = [];
   for (const change of touched) {
@@ -67,8 +69,6 @@ export function guardPrinters(draft: Draft, command: AnyCommand, meta: Meta): Co
   // Activity must say who caused the doubt.
   if (edited.length > 0) draft.event = null;
 
-  // Filament that was used is gone, and Moonraker would repeat a refused report for ever.
-  if (command.type === 'spoolman.use' && command.mg >= 0) return null;
   if (!touched.some(({ table }) => STOCK.includes(table))) return null;
   const start = newStart(draft, meta.at);
   return start && refuse({ code: 'wouldStart', params: start });

@@ -68,8 +68,8 @@ const PROGRESS_FIELDS: ReadonlySet<string> = new Set([...COUNTS, 'rejectedParts'
 const LOCATION = ['printer', 'slot', 'location'] as const;
 const LOCATION_FIELDS: ReadonlySet<string> = new Set(LOCATION);
 
-/** Fields of a new print that a weighing may have changed since. */
-const WEIGHING_FIELDS: ReadonlySet<string> = new Set(['usedMg', 'materials']);
+/** Fields of a new print that a weighing or a Spoolman client may have changed since. */
+const WEIGHING_FIELDS: ReadonlySet<string> = new Set(['usedMg', 'materials', 'reports']);
 
 function ignoredFields({ table, before }: ActivityChange): ReadonlySet<string> | null {
   if (table === 'jobs') return PROGRESS_FIELDS;

@@ -4,6 +4,7 @@ import { fuzzRuns } from '../../testing/depth.ts';
 import type { InternalCommand, SingleInput } from '../commands.ts';
 import { commandLogs } from '../testing/commands.ts';
 import { CONNECTED_SETUP, connectedLogs, fileJob, reportsOf } from '../testing/connected.ts';
+import { token } from '../testing/people.ts';
 import { job, printer, ShopFixture, spool } from '../testing/shop-fixture.ts';
 import { ChannelSettings, EVENT_TYPES, MAX_BACKLOG, NewEvent } from './schema.ts';
 
@@ -144,4 +145,13 @@ it.each([
   expect(eventsOf(shop).at(-1)?.data.muted).toBe(kind === 'ntfy' || undefined);
   shop.advance(3_600_000);
   expect(typesOf(find(20))).toHaveLength(count + 1);
+});
+
+it('asks once about a print for which a late report names another spool', () => {
+  const shop = watched().do({ ...token('Voron', 'spoolman'), printer: 'P1' }, spool('S3'));
+  shop.do(reportsOf(shop, 'P1').run(false, { outcome: 'done', reading: MEASURED }));
+  shop.as({ kind: 'token', id: 'T-0001' });
+  for (const mg of [4_000, 1_000]) shop.do({ type: 'spoolman.use', id: 'S3', mg });
+  expect(typesOf(shop)).toEqual(['print.finished', 'print.review']);
+  expect(eventsOf(shop).at(-1)?.data.questions).toEqual(['reportedSpool']);
 });

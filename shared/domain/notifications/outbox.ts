@@ -100,9 +100,14 @@ const hasBegun = (print: Print | undefined) => print !== undefined && print.atte
 
 const ENDINGS = { done: 'print.finished', failed: 'print.failed', cancelled: 'print.cancelled' } as const;
 
+const isSpoolDisputed = (print: Print) => usageQuestions(print).includes('reportedSpool');
+
 function printEventTypes(before: Print | undefined, print: Print): readonly EventType[] {
   if (print.outcome === 'running') return hasBegun(print) && !hasBegun(before) ? ['print.started'] : [];
-  const hasJustEnded = before === undefined ? isNews(print) : before.outcome === 'running';
+  // A Spoolman client's report can come long after the end.
+  if (before !== undefined && before.outcome !== 'running')
+    return isSpoolDisputed(print) && !isSpoolDisputed(before) && !before.reviewed ? ['print.review'] : [];
+  const hasJustEnded = before !== undefined || isNews(print);
   if (!hasJustEnded || (print.outcome === 'cancelled' && !hasBegun(print))) return [];
   return [
     ...(print.outcome === 'unknown' ? [] : [ENDINGS[print.outcome]]),

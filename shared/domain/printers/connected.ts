@@ -1,7 +1,7 @@
 /** What the handlers for connections and attempts share. */
 import type { Confirmation } from '../dispatch/schema.ts';
 import { edit, NO_PARAMS, refuse } from '../handler.ts';
-import type { Print, Printer } from '../model.ts';
+import type { Printer } from '../model.ts';
 import { DEFAULT_SETTINGS, type Settings } from '../settings/schema.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
@@ -20,15 +20,6 @@ export const settingsIn = (draft: Draft): Settings =>
   draft.get('settings', DEFAULT_SETTINGS.id) ?? DEFAULT_SETTINGS;
 
 export const hasPrinterControl = (draft: Draft): boolean => settingsIn(draft).printerControl;
-
-/**
- * Whether a print's filament is deducted from Spoolman reports, and so must not be deducted in any other way. A print
- * with an attempt began while its printer was connected, when the reports were ignored.
- */
-export const isDeductedByClient = (draft: Draft, { printer: id, attempt }: Print): boolean =>
-  attempt === null &&
-  !isConnected(draft.get('printers', id)) &&
-  [...draft.all('tokens')].some(({ printer }) => printer === id);
 
 /** Returns the printer, unless its owner or connection has changed since `generation`. */
 export function printerAt(draft: Draft, id: Id, generation: number): ConnectedPrinter | undefined {

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { input, managed, type RecordOf } from '../fields.ts';
 import { MaterialName } from '../filaments/schema.ts';
+import { UnclaimedReport } from '../prints/figures.ts';
 import { Count, Length, Nozzle, Price, Slots, Watts } from '../quantities.ts';
 import { line, Note, requiredLine, Tags, unique } from '../text.ts';
 import { Connection } from './connection.ts';
@@ -76,6 +77,9 @@ export const printerFields = {
   connection: managed(Connection.nullable().default(null), {
     description: 'Null if prints are recorded by hand.',
     derived: true,
+  }),
+  unclaimed: managed(z.array(UnclaimedReport).default([]), {
+    description: 'Recent reports from Spoolman clients that belong to no known print.',
   }),
   printedSeconds: managed(Count.default(0), {
     description: 'Total print time, for maintenance tasks.',

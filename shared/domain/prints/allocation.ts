@@ -1,5 +1,5 @@
 /** Divides what an ending print's tools have used between its spools, one material after another. */
-import type { PrintMaterial } from '../model.ts';
+import type { Print, PrintMaterial } from '../model.ts';
 import { slotOf } from '../printers/slots.ts';
 import { sumOf } from '../quantities.ts';
 import type { Draft } from '../state/draft.ts';
@@ -15,9 +15,11 @@ export class Allocation {
   /** By spool, what earlier materials have taken. */
   readonly #takenMg = new Map<Id, number>();
 
-  constructor(draft: Draft, printer: Id) {
+  constructor(draft: Draft, { printer, reports }: Print) {
     this.#draft = draft;
     this.#printer = printer;
+    // Booking gives back what reports have deducted.
+    for (const { spool, deductedMg } of reports.spools) this.#takenMg.set(spool, -deductedMg);
   }
 
   /**

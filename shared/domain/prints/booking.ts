@@ -3,13 +3,13 @@ import { edit } from '../handler.ts';
 import { updatePrintTime } from '../maintenance/print-time.ts';
 import type { Print, PrintMaterial } from '../model.ts';
 import { settingsIn } from '../printers/connected.ts';
-import { markUsed } from '../printers/slots.ts';
-import { MAX_MG, sumOf } from '../quantities.ts';
-import { balanceOf } from '../spools/schema.ts';
+import { sumOf } from '../quantities.ts';
 import { isSameValue } from '../state/canonical.ts';
 import type { Draft } from '../state/draft.ts';
-import { type Id, unique } from '../text.ts';
+import { unique } from '../text.ts';
 import { recountJobs } from './assignment.ts';
+import { charge } from './charge.ts';
+import { claimReports } from './claims.ts';
 import {
   type BookedFigure,
   type Figure,
@@ -19,10 +19,12 @@ import {
   worstSource,
 } from './figures.ts';
 import { centsPerKgOf, ratesOf } from './prices.ts';
+import { ownFigures, resolve } from './reports.ts';
 import { split, summarise, usageBySpool } from './usage.ts';
 
 /**
  * Stores an ended print with `figures` in place of whatever it was charged so far, and charges the spools the difference.
+ * A print that is ending is first reconciled with what Spoolman clients have reported.
  * @param before the stored print, or undefined if it is new
  * @param next the print with its outcome, end and duration
  */
@@ -32,6 +34,25 @@ export function book(
   next: Print,
   figures: readonly Figure[],
 ): Print {
+  return before === undefined || before.outcome === 'running'
+    ? bookWithReports(draft, before, claimReports(draft, next, figures), figures)
+    : store(draft, before, next, figures);
+}
+
+/** Books the print's own figures, or its reports where those know better. */
+export function bookWithReports(
+  draft: Draft,
+  before: Print | undefined,
+  next: Print,
+  figures: readonly Figure[],
+): Print {
+  const { reports } = next;
+  if (reports.spools.length === 0) return store(draft, before, next, figures);
+  const own = figures.map((figure) => priced(draft, figure, [...next.usage, ...reports.own]));
+  return store(draft, before, { ...next, reports: { ...reports, own } }, resolve(next, own));
+}
+
+function store(draft: Draft, before: Print | undefined, next: Print, figures: readonly Figure[]): Print {
   const usage = figures.map((figure) => priced(draft, figure, [...next.usage, ...(before?.usage ?? [])]));
   const charged = before === undefined ? [] : usageBySpool(before);
   for (const spool of unique([...charged, ...usage].flatMap((one) => one.spool ?? []))) {
@@ -70,16 +91,6 @@ function priced(draft: Draft, figure: Figure, booked: readonly BookedFigure[]): 
   return { ...figure, spool: spool?.id ?? null, centsPerKg, material };
 }
 
-/** What a spool cannot cover is kept as overdrawn, so that a later correction gives back no more than it took. */
-function charge(draft: Draft, id: Id, mg: number): void {
-  const spool = draft.get('spools', id);
-  if (spool === undefined || mg === 0) return;
-  const balanceMg = Math.max(-MAX_MG, Math.min(MAX_MG, balanceOf(spool) - mg));
-  const spoolman = { ...spool.spoolman, overdrawnMg: Math.max(0, -balanceMg) };
-  edit(draft, 'spools', id, { remainingMg: spoolman.weightUnknown ? 0 : Math.max(0, balanceMg), spoolman });
-  if (mg > 0) markUsed(draft, id);
-}
-
 const UNPLANNED = { spool: '', slot: null, weightMg: 0 };
 
 /** Repeats the figures by tool. A tool that used nothing keeps the spool that was planned. */
@@ -105,7 +116,9 @@ function materialsFrom(planned: readonly PrintMaterial[], usage: readonly Figure
 }
 
 /** Replaces an ended print's figures and duration where `reading` has better ones. */
-export function improve(draft: Draft, print: Print, reading: Reading): void {
+export function improve(draft: Draft, stored: Print, reading: Reading): void {
+  const own = ownFigures(stored);
+  const print = { ...stored, usage: own ?? stored.usage };
   const tools = [...new Set([...print.usage, ...reading.usage].map(({ tool }) => tool))].sort(
     (a, b) => a - b,
   );
@@ -120,10 +133,10 @@ export function improve(draft: Draft, print: Print, reading: Reading): void {
   });
   const isBetterTimed =
     reading.duration && isBetter(reading.duration.source, print.duration?.source ?? 'unknown');
-  book(
+  (own === null ? store : bookWithReports)(
     draft,
-    print,
-    { ...print, reading, duration: isBetterTimed ? reading.duration : print.duration },
+    stored,
+    { ...stored, reading, duration: isBetterTimed ? reading.duration : print.duration },
     figures,
   );
 }

@@ -7,9 +7,11 @@ import { jobForTransition } from '../jobs/handlers.ts';
 import { Tool } from '../jobs/materials.ts';
 import { insufficient, inventoryOf, releasePrint, reservePrint } from '../jobs/reservations.ts';
 import type { Print, PrintMaterial } from '../model.ts';
-import { isDeductedByClient } from '../printers/connected.ts';
+import { isConnected } from '../printers/connected.ts';
 import { linkSpool } from '../printers/slot-handlers.ts';
 import { load, mount, slotOf, unload } from '../printers/slots.ts';
+import { charge } from './charge.ts';
+import { deductedMg, materialsAsPlanned, withReport } from './reports.ts';
 import { ByPrint, deduct, runningPrint } from './handlers.ts';
 import type { SpoolReservation } from './schema.ts';
 import { expectedUsageMg, reservationsOf, summarise, weighedMg } from './usage.ts';
@@ -62,12 +64,24 @@ export const changeSpool = command(
     if (changes >= MAX_SPOOL_CHANGES)
       return refuse({ code: 'tooManySpoolChanges', params: { job: job.id, changes } });
 
-    const usedMg = isDeductedByClient(draft, print) ? weighedMg(old) : body.usedMg;
+    // From here on, the old spool's figure replaces its reports.
+    const reportedMg = deductedMg(print, old.spool);
+    charge(draft, old.spool, -reportedMg);
+    const { reports } = withReport(print, {
+      spool: old.spool,
+      usedMg: 0,
+      deductedMg: -reportedMg,
+      at: meta.at,
+    });
+    const planned = materialsAsPlanned(print).find(({ tool }) => tool === old.tool) ?? old;
+    // A connected printer's reports reach the log late.
+    const isReported = reportedMg > 0 && !isConnected(draft.get('printers', print.printer));
+    const usedMg = body.usedMg ?? (isReported ? weighedMg(old) + reportedMg : undefined);
     // Negative if the operator reports less than a weighing recorded. The operator's figure wins.
-    const unrecordedMg = usedMg === undefined ? old.plannedMg : usedMg - weighedMg(old);
+    const unrecordedMg = usedMg === undefined ? planned.plannedMg : usedMg - weighedMg(old);
     const addedMg = unrecordedMg < 0 ? unrecordedMg : deduct(draft, old.spool, unrecordedMg);
     const fromOldMg = weighedMg(old) + addedMg;
-    const remainderMg = Math.max(0, expectedUsageMg(old) - fromOldMg);
+    const remainderMg = Math.max(0, expectedUsageMg(planned) - fromOldMg);
     const reservations = spread(draft, remainderMg, new Set([to.id, ...old.next.map(({ spool }) => spool)]));
     if (sumOf(reservations, 'plannedMg') < remainderMg) return insufficient(to.id, freeOn(to), remainderMg);
 
@@ -83,6 +97,7 @@ export const changeSpool = command(
     reservePrint(draft, { materials: [changed] });
     draft.put('prints', {
       ...print,
+      reports,
       ...summarise(print.materials.map((one) => (one === old ? changed : one))),
     });
     return accept(job.id);

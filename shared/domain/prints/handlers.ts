@@ -20,6 +20,7 @@ import { book } from './booking.ts';
 import { readingWhenEnded } from './checkpoint.ts';
 import { lastPrintOf, runningPrints } from './lookup.ts';
 import { durationByClock } from './duration.ts';
+import { materialsAsPlanned } from './reports.ts';
 import { BadParts, finishParts, recountParts, SKIPPED } from './rejects.ts';
 import {
   CONTROL_OFF,
@@ -27,7 +28,6 @@ import {
   editConnection,
   hasPrinterControl,
   occupyPlate,
-  isDeductedByClient,
 } from '../printers/connected.ts';
 import { type Attempt, type AttemptedPrint, hasLiveAttempt } from './schema.ts';
 
@@ -94,23 +94,21 @@ export function endPrint(
   stated: Usage,
   { at }: Meta,
 ): CommandResult | null {
-  const usage = usageByTool(print, outcome, stated);
+  const usage = usageByTool({ ...print, materials: materialsAsPlanned(print) }, outcome, stated);
   if (isResult(usage)) return usage;
   const { printer, reading, materials } = print;
-  const isDeducted = isDeductedByClient(draft, print);
   const isStated = (tool: number) =>
     stated.usedMg !== undefined || stated.materials?.some((one) => one.tool === tool) === true;
   const sourceOf = (tool: number) =>
     stated.materials?.find((one) => one.tool === tool)?.estimated ? 'estimated' : 'entered';
   const planned = outcome === 'done' ? 'computed' : 'unknown';
-  const allocation = new Allocation(draft, printer);
+  const allocation = new Allocation(draft, print);
   for (const material of materials) {
     const { tool } = material;
     releasePrint(draft, { materials: [material] });
     markUsed(draft, material.spool);
     const metered = reading?.usage.filter((figure) => figure.tool === tool) ?? [];
-    if (isDeducted) allocation.addStated(material, 0, 'measured');
-    else if (metered.length > 0 && !isStated(tool)) allocation.addMetered(material, metered);
+    if (metered.length > 0 && !isStated(tool)) allocation.addMetered(material, metered);
     else allocation.addStated(material, usage.get(tool) ?? 0, isStated(tool) ? sourceOf(tool) : planned);
   }
   const duration = reading?.duration ?? durationByClock(print, draft.get('jobs', print.job ?? ''), at);

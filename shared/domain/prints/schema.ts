@@ -3,7 +3,7 @@ import { Decision } from '../dispatch/schema.ts';
 import { managed, type RecordOf } from '../fields.ts';
 import { Count } from '../quantities.ts';
 import { AttemptReason } from '../printers/connection.ts';
-import { BookedFigure, Duration, Rates, Reading } from './figures.ts';
+import { BookedFigure, Duration, NO_REPORTS, Rates, Reading, Reports } from './figures.ts';
 
 const SpoolUsage = z.strictObject({ spool: z.string(), usedMg: Count }).readonly();
 export type SpoolUsage = z.output<typeof SpoolUsage>;
@@ -97,6 +97,9 @@ export const printFields = {
   reading: managed(Reading.nullable().default(null), {
     description: "The last figures from the printer's owner, whether or not they are the ones booked.",
     derived: true,
+  }),
+  reports: managed(Reports.default(NO_REPORTS), {
+    description: 'What Spoolman clients have reported for it, whether or not that is what was booked.',
   }),
   reviewed: managed(z.boolean().default(false), { description: 'A person has checked its figures.' }),
   outside: managed(Outside.nullable().default(null), { description: 'Null if it was started in PrintRaft.' }),

@@ -1,83 +1,50 @@
-/** Filament that a Spoolman client reports as used. */
+/** Filament that a Spoolman client reports as used. See docs/development/usage.md. */
 import { z } from 'zod';
 import { printerOfToken } from '../access/jobs.ts';
 import { accept, ById, command, edit, notFound } from '../handler.ts';
-import type { Print, PrintMaterial, Spool } from '../model.ts';
 import { isConnected } from '../printers/connected.ts';
-import { weighedMg } from '../prints/usage.ts';
-import { MAX_MG, sumOf } from '../quantities.ts';
+import { addToPrint, attribute, PAUSE_MS, printerOfSpool, retract } from '../prints/attribution.ts';
+import { Count, MAX_MG } from '../quantities.ts';
 import { balanceOf } from '../spools/schema.ts';
-import { setMaterials } from '../spools/weighing.ts';
-import type { Draft } from '../state/draft.ts';
-import { byId, type Id } from '../text.ts';
+import { Id } from '../text.ts';
 import { setBalance } from './handlers.ts';
 
-/** Moonraker reports every five seconds, so Activity lists only a report that follows a pause this long. */
-const PAUSE_MS = 10 * 60_000;
+/** Makers wind on a little more than the label says. */
+const MAX_OVERDRAW = 1.1;
 
-/** Deducts reported usage, unless a printer's driver does that. A negative `mg` gives some back. */
+/** Deducts reported usage, unless a print has already been charged for it. A negative `mg` gives some back. */
 export const use = command(
   { permission: 'filament.manage' },
-  ById.extend({ mg: z.int().min(-MAX_MG).max(MAX_MG) }),
-  (draft, { id, mg }, meta) => {
+  ById.extend({
+    mg: z.int().min(-MAX_MG).max(MAX_MG),
+    /** It was given as a length, as printers do. */
+    isLength: z.boolean().optional(),
+    /** For reports that a workstation has collected: their print, and the age of the last one. */
+    held: z.object({ print: Id, ageMs: Count }).optional(),
+  }),
+  (draft, { id, mg, isLength = false, held }, meta) => {
     const { at } = meta;
     const spool = draft.get('spools', id);
     if (spool === undefined) return notFound('spools', id);
-    const printer = draft.get('printers', printerOfToken(draft, meta) ?? '');
-    const [print] =
-      printer === undefined
-        ? draft.runningPrintsOf(id).toSorted((a, b) => byId(a.id, b.id))
-        : [draft.get('prints', printer.print ?? '')];
-    if (printer === undefined ? isMeasured(draft, spool) : isConnected(printer)) return accept(id);
-
-    const { lastUsedAt } = spool.spoolman;
-    if (lastUsedAt !== null && Math.abs(at - lastUsedAt) < PAUSE_MS) draft.event = 'unlogged';
+    const named = printerOfToken(draft, meta);
+    const print = draft.get('prints', held?.print ?? '');
+    const printer = named ?? print?.printer ?? printerOfSpool(draft, spool, at);
+    const isRunningCount = named !== null || isLength;
     const fullMg = Math.max(spool.totalMg, spool.remainingMg);
-    const lostMg = setBalance(draft, spool, Math.min(fullMg, balanceOf(spool) - mg), { lastUsedAt: at });
-    if (print !== undefined && lostMg !== 0) creditPrint(draft, print, id, lostMg, printer !== undefined);
+    // No printer uses more than a whole spool, or winds any back. A refusal would only make it try again.
+    const isTooMuch = printer !== undefined && isRunningCount && fullMg > 0 && mg > MAX_OVERDRAW * fullMg;
+    if (isTooMuch || (mg < 0 && isConnected(draft.get('printers', named ?? '')))) return accept(id);
+
+    // Moonraker reports every five seconds, so Activity lists only a report that follows a pause.
+    const { lastUsedAt } = spool.spoolman;
+    if (print || (lastUsedAt !== null && Math.abs(at - lastUsedAt) < PAUSE_MS)) draft.event = 'unlogged';
+    setBalance(draft, spool, Math.min(fullMg, balanceOf(spool) - mg), { lastUsedAt: at });
+    const usedMg = balanceOf(spool) - balanceOf(draft.get('spools', id) ?? spool);
+    const report = { spool: id, usedMg, deductedMg: usedMg, at: at - (held?.ageMs ?? 0) };
+    if (printer !== undefined && usedMg < 0) retract(draft, printer, id, -usedMg, at);
+    else if (print !== undefined && usedMg > 0) addToPrint(draft, print, report);
+    else if (printer !== undefined && usedMg > 0)
+      attribute(draft, printer, { ...report, isRunningCount }, named !== null);
     return edit(draft, 'spools', id, { openedAt: spool.openedAt ?? at });
   },
 );
-
-/** Whether the spool is in a printer whose owner meters an outside print. */
-function isMeasured(draft: Draft, spool: Spool): boolean {
-  const print = draft.get('printers', spool.printer ?? '')?.connection?.external?.print;
-  return Boolean(draft.get('prints', print ?? '')?.outside);
-}
-
-/**
- * Counts deducted filament towards a running print, so that ending the print does not deduct it again.
- * @param isFromPrinter the print used it even if it was planned on another spool
- */
-function creditPrint(draft: Draft, print: Print, spool: Id, mg: number, isFromPrinter: boolean): void {
-  const { materials } = print;
-  const current = materials.find((material) => material.spool === spool);
-  const target =
-    current ?? materials.find(({ next }) => next.some((one) => one.spool === spool)) ?? materials[0];
-  if (target === undefined || (current === undefined && !isFromPrinter)) return;
-  setMaterials(
-    draft,
-    print,
-    materials.map((material) => (material === target ? withUsage(material, spool, mg) : material)),
-  );
-}
-
-function withUsage(material: PrintMaterial, spool: Id, reportedMg: number): PrintMaterial {
-  const { earlier, usedMg, plannedMg } = material;
-  const isCurrent = material.spool === spool;
-  const recordedMg = isCurrent
-    ? weighedMg(material)
-    : sumOf(
-        earlier.filter((one) => one.spool === spool),
-        'usedMg',
-      );
-  const mg = Math.max(reportedMg, -recordedMg);
-  return {
-    ...material,
-    usedMg: usedMg + mg,
-    plannedMg: Math.max(0, plannedMg - Math.max(0, mg)),
-    earlier: isCurrent
-      ? earlier
-      : [...earlier.filter((one) => one.spool !== spool), { spool, usedMg: recordedMg + mg }],
-  };
-}

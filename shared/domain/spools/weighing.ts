@@ -5,6 +5,7 @@ import type { Print, PrintMaterial, Spool } from '../model.ts';
 import { releasePrint, reservePrint } from '../jobs/reservations.ts';
 import { slotOf } from '../printers/slots.ts';
 import { deduct } from '../prints/handlers.ts';
+import { deductedMg } from '../prints/reports.ts';
 import { summarise, weighedMg } from '../prints/usage.ts';
 import { settleByWeight } from '../prints/weighed.ts';
 import type { Id } from '../text.ts';
@@ -38,7 +39,10 @@ export function recordWeighedUsage(draft: Draft, spool: Id, lostMg: number, at: 
   const materials = print.materials.map((recorded) => {
     const material = leftMg > 0 ? continuedOn(draft, print, recorded, spool, progress) : recorded;
     if (material.spool !== spool) return material;
-    const mg = Math.max(-weighedMg(material), Math.min(leftMg, dueMg(material, progress)));
+    const mg = Math.max(
+      -weighedMg(material),
+      Math.min(leftMg, dueMg(material, progress, deductedMg(print, spool))),
+    );
     leftMg -= mg;
     return { ...material, usedMg: material.usedMg + mg, plannedMg: material.plannedMg - mg };
   });
@@ -57,23 +61,27 @@ function continuedOn(
   const { weightMg, usedMg, plannedMg } = material;
   if (following?.spool !== spool || Math.round((progress ?? 0) * weightMg) <= usedMg + plannedMg)
     return material;
-  const deductedMg = deduct(draft, material.spool, plannedMg);
+  const takenMg = deduct(draft, material.spool, plannedMg);
   return {
     ...material,
     spool,
     slot: slotOf(draft, spool, printer),
-    plannedMg: following.plannedMg + plannedMg - deductedMg,
-    usedMg: usedMg + deductedMg,
-    earlier: [...material.earlier, { spool: material.spool, usedMg: weighedMg(material) + deductedMg }],
+    plannedMg: following.plannedMg + plannedMg - takenMg,
+    usedMg: usedMg + takenMg,
+    earlier: [...material.earlier, { spool: material.spool, usedMg: weighedMg(material) + takenMg }],
     next,
   };
 }
 
 /** The most that a weighing can add to a material's usage. */
-function dueMg({ weightMg, usedMg, plannedMg, next }: PrintMaterial, progress: number | null): number {
+function dueMg(
+  { weightMg, usedMg, plannedMg, next }: PrintMaterial,
+  progress: number | null,
+  reportedMg: number,
+): number {
   // Without an estimate, only a spool that the print is meant to use up is known to have fed it.
   if (progress === null) return next.length > 0 ? plannedMg : 0;
-  return Math.min(plannedMg, Math.max(0, Math.round(progress * weightMg) - usedMg));
+  return Math.min(plannedMg, Math.max(0, Math.round(progress * weightMg) - usedMg - reportedMg));
 }
 
 /** A print's estimated progress at time `at`, from 0 to 1. */

@@ -53,6 +53,7 @@ export const usage: Translation<typeof english> = {
     title: 'Drucke prüfen',
     amount: 'Verbrauch unsicher',
     spool: 'Spule unbekannt',
+    reportedSpool: 'Andere Spule gemeldet',
     outcome: 'Ergebnis unbekannt',
     line: '{{question}}: {{name}}',
     many: '{{number}} Drucke zu prüfen',

@@ -51,6 +51,7 @@ export const usage = {
     title: 'Prints to check',
     amount: 'Filament uncertain',
     spool: 'Spool unknown',
+    reportedSpool: 'Other spool reported',
     outcome: 'Outcome unknown',
     line: '{{question}}: {{name}}',
     many: '{{number}} prints to check',

@@ -24,6 +24,7 @@ import { serveEvents } from './events.ts';
 import { exportParts } from './export.ts';
 import { findField, listFields, saveField } from './extra-fields.ts';
 import { type Filter, parseFilters } from './filters.ts';
+import { HeldReports } from './held-reports.ts';
 import { groupSpools, parseListOrder } from './lists.ts';
 import { search } from './search.ts';
 import { getSetting, saveSetting, SETTING_KEYS } from './settings.ts';
@@ -90,9 +91,10 @@ export function registerSpoolman(
     const rejection = checkOrigin?.(request);
     return rejection ? Promise.reject(rejection) : authenticate(options, token);
   });
-  app.addHook('preClose', (done) => {
+  const held = HeldReports.of(options.auth.workstation);
+  app.addHook('preClose', async () => {
     closeSockets();
-    done();
+    await held.flush();
   });
   void app.register(
     (scope, _options, done) => {
@@ -115,7 +117,7 @@ export function registerSpoolman(
       scope.get('/', () => "This is PrintRaft's Spoolman API. Manage your spools in PrintRaft.");
       void scope.register(
         (api, _options, registered) => {
-          registerRoutes(api);
+          registerRoutes(api, held);
           registered();
         },
         { prefix: '/api/v1' },
@@ -138,7 +140,7 @@ async function authenticate(options: IntegrationOptions, token: string): Promise
   return identify(options, 'spoolman', token);
 }
 
-function registerRoutes(app: FastifyInstance): void {
+function registerRoutes(app: FastifyInstance, held: HeldReports): void {
   // The server's own 404 repeats the path with its token, and clients log it.
   app.route({
     method: ['GET', 'POST', 'PUT', 'PATCH', 'DELETE'],
@@ -156,17 +158,27 @@ function registerRoutes(app: FastifyInstance): void {
     vendor: spoolmanId,
   }));
   registerResource(app, FILAMENTS, saveFilament, ({ id }) => ({ type: 'spoolman.deleteFilament', id }));
-  registerResource(app, SPOOLS, saveSpool, ({ id }) => ({ type: 'spoolman.updateSpool', id, deleted: true }));
-  app.put('/spool/:id/use', WRITE, update(SPOOLS, reportUse));
+  registerResource(app, held.spools, saveSpool, ({ id }) => ({
+    type: 'spoolman.updateSpool',
+    id,
+    deleted: true,
+  }));
+  app.put('/spool/:id/use', WRITE, async (request) => {
+    const { workstation, body } = request;
+    const report = reportUse(body, workstation.shop, requested(SPOOLS, request));
+    return (await held.hold(report, workstation))
+      ? held.spools.view(requested(SPOOLS, request), workstation.shop)
+      : run(held.spools, request, report);
+  });
   app.put('/spool/:id/measure', WRITE, update(SPOOLS, measure));
   app.get('/spool/group', async ({ workstation: { shop }, query }, reply) => {
-    const spools = await viewsOf(SPOOLS, shop, parseFilters(shop, 'spool', query));
+    const spools = await viewsOf(held.spools, shop, parseFilters(shop, 'spool', query));
     const { total, items } = groupSpools(shop, spools, query);
     return sendList(reply, total, items);
   });
   app.get('/search', async ({ workstation: { shop }, query }) => {
     const views = {
-      spool: await viewsOf(SPOOLS, shop),
+      spool: await viewsOf(held.spools, shop),
       filament: await viewsOf(FILAMENTS, shop),
       vendor: await viewsOf(VENDORS, shop),
     };

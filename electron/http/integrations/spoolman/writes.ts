@@ -28,6 +28,7 @@ import {
 } from '../../../../shared/domain/spoolman/schema.ts';
 import { line, requiredLine } from '../../../../shared/domain/text.ts';
 import { HttpError } from '../../errors.ts';
+import type { Report } from './held-reports.ts';
 import { Extra, extraEdit, plainSpoolField } from './extra-fields.ts';
 import { NO_NAME, toHexes, toLine, toMaterial, toNote } from './originals.ts';
 import { parse, Time } from './validation.ts';
@@ -221,7 +222,7 @@ const Use = z.object({
   use_length: Numeric.nullable().default(null),
 });
 
-export function reportUse(input: unknown, shop: Shop, spool: Spool): InternalCommand {
+export function reportUse(input: unknown, shop: Shop, spool: Spool): Report {
   const { use_weight: grams, use_length: mm } = parse(Use, input);
   if (grams !== null && mm !== null)
     throw new HttpError(400, 'Only specify either use_weight or use_length.');
@@ -230,7 +231,13 @@ export function reportUse(input: unknown, shop: Shop, spool: Spool): InternalCom
   const exactMg = (grams ?? 0) * 1_000 + (mm ?? 0) * mgPerMm(filamentOf(spool, shop));
   const mg = Math.floor(exactMg);
   if (Math.abs(mg) > MAX_MG) throw new HttpError(400, 'The amount must be at most 100 kg.');
-  return { type: 'spoolman.use', id: spool.id, mg, ng: Math.round((exactMg - mg) * NG_PER_MG) };
+  return {
+    type: 'spoolman.use',
+    id: spool.id,
+    mg,
+    ng: Math.round((exactMg - mg) * NG_PER_MG),
+    isLength: mm !== null,
+  };
 }
 
 const Measurement = z.object({ weight: scaled(Mg) });

@@ -126,7 +126,7 @@ status_url: ${url}/${name}
 response_template: {http_request.last_response().json()}
 `;
 
-export async function startKlipperPrinter(programs: Programs, temporary: string) {
+export async function startKlipperPrinter(programs: Programs, temporary: string, moreConfig = '') {
   const plugs: Record<string, string> = { printer: 'on', lamp: 'off' };
   /** Switches the board without Moonraker's knowledge. */
   let setPower: (on: boolean) => void = () => undefined;
@@ -139,7 +139,7 @@ export async function startKlipperPrinter(programs: Programs, temporary: string)
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const plugUrl = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
   const config = Object.keys(plugs).map((name) => plugConfig(name, plugUrl));
-  const moonraker = await startMoonraker(programs, temporary, config.join(''));
+  const moonraker = await startMoonraker(programs, temporary, config.join('') + moreConfig);
   const { url, secret, home, api, stored } = moonraker;
   setPower = (on) => (on ? rmSync(join(home, 'off'), { force: true }) : writeFileSync(join(home, 'off'), ''));
   await startKlipper(programs, home);

@@ -1,0 +1,232 @@
+/** Finds the prints that a Spoolman client's report is about. See docs/development/usage.md. */
+import type { Print, Printer, Spool } from '../model.ts';
+import { sumOf } from '../quantities.ts';
+import { setMaterials } from '../spools/weighing.ts';
+import type { Draft } from '../state/draft.ts';
+import { byId, type Id } from '../text.ts';
+import { bookWithReports } from './booking.ts';
+import { charge } from './charge.ts';
+import { isMatch, REPORT_DELAY_MS, setUnclaimed, unclaimedOn, without } from './claims.ts';
+import type { SpoolReport, UnclaimedReport } from './figures.ts';
+import {
+  deductedMg,
+  dueMg,
+  materialsAsPlanned,
+  ownFigures,
+  surplusMg,
+  totalMg,
+  unreportedMg,
+  withReport,
+} from './reports.ts';
+
+/** The longest outage after which a report still finds its prints. */
+const RECENT_MS = 21 * 24 * 3_600_000;
+const MAX_RECENT_PRINTS = 100;
+/** Reports with shorter pauses belong to the same use. */
+export const PAUSE_MS = 10 * 60_000;
+
+/** A print that is under way on the printer, which a report may be about. */
+export function printUnderWay(
+  printer: Printer | undefined,
+  printOf: (id: Id) => Print | undefined,
+): Print | undefined {
+  return [printer?.print, printer?.connection?.external?.print]
+    .map((id) => printOf(id ?? ''))
+    .find((print) => print?.outcome === 'running' && print.attempt?.state !== 'uploading');
+}
+
+const hasCharged = (print: Print, spool: Id) =>
+  [...print.usage, ...print.reports.own].some((figure) => figure.spool === spool);
+
+/** Newest first, since a client that restarts forgets the oldest. */
+const endedPrints = (draft: Draft, at: number, belongs: (print: Print) => boolean) =>
+  [...draft.all('prints')]
+    .filter(
+      (print) => belongs(print) && (print.endedAt ?? -Infinity) > Math.max(print.startedAt, at - RECENT_MS),
+    )
+    .sort((a, b) => (b.endedAt ?? 0) - (a.endedAt ?? 0) || byId(b.id, a.id))
+    .slice(0, MAX_RECENT_PRINTS);
+
+/** For a token that names no printer: where the spool is printing, is loaded or was last charged. */
+export function printerOfSpool(draft: Draft, spool: Spool, at: number): Id | undefined {
+  const [running] = draft.runningPrintsOf(spool.id).toSorted((a, b) => byId(a.id, b.id));
+  return (
+    running?.printer ??
+    spool.printer ??
+    endedPrints(draft, at, (print) => hasCharged(print, spool.id))[0]?.printer
+  );
+}
+
+/**
+ * Call once a report has been deducted from its spool. Gives back whatever part of it a print has already been charged.
+ * @param isNamed the client's token names the printer
+ */
+export function attribute(draft: Draft, printer: Id, report: UnclaimedReport, isNamed: boolean): void {
+  const { spool, at, isRunningCount } = report;
+  // People forget to choose another spool in the client when they throw one away.
+  const mayBeOf = (print: Print) =>
+    draft.get('spools', spool)?.retired !== true ||
+    print.materials.some((one) => one.spool === spool) ||
+    hasCharged(print, spool);
+  const running = printUnderWay(draft.get('printers', printer), (id) => draft.get('prints', id));
+  const recent = endedPrints(
+    draft,
+    at,
+    (print) =>
+      (print.printer === printer || (!isNamed && hasCharged(print, spool))) &&
+      at <= (print.reports.closesAt ?? at) &&
+      (at <= (print.endedAt ?? at) + REPORT_DELAY_MS || isCutOff(print)) &&
+      mayBeOf(print),
+  );
+  if (isRepeat(recent, running, report)) return charge(draft, spool, -report.deductedMg);
+
+  // Small reports for a print that has ended may add up to enough to be believed.
+  const unclaimed = unclaimedOn(draft, printer);
+  const earlier = running ? undefined : unclaimed.findLast((one) => continues(draft, one, report));
+  const whole = {
+    ...report,
+    usedMg: report.usedMg + (earlier?.usedMg ?? 0),
+    deductedMg: report.deductedMg + (earlier?.deductedMg ?? 0),
+  };
+  const left = settle(draft, settledBy(recent, running, whole), whole, running === undefined);
+  // Moonraker sends all that it has kept at once, so nothing more will come for these.
+  for (const { id } of isRunningCount ? recent : []) {
+    const print = draft.get('prints', id);
+    if (print?.reports.closesAt === null)
+      draft.put('prints', { ...print, reports: { ...print.reports, closesAt: at + REPORT_DELAY_MS } });
+  }
+  if (running && mayBeOf(running)) addToRunning(draft, running, left);
+  else if (draft.get('spools', spool)?.retired !== true)
+    setUnclaimed(draft, printer, [...unclaimed.filter((one) => one !== earlier), left]);
+}
+
+const continues = (draft: Draft, earlier: UnclaimedReport, { spool, at, isRunningCount }: UnclaimedReport) =>
+  isRunningCount &&
+  earlier.isRunningCount &&
+  earlier.spool === spool &&
+  earlier.deductedMg === earlier.usedMg &&
+  earlier.at > Math.max(at - PAUSE_MS, draft.get('spools', spool)?.weighedAt ?? -Infinity);
+
+const figuresOf = (print: Print) => ownFigures(print) ?? print.usage;
+const owedMg = (print: Print) => unreportedMg(print, figuresOf(print));
+
+/** Whether its reports stopped early enough to explain what is missing. If they did not, that part was lost for good. */
+function isCutOff(print: Print): boolean {
+  const { startedAt, endedAt, reports } = print;
+  const lastAt = Math.max(...reports.spools.map(({ at }) => at));
+  const silentShare = ((endedAt ?? 0) - lastAt) / ((endedAt ?? 0) - startedAt);
+  // Filament does not flow evenly.
+  return (
+    reports.spools.length === 0 ||
+    reports.last !== null ||
+    4 * silentShare * totalMg(figuresOf(print)) >= owedMg(print)
+  );
+}
+
+/** Moonraker sends a report again if it misses the answer. With nothing extruded since, it differs only by rounding. */
+function isRepeat(recent: readonly Print[], running: Print | undefined, report: UnclaimedReport): boolean {
+  const { spool, usedMg, isRunningCount } = report;
+  const repeated = recent.filter(
+    ({ reports: { last } }) => last?.spool === spool && Math.abs(last.usedMg - usedMg) <= 1,
+  );
+  return (
+    isRunningCount &&
+    running === undefined &&
+    repeated.length > 0 &&
+    recent.reduce((mg, print) => mg + owedMg(print), 0) < usedMg / 2
+  );
+}
+
+/** The ended prints that the report may settle. */
+function settledBy(
+  recent: readonly Print[],
+  running: Print | undefined,
+  report: UnclaimedReport,
+): readonly Print[] {
+  const { usedMg, spool, isRunningCount } = report;
+  const owing = recent.filter((print) => owedMg(print) > 0);
+  if (running !== undefined) {
+    // The usual report is a few seconds of the running print. Only one that is about as large as an earlier print is late.
+    const isWhole = isMatch(usedMg, sumOf(running.materials, 'weightMg'));
+    const cutOff = owing.filter(
+      (print) => isCutOff(print) && !isMatch(totalMg(print.reports.spools), print.usedMg),
+    );
+    const isLate = cutOff[0] !== undefined && usedMg >= 0.9 * owedMg(cutOff[0]) && !isWhole;
+    return isLate && isRunningCount && deductedMg(running, spool) === 0 ? cutOff : [];
+  }
+  if (isRunningCount) return recent;
+  // Any other client may be telling of something else, unless the amount is that of the last prints.
+  let sumMg = 0;
+  const last = owing.findIndex((print) => isMatch(usedMg, (sumMg += owedMg(print))));
+  return owing.slice(0, last + 1);
+}
+
+/** Returns what is left of the report. */
+function settle(
+  draft: Draft,
+  prints: readonly Print[],
+  report: UnclaimedReport,
+  isIdle: boolean,
+): UnclaimedReport {
+  let left = report;
+  const shares = prints.map((print) => {
+    const mg = dueMg(print, figuresOf(print), left);
+    left = without(left, mg);
+    return { print, mg };
+  });
+  for (const [n, { print, mg: settledMg }] of shares.entries()) {
+    const settled = withReport(print, { ...report, usedMg: settledMg, deductedMg: 0 });
+    const mayGrow = isIdle && (settledMg > 0 || n === 0 || print.reports.spools.length === 0);
+    const extraMg = mayGrow ? surplusMg(settled, figuresOf(print), left, settledMg > 0) : 0;
+    left = without(left, extraMg);
+    const mg = settledMg + extraMg;
+    const last = { spool: report.spool, usedMg: report.usedMg };
+    // Nothing but a repeat has exactly the amount of a report that was most of a print.
+    const isLarge = settledMg > totalMg(figuresOf(print)) / 2;
+    const marked = isLarge ? { ...print, reports: { ...print.reports, last } } : print;
+    if (mg > 0) addToEnded(draft, marked, { ...report, usedMg: mg, deductedMg: mg });
+  }
+  return left;
+}
+
+/** For a report, already deducted, whose print is known. */
+export function addToPrint(draft: Draft, print: Print, report: SpoolReport): void {
+  (print.outcome === 'running' ? addToRunning : addToEnded)(draft, print, report);
+}
+
+function addToEnded(draft: Draft, print: Print, report: SpoolReport): void {
+  charge(draft, report.spool, -report.deductedMg);
+  const own = ownFigures(print);
+  const next = withReport(print, { ...report, deductedMg: 0 });
+  if (own === null) draft.put('prints', next);
+  else bookWithReports(draft, print, next, own);
+}
+
+/** What has left the spool is no longer reserved on it. */
+function addToRunning(draft: Draft, print: Print, report: SpoolReport): void {
+  if (report.usedMg === 0) return;
+  const next = withReport(print, report);
+  const leftMg = new Map(next.reports.spools.map((one) => [one.spool, one.deductedMg]));
+  const materials = materialsAsPlanned(print).map((material) => {
+    const { spool, plannedMg } = material;
+    const mg = Math.min(leftMg.get(spool) ?? 0, plannedMg);
+    leftMg.set(spool, (leftMg.get(spool) ?? 0) - mg);
+    return { ...material, plannedMg: plannedMg - mg };
+  });
+  if (print.outside === null) setMaterials(draft, next, materials);
+  else draft.put('prints', next);
+}
+
+/** Call once a client has put `mg` back on a spool, so that a print does not refund it again. */
+export function retract(draft: Draft, printer: Id, spool: Id, mg: number, at: number): void {
+  const running = printUnderWay(draft.get('printers', printer), (id) => draft.get('prints', id));
+  const takenMg = running ? Math.min(mg, deductedMg(running, spool)) : 0;
+  if (running) addToRunning(draft, running, { spool, at, usedMg: -takenMg, deductedMg: -takenMg });
+  const unclaimed = unclaimedOn(draft, printer);
+  const last = unclaimed.findLast((one) => one.spool === spool);
+  setUnclaimed(
+    draft,
+    printer,
+    unclaimed.map((one) => (one === last ? without(one, mg - takenMg) : one)),
+  );
+}

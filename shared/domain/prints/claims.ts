@@ -1,0 +1,98 @@
+/** Matches a print that is ending with the reports that came before it ended. See docs/development/usage.md. */
+import { edit } from '../handler.ts';
+import type { Print } from '../model.ts';
+import type { Draft } from '../state/draft.ts';
+import type { Id } from '../text.ts';
+import { charge } from './charge.ts';
+import type { Figure, SpoolReport, UnclaimedReport } from './figures.ts';
+import { dueMg, excessMg, hasGuess, surplusMg, totalMg, unreportedMg, withReport } from './reports.ts';
+
+const MINUTE_MS = 60_000;
+/** A report trails the extrusion by a few seconds. */
+export const REPORT_DELAY_MS = MINUTE_MS;
+/** How long before its recorded start an outside print may have begun, and a print that a person records. */
+const EARLY_MS = 10 * MINUTE_MS;
+const RECORDED_LATE_MS = 24 * 60 * MINUTE_MS;
+const MAX_UNCLAIMED = 20;
+
+export const unclaimedOn = (draft: Draft, printer: Id): readonly UnclaimedReport[] =>
+  draft.get('printers', printer)?.unclaimed ?? [];
+
+export function setUnclaimed(draft: Draft, printer: Id, reports: readonly UnclaimedReport[]): void {
+  const unclaimed = reports.filter(({ usedMg }) => usedMg > 0).slice(-MAX_UNCLAIMED);
+  if (unclaimed.length + unclaimedOn(draft, printer).length > 0)
+    edit(draft, 'printers', printer, { unclaimed });
+}
+
+/** Whether two amounts are close enough to be the same print's. */
+export const isMatch = (mg: number, expectedMg: number): boolean =>
+  Math.abs(mg - expectedMg) <= 0.1 * expectedMg;
+
+/** Returns what is left of a report once `mg` of it belongs to a print. */
+export const without = <R extends SpoolReport>(report: R, mg: number): R => ({
+  ...report,
+  usedMg: report.usedMg - mg,
+  deductedMg: Math.max(0, report.deductedMg - mg),
+});
+
+/** Reverses a report's deduction, because `book` charges the print instead. */
+function refund(draft: Draft, { endedAt }: Print, { spool, deductedMg, at }: SpoolReport): void {
+  const weighedAt = draft.get('spools', spool)?.weighedAt ?? -Infinity;
+  // A weighing after both has replaced the deduction, and `book` then charges nothing.
+  if (weighedAt <= Math.max(at, endedAt ?? Infinity)) charge(draft, spool, -deductedMg);
+}
+
+/**
+ * Returns the print with the reports that are its own, none of them deducted any more. The others are left with its
+ * printer.
+ * @param ending the print with its outcome and end
+ */
+export function claimReports(draft: Draft, ending: Print, own: readonly Figure[]): Print {
+  const { printer, reports } = ending;
+  // These came while only the records had it running, so they may cover what happened afterwards.
+  const isLate = ({ at }: SpoolReport) => at > (ending.endedAt ?? Infinity) + REPORT_DELAY_MS;
+  let print: Print = {
+    ...ending,
+    reports: { ...reports, spools: reports.spools.filter((one) => !isLate(one)) },
+  };
+  const unclaimed = [
+    ...unclaimedOn(draft, printer),
+    ...reports.spools.filter(isLate).map((one) => ({ ...one, isRunningCount: true })),
+  ].map((report) => {
+    const mg = claimableMg(print, own, report);
+    const claimed = { ...report, usedMg: mg, deductedMg: Math.min(mg, report.deductedMg) };
+    if (mg > 0) print = withReport(print, claimed);
+    return without(report, mg);
+  });
+
+  const [largest] = print.reports.spools.toSorted((a, b) => b.usedMg - a.usedMg);
+  const mg = Math.min(excessMg(print, own), largest?.usedMg ?? 0);
+  if (largest !== undefined && mg > 0) {
+    // Beside a count or a person's figure, it may as well be a repeated report as real use.
+    const deductedMg = hasGuess(print, own) ? Math.min(mg, largest.deductedMg) : 0;
+    if (deductedMg > 0) print = withReport(print, { ...largest, usedMg: -mg, deductedMg: -deductedMg });
+    // It may be the sum of this print and later ones, which the printer's history has yet to show.
+    if (deductedMg > 0 || mg > 0.1 * totalMg(own))
+      unclaimed.push({ ...largest, usedMg: mg, deductedMg, isRunningCount: true });
+  }
+  setUnclaimed(draft, printer, unclaimed);
+  for (const report of print.reports.spools) refund(draft, print, report);
+  const spools = print.reports.spools.map((one) => ({ ...one, deductedMg: 0 }));
+  return { ...print, reports: { ...print.reports, spools } };
+}
+
+function claimableMg(print: Print, own: readonly Figure[], report: UnclaimedReport): number {
+  const { startedAt, attempt, outside } = print;
+  const isUncertainStart = attempt === null && report.deductedMg > 0;
+  if (report.isRunningCount && report.at >= startedAt - (isUncertainStart ? EARLY_MS : 0)) {
+    const mg = dueMg(print, own, report);
+    const settled = mg > 0 ? withReport(print, { ...report, usedMg: mg }) : print;
+    // A guess does not grow by a purge that came before the print.
+    return mg > 0 || report.at >= startedAt || totalMg([...own, ...print.reports.spools]) === 0
+      ? mg + surplusMg(settled, own, without(report, mg), mg > 0)
+      : 0;
+  }
+  const earliest = startedAt - (attempt ? 0 : outside ? EARLY_MS : RECORDED_LATE_MS);
+  const isWhole = print.reports.spools.length === 0 && isMatch(report.usedMg, unreportedMg(print, own));
+  return isWhole && report.deductedMg > 0 && report.at >= earliest ? report.usedMg : 0;
+}

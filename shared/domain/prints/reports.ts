@@ -1,0 +1,199 @@
+/**
+ * Weighs what Spoolman clients have reported for a print against the print's own figures, which come from its reading, a
+ * person or the plan. See docs/development/usage.md.
+ */
+import { sumOf } from '../quantities.ts';
+import { type Id, unique } from '../text.ts';
+import {
+  type BookedFigure,
+  type Figure,
+  isBetter,
+  MAX_FIGURES,
+  type Source,
+  type SpoolReport,
+} from './figures.ts';
+import type { Print } from './schema.ts';
+import { split } from './usage.ts';
+
+/** Two counts of the same filament differ by retractions and by the density that each assumes. */
+const TOLERANCE = 0.05;
+/** Reports outside these shares of a guess are taken to be incomplete, or to cover more than the print. */
+const MIN_PLAUSIBLE = 0.5;
+const MAX_PLAUSIBLE = 1.5;
+/** Reports below this share of a guess replace it only as an estimate. */
+const MIN_CONFIRMING = 0.75;
+
+type Amount = Readonly<{ spool: Id | null; usedMg: number }>;
+
+export const totalMg = (amounts: readonly Amount[]): number => sumOf(amounts, 'usedMg');
+const mgOn = (amounts: readonly Amount[], spool: Id | null): number =>
+  totalMg(amounts.filter((one) => one.spool === spool));
+
+const isStated = ({ source }: Figure) => isBetter(source, 'measured');
+
+/** Whether reports may replace the amount. Without a reading, a `computed` figure is only the plan. */
+const isGuess = ({ reading }: Print, { source }: Figure) =>
+  isBetter('computed', source) || (source === 'computed' && !reading?.usage.length);
+
+export const hasGuess = (print: Print, own: readonly Figure[]) =>
+  own.length === 0 || own.some((figure) => isGuess(print, figure));
+
+/** The most that reports can plausibly say about the print. */
+function maxPlausibleMg(print: Print, own: readonly Figure[]): number {
+  const plannedMg = sumOf(print.materials, 'weightMg');
+  const isBlind = plannedMg === 0 && own.every(({ source }) => source === 'unknown');
+  return isBlind ? Infinity : Math.round(MAX_PLAUSIBLE * Math.max(plannedMg, totalMg(own)));
+}
+
+/** The figures to book. Their total is that of `own` or that of the print's reports, and never the sum. */
+export function resolve(print: Print, own: readonly Figure[]): readonly Figure[] {
+  // A lone entered weight says nothing about the spool, unlike a weighing or a recorded spool change.
+  const fixed = own.filter((one) => one.source === 'weighed' || (isStated(one) && own.length > 1));
+  const open = own.filter((one) => !fixed.includes(one));
+  const reports = print.reports.spools.filter(
+    ({ spool, usedMg }) => usedMg > 0 && !fixed.some((one) => one.spool === spool),
+  );
+  if (reports.length === 0 || (open.length === 0 && fixed.length > 0)) return own;
+
+  const [ownMg, reportedMg] = [totalMg(open), totalMg(reports)];
+  const isReplaced = hasGuess(print, open) && reportedMg >= MIN_PLAUSIBLE * ownMg;
+  const source = reportedMg >= MIN_CONFIRMING * ownMg ? 'measured' : 'estimated';
+  const sized = isReplaced ? scaled(open, Math.min(reportedMg, maxPlausibleMg(print, own)), source) : open;
+  // Unless a filament changer sets the active spool, Moonraker reports every tool's filament on the same one.
+  const tools = unique(sized.filter(({ usedMg }) => usedMg > 0).map(({ tool }) => String(tool)));
+  const placed = reports.length < tools.length ? sized : place(sized, bySpool(sized, reports));
+  const figures = [...fixed, ...placed].sort((a, b) => a.tool - b.tool);
+  return figures.length > MAX_FIGURES ? own : figures;
+}
+
+function scaled(figures: readonly Figure[], mg: number, source: Source): readonly Figure[] {
+  if (figures.length === 0) return [{ tool: 0, slot: null, spool: null, usedMg: mg, source }];
+  const shares = split(
+    mg,
+    figures.map(({ usedMg }) => usedMg),
+  );
+  return figures.map((figure, n) => ({ ...figure, usedMg: shares[n] ?? 0, source }));
+}
+
+/** Divides the figures' total between the spools. */
+function bySpool(figures: readonly Figure[], reports: readonly Amount[]): readonly Amount[] {
+  const mg = totalMg(figures);
+  const share = (sharedMg: number, among: readonly Amount[]) =>
+    split(
+      sharedMg,
+      among.map(({ usedMg }) => usedMg),
+    ).map((usedMg, n) => ({ spool: among[n]?.spool ?? null, usedMg }));
+  if (Math.abs(totalMg(reports) - mg) <= TOLERANCE * mg) return share(mg, reports);
+
+  // Some were lost or doubled, so they only show that another spool fed in place of one that they do not confirm.
+  const others = reports.filter(({ spool }) => mgOn(figures, spool) === 0);
+  if (others.length === 0) return figures;
+  const spools = [...new Set(figures.map(({ spool }) => spool))];
+  const own = spools.map((spool) => ({ spool, usedMg: mgOn(figures, spool) }));
+  const reported = own.filter(({ spool }) => mgOn(reports, spool) > 0);
+  if (totalMg(reported) < mg) return [...reported, ...share(mg - totalMg(reported), others)];
+  if (totalMg(reports) > mg) return share(mg, reports);
+  return [...share(mg - totalMg(others), own), ...others];
+}
+
+/** Gives the figures these spools and amounts. Each keeps as much as it can on the spool that it has. */
+function place(figures: readonly Figure[], amounts: readonly Amount[]): readonly Figure[] {
+  const leftMg = new Map(amounts.map(({ spool }) => [spool, mgOn(amounts, spool)]));
+  const take = (spool: Id | null, wantedMg: number) => {
+    const usedMg = Math.min(wantedMg, leftMg.get(spool) ?? 0);
+    leftMg.set(spool, (leftMg.get(spool) ?? 0) - usedMg);
+    return { spool, usedMg };
+  };
+  const kept = figures.map((figure) => ({ figure, parts: [take(figure.spool, figure.usedMg)] }));
+  return kept.flatMap(({ figure, parts }) => {
+    const distance = (mg: number) => Math.abs(mg - figure.usedMg + totalMg(parts));
+    for (const [spool] of [...leftMg].sort((a, b) => distance(a[1]) - distance(b[1])))
+      parts.push(take(spool, figure.usedMg - totalMg(parts)));
+    const used = parts.filter(({ usedMg }) => usedMg > 0);
+    return used.length === 0 ? [figure] : used.map((part) => ({ ...figure, ...part }));
+  });
+}
+
+/**
+ * An ended print's figures without its reports. Null once a person has checked or changed the booked ones, which reports
+ * then leave alone.
+ */
+export function ownFigures(print: Print): readonly BookedFigure[] | null {
+  const { usage, reports, reviewed } = print;
+  if (reviewed || usage.some(({ spoolChosen }) => spoolChosen)) return null;
+  if (reports.spools.length === 0) return usage;
+  const key = (figures: readonly Figure[]) =>
+    JSON.stringify(figures.map(({ tool, spool, usedMg, source }) => [tool, spool, usedMg, source]));
+  return key(resolve(print, reports.own)) === key(usage) ? reports.own : null;
+}
+
+/** What the print was charged, or would be, and no report has covered. */
+export const unreportedMg = (print: Print, own: readonly Figure[]): number =>
+  Math.max(0, totalMg(own) - totalMg(print.reports.spools));
+
+/** How much of a report of `mg` can be the unreported part of the print. */
+export function dueMg(print: Print, own: readonly Figure[], { spool, usedMg }: Amount): number {
+  const owedMg = unreportedMg(print, own);
+  const isKnown = [...own, ...print.reports.spools].some((one) => one.spool === spool);
+  // A little from another spool is more likely the purge after loading it.
+  const isCredible = owedMg > TOLERANCE * totalMg(own) && usedMg >= MIN_PLAUSIBLE * owedMg;
+  return isKnown || isCredible ? Math.min(usedMg, owedMg) : 0;
+}
+
+/**
+ * How much of what is left of a report still belongs to the print, because its own figures were too low.
+ * @param isSettled the same report has just covered them
+ */
+export function surplusMg(print: Print, own: readonly Figure[], left: Amount, isSettled: boolean): number {
+  const { spools } = print.reports;
+  const roomMg = maxPlausibleMg(print, own) - totalMg(spools);
+  if (hasGuess(print, own)) {
+    const isKnown = [...own, ...spools].some(({ spool }) => spool === left.spool);
+    const isUnknown = totalMg(own) + totalMg(spools) === 0 && own.every(({ spool }) => spool === null);
+    const isFirst = spools.length === 0 && totalMg(own) === 0;
+    const isPlausible = (isKnown || isUnknown || isSettled) && (left.usedMg <= roomMg || isFirst);
+    return isPlausible ? Math.min(left.usedMg, Math.max(0, roomMg)) : 0;
+  }
+  const limitMg = own.some(({ source }) => source === 'entered') ? roomMg : (TOLERANCE / 2) * totalMg(own);
+  return isSettled && left.usedMg <= limitMg ? left.usedMg : 0;
+}
+
+/** What is reported beyond all that the print can have used. */
+export const excessMg = (print: Print, own: readonly Figure[]): number =>
+  Math.max(
+    0,
+    totalMg(print.reports.spools) - (hasGuess(print, own) ? maxPlausibleMg(print, own) : totalMg(own)),
+  );
+
+/** Adds to the print's reports for a spool. A negative amount takes some back. */
+export function withReport(print: Print, { spool, usedMg, deductedMg, at }: SpoolReport): Print {
+  const { spools } = print.reports;
+  const old = spools.find((one) => one.spool === spool);
+  const sum = {
+    ...{ spool, at },
+    usedMg: (old?.usedMg ?? 0) + usedMg,
+    deductedMg: (old?.deductedMg ?? 0) + deductedMg,
+  };
+  const next = old ? spools.map((one) => (one === old ? sum : one)) : [...spools, sum];
+  return { ...print, reports: { ...print.reports, spools: next.filter((one) => one.usedMg > 0) } };
+}
+
+/** What reports have deducted from a spool for a print that is still running. */
+export const deductedMg = ({ reports }: Pick<Print, 'reports'>, spool: Id): number =>
+  reports.spools.find((one) => one.spool === spool)?.deductedMg ?? 0;
+
+/** A running print's materials with the reservations that its reports have used up. */
+export function materialsAsPlanned(print: Print): Print['materials'] {
+  return print.materials.map((material) => {
+    const { spool, weightMg, usedMg, plannedMg, next } = material;
+    const releasedMg = Math.max(0, weightMg - usedMg - plannedMg - sumOf(next, 'plannedMg'));
+    return { ...material, plannedMg: plannedMg + Math.min(releasedMg, deductedMg(print, spool)) };
+  });
+}
+
+/** Whether a client has reported a spool other than those that the records had in the printer. */
+export function disputesSpool({ usage, reports: { own, spools } }: Print): boolean {
+  if (usage.some(({ spoolChosen }) => spoolChosen)) return false;
+  const others = spools.filter(({ spool }) => !own.some((one) => one.spool === spool));
+  return own.some(({ spool }) => spool !== null) && totalMg(others) > TOLERANCE * totalMg(spools);
+}

@@ -1,0 +1,399 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import type { Figure, Source } from '../prints/figures.ts';
+import { usageQuestions } from '../prints/questions.ts';
+import { fuzzRuns } from '../../testing/depth.ts';
+import { CONNECTED_SETUP, fileJob, reportsOf } from '../testing/connected.ts';
+import { token } from '../testing/people.ts';
+import { recount } from '../testing/recount.ts';
+import { job, printer, ShopFixture, spool } from '../testing/shop-fixture.ts';
+
+const G = 1_000;
+const MINUTE = 60_000;
+const HOUR = 60 * MINUTE;
+const START = { type: 'job.start', id: 'J1', printer: 'P1' } as const;
+const FINISH = { type: 'job.finish', id: 'J1' } as const;
+
+function withClient(shop: ShopFixture, isNamed: boolean) {
+  shop.do({ ...token('Voron', 'spoolman'), printer: isNamed ? 'P1' : undefined });
+  const send = (id: string, grams: number, isLength: boolean) =>
+    shop
+      .as({ kind: 'token', id: 'T-0001' })
+      .do({ type: 'spoolman.use', id, mg: Math.round(grams * G), isLength })
+      .as();
+  return {
+    shop,
+    report: (id: string, grams: number) => send(id, grams, true),
+    reportWeight: (id: string, grams: number) => send(id, grams, false),
+    used: () => ['S1', 'S3'].map((id) => (1_000 * G - shop.spool(id).remainingMg) / G),
+    last: () => [...shop.prints.values()].at(-1)!,
+  };
+}
+
+/** An unconnected printer, with a 100 g job on spool S1. */
+const byHand = (isNamed = true, weightMg = 100 * G) =>
+  withClient(
+    new ShopFixture().do(printer('P1'), spool('S1'), spool('S3'), job('J1', { spool: 'S1', weightMg })),
+    isNamed,
+  );
+
+const figure = (grams: number, source: Source = 'measured', more: Partial<Figure> = {}): Figure => ({
+  ...{ tool: 0, slot: 1, spool: 'S1', usedMg: Math.round(grams * G), source },
+  ...more,
+});
+const readingOf = (...usage: Figure[]) => ({ usage, duration: null, skippedParts: 0 });
+
+/** A connected printer with S1 in its first slot and S3 in its second. */
+function connected(isNamed = true) {
+  const shop = new ShopFixture().do(...CONNECTED_SETUP, spool('S3'));
+  shop.do({ type: 'spool.move', id: 'S3', printer: 'P1', slot: 2 });
+  let runs = 0;
+  const run = (active: boolean, more: object) =>
+    shop.do(reportsOf(shop, 'P1').run(active, { run: `run ${runs}`, file: `${runs}.gcode`, ...more }));
+  run(false, {});
+  return {
+    ...withClient(shop, isNamed),
+    begin() {
+      runs++;
+      run(true, { reading: null });
+    },
+    end: (...usage: Figure[]) => run(false, { outcome: 'done', reading: readingOf(...usage) }),
+    /** Records a print that has already ended. */
+    find(...usage: Figure[]) {
+      runs++;
+      return run(false, { outcome: 'done', reading: readingOf(...usage) });
+    },
+    startJob() {
+      const id = `J${++runs}`;
+      shop.do(fileJob(id, { spool: 'S1' }), { ...START, id, cleared: true, anyway: true });
+      for (const to of ['starting', 'printing'] as const) shop.do(reportsOf(shop, 'P1').advance(to));
+    },
+    endJob: (...usage: Figure[]) =>
+      shop.do(reportsOf(shop, 'P1').end('done', { reading: readingOf(...usage) })),
+  };
+}
+
+describe.each([true, false])('a connected printer, named by the token: %s', (isNamed) => {
+  describe.each(['during', 'after', 'before'] as const)('with reports %s the recorded print', (when) => {
+    it.each<[string, Figure, [string, number], number[]]>([
+      ['counts the filament once', figure(100), ['S1', 100], [100, 0]],
+      ['ignores a small difference', figure(100), ['S1', 101], [100, 0]],
+      ['prefers a count to partial reports', figure(100), ['S1', 30], [100, 0]],
+      ['prefers the file position to partial reports', figure(100, 'computed'), ['S1', 70], [100, 0]],
+      ['prefers reports to an estimate', figure(100, 'estimated'), ['S1', 120], [120, 0]],
+      ['prefers an estimate to very few reports', figure(100, 'estimated'), ['S1', 10], [100, 0]],
+      ['takes reports where nothing is known', figure(0, 'unknown'), ['S1', 40], [40, 0]],
+      ['charges the reported spool', figure(100), ['S3', 100], [0, 100]],
+      ['charges all of it to the reported spool', figure(100), ['S3', 60], [0, 100]],
+      ['learns the spool', figure(100, 'measured', { spool: null }), ['S3', 100], [0, 100]],
+    ])('%s', (_, own, reported, expected) => {
+      const { begin, end, report, used, last } = connected(isNamed);
+      if (when === 'before') report(...reported);
+      begin();
+      if (when === 'during') report(...reported);
+      if (when !== 'after') expect(Math.max(...used())).toBe(reported[1]);
+      end(own);
+      if (when === 'after') report(...reported);
+      expect([used(), last().usedMg / G]).toEqual([expected, Math.max(...expected)]);
+      expect(usageQuestions(last()).includes('reportedSpool')).toBe(
+        own.spool === 'S1' && reported[0] === 'S3',
+      );
+    });
+  });
+
+  it('counts a repeated report once', () => {
+    const { begin, end, find, report, used, shop } = connected(isNamed);
+    begin();
+    report('S1', 60);
+    report('S1', 100);
+    end(figure(100)).advance(HOUR);
+    find(figure(10));
+    report('S1', 10);
+    report('S1', 10);
+    expect(used()).toEqual([110, 0]);
+    shop.advance(HOUR);
+    report('S1', 10);
+    expect(used()).toEqual([120, 0]);
+  });
+
+  it('settles several prints with one report, and deducts the rest', () => {
+    const { find, report, used } = connected(isNamed);
+    for (const grams of [10, 20, 30]) find(figure(grams));
+    report('S3', 65);
+    expect(used()).toEqual([0, 65]);
+  });
+
+  it('shares an early report between the print that was running and those found afterwards', () => {
+    const { startJob, endJob, find, report, used } = connected(isNamed);
+    startJob();
+    report('S3', 150);
+    endJob(figure(100));
+    find(figure(50)).advance(0);
+    expect(used()[0]! + used()[1]!).toBe(150);
+  });
+
+  it('deducts a purge, and leaves the last print on its spool', () => {
+    const { find, report, used, last } = connected(isNamed);
+    find(figure(100));
+    report('S3', 2);
+    expect([used(), usageQuestions(last())]).toEqual([[100, 2], []]);
+  });
+
+  it('does not charge a purge to the next job', () => {
+    const { startJob, endJob, report, used } = connected(isNamed);
+    report('S1', 2).advance(MINUTE);
+    startJob();
+    endJob(figure(100));
+    expect(used()).toEqual([102, 0]);
+  });
+
+  it('expects no more for a print once the client has caught up', () => {
+    const { find, report, used } = connected(isNamed);
+    find(figure(100));
+    report('S1', 30).advance(HOUR);
+    report('S1', 5);
+    expect(used()).toEqual([105, 0]);
+  });
+
+  it('leaves a weighed spool as it was found', () => {
+    const { find, report, used, last } = connected(isNamed);
+    find(figure(100, 'estimated'))
+      .advance(HOUR)
+      .do({ type: 'spool.weigh', id: 'S3', remainingMg: 890 * G });
+    report('S3', 105);
+    expect([used(), last().usedMg]).toEqual([[0, 110], 105 * G]);
+  });
+
+  it('ignores more than a spool holds', () => {
+    const { report, used } = connected(isNamed);
+    report('S1', 50_000);
+    expect(used()).toEqual([0, 0]);
+  });
+});
+
+describe('a connected printer', () => {
+  it("follows a changer's gates", () => {
+    const { begin, end, report, last, shop } = connected();
+    shop.do(spool('S4'));
+    begin();
+    report('S4', 30);
+    report('S1', 70);
+    end(figure(70), figure(30, 'computed', { tool: 1, slot: 2, spool: 'S3' }));
+    expect(last().usage).toMatchObject([
+      { tool: 0, spool: 'S1', usedMg: 70 * G },
+      { tool: 1, spool: 'S4', usedMg: 30 * G },
+    ]);
+  });
+
+  it('keeps two tools apart if the client reports both on one spool', () => {
+    const { begin, end, report, used } = connected();
+    begin();
+    report('S1', 100);
+    end(figure(70), figure(30, 'measured', { tool: 1, slot: 2, spool: 'S3' }));
+    expect(used()).toEqual([70, 30]);
+  });
+
+  it('does not move a print to a spool that was thrown away', () => {
+    const { begin, end, report, used, shop } = connected();
+    shop.do(spool('Old', { remainingMg: 0 }), { type: 'spool.retire', id: 'Old' });
+    begin();
+    report('Old', 100);
+    end(figure(100));
+    report('Old', 100);
+    expect(used()).toEqual([100, 0]);
+  });
+
+  it('keeps the reported spool when a better reading arrives', () => {
+    const { find, report, used, last, shop } = connected();
+    find(figure(100, 'estimated'));
+    report('S3', 70);
+    const generation = shop.printer('P1').connection?.generation ?? 0;
+    shop.do({ type: 'print.meter', print: last().id, generation, reading: readingOf(figure(90)) });
+    expect(used()).toEqual([0, 90]);
+  });
+
+  it("leaves a person's correction alone", () => {
+    const { find, report, used, last, shop } = connected();
+    find(figure(100, 'estimated'));
+    shop.do({ type: 'print.correct', id: last().id, usage: [{ spool: 'S3' }] });
+    report('S1', 90);
+    expect(used()).toEqual([0, 100]);
+  });
+
+  it('counts reports once if the spool is weighed during the print', () => {
+    const { startJob, endJob, report, used, shop } = connected();
+    startJob();
+    report('S1', 40);
+    shop.do({ type: 'spool.weigh', id: 'S1', remainingMg: 950 * G });
+    report('S1', 60);
+    endJob(figure(100));
+    expect(used()).toEqual([110, 0]);
+  });
+
+  it("deducts another client's weight exactly, unless it is that of the last print", () => {
+    const { find, reportWeight, used } = connected(false);
+    find(figure(100));
+    reportWeight('S1', 10);
+    expect(used()).toEqual([110, 0]);
+    reportWeight('S1', 100);
+    expect(used()).toEqual([110, 0]);
+  });
+});
+
+describe('an unconnected printer', () => {
+  describe.each(['before', 'during', 'after'] as const)('with reports %s the job', (when) => {
+    it.each<[number | undefined, [string, number] | null, number[]]>([
+      [undefined, null, [100, 0]],
+      [undefined, ['S1', 80], [80, 0]],
+      [undefined, ['S1', 120], [120, 0]],
+      [undefined, ['S1', 20], [100, 0]],
+      [undefined, ['S3', 90], [0, 90]],
+      [90, null, [90, 0]],
+      [90, ['S1', 88], [90, 0]],
+      [90, ['S1', 110], [90, 0]],
+      [90, ['S3', 90], [0, 90]],
+    ])('books %s g entered and %j reported as %j', (grams, reported, expected) => {
+      const { shop, report, used, last } = byHand();
+      const reportIf = (now: typeof when) => when === now && reported && report(...reported);
+      reportIf('before');
+      shop.do(START);
+      reportIf('during');
+      shop.do({ ...FINISH, ...(grams && { usedMg: grams * G }) });
+      reportIf('after');
+      expect([used(), last().usedMg / G, shop.spool('S1').reservedMg]).toEqual([
+        expected,
+        Math.max(...expected),
+        0,
+      ]);
+    });
+  });
+
+  it('releases the reservation as it reports, and follows a spool change', () => {
+    const { shop, report, used, last } = byHand();
+    shop.do(START);
+    report('S1', 30);
+    expect(shop.spool('S1').reservedMg).toBe(70 * G);
+    shop.do({ type: 'job.changeSpool', id: 'J1', spool: 'S3' });
+    report('S3', 50).do(FINISH);
+    expect([used(), last().usedMg]).toEqual([[30, 50], 80 * G]);
+  });
+
+  it('books a print that takes most of the spool', () => {
+    const { shop, report, used } = byHand(true, 900 * G);
+    shop.do(START);
+    report('S1', 880).do({ ...FINISH, usedMg: 890 * G });
+    expect(used()).toEqual([890, 0]);
+  });
+
+  it('keeps what was reported for a failed print, and far beyond a finished one', () => {
+    const failed = byHand();
+    failed.shop.do(START, { type: 'job.fail', id: 'J1' });
+    failed.report('S1', 40);
+    expect([failed.used(), failed.last().usedMg]).toEqual([[40, 0], 40 * G]);
+    const { shop, report, used } = byHand();
+    shop.do(START);
+    report('S1', 400).do(FINISH);
+    expect(used()).toEqual([400, 0]);
+  });
+
+  it('finishes again after an undo', () => {
+    const { shop, report, used } = byHand();
+    report('S1', 30).do(START);
+    report('S1', 60).do(FINISH);
+    shop.do({ type: 'activity.undo', id: String(shop.archive.activity.length) });
+    expect([used(), shop.job('J1').status]).toEqual([[90, 0], 'Running']);
+    shop.do(FINISH);
+    expect(used()).toEqual([90, 0]);
+  });
+
+  it('does not refund what a client has taken back itself', () => {
+    const { shop, reportWeight, used } = byHand(false);
+    shop.do(START);
+    reportWeight('S1', 30);
+    reportWeight('S1', -30).do(FINISH);
+    expect(used()).toEqual([100, 0]);
+  });
+
+  it('appears in Activity once per print', () => {
+    const { shop, report } = byHand();
+    const before = shop.archive.activity.length;
+    for (let i = 0; i < 200; i++) report('S1', 1).advance(5_000);
+    shop.advance(HOUR);
+    report('S1', 1);
+    expect(shop.archive.activity.length - before).toBe(2);
+  });
+});
+
+/** What happens to each of a print's ten reports. Unanswered ones are sent again with the next. */
+const delivery = fc.oneof(
+  { weight: 5, arbitrary: fc.constant('answered' as const) },
+  fc.constantFrom('refused' as const, 'unanswered' as const, 'forgotten' as const),
+);
+const truePrint = fc.record({
+  grams: fc.integer({ min: 70, max: 130 }),
+  isJob: fc.boolean(),
+  /** With `off`, the workstations miss the print, and the next one too if that is `off`. */
+  workstations: fc.constantFrom('on', 'on', 'off'),
+  isReportFirst: fc.boolean(),
+  isMeasured: fc.boolean(),
+  error: fc.integer({ min: -20, max: 20 }),
+  deliveries: fc.array(delivery, { minLength: 10, maxLength: 10 }),
+  purgeGrams: fc.constantFrom(0, 0, 0.5),
+});
+
+it("books each spool's true use, whatever the order and whatever is lost", () => {
+  const property = fc.property(
+    fc.array(truePrint, { minLength: 1, maxLength: 6 }),
+    fc.boolean(),
+    fc.constantFrom('S1', 'S3'),
+    (prints, isNamed, active) => {
+      const { shop, report, used, begin, end, find, startJob, endJob } = connected(isNamed);
+      let [trueGrams, purgedGrams, unsent] = [0, 0, 0];
+      const missed: Figure[] = [];
+      const flush = () => {
+        if (unsent > 0) report(active, unsent);
+        unsent = 0;
+      };
+      for (const [n, print] of prints.entries()) {
+        const { grams, isJob, isMeasured, deliveries, purgeGrams } = print;
+        const isOff = print.workstations === 'off';
+        // Where the printer can only estimate, the reports are the only witness and are sound.
+        const own = isMeasured ? figure(grams) : figure(grams * (1 + print.error / 100), 'estimated');
+        trueGrams += grams;
+        shop.advance(HOUR);
+        if (isOff) {
+          unsent += grams;
+          missed.push(
+            isMeasured || missed.length > 0 || prints[n + 1]?.workstations === 'off' ? figure(grams) : own,
+          );
+          if (prints[n + 1]?.workstations === 'off') continue;
+          if (print.isReportFirst) flush();
+          for (const one of missed.splice(0)) find(one);
+        } else {
+          (isJob ? startJob : begin)();
+          for (const [part, fate] of deliveries.entries()) {
+            shop.advance(MINUTE);
+            unsent += grams / 10;
+            const isFaulty = isMeasured && part > 0 && part < 8;
+            if (fate === 'forgotten' && isFaulty) unsent = 0;
+            else if (fate === 'unanswered' && isFaulty) report(active, unsent);
+            else if (part === 0 || part === 8 || (fate !== 'refused' && part < 9)) flush();
+          }
+          if (print.isReportFirst || isMeasured) flush();
+          (isJob ? endJob : end)(own);
+        }
+        flush();
+        shop.advance(20 * MINUTE);
+        if (purgeGrams > 0) report(active, purgeGrams);
+        purgedGrams += purgeGrams;
+      }
+      const [onActive = 0, onOther] = active === 'S1' ? used() : used().reverse();
+      expect(onOther).toBe(0);
+      // A purge can pass for a report that was lost.
+      expect(onActive).toBeGreaterThan(trueGrams - 0.01);
+      expect(onActive).toBeLessThan(trueGrams + purgedGrams + 0.01);
+      expect(shop.spool('S1').reservedMg).toBe(recount(shop).reservedMg.get('S1') ?? 0);
+    },
+  );
+  fc.assert(property, { numRuns: fuzzRuns(300) });
+});
