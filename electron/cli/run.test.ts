@@ -152,9 +152,13 @@ describe('records', () => {
     expect((await cli('prints list --job J1')).stdout).toMatch(
       /\nP-0001 +a.gcode +P1 +J1 +done .* 100 g S1 \(computed\) /,
     );
+    expect((await cli('prints correct P-0001 --grams 90')).stdout).toBe(
+      'Print P-0001 used 90 g S1 (entered).\n',
+    );
+    expect((await cli('prints assign P-0001 J2')).code).toBe(1);
     expect((await cli('prints list --without-job')).stdout).toBe('No prints found.\n');
     expect((await cli('export prints')).stdout).toMatch(
-      /\nP-0001,a.gcode,P1,J1,,no,done,.*,100,computed,S1: 100 g computed,/,
+      /\nP-0001,a.gcode,P1,J1,,no,done,.*,90,entered,S1: 90 g entered,/,
     );
   });
 

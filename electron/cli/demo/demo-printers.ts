@@ -138,7 +138,7 @@ async function printFromSlicer(
 ): Promise<void> {
   const isRunning = async () =>
     Prints.parse(await callApi(target, 'GET', `prints?printer=${id}&outcome=running`)).items.length > 0;
-  printer.store(file, { durationMs: OUTSIDE_PRINT_MS });
+  printer.store(file, { durationMs: OUTSIDE_PRINT_MS, filamentMm: 4_500 });
   printer.start(file);
   await waitFor(isRunning, `${id} has no print`);
   printer.advance(progress * OUTSIDE_PRINT_MS);

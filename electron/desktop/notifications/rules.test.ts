@@ -41,6 +41,8 @@ describe('finished prints', () => {
     };
     const rules = rulesFor(change('P-1', { outcome: 'done' }));
     expect(notificationsFor(rules, change('P-1', { outcome: 'failed' }), change('P-2', {}))).toEqual([]);
+    const imported = change('P-4', { outcome: 'done', outside: { file: null, imported: true } });
+    expect(notificationsFor(rules, imported)).toEqual([]);
     const endings = [change('P-2', { outcome: 'failed' }), change('P-3', { outcome: 'done' })];
     expect(kinds(notificationsFor(rules, ...endings, ...endings))).toEqual(['outside', 'outside']);
   });

@@ -88,6 +88,9 @@ it('finishes the print of a dropped file after its owner is killed', async () =>
       .sort();
   const ONE_OF_EACH_KIND = ['K1-Max', 'MK4S-1', 'MK4S-2', 'P1S-1'];
   await expect.poll(printing).toEqual(ONE_OF_EACH_KIND);
+  expect(await get('prints?hasJob=false&printer=XL-1')).toMatchObject({
+    items: [{ name: 'shelf_hook.gcode', outcome: 'cancelled' }],
+  });
   expect(await get('printers/K1-Max')).toMatchObject({ autoDispatch: true });
 
   expect(await fatalMessage(run('--printer', 'X1C-1', 'runout'))).toMatch(/^X1C-1 is not a simulated /);
@@ -121,8 +124,8 @@ it('finishes the print of a dropped file after its owner is killed', async () =>
 
   await eventually(`jobs/${job.id}`).toMatchObject({ status: 'Done' });
   expect(await get('printers/Voron-24')).toMatchObject({ state: 'plate' });
-  // Moonraker numbers its prints, so this was the only one.
-  await eventually('printers/Voron-24/status').toMatchObject({ outcome: 'done', runId: '000001' });
+  // Moonraker numbers its prints, so this was the only one after the two from a slicer.
+  await eventually('printers/Voron-24/status').toMatchObject({ outcome: 'done', runId: '000003' });
   const grams = Number(/filament used \[g\] = (.*)/.exec(content.toString())?.[1]);
   const after = (await get('spools/S-0013')) as { remainingMg: number };
   expect((remainingMg - after.remainingMg) / 1000).toBeCloseTo(grams, 1);

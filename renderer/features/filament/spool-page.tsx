@@ -10,7 +10,7 @@ import { SpoolActions } from './spool-actions.tsx';
 
 /** A spool and the prints that it was charged for. */
 export function SpoolPage({ id }: Readonly<{ id: string }>) {
-  const { t, grams } = useTranslator();
+  const { t, roundedWeight } = useTranslator();
   const spool = useReplica(({ tables }) => tables.spools.get(id));
   const filament = useReplica(({ tables }) => tables.filaments.get(spool?.filament ?? ''));
   const title = t('history.spool.title', { id });
@@ -26,7 +26,7 @@ export function SpoolPage({ id }: Readonly<{ id: string }>) {
             title={title}
             summary={t('history.spool.left', {
               product: productName(filament),
-              weight: grams(spool.remainingMg),
+              weight: roundedWeight(spool.remainingMg),
             })}
           >
             <SpoolActions spool={spool} />

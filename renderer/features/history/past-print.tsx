@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import { isRemoved } from '../../../shared/domain/prints/correction.ts';
 import type { Figure } from '../../../shared/domain/prints/figures.ts';
 import { FileName } from '../../components/file-name.tsx';
 import { StatusBadge } from '../../components/status-badge.tsx';
@@ -43,9 +44,11 @@ export function PastPrint({ print, name, children, ...position }: PastPrintProps
         {print.failureReason !== '' && <span className="past-reason muted">{print.failureReason}</span>}
       </span>
       <span>
-        {(print.usage.length > 0 ? print.usage : NO_FIGURES).map((figure, n) => (
-          <Usage key={n} {...figure} />
-        ))}
+        {(print.usage.length > 0 ? print.usage.filter((figure) => !isRemoved(figure)) : NO_FIGURES).map(
+          (figure, n) => (
+            <Usage key={n} {...figure} />
+          ),
+        )}
       </span>
       <span className="past-when muted">
         <Timestamp at={print.endedAt} />

@@ -2,24 +2,32 @@ import { Download } from 'lucide-react';
 import { useDeferredValue, useState } from 'react';
 import { normaliseQuery, splitTerms } from '../../../shared/domain/jobs/search.ts';
 import type { Print } from '../../../shared/domain/model.ts';
+import { worstSource } from '../../../shared/domain/prints/figures.ts';
 import { printName } from '../../../shared/domain/prints/names.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { ScreenHeader } from '../../components/screen-header.tsx';
 import { SearchBox } from '../../components/search-box.tsx';
+import { useRoute } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { useExport } from '../imports/import-export-menu.tsx';
 import { PrintList } from './print-history.tsx';
-import { needsChecking, uncheckedCount } from './selectors.ts';
+import { isEstimate, needsChecking, uncheckedCount } from './selectors.ts';
 import type { PrintFilter } from './use-print-history.ts';
 
-const VIEWS = ['all', 'unchecked', 'noJob'] as const;
-const SHOWS = { all: () => true, unchecked: needsChecking, noJob: ({ job }: Print) => job === null };
+const VIEWS = ['all', 'unchecked', 'estimated', 'noJob'] as const;
+const SHOWS = {
+  all: () => true,
+  unchecked: needsChecking,
+  estimated: ({ usage }: Print) => isEstimate(worstSource(usage)),
+  noJob: ({ job }: Print) => job === null,
+};
 
 /** Every ended print of the shop. */
 export function PrintsScreen() {
   const { t, printerName } = useTranslator();
-  const [view, setView] = useState<(typeof VIEWS)[number]>('all');
+  const { item } = useRoute();
+  const [view, setView] = useState(VIEWS.find((name) => name === item) ?? 'all');
   const [search, setSearch] = useState('');
   const terms = splitTerms(normaliseQuery(useDeferredValue(search)));
   const unchecked = useReplica(({ tables }) => uncheckedCount(tables.prints));

@@ -48,15 +48,20 @@ export const mayHaveArchivedPrints = ({ jobs, prints }: Pick<Shop, 'jobs' | 'pri
   [...jobs.values()].filter(({ completedAt }) => completedAt !== null).length >= RECENT_JOBS ||
   [...prints.values()].filter(({ job }) => job === null).length >= RECENT_OUTSIDE_PRINTS;
 
+export const isEstimate = (source: Figure['source']): boolean =>
+  source === 'estimated' || source === 'unknown';
+
 const marked = (text: string, { source }: Pick<Figure, 'source'>) =>
-  source === 'estimated' || source === 'unknown' ? `≈\u00a0${text}` : text;
+  isEstimate(source) ? `≈\u00a0${text}` : text;
 
 /** `12 g` or `≈ 12 g`. Null if there is not even a guess. */
 export const formatAmount = (
   { grams }: Translator,
   figure: Pick<Figure, 'usedMg' | 'source'>,
 ): string | null =>
-  figure.source === 'unknown' && figure.usedMg === 0 ? null : marked(grams(figure.usedMg), figure);
+  figure.source === 'unknown' && figure.usedMg === 0
+    ? null
+    : marked(grams(Math.round(figure.usedMg / 100) * 100), figure);
 
 export function formatPrintTime({ t, duration: span }: Translator, duration: Duration | null): string {
   if (duration === null || (duration.source === 'unknown' && duration.seconds === 0))

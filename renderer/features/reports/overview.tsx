@@ -48,7 +48,7 @@ export function Overview({ report }: Props) {
       </dl>
       {doubts.length > 0 && (
         <p className="muted">
-          {doubts.join(' ')} <a href={routeHref('prints')}>{t('reports.check')}</a>
+          {doubts.join(' ')} <a href={routeHref('prints', 'estimated')}>{t('reports.check')}</a>
         </p>
       )}
       {!complete && <p className="muted">{missing.map((cost) => t(`reports.missing.${cost}`)).join(' ')}</p>}

@@ -45,7 +45,7 @@ export const activePrinters = weakMemo((printers: Shop['printers']): readonly Pr
 const lastPrints = weakMemo((prints: Shop['prints']): ReadonlyMap<string, Print> => {
   const last = new Map<string, Print>();
   for (const print of prints.values()) {
-    if (print.endedAt === null || isUndoneStart(print)) continue;
+    if (print.endedAt === null || isUndoneStart(print) || print.outside?.imported) continue;
     const known = last.get(print.printer);
     if (known === undefined || byId(known, print) < 0) last.set(print.printer, print);
   }

@@ -35,7 +35,7 @@ it('reports a failure, prices it and exports it', async () => {
   await button(page, 'Customer').click();
   await expectText(main, '£1.00 per print', 'Acme');
   const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Export CSV').click()]);
-  expect(await readFile(await download.path(), 'utf8')).toMatch(/Acme,1,0,1,.*,1\.00,\r\n$/);
+  expect(await readFile(await download.path(), 'utf8')).toMatch(/Acme,1,0,1,.*,1\.00,,0,0,0\r\n$/);
 
   await fieldOf(main, 'Last day').fill('2020-01-31');
   await expectText(main, 'Enter a first and a last day');

@@ -116,7 +116,7 @@ function printEventTypes(before: Print | undefined, print: Print): readonly Even
 }
 
 /** Whether to tell of a print that is first seen after its end. */
-export const isNews = ({ outside }: Print): boolean => outside !== null;
+export const isNews = ({ outside }: Print): boolean => outside !== null && !outside.imported;
 
 function printEvents(draft: Draft, print: Print): readonly NewEvent[] {
   const { id, startedAt, endedAt, usedMg } = print;

@@ -57,6 +57,7 @@ export type Attempt = Readonly<z.output<typeof Attempt>>;
 /** A run that was started in a slicer, on the printer's own web page or at its panel. */
 const Outside = z.strictObject({
   file: z.string().nullable().meta({ description: "The printer's name for the file, if it gave one." }),
+  imported: z.literal(true).optional().meta({ description: 'It ran before the printer was connected.' }),
 });
 
 export const printFields = {

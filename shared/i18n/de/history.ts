@@ -4,7 +4,7 @@ import type { history as english } from '../en/history.ts';
 export const history: Translation<typeof english> = {
   search: 'Drucke suchen',
   show: 'Anzeigen',
-  filters: { all: 'Alle', unchecked: 'Zu prüfen', noJob: 'Ohne Auftrag' },
+  filters: { all: 'Alle', unchecked: 'Zu prüfen', estimated: 'Geschätzt', noJob: 'Ohne Auftrag' },
   summary_one: '1 Druck ist zu prüfen',
   summary_other: '{{count}} Drucke sind zu prüfen',
   export: 'CSV exportieren',
@@ -18,7 +18,7 @@ export const history: Translation<typeof english> = {
     entered: 'eingegeben',
     weighed: 'gewogen',
     measured: 'gemessen',
-    computed: 'laut Datei',
+    computed: 'berechnet',
     estimated: 'geschätzt',
     unknown: 'vermutet',
   },

@@ -2,7 +2,7 @@
 export const history = {
   search: 'Search prints',
   show: 'Show',
-  filters: { all: 'All', unchecked: 'Needs checking', noJob: 'Without a job' },
+  filters: { all: 'All', unchecked: 'Needs checking', estimated: 'Estimated', noJob: 'Without a job' },
   summary_one: '1 print needs checking',
   summary_other: '{{count}} prints need checking',
   export: 'Export CSV',
@@ -16,7 +16,7 @@ export const history = {
     entered: 'entered',
     weighed: 'weighed',
     measured: 'measured',
-    computed: 'from the file',
+    computed: 'calculated',
     estimated: 'estimated',
     unknown: 'guessed',
   },
