@@ -20,13 +20,14 @@ type FilamentCardProps = Readonly<{ filament: Filament; spools: readonly Spool[]
 export function FilamentCard({ filament, spools }: FilamentCardProps) {
   const { t } = useTranslator();
   const left = spools.reduce((sum, spool) => sum + (spool.retired ? 0 : spool.remainingMg), 0);
+  const isUnknown = left === 0 && spools.some((spool) => !spool.retired && spool.spoolman.weightUnknown);
   return (
     <article
       className="card filament"
       aria-label={t('filament.card.name', { id: filament.id })}
       data-state={filament.retired ? 'retired' : 'offered'}
     >
-      <FilamentHeader filament={filament} left={spools.length === 0 ? null : left} />
+      <FilamentHeader filament={filament} left={spools.length === 0 || isUnknown ? null : left} />
       <InlineNotice scope={`filament:${filament.id}`} />
       {spools.length === 0 ? (
         <p className="muted card-none">{t('filament.card.noSpools')}</p>

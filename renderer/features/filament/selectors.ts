@@ -6,7 +6,7 @@ import { colourMatches, materialFamily, normalizeColour } from '../../../shared/
 import { familyOf, fullMaterial } from '../../../shared/domain/filaments/materials.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
 import { byId, groupBy, weakMemo } from '../../lib/collections.ts';
-import { getSpoolWarning } from '../../../shared/domain/spools/warning.ts';
+import { getSpoolWarning, isLowStock } from '../../../shared/domain/spools/warning.ts';
 
 export { getSpoolWarning };
 
@@ -132,7 +132,7 @@ export const stock = weakMemo((spools: Shop['spools'] | readonly Spool[]): Stock
     spools: active.length,
     remainingMg: sum((spool) => spool.remainingMg),
     reservedMg: sum((spool) => spool.reservedMg),
-    lowStock: active.filter((spool) => getSpoolWarning(spool) !== null).length,
+    lowStock: active.filter(isLowStock).length,
   };
 });
 

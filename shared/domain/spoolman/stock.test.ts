@@ -3,7 +3,7 @@ import { OWNER } from '../access/permissions.ts';
 import { familyOf } from '../filaments/materials.ts';
 import { NO_MATERIAL } from '../filaments/schema.ts';
 import { stockOf } from '../filaments/stock.ts';
-import { getSpoolState } from '../spools/warning.ts';
+import { getSpoolState, isLowStock } from '../spools/warning.ts';
 import { token } from '../testing/people.ts';
 import { printer, ShopFixture, spool } from '../testing/shop-fixture.ts';
 
@@ -17,6 +17,7 @@ it('counts no stock for a spool of unknown weight until it is weighed', () => {
   );
   const stock = () => [stockOf(shop)[0]?.remainingMg, getSpoolState(shop.spool('S-0001'))];
   expect(stock()).toEqual([0, 'unweighed']);
+  expect(isLowStock(shop.spool('S-0001'))).toBe(false);
   shop.do({ type: 'spool.weigh', id: 'S-0001', remainingMg: 400 * G });
   expect(stock()).toEqual([400 * G, 'ok']);
 });

@@ -13,7 +13,8 @@ export function getSpoolWarning(spool: Spool): SpoolWarning {
 }
 
 /** Whether the spool passes the "Low stock" filter. */
-export const isLowStock = (spool: Spool): boolean => !spool.retired && getSpoolWarning(spool) !== null;
+export const isLowStock = (spool: Spool): boolean =>
+  !spool.retired && !spool.spoolman.weightUnknown && getSpoolWarning(spool) !== null;
 
 export const SPOOL_STATES = ['ok', 'low', 'empty', 'short', 'unweighed', 'retired'] as const;
 
