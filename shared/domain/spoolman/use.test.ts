@@ -53,17 +53,17 @@ function connected(isNamed = true) {
   run(false, {});
   return {
     ...withClient(shop, isNamed),
-    begin() {
+    begin: () => {
       runs++;
       run(true, { reading: null });
     },
     end: (...usage: Figure[]) => run(false, { outcome: 'done', reading: readingOf(...usage) }),
     /** Records a print that has already ended. */
-    find(...usage: Figure[]) {
+    find: (...usage: Figure[]) => {
       runs++;
       return run(false, { outcome: 'done', reading: readingOf(...usage) });
     },
-    startJob() {
+    startJob: () => {
       const id = `J${++runs}`;
       shop.do(fileJob(id, { spool: 'S1' }), { ...START, id, cleared: true, anyway: true });
       for (const to of ['starting', 'printing'] as const) shop.do(reportsOf(shop, 'P1').advance(to));

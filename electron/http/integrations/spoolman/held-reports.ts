@@ -7,7 +7,6 @@ import { principalId } from '../../../../shared/domain/access/permissions.ts';
 import type { InternalCommand } from '../../../../shared/domain/commands.ts';
 import type { Print, Spool } from '../../../../shared/domain/model.ts';
 import { printUnderWay } from '../../../../shared/domain/prints/attribution.ts';
-import { isBetter, worstSource } from '../../../../shared/domain/prints/figures.ts';
 import { balanceOf } from '../../../../shared/domain/spools/schema.ts';
 import { NG_PER_MG } from '../../../../shared/domain/spoolman/schema.ts';
 import type { AuthorizedWorkstation } from '../../../api/authorize.ts';
@@ -92,14 +91,10 @@ export class HeldReports {
   }
 
   /** Whether the print's amount would still be known if this workstation lost what it holds. */
-  #isMetered({ printer, reading, attempt }: Print): boolean {
-    const { shop, printers } = this.#workstation;
-    const status = printers.statuses().get(printer);
-    if (status === undefined || status.stale || status.state === 'offline' || attempt?.state === 'unknown')
-      return false;
-    return reading === null
-      ? shop.printers.get(printer)?.connection?.traits.reportsUsage === true
-      : isBetter(worstSource(reading.usage), 'estimated');
+  #isMetered({ printer, attempt }: Print): boolean {
+    const status = this.#workstation.printers.statuses().get(printer);
+    const isLive = status?.stale === false && status.state !== 'offline' && attempt?.state !== 'unknown';
+    return isLive && status.filamentUsedMm !== null;
   }
 
   #isRunning({ print }: Held): boolean {

@@ -37,12 +37,12 @@ async function serve({ isConnected = true, isNamed = true } = {}) {
   });
   return {
     ...{ solo, base, send, execute },
-    async report(id: number, grams: number) {
+    report: async (id: number, grams: number) => {
       const { status } = await send('PUT', `/spool/${id}/use`, { use_length: grams * MM_PER_GRAM });
       expect(status).toBe(200);
     },
-    async begin() {
-      solo.printers.set('P1', { state: 'printing' });
+    begin: async () => {
+      solo.printers.set('P1', { state: 'printing', filamentUsedMm: 0 });
       await run(true, { reading: null });
     },
     end: (grams: number, source = 'measured') =>
