@@ -150,6 +150,35 @@ describe('formatActivity', () => {
     }
   });
 
+  it('describes corrections and weighings as the work of a person', () => {
+    const shop = new ShopFixture().do(...CONNECTED_SETUP, job('J'));
+    const usage = [{ tool: 0, slot: 1, spool: 'S1', usedMg: 100_000, source: 'estimated' }];
+    const reading = { usage, duration: { seconds: 3_600, source: 'measured' }, skippedParts: 0 };
+    shop.do(reportsOf(shop, 'P1').run(true));
+    shop.do(reportsOf(shop, 'P1').run(false, { outcome: 'done', reading }));
+    const describe = (command: CommandInput) => {
+      const { activity } = shop.advance(1_000).do(command).archive;
+      return formatActivity(ENGLISH, activity.at(activity.length - 1)!).replaceAll('\u00a0', ' ');
+    };
+    const id = 'P-0001';
+    const commands: CommandInput[] = [
+      { type: 'print.correct', id, reviewed: true },
+      { type: 'spool.weigh', id: 'S1', remainingMg: 890_000 },
+      { type: 'spool.weigh', id: 'S1', remainingMg: 890_000 },
+      { type: 'print.correct', id, usage: [{ spool: 'S2' }], durationSeconds: 600 },
+      { type: 'print.assign', id, job: 'J' },
+      { type: 'print.assign', id, job: null },
+    ];
+    expect(commands.map(describe)).toEqual([
+      'Ada accepted the figures of print P-0001',
+      'Ada weighed spool S1: 900 g → 890 g (applied to print P-0001)',
+      'Ada weighed spool S1: no change',
+      'Ada corrected print P-0001: filament 110 g from S1 → 110 g from S2, print time 1 h 00 min → 10 min',
+      'Ada assigned print P-0001 to job J',
+      'Ada removed print P-0001 from job J',
+    ]);
+  });
+
   it('attributes what a printer reports to PrintRaft, and commands to the person', () => {
     const shop = new ShopFixture().do(...CONNECTED_SETUP, fileJob('J', { file: 'lid' }), {
       type: 'job.start',

@@ -1,3 +1,4 @@
+import { SKIPPED } from '../../../shared/domain/prints/rejects.ts';
 import { useState } from 'react';
 import type { Figures, Report } from '../../../shared/contract/reports.ts';
 import { TimeChart } from '../../components/charts/time-chart.tsx';
@@ -56,7 +57,10 @@ export function Overview({ report }: Props) {
         <Trend report={report} />
         <Ranking
           title={t('reports.reasons')}
-          items={reasons.map(({ reason, prints }) => [reason || t('reports.noReason'), prints])}
+          items={reasons.map(({ reason, prints }) => [
+            reason === SKIPPED ? t('usage.skippedReason') : reason || t('reports.noReason'),
+            prints,
+          ])}
           format={number}
         />
         <Ranking

@@ -30,7 +30,7 @@ export function undoCorrection(draft: Draft, { id, changes }: Activity, at: numb
   const refusal = checkCopy(draft, print, restored);
   if (refusal !== null) return refusal;
   const jobs = changes.filter((one) => one.table === 'jobs' && isUnchanged(one, draft.get('jobs', one.id)));
-  if (isMoved) recountJobs(draft, print, restored, at);
+  if (isMoved) recountJobs(draft, print, restored);
   else book(draft, print, restored, restored.usage);
   for (const job of jobs) restoreUncounted(draft, job, at);
   return null;

@@ -16,7 +16,7 @@ export const assignPrint = command(
     sets: ['prints.job'],
   },
   ById.extend({ job: Id.nullable().meta({ description: 'Null takes the print away from its job.' }) }),
-  (draft, { id, job: jobId }, { at }) => {
+  (draft, { id, job: jobId }) => {
     const print = findPrint(draft, id);
     if (print === undefined) return notFound('prints', id);
     if (print.outside === null) return refuse({ code: 'notOutside', params: { print: id } });
@@ -26,7 +26,7 @@ export const assignPrint = command(
     const next = withJob(print, job);
     const refusal = checkCopy(draft, print, next);
     if (refusal !== null) return refusal;
-    recountJobs(draft, print, next, at);
+    recountJobs(draft, print, next);
     return accept(id);
   },
 );
@@ -35,13 +35,13 @@ export const assignPrint = command(
 export const withJob = (print: Print, job: Job | null): Print => ({
   ...print,
   job: job?.id ?? null,
-  parts: job?.partsPerPlate ?? 1,
+  parts: job?.partsPerPlate ?? print.parts,
   rejects: [],
   outcome: print.rejects.length > 0 ? 'done' : print.outcome,
 });
 
 /** Whether a print takes up one of its job's copies. */
-export const isCopy = ({ outcome }: Print): boolean => outcome === 'running' || outcome === 'done';
+const isCopy = ({ outcome }: Print): boolean => outcome === 'running' || outcome === 'done';
 
 /** Returns a refusal if an outside print cannot have the job and the outcome of `next`, otherwise null. */
 export function checkCopy(draft: Draft, print: Print, next: Print): CommandResult | null {
@@ -61,11 +61,8 @@ export function checkCopy(draft: Draft, print: Print, next: Print): CommandResul
   return waitingCopies(job) > 0 ? null : refuse({ code: 'noCopyLeft', params: { job: job.id } });
 }
 
-/**
- * Stores an outside print whose job or outcome has changed, and updates the copies, parts and reservations of the jobs.
- * @param at when a job ends, if this completes it
- */
-export function recountJobs(draft: Draft, before: Print, changed: Print, at = changed.endedAt ?? 0): Print {
+/** Stores an outside print whose job or outcome has changed, and updates the jobs' copies, parts and reservations. */
+export function recountJobs(draft: Draft, before: Print, changed: Print): Print {
   const after = withSkippedParts(changed);
   draft.put('prints', after);
   for (const id of unique([before.job, after.job].filter((job) => job !== null))) {
@@ -87,7 +84,9 @@ export function recountJobs(draft: Draft, before: Print, changed: Print, at = ch
       held: job.held || hasStopped,
       print: lastPrintOf(draft, id)?.id ?? null,
     };
-    replan(draft, job, counted, at);
+    // The printer may tell late that a print finished, when its copy has been printed again.
+    const copies = Math.max(job.copies, counted.done + counted.running);
+    replan(draft, job, { ...counted, copies }, draft.at);
   }
   return after;
 }

@@ -11,6 +11,7 @@ export const usage: Translation<typeof english> = {
   unknownSpool: 'einer unbekannten Spule',
   skipped_one: '1 Teil wurde übersprungen.',
   skipped_other: '{{count}} Teile wurden übersprungen.',
+  skippedReason: 'Am Drucker übersprungen',
   owed_one: '1 Teil wurde übersprungen und steht noch aus.',
   owed_other: '{{count}} Teile wurden übersprungen und stehen noch aus.',
   outcomes: {

@@ -9,6 +9,7 @@ export const usage = {
   unknownSpool: 'an unknown spool',
   skipped_one: '1 part was skipped.',
   skipped_other: '{{count}} parts were skipped.',
+  skippedReason: 'Skipped on the printer',
   owed_one: '1 part was skipped and is still owed.',
   owed_other: '{{count}} parts were skipped and are still owed.',
   outcomes: {

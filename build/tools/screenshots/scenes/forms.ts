@@ -170,8 +170,8 @@ export const FORMS: Readonly<Record<OpenDialog['form'], Scene>> = {
   'print.show': {
     name: 'dialog-print',
     stage: 'library',
-    screen: 'jobs/J-0007',
-    act: ({ page }) => page.locator('.page-prints button').first().click(),
+    screen: 'prints',
+    act: ({ page }) => page.locator('.past-name').first().click(),
   },
   'job.changeSpool': {
     name: 'dialog-change-spool',
