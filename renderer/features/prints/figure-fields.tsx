@@ -74,7 +74,7 @@ export function FigureFields({ print, defaults }: Props) {
               }
               hint={isProposed ? t('usage.fields.proposed') : undefined}
             >
-              <SpoolOptions name={spool} none={t('history.noSpool')} />
+              <SpoolOptions withRetired name={spool} none={t('history.noSpool')} />
             </SelectField>
             <TextField
               name={usedMg}

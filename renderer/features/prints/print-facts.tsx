@@ -1,13 +1,21 @@
-import { Box } from 'lucide-react';
+import { Box, FolderPlus } from 'lucide-react';
+import { useState } from 'react';
+import { printThumbnailPath } from '../../../shared/contract/print-files.ts';
 import type { Print } from '../../../shared/domain/model.ts';
+import { Allowed } from '../../components/allowed.tsx';
+import { BusyButton } from '../../components/busy-button.tsx';
+import { routeHref } from '../../shell/route.ts';
+import { useClients } from '../../store/clients.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
+import { closeDialog } from '../../store/ui-store.ts';
 import { Thumbnail } from '../files/thumbnail.tsx';
 
+type Props = Readonly<{ print: Print }>;
+
 /** A print's picture, printer, times and outcome. */
-export function PrintFacts({ print }: Readonly<{ print: Print }>) {
+export function PrintFacts({ print }: Props) {
   const { t, printerName, dateAndTime } = useTranslator();
-  const file = useReplica(({ tables }) => tables.files.get(print.fileId ?? ''));
   const { startedAt, endedAt, outcome, failureReason, outside, job } = print;
   const skipped = print.reading?.skippedParts ?? 0;
   const times = [startedAt, endedAt].filter((at) => at !== null).map(dateAndTime);
@@ -18,13 +26,7 @@ export function PrintFacts({ print }: Readonly<{ print: Print }>) {
   ];
   return (
     <div className="print-facts print-wide">
-      {file ? (
-        <Thumbnail file={file} plateIndex={print.plateIndex} />
-      ) : (
-        <span className="thumbnail" aria-hidden>
-          <Box strokeWidth={1.25} />
-        </span>
-      )}
+      <Picture print={print} />
       <div>
         <p>
           <strong>{t(`usage.outcomes.${outcome}`)}</strong> · {printerName(print.printer)}
@@ -33,7 +35,55 @@ export function PrintFacts({ print }: Readonly<{ print: Print }>) {
         {skipped > 0 && <p>{t('usage.skipped', { count: skipped })}</p>}
         <p className="muted">{times.join(' – ')}</p>
         <p className="muted">{origin.filter(Boolean).join(' · ')}</p>
+        {outside?.file && <AddToLibrary print={print} />}
       </div>
+    </div>
+  );
+}
+
+/** From the library, or else from the printer, which may have none. */
+function Picture({ print }: Props) {
+  const file = useReplica(({ tables }) => tables.files.get(print.fileId ?? ''));
+  const [hasFailed, setHasFailed] = useState(false);
+  if (file) return <Thumbnail file={file} plateIndex={print.plateIndex} />;
+  return (
+    <span className="thumbnail" aria-hidden>
+      {hasFailed || !print.outside?.file ? (
+        <Box strokeWidth={1.25} />
+      ) : (
+        <img alt="" draggable={false} src={printThumbnailPath(print.id)} onError={() => setHasFailed(true)} />
+      )}
+    </span>
+  );
+}
+
+/** Copies the file from the printer, and then links to it. */
+function AddToLibrary({ print }: Props) {
+  const { t } = useTranslator();
+  const { devices } = useClients();
+  const [busy, setBusy] = useState(false);
+  const [answer, setAnswer] = useState<Awaited<ReturnType<typeof devices.savePrintFile>> | null>(null);
+  const fileId = answer?.ok ? answer.fileId : (print.fileId ?? '');
+  const isInLibrary = useReplica(({ tables }) => tables.files.has(fileId));
+  const save = async () => {
+    setBusy(true);
+    setAnswer(await devices.savePrintFile(print.id));
+    setBusy(false);
+  };
+  return (
+    <div aria-live="polite">
+      {isInLibrary ? (
+        <a href={routeHref('files', fileId)} onClick={closeDialog}>
+          {t('usage.inLibrary')}
+        </a>
+      ) : (
+        <Allowed needs="files.upload">
+          <BusyButton busy={busy} icon={<FolderPlus aria-hidden size={14} />} onClick={() => void save()}>
+            {t('usage.addToLibrary')}
+          </BusyButton>
+        </Allowed>
+      )}
+      {answer?.ok === false && !busy && <p className="field-error">{answer.message}</p>}
     </div>
   );
 }

@@ -1,5 +1,7 @@
 /** A print from the printer's panel, whose spool PrintRaft does not know. */
+import { readFile } from 'node:fs/promises';
 import { expect, it, onTestFinished } from 'vitest';
+import { samplePath } from '../../../electron/files/slicer/testing/files.ts';
 import { startSimulatedPrinter } from '../../../electron/printers/simulator/simulated-printers.ts';
 import { fetchAsOwner, seedAsOwner } from '../../../electron/test/support/owner.ts';
 import { job, printer, spool } from '../../../shared/domain/testing/shop-fixture.ts';
@@ -31,7 +33,7 @@ it('asks about a print, proposes its spool, and corrects, assigns and undoes it'
   await connectPrinter(url, 'A', 'moonraker', server);
   const page = await fixture().ui.open(1);
   const card = printerOf(page, 'A');
-  server.printer.store(NAME);
+  server.printer.store(NAME, { content: await readFile(samplePath('corner-bracket.gcode')) });
   server.printer.start(NAME);
   await button(card, 'Assign to job…').waitFor();
   server.printer.finish();
@@ -43,6 +45,8 @@ it('asks about a print, proposes its spool, and corrects, assigns and undoes it'
   const dialog = await openByButton(card, `Check ${NAME}`, NAME);
   await expectText(dialog, 'Finished', 'The spool is not known.', 'Proposed');
   expect(await fieldOf(dialog, 'Spool').inputValue()).toBe('S1');
+  await button(dialog, 'Add to library').click();
+  await dialog.getByRole('link', { name: 'Show in the library' }).waitFor();
   await fill(dialog, { 'Used (g)': '80' });
   await button(dialog, 'Split between two spools').click();
   expect(await fieldOf(dialog, 'Used (g) (1)').inputValue()).toBe('40');

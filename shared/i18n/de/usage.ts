@@ -47,6 +47,8 @@ export const usage: Translation<typeof english> = {
   accept: 'Übernehmen',
   save: 'Speichern',
   assign: 'Auftrag zuordnen…',
+  addToLibrary: 'Zur Bibliothek hinzufügen',
+  inLibrary: 'In der Bibliothek anzeigen',
   fromPrinter: 'Aus der letzten Meldung des Druckers.',
   check: {
     action: 'Prüfen',

@@ -45,6 +45,8 @@ export const usage = {
   accept: 'Accept',
   save: 'Save',
   assign: 'Assign to job…',
+  addToLibrary: 'Add to library',
+  inLibrary: 'Show in the library',
   fromPrinter: 'From the printer’s last report.',
   check: {
     action: 'Check',

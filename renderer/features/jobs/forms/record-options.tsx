@@ -75,6 +75,8 @@ type SpoolOptionsProps = Readonly<{
   except?: string;
   /** Limits the spools that are not in `printer`. */
   accepts?: (spool: Spool, filament: Filament) => boolean;
+  /** Also lists retired spools, which a past print may have used up. */
+  withRetired?: boolean;
   /** Replaces the options for the printer's slots. */
   children?: ReactNode;
 }>;
@@ -87,7 +89,7 @@ const BATCH_SIZE = 250;
  * batches, the selected spool first, so the form opens quickly with thousands of spools.
  */
 export function SpoolOptions(props: SpoolOptionsProps) {
-  const { name = 'spool', none, printer = '', except, accepts, children } = props;
+  const { name = 'spool', none, printer = '', except, accepts, withRetired, children } = props;
   const filaments = useReplica(({ tables }) => tables.filaments);
   const spools = useReplica(({ tables }) => tables.spools);
   const chosen = useWatch<Partial<Record<string, string>>>({ name }) ?? '';
@@ -110,7 +112,14 @@ export function SpoolOptions(props: SpoolOptionsProps) {
       </option>
       {children ?? <LoadedSpools printer={printer} except={except} />}
       {groupsOf(filamentsInOrder(filaments), spools, renderedCount, chosen).map((group) => (
-        <SpoolGroup key={group.filament.id} {...group} except={except} printer={printer} accepts={accepts} />
+        <SpoolGroup
+          key={group.filament.id}
+          {...group}
+          except={except}
+          printer={printer}
+          accepts={accepts}
+          withRetired={withRetired}
+        />
       ))}
     </>
   );
@@ -167,13 +176,14 @@ type SpoolGroupProps = Readonly<{
   isRendered: boolean;
   except: string | undefined;
   accepts: SpoolOptionsProps['accepts'];
+  withRetired?: boolean;
   /** Unless empty, excludes spools that are loaded in this printer or printing on another. */
   printer: string;
 }>;
 
 /** Memoised so later batches do not re-render it. */
 const SpoolGroup = memo(function SpoolGroup(props: SpoolGroupProps) {
-  const { filament, all, chosen, isRendered, except, printer, accepts } = props;
+  const { filament, all, chosen, isRendered, except, printer, accepts, withRetired = false } = props;
   const { t, roundedWeight: roughly } = useTranslator();
   const name = productName(filament);
   const isElsewhere = (spool: Spool) => printer !== '' && spool.printingMg > 0 && spool.printer !== null;
@@ -183,7 +193,7 @@ const SpoolGroup = memo(function SpoolGroup(props: SpoolGroupProps) {
       (spool) =>
         spool.id === chosen ||
         (isRendered &&
-          !spool.retired &&
+          (withRetired || !spool.retired) &&
           spool.id !== except &&
           !isElsewhere(spool) &&
           (accepts?.(spool, filament) ?? true)),
