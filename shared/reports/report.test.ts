@@ -137,6 +137,8 @@ it('includes archived jobs once, with their latest customer, and yields for each
     rowCount: count,
   });
   expect([...aggregate(shop, { by: 'job' }, HOUR)].length).toBeGreaterThan(count);
+  shop.do({ type: 'print.correct', id: 'P-0001', usage: [{ usedMg: 500 }] });
+  expect(report(shop, { by: 'customer', sort: 'name' }).rows[0]).toMatchObject({ prints: 1, usedMg: 500 });
 });
 
 it('charges a job to its submitter, whoever starts it', () => {
