@@ -6,6 +6,7 @@ import { isUnavailability, needsLoading } from '../domain/preflight/blockers.ts'
 import { isAllowed } from '../domain/preflight/filament.ts';
 import { mayAlreadyHold } from '../domain/preflight/mapping.ts';
 import { allBlockers, mappedContent, preflight } from '../domain/preflight/preflight.ts';
+import { canFeed } from '../domain/preflight/requirements.ts';
 import { contentOf } from '../domain/printers/slot-states.ts';
 import type { Id } from '../domain/text.ts';
 import {
@@ -202,8 +203,6 @@ export class Round {
 const isUsable = ({ printer }: PrinterState, spool: SpoolState, taken: readonly Pick<Supply, 'spool'>[]) =>
   !taken.some((supply) => supply.spool === spool) && isAllowed(printer, spool.filament);
 
-const canFeed = ({ slots }: Need, index: number) => slots?.includes(index + 1) ?? true;
-
 /** What is in the slots that can feed a need. */
 const feeding = ({ slots }: PrinterState, need: Need) =>
   need.slots === null ? slots : need.slots.map((slot) => slots[slot - 1]);
@@ -214,7 +213,7 @@ const reportedSlot = ({ present, slots }: PrinterState, need: Need, spool: Spool
     ? -1
     : present.findIndex(
         (slot, index) =>
-          !slots[index] && canFeed(need, index) && mayAlreadyHold(slot, spool.filament, spool.tag),
+          !slots[index] && canFeed(need, slot) && mayAlreadyHold(slot, spool.filament, spool.tag),
       );
 
 /** Whether the printer reports filament in a slot whose spool is not known. */
@@ -261,11 +260,14 @@ function demandMs({ printer, group }: PrinterState, spool: SpoolState): number {
   return total;
 }
 
-/** Uses a slot that reports the filament, or an empty one, or else replaces the spool with the least work ahead of it. */
+/**
+ * Uses a slot that reports the filament, or an empty one, or else replaces the spool with the least work ahead of it.
+ * Preflight cannot choose here, since it knows neither the booked changes nor the waiting work.
+ */
 function load(printer: PrinterState, { need, spool }: Supply, keep: readonly Supply[]): Load {
-  const values = printer.slots.map((one, index) => {
-    const { content, tray } = printer.present[index] ?? {};
-    if (!canFeed(need, index)) return Infinity;
+  const values = printer.present.map((slot, index) => {
+    const [one, { content, tray }] = [printer.slots[index], slot];
+    if (!canFeed(need, slot)) return Infinity;
     if (keep.some((supply) => supply.spool === one)) return Number.MAX_VALUE;
     // Changers cannot switch to a spool holder, and a person has to take out filament that has no record.
     return one ? demandMs(printer, one) : tray?.external ? -0.25 : content ? -0.5 : -1;

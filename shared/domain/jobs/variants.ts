@@ -2,7 +2,7 @@
 import { colourMatches, materialFamily } from '../filaments/matching.ts';
 import type { PlateFilament } from '../files/metadata.ts';
 import { weightOf } from '../files/weight.ts';
-import { matchModel } from '../printers/models.ts';
+import { filePenalty } from '../preflight/sliced-for.ts';
 import type { Printer } from '../printers/schema.ts';
 import type { AlternateFile, Job, JobMaterial } from './schema.ts';
 
@@ -15,21 +15,11 @@ export type Variant = Pick<
 /** A material as far as a file describes it. */
 export type PartialMaterial = Omit<JobMaterial, 'weightMg'> & Readonly<{ weightMg: number | null }>;
 
-function hasNozzle({ nozzlesUm, connection }: Printer, nozzleUm: number | null): boolean {
-  const reported = connection?.machine.nozzles.flatMap(({ diameterUm }) => diameterUm ?? []) ?? [];
-  const sizes = reported.length > 0 ? reported : nozzlesUm;
-  return nozzleUm === null || sizes.length === 0 || sizes.includes(nozzleUm);
-}
-
-/** A wrong model is worse than a wrong nozzle, which is worse than a generic profile. */
-const PENALTY = { same: 0, accepted: 1, nozzle: 2, other: 4 };
-
 /** Returns the file that suits the printer best, even if none fits. The main file wins a tie. */
 export function variantFor(job: Job, printer: Printer): Variant {
-  const penalty = ({ printerModel, nozzleUm }: Job | AlternateFile) =>
-    PENALTY[matchModel(printerModel, printer)] + (hasNozzle(printer, nozzleUm) ? 0 : PENALTY.nozzle);
   let best: AlternateFile | undefined;
-  for (const file of job.alternateFiles) if (penalty(file) < penalty(best ?? job)) best = file;
+  for (const file of job.alternateFiles)
+    if (filePenalty(file, printer) < filePenalty(best ?? job, printer)) best = file;
   return best === undefined ? job : variantOf(job, best);
 }
 

@@ -8,6 +8,7 @@ import { slotCount } from '../printers/slot-states.ts';
 import { sameText, unique } from '../text.ts';
 import { type Blocker, isHard } from './blockers.ts';
 import { nozzleFor, reachableNozzles, type Requirements, type ToolNeed } from './requirements.ts';
+import { fitsModel, fitsNozzle } from './sliced-for.ts';
 
 /** Everything about a printer that `compatibilityBlockers` and `requirementsOf` read, apart from its id. */
 export function profileKey(printer: Printer, { nozzles, trays, toolMapping }: Machine): string {
@@ -43,10 +44,10 @@ function fileBlockers({ variant, file, isSent }: Requirements, job: Job, printer
   const { connection, model: has } = printer;
   const blockers: Blocker[] = [];
   // The job's copy of the model can be edited, so a print that is sent asks the file too.
-  if (matchModel(variant.printerModel, printer) === 'other') {
+  if (!fitsModel(variant.printerModel, printer)) {
     const wants = unique([job, ...job.alternateFiles].flatMap(({ printerModel }) => printerModel ?? []));
     blockers.push({ code: 'model', wants, has });
-  } else if (isSent && file?.printerModel && matchModel(file.printerModel, printer) === 'other')
+  } else if (isSent && file?.printerModel && !fitsModel(file.printerModel, printer))
     blockers.push({ code: 'model', wants: [file.printerModel], has });
   if (!isSent || connection === null || blockers.some(isHard)) return blockers;
   if (file === undefined) return [{ code: 'fileDeleted' }];
@@ -76,7 +77,7 @@ function nozzleBlockers(requirements: Requirements, printer: Printer, machine: M
     const reported = reportedNozzles(requirements, need, printer, machine);
     const hasUm = [...new Set(reported ?? recordedNozzles(requirements, need, printer))];
     const key = `${wantsUm} ${hasUm.join()}`;
-    if (wantsUm === null || hasUm.length === 0 || hasUm.includes(wantsUm) || blockers.has(key)) continue;
+    if (wantsUm === null || fitsNozzle(wantsUm, hasUm) || blockers.has(key)) continue;
     const isPerTool = machine.nozzles.length > 1 || requirements.tools.length > 1;
     blockers.set(key, {
       ...{ code: 'nozzle', wantsUm, hasUm },

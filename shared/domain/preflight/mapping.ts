@@ -18,7 +18,7 @@ import { Amounts, type Part } from './amounts.ts';
 import { type Blocker, type BlockerCode, isHard, type Product } from './blockers.ts';
 import type { ShopFacts } from './facts.ts';
 import { contentBlockers, hasColour, isAllowed, isPrintingElsewhere } from './filament.ts';
-import type { Requirements, ToolNeed } from './requirements.ts';
+import { canFeed, type Requirements, type ToolNeed } from './requirements.ts';
 
 /** Where one material will come from. Slots count from 1. */
 export type MappedMaterial = Readonly<{
@@ -480,8 +480,6 @@ class Mapper {
     return file === undefined || has.length === 0 ? { code: 'noSpool' } : { code: 'noSpool', wants, has };
   }
 }
-
-const canFeed = ({ slots }: Pick<ToolNeed, 'slots'>, { slot }: SlotState) => slots?.includes(slot) ?? true;
 
 /** Whether the printer reports a filament like this one in a slot whose spool is not known. */
 export const mayAlreadyHold = ({ linked, inDoubt, tray }: SlotState, filament: Filament, tag: string) =>

@@ -11,7 +11,7 @@ import { recordBlockers } from './availability.ts';
 import { acceptanceKey, type Blocker, severityOf } from './blockers.ts';
 import type { ShopFacts } from './facts.ts';
 import { type Mapping, type MappingOptions, mapTools } from './mapping.ts';
-import type { Requirements } from './requirements.ts';
+import { canFeed, type Requirements } from './requirements.ts';
 
 export type Preflight = Omit<Mapping, 'blockers'> &
   Readonly<{
@@ -68,11 +68,11 @@ function settlingSlots(
   const mightUse = ({ slot, loaded }: TrayFacts) =>
     mapping.some((mapped) => mapped.slot === slot) ||
     tools.some(
-      ({ entry, slots }) =>
+      (need) =>
         loaded !== false &&
-        (slots?.includes(slot) ?? true) &&
+        canFeed(need, { slot }) &&
         facts.finder
-          .loadedIn(printer, entry)
+          .loadedIn(printer, need.entry)
           .some(({ spool }) => spool.slot === slot && spool.doubt === null),
     );
   const tray = statusBlockers.length === 0 ? unsettled.find(mightUse) : undefined;

@@ -12,6 +12,9 @@ export type ToolNeed = Readonly<{
   slots: readonly number[] | null;
 }>;
 
+export const canFeed = ({ slots }: Pick<ToolNeed, 'slots'>, { slot }: Readonly<{ slot: number }>): boolean =>
+  slots?.includes(slot) ?? true;
+
 export type Requirements = Readonly<{
   variant: Variant;
   file: LibraryFile | undefined;

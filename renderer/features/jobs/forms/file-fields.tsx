@@ -4,7 +4,7 @@ import type { PlateFilament } from '../../../../shared/domain/files/metadata.ts'
 import { weightOf } from '../../../../shared/domain/files/weight.ts';
 import { findPlate, formatPlateRef, jobFromFile } from '../../../../shared/domain/jobs/files.ts';
 import type { LibraryFile } from '../../../../shared/domain/model.ts';
-import { matchModel } from '../../../../shared/domain/printers/models.ts';
+import { fitsModel } from '../../../../shared/domain/preflight/sliced-for.ts';
 import type { Translator } from '../../../../shared/i18n/translator.ts';
 import { SelectField, TextField } from '../../../components/forms/fields.tsx';
 import { formatNumberInput } from '../../../components/forms/format-input.ts';
@@ -102,7 +102,7 @@ function ModelField() {
   const model = useWatch<Values>({ name: 'printerModel' });
   const isUnmatched = useReplica(({ tables }) => {
     const printers = [...tables.printers.values()].filter(({ retired }) => !retired);
-    return printers.length > 0 && printers.every((printer) => matchModel(model, printer) === 'other');
+    return printers.length > 0 && !printers.some((printer) => fitsModel(model, printer));
   });
   return (
     <TextField

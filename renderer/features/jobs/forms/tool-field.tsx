@@ -6,7 +6,7 @@ import type { Filament, Spool } from '../../../../shared/domain/model.ts';
 import { isHard } from '../../../../shared/domain/preflight/blockers.ts';
 import { contentBlockers } from '../../../../shared/domain/preflight/filament.ts';
 import type { MappedMaterial } from '../../../../shared/domain/preflight/mapping.ts';
-import type { ToolNeed } from '../../../../shared/domain/preflight/requirements.ts';
+import { canFeed, type ToolNeed } from '../../../../shared/domain/preflight/requirements.ts';
 import { contentOf, type SlotState } from '../../../../shared/domain/printers/slot-states.ts';
 import type { Translator } from '../../../../shared/i18n/translator.ts';
 import { SelectField } from '../../../components/forms/fields.tsx';
@@ -42,7 +42,7 @@ export function ToolField({ printer, plan, need }: ToolFieldProps) {
   );
   const options = slots.flatMap((slot) => {
     const { linked, inDoubt, content, tray, empty } = slot;
-    const feeds = need.slots?.includes(slot.slot) ?? true;
+    const feeds = canFeed(need, slot);
     const known = inDoubt ? undefined : linked;
     const isOffered = feeds
       ? linked !== undefined || (!empty && (content !== null || tray?.loaded === true))
