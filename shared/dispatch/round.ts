@@ -4,7 +4,7 @@ import type { Decision } from '../domain/dispatch/schema.ts';
 import { keepColours } from '../domain/jobs/colours.ts';
 import { isUnavailability, needsLoading } from '../domain/preflight/blockers.ts';
 import { isAllowed } from '../domain/preflight/filament.ts';
-import { mayAlreadyHold } from '../domain/preflight/mapping.ts';
+import { mayAlreadyHold } from '../domain/preflight/options.ts';
 import { allBlockers, mappedContent, preflight } from '../domain/preflight/preflight.ts';
 import { canFeed } from '../domain/preflight/requirements.ts';
 import { contentOf } from '../domain/printers/slot-states.ts';

@@ -1,23 +1,15 @@
-/** Chooses the slot and spool for each tool of a plate, and lists what is wrong with them. */
+/** Chooses the slot and spool for each tool of a plate, among the options that `options.ts` checks. */
 import { colourDistance } from '../filaments/matching.ts';
-import { lowerCase } from '../letter-case.ts';
-import type { Filament, Job, Print, Printer } from '../model.ts';
-import {
-  type Content,
-  contentOf,
-  contradicts,
-  hasOtherTag,
-  reportedContent,
-  type SlotState,
-  type SpoolWithFilament,
-} from '../printers/slot-states.ts';
+import type { Job, Print, Printer } from '../model.ts';
+import { contentOf, type SlotState, type SpoolWithFilament } from '../printers/slot-states.ts';
 import type { SpoolReservation } from '../prints/schema.ts';
 import { freeOn } from '../spools/schema.ts';
 import type { Id } from '../text.ts';
-import { Amounts, type Part } from './amounts.ts';
-import { type Blocker, type BlockerCode, isHard, type Product } from './blockers.ts';
+import { Amounts } from './amounts.ts';
+import { type Blocker, isHard } from './blockers.ts';
 import type { ShopFacts } from './facts.ts';
-import { contentBlockers, hasColour, isAllowed, isPrintingElsewhere } from './filament.ts';
+import { contentBlockers, hasColour, isAllowed } from './filament.ts';
+import { costOf, isUsable, mayAlreadyHold, type Option, OptionChecker, productOf } from './options.ts';
 import { canFeed, type Requirements, type ToolNeed } from './requirements.ts';
 
 /** Where one material will come from. Slots count from 1. */
@@ -61,22 +53,8 @@ export type MappingOptions = Readonly<{
 /** The most filaments that are tried for a material that is not loaded. Bounds the cost of a long queue. */
 const MAX_SHELF_CANDIDATES = 64;
 
-/** One way to feed a tool. It has a `slot` if the filament is in the printer, and `parts` if a spool can be charged. */
-type Option = Readonly<{
-  need: ToolNeed;
-  slot: SlotState | undefined;
-  loadInto?: SlotState | undefined;
-  content: Content | null;
-  parts: readonly Part[];
-  blockers: readonly Blocker[];
-}>;
-
 /** A tool's best spool from the shelf is the same for most printers, and a long queue asks for each of them. */
 const shelfOptions = new WeakMap<ToolNeed, Option | undefined>();
-
-/** These leave no doubt that the filament is the right one and that there is enough. */
-const HARMLESS: ReadonlySet<BlockerCode> = new Set(['runsOut', 'neededLater', 'unlinked']);
-const isUsable = ({ blockers }: Option) => blockers.every(({ code }) => HARMLESS.has(code));
 
 export const mapTools = (...args: ConstructorParameters<typeof Mapper>): Mapping =>
   new Mapper(...args).complete();
@@ -89,6 +67,7 @@ class Mapper {
   readonly #options: MappingOptions;
   readonly #slots: readonly SlotState[];
   readonly #amounts: Amounts;
+  readonly #checker: OptionChecker;
   readonly #accepted: Option[] = [];
   /** The spools that a blocker already advises to move. */
   readonly #spares: Id[] = [];
@@ -107,6 +86,12 @@ class Mapper {
     this.#options = options;
     this.#slots = facts.about(printer).slots;
     this.#amounts = new Amounts(facts, requirements, job, printer);
+    this.#checker = new OptionChecker(
+      requirements,
+      printer,
+      this.#slots,
+      options.print ? null : this.#amounts,
+    );
   }
 
   complete(): Mapping {
@@ -130,7 +115,7 @@ class Mapper {
       this.#options.print.materials.find((one) => one.tool === tool) ?? {};
     const slot = this.#slots[(number ?? 0) - 1];
     if (slot !== undefined && (spool === '' || spool === slot.linked?.spool.id))
-      return this.#place(this.#fromSlot(need, slot));
+      return this.#place(this.#checker.fromSlot(need, slot));
     const label = slot?.label ?? String(number ?? tool + 1);
     return {
       need,
@@ -145,8 +130,8 @@ class Mapper {
     const choice = this.#options.chosen?.find(({ tool }) => tool === need.entry.tool);
     const slot = this.#slots[(choice?.slot ?? 0) - 1];
     const found = this.#facts.finder.get(choice?.spool ?? (slot ? null : need.entry.spool));
-    if (found === undefined) return slot && this.#place(this.#fromSlot(need, slot));
-    return this.#place(this.#fromSpool(need, found), slot);
+    if (found === undefined) return slot && this.#place(this.#checker.fromSlot(need, slot));
+    return this.#place(this.#checker.fromSpool(need, found), slot);
   }
 
   /**
@@ -178,7 +163,7 @@ class Mapper {
     );
     for (const { need, slot } of pairs) {
       if (this.#optionFor(need)) continue;
-      const option = this.#fromSlot(need, slot);
+      const option = this.#checker.fromSlot(need, slot);
       if (option.blockers.length === 0 && !this.#isShared(option)) this.#accept(option);
     }
   }
@@ -195,7 +180,7 @@ class Mapper {
     const slots = this.#slots.filter(
       (slot) =>
         canFeed(need, slot) &&
-        this.#holdsFilament(slot) &&
+        this.#checker.holdsFilament(slot) &&
         !this.#isReloaded(slot) &&
         (file !== undefined || isSuitable(slot)),
     );
@@ -206,7 +191,7 @@ class Mapper {
     const fromShelf = shelf && hasStock && isAllWrong ? this.#fromShelf(need) : undefined;
     if (fromShelf !== undefined && isUsable(fromShelf)) return this.#place(fromShelf);
 
-    const best = this.#cheapest(slots.map((slot) => this.#fromSlot(need, slot)));
+    const best = this.#cheapest(slots.map((slot) => this.#checker.fromSlot(need, slot)));
     const onlyAsks = ({ code }: Blocker) => code === 'unlinked' || code === 'slotInDoubt';
     if (best?.blockers.every(onlyAsks) && !this.#isShared(best)) return best;
     // What a fixed tool holds is what it prints, so only the queue suggests another spool.
@@ -243,7 +228,7 @@ class Mapper {
   #bestOf(need: ToolNeed, spools: readonly SpoolWithFilament[]): Option | undefined {
     const options: Option[] = [];
     for (const found of spools) {
-      const option = this.#fromSpool(need, found);
+      const option = this.#checker.fromSpool(need, found);
       // A spool that another tool prints from cannot be moved.
       if (option.slot && this.#isReserved(option.slot, need)) continue;
       // One that has to make way can be moved, but cannot feed from where it is.
@@ -252,14 +237,6 @@ class Mapper {
       if (this.#cost(option) === 0 || !isAllowed(this.#printer, found.filament)) break;
     }
     return this.#cheapest(options);
-  }
-
-  /** Whether anything is known to be in the slot, or to be missing from the only slot that a tool has. */
-  #holdsFilament({ linked, content, empty, tray }: SlotState): boolean {
-    if (linked !== undefined) return true;
-    if (this.#requirements.isFixed) return content !== null || tray?.loaded === true;
-    // A spool holder has no sensor, and reports what was last entered even when it is empty.
-    return content !== null && !empty && (!tray?.external || this.#slots.length === 1);
   }
 
   /** Whether another tool's spool is to take the place of what the slot holds. */
@@ -289,72 +266,14 @@ class Mapper {
   }
 
   #cost(option: Option): number {
-    const cost = (blocker: Blocker) =>
-      HARMLESS.has(blocker.code) ? 2 : isHard(blocker) ? 100 : blocker.code === 'material' ? 20 : 10;
-    return option.blockers.reduce((sum, blocker) => sum + cost(blocker), 3 * Number(this.#isShared(option)));
-  }
-
-  /** Checks what a slot holds, whether or not it can feed the tool. */
-  #fromSlot(need: ToolNeed, slot: SlotState): Option {
-    const { linked, content, inDoubt, tray } = slot;
-    const { tool, colour, spool: assigned } = need.entry;
-    const { label } = slot;
-    // A holder's sensor may sit behind the extruder, so a person may know better.
-    if (slot.empty && !(tray?.external && linked))
-      return { need, slot, content, parts: [], blockers: [{ code: 'slotEmpty', tool, slot: label }] };
-    const blockers: Blocker[] = [];
-    if (linked !== undefined && inDoubt) {
-      const has = contradicts(tray, linked.filament) ? reportedContent(tray) : null;
-      const recorded = productOf(contentOf(linked.filament));
-      blockers.push({ code: 'slotInDoubt', tool, slot: label, linked: recorded, has: has && productOf(has) });
-    }
-    const namesSlot = this.#requirements.file !== undefined && this.#slots.length > 1;
-    for (const { code, wants, has } of content
-      ? contentBlockers(need, content, this.#requirements.isSent)
-      : []) {
-      // The printer and the spool may each describe one colour in their own way, unless a person has overruled the printer.
-      const isReported = code === 'colour' && colour !== null && lowerCase(colour) === tray?.colourHex;
-      if (isReported && !(linked && !inDoubt && contradicts(tray, linked.filament))) continue;
-      blockers.push(namesSlot ? { code, wants, has, tool, slot: label } : { code, wants, has });
-    }
-    if (assigned !== null && assigned !== linked?.spool.id)
-      blockers.push({ code: 'otherSpool', spool: assigned });
-    if (linked === undefined) blockers.push({ code: 'unlinked', tool, slot: label });
-    const parts = linked === undefined || inDoubt ? [] : this.#draw(need, linked, blockers);
-    return { need, slot, content, parts, blockers };
-  }
-
-  /** Checks a spool, wherever it is. */
-  #fromSpool(need: ToolNeed, found: SpoolWithFilament): Option {
-    const { spool, filament } = found;
-    const slot = spool.printer === this.#printer.id ? this.#slots[(spool.slot ?? 0) - 1] : undefined;
-    if (slot !== undefined) return this.#fromSlot(need, slot);
-    const content = contentOf(filament);
-    const blockers: Blocker[] = contentBlockers(need, content, this.#requirements.isSent);
-    if (need.entry.spool !== null && need.entry.spool !== spool.id)
-      blockers.push({ code: 'otherSpool', spool: need.entry.spool });
-    if (spool.retired) blockers.push({ code: 'retired' });
-    if (isPrintingElsewhere(spool, this.#printer.id))
-      blockers.push({ code: 'spoolElsewhere', printer: spool.printer ?? '' });
-    return { need, slot, content, parts: this.#draw(need, found, blockers), blockers };
-  }
-
-  /** Plans to print from a spool, and adds what is against that to `blockers`. */
-  #draw(need: ToolNeed, found: SpoolWithFilament, blockers: Blocker[]): readonly Part[] {
-    const { spool, filament } = found;
-    if (!isAllowed(this.#printer, filament))
-      blockers.push({ code: 'notAllowed', material: filament.material });
-    if (this.#options.print) return [{ spool, mg: 0 }];
-    const supply = this.#amounts.supply(need, found);
-    blockers.push(...supply.blockers);
-    return supply.parts;
+    return costOf(option) + 3 * Number(this.#isShared(option));
   }
 
   /** Adds what it takes to get the filament into a slot that feeds the tool. */
   #place(option: Option, chosen?: SlotState): Option {
-    const { need, slot, content, parts, blockers } = option;
+    const { need, slot } = option;
     if (slot !== undefined && canFeed(need, slot) && (chosen ?? slot) === slot) return option;
-    const { isSent, isFixed } = this.#requirements;
+    const { isFixed } = this.#requirements;
     const found = this.#facts.finder.get(option.parts[0]?.spool.id ?? null);
     const taken = this.#accepted.map((other) => other.loadInto ?? other.slot);
     const isChosen = (one: SlotState) =>
@@ -367,30 +286,7 @@ class Mapper {
       (one) => !taken.includes(one) && one !== slot && (isFixed || !isChosen(one)),
     );
     const loadInto = chosen && canFeed(need, chosen) ? chosen : slotToLoad(need, free, found);
-    const [{ tool }, into, wants] = [need.entry, loadInto?.label ?? null, productOf(content)];
-    const placed = (...more: Blocker[]) => ({
-      need,
-      slot,
-      loadInto,
-      content,
-      parts,
-      blockers: more.concat(blockers),
-    });
-    if (slot !== undefined)
-      return placed({ code: 'wrongSlot', tool, slot: into, wants, from: slot.label, connected: isSent });
-    if (!isSent || found === undefined) return placed();
-    const present = loadInto?.content ?? null;
-    const isReplaced = loadInto?.linked !== undefined;
-    const certain =
-      loadInto === undefined ||
-      loadInto.empty ||
-      isPrintingElsewhere(found.spool, this.#printer.id) ||
-      contradicts(loadInto.tray, found.filament) ||
-      hasOtherTag(loadInto.tray, found.spool.tag) ||
-      (loadInto.linked !== undefined && loadInto.tray?.tag === loadInto.linked.spool.tag) ||
-      (present !== null && contentBlockers(need, present, true).some(isHard));
-    const has = present !== null && (certain || isReplaced) ? productOf(present) : null;
-    return placed({ code: 'notLoaded', tool, slot: into, wants, has, certain });
+    return this.#checker.loadedInto(option, loadInto, found);
   }
 
   /** Whether the option's filament also feeds a material whose colour differs, or may differ. */
@@ -432,7 +328,7 @@ class Mapper {
       const { slot, loadInto, content = null, parts: [first, ...rest] = [] } = option ?? {};
       const isMissing = isFixed && tool >= this.#slots.length;
       blockers.push(...this.#doubts(need, option));
-      for (const blocker of option?.blockers ?? (isMissing ? [] : [this.#noSpool(need)])) {
+      for (const blocker of option?.blockers ?? (isMissing ? [] : [this.#checker.noSpool(need)])) {
         const isExplained = isShort && (blocker.code === 'grams' || blocker.code === 'noSpool');
         isLacking ||= isExplained;
         if (!isExplained || 'has' in blocker) blockers.push(blocker);
@@ -465,28 +361,11 @@ class Mapper {
       linked !== undefined && contentBlockers(need, contentOf(linked.filament), isSent).length === 0;
     return this.#slots
       .filter((slot) => slot.inDoubt && canFeed(need, slot) && wouldSuit(slot))
-      .flatMap((slot) => this.#fromSlot(need, slot).blockers.filter(({ code }) => code === 'slotInDoubt'));
-  }
-
-  #noSpool(need: ToolNeed): Blocker {
-    const { isFixed, file } = this.#requirements;
-    const { tool, material, colour, colourRequired } = need.entry;
-    const slot = isFixed ? this.#slots[tool] : undefined;
-    if (slot?.empty) return { code: 'slotEmpty', tool, slot: slot.label };
-    const has = this.#slots.flatMap((one) =>
-      canFeed(need, one) && one.content ? productOf(one.content) : [],
-    );
-    const wants = { material, colour: colourRequired ? colour : null };
-    return file === undefined || has.length === 0 ? { code: 'noSpool' } : { code: 'noSpool', wants, has };
+      .flatMap((slot) =>
+        this.#checker.fromSlot(need, slot).blockers.filter(({ code }) => code === 'slotInDoubt'),
+      );
   }
 }
-
-/** Whether the printer reports a filament like this one in a slot whose spool is not known. */
-export const mayAlreadyHold = ({ linked, inDoubt, tray }: SlotState, filament: Filament, tag: string) =>
-  (linked === undefined || inDoubt) &&
-  reportedContent(tray) !== null &&
-  !contradicts(tray, filament) &&
-  !hasOtherTag(tray, tag);
 
 /** Prefers a slot that may hold the spool already, then a vacant one, then the last. A spool holder is a last resort. */
 function slotToLoad(need: ToolNeed, slots: readonly SlotState[], found: SpoolWithFilament | undefined) {
@@ -499,11 +378,6 @@ function slotToLoad(need: ToolNeed, slots: readonly SlotState[], found: SpoolWit
     candidates.at(-1)
   );
 }
-
-const productOf = (content: Content | null): Product => ({
-  material: content?.material ?? null,
-  colour: content?.colour ?? null,
-});
 
 const strictness = ({ entry: { colour, colourRequired } }: ToolNeed) =>
   colourRequired ? 2 : colour === null ? 0 : 1;

@@ -1,0 +1,176 @@
+/** Checks one slot or spool for one tool. `mapping.ts` chooses among the results. */
+import { lowerCase } from '../letter-case.ts';
+import type { Filament, Printer } from '../model.ts';
+import {
+  type Content,
+  contentOf,
+  contradicts,
+  hasOtherTag,
+  reportedContent,
+  type SlotState,
+  type SpoolWithFilament,
+} from '../printers/slot-states.ts';
+import type { Amounts, Part } from './amounts.ts';
+import { type Blocker, type BlockerCode, isHard, type Product } from './blockers.ts';
+import { contentBlockers, isAllowed, isPrintingElsewhere } from './filament.ts';
+import { canFeed, type Requirements, type ToolNeed } from './requirements.ts';
+
+/** One way to feed a tool. It has a `slot` if the filament is in the printer, and `parts` if a spool can be charged. */
+export type Option = Readonly<{
+  need: ToolNeed;
+  slot: SlotState | undefined;
+  loadInto?: SlotState | undefined;
+  content: Content | null;
+  parts: readonly Part[];
+  blockers: readonly Blocker[];
+}>;
+
+/** These leave no doubt that the filament is the right one and that there is enough. */
+const HARMLESS: ReadonlySet<BlockerCode> = new Set(['runsOut', 'neededLater', 'unlinked']);
+export const isUsable = ({ blockers }: Option) => blockers.every(({ code }) => HARMLESS.has(code));
+
+/** How much is wrong with an option. It is 0 without blockers. */
+export function costOf({ blockers }: Option): number {
+  const cost = (blocker: Blocker) =>
+    HARMLESS.has(blocker.code) ? 2 : isHard(blocker) ? 100 : blocker.code === 'material' ? 20 : 10;
+  return blockers.reduce((sum, blocker) => sum + cost(blocker), 0);
+}
+
+export class OptionChecker {
+  readonly #requirements: Requirements;
+  readonly #printer: Printer;
+  readonly #slots: readonly SlotState[];
+  readonly #amounts: Amounts | null;
+
+  /** @param amounts null for a print that was already started, whose filament is reserved */
+  constructor(
+    requirements: Requirements,
+    printer: Printer,
+    slots: readonly SlotState[],
+    amounts: Amounts | null,
+  ) {
+    this.#requirements = requirements;
+    this.#printer = printer;
+    this.#slots = slots;
+    this.#amounts = amounts;
+  }
+
+  /** Whether anything is known to be in the slot, or to be missing from the only slot that a tool has. */
+  holdsFilament({ linked, content, empty, tray }: SlotState): boolean {
+    if (linked !== undefined) return true;
+    if (this.#requirements.isFixed) return content !== null || tray?.loaded === true;
+    // A spool holder has no sensor, and reports what was last entered even when it is empty.
+    return content !== null && !empty && (!tray?.external || this.#slots.length === 1);
+  }
+
+  /** Checks what a slot holds, whether or not it can feed the tool. */
+  fromSlot(need: ToolNeed, slot: SlotState): Option {
+    const { linked, content, inDoubt, tray } = slot;
+    const { tool, colour, spool: assigned } = need.entry;
+    const { label } = slot;
+    // A holder's sensor may sit behind the extruder, so a person may know better.
+    if (slot.empty && !(tray?.external && linked))
+      return { need, slot, content, parts: [], blockers: [{ code: 'slotEmpty', tool, slot: label }] };
+    const blockers: Blocker[] = [];
+    if (linked !== undefined && inDoubt) {
+      const has = contradicts(tray, linked.filament) ? reportedContent(tray) : null;
+      const recorded = productOf(contentOf(linked.filament));
+      blockers.push({ code: 'slotInDoubt', tool, slot: label, linked: recorded, has: has && productOf(has) });
+    }
+    const namesSlot = this.#requirements.file !== undefined && this.#slots.length > 1;
+    for (const { code, wants, has } of content
+      ? contentBlockers(need, content, this.#requirements.isSent)
+      : []) {
+      // The printer and the spool may each describe one colour in their own way, unless a person has overruled the printer.
+      const isReported = code === 'colour' && colour !== null && lowerCase(colour) === tray?.colourHex;
+      if (isReported && !(linked && !inDoubt && contradicts(tray, linked.filament))) continue;
+      blockers.push(namesSlot ? { code, wants, has, tool, slot: label } : { code, wants, has });
+    }
+    if (assigned !== null && assigned !== linked?.spool.id)
+      blockers.push({ code: 'otherSpool', spool: assigned });
+    if (linked === undefined) blockers.push({ code: 'unlinked', tool, slot: label });
+    const parts = linked === undefined || inDoubt ? [] : this.#draw(need, linked, blockers);
+    return { need, slot, content, parts, blockers };
+  }
+
+  /** Checks a spool, wherever it is. */
+  fromSpool(need: ToolNeed, found: SpoolWithFilament): Option {
+    const { spool, filament } = found;
+    const slot = spool.printer === this.#printer.id ? this.#slots[(spool.slot ?? 0) - 1] : undefined;
+    if (slot !== undefined) return this.fromSlot(need, slot);
+    const content = contentOf(filament);
+    const blockers: Blocker[] = contentBlockers(need, content, this.#requirements.isSent);
+    if (need.entry.spool !== null && need.entry.spool !== spool.id)
+      blockers.push({ code: 'otherSpool', spool: need.entry.spool });
+    if (spool.retired) blockers.push({ code: 'retired' });
+    if (isPrintingElsewhere(spool, this.#printer.id))
+      blockers.push({ code: 'spoolElsewhere', printer: spool.printer ?? '' });
+    return { need, slot, content, parts: this.#draw(need, found, blockers), blockers };
+  }
+
+  /** Plans to print from a spool, and adds what is against that to `blockers`. */
+  #draw(need: ToolNeed, found: SpoolWithFilament, blockers: Blocker[]): readonly Part[] {
+    const { spool, filament } = found;
+    if (!isAllowed(this.#printer, filament))
+      blockers.push({ code: 'notAllowed', material: filament.material });
+    if (this.#amounts === null) return [{ spool, mg: 0 }];
+    const supply = this.#amounts.supply(need, found);
+    blockers.push(...supply.blockers);
+    return supply.parts;
+  }
+
+  /** Adds what is against a filament that has to be put into `loadInto` first. That is undefined if no slot can take it. */
+  loadedInto(option: Option, loadInto: SlotState | undefined, found: SpoolWithFilament | undefined): Option {
+    const { need, slot, content, parts, blockers } = option;
+    const { isSent } = this.#requirements;
+    const [{ tool }, into, wants] = [need.entry, loadInto?.label ?? null, productOf(content)];
+    const placed = (...more: Blocker[]) => ({
+      need,
+      slot,
+      loadInto,
+      content,
+      parts,
+      blockers: more.concat(blockers),
+    });
+    if (slot !== undefined)
+      return placed({ code: 'wrongSlot', tool, slot: into, wants, from: slot.label, connected: isSent });
+    if (!isSent || found === undefined) return placed();
+    const present = loadInto?.content ?? null;
+    const isReplaced = loadInto?.linked !== undefined;
+    const certain =
+      loadInto === undefined ||
+      loadInto.empty ||
+      isPrintingElsewhere(found.spool, this.#printer.id) ||
+      contradicts(loadInto.tray, found.filament) ||
+      hasOtherTag(loadInto.tray, found.spool.tag) ||
+      (loadInto.linked !== undefined && loadInto.tray?.tag === loadInto.linked.spool.tag) ||
+      (present !== null && contentBlockers(need, present, true).some(isHard));
+    const has = present !== null && (certain || isReplaced) ? productOf(present) : null;
+    return placed({ code: 'notLoaded', tool, slot: into, wants, has, certain });
+  }
+
+  /** Explains why a tool has no option at all. */
+  noSpool(need: ToolNeed): Blocker {
+    const { isFixed, file } = this.#requirements;
+    const { tool, material, colour, colourRequired } = need.entry;
+    const slot = isFixed ? this.#slots[tool] : undefined;
+    if (slot?.empty) return { code: 'slotEmpty', tool, slot: slot.label };
+    const has = this.#slots.flatMap((one) =>
+      canFeed(need, one) && one.content ? productOf(one.content) : [],
+    );
+    const wants = { material, colour: colourRequired ? colour : null };
+    return file === undefined || has.length === 0 ? { code: 'noSpool' } : { code: 'noSpool', wants, has };
+  }
+}
+
+/** Whether the printer reports a filament like this one in a slot whose spool is not known. */
+export const mayAlreadyHold = ({ linked, inDoubt, tray }: SlotState, filament: Filament, tag: string) =>
+  (linked === undefined || inDoubt) &&
+  reportedContent(tray) !== null &&
+  !contradicts(tray, filament) &&
+  !hasOtherTag(tray, tag);
+
+export const productOf = (content: Content | null): Product => ({
+  material: content?.material ?? null,
+  colour: content?.colour ?? null,
+});
