@@ -10,11 +10,12 @@ import { inQueueOrder } from '../domain/jobs/queue.ts';
 import { drain } from '../domain/steps.ts';
 import { Tables } from '../domain/state/tables.ts';
 import { commandLogs } from '../domain/testing/commands.ts';
+import { CONNECTED_SETUP, reportsOf, tray } from '../domain/testing/connected.ts';
 import { ShopFixture } from '../domain/testing/shop-fixture.ts';
 import { exportShop } from './export.ts';
 import { type FilePlan, planFileSteps, detectKindSteps, MAX_JSON_BYTES } from './import-file.ts';
 import { SHEETS } from './sheets/index.ts';
-import { applyCommands } from './testing/import-csv.ts';
+import { applyCommands, csvOf, importCsv } from './testing/import-csv.ts';
 import { shopOf, shops } from './testing/shops.ts';
 
 const anyShop = fc.oneof(shops, commandLogs.map(shopOf));
@@ -254,4 +255,19 @@ it('restores maintenance tasks with their progress, once', () => {
   restore(text, into);
   expect(into.tasks.get('M')).toMatchObject({ name: 'Oil', everyHours: 9, sinceAt: 5, sinceSeconds: -60 });
   expect(restore(text, into)).toMatchObject({ commands: [], warnings: [] });
+});
+
+it('restores a spool’s RFID tag, from a full export and from CSV', () => {
+  const shop = new ShopFixture().do(...CONNECTED_SETUP);
+  const trays = [tray(1, { loaded: true, tag: '00A1B2' })];
+  shop.do(reportsOf(shop, 'P1').machine({ trays }), { type: 'spool.link', id: 'S1', printer: 'P1' });
+  const [fromJson, fromCsv] = [new Tables(), new Tables()];
+  restore(exported(shop), fromJson);
+  for (const name of ['filament', 'printers', 'spools'] as const) importCsv(name, csvOf(name, shop), fromCsv);
+  expect([shop, fromJson, fromCsv].map(({ spools }) => spools.get('S1')?.tag)).toEqual(
+    Array(3).fill('00A1B2'),
+  );
+
+  importCsv('spools', 'ID,RFID tag\nS2,00A1B2', fromCsv);
+  expect(['S1', 'S2'].map((id) => fromCsv.spools.get(id)?.tag)).toEqual(['', '00A1B2']);
 });

@@ -54,11 +54,18 @@ export function spoolWithTag(draft: Draft, tray: TrayFacts): Spool | undefined {
   return matches.sort((a, b) => byId(a.id, b.id))[0];
 }
 
-/** Gives a spool the tray's RFID tag, if it has one, and takes that from any other spool. */
+/** Gives a spool the tray's RFID tag, if it has one. */
 export function teachTag(draft: Draft, id: Id, tray: TrayFacts): void {
   const tag = rfidOf(tray);
-  if (tag === null || tray.loaded === false || draft.get('spools', id)?.tag === tag) return;
-  const others = [...draft.all('spools')].filter((spool) => spool.tag === tag).map((spool) => spool.id);
+  if (tag !== null && tray.loaded !== false) setTag(draft, id, tag);
+}
+
+/** A tag names one spool, so any other loses it. An empty tag is none. */
+export function setTag(draft: Draft, id: Id, tag: string): void {
+  if (draft.get('spools', id)?.tag === tag) return;
+  const others = [...draft.all('spools')].flatMap((spool) =>
+    tag !== '' && spool.tag === tag ? spool.id : [],
+  );
   edit(draft, 'spools', id, { tag });
   for (const other of others.sort(byId)) edit(draft, 'spools', other, { tag: '' });
 }

@@ -1,7 +1,7 @@
 /** A Spoolman client's changes to spools. They build on our own commands and their rules. */
 import { z } from 'zod';
 import { printerOfToken } from '../access/jobs.ts';
-import { editSchema, omitUndefined } from '../fields.ts';
+import { editSchema, omitFields, omitUndefined } from '../fields.ts';
 import { command, edit, inUse, notFound, retired } from '../handler.ts';
 import type { Spool } from '../model.ts';
 import { isConnected } from '../printers/connected.ts';
@@ -18,7 +18,7 @@ import { NG_PER_MG, Originals } from './schema.ts';
 const isChange = <T>(value: T | undefined, current: T): value is T =>
   value !== undefined && value !== current;
 
-const SpoolUpdate = editSchema(spoolFields).extend({
+const SpoolUpdate = editSchema(omitFields(spoolFields, 'tag')).extend({
   filament: Id.optional(),
   /** An alternative to `remainingMg`. It may exceed the total. */
   usedMg: Mg.optional(),

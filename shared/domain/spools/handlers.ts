@@ -24,7 +24,7 @@ import {
 } from '../handler.ts';
 import { newSpoolmanId } from '../spoolman/ids.ts';
 import { NEW_SPOOL } from '../spoolman/schema.ts';
-import { load, slotsIn, unload, vouchFor } from '../printers/slots.ts';
+import { load, setTag, slotsIn, unload, vouchFor } from '../printers/slots.ts';
 import { adoptSpools, continueOn } from '../prints/adoption.ts';
 
 const NewSpools = createSchema(spoolFields).extend({
@@ -66,15 +66,20 @@ function createOne(draft: Draft, filament: Filament, body: z.output<typeof NewSp
   const spoolman = { ...NEW_SPOOL, id: newSpoolmanId(draft, 'spools', id) };
   draft.put(
     'spools',
-    newRecord(spoolFields, { ...body, id, filament: filament.id, spoolman, createdAt: at }),
+    newRecord(spoolFields, { ...body, id, filament: filament.id, tag: '', spoolman, createdAt: at }),
   );
+  setTag(draft, id, body.tag);
   return id;
 }
 
 export const editSpool = command(
   { permission: 'filament.manage', summary: 'Update a spool.' },
   editSchema(editableSpoolFields),
-  (draft, { id, ...fields }) => edit(draft, 'spools', id, fields),
+  (draft, { id, tag, ...fields }) => {
+    const answer = edit(draft, 'spools', id, fields);
+    if (answer.ok && tag !== undefined) setTag(draft, id, tag);
+    return answer;
+  },
 );
 
 /** Takes exactly one of the two weights. `grossMg` includes the reel, whose weight must be known. */

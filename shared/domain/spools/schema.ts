@@ -67,8 +67,10 @@ export const spoolFields = {
     description:
       'When it was last weighed, in epoch milliseconds. Earlier prints no longer change its weight.',
   }),
-  tag: managed(z.string().default(''), {
-    description: 'The id of its RFID tag, which it learns when it is linked to a slot that reports one.',
+  tag: input(line(300).default(''), {
+    description:
+      'The id of its RFID tag, which it learns when it is linked to a slot that reports one. Any other spool loses it.',
+    csv: ['RFID tag', 'rfid'],
   }),
   link: managed(Link.readonly().default(NO_LINK), {
     description: 'How it relates to what the printer reports about its slot.',

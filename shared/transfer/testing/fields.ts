@@ -59,6 +59,7 @@ export const printerValues = {
 export const spoolValues = {
   note: nasty,
   lot: nasty,
+  tag: fc.constantFrom('', '00A1B2', '1E5'),
   emptyReelMg: nullable(mg),
   priceCents: nullable(cents),
   openedAt: nullable(timestamp),

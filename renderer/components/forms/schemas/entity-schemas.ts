@@ -27,8 +27,8 @@ export function filamentSchemas(decimal: DecimalSeparator) {
   };
 }
 
-/** A spool's own price comes from imports and the API; the forms do not offer it. */
-export const spoolFormFields = omitFields(editableSpoolFields, 'priceCents');
+/** A spool's own price and its tag come from imports, the API or a printer; the forms do not offer them. */
+export const spoolFormFields = omitFields(editableSpoolFields, 'priceCents', 'tag');
 
 /** Empty means a full spool. */
 const remaining = text.transform((typed) => (typed.trim() === '' ? undefined : typed));
