@@ -6,6 +6,7 @@ import { isAutomatic, isHeld } from '../domain/dispatch/rules.ts';
 import { waitingCopies } from '../domain/jobs/schema.ts';
 import type { Printer } from '../domain/model.ts';
 import { stateBlocker } from '../domain/preflight/availability.ts';
+import { reportsFilament } from '../domain/preflight/filament.ts';
 import type { Choice } from '../domain/preflight/mapping.ts';
 import type { Id } from '../domain/text.ts';
 import { DAY, nextOutside, nextWithin, periodsOf } from './hours.ts';
@@ -14,11 +15,20 @@ import {
   CALENDAR_DAYS,
   DEFAULT_PRINT_MS,
   type Model,
+  type Need,
   type PlanInput,
   type PrinterState,
 } from './model.ts';
 import { isObserved, printerWait, shopWait, type Wait } from './planner.ts';
-import { hasFilament, hasOtherColour, hasUnlinkedSlot, type Load, type Match, Round } from './round.ts';
+import {
+  hasFilament,
+  hasOtherColour,
+  hasUnlinkedSlot,
+  type Load,
+  type Match,
+  Round,
+  slotChoices,
+} from './round.ts';
 
 const HORIZON_MS = 14 * DAY;
 const MAX_PRINTS = 5_000;
@@ -53,6 +63,8 @@ export type SpoolChange = Readonly<{
   printer: Id;
   job: Id;
   loads: readonly Load[];
+  /** The slots that report the filament already, and whose spool has to be added or chosen. */
+  unknownSlots: readonly number[];
   otherColour: boolean;
   jobs: number;
   workMs: number;
@@ -67,7 +79,7 @@ export type Todo = Readonly<{
   starts: readonly Readonly<{ printer: Id; job: Id }>[];
 }>;
 
-/** `chosen` has the spools that must be loaded first. */
+/** `chosen` has the spools that must be loaded first, and the slots whose spool is not known. */
 export type NextJob = Readonly<{ job: Id; chosen: readonly Choice[] }>;
 
 /** `next` is by printer, and leaves out those that get no job. */
@@ -115,7 +127,7 @@ function bookNext(round: Round, match: Match, next: Map<Id, NextJob>): Load[] {
     const tools = match.supplies.find((supply) => supply.spool.id === spool)?.need.tools ?? [];
     return tools.map((tool) => ({ tool, spool, slot }));
   });
-  next.set(match.printer.printer.id, { job, chosen });
+  next.set(match.printer.printer.id, { job, chosen: [...chosen, ...slotChoices(match.unknown)] });
   return loads;
 }
 
@@ -141,8 +153,16 @@ function* planTodo(model: Model, next: Map<Id, NextJob>): Generator<undefined, T
       const [printer, job] = [match.printer.printer.id, match.fit.work.job.id];
       const unblocked = unblockedBy(match);
       const loads = bookNext(round, match, next);
-      if (loads.length > 0)
-        spoolChanges.push({ printer, job, loads, otherColour: hasOtherColour(match), ...unblocked });
+      const unknownSlots = match.unknown.map(({ slot }) => slot.slot);
+      if (loads.length + unknownSlots.length > 0)
+        spoolChanges.push({
+          printer,
+          job,
+          loads,
+          unknownSlots,
+          otherColour: hasOtherColour(match),
+          ...unblocked,
+        });
       else if (needsManualStart(match)) starts.push({ printer, job });
     },
   );
@@ -160,14 +180,16 @@ function* planTodo(model: Model, next: Map<Id, NextJob>): Generator<undefined, T
   };
 }
 
-function unblockedBy({ printer, supplies }: Match): Pick<SpoolChange, 'jobs' | 'workMs'> {
+function unblockedBy({ printer, supplies, unknown }: Match): Pick<SpoolChange, 'jobs' | 'workMs'> {
   const changed: PrinterState = { ...printer, slots: [] };
   for (const { need, spool } of supplies) {
     const slot = need.slots?.find((one) => !changed.slots[one - 1]) ?? changed.slots.length + 1;
     changed.slots[slot - 1] = spool;
   }
+  const needsSpool = ({ sample }: Need) =>
+    !unknown.some(({ slot }) => reportsFilament(printer.printer, sample, slot));
   const fits = [...printer.group.fits.values()].filter(
-    (fit) => hasFilament(changed, fit) && !hasFilament(printer, fit),
+    (fit) => hasFilament(changed, { needs: fit.needs.filter(needsSpool) }) && !hasFilament(printer, fit),
   );
   return { jobs: fits.length, workMs: fits.reduce((sum, { ms, work }) => sum + ms * work.waiting, 0) };
 }

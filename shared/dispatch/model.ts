@@ -50,6 +50,8 @@ export type Need = Readonly<{
   /** 0 for an assigned spool, where the filament is already reserved. */
   mg: number;
   tools: readonly number[];
+  /** One of those tools. */
+  sample: ToolNeed;
   /** The slots that can feed those tools, counted from 1. Null means any. */
   slots: readonly number[] | null;
 }>;
@@ -286,7 +288,8 @@ function needResolver(spools: ReadonlyMap<Id, SpoolState>) {
   /** Tools that can share a spool share a need. The one with the fewest spools comes first, so that another does not take its spool. */
   return (tools: readonly ToolNeed[]): Need[] => {
     const needs: Need[] = [];
-    for (const { entry, slots } of tools) {
+    for (const sample of tools) {
+      const { entry, slots } = sample;
       const requirement = byEntry.get(entry) ?? requirementOf(entry);
       const index = needs.findIndex(
         (one) => one.requirement === requirement && String(one.slots) === String(slots),
@@ -296,6 +299,7 @@ function needResolver(spools: ReadonlyMap<Id, SpoolState>) {
         requirement,
         mg: entry.spool === null ? mg + entry.weightMg : 0,
         tools: [...earlier, entry.tool],
+        sample,
         slots,
       };
     }

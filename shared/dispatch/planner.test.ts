@@ -280,6 +280,7 @@ describe('todo', () => {
         printer: 'P1',
         job: 'B',
         loads: [{ spool: 'PLA-GF', slot: 1, replaces: 'S1' }],
+        unknownSlots: [],
         otherColour: false,
         jobs: 2,
         workMs: 6 * HOUR,
@@ -319,9 +320,30 @@ describe('todo', () => {
       statuses.set('P2', { ...IDLE, toolMapping: 'mapped', trays });
     });
 
-    it('does not link a spool that is in another printer', () => {
-      shop.do({ type: 'spool.retire', id: 'S2' }, fileJob('A', { printer: 'P2' }));
-      expect(changes().map(({ loads }) => loads)).toEqual([[{ spool: 'S1', slot: 2, replaces: null }]]);
+    it('asks which spool that is, and fetches none from another printer', () => {
+      shop.do(
+        { type: 'spool.retire', id: 'S2' },
+        fileJob('A', { printer: 'P2' }),
+        fileJob('B', { printer: 'P2' }),
+      );
+      expect(changes()).toMatchObject([{ printer: 'P2', job: 'A', loads: [], unknownSlots: [1], jobs: 2 }]);
+      expect(drain(agenda(input())).next.get('P2')).toEqual({ job: 'A', chosen: [{ tool: 0, slot: 1 }] });
+      shop.do({ type: 'printer.addSpool', id: 'P2', slot: 1 });
+      expect([starts(), changes()]).toEqual([['A P2 next'], []]);
+    });
+
+    it('fetches no other colour from the shelf for a job that takes any', () => {
+      shop.do({ type: 'spool.retire', id: 'S2' }, spool('Red', {}, { colour: 'Red' }));
+      shop.do(fileJob('A', { printer: 'P2', anyColour: true }));
+      expect(changes()).toMatchObject([{ loads: [], unknownSlots: [1] }]);
+    });
+
+    it('still fetches a filament that the tray does not report, or an assigned spool', () => {
+      shop.do({ type: 'spool.retire', id: 'S2' }, spool('Red', {}, { colour: 'Red' }));
+      shop.do(fileJob('A', { printer: 'P2', colour: 'Red' }));
+      expect(changes()).toMatchObject([{ loads: [{ spool: 'Red', slot: 2 }], unknownSlots: [] }]);
+      shop.do({ type: 'job.cancel', id: 'A' }, fileJob('B', { printer: 'P2', spool: 'S1' }));
+      expect(changes()).toMatchObject([{ loads: [{ spool: 'S1', slot: 2 }], unknownSlots: [] }]);
     });
 
     it('does not send for the spool that is probably in that tray', () => {

@@ -3,11 +3,11 @@ import { isAutomatic } from '../domain/dispatch/rules.ts';
 import type { Decision } from '../domain/dispatch/schema.ts';
 import { keepColours } from '../domain/jobs/colours.ts';
 import { isUnavailability, needsLoading } from '../domain/preflight/blockers.ts';
-import { isAllowed } from '../domain/preflight/filament.ts';
+import { hasColour, isAllowed, reportsFilament } from '../domain/preflight/filament.ts';
 import { mayAlreadyHold } from '../domain/preflight/options.ts';
 import { allBlockers, mappedContent, preflight } from '../domain/preflight/preflight.ts';
 import { canFeed } from '../domain/preflight/requirements.ts';
-import { contentOf } from '../domain/printers/slot-states.ts';
+import { contentOf, reportedContent, type SlotState } from '../domain/printers/slot-states.ts';
 import type { Id } from '../domain/text.ts';
 import {
   addCopies,
@@ -24,11 +24,20 @@ import { changeCost, isNearlyEmpty, POINTS, Scorer } from './score.ts';
 export type Load = Readonly<{ spool: Id; slot: number; replaces: Id | null; link?: true }>;
 
 type Supply = Readonly<{ need: Need; spool: SpoolState; isLoaded: boolean }>;
-export type Match = Readonly<{ printer: PrinterState; fit: Fit; supplies: readonly Supply[]; score: number }>;
+/** A slot that reports the filament, although no spool in the records can be in it. A person has to add or choose one. */
+type Unknown = Readonly<{ need: Need; slot: SlotState }>;
+/** Each of the fit's needs is in `supplies` or in `unknown`. */
+export type Match = Readonly<{
+  printer: PrinterState;
+  fit: Fit;
+  supplies: readonly Supply[];
+  unknown: readonly Unknown[];
+  score: number;
+}>;
 
 /**
  * - `start`: only what `job.dispatch` accepts now.
- * - `prepare`: also what could start after a spool change.
+ * - `prepare`: also what could start after a spool change, or once a slot's spool is known.
  * - `predict`: the same at a later time, when the records no longer apply.
  */
 type Mode = 'start' | 'prepare' | 'predict';
@@ -87,7 +96,7 @@ export class Round {
     fit.work.waitingSince = startAt;
     addCopies(fit.work, -1);
     if (fit.work.waiting > 0) this.#keepColours(match);
-    const loads = supplies.flatMap((supply) => (supply.isLoaded ? [] : load(printer, supply, supplies)));
+    const loads = supplies.flatMap((supply) => (supply.isLoaded ? [] : load(match, supply)));
     for (const { need, spool } of supplies) {
       let { mg } = need;
       for (const source of [spool, ...feeding(printer, need)]) {
@@ -101,16 +110,18 @@ export class Round {
   }
 
   /** Does to the model what starting the copy will do to its job. */
-  #keepColours({ printer: { printer }, fit: { work }, supplies }: Match): void {
+  #keepColours({ printer: { printer }, fit: { work }, supplies, unknown }: Match): void {
     const { facts } = this.#model;
     const { job } = work;
     if (job.materials.every(({ colourRequired, spool }) => colourRequired || spool !== null)) return;
     const supplied = (tool: number) => {
       const supply = supplies.find(({ need }) => need.tools.includes(tool));
-      return supply ? contentOf(supply.spool.filament) : null;
+      if (supply) return contentOf(supply.spool.filament);
+      return reportedContent(unknown.find(({ need }) => need.tools.includes(tool))?.slot.tray);
     };
     // Among several loaded spools, it is preflight that chooses.
-    const isDecided = this.#mode !== 'predict' && supplies.every(({ isLoaded }) => isLoaded);
+    const isDecided =
+      this.#mode !== 'predict' && unknown.length === 0 && supplies.every(({ isLoaded }) => isLoaded);
     const content = isDecided ? mappedContent(facts, printer, preflight(facts, job, printer)) : supplied;
     const { variant } = facts.compatibility(job, printer).requirements;
     recolour(this.#model, work, keepColours(job, variant, '', content));
@@ -138,12 +149,19 @@ export class Round {
     if (score + POINTS.usesUpSpool <= toBeat) return null;
 
     const supplies: Supply[] = [];
+    const unknown: Unknown[] = [];
     for (const need of fit.needs) {
       let spool = loadedSpool(printer, need, supplies);
       const isLoaded = spool !== undefined;
       if (spool === undefined) {
         if (this.#mode === 'start' || score - POINTS.spoolChange + POINTS.lastingChange <= toBeat)
           return null;
+        const slot = this.#unknownSlot(printer, need, supplies, unknown);
+        if (slot !== undefined) {
+          unknown.push({ need, slot });
+          if (!reportsColour(need, slot)) score -= POINTS.otherColour;
+          continue;
+        }
         if (!isReported(printer, need)) score -= changeCost(printer, need.requirement);
         spool = score > toBeat ? this.#spareSpool(printer, need, supplies) : undefined;
         if (spool === undefined) return null;
@@ -151,27 +169,44 @@ export class Round {
       if (!need.requirement.get(spool)) score -= POINTS.otherColour;
       supplies.push({ need, spool, isLoaded });
     }
-    const isReady = supplies.every(({ isLoaded }) => isLoaded);
+    const isReady = unknown.length === 0 && supplies.every(({ isLoaded }) => isLoaded);
     // The more of the remainder a print uses, the less is thrown away.
     const ending = isReady ? supplies.find(({ spool }) => isNearlyEmpty(spool)) : undefined;
     if (ending) score += POINTS.usesUpSpool * Math.min(1, ending.need.mg / (ending.spool.leftMg + 1));
-    const match = { printer, fit, supplies, score };
+    const match = { printer, fit, supplies, unknown, score };
     return score > toBeat && this.#isPermitted(match, isReady) ? match : null;
   }
 
   /** Asks preflight, which also protects the filament of other jobs. Callers choose the printers that are available. */
-  #isPermitted({ printer: { printer }, fit, supplies }: Match, isReady: boolean): boolean {
+  #isPermitted({ printer: { printer }, fit, supplies, unknown }: Match, isReady: boolean): boolean {
     const { facts } = this.#model;
     const { job } = fit.work;
     if (this.#mode === 'predict') return facts.allocation.coversNextCopy(job);
     const chosen = isReady
       ? []
       : supplies.flatMap(({ need, spool }) => need.tools.map((tool) => ({ tool, spool: spool.id })));
-    const result = preflight(facts, job, printer, { chosen });
+    const result = preflight(facts, job, printer, { chosen: [...chosen, ...slotChoices(unknown)] });
     if (isReady && result.changes > 0) return false;
     return (this.#mode === 'start' ? allBlockers(result) : result.blockers).every(
-      (blocker) => isUnavailability(blocker) || (!isReady && needsLoading(blocker)),
+      (blocker) =>
+        isUnavailability(blocker) ||
+        (!isReady && needsLoading(blocker)) ||
+        (blocker.code === 'slotInDoubt' && unknown.some(({ slot }) => slot.label === blocker.slot)),
     );
+  }
+
+  /** Nothing is fetched for a filament that a slot reports, unless that gains the preferred colour. */
+  #unknownSlot(printer: PrinterState, need: Need, supplies: readonly Supply[], taken: readonly Unknown[]) {
+    if (this.#mode !== 'prepare' || !hasUnlinkedSlot(printer)) return undefined;
+    const slots = printer.present.filter(
+      (slot) =>
+        !taken.some((other) => other.slot === slot) && reportsFilament(printer.printer, need.sample, slot),
+    );
+    const slot = slots.find((one) => reportsColour(need, one)) ?? slots[0];
+    const spare = slot && this.#spareSpool(printer, need, supplies);
+    if (slot === undefined || spare === undefined) return slot;
+    const gainsColour = need.requirement.get(spare) === true && !reportsColour(need, slot);
+    return gainsColour || reportedSlot(printer, need, spare) >= 0 ? undefined : slot;
   }
 
   /** Prefers the wanted colour, then what a slot reports, then the shelf, then the emptiest spool that lasts for the waiting work, or else the fullest. */
@@ -181,12 +216,12 @@ export class Round {
     const wantedMg = printer.group.demand.get(requirement)?.mg ?? mg;
     let best: SpoolState | undefined;
     let [bestFlaws, bestGap] = [Infinity, Infinity];
-    for (const [spool, hasColour] of requirement) {
+    for (const [spool, isColour] of requirement) {
       const { holder, leftMg } = spool;
       const isUnreported = isSomeReported && reportedSlot(printer, need, spool) < 0;
       const isElsewhere = holder !== null && holder !== printer;
       const flaws =
-        8 * Number(!hasColour) +
+        8 * Number(!isColour) +
         4 * Number(isUnreported) +
         2 * Number(isElsewhere) +
         Number(leftMg < wantedMg);
@@ -216,6 +251,14 @@ const reportedSlot = ({ present, slots }: PrinterState, need: Need, spool: Spool
           !slots[index] && canFeed(need, slot) && mayAlreadyHold(slot, spool.filament, spool.tag),
       );
 
+function reportsColour({ sample: { entry } }: Need, { tray }: SlotState): boolean {
+  const content = reportedContent(tray);
+  return entry.colour === null || (content !== null && hasColour(entry.colour, content));
+}
+
+export const slotChoices = (unknown: readonly Unknown[]) =>
+  unknown.flatMap(({ need, slot: { slot } }) => need.tools.map((tool) => ({ tool, slot })));
+
 /** Whether the printer reports filament in a slot whose spool is not known. */
 export const hasUnlinkedSlot = ({ present, slots }: PrinterState): boolean =>
   present.some(({ content }, index) => content !== null && !slots[index]);
@@ -241,7 +284,7 @@ function loadedSpool(printer: PrinterState, need: Need, taken: readonly Pick<Sup
 }
 
 /** Whether a printer has enough of each filament for one copy. */
-export function hasFilament(printer: PrinterState, { needs }: Fit): boolean {
+export function hasFilament(printer: PrinterState, { needs }: Pick<Fit, 'needs'>): boolean {
   const taken: Pick<Supply, 'spool'>[] = [];
   for (const need of needs) {
     const spool = loadedSpool(printer, need, taken);
@@ -264,11 +307,12 @@ function demandMs({ printer, group }: PrinterState, spool: SpoolState): number {
  * Uses a slot that reports the filament, or an empty one, or else replaces the spool with the least work ahead of it.
  * Preflight cannot choose here, since it knows neither the booked changes nor the waiting work.
  */
-function load(printer: PrinterState, { need, spool }: Supply, keep: readonly Supply[]): Load {
+function load({ printer, supplies, unknown }: Match, { need, spool }: Supply): Load {
   const values = printer.present.map((slot, index) => {
     const [one, { content, tray }] = [printer.slots[index], slot];
     if (!canFeed(need, slot)) return Infinity;
-    if (keep.some((supply) => supply.spool === one)) return Number.MAX_VALUE;
+    if (supplies.some((supply) => supply.spool === one) || unknown.some((other) => other.slot === slot))
+      return Number.MAX_VALUE;
     // Changers cannot switch to a spool holder, and a person has to take out filament that has no record.
     return one ? demandMs(printer, one) : tray?.external ? -0.25 : content ? -0.5 : -1;
   });
@@ -290,5 +334,6 @@ function load(printer: PrinterState, { need, spool }: Supply, keep: readonly Sup
 }
 
 /** Whether the print would not have the colours that its job prefers. */
-export const hasOtherColour = ({ supplies }: Match): boolean =>
-  supplies.some(({ need, spool }) => !need.requirement.get(spool));
+export const hasOtherColour = ({ supplies, unknown }: Match): boolean =>
+  supplies.some(({ need, spool }) => !need.requirement.get(spool)) ||
+  unknown.some(({ need, slot }) => !reportsColour(need, slot));

@@ -5,7 +5,7 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { JobSummary } from '../jobs/job-summary.tsx';
 import { ClearPlate } from '../printers/clear-plate.tsx';
-import { useAgenda, usePlan } from './plan-store.ts';
+import { usePlan, useSpoolFirst } from './plan-store.ts';
 import { LastPrint, PrinterWait, NextStart } from './reasons.tsx';
 import { clearCommand } from './selectors.ts';
 
@@ -17,7 +17,7 @@ export function AutomaticNext({ printer, isConnected }: Readonly<{ printer: stri
   const wait = usePlan(({ printers }) => printers.get(printer)?.code);
   const preview = usePlan(({ previews }) => previews.get(printer));
   const job = useReplica(({ tables }) => tables.jobs.get(preview?.job ?? ''));
-  const needsSpool = useAgenda(({ spoolChanges }) => spoolChanges.some((one) => one.printer === printer));
+  const spoolFirst = useSpoolFirst(printer);
   if (!isConnected) return <p className="card-next muted">{t('dispatch.waits.notConnected')}</p>;
   return (
     <div role="group" className="card-part dispatch-next" aria-label={t('schedule.dispatch')}>
@@ -25,7 +25,7 @@ export function AutomaticNext({ printer, isConnected }: Readonly<{ printer: stri
       <PrinterWait printer={printer} />
       {canConfirm && (
         <>
-          {needsSpool && <p className="printer-alert">{t('schedule.todo.spoolFirst')}</p>}
+          {spoolFirst && <p className="printer-alert">{t(`schedule.todo.${spoolFirst}`)}</p>}
           <LastPrint printer={printer} />
           <NextStart printer={printer} />
           <div className="card-actions">
@@ -39,7 +39,7 @@ export function AutomaticNext({ printer, isConnected }: Readonly<{ printer: stri
           <p className="muted">{formatDecision(translator, preview.decision)}</p>
         </>
       )}
-      {(wait === 'needsSpool' || (canConfirm && needsSpool)) && (
+      {(wait === 'needsSpool' || (canConfirm && spoolFirst)) && (
         <div className="card-actions">
           <a className="button" href={routeHref('schedule')}>
             {t('schedule.todo.open')}

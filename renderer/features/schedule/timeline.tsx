@@ -214,7 +214,7 @@ function PrintText({ entry, now }: Readonly<{ entry: TimelineEntry; now: number 
   const { t, andList } = useTranslator();
   const name = useJobName(entry.job);
   const times = useTimes(entry, now);
-  const spools = entry.loads.map(({ spool }) => spool);
+  const spools = entry.loads.flatMap(({ spool, link }) => (link ? [] : spool));
   return (
     <li>
       <span className="muted">{times}</span>

@@ -21,7 +21,7 @@ import { pendingFor, usePendingCommands } from '../../store/commands/pending-sto
 import { useLivePrinter } from '../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
-import { useTodo } from '../dispatch/plan-store.ts';
+import { useSpoolFirst, useTodo } from '../dispatch/plan-store.ts';
 import { LastPrint, PrinterWait, NextStart } from '../dispatch/reasons.tsx';
 import { SpoolLabel } from '../filament/spool-label.tsx';
 import { JobSummary } from '../jobs/job-summary.tsx';
@@ -33,6 +33,8 @@ import { ClearPlate } from '../printers/clear-plate.tsx';
 import { PrintCheck } from '../prints/print-check.tsx';
 import { printsToCheck } from '../prints/selectors.ts';
 import { useAllows } from '../../store/access/auth-store.ts';
+import { SlotAlert } from '../printers/slot-question.tsx';
+import { slotQuestions } from '../printers/slot-selectors.ts';
 import { ShortList } from './short-list.tsx';
 
 /** What people should do now. Spool changes come first, since a confirmed plate may start a job for the old spool. */
@@ -48,7 +50,6 @@ export function TodoList() {
   const [changing, setChanging] = useState<SpoolChange | null>(null);
   if (todo === null) return <p className="muted">{t('schedule.planning')}</p>;
   const { plates, spoolChanges, starts } = todo;
-  const needSpool = new Set(spoolChanges.map(({ printer }) => printer));
   return (
     <>
       {plates.length + spoolChanges.length + starts.length + due.length + unchecked.length === 0 && (
@@ -64,9 +65,7 @@ export function TodoList() {
         {(change) => <SpoolTask key={change.printer} change={change} onOpen={() => setChanging(change)} />}
       </ShortList>
       <ShortList title={t('schedule.todo.plates')} className="todo-list" items={plates} initial={24}>
-        {({ printer, next }) => (
-          <PlateTask key={printer} printer={printer} next={next} needsSpool={needSpool.has(printer)} />
-        )}
+        {({ printer, next }) => <PlateTask key={printer} printer={printer} next={next} />}
       </ShortList>
       <ShortList title={t('schedule.todo.starts')} className="todo-list" items={starts} initial={6}>
         {(start) => <StartTask key={start.printer} {...start} />}
@@ -108,16 +107,17 @@ function Task({ printer, children }: Readonly<{ printer: string; children: React
   );
 }
 
-type PlateTaskProps = Readonly<{ printer: string; next: string | null; needsSpool: boolean }>;
+type PlateTaskProps = Readonly<{ printer: string; next: string | null }>;
 
-const PlateTask = memo(function PlateTask({ printer, next, needsSpool }: PlateTaskProps) {
+const PlateTask = memo(function PlateTask({ printer, next }: PlateTaskProps) {
   const { t } = useTranslator();
+  const spoolFirst = useSpoolFirst(printer);
   const automatic = useLivePrinter(printer, (live) => isAutomatic(live.printer));
   const job = useReplica(({ tables }) => tables.jobs.get(next ?? ''));
   return (
     <Task printer={printer}>
       <FaultHold printer={printer} />
-      {needsSpool && <p className="printer-alert">{t('schedule.todo.spoolFirst')}</p>}
+      {spoolFirst && <p className="printer-alert">{t(`schedule.todo.${spoolFirst}`)}</p>}
       <PrinterWait printer={printer} except="plate" />
       <LastPrint printer={printer} />
       {automatic && <NextStart printer={printer} />}
@@ -125,7 +125,7 @@ const PlateTask = memo(function PlateTask({ printer, next, needsSpool }: PlateTa
         <p className="muted dispatch-text">{t('schedule.todo.byHand', { job: job.id, file: job.file })}</p>
       )}
       <InlineNotice scope={`printer:${printer}`} />
-      <ClearPlate printer={printer} primary={!needsSpool} asks />
+      <ClearPlate printer={printer} primary={!spoolFirst} asks />
     </Task>
   );
 });
@@ -157,7 +157,10 @@ function StartTask({ printer, job: id }: Readonly<{ printer: string; job: string
 
 function SpoolTask({ change, onOpen }: Readonly<{ change: SpoolChange; onOpen: () => void }>) {
   const { t, duration } = useTranslator();
-  const { printer, loads, job, jobs, workMs, otherColour } = change;
+  const { printer, loads, unknownSlots, job, jobs, workMs, otherColour } = change;
+  const questions = useDeepSelector(({ tables }) =>
+    slotQuestions(tables, printer).filter(({ slot }) => unknownSlots.includes(slot)),
+  );
   const file = useReplica(({ tables }) => tables.jobs.get(job)?.file ?? '');
   const busy = usePendingCommands((pending) =>
     loads.some(({ spool }) => pendingFor(pending, 'spool', spool)),
@@ -173,19 +176,25 @@ function SpoolTask({ change, onOpen }: Readonly<{ change: SpoolChange; onOpen: (
         {t('schedule.todo.next', { job, file })}
         {otherColour && <strong> {t('schedule.otherColour')}</strong>}
       </p>
+      {questions.map((question) => (
+        <SlotAlert key={question.slot} printer={printer} question={question} />
+      ))}
+      {questions.length > 0 && <InlineNotice scope={`printer:${printer}`} />}
       {loads.map((load) => (
         <LoadSteps key={load.slot} printer={printer} load={load} />
       ))}
-      <Allowed needs="spool.move">
-        <BusyButton
-          busy={busy}
-          kind="primary"
-          icon={<Icon aria-hidden size={15} />}
-          onClick={isLinking ? () => run(loadCommand(printer, loads), 'page') : onOpen}
-        >
-          {t(isLinking ? 'schedule.todo.link' : 'schedule.todo.change', { count: loads.length })}
-        </BusyButton>
-      </Allowed>
+      {loads.length > 0 && (
+        <Allowed needs="spool.move">
+          <BusyButton
+            busy={busy}
+            kind="primary"
+            icon={<Icon aria-hidden size={15} />}
+            onClick={isLinking ? () => run(loadCommand(printer, loads), 'page') : onOpen}
+          >
+            {t(isLinking ? 'schedule.todo.link' : 'schedule.todo.change', { count: loads.length })}
+          </BusyButton>
+        </Allowed>
+      )}
     </Task>
   );
 }

@@ -3,9 +3,15 @@ import { colourMatches, materialFamily } from '../filaments/matching.ts';
 import { compareMaterials, familyOf } from '../filaments/materials.ts';
 import { lowerCase } from '../letter-case.ts';
 import type { Filament, JobMaterial, Printer, Spool } from '../model.ts';
-import { type Content, contradicts, type SpoolWithFilament } from '../printers/slot-states.ts';
+import {
+  type Content,
+  contradicts,
+  reportedContent,
+  type SlotState,
+  type SpoolWithFilament,
+} from '../printers/slot-states.ts';
 import type { BlockerOf } from './blockers.ts';
-import type { ToolNeed } from './requirements.ts';
+import { canFeed, type ToolNeed } from './requirements.ts';
 
 type Wanted = Pick<JobMaterial, 'material' | 'colour' | 'colourRequired'>;
 
@@ -58,8 +64,22 @@ export function contentBlockers(
   return blockers;
 }
 
-export const isAllowed = ({ materials }: Printer, filament: Filament): boolean =>
-  materials.length === 0 || materials.some((allowed) => materialFamily(allowed) === familyOf(filament));
+const allows = ({ materials }: Printer, family: string) =>
+  materials.length === 0 || materials.some((allowed) => materialFamily(allowed) === family);
+
+export const isAllowed = (printer: Printer, filament: Filament): boolean =>
+  printer.materials.length === 0 || allows(printer, familyOf(filament));
+
+/** Whether a slot whose spool is not known reports all that a tool asks for, so that it only needs a spool linked. */
+export function reportsFilament(printer: Printer, need: ToolNeed, slot: SlotState): boolean {
+  const { linked, inDoubt, tray } = slot;
+  if ((linked && !inDoubt) || need.entry.spool !== null || !canFeed(need, slot)) return false;
+  // A spool holder reports what was last entered, even when it is empty.
+  if (tray?.external && tray.loaded !== true && printer.slots > 1) return false;
+  const content = reportedContent(tray);
+  if (!content?.material || (need.entry.colourRequired && content.hex === null)) return false;
+  return allows(printer, content.material) && contentBlockers(need, content, true).length === 0;
+}
 
 /** Whether a spool is physically in use in a printer other than this one. */
 export const isPrintingElsewhere = (spool: Spool, printer: string): boolean =>

@@ -37,6 +37,7 @@ export const schedule: Translation<typeof english> = {
     starts: 'Von Hand starten',
     next: 'Nächster Auftrag: {{file}} ({{job}}).',
     spoolFirst: 'Vor dem Bestätigen die Spule dieses Druckers wechseln.',
+    linkFirst: 'Vor dem Bestätigen die Spule dieses Druckers zuordnen.',
     byHand: 'Danach {{file}} ({{job}}) von Hand starten.',
     unblocks_one: 'Ermöglicht 1 Auftrag, Druckzeit: {{duration}}',
     unblocks_other: 'Ermöglicht {{count}} Aufträge, Druckzeit: {{duration}}',

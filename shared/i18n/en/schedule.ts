@@ -34,6 +34,7 @@ export const schedule = {
     starts: 'Jobs to start by hand',
     next: 'Next: {{file}} ({{job}}).',
     spoolFirst: 'Change this printer’s spool before you confirm.',
+    linkFirst: 'Link this printer’s spool before you confirm.',
     byHand: 'Then start {{file}} ({{job}}) by hand.',
     unblocks_one: 'Unblocks 1 job, {{duration}} of printing.',
     unblocks_other: 'Unblocks {{count}} jobs, {{duration}} of printing.',
