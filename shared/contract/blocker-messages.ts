@@ -99,6 +99,7 @@ export function formatBlocker(translator: Translator, blocker: Blocker): string 
       });
     case 'notLoaded': {
       const [wants, { slot, has }] = [product(blocker.wants), blocker];
+      if (blocker.link && slot !== null) return t('blockers.notLinked', { wants, slot });
       return slot === null || has === null
         ? t('blockers.notLoaded', { wants })
         : t('blockers.filamentIn', { wants, slot, has: product(has) });
@@ -146,6 +147,7 @@ export function formatFix(translator: Translator, blocker: Blocker): string {
     case 'noSpool':
       return blocker.wants ? put('load', product(blocker.wants), null) : t('blockers.fixes.noSpool');
     case 'notLoaded':
+      if (blocker.link && blocker.slot !== null) return t('blockers.fixes.unlinked', { slot: blocker.slot });
       return put('load', product(blocker.wants), blocker.slot);
     case 'slotEmpty':
     case 'slotInDoubt':

@@ -31,6 +31,7 @@ import {
   obstacles,
   runningPrints,
   formatSpools,
+  formatSpoolsToLink,
   formatSpoolsToLoad,
   startOptions,
 } from './queue-selectors.ts';
@@ -134,9 +135,13 @@ function formatPrinterLabel(
 }
 
 function spoolHint({ t }: Translator, start: StartOption): string {
-  const spool = formatSpoolsToLoad(start);
-  const hint = spool === '' ? formatSpools(start.spools) : t('jobs.loadFirst', { spool });
-  return [hint, start.substitution].filter(Boolean).join(' · ');
+  const [toLoad, toLink] = [formatSpoolsToLoad(start), formatSpoolsToLink(start)];
+  const steps = [
+    toLoad && t('jobs.loadFirst', { spool: toLoad }),
+    toLink && t('jobs.linkFirst', { spool: toLink }),
+  ];
+  const hints = steps.some(Boolean) ? steps : [formatSpools(start.spools)];
+  return [...hints, start.substitution].filter(Boolean).join(' · ');
 }
 
 function colourActions({ t }: Translator, job: Job, runCommand: Act): readonly MenuAction[] {

@@ -9,6 +9,7 @@ import {
   isHard,
   isUnavailability,
   needsLoading,
+  toolsToLink,
 } from '../../../shared/domain/preflight/blockers.ts';
 import type { Job, Printer, Shop } from '../../../shared/domain/model.ts';
 import {
@@ -30,6 +31,8 @@ export type StartOption = Readonly<{
   printer: string | null;
   /** One per material; empty if the job fits nowhere. */
   spools: readonly MappedMaterial[];
+  /** The tools whose spool is not recorded in its slot, although the printer reports that filament there. */
+  toLink: readonly number[];
   /** Whether the operator should check the spools or warnings in the start form first. */
   needsReview: boolean;
   /** Whether the plate must be cleared first. */
@@ -84,6 +87,7 @@ function startAt(translator: Translator, shop: QueueShop, job: string, place: Pl
     job,
     printer,
     spools,
+    toLink: toolsToLink([...obstacles, ...manual]),
     needsReview: isUncertain || !others.every(isFinal),
     clearPlate: others.length < obstacles.length,
     blocked: formatObstacles(translator, others),
@@ -120,6 +124,7 @@ function unplacedStart(
     job,
     printer,
     spools: [],
+    toLink: [],
     needsReview: reasons.every(({ code }) => code !== 'noPrinter' && code !== 'unapproved'),
     clearPlate: false,
     blocked: formatObstacles(translator, reasons),
@@ -208,7 +213,12 @@ export const formatSpools = (materials: readonly Pick<MappedMaterial, 'spool'>[]
   unique(materials.flatMap(({ spool }) => spool || [])).join(', ');
 
 /** Lists the spools that must be loaded first; empty if there are none. */
-export const formatSpoolsToLoad = ({ spools }: StartOption): string => formatSpools(spools.filter(needsLoad));
+export const formatSpoolsToLoad = ({ spools, toLink }: StartOption): string =>
+  formatSpools(spools.filter((one) => needsLoad(one) && !toLink.includes(one.tool)));
+
+/** Lists the spools that only have to be linked; empty if there are none. */
+export const formatSpoolsToLink = ({ spools, toLink }: StartOption): string =>
+  formatSpools(spools.filter(({ tool }) => toLink.includes(tool)));
 
 /** The texts under a job in the queue. Each is empty if it does not apply. */
 export function queueNotes(

@@ -4,7 +4,14 @@ import { OFFLINE_REPORT } from '../../../shared/contract/printer-status.ts';
 import { file, fileId, plate } from '../../../shared/domain/testing/files.ts';
 import { job, printer, ShopFixture, spool } from '../../../shared/domain/testing/shop-fixture.ts';
 import { ENGLISH } from '../../../shared/i18n/translator.ts';
-import { bestStart, queueNotes, startCommand } from './queue-selectors.ts';
+import {
+  bestStart,
+  formatSpoolsToLink,
+  formatSpoolsToLoad,
+  nextOn,
+  queueNotes,
+  startCommand,
+} from './queue-selectors.ts';
 import { planStart } from './start-plan.ts';
 
 const load = (id: string, slot: number) => ({ type: 'spool.move', id, printer: 'P', slot }) as const;
@@ -197,5 +204,32 @@ describe('the queue', () => {
     expect(queueNotes(ENGLISH, shop, shop.job('J')).runOut).toBe(
       'A runs out after 60 g; the print continues on B.',
     );
+  });
+});
+
+describe('a planned spool from the shelf', () => {
+  const planned = (slot: number) => ({ job: 'J', chosen: [{ tool: 0, spool: 'X', slot }] });
+  function shopReporting(colourHex: string) {
+    const shop = new ShopFixture().do(...CONNECTED_SETUP, spool('X'), fileJob('J'));
+    const trays = [1, 2].map((slot) => tray(slot, { material: 'PLA', colourHex }));
+    return shop.do(reportsOf(shop, 'P1').machine({ toolMapping: 'mapped', trays }));
+  }
+
+  it.each([
+    ['#000000', { load: '', link: 'X' }],
+    ['#ff0000', { load: 'X', link: '' }],
+  ])('is linked only if the tray’s %s may be that spool', (colourHex, expected) => {
+    const shop = shopReporting(colourHex);
+    const start = nextOn(ENGLISH, shop, 'P1', planned(2))!;
+    expect({ load: formatSpoolsToLoad(start), link: formatSpoolsToLink(start) }).toEqual(expected);
+    const { shown } = planStart(shop, shop.job('J'), { printer: 'P1' }, new Map([['P1', planned(2)]]))!;
+    expect(shown.links.join()).toBe(expected.link);
+  });
+
+  it('is not called missing from a tray that reports it in place of the recorded spool', () => {
+    const shop = shopReporting('#ff0000').do(spool('Red', {}, { colour: 'Red' }));
+    shop.do({ type: 'job.edit', id: 'J', colour: 'Red' });
+    const start = nextOn(ENGLISH, shop, 'P1', { job: 'J', chosen: [{ tool: 0, spool: 'Red', slot: 1 }] });
+    expect(start?.blocked).toBe('PLA Red in slot 1 is not linked');
   });
 });

@@ -8,16 +8,18 @@ import {
   isHard,
   isUnavailability,
   needsLoading,
+  toolsToLink,
 } from '../../../shared/domain/preflight/blockers.ts';
 import { ShopFacts } from '../../../shared/domain/preflight/facts.ts';
 import { isPrintingElsewhere } from '../../../shared/domain/preflight/filament.ts';
 import { jobBlockers } from '../../../shared/domain/preflight/job-blockers.ts';
 import type { Choice, MappedMaterial } from '../../../shared/domain/preflight/mapping.ts';
-import { type Preflight, preflight } from '../../../shared/domain/preflight/preflight.ts';
+import { allBlockers, type Preflight, preflight } from '../../../shared/domain/preflight/preflight.ts';
 import type { Requirements } from '../../../shared/domain/preflight/requirements.ts';
 import type { MachineStatus } from '../../../shared/domain/printers/machine.ts';
 import type { SlotState } from '../../../shared/domain/printers/slot-states.ts';
 import { settingsOf } from '../../../shared/domain/settings/schema.ts';
+import { unique } from '../../../shared/domain/text.ts';
 import { toolField } from '../../components/forms/schemas/material-list.ts';
 import { weakMemo } from '../../lib/collections.ts';
 
@@ -31,6 +33,8 @@ type Supply = Readonly<{
   mapping: readonly MappedMaterial[];
   /** The number of spools that the person has to load or move first. */
   loads: number;
+  /** Those among them that the printer reports already. */
+  links: readonly string[];
   clearPlate: boolean;
   /** Accepted by starting anyway. */
   warnings: readonly Blocker[];
@@ -147,10 +151,12 @@ function supplyOf(
     const unloads = replaced && !moves.has(replaced) && shop.spools.get(id)?.printer === printer.id;
     return unloads ? [{ type: 'spool.move', id: replaced }, move] : [move];
   });
+  const toLink = toolsToLink(allBlockers(checked));
   return {
     key: JSON.stringify([printer.id, loads.length, spools]),
     mapping,
     loads: new Set(loads.map(({ spool }) => spool)).size,
+    links: unique(loads.flatMap(({ tool, spool }) => (spool !== null && toLink.includes(tool) ? spool : []))),
     clearPlate,
     warnings,
     blockers: reasons.filter(isFinal),

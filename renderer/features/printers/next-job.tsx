@@ -10,7 +10,14 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useQueue } from '../jobs/queue-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import type { PrinterStatus } from '../../store/replica/printer-selectors.ts';
-import { countFor, formatSpools, formatSpoolsToLoad, nextOn, startLabel } from '../jobs/queue-selectors.ts';
+import {
+  countFor,
+  formatSpools,
+  formatSpoolsToLink,
+  formatSpoolsToLoad,
+  nextOn,
+  startLabel,
+} from '../jobs/queue-selectors.ts';
 import { startOrReview } from '../jobs/start-job.tsx';
 import type { StartOption } from '../jobs/queue-selectors.ts';
 import { useAgenda, usePlannedPrinters } from '../dispatch/plan-store.ts';
@@ -60,7 +67,7 @@ export function NextJob({ printer: { id: printer, state: storedState, connection
     );
   }
   if (!start || !job) return <NoNextJob printer={printer} state={state} />;
-  const toLoad = formatSpoolsToLoad(start);
+  const [toLoad, toLink] = [formatSpoolsToLoad(start), formatSpoolsToLink(start)];
   return (
     <div
       role="group"
@@ -88,6 +95,7 @@ export function NextJob({ printer: { id: printer, state: storedState, connection
       )}
       {!isNext && <PlannedElsewhere job={job.id} />}
       {toLoad !== '' && <p className="muted">{t('printers.next.loadFirst', { spool: toLoad })}</p>}
+      {toLink !== '' && <p className="muted">{t('printers.next.linkFirst', { spool: toLink })}</p>}
       {connection !== null && job.fileId === null && <p className="muted">{t('live.manual')}</p>}
       <Actions printer={printer} start={start} job={job} isNext={isNext} />
     </div>

@@ -92,6 +92,8 @@ export const Blocker = z.discriminatedUnion('code', [
     wants: Product,
     has: Product.nullable(),
     certain: z.boolean(),
+    /** The slot reports this filament and the spool is nowhere else, so linking it will do. */
+    link: z.literal(true).optional(),
   }),
 
   // There is too little filament.
@@ -167,6 +169,10 @@ export const isUnavailability = (blocker: Blocker): blocker is Unavailability =>
 
 /** Whether putting the mapping's spools into their slots would remove the blocker. */
 export const needsLoading = ({ code }: Blocker): boolean => code === 'notLoaded' || code === 'wrongSlot';
+
+/** The tools whose spool only has to be linked to its slot. */
+export const toolsToLink = (blockers: readonly Blocker[]): number[] =>
+  blockers.flatMap((blocker) => (blocker.code === 'notLoaded' && blocker.link ? blocker.tool : []));
 
 const SLICED_IN: ReadonlySet<BlockerCode> = new Set(['model', 'format', 'changer', 'missingTool', 'volume']);
 

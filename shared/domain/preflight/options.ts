@@ -146,7 +146,12 @@ export class OptionChecker {
       (loadInto.linked !== undefined && loadInto.tray?.tag === loadInto.linked.spool.tag) ||
       (present !== null && contentBlockers(need, present, true).some(isHard));
     const has = present !== null && (certain || isReplaced) ? productOf(present) : null;
-    return placed({ code: 'notLoaded', tool, slot: into, wants, has, certain });
+    const { spool, filament } = found;
+    const link =
+      !certain &&
+      (spool.printer === null || spool.doubt !== null) &&
+      mayAlreadyHold(loadInto, filament, spool.tag);
+    return placed({ code: 'notLoaded', tool, slot: into, wants, has, certain, ...(link && { link }) });
   }
 
   /** Explains why a tool has no option at all. */

@@ -65,6 +65,7 @@ export const blockers: Translation<typeof english> = {
   unlinked: 'die Spule in Platz {{slot}} ist nicht bekannt',
   wrongSlot: '{{wants}} liegt in Platz {{from}}, der Werkzeug {{tool}} nicht versorgt',
   notLoaded: '{{wants}} ist nicht eingelegt',
+  notLinked: '{{wants}} in Platz {{slot}} ist nicht zugeordnet',
   withFix: '{{blocker}} ({{fix}})',
   fixes: {
     wait: 'Warten, bis der Drucker frei ist',

@@ -312,6 +312,8 @@ export const forms: Translation<typeof english> = {
       supply: 'Filament auswählen',
       loadFirst_one: 'Erst eine Spule einlegen',
       loadFirst_other: 'Erst {{count}} Spulen einlegen',
+      linkFirst_one: 'Die eingelegte Spule zuordnen',
+      linkFirst_other: 'Die {{count}} eingelegten Spulen zuordnen',
       asLoaded: 'Eingelegtes verwenden',
       loaded_one: 'Spule eingelegt, {{action}}',
       loaded_other: 'Spulen eingelegt, {{action}}',

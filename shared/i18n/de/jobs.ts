@@ -89,6 +89,7 @@ export const jobs: Translation<typeof english> = {
   startOptions: 'Mit Optionen starten …',
   placeClear: '{{printer}} (Platte ist geräumt)',
   placeBlocked: '{{printer}} …',
+  linkFirst: '{{spool}} ist zuzuordnen',
   loadFirst: '{{spool}} ist einzulegen',
   finish: 'Abschließen',
   finishOne: 'Abschließen …',

@@ -19,6 +19,7 @@ export const materials: Translation<typeof english> = {
   bestMatch: 'Beste Übereinstimmung',
   slot: 'Platz {{slot}}',
   tool: 'Werkzeug {{number}}',
+  linkTo: 'Platz {{slot}} zuordnen',
   loadInto: 'In Platz {{slot}} einlegen',
   moveInto: 'Von Platz {{from}} in Platz {{slot}} umsetzen',
   moveFrom: 'Aus Platz {{slot}} umsetzen',

@@ -80,6 +80,7 @@ export const printers: Translation<typeof english> = {
     elsewhere: 'Als Nächstes auf {{printer}} geplant.',
     nothingHere: 'Kein Auftrag ist für diesen Drucker bereit.',
     more: '{{number}} weitere',
+    linkFirst: 'Der Drucker meldet dieses Filament. Erst {{spool}} zuordnen.',
     loadFirst: 'Erst {{spool}} in den Drucker einlegen.',
   },
   now: { printing: 'Druckt {{job}}', unknown: 'Ein unbekannter Auftrag' },

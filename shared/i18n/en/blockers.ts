@@ -63,6 +63,7 @@ export const blockers = {
   unlinked: 'the spool in slot {{slot}} is not known',
   wrongSlot: '{{wants}} is in slot {{from}}, which does not feed tool {{tool}}',
   notLoaded: '{{wants}} is not loaded',
+  notLinked: '{{wants}} in slot {{slot}} is not linked',
   withFix: '{{blocker}} ({{fix}})',
   fixes: {
     wait: 'Wait until the printer is free',

@@ -313,6 +313,8 @@ export const forms = {
       supply: 'Choose the filament',
       loadFirst_one: 'Load a spool first',
       loadFirst_other: 'Load {{count}} spools first',
+      linkFirst_one: 'Link the spool that is loaded',
+      linkFirst_other: 'Link the {{count}} spools that are loaded',
       asLoaded: 'Use what is loaded',
       loaded_one: 'Spool is loaded, {{action}}',
       loaded_other: 'Spools are loaded, {{action}}',

@@ -78,6 +78,7 @@ export const jobs = {
   startOptions: 'Start with options…',
   placeClear: '{{printer}} (plate is clear)',
   placeBlocked: '{{printer}}…',
+  linkFirst: 'link {{spool}} first',
   loadFirst: 'load {{spool}} first',
   finish: 'Finish',
   finishOne: 'Finish…',

@@ -17,6 +17,7 @@ export const materials = {
   bestMatch: 'Best match',
   slot: 'Slot {{slot}}',
   tool: 'Tool {{number}}',
+  linkTo: 'Link it to slot {{slot}}',
   loadInto: 'Load it into slot {{slot}}',
   moveInto: 'Move it from slot {{from}} to slot {{slot}}',
   moveFrom: 'Move from slot {{slot}}',

@@ -81,6 +81,7 @@ export const printers = {
     elsewhere: 'It is next on {{printer}}.',
     nothingHere: 'No job is ready for this printer.',
     more: '{{number}} more',
+    linkFirst: 'The printer reports this filament. Link {{spool}} first.',
     loadFirst: 'Load {{spool}} first.',
   },
   now: { printing: 'Printing {{job}}', unknown: 'Unknown job' },

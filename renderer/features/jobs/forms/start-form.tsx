@@ -134,7 +134,7 @@ function SupplyField({ plan: { supplies, slots } }: Readonly<{ plan: StartPlan }
   return (
     <fieldset className="supplies">
       <legend>{t('forms.job.start.supply')}</legend>
-      {supplies.map(({ key, loads, mapping }) => (
+      {supplies.map(({ key, loads, links, mapping }) => (
         <label key={key}>
           <input
             type="radio"
@@ -143,7 +143,11 @@ function SupplyField({ plan: { supplies, slots } }: Readonly<{ plan: StartPlan }
             onChange={() => setValue('supply', key, { shouldDirty: true })}
           />
           <strong>
-            {loads > 0 ? t('forms.job.start.loadFirst', { count: loads }) : t('forms.job.start.asLoaded')}
+            {loads > links.length
+              ? t('forms.job.start.loadFirst', { count: loads - links.length })
+              : loads > 0
+                ? t('forms.job.start.linkFirst', { count: loads })
+                : t('forms.job.start.asLoaded')}
           </strong>
           {mapping.map((mapped) => (
             <MappedFilament key={mapped.tool} mapped={mapped} slots={slots} />

@@ -124,6 +124,8 @@ function formatPlace(
   const labelOf = (slot: number | null | undefined) => slots[(slot ?? 0) - 1]?.label;
   const [from, slot] = [labelOf(mapped.slot), labelOf(mapped.loadInto)];
   if (shown.loads > 0 && needsLoad(mapped)) {
+    if (slot !== undefined && shown.links.includes(mapped.spool ?? ''))
+      return t('materials.linkTo', { slot });
     if (slot === undefined || slots.length === 1) return t('materials.loadFirst');
     return from === undefined ? t('materials.loadInto', { slot }) : t('materials.moveInto', { from, slot });
   }
