@@ -196,8 +196,8 @@ export const forms: Translation<typeof english> = {
     inPrinter: 'In {{printer}}',
     replacing: '{{place}} (ersetzt {{spool}})',
     inSlot: '{{printer}}, Platz {{slot}}',
-    printerState: '{{printer}} — {{name}} — {{state}}',
-    printerWaiting: '{{printer}} — {{name}} — {{state}}, {{waiting}} wartend',
+    printerState: '{{printer}} — {{state}} — {{name}}',
+    printerWaiting: '{{printer}} — {{state}}, {{waiting}} wartend — {{name}}',
     spoolFree: '{{spool}} — {{name}} — {{free}} frei',
     spoolFreeIn: '{{spool}} — {{name}} — {{free}} frei — in {{printer}}',
     state: {

@@ -198,8 +198,8 @@ export const forms = {
     inPrinter: 'In {{printer}}',
     replacing: '{{place}} (replaces {{spool}})',
     inSlot: '{{printer}}, slot {{slot}}',
-    printerState: '{{printer}} — {{name}} — {{state}}',
-    printerWaiting: '{{printer}} — {{name}} — {{state}}, {{waiting}} queued',
+    printerState: '{{printer}} — {{state}} — {{name}}',
+    printerWaiting: '{{printer}} — {{state}}, {{waiting}} queued — {{name}}',
     spoolFree: '{{spool}} — {{name}} — {{free}} free',
     spoolFreeIn: '{{spool}} — {{name}} — {{free}} free — in {{printer}}',
     state: {

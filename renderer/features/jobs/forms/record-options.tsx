@@ -19,14 +19,14 @@ import { filamentsInOrder, freeMg, spoolsOf } from '../../filament/selectors.ts'
 import { waitingJobCounts } from '../selectors.ts';
 import { printersInOrder, slotsOf, getPrinterState } from '../../../store/replica/printer-selectors.ts';
 
-/** A printer without a print is idle only if it could take one. */
+/** A printer without a print is idle, or only waits for its plate, if nothing else is in the way. */
 function formatState(translator: Translator, printer: Printer, statuses: QueueShop['statuses']): string {
   const state = getPrinterState(printer);
-  const [blocker] = [
+  const blocker = [
     ...recordBlockers(printer),
     ...(statuses ? statusBlockers(printer, statuses.get(printer.id)) : []),
-  ];
-  return state === 'free' && blocker && severityOf(blocker) !== 'manual'
+  ].find((one) => one.code !== 'plate' && severityOf(one) !== 'manual');
+  return (state === 'free' || state === 'plate') && blocker
     ? formatBlocker(translator, blocker)
     : translator.t(`forms.choose.state.${state}`);
 }
