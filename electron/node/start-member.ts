@@ -66,7 +66,7 @@ export async function startMember(
       sync: await SyncTracker.open(recordsDir(directory), log),
       knownBoots: await openKnownBoots(directory, log),
       divergences: await DivergenceReporter.open(directory),
-      openJournal: (now) => openJournal(directory, log, now),
+      openJournal: () => openJournal(directory, log),
       controls: await openControlJournal(directory, log),
       trustsClock: process.env.PRINTRAFT_TRUST_CLOCK === '1',
       shopKeys: new KeyFiles(shopKeysDir(directory), options.keychain, log),

@@ -121,7 +121,7 @@ type WorkstationOptions = Readonly<{
   knownBoots: StoredBoots;
   divergences: DivergenceReporter;
   /** Opens the print endings that were seen but not committed yet. */
-  openJournal: (now: () => number) => Promise<Journal>;
+  openJournal: () => Promise<Journal>;
   controls: ControlJournal;
   /** Skips the checks of this computer's clock. The demo sets it back to make up a history. */
   trustsClock: boolean;
@@ -154,7 +154,7 @@ const DRAIN_TIMEOUT_MS = 1_500;
  */
 export async function startWorkstation(options: WorkstationOptions): Promise<RunningWorkstation> {
   const restored = await restoreOrBootstrap(options.storage, options.bootstrap, options.joined !== null);
-  const journal = await options.openJournal(() => core.clock.now());
+  const journal = await options.openJournal();
   const services = new ServiceList();
   const watch = addWatchers(services);
   const core: Core = addCore(services, options, restored);

@@ -33,7 +33,7 @@ function setUp({ expect, onTestFinished }: TestContext) {
     barrier: () => Promise.resolve(),
     library: { ...MEMORY_LIBRARY, openContent: unused, add: unused, openThumbnail: unused },
     findPrint: (id) => solo.shop.prints.get(id),
-    journal: new Journal([], unused, Date.now),
+    journal: new Journal([], unused),
     controls: new ControlJournal([], () => Promise.resolve()),
     clock: { now: () => Date.now(), isPlausible: true },
     drivers: new Map(

@@ -9,15 +9,16 @@ it('replaces a damaged journal, and keeps endings across a restart', async () =>
   onTestFinished(() => rm(directory, { recursive: true, force: true }));
   await writeFile(join(directory, 'print-endings.json'), '{"version":');
   const log = { warn: vi.fn() };
-  const journal = await openJournal(directory, log, Date.now);
+  const journal = await openJournal(directory, log);
   journal.add({
     print: 'P-1',
     fileName: 'a.gcode',
     outcome: 'done',
     reading: { usage: [], duration: null, skippedParts: 0 },
     run: null,
+    endedAt: 0,
   });
   await journal.saved();
-  expect((await openJournal(directory, log, Date.now)).has('a.gcode')).toBe(true);
+  expect((await openJournal(directory, log)).has('a.gcode')).toBe(true);
   expect(log.warn).toHaveBeenCalledOnce();
 });

@@ -9,9 +9,9 @@ import { Journal, JournalEntry } from './journal.ts';
 type Log = Pick<Logger, 'warn'>;
 
 /** Opens `print-endings.json`. If it is lost, a person is asked how a print ended. */
-export async function openJournal(directory: string, log: Log, now: () => number): Promise<Journal> {
+export async function openJournal(directory: string, log: Log): Promise<Journal> {
   const path = join(directory, 'print-endings.json');
-  return new Journal(...(await openList(path, 'endings', JournalEntry, log)), now);
+  return new Journal(...(await openList(path, 'endings', JournalEntry, log)));
 }
 
 /** Opens `printer-controls.json`. */

@@ -6,6 +6,7 @@ import { isConnected } from '../../shared/domain/printers/connected.ts';
 import { FaultSighting, isNews } from '../../shared/domain/printers/faults.ts';
 import { Reading } from '../../shared/domain/prints/figures.ts';
 import { hasLiveAttempt } from '../../shared/domain/prints/schema.ts';
+import { Sighting } from '../../shared/domain/prints/sightings.ts';
 import type { CommandResult } from '../../shared/domain/results.ts';
 
 /** Access to replicated state. `submit` and `barrier` reject if there is no majority. */
@@ -16,6 +17,9 @@ export type ShopAccess = Readonly<{
   /** Resolves once `shop` holds every write that was committed before the call. */
   barrier: () => Promise<void>;
 }>;
+
+/** A command was refused, or there is no majority. */
+export class NotCommitted extends Error {}
 
 const Ending = z.object({
   print: z.string(),
@@ -29,7 +33,11 @@ const Ending = z.object({
 });
 type Ending = Readonly<z.output<typeof Ending>>;
 
-export const JournalEntry = z.union([Ending, FaultSighting]);
+/** The end of a run that is no attempt's. */
+const RunEnding = Sighting.extend({ printer: z.string(), run: z.string() });
+type RunEnding = Readonly<z.output<typeof RunEnding>>;
+
+export const JournalEntry = z.union([Ending, FaultSighting, RunEnding]);
 export type JournalEntry = Readonly<z.output<typeof JournalEntry>>;
 
 const keyOf = (entry: JournalEntry) => ('fileName' in entry ? entry.fileName : JSON.stringify(entry));
@@ -38,19 +46,13 @@ export class Journal {
   readonly #entries: Map<string, JournalEntry>;
   readonly #commits = new Map<string, Promise<void>>();
   readonly #write: (entries: readonly JournalEntry[]) => Promise<void>;
-  readonly #wallClock: () => number;
   #saved = Promise.resolve();
   #isSaveQueued = false;
 
   /** @param write replaces the stored entries, and must not reject */
-  constructor(
-    entries: readonly JournalEntry[],
-    write: (entries: readonly JournalEntry[]) => Promise<void>,
-    wallClock: () => number,
-  ) {
+  constructor(entries: readonly JournalEntry[], write: (entries: readonly JournalEntry[]) => Promise<void>) {
     this.#entries = new Map(entries.map((entry) => [keyOf(entry), entry]));
     this.#write = write;
-    this.#wallClock = wallClock;
   }
 
   has(fileName: string): boolean {
@@ -58,14 +60,24 @@ export class Journal {
   }
 
   /** Stores an attempt's first ending, in the background. */
-  add(ending: Omit<Ending, 'endedAt'>): void {
+  add(ending: Ending): void {
     if (this.has(ending.fileName)) return;
-    this.#entries.set(ending.fileName, { ...ending, endedAt: this.#wallClock() });
+    this.#entries.set(ending.fileName, ending);
     this.#save();
   }
 
   hasFault(printer: string): boolean {
-    return [...this.#entries.values()].some((entry) => 'printer' in entry && entry.printer === printer);
+    return [...this.#entries.values()].some((entry) => 'source' in entry && entry.printer === printer);
+  }
+
+  hasRun(printer: string): boolean {
+    return [...this.#entries.values()].some((entry) => 'file' in entry && entry.printer === printer);
+  }
+
+  /** Stores the end of an outside run, in the background. */
+  addRun(ending: RunEnding): void {
+    this.#entries.set(keyOf(ending), ending);
+    this.#save();
   }
 
   /** Stores a fault, in the background. */
@@ -94,8 +106,7 @@ export class Journal {
 
   async #commit(entry: JournalEntry, access: ShopAccess): Promise<void> {
     await access.barrier();
-    const shop = access.shop();
-    const command = 'fileName' in entry ? endCommand(entry, shop) : faultCommand(entry, shop);
+    const command = commandFor(entry, access.shop());
     if (command !== null && !(await access.submit(command)).ok) return;
     this.#entries.delete(keyOf(entry));
     this.#save();
@@ -109,6 +120,11 @@ export class Journal {
       return this.#write([...this.#entries.values()]);
     });
   }
+}
+
+function commandFor(entry: JournalEntry, shop: LiveState): InternalCommand | null {
+  if ('fileName' in entry) return endCommand(entry, shop);
+  return 'source' in entry ? faultCommand(entry, shop) : { type: 'printer.pastRun', ...entry };
 }
 
 /** Returns null if it would change nothing, so that a fault that comes and goes does not flood the log. */

@@ -4,7 +4,7 @@ import type { PrinterProblemCode } from '../../shared/domain/printers/connection
 import { connect } from '../../shared/domain/testing/connected.ts';
 import { LibraryError } from '../api/library-interface.ts';
 import { DriverError } from './drivers/driver.ts';
-import { FILE_MM, IMITATED_KINDS, MEMORY_LIBRARY, reportOf } from './testing/memory-driver.ts';
+import { IMITATED_KINDS, MEMORY_LIBRARY, reportOf } from './testing/memory-driver.ts';
 import { LoopFixture } from './testing/loop-fixture.ts';
 
 const STARTING = { job: 'Running', attempt: 'starting', reason: null, grams: 0, starts: 1 };
@@ -14,6 +14,15 @@ const DONE = { job: 'Done', attempt: null, reason: null, printer: 'plate', grams
 const RELEASED = { job: 'Queued', attempt: null, grams: 0, starts: 0 };
 /** How the Buddy firmware reports a result. */
 const NAMELESS = { file: null, runId: null, progress: null };
+
+const METERING = [
+  'print.meter',
+  'listRuns',
+  'describeFile',
+  'download',
+  'printer.markHistory',
+  'printer.pastRun',
+];
 
 const failWith = (code: PrinterProblemCode) => () => Promise.reject(new DriverError(code));
 const tray = (slot: number, material: string): Tray => ({
@@ -47,12 +56,12 @@ it('uploads again when the stored file differs, and never starts one that keeps 
   expect(always.summary).toMatchObject({ ...RELEASED, reason: 'fileDiffers', starts: 0 });
 });
 
-it.each(IMITATED_KINDS)('prints on %s with no log entries or requests from telemetry', async (kind) => {
+it.each(IMITATED_KINDS)('prints on %s with nothing but checkpoints from telemetry', async (kind) => {
   const farm = new LoopFixture(kind);
   await farm.start();
   await farm.wait(200);
   expect(farm.summary).toEqual(DONE);
-  expect(farm.calls.join(' ')).toBe(
+  expect(farm.calls.filter((call) => !METERING.includes(call)).join(' ')).toBe(
     'printer.run upload status starting status start printing print.end remove printer.fileRemoved',
   );
 });
@@ -169,7 +178,7 @@ describe('how dispatching has gone wrong in other farms', () => {
     const farm = new LoopFixture();
     farm.boot('b');
     await farm.start();
-    farm.reported = { filamentUsedMm: 1.1 * FILE_MM };
+    farm.machine.setFlow(1.1);
     await farm.wait(110);
     expect(farm.calls.filter((call) => call === 'print.end')).toHaveLength(2);
     expect(farm.summary).toEqual({ ...DONE, grams: 110 });
@@ -504,7 +513,9 @@ describe('prints started at the printer', () => {
     farm.failOver();
     await farm.wait(60);
     expect(farm.shop.printer('P')).toMatchObject({ state: 'plate', connection: { external: null } });
-    expect(farm.calls).toEqual(['printer.run', 'printer.run']);
+    expect([...farm.shop.prints.values()]).toMatchObject([
+      { outcome: 'done', outside: { file: 'other.gcode' } },
+    ]);
   });
 
   it('prevent a start even if they began and ended unseen', async () => {
@@ -557,7 +568,7 @@ describe('prints started at the printer', () => {
     expect(farm.connection.external).toMatchObject({ file: name });
     expect(farm.calls).not.toContain('remove');
     await farm.wait(50);
-    expect(farm.summary).toEqual(DONE);
+    expect(farm.summary).toEqual({ ...DONE, grams: 200 });
     expect(farm.machine.files.size).toBe(0);
   });
 

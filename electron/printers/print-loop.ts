@@ -11,16 +11,15 @@ import type { Printer } from '../../shared/domain/model.ts';
 import type { Blocker } from '../../shared/domain/preflight/blockers.ts';
 import { ShopFacts } from '../../shared/domain/preflight/facts.ts';
 import { newBlockers } from '../../shared/domain/preflight/preflight.ts';
-import { isConnected } from '../../shared/domain/printers/connected.ts';
+import { type ConnectedPrinter, isConnected } from '../../shared/domain/printers/connected.ts';
 import type { AttemptReason, PrinterProblemCode } from '../../shared/domain/printers/connection.ts';
-import { readingAtEnd } from '../../shared/domain/prints/reported-usage.ts';
 import { type AttemptedPrint, hasLiveAttempt } from '../../shared/domain/prints/schema.ts';
 import { type Settings, settingsOf } from '../../shared/domain/settings/schema.ts';
 import { isSameValue } from '../../shared/domain/state/canonical.ts';
 import { LibraryError, type PrintableFiles } from '../api/library-interface.ts';
 import { type Driver, DriverError } from './drivers/driver.ts';
 import { FaultTracker } from './fault-tracker.ts';
-import type { Journal, ShopAccess } from './journal.ts';
+import { type Journal, NotCommitted, type ShopAccess } from './journal.ts';
 import {
   type Action,
   type AttemptMemory,
@@ -38,6 +37,7 @@ import { hasRestartedSinceRecognised, mayHideRestart, RestartDetector } from './
 import { settledMachine, type TrackedMachine, trackMachine } from './settled-machine.ts';
 import { matchesKey, type Run, runKey, trackRun } from './runs.ts';
 import { type DueTray, dueTray } from './tray-settings.ts';
+import { UsageRecorder } from './usage/recorder.ts';
 
 export type LoopPorts = ShopAccess &
   Readonly<{
@@ -65,10 +65,8 @@ export type LoopPorts = ShopAccess &
     onError: (cause: unknown) => void;
   }>;
 
-type Context = Facts & Readonly<{ print: AttemptedPrint | null; memory: AttemptMemory }>;
-
-/** A command was refused, or there is no majority. */
-class NotCommitted extends Error {}
+type Context = Facts &
+  Readonly<{ printer: ConnectedPrinter; print: AttemptedPrint | null; memory: AttemptMemory }>;
 
 /** The pause after a failed action. */
 const BACKOFF_MS = 500;
@@ -116,6 +114,7 @@ export class PrintLoop {
   readonly #restarts = new RestartDetector();
   #recordedRestarts = 0;
   readonly #faults: FaultTracker;
+  readonly #usage: UsageRecorder;
   #lostTraySettings = 0;
   /** A connection to the printer has failed, here or at the previous owner. A change of owner alone is no failure. */
   #wasCutOff: boolean;
@@ -131,12 +130,23 @@ export class PrintLoop {
     this.#ports = ports;
     this.#memory = newAttemptMemory(ports.now());
     this.#faults = new FaultTracker(ports.journal);
+    this.#usage = new UsageRecorder({ ...ports, refresh: () => this.#refresh() });
     // If the print ends during a failover, the printer may no longer tell its name or how far it got.
     const [{ printers, prints }, last] = [ports.shop(), ports.lastReport];
     this.#wasCutOff = last?.state === 'offline' && last.problem !== null;
-    const attempt = prints.get(printers.get(ports.printer)?.print ?? '')?.attempt;
-    if (attempt?.state === 'printing' && last?.file === attempt.fileName)
-      this.#latestRun = trackRun(null, { ...last, state: 'printing', outcome: null });
+    const printer = printers.get(ports.printer);
+    const print = prints.get(printer?.print ?? '');
+    const attempt = print?.attempt;
+    if (
+      isConnected(printer) &&
+      hasLiveAttempt(print) &&
+      attempt?.state === 'printing' &&
+      last?.file === attempt.fileName
+    ) {
+      const report = { ...last, state: 'printing', outcome: null } as const;
+      const latestRun = (this.#latestRun = trackRun(null, report));
+      this.#usage.inherit({ printer, report, latestRun, attempt: print, attemptRun: 1, doubtedRun: null });
+    }
     if (attempt && last)
       this.#memory.question = trackQuestion(null, { now: ports.now(), attempt, report: last });
   }
@@ -174,7 +184,10 @@ export class PrintLoop {
   wake(): void {
     const { now, onError } = this.#ports;
     const context = this.#observe();
-    if (context === null || this.#isBusy || now() < this.#resumeAt || this.#next(context) === null) return;
+    if (context === null) return;
+    const isSettled = !this.#isBusy && this.#next(context) === null;
+    this.#usage.work(context.printer, this.#driver, context.report, isSettled);
+    if (isSettled || this.#isBusy || now() < this.#resumeAt) return;
     this.#isBusy = true;
     void this.#step()
       .catch((cause: unknown) => {
@@ -189,6 +202,7 @@ export class PrintLoop {
 
   stop(): void {
     this.#isStopped = true;
+    this.#usage.stop();
     this.#upload?.abort();
   }
 
@@ -219,15 +233,28 @@ export class PrintLoop {
     const isExternal =
       connection.external !== null && latestRun !== null && matchesKey(latestRun, connection.lastRun ?? '');
     if (latestRun !== null && (latestRun === memory.run || isExternal)) this.#recordedRun = latestRun.number;
+    const runs = { latestRun, attemptRun: memory.run?.number ?? null, doubtedRun: memory.doubtedRun };
+    this.#usage.observe({ printer, report: this.#report, attempt: print, ...runs });
     const ending = endingOf(memory);
-    if (print !== null && ending !== null) {
+    if (print !== null && ending !== null && !journal.has(print.attempt.fileName)) {
       const run = latestRun !== null && latestRun === memory.run ? runKey(latestRun) : null;
-      const [{ outcome, fault }, reading] = [ending, readingAtEnd(shop, printer.id, print, ending)];
-      journal.add({ print: print.id, fileName: print.attempt.fileName, run, outcome, fault, reading });
+      const [{ outcome, fault }, figures] = [ending, this.#usage.endAttempt(printer, print, ending)];
+      journal.add({ print: print.id, fileName: print.attempt.fileName, run, outcome, fault, ...figures });
     }
     if (connection.owner !== self) return null;
     return {
-      ...{ now, manifest, connection, print, attempt, printerControl, revocation, latestRun, memory },
+      ...{
+        now,
+        manifest,
+        printer,
+        connection,
+        print,
+        attempt,
+        printerControl,
+        revocation,
+        latestRun,
+        memory,
+      },
       isOverdue: attempt?.state === 'uploading' && unobservedMs() > MAX_UNOBSERVED_MS,
       hasRestarted:
         this.#restarts.count > this.#recordedRestarts ||
@@ -286,7 +313,7 @@ export class PrintLoop {
       return;
     }
     if (action.type === 'remove') return this.#remove(action.name, context);
-    if (action.type === 'recordRun') return this.#recordRun(action.run, action.active, generation);
+    if (action.type === 'recordRun') return this.#recordRun(action.run, action.active, context);
     if (action.type === 'setTray') return this.#setTray(action.tray);
     if (action.type === 'reportMachine') {
       const { printer } = this.#ports;
@@ -468,21 +495,18 @@ export class PrintLoop {
     await this.#commit({ type: 'printer.traySet', printer: this.#ports.printer, spool, slot: setting.slot });
   }
 
-  async #recordRun(run: Run | null, active: boolean, generation: number): Promise<void> {
-    const { printer } = this.#ports;
-    const { file = null, outcome = null, fault } = run ?? {};
+  async #recordRun(run: Run | null, active: boolean, { printer, connection }: Context): Promise<void> {
+    const { journal } = this.#ports;
+    if (journal.hasRun(printer.id)) {
+      // The ending of an earlier run goes first, and may leave nothing to record.
+      await journal.flush(this.#ports);
+      if (journal.hasRun(printer.id)) throw new NotCommitted();
+      return;
+    }
     const number = this.#latestRun?.number ?? 0;
-    await this.#commit({
-      type: 'printer.run',
-      printer,
-      generation,
-      run: runKey(run),
-      file,
-      active,
-      outcome,
-      fault,
-      reading: run && readingAtEnd(this.#ports.shop(), printer, undefined, run),
-    });
+    const subject = { printer: printer.id, generation: connection.generation, run: runKey(run), active };
+    const sighting = run === null ? { file: null } : this.#usage.sighting(printer, active);
+    await this.#commit({ type: 'printer.run', ...subject, ...sighting });
     this.#recordedRun = Math.max(this.#recordedRun, number);
   }
 

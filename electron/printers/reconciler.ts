@@ -13,7 +13,17 @@ import type { AttemptReason, Connection } from '../../shared/domain/printers/con
 import type { Attempt } from '../../shared/domain/prints/schema.ts';
 import type { Manifest } from '../../shared/drivers/manifest.ts';
 import type { PastRun } from './drivers/driver.ts';
-import { isAsking, isBlank, isInProgress, isRunning, matchesKey, mayBeSameRun, type Run } from './runs.ts';
+import {
+  hasLeftPrint,
+  isAsking,
+  isBlank,
+  isHalted,
+  isInProgress,
+  isRunning,
+  matchesKey,
+  mayBeSameRun,
+  type Run,
+} from './runs.ts';
 import type { DueTray } from './tray-settings.ts';
 
 /** In ms. */
@@ -149,8 +159,6 @@ export type Action = Readonly<
   | { type: 'remove'; name: string }
 >;
 
-export type Ending = PastRun & Readonly<{ progress: number | null; fault?: string }>;
-
 /** Finds the attempt's run. Only the first run of its file counts: a later one is a reprint. */
 export function matchRun(
   facts: Pick<Facts, 'manifest' | 'attempt' | 'latestRun' | 'memory'>,
@@ -181,16 +189,10 @@ export function trackQuestion(
 }
 
 /** Returns how the attempt ended, if known. A report outranks the history, which can be wrong after a crash. */
-export function endingOf({ run, history }: Readonly<AttemptMemory>): Ending | null {
-  const progress = run?.progress ?? null;
+export function endingOf({ run, history }: Readonly<AttemptMemory>): PastRun | null {
   if (run?.outcome)
-    return {
-      outcome: run.outcome,
-      progress,
-      filamentUsedMm: run.filamentUsedMm,
-      ...(run.fault && { fault: run.fault }),
-    };
-  return history === null || typeof history === 'string' ? null : { ...history, progress };
+    return { outcome: run.outcome, filamentUsedMm: null, ...(run.fault && { fault: run.fault }) };
+  return typeof history === 'string' ? null : history;
 }
 
 const STATE_PROBLEMS = {
@@ -255,10 +257,6 @@ const mayCommand = ({ printerControl, report }: Facts) => printerControl && repo
 export const usesFile = (report: PrinterReport, name: string): boolean =>
   report.file === name && (isInProgress(report) || isAsking(report));
 
-/** An error has stopped a print that may yet continue. */
-const isHalted = ({ state, file, outcome }: PrinterReport) =>
-  state === 'error' && file !== null && outcome === null;
-
 const isActive = ({ report, latestRun, memory }: Facts) =>
   isInProgress(report) && memory.run !== null && memory.run.number === latestRun?.number;
 
@@ -273,7 +271,7 @@ function recordOtherRun(facts: Facts): Action | null {
     if (run.file === null && attempt !== null && attempt.state !== 'uploading') return null;
     return connection.external !== null && isKnown ? null : { type: 'recordRun', run, active: true };
   }
-  const hasEnded = connection.external !== null && report.state !== 'busy' && !isHalted(report);
+  const hasEnded = connection.external !== null && hasLeftPrint(report);
   const wasMissed = isOther && !isRecorded && !isInProgress(report) && (run.seen === 'running' || !isKnown);
   const needsBaseline = connection.lastRun === null;
   if (hasEnded || wasMissed || needsBaseline) return { type: 'recordRun', run, active: false };

@@ -5,7 +5,7 @@ type RunIdentity = Pick<PrinterReport, 'file' | 'runId'>;
 
 export type Run = Readonly<
   RunIdentity &
-    Pick<PrinterReport, 'outcome' | 'progress' | 'filamentUsedMm'> & {
+    Pick<PrinterReport, 'outcome'> & {
       /** The printer's code and message when the run failed. */
       fault?: string | undefined;
       /** Counts the runs that this process has seen on the printer, from 1. */
@@ -30,6 +30,13 @@ export const isAsking = (report: PrinterReport): boolean =>
 export const isInProgress = (report: PrinterReport): boolean =>
   isRunning(report) || (isBusyWithFile(report) && !isAsking(report));
 
+/** An error has stopped a print that may yet continue. */
+export const isHalted = ({ state, file, outcome }: PrinterReport): boolean =>
+  state === 'error' && file !== null && outcome === null;
+
+/** Whether a printer that is not running a print has none to go on with either. */
+export const hasLeftPrint = (report: PrinterReport): boolean => report.state !== 'busy' && !isHalted(report);
+
 const agree = (a: string | null, b: string | null) => a === null || b === null || a === b;
 
 /** Printers omit the name or the id at times, so runs differ only if a reported value differs. */
@@ -46,7 +53,7 @@ function isNewResult(last: Run | null, { file, runId, outcome }: PrinterReport):
   );
 }
 
-/** Returns the latest run after `report`. A run keeps its first outcome, and values that the printer resets at the end. */
+/** Returns the latest run after `report`. A run keeps its first outcome. */
 export function trackRun(last: Run | null, report: PrinterReport): Run | null {
   const running = isInProgress(report);
   if (isBlank(report)) return last && { ...last, dismissed: true };
@@ -61,14 +68,9 @@ export function trackRun(last: Run | null, report: PrinterReport): Run | null {
     file: report.file ?? earlier?.file ?? null,
     runId: report.runId ?? earlier?.runId ?? null,
     outcome: running ? null : report.outcome,
-    progress: latest(report.progress, earlier?.progress, running),
-    filamentUsedMm: latest(report.filamentUsedMm, earlier?.filamentUsedMm, running),
     ...(report.outcome === 'failed' && { fault: faultDetail(report.faults[0]) }),
   };
 }
-
-const latest = (value: number | null, earlier: number | null | undefined, running: boolean) =>
-  value === null || (value === 0 && !running) ? (earlier ?? value) : value;
 
 /** Identifies a run in replicated state. The key of no run is empty. */
 export const runKey = (run: RunIdentity | null): string =>

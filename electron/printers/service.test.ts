@@ -97,7 +97,7 @@ async function setUp(extra: Readonly<Record<string, Readonly<Record<string, Mani
       barrier,
       library: { ...MEMORY_LIBRARY, openContent: unused, add: unused, openThumbnail: unused },
       findPrint: (id) => solo.shop.prints.get(id),
-      journal: new Journal([], () => Promise.resolve(), Date.now),
+      journal: new Journal([], () => Promise.resolve()),
       controls: new ControlJournal([], () => Promise.resolve()),
       clock: { now: () => Date.now(), isPlausible: true },
       isSuperseded: () => world.isSuperseded,
@@ -460,7 +460,7 @@ describe('manifests', () => {
   });
 
   it("adopts the owner's traits, once, when its manifest differs", async () => {
-    const traits = { ...prusalink.traits, reportsUsage: true };
+    const traits = { ...prusalink.traits, uniqueIdentity: false };
     const { solo, a, status } = await setUp({ b: { prusalink: { ...prusalink, traits } } });
     const stored = () => solo.shop.printers.get(ID)?.connection?.traits;
     expect(stored()).toEqual(prusalink.traits);

@@ -28,7 +28,7 @@ const manifest = vi.hoisted((): Manifest => ({
       byModel: [{ models: ['One'], default: 'short' }],
     },
   },
-  traits: { formats: ['gcode'], uniqueIdentity: false, reportsUsage: false },
+  traits: { formats: ['gcode'], uniqueIdentity: false },
 }));
 
 vi.mock('../../shared/drivers/manifests.ts', async (original) => {
@@ -83,7 +83,7 @@ beforeEach(async () => {
     barrier: () => solo.barrier(),
     library: { ...MEMORY_LIBRARY, add: unused, openThumbnail: unused },
     findPrint: () => undefined,
-    journal: new Journal([], () => Promise.resolve(), Date.now),
+    journal: new Journal([], () => Promise.resolve()),
     controls: new ControlJournal([], () => Promise.resolve()),
     clock: { now: Date.now, isPlausible: true },
     drivers: new Map([['example', { manifest, connect }]]),

@@ -508,6 +508,7 @@ describe('undo', () => {
       'dispatch.pause',
       'printer.disconnect',
       'printer.dismiss',
+      'printer.importHistory',
       'printer.release',
       'printer.recognise',
       'job.stop',

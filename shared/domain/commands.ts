@@ -16,7 +16,8 @@ import { assignPrint } from './prints/assignment.ts';
 import { correctPrint } from './prints/correction.ts';
 import { changeSpool } from './prints/change-spool.ts';
 import { cancelJob, failJob, finishJob } from './prints/handlers.ts';
-import { linkFile, meterPrint, recordRun } from './prints/outside.ts';
+import { importHistory, markHistory } from './prints/history.ts';
+import { linkFile, meterPrint, recordPastRun, recordRun } from './prints/outside.ts';
 import { rejectParts } from './prints/rejects.ts';
 import { startJob } from './prints/start.ts';
 import { dispatchJob, observePrinters, pauseDispatch, recordRestart } from './dispatch/handlers.ts';
@@ -86,6 +87,7 @@ export const COMMANDS = {
   'printer.maintain': maintainPrinter,
   'printer.disconnect': disconnectPrinter,
   'printer.dismiss': dismissFailure,
+  'printer.importHistory': importHistory,
   'printer.recognise': confirmIdentity,
   'printer.release': releasePrinter,
   'printer.retire': retirePrinter,
@@ -206,6 +208,8 @@ const INTERNAL_COMMANDS = {
   'printer.report': reportMachine,
   'printer.traySet': recordTraySet,
   'printer.run': recordRun,
+  'printer.pastRun': recordPastRun,
+  'printer.markHistory': markHistory,
   'printer.fileRemoved': recordFileRemoved,
   'printer.observe': observePrinters,
   'printer.restarted': recordRestart,

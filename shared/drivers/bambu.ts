@@ -77,7 +77,7 @@ export const bambu: Manifest = {
     serial: true,
   },
   startOptions: BAMBU_START_OPTIONS,
-  traits: { formats: ['3mf'], uniqueIdentity: true, reportsUsage: false },
+  traits: { formats: ['3mf'], uniqueIdentity: true },
   // An H2D can report its previous state for 210 s.
   startTimeoutMs: 300_000,
   quirks: ['staleResultDuringStart'],

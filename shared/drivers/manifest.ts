@@ -34,4 +34,6 @@ export type Manifest = Readonly<{
   /** How long the printer may take to report a print after the start command. The default is 60 s. */
   startTimeoutMs?: number;
   quirks?: readonly Quirk[];
+  /** The driver has `listRuns`, so earlier prints can be imported. */
+  keepsHistory?: true;
 }>;

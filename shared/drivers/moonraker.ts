@@ -13,6 +13,7 @@ export const moonraker: Manifest = {
       },
     },
   },
-  traits: { formats: ['gcode'], uniqueIdentity: false, reportsUsage: true },
+  traits: { formats: ['gcode'], uniqueIdentity: false },
+  keepsHistory: true,
   quirks: ['queuedStart'],
 };

@@ -13,5 +13,6 @@ export const octoprint: Manifest = {
       },
     },
   },
-  traits: { formats: ['gcode'], uniqueIdentity: false, reportsUsage: false },
+  traits: { formats: ['gcode'], uniqueIdentity: false },
+  keepsHistory: true,
 };

@@ -13,6 +13,6 @@ export const prusalink: Manifest = {
       },
     },
   },
-  traits: { formats: ['gcode', 'bgcode'], uniqueIdentity: true, reportsUsage: false },
+  traits: { formats: ['gcode', 'bgcode'], uniqueIdentity: true },
   quirks: ['anonymousResults'],
 };

@@ -27,7 +27,7 @@ type Cases = Partial<CasesOf<RecordCommand>> & CasesOf<Exclude<AnyCommand, Recor
 /** No such record exists, so most permitted commands are refused and leave the shop as it was. */
 const id = 'missing';
 const holdings = { holder: 'node-1', ids: [fileId(id)] };
-const traits = { formats: ['gcode'], uniqueIdentity: false, reportsUsage: true } as const;
+const traits = { formats: ['gcode'], uniqueIdentity: false } as const;
 const aboutPrinter = { printer: id, generation: 1 };
 const aboutPrint = { print: id, generation: 1 };
 
@@ -62,6 +62,9 @@ const CASES: Cases = {
   ],
   'printer.traySet': ['nobody', { spool: id, printer: id, slot: 1 }],
   'printer.run': ['nobody', { ...aboutPrinter, run: '', file: null, active: false }],
+  'printer.pastRun': ['nobody', { printer: id, file: null }],
+  'printer.markHistory': ['nobody', aboutPrinter],
+  'printer.importHistory': ['operator', { id, days: 1 }],
   'printer.observe': ['nobody', { seen: [], lost: [], at: 0, observedBy: { workstation: id, uptimeMs: 0 } }],
   'printer.logControl': ['nobody', { printer: id, action: 'pause', name: '', at: 0, operator: '' }],
   'clock.confirm': ['admin', {}],

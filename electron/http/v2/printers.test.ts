@@ -32,7 +32,7 @@ it.each([
   { url: 'file:///hunter2' },
   { secret: 'hunter2\r\nHost: x' },
   { kind: 'duet' },
-  { traits: { formats: ['3mf'], uniqueIdentity: false, reportsUsage: false } },
+  { traits: { formats: ['3mf'], uniqueIdentity: false } },
 ])('refuses a connection with %j without repeating it', async (fields) => {
   const save = vi.spyOn(server.solo.printers, 'setConnection');
   const { status, body } = await send('PUT', '/printers/live/connection', {

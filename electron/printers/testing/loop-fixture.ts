@@ -2,6 +2,7 @@
 import { setImmediate as turn } from 'node:timers/promises';
 import type { PrinterReport } from '../../../shared/contract/printer-status.ts';
 import type { InternalCommand } from '../../../shared/domain/commands.ts';
+import type { FileMetadata } from '../../../shared/domain/files/metadata.ts';
 import { connect } from '../../../shared/domain/testing/connected.ts';
 import { type DriverKind, MANIFESTS } from '../../../shared/drivers/manifests.ts';
 import { file, fileId } from '../../../shared/domain/testing/files.ts';
@@ -9,6 +10,7 @@ import { printer, ShopFixture, spool } from '../../../shared/domain/testing/shop
 import type { StartRequest } from '../drivers/driver.ts';
 import { SimulatedPrinter } from '../simulator/printer.ts';
 import { Journal, type JournalEntry, type ShopAccess } from '../journal.ts';
+import type { PrintableFiles } from '../../api/library-interface.ts';
 import { type LoopPorts, PrintLoop } from '../print-loop.ts';
 import { MEMORY_LIBRARY, memoryDriver, type Operation, reportOf } from './memory-driver.ts';
 
@@ -24,8 +26,14 @@ export class LoopFixture {
   readonly startRequests: StartRequest[] = [];
   /** Overrides fields of every report. */
   reported: Partial<PrinterReport> = {};
+  library: PrintableFiles = MEMORY_LIBRARY;
+  /** Whether the shop's clock runs too. Plate confirmations then lapse. */
+  hasClock = false;
   hasMajority = true;
   isReachable = true;
+  /** Whether a printer tells less of a print that ended before the latest boot, as real ones do. */
+  forgets = false;
+  #connectedAt = -Infinity;
   readonly #kind: DriverKind;
   readonly #interceptors = new Map<Call, Interceptor>();
   readonly #disks = new Map<string, readonly JournalEntry[]>();
@@ -41,12 +49,12 @@ export class LoopFixture {
     },
   };
 
-  constructor(kind: DriverKind = 'moonraker') {
+  constructor(kind: DriverKind = 'moonraker', metadata: Partial<FileMetadata> = {}) {
     this.#kind = kind;
     this.shop.do(
       printer('P', { slots: 4 }),
       spool('S'),
-      file('part', { format: kind === 'bambu' ? '3mf' : 'gcode' }),
+      file('part', { format: kind === 'bambu' ? '3mf' : 'gcode', ...metadata }),
       { type: 'job.create', id: 'J', fileId: fileId('part') },
       connect('P', { kind, url: '127.0.0.1' }),
       { type: 'printer.clear', id: 'P' },
@@ -76,8 +84,8 @@ export class LoopFixture {
   }
 
   /** Presses Start, and returns the upload's name. */
-  async start(): Promise<string> {
-    this.shop.do({ type: 'job.start', id: 'J', printer: 'P', spool: 'S' });
+  async start(options: object = {}): Promise<string> {
+    this.shop.do({ type: 'job.start', id: 'J', printer: 'P', spool: 'S', ...options });
     const name = this.attempt?.fileName ?? '';
     await this.#tick();
     await this.#tick();
@@ -87,6 +95,7 @@ export class LoopFixture {
   async wait(seconds: number): Promise<void> {
     for (let second = 0; second < seconds; second++) {
       this.machine.advance(1_000);
+      if (this.hasClock) this.shop.advance(1_000);
       await this.#tick();
     }
   }
@@ -124,9 +133,10 @@ export class LoopFixture {
   /** Starts or restarts a workstation. It connects with the next tick. */
   boot(self: string, ports: Partial<LoopPorts> = {}): void {
     this.kill(self);
+    if (this.forgets) this.#connectedAt = this.machine.now;
     const now = () => this.machine.now;
     const write = (entries: readonly JournalEntry[]) => Promise.resolve(void this.#disks.set(self, entries));
-    const journal = new Journal(this.#disks.get(self) ?? [], write, now);
+    const journal = new Journal(this.#disks.get(self) ?? [], write);
     const onError = (cause: unknown) => {
       throw cause;
     };
@@ -135,7 +145,7 @@ export class LoopFixture {
       printer: 'P',
       manifest: MANIFESTS[this.#kind],
       self,
-      library: MEMORY_LIBRARY,
+      library: this.library,
       journal,
       now,
       shopTime: () => this.shop.now,
@@ -157,9 +167,13 @@ export class LoopFixture {
     this.boot('b');
   }
 
+  protected report(): PrinterReport {
+    return { ...reportOf(this.machine, this.#kind, this.#connectedAt), ...this.reported };
+  }
+
   async #tick(): Promise<void> {
     const driver = memoryDriver(this.machine, this.#kind, (call, perform) => this.#call(call, perform));
-    const report = () => ({ ...reportOf(this.machine, this.#kind), ...this.reported });
+    const report = () => this.report();
     const start = (request: StartRequest) => {
       this.startRequests.push(request);
       return driver.start(request);

@@ -65,7 +65,7 @@ it('lets two identified printers exchange addresses, and keeps telling them apar
 });
 
 it('judges files by the traits alone, for a kind that this build does not know', () => {
-  const traits = { formats: ['3mf'], uniqueIdentity: false, reportsUsage: false };
+  const traits = { formats: ['3mf'], uniqueIdentity: false };
   const start = { type: 'job.start', id: 'J', printer: 'P1' } as const;
   shop.do(
     Object.assign(connect('P1', { traits }), { kind: 'newer' }),

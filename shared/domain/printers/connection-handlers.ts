@@ -93,7 +93,7 @@ export const connectPrinter = command(
     const refusal = checkUnique(draft, id, connection) ?? (secret ? storeSecret(draft, secret) : null);
     if (refusal !== null) return refusal;
     const saved = withStartOptions({ ...connection, secretName }, printer.connection, settings);
-    if (isNewMachine) endExternal(draft, id, {}, meta.at);
+    if (isNewMachine) endExternal(draft, id, meta.at);
     edit(draft, 'printers', id, { connection: saved });
     updateLookalikes(draft, meta.at);
     if (isNewMachine) occupyPlate(draft, id, null);
@@ -120,6 +120,10 @@ function revise(
   const connection: Connection = {
     ...base,
     ...(isNewMachine && UNSEEN),
+    history:
+      old && !isNewMachine
+        ? old.history
+        : { since: meta.at, keys: null, importSince: null, importedKey: null },
     ...(isSwap && { identity: base.identity, fingerprint: base.fingerprint, marks: base.marks }),
     ...(isReplaced && UNPINNED),
     ...(hasMoved && { secretName: null }),
@@ -175,7 +179,7 @@ function deleteKey(draft: Draft, { connection }: Printer): void {
 export function removeConnection(draft: Draft, printer: Printer, meta: Meta): void {
   const print = attemptOn(draft, printer);
   if (print !== undefined) abandonAttempt(draft, print, meta);
-  endExternal(draft, printer.id, {}, meta.at);
+  endExternal(draft, printer.id, meta.at);
   deleteKey(draft, printer);
   edit(draft, 'printers', printer.id, { connection: null });
   updateLookalikes(draft, meta.at);

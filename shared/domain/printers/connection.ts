@@ -66,7 +66,6 @@ export const Traits = z.strictObject({
   uniqueIdentity: z.boolean().meta({
     description: 'No two printers report the same identity, as they would with a cloned SD card.',
   }),
-  reportsUsage: z.boolean().meta({ description: 'The printer reports the length of filament that it used.' }),
 });
 export type Traits = Readonly<z.output<typeof Traits>>;
 
@@ -109,6 +108,18 @@ const ExternalPrint = z.strictObject({
   print: z
     .string()
     .meta({ description: 'The print that records it, which may be one that a person records by hand.' }),
+});
+
+/** How much of the printer's own history is recorded. The keys are opaque, and times are epoch milliseconds. */
+const History = z.strictObject({
+  since: z.number().meta({ description: 'When the printer was connected.' }),
+  keys: z
+    .array(z.string())
+    .readonly()
+    .nullable()
+    .meta({ description: 'The newest entries. Null until it is read.' }),
+  importSince: z.number().nullable().meta({ description: 'How far back a pending import goes.' }),
+  importedKey: z.string().nullable().meta({ description: 'The oldest entry that was imported.' }),
 });
 
 export const Connection = z.strictObject({
@@ -154,6 +165,10 @@ export const Connection = z.strictObject({
   generation: Count.meta({ description: 'Increases with each owner and each revision.' }),
   owedFiles: z.array(z.string()).readonly().meta({ description: 'Uploads that have yet to be deleted.' }),
   lastRun: z.string().nullable().meta({ description: 'An opaque key of the last run that was recorded.' }),
+  history: History,
+  loadedAt: z.record(z.string(), z.number()).readonly().optional().meta({
+    description: 'By spool, when it was loaded, in epoch milliseconds. Earlier runs are not charged to it.',
+  }),
   external: ExternalPrint.nullable().meta({
     description: 'A running print that was started at the printer.',
   }),

@@ -90,6 +90,10 @@ export function load(draft: Draft, id: Id, printer: Id, slot: number, isStated =
   const { spool, filament } = found;
   draft.put('spools', { ...spool, printer, slot, location: '' });
   draft.put('printers', { ...target, loaded: withSlot(target, slot, id) });
+  const others = Object.entries(target.connection?.loadedAt ?? {}).filter(([one]) =>
+    target.loaded.includes(one),
+  );
+  editConnection(draft, printer, { loadedAt: { ...Object.fromEntries(others), [id]: draft.at } });
   const tray = trayOf(draft, { printer, slot });
   if (tray === undefined) return;
   const wasVacated = forgetVacated(draft, printer, tray);

@@ -166,9 +166,11 @@ export const endAttempt = command(
     if (subject === undefined || subject.print.attempt.state === 'uploading') return STALE_REPORT;
     const { printer, job } = subject;
     const reading = ending.reading ?? subject.print.reading;
+    const { fileName: file, runId } = subject.print.attempt;
     const print = {
       ...subject.print,
       reading,
+      run: { file, runId, historyKey: null, seen: 'start' as const, recordedAt: meta.at },
       attempt: { ...subject.print.attempt, began: true, reason: null },
     };
     // Some printers report a cancellation as a failure.

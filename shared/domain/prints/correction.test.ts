@@ -257,7 +257,12 @@ describe('a person ends a print whose printer is out of reach', () => {
   ] as const)('%s books %s after a checkpoint at 40 g', (type, expected) => {
     const shop = newShop().do(fileJob('J'), { type: 'job.start', id: 'J', printer: 'P1' });
     for (const state of ['starting', 'printing'] as const) shop.do(reportsOf(shop, 'P1').advance(state));
-    shop.do(meter(shop, [figure(40, { source: 'measured' })]), reportsOf(shop, 'P1').advance('unknown'));
+    const [soFar, whole] = [40, 100].map((grams) => reading([figure(grams, { source: 'estimated' })]));
+    const ifDone = { usage: whole?.usage, duration: null };
+    shop.do(
+      { ...meter(shop, []), reading: { ...soFar, ifDone } } as InternalCommand,
+      reportsOf(shop, 'P1').advance('unknown'),
+    );
     expect(booked(shop.do({ type, id: 'J' }))).toEqual([expected]);
   });
 });

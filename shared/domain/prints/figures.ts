@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { MAX_TOOLS } from '../files/metadata.ts';
 import { Count, Mg } from '../quantities.ts';
+import { Track } from './track.ts';
 
 /**
  * Best first. `entered` is a person's figure, and `weighed` follows from weighing the spool. `measured` is the printer's
@@ -53,6 +54,12 @@ export const Reading = z.strictObject({
   usage: Figures,
   duration: Duration.nullable(),
   skippedParts: Count.meta({ description: 'The parts that the printer was told to leave out.' }),
+  ifDone: z
+    .strictObject({ usage: Figures, duration: Duration.nullable() })
+    .optional()
+    .meta({ description: 'Only in a checkpoint: the figures if the run goes on to its end.' }),
+  provisional: z.literal(true).optional().meta({ description: 'The file has yet to be read.' }),
+  track: Track.optional().meta({ description: 'What was seen of the run. Its shape may change.' }),
 });
 export type Reading = Readonly<z.output<typeof Reading>>;
 

@@ -119,7 +119,7 @@ export function endPrint(
 }
 
 const endByHand: typeof endPrint = (draft, print, outcome, stated, meta) => {
-  const reading = readingWhenEnded(print, draft.get('printers', print.printer), outcome === 'done');
+  const reading = readingWhenEnded(print, outcome === 'done');
   return endPrint(draft, { ...print, reading }, outcome, stated, meta);
 };
 

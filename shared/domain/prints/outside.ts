@@ -3,122 +3,234 @@ import { z } from 'zod';
 import { newRecord } from '../fields.ts';
 import { accept, command, edit } from '../handler.ts';
 import type { Print } from '../model.ts';
-import {
-  type ConnectedPrinter,
-  editConnection,
-  occupyPlate,
-  printerAt,
-  STALE_REPORT,
-} from '../printers/connected.ts';
-import { reportedText } from '../printers/machine.ts';
-import { Count } from '../quantities.ts';
+import { editConnection, occupyPlate, printerAt, STALE_REPORT } from '../printers/connected.ts';
+import { Count, sumOf } from '../quantities.ts';
+import { isSameValue } from '../state/canonical.ts';
 import type { Draft } from '../state/draft.ts';
 import { byId, Id } from '../text.ts';
 import { RunKey } from './attempts.ts';
-import { book, improve } from './booking.ts';
-import { Reading } from './figures.ts';
+import { book, bookWithReports, improve } from './booking.ts';
+import { isBetter, isUncertain, Reading, worstSource } from './figures.ts';
+import { advanceHistory } from './history.ts';
+import { ownFigures } from './reports.ts';
 import { printFields } from './schema.ts';
+import { FileDetails, mayBeRunOf, printOfRun, Sighting } from './sightings.ts';
+import { summarise } from './usage.ts';
 
 /** The number of prints without a job that stay in the live table, which every client holds. */
 export const RECENT_OUTSIDE_PRINTS = 200;
+/** Witnesses differ by this much about when a run ended. */
+const SAME_TIME_MS = 60_000;
 
-const Run = z.object({
-  printer: Id,
-  generation: Count,
-  run: RunKey,
-  file: reportedText().nullable(),
-  active: z.boolean(),
-  /** Of a run that is over. Null if the printer does not tell. */
-  outcome: z.enum(['done', 'cancelled', 'failed']).nullish(),
-  fault: reportedText().optional(),
-  reading: Reading.nullish(),
-});
-type Ending = Pick<z.output<typeof Run>, 'outcome' | 'fault' | 'reading'>;
+/** Records what a printer reports now: the start or the end of a run that is no live attempt's. */
+export const recordRun = command(
+  { permission: null },
+  Sighting.extend({ printer: Id, generation: Count, run: RunKey, active: z.boolean() }),
+  (draft, { printer: id, generation, run, active, ...sighting }, { at, index }) => {
+    const printer = printerAt(draft, id, generation);
+    if (printer === undefined) return STALE_REPORT;
+    const { external, lastRun } = printer.connection;
+    editConnection(draft, id, { lastRun: run });
+    // The last result was dismissed, and nothing has run.
+    if (run === '' && external === null) return accept(id);
+    // The first report only says what the printer did before it was connected.
+    if (!active && lastRun === null) return accept(id);
+    occupyPlate(draft, id, `run-${index}`);
+    const current = draft.get('prints', external?.print ?? '');
+    const isSame = current !== undefined && run !== '' && mayBeRunOf(current, sighting);
+    if (!isSame) endExternal(draft, id, at);
+    if (active) beginRun(draft, id, isSame ? current : undefined, sighting, at);
+    else if (isSame) endRun(draft, current, sighting, at);
+    else if (run !== '' && run !== lastRun)
+      endRun(draft, findPrint(draft, id, sighting, at) ?? newPrint(draft, id, sighting, at), sighting, at);
+    return accept(id);
+  },
+);
 
-/** Records the start or the end of a run that is no live attempt's. */
-export const recordRun = command({ permission: null }, Run, (draft, body, { at, index }) => {
-  const { printer: id, run, file, active } = body;
-  const printer = printerAt(draft, id, body.generation);
-  if (printer === undefined) return STALE_REPORT;
-  const { external, lastRun } = printer.connection;
-  editConnection(draft, id, { lastRun: run });
-  // The last result was dismissed, and nothing has run.
-  if (run === '' && external === null) return accept(id);
-  // The first report only says what the printer did before it was connected.
-  if (!active && lastRun === null) return accept(id);
-  occupyPlate(draft, id, `run-${index}`);
-  if (!active && external === null && run === lastRun) return accept(id);
-  const isSame = external !== null && (file === null || (external.file ?? file) === file);
-  if (!isSame) endExternal(draft, id, {}, at);
-  if (run === '' && !isSame) return accept(id);
-  const begun = isSame ? external : { startedAt: at, print: printFor(draft, printer, file, active, at) };
-  editConnection(draft, id, { external: { ...begun, file: file ?? (isSame ? external.file : null) } });
-  if (!active) endExternal(draft, id, body, at);
-  if (!active || !isSame)
-    draft.event = {
-      action: active ? 'printer.runStart' : 'printer.runEnd',
-      printer: id,
-      note: file ?? external?.file ?? '',
-    };
-  return accept(id);
-});
+/**
+ * Records a run that is over, from a journal or from the printer's history. Any workstation may send it, any number of
+ * times, and however late.
+ */
+export const recordPastRun = command(
+  { permission: null },
+  Sighting.extend({ printer: Id, run: RunKey.optional(), imported: z.boolean().optional() }),
+  (draft, { printer: id, run, imported = false, ...sighting }, { at, index }) => {
+    const printer = draft.get('printers', id);
+    draft.event = 'unlogged';
+    if (printer === undefined) return accept(id);
+    if (sighting.historyKey) advanceHistory(draft, id, sighting.historyKey, imported);
+    const known = findPrint(draft, id, sighting, at);
+    const print = known ?? newPrint(draft, id, sighting, at, imported);
+    if (!imported || known === undefined) endRun(draft, print, sighting, at);
+    if (imported) draft.event = 'unlogged';
+    const isLatest = () => othersOn(draft, print).every(({ startedAt }) => startedAt <= print.startedAt);
+    if (known !== undefined || run === undefined || !isLatest()) return accept(id);
+    // The printer may still show this result, which a later owner must not take for another run.
+    editConnection(draft, id, { lastRun: run });
+    occupyPlate(draft, id, `run-${index}`);
+    return accept(id);
+  },
+);
 
-/** The print that a new run belongs to. It may be one that a person records by hand, or has already settled. */
-function printFor(
+const findPrint = (draft: Draft, printer: Id, sighting: Sighting, at: number) =>
+  printOfRun(draft.all('prints'), printer, sighting, at);
+
+const othersOn = (draft: Draft, { id, printer }: Pick<Print, 'id' | 'printer'>) =>
+  [...draft.all('prints')].filter((print) => print.printer === printer && print.id !== id);
+
+/** A start that was only worked out cannot lie before the end of the printer's previous print. */
+function startOf(
   draft: Draft,
-  printer: ConnectedPrinter,
-  file: string | null,
-  isActive: boolean,
-  at: number,
-): Id {
-  const current = draft.get('prints', printer.print ?? '');
-  if (current?.attempt === null) return current.id;
-  const sent = [...draft.all('prints')].find(({ attempt }) => attempt?.fileName === file);
-  // If the printer has reported the end of that print, then a run that is under way is a reprint.
-  if (sent && (!isActive || sent.attempt?.reason !== null)) return sent.id;
-  const id = draft.newId('prints');
-  draft.put(
-    'prints',
-    newRecord(printFields, {
-      id,
-      job: null,
-      printer: printer.id,
-      spool: '',
-      startedAt: at,
-      outside: { file },
-    }),
+  print: Pick<Print, 'id' | 'printer'>,
+  startedAt: number,
+  until: number,
+): number {
+  const ends = othersOn(draft, print).flatMap(({ endedAt }) =>
+    endedAt !== null && endedAt < until ? endedAt : [],
   );
-  archiveOldPrints(draft);
-  return id;
+  return Math.max(0, Math.round(Math.min(until, Math.max(startedAt, ...ends))));
 }
 
-/** Ends the printer's run, if it has one. Without an ending, the last reading stands as a guess. */
-export function endExternal(
+function newPrint(draft: Draft, printer: Id, sighting: Sighting, at: number, imported = false): Print {
+  const { file, startedAt = at, endedAt = at, historyKey, seen } = sighting;
+  const id = draft.newId('prints');
+  const until = Math.min(at, endedAt);
+  const print = newRecord(printFields, {
+    ...{
+      id,
+      job: null,
+      printer,
+      spool: '',
+      outside: { file, ...(imported && { imported }) },
+      reviewed: imported,
+    },
+    startedAt:
+      historyKey || seen === 'end'
+        ? Math.max(0, Math.round(Math.min(startedAt, until - 1)))
+        : startOf(draft, { id, printer }, startedAt, until),
+  });
+  draft.put('prints', print);
+  return print;
+}
+
+/** Adds what a witness knows of the run's identity. */
+function identify(print: Print, { file, runId, historyKey, seen = 'start' }: Sighting): Print {
+  const { run, outside } = print;
+  return {
+    ...print,
+    outside: outside && { ...outside, file: outside.file ?? file },
+    run: {
+      file: run?.file ?? file,
+      runId: run?.runId ?? runId ?? null,
+      historyKey: run?.historyKey ?? historyKey ?? null,
+      seen: run === null || seen === 'end' ? seen : run.seen,
+      recordedAt: run?.recordedAt ?? null,
+    },
+  };
+}
+
+function beginRun(
   draft: Draft,
   printer: Id,
-  { outcome, fault = '', reading }: Ending,
+  current: Print | undefined,
+  sighting: Sighting,
   at: number,
 ): void {
-  const external = draft.get('printers', printer)?.connection?.external;
-  const print = draft.get('prints', external?.print ?? '');
-  if (external) editConnection(draft, printer, { external: null });
-  if (!external || print === undefined) return;
-  if (print.outside === null) {
-    if (reading) recordReading(draft, print, reading);
-    return;
+  const found =
+    current ?? continuedPrint(draft, printer, sighting, at) ?? newPrint(draft, printer, sighting, at);
+  const print = identify(found, { ...sighting, seen: 'start' });
+  draft.put('prints', print);
+  const file = print.run?.file ?? null;
+  const startedAt = print.outside ? print.startedAt : at;
+  const before = draft.get('printers', printer)?.connection?.external;
+  editConnection(draft, printer, { external: { startedAt, print: print.id, ...before, file } });
+  if (current === undefined) draft.event = { action: 'printer.runStart', printer, note: file ?? '' };
+}
+
+/** The print of a run that is under way may be one that a person records by hand, or one that was given up for lost. */
+function continuedPrint(draft: Draft, printer: Id, sighting: Sighting, at: number): Print | undefined {
+  const current = draft.get('prints', draft.get('printers', printer)?.print ?? '');
+  if (current?.attempt === null && current.run === null) return current;
+  const { file, runId, startedAt = at } = sighting;
+  return [...draft.all('prints')].findLast((print) => {
+    if (print.printer !== printer || !mayBeRunOf(print, sighting)) return false;
+    // If the printer has reported the end of an attempt, then a run that is under way is a reprint.
+    if (print.attempt !== null)
+      return file !== null && print.attempt.reason !== null && !print.run?.recordedAt;
+    const isSame = print.id === sighting.print || (Boolean(runId) && print.run?.runId === runId);
+    return isSame && (print.outcome === 'unknown' || startedAt < (print.endedAt ?? 0) - 1_000);
+  });
+}
+
+/** Ends the printer's run, if it has one, where nobody can tell how. The last checkpoint stands. */
+export function endExternal(draft: Draft, printer: Id, at: number): void {
+  const print = draft.get('prints', draft.get('printers', printer)?.connection?.external?.print ?? '');
+  if (print) endRun(draft, print, { file: null, endedAt: print.reading?.track?.seenAt ?? at }, at);
+  if (draft.get('printers', printer)?.connection?.external)
+    editConnection(draft, printer, { external: null });
+}
+
+/** A later witness may know the outcome, the time or the usage better. */
+function endRun(draft: Draft, before: Print, sighting: Sighting, at: number): void {
+  const { outcome = null, fault = '', reading = null, details, seen } = sighting;
+  const isExternal = draft.get('printers', before.printer)?.connection?.external?.print === before.id;
+  const isRunning = before.outcome === 'running';
+  if (isExternal) editConnection(draft, before.printer, { external: null });
+  // Only the attempt's own ending settles it.
+  if (isRunning && before.attempt !== null) return;
+  let print = withDetails(identify(before, sighting), details);
+  if (print.run && (isExternal || print.run.recordedAt === null))
+    print = { ...print, run: { ...print.run, recordedAt: at } };
+  if (isExternal || isRunning)
+    draft.event = { action: 'printer.runEnd', printer: print.printer, note: print.run?.file ?? '' };
+  const endedAt = Math.round(Math.min(at, sighting.endedAt ?? at));
+  const isUndecided =
+    before.outside !== null && (isRunning || (before.outcome === 'unknown' && !before.reviewed));
+  const isElsewhen =
+    before.run?.seen === 'result' || Math.abs(endedAt - (before.endedAt ?? at)) > SAME_TIME_MS;
+  const isRetimed = !isRunning && before.run?.seen !== 'end' && seen === 'end' && isElsewhen;
+  if ((isUndecided && (isRunning || outcome !== null)) || isRetimed) {
+    const seconds = reading?.duration?.seconds ?? 0;
+    const startedAt =
+      before.outside && (before.run?.seen ?? seen) === 'result'
+        ? startOf(draft, print, Math.min(sighting.startedAt ?? at, endedAt - seconds * 1_000), endedAt - 1)
+        : print.startedAt;
+    if (isRunning || endedAt > startedAt)
+      print = { ...print, startedAt, endedAt: Math.max(startedAt + 1, endedAt) };
   }
-  const last = reading ?? print.reading;
-  const guesses = (last?.usage ?? []).map((figure) => ({ ...figure, source: 'unknown' as const }));
-  const ended: Print = {
+  if (isUndecided)
+    print = { ...print, outcome: outcome ?? 'unknown', failureReason: outcome === 'failed' ? fault : '' };
+  if (isRunning && before.outside !== null) {
+    const last = reading ?? print.reading;
+    const duration = last?.duration ?? { seconds: 0, source: 'unknown' };
+    book(draft, before, { ...print, duration, reading: last }, last?.usage ?? []);
+    archiveOldPrints(draft);
+  } else {
+    if (print.outcome === before.outcome) draft.put('prints', print);
+    else print = book(draft, before, print, print.usage);
+    if (reading) recordReading(draft, print, reading);
+  }
+}
+
+function withDetails(print: Print, details: FileDetails | null | undefined): Print {
+  if (!details || print.outside === null) return print;
+  const { weights, estimateSeconds, parts, fileId, plateIndex } = details;
+  const unused = { spool: '', slot: null, plannedMg: 0, usedMg: 0, earlier: [], next: [] };
+  const tools = [...new Set([...weights, ...print.materials].map(({ tool }) => tool))].sort((a, b) => a - b);
+  const materials = tools.flatMap((tool) => {
+    const old = print.materials.find((one) => one.tool === tool);
+    const weightMg = weights.find((one) => one.tool === tool)?.weightMg;
+    return weightMg === undefined && !old?.usedMg ? [] : { ...unused, ...old, tool, weightMg: weightMg ?? 0 };
+  });
+  return {
     ...print,
-    outside: { ...print.outside, file: external.file },
-    outcome: outcome ?? 'unknown',
-    failureReason: outcome === 'failed' ? fault : '',
-    endedAt: Math.max(print.startedAt + 1, at),
-    duration: reading?.duration ?? { seconds: last?.duration?.seconds ?? 0, source: 'unknown' },
-    reading: last,
+    ...summarise(materials),
+    estimateSeconds,
+    // A job has counted its parts.
+    parts: print.job === null ? parts : print.parts,
+    fileId: print.fileId ?? fileId,
+    plateIndex: plateIndex ?? print.plateIndex,
   };
-  book(draft, print, ended, reading?.usage ?? guesses);
 }
 
 function archiveOldPrints(draft: Draft): void {
@@ -127,18 +239,53 @@ function archiveOldPrints(draft: Draft): void {
   for (const { id } of oldestFirst.slice(0, -RECENT_OUTSIDE_PRINTS)) draft.archive('prints', id);
 }
 
+/** Whether a print is charged what its owner read while something was still missing, and nobody has touched that. */
+function isBookedProvisionally(print: Print): boolean {
+  const charged = ownFigures(print)?.map(({ tool, slot, spool, usedMg, source }) => ({
+    tool,
+    slot,
+    spool,
+    usedMg,
+    source,
+  }));
+  return print.reading?.track !== undefined && isSameValue(charged, print.reading.usage);
+}
+
 function recordReading(draft: Draft, print: Print, reading: Reading): void {
-  if (print.outcome === 'running') edit(draft, 'prints', print.id, { reading });
-  else improve(draft, print, reading);
+  const isCheckpoint = reading.ifDone !== undefined;
+  const last = print.reading;
+  if (print.outcome === 'running') {
+    if (!isCheckpoint || last === null || last.ifDone) edit(draft, 'prints', print.id, { reading });
+    return;
+  }
+  // The file, once it is read, may show that a counter was wrong.
+  const isRevised = last?.provisional === true && !reading.provisional;
+  const isWorse = last !== null && isBetter(worstSource(last.usage), worstSource(reading.usage));
+  const isOutdated =
+    reading.provisional && last && !last.provisional && !isUncertain(worstSource(last.usage));
+  if (isCheckpoint || isOutdated || (isWorse && !isRevised)) return;
+  if (!isBookedProvisionally(print) || sumOf(reading.usage, 'usedMg') === 0)
+    return improve(draft, print, reading);
+  const isTimed = isBetter(print.duration?.source ?? 'unknown', reading.duration?.source ?? 'unknown');
+  bookWithReports(
+    draft,
+    print,
+    { ...print, reading, duration: isTimed ? print.duration : reading.duration },
+    reading.usage,
+  );
 }
 
 /** A checkpoint of a running print, or better figures for one that has ended. */
 export const meterPrint = command(
   { permission: null },
-  z.object({ print: Id, generation: Count, reading: Reading }),
-  (draft, { generation, reading, ...body }) => {
-    const print = draft.get('prints', body.print);
-    if (print === undefined || printerAt(draft, print.printer, generation) === undefined) return STALE_REPORT;
+  z.object({ print: Id, generation: Count, reading: Reading, details: FileDetails.nullish() }),
+  (draft, { generation, reading, details, ...body }) => {
+    const stored = draft.get('prints', body.print);
+    if (stored === undefined || printerAt(draft, stored.printer, generation) === undefined)
+      return STALE_REPORT;
+    const print = withDetails(stored, details);
+    draft.event = 'unlogged';
+    draft.put('prints', print);
     recordReading(draft, print, reading);
     return accept(print.id);
   },

@@ -60,6 +60,19 @@ const Outside = z.strictObject({
   imported: z.literal(true).optional().meta({ description: 'It ran before the printer was connected.' }),
 });
 
+/** How much is known of when a run took place: its `end`, only that it was under way from its `start`, or just a `result`. */
+export const Seen = z.enum(['result', 'start', 'end']);
+
+/** What tells a print's run from the printer's others. */
+const RunIdentity = z.strictObject({
+  file: z.string().nullable(),
+  runId: z.string().nullable(),
+  historyKey: z.string().nullable(),
+  seen: Seen,
+  /** When its end was recorded, in epoch milliseconds. */
+  recordedAt: z.number().nullable(),
+});
+
 export const printFields = {
   id: managed(z.string()),
   job: managed(z.string().nullable(), {
@@ -104,6 +117,10 @@ export const printFields = {
   }),
   reviewed: managed(z.boolean().default(false), { description: 'A person has checked its figures.' }),
   outside: managed(Outside.nullable().default(null), { description: 'Null if it was started in PrintRaft.' }),
+  run: managed(RunIdentity.nullable().default(null), {
+    description: 'How the printer knows it. Null until that is recorded.',
+    derived: true,
+  }),
   // The operator and workstation that started the print; empty if unknown.
   operator: managed(z.string().default('')),
   workstation: managed(z.string().default('')),

@@ -123,6 +123,7 @@ export const WALKTHROUGH: readonly (Step | CommandStep | StockStep | UploadStep)
     {},
     'Confirm that it is the printer at its address, if that is in doubt.',
   ),
+  step('printer.importHistory', PRINTER, { days: 30 }, 'Import its earlier prints, if it is connected.'),
   step('printer.release', PRINTER, {}, 'Release the printer after a fault, if it had one.'),
   step('printer.disconnect', PRINTER, {}, 'Remove the connection, if there is one.'),
   step('printer.maintain', PRINTER, { on: true }, 'Turn maintenance mode on.'),

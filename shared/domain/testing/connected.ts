@@ -9,9 +9,23 @@ import type { Attempt } from '../prints/schema.ts';
 import { type } from './commands.ts';
 import { file, fileId } from './files.ts';
 import { printer, ShopFixture, spool } from './shop-fixture.ts';
-import { readingAtEnd } from '../prints/reported-usage.ts';
+import type { Reading } from '../prints/figures.ts';
+import type { Print } from '../prints/schema.ts';
 
-const UNMETERED = { outcome: null, progress: null, filamentUsedMm: null };
+type Told = Readonly<{ outcome?: string; progress?: number; filamentUsedMm?: number | null }>;
+
+/** Stands in for the owner's meter, for a file of 100 g or 33.5 m. An outside print feeds from slot 1. */
+function readingOf(shop: Shop, printer: string, print: Print | undefined, told: Told): Reading {
+  const { outcome, progress = null, filamentUsedMm: mm = null } = told;
+  const share = mm === null ? (outcome === 'done' ? 1 : (progress ?? 0)) : mm / 33_500;
+  const guessed = outcome === 'done' && print ? 'computed' : progress === null ? 'unknown' : 'estimated';
+  const loaded = { tool: 0, slot: 1, spool: shop.printers.get(printer)?.loaded[0], weightMg: 100_000 };
+  const usage = (print?.materials ?? [loaded]).map(({ tool, slot, spool, weightMg }) => ({
+    ...{ tool, slot, spool: spool || null, usedMg: print || mm !== null ? Math.round(weightMg * share) : 0 },
+    source: mm === null ? guessed : ('measured' as const),
+  }));
+  return { usage, duration: null, skippedParts: 0 } as Reading;
+}
 
 type AnyInput = CommandInput | InternalCommand;
 
@@ -97,20 +111,17 @@ export function reportsOf(shop: Shop, id: string) {
       type: 'print.end',
       ...subject,
       outcome,
-      reading: readingAtEnd(shop, subject.printer, shop.prints.get(subject.print), {
-        ...UNMETERED,
-        outcome,
-        ...more,
-      }),
+      reading: readingOf(shop, id, shop.prints.get(subject.print), { outcome, ...more }),
       ...more,
     }),
     run: (active: boolean, more: object = {}): InternalCommand => ({
       type: 'printer.run',
       ...subject,
+      print: null,
       run: '1',
       file: 'own.gcode',
       active,
-      reading: readingAtEnd(shop, subject.printer, undefined, { ...UNMETERED, ...more }),
+      reading: readingOf(shop, id, undefined, more),
       ...more,
     }),
     identify: (more: object): InternalCommand => ({

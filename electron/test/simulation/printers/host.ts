@@ -120,7 +120,7 @@ export class PrinterHost {
       isTrusted: false,
     });
     const ports = { ...this.#access, statuses: this.#statuses, now: () => this.clock.now() };
-    this.#journal = new Journal(computer(self).journal, write, ports.now);
+    this.#journal = new Journal(computer(self).journal, write);
     this.#observer = new Observer({
       ...ports,
       self,

@@ -59,7 +59,8 @@ const weightOf = (runs: readonly Run[]) =>
 export function checkRecords(machine: Machine, prints: readonly Print[]): void {
   const { printer } = machine;
   for (const print of prints) {
-    const name = print.attempt?.fileName ?? '';
+    if (print.attempt === null) continue;
+    const name = print.attempt.fileName;
     const run = machine.commandedRun(name);
     const isReleased = print.endedAt === print.startedAt;
     ensure(!isReleased || run === undefined, () => `double start: ${name} ran, but its job was queued again`);

@@ -62,11 +62,8 @@ function useEndingUsage(job: Job, isDone: boolean) {
   const { t } = useTranslator();
   const { decimal } = useSchemas();
   const estimate = useUsageEstimate(job);
-  const [{ tables }] = useState(getLiveShop);
   const metered = (print: Print, tool: number) =>
-    readingWhenEnded(print, tables.printers.get(print.printer), isDone)?.usage.filter(
-      (one) => one.tool === tool,
-    ) ?? [];
+    readingWhenEnded(print, isDone)?.usage.filter((one) => one.tool === tool) ?? [];
   const isMetered = (print: Print) => (print.reading?.usage.length ?? 0) > 0;
   return {
     values(print: Print, field = 'usedMg'): Values {

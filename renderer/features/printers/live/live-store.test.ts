@@ -18,7 +18,7 @@ import { reportedProgressOf } from '../progress-selectors.ts';
 
 const connection: Connection = {
   kind: 'moonraker',
-  traits: { formats: ['gcode'], uniqueIdentity: false, reportsUsage: true },
+  traits: { formats: ['gcode'], uniqueIdentity: false },
   url: 'http://voron',
   cameraUrl: null,
   machine: { nozzles: [], trays: [], toolMapping: 'fixed' },
@@ -40,6 +40,7 @@ const connection: Connection = {
   failures: 0,
   owedFiles: [],
   lastRun: null,
+  history: { since: 0, keys: null, importSince: null, importedKey: null },
   external: null,
   failure: null,
 };

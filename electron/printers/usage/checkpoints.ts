@@ -1,0 +1,25 @@
+/** Decides when a running print's track goes into the log. Pure. */
+import type { Track } from '../../../shared/domain/prints/track.ts';
+import { isSameSetup, shareOf } from './track.ts';
+
+/** The share of the file between two checkpoints. */
+const INTERVAL = 0.075;
+/** With a print's other commands, this keeps it within 30 log entries. Each new arrangement of slots allows one more. */
+const BUDGET = 20;
+
+/**
+ * @param stored the last checkpoint
+ * @param hasNews there is another reason for one, which must not use up what the rest of the file needs
+ */
+export function isCheckpointDue(track: Track, stored: Track | undefined, hasNews: boolean): boolean {
+  const [last, lastStored] = [track.stretches.at(-1), stored?.stretches.at(-1)];
+  if (last === undefined) return false;
+  const arrangements = new Set(
+    track.stretches.map(({ toolSlots, feeding, spools }) => JSON.stringify([toolSlots, feeding, spools])),
+  );
+  const left = BUDGET + arrangements.size - 1 - track.checkpoints;
+  const share = shareOf(track.mark);
+  if (lastStored === undefined || Math.abs(share - shareOf(stored?.mark ?? null)) >= INTERVAL)
+    return left > 0;
+  return (hasNews || !isSameSetup(last, lastStored)) && left > Math.floor((1 - share) / INTERVAL);
+}

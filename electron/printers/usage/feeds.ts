@@ -1,0 +1,160 @@
+/** Works out which slot and spool fed each tool in each stretch of a run. Pure. */
+import { colourMatches } from '../../../shared/domain/filaments/matching.ts';
+import type { LiveState, Printer } from '../../../shared/domain/model.ts';
+import { type Machine, UNKNOWN_MACHINE } from '../../../shared/domain/printers/machine.ts';
+import { type SlotState, slotStates } from '../../../shared/domain/printers/slot-states.ts';
+import type { Stretch, Track } from '../../../shared/domain/prints/track.ts';
+import { extruded, type Plan, type PlannedFilament } from './plan.ts';
+
+/** How far from its reported position a tool may be at work, as a share of the file. */
+const NEARBY = 0.02;
+const EMPTY = '';
+
+export type Feed = Readonly<{ slot: number | null; spool: string | null }>;
+
+export function slotsOf(shop: LiveState, printer: Printer, machine?: Machine | null): readonly SlotState[] {
+  return slotStates(printer, machine ?? printer.connection?.machine ?? UNKNOWN_MACHINE, (id) => {
+    const spool = shop.spools.get(id);
+    const filament = shop.filaments.get(spool?.filament ?? '');
+    return spool && filament && { spool, filament };
+  });
+}
+
+/**
+ * A stretch's `spools`.
+ * @param until epoch ms. A spool that was loaded later is not the one that fed.
+ */
+export function spoolsIn(printer: Printer, slots: readonly SlotState[], until = Infinity): Stretch['spools'] {
+  return slots.map(({ linked, tray, empty, inDoubt }) => {
+    // A holder's sensor may sit behind the extruder.
+    if (empty && !tray?.external) return EMPTY;
+    if (linked === undefined || (empty ? linked.spool.doubt !== null : inDoubt)) return null;
+    const { id } = linked.spool;
+    return (printer.connection?.loadedAt?.[id] ?? -Infinity) > until ? null : id;
+  });
+}
+
+export type Feeds = Readonly<{
+  /** By stretch, and then by tool. */
+  feeds: readonly ReadonlyMap<number, Feed>[];
+  /** The tools whose slot or spool is a guess. */
+  guessed: ReadonlySet<number>;
+}>;
+
+/** @param places where each stretch begins */
+export function feedsOf(
+  track: Track,
+  plan: Plan,
+  places: readonly number[],
+  slots: readonly SlotState[],
+  toolMapping: Machine['toolMapping'],
+): Feeds {
+  const { stretches } = track;
+  const guessed = new Set<number>();
+  const current = new Map<number, number>();
+  for (const filament of plan.filaments) {
+    const slot =
+      filament.slot ?? (toolMapping === 'fixed' && !filament.spool ? fixedSlot(filament, slots) : null);
+    if (slot !== null) current.set(filament.tool, slot);
+  }
+  const maps = stretches.map((stretch, index) => {
+    const { feeding, toolSlots } = stretch;
+    const before = stretches[index - 1];
+    for (const { tool } of plan.filaments) {
+      const slot = toolSlots[tool] ?? null;
+      if (slot !== null && slot !== before?.toolSlots[tool]) current.set(tool, slot);
+    }
+    if (feeding !== null && feeding !== before?.feeding && ![...current.values()].includes(feeding)) {
+      const fed = toolsFedBy(feeding, stretches.slice(index), places[index] ?? 0, current, plan, slots);
+      for (const tool of fed.tools) current.set(tool, feeding);
+      if (!fed.isSure && (track.hasGap || plan.profile === null))
+        for (const tool of fed.tools) guessed.add(tool);
+      if (fed.tools.length === 0) for (const { tool } of plan.filaments) guessed.add(tool);
+    }
+    return new Map(current);
+  });
+
+  const feeds = stretches.map(() => new Map<number, Feed>());
+  for (const filament of plan.filaments) {
+    const { tool } = filament;
+    let first = maps.find((map) => map.has(tool))?.get(tool) ?? null;
+    if (first === null && !filament.spool) {
+      const loaded = slots.filter(({ empty, content, tray }) => !empty && (content !== null || tray?.loaded));
+      first = (loaded.length === 1 ? loaded[0] : likelySlot(filament, loaded))?.slot ?? null;
+      if (loaded.length > 1 && first !== null) guessed.add(tool);
+    }
+    feeds.forEach((feed, index) => {
+      const slot = maps[index]?.get(tool) ?? first;
+      let spool = slot === null ? filament.spool || null : spoolAt(track, slot, index);
+      // The spool that a print was started with is the best guess for a beginning that nobody saw.
+      if (spool === null && filament.spool && slot === filament.slot && track.seenAt === null) {
+        spool = filament.spool;
+        guessed.add(tool);
+      }
+      feed.set(tool, { slot, spool });
+    });
+  }
+  return { feeds, guessed };
+}
+
+/** Firmware ignores a change to a tool that it lacks. Where a printer lists no slots, their numbers are only the shop's. */
+function fixedSlot({ tool }: PlannedFilament, slots: readonly SlotState[]): number | null {
+  const [only, another] = slots.filter(({ linked }) => linked);
+  if (tool === 0 && only && !another && only.tray === undefined) return only.slot;
+  return slots.length === 1 ? 1 : tool < slots.length ? tool + 1 : null;
+}
+
+const looksLike = ({ colourHex }: PlannedFilament, slot: SlotState | undefined) =>
+  colourHex !== null &&
+  typeof slot?.content?.colour === 'string' &&
+  colourMatches(colourHex, { colour: slot.content.colour, hex: slot.content.hex });
+
+function likelySlot(filament: PlannedFilament, loaded: readonly SlotState[]): SlotState | undefined {
+  const alike = loaded.filter((slot) => looksLike(filament, slot));
+  const same = alike.filter(({ content }) => content?.material === filament.material);
+  return [same, alike, loaded.filter(({ linked }) => linked)].find(({ length }) => length === 1)?.[0];
+}
+
+/**
+ * The tools that a slot has begun to feed, where the printer does not say: the next new tool of the file, or else those
+ * whose own slot has run out.
+ */
+function toolsFedBy(
+  slot: number,
+  later: readonly Stretch[],
+  place: number,
+  current: ReadonlyMap<number, number>,
+  plan: Plan,
+  slots: readonly SlotState[],
+): Readonly<{ tools: readonly number[]; isSure: boolean }> {
+  const { filaments, profile } = plan;
+  if (filaments.length === 1) return { tools: filaments.map(({ tool }) => tool), isSure: true };
+  const atWork = extruded(plan, place - NEARBY, place + NEARBY);
+  const unfed = filaments.filter(({ tool }) => !current.has(tool) && atWork.has(tool));
+  const alike = unfed.filter((filament) => looksLike(filament, slots[slot - 1]));
+  const firstUse = ({ tool }: PlannedFilament) => profile?.toolChanges.values.indexOf(tool) ?? tool;
+  const [next, another] = (alike.length > 0 ? alike : unfed).toSorted((a, b) => firstUse(a) - firstUse(b));
+  if (next) return { tools: [next.tool], isSure: another === undefined };
+  // An empty slot is committed only once it has settled.
+  const emptied = [...current].find(
+    ([tool, own]) => atWork.has(tool) && later.some(({ spools }) => spools[own - 1] === EMPTY),
+  );
+  return { tools: [...current].flatMap(([tool, own]) => (own === emptied?.[1] ? tool : [])), isSure: true };
+}
+
+/**
+ * A spool that has run out still feeds what is in the tube. An unknown one is the spool that is later linked to its
+ * slot, unless the slot is emptied first.
+ */
+function spoolAt({ stretches, end }: Track, slot: number, index: number): string | null {
+  const spools = stretches.map((stretch) => stretch.spools[slot - 1] ?? null);
+  // What is there after an end that nobody saw may have been loaded since.
+  if (end && (end.unseenSeconds ?? 0) > 0 && spools.length > 1 && isPoint(stretches.at(-1)))
+    spools[spools.length - 1] = spools.at(-2) ?? null;
+  const earlier = spools.slice(0, index + 1).findLastIndex((spool) => spool !== EMPTY);
+  const from = earlier >= 0 ? earlier : spools.findIndex((spool) => spool !== EMPTY);
+  return spools.slice(Math.max(0, from)).find((spool) => spool !== null) || null;
+}
+
+const isPoint = (stretch: Stretch | undefined) =>
+  stretch?.from.fileShare === stretch?.to.fileShare && stretch?.from.progress === stretch?.to.progress;

@@ -1,0 +1,153 @@
+/** Records the runs that only a printer's history knows of, and what it adds to the others. */
+import type { ConnectedPrinter } from '../../../shared/domain/printers/connected.ts';
+import { HISTORY_KEYS } from '../../../shared/domain/prints/history.ts';
+import { hasLiveAttempt } from '../../../shared/domain/prints/schema.ts';
+import { printOfRun } from '../../../shared/domain/prints/sightings.ts';
+import type { Driver } from '../drivers/driver.ts';
+import { slotsOf, spoolsIn } from './feeds.ts';
+import { dated, type DatedEntry, entriesToImport, newEntries, sightingOf, withEntry } from './history.ts';
+import { detailsOf, NO_PLAN, planOfDescription } from './plan.ts';
+import { ignoreProblem, type Plans } from './plans.ts';
+import { finalReading } from './reading.ts';
+import { Task, type TaskPorts } from './task.ts';
+import { NEW_TRACK } from './track.ts';
+import { reportedMachine } from '../../../shared/domain/printers/machine.ts';
+import type { PrinterReport } from '../../../shared/contract/printer-status.ts';
+import { isInProgress } from '../runs.ts';
+
+const RETRY_MS = 15_000;
+const USUAL_LIMIT = 20;
+const MAX_LIMIT = 1_000;
+
+type Ports = TaskPorts &
+  Readonly<{
+    /** Epoch ms. */
+    shopTime: () => number;
+    /** Reads the printer's status, and passes it to the loop. */
+    refresh: () => Promise<void>;
+  }>;
+
+/** `mayRecord` says whether the log accounts for everything that the printer has reported. */
+export type HistoryContext = Readonly<{
+  printer: ConnectedPrinter;
+  driver: Driver;
+  report: PrinterReport;
+  mayRecord: boolean;
+}>;
+
+export class HistoryReader {
+  readonly #ports: Ports;
+  readonly #plans: Plans;
+  readonly #task: Task;
+  /** Monotonic ms. */
+  #readAt = Infinity;
+  /** Oldest first. */
+  #unrecorded: DatedEntry[] = [];
+
+  constructor(ports: Ports, plans: Plans) {
+    this.#ports = ports;
+    this.#plans = plans;
+    this.#task = new Task(ports, RETRY_MS);
+  }
+
+  readAfter(ms: number): void {
+    this.#readAt = Math.min(this.#readAt, this.#ports.now() + ms);
+  }
+
+  /** An entry that has been read and not recorded. A printer may forget it when its file is deleted. */
+  entryOf(file: string): DatedEntry | undefined {
+    return this.#unrecorded.find((entry) => entry.file === file);
+  }
+
+  /** Call it about once a second, on the owner. */
+  wake(context: HistoryContext): void {
+    const { printer, mayRecord } = context;
+    if (!this.#task.isReady) return;
+    const entry = mayRecord ? this.#unrecorded.find((one) => !this.#isUnderWay(one, context)) : undefined;
+    if (entry) this.#task.run(() => this.#record(entry, context));
+    else if (this.#ports.now() >= this.#readAt) this.#task.run(() => this.#read(context));
+    else if (mayRecord && printer.connection.history.importSince !== null)
+      this.#task.run(() => this.#import(context));
+  }
+
+  #printOf(entry: DatedEntry, printer: string) {
+    return printOfRun(this.#ports.shop().prints.values(), printer, sightingOf(entry), this.#ports.shopTime());
+  }
+
+  /** An attempt has its own way of ending, and a host that has restarted takes a running print for interrupted. */
+  #isUnderWay(entry: DatedEntry, { printer, report }: HistoryContext): boolean {
+    const isReported = isInProgress(report) && entry.runId !== null && entry.runId === report.runId;
+    return isReported || (printer.print !== null && hasLiveAttempt(this.#printOf(entry, printer.id)));
+  }
+
+  async #list(driver: Driver, limit: number): Promise<DatedEntry[]> {
+    return dated((await driver.listRuns?.(limit)) ?? [], this.#ports.shopTime());
+  }
+
+  async #read({ printer: { id }, driver }: HistoryContext): Promise<void> {
+    this.#readAt = Infinity;
+    if (driver.listRuns === undefined) return;
+    try {
+      let entries = await this.#list(driver, USUAL_LIMIT);
+      await this.#task.catchUp();
+      const connection = this.#ports.shop().printers.get(id)?.connection;
+      if (!connection) return;
+      const { history, generation } = connection;
+      if (newEntries(entries, history).length === USUAL_LIMIT) entries = await this.#list(driver, MAX_LIMIT);
+      const found = newEntries(entries, history);
+      // A run that has only just ended must reach the loop first, or both would record it.
+      if (found.some((entry) => this.#printOf(entry, id) === undefined)) await this.#ports.refresh();
+      if (history.keys === null) {
+        const baseline = entries.slice(found.length, found.length + HISTORY_KEYS).map(({ key }) => key);
+        await this.#task.commit({ type: 'printer.markHistory', printer: id, generation, baseline });
+      }
+      this.#unrecorded = found.reverse();
+    } catch (cause) {
+      this.readAfter(0);
+      throw cause;
+    }
+  }
+
+  async #record(entry: DatedEntry, { printer, driver, report }: HistoryContext): Promise<void> {
+    await this.#task.catchUp();
+    const shop = this.#ports.shop();
+    const print = this.#printOf(entry, printer.id);
+    const sighting = sightingOf(entry);
+    const isOpen = print === undefined || (print.outside !== null && print.reading === null);
+    const spools = spoolsIn(printer, slotsOf(shop, printer, reportedMachine(report)), entry.endedAt);
+    const earlier = print?.reading?.track;
+    const track = earlier ? withEntry(earlier, entry) : isOpen ? withEntry(NEW_TRACK, entry, spools) : null;
+    let figures = {};
+    if (track !== null) {
+      const subject = { print, file: entry.file, plateIndex: track.plateIndex };
+      if (print === undefined) this.#plans.forget(entry.file);
+      await this.#plans.load(subject, printer.print === null ? driver : null, isInProgress(report));
+      const found = this.#plans.get(subject);
+      const reading = finalReading(track, { shop, printer, ...found });
+      figures = { reading, details: detailsOf(found.plan, track.plateIndex) };
+    }
+    await this.#task.commit({ type: 'printer.pastRun', printer: printer.id, ...sighting, ...figures });
+    this.#unrecorded = this.#unrecorded.filter((other) => other !== entry);
+  }
+
+  /** No file is fetched for these, since there may be hundreds. */
+  async #import({ printer, driver }: HistoryContext): Promise<void> {
+    const { history, generation } = printer.connection;
+    for (const entry of entriesToImport(await this.#list(driver, MAX_LIMIT), history)) {
+      if (this.#ports.shop().printers.get(printer.id)?.connection?.generation !== generation) return;
+      const described = await driver.describeFile?.(entry.file).catch(ignoreProblem);
+      const plan = described ? planOfDescription(described) : NO_PLAN;
+      const basis = { shop: this.#ports.shop(), printer, plan, isFinal: true };
+      const { track, ...reading } = finalReading(withEntry(NEW_TRACK, entry, []), basis);
+      const figures = { reading, details: detailsOf(plan, null), imported: true };
+      await this.#task.commit({
+        type: 'printer.pastRun',
+        printer: printer.id,
+        ...sightingOf(entry),
+        ...figures,
+      });
+    }
+    const importedSince = history.importSince ?? 0;
+    await this.#task.commit({ type: 'printer.markHistory', printer: printer.id, generation, importedSince });
+  }
+}

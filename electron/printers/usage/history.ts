@@ -1,0 +1,70 @@
+/** Decides which entries of a printer's history have yet to be recorded, and what they tell. Pure. */
+import { OFFLINE_REPORT } from '../../../shared/contract/printer-status.ts';
+import type { Connection } from '../../../shared/domain/printers/connection.ts';
+import type { Sighting } from '../../../shared/domain/prints/sightings.ts';
+import type { Stretch, Track } from '../../../shared/domain/prints/track.ts';
+import type { HistoryEntry } from '../drivers/driver.ts';
+import { endingOf } from './meter.ts';
+import { follow } from './track.ts';
+
+/** A printer dates its history roughly, so an entry from around the connection counts as one from before it. */
+const CONNECTING_MS = 10_000;
+
+/** `endedAt` is in epoch ms, by the shop's clock. */
+export type DatedEntry = HistoryEntry & Readonly<{ endedAt: number }>;
+
+/** An entry without a time is taken to have ended together with the one before it. */
+export function dated(entries: readonly HistoryEntry[], now: number): DatedEntry[] {
+  let endedAt = 0;
+  return entries
+    .toReversed()
+    .map((entry) => {
+      if (entry.endedAgoMs !== null) endedAt = Math.round(now - entry.endedAgoMs);
+      return { ...entry, endedAt };
+    })
+    .reverse();
+}
+
+/** The entries since the last one that was recorded, newest first. The times count only if no known entry is left. */
+export function newEntries(
+  entries: readonly DatedEntry[],
+  { keys, since }: Connection['history'],
+): DatedEntry[] {
+  const known = entries.findIndex(({ key }) => keys?.includes(key));
+  const earliest = keys === null ? since + CONNECTING_MS : since - CONNECTING_MS;
+  const found = known >= 0 ? entries.slice(0, known) : entries.filter(({ endedAt }) => endedAt > earliest);
+  return found.map((entry) => ({ ...entry, endedAt: Math.max(entry.endedAt, since) }));
+}
+
+/** The entries from before the connection that a person has asked for, newest first. */
+export function entriesToImport(
+  entries: readonly DatedEntry[],
+  history: Connection['history'],
+): DatedEntry[] {
+  const { importSince, importedKey, since } = history;
+  return entries
+    .slice(entries.findIndex(({ key }) => key === importedKey) + 1)
+    .filter(({ endedAt }) => endedAt >= (importSince ?? Infinity) && endedAt <= since + CONNECTING_MS);
+}
+
+export function sightingOf(entry: DatedEntry): Sighting {
+  const { file, runId, key, outcome, fault, endedAt, durationSeconds } = entry;
+  const isInterrupted = outcome === 'interrupted';
+  return {
+    ...{ file, runId, historyKey: key, fault, endedAt, outcome: isInterrupted ? null : outcome },
+    seen: isInterrupted ? 'start' : 'end',
+    startedAt: endedAt - Math.max(1, Math.round((durationSeconds ?? 0) * 1_000)),
+  };
+}
+
+/** Ends a track, or ends it again, with what the history remembers. */
+export function withEntry(track: Track, entry: DatedEntry, spools?: Stretch['spools']): Track {
+  const { outcome, durationSeconds, filamentUsedMm, endedAt } = entry;
+  // The history's time includes pauses, so it is only second best.
+  const elapsedSeconds = track.end?.isClocked && track.end.kind !== 'lost' ? null : durationSeconds;
+  return follow(track, {
+    report: { ...OFFLINE_REPORT, elapsedSeconds, filamentUsedMm: filamentUsedMm || null },
+    ending: endingOf(outcome === 'interrupted' ? null : outcome),
+    ...{ spools, at: endedAt, previous: null, isTimed: outcome !== 'interrupted' },
+  });
+}

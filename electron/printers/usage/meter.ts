@@ -1,0 +1,110 @@
+/** Follows one run for as long as this process sees it. It has no effects. */
+import { OFFLINE_REPORT, type PrinterReport } from '../../../shared/contract/printer-status.ts';
+import type { Print } from '../../../shared/domain/model.ts';
+import type { Reading } from '../../../shared/domain/prints/figures.ts';
+import type { Sighting } from '../../../shared/domain/prints/sightings.ts';
+import type { Run } from '../runs.ts';
+import { follow, hasGoneBack, NEW_TRACK, shareOf, type Sight } from './track.ts';
+
+/** A process that has not looked for this long was asleep. */
+const ASLEEP_MS = 120_000;
+const REVISIT_MS = 5_000;
+
+/** `now` is monotonic ms, and `at` is epoch ms. */
+export type Moment = Readonly<{ now: number; at: number }>;
+
+export const endingOf = (outcome: Run['outcome']): NonNullable<Sight['ending']> =>
+  outcome === null ? 'lost' : outcome === 'done' ? 'done' : 'stopped';
+
+export class Meter {
+  run: Run;
+  track = NEW_TRACK;
+  /** The print that it is recorded as, once that is known. */
+  print: string | null = null;
+  /** It is the run of an attempt, which has its own way of ending. */
+  isAttempt = false;
+  #startedAt: number | null = null;
+  #noticedAt: number | null = null;
+  #isEndSeen = false;
+  #last: Readonly<{ report: PrinterReport; now: number; share: number }> | null = null;
+
+  constructor(run: Run) {
+    this.run = run;
+  }
+
+  get isOver(): boolean {
+    return this.track.end !== null;
+  }
+
+  get isInSight(): boolean {
+    return this.#last !== null;
+  }
+
+  /** Goes on from the print's checkpoint, if another owner has made one. */
+  attach({ id, reading, startedAt }: Print): void {
+    this.print = id;
+    this.#startedAt = startedAt;
+    const stored = reading?.track;
+    if (stored === undefined || this.isOver || stored.checkpoints <= this.track.checkpoints) return;
+    this.track = { ...stored, end: null };
+    this.#last = null;
+  }
+
+  /** An unchanged report is looked at now and then, since a slot may have got another spool. */
+  hasJustSeen(report: PrinterReport, now: number): boolean {
+    return this.#last?.report === report && now - this.#last.now < REVISIT_MS;
+  }
+
+  loseSight(): void {
+    this.#last = null;
+  }
+
+  /** Whether a report shows another run of the same file, on a printer whose runs have no ids. */
+  isSuperseded(report: PrinterReport): boolean {
+    if (this.isAttempt || this.run.runId !== null || this.isInSight) return false;
+    const ending = report.outcome && endingOf(report.outcome);
+    const hasBegunAgain = this.isOver && ending === null && !report.progress;
+    return hasBegunAgain || hasGoneBack(this.track, { report, ending });
+  }
+
+  see(sight: Omit<Sight, 'at' | 'previous'>, { now, at }: Moment): void {
+    const { report, ending } = sight;
+    const last = this.#last && now - this.#last.now < ASLEEP_MS ? this.#last : null;
+    const previous = last && { ...last, secondsAgo: (now - last.now) / 1_000 };
+    const before = shareOf(this.track.mark);
+    this.track = follow(this.track, { ...sight, at, previous });
+    const share = shareOf(this.track.mark) === before ? (last?.share ?? 0) : before;
+    this.#last = ending === null ? { report, now, share } : null;
+    if (ending === null) this.#startedAt ??= at - Math.round(this.track.seconds * 1_000);
+    this.#noticedAt = ending && at;
+    this.#isEndSeen = ending !== null && previous !== null;
+  }
+
+  /** The run has vanished without a result. */
+  lose(moment: Moment): void {
+    this.see({ report: OFFLINE_REPORT, ending: 'lost' }, moment);
+  }
+
+  /** When the run ended, in epoch ms. If nobody saw that, it follows from the duration. */
+  endedAt({ duration }: Reading, now: number): number {
+    const noticedAt = this.#noticedAt ?? now;
+    if (this.#isEndSeen || this.#startedAt === null || duration === null) return noticedAt;
+    const { seenAt, end } = this.track;
+    if (duration.source === 'unknown' && end?.kind !== 'lost') return noticedAt;
+    return Math.min(
+      noticedAt,
+      Math.max(seenAt ?? 0, this.#startedAt + Math.max(1, duration.seconds * 1_000)),
+    );
+  }
+
+  /** @param reading null while it runs */
+  sighting(reading: Reading | null, now: number): Sighting {
+    const { file, runId, outcome, fault } = this.run;
+    const identity = { print: this.print, file, runId };
+    if (reading === null) return { ...identity, startedAt: this.#startedAt ?? now };
+    const endedAt = this.endedAt(reading, now);
+    const seen = this.#startedAt === null ? 'result' : this.#isEndSeen ? 'end' : 'start';
+    const startedAt = Math.min(this.#startedAt ?? endedAt, endedAt - 1);
+    return { ...identity, seen, startedAt, endedAt, outcome, fault, reading };
+  }
+}

@@ -1,0 +1,164 @@
+/** Finds the plans of one printer's runs, in the background. Nothing waits for it but the printer's history. */
+import type { LiveState, Print } from '../../../shared/domain/model.ts';
+import type { PrintableFiles } from '../../api/library-interface.ts';
+import type { UsageProfile } from '../../api/usage-profile.ts';
+import { type Driver, DriverError } from '../drivers/driver.ts';
+import { inspectOnPrinter } from './file-reader.ts';
+import { NO_PLAN, type Plan, planOfDescription, planOfPlate, planOfPrint } from './plan.ts';
+
+const RETRY_MS = 30_000;
+const MAX_TRIES = 4;
+/** A profile takes up to a megabyte. */
+const MAX_KEPT = 4;
+
+type Ports = Readonly<{ shop: () => LiveState; library: PrintableFiles; now: () => number }>;
+
+/** A run, as far as its file is concerned. */
+export type Subject = Readonly<{ print: Print | undefined; file: string | null; plateIndex: number | null }>;
+
+export type Found = Readonly<{ plan: Plan; isFinal: boolean }>;
+
+type Entry = {
+  plan: Plan;
+  profile: UsageProfile | null;
+  isFinal: boolean;
+  tries: number;
+  /** Monotonic ms. Infinity means once the printer has stopped printing. */
+  retryAt: number;
+  loading: Promise<void> | null;
+};
+
+const stem = (name: string) => name.replace(/^.*\/|(\.gcode)?\.(b?gcode|gco|3mf|ufp)$/gi, '').toLowerCase();
+
+export class Plans {
+  readonly #ports: Ports;
+  readonly #entries = new Map<string, Entry>();
+  #transfers = new AbortController();
+
+  constructor(ports: Ports) {
+    this.#ports = ports;
+  }
+
+  /** What is known now. */
+  get(subject: Subject): Found {
+    const shop = this.#ports.shop();
+    const { print } = subject;
+    const stored = this.#inLibrary(subject);
+    const entry = this.#entries.get(keyOf(stored, subject));
+    const [profile, isFinal] = [entry?.profile ?? null, entry?.isFinal ?? (stored ?? subject.file) === null];
+    if (print?.attempt) return { plan: planOfPrint(shop, print, profile), isFinal };
+    if (stored) return { plan: planOfPlate(stored.plate, profile, stored.id), isFinal };
+    if (entry?.plan.filaments.length) return { plan: entry.plan, isFinal };
+    if (print?.recordOnly) return { plan: planOfPrint(shop, print, null), isFinal };
+    const guess = this.#namesake(subject);
+    return { plan: guess ? { ...planOfPlate(guess.plate, profile, null), isGuess: true } : NO_PLAN, isFinal };
+  }
+
+  /**
+   * Learns more, if that is due. Never rejects with DriverError.
+   * @param driver null if the printer must be left alone
+   */
+  async load(subject: Subject, driver: Driver | null, isPrinting: boolean): Promise<void> {
+    const stored = this.#inLibrary(subject);
+    const key = keyOf(stored, subject);
+    const entry = this.#entries.get(key) ?? this.#add(key);
+    const isDue = entry.retryAt === Infinity ? !isPrinting : this.#ports.now() >= entry.retryAt;
+    if (entry.loading === null && !entry.isFinal && isDue) {
+      const reading = stored
+        ? this.#readProfile(entry, stored)
+        : this.#readFile(entry, subject, driver, isPrinting);
+      entry.loading = reading.finally(() => (entry.loading = null));
+    }
+    await entry.loading;
+  }
+
+  /** Call when a file on the printer may have been replaced. */
+  forget(file: string | null): void {
+    for (const key of this.#entries.keys()) if (key.startsWith(`${file}\n`)) this.#entries.delete(key);
+  }
+
+  /** Stops any transfer, so that an upload has the printer to itself. */
+  interrupt(): void {
+    if (![...this.#entries.values()].some(({ loading }) => loading)) return;
+    this.#transfers.abort();
+    this.#transfers = new AbortController();
+  }
+
+  #add(key: string): Entry {
+    const entry = {
+      plan: NO_PLAN,
+      profile: null,
+      isFinal: false,
+      tries: 0,
+      retryAt: -Infinity,
+      loading: null,
+    };
+    this.#entries.set(key, entry);
+    const idle = [...this.#entries].filter(([, { loading }]) => loading === null);
+    for (const [old] of idle.slice(0, -MAX_KEPT)) this.#entries.delete(old);
+    return entry;
+  }
+
+  /** An upload's name is unique, so a reprint of it is known too. */
+  #inLibrary({ print, file }: Subject) {
+    const { prints, files } = this.#ports.shop();
+    const isUpload = !print?.attempt && /-P-\d+-\w+\.|^P-\d+-\w+\./.test(file ?? '');
+    const source = isUpload ? [...prints.values()].find(({ attempt }) => attempt?.fileName === file) : print;
+    const stored = files.get(source?.attempt ? (source.fileId ?? '') : '');
+    const plate = stored?.plates.find(({ index }) => index === source?.plateIndex);
+    return stored && plate ? { id: stored.id, plate } : null;
+  }
+
+  /** The library's newest file of the same name. */
+  #namesake({ file, plateIndex }: Subject) {
+    const name = stem(file ?? '');
+    const [stored] = [...this.#ports.shop().files.values()]
+      .filter((one) => file !== null && stem(one.name) === name)
+      .sort((a, b) => b.createdAt - a.createdAt);
+    const plate = stored?.plates.find(({ index }) => index === plateIndex) ?? stored?.plates[0];
+    return stored && plate ? { id: stored.id, plate } : null;
+  }
+
+  async #readProfile(entry: Entry, { id, plate }: Readonly<{ id: string; plate: { index: number } }>) {
+    entry.profile = await this.#ports.library.usageProfile(id, plate.index);
+    entry.isFinal = true;
+  }
+
+  async #readFile(entry: Entry, subject: Subject, driver: Driver | null, isPrinting: boolean): Promise<void> {
+    const { library, now } = this.#ports;
+    const { file, plateIndex } = subject;
+    const { signal } = this.#transfers;
+    if (driver === null && file !== null) return;
+    try {
+      if (driver !== null && file !== null) {
+        const described = await driver.describeFile?.(file).catch(ignoreProblem);
+        if (described) entry.plan = planOfDescription(described);
+        const inspected = await inspectOnPrinter(library, driver, file, plateIndex, signal);
+        const plate = inspected?.plate ?? inspected?.metadata.plates[0];
+        const plan = inspected && plate && planOfPlate(plate, inspected.profile, inspected.fileId);
+        if (plan?.filaments.length) {
+          const estimateSeconds = plan.estimateSeconds ?? entry.plan.estimateSeconds;
+          entry.plan = { ...plan, estimateSeconds, isGuess: inspected?.plate === null };
+        }
+      }
+    } catch (cause) {
+      if (signal.aborted) return;
+      const code = cause instanceof DriverError ? cause.code : 'badResponse';
+      entry.retryAt = code === 'busy' && isPrinting ? Infinity : now() + RETRY_MS;
+      if (entry.retryAt === Infinity || (code !== 'fileMissing' && ++entry.tries < MAX_TRIES)) return;
+    }
+    const guess = entry.plan.filaments.length === 0 ? this.#namesake(subject) : null;
+    if (guess) await this.#readProfile(entry, guess);
+    entry.isFinal = true;
+  }
+}
+
+const keyOf = (
+  stored: Readonly<{ id: string; plate: { index: number } }> | null,
+  { file, plateIndex }: Subject,
+) => (stored ? `${stored.id} ${stored.plate.index}` : `${file}\n${plateIndex}`);
+
+export function ignoreProblem(cause: unknown): null {
+  if (cause instanceof DriverError) return null;
+  throw cause;
+}

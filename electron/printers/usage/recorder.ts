@@ -1,0 +1,310 @@
+/**
+ * Meters one printer's runs for its print loop. Checkpoints, files and the history are handled in the background, so they
+ * never delay the loop. See docs/development/usage.md.
+ */
+import { OFFLINE_REPORT, type PrinterReport } from '../../../shared/contract/printer-status.ts';
+import type { Print } from '../../../shared/domain/model.ts';
+import type { ConnectedPrinter } from '../../../shared/domain/printers/connected.ts';
+import { reportedMachine } from '../../../shared/domain/printers/machine.ts';
+import type { Reading } from '../../../shared/domain/prints/figures.ts';
+import { type AttemptedPrint, hasLiveAttempt } from '../../../shared/domain/prints/schema.ts';
+import type { Sighting } from '../../../shared/domain/prints/sightings.ts';
+import type { Track } from '../../../shared/domain/prints/track.ts';
+import { sumOf } from '../../../shared/domain/quantities.ts';
+import type { PrintableFiles } from '../../api/library-interface.ts';
+import type { Driver, PastRun } from '../drivers/driver.ts';
+import type { Journal } from '../journal.ts';
+import { hasLeftPrint, isInProgress, matchesKey, type Run, runKey } from '../runs.ts';
+import { isCheckpointDue } from './checkpoints.ts';
+import { slotsOf, spoolsIn } from './feeds.ts';
+import { withEntry } from './history.ts';
+import { HistoryReader } from './history-reader.ts';
+import { endingOf, Meter, type Moment } from './meter.ts';
+import { detailsOf } from './plan.ts';
+import { Plans, type Subject } from './plans.ts';
+import { checkpointOf, finalReading } from './reading.ts';
+import { Task, type TaskPorts } from './task.ts';
+import { shareOf } from './track.ts';
+
+const RETRY_MS = 5_000;
+/** A host writes its history a moment after a print has ended. */
+const HISTORY_DELAY_MS = 3_000;
+/** Between searches for readings that wait for their file, unless the printer's record changes. */
+const SEARCH_MS = 30_000;
+
+type Ports = TaskPorts &
+  Readonly<{
+    library: PrintableFiles;
+    journal: Journal;
+    /** Epoch ms. */
+    shopTime: () => number;
+    refresh: () => Promise<void>;
+  }>;
+
+export type Observation = Readonly<{
+  printer: ConnectedPrinter;
+  report: PrinterReport;
+  latestRun: Run | null;
+  /** The attempt that holds the printer, and the number of its run. */
+  attempt: AttemptedPrint | null;
+  attemptRun: number | null;
+  doubtedRun: number | null;
+}>;
+
+export class UsageRecorder {
+  readonly #ports: Ports;
+  readonly #plans: Plans;
+  readonly #history: HistoryReader;
+  readonly #checkpoints: Task;
+  readonly #revisions: Task;
+  /** Of the latest run, and of the attempt's. */
+  #meter: Meter | null = null;
+  #attemptMeter: Meter | null = null;
+  /** When the printer last answered, in epoch ms. */
+  #contactAt: number;
+  #wasOffline = true;
+  #records = '';
+  /** The last track for which no checkpoint was due. */
+  #checked: Track | null = null;
+  #searchAt = -Infinity;
+  /** The prints whose reading waits for their file. */
+  #provisional: readonly string[] = [];
+
+  constructor(ports: Ports) {
+    this.#ports = ports;
+    this.#plans = new Plans(ports);
+    this.#history = new HistoryReader(ports, this.#plans);
+    this.#checkpoints = new Task(ports, RETRY_MS);
+    this.#revisions = new Task(ports, RETRY_MS);
+    this.#contactAt = ports.shopTime();
+  }
+
+  /** Must see every report, on a monitor too. Journals the ending of any run that is not an attempt's. */
+  observe(seen: Observation): void {
+    const { report, latestRun: run } = seen;
+    const isOffline = report.state === 'offline';
+    if (this.#wasOffline && !isOffline) this.#history.readAfter(0);
+    this.#wasOffline = isOffline;
+    if (isOffline) return this.#meter?.loseSight();
+    if (run !== null) {
+      const isAboutRun = isInProgress(report) || report.outcome !== null;
+      if (this.#meter?.run.number !== run.number) this.#begin(run, seen);
+      let meter = this.#attach(run, seen);
+      if (isAboutRun && !(meter.isOver && meter.run.outcome) && meter.isSuperseded(report)) {
+        this.#begin(run, seen);
+        meter = this.#attach(run, seen);
+      }
+      const wasDecided = meter.isOver && meter.run.outcome !== null;
+      meter.run = run;
+      if (isAboutRun) {
+        if (!wasDecided && !meter.hasJustSeen(report, this.#ports.now())) this.#see(meter, seen);
+      } else if (!hasLeftPrint(report)) meter.loseSight();
+      else this.#lose(meter, seen);
+    }
+    this.#contactAt = this.#ports.shopTime();
+  }
+
+  /** Goes on from what the previous connection last reported of an attempt, since a printer may soon forget that. */
+  inherit(seen: Observation): void {
+    this.observe(seen);
+    this.#meter?.loseSight();
+    this.#wasOffline = true;
+  }
+
+  /** The figures of an attempt that has ended, and the time of that in epoch ms. */
+  endAttempt(printer: ConnectedPrinter, print: AttemptedPrint, { outcome, filamentUsedMm }: PastRun) {
+    const { fileName: file, runId, sentAt } = print.attempt;
+    const run = { number: 0, seen: 'result', file, runId, outcome } as const;
+    const meter = this.#attemptMeter?.print === print.id ? this.#attemptMeter : new Meter(run);
+    meter.attach({ ...print, startedAt: sentAt ?? print.startedAt });
+    if (!meter.isOver) {
+      const spools =
+        meter.track.seenAt === null ? spoolsIn(printer, slotsOf(this.#ports.shop(), printer)) : undefined;
+      meter.loseSight();
+      meter.see(
+        { report: { ...OFFLINE_REPORT, filamentUsedMm }, ending: endingOf(outcome), spools },
+        this.#moment(),
+      );
+    }
+    const entry = this.#history.entryOf(file);
+    const isListed =
+      entry !== undefined &&
+      entry.outcome !== 'interrupted' &&
+      (entry.outcome === 'done') === (outcome === 'done');
+    const { reading } = this.#read(
+      printer,
+      this.#subjectOf(meter),
+      isListed ? withEntry(meter.track, entry) : meter.track,
+    );
+    return { reading, endedAt: isListed ? entry.endedAt : meter.endedAt(reading, this.#ports.shopTime()) };
+  }
+
+  /** What is known of the latest run. */
+  sighting(printer: ConnectedPrinter, active: boolean): Sighting {
+    const meter = this.#meter;
+    if (meter === null) return { file: null };
+    if (active || !meter.isOver) return meter.sighting(null, this.#ports.shopTime());
+    const { reading, details } = this.#read(printer, this.#subjectOf(meter), meter.track);
+    return { ...meter.sighting(reading, this.#ports.shopTime()), details };
+  }
+
+  /**
+   * Starts whatever background work is due. Call it only on the owner.
+   * @param isSettled the loop has nothing to do
+   */
+  work(printer: ConnectedPrinter, driver: Driver | null, report: PrinterReport, isSettled: boolean): void {
+    const { shop, now, journal, onError } = this.#ports;
+    const { generation, external, lastPrint, history } = printer.connection;
+    const current = shop().prints.get(printer.print ?? '');
+    const isStarting = hasLiveAttempt(current) && ['uploading', 'starting'].includes(current.attempt.state);
+    if (isStarting) this.#plans.interrupt();
+    const load = (subject: Subject) =>
+      void this.#plans.load(subject, isStarting ? null : driver, isInProgress(report)).catch(onError);
+    if (hasLiveAttempt(current)) load({ print: current, file: current.attempt.fileName, plateIndex: null });
+    else if (this.#meter?.run.seen === 'running' && !this.#meter.isOver) load(this.#subjectOf(this.#meter));
+
+    const records = String([generation, printer.print, external?.print, lastPrint, history.keys?.[0]]);
+    const hasChanged = records !== this.#records;
+    if (hasChanged && !this.#records.startsWith(`${generation},`)) this.#history.readAfter(0);
+    this.#records = records;
+    if (hasChanged || now() >= this.#searchAt) this.#findProvisional(printer);
+    this.#checkpoint(printer);
+    this.#revise(printer, load);
+    const mayRecord = isSettled && report.state !== 'offline' && !journal.hasRun(printer.id);
+    if (driver !== null) this.#history.wake({ printer, driver, report, mayRecord });
+  }
+
+  stop(): void {
+    this.#plans.interrupt();
+  }
+
+  #moment(): Moment {
+    return { now: this.#ports.now(), at: this.#ports.shopTime() };
+  }
+
+  #begin(run: Run, seen: Observation): void {
+    this.#meter?.loseSight();
+    if (this.#meter !== null) this.#lose(this.#meter, seen);
+    this.#meter = new Meter(run);
+    this.#plans.forget(run.file);
+  }
+
+  /** Tells the meter its print, once the log has one. */
+  #attach(run: Run, { printer, attempt, attemptRun }: Observation): Meter {
+    const meter = (this.#meter ??= new Meter(run));
+    const { external, lastRun } = printer.connection;
+    if (attempt !== null && attemptRun === run.number) {
+      meter.isAttempt = true;
+      meter.attach({ ...attempt, startedAt: attempt.attempt.sentAt ?? attempt.startedAt });
+      this.#attemptMeter = meter;
+    } else if (
+      external &&
+      !meter.isOver &&
+      matchesKey(run, lastRun ?? '') &&
+      !this.#ports.journal.hasRun(printer.id)
+    ) {
+      // While an ending is in the journal, the printer's record may still name the run before.
+      const print = this.#ports.shop().prints.get(external.print);
+      if (print) meter.attach(print);
+    }
+    return meter;
+  }
+
+  #see(meter: Meter, seen: Observation): void {
+    const { printer, report } = seen;
+    const ending = meter.run.outcome && endingOf(meter.run.outcome);
+    // Committed slots have settled, but after a gap they may be out of date.
+    const isMissed = ending !== null && !meter.isInSight;
+    const slots = slotsOf(this.#ports.shop(), printer, isMissed ? reportedMachine(report) : null);
+    const spools = spoolsIn(printer, slots, isMissed && meter.print === null ? this.#contactAt : Infinity);
+    const isFeeding = report.trays.some(({ feeding }) => feeding && ending === null);
+    const hasOneTool = isFeeding && this.#plans.get(this.#subjectOf(meter)).plan.filaments.length === 1;
+    meter.see({ report, ending, spools, hasOneTool }, this.#moment());
+    if (ending !== null) this.#noteEnd(meter, seen);
+  }
+
+  /** An attempt is never given up here: a person settles it. */
+  #lose(meter: Meter, seen: Observation): void {
+    if (meter.isOver || meter.isAttempt) return meter.loseSight();
+    meter.lose(this.#moment());
+    this.#noteEnd(meter, seen);
+  }
+
+  /** A result that was there at first sight may be old, so the loop decides about that. */
+  #noteEnd(meter: Meter, { printer, doubtedRun }: Observation): void {
+    const { run } = meter;
+    this.#history.readAfter(HISTORY_DELAY_MS);
+    this.#searchAt = -Infinity;
+    const isNew = meter.print !== null || run.seen === 'running' || (run.seen === 'preparing' && run.outcome);
+    if (!isNew || meter.isAttempt || run.number === doubtedRun) return;
+    this.#ports.journal.addRun({ ...this.sighting(printer, false), printer: printer.id, run: runKey(run) });
+  }
+
+  #subjectOf({ print: id, run, track }: Meter): Subject {
+    const print = this.#ports.shop().prints.get(id ?? '');
+    return { print, file: run.file ?? print?.run?.file ?? null, plateIndex: track.plateIndex };
+  }
+
+  #read(printer: ConnectedPrinter, subject: Subject, track: Track, evaluate = finalReading) {
+    const found = this.#plans.get(subject);
+    const reading = evaluate(track, { shop: this.#ports.shop(), printer, ...found });
+    return { reading: inToolsOf(subject.print, reading), details: detailsOf(found.plan, track.plateIndex) };
+  }
+
+  #checkpoint(printer: ConnectedPrinter): void {
+    const meter = this.#meter;
+    if (meter === null || meter.isOver || !this.#checkpoints.isReady) return;
+    if (meter.track === this.#checked && meter.isInSight) return;
+    const subject = this.#subjectOf(meter);
+    const { print } = subject;
+    if (print?.outcome !== 'running') return;
+    const stored = print.reading?.track;
+    const isBehind = !meter.isInSight && shareOf(meter.track.mark) > shareOf(stored?.mark ?? null);
+    const { weights } = detailsOf(this.#plans.get(subject).plan, null);
+    const hasDetails =
+      print.outside !== null && sumOf(weights, 'weightMg') !== sumOf(print.materials, 'weightMg');
+    this.#checked = isCheckpointDue(meter.track, stored, isBehind || hasDetails) ? null : meter.track;
+    if (this.#checked !== null) return;
+    this.#checkpoints.run(async () => {
+      // Without a majority, it must not count against the budget.
+      await this.#checkpoints.catchUp();
+      if (meter.isOver) return;
+      meter.attach(this.#ports.shop().prints.get(print.id) ?? print);
+      meter.track = { ...meter.track, checkpoints: meter.track.checkpoints + 1 };
+      const figures = this.#read(printer, subject, meter.track, checkpointOf);
+      const { generation } = printer.connection;
+      await this.#checkpoints.commit({ type: 'print.meter', print: print.id, generation, ...figures });
+    });
+  }
+
+  #findProvisional({ id }: ConnectedPrinter): void {
+    this.#searchAt = this.#ports.now() + SEARCH_MS;
+    const prints = [...this.#ports.shop().prints.values()];
+    this.#provisional = prints.flatMap((print) =>
+      print.printer === id && print.reading?.provisional ? print.id : [],
+    );
+  }
+
+  /** Reads a print again once its file is known, or known to be out of reach. */
+  #revise(printer: ConnectedPrinter, load: (subject: Subject) => void): void {
+    const { prints } = this.#ports.shop();
+    const print = this.#provisional.map((id) => prints.get(id)).find((one) => one?.reading?.provisional);
+    const track = print?.reading?.track;
+    if (print === undefined || track === undefined || !this.#revisions.isReady) return;
+    const subject = { print, file: print.run?.file ?? null, plateIndex: track.plateIndex };
+    load(subject);
+    if (!this.#plans.get(subject).isFinal) return;
+    const figures = this.#read(printer, subject, track);
+    const { generation } = printer.connection;
+    this.#revisions.run(() =>
+      this.#revisions.commit({ type: 'print.meter', print: print.id, generation, ...figures }),
+    );
+  }
+}
+
+/** A job without a file does not know its tool's number. */
+function inToolsOf(print: Print | undefined, reading: Reading): Reading {
+  const [only, another] = print?.recordOnly ? print.materials : [];
+  if (only === undefined || another !== undefined) return reading;
+  return { ...reading, usage: reading.usage.map((figure) => ({ ...figure, tool: only.tool })) };
+}

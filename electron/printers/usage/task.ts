@@ -1,0 +1,43 @@
+import type { InternalCommand } from '../../../shared/domain/commands.ts';
+import { DriverError } from '../drivers/driver.ts';
+import { NotCommitted, type ShopAccess } from '../journal.ts';
+
+export type TaskPorts = ShopAccess & Readonly<{ now: () => number; onError: (cause: unknown) => void }>;
+
+/** Runs one piece of background work at a time, and pauses after a failure. */
+export class Task {
+  readonly #ports: TaskPorts;
+  readonly #pauseMs: number;
+  #isBusy = false;
+  #resumeAt = -Infinity;
+
+  constructor(ports: TaskPorts, pauseMs: number) {
+    this.#ports = ports;
+    this.#pauseMs = pauseMs;
+  }
+
+  get isReady(): boolean {
+    return !this.#isBusy && this.#ports.now() >= this.#resumeAt;
+  }
+
+  run(work: () => Promise<void>): void {
+    this.#isBusy = true;
+    void work()
+      .catch((cause: unknown) => {
+        this.#resumeAt = this.#ports.now() + this.#pauseMs;
+        if (!(cause instanceof DriverError || cause instanceof NotCommitted)) this.#ports.onError(cause);
+      })
+      .then(() => (this.#isBusy = false));
+  }
+
+  async catchUp(): Promise<void> {
+    await this.#ports.barrier().catch((cause: unknown) => {
+      throw new NotCommitted('', { cause });
+    });
+  }
+
+  async commit(command: InternalCommand): Promise<void> {
+    const result = await this.#ports.submit(command).catch(() => null);
+    if (!result?.ok) throw new NotCommitted();
+  }
+}

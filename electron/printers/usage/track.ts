@@ -1,0 +1,208 @@
+/** Adds a printer's reports to the track of a run. Pure. See docs/development/usage.md. */
+import { MAX_SKIPPED, type PrinterReport } from '../../../shared/contract/printer-status.ts';
+import { type Mark, MAX_STRETCHES, type Stretch, type Track } from '../../../shared/domain/prints/track.ts';
+import { isSameValue } from '../../../shared/domain/state/canonical.ts';
+import { unique } from '../../../shared/domain/text.ts';
+
+/** A position may go back by this share of the file, as after a power cut, without meaning a restart. */
+const SLACK = 0.03;
+/** Retractions and unloading never undo this much, and also half of the count. */
+const RESET_MM = 50;
+/** About four months. */
+const MAX_SECONDS = 10_000_000;
+
+export const START: Mark = { fileShare: 0, layer: null, progress: null };
+const FINISH: Mark = { ...START, fileShare: 1 };
+const UNPLACED: Mark = { ...START, fileShare: null };
+
+export const NEW_TRACK: Track = {
+  ...{ stretches: [], skipped: [], plateIndex: null, mark: null, markSeconds: 0, counter: null },
+  ...{ seconds: 0, earlierSeconds: 0, untimedShare: 0, seenAt: null },
+  ...{ hasGap: false, inDoubt: false, checkpoints: 0, end: null },
+};
+
+export type Sight = Readonly<{
+  report: PrinterReport;
+  /** Null while the run goes on. */
+  ending: NonNullable<Track['end']>['kind'] | null;
+  /** Undefined if they are not known to have changed. */
+  spools?: Stretch['spools'] | undefined;
+  /** Epoch ms. */
+  at: number;
+  /** The report before, if the connection has held since. `share` is the last position before that report's. */
+  previous: Readonly<{ report: PrinterReport; secondsAgo: number; share: number }> | null;
+  /** `at` is when it really ended, not just when that was noticed. */
+  isTimed?: boolean;
+  hasOneTool?: boolean;
+}>;
+
+/** Roughly how much of the file lies before a mark. */
+export const shareOf = (mark: Mark | null): number => mark?.fileShare ?? mark?.progress ?? 0;
+
+/** Printers reset the position when a print is stopped. */
+function markOf({ report, ending }: Pick<Sight, 'report' | 'ending'>): Mark | null {
+  if (ending === 'done') return FINISH;
+  const { filePosition, layer, progress } = report;
+  const fileShare = filePosition && Math.min(1, filePosition.byte / filePosition.sizeBytes);
+  if (ending !== null)
+    return fileShare || progress ? { fileShare: fileShare || null, layer, progress } : null;
+  return (fileShare ?? progress) === null ? null : { fileShare, layer, progress };
+}
+
+/** Whether a report puts the run clearly before the track's last position. */
+export function hasGoneBack({ mark }: Track, sight: Pick<Sight, 'report' | 'ending'>): boolean {
+  const next = markOf(sight);
+  if (mark === null || next === null || sight.ending === 'done') return false;
+  const kind = mark.fileShare !== null && next.fileShare !== null ? 'fileShare' : 'progress';
+  return (next[kind] ?? Infinity) < (mark[kind] ?? 0) - SLACK;
+}
+
+function isRestart(track: Track, sight: Sight, mark: Mark | null): boolean {
+  if (!hasGoneBack(track, sight)) return false;
+  const { previous, ending } = sight;
+  if (previous === null) return true;
+  const [last, share] = [shareOf(track.mark), shareOf(mark)];
+  // The last position was the previous print's, or a single wrong value.
+  const wasWrong = previous.share > SLACK ? share >= previous.share : last === 1;
+  return ending === null && !wasWrong && share < last / 2;
+}
+
+/** Returns the track after a report of its run. A second ending may tell more than the first. */
+export function follow(track: Track, sight: Sight): Track {
+  const { report, ending, previous, at } = sight;
+  const reported = markOf(sight);
+  const restart = isRestart(track, sight, reported);
+  const known = ending !== null && !restart && hasGoneBack(track, sight) ? null : reported;
+  const mark = known ?? track.mark;
+  const wasPlaced = track.end?.isPlaced === true && track.end.kind !== 'lost';
+  const isPlaced = known !== null || (mark !== null && (previous !== null || wasPlaced));
+  const skipped = unique([...track.skipped, ...report.skipped]).slice(0, MAX_SKIPPED);
+  const place = ending === null || isPlaced ? (mark ?? START) : UNPLACED;
+  const time = timeAfter(track, sight, restart ? null : track.mark, mark, restart);
+  const last = track.stretches.at(-1);
+  const hasLostFlow = previous === null && ending === null && report.flow === null && (last?.flow ?? 1) !== 1;
+  const isSeen = ending === null || previous !== null;
+  const isAfterGap = previous === null && !wasPlaced;
+  return {
+    ...track,
+    ...time.fields,
+    stretches: extend(
+      track,
+      { ...conditionsOf(track, sight, skipped, restart), from: place, to: place },
+      sight,
+    ),
+    skipped,
+    plateIndex: report.plateIndex ?? track.plateIndex,
+    mark,
+    markSeconds: isPlaced ? time.fields.seconds : track.markSeconds,
+    counter: countAfter(track, sight, mark),
+    seenAt: isSeen ? at : track.seenAt,
+    hasGap: track.hasGap || (isAfterGap && (!isSeen || last !== undefined || shareOf(mark) > SLACK)),
+    inDoubt: track.inDoubt || hasLostFlow || (restart && previous === null),
+    end: ending && {
+      kind: ending,
+      isPlaced,
+      layer: report.layer || (track.end?.layer ?? null),
+      unseenSeconds: track.seenAt === null ? null : Math.max(0, (at - track.seenAt) / 1_000),
+      isLimit: !sight.isTimed,
+      isClocked: time.isClocked || (track.end?.isClocked === true && track.end.kind !== 'lost'),
+    },
+  };
+}
+
+type Conditions = Omit<Stretch, 'from' | 'to'>;
+
+/** What a printer stops reporting is taken to go on, because most forget a print's settings when it ends. */
+function conditionsOf(track: Track, sight: Sight, names: readonly string[], restart: boolean): Conditions {
+  const { report, ending, previous, spools } = sight;
+  const last = track.stretches.at(-1);
+  const isFlowReset = ending === null && typeof previous?.report.flow === 'number';
+  const skipped = report.skipped.map((name) => names.indexOf(name)).filter((index) => index >= 0);
+  const toolSlots = report.toolSlots.map((slot, tool) => slot ?? last?.toolSlots[tool] ?? null);
+  return {
+    restart,
+    flow: report.flow ?? (isFlowReset ? null : (last?.flow ?? null)),
+    skipped: [...new Set([...(restart ? [] : (last?.skipped ?? [])), ...skipped])],
+    toolSlots: toolSlots.length > 0 ? toolSlots : (last?.toolSlots ?? []),
+    feeding: newFeeding(track, sight) ?? last?.feeding ?? null,
+    spools: spools ?? last?.spools ?? [],
+  };
+}
+
+/** Tool changes are left out, since a print can have thousands. */
+function newFeeding({ stretches }: Track, { report, ending, hasOneTool }: Sight): number | null {
+  const { trays, filePosition, layer, progress } = report;
+  // Before the first layer, the nozzle may still hold the last print's filament.
+  const isUnderWay = filePosition === null && layer !== null ? layer > 0 : (progress ?? 0) > 0;
+  const [tray, another] = trays.filter(({ feeding }) => feeding);
+  if (tray === undefined || another !== undefined || !isUnderWay) return null;
+  if (ending !== null && stretches.length === 0) return null;
+  return hasOneTool || !stretches.some(({ feeding }) => feeding === tray.slot) ? tray.slot : null;
+}
+
+const setupOf = ({ flow, skipped, toolSlots, feeding, spools }: Conditions) => [
+  flow ?? 1,
+  skipped,
+  toolSlots,
+  feeding,
+  spools,
+];
+
+export const isSameSetup = (one: Conditions, other: Conditions): boolean =>
+  isSameValue(setupOf(one), setupOf(other));
+
+function extend({ stretches }: Track, next: Stretch, { previous, ending }: Sight): readonly Stretch[] {
+  const [before, last] = [stretches.at(-2), stretches.at(-1)];
+  if (last === undefined) return [next];
+  if (before && last.restart && previous !== null && ending === null) {
+    // A printer that is back where it was, in one step, only reported a wrong position.
+    const ahead = shareOf(next.to) - shareOf(before.to);
+    const isBack = ahead >= 0 && ahead <= SLACK && shareOf(next.to) - shareOf(last.to) > 2 * SLACK;
+    if (isBack && isSameValue(last.from, last.to))
+      return [...stretches.slice(0, -2), { ...before, to: next.to }];
+  }
+  if (!next.restart && isSameSetup(last, next)) {
+    const from = shareOf(next.to) < shareOf(last.from) && next.to !== UNPLACED ? next.to : last.from;
+    return [...stretches.slice(0, -1), { ...last, flow: next.flow, from, to: next.to }];
+  }
+  return stretches.length < MAX_STRETCHES ? [...stretches, next] : [...withoutShortest(stretches), next];
+}
+
+/** Its part of the file then counts as unseen. This keeps a flapping sensor from growing the track. */
+function withoutShortest(stretches: readonly Stretch[]): Stretch[] {
+  const lengths = stretches.map(({ from, to, restart, feeding }, index) => {
+    const isNews = restart || stretches.findIndex((other) => other.feeding === feeding) === index;
+    return shareOf(to) - shareOf(from) + (isNews ? 2 : 0);
+  });
+  return stretches.toSpliced(lengths.indexOf(Math.min(...lengths)), 1);
+}
+
+function countAfter(track: Track, { report, previous }: Sight, mark: Mark | null): Track['counter'] {
+  const { counter } = track;
+  const mm = report.filamentUsedMm;
+  if (mm === null) return counter;
+  if (counter === null) return { mm, earlierMm: 0, leap: null };
+  if (mm < counter.mm / 2 && (mm === 0 || counter.mm - mm > RESET_MM))
+    return { ...counter, mm, earlierMm: Math.min(Number.MAX_VALUE, counter.earlierMm + counter.mm) };
+  const step = mm - counter.mm;
+  const isLeap = previous !== null && step > (counter.leap?.mm ?? 0);
+  return {
+    ...counter,
+    mm,
+    leap: isLeap ? { mm: step, from: track.mark ?? START, to: mark ?? FINISH } : counter.leap,
+  };
+}
+
+/** The printer's own time wins. Without one, only what was watched is counted, and pauses are not. */
+function timeAfter(track: Track, sight: Sight, from: Mark | null, to: Mark | null, restart: boolean) {
+  const { report, ending, previous } = sight;
+  let { seconds, earlierSeconds, untimedShare } = track;
+  const elapsed = ending !== null && report.elapsedSeconds === 0 ? null : report.elapsedSeconds;
+  const isTold = elapsed !== null && elapsed <= MAX_SECONDS;
+  if (isTold) {
+    if (restart && elapsed < seconds - earlierSeconds) earlierSeconds = seconds;
+    [seconds, untimedShare] = [earlierSeconds + elapsed, 0];
+  } else if (previous === null) untimedShare += Math.max(0, shareOf(to) - shareOf(from));
+  else if (previous.report.state !== 'paused') seconds += previous.secondsAgo;
+  return { fields: { seconds, earlierSeconds, untimedShare }, isClocked: isTold || previous !== null };
+}

@@ -1,0 +1,348 @@
+import { describe, expect, it } from 'vitest';
+import { connect } from '../../../shared/domain/testing/connected.ts';
+import { spool } from '../../../shared/domain/testing/shop-fixture.ts';
+import { LibraryError } from '../../api/library-interface.ts';
+import { DriverError } from '../drivers/driver.ts';
+import { FILE_MM, IMITATED_KINDS } from '../testing/memory-driver.ts';
+import { UsageFixture } from '../testing/usage-fixture.ts';
+
+const HOUR = 3_600_000;
+const WHOLE = [100, 0, 0, 0];
+/** 90 g of black, then 10 g of white. */
+const SIGN = (layer: number) => Number(layer >= 90);
+const near = (...grams: number[]) => grams.map((one): unknown => (one ? expect.closeTo(one, -0.7) : 0));
+const sourcesOf = ({ prints }: UsageFixture) => [
+  ...new Set(prints.flatMap(({ usage }) => usage.map((one) => one.source))),
+];
+const entriesOf = ({ calls }: UsageFixture) => calls.filter((call) => /\.|ing$/.test(call)).length;
+
+async function begin(farm: UsageFixture, origin: 'job' | 'outside' = 'outside') {
+  if (origin === 'job') await farm.start();
+  else await farm.wait(3).then(() => farm.startAtPanel());
+  return farm;
+}
+
+describe.each(['job', 'outside'] as const)('a print (%s)', (origin) => {
+  it.each(IMITATED_KINDS)('books exactly its weight and its time on %s, within 30 entries', async (kind) => {
+    const farm = await begin(new UsageFixture(kind), origin);
+    await farm.wait(110);
+    expect(farm.prints).toMatchObject([
+      { outcome: 'done', usedMg: 100_000, duration: { source: 'measured' } },
+    ]);
+    expect(farm.prints[0]?.duration?.seconds).toBeCloseTo(100, -0.5);
+    expect([farm.grams, farm.questions]).toEqual([WHOLE, []]);
+    expect(sourcesOf(farm)).toEqual([kind === 'moonraker' ? 'measured' : 'computed']);
+    expect(entriesOf(farm)).toBeLessThanOrEqual(28);
+  });
+
+  it.each(IMITATED_KINDS)('charges no colour that has not fed on %s', async (kind) => {
+    const farm = await begin(new UsageFixture(kind, SIGN), origin);
+    await farm.wait(50);
+    farm.machine.cancel();
+    await farm.wait(10);
+    expect([farm.grams, farm.questions]).toEqual([near(50, 0, 0, 0), []]);
+  });
+
+  it.each(IMITATED_KINDS)('asks nothing after an outage in which it finished on %s', async (kind) => {
+    const farm = await begin(new UsageFixture(kind), origin);
+    await farm.wait(20);
+    await farm.outage(() => farm.wait(85).then(() => farm.shop.advance(62 * HOUR)));
+    expect([farm.prints.length, farm.grams, farm.questions]).toEqual([1, WHOLE, []]);
+    expect(farm.shop.printer('P').printedSeconds).toBeCloseTo(100, -1);
+  });
+
+  it('leaves out a skipped object, and remembers that through a failover', async () => {
+    const farm = await begin(new UsageFixture('moonraker'), origin);
+    await farm.wait(20);
+    farm.machine.skipObject('A');
+    await farm.wait(3);
+    farm.failOver();
+    await farm.wait(90);
+    expect([farm.grams, farm.questions]).toEqual([near(60, 0, 0, 0), []]);
+    expect(farm.prints[0]?.reading?.skippedParts).toBe(1);
+    if (origin === 'job') expect(farm.shop.job('J')).toMatchObject({ goodParts: 1, rejectedParts: 1 });
+  });
+
+  it('counts both passes of a restarted file', async () => {
+    const farm = await begin(new UsageFixture('octoprint'), origin);
+    await farm.wait(63);
+    farm.machine.pause();
+    await farm.wait(2);
+    farm.machine.restartPrint();
+    await farm.wait(110);
+    expect([farm.prints.length, farm.grams, farm.questions]).toEqual([1, near(163, 0, 0, 0), []]);
+    expect(farm.prints[0]?.duration?.seconds).toBeCloseTo(163, -1);
+  });
+
+  it.each([
+    ['is seen', []],
+    ['is not seen', ['amount']],
+  ])('follows a change of flow that %s', async (how, questions) => {
+    const farm = await begin(new UsageFixture('prusalink'), origin);
+    await farm.wait(30);
+    if (how !== 'is seen') farm.kill('a');
+    await farm.wait(20);
+    farm.machine.setFlow(1.2);
+    await farm.wait(20);
+    farm.boot('a');
+    await farm.wait(40);
+    expect([farm.grams, farm.questions]).toEqual([near(110, 0, 0, 0), questions]);
+  });
+
+  it.each([
+    ['is seen', []],
+    ['is not seen', ['amount']],
+  ])('follows a switch to a backup spool that %s', async (how, questions) => {
+    const farm = new UsageFixture('bambu');
+    farm.hasChanger = farm.machine.usesBackups = true;
+    farm.machine.slots[0]!.remainingMm = 0.4 * FILE_MM;
+    await (await begin(farm, origin)).wait(27);
+    if (how !== 'is seen') farm.kill('a');
+    await farm.wait(28);
+    farm.boot('a');
+    await farm.wait(55);
+    expect([farm.grams, farm.questions]).toEqual([near(40, 0, 0, 60), questions]);
+  });
+
+  it.each([
+    ['stops', () => 0.21 * FILE_MM],
+    ['resets', () => 0],
+    ['jumps', () => 1e9],
+    ['jumps a little', () => 1.15 * FILE_MM],
+    ['runs backwards', () => 0.15 * FILE_MM],
+  ])('does not believe a counter that %s', async (_, mm) => {
+    const farm = await begin(new UsageFixture('moonraker'), origin);
+    await farm.wait(21);
+    farm.reported = { filamentUsedMm: mm() };
+    await farm.wait(90);
+    expect([farm.grams, farm.questions, sourcesOf(farm)]).toEqual([WHOLE, [], ['computed']]);
+  });
+
+  it.each([
+    ['moonraker', []],
+    ['octoprint', ['amount']],
+  ] as const)('estimates a cancellation that nobody saw from what %s remembers', async (kind, questions) => {
+    const farm = await begin(new UsageFixture(kind), origin);
+    await farm.wait(10);
+    await farm.outage(() =>
+      farm
+        .wait(80)
+        .then(() => farm.machine.cancel())
+        .then(() => farm.wait(500)),
+    );
+    expect([farm.prints.length, farm.questions]).toEqual([1, questions]);
+    expect(farm.grams[0]).toBeCloseTo(90, -1.3);
+  });
+
+  it('stays within its log entries while a sensor flaps', async () => {
+    const farm = await begin(new UsageFixture('moonraker'), origin);
+    for (let second = 0; second < 110; second++) {
+      farm.reported = { flow: 1 + (second % 2) / 1_000, toolSlots: [second % 3 === 0 ? 4 : 1] };
+      await farm.wait(1);
+    }
+    expect(entriesOf(farm)).toBeLessThanOrEqual(31);
+    expect(farm.prints[0]?.usedMg).toBeCloseTo(100_000, -3);
+  });
+});
+
+describe("a job's print", () => {
+  it.each([
+    ['job.fail', 60],
+    ['job.finish', 100],
+  ] as const)('uses its checkpoint after a power cut and %s, and asks', async (type, grams) => {
+    const farm = await begin(new UsageFixture('bambu'), 'job');
+    await farm.wait(60);
+    await farm.outage(() => farm.machine.reboot());
+    farm.shop.do({ type, id: 'J' });
+    expect(farm.grams[0]).toBeCloseTo(grams, -1.2);
+    expect(farm.questions).toEqual(['amount']);
+  });
+
+  it('ends although a checkpoint hangs', async () => {
+    const farm = await begin(new UsageFixture('bambu'), 'job');
+    farm.hold('print.meter', 'before');
+    await farm.wait(102);
+    expect(farm.summary).toMatchObject({ job: 'Done', grams: 100 });
+  });
+
+  it("weighs a measured length, with a macro's purges, at the spool's density", async () => {
+    const farm = new UsageFixture('moonraker');
+    farm.shop.do({ type: 'filament.edit', id: farm.shop.spool('S').filament, densityMgPerCm3: 2_000 });
+    await farm.start();
+    await farm.wait(99);
+    farm.reported = { filamentUsedMm: FILE_MM + 500 };
+    await farm.wait(5);
+    expect(farm.grams).toEqual([164, 0, 0, 0]);
+  });
+});
+
+describe('outside prints', () => {
+  it('learn their slots from what feeds, where the printer gives no map', async () => {
+    const farm = new UsageFixture('bambu', SIGN);
+    farm.hasChanger = true;
+    farm.reported = { toolSlots: [] };
+    farm.machine.toolMap = [3, 1];
+    await (await begin(farm)).wait(110);
+    expect([farm.grams, farm.questions]).toEqual([[10, 0, 90, 0], []]);
+    expect(farm.prints[0]).toMatchObject({
+      parts: 2,
+      estimateSeconds: 100,
+      materials: [{ weightMg: 90_000 }, {}],
+    });
+  });
+
+  it('charge a spool that is linked to their slot later, and none if there never is one', async () => {
+    for (const isLinked of [true, false]) {
+      const farm = new UsageFixture('bambu');
+      farm.shop.do({ type: 'spool.move', id: 'S', printer: null });
+      await (await begin(farm)).wait(50);
+      if (isLinked) farm.shop.do({ type: 'spool.move', id: 'S', printer: 'P', slot: 1 });
+      await farm.wait(60);
+      expect([farm.grams, farm.questions]).toEqual(isLinked ? [WHOLE, []] : [[0, 0, 0, 0], ['spool']]);
+    }
+  });
+
+  describe.each(IMITATED_KINDS)('on %s', (kind) => {
+    it.each([true, false])('count two runs of one file in a row (majority: %s)', async (hasMajority) => {
+      const farm = await begin(new UsageFixture(kind));
+      farm.hasMajority = hasMajority;
+      farm.boot('c');
+      await farm.wait(101);
+      farm.startAtPanel();
+      await farm.wait(101);
+      farm.hasMajority = true;
+      farm.failOver();
+      farm.boot('a');
+      await farm.wait(45);
+      expect([farm.prints.map(({ outcome }) => outcome), farm.grams[0]]).toEqual([['done', 'done'], 200]);
+      expect(farm.questions).toEqual([]);
+    });
+
+    it('count a run that was over before anyone looked, once', async () => {
+      const farm = new UsageFixture(kind);
+      await farm.wait(3);
+      await farm.outage(() => (farm.startAtPanel(), farm.wait(200)));
+      await farm.outage(() => undefined);
+      expect([farm.prints.length, farm.grams, farm.questions]).toEqual([1, WHOLE, []]);
+      expect(farm.shop.printer('P').printedSeconds).toBe(100);
+    });
+
+    it('count a reprint of an upload, but not the upload', async () => {
+      const farm = new UsageFixture(kind);
+      const name = await farm.start();
+      await farm.wait(105);
+      farm.startAtPanel(name);
+      await farm.wait(110);
+      expect([farm.prints.map(({ job }) => job), farm.grams[0]]).toEqual([['J', null], 200]);
+    });
+
+    it('count a run that is under way at the first contact', async () => {
+      const farm = new UsageFixture(kind);
+      await farm.outage(() => (farm.startAtPanel(), farm.wait(40)));
+      await farm.wait(60);
+      expect([farm.prints.length, farm.grams, farm.questions]).toEqual([1, WHOLE, []]);
+    });
+  });
+
+  it('are two if the same file is further back after an outage', async () => {
+    const farm = await begin(new UsageFixture('octoprint'));
+    await farm.wait(60);
+    await farm.outage(() => farm.wait(50).then(() => (farm.startAtPanel(), farm.wait(10))));
+    await farm.wait(90);
+    expect([farm.prints.map(({ outcome }) => outcome), farm.grams[0]]).toEqual([['done', 'done'], 200]);
+  });
+
+  it('keep what they had used at a power cut, and ask', async () => {
+    const farm = await begin(new UsageFixture('bambu'));
+    await farm.wait(60);
+    await farm.outage(() => farm.machine.reboot());
+    expect(farm.questions).toEqual(['amount', 'outcome']);
+    expect(farm.grams[0]).toBeCloseTo(60, -1.2);
+  });
+
+  it('get their weight after the end from a printer that is busy until then', async () => {
+    const farm = await begin(new UsageFixture('prusalink'));
+    farm.intercept('download', () => Promise.reject(new DriverError('busy')));
+    await farm.wait(99);
+    expect(farm.calls.filter((call) => call === 'download')).toHaveLength(1);
+    farm.hold('download', 'before');
+    await farm.wait(5);
+    expect(farm.questions).toEqual(['amount']);
+    farm.failOver();
+    await farm.wait(5);
+    expect([farm.grams, farm.questions]).toEqual([WHOLE, []]);
+  });
+
+  it.each([
+    ['part.gcode.3mf', 100],
+    ['other.3mf', 0.3],
+  ])('are estimated if %s cannot be read', async (name, grams) => {
+    const farm = new UsageFixture('bambu');
+    farm.library = { ...farm.library, inspect: () => Promise.reject(new LibraryError('damagedFile')) };
+    await farm.outage(() => undefined);
+    farm.startAtPanel(name);
+    await farm.wait(110);
+    expect(farm.prints).toMatchObject([{ job: null, fileId: null }]);
+    expect([farm.prints[0]!.usedMg / 1_000, farm.questions]).toEqual([expect.closeTo(grams, 1), ['amount']]);
+  });
+});
+
+describe.each(['moonraker', 'octoprint'] as const)('the history of %s', (kind) => {
+  async function print(farm: UsageFixture, ...names: string[]) {
+    for (const name of names) {
+      farm.startAtPanel(name);
+      await farm.wait(200);
+    }
+  }
+
+  it('adds the runs of an outage at their real times', async () => {
+    const farm = await begin(new UsageFixture(kind));
+    await farm.wait(50);
+    await farm.outage(() => farm.wait(150).then(() => print(farm, 'b.gcode', 'c.gcode', 'd.gcode')));
+    await farm.outage(() => undefined);
+    const prints = farm.prints.toSorted((a, b) => a.startedAt - b.startedAt);
+    expect(prints.map(({ outside }) => outside?.file?.[0]).join('')).toBe('tbcd');
+    for (const [index, { startedAt, endedAt }] of prints.entries()) {
+      expect((startedAt - prints[0]!.startedAt) / 1_000).toBeCloseTo(200 * index, -1.7);
+      expect(((endedAt ?? 0) - startedAt) / 1_000).toBeCloseTo(100, -1.7);
+    }
+    expect([farm.grams[0], farm.questions]).toEqual([400, []]);
+  });
+
+  it('does not charge a spool that was loaded after the runs', async () => {
+    const farm = new UsageFixture(kind);
+    await farm.wait(3);
+    farm.isReachable = false;
+    await print(farm, 'a.gcode', 'b.gcode');
+    farm.shop.do(spool('N'), { type: 'spool.link', id: 'N', printer: 'P', slot: 1 });
+    farm.isReachable = true;
+    await farm.wait(10);
+    expect([farm.shop.spool('N').remainingMg, farm.questions]).toEqual([1_000_000, ['spool', 'spool']]);
+  });
+
+  it('from before the connection is imported only on request, once, and changes no spool', async () => {
+    const farm = new UsageFixture(kind);
+    await farm.outage(async () => {
+      farm.machine.slots = [];
+      for (let n = 0; n < 30; n++) {
+        farm.startAtPanel(`${n}.gcode`);
+        farm.machine.advance(HOUR);
+        farm.machine.advance(23 * HOUR);
+      }
+      farm.shop.do({ type: 'printer.disconnect', id: 'P' }, connect('P', { kind, url: '127.0.0.1' }));
+      farm.assign('a');
+      await farm.wait(1);
+    });
+    expect(farm.prints).toEqual([]);
+    for (const days of [7, 14, 14]) {
+      farm.shop.do({ type: 'printer.importHistory', id: 'P', days });
+      await farm.wait(3);
+      expect(farm.prints).toHaveLength(days);
+    }
+    expect([farm.grams[0], farm.questions, farm.prints[0]?.usedMg]).toEqual([
+      0,
+      [],
+      expect.closeTo(100_000, -3),
+    ]);
+  });
+});

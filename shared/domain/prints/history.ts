@@ -1,0 +1,60 @@
+/** Keeps the place up to which a printer's own history has been recorded. */
+import { z } from 'zod';
+import { accept, ById, command, notFound } from '../handler.ts';
+import { editConnection, printerAt, STALE_REPORT } from '../printers/connected.ts';
+import type { Connection } from '../printers/connection.ts';
+import { reportedText } from '../printers/machine.ts';
+import { Count } from '../quantities.ts';
+import type { Draft } from '../state/draft.ts';
+import { Id, unique } from '../text.ts';
+
+/** Several, because a printer may forget a run when its file is deleted or printed again. */
+export const HISTORY_KEYS = 5;
+const DAY_MS = 86_400_000;
+
+function editHistory(draft: Draft, printer: Id, fields: Partial<Connection['history']>): void {
+  const history = draft.get('printers', printer)?.connection?.history;
+  if (history) editConnection(draft, printer, { history: { ...history, ...fields } });
+}
+
+/** New entries are recorded from the oldest on, and imported ones from the newest on. */
+export function advanceHistory(draft: Draft, printer: Id, key: string, isImported: boolean): void {
+  const keys = draft.get('printers', printer)?.connection?.history.keys ?? [];
+  const fields = isImported ? { importedKey: key } : { keys: unique([key, ...keys]).slice(0, HISTORY_KEYS) };
+  editHistory(draft, printer, fields);
+}
+
+/** The owner has seen what the history held before the printer was connected, or has finished an import. */
+export const markHistory = command(
+  { permission: null },
+  z.object({
+    printer: Id,
+    generation: Count,
+    baseline: z.array(reportedText(2_000)).max(HISTORY_KEYS).optional(),
+    importedSince: z.number().optional(),
+  }),
+  (draft, { printer, generation, baseline, importedSince }) => {
+    const history = printerAt(draft, printer, generation)?.connection.history;
+    if (history === undefined) return STALE_REPORT;
+    draft.event = 'unlogged';
+    if (baseline && history.keys === null) editHistory(draft, printer, { keys: baseline });
+    if (history.importSince === importedSince) editHistory(draft, printer, { importSince: null });
+    return accept(printer);
+  },
+);
+
+export const importHistory = command(
+  {
+    permission: 'printers.manage',
+    summary:
+      'Add the prints that a printer remembers from before it was connected, up to 1,000. They change no spool.',
+  },
+  ById.extend({
+    days: z.int('must be a whole number').min(1, 'must be at least 1').max(3_650, 'must be at most 3650'),
+  }),
+  (draft, { id, days }, { at }) => {
+    if (draft.get('printers', id) === undefined) return notFound('printers', id);
+    editHistory(draft, id, { importSince: at - days * DAY_MS });
+    return accept(id);
+  },
+);

@@ -1,0 +1,97 @@
+/** Tells which print a run belongs to. Reports, journals and the printer's history may each tell of the same run. */
+import { z } from 'zod';
+import { MAX_TOOLS } from '../files/metadata.ts';
+import type { Print } from '../model.ts';
+import { reportedText } from '../printers/machine.ts';
+import { Count, Mg, Parts, Seconds } from '../quantities.ts';
+import { byId, Id } from '../text.ts';
+import { Reading } from './figures.ts';
+import { Seen } from './schema.ts';
+
+/** What an outside print's file says about it. */
+export const FileDetails = z.object({
+  weights: z
+    .array(z.object({ tool: Count.max(MAX_TOOLS - 1), weightMg: Mg }))
+    .max(MAX_TOOLS)
+    .readonly(),
+  estimateSeconds: Seconds.nullable(),
+  parts: Parts,
+  fileId: z.string().nullable(),
+  plateIndex: Count.nullable(),
+});
+export type FileDetails = Readonly<z.output<typeof FileDetails>>;
+
+/** One witness's account of a run. */
+export const Sighting = z.object({
+  /** The print that the witness knew it as. */
+  print: Id.nullish(),
+  file: reportedText().nullable(),
+  runId: reportedText().nullish(),
+  /** Set if the witness is the printer's history. */
+  historyKey: reportedText(2_000).nullish(),
+  seen: Seen.optional(),
+  /** Epoch ms. Both default to the time of the command. */
+  startedAt: z.number().optional(),
+  endedAt: z.number().optional(),
+  /** Of a run that is over. Null if the printer does not tell. */
+  outcome: z.enum(['done', 'cancelled', 'failed']).nullish(),
+  fault: reportedText().optional(),
+  reading: Reading.nullish(),
+  details: FileDetails.nullish(),
+});
+export type Sighting = Readonly<z.output<typeof Sighting>>;
+
+/** A printer dates its history in whole seconds, and is polled. */
+const HISTORY_TOLERANCE_MS = 5_000;
+
+const agree = (a: string | null | undefined, b: string | null | undefined) => !a || !b || a === b;
+const fileOf = ({ run, attempt }: Print) => run?.file ?? attempt?.fileName ?? null;
+const runIdOf = ({ run, attempt }: Print) => run?.runId ?? attempt?.runId ?? null;
+
+/** Printers omit the name or the id at times, so runs differ only if a reported value differs. */
+export const mayBeRunOf = (print: Print, { file, runId }: Pick<Sighting, 'file' | 'runId'>): boolean =>
+  agree(fileOf(print), file) && agree(runIdOf(print), runId);
+
+/**
+ * The print that already stands for a run that is over, if there is one.
+ * @param now epoch ms
+ */
+export function printOfRun(
+  prints: Iterable<Print>,
+  printer: Id,
+  sighting: Sighting,
+  now: number,
+): Print | undefined {
+  const { historyKey, runId, file, endedAt = now, startedAt = endedAt } = sighting;
+  const candidates = [...prints]
+    .filter((print) => print.printer === printer && hasRun(print) && mayBeRunOf(print, sighting))
+    // An entry of the history stands for one run.
+    .filter(({ run }) => agree(run?.historyKey, historyKey))
+    .sort((a, b) => byId(a.id, b.id));
+  const exact = candidates.findLast(
+    (print) =>
+      print.id === sighting.print ||
+      (Boolean(historyKey) && print.run?.historyKey === historyKey) ||
+      (Boolean(runId) && runIdOf(print) === runId && (Boolean(historyKey) || overlaps(print, true))),
+  );
+  if (exact) return exact;
+
+  function overlaps(print: Print, isOpenBefore = print.run?.seen === 'result') {
+    return (isOpenBefore || endedAt > print.startedAt) && startedAt < (print.endedAt ?? Infinity);
+  }
+  const fits = candidates.filter((print) => {
+    // No other run has an upload's name, apart from a later reprint.
+    if (print.attempt !== null && file !== null && sighting.seen === 'result') return true;
+    if (!historyKey || fileOf(print) === null) return overlaps(print);
+    if (print.endedAt === null)
+      return print.attempt !== null || endedAt > print.startedAt + HISTORY_TOLERANCE_MS;
+    // Where nobody saw the end, the print's own time is only an estimate.
+    return endedAt <= (print.run?.recordedAt ?? print.endedAt) + HISTORY_TOLERANCE_MS;
+  });
+  const distance = (print: Print) => Math.abs((print.endedAt ?? now) - endedAt);
+  return fits.sort((a, b) => distance(a) - distance(b))[0];
+}
+
+/** An upload, or a start that was released or undone, has not. */
+const hasRun = ({ attempt, startedAt, endedAt }: Print) =>
+  attempt?.state !== 'uploading' && endedAt !== startedAt;
