@@ -26,7 +26,7 @@ export function PrintFacts({ print }: Props) {
   ];
   return (
     <div className="print-facts print-wide">
-      <Picture print={print} />
+      <PrintPicture print={print} />
       <div>
         <p>
           <strong>{t(`usage.outcomes.${outcome}`)}</strong> · {printerName(print.printer)}
@@ -42,7 +42,7 @@ export function PrintFacts({ print }: Props) {
 }
 
 /** From the library, or else from the printer, which may have none. */
-function Picture({ print }: Props) {
+export function PrintPicture({ print }: Props) {
   const file = useReplica(({ tables }) => tables.files.get(print.fileId ?? ''));
   const [hasFailed, setHasFailed] = useState(false);
   if (file) return <Thumbnail file={file} plateIndex={print.plateIndex} />;
