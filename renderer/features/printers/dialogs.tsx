@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { BY_ID, dialog, recordDialog } from '../../components/define-dialog.tsx';
 import { RetireForm } from '../../components/forms/confirm-form.tsx';
 import { ConnectPrinter, DisconnectPrinter } from './connect/connect-printer.tsx';
+import { ImportHistory } from './connect/import-history.tsx';
 import { RecordPrinter } from './connect/record-printer.tsx';
 import { AddPrinter, EditPrinter } from './printer-forms.tsx';
 
@@ -10,6 +11,7 @@ export const PRINTER_DIALOGS = {
   'printer.edit': recordDialog('printer', EditPrinter),
   'printer.connect': recordDialog('printer', ConnectPrinter, { url: z.string().optional() }),
   'printer.disconnect': dialog(DisconnectPrinter, BY_ID),
+  'printer.importHistory': recordDialog('printer', ImportHistory),
   'printer.record': recordDialog('printer', RecordPrinter),
   'printer.retire': recordDialog('printer', ({ id }) => <RetireForm kind="printer" id={id} />),
 };

@@ -1,4 +1,5 @@
-import { Check, CircleDot, Plug, RefreshCcw, Wrench, Zap, ZapOff } from 'lucide-react';
+import { Check, CircleDot, History, Plug, RefreshCcw, Wrench, Zap, ZapOff } from 'lucide-react';
+import { DRIVER_KINDS, MANIFESTS } from '../../../shared/drivers/manifests.ts';
 import { ActionMenu } from '../../components/action-menu.tsx';
 import type { MenuAction } from '../../components/action-menu.tsx';
 import { useRecordActions } from '../../components/record-actions.tsx';
@@ -36,6 +37,15 @@ export function PrinterActions({ printer }: Readonly<{ printer: PrinterStatus }>
       needs: 'settings.manage',
       run: () => openDialog({ form: 'printer.record', id }),
     };
+    const importHistory: MenuAction = {
+      label: t('history.import.menu'),
+      icon: <History aria-hidden size={15} />,
+      needs: 'printer.importHistory',
+      run: () => openDialog({ form: 'printer.importHistory', id }),
+    };
+    const keepsHistory = DRIVER_KINDS.some(
+      (kind) => kind === printer.connection?.kind && MANIFESTS[kind].keepsHistory,
+    );
     const maintain: MenuAction = {
       label: t(inMaintenance ? 'printers.actions.endMaintenance' : 'printers.actions.startMaintenance'),
       icon: <Wrench aria-hidden size={15} />,
@@ -72,6 +82,7 @@ export function PrinterActions({ printer }: Readonly<{ printer: PrinterStatus }>
       maintain,
       connect,
       ...(printer.connection || autoDispatch ? [dispatch] : []),
+      ...(keepsHistory ? [importHistory] : []),
       ...(printer.connection ? [record] : []),
       ...common.slice(-1),
     ];

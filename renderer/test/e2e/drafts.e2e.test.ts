@@ -135,6 +135,7 @@ async function fileCard(page: Page): Promise<Locator> {
 type FormsWithoutInput =
   | 'import'
   | 'printer.disconnect'
+  | 'printer.importHistory'
   | 'printer.record'
   | `${string}.retire`
   | 'spool.scan'

@@ -28,6 +28,14 @@ export const history: Translation<typeof english> = {
     reportedSpool: 'Der Drucker hat eine andere Spule gemeldet als die, die in PrintRaft eingelegt ist.',
     outcome: 'Der Drucker hat das Ergebnis nicht gemeldet.',
   },
+  import: {
+    menu: 'Frühere Drucke importieren',
+    title: 'Frühere Drucke von {{printer}} importieren',
+    description:
+      'Übernimmt bis zu 1.000 Drucke aus der Zeit, bevor der Drucker verbunden wurde. Keine Spule ändert sich.',
+    submit: 'Importieren',
+    periods: { month: 'Letzte 30 Tage', year: 'Letzte 12 Monate', all: 'Alle' },
+  },
   spool: {
     title: 'Spule {{id}}',
     back: 'Alle Filamente',

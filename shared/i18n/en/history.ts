@@ -26,6 +26,14 @@ export const history = {
     reportedSpool: 'The printer reported another spool than the one loaded in PrintRaft.',
     outcome: 'The printer did not say how it ended.',
   },
+  import: {
+    menu: 'Import earlier prints',
+    title: 'Import earlier prints from {{printer}}',
+    description:
+      'Adds up to 1,000 prints that the printer remembers from before it was connected. No spool changes.',
+    submit: 'Import',
+    periods: { month: 'Last 30 days', year: 'Last 12 months', all: 'All' },
+  },
   spool: {
     title: 'Spool {{id}}',
     back: 'All filament',

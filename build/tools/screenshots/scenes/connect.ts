@@ -54,6 +54,12 @@ export const CONNECT_FORMS = {
       await driver.press('Disconnect');
     },
   },
+  'printer.importHistory': {
+    name: 'dialog-import-history',
+    stage: 'connected',
+    screen: 'printers',
+    act: menu('MK4S-6', 'Import earlier prints'),
+  },
   'printer.record': {
     name: 'dialog-record',
     stage: 'connected',
