@@ -67,7 +67,9 @@ export class Plans {
       const reading = stored
         ? this.#readProfile(entry, stored)
         : this.#readFile(entry, subject, driver, isPrinting);
-      entry.loading = reading.finally(() => (entry.loading = null));
+      entry.loading = reading.finally(() => {
+        entry.loading = null;
+      });
     }
     await entry.loading;
   }

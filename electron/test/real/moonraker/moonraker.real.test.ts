@@ -12,6 +12,7 @@ import {
 } from '../../../printers/drivers/testing/contract.ts';
 import { until } from '../../support/until.ts';
 import { printWithFailover } from '../failover.ts';
+import { printThroughOutage } from '../outside.ts';
 import { managePrograms } from '../program.ts';
 import { gcode, startKlipperPrinter, startMoonraker } from './moonraker.ts';
 
@@ -43,6 +44,11 @@ describePrinterContract('Moonraker', {
   format: 'gcode',
   identity: true,
   history: true,
+});
+
+it('counts outside prints, also through an outage', async () => {
+  const content = gcode(...Array.from({ length: 10 }, () => 'G1 E20 F3000'), 1000);
+  await printThroughOutage('moonraker', await klipper.open(), content, 597);
 });
 
 it('finishes a print although its owner is killed', async () => {

@@ -10,6 +10,7 @@ import {
 } from '../../../printers/drivers/testing/contract.ts';
 import { until } from '../../support/until.ts';
 import { printWithFailover } from '../failover.ts';
+import { printThroughOutage } from '../outside.ts';
 import { managePrograms } from '../program.ts';
 import { startOctoPrint, UUID } from './octoprint.ts';
 
@@ -183,6 +184,11 @@ describe('usage', () => {
       filePosition: null,
     });
   });
+});
+
+it('counts outside prints, also through an outage', async () => {
+  const content = Buffer.from(`G91\nG1 F60\n${'G1 X1 E0.5\n'.repeat(200)}M220 S100\n`);
+  await printThroughOutage('octoprint', await octoprint.open(), content, 298);
 });
 
 it('finishes a print although its owner is killed', async () => {
