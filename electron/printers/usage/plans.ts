@@ -18,6 +18,9 @@ export type Subject = Readonly<{ print: Print | undefined; file: string | null; 
 
 export type Found = Readonly<{ plan: Plan; isFinal: boolean }>;
 
+/** A plate in the library. */
+type Stored = Readonly<{ id: string; plate: Readonly<{ index: number }> }>;
+
 type Entry = {
   plan: Plan;
   profile: UsageProfile | null;
@@ -44,7 +47,7 @@ export class Plans {
     const shop = this.#ports.shop();
     const { print } = subject;
     const stored = this.#inLibrary(subject);
-    const entry = this.#entries.get(keyOf(stored, subject));
+    const entry = this.#entries.get(this.#keyOf(stored, subject));
     const [profile, isFinal] = [entry?.profile ?? null, entry?.isFinal ?? (stored ?? subject.file) === null];
     if (print?.attempt) return { plan: planOfPrint(shop, print, profile), isFinal };
     if (stored) return { plan: planOfPlate(stored.plate, profile, stored.id), isFinal };
@@ -60,7 +63,7 @@ export class Plans {
    */
   async load(subject: Subject, driver: Driver | null, isPrinting: boolean): Promise<void> {
     const stored = this.#inLibrary(subject);
-    const key = keyOf(stored, subject);
+    const key = this.#keyOf(stored, subject);
     const entry = this.#entries.get(key) ?? this.#add(key);
     const isDue = entry.retryAt === Infinity ? !isPrinting : this.#ports.now() >= entry.retryAt;
     if (entry.loading === null && !entry.isFinal && isDue) {
@@ -84,6 +87,14 @@ export class Plans {
     if (![...this.#entries.values()].some(({ loading }) => loading)) return;
     this.#transfers.abort();
     this.#transfers = new AbortController();
+  }
+
+  /** A printer may name the plate a moment after the file, which need not be fetched again if it has only that one. */
+  #keyOf(stored: Stored | null, { file, plateIndex }: Subject): string {
+    if (stored) return `${stored.id} ${stored.plate.index}`;
+    const { loading, plan } = this.#entries.get(`${file}\nnull`) ?? {};
+    const isSame = Boolean(loading) || (plan?.plateIndex === plateIndex && !plan.isGuess);
+    return `${file}\n${isSame ? null : plateIndex}`;
   }
 
   #add(key: string): Entry {
@@ -121,7 +132,7 @@ export class Plans {
     return stored && plate ? { id: stored.id, plate } : null;
   }
 
-  async #readProfile(entry: Entry, { id, plate }: Readonly<{ id: string; plate: { index: number } }>) {
+  async #readProfile(entry: Entry, { id, plate }: Stored) {
     entry.profile = await this.#ports.library.usageProfile(id, plate.index);
     entry.isFinal = true;
   }
@@ -154,11 +165,6 @@ export class Plans {
     entry.isFinal = true;
   }
 }
-
-const keyOf = (
-  stored: Readonly<{ id: string; plate: { index: number } }> | null,
-  { file, plateIndex }: Subject,
-) => (stored ? `${stored.id} ${stored.plate.index}` : `${file}\n${plateIndex}`);
 
 export function ignoreProblem(cause: unknown): null {
   if (cause instanceof DriverError) return null;

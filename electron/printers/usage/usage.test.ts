@@ -244,6 +244,17 @@ describe('outside prints', () => {
     });
   });
 
+  it('have their file fetched once, although the plate is named late', async () => {
+    const farm = await begin(new UsageFixture('bambu'));
+    const resume = farm.hold('download', 'before');
+    await farm.wait(2);
+    farm.reported = { plateIndex: 1 };
+    await farm.wait(2);
+    resume();
+    await farm.wait(100);
+    expect([farm.calls.filter((call) => call === 'download').length, farm.grams]).toEqual([1, WHOLE]);
+  });
+
   it('are two if the same file is further back after an outage', async () => {
     const farm = await begin(new UsageFixture('octoprint'));
     await farm.wait(60);

@@ -80,9 +80,8 @@ export function checkRecords(machine: Machine, prints: readonly Print[]): void {
 /** Spools move between printers, so this compares the whole shop's stock with its prints. */
 export function checkStock(machines: readonly Machine[], { spools, prints }: LiveState): void {
   let unexplainedMg = [...spools.values()].reduce((sum, { remainingMg }) => sum + SPOOL_MG - remainingMg, 0);
-  for (const { materials } of prints.values())
-    for (const { spool, usedMg, earlier } of materials)
-      unexplainedMg -= earlier.reduce((sum, part) => sum + part.usedMg, spool === '' ? 0 : usedMg);
+  for (const { usage } of prints.values())
+    for (const { spool, usedMg } of usage) if (spool !== null) unexplainedMg -= usedMg;
   const measured = machines.flatMap(({ build, printer, panelRuns }) =>
     build.kind === 'moonraker' ? printer.history.filter((run) => panelRuns.has(run.id)) : [],
   );
