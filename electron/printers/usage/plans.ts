@@ -7,6 +7,7 @@ import { inspectOnPrinter } from './file-reader.ts';
 import { NO_PLAN, type Plan, planOfDescription, planOfPlate, planOfPrint } from './plan.ts';
 
 const RETRY_MS = 30_000;
+const FIRST_BUSY_MS = 5_000;
 const MAX_TRIES = 4;
 /** A profile takes up to a megabyte. */
 const MAX_KEPT = 4;
@@ -26,8 +27,10 @@ type Entry = {
   profile: UsageProfile | null;
   isFinal: boolean;
   tries: number;
-  /** Monotonic ms. Infinity means once the printer has stopped printing. */
+  /** Monotonic ms. */
   retryAt: number;
+  /** The pause after a printer was too busy printing, which may pass or last until the end. Otherwise 0. */
+  busyMs: number;
   loading: Promise<void> | null;
 };
 
@@ -65,7 +68,7 @@ export class Plans {
     const stored = this.#inLibrary(subject);
     const key = this.#keyOf(stored, subject);
     const entry = this.#entries.get(key) ?? this.#add(key);
-    const isDue = entry.retryAt === Infinity ? !isPrinting : this.#ports.now() >= entry.retryAt;
+    const isDue = (entry.busyMs > 0 && !isPrinting) || this.#ports.now() >= entry.retryAt;
     if (entry.loading === null && !entry.isFinal && isDue) {
       const reading = stored
         ? this.#readProfile(entry, stored)
@@ -104,6 +107,7 @@ export class Plans {
       isFinal: false,
       tries: 0,
       retryAt: -Infinity,
+      busyMs: 0,
       loading: null,
     };
     this.#entries.set(key, entry);
@@ -157,8 +161,9 @@ export class Plans {
     } catch (cause) {
       if (signal.aborted) return;
       const code = cause instanceof DriverError ? cause.code : 'badResponse';
-      entry.retryAt = code === 'busy' && isPrinting ? Infinity : now() + RETRY_MS;
-      if (entry.retryAt === Infinity || (code !== 'fileMissing' && ++entry.tries < MAX_TRIES)) return;
+      entry.busyMs = code === 'busy' && isPrinting ? 2 * entry.busyMs || FIRST_BUSY_MS : 0;
+      entry.retryAt = now() + (entry.busyMs || RETRY_MS);
+      if (entry.busyMs > 0 || (code !== 'fileMissing' && ++entry.tries < MAX_TRIES)) return;
     }
     const guess = entry.plan.filaments.length === 0 ? this.#namesake(subject) : null;
     if (guess) await this.#readProfile(entry, guess);

@@ -273,9 +273,13 @@ describe('outside prints', () => {
 
   it('get their weight after the end from a printer that is busy until then', async () => {
     const farm = await begin(new UsageFixture('prusalink'));
-    farm.intercept('download', () => Promise.reject(new DriverError('busy')));
+    const refuse = () => {
+      farm.intercept('download', refuse);
+      throw new DriverError('busy');
+    };
+    farm.intercept('download', refuse);
     await farm.wait(99);
-    expect(farm.calls.filter((call) => call === 'download')).toHaveLength(1);
+    expect(farm.calls.filter((call) => call === 'download')).toHaveLength(5);
     farm.hold('download', 'before');
     await farm.wait(5);
     expect(farm.questions).toEqual(['amount']);
