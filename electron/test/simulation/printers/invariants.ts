@@ -1,5 +1,6 @@
 /** Compares the shop's records with what the printers physically did. */
 import type { Change, LiveState, Print } from '../../../../shared/domain/model.ts';
+import { isUncertain, worstSource } from '../../../../shared/domain/prints/figures.ts';
 import type { Run } from '../../../printers/simulator/printer.ts';
 import { FILE_MM } from '../../../printers/testing/memory-driver.ts';
 import { ensure } from '../../../cluster/raft/testing/violation.ts';
@@ -8,6 +9,8 @@ import type { Machine } from './machine.ts';
 
 /** Allows for rounding. */
 const TOLERANCE_MG = 100;
+/** Some printers tell their position only to the percent. */
+const POSITION_MG = PRINT_MG / 100;
 
 /** Follows one replica's changes in log order, and checks that no start is committed onto an occupied plate. */
 export class PlateChecker {
@@ -66,7 +69,10 @@ export function checkRecords(machine: Machine, prints: readonly Print[]): void {
     ensure(!isReleased || run === undefined, () => `double start: ${name} ran, but its job was queued again`);
     // A reprint that nobody saw begin can pass for the original.
     const runs = printer.history.filter(({ file }) => file.name === name);
-    const mostMg = Math.max(0, ...runs.map((one) => weightOf([one])));
+    // An estimate may be too high, as long as a person is asked.
+    const isEstimate = isUncertain(worstSource(print.usage));
+    const truthMg = Math.max(0, ...runs.map((one) => weightOf([one])));
+    const mostMg = isEstimate ? PRINT_MG * runs.length : truthMg + POSITION_MG;
     ensure(print.usedMg <= mostMg + TOLERANCE_MG, () => `double deduction: ${print.usedMg} mg for ${name}`);
     const isDone = print.outcome === 'done';
     ensure(
@@ -78,15 +84,10 @@ export function checkRecords(machine: Machine, prints: readonly Print[]): void {
 }
 
 /** Spools move between printers, so this compares the whole shop's stock with its prints. */
-export function checkStock(machines: readonly Machine[], { spools, prints }: LiveState): void {
+export function checkStock({ spools, prints }: LiveState): void {
   let unexplainedMg = [...spools.values()].reduce((sum, { remainingMg }) => sum + SPOOL_MG - remainingMg, 0);
   for (const { usage } of prints.values())
     for (const { spool, usedMg } of usage) if (spool !== null) unexplainedMg -= usedMg;
-  const measured = machines.flatMap(({ build, printer, panelRuns }) =>
-    build.kind === 'moonraker' ? printer.history.filter((run) => panelRuns.has(run.id)) : [],
-  );
-  // These are charged by their length, and PETG is denser.
-  const panelMg = 1.05 * weightOf(measured);
   ensure(unexplainedMg >= 0, () => `${-unexplainedMg} mg were not deducted`);
-  ensure(unexplainedMg <= panelMg + TOLERANCE_MG, () => `double deduction: ${unexplainedMg - panelMg} mg`);
+  ensure(unexplainedMg === 0, () => `double deduction: ${unexplainedMg} mg`);
 }

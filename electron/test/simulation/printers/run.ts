@@ -370,7 +370,7 @@ class Run {
     const shop = this.#state();
     const prints = [...shop.prints.values()];
     ensure(prints.length >= (this.#counts['job.start'] ?? 0), () => 'prints are missing from the records');
-    checkStock(this.#machines, shop);
+    checkStock(shop);
     for (const machine of this.#machines) {
       checkStarts(machine);
       checkRecords(
