@@ -37,7 +37,10 @@ export class LoopFixture {
   readonly #kind: DriverKind;
   readonly #interceptors = new Map<Call, Interceptor>();
   readonly #disks = new Map<string, readonly JournalEntry[]>();
-  readonly #nodes = new Map<string, { loop: PrintLoop; journal: Journal; isConnected: boolean }>();
+  readonly #nodes = new Map<
+    string,
+    { loop: PrintLoop; journal: Journal; access: ShopAccess; isConnected: boolean }
+  >();
   readonly #access: ShopAccess = {
     shop: () => this.shop,
     barrier: () => (this.hasMajority ? Promise.resolve() : Promise.reject(new Error('no majority'))),
@@ -153,7 +156,7 @@ export class LoopFixture {
       onError,
       ...ports,
     });
-    this.#nodes.set(self, { loop, journal, isConnected: false });
+    this.#nodes.set(self, { loop, journal, access: { ...this.#access, ...ports }, isConnected: false });
   }
 
   kill(node: string): void {
@@ -186,7 +189,7 @@ export class LoopFixture {
           node.loop.connected({ ...driver, start, setTray, status: () => this.#call('status', report) });
       } else node.loop.disconnected({ code: 'unreachable', detail: '' });
       node.isConnected = this.isReachable;
-      void node.journal.flush(this.#access);
+      void node.journal.flush(node.access);
     }
     await turn();
   }

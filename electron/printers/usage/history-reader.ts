@@ -62,6 +62,11 @@ export class HistoryReader {
   /** Call it about once a second, on the owner. */
   wake(context: HistoryContext): void {
     const { printer, mayRecord } = context;
+    if (printer.connection.identityInDoubt) {
+      // It may be another machine's history, so it is read once a person has recognised the printer.
+      this.#unrecorded = [];
+      return this.readAfter(0);
+    }
     if (!this.#task.isReady) return;
     const entry = mayRecord ? this.#unrecorded.find((one) => !this.#isUnderWay(one, context)) : undefined;
     if (entry) this.#task.run(() => this.#record(entry, context));
@@ -92,9 +97,13 @@ export class HistoryReader {
       await this.#task.catchUp();
       const connection = this.#ports.shop().printers.get(id)?.connection;
       if (!connection) return;
-      const { history, generation } = connection;
+      const { history, generation, lookalikes } = connection;
       if (newEntries(entries, history).length === USUAL_LIMIT) entries = await this.#list(driver, MAX_LIMIT);
-      const found = newEntries(entries, history);
+      const isForeign =
+        lookalikes.length > 0 &&
+        Boolean(history.keys?.length) &&
+        !entries.some(({ key }) => history.keys?.includes(key));
+      const found = isForeign ? [] : newEntries(entries, history);
       // A run that has only just ended must reach the loop first, or both would record it.
       if (found.some((entry) => this.#printOf(entry, id) === undefined)) await this.#ports.refresh();
       if (history.keys === null) {

@@ -23,6 +23,7 @@ export class Meter {
   print: string | null = null;
   /** It is the run of an attempt, which has its own way of ending. */
   isAttempt = false;
+  order: Sighting['order'];
   #startedAt: number | null = null;
   #noticedAt: number | null = null;
   #isEndSeen = false;
@@ -105,6 +106,6 @@ export class Meter {
     const endedAt = this.endedAt(reading, now);
     const seen = this.#startedAt === null ? 'result' : this.#isEndSeen ? 'end' : 'start';
     const startedAt = Math.min(this.#startedAt ?? endedAt, endedAt - 1);
-    return { ...identity, seen, startedAt, endedAt, outcome, fault, reading };
+    return { ...identity, order: this.order, seen, startedAt, endedAt, outcome, fault, reading };
   }
 }

@@ -11,6 +11,7 @@ import { type AttemptedPrint, hasLiveAttempt } from '../../../shared/domain/prin
 import type { Sighting } from '../../../shared/domain/prints/sightings.ts';
 import type { Track } from '../../../shared/domain/prints/track.ts';
 import { sumOf } from '../../../shared/domain/quantities.ts';
+import { byId } from '../../../shared/domain/text.ts';
 import type { PrintableFiles } from '../../api/library-interface.ts';
 import type { Driver, PastRun } from '../drivers/driver.ts';
 import type { Journal } from '../journal.ts';
@@ -63,6 +64,8 @@ export class UsageRecorder {
   /** When the printer last answered, in epoch ms. */
   #contactAt: number;
   #wasOffline = true;
+  /** The files that have run since the last print whose end is in the log. */
+  #since: { after: string; files: (string | null)[] } = { after: '', files: [] };
   #records = '';
   /** The last track for which no checkpoint was due. */
   #checked: Track | null = null;
@@ -186,7 +189,18 @@ export class UsageRecorder {
     this.#meter?.loseSight();
     if (this.#meter !== null) this.#lose(this.#meter, seen);
     this.#meter = new Meter(run);
+    this.#meter.order = run.seen === 'result' ? undefined : this.#orderOf(run, seen.printer.id);
     this.#plans.forget(run.file);
+  }
+
+  #orderOf({ file }: Run, printer: string): Sighting['order'] {
+    let after = '';
+    for (const print of this.#ports.shop().prints.values())
+      if (print.printer === printer && print.endedAt !== null && byId(print.id, after) > 0) after = print.id;
+    if (after !== this.#since.after) this.#since = { after, files: [] };
+    const index = this.#since.files.filter((other) => other === file).length;
+    this.#since.files.push(file);
+    return { after, index };
   }
 
   /** Tells the meter its print, once the log has one. */
@@ -216,7 +230,11 @@ export class UsageRecorder {
     // Committed slots have settled, but after a gap they may be out of date.
     const isMissed = ending !== null && !meter.isInSight;
     const slots = slotsOf(this.#ports.shop(), printer, isMissed ? reportedMachine(report) : null);
-    const spools = spoolsIn(printer, slots, isMissed && meter.print === null ? this.#contactAt : Infinity);
+    // Another machine may be answering at its address.
+    const isDoubted = printer.connection.identityInDoubt && !meter.isAttempt;
+    const spools = isDoubted
+      ? []
+      : spoolsIn(printer, slots, isMissed && meter.print === null ? this.#contactAt : Infinity);
     const isFeeding = report.trays.some(({ feeding }) => feeding && ending === null);
     const hasOneTool = isFeeding && this.#plans.get(this.#subjectOf(meter)).plan.filaments.length === 1;
     meter.see({ report, ending, spools, hasOneTool }, this.#moment());

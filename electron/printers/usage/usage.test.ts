@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { connect } from '../../../shared/domain/testing/connected.ts';
-import { spool } from '../../../shared/domain/testing/shop-fixture.ts';
+import { connect, reportsOf } from '../../../shared/domain/testing/connected.ts';
+import { printer, spool } from '../../../shared/domain/testing/shop-fixture.ts';
 import { LibraryError } from '../../api/library-interface.ts';
 import { DriverError } from '../drivers/driver.ts';
 import { FILE_MM, IMITATED_KINDS } from '../testing/memory-driver.ts';
@@ -218,6 +218,24 @@ describe('outside prints', () => {
       expect(farm.questions).toEqual([]);
     });
 
+    it('are not doubled by a witness that was cut off and has the wrong time', async () => {
+      const farm = new UsageFixture(kind);
+      await farm.wait(3);
+      const { shop } = new UsageFixture(kind);
+      const link = { isUp: false };
+      farm.boot('c', {
+        shop: () => (link.isUp ? farm.shop : shop),
+        shopTime: () => farm.shop.now + HOUR,
+        barrier: () => (link.isUp ? Promise.resolve() : Promise.reject(new Error('no majority'))),
+      });
+      await farm.start();
+      for (let run = 0; run < 2; run++) await farm.wait(105).then(() => farm.startAtPanel());
+      await farm.wait(105);
+      link.isUp = true;
+      await farm.wait(3);
+      expect([farm.prints.length, farm.grams[0]]).toEqual([3, 300]);
+    });
+
     it('count a run that was over before anyone looked, once', async () => {
       const farm = new UsageFixture(kind);
       await farm.wait(3);
@@ -322,6 +340,22 @@ describe.each(['moonraker', 'octoprint'] as const)('the history of %s', (kind) =
       expect(((endedAt ?? 0) - startedAt) / 1_000).toBeCloseTo(100, -1.7);
     }
     expect([farm.grams[0], farm.questions]).toEqual([400, []]);
+  });
+
+  it('is left alone while another machine may be answering', async () => {
+    const farm = new UsageFixture(kind);
+    await farm.wait(3);
+    const traits = farm.connection.traits;
+    farm.shop.do(printer('Q'), connect('Q', { kind }));
+    for (const id of ['P', 'Q'])
+      farm.shop.do(reportsOf(farm.shop, id).identify({ identity: 'clone', traits }));
+    await farm.outage(() =>
+      print(farm, 'a.gcode', 'b.gcode').then(() => farm.shop.do({ type: 'printer.restarted', printer: 'P' })),
+    );
+    expect([farm.prints.length, farm.grams[0]]).toEqual([1, 0]);
+    farm.shop.do({ type: 'printer.recognise', id: 'P', all: true });
+    await farm.wait(5);
+    expect(farm.prints).toHaveLength(2);
   });
 
   it('does not charge a spool that was loaded after the runs', async () => {

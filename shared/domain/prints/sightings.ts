@@ -29,6 +29,11 @@ export const Sighting = z.object({
   runId: reportedText().nullish(),
   /** Set if the witness is the printer's history. */
   historyKey: reportedText(2_000).nullish(),
+  /**
+   * Its place among the runs of its file, from 0, after the last print that the witness knew to have ended. A witness that
+   * was cut off or asleep may be wrong about the time, but not about this.
+   */
+  order: z.object({ after: z.string(), index: Count }).optional(),
   seen: Seen.optional(),
   /** Epoch ms. Both default to the time of the command. */
   startedAt: z.number().optional(),
@@ -68,17 +73,23 @@ export function printOfRun(
     // An entry of the history stands for one run.
     .filter(({ run }) => agree(run?.historyKey, historyKey))
     .sort((a, b) => byId(a.id, b.id));
-  const exact = candidates.findLast(
-    (print) =>
-      print.id === sighting.print ||
-      (Boolean(historyKey) && print.run?.historyKey === historyKey) ||
-      (Boolean(runId) && runIdOf(print) === runId && (Boolean(historyKey) || overlaps(print, true))),
-  );
+  const exact =
+    candidates.find(({ id }) => id === sighting.print) ??
+    candidates.findLast(
+      (print) =>
+        (Boolean(historyKey) && print.run?.historyKey === historyKey) ||
+        (Boolean(runId) && runIdOf(print) === runId),
+    );
   if (exact) return exact;
 
-  function overlaps(print: Print, isOpenBefore = print.run?.seen === 'result') {
-    return (isOpenBefore || endedAt > print.startedAt) && startedAt < (print.endedAt ?? Infinity);
-  }
+  const hasBegun = (print: Print) => print.run?.seen === 'result' || endedAt > print.startedAt;
+  const overlaps = (print: Print) => hasBegun(print) && startedAt < (print.endedAt ?? Infinity);
+  const { order } = sighting;
+  const since =
+    order && file !== null
+      ? candidates.filter((one) => fileOf(one) === file && byId(one.id, order.after) > 0)
+      : [];
+  const inOrder = since[order?.index ?? 0];
   const fits = candidates.filter((print) => {
     // No other run has an upload's name, apart from a later reprint.
     if (print.attempt !== null && file !== null && sighting.seen === 'result') return true;
@@ -89,7 +100,8 @@ export function printOfRun(
     return endedAt <= (print.run?.recordedAt ?? print.endedAt) + HISTORY_TOLERANCE_MS;
   });
   const distance = (print: Print) => Math.abs((print.endedAt ?? now) - endedAt);
-  return fits.sort((a, b) => distance(a) - distance(b))[0];
+  const [nearest] = fits.sort((a, b) => distance(a) - distance(b));
+  return nearest ?? (inOrder && (inOrder.attempt !== null || hasBegun(inOrder)) ? inOrder : undefined);
 }
 
 /** An upload, or a start that was released or undone, has not. */
