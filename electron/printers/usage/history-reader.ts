@@ -86,7 +86,9 @@ export class HistoryReader {
   }
 
   async #list(driver: Driver, limit: number): Promise<DatedEntry[]> {
-    return dated((await driver.listRuns?.(limit)) ?? [], this.#ports.shopTime());
+    // An answer that is read late must not make a known run look like a newer one.
+    const askedAt = this.#ports.shopTime();
+    return dated((await driver.listRuns?.(limit)) ?? [], askedAt);
   }
 
   async #read({ printer: { id }, driver }: HistoryContext): Promise<void> {

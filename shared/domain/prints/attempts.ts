@@ -170,7 +170,13 @@ export const endAttempt = command(
     const print = {
       ...subject.print,
       reading,
-      run: { file, runId, historyKey: null, seen: 'start' as const, recordedAt: meta.at },
+      run: {
+        file,
+        runId,
+        historyKey: null,
+        seen: 'start' as const,
+        recordedAt: Math.max(meta.at, ending.endedAt ?? 0),
+      },
       attempt: { ...subject.print.attempt, began: true, reason: null },
     };
     // Some printers report a cancellation as a failure.

@@ -180,7 +180,7 @@ function endRun(draft: Draft, before: Print, sighting: Sighting, at: number): vo
   if (isRunning && before.attempt !== null) return;
   let print = withDetails(identify(before, sighting), details);
   if (print.run && (isExternal || print.run.recordedAt === null))
-    print = { ...print, run: { ...print.run, recordedAt: at } };
+    print = { ...print, run: { ...print.run, recordedAt: Math.max(at, sighting.endedAt ?? 0) } };
   if (isExternal || isRunning)
     draft.event = { action: 'printer.runEnd', printer: print.printer, note: print.run?.file ?? '' };
   const endedAt = Math.round(Math.min(at, sighting.endedAt ?? at));

@@ -69,7 +69,7 @@ const RunIdentity = z.strictObject({
   runId: z.string().nullable(),
   historyKey: z.string().nullable(),
   seen: Seen,
-  /** When its end was recorded, in epoch milliseconds. */
+  /** When its end was recorded, in epoch milliseconds, by the later of the witness's clock and the leader's. */
   recordedAt: z.number().nullable(),
 });
 
