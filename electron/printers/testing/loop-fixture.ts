@@ -134,7 +134,7 @@ export class LoopFixture {
   }
 
   /** Starts or restarts a workstation. It connects with the next tick. */
-  boot(self: string, ports: Partial<LoopPorts> = {}): void {
+  boot(self: string, ports: Partial<LoopPorts> = {}): PrintLoop {
     this.kill(self);
     if (this.forgets) this.#connectedAt = this.machine.now;
     const now = () => this.machine.now;
@@ -157,6 +157,7 @@ export class LoopFixture {
       ...ports,
     });
     this.#nodes.set(self, { loop, journal, access: { ...this.#access, ...ports }, isConnected: false });
+    return loop;
   }
 
   kill(node: string): void {

@@ -91,7 +91,7 @@ function historyOf({ history, files, now }: SimulatedPrinter, kind: DriverKind):
     return {
       file: run.file.name,
       runId: runIdOf(run, kind),
-      key: String(run.id),
+      key: `${run.id}@${run.startedAt}@${run.file.name}`,
       outcome: outcome ?? 'interrupted',
       endedAgoMs: now - endedAt,
       durationSeconds: outcome && Math.round((endedAt - run.startedAt) / 1000),
@@ -106,6 +106,8 @@ function historyOf({ history, files, now }: SimulatedPrinter, kind: DriverKind):
     .map((run) => ({
       ...entryOf(run),
       filamentUsedMm: null,
+      // A restart begins its time again.
+      durationSeconds: Math.round(run.elapsedMs / 1000),
       ...(run.state !== 'done' && { outcome: 'failed', durationSeconds: null }),
     }));
 }

@@ -5,7 +5,7 @@
 import { OFFLINE_REPORT, type PrinterReport } from '../../../shared/contract/printer-status.ts';
 import type { Print } from '../../../shared/domain/model.ts';
 import type { ConnectedPrinter } from '../../../shared/domain/printers/connected.ts';
-import { reportedMachine } from '../../../shared/domain/printers/machine.ts';
+import { type Machine, reportedMachine } from '../../../shared/domain/printers/machine.ts';
 import type { Reading } from '../../../shared/domain/prints/figures.ts';
 import { type AttemptedPrint, hasLiveAttempt } from '../../../shared/domain/prints/schema.ts';
 import type { Sighting } from '../../../shared/domain/prints/sightings.ts';
@@ -194,9 +194,12 @@ export class UsageRecorder {
   }
 
   #orderOf({ file }: Run, printer: string): Sighting['order'] {
-    let after = '';
-    for (const print of this.#ports.shop().prints.values())
-      if (print.printer === printer && print.endedAt !== null && byId(print.id, after) > 0) after = print.id;
+    const prints = [...this.#ports.shop().prints.values()]
+      .filter((print) => print.printer === printer)
+      .sort((a, b) => byId(a.id, b.id));
+    // A print from the history can be recorded after one that has yet to run.
+    const open = prints.findIndex(({ endedAt }) => endedAt === null);
+    const after = (open < 0 ? prints.at(-1) : prints[open - 1])?.id ?? '';
     if (after !== this.#since.after) this.#since = { after, files: [] };
     const index = this.#since.files.filter((other) => other === file).length;
     this.#since.files.push(file);
@@ -227,9 +230,8 @@ export class UsageRecorder {
   #see(meter: Meter, seen: Observation): void {
     const { printer, report } = seen;
     const ending = meter.run.outcome && endingOf(meter.run.outcome);
-    // Committed slots have settled, but after a gap they may be out of date.
     const isMissed = ending !== null && !meter.isInSight;
-    const slots = slotsOf(this.#ports.shop(), printer, isMissed ? reportedMachine(report) : null);
+    const slots = slotsOf(this.#ports.shop(), printer, isMissed ? reportedMachine(report) : machineOf(seen));
     // Another machine may be answering at its address.
     const isDoubted = printer.connection.identityInDoubt && !meter.isAttempt;
     const spools = isDoubted
@@ -318,6 +320,16 @@ export class UsageRecorder {
       this.#revisions.commit({ type: 'print.meter', print: print.id, generation, ...figures }),
     );
   }
+}
+
+/** A spool feeds as soon as it is loaded. But a tray counts as empty only once that is committed, since sensors flap. */
+function machineOf({ printer, report }: Observation): Machine {
+  const { machine } = printer.connection;
+  const loaded = reportedMachine(report)?.trays.filter((tray) => tray.loaded !== false) ?? [];
+  const trays = machine.trays.map(
+    (old) => loaded.find(({ slot, label }) => slot === old.slot && label === old.label) ?? old,
+  );
+  return { ...machine, trays };
 }
 
 /** A job without a file does not know its tool's number. */

@@ -151,14 +151,18 @@ const setupOf = ({ flow, skipped, toolSlots, feeding, spools }: Conditions) => [
 export const isSameSetup = (one: Conditions, other: Conditions): boolean =>
   isSameValue(setupOf(one), setupOf(other));
 
-function extend({ stretches }: Track, next: Stretch, { previous, ending }: Sight): readonly Stretch[] {
+function extend(
+  { stretches, earlierSeconds }: Track,
+  next: Stretch,
+  { previous, ending }: Sight,
+): readonly Stretch[] {
   const [before, last] = [stretches.at(-2), stretches.at(-1)];
   if (last === undefined) return [next];
   if (before && last.restart && previous !== null && ending === null) {
-    // A printer that is back where it was, in one step, only reported a wrong position.
+    // A printer that is back where it was, in one step, only reported a wrong position, unless its time began again too.
     const ahead = shareOf(next.to) - shareOf(before.to);
     const isBack = ahead >= 0 && ahead <= SLACK && shareOf(next.to) - shareOf(last.to) > 2 * SLACK;
-    if (isBack && isSameValue(last.from, last.to))
+    if (isBack && earlierSeconds === 0 && isSameValue(last.from, last.to))
       return [...stretches.slice(0, -2), { ...before, to: next.to }];
   }
   if (!next.restart && isSameSetup(last, next)) {

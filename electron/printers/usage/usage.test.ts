@@ -1,9 +1,11 @@
 import { describe, expect, it } from 'vitest';
+import type { PrinterReport } from '../../../shared/contract/printer-status.ts';
 import { connect, reportsOf } from '../../../shared/domain/testing/connected.ts';
 import { printer, spool } from '../../../shared/domain/testing/shop-fixture.ts';
 import { LibraryError } from '../../api/library-interface.ts';
 import { DriverError } from '../drivers/driver.ts';
-import { FILE_MM, IMITATED_KINDS } from '../testing/memory-driver.ts';
+import { newSpool } from '../simulator/printer.ts';
+import { FILE_MM, IMITATED_KINDS, reportOf } from '../testing/memory-driver.ts';
 import { UsageFixture } from '../testing/usage-fixture.ts';
 
 const HOUR = 3_600_000;
@@ -394,4 +396,89 @@ describe.each(['moonraker', 'octoprint'] as const)('the history of %s', (kind) =
       expect.closeTo(100_000, -3),
     ]);
   });
+});
+
+describe('a run is booked once', () => {
+  it.each(['bambu', 'prusalink'] as const)(
+    'if a frozen monitor reads the reports of %s late',
+    async (kind) => {
+      const farm = new UsageFixture(kind);
+      await farm.wait(3);
+      const backlog: PrinterReport[] = [];
+      farm.startAtPanel();
+      for (let step = 0; step < 11; step++) {
+        backlog.push(reportOf(farm.machine, kind));
+        await farm.wait(10);
+      }
+      await farm.wait(100);
+      let { shop } = new UsageFixture(kind);
+      const monitor = farm.boot('c', { shop: () => shop });
+      for (const report of backlog) monitor.report(report);
+      shop = farm.shop;
+      await farm.wait(5);
+      expect([farm.prints.length, farm.grams]).toEqual([1, WHOLE]);
+    },
+  );
+
+  it('and so is its reprint, if the owner reads the reports of both late', async () => {
+    const farm = new UsageFixture('bambu');
+    await farm.wait(3);
+    const backlog: PrinterReport[] = [];
+    farm.kill('a');
+    for (let step = 0; step < 6; step++) {
+      if (step % 3 === 0) farm.startAtPanel();
+      backlog.push(reportOf(farm.machine, 'bambu'));
+      await farm.wait(50);
+    }
+    const owner = farm.boot('a');
+    for (const report of backlog) owner.report(report);
+    await farm.wait(10);
+    expect([farm.prints.length, farm.grams[0]]).toEqual([2, 200]);
+  });
+
+  it('if the next owner reads the history by a clock that is ahead', async () => {
+    const farm = await begin(new UsageFixture('octoprint'));
+    await farm.wait(101);
+    farm.kill('a');
+    await farm.wait(30);
+    farm.boot('a', { shopTime: () => farm.shop.now + 20_000 });
+    await farm.wait(10);
+    expect([farm.prints.length, farm.grams]).toEqual([1, WHOLE]);
+  });
+});
+
+it('asks about a run whose only witness was cut off while the spool was changed', async () => {
+  const farm = new UsageFixture('bambu');
+  await farm.wait(3);
+  farm.hasMajority = false;
+  farm.startAtPanel();
+  await farm.wait(110);
+  farm.shop.do(spool('N'), { type: 'spool.link', id: 'N', printer: 'P', slot: 1 });
+  farm.hasMajority = true;
+  await farm.wait(10);
+  expect(farm.questions).toEqual(['amount']);
+});
+
+it('counts a restart although the next report is back at the same place', async () => {
+  const farm = await begin(new UsageFixture('octoprint'));
+  await farm.wait(20);
+  farm.machine.pause();
+  farm.machine.restartPrint();
+  await farm.wait(1);
+  farm.machine.advance(19_000);
+  await farm.wait(90);
+  expect(farm.grams).toEqual(near(120, 0, 0, 0));
+});
+
+it('charges nothing more to a spool that ran out once another is feeding from its tray', async () => {
+  const farm = new UsageFixture('bambu');
+  farm.hasChanger = true;
+  await (await begin(farm)).wait(90);
+  farm.machine.runOut(1);
+  await farm.wait(5);
+  farm.machine.load(1, newSpool('PETG', '#000000'));
+  farm.machine.resume();
+  farm.hold('printer.report', 'before');
+  await farm.wait(20);
+  expect([farm.grams, farm.questions]).toEqual([near(90, 0, 0, 0), ['spool']]);
 });

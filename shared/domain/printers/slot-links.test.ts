@@ -101,6 +101,12 @@ describe('doubt', () => {
     expect(slots).toMatchObject([{ inDoubt: true }]);
   });
 
+  it('exchanges two spools, unless the printer shows that a third has taken the place of one', () => {
+    const shop = () => new Shop(WHITE, WHITE).link('W').link('W2', 2);
+    expect(shop().move('W', 2).printer('P').loaded).toEqual(['W2', 'W']);
+    expect(shop().reports(RED, WHITE).move('W', 2).printer('P').loaded).toEqual([null, 'W']);
+  });
+
   it('allows a spool to be replaced by its like in either order, once', () => {
     const first = new Shop(WHITE).move('W').do({ type: 'spool.move', id: 'W' }).move('W2').sees(EMPTY, WHITE);
     const second = new Shop(WHITE).move('W').sees(EMPTY, WHITE).move('W2');

@@ -25,14 +25,14 @@ const MAX_RECENT_PRINTS = 100;
 /** Reports with shorter pauses belong to the same use. */
 export const PAUSE_MS = 10 * 60_000;
 
-/** A print that is under way on the printer, which a report may be about. */
+/** A print that is under way on the printer, which a report may be about. Beside an outside run, an attempt is not. */
 export function printUnderWay(
   printer: Printer | undefined,
   printOf: (id: Id) => Print | undefined,
 ): Print | undefined {
-  return [printer?.print, printer?.connection?.external?.print]
+  return [printer?.connection?.external?.print, printer?.print]
     .map((id) => printOf(id ?? ''))
-    .find((print) => print?.outcome === 'running' && print.attempt?.state !== 'uploading');
+    .find((print) => print?.outcome === 'running' && print.attempt?.began !== false);
 }
 
 const hasCharged = (print: Print, spool: Id) =>
@@ -49,7 +49,11 @@ const endedPrints = (draft: Draft, at: number, belongs: (print: Print) => boolea
 
 /** For a token that names no printer: where the spool is printing, is loaded or was last charged. */
 export function printerOfSpool(draft: Draft, spool: Spool, at: number): Id | undefined {
-  const [running] = draft.runningPrintsOf(spool.id).toSorted((a, b) => byId(a.id, b.id));
+  // An attempt may wait for a person long after its spool has gone to another printer.
+  const [running] = draft
+    .runningPrintsOf(spool.id)
+    .filter(({ attempt }) => attempt === null || attempt.state === 'printing' || spool.printer === null)
+    .toSorted((a, b) => byId(a.id, b.id));
   return (
     running?.printer ??
     spool.printer ??
@@ -88,7 +92,13 @@ export function attribute(draft: Draft, printer: Id, report: UnclaimedReport, is
     usedMg: report.usedMg + (earlier?.usedMg ?? 0),
     deductedMg: report.deductedMg + (earlier?.deductedMg ?? 0),
   };
-  const left = settle(draft, settledBy(recent, running, whole), whole, running === undefined);
+  let left = settle(draft, settledBy(recent, running, whole), whole, running === undefined);
+  // The rest of a backlog belongs to prints too, even if their reports seemed to be lost for good.
+  if (isRunningCount && running === undefined && left.usedMg > 0 && left.usedMg < whole.usedMg) {
+    const isOwing = (print: Print) =>
+      print.printer === printer && hasCharged(print, spool) && owedMg(print) > 0;
+    left = settle(draft, endedPrints(draft, at, isOwing), left, false);
+  }
   // Moonraker sends all that it has kept at once, so nothing more will come for these.
   for (const { id } of isRunningCount ? recent : []) {
     const print = draft.get('prints', id);

@@ -18,6 +18,7 @@ import { Allocation } from './allocation.ts';
 import { withJob } from './assignment.ts';
 import { book } from './booking.ts';
 import { readingWhenEnded } from './checkpoint.ts';
+import { setUnclaimed, unclaimedOn } from './claims.ts';
 import { lastPrintOf, runningPrints } from './lookup.ts';
 import { durationByClock } from './duration.ts';
 import { materialsAsPlanned } from './reports.ts';
@@ -133,7 +134,17 @@ export function discardPrint(draft: Draft, print: Print): void {
     earlier: [],
     next: [],
   }));
-  closePrint(draft, { ...print, ...summarise(unused), endedAt: print.startedAt, outcome: 'cancelled' });
+  // They were about some other run, which may yet be found.
+  const others = print.reports.spools.map((report) => ({ ...report, isRunningCount: true }));
+  setUnclaimed(draft, print.printer, [...unclaimedOn(draft, print.printer), ...others]);
+  const reports = { ...print.reports, spools: [] };
+  closePrint(draft, {
+    ...print,
+    ...summarise(unused),
+    reports,
+    endedAt: print.startedAt,
+    outcome: 'cancelled',
+  });
 }
 
 /** Bounds the record of a printer that refuses every deletion. */

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { newRecord } from '../fields.ts';
 import { accept, command, edit } from '../handler.ts';
-import type { Print } from '../model.ts';
+import type { Print, Printer } from '../model.ts';
 import { editConnection, occupyPlate, printerAt, STALE_REPORT } from '../printers/connected.ts';
 import { Count, sumOf } from '../quantities.ts';
 import { isSameValue } from '../state/canonical.ts';
@@ -61,7 +61,7 @@ export const recordPastRun = command(
     if (sighting.historyKey) advanceHistory(draft, id, sighting.historyKey, imported);
     const known = findPrint(draft, id, sighting, at);
     const print = known ?? newPrint(draft, id, sighting, at, imported);
-    if (!imported || known === undefined) endRun(draft, print, sighting, at);
+    if (!imported || known === undefined) endRun(draft, print, withStaleSpools(sighting, printer), at);
     if (imported) draft.event = 'unlogged';
     const isLatest = () => othersOn(draft, print).every(({ startedAt }) => startedAt <= print.startedAt);
     if (known !== undefined || run === undefined || !isLatest()) return accept(id);
@@ -71,6 +71,17 @@ export const recordPastRun = command(
     return accept(id);
   },
 );
+
+/** A witness that never learnt of the print was cut off, and may have missed a change of spool too. */
+function withStaleSpools(sighting: Sighting, { loaded }: Printer): Sighting {
+  const { print, historyKey, reading } = sighting;
+  if (print || historyKey || !reading) return sighting;
+  const usage = reading.usage.map((figure) => {
+    const isStale = figure.spool !== null && figure.slot !== null && loaded[figure.slot - 1] !== figure.spool;
+    return isStale ? { ...figure, source: worstSource([figure, { source: 'estimated' }]) } : figure;
+  });
+  return { ...sighting, reading: { ...reading, usage } };
+}
 
 const findPrint = (draft: Draft, printer: Id, sighting: Sighting, at: number) =>
   printOfRun(draft.all('prints'), printer, sighting, at);
@@ -188,7 +199,9 @@ function endRun(draft: Draft, before: Print, sighting: Sighting, at: number): vo
     before.outside !== null && (isRunning || (before.outcome === 'unknown' && !before.reviewed));
   const isElsewhen =
     before.run?.seen === 'result' || Math.abs(endedAt - (before.endedAt ?? at)) > SAME_TIME_MS;
-  const isRetimed = !isRunning && before.run?.seen !== 'end' && seen === 'end' && isElsewhen;
+  // A witness that did not know the print may have read its reports late.
+  const isDated = Boolean(sighting.historyKey ?? sighting.print) || before.run?.seen === 'result';
+  const isRetimed = !isRunning && before.run?.seen !== 'end' && seen === 'end' && isElsewhen && isDated;
   if ((isUndecided && (isRunning || outcome !== null)) || isRetimed) {
     const seconds = reading?.duration?.seconds ?? 0;
     const startedAt =

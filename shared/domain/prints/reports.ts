@@ -11,6 +11,7 @@ import {
   MAX_FIGURES,
   type Source,
   type SpoolReport,
+  worstSource,
 } from './figures.ts';
 import type { Print } from './schema.ts';
 import { split } from './usage.ts';
@@ -56,8 +57,11 @@ export function resolve(print: Print, own: readonly Figure[]): readonly Figure[]
   if (reports.length === 0 || (open.length === 0 && fixed.length > 0)) return own;
 
   const [ownMg, reportedMg] = [totalMg(open), totalMg(reports)];
-  const isReplaced = hasGuess(print, open) && reportedMg >= MIN_PLAUSIBLE * ownMg;
-  const source = reportedMg >= MIN_CONFIRMING * ownMg ? 'measured' : 'estimated';
+  // Whatever made a run vanish, such as a power cut, may have taken its last reports too.
+  const hasVanished = print.outcome === 'unknown' || Boolean(print.attempt?.reason);
+  const leastMg = hasVanished && worstSource(open) !== 'unknown' ? ownMg : MIN_PLAUSIBLE * ownMg;
+  const isReplaced = hasGuess(print, open) && reportedMg >= leastMg;
+  const source = reportedMg >= MIN_CONFIRMING * ownMg && !hasVanished ? 'measured' : 'estimated';
   const sized = isReplaced ? scaled(open, Math.min(reportedMg, maxPlausibleMg(print, own)), source) : open;
   // Unless a filament changer sets the active spool, Moonraker reports every tool's filament on the same one.
   const tools = unique(sized.filter(({ usedMg }) => usedMg > 0).map(({ tool }) => String(tool)));

@@ -48,6 +48,8 @@ export type Sighting = Readonly<z.output<typeof Sighting>>;
 
 /** A printer dates its history in whole seconds, and is polled. */
 const HISTORY_TOLERANCE_MS = 5_000;
+/** The workstation that read the history and the one that dated the print may disagree about the time. */
+const CLOCK_TOLERANCE_MS = 300_000;
 
 const agree = (a: string | null | undefined, b: string | null | undefined) => !a || !b || a === b;
 const fileOf = ({ run, attempt }: Print) => run?.file ?? attempt?.fileName ?? null;
@@ -91,13 +93,17 @@ export function printOfRun(
       : [];
   const inOrder = since[order?.index ?? 0];
   const fits = candidates.filter((print) => {
+    if (since.slice(0, order?.index).includes(print)) return false;
     // No other run has an upload's name, apart from a later reprint.
     if (print.attempt !== null && file !== null && sighting.seen === 'result') return true;
     if (!historyKey || fileOf(print) === null) return overlaps(print);
     if (print.endedAt === null)
       return print.attempt !== null || endedAt > print.startedAt + HISTORY_TOLERANCE_MS;
     // Where nobody saw the end, the print's own time is only an estimate.
-    return endedAt <= (print.run?.recordedAt ?? print.endedAt) + HISTORY_TOLERANCE_MS;
+    const recordedAt = print.run?.recordedAt ?? print.endedAt;
+    // A run whose end the printer has reported must have an entry. Any other may have been interrupted and repeated.
+    const isListed = print.outcome !== 'unknown' && Boolean(print.run?.recordedAt);
+    return endedAt <= recordedAt + (isListed ? CLOCK_TOLERANCE_MS : HISTORY_TOLERANCE_MS);
   });
   const distance = (print: Print) => Math.abs((print.endedAt ?? now) - endedAt);
   const [nearest] = fits.sort((a, b) => distance(a) - distance(b));

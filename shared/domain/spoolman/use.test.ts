@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Figure, Source } from '../prints/figures.ts';
 import { usageQuestions } from '../prints/questions.ts';
 import { fuzzRuns } from '../../testing/depth.ts';
-import { CONNECTED_SETUP, fileJob, reportsOf } from '../testing/connected.ts';
+import { CONNECTED_SETUP, fileJob, reportsOf, tray } from '../testing/connected.ts';
 import { token } from '../testing/people.ts';
 import { recount } from '../testing/recount.ts';
 import { job, printer, ShopFixture, spool } from '../testing/shop-fixture.ts';
@@ -210,6 +210,65 @@ describe('a connected printer', () => {
     const generation = shop.printer('P1').connection?.generation ?? 0;
     shop.do({ type: 'print.meter', print: last().id, generation, reading: readingOf(figure(90)) });
     expect(used()).toEqual([0, 90]);
+  });
+
+  it('goes on asking about a run that vanished, whose last reports may be lost too', () => {
+    const { begin, report, used, last, shop } = connected();
+    begin();
+    report('S1', 60);
+    const reading = readingOf(figure(70, 'estimated'));
+    shop.do(reportsOf(shop, 'P1').run(false, { run: 'run 1', file: '1.gcode', outcome: null, reading }));
+    expect([used(), usageQuestions(last())]).toEqual([
+      [70, 0],
+      ['amount', 'outcome'],
+    ]);
+  });
+
+  it.each([true, false])('counts a run once beside an attempt in doubt (began: %s)', (began) => {
+    const { begin, end, find, report, used, shop } = connected();
+    shop.do(fileJob('J', { spool: 'S1' }), { ...START, id: 'J', cleared: true, anyway: true });
+    for (const to of ['starting', ...(began ? (['printing'] as const) : []), 'unknown'] as const)
+      shop.do(reportsOf(shop, 'P1').advance(to));
+    if (began) begin();
+    report('S1', 40);
+    (began ? end : find)(figure(40));
+    shop.do({ type: 'job.requeue', id: 'J' });
+    expect(used()).toEqual([40, 0]);
+  });
+
+  it('gives up the reports of an attempt that a person says never started', () => {
+    const { startJob, find, report, used, shop } = connected();
+    startJob();
+    shop.do(reportsOf(shop, 'P1').advance('unknown'));
+    report('S1', 40).do({ type: 'job.requeue', id: 'J1' });
+    find(figure(40));
+    expect(used()).toEqual([40, 0]);
+  });
+
+  it('does not give a report to an attempt whose spool has gone to another printer', () => {
+    const { report, shop } = connected(false);
+    shop.do(fileJob('J', { spool: 'S1' }));
+    shop.do({ ...START, id: 'J', cleared: true, anyway: true });
+    for (const to of ['starting', 'printing', 'unknown'] as const) shop.do(reportsOf(shop, 'P1').advance(to));
+    shop.do(reportsOf(shop, 'P1').machine({ trays: [tray(1, { loaded: false }), tray(2)] }));
+    shop.do(
+      { type: 'spool.link', id: 'S3', printer: 'P1', slot: 1 },
+      { type: 'spool.move', id: 'S1', printer: 'P2', slot: 2 },
+    );
+    report('S1', 40);
+    expect(shop.printer('P2').unclaimed).toMatchObject([{ spool: 'S1', usedMg: 40 * G }]);
+  });
+
+  it('gives the rest of a backlog to a print whose reports seemed lost', () => {
+    const { begin, end, find, report, used, shop } = connected();
+    begin();
+    shop.advance(HOUR);
+    report('S1', 30);
+    end(figure(100));
+    shop.advance(HOUR);
+    find(figure(100));
+    report('S1', 170);
+    expect(used()).toEqual([200, 0]);
   });
 
   it("leaves a person's correction alone", () => {

@@ -177,7 +177,9 @@ export function placeSpool(draft: Draft, move: z.output<typeof Move>, isStated =
   // The activity is about the spool that it lists first.
   draft.put('spools', spool);
   const isGone = slotsIn(draft, printer)[slot - 1]?.inDoubt === true;
-  const vacatedSlot = isSamePrinter && !isGone ? spool.slot : null;
+  // The two cannot be changing places if the printer already shows something else where this one was.
+  const isReplaced = slotsIn(draft, printer)[(spool.slot ?? 0) - 1]?.inDoubt === true;
+  const vacatedSlot = isSamePrinter && !isGone && !isReplaced ? spool.slot : null;
   if (occupant !== undefined) {
     if (!move.replace) return refuse({ code: 'slotTaken', params: { printer, slot, spool: occupant.id } });
     if (occupant.printingMg > 0 && !isGone && vacatedSlot === null)
