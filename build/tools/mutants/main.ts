@@ -28,7 +28,7 @@ async function drainQueue(queue: Mutant[]): Promise<void> {
       level: mutant.level,
       from: 1,
       seeds: Number(options.seeds),
-      steps: LEVELS[mutant.level].steps,
+      steps: mutant.steps ?? LEVELS[mutant.level].steps,
     });
     results.set(mutant, outcome);
     const result = outcome.kind === 'caught' ? `${outcome.seeds} seeds` : 'ESCAPED';

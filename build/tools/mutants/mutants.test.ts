@@ -19,7 +19,7 @@ describe('mutants', () => {
         level: mutant.level,
         from: mutant.foundAt ?? 1,
         seeds: 3_000,
-        steps: LEVELS[mutant.level].steps,
+        steps: mutant.steps ?? LEVELS[mutant.level].steps,
       }),
     ).toMatchObject({
       kind: 'caught',

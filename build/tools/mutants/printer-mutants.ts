@@ -1,5 +1,8 @@
-/** Mutants of the print loop, the rules for attempts, and preflight. Its checks are repeated, so these break the shared rule. */
+/** Mutants of the print loop, the rules for attempts, usage, and preflight. Its checks are repeated, so these break the shared rule. */
 import type { Mutant } from './types.ts';
+
+/** One workstation, and one long outage. */
+const SHORT_RUN = { foundAt: 2, steps: 120 };
 
 export const PRINTER_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   {
@@ -102,5 +105,79 @@ export const PRINTER_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
     file: '../shared/domain/printers/faults.ts',
     find: "return edit(draft, 'printers', id, { fault: { kind, code, text } });",
     replace: 'return accept(id);',
+  },
+  {
+    name: 'plan-booked',
+    rule: 'a stopped print is charged as far as it got',
+    caughtBy: /^wrong usage/,
+    ...SHORT_RUN,
+    file: 'printers/usage/ending.ts',
+    find: "if (end?.kind === 'done') return { place: 1,",
+    replace: 'if (end !== null) return { place: 1,',
+  },
+  {
+    name: 'skipped-object-charged',
+    rule: 'a skipped object takes no filament',
+    caughtBy: /^wrong usage/,
+    ...SHORT_RUN,
+    file: 'printers/usage/plan.ts',
+    find: 'extrudedMm(profile, from, to, skipped)',
+    replace: 'extrudedMm(profile, from, to, [])',
+  },
+  {
+    name: 'flow-ignored',
+    rule: 'the flow that a person sets changes the usage',
+    caughtBy: /^wrong usage/,
+    ...SHORT_RUN,
+    file: 'printers/usage/reading.ts',
+    find: '[tool, mm * flow]',
+    replace: '[tool, mm]',
+  },
+  {
+    name: 'outside-print-dropped',
+    rule: 'a run that only the history knows of is a print',
+    caughtBy: /^run without a print/,
+    ...SHORT_RUN,
+    file: 'printers/usage/history-reader.ts',
+    find: 'this.#unrecorded = found.reverse();',
+    replace: 'this.#unrecorded = [];',
+  },
+  {
+    name: 'history-doubled',
+    rule: 'an entry of the history adds to the print of its run',
+    caughtBy: /^print without a run/,
+    ...SHORT_RUN,
+    file: '../shared/domain/prints/outside.ts',
+    find: 'const known = findPrint(draft, id, sighting, at);',
+    replace: 'const known = sighting.historyKey ? undefined : findPrint(draft, id, sighting, at);',
+  },
+  {
+    name: 'report-and-reading-added',
+    rule: 'a Spoolman report and a reading never both count',
+    caughtBy: /^double deduction/,
+    ...SHORT_RUN,
+    file: '../shared/domain/prints/claims.ts',
+    find: 'for (const report of print.reports.spools) refund(draft, print, report);',
+    replace: '',
+  },
+  {
+    name: 'unknown-booked-as-zero',
+    rule: 'a print whose end nobody saw gets an estimate, and asks',
+    caughtBy: /^wrong usage/,
+    ...SHORT_RUN,
+    file: '../shared/domain/prints/checkpoint.ts',
+    find: 'if (reading === null || !isDone) return reading;',
+    replace:
+      "if (reading === null) return null; if (!isDone) return { ...reading, usage: reading.usage.map((one) => ({ ...one, usedMg: 0, source: 'computed' })) };",
+  },
+  {
+    name: 'wall-clock-as-duration',
+    rule: 'a duration comes from the printer or a monotonic clock',
+    caughtBy: /^wrong duration/,
+    ...SHORT_RUN,
+    file: '../shared/domain/prints/handlers.ts',
+    find: 'const duration = reading?.duration ??',
+    replace:
+      "const duration = { seconds: Math.max(0, Math.round((draft.at - print.startedAt) / 1_000)), source: 'measured' } ??",
   },
 ];

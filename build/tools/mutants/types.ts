@@ -19,6 +19,8 @@ export type Mutant = Readonly<{
    * changes make it stale, they only take longer.
    */
   foundAt?: number;
+  /** Fewer steps than its simulator's usual, for a check that comes only at the end of a run. */
+  steps?: number;
 }>;
 
 /** Run `seeds` seeds starting at `from`, each for `steps` steps. */

@@ -1,15 +1,23 @@
 /** The simulated shop's filaments and sliced files, as they really are. */
 import { Readable } from 'node:stream';
+import { buffer } from 'node:stream/consumers';
+import { zipSync } from 'fflate';
 import type { CommandInput, InternalCommand } from '../../../../shared/domain/commands.ts';
 import { file, fileId, fileRecord, plate } from '../../../../shared/domain/testing/files.ts';
 import { spool } from '../../../../shared/domain/testing/shop-fixture.ts';
-import type { PrintableFiles } from '../../../api/library-interface.ts';
+import { LibraryError, type PrintableFiles } from '../../../api/library-interface.ts';
+import { buildProfile } from '../../../files/usage/profile.ts';
 import { newSpool, type Spool } from '../../../printers/simulator/printer.ts';
-import { FILE_MM, MEMORY_LIBRARY } from '../../../printers/testing/memory-driver.ts';
+import { FILE_MM } from '../../../printers/testing/memory-driver.ts';
 
 export const SPOOL_MG = 100_000_000;
-/** What one complete print uses. */
-export const PRINT_MG = 100_000;
+/** What one complete print of a job uses. */
+const PRINT_MG = 100_000;
+/** Every filament has the same density. */
+export const MG_PER_MM = PRINT_MG / FILE_MM;
+const DENSITY_MG_PER_CM3 = 1_241;
+/** The slicer's. A print takes whatever its printer is set to. */
+export const ESTIMATE_SECONDS = 20;
 
 const BLACK = { material: 'PLA', colourHex: '#000000', colour: 'Black' };
 const BLUE = { material: 'PLA', colourHex: '#2850e0', colour: 'Blue' };
@@ -32,18 +40,74 @@ export const newStock = (): Reel[] =>
   );
 
 export const createSpool = ({ id, material, colour, colourHex: hex }: Reel): CommandInput =>
-  spool(id, { totalMg: SPOOL_MG, remainingMg: SPOOL_MG }, { material, colour, hex });
+  spool(
+    id,
+    { totalMg: SPOOL_MG, remainingMg: SPOOL_MG },
+    { material, colour, hex, densityMgPerCm3: DENSITY_MG_PER_CM3 },
+  );
 
-/** Each of its `plates` lists a filament for each tool. All have the same number of tools. */
-type Design = Readonly<{ name: string; model: string; nozzleUm: number; plates: readonly Filament[][] }>;
+const OBJECT_MARKS: Readonly<Record<string, (object: number) => readonly [begin: string, end: string]>> = {
+  P1S: (n) => [
+    `; start printing object, unique label id: ${n}`,
+    `; stop printing object, unique label id: ${n}`,
+  ],
+  MK4S: (n) => [`M486 S${n}`, 'M486 S-1'],
+  'Voron 2.4': (n) => [`EXCLUDE_OBJECT_START NAME=PART_${n}`, `EXCLUDE_OBJECT_END NAME=PART_${n}`],
+};
+const [LAYERS, MOVES] = [12, 4];
 
-/** Only the P1S has files with several plates. */
-function designsFor(model: string, plates: Filament[][]): Design[] {
-  return NOZZLES_UM.flatMap((nozzleUm) =>
-    (model === 'P1S' ? [plates] : plates.map((one) => [one])).map((some, n) => ({
-      name: `${model.slice(0, 4)}-${nozzleUm}-${plates[0]?.length}-${n}`,
-      ...{ model, nozzleUm, plates: some },
+/** Two objects of unequal size that taper. A second tool joins in halfway up, and prints only the smaller one. */
+function slice(title: string, model: string, tools: readonly Filament[], totalMm: number, index: number) {
+  const pieces = Array.from({ length: LAYERS }, (_, layer) =>
+    [3, 2].map((size, object) => ({
+      ...{ object, size: size * (2 * LAYERS - layer) },
+      tool: object === 1 && layer >= LAYERS / 2 ? tools.length - 1 : 0,
     })),
+  );
+  const mmOf = (some: readonly { size: number }[]) =>
+    (totalMm * some.reduce((sum, { size }) => sum + size, 0)) /
+    pieces.flat().reduce((sum, { size }) => sum + size, 0);
+  const lines = pieces.flatMap((layer) => [
+    ';LAYER_CHANGE',
+    ...layer.flatMap((piece) => {
+      const [begin, end] = OBJECT_MARKS[model]?.(piece.object + 1) ?? [];
+      const move = `G1 X100.000 Y100.000 F1800 E${(mmOf([piece]) / MOVES).toFixed(3)}`;
+      return [`T${piece.tool}`, begin, ...new Array<string>(MOVES).fill(move), end];
+    }),
+  ]);
+  const filaments = tools.map(({ material, colourHex }, tool) => {
+    const lengthMm = Math.round(mmOf(pieces.flat().filter((piece) => piece.tool === tool)));
+    return { tool, material, colourHex, lengthMm, weightMg: Math.round(lengthMm * MG_PER_MM) };
+  });
+  const gcode = Buffer.from([`; ${title}`, 'M83', ...lines, ''].join('\n'));
+  return {
+    ...{ tools, gcode, profile: buildProfile(gcode, filaments) },
+    plate: plate({ index, filaments, objectCount: 2, estimateSeconds: ESTIMATE_SECONDS }),
+  };
+}
+
+/** @param fills a filament for each tool of each plate. Only the P1S has files with several plates. */
+function design(
+  name: string,
+  model: string,
+  nozzleUm: number,
+  fills: readonly Filament[][],
+  totalMm = FILE_MM,
+) {
+  const plates = fills.map((tools, n) => slice(name, model, tools, totalMm, n + 1));
+  const archive = Object.fromEntries(plates.map(({ gcode }, n) => [`Metadata/plate_${n + 1}.gcode`, gcode]));
+  const content =
+    model === 'P1S' ? zipSync(archive, { level: 0, mtime: '2027-01-04' }) : (plates[0]?.gcode ?? []);
+  const format = model === 'P1S' ? ('3mf' as const) : ('gcode' as const);
+  const metadata = { format, printerModel: model, nozzleUm, plates: plates.map((one) => one.plate) };
+  return { name, model, nozzleUm, plates, metadata, content: Buffer.from(content) };
+}
+
+function designsFor(model: string, plates: Filament[][]) {
+  return NOZZLES_UM.flatMap((nozzleUm) =>
+    (model === 'P1S' ? [plates] : plates.map((one) => [one])).map((some, n) =>
+      design(`${model.slice(0, 4)}-${nozzleUm}-${plates[0]?.length}-${n}`, model, nozzleUm, some),
+    ),
   );
 }
 
@@ -57,52 +121,54 @@ const DESIGNS = [
   ...['P1S', 'Voron 2.4', 'MK4S'].flatMap((model) => designsFor(model, SINGLES)),
 ];
 
+/** What people send from their slicers. The library has none of these. */
+export const OUTSIDE_DESIGNS = Object.keys(OBJECT_MARKS).flatMap((model) => [
+  design(`${model}-small`, model, 400, model === 'P1S' ? SINGLES : [[BLACK]], 0.4 * FILE_MM),
+  design(`${model}-large`, model, 400, [[BLUE]], 1.2 * FILE_MM),
+  design(`${model}-pair`, model, 400, [[BLACK, BLUE]], 0.7 * FILE_MM),
+]);
+
 /** One job for each plate, in queue order. */
 export const ORDERS = DESIGNS.flatMap((design) =>
-  design.plates.map((tools, n) => ({ id: `${design.name}-${n + 1}`, design, plateIndex: n + 1, tools })),
+  design.plates.map(({ tools }, n) => ({ id: `${design.name}-${n + 1}`, design, plateIndex: n + 1, tools })),
 );
 
 export const createJobs = (): (CommandInput | InternalCommand)[] => [
-  ...DESIGNS.map(({ name, model, nozzleUm, plates }) =>
-    file(name, {
-      format: model === 'P1S' ? '3mf' : 'gcode',
-      printerModel: model,
-      nozzleUm,
-      plates: plates.map((tools, n) => {
-        const amount = { weightMg: PRINT_MG / tools.length, lengthMm: FILE_MM / tools.length };
-        const filaments = tools.map(({ material, colourHex }, tool) => ({
-          tool,
-          material,
-          colourHex,
-          ...amount,
-        }));
-        return plate({ index: n + 1, filaments });
-      }),
-    }),
-  ),
+  ...DESIGNS.map(({ name, metadata }) => file(name, metadata)),
   ...ORDERS.map(({ id, design, plateIndex }): CommandInput => ({
     ...{ type: 'job.create', id, plateIndex, copies: 200 },
     fileId: fileId(design.name),
   })),
 ];
 
-function contentOf({ name, plates: [tools = []] }: Design): Buffer {
-  return Buffer.from(`; ${name}\n; filament used [mm] = ${tools.map(() => FILE_MM / tools.length).join()}\n`);
-}
-
 /** Which plate a printer prints, judging by the bytes that it has. Undefined if they are damaged. */
 export const orderIn = (content: Buffer | null, plateIndex: number) =>
-  ORDERS.find((order) => order.plateIndex === plateIndex && content?.equals(contentOf(order.design)));
+  ORDERS.find((order) => order.plateIndex === plateIndex && content?.equals(order.design.content));
+
+const FILES = new Map(DESIGNS.map((one) => [fileId(one.name), one]));
 
 function open(id: string) {
-  const design = DESIGNS.find(({ name }) => fileId(name) === id);
-  if (design === undefined) throw new Error(`no such file: ${id}`);
-  const content = contentOf(design);
+  const found = FILES.get(id);
+  if (found === undefined) throw new Error(`no such file: ${id}`);
+  const { name, content } = found;
   return Promise.resolve({
-    file: fileRecord(design.name),
+    file: fileRecord(name),
     sizeBytes: content.length,
     stream: Readable.from([content]),
   });
 }
 
-export const LIBRARY: PrintableFiles = { ...MEMORY_LIBRARY, openGcode: open, openContent: open };
+export const LIBRARY: PrintableFiles = {
+  openGcode: open,
+  openContent: open,
+  usageProfile: (id, plateIndex) => Promise.resolve(FILES.get(id)?.plates[plateIndex - 1]?.profile ?? null),
+  async inspect(_name, source, plateIndex) {
+    const bytes = await buffer(source);
+    const found = [...DESIGNS, ...OUTSIDE_DESIGNS].find(({ content }) => content.equals(bytes));
+    if (found === undefined) throw new LibraryError('unsupportedFile');
+    const { name, metadata, plates } = found;
+    const { plate = null, profile = null } = plates[plates.length === 1 ? 0 : (plateIndex ?? 0) - 1] ?? {};
+    const id = FILES.has(fileId(name)) ? fileId(name) : null;
+    return { fileId: id, metadata: { ...fileRecord(name), ...metadata }, plate, profile, thumbnail: null };
+  },
+};

@@ -1,7 +1,9 @@
 /** What happens to the printers without PrintRaft being told. */
 import type { Random } from '../../../cluster/raft/testing/random.ts';
+import type { Run } from '../../../printers/simulator/printer.ts';
 import type { Timeline } from '../timeline.ts';
-import { NOZZLES_UM, type Reel } from './catalogue.ts';
+import { FILE_MM } from '../../../printers/testing/memory-driver.ts';
+import { NOZZLES_UM, OUTSIDE_DESIGNS, type Reel } from './catalogue.ts';
 import { type Machine, TIME_SCALE } from './machine.ts';
 
 export type Floor = Readonly<{
@@ -10,6 +12,8 @@ export type Floor = Readonly<{
   machines: readonly Machine[];
   /** The spools that are in no printer. */
   shelf: Reel[];
+  /** Whether things fail. People use the printers either way. */
+  hasFaults: boolean;
   count: (kind: string, detail?: string) => void;
 }>;
 
@@ -32,13 +36,80 @@ export const HAZARDS = [
 type Hazard = (typeof HAZARDS)[number];
 
 /** Now and then, does something to a running print. */
-export function usePanel(machine: Machine, random: Random): void {
+export function usePanel(machine: Machine, floor: Floor): void {
   const { printer } = machine;
-  printer.settings.printMs = random.pick([1, 400, 1_000, 2_000]) * TIME_SCALE;
+  const { random, hasFaults } = floor;
+  // A long print has enough reports to show what its checkpoints cost.
+  printer.settings.printMs = random.pick([hasFaults ? 1 : 8_000, 400, 1_000, 2_000]) * TIME_SCALE;
   printer.settings.prepareMs = random.pick([0, 0, 300]) * TIME_SCALE;
-  printer.settings.ignoreStarts = random.chance(0.01);
-  const action = random.weighted({ nothing: 400, cancel: 2, fail: 2, pause: 2, resume: 100, reboot: 1 });
+  printer.settings.ignoreStarts = hasFaults && random.chance(0.01);
+  const action = random.weighted({
+    ...{ nothing: 400, cancel: 3, pause: 2, resume: 100 },
+    ...{ fail: hasFaults ? 2 : 0, reboot: hasFaults ? 1 : 0 },
+  });
   if (action !== 'nothing' && !(action === 'reboot' && machine.isAttended)) printer[action]();
+  if (printer.active === null && printer.flow !== 1 && random.chance(0.3)) printer.setFlow(1);
+  const run = printer.active;
+  // A long print is no more eventful than a short one.
+  if (run?.state === 'printing' && random.chance(Math.min(0.06, 1_200 / run.file.durationMs)))
+    changeUsage(machine, run, floor);
+}
+
+/** What makes a print use other filament than its file says, or its printer count wrongly. As named in a run's counts. */
+export const USAGE_EVENTS = [
+  'skipped object',
+  'flow change',
+  'restart',
+  'run-out',
+  'counter stall',
+  'counter reset',
+  'counter jump',
+  'counter fall',
+] as const;
+
+function changeUsage(machine: Machine, run: Run, floor: Floor): void {
+  const { printer, build, evidence } = machine;
+  const { random, timeline } = floor;
+  const counter = build.kind === 'moonraker' && floor.hasFaults ? 1 : 0;
+  const event = random.weighted<(typeof USAGE_EVENTS)[number] | 'nothing'>({
+    nothing: 1,
+    'skipped object': run.skipped.size === 0 ? 2 : 0,
+    'flow change': build.kind !== 'bambu' && printer.flow === 1 ? 2 : 0,
+    restart: build.kind === 'octoprint' && run.progress > 0.1 && run.skipped.size === 0 ? 3 : 0,
+    'run-out': build.changer === 'ams' ? 5 : 0,
+    ...{
+      'counter stall': counter,
+      'counter reset': counter,
+      'counter jump': counter,
+      'counter fall': counter,
+    },
+  });
+  if (event === 'nothing') return;
+  if (event === 'skipped object') printer.skipObject(random.pick(run.program.objects));
+  else if (event === 'flow change') printer.setFlow(random.pick([0.8, 1.15]));
+  else if (event === 'restart') {
+    printer.pause();
+    printer.restartPrint();
+  } else if (event === 'run-out') {
+    const slot = (machine.endingSlot = printer.currentSlot);
+    evidence.removing(slot);
+    machine.countEntries(-1);
+    const reload = () => {
+      if (machine.reelIn(slot) !== null) return;
+      if (machine.isAttended) timeline.after(200, reload);
+      else swapSpool(machine, floor, slot, 'described spool', false);
+    };
+    timeline.after(random.pick([600, 2_000]), reload);
+  } else {
+    evidence.miscounted.add(run);
+    const mm = run.commandedMm;
+    if (event === 'counter stall') machine.stall = { run, mm };
+    else
+      run.commandedMm = { 'counter reset': 0, 'counter jump': mm + 3 * FILE_MM, 'counter fall': 0.7 * mm }[
+        event
+      ];
+  }
+  floor.count(event, `${machine.id} at ${run.progress}`);
 }
 
 /** Returns what it did, if anything. */
@@ -46,6 +117,7 @@ export function disturb(machine: Machine, floor: Floor, only?: Hazard): Hazard |
   const { printer, build } = machine;
   const { random, timeline } = floor;
   if (machine.isAttended || machine.address !== machine.id || !printer.powered || printer.halted) return null;
+  const faults = Number(floor.hasFaults);
   const hazard =
     only ??
     random.weighted<Hazard>({
@@ -55,10 +127,10 @@ export function disturb(machine: Machine, floor: Floor, only?: Hazard): Hazard |
       'unreported spool': 1,
       'nozzle change': build.reportsNozzles ? 4 : 0,
       'panel print': 5,
-      'hidden print': 2,
-      'switched off': 1,
-      'heater fault': 2,
-      'swapped addresses': build.clone ? 1.5 : 0,
+      'hidden print': 2 * faults,
+      'switched off': faults,
+      'heater fault': 2 * faults,
+      'swapped addresses': build.clone ? 1.5 * faults : 0,
     });
   if (hazard === 'heater fault') {
     machine.fault = { run: printer.active, isShared: false };
@@ -88,12 +160,26 @@ export function disturb(machine: Machine, floor: Floor, only?: Hazard): Hazard |
   return hazard;
 }
 
-function printFromPanel({ printer, panelRuns }: Machine, random: Random): boolean {
-  const name = (random.chance(0.3) && printer.run?.file.name) || `panel-${printer.history.length}`;
-  if (name.startsWith('panel-')) printer.store(name, { filamentMm: 0 });
-  if (!printer.files.has(name) || printer.settings.ignoreStarts) return false;
+/** Prints the last file again, or a new one from a slicer. */
+function printFromPanel(machine: Machine, random: Random): boolean {
+  const { id, printer, build, slots, panelRuns } = machine;
+  if (printer.settings.ignoreStarts || slots.some((slot) => machine.reelIn(slot) === null)) return false;
+  let { file: { name } = { name: '' }, plate = null } = (random.chance(0.3) ? printer.run : null) ?? {};
+  if (name === '') {
+    const { content, plates } = random.pick(
+      OUTSIDE_DESIGNS.filter(
+        ({ model, plates }) => model === build.model && (plates[0]?.tools.length ?? 0) <= slots.length,
+      ),
+    );
+    name = `sliced-${id}-${printer.history.length + 1}`;
+    plate = build.kind === 'bambu' ? random.between(1, plates.length) : null;
+    printer.store(name, { content });
+    const first = random.int(slots.length);
+    if (build.changer === 'ams') printer.toolMap = [0, 1].map((tool) => ((first + tool) % slots.length) + 1);
+  }
+  if (!printer.files.has(name)) return false;
   panelRuns.add(printer.history.length + 1);
-  printer.start(name);
+  printer.start(name, plate ?? undefined);
   return true;
 }
 
@@ -121,6 +207,8 @@ export function swapSpool(machine: Machine, floor: Floor, slot: number, how: Haz
   const reel = random.pick(choices);
   shelf.splice(shelf.indexOf(reel), 1, ...(old ? [old] : []));
   machine.told.delete(slot);
+  machine.evidence.removing(slot);
+  machine.countEntries(-1);
   const shown = how === 'described spool' ? reel : how === 'unreported spool' ? tray : null;
   const insert = () => {
     // Both at once, so that no report shows what the spool was last described as.

@@ -22,6 +22,7 @@ import { LIBRARY } from './catalogue.ts';
 import type { Floor } from './disturbances.ts';
 import { type Machine, TIME_SCALE } from './machine.ts';
 import { type Intent, StartChecker } from './start-checker.ts';
+import type { Fact } from './usage-evidence.ts';
 
 /** The moments in a print at which a fault can hit its owner. */
 export const STEPS = [
@@ -51,6 +52,8 @@ export type HostEnvironment = Floor &
     computer: (node: string) => Computer;
     /** Called at each step, including those that are not in `STEPS`. */
     onStep: (node: string, step: string, machine?: Machine) => void;
+    /** Called for each command that has reached the log. */
+    onEntry: (node: string, command: InternalCommand) => void;
     onViolation: (cause: unknown) => void;
   }>;
 
@@ -79,6 +82,7 @@ export class PrinterHost {
   /** By the machine whose record it is, which need not be the one that answers. */
   readonly #held = new Map<Machine, Held>();
   readonly #unattendedSince = new Map<Machine, number>();
+  readonly #revealing = new Set<Fact>();
   #isAssigning = false;
 
   constructor(self: string, process: SimProcess, environment: HostEnvironment) {
@@ -100,6 +104,7 @@ export class PrinterHost {
         // The delay decides whether the proposal gets out before the fault.
         timeline.after(environment.random.int(4), () => onStep(self, `proposing ${step}`));
         const result = await proposal.finally(() => this.#awake());
+        environment.onEntry(self, command);
         onStep(self, `after ${step}`);
         await this.#awake();
         return result;
@@ -275,12 +280,17 @@ export class PrinterHost {
       held.loop.disconnected(toProblem(cause));
       return;
     }
-    const makeReport = () => {
-      const [report, onArrival] = [machine.report(), checker.reported()];
+    const currentReport = machine.connect();
+    let previous: PrinterReport | null = null;
+    const makeReport = (report = currentReport()) => {
+      const [onArrival, facts] = [checker.reported(), machine.evidence.shownBy(report, previous)];
+      previous = report;
       return () => {
         if (closing.signal.aborted) return;
         session.report = report;
-        void this.#share(onArrival());
+        const fault = onArrival();
+        if (fault !== null) void this.#share(() => (fault.isShared = true));
+        this.#reveal(id, facts);
         held.loop.report(report);
       };
     };
@@ -294,10 +304,11 @@ export class PrinterHost {
         session.close();
         return this.#process.whenAwake(() => held.loop.disconnected({ code: 'unreachable', detail: '' }));
       }
-      const text = JSON.stringify([machine.report(), printer.firmwareStartedAt]);
+      const report = currentReport();
+      const text = JSON.stringify([report, printer.firmwareStartedAt]);
       if (text === last || !this.#reaches(machine, id)) return;
       last = text;
-      const deliver = makeReport();
+      const deliver = makeReport(report);
       timeline.after(LATENCY_MS, () => this.#process.whenAwake(deliver));
     });
     closing.signal.addEventListener('abort', unsubscribe);
@@ -315,15 +326,28 @@ export class PrinterHost {
     }
   }
 
-  /** A fault counts against every workstation once this one has had the time and a majority to pass it on. */
-  async #share(fault: Machine['fault']): Promise<void> {
-    if (fault === null) return;
+  /** What the owner of record `id` is shown becomes evident, if it is still the owner once it could pass that on. */
+  #reveal(id: string, facts: readonly Fact[]): void {
+    const generation = () => {
+      const connection = this.#access.shop().printers.get(id)?.connection;
+      return connection?.owner === this.#self ? connection.generation : NaN;
+    };
+    const [before, fresh] = [generation(), facts.filter((fact) => !this.#revealing.has(fact))];
+    if (Number.isNaN(before) || fresh.length === 0) return;
+    for (const fact of fresh) this.#revealing.add(fact);
+    void this.#share(() => {
+      for (const fact of fresh) fact.isEvident ||= generation() === before;
+    }).then(() => fresh.forEach((fact) => this.#revealing.delete(fact)));
+  }
+
+  /** What this workstation has seen counts against all once it has had the time and a majority to pass it on. */
+  async #share(onShared: () => void): Promise<void> {
     try {
       for (let round = 0; round < 3; round++) {
         await this.#environment.timeline.sleep(2 * TICK_MS);
         await this.#access.barrier();
       }
-      fault.isShared = true;
+      onShared();
     } catch {
       // It stays in this workstation's journal.
     }
@@ -331,7 +355,7 @@ export class PrinterHost {
 
   /** The machine's driver, with `checker` looking on. */
   #driver(id: string, machine: Machine, checker: StartChecker, closed: AbortSignal): Driver {
-    const { random, count, onViolation } = this.#environment;
+    const { random, count, onViolation, hasFaults } = this.#environment;
     const { printer } = machine;
     let intent: Intent = { job: '', plateIndex: 0, isAutomatic: false };
     function judge() {
@@ -340,7 +364,7 @@ export class PrinterHost {
         intent.isAutomatic ? 'automatic prints' : 'prints by hand',
         `${printer.run.file.name} on ${machine.id}`,
       );
-      if (printer.run.program.steps.length > 1) count('prints with two tools');
+      if (printer.run.program.steps.some(({ tool }) => tool > 0)) count('prints with two tools');
       try {
         for (const wrong of checker.judge(printer.run, id, intent)) count(`unknowable: ${wrong}`);
       } catch (cause) {
@@ -360,9 +384,25 @@ export class PrinterHost {
         return answer;
       });
     const connectedAt = printer.now - 1;
-    const driver = machine.driver(wire, () => this.#process.now() * TIME_SCALE, random);
+    const driver = machine.driver(
+      wire,
+      () => this.#process.now() * TIME_SCALE,
+      () => hasFaults && random.chance(0.03),
+    );
+    const { listRuns } = driver;
     return {
       ...driver,
+      ...(listRuns && {
+        listRuns: async (limit) => {
+          const entries = await listRuns(limit);
+          if (id === machine.id)
+            this.#reveal(
+              id,
+              entries.flatMap(({ file }) => machine.evidence.listed(file)),
+            );
+          return entries;
+        },
+      }),
       start: (request) => {
         const { printers, prints } = this.#access.shop();
         const print = prints.get(printers.get(id)?.print ?? '');
@@ -378,9 +418,10 @@ export class PrinterHost {
 
   /** A process that freezes here sends its request on waking, however late that is. */
   async #request<T>(machine: Machine, operation: Operation, perform: () => T): Promise<T> {
-    const { timeline, random, onStep } = this.#environment;
+    const { timeline, random, onStep, hasFaults } = this.#environment;
     const mayGetLost = () => {
-      if (machine.cutOff.has(this.#self) || random.chance(0.01)) throw new DriverError('timeout');
+      if (machine.cutOff.has(this.#self) || (hasFaults && random.chance(0.01)))
+        throw new DriverError('timeout');
     };
     onStep(this.#self, `before ${operation}`, machine);
     await this.#awake();

@@ -1,16 +1,7 @@
 /** Compares the shop's records with what the printers physically did. */
 import type { Change, LiveState, Print } from '../../../../shared/domain/model.ts';
-import { isUncertain, worstSource } from '../../../../shared/domain/prints/figures.ts';
-import type { Run } from '../../../printers/simulator/printer.ts';
-import { FILE_MM } from '../../../printers/testing/memory-driver.ts';
 import { ensure } from '../../../cluster/raft/testing/violation.ts';
-import { PRINT_MG, SPOOL_MG } from './catalogue.ts';
 import type { Machine } from './machine.ts';
-
-/** Allows for rounding. */
-const TOLERANCE_MG = 100;
-/** Some printers tell their position only to the percent. */
-const POSITION_MG = PRINT_MG / 100;
 
 /** Follows one replica's changes in log order, and checks that no start is committed onto an occupied plate. */
 export class PlateChecker {
@@ -55,39 +46,19 @@ export function checkStarts({ id, printer, panelRuns }: Machine): void {
     ensure(count <= 1, () => `double start: ${id} was told ${count} times to print ${name}`);
 }
 
-const weightOf = (runs: readonly Run[]) =>
-  runs.reduce((sum, run) => sum + (run.filamentUsedMm / FILE_MM) * PRINT_MG, 0);
-
-/** Checks a printer's records once all its prints have ended. */
-export function checkRecords(machine: Machine, prints: readonly Print[]): void {
-  const { printer } = machine;
-  for (const print of prints) {
-    if (print.attempt === null) continue;
-    const name = print.attempt.fileName;
+/** Checks how a printer's attempts are recorded, once all have ended. */
+export function checkOutcomes(machine: Machine, prints: readonly Print[]): void {
+  for (const { attempt, startedAt, endedAt, outcome } of prints) {
+    if (attempt === null) continue;
+    const name = attempt.fileName;
     const run = machine.commandedRun(name);
-    const isReleased = print.endedAt === print.startedAt;
+    const isReleased = endedAt === startedAt;
     ensure(!isReleased || run === undefined, () => `double start: ${name} ran, but its job was queued again`);
     // A reprint that nobody saw begin can pass for the original.
-    const runs = printer.history.filter(({ file }) => file.name === name);
-    // An estimate may be too high, as long as a person is asked.
-    const isEstimate = isUncertain(worstSource(print.usage));
-    const truthMg = Math.max(0, ...runs.map((one) => weightOf([one])));
-    const mostMg = isEstimate ? PRINT_MG * runs.length : truthMg + POSITION_MG;
-    ensure(print.usedMg <= mostMg + TOLERANCE_MG, () => `double deduction: ${print.usedMg} mg for ${name}`);
-    const isDone = print.outcome === 'done';
+    const runs = machine.printer.history.filter(({ file }) => file.name === name);
     ensure(
-      isReleased || runs.some(({ state }) => (state === 'done') === isDone),
-      () => `${name} is recorded as ${print.outcome}, but was ${run?.state ?? 'never started'}`,
+      isReleased || runs.some(({ state }) => (state === 'done') === (outcome === 'done')),
+      () => `${name} is recorded as ${outcome}, but was ${run?.state ?? 'never started'}`,
     );
-    ensure(!isDone || print.usedMg >= PRINT_MG - TOLERANCE_MG, () => `only ${print.usedMg} mg for ${name}`);
   }
-}
-
-/** Spools move between printers, so this compares the whole shop's stock with its prints. */
-export function checkStock({ spools, prints }: LiveState): void {
-  let unexplainedMg = [...spools.values()].reduce((sum, { remainingMg }) => sum + SPOOL_MG - remainingMg, 0);
-  for (const { usage } of prints.values())
-    for (const { spool, usedMg } of usage) if (spool !== null) unexplainedMg -= usedMg;
-  ensure(unexplainedMg >= 0, () => `${-unexplainedMg} mg were not deducted`);
-  ensure(unexplainedMg === 0, () => `double deduction: ${unexplainedMg} mg`);
 }

@@ -9,11 +9,11 @@ import {
 import { NO_MARKS } from '../../../../shared/domain/printers/identity.ts';
 import { nozzle } from '../../../../shared/domain/testing/connected.ts';
 import type { DriverKind } from '../../../../shared/drivers/manifests.ts';
-import type { Random } from '../../../cluster/raft/testing/random.ts';
 import { type Driver, DriverError } from '../../../printers/drivers/driver.ts';
 import { type Run, SimulatedPrinter } from '../../../printers/simulator/printer.ts';
 import { memoryDriver, reportOf, type Wire } from '../../../printers/testing/memory-driver.ts';
 import type { Reel } from './catalogue.ts';
+import { UsageEvidence } from './usage-evidence.ts';
 
 /** The printers' and the services' clocks run this much faster than the replicas', so that a short fault outlasts a lease. */
 export const TIME_SCALE = 10;
@@ -30,11 +30,13 @@ type Build = Readonly<{
   clone?: string;
   /** A name that tells it from its clone. */
   hostName?: string;
+  /** It reports to Spoolman, with a token that names the printer or one that does not. */
+  spoolman?: 'named' | 'shared';
 }>;
 
 export const BUILDS: readonly Build[] = [
-  { id: 'twin-0', kind: 'moonraker', model: 'Voron 2.4', clone: 'twin-1' },
-  { id: 'twin-1', kind: 'moonraker', model: 'Voron 2.4', clone: 'twin-0' },
+  { id: 'twin-0', kind: 'moonraker', model: 'Voron 2.4', clone: 'twin-1', spoolman: 'named' },
+  { id: 'twin-1', kind: 'moonraker', model: 'Voron 2.4', clone: 'twin-0', spoolman: 'shared' },
   { id: 'tools', kind: 'moonraker', model: 'Voron 2.4', changer: 'tools', reportsNozzles: true },
   { id: 'octo-0', kind: 'octoprint', model: 'MK4S', clone: 'octo-1', hostName: 'left' },
   { id: 'octo-1', kind: 'octoprint', model: 'MK4S', clone: 'octo-0', hostName: 'right' },
@@ -75,6 +77,15 @@ export class Machine {
   readonly overruled = new Map<number, string>();
   /** The slots that described their filament when PrintRaft printed from them, until a person next records a spool. */
   readonly printedFrom = new Map<number, Run>();
+  readonly evidence = new UsageEvidence(this);
+  /** By run, the log entries about the printer from that start to the next, less one for each change of a slot. */
+  readonly entries = new Map<Run, number>();
+  /** The spool that a person last chose in its Spoolman client. */
+  activeReel: Reel | null = null;
+  /** The slot whose filament is about to end. */
+  endingSlot: number | null = null;
+  /** The run whose filament counter is stuck, and at what. */
+  stall: Readonly<{ run: Run; mm: number }> | null = null;
 
   constructor(build: Build) {
     this.build = build;
@@ -86,7 +97,10 @@ export class Machine {
     );
     if (build.changer === 'tools') printer.fitNozzle(1, 400);
     this.nozzleSettings = printer.nozzles.map(({ diameterUm }) => diameterUm);
+    printer.usesBackups = build.changer === 'ams';
     printer.subscribe((event) => {
+      if (this.stall) this.stall.run.commandedMm = this.stall.mm;
+      this.evidence.follow();
       if (event === 'started' && printer.run) this.parts.push(printer.run);
     });
   }
@@ -110,6 +124,26 @@ export class Machine {
     return this.printer.history.find(({ id, file }) => file.name === name && !this.panelRuns.has(id));
   }
 
+  countEntries(count: number): void {
+    const run = this.printer.history.at(-1);
+    if (run) this.entries.set(run, (this.entries.get(run) ?? 0) + count);
+  }
+
+  /** Lets time pass. Real printers report far more often than this, so the moment at which filament ends is reported. */
+  advance(ms: number, shelf: Reel[]): void {
+    const { printer, endingSlot } = this;
+    const reel = this.reelIn(endingSlot ?? 0);
+    this.endingSlot = null;
+    if (endingSlot === null || reel === null) return printer.advance(ms);
+    const { remainingMm } = reel;
+    reel.remainingMm = 0;
+    printer.advance(1);
+    // It has only snapped, so the stock lasts.
+    reel.remainingMm = remainingMm;
+    if (this.reelIn(endingSlot) === null) shelf.push(reel);
+    printer.advance(ms - 1);
+  }
+
   /** Null if the printer reports no filament. */
   tray(slot: number): Tray | null {
     if (this.build.changer === undefined) return null;
@@ -120,14 +154,21 @@ export class Machine {
       ...(spool?.material && { material: spool.material, colourHex: spool.colourHex }),
       tag: spool?.tag ?? null,
       nozzles: [this.extruderOf(slot)],
+      feeding: this.printer.feeding === slot,
     };
   }
 
-  report(): PrinterReport {
+  /** Returns a function that makes the reports of a connection that begins now. */
+  connect(): () => PrinterReport {
+    const missed = this.printer.active ? null : this.printer.run;
+    return () => this.#report(this.printer.run === missed ? Infinity : -Infinity);
+  }
+
+  #report(connectedAt: number): PrinterReport {
     const { kind, changer, reportsNozzles } = this.build;
     if (!this.printer.powered) return { ...OFFLINE_REPORT, state: 'off' };
     return {
-      ...reportOf(this.printer, kind),
+      ...reportOf(this.printer, kind, connectedAt),
       nozzles: reportsNozzles ? this.nozzleSettings.map((diameterUm) => nozzle(diameterUm)) : [],
       trays: this.slots.flatMap((slot) => this.tray(slot) ?? []),
       toolMapping: changer === 'ams' ? 'mapped' : 'fixed',
@@ -135,29 +176,30 @@ export class Machine {
   }
 
   /** @param now the clock of the loop that uses the driver */
-  driver(wire: Wire, now: () => number, random: Random): Driver {
+  driver(wire: Wire, now: () => number, isDamaged: () => boolean): Driver {
     const { printer } = this;
+    const report = this.connect();
     const { id, kind, clone, hostName = null, changer } = this.build;
     const base = memoryDriver(printer, kind, wire, now);
     const driver: Driver = {
       ...base,
       info: { ...base.info, identity: clone ? kind : id, marks: { ...NO_MARKS, name: hostName } },
-      status: () => wire('status', () => this.report()),
+      status: () => wire('status', report),
       upload: async ({ name, open, signal }) => {
         const sent = await buffer(await open());
         await wire('upload', () => {
           if (signal.aborted) throw new DriverError('unreachable');
-          const content = random.chance(0.03) ? sent.subarray(1) : sent;
+          const content = isDamaged() ? sent.subarray(1) : sent;
           const result = printer.store(name, { content });
           if (result !== 'stored') throw new DriverError(result === 'inUse' ? 'busy' : result);
           if (content !== sent) throw new DriverError('fileDiffers');
         });
       },
-      start: ({ name, trays }) =>
+      start: ({ name, plateIndex, trays }) =>
         wire('start', () => {
           if (printer.active === null) printer.toolMap = [];
           if (printer.active === null) for (const { tool, slot } of trays) printer.toolMap[tool] = slot;
-          const result = printer.start(name);
+          const result = printer.start(name, kind === 'bambu' ? plateIndex : undefined);
           if (result !== 'started' && result !== 'ignored') throw new DriverError(result);
         }),
     };

@@ -3,14 +3,17 @@ import type { CommandInput, InternalCommand } from '../../../../shared/domain/co
 import { isHeld, unconfirmedReason } from '../../../../shared/domain/dispatch/rules.ts';
 import type { LiveState, Printer } from '../../../../shared/domain/model.ts';
 import { ShopFacts } from '../../../../shared/domain/preflight/facts.ts';
+import { usageQuestions } from '../../../../shared/domain/prints/questions.ts';
 import { type AttemptedPrint, hasLiveAttempt } from '../../../../shared/domain/prints/schema.ts';
 import { settingsOf } from '../../../../shared/domain/settings/schema.ts';
 import { clearPlate, connect } from '../../../../shared/domain/testing/connected.ts';
 import { printer } from '../../../../shared/domain/testing/shop-fixture.ts';
-import { ORDERS, PRINT_MG } from './catalogue.ts';
+import { totalMm } from '../../../printers/simulator/program.ts';
+import { MG_PER_MM, ORDERS, type Reel, SPOOL_MG } from './catalogue.ts';
 import { type Floor, swapSpool } from './disturbances.ts';
 import type { Machine } from './machine.ts';
 import { descriptionIn } from './start-checker.ts';
+import { fileOf, takenMg } from './usage-checker.ts';
 
 /** A command, and what the person knows once it is answered. */
 export type Request = Readonly<{ command: CommandInput; onAnswer?: (isAccepted: boolean) => void }>;
@@ -47,8 +50,10 @@ export function nextRequest(machine: Machine, shop: LiveState, floor: Floor, moo
   // The other steps come first at times, and the shop must then wait.
   const asked = random.chance(0.4) ? answerScreen(machine, record, shop, floor) : null;
   if (asked !== null) return asked;
+  if (mood === 'busy' && random.chance(0.01)) return keepBooks(machine, shop, floor);
   if (hasLiveAttempt(print)) {
-    if (print.attempt.state === 'unknown') return random.chance(0.3) ? settle(machine, print, mood) : null;
+    if (print.attempt.state === 'unknown')
+      return random.chance(0.3) ? settle(machine, print, mood, random.chance(0.5)) : null;
     const stop = { type: 'job.stop', id: print.job, print: print.id } as const;
     return mood === 'busy' && random.chance(0.005) ? { command: stop } : null;
   }
@@ -61,6 +66,9 @@ export function nextRequest(machine: Machine, shop: LiveState, floor: Floor, moo
     swapSpool(machine, floor, slot, random.pick(['undescribed spool', 'unreported spool']), false);
     return recordSpool(machine, slot, 'spool.move');
   }
+  // Sooner or later, they notice a spool that nobody has recorded.
+  if (machine.told.get(slot)?.reel !== machine.reelIn(slot) && random.chance(0.05))
+    return recordSpool(machine, slot, 'spool.link');
   const resume = isHeld(record, settingsOf(shop));
   const { observedAt = 0 } = record.connection.confirmation ?? {};
   const isAsked = record.autoDispatch
@@ -117,6 +125,7 @@ function recordSpool(machine: Machine, slot: number, type: 'spool.link' | 'spool
   const [reel, tray] = [machine.reelIn(slot), machine.tray(slot)];
   if (reel === null) return null;
   machine.printedFrom.clear();
+  machine.activeReel = reel;
   if (tray?.material !== reel.material || tray.colourHex !== reel.colourHex)
     machine.overruled.set(slot, descriptionIn(machine, slot));
   const place = { id: reel.id, printer: machine.id, slot };
@@ -128,8 +137,9 @@ function recordSpool(machine: Machine, slot: number, type: 'spool.link' | 'spool
 
 function settle(
   machine: Machine,
-  { id: print, job: id, attempt }: AttemptedPrint,
+  { id: print, job: id, attempt, materials: plan }: AttemptedPrint,
   mood: Mood,
+  weighsParts: boolean,
 ): Request | null {
   const run = machine.commandedRun(attempt.fileName);
   // While the file could not be deleted, a late start remains possible. This person waits until the faults are over.
@@ -141,7 +151,41 @@ function settle(
       : { command: { type: 'job.requeue', id, print } };
   if (run.endedAt === null) return null;
   if (run.state === 'done') return { command: { type: 'job.finish', id, print } };
+  const materials = plan.map(({ tool }) => ({
+    tool,
+    usedMg: Math.round(MG_PER_MM * totalMm(run.usage.filter((one) => one.tool === tool))),
+  }));
+  // The form has no place for a second spool.
+  const isStated =
+    weighsParts &&
+    run.usage.every((one) => plan.some(({ tool, slot }) => tool === one.tool && slot === one.slot));
+  return { command: { type: 'job.fail', id, print, retry: true, ...(isStated && { materials }) } };
+}
+
+/** Answers the question about one of the printer's prints, or weighs a spool from the shelf. */
+function keepBooks(machine: Machine, shop: LiveState, { random, shelf, machines }: Floor): Request | null {
+  if (random.chance(0.3)) {
+    const [reel] = shelf.splice(random.int(shelf.length), 1);
+    if (reel === undefined) return null;
+    const usedMg = takenMg(
+      machines.flatMap(({ printer }) => printer.history),
+      reel.id,
+    );
+    return {
+      command: { type: 'spool.weigh', id: reel.id, remainingMg: Math.round(SPOOL_MG - usedMg) },
+      onAnswer: () => shelf.push(reel),
+    };
+  }
+  const print = [...shop.prints.values()].findLast(
+    (one) => one.printer === machine.id && usageQuestions(one).length > 0,
+  );
+  const [run, reprint] = machine.printer.history.filter(({ file }) => print && file.name === fileOf(print));
+  if (print === undefined || typeof run?.endedAt !== 'number' || reprint !== undefined) return null;
+  const usage = run.usage.map(({ tool, spool, mm }) => ({
+    ...{ figure: null, tool, spool: (spool as Reel).id },
+    usedMg: Math.round(mm * MG_PER_MM),
+  }));
   return {
-    command: { type: 'job.fail', id, print, retry: true, usedMg: Math.round(run.progress * PRINT_MG) },
+    command: { type: 'print.correct', id: print.id, reviewed: true, ...(random.chance(0.7) && { usage }) },
   };
 }

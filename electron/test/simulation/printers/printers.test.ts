@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import { isFullDepth } from '../../../../shared/testing/depth.ts';
-import { HAZARDS } from './disturbances.ts';
+import { HAZARDS, USAGE_EVENTS } from './disturbances.ts';
 import { DEFAULT_STEPS, FAULT_POINTS, runPrinters } from './run.ts';
+import { REPORT_FAULTS } from './spoolman-client.ts';
 
 const FIRST_SEED = Number(process.env['PRINTRAFT_SIM_FROM'] ?? 1);
 const PRINTS = isFullDepth ? 10_000 : 200;
@@ -15,7 +16,10 @@ const REQUIRED = [
   ...atLeast(PRINTS / 2, ['automatic prints']),
   ...atLeast(PRINTS / 50, ['prints by hand', 'prints with two tools']),
   ...atLeast(PRINTS / 200, [...HAZARDS, 'wrong clock']),
-  ...atLeast(isFullDepth ? 50 : 1, ['long outage']),
+  ...atLeast(isFullDepth ? 20 : 1, [...USAGE_EVENTS, ...REPORT_FAULTS, 'print.correct', 'spool.weigh']),
+  ...atLeast(isFullDepth ? 50 : 1, ['long outage', 'print during an outage']),
+  // Or because nearly every print was excused.
+  ...atLeast(0.8 * PRINTS, ['right prints']),
   ...atLeast(
     isFullDepth ? 20 : 0,
     HAZARDS.map((hazard) => `${hazard} during a start`),
@@ -23,7 +27,7 @@ const REQUIRED = [
   ...atLeast(1, FAULT_POINTS),
 ];
 
-it(`runs ${PRINTS} prints under faults with no wrong start, double start or double deduction`, async () => {
+it(`runs ${PRINTS} prints under faults with no wrong start, double start or wrong booking`, async () => {
   const total = new Map<string, number>();
   const missing = () => REQUIRED.filter(([kind, count]) => (total.get(kind) ?? 0) < count);
   for (let seed = FIRST_SEED; seed < FIRST_SEED + MAX_SEEDS && missing().length > 0; seed++) {
@@ -34,6 +38,20 @@ it(`runs ${PRINTS} prints under faults with no wrong start, double start or doub
   }
   expect(missing()).toEqual([]);
 }, 2_400_000);
+
+it('asks about at most 2% of prints, and logs at most 30 entries for each, when nothing fails', async () => {
+  let [runs, asked] = [0, 0];
+  // An even seed has one workstation, which is quicker.
+  for (let seed = 2 * FIRST_SEED; runs < PRINTS / (isFullDepth ? 5 : 2); seed += 2) {
+    const counts = await runPrinters(seed, {
+      steps: isFullDepth ? DEFAULT_STEPS : DEFAULT_STEPS / 2,
+      calm: true,
+    });
+    runs += counts['runs'] ?? NaN;
+    asked += counts['prints with questions'] ?? NaN;
+  }
+  expect(asked / runs).toBeLessThanOrEqual(0.02);
+}, 600_000);
 
 it.runIf(isFullDepth)('is deterministic for a seed', async () => {
   const run = () => runPrinters(3, { steps: DEFAULT_STEPS });

@@ -10,6 +10,8 @@ import {
 } from '../../../../shared/domain/commands.ts';
 import type { LiveState } from '../../../../shared/domain/model.ts';
 import { MAX_UNOBSERVED_MS } from '../../../../shared/domain/dispatch/rules.ts';
+import { usageQuestions } from '../../../../shared/domain/prints/questions.ts';
+import { token } from '../../../../shared/domain/testing/people.ts';
 import { settingsOf } from '../../../../shared/domain/settings/schema.ts';
 import { defaultRules } from '../../../cluster/membership/policy/types.ts';
 import { Random } from '../../../cluster/raft/testing/random.ts';
@@ -22,9 +24,11 @@ import type { SimEnvironment, SimWorkstation } from '../workstation.ts';
 import { createJobs, createSpool, newStock } from './catalogue.ts';
 import { disturb, type Floor, LONG_OUTAGE_MS, usePanel } from './disturbances.ts';
 import { type Computer, type HostEnvironment, PrinterHost, STEPS } from './host.ts';
-import { checkRecords, checkStarts, checkStock, PlateChecker } from './invariants.ts';
+import { checkOutcomes, checkStarts, PlateChecker } from './invariants.ts';
 import { BUILDS, Machine, TIME_SCALE } from './machine.ts';
 import { type Mood, nextRequest, type Request, setUp } from './operator.ts';
+import { SpoolmanClient } from './spoolman-client.ts';
+import { checkUsage } from './usage-checker.ts';
 
 const FAULTS = ['crash', 'freeze', 'partition'] as const;
 type Fault = (typeof FAULTS)[number];
@@ -52,13 +56,26 @@ const CLOCK_ERRORS_MS = [
   730 * DAY_MS,
 ];
 const OUTAGES_MS = [100, 300, 500, 1_000, 1_500, 3_000, LONG_OUTAGE_MS];
+/** When in a long outage people start prints, and on what share of the printers. */
+const OUTAGE_PRINTS = [
+  [0.25, 'panel print', 0.4],
+  [0.5, 'hidden print', 0.6],
+  [0.7, 'panel print', 0.2],
+] as const;
 const RECOVERY_TIMEOUT_MS = 60_000;
+/** Long enough for a failed reading of a history or a file to be tried again. */
+const REST_MS = 4_000;
+/** For one print without faults. */
+const MAX_ENTRIES = 30;
+
+/** In a `calm` run, nothing fails. People still use the printers without saying so. */
+type Options = RunOptions & Readonly<{ calm?: boolean }>;
 
 /**
  * Even seeds have one workstation. Returns event counts by kind. `prints` counts those that PrintRaft really started.
  * @throws Violation, or a replica's error, at the first failure
  */
-export function runPrinters(seed: number, options: RunOptions): Promise<Record<string, number>> {
+export function runPrinters(seed: number, options: Options): Promise<Record<string, number>> {
   const run = new Run(seed, options);
   return run.timeline.withVirtualClock(() => run.run());
 }
@@ -70,7 +87,7 @@ const parse = (input: CommandInput | InternalCommand) =>
 
 class Run {
   readonly timeline = new Timeline();
-  readonly #options: RunOptions;
+  readonly #options: Options;
   readonly #random: Random;
   readonly #network: SimNetwork;
   readonly #shop: readonly SimWorkstation[];
@@ -79,6 +96,8 @@ class Run {
   readonly #floor: Floor;
   readonly #computers = new Map<string, Computer>();
   readonly #faulty = new Map<SimWorkstation, Fault>();
+  readonly #clients: readonly SpoolmanClient[];
+  readonly #freezes: { from: number; to: number }[] = [];
   /** Each fault point is used once before any is repeated. */
   #unusedPoints = new Set<string>();
   #isFaultDue = false;
@@ -87,7 +106,7 @@ class Run {
   #requests = 0;
   #failure: Error | null = null;
 
-  constructor(seed: number, options: RunOptions) {
+  constructor(seed: number, options: Options) {
     const { timeline } = this;
     const random = new Random(seed);
     this.#options = options;
@@ -96,17 +115,24 @@ class Run {
     this.#machines = BUILDS.map((build) => new Machine(build));
     this.#floor = {
       ...{ timeline, random, machines: this.#machines, shelf: newStock() },
+      hasFaults: options.calm !== true,
       count: (kind, detail = '') => {
         this.#count(kind);
         this.#trace(`${kind} ${detail}`);
       },
     };
+    this.#clients = this.#machines
+      .filter(({ build }) => build.spoolman)
+      .map(
+        (machine) => new SpoolmanClient(machine, this.#floor, (command) => this.#report(machine, command)),
+      );
     const onViolation = (cause: unknown) =>
       (this.#failure ??= cause instanceof Error ? cause : new Error(String(cause)));
     const hosts: HostEnvironment = {
       ...this.#floor,
       onViolation,
       computer: (node) => this.#computer(node),
+      onEntry: (node, command) => this.#onEntry(node, command),
       onStep: (node, step, machine) => this.#onStep(node, step, machine),
     };
     const onBoot: SimEnvironment['onBoot'] = (id, process) => {
@@ -119,6 +145,8 @@ class Run {
         },
         changes: ({ changes }) => {
           if (changes.length > 0) dispatcher.invalidate();
+          for (const { table, entity } of options.trace && id === 'w1' ? changes : [])
+            if (table === 'spools' && entity) this.#trace(`${entity.id} has ${entity.remainingMg} mg`);
           try {
             plates.check(changes);
           } catch (cause) {
@@ -136,7 +164,7 @@ class Run {
         network: this.#network,
         random,
         rules: defaultRules,
-        timing: { snapshotCommands: 400 },
+        timing: { snapshotCommands: 1_000 },
         onViolation,
         onBoot,
         timestamp: (node) => this.#computer(node).host?.clock.now() ?? 0,
@@ -148,16 +176,17 @@ class Run {
     const { steps, without } = this.#options;
     const random = this.#random;
     await this.#setUp();
-    this.#isCalm = false;
+    const { hasFaults } = this.#floor;
+    this.#isCalm = !hasFaults;
     for (let step = 0; step < steps; step++) {
       // Faults that can cost the majority are rarer.
       const faultChance = this.#faulty.size === 0 && this.#shop.length > 1 ? 0.6 : 0.015;
       this.#isFaultDue ||= random.chance(faultChance) && without?.has(step) !== true;
-      if (random.chance(0.03)) this.#cutOffPrinter();
-      if (random.chance(0.015)) this.#setClockWrong();
+      if (hasFaults && random.chance(0.03)) this.#cutOffPrinter();
+      if (hasFaults && random.chance(0.015)) this.#setClockWrong();
       this.#isBlackoutDue ||= step % BLACKOUT_EVERY_STEPS === BLACKOUT_EVERY_STEPS / 10;
       for (const machine of this.#machines) {
-        usePanel(machine, random);
+        usePanel(machine, this.#floor);
         if (random.chance(0.02)) disturb(machine, this.#floor);
       }
       await this.#step(() => 'busy');
@@ -177,7 +206,10 @@ class Run {
     const printers = this.#machines.flatMap((machine) =>
       setUp(machine, this.#floor, !MANUAL_PRINTERS.includes(machine.id)),
     );
-    let inputs = [...spools, ...createJobs(), ...printers];
+    const tokens = this.#machines.flatMap(({ id, build }) =>
+      build.spoolman ? { ...token(id, 'spoolman'), ...(build.spoolman === 'named' && { printer: id }) } : [],
+    );
+    let inputs = [...spools, ...createJobs(), ...printers, ...tokens];
     // The network may reorder commands that a follower forwards at once, so those that came too early are sent again.
     for (let round = 0; inputs.length > 0; round++) {
       ensure(round < SET_UP_ROUNDS, () => `${inputs[0]?.type} was refused`);
@@ -188,6 +220,8 @@ class Run {
     }
     const isIdentified = ({ id }: Machine) => this.#state().printers.get(id)?.connection?.identified;
     await this.#until('all printers have answered', () => this.#machines.every(isIdentified));
+    // A history's entries from the first seconds count as older than the connection.
+    await this.#rest(1_200);
   }
 
   /** Once left in peace, every printer must complete another print, by itself if it is automatic, and come to rest. */
@@ -210,8 +244,17 @@ class Run {
       [...this.#state().printers.values()].every(
         ({ print, connection }) =>
           print === null && connection?.external === null && connection.owedFiles.length === 0,
-      ) && !this.#machines.some(({ isAttended }) => isAttended);
+      ) &&
+      !this.#machines.some(({ isAttended, printer }) => isAttended || printer.active !== null) &&
+      this.#clients.every((client) => client.isIdle);
     await this.#until('all prints have ended and their files are deleted', () => isIdle() && isLevel());
+    await this.#rest(REST_MS);
+    await this.#until('the books are closed', () => isIdle() && isLevel());
+  }
+
+  #rest(ms: number): Promise<void> {
+    const end = this.timeline.now + ms;
+    return this.#until('some time has passed', () => this.timeline.now >= end);
   }
 
   async #until(
@@ -230,10 +273,11 @@ class Run {
     for (const machine of this.#machines) {
       const { printer, observedAt, vouchedAt } = machine;
       if (printer.now - Math.max(observedAt, vouchedAt) > LAPSE_MS) machine.lapsedAt = printer.now;
-      printer.advance(STEP_MS * TIME_SCALE);
+      machine.advance(STEP_MS * TIME_SCALE, this.#floor.shelf);
       if (this.#isCalm) printer.resume();
       this.#operate(machine, moodOf(machine));
     }
+    for (const client of this.#clients) client.step(!this.#isCalm);
     // A lone clock that was put right contradicts the log, and the screen asks about it.
     for (const { host, clockErrorMs } of this.#computers.values())
       if (this.#shop.length === 1 && Math.abs(clockErrorMs) < DAY_MS / 2 && !host?.clock.isPlausible)
@@ -248,6 +292,7 @@ class Run {
     const request = nextRequest(machine, workstation.replica.shop, this.#floor, mood);
     if (request === null) return;
     machine.isAttended = true;
+    this.#countEntry(machine.id);
     void this.#ask(request).then(() => (machine.isAttended = false));
   }
 
@@ -265,6 +310,39 @@ class Run {
       onAnswer?.(result.ok);
       return;
     }
+  }
+
+  /** Sends a Spoolman report once, as its HTTP route would. */
+  async #report({ id: name }: Machine, command: InternalCommand): Promise<boolean | null> {
+    const { replica, isAwake } = this.#random.pick(this.#shop);
+    const id = [...(replica?.shop.tokens.values() ?? [])].find((one) => one.name === name)?.id;
+    if (replica === null || !isAwake || id === undefined || replica.core.leader === null) return false;
+    const answer = replica.submit(parse(command), { principal: { kind: 'token', id } });
+    const result = await Promise.race([this.timeline.sleep(400), answer.catch(() => undefined)]);
+    this.#count('entries for Spoolman reports');
+    this.#trace(`${name} reports ${JSON.stringify([command, result])}`);
+    if (result) ensure(result.ok, () => `a Spoolman report was refused: ${JSON.stringify(result)}`);
+    return result ? true : null;
+  }
+
+  #onEntry(node: string, command: InternalCommand): void {
+    const shop = this.#shop.find(({ id }) => id === node)?.replica?.shop;
+    const print = 'print' in command ? shop?.prints.get(command.print ?? '') : undefined;
+    const printer = print?.printer ?? ('printer' in command ? command.printer : undefined);
+    if (command.type === 'printer.observe') this.#count('entries for leases');
+    else this.#countEntry(printer ?? '');
+    if (this.#options.trace && command.type !== 'printer.observe')
+      this.#trace(`${node} ${printer} ${JSON.stringify(command)}`);
+  }
+
+  #countEntry(printer: string): void {
+    this.#count('entries');
+    this.#machines.find(({ id }) => id === printer)?.countEntries(1);
+  }
+
+  #noteFreeze(ms: number): void {
+    const from = this.#machines[0]?.printer.now ?? 0;
+    this.#freezes.push({ from, to: from + (ms + STEP_MS) * TIME_SCALE });
   }
 
   #onStep(node: string, step: string, machine?: Machine): void {
@@ -288,6 +366,7 @@ class Run {
     if (this.#shop.length > 1) this.#count(`${fault} ${step}`);
     this.#trace(`${fault} ${step}: ${node} for ${ms} ms`);
     this.#faulty.set(victim, fault);
+    if (fault === 'freeze') this.#noteFreeze(ms);
     if (fault === 'crash') victim.crash();
     else if (fault === 'freeze') victim.sleep(this.#random.pick(['frozen', 'sleeps']));
     else this.#applyPartitions();
@@ -311,10 +390,13 @@ class Run {
       if (how === 'frozen') workstation.sleep('frozen');
       else workstation.crash();
     }
-    timeline.after(LONG_OUTAGE_MS / 2, () => {
-      for (const machine of this.#machines)
-        if (random.chance(0.6)) disturb(machine, this.#floor, 'hidden print');
-    });
+    if (how === 'frozen') this.#noteFreeze(LONG_OUTAGE_MS);
+    for (const [share, hazard, chance] of OUTAGE_PRINTS)
+      timeline.after(share * LONG_OUTAGE_MS, () => {
+        for (const machine of this.#machines)
+          if (random.chance(chance) && disturb(machine, this.#floor, hazard))
+            this.#count('print during an outage');
+      });
     timeline.after(LONG_OUTAGE_MS, () => {
       this.#faulty.clear();
       for (const workstation of this.#shop) {
@@ -370,10 +452,9 @@ class Run {
     const shop = this.#state();
     const prints = [...shop.prints.values()];
     ensure(prints.length >= (this.#counts['job.start'] ?? 0), () => 'prints are missing from the records');
-    checkStock(shop);
     for (const machine of this.#machines) {
       checkStarts(machine);
-      checkRecords(
+      checkOutcomes(
         machine,
         prints.filter(({ printer }) => printer === machine.id),
       );
@@ -383,7 +464,27 @@ class Run {
         'late starts without a file',
         starts.filter(({ result }) => result === 'fileMissing').length,
       );
+      this.#count('runs', history.length);
     }
+    const repeatedMg = new Map<string, number>();
+    for (const [id, mg] of this.#clients.flatMap((client) => [...client.repeatedMg]))
+      repeatedMg.set(id, (repeatedMg.get(id) ?? 0) + mg);
+    const { violations, notes } = checkUsage({
+      shop,
+      machines: this.#machines,
+      repeatedMg,
+      freezes: this.#freezes,
+    });
+    for (const note of notes) this.#count(note);
+    const asked = prints.filter((print) => print.reviewed || usageQuestions(print).length > 0);
+    this.#count('prints with questions', asked.length);
+    for (const { reading, ...print } of this.#options.trace ? prints : []) this.#trace(JSON.stringify(print));
+    const entries = Math.max(...this.#machines.flatMap((machine) => [...machine.entries.values()]));
+    this.#trace(`at most ${entries} entries for one run`);
+    if (!this.#floor.hasFaults && entries > MAX_ENTRIES)
+      violations.push(`too many log entries: ${entries} for one run`);
+    for (const violation of violations) this.#trace(violation);
+    ensure(violations.length === 0, () => violations.join('\n'));
   }
 
   #state(): LiveState {

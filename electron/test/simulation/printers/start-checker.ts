@@ -23,7 +23,7 @@ export const descriptionIn = (machine: Machine, slot: number): string => {
   return [tray?.material, tray?.colourHex, tray?.tag].join();
 };
 
-const hasRunIds = ({ build }: Machine) => build.kind === 'moonraker' || build.kind === 'prusalink';
+export const hasRunIds = ({ build }: Machine) => build.kind === 'moonraker' || build.kind === 'prusalink';
 
 /** What one print loop has been shown of one machine. */
 export class StartChecker {

@@ -1,0 +1,229 @@
+/**
+ * Compares the books with what really left each spool, print by print, so that errors cannot cancel out. It never asks
+ * the product's meter. See docs/development/testing.md.
+ */
+import type { LiveState, Print } from '../../../../shared/domain/model.ts';
+import { isUncertain } from '../../../../shared/domain/prints/figures.ts';
+import { usageQuestions } from '../../../../shared/domain/prints/questions.ts';
+import type { Run } from '../../../printers/simulator/printer.ts';
+import { totalMm } from '../../../printers/simulator/program.ts';
+import { ESTIMATE_SECONDS, MG_PER_MM, type Reel, SPOOL_MG } from './catalogue.ts';
+import type { Machine } from './machine.ts';
+
+const TOLERANCE = 0.02;
+const ROUNDING_MG = 100;
+/** The most that one percent of a file takes, as a share of its filament. A stopped print is placed no better. */
+const PERCENT_SHARE = 0.018;
+/** No estimate may exceed this many times the whole file. */
+const MAX_ESTIMATE = 1.5;
+/** A printer is heard every two seconds, and times are rounded. */
+const TOLERANCE_SECONDS = 3;
+
+/** A weighing cannot tell which print took what is missing. */
+const WEIGHED = "unknowable: weighed with another print's error";
+
+const sum = (values: readonly number[]) => values.reduce((total, one) => total + one, 0);
+const grams = (mg: number) => `${(mg / 1_000).toFixed(1)} g`;
+
+export const fileOf = ({ attempt, outside }: Print): string | null =>
+  attempt?.fileName ?? outside?.file ?? null;
+
+export const takenMg = (runs: readonly Run[], spool: string): number =>
+  MG_PER_MM * totalMm(runs.flatMap(({ usage }) => usage.filter((one) => (one.spool as Reel).id === spool)));
+
+/** `errors` is what each spool was charged too much. `notes` name why a difference is no violation. */
+type Verdict = Readonly<{ errors: ReadonlyMap<string, number>; violations: string[]; notes: string[] }>;
+
+export type Books = Readonly<{
+  shop: LiveState;
+  machines: readonly Machine[];
+  /** By spool, what Spoolman clients may have reported twice. */
+  repeatedMg: ReadonlyMap<string, number>;
+  /** The times at which a workstation was frozen, by the printers' clock. */
+  freezes: readonly Readonly<{ from: number; to: number }>[];
+}>;
+
+/** Call once all prints have ended. */
+export function checkUsage(books: Books): Readonly<{ violations: string[]; notes: string[] }> {
+  const { shop, machines } = books;
+  const prints = [...shop.prints.values()].filter(({ startedAt, endedAt }) => startedAt !== endedAt);
+  const verdicts = machines.flatMap((machine) => {
+    const own = prints.filter(({ printer }) => printer === machine.id);
+    const files = new Set([...machine.printer.history.map(({ file }) => file.name), ...own.map(fileOf)]);
+    return [...files].flatMap((name) => {
+      const runs = machine.printer.history.filter(({ file }) => file.name === name);
+      return judgeFile(
+        machine,
+        runs,
+        own.filter((print) => fileOf(print) === name),
+        books,
+      );
+    });
+  });
+  const violations = verdicts.flatMap((verdict) => verdict.violations);
+  const notes = verdicts.flatMap((verdict) => verdict.notes);
+  const runs = machines.flatMap(({ printer }) => printer.history);
+  for (const { id, remainingMg } of shop.spools.values()) {
+    const errors = verdicts.map((verdict) => verdict.errors.get(id) ?? 0);
+    const errorMg = SPOOL_MG - remainingMg - takenMg(runs, id);
+    const [weighedMg = 0, otherMg = 0] = [true, false].map((isWeighed) =>
+      sum(errors.map((mg, n) => (verdicts[n]?.notes.includes(WEIGHED) === isWeighed ? Math.abs(mg) : 0))),
+    );
+    if (weighedMg > otherMg + ROUNDING_MG + (books.repeatedMg.get(id) ?? 0))
+      violations.push(`wrong usage: weighing ${id} put a print out by ${grams(weighedMg)}`);
+    // A weighing may have put any of them right.
+    const [overMg, underMg] = [sum(errors.filter((mg) => mg > 0)), sum(errors.filter((mg) => mg < 0))];
+    if (errorMg < underMg - ROUNDING_MG)
+      violations.push(`not deducted: ${grams(underMg - errorMg)} from ${id}`);
+    else if (errorMg > overMg + ROUNDING_MG + (books.repeatedMg.get(id) ?? 0))
+      violations.push(`double deduction: ${grams(errorMg - overMg)} from ${id}`);
+    else if (errorMg > overMg + ROUNDING_MG) notes.push('unknowable: repeated report');
+  }
+  for (const { id, printedSeconds } of shop.printers.values()) {
+    const seconds = sum(
+      prints.map(({ printer, duration }) => (printer === id ? (duration?.seconds ?? 0) : 0)),
+    );
+    if (seconds !== printedSeconds)
+      violations.push(`wrong hours: ${printedSeconds} s on ${id}, for ${seconds} s of prints`);
+  }
+  return { violations, notes };
+}
+
+/** Pairs the runs of one file with its prints in the way that fits best, since not every printer tells them apart. */
+function judgeFile(
+  machine: Machine,
+  runs: readonly Run[],
+  prints: readonly Print[],
+  books: Books,
+): Verdict[] {
+  const [run, ...others] = runs;
+  if (run === undefined)
+    return prints.map((print) => ({
+      ...{ errors: errorsOf([], print), notes: [] },
+      violations: [`print without a run: ${print.id} of ${fileOf(print)} on ${machine.id}`],
+    }));
+  const pairings = prints.map((print) => [
+    judgePrint(machine, run, print, books),
+    ...judgeFile(
+      machine,
+      others,
+      prints.filter((other) => other !== print),
+      books,
+    ),
+  ]);
+  if (runs.length > prints.length)
+    pairings.push([judgeMissing(machine, run), ...judgeFile(machine, others, prints, books)]);
+  const cost = (verdicts: Verdict[]) =>
+    sum(
+      verdicts.map(
+        ({ violations, errors }) => 1e9 * violations.length + sum([...errors.values()].map(Math.abs)),
+      ),
+    );
+  return pairings.sort((a, b) => cost(a) - cost(b))[0] ?? [];
+}
+
+function errorsOf(runs: readonly Run[], print?: Print): Map<string, number> {
+  const usage = print?.usage ?? [];
+  const fed = runs.flatMap((run) => run.usage.map(({ spool }) => (spool as Reel).id));
+  const bookedMg = (id: string) => sum(usage.map(({ spool, usedMg }) => (spool === id ? usedMg : 0)));
+  return new Map(
+    [...fed, ...usage.flatMap(({ spool }) => spool ?? [])].map((id) => [
+      id,
+      bookedMg(id) - takenMg(runs, id),
+    ]),
+  );
+}
+
+function judgeMissing({ id, printer, evidence }: Machine, run: Run): Verdict {
+  const errors = errorsOf([run]);
+  const next = printer.history[run.id];
+  // The print may be that of a reprint, which then passed for this run.
+  const isMerged = next !== undefined && evidence.isAnonymousReprint(next) && !evidence.isEvident(next);
+  if (evidence.isEvident(run) && !isMerged)
+    return {
+      errors,
+      notes: [],
+      violations: [`run without a print: run ${run.id} of ${run.file.name} on ${id}`],
+    };
+  const kind = isMerged || evidence.isAnonymousReprint(run) ? 'reprint' : 'run';
+  return { errors, notes: [`unknowable: unseen ${kind}`], violations: [] };
+}
+
+function judgePrint(machine: Machine, run: Run, print: Print, books: Books): Verdict {
+  const errors = errorsOf([run], print);
+  const [violations, notes]: [string[], string[]] = [[], []];
+  const subject = `${print.id} on ${machine.id}, run ${run.id} of ${run.file.name} (${run.state})`;
+  const excuse = excuseFor(machine, run, print, errors);
+  if (excuse === undefined) {
+    const booked = print.usage.map(({ spool, usedMg, source }) => `${grams(usedMg)} ${source} on ${spool}`);
+    const truth = run.usage.map(({ spool, mm }) => `${grams(mm * MG_PER_MM)} from ${(spool as Reel).id}`);
+    violations.push(
+      `wrong usage: ${subject} booked ${booked.join(', ')}, but took ${truth.join(', ') || 'nothing'}`,
+    );
+  } else notes.push(excuse);
+
+  const { seconds = NaN, source = 'unknown' } = print.duration ?? {};
+  const { startedAt, elapsedMs } = run;
+  const endedAt = run.endedAt ?? Infinity;
+  // Whether preparing and pauses count depends on the printer.
+  const [least, most] = [
+    Math.min(elapsedMs, endedAt - startedAt) / 1_000,
+    Math.max(elapsedMs, endedAt - startedAt) / 1_000,
+  ];
+  const isNear = (slack: number) => seconds >= least - slack && seconds <= most + slack;
+  const frozen = sum(
+    books.freezes.map(({ from, to }) => (from <= endedAt && to >= startedAt ? (to - from) / 1_000 : 0)),
+  );
+  if (isNear(TOLERANCE_SECONDS)) notes.push('right durations');
+  else if (isUncertain(source) && isNear(TOLERANCE_SECONDS + ESTIMATE_SECONDS))
+    notes.push('flagged durations');
+  else if (machine.build.kind === 'bambu' && isNear(TOLERANCE_SECONDS + frozen))
+    notes.push('unknowable: frozen timer');
+  else
+    violations.push(`wrong duration: ${subject} has ${seconds} s ${source}, but took ${least} to ${most} s`);
+  return { errors, violations, notes };
+}
+
+/** Names why a print's figures may stand. Undefined if they may not. */
+function excuseFor(
+  { evidence }: Machine,
+  run: Run,
+  print: Print,
+  errors: ReadonlyMap<string, number>,
+): string | undefined {
+  const { usage } = print;
+  // A person may have accepted figures that were flagged.
+  const questions = usageQuestions({ ...print, reviewed: false });
+  const [fileMg, trueMg] = [totalMm(run.program.steps) * MG_PER_MM, run.filamentUsedMm * MG_PER_MM];
+  const bookedMg = sum(usage.map(({ usedMg }) => usedMg));
+  const allowedMg = (mg: number, leastMg: number) => Math.max(TOLERANCE * mg, leastMg);
+  const areAll = (fits: (id: string, mg: number) => boolean) => [...errors].every(([id, mg]) => fits(id, mg));
+  const isWithin = (leastMg: number) =>
+    areAll((id, mg) => Math.abs(mg) <= allowedMg(takenMg([run], id), leastMg)) &&
+    Math.abs(bookedMg - trueMg) <= allowedMg(trueMg, leastMg);
+  if (isWithin(ROUNDING_MG)) return 'right prints';
+  const isPlain =
+    run.state === 'done' &&
+    run.usage.length === new Set(run.usage.map(({ tool }) => tool)).size &&
+    run.skipped.size === 0;
+  const resolutionMg = isPlain ? ROUNDING_MG : PERCENT_SHARE * fileMg;
+  if (isWithin(resolutionMg)) return 'unknowable: position within a percent';
+  if (bookedMg > MAX_ESTIMATE * Math.max(fileMg, trueMg)) return undefined;
+  if (usage.length === 0 ? questions.length > 0 : usage.some(({ source }) => isUncertain(source)))
+    return 'flagged amounts';
+  const hidden = evidence.hiddenChange(run);
+  if (hidden !== undefined) return `unknowable: unseen ${hidden}`;
+  if (usage.some(({ source }) => source === 'weighed')) return WEIGHED;
+
+  // What remains is the right amount on the wrong spool, or on none.
+  if (Math.abs(bookedMg - trueMg) > allowedMg(trueMg, resolutionMg)) return undefined;
+  if (questions.includes('reportedSpool')) return 'flagged spools';
+  const isOvercharged = (id: string, mg: number) => mg > allowedMg(takenMg([run], id), resolutionMg);
+  if (areAll((id, mg) => !isOvercharged(id, mg)))
+    return usage.some(({ spool, usedMg }) => spool === null && usedMg > 0) ? 'flagged spools' : undefined;
+  const hasLookalike = (id: string) =>
+    run.usage.some(({ spool }) => evidence.passesFor(run, spool as Reel, id));
+  return areAll((id, mg) => !isOvercharged(id, mg) || hasLookalike(id))
+    ? 'unknowable: unreported spool'
+    : undefined;
+}

@@ -1,0 +1,164 @@
+/**
+ * What one machine has revealed of its runs. `usage-checker.ts` excuses only what it has not.
+ * See docs/development/testing.md.
+ */
+import type { PrinterReport } from '../../../../shared/contract/printer-status.ts';
+import type { Run } from '../../../printers/simulator/printer.ts';
+import type { Reel } from './catalogue.ts';
+import type { Machine } from './machine.ts';
+import { descriptionIn, hasRunIds } from './start-checker.ts';
+
+/** It is evident once the printer's owner has been shown it, and has had the time and a majority to pass it on. */
+export type Fact = { readonly isShownBy: (report: PrinterReport) => boolean; isEvident: boolean };
+
+type Story = {
+  /** That it took place. */
+  readonly run: Fact;
+  /** That it was under way. */
+  readonly running: Fact;
+  /** Where it stopped. */
+  readonly stop: Fact;
+  /** What made it differ from its file, by a name for each change. */
+  readonly changes: Map<string, Fact>;
+  /** For each spool that fed, the earlier spools of its slot that it could pass for, and whether its tray said otherwise. */
+  readonly lookalikes: Map<Reel, ReadonlyMap<string, boolean>>;
+  progress: number;
+  readonly toolMap: Machine['printer']['toolMap'];
+};
+
+const fact = (isShownBy: Fact['isShownBy']): Fact => ({ isShownBy, isEvident: false });
+
+export class UsageEvidence {
+  /** The runs whose filament counter went wrong. */
+  readonly miscounted = new Set<Run>();
+  readonly #machine: Machine;
+  readonly #stories = new Map<Run, Story>();
+  /** By slot, the spools that have been in it, and how its tray last described each. */
+  readonly #former = new Map<number, Map<Reel, string>>();
+
+  constructor(machine: Machine) {
+    this.#machine = machine;
+  }
+
+  /** Call before a slot's spool is taken out. */
+  removing(slot: number): void {
+    const [reel, former] = [this.#machine.reelIn(slot), this.#former.get(slot) ?? new Map<Reel, string>()];
+    if (reel !== null) this.#former.set(slot, former.set(reel, descriptionIn(this.#machine, slot)));
+  }
+
+  /** Call after every change of the printer. */
+  follow(): void {
+    const { run, flow, toolMap } = this.#machine.printer;
+    if (run === null) return;
+    const story = this.#storyOf(run);
+    for (const { slot, spool } of run.usage)
+      if (!story.lookalikes.has(spool as Reel))
+        story.lookalikes.set(spool as Reel, this.#lookalikes(slot ?? 1));
+    const note = (name: string, isShownBy: Fact['isShownBy']) =>
+      story.changes.has(name) || story.changes.set(name, fact(isShownBy));
+    if (run.endedAt !== null && run.progress === story.progress) return;
+    for (const object of run.skipped)
+      note(`skipped object ${object}`, ({ skipped }) => skipped.includes(object));
+    if (flow !== 1) note('flow change', (report) => report.flow === flow && report.outcome === null);
+    if (run.progress < story.progress)
+      note(`restart ${story.changes.size}`, ({ progress }) => progress === 0);
+    toolMap.forEach((slot, tool) => {
+      if (slot !== story.toolMap[tool]) note(`backup ${slot}`, ({ toolSlots }) => toolSlots[tool] === slot);
+    });
+    story.progress = run.progress;
+  }
+
+  /**
+   * Call when a report is made for a connection.
+   * @param previous the report before it on that connection
+   * @returns the facts that it shows, and that are not evident yet
+   */
+  shownBy(report: PrinterReport, previous: PrinterReport | null): Fact[] {
+    const { printer, panelRuns } = this.#machine;
+    const { run } = printer;
+    if (run === null || report.file !== run.file.name) return [];
+    const story = this.#storyOf(run);
+    // Without ids, only its beginning tells a reprint from the run before.
+    const isDistinct = !this.isAnonymousReprint(run) || (run.endedAt === null && Boolean(previous?.outcome));
+    return [
+      ...(panelRuns.has(run.id) && isDistinct ? [story.run] : []),
+      ...[...story.lookalikes.values()].flatMap((some) =>
+        [...some.values()].includes(true) ? story.running : [],
+      ),
+      ...(this.miscounted.has(run) ? [story.stop] : []),
+      ...story.changes.values(),
+    ].filter(({ isEvident, isShownBy }) => !isEvident && isShownBy(report));
+  }
+
+  /** The run that a history lists, as a fact. OctoPrint's lists the last run of each file. */
+  listed(file: string): Fact[] {
+    const run = this.#machine.printer.history.findLast(
+      (one) => one.file.name === file && one.endedAt !== null,
+    );
+    if (
+      run === undefined ||
+      run.state === 'interrupted' ||
+      this.isEvident(run) ||
+      this.isAnonymousReprint(run)
+    )
+      return [];
+    return [this.#storyOf(run).run];
+  }
+
+  isAnonymousReprint(run: Run): boolean {
+    return (
+      !hasRunIds(this.#machine) && this.#machine.printer.history[run.id - 2]?.file.name === run.file.name
+    );
+  }
+
+  isEvident(run: Run): boolean {
+    const { build, panelRuns } = this.#machine;
+    return build.kind === 'moonraker' || !panelRuns.has(run.id) || this.#storyOf(run).run.isEvident;
+  }
+
+  /** The kind of a change in the run's use of filament that is not evident. */
+  hiddenChange(run: Run): string | undefined {
+    const { changes, stop } = this.#storyOf(run);
+    const [name] = [...changes].find(([, { isEvident }]) => !isEvident) ?? [];
+    const isMiscounted = this.miscounted.has(run) && run.state !== 'done' && !stop.isEvident;
+    return name?.replace(/ (PART_)?\d+$/, '') ?? (isMiscounted ? 'wrong count' : undefined);
+  }
+
+  /** Whether `reel` fed the run in place of the spool with this id, and neither a person nor its tray said so. */
+  passesFor(run: Run, reel: Reel, id: string): boolean {
+    const { lookalikes, running } = this.#storyOf(run);
+    const isContradicted = lookalikes.get(reel)?.get(id);
+    return isContradicted === false || (isContradicted === true && !running.isEvident);
+  }
+
+  #lookalikes(slot: number): Map<string, boolean> {
+    const machine = this.#machine;
+    const [tray, told] = [machine.tray(slot), machine.told.get(slot)];
+    const isTold = told !== undefined && told.at < (machine.printer.run?.startedAt ?? 0);
+    return new Map(
+      [...((isTold ? null : this.#former.get(slot)) ?? [])].map(
+        ([{ id, material, colourHex }, description]) => {
+          const differs =
+            (tray?.material ?? material) !== material || (tray?.colourHex ?? colourHex) !== colourHex;
+          return [id, differs && description !== descriptionIn(machine, slot)];
+        },
+      ),
+    );
+  }
+
+  #storyOf(run: Run): Story {
+    const story = this.#stories.get(run) ?? {
+      run: fact(({ state }) => state !== 'busy'),
+      running: fact(({ state }) => state === 'printing'),
+      stop: fact(({ outcome, filePosition }) => outcome !== null && filePosition !== null),
+      ...{
+        changes: new Map(),
+        lookalikes: new Map(),
+        progress: 0,
+        toolMap: [...this.#machine.printer.toolMap],
+      },
+    };
+    this.#stories.set(run, story);
+    return story;
+  }
+}
