@@ -23,6 +23,8 @@ const MIN_PLAUSIBLE = 0.5;
 const MAX_PLAUSIBLE = 1.5;
 /** Reports below this share of a guess replace it only as an estimate. */
 const MIN_CONFIRMING = 0.75;
+/** The same where the owner has seen the file finish. A shortfall is then more likely a lost report. */
+const MIN_COMPLETE = 0.98;
 
 type Amount = Readonly<{ spool: Id | null; usedMg: number }>;
 
@@ -61,7 +63,8 @@ export function resolve(print: Print, own: readonly Figure[]): readonly Figure[]
   const hasVanished = print.outcome === 'unknown' || Boolean(print.attempt?.reason);
   const leastMg = hasVanished && worstSource(open) !== 'unknown' ? ownMg : MIN_PLAUSIBLE * ownMg;
   const isReplaced = hasGuess(print, open) && reportedMg >= leastMg;
-  const source = reportedMg >= MIN_CONFIRMING * ownMg && !hasVanished ? 'measured' : 'estimated';
+  const confirming = print.outcome === 'done' && print.reading ? MIN_COMPLETE : MIN_CONFIRMING;
+  const source = reportedMg >= confirming * ownMg && !hasVanished ? 'measured' : 'estimated';
   const sized = isReplaced ? scaled(open, Math.min(reportedMg, maxPlausibleMg(print, own)), source) : open;
   // Unless a filament changer sets the active spool, Moonraker reports every tool's filament on the same one.
   const tools = unique(sized.filter(({ usedMg }) => usedMg > 0).map(({ tool }) => String(tool)));

@@ -212,6 +212,14 @@ describe('a connected printer', () => {
     expect(used()).toEqual([0, 90]);
   });
 
+  it('goes on asking about a finished print whose reports fall short of its estimate', () => {
+    const { begin, end, report, last } = connected();
+    begin();
+    report('S1', 80);
+    end(figure(100, 'estimated'));
+    expect(usageQuestions(last())).toEqual(['amount']);
+  });
+
   it('goes on asking about a run that vanished, whose last reports may be lost too', () => {
     const { begin, report, used, last, shop } = connected();
     begin();

@@ -76,7 +76,8 @@ function changeUsage(machine: Machine, run: Run, floor: Floor): void {
     'skipped object': run.skipped.size === 0 ? 2 : 0,
     'flow change': build.kind !== 'bambu' && printer.flow === 1 ? 2 : 0,
     restart: build.kind === 'octoprint' && run.progress > 0.1 && run.skipped.size === 0 ? 3 : 0,
-    'run-out': build.changer === 'ams' ? 5 : 0,
+    // Without faults, about every tenth print ends a spool, as it does at 100 g from 1 kg.
+    'run-out': build.changer !== 'ams' ? 0 : floor.hasFaults ? 5 : 1,
     ...{
       'counter stall': counter,
       'counter reset': counter,

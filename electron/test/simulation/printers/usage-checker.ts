@@ -134,11 +134,16 @@ function errorsOf(runs: readonly Run[], print?: Print): Map<string, number> {
   );
 }
 
-function judgeMissing({ id, printer, evidence }: Machine, run: Run): Verdict {
-  const errors = errorsOf([run]);
+/** A reprint that nobody saw begin passes for the rest of the run before it. */
+function mayShareWithReprint({ printer, evidence }: Machine, run: Run): boolean {
   const next = printer.history[run.id];
-  // The print may be that of a reprint, which then passed for this run.
-  const isMerged = next !== undefined && evidence.isAnonymousReprint(next) && !evidence.isEvident(next);
+  return next !== undefined && evidence.isAnonymousReprint(next) && !evidence.isEvident(next);
+}
+
+function judgeMissing(machine: Machine, run: Run): Verdict {
+  const { id, evidence } = machine;
+  const errors = errorsOf([run]);
+  const isMerged = mayShareWithReprint(machine, run);
   if (evidence.isEvident(run) && !isMerged)
     return {
       errors,
@@ -181,6 +186,8 @@ function judgePrint(machine: Machine, run: Run, print: Print, books: Books): Ver
     notes.push('unknowable: frozen timer');
   else
     violations.push(`wrong duration: ${subject} has ${seconds} s ${source}, but took ${least} to ${most} s`);
+  if (violations.length > 0 && mayShareWithReprint(machine, run))
+    return { errors, violations: [], notes: ['unknowable: shared with an unseen reprint'] };
   return { errors, violations, notes };
 }
 
