@@ -19,7 +19,7 @@ import { COLOURS, commandLogs, undoHeavyLogs } from './testing/commands.ts';
 import { partsLogs, runOutLogs, singleJobLogs } from './testing/single-job-logs.ts';
 import { overbooked, recount } from './testing/recount.ts';
 import { sumOf } from './quantities.ts';
-import { connectedLogs } from './testing/connected.ts';
+import { connectedLogs, usageLogs } from './testing/connected.ts';
 import { WALKTHROUGH_LOG } from './testing/walkthrough.ts';
 import { spoolmanLogs } from './testing/spoolman.ts';
 
@@ -55,7 +55,7 @@ function applyLog(
 }
 
 const manualLogs = fc.oneof(commandLogs, undoHeavyLogs, singleJobLogs, runOutLogs, partsLogs);
-const allLogs = fc.oneof({ weight: 4, arbitrary: manualLogs }, connectedLogs, spoolmanLogs);
+const allLogs = fc.oneof({ weight: 4, arbitrary: manualLogs }, connectedLogs, spoolmanLogs, usageLogs);
 
 const assertInvariant = (check: () => (step: Step) => void, logs = allLogs) =>
   fc.assert(
@@ -261,24 +261,27 @@ describe('invariants after every command', () => {
   });
 
   it('an attempt starts at most once and stays ended, and only a person clears a connected plate', () => {
-    assertInvariant(() => {
-      const states = new Map<string, string | undefined>();
-      return ({ command, shop }) => {
-        for (const { id, state, connection } of shop.printers.values()) {
-          if (connection !== null && state === 'ready' && states.get(id) !== 'ready')
-            expect(['printer.clear', 'job.start']).toContain(command.type);
-          states.set(id, state);
-        }
-        for (const { id, attempt, printer } of shop.prints.values()) {
-          const before = states.get(id);
-          if (before === attempt?.state) continue;
-          expect(before).not.toBe('ended');
-          if (attempt?.state === 'starting')
-            expect([before, states.get(printer)]).toEqual(['uploading', 'ready']);
-          states.set(id, attempt?.state);
-        }
-      };
-    }, connectedLogs);
+    assertInvariant(
+      () => {
+        const states = new Map<string, string | undefined>();
+        return ({ command, shop }) => {
+          for (const { id, state, connection } of shop.printers.values()) {
+            if (connection !== null && state === 'ready' && states.get(id) !== 'ready')
+              expect(['printer.clear', 'job.start']).toContain(command.type);
+            states.set(id, state);
+          }
+          for (const { id, attempt, printer } of shop.prints.values()) {
+            const before = states.get(id);
+            if (before === attempt?.state) continue;
+            expect(before).not.toBe('ended');
+            if (attempt?.state === 'starting')
+              expect([before, states.get(printer)]).toEqual(['uploading', 'ready']);
+            states.set(id, attempt?.state);
+          }
+        };
+      },
+      fc.oneof(connectedLogs, usageLogs),
+    );
   });
 
   it('an automatic start has a confirmation of its own, and nothing has used the plate since', () => {
@@ -312,6 +315,7 @@ describe('invariants after every command', () => {
           filament.maker.toLowerCase(),
           filament.material,
           filament.colour.toLowerCase(),
+          filament.article.toLowerCase(),
         ]);
         expect(products.has(product)).toBe(false);
         products.add(product);
@@ -368,7 +372,7 @@ describe('determinism', () => {
 
   it('results do not depend on table iteration order', () => {
     fc.assert(
-      fc.property(fc.oneof(commandLogs, runOutLogs, partsLogs, spoolmanLogs), (log) => {
+      fc.property(fc.oneof(commandLogs, runOutLogs, partsLogs, spoolmanLogs, usageLogs), (log) => {
         const reversed = new Tables();
         let n = 0;
         const forward = applyLog(log, ({ command, answer, changes, appends }) => {

@@ -5,7 +5,15 @@ import { hasLiveAttempt } from '../../../shared/domain/prints/schema.ts';
 import { printOfRun } from '../../../shared/domain/prints/sightings.ts';
 import type { Driver } from '../drivers/driver.ts';
 import { slotsOf, spoolsIn } from './feeds.ts';
-import { dated, type DatedEntry, entriesToImport, newEntries, sightingOf, withEntry } from './history.ts';
+import {
+  dated,
+  type DatedEntry,
+  entriesToImport,
+  MAX_ENTRIES,
+  newEntries,
+  sightingOf,
+  withEntry,
+} from './history.ts';
 import { detailsOf, NO_PLAN, planOfDescription } from './plan.ts';
 import { ignoreProblem, type Plans } from './plans.ts';
 import { finalReading } from './reading.ts';
@@ -17,7 +25,6 @@ import { isInProgress } from '../runs.ts';
 
 const RETRY_MS = 15_000;
 const USUAL_LIMIT = 20;
-const MAX_LIMIT = 1_000;
 
 type Ports = TaskPorts &
   Readonly<{
@@ -100,7 +107,8 @@ export class HistoryReader {
       const connection = this.#ports.shop().printers.get(id)?.connection;
       if (!connection) return;
       const { history, generation, lookalikes } = connection;
-      if (newEntries(entries, history).length === USUAL_LIMIT) entries = await this.#list(driver, MAX_LIMIT);
+      if (newEntries(entries, history).length === USUAL_LIMIT)
+        entries = await this.#list(driver, MAX_ENTRIES);
       const isForeign =
         lookalikes.length > 0 &&
         Boolean(history.keys?.length) &&
@@ -144,7 +152,7 @@ export class HistoryReader {
   /** No file is fetched for these, since there may be hundreds. */
   async #import({ printer, driver }: HistoryContext): Promise<void> {
     const { history, generation } = printer.connection;
-    for (const entry of entriesToImport(await this.#list(driver, MAX_LIMIT), history)) {
+    for (const entry of entriesToImport(await this.#list(driver, MAX_ENTRIES), history)) {
       if (this.#ports.shop().printers.get(printer.id)?.connection?.generation !== generation) return;
       const described = await driver.describeFile?.(entry.file).catch(ignoreProblem);
       const plan = described ? planOfDescription(described) : NO_PLAN;

@@ -10,6 +10,9 @@ import { follow } from './track.ts';
 /** A printer dates its history roughly, so an entry from around the connection counts as one from before it. */
 const CONNECTING_MS = 10_000;
 
+/** The most that a printer is asked for. */
+export const MAX_ENTRIES = 1_000;
+
 /** `endedAt` is in epoch ms, by the shop's clock. */
 export type DatedEntry = HistoryEntry & Readonly<{ endedAt: number }>;
 
@@ -42,8 +45,11 @@ export function entriesToImport(
   history: Connection['history'],
 ): DatedEntry[] {
   const { importSince, importedKey, since } = history;
+  const last = entries.findIndex(({ key }) => key === importedKey);
+  // New runs have pushed it out of the list, so all that is left has been imported.
+  if (importedKey !== null && last < 0 && entries.length >= MAX_ENTRIES) return [];
   return entries
-    .slice(entries.findIndex(({ key }) => key === importedKey) + 1)
+    .slice(last + 1)
     .filter(({ endedAt }) => endedAt >= (importSince ?? Infinity) && endedAt <= since + CONNECTING_MS);
 }
 

@@ -203,3 +203,16 @@ it("confines an integration's token to the commands of its API, also in a batch"
   expect(fixture.refusal({ type: 'job.edit', id: 'J', copies: 2 })).toMatchObject({ code: 'forbidden' });
   expect(starts(fixture)).toBe(true);
 });
+
+it('starts nothing from a spool that a report for another has given its filament back', () => {
+  const fixture = shop().do(weigh('S1', 150));
+  const usage = [{ tool: 0, slot: 1, spool: 'S1', usedMg: 100 * G, source: 'measured' as const }];
+  const reading = { usage, duration: null, skippedParts: 0 };
+  fixture.do(
+    { type: 'printer.pastRun', printer: 'P1', file: 'own.gcode', outcome: 'done', reading },
+    fileJob('J'),
+  );
+  expect(starts(fixture)).toBe(false);
+  fixture.as(OF_P1).do({ type: 'spoolman.use', id: 'Shelf', mg: 100 * G, isLength: true });
+  expect([fixture.spool('S1').remainingMg, starts(fixture)]).toEqual([150 * G, false]);
+});

@@ -46,7 +46,7 @@ export function checkPrinterToken(draft: Draft, command: AnyCommand, meta: Meta)
  */
 export function guardPrinters(draft: Draft, command: AnyCommand, meta: Meta): CommandResult | null {
   // Filament that was used is gone, and Moonraker would repeat a refused report for ever.
-  if (command.type === 'spoolman.use' && command.mg >= 0) return null;
+  if (command.type === 'spoolman.use' && command.mg >= 0) return doubtRefunds(draft, meta);
   const touched = draft.touched();
   const edited: Id[] = [];
   for (const change of touched) {
@@ -72,6 +72,19 @@ export function guardPrinters(draft: Draft, command: AnyCommand, meta: Meta): Co
   if (!touched.some(({ table }) => STOCK.includes(table))) return null;
   const start = newStart(draft, meta.at);
   return start && refuse({ code: 'wouldStart', params: start });
+}
+
+/** A report can move a print to another spool. What the first one gets back must not start a job unchecked. */
+function doubtRefunds(draft: Draft, { at }: Meta): null {
+  const refunded = draft.touched().filter((change) => {
+    if (change.table !== 'spools' || change.before === undefined) return false;
+    const { remainingMg, printer } = draft.get('spools', change.id) ?? change.before;
+    return remainingMg > change.before.remainingMg && isConnected(draft.get('printers', printer ?? ''));
+  });
+  if (refunded.length === 0 || newStart(draft, at) === null) return null;
+  for (const { id } of refunded) edit(draft, 'spools', id, { doubt: 'edited' });
+  draft.event = null;
+  return null;
 }
 
 /** The tables that decide how much filament each job can have. */

@@ -93,10 +93,10 @@ export function isUnchangedSince(change: ActivityChange, read: RecordReader): bo
   );
 }
 
-/** Whether a spool change has followed the print's start, or its end has followed the spool change. */
+/** Whether a spool change has followed the print's start, or its end has followed a change of its spool or job. */
 function isSuperseded({ before }: ActivityChange, { materials, outcome }: Print): boolean {
   if (before === null) return materials.some(({ earlier }) => earlier.length > 0);
-  return 'materials' in before && !('outcome' in before) && outcome !== 'running';
+  return ('materials' in before || 'job' in before) && !('outcome' in before) && outcome !== 'running';
 }
 
 /** Undoes or redoes `printer.clear`. */

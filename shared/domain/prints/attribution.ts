@@ -38,6 +38,10 @@ export function printUnderWay(
 const hasCharged = (print: Print, spool: Id) =>
   [...print.usage, ...print.reports.own].some((figure) => figure.spool === spool);
 
+/** Such a print, like an imported one, would take a report without any spool being charged for it. */
+const staysUncharged = (print: Print) =>
+  print.usage.every(({ spool }) => spool === null) && ownFigures(print) === null;
+
 /** Newest first, since a client that restarts forgets the oldest. */
 const endedPrints = (draft: Draft, at: number, belongs: (print: Print) => boolean) =>
   [...draft.all('prints')]
@@ -63,7 +67,7 @@ export function printerOfSpool(draft: Draft, spool: Spool, at: number): Id | und
 
 /**
  * Call once a report has been deducted from its spool. Gives back whatever part of it a print has already been charged.
- * @param isNamed the client's token names the printer
+ * @param isNamed the client's token or address names the printer
  */
 export function attribute(draft: Draft, printer: Id, report: UnclaimedReport, isNamed: boolean): void {
   const { spool, at, isRunningCount } = report;
@@ -80,6 +84,7 @@ export function attribute(draft: Draft, printer: Id, report: UnclaimedReport, is
       (print.printer === printer || (!isNamed && hasCharged(print, spool))) &&
       at <= (print.reports.closesAt ?? at) &&
       (at <= (print.endedAt ?? at) + REPORT_DELAY_MS || isCutOff(print)) &&
+      !staysUncharged(print) &&
       mayBeOf(print),
   );
   if (isRepeat(recent, running, report)) return charge(draft, spool, -report.deductedMg);

@@ -1,6 +1,6 @@
 /** The only place that charges an ended print to spools and to its printer's hours. See docs/development/usage.md. */
 import { edit } from '../handler.ts';
-import { updatePrintTime } from '../maintenance/print-time.ts';
+import { skipLaterIntervals, updatePrintTime } from '../maintenance/print-time.ts';
 import type { Print, PrintMaterial } from '../model.ts';
 import { settingsIn } from '../printers/connected.ts';
 import { sumOf } from '../quantities.ts';
@@ -72,6 +72,7 @@ function store(draft: Draft, before: Print | undefined, next: Print, figures: re
   const timeZone = next.timeZone ?? settingsIn(draft).timeZone;
   const print = { ...next, ...summarise(materialsFrom(next.materials, usage)), usage, rates, timeZone };
   updatePrintTime(draft, before, print);
+  skipLaterIntervals(draft, before, print);
   const archived = draft.get('prints', print.id) ? undefined : draft.getArchived('prints', print.id);
   if (archived === undefined) {
     draft.put('prints', print);

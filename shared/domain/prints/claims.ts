@@ -48,7 +48,8 @@ function refund(draft: Draft, { endedAt }: Print, { spool, deductedMg, at }: Spo
  * @param ending the print with its outcome and end
  */
 export function claimReports(draft: Draft, ending: Print, own: readonly Figure[]): Print {
-  const { printer, reports } = ending;
+  const { printer, reports, outside } = ending;
+  if (outside?.imported) return ending;
   // These came while only the records had it running, so they may cover what happened afterwards.
   const isLate = ({ at }: SpoolReport) => at > (ending.endedAt ?? Infinity) + REPORT_DELAY_MS;
   let print: Print = {

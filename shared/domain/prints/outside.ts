@@ -246,9 +246,13 @@ function withDetails(print: Print, details: FileDetails | null | undefined): Pri
   };
 }
 
+/** Only a live print is recognised when another witness tells of its run, so one that was recorded late stays as long as any. */
+const archiveOrder = ({ outside, run, endedAt }: Print) =>
+  (outside?.imported ? endedAt : (run?.recordedAt ?? endedAt)) ?? 0;
+
 function archiveOldPrints(draft: Draft): void {
   const ended = [...draft.printsOf(null)].filter(({ outcome }) => outcome !== 'running');
-  const oldestFirst = ended.sort((a, b) => (a.endedAt ?? 0) - (b.endedAt ?? 0) || byId(a.id, b.id));
+  const oldestFirst = ended.sort((a, b) => archiveOrder(a) - archiveOrder(b) || byId(a.id, b.id));
   for (const { id } of oldestFirst.slice(0, -RECENT_OUTSIDE_PRINTS)) draft.archive('prints', id);
 }
 

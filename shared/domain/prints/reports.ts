@@ -29,7 +29,7 @@ const MIN_COMPLETE = 0.98;
 type Amount = Readonly<{ spool: Id | null; usedMg: number }>;
 
 export const totalMg = (amounts: readonly Amount[]): number => sumOf(amounts, 'usedMg');
-const mgOn = (amounts: readonly Amount[], spool: Id | null): number =>
+export const mgOn = (amounts: readonly Amount[], spool: Id | null): number =>
   totalMg(amounts.filter((one) => one.spool === spool));
 
 const isStated = ({ source }: Figure) => isBetter(source, 'measured');

@@ -19,14 +19,16 @@ export const use = command(
     mg: z.int().min(-MAX_MG).max(MAX_MG),
     /** It was given as a length, as printers do. */
     isLength: z.boolean().optional(),
+    /** The printer whose address it came from, if the token names none. */
+    sender: Id.optional(),
     /** For reports that a workstation has collected: their print, and the age of the last one. */
     held: z.object({ print: Id, ageMs: Count }).optional(),
   }),
-  (draft, { id, mg, isLength = false, held }, meta) => {
+  (draft, { id, mg, isLength = false, sender, held }, meta) => {
     const { at } = meta;
     const spool = draft.get('spools', id);
     if (spool === undefined) return notFound('spools', id);
-    const named = printerOfToken(draft, meta);
+    const named = printerOfToken(draft, meta) ?? sender ?? null;
     const print = draft.get('prints', held?.print ?? '');
     const printer = named ?? print?.printer ?? printerOfSpool(draft, spool, at);
     const isRunningCount = named !== null || isLength;

@@ -5,10 +5,11 @@ import type { Print, PrintMaterial, Spool } from '../model.ts';
 import { releasePrint, reservePrint } from '../jobs/reservations.ts';
 import { slotOf } from '../printers/slots.ts';
 import { deduct } from '../prints/handlers.ts';
-import { deductedMg } from '../prints/reports.ts';
-import { summarise, weighedMg } from '../prints/usage.ts';
+import { deductedMg, mgOn } from '../prints/reports.ts';
+import { summarise, usageBySpool, weighedMg } from '../prints/usage.ts';
 import { settleByWeight } from '../prints/weighed.ts';
-import type { Id } from '../text.ts';
+import { sumOf } from '../quantities.ts';
+import { byId, type Id } from '../text.ts';
 import { balanceOf } from './schema.ts';
 
 /**
@@ -21,7 +22,55 @@ export function recordWeighing(draft: Draft, before: Spool, at: number): void {
   edit(draft, 'spools', id, { weighedAt: at });
   const lostMg = before.remainingMg - spool.remainingMg;
   if (lostMg !== 0) recordWeighedUsage(draft, id, lostMg, at);
-  settleByWeight(draft, before, balanceOf(before) - spool.remainingMg, at);
+  const runs = outsidePrintsOf(draft, id);
+  for (const run of runs) recordOutsideUsage(draft, run, id, runs.length === 1 ? lostMg : 0);
+  if (runs.length === 0) settleByWeight(draft, before, balanceOf(before) - spool.remainingMg, at);
+}
+
+/** The share of a print by which its last checkpoint may be behind. */
+const CHECKPOINT_LAG = 0.1;
+
+/** The running outside prints that have used a spool, even if it has been unloaded since. */
+const outsidePrintsOf = (draft: Draft, spool: Id): Print[] =>
+  [...draft.all('printers')]
+    .flatMap(({ connection }) => draft.get('prints', connection?.external?.print ?? '') ?? [])
+    .filter(({ outside, reading }) => outside !== null && reading?.usage.some((one) => one.spool === spool))
+    .sort((a, b) => byId(a.id, b.id));
+
+/** What an outside print has taken so far is already missing from the weight, so its end must charge only the rest. */
+function recordOutsideUsage(draft: Draft, print: Print, spool: Id, lostMg: number): void {
+  const { usage = [], ifDone } = print.reading ?? {};
+  const seenMg = mgOn(usage, spool);
+  const wholeMg = Math.max(seenMg, mgOn(ifDone?.usage ?? [], spool));
+  const mostMg = Math.min(wholeMg, seenMg + Math.round(CHECKPOINT_LAG * wholeMg));
+  const [reportedMg, recordedMg] = [deductedMg(print, spool), mgOn(usageBySpool(print), spool)];
+  const takenMg = Math.min(mostMg, Math.max(seenMg, reportedMg + recordedMg + lostMg));
+  const usedMg = Math.max(0, takenMg - reportedMg);
+  if (usedMg === recordedMg) return;
+  const tool = usage.find((one) => one.spool === spool)?.tool ?? 0;
+  const unplanned = {
+    tool,
+    spool: '',
+    slot: null,
+    weightMg: 0,
+    plannedMg: 0,
+    usedMg: 0,
+    earlier: [],
+    next: [],
+  };
+  const listed = print.materials.some((one) => one.tool === tool)
+    ? print.materials
+    : [...print.materials, unplanned];
+  const materials = listed.map((material) => {
+    const others = material.earlier.filter((one) => one.spool !== spool);
+    const earlier = material.tool === tool ? [...others, { spool, usedMg }] : others;
+    return { ...material, earlier, usedMg: sumOf(earlier, 'usedMg') };
+  });
+  setMaterials(
+    draft,
+    print,
+    materials.sort((a, b) => a.tool - b.tool),
+  );
 }
 
 /**

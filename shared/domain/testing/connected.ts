@@ -206,10 +206,63 @@ const automatic = fc.constantFrom<Step>(clearPlate, (shop, printer) => ({
 }));
 const step = fc.oneof(start, automatic, { weight: 3, arbitrary: advance }, end, onPrint, other, resume, undo);
 
-/** Random logs in which people and owners act on the same prints. */
-export const connectedLogs = fc
-  .array(fc.tuple(step, fc.constantFrom('P1', 'P2')), { maxLength: 120, size: 'max' })
-  .map((steps) => {
+const spoolId = fc.constantFrom('S1', 'S2', 'S3');
+const ending = fc.record({
+  outcome: fc.constantFrom('done', 'cancelled', 'failed', undefined),
+  progress: fc.constantFrom(0.3, undefined),
+  filamentUsedMm: fc.option(fc.nat(20_000)),
+});
+/** One of the latest prints. */
+const recent = fc.nat(2).map((back) => (shop: Shop) => [...shop.prints.values()].at(-1 - back));
+const run = fc.tuple(fc.boolean(), fc.constantFrom('1', '2'), ending).map(
+  ([active, run, told]): Step =>
+    (shop, id) =>
+      reportsOf(shop, id).run(active, { run, file: `${run}.gcode`, ...told }),
+);
+const pastRun = fc
+  .tuple(fc.nat(3), ending, fc.boolean())
+  .map(([n, told, imported]): Step => (shop, printer) => ({
+    ...{ type: 'printer.pastRun', printer, file: `${n}.gcode`, historyKey: `${n}`, seen: 'end', imported },
+    ...{ startedAt: shop.now - 9_000, endedAt: shop.now - n * 1_000, outcome: told.outcome },
+    reading: readingOf(shop, printer, undefined, told),
+  }));
+const meter = fc.tuple(recent, ending, fc.nat(2)).map(([pick, told, skippedParts]): Step => (shop, id) => {
+  const { id: print = 'none', printer = id } = pick(shop) ?? {};
+  const generation = shop.printer(printer).connection?.generation ?? 0;
+  const reading = { ...readingOf(shop, printer, undefined, told), skippedParts };
+  return { type: 'print.meter', print, generation, reading };
+});
+const correction = fc.record(
+  {
+    usage: fc.array(fc.record({ spool: fc.option(spoolId), usedMg: fc.nat(50_000) }), { maxLength: 2 }),
+    durationSeconds: fc.integer({ min: 1, max: 9_000 }),
+    outcome: fc.constantFrom('done', 'failed'),
+    reviewed: fc.boolean(),
+  },
+  { requiredKeys: [] },
+);
+const correct = fc
+  .tuple(recent, correction)
+  .map(([pick, body]): Step => (shop) => ({ type: 'print.correct', id: pick(shop)?.id ?? 'none', ...body }));
+const assign = fc
+  .tuple(recent, fc.option(jobId))
+  .map(([pick, job]): Step => (shop) => ({ type: 'print.assign', id: pick(shop)?.id ?? 'none', job }));
+const report = fc
+  .tuple(spoolId, fc.constantFrom(500, 30_000, 100_000), fc.boolean())
+  .map(([id, mg, isLength]): Step => () => ({ type: 'spoolman.use', id, mg, isLength }));
+const onJob = fc
+  .tuple(jobId, fc.constantFrom('job.cancel', 'job.reject'))
+  .map(([id, type]): Step => () => ({ type, id, reason: 'Warped' }));
+const usageStep = fc.oneof(
+  { weight: 4, arbitrary: step },
+  { weight: 3, arbitrary: run },
+  { weight: 2, arbitrary: undo },
+  { weight: 2, arbitrary: assign },
+  ...[pastRun, meter, correct, report, onJob],
+);
+
+const logsOf = (anyStep: fc.Arbitrary<Step>) =>
+  fc.array(fc.tuple(anyStep, fc.constantFrom('P1', 'P2')), { maxLength: 120, size: 'max' }).map((steps) => {
     const log: AnyInput[] = [
       ...CONNECTED_SETUP,
       { type: 'printer.edit', id: 'P1', autoDispatch: true },
@@ -228,3 +281,9 @@ export const connectedLogs = fc
     }
     return log.map((input) => (isInternalCommand(input) ? InternalCommand : CommandSchema).parse(input));
   });
+
+/** Random logs in which people and owners act on the same prints. */
+export const connectedLogs = logsOf(step);
+
+/** The same, with outside prints, readings, Spoolman reports, corrections and assignments. */
+export const usageLogs = logsOf(usageStep);

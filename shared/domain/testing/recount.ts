@@ -28,7 +28,8 @@ export function recount(shop: Shop): Recount {
     if (job.printer !== null) add(openJobs, job.printer, 1);
   }
   for (const print of shop.prints.values()) {
-    if (print.outcome !== 'running') continue;
+    // An outside print holds neither its printer nor any filament.
+    if (print.outcome !== 'running' || print.outside !== null) continue;
     running.set(print.printer, [...(running.get(print.printer) ?? []), print.id]);
     for (const { spool, plannedMg } of print.materials.flatMap((material) => [material, ...material.next])) {
       add(reservedMg, spool, plannedMg);

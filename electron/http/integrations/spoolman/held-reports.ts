@@ -62,7 +62,7 @@ export class HeldReports {
   /** Resolves with false if the caller must execute the report itself. */
   async hold(report: Report, sender: Sender): Promise<boolean> {
     const { shop } = this.#workstation;
-    const named = shop.tokens.get(principalId(sender.principal))?.printer;
+    const named = shop.tokens.get(principalId(sender.principal))?.printer ?? report.sender;
     const spool = shop.spools.get(report.id);
     const printer = shop.printers.get(named ?? (report.isLength ? spool?.printer : null) ?? '');
     const print = printUnderWay(printer, (id) => shop.prints.get(id));

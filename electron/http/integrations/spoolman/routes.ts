@@ -27,6 +27,7 @@ import { type Filter, parseFilters } from './filters.ts';
 import { HeldReports } from './held-reports.ts';
 import { groupSpools, parseListOrder } from './lists.ts';
 import { search } from './search.ts';
+import { Senders } from './senders.ts';
 import { getSetting, saveSetting, SETTING_KEYS } from './settings.ts';
 import { InvalidRequest, parse } from './validation.ts';
 import {
@@ -163,9 +164,11 @@ function registerRoutes(app: FastifyInstance, held: HeldReports): void {
     id,
     deleted: true,
   }));
+  const senders = new Senders();
   app.put('/spool/:id/use', WRITE, async (request) => {
     const { workstation, body } = request;
-    const report = reportUse(body, workstation.shop, requested(SPOOLS, request));
+    const stated = reportUse(body, workstation.shop, requested(SPOOLS, request));
+    const report = { ...stated, sender: await senders.printerOf(workstation, stated, request.ip) };
     return (await held.hold(report, workstation))
       ? held.spools.view(requested(SPOOLS, request), workstation.shop)
       : run(held.spools, request, report);

@@ -14,7 +14,7 @@ const MM_PER_GRAM = 1_000 / (1.24 * Math.PI * 0.875 ** 2);
 const [A, B] = ['S-0001', 'S-0002'];
 
 /** Printer P1 with spool A loaded, and spool B on the shelf. */
-async function serve({ isConnected = true, isNamed = true } = {}) {
+async function serve({ isConnected = true, isNamed = true, url = 'P1.local' } = {}) {
   const served = await serveIntegrations();
   const { solo } = served;
   const execute = async (...commands: (CommandInput | InternalCommand)[]) => {
@@ -23,7 +23,7 @@ async function serve({ isConnected = true, isNamed = true } = {}) {
   await execute(printer('P1'), spool(A), spool(B), { type: 'spool.move', id: A, printer: 'P1' });
   const run = (active: boolean, more: object) => execute(reportsOf(solo.shop, 'P1').run(active, more));
   if (isConnected) {
-    await execute(connect('P1'));
+    await execute(connect('P1', { url }));
     await run(false, { run: 'before' });
   }
   const { token } = await addToken(served.auth, 'spoolman', 'Voron', isNamed ? 'P1' : undefined);
@@ -62,6 +62,18 @@ it('charges the spool that was chosen in Mainsail, and asks about the loaded one
     [{ spool: B, usedMg: 10_000 }],
     ['reportedSpool'],
   ]);
+});
+
+it.each([
+  ['127.0.0.1:7125', [0, 10]],
+  ['localhost', [0, 10]],
+  ['192.0.2.1', [10, 10]],
+])('tells by its address whether a token without a printer speaks for %s', async (url, grams) => {
+  const { begin, report, end, used } = await serve({ isNamed: false, url });
+  await begin();
+  for (let i = 0; i < 10; i++) await report(2, 1);
+  await end(10);
+  await expect.poll(used).toEqual(grams);
 });
 
 it.each([10, undefined])(
@@ -107,7 +119,7 @@ it('shows the spool going down during a print, with two log entries', async () =
   expect((await send('GET', '/spool/1')).body).toMatchObject(shown);
   expect((await send('GET', '/spool')).body).toMatchObject([shown, {}]);
 
-  await end(12, 'estimated');
+  await end(10.125, 'estimated');
   await expect.poll(used).toEqual([10, 0]);
   expect([solo.appliedIndex - before - 1, print().usage[0]?.source]).toEqual([2, 'measured']);
   expect((await send('GET', '/spool/1')).body).toMatchObject(shown);
