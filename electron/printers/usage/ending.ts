@@ -50,7 +50,9 @@ export function stopOf(track: Track, plan: Plan): Stop {
   // A power cut, which is the usual cause, also ends the watching.
   if (end.kind === 'lost' && mark !== null) return { place: last, source: 'estimated' };
   const most = Math.min(1 - last, pace === null ? 1 : (end.unseenSeconds ?? Infinity) / pace);
-  if (mark !== null && most <= NEGLIGIBLE) return { place: last, source: 'computed' };
+  if (mark !== null && 1 - last <= NEGLIGIBLE) return { place: last, source: 'computed' };
+  // A gap may only seem short: a computer without a clock battery goes on from the time at which it stopped.
+  if (mark !== null && most <= NEGLIGIBLE) return { place: last, source: 'estimated' };
   return { place: last + most / 2, source: 'unknown' };
 }
 
@@ -104,7 +106,8 @@ export function durationOf(track: Track, plan: Plan, stop: Stop): Duration {
   const isOpen = end !== null && !end.isPlaced && !end.isClocked;
   const missing = untimedShare + (isOpen ? Math.max(0, stop.place - shareOf(mark)) : 0);
   const pace = secondsPerFile(track, plan);
-  const isWhole = end !== null && end.kind !== 'lost' && missing <= NEGLIGIBLE;
+  const isWhole =
+    end !== null && end.kind !== 'lost' && missing <= NEGLIGIBLE && (!isOpen || stop.source === 'computed');
   return {
     seconds: Math.round(seconds + missing * (pace ?? 0)),
     source: isWhole ? 'measured' : pace === null && missing > NEGLIGIBLE ? 'unknown' : 'estimated',
