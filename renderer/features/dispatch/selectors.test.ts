@@ -2,8 +2,9 @@ import { expect, it } from 'vitest';
 import { OFFLINE_REPORT, type PrinterStatus } from '../../../shared/contract/printer-status.ts';
 import { printerWait } from '../../../shared/dispatch/planner.ts';
 import { automaticShop } from '../../../shared/domain/testing/dispatch.ts';
+import { ENGLISH } from '../../../shared/i18n/translator.ts';
 import { livePrinter } from '../../store/live/live-state.ts';
-import { clearCommand, isReadyAfter, toPlanInput } from './selectors.ts';
+import { clearCommand, formatLastPrint, isReadyAfter, toPlanInput } from './selectors.ts';
 
 const statuses = new Map([['P1', { ...OFFLINE_REPORT, state: 'idle', stale: false } as PrinterStatus]]);
 
@@ -37,4 +38,21 @@ it('knows whether clearing the plate or releasing the printer lets a print start
   expect([isReady('clear'), isReady('release')]).toEqual([false, true]);
   shop.do({ type: 'printer.restarted', printer: 'P1' });
   expect(isReady('release')).toBe(false);
+});
+
+it.each([
+  ['orders/lid.gcode', 'Last print: lid.gcode'],
+  [null, 'The last print was started outside PrintRaft.'],
+])('names the outside print %s on the plate, although an earlier one is recorded after it', (file, text) => {
+  const shop = automaticShop('P1');
+  const generation = shop.printer('P1').connection?.generation ?? 0;
+  const run = { type: 'printer.run', printer: 'P1', generation, run: 'last', runId: '2', file } as const;
+  const missed = { file: 'missed.gcode', runId: '1', startedAt: shop.now, endedAt: shop.now + 30_000 };
+  shop.advance(60_000);
+  shop.do({ ...run, active: true });
+  shop.advance(60_000);
+  shop.do({ ...run, active: false, outcome: 'done' });
+  shop.do({ type: 'printer.pastRun', printer: 'P1', historyKey: '1', outcome: 'failed', ...missed });
+  expect(shop.prints.size).toBe(2);
+  expect(formatLastPrint(ENGLISH, shop, shop.printer('P1'))).toBe(text);
 });

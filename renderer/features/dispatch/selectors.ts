@@ -5,6 +5,7 @@ import type { Printer, Shop } from '../../../shared/domain/model.ts';
 import { statusBlockers } from '../../../shared/domain/preflight/availability.ts';
 import { type MachineStatus, reportedMachine } from '../../../shared/domain/printers/machine.ts';
 import { OFFLINE_REPORT } from '../../../shared/contract/printer-status.ts';
+import { runName } from '../../../shared/domain/prints/names.ts';
 import { settingsOf } from '../../../shared/domain/settings/schema.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
 import { weakMemo } from '../../lib/collections.ts';
@@ -59,7 +60,12 @@ export function formatLastPrint(
   { prints, jobs }: Shop,
   { id, connection }: Printer,
 ): string {
-  if (connection?.lastPrint?.startsWith('run-')) return t('schedule.plate.afterExternal');
+  if (connection?.lastPrint?.startsWith('run-')) {
+    const file = lastPrintOn(prints, id)?.outside?.file;
+    return file
+      ? t('schedule.plate.afterOutside', { file: runName(file) })
+      : t('schedule.plate.afterExternal');
+  }
   const print = connection ? prints.get(connection.lastPrint ?? '') : lastPrintOn(prints, id);
   const job = jobs.get(print?.job ?? '');
   return job ? t('schedule.plate.after', { job: job.id, file: job.file }) : '';

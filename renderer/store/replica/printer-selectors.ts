@@ -40,14 +40,15 @@ export const activePrinters = weakMemo((printers: Shop['printers']): readonly Pr
 
 /**
  * Each printer's last finished print in the replica. Compares ids, which follow start order, because the
- * clock may have been set back.
+ * clock may have been set back. An outside print may be recorded after later ones, so it goes by its end.
  */
 const lastPrints = weakMemo((prints: Shop['prints']): ReadonlyMap<string, Print> => {
   const last = new Map<string, Print>();
   for (const print of prints.values()) {
     if (print.endedAt === null || isUndoneStart(print) || print.outside?.imported) continue;
     const known = last.get(print.printer);
-    if (known === undefined || byId(known, print) < 0) last.set(print.printer, print);
+    const laterMs = (known?.outside ?? print.outside) ? print.endedAt - (known?.endedAt ?? 0) : 0;
+    if (known === undefined || (laterMs || byId(print, known)) > 0) last.set(print.printer, print);
   }
   return last;
 });

@@ -17,7 +17,8 @@ export const schedule: Translation<typeof english> = {
   plate: {
     question: 'Ist die Platte von {{printer}} geräumt?',
     after: 'Letzter Druck: {{file}} ({{job}})',
-    afterExternal: 'Der letzte Druck wurde am Drucker gestartet.',
+    afterOutside: 'Letzter Druck: {{file}}',
+    afterExternal: 'Der letzte Druck wurde außerhalb von PrintRaft gestartet.',
     starts: 'Die Bestätigung startet {{file}} ({{job}}).',
     startsLater: 'Nach der Bestätigung kann {{file}} ({{job}}) später starten.',
     nothing:

@@ -128,7 +128,7 @@ export const printers = {
     facts: 'About',
     history: 'Print history',
     historyEmpty: 'No prints yet.',
-    took: 'in {{time}}',
+    took: 'took {{time}}',
     by: 'by {{operator}}',
     outcome: {
       done: 'Done',

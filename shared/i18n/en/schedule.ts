@@ -15,7 +15,8 @@ export const schedule = {
   plate: {
     question: 'Is the plate on {{printer}} clear?',
     after: 'Last print: {{file}} ({{job}})',
-    afterExternal: 'The last print was started at the printer.',
+    afterOutside: 'Last print: {{file}}',
+    afterExternal: 'The last print was started outside PrintRaft.',
     starts: 'Confirming starts {{file}} ({{job}}).',
     startsLater: 'Confirming lets {{file}} ({{job}}) start later.',
     nothing: 'No job can start here yet. After you confirm, the first suitable job will start automatically.',
