@@ -109,8 +109,10 @@ export class HistoryReader {
       const { history, generation, lookalikes } = connection;
       if (newEntries(entries, history).length === USUAL_LIMIT)
         entries = await this.#list(driver, MAX_ENTRIES);
+      // A history without run ids is kept with the files, so its known entries go when those are deleted.
       const isForeign =
         lookalikes.length > 0 &&
+        entries.some(({ runId }) => runId !== null) &&
         Boolean(history.keys?.length) &&
         !entries.some(({ key }) => history.keys?.includes(key));
       const found = isForeign ? [] : newEntries(entries, history);

@@ -358,6 +358,10 @@ describe.each(['moonraker', 'octoprint'] as const)('the history of %s', (kind) =
     farm.shop.do({ type: 'printer.recognise', id: 'P', all: true });
     await farm.wait(5);
     expect(farm.prints).toHaveLength(2);
+
+    for (const name of ['a.gcode', 'b.gcode']) farm.machine.remove(name);
+    await farm.outage(() => print(farm, 'c.gcode', 'd.gcode'));
+    expect(farm.prints).toHaveLength(4);
   });
 
   it('does not charge a spool that was loaded after the runs', async () => {
