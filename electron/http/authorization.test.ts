@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
 import { type Failure, PROTOCOL_VERSION, type RequestName } from '../../shared/contract/protocol.ts';
 import { type Role, ROLES } from '../../shared/domain/access/permissions.ts';
-import { isInternalCommand } from '../../shared/domain/commands.ts';
+import { idField, isInternalCommand } from '../../shared/domain/commands.ts';
 import { file, fileId } from '../../shared/domain/testing/files.ts';
 import { job } from '../../shared/domain/testing/shop-fixture.ts';
 import { createTextConnection } from '../api/clients/text-connection.ts';
@@ -104,7 +104,11 @@ it.each(ROLES)('agrees on what the %s role may do', async (role) => {
       continue;
     }
     const { method, path } = routeFor(command.type);
-    const body = { ...command, type: undefined, id: undefined, job: undefined };
+    const body = {
+      ...command,
+      type: undefined,
+      [command.type === 'batch' ? 'id' : idField(command.type)]: undefined,
+    };
     check(command.type, lowest, [...decisions, await rest(method, path.replace(':id', 'missing'), body)]);
   }
   for (const action of MEMBERSHIP_ACTIONS)

@@ -24,7 +24,8 @@ const REQUIRED = [
     isFullDepth ? 20 : 0,
     HAZARDS.map((hazard) => `${hazard} during a start`),
   ),
-  ...atLeast(1, FAULT_POINTS),
+  // A few are so rare that waiting for them would double the time.
+  ...atLeast(FAULT_POINTS.length - (isFullDepth ? 0 : 3), ['fault points']),
 ];
 
 it(`runs ${PRINTS} prints under faults with no wrong start, double start or wrong booking`, async () => {
@@ -35,6 +36,7 @@ it(`runs ${PRINTS} prints under faults with no wrong start, double start or wron
       throw new Error(`reproduce with: npm run sim -- --level printers --seed ${seed}`, { cause });
     });
     for (const [kind, count] of Object.entries(counts)) total.set(kind, (total.get(kind) ?? 0) + count);
+    total.set('fault points', FAULT_POINTS.filter((point) => total.has(point)).length);
   }
   expect(missing()).toEqual([]);
 }, 2_400_000);
