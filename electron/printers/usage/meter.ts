@@ -4,7 +4,7 @@ import type { Print } from '../../../shared/domain/model.ts';
 import type { Reading } from '../../../shared/domain/prints/figures.ts';
 import type { Sighting } from '../../../shared/domain/prints/sightings.ts';
 import type { Run } from '../runs.ts';
-import { follow, hasGoneBack, NEW_TRACK, shareOf, type Sight } from './track.ts';
+import { follow, hasGoneBack, NEW_TRACK, shareOf, type Sample } from './track.ts';
 
 /** A process that has not looked for this long was asleep. */
 const ASLEEP_MS = 120_000;
@@ -13,7 +13,7 @@ const REVISIT_MS = 5_000;
 /** `now` is monotonic ms, and `at` is epoch ms. */
 export type Moment = Readonly<{ now: number; at: number }>;
 
-export const endingOf = (outcome: Run['outcome']): NonNullable<Sight['ending']> =>
+export const endingOf = (outcome: Run['outcome']): NonNullable<Sample['ending']> =>
   outcome === null ? 'lost' : outcome === 'done' ? 'done' : 'stopped';
 
 export class Meter {
@@ -37,7 +37,7 @@ export class Meter {
     return this.track.end !== null;
   }
 
-  get isInSight(): boolean {
+  get isContinuous(): boolean {
     return this.#last !== null;
   }
 
@@ -56,24 +56,24 @@ export class Meter {
     return this.#last?.report === report && now - this.#last.now < REVISIT_MS;
   }
 
-  loseSight(): void {
+  markGap(): void {
     this.#last = null;
   }
 
   /** Whether a report shows another run of the same file, on a printer whose runs have no ids. */
   isSuperseded(report: PrinterReport): boolean {
-    if (this.isAttempt || this.run.runId !== null || this.isInSight) return false;
+    if (this.isAttempt || this.run.runId !== null || this.isContinuous) return false;
     const ending = report.outcome && endingOf(report.outcome);
     const hasBegunAgain = this.isOver && ending === null && !report.progress;
     return hasBegunAgain || hasGoneBack(this.track, { report, ending });
   }
 
-  see(sight: Omit<Sight, 'at' | 'previous'>, { now, at }: Moment): void {
-    const { report, ending } = sight;
+  see(sample: Omit<Sample, 'at' | 'previous'>, { now, at }: Moment): void {
+    const { report, ending } = sample;
     const last = this.#last && now - this.#last.now < ASLEEP_MS ? this.#last : null;
     const previous = last && { ...last, secondsAgo: (now - last.now) / 1_000 };
     const before = shareOf(this.track.mark);
-    this.track = follow(this.track, { ...sight, at, previous });
+    this.track = follow(this.track, { ...sample, at, previous });
     const share = shareOf(this.track.mark) === before ? (last?.share ?? 0) : before;
     this.#last = ending === null ? { report, now, share } : null;
     if (ending === null) this.#startedAt ??= at - Math.round(this.track.seconds * 1_000);

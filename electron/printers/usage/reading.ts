@@ -40,7 +40,7 @@ export function finalReading(track: Track, basis: Basis): Reading {
 
 /** The figures so far, for whoever has to end the print without the printer's word. */
 export function checkpointOf(track: Track, basis: Basis): Reading {
-  const sight = { report: OFFLINE_REPORT, ending: 'done', at: track.seenAt ?? 0, previous: null } as const;
+  const sample = { report: OFFLINE_REPORT, ending: 'done', at: track.seenAt ?? 0, previous: null } as const;
   const asEstimate = (reading: Reading) => ({
     usage: reading.usage.map((figure) => ({ ...figure, source: worst(figure.source, 'estimated') })),
     duration: reading.duration && {
@@ -49,7 +49,7 @@ export function checkpointOf(track: Track, basis: Basis): Reading {
     },
   });
   const now = evaluate({ ...track, end: null }, basis);
-  const whole = evaluate(follow({ ...track, end: null }, sight), {
+  const whole = evaluate(follow({ ...track, end: null }, sample), {
     ...basis,
     plan: completed(track, basis.plan).plan,
   });

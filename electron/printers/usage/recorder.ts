@@ -88,7 +88,7 @@ export class UsageRecorder {
     const isOffline = report.state === 'offline';
     if (this.#wasOffline && !isOffline) this.#history.readAfter(0);
     this.#wasOffline = isOffline;
-    if (isOffline) return this.#meter?.loseSight();
+    if (isOffline) return this.#meter?.markGap();
     if (run !== null) {
       const isAboutRun = isInProgress(report) || report.outcome !== null;
       if (this.#meter?.run.number !== run.number) this.#begin(run, seen);
@@ -101,7 +101,7 @@ export class UsageRecorder {
       meter.run = run;
       if (isAboutRun) {
         if (!wasDecided && !meter.hasJustSeen(report, this.#ports.now())) this.#see(meter, seen);
-      } else if (!hasLeftPrint(report)) meter.loseSight();
+      } else if (!hasLeftPrint(report)) meter.markGap();
       else this.#lose(meter, seen);
     }
     this.#contactAt = this.#ports.shopTime();
@@ -110,7 +110,7 @@ export class UsageRecorder {
   /** Goes on from what the previous connection last reported of an attempt, since a printer may soon forget that. */
   inherit(seen: Observation): void {
     this.observe(seen);
-    this.#meter?.loseSight();
+    this.#meter?.markGap();
     this.#wasOffline = true;
   }
 
@@ -123,7 +123,7 @@ export class UsageRecorder {
     if (!meter.isOver) {
       const spools =
         meter.track.seenAt === null ? spoolsIn(printer, slotsOf(this.#ports.shop(), printer)) : undefined;
-      meter.loseSight();
+      meter.markGap();
       meter.see(
         { report: { ...OFFLINE_REPORT, filamentUsedMm }, ending: endingOf(outcome), spools },
         this.#moment(),
@@ -186,7 +186,7 @@ export class UsageRecorder {
   }
 
   #begin(run: Run, seen: Observation): void {
-    this.#meter?.loseSight();
+    this.#meter?.markGap();
     if (this.#meter !== null) this.#lose(this.#meter, seen);
     this.#meter = new Meter(run);
     this.#meter.order = run.seen === 'result' ? undefined : this.#orderOf(run, seen.printer.id);
@@ -230,7 +230,7 @@ export class UsageRecorder {
   #see(meter: Meter, seen: Observation): void {
     const { printer, report } = seen;
     const ending = meter.run.outcome && endingOf(meter.run.outcome);
-    const isMissed = ending !== null && !meter.isInSight;
+    const isMissed = ending !== null && !meter.isContinuous;
     const slots = slotsOf(this.#ports.shop(), printer, isMissed ? reportedMachine(report) : machineOf(seen));
     // Another machine may be answering at its address.
     const isDoubted = printer.connection.identityInDoubt && !meter.isAttempt;
@@ -245,7 +245,7 @@ export class UsageRecorder {
 
   /** An attempt is never given up here: a person settles it. */
   #lose(meter: Meter, seen: Observation): void {
-    if (meter.isOver || meter.isAttempt) return meter.loseSight();
+    if (meter.isOver || meter.isAttempt) return meter.markGap();
     meter.lose(this.#moment());
     this.#noteEnd(meter, seen);
   }
@@ -274,12 +274,12 @@ export class UsageRecorder {
   #checkpoint(printer: ConnectedPrinter): void {
     const meter = this.#meter;
     if (meter === null || meter.isOver || !this.#checkpoints.isReady) return;
-    if (meter.track === this.#checked && meter.isInSight) return;
+    if (meter.track === this.#checked && meter.isContinuous) return;
     const subject = this.#subjectOf(meter);
     const { print } = subject;
     if (print?.outcome !== 'running') return;
     const stored = print.reading?.track;
-    const isBehind = !meter.isInSight && shareOf(meter.track.mark) > shareOf(stored?.mark ?? null);
+    const isBehind = !meter.isContinuous && shareOf(meter.track.mark) > shareOf(stored?.mark ?? null);
     const { weights } = detailsOf(this.#plans.get(subject).plan, null);
     const hasDetails =
       print.outside !== null && sumOf(weights, 'weightMg') !== sumOf(print.materials, 'weightMg');

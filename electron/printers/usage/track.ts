@@ -21,7 +21,7 @@ export const NEW_TRACK: Track = {
   ...{ hasGap: false, inDoubt: false, checkpoints: 0, end: null },
 };
 
-export type Sight = Readonly<{
+export type Sample = Readonly<{
   report: PrinterReport;
   /** Null while the run goes on. */
   ending: NonNullable<Track['end']>['kind'] | null;
@@ -40,7 +40,7 @@ export type Sight = Readonly<{
 export const shareOf = (mark: Mark | null): number => mark?.fileShare ?? mark?.progress ?? 0;
 
 /** Printers reset the position when a print is stopped. */
-function markOf({ report, ending }: Pick<Sight, 'report' | 'ending'>): Mark | null {
+function markOf({ report, ending }: Pick<Sample, 'report' | 'ending'>): Mark | null {
   if (ending === 'done') return FINISH;
   const { filePosition, layer, progress } = report;
   const fileShare = filePosition && Math.min(1, filePosition.byte / filePosition.sizeBytes);
@@ -50,16 +50,16 @@ function markOf({ report, ending }: Pick<Sight, 'report' | 'ending'>): Mark | nu
 }
 
 /** Whether a report puts the run clearly before the track's last position. */
-export function hasGoneBack({ mark }: Track, sight: Pick<Sight, 'report' | 'ending'>): boolean {
-  const next = markOf(sight);
-  if (mark === null || next === null || sight.ending === 'done') return false;
+export function hasGoneBack({ mark }: Track, sample: Pick<Sample, 'report' | 'ending'>): boolean {
+  const next = markOf(sample);
+  if (mark === null || next === null || sample.ending === 'done') return false;
   const kind = mark.fileShare !== null && next.fileShare !== null ? 'fileShare' : 'progress';
   return (next[kind] ?? Infinity) < (mark[kind] ?? 0) - SLACK;
 }
 
-function isRestart(track: Track, sight: Sight, mark: Mark | null): boolean {
-  if (!hasGoneBack(track, sight)) return false;
-  const { previous, ending } = sight;
+function isRestart(track: Track, sample: Sample, mark: Mark | null): boolean {
+  if (!hasGoneBack(track, sample)) return false;
+  const { previous, ending } = sample;
   if (previous === null) return true;
   const [last, share] = [shareOf(track.mark), shareOf(mark)];
   // The last position was the previous print's, or a single wrong value.
@@ -68,17 +68,17 @@ function isRestart(track: Track, sight: Sight, mark: Mark | null): boolean {
 }
 
 /** Returns the track after a report of its run. A second ending may tell more than the first. */
-export function follow(track: Track, sight: Sight): Track {
-  const { report, ending, previous, at } = sight;
-  const reported = markOf(sight);
-  const restart = isRestart(track, sight, reported);
-  const known = ending !== null && !restart && hasGoneBack(track, sight) ? null : reported;
+export function follow(track: Track, sample: Sample): Track {
+  const { report, ending, previous, at } = sample;
+  const reported = markOf(sample);
+  const restart = isRestart(track, sample, reported);
+  const known = ending !== null && !restart && hasGoneBack(track, sample) ? null : reported;
   const mark = known ?? track.mark;
   const wasPlaced = track.end?.isPlaced === true && track.end.kind !== 'lost';
   const isPlaced = known !== null || (mark !== null && (previous !== null || wasPlaced));
   const skipped = unique([...track.skipped, ...report.skipped]).slice(0, MAX_SKIPPED);
   const place = ending === null || isPlaced ? (mark ?? START) : UNPLACED;
-  const time = timeAfter(track, sight, restart ? null : track.mark, mark, restart);
+  const time = timeAfter(track, sample, restart ? null : track.mark, mark, restart);
   const last = track.stretches.at(-1);
   const hasLostFlow = previous === null && ending === null && report.flow === null && (last?.flow ?? 1) !== 1;
   const isSeen = ending === null || previous !== null;
@@ -88,14 +88,14 @@ export function follow(track: Track, sight: Sight): Track {
     ...time.fields,
     stretches: extend(
       track,
-      { ...conditionsOf(track, sight, skipped, restart), from: place, to: place },
-      sight,
+      { ...conditionsOf(track, sample, skipped, restart), from: place, to: place },
+      sample,
     ),
     skipped,
     plateIndex: report.plateIndex ?? track.plateIndex,
     mark,
     markSeconds: isPlaced ? time.fields.seconds : track.markSeconds,
-    counter: countAfter(track, sight, mark),
+    counter: countAfter(track, sample, mark),
     seenAt: isSeen ? at : track.seenAt,
     hasGap: track.hasGap || (isAfterGap && (!isSeen || last !== undefined || shareOf(mark) > SLACK)),
     inDoubt: track.inDoubt || hasLostFlow || (restart && previous === null),
@@ -104,7 +104,7 @@ export function follow(track: Track, sight: Sight): Track {
       isPlaced,
       layer: report.layer || (track.end?.layer ?? null),
       unseenSeconds: track.seenAt === null ? null : Math.max(0, (at - track.seenAt) / 1_000),
-      isLimit: !sight.isTimed,
+      isLimit: !sample.isTimed,
       isClocked: time.isClocked || (track.end?.isClocked === true && track.end.kind !== 'lost'),
     },
   };
@@ -113,8 +113,8 @@ export function follow(track: Track, sight: Sight): Track {
 type Conditions = Omit<Stretch, 'from' | 'to'>;
 
 /** What a printer stops reporting is taken to go on, because most forget a print's settings when it ends. */
-function conditionsOf(track: Track, sight: Sight, names: readonly string[], restart: boolean): Conditions {
-  const { report, ending, previous, spools } = sight;
+function conditionsOf(track: Track, sample: Sample, names: readonly string[], restart: boolean): Conditions {
+  const { report, ending, previous, spools } = sample;
   const last = track.stretches.at(-1);
   const isFlowReset = ending === null && typeof previous?.report.flow === 'number';
   const skipped = report.skipped.map((name) => names.indexOf(name)).filter((index) => index >= 0);
@@ -124,13 +124,13 @@ function conditionsOf(track: Track, sight: Sight, names: readonly string[], rest
     flow: report.flow ?? (isFlowReset ? null : (last?.flow ?? null)),
     skipped: [...new Set([...(restart ? [] : (last?.skipped ?? [])), ...skipped])],
     toolSlots: toolSlots.length > 0 ? toolSlots : (last?.toolSlots ?? []),
-    feeding: newFeeding(track, sight) ?? last?.feeding ?? null,
+    feeding: newFeeding(track, sample) ?? last?.feeding ?? null,
     spools: spools ?? last?.spools ?? [],
   };
 }
 
 /** Tool changes are left out, since a print can have thousands. */
-function newFeeding({ stretches }: Track, { report, ending, hasOneTool }: Sight): number | null {
+function newFeeding({ stretches }: Track, { report, ending, hasOneTool }: Sample): number | null {
   const { trays, filePosition, layer, progress } = report;
   // Before the first layer, the nozzle may still hold the last print's filament.
   const isUnderWay = filePosition === null && layer !== null ? layer > 0 : (progress ?? 0) > 0;
@@ -154,7 +154,7 @@ export const isSameSetup = (one: Conditions, other: Conditions): boolean =>
 function extend(
   { stretches, earlierSeconds }: Track,
   next: Stretch,
-  { previous, ending }: Sight,
+  { previous, ending }: Sample,
 ): readonly Stretch[] {
   const [before, last] = [stretches.at(-2), stretches.at(-1)];
   if (last === undefined) return [next];
@@ -181,7 +181,7 @@ function withoutShortest(stretches: readonly Stretch[]): Stretch[] {
   return stretches.toSpliced(lengths.indexOf(Math.min(...lengths)), 1);
 }
 
-function countAfter(track: Track, { report, previous }: Sight, mark: Mark | null): Track['counter'] {
+function countAfter(track: Track, { report, previous }: Sample, mark: Mark | null): Track['counter'] {
   const { counter } = track;
   const mm = report.filamentUsedMm;
   if (mm === null) return counter;
@@ -198,8 +198,8 @@ function countAfter(track: Track, { report, previous }: Sight, mark: Mark | null
 }
 
 /** The printer's own time wins. Without one, only what was watched is counted, and pauses are not. */
-function timeAfter(track: Track, sight: Sight, from: Mark | null, to: Mark | null, restart: boolean) {
-  const { report, ending, previous } = sight;
+function timeAfter(track: Track, sample: Sample, from: Mark | null, to: Mark | null, restart: boolean) {
+  const { report, ending, previous } = sample;
   let { seconds, earlierSeconds, untimedShare } = track;
   const elapsed = ending !== null && report.elapsedSeconds === 0 ? null : report.elapsedSeconds;
   const isTold = elapsed !== null && elapsed <= MAX_SECONDS;
