@@ -107,7 +107,7 @@ it.each(ROLES)('agrees on what the %s role may do', async (role) => {
     const body = {
       ...command,
       type: undefined,
-      [command.type === 'batch' ? 'id' : idField(command.type)]: undefined,
+      [idField(command.type)]: undefined,
     };
     check(command.type, lowest, [...decisions, await rest(method, path.replace(':id', 'missing'), body)]);
   }

@@ -11,7 +11,7 @@ const RESET_MM = 50;
 /** About four months. */
 const MAX_SECONDS = 10_000_000;
 
-export const START: Mark = { fileShare: 0, layer: null, progress: null };
+const START: Mark = { fileShare: 0, layer: null, progress: null };
 const FINISH: Mark = { ...START, fileShare: 1 };
 const UNPLACED: Mark = { ...START, fileShare: null };
 

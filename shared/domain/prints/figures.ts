@@ -34,7 +34,7 @@ export const Figure = z.strictObject({
 export type Figure = Readonly<z.output<typeof Figure>>;
 
 export const MAX_FIGURES = 100;
-export const Figures = z.array(Figure).max(MAX_FIGURES).readonly();
+const Figures = z.array(Figure).max(MAX_FIGURES).readonly();
 
 export const BookedFigure = Figure.extend({
   centsPerKg: z
