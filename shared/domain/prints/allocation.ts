@@ -34,9 +34,16 @@ export class Allocation {
   addMetered(material: PrintMaterial, metered: readonly Figure[]): void {
     const { earlier, usedMg, spool } = material;
     const isAsPlanned = metered.every((one) => one.spool === (spool || null));
-    if (earlier.length === 0 && usedMg === 0 && !isAsPlanned) this.figures.push(...metered);
-    else
+    if (earlier.length > 0 || isAsPlanned || (usedMg > 0 && !metered.some((one) => one.spool === spool))) {
       this.#spread(material, sumOf(metered, 'usedMg') - sumOf(earlier, 'usedMg'), worstSource(metered), true);
+      return;
+    }
+    // A weighing has shown that at least `usedMg` came from the print's own spool.
+    const own = metered.filter((one) => one.spool === spool);
+    const missingMg = Math.max(0, usedMg - sumOf(own, 'usedMg'));
+    this.figures.push(
+      ...metered.map((one) => (one === own[0] ? { ...one, usedMg: one.usedMg + missingMg } : one)),
+    );
   }
 
   /** Takes `mg` from the current spool and, as each runs out, from the next. */

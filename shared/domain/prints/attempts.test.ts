@@ -114,6 +114,15 @@ describe('ending', () => {
     expect([usedGrams(), usedGrams('S3')]).toEqual([30, 70]);
   });
 
+  it('follows the meter to another spool, although the first was weighed meanwhile', () => {
+    start('starting', 'printing');
+    shop.advance(1_800_000).do(spool('S3'), { type: 'spool.weigh', id: 'S1', remainingMg: 970_000 });
+    const fed = (id: string, usedMg: number) => ({ tool: 0, slot: 1, spool: id, usedMg, source: 'computed' });
+    const usage = [fed('S1', 29_000), fed('S3', 71_000)];
+    shop.do(owner().end('done', { reading: { usage, duration: null, skippedParts: 0 } }));
+    expect([usedGrams(), usedGrams('S3')]).toEqual([30, 71]);
+  });
+
   it('deducts from the spool in the chosen tray', () => {
     shop.do(spool('S3'), {
       type: 'spool.move',

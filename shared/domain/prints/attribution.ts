@@ -71,12 +71,19 @@ export function printerOfSpool(draft: Draft, spool: Spool, at: number): Id | und
  */
 export function attribute(draft: Draft, printer: Id, report: UnclaimedReport, isNamed: boolean): void {
   const { spool, at, isRunningCount } = report;
+  const holder = draft.get('printers', printer);
+  const running = printUnderWay(holder, (id) => draft.get('prints', id));
   // People forget to choose another spool in the client when they throw one away.
+  const isRetired = draft.get('spools', spool)?.retired === true;
+  // A spool that was loaded for a later print did not feed an earlier one.
+  const loadedAt = holder?.connection?.loadedAt?.[spool] ?? -Infinity;
+  const isUsedSince =
+    running !== undefined ||
+    endedPrints(draft, at, (one) => one.printer === printer && one.startedAt >= loadedAt).length > 0;
   const mayBeOf = (print: Print) =>
-    draft.get('spools', spool)?.retired !== true ||
+    !(isRetired || (isUsedSince && loadedAt > (print.endedAt ?? Infinity))) ||
     print.materials.some((one) => one.spool === spool) ||
     hasCharged(print, spool);
-  const running = printUnderWay(draft.get('printers', printer), (id) => draft.get('prints', id));
   const recent = endedPrints(
     draft,
     at,

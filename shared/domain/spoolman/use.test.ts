@@ -139,6 +139,16 @@ describe.each([true, false])('a connected printer, named by the token: %s', (isN
     expect([used(), usageQuestions(last())]).toEqual([[100, 2], []]);
   });
 
+  it('does not give a report to an earlier print that ended before its spool was loaded', () => {
+    const { shop, find, begin, end, report, used } = connected(isNamed);
+    find(figure(40, 'measured', { spool: null })).advance(MINUTE);
+    shop.do({ type: 'spool.move', id: 'S3', printer: 'P1', slot: 1, replace: true });
+    begin();
+    report('S3', 40);
+    end(figure(40, 'measured', { spool: 'S3' }));
+    expect(used()).toEqual([0, 40]);
+  });
+
   it('does not charge a purge to the next job', () => {
     const { startJob, endJob, report, used } = connected(isNamed);
     report('S1', 2).advance(MINUTE);

@@ -64,7 +64,9 @@ export function nextRequest(machine: Machine, shop: LiveState, floor: Floor, moo
   const slot = random.pick(machine.slots);
   if (mood === 'busy' && machine.reelIn(slot) !== null && random.chance(0.04)) {
     swapSpool(machine, floor, slot, random.pick(['undescribed spool', 'unreported spool']), false);
-    return recordSpool(machine, slot, 'spool.move');
+    // Moving a spool that the records have in another slot would tell them that the two have changed places.
+    const isListed = record.loaded.includes(machine.reelIn(slot)?.id ?? '');
+    return recordSpool(machine, slot, isListed ? 'spool.link' : 'spool.move');
   }
   // Sooner or later, they notice a spool that nobody has recorded.
   if (machine.told.get(slot)?.reel !== machine.reelIn(slot) && random.chance(0.05))

@@ -16,8 +16,8 @@ const ROUNDING_MG = 100;
 const PERCENT_SHARE = 0.018;
 /** No estimate may exceed this many times the whole file. */
 const MAX_ESTIMATE = 1.5;
-/** A printer is heard every two seconds, and times are rounded. */
-const TOLERANCE_SECONDS = 3;
+/** A printer advances in steps of two seconds, which may put both ends out, and times are rounded. */
+const TOLERANCE_SECONDS = 5;
 
 /** A weighing cannot tell which print took what is missing. */
 const WEIGHED = "unknowable: weighed with another print's error";
