@@ -13,6 +13,7 @@ let observer: Observer;
 let submitted: InternalCommand[];
 /** How far the clock and the computer's uptime are from the true time. */
 let offsets: { clock: number; uptime: number };
+let isClockPlausible: boolean;
 let finishUpload: () => void;
 
 /** Starts the process that leads and owns the printer. */
@@ -24,6 +25,7 @@ function boot(self = 'a', leader = () => self) {
     leader,
     statuses: printers.statuses(),
     now: () => farm.machine.now + offsets.clock,
+    isClockPlausible: () => isClockPlausible,
     uptime: () => farm.machine.now + offsets.uptime,
   });
   farm.boot(self, { unobservedMs: () => observer.unobservedMs('P') });
@@ -57,7 +59,7 @@ async function wait(seconds: number) {
 
 async function setUp(kind?: DriverKind) {
   farm = new LoopFixture(kind);
-  [submitted, offsets] = [[], { clock: 0, uptime: 3_600_000 }];
+  [submitted, offsets, isClockPlausible] = [[], { clock: 0, uptime: 3_600_000 }, true];
   boot();
   await wait(3);
 }
@@ -165,6 +167,18 @@ it.each([
   farm.isReachable = true;
   await wait(1);
   expect(await outcome()).toMatchObject(restarts ? lapsed('restarted') : STARTED);
+});
+
+it.each([
+  [true, STARTED],
+  [false, lapsed('unobserved')],
+])('dates a Start that was never renewed only by a plausible clock (%s)', async (isPlausible, expected) => {
+  await setUp();
+  finishUpload = farm.hold('upload', 'after');
+  await farm.start();
+  isClockPlausible = isPlausible;
+  restartAfter(600, -600);
+  expect(await outcome()).toMatchObject(expected);
 });
 
 it('reports each gap once for a printer without a confirmation, and otherwise logs nothing', async () => {

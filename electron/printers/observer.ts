@@ -22,6 +22,8 @@ export type ObserverPorts = Pick<ShopAccess, 'shop' | 'submit'> &
     statuses: PlanInput['statuses'];
     /** Epoch ms. */
     now: () => number;
+    /** If not, `now` only goes on from the log, and shows nothing of the time that this process was down. */
+    isClockPlausible: () => boolean;
     /** Ms since the computer started, including any time asleep. */
     uptime: () => number;
   }>;
@@ -80,8 +82,11 @@ export class Observer {
     this.#inherited ??= ids;
     if (leader === null) return;
     // If the first leader is this one, the shop may have been down. Only a confirmation shows that it was not for long.
-    const hasNoLease = (id: string) => this.#leaseOf(id) === null || lapsed.includes(id);
-    if (uptime < JUST_BOOTED_MS || this.#inherited.every(hasNoLease))
+    const showsShortGap = (id: string) => {
+      const lease = lapsed.includes(id) ? null : this.#leaseOf(id);
+      return lease !== null && (lease.observedBy?.workstation === self || this.#ports.isClockPlausible());
+    };
+    if (uptime < JUST_BOOTED_MS || !this.#inherited.some(showsShortGap))
       for (const id of this.#inherited) this.#lost.add(id);
     this.#inherited = [];
     this.#firstLeaderAt ??= uptime;
@@ -142,7 +147,8 @@ export class Observer {
     if (contact.renewal?.observedAt !== observedAt) {
       // Only the clock can date a renewal from before this process.
       const byClock = Math.min(this.#ports.now() - observedAt, MAX_UNOBSERVED_MS - RENEW_MS);
-      const ageMs = !isFirst ? 0 : uptime < JUST_BOOTED_MS ? Infinity : byClock;
+      const trustsClock = uptime >= JUST_BOOTED_MS && this.#ports.isClockPlausible();
+      const ageMs = !isFirst ? 0 : trustsClock ? byClock : Infinity;
       contact.renewal = { observedAt, at: uptime - Math.max(0, ageMs) };
     }
     return contact.renewal.at;

@@ -157,6 +157,7 @@ export class PrinterService implements Printers {
       onResult: (id, address) => this.#connections.get(id)?.offer(address),
     });
     this.#observer = new Observer({
+      isClockPlausible: () => ports.clock.isPlausible,
       ...ports,
       statuses: this.#store.statuses,
       now: () => ports.clock.now(),

@@ -130,6 +130,7 @@ export class PrinterHost {
       ...ports,
       self,
       leader: () => replica.core.leader,
+      isClockPlausible: () => this.clock.isPlausible,
       uptime: () => (timeline.now - computer(self).bootedAt) * TIME_SCALE,
     });
     this.dispatcher = new Dispatcher({
@@ -426,6 +427,8 @@ export class PrinterHost {
     onStep(this.#self, `before ${operation}`, machine);
     await this.#awake();
     await timeline.sleep(operation === 'upload' ? random.pick([50, 200, 600]) : LATENCY_MS);
+    // Unlike a short request, an upload gets no further without its process.
+    if (operation === 'upload') await this.#awake();
     try {
       mayGetLost();
       const answer = perform();
