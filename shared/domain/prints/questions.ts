@@ -1,5 +1,5 @@
 /** What a person should check about an ended print. Every screen asks this function. */
-import type { Print } from '../model.ts';
+import type { Print } from './schema.ts';
 import { isBetter, worstSource } from './figures.ts';
 import { disputesSpool } from './reports.ts';
 

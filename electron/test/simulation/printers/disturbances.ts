@@ -5,6 +5,7 @@ import type { Timeline } from '../timeline.ts';
 import { FILE_MM } from '../../../printers/testing/memory-driver.ts';
 import { NOZZLES_UM, OUTSIDE_DESIGNS, type Reel } from './catalogue.ts';
 import { type Machine, TIME_SCALE } from './machine.ts';
+import { evidenceOf } from './usage-evidence.ts';
 
 export type Floor = Readonly<{
   timeline: Timeline;
@@ -68,7 +69,8 @@ export const USAGE_EVENTS = [
 ] as const;
 
 function changeUsage(machine: Machine, run: Run, floor: Floor): void {
-  const { printer, build, evidence } = machine;
+  const { printer, build } = machine;
+  const evidence = evidenceOf(machine);
   const { random, timeline } = floor;
   const counter = build.kind === 'moonraker' && floor.hasFaults ? 1 : 0;
   const event = random.weighted<(typeof USAGE_EVENTS)[number] | 'nothing'>({
@@ -208,7 +210,7 @@ export function swapSpool(machine: Machine, floor: Floor, slot: number, how: Haz
   const reel = random.pick(choices);
   shelf.splice(shelf.indexOf(reel), 1, ...(old ? [old] : []));
   machine.told.delete(slot);
-  machine.evidence.removing(slot);
+  evidenceOf(machine).removing(slot);
   machine.countEntries(-1);
   const shown = how === 'described spool' ? reel : how === 'unreported spool' ? tray : null;
   const insert = () => {

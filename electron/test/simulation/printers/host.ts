@@ -22,7 +22,7 @@ import { LIBRARY } from './catalogue.ts';
 import type { Floor } from './disturbances.ts';
 import { type Machine, TIME_SCALE } from './machine.ts';
 import { type Intent, StartChecker } from './start-checker.ts';
-import type { Fact } from './usage-evidence.ts';
+import { evidenceOf, type Fact } from './usage-evidence.ts';
 
 /** The moments in a print at which a fault can hit its owner. */
 export const STEPS = [
@@ -284,7 +284,7 @@ export class PrinterHost {
     const currentReport = machine.connect();
     let previous: PrinterReport | null = null;
     const makeReport = (report = currentReport()) => {
-      const [onArrival, facts] = [checker.reported(), machine.evidence.shownBy(report, previous)];
+      const [onArrival, facts] = [checker.reported(), evidenceOf(machine).shownBy(report, previous)];
       previous = report;
       return () => {
         if (closing.signal.aborted) return;
@@ -399,7 +399,7 @@ export class PrinterHost {
           if (id === machine.id)
             this.#reveal(
               id,
-              entries.flatMap(({ file }) => machine.evidence.listed(file)),
+              entries.flatMap(({ file }) => evidenceOf(machine).listed(file)),
             );
           return entries;
         },

@@ -13,7 +13,6 @@ import { type Driver, DriverError } from '../../../printers/drivers/driver.ts';
 import { type Run, SimulatedPrinter } from '../../../printers/simulator/printer.ts';
 import { memoryDriver, reportOf, type Wire } from '../../../printers/testing/memory-driver.ts';
 import type { Reel } from './catalogue.ts';
-import { UsageEvidence } from './usage-evidence.ts';
 
 /** The printers' and the services' clocks run this much faster than the replicas', so that a short fault outlasts a lease. */
 export const TIME_SCALE = 10;
@@ -77,7 +76,6 @@ export class Machine {
   readonly overruled = new Map<number, string>();
   /** The slots that described their filament when PrintRaft printed from them, until a person next records a spool. */
   readonly printedFrom = new Map<number, Run>();
-  readonly evidence = new UsageEvidence(this);
   /** By run, the log entries about the printer from that start to the next, less one for each change of a slot. */
   readonly entries = new Map<Run, number>();
   /** The spool that a person last chose in its Spoolman client. */
@@ -100,7 +98,6 @@ export class Machine {
     printer.usesBackups = build.changer === 'ams';
     printer.subscribe((event) => {
       if (this.stall) this.stall.run.commandedMm = this.stall.mm;
-      this.evidence.follow();
       if (event === 'started' && printer.run) this.parts.push(printer.run);
     });
   }

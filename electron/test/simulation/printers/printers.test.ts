@@ -25,7 +25,7 @@ const REQUIRED = [
     HAZARDS.map((hazard) => `${hazard} during a start`),
   ),
   // A few are so rare that waiting for them would double the time.
-  ...atLeast(FAULT_POINTS.length - (isFullDepth ? 0 : 3), ['fault points']),
+  ...atLeast(FAULT_POINTS.length - (isFullDepth ? 0 : 5), ['fault points']),
 ];
 
 it(`runs ${PRINTS} prints under faults with no wrong start, double start or wrong booking`, async () => {

@@ -29,6 +29,7 @@ import { BUILDS, Machine, TIME_SCALE } from './machine.ts';
 import { type Mood, nextRequest, type Request, setUp } from './operator.ts';
 import { SpoolmanClient } from './spoolman-client.ts';
 import { checkUsage } from './usage-checker.ts';
+import { evidenceOf } from './usage-evidence.ts';
 
 const FAULTS = ['crash', 'freeze', 'partition'] as const;
 type Fault = (typeof FAULTS)[number];
@@ -113,6 +114,7 @@ class Run {
     this.#random = random;
     this.#network = new SimNetwork(timeline, random);
     this.#machines = BUILDS.map((build) => new Machine(build));
+    this.#machines.forEach(evidenceOf);
     this.#floor = {
       ...{ timeline, random, machines: this.#machines, shelf: newStock() },
       hasFaults: options.calm !== true,

@@ -9,6 +9,7 @@ import type { Run } from '../../../printers/simulator/printer.ts';
 import { totalMm } from '../../../printers/simulator/program.ts';
 import { ESTIMATE_SECONDS, MG_PER_MM, type Reel, SPOOL_MG } from './catalogue.ts';
 import type { Machine } from './machine.ts';
+import { evidenceOf } from './usage-evidence.ts';
 
 const TOLERANCE = 0.02;
 const ROUNDING_MG = 100;
@@ -135,13 +136,13 @@ function errorsOf(runs: readonly Run[], print?: Print): Map<string, number> {
 }
 
 /** A reprint that nobody saw begin passes for the rest of the run before it. */
-function mayShareWithReprint({ printer, evidence }: Machine, run: Run): boolean {
-  const next = printer.history[run.id];
+function mayShareWithReprint(machine: Machine, run: Run): boolean {
+  const [next, evidence] = [machine.printer.history[run.id], evidenceOf(machine)];
   return next !== undefined && evidence.isAnonymousReprint(next) && !evidence.isEvident(next);
 }
 
 function judgeMissing(machine: Machine, run: Run): Verdict {
-  const { id, evidence } = machine;
+  const [{ id }, evidence] = [machine, evidenceOf(machine)];
   const errors = errorsOf([run]);
   const isMerged = mayShareWithReprint(machine, run);
   if (evidence.isEvident(run) && !isMerged)
@@ -193,12 +194,12 @@ function judgePrint(machine: Machine, run: Run, print: Print, books: Books): Ver
 
 /** Names why a print's figures may stand. Undefined if they may not. */
 function excuseFor(
-  { evidence }: Machine,
+  machine: Machine,
   run: Run,
   print: Print,
   errors: ReadonlyMap<string, number>,
 ): string | undefined {
-  const { usage } = print;
+  const [{ usage }, evidence] = [print, evidenceOf(machine)];
   // A person may have accepted figures that were flagged.
   const questions = usageQuestions({ ...print, reviewed: false });
   const [fileMg, trueMg] = [totalMm(run.program.steps) * MG_PER_MM, run.filamentUsedMm * MG_PER_MM];

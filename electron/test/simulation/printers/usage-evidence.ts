@@ -28,7 +28,7 @@ type Story = {
 
 const fact = (isShownBy: Fact['isShownBy']): Fact => ({ isShownBy, isEvident: false });
 
-export class UsageEvidence {
+class UsageEvidence {
   /** The runs whose filament counter went wrong. */
   readonly miscounted = new Set<Run>();
   readonly #machine: Machine;
@@ -38,6 +38,7 @@ export class UsageEvidence {
 
   constructor(machine: Machine) {
     this.#machine = machine;
+    machine.printer.subscribe(() => this.#follow());
   }
 
   /** Call before a slot's spool is taken out. */
@@ -46,8 +47,7 @@ export class UsageEvidence {
     if (reel !== null) this.#former.set(slot, former.set(reel, descriptionIn(this.#machine, slot)));
   }
 
-  /** Call after every change of the printer. */
-  follow(): void {
+  #follow(): void {
     const { run, flow, toolMap } = this.#machine.printer;
     if (run === null) return;
     const story = this.#storyOf(run);
@@ -161,4 +161,13 @@ export class UsageEvidence {
     this.#stories.set(run, story);
     return story;
   }
+}
+
+const evidence = new WeakMap<Machine, UsageEvidence>();
+
+/** The first call begins to collect it. */
+export function evidenceOf(machine: Machine): UsageEvidence {
+  const found = evidence.get(machine) ?? new UsageEvidence(machine);
+  evidence.set(machine, found);
+  return found;
 }
