@@ -17,6 +17,7 @@ function elect(halt: 'clock' | null = null) {
     leader: () => 'a',
     statuses: printers.statuses(),
     now: () => farm.machine.now,
+    isClockPlausible: () => true,
     uptime: () => 3_600_000 + farm.machine.now,
   });
   leader = new Dispatcher({
