@@ -13,6 +13,7 @@ import { installPython } from '../python.ts';
 
 /** The firmware takes 0.1 s for each move, until it is told to hurry. */
 const CONTENT = Buffer.from(`M73 P5 R2\nM83\n${'G1 X1 E0.001\n'.repeat(900)}`);
+const STOP_RETRY_MS = 5_000;
 const PASSWORD = 'Correct-horse-1';
 
 const Status = z.object({
@@ -66,10 +67,17 @@ export async function startPrusaLink(programs: ReturnType<typeof managePrograms>
     await panel('keep_result/0');
     await panel('proceed');
     await reach(/^(?!ATTENTION)/);
-    const { printer, job } = await status();
-    if (printer.state === 'ERROR') await panel('reset');
-    else if (job) await api('DELETE', `/job/${job.id}`);
-    await reach(/IDLE/);
+    if ((await status()).printer.state === 'ERROR') await panel('reset');
+    // Just after ATTENTION, it may refuse to stop, or not show the job yet.
+    let stoppedAt = -Infinity;
+    await until('PrusaLink is idle', async () => {
+      const { printer, job } = await status();
+      if (job && performance.now() - stoppedAt > STOP_RETRY_MS) {
+        stoppedAt = performance.now();
+        await api('DELETE', `/job/${job.id}`);
+      }
+      return printer.state === 'IDLE';
+    });
     await until('temperatures', async () => (await status()).printer.temp_nozzle !== undefined);
     await panel('keep_result/3');
     for (const name of (await readdir(uploads)).filter((file) => file.endsWith('.gcode')))
