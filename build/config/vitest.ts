@@ -19,6 +19,8 @@ const ISOLATED = [
   'electron/node/data-dir/new-epoch.test.ts',
   'electron/cluster/replica/next-version.test.ts',
   'electron/test/added-driver.test.ts',
+  // Counts timers, which whatever another file left running could add to.
+  'electron/cluster/transport/channel.test.ts',
   // Changes the process's time zone, which @internationalized/date caches.
   'electron/node/shop-cases.test.ts',
   // Some of these patch node:fs, which must happen before NeDB is first imported.

@@ -29,19 +29,13 @@ export const PRINTER_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
     replace: "if (state === 'maintenance') blockers",
   },
   {
-    name: 'ending-applied-twice',
-    rule: 'an ending is deducted once, however many workstations report it',
+    name: 'later-figure-added',
+    rule: 'a print is deducted once, however many times its figures are reported',
     caughtBy: /^double deduction/,
-    foundAt: 1,
-    file: '../shared/domain/prints/attempts.ts',
-    find: '    const subject = subjectOf(draft, ending);\n',
-    replace: `    const subject = subjectOf(draft, ending);
-    const ended = draft.get('prints', ending.print);
-    if (ended?.outcome === 'done') {
-      const spool = draft.get('spools', ended.spool);
-      draft.put('spools', { ...spool, remainingMg: spool.remainingMg - ended.usedMg });
-      return accept(ended.id);
-    }\n`,
+    ...SHORT_RUN,
+    file: '../shared/domain/prints/booking.ts',
+    find: 'mgIn(usage) - mgIn(charged)',
+    replace: 'mgIn(usage)',
   },
   {
     name: 'any-material-fits',
@@ -86,7 +80,7 @@ export const PRINTER_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
     foundAt: 2,
     file: '../shared/domain/printers/lookalikes.ts',
     find: 'setDoubt(draft, withLookalikes(draft, printer), null);',
-    replace: 'return;',
+    replace: "edit(draft, 'printers', id, { connection: { ...printer.connection, recognisedAt: 9e15 } });",
   },
   {
     name: 'lease-never-lapses',

@@ -87,7 +87,7 @@ export class Plans {
 
   /** Stops any transfer, so that an upload has the printer to itself. */
   interrupt(): void {
-    if (![...this.#entries.values()].some(({ loading }) => loading)) return;
+    if (![...this.#entries.values()].some(({ loading }) => Boolean(loading))) return;
     this.#transfers.abort();
     this.#transfers = new AbortController();
   }

@@ -390,7 +390,7 @@ export class PrinterHost {
       () => this.#process.now() * TIME_SCALE,
       () => hasFaults && random.chance(0.03),
     );
-    const { listRuns } = driver;
+    const listRuns = driver.listRuns?.bind(driver);
     return {
       ...driver,
       ...(listRuns && {
