@@ -19,6 +19,7 @@ from prusa.link.config import Config, FakeArgs
 from prusa.link.daemon import Daemon
 from prusa.link.interesting_logger import InterestingLogRotator
 from prusa.link.printer_adapter import prusa_link, state_manager
+from prusa.link.printer_adapter.file_printer import FilePrinter
 from prusa.link.printer_adapter.filesystem import storage
 from prusa.link.serial import serial_adapter
 
@@ -27,6 +28,17 @@ storage.BLACKLISTED_PATHS.clear()
 prusa_link.ServiceDiscovery = MagicMock()
 serial_adapter.sleep = lambda seconds: time.sleep(min(seconds, 0.2))
 RESULT_SECONDS = state_manager.PRINT_END_TIMEOUT
+
+
+def print_when_ready(file_printer, *arguments, print_file=FilePrinter._print):
+    """Avoids two races at the start of a print, each of which kills a thread. See README.md."""
+    while file_printer.model.job.selected_file_path is None:
+        time.sleep(0.01)
+    file_printer.write_file_stats(file_printer.data.file_path, 0, 0)
+    print_file(file_printer, *arguments)
+
+
+FilePrinter._print = print_when_ready
 
 
 class Panel(Firmware):
