@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { Job, Printer } from './messages.ts';
 import { Tracker } from './tracker.ts';
 
-type Poll = readonly [state: string, path: string, completion: number | null];
+type Poll = readonly [state: string, path: string | null, completion: number | null];
 
 type Successes = Partial<Record<string, boolean>>;
 
@@ -56,6 +56,15 @@ describe('OctoPrint reports', () => {
     expect(tracker.report).toMatchObject({ state: 'paused', faults: [{ kind: 'attention' }] });
     tracker.terminal.read('Recv: ok');
     expect(tracker.report).toMatchObject({ state: 'printing', faults: [] });
+  });
+
+  it('fail a print whose file is forgotten just before the error is shown', async () => {
+    const polls: Poll[] = [
+      ['Printing', 'a', 40],
+      ['Printing', null, null],
+      ['Offline after error', null, null],
+    ];
+    expect(await after({}, ...polls)).toMatchObject({ file: 'a', outcome: 'failed', progress: 0.4 });
   });
 
   it('leave out a file that is only selected', async () => {

@@ -196,7 +196,8 @@ export class Tracker {
   }
 
   #follow({ state, job, progress }: Job): void {
-    const file = job?.file ?? null;
+    // As the port closes, OctoPrint can forget the file a moment before it stops saying that it prints.
+    const file = job?.file ?? (this.#run?.outcome === null ? this.#run.file : null);
     const previous = this.#run?.file === file && this.#run.outcome === null ? this.#run : null;
     if (previous === null) this.cancelledObjects = [];
     // After Restart it is still the same run, and the position and the time go back.
