@@ -165,10 +165,10 @@ export interface Driver {
   /** Deletes an uploaded file. Succeeds if it is already gone. */
   remove(name: string): Promise<void>;
   /**
-   * Looks up the last print of a file in the printer's history. Returns `interrupted` if it began but its ending is
-   * not known, and null if there is no record, which does not prove that it never ran. Omit it if the printer keeps
-   * no history. `declined` means that the printer asked a question before printing, and that this connection saw it
-   * give up the print without beginning it.
+   * Looks up an upload in the printer's history: the first run that it remembers, since a later one is a reprint.
+   * Returns `interrupted` if it began but its ending is not known, and null if there is no record, which does not prove
+   * that it never ran. Omit it if the printer keeps no history. `declined` means that the printer asked a question
+   * before printing, and that this connection saw it give up the print without beginning it.
    */
   findRun?(name: string): Promise<PastRun | 'interrupted' | 'declined' | null>;
   /** The latest runs that have ended, newest first and at most `limit`. Omit it if the printer keeps no history. */

@@ -197,7 +197,9 @@ export function memoryDriver(
     findRun: (name) =>
       wire('findRun', () => {
         const hasHistory = kind === 'moonraker' || (kind === 'octoprint' && printer.files.has(name));
-        const run = printer.history.findLast(({ file }) => file.name === name);
+        const run = printer.history
+          .filter(({ file }) => file.name === name)
+          .at(kind === 'moonraker' ? 0 : -1);
         if (!hasHistory || run === undefined) return null;
         const outcome = outcomeOf(run);
         if (kind === 'octoprint') return outcome && { outcome, filamentUsedMm: null };

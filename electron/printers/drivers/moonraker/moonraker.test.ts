@@ -89,6 +89,15 @@ describe('Moonraker', () => {
     });
   });
 
+  it('does not take a reprint for the ending of an upload', async () => {
+    const { printer, driver } = await connected();
+    printer.start('a.gcode');
+    printer.cancel();
+    printer.start('a.gcode');
+    printer.finish();
+    expect(await driver.findRun?.('a.gcode')).toMatchObject({ outcome: 'cancelled' });
+  });
+
   it('loses no cancellation to a print that follows at once', async () => {
     const { printer, reports, reported } = await connected();
     printer.store('b.gcode');

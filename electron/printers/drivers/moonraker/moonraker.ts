@@ -100,7 +100,7 @@ async function open(options: ConnectOptions): Promise<Driver> {
     async findRun(name) {
       const response = await http.request('GET', '/server/history/list?limit=50');
       if (response.status === 404) return null;
-      const job = parseJson(http.check(response).body, History).jobs.find(
+      const job = parseJson(http.check(response).body, History).jobs.findLast(
         ({ filename }) => filename === name,
       );
       return job ? pastRun(job, await host.readConsole()) : null;

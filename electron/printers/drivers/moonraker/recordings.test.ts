@@ -179,14 +179,14 @@ it.each([
   expect(await problemOf(call(driver))).toBe(problem);
 });
 
-it('finds runs in the history, and does not trust an interrupted one', async () => {
+it('finds the first run of each file in the history', async () => {
   const { driver } = await playback([lineAt('13:2')]);
   const runs = ['short', 'broken', 'wait', 'long', 'other'].map((name) => driver.findRun!(`${name}.gcode`));
   expect(await Promise.all(runs)).toEqual([
     { outcome: 'done', filamentUsedMm: 30 },
     { outcome: 'failed', filamentUsedMm: 20 },
     { outcome: 'cancelled', filamentUsedMm: 0 },
-    'interrupted',
+    { outcome: 'cancelled', filamentUsedMm: 30 },
     null,
   ]);
 });

@@ -247,13 +247,15 @@ export function describePrinterContract(
     });
 
     it.runIf(subject.history)('finds an earlier print', async () => {
-      const { driver, printer, reported } = await printing();
-      expect(await driver.findRun?.(`never-${other}`)).toBeNull();
+      const { driver, printer, reported } = await connected();
+      const once = `once-${other}`;
+      expect(await driver.findRun?.(once)).toBeNull();
+      for (const file of [once, other]) await printer.store(file, printer.content);
+      await printer.start(once);
       await printer.finish();
-      await printer.store(other, printer.content);
       await printer.start(other);
       await reported({ file: other });
-      expect(await driver.findRun?.(name)).toMatchObject({ outcome: 'done' });
+      expect(await driver.findRun?.(once)).toMatchObject({ outcome: 'done' });
     });
   });
 

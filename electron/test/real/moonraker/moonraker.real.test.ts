@@ -159,13 +159,13 @@ describe('console errors', () => {
 
   it('keeps a cancellation that follows a typing error at once', async () => {
     const { printer, driver, reported } = await connected();
-    await printer.store('a.gcode', printer.content);
-    await printer.start('a.gcode');
+    await printer.store('typo.gcode', printer.content);
+    await printer.start('typo.gcode');
     await expect(klipper.send('G1 X999')).rejects.toThrow();
     await printer.cancel();
     await reported({ outcome: 'cancelled', faults: [] });
     expect((await connect(printer)).reports[0]?.outcome).toBe('cancelled');
-    expect(await driver.findRun?.('a.gcode')).toMatchObject({ outcome: 'cancelled' });
+    expect(await driver.findRun?.('typo.gcode')).toMatchObject({ outcome: 'cancelled' });
   });
 
   it('gives the error before a pause as its reason', async () => {
