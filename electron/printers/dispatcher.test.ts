@@ -48,11 +48,13 @@ async function loadSpool() {
   await wait(5);
 }
 
-beforeEach(() => {
+beforeEach(async () => {
   farm = new LoopFixture();
-  farm.shop.do({ type: 'printer.edit', id: 'P', autoDispatch: true }, { type: 'printer.clear', id: 'P' });
   printers.set('P', { state: 'idle' });
   elect();
+  await observer.tick();
+  farm.shop.do({ type: 'printer.edit', id: 'P', autoDispatch: true }, { type: 'printer.clear', id: 'P' });
+  await observer.tick();
 });
 
 it.each([

@@ -169,17 +169,33 @@ it.each([
   expect(await outcome()).toMatchObject(restarts ? lapsed('restarted') : STARTED);
 });
 
-it.each([
-  [true, STARTED],
-  [false, lapsed('unobserved')],
-])('dates a Start that was never renewed only by a plausible clock (%s)', async (isPlausible, expected) => {
+it('lets no Start outlast a restart before its first renewal, since the clock may hide an outage', async () => {
   await setUp();
   finishUpload = farm.hold('upload', 'after');
   await farm.start();
-  isClockPlausible = isPlausible;
   restartAfter(600, -600);
-  expect(await outcome()).toMatchObject(expected);
+  expect(await outcome()).toMatchObject(lapsed('unobserved'));
 });
+
+it.each([
+  [true, 0, STARTED],
+  [false, 0, lapsed('unobserved')],
+  [true, -240, lapsed('unobserved')],
+])(
+  'dates another leader’s renewal only by a plausible clock (%s, %i s)',
+  async (isPlausible, error, expected) => {
+    await setUp();
+    boot('b');
+    await wait(3);
+    finishUpload = farm.hold('upload', 'after');
+    await farm.start();
+    await wait(2);
+    farm.kill('b');
+    isClockPlausible = isPlausible;
+    restartAfter(20, error);
+    expect(await outcome()).toMatchObject(expected);
+  },
+);
 
 it('reports each gap once for a printer without a confirmation, and otherwise logs nothing', async () => {
   await setUp();

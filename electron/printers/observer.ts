@@ -84,7 +84,7 @@ export class Observer {
     // If the first leader is this one, the shop may have been down. Only a confirmation shows that it was not for long.
     const showsShortGap = (id: string) => {
       const lease = lapsed.includes(id) ? null : this.#leaseOf(id);
-      return lease !== null && (lease.observedBy?.workstation === self || this.#ports.isClockPlausible());
+      return lease !== null && (lease.observedBy?.workstation === self || this.#canDate(lease));
     };
     if (uptime < JUST_BOOTED_MS || !this.#inherited.some(showsShortGap))
       for (const id of this.#inherited) this.#lost.add(id);
@@ -126,6 +126,15 @@ export class Observer {
     return usedBy === null || prints.get(usedBy)?.attempt?.state === 'uploading' ? confirmation : null;
   }
 
+  /**
+   * Whether the clock tells the age of a lease from before this process. It may have been set back by too little to be
+   * implausible, and a lease that no leader got to renew may be the last thing before an outage.
+   */
+  #canDate({ observedAt, observedBy }: Confirmation): boolean {
+    const { isClockPlausible, now } = this.#ports;
+    return observedBy !== null && isClockPlausible() && now() > observedAt - RENEW_MS;
+  }
+
   #contactOf(id: string, uptime: number): Contact {
     const contact = this.#contacts.get(id) ?? {
       seenAt: uptime,
@@ -147,7 +156,7 @@ export class Observer {
     if (contact.renewal?.observedAt !== observedAt) {
       // Only the clock can date a renewal from before this process.
       const byClock = Math.min(this.#ports.now() - observedAt, MAX_UNOBSERVED_MS - RENEW_MS);
-      const trustsClock = uptime >= JUST_BOOTED_MS && this.#ports.isClockPlausible();
+      const trustsClock = uptime >= JUST_BOOTED_MS && this.#canDate(lease);
       const ageMs = !isFirst ? 0 : trustsClock ? byClock : Infinity;
       contact.renewal = { observedAt, at: uptime - Math.max(0, ageMs) };
     }
