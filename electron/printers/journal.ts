@@ -133,14 +133,24 @@ function faultCommand(sighting: FaultSighting, { printers }: LiveState): Interna
   return isConnected(printer) && isNews(printer, sighting) ? { type: 'printer.fault', ...sighting } : null;
 }
 
-/** Returns null if the attempt is over. */
+/** If another workstation has ended the attempt, this one may still have seen more of it. */
 function endCommand(
   { fileName, ...ending }: Ending,
   { prints, printers }: LiveState,
 ): InternalCommand | null {
   const print = prints.get(ending.print);
   const connection = print && printers.get(print.printer)?.connection;
-  if (!connection || !hasLiveAttempt(print) || print.attempt.fileName !== fileName) return null;
+  if (!connection || print.attempt?.fileName !== fileName) return null;
+  if (!hasLiveAttempt(print)) {
+    const { reading } = ending;
+    // One that was cut off may have missed a change of spool.
+    const isInStep = reading.usage.every(({ spool }) => print.usage.some((one) => one.spool === spool));
+    const knowsMore =
+      isInStep && print.reading?.track?.hasGap && !reading.track?.hasGap && print.outcome === ending.outcome;
+    return knowsMore
+      ? { type: 'printer.pastRun', printer: print.printer, print: print.id, file: fileName, reading }
+      : null;
+  }
   // An ending stays true when the owner changes, so it is reported at the current generation.
   return { type: 'print.end', generation: connection.generation, ...ending };
 }

@@ -35,7 +35,7 @@ import {
 } from './reconciler.ts';
 import { hasRestartedSinceRecognised, mayHideRestart, RestartDetector } from './restarts.ts';
 import { settledMachine, type TrackedMachine, trackMachine } from './settled-machine.ts';
-import { matchesKey, type Run, runKey, trackRun } from './runs.ts';
+import { isRunning, matchesKey, type Run, runKey, trackRun } from './runs.ts';
 import { type DueTray, dueTray } from './tray-settings.ts';
 import { UsageRecorder } from './usage/recorder.ts';
 
@@ -111,6 +111,8 @@ export class PrintLoop {
   #latestRun: Run | null = null;
   #machine: TrackedMachine | null = null;
   #recordedRun = 0;
+  /** The last run that it saw running as the owner, and its generation at the time. */
+  #watched = '';
   readonly #restarts = new RestartDetector();
   #recordedRestarts = 0;
   readonly #faults: FaultTracker;
@@ -242,6 +244,8 @@ export class PrintLoop {
       journal.add({ print: print.id, fileName: print.attempt.fileName, run, outcome, fault, ...figures });
     }
     if (connection.owner !== self) return null;
+    const watched = `${latestRun?.number}@${connection.generation}`;
+    if (isRunning(this.#report)) this.#watched = watched;
     return {
       ...{
         now,
@@ -263,6 +267,7 @@ export class PrintLoop {
       endedFaults: this.#driver === null ? [] : this.#faults.ended(printer, this.#report),
       report: this.#driver === null ? { ...OFFLINE_REPORT, problem: this.#report.problem } : this.#report,
       isRecorded: latestRun?.number === this.#recordedRun,
+      wasWatched: watched === this.#watched,
       hasEnding: attempt !== null && journal.has(attempt.fileName),
       failedRemoval: this.#failedRemoval,
       isSuperseded,

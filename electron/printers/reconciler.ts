@@ -139,6 +139,8 @@ export type Facts = Readonly<{
   latestRun: Run | null;
   /** Whether replicated state is known to account for `latestRun`. */
   isRecorded: boolean;
+  /** Whether this workstation saw `latestRun` running while it was the owner, and has been ever since. */
+  wasWatched: boolean;
   /** Whether the journal holds the attempt's ending. */
   hasEnding: boolean;
   failedRemoval: Readonly<{ name: string; at: number }> | null;
@@ -263,14 +265,17 @@ const isActive = ({ report, latestRun, memory }: Facts) =>
 /** Keeps replicated state in step with prints that were started at the printer. */
 function recordOtherRun(facts: Facts): Action | null {
   const { connection, attempt, report, latestRun: run, isRecorded, memory } = facts;
-  if (report.state === 'offline') return null;
   const isOther = run !== null && run.number !== memory.run?.number && run.number !== memory.doubtedRun;
   const isKnown = run !== null && matchesKey(run, connection.lastRun ?? '');
-  if (isOther && isRunning(report)) {
+  const isOffline = report.state === 'offline';
+  // The loop may have been too busy to record it before the connection was lost.
+  const wasRunning = isOffline && facts.wasWatched && !isRecorded && run?.outcome === null && !run.dismissed;
+  if (isOther && (isRunning(report) || wasRunning)) {
     // A run without a name may yet turn out to be the attempt's.
     if (run.file === null && attempt !== null && attempt.state !== 'uploading') return null;
     return connection.external !== null && isKnown ? null : { type: 'recordRun', run, active: true };
   }
+  if (isOffline) return null;
   const hasEnded = connection.external !== null && hasLeftPrint(report);
   const wasMissed = isOther && !isRecorded && !isInProgress(report) && (run.seen === 'running' || !isKnown);
   const needsBaseline = connection.lastRun === null;

@@ -28,7 +28,9 @@ function secondsPerFile(
   const timedShare = shareOf(mark) - untimedShare;
   const pace = timedShare >= 0.05 && markSeconds > 0 ? markSeconds / timedShare : null;
   if (pace === null || !estimateSeconds) return pace ?? (estimateSeconds || null);
-  return pace > estimateSeconds / 2 && pace < estimateSeconds * 2 ? estimateSeconds : pace;
+  // Heating and levelling make the beginning look slow.
+  const isFarOut = timedShare >= 0.25 && (pace <= estimateSeconds / 2 || pace >= estimateSeconds * 2);
+  return isFarOut ? pace : estimateSeconds;
 }
 
 export type Stop = Readonly<{ place: number; source: Source }>;

@@ -25,6 +25,8 @@ import { isInProgress } from '../runs.ts';
 
 const RETRY_MS = 15_000;
 const USUAL_LIMIT = 20;
+/** A spool that was loaded this recently has only just appeared in the records. */
+const JUST_LOADED_MS = 3_000;
 
 type Ports = TaskPorts &
   Readonly<{
@@ -50,6 +52,8 @@ export class HistoryReader {
   #readAt = Infinity;
   /** Oldest first. */
   #unrecorded: DatedEntry[] = [];
+  /** The spools that were loaded while entries were waiting. They fed none of those, whatever a clock says. */
+  readonly #laterSpools = new Set<string>();
 
   constructor(ports: Ports, plans: Plans) {
     this.#ports = ports;
@@ -69,6 +73,7 @@ export class HistoryReader {
   /** Call it about once a second, on the owner. */
   wake(context: HistoryContext): void {
     const { printer, mayRecord } = context;
+    this.#noteLaterSpools(printer);
     if (printer.connection.identityInDoubt) {
       // It may be another machine's history, so it is read once a person has recognised the printer.
       this.#unrecorded = [];
@@ -80,6 +85,14 @@ export class HistoryReader {
     else if (this.#ports.now() >= this.#readAt) this.#task.run(() => this.#read(context));
     else if (mayRecord && printer.connection.history.importSince !== null)
       this.#task.run(() => this.#import(context));
+  }
+
+  #noteLaterSpools({ connection }: ConnectedPrinter): void {
+    if (this.#task.isReady && this.#readAt === Infinity && this.#unrecorded.length === 0)
+      return this.#laterSpools.clear();
+    const now = this.#ports.shopTime();
+    for (const [spool, at] of Object.entries(connection.loadedAt ?? {}))
+      if (Math.abs(now - at) < JUST_LOADED_MS) this.#laterSpools.add(spool);
   }
 
   #printOf(entry: DatedEntry, printer: string) {
@@ -106,8 +119,8 @@ export class HistoryReader {
       await this.#task.catchUp();
       const connection = this.#ports.shop().printers.get(id)?.connection;
       if (!connection) return;
-      const { history, generation, lookalikes } = connection;
-      if (newEntries(entries, history).length === USUAL_LIMIT)
+      const [{ history, generation, lookalikes }, now] = [connection, this.#ports.shopTime()];
+      if (newEntries(entries, history, now).length === USUAL_LIMIT)
         entries = await this.#list(driver, MAX_ENTRIES);
       // A history without run ids is kept with the files, so its known entries go when those are deleted.
       const isForeign =
@@ -115,7 +128,7 @@ export class HistoryReader {
         entries.some(({ runId }) => runId !== null) &&
         Boolean(history.keys?.length) &&
         !entries.some(({ key }) => history.keys?.includes(key));
-      const found = isForeign ? [] : newEntries(entries, history);
+      const found = isForeign ? [] : newEntries(entries, history, now);
       // A run that has only just ended must reach the loop first, or both would record it.
       if (found.some((entry) => this.#printOf(entry, id) === undefined)) await this.#ports.refresh();
       if (history.keys === null) {
@@ -135,8 +148,15 @@ export class HistoryReader {
     const print = this.#printOf(entry, printer.id);
     const sighting = sightingOf(entry);
     const isOpen = print === undefined || (print.outside !== null && print.reading === null);
-    const spools = spoolsIn(printer, slotsOf(shop, printer, reportedMachine(report)), entry.endedAt);
-    const earlier = print?.reading?.track;
+    const spools = spoolsIn(printer, slotsOf(shop, printer, reportedMachine(report)), entry.endedAt).map(
+      (spool) => (this.#laterSpools.has(spool ?? '') ? null : spool),
+    );
+    const stored = print?.reading?.track;
+    // The history tells when a run ended of which only the result was seen, and so which spools were there.
+    const earlier =
+      stored?.seenAt === null && print?.outside
+        ? { ...stored, inDoubt: false, stretches: stored.stretches.map((one) => ({ ...one, spools })) }
+        : stored;
     const track = earlier ? withEntry(earlier, entry) : isOpen ? withEntry(NEW_TRACK, entry, spools) : null;
     let figures = {};
     if (track !== null) {

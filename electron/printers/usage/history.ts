@@ -9,6 +9,7 @@ import { follow } from './track.ts';
 
 /** A printer dates its history roughly, so an entry from around the connection counts as one from before it. */
 const CONNECTING_MS = 10_000;
+const DAY_MS = 86_400_000;
 
 /** The most that a printer is asked for. */
 export const MAX_ENTRIES = 1_000;
@@ -32,11 +33,15 @@ export function dated(entries: readonly HistoryEntry[], now: number): DatedEntry
 export function newEntries(
   entries: readonly DatedEntry[],
   { keys, since }: Connection['history'],
+  now: number,
 ): DatedEntry[] {
   const known = entries.findIndex(({ key }) => keys?.includes(key));
-  const earliest = keys === null ? since + CONNECTING_MS : since - CONNECTING_MS;
+  // A history that was empty at first holds nothing older, unless it has been restored. So the clock hardly matters.
+  const slackMs = keys === null ? -CONNECTING_MS : keys.length === 0 ? DAY_MS : CONNECTING_MS;
+  const earliest = (keys?.length === 0 ? Math.min(since, now) : since) - slackMs;
   const found = known >= 0 ? entries.slice(0, known) : entries.filter(({ endedAt }) => endedAt > earliest);
-  return found.map((entry) => ({ ...entry, endedAt: Math.max(entry.endedAt, since) }));
+  // A clock that has been set back to before the connection still puts runs and spool changes in order.
+  return since > now ? found : found.map((entry) => ({ ...entry, endedAt: Math.max(entry.endedAt, since) }));
 }
 
 /** The entries from before the connection that a person has asked for, newest first. */

@@ -33,7 +33,8 @@ const worst = (...sources: Source[]) => worstSource(sources.map((source) => ({ s
 /** The figures of a run that is over. It keeps the track while a later source could improve them. */
 export function finalReading(track: Track, basis: Basis): Reading {
   const reading = evaluate(track, basis);
-  const isSure = !isUncertain(worstSource(reading.usage)) && reading.duration?.source === 'measured';
+  const isSure =
+    !track.hasGap && !isUncertain(worstSource(reading.usage)) && reading.duration?.source === 'measured';
   if (!basis.isFinal) return { ...reading, track, provisional: true };
   return isSure ? reading : { ...reading, track };
 }

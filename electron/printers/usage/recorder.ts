@@ -63,6 +63,7 @@ export class UsageRecorder {
   #attemptMeter: Meter | null = null;
   /** When the printer last answered, in epoch ms. */
   #contactAt: number;
+  #hasHadContact = false;
   #wasOffline = true;
   /** The files that have run since the last print whose end is in the log. */
   #since: { after: string; files: (string | null)[] } = { after: '', files: [] };
@@ -105,6 +106,7 @@ export class UsageRecorder {
       else this.#lose(meter, seen);
     }
     this.#contactAt = this.#ports.shopTime();
+    this.#hasHadContact = true;
   }
 
   /** Goes on from what the previous connection last reported of an attempt, since a printer may soon forget that. */
@@ -189,14 +191,14 @@ export class UsageRecorder {
     this.#meter?.markGap();
     if (this.#meter !== null) this.#lose(this.#meter, seen);
     this.#meter = new Meter(run);
-    this.#meter.order = run.seen === 'result' ? undefined : this.#orderOf(run, seen.printer.id);
+    // Any other result may be old.
+    const isRecent = run.seen !== 'result' || run.number === seen.attemptRun;
+    this.#meter.order = isRecent ? this.#orderOf(run, seen.printer.id) : undefined;
     this.#plans.forget(run.file);
   }
 
   #orderOf({ file }: Run, printer: string): Sighting['order'] {
-    const prints = [...this.#ports.shop().prints.values()]
-      .filter((print) => print.printer === printer)
-      .sort((a, b) => byId(a.id, b.id));
+    const prints = this.#printsOn(printer);
     // A print from the history can be recorded after one that has yet to run.
     const open = prints.findIndex(({ endedAt }) => endedAt === null);
     const after = (open < 0 ? prints.at(-1) : prints[open - 1])?.id ?? '';
@@ -232,15 +234,34 @@ export class UsageRecorder {
     const ending = meter.run.outcome && endingOf(meter.run.outcome);
     const isMissed = ending !== null && !meter.isContinuous;
     const slots = slotsOf(this.#ports.shop(), printer, isMissed ? reportedMachine(report) : machineOf(seen));
-    // Another machine may be answering at its address.
-    const isDoubted = printer.connection.identityInDoubt && !meter.isAttempt;
+    // Another machine may be answering at its address, unless a run goes on that began before the doubt.
+    const isKnownRun = meter.isAttempt || Boolean(meter.track.stretches[0]?.spools.length);
+    const isDoubted = printer.connection.identityInDoubt && !isKnownRun;
     const spools = isDoubted
       ? []
       : spoolsIn(printer, slots, isMissed && meter.print === null ? this.#contactAt : Infinity);
     const isFeeding = report.trays.some(({ feeding }) => feeding && ending === null);
     const hasOneTool = isFeeding && this.#plans.get(this.#subjectOf(meter)).plan.filaments.length === 1;
+    if (isMissed && meter.print === null && !this.#hasHadContact && this.#hasNewSpool(printer))
+      meter.track = { ...meter.track, inDoubt: true };
     meter.see({ report, ending, spools, hasOneTool }, this.#moment());
     if (ending !== null) this.#noteEnd(meter, seen);
+  }
+
+  /** Whether a spool has been loaded since the printer's last print. It may have been after a run that nobody saw. */
+  #hasNewSpool({ id, loaded, connection }: ConnectedPrinter): boolean {
+    const last = this.#printsOn(id).findLast(({ usage }) => usage.length > 0);
+    const isNew = (spool: string | null) =>
+      spool !== null &&
+      last?.usage.some((one) => one.spool === spool) === false &&
+      (loaded.length === 1 || (connection.loadedAt?.[spool] ?? -Infinity) > last.startedAt);
+    return loaded.some(isNew);
+  }
+
+  #printsOn(printer: string): Print[] {
+    return [...this.#ports.shop().prints.values()]
+      .filter((print) => print.printer === printer)
+      .sort((a, b) => byId(a.id, b.id));
   }
 
   /** An attempt is never given up here: a person settles it. */
@@ -255,7 +276,10 @@ export class UsageRecorder {
     const { run } = meter;
     this.#history.readAfter(HISTORY_DELAY_MS);
     this.#searchAt = -Infinity;
-    const isNew = meter.print !== null || run.seen === 'running' || (run.seen === 'preparing' && run.outcome);
+    const hasBegun = run.seen === 'running' || (run.seen === 'preparing' && run.outcome);
+    // Its id is new, and the next run may replace it before the loop gets to it.
+    const isSuccessor = run.runId !== null && run.number > 1;
+    const isNew = meter.print !== null || hasBegun || isSuccessor;
     if (!isNew || meter.isAttempt || run.number === doubtedRun) return;
     this.#ports.journal.addRun({ ...this.sighting(printer, false), printer: printer.id, run: runKey(run) });
   }

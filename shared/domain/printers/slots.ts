@@ -2,6 +2,7 @@
 import { colourMatches } from '../filaments/matching.ts';
 import { familyOf } from '../filaments/materials.ts';
 import { edit } from '../handler.ts';
+import { redateWeighing } from '../spools/weighed-at.ts';
 import type { Draft } from '../state/draft.ts';
 import { isPrintingElsewhere } from '../preflight/filament.ts';
 import type { Filament, Printer, Spool } from '../model.ts';
@@ -84,6 +85,7 @@ function needsSetting(tray: TrayFacts, filament: Filament): boolean {
  */
 export function load(draft: Draft, id: Id, printer: Id, slot: number, isStated = true): void {
   unload(draft, id, '');
+  redateWeighing(draft, id);
   const found = withFilament(draft, id);
   const target = draft.get('printers', printer);
   if (found === undefined || target === undefined) return;

@@ -4,8 +4,11 @@ import { slotOf } from '../printers/slots.ts';
 import { sumOf } from '../quantities.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
-import { type Figure, type Source, worstSource } from './figures.ts';
+import { type Figure, isUncertain, type Source, worstSource } from './figures.ts';
 import { weighedMg } from './usage.ts';
+
+/** The source of a figure that a weighing in mid-print has raised. The rest of a guess remains one. */
+const raised = (source: Source): Source => (isUncertain(source) ? source : 'weighed');
 
 /** Add each material once its reservations are released. */
 export class Allocation {
@@ -42,7 +45,11 @@ export class Allocation {
     const own = metered.filter((one) => one.spool === spool);
     const missingMg = Math.max(0, usedMg - sumOf(own, 'usedMg'));
     this.figures.push(
-      ...metered.map((one) => (one === own[0] ? { ...one, usedMg: one.usedMg + missingMg } : one)),
+      ...metered.map((one) =>
+        one === own[0] && missingMg > 0
+          ? { ...one, usedMg: one.usedMg + missingMg, source: raised(one.source) }
+          : one,
+      ),
     );
   }
 
@@ -63,7 +70,14 @@ export class Allocation {
       this.#takenMg.set(spool, (this.#takenMg.get(spool) ?? 0) + takenMg);
       const slot = n === 0 ? material.slot : slotOf(this.#draft, spool, this.#printer);
       const usedMg = takenMg + (n === 0 ? weighedMg(material) : 0);
-      this.figures.push({ tool, slot, spool: spool || null, usedMg, source });
+      const isWeighed = n === 0 && weighedMg(material) > Math.max(0, mg);
+      this.figures.push({
+        tool,
+        slot,
+        spool: spool || null,
+        usedMg,
+        source: isWeighed ? raised(source) : source,
+      });
     }
   }
 }

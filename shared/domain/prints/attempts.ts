@@ -26,7 +26,7 @@ import { newBlockers } from '../preflight/preflight.ts';
 import { Count } from '../quantities.ts';
 import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
-import { Id } from '../text.ts';
+import { byId, Id } from '../text.ts';
 import {
   ByPrint,
   checkSettleable,
@@ -192,8 +192,14 @@ export const endAttempt = command(
       { ...meta, at },
     );
     if (refusal !== null) return refusal;
+    const { lastRun } = printer.connection;
+    // The ending may come from a journal after the printer's next run has been recorded.
+    const isOvertaken = [...draft.printsOf(null)].some(
+      ({ id, printer: other, run }) =>
+        other === printer.id && byId(id, print.id) > 0 && run?.file && lastRun?.endsWith(`\n${run.file}`),
+    );
     editConnection(draft, printer.id, {
-      lastRun: ending.run ?? printer.connection.lastRun,
+      lastRun: isOvertaken ? lastRun : (ending.run ?? lastRun),
       failure: outcome === 'failed' ? { job: job.id, code: 'printFailed', detail: ending.fault ?? '' } : null,
     });
     draft.event = { action: `print.${outcome}`, printer: printer.id, note: job.file };

@@ -11,6 +11,7 @@ import type { SpoolReport, UnclaimedReport } from './figures.ts';
 import {
   deductedMg,
   dueMg,
+  hasFed,
   materialsAsPlanned,
   ownFigures,
   surplusMg,
@@ -32,11 +33,16 @@ export function printUnderWay(
 ): Print | undefined {
   return [printer?.connection?.external?.print, printer?.print]
     .map((id) => printOf(id ?? ''))
-    .find((print) => print?.outcome === 'running' && print.attempt?.began !== false);
+    .find(
+      (print) =>
+        print?.outcome === 'running' &&
+        print.attempt?.began !== false &&
+        print.attempt?.reason?.code !== 'endUnseen',
+    );
 }
 
 const hasCharged = (print: Print, spool: Id) =>
-  [...print.usage, ...print.reports.own].some((figure) => figure.spool === spool);
+  [...print.usage, ...print.reports.own].some((figure) => hasFed(figure, spool));
 
 /** Such a print, like an imported one, would take a report without any spool being charged for it. */
 const staysUncharged = (print: Print) =>
@@ -108,7 +114,7 @@ export function attribute(draft: Draft, printer: Id, report: UnclaimedReport, is
   // The rest of a backlog belongs to prints too, even if their reports seemed to be lost for good.
   if (isRunningCount && running === undefined && left.usedMg > 0 && left.usedMg < whole.usedMg) {
     const isOwing = (print: Print) =>
-      print.printer === printer && hasCharged(print, spool) && owedMg(print) > 0;
+      print.printer === printer && hasCharged(print, spool) && dueMg(print, figuresOf(print), left) > 0;
     left = settle(draft, endedPrints(draft, at, isOwing), left, false);
   }
   // Moonraker sends all that it has kept at once, so nothing more will come for these.
@@ -227,7 +233,7 @@ function addToEnded(draft: Draft, print: Print, report: SpoolReport): void {
 /** What has left the spool is no longer reserved on it. */
 function addToRunning(draft: Draft, print: Print, report: SpoolReport): void {
   if (report.usedMg === 0) return;
-  const next = withReport(print, report);
+  const next = withReport({ ...print, reports: { ...print.reports, isLive: true } }, report);
   const leftMg = new Map(next.reports.spools.map((one) => [one.spool, one.deductedMg]));
   const materials = materialsAsPlanned(print).map((material) => {
     const { spool, plannedMg } = material;

@@ -1,15 +1,15 @@
 /** The only place that charges an ended print to spools and to its printer's hours. See docs/development/usage.md. */
-import { edit } from '../handler.ts';
 import { skipLaterIntervals, updatePrintTime } from '../maintenance/print-time.ts';
 import type { Print, PrintMaterial } from '../model.ts';
 import { settingsIn } from '../printers/connected.ts';
 import { sumOf } from '../quantities.ts';
+import { redateWeighing } from '../spools/weighed-at.ts';
 import { isSameValue } from '../state/canonical.ts';
 import type { Draft } from '../state/draft.ts';
 import { unique } from '../text.ts';
 import { recountJobs } from './assignment.ts';
 import { charge } from './charge.ts';
-import { claimReports } from './claims.ts';
+import { claimLeftovers, claimReports, unclaimedOn } from './claims.ts';
 import {
   type BookedFigure,
   type Figure,
@@ -19,7 +19,7 @@ import {
   worstSource,
 } from './figures.ts';
 import { centsPerKgOf, ratesOf } from './prices.ts';
-import { ownFigures, resolve } from './reports.ts';
+import { ownFigures, resolve, totalMg } from './reports.ts';
 import { split, summarise, usageBySpool } from './usage.ts';
 
 /**
@@ -34,9 +34,10 @@ export function book(
   next: Print,
   figures: readonly Figure[],
 ): Print {
-  return before === undefined || before.outcome === 'running'
-    ? bookWithReports(draft, before, claimReports(draft, next, figures), figures)
-    : store(draft, before, next, figures);
+  if (before !== undefined && before.outcome !== 'running') return store(draft, before, next, figures);
+  const named = [...figures, ...next.reports.spools, ...unclaimedOn(draft, next.printer)];
+  for (const spool of unique(named.flatMap((one) => one.spool ?? []))) redateWeighing(draft, spool);
+  return bookWithReports(draft, before, claimReports(draft, next, figures), figures);
 }
 
 /** Books the print's own figures, or its reports where those know better. */
@@ -46,10 +47,11 @@ export function bookWithReports(
   next: Print,
   figures: readonly Figure[],
 ): Print {
-  const { reports } = next;
-  if (reports.spools.length === 0) return store(draft, before, next, figures);
-  const own = figures.map((figure) => priced(draft, figure, [...next.usage, ...reports.own]));
-  return store(draft, before, { ...next, reports: { ...reports, own } }, resolve(next, own));
+  if (next.reports.spools.length === 0) return store(draft, before, next, figures);
+  const hasGrown = next.reports.own.length > 0 && totalMg(figures) > totalMg(next.reports.own);
+  const print = hasGrown ? claimLeftovers(draft, next, figures) : next;
+  const own = figures.map((figure) => priced(draft, figure, [...print.usage, ...print.reports.own]));
+  return store(draft, before, { ...print, reports: { ...print.reports, own } }, resolve(print, own));
 }
 
 function store(draft: Draft, before: Print | undefined, next: Print, figures: readonly Figure[]): Print {
@@ -61,9 +63,6 @@ function store(draft: Draft, before: Print | undefined, next: Print, figures: re
         list.filter((one) => one.spool === spool),
         'usedMg',
       );
-    // A weighing in the future was dated by a wrong clock, and must not stop every charge until then.
-    if ((draft.get('spools', spool)?.weighedAt ?? 0) > draft.at)
-      edit(draft, 'spools', spool, { weighedAt: null });
     // A weighing since the end has already found the truth.
     const isWeighed = (draft.get('spools', spool)?.weighedAt ?? -Infinity) > (next.endedAt ?? Infinity);
     if (!isWeighed) charge(draft, spool, mgIn(usage) - mgIn(charged));

@@ -24,6 +24,20 @@ export function setUnclaimed(draft: Draft, printer: Id, reports: readonly Unclai
     edit(draft, 'printers', printer, { unclaimed });
 }
 
+/** A weighing replaces what reports have deducted, so only a print that is using the spool may give that back. */
+export function supersedeReports(draft: Draft, spool: Id): void {
+  const isOther = (one: SpoolReport) => one.spool !== spool;
+  for (const { id, unclaimed, print, connection } of [...draft.all('printers')]) {
+    if (!unclaimed.every(isOther)) setUnclaimed(draft, id, unclaimed.filter(isOther));
+    const running = draft.get('prints', connection?.external?.print ?? print ?? '');
+    if (running === undefined || running.reports.spools.every(isOther)) continue;
+    const feeds = [...running.materials, ...(running.reading?.usage ?? [])].flatMap((one) => one.spool || []);
+    if (feeds.length === 0 || feeds.includes(spool)) continue;
+    const spools = running.reports.spools.filter(isOther);
+    edit(draft, 'prints', running.id, { reports: { ...running.reports, spools } });
+  }
+}
+
 /** Whether two amounts are close enough to be the same print's. */
 export const isMatch = (mg: number, expectedMg: number): boolean =>
   Math.abs(mg - expectedMg) <= 0.1 * expectedMg;
@@ -52,19 +66,15 @@ export function claimReports(draft: Draft, ending: Print, own: readonly Figure[]
   if (outside?.imported) return ending;
   // These came while only the records had it running, so they may cover what happened afterwards.
   const isLate = ({ at }: SpoolReport) => at > (ending.endedAt ?? Infinity) + REPORT_DELAY_MS;
-  let print: Print = {
-    ...ending,
-    reports: { ...reports, spools: reports.spools.filter((one) => !isLate(one)) },
-  };
-  const unclaimed = [
-    ...unclaimedOn(draft, printer),
-    ...reports.spools.filter(isLate).map((one) => ({ ...one, isRunningCount: true })),
-  ].map((report) => {
-    const mg = claimableMg(print, own, report);
-    const claimed = { ...report, usedMg: mg, deductedMg: Math.min(mg, report.deductedMg) };
-    if (mg > 0) print = withReport(print, claimed);
-    return without(report, mg);
-  });
+  const { unclaimed, ...claimed } = claim(
+    { ...ending, reports: { ...reports, spools: reports.spools.filter((one) => !isLate(one)) } },
+    own,
+    [
+      ...unclaimedOn(draft, printer),
+      ...reports.spools.filter(isLate).map((one) => ({ ...one, isRunningCount: true })),
+    ],
+  );
+  let { print } = claimed;
 
   const [largest] = print.reports.spools.toSorted((a, b) => b.usedMg - a.usedMg);
   const mg = Math.min(excessMg(print, own), largest?.usedMg ?? 0);
@@ -76,7 +86,40 @@ export function claimReports(draft: Draft, ending: Print, own: readonly Figure[]
     if (deductedMg > 0 || mg > 0.1 * totalMg(own))
       unclaimed.push({ ...largest, usedMg: mg, deductedMg, isRunningCount: true });
   }
-  setUnclaimed(draft, printer, unclaimed);
+  return settleClaims(draft, print, unclaimed);
+}
+
+/** For an ended print whose own figures have grown: what its reports left over may be the difference. */
+export function claimLeftovers(draft: Draft, ended: Print, own: readonly Figure[]): Print {
+  const isLeftover = ({ spool, at }: SpoolReport) =>
+    ended.reports.spools.some((one) => one.spool === spool && one.at === at);
+  const all = unclaimedOn(draft, ended.printer);
+  if (!all.some(isLeftover)) return ended;
+  const { print, unclaimed } = claim(ended, own, all, isLeftover);
+  return settleClaims(draft, print, unclaimed);
+}
+
+/** Takes the reports that came once the print had begun, and only then earlier ones, from the latest back. */
+function claim(
+  print: Print,
+  own: readonly Figure[],
+  reports: readonly UnclaimedReport[],
+  mayClaim: (report: SpoolReport) => boolean = () => true,
+): Readonly<{ print: Print; unclaimed: UnclaimedReport[] }> {
+  const isEarly = ({ at }: SpoolReport) => at < print.startedAt - REPORT_DELAY_MS;
+  const order = [...reports.filter((one) => !isEarly(one)), ...reports.filter(isEarly).reverse()];
+  const unclaimed = [...reports];
+  for (const report of order.filter(mayClaim)) {
+    const mg = claimableMg(print, own, report);
+    if (mg > 0)
+      print = withReport(print, { ...report, usedMg: mg, deductedMg: Math.min(mg, report.deductedMg) });
+    unclaimed[reports.indexOf(report)] = without(report, mg);
+  }
+  return { print, unclaimed };
+}
+
+function settleClaims(draft: Draft, print: Print, unclaimed: readonly UnclaimedReport[]): Print {
+  setUnclaimed(draft, print.printer, unclaimed);
   for (const report of print.reports.spools) refund(draft, print, report);
   const spools = print.reports.spools.map((one) => ({ ...one, deductedMg: 0 }));
   return { ...print, reports: { ...print.reports, spools } };
@@ -86,6 +129,10 @@ function claimableMg(print: Print, own: readonly Figure[], report: UnclaimedRepo
   const { startedAt, attempt, outside } = print;
   const isUncertainStart = attempt === null && report.deductedMg > 0;
   if (report.isRunningCount && report.at >= startedAt - (isUncertainStart ? EARLY_MS : 0)) {
+    // The rest of an earlier print's reports must not make up for what this one's have lost.
+    const { spools } = print.reports;
+    const isForeign = spools.length > 0 && ![...own, ...spools].some(({ spool }) => spool === report.spool);
+    if (isForeign && report.at < startedAt) return 0;
     const mg = dueMg(print, own, report);
     const settled = mg > 0 ? withReport(print, { ...report, usedMg: mg }) : print;
     // A guess does not grow by a purge that came before the print.

@@ -102,7 +102,9 @@ export function endPrint(
     stated.usedMg !== undefined || stated.materials?.some((one) => one.tool === tool) === true;
   const sourceOf = (tool: number) =>
     stated.materials?.find((one) => one.tool === tool)?.estimated ? 'estimated' : 'entered';
-  const planned = outcome === 'done' ? 'computed' : 'unknown';
+  // Nobody has watched a print that its printer lost track of, and its file may have been printed in part.
+  const isUnwatched = Boolean(print.attempt?.reason) && !print.recordOnly;
+  const planned = outcome !== 'done' ? 'unknown' : isUnwatched ? 'estimated' : 'computed';
   const allocation = new Allocation(draft, print);
   for (const material of materials) {
     const { tool } = material;

@@ -104,3 +104,64 @@ it('cannot return to a cancelled job by an undo once it has ended', () => {
     code: 'changedSince',
   });
 });
+
+describe('with a clock that is set in between', () => {
+  const DAY = 24 * HOUR;
+  const weigh = (grams: number) => ({ type: 'spool.weigh', id: 'S1', remainingMg: grams * G }) as const;
+  const correct = (grams: number) => ({ type: 'print.correct' as const, id, usage: [{ usedMg: grams * G }] });
+
+  it('a run and its entry in the history are one print', () => {
+    const shop = end(begin(newShop()).advance(HOUR)).advance(DAY);
+    expect(left(shop.do(entry('a', shop.now)))).toBe(900);
+    expect(left(shop.advance(DAY).do(entry('b', shop.now)))).toBe(800);
+  });
+
+  it('a weighing still covers a print that was dated too late', () => {
+    const shop = end(begin(newShop()).advance(DAY)).advance(-DAY + HOUR);
+    expect(left(shop.do(weigh(880), correct(120)))).toBe(880);
+  });
+
+  it('a weighing that was dated too late covers earlier prints, and no later one', () => {
+    const shop = end(begin(newShop()).advance(HOUR)).advance(DAY).do(weigh(880));
+    shop.advance(-DAY + 2 * HOUR).do(entry('a', shop.now - 2 * HOUR), entry('b', shop.now));
+    expect(left(shop.do(correct(120)))).toBe(780);
+  });
+});
+
+describe('Spoolman reports', () => {
+  const estimate = (grams: number) => {
+    const reading = readingOf(grams);
+    return { ...reading, usage: reading.usage.map((one) => ({ ...one, source: 'estimated' as const })) };
+  };
+
+  it("replace the owner's estimate, which remains one", () => {
+    const shop = end(begin(newShop()).do(report(115)), { reading: estimate(100) });
+    expect(shop.print(id).usage).toMatchObject([{ usedMg: 115 * G, source: 'estimated' }]);
+  });
+
+  it('are not given back once a weighing has replaced them', () => {
+    const shop = newShop().do(report(100), { type: 'spool.weigh', id: 'S1', remainingMg: 900 * G });
+    expect(left(end(begin(shop.advance(1_000)).advance(HOUR)))).toBe(800);
+  });
+
+  it('do not move what a backup spool has fed', () => {
+    const usage = [...readingOf(60).usage, ...readingOf(40, 'S2').usage.map((one) => ({ ...one, slot: 2 }))];
+    const shop = end(begin(newShop()).do(report(100)), { reading: { ...readingOf(100), usage } });
+    expect(left(shop)).toBe(940);
+  });
+});
+
+it('books a result once that another workstation has dated differently', () => {
+  const shop = newShop();
+  const ending = { type: 'printer.pastRun', printer: 'P1', file: 'own.gcode', outcome: 'done' } as const;
+  const seenAt = (endedAt: number) =>
+    ({
+      ...ending,
+      order: { after: '', index: 0 },
+      seen: 'end',
+      startedAt: endedAt - 2_000,
+      endedAt,
+      reading: readingOf(100),
+    }) as const;
+  expect(left(shop.do(seenAt(shop.now), seenAt(shop.now - 240_000)))).toBe(900);
+});

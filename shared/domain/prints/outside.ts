@@ -10,7 +10,7 @@ import type { Draft } from '../state/draft.ts';
 import { byId, Id } from '../text.ts';
 import { RunKey } from './attempts.ts';
 import { book, bookWithReports, improve } from './booking.ts';
-import { isBetter, isUncertain, Reading, worstSource } from './figures.ts';
+import { type Figure, isBetter, isUncertain, Reading, worstSource } from './figures.ts';
 import { advanceHistory } from './history.ts';
 import { ownFigures } from './reports.ts';
 import { printFields } from './schema.ts';
@@ -60,10 +60,14 @@ export const recordPastRun = command(
     if (printer === undefined) return accept(id);
     if (sighting.historyKey) advanceHistory(draft, id, sighting.historyKey, imported);
     const known = findPrint(draft, id, sighting, at);
+    if (known && isSplit(draft, known, sighting)) return accept(id);
     const print = known ?? newPrint(draft, id, sighting, at, imported);
     if (!imported || known === undefined) endRun(draft, print, withStaleSpools(sighting, printer), at);
     if (imported) draft.event = 'unlogged';
     const isLatest = () => othersOn(draft, print).every(({ startedAt }) => startedAt <= print.startedAt);
+    // Earlier runs in the same journal may have displaced the result that the printer still shows.
+    if (known?.run?.seen === 'result' && run !== undefined && printer.connection?.external === null)
+      editConnection(draft, id, { lastRun: run });
     if (known !== undefined || run === undefined || !isLatest()) return accept(id);
     // The printer may still show this result, which a later owner must not take for another run.
     editConnection(draft, id, { lastRun: run });
@@ -72,15 +76,25 @@ export const recordPastRun = command(
   },
 );
 
+/** Whether the rest of the run is already another print, because a restart was taken for a new run. */
+function isSplit(draft: Draft, print: Print, { historyKey, runId, file, endedAt = 0 }: Sighting): boolean {
+  const isRest = ({ id, run, startedAt }: Print) =>
+    byId(id, print.id) > 0 && run?.file === file && startedAt < endedAt;
+  return print.outcome === 'unknown' && !historyKey && !runId && othersOn(draft, print).some(isRest);
+}
+
 /** A witness that never learnt of the print was cut off, and may have missed a change of spool too. */
 function withStaleSpools(sighting: Sighting, { loaded }: Printer): Sighting {
   const { print, historyKey, reading } = sighting;
   if (print || historyKey || !reading) return sighting;
-  const usage = reading.usage.map((figure) => {
-    const isStale = figure.spool !== null && figure.slot !== null && loaded[figure.slot - 1] !== figure.spool;
-    return isStale ? { ...figure, source: worstSource([figure, { source: 'estimated' }]) } : figure;
-  });
-  return { ...sighting, reading: { ...reading, usage } };
+  const isStale = ({ spool, slot }: Figure) => spool !== null && slot !== null && loaded[slot - 1] !== spool;
+  if (!reading.usage.some(isStale)) return sighting;
+  const usage = reading.usage.map((figure) =>
+    isStale(figure) ? { ...figure, source: worstSource([figure, { source: 'estimated' }]) } : figure,
+  );
+  // The owner may read the track again.
+  const track = reading.track && { ...reading.track, inDoubt: true };
+  return { ...sighting, reading: { ...reading, usage, ...(track && { track }) } };
 }
 
 const findPrint = (draft: Draft, printer: Id, sighting: Sighting, at: number) =>
@@ -280,7 +294,14 @@ function recordReading(draft: Draft, print: Print, reading: Reading): void {
   const isWorse = last !== null && isBetter(worstSource(last.usage), worstSource(reading.usage));
   const isOutdated =
     reading.provisional && last && !last.provisional && !isUncertain(worstSource(last.usage));
-  if (isCheckpoint || isOutdated || (isWorse && !isRevised)) return;
+  if (isCheckpoint) return;
+  if (isOutdated || (isWorse && !isRevised)) {
+    // Its sender lacked the file but saw what the other missed, so the owner reads its track again.
+    const { track } = reading;
+    if (reading.provisional && track?.hasGap === false && !track.inDoubt && last.track?.hasGap)
+      edit(draft, 'prints', print.id, { reading: { ...last, track, provisional: true } });
+    return;
+  }
   if (!isBookedProvisionally(print) || sumOf(reading.usage, 'usedMg') === 0)
     return improve(draft, print, reading);
   const isTimed = isBetter(print.duration?.source ?? 'unknown', reading.duration?.source ?? 'unknown');

@@ -8,6 +8,7 @@ import {
   type BookedFigure,
   type Figure,
   isBetter,
+  isUncertain,
   MAX_FIGURES,
   type Source,
   type SpoolReport,
@@ -21,16 +22,20 @@ const TOLERANCE = 0.05;
 /** Reports outside these shares of a guess are taken to be incomplete, or to cover more than the print. */
 const MIN_PLAUSIBLE = 0.5;
 const MAX_PLAUSIBLE = 1.5;
-/** Reports below this share of a guess replace it only as an estimate. */
+/** The same where the printer's owner knows the file. */
+const MAX_SURPLUS = 1.25;
+/** Reports below this share of the plan replace it only as an estimate. */
 const MIN_CONFIRMING = 0.75;
-/** The same where the owner has seen the file finish. A shortfall is then more likely a lost report. */
-const MIN_COMPLETE = 0.98;
 
 type Amount = Readonly<{ spool: Id | null; usedMg: number }>;
 
 export const totalMg = (amounts: readonly Amount[]): number => sumOf(amounts, 'usedMg');
 export const mgOn = (amounts: readonly Amount[], spool: Id | null): number =>
   totalMg(amounts.filter((one) => one.spool === spool));
+
+/** Whether a figure may stand for some of this spool's filament. */
+export const hasFed = (figure: Figure, spool: Id): boolean =>
+  figure.spool === spool && (figure.usedMg > 0 || isUncertain(figure.source));
 
 const isStated = ({ source }: Figure) => isBetter(source, 'measured');
 
@@ -45,7 +50,8 @@ export const hasGuess = (print: Print, own: readonly Figure[]) =>
 function maxPlausibleMg(print: Print, own: readonly Figure[]): number {
   const plannedMg = sumOf(print.materials, 'weightMg');
   const isBlind = plannedMg === 0 && own.every(({ source }) => source === 'unknown');
-  return isBlind ? Infinity : Math.round(MAX_PLAUSIBLE * Math.max(plannedMg, totalMg(own)));
+  const share = print.reading?.usage.length && plannedMg > 0 ? MAX_SURPLUS : MAX_PLAUSIBLE;
+  return isBlind ? Infinity : Math.round(share * Math.max(plannedMg, totalMg(own)));
 }
 
 /** The figures to book. Their total is that of `own` or that of the print's reports, and never the sum. */
@@ -63,12 +69,13 @@ export function resolve(print: Print, own: readonly Figure[]): readonly Figure[]
   const hasVanished = print.outcome === 'unknown' || Boolean(print.attempt?.reason);
   const leastMg = hasVanished && worstSource(open) !== 'unknown' ? ownMg : MIN_PLAUSIBLE * ownMg;
   const isReplaced = hasGuess(print, open) && reportedMg >= leastMg;
-  const confirming = print.outcome === 'done' && print.reading ? MIN_COMPLETE : MIN_CONFIRMING;
-  const source = reportedMg >= confirming * ownMg && !hasVanished ? 'measured' : 'estimated';
+  // Reports are lost, doubled and divided by amount, so they cannot confirm what the printer's owner has estimated.
+  const isConfirmed = !print.reading?.usage.length && reportedMg >= MIN_CONFIRMING * ownMg;
+  const source = isConfirmed && !hasVanished ? 'measured' : 'estimated';
   const sized = isReplaced ? scaled(open, Math.min(reportedMg, maxPlausibleMg(print, own)), source) : open;
-  // Unless a filament changer sets the active spool, Moonraker reports every tool's filament on the same one.
-  const tools = unique(sized.filter(({ usedMg }) => usedMg > 0).map(({ tool }) => String(tool)));
-  const placed = reports.length < tools.length ? sized : place(sized, bySpool(sized, reports));
+  // Unless a filament changer sets the active spool, Moonraker reports every slot's filament on the same one.
+  const feeds = unique(sized.filter(({ usedMg }) => usedMg > 0).map(({ tool, slot }) => `${tool} ${slot}`));
+  const placed = reports.length < feeds.length ? sized : place(sized, bySpool(sized, reports));
   const figures = [...fixed, ...placed].sort((a, b) => a.tool - b.tool);
   return figures.length > MAX_FIGURES ? own : figures;
 }
@@ -99,6 +106,7 @@ function bySpool(figures: readonly Figure[], reports: readonly Amount[]): readon
   const own = spools.map((spool) => ({ spool, usedMg: mgOn(figures, spool) }));
   const reported = own.filter(({ spool }) => mgOn(reports, spool) > 0);
   if (totalMg(reported) < mg) return [...reported, ...share(mg - totalMg(reported), others)];
+  if (totalMg(reports) - totalMg(others) >= (1 - TOLERANCE) * mg) return figures;
   if (totalMg(reports) > mg) return share(mg, reports);
   return [...share(mg - totalMg(others), own), ...others];
 }
@@ -129,9 +137,9 @@ export function ownFigures(print: Print): readonly BookedFigure[] | null {
   const { usage, reports, reviewed } = print;
   if (reviewed || usage.some(({ spoolChosen }) => spoolChosen)) return null;
   if (reports.spools.length === 0) return usage;
-  const key = (figures: readonly Figure[]) =>
-    JSON.stringify(figures.map(({ tool, spool, usedMg, source }) => [tool, spool, usedMg, source]));
-  return key(resolve(print, reports.own)) === key(usage) ? reports.own : null;
+  const stated = (figures: readonly Figure[]) =>
+    JSON.stringify(figures.filter(isStated).map(({ tool, spool, usedMg }) => [tool, spool, usedMg]));
+  return stated(resolve(print, reports.own)) === stated(usage) ? reports.own : null;
 }
 
 /** What the print was charged, or would be, and no report has covered. */
@@ -140,7 +148,8 @@ export const unreportedMg = (print: Print, own: readonly Figure[]): number =>
 
 /** How much of a report of `mg` can be the unreported part of the print. */
 export function dueMg(print: Print, own: readonly Figure[], { spool, usedMg }: Amount): number {
-  const owedMg = unreportedMg(print, own);
+  // Reports for another spool may have been an earlier print's.
+  const owedMg = Math.max(unreportedMg(print, own), mgOn(own, spool) - mgOn(print.reports.spools, spool));
   const isKnown = [...own, ...print.reports.spools].some((one) => one.spool === spool);
   // A little from another spool is more likely the purge after loading it.
   const isCredible = owedMg > TOLERANCE * totalMg(own) && usedMg >= MIN_PLAUSIBLE * owedMg;
@@ -198,9 +207,14 @@ export function materialsAsPlanned(print: Print): Print['materials'] {
   });
 }
 
-/** Whether a client has reported a spool other than those that the records had in the printer. */
-export function disputesSpool({ usage, reports: { own, spools } }: Print): boolean {
+/**
+ * Whether a client has reported a spool other than those that the records had in the printer. Where they had none, it is
+ * believed if it reported one during the print. Otherwise, only the amount says that the reports are this print's.
+ */
+export function disputesSpool({ usage, reports: { own, spools, isLive } }: Print): boolean {
   if (usage.some(({ spoolChosen }) => spoolChosen)) return false;
-  const others = spools.filter(({ spool }) => !own.some((one) => one.spool === spool));
-  return own.some(({ spool }) => spool !== null) && totalMg(others) > TOLERANCE * totalMg(spools);
+  const others = spools.filter(({ spool }) => !own.some((one) => hasFed(one, spool)));
+  const isClear = isLive === true && spools.length === 1;
+  const isInQuestion = own.some(({ spool, slot }) => spool !== null || (slot !== null && !isClear));
+  return isInQuestion && totalMg(others) > TOLERANCE * totalMg(spools);
 }

@@ -70,11 +70,13 @@ export function printOfRun(
   now: number,
 ): Print | undefined {
   const { historyKey, runId, file, endedAt = now, startedAt = endedAt } = sighting;
-  const candidates = [...prints]
-    .filter((print) => print.printer === printer && hasRun(print) && mayBeRunOf(print, sighting))
-    // An entry of the history stands for one run.
-    .filter(({ run }) => agree(run?.historyKey, historyKey))
+  const all = [...prints]
+    .filter((print) => print.printer === printer && hasRun(print))
     .sort((a, b) => byId(a.id, b.id));
+  // An entry of the history stands for one run.
+  const candidates = all.filter(
+    (print) => mayBeRunOf(print, sighting) && agree(print.run?.historyKey, historyKey),
+  );
   const exact =
     candidates.find(({ id }) => id === sighting.print) ??
     candidates.findLast(
@@ -83,6 +85,16 @@ export function printOfRun(
         (Boolean(runId) && runIdOf(print) === runId),
     );
   if (exact) return exact;
+  // A printer goes on showing the result of its last run.
+  const last = all.at(-1);
+  if (
+    sighting.seen === 'result' &&
+    file !== null &&
+    last &&
+    candidates.includes(last) &&
+    fileOf(last) === file
+  )
+    return last;
 
   const hasBegun = (print: Print) => print.run?.seen === 'result' || endedAt > print.startedAt;
   const overlaps = (print: Print) => hasBegun(print) && startedAt < (print.endedAt ?? Infinity);
@@ -107,7 +119,23 @@ export function printOfRun(
   });
   const distance = (print: Print) => Math.abs((print.endedAt ?? now) - endedAt);
   const [nearest] = fits.sort((a, b) => distance(a) - distance(b));
-  return nearest ?? (inOrder && (inOrder.attempt !== null || hasBegun(inOrder)) ? inOrder : undefined);
+  if (nearest) return nearest;
+  if (historyKey) return nextToBeListed(all, candidates, sighting);
+  const mayHaveBegun = (print: Print) => hasBegun(print) || endedAt > print.startedAt - CLOCK_TOLERANCE_MS;
+  return inOrder && (inOrder.attempt !== null || mayHaveBegun(inOrder)) ? inOrder : undefined;
+}
+
+/**
+ * A history is recorded in order, so a run whose end the printer has reported since the last entry has yet to get its own.
+ * This holds however a clock has been set in between.
+ */
+function nextToBeListed(all: readonly Print[], candidates: readonly Print[], { file, outcome }: Sighting) {
+  const last = all.findLastIndex(({ run }) => run?.historyKey);
+  return all.slice(last + 1).find((print) => {
+    const isReported = Boolean(print.run?.recordedAt) && print.outcome !== 'unknown' && Boolean(outcome);
+    const isAlike = fileOf(print) === file && (print.outcome === 'done') === (outcome === 'done');
+    return isReported && isAlike && candidates.includes(print);
+  });
 }
 
 /** An upload, or a start that was released or undone, has not. */

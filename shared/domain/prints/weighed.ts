@@ -7,6 +7,7 @@ import { type Figure, isUncertain, worstSource } from './figures.ts';
 
 /** What a kitchen scale, the reel's weight and a purge line can account for. */
 const TOLERANCE_MG = 15_000;
+const SCALE_STEP_MG = 1_000;
 /** About 35 mm³/s, which is more than the fastest common hotends average. */
 const MAX_MG_PER_SECOND = 45;
 /** The limit for a print of which nothing is known. */
@@ -29,6 +30,8 @@ export function settleByWeight(draft: Draft, before: Spool, lostMg: number, at: 
   const mg = sumOf(open, 'usedMg') + lostMg;
   const [minMg, maxMg] = plausibleRange(print, open);
   if (mg < minMg - TOLERANCE_MG || mg > maxMg + TOLERANCE_MG) return;
+  // A spool that has lost nothing may not be the one that fed.
+  if (mg < SCALE_STEP_MG && print.outside !== null) return;
   book(draft, print, print, shareOut(print.usage, isOpen, Math.max(0, mg), 'weighed'));
 }
 
@@ -39,7 +42,10 @@ function isFeeding(draft: Draft, { id, printer }: Spool): boolean {
   return mayFeed || draft.runningPrintsOf(id).length > 0;
 }
 
-function plausibleRange({ materials, outcome, duration }: Print, open: readonly Figure[]): [number, number] {
+function plausibleRange(
+  { materials, outcome, duration, usage }: Print,
+  open: readonly Figure[],
+): [number, number] {
   const bookedMg = sumOf(open, 'usedMg');
   const plannedMg = sumOf(
     materials.filter(({ tool }) => open.some((one) => one.tool === tool)),
@@ -47,7 +53,10 @@ function plausibleRange({ materials, outcome, duration }: Print, open: readonly 
   );
   const isGuess = worstSource(open) === 'unknown';
   const minMg = outcome === 'done' && !isGuess ? bookedMg / 2 : 0;
-  if (plannedMg > 0) return [minMg, 1.25 * Math.max(plannedMg, bookedMg)];
+  const otherSpools = usage.filter(
+    (one) => !open.includes(one) && open.some(({ tool }) => tool === one.tool),
+  );
+  if (plannedMg > 0) return [minMg, 1.25 * Math.max(plannedMg - sumOf(otherSpools, 'usedMg'), bookedMg)];
   if (!isGuess) return [minMg, 2 * bookedMg];
   const isTimed = duration !== null && duration.source !== 'unknown';
   return [minMg, Math.max(2 * bookedMg, isTimed ? duration.seconds * MAX_MG_PER_SECOND : LARGE_PRINT_MG)];

@@ -96,7 +96,7 @@ describe.each([true, false])('a connected printer, named by the token: %s', (isN
       if (when === 'after') report(...reported);
       expect([used(), last().usedMg / G]).toEqual([expected, Math.max(...expected)]);
       expect(usageQuestions(last()).includes('reportedSpool')).toBe(
-        own.spool === 'S1' && reported[0] === 'S3',
+        reported[0] === 'S3' && (own.spool === 'S1' || when !== 'during'),
       );
     });
   });

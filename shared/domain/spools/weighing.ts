@@ -1,9 +1,9 @@
 /** Attributes the weight that a spool has lost to the print that used it. */
 import type { Draft } from '../state/draft.ts';
-import { edit } from '../handler.ts';
 import type { Print, PrintMaterial, Spool } from '../model.ts';
 import { releasePrint, reservePrint } from '../jobs/reservations.ts';
 import { slotOf } from '../printers/slots.ts';
+import { supersedeReports } from '../prints/claims.ts';
 import { deduct } from '../prints/handlers.ts';
 import { deductedMg, mgOn } from '../prints/reports.ts';
 import { summarise, usageBySpool, weighedMg } from '../prints/usage.ts';
@@ -11,6 +11,7 @@ import { settleByWeight } from '../prints/weighed.ts';
 import { sumOf } from '../quantities.ts';
 import { byId, type Id } from '../text.ts';
 import { balanceOf } from './schema.ts';
+import { dateWeighing } from './weighed-at.ts';
 
 /**
  * Call once a spool has the weight that was found. It attributes the difference to a print, if one explains it.
@@ -19,7 +20,8 @@ import { balanceOf } from './schema.ts';
 export function recordWeighing(draft: Draft, before: Spool, at: number): void {
   const { id } = before;
   const spool = draft.get('spools', id) ?? before;
-  edit(draft, 'spools', id, { weighedAt: at });
+  dateWeighing(draft, id, at);
+  supersedeReports(draft, id);
   const lostMg = before.remainingMg - spool.remainingMg;
   if (lostMg !== 0) recordWeighedUsage(draft, id, lostMg, at);
   const runs = outsidePrintsOf(draft, id);

@@ -121,7 +121,7 @@ it('shows the spool going down during a print, with two log entries', async () =
 
   await end(10.125, 'estimated');
   await expect.poll(used).toEqual([10, 0]);
-  expect([solo.appliedIndex - before - 1, print().usage[0]?.source]).toEqual([2, 'measured']);
+  expect([solo.appliedIndex - before - 1, print().usage[0]?.source]).toEqual([2, 'estimated']);
   expect((await send('GET', '/spool/1')).body).toMatchObject(shown);
 });
 
