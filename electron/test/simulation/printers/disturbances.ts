@@ -158,7 +158,8 @@ export function disturb(machine: Machine, floor: Floor, only?: Hazard): Hazard |
       printer.finish();
       printer.reboot();
     }
-  } else swapSpool(machine, floor, random.pick(machine.slots), hazard);
+  } else if (machine.isHot) return null;
+  else swapSpool(machine, floor, random.pick(machine.slots), hazard);
   floor.count(hazard, machine.id);
   return hazard;
 }

@@ -17,6 +17,9 @@ import type { Reel } from './catalogue.ts';
 /** The printers' and the services' clocks run this much faster than the replicas', so that a short fault outlasts a lease. */
 export const TIME_SCALE = 10;
 
+/** One step of the simulation. */
+const HOT_MS = 2_000;
+
 type Build = Readonly<{
   /** That of its record, and its proper address. */
   id: string;
@@ -105,6 +108,11 @@ export class Machine {
   /** The slots' numbers, from 1. */
   get slots(): number[] {
     return this.printer.slots.map((_, index) => index + 1);
+  }
+
+  /** A print has ended this instant. Changing a spool takes longer than its last reports do. */
+  get isHot(): boolean {
+    return (this.printer.history.at(-1)?.endedAt ?? -Infinity) >= this.printer.now - HOT_MS;
   }
 
   reelIn(slot: number): Reel | null {

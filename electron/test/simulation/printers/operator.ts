@@ -62,7 +62,10 @@ export function nextRequest(machine: Machine, shop: LiveState, floor: Floor, moo
   const held = orders.find((order) => shop.jobs.get(order.id)?.held);
   if (held) return { command: { type: 'job.hold', id: held.id, held: false } };
   const slot = random.pick(machine.slots);
-  if (mood === 'busy' && machine.reelIn(slot) !== null && random.chance(0.04)) {
+  // Within the same second, the new spool would learn a tag that the records have yet to link to the old one.
+  const isSwappable =
+    !machine.isHot && !(machine.reelIn(slot)?.tag && record.loaded[slot - 1] !== machine.reelIn(slot)?.id);
+  if (mood === 'busy' && machine.reelIn(slot) !== null && isSwappable && random.chance(0.04)) {
     swapSpool(machine, floor, slot, random.pick(['undescribed spool', 'unreported spool']), false);
     // Moving a spool that the records have in another slot would tell them that the two have changed places.
     const isListed = record.loaded.includes(machine.reelIn(slot)?.id ?? '');

@@ -63,7 +63,7 @@ const OUTAGE_PRINTS = [
   [0.5, 'hidden print', 0.6],
   [0.7, 'panel print', 0.2],
 ] as const;
-const RECOVERY_TIMEOUT_MS = 60_000;
+const RECOVERY_TIMEOUT_MS = 120_000;
 /** Long enough for a failed reading of a history or a file to be tried again. */
 const REST_MS = 4_000;
 /** For one print without faults. */

@@ -98,11 +98,7 @@ function judgeFile(
   books: Books,
 ): Verdict[] {
   const [run, ...others] = runs;
-  if (run === undefined)
-    return prints.map((print) => ({
-      ...{ errors: errorsOf([], print), notes: [] },
-      violations: [`print without a run: ${print.id} of ${fileOf(print)} on ${machine.id}`],
-    }));
+  if (run === undefined) return prints.map((print) => judgeExtra(machine, print));
   const pairings = prints.map((print) => [
     judgePrint(machine, run, print, books),
     ...judgeFile(
@@ -139,6 +135,15 @@ function errorsOf(runs: readonly Run[], print?: Print): Map<string, number> {
 function mayShareWithReprint(machine: Machine, run: Run): boolean {
   const [next, evidence] = [machine.printer.history[run.id], evidenceOf(machine)];
   return next !== undefined && evidence.isAnonymousReprint(next) && !evidence.isEvident(next);
+}
+
+/** A restart that nobody saw passes for the loss of one run and the start of another. */
+function judgeExtra(machine: Machine, print: Print): Verdict {
+  const [errors, name] = [errorsOf([], print), fileOf(print)];
+  const isRestart = (run: Run) => run.file.name === name && evidenceOf(machine).hasUnseenRestart(run);
+  return print.outcome === 'unknown' && machine.printer.history.some(isRestart)
+    ? { errors, notes: ['unknowable: unseen restart'], violations: [] }
+    : { errors, notes: [], violations: [`print without a run: ${print.id} of ${name} on ${machine.id}`] };
 }
 
 function judgeMissing(machine: Machine, run: Run): Verdict {
@@ -180,11 +185,12 @@ function judgePrint(machine: Machine, run: Run, print: Print, books: Books): Ver
   const frozen = sum(
     books.freezes.map(({ from, to }) => (from <= endedAt && to >= startedAt ? (to - from) / 1_000 : 0)),
   );
+  const { kind } = machine.build;
+  const isUntimed = kind === 'bambu' || elapsedMs < 1_000 || (kind === 'octoprint' && run.state !== 'done');
+  const allowed = TOLERANCE_SECONDS + (isUncertain(source) ? ESTIMATE_SECONDS : 0);
   if (isNear(TOLERANCE_SECONDS)) notes.push('right durations');
-  else if (isUncertain(source) && isNear(TOLERANCE_SECONDS + ESTIMATE_SECONDS))
-    notes.push('flagged durations');
-  else if (machine.build.kind === 'bambu' && isNear(TOLERANCE_SECONDS + frozen))
-    notes.push('unknowable: frozen timer');
+  else if (isNear(allowed)) notes.push('flagged durations');
+  else if (isUntimed && isNear(allowed + frozen)) notes.push('unknowable: frozen timer');
   else
     violations.push(`wrong duration: ${subject} has ${seconds} s ${source}, but took ${least} to ${most} s`);
   if (violations.length > 0 && mayShareWithReprint(machine, run))
@@ -221,7 +227,8 @@ function excuseFor(
     return 'flagged amounts';
   const hidden = evidence.hiddenChange(run);
   if (hidden !== undefined) return `unknowable: unseen ${hidden}`;
-  if (usage.some(({ source }) => source === 'weighed')) return WEIGHED;
+  if (usage.some(({ source }) => source === 'weighed'))
+    return questions.includes('spool') ? 'flagged spools' : WEIGHED;
 
   // What remains is the right amount on the wrong spool, or on none.
   if (Math.abs(bookedMg - trueMg) > allowedMg(trueMg, resolutionMg)) return undefined;

@@ -23,6 +23,7 @@ type Story = {
   /** For each spool that fed, the earlier spools of its slot that it could pass for, and whether its tray said otherwise. */
   readonly lookalikes: Map<Reel, ReadonlyMap<string, boolean>>;
   progress: number;
+  restarts: number;
   readonly toolMap: Machine['printer']['toolMap'];
 };
 
@@ -60,8 +61,10 @@ class UsageEvidence {
     for (const object of run.skipped)
       note(`skipped object ${object}`, ({ skipped }) => skipped.includes(object));
     if (flow !== 1) note('flow change', (report) => report.flow === flow && report.outcome === null);
-    if (run.progress < story.progress)
-      note(`restart ${story.changes.size}`, ({ progress }) => progress === 0);
+    if (run.progress < story.progress) {
+      const restart = ++story.restarts;
+      note(`restart ${restart}`, ({ progress }) => progress === 0 && story.restarts === restart);
+    }
     toolMap.forEach((slot, tool) => {
       if (slot !== story.toolMap[tool]) note(`backup ${slot}`, ({ toolSlots }) => toolSlots[tool] === slot);
     });
@@ -116,6 +119,12 @@ class UsageEvidence {
     return build.kind === 'moonraker' || !panelRuns.has(run.id) || this.#storyOf(run).run.isEvident;
   }
 
+  hasUnseenRestart(run: Run): boolean {
+    return [...this.#storyOf(run).changes].some(
+      ([name, { isEvident }]) => name.startsWith('restart') && !isEvident,
+    );
+  }
+
   /** The kind of a change in the run's use of filament that is not evident. */
   hiddenChange(run: Run): string | undefined {
     const { changes, stop } = this.#storyOf(run);
@@ -155,6 +164,7 @@ class UsageEvidence {
         changes: new Map(),
         lookalikes: new Map(),
         progress: 0,
+        restarts: 0,
         toolMap: [...this.#machine.printer.toolMap],
       },
     };
