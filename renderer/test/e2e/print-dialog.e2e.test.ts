@@ -37,9 +37,10 @@ it('asks about a print, proposes its spool, and corrects, assigns and undoes it'
   server.printer.start(NAME);
   await button(card, 'Assign to job…').waitFor();
   server.printer.finish();
+  // The plate is known once the file has been read, which changes the grams that the dialog would show.
   await expect
     .poll(() => read('prints/P-0001'), WAIT)
-    .toMatchObject({ outcome: 'done', usage: [{ spool: null }] });
+    .toMatchObject({ outcome: 'done', plateIndex: 1, usage: [{ spool: null }] });
   await seedAsOwner(url, [{ type: 'spool.move', id: 'S1', printer: 'A', slot: 1 }]);
   await expectText(card, 'Spool unknown');
   const dialog = await openByButton(card, `Check ${NAME}`, NAME);
