@@ -3,7 +3,6 @@
  * often so that the caller can run them in time slices. Times are epoch milliseconds.
  */
 import { isAutomatic, isHeld } from '../domain/dispatch/rules.ts';
-import { waitingCopies } from '../domain/jobs/schema.ts';
 import type { Printer } from '../domain/model.ts';
 import { stateBlocker } from '../domain/preflight/availability.ts';
 import { reportsFilament } from '../domain/preflight/filament.ts';
@@ -19,6 +18,7 @@ import {
   type PlanInput,
   type PrinterState,
 } from './model.ts';
+import { type Booking, type Ending, type Outlook, outlookOf } from './outlook.ts';
 import { isObserved, printerWait, shopWait, type Wait } from './planner.ts';
 import {
   hasFilament,
@@ -52,10 +52,10 @@ export type TimelineEntry = Readonly<{
 export type Forecast = Readonly<{
   /** By printer, in order of time. */
   timelines: ReadonlyMap<Id, readonly TimelineEntry[]>;
-  /** By job, if all its copies are on a timeline. */
-  finishAt: ReadonlyMap<Id, number>;
-  /** Earliest due date first. `finishAt` is null if the job is blocked or does not finish within the forecast. */
-  late: readonly Readonly<{ job: Id; dueAt: number; finishAt: number | null }>[];
+  /** By open job. Every screen and the API take a job's expected finish and lateness from here. */
+  jobs: ReadonlyMap<Id, Outlook>;
+  /** The jobs that are late, earliest due date first. */
+  late: readonly (Outlook & Readonly<{ job: Id; dueAt: number }>)[];
 }>;
 
 /** `job` would print next. The change unblocks `jobs` jobs on this printer, whose copies take `workMs`. */
@@ -205,11 +205,13 @@ export function* forecast(input: PlanInput): Generator<undefined, Forecast> {
     const at = nextWithin(staffed, from);
     freeAt.set(state, isAutomatic(state.printer) ? nextOutside(quiet, at) : at);
   };
+  const inService = new Set(model.printers.filter(({ printer }) => isInService(model, printer)));
+  const idle = new Set<PrinterState>();
   for (const state of model.printers) {
     const running = runningEntry(model, state.printer);
     timelines.set(state.printer.id, running ? [running] : []);
     state.busyUntil = running?.endAt ?? -Infinity;
-    if (isInService(model, state.printer)) attend(state, running ? running.endAt + TURNAROUND_MS : now);
+    if (inService.has(state)) attend(state, running ? running.endAt + TURNAROUND_MS : now);
   }
 
   let nextStartAt = shopWait(model)?.until ?? now;
@@ -231,6 +233,7 @@ export function* forecast(input: PlanInput): Generator<undefined, Forecast> {
         .get(match.printer.printer.id)
         ?.push({ job: job.id, print: null, startAt, endAt, late, estimated, loads });
       attend(match.printer, endAt + TURNAROUND_MS);
+      idle.delete(match.printer);
       prints += 1;
     });
   }
@@ -239,10 +242,13 @@ export function* forecast(input: PlanInput): Generator<undefined, Forecast> {
   for (;;) {
     const at = Math.min(now + HORIZON_MS, ...freeAt.values());
     if (at === now + HORIZON_MS || prints >= MAX_PRINTS)
-      return { timelines, ...summarise(model, timelines, at) };
+      return { timelines, ...(yield* summarise(model, timelines, { horizon: at, inService, idle })) };
     const free = model.printers.filter((state) => freeAt.get(state) === at);
     // A printer that gets no job tries again, since another may be using the spool that it needs.
-    for (const state of free) attend(state, state.group.fits.size === 0 ? Infinity : at + DAY / 4);
+    for (const state of free) {
+      attend(state, state.group.fits.size === 0 ? Infinity : at + DAY / 4);
+      idle.add(state);
+    }
     yield* play('predict', at, free);
   }
 }
@@ -269,16 +275,30 @@ function runningEntry({ shop, statuses, now }: Model, printer: Printer): Timelin
   };
 }
 
-function summarise({ shop, jobs }: Model, timelines: Forecast['timelines'], horizon: number) {
-  const finishAt = new Map<Id, number>();
-  for (const { job, endAt } of [...timelines.values()].flat())
-    if (job !== null) finishAt.set(job, Math.max(endAt, finishAt.get(job) ?? 0));
-  const late = [];
-  for (const job of shop.jobs.values()) {
-    const { id, dueAt, completedAt } = job;
-    if ((jobs.get(id)?.waiting ?? waitingCopies(job)) > 0) finishAt.delete(id);
-    if (completedAt === null && dueAt !== null && dueAt < (finishAt.get(id) ?? horizon))
-      late.push({ job: id, dueAt, finishAt: finishAt.get(id) ?? null });
+function* summarise(model: Model, timelines: Forecast['timelines'], ending: Ending) {
+  const bookings = new Map<Id, Booking[]>();
+  for (const [printer, entries] of timelines) {
+    const status = model.statuses.get(printer);
+    // Nobody knows when a paused or unreachable print will go on.
+    let approximate =
+      status !== undefined && (status.state === 'paused' || status.state === 'error' || !isObserved(status));
+    for (const { job, print, startAt, endAt, estimated, loads } of entries) {
+      approximate ||= !estimated;
+      if (job === null) continue;
+      const changesSpool = loads.some(({ link }) => !link);
+      const ofJob = bookings.get(job) ?? [];
+      ofJob.push({ printer, startAt, endAt, running: print !== null, estimated, approximate, changesSpool });
+      bookings.set(job, ofJob);
+    }
   }
-  return { finishAt, late: late.sort((a, b) => a.dueAt - b.dueAt) };
+  const jobs = new Map<Id, Outlook>();
+  const late: Forecast['late'][number][] = [];
+  for (const job of model.shop.jobs.values()) {
+    if (job.completedAt !== null) continue;
+    const outlook = outlookOf(model, job, bookings.get(job.id) ?? [], ending);
+    jobs.set(job.id, outlook);
+    if (outlook.late && job.dueAt !== null) late.push({ ...outlook, job: job.id, dueAt: job.dueAt });
+    yield;
+  }
+  return { jobs, late: late.sort((a, b) => a.dueAt - b.dueAt) };
 }

@@ -1,8 +1,11 @@
 /** Formats the planner's reasons as sentences. */
-import { formatBlockers } from '../contract/blocker-messages.ts';
+import { formatBlocker, formatBlockers } from '../contract/blocker-messages.ts';
 import { formatPrinterFault, formatPrinterProblem } from '../contract/printer-messages.ts';
 import type { Decision } from '../domain/dispatch/schema.ts';
+import { unique } from '../domain/text.ts';
 import type { Translator } from '../i18n/translator.ts';
+import { HOUR } from './hours.ts';
+import type { Obstacle, Outlook } from './outlook.ts';
 import type { Wait } from './planner.ts';
 
 export const formatDecision = ({ t }: Translator, decision: Decision): string =>
@@ -40,4 +43,28 @@ export function formatWait(translator: Translator, wait: Wait, now: number): str
     default:
       return t(`dispatch.waits.${wait.code}`);
   }
+}
+
+/** Says in a few words why a job has no expected finish: `200 g short of PETG Red`. */
+export function formatObstacle(translator: Translator, obstacle: Obstacle): string {
+  const { t, locale } = translator;
+  // The time matters only to other waits.
+  if (obstacle.code === 'failedStarts') return formatWait(translator, obstacle, 0);
+  if (obstacle.code !== 'blocked') return t(`dispatch.obstacles.${obstacle.code}`);
+  const reason = unique(obstacle.blockers.map((blocker) => formatBlocker(translator, blocker))).join(' · ');
+  return obstacle.printer === null
+    ? reason.charAt(0).toLocaleUpperCase(locale) + reason.slice(1)
+    : t('dispatch.obstacles.on', { printer: obstacle.printer, reason });
+}
+
+/** `2 days late`, `≥ 3 h late` or `At risk`. Empty for a job that is on time. */
+export function formatLateness(
+  { t, duration }: Translator,
+  { late, lateMs, finishAt }: Pick<Outlook, 'late' | 'lateMs' | 'finishAt'>,
+): string {
+  if (lateMs === null) return late ? t('dispatch.late.atRisk') : '';
+  const hours = Math.floor(lateMs / HOUR);
+  const time =
+    hours >= 1 && hours < 24 ? t('dispatch.late.hours', { hours }) : duration(Math.max(lateMs, 60_000));
+  return t(finishAt === null ? 'dispatch.late.atLeast' : 'dispatch.late.by', { time });
 }

@@ -6,7 +6,7 @@ import { file, fileId, plate } from '../domain/testing/files.ts';
 import { job, type ShopFixture, spool } from '../domain/testing/shop-fixture.ts';
 import { ENGLISH } from '../i18n/translator.ts';
 import { agenda, forecast, todo } from './forecast.ts';
-import { formatWait } from './messages.ts';
+import { formatLateness, formatObstacle, formatWait } from './messages.ts';
 import { DAY, HOUR, periodsOf } from './hours.ts';
 import { OFFLINE_REPORT } from '../contract/printer-status.ts';
 import type { LiveStatus } from './model.ts';
@@ -227,10 +227,57 @@ describe('forecast', () => {
       { print: 'P-0001', endAt: MONDAY + 19 * HOUR, late: false },
       { print: null, startAt: MONDAY + DAY + 8 * HOUR, late: true },
     ]);
-    expect(late).toEqual([
+    expect(late).toMatchObject([
       { job: 'A', dueAt, finishAt: dueAt + 2 * HOUR },
       { job: 'Blocked', dueAt, finishAt: null },
     ]);
+  });
+
+  describe('of one job', () => {
+    const outlook = (id: string) => drain(forecast(input())).jobs.get(id)!;
+    const reason = (id: string) => formatObstacle(ENGLISH, outlook(id).obstacle!);
+    const lateness = (id: string) => formatLateness(ENGLISH, outlook(id));
+
+    it('covers a job that is started by hand', () => {
+      shop.do(job('A', { printer: 'P2', dueAt: now + HOUR, ...hours(3) }));
+      expect(outlook('A')).toMatchObject({ finishAt: now + 3 * HOUR, next: { printer: 'P2', startAt: now } });
+      expect(lateness('A')).toBe('2 h late');
+    });
+
+    it('gives no finish without a print time, and marks the job behind it as approximate', () => {
+      shop.do(job('A', { printer: 'P2', priority: 1, dueAt: now + HOUR }));
+      shop.do(job('B', { printer: 'P2', ...hours(1) }));
+      expect(outlook('A')).toMatchObject({ finishAt: null, late: false, obstacle: null });
+      expect(outlook('B')).toMatchObject({ finishAt: expect.any(Number) as number, approximate: true });
+      wait(DAY + HOUR);
+      expect(lateness('A')).toBe('≥ 1 day late');
+    });
+
+    it('marks the end of a paused print as approximate', () => {
+      shop.do(fileJob('A')).do(dispatch(shop, 'A'));
+      statuses.set('P1', { ...IDLE, state: 'paused', remainingSeconds: 3_600 });
+      expect(outlook('A')).toMatchObject({ finishAt: now + HOUR, approximate: true });
+    });
+
+    it('names what is in the way', () => {
+      shop.do(
+        job('Held', { dueAt: now + DAY }),
+        { type: 'job.hold', id: 'Held', held: true },
+        fileJob('Short', { material: 'ASA' }),
+        job('Tag', { tags: ['enclosed'] }),
+        fileJob('Offline', { printer: 'P1' }),
+      );
+      statuses.set('P1', { ...IDLE, state: 'offline' });
+      expect([reason('Held'), lateness('Held')]).toEqual(['On hold', 'At risk']);
+      expect(reason('Short')).toMatch(/short of ASA/);
+      expect(reason('Tag')).toBe('Needs tag "enclosed"');
+      expect(reason('Offline')).toBe('P1: offline');
+    });
+
+    it('tells a long queue from a blocked job', () => {
+      shop.do(job('A', { printer: 'P2', copies: 20, weightMg: 1_000, dueAt: now + 7 * DAY, ...hours(24) }));
+      expect(outlook('A')).toMatchObject({ finishAt: null, late: true, obstacle: { code: 'beyond' } });
+    });
   });
 
   it('expects a spool change when one runs low, also on a manual printer', () => {

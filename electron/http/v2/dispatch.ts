@@ -1,19 +1,56 @@
-/** `GET /api/v2/dispatch` says why printers and jobs do not start automatically. */
-import type { DispatchStatus } from '../../../shared/contract/dispatch.ts';
+/** `GET /api/v2/dispatch` says why printers and jobs do not start automatically, and `/forecast` when jobs end. */
+import type { DispatchStatus, JobForecasts } from '../../../shared/contract/dispatch.ts';
 import { dispatchHalt, plausibleTime } from '../../../shared/contract/health-messages.ts';
 import { toReason } from '../../../shared/contract/preflight.ts';
-import { formatWait } from '../../../shared/dispatch/messages.ts';
+import { forecast } from '../../../shared/dispatch/forecast.ts';
+import { formatObstacle, formatWait } from '../../../shared/dispatch/messages.ts';
 import { type Plan, planDispatch } from '../../../shared/dispatch/planner.ts';
+import { inQueueOrder } from '../../../shared/domain/jobs/queue.ts';
 import { settingsOf } from '../../../shared/domain/settings/schema.ts';
 import { runInSlices } from '../../api/clients/time-slices.ts';
 import type { Workstation } from '../../api/workstation-interface.ts';
 import { translatorFor } from './errors.ts';
 
-export async function readDispatch(workstation: Workstation): Promise<DispatchStatus> {
+function planInput(workstation: Workstation) {
   const { shop, printers } = workstation;
   const health = workstation.health();
-  const [now, halt] = [plausibleTime(health, Date.now()), dispatchHalt(health)];
-  const plan = await runInSlices(planDispatch({ shop, statuses: printers.statuses(), now, halt }));
+  return {
+    shop,
+    statuses: printers.statuses(),
+    now: plausibleTime(health, Date.now()),
+    halt: dispatchHalt(health),
+  };
+}
+
+export async function readForecast(workstation: Workstation): Promise<JobForecasts> {
+  const input = planInput(workstation);
+  const queue = [...input.shop.jobs.values()].sort(inQueueOrder);
+  const { jobs } = await runInSlices(forecast(input));
+  const translator = translatorFor(input.shop);
+  const items = queue.flatMap(({ id, dueAt }) => {
+    const outlook = jobs.get(id);
+    if (outlook === undefined) return [];
+    const { lateMs, obstacle, ...rest } = outlook;
+    return {
+      job: id,
+      dueAt,
+      ...rest,
+      lateSeconds: lateMs === null ? null : Math.ceil(lateMs / 1_000),
+      obstacle: obstacle && {
+        code: obstacle.code,
+        message: formatObstacle(translator, obstacle),
+        blockers:
+          obstacle.code === 'blocked' ? obstacle.blockers.map((one) => toReason(translator, one)) : [],
+      },
+    };
+  });
+  return { items };
+}
+
+export async function readDispatch(workstation: Workstation): Promise<DispatchStatus> {
+  const input = planInput(workstation);
+  const { shop, now } = input;
+  const plan = await runInSlices(planDispatch(input));
   const translator = translatorFor(shop);
   const explain = (waits: Plan['jobs']) =>
     [...waits].map(([id, wait]) => {

@@ -1,6 +1,6 @@
 /** The read routes: a list and a lookup for each collection, the queue and the stock. */
 import { z } from 'zod';
-import { DispatchStatus } from '../../../shared/contract/dispatch.ts';
+import { DispatchStatus, JobForecasts } from '../../../shared/contract/dispatch.ts';
 import { JobPreflight } from '../../../shared/contract/preflight.ts';
 import { type KindName, pageSchema, RECORDS, Settings } from '../../../shared/contract/v2.ts';
 import { settingsOf } from '../../../shared/domain/settings/schema.ts';
@@ -12,7 +12,7 @@ import { awaitConsistency } from '../consistency.ts';
 import { createListQueue } from '../list-queue.ts';
 import { sendJson } from '../responses.ts';
 import { KIND_OF, findRecord } from './collections.ts';
-import { readDispatch } from './dispatch.ts';
+import { readDispatch, readForecast } from './dispatch.ts';
 import { listQuery, PAGING, readPage } from './pagination/list.ts';
 import { readPreflight } from './preflight.ts';
 import { readQueue, WaitingJob } from './queue.ts';
@@ -103,6 +103,17 @@ export function registerReads(app: ZodApp, changes: Pick<Workstation, 'watch'>):
     },
     handler: ({ workstation, query }, reply) =>
       sendPage(reply, query, async () => JSON.stringify(await readDispatch(workstation))),
+  });
+
+  app.get('/api/v2/forecast', {
+    schema: {
+      summary: 'List the expected finish and lateness of each open job, in queue order.',
+      description: 'It looks 14 days ahead, and assumes that people attend to the printers in staffed hours.',
+      querystring: ReadQuery,
+      response: { 200: JobForecasts, ...problems() },
+    },
+    handler: ({ workstation, query }, reply) =>
+      sendPage(reply, query, async () => JSON.stringify(await readForecast(workstation))),
   });
 
   app.get('/api/v2/queue', {

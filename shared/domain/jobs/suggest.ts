@@ -76,7 +76,26 @@ export function placementOf(
   return { printer: printer.id, spool, spools: mapping, changes, otherColours, obstacles: blockers, manual };
 }
 
-class Matcher {
+/** Returns the compatible printers, even if busy, and the blockers of the closest incompatible one. */
+export function compatibilityAmong(facts: ShopFacts, job: Job, printers: readonly Printer[]) {
+  const compatible: Printer[] = [];
+  let nearest: readonly Blocker[] = [];
+  for (const printer of printers) {
+    if (job.printer !== null && job.printer !== printer.id) continue;
+    const { blockers } = facts.compatibility(job, printer);
+    // A shortage of slots can be made up for by changing spools.
+    const permanent = blockers.filter((one) => severityOf(one) !== 'manual' && one.code !== 'slots');
+    if (permanent.length === 0) compatible.push(printer);
+    else if (nearest.length === 0 || distanceOf(permanent) < distanceOf(nearest)) nearest = permanent;
+  }
+  // If several printers are all the wrong model, naming one of them would be arbitrary.
+  if (job.printer === null && printers.length > 1)
+    nearest = nearest.map((reason) => (reason.code === 'model' ? { ...reason, has: null } : reason));
+  return { compatible, nearest };
+}
+
+/** Makes suggestions for one job at a time. It reads the shop once. */
+export class Matcher {
   readonly #facts: ShopFacts;
   readonly #printers: readonly Printer[];
   readonly #idleSince = new Map<Id, number>();
@@ -96,7 +115,7 @@ class Matcher {
   suggest(job: Job): JobSuggestions {
     if (awaitsApproval(job))
       return { job: job.id, held: job.held, places: [], reasons: [UNAPPROVED], shortfalls: [] };
-    const { compatible, nearest } = this.#compatibilityFor(job);
+    const { compatible, nearest } = compatibilityAmong(this.#facts, job, this.#printers);
     const places = compatible
       .map((candidate) => this.#score(job, candidate))
       .sort(compareByScore)
@@ -111,24 +130,6 @@ class Matcher {
       })),
     ];
     return { job: job.id, held: job.held, places, reasons: job.held ? [] : reasons, shortfalls };
-  }
-
-  /** Returns the compatible printers, even if busy, and the blockers of the closest incompatible one. */
-  #compatibilityFor(job: Job) {
-    const compatible: Printer[] = [];
-    let nearest: readonly Blocker[] = [];
-    for (const printer of this.#printers) {
-      if (job.printer !== null && job.printer !== printer.id) continue;
-      const { blockers } = this.#facts.compatibility(job, printer);
-      // A shortage of slots can be made up for by changing spools.
-      const permanent = blockers.filter((one) => severityOf(one) !== 'manual' && one.code !== 'slots');
-      if (permanent.length === 0) compatible.push(printer);
-      else if (nearest.length === 0 || distanceOf(permanent) < distanceOf(nearest)) nearest = permanent;
-    }
-    // If several printers are all the wrong model, naming one of them would be arbitrary.
-    if (job.printer === null && this.#printers.length > 1)
-      nearest = nearest.map((reason) => (reason.code === 'model' ? { ...reason, has: null } : reason));
-    return { compatible, nearest };
   }
 
   #score(job: Job, printer: Printer): ScoredPlacement {

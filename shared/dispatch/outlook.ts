@@ -1,0 +1,111 @@
+/** Sums up the forecast for each open job: when it will be done, whether that is too late, and what is in the way. */
+import { failsToStart } from '../domain/dispatch/rules.ts';
+import { awaitsApproval, waitingCopies } from '../domain/jobs/schema.ts';
+import { compatibilityAmong } from '../domain/jobs/suggest.ts';
+import type { Job } from '../domain/model.ts';
+import { recordBlockers } from '../domain/preflight/availability.ts';
+import { type Blocker, isUnavailability, needsLoading } from '../domain/preflight/blockers.ts';
+import { preflight } from '../domain/preflight/preflight.ts';
+import type { AttemptReason } from '../domain/printers/connection.ts';
+import type { Id } from '../domain/text.ts';
+import type { Model, PrinterState } from './model.ts';
+
+/** Why the forecast does not hold all of a job's copies. Only `beyond` resolves by itself. */
+export type Obstacle = Readonly<
+  | { code: 'held' | 'unapproved' | 'beyond' }
+  | { code: 'failedStarts'; count: number; reason: AttemptReason }
+  /** `printer` is null if the blockers apply to the whole shop. */
+  | { code: 'blocked'; printer: Id | null; blockers: readonly Blocker[] }
+>;
+
+/** Times are epoch milliseconds. */
+export type Outlook = Readonly<{
+  /** When its last copy ends. Null if there is an obstacle, or a copy has no print time. */
+  finishAt: number | null;
+  /** It depends on a print whose end is a guess, such as a paused one. */
+  approximate: boolean;
+  /** It misses its due date, or will unless its obstacle is removed. */
+  late: boolean;
+  /** By how much. Without `finishAt`, this is the least that it can be, and null if it could still be on time. */
+  lateMs: number | null;
+  /** Where and when its next copy starts. `changesSpool` means that a person has to load one first. */
+  next: Readonly<{ printer: Id; startAt: number; changesSpool: boolean }> | null;
+  obstacle: Obstacle | null;
+}>;
+
+/** A running or planned print of a job. */
+export type Booking = Readonly<{
+  printer: Id;
+  startAt: number;
+  endAt: number;
+  running: boolean;
+  estimated: boolean;
+  approximate: boolean;
+  changesSpool: boolean;
+}>;
+
+/** How the forecast ended. */
+export type Ending = Readonly<{
+  horizon: number;
+  inService: ReadonlySet<PrinterState>;
+  /** The printers that found no job on their last try. */
+  idle: ReadonlySet<PrinterState>;
+}>;
+
+/** @param model after the forecast has booked its prints */
+export function outlookOf(model: Model, job: Job, bookings: readonly Booking[], ending: Ending): Outlook {
+  const unplanned = model.jobs.get(job.id)?.waiting ?? waitingCopies(job);
+  const obstacle = unplanned > 0 ? obstacleOf(model, job, ending) : null;
+  const earliest = bookings.reduce(
+    (at, { estimated, startAt, endAt }) => Math.max(at, estimated ? endAt : startAt),
+    obstacle?.code === 'beyond' ? ending.horizon : model.now,
+  );
+  const isKnown = obstacle === null && bookings.length > 0 && bookings.every(({ estimated }) => estimated);
+  const dueAt = job.dueAt ?? Infinity;
+  const [next] = bookings.filter(({ running }) => !running).sort((a, b) => a.startAt - b.startAt);
+  return {
+    finishAt: isKnown ? earliest : null,
+    approximate: isKnown && bookings.some(({ approximate }) => approximate),
+    late: dueAt < Math.max(earliest, obstacle === null ? 0 : ending.horizon),
+    lateMs: earliest > dueAt ? earliest - dueAt : null,
+    next: next ? { printer: next.printer, startAt: next.startAt, changesSpool: next.changesSpool } : null,
+    obstacle,
+  };
+}
+
+function obstacleOf(model: Model, job: Job, { inService, idle }: Ending): Obstacle {
+  const { facts, settings } = model;
+  if (awaitsApproval(job)) return { code: 'unapproved' };
+  if (job.held) {
+    const reason = failsToStart(job, settings) ? job.failedStarts.at(-1) : undefined;
+    return reason ? { code: 'failedStarts', count: job.failedStarts.length, reason } : { code: 'held' };
+  }
+  const blocked = (printer: Id | null, blockers: readonly Blocker[], otherwise: Blocker): Obstacle => ({
+    code: 'blocked',
+    printer,
+    blockers: blockers.length > 0 ? blockers : [otherwise],
+  });
+  const suited = model.jobs.get(job.id)?.fits.flatMap(({ group }) => group.printers) ?? [];
+  const [first] = suited;
+  if (first === undefined) {
+    const printers = model.printers.map(({ printer }) => printer);
+    const { compatible, nearest } = compatibilityAmong(facts, job, printers);
+    // The planner does not expect anyone to make up for missing slots by changing spools.
+    const blockers = compatible[0] ? facts.compatibility(job, compatible[0]).blockers : nearest;
+    return blocked(job.printer, blockers, { code: 'noPrinter' });
+  }
+  const shortfalls = facts.allocation.shortfalls(job).map((one) => ({ code: 'shortfall' as const, ...one }));
+  if (shortfalls.length > 0) return { code: 'blocked', printer: null, blockers: shortfalls };
+  if (!suited.some((state) => inService.has(state))) {
+    const { printer } = first;
+    const blockers = [...recordBlockers(printer), ...facts.about(printer).statusBlockers];
+    const lasting = blockers.filter(({ code }) => code !== 'busy' && code !== 'plate');
+    return blocked(printer.id, lasting.slice(0, 1), { code: 'notReady' });
+  }
+  const free = suited.find((state) => idle.has(state));
+  if (free === undefined) return { code: 'beyond' };
+  const blockers = preflight(facts, job, free.printer, { shelf: true }).blockers.filter(
+    (blocker) => !isUnavailability(blocker) && !needsLoading(blocker),
+  );
+  return blocked(job.printer, blockers, { code: 'noSpool' });
+}
