@@ -203,6 +203,10 @@ export function authorize(
         demand('shop.view');
         return workstation.printers.printThumbnail(print);
       },
+      async printPhoto(print) {
+        demand('shop.view');
+        return workstation.printers.printPhoto(print);
+      },
       async savePrintFile(print, by) {
         demand('files.upload');
         return workstation.printers.savePrintFile(print, author(by?.operator));

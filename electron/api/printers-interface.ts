@@ -50,6 +50,8 @@ export interface Printers {
   readRecording(id: string): Promise<string | null>;
   /** A print's picture, from the library or else from its printer. Null if there is none, or none at the moment. */
   printThumbnail(print: string): Promise<Picture | null>;
+  /** The camera's photo of an ended print. Null if there is none on a workstation that can be reached. */
+  printPhoto(print: string): Promise<Picture | null>;
   /** Copies an outside print's file from its printer into the library, and sets its `fileId`. Retrying is safe. */
   savePrintFile(print: string, author?: Author): Promise<SavedPrintFile>;
 }

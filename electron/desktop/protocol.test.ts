@@ -5,7 +5,7 @@ import { createTempDir } from '../test/support/fixtures.ts';
 import { listAssets } from './assets.ts';
 import { createProtocolHandler } from './protocol.ts';
 import { UI_HOST } from './origin.ts';
-import { printThumbnailPath } from '../../shared/contract/print-files.ts';
+import { printPhotoPath, printThumbnailPath } from '../../shared/contract/print-files.ts';
 import { thumbnailPath } from '../../shared/contract/uploads.ts';
 import { LibraryError } from '../api/library-interface.ts';
 
@@ -31,7 +31,10 @@ beforeEach(async () => {
             ? Promise.resolve(PICTURE)
             : Promise.reject(new LibraryError('noThumbnail')),
       },
-      printers: { printThumbnail: (id) => Promise.resolve(id === 'P-0001' ? PICTURE : null) },
+      printers: {
+        printThumbnail: (id) => Promise.resolve(id === 'P-0001' ? PICTURE : null),
+        printPhoto: (id) => Promise.resolve(id === 'P-0002' ? PICTURE : null),
+      },
     }),
   );
 });
@@ -100,8 +103,9 @@ describe('app://', () => {
   );
 });
 
-it("serves a print's picture if it has one", async () => {
+it("serves a print's picture and photo if it has them", async () => {
   const picture = (id: string) => get(`app://${UI_HOST}${printThumbnailPath(id)}`);
   expect(await (await picture('P-0001')).text()).toBe('picture');
   expect((await picture('P-0002')).status).toBe(404);
+  expect((await get(`app://${UI_HOST}${printPhotoPath('P-0002')}`)).status).toBe(200);
 });

@@ -1,4 +1,4 @@
-/** The `app://` scheme, which serves only the UI files, thumbnails and the error page. */
+/** The `app://` scheme, which serves only the UI files, pictures and the error page. */
 import { readFile } from 'node:fs/promises';
 import type { Asset } from './assets.ts';
 import { UI_HOST, ERROR_PAGE_HOST } from './origin.ts';
@@ -32,11 +32,11 @@ const HEADERS = {
 
 /** Matches `thumbnailPath`. */
 const THUMBNAIL_PATH = /^\/api\/v2\/files\/([0-9a-f]{64})\/thumbnail$/;
-/** Matches `printThumbnailPath`. */
-const PRINT_THUMBNAIL_PATH = /^\/api\/v2\/prints\/([\w-]+)\/thumbnail$/;
+/** Matches `printThumbnailPath` and `printPhotoPath`. */
+const PRINT_PICTURE_PATH = /^\/api\/v2\/prints\/([\w-]+)\/(thumbnail|photo)$/;
 type Thumbnails = Readonly<{
   library: Pick<Library, 'openThumbnail'>;
-  printers: Pick<Printers, 'printThumbnail'>;
+  printers: Pick<Printers, 'printThumbnail' | 'printPhoto'>;
 }>;
 
 /**
@@ -58,8 +58,9 @@ export function createProtocolHandler(
     const fileId = host === UI_HOST ? THUMBNAIL_PATH.exec(pathname)?.[1] : undefined;
     const plate = Number(searchParams.get('plate'));
     if (fileId !== undefined) return pictureResponse(workstation()?.library.openThumbnail(fileId, plate));
-    const print = host === UI_HOST ? PRINT_THUMBNAIL_PATH.exec(pathname)?.[1] : undefined;
-    if (print !== undefined) return pictureResponse(workstation()?.printers.printThumbnail(print));
+    const [, print, kind] = (host === UI_HOST ? PRINT_PICTURE_PATH.exec(pathname) : null) ?? [];
+    const read = kind === 'photo' ? 'printPhoto' : 'printThumbnail';
+    if (print !== undefined) return pictureResponse(workstation()?.printers[read](print));
     const asset = host === UI_HOST ? assets().get(pathname) : undefined;
     if (asset === undefined) return errorResponse(404);
     return okResponse(await readFile(asset.file), asset.type);

@@ -135,6 +135,7 @@ it.each(ROLES)('agrees on what the %s role may do', async (role) => {
     await rest('POST', '/api/v2/prints/missing/save'),
   ]);
   check('printThumbnail', 'viewer', [await rest('GET', '/api/v2/prints/missing/thumbnail')]);
+  check('printPhoto', 'viewer', [await rest('GET', '/api/v2/prints/missing/photo')]);
   check('record', 'admin', [
     ...(await both('record', { printer, action: 'start' })),
     await rest('POST', '/api/v2/printers/missing/recording'),

@@ -47,7 +47,7 @@ import {
 } from './config/listen-addresses.ts';
 import { saveGrant } from '../cluster/service/pending-identity.ts';
 import { resumeArchive, archiveMemberData } from './data-dir/archive.ts';
-import { resolveFileQuota } from './config/file-quota.ts';
+import { type Quotas, resolveQuotas } from './config/quotas.ts';
 import { commitEpoch, resumeEpoch } from './data-dir/new-epoch.ts';
 import { archiveForRejoin } from './recovery/rejoin.ts';
 import { prepareResync } from './data-dir/resync.ts';
@@ -116,7 +116,7 @@ export async function runNode(options: NodeOptions): Promise<RunningNode> {
   const { directory, startupMode, noAuth = false, log } = options;
   if (hasObsoleteFormat(directory))
     throw new ShopFileError(errorDetail('obsoleteFormat', { path: directory }));
-  const fileQuotaBytes = resolveFileQuota();
+  const quotas = resolveQuotas();
   // Checked first, so that a refused backup does not even create the directory.
   const plan =
     startupMode.kind === 'restore'
@@ -171,7 +171,7 @@ export async function runNode(options: NodeOptions): Promise<RunningNode> {
           http,
           warnings: () => [...warnings, ...prepared.warnings, ...backups.warnings()],
           metrics: meters,
-          fileQuotaBytes,
+          quotas,
         },
         addresses,
         peerAddress,
@@ -315,7 +315,7 @@ async function assertIdentity(directory: string, { node }: MembershipRecord): Pr
 type MemberContext = Omit<NodeOptions, keyof RequestedAddresses> & {
   http: Address | null;
   warnings: () => readonly HealthWarning[];
-  fileQuotaBytes: number;
+  quotas: Quotas;
   metrics: Metrics;
 };
 

@@ -132,6 +132,7 @@ export function createUnjoinedWorkstation(ports: UnjoinedPorts): UnjoinedWorksta
       record: refuse,
       readRecording: refuse,
       printThumbnail: refuse,
+      printPhoto: refuse,
       savePrintFile: refuse,
     },
     setSecret: refuse,

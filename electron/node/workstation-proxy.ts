@@ -73,6 +73,7 @@ export function createWorkstationProxy(first: Workstation): WorkstationProxy {
       discover: () => inner.printers.discover(),
       record: (...args) => inner.printers.record(...args),
       readRecording: (id) => inner.printers.readRecording(id),
+      printPhoto: (print) => inner.printers.printPhoto(print),
       printThumbnail: (print) => inner.printers.printThumbnail(print),
       savePrintFile: (...args) => inner.printers.savePrintFile(...args),
       camera: (...args) => inner.printers.camera(...args),

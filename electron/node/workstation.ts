@@ -12,7 +12,10 @@ import type { SyncTracker } from './sync-tracker.ts';
 import { createTlsTransport } from '../cluster/transport/tls-transport.ts';
 import type { Address } from '../cluster/transport/types.ts';
 import { PrinterDiscovery } from '../printers/discovery/printer-discovery.ts';
-import { filesDir } from './data-dir/access.ts';
+import { freeBytes } from '../cluster/storage/reserve.ts';
+import { PhotoStore } from '../printers/photos/photo-store.ts';
+import type { Quotas } from './config/quotas.ts';
+import { filesDir, photosDir } from './data-dir/access.ts';
 import type { DivergenceReporter } from './data-dir/diverged-exports.ts';
 import type { StoredBoots } from './data-dir/known-boots.ts';
 import type { Discovery } from '../cluster/discovery/types.ts';
@@ -83,7 +86,7 @@ export type MemberEvents = Readonly<{
 export type MemberSettings = Readonly<{
   directory: string;
   /** How many bytes of library files to fetch in the background. */
-  fileQuotaBytes: number;
+  quotas: Quotas;
   /** Anyone on this computer may use the workstation, so it connects only to printers on loopback. */
   noAuth?: boolean;
   /** Null if the node is restricted to this machine. */
@@ -518,7 +521,7 @@ function addFeatures(
     ...common,
     channel: transport.channel('library'),
     store: new BlobStore(filesDir(options.directory)),
-    quotaBytes: options.fileQuotaBytes,
+    quotaBytes: options.quotas.files,
     members: () => new Set(replica.roster.members.map(({ id }) => id)),
     onStoreChanged: () => replicator.wake(),
   };
@@ -538,6 +541,7 @@ function addFeatures(
       ...common,
       channel: transport.channel('printers'),
       library,
+      photos: new PhotoStore(photosDir(options.directory), options.quotas.photos, freeBytes),
       journal,
       findPrint: (id) => common.shop().prints.get(id) ?? common.shop().archive.prints.get(id),
       controls: options.controls,

@@ -32,6 +32,7 @@ function setUp({ expect, onTestFinished }: TestContext) {
     submit: (command) => solo.execute(command),
     barrier: () => Promise.resolve(),
     library: { ...MEMORY_LIBRARY, openContent: unused, add: unused, openThumbnail: unused },
+    photos: { read: unused, write: unused },
     findPrint: (id) => solo.shop.prints.get(id),
     journal: new Journal([], unused),
     controls: new ControlJournal([], () => Promise.resolve()),

@@ -96,6 +96,7 @@ async function setUp(extra: Readonly<Record<string, Readonly<Record<string, Mani
       submit: (command, context) => barrier().then(() => solo.execute(command, context)),
       barrier,
       library: { ...MEMORY_LIBRARY, openContent: unused, add: unused, openThumbnail: unused },
+      photos: { read: unused, write: unused },
       findPrint: (id) => solo.shop.prints.get(id),
       journal: new Journal([], () => Promise.resolve()),
       controls: new ControlJournal([], () => Promise.resolve()),

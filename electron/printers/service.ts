@@ -37,6 +37,7 @@ import { PrinterConnection, type ConnectionPorts } from './printer-connection.ts
 import { Observer } from './observer.ts';
 import { monitorDelay } from './ownership.ts';
 import { definePrinterRequest } from './peer-requests.ts';
+import { type PhotoPorts, Photos } from './photos/photos.ts';
 import { Recordings } from './recording/recordings.ts';
 import { StatusStore } from './status-store.ts';
 import { type Session, toProblem } from './supervisor.ts';
@@ -59,6 +60,7 @@ export type ServicePorts = Omit<
 > &
   Pick<PrintFilePorts, 'library'> &
   Readonly<{
+    photos: PhotoPorts['store'];
     /** Also searches the archive. */
     findPrint: (id: string) => Print | undefined;
     submit: (
@@ -89,6 +91,7 @@ export class PrinterService implements Printers {
   readonly #store = new StatusStore();
   readonly #telemetry: Telemetry;
   readonly #cameras: Cameras;
+  readonly #photos: Photos;
   readonly #recordings: Recordings;
   readonly #printFiles: PrintFiles;
   readonly #assigner: Assigner;
@@ -129,6 +132,14 @@ export class PrinterService implements Printers {
       loopbackOnly: ports.loopbackOnly,
       onError: (printer, cause) =>
         ports.log.warn({ printer, problem: toProblem(networkError(cause)) }, 'Could not read a camera.'),
+    });
+    this.#photos = new Photos({
+      ...ports,
+      store: ports.photos,
+      now: () => ports.clock.now(),
+      readsCamera: (id) => 'source' in (this.#cameraRoute(id) ?? {}),
+      capture: (...args) => this.#cameras.capture(...args),
+      onError: (err) => ports.log.warn({ err }, 'Could not keep the photo of a print.'),
     });
     this.#recordings = new Recordings({
       ...ports,
@@ -217,6 +228,8 @@ export class PrinterService implements Printers {
     if (!this.#isRunning) return;
     if (changes.length > 0) this.#dispatcher.invalidate();
     for (const { table, id } of changes) if (table === 'printers') this.#sync(id);
+    for (const change of changes)
+      if (change.table === 'prints' && change.entity) this.#photos.changed(change.entity);
     const changed = changes.flatMap((change) => (change.table === 'prints' && change.entity?.printer) || []);
     if (changed.length === 0) return;
     const waiting = [...this.#waitingForHost];
@@ -249,6 +262,25 @@ export class PrinterService implements Printers {
 
   camera(id: string, waitMs: number) {
     return this.#cameras.frame(id, waitMs);
+  }
+
+  /**
+   * A JPEG for a notification: the photo of `print` if it has one, or else what the printer's camera sees now. Resolves
+   * within `waitMs`, with null if there is none by then. It needs no majority, and never rejects.
+   */
+  picture(
+    { printer, print }: Readonly<{ printer: string; print?: string | null | undefined }>,
+    waitMs: number,
+  ): Promise<Uint8Array | null> {
+    const find = async () =>
+      (await this.printPhoto(print ?? ''))?.bytes ?? this.#cameras.capture(printer, waitMs);
+    return Promise.race([find(), sleep(waitMs).then(() => null)]);
+  }
+
+  async printPhoto(id: string) {
+    const print = this.#ports.findPrint(id);
+    const bytes = print && (await this.#photos.read(print));
+    return bytes ? ({ type: 'image/jpeg', bytes } as const) : null;
   }
 
   record(id: string, action: RecordingAction) {

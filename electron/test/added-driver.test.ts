@@ -82,6 +82,7 @@ beforeEach(async () => {
     submit: (command) => solo.execute(command),
     barrier: () => solo.barrier(),
     library: { ...MEMORY_LIBRARY, add: unused, openThumbnail: unused },
+    photos: { read: unused, write: unused },
     findPrint: () => undefined,
     journal: new Journal([], () => Promise.resolve()),
     controls: new ControlJournal([], () => Promise.resolve()),

@@ -13,3 +13,6 @@ export type SavedPrintFile = z.output<typeof SavedPrintFile>;
 
 /** The address of any print's picture, which may not exist. The `app://` scheme serves the same path as HTTP. */
 export const printThumbnailPath = (id: string): string => `/api/v2/prints/${id}/thumbnail`;
+
+/** The address of a print's photo, if its `photoAt` is set. The `app://` scheme serves it too. */
+export const printPhotoPath = (id: string): string => `/api/v2/prints/${id}/photo`;

@@ -18,6 +18,7 @@ import { changeSpool } from './prints/change-spool.ts';
 import { cancelJob, failJob, finishJob } from './prints/handlers.ts';
 import { importHistory, markHistory } from './prints/history.ts';
 import { linkFile, meterPrint, recordPastRun, recordRun } from './prints/outside.ts';
+import { notePhoto } from './prints/photo.ts';
 import { rejectParts } from './prints/rejects.ts';
 import { startJob } from './prints/start.ts';
 import { dispatchJob, observePrinters, pauseDispatch, recordRestart } from './dispatch/handlers.ts';
@@ -221,6 +222,7 @@ const INTERNAL_COMMANDS = {
   'print.release': releaseAttempt,
   'print.meter': meterPrint,
   'print.linkFile': linkFile,
+  'print.photo': notePhoto,
   'print.end': endAttempt,
   'spoolman.addVendor': addVendor,
   'spoolman.updateVendor': updateVendor,

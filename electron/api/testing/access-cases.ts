@@ -81,6 +81,7 @@ const CASES: Cases = {
   'print.advance': ['nobody', { ...aboutPrint, from: 'uploading', to: 'starting' }],
   'print.release': ['nobody', { ...aboutPrint, from: 'uploading', reason: { code: 'busy', detail: '' } }],
   'print.meter': ['nobody', { ...aboutPrint, reading: { usage: [], duration: null, skippedParts: 0 } }],
+  'print.photo': ['nobody', { print: id, at: 0 }],
   'print.linkFile': ['nobody', { print: id, fileId: id, plateIndex: null }],
   'print.end': ['nobody', { ...aboutPrint, outcome: 'done' }],
   'spoolman.addVendor': ['operator', { name: id }],

@@ -28,6 +28,21 @@ export function registerPrintFiles(app: ZodApp): void {
       return reply.type(picture.type).header('cache-control', 'private, max-age=3600').send(picture.bytes);
     },
   });
+  app.get(`${PATH}/photo`, {
+    schema: {
+      summary: "Get the photo that the printer's camera took when the print ended.",
+      description:
+        "It exists once the print's `photoAt` is set, a few seconds after the end, and until newer photos need its space.",
+      params: IdParams,
+      response: { 200: mediaResponse('image/jpeg', Binary), ...problems(404) },
+    },
+    handler: async (request, reply) => {
+      await requirePrint(request, request.params.id);
+      const photo = await request.workstation.printers.printPhoto(request.params.id);
+      if (photo === null) throw new HttpError(404, 'This print has no photo.', {}, 'noPhoto');
+      return reply.type(photo.type).header('cache-control', 'private, max-age=3600').send(photo.bytes);
+    },
+  });
   app.post(`${PATH}/save`, {
     config: { permission: 'files.upload' },
     schema: {

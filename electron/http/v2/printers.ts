@@ -171,7 +171,7 @@ function registerCamera(app: ZodApp): void {
         throw new HttpError(404, 'This printer reports no camera.', {}, 'noCamera');
       const frame = await workstation.printers.camera(params.id, CAMERA_WAIT_MS);
       if (frame === null || frame.ageMs > CAMERA_STALE_MS)
-        throw new HttpError(502, ENGLISH.t('connect.camera.none'), {}, 'noPicture');
+        throw new HttpError(502, ENGLISH.t('cameras.none'), {}, 'noPicture');
       return reply
         .type('image/jpeg')
         .headers({ 'cache-control': 'no-store', age: Math.floor(frame.ageMs / 1000) })

@@ -43,4 +43,5 @@ export function restrictDataDir(directory: string, log: Logger): Promise<void> {
 
 export const recordsDir = (directory: string): string => join(directory, 'records');
 export const filesDir = (directory: string): string => join(directory, 'files');
+export const photosDir = (directory: string): string => join(directory, 'photos');
 export const shopKeysDir = (directory: string): string => join(directory, 'identity', 'shop-keys');

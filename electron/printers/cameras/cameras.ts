@@ -35,6 +35,7 @@ const TIMING = {
   retryMs: 1_000,
 };
 const RELAY_WAIT_MS = 3_000;
+const CAPTURE_POLL_MS = 100;
 
 /** Times are monotonic. */
 type Feed = {
@@ -78,6 +79,18 @@ export class Cameras {
     if (feed.latest === null) return null;
     const { id, at, jpeg } = feed.latest;
     return { id, jpeg, ageMs: Math.round(performance.now() - at) };
+  }
+
+  /** Returns a JPEG that is no older than the call, or null if none arrives within `waitMs`. Never rejects. */
+  async capture(printer: string, waitMs: number): Promise<Uint8Array | null> {
+    const calledAt = performance.now();
+    for (let waited = 0; waited < waitMs; waited = performance.now() - calledAt) {
+      const frame = await this.frame(printer, Math.min(RELAY_WAIT_MS, waitMs - waited));
+      if (frame !== null && frame.ageMs <= performance.now() - calledAt) return frame.jpeg;
+      if (!this.#feeds.has(printer)) break;
+      await sleep(CAPTURE_POLL_MS);
+    }
+    return null;
   }
 
   receive(from: string, message: CameraMessage): void {

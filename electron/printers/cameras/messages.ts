@@ -4,6 +4,9 @@ import { MAX_FRAME_BYTES } from './jpeg.ts';
 
 /** Small, so that Raft messages never wait behind a whole image. */
 export const CHUNK_BYTES = 64 * 1024;
+export const Chunk = z.custom<Uint8Array>(
+  (bytes) => bytes instanceof Uint8Array && bytes.length <= CHUNK_BYTES,
+);
 const MAX_CHUNKS = MAX_FRAME_BYTES / CHUNK_BYTES;
 const Id = z.string().max(200);
 
@@ -20,7 +23,7 @@ export const CameraMessage = z.discriminatedUnion('type', [
       .min(0)
       .max(MAX_CHUNKS - 1),
     count: z.int().min(1).max(MAX_CHUNKS),
-    bytes: z.custom<Uint8Array>((bytes) => bytes instanceof Uint8Array && bytes.length <= CHUNK_BYTES),
+    bytes: Chunk,
   }),
 ]);
 export type CameraMessage = z.output<typeof CameraMessage>;

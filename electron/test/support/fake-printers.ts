@@ -38,6 +38,7 @@ export function createFakePrinters(): FakePrinters {
     camera: () => Promise.resolve(null),
     record: () => Promise.resolve({ ok: true, recording: null }),
     readRecording: () => Promise.resolve(null),
+    printPhoto: () => Promise.resolve(null),
     printThumbnail: () => Promise.resolve(null),
     savePrintFile: () => Promise.resolve({ ok: false, problem: { code: 'notConnected', detail: '' } }),
     setConnection: (id) =>

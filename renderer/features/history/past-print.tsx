@@ -8,6 +8,7 @@ import type { RowPosition } from '../../components/virtual-list.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { openDialog } from '../../store/ui-store.ts';
 import { SpoolLabel } from '../filament/spool-label.tsx';
+import { PrintPhoto } from '../prints/print-photo.tsx';
 import { type EndedPrint, formatAmount, formatPrintTime, needsChecking } from './selectors.ts';
 
 const STATES = {
@@ -33,6 +34,7 @@ export function PastPrint({ print, name, children, ...position }: PastPrintProps
         {needsChecking(print) && <span className="past-check">{t('history.filters.unchecked')}</span>}
       </span>
       <span className="past-file">
+        {print.photoAt !== null && <PrintPhoto print={print} />}
         <button
           type="button"
           className="past-name"

@@ -16,7 +16,7 @@ import { useReplica } from '../../store/replica/replica-store.ts';
 import { openDialog } from '../../store/ui-store.ts';
 import { JobSummary, JobLabel } from '../jobs/job-summary.tsx';
 import { SpoolLabel } from '../filament/spool-label.tsx';
-import { PrintPicture } from '../prints/print-facts.tsx';
+import { PrintPhoto } from '../prints/print-photo.tsx';
 import { formatRunName } from './live/format-live.ts';
 import { LiveProgress } from './live/live-progress.tsx';
 import { PrintControls } from './live/print-controls.tsx';
@@ -62,7 +62,7 @@ export function ExternalPrint({ printer }: Readonly<{ printer: string }>) {
     <div role="group" className="card-part" aria-label={t('live.external')}>
       <p className="card-label">{t('live.external')}</p>
       <div className="job-facts">
-        {print && <PrintPicture key={print.id} print={print} />}
+        {print && <PrintPhoto print={print} />}
         <p className="file" title={name}>
           <FileName file={name} />
         </p>

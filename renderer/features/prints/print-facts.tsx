@@ -1,6 +1,5 @@
-import { Box, FolderPlus } from 'lucide-react';
+import { FolderPlus } from 'lucide-react';
 import { useState } from 'react';
-import { printThumbnailPath } from '../../../shared/contract/print-files.ts';
 import type { Print } from '../../../shared/domain/model.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { BusyButton } from '../../components/busy-button.tsx';
@@ -9,7 +8,7 @@ import { useClients } from '../../store/clients.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { closeDialog } from '../../store/ui-store.ts';
-import { Thumbnail } from '../files/thumbnail.tsx';
+import { PrintPhoto } from './print-photo.tsx';
 
 type Props = Readonly<{ print: Print }>;
 
@@ -26,7 +25,7 @@ export function PrintFacts({ print }: Props) {
   ];
   return (
     <div className="print-facts print-wide">
-      <PrintPicture print={print} />
+      <PrintPhoto print={print} />
       <div>
         <p>
           <strong>{t(`usage.outcomes.${outcome}`)}</strong> · {printerName(print.printer)}
@@ -38,22 +37,6 @@ export function PrintFacts({ print }: Props) {
         {outside?.file && <AddToLibrary print={print} />}
       </div>
     </div>
-  );
-}
-
-/** From the library, or else from the printer, which may have none. */
-export function PrintPicture({ print }: Props) {
-  const file = useReplica(({ tables }) => tables.files.get(print.fileId ?? ''));
-  const [hasFailed, setHasFailed] = useState(false);
-  if (file) return <Thumbnail file={file} plateIndex={print.plateIndex} />;
-  return (
-    <span className="thumbnail" aria-hidden>
-      {hasFailed || !print.outside?.file ? (
-        <Box strokeWidth={1.25} />
-      ) : (
-        <img alt="" draggable={false} src={printThumbnailPath(print.id)} onError={() => setHasFailed(true)} />
-      )}
-    </span>
   );
 }
 

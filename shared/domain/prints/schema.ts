@@ -116,6 +116,11 @@ export const printFields = {
     description: 'What Spoolman clients have reported for it, whether or not that is what was booked.',
   }),
   reviewed: managed(z.boolean().default(false), { description: 'A person has checked its figures.' }),
+  photoAt: managed(z.number().nullable().default(null), {
+    description: 'When its photo was taken, or null. The photo may since have made room for newer ones.',
+    unit: 'epochMs',
+    derived: true,
+  }),
   outside: managed(Outside.nullable().default(null), { description: 'Null if it was started in PrintRaft.' }),
   run: managed(RunIdentity.nullable().default(null), {
     description: 'How the printer knows it. Null until that is recorded.',

@@ -62,10 +62,4 @@ export const connect: Translation<typeof english> = {
     stop: 'Aufzeichnung beenden',
     save: 'Aufzeichnung speichern',
   },
-  camera: {
-    picture: 'Kamerabild von {{printer}}',
-    loading: 'Kamera wird verbunden …',
-    none: 'Die Kamera sendet keine Bilder.',
-    stale: 'Nicht aktuell',
-  },
 };

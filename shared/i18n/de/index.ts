@@ -4,6 +4,7 @@ import { actions } from './actions.ts';
 import { activity } from './activity.ts';
 import { authErrors } from './auth-errors.ts';
 import { backups } from './backups.ts';
+import { cameras } from './cameras.ts';
 import { channels } from './channels.ts';
 import { desktop } from './desktop.ts';
 import { dispatch } from './dispatch.ts';
@@ -50,6 +51,7 @@ export const de = {
   activity,
   authErrors,
   backups,
+  cameras,
   channels,
   desktop,
   dispatch,

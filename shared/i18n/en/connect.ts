@@ -60,10 +60,4 @@ export const connect = {
     stop: 'Stop recording',
     save: 'Save recording',
   },
-  camera: {
-    picture: 'Camera picture of {{printer}}',
-    loading: 'Connecting to the camera…',
-    none: 'The camera is not sending pictures.',
-    stale: 'Not live',
-  },
 } as const;

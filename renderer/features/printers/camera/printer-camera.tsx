@@ -50,7 +50,7 @@ function Picture({ printer, place }: CameraProps) {
       clearTimeout(expiry);
     };
   }, [client, printer, place]);
-  const placeholder = t(stale ? 'connect.camera.none' : 'connect.camera.loading');
+  const placeholder = t(stale ? 'cameras.none' : 'cameras.loading');
   const Icon = stale ? VideoOff : Video;
   return (
     <div ref={element} className="camera" data-place={place} data-outdated={stale}>
@@ -62,8 +62,8 @@ function Picture({ printer, place }: CameraProps) {
         )
       ) : (
         <>
-          <img src={source} alt={t('connect.camera.picture', { printer })} onError={() => setSource(null)} />
-          {stale && <span className="camera-label">{t('connect.camera.stale')}</span>}
+          <img src={source} alt={t('cameras.picture', { printer })} onError={() => setSource(null)} />
+          {stale && <span className="camera-label">{t('cameras.stale')}</span>}
         </>
       )}
     </div>

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { resolveFileQuota } from './file-quota.ts';
+import { resolveQuotas } from './quotas.ts';
 
-const quota = (text?: string) => resolveFileQuota({ PRINTRAFT_FILE_QUOTA_GB: text });
+const quota = (text?: string) => resolveQuotas({ PRINTRAFT_FILE_QUOTA_GB: text }).files;
 
 it('reads the quota in gigabytes', () => {
   expect([undefined, '', '0', '0.5'].map(quota)).toEqual([20e9, 20e9, 0, 5e8]);

@@ -1,0 +1,65 @@
+/** This workstation's photos of prints, in one folder. They are not in the log or in backups. */
+import { readFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { fileSize, listDirectory, makeDirectory, removeFile, writeAtomically } from '../../platform/files.ts';
+
+/** `at` is the print's `photoAt`. It also tells apart prints that have the same id, as after a restore. */
+export type PhotoKey = Readonly<{ print: string; at: number }>;
+
+/** The disk's last space is left to the shop's records. */
+const MIN_FREE_BYTES = 512 * 1024 * 1024;
+
+/** Names sort by age. */
+const nameOf = ({ print, at }: PhotoKey) =>
+  `${String(at).padStart(14, '0')}-${encodeURIComponent(print)}.jpg`;
+
+export class PhotoStore {
+  readonly #directory: string;
+  readonly #quotaBytes: number;
+  readonly #freeBytes: (directory: string) => Promise<number>;
+  /** By name. The folder is listed for the first write. */
+  #sizes: Map<string, number> | undefined;
+  #queue: Promise<unknown> = Promise.resolve();
+
+  constructor(directory: string, quotaBytes: number, freeBytes: (directory: string) => Promise<number>) {
+    this.#directory = directory;
+    this.#quotaBytes = quotaBytes;
+    this.#freeBytes = freeBytes;
+  }
+
+  /** Null if the photo is missing or cannot be read. */
+  read(key: PhotoKey): Promise<Buffer | null> {
+    return readFile(join(this.#directory, nameOf(key))).catch(() => null);
+  }
+
+  /** Stores a photo and deletes the oldest beyond the quota. Returns whether it was kept. Rejects with the system error. */
+  write(key: PhotoKey, jpeg: Uint8Array): Promise<boolean> {
+    const writing = this.#queue.then(() => this.#write(nameOf(key), jpeg));
+    this.#queue = writing.catch(() => undefined);
+    return writing;
+  }
+
+  async #write(name: string, jpeg: Uint8Array): Promise<boolean> {
+    if (jpeg.length > this.#quotaBytes) return false;
+    if ((await this.#freeBytes(dirname(this.#directory))) < MIN_FREE_BYTES) return false;
+    const sizes = (this.#sizes ??= await this.#list());
+    await makeDirectory(this.#directory);
+    await writeAtomically(join(this.#directory, name), jpeg);
+    sizes.set(name, jpeg.length);
+    let total = [...sizes.values()].reduce((sum, size) => sum + size, 0);
+    for (const oldest of [...sizes.keys()].sort()) {
+      if (total <= this.#quotaBytes) break;
+      await removeFile(join(this.#directory, oldest));
+      total -= sizes.get(oldest) ?? 0;
+      sizes.delete(oldest);
+    }
+    return sizes.has(name);
+  }
+
+  async #list(): Promise<Map<string, number>> {
+    const sizes = new Map<string, number>();
+    for (const name of await listDirectory(this.#directory))
+      sizes.set(name, (await fileSize(join(this.#directory, name))) ?? 0);
+    return sizes;
+  }
+}

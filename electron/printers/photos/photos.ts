@@ -1,0 +1,118 @@
+/**
+ * Takes a photo of each print as it ends. The workstation that reads the camera stores it, and notes in the log that it
+ * exists; the others then fetch a copy. Nothing waits for any of this.
+ */
+import { z } from 'zod';
+import type { InternalCommand } from '../../../shared/domain/commands.ts';
+import type { Print, Shop } from '../../../shared/domain/model.ts';
+import { Id } from '../../../shared/domain/text.ts';
+import type { Channel } from '../../cluster/transport/channel.ts';
+import { isJpegFrame, MAX_FRAME_BYTES } from '../cameras/jpeg.ts';
+import { Chunk, CHUNK_BYTES } from '../cameras/messages.ts';
+import type { PhotoKey, PhotoStore } from './photo-store.ts';
+
+/** After this, the plate may no longer look as the print left it. */
+const RECENT_MS = 5 * 60_000;
+/** Some cameras take long to connect and to send a keyframe. */
+const CAMERA_WAIT_MS = 30_000;
+const PEER_TIMEOUT_MS = 3_000;
+
+export type PhotoPorts = Readonly<{
+  shop: () => Pick<Shop, 'printers' | 'prints'>;
+  store: Pick<PhotoStore, 'read' | 'write'>;
+  channel: Channel;
+  submit: (command: InternalCommand) => Promise<unknown>;
+  /** Epoch milliseconds. */
+  now: () => number;
+  /** Whether this workstation is the one that reads the printer's camera. */
+  readsCamera: (printer: string) => boolean;
+  /** See `Cameras.capture`. */
+  capture: (printer: string, waitMs: number) => Promise<Uint8Array | null>;
+  onError: (error: unknown) => void;
+}>;
+
+const ChunkRequest = z.object({ print: Id, at: z.int().nonnegative(), offset: z.int().nonnegative() });
+const ChunkReply = z.object({ size: z.int().max(MAX_FRAME_BYTES), bytes: Chunk }).nullable();
+
+export class Photos {
+  readonly #ports: PhotoPorts;
+  readonly #ask: (
+    peer: string,
+    request: z.output<typeof ChunkRequest>,
+  ) => Promise<z.output<typeof ChunkReply>>;
+  /** The prints whose photo has been attempted lately. */
+  readonly #attempted = new Set<string>();
+  /** By print. */
+  readonly #fetching = new Map<string, Promise<Uint8Array | null>>();
+
+  constructor(ports: PhotoPorts) {
+    this.#ports = ports;
+    this.#ask = ports.channel.defineRequest(
+      'photo',
+      { params: ChunkRequest, result: ChunkReply, timeoutMs: PEER_TIMEOUT_MS, bulk: true },
+      async (_from, { offset, ...key }) => {
+        const jpeg = await ports.store.read(key);
+        return jpeg && { size: jpeg.length, bytes: jpeg.subarray(offset, offset + CHUNK_BYTES) };
+      },
+    );
+  }
+
+  /** Call whenever a print's record changes. */
+  changed(print: Print): void {
+    if (print.endedAt === null || this.#ports.now() - print.endedAt > RECENT_MS) return;
+    if (print.photoAt !== null) void this.read(print);
+    else if (this.#isDue(print)) this.#take(print).catch(this.#ports.onError);
+  }
+
+  /** Returns the JPEG from this workstation or another, or null if none that can be reached has it. Never rejects. */
+  async read({ id, photoAt }: Print): Promise<Uint8Array | null> {
+    if (photoAt === null) return null;
+    const key = { print: id, at: photoAt };
+    const own = await this.#ports.store.read(key);
+    if (own !== null) return own;
+    const fetching = this.#fetching.get(id) ?? this.#fetch(key).finally(() => this.#fetching.delete(id));
+    this.#fetching.set(id, fetching);
+    return fetching;
+  }
+
+  #isDue({ id, printer, attempt, outcome, startedAt }: Print): boolean {
+    const { shop, readsCamera } = this.#ports;
+    const hasRun = attempt === null || attempt.began || outcome === 'done';
+    if (!hasRun || this.#attempted.has(id) || !readsCamera(printer)) return false;
+    const { printers, prints } = shop();
+    const isFollowed = [...prints.values()].some(
+      (other) => other.printer === printer && other.startedAt > startedAt,
+    );
+    return !isFollowed && printers.get(printer)?.state !== 'ready';
+  }
+
+  async #take(print: Print): Promise<void> {
+    const { capture, store, submit, now } = this.#ports;
+    this.#attempted.add(print.id);
+    setTimeout(() => this.#attempted.delete(print.id), RECENT_MS).unref();
+    const jpeg = await capture(print.printer, CAMERA_WAIT_MS);
+    const key = { print: print.id, at: Math.round(now()) };
+    if (jpeg !== null && (await store.write(key, jpeg))) await submit({ type: 'print.photo', ...key });
+  }
+
+  async #fetch(key: PhotoKey): Promise<Uint8Array | null> {
+    const { channel, store, onError } = this.#ports;
+    const copies = Array.from(channel.connected(), (peer) => this.#fetchFrom(peer, key));
+    const jpeg = await Promise.any(copies).catch(() => null);
+    if (jpeg !== null) store.write(key, jpeg).catch(onError);
+    return jpeg;
+  }
+
+  async #fetchFrom(peer: string, key: PhotoKey): Promise<Uint8Array> {
+    const chunks: Uint8Array[] = [];
+    for (let size = 1; chunks.length * CHUNK_BYTES < size;) {
+      const reply = await this.#ask(peer, { ...key, offset: chunks.length * CHUNK_BYTES });
+      if (reply === null) throw new Error(`${peer} does not have the photo.`);
+      size = reply.size;
+      chunks.push(Buffer.from(reply.bytes));
+    }
+    const jpeg = Buffer.concat(chunks);
+    if (!isJpegFrame(jpeg)) throw new Error(`${peer} has a damaged photo.`);
+    return jpeg;
+  }
+}

@@ -1,0 +1,54 @@
+import { Box } from 'lucide-react';
+import { useState } from 'react';
+import { printPhotoPath, printThumbnailPath } from '../../../shared/contract/print-files.ts';
+import type { Print } from '../../../shared/domain/model.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+import { EnlargeablePicture } from '../printers/camera/enlargeable-picture.tsx';
+import { Thumbnail } from '../files/thumbnail.tsx';
+
+type Props = Readonly<{ print: Print }>;
+
+/**
+ * The camera's photo of an ended print, which a click enlarges. Without one, the slicer's picture or an icon. It is a
+ * square of the size `--thumbnail`.
+ */
+export function PrintPhoto({ print }: Props) {
+  const { t } = useTranslator();
+  const [missing, setMissing] = useState<string | null>(null);
+  const source = print.photoAt === null ? null : printPhotoPath(print.id);
+  if (source === null || source === missing) return <SlicerPicture key={print.id} print={print} />;
+  const title = t('cameras.photo', { printer: print.printer });
+  return (
+    <EnlargeablePicture
+      className="thumbnail print-photo"
+      title={title}
+      large={<img alt={title} src={source} />}
+    >
+      <img
+        alt=""
+        loading="lazy"
+        decoding="async"
+        draggable={false}
+        src={source}
+        onError={() => setMissing(source)}
+      />
+    </EnlargeablePicture>
+  );
+}
+
+/** From the library, or else from the printer, which may have none. */
+function SlicerPicture({ print }: Props) {
+  const file = useReplica(({ tables }) => tables.files.get(print.fileId ?? ''));
+  const [hasFailed, setHasFailed] = useState(false);
+  if (file) return <Thumbnail file={file} plateIndex={print.plateIndex} />;
+  return (
+    <span className="thumbnail" aria-hidden>
+      {hasFailed || !print.outside?.file ? (
+        <Box strokeWidth={1.25} />
+      ) : (
+        <img alt="" draggable={false} src={printThumbnailPath(print.id)} onError={() => setHasFailed(true)} />
+      )}
+    </span>
+  );
+}
