@@ -1,6 +1,7 @@
 /** The demo's REST client. */
 import { randomUUID } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
+import { z } from 'zod';
 import { SeedError } from './demo-fill.ts';
 
 export const OPERATOR = 'Mira';
@@ -37,4 +38,17 @@ export async function callApi(
     }
     await delay(500);
   }
+}
+
+const Uploaded = z.object({ id: z.string() });
+
+/** Returns the file's id. Uploading a file again changes nothing. */
+export async function uploadFile(
+  target: Target,
+  name: string,
+  tag: string,
+  body: Uint8Array,
+): Promise<string> {
+  const query = new URLSearchParams({ name, tag }).toString();
+  return Uploaded.parse(await callApi(target, 'POST', `files?${query}`, body)).id;
 }

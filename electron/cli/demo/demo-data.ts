@@ -1,9 +1,8 @@
 /** The demo's content: the sample history, followed by sliced files and jobs made from them. */
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import { z } from 'zod';
 import type { CommandInput } from '../../../shared/domain/commands.ts';
-import { OPERATOR, type Target, callApi } from './demo-api.ts';
+import { OPERATOR, type Target, uploadFile } from './demo-api.ts';
 import { MACHINES } from './demo-printers.ts';
 import { type Event, sampleHistory } from './sample-history.ts';
 import { withPastOrders } from './past-orders.ts';
@@ -12,14 +11,9 @@ import { withPastOrders } from './past-orders.ts';
 const SAMPLE_FOLDERS = ['samples/', '../../electron/cli/demo/samples/'].map(
   (path) => new URL(path, import.meta.url),
 );
-const Uploaded = z.object({ id: z.string() });
 
-/** Returns the file's id. Uploading a file again changes nothing. */
-async function upload(target: Target, name: string, tag: string): Promise<string> {
-  const body = await readFile(new URL(name, SAMPLE_FOLDERS.find(existsSync)));
-  const query = new URLSearchParams({ name, tag }).toString();
-  return Uploaded.parse(await callApi(target, 'POST', `files?${query}`, body)).id;
-}
+const upload = async (target: Target, name: string, tag: string) =>
+  uploadFile(target, name, tag, await readFile(new URL(name, SAMPLE_FOLDERS.find(existsSync))));
 
 /** The sample history's jobs have no files, so those that would wait for a simulated printer are left out. */
 function history(): readonly Event[] {

@@ -4,7 +4,9 @@ import { UsageError } from '../../platform/flags.ts';
 
 const DEFAULTS = {
   empty: false,
+  farm: false,
   fresh: false,
+  workstations: 3,
   only: null,
   kill: null,
   printer: null,
@@ -16,6 +18,7 @@ it.each([
   ['', {}],
   ['--empty', { empty: true }],
   ['--fresh --empty', { fresh: true, empty: true }],
+  ['--farm --workstations 1', { farm: true, workstations: 1 }],
   ['--only 2', { only: 2 }],
   ['--only=3', { only: 3 }],
   ['--kill Voron-24', { kill: 'Voron-24' }],

@@ -5,7 +5,10 @@ import { ACTIONS_HELP } from '../../printers/simulator/actions.ts';
 
 export type DemoOptions = Readonly<{
   empty: boolean;
+  farm: boolean;
   fresh: boolean;
+  /** How many a new shop has. */
+  workstations: number;
   only: number | null;
   /** A workstation's number, or the printer whose owner is meant. */
   kill: string | null;
@@ -24,8 +27,8 @@ const HELP_FOOTER = `
 Actions for --printer, as in --printer Voron-24 runout:
 ${ACTIONS_HELP}
 
-Data is stored in .demo/1, .demo/2 and .demo/3. Each running workstation writes
-its process ID to printraft.pid in its folder.
+Data is stored in .demo/1, .demo/2 and .demo/3, and the farm's in .demo/farm.
+Each running workstation writes its process ID to printraft.pid in its folder.
 
 The web UI uses ports 5100-5102, and the workstations connect on 7100-7102.
 Set PRINTRAFT_DEMO_PORTS=HTTP,LINK to choose the first ports for a new shop.`;
@@ -37,7 +40,9 @@ export function parseDemoOptions(
 ): DemoOptions {
   const {
     empty = false,
+    farm = false,
     fresh = false,
+    workstations = WORKSTATIONS,
     only = null,
     kill = null,
     printer = null,
@@ -45,7 +50,13 @@ export function parseDemoOptions(
   } = createProgram('npm run demo --')
     .description('Run a demo shop with three workstations and simulated printers. Press Ctrl-C to stop.')
     .option('--empty', 'do not add sample data or printers to a new shop')
+    .addOption(new Option('--farm', 'run a new farm of 40 printers and 500 jobs instead').conflicts('empty'))
     .option('--fresh', 'delete the demo shop and create a new one')
+    .option(
+      '--workstations <n>',
+      `how many workstations a new shop has (default: ${WORKSTATIONS})`,
+      integerParser('--workstations', 1, WORKSTATIONS),
+    )
     .addOption(
       new Option('--only <n>', 'restart only workstation 1, 2 or 3')
         .argParser(integerParser('--only', 1, WORKSTATIONS))
@@ -71,7 +82,8 @@ export function parseDemoOptions(
     .addHelpText('after', HELP_FOOTER)
     .parse(argv, { from: 'user' })
     .opts<Partial<DemoOptions>>();
-  return { empty, fresh, only, kill, printer, printSeconds, ports: parsePorts(env.PRINTRAFT_DEMO_PORTS) };
+  const ports = parsePorts(env.PRINTRAFT_DEMO_PORTS);
+  return { empty, farm, fresh, workstations, only, kill, printer, printSeconds, ports };
 }
 
 function parsePorts(given: string | undefined): DemoOptions['ports'] {

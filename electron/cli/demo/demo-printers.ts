@@ -10,7 +10,7 @@ import { type Target, callApi } from './demo-api.ts';
 import { equipAsRecorded } from './demo-equipment.ts';
 import { SeedError } from './demo-fill.ts';
 
-type Machine = Readonly<{
+export type Machine = Readonly<{
   id: string;
   kind: DriverKind;
   model: string;
@@ -61,7 +61,7 @@ export const MACHINES: readonly Machine[] = [
 /** The opening prints are slow, so that they are still running when someone first looks. */
 const OPENING_PRINT_MS = 10 * 60_000;
 const OUTSIDE_PRINT_MS = 40 * 60_000;
-const TIMEOUT_MS = 30_000;
+const TIMEOUT_MS = 60_000;
 const SECRET = 'printraft';
 
 const Connected = z.object({ id: z.string(), connection: z.object({ url: z.string() }).nullable() });
@@ -72,13 +72,15 @@ const Statuses = z.object({ items: z.array(PrinterStatus) });
 export type DemoPrinter = Machine & RunningPrinter;
 
 /** Starts the printers on free ports. Any file takes `printMs` to print. */
-export function startDemoPrinters(printMs: number): Promise<DemoPrinter[]> {
+export function startDemoPrinters(printMs: number, machines = MACHINES): Promise<DemoPrinter[]> {
+  // Every tick sends a status, so a large shop ticks less often.
+  const tickMs = Math.max(250, 25 * machines.length);
   return Promise.all(
-    MACHINES.map(async (machine) => {
+    machines.map(async (machine) => {
       const { id, kind, model, colour } = machine;
       const printer = new SimulatedPrinter({ printMs }, Date.now());
       const camera = colour === undefined ? undefined : () => cameraPicture(printer, colour);
-      const options = { printer, name: id, identity: `SIM-${id}`, secret: SECRET, model, camera };
+      const options = { printer, name: id, identity: `SIM-${id}`, secret: SECRET, model, camera, tickMs };
       return { ...machine, ...(await startSimulatedPrinter(kind, options)) };
     }),
   );
@@ -158,7 +160,7 @@ const waitForState = (target: Target, id: string, state: PrinterStatus['state'])
     `${id} is not ${state}`,
   );
 
-async function waitFor(isDone: () => Promise<boolean>, problem: string): Promise<void> {
+export async function waitFor(isDone: () => Promise<boolean>, problem: string): Promise<void> {
   for (const deadline = performance.now() + TIMEOUT_MS; performance.now() < deadline;) {
     if (await isDone()) return;
     await delay(200);

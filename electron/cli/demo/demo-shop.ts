@@ -1,9 +1,10 @@
-/** The `.demo` directory: a cluster file, three data directories, the seeding progress and the printers' addresses. */
+/** The `.demo` directory: a cluster file, the data directories, the seeding progress and the printers' addresses. */
 import { existsSync } from 'node:fs';
 import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type ClusterFile, readClusterFile } from '../../node/config/cluster-file.ts';
 import { readShopFile, writeShopFile } from '../../node/data-dir/shop-file.ts';
+import type { DemoOptions } from './demo-options.ts';
 import { provisionShop } from './provision.ts';
 import { writeAtomically } from '../../platform/files.ts';
 import { LockedError } from '../../cluster/storage/errors.ts';
@@ -47,12 +48,12 @@ export class DemoShop {
   }
 
   /**
-   * Provisions the three data directories and the cluster file. The file is written last, so it marks a
+   * Provisions the data directories and the cluster file. The file is written last, so it marks a
    * complete shop.
    */
-  async create(ports: { http: number; peer: number }, filled: boolean): Promise<void> {
+  async create({ ports, workstations, empty }: DemoOptions): Promise<void> {
     const host = '127.0.0.1';
-    const members = NAMES.map((name, n) => ({
+    const members = NAMES.slice(0, workstations).map((name, n) => ({
       id: this.idOf(n + 1),
       name,
       peerAddress: { host, port: ports.peer + n },
@@ -64,11 +65,11 @@ export class DemoShop {
       directoryOf: (id) => this.directory(members.findIndex((member) => member.id === id) + 1),
       clusterFile: this.clusterFile,
       before: async (bootstrap) => {
-        for (const number of NUMBERS) {
+        for (const number of NUMBERS.slice(0, workstations)) {
           const membership = { node: this.idOf(number), bootstrap, joined: null, started: false };
           await writeShopFile(this.directory(number), membership);
         }
-        if (filled) await this.saveSeedProgress(0);
+        if (!empty) await this.saveSeedProgress(0);
       },
     });
   }
@@ -90,6 +91,11 @@ export class DemoShop {
       );
       return { pid: pid > 0 ? pid : null };
     }
+  }
+
+  async isRunning(): Promise<boolean> {
+    const processes = await Promise.all(NUMBERS.map((number) => this.runningProcess(number)));
+    return processes.some((process) => process !== null);
   }
 
   /** Rejects with DemoError if the workstation is running. */

@@ -1,5 +1,5 @@
 /**
- * `npm run demo`: runs three workstations as child processes, and the simulated printers. It never restarts a
+ * `npm run demo`: runs up to three workstations as child processes, and the simulated printers. It never restarts a
  * child, and stops everything on Ctrl-C.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
@@ -14,12 +14,23 @@ import { requestAction, serveActions } from './demo-control.ts';
 import { prepareDemoData } from './demo-data.ts';
 import { seedShop } from './demo-fill.ts';
 import { type DemoOptions, parseDemoOptions } from './demo-options.ts';
-import { connectPrinters, readStatuses, startDemoPrinters, startOpeningPrints } from './demo-printers.ts';
+import {
+  connectPrinters,
+  MACHINES,
+  readStatuses,
+  startDemoPrinters,
+  startOpeningPrints,
+} from './demo-printers.ts';
 import { DemoError, DemoShop, NUMBERS } from './demo-shop.ts';
+import { FARM_MACHINES, openFarm, prepareFarmData } from './farm/farm.ts';
 import { isFree } from '../../node/config/listen-addresses.ts';
 
 type Member = ClusterFile['members'][number];
 type Started = Readonly<{ number: number; url: string; child: ChildProcess }>;
+
+const SAMPLE_SHOP = { machines: MACHINES, prepareData: prepareDemoData, open: startOpeningPrints };
+const FARM = { machines: FARM_MACHINES, prepareData: prepareFarmData, open: openFarm };
+const contentOf = ({ farm }: DemoOptions) => (farm ? FARM : SAMPLE_SHOP);
 
 const stop = new AbortController();
 const exits: Promise<unknown>[] = [];
@@ -31,14 +42,13 @@ const print = (text: string) => process.stdout.write(`${text}\n`);
 
 async function main(): Promise<void> {
   const options = parseDemoOptions(process.argv.slice(2), process.env);
-  const shop = new DemoShop(resolve('.demo'));
+  const shop = await chooseShop(options);
   if (options.kill !== null) return kill(shop, options.kill);
   if (options.printer !== null) {
     print(await requestAction(await shop.actionsAddress(), options.printer));
     return;
   }
-  const numbers: readonly number[] = options.only === null ? NUMBERS : [options.only];
-  const cluster = await prepare(shop, options, numbers);
+  const { cluster, numbers } = await prepare(shop, options);
 
   const started = numbers.map((number) => start(shop, number, memberOf(cluster, number)));
   stopOnSignal(started);
@@ -51,23 +61,34 @@ async function main(): Promise<void> {
     process.exitCode = 1;
     return;
   }
-  const canSetUp = options.only === null && running.length > 1;
-  const isNew = canSetUp && !options.empty && (await seed(shop, first.url, children));
+  const canSetUp = options.only === null && running.length > numbers.length / 2;
+  const isNew = canSetUp && !options.empty && (await seed(shop, first.url, options, children));
   const hasPrinters = canSetUp && (await runPrinters(shop, first.url, options, isNew));
   if (isStopping()) return;
   const subject =
-    options.only === null ? `${running.length} workstations are` : `workstation ${options.only} is`;
+    running.length > 1 ? `${running.length} workstations are` : `workstation ${first.number} is`;
   print(`${cluster.shop}: ${subject} running.`);
   for (const { number, url, child } of running) {
     print(`  ${number}  ${memberOf(cluster, number).name.padEnd(10)} ${url}  (process ${String(child.pid)})`);
   }
-  if (options.only === null) {
+  if (options.farm && hasPrinters) {
+    print('To make a printer fail: npm run demo -- --printer P1S-01 runout. --help lists the other ways.');
+  } else if (numbers.length > 1) {
     print('Open two of these addresses. Changes you make in one appear in the other.');
     print(
       hasPrinters ? tour(options) : 'To try failover, crash one and keep working: npm run demo -- --kill N',
     );
   }
   print('Press Ctrl-C to stop.');
+}
+
+/** A command for a running demo applies to the farm if that is what runs. */
+async function chooseShop({ farm: wantsFarm, kill, printer, only }: DemoOptions): Promise<DemoShop> {
+  const farm = new DemoShop(resolve('.demo', 'farm'));
+  if (wantsFarm) return farm;
+  if (!(await farm.isRunning())) return new DemoShop(resolve('.demo'));
+  if ((kill ?? printer ?? only) === null) throw new DemoError('The farm is still running. Stop it first.');
+  return farm;
 }
 
 const tour = ({ printSeconds }: DemoOptions) => `
@@ -89,7 +110,7 @@ async function runPrinters(
   const previous = isNew ? undefined : await shop.printerAddresses();
   if (previous === null) return false;
   try {
-    const printers = await startDemoPrinters(options.printSeconds * 1000);
+    const printers = await startDemoPrinters(options.printSeconds * 1000, contentOf(options).machines);
     void stopped.then(() => Promise.all(printers.map((printer) => printer.close())));
     const actions = await serveActions(printers);
     void stopped.then(actions.close);
@@ -101,7 +122,7 @@ async function runPrinters(
     await shop.savePrinterAddresses(addresses);
     if (isNew) {
       await shop.finishSeeding();
-      await startOpeningPrints({ url }, printers);
+      await contentOf(options).open({ url }, printers);
     }
     return true;
   } catch (cause) {
@@ -141,23 +162,23 @@ async function kill(shop: DemoShop, subject: string): Promise<void> {
 }
 
 /** Checks all preconditions before anything is started. */
-async function prepare(
-  shop: DemoShop,
-  options: DemoOptions,
-  numbers: readonly number[],
-): Promise<ClusterFile> {
+async function prepare(shop: DemoShop, options: DemoOptions) {
+  const { only } = options;
+  // Stopping the demo ends every print, which would leave nothing of the farm's day.
+  const isFresh = options.fresh || (options.farm && only === null);
   // Refuses an unsupported format before any directory is locked.
-  if (shop.exists && !options.fresh) await shop.read();
-  for (const number of options.fresh ? NUMBERS : numbers) await shop.assertStopped(number);
-  if (options.fresh) await shop.wipe();
+  if (shop.exists && !isFresh) await shop.read();
+  for (const number of only === null ? NUMBERS : [only]) await shop.assertStopped(number);
+  if (isFresh) await shop.wipe();
   if (!shop.exists) {
-    if (options.only !== null)
+    if (only !== null)
       throw new DemoError('There is no demo shop in .demo yet. Run without --only to create one.');
-    await shop.create(options.ports, !options.empty);
+    await shop.create(options);
   } else if (options.empty) {
     print('Using the existing shop in .demo. Use --fresh --empty to replace it with an empty one.');
   }
   const cluster = await shop.read();
+  const numbers = only === null ? NUMBERS.slice(0, cluster.members.length) : [only];
   for (const number of numbers) {
     await shop.assertPresent(number);
     const { http, peerAddress } = memberOf(cluster, number);
@@ -171,7 +192,7 @@ async function prepare(
       );
     }
   }
-  return cluster;
+  return { cluster, numbers };
 }
 
 function memberOf(cluster: ClusterFile, number: number): Member {
@@ -206,11 +227,16 @@ function waitUntilReady({ child }: Started): Promise<boolean> {
 }
 
 /** Loads any remaining sample data, and returns whether it did. If interrupted, the next start resumes it. */
-async function seed(shop: DemoShop, url: string, children: readonly ChildProcess[]): Promise<boolean> {
+async function seed(
+  shop: DemoShop,
+  url: string,
+  options: DemoOptions,
+  children: readonly ChildProcess[],
+): Promise<boolean> {
   const from = await shop.seedProgress();
   if (from === null) return false;
   try {
-    const events = await prepareDemoData({ url });
+    const events = await contentOf(options).prepareData({ url });
     const commands = events.map(({ command }) => command);
     await seedShop(url, commands, {
       from,

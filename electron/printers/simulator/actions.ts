@@ -105,6 +105,22 @@ const ACTIONS: Readonly<Record<string, Action>> = {
       return 'The power is on.';
     },
   },
+  'network-cut': {
+    parameters: [],
+    help: 'take it off the network; a print goes on',
+    perform(printer) {
+      printer.setNetwork(false);
+      return 'The network is cut. Restore it with "network-on".';
+    },
+  },
+  'network-on': {
+    parameters: [],
+    help: 'restore the network',
+    perform(printer) {
+      printer.setNetwork(true);
+      return 'The network is on.';
+    },
+  },
   'panel-print': {
     parameters: ['[file…]'],
     help: 'start a print at the printer, of a file on it or on this computer',

@@ -9,6 +9,23 @@ const [HALF, WALL, TALL, LAYER] = [56, 5, 96, 4];
 
 type Point = readonly [x: number, y: number, z: number];
 
+/** Fills a convex polygon in an RGBA image. */
+export function fillPolygon(
+  { data, width, height }: Readonly<{ data: Buffer; width: number; height: number }>,
+  points: readonly Readonly<{ x: number; y: number }>[],
+  rgba: Uint8Array,
+): void {
+  const rows = points.map(({ y }) => y);
+  for (let y = Math.max(0, Math.ceil(Math.min(...rows))); y < Math.min(height, Math.max(...rows)); y++) {
+    const crossings = points.flatMap((a, n) => {
+      const b = points.at(n - 1) ?? a;
+      return a.y <= y === b.y <= y ? [] : a.x + ((y - a.y) * (b.x - a.x)) / (b.y - a.y);
+    });
+    const offset = (x: number) => 4 * (y * width + Math.min(width, Math.max(0, Math.round(x))));
+    data.fill(rgba, offset(Math.min(...crossings)), offset(Math.max(...crossings)));
+  }
+}
+
 /** Fills a convex polygon, seen from above and to the right. */
 function fill(pixels: Buffer, corners: readonly Point[], colour: string, light: number): void {
   const points = corners.map(([x, y, z]) => ({
@@ -16,15 +33,7 @@ function fill(pixels: Buffer, corners: readonly Point[], colour: string, light: 
     y: 245 + x * 0.17 + y * 0.36 - z,
   }));
   const rgba = Buffer.from(`${colour.slice(1)}ff`, 'hex').map((value) => value * light);
-  const rows = points.map(({ y }) => y);
-  for (let y = Math.max(0, Math.ceil(Math.min(...rows))); y < Math.min(HEIGHT, Math.max(...rows)); y++) {
-    const crossings = points.flatMap((a, n) => {
-      const b = points.at(n - 1) ?? a;
-      return a.y <= y === b.y <= y ? [] : a.x + ((y - a.y) * (b.x - a.x)) / (b.y - a.y);
-    });
-    const offset = (x: number) => 4 * (y * WIDTH + Math.min(WIDTH, Math.max(0, Math.round(x))));
-    pixels.fill(rgba, offset(Math.min(...crossings)), offset(Math.max(...crossings)));
-  }
+  fillPolygon({ data: pixels, width: WIDTH, height: HEIGHT }, points, rgba);
 }
 
 /** Returns a JPEG. `colour` is the filament's, as `#rrggbb`. */

@@ -138,6 +138,8 @@ export class SimulatedPrinter {
   powered = true;
   /** False during a power cut, which stops the host too. */
   hasMains = true;
+  /** False while its network cable is out. It goes on printing. */
+  hasNetwork = true;
   /** The current print, or the last one until the next start or reboot. */
   run: Run | null = null;
   fault: PrinterFault | null = null;
@@ -351,6 +353,11 @@ export class SimulatedPrinter {
     this.hasMains = on;
     this.powered = on;
     this.reboot();
+  }
+
+  setNetwork(on: boolean): void {
+    this.hasNetwork = on;
+    this.#emit('changed');
   }
 
   /** Cycles the power, without an `ended` event. Only the files and the history remain. */

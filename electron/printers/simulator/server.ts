@@ -39,7 +39,7 @@ export type Serve<S extends PrinterServer = PrinterServer> = (
   options: ServerOptions,
 ) => Promise<S>;
 
-/** Starts a TCP, TLS or HTTP server whose connections drop when the printer reboots. It closes during a power cut. */
+/** Starts a TCP, TLS or HTTP server whose connections drop when the printer reboots. It closes without power or network. */
 export async function listen(server: Server, printer: SimulatedPrinter, port: number, host = HOST) {
   const sockets = new Set<Socket>();
   const drop = () => sockets.forEach((socket) => socket.destroy());
@@ -51,10 +51,10 @@ export async function listen(server: Server, printer: SimulatedPrinter, port: nu
   const bound = (server.address() as AddressInfo).port;
   let isOpen = true;
   const unsubscribe = printer.subscribe((event) => {
-    if (event !== 'rebooted') return;
-    drop();
-    if (isOpen === printer.hasMains) return;
-    isOpen = printer.hasMains;
+    const isReachable = printer.hasMains && printer.hasNetwork;
+    if (event === 'rebooted' || isOpen !== isReachable) drop();
+    if (isOpen === isReachable) return;
+    isOpen = isReachable;
     if (isOpen) server.listen(bound, host);
     else server.close();
   });
