@@ -162,6 +162,7 @@ const rules = [
   layer('shared/drivers', ['shared/domain', 'shared/i18n']),
   layer('shared/contract', ['shared/domain', 'shared/drivers', 'shared/i18n']),
   layer('shared/dispatch', ['shared/domain', 'shared/i18n', 'shared/contract']),
+  layer('shared/attention', ['shared/domain', 'shared/i18n', 'shared/contract', 'shared/dispatch']),
   layer('shared/reports', ['shared/domain', 'shared/i18n', 'shared/contract']),
   layer('shared/transfer', ['shared']),
   pure('shared/domain', ['zod']),
@@ -169,6 +170,7 @@ const rules = [
   pure('shared/drivers', []),
   pure('shared/contract', ['zod']),
   pure('shared/dispatch', ['@internationalized/date']),
+  pure('shared/attention', ['zod']),
   pure('shared/reports', ['@internationalized/date']),
   pure('shared/transfer', ['zod', 'csv-parse', 'csv-stringify', 'fflate']),
 
@@ -185,6 +187,7 @@ const rules = [
   pure('electron/cluster/raft', []),
 
   layer('renderer', [
+    'shared/attention',
     'shared/contract',
     'shared/dispatch',
     'shared/domain',

@@ -82,8 +82,8 @@ export type Todo = Readonly<{
 /** `chosen` has the spools that must be loaded first, and the slots whose spool is not known. */
 export type NextJob = Readonly<{ job: Id; chosen: readonly Choice[] }>;
 
-/** `next` is by printer, and leaves out those that get no job. */
-export type Agenda = Todo & Readonly<{ next: ReadonlyMap<Id, NextJob> }>;
+/** `next` is by printer, and leaves out those that get no job. `unfit` has the waiting jobs that fit no printer. */
+export type Agenda = Todo & Readonly<{ next: ReadonlyMap<Id, NextJob>; unfit: readonly Id[] }>;
 
 const isInService = ({ settings, statuses }: Model, printer: Printer) =>
   printer.state !== 'maintenance' &&
@@ -117,7 +117,8 @@ export function* agenda(input: PlanInput): Generator<undefined, Agenda> {
     const round = new Round(model, 'predict', freeAt);
     yield* round.assign([state], (match) => bookNext(round, match, next));
   }
-  return { ...tasks, next };
+  const unfit = [...model.jobs].flatMap(([id, { fits }]) => (fits.length === 0 ? id : []));
+  return { ...tasks, next, unfit };
 }
 
 function bookNext(round: Round, match: Match, next: Map<Id, NextJob>): Load[] {

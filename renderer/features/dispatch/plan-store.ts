@@ -36,11 +36,11 @@ function watchShop(listener: () => void): () => void {
   };
 }
 
-const storeOf = <T>(compute: (input: PlanInput) => Generator<undefined, T>) =>
+export const storeOf = <T>(compute: (input: PlanInput) => Generator<undefined, T>) =>
   createSlicedStore(() => compute({ ...toPlanInput(getLiveShop(), Date.now()), halt: getHalt() }), watchShop);
 
-const todoStore = storeOf(agenda);
-const forecastStore = storeOf(function* (input) {
+export const todoStore = storeOf(agenda);
+export const forecastStore = storeOf(function* (input) {
   return { ...(yield* forecast(input)), now: input.now };
 });
 const planStore = storeOf(function* (input) {

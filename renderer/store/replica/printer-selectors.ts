@@ -1,8 +1,8 @@
 /** Selectors for printers. */
 import type { Print, Printer, Shop } from '../../../shared/domain/model.ts';
-import { isUndoneStart } from '../../../shared/domain/prints/handlers.ts';
+import { lastPrintsByPrinter } from '../../../shared/domain/printers/last-prints.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
-import { byId, byName, weakMemo } from '../../lib/collections.ts';
+import { byName, weakMemo } from '../../lib/collections.ts';
 import { DISPLAYED_STATES as STATES, getPrinterState } from '../../../shared/domain/printers/state.ts';
 import { settingsOf } from '../../../shared/domain/settings/schema.ts';
 import type { SummaryOf, SummaryState } from '../live/live-state.ts';
@@ -38,20 +38,7 @@ export const activePrinters = weakMemo((printers: Shop['printers']): readonly Pr
   printersInOrder(printers).filter(({ retired }) => !retired),
 );
 
-/**
- * Each printer's last finished print in the replica. Compares ids, which follow start order, because the
- * clock may have been set back. An outside print may be recorded after later ones, so it goes by its end.
- */
-const lastPrints = weakMemo((prints: Shop['prints']): ReadonlyMap<string, Print> => {
-  const last = new Map<string, Print>();
-  for (const print of prints.values()) {
-    if (print.endedAt === null || isUndoneStart(print) || print.outside?.imported) continue;
-    const known = last.get(print.printer);
-    const laterMs = (known?.outside ?? print.outside) ? print.endedAt - (known?.endedAt ?? 0) : 0;
-    if (known === undefined || (laterMs || byId(print, known)) > 0) last.set(print.printer, print);
-  }
-  return last;
-});
+const lastPrints = weakMemo(lastPrintsByPrinter);
 
 /** Returns the last finished print with any outcome; undefined if there is none or it is archived. */
 export function lastPrintOn(prints: Shop['prints'], printer: string): Print | undefined {

@@ -13,7 +13,8 @@ export const editSettings = command(
   editSchema(settingsFields).omit({ id: true }),
   (draft, fields, meta) => {
     const current = draft.get('settings', DEFAULT_SETTINGS.id) ?? DEFAULT_SETTINGS;
-    const next = { ...current, ...omitUndefined(fields) };
+    const staffedHoursSet = current.staffedHoursSet || fields.staffedHours !== undefined;
+    const next = { ...current, ...omitUndefined(fields), staffedHoursSet };
     draft.put('settings', next);
     if (next.anyColour !== current.anyColour) applyShopColours(draft);
     if (next.approvalRequired !== current.approvalRequired)

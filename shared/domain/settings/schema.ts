@@ -32,6 +32,9 @@ export const settingsFields = {
   staffedHours: input(WeeklyHours.default([]), {
     description: 'When someone is there to clear plates. Empty means always.',
   }),
+  staffedHoursSet: managed(z.boolean().default(false), {
+    description: 'Whether `staffedHours` has ever been saved, if only as empty.',
+  }),
   quietHours: input(WeeklyHours.default([]), { description: 'When nothing starts automatically.' }),
   staggerSeconds: input(z.int().min(0).max(3_600).default(0), {
     description: 'How long an automatic start waits after any other start, so that printers heat up in turn.',

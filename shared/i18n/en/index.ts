@@ -2,6 +2,7 @@
 import { account } from './account.ts';
 import { actions } from './actions.ts';
 import { activity } from './activity.ts';
+import { attention } from './attention.ts';
 import { authErrors } from './auth-errors.ts';
 import { backups } from './backups.ts';
 import { cameras } from './cameras.ts';
@@ -49,6 +50,7 @@ export const en = {
   account,
   actions,
   activity,
+  attention,
   authErrors,
   backups,
   cameras,

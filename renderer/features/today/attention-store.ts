@@ -1,0 +1,102 @@
+/** What needs a person, computed once for the whole page. Items keep their identity until they change. */
+import { useSyncExternalStore } from 'react';
+import type { AttentionItem } from '../../../shared/attention/item.ts';
+import { attentionItems } from '../../../shared/attention/items.ts';
+import { lowStock } from '../../../shared/attention/plan.ts';
+import type { PrinterStatus } from '../../../shared/contract/printer-status.ts';
+import { allowsFor } from '../../../shared/contract/requirements.ts';
+import { TICK_MS } from '../../lib/clock.ts';
+import { groupBy, weakMemo } from '../../lib/collections.ts';
+import { shareStructure } from '../../lib/structural-sharing.ts';
+import { useAuth } from '../../store/access/auth-store.ts';
+import { getLiveShop, subscribeToLiveShop } from '../../store/live/use-live-shop.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+import { forecastStore, storeOf, todoStore } from '../dispatch/plan-store.ts';
+
+type Items = readonly AttentionItem[];
+
+const NONE: Items = [];
+
+const stockStore = storeOf(function* ({ shop }) {
+  yield;
+  return lowStock(shop);
+});
+
+/** Leaves out progress and temperatures, which change every second. */
+const statusKey = weakMemo((status: PrinterStatus) => {
+  const { printer, state, problem, busyWith, faults, storage, newAddress } = status;
+  return JSON.stringify([printer, state, problem, busyWith, faults, storage?.state, newAddress]);
+});
+
+const listeners = new Set<() => void>();
+let items = NONE;
+let byPrinter: ReadonlyMap<string, Items> = new Map();
+let inputs: readonly unknown[] = [];
+let isQueued = false;
+let stop: (() => void) | undefined;
+
+function update(): void {
+  isQueued = false;
+  const { tables: shop, statuses } = getLiveShop();
+  const { health: lastHealth, connection } = useReplica.getState();
+  const health = connection === 'connected' ? lastHealth : null;
+  const plan = { agenda: todoStore.get(), late: forecastStore.get()?.late, stock: stockStore.get() };
+  const identity = useAuth.getState().session?.identity ?? null;
+  const now = Date.now();
+  const states = [...statuses.values()].map(statusKey).join();
+  const next = [shop, health, identity, states, Math.floor(now / TICK_MS), ...Object.values(plan)];
+  if (next.every((input, index) => input === inputs[index])) return;
+  inputs = next;
+
+  const known = new Map(items.map((item) => [item.id, item]));
+  const found = attentionItems({ shop, statuses, health, now, plan, allows: allowsFor(identity) }).map(
+    (item) => shareStructure(known.get(item.id), item),
+  );
+  if (isSame(items, found)) return;
+  items = found;
+  const groups = groupBy(items, ({ subject }) => (subject.type === 'printer' ? subject.id : ''));
+  byPrinter = new Map(
+    [...groups].map(([id, group]) => {
+      const old = byPrinter.get(id) ?? NONE;
+      return [id, isSame(old, group) ? old : group];
+    }),
+  );
+  for (const notify of listeners) notify();
+}
+
+const isSame = (a: Items, b: Items) => a.length === b.length && a.every((item, index) => item === b[index]);
+
+function invalidate(): void {
+  if (!isQueued) queueMicrotask(update);
+  isQueued = true;
+}
+
+function subscribe(listener: () => void): () => void {
+  listeners.add(listener);
+  if (stop === undefined) {
+    // The plan's stores report every tick of the clock.
+    const sources = [
+      subscribeToLiveShop,
+      useAuth.subscribe,
+      todoStore.subscribe,
+      forecastStore.subscribe,
+      stockStore.subscribe,
+    ];
+    const subscriptions = sources.map((watch) => watch(invalidate));
+    stop = () => subscriptions.forEach((unsubscribe) => unsubscribe());
+    update();
+  }
+  return () => {
+    listeners.delete(listener);
+    if (listeners.size > 0) return;
+    stop?.();
+    stop = undefined;
+  };
+}
+
+/** Everything that needs a person, worst first. */
+export const useAttention = (): Items => useSyncExternalStore(subscribe, () => items);
+
+/** One printer's items, worst first. Re-renders only when they change. */
+export const usePrinterAttention = (printer: string): Items =>
+  useSyncExternalStore(subscribe, () => byPrinter.get(printer) ?? NONE);

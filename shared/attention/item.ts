@@ -1,0 +1,166 @@
+/** Something that needs a person. An item carries the names that it is shown with, so it can be worded anywhere. */
+import { z } from 'zod';
+import { HealthWarning } from '../contract/health.ts';
+import { PrinterProblem } from '../contract/printer-status.ts';
+import { AttemptReason } from '../domain/printers/connection.ts';
+import { PrinterFault } from '../domain/printers/machine.ts';
+import { USAGE_QUESTIONS } from '../domain/prints/questions.ts';
+import { SLOT_DOUBTS } from './slots.ts';
+
+/** Worst first. `trouble` has stopped or endangers work, a `task` lets work go on, and a `notice` can wait. */
+export const SEVERITIES = ['trouble', 'task', 'notice'] as const;
+export type Severity = (typeof SEVERITIES)[number];
+
+const Named = z.object({ id: z.string(), name: z.string() });
+export type Named = z.output<typeof Named>;
+
+const Subject = Named.extend({ type: z.enum(['printer', 'job', 'workstation', 'shop']) }).meta({
+  description: "What it is about. The shop's `id` and `name` are empty.",
+});
+export type Subject = z.output<typeof Subject>;
+
+const PrintSummary = z.object({
+  id: z.string(),
+  name: z.string().meta({ description: 'Empty if it is not known.' }),
+  job: z.string().nullable(),
+  customer: z.string(),
+});
+export type PrintSummary = z.output<typeof PrintSummary>;
+
+const Content = z.object({ material: z.string().nullable(), colour: z.string().nullable() });
+
+const item = <K extends string, const A extends readonly string[], S extends z.ZodRawShape>(
+  kind: K,
+  actions: A,
+  description: string,
+  facts: S,
+) =>
+  z
+    .object({
+      id: z.string().meta({ description: 'Stays the same for as long as the problem lasts.' }),
+      kind: z.literal(kind),
+      severity: z.enum(SEVERITIES),
+      subject: Subject,
+      action: z.enum(actions).meta({ description: 'What fixes it.' }),
+      ...facts,
+    })
+    .meta({ description });
+
+const print = PrintSummary.nullable();
+
+/** Within a severity, items are listed in this order. */
+export const ITEM_SCHEMAS = [
+  item('fault', ['release', 'openPrinter'], 'A printer has halted. With `release`, it is held until then.', {
+    fault: PrinterFault.nullable(),
+    print: print.meta({ description: 'The print that it interrupted or ended.' }),
+  }),
+  item('readOnly', ['openShop'], 'Changes cannot be saved on this workstation.', {
+    waitingFor: z.object({ count: z.number(), names: z.array(z.string()) }).nullable(),
+  }),
+  item('runout', ['replaceSpool'], 'A print waits for filament.', { fault: PrinterFault, print }),
+  item('paused', ['resume'], 'A print is paused.', { fault: PrinterFault.nullable(), print }),
+  item('question', ['openPrinter'], 'A print waits for an answer at the printer.', {
+    text: z.string(),
+    print,
+  }),
+  item('offline', ['reconnect'], 'The connection was lost during a print, or will not return by itself.', {
+    problem: PrinterProblem,
+    newAddress: z.string().nullable(),
+    print,
+  }),
+  item('unknownOutcome', ['settle'], 'A person has to say what became of a print.', {
+    reason: AttemptReason.nullable(),
+    print: PrintSummary,
+  }),
+  item('failed', ['reprint'], 'A print that failed or was stopped is still on the plate.', {
+    outcome: z.enum(['failed', 'cancelled']),
+    reason: z.string(),
+    print: PrintSummary,
+  }),
+  item('notStarted', ['dismiss'], 'A print did not start.', { reason: AttemptReason, job: Named }),
+  item('failures', ['clearPlate'], 'A printer gets no automatic starts after repeated failures.', {
+    count: z.int(),
+  }),
+  item('identity', ['recognise'], 'A printer may have swapped addresses with another.', {}),
+  item('workstationDown', ['openShop'], 'A workstation cannot be reached.', {}),
+  item('warning', ['openShop'], 'A workstation reports a problem, such as a full disk.', {
+    warning: HealthWarning,
+  }),
+  item('joinRequest', ['admit'], 'A computer asks to join the shop.', {}),
+  item('controlOff', ['enableControl'], 'Connected printers are only monitored.', {}),
+  item('dispatchPaused', ['resumeDispatch'], 'Nothing starts automatically.', {}),
+  item('notReady', ['openPrinter'], 'An idle printer cannot take a print.', { problem: PrinterProblem }),
+  // Before plates, because a confirmed plate may start a job for the old spool.
+  item('spoolChange', ['changeSpool', 'linkSpool'], 'The next job needs another spool.', {
+    job: Named,
+    loads: z.array(
+      z.object({
+        spool: z.string(),
+        name: z.string(),
+        slot: z.int(),
+        replaces: z.string().nullable(),
+        link: z.literal(true).optional().meta({ description: 'The slot may hold this spool already.' }),
+      }),
+    ),
+    unknownSlots: z
+      .array(z.int())
+      .readonly()
+      .meta({ description: 'Slots that report the filament, but whose spool is not known.' }),
+    otherColour: z.boolean(),
+    jobs: z.int().meta({ description: 'How many jobs it unblocks.' }),
+    workMs: z.number(),
+  }),
+  item('plate', ['clearPlate'], 'A plate has to be cleared, or confirmed as clear.', {
+    print,
+    after: z.string().nullable().meta({ description: 'For `printer.clear`.' }),
+    unconfirmed: z
+      .enum(['missing', 'unobserved', 'restarted', 'controlOff'])
+      .nullable()
+      .meta({ description: 'Why a plate that is recorded as clear has to be confirmed.' }),
+    next: Named.nullable().meta({ description: 'The job that is planned next.' }),
+  }),
+  item('start', ['start'], 'A job only needs a person to start it.', { job: Named }),
+  item('slots', ['linkSpool'], 'It is not certain which spool a slot holds.', {
+    slots: z.array(
+      z.object({
+        slot: z.int(),
+        label: z.string().nullable(),
+        reason: z.enum(SLOT_DOUBTS),
+        recorded: Content.nullable(),
+        reported: Content.nullable(),
+      }),
+    ),
+  }),
+  item('approval', ['approve'], 'A job waits for approval.', { customer: z.string() }),
+  item('late', ['openJobs'], 'Jobs that are late, or are expected to be.', { jobs: z.array(Named) }),
+  item('unfit', ['openJobs'], 'Jobs that fit no printer.', { jobs: z.array(Named) }),
+  item('staffedHours', ['setHours'], 'The forecast assumes that someone is always there.', {}),
+  item('held', ['openJobs'], 'Jobs on hold.', { jobs: z.array(Named) }),
+  item('stock', ['reorder'], 'Filament to buy.', {
+    filaments: z.array(Named).meta({ description: 'Below their reorder level.' }),
+    shortages: z.array(Content).meta({ description: 'What waiting jobs lack.' }),
+  }),
+  item('usage', ['checkPrint'], "A printer's ended prints have open questions.", {
+    print: PrintSummary.meta({ description: 'The one to check first.' }),
+    question: z.enum(USAGE_QUESTIONS),
+    count: z.int(),
+  }),
+  item('maintenance', ['completeTask'], 'A maintenance task is due.', { task: Named }),
+  item('unreachable', ['openPrinters'], 'Idle printers that do not answer. They may be switched off.', {
+    printers: z.array(Named),
+  }),
+] as const;
+
+export type AttentionItem = Readonly<z.output<(typeof ITEM_SCHEMAS)[number]>>;
+export type ItemKind = AttentionItem['kind'];
+export type ItemOf<K extends ItemKind> = Extract<AttentionItem, { kind: K }>;
+
+export const SHOP: Subject = { type: 'shop', id: '', name: '' };
+
+/** The fields that every item has, apart from its action. */
+export const about = <K extends ItemKind>(kind: K, severity: Severity, subject: Subject) => ({
+  id: subject.id === '' ? kind : `${kind}/${subject.id}`,
+  kind,
+  severity,
+  subject,
+});

@@ -1,0 +1,181 @@
+import { describe, expect, it } from 'vitest';
+import { z } from 'zod';
+import { type Health, NO_SHOP } from '../contract/health.ts';
+import { NO_CONNECTION_STATUS, OFFLINE_REPORT, type PrinterStatus } from '../contract/printer-status.ts';
+import { ROLE_PERMISSIONS } from '../domain/access/permissions.ts';
+import type { CommandInput } from '../domain/commands.ts';
+import { clearPlate, fileJob, reportsOf, tray } from '../domain/testing/connected.ts';
+import { automaticShop, dispatch, endAs } from '../domain/testing/dispatch.ts';
+import { job, printer, ShopFixture, spool } from '../domain/testing/shop-fixture.ts';
+import { ENGLISH } from '../i18n/translator.ts';
+import { ITEM_SCHEMAS } from './item.ts';
+import { type AttentionInput, attentionItems } from './items.ts';
+import { formatHeadline, formatItem } from './messages.ts';
+import { attentionPlan } from './plan.ts';
+
+const RUNAWAY = { kind: 'temperature', code: '', text: 'Heater extruder not heating' } as const;
+const RUNOUT = { kind: 'runout', code: '', text: '' } as const;
+const UNREACHABLE = { state: 'offline', problem: { code: 'unreachable', detail: '' } } as const;
+const ALWAYS_STAFFED: CommandInput = { type: 'settings.edit', staffedHours: [] };
+
+function list(
+  shop: ShopFixture,
+  reports: Record<string, Partial<PrinterStatus>> = {},
+  more: Partial<AttentionInput> = {},
+) {
+  const statuses = new Map<string, PrinterStatus>();
+  for (const id of shop.printers.keys())
+    statuses.set(id, {
+      ...{ ...OFFLINE_REPORT, ...NO_CONNECTION_STATUS, printer: id, owner: null, updatedAt: 0, stale: false },
+      ...{ state: 'idle', ...reports[id] },
+    });
+  const steps = attentionPlan({ shop, statuses, now: shop.now });
+  let step = steps.next();
+  while (!step.done) step = steps.next();
+  const items = attentionItems({ shop, statuses, health: null, now: shop.now, plan: step.value, ...more });
+  expect(z.array(z.discriminatedUnion('kind', ITEM_SCHEMAS)).parse(items)).toEqual(items);
+  return items;
+}
+
+const ids = (...input: Parameters<typeof list>) => list(...input).map(({ id }) => id);
+
+const idleShop = () => automaticShop('P1').do(ALWAYS_STAFFED);
+
+function printingShop(): ShopFixture {
+  const shop = idleShop().do(fileJob('A', { customer: 'Zed Ltd' }));
+  return shop.do(dispatch(shop, 'A'));
+}
+
+describe('printers', () => {
+  it('lists nothing while all is well', () => {
+    expect(ids(printingShop(), { P1: { state: 'printing' } })).toEqual([]);
+  });
+
+  it('keeps one item through an error, the hold and the failed print, then asks about the print', () => {
+    const shop = printingShop();
+    const halted = { P1: { state: 'error', faults: [RUNAWAY] } } satisfies Parameters<typeof list>[1];
+    expect(list(shop, halted)).toMatchObject([{ id: 'fault/P1', action: 'openPrinter' }]);
+    endAs(shop, 'failed').do({
+      type: 'printer.fault',
+      printer: 'P1',
+      fault: RUNAWAY,
+      run: null,
+      source: 'onset',
+    });
+    for (const reports of [halted, {}])
+      expect(list(shop, reports).filter(({ kind }) => kind !== 'usage')).toMatchObject([
+        { id: 'fault/P1', action: 'release', print: { job: 'A' } },
+      ]);
+    expect(formatItem(ENGLISH, list(shop)[0]!)).toEqual({
+      title: 'Temperature fault',
+      detail: RUNAWAY.text,
+      file: 'Würfel 2.gcode',
+    });
+    shop.do({ type: 'printer.release', id: 'P1' });
+    expect(list(shop)[0]).toMatchObject({ id: 'failed/P1', severity: 'trouble' });
+    expect(ids(shop)).not.toContain('held');
+    expect(ids(shop.do(clearPlate(shop, 'P1')))).toContain('held');
+  });
+
+  it.each<[string, Partial<PrinterStatus>]>([
+    ['runout/P1', { state: 'paused', faults: [RUNOUT] }],
+    ['paused/P1', { state: 'paused' }],
+    ['question/P1', { state: 'busy', busyWith: { kind: 'question', text: '' } }],
+    ['offline/P1', UNREACHABLE],
+    ['offline/P1', { state: 'off' }],
+  ])('lists %s during a print', (id, report) => {
+    expect(ids(printingShop(), { P1: report })).toEqual([id]);
+  });
+
+  it('raises no alarm for idle printers that are switched off, but does for a wrong key', () => {
+    expect(list(idleShop(), { P1: UNREACHABLE, P2: UNREACHABLE })).toMatchObject([
+      { id: 'unreachable', severity: 'notice', printers: [{ id: 'P1' }, { id: 'P2' }] },
+    ]);
+    expect(ids(idleShop(), { P1: { state: 'off' }, P2: { state: 'offline' } })).toEqual([]);
+    const wrongKey = { state: 'offline', problem: { code: 'wrongKey', detail: '' } } as const;
+    expect(list(idleShop(), { P1: wrongKey })).toMatchObject([{ id: 'offline/P1', severity: 'trouble' }]);
+  });
+
+  it('leaves a printer in maintenance alone', () => {
+    const shop = idleShop().do({ type: 'printer.maintain', id: 'P1', on: true });
+    expect(ids(shop, { P1: { state: 'error', faults: [RUNAWAY] } })).toEqual([]);
+  });
+
+  it('lists a failed start and an unknown outcome', () => {
+    const refused = printingShop();
+    expect(ids(refused.do(reportsOf(refused, 'P1').release()))[0]).toBe('notStarted/P1');
+    const unseen = printingShop();
+    unseen.do(reportsOf(unseen, 'P1').advance('starting'));
+    unseen.do(reportsOf(unseen, 'P1').advance('unknown'));
+    expect(ids(unseen, { P1: UNREACHABLE })).toEqual(['unknownOutcome/P1']);
+  });
+
+  it('says what is on a plate and what the planner starts next', () => {
+    const shop = endAs(printingShop(), 'done').do(fileJob('B', { printer: 'P1' }));
+    expect(list(shop)).toMatchObject([{ id: 'plate/P1', print: { customer: 'Zed Ltd' }, next: { id: 'B' } }]);
+  });
+
+  it('asks for a start by hand, or first for the spool', () => {
+    const shop = idleShop().do(fileJob('A', { printer: 'P2' }));
+    expect(ids(shop)).toEqual(['start/P2']);
+    shop.do({ type: 'spool.move', id: 'S2' });
+    expect(list(shop)).toMatchObject([{ id: 'spoolChange/P2', loads: [{ spool: 'S2' }] }]);
+  });
+
+  it('gathers the slots of a printer in one item', () => {
+    const shop = idleShop();
+    const trays = [tray(1, { material: 'PETG', loaded: true }), tray(2, { material: 'ABS', loaded: true })];
+    shop.do(reportsOf(shop, 'P2').machine({ toolMapping: 'mapped', trays }));
+    expect(list(shop)).toMatchObject([
+      { id: 'slots/P2', severity: 'task', slots: [{ reason: 'differs' }, { reason: 'unlinked' }] },
+    ]);
+  });
+});
+
+describe('the queue', () => {
+  it('does not let late jobs bury a run-out', () => {
+    const shop = printingShop();
+    for (let n = 0; n < 60; n++) shop.do(job(`L${n}`, { dueAt: shop.now, weightMg: 1_000, printer: 'P1' }));
+    const items = list(shop, { P1: { state: 'paused', faults: [RUNOUT] } });
+    expect(items.map((item) => formatHeadline(ENGLISH, item))).toEqual([
+      'P1: Out of filament',
+      '60 late jobs',
+    ]);
+  });
+
+  it('lists jobs that fit no printer or lack filament', () => {
+    const shop = idleShop().do(job('Big', { printerModel: 'Nothing like it', material: 'ABS' }));
+    shop.do(
+      { type: 'printer.edit', id: 'P1', materials: ['PLA'] },
+      { type: 'printer.edit', id: 'P2', materials: ['PLA'] },
+    );
+    expect(ids(shop)).toEqual(['unfit', 'stock']);
+  });
+
+  it('asks for staffed hours once, and only those who can set them', () => {
+    const shop = new ShopFixture().do(printer('P1'), spool('S1'));
+    expect(ids(shop)).toEqual(['staffedHours']);
+    expect(ids(shop, {}, { allows: (one) => ROLE_PERMISSIONS.operator.includes(one) })).toEqual([]);
+    expect(ids(shop.do({ type: 'settings.edit', quietHours: [] }))).toEqual(['staffedHours']);
+    expect(ids(shop.do(ALWAYS_STAFFED))).toEqual([]);
+  });
+});
+
+it("lists the shop's own trouble", () => {
+  const member = (name: string, reachable: boolean) => ({
+    ...{ id: name, name, self: reachable, voter: true, leader: false, reachable, http: null },
+    ...{ peerAddress: null, lag: null, diskStalled: false, pinned: false, leaving: false },
+  });
+  const health: Health = {
+    ...NO_SHOP,
+    mode: 'readOnly',
+    members: [member('Desk', true), member('Server', false)],
+    waitingFor: { count: 1, names: ['Server'] },
+    warnings: [{ code: 'diskLow', freeBytes: 0 }],
+  };
+  expect(list(idleShop(), {}, { health }).map((item) => formatHeadline(ENGLISH, item))).toEqual([
+    'Changes cannot be saved',
+    'Server: Workstation offline',
+    'Desk: Disk nearly full',
+  ]);
+});

@@ -1,0 +1,58 @@
+/** The one list of what needs a person. Today, the sidebar, the printers, the tray and the API all show it. */
+import type { Health } from '../contract/health.ts';
+import type { PrinterStatus } from '../contract/printer-status.ts';
+import type { Permission } from '../domain/access/permissions.ts';
+import type { Shop } from '../domain/model.ts';
+import { byId } from '../domain/text.ts';
+import { type AttentionItem, ITEM_SCHEMAS, type ItemKind, SEVERITIES } from './item.ts';
+import type { AttentionPlan } from './plan.ts';
+import { printerItems } from './printers.ts';
+import { queueItems } from './queue.ts';
+import { workstationItems } from './workstations.ts';
+
+export type AttentionInput = Readonly<{
+  shop: Shop;
+  statuses: ReadonlyMap<string, PrinterStatus>;
+  /** Null leaves out the shop's own trouble. */
+  health: Health | null;
+  /** Epoch milliseconds. */
+  now: number;
+  /** From `attentionPlan`. No item that depends on it is `trouble`, so alarms can do without. */
+  plan?: AttentionPlan;
+  /** What the reader may do. If omitted, everything. */
+  allows?: (permission: Permission) => boolean;
+}>;
+
+/** Questions that are put only to those who can answer them. Everything else describes the shop, and is shown to all. */
+const ASKED_OF: Partial<Record<ItemKind, Permission>> = {
+  joinRequest: 'workstations.manage',
+  staffedHours: 'settings.manage',
+  approval: 'jobs.approve',
+  usage: 'prints.control',
+};
+
+const KINDS = ITEM_SCHEMAS.map(({ shape }) => shape.kind.value);
+
+let collator: Intl.Collator | undefined;
+
+const worstFirst = (a: AttentionItem, b: AttentionItem) =>
+  SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity) ||
+  KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind) ||
+  (collator ??= new Intl.Collator('en', { numeric: true })).compare(a.subject.name, b.subject.name) ||
+  byId(a.id, b.id);
+
+/** Returns everything that needs a person, worst first. */
+export function attentionItems(input: AttentionInput): AttentionItem[] {
+  const { shop, statuses, health, now, plan = {}, allows = () => true } = input;
+  const ofPrinters = printerItems(shop, statuses, plan.agenda, now);
+  const covered = ofPrinters.flatMap((item) =>
+    item.kind === 'failed' || item.kind === 'fault' ? (item.print?.job ?? []) : [],
+  );
+  return [
+    ...ofPrinters,
+    ...queueItems(shop, plan, new Set(covered)),
+    ...(health ? workstationItems(health) : []),
+  ]
+    .filter(({ kind }) => ASKED_OF[kind] === undefined || allows(ASKED_OF[kind]))
+    .sort(worstFirst);
+}

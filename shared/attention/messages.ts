@@ -1,0 +1,185 @@
+/** Puts an item into words, for the screens, the tray, notifications and the API. */
+import { formatMaterial } from '../contract/blocker-messages.ts';
+import { formatAwaited, formatHealthWarning } from '../contract/health-messages.ts';
+import { formatPrinterProblem } from '../contract/printer-messages.ts';
+import type { PrinterFault } from '../contract/printer-status.ts';
+import type { Translator } from '../i18n/translator.ts';
+import type { AttentionItem, ItemOf, Named } from './item.ts';
+
+/** None of them repeats the name of the item's subject. */
+export type ItemText = Readonly<{
+  /** A few words, such as `Out of filament`. */
+  title: string;
+  /** The reason or the next step. May be empty. */
+  detail: string;
+  /** The full name of the print or job that it concerns, or empty. */
+  file: string;
+}>;
+
+const MAX_NAME = 36;
+const MAX_LISTED = 3;
+
+/** Slicers' file names differ at both ends. */
+function shorten(name: string): string {
+  const letters = Array.from(name.replace(/(?:\.(?:b?gcode|3mf|ufp))+$/i, ''));
+  if (letters.length <= MAX_NAME) return letters.join('');
+  return [...letters.slice(0, MAX_NAME - 11), '…', ...letters.slice(-10)].join('');
+}
+
+function formatNames({ t, andList }: Translator, names: readonly string[]): string {
+  const more = names.length - MAX_LISTED;
+  return andList(more > 0 ? [...names.slice(0, MAX_LISTED), t('attention.more', { count: more })] : names);
+}
+
+const namesOf = (list: readonly Named[]) => list.map(({ name }) => shorten(name));
+
+/** The printer's own words. */
+const quote = (fault: PrinterFault | null) =>
+  fault?.text && fault.code ? `${fault.text} (${fault.code})` : fault?.text || (fault?.code ?? '');
+
+export function formatItem(translator: Translator, item: AttentionItem): ItemText {
+  const [title, detail = ''] = titleAndDetail(translator, item);
+  const file =
+    'print' in item
+      ? item.print?.name
+      : item.kind === 'start' || item.kind === 'notStarted'
+        ? item.job.name
+        : '';
+  return { title, detail, file: file ?? '' };
+}
+
+/** The subject and the title in one line: `MK4S-1: Out of filament`. */
+export function formatHeadline(translator: Translator, item: AttentionItem): string {
+  const [title] = titleAndDetail(translator, item);
+  const { name } = item.subject;
+  return name === '' ? title : translator.t('attention.about', { name, text: title });
+}
+
+function titleAndDetail(translator: Translator, item: AttentionItem): [title: string, detail?: string] {
+  const { t } = translator;
+  switch (item.kind) {
+    case 'fault':
+      return [t(`attention.faults.${item.fault?.kind ?? 'other'}`), quote(item.fault)];
+    case 'runout':
+      return [t('attention.faults.runout')];
+    case 'paused':
+      return [
+        t(item.fault?.kind === 'filament' ? 'attention.faults.filament' : 'attention.titles.paused'),
+        quote(item.fault) || (item.fault ? t(`live.faults.${item.fault.kind}`) : ''),
+      ];
+    case 'question':
+      return [t('attention.titles.question'), item.text];
+    case 'offline':
+      return [
+        t(item.print ? 'attention.titles.lost' : 'attention.titles.offline'),
+        item.newAddress === null
+          ? formatPrinterProblem(translator, item.problem)
+          : t('attention.newAddress', { address: item.newAddress.replace(/^\w+:\/\/|\?.*/g, '') }),
+      ];
+    case 'unknownOutcome':
+    case 'notStarted':
+      return [
+        t(`attention.titles.${item.kind}`),
+        item.reason ? formatPrinterProblem(translator, item.reason) : '',
+      ];
+    case 'notReady':
+      return [t('attention.titles.notReady'), formatPrinterProblem(translator, item.problem)];
+    case 'failed':
+      return [t(`attention.titles.${item.outcome}`), item.reason];
+    case 'failures':
+      return [t('attention.titles.failures'), t('attention.failures', { count: item.count })];
+    case 'identity':
+    case 'controlOff':
+    case 'dispatchPaused':
+    case 'staffedHours':
+      return [t(`attention.titles.${item.kind}`), t(`attention.details.${item.kind}`)];
+    case 'workstationDown':
+    case 'joinRequest':
+    case 'start':
+      return [t(`attention.titles.${item.kind}`)];
+    case 'readOnly':
+      return [
+        t('attention.titles.readOnly'),
+        item.waitingFor?.names.length
+          ? t('health.help.switchOn', { names: formatAwaited(translator, item.waitingFor) })
+          : '',
+      ];
+    case 'warning':
+      return [
+        t(`attention.warnings.${WARNING_TITLES[item.warning.code] ?? 'other'}`),
+        formatHealthWarning(translator, item.warning).message,
+      ];
+    case 'spoolChange':
+      return formatSpoolChange(translator, item);
+    case 'plate':
+      return [
+        t(item.unconfirmed ? 'attention.titles.confirm' : 'attention.titles.plate'),
+        item.next ? t('attention.next', { file: shorten(item.next.name) }) : '',
+      ];
+    case 'slots':
+      return [
+        t('attention.titles.slots'),
+        item.slots.map((slot) => formatSlot(translator, slot)).join(' · '),
+      ];
+    case 'approval':
+      return [t('attention.titles.approval'), item.customer];
+    case 'late':
+    case 'unfit':
+    case 'held':
+      return [
+        t(`attention.${item.kind}`, { count: item.jobs.length }),
+        formatNames(translator, namesOf(item.jobs)),
+      ];
+    case 'unreachable':
+      return [
+        t('attention.unreachable', { count: item.printers.length }),
+        formatNames(translator, namesOf(item.printers)),
+      ];
+    case 'stock':
+      return [
+        t(item.shortages.length > 0 ? 'attention.titles.shortage' : 'attention.titles.stock'),
+        formatNames(translator, [
+          ...item.shortages.map((one) => formatMaterial(translator, one)),
+          ...namesOf(item.filaments),
+        ]),
+      ];
+    case 'usage':
+      return [
+        t(`usage.check.${item.question}`),
+        item.count > 1 ? t('attention.morePrints', { count: item.count - 1 }) : '',
+      ];
+    case 'maintenance':
+      return [t('attention.titles.maintenance'), item.task.name];
+  }
+}
+
+const WARNING_TITLES: Partial<
+  Record<string, 'backup' | 'disk' | 'diskFull' | 'clock' | 'update' | 'network'>
+> = {
+  backupFailed: 'backup',
+  diskLow: 'diskFull',
+  ...{ diskStalled: 'disk', peerDiskStalled: 'disk', dataDamaged: 'disk', folderMissing: 'disk' },
+  ...{ clockSkew: 'clock', clockImplausible: 'clock', outdated: 'update', peerOutdated: 'update' },
+  ...{ httpUnavailable: 'network', lanUnavailable: 'network', unreachable: 'network' },
+};
+
+function formatSpoolChange(translator: Translator, item: ItemOf<'spoolChange'>): [string, string] {
+  const { t, andList } = translator;
+  const [spools, file] = [andList(item.loads.map(({ name }) => name)), shorten(item.job.name)];
+  return [
+    t(`attention.titles.${item.action}`),
+    spools === '' ? t('attention.next', { file }) : t('attention.spoolsFor', { spools, file }),
+  ];
+}
+
+function formatSlot(
+  translator: Translator,
+  { label, reason, recorded, reported }: ItemOf<'slots'>['slots'][number],
+) {
+  const { t } = translator;
+  const text = t(`attention.slots.${reason}`, {
+    recorded: recorded ? formatMaterial(translator, recorded) : '',
+    reported: reported ? formatMaterial(translator, reported) : t('live.tray.undescribed'),
+  });
+  return label === null ? text : t('attention.about', { name: label, text });
+}

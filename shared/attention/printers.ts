@@ -1,0 +1,305 @@
+/** What printers need. One problem gives one item, so an item also stands for what its problem has caused. */
+import { faultDetail, type PrinterStatus, storageProblem } from '../contract/printer-status.ts';
+import { productName } from '../contract/refusal-messages.ts';
+import type { Agenda, SpoolChange } from '../dispatch/forecast.ts';
+import { isAutomatic, printerBlock } from '../domain/dispatch/rules.ts';
+import { dueTasks } from '../domain/maintenance/due.ts';
+import type { Print, Printer, Shop } from '../domain/model.ts';
+import { SETUP_PROBLEMS } from '../domain/printers/connection.ts';
+import { lastPrintsByPrinter } from '../domain/printers/last-prints.ts';
+import { standingFault } from '../domain/printers/machine.ts';
+import { reportedContent } from '../domain/printers/slot-states.ts';
+import { printName, runName } from '../domain/prints/names.ts';
+import { usageQuestions } from '../domain/prints/questions.ts';
+import { settingsOf } from '../domain/settings/schema.ts';
+import { byId } from '../domain/text.ts';
+import {
+  about,
+  type AttentionItem,
+  type ItemKind,
+  type Named,
+  type PrintSummary,
+  SHOP,
+  type Subject,
+} from './item.ts';
+import { slotQuestions } from './slots.ts';
+
+/** Unlike these, silence may only mean that the printer is switched off. */
+const LASTING_PROBLEMS = new Set([...SETUP_PROBLEMS, 'duplicate', 'noDriver', 'loopbackOnly', 'redirected']);
+
+type Facts = Readonly<{
+  shop: Shop;
+  printer: Printer;
+  subject: Subject;
+  status: PrinterStatus | undefined;
+  isPrinting: boolean;
+  running: PrintSummary | null;
+  /** The ended print that is still on the plate. */
+  onPlate: Print | undefined;
+  agenda: Agenda | null | undefined;
+}>;
+
+const subjectOf = ({ id, name }: Printer): Subject => ({ type: 'printer', id, name });
+
+export const namedJob = ({ jobs }: Shop, id: string): Named => ({ id, name: jobs.get(id)?.file ?? id });
+
+function summarise({ jobs, files }: Shop, print: Print): PrintSummary {
+  const job = jobs.get(print.job ?? '');
+  const name = printName(print, job) || (files.get(print.fileId ?? '')?.name ?? '');
+  return { id: print.id, name, job: print.job, customer: job?.customer ?? '' };
+}
+
+function runningOn(shop: Shop, { print, connection }: Printer): PrintSummary | null {
+  const external = connection?.external;
+  const record = shop.prints.get(print ?? external?.print ?? '');
+  if (record) return summarise(shop, record);
+  return external
+    ? { id: external.print, name: runName(external.file ?? ''), job: null, customer: '' }
+    : null;
+}
+
+/** @param now epoch milliseconds */
+export function printerItems(
+  shop: Shop,
+  statuses: ReadonlyMap<string, PrinterStatus>,
+  agenda: Agenda | null | undefined,
+  now: number,
+): AttentionItem[] {
+  const lastPrints = lastPrintsByPrinter(shop.prints);
+  const items: AttentionItem[] = [];
+  const unreachable: Named[] = [];
+  for (const printer of shop.printers.values()) {
+    const { id, name, connection, state } = printer;
+    const status = connection ? statuses.get(id) : undefined;
+    const running = runningOn(shop, printer);
+    // The status also changes in a read-only shop, where a new print is not recorded.
+    const isPrinting = running !== null || status?.state === 'printing' || status?.state === 'paused';
+    // Whoever put the printer into maintenance knows.
+    if (printer.retired || (state === 'maintenance' && !isPrinting)) continue;
+    const onPlate = state === 'plate' && !isPrinting ? lastPrints.get(id) : undefined;
+    const facts = {
+      shop,
+      printer,
+      subject: subjectOf(printer),
+      status,
+      isPrinting,
+      running,
+      onPlate,
+      agenda,
+    };
+    const found = itemsOf(facts);
+    items.push(...found);
+    if (status?.state === 'offline' && status.problem && !isPrinting && !hasKind(found, 'offline'))
+      unreachable.push({ id, name });
+  }
+  if (unreachable.length > 0)
+    items.push({ ...about('unreachable', 'notice', SHOP), action: 'openPrinters', printers: unreachable });
+  return [...items, ...usageItems(shop), ...maintenanceItems(shop, now)];
+}
+
+const hasKind = (items: readonly AttentionItem[], ...kinds: ItemKind[]) =>
+  items.some(({ kind }) => kinds.includes(kind));
+
+function itemsOf(facts: Facts): AttentionItem[] {
+  const { printer, subject, isPrinting } = facts;
+  const fault = faultItem(facts);
+  const items = [
+    fault,
+    unknownItem(facts) ?? reportedItem(facts, fault !== null),
+    notStartedItem(facts),
+  ].filter((item) => item !== null);
+  if (printer.connection?.identityInDoubt)
+    items.push({ ...about('identity', 'trouble', subject), action: 'recognise' });
+  // Nothing starts on such a printer, so its next steps wait.
+  if (hasKind(items, 'fault', 'identity', 'unknownOutcome')) return items;
+  const plate = isPrinting ? null : (failedItem(facts) ?? plateItem(facts));
+  const next = isPrinting || hasKind(items, 'offline', 'notStarted') ? null : nextItem(facts);
+  const slots = slotsItem(facts, next?.kind === 'spoolChange' ? next : null, hasKind(items, 'runout'));
+  return [...items, plate, next, slots].filter((item) => item !== null);
+}
+
+/** The reported error and the hold that follows from it are one item. */
+function faultItem({ shop, printer, subject, status, running, onPlate }: Facts): AttentionItem | null {
+  const reported = status?.state === 'offline' ? undefined : status && standingFault(status);
+  const fault = printer.fault ?? reported ?? null;
+  if (fault === null && status?.state !== 'error') return null;
+  return {
+    ...about('fault', 'trouble', subject),
+    action: printer.fault ? 'release' : 'openPrinter',
+    fault,
+    print: running ?? (onPlate?.outcome === 'failed' ? summarise(shop, onPlate) : null),
+  };
+}
+
+function unknownItem({ shop, printer, subject, running }: Facts): AttentionItem | null {
+  const attempt = shop.prints.get(printer.print ?? '')?.attempt;
+  if (attempt?.state !== 'unknown' || running === null) return null;
+  const { reason } = attempt;
+  return { ...about('unknownOutcome', 'trouble', subject), action: 'settle', reason, print: running };
+}
+
+function reportedItem(facts: Facts, hasFault: boolean): AttentionItem | null {
+  const { shop, printer, subject, status, isPrinting, running: print } = facts;
+  if (status === undefined) return null;
+  const { state, busyWith } = status;
+  if (state === 'offline' || state === 'off') return offlineItem(facts, status);
+  const faults = status.faults.filter(({ past }) => !past);
+  // Without a print, whoever raised the question is standing at the printer.
+  const asks = state === 'busy' && busyWith?.kind === 'question' && isPrinting;
+  const runout = faults.find(({ kind }) => kind === 'runout');
+  if (runout && (state === 'paused' || asks))
+    return { ...about('runout', 'trouble', subject), action: 'replaceSpool', fault: runout, print };
+  if (hasFault) return null;
+  if (asks)
+    return { ...about('question', 'trouble', subject), action: 'openPrinter', text: busyWith.text, print };
+  const [fault = null] = faults;
+  if (state === 'paused')
+    return { ...about('paused', fault ? 'trouble' : 'task', subject), action: 'resume', fault, print };
+  const problem = state === 'idle' ? (status.problem ?? storageProblem(status)) : null;
+  if (problem === null || !settingsOf(shop).printerControl) return null;
+  // The failed start says so already.
+  if (problem.code === printer.connection?.failure?.code) return null;
+  const severity = isAutomatic(printer) ? 'task' : 'notice';
+  return { ...about('notReady', severity, subject), action: 'openPrinter', problem };
+}
+
+function offlineItem({ subject, isPrinting, running }: Facts, status: PrinterStatus): AttentionItem | null {
+  const problem =
+    status.problem ?? (status.state === 'off' ? { code: 'switchedOff' as const, detail: '' } : null);
+  // Without a problem, the connection is only being opened or handed over.
+  if (problem === null) return null;
+  const newAddress = status.newAddress?.url ?? null;
+  const isTrouble = isPrinting || LASTING_PROBLEMS.has(problem.code);
+  if (!isTrouble && newAddress === null) return null;
+  return {
+    ...about('offline', isTrouble ? 'trouble' : 'task', subject),
+    action: 'reconnect',
+    problem,
+    newAddress,
+    print: running,
+  };
+}
+
+function notStartedItem({ shop, printer, subject }: Facts): AttentionItem | null {
+  const failure = printer.connection?.failure;
+  if (!failure || failure.code === 'printFailed') return null;
+  const { job, ...reason } = failure;
+  return { ...about('notStarted', 'trouble', subject), action: 'dismiss', reason, job: namedJob(shop, job) };
+}
+
+/** A stopped print counts while its job waits for someone to decide. */
+function failedItem({ shop, subject, status, onPlate }: Facts): AttentionItem | null {
+  if (onPlate === undefined) return null;
+  const { outcome, failureReason } = onPlate;
+  const job = shop.jobs.get(onPlate.job ?? '');
+  if (outcome !== 'failed' && !(outcome === 'cancelled' && job?.held && job.completedAt === null))
+    return null;
+  return {
+    ...about('failed', outcome === 'failed' ? 'trouble' : 'task', subject),
+    action: 'reprint',
+    outcome,
+    reason: failureReason || faultDetail(status?.faults[0]),
+    print: summarise(shop, onPlate),
+  };
+}
+
+function plateItem({ shop, printer, subject, status, onPlate, agenda }: Facts): AttentionItem | null {
+  const { connection, state } = printer;
+  // This clock may be wrong, so a confirmation counts until the shop has voided it.
+  const block = printerBlock(printer, settingsOf(shop), connection?.confirmation?.observedAt ?? 0);
+  const isIdle = status?.state === 'idle';
+  if (block?.code === 'failures' && isIdle)
+    return { ...about('failures', 'trouble', subject), action: 'clearPlate', count: block.count };
+  const unconfirmed = block?.code === 'unconfirmed' && isIdle ? block.reason : null;
+  if (state !== 'plate' && unconfirmed === null) return null;
+  const next = agenda?.next.get(printer.id)?.job;
+  return {
+    ...about('plate', 'task', subject),
+    action: 'clearPlate',
+    print: onPlate ? summarise(shop, onPlate) : null,
+    after: connection?.lastPrint ?? null,
+    unconfirmed,
+    next: next === undefined ? null : namedJob(shop, next),
+  };
+}
+
+/** The plan may lag behind the records, so steps that have been taken since are left out. */
+function nextItem({ shop, printer, subject, status, agenda }: Facts): AttentionItem | null {
+  const change = agenda?.spoolChanges.find((one) => one.printer === printer.id);
+  if (change) return spoolChangeItem(shop, printer, change);
+  const start = agenda?.starts.find((one) => one.printer === printer.id);
+  if (start === undefined || printer.state !== 'ready' || status?.state === 'busy') return null;
+  return { ...about('start', 'task', subject), action: 'start', job: namedJob(shop, start.job) };
+}
+
+function spoolChangeItem(shop: Shop, printer: Printer, change: SpoolChange): AttentionItem {
+  const { unknownSlots, otherColour, jobs, workMs } = change;
+  const loads = change.loads.map((load) => {
+    const filament = shop.filaments.get(shop.spools.get(load.spool)?.filament ?? '');
+    return { ...load, name: filament ? productName(filament) : load.spool };
+  });
+  return {
+    ...about('spoolChange', 'task', subjectOf(printer)),
+    action: loads.every(({ link }) => link) ? 'linkSpool' : 'changeSpool',
+    job: namedJob(shop, change.job),
+    ...{ loads, unknownSlots, otherColour, jobs, workMs },
+  };
+}
+
+function slotsItem(
+  { shop, printer, subject }: Facts,
+  change: (Pick<SpoolChange, 'unknownSlots'> & Readonly<{ loads: readonly { slot: number }[] }>) | null,
+  hasRunOut: boolean,
+): AttentionItem | null {
+  // Replacing the spool settles its slot.
+  if (hasRunOut) return null;
+  const changing = change ? [...change.unknownSlots, ...change.loads.map(({ slot }) => slot)] : [];
+  const slots = slotQuestions(shop, printer.id)
+    .filter(({ slot }) => !changing.includes(slot))
+    .map(({ slot, label, reason, recorded, tray }) => {
+      const reported = reportedContent(tray);
+      return {
+        ...{ slot, label, reason },
+        recorded: recorded && { material: recorded.material, colour: recorded.colour },
+        reported: reported && { material: reported.material, colour: reported.colour },
+      };
+    })
+    .sort((a, b) => Number(a.reason === 'unlinked') - Number(b.reason === 'unlinked'));
+  if (slots.length === 0) return null;
+  const severity = slots.every(({ reason }) => reason === 'unlinked') ? 'notice' : 'task';
+  return { ...about('slots', severity, subject), action: 'linkSpool', slots };
+}
+
+/** One item per printer. It begins with a print whose outcome nobody knows, or else with the newest. */
+function usageItems(shop: Shop): AttentionItem[] {
+  const open = new Map<string, Print[]>();
+  for (const print of shop.prints.values())
+    if (usageQuestions(print).length > 0)
+      open.set(print.printer, [...(open.get(print.printer) ?? []), print]);
+  return [...open].flatMap(([id, prints]) => {
+    const isUnknown = ({ outcome }: Print) => Number(outcome === 'unknown');
+    const [first] = prints.sort((a, b) => isUnknown(b) - isUnknown(a) || byId(b.id, a.id));
+    const [printer, question] = [shop.printers.get(id), first && usageQuestions(first).at(-1)];
+    if (!printer || !first || !question) return [];
+    return {
+      ...about('usage', question === 'outcome' ? 'task' : 'notice', subjectOf(printer)),
+      action: 'checkPrint',
+      print: summarise(shop, first),
+      question,
+      count: prints.length,
+    };
+  });
+}
+
+function maintenanceItems(shop: Shop, now: number): AttentionItem[] {
+  return dueTasks(shop, now).flatMap(({ id, name, printer: printerId }) => {
+    const printer = shop.printers.get(printerId);
+    if (printer === undefined) return [];
+    return {
+      ...about('maintenance', 'notice', subjectOf(printer)),
+      id: `maintenance/${id}`,
+      action: 'completeTask',
+      task: { id, name },
+    };
+  });
+}

@@ -1,0 +1,57 @@
+/** What the queue and its settings need. Jobs with the same problem share an item, so that they bury nothing. */
+import { inQueueOrder } from '../domain/jobs/queue.ts';
+import { awaitsApproval } from '../domain/jobs/schema.ts';
+import type { Shop } from '../domain/model.ts';
+import { settingsOf } from '../domain/settings/schema.ts';
+import { about, type AttentionItem, type Severity, SHOP } from './item.ts';
+import { type AttentionPlan, hasDueJobs } from './plan.ts';
+import { namedJob } from './printers.ts';
+
+/** @param covered the jobs that a printer's item deals with */
+export function queueItems(shop: Shop, plan: AttentionPlan, covered: ReadonlySet<string>): AttentionItem[] {
+  const open = [...shop.jobs.values()].filter(({ completedAt }) => completedAt === null);
+  const group = (kind: 'late' | 'unfit' | 'held', severity: Severity, ids: readonly string[] = []) => {
+    const jobs = ids.filter((id) => shop.jobs.get(id)?.completedAt === null).map((id) => namedJob(shop, id));
+    return jobs.length === 0 ? [] : [{ ...about(kind, severity, SHOP), action: 'openJobs', jobs } as const];
+  };
+  const held = open.filter((job) => job.held && !covered.has(job.id)).sort(inQueueOrder);
+  const hasPrinters = [...shop.printers.values()].some(({ retired }) => !retired);
+  return [
+    ...open.filter(awaitsApproval).map(({ id, file, customer }): AttentionItem => ({
+      ...about('approval', 'task', { type: 'job', id, name: file }),
+      action: 'approve',
+      customer,
+    })),
+    ...group(
+      'late',
+      'task',
+      plan.late?.map(({ job }) => job),
+    ),
+    ...group('unfit', 'task', hasPrinters ? plan.agenda?.unfit : []),
+    ...group(
+      'held',
+      'notice',
+      held.map(({ id }) => id),
+    ),
+    ...stockItems(plan),
+    ...(hasPrinters ? settingsItems(shop) : []),
+  ];
+}
+
+function stockItems({ stock }: AttentionPlan): AttentionItem[] {
+  if (!stock || stock.filaments.length + stock.shortages.length === 0) return [];
+  return [
+    { ...about('stock', stock.shortages.length > 0 ? 'task' : 'notice', SHOP), action: 'reorder', ...stock },
+  ];
+}
+
+function settingsItems(shop: Shop): AttentionItem[] {
+  const { dispatchPaused, printerControl, staffedHours, staffedHoursSet } = settingsOf(shop);
+  const items: AttentionItem[] = [];
+  if (!printerControl && [...shop.printers.values()].some(({ connection }) => connection !== null))
+    items.push({ ...about('controlOff', 'notice', SHOP), action: 'enableControl' });
+  if (dispatchPaused) items.push({ ...about('dispatchPaused', 'task', SHOP), action: 'resumeDispatch' });
+  if (!staffedHoursSet && staffedHours.length === 0)
+    items.push({ ...about('staffedHours', hasDueJobs(shop) ? 'task' : 'notice', SHOP), action: 'setHours' });
+  return items;
+}
