@@ -211,6 +211,10 @@ export function authorize(
         demand('files.upload');
         return workstation.printers.savePrintFile(print, author(by?.operator));
       },
+      async objects(id) {
+        demand('prints.control');
+        return workstation.printers.objects(id);
+      },
       async control(id, request, by) {
         demand('prints.control');
         return workstation.printers.control(id, request, author(by?.operator));

@@ -1,6 +1,7 @@
 /** Access to the contents of library files. Their records are in the `files` table. */
 import type { Readable } from 'node:stream';
 import { formatLibraryError, type LibraryErrorCode } from '../../shared/contract/library.ts';
+import type { PlateLayout } from '../../shared/contract/printer-control.ts';
 import type { FileMetadata, Plate } from '../../shared/domain/files/metadata.ts';
 import type { Thumbnail } from '../../shared/domain/files/schema.ts';
 import type { LibraryFile } from '../../shared/domain/model.ts';
@@ -38,6 +39,8 @@ export type InspectedFile = Readonly<{
   plate: Plate | null;
   thumbnail: Readonly<{ type: Thumbnail['type']; bytes: Uint8Array }> | null;
   profile: UsageProfile | null;
+  /** Present for a plate of a 3MF. */
+  layout?: PlateLayout;
 }>;
 
 export interface PrintableFiles extends Pick<Library, 'openContent'> {

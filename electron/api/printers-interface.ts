@@ -4,6 +4,7 @@ import type {
   ConnectionTest,
   ControlRequest,
   ControlResult,
+  ObjectsResult,
   TemperatureSample,
 } from '../../shared/contract/printer-control.ts';
 import type { CameraFrame } from '../../shared/contract/camera.ts';
@@ -20,7 +21,7 @@ export type StatusListener = (ids: readonly string[]) => void;
 
 export type Picture = Readonly<{ type: Thumbnail['type']; bytes: Uint8Array }>;
 
-/** Only `setConnection` and `savePrintFile` need a majority. */
+/** Only `setConnection`, `savePrintFile` and a preheat need a majority. */
 export interface Printers {
   /** The latest status of every printer that has a connection, by printer id. Do not retain the map. */
   statuses(): ReadonlyMap<string, PrinterStatus>;
@@ -40,6 +41,8 @@ export interface Printers {
   test(input: ConnectionInput, id?: string): Promise<ConnectionTest>;
   /** Sends a command through the workstation that holds the connection. `cancel` also stops an upload. */
   control(id: string, request: ControlRequest, author?: Author): Promise<ControlResult>;
+  /** The objects of the current print. After a `timeout`, its file is still being read, so ask again. */
+  objects(id: string): Promise<ObjectsResult>;
   /** Starts or extends a search of this workstation's networks, and returns the printers found so far. */
   discover(): Promise<readonly DiscoveredPrinter[]>;
   /** Waits up to `waitMs` for a fresh camera image, then returns the latest, or null if there is none. */

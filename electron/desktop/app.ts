@@ -218,6 +218,8 @@ async function open(options: DesktopOptions, quitState: QuitState, linkInbox: Li
         // A compromised page could request an action that was not offered.
         else start(action === 'startOver' && startupError?.(ENGLISH).canStartOver === true);
       },
+      printerPages: () =>
+        [...(authorized()?.printers.statuses().values() ?? [])].flatMap(({ webUrl }) => webUrl ?? []),
       onGiveUp: () => fail(({ t }) => ({ message: t('desktop.error.window'), help: '' })),
       isQuitting: () => quitState.quitting,
       onUnexpectedClose: () => {

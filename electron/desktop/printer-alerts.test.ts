@@ -35,6 +35,7 @@ function setup({ isLocked = false } = {}) {
       uploadProgress: null,
       camera: false,
       simulated: false,
+      webUrl: null,
       controls: ['pause', 'resume', 'cancel'],
     };
     for (const printer of ['P1', 'P2'])

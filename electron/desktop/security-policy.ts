@@ -31,12 +31,13 @@ export function secureSession(session: Session, reportViolation: ViolationReport
 
 /**
  * Applies the per-page restrictions. `handleNavigation` may return true to treat a blocked navigation as an
- * action instead of a violation.
+ * action instead of a violation, and `handleLink` likewise for a blocked window.
  */
 export function secureContents(
   contents: WebContents,
   reportViolation: ViolationReporter,
   handleNavigation: (url: string) => boolean = () => false,
+  handleLink: (url: string) => boolean = () => false,
 ): void {
   contents.on('will-navigate', (event) => {
     // Allow reloads: the UI reloads when the workstation's build differs from its own.
@@ -57,7 +58,7 @@ export function secureContents(
     reportViolation('tried to attach a webview');
   });
   contents.setWindowOpenHandler(({ url }) => {
-    reportViolation(`tried to open a window for ${url.slice(0, 200)}`);
+    if (!handleLink(url)) reportViolation(`tried to open a window for ${url.slice(0, 200)}`);
     return { action: 'deny' };
   });
   contents.setWebRTCIPHandlingPolicy('disable_non_proxied_udp');

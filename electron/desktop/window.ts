@@ -1,5 +1,5 @@
 /** The app's single window. It hides instead of closing and remembers its bounds. */
-import { BrowserWindow, nativeTheme, screen } from 'electron';
+import { BrowserWindow, nativeTheme, screen, shell } from 'electron';
 import type { Translator } from '../../shared/i18n/translator.ts';
 import type { Logger } from '../platform/logging/logger.ts';
 import { promptForOpenPath, promptForSavePath } from './save-dialog.ts';
@@ -23,6 +23,8 @@ export type WindowOptions = Readonly<{
   log: Logger;
   /** Called when the user chooses an action on the error page. */
   onRecoveryAction: (action: RecoveryAction) => void;
+  /** The printers' own web pages. Only these are opened, in the user's browser. */
+  printerPages: () => readonly string[];
   /** Called when the renderer keeps crashing or failing to load. */
   onGiveUp: () => void;
   /** While quitting, the window closes instead of hiding. */
@@ -131,11 +133,24 @@ export function openWindow(options: WindowOptions): AppWindow {
   };
 
   const { webContents } = window;
-  secureContents(webContents, options.reportViolation, (url) => {
-    const action = targetUrl === ERROR_PAGE_URL ? parseRecoveryAction(url) : null;
-    if (action !== null) options.onRecoveryAction(action);
-    return action !== null;
-  });
+  secureContents(
+    webContents,
+    options.reportViolation,
+    (url) => {
+      const action = targetUrl === ERROR_PAGE_URL ? parseRecoveryAction(url) : null;
+      if (action !== null) options.onRecoveryAction(action);
+      return action !== null;
+    },
+    (url) => {
+      // A compromised page must not be able to send data anywhere else.
+      const page = options.printerPages().find((one) => URL.parse(one)?.href === url);
+      if (page !== undefined)
+        shell
+          .openExternal(page)
+          .catch((err: unknown) => options.log.warn({ err }, 'Could not open a browser.'));
+      return page !== undefined;
+    },
+  );
   // Some navigations (about:blank) cannot be prevented, so revert them.
   webContents.on('did-navigate', (_event, url) => {
     // The fragment holds the UI route.

@@ -129,6 +129,9 @@ it.each(ROLES)('agrees on what the %s role may do', async (role) => {
   check('control', 'operator', [
     ...(await both('control', { printer, action: 'cancel' })),
     await rest('POST', '/api/v2/printers/missing/cancel'),
+    await rest('POST', '/api/v2/printers/missing/emergency-stop'),
+    ...(await both('objects', { printer })),
+    await rest('GET', '/api/v2/printers/missing/objects'),
   ]);
   check('savePrintFile', 'submitter', [
     ...(await both('savePrintFile', { print: 'missing' })),

@@ -130,6 +130,7 @@ export function createUnjoinedWorkstation(ports: UnjoinedPorts): UnjoinedWorksta
       discover: refuse,
       camera: refuse,
       record: refuse,
+      objects: refuse,
       readRecording: refuse,
       printThumbnail: refuse,
       printPhoto: refuse,

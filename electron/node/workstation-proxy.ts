@@ -72,6 +72,7 @@ export function createWorkstationProxy(first: Workstation): WorkstationProxy {
       control: (...args) => inner.printers.control(...args),
       discover: () => inner.printers.discover(),
       record: (...args) => inner.printers.record(...args),
+      objects: (id) => inner.printers.objects(id),
       readRecording: (id) => inner.printers.readRecording(id),
       printPhoto: (print) => inner.printers.printPhoto(print),
       printThumbnail: (print) => inner.printers.printThumbnail(print),

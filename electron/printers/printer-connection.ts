@@ -1,15 +1,14 @@
 /** This workstation's connection to one printer, as its owner or as a monitor, and the loop that runs its prints. */
-import { CONTROLS } from '../../shared/contract/controls.ts';
-import { CONTROL_ACTIONS, type ControlRequest } from '../../shared/contract/printer-control.ts';
+import { CONTROL_ACTIONS } from '../../shared/contract/printer-control.ts';
 import {
-  faultDetail,
   type NewAddress,
   NO_CONNECTION_STATUS,
   OFFLINE_REPORT,
-  type PrinterReport,
 } from '../../shared/contract/printer-status.ts';
 import { needsIdentifying } from '../../shared/domain/printers/connection.ts';
 import type { Manifest } from '../../shared/drivers/manifest.ts';
+import { webPageOf } from '../../shared/drivers/web-page.ts';
+import { Controller } from './controls/controller.ts';
 import { type Driver, DriverError } from './drivers/driver.ts';
 import type { Logger } from '../platform/logging/logger.ts';
 import { type DialerPorts, dialPrinter, UNPINNED } from './dialer.ts';
@@ -33,12 +32,11 @@ const DISCONNECTED: Reading = {
 
 /** Two missed signs of life. It is counted in ticks, so that a frozen process does not blame its printers. */
 const SILENT_TICKS = 4_250 / TICK_MS;
-/** How long a printer may take to show a command's effect. Clients give up on a request after 10 s. */
-const EFFECT_MS = 8_000;
 
 /** Connects at once. Each revision of the connection's settings needs a new instance. */
 export class PrinterConnection {
   readonly recorder = new Recorder();
+  readonly controller: Controller;
   readonly #id: string;
   readonly #ports: ConnectionPorts;
   /** Undefined if this workstation lacks the driver. Every attempt to connect then fails. */
@@ -47,11 +45,9 @@ export class PrinterConnection {
   readonly #supervisor: Supervisor;
   readonly #loop: PrintLoop;
   #session: Session | null = null;
-  #reading = DISCONNECTED;
+  #reading: Reading;
   #seen = UNPINNED;
   #silentTicks = 0;
-  /** Called after each change of the reading. */
-  readonly #watchers = new Set<() => void>();
   /** The generation and number of slots at which the current session's identity was submitted. */
   #identifiedAt: string | null = null;
 
@@ -60,6 +56,9 @@ export class PrinterConnection {
     this.#ports = ports;
     this.#publish = publish;
     this.#manifest = ports.drivers.get(this.#record()?.kind ?? '')?.manifest;
+    const webUrl = webPageOf(this.#manifest ?? {}, this.#record()?.url ?? '');
+    this.#reading = { ...DISCONNECTED, webUrl };
+    this.controller = new Controller({ ...ports, printer: id, report: () => this.#reading.report });
     this.#loop = new PrintLoop({
       ...ports,
       printer: id,
@@ -75,8 +74,9 @@ export class PrinterConnection {
     const dial = this.recorder.tap((options) => dialPrinter(ports, id, this.#seen)(options));
     this.#supervisor = new Supervisor(dial, {
       report: (report) => {
-        this.#update({ report });
+        this.#update({ report, ...(this.#session && { controls: controlsOf(this.#session.driver) }) });
         this.#loop.report(report);
+        this.controller.observe();
       },
       connected: (session) => this.#onConnected(session),
       alive: () => this.#onAlive(),
@@ -114,6 +114,7 @@ export class PrinterConnection {
   wake(): void {
     this.#identify();
     this.#loop.wake();
+    if (this.#session !== null) this.controller.wake(this.#session.driver);
   }
 
   stop(): void {
@@ -124,50 +125,6 @@ export class PrinterConnection {
     this.#publish(null);
   }
 
-  /**
-   * Pausing a paused print, or resuming a running one, succeeds without a command. A control that changes the state
-   * succeeds only once the printer reports that, because printers also accept commands that they then ignore.
-   */
-  async control(driver: Driver, request: ControlRequest): Promise<void> {
-    // The compiler cannot see that the action selects both the function and the parameters.
-    const send = driver.controls[request.action] as ((params: unknown) => Promise<void>) | undefined;
-    if (send === undefined) throw new DriverError('unsupportedControl');
-    // A polled printer's last report can be a second or two old.
-    let { report } = this.#reading;
-    if (verdictOn(request, report) !== 'send') {
-      report = await driver.status();
-      const verdict = verdictOn(request, report);
-      if (verdict === 'done') return;
-      if (verdict !== 'send') throw new DriverError(verdict);
-    }
-    const sending = send(request);
-    await (CONTROLS[request.action].changesState ? this.#awaitEffect(request, report, sending) : sending);
-  }
-
-  /** The effect counts even if the answer is lost or late. */
-  async #awaitEffect(request: ControlRequest, before: PrinterReport, sending: Promise<void>): Promise<void> {
-    let check: () => void = () => undefined;
-    let timer: NodeJS.Timeout | undefined;
-    await new Promise<void>((resolve, reject) => {
-      check = () => {
-        const { report } = this.#reading;
-        if (!hasEffect(request, before, report)) return;
-        const isLost = CONTROLS[request.action].leadsTo && (hasNoPrint(report) || report.state === 'error');
-        if (isLost) reject(new DriverError('notPrinting', faultDetail(report.faults[0])));
-        else resolve();
-      };
-      this.#watchers.add(check);
-      sending.then(check, reject);
-      timer = setTimeout(
-        () => reject(new DriverError('noEffect', faultDetail(this.#reading.report.faults[0]))),
-        EFFECT_MS,
-      );
-    }).finally(() => {
-      clearTimeout(timer);
-      this.#watchers.delete(check);
-    });
-  }
-
   #onAlive(): void {
     this.#silentTicks = 0;
     if (this.#reading.silent) this.#update({ silent: false });
@@ -176,11 +133,10 @@ export class PrinterConnection {
   #update(fields: Partial<Reading>): void {
     this.#reading = { ...this.#reading, ...fields };
     if (this.#session !== null) this.#publish(this.#reading);
-    for (const watcher of this.#watchers) watcher();
   }
 
   #onConnected(session: Session): void {
-    const { info, camera, controls } = session.driver;
+    const { info, camera } = session.driver;
     this.#session = session;
     this.#seen = { identity: this.#seen.identity ?? info.identity, fingerprint: info.fingerprint };
     this.#identifiedAt = null;
@@ -190,7 +146,7 @@ export class PrinterConnection {
       newAddress: null,
       camera: camera !== null || typeof this.#record()?.cameraUrl === 'string',
       simulated: /simulated/i.test(info.version ?? ''),
-      controls: CONTROL_ACTIONS.filter((action) => controls[action] !== undefined),
+      controls: controlsOf(session.driver),
     });
     this.#identify();
     this.#loop.connected(session.driver);
@@ -204,8 +160,8 @@ export class PrinterConnection {
       else this.#ports.log.error({ err: cause }, `Could not connect to printer ${this.#id}.`);
     }
     this.#session = null;
-    const { newAddress } = this.#reading;
-    this.#reading = { ...DISCONNECTED, newAddress, report: { ...OFFLINE_REPORT, problem } };
+    const { newAddress, webUrl } = this.#reading;
+    this.#reading = { ...DISCONNECTED, newAddress, webUrl, report: { ...OFFLINE_REPORT, problem } };
     this.#publish(this.#reading);
     this.#loop.disconnected(problem);
   }
@@ -237,21 +193,5 @@ export class PrinterConnection {
   }
 }
 
-/** A printer that is busy with something `other` may be loading a print that it has yet to name. */
-function hasNoPrint({ state, busyWith, file, outcome }: PrinterReport): boolean {
-  if (state !== 'busy') return ['idle', 'off', 'offline'].includes(state);
-  return busyWith !== null && (outcome !== null || (file === null && busyWith.kind !== 'other'));
-}
-
-function verdictOn({ action, file }: ControlRequest, report: PrinterReport) {
-  const { states, forPrint, leadsTo } = CONTROLS[action];
-  if (!forPrint) return states.includes(report.state) ? 'send' : 'notReady';
-  const isAnother = typeof file === 'string' && report.file !== null && report.file !== file;
-  if (isAnother || hasNoPrint(report)) return 'notPrinting';
-  return report.state === leadsTo ? 'done' : 'send';
-}
-
-/** A printer that is still parking or cooling is `busy`, and that counts. */
-function hasEffect({ action }: ControlRequest, before: PrinterReport, { state }: PrinterReport): boolean {
-  return state !== before.state && state !== 'offline' && !CONTROLS[action].states.includes(state);
-}
+const controlsOf = ({ controls }: Driver) =>
+  CONTROL_ACTIONS.filter((action) => controls[action] !== undefined);

@@ -2,11 +2,14 @@
 import { setMaxListeners } from 'node:events';
 import { uptime } from 'node:os';
 import { z } from 'zod';
+import { CONTROLS } from '../../shared/contract/controls.ts';
 import {
   type ConnectionInput,
   type ConnectionTest,
   ControlRequest,
   type ControlResult,
+  type ObjectsResult,
+  PrintObjects,
   TEMPERATURE_INTERVAL_MS,
 } from '../../shared/contract/printer-control.ts';
 import { MAX_STATUS_TEXT } from '../../shared/contract/printer-status.ts';
@@ -32,6 +35,8 @@ import { AddressFinder } from './address-finder.ts';
 import { Assigner } from './assigner.ts';
 import { applyManifest, dialInput, dialMoved, dialPrinter, mustProve, tryConnection } from './dialer.ts';
 import type { ControlJournal } from './control-journal.ts';
+import { within } from './controls/deadline.ts';
+import { valuesOf } from './controls/rules.ts';
 import { Dispatcher } from './dispatcher.ts';
 import { PrinterConnection, type ConnectionPorts } from './printer-connection.ts';
 import { Observer } from './observer.ts';
@@ -50,6 +55,11 @@ const WAKE_MS = 1_000;
 const FAILOVER_MS = 5_000;
 /** A cancellation that takes longer to commit is sent to the printer directly. */
 const COMMIT_MS = 1_000;
+/** How long another workstation has to carry out an urgent control, before this one connects to the printer itself. */
+const URGENT_MS = 700;
+const URGENT_POLL_MS = 20;
+/** A control that waited for this long in a frozen process has been given up by its sender. */
+const FROZEN_MS = 10_000;
 const MAX_TESTS = 16;
 /** How long a printer has to prove itself at a new address. Clients give up on a request after 10 s. */
 const PROOF_MS = 7_000;
@@ -86,6 +96,10 @@ type Held = Session & Readonly<{ connection: PrinterConnection }>;
 
 const sleep = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms).unref());
 
+/** The request did not reach the printer, or its answer did not come back. */
+const isUnanswered = (cause: unknown) =>
+  cause instanceof DriverError && ['unreachable', 'timeout', 'busy', 'badResponse'].includes(cause.code);
+
 export class PrinterService implements Printers {
   readonly #ports: ServicePorts;
   readonly #store = new StatusStore();
@@ -99,6 +113,9 @@ export class PrinterService implements Printers {
   readonly #observer: Observer;
   readonly #dispatcher: Dispatcher;
   readonly #sendControl: (id: string, request: ControlRequest) => Promise<null>;
+  readonly #readObjects: (id: string, params: null) => Promise<PrintObjects>;
+  /** The printers that this workstation stays connected to for an urgent control, once for each. */
+  readonly #urgent: string[] = [];
   /** The stored connections of all the shop's printers. */
   readonly #records = new Map<string, Connection>();
   readonly #connections = new Map<string, PrinterConnection>();
@@ -110,6 +127,9 @@ export class PrinterService implements Printers {
   #timers: NodeJS.Timeout[] = [];
   #isRunning = false;
   #tests = 0;
+  /** Monotonic ms. */
+  #tickedAt = Infinity;
+  #thawedAt = -Infinity;
 
   constructor(ports: ServicePorts) {
     this.#ports = ports;
@@ -183,15 +203,16 @@ export class PrinterService implements Printers {
       halt: () => (ports.clock.isPlausible ? null : 'clock'),
       onError: (err) => ports.log.warn({ err }, 'Automatic dispatch was interrupted.'),
     });
-    this.#sendControl = this.#onHolder(
-      'control',
-      ControlRequest,
-      z.null(),
-      async ({ connection, driver }, request) => {
-        this.#requireControl();
-        await connection.control(driver, request);
-        return null;
-      },
+    this.#sendControl = this.#onHolder('control', ControlRequest, z.null(), async (held, request) => {
+      const now = performance.now();
+      if (now - this.#tickedAt > FROZEN_MS || now - this.#thawedAt < TICK_MS)
+        throw new DriverError('unreachable');
+      this.#requireControl(request);
+      await held.connection.controller.control(held, request);
+      return null;
+    });
+    this.#readObjects = this.#onHolder('objects', z.null(), PrintObjects, (held) =>
+      held.connection.controller.objects(held),
     );
   }
 
@@ -199,6 +220,7 @@ export class PrinterService implements Printers {
   start(): void {
     if (this.#isRunning || this.#stopping.signal.aborted) return;
     this.#isRunning = true;
+    this.#tickedAt = performance.now();
     this.#timers = [
       setInterval(() => this.#tick(), TICK_MS),
       setInterval(() => this.#wake(), WAKE_MS),
@@ -347,19 +369,100 @@ export class PrinterService implements Printers {
         throw new DriverError('unsupportedControl');
       const stopping = request.action === 'cancel' ? this.#printToStop(id, file, isActive) : undefined;
       if (stopping && (await this.#commitCancel(stopping, isActive, author))) return { ok: true };
-      this.#requireControl();
+      this.#requireControl(request);
       const { controls, clock, submit } = this.#ports;
-      const sent = { printer: id, action: request.action, name: this.#nameOf(id, file), at: clock.now() };
+      const { inPanel, urgent } = CONTROLS[request.action];
+      const name = inPanel ? await this.#valuesOf(id, request) : this.#nameOf(id, file);
+      const sent = { printer: id, action: request.action, name, at: clock.now() };
+      const isStop = request.action === 'emergency-stop';
+      // The hold does not depend on the printer, which may not answer, or may not say why it stopped.
+      const isHeld = isStop && status?.controls.includes(request.action) === true;
+      if (isHeld) this.#hold(id);
       await controls.record(
         { ...sent, ...author, operator: author?.operator ?? '', stopping: stopping?.id },
-        () => this.#sendControl(id, { ...request, file }),
+        () => (urgent ? this.#sendUrgently(id, request) : this.#sendControl(id, { ...request, file })),
       );
+      if (isStop && !isHeld) this.#hold(id);
       void controls.flush(submit);
       return { ok: true };
     } catch (cause) {
       if (!(cause instanceof DriverError)) throw cause;
       return { ok: false, problem: toProblem(cause) };
     }
+  }
+
+  async objects(id: string): Promise<ObjectsResult> {
+    try {
+      return { ok: true, ...(await this.#readObjects(id, null)) };
+    } catch (cause) {
+      if (!(cause instanceof DriverError)) throw cause;
+      return { ok: false, problem: toProblem(cause) };
+    }
+  }
+
+  #hold(printer: string): void {
+    const { journal } = this.#ports;
+    journal.addFault({
+      printer,
+      fault: { kind: 'emergencyStop', code: '', text: '' },
+      run: null,
+      source: 'onset',
+    });
+    void journal.flush(this.#ports);
+  }
+
+  /** Does not wait for a failover, nor for an owner that has died without a word. */
+  async #sendUrgently(id: string, request: ControlRequest): Promise<void> {
+    const [node, reading] = this.#bestReading(id) ?? [];
+    const isElsewhere = node !== this.#ports.self && reading !== undefined && isLive(reading);
+    if (!isElsewhere) return this.#sendFromHere(id, request);
+    const passing = this.#sendControl(id, request);
+    const answered = passing.then(
+      () => true,
+      (cause: unknown) => {
+        if (isUnanswered(cause)) return false;
+        throw cause;
+      },
+    );
+    if (await within(URGENT_MS, answered, false)) return;
+    let isPassed = false;
+    const passed = passing.then(() => (isPassed = true));
+    await Promise.any([passed, this.#sendFromHere(id, request, () => isPassed)]).catch((all: unknown) => {
+      const errors = (all as AggregateError).errors as unknown[];
+      throw errors.find((cause) => !isUnanswered(cause)) ?? errors[0];
+    });
+  }
+
+  /** Connects as a monitor, unless this workstation is connected already. */
+  async #sendFromHere(id: string, request: ControlRequest, isNeedless = () => false): Promise<void> {
+    this.#urgent.push(id);
+    try {
+      this.#connections.get(id)?.retry();
+      for (let waited = 0; waited < FAILOVER_MS && this.#isRunning; waited += URGENT_POLL_MS) {
+        const record = this.#records.get(id);
+        if (record === undefined) throw new DriverError('notConnected');
+        if (isNeedless()) return;
+        this.#open(id, record);
+        const connection = this.#connections.get(id);
+        if (connection?.session) return await connection.controller.control(connection.session, request);
+        await sleep(URGENT_POLL_MS);
+      }
+      const problem = this.#telemetry.readingsOf(id).get(this.#ports.self)?.report.problem;
+      throw new DriverError(problem?.code ?? 'unreachable', problem?.detail);
+    } finally {
+      this.#urgent.splice(this.#urgent.indexOf(id), 1);
+    }
+  }
+
+  /** A skipped object is logged by its name. */
+  async #valuesOf(id: string, request: ControlRequest): Promise<string> {
+    let named = request;
+    if (request.action === 'skip-objects') {
+      const { objects } = await this.#readObjects(id, null);
+      const nameOf = (wanted: string) => objects.find((object) => object.id === wanted)?.name ?? wanted;
+      named = { ...request, objects: request.objects.map(nameOf) };
+    }
+    return valuesOf(named, this.#store.statuses.get(id)?.units ?? []).slice(0, MAX_STATUS_TEXT);
   }
 
   /** What people call the print that the printer knows as `file`. */
@@ -393,8 +496,10 @@ export class PrinterService implements Printers {
     return (await Promise.race([stopping.catch(() => undefined), sleep(COMMIT_MS)]))?.ok === true;
   }
 
-  #requireControl(): void {
-    if (!settingsOf(this.#ports.shop()).printerControl) throw new DriverError('controlOff');
+  /** No setting stands between a person and an emergency stop. */
+  #requireControl({ action }: ControlRequest): void {
+    if (action !== 'emergency-stop' && !settingsOf(this.#ports.shop()).printerControl)
+      throw new DriverError('controlOff');
   }
 
   /** Defines a request that runs on whichever workstation is connected to the printer. It rejects with DriverError. */
@@ -501,6 +606,9 @@ export class PrinterService implements Printers {
   }
 
   #tick(): void {
+    const now = performance.now();
+    if (now - this.#tickedAt > FROZEN_MS) this.#thawedAt = now;
+    this.#tickedAt = now;
     void this.#observer.tick();
     if (this.#records.size === 0) return;
     const { self, leader, isHealthy, channel } = this.#ports;
@@ -518,7 +626,7 @@ export class PrinterService implements Printers {
     const { self } = this.#ports;
     for (const [id, connection] of this.#records) {
       const { owner } = connection;
-      if (owner === self) continue;
+      if (owner === self || this.#urgent.includes(id)) continue;
       const connected = [...this.#telemetry.readingsOf(id)].flatMap(([node, reading]) =>
         isLive(reading) ? node : [],
       );

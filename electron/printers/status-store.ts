@@ -54,6 +54,7 @@ export class StatusStore {
         ...last,
         ...(reading?.connected === false && { state: 'offline', problem: reading.report.problem }),
         newAddress: reading?.newAddress ?? null,
+        webUrl: reading?.webUrl ?? last.webUrl,
         printer,
         owner,
         uploadProgress: null,

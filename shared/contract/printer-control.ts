@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { normaliseAddress } from '../drivers/address.ts';
 import { DRIVER_KINDS, type DriverKind, MANIFESTS } from '../drivers/manifests.ts';
-import { type ControlAction, type ControlParams, CONTROLS } from './controls.ts';
+import { type ButtonControl, type ControlAction, type ControlParams, CONTROLS } from './controls.ts';
 import {
   MAX_STATUS_TEXT,
   PrinterInfo,
@@ -96,19 +96,27 @@ export const ConnectionTest = z.union([
 export type ConnectionTest = z.output<typeof ConnectionTest>;
 
 export const CONTROL_ACTIONS = Object.keys(CONTROLS) as readonly ControlAction[];
+export const BUTTON_CONTROLS = CONTROL_ACTIONS.filter(
+  (action): action is ButtonControl => !CONTROLS[action].inPanel,
+);
 
 const File = z.string().max(MAX_STATUS_TEXT).nullish().meta({
   description: "The status's `file`. If the printer has moved on to another print, nothing is sent.",
 });
 
+const RunId = z.string().max(MAX_STATUS_TEXT).nullish().meta({
+  description: "The status's `runId`, which also tells two prints of one file apart.",
+});
+
 /** The fields of a request, apart from `action`. */
 export function controlFields(action: ControlAction): z.ZodRawShape {
   const { forPrint, params } = CONTROLS[action];
-  return { ...(forPrint && { file: File }), ...params };
+  return { ...(forPrint && { file: File, runId: RunId }), ...params };
 }
 
 export type ControlRequest = {
-  [A in ControlAction]: Readonly<{ action: A; file?: string | null }> & ControlParams<A>;
+  [A in ControlAction]: Readonly<{ action: A; file?: string | null; runId?: string | null }> &
+    ControlParams<A>;
 }[ControlAction];
 
 export const ControlRequest = z.discriminatedUnion(
@@ -119,6 +127,33 @@ export const ControlRequest = z.discriminatedUnion(
 /** `ok` means that the printer accepted the command. Its status shows the effect. */
 export const ControlResult = z.union([z.object({ ok: z.literal(true) }), Failed]);
 export type ControlResult = z.output<typeof ControlResult>;
+
+export const MAX_OBJECTS = 500;
+export const MAX_OUTLINE_POINTS = 32;
+const Point = z.tuple([z.number(), z.number()]);
+
+/** Something that a print can leave out. */
+export const PlateObject = z.object({
+  id: z.string().max(MAX_STATUS_TEXT).meta({ description: "As in the status's `skipped`." }),
+  name: z.string().max(MAX_STATUS_TEXT),
+  outline: z.array(Point).max(MAX_OUTLINE_POINTS).meta({ description: 'Empty if its place is not known.' }),
+});
+export type PlateObject = z.output<typeof PlateObject>;
+
+/** A plate as seen from above. X runs to the right and Y to the back, in one unit that is not always millimetres. */
+export const PlateLayout = z.object({
+  bed: z.tuple([Point, Point]).nullable().meta({ description: 'The front left and back right corners.' }),
+  objects: z.array(PlateObject).max(MAX_OBJECTS).meta({ description: 'Empty if the file labels none.' }),
+});
+export type PlateLayout = z.output<typeof PlateLayout>;
+
+/** `file` and `runId` name the print that the objects belong to. */
+export const PrintObjects = PlateLayout.extend({
+  file: PrinterReport.shape.file,
+  runId: PrinterReport.shape.runId,
+});
+export type PrintObjects = z.output<typeof PrintObjects>;
+export type ObjectsResult = (Readonly<{ ok: true }> & PrintObjects) | z.output<typeof Failed>;
 
 /** Each workstation keeps one sample per interval, in memory. There are none while a printer is offline. */
 export const TEMPERATURE_INTERVAL_MS = 5_000;

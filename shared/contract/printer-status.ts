@@ -72,6 +72,29 @@ export const MAX_SKIPPED = 200;
 /** `sizeBytes` is that of the printer's copy, which its host may have processed. */
 const FilePosition = z.object({ byte: z.number().nonnegative(), sizeBytes: z.number().positive() });
 
+/** The values that a printer's controls accept. */
+const Limits = z.object({
+  nozzleC: z.number().nonnegative(),
+  bedC: z.number().nonnegative().meta({ description: '0 without a heated bed.' }),
+  speeds: z.array(z.int()).max(8).meta({ description: 'In percent. Empty unless it has fixed levels.' }),
+});
+export type Limits = z.output<typeof Limits>;
+
+/** For a printer that does not tell. A hot end with a PTFE liner and a magnetic mat can stand these. */
+export const SAFE_LIMITS: Limits = { nozzleC: 250, bedC: 100, speeds: [] };
+
+/** A closed box for spools, such as an AMS. */
+export const FilamentUnit = z.object({
+  id: z.int().nonnegative(),
+  label: Text,
+  slots: z.array(z.int().positive()).max(40),
+  humidityPercent: Amount,
+  humidityLevel: z.int().min(1).max(5).nullable().meta({ description: 'From 1 (dry) to 5 (wet).' }),
+  dryingSeconds: Amount.meta({ description: 'How much longer it dries. 0 if it is not drying.' }),
+  maxDryingC: Amount.meta({ description: 'Null if it cannot be told to dry.' }),
+});
+export type FilamentUnit = z.output<typeof FilamentUnit>;
+
 /** What a driver reads from a printer. */
 export const PrinterReport = z.object({
   state: z.enum(REPORTED_STATES),
@@ -111,6 +134,10 @@ export const PrinterReport = z.object({
   storage: Storage.nullable(),
   trays: z.array(Tray).max(40),
   toolMapping: Machine.shape.toolMapping,
+  units: z.array(FilamentUnit).max(16),
+  speedPercent: Amount,
+  light: z.boolean().nullable(),
+  limits: Limits,
 });
 export type PrinterReport = z.output<typeof PrinterReport>;
 
@@ -139,6 +166,10 @@ export const OFFLINE_REPORT: PrinterReport = {
   storage: null,
   trays: [],
   toolMapping: 'fixed',
+  units: [],
+  speedPercent: null,
+  light: null,
+  limits: SAFE_LIMITS,
 };
 
 /** A printer without usable storage cannot take a file, whichever driver reports that. */
@@ -162,6 +193,7 @@ export const ConnectionStatus = z.object({
   newAddress: NewAddress.nullish().meta({
     description: 'Where an unreachable printer was found. To accept, save the connection with `samePrinter`.',
   }),
+  webUrl: z.string().max(MAX_ADDRESS).nullable().meta({ description: "The printer's own web page." }),
   // Not an enum, because a newer workstation may know more.
   controls: z
     .array(Text)
@@ -174,6 +206,7 @@ export const NO_CONNECTION_STATUS: z.output<typeof ConnectionStatus> = {
   camera: false,
   simulated: false,
   newAddress: null,
+  webUrl: null,
   controls: [],
 };
 

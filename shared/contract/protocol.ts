@@ -40,6 +40,7 @@ import {
   type ConnectionTest,
   ControlRequest,
   type ControlResult,
+  type ObjectsResult,
   type TemperatureSample,
 } from './printer-control.ts';
 import type { CameraReply } from './camera.ts';
@@ -176,6 +177,8 @@ export const Requests = {
   control: request(
     ControlRequest.and(z.object({ printer: Id, operator: line(80).optional() })),
   ).returns<ControlResult>(),
+  /** Returns the objects of a printer's current print. */
+  objects: request(z.object({ printer: Id })).returns<ObjectsResult>(),
   /** Returns a printer's recent temperatures, oldest first. */
   temperatures: request(z.object({ printer: Id })).returns<
     Readonly<{ samples: readonly TemperatureSample[] }>

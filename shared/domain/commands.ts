@@ -42,6 +42,7 @@ import * as spoolman from './spoolman/handlers.ts';
 import { useExactly } from './spoolman/fractions.ts';
 import { undoActivity } from './activity/undo.ts';
 import { logControl } from './printers/control-log.ts';
+import { endPreheat, startPreheat } from './printers/preheat.ts';
 import { confirmClock, editSettings } from './settings/handlers.ts';
 import {
   createToken,
@@ -217,6 +218,8 @@ const INTERNAL_COMMANDS = {
   'printer.fault': latchFault,
   'printer.faultsEnded': forgetFaults,
   'printer.logControl': logControl,
+  'printer.startPreheat': startPreheat,
+  'printer.endPreheat': endPreheat,
   'job.dispatch': dispatchJob,
   'print.advance': advanceAttempt,
   'print.release': releaseAttempt,

@@ -34,6 +34,8 @@ export type Manifest = Readonly<{
   /** How long the printer may take to report a print after the start command. The default is 60 s. */
   startTimeoutMs?: number;
   quirks?: readonly Quirk[];
+  /** The address also serves a web page. If its port is among `apiPorts`, the page is on the default port. */
+  webPage?: Readonly<{ apiPorts?: readonly number[] }>;
   /** The driver has `listRuns`, so earlier prints can be imported. */
   keepsHistory?: true;
 }>;

@@ -13,6 +13,7 @@ export const octoprint: Manifest = {
       },
     },
   },
+  webPage: {},
   traits: { formats: ['gcode'], uniqueIdentity: false },
   keepsHistory: true,
 };

@@ -13,6 +13,7 @@ export const prusalink: Manifest = {
       },
     },
   },
+  webPage: {},
   traits: { formats: ['gcode', 'bgcode'], uniqueIdentity: true },
   quirks: ['anonymousResults'],
 };

@@ -178,6 +178,7 @@ export function createClientConnection(
       runRequest<'testConnection'>(id, () => workstation().printers.test(connection, printer)),
     control: (id, { printer, operator, ...request }) =>
       runRequest<'control'>(id, () => workstation().printers.control(printer, request, { operator })),
+    objects: (id, { printer }) => runRequest<'objects'>(id, () => workstation().printers.objects(printer)),
     temperatures: (id, { printer }) =>
       runRequest<'temperatures'>(id, () =>
         enqueueRead(() => Promise.resolve({ samples: workstation().printers.temperatures(printer) })),

@@ -67,6 +67,8 @@ const CASES: Cases = {
   'printer.importHistory': ['operator', { id, days: 1 }],
   'printer.observe': ['nobody', { seen: [], lost: [], at: 0, observedBy: { workstation: id, uptimeMs: 0 } }],
   'printer.logControl': ['nobody', { printer: id, action: 'pause', name: '', at: 0, operator: '' }],
+  'printer.startPreheat': ['nobody', { printer: id, targets: [{ heater: 'bed', target: 60 }] }],
+  'printer.endPreheat': ['nobody', { printer: id, until: 0 }],
   'clock.confirm': ['admin', {}],
   'printer.restarted': ['nobody', { printer: id }],
   'printer.fault': [

@@ -3,7 +3,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { Argument, type Command, InvalidArgumentError } from 'commander';
 import { z } from 'zod';
 import { type ControlAction, CONTROLS } from '../../../shared/contract/controls.ts';
-import { CONTROL_ACTIONS } from '../../../shared/contract/printer-control.ts';
+import { CONTROL_ACTIONS, PrintObjects } from '../../../shared/contract/printer-control.ts';
 import {
   formatBusyWith,
   formatPrinterFault,
@@ -87,6 +87,11 @@ export function addConnectionCommands(printers: Command, context: CliContext): v
     .option('--stop', 'finish and save the recording that was already started')
     .action((printer: string, options: RecordOptions) => record(context, printer, options));
 
+  printers
+    .command('objects <printer>')
+    .description('List the objects of the current print.')
+    .action((printer: string) => printObjects(context, printer));
+
   for (const action of CONTROL_ACTIONS) addControlCommand(printers, context, action);
 }
 
@@ -130,6 +135,21 @@ function addOptionsCommand(printers: Command, context: CliContext): void {
     });
 }
 
+const SWITCHES = new Map([
+  ['on', true],
+  ['yes', true],
+  ['off', false],
+  ['no', false],
+]);
+
+/** A value that cannot be read becomes null, which the workstation refuses. */
+function parseValue(schema: z.ZodType, given: string | string[] | undefined): unknown {
+  if (typeof given !== 'string') return given;
+  if (schema.safeParse(true).success) return SWITCHES.get(given) ?? null;
+  // `Number` would read an empty argument as zero.
+  return given.trim() === '' ? null : Number(given);
+}
+
 /** The control's parameters follow the printer, as arguments. The workstation validates them. */
 function addControlCommand(
   printers: Command,
@@ -137,23 +157,41 @@ function addControlCommand(
   action: ControlAction,
 ): void {
   const { summary, params = {} } = CONTROLS[action];
-  const names = Object.keys(params);
+  const fields = Object.entries(params);
+  const usage = fields.map(([name, schema]) => {
+    if (schema instanceof z.ZodArray) return `<${name}...>`;
+    return schema.safeParse(undefined).success ? `[${name}]` : `<${name}>`;
+  });
   printers
-    .command([action, '<printer>', ...names.map((name) => `<${name}>`)].join(' '))
+    .command([action, '<printer>', ...usage].join(' '))
     .description(summary)
-    .action(async (printer: string, ...values: string[]) => {
+    .action(async (printer: string, ...values: (string | string[] | undefined)[]) => {
       // These must also work while the shop is read-only.
       const { id, name } = await reader().findPrinter(printer);
       await client().writeWithoutRetry({
         method: 'POST',
         path: pathOf(id, action),
-        // `Number` would read an empty argument as zero.
-        body: Object.fromEntries(names.map((key, n) => [key, values[n]?.trim() ? Number(values[n]) : null])),
+        body: Object.fromEntries(fields.map(([key, schema], n) => [key, parseValue(schema, values[n])])),
         schema: z.undefined(),
         hint: 'Check with "printers status".',
       });
       printSuccess(`Told ${name} to ${action.replaceAll('-', ' ')}.`, { id });
     });
+}
+
+async function printObjects({ client, reader, print }: CliContext, printer: string): Promise<void> {
+  const { id } = await reader().findPrinter(printer);
+  const { objects } = await client().read(pathOf(id, 'objects'), PrintObjects);
+  const { skipped } = await client().read(pathOf(id, 'status'), PrinterStatus);
+  const rows = objects.map((object) => ({ ...object, skipped: skipped.includes(object.id) }));
+  print(
+    rows,
+    formatList('objects', rows, [
+      { title: 'ID', cell: (row) => row.id },
+      { title: 'NAME', cell: ({ name }) => name },
+      { title: 'SKIPPED', cell: (row) => (row.skipped ? 'yes' : NONE) },
+    ]),
+  );
 }
 
 async function record(

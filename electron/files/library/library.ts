@@ -23,6 +23,7 @@ import { isDiskFull } from '../../platform/fs-errors.ts';
 import type { BlobStore, Upload } from './blob-store.ts';
 import { type BlobRef, contentBlob, thumbnailBlob } from './blobs.ts';
 import { KeyedLock } from './keyed-lock.ts';
+import { readLayout } from '../slicer/plate-layout.ts';
 import { openPlateGcode } from '../slicer/plate-gcode.ts';
 import { Peers, TransferError } from './peers.ts';
 import { Profiles } from './profiles.ts';
@@ -140,7 +141,8 @@ export class FileLibrary implements Library {
       if (plate === null) return { ...found, thumbnail: null, profile: null };
       const stored = file && (await this.#store.has(hash)) ? await this.#profiles.get(file, plate) : null;
       const profile = stored ?? (await this.#profiles.compute({ path, format, plate }));
-      return { ...found, thumbnail: thumbnails.get(plate.index) ?? null, profile };
+      const layout = format === '3mf' && { layout: await readLayout(path, plate.index) };
+      return { ...found, thumbnail: thumbnails.get(plate.index) ?? null, profile, ...layout };
     };
     try {
       return await this.#store

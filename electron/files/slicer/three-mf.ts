@@ -51,7 +51,11 @@ const property = (summary: Summary | undefined, name: string) =>
 /** Some numbers follow the locale of the computer that sliced the file. */
 const decimal = (text: string | undefined, factor = 1) => positive(text?.replace(',', '.'), factor);
 
-async function readJson<T>(archive: Archive, name: string, schema: z.ZodType<T>): Promise<T | undefined> {
+export async function readJson<T>(
+  archive: Archive,
+  name: string,
+  schema: z.ZodType<T>,
+): Promise<T | undefined> {
   const json = await archive.read(name, MAX_SETTINGS_BYTES);
   try {
     return schema.parse(JSON.parse(json.toString()));
@@ -174,6 +178,15 @@ async function readSummaries(archive: Archive) {
   const info = await archive.xml('metadata/slice_info.config', lists);
   const summaries = SliceInfo.safeParse(info).data?.config.plate ?? [];
   return (index: number) => summaries.find((plate) => property(plate, 'index') === String(index));
+}
+
+/** The objects that a printer can skip. None if the plate's G-code has no labels. */
+export async function readObjects(archive: Archive, index: number): Promise<{ id: string; name: string }[]> {
+  const summary = (await readSummaries(archive))(index);
+  if (summary === undefined || property(summary, 'label_object_enabled') === 'false') return [];
+  return summary.object.flatMap(({ identify_id: id = '', name = '', skipped }) =>
+    /^\d{1,9}$/.test(id) && skipped !== 'true' ? { id, name: name || id } : [],
+  );
 }
 
 /** Layers that all use the same tools. Both count from 0, and `last` is included. */

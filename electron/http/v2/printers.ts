@@ -7,6 +7,7 @@ import {
   CONTROL_ACTIONS,
   controlFields,
   ControlRequest,
+  PrintObjects,
   TemperatureSample,
 } from '../../../shared/contract/printer-control.ts';
 import { CAMERA_STALE_MS } from '../../../shared/contract/camera.ts';
@@ -55,6 +56,7 @@ export function registerPrinters(app: ZodApp): void {
   registerStatuses(app);
   registerCamera(app);
   registerRecording(app);
+  registerObjects(app);
   for (const action of CONTROL_ACTIONS) registerControl(app, action);
 }
 
@@ -242,17 +244,36 @@ function registerRecording(app: ZodApp): void {
   });
 }
 
+function registerObjects(app: ZodApp): void {
+  app.get(`${PATH}/objects`, {
+    config: { permission: 'prints.control' },
+    schema: {
+      summary: 'List the objects of the current print, for `skip-objects`.',
+      description: "After a 504, the print's file is still being read. Ask again.",
+      params: IdParams,
+      response: { 200: PrintObjects, ...problems(404, 409, 502, 504) },
+    },
+    handler: async (request) => {
+      await requirePrinter(request, request.params.id);
+      const result = await request.workstation.printers.objects(request.params.id);
+      if (!result.ok) throw problemToHttpError(result.problem);
+      const { ok, ...objects } = result;
+      return objects;
+    },
+  });
+}
+
 function registerControl(app: ZodApp, action: ControlAction): void {
   app.post(`${PATH}/${action}`, {
     config: { permission: 'prints.control' },
     schema: {
       summary: CONTROLS[action].summary,
       description:
-        'Works while the shop is read-only. The status lists the available `controls`, and shows the effect. After a 502 or 504, the printer may still have received the command.',
+        'Every control but `preheat` works while the shop is read-only. The status lists the available `controls`, and shows the effect. After a 502 or 504, the printer may still have received the command.',
       params: IdParams,
       headers: OperatorHeaders,
       body: z.strictObject(controlFields(action)),
-      response: { 204: z.undefined(), ...problems(404, 409, 502, 504) },
+      response: { 204: z.undefined(), ...problems(404, 409, 422, 502, 504) },
     },
     preValidation: allowEmptyBody,
     handler: async (request, reply) => {
@@ -276,6 +297,14 @@ const PROBLEM_STATUS: Readonly<Partial<Record<PrinterProblem['code'], number>>> 
   refused: 409,
   switchedOff: 409,
   fileMissing: 409,
+  printing: 409,
+  held: 409,
+  plateNotClear: 409,
+  plateUnknown: 409,
+  lastObject: 409,
+  outOfRange: 422,
+  unknownObject: 422,
+  readOnly: 503,
   timeout: 504,
   noEffect: 504,
 };

@@ -1,6 +1,7 @@
 /** The interface of all printer drivers. A driver speaks one protocol and knows nothing of Raft, jobs or spools. */
 import type { Readable } from 'node:stream';
 import type { ControlAction, ControlParams } from '../../../shared/contract/controls.ts';
+import type { PlateLayout } from '../../../shared/contract/printer-control.ts';
 import type { PrinterFault, PrinterInfo, PrinterReport } from '../../../shared/contract/printer-status.ts';
 import type { FileMetadata, PlateFilament } from '../../../shared/domain/files/metadata.ts';
 import type { PrinterProblemCode } from '../../../shared/domain/printers/connection.ts';
@@ -128,12 +129,13 @@ type ControlFunction<Params> = unknown extends Params
   : (params: Params) => Promise<void>;
 
 /**
- * What this printer can do, which may depend on its model. Each resolves once the printer has accepted the command.
- * `cancel` is required, because cancelling a job stops its prints.
+ * What this printer can do. It may depend on the model, and change with any report. Each resolves once the printer has
+ * accepted the command, and gets only values within the report's limits. `cancel` is required, because cancelling a job
+ * stops its prints.
  */
-type Controls = { readonly [A in ControlAction]?: ControlFunction<ControlParams<A>> } & Readonly<{
-  cancel: () => Promise<void>;
-}>;
+export type Controls = {
+  readonly [A in ControlAction]?: ControlFunction<ControlParams<A>> | undefined;
+} & Readonly<{ cancel: () => Promise<void> }>;
 
 /** One connection to one printer. Every call has a time limit, and none is retried. */
 export interface Driver {
@@ -162,6 +164,8 @@ export interface Driver {
    * `refused` if this tray or filament cannot be set. Omit it if no printer of this kind can be told.
    */
   setTray?(setting: TraySetting): Promise<void>;
+  /** The objects of the current print. Omit it if they are those that the print's 3MF lists. */
+  layout?(): Promise<PlateLayout>;
   /** Deletes an uploaded file. Succeeds if it is already gone. */
   remove(name: string): Promise<void>;
   /**

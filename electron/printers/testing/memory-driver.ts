@@ -12,8 +12,10 @@ import { toolLengths } from '../simulator/program.ts';
 export const IMITATED_KINDS = ['moonraker', 'octoprint', 'prusalink', 'bambu'] as const;
 
 export type Operation =
-  | Exclude<keyof Driver, 'info' | 'camera' | 'controls' | 'lastShutdown' | 'uptime'>
-  | keyof Driver['controls'];
+  | Exclude<keyof Driver, 'info' | 'camera' | 'controls' | 'lastShutdown' | 'uptime' | 'layout'>
+  | 'pause'
+  | 'resume'
+  | 'cancel';
 
 /** Carries a request to the printer, where `perform` runs, and its answer back. Faults are injected here. */
 export type Wire = <T>(operation: Operation, perform: () => T) => Promise<T>;

@@ -16,6 +16,7 @@ const IDLE: Omit<PrinterStatus, 'printer' | 'updatedAt'> = {
   uploadProgress: null,
   camera: false,
   simulated: false,
+  webUrl: null,
   controls: ['pause', 'resume', 'cancel'],
 };
 
@@ -37,6 +38,7 @@ export function createFakePrinters(): FakePrinters {
     discover: () => Promise.resolve([]),
     camera: () => Promise.resolve(null),
     record: () => Promise.resolve({ ok: true, recording: null }),
+    objects: () => Promise.resolve({ ok: false, problem: { code: 'notConnected', detail: '' } }),
     readRecording: () => Promise.resolve(null),
     printPhoto: () => Promise.resolve(null),
     printThumbnail: () => Promise.resolve(null),

@@ -352,8 +352,13 @@ export function accessActionKey({ action }: Activity): AccessActionKey | null {
 
 function formatPrinterEvent(context: FormatContext, activity: Activity, action: PrinterAction): string {
   const { t, grams } = context.translator;
+  const printer = named(context, activity, 'printers');
+  const [control = '', values = ''] = action === 'printer.control' ? activity.note.split(/ (.*)/s) : [];
+  const key = control === 'set-light' ? `light-${values}` : control;
+  if (Object.hasOwn(en.controls.log, key))
+    return t(`controls.log.${key as keyof typeof en.controls.log}`, { printer, values });
   const message = t(`activity.phrases.connected.${action}`, {
-    printer: named(context, activity, 'printers'),
+    printer,
     name:
       (action.startsWith('printer.run') ? runName(activity.note) : activity.note) ||
       t('activity.phrases.connected.unnamed'),

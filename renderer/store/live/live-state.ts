@@ -1,7 +1,7 @@
 /** Combines a printer's records with its live status. The status wins, because it also changes in a read-only shop. */
 import { attentionOf } from '../../../shared/contract/attention.ts';
-import { type ControlAction, CONTROLS } from '../../../shared/contract/controls.ts';
-import { CONTROL_ACTIONS } from '../../../shared/contract/printer-control.ts';
+import { type ButtonControl, CONTROLS } from '../../../shared/contract/controls.ts';
+import { BUTTON_CONTROLS } from '../../../shared/contract/printer-control.ts';
 import type { PrinterStatus } from '../../../shared/contract/printer-status.ts';
 import type { Print, Printer, Shop } from '../../../shared/domain/model.ts';
 import { type DisplayedState, getPrinterState } from '../../../shared/domain/printers/state.ts';
@@ -91,14 +91,14 @@ export function runStatusOf({ printer, print, status }: LivePrinter): PrinterSta
 export type ControlTarget = Readonly<{
   printer: string;
   file: string | null;
-  actions: readonly ControlAction[];
+  actions: readonly ButtonControl[];
 }>;
 
 export function controlTargetOf({ printer, print, status }: LivePrinter): ControlTarget {
-  const offered = CONTROL_ACTIONS.filter(
+  const offered = BUTTON_CONTROLS.filter(
     (action) => status?.controls.includes(action) && CONTROLS[action].states.includes(status.state),
   );
-  const target = (file: string | null, ...more: ControlAction[]) => ({
+  const target = (file: string | null, ...more: ButtonControl[]) => ({
     printer: printer.id,
     file,
     actions: [...offered, ...more],

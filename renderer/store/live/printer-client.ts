@@ -1,6 +1,10 @@
 /** Requests to connected printers. They are not commands, so they also work while the shop is read-only. */
 import type { ControlAction } from '../../../shared/contract/controls.ts';
-import type { ControlRequest, TemperatureSample } from '../../../shared/contract/printer-control.ts';
+import type {
+  ControlRequest,
+  ObjectsResult,
+  TemperatureSample,
+} from '../../../shared/contract/printer-control.ts';
 import { formatPrinterProblem } from '../../../shared/contract/printer-messages.ts';
 import { formatRefusal } from '../../../shared/contract/refusal-messages.ts';
 import { RequestFailure, type Transport } from '../../net/transport.ts';
@@ -10,17 +14,20 @@ import { clearMessage, createShopNotifier } from '../ui-store.ts';
 import type { ControlTarget } from './live-state.ts';
 
 /** A control with the parameters that a person entered. */
-export type ControlInput = Readonly<{ action: ControlAction; params?: Readonly<Record<string, number>> }>;
+export type ControlInput = Readonly<{ action: ControlAction; params?: Readonly<Record<string, unknown>> }>;
+
+type Target = Pick<ControlTarget, 'printer' | 'file'>;
 
 export type PrinterClient = Readonly<{
   /** Resolves with whether the printer accepted. Shows any failure at `scope`; never rejects. */
-  control: (target: ControlTarget, input: ControlInput, scope: string) => Promise<boolean>;
+  control: (target: Target, input: ControlInput, scope: string) => Promise<boolean>;
+  objects: (printer: string) => Promise<ObjectsResult>;
   temperatures: (printer: string) => Promise<readonly TemperatureSample[]>;
 }>;
 
 export function createPrinterClient(transport: Pick<Transport, 'request'>): PrinterClient {
   /** Returns the failure in words, or null. */
-  const send = async ({ printer, file }: ControlTarget, { action, params }: ControlInput) => {
+  const send = async ({ printer, file }: Target, { action, params }: ControlInput) => {
     const { translator } = useLanguage.getState();
     try {
       const request = { ...params, action, file } as ControlRequest;
@@ -40,6 +47,7 @@ export function createPrinterClient(transport: Pick<Transport, 'request'>): Prin
       if (text !== null) notify(scope, { text, unconfirmed: null });
       return text === null;
     },
+    objects: (printer) => transport.request('objects', { printer }),
     temperatures: async (printer) => (await transport.request('temperatures', { printer })).samples,
   };
 }

@@ -8,6 +8,7 @@ import {
   type TrayFacts,
 } from '../printers/machine.ts';
 import { SETUP_PROBLEMS } from '../printers/connection.ts';
+import { isPreheated } from '../printers/preheat.ts';
 import { isSameValue } from '../state/canonical.ts';
 import type { Id } from '../text.ts';
 import type { BlockerOf, Unavailability } from './blockers.ts';
@@ -53,7 +54,9 @@ export function statusBlockers(
   if (blocker !== null) return [blocker];
   const blockers: Unavailability[] = [];
   if (fault === null && status && standingFault(status)) blockers.push({ code: 'faultReported' });
-  const hot = status?.temperatures.find(({ target }) => target !== null && target > 0);
+  const hot = status?.temperatures.find(
+    (one) => (one.target ?? 0) > 0 && !isPreheated(connection.preheat, one),
+  );
   if (hot) blockers.push({ code: 'heaters', heater: hot.heater, target: hot.target ?? 0 });
   // `apply` would judge a start by facts that no longer hold.
   if (isRebuilt(reportedMachine(status) ?? connection.machine, connection.machine))

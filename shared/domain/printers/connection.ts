@@ -46,6 +46,14 @@ export const PRINTER_PROBLEMS = [
   'duplicate',
   'noDriver',
   'unsupportedControl',
+  'printing',
+  'held',
+  'plateNotClear',
+  'plateUnknown',
+  'outOfRange',
+  'unknownObject',
+  'lastObject',
+  'readOnly',
 ] as const;
 export type PrinterProblemCode = (typeof PRINTER_PROBLEMS)[number];
 
@@ -122,6 +130,14 @@ const History = z.strictObject({
   importedKey: z.string().nullable().meta({ description: 'The oldest entry that was imported.' }),
 });
 
+export const HeaterTarget = z.strictObject({ heater: z.enum(['nozzle', 'bed']), target: z.int().positive() });
+
+const Preheat = z.strictObject({
+  until: z.number().meta({ description: 'When the heaters are turned off, in epoch milliseconds.' }),
+  targets: z.array(HeaterTarget).readonly().meta({ description: 'Each that was asked for, in °C.' }),
+});
+export type Preheat = Readonly<z.output<typeof Preheat>>;
+
 export const Connection = z.strictObject({
   kind: z.string().meta({ description: 'The driver. A workstation with an older version may not have it.' }),
   traits: Traits,
@@ -154,6 +170,7 @@ export const Connection = z.strictObject({
   vacated: z.array(z.string()).readonly().optional().meta({
     description: 'The labels of the trays that still report a spool that was unloaded in the records.',
   }),
+  preheat: Preheat.optional().meta({ description: 'A preheat that PrintRaft has yet to end.' }),
   faultRuns: z
     .array(z.string())
     .readonly()

@@ -16,5 +16,5 @@ it('logs a direct cancellation only if the one through the log did not get throu
 
 it('names a control that has no activity of its own', () => {
   const shop = new ShopFixture().do(...CONNECTED_SETUP, { ...SENT, action: 'set-fan' });
-  expect(lastActivity(shop)).toMatchObject({ action: 'printer.control', note: 'set-fan' });
+  expect(lastActivity(shop)).toMatchObject({ action: 'printer.control', note: 'set-fan lid' });
 });

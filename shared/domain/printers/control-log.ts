@@ -9,7 +9,7 @@ export const SentControl = z.object({
   printer: Id,
   /** A key of `CONTROLS`, perhaps of a later build. */
   action: z.string().max(40),
-  /** The print's name, or empty. */
+  /** The print's name for a pause, resume or cancel, and otherwise the control's values. It may be empty. */
   name: reportedText(),
   /** When it was sent, in epoch ms. */
   at: z.number(),
@@ -37,7 +37,7 @@ export const logControl = command({ permission: null }, SentControl, (draft, sen
       // An empty change puts it in the printer's history.
       changes: [{ after: {}, before: {}, id: printer, table: 'printers' }],
       id: String(draft.archiveLength('activity') + 1),
-      note: isNamed ? sent.name : action,
+      note: isNamed ? sent.name : `${action} ${sent.name}`.trimEnd(),
       operator,
       ...(principal && { principal }),
       undoes: null,

@@ -51,7 +51,15 @@ export type Machine = Readonly<z.output<typeof Machine>>;
 /** A printer that is not connected, or reports nothing. */
 export const UNKNOWN_MACHINE: Machine = { nozzles: [], trays: [], toolMapping: 'fixed' };
 
-const FAULT_KINDS = ['runout', 'filament', 'temperature', 'firmware', 'attention', 'other'] as const;
+const FAULT_KINDS = [
+  'runout',
+  'filament',
+  'temperature',
+  'firmware',
+  'emergencyStop',
+  'attention',
+  'other',
+] as const;
 
 /** An error that the printer reports. Clients translate `kind`; `code` and `text` are the printer's, or empty. */
 export const PrinterFault = z.object({

@@ -42,6 +42,7 @@ export const attention: Translation<typeof english> = {
     runout: 'Filament leer',
     filament: 'Filament klemmt',
     temperature: 'Temperaturfehler',
+    emergencyStop: 'Not-Halt',
     firmware: 'Firmware-Fehler',
     attention: 'Display prüfen',
     other: 'Druckerfehler',

@@ -40,6 +40,7 @@ export const attention = {
     runout: 'Out of filament',
     filament: 'Filament not feeding',
     temperature: 'Temperature fault',
+    emergencyStop: 'Emergency stop',
     firmware: 'Firmware fault',
     attention: 'Check the display',
     other: 'Printer error',

@@ -7,6 +7,7 @@ import { authErrors } from './auth-errors.ts';
 import { backups } from './backups.ts';
 import { cameras } from './cameras.ts';
 import { channels } from './channels.ts';
+import { controls } from './controls.ts';
 import { desktop } from './desktop.ts';
 import { dispatch } from './dispatch.ts';
 import { fields } from './fields.ts';
@@ -55,6 +56,7 @@ export const en = {
   backups,
   cameras,
   channels,
+  controls,
   desktop,
   dispatch,
   fields,

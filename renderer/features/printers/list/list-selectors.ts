@@ -1,6 +1,6 @@
 /** The printer list's order, and which printers each bulk action applies to. */
-import { type ControlAction, CONTROLS } from '../../../../shared/contract/controls.ts';
-import { CONTROL_ACTIONS } from '../../../../shared/contract/printer-control.ts';
+import { type ButtonControl, CONTROLS } from '../../../../shared/contract/controls.ts';
+import { BUTTON_CONTROLS } from '../../../../shared/contract/printer-control.ts';
 import type { Printer } from '../../../../shared/domain/model.ts';
 import { byName } from '../../../lib/collections.ts';
 import {
@@ -50,7 +50,7 @@ function timeLeftMs(shop: LiveShop, printer: Printer, now: number): number | nul
 }
 
 const BULK_ACTIONS = [
-  ...CONTROL_ACTIONS,
+  ...BUTTON_CONTROLS,
   'clear',
   'maintain',
   'endMaintenance',
@@ -58,7 +58,7 @@ const BULK_ACTIONS = [
   'dispatchOff',
 ] as const;
 export type BulkAction = (typeof BULK_ACTIONS)[number];
-export const isControl = (action: BulkAction): action is ControlAction => action in CONTROLS;
+export const isControl = (action: BulkAction): action is ButtonControl => action in CONTROLS;
 
 /** `after` is the print that last used the plate. */
 export type BulkTarget = ControlTarget & Readonly<{ after: string | null }>;

@@ -38,7 +38,7 @@ type ConfirmActionProps = Readonly<{
 export function ConfirmAction({ action, printers, onConfirm, onClose }: ConfirmActionProps) {
   const { t, andList, printerName } = useTranslator();
   const { decimal } = useSchemas();
-  const params = Object.entries(ACTIONS[action]?.params ?? {});
+  const params = Object.entries(ACTIONS[action]?.params ?? {}) as [string, z.ZodType<number, number>][];
   const fields = Object.fromEntries(params.map(([name, schema]) => [name, amount(schema, WHOLE, decimal)]));
   const form = useForm<Values, unknown, Record<string, number>>({
     resolver: createResolver(z.object(fields)),

@@ -55,6 +55,7 @@ const aStatus = (fields: Partial<PrinterStatus>): PrinterStatus => ({
   uploadProgress: null,
   camera: false,
   simulated: false,
+  webUrl: null,
   controls: ['pause', 'resume', 'cancel'],
   ...fields,
 });

@@ -1,6 +1,6 @@
 import { CircleStop, type LucideIcon, Pause, Play } from 'lucide-react';
 import { useState } from 'react';
-import type { ControlAction } from '../../../../shared/contract/controls.ts';
+import type { ButtonControl } from '../../../../shared/contract/controls.ts';
 import { Allowed } from '../../../components/allowed.tsx';
 import { BusyButton } from '../../../components/busy-button.tsx';
 import { type ControlTarget, controlTargetOf } from '../../../store/live/live-state.ts';
@@ -10,7 +10,7 @@ import { useLivePrinter } from '../../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { ConfirmAction, type ConfirmedAction, isConfirmed } from './confirm-action.tsx';
 
-export const CONTROL_ICONS: Readonly<Record<ControlAction, LucideIcon>> = {
+export const CONTROL_ICONS: Readonly<Record<ButtonControl, LucideIcon>> = {
   pause: Pause,
   resume: Play,
   cancel: CircleStop,
@@ -32,10 +32,10 @@ export function PrintControls({
   const { t } = useTranslator();
   const client = useClients().printers;
   const current = useLivePrinter(printer, controlTargetOf);
-  const [sending, setSending] = useState<ControlAction | null>(null);
+  const [sending, setSending] = useState<ControlInput['action'] | null>(null);
   // Holds the run that the person saw, even if another begins while the dialog is open.
   const [asking, setAsking] = useState<Readonly<{
-    action: ControlAction & ConfirmedAction;
+    action: ButtonControl & ConfirmedAction;
     target: ControlTarget;
   }> | null>(null);
   const send = async (target: ControlTarget, input: ControlInput) => {

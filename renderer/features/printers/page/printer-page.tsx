@@ -9,6 +9,7 @@ import { useReplica } from '../../../store/replica/replica-store.ts';
 import { PrinterActions } from '../printer-actions.tsx';
 import { PrinterMaintenance } from '../../maintenance/tasks.tsx';
 import { formatPrinterSubtitle, PrinterBody } from '../printer-card.tsx';
+import { PrinterControls } from '../controls/printer-controls.tsx';
 import { PrinterDetails } from './printer-details.tsx';
 import { PrintHistory } from '../../history/print-history.tsx';
 import { PrinterQueue } from './printer-queue.tsx';
@@ -61,6 +62,7 @@ function PrinterPageContent({ printer }: Readonly<{ printer: Printer }>) {
           aria-label={t('printers.page.state', { printer: id })}
         >
           <PrinterBody printer={printer} state={state} />
+          <PrinterControls printer={id} />
         </section>
         <div className="page-side">
           <PrinterCamera printer={id} place="page" />

@@ -20,6 +20,7 @@ const FAULT_CODES = {
   filament: 0x07008010,
   temperature: 0x03008008,
   firmware: 0x0300804a,
+  emergencyStop: 0x0300804a,
   attention: 0x03008003,
   other: 0x03004000,
 };

@@ -1,0 +1,83 @@
+/** Ends a printer's preheat. It runs wherever the printer is connected, and turns heaters off without a majority. */
+import type { PrinterReport } from '../../../shared/contract/printer-status.ts';
+import type { Preheat } from '../../../shared/domain/printers/connection.ts';
+import { PREHEAT_MS } from '../../../shared/domain/printers/preheat.ts';
+import type { Driver } from '../drivers/driver.ts';
+import type { ShopAccess } from '../journal.ts';
+import { isRunning } from '../runs.ts';
+import { mayBePrinting, type Situation } from './rules.ts';
+
+/** How long a printer has to report its heaters off before it is told again. */
+const RETRY_MS = 10_000;
+
+type Ports = Pick<ShopAccess, 'submit'> &
+  Readonly<{ situation: () => Situation | null; shopTime: () => number }>;
+
+/** Firmware lowers a target that it finds too high. A higher one is somebody else's. */
+const heatedBy = ({ targets }: Preheat, { temperatures }: PrinterReport) =>
+  temperatures.filter(({ heater, target }) =>
+    targets.some((one) => one.heater === heater && target !== null && target > 0 && target <= one.target),
+  );
+
+export class PreheatTimer {
+  readonly #ports: Ports;
+  /** `since` and `retryAt` are monotonic ms. Once it `isOver`, only its record is left. */
+  #watched: { until: number; since: number; retryAt: number; wasHot: boolean; isOver: boolean } | null = null;
+  #isBusy = false;
+
+  constructor(ports: Ports) {
+    this.#ports = ports;
+  }
+
+  /** Must see every report, because heaters that go off and on again are no longer the preheat's. */
+  observe() {
+    const situation = this.#ports.situation();
+    const preheat = situation?.printer.connection.preheat;
+    if (!situation || !preheat) return null;
+    const [{ until }, { report }, now] = [preheat, situation, performance.now()];
+    if (this.#watched?.until !== until)
+      this.#watched = { until, since: now, retryAt: now, wasHot: false, isOver: false };
+    const watched = this.#watched;
+    // The shop's clock may have been set back.
+    const isDue = this.#ports.shopTime() >= until || now - watched.since >= PREHEAT_MS;
+    const heated = heatedBy(preheat, report);
+    watched.wasHot ||= heated.length > 0;
+    // A print that is cancelled early may leave the heaters as they were, so it takes them over only at the deadline.
+    watched.isOver ||= isDue && isRunning(report);
+    watched.isOver ||= heated.length === 0 && report.state !== 'offline' && (isDue || watched.wasHot);
+    const mustCool = isDue && !watched.isOver && report.state === 'idle' && !mayBePrinting(situation);
+    return { situation, watched, heated, mustCool };
+  }
+
+  /** Call about once a second. What fails is tried again. */
+  wake(driver: Driver): void {
+    if (this.#isBusy) return;
+    this.#isBusy = true;
+    void this.#step(driver)
+      .catch(() => undefined)
+      .finally(() => (this.#isBusy = false));
+  }
+
+  async #step(driver: Driver): Promise<void> {
+    const seen = this.observe();
+    if (seen === null) return;
+    const { watched, situation } = seen;
+    if (watched.isOver)
+      await this.#ports.submit({
+        type: 'printer.endPreheat',
+        printer: situation.printer.id,
+        until: watched.until,
+      });
+    if (!seen.mustCool || performance.now() < watched.retryAt) return;
+    await driver.status();
+    // Nothing may be awaited between this check and the command.
+    const fresh = this.observe();
+    if (!fresh?.mustCool) return;
+    watched.retryAt = performance.now() + RETRY_MS;
+    const { heated } = fresh;
+    const off = (heater: string) => (heated.some((one) => one.heater === heater) ? 0 : undefined);
+    if (fresh.situation.report.temperatures.some((one) => one.target && !heated.includes(one)))
+      await driver.controls.preheat?.({ nozzleC: off('nozzle'), bedC: off('bed') });
+    else await driver.controls['cool-down']?.();
+  }
+}

@@ -1,0 +1,136 @@
+/** When a control may be sent, and when it has worked. Pure. See docs/development/printers.md. */
+import { CONTROLS } from '../../../shared/contract/controls.ts';
+import type { ControlRequest, PlateObject } from '../../../shared/contract/printer-control.ts';
+import type { PrinterReport } from '../../../shared/contract/printer-status.ts';
+import type { ConnectedPrinter } from '../../../shared/domain/printers/connected.ts';
+import type { PrinterProblemCode } from '../../../shared/domain/printers/connection.ts';
+import { standingFault } from '../../../shared/domain/printers/machine.ts';
+import type { AttemptedPrint } from '../../../shared/domain/prints/schema.ts';
+import { isRunning, matchesKey, mayBeSameRun } from '../runs.ts';
+
+export type Refusal = readonly [code: PrinterProblemCode, detail?: string];
+
+export type Situation = Readonly<{
+  report: PrinterReport;
+  printer: ConnectedPrinter;
+  /** The attempt that holds the printer, unless it has been seen to end. */
+  attempt: AttemptedPrint['attempt'] | null;
+  /** A fault has been seen that is not recorded yet. */
+  hasFault: boolean;
+}>;
+
+/** A printer that is busy with something `other` may be loading a print that it has yet to name. */
+export function hasNoPrint({ state, busyWith, file, outcome }: PrinterReport): boolean {
+  if (state !== 'busy') return ['idle', 'off', 'offline'].includes(state);
+  return busyWith !== null && (outcome !== null || (file === null && busyWith.kind !== 'other'));
+}
+
+/** A printer can look idle for minutes after it has accepted a start. */
+export const mayBePrinting = ({ report, attempt }: Situation): boolean =>
+  isRunning(report) ||
+  (report.state === 'busy' && !hasNoPrint(report)) ||
+  (attempt?.state === 'starting' && report.state !== 'error');
+
+/** Whether the printer is as the request would leave it. Null if only its answer tells. */
+export function isAchieved(request: ControlRequest, report: PrinterReport): boolean | null {
+  if (request.action === 'skip-objects') return request.objects.every((id) => report.skipped.includes(id));
+  if (request.action !== 'dry' && request.action !== 'stop-drying') return null;
+  const seconds = report.units.find(({ id }) => id === request.unit)?.dryingSeconds ?? null;
+  return seconds !== null && seconds > 0 === (request.action === 'dry');
+}
+
+/** Returns `done` if there is nothing to send, as for pausing a paused print. */
+export function verdictOn(request: ControlRequest, situation: Situation): 'send' | 'done' | Refusal {
+  if (request.action === 'emergency-stop') return 'send';
+  const { report } = situation;
+  const { states, forPrint, betweenPrints, leadsTo } = CONTROLS[request.action];
+  if (forPrint) {
+    const isMeant = mayBeSameRun(report, { file: request.file ?? null, runId: request.runId ?? null });
+    if (!isMeant || hasNoPrint(report)) return ['notPrinting'];
+  } else if (betweenPrints && mayBePrinting(situation)) return ['printing'];
+  else if (!states.includes(report.state))
+    return [report.state === 'busy' ? 'busy' : report.state === 'off' ? 'switchedOff' : 'notReady'];
+  const refusal = refusalOf(request, situation);
+  if (refusal !== null) return refusal;
+  return report.state === leadsTo || isAchieved(request, report) ? 'done' : 'send';
+}
+
+const atMost = (value: number | undefined, limitC: number): Refusal | null =>
+  (value ?? 0) > limitC ? ['outOfRange', `${value} °C > ${limitC} °C`] : null;
+
+function refusalOf(request: ControlRequest, situation: Situation): Refusal | null {
+  const { report, printer, attempt, hasFault } = situation;
+  const { limits, units } = report;
+  switch (request.action) {
+    case 'preheat': {
+      if (printer.fault !== null || hasFault || standingFault(report)) return ['held'];
+      const { nozzleC, bedC } = request;
+      if (nozzleC === undefined && bedC === undefined) return ['outOfRange', 'nozzleC, bedC'];
+      return atMost(nozzleC, limits.nozzleC) ?? atMost(bedC, limits.bedC);
+    }
+    case 'set-speed':
+      return limits.speeds.length === 0 || limits.speeds.includes(request.percent)
+        ? null
+        : ['outOfRange', limits.speeds.map((percent) => `${percent}%`).join(', ')];
+    case 'home': {
+      if (attempt !== null) return ['printing'];
+      // The records may not yet have a print that has just ended.
+      const isUnrecorded = report.outcome !== null && !matchesKey(report, printer.connection.lastRun ?? '');
+      const isOccupied = printer.state === 'plate' || printer.print !== null || printer.connection.external;
+      if (isOccupied || isUnrecorded) return ['plateNotClear'];
+      const isKnown = printer.state === 'ready' && !printer.connection.confirmation?.voided;
+      return isKnown || request.plateClear ? null : ['plateUnknown'];
+    }
+    case 'dry':
+    case 'stop-drying': {
+      const unit = units.find(({ id }) => id === request.unit);
+      if (unit === undefined) return ['outOfRange', `unit: ${units.map(({ id }) => id).join(', ')}`];
+      if (unit.maxDryingC === null) return ['unsupportedControl'];
+      if (request.action === 'stop-drying') return null;
+      // Its report could not confirm other values.
+      return atMost(request.celsius, unit.maxDryingC) ?? (unit.dryingSeconds ? ['busy'] : null);
+    }
+    default:
+      return null;
+  }
+}
+
+/** Only the print's own objects reach the printer. Without any, it would go on to report a finished print. */
+export function checkSkip(
+  ids: readonly string[],
+  objects: readonly PlateObject[],
+  { skipped }: PrinterReport,
+): Refusal | null {
+  if (!ids.every((id) => objects.some((object) => object.id === id))) return ['unknownObject'];
+  return objects.every(({ id }) => ids.includes(id) || skipped.includes(id)) ? ['lastObject'] : null;
+}
+
+/** A printer that is still parking or cooling is `busy`, and that counts. */
+export function hasChangedState(
+  { action }: ControlRequest,
+  before: PrinterReport,
+  { state }: PrinterReport,
+): boolean {
+  return state !== before.state && state !== 'offline' && !CONTROLS[action].states.includes(state);
+}
+
+/** A request's values for the activity, in no language. */
+export function valuesOf(request: ControlRequest, units: PrinterReport['units']): string {
+  const labelOf = (unit: number) => units.find(({ id }) => id === unit)?.label ?? String(unit);
+  switch (request.action) {
+    case 'preheat':
+      return `${request.nozzleC ?? '–'} / ${request.bedC ?? '–'} °C`;
+    case 'set-speed':
+      return `${request.percent}%`;
+    case 'set-light':
+      return request.on ? 'on' : 'off';
+    case 'skip-objects':
+      return request.objects.join(', ');
+    case 'dry':
+      return `${labelOf(request.unit)}, ${request.celsius} °C, ${request.hours} h`;
+    case 'stop-drying':
+      return labelOf(request.unit);
+    default:
+      return '';
+  }
+}
