@@ -1,6 +1,7 @@
 /** Reads and changes the shop's records through `/api/v2`. */
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
+import { AttentionSummary } from '../../shared/attention/response.ts';
 import { DispatchStatus } from '../../shared/contract/dispatch.ts';
 import { JobPreflight } from '../../shared/contract/preflight.ts';
 import { JobList, type JobRow } from '../../shared/contract/v1.ts';
@@ -73,6 +74,10 @@ export class RecordsApi {
 
   settings(): Promise<z.output<typeof Settings>> {
     return this.#read('/api/v2/settings', Settings);
+  }
+
+  attention(): Promise<z.output<typeof AttentionSummary>> {
+    return this.#read('/api/v2/attention', AttentionSummary);
   }
 
   dispatch(): Promise<DispatchStatus> {

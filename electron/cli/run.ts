@@ -21,6 +21,7 @@ import { addRecoverCommand } from './commands/recover.ts';
 import { addShopCommands } from './commands/shops.ts';
 import { addSimulatePrinterCommand } from './commands/simulate-printer.ts';
 import { addStatusCommands } from './commands/status.ts';
+import { addTodayCommand } from './commands/today.ts';
 import { type CliContext, keyOption } from './context.ts';
 import { createAuthenticatedTransport } from './credentials.ts';
 import {
@@ -138,6 +139,7 @@ function buildProgram({ env, stdin, stdout, stderr, interruption }: CliEnvironme
   addSpoolCommands(program, context);
   addJobCommands(program, context);
   addPrintCommands(program, context);
+  addTodayCommand(program, context);
   addLibraryCommands(program, context);
   addImportExportCommands(program, context);
   addBackupCommands(program, context);

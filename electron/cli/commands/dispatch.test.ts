@@ -17,6 +17,7 @@ it('opts a printer in, pauses the shop and says why nothing starts', async () =>
   expect((await cli('dispatch status')).stdout).toMatch(/Goliath +Automatic dispatch needs a connection/);
   await cli('dispatch pause');
   expect(JSON.parse((await cli('dispatch status --json')).stdout)).toMatchObject({ paused: true });
+  expect((await cli('today')).stdout).toMatch(/task +Dispatch is paused/);
 });
 
 it('sets hours, and keeps them after bad input', async () => {

@@ -1,4 +1,6 @@
 /** Formats notification titles and bodies. */
+import type { AttentionItem } from '../../../shared/attention/item.ts';
+import { formatItem } from '../../../shared/attention/messages.ts';
 import { productName } from '../../../shared/contract/refusal-messages.ts';
 import { formatShopHealth } from '../../../shared/contract/health-messages.ts';
 import type { Shop } from '../../../shared/domain/model.ts';
@@ -8,7 +10,7 @@ import type { AppNotification } from './types.ts';
 import { printerNames } from '../../../shared/domain/printers/names.ts';
 import { printName } from '../../../shared/domain/prints/names.ts';
 import { usageQuestions } from '../../../shared/domain/prints/questions.ts';
-import { formatAlert } from '../printer-alerts.ts';
+import { formatLine } from '../attention.ts';
 
 export type NotificationText = Readonly<{ title: string; body: string }>;
 
@@ -51,10 +53,7 @@ function formatRaw(
         body: t('desktop.notices.joinRequestText', { name: sanitiseName(notification.name) }),
       };
     case 'attention':
-      return {
-        title: t('desktop.attention.title', { count: notification.alerts.length }),
-        body: notification.alerts.map((alert) => formatAlert(translator, alert)).join(' '),
-      };
+      return formatAlarms(translator, notification.items);
     case 'finished': {
       const { id, file, printer } = notification.job;
       const params = { file: sanitiseName(file), job: sanitiseName(id) };
@@ -98,6 +97,17 @@ function formatRaw(
     case 'summary':
       return { title: t('desktop.notices.summary'), body: formatSummary(translator, notification) };
   }
+}
+
+function formatAlarms(translator: Translator, items: readonly AttentionItem[]): NotificationText {
+  const [only] = items;
+  if (only === undefined || items.length > 1)
+    return {
+      title: translator.t('attention.needYou', { count: items.length }),
+      body: items.map((item) => formatLine(translator, item)).join(' · '),
+    };
+  const { detail, file } = formatItem(translator, only);
+  return { title: formatLine(translator, only), body: [detail, file].filter(Boolean).join(' · ') };
 }
 
 function formatSummary(

@@ -1,8 +1,8 @@
 /** The events that can produce a notification. */
+import type { AttentionItem } from '../../../shared/attention/item.ts';
 import type { NoticeKind } from '../../../shared/contract/desktop.ts';
 import type { Health } from '../../../shared/contract/health.ts';
 import type { Job, Print, Spool } from '../../../shared/domain/model.ts';
-import type { PrinterAlert } from '../printer-alerts.ts';
 
 export type RecordNotification =
   | Readonly<{ kind: 'finished'; job: Job }>
@@ -15,7 +15,7 @@ type SummaryNotification = Readonly<{ kind: 'summary'; finished: number; low: nu
 /** A join request. `name` is chosen by the joiner. */
 export type JoinNotification = Readonly<{ kind: 'joinRequest'; name: string }>;
 
-type AttentionNotification = Readonly<{ kind: 'attention'; alerts: readonly PrinterAlert[] }>;
+type AttentionNotification = Readonly<{ kind: 'attention'; items: readonly AttentionItem[] }>;
 
 export type AppNotification =
   RecordNotification | QuorumNotification | SummaryNotification | JoinNotification | AttentionNotification;

@@ -4,7 +4,8 @@ import type { Translator } from '../../../shared/i18n/translator.ts';
 import type { Workstation } from '../../api/workstation-interface.ts';
 import { NotificationRules } from './rules.ts';
 import { formatNotification, type NotificationText } from './format.ts';
-import { type AlertSource, watchPrinterAlerts } from '../printer-alerts.ts';
+import type { LiveSource } from '../../api/live-input.ts';
+import { watchAlarms } from '../attention.ts';
 
 export type NotificationOptions = Readonly<{
   notify: (text: NotificationText) => void;
@@ -15,9 +16,9 @@ export type NotificationOptions = Readonly<{
   isEnabled: (kind: NoticeKind) => boolean;
 }>;
 
-/** Notifies of future changes, and of printers that need attention. Returns a function that stops watching. */
+/** Notifies of future changes, and of trouble. Returns a function that stops watching. */
 export function watchNotifications(
-  workstation: Pick<Workstation, 'shop' | 'watch' | 'watchHealth' | 'health'> & AlertSource,
+  workstation: Pick<Workstation, 'shop' | 'watch' | 'watchHealth' | 'health'> & LiveSource,
   { notify, isFocused, translator, isEnabled }: NotificationOptions,
 ): () => void {
   const rules = new NotificationRules(isEnabled);
@@ -51,9 +52,9 @@ export function watchNotifications(
       },
       reset: () => rules.reset(workstation.shop),
     }),
-    watchPrinterAlerts(workstation, (_all, alerts) => {
-      if (alerts.length > 0 && isEnabled('attention') && !isFocused())
-        notify(formatNotification(translator(), { kind: 'attention', alerts }, workstation.shop));
+    watchAlarms(workstation, (items) => {
+      if (isEnabled('attention') && !isFocused())
+        notify(formatNotification(translator(), { kind: 'attention', items }, workstation.shop));
     }),
     workstation.watchHealth((health) => {
       rules.onHealth(health, now());

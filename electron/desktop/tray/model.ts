@@ -1,4 +1,5 @@
-/** The tray's view model, a pure function of health, job counts and printer alerts. */
+/** The tray's view model, a pure function of health, job counts and what needs a person. */
+import type { AttentionItem } from '../../../shared/attention/item.ts';
 import { requirementOf, type TrayActionId } from '../../../shared/contract/actions.ts';
 import type { Health, Mode } from '../../../shared/contract/health.ts';
 import {
@@ -12,7 +13,7 @@ import { escapeMenuLabel, sanitiseLine } from '../native-text.ts';
 import type { JobCounts } from './counts.ts';
 import type { TrayState } from './icon-files.ts';
 import type { Allows } from '../../../shared/contract/requirements.ts';
-import { formatAlert, type PrinterAlert } from '../printer-alerts.ts';
+import { formatLine } from '../attention.ts';
 
 export type TrayAction = TrayActionId;
 export type TrayItem =
@@ -28,7 +29,9 @@ const MAX_TOOLTIP_LENGTH = 127;
 const MAX_LABEL_LENGTH = 100;
 const ALLOW_ALL: Allows = () => true;
 const MAX_WARNINGS = 2;
-const MAX_ALERTS = 5;
+const MAX_ITEMS = 5;
+/** The menu begins with the shop's health, which says this already. */
+const IN_HEALTH: readonly AttentionItem['kind'][] = ['readOnly', 'workstationDown', 'warning', 'joinRequest'];
 const SEPARATOR = { kind: 'separator' } as const;
 
 const ICON: Readonly<Record<Mode, TrayState>> = {
@@ -67,7 +70,7 @@ export function trayView(
   rawHealth: Health,
   counts: JobCounts,
   allows: Allows = ALLOW_ALL,
-  alerts: readonly PrinterAlert[] = [],
+  items: readonly AttentionItem[] = [],
 ): TrayView {
   const { t } = translator;
   const health = sanitiseNames(rawHealth);
@@ -77,17 +80,17 @@ export function trayView(
   const warnings = health.warnings
     .slice(0, MAX_WARNINGS)
     .map((warning) => formatHealthWarning(translator, warning).message);
-  const needsAttention = alerts.length > 0 && allows('shop.view');
-  const attention = t('desktop.attention.title', { count: alerts.length });
-  const alertLines = [
-    attention,
-    ...alerts.slice(0, MAX_ALERTS).map((alert) => formatAlert(translator, alert)),
-  ];
+  const pressing = allows('shop.view')
+    ? items.filter(({ kind, severity }) => severity !== 'notice' && !IN_HEALTH.includes(kind))
+    : [];
+  const lines = formatItems(translator, pressing);
   // A problem with the shop itself keeps the icon and the tooltip.
-  const leadsWithAlerts = needsAttention && (health.mode === 'healthy' || health.mode === 'standalone');
-  const summary = leadsWithAlerts ? attention : message;
+  const leadsWithItems = lines.length > 0 && tone === 'good';
+  const summary = leadsWithItems ? lines.join(' · ') : message;
+  const hasTrouble = leadsWithItems && pressing.some(({ severity }) => severity === 'trouble');
+  const hasJobs = counts.printing + counts.waiting > 0;
   return {
-    icon: leadsWithAlerts || tone === 'warn' ? 'degraded' : ICON[health.mode],
+    icon: hasTrouble || tone === 'warn' ? 'degraded' : ICON[health.mode],
     tooltip: sanitiseLine(
       health.shop === '' ? summary : t('actions.tray.inShop', { shop: health.shop, message: summary }),
       MAX_TOOLTIP_LENGTH,
@@ -99,14 +102,25 @@ export function trayView(
         textItem(t('actions.tray.wantsToJoin', { name: sanitiseLine(name, MAX_NAME_LENGTH) })),
       ),
       ...warnings.map(textItem),
-      ...(needsAttention ? [SEPARATOR, ...alertLines.map(textItem)] : []),
-      ...(health.mode === 'noShop' || !allows('shop.view')
+      ...(lines.length > 0 ? [SEPARATOR, ...lines.map(textItem)] : []),
+      ...(health.mode === 'noShop' || !allows('shop.view') || (lines.length > 0 && !hasJobs)
         ? []
         : [SEPARATOR, textItem(formatJobCounts(translator, counts))]),
       SEPARATOR,
       ...actionItems(translator, health, allows),
     ],
   };
+}
+
+/** Plates are counted, and the worst of the other items are named. */
+function formatItems(translator: Translator, items: readonly AttentionItem[]): string[] {
+  const others = items.filter(({ kind }) => kind !== 'plate');
+  const [plates, more] = [items.length - others.length, others.length - MAX_ITEMS];
+  return [
+    ...others.slice(0, MAX_ITEMS).map((item) => formatLine(translator, item)),
+    ...(plates > 0 ? [translator.t('attention.plates', { count: plates })] : []),
+    ...(more > 0 ? [translator.t('attention.more', { count: more })] : []),
+  ];
 }
 
 function textItem(label: string): TrayItem {

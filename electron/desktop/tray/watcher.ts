@@ -5,7 +5,9 @@ import { watchJobCounts } from './counts.ts';
 import { trayView } from './model.ts';
 import type { TrayHandle } from './tray.ts';
 import type { Allows } from '../../../shared/contract/requirements.ts';
-import { type AlertSource, type PrinterAlert, watchPrinterAlerts } from '../printer-alerts.ts';
+import type { AttentionItem } from '../../../shared/attention/item.ts';
+import type { LiveSource } from '../../api/live-input.ts';
+import { watchItems } from '../attention.ts';
 
 /** Under load the counts change faster than the menu needs updating. */
 const THROTTLE_MS = 200;
@@ -13,14 +15,14 @@ const THROTTLE_MS = 200;
 /** Updates the tray now and after changes. Returns a function that stops the updates. */
 export function syncTray(
   translator: Translator,
-  workstation: Pick<Workstation, 'shop' | 'watch' | 'watchHealth' | 'health'> & AlertSource,
+  workstation: Pick<Workstation, 'shop' | 'watch' | 'watchHealth' | 'health'> & LiveSource,
   tray: Pick<TrayHandle, 'show'>,
   allows: Allows,
 ): () => void {
   let health = workstation.health();
-  let alerts: readonly PrinterAlert[] = [];
+  let items: readonly AttentionItem[] = [];
   let timer: NodeJS.Timeout | null = null;
-  const show = () => tray.show(trayView(translator, health, counts.current(), allows, alerts));
+  const show = () => tray.show(trayView(translator, health, counts.current(), allows, items));
   const scheduleUpdate = () => {
     timer ??= setTimeout(() => {
       timer = null;
@@ -28,8 +30,8 @@ export function syncTray(
     }, THROTTLE_MS);
   };
   const counts = watchJobCounts(workstation, scheduleUpdate);
-  const stopAlerts = watchPrinterAlerts(workstation, (all) => {
-    alerts = all;
+  const stopItems = watchItems(workstation, (all) => {
+    items = all;
     scheduleUpdate();
   });
   const stopHealth = workstation.watchHealth((next) => {
@@ -40,7 +42,7 @@ export function syncTray(
   return () => {
     if (timer !== null) clearTimeout(timer);
     counts.stop();
-    stopAlerts();
+    stopItems();
     stopHealth();
   };
 }

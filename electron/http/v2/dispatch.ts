@@ -1,6 +1,5 @@
 /** `GET /api/v2/dispatch` says why printers and jobs do not start automatically, and `/forecast` when jobs end. */
 import type { DispatchStatus, JobForecasts } from '../../../shared/contract/dispatch.ts';
-import { dispatchHalt, plausibleTime } from '../../../shared/contract/health-messages.ts';
 import { toReason } from '../../../shared/contract/preflight.ts';
 import { forecast } from '../../../shared/dispatch/forecast.ts';
 import { formatObstacle, formatWait } from '../../../shared/dispatch/messages.ts';
@@ -8,22 +7,12 @@ import { type Plan, planDispatch } from '../../../shared/dispatch/planner.ts';
 import { inQueueOrder } from '../../../shared/domain/jobs/queue.ts';
 import { settingsOf } from '../../../shared/domain/settings/schema.ts';
 import { runInSlices } from '../../api/clients/time-slices.ts';
+import { liveInput } from '../../api/live-input.ts';
 import type { Workstation } from '../../api/workstation-interface.ts';
 import { translatorFor } from './errors.ts';
 
-function planInput(workstation: Workstation) {
-  const { shop, printers } = workstation;
-  const health = workstation.health();
-  return {
-    shop,
-    statuses: printers.statuses(),
-    now: plausibleTime(health, Date.now()),
-    halt: dispatchHalt(health),
-  };
-}
-
 export async function readForecast(workstation: Workstation): Promise<JobForecasts> {
-  const input = planInput(workstation);
+  const input = liveInput(workstation);
   const queue = [...input.shop.jobs.values()].sort(inQueueOrder);
   const { jobs } = await runInSlices(forecast(input));
   const translator = translatorFor(input.shop);
@@ -48,7 +37,7 @@ export async function readForecast(workstation: Workstation): Promise<JobForecas
 }
 
 export async function readDispatch(workstation: Workstation): Promise<DispatchStatus> {
-  const input = planInput(workstation);
+  const input = liveInput(workstation);
   const { shop, now } = input;
   const plan = await runInSlices(planDispatch(input));
   const translator = translatorFor(shop);

@@ -1,5 +1,6 @@
 /** The read routes: a list and a lookup for each collection, the queue and the stock. */
 import { z } from 'zod';
+import { AttentionList } from '../../../shared/attention/response.ts';
 import { DispatchStatus, JobForecasts } from '../../../shared/contract/dispatch.ts';
 import { JobPreflight } from '../../../shared/contract/preflight.ts';
 import { type KindName, pageSchema, RECORDS, Settings } from '../../../shared/contract/v2.ts';
@@ -11,6 +12,7 @@ import type { ZodApp } from '../plugins/validation.ts';
 import { awaitConsistency } from '../consistency.ts';
 import { createListQueue } from '../list-queue.ts';
 import { sendJson } from '../responses.ts';
+import { readAttention } from './attention.ts';
 import { KIND_OF, findRecord } from './collections.ts';
 import { readDispatch, readForecast } from './dispatch.ts';
 import { listQuery, PAGING, readPage } from './pagination/list.ts';
@@ -93,6 +95,18 @@ export function registerReads(app: ZodApp, changes: Pick<Workstation, 'watch'>):
       await awaitConsistency(workstation, query.consistency);
       return settingsOf(workstation.shop);
     },
+  });
+
+  app.get('/api/v2/attention', {
+    schema: {
+      summary: 'List everything that needs a person, worst first.',
+      description:
+        'Here, `consistency` defaults to `local`, so that it also answers while the shop is read-only. Questions that your role cannot answer are left out.',
+      querystring: ReadQuery,
+      response: { 200: AttentionList, ...problems() },
+    },
+    handler: ({ workstation, query: { consistency = 'local' } }, reply) =>
+      sendPage(reply, { consistency }, async () => JSON.stringify(await readAttention(workstation))),
   });
 
   app.get('/api/v2/dispatch', {

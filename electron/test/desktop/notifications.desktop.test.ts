@@ -79,15 +79,14 @@ it('reports a paused printer, also in the tray, and opens on its reason and came
     body: JSON.stringify({ kind: 'moonraker', url: server.url, secret: server.secret }),
   });
 
-  const notification = await desktop.waitForTitle('1 printer needs attention');
-  expect(notification.body).toBe('Voron is paused.');
+  const notification = await desktop.waitForTitle('Voron: Out of filament');
   await (
     await panel.item()
-  ).waitFor('the alert', ({ menu }) => menu.some((line) => line.includes('Voron is paused.')));
+  ).waitFor('the alert', ({ menu }) => menu.some((line) => line.includes('Voron: Out of filament')));
   desktop.click(notification);
   await until('the window', () => isWindowVisible(app));
   const page = await connectToPage(app);
-  await page.getByText(/run out/).waitFor();
+  await page.getByText('Out of filament').waitFor();
   const picture = page.getByRole('img', { name: 'Camera picture of Voron' });
   await picture.evaluate((image: HTMLImageElement) => image.decode());
   await closeWindow(app);

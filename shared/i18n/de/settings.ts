@@ -46,8 +46,9 @@ export const settings: Translation<typeof english> = {
     finishedDescription: 'Wenn ein Druck fertig ist, wer auch immer das eingetragen hat.',
     low: 'Knappe Spulen',
     lowDescription: 'Wenn auf einer Spule nur noch wenig ist.',
-    attention: 'Drucker, die Aufmerksamkeit brauchen',
-    attentionDescription: 'Ein Druck schlägt fehl oder pausiert, oder sein Drucker geht offline.',
+    attention: 'Störungen',
+    attentionDescription:
+      'Ein Druck scheitert oder pausiert, oder ein Drucker oder Arbeitsplatz hat ein Problem.',
     joinRequest: 'Beitrittsanfragen',
     joinRequestDescription: 'Wenn ein anderer Computer in die Werkstatt aufgenommen werden möchte.',
     readOnly: 'Schreibschutz',

@@ -48,10 +48,10 @@ function setup({ isLocked = false } = {}) {
 it('notifies once of several printers, and lists them in the tray until they recover', () => {
   const { seen, report } = setup();
   report({ state: 'paused' }, 60_000);
-  expect(seen.notices).toEqual(['2 printers need attention: P1 is paused. P2 is paused.']);
-  expect(seen.tray).toContain('P2 is paused.');
+  expect(seen.notices).toEqual(['2 things need you: P1: Paused · P2: Paused']);
+  expect(seen.tray).toContain('P2: Paused');
   report({ state: 'printing' });
-  expect(seen.tray).not.toMatch(/paused|attention/);
+  expect(seen.tray).not.toMatch(/Paused/);
 });
 
 it('reports an unreachable printer only in mid-print, and not at once', () => {
@@ -59,7 +59,7 @@ it('reports an unreachable printer only in mid-print, and not at once', () => {
   report({ problem: { code: 'unreachable', detail: '' } });
   expect(seen.notices).toEqual([]);
   vi.advanceTimersByTime(60_000);
-  expect(seen.notices).toEqual(['1 printer needs attention: P1 is offline.']);
+  expect(seen.notices).toEqual([expect.stringMatching(/^P1: Connection lost/)]);
 });
 
 it('reports an unknown outcome and a failure, but not in the tray of a locked window', () => {
@@ -68,7 +68,7 @@ it('reports an unknown outcome and a failure, but not in the tray of a locked wi
   report({ state: 'idle' });
   shop.do(reportsOf(shop, 'P1').end('failed'));
   report({ state: 'idle' });
-  expect(seen.notices.join()).toMatch(/Check what happened.*failed/);
+  expect(seen.notices.join()).toMatch(/Outcome unknown.*Print failed/);
   expect(seen.tray).not.toContain('P1');
 });
 
@@ -77,7 +77,21 @@ it('reports a pause after a print did not start, and the failure only once', () 
   shop.do(reportsOf(shop, 'P1').release());
   for (const state of ['idle', 'paused', 'printing'] as const) report({ state });
   expect(seen.notices).toEqual([
-    expect.stringContaining('did not start'),
-    expect.stringContaining('P1 is paused.'),
+    expect.stringContaining('Did not start'),
+    expect.stringContaining('P1: Paused'),
   ]);
+});
+
+it('notifies once of a printer that flaps', () => {
+  const { seen, report } = setup();
+  for (let n = 0; n < 20; n++) report({ state: n % 2 === 0 ? 'paused' : 'printing' });
+  expect(seen.notices).toHaveLength(1);
+});
+
+it('counts a waiting plate in the tray, without an alarm', () => {
+  const { shop, seen, report } = setup();
+  shop.do(reportsOf(shop, 'P1').end('done'));
+  report({ state: 'idle' });
+  expect(JSON.parse(seen.tray)).toMatchObject({ icon: 'healthy', tooltip: 'Print shop: 1 plate to clear' });
+  expect(seen.notices).toEqual([]);
 });

@@ -1,0 +1,98 @@
+/** Follows what needs a person, for the tray and notifications. */
+import type { AttentionItem } from '../../shared/attention/item.ts';
+import { attentionItems } from '../../shared/attention/items.ts';
+import { formatHeadline } from '../../shared/attention/messages.ts';
+import { type AttentionPlan, attentionPlan } from '../../shared/attention/plan.ts';
+import type { Translator } from '../../shared/i18n/translator.ts';
+import { runInSlices } from '../api/clients/time-slices.ts';
+import { liveInput, type LiveSource } from '../api/live-input.ts';
+import { sanitiseLine } from './native-text.ts';
+
+type Items = readonly AttentionItem[];
+
+/** Statuses change many times a second, so sampling them is cheaper than following them. */
+const SAMPLE_MS = 2_000;
+/** Wi-Fi often drops for a moment, and computers restart. */
+const OFFLINE_GRACE_MS = 30_000;
+/** Trouble that returns sooner is the same trouble. */
+const REPEAT_MS = 60_000;
+const MIN_PLAN_REST_MS = 10_000;
+/** Planning rests this many times as long as it took. */
+const PLAN_REST_FACTOR = 100;
+const MAX_NAME_LENGTH = 24;
+
+export const formatLine = (translator: Translator, item: AttentionItem): string =>
+  formatHeadline(translator, {
+    ...item,
+    subject: { ...item.subject, name: sanitiseLine(item.subject.name, MAX_NAME_LENGTH) },
+  });
+
+/** Calls `onSample` with the items and the milliseconds since the start. Returns a function that stops it. */
+function sample(source: LiveSource, plan: () => AttentionPlan, onSample: (items: Items, ms: number) => void) {
+  let ms = 0;
+  let since = new Map<string, number>();
+  const timer = setInterval(() => {
+    ms += SAMPLE_MS;
+    const items = attentionItems({ ...liveInput(source), plan: plan() });
+    since = new Map(items.map(({ id }) => [id, since.get(id) ?? ms]));
+    const isPassing = ({ id, kind }: AttentionItem) =>
+      (kind === 'offline' || kind === 'workstationDown') && ms - (since.get(id) ?? ms) < OFFLINE_GRACE_MS;
+    onSample(
+      items.filter((item) => !isPassing(item)),
+      ms,
+    );
+  }, SAMPLE_MS);
+  return () => clearInterval(timer);
+}
+
+/** Calls `onChange` with the whole list when it changes. Returns a function that stops watching. */
+export function watchItems(source: LiveSource, onChange: (items: Items) => void): () => void {
+  let plan: AttentionPlan = {};
+  let shown = '[]';
+  const stopping = new AbortController();
+  const replan = async () => {
+    const startedAt = performance.now();
+    // The tray can do without the plan, which also fails when watching stops.
+    plan = await runInSlices(attentionPlan(liveInput(source)), stopping.signal).catch(() => ({}));
+    const restMs = Math.max(MIN_PLAN_REST_MS, (performance.now() - startedAt) * PLAN_REST_FACTOR);
+    if (!stopping.signal.aborted) timer = setTimeout(() => void replan(), restMs);
+  };
+  let timer = setTimeout(() => void replan(), SAMPLE_MS / 2);
+  const stop = sample(
+    source,
+    () => plan,
+    (items) => {
+      const key = JSON.stringify(items);
+      if (key !== shown) onChange(items);
+      shown = key;
+    },
+  );
+  return () => {
+    stopping.abort();
+    clearTimeout(timer);
+    stop();
+  };
+}
+
+/** The loss of the majority has its own notifications, which also tell of its return. */
+const isAlarm = ({ kind, severity }: AttentionItem) =>
+  kind === 'paused' || (severity === 'trouble' && kind !== 'readOnly');
+
+/** Whoever releases a printer after a fault knows that its print has failed. */
+const alarmKey = ({ id, kind, subject }: AttentionItem) => (kind === 'failed' ? `fault/${subject.id}` : id);
+
+/** Calls `onAlarms` with new trouble and new pauses. Returns a function that stops watching. */
+export function watchAlarms(source: LiveSource, onAlarms: (items: Items) => void): () => void {
+  const seenAt = new Map<string, number>();
+  return sample(
+    source,
+    () => ({}),
+    (items, ms) => {
+      for (const [key, at] of seenAt) if (ms - at > REPEAT_MS) seenAt.delete(key);
+      const alarms = items.filter(isAlarm);
+      const added = alarms.filter((item) => !seenAt.has(alarmKey(item)));
+      for (const item of alarms) seenAt.set(alarmKey(item), ms);
+      if (added.length > 0) onAlarms(added);
+    },
+  );
+}
