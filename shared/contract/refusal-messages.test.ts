@@ -62,6 +62,8 @@ const EXAMPLES: { [C in RefusalCode]: Extract<Refusal, { code: C }> } = {
   trayUndescribed: { code: 'trayUndescribed', params: { printer: 'P-1', slot: 2 } },
   noSuchSlot: { code: 'noSuchSlot', params: { printer: 'P-1', slots: 4 } },
   printing: { code: 'printing', params: { kind: 'spool', id: 'S-1' } },
+  alreadyDone: { code: 'alreadyDone', params: {} },
+  printFinished: { code: 'printFinished', params: {} },
   plateUsedAgain: { code: 'plateUsedAgain', params: { printer: 'P-1' } },
   printNotNamed: { code: 'printNotNamed', params: { printer: 'P-1' } },
   plateClear: { code: 'plateClear', params: { printer: 'P-1' } },

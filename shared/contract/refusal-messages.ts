@@ -83,6 +83,8 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
   trayUndescribed: ({ t }, { printer }) => t('refusals.trayUndescribed', { printer }),
   noSuchSlot: ({ t }, { printer, slots }) => t('refusals.noSuchSlot', { printer, count: slots }),
   printing: ({ t }, { kind, id }) => t('refusals.printing', { the: t(`kinds.the.${kind}`), id }),
+  alreadyDone: ({ t }) => t('refusals.alreadyDone'),
+  printFinished: ({ t }) => t('refusals.printFinished'),
   plateUsedAgain: ({ t }, params) => t('refusals.plateUsedAgain', params),
   printNotNamed: ({ t }, params) => t('refusals.printNotNamed', params),
   plateClear: ({ t }, { printer }) => t('refusals.plateClear', { printer }),

@@ -21,6 +21,7 @@ import { MAX_UNDO_RECORDS } from './activity/undo.ts';
 import { checkPrinterToken, guardPrinters, isBookkeeping } from './access/bookkeeping.ts';
 import { missingPermission } from './access/check.ts';
 import { enqueue, eventsIn } from './notifications/outbox.ts';
+import { carryOutResolutions } from './prints/resolution.ts';
 import { rememberFirstPrices } from './prints/first-prices.ts';
 
 /** A command's result, with the complete new entities and the records to archive. A refusal has neither. */
@@ -99,6 +100,7 @@ function runCommand(draft: Draft, command: SingleCommand | InternalCommand, meta
   draft.beginCommand();
   const answer = dispatch(draft, command, meta);
   if (!answer.ok) return answer;
+  carryOutResolutions(draft);
   rememberFirstPrices(draft, command.type === 'activity.undo');
   logActivity(draft, command, meta);
   return answer;

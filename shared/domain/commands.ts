@@ -20,6 +20,8 @@ import { importHistory, markHistory } from './prints/history.ts';
 import { linkFile, meterPrint, recordPastRun, recordRun } from './prints/outside.ts';
 import { notePhoto } from './prints/photo.ts';
 import { rejectParts } from './prints/rejects.ts';
+import { cancelPrint, failPrint } from './prints/resolution.ts';
+import { replaceSpool } from './printers/spool-change.ts';
 import { startJob } from './prints/start.ts';
 import { dispatchJob, observePrinters, pauseDispatch, recordRestart } from './dispatch/handlers.ts';
 import { moveJob } from './jobs/queue.ts';
@@ -85,6 +87,7 @@ export const COMMANDS = {
   'printer.create': createPrinter,
   'printer.edit': editPrinter,
   'printer.clear': clearPrinter,
+  'printer.changeSpool': replaceSpool,
   'printer.addSpool': addSpoolFromTray,
   'printer.maintain': maintainPrinter,
   'printer.disconnect': disconnectPrinter,
@@ -114,6 +117,8 @@ export const COMMANDS = {
   'job.requeue': requeuePrint,
   'job.reject': rejectParts,
   'job.cancel': cancelJob,
+  'print.fail': failPrint,
+  'print.cancel': cancelPrint,
   'print.correct': correctPrint,
   'print.assign': assignPrint,
   'dispatch.pause': pauseDispatch,

@@ -81,6 +81,9 @@ export type Refusal =
   | RefusalOf<'trayUndescribed', { printer: Id; slot: number }>
   | RefusalOf<'noSuchSlot', { printer: Id; slots: number }>
   | RefusalOf<'printing', { kind: 'printer' | 'spool'; id: Id }>
+  /** The task that the command names is over, usually because another person was quicker. */
+  | RefusalOf<'alreadyDone', Readonly<Record<string, never>>>
+  | RefusalOf<'printFinished', Readonly<Record<string, never>>>
   | RefusalOf<'plateUsedAgain', { printer: Id }>
   | RefusalOf<'printNotNamed', { printer: Id }>
   | RefusalOf<'plateClear', { printer: Id }>

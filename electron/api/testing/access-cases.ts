@@ -78,6 +78,8 @@ const CASES: Cases = {
   'printer.faultsEnded': ['nobody', { ...aboutPrinter, keys: [] }],
   'job.dispatch': ['nobody', { id, printer: id, after: null, decision: 'next' }],
   'printer.fileRemoved': ['nobody', { ...aboutPrinter, name: id }],
+  'print.fail': ['operator', { id }],
+  'print.cancel': ['operator', { id }],
   'print.correct': ['operator', { id }],
   'print.assign': ['operator', { id, job: null }],
   'print.advance': ['nobody', { ...aboutPrint, from: 'uploading', to: 'starting' }],

@@ -80,12 +80,12 @@ export class UsageFixture extends LoopFixture {
     return this.prints.flatMap(usageQuestions);
   }
 
-  override async start(): Promise<string> {
+  override async start(options: object = {}): Promise<string> {
     this.intercept('upload', () =>
       this.machine.store(this.attempt?.fileName ?? '', { content: this.#content }),
     );
     await this.wait(1);
-    return super.start({ anyway: true });
+    return super.start({ anyway: true, ...options });
   }
 
   override startAtPanel(name = 'theirs.gcode'): void {
@@ -93,7 +93,7 @@ export class UsageFixture extends LoopFixture {
     this.machine.start(name);
   }
 
-  protected override report() {
+  override report() {
     const { slots, feeding } = this.machine;
     const trays = slots.map((held, index) => ({
       ...unknownTray(index + 1, `A${index + 1}`),

@@ -8,7 +8,7 @@ import { extruded, type Plan, type PlannedFilament } from './plan.ts';
 
 /** How far from its reported position a tool may be at work, as a share of the file. */
 const NEARBY = 0.02;
-const EMPTY = '';
+export const EMPTY = '';
 
 export type Feed = Readonly<{ slot: number | null; spool: string | null }>;
 

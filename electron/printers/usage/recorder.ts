@@ -17,7 +17,7 @@ import type { Driver, PastRun } from '../drivers/driver.ts';
 import type { Journal } from '../journal.ts';
 import { hasLeftPrint, isInProgress, matchesKey, type Run, runKey } from '../runs.ts';
 import { isCheckpointDue } from './checkpoints.ts';
-import { slotsOf, spoolsIn } from './feeds.ts';
+import { EMPTY, slotsOf, spoolsIn } from './feeds.ts';
 import { withEntry } from './history.ts';
 import { HistoryReader } from './history-reader.ts';
 import { endingOf, Meter, type Moment } from './meter.ts';
@@ -244,8 +244,22 @@ export class UsageRecorder {
     const hasOneTool = isFeeding && this.#plans.get(this.#subjectOf(meter)).plan.filaments.length === 1;
     if (isMissed && meter.print === null && !this.#hasHadContact && this.#hasNewSpool(printer))
       meter.track = { ...meter.track, inDoubt: true };
+    const emptied = this.#beforeRefill(meter, spools);
+    if (emptied && ending === null)
+      meter.see({ report, ending, spools: emptied, hasOneTool }, this.#moment());
     meter.see({ report, ending, spools, hasOneTool }, this.#moment());
     if (ending !== null) this.#noteEnd(meter, seen);
+  }
+
+  /** If a person has replaced an unknown spool, its slot was empty in between. Otherwise the new one is charged for it. */
+  #beforeRefill({ print, track }: Meter, spools: readonly (string | null)[]) {
+    const refill = this.#ports
+      .shop()
+      .prints.get(print ?? '')
+      ?.spoolChanges.findLast(({ from }) => from === null);
+    const index = (refill?.slot ?? 0) - 1;
+    const isNew = track.stretches.at(-1)?.spools[index] === null && spools[index] === refill?.to;
+    return isNew ? spools.with(index, EMPTY) : null;
   }
 
   /** Whether a spool has been loaded since the printer's last print. It may have been after a run that nobody saw. */

@@ -24,7 +24,7 @@ export function formatActivity(translator: Translator, activity: Activity, origi
 }
 
 /** Activities that come from a printer's reports, not from a person. */
-const AUTOMATIC = /^(?:job\.dispatch|print\.(?!correct|assign)|printer\.(?:run|identify))/;
+const AUTOMATIC = /^(?:job\.dispatch|print\.(?!(?:correct|assign|fail|cancel)$)|printer\.(?:run|identify))/;
 
 /** Returns the operator, or names the workstation if there is none. A token is marked, so it cannot pass for a person. */
 export function formatActor({ t }: Translator, who: Actor & Partial<Pick<Activity, 'action'>>): string {
@@ -279,6 +279,17 @@ const changedSpool: ActionFormatter = ({ translator: { t }, printer }, activity)
     : t('activity.phrases.changedSpoolOn', { was, is, printer: printer(text(into)) });
 };
 
+const replacedSpool: ActionFormatter = (context, activity) => {
+  const spools = activity.changes.filter(({ table }) => table === 'spools');
+  const loaded = spools.find((change) => text(change.after?.printer) !== '');
+  const old = spools.find(({ after }) => after?.printer === null || after?.retired === true);
+  if (loaded === undefined)
+    return (after(activity, 'prints', 'materials') ? changedSpool : edited('spools'))(context, activity);
+  if (old === undefined) return moved(context, { ...activity, changes: [loaded] });
+  const printer = context.printer(text(loaded.after?.printer));
+  return context.translator.t('activity.phrases.replacedSpool', { was: old.id, is: loaded.id, printer });
+};
+
 function partsRejected(activity: Activity): number {
   const change = find(activity, 'jobs');
   return Number(change?.after?.rejectedParts ?? 0) - Number(change?.before?.rejectedParts ?? 0);
@@ -363,6 +374,8 @@ function formatPrinterEvent(context: FormatContext, activity: Activity, action: 
       (action.startsWith('printer.run') ? runName(activity.note) : activity.note) ||
       t('activity.phrases.connected.unnamed'),
   });
+  if (action === 'print.fail' || action === 'print.cancel')
+    return withDetail(context.translator, message, activity.note);
   const used = activity.changes.reduce(
     (sum, change) => sum + Number(change.before?.remainingMg ?? 0) - Number(change.after?.remainingMg ?? 0),
     0,
@@ -381,6 +394,7 @@ const FORMATTERS: Readonly<Record<string, ActionFormatter>> = {
   'spool.weigh': weighed,
   'spool.move': moved,
   'spool.link': moved,
+  'printer.changeSpool': replacedSpool,
   'printer.addSpool': addedSpools,
   'spoolman.addFilament': added('filaments', productOf),
   'spoolman.updateFilament': edited('filaments'),

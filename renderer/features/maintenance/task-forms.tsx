@@ -1,3 +1,4 @@
+import { useState } from 'react';
 import { useFormContext } from 'react-hook-form';
 import { z } from 'zod';
 import { type Task, taskFields } from '../../../shared/domain/maintenance/schema.ts';
@@ -133,7 +134,9 @@ export function EditTask({ task }: Readonly<{ task: Task }>) {
 
 const Completion = z.object({ note: Note });
 
-export function CompleteTask({ task: { id, name, printer, note } }: Readonly<{ task: Task }>) {
+export function CompleteTask({ task }: Readonly<{ task: Task }>) {
+  const { id, name, printer, note } = task;
+  const [sinceAt] = useState(task.sinceAt);
   const { t } = useTranslator();
   return (
     <CommandForm
@@ -142,7 +145,7 @@ export function CompleteTask({ task: { id, name, printer, note } }: Readonly<{ t
       submit={t('maintenance.complete')}
       schema={Completion}
       defaults={{ note: '' }}
-      command={(body) => ({ type: 'task.complete', id, ...body })}
+      command={(body) => ({ type: 'task.complete', id, sinceAt, ...body })}
     >
       <TextField name="note" label={t('maintenance.logNote')} hint={t('forms.mayBeEmpty')} />
     </CommandForm>

@@ -49,6 +49,8 @@ function formatTarget({ t, printerName }: Translator, command: CommandInput): st
     case 'task.retire':
     case 'task.restore':
       return t('maintenance.pending');
+    case 'print.fail':
+    case 'print.cancel':
     case 'print.correct':
     case 'print.assign':
       return t('usage.pending', { id: command.id });

@@ -54,6 +54,7 @@ const Undo = z.object({
 const involvesMachine = ({ action, changes }: Activity) =>
   isPrinterAction(action) ||
   action === 'print.meter' ||
+  (action === 'printer.changeSpool' && changes.some(({ table }) => table !== 'spools')) ||
   changes.some(({ table, after }) => table === 'prints' && Boolean(after?.attempt));
 
 /**

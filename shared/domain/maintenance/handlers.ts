@@ -1,6 +1,18 @@
 /** Command handlers for maintenance tasks. */
+import { z } from 'zod';
 import { createSchema, editSchema, newRecord } from '../fields.ts';
-import { accept, ById, command, duplicateId, edit, notFound, notRetired, retired } from '../handler.ts';
+import {
+  accept,
+  ById,
+  command,
+  duplicateId,
+  edit,
+  NO_PARAMS,
+  notFound,
+  notRetired,
+  refuse,
+  retired,
+} from '../handler.ts';
 import { Count, Timestamp } from '../quantities.ts';
 import { Id, Note } from '../text.ts';
 import { MAX_LOG_ENTRIES, taskFields } from './schema.ts';
@@ -41,11 +53,18 @@ export const completeTask = command(
     summary: 'Log a maintenance task as done and restart its intervals.',
     sets: ['tasks.log'],
   },
-  ById.extend({ note: Note.default('') }),
-  (draft, { id, note }, { at, actor: { operator } }) => {
+  ById.extend({
+    note: Note.default(''),
+    sinceAt: z
+      .number()
+      .optional()
+      .meta({ description: "The task's `sinceAt`. Refused if it was done since." }),
+  }),
+  (draft, { id, note, sinceAt }, { at, actor: { operator } }) => {
     const task = draft.get('tasks', id);
     if (task === undefined) return notFound('tasks', id);
     if (task.retired) return retired('tasks', id);
+    if ((sinceAt ?? task.sinceAt) !== task.sinceAt) return refuse({ code: 'alreadyDone', params: NO_PARAMS });
     const printedSeconds = draft.get('printers', task.printer)?.printedSeconds ?? 0;
     const log = [{ at, note, operator, printedSeconds }, ...task.log].slice(0, MAX_LOG_ENTRIES);
     return edit(draft, 'tasks', id, { sinceAt: at, sinceSeconds: printedSeconds, log });

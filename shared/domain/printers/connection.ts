@@ -226,6 +226,8 @@ const PRINTER_ACTIONS = [
   'print.done',
   'print.cancelled',
   'print.failed',
+  'print.fail',
+  'print.cancel',
   'printer.confirm',
   'printer.fault',
   'printer.release',

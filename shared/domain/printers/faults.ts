@@ -1,6 +1,6 @@
 /** Holds a printer after a heater or firmware fault, until a person releases it. See docs/development/dispatch.md. */
 import { z } from 'zod';
-import { accept, ById, command, edit, notFound } from '../handler.ts';
+import { accept, ById, command, edit, notFound, refuse } from '../handler.ts';
 import { Count } from '../quantities.ts';
 import { Id } from '../text.ts';
 import { type ConnectedPrinter, editConnection, isConnected, printerAt, STALE_REPORT } from './connected.ts';
@@ -91,11 +91,19 @@ export const releasePrinter = command(
       'Release a printer that a fault holds. Nothing starts while the printer still reports the fault.',
     sets: ['printers.fault'],
   },
-  ById,
-  (draft, { id }) => {
-    const fault = draft.get('printers', id)?.fault;
+  ById.extend({
+    fault: PrinterFault.optional().meta({
+      description: 'Refused if another fault holds the printer by now.',
+    }),
+    after: Id.nullish().meta({ description: 'Refused unless this is still `connection.lastPrint`.' }),
+  }),
+  (draft, { id, after, fault: seen }) => {
+    const { fault, connection } = draft.get('printers', id) ?? {};
     if (fault === undefined) return notFound('printers', id);
     if (fault === null) return accept(id);
+    const isOther = seen !== undefined && (seen.code !== fault.code || seen.text !== fault.text);
+    if (isOther || (after !== undefined && after !== (connection?.lastPrint ?? null)))
+      return refuse({ code: 'changedSince', params: { kind: 'printer', id } });
     draft.event = { action: 'printer.release', printer: id, note: fault.text || fault.code };
     return edit(draft, 'printers', id, { fault: null });
   },

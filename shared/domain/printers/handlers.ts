@@ -18,7 +18,9 @@ import { unload } from './slots.ts';
 import { isAutomatic, unconfirmedReason } from '../dispatch/rules.ts';
 import { newConfirmation } from '../dispatch/schema.ts';
 import type { CommandResult } from '../results.ts';
-import { Id } from '../text.ts';
+import { lastPrintOn } from '../prints/lookup.ts';
+import type { Draft } from '../state/draft.ts';
+import { byId, Id } from '../text.ts';
 import { editConnection, resetFailuresIfDone } from './connected.ts';
 import { removeConnection } from './connection-handlers.ts';
 
@@ -63,7 +65,7 @@ export const clearPrinter = command(
   ById.extend({
     after: Id.nullish().meta({
       description:
-        'The `connection.lastPrint` that was removed. Refused if another print has followed it. Required with automatic dispatch.',
+        'The print that was removed, or `connection.lastPrint` if the printer is connected. Refused if another print has followed it. Required with automatic dispatch.',
     }),
     resume: z.boolean().optional().meta({ description: 'Also ends the hold after repeated failures.' }),
   }),
@@ -76,7 +78,7 @@ export const clearPrinter = command(
       permitsStart && state === 'ready' && (resume || unconfirmedReason(printer, at) !== null);
     if (state !== 'plate' && !isRepeated) return refuse({ code: 'plateClear', params: { printer: id } });
     if (connection?.external) return refuse({ code: 'printing', params: { kind: 'printer', id } });
-    const refusal = checkLastPrint(printer, after);
+    const refusal = checkLastPrint(draft, printer, after);
     if (refusal !== null) return refusal;
     draft.put('printers', { ...printer, state: 'ready' });
     resetFailuresIfDone(draft, printer);
@@ -91,8 +93,13 @@ export const clearPrinter = command(
 );
 
 /** A delayed or repeated request must not confirm the plate of a later print. */
-function checkLastPrint({ id, autoDispatch, connection }: Printer, after?: Id | null): CommandResult | null {
-  if (connection === null || (after ?? null) === connection.lastPrint) return null;
+function checkLastPrint(draft: Draft, printer: Printer, after?: Id | null): CommandResult | null {
+  const { id, autoDispatch, connection } = printer;
+  const isLast =
+    connection === null
+      ? !after || byId(lastPrintOn(draft, id)?.id ?? after, after) <= 0
+      : (after ?? null) === connection.lastPrint;
+  if (isLast) return null;
   if (after !== undefined) return refuse({ code: 'plateUsedAgain', params: { printer: id } });
   return autoDispatch ? refuse({ code: 'printNotNamed', params: { printer: id } }) : null;
 }

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { colourName } from '../filaments/matching.ts';
 import { familyOf } from '../filaments/materials.ts';
-import { accept, ById, command, edit, notFound, refuse } from '../handler.ts';
+import { accept, ById, command, edit, NO_PARAMS, notFound, refuse } from '../handler.ts';
 import { PositiveMg, Slots } from '../quantities.ts';
 import { confirmSpool, createSpool, placeSpool } from '../spools/handlers.ts';
 import { byId, Id } from '../text.ts';
@@ -30,10 +30,18 @@ export const addSpoolFromTray = command(
     summary: 'Add a spool of the filament that the printer reports in a slot, and link it to that slot.',
     batchable: false,
   },
-  ById.extend({ slot: Slots.default(1), totalMg: PositiveMg.optional() }),
-  (draft, { id: printer, slot, totalMg }, meta) => {
+  ById.extend({
+    slot: Slots.default(1),
+    totalMg: PositiveMg.optional(),
+    from: Id.nullish().meta({
+      description: "The slot's spool, or null. Refused if another has replaced it.",
+    }),
+  }),
+  (draft, { id: printer, slot, totalMg, from }, meta) => {
     const record = draft.get('printers', printer);
     if (record === undefined) return notFound('printers', printer);
+    if (from !== undefined && from !== (record.loaded[slot - 1] ?? null))
+      return refuse({ code: 'alreadyDone', params: NO_PARAMS });
     const tray = record.connection?.machine.trays.find((one) => one.slot === slot);
     const { material = null, hex = null } = reportedContent(tray) ?? {};
     const [known] = [...draft.all('filaments')]

@@ -5,10 +5,22 @@ import { sumOf } from '../quantities.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
 import { type Figure, isUncertain, type Source, worstSource } from './figures.ts';
+import { mgOn } from './reports.ts';
 import { weighedMg } from './usage.ts';
 
 /** The source of a figure that a weighing in mid-print has raised. The rest of a guess remains one. */
 const raised = (source: Source): Source => (isUncertain(source) ? source : 'weighed');
+
+/** Puts each spool change that nobody gave a figure for where the meter saw it, if it saw every spool once. */
+function withMeteredChanges(material: PrintMaterial, metered: readonly Figure[]): PrintMaterial {
+  const spools = [...material.earlier, material].map(({ spool }) => spool || null);
+  const isSeen = (spool: Id | null) => metered.some((one) => one.spool === spool);
+  if (new Set(spools).size < spools.length || !spools.every(isSeen)) return material;
+  const earlier = material.earlier.map((one) =>
+    one.isMetered ? { ...one, usedMg: mgOn(metered, one.spool || null) } : one,
+  );
+  return { ...material, earlier, usedMg: weighedMg(material) + sumOf(earlier, 'usedMg') };
+}
 
 /** Add each material once its reservations are released. */
 export class Allocation {
@@ -34,7 +46,8 @@ export class Allocation {
   }
 
   /** The meter knows a tool's total, but not of a spool change that the printer did not show. */
-  addMetered(material: PrintMaterial, metered: readonly Figure[]): void {
+  addMetered(planned: PrintMaterial, metered: readonly Figure[]): void {
+    const material = withMeteredChanges(planned, metered);
     const { earlier, usedMg, spool } = material;
     const isAsPlanned = metered.every((one) => one.spool === (spool || null));
     if (earlier.length > 0 || isAsPlanned || (usedMg > 0 && !metered.some((one) => one.spool === spool))) {

@@ -52,7 +52,6 @@ export const changeSpool = command(
       );
       return linked.ok ? accept(job.id) : linked;
     }
-    releasePrint(draft, { materials: [old] });
     const to = draft.get('spools', body.spool);
     if (to === undefined) return notFound('spools', body.spool);
     if (to.retired) return retired('spools', to.id);
@@ -64,45 +63,68 @@ export const changeSpool = command(
     if (changes >= MAX_SPOOL_CHANGES)
       return refuse({ code: 'tooManySpoolChanges', params: { job: job.id, changes } });
 
-    // From here on, the old spool's figure replaces its reports.
-    const reportedMg = deductedMg(print, old.spool);
-    charge(draft, old.spool, -reportedMg);
-    const { reports } = withReport(print, {
-      spool: old.spool,
-      usedMg: 0,
-      deductedMg: -reportedMg,
+    const { remainderMg, freeMg, shortMg } = continueMaterial(draft, print, old, {
+      spool: to.id,
+      usedMg: body.usedMg,
+      slot() {
+        swapSpool(draft, print, old, to.id);
+        return slotOf(draft, to.id, print.printer);
+      },
       at: meta.at,
     });
-    const planned = materialsAsPlanned(print).find(({ tool }) => tool === old.tool) ?? old;
-    // A connected printer's reports reach the log late.
-    const isReported = reportedMg > 0 && !isConnected(draft.get('printers', print.printer));
-    const usedMg = body.usedMg ?? (isReported ? weighedMg(old) + reportedMg : undefined);
-    // Negative if the operator reports less than a weighing recorded. The operator's figure wins.
-    const unrecordedMg = usedMg === undefined ? planned.plannedMg : usedMg - weighedMg(old);
-    const addedMg = unrecordedMg < 0 ? unrecordedMg : deduct(draft, old.spool, unrecordedMg);
-    const fromOldMg = weighedMg(old) + addedMg;
-    const remainderMg = Math.max(0, expectedUsageMg(planned) - fromOldMg);
-    const reservations = spread(draft, remainderMg, new Set([to.id, ...old.next.map(({ spool }) => spool)]));
-    if (sumOf(reservations, 'plannedMg') < remainderMg) return insufficient(to.id, freeOn(to), remainderMg);
-
-    swapSpool(draft, print, old, to.id);
-    const changed: PrintMaterial = {
-      ...old,
-      ...reservations[0],
-      slot: slotOf(draft, to.id, print.printer),
-      usedMg: old.usedMg + addedMg,
-      earlier: [...old.earlier, { spool: old.spool, usedMg: fromOldMg }],
-      next: reservations.slice(1),
-    };
-    reservePrint(draft, { materials: [changed] });
-    draft.put('prints', {
-      ...print,
-      reports,
-      ...summarise(print.materials.map((one) => (one === old ? changed : one))),
-    });
-    return accept(job.id);
+    return shortMg > 0 ? insufficient(to.id, freeMg, remainderMg) : accept(job.id);
   },
 );
+
+type Continuation = Readonly<{
+  spool: Id;
+  /** Total used from the old spool. By default, all that was planned on it. */
+  usedMg: number | undefined;
+  /** `usedMg` stands only until the printer's owner has counted the whole print. */
+  isMetered?: boolean;
+  /** Returns the new spool's slot. It is called while neither spool is reserved. */
+  slot: () => number | null;
+  at: number;
+}>;
+
+/** Charges the old spool and reserves the remainder on the new one, which is overbooked by `shortMg`. */
+export function continueMaterial(draft: Draft, print: Print, old: PrintMaterial, to: Continuation) {
+  releasePrint(draft, { materials: [old] });
+  // From here on, the old spool's figure replaces its reports.
+  const reportedMg = deductedMg(print, old.spool);
+  charge(draft, old.spool, -reportedMg);
+  const { reports } = withReport(print, { spool: old.spool, usedMg: 0, deductedMg: -reportedMg, at: to.at });
+  const planned = materialsAsPlanned(print).find(({ tool }) => tool === old.tool) ?? old;
+  // A connected printer's reports reach the log late.
+  const isReported = reportedMg > 0 && !isConnected(draft.get('printers', print.printer));
+  const usedMg = to.usedMg ?? (isReported ? weighedMg(old) + reportedMg : undefined);
+  // Negative if the operator reports less than a weighing recorded. The operator's figure wins.
+  const unrecordedMg = usedMg === undefined ? planned.plannedMg : usedMg - weighedMg(old);
+  const isUnknown = old.spool === '';
+  const addedMg = unrecordedMg < 0 || isUnknown ? unrecordedMg : deduct(draft, old.spool, unrecordedMg);
+  const fromOldMg = weighedMg(old) + addedMg;
+  const expectedMg = isUnknown ? old.weightMg - sumOf(old.earlier, 'usedMg') : expectedUsageMg(planned);
+  const remainderMg = Math.max(0, expectedMg - fromOldMg);
+  const freeMg = freeOn(draft.get('spools', to.spool) ?? { remainingMg: 0, reservedMg: 0 });
+  const reservations = spread(draft, remainderMg, new Set([to.spool, ...old.next.map(({ spool }) => spool)]));
+  const shortMg = remainderMg - sumOf(reservations, 'plannedMg');
+  const changed: PrintMaterial = {
+    ...old,
+    spool: to.spool,
+    plannedMg: (reservations[0]?.plannedMg ?? 0) + shortMg,
+    slot: to.slot(),
+    usedMg: old.usedMg + addedMg,
+    earlier: [
+      ...old.earlier,
+      { spool: old.spool, usedMg: fromOldMg, ...(to.isMetered && { isMetered: true }) },
+    ],
+    next: reservations.slice(1),
+  };
+  reservePrint(draft, { materials: [changed] });
+  const materials = print.materials.map((one) => (one.tool === old.tool ? changed : one));
+  draft.put('prints', { ...print, reports, ...summarise(materials) });
+  return { remainderMg, freeMg, shortMg };
+}
 
 /** Returns the requested material, or else the only one that the new spool can continue. */
 function chooseMaterial(

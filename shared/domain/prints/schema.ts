@@ -5,7 +5,16 @@ import { Count } from '../quantities.ts';
 import { AttemptReason } from '../printers/connection.ts';
 import { BookedFigure, Duration, NO_REPORTS, Rates, Reading, Reports } from './figures.ts';
 
-const SpoolUsage = z.strictObject({ spool: z.string(), usedMg: Count }).readonly();
+const SpoolUsage = z
+  .strictObject({
+    spool: z.string(),
+    usedMg: Count,
+    isMetered: z
+      .literal(true)
+      .optional()
+      .meta({ description: "The printer's count replaces it at the end." }),
+  })
+  .readonly();
 export type SpoolUsage = z.output<typeof SpoolUsage>;
 
 const SpoolReservation = z.strictObject({ spool: z.string(), plannedMg: Count }).readonly();
@@ -73,6 +82,16 @@ const RunIdentity = z.strictObject({
   recordedAt: z.number().nullable(),
 });
 
+const Resolution = z.strictObject({
+  outcome: z.enum(['failed', 'cancelled']),
+  reason: z.string(),
+  retry: z.boolean(),
+});
+export type Resolution = Readonly<z.output<typeof Resolution>>;
+
+/** `from` is null if the old spool was not known. */
+const SpoolChange = z.strictObject({ slot: Count.nullable(), from: z.string().nullable(), to: z.string() });
+
 export const printFields = {
   id: managed(z.string()),
   job: managed(z.string().nullable(), {
@@ -94,6 +113,13 @@ export const printFields = {
   }),
   failureReason: managed(z.string().default(''), {
     description: 'From the operator or the printer, if given.',
+  }),
+  resolution: managed(Resolution.nullable().default(null), {
+    description:
+      "A person's answer with `print.fail` or `print.cancel`. It takes effect when the print ends.",
+  }),
+  spoolChanges: managed(z.array(SpoolChange).default([]), {
+    description: 'The spools that were replaced with `printer.changeSpool` while it ran, oldest first.',
   }),
   /** Total deducted from all its spools so far. */
   usedMg: managed(Count.default(0)),

@@ -112,6 +112,8 @@ export const activity: Translation<typeof english> = {
         runEnd: 'erkannt, dass {{name}} auf {{printer}} beendet ist',
       },
       print: {
+        fail: 'den Druck auf {{printer}} als fehlgeschlagen markiert',
+        cancel: 'den Druck auf {{printer}} als abgebrochen markiert',
         release: '{{name}} auf {{printer}} nicht starten können',
         unknown: 'nicht feststellen können, was aus {{name}} auf {{printer}} wurde',
         done: 'erkannt, dass {{name}} auf {{printer}} fertig ist',
@@ -130,6 +132,7 @@ export const activity: Translation<typeof english> = {
     held: 'Auftrag {{id}} angehalten',
     resumed: 'Auftrag {{id}} fortgesetzt',
     started: 'Auftrag {{id}} auf {{printer}} mit {{spool}} gestartet',
+    replacedSpool: 'Spule {{is}} statt {{was}} in {{printer}} eingelegt',
     changedSpool: 'Spule mitten im Druck gewechselt: {{was}} → {{is}}',
     changedSpoolOn: 'Spule von {{printer}} mitten im Druck gewechselt: {{was}} → {{is}}',
     finished: 'Auftrag {{id}} abgeschlossen',

@@ -63,6 +63,8 @@ export const refusals: Translation<typeof english> = {
   noSuchSlot_one: '{{printer}} hat einen Spulenplatz.',
   noSuchSlot_other: '{{printer}} hat {{count}} Spulenplätze.',
   printing: '{{the}} {{id}} druckt gerade.',
+  alreadyDone: 'Das hat schon jemand erledigt.',
+  printFinished: 'Der Druck ist inzwischen beendet.',
   plateUsedAgain: '{{printer}} hat inzwischen etwas anderes gedruckt. Bitte die Platte erneut prüfen.',
   printNotNamed:
     '{{printer}} startet Aufträge automatisch. Zum Bestätigen der Platte bitte connection.lastPrint als „after“ senden.',

@@ -114,6 +114,8 @@ export const activity = {
         runEnd: 'detected that {{name}} ended on {{printer}}',
       },
       print: {
+        fail: 'marked the print on {{printer}} as failed',
+        cancel: 'marked the print on {{printer}} as cancelled',
         release: 'could not start {{name}} on {{printer}}',
         unknown: 'could not tell what happened to {{name}} on {{printer}}',
         done: 'detected that {{name}} finished on {{printer}}',
@@ -132,6 +134,7 @@ export const activity = {
     held: 'put job {{id}} on hold',
     resumed: 'resumed job {{id}}',
     started: 'started job {{id}} on {{printer}} with {{spool}}',
+    replacedSpool: 'loaded spool {{is}} into {{printer}} in place of {{was}}',
     changedSpool: 'swapped spool {{was}} for {{is}} mid-print',
     changedSpoolOn: 'swapped spool {{was}} for {{is}} on {{printer}} mid-print',
     finished: 'finished job {{id}}',

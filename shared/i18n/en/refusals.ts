@@ -54,6 +54,8 @@ export const refusals = {
   noSuchSlot_one: '{{printer}} has one slot.',
   noSuchSlot_other: '{{printer}} has {{count}} slots.',
   printing: '{{the}} {{id}} is printing now.',
+  alreadyDone: 'Someone has already done this.',
+  printFinished: 'The print has ended in the meantime.',
   plateUsedAgain: '{{printer}} has printed something else since. Check the plate again.',
   printNotNamed:
     '{{printer}} starts jobs automatically. Send its connection.lastPrint as “after” to confirm the plate.',

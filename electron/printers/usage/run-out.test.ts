@@ -1,0 +1,80 @@
+import { describe, expect, it } from 'vitest';
+import { runOutFeed } from '../../../shared/contract/run-out.ts';
+import { spool } from '../../../shared/domain/testing/shop-fixture.ts';
+import { newSpool } from '../simulator/printer.ts';
+import { IMITATED_KINDS } from '../testing/memory-driver.ts';
+import { UsageFixture } from '../testing/usage-fixture.ts';
+
+const feedOf = (farm: UsageFixture) => runOutFeed(farm.shop, farm.shop.printer('P'), farm.report());
+
+/** Each spool's grams, after a run-out at 41% that nothing but the records tells apart from a pause. */
+async function runOut(farm: UsageFixture, origin: 'job' | 'outside', atPrinter?: () => Promise<unknown>) {
+  farm.shop.do(spool('NEW'));
+  if (origin === 'job') await farm.start(farm.shop.spool('S').retired ? { spool: undefined } : {});
+  else await farm.wait(3).then(() => farm.startAtPanel());
+  await farm.wait(41);
+  const expected = Math.round(100 * (farm.report().progress ?? 0));
+  farm.machine.pause();
+  await farm.wait(3);
+  await atPrinter?.();
+  const { slot, from, isFresh } = feedOf(farm);
+  expect(isFresh).toBe(false);
+  farm.shop.advance(1_000);
+  farm.shop.do({ type: 'printer.changeSpool', id: 'P', slot, from, spool: 'NEW', retire: true });
+  await farm.wait(7);
+  // Whoever comes next only has to resume.
+  expect(feedOf(farm)).toMatchObject({ slot, from: 'NEW', isFresh: true });
+  farm.machine.resume();
+  await farm.wait(10);
+  expect(feedOf(farm)).toMatchObject({ from: 'NEW', isFresh: false });
+  await farm.wait(70);
+  const grams = farm.prints.flatMap(({ usage }) => usage).map((one) => [one.spool, one.usedMg / 1_000]);
+  return {
+    grams,
+    old: expect.closeTo(expected, -0.5) as unknown,
+    rest: expect.closeTo(100 - expected, -0.5) as unknown,
+  };
+}
+
+describe.each(['job', 'outside'] as const)('a run-out (%s)', (origin) => {
+  it.each(IMITATED_KINDS)('is split where the print stood on %s', async (kind) => {
+    const farm = new UsageFixture(kind);
+    const { grams, old, rest } = await runOut(farm, origin);
+    expect(grams).toEqual([
+      ['S', old],
+      ['NEW', rest],
+    ]);
+    expect(farm.shop.spool('S')).toMatchObject({ retired: true, reservedMg: 0 });
+    expect(farm.grams[0]).toEqual(old);
+    expect(farm.questions).toEqual([]);
+  });
+
+  it('does not charge the new spool for an unknown one', async () => {
+    const farm = new UsageFixture('moonraker');
+    farm.hasChanger = true;
+    farm.machine.slots = [newSpool('PLA', '#000000')];
+    for (const id of ['S', 'S2', 'S3', 'S4']) farm.shop.do({ type: 'spool.retire', id });
+    await farm.wait(10);
+    const { grams, old, rest } = await runOut(farm, origin);
+    expect(grams).toEqual([
+      [null, old],
+      ['NEW', rest],
+    ]);
+  });
+
+  it('finds the tray of a changer that has been emptied and refilled', async () => {
+    const farm = new UsageFixture('bambu', () => 2);
+    farm.hasChanger = true;
+    await farm.wait(10);
+    const { grams, old, rest } = await runOut(farm, origin, async () => {
+      farm.machine.load(3, null);
+      await farm.wait(10);
+      farm.machine.load(3, newSpool('PLA', '#000000'));
+      await farm.wait(10);
+    });
+    expect(grams).toEqual([
+      ['S3', old],
+      ['NEW', rest],
+    ]);
+  });
+});
