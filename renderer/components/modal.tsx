@@ -14,8 +14,17 @@ type ModalProps = Readonly<{
   children: ReactNode;
 }>;
 
+const UNCHOSEN_RADIO = '.choices:has(:checked) input:not(:checked)';
 /** The first field, or else the first footer button, which is the safe one. */
-const INITIAL_FOCUS = '[data-first], fieldset :is(input, select), footer button';
+const INITIAL_FOCUS = '[data-first], fieldset :is(input, select, [role=combobox]), footer button';
+
+export const hasTouchScreen = () => matchMedia('(pointer: coarse)').matches;
+
+/** On a touch screen, a search field's keyboard would cover the list that it searches. */
+const initialFocus = (dialog: HTMLElement | null) =>
+  [...(dialog?.querySelectorAll<HTMLElement>(INITIAL_FOCUS) ?? [])].find(
+    (one) => !(one.matches('[cmdk-input]') && hasTouchScreen()) && !one.matches(UNCHOSEN_RADIO),
+  );
 
 /**
  * A dialog that traps the focus, closes on Esc and restores the focus to its opener. Outside clicks are
@@ -36,7 +45,7 @@ export function Modal({ title, description, wide = false, onClose, children }: M
           {...(description === undefined ? { 'aria-describedby': undefined } : {})}
           onOpenAutoFocus={(event) => {
             opener.current = document.activeElement;
-            const first = content.current?.querySelector<HTMLElement>(INITIAL_FOCUS);
+            const first = initialFocus(content.current);
             if (!first) return;
             event.preventDefault();
             first.focus();

@@ -15,6 +15,7 @@ import { PRINT_DIALOGS } from '../features/prints/dialogs.tsx';
 import { RECOVERY_DIALOGS } from '../features/recovery/dialogs.tsx';
 import { REPORT_DIALOGS } from '../features/reports/dialogs.tsx';
 import { SHOP_DIALOGS } from '../features/shop/dialogs.tsx';
+import { TASK_DIALOGS } from '../features/tasks/dialogs.tsx';
 import { useReplica } from '../store/replica/replica-store.ts';
 import { type OpenDialog, useUiStore } from '../store/ui-store.ts';
 import { OperatorForm } from './operator-form.tsx';
@@ -33,6 +34,7 @@ const DIALOGS = {
   ...RECOVERY_DIALOGS,
   ...REPORT_DIALOGS,
   ...SHOP_DIALOGS,
+  ...TASK_DIALOGS,
   'operator.add': { ...dialog(OperatorForm, {}), needsRecords: false },
 };
 

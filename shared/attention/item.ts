@@ -57,7 +57,15 @@ export const ITEM_SCHEMAS = [
   item('readOnly', ['openShop'], 'Changes cannot be saved on this workstation.', {
     waitingFor: z.object({ count: z.number(), names: z.array(z.string()) }).nullable(),
   }),
-  item('runout', ['replaceSpool'], 'A print waits for filament.', { fault: PrinterFault, print }),
+  item('runout', ['replaceSpool'], 'A print waits for filament.', {
+    fault: PrinterFault,
+    print,
+    slot: z.int().nullable().meta({ description: 'For `printer.changeSpool`.' }),
+    from: z
+      .string()
+      .nullable()
+      .meta({ description: 'The spool that has most likely run out, if it is known.' }),
+  }),
   item('paused', ['resume'], 'A print is paused.', { fault: PrinterFault.nullable(), print }),
   item('question', ['openPrinter'], 'A print waits for an answer at the printer.', {
     text: z.string(),

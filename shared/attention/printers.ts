@@ -1,6 +1,7 @@
 /** What printers need. One problem gives one item, so an item also stands for what its problem has caused. */
 import { faultDetail, type PrinterStatus, storageProblem } from '../contract/printer-status.ts';
 import { productName } from '../contract/refusal-messages.ts';
+import { runOutFeed } from '../contract/run-out.ts';
 import type { Agenda, SpoolChange } from '../dispatch/forecast.ts';
 import { isAutomatic, printerBlock } from '../domain/dispatch/rules.ts';
 import { dueTasks } from '../domain/maintenance/due.ts';
@@ -11,6 +12,7 @@ import { standingFault } from '../domain/printers/machine.ts';
 import { reportedContent } from '../domain/printers/slot-states.ts';
 import { printName, runName } from '../domain/prints/names.ts';
 import { usageQuestions } from '../domain/prints/questions.ts';
+import { isUnresolved } from '../domain/prints/resolution.ts';
 import { settingsOf } from '../domain/settings/schema.ts';
 import { byId } from '../domain/text.ts';
 import {
@@ -147,8 +149,19 @@ function reportedItem(facts: Facts, hasFault: boolean): AttentionItem | null {
   // Without a print, whoever raised the question is standing at the printer.
   const asks = state === 'busy' && busyWith?.kind === 'question' && isPrinting;
   const runout = faults.find(({ kind }) => kind === 'runout');
-  if (runout && (state === 'paused' || asks))
-    return { ...about('runout', 'trouble', subject), action: 'replaceSpool', fault: runout, print };
+  const feed = runout && (state === 'paused' || asks) ? runOutFeed(shop, printer, status) : null;
+  // Once the spool is replaced, the print only has to be resumed.
+  if (runout && feed && !feed.isFresh) {
+    const { slot, from } = feed;
+    return {
+      ...about('runout', 'trouble', subject),
+      action: 'replaceSpool',
+      fault: runout,
+      print,
+      slot,
+      from,
+    };
+  }
   if (hasFault) return null;
   if (asks)
     return { ...about('question', 'trouble', subject), action: 'openPrinter', text: busyWith.text, print };
@@ -189,7 +202,7 @@ function notStartedItem({ shop, printer, subject }: Facts): AttentionItem | null
 
 /** A stopped print counts while its job waits for someone to decide. */
 function failedItem({ shop, subject, status, onPlate }: Facts): AttentionItem | null {
-  if (onPlate === undefined) return null;
+  if (onPlate === undefined || !isUnresolved(onPlate)) return null;
   const { outcome, failureReason } = onPlate;
   const job = shop.jobs.get(onPlate.job ?? '');
   if (outcome !== 'failed' && !(outcome === 'cancelled' && job?.held && job.completedAt === null))
@@ -217,7 +230,7 @@ function plateItem({ shop, printer, subject, status, onPlate, agenda }: Facts): 
     ...about('plate', 'task', subject),
     action: 'clearPlate',
     print: onPlate ? summarise(shop, onPlate) : null,
-    after: connection?.lastPrint ?? null,
+    after: (connection ? connection.lastPrint : onPlate?.id) ?? null,
     unconfirmed,
     next: next === undefined ? null : namedJob(shop, next),
   };

@@ -42,6 +42,10 @@ type CommandFormProps<Body> = Readonly<{
   command: (body: Body, changed: (field: string) => boolean) => CommandInput;
   /** Handles input that must stay out of the command and the draft. Each step returns whether it succeeded. */
   followUp?: Readonly<{ validate: () => Promise<boolean>; send: (id: string) => Promise<boolean> }>;
+  /** Acts on a printer before the command, which is sent only if this resolves with true. It shows its own failure. */
+  before?: () => Promise<boolean>;
+  /** Acts on a printer once the command is accepted, and shows its own failure. The dialog closes either way. */
+  after?: (values: Values) => Promise<unknown>;
   children?: ReactNode;
 }>;
 
@@ -118,6 +122,7 @@ export function CommandForm<Body>(props: CommandFormProps<Body>) {
     const notify = createShopNotifier();
     const outcome = await commandClient.send(attempt.command, attempt.key);
     const isComplete = outcome.kind === 'accepted' && (await props.followUp?.send(outcome.id)) !== false;
+    if (isComplete) await props.after?.(getValues());
     setBusy(false);
     if (outcome.kind !== 'accepted') showFailure(outcome, attempt, notify);
     else if (isComplete && isOpen()) closeDialog();
@@ -125,6 +130,10 @@ export function CommandForm<Body>(props: CommandFormProps<Body>) {
 
   const onValid = async (body: Body) => {
     if (props.followUp && !(await props.followUp.validate())) return;
+    if (props.before) {
+      setBusy(true);
+      if (!(await props.before())) return setBusy(false);
+    }
     await send({ key: newKey(), command: command(body, (field) => getValues(field) !== defaults[field]) });
   };
 

@@ -14,7 +14,7 @@ import type { FormFieldError } from './resolver.ts';
 /** Error type whose message is a full sentence. Other errors without an issue are appended to the label. */
 export const REFUSED = 'refused';
 
-type FieldProps = Readonly<{
+export type FieldProps = Readonly<{
   name: string;
   label: string;
   hint?: string;
@@ -24,7 +24,13 @@ type FieldProps = Readonly<{
 
 type ControlProps = Readonly<{ id: string; 'aria-invalid': boolean; 'aria-describedby': string | undefined }>;
 
-function Field({
+/** The field's error in words, if it has one. */
+export function useFieldError(name: string, label: string): string | undefined {
+  const { formState } = useFormContext<Record<string, string>>();
+  return formatFieldError(useTranslator(), formState.errors[name], label, name);
+}
+
+export function Field({
   name,
   label,
   hint,
@@ -32,9 +38,7 @@ function Field({
   children,
 }: FieldProps & { children: (control: ControlProps) => ReactNode }) {
   const id = useId();
-  const { formState } = useFormContext<Record<string, string>>();
-  const translator = useTranslator();
-  const errorText = formatFieldError(translator, formState.errors[name], label, name);
+  const errorText = useFieldError(name, label);
   const concurrentEdit = useConcurrentEditHint(name);
   const helpText = concurrentEdit ?? hint;
   const hasDescription = errorText !== undefined || helpText !== undefined;
@@ -163,6 +167,34 @@ export function SelectField({ children, onPick, ...field }: SelectFieldProps) {
         </select>
       )}
     </Field>
+  );
+}
+
+type ChoiceFieldProps = Pick<SelectFieldProps, 'name' | 'label' | 'onPick'> &
+  Readonly<{ choices: readonly Readonly<{ value: string; label: string; icon?: ReactNode }>[] }>;
+
+/** A few choices, each one tap away. */
+export function ChoiceField({ name, label, choices, onPick }: ChoiceFieldProps) {
+  const { register } = useFormContext<Record<string, string>>();
+  const error = useFieldError(name, label);
+  const errorId = useId();
+  const onChange = (event: ChangeEvent<HTMLInputElement>) => onPick?.(event.target.value);
+  return (
+    <fieldset className="choices" aria-describedby={error === undefined ? undefined : errorId}>
+      <legend>{label}</legend>
+      {choices.map(({ value, label, icon }) => (
+        <label key={value}>
+          <input type="radio" value={value} {...register(name, { onChange })} />
+          {icon}
+          {label}
+        </label>
+      ))}
+      {error !== undefined && (
+        <p id={errorId} className="field-error">
+          {error}
+        </p>
+      )}
+    </fieldset>
   );
 }
 

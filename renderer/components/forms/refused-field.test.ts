@@ -116,6 +116,8 @@ const CASES: {
   trayUndescribed: [[job, { code: 'trayUndescribed', params: { printer: 'P-1', slot: 2 } }, null]],
   noSuchSlot: [[job, { code: 'noSuchSlot', params: { printer: 'P-1', slots: 4 } }, null]],
   printing: [[job, { code: 'printing', params: { kind: 'spool', id: 'S-1' } }, null]],
+  alreadyDone: [[job, { code: 'alreadyDone', params: {} }, null]],
+  printFinished: [[job, { code: 'printFinished', params: {} }, null]],
   plateUsedAgain: [[job, { code: 'plateUsedAgain', params: { printer: 'P-1' } }, null]],
   printNotNamed: [[job, { code: 'printNotNamed', params: { printer: 'P-1' } }, null]],
   plateClear: [[job, { code: 'plateClear', params: { printer: 'P-1' } }, null]],

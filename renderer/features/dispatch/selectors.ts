@@ -40,16 +40,21 @@ export function toPlanInput({ tables, statuses }: LiveShop, now: number): PlanIn
   return { shop: { ...tables, printers }, statuses, now };
 }
 
+/** The ended print that has yet to be taken off the plate, if it is known. */
+export const printOnPlate = ({ prints }: Shop, { id, state }: Printer) =>
+  state === 'plate' ? lastPrintOn(prints, id) : undefined;
+
 /** The command that confirms a plate and releases any hold, or null if there is nothing to confirm. */
 export function clearCommand(live: LivePrinter, shop: Shop) {
   const { printer, status } = live;
+  const after = printer.connection ? printer.connection.lastPrint : printOnPlate(shop, printer)?.id;
   const resume = isAutomatic(printer) && isHeld(printer, settingsOf(shop));
   const isIdle = printer.state === 'ready' && printer.print === null && status?.state === 'idle';
   if (!canClearPlate(live) && !(resume && isIdle)) return null;
   return {
     type: 'printer.clear',
     id: printer.id,
-    after: printer.connection?.lastPrint ?? null,
+    after: after ?? null,
     resume,
   } as const;
 }
@@ -73,20 +78,18 @@ export function formatLastPrint(
 
 /** Whether nothing about the printer would keep an automatic start from it after a person's next step. */
 export function isReadyAfter(
-  step: 'clear' | 'release',
+  step: 'clear' | 'release' | 'spool',
   { printer, status }: LivePrinter,
   shop: Shop,
 ): boolean {
   const { connection } = printer;
   if (connection === null) return false;
-  const changed: Printer =
-    step === 'release'
-      ? { ...printer, fault: null }
-      : {
-          ...printer,
-          state: 'ready',
-          connection: { ...connection, failures: 0, confirmation: newConfirmation(0, null) },
-        };
+  const confirmed = { ...connection, failures: 0, confirmation: newConfirmation(0, null) };
+  const changed: Printer = {
+    ...printer,
+    ...(step === 'release' && { fault: null }),
+    ...(step === 'clear' && { state: 'ready', connection: confirmed }),
+  };
   const observedAt = changed.connection?.confirmation?.observedAt ?? 0;
   return (
     printerBlock(changed, settingsOf(shop), observedAt) === null &&

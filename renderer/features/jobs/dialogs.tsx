@@ -6,7 +6,7 @@ import { useReplica } from '../../store/replica/replica-store.ts';
 import { DeclineJob } from './approval.tsx';
 import { EditJob, NewJob } from './forms/job-forms.tsx';
 import { RejectParts } from './forms/parts-forms.tsx';
-import { CancelJob, ChangeSpool, FailJob, FinishPrint } from './forms/print-forms.tsx';
+import { CancelJob, FailJob, FinishPrint } from './forms/print-forms.tsx';
 import { StartPrint } from './forms/start-form.tsx';
 
 /** The replica has no archived jobs, so this supplies what the form shows. */
@@ -25,7 +25,6 @@ export const JOB_DIALOGS = {
   'job.start': recordDialog('job', StartPrint, { printer: z.string() }),
   'job.finish': printDialog(FinishPrint),
   'job.fail': printDialog(FailJob),
-  'job.changeSpool': printDialog(ChangeSpool),
   'job.reject': dialog(RejectForm, { ...BY_ID, finished: FinishedJob.optional() }),
 };
 

@@ -61,7 +61,7 @@ export function useJobMenu(job: Job, planned: readonly string[] | null): () => r
       label: t('jobs.again'),
       icon: <CopyPlus aria-hidden size={ICON_SIZE} />,
       needs: 'job.repeat',
-      run: () => runCommand({ type: 'job.repeat', job: id }, scope),
+      run: () => openDialog({ form: 'job.repeat', id, file: job.file, copies: job.copies }),
     };
     if (!isOpen(status)) return [edit, ...rejectActions(translator, job), repeat];
     const hold: MenuAction = {
@@ -221,8 +221,8 @@ function printActions({ t }: Translator, job: Job): readonly MenuAction[] {
       {
         label: several ? t('jobs.changeSpoolOn', { printer }) : t('jobs.changeSpool'),
         icon: <RefreshCcw aria-hidden size={ICON_SIZE} />,
-        needs: 'job.changeSpool',
-        run: () => openDialog({ form: 'job.changeSpool', id: job.id, print }),
+        needs: 'printer.changeSpool',
+        run: () => openDialog({ form: 'printer.changeSpool', id: printer }),
       },
     ];
   });

@@ -105,7 +105,7 @@ export function TaskProgress({ task }: Readonly<{ task: Task }>) {
   return <p className="muted">{parts.join(' · ') || t('maintenance.asNeeded')}</p>;
 }
 
-export function CompleteButton({ task: { id, name } }: Readonly<{ task: Task }>) {
+export function CompleteButton({ task: { id, name } }: Readonly<{ task: Pick<Task, 'id' | 'name'> }>) {
   const { t } = useTranslator();
   return (
     <Allowed needs="task.complete">

@@ -72,8 +72,8 @@ export function PrinterActions({ printer }: Readonly<{ printer: PrinterStatus }>
             {
               label: t('printers.actions.changeSpool'),
               icon: <RefreshCcw aria-hidden size={15} />,
-              needs: 'job.changeSpool',
-              run: () => openDialog({ form: 'job.changeSpool', id: job, print }),
+              needs: 'printer.changeSpool',
+              run: () => openDialog({ form: 'printer.changeSpool', id }),
             },
           ];
     return [

@@ -94,7 +94,7 @@ function EmptySlot({ printer, slot, question }: EmptySlotProps) {
           className="button quiet small"
           aria-label={t('printers.slots.loadSlot', { slot })}
           title={t('printers.slots.loadInto', { slot })}
-          onClick={() => openDialog({ form: 'spool.load', printer, slot })}
+          onClick={() => openDialog({ form: 'printer.changeSpool', id: printer, slot })}
         >
           <Plus aria-hidden size={13} />
           {t('printers.slots.load')}

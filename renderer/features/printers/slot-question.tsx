@@ -65,7 +65,7 @@ export function SlotAnswers({ printer, question: { slot, tray, spool, reason } }
         <button
           type="button"
           className="button small"
-          onClick={() => openDialog({ form: 'spool.load', printer, slot, link: true })}
+          onClick={() => openDialog({ form: 'printer.linkSpool', id: printer, slot })}
         >
           {t('printers.slots.other')}
         </button>

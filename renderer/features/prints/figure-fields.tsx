@@ -4,13 +4,14 @@ import { useFormContext, useWatch } from 'react-hook-form';
 import type { Print } from '../../../shared/domain/model.ts';
 import { slotLabel } from '../../../shared/domain/printers/slot-states.ts';
 import { Mg } from '../../../shared/domain/quantities.ts';
-import { SelectField, TextField } from '../../components/forms/fields.tsx';
+import { TextField } from '../../components/forms/fields.tsx';
 import { grams } from '../../components/forms/parse-input.ts';
 import type { Values } from '../../components/forms/resolver.ts';
 import { useSchemas } from '../../components/forms/schemas/use-schemas.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
-import { SpoolOptions } from '../jobs/forms/record-options.tsx';
+import { SpoolPicker } from '../tasks/record-pickers.tsx';
+import { rankedIds } from '../tasks/spool-ranking.ts';
 import { gramsInput, parseRows, rowField } from './correction-form.ts';
 
 type Props = Readonly<{ print: Print; defaults: Values }>;
@@ -30,6 +31,13 @@ export function FigureFields({ print, defaults }: Props) {
     added.current = null;
   }, [values.rows, setFocus]);
 
+  /** A past print may have used up a spool that is retired by now. */
+  const choicesFor = (spool: string) => {
+    const { tables } = useReplica.getState();
+    const first = [spool, ...(printer?.loaded ?? [])].flatMap((id) => id || []);
+    const like = tables.filaments.get(tables.spools.get(spool)?.filament ?? '');
+    return rankedIds(tables, { first, like }, () => true);
+  };
   const set = (name: string, value: string) => setValue(name, value, { shouldDirty: true });
   const toolOf = (row = '') => String(print.usage[Number(row)]?.tool ?? values[rowField(row, 'tool')] ?? 0);
   const addAfter = (position: number, usedMg: string) => {
@@ -65,7 +73,7 @@ export function FigureFields({ print, defaults }: Props) {
         const source = values[usedMg] === defaults[usedMg] ? figure?.source : 'entered';
         return (
           <div key={row} className="print-figure">
-            <SelectField
+            <SpoolPicker
               name={spool}
               label={
                 slot === null
@@ -73,9 +81,9 @@ export function FigureFields({ print, defaults }: Props) {
                   : t('usage.fields.spoolInSlot', { slot: slotLabel(printer, slot) })
               }
               hint={isProposed ? t('usage.fields.proposed') : undefined}
-            >
-              <SpoolOptions withRetired name={spool} none={t('history.noSpool')} />
-            </SelectField>
+              others={(value) => ({ value, title: value || t('history.noSpool') })}
+              values={() => ['', ...choicesFor(figure?.spool ?? defaults[spool] ?? '')]}
+            />
             <TextField
               name={usedMg}
               label={numbered(t('usage.fields.grams'))}

@@ -17,6 +17,7 @@ import {
   openByMenu,
   printerOf,
   expectText,
+  setField,
   submitButton,
   spoolOf,
 } from '../support/pages.ts';
@@ -148,10 +149,12 @@ type FormsWithoutInput =
 type OnboardingForm = 'shop.enter';
 /** It contains a key, so it has no draft. */
 type ConnectionForm = 'printer.connect';
+/** They need a plate or a connected printer. The tests of the tasks restore one of them. */
+type TaskForm = 'print.fail' | `printer.${'clear' | 'release' | 'linkSpool' | 'loadSpools'}`;
 
 /** The type requires an entry for every form with fields. */
 const FORMS: {
-  [F in Exclude<OpenDialog['form'], FormsWithoutInput | OnboardingForm | ConnectionForm>]: Form;
+  [F in Exclude<OpenDialog['form'], FormsWithoutInput | OnboardingForm | ConnectionForm | TaskForm>]: Form;
 } & Readonly<Record<string, Form>> = {
   'printer.create': {
     title: 'Add printer',
@@ -243,10 +246,10 @@ const FORMS: {
     open: async (page) => openByMenu(await spoolRow(page, 'S-2'), 'S-2', 'Move…', 'Move spool S-2'),
     ...{ refused: { location: 'x'.repeat(81) }, expectedError: /at most 80 characters/ },
   },
-  'spool.load': {
-    title: 'Load MK4S-1',
-    open: (page) => openByButton(printerOf(page, 'MK4S-1'), 'Load slot 1', 'Load MK4S-1'),
-    ...{ refused: { spool: 'S-1' }, expectedError: /Spool S-1 is printing now/ },
+  'job.repeat': {
+    title: 'Print again',
+    open: async (page) => openByMenu(await job(page, 'J-2'), 'J-2', 'Print again', 'Print again'),
+    ...{ refused: { copies: '0' }, expectedError: /at least 1/ },
   },
   'job.create': {
     title: 'New job',
@@ -278,10 +281,10 @@ const FORMS: {
     open: (page) => openByButton(printerOf(page, 'XL-1'), 'Failed…', 'J-1 failed on XL-1?'),
     ...{ refused: { usedMg: '-1' }, expectedError: /must be a number like 120/ },
   },
-  'job.changeSpool': {
-    title: 'Change spool for J-1',
-    open: (page) => openByMenu(printerOf(page, 'XL-1'), 'XL-1', 'Change spool…', 'Change spool for J-1'),
-    ...{ refused: { spool: 'S-EMPTY' }, expectedError: /Spool S-EMPTY has only/ },
+  'printer.changeSpool': {
+    title: 'Spool for XL-1',
+    open: async (page) => openByMenu(await job(page, 'J-1'), 'J-1', 'Change spool…', 'Spool for XL-1'),
+    ...{ refused: { usedMg: '-1' }, expectedError: /must be a number like 120/ },
   },
   'job.reject': {
     title: 'Reject parts of J-3',
@@ -389,11 +392,14 @@ const FORMS: {
 /** Returns all field values by name; checkboxes by label. */
 const readFields = (dialog: Locator): Promise<Readonly<Record<string, string>>> =>
   dialog.evaluate((element) => {
-    const fields = [...element.querySelectorAll<HTMLInputElement | HTMLSelectElement>('input, select')];
+    const fields = [
+      ...element.querySelectorAll<HTMLInputElement | HTMLSelectElement>('input, select, button[name]'),
+    ];
     return Object.fromEntries(
       fields.map((field) => {
         const label = field.labels?.[0]?.textContent ?? field.ariaLabel ?? '';
-        if (field.type === 'checkbox') return [label, String('checked' in field && field.checked)];
+        if (field.type === 'checkbox' || field.type === 'radio')
+          return [label, String('checked' in field && field.checked)];
         return [field.name === '' ? label : field.name, field.value];
       }),
     );
@@ -406,7 +412,9 @@ async function fillAll(dialog: Locator, refused: Fields): Promise<void> {
   for (const box of await dialog.getByRole('checkbox').all()) await box.click();
   const done = new Set<string>();
   const names = () =>
-    dialog.locator('[name]').evaluateAll((all) => all.map((item) => item.getAttribute('name') ?? ''));
+    dialog
+      .locator('[name]:not([type=radio])')
+      .evaluateAll((all) => all.map((item) => item.getAttribute('name') ?? ''));
   for (;;) {
     const name = (await names()).find((item) => !done.has(item));
     if (name === undefined) return;
@@ -418,8 +426,7 @@ async function fillAll(dialog: Locator, refused: Fields): Promise<void> {
     if (isSelect && name === 'by')
       await field.selectOption((await field.locator('option').nth(1).getAttribute('value')) ?? '');
     else if (value === undefined) throw new Error(`nothing to type into ${name}`);
-    else if (isSelect) await field.selectOption(value);
-    else await field.fill(value);
+    else await setField(field, value);
   }
 }
 

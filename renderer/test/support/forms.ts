@@ -8,7 +8,7 @@ import {
   spoolDefaults,
 } from '../../components/forms/schemas/defaults.ts';
 import { endedJobEdit } from '../../components/forms/schemas/job-schemas.ts';
-import { spoolLoad, spoolMove } from '../../components/forms/schemas/entity-schemas.ts';
+import { spoolMove } from '../../components/forms/schemas/entity-schemas.ts';
 import { SCHEMAS } from '../../components/forms/schemas/use-schemas.ts';
 import type { DecimalSeparator } from '../../components/forms/parse-input.ts';
 import { buildWeighCommand } from '../../features/filament/forms/weigh-command.ts';
@@ -96,11 +96,6 @@ export const formsOf = (decimal: DecimalSeparator): Readonly<Record<string, Form
       id: 'J-1',
       ...body,
     })),
-    'job.changeSpool': form(schemas.jobChangeSpool, ['tool', 'usedMg', 'spool'], (body) => ({
-      type: 'job.changeSpool',
-      id: 'J-1',
-      ...body,
-    })),
     'job.reject': form(schemas.jobReject, ['badParts', 'reason', 'print'], (body) => ({
       type: 'job.reject',
       id: 'J-1',
@@ -116,12 +111,6 @@ export const formsOf = (decimal: DecimalSeparator): Readonly<Record<string, Form
       ['withReel', 'remainingMg', 'grossMg', 'emptyReelMg', 'note'],
       (body) => buildWeighCommand('S-1', body),
     ),
-    'spool.load': form(spoolLoad, ['spool'], ({ spool }) => ({
-      type: 'spool.move',
-      id: spool,
-      printer: 'P-1',
-      slot: 1,
-    })),
     'job.cancel': form(
       schemas.jobCancel([
         { id: 'P-1', materials: [{ tool: 0 }] },

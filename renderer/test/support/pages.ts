@@ -1,6 +1,7 @@
 /** Locators and actions for the UI, by accessible name. */
 import type { Locator, Page } from 'playwright-core';
 import { expect } from 'vitest';
+import { pick } from './pick.ts';
 import { UI_TIMEOUT_MS } from './ui-driver.ts';
 
 export type ScreenName =
@@ -64,17 +65,22 @@ export async function openByMenu(card: Locator, id: string, item: string, title:
 
 export const fieldOf = (dialog: Locator, label: string) => dialog.getByLabel(label, { exact: true });
 
-/** Fills fields by label. For a select, pass the option's value. */
+/** Fills fields by label. For a select or a picker, pass the option's value. */
 export async function fill(dialog: Locator, values: Readonly<Record<string, string>>): Promise<void> {
   for (const [label, value] of Object.entries(values)) {
     const field = fieldOf(dialog, label);
     // In a dialog that is still opening, the field would appear to be collapsed.
     await field.waitFor({ state: 'attached' });
     if (!(await field.isVisible())) await openMore(dialog);
-    const isSelect = await field.evaluate((element) => element.tagName === 'SELECT');
-    if (isSelect) await field.selectOption(value);
-    else await field.fill(value);
+    await setField(field, value);
   }
+}
+
+export async function setField(field: Locator, value: string): Promise<void> {
+  const kind = await field.evaluate((element) => element.getAttribute('role') ?? element.tagName);
+  if (kind === 'combobox') await pick(field, value);
+  else if (kind === 'SELECT') await field.selectOption(value);
+  else await field.fill(value);
 }
 
 /** Expands the optional fields if they are collapsed. */
@@ -86,7 +92,8 @@ async function openMore(dialog: Locator): Promise<void> {
 /** Returns field values by label. */
 export async function valuesOf(dialog: Locator, labels: readonly string[]): Promise<Record<string, string>> {
   const values: Record<string, string> = {};
-  for (const label of labels) values[label] = await fieldOf(dialog, label).inputValue();
+  for (const label of labels)
+    values[label] = await fieldOf(dialog, label).evaluate((field: HTMLInputElement) => field.value);
   return values;
 }
 

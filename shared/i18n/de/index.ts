@@ -43,6 +43,7 @@ import { settings } from './settings.ts';
 import { shell } from './shell.ts';
 import { shop } from './shop.ts';
 import { errors } from './errors.ts';
+import { tasks } from './tasks.ts';
 import { units } from './units.ts';
 import { updates } from './updates.ts';
 import { usage } from './usage.ts';
@@ -92,6 +93,7 @@ export const de = {
   shell,
   shop,
   errors,
+  tasks,
   units,
   updates,
   usage,

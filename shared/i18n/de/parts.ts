@@ -13,12 +13,17 @@ export const parts: Translation<typeof english> = {
   outOf: 'von {{parts}}',
   reason: 'Grund',
   reasons: {
+    spaghetti: 'Spaghetti',
+    clog: 'Düse verstopft',
     warped: 'Verzogen',
     detached: 'Von der Platte gelöst',
     layerShift: 'Schichtversatz',
     surface: 'Schlechte Oberfläche',
     size: 'Nicht maßhaltig',
     broken: 'Gebrochen',
+    other: 'Anderer Fehler',
+    wrongFile: 'Falsche Datei oder Einstellung',
+    notNeeded: 'Nicht mehr nötig',
   },
   reject: {
     action: 'Teile aussortieren…',

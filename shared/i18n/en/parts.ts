@@ -11,12 +11,17 @@ export const parts = {
   outOf: 'out of {{parts}}',
   reason: 'Reason',
   reasons: {
+    spaghetti: 'Spaghetti',
+    clog: 'Clogged nozzle',
     warped: 'Warped',
     detached: 'Came off the plate',
     layerShift: 'Layer shift',
     surface: 'Poor surface',
     size: 'Out of tolerance',
     broken: 'Broken',
+    other: 'Other fault',
+    wrongFile: 'Wrong file or settings',
+    notNeeded: 'No longer needed',
   },
   reject: {
     action: 'Reject parts…',

@@ -1,4 +1,5 @@
 /** Every form in its initial state. The type requires a scene for each form. */
+import { pick } from '../../../../renderer/test/support/pick.ts';
 import type { OpenDialog } from '../../../../renderer/store/ui-store.ts';
 import type { PageDriver } from '../page-driver.ts';
 import { CONNECT_FORMS, withFoundPrinters } from './connect.ts';
@@ -7,6 +8,7 @@ import { menu, press, type Scene } from './scene.ts';
 import { MAINTENANCE_FORMS } from './maintenance.ts';
 import { selectSpools } from './selected.ts';
 import { DECLINE_JOB } from './access.ts';
+import { TASK_FORMS } from './tasks.ts';
 import { RECOVERY_FORMS } from './recovery.ts';
 
 /** Scoped to the screen's actions, because each filament has a button with the same name. */
@@ -27,6 +29,7 @@ export const FORMS: Readonly<Record<OpenDialog['form'], Scene>> = {
   ...MAINTENANCE_FORMS,
   ...FILE_FORMS,
   ...RECOVERY_FORMS,
+  ...TASK_FORMS,
   'cost.settings': {
     name: 'reports-settings',
     stage: 'busy',
@@ -101,13 +104,6 @@ export const FORMS: Readonly<Record<OpenDialog['form'], Scene>> = {
     screen: 'filament',
     act: menu('S-0005', 'Retire'),
   },
-  'spool.load': {
-    // Uses the crowded stage because the busy one has no empty slot.
-    name: 'dialog-load-slot',
-    stage: 'crowded',
-    screen: 'printers/P-01',
-    act: press('Load slot 1'),
-  },
   'spools.move': {
     name: 'dialog-move-spools',
     stage: 'busy',
@@ -138,7 +134,7 @@ export const FORMS: Readonly<Record<OpenDialog['form'], Scene>> = {
     screen: 'jobs',
     async act({ press, field }) {
       await press('New job');
-      await field('Spool').selectOption('S-0005');
+      await pick(field('Spool'), 'S-0005');
     },
   },
   'job.edit': { name: 'dialog-edit-job', stage: 'busy', screen: 'jobs', act: menu('J-0047', 'Edit') },
@@ -146,10 +142,11 @@ export const FORMS: Readonly<Record<OpenDialog['form'], Scene>> = {
     name: 'dialog-start-anyway',
     stage: 'busy',
     screen: 'jobs',
-    async act({ menu, field, see }) {
+    async act({ page, menu, field, see }) {
       await menu('J-0047', 'Start with options…');
       await field('Printer').selectOption('X1C-2');
-      await field('Spool').selectOption({ index: 1 });
+      await field('Spool').click();
+      await page.locator('.picker [role=option]').nth(1).click();
       await see('.overruled');
     },
   },
@@ -172,12 +169,6 @@ export const FORMS: Readonly<Record<OpenDialog['form'], Scene>> = {
     stage: 'library',
     screen: 'prints',
     act: ({ page }) => page.locator('.past-name').first().click(),
-  },
-  'job.changeSpool': {
-    name: 'dialog-change-spool',
-    stage: 'busy',
-    screen: 'printers',
-    act: menu('MK4S-1', 'Change spool…'),
   },
   import: {
     name: 'import',

@@ -1,4 +1,5 @@
 /** Jobs with several materials, a spool that runs out, and orders that wait for filament. */
+import { pick } from '../../../../renderer/test/support/pick.ts';
 import type { CommandInput } from '../../../../shared/domain/commands.ts';
 import { menu, press, type Scene } from './scene.ts';
 
@@ -73,7 +74,7 @@ export const MATERIALS: readonly Scene[] = [
     screen: 'jobs',
     async act(driver) {
       await driver.menu('J-0002', 'Start with options…');
-      await driver.field('Spool for material 1').selectOption('S-0004');
+      await pick(driver.field('Spool for material 1'), 'S-0004');
     },
   },
   { name: 'materials-failed', stage, screen: 'printers', act: press('Failed…') },

@@ -1,3 +1,4 @@
+import { pick } from '../../../../renderer/test/support/pick.ts';
 import type { PageDriver } from '../page-driver.ts';
 
 /** Submits the new job form. 250 g exceeds what the selected spool holds. */
@@ -6,7 +7,7 @@ export const submitNewJob = async (driver: PageDriver, grams: string) => {
   await press('New job');
   await field('File').fill('tray.gcode');
   await field('Printer').selectOption('P1S-1');
-  await field('Spool').selectOption(grams === '250' ? 'S-0008' : 'S-0005');
+  await pick(field('Spool'), grams === '250' ? 'S-0008' : 'S-0005');
   await field('Filament needed (g)').fill(grams);
   await press('Create job');
 };

@@ -7,10 +7,10 @@ export const PARTS: readonly Scene[] = [
     name: 'parts-new-job',
     stage: 'library',
     screen: 'jobs',
-    async act({ press, field }) {
+    async act({ page, press, field }) {
       await press('New job');
-      const project = field('Library file').locator('option', { hasText: 'parts-box' });
-      await field('Library file').selectOption(await project.getAttribute('value'));
+      await field('Library file').click();
+      await page.getByRole('option', { name: 'parts-box' }).click();
       await field('Plate in file').selectOption('2');
       await field('Sliced for').fill('Bambu Lab H2S');
     },

@@ -42,7 +42,6 @@ export const spoolMove = z
     if (at < 0) return { printer: null, slot: null, location };
     return { printer: to.slice(0, at), slot: Number(to.slice(at + 1)), location: '' };
   });
-export const spoolLoad = z.object({ spool: Id });
 
 const weightOf = <W extends object>({ withReel: _, ...weight }: W & { withReel: string }) => weight;
 

@@ -1,9 +1,7 @@
 /** Schemas of the job forms. */
 import { z } from 'zod';
 import { Commands } from '../../../../shared/domain/commands.ts';
-import { Tool } from '../../../../shared/domain/jobs/materials.ts';
 import { jobFields } from '../../../../shared/domain/jobs/schema.ts';
-import { Id } from '../../../../shared/domain/text.ts';
 import { formSchema } from '../entity-form.ts';
 import { amount, type DecimalSeparator, grams, optionalId, WHOLE } from '../parse-input.ts';
 import { materialList, SHORTHAND, toolField } from './material-list.ts';
@@ -59,7 +57,6 @@ export function jobSchemas(decimal: DecimalSeparator) {
           retry: z.enum(['', 'yes']).transform((text) => text === 'yes'),
         }),
       ),
-    jobChangeSpool: z.object({ tool: amount(Tool, WHOLE, decimal), usedMg: used, spool: Id }),
     /** Filament used by each running print, in fields `used0`, `used1`, … */
     jobCancel: (prints: readonly Readonly<{ id: string; materials: Tools }>[]) => {
       const usages = prints.map(({ id, materials }, index) => ({ id, ...usage(materials, `used${index}`) }));

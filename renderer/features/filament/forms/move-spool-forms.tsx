@@ -1,37 +1,12 @@
 import { useState } from 'react';
 import { useWatch } from 'react-hook-form';
-import type { Printer, Spool } from '../../../../shared/domain/model.ts';
-import { slotLabel } from '../../../../shared/domain/printers/slot-states.ts';
+import type { Spool } from '../../../../shared/domain/model.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { CommandForm } from '../../../components/forms/command-form.tsx';
 import { useReplica } from '../../../store/replica/replica-store.ts';
 import { SelectField, TextField } from '../../../components/forms/fields.tsx';
-import { SlotOptions, SpoolOptions } from '../../jobs/forms/record-options.tsx';
-import { spoolLoad, spoolMove } from '../../../components/forms/schemas/entity-schemas.ts';
-
-type LoadSlotProps = Readonly<{ printer: Printer; slot: number; link: boolean }>;
-
-/** Puts a spool into an empty slot or, with `link`, says which spool a slot holds already. */
-export function LoadSlot({ printer, slot, link }: LoadSlotProps) {
-  const { t } = useTranslator();
-  const { id } = printer;
-  const where = { printer: id, slot: slotLabel(printer, slot) };
-  const loadTitle =
-    printer.slots === 1 ? t('forms.printer.load', { printer: id }) : t('forms.printer.loadSlot', where);
-  return (
-    <CommandForm
-      title={link ? t('printers.slots.linkTitle', where) : loadTitle}
-      submit={t(link ? 'printers.slots.linkSubmit' : 'forms.printer.loadSubmit')}
-      schema={spoolLoad}
-      defaults={{ spool: '' }}
-      command={({ spool }) => ({ type: link ? 'spool.link' : 'spool.move', id: spool, printer: id, slot })}
-    >
-      <SelectField name="spool" label={t('forms.fields.spool')}>
-        <SpoolOptions none={t('forms.choose.spool')} />
-      </SelectField>
-    </CommandForm>
-  );
-}
+import { SlotOptions } from '../../jobs/forms/record-options.tsx';
+import { spoolMove } from '../../../components/forms/schemas/entity-schemas.ts';
 
 /** Moves a spool to a shelf or a printer slot, unloading the spool that is there. */
 export function MoveSpool({ spool }: Readonly<{ spool: Spool }>) {

@@ -1,11 +1,8 @@
 import { CopyPlus, PackageX } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { Job } from '../../../../shared/domain/model.ts';
-import { BusyButton } from '../../../components/busy-button.tsx';
 import { idOf, VirtualList } from '../../../components/virtual-list.tsx';
-import { useRunCommand } from '../../../store/commands/command-context.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
-import { usePendingCommands } from '../../../store/commands/pending-store.ts';
 import { openDialog } from '../../../store/ui-store.ts';
 import { JobRowView } from '../job-row.tsx';
 import { JobTableHeader } from '../job-table.tsx';
@@ -55,10 +52,6 @@ export function ArchiveSection({ jobs, summary, progress = '', children }: Archi
 export function FinishedJobActions({ job }: Readonly<{ job: Job }>) {
   const { t } = useTranslator();
   const { id, file, goodParts, status } = job;
-  const runCommand = useRunCommand();
-  const busy = usePendingCommands(({ byKey }) =>
-    [...byKey.values()].some((command) => command.type === 'job.repeat' && command.job === id),
-  );
   return (
     <div className="actions">
       {status === 'Done' && goodParts > 0 && (
@@ -75,14 +68,14 @@ export function FinishedJobActions({ job }: Readonly<{ job: Job }>) {
         </Allowed>
       )}
       <Allowed needs="job.repeat" job={job}>
-        <BusyButton
-          busy={busy}
-          kind="quiet"
-          icon={<CopyPlus aria-hidden size={14} />}
-          onClick={() => runCommand({ type: 'job.repeat', job: job.id }, `job:${job.id}`)}
+        <button
+          type="button"
+          className="button quiet"
+          onClick={() => openDialog({ form: 'job.repeat', id, file, copies: job.copies })}
         >
+          <CopyPlus aria-hidden size={14} />
           {t('jobs.again')}
-        </BusyButton>
+        </button>
       </Allowed>
     </div>
   );

@@ -7,6 +7,7 @@ import type { LibraryFile } from '../../../../shared/domain/model.ts';
 import { fitsModel } from '../../../../shared/domain/preflight/sliced-for.ts';
 import type { Translator } from '../../../../shared/i18n/translator.ts';
 import { SelectField, TextField } from '../../../components/forms/fields.tsx';
+import { PickerField } from '../../../components/forms/picker-field.tsx';
 import { formatNumberInput } from '../../../components/forms/format-input.ts';
 import type { Values } from '../../../components/forms/resolver.ts';
 import { ALTERNATE_FIELDS, plateValues } from '../../../components/forms/schemas/job-files.ts';
@@ -14,25 +15,24 @@ import { toolField } from '../../../components/forms/schemas/material-list.ts';
 import { useSchemas } from '../../../components/forms/schemas/use-schemas.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
+import { fileOption } from '../../tasks/record-pickers.tsx';
 
 const NO_FILE: Values = { plateIndex: '', printerModel: '' };
 
-/** For example `clip.gcode · MK4S · 0.4 mm`. */
-const formatOption = ({ millimetres }: Translator, name: string, { printerModel, nozzleUm }: LibraryFile) =>
-  [name, printerModel, nozzleUm && millimetres(nozzleUm)].filter(Boolean).join(' · ');
+const missing = ({ t }: Translator, value: string) => ({
+  title: t(value ? 'jobFiles.deleted' : 'jobFiles.none'),
+});
 
 /** A job's name and library files. Choosing a file or a plate fills in the rest of the form. */
 export function FileFields({ anyColour }: Readonly<{ anyColour: boolean }>) {
   const translator = useTranslator();
-  const { t, number, duration, locale } = translator;
+  const { t, number, duration } = translator;
   const { decimal } = useSchemas();
   const { setValue, getValues, clearErrors, formState } = useFormContext<Values>();
   const [fileId = '', plateIndex] = useWatch<Values>({ name: ['fileId', 'plateIndex'] });
   const table = useReplica(({ tables }) => tables.files);
-  const files = useMemo(() => {
-    const collator = new Intl.Collator(locale, { numeric: true });
-    return [...table.values()].sort((a, b) => collator.compare(a.name, b.name));
-  }, [table, locale]);
+  // The newest upload is the likeliest to be queued.
+  const files = useMemo(() => [...table.values()].sort((a, b) => b.createdAt - a.createdAt), [table]);
   const file = table.get(fileId);
   const hasPlates = file !== undefined && file.plates.length > 1;
   const hasModel = fileId !== '' || Boolean(formState.defaultValues?.printerModel);
@@ -52,15 +52,17 @@ export function FileFields({ anyColour }: Readonly<{ anyColour: boolean }>) {
   return (
     <>
       {(files.length > 0 || fileId !== '') && (
-        <SelectField name="fileId" label={t('forms.fields.fileId')} width={hasPlates ? 4 : 6} onPick={choose}>
-          <option value="">{t('jobFiles.none')}</option>
-          {fileId !== '' && !file && <option value={fileId}>{t('jobFiles.deleted')}</option>}
-          {files.map((option) => (
-            <option key={option.id} value={option.id}>
-              {formatOption(translator, option.name, option)}
-            </option>
-          ))}
-        </SelectField>
+        <PickerField
+          name="fileId"
+          label={t('forms.fields.fileId')}
+          width={hasPlates ? 4 : 6}
+          values={() => ['', ...files.map(({ id }) => id)]}
+          describe={(value) => {
+            const option = table.get(value);
+            return { value, ...(option ? fileOption(translator, option) : missing(translator, value)) };
+          }}
+          onPick={choose}
+        />
       )}
       {hasPlates && (
         <SelectField
@@ -128,25 +130,24 @@ function AlternateFields({ files, main }: AlternateFieldsProps) {
     (file) => isForOtherPrinter(file) || values.some((value) => value.startsWith(file.id)),
   );
   const rows = values.findLastIndex((value) => value !== '') + (offered.length > 0 ? 2 : 1);
+  const plates = new Map(
+    offered.flatMap((file) =>
+      file.plates.map((plate) => [formatPlateRef(jobFromFile(file, plate)), { file, plate }]),
+    ),
+  );
+  const describe = (value: string) => {
+    const { file, plate } = plates.get(value) ?? {};
+    if (!file || !plate) return { value, ...missing(translator, value) };
+    return { value, ...fileOption(translator, file, plate.index), title: jobFromFile(file, plate).file };
+  };
   return ALTERNATE_FIELDS.slice(0, rows).map((name, row) => (
-    <SelectField
+    <PickerField
       key={name}
       name={name}
       label={row === 0 ? t('jobFiles.alternate') : t('jobFiles.nextAlternate', { number: number(row + 1) })}
-    >
-      <option value="">{t('jobFiles.none')}</option>
-      {offered.flatMap((file) =>
-        file.plates.map((plate) => {
-          const job = jobFromFile(file, plate);
-          const value = formatPlateRef(job);
-          return (
-            <option key={value} value={value}>
-              {formatOption(translator, job.file, file)}
-            </option>
-          );
-        }),
-      )}
-    </SelectField>
+      values={() => ['', ...plates.keys()]}
+      describe={describe}
+    />
   ));
 }
 

@@ -5,7 +5,7 @@ import { useFormContext, useWatch } from 'react-hook-form';
 import { MAX_TOOLS } from '../../../../shared/domain/files/metadata.ts';
 import { MATERIALS } from '../../../../shared/domain/model.ts';
 import { unique } from '../../../../shared/domain/text.ts';
-import { CheckboxField, SelectField, SuggestField, TextField } from '../../../components/forms/fields.tsx';
+import { CheckboxField, SuggestField, TextField } from '../../../components/forms/fields.tsx';
 import type { Values } from '../../../components/forms/resolver.ts';
 import { materialValues, parseTools, toolField } from '../../../components/forms/schemas/material-list.ts';
 import { Swatch } from '../../../components/swatch.tsx';
@@ -14,7 +14,8 @@ import { useReplica } from '../../../store/replica/replica-store.ts';
 import { coloursOf, freeMg, fullMaterialsOf, isStocked } from '../../filament/selectors.ts';
 import { SpoolBar } from '../../filament/spool-bar.tsx';
 import { SpoolLabel } from '../../filament/spool-label.tsx';
-import { SpoolOptions } from './record-options.tsx';
+import { SpoolPicker } from '../../tasks/record-pickers.tsx';
+import { rankedIds } from '../../tasks/spool-ranking.ts';
 
 const useValue = (name: string): string => useWatch<Partial<Values>>({ name }) ?? '';
 
@@ -114,9 +115,13 @@ function MaterialRow({ tool }: Readonly<{ tool: number }>) {
         <SelectedSpool id={spool} />
       )}
       <TextField name={name('weightMg')} label={t('forms.fields.needed')} width={3} numeric />
-      <SelectField name={name('spool')} label={t('forms.fields.spool')} width={3}>
-        <SpoolOptions name={name('spool')} none={t('forms.choose.anyThatFits')} />
-      </SelectField>
+      <SpoolPicker
+        name={name('spool')}
+        label={t('forms.fields.spool')}
+        width={3}
+        others={(value) => ({ value, title: value || t('forms.choose.anyThatFits') })}
+        values={() => ['', ...rankedIds(useReplica.getState().tables, { material, colour })]}
+      />
       {spool === '' && colour !== '' && (
         <CheckboxField name={name('colourRequired')} label={t('materials.colourRequired')} />
       )}

@@ -45,7 +45,16 @@ export function PartsFields({ job }: Readonly<{ job?: string }>) {
   );
 }
 
-const COMMON_REASONS = ['warped', 'detached', 'layerShift', 'surface', 'size', 'broken'] as const;
+const COMMON_REASONS = [
+  'spaghetti',
+  'clog',
+  'warped',
+  'detached',
+  'layerShift',
+  'surface',
+  'size',
+  'broken',
+] as const;
 
 /** Why a print or a part went wrong. */
 export function ReasonField({ width }: Readonly<{ width: 4 | 6 }>) {

@@ -1,7 +1,6 @@
 import { useState } from 'react';
-import { useFormContext, useWatch } from 'react-hook-form';
 import { productName } from '../../../../shared/contract/refusal-messages.ts';
-import { expectedUsageMg, reservationsOf, weighedMg } from '../../../../shared/domain/prints/usage.ts';
+import { expectedUsageMg, reservationsOf } from '../../../../shared/domain/prints/usage.ts';
 import { readingWhenEnded } from '../../../../shared/domain/prints/checkpoint.ts';
 import { sumOf } from '../../../../shared/domain/quantities.ts';
 import type { Job, Print, PrintMaterial } from '../../../../shared/domain/model.ts';
@@ -12,8 +11,7 @@ import { useReplica } from '../../../store/replica/replica-store.ts';
 import { estimateUsedMg, reportedFraction } from '../../printers/progress-selectors.ts';
 import { formatSpools, runningPrints } from '../queue-selectors.ts';
 import { CommandForm } from '../../../components/forms/command-form.tsx';
-import { CheckboxField, SelectField, TextField } from '../../../components/forms/fields.tsx';
-import { SpoolOptions } from './record-options.tsx';
+import { CheckboxField, TextField } from '../../../components/forms/fields.tsx';
 import { formatNumberInput } from '../../../components/forms/format-input.ts';
 import type { Values } from '../../../components/forms/resolver.ts';
 import { toolField } from '../../../components/forms/schemas/material-list.ts';
@@ -207,80 +205,6 @@ export function FailJob({ job, print }: PrintProps) {
       <ReasonField width={6} />
       <CheckboxField name="retry" label={t('forms.fields.retry')} />
     </CommandForm>
-  );
-}
-
-/** Continues one material of a print from another spool. A planned run-out is filled in. */
-export function ChangeSpool({ job, print }: PrintProps) {
-  const { t } = useTranslator();
-  const { jobChangeSpool, decimal } = useSchemas();
-  const { materials, printer } = print;
-  const estimate = useUsageEstimate(job);
-  const estimates = estimate.values(print);
-  const valuesFor = (tool: number): Values => {
-    const material = materials.find((one) => one.tool === tool);
-    const next = material?.next[0];
-    const usedMg = next
-      ? formatNumberInput(weighedMg(material) + material.plannedMg, decimal, 1_000)
-      : estimates[toolField(tool, 'usedMg')];
-    return { tool: String(tool), spool: next?.spool ?? '', usedMg: usedMg ?? '' };
-  };
-  const likeliest = materials.find(({ next }) => next.length > 0) ?? materials[0];
-  return (
-    <CommandForm
-      title={t('forms.job.changeSpool.title', { id: job.id })}
-      description={t('forms.job.changeSpool.description', {
-        file: job.file,
-        printer,
-        spool: formatSpools(materials) || t('materials.unknownSpool'),
-      })}
-      submit={t('forms.job.changeSpool.submit')}
-      schema={jobChangeSpool}
-      defaults={valuesFor(likeliest?.tool ?? 0)}
-      command={(body) => ({ type: 'job.changeSpool', id: job.id, print: print.id, ...body })}
-    >
-      <ChangeSpoolFields hint={estimate.hint(print)} print={print} valuesFor={valuesFor} />
-    </CommandForm>
-  );
-}
-
-function ChangeSpoolFields({
-  hint,
-  print,
-  valuesFor,
-}: Readonly<{ hint: string; print: Print; valuesFor: (tool: number) => Values }>) {
-  const translator = useTranslator();
-  const { t } = translator;
-  const { setValue } = useFormContext<Values>();
-  const spoolName = useSpoolName();
-  const chosen = Number(useWatch<Values>({ name: 'tool' }));
-  const old = print.materials.find(({ tool }) => tool === chosen);
-  if (old === undefined) return null;
-  const pick = (tool: string) => {
-    for (const [name, value] of Object.entries(valuesFor(Number(tool))))
-      setValue(name, value, { shouldDirty: true });
-  };
-  return (
-    <>
-      {print.materials.length > 1 && (
-        <SelectField name="tool" label={t('materials.oldSpool')} onPick={pick}>
-          {print.materials.map(({ tool, spool }) => (
-            <option key={tool} value={tool}>
-              {spoolName(spool)}
-            </option>
-          ))}
-        </SelectField>
-      )}
-      <SelectField name="spool" label={t('forms.fields.newSpool')}>
-        <SpoolOptions none={t('forms.choose.spool')} printer={print.printer} except={old.spool} />
-      </SelectField>
-      <TextField
-        name="usedMg"
-        label={t('forms.fields.usedFrom', { spool: old.spool })}
-        numeric
-        hint={formatRunOut(translator, [old]) || hint}
-      />
-    </>
   );
 }
 

@@ -1,15 +1,13 @@
 /** One tool in the start form: what it needs, the choice of its slot or spool, and what it will get. */
-import { useCallback } from 'react';
 import { formatMaterial } from '../../../../shared/contract/blocker-messages.ts';
 import { productName } from '../../../../shared/contract/refusal-messages.ts';
 import type { Filament, Spool } from '../../../../shared/domain/model.ts';
 import { isHard } from '../../../../shared/domain/preflight/blockers.ts';
-import { contentBlockers } from '../../../../shared/domain/preflight/filament.ts';
+import { contentBlockers, isPrintingElsewhere } from '../../../../shared/domain/preflight/filament.ts';
 import type { MappedMaterial } from '../../../../shared/domain/preflight/mapping.ts';
 import { canFeed, type ToolNeed } from '../../../../shared/domain/preflight/requirements.ts';
 import { contentOf, type SlotState } from '../../../../shared/domain/printers/slot-states.ts';
 import type { Translator } from '../../../../shared/i18n/translator.ts';
-import { SelectField } from '../../../components/forms/fields.tsx';
 import { toolField } from '../../../components/forms/schemas/material-list.ts';
 import { Swatch } from '../../../components/swatch.tsx';
 import { formatRunOut } from '../../../lib/format-job.ts';
@@ -18,7 +16,9 @@ import { freeMg } from '../../filament/selectors.ts';
 import { SpoolLabel } from '../../filament/spool-label.tsx';
 import { MaterialChips } from '../material-chips.tsx';
 import { needsLoad, slotValue, type StartPlan } from '../start-plan.ts';
-import { SpoolOptions } from './record-options.tsx';
+import { useReplica } from '../../../store/replica/replica-store.ts';
+import { SpoolPicker } from '../../tasks/record-pickers.tsx';
+import { rankedIds } from '../../tasks/spool-ranking.ts';
 
 type ToolFieldProps = Readonly<{ printer: string; plan: StartPlan; need: ToolNeed }>;
 
@@ -34,28 +34,38 @@ export function ToolField({ printer, plan, need }: ToolFieldProps) {
   const name = toolField(entry.tool, 'spool');
   const tool = number(entry.tool + 1);
   const mapped = shown.mapping.find((one) => one.tool === entry.tool);
-  const accepts = useCallback(
-    (spool: Spool, filament: Filament) =>
-      (entry.spool ?? spool.id) === spool.id &&
-      !contentBlockers(need, contentOf(filament), isSent).some(isHard),
-    [need, entry.spool, isSent],
-  );
-  const options = slots.flatMap((slot) => {
+  const accepts = (spool: Spool, filament: Filament) =>
+    (entry.spool ?? spool.id) === spool.id &&
+    !contentBlockers(need, contentOf(filament), isSent).some(isHard);
+  const inPrinter = slots.flatMap((slot) => {
     const { linked, inDoubt, content, tray, empty } = slot;
     const feeds = canFeed(need, slot);
     const known = inDoubt ? undefined : linked;
     const isOffered = feeds
       ? linked !== undefined || (!empty && (content !== null || tray?.loaded === true))
       : known && accepts(known.spool, known.filament);
-    if (!isOffered) return [];
-    const value = known?.spool.id ?? slotValue(slot.slot);
-    return (
-      <option key={value} value={value}>
-        {t(feeds ? 'materials.slot' : 'materials.moveFrom', { slot: slot.label })}:{' '}
-        {formatContent(translator, slot)}
-      </option>
-    );
+    return isOffered ? (known?.spool.id ?? slotValue(slot.slot)) : [];
   });
+  const elsewhere = () =>
+    rankedIds(
+      useReplica.getState().tables,
+      { material: entry.material, colour: entry.colour, neededMg: entry.weightMg },
+      ({ spool, filament }) =>
+        !spool.retired &&
+        spool.printer !== printer &&
+        !isPrintingElsewhere(spool, printer) &&
+        accepts(spool, filament),
+    );
+  const describeSlot = (value: string) => {
+    const slot = slots.find((one) => slotValue(one.slot) === value);
+    if (slot === undefined) return { value, title: value || t('materials.bestMatch') };
+    return {
+      value,
+      title: formatContent(translator, slot),
+      detail: t('materials.slot', { slot: slot.label }),
+      icon: <Swatch hex={slot.content?.hex} colour={slot.content?.colour} />,
+    };
+  };
   return (
     <div className="material-mapping">
       <p className="material-head">
@@ -63,16 +73,12 @@ export function ToolField({ printer, plan, need }: ToolFieldProps) {
         <MaterialChips materials={[entry]} />
         <span className="amount">{grams(entry.weightMg)}</span>
       </p>
-      <SelectField
+      <SpoolPicker
         name={name}
         label={tools.length > 1 ? t('materials.spoolFor', { number: tool }) : t('forms.fields.spool')}
-      >
-        <SpoolOptions name={name} none={t('materials.bestMatch')} printer={printer} accepts={accepts}>
-          {options.length > 0 && (
-            <optgroup label={t('forms.choose.inPrinter', { printer })}>{options}</optgroup>
-          )}
-        </SpoolOptions>
-      </SelectField>
+        others={describeSlot}
+        values={() => ['', ...inPrinter, ...elsewhere()]}
+      />
       {mapped && (
         <p role="status" className="chosen-spool">
           <MappedFilament mapped={mapped} slots={slots} />

@@ -8,6 +8,8 @@ import { useClients } from '../../../store/clients.ts';
 import type { ControlInput } from '../../../store/live/printer-client.ts';
 import { useLivePrinter } from '../../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
+import { openDialog } from '../../../store/ui-store.ts';
+import { taskBehind } from '../../tasks/control-tasks.ts';
 import { ConfirmAction, type ConfirmedAction, isConfirmed } from './confirm-action.tsx';
 
 export const CONTROL_ICONS: Readonly<Record<ButtonControl, LucideIcon>> = {
@@ -56,9 +58,12 @@ export function PrintControls({
             kind={iconsOnly ? 'quiet' : action === 'resume' ? 'primary' : 'plain'}
             icon={<Icon aria-hidden size={15} />}
             {...(iconsOnly && { title: label, 'aria-label': label })}
-            onClick={() =>
-              isConfirmed(action) ? setAsking({ action, target: current }) : void send(current, { action })
-            }
+            onClick={() => {
+              const dialog = taskBehind(action, printer);
+              if (dialog) openDialog(dialog);
+              else if (isConfirmed(action)) setAsking({ action, target: current });
+              else void send(current, { action });
+            }}
           >
             {!iconsOnly && label}
           </BusyButton>

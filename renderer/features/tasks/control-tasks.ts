@@ -1,0 +1,26 @@
+import type { ControlAction } from '../../../shared/contract/controls.ts';
+import { runOutFeed } from '../../../shared/contract/run-out.ts';
+import { currentPrintId } from '../../../shared/domain/printers/spool-change.ts';
+import { getLiveShop } from '../../store/live/use-live-shop.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+import type { OpenDialog } from '../../store/ui-store.ts';
+
+/**
+ * The dialog that asks what the records need to know about a control: why a print is cancelled, or which spool it
+ * resumes on. Null if there is nothing to ask, or the answer could not be saved.
+ */
+export function taskBehind(action: ControlAction, id: string): OpenDialog | null {
+  const { tables, statuses } = getLiveShop();
+  const [printer, status] = [tables.printers.get(id), statuses.get(id)];
+  const print = printer && tables.prints.get(currentPrintId(printer) ?? '');
+  if (!print || useReplica.getState().health?.mode === 'readOnly') return null;
+  if (action === 'cancel') {
+    const hasBegun = print.outside !== null || print.attempt?.began === true;
+    return hasBegun && print.resolution === null ? { form: 'print.fail', id: print.id } : null;
+  }
+  const hasRunOut =
+    action === 'resume' && status?.faults.some(({ kind, past }) => kind === 'runout' && !past);
+  return hasRunOut && !runOutFeed(tables, printer, status).isFresh
+    ? { form: 'printer.changeSpool', id }
+    : null;
+}

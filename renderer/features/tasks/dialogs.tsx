@@ -1,0 +1,19 @@
+import { z } from 'zod';
+import { BY_ID, dialog, recordDialog } from '../../components/define-dialog.tsx';
+import { FailureDialog, ReleaseDialog } from './failure.tsx';
+import { PlateDialog } from './plate.tsx';
+import { RepeatJob } from './repeat-job.tsx';
+import { ChangeSpool, LinkSpool, Load, LoadSpools } from './spool-dialogs.tsx';
+
+export const TASK_DIALOGS = {
+  'printer.clear': recordDialog('printer', PlateDialog, { after: z.string().nullable() }),
+  'printer.changeSpool': recordDialog('printer', ChangeSpool, {
+    slot: z.int().optional(),
+    spool: z.string().optional(),
+  }),
+  'printer.loadSpools': recordDialog('printer', LoadSpools, { loads: z.array(Load).readonly() }),
+  'printer.linkSpool': recordDialog('printer', LinkSpool, { slot: z.int() }),
+  'printer.release': recordDialog('printer', ReleaseDialog),
+  'print.fail': dialog(FailureDialog, BY_ID),
+  'job.repeat': dialog(RepeatJob, { ...BY_ID, file: z.string(), copies: z.int() }),
+};

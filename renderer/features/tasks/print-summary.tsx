@@ -1,0 +1,32 @@
+import type { Print } from '../../../shared/domain/model.ts';
+import { FileName } from '../../components/file-name.tsx';
+import { routeHref } from '../../shell/route.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+import { closeDialog } from '../../store/ui-store.ts';
+import { PrintPhoto } from '../prints/print-photo.tsx';
+import { nameOfPrint } from '../prints/selectors.ts';
+
+/** What is on the plate, and for whom. */
+export function PrintSummary({ print }: Readonly<{ print: Print }>) {
+  const { t } = useTranslator();
+  const job = useReplica(({ tables }) => tables.jobs.get(print.job ?? ''));
+  const name = useReplica(({ tables }) => nameOfPrint(tables, print)) || t('history.unnamed');
+  return (
+    <div className="task-print">
+      <PrintPhoto print={print} />
+      <div>
+        {job ? (
+          <a href={routeHref('jobs', job.id)} onClick={closeDialog}>
+            <FileName file={name} />
+          </a>
+        ) : (
+          <FileName file={name} />
+        )}
+        {job?.customer && <strong>{job.customer}</strong>}
+        {job?.note && <span className="muted">{job.note}</span>}
+        {print.failureReason !== '' && <span className="field-error">{print.failureReason}</span>}
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,72 @@
+/** The pickers for spools and library files. */
+import { useCallback } from 'react';
+import { productName } from '../../../shared/contract/refusal-messages.ts';
+import { findPlate } from '../../../shared/domain/jobs/files.ts';
+import type { LibraryFile } from '../../../shared/domain/model.ts';
+import { slotLabel } from '../../../shared/domain/printers/slot-states.ts';
+import { freeOn } from '../../../shared/domain/spools/schema.ts';
+import type { Translator } from '../../../shared/i18n/translator.ts';
+import { PickerField, PickerList, type PickerProps } from '../../components/forms/picker-field.tsx';
+import type { PickerOption } from '../../components/forms/picker-rows.ts';
+import { Swatch } from '../../components/swatch.tsx';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+import { Thumbnail } from '../files/thumbnail.tsx';
+
+type SpoolPickerProps = Omit<PickerProps, 'describe'> &
+  Readonly<{
+    /** Shows the list in the dialog rather than behind a field. */
+    inline?: boolean;
+    /** Describes the values that are not spools, such as the empty one. */
+    others?: (value: string) => PickerOption;
+  }>;
+
+export function SpoolPicker({ inline = false, others, ...field }: SpoolPickerProps) {
+  const { t, roundedWeight, printerName } = useTranslator();
+  const spools = useReplica(({ tables }) => tables.spools);
+  const filaments = useReplica(({ tables }) => tables.filaments);
+  const describe = useCallback(
+    (value: string): PickerOption => {
+      const spool = spools.get(value);
+      const filament = filaments.get(spool?.filament ?? '');
+      if (!spool || !filament) return others?.(value) ?? { value, title: value };
+      const printer = useReplica.getState().tables.printers.get(spool.printer ?? '');
+      const slot = printer && printer.slots > 1 && slotLabel(printer, spool.slot ?? 1);
+      const place = printer ? [printerName(printer.id), slot].filter(Boolean).join(' ') : spool.location;
+      const reserved =
+        spool.reservedMg > 0 && t('tasks.picker.free', { weight: roundedWeight(Math.max(0, freeOn(spool))) });
+      return {
+        value,
+        title: productName(filament),
+        detail: [spool.retired ? t('tasks.picker.retired') : place, reserved, value]
+          .filter(Boolean)
+          .join(' · '),
+        amount: spool.spoolman.weightUnknown ? '?' : roundedWeight(spool.remainingMg),
+        icon: <Swatch hex={filament.hex} colour={filament.colour} more={filament.moreHexes} />,
+        terms: `${spool.lot} ${spool.note}`,
+        group: JSON.stringify([filament.id, spool.remainingMg, spool.reservedMg, place, spool.retired]),
+      };
+    },
+    [spools, filaments, others, t, roundedWeight, printerName],
+  );
+  const Picker = inline ? PickerList : PickerField;
+  return <Picker {...field} describe={describe} />;
+}
+
+/** @param plateIndex chooses the picture and the print time. By default, they are those of the first plate. */
+export function fileOption(
+  { millimetres, duration }: Translator,
+  file: LibraryFile,
+  plateIndex?: number,
+): Omit<PickerOption, 'value'> {
+  const { name, printerModel, nozzleUm, tags } = file;
+  const plate = findPlate(file, plateIndex);
+  const materials = [...new Set(plate?.filaments.map(({ material }) => material))];
+  return {
+    title: name,
+    detail: [printerModel, nozzleUm && millimetres(nozzleUm), ...materials].filter(Boolean).join(' · '),
+    amount: plate?.estimateSeconds ? duration(plate.estimateSeconds * 1_000) : undefined,
+    icon: <Thumbnail file={file} plateIndex={plateIndex} />,
+    terms: tags.join(' '),
+  };
+}

@@ -1,0 +1,85 @@
+/** What the dialog for a spool change suggests. */
+import type { Feed } from '../../../shared/contract/run-out.ts';
+import type { Shop } from '../../../shared/domain/model.ts';
+import { likelySpools, reportedContent } from '../../../shared/domain/printers/slot-states.ts';
+import { currentPrintId } from '../../../shared/domain/printers/spool-change.ts';
+import { weighedMg } from '../../../shared/domain/prints/usage.ts';
+import { sumOf } from '../../../shared/domain/quantities.ts';
+import { formatNumberInput } from '../../components/forms/format-input.ts';
+import type { DecimalSeparator } from '../../components/forms/parse-input.ts';
+import type { Values } from '../../components/forms/resolver.ts';
+import type { LivePrinter } from '../../store/live/live-state.ts';
+import { estimateUsedMg } from '../printers/progress-selectors.ts';
+import { bestSpool, rankSpools, type Wish, withFilaments } from './spool-ranking.ts';
+
+const materialsOn = ({ print }: LivePrinter, { slot, from }: Feed) =>
+  print?.materials.filter((one) => one.spool === from || (one.spool === '' && one.slot === slot)) ?? [];
+
+function rank(shop: Shop, live: LivePrinter, feed: Feed, suggested: string | undefined, offersOld: boolean) {
+  const { from, next, slot } = feed;
+  const materials = materialsOn(live, feed);
+  const like = shop.filaments.get(shop.spools.get(from ?? '')?.filament ?? '');
+  const tray = live.printer.connection?.machine.trays.find((one) => one.slot === slot);
+  const wanted =
+    reportedContent(tray) ??
+    shop.jobs.get(live.print?.job ?? '')?.materials.find(({ tool }) => tool === materials[0]?.tool);
+  const spools = withFilaments(shop).filter(({ spool }) =>
+    spool.id === from ? offersOld : !spool.retired && (spool.printingMg === 0 || spool.id === next),
+  );
+  const [likely] = tray && !like ? likelySpools(tray, spools) : [];
+  const wish: Wish = {
+    first: [suggested, next, offersOld && from, likely?.spool.printer === null && likely.spool.id].flatMap(
+      (id) => id || [],
+    ),
+    like,
+    material: wanted?.material,
+    colour: wanted?.colour,
+    neededMg: sumOf(materials, 'weightMg') * (1 - (live.status?.progress ?? 0)),
+  };
+  return { wish, ranked: rankSpools(spools, wish) };
+}
+
+/**
+ * The ids of the spools that can go into a slot, best first.
+ * @param keepsOld the old spool is not empty. During a pause it is offered too, since its filament may only have broken.
+ */
+export function replacementsFor(
+  shop: Shop,
+  live: LivePrinter,
+  feed: Feed,
+  suggested: string | undefined,
+  keepsOld: boolean,
+): string[] {
+  const offersOld = keepsOld && live.status?.state === 'paused';
+  return rank(shop, live, feed, suggested, offersOld).ranked.map(({ spool }) => spool.id);
+}
+
+type Context = Readonly<{ suggested: string | undefined; now: number; decimal: DecimalSeparator }>;
+
+/** The form's values for one feed. */
+export function changeValues(
+  shop: Shop,
+  live: LivePrinter,
+  feed: Feed,
+  { suggested, now, decimal }: Context,
+): Values {
+  const { print, printer, status } = live;
+  const faults = status?.faults.filter(({ past }) => !past).map(({ kind }) => kind) ?? [];
+  const materials = materialsOn(live, feed);
+  const isPlanned = materials.some(({ next }) => next.length > 0);
+  const hasRunOut =
+    currentPrintId(printer) !== null && !feed.isFresh && (faults.includes('runout') || isPlanned);
+  const isEmpty = feed.from !== null && (hasRunOut || shop.spools.get(feed.from)?.remainingMg === 0);
+  const isRefed = !isEmpty && status?.state === 'paused' && (feed.isFresh || faults.includes('filament'));
+  const { wish, ranked } = rank(shop, live, feed, suggested, isRefed);
+  const job = shop.jobs.get(print?.job ?? '');
+  const usedMg = materials.reduce((sum, material) => {
+    if (material.next.length > 0) return sum + weighedMg(material) + material.plannedMg;
+    return print && job ? sum + estimateUsedMg(material, print, job, now) : sum;
+  }, 0);
+  return {
+    spool: bestSpool(ranked, wish),
+    retire: isEmpty ? 'yes' : '',
+    usedMg: formatNumberInput(usedMg, decimal, 1_000),
+  };
+}

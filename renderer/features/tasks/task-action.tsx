@@ -1,0 +1,302 @@
+/** The one action that finishes each thing that needs a person. */
+import { Check, Link, Play, RefreshCcw, RotateCcw, TriangleAlert, Undo2 } from 'lucide-react';
+import { type ReactNode, useState } from 'react';
+import type { AttentionItem, ItemOf } from '../../../shared/attention/item.ts';
+import type { Requirement } from '../../../shared/contract/requirements.ts';
+import type { CommandInput, SingleInput } from '../../../shared/domain/commands.ts';
+import { ActionMenu, type MenuAction } from '../../components/action-menu.tsx';
+import { Allowed } from '../../components/allowed.tsx';
+import { BusyButton } from '../../components/busy-button.tsx';
+import { routeHref } from '../../shell/route.ts';
+import { useClients } from '../../store/clients.ts';
+import { useRunCommand } from '../../store/commands/command-context.ts';
+import { pendingFor, usePendingCommands } from '../../store/commands/pending-store.ts';
+import { type ControlTarget, controlTargetOf } from '../../store/live/live-state.ts';
+import { useLivePrinter } from '../../store/live/use-live-shop.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+import { type OpenDialog, openDialog } from '../../store/ui-store.ts';
+import { PauseDispatch } from '../dispatch/pause-dispatch.tsx';
+import { ApprovalButtons } from '../jobs/approval.tsx';
+import { CompleteButton } from '../maintenance/tasks.tsx';
+import { ConfirmAction } from '../printers/live/confirm-action.tsx';
+import { allOf } from './direct-start.ts';
+import { ClearPlate } from './plate.tsx';
+import { useSpoolStartsPrint } from './spool-dialogs.tsx';
+
+const ICON = { 'aria-hidden': true, size: 15 } as const;
+
+/**
+ * Renders nothing that the role may not use. A refusal is a notice with the scope `printer:` or `job:` and the subject's
+ * id, or else `page`.
+ */
+export function TaskAction({ item }: Readonly<{ item: AttentionItem }>) {
+  return (
+    <div className="task-action">
+      <Action item={item} />
+    </div>
+  );
+}
+
+function Action({ item }: Readonly<{ item: AttentionItem }>): ReactNode {
+  const { t } = useTranslator();
+  const { id } = item.subject;
+  switch (item.kind) {
+    case 'fault':
+      if (item.action === 'openPrinter') return <Open href={routeHref('printers', id)} />;
+      return (
+        <Opens needs="printer.release" dialog={{ form: 'printer.release', id }}>
+          {t('tasks.actions.release')}
+        </Opens>
+      );
+    case 'runout':
+      return (
+        <Opens needs="printer.changeSpool" dialog={{ form: 'printer.changeSpool', id }}>
+          <RefreshCcw {...ICON} />
+          {t('tasks.actions.changeSpool', { count: 1 })}
+        </Opens>
+      );
+    case 'paused':
+      return <Resume printer={id} />;
+    case 'question':
+    case 'notReady':
+    case 'identity':
+      return <Open href={routeHref('printers', id)} />;
+    case 'offline':
+      // The printer's page offers a new address that it was found at.
+      if (item.newAddress !== null) return <Open href={routeHref('printers', id)} />;
+      return (
+        <Opens needs="printers.manage" dialog={{ form: 'printer.connect', id }}>
+          {t('tasks.actions.reconnect')}
+        </Opens>
+      );
+    case 'unknownOutcome':
+      return <Settle item={item} />;
+    case 'failed':
+      return (
+        <Opens needs="print.fail" dialog={{ form: 'print.fail', id: item.print.id }}>
+          <RotateCcw {...ICON} />
+          {t('tasks.actions.reprint')}
+        </Opens>
+      );
+    case 'notStarted':
+      return (
+        <Runs needs="printer.dismiss" command={{ type: 'printer.dismiss', id }} printer={id}>
+          {t('components.dismiss')}
+        </Runs>
+      );
+    case 'failures':
+    case 'plate':
+      return <ClearPlate printer={id} />;
+    case 'spoolChange':
+      return <SpoolChange item={item} />;
+    case 'slots':
+      return <LinkSlot printer={id} slot={item.slots[0]?.slot ?? 1} />;
+    case 'start':
+      // Always through the form, since rows move and a tap may hit the wrong one.
+      return (
+        <Opens needs="job.start" dialog={{ form: 'job.start', id: item.job.id, printer: id }}>
+          <Play {...ICON} />
+          {t('tasks.actions.start')}
+        </Opens>
+      );
+    case 'approval':
+      return <Approval id={id} />;
+    case 'usage':
+      return (
+        <Opens needs="print.correct" dialog={{ form: 'print.show', id: item.print.id }}>
+          {t('tasks.actions.check')}
+        </Opens>
+      );
+    case 'maintenance':
+      return <CompleteButton task={item.task} />;
+    case 'controlOff':
+      return (
+        <Opens needs="settings.edit" dialog={{ form: 'recovery.printerControl' }}>
+          {t('recovery.control.open')}
+        </Opens>
+      );
+    case 'dispatchPaused':
+      return <PauseDispatch />;
+    case 'staffedHours':
+      return (
+        <Opens needs="settings.edit" dialog={{ form: 'dispatch.settings' }}>
+          {t('tasks.actions.setHours')}
+        </Opens>
+      );
+    case 'late':
+    case 'unfit':
+    case 'held':
+      return <Open href={routeHref('jobs', item.jobs.length === 1 ? item.jobs[0]?.id : null)} />;
+    case 'stock':
+      return <Open href={routeHref('filament')} />;
+    case 'unreachable':
+      return <Open href={routeHref('printers', item.printers.length === 1 ? item.printers[0]?.id : null)} />;
+    case 'readOnly':
+    case 'workstationDown':
+    case 'warning':
+    case 'joinRequest':
+      return <Open href={routeHref('shop')} />;
+  }
+}
+
+function Open({ href }: Readonly<{ href: string }>) {
+  return (
+    <a className="button" href={href}>
+      {useTranslator().t('tasks.actions.open')}
+    </a>
+  );
+}
+
+type ButtonProps = Readonly<{ needs: Requirement; children: ReactNode }>;
+
+function Opens({ needs, dialog, children }: ButtonProps & Readonly<{ dialog: OpenDialog }>) {
+  return (
+    <Allowed needs={needs}>
+      <button type="button" className="button" onClick={() => openDialog(dialog)}>
+        {children}
+      </button>
+    </Allowed>
+  );
+}
+
+function Runs({
+  needs,
+  command,
+  printer,
+  children,
+}: ButtonProps & Readonly<{ command: CommandInput; printer: string }>) {
+  const runCommand = useRunCommand();
+  const text = JSON.stringify(command);
+  const busy = usePendingCommands(({ byKey }) =>
+    [...byKey.values()].some((one) => JSON.stringify(one) === text),
+  );
+  return (
+    <Allowed needs={needs}>
+      <BusyButton
+        busy={busy}
+        onClick={({ detail }) => detail > 1 || runCommand(command, `printer:${printer}`)}
+      >
+        {children}
+      </BusyButton>
+    </Allowed>
+  );
+}
+
+/** Many printers pause for a run-out without saying so, so the spool can be changed too. */
+function Resume({ printer }: Readonly<{ printer: string }>) {
+  const { t } = useTranslator();
+  const client = useClients().printers;
+  const target = useLivePrinter(printer, controlTargetOf);
+  const [asking, setAsking] = useState<ControlTarget | null>(null);
+  const [busy, setBusy] = useState(false);
+  const resume = async (seen: ControlTarget) => {
+    setBusy(true);
+    await client.control(seen, { action: 'resume' }, `printer:${printer}`);
+    setBusy(false);
+  };
+  const changeSpool = t('printers.actions.changeSpool');
+  return (
+    <Allowed needs="prints.control">
+      {target?.actions.includes('resume') && (
+        <BusyButton busy={busy} icon={<Play {...ICON} />} onClick={() => setAsking(target)}>
+          {t('live.actions.resume')}
+        </BusyButton>
+      )}
+      <button
+        type="button"
+        className="button icon"
+        aria-label={changeSpool}
+        title={changeSpool}
+        onClick={() => openDialog({ form: 'printer.changeSpool', id: printer })}
+      >
+        <RefreshCcw {...ICON} />
+      </button>
+      {asking && (
+        <ConfirmAction
+          action="resume"
+          printers={[printer]}
+          onConfirm={() => void resume(asking)}
+          onClose={() => setAsking(null)}
+        />
+      )}
+    </Allowed>
+  );
+}
+
+function Settle({ item: { print: summary, subject } }: Readonly<{ item: ItemOf<'unknownOutcome'> }>) {
+  const { t } = useTranslator();
+  const runCommand = useRunCommand();
+  const began = useReplica(({ tables }) => tables.prints.get(summary.id)?.attempt?.began);
+  const print = { id: summary.job ?? '', print: summary.id };
+  const ending = (type: 'job.finish' | 'job.requeue', label: string, icon: ReactNode): MenuAction => ({
+    ...{ label, icon, needs: type },
+    run: () => runCommand({ type, ...print }, `printer:${subject.id}`),
+  });
+  const actions: MenuAction[] = [
+    ending('job.finish', t('live.outcome.done'), <Check {...ICON} />),
+    {
+      label: t('printers.actions.failed'),
+      icon: <TriangleAlert {...ICON} />,
+      needs: 'job.fail',
+      run: () => openDialog({ form: 'job.fail', ...print }),
+    },
+    ...(began ? [] : [ending('job.requeue', t('live.outcome.notStarted'), <Undo2 {...ICON} />)]),
+  ];
+  return (
+    <ActionMenu label={t('live.outcome.question')} trigger={t('tasks.actions.settle')} actions={actions} />
+  );
+}
+
+function LinkSlot({ printer, slot }: Readonly<{ printer: string; slot: number }>) {
+  return (
+    <Opens needs="spool.link" dialog={{ form: 'printer.linkSpool', id: printer, slot }}>
+      <Link {...ICON} />
+      {useTranslator().t('tasks.actions.link')}
+    </Opens>
+  );
+}
+
+function SpoolChange({ item: { subject, loads, unknownSlots } }: Readonly<{ item: ItemOf<'spoolChange'> }>) {
+  const { t } = useTranslator();
+  const { id } = subject;
+  const starts = useSpoolStartsPrint(id);
+  const [unknown] = unknownSlots;
+  if (unknown !== undefined) return <LinkSlot printer={id} slot={unknown} />;
+  const toLoad = loads.filter(({ link }) => !link);
+  const [first, second] = toLoad;
+  if (first === undefined) {
+    // The filament is in the printer already, so there is nothing to fetch.
+    const links = loads.map(({ spool, slot }): SingleInput => ({
+      type: 'spool.link',
+      id: spool,
+      printer: id,
+      slot,
+    }));
+    return (
+      <Runs needs="spool.link" command={allOf(...links)} printer={id}>
+        <Link {...ICON} />
+        {t(starts ? 'tasks.link.submitStart' : 'tasks.link.submit', { count: links.length })}
+      </Runs>
+    );
+  }
+  const dialog: OpenDialog = second
+    ? {
+        form: 'printer.loadSpools',
+        id,
+        loads: toLoad.map(({ spool, slot, replaces }) => ({ spool, slot, replaces })),
+      }
+    : { form: 'printer.changeSpool', id, slot: first.slot, spool: first.spool };
+  return (
+    <Opens needs="printer.changeSpool" dialog={dialog}>
+      <RefreshCcw {...ICON} />
+      {t('tasks.actions.changeSpool', { count: toLoad.length })}
+    </Opens>
+  );
+}
+
+function Approval({ id }: Readonly<{ id: string }>) {
+  const job = useReplica(({ tables }) => tables.jobs.get(id));
+  const busy = usePendingCommands((all) => pendingFor(all, 'job', id)?.type === 'job.approve');
+  return <Allowed needs="job.approve">{job && <ApprovalButtons job={job} busy={busy} />}</Allowed>;
+}
