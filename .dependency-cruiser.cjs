@@ -38,7 +38,13 @@ const MODULES = {
     'cluster/transport/types',
   ],
   'node/metrics': ['cluster/replica/metrics'],
-  notifications: ['api', 'printers/drivers/address', 'printers/drivers/http', 'cluster/secrets'],
+  notifications: [
+    'api',
+    'printers/drivers/address',
+    'printers/drivers/http',
+    'cluster/secrets',
+    'cluster/transport/channel',
+  ],
   printers: [
     'api',
     'printers/drivers',

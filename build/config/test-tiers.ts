@@ -25,6 +25,7 @@ export const TIERS = {
         'electron/test/system/joining.system.test.ts',
         'electron/test/system/cameras.system.test.ts',
         'electron/test/system/channels.system.test.ts',
+        'electron/test/system/alarms.system.test.ts',
         'electron/test/system/library.system.test.ts',
         'electron/test/system/printers.system.test.ts',
         'electron/test/system/outside-prints.system.test.ts',

@@ -169,6 +169,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     options,
     core,
     journal,
+    health,
   );
   const restart = services.add(createRollingRestart(options.node, core, printers, health));
 
@@ -511,8 +512,9 @@ function addHealth(services: ServiceList, options: WorkstationOptions, core: Cor
 function addFeatures(
   services: ServiceList,
   options: WorkstationOptions,
-  { transport, replica, submit, barrier, clock, recovery }: Core,
+  { transport, replica, submit, barrier, clock, recovery, membership }: Core,
   journal: Journal,
+  health: () => Health,
 ) {
   const { node: self, log } = options;
   const loopbackOnly = options.noAuth === true;
@@ -560,7 +562,12 @@ function addFeatures(
       ...common,
       shopName: options.bootstrap.shop,
       statuses: () => printers.statuses(),
-      isLeader: () => replica.core.leader === self,
+      channel: transport.channel('notifications'),
+      leader: () => replica.core.leader,
+      health,
+      hasQuit: (id) => membership.hasQuit(id),
+      photo: async (print) => (await printers.printPhoto(print))?.bytes ?? null,
+      picture: (...args) => printers.picture(...args),
       secrets,
       now: () => performance.now(),
     }),

@@ -1,6 +1,7 @@
 /** The JSON that webhooks and MQTT subscribers receive. It is a public format: see docs/guide/notifications.md. */
-import { attentionOf } from '../../shared/contract/attention.ts';
-import { formatPrinterProblem } from '../../shared/contract/printer-messages.ts';
+import type { AttentionItem, ItemKind } from '../../shared/attention/item.ts';
+import { attentionItems } from '../../shared/attention/items.ts';
+import { formatHeadline, formatItem } from '../../shared/attention/messages.ts';
 import type { PrinterStatus } from '../../shared/contract/printer-status.ts';
 import type { Printer, Shop, State } from '../../shared/domain/model.ts';
 import { summariseJob } from '../../shared/domain/notifications/outbox.ts';
@@ -11,62 +12,118 @@ import { settingsOf } from '../../shared/domain/settings/schema.ts';
 import type { Language } from '../../shared/i18n/language.ts';
 import { createTranslator, type Translator } from '../../shared/i18n/translator.ts';
 
-type Event = Omit<ShopEvent, 'type'> & Readonly<{ type: EventType | 'test' }>;
+/** The `attention` of a printer's event and state. It sums up the kinds of item that stop a printer. */
+const ATTENTIONS = {
+  fault: 'error',
+  runout: 'paused',
+  paused: 'paused',
+  question: 'question',
+  offline: 'offline',
+  unknownOutcome: 'unknown',
+  failed: 'failed',
+  notStarted: 'failed',
+  failures: 'failed',
+} as const;
+type Attention = (typeof ATTENTIONS)[keyof typeof ATTENTIONS];
+
+export const attentionOf = ({ kind }: AttentionItem): Attention =>
+  (ATTENTIONS as Partial<Record<ItemKind, Attention>>)[kind] ?? 'error';
+
+/** Alarms never enter the log, so they have more than the outbox's events. */
+type AlarmData = Readonly<{
+  item: AttentionItem;
+  attention: Attention;
+  /** Why a print did not start. */
+  reason: string;
+  /** In a chat: the names of the other printers that have the same alarm. */
+  others: readonly string[];
+}>;
+
+export type Event = Pick<ShopEvent, 'id' | 'at'> &
+  Readonly<{ type: EventType | 'test'; data: ShopEvent['data'] & Partial<AlarmData> }>;
 export type Message = Omit<Event, 'at'> & Readonly<{ timestamp: string; shop: string; text: string }>;
 
 const translators: Partial<Record<Language, Translator>> = {};
+export const translatorFor = (language: Language): Translator =>
+  (translators[language] ??= createTranslator({ language, locale: language }));
 
 export function toMessage(event: Event, shop: string, language: Language): Message {
   const { id, type, at, data } = event;
-  const translator = (translators[language] ??= createTranslator({ language, locale: language }));
+  const translator = translatorFor(language);
   const more = data.more && translator.t('channels.messages.more', { number: translator.number(data.more) });
-  const { reason, detail = '' } = data;
-  const why = reason ? formatPrinterProblem(translator, { code: reason, detail }) : detail;
+  const { detail, file } = data.item ? formatItem(translator, data.item) : { detail: data.detail, file: '' };
+  const others =
+    data.others && translator.t('channels.messages.others', { names: translator.andList(data.others) });
   const questions = data.questions
     ?.map((question) => translator.t(`history.questions.${question}`))
     .join(' ');
   const muted = data.muted && translator.t('channels.messages.muted');
-  const text = [describe(translator, event), why, questions, more, muted].filter(Boolean).join('\n');
+  const text = [describe(translator, event), detail, others ?? file, questions, more, muted]
+    .filter(Boolean)
+    .join('\n');
   return { id, type, timestamp: new Date(at).toISOString(), shop, text, data };
 }
 
-function describe({ t, roundedWeight }: Translator, { type, data }: Event): string {
-  const { printer, job, print, spool, task, attention = 'error' } = data;
+function describe(translator: Translator, { type, data }: Event): string {
+  const { t, roundedWeight } = translator;
+  const { printer, job, print, spool, task, item } = data;
   const name = printer?.name ?? '';
-  if (type === 'printer.attention') return t(`desktop.attention.${attention}`, { name });
+  if (type === 'printer.attention' || type === 'shop.attention')
+    return item ? formatHeadline(translator, item) : name;
+  const located = (subject: string) =>
+    printer ? t('channels.messages.onPrinter', { subject, name }) : subject;
+  const file = job?.file || print?.name || t('history.unnamed');
+  const work = job?.customer ? `${file} (${job.customer})` : file;
   return t(`channels.messages.${type}`, {
     name,
-    job: job ? `${job.file} (${job.id})` : print?.name || t('history.unnamed'),
-    spool: spool ? `${spool.id} (${spool.name})` : '',
+    job: type === 'job.finished' ? located(work) : work,
+    spool: located(spool?.name ?? ''),
     weight: roundedWeight(spool?.remainingMg ?? 0),
     task: task?.name ?? '',
   });
 }
 
-/** Returns the retained MQTT payloads, by topic below the prefix. A retired printer's is empty. */
+/** Whether it is an alarm, which waits for nothing. A print that failed unobserved is no longer one. */
+export const isUrgent = ({ type, data }: Pick<Event, 'type' | 'data'>): boolean =>
+  data.item !== undefined || (type === 'print.failed' && !data.late);
+
+export const printerTopic = (prefix: string, id: string) => `${prefix}/printers/${encodeURIComponent(id)}`;
+
+/** Returns the retained MQTT payloads, by topic. A retired printer's is empty. */
 export function stateTopics(
   shop: State,
+  prefix: string,
   name: string,
   statuses: ReadonlyMap<string, PrinterStatus>,
 ): Map<string, string> {
   const topics = new Map<string, string>();
   const printers = { printing: 0, free: 0, plate: 0, maintenance: 0 };
+  const stops = attentionItems({ shop, statuses, health: null, now: Date.now() }).filter(
+    ({ kind, severity }) => severity === 'trouble' || kind === 'paused',
+  );
   for (const [id, printer] of shop.printers) {
+    const stop = stops.find(({ subject }) => subject.id === id);
     const state = getPrinterState(printer);
     if (state !== 'retired') printers[state] += 1;
-    const payload = state === 'retired' ? '' : JSON.stringify(printerState(shop, printer, statuses.get(id)));
-    topics.set(`printers/${encodeURIComponent(id)}`, payload);
+    const payload =
+      state === 'retired' ? '' : JSON.stringify(printerState(shop, printer, statuses.get(id), stop));
+    topics.set(printerTopic(prefix, id), payload);
   }
   const openJobs = shop.jobs.size - shop.index.finishedCount();
   const { dispatchPaused } = settingsOf(shop);
-  return topics.set('shop', JSON.stringify({ name, printers, openJobs, dispatchPaused }));
+  return topics.set(`${prefix}/shop`, JSON.stringify({ name, printers, openJobs, dispatchPaused }));
 }
 
 const round = (value: number | null | undefined, factor = 1) =>
   typeof value === 'number' ? Math.round(value * factor) : null;
 
 /** Readings are rounded, so that noise causes few messages. */
-function printerState(shop: Shop, printer: Printer, status: PrinterStatus | undefined) {
+function printerState(
+  shop: Shop,
+  printer: Printer,
+  status: PrinterStatus | undefined,
+  stop: AttentionItem | undefined,
+) {
   const print = shop.prints.get(printer.print ?? '');
   const running = print ?? shop.prints.get(printer.connection?.external?.print ?? '');
   const job = shop.jobs.get(print?.job ?? '');
@@ -77,7 +134,7 @@ function printerState(shop: Shop, printer: Printer, status: PrinterStatus | unde
     name: printer.name,
     state: getPrinterState(printer),
     reported: printer.connection === null ? null : (live?.state ?? 'offline'),
-    attention: attentionOf(printer, print, status),
+    attention: stop?.action === 'release' ? 'fault' : stop ? attentionOf(stop) : null,
     job: job ? summariseJob(job) : null,
     print: running ? { id: running.id, name: printName(running, job) } : null,
     progressPercent: round(live?.progress, 100),

@@ -3,24 +3,33 @@ import { once } from 'node:events';
 import net from 'node:net';
 import tls from 'node:tls';
 import { ErrorWithReasonCode, MqttClient } from 'mqtt';
+import type { ChannelSettings } from '../../shared/domain/notifications/schema.ts';
 import { guardedHost } from '../printers/drivers/address.ts';
-import { DeliveryError, loginOf, type Sender, type SenderOptions, toDeliveryError } from './sender.ts';
+import { discoveryTopics } from './home-assistant.ts';
+import {
+  DeliveryError,
+  loginOf,
+  type Sender,
+  type SenderOptions,
+  TIMEOUT_MS,
+  toDeliveryError,
+} from './sender.ts';
 
-const TIMEOUT_MS = 15_000;
 const LOGIN_REFUSED = [4, 5];
-/** We subscribe to nothing, so the broker sends only acknowledgements. */
+/** The broker sends only acknowledgements, and a few short messages about discovery. */
 const MAX_PACKET_BYTES = 256 * 1024;
 
 /**
  * @param clientId the same on every workstation. The broker then ends the previous leader's session first, so that its
- * last will cannot overwrite our `online`. Null for a test, which leaves the availability alone.
+ * last will cannot overwrite our `online`. Null for a brief session, which leaves the availability alone.
  */
 export async function connectMqtt(
   options: SenderOptions,
-  prefix: string,
+  settings: ChannelSettings,
   clientId: string | null,
 ): Promise<Sender> {
   const { destination, signal } = options;
+  const prefix = settings.topicPrefix;
   signal.throwIfAborted();
   const socket = openSocket(options);
   const will = { topic: `${prefix}/availability`, payload: 'offline', qos: 1, retain: true } as const;
@@ -66,19 +75,35 @@ export async function connectMqtt(
       }, close);
     });
   const publish = (topic: string, payload: string, retain: boolean) =>
-    exchange(() => client.publishAsync(`${prefix}/${topic}`, payload, { qos: 1, retain }));
+    exchange(() => client.publishAsync(topic, payload, { qos: 1, retain }));
 
   await exchange(() => new Promise((resolve) => client.once('connect', resolve)));
-  const published = new Map<string, string>();
+  /** What the broker retains. Null means that it must be published again. */
+  const published = new Map<string, string | null>();
+  if (clientId !== null && settings.homeAssistant) {
+    const { birth, configs, isConfig } = discoveryTopics(settings);
+    client.on('message', (topic, payload, { retain }) => {
+      if (topic === birth && !retain && payload.toString() === 'online') {
+        for (const [known, value] of published) if (value !== '') published.set(known, null);
+      }
+      // An earlier session may have left the configuration of a printer that is gone.
+      else if (retain && isConfig(topic) && !published.has(topic)) published.set(topic, null);
+    });
+    // A broker may let this user publish only.
+    await exchange(() => client.subscribeAsync([birth, configs]).catch(() => undefined));
+  }
   return {
-    send: (message) => publish(`events/${message.type}`, JSON.stringify(message), false),
+    send: (message) => publish(`${prefix}/events/${message.type}`, JSON.stringify(message), false),
     async publishState(topics) {
       if (failure !== null) throw failure;
       // Availability comes last, so that a dashboard never shows old state as current.
-      for (const [topic, payload] of [...topics, ['availability', 'online'] as const]) {
+      const wanted = new Map(clientId === null ? topics : [...topics, [will.topic, 'online']]);
+      const gone = [...published.keys()].filter((topic) => !wanted.has(topic));
+      for (const topic of [...gone, ...wanted.keys()]) {
+        const payload = wanted.get(topic) ?? '';
         if (published.get(topic) === payload) continue;
-        await publish(topic, payload, true);
         published.set(topic, payload);
+        await publish(topic, payload, true);
       }
     },
   };

@@ -1,9 +1,11 @@
-/** What the HTTP and MQTT senders have in common. */
+/** What the senders have in common. */
 import { unescape } from 'node:querystring';
 import type { Destination } from '../../shared/contract/channels.ts';
 import type { DeliveryProblem } from '../../shared/domain/notifications/schema.ts';
 import { networkError } from '../printers/drivers/address.ts';
 import type { Message } from './messages.ts';
+
+export const TIMEOUT_MS = 15_000;
 
 export type SenderOptions = Readonly<{
   destination: Destination;
@@ -12,10 +14,18 @@ export type SenderOptions = Readonly<{
   signal: AbortSignal;
 }>;
 
+export type Photo = Readonly<{
+  jpeg: Uint8Array;
+  /** The message has already gone out without it, so this one should make no sound. */
+  isFollowUp: boolean;
+  /** Limits the whole exchange. */
+  timeoutMs: number;
+}>;
+
 /** Each method resolves once the target has acknowledged. Pass a rejection to `toDeliveryError`. */
 export type Sender = Readonly<{
-  send: (message: Message) => Promise<void>;
-  /** Publishes the retained topics that have changed. An empty value deletes a topic. */
+  send: (message: Message, photo?: Photo) => Promise<void>;
+  /** Publishes the retained topics that have changed. An empty value deletes a topic, and so does leaving it out. */
   publishState?: (topics: ReadonlyMap<string, string>) => Promise<void>;
 }>;
 
@@ -31,6 +41,13 @@ export class DeliveryError extends Error {
     this.retryAfterMs = retryAfterMs;
   }
 }
+
+const FIRST_RETRY_MS = 1_000;
+const MAX_RETRY_AFTER_MS = 60 * 60_000;
+
+/** Doubles with each earlier failure up to `maxMs`, unless the target asks for longer. */
+export const retryDelayMs = ({ retryAfterMs }: DeliveryError, failures: number, maxMs: number): number =>
+  Math.max(Math.min(FIRST_RETRY_MS * 2 ** failures, maxMs), Math.min(retryAfterMs, MAX_RETRY_AFTER_MS));
 
 /** Keeps only an error's code, because its message may quote the address. */
 export function toDeliveryError(error: unknown): DeliveryError {

@@ -1,22 +1,19 @@
-import { expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { ChannelInput, viewChannel } from '../../shared/contract/channels.ts';
 import type { SingleInput } from '../../shared/domain/commands.ts';
-import { CONNECTED_SETUP, fileJob, reportsOf } from '../../shared/domain/testing/connected.ts';
-import { job, printer, ShopFixture } from '../../shared/domain/testing/shop-fixture.ts';
+import { job, printer, ShopFixture, spool } from '../../shared/domain/testing/shop-fixture.ts';
 import { Unavailable } from '../api/workstation-interface.ts';
-import { createFakePrinters } from '../test/support/fake-printers.ts';
 import { until } from '../test/support/until.ts';
-import { AlertMonitor } from './alerts.ts';
 import { signatureHeaders } from './http-sender.ts';
+import type { NotificationPorts } from './service.ts';
 import { SIGNING_SECRET, startReceiver } from './testing/receiver.ts';
 import { createTestService } from './testing/service.ts';
 
 const HOUR_MS = 3_600_000;
 
-function setUp() {
+function setUp(ports: Partial<NotificationPorts> = {}) {
   const shop = new ShopFixture();
   const node = { now: 0, entries: 0, isLeader: true, hasMajority: true };
-  const printers = createFakePrinters();
   const service = createTestService(
     shop,
     (command) => {
@@ -24,7 +21,7 @@ function setUp() {
       node.entries += 1;
       return shop.try(command);
     },
-    { now: () => node.now, isLeader: () => node.isLeader, statuses: () => printers.statuses() },
+    { now: () => node.now, leader: () => (node.isLeader ? 'a' : null), ...ports },
   );
   onTestFinished(() => service.stop());
   const add = (id: string, url: string, more: object = {}, settings: object = {}) => {
@@ -41,7 +38,6 @@ function setUp() {
   return {
     shop,
     node,
-    printers,
     service,
     add,
     tick,
@@ -80,7 +76,7 @@ it('retries in order with backoff, and writes nothing while nothing changes', as
   expect(headers).toMatchObject(
     signatureHeaders(SIGNING_SECRET, json.id, body, 1_000 * Number(headers['webhook-timestamp'])),
   );
-  expect(second!.json.text).toBe('New job: B.gcode (B).');
+  expect(second!.json.text).toBe('New job: B.gcode.');
 });
 
 it('delivers to one target while another hangs, and keeps the backlog for a corrected address', async () => {
@@ -145,17 +141,17 @@ it.each([
     {
       path: '/sub/',
       headers: { authorization: 'Bearer tk' },
-      json: { topic: 'x', title: 'Berlin', message: 'Neuer Auftrag: <!here>_a (A).' },
+      json: { topic: 'x', title: 'Berlin', message: 'Neuer Auftrag: <!here>_a.' },
     },
   ],
   [
     'discord',
     {
       path: '/sub/x',
-      json: { content: 'Berlin: Neuer Auftrag: \\<!here\\>\\_a (A).', allowed_mentions: { parse: [] } },
+      json: { content: 'Berlin: Neuer Auftrag: \\<!here\\>\\_a.', allowed_mentions: { parse: [] } },
     },
   ],
-  ['slack', { path: '/sub/x', json: { text: 'Berlin: Neuer Auftrag: &lt;!here&gt;_a (A).' } }],
+  ['slack', { path: '/sub/x', json: { text: 'Berlin: Neuer Auftrag: &lt;!here&gt;_a.' } }],
 ])('formats a message for %s', async (kind, expected) => {
   const { shop, add, tick } = setUp();
   const { url, requests } = await startReceiver();
@@ -172,9 +168,7 @@ it('sends an import to a chat as one message, and to a webhook job by job', asyn
   await add('webhook', webhook.url);
   shop.do({ type: 'batch', commands: Array.from({ length: 8 }, (_, n) => job(`J${n}`) as SingleInput) });
   await tick();
-  expect(chat.requests.map(({ json }) => json.text)).toEqual([
-    'Berlin: New job: J0.gcode (J0).\nAnd 7 more.',
-  ]);
+  expect(chat.requests.map(({ json }) => json.text)).toEqual(['Berlin: New job: J0.gcode.\nAnd 7 more.']);
   expect(webhook.requests).toHaveLength(8);
 });
 
@@ -189,83 +183,97 @@ it('explains why a test fails', async () => {
   expect(await test()).toHaveProperty('problem.code', 'secretMissing');
 });
 
-it('announces a pause once, even if the printer is offline for a while', async () => {
-  const { shop, printers, add, tick } = setUp();
-  const { url, requests } = await startReceiver();
-  shop.do(...CONNECTED_SETUP);
-  await add('a', url, {}, { events: ['printer.attention'] });
-  const counts = [];
-  for (const state of ['paused', 'offline', 'paused', 'printing', 'paused'] as const) {
-    printers.set('P1', { state });
-    await tick(0, 2);
-    counts.push(requests.length);
-  }
-  expect(counts).toEqual([1, 1, 1, 1, 2]);
-  expect(requests[0]!.json.text).toBe('P1 is paused.');
-
-  const monitor = new AlertMonitor();
-  printers.set('P2', { state: 'offline', problem: { code: 'wrongKey', detail: '' } });
-  expect(monitor.check(shop, printers.statuses(), 0)).toBeNull();
-  expect(monitor.check(shop, printers.statuses(), 30_000)).toMatchObject({ raise: [{ id: 'offline/P2' }] });
-});
-
-it('announces a pause after a failed print was restarted at the printer', async () => {
-  const { shop, printers, add } = setUp();
-  await add('a', 'http://localhost', {}, { events: ['printer.attention'] });
-  shop.do(...CONNECTED_SETUP, fileJob('J'), { type: 'job.start', id: 'J', printer: 'P1' });
-  shop.do(reportsOf(shop, 'P1').advance('starting')).do(reportsOf(shop, 'P1').end('failed'));
-  const check = () => new AlertMonitor().check(shop, printers.statuses(), 0);
-  printers.set('P1', { state: 'error' });
-  expect(check()).toBeNull();
-  shop.do(reportsOf(shop, 'P1').run(true));
-  printers.set('P1', { state: 'paused' });
-  expect(check()).toMatchObject({ raise: [{ id: 'paused/P1' }] });
-});
-
-it('says why a print did not start, and still announces what happens to the printer afterwards', async () => {
-  const { shop, printers, add, tick } = setUp();
-  const { url, requests } = await startReceiver();
-  await add('a', url, {}, { events: ['printer.attention'] });
-  shop.do(...CONNECTED_SETUP, fileJob('J'), { type: 'job.start', id: 'J', printer: 'P1' });
-  shop.do(reportsOf(shop, 'P1').release());
-  const faults = [{ kind: 'temperature', code: '', text: 'Thermal runaway' } as const];
-  for (const state of ['idle', 'paused', 'printing', 'error', 'idle'] as const) {
-    printers.set('P1', { state, faults: state === 'error' ? faults : [] });
-    await tick(0, 2);
-  }
-  expect(requests.map(({ json }) => json.text)).toEqual([
-    expect.stringMatching(/^A print on P1 failed or did not start.\n.*full/),
-    'P1 is paused.',
-    'P1 reports an error.\nThermal runaway',
-  ]);
-});
-
-it('announces an error that is not the one with which the last print failed', async () => {
-  const { shop, printers, add } = setUp();
-  await add('a', 'http://localhost', {}, { events: ['printer.attention'] });
-  shop.do(...CONNECTED_SETUP, fileJob('J'), { type: 'job.start', id: 'J', printer: 'P1' });
-  shop.do(reportsOf(shop, 'P1').advance('starting'));
-  shop.do(reportsOf(shop, 'P1').end('failed', { fault: 'Out of range' }));
-  const check = (text: string) => {
-    printers.set('P1', { state: 'error', faults: [{ kind: 'other', code: '', text }] });
-    return new AlertMonitor().check(shop, printers.statuses(), 0);
-  };
-  expect(check('Out of range')).toBeNull();
-  expect(check('Thermal runaway')).toMatchObject({ raise: [{ id: 'error/P1' }] });
-});
-
 it('announces maintenance once each time it becomes due, on any leader', async () => {
-  const { shop, add } = setUp();
-  await add('a', 'http://localhost', {}, { events: ['maintenance.due'] });
+  const { shop, node, add, tick } = setUp();
+  const { url, requests } = await startReceiver();
+  await add('a', url, {}, { events: ['maintenance.due'] });
   shop.do(printer('P'), { type: 'task.create', printer: 'P', name: 'Oil', everyDays: 2 });
   const { id, sinceAt } = [...shop.tasks.values()][0]!;
-  const eventsOn = (day: number) => {
-    const command = new AlertMonitor().check(shop, new Map(), sinceAt + day * 24 * HOUR_MS);
-    if (command !== null) shop.do(command, command);
-    return shop.outbox.size;
+  const clock = vi.spyOn(Date, 'now');
+  onTestFinished(() => clock.mockRestore());
+  const sentOn = async (day: number) => {
+    clock.mockReturnValue(sinceAt + day * 24 * HOUR_MS);
+    for (node.isLeader of [false, true]) await tick(0, 2);
+    return requests.length;
   };
-  expect([1, 2, 3].map(eventsOn)).toEqual([0, 1, 1]);
+  expect([await sentOn(1), await sentOn(2), await sentOn(3)]).toEqual([0, 1, 1]);
   shop.advance(72 * HOUR_MS).do({ type: 'task.complete', id });
-  expect([4, 6].map(eventsOn)).toEqual([1, 2]);
+  expect([await sentOn(4), await sentOn(6)]).toEqual([1, 2]);
   expect(shop.alerts.size).toBe(1);
+});
+
+const TELEGRAM = { kind: 'telegram', secret: '123:a-b', chatId: '-100' };
+
+it('waits as long as Telegram asks, and keeps the backlog of a chat that it does not know', async () => {
+  const { shop, add, tick, view } = setUp();
+  const target = await startReceiver(429);
+  target.body = JSON.stringify({
+    ok: false,
+    description: 'Too Many Requests',
+    parameters: { retry_after: 30 },
+  });
+  await add('a', `${target.url}/api/`, TELEGRAM);
+  shop.do(job('A', { customer: 'Acme' }));
+  await tick(10_000, 3);
+  expect(target.requests).toMatchObject([
+    {
+      path: '/api/bot123:a-b/sendMessage',
+      json: { chat_id: '-100', text: 'Berlin: New job: A.gcode (Acme).' },
+    },
+  ]);
+  Object.assign(target, {
+    status: 400,
+    body: JSON.stringify({ description: 'Bad Request: chat not found' }),
+  });
+  await tick(HOUR_MS, 13);
+  expect(view('a')).toMatchObject({ backlog: 1, error: { code: 'recipient', detail: 'HTTP 400' } });
+  await add('a', '', TELEGRAM);
+  expect(view('a').host).toBe('api.telegram.org');
+});
+
+describe('photos', () => {
+  const JPEG = Buffer.from([0xff, 0xd8, 0xff, 0xd9]);
+
+  async function endPrint(
+    ending: 'job.finish' | 'job.fail',
+    destination: object,
+    picture: Promise<Uint8Array>,
+    takesPhotos = true,
+  ) {
+    const { shop, add, tick, view } = setUp({ picture: () => picture, photo: () => picture });
+    const target = Object.assign(await startReceiver(), { takesPhotos });
+    await add('a', `${target.url}/x`, destination, { events: ['print.finished', 'print.failed'] });
+    shop.do(printer('MK4'), spool('S'), job('A'), { type: 'job.start', id: 'A', printer: 'MK4', spool: 'S' });
+    shop.do({ type: ending, id: 'A' });
+    await tick(0, 2);
+    expect(view('a')).toMatchObject({ backlog: 0, error: null });
+    return target.requests;
+  }
+
+  it.each([
+    [{ kind: 'ntfy' }, '/x?title=Berlin&message=MK4+finished+A.gcode.&priority=3&filename=photo.jpg', ''],
+    [{ kind: 'discord' }, '/x', /"content":"Berlin: MK4 finished A.gcode.".*name="files\[0]"/s],
+    [TELEGRAM, '/x/bot123:a-b/sendPhoto', /"caption"\s+Berlin: MK4 finished A.gcode.*name="photo"/s],
+  ])('go with the message to %o', async (destination, path, body) => {
+    const [request, ...more] = await endPrint('job.finish', destination, Promise.resolve(JPEG));
+    expect([request!.path, request!.bytes.includes(JPEG), more]).toEqual([path, true, []]);
+    expect(request!.body).toMatch(body);
+  });
+
+  it('are left out if they are refused', async () => {
+    const requests = await endPrint('job.fail', { kind: 'ntfy' }, Promise.resolve(JPEG), false);
+    expect(requests).toMatchObject([{ bytes: JPEG }, { json: { message: 'Print failed on MK4: A.gcode' } }]);
+  });
+
+  it('follow an alarm silently if the camera is slow', async () => {
+    let answer: (jpeg: Uint8Array) => void = () => undefined;
+    const requests = await endPrint(
+      'job.fail',
+      { kind: 'ntfy' },
+      new Promise((resolve) => (answer = resolve)),
+    );
+    expect(requests).toMatchObject([{ json: { priority: 4 } }]);
+    answer(JPEG);
+    expect((await until('the photo', () => requests[1])).path).toContain('priority=2');
+  });
 });

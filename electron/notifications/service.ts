@@ -1,4 +1,4 @@
-/** Manages notification channels on any workstation, and delivers their events on the leader. */
+/** Manages notification channels and sends alarms on any workstation, and delivers the outbox on the leader. */
 import { createHash, randomUUID } from 'node:crypto';
 import {
   type ChannelAction,
@@ -7,55 +7,89 @@ import {
   Destination,
   viewChannel,
 } from '../../shared/contract/channels.ts';
-import type { PrinterStatus } from '../../shared/contract/printer-status.ts';
 import type { Author } from '../../shared/domain/access/permissions.ts';
 import type { InternalCommand } from '../../shared/domain/commands.ts';
+import { dueTasks } from '../../shared/domain/maintenance/due.ts';
 import type { State } from '../../shared/domain/model.ts';
 import { noSuchChannel } from '../../shared/domain/notifications/handlers.ts';
-import type { Channel, DeliveryProblem } from '../../shared/domain/notifications/schema.ts';
+import {
+  type Channel,
+  type DeliveryProblem,
+  isSubscribed,
+  type NewEvent,
+} from '../../shared/domain/notifications/schema.ts';
 import type { CommandResult } from '../../shared/domain/results.ts';
 import { Unavailable, UnknownOutcome } from '../api/workstation-interface.ts';
 import { readJson } from '../printers/drivers/http.ts';
 import type { Logger } from '../platform/logging/logger.ts';
 import type { SecretStore } from '../cluster/secrets/secret-store.ts';
-import { AlertMonitor } from './alerts.ts';
+import { type AlarmPorts, AlarmService } from './alarm-service.ts';
+import { discoveryConfigs } from './home-assistant.ts';
 import { createHttpSender } from './http-sender.ts';
-import { stateTopics, toMessage } from './messages.ts';
+import { type Event, stateTopics, toMessage } from './messages.ts';
+import { type PhotoPorts, sendWithPhoto } from './photos.ts';
 import { DeliveryError, type Sender, toDeliveryError } from './sender.ts';
 import { ChannelWorker } from './worker.ts';
 
 const TICK_MS = 1_000;
+/** Keeps a log entry small. The rest follow in the next one. */
+const MAX_PER_COMMAND = 100;
 
-export type NotificationPorts = Readonly<{
-  shop: () => State;
-  shopName: string;
-  statuses: () => ReadonlyMap<string, PrinterStatus>;
-  isLeader: () => boolean;
-  submit: (command: InternalCommand, author?: Author) => Promise<CommandResult>;
-  barrier: () => Promise<void>;
-  secrets: Pick<SecretStore, 'read' | 'commit'>;
-  /** Anyone on this computer may set an address, so nothing is sent beyond it. */
-  loopbackOnly: boolean;
-  /** Monotonic milliseconds. */
-  now: () => number;
-  log: Pick<Logger, 'error'>;
-}>;
+export type NotificationPorts = Pick<
+  AlarmPorts,
+  'self' | 'leader' | 'channel' | 'statuses' | 'health' | 'hasQuit'
+> &
+  Pick<PhotoPorts, 'photo' | 'picture'> &
+  Readonly<{
+    shop: () => State;
+    shopName: string;
+    submit: (command: InternalCommand, author?: Author) => Promise<CommandResult>;
+    barrier: () => Promise<void>;
+    secrets: Pick<SecretStore, 'read' | 'commit'>;
+    /** Anyone on this computer may set an address, so nothing is sent beyond it. */
+    loopbackOnly: boolean;
+    /** Monotonic milliseconds. */
+    now: () => number;
+    log: Pick<Logger, 'error'>;
+  }>;
 
 /** A worker is replaced when any of these changes. */
 const workerKey = ({ secretName, settings }: Channel) =>
-  `${secretName} ${settings.language} ${settings.topicPrefix}`;
+  `${secretName} ${settings.language} ${settings.topicPrefix} ${settings.homeAssistant} ${settings.discoveryPrefix}`;
+
+/** Returns an event for each task that is due, under an id that is new each time it becomes due. */
+function dueMaintenance(shop: State, now: number): (readonly [string, NewEvent])[] {
+  if (![...shop.channels.values()].some((channel) => isSubscribed(channel, 'maintenance.due'))) return [];
+  return dueTasks(shop, now).map(({ id, name, printer, sinceAt }) => {
+    const data = {
+      task: { id, name },
+      printer: { id: printer, name: shop.printers.get(printer)?.name ?? printer },
+    };
+    return [`task/${id}/${sinceAt}`, { type: 'maintenance.due', data }];
+  });
+}
 
 export class NotificationService {
   readonly #ports: NotificationPorts;
   readonly #workers = new Map<string, ChannelWorker>();
+  readonly #alarms: AlarmService;
+  readonly #stopping = new AbortController();
   /** Set once this workstation leads and has applied its predecessor's entries. */
-  #monitor: AlertMonitor | null = null;
+  #isCurrent = false;
   #isUpdatingAlerts = false;
-  #isStopped = false;
   #timer: NodeJS.Timeout | undefined;
 
   constructor(ports: NotificationPorts) {
     this.#ports = ports;
+    this.#alarms = new AlarmService({
+      ...ports,
+      open: (channel, signal) => this.#open(channel, signal),
+      send: (...args) => this.#send(...args),
+      report: (channel, problem) => {
+        const isNews = problem === null || (this.#isLeader() && problem.code !== channel.error?.code);
+        if (isNews) void this.#report(channel, null, problem);
+      },
+    });
   }
 
   start(): void {
@@ -66,18 +100,31 @@ export class NotificationService {
   }
 
   stop(): void {
-    this.#isStopped = true;
+    this.#stopping.abort();
+    this.#alarms.stop();
     clearInterval(this.#timer);
     this.#syncWorkers();
   }
 
+  peerConnected(peer: string): void {
+    this.#alarms.peerConnected(peer);
+  }
+
   /** Does whatever is due. Calls may overlap. */
   async tick(): Promise<void> {
+    await Promise.all([this.#alarms.tick(), this.#lead()]);
+  }
+
+  #isLeader(): boolean {
+    return this.#ports.leader() === this.#ports.self;
+  }
+
+  async #lead(): Promise<void> {
     const { channels, alerts } = this.#ports.shop();
-    if (!this.#ports.isLeader()) this.#monitor = null;
-    else if (this.#monitor === null && channels.size + alerts.size > 0) {
+    if (!this.#isLeader()) this.#isCurrent = false;
+    else if (!this.#isCurrent && channels.size + alerts.size > 0) {
       await this.#ports.barrier();
-      this.#monitor = new AlertMonitor();
+      this.#isCurrent = this.#isLeader();
     }
     this.#syncWorkers();
     await Promise.all([
@@ -91,6 +138,8 @@ export class NotificationService {
     const { shop, submit } = this.#ports;
     let result: CommandResult | undefined;
     let problem: DeliveryProblem | null = null;
+    const isChange = request.action === 'save' || request.action === 'remove';
+    const withdraw = isChange ? await this.#prepareWithdrawal(request.id) : undefined;
     if (request.action === 'save') result = await this.#save(request.id, request.channel, author);
     else if (request.action === 'remove')
       result = await submit({ type: 'channel.remove', id: request.id }, author);
@@ -100,9 +149,10 @@ export class NotificationService {
       else problem = await this.#test(channel);
     }
     if (result?.ok === false) return result;
-    const channels = Array.from(shop().channels.values(), viewChannel).sort((a, b) =>
-      a.name.localeCompare(b.name),
-    );
+    void withdraw?.();
+    const channels = Array.from(shop().channels.values(), viewChannel)
+      .map((view) => ({ ...view, backlog: view.backlog + this.#alarms.backlog(view) }))
+      .sort((a, b) => a.name.localeCompare(b.name));
     return { ok: true, channels, problem };
   }
 
@@ -117,40 +167,94 @@ export class NotificationService {
   }
 
   async #test(channel: Channel): Promise<DeliveryProblem | null> {
-    const session = new AbortController();
     const event = { id: `evt_${randomUUID()}`, type: 'test', at: Date.now(), data: {} } as const;
     try {
-      const sender = await this.#open(channel, session.signal, null);
-      await sender.send(toMessage(event, this.#ports.shopName, channel.settings.language));
+      await this.#inSession(async (signal) => this.#send(channel, await this.#open(channel, signal), event));
     } catch (cause) {
       return toDeliveryError(cause).problem;
-    } finally {
-      session.abort();
     }
-    await this.#report(channel, null, null);
+    const reporting = this.#report(channel, null, null);
+    if (this.#ports.leader() !== null) await reporting;
     return null;
   }
 
-  async #open(
-    { secretName, settings }: Channel,
-    signal: AbortSignal,
-    clientId: string | null,
-  ): Promise<Sender> {
-    const { secrets, loopbackOnly } = this.#ports;
-    const stored = await secrets.read(secretName).catch(() => {
+  /**
+   * Returns a function that removes a channel's devices from Home Assistant, if a change has ended its discovery. Call
+   * this before the change, which may delete the broker's address.
+   */
+  async #prepareWithdrawal(id: string): Promise<(() => Promise<void>) | undefined> {
+    const { shop } = this.#ports;
+    const channel = shop().channels.get(id);
+    if (channel?.kind !== 'mqtt' || !channel.settings.homeAssistant) return undefined;
+    const destination = await this.#destinationOf(channel).catch(() => undefined);
+    if (destination === undefined) return undefined;
+    return async () => {
+      const topicsOf = ({ settings }: Channel) => [
+        ...discoveryConfigs(shop().printers.values(), settings).keys(),
+      ];
+      const kept = new Set([...shop().channels.values()].flatMap(topicsOf));
+      const gone = topicsOf(channel).filter((topic) => !kept.has(topic));
+      if (gone.length === 0) return;
+      const empty = new Map(gone.map((topic) => [topic, '']));
+      // After a failure, the devices stay, and show as unavailable.
+      await this.#inSession(async (signal) =>
+        (await this.#connect(channel, destination, signal, null)).publishState?.(empty),
+      ).catch(() => undefined);
+    };
+  }
+
+  #send(channel: Channel, sender: Sender, event: Event): Promise<void> {
+    const { shopName, photo, picture } = this.#ports;
+    const ports: PhotoPorts = {
+      photo,
+      picture,
+      withSender: (task) => this.#inSession(async (signal) => task(await this.#open(channel, signal))),
+    };
+    return sendWithPhoto(
+      ports,
+      channel,
+      sender,
+      event,
+      toMessage(event, shopName, channel.settings.language),
+    );
+  }
+
+  /** Closes whatever the task has opened with `signal` when it ends, or when the service stops. */
+  async #inSession(task: (signal: AbortSignal) => Promise<void>): Promise<void> {
+    const session = new AbortController();
+    await task(AbortSignal.any([session.signal, this.#stopping.signal])).finally(() => session.abort());
+  }
+
+  async #destinationOf({ secretName }: Channel): Promise<Destination> {
+    const stored = await this.#ports.secrets.read(secretName).catch(() => {
       throw new DeliveryError('keyMissing');
     });
     const destination = Destination.safeParse(readJson(stored ?? '')).data;
     if (destination === undefined) throw new DeliveryError('secretMissing');
-    const options = { destination, loopbackOnly, signal };
-    if (destination.kind !== 'mqtt') return createHttpSender(options);
-    // Loaded on first use, so that the library adds nothing to the startup time.
-    return (await import('./mqtt-sender.ts')).connectMqtt(options, settings.topicPrefix, clientId);
+    return destination;
+  }
+
+  async #open(channel: Channel, signal: AbortSignal, clientId: string | null = null): Promise<Sender> {
+    return this.#connect(channel, await this.#destinationOf(channel), signal, clientId);
+  }
+
+  async #connect(
+    { settings }: Channel,
+    destination: Destination,
+    signal: AbortSignal,
+    clientId: string | null,
+  ): Promise<Sender> {
+    const options = { destination, loopbackOnly: this.#ports.loopbackOnly, signal };
+    // Loaded on first use, so that their libraries add nothing to the startup time.
+    if (destination.kind === 'mqtt')
+      return (await import('./mqtt-sender.ts')).connectMqtt(options, settings, clientId);
+    if (destination.kind === 'email') return (await import('./email-sender.ts')).createEmailSender(options);
+    return createHttpSender(options);
   }
 
   #syncWorkers(): void {
-    const { shop, isLeader } = this.#ports;
-    const channels = this.#isStopped || !isLeader() ? [] : [...shop().channels.values()];
+    const isActive = this.#isCurrent && !this.#stopping.signal.aborted;
+    const channels = isActive ? [...this.#ports.shop().channels.values()] : [];
     const wanted = new Map(
       channels.filter(({ settings }) => settings.enabled).map((one) => [workerKey(one), one]),
     );
@@ -173,18 +277,33 @@ export class NotificationService {
       shop,
       now,
       open: (signal) => this.#open(channel, signal, clientId),
-      format: (event) => toMessage(event, shopName, settings.language),
-      state: () => stateTopics(shop(), shopName, statuses()),
+      send: (sender, event) => this.#send(channel, sender, event),
+      hasAlarms: () => this.#alarms.backlog(channel) > 0,
+      hasSent: (event) => this.#alarms.hasSent(id, event.id),
+      state: () =>
+        new Map([
+          ...discoveryConfigs(shop().printers.values(), settings),
+          ...stateTopics(shop(), settings.topicPrefix, shopName, statuses()),
+        ]),
       report: (position, problem) => this.#report(channel, position, problem),
     });
   }
 
+  /** Announces maintenance that has become due, and records the alarms that were sent, so that no restart repeats them. */
   async #updateAlerts(): Promise<void> {
-    if (this.#isUpdatingAlerts) return;
-    const command = this.#monitor?.check(this.#ports.shop(), this.#ports.statuses(), Date.now());
-    if (!command) return;
+    if (this.#isUpdatingAlerts || !this.#isCurrent) return;
+    const shop = this.#ports.shop();
+    const wanted = new Map<string, NewEvent | null>([
+      ...dueMaintenance(shop, Date.now()),
+      ...this.#alarms.rows().map((id) => [id, null] as const),
+    ]);
+    const raise = [...wanted]
+      .flatMap(([id, event]) => (shop.alerts.has(id) ? [] : { id, event }))
+      .slice(0, MAX_PER_COMMAND);
+    const clear = [...shop.alerts.keys()].filter((id) => !wanted.has(id)).slice(0, MAX_PER_COMMAND);
+    if (raise.length + clear.length === 0) return;
     this.#isUpdatingAlerts = true;
-    await this.#trySubmit(command);
+    await this.#trySubmit({ type: 'alerts.update', raise, clear });
     this.#isUpdatingAlerts = false;
   }
 

@@ -6,19 +6,21 @@ import {
   outboxId,
   type ShopEvent,
 } from '../../shared/domain/notifications/schema.ts';
-import type { Message } from './messages.ts';
-import { type DeliveryError, type Sender, toDeliveryError } from './sender.ts';
+import { isUrgent } from './messages.ts';
+import { type DeliveryError, retryDelayMs, type Sender, toDeliveryError } from './sender.ts';
 
-const FIRST_RETRY_MS = 1_000;
 const MAX_RETRY_MS = 5 * 60_000;
-const MAX_RETRY_AFTER_MS = 60 * 60_000;
 /** An event that the target calls invalid this often is dropped, so that it cannot block the others for ever. */
 const MAX_REJECTIONS = 12;
 
 type WorkerPorts = Readonly<{
   shop: () => Shop;
   open: (signal: AbortSignal) => Promise<Sender>;
-  format: (event: ShopEvent) => Message;
+  send: (sender: Sender, event: ShopEvent) => Promise<void>;
+  /** Whether alarms are waiting. They go first. */
+  hasAlarms: () => boolean;
+  /** Whether an urgent event has gone out as an alarm. This worker never sends one. */
+  hasSent: (event: ShopEvent) => boolean;
   state: () => ReadonlyMap<string, string>;
   /** Commits `channel.report`, and resolves with whether it was accepted. Never rejects. */
   report: (position: number | null, problem: DeliveryProblem | null) => Promise<boolean>;
@@ -66,29 +68,33 @@ export class ChannelWorker {
 
   /** Returns whether there may be more to send. */
   async #step(): Promise<boolean> {
-    const { shop, open, format, state, report } = this.#ports;
+    const { shop, open, send, hasAlarms, hasSent, state, report } = this.#ports;
     const channel = this.#channel();
     if (channel === undefined) return false;
     const { head, kind, error, deliveredAt } = channel;
-    const entry = shop().outbox.get(outboxId(this.#id, head));
+    const event = shop().outbox.get(outboxId(this.#id, head))?.event;
+    if (event !== undefined && isUrgent(event) && hasSent(event)) return report(head, null);
+    const next = event === undefined || isUrgent(event) || hasAlarms() ? undefined : event;
     try {
       this.#sender ??= await open(this.#session.signal);
       await this.#sender.publishState?.(state());
-      if (entry !== undefined && this.#sent !== head) await this.#sender.send(format(entry.event));
+      if (next !== undefined && this.#sent !== head) await send(this.#sender, next);
     } catch (cause) {
       await this.#fail(toDeliveryError(cause), head);
       return false;
     }
     this.#failures = this.#rejections = 0;
-    if (entry === undefined) {
-      if (kind === 'mqtt' && (error !== null || deliveredAt === null)) await report(null, null);
+    if (next === undefined) {
+      if (kind === 'mqtt' && !hasAlarms() && (error !== null || deliveredAt === null))
+        await report(null, null);
       return false;
     }
     this.#sent = head;
     return report(head, null);
   }
 
-  async #fail({ problem, retryAfterMs }: DeliveryError, position: number): Promise<void> {
+  async #fail(error: DeliveryError, position: number): Promise<void> {
+    const { problem } = error;
     const channel = this.#channel();
     if (channel === undefined) return;
     const { now, report } = this.#ports;
@@ -96,8 +102,7 @@ export class ChannelWorker {
     this.#session.abort();
     this.#session = new AbortController();
     this.#sender = null;
-    const backoffMs = Math.min(FIRST_RETRY_MS * 2 ** this.#failures++, MAX_RETRY_MS);
-    const waitMs = Math.max(backoffMs, Math.min(retryAfterMs, MAX_RETRY_AFTER_MS));
+    const waitMs = retryDelayMs(error, this.#failures++, MAX_RETRY_MS);
     this.#retry = { at: now() + waitMs, deliveredAt: channel.deliveredAt };
     if (problem.code === 'rejected' && ++this.#rejections >= MAX_REJECTIONS) {
       this.#rejections = 0;

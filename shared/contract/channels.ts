@@ -8,7 +8,7 @@ import {
   DeliveryProblem,
 } from '../domain/notifications/schema.ts';
 import type { Refusal } from '../domain/results.ts';
-import { line, requiredLine } from '../domain/text.ts';
+import { line } from '../domain/text.ts';
 import type { Translator } from '../i18n/translator.ts';
 
 const HttpUrl = z.url({ protocol: /^https?$/ });
@@ -16,11 +16,29 @@ const URLS = {
   webhook: HttpUrl,
   discord: HttpUrl,
   slack: HttpUrl,
+  telegram: HttpUrl,
+  email: z.url({ protocol: /^smtps?$/, hostname: /./ }),
   ntfy: HttpUrl.regex(/^\w+:\/\/[^?#]+\/[\w-]{1,64}(\?.*)?$/),
   mqtt: z.url({ protocol: /^mqtts?$/, hostname: /./ }),
 };
 
+const TELEGRAM_URL = 'https://api.telegram.org';
+
+const URL_ISSUES: Partial<Record<Channel['kind'], keyof typeof ISSUES>> = {
+  ntfy: 'ntfyAddress',
+  mqtt: 'brokerAddress',
+  email: 'mailServer',
+};
+
+/** Unlike `z.email()`, it allows a host without a dot, as in `root@localhost`. */
+const isEmailAddress = (text: string) => z.regexes.html5Email.test(text);
+export const splitRecipients = (to: string): string[] => to.split(/[\s,;]+/).filter(Boolean);
+
 const ISSUES = {
+  mailServer: 'must start with smtp:// or smtps://',
+  emailAddress: 'must be an email address',
+  botToken: 'must be a bot token like 123456:ABC-DEF',
+  chatId: 'must be a number, or a channel name that starts with @',
   webAddress: 'must start with http:// or https://',
   ntfyAddress: 'must be the address of a topic, like https://ntfy.sh/my-topic',
   brokerAddress: 'must start with mqtt:// or mqtts://',
@@ -32,23 +50,46 @@ const ISSUES = {
 export const Destination = z
   .strictObject({
     kind: z.enum(CHANNEL_KINDS),
-    url: requiredLine(2_000),
+    url: line(2_000)
+      .default('')
+      .meta({
+        description: `Required, except for Telegram, where it is the Bot API server and defaults to ${TELEGRAM_URL}.`,
+      }),
     username: line(200)
       .default('')
-      .meta({ description: 'For MQTT, or HTTP Basic authentication with ntfy.' }),
+      .meta({ description: 'For MQTT, email, or HTTP Basic authentication with ntfy.' }),
     secret: z.string().max(500).default('').meta({
       description:
-        "A webhook's signing secret (required), an ntfy access token, or the password for `username`.",
+        "A webhook's signing secret (required), a Telegram bot token (required), an ntfy access token, or the password for `username`.",
     }),
+    chatId: line(100)
+      .default('')
+      .meta({ description: "For Telegram: a chat's id, or `@` and a channel's name." }),
+    from: line(254).default('').meta({ description: "For email: the sender's address." }),
+    to: line(2_000)
+      .default('')
+      .meta({ description: "For email: the recipients' addresses, separated by commas." }),
   })
-  .superRefine(({ kind, url, username, secret }, context) => {
+  .overwrite((one) =>
+    one.kind === 'telegram' ? { ...one, url: one.url || TELEGRAM_URL, secret: one.secret.trim() } : one,
+  )
+  .superRefine(({ kind, url, username, secret, chatId, from, to }, context) => {
     const reject = (field: string, reason: keyof typeof ISSUES) =>
       context.addIssue({ code: 'custom', path: [field], message: ISSUES[reason], params: { reason } });
-    if (!URLS[kind].safeParse(url).success)
-      reject('url', kind === 'mqtt' ? 'brokerAddress' : kind === 'ntfy' ? 'ntfyAddress' : 'webAddress');
+    if (!URLS[kind].safeParse(url).success) reject('url', URL_ISSUES[kind] ?? 'webAddress');
     if (kind === 'webhook' && !/^whsec_[A-Za-z0-9+/]{32,}={0,2}$/.test(secret))
       reject('secret', 'signingSecret');
-    if (kind === 'mqtt' && secret !== '' && username === '') reject('username', 'empty');
+    if ((kind === 'mqtt' || kind === 'email') && secret !== '' && username === '')
+      reject('username', 'empty');
+    if (kind === 'telegram') {
+      if (!/^\d+:[\w-]+$/.test(secret)) reject('secret', 'botToken');
+      if (!/^(-?\d+|@\w+)$/.test(chatId)) reject('chatId', 'chatId');
+    }
+    if (kind === 'email') {
+      const recipients = splitRecipients(to);
+      if (!isEmailAddress(from)) reject('from', 'emailAddress');
+      if (recipients.length === 0 || !recipients.every(isEmailAddress)) reject('to', 'emailAddress');
+    }
   });
 export type Destination = z.output<typeof Destination>;
 
@@ -69,7 +110,7 @@ export const ChannelView = ChannelSettings.extend({
 });
 export type ChannelView = z.output<typeof ChannelView>;
 
-export function viewChannel({ settings, secretName, head, tail, ...rest }: Channel): ChannelView {
+export function viewChannel({ settings, secretName, head, tail, latePrints, ...rest }: Channel): ChannelView {
   return { ...rest, ...settings, backlog: tail - head };
 }
 

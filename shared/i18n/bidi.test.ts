@@ -9,12 +9,8 @@ describe('a right-to-left name', () => {
   it.each(['שלום', 'أحمر ناري', 'J-1 שלום', 'ߒߞߏ', '𞤀𞤣𞤤𞤢𞤥'])(
     '%s is isolated in sentences and lists',
     (name) => {
-      expect(english.t('desktop.notices.finishedText', { file: name, job: 'J-1' })).toBe(
-        `\u2068${name}\u2069 (J-1)`,
-      );
-      expect(german.t('desktop.notices.finishedText', { file: name, job: 'J-1' })).toBe(
-        `\u2068${name}\u2069 (J-1)`,
-      );
+      expect(english.t('attention.about', { name, text: 'Paused' })).toBe(`\u2068${name}\u2069: Paused`);
+      expect(german.t('attention.about', { name, text: 'Paused' })).toBe(`\u2068${name}\u2069: Paused`);
       expect(english.andList([name, 'B'])).toBe(`\u2068${name}\u2069 and B`);
       expect(german.orList(['A', name])).toBe(`A oder \u2068${name}\u2069`);
     },
@@ -23,7 +19,7 @@ describe('a right-to-left name', () => {
   it('can be stripped of isolates, and has none in API text', () => {
     expect(withoutIsolates(english.andList(['שלום', 'B']))).toBe('שלום and B');
     expect(ENGLISH.andList(['שלום', 'B'])).toBe('שלום and B');
-    expect(ENGLISH.t('desktop.notices.finishedText', { file: 'שלום', job: 'J-1' })).toBe('שלום (J-1)');
+    expect(ENGLISH.t('attention.about', { name: 'שלום', text: 'Paused' })).toBe('שלום: Paused');
   });
 });
 
@@ -31,7 +27,7 @@ it.each(['Ada', '李雷', '🦊 fox', '<b>&"', '{{x}} $t(quit)', ''])(
   'leaves other names unchanged: %s',
   (name) => {
     expect(isolateRtl(name)).toBe(name);
-    expect(english.t('desktop.notices.finishedText', { file: name, job: 'J-1' })).toBe(`${name} (J-1)`);
+    expect(english.t('attention.about', { name, text: 'Paused' })).toBe(`${name}: Paused`);
   },
 );
 

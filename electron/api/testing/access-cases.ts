@@ -117,7 +117,18 @@ const CASES: Cases = {
   'secret.deleteAll': ['admin', {}],
   'channel.save': [
     'admin',
-    { id, settings: { name: id, enabled: true, events: [], language: 'en', topicPrefix: id } },
+    {
+      id,
+      settings: {
+        name: id,
+        enabled: true,
+        events: [],
+        language: 'en',
+        topicPrefix: id,
+        homeAssistant: false,
+        discoveryPrefix: id,
+      },
+    },
   ],
   'channel.remove': ['admin', { id }],
   'channel.report': ['nobody', { id, secretName: id, position: null, problem: null }],

@@ -98,6 +98,10 @@ export class VoterManager {
     else this.#quitting.delete(id);
   }
 
+  isQuitting(id: NodeId): boolean {
+    return this.#quitting.has(id);
+  }
+
   /** Records that a member has restarted. */
   markRestarted(id: NodeId): void {
     this.setQuitting(id, false);

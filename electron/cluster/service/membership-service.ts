@@ -124,6 +124,11 @@ export class MembershipService {
     return this.#quitting;
   }
 
+  /** Whether a member last said that it is quitting or going to sleep. */
+  hasQuit(id: string): boolean {
+    return this.#voterManager.isQuitting(id);
+  }
+
   /** The other members and where to dial them. */
   peers(): readonly Peer[] {
     return this.#locator.peers();

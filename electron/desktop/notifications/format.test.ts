@@ -40,11 +40,11 @@ it.each<[AppNotification, string, string]>([
     'Join request',
     'Laser-PC wants to join the shop. Compare the six-digit codes before you approve.',
   ],
-  [{ kind: 'finished', job: job() }, 'Print finished', 'bracket.gcode on MK4S-1 (J-0042)'],
+  [{ kind: 'finished', job: job(), printer: 'MK4S-1' }, 'Print finished', 'bracket.gcode on MK4S-1'],
   [
-    { kind: 'low', spool: spool() },
+    { kind: 'low', spool: spool({ printer: 'MK4S-1' }) },
     'Spool running low',
-    'S-0007, Prusament PLA Galaxy Black: 80 g of 1000 g left',
+    'Prusament PLA Galaxy Black on MK4S-1: 80 g of 1000 g left',
   ],
   [{ kind: 'low', spool: spool({ filament: 'F-9' }) }, 'Spool running low', 'S-0007: 80 g of 1000 g left'],
   [{ kind: 'summary', finished: 12, low: 1 }, 'While you were away', '12 prints finished, 1 spool is low.'],
@@ -59,7 +59,7 @@ it.each<[AppNotification, string, string]>([
 const german = createTranslator({ language: 'de', locale: 'de' });
 
 it.each<[AppNotification, string, string]>([
-  [{ kind: 'finished', job: job() }, 'Druck fertig', 'bracket.gcode auf MK4S-1 (J-0042)'],
+  [{ kind: 'finished', job: job(), printer: 'MK4S-1' }, 'Druck fertig', 'bracket.gcode auf MK4S-1'],
   [{ kind: 'low', spool: spool({ filament: 'F-9' }) }, 'Spule knapp', 'S-0007: noch 80 g von 1000 g'],
   [
     { kind: 'summary', finished: 1, low: 4 },
@@ -84,7 +84,7 @@ it('produces two short lines of plain text for any names', () => {
     fc.property(name, name, name, (file, printer, colour) => {
       const named = new Map([[black.id, { ...black, colour }]]);
       for (const notification of [
-        { kind: 'finished', job: job({ file, printer }) },
+        { kind: 'finished', job: job({ file }), printer },
         { kind: 'low', spool: spool() },
       ] as const) {
         const { title, body } = formatNotification(ENGLISH, notification, {

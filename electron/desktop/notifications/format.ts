@@ -55,17 +55,13 @@ function formatRaw(
     case 'attention':
       return formatAlarms(translator, notification.items);
     case 'finished': {
-      const { id, file, printer } = notification.job;
-      const params = { file: sanitiseName(file), job: sanitiseName(id) };
+      const [file, { printer }] = [sanitiseName(notification.job.file), notification];
       return {
         title: t('desktop.notices.finished'),
         body:
           printer === null
-            ? t('desktop.notices.finishedText', params)
-            : t('desktop.notices.finishedOn', {
-                ...params,
-                printer: sanitiseName(printerNames(printers)(printer)),
-              }),
+            ? file
+            : t('desktop.notices.endedOn', { file, printer: sanitiseName(printerNames(printers)(printer)) }),
       };
     }
     case 'outside': {
@@ -79,19 +75,22 @@ function formatRaw(
       };
     }
     case 'low': {
-      const { id, filament, remainingMg, totalMg } = notification.spool;
+      const { id, filament, printer, remainingMg, totalMg } = notification.spool;
       const product = filaments.get(filament);
       const params = {
-        spool: sanitiseName(id),
+        spool: sanitiseName(product === undefined ? id : productName(product)),
         remaining: translator.roundedWeight(remainingMg),
         total: translator.roundedWeight(totalMg),
       };
       return {
         title: t('desktop.notices.low'),
         body:
-          product === undefined
+          printer === null
             ? t('desktop.notices.lowText', params)
-            : t('desktop.notices.lowOf', { ...params, product: sanitiseName(productName(product)) }),
+            : t('desktop.notices.lowOn', {
+                ...params,
+                printer: sanitiseName(printerNames(printers)(printer)),
+              }),
       };
     }
     case 'summary':

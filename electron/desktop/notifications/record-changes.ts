@@ -8,6 +8,8 @@ import type { RecordNotification } from './types.ts';
 export class RecordRules {
   readonly #running = new Set<string>();
   readonly #endedPrints = new Set<string>();
+  /** The printer of each job's latest print. */
+  readonly #printers = new Map<string, string>();
   readonly #stocked = new Set<string>();
 
   /** Takes the current records as the baseline, without notifying. */
@@ -15,6 +17,7 @@ export class RecordRules {
     this.#running.clear();
     this.#endedPrints.clear();
     this.#stocked.clear();
+    this.#printers.clear();
     for (const print of prints.values()) this.#updatePrint(print.id, print);
     for (const job of jobs.values()) this.#updateJob(job.id, job);
     for (const spool of spools.values()) this.#updateSpool(spool.id, spool);
@@ -22,6 +25,9 @@ export class RecordRules {
 
   /** Returns the notifications for these changes, in order. */
   apply(changes: readonly Change[]): readonly RecordNotification[] {
+    // A job may come before the print that finishes it.
+    for (const { table, entity } of changes)
+      if (table === 'prints' && entity?.job) this.#printers.set(entity.job, entity.printer);
     return changes.flatMap((change) => {
       if (change.table === 'jobs') return this.#updateJob(change.id, change.entity);
       if (change.table === 'prints') return this.#updatePrint(change.id, change.entity);
@@ -33,7 +39,9 @@ export class RecordRules {
   #updateJob(id: string, job: Job | null): readonly RecordNotification[] {
     const wasRunning = this.#running.delete(id);
     if (job?.status === 'Running') this.#running.add(id);
-    return wasRunning && job?.status === 'Done' ? [{ kind: 'finished', job }] : [];
+    const printer = this.#printers.get(id) ?? job?.printer ?? null;
+    if (job?.status !== 'Running') this.#printers.delete(id);
+    return wasRunning && job?.status === 'Done' ? [{ kind: 'finished', job, printer }] : [];
   }
 
   #updatePrint(id: string, print: Print | null): readonly RecordNotification[] {

@@ -55,6 +55,16 @@ describe('finished prints', () => {
     expect(notificationsFor(rules, jobChange('J-1', 'Done', { note: 'edited' }))).toEqual([]);
   });
 
+  it('names the printer of a job that could have printed anywhere', () => {
+    const rules = rulesFor(jobChange('J-1', 'Running', { printer: null }));
+    const entity = newRecord(printFields, { id: 'P-1', job: 'J-1', printer: 'MK4', spool: '', startedAt: 0 });
+    const changes = [
+      jobChange('J-1', 'Done', { printer: null }),
+      { table: 'prints', id: 'P-1', entity },
+    ] as const;
+    expect(notificationsFor(rules, ...changes)).toMatchObject([{ kind: 'finished', printer: 'MK4' }]);
+  });
+
   it('ignores jobs that were already done, cancelled or never started', () => {
     const rules = rulesFor(jobChange('J-1', 'Done'), jobChange('J-2', 'Running'), jobChange('J-3', 'Queued'));
     const changes = [

@@ -5,7 +5,7 @@ import type { Health } from '../../../shared/contract/health.ts';
 import type { Job, Print, Spool } from '../../../shared/domain/model.ts';
 
 export type RecordNotification =
-  | Readonly<{ kind: 'finished'; job: Job }>
+  | Readonly<{ kind: 'finished'; job: Job; /** The one that made the last copy. */ printer: string | null }>
   | Readonly<{ kind: 'outside'; print: Print }>
   | Readonly<{ kind: 'low'; spool: Spool }>;
 export type QuorumNotification = Readonly<{ kind: 'lost' | 'back'; health: Health }>;

@@ -1,27 +1,38 @@
 import { once } from 'node:events';
 import { createServer, type IncomingHttpHeaders } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { text } from 'node:stream/consumers';
+import { buffer } from 'node:stream/consumers';
 import { onTestFinished } from 'vitest';
 import type { Message } from '../messages.ts';
 
 export const SIGNING_SECRET = `whsec_${btoa('a signing secret for tests')}`;
 
-type Received = Readonly<{ path?: string; headers: IncomingHttpHeaders; body: string; json: Message }>;
+type Received = Readonly<{
+  path?: string;
+  headers: IncomingHttpHeaders;
+  body: string;
+  bytes: Buffer;
+  json: Message;
+}>;
 
-/** Records HTTP requests until the test ends. Change `status` and `headers` at will; with null, it never answers. */
+/** Records HTTP requests until the test ends. Change its answer at will; with a `status` of null, it never answers. */
 export async function startReceiver(status: number | null = 204) {
-  const receiver = { url: '', status, headers: {}, requests: [] as Received[] };
+  const receiver = { url: '', status, headers: {}, body: '', takesPhotos: true, requests: [] as Received[] };
   const server = createServer((request, response) => {
-    text(request).then(
-      (body) => {
+    buffer(request).then(
+      (bytes) => {
+        const body = bytes.toString();
+        const isJson = request.headers['content-type'] === 'application/json';
         receiver.requests.push({
           path: request.url,
           headers: request.headers,
           body,
-          json: JSON.parse(body) as Message,
+          bytes,
+          json: (isJson ? JSON.parse(body) : {}) as Message,
         });
-        if (receiver.status !== null) response.writeHead(receiver.status, receiver.headers).end();
+        if (!isJson && !receiver.takesPhotos) response.writeHead(413).end();
+        else if (receiver.status !== null)
+          response.writeHead(receiver.status, receiver.headers).end(receiver.body);
       },
       () => response.destroy(),
     );

@@ -3,6 +3,7 @@ import type { InternalCommand } from '../../../shared/domain/commands.ts';
 import type { State } from '../../../shared/domain/model.ts';
 import type { CommandResult } from '../../../shared/domain/results.ts';
 import { shopKeyId } from '../../../shared/domain/secrets/schema.ts';
+import { Channel } from '../../cluster/transport/channel.ts';
 import { type NotificationPorts, NotificationService } from '../service.ts';
 
 /** A leader's service over an in-memory shop. Secrets are only encoded, and the test calls `tick`. */
@@ -15,7 +16,18 @@ export function createTestService(
     shop: () => shop,
     shopName: 'Berlin',
     statuses: () => new Map(),
-    isLeader: () => true,
+    self: 'a',
+    leader: () => 'a',
+    channel: new Channel('notifications', {
+      self: 'a',
+      connected: () => new Set(),
+      send: () => undefined,
+      sendBulk: () => Promise.resolve(),
+    }),
+    health: () => null,
+    hasQuit: () => false,
+    picture: () => Promise.resolve(null),
+    photo: () => Promise.resolve(null),
     submit: (command, author) => Promise.resolve().then(() => run(command, author)),
     barrier: () => Promise.resolve(),
     secrets: {

@@ -31,6 +31,8 @@ export type HttpMethod = 'GET' | 'HEAD' | 'POST' | 'PUT' | 'DELETE';
 export type HttpRequest = Readonly<{
   headers?: Fields;
   json?: unknown;
+  /** Sent as it is. Give its type in `headers`. */
+  bytes?: Uint8Array;
   /** Streamed with a Content-Length: as the whole body, or as the multipart field `file` if `form` is set. */
   file?: Upload;
   form?: Fields;
@@ -243,7 +245,7 @@ export class HttpClient {
       });
 
       if (file) sendFile(outgoing, file, request.form, () => timer.refresh()).catch(fail);
-      else if (request.json === undefined) outgoing.end();
+      else if (request.json === undefined) outgoing.end(request.bytes);
       else outgoing.setHeader('Content-Type', 'application/json').end(JSON.stringify(request.json));
     });
   }

@@ -50,9 +50,9 @@ it('notifies of a print finished on another workstation and the resulting low sp
   await finishPrint(shop.url(2));
 
   const finished = await desktop.waitForTitle('Print finished');
-  expect(finished.body).toBe('bracket.gcode on MK4S-1 (J-1)');
+  expect(finished.body).toBe('bracket.gcode on MK4S-1');
   const low = await desktop.waitForTitle('Spool running low');
-  expect(low.body).toMatch(/^S-0001.*: 50 g of 1000 g left$/);
+  expect(low.body).toMatch(/PLA Blue.*: 50 g of 1000 g left$/);
 });
 
 it('shows the window when a notification is clicked', async () => {

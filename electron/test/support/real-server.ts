@@ -9,7 +9,7 @@ import { onTestFinished } from 'vitest';
 import { freePorts } from './free-ports.ts';
 import { until } from './until.ts';
 
-type ServerName = 'mosquitto' | 'vsftpd' | 'lighttpd' | 'ustreamer';
+type ServerName = 'mosquitto' | 'vsftpd' | 'lighttpd' | 'ustreamer' | 'aiosmtpd';
 type Location = Readonly<{ port: number; dir: string }>;
 export type RealServer = Location & Readonly<{ stop: () => Promise<void> }>;
 

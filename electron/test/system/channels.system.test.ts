@@ -40,7 +40,7 @@ async function startBroker() {
       .on('error', () => undefined)
       .on('message', (topic, payload) => latest.set(topic, payload.toString()));
     await client.subscribeAsync('#');
-    return latest;
+    return Object.assign(latest, { client });
   };
   return { destination: { kind: 'mqtt', url, username: 'shop', secret: password }, subscribe, stop };
 }
@@ -144,5 +144,46 @@ describe.skipIf(lacksServer('mosquitto'))('notification channels', () => {
       current.tick().then(() => north.channels.get('c')?.error?.code === 'unreachable'),
     );
     expect(north.outbox.size).toBe(1);
+  });
+
+  it('announce printers to Home Assistant for as long as they exist', async () => {
+    const { destination, subscribe } = await startBroker();
+    const shop = new ShopFixture().do(printer('PR-1', { name: 'MK4' }), printer('b #2'), printer('PR-3'));
+    const lead = () => {
+      const service = createTestService(shop, (command) => shop.try(command));
+      onTestFinished(() => service.stop());
+      return service;
+    };
+    let service = lead();
+    const channel = ChannelInput.parse({ name: 'Home', events, homeAssistant: true, destination });
+    await service.manage({ action: 'save', id: 'c', channel });
+    await service.tick();
+    const topics = await subscribe();
+    const configs = () =>
+      [...topics].filter(([topic, payload]) => topic.endsWith('/config') && payload !== '');
+    const expectPrinters = (count: number) =>
+      until(`${count} devices`, () => service.tick().then(() => configs().length === 8 * count));
+    await expectPrinters(3);
+    for (const [topic] of configs()) expect(topic).toMatch(/^homeassistant\/\w+\/[\w-]+\/[\w-]+\/config$/);
+    expect(
+      JSON.parse(topics.get('homeassistant/sensor/printraft_printraft/PR-1_nozzle/config')!),
+    ).toMatchObject({
+      name: 'Nozzle temperature',
+      state_topic: 'printraft/printers/PR-1',
+      availability_topic: 'printraft/availability',
+      device: { name: 'MK4' },
+    });
+
+    topics.clear();
+    await topics.client.publishAsync('homeassistant/status', 'online');
+    await expectPrinters(3);
+    shop.do({ type: 'printer.retire', id: 'PR-1' });
+    await expectPrinters(2);
+    service.stop();
+    shop.do({ type: 'printer.retire', id: 'PR-3' });
+    service = lead();
+    await expectPrinters(1);
+    await service.manage({ action: 'remove', id: 'c' });
+    await expectPrinters(0);
   });
 });

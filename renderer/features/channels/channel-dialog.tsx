@@ -30,6 +30,7 @@ const DEFAULT_EVENTS: readonly EventType[] = [
   'job.pending',
   'spool.low',
   'printer.attention',
+  'shop.attention',
   'maintenance.due',
 ];
 
@@ -40,18 +41,31 @@ const eventField = (type: EventType) => type.replace('.', '_');
 const secretField = (kind = '') => `${kind}Secret`;
 
 const ChannelForm = z.custom<Values>().transform((values, context): ChannelInput => {
-  const { name, language, kind, url, username, topicPrefix } = values;
-  const isMqtt = kind === 'mqtt';
+  const { name, language, kind, url, username, chatId, from, to, topicPrefix, discoveryPrefix } = values;
   const events = EVENT_TYPES.filter((type) => values[eventField(type)] === 'yes');
-  const settings = ChannelSettings.safeParse({ name, language, events, ...(isMqtt && { topicPrefix }) });
+  const homeAssistant = values.homeAssistant === 'yes';
+  const settings = ChannelSettings.safeParse({
+    name,
+    language,
+    events,
+    ...(kind === 'mqtt' && { topicPrefix, homeAssistant, ...(homeAssistant && { discoveryPrefix }) }),
+  });
   const destination = Destination.optional().safeParse(
     values.replace === 'yes'
-      ? { kind, url, secret: values[secretField(kind)], ...(isMqtt && { username }) }
+      ? {
+          kind,
+          url,
+          secret: values[secretField(kind)],
+          ...(kind === 'mqtt' && { username }),
+          ...(kind === 'email' && { username, from, to }),
+          ...(kind === 'telegram' && { chatId, url: values.botServer }),
+        }
       : undefined,
   );
+  const renamed: Values = { secret: secretField(kind), ...(kind === 'telegram' && { url: 'botServer' }) };
   if (settings.success && destination.success) return { ...settings.data, destination: destination.data };
   for (const issue of [settings, destination].flatMap(({ error }) => error?.issues ?? []))
-    context.addIssue({ ...issue, path: issue.path[0] === 'secret' ? [secretField(kind)] : issue.path });
+    context.addIssue({ ...issue, path: issue.path.map((key) => renamed[String(key)] ?? key) });
   return z.NEVER;
 });
 
@@ -88,6 +102,8 @@ export function ChannelDialog({ channel, send, onClose }: ChannelDialogProps) {
     url: '',
     [secretField('webhook')]: newSigningSecret(),
     topicPrefix: channel?.kind === 'mqtt' ? channel.topicPrefix : suggestPrefix(shop),
+    homeAssistant: channel?.homeAssistant === false ? '' : 'yes',
+    discoveryPrefix: channel?.discoveryPrefix ?? 'homeassistant',
     ...Object.fromEntries((channel?.events ?? DEFAULT_EVENTS).map((type) => [eventField(type), 'yes'])),
   }));
   return (
@@ -140,10 +156,33 @@ function ServiceFields() {
   const { t } = useTranslator();
   const kind = Destination.shape.kind.parse(useWatch({ name: 'kind' }));
   const isReplacing = useWatch<Values>({ name: 'replace' }) === 'yes';
+  const hasDiscovery = useWatch<Values>({ name: 'homeAssistant' }) === 'yes';
   const secret = secretField(kind);
   return (
     <>
-      {isReplacing && (
+      {isReplacing && kind === 'telegram' && (
+        <>
+          <CredentialField
+            kind="deviceKey"
+            name={secret}
+            label={t('channels.fields.botToken')}
+            hint={t('channels.hints.botToken')}
+            width={3}
+          />
+          <TextField
+            name="chatId"
+            label={t('channels.fields.chatId')}
+            hint={t('channels.hints.chatId')}
+            width={3}
+          />
+          <TextField
+            name="botServer"
+            label={t('channels.fields.botServer')}
+            hint={t('channels.hints.telegram')}
+          />
+        </>
+      )}
+      {isReplacing && kind !== 'telegram' && (
         <>
           <TextField name="url" label={t('channels.fields.url')} hint={t(`channels.hints.${kind}`)} />
           {kind === 'webhook' && (
@@ -156,10 +195,17 @@ function ServiceFields() {
           {kind === 'ntfy' && (
             <CredentialField kind="deviceKey" name={secret} label={t('channels.fields.token')} width={3} />
           )}
-          {kind === 'mqtt' && (
+          {kind === 'email' && (
+            <>
+              <TextField name="from" label={t('channels.fields.from')} width={3} />
+              <TextField name="to" label={t('channels.fields.to')} hint={t('channels.hints.to')} width={3} />
+            </>
+          )}
+          {(kind === 'mqtt' || kind === 'email') && (
             <>
               <TextField name="username" label={t('channels.fields.username')} width={3} />
               <CredentialField
+                key={secret}
                 kind="deviceKey"
                 name={secret}
                 label={t('channels.fields.password')}
@@ -170,12 +216,18 @@ function ServiceFields() {
         </>
       )}
       {kind === 'mqtt' && (
-        <TextField
-          name="topicPrefix"
-          label={t('channels.fields.topicPrefix')}
-          hint={t('channels.hints.topicPrefix')}
-          width={3}
-        />
+        <>
+          <CheckboxField name="homeAssistant" label={t('channels.fields.homeAssistant')} />
+          <TextField
+            name="topicPrefix"
+            label={t('channels.fields.topicPrefix')}
+            hint={t('channels.hints.topicPrefix')}
+            width={3}
+          />
+          {hasDiscovery && (
+            <TextField name="discoveryPrefix" label={t('channels.fields.discoveryPrefix')} width={3} />
+          )}
+        </>
       )}
     </>
   );

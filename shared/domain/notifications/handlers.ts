@@ -84,17 +84,20 @@ export const reportDelivery = command(
   },
 );
 
-/** Announces the conditions that the leader observes. An alert that is already raised causes no second event. */
+/** Records lasting conditions, and queues the `event` of each new one. An alarm has none, because it has been sent. */
 export const updateAlerts = command(
   { permission: null },
-  z.object({ raise: z.array(z.object({ id: z.string(), event: NewEvent })), clear: z.array(z.string()) }),
+  z.object({
+    raise: z.array(z.object({ id: z.string(), event: NewEvent.nullable() })),
+    clear: z.array(z.string()),
+  }),
   (draft, { raise, clear }, meta) => {
     for (const id of clear) if (draft.get('alerts', id) !== undefined) draft.remove('alerts', id);
     const added = raise.filter(({ id }) => draft.get('alerts', id) === undefined);
     for (const { id } of added) draft.put('alerts', { id, raisedAt: meta.at });
     enqueue(
       draft,
-      added.map(({ event }) => event),
+      added.flatMap(({ event }) => event ?? []),
       meta,
     );
     return accept('');

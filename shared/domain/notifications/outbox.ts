@@ -10,6 +10,7 @@ import { byId } from '../text.ts';
 import {
   type Channel,
   type EventType,
+  isForSoftware,
   isSubscribed,
   MAX_BACKLOG,
   type NewEvent,
@@ -61,10 +62,9 @@ export function enqueue(draft: Draft, newEvents: readonly NewEvent[], { at, inde
   // The index alone would repeat in another shop, or after a restore.
   const events = newEvents.map((event, n) => ({ ...event, at, id: `evt_${Math.trunc(at)}_${index}_${n}` }));
   for (const channel of [...draft.all('channels')].sort((a, b) => byId(a.id, b.id))) {
-    const isForSoftware = channel.kind === 'webhook' || channel.kind === 'mqtt';
     const subscribed = events.filter(({ type }) => isSubscribed(channel, type));
     if (subscribed.length === 0) continue;
-    const { latePrints, wanted } = isForSoftware
+    const { latePrints, wanted } = isForSoftware(channel)
       ? { latePrints: null, wanted: subscribed }
       : limitLatePrints(channel, condense(subscribed), at);
     let { tail } = channel;
@@ -85,7 +85,13 @@ export function eventsIn(draft: Draft): readonly NewEvent[] {
     if (table === 'jobs') consequences.push(...jobEvents(draft.original(table, entity.id), entity));
     if (table === 'spools') consequences.push(...spoolEvents(draft, entity));
   }
-  return [...prints, ...consequences];
+  // A job is done on the printer that made its last copy.
+  const located = consequences.map((event) => {
+    const last =
+      event.type === 'job.finished' && prints.find(({ data }) => data.job?.id === event.data.job?.id);
+    return last ? { ...event, data: { ...event.data, printer: last.data.printer } } : event;
+  });
+  return [...prints, ...located];
 }
 
 export const summariseJob = ({ id, file, customer, copies, done }: Job) => ({
@@ -153,5 +159,10 @@ function spoolEvents(draft: Draft, spool: Spool): readonly NewEvent[] {
   if (before === undefined || isLow(before) || !isLow(spool) || spool.retired) return [];
   const filament = draft.get('filaments', spool.filament);
   const name = [filament?.maker, filament?.material, filament?.colour].filter(Boolean).join(' ');
-  return [{ type: 'spool.low', data: { spool: { id, name, remainingMg } } }];
+  const printer = draft.get('printers', spool.printer ?? '');
+  const data = {
+    spool: { id, name, remainingMg },
+    ...(printer && { printer: { id: printer.id, name: printer.name } }),
+  };
+  return [{ type: 'spool.low', data }];
 }

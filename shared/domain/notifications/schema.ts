@@ -1,14 +1,13 @@
 /** Notification channels and the events that wait for them. See docs/development/notifications.md. */
 import { z } from 'zod';
 import { managed, type RecordOf } from '../fields.ts';
-import { AttemptReason } from '../printers/connection.ts';
 import { reportedText } from '../printers/machine.ts';
 import { Source } from '../prints/figures.ts';
 import { USAGE_QUESTIONS } from '../prints/questions.ts';
 import { Count } from '../quantities.ts';
 import { Id, requiredLine } from '../text.ts';
 
-export const CHANNEL_KINDS = ['ntfy', 'discord', 'slack', 'webhook', 'mqtt'] as const;
+export const CHANNEL_KINDS = ['ntfy', 'telegram', 'email', 'discord', 'slack', 'webhook', 'mqtt'] as const;
 
 export const EVENT_TYPES = [
   'print.started',
@@ -21,6 +20,7 @@ export const EVENT_TYPES = [
   'job.finished',
   'spool.low',
   'printer.attention',
+  'shop.attention',
   'maintenance.due',
 ] as const;
 export type EventType = (typeof EVENT_TYPES)[number];
@@ -51,9 +51,6 @@ const EventData = z
     muted: z.literal(true),
     spool: Named.extend({ remainingMg: Count }),
     task: Named,
-    attention: z.enum(['unknown', 'failed', 'error', 'paused', 'question', 'offline']),
-    /** Why a print did not start. */
-    reason: AttemptReason.shape.code,
     /** The operator's or the printer's own words. */
     detail: reportedText(1_000),
     /** In a chat: how many other events of the same type this one stands for. */
@@ -72,8 +69,10 @@ export const DeliveryProblem = z.object({
     'unreachable',
     'timeout',
     'certificate',
+    'unencrypted',
     'unauthorized',
     'notFound',
+    'recipient',
     'redirected',
     'rejected',
     'rateLimited',
@@ -82,7 +81,7 @@ export const DeliveryProblem = z.object({
     'keyMissing',
     'loopbackOnly',
   ]),
-  detail: reportedText().meta({ description: 'An HTTP status or a system error code, or empty.' }),
+  detail: reportedText().meta({ description: 'An HTTP or SMTP status, or a system error code, or empty.' }),
 });
 export type DeliveryProblem = z.output<typeof DeliveryProblem>;
 
@@ -91,18 +90,24 @@ export const ChannelId = z
   .regex(/^[\w-]+$/, 'may contain only letters, digits, _ and -')
   .pipe(Id);
 
+const TopicPrefix = requiredLine(200).refine((text) => /^(?!\$)[^/+#]+(\/[^/+#]+)*$/.test(text), {
+  message: 'must be a topic like printraft/berlin',
+  params: { reason: 'topic' },
+});
+
 export const ChannelSettings = z.object({
   name: requiredLine(80),
   enabled: z.boolean().default(true).meta({ description: 'Turning a channel off discards its backlog.' }),
   events: z.array(z.enum(EVENT_TYPES)).max(EVENT_TYPES.length),
   language: z.enum(['en', 'de']).default('en'),
-  topicPrefix: requiredLine(200)
-    .refine((text) => /^(?!\$)[^/+#]+(\/[^/+#]+)*$/.test(text), {
-      message: 'must be a topic like printraft/berlin',
-      params: { reason: 'topic' },
-    })
-    .default('printraft')
-    .meta({ description: 'For MQTT. Give each site its own.' }),
+  topicPrefix: TopicPrefix.default('printraft').meta({ description: 'For MQTT. Give each site its own.' }),
+  homeAssistant: z
+    .boolean()
+    .default(false)
+    .meta({ description: "For MQTT. Announces each printer through Home Assistant's MQTT discovery." }),
+  discoveryPrefix: TopicPrefix.default('homeassistant').meta({
+    description: "Home Assistant's discovery prefix.",
+  }),
 });
 export type ChannelSettings = z.output<typeof ChannelSettings>;
 
@@ -130,6 +135,9 @@ export const outboxId = (channel: Id, position: number): string => `${channel}/$
 
 /** A lasting condition, such as a paused printer, that has been announced. */
 export const alertFields = { id: managed(z.string()), raisedAt: managed(z.number()) };
+
+/** Software gets every event by itself. People get a summary of many. */
+export const isForSoftware = ({ kind }: Channel): boolean => kind === 'webhook' || kind === 'mqtt';
 
 export const isSubscribed = ({ settings }: Channel, type: EventType): boolean =>
   settings.enabled && settings.events.includes(type);

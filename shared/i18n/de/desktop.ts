@@ -10,8 +10,6 @@ export const desktop: Translation<typeof english> = {
     joinRequestText:
       '{{name}} möchte der Werkstatt beitreten. Vor dem Zulassen die sechsstelligen Codes vergleichen.',
     finished: 'Druck fertig',
-    finishedText: '{{file}} ({{job}})',
-    finishedOn: '{{file}} auf {{printer}} ({{job}})',
     outcomes: {
       done: 'Druck fertig',
       failed: 'Druck fehlgeschlagen',
@@ -22,7 +20,7 @@ export const desktop: Translation<typeof english> = {
     endedUnchecked: '{{file}} auf {{printer}} ist zu prüfen.',
     low: 'Spule knapp',
     lowText: '{{spool}}: noch {{remaining}} von {{total}}',
-    lowOf: '{{spool}}, {{product}}: noch {{remaining}} von {{total}}',
+    lowOn: '{{spool}} auf {{printer}}: noch {{remaining}} von {{total}}',
     summary: 'Inzwischen in der Werkstatt',
     prints_one: '1 Druck fertig',
     prints_other: '{{count}} Drucke fertig',

@@ -7,8 +7,6 @@ export const desktop = {
     joinRequest: 'Join request',
     joinRequestText: '{{name}} wants to join the shop. Compare the six-digit codes before you approve.',
     finished: 'Print finished',
-    finishedText: '{{file}} ({{job}})',
-    finishedOn: '{{file}} on {{printer}} ({{job}})',
     outcomes: {
       done: 'Print finished',
       failed: 'Print failed',
@@ -19,7 +17,7 @@ export const desktop = {
     endedUnchecked: '{{file}} on {{printer}} needs checking.',
     low: 'Spool running low',
     lowText: '{{spool}}: {{remaining}} of {{total}} left',
-    lowOf: '{{spool}}, {{product}}: {{remaining}} of {{total}} left',
+    lowOn: '{{spool}} on {{printer}}: {{remaining}} of {{total}} left',
     summary: 'While you were away',
     prints_one: '1 print finished',
     prints_other: '{{count}} prints finished',

@@ -12,6 +12,8 @@ const PHONES: ChannelView = {
   events: ['print.failed'],
   language: 'en',
   topicPrefix: 'printraft',
+  homeAssistant: false,
+  discoveryPrefix: 'homeassistant',
   backlog: 0,
   dropped: 0,
   deliveredAt: Date.now(),
@@ -42,7 +44,7 @@ export const CHANNELS: readonly Scene[] = [
   { ...SETTINGS, name: 'channels-list', act: ({ page }) => page.locator('.channel > button').nth(4).click() },
   { ...SETTINGS, name: 'channels-edit', act: menu('Phones', 'Edit') },
   { ...SETTINGS, name: 'channels-remove', act: menu('Phones', 'Remove channel') },
-  ...['webhook', 'mqtt'].map((kind): Scene => ({
+  ...['webhook', 'mqtt', 'email', 'telegram'].map((kind): Scene => ({
     ...SETTINGS,
     name: `channels-add-${kind}`,
     async act(driver) {

@@ -479,9 +479,11 @@ it('keeps undelivered notifications across a snapshot', () => {
       settings: {
         name: 'Chat',
         enabled: true,
-        events: ['printer.attention'],
+        events: ['maintenance.due'],
         language: 'en',
         topicPrefix: 'p',
+        homeAssistant: false,
+        discoveryPrefix: 'h',
       },
       destination: {
         kind: 'slack',
@@ -491,7 +493,7 @@ it('keeps undelivered notifications across a snapshot', () => {
     },
     {
       type: 'alerts.update',
-      raise: [{ id: 'a', event: { type: 'printer.attention', data: { attention: 'paused' } } }],
+      raise: [{ id: 'a', event: { type: 'maintenance.due', data: {} } }],
       clear: [],
     },
     {

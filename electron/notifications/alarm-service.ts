@@ -1,0 +1,167 @@
+/** Watches for alarms on every workstation, and shares what has been sent. See docs/development/notifications.md. */
+import { z } from 'zod';
+import type { AttentionItem } from '../../shared/attention/item.ts';
+import { attentionItems } from '../../shared/attention/items.ts';
+import type { Health } from '../../shared/contract/health.ts';
+import type { PrinterStatus } from '../../shared/contract/printer-status.ts';
+import type { Printer, Shop } from '../../shared/domain/model.ts';
+import type { Channel } from '../../shared/domain/notifications/schema.ts';
+import type { Channel as PeerChannel } from '../cluster/transport/channel.ts';
+import { AlarmNews, AlarmWorker, type AlarmWorkerPorts } from './alarm-worker.ts';
+import { type Alarm, alarmsFor, findAlarms } from './alarms.ts';
+
+/** Until the other workstations have connected and reported, the shop's health is incomplete. */
+const STARTUP_MS = 10_000;
+/** An alarm's row in the `alerts` table. */
+const ROW = /^alarm\/([^/]+)\/(.*)$/s;
+
+export type AlarmPorts = Pick<AlarmWorkerPorts, 'open' | 'send' | 'report' | 'now'> &
+  Readonly<{
+    self: string;
+    leader: () => string | null;
+    channel: PeerChannel;
+    shop: () => Shop;
+    statuses: () => ReadonlyMap<string, PrinterStatus>;
+    health: () => Health | null;
+    /** Whether a workstation said that it was quitting or going to sleep. */
+    hasQuit: (workstation: string) => boolean;
+  }>;
+
+export class AlarmService {
+  readonly #ports: AlarmPorts;
+  readonly #sendNews: (to: string, news: AlarmNews & { id: string }) => void;
+  /** By channel. */
+  readonly #workers = new Map<string, AlarmWorker>();
+  readonly #alarms = new Map<string, readonly Alarm[]>();
+  /** The workstations that have been connected since this one started. */
+  readonly #met = new Set<string>();
+  #printers = new Map<string, Printer>();
+  #startedAt: number | undefined;
+
+  constructor(ports: AlarmPorts) {
+    this.#ports = ports;
+    this.#sendNews = ports.channel.defineMessage(
+      'alarms',
+      AlarmNews.extend({ id: z.string() }),
+      (from, news) => this.#worker(news.id).receive(from, news),
+    ).send;
+  }
+
+  /** Call about once a second. Calls may overlap. The promise resolves once what was due has been attempted. */
+  tick(): Promise<unknown> {
+    const [shop, statuses, now] = [this.#ports.shop(), this.#ports.statuses(), this.#ports.now()];
+    if (this.#startedAt === undefined) this.#recall(shop);
+    const startedAt = (this.#startedAt ??= now);
+    const enabled = new Map([...shop.channels].filter(([, { settings }]) => settings.enabled));
+    if (enabled.size + this.#workers.size === 0) return Promise.resolve();
+
+    const health = this.#ports.health();
+    const items = attentionItems({ shop, statuses, health, now: Date.now() }).filter(
+      (item) => item.kind !== 'workstationDown' || this.#hasDied(item, health),
+    );
+    const standing = findAlarms(shop, statuses, items);
+    const isUnknown = (id: string) => {
+      if (id === '') return health?.mode === 'starting' || now - startedAt < STARTUP_MS;
+      const status = statuses.get(id);
+      return (
+        Boolean(shop.printers.get(id)?.connection) && (status?.stale !== false || status.state === 'offline')
+      );
+    };
+    const attended = this.#attendedPrinters(shop);
+    for (const id of enabled.keys()) this.#worker(id);
+    this.#alarms.clear();
+    return Promise.all(
+      [...this.#workers].flatMap(([id, worker]) => {
+        const channel = enabled.get(id);
+        // A workstation that is catching up may hear of a channel before it has the record.
+        if (channel === undefined && (shop.channels.has(id) || worker.ledger.isEmpty))
+          this.#workers.delete(id);
+        const alarms = channel === undefined ? [] : alarmsFor(shop, channel, standing);
+        this.#alarms.set(id, alarms);
+        worker.ledger.update(alarms, isUnknown, now);
+        for (const printer of attended) worker.ledger.rearm(printer);
+        if (channel !== undefined) return [worker.tick(channel)];
+        worker.stop();
+        return [];
+      }),
+    );
+  }
+
+  peerConnected(peer: string): void {
+    this.#met.add(peer);
+    for (const [id, { ledger }] of this.#workers)
+      this.#sendNews(peer, { id, type: 'history', told: ledger.entries(), holdMs: 0 });
+  }
+
+  stop(): void {
+    this.#ports.channel.close();
+    for (const worker of this.#workers.values()) worker.stop();
+  }
+
+  /** How many alarms wait for a channel, apart from those in its outbox. */
+  backlog({ id }: Pick<Channel, 'id'>): number {
+    return (
+      this.#workers
+        .get(id)
+        ?.ledger.due()
+        .filter(({ alarm }) => alarm.event.id === undefined).length ?? 0
+    );
+  }
+
+  /** Whether an urgent event in a channel's outbox has been dealt with. */
+  hasSent(channel: string, eventId: string): boolean {
+    const alarm = this.#alarms.get(channel)?.find(({ event }) => event.id === eventId);
+    return alarm !== undefined && this.#worker(channel).ledger.knows(alarm.key);
+  }
+
+  /** The ids under which the `alerts` table should keep the alarms that stand and have been sent. */
+  rows(): string[] {
+    return [...this.#workers].flatMap(([id, { ledger }]) =>
+      ledger.entries().flatMap(({ key, isOver }) => (isOver ? [] : `alarm/${id}/${key}`)),
+    );
+  }
+
+  /** A desk that is shut down for the night is no alarm, unless it is meant to be always on. */
+  #hasDied({ subject: { id }, severity }: AttentionItem, health: Health | null): boolean {
+    if (health?.members.some((member) => member.id === id && member.pinned)) return true;
+    return !this.#ports.hasQuit(id) && (severity === 'trouble' || this.#met.has(id));
+  }
+
+  /** Reads what was sent before the restart. */
+  #recall({ alerts }: Shop): void {
+    for (const row of alerts.keys()) {
+      const [, id, key] = ROW.exec(row) ?? [];
+      if (id && key) this.#worker(id).ledger.merge({ key, count: 1, isOver: false }, -Infinity);
+    }
+  }
+
+  /** The printers that have been released, or given a job, since the last call. */
+  #attendedPrinters({ printers }: Shop): string[] {
+    const before = this.#printers;
+    this.#printers = new Map(printers);
+    return [...printers.values()].flatMap(({ id, fault, print }) => {
+      const old = before.get(id);
+      return old && ((old.fault !== null && fault === null) || (print !== null && print !== old.print))
+        ? id
+        : [];
+    });
+  }
+
+  #worker(id: string): AlarmWorker {
+    const { self, leader, channel } = this.#ports;
+    const worker =
+      this.#workers.get(id) ??
+      new AlarmWorker({
+        ...this.#ports,
+        broadcast: (news) => {
+          for (const peer of channel.connected()) this.#sendNews(peer, { id, ...news });
+        },
+        turn: () =>
+          leader() === self
+            ? 0
+            : [...channel.connected()].filter((peer) => peer === leader() || peer < self).length,
+      });
+    this.#workers.set(id, worker);
+    return worker;
+  }
+}

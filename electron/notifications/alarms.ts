@@ -1,0 +1,164 @@
+/** Picks the alarms among what needs a person. Pure. See docs/development/notifications.md. */
+import { createHash } from 'node:crypto';
+import type { AttentionItem } from '../../shared/attention/item.ts';
+import { faultDetail, type PrinterStatus } from '../../shared/contract/printer-status.ts';
+import type { Shop } from '../../shared/domain/model.ts';
+import {
+  type Channel,
+  type EventType,
+  isForSoftware,
+  isSubscribed,
+  outboxId,
+} from '../../shared/domain/notifications/schema.ts';
+import { standingFault } from '../../shared/domain/printers/machine.ts';
+import { printName } from '../../shared/domain/prints/names.ts';
+import { attentionOf, type Event, isUrgent } from './messages.ts';
+
+/** Wi-Fi often drops for a moment, and the print carries on. */
+const OFFLINE_GRACE_MS = 30_000;
+/** Outlasts a restart. */
+const WORKSTATION_GRACE_MS = 20_000;
+/** Outlasts an election or a slow write. */
+const SHOP_GRACE_MS = 8_000;
+/** Lets a print's failure reach the log, so that one message tells of both. */
+const FAILURE_GRACE_MS = 3_000;
+
+export type Alarm = Readonly<{
+  /**
+   * `printer/topic#cause`, the same on every workstation. The printer is empty for the shop's own trouble, and the cause
+   * is empty if none is known.
+   */
+  key: string;
+  /** The key of another alarm that this one makes needless. */
+  covers?: string;
+  /** A channel gets it if it has one of these. */
+  types: readonly EventType[];
+  /** How long it must last. */
+  graceMs: number;
+  /** 0 is the worst. */
+  rank: number;
+  /** It is not worth sending once it is over. */
+  isTransient: boolean;
+  /** Only an event from the outbox has an id and a time yet. */
+  event: Omit<Event, 'id' | 'at'> & Partial<Event>;
+}>;
+
+export const printerOfKey = (key: string): string => decodeURIComponent(key.slice(0, key.indexOf('/')));
+/** The key that the alarm would have without a cause. */
+export const topicOfKey = (key: string): string => key.slice(0, key.lastIndexOf('#') + 1);
+
+/** A fault is known by its code, or else by its text without the readings, which differ each time. */
+function printerKey(printer: string, topic: string, detail = ''): string {
+  const cause = /^(?=\S*\d)[\w-]+(?=: |$)/.exec(detail)?.[0] ?? detail.replace(/\b\d[\d.]*/g, '');
+  const hash = cause && createHash('sha256').update(cause).digest('hex').slice(0, 8);
+  return `${encodeURIComponent(printer)}/${topic}#${hash}`;
+}
+
+type Statuses = ReadonlyMap<string, PrinterStatus>;
+
+/** Returns the alarms that stand, worst first. `items` come from `attentionItems`. */
+export function findAlarms(shop: Shop, statuses: Statuses, items: readonly AttentionItem[]): Alarm[] {
+  const isWritable = !items.some(({ kind }) => kind === 'readOnly');
+  const unrecorded = unrecordedFailures(shop, statuses);
+  const hasFailed = new Set(unrecorded.map(({ subject }) => subject.id));
+  const faulty = new Set(items.flatMap(({ kind, subject }) => (kind === 'fault' ? subject.id : [])));
+  return [
+    ...items.filter(isAlarm).flatMap((item) => withReportedFault(item, statuses.get(item.subject.id))),
+    ...unrecorded.filter(({ subject }) => !faulty.has(subject.id)),
+  ].map((item) => {
+    if (item.subject.type !== 'printer') return shopAlarm(item);
+    const alarm = printerAlarm(item);
+    if (item.kind !== 'fault' && item.kind !== 'failed') return alarm;
+    const isRunning = shop.prints.get(item.print?.id ?? '')?.outcome === 'running';
+    return {
+      ...alarm,
+      graceMs: isRunning && isWritable ? FAILURE_GRACE_MS : 0,
+      types: hasFailed.has(item.subject.id) ? [...alarm.types, 'print.failed'] : alarm.types,
+    };
+  });
+}
+
+/** A failed print has its own event. A plain pause or a dead spare workstation is only a task, but nobody may know of it. */
+const isAlarm = ({ kind, severity }: AttentionItem) =>
+  kind === 'paused' || kind === 'workstationDown' || (severity === 'trouble' && kind !== 'failed');
+
+/** A held printer's item names its first fault, which must not hide a later one. */
+function withReportedFault(item: AttentionItem, status: PrinterStatus | undefined): AttentionItem[] {
+  const fault = item.kind === 'fault' && status && status.state !== 'offline' && standingFault(status);
+  return fault ? [item, { ...item, fault }] : [item];
+}
+
+/** Without a majority, a print stays running in the records after its printer has given up. */
+function unrecordedFailures({ printers, prints, jobs }: Shop, statuses: Statuses): AttentionItem[] {
+  return [...printers.values()].flatMap(({ id, name, connection, print: printId }): AttentionItem[] => {
+    const status = statuses.get(id);
+    const print = prints.get(printId ?? connection?.external?.print ?? '');
+    if (status?.outcome !== 'failed' || status.stale || print?.outcome !== 'running') return [];
+    // Until a print starts, the status describes the previous one.
+    if (print.attempt !== null && print.attempt.state !== 'printing') return [];
+    const job = jobs.get(print.job ?? '');
+    return [
+      {
+        ...{ id: `failed/${id}`, kind: 'failed', severity: 'trouble', action: 'reprint', outcome: 'failed' },
+        subject: { type: 'printer', id, name },
+        reason: faultDetail(status.faults[0]),
+        print: { id: print.id, name: printName(print, job), job: print.job, customer: job?.customer ?? '' },
+      },
+    ];
+  });
+}
+
+function shopAlarm(item: AttentionItem): Alarm {
+  return {
+    key: `/${item.id}#`,
+    types: ['shop.attention'],
+    graceMs: item.kind === 'workstationDown' ? WORKSTATION_GRACE_MS : SHOP_GRACE_MS,
+    rank: 2,
+    isTransient: true,
+    event: { type: 'shop.attention', data: { item } },
+  };
+}
+
+/** The printer's own words, and a code if a print did not start. */
+function causeOf(item: AttentionItem): Pick<Event['data'], 'detail' | 'reason'> {
+  if (item.kind === 'notStarted') return { reason: item.reason.code, detail: item.reason.detail };
+  if (item.kind === 'failed') return { detail: item.reason };
+  if (item.kind === 'question') return { detail: item.text };
+  return { detail: 'fault' in item ? faultDetail(item.fault ?? undefined) : '' };
+}
+
+function printerAlarm(item: AttentionItem): Alarm {
+  const { kind, subject } = item;
+  const cause = causeOf(item);
+  const topic = kind === 'runout' ? 'paused' : kind === 'failed' ? 'fault' : kind;
+  const fault = 'fault' in item ? item.fault : null;
+  const printer = { id: subject.id, name: subject.name };
+  return {
+    key: printerKey(subject.id, topic, cause.reason ?? (cause.detail || fault?.kind)),
+    types: ['printer.attention'],
+    graceMs: kind === 'offline' ? OFFLINE_GRACE_MS : 0,
+    rank: fault?.kind === 'temperature' ? 0 : kind === 'fault' ? 1 : 2,
+    isTransient: kind === 'offline',
+    event: { type: 'printer.attention', data: { printer, attention: attentionOf(item), ...cause, item } },
+  };
+}
+
+/** Returns the standing alarms that a channel wants, and the failed prints in its outbox, which skip the queue. */
+export function alarmsFor({ outbox }: Shop, channel: Channel, standing: readonly Alarm[]): Alarm[] {
+  const failures: Alarm[] = [];
+  for (let position = channel.head; position < channel.tail; position++) {
+    const event = outbox.get(outboxId(channel.id, position))?.event;
+    if (event === undefined || !isUrgent(event)) continue;
+    const { printer, job, detail } = event.data;
+    const faultKey = printerKey(printer?.id ?? '', 'fault', detail);
+    const fault = standing.find(({ key }) => key === faultKey);
+    // People hear of a fault and of the print that it ended once, whichever is known first. That also silences a
+    // printer that fails by itself again and again.
+    const isShared = !isForSoftware(channel) && (fault !== undefined || job === undefined);
+    failures.push({
+      ...(isShared ? { key: faultKey } : { key: `/${event.id}#`, covers: faultKey }),
+      ...{ types: [event.type], graceMs: 0, rank: fault?.rank ?? 2, isTransient: true, event },
+    });
+  }
+  return [...failures, ...standing.filter(({ types }) => types.some((type) => isSubscribed(channel, type)))];
+}

@@ -1,0 +1,69 @@
+/** Adds a print's photo to its message. The camera needs a moment, so the photo of an alarm often follows it. */
+import type { Channel } from '../../shared/domain/notifications/schema.ts';
+import { type Event, isUrgent, type Message } from './messages.ts';
+import { type Sender, TIMEOUT_MS, toDeliveryError } from './sender.ts';
+
+const KINDS_WITH_PHOTOS: readonly Channel['kind'][] = ['ntfy', 'telegram', 'email', 'discord'];
+/** Enough to read a stored photo, or a camera that is already connected. An alarm gets no more. */
+const READ_MS = 500;
+/** How long a routine message waits for the photo. */
+const WAIT_MS = 5_000;
+/** For this long after an event, the camera still shows what it is about. */
+const RECENT_MS = 30_000;
+/** An alarm whose upload takes longer is sent again as text. */
+const URGENT_UPLOAD_MS = 3_000;
+
+export type PhotoPorts = Readonly<{
+  /** Resolves with a print's stored JPEG, or null. */
+  photo: (print: string) => Promise<Uint8Array | null>;
+  /** The same, but asks the printer's camera if there is none yet. */
+  picture: (
+    of: Readonly<{ printer: string; print: string | undefined }>,
+    waitMs: number,
+  ) => Promise<Uint8Array | null>;
+  /** Runs a task with a sender of its own. */
+  withSender: (task: (sender: Sender) => Promise<void>) => Promise<void>;
+}>;
+
+const sleep = (ms: number) => new Promise<null>((resolve) => setTimeout(resolve, ms, null).unref());
+
+const isPictured = ({ type, data: { item } }: Event) =>
+  item ? item.kind === 'fault' || item.kind === 'failed' : /^print\.(finished|failed|cancelled)$/.test(type);
+
+function findPhoto({ photo, picture }: PhotoPorts, { at, data: { printer, print, item, late } }: Event) {
+  const id = (item && 'print' in item ? item.print : print)?.id;
+  const isRecent = !late && Math.abs(Date.now() - at) < RECENT_MS;
+  return printer && isRecent ? picture({ printer: printer.id, print: id }, RECENT_MS) : photo(id ?? '');
+}
+
+/** Sends `message`, which was made from `event`. It rejects only if the text has not been delivered. */
+export async function sendWithPhoto(
+  ports: PhotoPorts,
+  { kind }: Channel,
+  sender: Sender,
+  event: Event,
+  message: Message,
+): Promise<void> {
+  if (!KINDS_WITH_PHOTOS.includes(kind) || !isPictured(event)) return sender.send(message);
+  const arriving = findPhoto(ports, event).catch(() => null);
+  // The wait counts from the event, so that dead cameras do not add up in a backlog.
+  const waitMs = isUrgent(event) ? 0 : Math.min(WAIT_MS, event.at + WAIT_MS - Date.now());
+  const jpeg = await Promise.race([arriving, sleep(Math.max(READ_MS, waitMs))]);
+  if (jpeg !== null) {
+    const timeoutMs = isUrgent(event) ? URGENT_UPLOAD_MS : TIMEOUT_MS;
+    return sender.send(message, { jpeg, isFollowUp: false, timeoutMs }).catch((cause: unknown) => {
+      if (toDeliveryError(cause).retryAfterMs > 0) throw cause;
+      return sender.send(message);
+    });
+  }
+  await sender.send(message);
+  const followUp = async () => {
+    const late = await arriving;
+    if (late !== null)
+      await ports.withSender((own) =>
+        own.send(message, { jpeg: late, isFollowUp: true, timeoutMs: TIMEOUT_MS }),
+      );
+  };
+  // The photo is still on the print's page.
+  followUp().catch(() => undefined);
+}
