@@ -3,29 +3,38 @@ import { useEffect, useEffectEvent, useState } from 'react';
 /** Dragged text and links keep their default behaviour. */
 const hasFiles = ({ dataTransfer }: DragEvent) => dataTransfer?.types.includes('Files') === true;
 
+/** The `data-drop` value of the element under the pointer, or null for the rest of the window. */
+type Zone = string | null;
+
+const zoneOf = ({ target }: DragEvent): Zone =>
+  (target instanceof Element && target.closest<HTMLElement>('[data-drop]')?.dataset.drop) || null;
+
 /**
  * Accepts files dropped anywhere in the window. Even while disabled, it keeps the browser from navigating to them.
- * @returns whether files are being dragged over the window
+ * @returns the zone that files are being dragged over, or undefined if there are none
  */
-export function useWindowDrop(enabled: boolean, onFiles: (files: readonly File[]) => void): boolean {
-  const [isDragOver, setDragOver] = useState(false);
-  const accept = useEffectEvent((files: readonly File[]) => {
-    if (enabled) onFiles(files);
+export function useWindowDrop(
+  enabled: boolean,
+  onFiles: (files: readonly File[], zone: Zone) => void,
+): Zone | undefined {
+  const [over, setOver] = useState<Zone>();
+  const accept = useEffectEvent((files: readonly File[], zone: Zone) => {
+    if (enabled) onFiles(files, zone);
   });
   useEffect(() => {
     const drag = (event: DragEvent) => {
       if (!hasFiles(event)) return;
       event.preventDefault();
-      setDragOver(true);
+      setOver(zoneOf(event));
     };
     const leave = (event: DragEvent) => {
-      if (event.relatedTarget === null) setDragOver(false);
+      if (event.relatedTarget === null) setOver(undefined);
     };
     const drop = (event: DragEvent) => {
       if (!hasFiles(event)) return;
       event.preventDefault();
-      setDragOver(false);
-      accept([...(event.dataTransfer?.files ?? [])]);
+      setOver(undefined);
+      accept([...(event.dataTransfer?.files ?? [])], zoneOf(event));
     };
     addEventListener('dragover', drag);
     addEventListener('dragleave', leave);
@@ -36,5 +45,5 @@ export function useWindowDrop(enabled: boolean, onFiles: (files: readonly File[]
       removeEventListener('drop', drop);
     };
   }, []);
-  return enabled && isDragOver;
+  return enabled ? over : undefined;
 }

@@ -6,7 +6,10 @@ import { DeleteFile, EditFile, QueueFile } from './file-forms.tsx';
 
 export const FILE_DIALOGS = {
   'file.edit': recordDialog('file', EditFile),
-  'file.queue': recordDialog('file', QueueFile, { plateIndex: z.int().optional() }),
+  'file.queue': recordDialog('file', QueueFile, {
+    plateIndex: z.int().optional(),
+    printer: z.string().optional(),
+  }),
   'file.delete': dialog(DeleteForm, BY_ID),
 };
 

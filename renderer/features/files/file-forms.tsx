@@ -49,8 +49,10 @@ export function DeleteFile({ file: { id, name } }: FileProps) {
   );
 }
 
+type QueueFileProps = FileProps & Readonly<{ plateIndex?: number; printer?: string }>;
+
 /** Asks only for the materials and weights that the file does not state, then creates its jobs. */
-export function QueueFile({ file, plateIndex }: FileProps & Readonly<{ plateIndex?: number }>) {
+export function QueueFile({ file, plateIndex, printer }: QueueFileProps) {
   const { t } = useTranslator();
   const { decimal } = useSchemas();
   const plates = selectPlates(file, plateIndex);
@@ -63,7 +65,7 @@ export function QueueFile({ file, plateIndex }: FileProps & Readonly<{ plateInde
       submit={t('files.queue')}
       schema={z.object(Object.fromEntries(missing.map(({ name, detail }) => [name, parsers[detail]])))}
       defaults={Object.fromEntries(missing.map(({ name }) => [name, '']))}
-      command={(answers) => asOneCommand(jobsFor(file.id, plates, answers))}
+      command={(answers) => asOneCommand(jobsFor(file.id, plates, answers, printer))}
     >
       {missing.map(({ name, detail, plate, tool }) => {
         const label = joinFacts(

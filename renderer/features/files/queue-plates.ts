@@ -33,14 +33,16 @@ export function missingDetails(plates: readonly Plate[]): readonly MissingDetail
 /**
  * Returns one `job.create` per plate.
  * @param answers a material name or a weight in mg for each of `missingDetails`, by its name
+ * @param printer undefined for any
  */
 export function jobsFor(
   fileId: string,
   plates: readonly Plate[],
   answers: Readonly<Record<string, string | number>> = {},
+  printer?: string,
 ): readonly SingleInput[] {
   return plates.map((plate) => {
-    const job = { type: 'job.create', fileId, plateIndex: plate.index } as const;
+    const job = { type: 'job.create', fileId, plateIndex: plate.index, ...(printer && { printer }) } as const;
     if (isComplete([plate])) return job;
     const filaments = filamentsOf(plate).map((filament) => {
       const material = answers[fieldName(plate, filament.tool, 'material')];

@@ -16,11 +16,11 @@ type FileDropProps = Readonly<{
 export function FileDrop({ chosen, enabled, onFile }: FileDropProps) {
   const input = useRef<HTMLInputElement>(null);
   const { t, dateAndTime } = useTranslator();
-  const isDragOver = useWindowDrop(enabled, ([file]) => {
+  const over = useWindowDrop(enabled, ([file]) => {
     if (file !== undefined) onFile(file);
   });
   return (
-    <div className="file-drop" data-over={isDragOver} data-chosen={chosen !== null}>
+    <div className="file-drop" data-over={over !== undefined} data-chosen={chosen !== null}>
       <FileUp aria-hidden size={chosen === null ? 26 : 18} />
       {chosen === null ? (
         <p>

@@ -74,6 +74,7 @@ export const files: Translation<typeof english> = {
   drop: {
     library: 'Ablegen, um Dateien hinzuzufügen',
     queue: 'Ablegen, um Aufträge einzureihen',
+    printer: 'Ablegen, um für {{printer}} einzureihen',
     formats: 'G-Code, .bgcode, .gcode.3mf oder .ufp. CSV- und JSON-Dateien öffnen den Import.',
     notImported:
       'Nicht importiert: {{names}}. Offene Dialoge schließen und CSV- oder JSON-Dateien einzeln ablegen.',

@@ -1,7 +1,7 @@
 import { OVERLAY_SELECTOR } from '../../../shell/use-menu-action-handler.ts';
 import { openDialog } from '../../../store/ui-store.ts';
 import type { LibraryClient } from '../library-client.ts';
-import type { Upload, Uploader, UploadTarget } from './uploader.ts';
+import { printerOf, type Upload, type Uploader, type UploadTarget } from './uploader.ts';
 
 declare module '../../../store/clients.ts' {
   interface Clients {
@@ -23,8 +23,9 @@ export async function addFiles(
 }
 
 /** Hands an incomplete upload over to the form. */
-export function askForDetails(uploader: Uploader, { key, status }: Upload): void {
+export function askForDetails(uploader: Uploader, { key, status, target }: Upload): void {
   if (status.state !== 'incomplete') return;
   uploader.remove(key);
-  openDialog({ form: 'file.queue', id: status.record.id });
+  const printer = printerOf(target);
+  openDialog({ form: 'file.queue', id: status.record.id, ...(printer && { printer }) });
 }

@@ -30,6 +30,12 @@ it('queues each drop with one command', async () => {
   expect(run.mock.calls).toEqual([[{ type: 'batch', commands: [job('a'), job('b')] }], [job('c')]]);
 });
 
+it('queues a drop on a printer for that printer, and the next drop for any', async () => {
+  const { add, run } = setup();
+  await Promise.all([add(files('a'), { printer: 'XL-1' }), add(files('b'), 'queue')]);
+  expect(run.mock.calls).toEqual([[{ ...job('a'), printer: 'XL-1' }], [job('b')]]);
+});
+
 it('creates no job for a cancelled file, even if it reached the library', async () => {
   const { add, remove, store, upload, run } = setup();
   const done = add(files('a', 'slow', 'b', 'c'), 'queue');

@@ -8,8 +8,10 @@ import type { Replica } from '../../../store/replica/replica-store.ts';
 import type { LibraryClient } from '../library-client.ts';
 import { asOneCommand, isComplete, jobsFor } from '../queue-plates.ts';
 
-/** `queue` adds a file to the library and also creates a job for each of its plates. */
-export type UploadTarget = 'library' | 'queue';
+/** `queue` adds a file to the library and also creates a job for each of its plates. So does a printer, for itself. */
+export type UploadTarget = 'library' | 'queue' | Readonly<{ printer: string }>;
+
+export const printerOf = (target: UploadTarget) => (typeof target === 'string' ? undefined : target.printer);
 
 export type UploadStatus = Readonly<
   | { state: 'waiting' }
@@ -71,7 +73,7 @@ export function createUploader({ upload, replica, run }: UploaderOptions): Uploa
     else setStatus(key, { state: isComplete(record.plates) ? 'uploaded' : 'incomplete', record });
   };
 
-  const queueUploaded = async () => {
+  const queueUploaded = async (printer: string | undefined) => {
     const ready = store
       .getState()
       .uploads.flatMap(({ key, status }) =>
@@ -79,7 +81,7 @@ export function createUploader({ upload, replica, run }: UploaderOptions): Uploa
       );
     if (ready.length === 0) return;
     const accepted = await run(
-      asOneCommand(ready.flatMap(({ record }) => jobsFor(record.id, record.plates))),
+      asOneCommand(ready.flatMap(({ record }) => jobsFor(record.id, record.plates, {}, printer))),
     );
     for (const { key, record } of ready) setStatus(key, { state: accepted ? 'queued' : 'notQueued', record });
   };
@@ -96,7 +98,7 @@ export function createUploader({ upload, replica, run }: UploaderOptions): Uploa
       store.setState(({ uploads }) => ({ uploads: [...uploads, ...added] }));
       const done = previous.then(async () => {
         for (const entry of added) await send(entry);
-        await queueUploaded();
+        await queueUploaded(printerOf(target));
         return added.flatMap(({ key }) => find(key) ?? []);
       });
       previous = done;

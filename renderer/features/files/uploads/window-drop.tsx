@@ -8,7 +8,10 @@ import { addFiles } from './upload-context.ts';
 import { useAllows } from '../../../store/access/auth-store.ts';
 import { useClients } from '../../../store/clients.ts';
 
-/** Accepts files dropped anywhere on the window: sliced files are uploaded, and a table or export is imported. */
+/**
+ * Accepts files dropped anywhere on the window: sliced files are uploaded, and a table or export is imported. An element
+ * with a printer's id in `data-drop` queues them for that printer.
+ */
 export function WindowDrop() {
   const { t } = useTranslator();
   const { uploader } = useClients();
@@ -18,13 +21,13 @@ export function WindowDrop() {
   const target = useScreen() === 'files' || form !== undefined ? 'library' : 'queue';
   const canUpload = allows('files.upload');
   // The import dialog takes its own drops.
-  const isDragOver = useWindowDrop(form !== 'import', (files) => {
+  const over = useWindowDrop(form !== 'import', (files, printer) => {
     if (!canUpload) {
       setNotice('page', { text: t('files.errors.forbidden'), unconfirmed: null });
       return;
     }
     const sliced = files.filter((file) => !isImportable(file));
-    void addFiles(uploader, sliced, target);
+    void addFiles(uploader, sliced, target === 'queue' && printer !== null ? { printer } : target);
     const tables = files.filter(isImportable);
     const opened = form === undefined && allows('data.import') ? tables.shift() : undefined;
     if (opened !== undefined) openImport(opened);
@@ -32,12 +35,16 @@ export function WindowDrop() {
     const names = tables.map(({ name }) => name).join(', ');
     setNotice('page', { text: t('files.drop.notImported', { names }), unconfirmed: null });
   });
-  if (!isDragOver || !canUpload) return null;
+  if (over === undefined || !canUpload) return null;
   return (
-    <div className="drop-hint" aria-hidden>
+    <div className="drop-hint" data-target={target} aria-hidden>
       <div>
         <FileUp size={32} />
-        <strong>{t(`files.drop.${target}`)}</strong>
+        <strong>
+          {target === 'queue' && over !== null
+            ? t('files.drop.printer', { printer: over })
+            : t(`files.drop.${target}`)}
+        </strong>
         <p className="muted">{t('files.drop.formats')}</p>
       </div>
     </div>
