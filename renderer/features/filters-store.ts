@@ -3,11 +3,12 @@ import { create } from 'zustand';
 import type { ActivityFilter } from './activity/selectors.ts';
 import type { FilamentFilter } from './filament/selectors.ts';
 import type { JobFilter } from './jobs/selectors.ts';
-import type { PrinterFilter } from './printers/group-selectors.ts';
+import type { Tone } from './printers/condition.ts';
+import type { PrinterScope } from './printers/group-selectors.ts';
 import type { FileFilter } from './files/selectors.ts';
 
 export type Filters = Readonly<{
-  printers: PrinterFilter;
+  printers: PrinterScope & Readonly<{ tone: Tone | null }>;
   filament: FilamentFilter;
   files: FileFilter;
   activity: ActivityFilter;
@@ -15,7 +16,7 @@ export type Filters = Readonly<{
 }>;
 
 export const useFilters = create<Filters>()(() => ({
-  printers: { retired: false, group: null, state: null },
+  printers: { retired: false, group: null, search: '', tone: null },
   filament: { search: '', retired: false },
   files: { search: '', tag: null, order: 'newest' },
   activity: { search: '', person: '', kind: '', time: '' },

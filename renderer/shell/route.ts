@@ -68,6 +68,11 @@ export function useRoute(): Route {
   return parseRoute(useHash());
 }
 
+/** Re-renders only if the answer about the route's record changes. */
+export function useRouteItem(test: (item: string | null) => boolean): boolean {
+  return useSyncExternalStore(subscribe, () => test(parseRoute(location.hash).item));
+}
+
 /** See `parseWallRoute`. */
 export function useWallRoute(): string | null | undefined {
   return parseWallRoute(useSyncExternalStore(subscribe, hash));

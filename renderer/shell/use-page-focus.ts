@@ -24,7 +24,10 @@ export function usePageFocus(main: RefObject<HTMLElement | null>, address: strin
       link.focus();
       return;
     }
-    (page.querySelector<HTMLElement>('h1[tabindex]') ?? page).focus({ preventScroll: true });
-    scrollTo(0, 0);
+    const heading = page.querySelector<HTMLElement>('h1[tabindex]');
+    (heading ?? page).focus({ preventScroll: true });
+    // The screen beside a panel keeps its place.
+    const panel = heading?.closest('.side-panel');
+    if (!panel || getComputedStyle(panel).position !== 'fixed') scrollTo(0, 0);
   }, [main, address]);
 }

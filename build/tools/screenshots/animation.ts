@@ -17,15 +17,14 @@ const KEEP_PREVIOUS_FRAME = 1;
 /**
  * Returns the recording as a GIF.
  * @param page the Printers screen of a workstation other than `owner`
- * @param owner the workstation that controls the printer, which must be printing
+ * @param owner the workstation that controls the printer, which must be printing and have its panel open
  */
 export async function recordFailover(
   page: Page,
   { id, printer }: DemoPrinter,
   owner: Readonly<{ name: string; kill: () => Promise<void> }>,
 ): Promise<Uint8Array> {
-  const card = page.getByRole('article', { name: id });
-  await card.evaluate((element) => (element.style.outline = '3px solid #f26a1b'));
+  const card = page.getByRole('region', { name: `Status of ${id}` });
   const caption = await page.evaluateHandle(() => {
     const bar = document.createElement('div');
     bar.style.cssText =

@@ -135,9 +135,12 @@ async function captureFailover(
 ): Promise<string> {
   const page = await openPage(browser, FAILOVER);
   await play(page, shop, FAILOVER.scene, createTranslate('en'));
-  await page.getByText('Connected via').first().waitFor();
   for (const printer of printers.filter(({ opening }) => opening !== undefined)) {
-    const text = await page.getByRole('article', { name: printer.id }).innerText();
+    await page.getByRole('link', { name: printer.id, exact: true }).click();
+    const text = await page
+      .getByRole('region', { name: `Status of ${printer.id}` })
+      .getByText('Connected via')
+      .innerText();
     const name = NAMES.slice(1).find((other) => text.includes(`Connected via ${other}`));
     if (name === undefined) continue;
     await writeFile(

@@ -136,7 +136,7 @@ it("saves a printer's recording", async () => {
     body: JSON.stringify({ kind: 'moonraker', url: server.url, secret: server.secret }),
   });
   const card = page.getByRole('article', { name: 'Printer R' });
-  await card.getByText('Simulated').waitFor();
+  await card.getByText('Plate to clear', { exact: true }).waitFor();
   await card.getByRole('button', { name: 'More actions for R' }).click();
   await page.getByRole('menuitem', { name: 'Record this printer' }).click();
   await stubSaveDialog('mine');

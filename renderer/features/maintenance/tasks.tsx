@@ -1,4 +1,4 @@
-import { Check, Pencil, Plus, Trash2, Wrench } from 'lucide-react';
+import { Check, Pencil, Plus, Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import { isDue, progressOf } from '../../../shared/domain/maintenance/due.ts';
 import type { Task } from '../../../shared/domain/maintenance/schema.ts';
@@ -7,24 +7,22 @@ import { ActionMenu } from '../../components/action-menu.tsx';
 import { Allowed } from '../../components/allowed.tsx';
 import { InlineNotice } from '../../components/inline-notice.tsx';
 import { Timestamp, useNow } from '../../components/time.tsx';
-import { routeHref } from '../../shell/route.ts';
 import { useRunCommand } from '../../store/commands/command-context.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
-import { useDeepSelector } from '../../store/replica/use-deep-selector.ts';
 import { openDialog } from '../../store/ui-store.ts';
 import { tasksOf } from './selectors.ts';
 
 const SHORT_LOG = 5;
 const wholeHours = (seconds: number) => Math.floor(seconds / 3_600);
 
-/** The tasks and the log on a printer's page. */
+/** The tasks and the log on a printer's panel. */
 export function PrinterMaintenance({ printer }: Readonly<{ printer: Printer }>) {
   const { t, number } = useTranslator();
   const all = useReplica(({ tables }) => tasksOf(tables.tasks, printer.id));
   const active = all.filter(({ retired }) => !retired);
   return (
-    <section className="card page-part maintenance" aria-labelledby="printer-maintenance">
+    <section className="page-part maintenance" aria-labelledby="printer-maintenance">
       <header>
         <h2 id="printer-maintenance">{t('maintenance.title')}</h2>
         <p className="muted">
@@ -152,25 +150,5 @@ function MaintenanceLog({ tasks }: Readonly<{ tasks: readonly Task[] }>) {
         </button>
       )}
     </>
-  );
-}
-
-/** The reminder on a printer's card. */
-export function DueTasks({ printer }: Readonly<{ printer: string }>) {
-  const { t } = useTranslator();
-  const now = useNow();
-  const names = useDeepSelector(({ tables }) =>
-    tasksOf(tables.tasks, printer)
-      .filter((task) => isDue(task, tables.printers.get(printer), now))
-      .map(({ name }) => name),
-  );
-  if (names[0] === undefined) return null;
-  return (
-    <a className="printer-alert due-tasks" href={routeHref('printers', printer)}>
-      <Wrench aria-hidden size={15} />
-      {names.length === 1
-        ? t('maintenance.oneDue', { name: names[0] })
-        : t('maintenance.manyDue', { number: String(names.length) })}
-    </a>
   );
 }

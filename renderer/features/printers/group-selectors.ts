@@ -1,16 +1,11 @@
-/** Filters printers and arranges them in user-defined groups, such as rooms. */
+/** Finds printers by their user-defined group, such as a room, and by text. */
 import type { Printer, Shop } from '../../../shared/domain/model.ts';
-import { groupBy, weakMemo } from '../../lib/collections.ts';
-import { printersInOrder, getPrinterState } from '../../store/replica/printer-selectors.ts';
-import type { SummaryOf, SummaryState } from '../../store/live/live-state.ts';
+import { isolateRtl } from '../../../shared/i18n/bidi.ts';
+import { weakMemo } from '../../lib/collections.ts';
+import { printersInOrder } from '../../store/replica/printer-selectors.ts';
 
-/** A null `group` or `state` matches all. The group `''` holds ungrouped printers. */
-export type PrinterFilter = Readonly<{
-  retired: boolean;
-  group: string | null;
-  state: SummaryState | null;
-}>;
-export type PrinterGroup = Readonly<{ group: string; ids: readonly string[] }>;
+/** A null `group` matches all. The group `''` holds ungrouped printers. */
+export type PrinterScope = Readonly<{ retired: boolean; group: string | null; search: string }>;
 
 const collator = new Intl.Collator('en', { numeric: true });
 
@@ -23,43 +18,26 @@ export const groupNames = weakMemo((printers: Shop['printers']): readonly string
 /** Returns the matching printers by name. A group that no longer exists is ignored. */
 export function findPrinters(
   printers: Shop['printers'],
-  { retired, group, state }: PrinterFilter,
-  stateOf: SummaryOf = getPrinterState,
+  { retired, group, search }: PrinterScope,
 ): readonly Printer[] {
   const activeGroup = group !== null && groupNames(printers).includes(group) ? group : null;
+  const words = search.toLowerCase().split(/\s+/);
   return printersInOrder(printers).filter(
     (printer) =>
       (retired || !printer.retired) &&
       (activeGroup === null || printer.group === activeGroup) &&
-      (state === null || stateOf(printer) === state),
+      words.every((word) => searchText(printer).includes(word)),
   );
 }
 
-/** Groups printers in the order of `names`, omitting empty groups. */
-export function groupPrinters(
-  names: readonly string[],
-  printers: readonly Printer[],
-): readonly PrinterGroup[] {
-  const groups = groupBy(printers, ({ group }) => group);
-  return names.flatMap((group) => {
-    const found = groups.get(group);
-    return found === undefined ? [] : [{ group, ids: found.map(({ id }) => id) }];
-  });
-}
+const searchText = weakMemo(({ name, maker, model, group, note, tags }: Printer) =>
+  [name, maker, model, group, note, ...tags].join(' ').toLowerCase(),
+);
 
-/**
- * Keeps the first `count` printers, skipping collapsed groups, so that a long list can render incrementally.
- */
-export function truncateGroups(
-  groups: readonly PrinterGroup[],
-  collapsed: ReadonlySet<string>,
-  count: number,
-): readonly PrinterGroup[] {
-  let remaining = count;
-  return groups.map(({ group, ids }) => {
-    if (collapsed.has(group)) return { group, ids: [] };
-    const shown = ids.slice(0, remaining);
-    remaining -= shown.length;
-    return { group, ids: shown };
-  });
+/** `Prusa MK4S · Hall 2 · By the window`. */
+export function formatPrinterSubtitle({ maker, model, group, note }: Printer): string {
+  return [`${maker} ${model}`, group, note]
+    .filter((part) => part !== '')
+    .map(isolateRtl)
+    .join(' · ');
 }

@@ -5,32 +5,15 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { progressOf, formatProgress } from './progress-selectors.ts';
 import type { Progress } from './progress-selectors.ts';
 
-type PrintProgressProps = Readonly<{ print: Print; job: Job; compact?: boolean }>;
+type PrintProgressProps = Readonly<{ print: Print; job: Job }>;
 
 /** Estimated print progress as a bar and as text. Hidden if the job has no estimate. */
-export function PrintProgress({ print, job, compact = false }: PrintProgressProps) {
+export function PrintProgress({ print, job }: PrintProgressProps) {
   const translator = useTranslator();
   const now = useNow();
   const progress = progressOf(print, job, now);
   if (progress === null) return null;
   const valueText = formatProgress(translator, progress, now);
-  const { t, number, duration } = translator;
-  if (compact)
-    return (
-      <div className="progress">
-        <p className="live-figures">
-          {progress.overMs === null ? (
-            <>
-              <span>{t('printers.wall.percent', { percent: number(progress.percent) })}</span>
-              <span>{t('printers.wall.left', { time: duration(progress.leftMs) })}</span>
-            </>
-          ) : (
-            valueText
-          )}
-        </p>
-        <ProgressBar progress={progress} job={job.id} valueText={valueText} />
-      </div>
-    );
   return (
     <div className="progress" data-over={progress.overMs !== null}>
       <ProgressBar progress={progress} job={job.id} valueText={valueText} />
@@ -45,7 +28,7 @@ export function PrintProgress({ print, job, compact = false }: PrintProgressProp
 type ProgressBarProps = Readonly<{ progress: Progress; job: string; valueText: string }>;
 
 /** An overdue print shows a full bar in a different pattern, so it does not look finished. */
-export function ProgressBar({ progress: { percent, overMs }, job, valueText }: ProgressBarProps) {
+function ProgressBar({ progress: { percent, overMs }, job, valueText }: ProgressBarProps) {
   const { t } = useTranslator();
   const isOverdue = overMs !== null;
   return (

@@ -1,4 +1,5 @@
 import { Check, CircleDot, History, Plug, RefreshCcw, Wrench, Zap, ZapOff } from 'lucide-react';
+import type { Printer } from '../../../shared/domain/model.ts';
 import { DRIVER_KINDS, MANIFESTS } from '../../../shared/drivers/manifests.ts';
 import { ActionMenu } from '../../components/action-menu.tsx';
 import type { MenuAction } from '../../components/action-menu.tsx';
@@ -7,18 +8,22 @@ import { useRunCommand } from '../../store/commands/command-context.ts';
 import { openDialog } from '../../store/ui-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
-import { endsByHand, type PrinterStatus } from '../../store/replica/printer-selectors.ts';
+import { endsByHand } from '../../store/replica/printer-selectors.ts';
 import { Allowed } from '../../components/allowed.tsx';
 
 /** A printer's action menu. */
-export function PrinterActions({ printer }: Readonly<{ printer: PrinterStatus }>) {
+export function PrinterActions({ id }: Readonly<{ id: string }>) {
+  const printer = useReplica(({ tables }) => tables.printers.get(id));
+  return printer && <Menu printer={printer} />;
+}
+
+function Menu({ printer }: Readonly<{ printer: Printer }>) {
   const { t } = useTranslator();
-  const { id, state, print, retired } = printer;
+  const { id, state, print, retired, autoDispatch } = printer;
   const job = useReplica(({ tables }) => tables.prints.get(print ?? '')?.job);
   const byHand = useReplica(({ tables }) =>
     endsByHand(tables, tables.prints.get(print ?? '') ?? { attempt: null, outside: null }),
   );
-  const autoDispatch = useReplica(({ tables }) => tables.printers.get(id)?.autoDispatch);
   const runCommand = useRunCommand();
   const getRecordActions = useRecordActions('printer', printer);
   const actions = () => {

@@ -1,32 +1,64 @@
-import { setFilter, useFilters } from '../filters-store.ts';
+import { CheckBox } from '../../components/check-box.tsx';
+import { SearchBox } from '../../components/search-box.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
+import { activePrinters } from '../../store/replica/printer-selectors.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
 import { useDeepSelector } from '../../store/replica/use-deep-selector.ts';
+import { setFilter, useFilters } from '../filters-store.ts';
+import { countTones, type Ranked } from './condition.ts';
 import { groupNames } from './group-selectors.ts';
-import { STATES } from '../../store/replica/printer-selectors.ts';
 
 /** Value of the "all" option. Group values are prefixed with `=`, so they cannot collide with it. */
 const ALL = '';
 
-/** Filters by status and, if there are several groups, by group. */
-export function PrinterFilters() {
-  const { t } = useTranslator();
-  const { group, state, retired } = useFilters((filters) => filters.printers);
+type PrinterFiltersProps = Readonly<{
+  /** The printers that the other filters leave. */
+  ranked: readonly Ranked[];
+  searchable: boolean;
+}>;
+
+/** Counts the printers by state, and filters by that, by group and by text. */
+export function PrinterFilters({ ranked, searchable }: PrinterFiltersProps) {
+  const { t, number } = useTranslator();
+  const { group, tone: chosen, retired, search } = useFilters((filters) => filters.printers);
   const groups = useDeepSelector(({ tables }) => groupNames(tables.printers));
-  const anyConnected = useDeepSelector(({ tables }) =>
-    [...tables.printers.values()].some(({ connection }) => connection !== null),
+  const anyRetired = useReplica(
+    ({ tables: { printers } }) => printers.size > activePrinters(printers).length,
   );
-  const states = [
-    ...(['attention', 'offline'] as const).filter((option) => anyConnected || option === state),
-    ...STATES,
+  const counts = countTones(ranked);
+  const isChosenEmpty = chosen !== null && !counts.some(({ tone }) => tone === chosen);
+  const options = [
+    { tone: null, count: ranked.length },
+    ...counts,
+    ...(isChosenEmpty ? [{ tone: chosen, count: 0 }] : []),
   ];
-  const chosen = group !== null && groups.includes(group) ? `=${group}` : ALL;
   return (
-    <>
+    <div className="printer-filters">
+      <div className="segments" role="group" aria-label={t('printers.filter.state')}>
+        {options.map(({ tone, count }) => (
+          <button
+            key={tone}
+            type="button"
+            data-tone={tone}
+            aria-pressed={tone === chosen}
+            onClick={() => setFilter('printers', { tone })}
+          >
+            {t(`printers.tones.${tone ?? 'all'}`)} <span className="segment-count">{number(count)}</span>
+          </button>
+        ))}
+      </div>
+      {anyRetired && (
+        <CheckBox
+          label={t('printers.showRetired')}
+          checked={retired}
+          onChange={(checked) => setFilter('printers', { retired: checked })}
+        />
+      )}
       {groups.length > 1 && (
         <select
           className="choice"
           aria-label={t('printers.filter.group')}
-          value={chosen}
+          value={group !== null && groups.includes(group) ? `=${group}` : ALL}
           onChange={({ target: { value } }) =>
             setFilter('printers', { group: value === ALL ? null : value.slice(1) })
           }
@@ -39,23 +71,13 @@ export function PrinterFilters() {
           ))}
         </select>
       )}
-      <select
-        className="choice"
-        aria-label={t('printers.filter.state')}
-        value={state ?? ALL}
-        onChange={({ target: { value } }) =>
-          setFilter('printers', { state: states.find((option) => option === value) ?? null })
-        }
-      >
-        <option value={ALL}>{t('printers.filter.allStates')}</option>
-        {states
-          .filter((option) => retired || option !== 'retired' || option === state)
-          .map((option) => (
-            <option key={option} value={option}>
-              {t(`components.states.${option}`)}
-            </option>
-          ))}
-      </select>
-    </>
+      {(searchable || search !== '') && (
+        <SearchBox
+          label={t('printers.filter.search')}
+          value={search}
+          onChange={(text) => setFilter('printers', { search: text })}
+        />
+      )}
+    </div>
   );
 }

@@ -1,91 +1,78 @@
-import { LayoutGrid, Plus, Printer, Rows3, SearchX, Tv } from 'lucide-react';
-import { CheckBox } from '../../components/check-box.tsx';
+import { LayoutGrid, type LucideIcon, Plus, Printer, Rows3, SearchX, Tv } from 'lucide-react';
+import { memo } from 'react';
+import { Allowed } from '../../components/allowed.tsx';
 import { EmptyState } from '../../components/empty-state.tsx';
-import { ImportButton, ImportExportMenu } from '../imports/import-export-menu.tsx';
 import { PendingRecords } from '../../components/saving-indicator.tsx';
 import { ScreenHeader } from '../../components/screen-header.tsx';
 import { useRoute, wallHref } from '../../shell/route.ts';
-import { openDialog } from '../../store/ui-store.ts';
-import { setFilter, useFilters } from '../filters-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
+import { activePrinters } from '../../store/replica/printer-selectors.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
-import { activePrinters, formatPrinterCounts } from '../../store/replica/printer-selectors.ts';
-import { findPrinters, groupNames, groupPrinters } from './group-selectors.ts';
+import { openDialog } from '../../store/ui-store.ts';
 import { Checklist } from '../checklist/checklist.tsx';
+import { PauseDispatch } from '../dispatch/pause-dispatch.tsx';
+import { setFilter, useFilters } from '../filters-store.ts';
+import { ImportButton, ImportExportMenu } from '../imports/import-export-menu.tsx';
 import { SampleRecords } from '../samples/sample-records.tsx';
-import { PrinterCards } from './printer-cards.tsx';
-import { PrinterFilters } from './printer-filters.tsx';
-import { PrinterPage } from './page/printer-page.tsx';
-import { Allowed } from '../../components/allowed.tsx';
-import { summaryIn } from '../../store/live/live-state.ts';
-import { useLiveShop } from '../../store/live/use-live-shop.ts';
+import { groupNames } from './group-selectors.ts';
 import { PRINTER_VIEWS, usePrinterView } from './list/list-store.ts';
 import { PrinterList } from './list/printer-list.tsx';
-import { PauseDispatch } from '../dispatch/pause-dispatch.tsx';
+import { PrinterPanel } from './page/printer-panel.tsx';
+import { PrinterFilters } from './printer-filters.tsx';
+import { PrinterTiles } from './tile/printer-tiles.tsx';
+import { useRankedPrinters } from './use-condition.ts';
 
-/** The printer overview, or a single printer's page. */
+/** Up to this many printers fit a laptop's screen with their pictures. */
+const FEW_PRINTERS = 6;
+
+const VIEW_ICONS: Readonly<Record<(typeof PRINTER_VIEWS)[number], LucideIcon>> = {
+  cards: LayoutGrid,
+  list: Rows3,
+};
+
+/** All printers, and beside them the one that the address names. */
 export function PrintersScreen() {
   const { item } = useRoute();
   const isEmpty = useReplica(({ tables }) => tables.printers.size === 0);
-  if (item !== null) return <PrinterPage key={item} id={item} />;
-  return isEmpty ? <EmptyScreen /> : <AllPrinters />;
-}
-
-/**
- * This component and the header use narrow selectors, so a change to one printer re-renders only its card.
- */
-function AllPrinters() {
-  const filter = useFilters((filters) => filters.printers);
-  const groups = useLiveShop((shop) =>
-    groupPrinters(
-      groupNames(shop.tables.printers),
-      findPrinters(shop.tables.printers, filter, summaryIn(shop)),
-    ),
-  );
-  const isList = usePrinterView(({ view }) => view === 'list');
-  const noneInUse = useReplica(({ tables }) => activePrinters(tables.printers).length === 0);
-  const showHeadings = useReplica(({ tables }) => groupNames(tables.printers).length > 1);
   return (
     <>
-      <Header />
-      <Checklist />
-      <PendingRecords subject="printer" />
-      {groups.length === 0 && (noneInUse ? <NoPrinters /> : <NoResults />)}
-      {groups.length > 0 &&
-        (isList ? (
-          <PrinterList ids={groups.flatMap(({ ids }) => ids)} />
-        ) : (
-          <PrinterCards groups={groups} showHeadings={showHeadings} />
-        ))}
+      <div className="printers">{isEmpty ? <EmptyScreen /> : <AllPrinters />}</div>
+      {item !== null && <PrinterPanel key={item} id={item} />}
     </>
   );
 }
 
-function Header() {
-  const translator = useTranslator();
-  const { t } = translator;
+const AllPrinters = memo(function AllPrinters() {
   const filter = useFilters((filters) => filters.printers);
-  const summary = useLiveShop((shop) =>
-    formatPrinterCounts(translator, activePrinters(shop.tables.printers), summaryIn(shop)),
+  const ranked = useRankedPrinters(filter);
+  const view = usePrinterView((state) => state.view);
+  const inUse = useReplica(({ tables }) => activePrinters(tables.printers).length);
+  const ids = ranked.filter(({ tone }) => tone === (filter.tone ?? tone)).map(({ id }) => id);
+  return (
+    <>
+      <Header />
+      {inUse <= FEW_PRINTERS && <Checklist />}
+      <PrinterFilters ranked={ranked} searchable={inUse > FEW_PRINTERS} />
+      <PendingRecords subject="printer" />
+      {ids.length === 0 && (inUse === 0 ? <NoPrinters /> : <NoResults />)}
+      {ids.length > 0 && view === 'list' && <PrinterList ids={ids} filter={filter} />}
+      {ids.length > 0 && view === 'cards' && (
+        <PrinterTiles ids={ids} filter={filter} roomy={inUse <= FEW_PRINTERS} />
+      )}
+    </>
   );
-  const anyRetired = useReplica(
-    ({ tables: { printers } }) => printers.size > activePrinters(printers).length,
-  );
-  const wall = useReplica(({ tables: { printers } }) =>
-    filter.group !== null && groupNames(printers).includes(filter.group) ? filter.group : null,
+});
+
+const Header = memo(function Header() {
+  const { t } = useTranslator();
+  const group = useFilters((filters) => filters.printers.group);
+  const wall = useReplica(({ tables }) =>
+    group !== null && groupNames(tables.printers).includes(group) ? group : null,
   );
   return (
-    <ScreenHeader title={t('printers.title')} summary={summary}>
-      {anyRetired && (
-        <CheckBox
-          label={t('printers.showRetired')}
-          checked={filter.retired}
-          onChange={(checked) => setFilter('printers', { retired: checked })}
-        />
-      )}
-      <PrinterFilters />
+    <ScreenHeader title={t('printers.title')} summary="">
       <ViewSwitch />
-      <a className="button" href={wallHref(wall)} title={t('printers.wall.openTitle')}>
+      <a className="button open-wall" href={wallHref(wall)} title={t('printers.wall.openTitle')}>
         <Tv aria-hidden size={16} />
         {t('printers.wall.open')}
       </a>
@@ -94,25 +81,28 @@ function Header() {
       <ImportExportMenu exports={{ printers: t('printers.exportCsv') }} />
     </ScreenHeader>
   );
-}
+});
 
 function ViewSwitch() {
   const { t } = useTranslator();
   const current = usePrinterView(({ view }) => view);
   return (
     <div className="segments" role="group" aria-label={t('filament.views.label')}>
-      {PRINTER_VIEWS.map((view) => (
-        <button
-          key={view}
-          type="button"
-          aria-label={t(`live.list.views.${view}`)}
-          title={t(`live.list.views.${view}`)}
-          aria-pressed={view === current}
-          onClick={() => usePrinterView.setState({ view })}
-        >
-          {view === 'cards' ? <LayoutGrid aria-hidden size={15} /> : <Rows3 aria-hidden size={15} />}
-        </button>
-      ))}
+      {PRINTER_VIEWS.map((view) => {
+        const Icon = VIEW_ICONS[view];
+        return (
+          <button
+            key={view}
+            type="button"
+            aria-label={t(`live.list.views.${view}`)}
+            title={t(`live.list.views.${view}`)}
+            aria-pressed={view === current}
+            onClick={() => usePrinterView.setState({ view })}
+          >
+            <Icon aria-hidden size={15} />
+          </button>
+        );
+      })}
     </div>
   );
 }
@@ -127,7 +117,7 @@ function NoResults() {
         <button
           type="button"
           className="button"
-          onClick={() => setFilter('printers', { group: null, state: null })}
+          onClick={() => setFilter('printers', { group: null, tone: null, search: '' })}
         >
           {t('printers.filter.showAll')}
         </button>

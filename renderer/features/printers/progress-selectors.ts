@@ -1,5 +1,5 @@
 /** A print's progress, filament use and end time: estimated from its job, or reported by its printer. */
-import type { Job, Print, PrintMaterial } from '../../../shared/domain/model.ts';
+import type { Job, Print, PrintMaterial, Shop } from '../../../shared/domain/model.ts';
 import { expectedUsageMg, weighedMg } from '../../../shared/domain/prints/usage.ts';
 import { estimatedProgress } from '../../../shared/domain/spools/weighing.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
@@ -115,4 +115,47 @@ export function reportedProgressOf(live: LivePrinter): ReportedProgress | null {
     paused: run?.state === 'paused',
     stale: live.status?.stale ?? true,
   };
+}
+
+/**
+ * A print's progress in few words, as its printer reports it or else as its job estimates it. Null if neither does.
+ * `part` and `time` may be empty, and `percent` is null if it is not known or the estimate has passed.
+ */
+export function summariseProgress(
+  { t, number, duration }: Translator,
+  live: LivePrinter,
+  { jobs }: Shop,
+  now: number,
+) {
+  const { print, printer } = live;
+  const left = (ms: number | null) => (ms === null ? '' : t('printers.wall.left', { time: duration(ms) }));
+  const reported = reportedProgressOf(live);
+  if (reported !== null) {
+    const { uploading, percent, leftMs, stale } = reported;
+    return {
+      label: t(uploading ? 'live.uploadTo' : 'live.progressOn', { printer: printer.id }),
+      percent,
+      part: percent === null ? '' : t('live.percent', { percent: number(percent) }),
+      time: uploading ? '' : left(leftMs),
+      over: false,
+      stale,
+    };
+  }
+  const job = jobs.get(print?.job ?? '');
+  const estimated = job && print?.attempt === null ? progressOf(print, job, now) : null;
+  if (!job || estimated === null) return null;
+  const { percent, leftMs, overMs } = estimated;
+  const common = {
+    label: t('printers.progress.label', { job: job.id }),
+    over: overMs !== null,
+    stale: false,
+  };
+  return overMs === null
+    ? {
+        ...common,
+        percent,
+        part: t('printers.wall.percent', { percent: number(percent) }),
+        time: left(leftMs),
+      }
+    : { ...common, percent: null, part: '', time: t('printers.wall.over', { time: duration(overMs) }) };
 }

@@ -1,11 +1,12 @@
-import { Check, CircleHelp } from 'lucide-react';
-import { formatPrinterProblem } from '../../../shared/contract/printer-messages.ts';
-import type { Print } from '../../../shared/domain/model.ts';
+import { Check } from 'lucide-react';
+import type { Job, Print } from '../../../shared/domain/model.ts';
 import { unique } from '../../../shared/domain/text.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { BusyButton } from '../../components/busy-button.tsx';
 import { FileName } from '../../components/file-name.tsx';
 import { SavingIndicator } from '../../components/saving-indicator.tsx';
+import { formatJobProgress } from '../../lib/format-job.ts';
+import { routeHref } from '../../shell/route.ts';
 import { useRunCommand } from '../../store/commands/command-context.ts';
 import { pendingFor, usePendingCommands } from '../../store/commands/pending-store.ts';
 import { liveStateOf } from '../../store/live/live-state.ts';
@@ -14,17 +15,16 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { endsByHand } from '../../store/replica/printer-selectors.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { openDialog } from '../../store/ui-store.ts';
-import { JobSummary, JobLabel } from '../jobs/job-summary.tsx';
+import { JobSummary } from '../jobs/job-summary.tsx';
 import { SpoolLabel } from '../filament/spool-label.tsx';
 import { PrintPhoto } from '../prints/print-photo.tsx';
 import { formatRunName } from './live/format-live.ts';
 import { LiveProgress } from './live/live-progress.tsx';
-import { PrintControls } from './live/print-controls.tsx';
 import { PrintProgress } from './print-progress.tsx';
 import { reportedProgressOf } from './progress-selectors.ts';
 import { StartReason } from '../dispatch/reasons.tsx';
 
-/** The current print with its progress, and the buttons that control it or record its end. */
+/** The current print with its progress, and the buttons that record its end. */
 export function RunningJob({ print: id }: Readonly<{ print: string }>) {
   const { t } = useTranslator();
   const print = useReplica(({ tables }) => tables.prints.get(id));
@@ -34,17 +34,29 @@ export function RunningJob({ print: id }: Readonly<{ print: string }>) {
   if (!print || !job) return <p className="muted">{t('printers.now.unknown')}</p>;
   return (
     <div role="group" className="card-part" aria-label={t('printers.now.printing', { job: job.id })}>
-      <p className="card-label">
-        <JobLabel job={job} />
-        <SavingIndicator subject="job" id={job.id} />
-      </p>
       <JobSummary job={job} printer={print.printer} print={print} spools={print.materials} />
+      <JobByline job={job} />
       <StartReason printer={print.printer} />
       {isReported && <ReportedRun printer={print.printer} />}
       {!isReported && print.attempt === null && <PrintProgress print={print} job={job} />}
-      {print.attempt?.state === 'unknown' && <OutcomeQuestion print={print} />}
+      {print.attempt?.state === 'unknown' && <strong>{t('live.outcome.question')}</strong>}
       {byHand && <EndButtons print={print} />}
     </div>
+  );
+}
+
+/** A link to the job, its customer, how far along it is and its note. */
+export function JobByline({ job }: Readonly<{ job: Job }>) {
+  const translator = useTranslator();
+  const facts = [job.customer, formatJobProgress(translator, job), job.note].filter((fact) => fact !== '');
+  return (
+    <p className="job-byline">
+      <a href={routeHref('jobs', job.id)}>{translator.t('printers.now.job', { job: job.id })}</a>
+      {facts.map((fact, index) => (
+        <span key={index}> · {fact}</span>
+      ))}{' '}
+      <SavingIndicator subject="job" id={job.id} />
+    </p>
   );
 }
 
@@ -95,27 +107,12 @@ function ReportedRun({ printer }: Readonly<{ printer: string }>) {
     <>
       <LiveProgress printer={printer} detailed />
       {state === 'ended' && <p className="muted">{t('live.unrecorded')}</p>}
-      <div className="card-actions">
-        <PrintControls printer={printer} />
-      </div>
     </>
   );
 }
 
-function OutcomeQuestion({ print: { attempt } }: Readonly<{ print: Print }>) {
-  const translator = useTranslator();
-  return (
-    <p className="printer-alert">
-      <CircleHelp aria-hidden size={14} />
-      <span>
-        {attempt?.reason && formatPrinterProblem(translator, attempt.reason)}{' '}
-        <strong>{translator.t('live.outcome.question')}</strong>
-      </span>
-    </p>
-  );
-}
-
-function EndButtons({ print }: Readonly<{ print: Print }>) {
+/** Records how a print ended. With `brief`, it offers only success and failure. */
+export function EndButtons({ print, brief = false }: Readonly<{ print: Print; brief?: boolean }>) {
   const { id, printer, attempt } = print;
   const job = print.job ?? '';
   const { t } = useTranslator();
@@ -139,7 +136,7 @@ function EndButtons({ print }: Readonly<{ print: Print }>) {
         >
           {t('printers.actions.failed')}
         </BusyButton>
-        {attempt === null && (
+        {attempt === null && !brief && (
           <BusyButton
             busy={pending === 'job.cancel'}
             onClick={() => openDialog({ form: 'job.cancel', id: job })}
@@ -147,7 +144,7 @@ function EndButtons({ print }: Readonly<{ print: Print }>) {
             {t('printers.actions.cancelJob')}
           </BusyButton>
         )}
-        {attempt?.began === false && (
+        {attempt?.began === false && !brief && (
           <BusyButton busy={pending === 'job.requeue'} onClick={() => end('job.requeue')}>
             {t('live.outcome.notStarted')}
           </BusyButton>

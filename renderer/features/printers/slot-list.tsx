@@ -1,12 +1,13 @@
 import { ArrowUpFromLine, Plus } from 'lucide-react';
 import { Fragment, useState } from 'react';
+import type { Printer } from '../../../shared/domain/model.ts';
 import { reservationsOf } from '../../../shared/domain/prints/usage.ts';
 import { Swatch } from '../../components/swatch.tsx';
 import { useRunCommand } from '../../store/commands/command-context.ts';
 import { openDialog } from '../../store/ui-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
-import { type PrinterStatus, slotsOf } from '../../store/replica/printer-selectors.ts';
+import { slotsOf } from '../../store/replica/printer-selectors.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { useLivePrinter } from '../../store/live/use-live-shop.ts';
 import { useDeepSelector } from '../../store/replica/use-deep-selector.ts';
@@ -14,7 +15,7 @@ import { SlotAlert, SlotAnswers } from './slot-question.tsx';
 import { formatReported, type SlotQuestion, slotQuestions } from './slot-selectors.ts';
 
 /** A printer's spool slots with load and unload buttons. They are collapsed if its trays are already shown. */
-export function SlotList({ printer }: Readonly<{ printer: PrinterStatus }>) {
+export function SlotList({ printer }: Readonly<{ printer: Printer }>) {
   const { t } = useTranslator();
   const slots = slotsOf(printer);
   const trays = useLivePrinter(printer.id, ({ status }) => status?.trays) ?? [];
@@ -104,7 +105,7 @@ function EmptySlot({ printer, slot, question }: EmptySlotProps) {
   );
 }
 
-function LoadedSpool({ printer, spool: id }: Readonly<{ printer: PrinterStatus; spool: string }>) {
+function LoadedSpool({ printer, spool: id }: Readonly<{ printer: Printer; spool: string }>) {
   const { t, roundedWeight: roughly } = useTranslator();
   const spool = useReplica(({ tables }) => tables.spools.get(id));
   const filament = useReplica(({ tables }) => tables.filaments.get(spool?.filament ?? ''));

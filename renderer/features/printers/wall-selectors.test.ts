@@ -1,54 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { ShopTables } from '../../../shared/domain/state/tables.ts';
-import { aJob, aPrint, aPrinter, table } from '../../test/support/records.ts';
-import { wallLayout, wallOrder, wallPages, wallStateOf } from './wall-selectors.ts';
-import { livePrinter } from '../../store/live/live-state.ts';
+import { wallLayout, wallPages } from './wall-selectors.ts';
 
 const TELEVISION = { width: 1880, height: 990 };
-
-const shop = Object.assign(new ShopTables(), {
-  printers: table(
-    aPrinter({ id: 'A-mends', state: 'maintenance', group: 'Hall' }),
-    aPrinter({ id: 'B-free' }),
-    aPrinter({ id: 'C-prints', print: 'P-1', group: 'Hall' }),
-    aPrinter({ id: 'D-is-over', print: 'P-2' }),
-    aPrinter({ id: 'E-plate', state: 'plate' }),
-    aPrinter({ id: 'F-failed', state: 'plate' }),
-    aPrinter({ id: 'G-gone', retired: true }),
-  ),
-  jobs: table(aJob({ id: 'J-1', estimateSeconds: 100 }), aJob({ id: 'J-2', estimateSeconds: 10 })),
-  prints: table(
-    aPrint({ id: 'P-1', job: 'J-1', printer: 'C-prints', startedAt: 0 }),
-    aPrint({ id: 'P-2', job: 'J-2', printer: 'D-is-over', startedAt: 0 }),
-    aPrint({ id: 'P-3', printer: 'F-failed', endedAt: 5, outcome: 'failed' }),
-  ),
-});
-
-const live = { tables: shop, statuses: new Map<string, never>() };
-
-describe('wallOrder', () => {
-  it('puts printers that need attention first and omits retired ones', () => {
-    expect(wallOrder(live, null, 20_000)).toEqual([
-      'F-failed',
-      'E-plate',
-      'D-is-over',
-      'C-prints',
-      'B-free',
-      'A-mends',
-    ]);
-  });
-
-  it('filters by group and ignores an unknown group', () => {
-    expect(wallOrder(live, 'Hall', 0)).toEqual(['C-prints', 'A-mends']);
-    expect(wallOrder(live, 'Cellar', 0)).toHaveLength(6);
-  });
-
-  it('detects a failed print on the plate', () => {
-    expect(wallStateOf(livePrinter(live, shop.printers.get('F-failed')!), shop)).toBe('failed');
-    expect(wallStateOf(livePrinter(live, shop.printers.get('E-plate')!), shop)).toBe('plate');
-  });
-});
 
 describe('wallLayout', () => {
   it('shows up to 24 tiles on a television and enlarges fewer', () => {

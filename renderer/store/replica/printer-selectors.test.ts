@@ -1,18 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { aPrint, aPrinter, table } from '../../test/support/records.ts';
-import { createTranslator, ENGLISH } from '../../../shared/i18n/translator.ts';
 import {
   freePrinters,
   freeSince,
-  hasFailedPrint,
   lastPrintOn,
   printersInOrder,
   slotsOf,
   getPrinterState,
-  formatPrinterCounts,
 } from './printer-selectors.ts';
-
-const GERMAN = createTranslator({ language: 'de', locale: 'de' });
 
 it('derives the display state of a printer', () => {
   expect(getPrinterState(aPrinter())).toBe('free');
@@ -50,14 +45,11 @@ describe('freeSince', () => {
   });
 });
 
-it('reports a failure on an uncleared plate if the last print failed', () => {
+it('finds the last print that has ended', () => {
   const printer = aPrinter({ state: 'plate' });
   const done = aPrint({ id: '1', endedAt: 300, outcome: 'done' });
   const failed = aPrint({ id: '2', endedAt: 500, outcome: 'failed' });
   expect(lastPrintOn(table(failed, done), printer.id)).toBe(failed);
-  expect(hasFailedPrint(table(failed, done), printer)).toBe(true);
-  expect(hasFailedPrint(table(failed, { ...done, id: '3', endedAt: 600 }), printer)).toBe(false);
-  expect(hasFailedPrint(table(failed), aPrinter())).toBe(false);
   expect(lastPrintOn(table(aPrint()), printer.id)).toBeUndefined();
 });
 
@@ -71,18 +63,6 @@ it('finds the last print by id, even if the clock was set back', () => {
     outcome: 'failed',
   });
   expect(lastPrintOn(table(after, before), before.printer)).toBe(after);
-  expect(hasFailedPrint(table(after, before), aPrinter({ state: 'plate' }))).toBe(true);
-});
-
-it('summarises printer counts by state', () => {
-  expect(formatPrinterCounts(ENGLISH, [aPrinter()])).toBe('0 printing, 1 idle');
-  const printers = [
-    aPrinter({ print: 'P-0001' }),
-    aPrinter({ state: 'plate' }),
-    aPrinter({ state: 'maintenance' }),
-  ];
-  expect(formatPrinterCounts(ENGLISH, printers)).toBe('1 printing, 0 idle, 1 to clear, 1 in maintenance');
-  expect(formatPrinterCounts(GERMAN, printers)).toBe('1 im Druck, 0 frei, 1 zu räumen, 1 in Wartung');
 });
 
 it('lists every slot, including empty ones', () => {

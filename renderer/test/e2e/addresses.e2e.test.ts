@@ -19,6 +19,7 @@ import {
   printerOf,
   submit,
   waitForDetached,
+  openPanel,
 } from '../support/pages.ts';
 
 const fixture = setupE2e(
@@ -69,19 +70,20 @@ it('offers new addresses, and asks for the key of a printer that cannot prove wh
     await old.close();
   }
   const page = await fixture().ui.open(2);
-  const offer = (id: string) => button(printerOf(page, id), 'Use this address');
-  for (const id of ['Open', 'Locked']) await offer(id).waitFor(WAIT);
-  await offer('Open').click();
+  const offer = button(page, 'Use this address');
+  await openPanel(page, 'Open');
+  await offer.click(WAIT);
   await waitForPrinter(url, 'Open', 'idle');
 
-  await offer('Locked').click();
+  await openPanel(page, 'Locked');
+  await offer.click(WAIT);
   const dialog = dialogOf(page, 'Connection for Locked');
   await button(dialog, 'Save').click();
   await expectText(dialog, 'Locked was not recognised at that address.');
   await fieldOf(dialog, 'API key').fill('the-key');
   await submit(dialog, 'Save');
   await waitForPrinter(url, 'Locked', 'idle');
-  expect(await offer('Locked').count()).toBe(0);
+  expect(await offer.count()).toBe(0);
 });
 
 it('warns of clones, and asks about both when one has restarted', async () => {
@@ -90,15 +92,15 @@ it('warns of clones, and asks about both when one has restarted', async () => {
   await connectPrinter(fixture().shop.url(1), 'Left', 'moonraker', left);
   await connectPrinter(fixture().shop.url(1), 'Right', 'moonraker', right);
   const page = await fixture().ui.open(2);
-  const confirm = (id: string) => button(printerOf(page, id), 'Confirm address');
-  await expectText(printerOf(page, 'Left'), 'Cannot be told from Right.');
-  expect(await confirm('Left').count()).toBe(0);
+  const confirm = button(page, 'Confirm address');
+  await expectText(await openPanel(page, 'Left'), 'Cannot be told from Right.');
+  expect(await confirm.count()).toBe(0);
 
   // A restart shows only in an uptime that has had time to grow.
   await sleep(5_000);
   right.printer.reboot();
-  await confirm('Left').waitFor(WAIT);
-  await confirm('Left').click();
-  await waitForDetached(confirm('Left'));
-  await confirm('Right').waitFor();
+  await confirm.waitFor(WAIT);
+  await confirm.click();
+  await waitForDetached(confirm);
+  await expectText(printerOf(page, 'Right'), 'Address in doubt');
 });

@@ -67,13 +67,13 @@ it('keeps working when the clock is set back an hour', async () => {
   const page = await fixture().ui.open(1);
   await speedUpTicks(page);
   const card = printerOf(page, 'MK4S-1');
-  await expectText(card, /% \(estimated\)/);
+  await expectText(card, /≈ \d+%/);
 
   // Jump half an hour into the print, then back to before it started.
   await setClock(page, HOUR_MS / 2);
-  await expectText(card, /2[45]% \(estimated\)/);
+  await expectText(card, /≈ 2[45]%/);
   await setClock(page, -HOUR_MS / 2);
-  await expectText(card, /\b0% \(estimated\)/);
+  await expectText(card, '≈ 0%');
   expect(await page.locator('body').innerText()).not.toMatch(BROKEN_TIME);
 
   // A new action still shows a toast, can be undone and sorts first in the activity list.

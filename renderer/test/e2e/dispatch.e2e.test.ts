@@ -3,7 +3,17 @@ import { startSimulatedPrinter } from '../../../electron/printers/simulator/simu
 import { fetchAsOwner, seedAsOwner } from '../../../electron/test/support/owner.ts';
 import { connectPrinter, uploadSample } from '../support/connected-printers.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
-import { button, expectText, fill, goTo, jobOf, openByButton, printerOf, submit } from '../support/pages.ts';
+import {
+  button,
+  expectText,
+  fill,
+  goTo,
+  jobOf,
+  openByButton,
+  printerOf,
+  submit,
+  openPanel,
+} from '../support/pages.ts';
 
 const spool = (id: string, material: string) =>
   ({
@@ -37,7 +47,7 @@ it('sets up automatic dispatch, works through the to-do list and releases a hold
   await button(page, 'List').click();
   await page.getByRole('checkbox', { name: 'Select all printers' }).check();
   await button(page, 'Turn on automatic dispatch (1)').click();
-  await button(page, 'Cards').click();
+  await button(page, 'Tiles').click();
   await goTo(page, 'Jobs');
   await expectText(jobOf(page, 'J-1'), 'Automatic dispatch: A: needs PETG, has PLA (Load PETG).');
 
@@ -70,7 +80,7 @@ it('sets up automatic dispatch, works through the to-do list and releases a hold
 
   await goTo(page, 'Printers');
   await button(page, 'Resume dispatch').click();
-  await expectText(card, 'Printing', 'Started automatically. It is due soon.');
+  await expectText(await openPanel(page, 'A'), 'Printing', 'Started automatically. It is due soon.');
   server.printer.fail();
   await expectText(card, 'On hold after a failure.', 'Last print: corner-bracket.gcode (J-1)');
   await button(card, 'Plate is clear, resume and start next').click();

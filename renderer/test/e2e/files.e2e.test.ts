@@ -18,6 +18,7 @@ import {
   submit,
   toastsOf,
   waitForDetached,
+  openPanel,
 } from '../support/pages.ts';
 import { UI_TIMEOUT_MS } from '../support/ui-driver.ts';
 
@@ -57,7 +58,7 @@ it('turns a dropped file into a job, and prints it again from its history', asyn
   await expectThumbnail(jobsOf(page, name));
 
   await goTo(page, 'Printers');
-  await printer.getByRole('button', { name: /^Start/ }).click();
+  await button(await openPanel(page, 'MK4S-1'), 'Start').click();
   await button(printer, 'Finish').click();
   await goTo(page, 'Files');
   await expectText(fileOf(page, name), 'MK4S', '0.4 mm', 'On this computer only');

@@ -13,10 +13,10 @@ import {
   goTo,
   jobOf,
   openByButton,
-  printerOf,
   spoolOf,
   submit,
   waitForDetached,
+  openPanel,
 } from '../support/pages.ts';
 
 const { joiner, member, processOf } = setupOnboarding();
@@ -52,7 +52,7 @@ it('leads through the checklist to a print that survives a crash', { timeout: 24
   const chooser = office.waitForEvent('filechooser');
   await button(checklist, 'Print a file').click();
   await (await chooser).setFiles(sample);
-  const card = printerOf(office, 'Trial');
+  const card = await openPanel(office, 'Trial');
   await submit(
     await openByButton(card, 'Plate is clear, start', 'Start J-0001'),
     'Plate is clear and spool is loaded, start',
@@ -73,6 +73,7 @@ it('leads through the checklist to a print that survives a crash', { timeout: 24
   await office.getByRole('menuitem', { name: 'Print again' }).click();
   await goTo(office, 'Printers');
   await waitForDetached(checklist);
+  await openPanel(office, 'Trial');
   await button(card, 'Plate is clear, start').click();
   await button(card, 'Pause').waitFor();
   const text = await card.innerText();

@@ -4,7 +4,16 @@ import { startSimulatedPrinter } from '../../../electron/printers/simulator/simu
 import { seedAsOwner } from '../../../electron/test/support/owner.ts';
 import { connectPrinter, uploadSample } from '../support/connected-printers.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
-import { button, expectText, noticeOf, openByButton, printerOf, submit, toastOf } from '../support/pages.ts';
+import {
+  button,
+  expectText,
+  noticeOf,
+  openByButton,
+  printerOf,
+  submit,
+  toastOf,
+  openPanel,
+} from '../support/pages.ts';
 import { RENDER_TRACKER_SCRIPT, takeRenders } from '../support/render-tracker.ts';
 
 const MINUTE_MS = 60_000;
@@ -43,7 +52,7 @@ const start = (id: string) =>
 it('starts, follows, pauses and resumes a print, and clears its plate', async () => {
   const printer = await addPrinter('A');
   const page = await fixture().ui.open(1);
-  const card = printerOf(page, 'A');
+  const card = await openPanel(page, 'A');
   await expectText(card, 'Plate to clear', 'Simulated', 'Connected via', '23 °C');
   await button(card, 'Plate is clear, start').click();
   await toastOf(page, 'J-A').waitFor();
@@ -51,6 +60,7 @@ it('starts, follows, pauses and resumes a print, and clears its plate', async ()
   await expectText(card, 'Printing');
   printer.advance(40 * MINUTE_MS);
   await expectText(card, '40%', /1 h.* left/, 'Layer 19 of 47', '215 / 215 °C');
+  await expectText(printerOf(page, 'A'), '40%', /1 h.* left/, 'corner-bracket.gcode', 'PETG Orange');
   expect(await button(card, 'Finish').count()).toBe(0);
 
   await button(card, 'Pause').click();
@@ -62,7 +72,6 @@ it('starts, follows, pauses and resumes a print, and clears its plate', async ()
   await expectText(card, 'Idle');
   expect(printer.starts).toHaveLength(1);
 
-  await card.getByRole('link', { name: 'A', exact: true }).click();
   await page.getByRole('img', { name: 'Recent temperatures of A' }).waitFor();
 });
 
@@ -74,7 +83,7 @@ it('asks whether to load the right colour or to print in the loaded one', async 
     { type: 'spool.create', id: 'S-BLUE', filament: { product }, totalMg: 1_000_000, remainingMg: 1_000_000 },
     { type: 'job.edit', id: 'J-L', materials: [{ ...product, colourRequired: true, weightMg: 20_000 }] },
   ]);
-  const card = printerOf(await fixture().ui.open(1), 'L');
+  const card = await openPanel(await fixture().ui.open(1), 'L');
   const dialog = await openByButton(card, 'Start', 'Start J-L');
   expect(await button(dialog, 'Start').isDisabled()).toBe(true);
   await dialog.getByRole('radio', { name: 'Use what is loaded' }).check();
@@ -86,10 +95,10 @@ it('asks whether to load the right colour or to print in the loaded one', async 
 
 it('explains a failed start, and asks about a print that a reboot interrupted', async () => {
   const printer = await addPrinter('B');
-  const card = printerOf(await fixture().ui.open(1), 'B');
+  const card = await openPanel(await fixture().ui.open(1), 'B');
   printer.settings.capacityBytes = 0;
   await button(card, 'Plate is clear, start').click();
-  await expectText(card, 'J-B did not start.');
+  await expectText(card, 'Did not start', 'storage is full');
   printer.settings.capacityBytes = 1e9;
   await button(card, 'Start').click();
   await expectText(card, 'Printing');
@@ -99,7 +108,7 @@ it('explains a failed start, and asks about a print that a reboot interrupted', 
   await expectText(card, 'Plate to clear');
 });
 
-it.skipIf(inject('host') === 'desktop')('re-renders only the card of the printer that reports', async () => {
+it.skipIf(inject('host') === 'desktop')('re-renders only the tile of the printer that reports', async () => {
   const [printer] = [await addPrinter('C'), await addPrinter('D')];
   await start('C');
   const page = await fixture().ui.open(1);
@@ -107,10 +116,11 @@ it.skipIf(inject('host') === 'desktop')('re-renders only the card of the printer
   await page.reload();
   await expectText(printerOf(page, 'C'), 'Printing');
   // Retried, because the clock and late changes to the records also cause renders.
+  let percent = 0;
   const rendersOfReport = async () => {
     await takeRenders(page);
     printer.advance(3 * MINUTE_MS);
-    await expectText(printerOf(page, 'C'), `Layer ${printer.run?.layer ?? 0} of`);
+    await expectText(printerOf(page, 'C'), `${(percent += 3)}%`);
     return [...new Set(await takeRenders(page))];
   };
   await expect.poll(rendersOfReport, { timeout: 10_000 }).toEqual(['Printer C']);
@@ -123,7 +133,7 @@ it('reports each failure of a bulk action, and never cancels a later print', asy
     printer.start('vase.gcode');
   }
   const page = await fixture().ui.open(1);
-  await expectText(printerOf(page, 'E'), 'Started at the printer', 'vase.gcode');
+  await expectText(printerOf(page, 'E'), 'Printing', 'vase.gcode');
   await button(page, 'List').click();
   for (const id of ['E', 'F']) await page.getByRole('checkbox', { name: `Select ${id}` }).check();
   const dialog = await openByButton(page, 'Cancel print (2)', 'Cancel 2 prints?');
@@ -139,7 +149,7 @@ it('reports each failure of a bulk action, and never cancels a later print', asy
 
   await submit(await openByButton(page, 'Mark as clear (1)', 'Is the plate clear?'), 'Mark as clear');
   await expectText(page.getByRole('row', { name: 'Printer E' }), 'Idle');
-  await button(page, 'Cards').click();
+  await button(page, 'Tiles').click();
 });
 
 it('stops the print when its job is cancelled', async () => {
@@ -161,7 +171,7 @@ it('pauses and cancels while the shop is read-only', async () => {
   for (const id of ['I', 'K']) await addPrinter(id);
   await start('G');
   const page = await ui.open(1);
-  const card = printerOf(page, 'G');
+  const card = await openPanel(page, 'G');
   await expectText(card, 'Printing');
   await Promise.all([shop.kill(2), shop.kill(3)]);
   await noticeOf(page).waitFor();

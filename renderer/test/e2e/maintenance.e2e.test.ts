@@ -32,7 +32,7 @@ const get = async (path: string): Promise<unknown> =>
 
 it('logs a due task from the to-do list, and adds a preset to every printer of a model', async () => {
   const page = await fixture().ui.open(1);
-  await expectText(printerOf(page, 'P1'), 'Due: Oil');
+  await expectText(printerOf(page, 'P1'), 'Maintenance due');
   expect(await get('tasks/M-0001')).toMatchObject({ due: true });
   await goTo(page, 'Schedule');
   const done = await openByButton(page, 'Mark as done: Oil', 'Oil on P1');

@@ -16,6 +16,7 @@ import {
   printerOf,
   submit,
   valuesOf,
+  openPanel,
 } from '../support/pages.ts';
 import { fetchAsOwner } from '../../../electron/test/support/owner.ts';
 
@@ -71,9 +72,10 @@ it("fills in a job from a file, prints the printer's file and replaces rejected 
   await submit(edit, 'Save');
   await goTo(page, 'Printers');
   const card = printerOf(page, 'MK4S-1');
-  await expectText(card, 'Idle', 'cable-clips.gcode');
-  await card.getByRole('button', { name: /^Start/ }).click();
-  await expectText(card, 'Printing', 'cable-clips.gcode');
+  const panel = await openPanel(page, 'MK4S-1');
+  await expectText(panel.getByRole('region', { name: 'Next' }), 'cable-clips.gcode');
+  await button(panel, 'Start').click();
+  await expectText(panel, 'Printing', 'cable-clips.gcode');
   expect(await card.locator('.thumbnail img').getAttribute('src')).toContain(fourForMk4);
   await goTo(page, 'Jobs');
   await button(row, 'Finish').waitFor();

@@ -14,9 +14,9 @@ import {
   fieldOf,
   fill,
   openByButton,
-  printerOf,
   submit,
   toastsOf,
+  openPanel,
 } from '../support/pages.ts';
 
 const NAME = 'Wall bracket for the dehumidifier in the cellar_0.2mm_PLA_2h14m.gcode';
@@ -32,7 +32,7 @@ it('asks about a print, proposes its spool, and corrects, assigns and undoes it'
   onTestFinished(() => server.close());
   await connectPrinter(url, 'A', 'moonraker', server);
   const page = await fixture().ui.open(1);
-  const card = printerOf(page, 'A');
+  const card = await openPanel(page, 'A');
   server.printer.store(NAME, { content: await readFile(samplePath('corner-bracket.gcode')) });
   server.printer.start(NAME);
   await button(card, 'Assign to job…').waitFor();
@@ -43,7 +43,7 @@ it('asks about a print, proposes its spool, and corrects, assigns and undoes it'
     .toMatchObject({ outcome: 'done', plateIndex: 1, usage: [{ spool: null }] });
   await seedAsOwner(url, [{ type: 'spool.move', id: 'S1', printer: 'A', slot: 1 }]);
   await expectText(card, 'Spool unknown');
-  const dialog = await openByButton(card, `Check ${NAME}`, NAME);
+  const dialog = await openByButton(card, 'Check', NAME);
   await expectText(dialog, 'Finished', 'The spool is not known.', 'Proposed');
   expect(await fieldOf(dialog, 'Spool').inputValue()).toBe('S1');
   await button(dialog, 'Add to library').click();
@@ -61,18 +61,18 @@ it('asks about a print, proposes its spool, and corrects, assigns and undoes it'
   await expectFieldError(dialog, 'Used (g) (2)', /must be a number/);
   await fill(dialog, { 'Used (g) (2)': '25' });
   await submit(dialog, 'Accept');
-  await button(card, `Check ${NAME}`).waitFor({ state: 'detached' });
+  await button(card, 'Check').waitFor({ state: 'detached' });
   expect(await read('spools/S1')).toMatchObject({ remainingMg: 960_000 });
   expect(await read('spools/S2')).toMatchObject({ remainingMg: 975_000 });
   expect(await read('prints/P-0001')).toMatchObject({ duration: { seconds: 7_800, source: 'entered' } });
   expect(await read('jobs/J')).toMatchObject({ status: 'Done' });
 
   await toastsOf(page).getByRole('button', { name: /^Undo/ }).click();
-  await button(card, `Check ${NAME}`).waitFor();
+  await button(card, 'Check').waitFor();
   expect(await read('spools/S2')).toMatchObject({ remainingMg: 1_000_000 });
   expect(await read('jobs/J')).toMatchObject({ status: 'Queued' });
 
-  await submit(await openByButton(card, `Check ${NAME}`, NAME), 'Accept');
+  await submit(await openByButton(card, 'Check', NAME), 'Accept');
   expect(await read('prints/P-0001')).toMatchObject({
     reviewed: true,
     usage: [{ spool: 'S1', source: 'measured' }],

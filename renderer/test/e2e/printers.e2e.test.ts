@@ -1,8 +1,12 @@
 import type { Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
+import { samplePath } from '../../../electron/files/slicer/testing/files.ts';
+import { fetchAsOwner, seedAsOwner } from '../../../electron/test/support/owner.ts';
+import { dragFilesTo } from '../support/drop-files.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
-import { tabTo, untilFocused } from '../support/keyboard.ts';
-import { waitForDetached, printerOf, expectText } from '../support/pages.ts';
+import { hasFocus, tabTo, untilFocused } from '../support/keyboard.ts';
+import { waitForDetached, printerOf, expectText, openPanel, openByButton, button } from '../support/pages.ts';
+import { UI_TIMEOUT_MS } from '../support/ui-driver.ts';
 
 const printer = (id: string, group: string) =>
   ({ type: 'printer.create', id, maker: 'Prusa', model: 'MK4S', note: '', group }) as const;
@@ -28,7 +32,7 @@ const fixture = setupE2e(
       totalMg: 1_000_000,
       remainingMg: 1_000_000,
     },
-    job('J-OLD', { printer: 'MK4S-1', spool: 'S-0001' }),
+    job('J-OLD', { printer: 'MK4S-1', spool: 'S-0001', customer: 'Zed Ltd' }),
     { type: 'job.start', id: 'J-OLD' },
     { type: 'job.finish', id: 'J-OLD' },
     job('J-NOW', { printer: 'XL-1', spool: 'S-0002', estimateSeconds: 7_200 }),
@@ -45,27 +49,39 @@ const goToAddress = (page: Page, hash: string) =>
     location.hash = address;
   }, hash);
 
-describe('printer page', () => {
+describe('printer panel', () => {
   it('is fully usable by keyboard', async () => {
     const page = await fixture().ui.open(1);
     await tabTo(page, 'MK4S-1');
     await page.keyboard.press('Enter');
     await headingOf(page, 'MK4S-1').waitFor();
-    await untilFocused(page, 'MK4S-1');
+    await hasFocus(headingOf(page, 'MK4S-1'));
     const region = (name: string) => page.getByRole('region', { name, exact: true });
-    await expectText(region('Status of MK4S-1'), 'Plate to clear', 'J-ANY-bracket.gcode');
-    expect(await region('Queue').getByRole('listitem').allInnerTexts()).toEqual([
-      expect.stringContaining('J-ANY'),
-      expect.stringMatching(/J-NAMED\s+For this printer/),
-    ]);
+    await expectText(region('Status of MK4S-1'), 'Plate to clear', 'J-OLD-bracket.gcode', 'Zed Ltd');
+    await expectText(region('Next'), 'J-NAMED-bracket.gcode', 'J-ANY-bracket.gcode');
     await expectText(region('Print history'), 'J-OLD-bracket.gcode', '20 g');
     await expectText(region('About'), 'Hall 1', 'Any material');
     await tabTo(page, 'Plate is clear');
     await page.keyboard.press('Enter');
-    await expectText(region('Status of MK4S-1'), 'Idle');
-    await page.goBack();
-    await headingOf(page, 'Printers').waitFor();
+    await expectText(region('Status of MK4S-1'), 'Ready to start');
+    await page.keyboard.press('Escape');
+    await waitForDetached(region('Details of MK4S-1'));
     await untilFocused(page, 'MK4S-1');
+  });
+
+  it('opens from anywhere on a tile, stays open under a dialog, and closes with Back', async () => {
+    const page = await fixture().ui.open(1);
+    await printerOf(page, 'MK4S-2').click();
+    await headingOf(page, 'MK4S-2').waitFor();
+    const panel = await openPanel(page, 'XL-1');
+    expect(await panel.getByRole('link', { name: 'Job J-NOW' }).getAttribute('href')).toBe('#/jobs/J-NOW');
+    const dialog = await openByButton(panel, 'Edit', 'Edit printer XL-1');
+    await page.keyboard.press('Escape');
+    await waitForDetached(dialog);
+    await headingOf(page, 'XL-1').waitFor();
+    await page.goBack();
+    await waitForDetached(panel);
+    await headingOf(page, 'Printers').waitFor();
   });
 
   it('shows a not-found message with a link back', async () => {
@@ -80,29 +96,54 @@ describe('printer page', () => {
 it('shows print progress, labelled as an estimate', async () => {
   const page = await fixture().ui.open(1);
   const card = printerOf(page, 'XL-1');
-  await expectText(card, /^\d+% \(estimated\) · ETA /m);
+  await expectText(card, /≈ \d+%/, /left/);
   const bar = card.getByRole('progressbar', { name: 'Estimated progress of J-NOW' });
   expect(Number(await bar.getAttribute('aria-valuenow'))).toBeLessThan(100);
 });
 
-describe('printer groups', () => {
-  it('stay collapsed after a reload and filter by group and status', async () => {
-    const page = await fixture().ui.open(1);
-    const toggle = page.getByRole('button', { name: /^Hall 1/ });
-    await toggle.click();
-    await waitForDetached(printerOf(page, 'MK4S-1'));
-    await page.reload();
-    await printerOf(page, 'XL-1').waitFor();
-    expect(await toggle.getAttribute('aria-expanded')).toBe('false');
-    await toggle.click();
-    await printerOf(page, 'MK4S-1').waitFor();
-    await page.getByLabel('Group', { exact: true }).selectOption({ label: 'Hall 1' });
-    await waitForDetached(printerOf(page, 'XL-1'));
-    await page.getByLabel('Status', { exact: true }).selectOption({ label: 'Printing' });
-    await page.getByText('No printers match these filters.').waitFor();
-    await page.getByRole('button', { name: 'Show all' }).click();
-    await printerOf(page, 'XL-1').waitFor();
-  });
+it('filters by group and status', async () => {
+  const page = await fixture().ui.open(1);
+  await page.getByRole('button', { name: 'Printing 1' }).click();
+  await waitForDetached(printerOf(page, 'MK4S-1'));
+  await page.getByLabel('Group', { exact: true }).selectOption({ label: 'Hall 1' });
+  await page.getByText('No printers match these filters.').waitFor();
+  await button(page, 'Show all').click();
+  await printerOf(page, 'MK4S-1').waitFor();
+});
+
+it('puts a failure first, but not while the pointer is on a tile', async () => {
+  const page = await fixture().ui.open(1);
+  const first = page.getByRole('article').first();
+  await expectText(first, 'MK4S-1');
+  await page.clock.install();
+  await page.clock.pauseAt(Date.now() + 1_000);
+  await first.dispatchEvent('pointermove');
+  await seedAsOwner(fixture().shop.url(1), [{ type: 'job.fail', id: 'J-NOW', usedMg: 0 }]);
+  await page.clock.runFor(500);
+  await expectText(printerOf(page, 'XL-1'), 'Print failed');
+  await expectText(first, 'MK4S-1');
+  await page.clock.resume();
+  await expectText(first, 'XL-1');
+  await seedAsOwner(fixture().shop.url(1), [{ type: 'job.start', id: 'J-NOW', cleared: true }]);
+});
+
+it('queues a file that is dropped on a tile for that printer', async () => {
+  const page = await fixture().ui.open(1);
+  const box = await printerOf(page, 'MK4S-2').boundingBox();
+  const drop = await dragFilesTo(
+    page,
+    { x: box!.x + 40, y: box!.y + 60 },
+    samplePath('corner-bracket.gcode'),
+  );
+  await page.getByText('Drop to queue for MK4S-2').waitFor();
+  await drop();
+  await expect
+    .poll(
+      async (): Promise<unknown> =>
+        (await fetchAsOwner(`${fixture().shop.url(1)}/api/v2/jobs/J-0001`)).json(),
+      { timeout: UI_TIMEOUT_MS },
+    )
+    .toMatchObject({ file: 'corner-bracket.gcode', printer: 'MK4S-2' });
 });
 
 it('opens and closes the wall display by keyboard', async () => {

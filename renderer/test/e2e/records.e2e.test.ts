@@ -17,6 +17,7 @@ import {
   spoolOf,
   submit,
   toastsOf,
+  openPanel,
 } from '../support/pages.ts';
 
 const fixture = setupE2e([
@@ -136,8 +137,8 @@ describe('jobs', () => {
     await submit(edit, 'Save');
     await expectText(jobOf(page, 'J-LIFE'), /for Ada/);
 
-    await button(printerOf(wall, 'MK4S-1'), 'Start').click();
-    await expectText(printerOf(wall, 'MK4S-1'), /Printing/, /J-LIFE/);
+    await button(await openPanel(wall, 'MK4S-1'), 'Start').click();
+    await expectText(printerOf(wall, 'MK4S-1'), /Printing/);
     await expectText(jobOf(page, 'J-LIFE'), /Printing/);
 
     await button(jobOf(page, 'J-LIFE'), 'Finish').click();
@@ -151,12 +152,12 @@ describe('jobs', () => {
 
   it('confirms cancellation and releases the reservation', async () => {
     const page = await fixture().ui.open(2);
-    const card = printerOf(page, 'XL-1');
-    const dialog = await openByButton(card, 'New job', 'New job');
+    const panel = await openPanel(page, 'XL-1');
+    const dialog = await openByButton(panel, 'New job', 'New job');
     expect(await fieldOf(dialog, 'Printer').inputValue()).toBe('XL-1');
     await fill(dialog, { File: 'vase.gcode', Spool: 'S-WHITE', 'Filament needed (g)': '300', ID: 'J-VASE' });
     await submit(dialog, 'Create job');
-    await expectText(card, /Next\s+J-VASE/);
+    await expectText(panel.getByRole('region', { name: 'Next' }), 'vase.gcode');
     await goTo(page, 'Jobs');
     await button(jobOf(page, 'J-VASE'), 'Cancel job').click();
     const confirmation = dialogOf(page, 'Cancel job J-VASE?');

@@ -17,6 +17,7 @@ import {
   spoolOf,
   submit,
   toastOf,
+  openPanel,
 } from '../support/pages.ts';
 
 const fixture = setupE2e([
@@ -57,10 +58,12 @@ it('runs a full shift, from selecting an operator to reviewing and undoing activ
   });
   await submit(printer, 'Add printer');
   const card = printerOf(page, 'XL-1');
-  const slot = await openByButton(card, 'Load slot 2', 'Load slot 2 of XL-1');
+  const panel = await openPanel(page, 'XL-1');
+  const slot = await openByButton(panel, 'Load slot 2', 'Load slot 2 of XL-1');
   await fill(slot, { Spool: 'S-TEAL' });
   await submit(slot, 'Load');
-  await expectText(card, /PETG Teal/, /1000 g/);
+  await expectText(panel, /PETG Teal/, /1000 g/);
+  await expectText(card, /PETG Teal/);
 
   // Queue two copies for any compatible printer and spool.
   await goTo(page, 'Jobs');
@@ -89,12 +92,13 @@ it('runs a full shift, from selecting an operator to reviewing and undoing activ
   expect(await fieldOf(failed, 'Queue this copy again').isChecked()).toBe(true);
   await fill(failed, { 'Filament used (g)': '12.5' });
   await submit(failed, 'Mark as failed');
-  await expectText(card, /Plate to clear/, /Next\s+J-CLIP/);
+  await expectText(card, /Print failed/, /clip.gcode/);
 
   // Clear the plate on its own first, and later as part of a start.
-  await button(card, 'Plate is clear').click();
-  await expectText(card, /Idle/);
-  await button(card, 'Start').click();
+  await openPanel(page, 'XL-1');
+  await button(panel, 'Plate is clear').click();
+  await expectText(card, /Ready to start/);
+  await button(panel, 'Start').click();
   await expectText(card, /Printing/);
   await button(card, 'Finish').click();
   await expectText(card, /Plate to clear/);
@@ -103,8 +107,8 @@ it('runs a full shift, from selecting an operator to reviewing and undoing activ
   await expectText(card, /Printing/);
   await button(card, 'Finish').click();
   await expectText(card, /Plate to clear/);
-  await button(card, 'Plate is clear, start').click();
-  await expectText(card, /Printing/, /1 of 2, 1 failed/);
+  await button(panel, 'Plate is clear, start').click();
+  await expectText(panel, /Printing/, /1 of 2, 1 failed/);
   await button(card, 'Finish').click();
   await goTo(page, 'Jobs');
   await expectText(row, /Done/, /2 of 2, 1 failed/);
@@ -174,8 +178,9 @@ it('starts and ends printer maintenance', async () => {
   await expectText(card, /Maintenance/);
   await choose(page, 'XL-1', 'End maintenance');
   await expectText(card, /Idle/);
-  await button(card, 'Unload S-TEAL').click();
-  await waitForDetached(button(card, 'Unload S-TEAL'));
+  const unload = button(await openPanel(page, 'XL-1'), 'Unload S-TEAL');
+  await unload.click();
+  await waitForDetached(unload);
 });
 
 it('starts a job on an incompatible printer by overriding the warnings', async () => {

@@ -5,7 +5,7 @@ import { startSimulatedPrinter } from '../../../electron/printers/simulator/simu
 import { fetchAsOwner, seedAsOwner } from '../../../electron/test/support/owner.ts';
 import { connectPrinter } from '../support/connected-printers.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
-import { button, expectText, printerOf } from '../support/pages.ts';
+import { button, expectText, printerOf, openPanel } from '../support/pages.ts';
 
 const fixture = setupE2e();
 const WAIT = { timeout: 20_000 };
@@ -34,7 +34,7 @@ it('sets a tray, asks about a changed one, and follows a tag', async () => {
   await connectPrinter(url, 'A', 'bambu', server);
   const record = async (): Promise<unknown> => (await fetchAsOwner(`${url}/api/v2/printers/A`)).json();
   const page = await fixture().ui.open(1);
-  const card = printerOf(page, 'A');
+  const card = await openPanel(page, 'A');
   await expectText(card, '2 to link');
 
   await seedAsOwner(url, [{ type: 'spool.move', id: 'S-white', printer: 'A', slot: 1 }]);
@@ -65,6 +65,6 @@ it('sets a tray, asks about a changed one, and follows a tag', async () => {
   expect(await response.json()).toMatchObject({ entity: { doubt: null } });
   await button(card, 'Keep S-red').waitFor({ state: 'detached' });
 
-  await card.getByRole('link', { name: 'A', exact: true }).click();
-  await expectText(page.getByRole('main'), 'Differs from the record');
+  await expectText(card, 'Differs from the record');
+  await expectText(printerOf(page, 'A'), 'PLA Lava Red', 'PETG');
 });

@@ -181,8 +181,8 @@ describe.each(Object.entries(NAMINGS))('names: %s', (kind, name) => {
     }
     for (const [address, label] of [
       ['#/printers', 'Failed…'],
-      ['#/printers', 'Cancel job'],
-      ['#/printers', 'Load slot 2'],
+      [`#/printers/${encodeURIComponent(name('P2', 64))}`, 'Cancel job'],
+      [`#/printers/${encodeURIComponent(name('P2', 64))}`, 'Load slot 2'],
       ['#/jobs', 'New job'],
       ['#/filament', 'Weigh'],
       ['#/filament', 'Add spool'],

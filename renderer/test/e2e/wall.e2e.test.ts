@@ -75,7 +75,7 @@ afterEach(() => switchLanguage(page, 'en'));
 function clippedTexts(): readonly string[] {
   return [...document.querySelectorAll<HTMLElement>('.tile')].flatMap((tile) => {
     const around = tile.getBoundingClientRect();
-    return [...tile.querySelectorAll<HTMLElement>('h2, .state, .tile-time')].flatMap((text) => {
+    return [...tile.querySelectorAll<HTMLElement>('h2, .state, .progress-figures')].flatMap((text) => {
       const range = document.createRange();
       range.selectNodeContents(text);
       const box = range.getBoundingClientRect();
@@ -99,10 +99,10 @@ const statesOf = (page: Page) =>
 
 describe('24 printers on a television', () => {
   it.each([
-    ['en', 'light', ['Failed', 'Plate to clear', 'Printing', 'Idle', 'Maintenance']],
-    ['en', 'dark', ['Failed', 'Plate to clear', 'Printing', 'Idle', 'Maintenance']],
-    ['de', 'light', ['Fehldruck', 'Platte räumen', 'Im Druck', 'Frei', 'Wartung']],
-    ['de', 'dark', ['Fehldruck', 'Platte räumen', 'Im Druck', 'Frei', 'Wartung']],
+    ['en', 'light', ['Print failed', 'Plate to clear', 'Printing', 'Idle', 'Maintenance']],
+    ['en', 'dark', ['Print failed', 'Plate to clear', 'Printing', 'Idle', 'Maintenance']],
+    ['de', 'light', ['Fehldruck', 'Platte zu räumen', 'Im Druck', 'Frei', 'Wartung']],
+    ['de', 'dark', ['Fehldruck', 'Platte zu räumen', 'Im Druck', 'Frei', 'Wartung']],
   ] as const)('are legible from a distance without scrolling: %s, %s', async (language, theme, labels) => {
     await openWall(TELEVISION, theme, language);
     await expect.poll(() => page.getByRole('article').count(), { timeout: UI_TIMEOUT_MS }).toBe(PRINTERS);

@@ -163,7 +163,7 @@ export const live: Translation<typeof english> = {
   },
   list: {
     views: {
-      cards: 'Karten',
+      cards: 'Kacheln',
       list: 'Liste',
     },
     columns: {

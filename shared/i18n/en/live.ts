@@ -158,7 +158,7 @@ export const live = {
   },
   list: {
     views: {
-      cards: 'Cards',
+      cards: 'Tiles',
       list: 'List',
     },
     columns: {

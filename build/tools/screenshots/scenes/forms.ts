@@ -156,7 +156,12 @@ export const FORMS: Readonly<Record<OpenDialog['form'], Scene>> = {
     screen: 'jobs',
     act: menu('J-0007', 'Reject parts…'),
   },
-  'job.cancel': { name: 'dialog-cancel-job', stage: 'busy', screen: 'printers', act: press('Cancel job') },
+  'job.cancel': {
+    name: 'dialog-cancel-job',
+    stage: 'busy',
+    screen: 'printers/MK4S-1',
+    act: press('Cancel job'),
+  },
   'job.finish': {
     name: 'dialog-finish',
     stage: 'busy',

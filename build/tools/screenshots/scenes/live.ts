@@ -1,4 +1,4 @@
-/** Connected printers on cards, the list, the wall, their page and the Jobs screen. */
+/** Connected printers on tiles, the list, the wall, their panel and the Jobs screen. */
 import {
   TEMPERATURE_INTERVAL_MS,
   type TemperatureSample,
@@ -29,9 +29,9 @@ export const LIVE: readonly Scene[] = [
     stage,
     screen: 'printers',
     fullPage: true,
-    act: ({ button }) => button('It finished').waitFor({ timeout: 30_000 }),
+    act: ({ page, translate }) => page.getByText(translate('Outcome unknown')).waitFor({ timeout: 30_000 }),
   },
-  { name: 'live-cancel', stage, screen: 'printers', act: press('Cancel print') },
+  { name: 'live-cancel', stage, screen: 'printers/MK4S-1', act: press('Cancel print') },
   {
     name: 'live-page',
     stage,
@@ -55,6 +55,6 @@ export const LIVE: readonly Scene[] = [
     stage,
     screen: 'printers',
     before: disconnectAfterLoad,
-    act: ({ see }) => see('.trays[data-stale=true]'),
+    act: ({ see }) => see('.printer-tile [data-stale=true]'),
   },
 ];

@@ -61,7 +61,7 @@ export const SCHEDULE: readonly Scene[] = [
     name: 'schedule-cards',
     stage,
     screen: 'printers',
-    act: ({ button }) => button('Plate is clear, resume and start next').waitFor(),
+    act: ({ button }) => button('Plate is clear, start next').waitFor(),
   },
   { name: 'schedule-queue', stage, screen: 'jobs' },
   { name: 'schedule-todo', stage, screen: 'schedule' },

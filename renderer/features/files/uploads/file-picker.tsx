@@ -29,7 +29,7 @@ export function usePickFiles(): (target: UploadTarget) => void {
   };
 }
 
-export function PickFilesButton({ target }: Readonly<{ target: UploadTarget }>) {
+export function PickFilesButton({ target }: Readonly<{ target: Extract<UploadTarget, string> }>) {
   const { t } = useTranslator();
   const pickFiles = usePickFiles();
   return (

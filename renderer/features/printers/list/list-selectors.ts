@@ -13,12 +13,14 @@ import {
 } from '../../../store/live/live-state.ts';
 import { groupNames } from '../group-selectors.ts';
 import { progressOf, reportedProgressOf } from '../progress-selectors.ts';
-import { urgencyOf } from '../wall-selectors.ts';
 
 export type Column = 'name' | 'group' | 'state' | 'left';
 export type PrinterOrder = Readonly<{ column: Column; descending: boolean }>;
 
-/** Printers without a value come last in either direction. Ties are sorted by name. */
+/**
+ * Printers without a value come last in either direction. Ties are sorted by name.
+ * @param ids most urgent first
+ */
 export function sortPrinters(
   shop: LiveShop,
   ids: readonly string[],
@@ -29,7 +31,7 @@ export function sortPrinters(
   const keys: Record<Column, (printer: Printer, position: number) => number | null> = {
     name: (_printer, position) => position,
     group: ({ group }) => (group === '' ? null : groupNames(printers).indexOf(group)),
-    state: (printer) => urgencyOf(shop, printer, now),
+    state: ({ id }) => ids.indexOf(id),
     left: (printer) => timeLeftMs(shop, printer, now),
   };
   return ids

@@ -1,4 +1,4 @@
-/** Whether printers are shown as cards or as a list, and the list's order. The browser remembers both. */
+/** Whether printers are shown as tiles or as a list, and the list's order. The browser remembers both. */
 import { create } from 'zustand';
 import { persist } from 'zustand/middleware';
 import type { Column, PrinterOrder } from './list-selectors.ts';
@@ -8,7 +8,7 @@ export const PRINTER_VIEWS = ['cards', 'list'] as const;
 type PrinterView = Readonly<{ view: (typeof PRINTER_VIEWS)[number]; order: PrinterOrder }>;
 
 export const usePrinterView = create<PrinterView>()(
-  persist((): PrinterView => ({ view: 'cards', order: { column: 'name', descending: false } }), {
+  persist((): PrinterView => ({ view: 'cards', order: { column: 'state', descending: false } }), {
     name: 'printraft.printerView',
   }),
 );

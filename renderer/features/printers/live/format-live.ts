@@ -1,4 +1,5 @@
 /** Texts for connected printers. */
+import type { AttentionItem } from '../../../../shared/attention/item.ts';
 import {
   formatBusyWith,
   formatPrinterFault,
@@ -53,17 +54,27 @@ export function formatFailure(
 export const formatHold = (translator: Translator, { printer: { fault } }: LivePrinter): string | null =>
   fault && translator.t('dispatch.fault', { fault: formatPrinterFault(translator, fault) });
 
-/** The printer's current faults, question and problem, the most urgent first. `formatHold` has the one that holds it. */
-export function formatAlerts(translator: Translator, { printer, status }: LivePrinter): readonly string[] {
+/**
+ * The printer's current faults, question and problems, the most urgent first.
+ * @param items what is shown already, and so is left out
+ */
+export function formatAlerts(
+  translator: Translator,
+  { status }: LivePrinter,
+  items: readonly AttentionItem[] = [],
+): readonly string[] {
   if (status === undefined) return [];
   const { state, busyWith, faults } = status;
+  const shown = items.flatMap((item) => {
+    if ('fault' in item) return item.fault ? formatPrinterFault(translator, item.fault) : [];
+    if (item.kind === 'question') return formatBusyWith(translator, { kind: 'question', text: item.text });
+    return 'problem' in item ? formatPrinterProblem(translator, item.problem) : [];
+  });
   return unique([
-    ...faults
-      .filter((fault) => !printer.fault || faultDetail(fault) !== faultDetail(printer.fault))
-      .map((fault) => formatPrinterFault(translator, fault)),
+    ...faults.map((fault) => formatPrinterFault(translator, fault)),
     ...(state === 'busy' && busyWith?.kind === 'question' ? [formatBusyWith(translator, busyWith)] : []),
     ...formatReportedProblems(translator, status),
-  ]);
+  ]).filter((text) => !shown.includes(text));
 }
 
 /** What a busy printer is doing, unless that is an alert. */

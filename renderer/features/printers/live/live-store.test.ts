@@ -153,7 +153,7 @@ it.each([
   ['left', false, 'CBA'],
   ['left', true, 'BCA'],
 ] as const)('sorts by %s (descending: %s)', (column, descending, expected) => {
-  expect(sortPrinters(farm, ['A', 'B', 'C'], { column, descending }, 0).join('')).toBe(expected);
+  expect(sortPrinters(farm, ['C', 'B', 'A'], { column, descending }, 0).join('')).toBe(expected);
 });
 
 it('applies each bulk action only where it makes sense', () => {

@@ -13,18 +13,14 @@ const HEATER_ICONS = { nozzle: Thermometer, bed: Heater, chamber: Box } as const
 
 const useIsStale = (printer: string) => useLive(({ statuses }) => statuses.get(printer)?.stale ?? false);
 
-/** Temperatures, trays, and where the values come from. */
-export function LiveReadings({ printer }: Props) {
+/** Where the values come from, and how old they are. */
+export function Source({ printer }: Props) {
   return (
-    <div className="readings">
-      <Temperatures printer={printer} />
-      <Trays printer={printer} />
-      <p className="readings-source">
-        <StaleMark printer={printer} />
-        <Owner printer={printer} />
-        <SimulatedMark printer={printer} />
-      </p>
-    </div>
+    <p className="readings-source">
+      <StaleMark printer={printer} />
+      <Owner printer={printer} />
+      <SimulatedMark printer={printer} />
+    </p>
   );
 }
 
@@ -53,7 +49,8 @@ export function Temperatures({ printer, compact = false }: Props & Readonly<{ co
   );
 }
 
-function Trays({ printer }: Props) {
+/** What the printer says that each slot holds. */
+export function Trays({ printer }: Props) {
   const translator = useTranslator();
   const trays = useLive(({ statuses }) => statuses.get(printer)?.trays) ?? [];
   const nozzles = useLive(({ statuses }) => statuses.get(printer)?.nozzles) ?? [];

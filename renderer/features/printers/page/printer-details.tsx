@@ -1,8 +1,11 @@
+import { Pencil } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { Printer } from '../../../../shared/domain/model.ts';
 import type { Translator } from '../../../../shared/i18n/translator.ts';
+import { Allowed } from '../../../components/allowed.tsx';
 import { useLive } from '../../../store/live/live-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
+import { openDialog } from '../../../store/ui-store.ts';
 import { formatReportedNozzles } from '../live/format-live.ts';
 
 /** A printer's specifications. */
@@ -11,8 +14,22 @@ export function PrinterDetails({ printer }: Readonly<{ printer: Printer }>) {
   const { t, number } = translator;
   const { maker, model, group, plate, slots, tags, note, materials } = printer;
   return (
-    <section className="card page-part page-facts" aria-labelledby="printer-facts">
-      <h2 id="printer-facts">{t('printers.page.facts')}</h2>
+    <section className="page-part" aria-labelledby="printer-facts">
+      <header>
+        <h2 id="printer-facts">{t('printers.page.facts')}</h2>
+        {!printer.retired && (
+          <Allowed needs="printer.edit">
+            <button
+              type="button"
+              className="button"
+              onClick={() => openDialog({ form: 'printer.edit', id: printer.id })}
+            >
+              <Pencil aria-hidden size={15} />
+              {t('components.edit')}
+            </button>
+          </Allowed>
+        )}
+      </header>
       <dl className="printer-facts">
         {printer.name !== printer.id && <Detail name={t('forms.fields.id')}>{printer.id}</Detail>}
         <Detail name={t('printers.page.maker')}>{maker}</Detail>

@@ -6,7 +6,7 @@ import {
 import { TimeChart } from '../../../components/charts/time-chart.tsx';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { formatTemperature } from '../live/format-live.ts';
-import { StaleMark } from '../live/readings.tsx';
+import { Temperatures } from '../live/readings.tsx';
 import { temperatureSeries } from './temperature-series.ts';
 import { useClients } from '../../../store/clients.ts';
 
@@ -21,8 +21,9 @@ export function TemperatureChart({ printer }: Readonly<{ printer: string }>) {
   const max = samples.at(-1)?.at ?? 0;
   const min = Math.min(samples[0]?.at ?? max, max - 2 * MINUTE_MS);
   return (
-    <section className="card page-part" aria-labelledby="printer-temperatures">
+    <section className="page-part" aria-labelledby="printer-temperatures">
       <h2 id="printer-temperatures">{t('live.chart.title')}</h2>
+      <Temperatures printer={printer} />
       {series.length === 0 ? (
         <p className="muted">{t('live.chart.empty')}</p>
       ) : (
@@ -46,7 +47,6 @@ export function TemperatureChart({ printer }: Readonly<{ printer: string }>) {
               <i data-dashed />
               {t('live.chart.targets')}
             </span>
-            <StaleMark printer={printer} />
           </p>
         </>
       )}

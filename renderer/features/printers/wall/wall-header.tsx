@@ -1,37 +1,30 @@
 import { ChevronLeft, ChevronRight, Maximize, Minimize, Pause, Play, X } from 'lucide-react';
 import { routeHref } from '../../../shell/route.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
-import { formatPrinterCounts } from '../../../store/replica/printer-selectors.ts';
-import { findPrinters } from '../group-selectors.ts';
+import { countTones, type Ranked } from '../condition.ts';
 import type { FullScreen } from './use-full-screen.ts';
 import type { PageRotation } from './use-page-rotation.ts';
-import { summaryIn } from '../../../store/live/live-state.ts';
-import { useLiveShop } from '../../../store/live/use-live-shop.ts';
 
 type WallHeaderProps = Readonly<{
   group: string | null;
+  ranked: readonly Ranked[];
   pages: number;
   rotation: PageRotation;
   fullScreen: FullScreen;
 }>;
 
 /** The wall's title, summary, pagination and close button. */
-export function WallHeader({ group, pages, rotation, fullScreen }: WallHeaderProps) {
-  const translator = useTranslator();
-  const { t } = translator;
-  const summary = useLiveShop((shop) =>
-    formatPrinterCounts(
-      translator,
-      findPrinters(shop.tables.printers, { retired: false, group, state: null }),
-      summaryIn(shop),
-    ),
-  );
+export function WallHeader({ group, ranked, pages, rotation, fullScreen }: WallHeaderProps) {
+  const { t, number } = useTranslator();
   const name = group === null ? t('printers.title') : group === '' ? t('printers.filter.noGroup') : group;
   return (
     <header className="wall-head">
       <h1>{name}</h1>
-      <p>{summary}</p>
-      <p className="wall-estimated">{t('printers.wall.estimated')}</p>
+      {countTones(ranked).map(({ tone, count }) => (
+        <p key={tone} data-tone={tone}>
+          {t(`printers.tones.${tone}`)} <strong>{number(count)}</strong>
+        </p>
+      ))}
       <div className="wall-actions">
         {pages > 1 && <Pagination pages={pages} rotation={rotation} />}
         {fullScreen.supported ? (

@@ -1,18 +1,17 @@
 import { type CSSProperties, type ReactNode, useEffect, useRef } from 'react';
-import { useNow } from '../../../components/time.tsx';
 import { usePageFocus } from '../../../shell/use-page-focus.ts';
 import { routeHref, wallHref } from '../../../shell/route.ts';
 import { isForScreen } from '../../../shell/use-shortcuts.ts';
 import { LoadingScreen } from '../../../shell/loading-screen.tsx';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
-import { wallLayout, wallOrder, wallPages } from '../wall-selectors.ts';
+import { useRankedPrinters } from '../use-condition.ts';
+import { wallLayout, wallPages } from '../wall-selectors.ts';
 import { useFullScreen } from './use-full-screen.ts';
 import { useSize } from './use-size.ts';
 import { type PageRotation, usePageRotation } from './use-page-rotation.ts';
 import { WallHeader } from './wall-header.tsx';
 import { WallTile } from './wall-tile.tsx';
-import { useLiveShop } from '../../../store/live/use-live-shop.ts';
 
 type WallScreenProps = Readonly<{
   /** The printer group to show, or null for all. */
@@ -27,9 +26,9 @@ export function WallScreen({ group, banner }: WallScreenProps) {
   const main = useRef<HTMLElement>(null);
   const loaded = useReplica(({ index }) => index !== null);
   const tiles = useRef<HTMLDivElement>(null);
-  const now = useNow();
   const size = useSize(tiles);
-  const ids = useLiveShop((shop) => wallOrder(shop, group, now));
+  const ranked = useRankedPrinters({ retired: false, group, search: '' });
+  const ids = ranked.map(({ id }) => id);
   const layout = wallLayout(ids.length, size ?? { width: 0, height: 0 });
   const pages = wallPages(ids, layout);
   const rotation = usePageRotation(pages.length);
@@ -47,7 +46,13 @@ export function WallScreen({ group, banner }: WallScreenProps) {
     <div className="wall-mode">
       {banner}
       <main ref={main} tabIndex={-1}>
-        <WallHeader group={group} pages={pages.length} rotation={rotation} fullScreen={fullScreen} />
+        <WallHeader
+          group={group}
+          ranked={ranked}
+          pages={pages.length}
+          rotation={rotation}
+          fullScreen={fullScreen}
+        />
         {/* `CSSProperties` does not include custom properties. */}
         <div ref={tiles} className="wall-tiles" style={style as CSSProperties}>
           {size !== null && pages[rotation.page]?.map((id) => <WallTile key={id} id={id} />)}

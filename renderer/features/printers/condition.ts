@@ -1,0 +1,102 @@
+/** A printer's state word, colour and place in the order. The tiles, the list, the panel and the wall all use these. */
+import type { AttentionItem, ItemKind } from '../../../shared/attention/item.ts';
+import { formatItem, type ItemText } from '../../../shared/attention/messages.ts';
+import type { Printer, Shop } from '../../../shared/domain/model.ts';
+import type { Translator } from '../../../shared/i18n/translator.ts';
+import { byName, groupBy, weakMemo } from '../../lib/collections.ts';
+import {
+  type LivePrinter,
+  livePrinter,
+  type LiveShop,
+  type LiveState,
+  liveStateOf,
+} from '../../store/live/live-state.ts';
+import { formatRunName, formatTask } from './live/format-live.ts';
+import { doneAt } from './progress-selectors.ts';
+
+type Items = readonly AttentionItem[];
+
+/** What printers are counted, filtered and coloured by, most urgent first. */
+export const TONES = ['trouble', 'task', 'printing', 'free', 'offline', 'maintenance', 'retired'] as const;
+export type Tone = (typeof TONES)[number];
+
+/** `item` is what the printer needs most. It then gives the printer its word and its tone. */
+export type Condition = Readonly<{ tone: Tone; state: LiveState; item: AttentionItem | null }>;
+
+const STATE_TONES: Readonly<Record<LiveState, Tone>> = {
+  ...{ error: 'trouble', unknown: 'trouble', paused: 'task', plate: 'task', ended: 'task' },
+  ...{ printing: 'printing', busy: 'printing', uploading: 'printing', starting: 'printing' },
+  ...{ stopping: 'printing', connecting: 'offline', off: 'offline', offline: 'offline' },
+  ...{ free: 'free', maintenance: 'maintenance', retired: 'retired' },
+};
+
+/** Questions about the records, which say nothing about what the printer is doing. */
+const BOOKKEEPING: readonly ItemKind[] = ['slots', 'usage'];
+
+/** @param items the printer's own, worst first */
+export function conditionOf(live: LivePrinter, items: Items): Condition {
+  const state = liveStateOf(live);
+  const item = items.find(
+    ({ kind, severity }) => severity !== 'notice' && (state === 'free' || !BOOKKEEPING.includes(kind)),
+  );
+  if (item === undefined) return { tone: STATE_TONES[state], state, item: null };
+  return { tone: item.severity === 'trouble' ? 'trouble' : 'task', state, item };
+}
+
+export function formatCondition(
+  translator: Translator,
+  { state, item }: Condition,
+  live: LivePrinter,
+  shop: Shop,
+): ItemText {
+  const running = formatRunName(translator, live, shop) ?? '';
+  if (item !== null) {
+    const text = formatItem(translator, item);
+    return { ...text, file: text.file || running };
+  }
+  const detail = state === 'maintenance' ? live.printer.note : (formatTask(translator, live) ?? '');
+  return { title: translator.t(`components.states.${state}`), detail, file: running };
+}
+
+const itemsByPrinter = weakMemo((items: Items) =>
+  groupBy(items, ({ subject }) => (subject.type === 'printer' ? subject.id : '')),
+);
+
+export type Ranked = Readonly<{ id: string; tone: Tone }>;
+
+/**
+ * Sorts printers as the list of what needs a person does, and the rest by tone and then by name.
+ * @param items the whole shop's, worst first
+ * @param now epoch milliseconds
+ */
+export function rankPrinters(
+  shop: LiveShop,
+  printers: readonly Printer[],
+  items: Items,
+  now: number,
+): readonly Ranked[] {
+  return printers
+    .map((printer) => {
+      const live = livePrinter(shop, printer);
+      const { tone, item } = conditionOf(live, itemsByPrinter(items).get(printer.id) ?? []);
+      const place = item ? items.indexOf(item) : items.length + Number(!isOverEstimate(live, shop, now));
+      return { printer, tone, place };
+    })
+    .sort(
+      (a, b) =>
+        TONES.indexOf(a.tone) - TONES.indexOf(b.tone) || a.place - b.place || byName(a.printer, b.printer),
+    )
+    .map(({ printer, tone }) => ({ id: printer.id, tone }));
+}
+
+/** A print that is tracked by hand and should have ended. */
+function isOverEstimate({ print }: LivePrinter, { tables }: LiveShop, now: number): boolean {
+  const job = tables.jobs.get(print?.job ?? '');
+  return job !== undefined && print?.attempt === null && now >= (doneAt(print, job) ?? Infinity);
+}
+
+/** Leaves out the tones that no printer has. */
+export const countTones = (ranked: readonly Ranked[]) =>
+  TONES.map((tone) => ({ tone, count: ranked.filter((one) => one.tone === tone).length })).filter(
+    ({ count }) => count > 0,
+  );

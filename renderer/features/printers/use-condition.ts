@@ -1,0 +1,53 @@
+import type { ItemText } from '../../../shared/attention/messages.ts';
+import { formatWait } from '../../../shared/dispatch/messages.ts';
+import type { Wait } from '../../../shared/dispatch/planner.ts';
+import { useNow } from '../../components/time.tsx';
+import { useLivePrinter, useLiveShop } from '../../store/live/use-live-shop.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+import { useAgenda, usePlan } from '../dispatch/plan-store.ts';
+import { useAttention, usePrinterAttention } from '../today/attention-store.ts';
+import { type Condition, conditionOf, formatCondition, type Ranked, rankPrinters } from './condition.ts';
+import { findPrinters, type PrinterScope } from './group-selectors.ts';
+
+export type ShownCondition = Condition & ItemText;
+
+/** Undefined if there is no such printer. */
+export function useCondition(printer: string): ShownCondition | undefined {
+  const translator = useTranslator();
+  const items = usePrinterAttention(printer);
+  return useLivePrinter(printer, (live, tables) => {
+    const condition = conditionOf(live, items);
+    return { ...condition, ...formatCondition(translator, condition, live, tables) };
+  });
+}
+
+/** The printers in scope, most urgent first. */
+export function useRankedPrinters(scope: PrinterScope): readonly Ranked[] {
+  const items = useAttention();
+  const now = useNow();
+  return useLiveShop((shop) => rankPrinters(shop, findPrinters(shop.tables.printers, scope), items, now));
+}
+
+/** The job that the planner gives the printer next, which is also the one that Today names. */
+export function useNextJob(printer: string) {
+  const planned = useAgenda(({ next }) => next.get(printer) ?? null);
+  const job = useReplica(({ tables }) => tables.jobs.get(planned?.job ?? ''));
+  return planned && job ? { planned, job } : null;
+}
+
+/** The printer's state, or one of its items, says these already. */
+const EVIDENT: ReadonlySet<Wait['code']> = new Set([
+  ...(['manual', 'busy', 'plate', 'unconfirmed', 'failures', 'fault', 'maintenance'] as const),
+  ...(['offline', 'switchedOff', 'inUse', 'retired', 'noJob', 'needsSpool', 'identityInDoubt'] as const),
+]);
+
+/** Why a printer with automatic dispatch starts nothing now. Empty if that needs no saying. */
+export function useDelay(printer: string): string {
+  const translator = useTranslator();
+  const text = usePlan(({ printers, now }) => {
+    const wait = printers.get(printer);
+    return wait === undefined || EVIDENT.has(wait.code) ? '' : formatWait(translator, wait, now);
+  });
+  return text ?? '';
+}
