@@ -3,7 +3,15 @@
  * Progress is the share of the bytes between the first command and the last. Macros extrude nothing, and Bambu Lab's
  * conditional blocks all run.
  */
-import { DEFAULT_LAYERS, DEFAULT_MM, evenProgram, type Program, type Step, totalMm } from './program.ts';
+import {
+  DEFAULT_LAYERS,
+  DEFAULT_MM,
+  evenProgram,
+  type Extent,
+  type Program,
+  type Step,
+  totalMm,
+} from './program.ts';
 
 /** A step ends after this share of the file at the latest, which bounds both the error and the memory. */
 const STEP_SHARE = 1 / 2000;
@@ -13,11 +21,13 @@ const UNLOAD_TOOLS = [255, 65_279, 65_535];
 
 const LAYER_MARK = /^;(LAYER_CHANGE|LAYER:| CHANGE_LAYER| layer (?=\d+,))/;
 const BAMBU_LABEL = /^; (start|stop) printing object, unique label id: *(\d+)/;
+const OBJECT_COMMENT = /^; (stop )?printing object (.+)/;
 const STATED_MM = /filament (?:used|length) \[mm\] ?[=:] ?([\d., ]+)/;
 const STATED_METRES = /^;Filament used: ([\d.m, ]+)/;
 
 const code = (character: string) => character.charCodeAt(0);
 const [NEWLINE, SPACE, SEMICOLON] = [code('\n'), code(' '), code(';')];
+const [X, Y] = [code('X'), code('Y')];
 const [G, E, ZERO, THREE, NINE] = [code('G'), code('E'), code('0'), code('3'), code('9')];
 const isDigit = (byte = 0) => byte >= ZERO && byte <= NINE;
 
@@ -32,10 +42,13 @@ export function interpret(gcode: Buffer): Program {
       isDigit(gcode[start + 1]) &&
       (gcode[start + 1] ?? 0) <= THREE &&
       !isDigit(gcode[start + 2]);
-    let [extrusion, inComment] = [-1, false];
+    let [extrusion, x, y, inComment] = [-1, -1, -1, false];
     for (end = start; end < gcode.length && gcode[end] !== NEWLINE; end++) {
       if (gcode[end] === SEMICOLON) inComment = true;
-      else if (gcode[end] === E && !inComment) extrusion = end + 1;
+      else if (inComment) continue;
+      else if (gcode[end] === E) extrusion = end + 1;
+      else if (gcode[end] === X) x = end + 1;
+      else if (gcode[end] === Y) y = end + 1;
     }
     if (start === end) break;
     if (gcode[start] === SEMICOLON) {
@@ -45,6 +58,8 @@ export function interpret(gcode: Buffer): Program {
     interpreter.reach(start, end);
     if (!isMove) interpreter.command(gcode.toString('utf8', start, end));
     else if (extrusion >= 0) interpreter.move(readNumber(gcode, extrusion));
+    if (isMove && Math.min(extrusion, x, y) >= 0 && interpreter.isInObject)
+      interpreter.cover(readNumber(gcode, x), readNumber(gcode, y));
   }
   return interpreter.finish();
 }
@@ -84,6 +99,9 @@ class Interpreter {
   #layerMark: string | undefined;
   #object: string | null = null;
   readonly #objects = new Set<string>();
+  readonly #extents = new Map<string, Extent>();
+  /** Whether the file labels objects for the firmware, and not only in comments. */
+  #hasLabels = false;
   #unloads = false;
   #statedMm: number[] = [];
 
@@ -112,6 +130,22 @@ class Interpreter {
     this.#extrude(mm);
   }
 
+  get isInObject(): boolean {
+    return this.#object !== null;
+  }
+
+  /** The current object reaches this point. */
+  cover(x: number, y: number): void {
+    const object = this.#object ?? '';
+    const { left = x, front = y, right = x, back = y } = this.#extents.get(object) ?? {};
+    this.#extents.set(object, {
+      left: Math.min(left, x),
+      front: Math.min(front, y),
+      right: Math.max(right, x),
+      back: Math.max(back, y),
+    });
+  }
+
   command(line: string): void {
     const command = line.replace(/;.*/s, '').trimEnd().toUpperCase();
     const word = /^(?:[GMT]\d+(?:\.\d+)?|\w+)/.exec(command)?.[0] ?? '';
@@ -137,6 +171,10 @@ class Interpreter {
     }
     const label = BAMBU_LABEL.exec(line);
     if (label) this.#enter(label[1] === 'start' ? (label[2] ?? null) : null);
+    const [, stop, name] = this.#hasLabels ? [] : (OBJECT_COMMENT.exec(line) ?? []);
+    // Moonraker's object processing turns these into labels, under this name.
+    if (name !== undefined)
+      this.#select(stop ? null : name.replace(/\W+/g, '_').replace(/^_|_$/g, '').toUpperCase());
     // Bambu Studio's note of a purge that the firmware performs by itself.
     if (line.startsWith(';VG1 ')) this.#extrude(parameter(line, 'E') ?? 0);
     if (this.#statedMm.length > 0) return;
@@ -160,7 +198,14 @@ class Interpreter {
     }));
     const first = this.#firstByte ?? 0;
     const span = [first, first + this.#position] as const;
-    return { steps, layers, objects: [...this.#objects], unloads: this.#unloads, span };
+    return {
+      steps,
+      layers,
+      objects: [...this.#objects],
+      extents: this.#extents,
+      unloads: this.#unloads,
+      span,
+    };
   }
 
   #extrude(mm: number): void {
@@ -187,6 +232,12 @@ class Interpreter {
   }
 
   #enter(object: string | null): void {
+    if (!this.#hasLabels) this.#objects.clear();
+    this.#hasLabels = true;
+    this.#select(object);
+  }
+
+  #select(object: string | null): void {
     this.#endStep();
     this.#object = object;
     if (object !== null) this.#objects.add(object);

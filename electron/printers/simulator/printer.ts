@@ -67,7 +67,7 @@ export interface Run {
   readonly startedAt: number;
   endedAt: number | null;
   state: 'preparing' | 'printing' | 'paused' | RunOutcome;
-  /** Excludes preparing and pauses. */
+  /** At normal speed. Excludes preparing and pauses. */
   elapsedMs: number;
   /** From 0 to 1. */
   progress: number;
@@ -105,6 +105,7 @@ export interface PrinterSettings {
 
 const RUNOUT: PrinterFault = { kind: 'runout', code: '', text: 'Filament ran out' };
 const FIRST_UPTIME_MS = 86_400_000;
+const HOMING_MS = 4000;
 const ROOM_CELSIUS = 23;
 const HEATER_TIME_CONSTANT_MS = 3000;
 
@@ -130,6 +131,13 @@ export class SimulatedPrinter {
   feeding: number | null = null;
   /** The extrusion factor, as `M221` or the panel sets it. It lasts until the firmware restarts. */
   flow = 1;
+  /** The speed factor, which lasts as long. */
+  speed = 1;
+  light = true;
+  /** How often it has been homed outside a print. */
+  homings = 0;
+  /** When each filament unit stops drying, on the printer's clock. */
+  readonly dryingUntil = new Map<number, number>();
   /** Whether a tool whose spool runs out goes on from another slot with the same material and colour. */
   usesBackups = false;
   /** What occupies the printer outside a print, and until when on its clock. */
@@ -262,6 +270,33 @@ export class SimulatedPrinter {
     this.#emit('changed');
   }
 
+  setSpeed(speed: number): void {
+    this.speed = speed;
+    this.#emit('changed');
+  }
+
+  setLight(on: boolean): void {
+    this.light = on;
+    this.#emit('changed');
+  }
+
+  /** 0 turns the heater off. */
+  heat(heater: 'nozzle' | 'bed', celsius: number): void {
+    if (!this.halted && this.powered) this[heater].target = celsius;
+    this.#emit('changed');
+  }
+
+  home(): void {
+    this.homings += 1;
+    if (this.active === null) this.occupy('homing', HOMING_MS);
+  }
+
+  /** 0 stops it. */
+  dry(unit: number, ms: number): void {
+    this.dryingUntil.set(unit, this.now + ms);
+    this.#emit('changed');
+  }
+
   /** Goes back to the beginning of a paused print, as OctoPrint's Restart does. */
   restartPrint(): boolean {
     const run = this.active;
@@ -290,6 +325,7 @@ export class SimulatedPrinter {
   /** Stops the firmware, which fails any print. */
   halt(fault: PrinterFault = { kind: 'temperature', code: '', text: 'Thermal runaway' }): void {
     this.halted = true;
+    this.nozzle.target = this.bed.target = 0;
     if (this.active) this.active.haltedBy = fault;
     this.fault = fault;
     this.#end('failed', fault);
@@ -376,7 +412,8 @@ export class SimulatedPrinter {
     this.fault = null;
     this.halted = false;
     this.task = null;
-    this.flow = 1;
+    this.flow = this.speed = 1;
+    this.nozzle.target = this.bed.target = 0;
   }
 
   advance(ms: number): void {
@@ -388,7 +425,7 @@ export class SimulatedPrinter {
       heater.actual = goal + Math.trunc(gap * 100) / 100;
     }
     const run = this.active;
-    if (run?.state === 'printing') this.#printUntil(run, run.elapsedMs + ms);
+    if (run?.state === 'printing') this.#printUntil(run, run.elapsedMs + ms * this.speed);
     if (run?.state === 'preparing' && this.now >= run.startedAt + this.settings.prepareMs) {
       run.state = 'printing';
       this.#printUntil(run, this.now - run.startedAt - this.settings.prepareMs);

@@ -16,12 +16,17 @@ export type Step = Readonly<{
   flow?: number | undefined;
 }>;
 
+/** In mm. */
+export type Extent = Readonly<{ left: number; front: number; right: number; back: number }>;
+
 export type Program = Readonly<{
   /** In order. The last ends at 1. */
   steps: readonly Step[];
   layers: number;
   /** What the firmware can skip: Klipper's names, or the numbers of `M486` or Bambu Lab's labels. */
   objects: readonly string[];
+  /** Where each object extrudes, if its moves have both X and Y. */
+  extents?: ReadonlyMap<string, Extent>;
   /** Whether it ends by pulling the filament back into the changer. */
   unloads: boolean;
   /** The offsets in the G-code at which the progress is 0 and 1. Absent if the steps were not read from commands. */

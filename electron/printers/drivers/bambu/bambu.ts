@@ -1,15 +1,16 @@
 /** Bambu Lab printers in LAN mode. The protocol is unofficial: see https://github.com/Doridian/OpenBambuAPI. */
 import { isDeepStrictEqual } from 'node:util';
-import type { PrinterReport } from '../../../../shared/contract/printer-status.ts';
+import { OFFLINE_REPORT, type PrinterReport } from '../../../../shared/contract/printer-status.ts';
 import { networkError } from '../address.ts';
 import { type Connect, type ConnectOptions, DriverError, type StartRequest } from '../driver.ts';
 import { readFrames } from './camera.ts';
+import { controlsOf, settingsOf } from './controls.ts';
 import { Downloads } from './download.ts';
 import { placesOf } from './locate.ts';
 import { isFullStatus, isRefusal, isRunning, isStatus, type Message, type Print } from './messages.ts';
 import { type Request, Session } from './session.ts';
 import { projectFile } from './start.ts';
-import { infoOf, isA1OrP1, StatusTracker } from './status.ts';
+import { infoOf, isA1OrP1, modelOf, StatusTracker } from './status.ts';
 import { removeFile, uploadFile } from './storage.ts';
 import { openTls } from './tls.ts';
 import { filamentSetting } from './tray-setting.ts';
@@ -39,10 +40,11 @@ const PUSH_ALL: Request = {
   isAnswer: ({ print }) => print !== undefined && isFullStatus(print),
 };
 
-const printRequest = (body: Request['body']): Request => ({
-  section: 'print',
+const printRequest = (body: Request['body'], section: 'print' | 'system' = 'print'): Request => ({
+  section,
   body,
-  isAnswer: ({ print }, id) => print?.command === body.command && (print.sequence_id ?? id) === id,
+  isAnswer: ({ [section]: answer }, id) =>
+    answer?.command === body.command && (answer.sequence_id ?? id) === id,
 });
 
 /** Only reads calibrations, but belongs to the commands that need Developer Mode. */
@@ -55,11 +57,12 @@ class Control {
   /** The number of the last status. The printer counts them from its start, except the H2D. */
   counter: number | null = null;
   private readonly options: ConnectOptions;
+  private readonly serial: string;
   private readonly session: Session;
   private readonly timeoutMs: number;
   private readonly optionalMs: number;
   /** Null until the connection is established. */
-  private published: PrinterReport | null = null;
+  published: PrinterReport | null = null;
   private rejectsUnsigned = false;
   private pushedAllAt = performance.now();
   /** The firmware has been asked because of its silence, and has yet to answer. */
@@ -70,6 +73,7 @@ class Control {
 
   constructor({ socket, pin }: Awaited<ReturnType<typeof openTls>>, options: ConnectOptions) {
     this.options = options;
+    this.serial = pin.identity;
     this.timeoutMs = options.timeoutMs ?? TIMEOUT_MS;
     this.optionalMs = Math.min(OPTIONAL_ANSWER_MS, this.timeoutMs);
     this.session = new Session(socket, {
@@ -154,7 +158,8 @@ class Control {
   }
 
   private async send(request: Request, waitMs: number): Promise<Print | undefined> {
-    const answer = (await this.session.request(request, waitMs))?.print;
+    const message = await this.session.request(request, waitMs);
+    const answer = message?.print ?? message?.system;
     if (answer) this.rejectsUnsigned = /verif\w+ failed/i.test(answer.reason ?? '');
     return answer;
   }
@@ -196,7 +201,8 @@ class Control {
   }
 
   private report(now = performance.now()): PrinterReport {
-    const report = this.tracker.report(now);
+    const model = modelOf(this.serial, this.version) ?? '';
+    const report = { ...this.tracker.report(now), ...settingsOf(this.tracker.status, model) };
     return this.rejectsUnsigned ? { ...report, problem: { code: 'developerMode', detail: '' } } : report;
   }
 
@@ -238,7 +244,6 @@ export const connectBambu: Connect = async (options) => {
   const storage = { ...pinned, port: ports.ftp, timeoutMs: options.timeoutMs ?? STORAGE_TIMEOUT_MS };
   const openCamera = (signal: AbortSignal) =>
     readFrames({ ...pinned, port: ports.camera, signal: AbortSignal.any([options.signal, signal]) });
-  const send = (command: string) => control.command(printRequest({ command, param: '' }));
   const info = infoOf(connection.pin, control.version, control.tracker.status);
   const allowsClearData = /^A1/.test(info.model ?? '');
   const downloads = new Downloads(storage, allowsClearData);
@@ -260,11 +265,11 @@ export const connectBambu: Connect = async (options) => {
     start: (request) => control.start(request, info.model),
     setTray: async (setting) =>
       control.command(printRequest(filamentSetting(setting, control.tracker.status))),
-    controls: {
-      pause: () => send('pause'),
-      resume: () => send('resume'),
-      cancel: () => send('stop'),
-    },
+    controls: controlsOf({
+      status: () => control.tracker.status,
+      report: () => control.published ?? OFFLINE_REPORT,
+      send: (...request) => control.command(printRequest(...request)),
+    }),
     remove: (name) => downloads.giveWayTo(() => removeFile(storage, name)),
     download: async (name, signal) => {
       const { status } = control.tracker;

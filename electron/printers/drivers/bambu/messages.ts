@@ -43,7 +43,20 @@ const Tray = z.preprocess(
 );
 const isPresent = (state: unknown) => typeof state === 'number' && (state & 1) === 1;
 
-const Unit = z.object({ id: Id, info: Bits, tray: list(Tray) });
+const Unit = z.object({
+  id: Id,
+  /** Its lowest four bits are the kind of unit. */
+  info: Bits,
+  tray: list(Tray),
+  /** From 1 (wet) to 5 (dry). */
+  humidity: Numeric,
+  /** In percent. */
+  humidity_raw: Numeric,
+  /** The minutes of drying that are left. */
+  dry_time: Numeric,
+  /** Why it cannot dry. */
+  dry_sf_reason: list(Numeric),
+});
 /** `unplugged` is not the printer's: see `keepUnplugged`. */
 export type Unit = z.output<typeof Unit> & { unplugged?: boolean };
 
@@ -100,6 +113,9 @@ const Print = z.object({
   bed_temper: Numeric,
   bed_target_temper: Numeric,
   chamber_temper: Numeric,
+  /** From 1 (silent) to 4 (ludicrous). */
+  spd_lvl: Numeric,
+  lights_report: list(z.object({ node: Text, mode: Text })),
   /** Each `temp` holds the target in its upper 16 bits. */
   device: object({
     ctc: object({ info: object({ temp: Numeric }) }),
@@ -127,6 +143,7 @@ export type Print = z.output<typeof Print>;
 
 export const Message = z.object({
   print: lenient(Print),
+  system: lenient(Print.pick({ command: true, sequence_id: true, result: true, reason: true })),
   info: object({
     module: list(z.object({ name: Text, sw_ver: Text, product_name: Text, project_name: Text })),
   }),

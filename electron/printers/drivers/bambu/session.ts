@@ -13,7 +13,7 @@ const MAX_PACKET_BYTES = 1024 * 1024;
 const LOGIN_REFUSED = [4, 5];
 
 export type Request = Readonly<{
-  section: 'print' | 'pushing' | 'info';
+  section: 'print' | 'pushing' | 'info' | 'system';
   body: Readonly<{ command: string } & Record<string, unknown>>;
   isAnswer: (message: Message, sequenceId: number) => boolean;
 }>;

@@ -206,23 +206,25 @@ export class StatusTracker {
   }
 }
 
+const firmwareOf = (version: Message['info']) => version?.module?.find(({ name }) => name === 'ota');
+
+export function modelOf(serial: string, version: Message['info']): string | null {
+  const { product_name, project_name = '' } = firmwareOf(version) ?? {};
+  const product = product_name?.replace(/^Bambu Lab /, '').replace('-Carbon', ' Carbon');
+  return product || (MODELS.get(project_name) ?? MODELS.get(serial.slice(0, 3))) || project_name || null;
+}
+
 export function infoOf(
   pin: Readonly<{ identity: string; fingerprint: string }>,
   version: Message['info'],
   status: Print,
 ): PrinterInfo {
-  const firmware = version?.module?.find(({ name }) => name === 'ota');
-  const product = firmware?.product_name?.replace(/^Bambu Lab /, '').replace('-Carbon', ' Carbon');
   return {
     ...pin,
     name: null,
     maker: 'Bambu Lab',
-    model:
-      product ||
-      (MODELS.get(firmware?.project_name ?? '') ?? MODELS.get(pin.identity.slice(0, 3))) ||
-      firmware?.project_name ||
-      null,
-    version: firmware?.sw_ver ?? null,
+    model: modelOf(pin.identity, version),
+    version: firmwareOf(version)?.sw_ver ?? null,
     nozzleUm: nozzlesOf(status)[0]?.diameterUm ?? null,
     slots: traysOf(status).length || null,
   };

@@ -146,6 +146,18 @@ export function traysOf(status: Print): Tray[] {
   });
 }
 
+/** The label and the slots of an AMS. Null if it is unplugged or of an unknown kind. */
+export function placeOfUnit(
+  status: Print,
+  unit: number,
+): Readonly<{ label: string; slots: number[] }> | null {
+  const slots = positionsOf(status).flatMap((position, index) => (position?.unit === unit ? index + 1 : []));
+  const [first] = layoutOf(unit)?.labels ?? [];
+  return first === undefined || slots.length === 0
+    ? null
+    : { label: `AMS ${first.replace(/-?1$/, '')}`, slots };
+}
+
 /** Marks the units that have gone since `before`, and keeps them, so that the slots after them do not move. */
 export function keepUnplugged(before: Print, status: Print): Print {
   if (status.ams === undefined || status.ams === before.ams) return status;

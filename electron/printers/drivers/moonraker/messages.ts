@@ -22,7 +22,7 @@ const OBJECTS = {
     info: orNull(z.object({ current_layer: Amount, total_layer: Amount })),
   }),
   virtual_sdcard: z.object({ progress: Amount, file_position: Amount, file_size: Positive }),
-  gcode_move: z.object({ extrude_factor: Positive }),
+  gcode_move: z.object({ extrude_factor: Positive, speed_factor: Positive }),
   exclude_object: z.object({
     excluded_objects: orNull(
       z.array(Text).transform((names) => names.filter((name) => name !== null).slice(0, MAX_SKIPPED)),

@@ -1,6 +1,14 @@
 /** Klipper printers, through Moonraker. Status is pushed over a WebSocket; files and commands go over HTTP. */
 import type { PrinterProblemCode } from '../../../../shared/domain/printers/connection.ts';
-import { type CameraSource, type Connect, type ConnectOptions, type Driver, DriverError } from '../driver.ts';
+import {
+  type CameraSource,
+  type Connect,
+  type ConnectOptions,
+  type Controls,
+  type Driver,
+  DriverError,
+} from '../driver.ts';
+import { heatCommands, SpeedFactor } from '../gcode.ts';
 import { DEFAULT_TIMEOUT_MS, HttpClient, parseJson } from '../http.ts';
 import { withLifetime } from '../poller.ts';
 import { SAFE_NAME } from './changers/changer.ts';
@@ -18,6 +26,7 @@ import {
   type Webcam,
   Webcams,
 } from './messages.ts';
+import { excludeCommand, readLayout } from './objects.ts';
 import { Tracker, pastRun, shutdownFault } from './tracker.ts';
 import { upload } from './upload.ts';
 import { optional, watch } from './watch.ts';
@@ -59,6 +68,16 @@ async function open(options: ConnectOptions): Promise<Driver> {
   const run = async (script: string, limitMs: number) =>
     http.check(await http.request('POST', '/printer/gcode/script', { json: { script }, timeoutMs: limitMs }));
 
+  async function post(path: string, json?: object) {
+    const response = await http.request('POST', path, {
+      json,
+      timeoutMs: timeoutMs * COMMAND_TIMEOUT_FACTOR,
+    });
+    http.check(response, { 400: 'refused', 503: 'notReady' });
+  }
+  const script = (...lines: string[]) => post('/printer/gcode/script', { script: lines.join('\n') });
+  const speed = new SpeedFactor(script);
+
   return {
     ...description,
     // Without trays, one extruder may still be fed by an unknown changer with any number of slots.
@@ -68,6 +87,7 @@ async function open(options: ConnectOptions): Promise<Driver> {
     status,
     upload: (file) => upload(http, file),
     async start({ name, trays }) {
+      if (tracker.report().state === 'idle') await speed.restore();
       await sendToolMap({ run, status, changer: () => tracker.changer, timeoutMs }, trays);
       // Klipper would throw a paused print away, and hold the start back until a running command ends.
       const { state, busyWith } = tracker.report();
@@ -79,9 +99,9 @@ async function open(options: ConnectOptions): Promise<Driver> {
       const { changer } = tracker;
       const tray = changer?.trays[setting.slot - 1];
       const isSettable = tray?.external === false && tray.tag === null && SAFE_NAME.test(setting.material);
-      const script = isSettable ? changer?.describe?.(setting).join('\n') : undefined;
-      if (!script) throw new DriverError('refused');
-      await run(script, timeoutMs);
+      const lines = isSettable ? changer?.describe?.(setting).join('\n') : undefined;
+      if (!lines) throw new DriverError('refused');
+      await run(lines, timeoutMs);
     },
     controls: {
       pause: () => command('pause'),
@@ -90,7 +110,24 @@ async function open(options: ConnectOptions): Promise<Driver> {
         tracker.noteCancel();
         return command('cancel');
       },
+      get 'skip-objects'() {
+        const skip: Controls['skip-objects'] = async ({ objects }) => script(...objects.map(excludeCommand));
+        return tracker.fittings.canSkip ? skip : undefined;
+      },
+      'set-speed': ({ percent }) => speed.set(percent),
+      preheat: ({ nozzleC, bedC }) =>
+        script(...heatCommands({ nozzleC, bedC: tracker.fittings.limits.bedC > 0 ? bedC : undefined })),
+      'cool-down': () => script('TURN_OFF_HEATERS'),
+      home: () => script('G28'),
+      get 'set-light'(): Controls['set-light'] {
+        const { light } = tracker.fittings;
+        return light ? ({ on }) => script(light.command(on)) : undefined;
+      },
+      'restart-firmware': () => post('/printer/firmware_restart'),
+      // Unlike a script with `M112`, it does not wait for the running command.
+      'emergency-stop': () => post('/printer/emergency_stop'),
     },
+    layout: () => readLayout(http),
     async remove(name) {
       const response = await http.request('DELETE', `/server/files/gcodes/${encodeURIComponent(name)}`);
       const gone =

@@ -11,6 +11,7 @@ import type { ChangerState } from './changers/changer.ts';
 import { Equipment } from './changers/equipment.ts';
 import { toolSlotsOf } from './changers/tool-map.ts';
 import { Console, lastError, storedCause } from './console.ts';
+import type { Fittings } from './fittings.ts';
 import type { Host, StoredConsole } from './host.ts';
 import { FIELDS, type Job, type RawStatus, SENSOR_FIELDS, SENSOR_TYPES, Status } from './messages.ts';
 
@@ -178,6 +179,10 @@ export class Tracker {
     this.fields = equipment.withFields(this.fields);
   }
 
+  get fittings(): Fittings {
+    return this.#equipment.fittings;
+  }
+
   get changer(): ChangerState | null {
     return this.#equipment.changer(this.#raw);
   }
@@ -298,8 +303,10 @@ export class Tracker {
         : stats?.state;
     // After a shutdown, the lost print reads as paused.
     const outcome = halted && isActive(this.#status) ? 'failed' : (OUTCOMES.get(state) ?? null);
+    const speed = this.#status.gcode_move?.speed_factor ?? null;
     const report: PrinterReport = {
       ...OFFLINE_REPORT,
+      speedPercent: speed && Math.round(speed * 100),
       state: halted ? 'error' : stateOf(state),
       temperatures: temperaturesOf(this.#status),
     };

@@ -83,6 +83,26 @@ export const CancelledObjects = z
     list.flatMap(({ object, cancelled }) => (cancelled && object ? [object] : [])).slice(0, MAX_SKIPPED),
   );
 
+/** The same list. It learns an object's extent as it is printed, and until then has a minimum above the maximum. */
+const Extent = z.number().catch(0);
+export const PluginObjects = z
+  .object({
+    list: z.array(
+      z.object({
+        id: z.int(),
+        object: Text,
+        ignore: orNull(z.boolean()),
+        min_x: Extent,
+        min_y: Extent,
+        max_x: Extent,
+        max_y: Extent,
+      }),
+    ),
+  })
+  .transform(({ list }) =>
+    list.flatMap(({ object, ...rest }) => (object && !rest.ignore ? { ...rest, object } : [])),
+  );
+
 /** `hash` is the SHA-1 of the stored file. */
 export const FileDetails = z.object({
   size: orNull(z.int().nonnegative()),
@@ -106,6 +126,8 @@ export const UploadedPath = z.union([
 const Profile = z.object({
   current: orNull(z.boolean()),
   model: Text,
+  heatedBed: orNull(z.boolean()),
+  heatedChamber: orNull(z.boolean()),
   extruder: orNull(
     z.object({
       count: orNull(z.int().positive()),
@@ -127,6 +149,10 @@ export const Settings = z.object({
   webcam: orNull(z.object({ webcamEnabled: orNull(z.boolean()), snapshotUrl: Text, streamUrl: Text })),
 });
 export type Settings = z.output<typeof Settings>;
+
+export const SerialPort = z
+  .object({ current: z.object({ port: z.string(), baudrate: z.int() }) })
+  .transform((body) => body.current);
 
 export const Login = z.object({ name: z.string(), session: z.string() });
 

@@ -11,8 +11,10 @@ import {
   DriverError,
   type Upload,
 } from '../driver.ts';
+import { heatCommands, SpeedFactor } from '../gcode.ts';
 import { HttpClient, type StatusProblems, optionalJson, parseJson } from '../http.ts';
 import { Poller, withLifetime } from '../poller.ts';
+import { cancelObjects, coolCommands, limitsOf, readLayout } from './controls.ts';
 import { extrudersOf } from './extruders.ts';
 import {
   CancelledObjects,
@@ -24,6 +26,7 @@ import {
   LastPrint,
   Printer,
   type Profile,
+  SerialPort,
   Settings,
   UploadedPath,
   Version,
@@ -77,11 +80,17 @@ async function open(options: ConnectOptions): Promise<Driver> {
 
   let profile = null as Profile | null;
   let storage: PrinterReport['storage'] = null;
-  const pollsUntil = { profile: 0, storage: 0, objects: 0 };
+  const pollsUntil = { profile: 0, storage: 0, objects: 0, port: 0 };
+  /** OctoPrint forgets it when it disconnects, and would then try every port, also another printer's. */
+  let port = null as z.output<typeof SerialPort> | null;
   async function readMachine() {
     if (--pollsUntil.profile <= 0) {
       pollsUntil.profile = POLLS_PER_PROFILE;
       profile = (await optional('/api/printerprofiles', CurrentProfile)) ?? profile;
+    }
+    if (--pollsUntil.port <= 0) {
+      pollsUntil.port = POLLS_PER_STORAGE;
+      port = (await optional('/api/connection', SerialPort)) ?? port;
     }
     if (--pollsUntil.storage <= 0) {
       pollsUntil.storage = POLLS_PER_STORAGE;
@@ -101,7 +110,13 @@ async function open(options: ConnectOptions): Promise<Driver> {
     lastPrint,
     cancellingError: () => optional('/api/printer/error', CancellingError),
   });
-  const report = (): PrinterReport => ({ ...tracker.report, ...extrudersOf(profile), storage });
+  const report = (): PrinterReport => ({
+    ...tracker.report,
+    ...extrudersOf(profile),
+    storage,
+    limits: limitsOf(profile),
+    speedPercent: tracker.terminal.speedPercent,
+  });
   /** The Cancel Objects plugin pushes nothing when an object is cancelled, and forgets its list at the end. */
   async function readObjects() {
     const { file, outcome } = tracker.report;
@@ -148,6 +163,7 @@ async function open(options: ConnectOptions): Promise<Driver> {
           (!history && current?.logs?.some((line) => FIRMWARE_START.test(line)))
         )
           startedAt = performance.now();
+        if (event?.type === 'Connected') pollsUntil.port = 0;
         if (current?.markings) tracker.markings = current.markings;
         if (current) resolve();
         if (current && tracker.push(current)) poller.publish(report());
@@ -167,6 +183,9 @@ async function open(options: ConnectOptions): Promise<Driver> {
     http.check(await http.request('POST', path, { json }), problems);
     poller.refresh();
   }
+
+  const gcode = (...commands: string[]) => command('/api/printer/command', { commands }, { 409: 'notReady' });
+  const speed = new SpeedFactor(gcode);
 
   /** File contents are kept out of recordings. */
   const downloads = new HttpClient({ ...options, onTraffic: undefined }, headers);
@@ -211,6 +230,7 @@ async function open(options: ConnectOptions): Promise<Driver> {
       const { state, busyWith } = tracker.report;
       // OctoPrint would accept the start, and begin whenever the firmware is free.
       if (busyWith !== null) throw new DriverError('busy', busyWith.text);
+      if (state === 'idle') await speed.restore();
       // It also answers "already printing" while it is not connected to the printer.
       const conflict = CONFLICTS[state] ?? 'busy';
       await command(
@@ -223,7 +243,24 @@ async function open(options: ConnectOptions): Promise<Driver> {
       pause: () => command('/api/job', { command: 'pause', action: 'pause' }),
       resume: () => command('/api/job', { command: 'pause', action: 'resume' }),
       cancel: () => command('/api/job', { command: 'cancel' }),
+      ...(settings?.plugins?.cancelobject && {
+        async 'skip-objects'({ objects }) {
+          await cancelObjects(http, objects);
+          pollsUntil.objects = 0;
+          poller.refresh();
+        },
+      }),
+      'set-speed': ({ percent }) => speed.set(percent),
+      preheat: ({ nozzleC, bedC }) =>
+        gcode(...heatCommands({ nozzleC, bedC: limitsOf(profile).bedC > 0 ? bedC : undefined })),
+      'cool-down': () => gcode(...coolCommands(profile)),
+      home: () => gcode('G28'),
+      // Opening the serial port resets the board.
+      'restart-firmware': () => command('/api/connection', { command: 'connect', ...port }),
+      // OctoPrint sends it ahead of its queue, and then closes the port.
+      'emergency-stop': () => gcode('M112'),
     },
+    layout: () => readLayout(http),
     remove,
     async findRun(name) {
       // The history counts a cancel as a failure, so what the driver saw comes first.

@@ -28,6 +28,8 @@ export class Terminal {
   portError: string | null = null;
   /** The last extrusion factor that was sent or told. A change at the printer's panel is not seen. */
   flow: number | null = null;
+  /** The same for the speed factor. */
+  speedPercent: number | null = null;
   /** The objects that the firmware was told to leave out of this print. */
   readonly skipped = new Set<string>();
   #object = '';
@@ -79,6 +81,7 @@ export class Terminal {
   #onSent(text: string): void {
     const [, percent] = /^M221 ?(?:T0 )?S([\d.]+)(?: T0)?$/i.exec(text) ?? [];
     this.#setFlow(percent);
+    this.speedPercent = Number(/^M220 ?S(\d{1,3})$/i.exec(text)?.[1]) || this.speedPercent;
     if (/^M486 /i.test(text)) this.#onObjectCommand(text.toUpperCase());
     if (/^M876 S/i.test(text)) this.#prompt = null;
     if (this.#command !== null && OUT_OF_TURN.test(text)) return;
@@ -103,7 +106,7 @@ export class Terminal {
   }
 
   #onReceived(line: string): void {
-    if (line === 'start') this.flow = null;
+    if (line === 'start') this.flow = this.speedPercent = null;
     this.#setFlow(/^echo:E0 Flow: (\d+)%/.exec(line)?.[1]);
     // Klipper, behind OctoPrint.
     this.#skip(/^\/\/ Excluding object (.+)/.exec(line)?.[1]);
@@ -137,7 +140,7 @@ export class Terminal {
 
   #onState(state: string): void {
     if (state.startsWith('Starting')) this.skipped.clear();
-    if (/^(Opening|Detecting|Connecting)/.test(state)) this.flow = null;
+    if (/^(Opening|Detecting|Connecting)/.test(state)) this.flow = this.speedPercent = null;
     if (/^(Opening|Detecting|Connecting)/.test(state)) this.reset();
     else if (/^(Operational|Starting|Resuming|Printing)/.test(state)) this.#prompt = null;
   }

@@ -111,6 +111,7 @@ export const Status = z.object({
     target_bed: Degrees,
     /** The active tool's, in percent. */
     flow: orNull(z.number().positive()),
+    speed: orNull(z.number().positive()),
     status_printer: orNull(z.object({ ok: z.boolean(), message: Text })),
   }),
   job: orNull(JobProgress),

@@ -1,7 +1,15 @@
 /** The driver for PrusaLink: in the Buddy firmware (MINI, MK4, XL, CORE One), or on a Raspberry Pi (MK3). */
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { ControlParams } from '../../../../shared/contract/controls.ts';
 import { storageProblem } from '../../../../shared/contract/printer-status.ts';
-import { type Connect, type ConnectOptions, type Driver, DriverError, type Upload } from '../driver.ts';
+import {
+  type Connect,
+  type ConnectOptions,
+  type Controls,
+  type Driver,
+  DriverError,
+  type Upload,
+} from '../driver.ts';
 import { type HttpClient, type HttpMethod, optionalJson } from '../http.ts';
 import { Poller, withLifetime } from '../poller.ts';
 import { PrusaLinkClient } from './client.ts';
@@ -66,6 +74,28 @@ async function open(options: ConnectOptions): Promise<Driver> {
     poller.refresh();
   }
 
+  async function commandPrinter(part: 'tool' | 'bed' | 'printhead', json: object) {
+    http.check(await http.request('POST', `/api/printer/${part}`, { json }), {
+      400: 'refused',
+      409: 'refused',
+    });
+    poller.refresh();
+  }
+
+  async function preheat({ nozzleC, bedC }: ControlParams<'preheat'>) {
+    if (nozzleC !== undefined)
+      await commandPrinter('tool', { command: 'target', targets: { tool0: nozzleC } });
+    if (bedC !== undefined) await commandPrinter('bed', { command: 'target', target: bedC });
+  }
+
+  /** Only the Pi has these (`web/controls.py` in prusa3d/Prusa-Link). */
+  const piControls: Omit<Controls, 'cancel'> = {
+    'set-speed': ({ percent }) => commandPrinter('printhead', { command: 'speed', factor: percent }),
+    preheat,
+    'cool-down': () => preheat({ nozzleC: 0, bedC: 0 }),
+    home: () => commandPrinter('printhead', { command: 'home' }),
+  };
+
   return {
     info: reader.info,
     camera: hasCamera ? { kind: 'frames', open: (signal) => snapshots(http, signal) } : null,
@@ -80,6 +110,7 @@ async function open(options: ConnectOptions): Promise<Driver> {
       pause: () => commandJob('PUT', '/pause'),
       resume: () => commandJob('PUT', '/resume'),
       cancel: () => commandJob('DELETE'),
+      ...(reader.isPi && piControls),
     },
     remove: (name) => stored.giveWayTo(() => files.remove(name)),
     describeFile: (name) => stored.describe(name),

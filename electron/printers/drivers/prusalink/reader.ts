@@ -1,5 +1,6 @@
 /** Reads a printer with few requests: its status at every poll, and what seldom changes in turns. */
 import {
+  type Limits,
   type PrinterInfo,
   type PrinterReport,
   unknownTray,
@@ -20,6 +21,8 @@ import {
 import { Tracker } from './tracker.ts';
 
 const MMU_SLOTS = 5;
+/** Those of an MK3. PrusaLink itself accepts 5 °C more, at which the firmware stops with an error. */
+const PI_LIMITS: Limits = { nozzleC: 300, bedC: 120, speeds: [] };
 const KEPT_FILES = 20;
 const TURNS = ['nothing', 'info', 'job', 'storage'] as const;
 
@@ -98,6 +101,8 @@ export class Reader {
     const { nozzleUm, slots } = this.info;
     return {
       ...this.tracker.read(status, job, readAt),
+      speedPercent: status.printer.speed,
+      ...(this.isPi && { limits: PI_LIMITS }),
       nozzles: nozzleUm === null ? [] : [{ diameterUm: nozzleUm, type: null, side: null }],
       storage: this.storage && { state: this.storage.state, freeBytes: this.storage.freeBytes },
       trays: Array.from({ length: slots ?? 0 }, (_, index) => unknownTray(index + 1, String(index + 1))),

@@ -285,6 +285,62 @@ describe('usage', () => {
   });
 });
 
+describe('controls', () => {
+  it('heats within the configured limits, and switches the light', async () => {
+    const { driver, reports, reported } = await connected();
+    const targets = () => reports.at(-1)?.temperatures.map(({ target }) => target);
+    await driver.controls.preheat?.({ nozzleC: 40, bedC: 30 });
+    await eventually(targets).toEqual([40, 30]);
+    await driver.controls['cool-down']?.();
+    await eventually(targets).toEqual([0, 0]);
+    for (const on of [true, false]) {
+      await driver.controls['set-light']?.({ on });
+      await reported({ light: on, limits: { nozzleC: 275, bedC: 275, speeds: [] } });
+    }
+  });
+
+  it('skips objects with hostile names, and sets the speed', async () => {
+    const { printer, driver, reported } = await connected();
+    const names = ['A" RESET=1 \\', 'M112', "WÜRFEL'S;#2"];
+    const quoted = [`'A" RESET=1 \\'`, 'M112', `"Würfel's;#2"`];
+    const defined = quoted.map((name) => `EXCLUDE_OBJECT_DEFINE NAME=${name} POLYGON=[[1,2],[3,2],[3,4]]`);
+    await printer.store('a.gcode', gcode(...defined, 'PAUSE', 1000));
+    await printer.start('a.gcode');
+    await reported({ state: 'paused' });
+    expect(await driver.layout?.()).toEqual({
+      bed: [
+        [0, 0],
+        [200, 200],
+      ],
+      objects: names.map((id) => ({
+        id,
+        name: id,
+        outline: [
+          [1, 2],
+          [3, 2],
+          [3, 4],
+        ],
+      })),
+    });
+    await driver.controls['skip-objects']?.({ objects: names });
+    for (const percent of [150, 100]) {
+      await driver.controls['set-speed']?.({ percent });
+      await reported({ state: 'paused', skipped: names, speedPercent: percent });
+    }
+  });
+
+  it('stops in the middle of homing, and restarts', async () => {
+    const { driver, reported } = await connected();
+    const homing = problemOf(driver.controls.home?.() ?? Promise.resolve());
+    await klipper.reach('idle_timeout', /Printing/);
+    await driver.controls['emergency-stop']?.();
+    await reported({ state: 'error' });
+    await homing;
+    await driver.controls['restart-firmware']?.();
+    await reported({ state: 'idle', faults: [] });
+  });
+});
+
 describe('power', () => {
   it('is off after its plug, through a restart of Klipper, until the plug is on again', async () => {
     const { printer, reports, reported } = await connected();

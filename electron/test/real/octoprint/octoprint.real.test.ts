@@ -198,3 +198,29 @@ it('finishes a print although its owner is killed', async () => {
 it('is identified by the id that it announces', async () => {
   expect((await connected()).driver.info.identity).toBe(UUID);
 });
+
+describe('controls', () => {
+  it('heats, cools down, homes and sets the speed', async () => {
+    const { driver, reports, reported } = await connected();
+    const targets = () => reports.at(-1)?.temperatures.map(({ target }) => target);
+    await driver.controls.preheat?.({ nozzleC: 40, bedC: 30 });
+    await eventually(targets).toEqual([40, 30]);
+    await driver.controls['cool-down']?.();
+    await eventually(targets).toEqual([0, 0]);
+    await driver.controls.home?.();
+    for (const percent of [150, 100]) {
+      await driver.controls['set-speed']?.({ percent });
+      await reported({ speedPercent: percent });
+    }
+    expect(driver.controls['skip-objects']).toBeUndefined();
+  });
+
+  it('stops a print at once, and connects to the same port again', async () => {
+    const { driver, reported, ending } = await printing();
+    await driver.controls['emergency-stop']?.();
+    expect(await ending()).toMatchObject({ outcome: 'failed' });
+    await reported({ state: 'error' });
+    await driver.controls['restart-firmware']?.();
+    await reported({ state: 'idle', faults: [] });
+  });
+});

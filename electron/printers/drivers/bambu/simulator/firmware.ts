@@ -1,6 +1,7 @@
 /** A printer's MQTT messages. Statuses follow captures; deltas and answers follow OpenBambuAPI. */
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
+import { runGcode } from '../../../simulator/console.ts';
 import type { PrinterEvent, Run, SimulatedPrinter } from '../../../simulator/printer.ts';
 import { type ServerOptions, storeUpload } from '../../../simulator/server.ts';
 import { INTERNAL } from './ftp.ts';
@@ -24,6 +25,7 @@ const FAULT_CODES = {
   attention: 0x03008003,
   other: 0x03004000,
 };
+const SPEEDS = [0.5, 1, 1.24, 1.66];
 const CANCEL_CODE = 0x0300400c;
 const NO_MAPPING = { kind: 'filament', code: '0700-8012', text: '' } as const;
 /** What a status shows while the printer is occupied outside a print. */
@@ -65,7 +67,8 @@ const FilamentSetting = z.object({
   nozzle_temp_min: z.int(),
   nozzle_temp_max: z.int(),
 });
-const Request = z.object({ info: Command, pushing: Command, print: Command }).partial();
+const Drying = z.object({ ams_id: z.int(), mode: z.int(), duration: z.number() });
+const Request = z.object({ info: Command, pushing: Command, print: Command, system: Command }).partial();
 
 const fileAt = (url: string) =>
   url.replace(CLOUD, 'cache/').replace(/^(ftp:\/\/|brtc:\/\/|file:\/\/\/sdcard)\/?/, '');
@@ -105,6 +108,8 @@ export class Firmware {
   overloaded = false;
   /** How long the printer keeps its old state after accepting a print. An H2D can take 210 s. */
   slowStartMs = 0;
+  /** Answers a command to dry with success and does nothing, as a P1 always does. */
+  ignoresDrying = false;
   /** Captured payloads to send instead of the printer's own. */
   capture: Readonly<{ info: object; print: object }> | null = null;
   /** Every `project_file` command received. */
@@ -132,13 +137,17 @@ export class Firmware {
 
   /** Throws if the request is malformed. */
   receive(payload: string): void {
-    const { info, pushing, print } = Request.parse(JSON.parse(payload));
+    const { info, pushing, print, system } = Request.parse(JSON.parse(payload));
     if (info?.command === 'get_version')
       this.#publish({ info: this.capture?.info ?? { ...info, ...this.#version() } });
     if (pushing?.command === 'pushall') {
       this.pushAlls += 1;
       if (this.capture) this.#publish({ print: this.capture.print });
       else this.#push((this.#sent = this.#status()), 0);
+    }
+    if (system?.command === 'ledctrl') {
+      if (system.led_node === 'chamber_light') this.#printer.setLight(system.led_mode === 'on');
+      this.#publish({ system: { ...system, result: 'success', reason: '' } });
     }
     if (print) {
       if (print.command === 'project_file') this.projects.push(print);
@@ -201,6 +210,13 @@ export class Firmware {
     if (command === 'resume') printer.resume();
     if (command === 'stop') printer.cancel();
     if (command === 'skip_objects') for (const id of request.obj_list ?? []) printer.skipObject(String(id));
+    if (command === 'gcode_line')
+      for (const line of request.param?.split('\n') ?? []) runGcode(printer, line);
+    if (command === 'print_speed') printer.setSpeed(SPEEDS[Number(request.param) - 1] ?? printer.speed);
+    if (command === 'ams_filament_drying' && !this.#hardware.isOld && !this.ignoresDrying) {
+      const { ams_id, mode, duration } = Drying.parse(request);
+      printer.dry(ams_id, mode * duration * 3_600_000);
+    }
     if (command === 'ams_filament_setting') return this.#setFilament(request) ? '' : 'fail';
     if (command !== 'project_file') return '';
 
@@ -290,7 +306,7 @@ export class Firmware {
   }
 
   #status() {
-    const { run, task, fault, nozzle, bed } = this.#printer;
+    const { run, task, fault, nozzle, bed, speed, light } = this.#printer;
     const state = run ? STATES[run.state] : 'IDLE';
     return {
       gcode_state: state,
@@ -303,6 +319,9 @@ export class Firmware {
       nozzle_target_temper: nozzle.target,
       bed_temper: bed.actual,
       bed_target_temper: bed.target,
+      spd_lvl: SPEEDS.indexOf(speed) + 1,
+      spd_mag: Math.round(speed * 100),
+      lights_report: [{ node: 'chamber_light', mode: light ? 'on' : 'off' }],
       ...(this.#options.camera
         ? { ipcam: { ipcam_dev: '1' }, chamber_temper: 5 }
         : { ipcam: { rtsp_url: 'disable' } }),

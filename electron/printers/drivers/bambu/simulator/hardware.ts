@@ -117,6 +117,11 @@ export class Hardware {
     };
   }
 
+  #dryingMinutes(unit: number): number {
+    const { dryingUntil, now } = this.#printer;
+    return Math.max(0, Math.ceil(((dryingUntil.get(unit) ?? now) - now) / 60_000));
+  }
+
   /** The fields of a status that describe filament, nozzles and storage. */
   fields() {
     const { nozzles, feeding, settings, nozzle } = this.#printer;
@@ -130,7 +135,9 @@ export class Hardware {
     const ams = {
       ams: units.map(({ unit, extruder }) => ({
         id: String(unit),
-        ...(!isOld && { info: `1${extruder}0${unit === AMS_HT ? 4 : unit === AMS_LITE_OF_A2L ? 5 : 1}` }),
+        ...(!isOld && { info: `1${extruder}0${unit === AMS_HT ? 4 : unit === AMS_LITE_OF_A2L ? 5 : 3}` }),
+        humidity: '4',
+        ...(!isOld && { humidity_raw: '24', dry_time: this.#dryingMinutes(unit) }),
         tray: inAms
           .filter((bay) => bay.unit === unit)
           .map(({ index, spool }) => {

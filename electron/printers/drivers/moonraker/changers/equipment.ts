@@ -8,6 +8,7 @@ import type {
 } from '../../../../../shared/contract/printer-status.ts';
 import { Degrees, Nozzle, Text } from '../../fields.ts';
 import { type HttpClient, optionalJson } from '../../http.ts';
+import { findFittings, type Fittings, isLit, NO_FITTINGS } from '../fittings.ts';
 import { QueryResult, RawStatus } from '../messages.ts';
 import { findAfc } from './afc.ts';
 import { type Changer, type ChangerState, type Fields, type Klipper, trayOf } from './changer.ts';
@@ -27,6 +28,7 @@ const Extruder = z.object({ temperature: Degrees, target: Degrees, nozzle_diamet
 const Config = z.object({ result: QueryResult });
 
 export class Equipment {
+  readonly fittings: Fittings;
   /** The configured nozzle in micrometres, by extruder. */
   readonly #extruders: ReadonlyMap<string, number | null>;
   readonly #changer: Changer | null;
@@ -34,7 +36,9 @@ export class Equipment {
   constructor(
     extruders: ReadonlyMap<string, number | null> = new Map([['extruder', null]]),
     changer: Changer | null = null,
+    fittings = NO_FITTINGS,
   ) {
+    this.fittings = fittings;
     this.#extruders = extruders;
     this.#changer = changer;
   }
@@ -64,17 +68,19 @@ export class Equipment {
     let changer: Changer | null = null;
     for (const find of CHANGERS) changer ??= await find({ objects, extruders, readConfig });
     const diameters = extruders.map((name) => [name, Nozzle.parse(settings[name]?.nozzle_diameter)] as const);
-    return new Equipment(new Map(diameters), changer);
+    return new Equipment(new Map(diameters), changer, findFittings(settings, objects, extruders));
   }
 
   /** Returns `fields` with those that `describe` needs. */
   withFields(fields: Fields): Record<string, string[]> {
     const extruders = [...this.#extruders.keys()];
+    const { light } = this.fittings;
     const wanted: (readonly [string, readonly string[]])[] = [
       ...Object.entries(fields),
       ...extruders.map((name) => [name, Object.keys(Extruder.shape)] as const),
       ...Object.entries(extruders.length > 1 ? { toolhead: ['extruder'] } : {}),
       ...Object.entries(this.#changer?.fields ?? {}),
+      ...(light ? [[light.object, [light.field]] as const] : []),
     ];
     const merged: Record<string, string[]> = {};
     for (const [name, names] of wanted) merged[name] = [...new Set([...(merged[name] ?? []), ...names])];
@@ -86,7 +92,7 @@ export class Equipment {
     return this.#changer?.read(status) ?? null;
   }
 
-  /** Adds the nozzles, their temperatures, the trays and what the changer is doing. */
+  /** Adds the nozzles, their temperatures, the trays, the fittings and what the changer is doing. */
   describe(status: RawStatus, report: PrinterReport): PrinterReport {
     const extruders = [...this.#extruders].map(([name, configured]) => {
       const { temperature, target, nozzle_diameter } = Extruder.parse(status[name] ?? {});
@@ -107,6 +113,8 @@ export class Equipment {
       ],
       nozzles: extruders.map(({ diameterUm }) => ({ diameterUm, type: null, side: null })),
       trays: changer?.trays.slice(0, MAX_TRAYS) ?? this.#plainTrays(status),
+      light: isLit(this.fittings, status),
+      limits: this.fittings.limits,
       toolMapping: changer ? 'mapped' : 'fixed',
     };
   }

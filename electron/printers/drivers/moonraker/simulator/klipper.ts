@@ -3,6 +3,8 @@ import type { Run, SimulatedPrinter } from '../../../simulator/printer.ts';
 
 export type Objects = Record<string, Record<string, unknown>>;
 
+export const MAX_TEMP = { nozzle: 290, bed: 120 };
+
 const PRINT_STATES = {
   preparing: 'printing',
   printing: 'printing',
@@ -54,6 +56,23 @@ function durations(printer: SimulatedPrinter, run: Run | null) {
   };
 }
 
+function definedObjects(run: Run | null) {
+  return (run?.program.objects.toSorted() ?? []).map((name) => {
+    const box = run?.program.extents?.get(name);
+    if (box === undefined) return { name };
+    const { left, front, right, back } = box;
+    return {
+      name,
+      polygon: [
+        [left, front],
+        [right, front],
+        [right, back],
+        [left, back],
+      ],
+    };
+  });
+}
+
 export function klipperObjects(
   printer: SimulatedPrinter,
   outage: Outage | null,
@@ -87,8 +106,13 @@ export function klipperObjects(
       file_position: loaded?.byte ?? 0,
       file_size: size,
     },
-    gcode_move: { extrude_factor: printer.flow },
-    exclude_object: { excluded_objects: [...(run?.skipped ?? [])].sort() },
+    configfile: {
+      settings: { extruder: { max_temp: MAX_TEMP.nozzle }, heater_bed: { max_temp: MAX_TEMP.bed } },
+    },
+    toolhead: { axis_minimum: [0, 0, 0, 0], axis_maximum: [250, 250, 250, 0] },
+    gcode_move: { extrude_factor: printer.flow, speed_factor: printer.speed },
+    exclude_object: { objects: definedObjects(loaded), excluded_objects: [...(run?.skipped ?? [])].sort() },
+    'output_pin caselight': { value: Number(printer.light) },
     pause_resume: { is_paused: run?.state === 'paused' },
     'filament_switch_sensor runout': { enabled: true, filament_detected: printer.fault?.kind !== 'runout' },
     display_status: { progress, message: null },

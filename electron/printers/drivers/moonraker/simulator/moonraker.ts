@@ -19,6 +19,7 @@ import {
 } from '../../../simulator/server.ts';
 import { CommandError } from './changers/changer.ts';
 import { SimulatedEquipment } from './changers/equipment.ts';
+import { runKlipperCommand } from './commands.ts';
 import { SimulatedConsole } from './console.ts';
 import {
   type Objects,
@@ -385,7 +386,8 @@ class Moonraker {
   /** An unknown command is no error. */
   #runScript(script: string): void {
     try {
-      for (const line of script.split('\n')) this.equipment.run(line);
+      for (const line of script.split('\n'))
+        if (!this.equipment.run(line)) runKlipperCommand(this.#printer, line);
     } catch (error) {
       if (!(error instanceof CommandError)) throw error;
       this.console.respond(`!! ${error.message}`);

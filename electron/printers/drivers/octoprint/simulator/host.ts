@@ -182,10 +182,16 @@ export class OctoPrintHost {
   /** The list of the Cancel Objects plugin. */
   get objects() {
     const { active } = this.#printer;
-    return (
-      active?.program.objects.map((object, id) => ({ id, object, cancelled: active.skipped.has(object) })) ??
-      []
-    );
+    return (active?.program.objects ?? []).map((object, id) => {
+      const {
+        left = 10_000,
+        front = 10_000,
+        right = 0,
+        back = 0,
+      } = active?.program.extents?.get(object) ?? {};
+      const cancelled = active?.skipped.has(object);
+      return { id, object, cancelled, ignore: false, min_x: left, min_y: front, max_x: right, max_y: back };
+    });
   }
 
   /** The events that OctoPrint pushes for a change. */

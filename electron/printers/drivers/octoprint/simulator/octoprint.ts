@@ -2,6 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { type WebSocket, WebSocketServer } from 'ws';
 import { z } from 'zod';
+import { runGcode } from '../../../simulator/console.ts';
 import type { SimulatedPrinter } from '../../../simulator/printer.ts';
 import {
   HOST,
@@ -31,7 +32,9 @@ const Command = z.object({
   command: z.string(),
   action: z.string().optional(),
   print: z.boolean().optional(),
+  cancelled: z.int().optional(),
 });
+const Gcode = z.object({ commands: z.array(z.string()) });
 const commandOf = ({ body }: HttpCall) => Command.parse(JSON.parse(body.toString()));
 
 const ok = (body: unknown): HttpReply => ({ status: 200, body });
@@ -93,7 +96,17 @@ export async function serveOctoPrint(
       return ok({ files: files.map((file) => host.describeFile(file)), free, total: settings.capacityBytes });
     },
     'GET /api/job': () => ok({ ...host.job, state: host.state.text, error: host.state.error || undefined }),
-    'POST /api/plugin/cancelobject': () => ok({ list: host.objects }),
+    'POST /api/plugin/cancelobject'(call) {
+      const { command, cancelled = -1 } = commandOf(call);
+      if (command !== 'cancel') return ok({ list: host.objects });
+      printer.skipObject(host.objects[cancelled]?.object ?? '');
+      return DONE;
+    },
+    'POST /api/printer/command'({ body }) {
+      if (!host.operational) return NOT_OPERATIONAL;
+      for (const line of Gcode.parse(JSON.parse(body.toString())).commands) runGcode(printer, line);
+      return DONE;
+    },
     'POST /api/job': (call) => commandJob(printer, host, call),
     'POST /api/files/local': (call) => upload(printer, host, call, preprocess),
     'POST /api/connection'(call) {
@@ -102,7 +115,8 @@ export async function serveOctoPrint(
       printer.halted = false;
       host.deselected = printer.run;
       host.waiting = null;
-      printer.fail();
+      if (!printer.fail()) printer.fault = null;
+      for (const line of ['M104 S0', 'M140 S0', 'M220 S100']) runGcode(printer, line);
       return DONE;
     },
   };
@@ -151,10 +165,13 @@ function pushChanges(printer: SimulatedPrinter, host: OctoPrintHost, socket: Web
   let flow = printer.active ? printer.flow : 1;
   const flowLines = () =>
     flow === printer.flow ? [] : [`Send: M221 S${Math.round((flow = printer.flow) * 100)}`];
+  let speed = printer.active ? printer.speed : 1;
+  const speedLines = () =>
+    speed === printer.speed ? [] : [`Send: M220 S${Math.round((speed = printer.speed) * 100)}`];
   const current = () => ({
     ...host.job,
     state: host.state,
-    logs: [...flowLines(), ...host.terminal],
+    logs: [...flowLines(), ...speedLines(), ...host.terminal],
     markings: host.markings,
     temps: host.operational ? [{ time: Math.floor(printer.now / 1000), ...host.temperatures }] : [],
   });

@@ -4,6 +4,7 @@
  */
 import { STATUS_CODES } from 'node:http';
 import { posix } from 'node:path';
+import { z } from 'zod';
 import type { Run, SimulatedPrinter, StoredFile } from '../../../simulator/printer.ts';
 import {
   HOST,
@@ -38,6 +39,13 @@ export type PrusaLinkServer = PrinterServer &
 
 /** The folder that stands for an MK3's own card, whose files the Pi can name but not read. */
 export const SD_CARD = 'SD Card/';
+
+const Control = z.object({
+  command: z.string(),
+  targets: z.object({ tool0: z.number() }).optional(),
+  target: z.number().optional(),
+  factor: z.number().optional(),
+});
 
 /** How long the Pi shows a result, on the printer's clock. It refuses starts meanwhile. */
 const RESULT_MS = 11_000;
@@ -134,7 +142,20 @@ class PrusaLink {
   handle(call: HttpCall): HttpReply {
     const path = decodeURIComponent(call.url.pathname);
     if (path.startsWith(this.#files)) return this.#handleFile(call, path.slice(this.#files.length));
+    if (this.#isPi && call.method === 'POST' && path.startsWith('/api/printer/'))
+      return this.#control(path, call);
     return call.method === 'GET' ? this.#get(path) : this.#commandJob(`${call.method} ${path}`);
+  }
+
+  #control(path: string, { body }: HttpCall): HttpReply {
+    const printer = this.#printer;
+    const { command, targets, target, factor } = Control.parse(JSON.parse(body.toString()));
+    if (path.endsWith('/tool') && targets) printer.heat('nozzle', targets.tool0);
+    else if (path.endsWith('/bed') && target !== undefined) printer.heat('bed', target);
+    else if (command === 'speed') printer.setSpeed((factor ?? 100) / 100);
+    else if (command === 'home' && this.#state() !== 'IDLE') return reply(409);
+    else if (command === 'home') printer.home();
+    return reply(204);
   }
 
   #get(path: string): HttpReply {
@@ -228,6 +249,7 @@ class PrusaLink {
       temp_bed: bed.actual,
       target_bed: bed.target,
       flow: Math.round(this.#printer.flow * 100),
+      speed: Math.round(this.#printer.speed * 100),
       ...(this.#isPi && { status_printer: { ok: isWell, message: isWell ? 'OK' : trouble } }),
     };
   }

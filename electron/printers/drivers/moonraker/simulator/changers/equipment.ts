@@ -1,7 +1,7 @@
 /** Presents a simulated printer's nozzles and slots as Klipper's extruders and, optionally, a filament changer. */
 import { MAX_TOOLS } from '../../../../../../shared/domain/files/metadata.ts';
 import type { PrinterEvent, SimulatedPrinter } from '../../../../simulator/printer.ts';
-import type { Objects } from '../klipper.ts';
+import { MAX_TEMP, type Objects } from '../klipper.ts';
 import { afc } from './afc.ts';
 import type { ChangerSettings, Machine, SimulatedChanger } from './changer.ts';
 import { happyHare } from './happy-hare.ts';
@@ -44,7 +44,10 @@ export class SimulatedEquipment {
     const { nozzles, feeding } = this.#printer;
     const active = feeding !== null && feeding <= nozzles.length ? feeding - 1 : 0;
     const settings = Object.fromEntries(
-      nozzles.map(({ diameterUm }, index) => [extruderName(index), { nozzle_diameter: diameterUm / 1000 }]),
+      nozzles.map(({ diameterUm }, index) => [
+        extruderName(index),
+        { nozzle_diameter: diameterUm / 1000, max_temp: MAX_TEMP.nozzle },
+      ]),
     );
     const added: Objects = {
       configfile: { settings: { ...(objects.configfile?.settings as object), ...settings } },
