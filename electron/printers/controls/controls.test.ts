@@ -89,6 +89,7 @@ async function setUp() {
       submit: (command, context) => barrier().then(() => solo.execute(command, context)),
       barrier,
       library: { ...MEMORY_LIBRARY, add: unused, openThumbnail: unused },
+      photos: { read: unused, write: unused },
       findPrint: () => undefined,
       journal: new Journal([], () => Promise.resolve()),
       controls: new ControlJournal([], () => Promise.resolve()),

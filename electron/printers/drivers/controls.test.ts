@@ -42,7 +42,7 @@ describe.each(['moonraker', 'octoprint', 'prusalink', 'bambu'] as const)('%s', (
     await eventually(targets).toEqual([215, 0]);
     await controls['cool-down']?.();
     await eventually(targets).toEqual([0, 0]);
-    await controls.home?.();
+    await controls.home?.({ plateClear: true });
     expect(printer.homings).toBe(1);
   });
 

@@ -331,7 +331,7 @@ describe('controls', () => {
 
   it('stops in the middle of homing, and restarts', async () => {
     const { driver, reported } = await connected();
-    const homing = problemOf(driver.controls.home?.() ?? Promise.resolve());
+    const homing = problemOf(driver.controls.home?.({ plateClear: true }) ?? Promise.resolve());
     await klipper.reach('idle_timeout', /Printing/);
     await driver.controls['emergency-stop']?.();
     await reported({ state: 'error' });

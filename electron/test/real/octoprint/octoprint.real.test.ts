@@ -207,7 +207,7 @@ describe('controls', () => {
     await eventually(targets).toEqual([40, 30]);
     await driver.controls['cool-down']?.();
     await eventually(targets).toEqual([0, 0]);
-    await driver.controls.home?.();
+    await driver.controls.home?.({ plateClear: true });
     for (const percent of [150, 100]) {
       await driver.controls['set-speed']?.({ percent });
       await reported({ speedPercent: percent });
