@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { RULES_VERSION } from '../../shared/domain/versions.ts';
-import { computeHealth } from './health.ts';
+import { computeHealth, warningsToReport } from './health.ts';
 import type { HealthInputs } from './health.ts';
 
 const address = { host: '127.0.0.1', port: 1 };
@@ -42,6 +42,7 @@ function inputs(
     divergences: [],
     hasOnlyCopy: false,
     warnings: [],
+    reported: new Map(),
     latencies: { write: null, disk: null, delayMs: 0 },
     residentBytes: 0,
     status: {
@@ -58,6 +59,7 @@ function inputs(
       snapshotIndex: 0,
       leaderlessMs,
       hasSeenLeader: settled,
+      diskFull: false,
       split,
       forked,
       diverged: [],
@@ -218,4 +220,29 @@ describe('a workstation too far behind to accept writes', () => {
     'does not report catching up if it cannot: %o',
     (worse) => expect(behind(worse).warnings).not.toContainEqual({ code: 'behind' }),
   );
+});
+
+describe('the warnings of other members', () => {
+  const backup = { code: 'backupFailed', reason: 'The folder is gone.' } as const;
+  const clock = { code: 'clockImplausible', name: 'N-2', problem: 'unset', leader: true } as const;
+
+  it('are shown for as long as the member is connected', () => {
+    const reported = new Map([2, 3].map((n) => [`n-${n}`, [backup]]));
+    expect(computeHealth({ ...inputs(3, 1), reported }).warnings).toEqual([
+      { code: 'member', id: 'n-2', name: 'N-2', warning: backup },
+    ]);
+  });
+
+  it('do not repeat what this workstation has noticed too', () => {
+    const old = { code: 'oldShopRunning' as const, names: ['Attic'] };
+    const warnings = [{ ...clock, aheadMs: null }, old];
+    const reported = new Map([['n-2', [{ ...clock, aheadMs: -5 }, old]]]);
+    expect(computeHealth({ ...inputs(3, 2), warnings, reported }).warnings).toEqual(warnings);
+  });
+
+  it("do not include this workstation's view of the leader's clock", () => {
+    expect(warningsToReport({ ...inputs(3, 2), warnings: [{ ...clock, aheadMs: null }, backup] })).toEqual([
+      backup,
+    ]);
+  });
 });

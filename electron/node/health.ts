@@ -1,5 +1,11 @@
 /** Computes shop health from this node's view. Pure. */
-import type { HealthWarning, Health, Member, Mode } from '../../shared/contract/health.ts';
+import type {
+  HealthWarning,
+  Health,
+  Member,
+  Mode,
+  WorkstationWarning,
+} from '../../shared/contract/health.ts';
 import { RULES_VERSION } from '../../shared/domain/versions.ts';
 import type { Membership } from '../../shared/contract/membership.ts';
 import type { Divergence, MemberRow } from '../cluster/membership/roster/types.ts';
@@ -34,13 +40,16 @@ export type HealthInputs = Readonly<{
   /** Time since this node was last up to date, including any time that it was off or asleep. */
   unsyncedMs: number;
   hasOnlyCopy: boolean;
+  /** Those that do not follow from `status`. */
   warnings: readonly HealthWarning[];
+  /** What the other members have reported, by their IDs. */
+  reported: ReadonlyMap<string, readonly WorkstationWarning[]>;
   latencies: RecentLatencies;
   residentBytes: number;
 }>;
 
 export function computeHealth(inputs: HealthInputs): Health {
-  const { self, status, shop, clusterId, warnings } = inputs;
+  const { self, status, shop, clusterId } = inputs;
   const { core, reachableVoters, majority } = status;
   const members = inputs.members.map((member) => memberHealth(inputs, member));
   const mode = computeMode(status, members.length);
@@ -59,7 +68,7 @@ export function computeHealth(inputs: HealthInputs): Health {
       ? 0
       : Math.round(Math.max(status.leaderlessMs, status.behindMs, inputs.unsyncedMs)),
     onlyCopy: inputs.hasOnlyCopy && members.length > 1,
-    warnings: [...warnings, ...replicaWarnings(inputs)],
+    warnings: allWarnings(inputs),
     membership: inputs.membership,
     unjoined: null,
     details: {
@@ -126,8 +135,69 @@ function isCatchingUp(status: ReplicaStatus): boolean {
   return behindMs > 0 && hasQuorum(status) && !stalled && !split && !forked;
 }
 
+type WarningInputs = Pick<HealthInputs, 'status' | 'members' | 'divergences' | 'warnings'>;
+
+/** Every member finds these out by itself, from the log or from the replicas' statuses. */
+const SEEN_BY_ALL: readonly HealthWarning['code'][] = [
+  'diskStalled',
+  'peerDiskStalled',
+  'diverged',
+  'forked',
+  'lostChanges',
+  'outdated',
+  'peerOutdated',
+];
+
+/** The warnings that the other members learn of only from this one. */
+export const warningsToReport = (inputs: WarningInputs): readonly WorkstationWarning[] =>
+  ownWarnings(inputs).flatMap((warning) => {
+    const isAboutLeader = warning.code === 'clockImplausible' && warning.aheadMs === null;
+    return warning.code === 'member' || isAboutLeader || SEEN_BY_ALL.includes(warning.code) ? [] : warning;
+  });
+
+function ownWarnings(inputs: WarningInputs): readonly HealthWarning[] {
+  const { diskFull } = inputs.status;
+  const others = inputs.warnings.filter(
+    ({ code }) => code !== 'diskFull' && !(diskFull && code === 'diskLow'),
+  );
+  return [...(diskFull ? [{ code: 'diskFull' } as const] : []), ...others, ...replicaWarnings(inputs)];
+}
+
+/** This workstation's warnings, and then those of the connected members that add something to them. */
+function allWarnings(inputs: HealthInputs): HealthWarning[] {
+  const { members, status, reported } = inputs;
+  const own = ownWarnings(inputs);
+  const known = new Set(own.map((warning) => shopWideKey(warning)));
+  const theirs = members.flatMap(({ id, name }) =>
+    (status.connected.has(id) ? (reported.get(id) ?? []) : []).flatMap((warning) => {
+      const key = shopWideKey(warning, name);
+      if (key !== null && known.has(key)) return [];
+      known.add(key);
+      return { code: 'member', id, name, warning } as const;
+    }),
+  );
+  // A replica's status does not say why its disk is stalled.
+  const full = theirs.flatMap(({ name, warning }) => (warning.code === 'diskFull' ? name : []));
+  const rest = own.flatMap((warning): HealthWarning[] => {
+    if (warning.code !== 'peerDiskStalled') return [warning];
+    const names = warning.names.filter((name) => !full.includes(name));
+    return names.length > 0 ? [{ ...warning, names }] : [];
+  });
+  return [...rest, ...theirs];
+}
+
+/**
+ * Identifies a problem that several members may report. Null if only one can have it.
+ * @param reporter the member's name, unless it is this workstation
+ */
+function shopWideKey(warning: HealthWarning, reporter?: string): string | null {
+  if (warning.code === 'clockSkew') return `clock ${reporter ?? warning.name}`;
+  if (warning.code === 'clockImplausible') return `clock ${warning.name}`;
+  return 'names' in warning || 'at' in warning ? warning.code : null;
+}
+
 /** Derives warnings from the replica's status and peer reports. */
-function replicaWarnings({ status, members, divergences }: HealthInputs): readonly HealthWarning[] {
+function replicaWarnings({ status, members, divergences }: WarningInputs): readonly HealthWarning[] {
   const peers = [...status.peers].flatMap(([id, peer]) => {
     const member = members.find((row) => row.id === id);
     return member === undefined || !status.connected.has(id) ? [] : [{ id, name: member.name, ...peer }];
@@ -145,7 +215,7 @@ function replicaWarnings({ status, members, divergences }: HealthInputs): readon
     ...(rolledBack.length > 0 ? [{ code: 'rolledBack', names: names(rolledBack) } as const] : []),
     ...(status.forked ? [{ code: 'forked' } as const] : []),
     ...(forked.length > 0 ? [{ code: 'lostChanges', names: names(forked) } as const] : []),
-    ...(status.stalled ? [{ code: 'diskStalled' } as const] : []),
+    ...(status.stalled && !status.diskFull ? [{ code: 'diskStalled' } as const] : []),
     ...(stalled.length > 0 ? [{ code: 'peerDiskStalled', names: names(stalled) } as const] : []),
     ...(isCatchingUp(status) ? [{ code: 'behind' } as const] : []),
     // If only a minority of peers disagree, their clocks are wrong and they warn about it themselves.

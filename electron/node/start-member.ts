@@ -68,6 +68,7 @@ export async function startMember(
       divergences: await DivergenceReporter.open(directory),
       openJournal: () => openJournal(directory, log),
       controls: await openControlJournal(directory, log),
+      isDiskFull: () => spaceWarnings().some(({ code }) => code === 'diskFull'),
       trustsClock: process.env.PRINTRAFT_TRUST_CLOCK === '1',
       shopKeys: new KeyFiles(shopKeysDir(directory), options.keychain, log),
       flushWrites: () => pendingWrite,

@@ -6,7 +6,8 @@ import type { CommandInput, InternalCommand } from '../../shared/domain/commands
 import { NO_PARAMS, refuse } from '../../shared/domain/handler.ts';
 import { systemTimeZone } from '../../shared/i18n/zoned-time.ts';
 import { ShopClock } from './clock/shop-clock.ts';
-import { computeHealth, observeSync } from './health.ts';
+import { computeHealth, observeSync, warningsToReport } from './health.ts';
+import { MemberWarnings } from './member-warnings.ts';
 import { ServiceList } from './service-list.ts';
 import type { SyncTracker } from './sync-tracker.ts';
 import { createTlsTransport } from '../cluster/transport/tls-transport.ts';
@@ -128,6 +129,7 @@ type WorkstationOptions = Readonly<{
   controls: ControlJournal;
   /** Skips the checks of this computer's clock. The demo sets it back to make up a history. */
   trustsClock: boolean;
+  isDiskFull: () => boolean;
   /** Resolves once the caller's pending writes for this member are durable. `stop` waits for it. */
   flushWrites: () => Promise<void>;
 }> &
@@ -428,6 +430,7 @@ function createReplica(
     transport,
     timestamp,
     timeZone: systemTimeZone,
+    isDiskFull: options.isDiskFull,
     metrics: options.metrics,
     on: {
       changes: (batch) => services.emit('changed', batch),
@@ -477,32 +480,46 @@ function addHealth(services: ServiceList, options: WorkstationOptions, core: Cor
       if (sync.observe(observeSync(replica.status(), Date.now()))) services.emit('statusChanged');
     },
   });
-  let cached = { digest: '', at: -Infinity };
-  return () => {
-    const status = replica.status();
-    const roster = core.roster();
-    const now = performance.now();
-    if (now - cached.at >= DIGEST_MS) cached = { digest: status.digest, at: now };
-    const { shop, clusterId } = status.bootstrap ?? options.bootstrap;
-    return computeHealth({
-      self: node,
+  const warningInputs = () => {
+    const [status, roster] = [replica.status(), core.roster()];
+    return {
       status,
-      digest: cached.digest,
-      unsyncedMs: sync.syncedAt === null ? 0 : Date.now() - sync.syncedAt,
-      hasOnlyCopy: sync.hasOnlyCopy,
-      shop,
-      clusterId,
       members: roster.members,
       divergences: [...(roster.divergences ?? []), ...divergences.unreported(ownName())],
-      membership: membership.membership(),
-      handshakes,
-      addresses: membership.addresses,
       warnings: [
         ...recovery.warnings(),
         ...clock.warnings(status.core.leader, (id) => findMember(roster, id)?.name ?? id),
         ...options.warnings(),
         ...membership.warnings(),
       ],
+    };
+  };
+  const { reported } = services.add(
+    new MemberWarnings({
+      channel: core.transport.channel('health'),
+      own: () => warningsToReport(warningInputs()),
+      onChange: () => services.emit('statusChanged'),
+    }),
+  );
+  let cached = { digest: '', at: -Infinity };
+  return () => {
+    const inputs = warningInputs();
+    const { status } = inputs;
+    const now = performance.now();
+    if (now - cached.at >= DIGEST_MS) cached = { digest: status.digest, at: now };
+    const { shop, clusterId } = status.bootstrap ?? options.bootstrap;
+    return computeHealth({
+      ...inputs,
+      self: node,
+      reported,
+      digest: cached.digest,
+      unsyncedMs: sync.syncedAt === null ? 0 : Date.now() - sync.syncedAt,
+      hasOnlyCopy: sync.hasOnlyCopy,
+      shop,
+      clusterId,
+      membership: membership.membership(),
+      handshakes,
+      addresses: membership.addresses,
       latencies: options.metrics.recentLatencies(),
       residentBytes: residentBytes(),
     });

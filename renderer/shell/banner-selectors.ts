@@ -6,6 +6,7 @@ import {
   hasWarning,
   impairedMembers,
   formatNeededWorkstations,
+  unwrapWarning,
 } from '../../shared/contract/health-messages.ts';
 import type { Translator } from '../../shared/i18n/translator.ts';
 import type { Connection, Replica } from '../store/replica/replica-store.ts';
@@ -34,6 +35,7 @@ const CRITICAL: readonly HealthWarning['code'][] = [
   'rolledBack',
   'originalRunning',
   'oldShopRunning',
+  'diskFull',
   'diskLow',
   'peerDiskStalled',
 ];
@@ -63,11 +65,14 @@ export function selectAlerts(
   const warnings = connection === 'connected' ? (health?.warnings ?? []) : [];
   // One line about clocks is enough. The leader's matters most, because dispatch waits for it.
   const clock = warnings.findLast(({ code }) => code === 'clockImplausible');
-  const shown = warnings.filter((one) => !clock || one === clock || !one.code.startsWith('clock'));
-  const warningAlerts = URGENT.flatMap((code) => shown.filter((warning) => warning.code === code)).map(
+  const shown = warnings
+    .filter((one) => !clock || one === clock || !unwrapWarning(one).code.startsWith('clock'))
+    // The alert about being read-only says so already.
+    .filter(({ code }) => code !== 'diskFull');
+  const warningAlerts = URGENT.flatMap((code) => shown.filter((one) => unwrapWarning(one).code === code)).map(
     (warning): BannerAlert => ({
-      key: warning.code === 'diverged' ? warning.id : warning.code,
-      tone: CRITICAL.includes(warning.code) ? 'bad' : 'warn',
+      key: keyOf(warning),
+      tone: CRITICAL.includes(unwrapWarning(warning).code) ? 'bad' : 'warn',
       ...formatHealthWarning(translator, warning),
       action: actionFor(warning),
     }),
@@ -75,6 +80,11 @@ export function selectAlerts(
   // Turning control on needs a writable shop, and is unsafe while a second shop is known to run.
   const control = isControlOff && shop.length === 0 ? [controlAlert(translator)] : [];
   return [...shop, ...warningAlerts, ...control].slice(0, MAX_ALERTS);
+}
+
+function keyOf(warning: HealthWarning): string {
+  if (warning.code === 'member') return `${warning.id}/${warning.warning.code}`;
+  return warning.code === 'diverged' ? warning.id : warning.code;
 }
 
 function actionFor(warning: HealthWarning): BannerAlert['action'] {
@@ -112,6 +122,7 @@ function shopAlerts(
 
 function formatAdvice(translator: Translator, health: Health): string {
   if (hasWarning(health, 'forked')) return translator.t('health.warnings.forkedHelp');
+  if (hasWarning(health, 'diskFull')) return translator.t('health.warnings.diskFullHelp');
   if (hasWarning(health, 'diskStalled')) return translator.t('health.warnings.diskStalledHelp');
   if (hasWarning(health, 'behind')) return translator.t('health.warnings.behindHelp');
   // The message already contains the advice.

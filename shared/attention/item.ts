@@ -1,6 +1,6 @@
 /** Something that needs a person. An item carries the names that it is shown with, so it can be worded anywhere. */
 import { z } from 'zod';
-import { HealthWarning } from '../contract/health.ts';
+import { WorkstationWarning } from '../contract/health.ts';
 import { PrinterProblem } from '../contract/printer-status.ts';
 import { AttemptReason } from '../domain/printers/connection.ts';
 import { PrinterFault } from '../domain/printers/machine.ts';
@@ -92,7 +92,7 @@ export const ITEM_SCHEMAS = [
   item('identity', ['recognise'], 'A printer may have swapped addresses with another.', {}),
   item('workstationDown', ['openShop'], 'A workstation cannot be reached.', {}),
   item('warning', ['openShop'], 'A workstation reports a problem, such as a full disk.', {
-    warning: HealthWarning,
+    warning: WorkstationWarning,
   }),
   item('joinRequest', ['admit'], 'A computer asks to join the shop.', {}),
   item('controlOff', ['enableControl'], 'Connected printers are only monitored.', {}),

@@ -154,10 +154,11 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
 }
 
 const WARNING_TITLES: Partial<
-  Record<string, 'backup' | 'disk' | 'diskFull' | 'clock' | 'update' | 'network'>
+  Record<string, 'backup' | 'disk' | 'diskLow' | 'diskFull' | 'clock' | 'update' | 'network'>
 > = {
   backupFailed: 'backup',
-  diskLow: 'diskFull',
+  diskLow: 'diskLow',
+  diskFull: 'diskFull',
   ...{ diskStalled: 'disk', peerDiskStalled: 'disk', dataDamaged: 'disk', folderMissing: 'disk' },
   ...{ clockSkew: 'clock', clockImplausible: 'clock', outdated: 'update', peerOutdated: 'update' },
   ...{ httpUnavailable: 'network', lanUnavailable: 'network', unreachable: 'network' },

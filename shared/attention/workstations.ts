@@ -1,16 +1,7 @@
 /** The shop's own trouble. */
-import type { Health, HealthWarning } from '../contract/health.ts';
+import { isSerious, unwrapWarning } from '../contract/health-messages.ts';
+import type { Health } from '../contract/health.ts';
 import { about, type AttentionItem, SHOP } from './item.ts';
-
-/** These lose no data and stop no work. */
-const MILD: readonly HealthWarning['code'][] = [
-  'clockSkew',
-  'httpUnavailable',
-  'lanUnavailable',
-  'outdated',
-  'peerOutdated',
-  'unreachable',
-];
 
 export function workstationItems({
   mode,
@@ -29,11 +20,12 @@ export function workstationItems({
         action: 'openShop',
       });
   const self = members.find((member) => member.self);
-  const subject = self ? ({ type: 'workstation', id: self.id, name: self.name } as const) : SHOP;
-  for (const warning of warnings) {
+  for (const reported of warnings) {
+    const [member, warning] = [reported.code === 'member' ? reported : self, unwrapWarning(reported)];
+    const subject = member ? ({ type: 'workstation', id: member.id, name: member.name } as const) : SHOP;
     const key = 'id' in warning ? warning.id : 'name' in warning ? warning.name : '';
     items.push({
-      ...about('warning', MILD.includes(warning.code) ? 'task' : 'trouble', subject),
+      ...about('warning', isSerious(warning) ? 'trouble' : 'task', subject),
       id: ['warning', subject.id, warning.code, key].filter(Boolean).join('/'),
       action: 'openShop',
       warning,

@@ -1,6 +1,6 @@
 /** Formats shop health for every screen and the tray, without Raft jargon. */
 import type { Translator } from '../i18n/translator.ts';
-import type { HealthWarning, Health } from './health.ts';
+import type { HealthWarning, Health, WorkstationWarning } from './health.ts';
 import { spellNumber } from './spell-number.ts';
 import { formatErrorReport } from './system-errors.ts';
 
@@ -26,9 +26,13 @@ export function formatShopHealth(translator: Translator, health: Health): Health
       message: t('health.needsReviewMessage'),
       urgent: false,
     };
-  const [halt] = health.mode === 'readOnly' || health.mode === 'starting' ? [] : haltingWarnings(health);
-  if (halt !== undefined) {
-    const { message, help } = formatHealthWarning(translator, halt);
+  const isWell = health.mode === 'healthy' || health.mode === 'standalone';
+  const [problem] = [
+    ...(health.mode === 'readOnly' || health.mode === 'starting' ? [] : haltingWarnings(health)),
+    ...(isWell ? health.warnings.filter(isSerious) : []),
+  ];
+  if (problem !== undefined) {
+    const { message, help } = formatHealthWarning(translator, problem);
     return { tone: 'warn', short: t('health.needsReview'), message: `${message} ${help}`, urgent: false };
   }
   switch (health.mode) {
@@ -81,9 +85,54 @@ export type HealthWarningText = Readonly<{
   help: string;
 }>;
 
-/** Formats a health warning about this workstation. */
+/** These lose no data and stop no work. */
+const MILD: readonly HealthWarning['code'][] = [
+  'clockSkew',
+  'httpUnavailable',
+  'lanUnavailable',
+  'outdated',
+  'peerOutdated',
+  'unreachable',
+];
+
+/** The warning as the workstation that noticed it shows it. */
+export const unwrapWarning = (warning: HealthWarning): WorkstationWarning =>
+  warning.code === 'member' ? warning.warning : warning;
+
+export const isSerious = (warning: HealthWarning): boolean => !MILD.includes(unwrapWarning(warning).code);
+
+/** Every member's warnings, and `offline` for each that cannot be reached. `workstation` is a name. */
+export function listWarnings(translator: Translator, { mode, members, warnings }: Health) {
+  const ownName = members.find(({ self }) => self)?.name ?? '';
+  const offline =
+    mode === 'starting' ? [] : members.filter(({ reachable, leaving }) => !reachable && !leaving);
+  return [
+    ...offline.map(({ name }) => ({
+      workstation: name,
+      code: 'offline',
+      message: translator.t('health.offline', { name }),
+    })),
+    ...warnings.map((warning) => ({
+      workstation: warning.code === 'member' ? warning.name : ownName,
+      code: unwrapWarning(warning).code,
+      message: formatHealthWarning(translator, warning).message,
+    })),
+  ];
+}
+
+/** Names of the members whose disks are full, which may include this workstation. */
+export const fullMembers = ({ members, warnings }: Health): readonly string[] =>
+  warnings.flatMap((warning) => {
+    if (unwrapWarning(warning).code !== 'diskFull') return [];
+    return warning.code === 'member' ? warning.name : (members.find(({ self }) => self)?.name ?? []);
+  });
+
 export function formatHealthWarning(translator: Translator, warning: HealthWarning): HealthWarningText {
   const { t, andList, duration, megabytes } = translator;
+  if (warning.code === 'member') {
+    const { message, help } = formatHealthWarning(translator, warning.warning);
+    return { message: t('health.ofMember', { name: warning.name, message }), help };
+  }
   const { code } = warning;
   const help = t(`health.warnings.${code}Help`);
   switch (code) {
@@ -130,6 +179,7 @@ export function formatHealthWarning(translator: Translator, warning: HealthWarni
       return { message: t('health.warnings.diverged', { name: warning.name, file: warning.file }), help };
     case 'diskLow':
       return { message: t('health.warnings.diskLow', { free: megabytes(warning.freeBytes) }), help };
+    case 'diskFull':
     case 'diskStalled':
     case 'behind':
     case 'folderMissing':
@@ -193,9 +243,10 @@ export const canConfirmClock = (warning: HealthWarning): boolean =>
 
 /** Names of members that are reachable but cannot help commit writes. */
 export const impairedMembers = ({ warnings }: Health): readonly string[] =>
-  warnings.flatMap((warning) =>
-    warning.code === 'lostChanges' || warning.code === 'peerDiskStalled' ? warning.names : [],
-  );
+  warnings.flatMap((warning) => {
+    if (warning.code === 'member') return warning.warning.code === 'diskFull' ? warning.name : [];
+    return warning.code === 'lostChanges' || warning.code === 'peerDiskStalled' ? warning.names : [];
+  });
 
 /** Names of the voters that this workstation cannot reach. */
 export function unreachableVoters({ members }: Health): readonly string[] {
@@ -241,6 +292,7 @@ function formatTieBreakers({ t, andList }: Translator, health: Health): string {
 function formatReadOnly(translator: Translator, health: Health): string {
   const { waitingFor } = health;
   if (hasWarning(health, 'forked')) return translator.t('health.forked');
+  if (hasWarning(health, 'diskFull')) return translator.t('health.diskFull');
   if (hasWarning(health, 'diskStalled')) return translator.t('health.diskStalled');
   if (hasWarning(health, 'behind')) return translator.t('health.behind');
   if (health.conflict)

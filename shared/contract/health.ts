@@ -26,7 +26,7 @@ export const Member = z.object({
   peerAddress: z.object({ host: z.string(), port: z.number() }).nullable(),
   /** Last known replication lag in entries, or null if unknown. */
   lag: z.number().nullable(),
-  /** The member reports that its disk is stalled. */
+  /** The member reports that its disk is stalled or full. */
   diskStalled: z.boolean(),
   /** A user has marked it as always on. */
   pinned: z.boolean(),
@@ -44,8 +44,8 @@ export type Member = z.infer<typeof Member>;
 const ClockProblem = z.enum(['unset', 'outvoted', 'disputed', 'beforeRecords', 'longAfterRecords']);
 export type ClockProblem = z.infer<typeof ClockProblem>;
 
-/** A warning about this workstation, displayed with `formatHealthWarning`. */
-export const HealthWarning = z.discriminatedUnion('code', [
+/** What a workstation has noticed by itself. */
+export const WorkstationWarning = z.discriminatedUnion('code', [
   /** Damaged data was found at startup. `detail` is an English sentence and `error` its translatable code. */
   z.object({ code: z.literal('dataDamaged'), detail: z.string(), error: OptionalMessageCode }),
   /** An HTTP port could not be opened, or an automatic backup failed. `reason` is an English sentence. */
@@ -73,6 +73,8 @@ export const HealthWarning = z.discriminatedUnion('code', [
   z.object({ code: z.enum(['peerOutdated', 'outdated']), names: z.array(z.string()) }),
   /** The data disk is nearly full. */
   z.object({ code: z.literal('diskLow'), freeBytes: z.number() }),
+  /** The data disk is full, so the workstation is read-only until there is space. */
+  z.object({ code: z.literal('diskFull') }),
   /** A write to the data disk is stalled. */
   z.object({ code: z.literal('diskStalled') }),
   /** The named members report `diskStalled`. */
@@ -102,6 +104,14 @@ export const HealthWarning = z.discriminatedUnion('code', [
   /** The named members are `forked`. */
   z.object({ code: z.literal('lostChanges'), names: z.array(z.string()) }),
 ]);
+export type WorkstationWarning = z.infer<typeof WorkstationWarning>;
+
+/** Displayed with `formatHealthWarning`. */
+export const HealthWarning = z.discriminatedUnion('code', [
+  ...WorkstationWarning.options,
+  /** Another member, which is connected, reports `warning`. */
+  z.object({ code: z.literal('member'), id: z.string(), name: z.string(), warning: WorkstationWarning }),
+]);
 export type HealthWarning = z.infer<typeof HealthWarning>;
 
 /** Latency over the last minute, or null if there were no samples. */
@@ -122,7 +132,7 @@ export const Health = z.object({
   staleMs: z.number(),
   /** Recent changes are on this workstation only, because the others are off. */
   onlyCopy: z.boolean(),
-  /** Warnings about this workstation's disk, ports or clock. */
+  /** Warnings about disks, backups, ports and clocks: this workstation's, and then the other members'. */
   warnings: z.array(HealthWarning),
   /** Join requests and pending membership changes. Null outside a shop. */
   membership: Membership.nullable(),

@@ -39,8 +39,9 @@ export type ReplicaComponents = Readonly<{
   guard: RollbackGuard;
   exchange: StatusExchange;
   lag: LagTracker;
-  /** Whether the disk is stalled. */
+  /** Whether the disk is stalled or full. */
   isStalled: () => boolean;
+  isFull: () => boolean;
   /** Monotonic ms. */
   now: () => number;
   leadership: (leader: NodeId | null, term: Term) => void;
@@ -107,7 +108,8 @@ export function createComponents(options: ReplicaOptions, hooks: ReplicaHooks): 
     durable: (write) => driver.input({ type: 'persisted', write }),
     failed,
   });
-  const isStalled = () => disk.stalledMs >= timing.stalledDisk;
+  const isFull = () => disk.isFull || options.isDiskFull?.() === true;
+  const isStalled = () => isFull() || disk.stalledMs >= timing.stalledDisk;
   const commit = () => driver.view().commit;
   const commitWriter = new CommitIndexWriter(restored.hardState.commit, commit, () =>
     driver.input({ type: 'writeCommit' }),
@@ -205,6 +207,7 @@ export function createComponents(options: ReplicaOptions, hooks: ReplicaHooks): 
     exchange,
     lag,
     isStalled,
+    isFull,
     now,
     leadership,
     dropped,

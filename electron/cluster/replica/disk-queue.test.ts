@@ -2,7 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Append } from '../storage/types.ts';
 import type { Entry } from '../raft/types.ts';
-import { DiskQueue, merge } from './disk-queue.ts';
+import { LogFullError } from '../storage/errors.ts';
+import { DiskQueue, merge, RETRY_MS } from './disk-queue.ts';
 
 const entry = (index: number, term: number): Entry => ({ index, term, payload: { kind: 'noop' } });
 const append = (firstIndex: number, count: number, term: number): Append => ({
@@ -113,5 +114,49 @@ describe('DiskQueue', () => {
     queue.push({ ...append(2, 1, 1), write: 2 });
     await queue.idle();
     expect({ calls, durable, failures: failures.length }).toEqual({ calls: 1, durable: [], failures: 1 });
+  });
+});
+
+describe('a full disk', () => {
+  function fullDisk() {
+    const disk = { isFull: true, written: [] as Append[], durable: [] as number[] };
+    const store = (batch: Append) =>
+      disk.isFull
+        ? Promise.reject(new LogFullError('Full.'))
+        : Promise.resolve(void disk.written.push(batch));
+    const queue = new DiskQueue({ append: store }, () => 0, {
+      written: () => undefined,
+      durable: (write) => disk.durable.push(write),
+      failed: (cause) => expect.fail(String(cause)),
+    });
+    const retry = () => {
+      queue.advance(RETRY_MS);
+      return queue.idle();
+    };
+    return { disk, queue, retry };
+  }
+
+  it('holds writes back, and stores them all once there is space', async () => {
+    const { disk, queue, retry } = fullDisk();
+    queue.push({ ...append(1, 2, 1), write: 1 });
+    await queue.idle();
+    queue.push({ ...append(3, 1, 1), write: 2 });
+    await retry();
+    expect([queue.isFull, disk.durable]).toEqual([true, []]);
+    disk.isFull = false;
+    await retry();
+    expect([queue.isFull, disk.durable, disk.written]).toEqual([false, [2], [append(1, 3, 1)]]);
+  });
+
+  it('does not repeat a write that a snapshot replaced while it was failing', async () => {
+    const { disk, queue, retry } = fullDisk();
+    queue.push({ ...append(1, 2, 1), write: 1 });
+    await Promise.resolve();
+    queue.dropQueued();
+    queue.push({ ...append(9, 1, 2), write: 2 });
+    await queue.idle();
+    disk.isFull = false;
+    await retry();
+    expect(disk.written).toEqual([append(9, 1, 2)]);
   });
 });

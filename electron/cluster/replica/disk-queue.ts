@@ -1,8 +1,12 @@
 /**
  * Group commit: writes queued during one fsync are all covered by the next. Order is preserved, and no write
- * is reported durable before its fsync returns.
+ * is reported durable before its fsync returns. A write that does not fit on the disk stays queued and is tried
+ * again, so the Raft core sees a full disk as a stalled one.
  */
+import { LogFullError } from '../storage/errors.ts';
 import type { Append, Storage } from '../storage/types.ts';
+
+export const RETRY_MS = 2_000;
 
 type Write = Append & Readonly<{ write: number }>;
 
@@ -12,6 +16,9 @@ export function merge(earlier: Append, later: Append): Append {
   const kept = earlier.entries.filter((entry) => entry.index < later.firstIndex);
   return { hardState: later.hardState, firstIndex: earlier.firstIndex, entries: kept.concat(later.entries) };
 }
+
+const combine = (earlier: Write | null, later: Write): Write =>
+  earlier === null ? later : { ...merge(earlier, later), write: later.write };
 
 export type DiskEvents = Readonly<{
   /** Called when all writes up to this number are on disk. */
@@ -27,7 +34,11 @@ export class DiskQueue {
   readonly #now: () => number;
   readonly #on: DiskEvents;
   #queued: Write | null = null;
+  /** The write in flight, unless a snapshot has superseded it. */
+  #writing: Write | null = null;
   #busy: Promise<void> | null = null;
+  /** Time in ms until the next attempt. Null unless the last one found the disk full. */
+  #retryInMs: number | null = null;
   /** Time in ms spent waiting for the current write and for the previous one. */
   #waited = { now: 0, before: 0 };
 
@@ -39,8 +50,8 @@ export class DiskQueue {
   }
 
   push(write: Write): void {
-    this.#queued = this.#queued === null ? write : { ...merge(this.#queued, write), write: write.write };
-    this.#busy ??= this.#drain();
+    this.#queued = combine(this.#queued, write);
+    if (!this.isFull) this.#busy ??= this.#drain();
   }
 
   /**
@@ -50,9 +61,15 @@ export class DiskQueue {
    */
   dropQueued(): void {
     this.#queued = null;
+    this.#writing = null;
   }
 
-  /** Whether a write is queued or in flight. */
+  /** Whether writes are waiting for space on the disk. */
+  get isFull(): boolean {
+    return this.#retryInMs !== null;
+  }
+
+  /** Whether a write is queued or in flight. False while writes wait for space. */
   get isBusy(): boolean {
     return this.#busy !== null;
   }
@@ -70,6 +87,7 @@ export class DiskQueue {
    */
   advance(ms: number): void {
     if (this.isBusy) this.#waited.now += ms;
+    else if (this.#retryInMs !== null && (this.#retryInMs -= ms) <= 0) this.#busy = this.#drain();
   }
 
   /** Number of entries queued behind the write in flight. */
@@ -88,9 +106,10 @@ export class DiskQueue {
       await Promise.resolve();
       while (this.#queued !== null) {
         const { write, ...append } = this.#queued;
-        this.#queued = null;
+        [this.#writing, this.#queued] = [this.#queued, null];
         const startedAt = this.#now();
         await this.#storage.append(append);
+        this.#retryInMs = null;
         this.#on.written(this.#now() - startedAt, this.#waited.now);
         this.#waited = { now: 0, before: this.#waited.now };
         this.#on.durable(write);
@@ -98,8 +117,16 @@ export class DiskQueue {
       this.#busy = null;
       this.#waited.before = 0;
     } catch (cause) {
-      // #busy stays set to block further writes: a failed fsync must never be retried.
-      this.#on.failed(cause);
+      // After any other failure, #busy stays set to block further writes: the disk's state is unknown.
+      if (cause instanceof LogFullError) this.#waitForSpace();
+      else this.#on.failed(cause);
     }
+  }
+
+  #waitForSpace(): void {
+    this.#queued = this.#queued === null ? this.#writing : combine(this.#writing, this.#queued);
+    this.#retryInMs = RETRY_MS;
+    this.#waited = { now: 0, before: 0 };
+    this.#busy = null;
   }
 }

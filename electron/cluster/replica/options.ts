@@ -73,6 +73,8 @@ export type ReplicaOptions = Readonly<{
   timestamp?: () => number;
   /** Returns this computer's time zone. A new shop adopts that of its first leader. */
   timeZone?: () => string;
+  /** Whether the disk is known to be full, even if no write of the log has failed yet. */
+  isDiskFull?: () => boolean;
   random?: () => number;
   /** Defaults to no metrics. */
   metrics?: ReplicaMetrics;

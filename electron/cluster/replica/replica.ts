@@ -33,6 +33,7 @@ import { createComponents, type ReplicaComponents } from './components.ts';
 import { type Clock, Timestamper, systemClock } from './timestamper.ts';
 import {
   FORKED_MESSAGE,
+  FULL_MESSAGE,
   hasQuorum,
   PEER_STALLED_MESSAGE,
   type PeerStatus,
@@ -285,6 +286,7 @@ export class Replica {
       diverged: this.#components.guard.diverged,
       rolledBack: this.#components.guard.rolledBack,
       stalled: this.#components.isStalled(),
+      diskFull: this.#components.isFull(),
       drops: { ...transport.drops(), ...Object.fromEntries(this.#dropped) },
       waiting: {
         answer: this.#components.outbox.waiting,
@@ -314,6 +316,7 @@ export class Replica {
   #unavailableReason(): string {
     const { forked, split } = this.#components.divergence;
     if (forked) return FORKED_MESSAGE;
+    if (this.#components.isFull()) return FULL_MESSAGE;
     if (this.#components.isStalled()) return STALLED_MESSAGE;
     if (this.#isQuorumStalled()) return PEER_STALLED_MESSAGE;
     return split ? SPLIT_MESSAGE : unavailableReason(this.#quorum(), this.#leadership.leader);
@@ -376,6 +379,7 @@ export class Replica {
     const { id, on } = this.#options;
     // The log age must advance even without writes.
     if (this.#leadership.leader === id) this.#timestamper.advance(this.#components.state.machine.age);
+    if (this.#leadership.leader === id && this.#components.isFull()) this.#handOver();
     this.#components.commitWriter.flushIfIdle();
     this.#components.exchange.sendDue();
     this.#components.guard.poll();
@@ -384,6 +388,19 @@ export class Replica {
   }
 
   // ---- Leadership
+
+  /**
+   * Hands over if the others can elect a leader without this node's vote. The core does so only once they have
+   * stored an entry that this disk has not, and an idle shop has none.
+   */
+  #handOver(): void {
+    const { configuration, progress } = this.core;
+    const healthy = this.healthyPeers;
+    const { reachableVoters, majority } = this.#quorum(healthy);
+    const matchOf = (id: NodeId) => progress.get(id)?.match ?? 0;
+    const [to] = configuration.voters.filter((id) => healthy.has(id)).sort((a, b) => matchOf(b) - matchOf(a));
+    if (to !== undefined && reachableVoters > majority) this.transferLeadership(to);
+  }
 
   #onLeadershipChange(leader: NodeId | null, term: Term): void {
     const { elected } = this.#leadership;

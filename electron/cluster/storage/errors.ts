@@ -28,6 +28,11 @@ export class FullError extends StorageError {
   override name = 'FullError';
 }
 
+/** An append did not fit on the disk. Nothing of it counts as written, and it can be repeated. */
+export class LogFullError extends FullError {
+  override name = 'LogFullError';
+}
+
 /** A snapshot did not fit on the disk and was aborted. The log is still usable. */
 export class SnapshotTooLargeError extends FullError {
   override name = 'SnapshotTooLargeError';

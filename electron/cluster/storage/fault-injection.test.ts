@@ -22,6 +22,8 @@ const SEED = 3;
 const STEPS = 14;
 /** File operations between injected faults. */
 const FAULT_STRIDE = isFullDepth ? 1 : 3;
+/** Enough file operations to rewrite a segment and repeat an append. */
+const REPEAT_OPERATIONS = 10;
 /** Bytes between flips. */
 const FLIP_STRIDE = isFullDepth ? 7 : 61;
 
@@ -52,10 +54,22 @@ describe.runIf(isPosix)('a failing file operation', () => {
     { code: 'ENOSPC', half: true },
   ])('with $code (partial write: $half) is reported and loses no acknowledged data', async (fault) => {
     let [failed, states] = [0, 0];
+    const repeated = new Set<string>();
     for (let nth = 1; ; nth += FAULT_STRIDE) {
       const run = await recordWithFault(nth, fault);
       if (run.attempt === '') break;
       failed += 1;
+      if (run.repeatedAt !== null) {
+        expect(run.failure).toBeNull();
+        const from = run.repeatedAt;
+        const to = Math.min(from + REPEAT_OPERATIONS, run.trace.ops.length);
+        const trace = { ...run.trace, ops: run.trace.ops.slice(0, to) };
+        if (isFullDepth || !repeated.has(run.attempt))
+          states += (await checkAllCrashPoints({ ...run, trace }, nth, from)).states;
+        states += (await checkAllCrashPoints(run, nth, run.trace.ops.length)).states;
+        repeated.add(run.attempt);
+        continue;
+      }
       if (!(run.failure instanceof Error)) throw new Error(`${run.attempt} failed without an error`);
       const message = `${run.failure.name}: ${run.failure.message}`;
       // NeDB hides the error code of a failed sync.
@@ -68,6 +82,7 @@ describe.runIf(isPosix)('a failing file operation', () => {
     }
     console.info(`${fault.code}${fault.half ? ', half done' : ''}: ${failed} calls, ${states} states after`);
     expect(failed).toBeGreaterThan(10 / FAULT_STRIDE);
+    expect(repeated.size > 0, 'only a full disk lets an append be repeated').toBe(fault.code === 'ENOSPC');
   });
 });
 

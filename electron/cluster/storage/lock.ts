@@ -1,11 +1,11 @@
 /** Keeps a second process out of a data directory. */
 import { errorDetail } from '../../../shared/contract/system-errors.ts';
 import { randomUUID } from 'node:crypto';
-import { link, rename, writeFile } from 'node:fs/promises';
+import { link, rename, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { LockedError, StorageError, toStorageError } from './errors.ts';
-import { errorCode } from '../../platform/fs-errors.ts';
+import { errorCode, isDiskFull } from '../../platform/fs-errors.ts';
 import { listDirectory, makeDirectory, readTextFile, removeFile } from '../../platform/files.ts';
 import { lockPipe, pipeName } from './pipe-lock.ts';
 import { bootId, startTime } from './process-identity.ts';
@@ -65,12 +65,15 @@ async function lockByFile(directory: string): Promise<Lock> {
 }
 
 async function release(directory: string, path: string): Promise<void> {
+  const temporary = `${path}.${randomUUID()}`;
   try {
-    const temporary = `${path}.${randomUUID()}`;
     await writeFile(temporary, '{}');
     await rename(temporary, path);
   } catch (error) {
-    throw toStorageError(directory, error);
+    if (!isDiskFull(error)) throw toStorageError(directory, error);
+    // An empty file counts as released too, and needs no space.
+    await truncate(path);
+    await removeFile(temporary);
   }
 }
 

@@ -25,7 +25,8 @@ export class Log {
   readonly #segmentBytes: number;
   /** Oldest first; the last one is open. */
   readonly #segments: SegmentInfo[];
-  #open: Segment;
+  /** Null after a failed write, until the next one has rewritten the segment. */
+  #open: Segment | null;
   #lastIndex: Index;
   #lastWrite: number;
   /** A snapshot was received that the log may not connect to. */
@@ -65,10 +66,13 @@ export class Log {
     if (entries.some((entry, offset) => entry.index !== firstIndex + offset)) {
       throw new StorageError(`The entries to append from ${firstIndex} are not contiguous.`);
     }
-    const current = await this.#writableSegment();
+    const [current, segment] = await this.#writableSegment();
     // Each document is synced before the next is written, so a power failure can only tear the last line.
     for (const document of toDocuments(append, this.#lastWrite + 1, reset)) {
-      await this.#open.append(document);
+      await segment.append(document).catch(async (cause: unknown) => {
+        await this.close().catch(() => undefined);
+        throw cause;
+      });
       current.documents += 1;
       current.bytes += Buffer.byteLength(toLine(document));
       this.#lastWrite += 1;
@@ -95,18 +99,21 @@ export class Log {
   }
 
   async close(): Promise<void> {
-    await this.#open.close();
+    const segment = this.#open;
+    this.#open = null;
+    await segment?.close();
   }
 
-  async #writableSegment(): Promise<SegmentInfo> {
+  async #writableSegment(): Promise<readonly [SegmentInfo, Segment]> {
     const current = this.#segments.at(-1);
-    if (current !== undefined && (current.bytes < this.#segmentBytes || current.documents === 0))
-      return current;
-    await this.#open.close();
-    const segment = emptySegment(this.#directory, this.#lastWrite + 1);
-    this.#open = await Segment.open(segment.path);
-    this.#segments.push(segment);
-    return segment;
+    if (current !== undefined) {
+      // Before it is sealed, because only the last segment may have a torn line.
+      this.#open ??= await Segment.rewrite(current.path, current.documents);
+      if (current.bytes < this.#segmentBytes || current.documents === 0) return [current, this.#open];
+    }
+    await this.close();
+    this.#segments.push(emptySegment(this.#directory, this.#lastWrite + 1));
+    return this.#writableSegment();
   }
 }
 

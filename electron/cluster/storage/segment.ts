@@ -2,7 +2,7 @@
  * A log segment is a NeDB datastore. Only give NeDB a file that has passed the integrity scan (`log-scan.ts`):
  * it has no checksums, and cannot tell a torn last line from corruption.
  */
-import { open } from 'node:fs/promises';
+import { open, readFile } from 'node:fs/promises';
 import type { FileHandle } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import Datastore from 'nedb-promises';
@@ -10,7 +10,13 @@ import { errorDetail } from '../../../shared/contract/system-errors.ts';
 import { escapeLineEnds, type LogDocument } from './document.ts';
 import { StorageError } from './errors.ts';
 import { errorCode } from '../../platform/fs-errors.ts';
-import { fsyncDirectory, PRIVATE_DIRECTORY_MODE, SECRET_MODE } from '../../platform/files.ts';
+import {
+  fsyncDirectory,
+  PRIVATE_DIRECTORY_MODE,
+  removeFile,
+  SECRET_MODE,
+  writeAtomically,
+} from '../../platform/files.ts';
 import { retryWhileLocked } from '../../platform/retry-locked-file.ts';
 
 /** The segment being appended to. NeDB never syncs an insert, so this holds its own file handle for fdatasync. */
@@ -38,6 +44,27 @@ export class Segment {
   }
 
   /**
+   * Replaces a segment, if it exists, with a new file that holds its first `documents` documents. A failed write may
+   * leave a torn line, and a failed sync may drop data that a second sync then reports as durable, so the old file
+   * is never written or synced again.
+   */
+  static async rewrite(path: string, documents: number): Promise<Segment> {
+    const data = documents === 0 ? Buffer.alloc(0) : await readFile(path);
+    let end = 0;
+    for (let line = 0; line < documents; line++) {
+      end = data.indexOf('\n', end) + 1;
+      if (end === 0) throw new StorageError(errorDetail('logWriteLost', { path }));
+    }
+    try {
+      await writeAtomically(path, data.subarray(0, end));
+    } catch (cause) {
+      await removeFile(`${path}.tmp`);
+      throw cause;
+    }
+    return new Segment(await loadUnchanged(path), await open(path, 'r+'));
+  }
+
+  /**
    * Resolves once the document is durable. After a failure the segment must not be used again: NeDB would
    * append the next document to the torn line.
    */
@@ -53,11 +80,16 @@ export class Segment {
 
 /** Returns a segment's documents in write order, without modifying the file. */
 export async function readSegment(path: string): Promise<readonly LogDocument[]> {
+  return await (await loadUnchanged(path)).find({}).sort({ _id: 1 });
+}
+
+async function loadUnchanged(path: string): Promise<Datastore<LogDocument>> {
   const store = createDatastore(path);
   // NeDB compacts every file it loads and has no option to skip that. A log has nothing to compact, and the
   // rewrite would keep a node from starting on a full disk.
   Object.assign(store.persistence, { persistCachedDatabaseAsync: () => Promise.resolve() });
-  return await store.find({}).sort({ _id: 1 });
+  await store.load();
+  return store;
 }
 
 /** A NeDB option that the types of nedb-promises omit. */

@@ -330,6 +330,7 @@ describe('snapshot transfer', () => {
       await symlink('/dev/full', join(storagePaths(directory).snapshots, 'incoming.tmp'));
       await expect(send(from, to)).rejects.toThrow(FullError);
       expect(await snapshotFiles(directory)).toEqual(['4-2.snap']);
+      expect(await send(from, to)).toBe('installed');
     });
     await from.close();
   });

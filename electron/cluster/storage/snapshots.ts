@@ -189,7 +189,7 @@ export class Snapshots {
       await this.#stopReceiving();
       await removeFile(this.#incomingPath());
       if (await releaseReserve(this.#dataDirectory)) return 'rejected';
-      throw cause;
+      throw await this.#recordDiskFull(cause);
     }
     return done ? await this.#install(meta) : 'stored';
   }
@@ -268,7 +268,11 @@ export class Snapshots {
       await removeFile(path);
       return;
     }
-    await renamePath(path, this.#path(meta));
+    await renamePath(path, this.#path(meta)).catch(async (cause: unknown) => {
+      if (!isDiskFull(cause)) throw cause;
+      await removeFile(path);
+      throw await this.#recordDiskFull(cause);
+    });
     await fsyncDirectory(this.#directory);
     this.#newest = stored;
     if (before !== null && fileNameOf(before) !== fileNameOf(meta)) await removeFile(this.#path(before));

@@ -1,11 +1,21 @@
 /** Implements `Storage` for an open data directory, and rejects further use after a failed write. */
 import { errorDetail } from '../../../shared/contract/system-errors.ts';
+import { isDiskFull } from '../../platform/fs-errors.ts';
 import type { Index, SnapshotMeta } from '../raft/types.ts';
 import { removeDamageMarker } from './repair.ts';
-import { NewerFormatError, SnapshotTooLargeError, StorageError, toStorageError } from './errors.ts';
+import {
+  LogFullError,
+  NewerFormatError,
+  SnapshotTooLargeError,
+  StorageError,
+  toStorageError,
+} from './errors.ts';
 import type { Log } from './log.ts';
 import type { Snapshots } from './snapshots.ts';
 import type { Append, Chunk, Opened, SnapshotWriter, Storage } from './types.ts';
+
+/** These leave the state intact, or are undone by the next write. */
+const RECOVERABLE = [NewerFormatError, SnapshotTooLargeError, LogFullError];
 
 export class Store implements Storage {
   readonly opened: Opened;
@@ -24,7 +34,13 @@ export class Store implements Storage {
   }
 
   append(append: Append): Promise<void> {
-    return this.#write(() => this.#log.append(append, this.#snapshots.newest));
+    return this.#write(() =>
+      this.#log.append(append, this.#snapshots.newest).catch((cause: unknown) => {
+        throw isDiskFull(cause)
+          ? new LogFullError(errorDetail('diskFull', { directory: this.#directory }), { cause })
+          : cause;
+      }),
+    );
   }
 
   async createSnapshot(meta: SnapshotMeta): Promise<SnapshotWriter> {
@@ -96,9 +112,7 @@ export class Store implements Storage {
       return await promise;
     } catch (cause) {
       const error = toStorageError(this.#directory, cause);
-      // Rejecting a newer-format snapshot or aborting an oversized one leaves the state intact.
-      if (!(error instanceof NewerFormatError || error instanceof SnapshotTooLargeError))
-        this.#failure ??= error;
+      if (!RECOVERABLE.some((type) => error instanceof type)) this.#failure ??= error;
       throw error;
     } finally {
       this.#pending.delete(promise);

@@ -20,12 +20,16 @@ export type Opened = Readonly<{
 
 /**
  * A node's durable state. Writes resolve after fsync, except for partial snapshots. All rejections are
- * `StorageError`s. After a failed write, the store must be reopened before it accepts more.
+ * `StorageError`s. After a failed write, the store must be reopened before it accepts more, unless the
+ * method says otherwise.
  */
 export interface Storage {
   /** The state found on opening. */
   readonly opened: Opened;
-  /** Calls must not overlap. Each usually writes one document with one fdatasync. */
+  /**
+   * Calls must not overlap. Each usually writes one document with one fdatasync. After `LogFullError`, the store
+   * stays usable, and the next append must replace everything from this one's first index on.
+   */
   append(append: Append): Promise<void>;
   /**
    * Starts a snapshot, which becomes the latest when `commit` resolves. If it does not fit, this call or the
@@ -42,7 +46,7 @@ export interface Storage {
   /**
    * Stores a received chunk; offset 0 restarts. With `done`, verifies, syncs and installs the snapshot.
    * `rejected` means that the transfer must restart, because the data was invalid or the reserve had to be
-   * released.
+   * released. If it still does not fit, this rejects with `SnapshotTooLargeError` and the store stays usable.
    */
   storeSnapshotChunk(
     meta: SnapshotMeta,

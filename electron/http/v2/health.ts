@@ -1,6 +1,6 @@
 /** `GET /api/v2/health`, for uptime monitors and for scripts that wait until the shop accepts changes. */
 import { z } from 'zod';
-import { formatShopHealth } from '../../../shared/contract/health-messages.ts';
+import { formatShopHealth, listWarnings } from '../../../shared/contract/health-messages.ts';
 import { Health } from '../../../shared/contract/health.ts';
 import { ENGLISH } from '../../../shared/i18n/translator.ts';
 import { Unavailable } from '../../api/workstation-interface.ts';
@@ -13,6 +13,15 @@ const HealthResponse = z.object({
   workstations: z.int(),
   online: z.int(),
   mayFail: z.int().meta({ description: 'How many more workstations can fail before the shop is read-only.' }),
+  warnings: z
+    .array(
+      z.object({
+        workstation: z.string().meta({ description: 'Its name.' }),
+        code: z.string().meta({ description: 'Such as `offline`, `backupFailed`, `diskLow` or `diskFull`.' }),
+        message: z.string(),
+      }),
+    )
+    .meta({ description: 'Those of every workstation in the shop.' }),
 });
 
 export function registerHealth(app: ZodApp): void {
@@ -26,9 +35,13 @@ export function registerHealth(app: ZodApp): void {
       const health = workstation.health();
       const { mode, members, mayFail } = health;
       const message = formatShopHealth(ENGLISH, health).message;
-      if (mode !== 'healthy' && mode !== 'degraded' && mode !== 'standalone') throw new Unavailable(message);
+      const warnings = listWarnings(ENGLISH, health);
+      if (mode !== 'healthy' && mode !== 'degraded' && mode !== 'standalone') {
+        const more = warnings.filter(({ code }) => code !== 'offline').map((warning) => warning.message);
+        throw new Unavailable([message, ...more].join(' '));
+      }
       const online = members.filter(({ self, reachable }) => self || reachable).length;
-      return { mode, message, workstations: members.length, online, mayFail };
+      return { mode, message, workstations: members.length, online, mayFail, warnings };
     },
   });
 }

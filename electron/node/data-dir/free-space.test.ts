@@ -32,6 +32,11 @@ it('warns while free space is low, checking at most once per interval', async ()
   expect(await advance(-1)).toEqual([]);
 });
 
+it('does not call a disk full that reports no free space but takes writes', async () => {
+  const warnings = watchFreeSpace(await createTempDir(), () => Promise.resolve(0));
+  await expect.poll(warnings).toEqual([{ code: 'diskLow', freeBytes: 0 }]);
+});
+
 it('warns if the directory is missing', async () => {
   const warnings = watchFreeSpace(join(await createTempDir(), 'log'));
   await expect.poll(warnings).toEqual([{ code: 'folderMissing' }]);

@@ -1,15 +1,25 @@
-/**
- * Warns if the data disk is nearly full (a full disk stops the workstation) or the data directory has
- * disappeared.
- */
+/** Notices that the data disk is nearly full or full, or that the data directory has disappeared. */
+import { randomBytes } from 'node:crypto';
+import { rm, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import type { HealthWarning } from '../../../shared/contract/health.ts';
-import { errorCode } from '../../platform/fs-errors.ts';
+import { errorCode, isDiskFull } from '../../platform/fs-errors.ts';
 import { freeBytes, type FreeBytes } from '../../cluster/storage/reserve.ts';
 
 /** Enough for weeks of log and for installing an update. */
 export const LOW_BYTES = 256 * 1024 * 1024;
+/** With less, the next change may not fit. */
+const FULL_BYTES = 128 * 1024;
 /** Minimum time between checks. */
-export const CHECK_INTERVAL_MS = 30_000;
+export const CHECK_INTERVAL_MS = 1_000;
+
+/** Some file systems report no free space although they have some, or keep some for root. */
+async function refusesWrites(directory: string): Promise<boolean> {
+  const probe = join(directory, 'probe.tmp');
+  const isRefused = await writeFile(probe, randomBytes(FULL_BYTES)).then(() => false, isDiskFull);
+  await rm(probe, { force: true });
+  return isRefused;
+}
 
 /**
  * Returns a getter for the latest warnings. Calling it refreshes a stale result in the background, so there
@@ -25,16 +35,19 @@ export function watchFreeSpace(
   const check = async () => {
     try {
       const bytes = await free(directory);
-      warnings = bytes < LOW_BYTES ? [{ code: 'diskLow', freeBytes: bytes }] : [];
+      if (bytes < FULL_BYTES && (await refusesWrites(directory))) warnings = [{ code: 'diskFull' }];
+      else warnings = bytes < LOW_BYTES ? [{ code: 'diskLow', freeBytes: bytes }] : [];
     } catch (cause) {
       // Writes to an open file succeed even after it is deleted, so report that here. Other errors surface on
       // write.
       warnings = errorCode(cause) === 'ENOENT' ? [{ code: 'folderMissing' }] : [];
     }
+    checkedAt = now();
   };
   return () => {
     if (now() - checkedAt >= CHECK_INTERVAL_MS) {
-      checkedAt = now();
+      // One at a time, because each check of a hanging disk would block a thread.
+      checkedAt = Infinity;
       void check();
     }
     return warnings;

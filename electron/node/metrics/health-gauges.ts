@@ -1,6 +1,8 @@
 /** Gauges derived from the workstation's health report. */
 import { Counter, Gauge, type Registry } from 'prom-client';
+import { listWarnings } from '../../../shared/contract/health-messages.ts';
 import { type Health, Mode } from '../../../shared/contract/health.ts';
+import { ENGLISH } from '../../../shared/i18n/translator.ts';
 
 const MS_PER_SECOND = 1_000;
 
@@ -59,6 +61,13 @@ export function registerHealthGauges(registry: Registry): (health: Health) => vo
   );
   const waiting = labelled('printraft_queue_depth', 'Items waiting in each local queue.', 'queue');
   const backlog = labelled('printraft_peer_backlog_bytes', 'Bytes queued for the peer.', 'peer');
+  const warningCount = gauge('printraft_warnings', 'Number of warnings on all workstations of the shop.');
+  const warning = new Gauge({
+    name: 'printraft_warning',
+    help: '1 for each warning on any workstation of the shop.',
+    labelNames: ['workstation', 'code'] as const,
+    registers,
+  });
   const dropped = new Counter({
     name: 'printraft_dropped_total',
     help: 'Messages and connections dropped, by reason.',
@@ -66,7 +75,12 @@ export function registerHealthGauges(registry: Registry): (health: Health) => vo
     registers,
   });
 
-  return ({ mode: currentMode, mayFail: spare, staleMs, members, details }) => {
+  return (health) => {
+    const { mode: currentMode, mayFail: spare, staleMs, members, details } = health;
+    const warnings = listWarnings(ENGLISH, health);
+    warningCount.set(warnings.length);
+    warning.reset();
+    for (const { workstation, code } of warnings) warning.set({ workstation, code }, 1);
     for (const item of Mode.options) mode.set({ mode: item }, toBit(item === currentMode));
     mayFail.set(spare);
     stale.set(staleMs / MS_PER_SECOND);

@@ -72,6 +72,22 @@ it('seeds a shop, survives a killed workstation and restarts it with --only', as
   expect(await until('an empty list', () => count(url(1), 'printers'))).toBe(0);
 });
 
+it('opens a farm whose printers are in trouble', async () => {
+  const { run, url } = await demo();
+  const farm = run('--farm', '--workstations', '1');
+  await farm.waitForOutput(READY, READY_MS);
+  expect(farm.stdout).not.toContain('Could not');
+  const target = { url: url(1) };
+  const states = async () => (await readStatuses(target)).map(({ state }) => state);
+  expect((await states()).filter((state) => state === 'printing')).toHaveLength(28);
+  expect(await states()).toEqual(expect.arrayContaining(['paused', 'error', 'offline', 'idle']));
+  await run('--printer', 'MK4S-06', 'network-on').ended;
+  await expect
+    .poll(() => callApi(target, 'GET', 'printers/MK4S-06/status'), { timeout: 60_000 })
+    .toMatchObject({ state: 'printing' });
+  expect(await farm.kill('SIGINT')).toEqual({ code: 0, signal: null });
+});
+
 it('finishes the print of a dropped file after its owner is killed', async () => {
   const { run, url } = await demo();
   const running = run('--print-seconds', '10');

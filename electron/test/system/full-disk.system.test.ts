@@ -1,10 +1,15 @@
 /** A workstation on a read-only or full disk. */
-import { chmod, readFile, writeFile } from 'node:fs/promises';
+import { chmod, cp, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { gcode } from '../../files/library/testing/gcode.ts';
+import { startSimulatedPrinter } from '../../printers/simulator/simulated-printers.ts';
 import { addPrinter, addPrinterWithRetry } from '../support/add-printer.ts';
-import { fillDisk, canMount, mount } from '../support/disks.ts';
+import { fillDisk, canMount, freeDisk, mount } from '../support/disks.ts';
 import { freePorts } from '../support/free-ports.ts';
+import { fetchAsOwner } from '../support/owner.ts';
+import { openPrinterShop, PATIENT } from '../support/printer-shop.ts';
+import type { ShopProcesses } from '../support/shop-processes.ts';
 import { readTree, createTempDir, startEntry } from '../support/fixtures.ts';
 import type { RunningEntry } from '../support/run-entry.ts';
 import { until } from '../support/until.ts';
@@ -38,6 +43,8 @@ async function ids(url: string): Promise<string[]> {
   return printers.map(({ id }) => id);
 }
 
+const readHealth = async (url: string) => (await fetchAsOwner(`${url}/api/v2/health`)).text();
+
 describe('disk errors', () => {
   it('exits with an error and writes nothing on a read-only disk', async () => {
     const data = await createTempDir();
@@ -56,22 +63,16 @@ describe('disk errors', () => {
     expect([...(await readTree(data)).keys()].filter((name) => name.includes('shop'))).toEqual([]);
   });
 
-  it('exits with an error when the disk fills up, keeping all acknowledged writes', async () => {
+  it('turns read-only when a write does not fit, keeping all acknowledged writes', async () => {
     const data = await createTempDir();
     // Limits each file to 64 blocks of 512 bytes.
     const { entry, url } = await startNode(data, `trap '' XFSZ; ulimit -f 64`);
     await entry.waitForOutput(/A · /);
     const acknowledged: string[] = [];
-    const writing = (async () => {
-      for (let n = 1; entry.isRunning; n += 1) {
-        const status = await addPrinter(url, `P-${n}`).catch(() => null);
-        if (status === 201) acknowledged.push(`P-${n}`);
-      }
-    })();
-    expect(await fatalMessage(entry)).toBe(
-      `The disk that holds the data folder ${join(data, 'records')} is full.`,
-    );
-    await writing;
+    for (let n = 1; (await addPrinter(url, `P-${n}`)) === 201; n += 1) acknowledged.push(`P-${n}`);
+    expect(await readHealth(url)).toContain('disk is full');
+    expect((await ids(url)).sort()).toEqual(acknowledged.toSorted());
+    expect(await entry.kill('SIGTERM')).toEqual({ code: 0, signal: null });
     expect(acknowledged.length).toBeGreaterThan(3);
     const restarted = await startNode(data);
     await restarted.entry.waitForOutput(/A · /);
@@ -80,6 +81,20 @@ describe('disk errors', () => {
     expect(acknowledged.filter((id) => !present.has(id))).toEqual([]);
   });
 });
+
+const HEAD = '; filament used [g] = 3\n; filament_type = PLA\nG1 E1000\nG92 E0\n';
+const GCODE = Buffer.concat([Buffer.from(HEAD), gcode('lid')]);
+
+/** Restarts a workstation with its data directory on a disk of its own. */
+async function moveToSmallDisk(shop: ShopProcesses, number: number): Promise<string> {
+  const [path, copy] = [shop.directory(number), await createTempDir()];
+  await shop.kill(number, 'SIGTERM');
+  await cp(path, copy, { recursive: true });
+  mount(path, 'size=24m');
+  await cp(copy, path, { recursive: true });
+  await shop.start(number);
+  return path;
+}
 
 // Needs a really full disk, and therefore its own file system.
 if (canMount) {
@@ -99,6 +114,65 @@ if (canMount) {
       expect(await ids(second.url)).toEqual(['P-1']);
       expect(await addPrinter(second.url, 'P-2')).toBe(201);
       expect(await readFile(join(data, 'printraft.pid'), 'utf8')).toBe(`${second.entry.pid}\n`);
+    });
+
+    it('keeps watching and pausing a print, and records its end once there is space', async () => {
+      const { shop, send, connect, expectStatus, printFile } = await openPrinterShop({ workstations: 1 });
+      const path = await moveToSmallDisk(shop, 1);
+      const machine = await startSimulatedPrinter('moonraker', { printMs: 3_600_000 });
+      onTestFinished(() => machine.close());
+      const id = await connect('moonraker', machine.url, machine.secret);
+      await expectStatus(id, { state: 'idle' });
+      const print = await printFile(id, GCODE);
+
+      await fillDisk(path);
+      await expect.poll(() => readHealth(shop.url(1)), PATIENT).toContain('disk is full');
+      expect(await addPrinter(shop.url(1), 'Refused')).toBe(503);
+      await send('POST', `/printers/${id}/pause`);
+      await expectStatus(id, { state: 'paused' });
+      machine.printer.resume();
+      machine.printer.finish();
+      await expectStatus(id, { state: 'idle' });
+
+      await freeDisk(path);
+      await print.expectEnding('done');
+      await shop.restart(1);
+      await print.expectEnding('done');
+      expect(await ids(shop.url(1))).toEqual([id]);
+
+      await fillDisk(path);
+      expect(await shop.kill(1, 'SIGTERM')).toEqual({ code: 0, signal: null });
+    });
+
+    it("hands over the lead, and every workstation shows the others' warnings", async () => {
+      const { shop, send } = await openPrinterShop();
+      const path = await moveToSmallDisk(shop, 1);
+      while ((await shop.waitForLeader()) !== 1) await shop.restart(await shop.waitForLeader(), 'SIGTERM');
+      const folder = await createTempDir();
+      await send('PATCH', '/backups', { folder }, 3);
+      await rm(folder, { recursive: true });
+      await fetchAsOwner(`${shop.url(3)}/api/v2/backups/run`, { method: 'POST' });
+      await fillDisk(path);
+
+      await until('another leader', async () => (await shop.waitForLeader()) !== 1);
+      for (let n = 0; n < 30; n++) await addPrinterWithRetry(shop.url(2), `P-${n}`);
+      const full = { workstation: 'Workstation 1', code: 'diskFull' };
+      const backup = { workstation: 'Workstation 3', code: 'backupFailed' };
+      await expect
+        .poll(() => send('GET', '/health', undefined, 2), PATIENT)
+        .toMatchObject({ warnings: [full, backup] });
+      expect(await (await fetchAsOwner(`${shop.url(1)}/metrics`)).text()).toContain(
+        'printraft_warning{workstation="Workstation 3",code="backupFailed"} 1',
+      );
+
+      await freeDisk(path);
+      await expect.poll(() => readHealth(shop.url(2)), PATIENT).not.toContain('diskFull');
+      // With the third gone, nothing commits unless the first has stored all that it missed.
+      await shop.kill(3);
+      await addPrinterWithRetry(shop.url(1), 'Last');
+      await shop.restart(1);
+      await expect.poll(() => ids(shop.url(1)), PATIENT).toHaveLength(31);
+      expect(await readHealth(shop.url(2))).toContain('Workstation 3 cannot be reached.');
     });
   });
 }

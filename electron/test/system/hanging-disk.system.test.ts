@@ -95,7 +95,7 @@ describe.runIf(canCreateNetworks)('a workstation whose disk hangs', () => {
     });
     await first.workstation.host
       .run(process.execPath, [CLI, 'members'])
-      .waitForOutput(/W-\d +disk not responding/);
+      .waitForOutput(/W-\d +disk full or not responding/);
 
     // Demotion takes a minute, as for an offline node.
     await waitForMode(first.workstation, 'healthy', 2 * TIMEOUT_MS);

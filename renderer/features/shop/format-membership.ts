@@ -34,9 +34,10 @@ export function formatMemberStatus(
   { t, number }: Pick<Translator, 't' | 'number'>,
   { leaving, reachable, self, lag, diskStalled }: State,
   noQuorum: boolean,
+  isDiskFull = false,
 ): string {
   if (leaving) return t('shop.workstation.leaving');
-  if (diskStalled) return t('shop.workstation.diskStalled');
+  if (diskStalled) return t(isDiskFull ? 'shop.workstation.diskFull' : 'shop.workstation.diskStalled');
   if (noQuorum && reachable) return t(self ? 'shop.workstation.waits' : 'shop.workstation.reachable');
   if (!self && !reachable) return t('shop.workstation.silent');
   const counted = { count: lag ?? 0, number: number(lag ?? 0) };

@@ -1,6 +1,6 @@
 import { MonitorUp, TriangleAlert } from 'lucide-react';
 import { formatMembershipMessage } from '../../../shared/contract/membership-messages.ts';
-import { formatHealthWarning, hasWarning } from '../../../shared/contract/health-messages.ts';
+import { formatHealthWarning, fullMembers, hasWarning } from '../../../shared/contract/health-messages.ts';
 import { Trans } from 'react-i18next';
 import { ScreenHeader } from '../../components/screen-header.tsx';
 import { Timestamp, Elapsed } from '../../components/time.tsx';
@@ -82,6 +82,7 @@ export function ShopScreen() {
               member={member}
               members={membership === null ? null : members}
               connected={connected}
+              isDiskFull={fullMembers(health).includes(member.name)}
               noQuorum={health.mode === 'readOnly' && !hasWarning(health, 'behind')}
               lags={members.length === 1 ? [] : (lags.get(member.id) ?? [])}
             />

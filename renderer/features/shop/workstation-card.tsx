@@ -16,11 +16,19 @@ type WorkstationCardProps = Readonly<{
   connected: boolean;
   /** Whether quorum is lost, so the lag is unknown. */
   noQuorum: boolean;
+  isDiskFull: boolean;
   lags: Lags;
 }>;
 
 /** A workstation's reachability and replication status. */
-export function WorkstationCard({ member, members, connected, noQuorum, lags }: WorkstationCardProps) {
+export function WorkstationCard({
+  member,
+  members,
+  connected,
+  noQuorum,
+  isDiskFull,
+  lags,
+}: WorkstationCardProps) {
   const translator = useTranslator();
   const { t } = translator;
   const { name, self, reachable, pinned, diskStalled } = member;
@@ -41,7 +49,9 @@ export function WorkstationCard({ member, members, connected, noQuorum, lags }: 
           {pinned && <span className="tag">{t('shop.workstation.pinned')}</span>}
         </h3>
         <p className="workstation-state">
-          {connected ? formatMemberStatus(translator, member, noQuorum) : t('shop.workstation.unknown')}
+          {connected
+            ? formatMemberStatus(translator, member, noQuorum, isDiskFull)
+            : t('shop.workstation.unknown')}
         </p>
         {address !== null && (
           <p className="muted">

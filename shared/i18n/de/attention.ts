@@ -50,7 +50,8 @@ export const attention: Translation<typeof english> = {
   warnings: {
     backup: 'Sicherung fehlgeschlagen',
     disk: 'Datenträgerproblem',
-    diskFull: 'Datenträger fast voll',
+    diskLow: 'Festplatte fast voll',
+    diskFull: 'Festplatte voll',
     clock: 'Uhr prüfen',
     update: 'Update nötig',
     network: 'Netzwerkproblem',

@@ -27,6 +27,7 @@ export const health: Translation<typeof english> = {
   forked: 'Nur Lesen: dieser Arbeitsplatz hat Änderungen, die die anderen verloren haben.',
   tooFewInSync: 'Nur Lesen: zu wenige Arbeitsplätze haben dieselben Daten.',
   diskStalled: 'Nur Lesen: die Festplatte dieses Computers antwortet nicht.',
+  diskFull: 'Nur Lesen: die Festplatte dieses Arbeitsplatzes ist voll.',
   behind: 'Nur Lesen: dieser Arbeitsplatz holt auf, was die anderen geändert haben.',
   tooFewDisks: 'Nur Lesen: zu wenige Arbeitsplätze können Änderungen speichern.',
   conflictUndecided: 'PrintRaft kann nicht feststellen, welche Daten stimmen.',
@@ -44,6 +45,8 @@ export const health: Translation<typeof english> = {
   outdated: 'Versionskonflikt',
   outdatedMessage:
     'Nur Lesen: diese Seite und PrintRaft auf diesem Arbeitsplatz sind verschiedene Versionen. Die Seite neu laden; wenn das nicht hilft, PrintRaft aktualisieren.',
+  offline: '{{name}} ist nicht erreichbar.',
+  ofMember: '{{name}}: {{message}}',
   help: {
     switchOn: '{{names}} einschalten oder dort das Netz prüfen.',
     temporary: 'Es geht gleich von selbst weiter.',
@@ -77,8 +80,11 @@ export const health: Translation<typeof english> = {
     peerOutdatedHelp: 'Dort aktualisieren, um die neuen Funktionen zu nutzen.',
     outdated: 'Auf diesem Arbeitsplatz läuft ein älteres PrintRaft als auf {{names}}.',
     outdatedHelp: 'PrintRaft hier aktualisieren.',
-    diskLow: 'Die Festplatte dieses Computers ist fast voll: noch {{free}}.',
-    diskLowHelp: 'Platz schaffen: ist sie voll, bleibt dieser Arbeitsplatz stehen.',
+    diskLow: 'Die Festplatte ist fast voll: noch {{free}}.',
+    diskLowHelp: 'Platz schaffen: Mit voller Festplatte speichert ein Arbeitsplatz nichts mehr.',
+    diskFull: 'Die Festplatte ist voll.',
+    diskFullHelp:
+      'Platz schaffen, dann geht es von selbst weiter. Bis dahin lassen sich Drucke beobachten und pausieren.',
     diskStalled: 'Die Festplatte dieses Computers antwortet nicht.',
     diskStalledHelp:
       'Es geht weiter, sobald sie antwortet. Dauert das lange: den Computer neu starten und die Festplatte prüfen.',

@@ -40,6 +40,7 @@ export const shop: Translation<typeof english> = {
     leaving: 'Verlässt die Werkstatt',
     waits: 'Online, wartet auf die anderen',
     reachable: 'Online',
+    diskFull: 'Festplatte voll',
     diskStalled: 'Festplatte antwortet nicht',
     silent: 'Offline',
     current: 'Auf dem neuesten Stand',

@@ -48,7 +48,8 @@ export const attention = {
   warnings: {
     backup: 'Backup failed',
     disk: 'Disk problem',
-    diskFull: 'Disk nearly full',
+    diskLow: 'Disk nearly full',
+    diskFull: 'Disk full',
     clock: 'Check the clock',
     update: 'Update needed',
     network: 'Network problem',

@@ -23,6 +23,7 @@ export const health = {
   forked: 'Read-only: this workstation has changes that the others have lost.',
   tooFewInSync: 'Read-only: too few workstations have matching data.',
   diskStalled: 'Read-only: this computer’s disk is not responding.',
+  diskFull: 'Read-only: this workstation’s disk is full.',
   behind: 'Read-only: this workstation is catching up with the others.',
   tooFewDisks: 'Read-only: too few workstations can save changes.',
   conflictUndecided: 'PrintRaft cannot determine which is correct.',
@@ -39,6 +40,8 @@ export const health = {
   outdated: 'Version mismatch',
   outdatedMessage:
     'Read-only: this page and the workstation are running different versions. Reload the page. If that does not help, update PrintRaft.',
+  offline: '{{name}} cannot be reached.',
+  ofMember: '{{name}}: {{message}}',
   /** Advice that follows the description of a problem. */
   help: {
     switchOn: 'Turn on {{names}} or check the network.',
@@ -72,8 +75,11 @@ export const health = {
     peerOutdatedHelp: 'Update it to enable the new features.',
     outdated: 'This workstation has an older version of PrintRaft than {{names}}.',
     outdatedHelp: 'Update PrintRaft on this computer.',
-    diskLow: 'This computer’s disk is almost full: {{free}} left.',
-    diskLowHelp: 'Free up space. This workstation will stop if the disk fills up.',
+    diskLow: 'The disk is almost full: {{free}} left.',
+    diskLowHelp: 'Free up space. A workstation with a full disk cannot save changes.',
+    diskFull: 'The disk is full.',
+    diskFullHelp:
+      'Free up space, and saving resumes by itself. Until then, you can still watch and pause prints.',
     diskStalled: 'This computer’s disk is not responding.',
     diskStalledHelp:
       'PrintRaft will resume when the disk responds. If this continues, restart the computer and check its disk.',

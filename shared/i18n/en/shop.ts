@@ -39,6 +39,7 @@ export const shop = {
     waits: 'Online, waiting for the others',
     reachable: 'Online',
     silent: 'Offline',
+    diskFull: 'Disk full',
     diskStalled: 'Disk not responding',
     current: 'Up to date',
     behind_one: '1 change behind',

@@ -1,7 +1,11 @@
 /** Reads and stores snapshot chunks on behalf of the Raft core. */
+import { setTimeout as delay } from 'node:timers/promises';
 import type { Effect, Input, Message } from '../../raft/types.ts';
-import { DamagedSnapshotError } from '../../storage/errors.ts';
+import { DamagedSnapshotError, SnapshotTooLargeError } from '../../storage/errors.ts';
 import type { Storage } from '../../storage/types.ts';
+
+/** A rejected transfer restarts at once, so one that did not fit is rejected only after this long. */
+const NO_ROOM_MS = 5_000;
 
 /**
  * Builds the chunk message. Returns null if a newer snapshot has replaced this one, or `damaged` if it is
@@ -25,7 +29,11 @@ export async function storeChunk(
   storage: Storage,
   { snapshot, offset, data, done }: Extract<Effect, { type: 'storeSnapshotChunk' }>,
 ): Promise<Input> {
-  switch (await storage.storeSnapshotChunk(snapshot, offset, data, done)) {
+  const result = await storage.storeSnapshotChunk(snapshot, offset, data, done).catch((cause: unknown) => {
+    if (!(cause instanceof SnapshotTooLargeError)) throw cause;
+    return delay(NO_ROOM_MS, 'rejected' as const, { ref: false });
+  });
+  switch (result) {
     case 'stored':
       return { type: 'snapshotChunkStored', snapshot, offset: offset + data.byteLength };
     case 'installed':

@@ -13,7 +13,7 @@ export type PeerStatus = Readonly<{
   damaged: boolean;
   /** The peer's log has forked from the leader's, so it cannot acknowledge writes. */
   forked: boolean;
-  /** A write on the peer's disk exceeds `timing.stalledDisk`, so it cannot acknowledge writes. */
+  /** The peer's disk is stalled or full, so it cannot acknowledge writes. */
   stalled: boolean;
   /** The highest rules version the peer supports. */
   rules: number;
@@ -51,8 +51,9 @@ export type ReplicaStatus = Readonly<{
   diverged: readonly NodeId[];
   /** Nodes, possibly including this one, whose votes are refused until they have resynced. */
   rolledBack: readonly NodeId[];
-  /** A local disk write exceeds `timing.stalledDisk`. */
+  /** A local disk write exceeds `timing.stalledDisk`, or the disk is full. */
   stalled: boolean;
+  diskFull: boolean;
   drops: Readonly<Record<string, number>>;
   /** Queue lengths: commands awaiting a result, commands awaiting append, and entries awaiting the disk. */
   waiting: Readonly<{ answer: number; append: number; disk: number }>;
@@ -94,9 +95,11 @@ export const FORKED_MESSAGE =
 export const STALLED_MESSAGE =
   'the disk on this workstation is not responding; use another workstation if possible';
 
-/** Shown if the quorum depends on a peer whose disk is stalled. */
+export const FULL_MESSAGE = 'the disk on this workstation is full; free up space, or use another workstation';
+
+/** Shown if the quorum depends on a peer whose disk is stalled or full. */
 export const PEER_STALLED_MESSAGE =
-  'no majority: the disk on another workstation is not responding; see the Shop screen for details';
+  'no majority: the disk on another workstation is full or not responding; see the Shop screen for details';
 
 /**
  * Explains to the user, as a sentence fragment, why reads and writes are unavailable.

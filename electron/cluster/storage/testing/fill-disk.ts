@@ -5,7 +5,7 @@ import { openStorage } from '../open.ts';
 
 const storage = await openStorage(process.argv[2] ?? '.', { freeBytes: () => Promise.resolve(0) });
 const lines: string[] = [];
-for (let index = 1; lines.length < 2; index += 1) {
+for (let index = 1; lines.length < 2;) {
   const data = 'f'.repeat(3000);
   const entry = { index, term: 1, payload: { kind: 'command', data } } as const;
   try {
@@ -14,6 +14,7 @@ for (let index = 1; lines.length < 2; index += 1) {
       firstIndex: index,
       entries: [entry],
     });
+    index += 1;
   } catch (error) {
     if (lines.length === 0) console.log(index - 1);
     lines.push(String(error));

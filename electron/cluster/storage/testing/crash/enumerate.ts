@@ -16,6 +16,7 @@ export type RecordedWorkload = Readonly<{
   marks: readonly OperationEvent[];
   /** The error that ended the workload early, or null. */
   failure: unknown;
+  repeatedAt: number | null;
 }>;
 
 export type CrashStats = Readonly<{
@@ -62,7 +63,7 @@ export function recordWorkload(
       // The results are meaningless unless the trace reproduces the real disk.
       if (fingerprint(afterCrash(trace, trace.ops.length, KEEP_ALL)) !== fingerprint(readFiles(directory)))
         throw new Error('the trace does not match the disk');
-      return { trace, marks: workload.marks, failure };
+      return { trace, marks: workload.marks, failure, repeatedAt: workload.repeatedAt };
     }),
   );
 }

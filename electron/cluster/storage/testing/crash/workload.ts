@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Entry, SnapshotMeta } from '../../../raft/types.ts';
 import { Random } from '../../../raft/testing/random.ts';
+import { LogFullError } from '../../errors.ts';
 import { quarantineData } from '../../quarantine.ts';
 import { openStorage, type StorageOptions } from '../../open.ts';
 import { createSnapshotFile } from '../../snapshot-file.ts';
@@ -24,6 +25,8 @@ export const recordOf = (meta: SnapshotMeta): string => `state at ${meta.index} 
 
 export class Workload {
   readonly marks: OperationEvent[] = [];
+  /** The number of file operations when an append was repeated because the disk was full, or null. */
+  repeatedAt: number | null = null;
   readonly #directory: string;
   readonly #random: Random;
   /** Returns the number of file operations so far. */
@@ -119,7 +122,13 @@ export class Workload {
     const vote = this.#random.pick([null, 'a', 'b']);
     const hardState = { term, vote, commit: Math.max(covered, firstIndex - 1 - this.#random.int(3)) };
     const append = { hardState, firstIndex, entries };
-    await this.#track({ kind: 'append', append }, () => storage.append(append));
+    await this.#track({ kind: 'append', append }, () =>
+      storage.append(append).catch((cause: unknown) => {
+        if (!(cause instanceof LogFullError)) throw cause;
+        this.repeatedAt = this.#operations();
+        return storage.append(append);
+      }),
+    );
   }
 
   async #compact(storage: Storage): Promise<void> {
