@@ -8,7 +8,7 @@ import { PrintersScreen } from '../features/printers/printers-screen.tsx';
 import { WallScreen } from '../features/printers/wall/wall-screen.tsx';
 import { PrintsScreen } from '../features/history/prints-screen.tsx';
 import { ReportsScreen } from '../features/reports/reports-screen.tsx';
-import { ScheduleScreen } from '../features/schedule/schedule-screen.tsx';
+import { TodayScreen } from '../features/today/today-screen.tsx';
 import { SettingsScreen } from '../features/settings/settings-screen.tsx';
 import { ShopScreen } from '../features/shop/shop-screen.tsx';
 import { closeDialog } from '../store/ui-store.ts';
@@ -23,7 +23,7 @@ import { JoinLink } from './join-link.tsx';
 import { JoinRequests } from './join-requests.tsx';
 import { Overlays } from './overlays.tsx';
 import { usePageFocus } from './use-page-focus.ts';
-import { routeHref, useHash, useRoute, useWallRoute } from './route.ts';
+import { movedTo, routeHref, useHash, useRoute, useWallRoute } from './route.ts';
 import type { Screen } from './route.ts';
 import { Sidebar } from './sidebar.tsx';
 import { Toasts } from './toasts.tsx';
@@ -37,10 +37,10 @@ import { useAuth } from '../store/access/auth-store.ts';
 import { KeptRecordsNotice } from '../features/recovery/rejoin.tsx';
 
 const SCREENS: Readonly<Record<Screen, () => React.ReactNode>> = {
+  today: TodayScreen,
   printers: PrintersScreen,
   filament: FilamentScreen,
   jobs: JobsScreen,
-  schedule: ScheduleScreen,
   files: FilesScreen,
   prints: PrintsScreen,
   reports: ReportsScreen,
@@ -53,6 +53,10 @@ const SCREENS: Readonly<Record<Screen, () => React.ReactNode>> = {
 export function App() {
   const address = useHash();
   useFocusRecovery();
+  useEffect(() => {
+    const moved = movedTo(address);
+    if (moved !== undefined) location.replace(moved);
+  }, [address]);
   return (
     <PageBoundary address={address}>
       <Page />

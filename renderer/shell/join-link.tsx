@@ -14,7 +14,7 @@ export function JoinLink() {
     if (!isInvited || shop === '') return;
     setNotice('page', { text: t('settings.join.member', { shop }), unconfirmed: null });
     // An invitation is a secret, so remove it from the URL.
-    location.replace('#/printers');
+    location.replace('#/today');
   }, [isInvited, shop, t]);
   return null;
 }

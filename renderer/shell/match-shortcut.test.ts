@@ -78,7 +78,7 @@ describe('Ctrl shortcuts', () => {
 
   it('leave browser shortcuts to the browser', () => {
     expect(press([ctrl('n'), ctrl('1')])).toEqual([null, null]);
-    expect(press([ctrl('n'), ctrl('1')], { inApp: true })).toEqual(['newJob', 'goPrinters']);
+    expect(press([ctrl('n'), ctrl('1')], { inApp: true })).toEqual(['newJob', 'goToday']);
   });
 
   it('use Cmd on macOS', () => {

@@ -1,10 +1,8 @@
 import {
-  CalendarClock,
   ChartColumn,
-  ClipboardList,
   Ellipsis,
   FileBox,
-  History,
+  Inbox,
   Layers,
   ListChecks,
   MonitorCheck,
@@ -16,57 +14,54 @@ import { useRef } from 'react';
 import { MenuContent } from '../components/menu-content.tsx';
 import { useTranslator } from '../store/preferences/language-store.ts';
 import { jobCounts } from '../features/jobs/selectors.ts';
-import { uncheckedCount } from '../features/history/selectors.ts';
-import { freePrinters } from '../store/replica/printer-selectors.ts';
-import { routeHref, SCREENS } from './route.ts';
-import type { Screen } from './route.ts';
-import { summaryIn } from '../store/live/live-state.ts';
-import { useLiveShop } from '../store/live/use-live-shop.ts';
+import { useAttention } from '../features/today/attention-store.ts';
+import { useReplica } from '../store/replica/replica-store.ts';
+import { routeHref, type Screen, type Section, sectionOf, SECTIONS } from './route.ts';
 
 const ICONS = {
+  today: Inbox,
   printers: Printer,
   filament: Layers,
   jobs: ListChecks,
-  schedule: CalendarClock,
   files: FileBox,
-  prints: ClipboardList,
   reports: ChartColumn,
-  activity: History,
   shop: MonitorCheck,
   settings: SlidersHorizontal,
 } as const;
 
 /** A phone's bar has room for four screens. These go in its More menu. */
-const SECONDARY: readonly Screen[] = SCREENS.slice(4);
+const SECONDARY: readonly Section[] = SECTIONS.slice(4);
 
 export function Navigation({ screen }: Readonly<{ screen: Screen }>) {
   const { t } = useTranslator();
+  const section = sectionOf(screen);
   return (
     <nav aria-label={t('shell.screensLabel')} className="nav">
-      {SCREENS.map((target) => {
+      {SECTIONS.map((target) => {
         const Icon = ICONS[target];
         return (
           <a
             key={target}
             href={routeHref(target)}
             data-secondary={SECONDARY.includes(target)}
-            aria-current={target === screen ? 'page' : undefined}
+            aria-current={target === section ? 'page' : undefined}
           >
             <Icon aria-hidden size={17} />
             {t(`shell.screens.${target}`)}
-            <Count screen={target} />
+            {target === 'today' && <AttentionCount />}
+{target === 'jobs' && <QueueCount />}
           </a>
         );
       })}
-      <MoreMenu screen={screen} />
+      <MoreMenu section={section} />
     </nav>
   );
 }
 
-function MoreMenu({ screen }: Readonly<{ screen: Screen }>) {
+function MoreMenu({ section }: Readonly<{ section: Section }>) {
   const { t } = useTranslator();
   const trigger = useRef<HTMLButtonElement>(null);
-  const chosen = useRef<Screen>(null);
+  const chosen = useRef<Section>(null);
   // Navigates after the menu has closed, so that the new page keeps the focus.
   const navigate = () => {
     if (chosen.current !== null) location.assign(routeHref(chosen.current));
@@ -77,7 +72,7 @@ function MoreMenu({ screen }: Readonly<{ screen: Screen }>) {
       <DropdownMenu.Trigger
         ref={trigger}
         className="nav-more"
-        aria-current={SECONDARY.includes(screen) || undefined}
+        aria-current={SECONDARY.includes(section) || undefined}
       >
         <Ellipsis aria-hidden size={17} />
         {t('shell.moreScreens')}
@@ -89,7 +84,7 @@ function MoreMenu({ screen }: Readonly<{ screen: Screen }>) {
             <DropdownMenu.Item
               key={target}
               className="menu-item nav-menu-item"
-              aria-current={target === screen ? 'page' : undefined}
+              aria-current={target === section ? 'page' : undefined}
               onSelect={() => (chosen.current = target)}
             >
               <Icon aria-hidden size={17} />
@@ -102,23 +97,28 @@ function MoreMenu({ screen }: Readonly<{ screen: Screen }>) {
   );
 }
 
-/** Count badge. Hidden from screen readers because each screen states the same numbers. */
-function Count({ screen }: Readonly<{ screen: Screen }>) {
+/** Trouble is counted apart, so that routine tasks do not hide it. */
+function AttentionCount() {
   const { t, number } = useTranslator();
-  const text = useLiveShop((shop) => {
-    const { tables } = shop;
-    if (screen === 'printers')
-      return tables.printers.size === 0
-        ? ''
-        : t('shell.free', { number: number(freePrinters(tables.printers, summaryIn(shop))) });
-    if (screen === 'jobs')
-      return jobCounts(tables.jobs).Queued > 0 ? number(jobCounts(tables.jobs).Queued) : '';
-    const unchecked = screen === 'prints' ? uncheckedCount(tables.prints) : 0;
-    return unchecked > 0 ? number(unchecked) : '';
-  });
-  return text === '' ? null : (
+  const items = useAttention();
+  const others = items.filter(({ severity }) => severity !== 'trouble');
+  const trouble = items.length - others.length;
+  if (items.length === 0) return null;
+  return (
+    <span role="img" className="nav-badges" aria-label={t('attention.needYou', { count: items.length })}>
+      {trouble > 0 && <span data-severity="trouble">{number(trouble)}</span>}
+      {others[0] && <span data-severity={others[0].severity}>{number(others.length)}</span>}
+    </span>
+  );
+}
+
+/** Hidden from screen readers, because the screen states the same number. */
+function QueueCount() {
+  const { number } = useTranslator();
+  const queued = useReplica(({ tables }) => jobCounts(tables.jobs).Queued);
+  return queued === 0 ? null : (
     <span aria-hidden className="nav-count">
-      {text}
+      {number(queued)}
     </span>
   );
 }

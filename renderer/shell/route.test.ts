@@ -3,13 +3,16 @@ import { expect, it } from 'vitest';
 import { routeHref, parseRoute, SCREENS, wallHref, parseWallRoute } from './route.ts';
 
 it.each([
-  ['', 'printers', null],
+  ['', 'today', null],
+  ['#/schedule', 'today', null],
+  ['#/schedule/timeline', 'jobs', 'timeline'],
+  ['#/prints/estimated', 'prints', 'estimated'],
   ['#/jobs', 'jobs', null],
   ['#jobs', 'jobs', null],
   ['#/jobs/', 'jobs', null],
   ['#/printers/MK4S-1', 'printers', 'MK4S-1'],
   ['#/printers/%E0%A4%A', 'printers', '%E0%A4%A'],
-  ['#/nothing/MK4S-1', 'printers', null],
+  ['#/nothing/MK4S-1', 'today', null],
 ])('parses %s as %s, %s', (hash, screen, item) => {
   expect(parseRoute(hash)).toEqual({ screen, item });
 });

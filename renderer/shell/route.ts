@@ -1,28 +1,34 @@
 /** Hash routing (`#/printers`, `#/printers/MK4S-1`), so Back, bookmarks and links work. */
 import { useSyncExternalStore } from 'react';
 
-export const SCREENS = [
-  'printers',
-  'filament',
-  'jobs',
-  'schedule',
-  'files',
-  'prints',
-  'reports',
-  'activity',
-  'shop',
-  'settings',
-] as const;
+/** The entries of the sidebar. */
+export const SECTIONS = ['today', 'printers', 'jobs', 'filament', 'files', 'reports', 'shop', 'settings'] as const;
+export type Section = (typeof SECTIONS)[number];
+
+export const REPORT_TABS = ['reports', 'prints', 'activity'] as const;
+
+export const SCREENS = [...SECTIONS, 'prints', 'activity'] as const;
 export type Screen = (typeof SCREENS)[number];
+
+export const sectionOf = (screen: Screen): Section => SECTIONS.find((one) => one === screen) ?? 'reports';
+
+/** Addresses of earlier versions, which may be bookmarked. */
+const MOVED: ReadonlyMap<string, string> = new Map([
+  ['#/schedule', '#/today'],
+  ['#/schedule/timeline', '#/jobs/timeline'],
+]);
+
+/** The present address of a page that has moved. */
+export const movedTo = (hash: string): string | undefined => MOVED.get(hash);
 
 /** `item` is the id of the record being viewed, or null for the screen itself. */
 export type Route = Readonly<{ screen: Screen; item: string | null }>;
 
-/** Falls back to the Printers screen for an unknown route. */
+/** Falls back to Today for an unknown route. */
 export function parseRoute(hash: string): Route {
-  const [, segment, item = ''] = /^#?\/?([^/]*)(?:\/(.*))?$/s.exec(hash) ?? [];
+  const [, segment, item = ''] = /^#?\/?([^/]*)(?:\/(.*))?$/s.exec(movedTo(hash) ?? hash) ?? [];
   const screen = SCREENS.find((candidate) => candidate === segment);
-  if (screen === undefined) return { screen: 'printers', item: null };
+  if (screen === undefined) return { screen: 'today', item: null };
   return { screen, item: item === '' ? null : tryDecode(item) };
 }
 

@@ -1,5 +1,5 @@
 import { CircleCheck, Undo2, X } from 'lucide-react';
-import { createContext, useContext, useEffect, useRef, useState } from 'react';
+import { createContext, Fragment, useContext, useEffect, useRef, useState } from 'react';
 import { toast, Toaster } from 'sonner';
 import type { Translator } from '../../shared/i18n/translator.ts';
 import { TextWithIds } from '../components/text-with-ids.tsx';
@@ -13,7 +13,7 @@ import { formatUndoHint } from '../store/undo/format-undo.ts';
 import { useCountdown } from './use-countdown.ts';
 import { useAllows } from '../store/access/auth-store.ts';
 
-/** The change remains available on the Activity screen afterwards. */
+/** The change remains available under Activity afterwards. */
 const TOAST_DURATION_MS = 12_000;
 /** Focuses the toasts; Esc returns. */
 export const TOASTS_KEY = 'F8';
@@ -105,7 +105,10 @@ function ChangeToast({ done }: Readonly<{ done: CompletedAction }>) {
       )}
       <div>
         <p>
-          <TextWithIds>{formatToast(translator, subject)}</TextWithIds>
+          {/* A long file name wraps between its parts. */}
+          {formatToast(translator, subject).split(/(?<=_)/).map((part, index) => (
+            <Fragment key={index}><TextWithIds>{part}</TextWithIds><wbr /></Fragment>
+          ))}
         </p>
         {removal !== null && <small className="muted">{removal}</small>}
       </div>

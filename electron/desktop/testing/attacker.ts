@@ -56,7 +56,7 @@ export async function startVictim(): Promise<Victim> {
     expectServing,
     uiPage: async () => {
       const page = await connectToPage(app);
-      await page.getByRole('heading', { level: 1, name: 'Printers' }).waitFor();
+      await page.getByRole('heading', { level: 1, name: 'Today' }).waitFor();
       return page;
     },
     expectLogged: async (violation) => {

@@ -49,7 +49,7 @@ const toPage = (target: AppOrPage) =>
 /** Waits until the UI shows the shop. */
 export async function waitForShopUi(target: AppOrPage): Promise<Page> {
   const page = await toPage(target);
-  await page.getByRole('heading', { level: 1, name: 'Printers' }).waitFor();
+  await page.getByRole('heading', { level: 1, name: 'Today' }).waitFor();
   return page;
 }
 

@@ -24,7 +24,7 @@ it('starts with a window and a workstation, and exits cleanly on SIGTERM', async
 
   const browser = await chromium.connectOverCDP(await app.devTools());
   const page = browser.contexts()[0]!.pages()[0]!;
-  await page.getByRole('heading', { level: 1, name: 'Printers' }).waitFor();
+  await page.getByRole('heading', { level: 1, name: 'Today' }).waitFor();
   expect(page.url()).toMatch(/^app:\/\/printraft\//);
 
   expect(await app.kill('SIGTERM')).toEqual({ code: 0, signal: null });

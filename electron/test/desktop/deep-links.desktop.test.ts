@@ -52,7 +52,7 @@ it('explains that the workstation is already in a shop and discards the link', a
   const page = await waitForShopUi(app);
   await openLink(data, LINK);
   await page.getByText('This workstation is already part of A.').waitFor();
-  expect(await page.evaluate(() => location.hash)).toBe('#/printers');
+  expect(await page.evaluate(() => location.hash)).toBe('#/today');
 });
 
 it('ignores an invalid link without logging its content', async () => {

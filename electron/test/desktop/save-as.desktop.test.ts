@@ -54,7 +54,7 @@ beforeEach(async () => {
     history.replaceState(null, '', location.pathname);
   });
   await page.reload();
-  await page.getByRole('heading', { level: 1, name: 'Printers' }).waitFor();
+  await page.getByRole('heading', { level: 1, name: 'Today' }).waitFor();
 });
 
 const goTo = (screen: string) =>

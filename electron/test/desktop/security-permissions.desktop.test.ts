@@ -126,7 +126,7 @@ describe('attempts to block the app', () => {
     await until('the window is shown', () => isWindowVisible(victim.app));
     const page = await victim.uiPage();
     await page.reload();
-    await (await victim.uiPage()).getByRole('heading', { level: 1, name: 'Printers' }).waitFor();
+    await (await victim.uiPage()).getByRole('heading', { level: 1, name: 'Today' }).waitFor();
   });
 
   it('quits within 3 s even if the page hangs and prevents unload', async () => {

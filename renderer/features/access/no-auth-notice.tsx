@@ -1,15 +1,19 @@
 import { LockOpen } from 'lucide-react';
 import { useAuth } from '../../store/access/auth-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
 
-/** Warns that the workstation runs with `--no-auth`. */
+/** Warns that the workstation runs with `--no-auth`, as the demo shop does. */
 export function NoAuthNotice() {
   const { t } = useTranslator();
+  const shop = useReplica(({ health }) => health?.shop ?? '');
   if (!useAuth(({ session }) => session?.noAuth === true)) return null;
   return (
     <aside className="no-auth" aria-label={t('account.noAuth.label')}>
       <LockOpen aria-hidden size={14} />
-      {t('account.noAuth.text')}
+      <p>
+{shop !== '' && <strong>{shop} · </strong>}
+{t('account.noAuth.text')}</p>
     </aside>
   );
 }

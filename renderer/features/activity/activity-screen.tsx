@@ -2,7 +2,7 @@ import { History, SearchX } from 'lucide-react';
 import { useDeferredValue, useEffect, useEffectEvent } from 'react';
 import { EmptyState } from '../../components/empty-state.tsx';
 import { LoadMore } from '../../components/load-more.tsx';
-import { ScreenHeader } from '../../components/screen-header.tsx';
+import { ReportsHeader } from '../reports/reports-header.tsx';
 import { useNow } from '../../components/time.tsx';
 import { useFilters } from '../filters-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
@@ -39,7 +39,7 @@ export function ActivityScreen() {
   if (loaded === null) {
     return (
       <>
-        <ScreenHeader title={t('activity.title')} summary="" />
+        <ReportsHeader summary="" />
         <p className="muted" role="status">
           {t(failed ? 'activity.unavailable' : 'activity.loading')}
         </p>
@@ -57,9 +57,9 @@ export function ActivityScreen() {
     );
   return (
     <OriginalsContext value={createActivityLookup(loaded.records)}>
-      <ScreenHeader title={t('activity.title')} summary={t('activity.entries', { count: loaded.length })}>
+      <ReportsHeader summary={t('activity.entries', { count: loaded.length })}>
         <ActivityFilters people={listOperators(translator, loaded.records)} />
-      </ScreenHeader>
+      </ReportsHeader>
       {found.length === 0 ? (
         <NoResults none={loaded.length === 0} all={!hasMore} />
       ) : (

@@ -5,7 +5,7 @@ import type { Print } from '../../../shared/domain/model.ts';
 import { worstSource } from '../../../shared/domain/prints/figures.ts';
 import { printName } from '../../../shared/domain/prints/names.ts';
 import { Allowed } from '../../components/allowed.tsx';
-import { ScreenHeader } from '../../components/screen-header.tsx';
+import { ReportsHeader } from '../reports/reports-header.tsx';
 import { SearchBox } from '../../components/search-box.tsx';
 import { useRoute } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
@@ -48,8 +48,7 @@ export function PrintsScreen() {
   const isFiltered = view !== 'all' || terms.length > 0;
   return (
     <>
-      <ScreenHeader
-        title={t('shell.screens.prints')}
+      <ReportsHeader
         summary={unchecked > 0 ? t('history.summary', { count: unchecked }) : ''}
       >
         <SearchBox label={t('history.search')} value={search} onChange={setSearch} />
@@ -59,7 +58,7 @@ export function PrintsScreen() {
             {t('history.export')}
           </button>
         </Allowed>
-      </ScreenHeader>
+      </ReportsHeader>
       <div className="prints-filters">
         <div className="segments" role="group" aria-label={t('history.show')}>
           {VIEWS.map((name) => (

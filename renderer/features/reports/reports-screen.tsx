@@ -7,7 +7,7 @@ import { Allowed } from '../../components/allowed.tsx';
 import { BusyButton } from '../../components/busy-button.tsx';
 import { EmptyState } from '../../components/empty-state.tsx';
 import { ErrorAlert } from '../../components/error-alert.tsx';
-import { ScreenHeader } from '../../components/screen-header.tsx';
+import { ReportsHeader } from './reports-header.tsx';
 import { useNow } from '../../components/time.tsx';
 import { formatExportError } from '../../store/files/format-file-error.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
@@ -35,10 +35,10 @@ export function ReportsScreen() {
   const problem = query ? (failed ? t('reports.failed') : null) : t('reports.badPeriod');
   return (
     <>
-      <ScreenHeader title={t('shell.screens.reports')} summary={query && loading ? t('reports.loading') : ''}>
+      <ReportsHeader summary={query && loading ? t('reports.loading') : ''}>
         <CostSettingsButton />
         <Allowed needs="data.export">{query && <ExportButton from={from} to={to} by={by} />}</Allowed>
-      </ScreenHeader>
+      </ReportsHeader>
       <PeriodPicker from={from} to={to} />
       <ErrorAlert message={problem} />
       {query && report && (

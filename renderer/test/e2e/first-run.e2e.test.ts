@@ -26,7 +26,7 @@ it('creates a shop with one field and one click, and adds a printer without an o
   await button(page, 'Create shop').click();
   await waitUntilJoined(page);
   expect(await interactions()).toEqual({ clicks: 1, fields: 1 });
-  await expect.poll(() => page.title()).toBe('Printers · Southside · PrintRaft');
+  await expect.poll(() => page.title()).toBe('Today · Southside · PrintRaft');
   await addFirstPrinter(page);
 });
 

@@ -34,6 +34,7 @@ it('leads through the checklist to a print that survives a crash', { timeout: 24
   await simulator.waitForOutput(new RegExp(`127.0.0.1:${port}`));
 
   const office = await member();
+  await goTo(office, 'Today');
   const checklist = office.getByRole('region', { name: 'Set up your shop' });
   const printer = await openByButton(checklist, 'Connect a printer', 'Add printer');
   await button(printer, 'Enter an address').click();
@@ -52,11 +53,13 @@ it('leads through the checklist to a print that survives a crash', { timeout: 24
   const chooser = office.waitForEvent('filechooser');
   await button(checklist, 'Print a file').click();
   await (await chooser).setFiles(sample);
+  await goTo(office, 'Printers');
   const card = await openPanel(office, 'Trial');
   await submit(
     await openByButton(card, 'Plate is clear, start', 'Start J-0001'),
     'Plate is clear and spool is loaded, start',
   );
+  await goTo(office, 'Today');
   await checklist.getByText('3 of 4').waitFor(SLOW);
 
   await openByButton(checklist, 'Add a second computer', 'Add a workstation');
@@ -71,8 +74,9 @@ it('leads through the checklist to a print that survives a crash', { timeout: 24
   await goTo(office, 'Jobs');
   await button(office, 'More actions for J-0001').click();
   await office.getByRole('menuitem', { name: 'Print again' }).click();
-  await goTo(office, 'Printers');
+  await goTo(office, 'Today');
   await waitForDetached(checklist);
+  await goTo(office, 'Printers');
   await openPanel(office, 'Trial');
   await button(card, 'Plate is clear, start').click();
   await button(card, 'Pause').waitFor();
@@ -91,8 +95,9 @@ it('leads through the checklist to a print that survives a crash', { timeout: 24
 
 it('keeps the checklist hidden after a reload', async () => {
   const page = await member();
+  await goTo(page, 'Today');
   await button(page, 'Hide checklist').click();
   await page.reload();
-  await expectText(page.getByRole('main'), 'No printers yet');
+  await waitUntilJoined(page);
   expect(await page.getByText('Set up your shop').count()).toBe(0);
 });

@@ -42,7 +42,7 @@ afterEach(async () => {
   expect(pageErrors).toEqual([]);
 });
 
-const printersHeading = () => page.getByRole('heading', { level: 1, name: 'Printers' });
+const homeHeading = () => page.getByRole('heading', { level: 1, name: 'Today' });
 const noAccessHeading = () => page.getByRole('heading', { name: 'Sign in to PrintRaft' });
 const addPrinter = (id: string) =>
   served.solo.execute({ type: 'printer.create', id, maker: 'Prusa', model: 'MK4S', note: '' });
@@ -51,7 +51,7 @@ describe('token URL', () => {
   it('opens the live UI and hides the token from the URL and from scripts', async () => {
     const { token } = await addToken(served.auth, 'operator');
     await page.goto(`${origin}/#token=${token}`);
-    await printersHeading().waitFor();
+    await homeHeading().waitFor();
     await addPrinter('MK4S-1');
     await page.getByText('MK4S-1').first().waitFor();
     expect(page.url()).not.toContain(token);
@@ -65,21 +65,21 @@ describe('token URL', () => {
 
     const again = await tablet.newPage();
     await again.goto(origin);
-    await again.getByRole('heading', { level: 1, name: 'Printers' }).waitFor();
+    await again.getByRole('heading', { level: 1, name: 'Today' }).waitFor();
   });
 
   it("replaces the browser's existing device session", async () => {
     const first = await addToken(served.auth, 'operator');
     await page.goto(`${origin}/#token=${first.token}`);
-    await printersHeading().waitFor();
+    await homeHeading().waitFor();
     const second = await addToken(served.auth, 'operator');
     const other = await tablet.newPage();
     await other.goto(`${origin}/#token=${second.token}`);
-    await other.getByRole('heading', { level: 1, name: 'Printers' }).waitFor();
+    await other.getByRole('heading', { level: 1, name: 'Today' }).waitFor();
     await expect.poll(() => other.url()).not.toContain(second.token);
     await served.solo.execute({ type: 'token.revoke', id: first.id });
     await other.reload();
-    await other.getByRole('heading', { level: 1, name: 'Printers' }).waitFor();
+    await other.getByRole('heading', { level: 1, name: 'Today' }).waitFor();
   });
 });
 
@@ -94,7 +94,7 @@ describe('without a valid token', () => {
     await page.getByText(/^The token is invalid/).waitFor();
     await page.getByLabel('Token').fill(` ${origin}/#token=${token} `);
     await page.getByRole('button', { name: 'Sign in' }).click();
-    await printersHeading().waitFor();
+    await homeHeading().waitFor();
   });
 });
 
@@ -110,7 +110,7 @@ describe('a cross-site page', () => {
   it('cannot read, write or open a socket despite the cookie', async () => {
     const { token } = await addToken(served.auth, 'operator');
     await page.goto(`${origin}/#token=${token}`);
-    await printersHeading().waitFor();
+    await homeHeading().waitFor();
     const evil = await tablet.newPage();
     await evil.goto(crossSiteOrigin());
     const outcomes = await evil.evaluate(async (at) => {
@@ -138,9 +138,9 @@ describe('a cross-site page', () => {
   it('can link to the UI on an authorised device', async () => {
     const { token } = await addToken(served.auth, 'operator');
     await page.goto(`${origin}/#token=${token}`);
-    await printersHeading().waitFor();
+    await homeHeading().waitFor();
     await page.goto(crossSiteOrigin());
     await page.evaluate((at) => location.assign(at), origin);
-    await printersHeading().waitFor();
+    await homeHeading().waitFor();
   });
 });

@@ -86,7 +86,7 @@ export async function createBrowserDriver(url: (number: number) => string): Prom
       );
       await signInAsOwner(page.context(), origin);
       await page.addInitScript(clearDraftsOnce);
-      await page.goto(`${origin}/`);
+      await page.goto(`${origin}/${heading === 'Printers' ? '#/printers' : ''}`);
       await page.getByRole('heading', { level: 1, name: heading }).waitFor();
       return page;
     },

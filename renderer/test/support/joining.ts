@@ -5,10 +5,11 @@ import { button, dialogOf, fill, goTo, expectText, submit } from './pages.ts';
 
 /** Waits until the page shows a shop instead of onboarding. */
 export const waitUntilJoined = (page: Page) =>
-  page.getByRole('heading', { level: 1, name: 'Printers' }).waitFor();
+  page.getByRole('heading', { level: 1, name: 'Today' }).waitFor();
 
 /** Adds the first printer without being prompted for an operator. */
 export async function addFirstPrinter(page: Page): Promise<void> {
+  await goTo(page, 'Printers');
   // The empty state has the same button.
   await button(page, 'Add printer').first().click();
   const dialog = dialogOf(page, 'Add printer');

@@ -5,9 +5,14 @@ import { pick } from './pick.ts';
 import { UI_TIMEOUT_MS } from './ui-driver.ts';
 
 export type ScreenName =
-  'Printers' | 'Filament' | 'Jobs' | 'Schedule' | 'Files' | 'Reports' | 'Activity' | 'Shop' | 'Settings';
+  'Today' | 'Printers' | 'Filament' | 'Jobs' | 'Files' | 'Reports' | 'Activity' | 'Shop' | 'Settings';
 
 export async function goTo(page: Page, screen: ScreenName): Promise<void> {
+  if (screen === 'Activity') {
+    await goTo(page, 'Reports');
+    await page.getByRole('navigation', { name: 'Reports' }).getByRole('link', { name: screen }).click();
+    return page.locator('a[href="#/activity"][aria-current]').waitFor();
+  }
   const link = page.getByRole('navigation', { name: 'Screens' }).getByRole('link', { name: screen });
   await link.click();
   await page.getByRole('heading', { level: 1, name: screen }).waitFor();
@@ -35,6 +40,9 @@ export async function openPanel(page: Page, id: string): Promise<Locator> {
   return panel;
 }
 
+/** A row of Today, by its subject and state, such as `MK4S-1 Plate to clear`. */
+export const todayRow = (page: Page, name: string | RegExp) =>
+  page.getByRole('list', { name: 'What needs you' }).getByRole('listitem', { name });
 export const filamentOf = (page: Page, id: string) =>
   page.getByRole('article', { name: `Filament ${id}`, exact: true });
 export const spoolOf = (page: Page, id: string) =>

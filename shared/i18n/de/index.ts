@@ -44,6 +44,7 @@ import { shell } from './shell.ts';
 import { shop } from './shop.ts';
 import { errors } from './errors.ts';
 import { tasks } from './tasks.ts';
+import { today } from './today.ts';
 import { units } from './units.ts';
 import { updates } from './updates.ts';
 import { usage } from './usage.ts';
@@ -94,6 +95,7 @@ export const de = {
   shop,
   errors,
   tasks,
+  today,
   units,
   updates,
   usage,

@@ -14,7 +14,7 @@ export const account = {
   retryIn_other: 'Too many attempts. Try again in {{count}} minutes.',
   noAuth: {
     label: 'Sign-in is off',
-    text: 'Running with --no-auth: anyone on this computer has full access.',
+    text: 'Anyone on this computer has full access.',
   },
   signIn: {
     title: 'Sign in to PrintRaft',

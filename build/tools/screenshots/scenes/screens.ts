@@ -69,6 +69,7 @@ export const SCREENS: readonly Scene[] = [
 ];
 
 export const EMPTY: readonly Scene[] = [
+  { name: 'empty-today', stage: 'empty', screen: 'today' },
   { name: 'empty-printers', stage: 'empty', screen: 'printers' },
   { name: 'empty-filament', stage: 'empty', screen: 'filament' },
   { name: 'empty-jobs', stage: 'empty', screen: 'jobs' },

@@ -1,0 +1,53 @@
+import { runName } from '../../../shared/domain/prints/names.ts';
+import { MiddleCut } from '../../components/middle-cut.tsx';
+import { Timestamp } from '../../components/time.tsx';
+import { routeHref } from '../../shell/route.ts';
+import { useLiveShop } from '../../store/live/use-live-shop.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useForecast } from '../dispatch/plan-store.ts';
+
+const SHOWN = 5;
+
+/** The running prints that end first, which is when someone is needed again. */
+export function FinishingNext() {
+  const { t, duration, printerName } = useTranslator();
+  const forecast = useForecast();
+  const prints = useLiveShop(({ tables, statuses }) =>
+    [...(forecast?.timelines ?? [])]
+      .flatMap(([id, [entry]]) => {
+        const printer = tables.printers.get(id);
+        const external = printer?.connection?.external;
+        const isRunning = entry !== undefined && (entry.print !== null || entry.job === null);
+        const isMoving = !printer?.connection || statuses.get(id)?.state === 'printing';
+        if (!isRunning || !isMoving || !entry.estimated) return [];
+        const file = tables.jobs.get(entry.job ?? '')?.file ?? runName(external?.file ?? '');
+        return { id, file, endAt: entry.endAt };
+      })
+      .sort((a, b) => a.endAt - b.endAt)
+      .slice(0, SHOWN),
+  );
+  if (forecast === null || prints.length === 0) return null;
+  return (
+    <section className="today-next" aria-label={t('today.finishing')}>
+      <h2 className="section-title">{t('today.finishing')}</h2>
+      <ol className="card today-list">
+        {prints.map(({ id, file, endAt }) => (
+          <li key={id} className="today-row">
+            <a className="today-name truncate" href={routeHref('printers', id)}>
+              {printerName(id)}
+            </a>
+            <p className="today-state">
+              {endAt - forecast.now < 60_000 ? t('today.soon') : t('today.left', { duration: duration(endAt - forecast.now) })}
+            </p>
+            <div className="today-what">
+              <MiddleCut text={file} />
+            </div>
+            <p className="today-action muted">
+              <Timestamp at={endAt} />
+            </p>
+          </li>
+        ))}
+      </ol>
+    </section>
+  );
+}

@@ -1,0 +1,29 @@
+import { expect, it } from 'vitest';
+import { about, type AttentionItem } from '../../../shared/attention/item.ts';
+import { buriesTrouble, type Row, rowsOf, updateInPlace } from './steady-rows.ts';
+
+const printer = (id: string) => ({ type: 'printer', id, name: id }) as const;
+const plate = (id: string): AttentionItem => ({
+  ...about('plate', 'task', printer(id)),
+  ...{ action: 'clearPlate', print: null, after: null, unconfirmed: null, next: null },
+});
+const start = (id: string): AttentionItem => ({
+  ...about('start', 'task', printer(id)),
+  ...{ action: 'start', job: { id: 'J', name: 'J' } },
+});
+const doubt = (id: string): AttentionItem => ({ ...about('identity', 'trouble', printer(id)), action: 'recognise' });
+
+const labels = (rows: readonly Row[]) => rows.map(({ item, done }) => (done ? 'done' : item.id));
+const ROWS = rowsOf([plate('A'), plate('B'), plate('C')]);
+
+it('keeps every other printer in its place when an item goes or comes', () => {
+  const rows = updateInPlace(ROWS, [doubt('D'), plate('B'), plate('C')]);
+  expect(labels(rows)).toEqual(['done', 'plate/B', 'plate/C', 'identity/D']);
+  expect([ROWS, rows].map(buriesTrouble)).toEqual([false, true]);
+});
+
+it("puts a printer's next step where its last one was, even if it comes later", () => {
+  const cleared = updateInPlace(ROWS, [plate('A'), plate('C')]);
+  const rows = updateInPlace(cleared, [plate('A'), plate('C'), start('B')]);
+  expect(labels(rows)).toEqual(['plate/A', 'start/B', 'plate/C']);
+});

@@ -1,0 +1,52 @@
+import { CircleCheck } from 'lucide-react';
+import { useState } from 'react';
+import { SEVERITIES } from '../../../shared/attention/item.ts';
+import { ScreenHeader } from '../../components/screen-header.tsx';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+import { Checklist } from '../checklist/checklist.tsx';
+import { useAgenda } from '../dispatch/plan-store.ts';
+import { useAttention } from './attention-store.ts';
+import { FinishingNext } from './finishing-next.tsx';
+import { TodayRow } from './today-row.tsx';
+import { useSteadyRows } from './use-steady-rows.ts';
+
+const PAGE = 60;
+
+/** The home screen: everything that needs a person, worst first. */
+export function TodayScreen() {
+  const { t } = useTranslator();
+  const items = useAttention();
+  const [rows, listProps] = useSteadyRows(items);
+  const [shown, setShown] = useState(PAGE);
+  // Neither an unfinished plan nor an unreachable workstation shows that all is well.
+  const isPlanned = useAgenda(() => true) === true;
+  const isKnown = useReplica(({ connection, tables }) => connection === 'connected' && tables.printers.size > 0);
+  const summary = SEVERITIES.flatMap((severity) => {
+    const count = items.filter((item) => item.severity === severity).length;
+    return count === 0 ? [] : t(`today.counts.${severity}`, { count });
+  });
+  return (
+    <>
+      <ScreenHeader title={t('shell.screens.today')} summary={summary.join(' · ')} />
+      {isPlanned && isKnown && rows.every(({ item }) => item.severity === 'notice') && (
+        <p className="card today-calm">
+          <CircleCheck aria-hidden size={26} className="tone" data-tone="good" />
+          {t(rows.length === 0 ? 'today.calm' : 'today.nothingUrgent')}
+        </p>
+      )}
+      <ol className="card today-list" aria-label={t('today.list')} hidden={rows.length === 0} {...listProps}>
+        {rows.slice(0, shown).map(({ item, done }) => (
+          <TodayRow key={item.id} item={item} done={done} />
+        ))}
+      </ol>
+      {rows.length > shown && (
+        <button type="button" className="button today-more" onClick={() => setShown(shown + PAGE)}>
+          {t('today.more', { count: rows.length - shown })}
+        </button>
+      )}
+      <Checklist />
+      <FinishingNext />
+    </>
+  );
+}

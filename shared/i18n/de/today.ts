@@ -1,0 +1,22 @@
+import type { Translation } from '../language.ts';
+import type { today as english } from '../en/today.ts';
+
+export const today: Translation<typeof english> = {
+  list: 'Zu erledigen',
+  counts: {
+    trouble_one: '1 Störung',
+    trouble_other: '{{count}} Störungen',
+    task_one: '1 Aufgabe',
+    task_other: '{{count}} Aufgaben',
+    notice_one: '1 für später',
+    notice_other: '{{count}} für später',
+  },
+  calm: 'Nichts zu tun',
+  nothingUrgent: 'Nichts Dringendes',
+  done: 'Erledigt',
+  more_one: '1 weiteren Eintrag anzeigen',
+  more_other: 'Mehr anzeigen ({{count}})',
+  finishing: 'Als Nächstes fertig',
+  left: 'noch {{duration}}',
+  soon: 'Gleich fertig',
+};

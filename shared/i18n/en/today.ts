@@ -1,0 +1,20 @@
+/** The Today screen. The items themselves are in `attention`. */
+export const today = {
+  list: 'What needs you',
+  counts: {
+    trouble_one: '1 problem',
+    trouble_other: '{{count}} problems',
+    task_one: '1 task',
+    task_other: '{{count}} tasks',
+    notice_one: '1 for later',
+    notice_other: '{{count}} for later',
+  },
+  calm: 'Nothing needs you',
+  nothingUrgent: 'Nothing urgent',
+  done: 'Done',
+  more_one: 'Show 1 more',
+  more_other: 'Show more ({{count}})',
+  finishing: 'Finishing next',
+  left: '{{duration}} left',
+  soon: 'Any moment now',
+} as const;
