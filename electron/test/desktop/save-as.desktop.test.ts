@@ -66,6 +66,7 @@ async function clickMenuItem(item: string): Promise<void> {
 
 describe('import and export', () => {
   it('imports a file', async () => {
+    await goTo('Printers');
     await page.getByRole('button', { name: 'Import…' }).click();
     const dialog = page.getByRole('dialog', { name: 'Import' });
     const file = join(folder, 'mine.csv');
@@ -79,6 +80,7 @@ describe('import and export', () => {
   });
 
   it('previews a maximum-size file repeatedly within the IPC limits', async () => {
+    await goTo('Printers');
     await clickMenuItem('Import…');
     const dialog = page.getByRole('dialog', { name: 'Import' });
     const rows = `,,${'x'.repeat(400)}\n`.repeat(10_000);
@@ -100,7 +102,8 @@ describe('import and export', () => {
     expect((await promptedPaths())[0]).toMatch(/[\\/]printers\.csv$/);
 
     await stubSaveDialog('history.csv');
-    await goTo('Activity');
+    await goTo('Reports');
+    await page.getByRole('link', { name: 'Activity' }).click();
     await page.getByText('added printer P1').waitFor();
     await clickMenuItem('Export as CSV');
     expect(await waitForFile('history.csv')).toMatch(/^\uFEFFnumber,time,[^]*added printer P1/);

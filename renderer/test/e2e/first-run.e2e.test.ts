@@ -94,6 +94,7 @@ it('adds and removes sample data', async () => {
   await expectText(page.getByRole('main'), 'No printers yet');
   await button(page, 'Try it with sample data').click();
   await expectText(printerOf(page, 'Demo-MK4S-1'), 'By the window', 'cable_tray_left.gcode');
+  await goTo(page, 'Today');
   await expectText(page.getByRole('main'), '0 of 4 steps done');
   await goTo(page, 'Shop');
   await button(page, 'Remove sample data').click();

@@ -111,5 +111,5 @@ it('keeps the language chosen during onboarding', async () => {
   expect(await button(page, 'Über PrintRaft').count()).toBe(0);
   await page.getByLabel('Name der Werkstatt').fill('Halle');
   await page.keyboard.press('Enter');
-  await page.getByRole('heading', { level: 1, name: 'Drucker' }).waitFor();
+  await page.getByRole('heading', { level: 1, name: 'Heute' }).waitFor();
 });

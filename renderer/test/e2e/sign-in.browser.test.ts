@@ -34,7 +34,7 @@ it('signs in once with a link, and removes it from the address', async () => {
   const response = await fetchAsOwner(`${shop.url(1)}/api/v2/sign-in-links`, { method: 'POST' });
   const { url } = SignInLink.parse(await response.json());
   await page.evaluate((link) => location.assign(link), url);
-  await printerOf(page, 'MK4S-1').waitFor();
+  await page.getByRole('heading', { level: 1, name: 'Today' }).waitFor();
   expect(page.url()).toBe(`${shop.url(1)}/`);
 
   await button(page, 'Select operator').click();
@@ -59,6 +59,7 @@ it('pairs a tablet, and clears its page when the token is revoked', async () => 
 
   const tablet = await owner.context().browser()!.newPage({ ignoreHTTPSErrors: true });
   await tablet.goto(link);
+  await goTo(tablet, 'Printers');
   await printerOf(tablet, 'MK4S-1').waitFor();
   expect(tablet.url()).not.toContain('token');
   expect(await printerOf(tablet, 'MK4S-1').getByRole('button').count()).toBe(0);
