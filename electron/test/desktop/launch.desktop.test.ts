@@ -37,6 +37,7 @@ describe.runIf(process.platform === 'linux')('npm start', () => {
     const page = await connectToPage(npm);
     expect(page.url()).toMatch(/^app:\/\/printraft\//);
     await addPrinterWithRetry(`http://127.0.0.1:${http}`, 'made-over-rest');
+    await page.getByRole('link', { name: 'Printers' }).click();
     await page.getByText('made-over-rest').first().waitFor();
 
     const pids = npm.processTree();

@@ -58,6 +58,6 @@ it('offers About, diagnostics and language selection during onboarding', async (
 
   await page.getByLabel('Name der Werkstatt').fill('Halle');
   await button(page, 'Gründen').click();
-  await page.getByRole('heading', { level: 1, name: 'Drucker' }).waitFor();
+  await page.getByRole('heading', { level: 1, name: 'Heute' }).waitFor();
   await until('the whole menu', async () => (await evalInMain(app, `${item('newJob')}.enabled`)) === true);
 });
