@@ -49,7 +49,7 @@ export function Navigation({ screen }: Readonly<{ screen: Screen }>) {
             <Icon aria-hidden size={17} />
             {t(`shell.screens.${target}`)}
             {target === 'today' && <AttentionCount />}
-{target === 'jobs' && <QueueCount />}
+            {target === 'jobs' && <QueueCount />}
           </a>
         );
       })}

@@ -2,7 +2,16 @@
 import { useSyncExternalStore } from 'react';
 
 /** The entries of the sidebar. */
-export const SECTIONS = ['today', 'printers', 'jobs', 'filament', 'files', 'reports', 'shop', 'settings'] as const;
+export const SECTIONS = [
+  'today',
+  'printers',
+  'jobs',
+  'filament',
+  'files',
+  'reports',
+  'shop',
+  'settings',
+] as const;
 export type Section = (typeof SECTIONS)[number];
 
 export const REPORT_TABS = ['reports', 'prints', 'activity'] as const;

@@ -106,9 +106,14 @@ function ChangeToast({ done }: Readonly<{ done: CompletedAction }>) {
       <div>
         <p>
           {/* A long file name wraps between its parts. */}
-          {formatToast(translator, subject).split(/(?<=_)/).map((part, index) => (
-            <Fragment key={index}><TextWithIds>{part}</TextWithIds><wbr /></Fragment>
-          ))}
+          {formatToast(translator, subject)
+            .split(/(?<=_)/)
+            .map((part, index) => (
+              <Fragment key={index}>
+                <TextWithIds>{part}</TextWithIds>
+                <wbr />
+              </Fragment>
+            ))}
         </p>
         {removal !== null && <small className="muted">{removal}</small>}
       </div>

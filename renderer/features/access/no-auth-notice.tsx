@@ -12,8 +12,9 @@ export function NoAuthNotice() {
     <aside className="no-auth" aria-label={t('account.noAuth.label')}>
       <LockOpen aria-hidden size={14} />
       <p>
-{shop !== '' && <strong>{shop} · </strong>}
-{t('account.noAuth.text')}</p>
+        {shop !== '' && <strong>{shop} · </strong>}
+        {t('account.noAuth.text')}
+      </p>
     </aside>
   );
 }

@@ -48,9 +48,7 @@ export function PrintsScreen() {
   const isFiltered = view !== 'all' || terms.length > 0;
   return (
     <>
-      <ReportsHeader
-        summary={unchecked > 0 ? t('history.summary', { count: unchecked }) : ''}
-      >
+      <ReportsHeader summary={unchecked > 0 ? t('history.summary', { count: unchecked }) : ''}>
         <SearchBox label={t('history.search')} value={search} onChange={setSearch} />
         <Allowed needs="data.export">
           <button type="button" className="button" onClick={() => save('prints')}>

@@ -120,9 +120,14 @@ function Action({ item }: Readonly<{ item: AttentionItem }>): ReactNode {
       return <PauseDispatch />;
     case 'staffedHours':
       return (
-        <Opens needs="settings.edit" dialog={{ form: 'dispatch.settings' }}>
-          {t('tasks.actions.setHours')}
-        </Opens>
+        <>
+          <Opens needs="settings.edit" dialog={{ form: 'dispatch.settings' }}>
+            {t('tasks.actions.setHours')}
+          </Opens>
+          <Runs needs="settings.edit" command={{ type: 'settings.edit', staffedHours: [] }}>
+            {t('tasks.actions.alwaysStaffed')}
+          </Runs>
+        </>
       );
     case 'late':
     case 'unfit':
@@ -165,7 +170,7 @@ function Runs({
   command,
   printer,
   children,
-}: ButtonProps & Readonly<{ command: CommandInput; printer: string }>) {
+}: ButtonProps & Readonly<{ command: CommandInput; printer?: string }>) {
   const runCommand = useRunCommand();
   const text = JSON.stringify(command);
   const busy = usePendingCommands(({ byKey }) =>
@@ -175,7 +180,9 @@ function Runs({
     <Allowed needs={needs}>
       <BusyButton
         busy={busy}
-        onClick={({ detail }) => detail > 1 || runCommand(command, `printer:${printer}`)}
+        onClick={({ detail }) =>
+          detail > 1 || runCommand(command, printer === undefined ? 'page' : `printer:${printer}`)
+        }
       >
         {children}
       </BusyButton>

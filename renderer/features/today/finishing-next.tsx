@@ -37,7 +37,9 @@ export function FinishingNext() {
               {printerName(id)}
             </a>
             <p className="today-state">
-              {endAt - forecast.now < 60_000 ? t('today.soon') : t('today.left', { duration: duration(endAt - forecast.now) })}
+              {endAt - forecast.now < 60_000
+                ? t('today.soon')
+                : t('today.left', { duration: duration(endAt - forecast.now) })}
             </p>
             <div className="today-what">
               <MiddleCut text={file} />

@@ -11,7 +11,10 @@ const start = (id: string): AttentionItem => ({
   ...about('start', 'task', printer(id)),
   ...{ action: 'start', job: { id: 'J', name: 'J' } },
 });
-const doubt = (id: string): AttentionItem => ({ ...about('identity', 'trouble', printer(id)), action: 'recognise' });
+const doubt = (id: string): AttentionItem => ({
+  ...about('identity', 'trouble', printer(id)),
+  action: 'recognise',
+});
 
 const labels = (rows: readonly Row[]) => rows.map(({ item, done }) => (done ? 'done' : item.id));
 const ROWS = rowsOf([plate('A'), plate('B'), plate('C')]);

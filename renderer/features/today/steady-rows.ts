@@ -4,7 +4,8 @@ import type { AttentionItem } from '../../../shared/attention/item.ts';
 /** A row that is `done` only keeps the place of an item that has gone. */
 export type Row = Readonly<{ item: AttentionItem; done: boolean }>;
 
-export const rowsOf = (items: readonly AttentionItem[]): Row[] => items.map((item) => ({ item, done: false }));
+export const rowsOf = (items: readonly AttentionItem[]): Row[] =>
+  items.map((item) => ({ item, done: false }));
 
 /** Updates the rows in place. A printer's next step takes the row of its last one, and other new items go to the end. */
 export function updateInPlace(rows: readonly Row[], items: readonly AttentionItem[]): Row[] {

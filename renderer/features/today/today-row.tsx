@@ -28,12 +28,22 @@ export const TodayRow = memo(function TodayRow({ item, done }: Row) {
   const { title, detail, file } = formatItem(translator, item);
   const screen = subject.type === 'printer' ? 'printers' : screenOf(item);
   const hasPage = subject.type === 'printer' || subject.type === 'job';
-  const name = subject.type === 'shop' || subject.type === 'job' ? t(`shell.screens.${screen}`) : subject.name;
+  const name =
+    subject.type === 'shop' || subject.type === 'job' ? t(`shell.screens.${screen}`) : subject.name;
   const what = subject.type === 'job' ? subject.name : file;
   const Icon = done ? Check : ICONS[severity];
   return (
-    <li className="today-row" data-severity={done ? 'done' : severity} aria-labelledby={`${id}-name ${id}-state`}>
-      <a id={`${id}-name`} className="today-name truncate" title={name} href={routeHref(screen, hasPage ? subject.id : null)}>
+    <li
+      className="today-row"
+      data-severity={done ? 'done' : severity}
+      aria-labelledby={`${id}-name ${id}-state`}
+    >
+      <a
+        id={`${id}-name`}
+        className="today-name truncate"
+        title={name}
+        href={routeHref(screen, hasPage ? subject.id : null)}
+      >
         {name}
       </a>
       <p id={`${id}-state`} className="today-state">
@@ -52,6 +62,7 @@ export const TodayRow = memo(function TodayRow({ item, done }: Row) {
       </div>
       <div className="today-action">{!done && <TaskAction item={item} />}</div>
       {subject.type === 'printer' && <Refusal item={item} />}
+      {subject.type === 'job' && <InlineNotice scope={`job:${subject.id}`} />}
     </li>
   );
 });

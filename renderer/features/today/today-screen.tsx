@@ -21,7 +21,9 @@ export function TodayScreen() {
   const [shown, setShown] = useState(PAGE);
   // Neither an unfinished plan nor an unreachable workstation shows that all is well.
   const isPlanned = useAgenda(() => true) === true;
-  const isKnown = useReplica(({ connection, tables }) => connection === 'connected' && tables.printers.size > 0);
+  const isKnown = useReplica(
+    ({ connection, tables }) => connection === 'connected' && tables.printers.size > 0,
+  );
   const summary = SEVERITIES.flatMap((severity) => {
     const count = items.filter((item) => item.severity === severity).length;
     return count === 0 ? [] : t(`today.counts.${severity}`, { count });

@@ -39,7 +39,8 @@ export function useSteadyRows(items: readonly AttentionItem[]) {
 /** Marks the rows that have just appeared or moved, for whatever reason, so that they ignore the pointer for a moment. */
 function useMoveGuard() {
   const list = useRef<HTMLOListElement>(null);
-  const places = useRef<ReadonlyMap<Element, Readonly<{ top: number; timer?: ReturnType<typeof setTimeout> }>>>(null);
+  const places =
+    useRef<ReadonlyMap<Element, Readonly<{ top: number; timer?: ReturnType<typeof setTimeout> }>>>(null);
   const measure = useEffectEvent(() => {
     const before = places.current;
     // All are measured before any is marked, which would need a new layout.

@@ -184,7 +184,7 @@ const FORMS: {
   },
   'dispatch.settings': {
     open: async (page) =>
-      openByButton(await screen(page, 'Schedule'), 'Dispatch settings', 'Dispatch settings'),
+      openByButton(await screen(page, 'Settings'), 'Dispatch settings', 'Dispatch settings'),
     title: 'Dispatch settings',
     refused: { failureLimit: '101' },
     expectedError: /Failure limit .*100/,

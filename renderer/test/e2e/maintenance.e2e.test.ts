@@ -14,6 +14,7 @@ import {
   openByButton,
   printerOf,
   submit,
+  todayRow,
   waitForDetached,
 } from '../support/pages.ts';
 import { scan } from '../support/scanner.ts';
@@ -30,15 +31,15 @@ const fixture = setupE2e(
 const get = async (path: string): Promise<unknown> =>
   (await fetchAsOwner(`${fixture().shop.url(1)}/api/v2/${path}`)).json();
 
-it('logs a due task from the to-do list, and adds a preset to every printer of a model', async () => {
+it('logs a due task from Today, and adds a preset to every printer of a model', async () => {
   const page = await fixture().ui.open(1);
   await expectText(printerOf(page, 'P1'), 'Maintenance due');
   expect(await get('tasks/M-0001')).toMatchObject({ due: true });
-  await goTo(page, 'Schedule');
+  await goTo(page, 'Today');
   const done = await openByButton(page, 'Mark as done: Oil', 'Oil on P1');
   await fill(done, { 'Note for the log': 'Y was dry' });
   await submit(done, 'Mark as done');
-  await waitForDetached(page.getByRole('region', { name: 'Maintenance due' }));
+  await waitForDetached(todayRow(page, 'P1 Maintenance due'));
 
   await goTo(page, 'Printers');
   await page.getByRole('link', { name: 'P1', exact: true }).click();

@@ -71,10 +71,13 @@ export function createDesktopDriver(appOf: (number: number) => RunningApp): UiDr
       resized.delete(page);
       // Simulate a new window by clearing the previous one's drafts and session.
       await page.evaluate(clearDrafts);
-      await page.evaluate((hash) => {
-        sessionStorage.clear();
-        history.replaceState(null, '', location.pathname + hash);
-      }, heading === 'Printers' ? '#/printers' : '');
+      await page.evaluate(
+        (hash) => {
+          sessionStorage.clear();
+          history.replaceState(null, '', location.pathname + hash);
+        },
+        heading === 'Printers' ? '#/printers' : '',
+      );
       await page.reload();
       await page.getByRole('heading', { level: 1, name: heading }).waitFor();
       return page;

@@ -13,6 +13,7 @@ export const tasks: Translation<typeof english> = {
     reconnect: 'Verbindung prüfen',
     check: 'Prüfen',
     open: 'Öffnen',
+    alwaysStaffed: 'Immer',
     setHours: 'Zeiten festlegen',
   },
   picker: {

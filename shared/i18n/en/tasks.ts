@@ -11,6 +11,7 @@ export const tasks = {
     reconnect: 'Check connection',
     check: 'Check',
     open: 'Open',
+    alwaysStaffed: 'Always',
     setHours: 'Set hours',
   },
   picker: {
