@@ -114,7 +114,11 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
     case 'plate':
       return [
         t(item.unconfirmed ? 'attention.titles.confirm' : 'attention.titles.plate'),
-        item.next ? t('attention.next', { file: shorten(item.next.name) }) : '',
+        [
+          item.unconfirmed && item.unconfirmed !== 'missing' && t(`attention.unconfirmed.${item.unconfirmed}`),
+          item.print?.customer,
+          item.next && t('attention.next', { file: shorten(item.next.name) }),
+        ].filter(Boolean).join(' · '),
       ];
     case 'slots':
       return [

@@ -115,7 +115,9 @@ function itemsOf(facts: Facts): AttentionItem[] {
   // Nothing starts on such a printer, so its next steps wait.
   if (hasKind(items, 'fault', 'identity', 'unknownOutcome')) return items;
   const plate = isPrinting ? null : (failedItem(facts) ?? plateItem(facts));
-  const next = isPrinting || hasKind(items, 'offline', 'notStarted') ? null : nextItem(facts);
+  // What follows a failure depends on whether it is printed again.
+  const isUndecided = plate?.kind === 'failed' || hasKind(items, 'offline', 'notStarted');
+  const next = isPrinting || isUndecided ? null : nextItem(facts);
   const slots = slotsItem(facts, next?.kind === 'spoolChange' ? next : null, hasKind(items, 'runout'));
   return [...items, plate, next, slots].filter((item) => item !== null);
 }

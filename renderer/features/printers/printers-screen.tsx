@@ -9,7 +9,6 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { activePrinters } from '../../store/replica/printer-selectors.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { openDialog } from '../../store/ui-store.ts';
-import { Checklist } from '../checklist/checklist.tsx';
 import { PauseDispatch } from '../dispatch/pause-dispatch.tsx';
 import { setFilter, useFilters } from '../filters-store.ts';
 import { ImportButton, ImportExportMenu } from '../imports/import-export-menu.tsx';
@@ -133,7 +132,6 @@ function EmptyScreen() {
   return (
     <>
       <ScreenHeader title={t('printers.title')} summary={t('printers.none')} />
-      <Checklist />
       <PendingRecords subject="printer" />
       <NoPrinters />
     </>

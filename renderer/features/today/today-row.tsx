@@ -1,4 +1,4 @@
-import { Check, Circle, CircleAlert, TriangleAlert } from 'lucide-react';
+import { Check, CircleAlert, Info, TriangleAlert } from 'lucide-react';
 import { memo, useId } from 'react';
 import type { AttentionItem } from '../../../shared/attention/item.ts';
 import { formatItem } from '../../../shared/attention/messages.ts';
@@ -10,7 +10,7 @@ import { TaskAction } from '../tasks/task-action.tsx';
 import { usePrinterAttention } from './attention-store.ts';
 import type { Row } from './steady-rows.ts';
 
-const ICONS = { trouble: TriangleAlert, task: CircleAlert, notice: Circle };
+const ICONS = { trouble: TriangleAlert, task: CircleAlert, notice: Info };
 
 /** The screen on which an item belongs, if it is not about one printer. */
 function screenOf({ action, kind }: AttentionItem): Screen {

@@ -17,7 +17,7 @@ export const account: Translation<typeof english> = {
   retryIn_other: 'Zu viele Versuche. In {{count}} Minuten noch einmal versuchen.',
   noAuth: {
     label: 'Anmeldung ist aus',
-    text: 'Alle an diesem Computer haben vollen Zugriff.',
+    text: 'Voller Zugriff an diesem Computer.',
   },
   signIn: {
     title: 'Bei PrintRaft anmelden',

@@ -64,6 +64,8 @@ export const attention: Translation<typeof english> = {
     changed: 'Gewechselt, war {{recorded}}',
     edited: 'Von einem anderen Programm zu {{recorded}} geändert',
   },
+  unconfirmed: {
+restarted: 'Wurde neu gestartet', unobserved: 'War nicht erreichbar', controlOff: 'Druckersteuerung war aus' },
   next: 'Danach: {{file}}',
   spoolsFor: '{{spools}} für {{file}}',
   newAddress: 'Jetzt vielleicht unter {{address}}.',

@@ -62,6 +62,8 @@ export const attention = {
     changed: 'Changed, was {{recorded}}',
     edited: 'Edited to {{recorded}} by another program',
   },
+  unconfirmed: {
+restarted: 'Has restarted', unobserved: 'Was out of contact', controlOff: 'Printer control was off' },
   next: 'Next: {{file}}',
   spoolsFor: '{{spools}} for {{file}}',
   newAddress: 'May now be at {{address}}.',
