@@ -3,7 +3,7 @@ import type { Job, Print } from '../../shared/domain/model.ts';
 import { aJob, aPrint, aPrinter, aSpool } from '../test/support/records.ts';
 import { stock } from './filament/selectors.ts';
 import { findJobs, jobSections } from './jobs/selectors.ts';
-import { freePrinters, freeSince } from '../store/replica/printer-selectors.ts';
+import { freeSince } from '../store/replica/printer-selectors.ts';
 
 function job(id: string, status: Job['status'], createdAt: number): Job {
   return aJob({
@@ -69,15 +69,6 @@ it('counts a printer as idle since its last print ended or it was added', () => 
   const prints = byIds(print('a', 'P', 20), print('b', 'P', 30), print('c', 'Q', 99), print('d', 'P', null));
   expect(freeSince(prints, printer)).toBe(30);
   expect(freeSince(prints, { ...printer, id: 'New' })).toBe(7);
-});
-
-it('counts printers that could start now', () => {
-  const printers = byIds(
-    printer,
-    { ...printer, id: 'Q', print: 'x' },
-    { ...printer, id: 'R', retired: true },
-  );
-  expect(freePrinters(printers)).toBe(1);
 });
 
 it('totals the active spools and counts those running low', () => {

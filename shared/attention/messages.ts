@@ -115,10 +115,14 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
       return [
         t(item.unconfirmed ? 'attention.titles.confirm' : 'attention.titles.plate'),
         [
-          item.unconfirmed && item.unconfirmed !== 'missing' && t(`attention.unconfirmed.${item.unconfirmed}`),
+          item.unconfirmed &&
+            item.unconfirmed !== 'missing' &&
+            t(`attention.unconfirmed.${item.unconfirmed}`),
           item.print?.customer,
           item.next && t('attention.next', { file: shorten(item.next.name) }),
-        ].filter(Boolean).join(' · '),
+        ]
+          .filter(Boolean)
+          .join(' · '),
       ];
     case 'slots':
       return [

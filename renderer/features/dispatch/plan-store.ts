@@ -84,11 +84,3 @@ const printersByJob = weakMemo((next: Agenda['next']) => {
   for (const [printer, { job }] of next) printers.set(job, [...(printers.get(job) ?? []), printer]);
   return printers;
 });
-
-/** What to do about a printer's spools before its plate is confirmed, as the key of a text. Null if nothing. */
-export const useSpoolFirst = (printer: string) =>
-  useAgenda(({ spoolChanges }) => {
-    const change = spoolChanges.find((one) => one.printer === printer);
-    if (change === undefined) return null;
-    return change.loads.every(({ link }) => link) ? 'linkFirst' : 'spoolFirst';
-  });

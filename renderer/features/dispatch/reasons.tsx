@@ -10,7 +10,7 @@ import { useReplica } from '../../store/replica/replica-store.ts';
 import { bestStart } from '../jobs/queue-selectors.ts';
 import { useQueue } from '../jobs/queue-store.ts';
 import { usePlan } from './plan-store.ts';
-import { formatLastPrint, isReadyAfter } from './selectors.ts';
+import { isReadyAfter } from './selectors.ts';
 
 const NEEDS_PERSON: ReadonlySet<Wait['code']> = new Set([
   'superseded',
@@ -64,17 +64,6 @@ export function StartReason({ printer }: Readonly<{ printer: string }>) {
   const decision = useLivePrinter(printer, ({ print }) => print?.decision);
   if (!decision) return null;
   return <Reason text={translator.t('schedule.started', { reason: formatDecision(translator, decision) })} />;
-}
-
-/** The print that a plate confirmation would follow. */
-export function LastPrint({ printer }: Readonly<{ printer: string }>) {
-  const translator = useTranslator();
-  const text = useLivePrinter(printer, (live, tables) => formatLastPrint(translator, tables, live.printer));
-  return text ? (
-    <p className="dispatch-text">
-      <TextWithIds>{text}</TextWithIds>
-    </p>
-  ) : null;
 }
 
 /** What confirming an automatic printer's plate will start. */

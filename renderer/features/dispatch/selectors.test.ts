@@ -2,9 +2,8 @@ import { expect, it } from 'vitest';
 import { OFFLINE_REPORT, type PrinterStatus } from '../../../shared/contract/printer-status.ts';
 import { printerWait } from '../../../shared/dispatch/planner.ts';
 import { automaticShop } from '../../../shared/domain/testing/dispatch.ts';
-import { ENGLISH } from '../../../shared/i18n/translator.ts';
 import { livePrinter } from '../../store/live/live-state.ts';
-import { clearCommand, formatLastPrint, isReadyAfter, toPlanInput } from './selectors.ts';
+import { clearCommand, isReadyAfter, printOnPlate, toPlanInput } from './selectors.ts';
 
 const statuses = new Map([['P1', { ...OFFLINE_REPORT, state: 'idle', stale: false } as PrinterStatus]]);
 
@@ -40,10 +39,8 @@ it('knows whether clearing the plate or releasing the printer lets a print start
   expect(isReady('release')).toBe(false);
 });
 
-it.each([
-  ['orders/lid.gcode', 'Last print: lid.gcode'],
-  [null, 'The last print was started outside PrintRaft.'],
-])('names the outside print %s on the plate, although an earlier one is recorded after it', (file, text) => {
+it('finds the outside print on the plate, although an earlier one is recorded after it', () => {
+  const file = 'orders/lid.gcode';
   const shop = automaticShop('P1');
   const generation = shop.printer('P1').connection?.generation ?? 0;
   const run = { type: 'printer.run', printer: 'P1', generation, run: 'last', runId: '2', file } as const;
@@ -54,5 +51,5 @@ it.each([
   shop.do({ ...run, active: false, outcome: 'done' });
   shop.do({ type: 'printer.pastRun', printer: 'P1', historyKey: '1', outcome: 'failed', ...missed });
   expect(shop.prints.size).toBe(2);
-  expect(formatLastPrint(ENGLISH, shop, shop.printer('P1'))).toBe(text);
+  expect(printOnPlate(shop, shop.printer('P1'))?.outside?.file).toBe(file);
 });

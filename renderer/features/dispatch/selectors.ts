@@ -5,9 +5,7 @@ import type { Printer, Shop } from '../../../shared/domain/model.ts';
 import { statusBlockers } from '../../../shared/domain/preflight/availability.ts';
 import { type MachineStatus, reportedMachine } from '../../../shared/domain/printers/machine.ts';
 import { OFFLINE_REPORT } from '../../../shared/contract/printer-status.ts';
-import { runName } from '../../../shared/domain/prints/names.ts';
 import { settingsOf } from '../../../shared/domain/settings/schema.ts';
-import type { Translator } from '../../../shared/i18n/translator.ts';
 import { weakMemo } from '../../lib/collections.ts';
 import { canClearPlate, type LivePrinter, type LiveShop } from '../../store/live/live-state.ts';
 import { activePrinters, lastPrintOn } from '../../store/replica/printer-selectors.ts';
@@ -57,23 +55,6 @@ export function clearCommand(live: LivePrinter, shop: Shop) {
     after: after ?? null,
     resume,
   } as const;
-}
-
-/** Names the print that a confirmation would follow. Empty if none is known. */
-export function formatLastPrint(
-  { t }: Translator,
-  { prints, jobs }: Shop,
-  { id, connection }: Printer,
-): string {
-  if (connection?.lastPrint?.startsWith('run-')) {
-    const file = lastPrintOn(prints, id)?.outside?.file;
-    return file
-      ? t('schedule.plate.afterOutside', { file: runName(file) })
-      : t('schedule.plate.afterExternal');
-  }
-  const print = connection ? prints.get(connection.lastPrint ?? '') : lastPrintOn(prints, id);
-  const job = jobs.get(print?.job ?? '');
-  return job ? t('schedule.plate.after', { job: job.id, file: job.file }) : '';
 }
 
 /** Whether nothing about the printer would keep an automatic start from it after a person's next step. */

@@ -12,7 +12,8 @@ import { Allowed } from '../../components/allowed.tsx';
 import { useLivePrinter } from '../../store/live/use-live-shop.ts';
 import { useDeepSelector } from '../../store/replica/use-deep-selector.ts';
 import { SlotAlert, SlotAnswers } from './slot-question.tsx';
-import { formatReported, type SlotQuestion, slotQuestions } from './slot-selectors.ts';
+import { type SlotQuestion, slotQuestions } from '../../../shared/attention/slots.ts';
+import { formatReported } from './slot-selectors.ts';
 
 /** A printer's spool slots with load and unload buttons. They are collapsed if its trays are already shown. */
 export function SlotList({ printer }: Readonly<{ printer: Printer }>) {

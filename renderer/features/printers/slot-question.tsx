@@ -11,7 +11,8 @@ import { usePendingCommands, pendingFor } from '../../store/commands/pending-sto
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { openDialog } from '../../store/ui-store.ts';
-import { formatQuestion, type SlotQuestion } from './slot-selectors.ts';
+import type { SlotQuestion } from '../../../shared/attention/slots.ts';
+import { formatQuestion } from './slot-selectors.ts';
 
 type Props = Readonly<{ printer: string; question: SlotQuestion }>;
 

@@ -4,8 +4,6 @@ import type { TrayFacts } from '../../../shared/domain/printers/machine.ts';
 import { reportedContent } from '../../../shared/domain/printers/slot-states.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
 
-export { type SlotQuestion, slotQuestions } from '../../../shared/attention/slots.ts';
-
 /** What a tray reports, such as `PLA Red`. */
 export function formatReported(translator: Translator, tray: TrayFacts | undefined): string {
   const content = reportedContent(tray);

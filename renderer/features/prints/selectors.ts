@@ -1,19 +1,9 @@
-/** The prints that need a person's attention. */
+/** Selectors for prints. */
 import type { Print, Shop } from '../../../shared/domain/model.ts';
 import { printName } from '../../../shared/domain/prints/names.ts';
-import { usageQuestions } from '../../../shared/domain/prints/questions.ts';
 import { SKIPPED } from '../../../shared/domain/prints/rejects.ts';
 import { sumOf } from '../../../shared/domain/quantities.ts';
-import { byId, groupBy, weakMemo } from '../../lib/collections.ts';
-
-/** By printer, the prints with open questions, newest first. */
-export const printsToCheck = weakMemo((prints: Shop['prints']): ReadonlyMap<string, readonly Print[]> => {
-  const open = [...prints.values()].filter((print) => usageQuestions(print).length > 0);
-  return groupBy(
-    open.sort((a, b) => byId(b, a)),
-    ({ printer }) => printer,
-  );
-});
+import { weakMemo } from '../../lib/collections.ts';
 
 /** By job, the parts that its printers were told to leave out. */
 export const skippedByJob = weakMemo((prints: Shop['prints']): ReadonlyMap<string, number> => {

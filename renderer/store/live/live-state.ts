@@ -1,5 +1,4 @@
 /** Combines a printer's records with its live status. The status wins, because it also changes in a read-only shop. */
-import { attentionOf } from '../../../shared/contract/attention.ts';
 import { type ButtonControl, CONTROLS } from '../../../shared/contract/controls.ts';
 import { BUTTON_CONTROLS } from '../../../shared/contract/printer-control.ts';
 import type { PrinterStatus } from '../../../shared/contract/printer-status.ts';
@@ -58,26 +57,6 @@ export function liveStateOf({ printer, print, status }: LivePrinter): LiveState 
     return attempt.state;
   if (state !== 'idle') return state;
   return printer.fault === null ? recorded : 'error';
-}
-
-/** The coarser states by which printers are counted and filtered. */
-export type SummaryState = DisplayedState | 'attention' | 'offline';
-export type SummaryOf = (printer: Printer) => SummaryState;
-
-const SUMMARIES: Readonly<Record<LiveState, SummaryState>> = {
-  ...{ free: 'free', plate: 'plate', ended: 'plate', maintenance: 'maintenance', retired: 'retired' },
-  ...{ printing: 'printing', busy: 'printing', uploading: 'printing', starting: 'printing' },
-  ...{ stopping: 'printing', connecting: 'offline', off: 'offline', offline: 'offline' },
-  ...{ error: 'attention', paused: 'attention', unknown: 'attention' },
-};
-
-export function summaryIn(shop: LiveShop): SummaryOf {
-  return (printer) => {
-    const live = livePrinter(shop, printer);
-    return attentionOf(printer, live.print, live.status) === null
-      ? SUMMARIES[liveStateOf(live)]
-      : 'attention';
-  };
 }
 
 /** Returns the status if its progress belongs to the print being shown, and not to an earlier or a different one. */

@@ -1,13 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { aPrint, aPrinter, table } from '../../test/support/records.ts';
-import {
-  freePrinters,
-  freeSince,
-  lastPrintOn,
-  printersInOrder,
-  slotsOf,
-  getPrinterState,
-} from './printer-selectors.ts';
+import { freeSince, lastPrintOn, printersInOrder, slotsOf, getPrinterState } from './printer-selectors.ts';
 
 it('derives the display state of a printer', () => {
   expect(getPrinterState(aPrinter())).toBe('free');
@@ -25,7 +18,6 @@ it('sorts printers in natural order, with retired ones last', () => {
     aPrinter({ id: 'P-2', print: 'P-0001' }),
   );
   expect(printersInOrder(printers).map(({ id }) => id)).toEqual(['P-2', 'P-10', 'P-1']);
-  expect(freePrinters(printers)).toBe(1);
 });
 
 describe('freeSince', () => {

@@ -4,7 +4,6 @@ import { lastPrintsByPrinter } from '../../../shared/domain/printers/last-prints
 import { byName, weakMemo } from '../../lib/collections.ts';
 import { getPrinterState } from '../../../shared/domain/printers/state.ts';
 import { settingsOf } from '../../../shared/domain/settings/schema.ts';
-import type { SummaryOf } from '../live/live-state.ts';
 
 export { getPrinterState };
 
@@ -31,11 +30,6 @@ export function freeSince(
   { id, createdAt }: Pick<Printer, 'id' | 'createdAt'>,
 ): number {
   return lastPrintOn(prints, id)?.endedAt ?? createdAt;
-}
-
-/** How many printers could start a job now. */
-export function freePrinters(printers: Shop['printers'], stateOf: SummaryOf = getPrinterState): number {
-  return activePrinters(printers).filter((printer) => stateOf(printer) === 'free').length;
 }
 
 /** Whether a person, rather than the printer, says how the print ended. */

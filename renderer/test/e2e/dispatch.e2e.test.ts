@@ -51,7 +51,7 @@ it('sets up automatic dispatch, works through the to-do list and releases a hold
   await goTo(page, 'Jobs');
   await expectText(jobOf(page, 'J-1'), 'Automatic dispatch: A: needs PETG, has PLA (Load PETG).');
 
-  await goTo(page, 'Schedule');
+  await goTo(page, 'Today');
   const settings = await openByButton(page, 'Dispatch settings', 'Dispatch settings');
   await fill(settings, { 'Failure limit': '1' });
   await button(settings.getByRole('group', { name: 'Staffed hours' }), 'Add period').click();
@@ -91,7 +91,7 @@ it('sets up automatic dispatch, works through the to-do list and releases a hold
   await expectText(card, 'On hold until someone has checked it.', 'Thermal runaway');
   server.printer.reboot();
   await seedAsOwner(url, [{ type: 'job.create', id: 'J-3', fileId }]);
-  await goTo(page, 'Schedule');
+  await goTo(page, 'Today');
   const dialog = await openByButton(main, 'Plate is clear, resume', 'Is the plate on A clear?');
   await expectText(dialog, 'Thermal runaway', 'Nothing starts until the printer is released.');
   await expect

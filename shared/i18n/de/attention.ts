@@ -65,7 +65,10 @@ export const attention: Translation<typeof english> = {
     edited: 'Von einem anderen Programm zu {{recorded}} geändert',
   },
   unconfirmed: {
-restarted: 'Wurde neu gestartet', unobserved: 'War nicht erreichbar', controlOff: 'Druckersteuerung war aus' },
+    restarted: 'Wurde neu gestartet',
+    unobserved: 'War nicht erreichbar',
+    controlOff: 'Druckersteuerung war aus',
+  },
   next: 'Danach: {{file}}',
   spoolsFor: '{{spools}} für {{file}}',
   newAddress: 'Jetzt vielleicht unter {{address}}.',

@@ -29,17 +29,6 @@ export const desktop: Translation<typeof english> = {
     both: '{{prints}}, {{spools}}.',
     only: '{{detail}}.',
   },
-  attention: {
-    title_one: '1 Drucker braucht Aufmerksamkeit',
-    title_other: '{{count}} Drucker brauchen Aufmerksamkeit',
-    unknown: 'Nachsehen, was aus dem Druck auf {{name}} wurde.',
-    failed: 'Ein Druck auf {{name}} ist fehlgeschlagen oder nicht gestartet.',
-    fault: '{{name}} ist nach einer Störung gesperrt.',
-    error: '{{name}} meldet einen Fehler.',
-    paused: '{{name}} ist pausiert.',
-    question: '{{name}} wartet auf eine Antwort.',
-    offline: '{{name}} ist offline.',
-  },
   error: {
     title: 'PrintRaft wurde angehalten',
     safe: 'Die gespeicherten Daten liegen sicher auf diesem Computer und den anderen Arbeitsplätzen.',

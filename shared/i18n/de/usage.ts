@@ -51,15 +51,10 @@ export const usage: Translation<typeof english> = {
   inLibrary: 'In der Bibliothek anzeigen',
   fromPrinter: 'Aus der letzten Meldung des Druckers.',
   check: {
-    action: 'Prüfen',
-    label: '{{name}} prüfen',
-    title: 'Drucke prüfen',
     amount: 'Verbrauch unsicher',
     spool: 'Spule unbekannt',
     reportedSpool: 'Andere Spule gemeldet',
     outcome: 'Ergebnis unbekannt',
-    line: '{{question}}: {{name}}',
-    many: '{{number}} Drucke zu prüfen',
   },
   phrases: {
     corrected: 'Druck {{id}} korrigiert',

@@ -63,7 +63,10 @@ export const attention = {
     edited: 'Edited to {{recorded}} by another program',
   },
   unconfirmed: {
-restarted: 'Has restarted', unobserved: 'Was out of contact', controlOff: 'Printer control was off' },
+    restarted: 'Has restarted',
+    unobserved: 'Was out of contact',
+    controlOff: 'Printer control was off',
+  },
   next: 'Next: {{file}}',
   spoolsFor: '{{spools}} for {{file}}',
   newAddress: 'May now be at {{address}}.',

@@ -26,17 +26,6 @@ export const desktop = {
     both: '{{prints}}, {{spools}}.',
     only: '{{detail}}.',
   },
-  attention: {
-    title_one: '1 printer needs attention',
-    title_other: '{{count}} printers need attention',
-    unknown: 'Check what happened to the print on {{name}}.',
-    failed: 'A print on {{name}} failed or did not start.',
-    fault: '{{name}} is on hold after a fault.',
-    error: '{{name}} reports an error.',
-    paused: '{{name}} is paused.',
-    question: '{{name}} is waiting for an answer.',
-    offline: '{{name}} is offline.',
-  },
   error: {
     title: 'PrintRaft has stopped',
     safe: 'Your saved data is safe on this computer and on the other workstations.',

@@ -49,15 +49,10 @@ export const usage = {
   inLibrary: 'Show in the library',
   fromPrinter: 'From the printer’s last report.',
   check: {
-    action: 'Check',
-    label: 'Check {{name}}',
-    title: 'Prints to check',
     amount: 'Filament uncertain',
     spool: 'Spool unknown',
     reportedSpool: 'Other spool reported',
     outcome: 'Outcome unknown',
-    line: '{{question}}: {{name}}',
-    many: '{{number}} prints to check',
   },
   /** For the activity log. */
   phrases: {

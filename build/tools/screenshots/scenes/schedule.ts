@@ -1,4 +1,4 @@
-/** Automatic dispatch, the to-do list and the timeline. */
+/** Automatic dispatch, Today and the timeline. */
 import {
   type RunningPrinter,
   startSimulatedPrinter,
@@ -64,9 +64,8 @@ export const SCHEDULE: readonly Scene[] = [
     act: ({ button }) => button('Plate is clear, start next').waitFor(),
   },
   { name: 'schedule-queue', stage, screen: 'jobs' },
-  { name: 'schedule-todo', stage, screen: 'schedule' },
-  { name: 'schedule-plate', stage, screen: 'schedule', act: press('Plate is clear, start next') },
-  { name: 'schedule-spool', stage, screen: 'schedule', act: press('Change spool') },
+  { name: 'today', stage, screen: 'today', act: ({ see }) => see('.today-next') },
+  { name: 'today-spool', stage, screen: 'today', act: press('Change spool') },
   {
     name: 'schedule-timeline',
     stage,

@@ -88,5 +88,6 @@ export const CROWDED: readonly Scene[] = [
   { name: 'crowded-jobs-board', stage: 'crowded', screen: 'jobs', act: press('Board') },
   { name: 'crowded-filament', stage: 'crowded', screen: 'filament' },
   { name: 'crowded-jobs', stage: 'crowded', screen: 'jobs' },
+  { name: 'crowded-today', stage: 'crowded', screen: 'today', act: ({ see }) => see('.today-row') },
   { name: 'crowded-activity', stage: 'crowded', screen: 'activity', act: ({ see }) => see('.activity') },
 ];

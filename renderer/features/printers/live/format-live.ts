@@ -50,10 +50,6 @@ export function formatFailure(
   return isShown ? message : t('live.withDetail', { message, detail });
 }
 
-/** The fault that holds the printer, or null. */
-export const formatHold = (translator: Translator, { printer: { fault } }: LivePrinter): string | null =>
-  fault && translator.t('dispatch.fault', { fault: formatPrinterFault(translator, fault) });
-
 /**
  * The printer's current faults, question and problems, the most urgent first.
  * @param items what is shown already, and so is left out
