@@ -50,7 +50,6 @@ const AllPrinters = memo(function AllPrinters() {
   return (
     <>
       <Header />
-      {inUse <= FEW_PRINTERS && <Checklist />}
       <PrinterFilters ranked={ranked} searchable={inUse > FEW_PRINTERS} />
       <PendingRecords subject="printer" />
       {ids.length === 0 && (inUse === 0 ? <NoPrinters /> : <NoResults />)}
