@@ -59,8 +59,8 @@ it('lists running jobs, then the queue in order, then closed jobs newest first',
   );
   const shown = jobSections(findJobs(jobs, 'All', ''));
   expect(shown.map(({ status, jobs: rows }) => [status, rows.map(({ id }) => id)])).toEqual([
-    ['Running', ['R1']],
     ['Queued', ['Q1', 'Q2']],
+    ['Running', ['R1']],
     ['Done', ['D2', 'D1']],
   ]);
 });

@@ -9,9 +9,9 @@ it('shows copies only if there are several, and failures only if there are any',
   expect(formatCopies(ENGLISH, { copies: 1, done: 0, failed: 2 })).toBe('2 failed');
 });
 
-it('shows the weight per copy', () => {
-  expect(formatJobWeight(ENGLISH, { copies: 1, weightMg: 12_500 })).toBe('12.5 g');
-  expect(formatJobWeight(ENGLISH, { copies: 3, weightMg: 12_500 })).toBe('3 × 12.5 g');
+it('shows the rounded weight of all copies', () => {
+  expect(formatJobWeight(ENGLISH, { copies: 10, weightMg: 20_539 })).toBe('205 g');
+  expect(formatJobWeight(ENGLISH, { copies: 2, weightMg: 2_929_000 })).toBe('5.9 kg');
 });
 
 it('names the standard priorities and numbers the others', () => {
@@ -29,6 +29,6 @@ it('names the standard priorities and numbers the others', () => {
 it('formats in the current language', () => {
   const german = createTranslator({ language: 'de', locale: 'de' });
   expect(formatCopies(german, { copies: 5, done: 2, failed: 1 })).toBe('2 von 5, 1 fehlgeschlagen');
-  expect(formatJobWeight(german, { copies: 3, weightMg: 12_500 })).toBe('3 × 12,5 g');
+  expect(formatJobWeight(german, { copies: 1, weightMg: 4_850 })).toBe('4,9 g');
   expect([1, 7].map((priority) => formatPriority(german, priority))).toEqual(['Hoch', 'Priorität 7']);
 });

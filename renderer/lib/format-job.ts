@@ -28,14 +28,11 @@ export function formatJobProgress(translator: Translator, job: Job): string {
   ].join(', ');
 }
 
-/** Returns the weight per copy, with the number of copies. */
-export function formatJobWeight(
-  { t, number, grams }: Translator,
+/** Returns the rounded weight of all copies. */
+export const formatJobWeight = (
+  { roundedWeight }: Translator,
   { copies, weightMg }: Pick<Job, 'copies' | 'weightMg'>,
-): string {
-  const weight = grams(weightMg);
-  return copies > 1 ? t('jobs.weight', { copies: number(copies), weight }) : weight;
-}
+): string => roundedWeight(copies * weightMg);
 
 /** Returns `80 g PLA Red`, noting if the colour is only preferred, or `80 g from S-0001`. */
 export function formatMaterialNeed(translator: Translator, need: Partial<JobMaterial>): string {

@@ -3,6 +3,10 @@ import { CornerDownLeft, FileBox, Layers, ListChecks, Printer, Search, Weight } 
 import { Dialog } from 'radix-ui';
 import { useRef, useState } from 'react';
 import type { PageActionId } from '../../shared/contract/actions.ts';
+import { MAX_SEARCH } from '../../shared/contract/protocol.ts';
+import { ANY_TIME } from '../../shared/domain/jobs/search.ts';
+import type { Job } from '../../shared/domain/model.ts';
+import { useHistorySearch } from '../features/jobs/use-history-search.ts';
 import { openDialog } from '../store/ui-store.ts';
 import { useTranslator } from '../store/preferences/language-store.ts';
 import { useReplica } from '../store/replica/replica-store.ts';
@@ -84,6 +88,7 @@ export function CommandPalette({ weigh, actions, onClose }: CommandPaletteProps)
                   onRecord={open}
                 />
               ))}
+              {!weigh && text.trim().length > 1 && <OlderJobs text={text} onRecord={open} />}
             </Command.List>
           </Command>
           <p className="palette-foot" aria-hidden>
@@ -104,6 +109,7 @@ type ResultGroupProps = Readonly<{
 
 function ResultGroup({ section, onAction, onRecord }: ResultGroupProps) {
   const { t } = useTranslator();
+  const jobs = useReplica(({ tables }) => tables.jobs);
   if (section.kind === 'actions') {
     const heading = section.group === null ? t('actions.palette') : t(`actions.groups.${section.group}`);
     return (
@@ -123,8 +129,55 @@ function ResultGroup({ section, onAction, onRecord }: ResultGroupProps) {
       {section.records.map((found) => (
         <Command.Item key={found.id} value={`${found.kind}:${found.id}`} onSelect={() => onRecord(found)}>
           <Icon aria-hidden size={14} />
-          {found.kind !== 'file' && <span className="id">{found.name}</span>}
-          <span className={found.kind === 'file' ? 'truncate' : 'truncate muted'}>{found.description}</span>
+          {found.kind === 'job' ? (
+            <JobResult job={jobs.get(found.id)} />
+          ) : (
+            <>
+              {found.kind !== 'file' && <span className="id">{found.name}</span>}
+              <span className={found.kind === 'file' ? 'truncate' : 'truncate muted'}>
+                {found.description}
+              </span>
+            </>
+          )}
+        </Command.Item>
+      ))}
+    </Command.Group>
+  );
+}
+
+function JobResult({ job }: Readonly<{ job: Job | undefined }>) {
+  const { t, day } = useTranslator();
+  if (job === undefined) return null;
+  const facts = [
+    job.customer,
+    t(`jobs.filters.${job.status}`),
+    job.completedAt !== null && day(job.completedAt),
+  ];
+  return (
+    <>
+      <span className="truncate">{job.file}</span>
+      <span className="muted nowrap">{facts.filter(Boolean).join(' · ')}</span>
+    </>
+  );
+}
+
+const MAX_OLDER_JOBS = 5;
+
+/** The matches among archived jobs, which the workstation has to search. */
+function OlderJobs({ text, onRecord }: Pick<ResultGroupProps, 'onRecord'> & Readonly<{ text: string }>) {
+  const { t } = useTranslator();
+  const { found } = useHistorySearch({ text: text.slice(0, MAX_SEARCH), status: null, ...ANY_TIME });
+  if (found.length === 0) return null;
+  return (
+    <Command.Group heading={t('jobs.olderJobs')}>
+      {found.slice(0, MAX_OLDER_JOBS).map((job) => (
+        <Command.Item
+          key={job.id}
+          value={`older:${job.id}`}
+          onSelect={() => onRecord({ kind: 'job', id: job.id, name: job.id, description: job.file })}
+        >
+          <ListChecks aria-hidden size={14} />
+          <JobResult job={job} />
         </Command.Item>
       ))}
     </Command.Group>

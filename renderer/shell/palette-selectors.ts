@@ -74,7 +74,7 @@ function actionsFor(
 /** Returns a record's route, and the screen whose search should be set to its id. */
 export function getRecordRoute({ kind, id }: Omit<RecordMatch, 'name'>): Readonly<{
   address: string;
-  search: 'filament' | 'jobs' | null;
+  search: 'filament' | null;
 }> {
   switch (kind) {
     case 'printer':
@@ -85,6 +85,6 @@ export function getRecordRoute({ kind, id }: Omit<RecordMatch, 'name'>): Readonl
     case 'file':
       return { address: `#/files/${id}`, search: null };
     case 'job':
-      return { address: '#/jobs', search: 'jobs' };
+      return { address: `#/jobs/${encodeURIComponent(id)}`, search: null };
   }
 }

@@ -47,9 +47,10 @@ const filaments = weakMemo((table: Shop['filaments']) =>
     toSearchEntry('filament', record.id, productName(record), [record.note, record.article]),
   ),
 );
+/** Open jobs first, then the latest to end. */
 const jobs = weakMemo((table: Shop['jobs']) =>
   [...table.values()]
-    .filter(({ status }) => status === 'Queued' || status === 'Running')
+    .sort((a, b) => (b.completedAt ?? Number.MAX_VALUE) - (a.completedAt ?? Number.MAX_VALUE))
     .map((job: Job) => toSearchEntry('job', job.id, job.file, [job.note, job.customer])),
 );
 /** A file's id is a hash, so it is neither searched nor shown. */
@@ -111,7 +112,10 @@ export function findRecords(
     if (bucket !== undefined && bucket.length < limit) bucket.push(record);
   }
   const best = ranks.findIndex((matches) => matches.length > 0);
-  return { found: ranks.flatMap(sortByName).slice(0, limit), rank: best === -1 ? RANKS : best };
+  return {
+    found: (kind === 'job' ? ranks.flat() : ranks.flatMap(sortByName)).slice(0, limit),
+    rank: best === -1 ? RANKS : best,
+  };
 }
 
 /** Sorts only the results: re-sorting a large table after every change would take more than a frame. */

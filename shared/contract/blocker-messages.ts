@@ -109,7 +109,10 @@ export function formatBlocker(translator: Translator, blocker: Blocker): string 
       return t('blockers.grams', { spool, wants: grams(wantsMg), free: grams(Math.max(0, freeMg)) });
     }
     case 'shortfall':
-      return t('blockers.shortfall', { short: grams(blocker.shortMg), product: product(blocker) });
+      return t('blockers.shortfall', {
+        short: translator.roundedWeight(blocker.shortMg),
+        product: product(blocker),
+      });
     case 'runsOut':
       return t('blockers.runsOut', { spool: blocker.spool, left: grams(blocker.leftMg), next: blocker.next });
     default:

@@ -42,7 +42,14 @@ export const JobForecasts = z.object({
         'Without `finishAt`, the least that it can be. Null if it could still be on time.',
       ),
       next: described(
-        z.object({ printer: z.string(), startAt: z.number(), changesSpool: z.boolean() }).nullable(),
+        z
+          .object({
+            printer: z.string(),
+            startAt: z.number(),
+            automatic: z.boolean(),
+            changesSpool: z.boolean(),
+          })
+          .nullable(),
         'Where and when its next copy is expected to start.',
       ),
       obstacle: described(

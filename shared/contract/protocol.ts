@@ -99,7 +99,7 @@ export const Requests = {
   ).returns<CommandResult>(),
   /**
    * Reads one record. A `linearizable` read reflects every write acknowledged before it; a `local` read may
-   * be stale. The result's `index` is the applied index at the time of the read. A print may be archived.
+   * be stale. The result's `index` is the applied index at the time of the read. A job or print may be archived.
    */
   read: request(
     z.object({

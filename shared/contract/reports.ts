@@ -18,6 +18,7 @@ export const ReportScope = z
     }),
     to: Day.optional().meta({ description: 'Last day, inclusive. Defaults to today.' }),
     by: z.enum(GROUPINGS).default('printer'),
+    job: z.string().max(200).optional().meta({ description: 'Counts only the prints of this job.' }),
   })
   .refine(({ from, to }) => from === undefined || to === undefined || from <= to, {
     path: ['to'],

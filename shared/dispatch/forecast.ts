@@ -45,6 +45,8 @@ export type TimelineEntry = Readonly<{
   late: boolean;
   /** If false, the job has no estimate and `endAt` is a guess. */
   estimated: boolean;
+  /** It is planned, and will start without a person. */
+  automatic: boolean;
   /** The spool changes that must come first. */
   loads: readonly Load[];
 }>;
@@ -232,7 +234,7 @@ export function* forecast(input: PlanInput): Generator<undefined, Forecast> {
       const late = endAt > (job.dueAt ?? Infinity);
       timelines
         .get(match.printer.printer.id)
-        ?.push({ job: job.id, print: null, startAt, endAt, late, estimated, loads });
+        ?.push({ job: job.id, print: null, startAt, endAt, late, estimated, automatic, loads });
       attend(match.printer, endAt + TURNAROUND_MS);
       idle.delete(match.printer);
       prints += 1;
@@ -272,6 +274,7 @@ function runningEntry({ shop, statuses, now }: Model, printer: Printer): Timelin
     endAt,
     late,
     estimated: (remaining ?? estimate) !== null,
+    automatic: false,
     loads: [],
   };
 }
@@ -283,12 +286,13 @@ function* summarise(model: Model, timelines: Forecast['timelines'], ending: Endi
     // Nobody knows when a paused or unreachable print will go on.
     let approximate =
       status !== undefined && (status.state === 'paused' || status.state === 'error' || !isObserved(status));
-    for (const { job, print, startAt, endAt, estimated, loads } of entries) {
-      approximate ||= !estimated;
+    for (const entry of entries) {
+      const { job } = entry;
+      approximate ||= !entry.estimated;
       if (job === null) continue;
-      const changesSpool = loads.some(({ link }) => !link);
+      const changesSpool = entry.loads.some(({ link }) => !link);
       const ofJob = bookings.get(job) ?? [];
-      ofJob.push({ printer, startAt, endAt, running: print !== null, estimated, approximate, changesSpool });
+      ofJob.push({ ...entry, printer, running: entry.print !== null, approximate, changesSpool });
       bookings.set(job, ofJob);
     }
   }

@@ -65,6 +65,6 @@ export function formatLateness(
   if (lateMs === null) return late ? t('dispatch.late.atRisk') : '';
   const hours = Math.floor(lateMs / HOUR);
   const time =
-    hours >= 1 && hours < 24 ? t('dispatch.late.hours', { hours }) : duration(Math.max(lateMs, 60_000));
+    hours >= 1 && hours < 24 ? t('units.wholeHours', { hours }) : duration(Math.max(lateMs, 60_000));
   return t(finishAt === null ? 'dispatch.late.atLeast' : 'dispatch.late.by', { time });
 }

@@ -29,7 +29,7 @@ export type Outlook = Readonly<{
   /** By how much. Without `finishAt`, this is the least that it can be, and null if it could still be on time. */
   lateMs: number | null;
   /** Where and when its next copy starts. `changesSpool` means that a person has to load one first. */
-  next: Readonly<{ printer: Id; startAt: number; changesSpool: boolean }> | null;
+  next: Readonly<{ printer: Id; startAt: number; automatic: boolean; changesSpool: boolean }> | null;
   obstacle: Obstacle | null;
 }>;
 
@@ -41,6 +41,7 @@ export type Booking = Readonly<{
   running: boolean;
   estimated: boolean;
   approximate: boolean;
+  automatic: boolean;
   changesSpool: boolean;
 }>;
 
@@ -68,7 +69,14 @@ export function outlookOf(model: Model, job: Job, bookings: readonly Booking[], 
     approximate: isKnown && bookings.some(({ approximate }) => approximate),
     late: dueAt < Math.max(earliest, obstacle === null ? 0 : ending.horizon),
     lateMs: earliest > dueAt ? earliest - dueAt : null,
-    next: next ? { printer: next.printer, startAt: next.startAt, changesSpool: next.changesSpool } : null,
+    next: next
+      ? {
+          printer: next.printer,
+          startAt: next.startAt,
+          automatic: next.automatic,
+          changesSpool: next.changesSpool,
+        }
+      : null,
     obstacle,
   };
 }

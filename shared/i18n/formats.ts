@@ -5,9 +5,9 @@ import { dayOf, isDayEdge, knownZone } from './zoned-time.ts';
 export type Formats = Readonly<{
   /** Up to three decimal places. */
   number: (value: number) => string;
-  /** Formats milligrams as exact grams: `12.5 g`. */
+  /** Formats milligrams as a scale shows them: `12.5 g`. */
   grams: (mg: number) => string;
-  /** Rounds milligrams for lists: whole grams, or kilograms with two decimals from 10 kg. */
+  /** Rounds milligrams for lists: `4.9 g`, `205 g`, `1000 g`, `5.9 kg`. */
   roundedWeight: (mg: number) => string;
   /** Formats micrometres: `0.4 mm`. */
   millimetres: (um: number) => string;
@@ -19,6 +19,10 @@ export type Formats = Readonly<{
   fileSize: (bytes: number) => string;
   /** A duration in its one or two largest units: `45 s`, `12 min`, `3 h 05 min`, `2 days`. */
   duration: (ms: number) => string;
+  /** A print time, which stays in hours however long it is: `45 min`, `3 h 05 min`, `113 h`. */
+  printTime: (ms: number) => string;
+  /** A time ahead, as exact as a forecast can be: `16:40`, `Tue 09:10`, `18 Jan`. */
+  upcoming: (at: number, now: number) => string;
   /**
    * The time alone for today, otherwise with the date, and with the year if distant. All timestamps are epoch
    * milliseconds.
@@ -43,8 +47,9 @@ export type Formats = Readonly<{
   orList: (names: readonly string[]) => string;
 }>;
 
+const HOUR_MS = 3_600_000;
 /** Dates this close to now are shown without a year. */
-const IMPLICIT_YEAR_MS = 180 * 24 * 3_600_000;
+const IMPLICIT_YEAR_MS = 180 * 24 * HOUR_MS;
 
 /** @param isolate prepares a name for embedding in other text */
 export function createFormats(locale: string, t: TFunction, isolate: (name: string) => string): Formats {
@@ -62,6 +67,8 @@ export function createFormats(locale: string, t: TFunction, isolate: (name: stri
   const dates = (options: Intl.DateTimeFormatOptions) => lazy(() => new Intl.DateTimeFormat(locale, options));
   const time = dates({ hour: '2-digit', minute: '2-digit' });
   const date = dates({ day: 'numeric', month: 'short', hour: '2-digit', minute: '2-digit' });
+  const weekday = dates({ weekday: 'short', hour: '2-digit', minute: '2-digit' });
+  const dayAndMonth = dates({ day: 'numeric', month: 'short' });
   const day = dates({ dateStyle: 'medium' });
   const full = dates({ dateStyle: 'medium', timeStyle: 'short' });
   const exactly = dates({ dateStyle: 'full', timeStyle: 'medium' });
@@ -70,12 +77,16 @@ export function createFormats(locale: string, t: TFunction, isolate: (name: stri
   const listLocale = locale.startsWith('en') ? 'en-GB' : locale;
   const lists = (type: Intl.ListFormatType) => lazy(() => new Intl.ListFormat(listLocale, { type }));
   const [and, or] = [lists('conjunction'), lists('disjunction')];
+  // A tiny amount must not become zero.
+  const grams = (mg: number) => `${(Math.abs(mg) < 100 ? exact : oneDecimal)().format(mg / 1_000)} g`;
   return {
     number: (value) => exact().format(value),
-    grams: (mg) => `${exact().format(mg / 1_000)} g`,
+    grams,
     roundedWeight: (mg) => {
-      const grams = Math.round(mg / 1_000);
-      return grams >= 10_000 ? `${twoDecimals().format(grams / 1_000)} kg` : `${whole().format(grams)} g`;
+      if (Math.abs(mg) < 10_000) return grams(mg);
+      return Math.round(mg / 1_000) > 1_000
+        ? `${oneDecimal().format(mg / 1e6)} kg`
+        : `${whole().format(mg / 1_000)} g`;
     },
     millimetres: (um) => `${exact().format(um / 1_000)} mm`,
     money: (cents) => twoDecimals().format(cents / 100),
@@ -87,6 +98,14 @@ export function createFormats(locale: string, t: TFunction, isolate: (name: stri
         : `${oneDecimal().format(bytes / 1e9)} GB`;
     },
     duration: (ms) => formatDuration(ms, t),
+    printTime: (ms) =>
+      ms < 10 * HOUR_MS
+        ? formatDuration(ms, t)
+        : t('units.wholeHours', { hours: whole().format(ms / HOUR_MS) }),
+    upcoming(at, now) {
+      if (new Date(at).toDateString() === new Date(now).toDateString()) return time().format(at);
+      return (at - now < 6 * 24 * HOUR_MS ? weekday : dayAndMonth)().format(at);
+    },
     timestamp(at, now) {
       const sameDay = new Date(at).toDateString() === new Date(now).toDateString();
       return (sameDay ? time : Math.abs(at - now) < IMPLICIT_YEAR_MS ? date : full)().format(at);

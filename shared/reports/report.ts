@@ -3,6 +3,7 @@
  * not change until they return. docs/guide/reports.md defines the figures.
  */
 import type { Report, ReportQuery, ReportRow, ReportScope } from '../contract/reports.ts';
+import { customerKey } from '../domain/jobs/search.ts';
 import type { Job, Print, State } from '../domain/model.ts';
 import { isUndoneStart } from '../domain/prints/handlers.ts';
 import { printName } from '../domain/prints/names.ts';
@@ -16,12 +17,12 @@ const MAX_REASONS = 10;
 /** A report with all its rows, unsorted. They are produced on demand, once. */
 export type FullReport = Omit<Report, 'rows'> & Readonly<{ rows: Iterable<ReportRow> }>;
 
-type Label = Pick<ReportRow, 'id' | 'name'>;
+/** `key` replaces the usual comparison of names. */
+type Label = Pick<ReportRow, 'id' | 'name'> & Readonly<{ key?: string }>;
 
 /** Collects values by id, or else by name in any letter case. */
 class Groups<T> extends Map<string, Label & T> {
-  of({ id, name }: Label, create: () => T): T {
-    const key = id ?? name.toLowerCase();
+  of({ id, name, key = id ?? name.toLowerCase() }: Label, create: () => T): T {
     const group = this.get(key) ?? { id, name, ...create() };
     this.set(key, group);
     return group;
@@ -44,7 +45,7 @@ function labelOf(shop: State, by: ReportScope['by'], print: Print, job: Job | un
     case 'job':
       return { id: print.job, name: job?.file ?? printName(print, job) };
     case 'customer':
-      return named(job?.customer ?? '');
+      return { ...named(job?.customer ?? ''), key: customerKey(job?.customer ?? '') };
     case 'person': {
       const id = job?.submittedBy ?? null;
       return named(id === null ? print.operator : ((shop.users.get(id) ?? shop.tokens.get(id))?.name ?? id));
@@ -109,7 +110,7 @@ export function* aggregate(shop: State, scope: ReportScope, now: number): Genera
   for (const print of allPrints(shop)) {
     yield;
     const printer = printers.get(print.printer);
-    if (printer === undefined || isUndoneStart(print)) continue;
+    if (printer === undefined || isUndoneStart(print) || print.job !== (scope.job ?? print.job)) continue;
     const endedAt = print.endedAt ?? now;
     printer.end = Math.max(printer.end, endedAt);
     // A printer's own history can begin before it was added.

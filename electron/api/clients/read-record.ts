@@ -14,6 +14,7 @@ export async function readRecord(
 ): Promise<Results['read']> {
   if (consistency === 'linearizable') await workstation.barrier();
   const { shop, appliedIndex } = workstation;
-  const record = shop[table].get(id) ?? (table === 'prints' ? shop.archive.prints.get(id) : undefined);
+  const record =
+    shop[table].get(id) ?? (table === 'prints' || table === 'jobs' ? shop.archive[table].get(id) : undefined);
   return { index: appliedIndex, record: record ?? null };
 }

@@ -2,7 +2,7 @@ import { Clock } from 'lucide-react';
 import { useId, useState } from 'react';
 import type { ChangeEvent, ComponentProps, ReactNode } from 'react';
 import { flushSync } from 'react-dom';
-import { useFormContext, useWatch } from 'react-hook-form';
+import { useController, useFormContext, useWatch } from 'react-hook-form';
 import type { Translator } from '../../../shared/i18n/translator.ts';
 import { systemTimeZone } from '../../../shared/i18n/zoned-time.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
@@ -115,20 +115,44 @@ export function CredentialField({ kind, autoFocus, placeholder, ...field }: Cred
 }
 
 /** Free text with suggestions. Focus selects the text, since most users replace it. */
+type SuggestFieldProps = FieldProps &
+  Readonly<{
+    suggestions: readonly string[];
+    placeholder?: string;
+    icon?: ReactNode;
+    /** Puts a value that nobody typed into words, such as a file's colour. The form keeps the value itself. */
+    describe?: (value: string) => string;
+  }>;
+
 export function SuggestField({
   suggestions,
   placeholder,
   icon,
+  describe = String,
   ...field
-}: FieldProps & Readonly<{ suggestions: readonly string[]; placeholder?: string; icon?: ReactNode }>) {
+}: SuggestFieldProps) {
+  const {
+    value = '',
+    onChange,
+    ...input
+  } = useController<Partial<Record<string, string>>>({ name: field.name }).field;
+  const [typed, setTyped] = useState<string | null>(null);
   const listId = useId();
   return (
     <Field {...field}>
       {(control) => (
         <span className="suggest">
-          <TextInput
-            control={control}
-            name={field.name}
+          <input
+            {...control}
+            {...input}
+            type="text"
+            autoComplete="off"
+            spellCheck={false}
+            value={value === typed ? value : describe(value)}
+            onChange={({ target }) => {
+              setTyped(target.value);
+              onChange(target.value);
+            }}
             list={listId}
             placeholder={placeholder}
             onFocus={(event) => event.target.select()}

@@ -72,6 +72,9 @@ function useSelection<S, T>(store: SlicedStore<S>, select: (value: NonNullable<S
 export const usePlan = <T>(select: (plan: NonNullable<ReturnType<typeof planStore.get>>) => T): T | null =>
   useSelection(planStore, select);
 
+/** A job's expected finish and lateness. Null until the forecast knows it, and once it has ended. */
+export const useOutlook = (job: string) => useSelection(forecastStore, ({ jobs }) => jobs.get(job) ?? null);
+
 /** Selects plain data from the to-do list and the printers' next jobs. Null until they have been computed. */
 export const useAgenda = <T>(select: (agenda: Agenda) => T): T | null => useSelection(todoStore, select);
 

@@ -1,14 +1,11 @@
 /** What automatic dispatch has decided, and what it waits for. */
 import { TriangleAlert, Zap } from 'lucide-react';
-import { formatBlocker } from '../../../shared/contract/blocker-messages.ts';
 import { formatDecision, formatWait } from '../../../shared/dispatch/messages.ts';
 import type { Wait } from '../../../shared/dispatch/planner.ts';
 import { TextWithIds } from '../../components/text-with-ids.tsx';
 import { useLivePrinter } from '../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
-import { bestStart } from '../jobs/queue-selectors.ts';
-import { useQueue } from '../jobs/queue-store.ts';
 import { usePlan } from './plan-store.ts';
 import { isReadyAfter } from './selectors.ts';
 
@@ -40,22 +37,6 @@ export function PrinterWait({ printer, except }: Readonly<{ printer: string; exc
     return { text: formatWait(translator, wait, now), urgent: NEEDS_PERSON.has(wait.code) };
   });
   return reason && <Reason {...reason} />;
-}
-
-/** Why a job does not start automatically now. Holds and approvals have their own badges. */
-export function JobWait({ job }: Readonly<{ job: string }>) {
-  const translator = useTranslator();
-  const shown = useQueue((tables) => bestStart(translator, tables, job)?.blocked ?? '');
-  const reason = usePlan(({ jobs, now }) => {
-    const wait = jobs.get(job);
-    if (!wait || wait.code === 'held' || wait.code === 'unapproved') return null;
-    // The job's badges may have given the details already.
-    const isRepeated =
-      'nearest' in wait &&
-      wait.nearest?.blockers.every((one) => shown.includes(formatBlocker(translator, one)));
-    return formatWait(translator, isRepeated ? { code: wait.code } : wait, now);
-  });
-  return reason && <Reason text={translator.t('schedule.waits', { reason })} />;
 }
 
 /** Why the printer's current print was chosen. Renders nothing after a manual start. */

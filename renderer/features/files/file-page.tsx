@@ -15,7 +15,7 @@ import { useReplica } from '../../store/replica/replica-store.ts';
 import { openDialog } from '../../store/ui-store.ts';
 import { FinishedJobActions } from '../jobs/archive/archive-section.tsx';
 import { JobActions } from '../jobs/job-actions.tsx';
-import { JobRowView } from '../jobs/job-row.tsx';
+import { JOB_ROW_HEIGHT, JobRow } from '../jobs/job-row.tsx';
 import { JobTableHeader } from '../jobs/job-table.tsx';
 import { isOpen } from '../jobs/selectors.ts';
 import { useHistorySearch } from '../jobs/use-history-search.ts';
@@ -171,8 +171,6 @@ function FileDetails({ file }: FileProps) {
   );
 }
 
-const ROW_HEIGHT = 56;
-
 function PrintHistory({ file: { id } }: FileProps) {
   const { t } = useTranslator();
   const current = useReplica(({ tables }) => tables.jobs);
@@ -186,10 +184,10 @@ function PrintHistory({ file: { id } }: FileProps) {
       <h2 className="section-title">{title}</h2>
       {jobs.length > 0 && (
         <table role="table" className="jobs" aria-label={title} aria-rowcount={jobs.length + 1}>
-          <JobTableHeader status="Done" />
-          <VirtualList as="tbody" items={jobs} getKey={idOf} rowHeight={ROW_HEIGHT}>
+          <JobTableHeader status="Running" />
+          <VirtualList as="tbody" items={jobs} getKey={idOf} rowHeight={JOB_ROW_HEIGHT}>
             {(job, position) => (
-              <JobRowView
+              <JobRow
                 job={job}
                 actions={isOpen(job.status) ? JobActions : FinishedJobActions}
                 {...position}

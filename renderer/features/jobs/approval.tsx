@@ -1,8 +1,7 @@
-import { Ban, Check, Hourglass } from 'lucide-react';
+import { Ban, Check } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { z } from 'zod';
 import { ReviewedJob } from '../../../shared/domain/jobs/handlers.ts';
-import { awaitsApproval } from '../../../shared/domain/jobs/schema.ts';
 import type { Job } from '../../../shared/domain/model.ts';
 import { Note } from '../../../shared/domain/text.ts';
 import { BusyButton } from '../../components/busy-button.tsx';
@@ -15,31 +14,10 @@ import { openDialog } from '../../store/ui-store.ts';
 
 type JobProps = Readonly<{ job: Job }>;
 
-/** For a job that went through approval: whether it is waiting or was declined, and who submitted it. */
-export function ApprovalBadges({ job }: JobProps) {
-  const { t } = useTranslator();
-  const id = job.submittedBy ?? '';
-  const name = useReplica(({ tables }) => (tables.users.get(id) ?? tables.tokens.get(id))?.name);
-  return (
-    <>
-      {awaitsApproval(job) && (
-        <span className="job-mark" data-tone="held">
-          <Hourglass aria-hidden size={13} />
-          {t('account.approval.pending')}
-        </span>
-      )}
-      {job.approval === 'declined' && (
-        <span className="job-mark" data-tone="late">
-          <Ban aria-hidden size={13} />
-          {t('account.approval.declined')}
-        </span>
-      )}
-      {job.declineReason !== '' && <span className="job-reason">{job.declineReason}</span>}
-      {name !== undefined && (
-        <span className="job-reason">{t('account.approval.submittedBy', { name })}</span>
-      )}
-    </>
-  );
+/** The name of the person or API token that created the job. */
+export function useSubmitter({ submittedBy }: Job): string | undefined {
+  const id = submittedBy ?? '';
+  return useReplica(({ tables }) => (tables.users.get(id) ?? tables.tokens.get(id))?.name);
 }
 
 /** An edit that appears this shortly before a click has not been read. */

@@ -11,21 +11,6 @@ export function mayHaveArchivedJobs(closedCount: number, filter: JobFilter): boo
   return closedCount >= RECENT_JOBS && filter !== 'Queued' && filter !== 'Running';
 }
 
-/** Replaces a count with null if the archive may hold more such jobs. */
-export function knownCounts(
-  counts: Readonly<Record<JobFilter, number>>,
-): Readonly<Record<JobFilter, number | null>> {
-  const closedCount = counts.Done + counts.Cancelled;
-  const known = (filter: JobFilter) => (mayHaveArchivedJobs(closedCount, filter) ? null : counts[filter]);
-  return {
-    All: known('All'),
-    Queued: counts.Queued,
-    Running: counts.Running,
-    Done: known('Done'),
-    Cancelled: known('Cancelled'),
-  };
-}
-
 /** Whether search text or a date bound is set. */
 export function isSearch(search: string, { from, to }: TimeRange): boolean {
   return normaliseQuery(search) !== '' || from !== null || to !== null;

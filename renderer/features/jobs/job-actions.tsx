@@ -1,30 +1,29 @@
-import { X } from 'lucide-react';
+import { awaitsApproval } from '../../../shared/domain/jobs/schema.ts';
 import type { Job } from '../../../shared/domain/model.ts';
 import { ActionMenu } from '../../components/action-menu.tsx';
+import { Allowed } from '../../components/allowed.tsx';
 import { BusyButton } from '../../components/busy-button.tsx';
+import { useAllows } from '../../store/access/auth-store.ts';
 import { useRunCommand } from '../../store/commands/command-context.ts';
-import { openDialog } from '../../store/ui-store.ts';
-import { useTranslator } from '../../store/preferences/language-store.ts';
 import { pendingFor, usePendingCommands } from '../../store/commands/pending-store.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
 import { usePlannedPrinters } from '../dispatch/plan-store.ts';
-import { useQueue } from './queue-store.ts';
-import { isOpen } from './selectors.ts';
-import { bestStart } from './queue-selectors.ts';
+import { ApprovalButtons } from './approval.tsx';
 import { FinishJob } from './finish-job.tsx';
 import { useJobMenu } from './job-menu.tsx';
+import { freeStart } from './queue-selectors.ts';
+import { useQueue } from './queue-store.ts';
 import { StartJob } from './start-job.tsx';
-import { Allowed } from '../../components/allowed.tsx';
-import { ApprovalButtons } from './approval.tsx';
-import { awaitsApproval } from '../../../shared/domain/jobs/schema.ts';
-import { useAllows } from '../../store/access/auth-store.ts';
 
-/** The actions available in a job's current state. Errors appear in its row. */
+/** A job's next step, if it can be taken now, and its menu. Errors appear at the scope `job:<id>`. */
 export function JobActions({ job }: Readonly<{ job: Job }>) {
-  const { id, held, status, running } = job;
+  const { id, held, status } = job;
   const translator = useTranslator();
   const { t } = translator;
   const planned = usePlannedPrinters(id);
-  const start = useQueue((tables) => bestStart(translator, tables, id, planned));
+  const start = useQueue((tables) =>
+    status === 'Queued' ? freeStart(translator, tables, id, planned) : null,
+  );
   const pending = usePendingCommands((pendingCommands) => pendingFor(pendingCommands, 'job', id)?.type);
   const runCommand = useRunCommand();
   const menu = useJobMenu(job, planned);
@@ -42,27 +41,14 @@ export function JobActions({ job }: Readonly<{ job: Job }>) {
           </BusyButton>
         </Allowed>
       )}
-      {start && !canReview && (
+      {start && !held && (
         <Allowed needs="job.start">
-          <StartJob start={start} busy={pending === 'job.start'} isAdditionalCopy={running > 0} />
+          <StartJob start={start} busy={pending === 'job.start'} isNext={planned !== null} />
         </Allowed>
       )}
-      {status === 'Running' && (
+      {status === 'Running' && !held && (
         <Allowed needs="job.finish">
           <FinishJob job={job} busy={pending === 'job.finish'} />
-        </Allowed>
-      )}
-      {isOpen(status) && !canReview && (
-        <Allowed needs={running > 0 ? 'prints.control' : 'job.cancel'} job={job}>
-          <button
-            type="button"
-            className="button icon quiet"
-            aria-label={t('jobs.cancel')}
-            title={t('jobs.cancel')}
-            onClick={() => openDialog({ form: 'job.cancel', id })}
-          >
-            <X aria-hidden size={15} />
-          </button>
         </Allowed>
       )}
       <Allowed needs="job.repeat" job={job}>

@@ -22,7 +22,7 @@ export function AnyColourButton({ job }: Readonly<{ job: Job }>) {
     <Allowed needs={job.running > 0 ? 'jobs.manage' : 'job.edit'} job={job}>
       <button
         type="button"
-        className="button quiet small job-colour"
+        className="button"
         onClick={() => runCommand({ type: 'job.edit', id: job.id, anyColour: true }, `job:${job.id}`)}
       >
         {t('materials.allowAnyColour')}
@@ -41,7 +41,7 @@ export function ColourNote({ job }: Readonly<{ job: Job }>) {
     return isReplaced ? [formatMaterial(translator, { colour })] : [];
   });
   if (replaced.length > 0)
-    return <span className="job-colour">{t('materials.insteadOf', { colour: andList(replaced) })}</span>;
+    return <span className="muted">{t('materials.insteadOf', { colour: andList(replaced) })}</span>;
   const isKept = job.askedColours.length > 0 && colourChoice(job) !== null;
-  return isKept && <span className="job-colour">{t('materials.asFirstCopy')}</span>;
+  return isKept && <span className="muted">{t('materials.asFirstCopy')}</span>;
 }

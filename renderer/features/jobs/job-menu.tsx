@@ -13,6 +13,7 @@ import {
   RefreshCcw,
   SlidersHorizontal,
   TriangleAlert,
+  X,
 } from 'lucide-react';
 import type { Job } from '../../../shared/domain/model.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
@@ -79,6 +80,13 @@ export function useJobMenu(job: Job, planned: readonly string[] | null): () => r
       ...printActions(translator, job),
       ...rejectActions(translator, job),
       repeat,
+      {
+        label: t('jobs.cancel'),
+        icon: <X aria-hidden size={ICON_SIZE} />,
+        danger: true,
+        needs: job.running > 0 ? 'prints.control' : 'job.cancel',
+        run: () => openDialog({ form: 'job.cancel', id }),
+      },
     ];
   };
 }

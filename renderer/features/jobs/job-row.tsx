@@ -1,55 +1,53 @@
+import { Box } from 'lucide-react';
 import { type ComponentType, memo, type ReactNode, type Ref } from 'react';
-import { Trans } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
+import { waitingCopies } from '../../../shared/domain/jobs/schema.ts';
 import type { Job } from '../../../shared/domain/model.ts';
-import { FileName } from '../../components/file-name.tsx';
+import { CutName } from '../../components/cut-name.tsx';
 import { InlineNotice } from '../../components/inline-notice.tsx';
 import { SavingIndicator } from '../../components/saving-indicator.tsx';
-import { MaterialChips } from './material-chips.tsx';
 import { StatusBadge } from '../../components/status-badge.tsx';
-import { Timestamp, Elapsed } from '../../components/time.tsx';
+import { Deadline } from '../../components/time.tsx';
 import type { RowPosition } from '../../components/virtual-list.tsx';
+import { formatJobWeight, formatPriority } from '../../lib/format-job.ts';
+import { routeHref } from '../../shell/route.ts';
+import { liveStateOf } from '../../store/live/live-state.ts';
+import { useLivePrinter } from '../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
-import { formatJobWeight } from '../../lib/format-job.ts';
-import { isOpen, formatJobPrinters, materialsPrinting } from './selectors.ts';
+import { Thumbnail } from '../files/thumbnail.tsx';
+import { reportedProgressOf } from '../printers/progress-selectors.ts';
+import { useSubmitter } from './approval.tsx';
 import { JobActions } from './job-actions.tsx';
-import { AnyColourButton, ColourNote } from './job-colour.tsx';
-import { DueDate, JobBadges } from './job-badges.tsx';
+import { JobFinish, JobLateness } from './job-times.tsx';
+import { printTimeOf } from './list-selectors.ts';
+import { MaterialChips } from './material-chips.tsx';
 import { type SortableJob, useSortableJob } from './queue/use-sortable-job.tsx';
-import { JobThumbnail } from '../files/thumbnail.tsx';
-import { JobFailures, JobPrints } from './job-prints.tsx';
-import { JobWait } from '../dispatch/reasons.tsx';
-import { routeHref } from '../../shell/route.ts';
+import { isOpen, materialsPrinting, printersOf } from './selectors.ts';
+import { useWaiting } from './use-waiting.ts';
 
-/** A job in the table. Subscribes only to its own record. */
-export const JobRow = memo(function JobRow({ id, ...position }: Readonly<{ id: string }> & RowPosition) {
-  const job = useReplica(({ tables }) => tables.jobs.get(id));
-  return job ? <JobRowView job={job} actions={JobActions} {...position} /> : null;
-});
+/** In pixels. */
+export const JOB_ROW_HEIGHT = 42;
 
-type QueuedRowProps = Readonly<{ id: string; filtered: boolean; checkbox?: ReactNode }>;
+type JobProps = Readonly<{ job: Job }>;
+
+type QueuedRowProps = JobProps & Readonly<{ place: number; locked: boolean; checkbox?: ReactNode }>;
 
 /** A draggable row for the queue. A `checkbox` takes the place of its drag handle. */
-export const QueuedRow = memo(function QueuedRow({
-  id,
-  filtered,
-  checkbox,
-  ...position
-}: QueuedRowProps & RowPosition) {
-  const job = useReplica(({ tables }) => tables.jobs.get(id));
-  const sortable = useSortableJob(id, filtered);
-  return job ? (
-    <JobRowView job={job} actions={JobActions} sortable={sortable} checkbox={checkbox} {...position} />
-  ) : null;
+export const QueuedRow = memo(function QueuedRow({ locked, ...row }: QueuedRowProps & RowPosition) {
+  return <Row actions={JobActions} sortable={useSortableJob(row.job.id, locked)} {...row} />;
 });
 
-type Actions = ComponentType<Readonly<{ job: Job }>>;
-type JobRowViewProps = Readonly<{ job: Job; actions: Actions; sortable?: SortableJob; checkbox?: ReactNode }>;
+type RowProps = JobProps &
+  Readonly<{
+    actions: ComponentType<JobProps>;
+    sortable?: SortableJob;
+    place?: number;
+    checkbox?: ReactNode;
+  }>;
 
-/** Row markup shared by current and archived jobs. */
-export function JobRowView({ job, actions, sortable, checkbox, ...position }: JobRowViewProps & RowPosition) {
-  const { t } = useTranslator();
+function Row({ job, actions, sortable, place, checkbox, ...position }: RowProps & RowPosition) {
+  const { t, number } = useTranslator();
   return (
     <tr
       {...position}
@@ -58,109 +56,166 @@ export function JobRowView({ job, actions, sortable, checkbox, ...position }: Jo
       style={sortable?.style}
       role="row"
       aria-label={t('jobs.row', { job: job.id })}
-      data-state={job.held ? 'held' : job.status.toLowerCase()}
       data-dragged={sortable?.isDragged}
     >
-      {sortable && (
-        <td role="cell" className="job-place">
-          {checkbox ? <label className="list-check">{checkbox}</label> : sortable.handle}
-        </td>
-      )}
+      <td role="cell" className="job-place">
+        {checkbox ? <label className="list-check">{checkbox}</label> : sortable?.handle}
+        {place !== undefined && <span className="muted numeric">{number(place)}</span>}
+      </td>
       <Cells job={job} actions={actions} />
     </tr>
   );
 }
 
+/** A current or archived job. */
+export const JobRow = memo(Row);
+
 /** Memoised so that dragging does not re-render it. */
-const Cells = memo(function Cells({ job, actions: Actions }: Readonly<{ job: Job; actions: Actions }>) {
+const Cells = memo(function Cells({ job, actions: Actions }: Pick<RowProps, 'job' | 'actions'>) {
   const translator = useTranslator();
-  const { id, file, note } = job;
-  const hasPage = useReplica(({ tables }) => tables.jobs.has(id));
+  const { t, number, printTime } = translator;
+  const { id, parts, copies, failed, rejectedParts, dueAt } = job;
+  const time = printTimeOf(job);
   return (
     <>
-      <th role="rowheader" scope="row" className="job-id">
-        <span className="id" title={id}>
-          {hasPage ? <a href={routeHref('jobs', id)}>{id}</a> : id}
-        </span>
-      </th>
-      <td role="cell" className="job-file">
-        <JobThumbnail job={job} />
-        <div className="job-name">
-          <span className="file" title={file}>
-            <FileName file={file} />
-          </span>
-          {note !== '' && (
-            <span className="muted job-note" title={note}>
-              {note}
-            </span>
-          )}
-          <SavingIndicator subject="job" id={id} />
+      <th role="rowheader" scope="row" className="job-name">
+        <JobPicture job={job} />
+        <div>
+          <a href={routeHref('jobs', id)}>
+            <CutName name={job.file} />
+          </a>
+          <Byline job={job} />
         </div>
-        <JobBadges job={job} />
+      </th>
+      <td role="cell" className="job-parts">
+        <p>
+          {t('jobs.copies', {
+            done: number(parts === null ? job.done : job.goodParts),
+            copies: number(parts ?? copies),
+          })}
+        </p>
+        <p className="job-detail">
+          {/* A rejected plate also counts as a failed print. */}
+          {rejectedParts > 0
+            ? t('parts.rejected', { parts: number(rejectedParts) })
+            : failed > 0 && t('jobs.failed', { failed: number(failed) })}
+        </p>
       </td>
-      <td role="cell" className="job-state">
-        <JobPrints job={job}>
-          <span className="job-when">
-            <StatusBadge state={job.status} /> <JobTime job={job} />
-          </span>
-        </JobPrints>
-        <DueDate job={job} />
+      <td role="cell" className="job-filament">
+        <JobMaterials job={job} />
+        <p className="job-detail">{formatJobWeight(translator, job)}</p>
       </td>
-      <td role="cell" className="job-printer">
-        <JobPrinters job={job} />
+      <td role="cell" className="job-time">
+        {time !== null && printTime(time)}
       </td>
-      <td role="cell" className="job-spool">
-        <JobSpool job={job} />
-        <AnyColourButton job={job} />
+      <td
+        role="cell"
+        className="job-finish"
+        data-label={t(`jobs.columns.${isOpen(job.status) ? 'finish' : 'ended'}`)}
+      >
+        <JobFinish job={job} />
       </td>
-      <td role="cell" className="job-weight end">
-        {formatJobWeight(translator, job)}
+      <td role="cell" className="job-due" data-label={t('jobs.columns.due')}>
+        <p>{dueAt !== null && <Deadline at={dueAt} />}</p>
+        <JobLateness job={job} />
       </td>
-      <td role="cell" className="row-actions">
+      <td role="cell" className="job-status">
+        <div>{job.status === 'Queued' ? <WaitingStatus job={job} /> : <PrintStatus job={job} />}</div>
         <Actions job={job} />
       </td>
       <td role="cell" className="row-notice">
-        <JobWait job={job.id} />
-        <JobFailures job={job} />
         <InlineNotice scope={`job:${id}`} />
       </td>
     </>
   );
 });
 
-/** The spools used, else the materials that the job asks for. */
-export function JobSpool({ job }: Readonly<{ job: Job }>) {
-  const printed = useReplica(useShallow(({ tables }) => materialsPrinting(tables, job)));
+/** The slicer's picture, or an icon for a job without a library file. */
+export function JobPicture({ job: { fileId, plateIndex } }: JobProps) {
+  const file = useReplica(({ tables }) => tables.files.get(fileId ?? ''));
+  if (file) return <Thumbnail file={file} plateIndex={plateIndex} />;
   return (
-    <span className="job-spools">
-      {(printed.length > 0 ? printed : [job.materials]).map((materials, position) => (
-        <MaterialChips key={position} materials={materials} />
-      ))}
-      <ColourNote job={job} />
+    <span className="thumbnail" aria-hidden>
+      <Box strokeWidth={1.25} />
     </span>
   );
 }
 
-/** The assigned printer, or the printers used. */
-export function JobPrinters({ job }: Readonly<{ job: Job }>) {
-  const { t } = useTranslator();
-  const printers = useReplica(({ tables }) => formatJobPrinters(tables, job));
-  return printers === '' ? (
-    <span className="muted">{isOpen(job.status) || job.print === null ? t('jobs.anyPrinter') : '–'}</span>
-  ) : (
-    <span title={printers}>{printers}</span>
+function Byline({ job }: JobProps) {
+  const translator = useTranslator();
+  const name = useSubmitter(job);
+  const submitter = job.approval !== null && name && translator.t('account.approval.submittedBy', { name });
+  const texts = [job.customer, submitter, job.note].filter(Boolean);
+  return (
+    <p className="job-detail job-byline" title={texts.join(' · ')}>
+      <SavingIndicator subject="job" id={job.id} />
+      {job.priority !== 0 && isOpen(job.status) && (
+        <span data-raised={job.priority > 0}>{formatPriority(translator, job.priority)}</span>
+      )}
+      {texts.map((text, n) => (
+        <span key={n}>{text}</span>
+      ))}
+    </p>
   );
 }
 
-/** Elapsed time for a running job; otherwise its completion or creation time. */
-export function JobTime({ job }: Readonly<{ job: Job }>) {
-  const { t } = useTranslator();
-  const startedAt = useReplica(({ tables }) => tables.prints.get(job.print ?? '')?.startedAt);
-  if (job.status === 'Running' && startedAt !== undefined)
-    return (
-      <span className="muted">
-        <Trans t={t} i18nKey="printers.elapsed" components={{ since: <Elapsed at={startedAt} /> }} />
-      </span>
-    );
-  return <Timestamp at={job.completedAt ?? job.createdAt} />;
+/** The filaments of its latest print, or else those that it asks for. */
+export function JobMaterials({ job }: JobProps) {
+  const [printed] = useReplica(useShallow(({ tables }) => materialsPrinting(tables, job)));
+  return (
+    <MaterialChips materials={printed?.every(({ spool }) => spool !== '') ? printed : job.materials} named />
+  );
+}
+
+function WaitingStatus({ job }: JobProps) {
+  const { text, detail, tone } = useWaiting(job);
+  return (
+    <>
+      <p className="job-tone" data-tone={tone} data-wraps={detail === ''} title={text}>
+        {text}
+      </p>
+      <p className="job-detail" title={detail}>
+        {detail}
+      </p>
+    </>
+  );
+}
+
+/** The state of a running or closed job, and its printers. */
+function PrintStatus({ job }: JobProps) {
+  const { t, printerName, number } = useTranslator();
+  const printers = useReplica(useShallow(({ tables }) => printersOf(tables, job)));
+  const isRunning = job.status === 'Running';
+  const only = isRunning && printers.length === 1 ? (printers[0] ?? '') : '';
+  const live = useLivePrinter(only, (one) => ({
+    state: liveStateOf(one),
+    percent: reportedProgressOf(one)?.percent ?? null,
+  }));
+  const where = job.declineReason || printers.map(printerName).join(', ');
+  return (
+    <>
+      <p>
+        <StatusBadge state={live?.state ?? job.status}>
+          {job.approval === 'declined' ? t('account.approval.declined') : undefined}
+        </StatusBadge>{' '}
+        {live && live.percent !== null && t('live.percent', { percent: number(live.percent) })}
+      </p>
+      <p className="job-detail" title={where}>
+        {where}
+        {isRunning && waitingCopies(job) > 0 && <Obstruction job={job} />}
+      </p>
+    </>
+  );
+}
+
+/** What keeps a running job's other copies from printing, if it needs a person. */
+function Obstruction({ job }: JobProps) {
+  const { text, tone } = useWaiting(job);
+  if (tone !== 'trouble' && !job.held) return null;
+  return (
+    <span className="job-tone" data-tone={tone} title={text}>
+      {' · '}
+      {text}
+    </span>
+  );
 }

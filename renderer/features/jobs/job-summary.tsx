@@ -40,7 +40,7 @@ export function JobSummary({ job, printer: printerId, print, spools = [] }: JobS
       </p>
       <p className="job-spool">
         <MaterialChips materials={materials} />
-        <span className="amount">{translator.grams(sumOf(materials, 'weightMg'))}</span>
+        <span className="amount">{translator.roundedWeight(sumOf(materials, 'weightMg'))}</span>
       </p>
       {runOut !== '' && <p className="hint">{runOut}</p>}
     </div>

@@ -1,99 +1,116 @@
-import { memo, useState } from 'react';
-import { idOf, VirtualList } from '../../components/virtual-list.tsx';
-import type { JobStatus } from '../../../shared/domain/model.ts';
-import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useQueueOrder } from './optimistic-queue.ts';
-import type { JobSection } from './selectors.ts';
-import { JobRow, QueuedRow } from './job-row.tsx';
-import { SortableQueue } from './queue/sortable-queue.tsx';
+import { ListChecks } from 'lucide-react';
+import { memo, type ReactNode, useMemo, useState } from 'react';
+import type { Job, JobStatus } from '../../../shared/domain/model.ts';
 import { Allowed } from '../../components/allowed.tsx';
-import { handleArrowKeys, SelectRow } from '../../components/table-controls.tsx';
+import { handleArrowKeys, SelectRow, SortHeader } from '../../components/table-controls.tsx';
+import { idOf, VirtualList } from '../../components/virtual-list.tsx';
 import { EMPTY_SELECTION, type Selection, selectRange, toggleRow, withAll } from '../../lib/selection.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+import { JobActions } from './job-actions.tsx';
+import { JOB_ROW_HEIGHT, JobRow, QueuedRow } from './job-row.tsx';
+import { type JobOrder, type ListContext, sortJobs } from './list-selectors.ts';
+import { useQueueOrder } from './optimistic-queue.ts';
 import { BulkActions } from './queue/bulk-actions.tsx';
+import { SortableQueue } from './queue/sortable-queue.tsx';
+import { type JobSection, queuedJobs } from './selectors.ts';
+import { sortJobsBy } from './view-store.ts';
 
-type JobTableProps = Readonly<{
-  sections: readonly JobSection[];
-  /** Whether a search hides some jobs. */
-  filtered: boolean;
-}>;
+type ListProps = Readonly<{ order: JobOrder; context: ListContext }>;
+type SectionProps = ListProps & JobSection;
 
-/** Jobs grouped by status. Roles are explicit because narrow layouts restyle the rows as cards. */
-export const JobTable = memo(function JobTable({ sections, filtered }: JobTableProps) {
+/** Jobs grouped by status. Roles are explicit because the rows are laid out as grids. */
+export const JobTable = memo(function JobTable({
+  sections,
+  ...list
+}: ListProps & Readonly<{ sections: readonly JobSection[] }>) {
   return (
-    <div className="sections">
-      {sections.map((section) =>
-        section.status === 'Queued' ? (
-          <Queue key={section.status} section={section} filtered={filtered} />
-        ) : (
-          <Section key={section.status} section={section} />
-        ),
-      )}
+    <div className="job-sections">
+      {sections.map((section) => {
+        const List = section.status === 'Queued' ? Queue : Section;
+        return <List key={section.status} {...section} {...list} />;
+      })}
     </div>
   );
 });
 
-const ROW_HEIGHT = 56;
-
-type SectionProps = Readonly<{ section: JobSection }>;
-
-function Section({ section: { status, jobs } }: SectionProps) {
+function Section({ status, jobs, order, context }: SectionProps) {
+  const shown = useMemo(() => sortJobs(jobs, order, context), [jobs, order, context]);
   return (
-    <Frame status={status} length={jobs.length}>
-      <VirtualList as="tbody" items={jobs} getKey={idOf} rowHeight={ROW_HEIGHT}>
-        {({ id }, position) => <JobRow id={id} {...position} />}
+    <Frame status={status} length={jobs.length} order={order}>
+      <VirtualList as="tbody" items={shown} getKey={idOf} rowHeight={JOB_ROW_HEIGHT}>
+        {(job, position) => <JobRow job={job} actions={JobActions} {...position} />}
       </VirtualList>
     </Frame>
   );
 }
 
-/** The sortable section of queued jobs. */
-function Queue({ section: { status, jobs }, filtered }: SectionProps & Readonly<{ filtered: boolean }>) {
+/** The queued jobs. Each shows its place in the whole queue, however they are sorted or filtered. */
+function Queue({ status, jobs, order, context }: SectionProps) {
   const { t } = useTranslator();
-  const queue = useQueueOrder(jobs);
+  const queue = useQueueOrder(useReplica(({ tables }) => queuedJobs(tables.jobs)));
+  const places = useMemo(() => new Map(queue.map(({ id }, n) => [id, n + 1])), [queue]);
+  const shown = useMemo(() => {
+    const ids = new Set(jobs.map(idOf));
+    return sortJobs(
+      queue.filter(({ id }) => ids.has(id)),
+      order,
+      context,
+    );
+  }, [queue, jobs, order, context]);
+  const locked = shown.length < queue.length || (order.column !== 'status' && order.column !== 'place');
   // Null while the rows have drag handles instead of checkboxes.
   const [selection, setSelection] = useState<Selection | null>(null);
   const selected = jobs.filter((job) => selection?.ids.has(job.id));
-  const checkbox = (id: string) =>
+  const checkbox = ({ id }: Job) =>
     selection && (
       <SelectRow
         label={t('jobs.bulk.select', { job: id })}
         checked={selection.ids.has(id)}
         onToggle={(range) =>
-          setSelection(range ? selectRange(selection, id, queue.map(idOf)) : toggleRow(selection, id))
+          setSelection(range ? selectRange(selection, id, shown.map(idOf)) : toggleRow(selection, id))
         }
       />
     );
   const tools = (
     <Allowed needs="jobs.manage">
-      <button
-        type="button"
-        className="button quiet"
-        onClick={() => setSelection(selection ? null : EMPTY_SELECTION)}
-      >
-        {t(selection ? 'jobs.bulk.stop' : 'jobs.bulk.start')}
-      </button>
       {selection && (
         <button
           type="button"
-          className="button quiet"
-          onClick={() => setSelection(withAll(selection, queue.map(idOf)))}
+          className="button quiet small"
+          onClick={() => setSelection(withAll(selection, shown.map(idOf)))}
         >
           {t('jobs.bulk.all')}
         </button>
       )}
+      <button
+        type="button"
+        className="button quiet small"
+        onClick={() => setSelection(selection ? null : EMPTY_SELECTION)}
+      >
+        <ListChecks aria-hidden size={14} />
+        {t(selection ? 'jobs.bulk.stop' : 'jobs.bulk.start')}
+      </button>
     </Allowed>
   );
   return (
-    <SortableQueue queue={queue}>
+    <SortableQueue queue={queue} shown={shown}>
       <Frame
         status={status}
-        length={queue.length}
+        length={shown.length}
+        order={order}
         tools={tools}
         footer={selected.length > 0 && <BulkActions jobs={selected} />}
       >
-        <VirtualList as="tbody" items={queue} getKey={idOf} rowHeight={ROW_HEIGHT}>
-          {({ id }, position) => (
-            <QueuedRow id={id} filtered={filtered} checkbox={checkbox(id)} {...position} />
+        <VirtualList as="tbody" items={shown} getKey={idOf} rowHeight={JOB_ROW_HEIGHT}>
+          {(job, position) => (
+            <QueuedRow
+              job={job}
+              place={places.get(job.id) ?? 0}
+              locked={locked}
+              checkbox={checkbox(job)}
+              {...position}
+            />
           )}
         </VirtualList>
       </Frame>
@@ -104,18 +121,19 @@ function Queue({ section: { status, jobs }, filtered }: SectionProps & Readonly<
 type FrameProps = Readonly<{
   status: JobStatus;
   length: number;
-  tools?: React.ReactNode;
-  footer?: React.ReactNode;
-  children: React.ReactNode;
+  order: JobOrder;
+  tools?: ReactNode;
+  footer?: ReactNode;
+  children: ReactNode;
 }>;
 
-function Frame({ status, length, tools, footer, children }: FrameProps) {
+function Frame({ status, length, order, tools, footer, children }: FrameProps) {
   const { t, number } = useTranslator();
   const name = t(`jobs.sections.${status}.name`);
   return (
-    <section className="section" aria-label={name}>
+    <section aria-label={name}>
       <div className="jobs-heading">
-        <h2 className="section-title">
+        <h2>
           {t(`jobs.sections.${status}.title`)} <span className="muted">{number(length)}</span>
         </h2>
         {tools}
@@ -126,9 +144,8 @@ function Frame({ status, length, tools, footer, children }: FrameProps) {
         aria-label={name}
         aria-rowcount={length + 1}
         onKeyDown={handleArrowKeys}
-        data-sorted={status === 'Queued'}
       >
-        <JobTableHeader status={status} />
+        <JobTableHeader status={status} order={order} />
         {children}
       </table>
       {footer}
@@ -136,32 +153,31 @@ function Frame({ status, length, tools, footer, children }: FrameProps) {
   );
 }
 
-const UNTITLED_COLUMNS = ['place', 'actions', 'message'];
+const COLUMNS = ['place', 'name', 'parts', 'filament', 'time', 'finish', 'due', 'status'] as const;
 
-export function JobTableHeader({ status }: Readonly<{ status: JobStatus }>) {
+/** With an `order`, the headers sort the jobs screen. */
+export function JobTableHeader({ status, order }: Readonly<{ status: JobStatus; order?: JobOrder }>) {
   const { t } = useTranslator();
-  const place = status === 'Queued' ? (['place'] as const) : [];
-  const columns = [
-    ...place,
-    'job',
-    'file',
-    status,
-    'printer',
-    'spool',
-    'weight',
-    'actions',
-    'message',
-  ] as const;
+  const hasEnded = status === 'Done' || status === 'Cancelled';
   return (
     <thead role="rowgroup">
       <tr role="row">
-        {columns.map((column) => (
-          <th key={column} role="columnheader" data-column={column}>
-            <span className={UNTITLED_COLUMNS.includes(column) ? 'sr-only' : undefined}>
-              {t(`jobs.columns.${column}`)}
-            </span>
-          </th>
-        ))}
+        {COLUMNS.map((column) => {
+          const title = t(`jobs.columns.${column === 'finish' && hasEnded ? 'ended' : column}`);
+          const isBlank = column === 'place' && status !== 'Queued';
+          return order && !isBlank ? (
+            <SortHeader key={column} column={column} order={order} onSort={sortJobsBy}>
+              {title}
+            </SortHeader>
+          ) : (
+            <th key={column} role="columnheader" className={`list-${column}`}>
+              <span className={isBlank ? 'sr-only' : undefined}>{title}</span>
+            </th>
+          );
+        })}
+        <th role="columnheader" className="sr-only">
+          {t('jobs.columns.message')}
+        </th>
       </tr>
     </thead>
   );

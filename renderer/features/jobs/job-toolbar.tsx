@@ -1,142 +1,194 @@
-import { LayoutDashboard, Rows3, X } from 'lucide-react';
+import { ChartGantt, ListFilter, Rows3, X } from 'lucide-react';
+import { useState } from 'react';
+import type { Shop } from '../../../shared/domain/model.ts';
 import { settingsOf } from '../../../shared/domain/settings/schema.ts';
-import { useAllows, useHasPeople, useIdentity } from '../../store/access/auth-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
-import { setFilter } from '../filters-store.ts';
-import { setDateRange, setJobSubset, setJobView, JOB_SUBSETS, JOB_VIEWS, useJobsView } from './view-store.ts';
+import { unique } from '../../../shared/domain/text.ts';
+import { SearchBox } from '../../components/search-box.tsx';
+import { routeHref } from '../../shell/route.ts';
+import { useAllows, useHasPeople } from '../../store/access/auth-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { JOB_FILTERS } from './selectors.ts';
-import type { JobFilter } from './selectors.ts';
+import { printersInOrder } from '../../store/replica/printer-selectors.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+import { setFilter, useFilters } from '../filters-store.ts';
+import {
+  customersOf,
+  isInSubset,
+  JOB_SUBSETS,
+  type ListContext,
+  materialsOf,
+  SORT_COLUMNS,
+} from './list-selectors.ts';
+import { JOB_FILTERS, jobCounts } from './selectors.ts';
+import { clearJobFilters, filterJobsBy, sortJobsBy, useJobsView } from './view-store.ts';
 
-type JobToolbarProps = Readonly<{
-  /** Null if the count is unknown. */
-  counts: Readonly<Record<JobFilter, number | null>>;
-  chosen: JobFilter;
-}>;
+/** The address of the timeline under Jobs. */
+export const TIMELINE = 'timeline';
 
-/** View switch and filters. The board has a column per status, so it needs no filters. */
-export function JobToolbar({ counts, chosen }: JobToolbarProps) {
-  const view = useJobsView((state) => state.view);
+export function ViewSwitch({ isTimeline }: Readonly<{ isTimeline: boolean }>) {
+  const { t } = useTranslator();
+  return (
+    <nav aria-label={t('jobs.view.name')} className="segments job-views">
+      <a href={routeHref('jobs')} aria-current={!isTimeline}>
+        <Rows3 aria-hidden size={14} />
+        <span>{t('jobs.view.list')}</span>
+      </a>
+      <a href={routeHref('jobs', TIMELINE)} aria-current={isTimeline}>
+        <ChartGantt aria-hidden size={14} />
+        <span>{t('jobs.timeline.title')}</span>
+      </a>
+    </nav>
+  );
+}
+
+type ToolbarProps = Readonly<{ jobs: Shop['jobs']; context: ListContext }>;
+
+/** The search and the filters. Those that are used less are folded away. */
+export function JobToolbar(props: ToolbarProps) {
+  const { t, number } = useTranslator();
+  const { status, search } = useFilters((filters) => filters.jobs);
+  const active = useJobsView(
+    ({ material, printer, customer, from, to }) =>
+      [material, printer, customer, from || to].filter(Boolean).length,
+  );
+  const [isOpen, setIsOpen] = useState(active > 0);
+  const counts = jobCounts(props.jobs);
   return (
     <div className="jobs-bar">
-      <ViewSwitch />
-      {view === 'table' && <StateFilter counts={counts} chosen={chosen} />}
-      {view === 'table' && <SubsetFilter />}
-      {view === 'table' && chosen !== 'Queued' && chosen !== 'Running' && <DateRangeFilter />}
+      <div className="job-chips">
+        <div role="group" aria-label={t('jobs.show')} className="segments">
+          {JOB_FILTERS.map((filter) => (
+            <button
+              key={filter}
+              type="button"
+              aria-pressed={filter === status}
+              onClick={() => setFilter('jobs', { status: filter })}
+            >
+              {t(`jobs.filters.${filter}`)}
+              {(filter === 'Queued' || filter === 'Running') && <Count value={counts[filter]} />}
+            </button>
+          ))}
+        </div>
+        <SubsetFilter {...props} />
+      </div>
+      <SearchBox
+        label={t('jobs.search')}
+        value={search}
+        onChange={(typed) => setFilter('jobs', { search: typed })}
+      />
+      <button type="button" className="button" aria-expanded={isOpen} onClick={() => setIsOpen(!isOpen)}>
+        <ListFilter aria-hidden size={15} />
+        {t('jobs.filter.title')}
+        {active > 0 && ` (${number(active)})`}
+      </button>
+      {isOpen && <MoreFilters {...props} isActive={active > 0} />}
     </div>
   );
 }
 
-const ICONS = { table: Rows3, board: LayoutDashboard } as const;
-
-function ViewSwitch() {
-  const { t } = useTranslator();
-  const view = useJobsView((state) => state.view);
+function Count({ value }: Readonly<{ value: number }>) {
   return (
-    <div role="group" aria-label={t('jobs.view.name')} className="segments">
-      {JOB_VIEWS.map((option) => {
-        const Icon = ICONS[option];
-        return (
-          <button
-            key={option}
-            type="button"
-            aria-pressed={option === view}
-            onClick={() => setJobView(option)}
-          >
-            <Icon aria-hidden size={14} />
-            {t(`jobs.view.${option}`)}
-          </button>
-        );
-      })}
-    </div>
+    <span aria-hidden className="segment-count">
+      {useTranslator().number(value)}
+    </span>
   );
 }
 
-/** Status filter with job counts. */
-function StateFilter({ counts, chosen }: JobToolbarProps) {
-  const { t, number } = useTranslator();
-  return (
-    <div role="group" aria-label={t('jobs.show')} className="segments">
-      {JOB_FILTERS.map((filter) => (
-        <button
-          key={filter}
-          type="button"
-          aria-pressed={filter === chosen}
-          onClick={() => setFilter('jobs', { status: filter })}
-        >
-          {t(`jobs.filters.${filter}`)}
-          {counts[filter] !== null && (
-            <span aria-hidden className="segment-count">
-              {number(counts[filter])}
-            </span>
-          )}
-        </button>
-      ))}
-    </div>
-  );
-}
-
-/** Toggles for one's own jobs and for those that await approval. */
-function SubsetFilter() {
+/** Counts the jobs in trouble, and shows only those of one kind. */
+function SubsetFilter({ jobs, context }: ToolbarProps) {
   const { t } = useTranslator();
   const subset = useJobsView((state) => state.subset);
   const allows = useAllows();
-  const isOwner = useIdentity()?.id === null;
   const hasPeople = useHasPeople();
   const approvalRequired = useReplica(({ tables }) => settingsOf(tables).approvalRequired);
-  const applies = {
-    mine: hasPeople && !isOwner && allows('job.create'),
-    unapproved: approvalRequired && allows('job.approve'),
-  };
-  // An active filter stays visible, so that it can be turned off.
-  const options = JOB_SUBSETS.filter((option) => applies[option] || option === subset);
+  const options = JOB_SUBSETS.flatMap((option) => {
+    const count = [...jobs.values()].filter((job) => isInSubset(job, option, context)).length;
+    const applies =
+      option === 'mine'
+        ? hasPeople && context.self !== null && allows('job.create')
+        : option === 'unapproved'
+          ? approvalRequired && allows('job.approve')
+          : count > 0;
+    // An active filter stays visible, so that it can be turned off.
+    return applies || option === subset ? [{ option, count }] : [];
+  });
   if (options.length === 0) return null;
   return (
-    <div role="group" aria-label={t('account.jobSubsets.label')} className="segments">
-      {options.map((option) => (
+    <div role="group" aria-label={t('jobs.subsets.label')} className="segments">
+      {options.map(({ option, count }) => (
         <button
           key={option}
           type="button"
+          data-subset={count > 0 ? option : undefined}
           aria-pressed={option === subset}
-          onClick={() => setJobSubset(option === subset ? null : option)}
+          onClick={() => filterJobsBy({ subset: option === subset ? null : option })}
         >
-          {t(`account.jobSubsets.${option}.name`)}
+          {t(`jobs.subsets.${option}.name`)}
+          {option !== 'mine' && <Count value={count} />}
         </button>
       ))}
     </div>
   );
 }
 
-/** Filters by the date a job was finished or cancelled. */
-function DateRangeFilter() {
-  const { t, locale } = useTranslator();
-  const { from, to } = useJobsView();
+function MoreFilters({ jobs, context, isActive }: ToolbarProps & Readonly<{ isActive: boolean }>) {
+  const { t, locale, printerName } = useTranslator();
+  const view = useJobsView();
+  const hasEnded = useFilters(({ jobs: { status } }) => status !== 'Queued' && status !== 'Running');
+  const printers = useReplica(({ tables }) => printersInOrder(tables.printers));
+  const options = {
+    material: unique([...jobs.values()].flatMap((job) => materialsOf(job, context))).sort(),
+    printer: printers.flatMap(({ id, retired }) => (retired ? [] : id)),
+    customer: customersOf(jobs),
+  };
   return (
-    <div role="group" aria-label={t('jobs.history.finished')} className="job-days">
-      <span aria-hidden className="muted">
-        {t('jobs.history.finished')}
-      </span>
-      {(['from', 'to'] as const).map((end) => (
-        <label key={end} className="job-day">
-          <span className="muted">{t(`jobs.history.${end}`)}</span>
-          <input
-            // Set explicitly: the input is created before it can inherit the page's language.
-            lang={locale}
-            type="date"
-            value={end === 'from' ? from : to}
-            onChange={({ target }) => setDateRange({ [end]: target.value })}
-          />
+    <div role="group" aria-label={t('jobs.filter.title')} className="job-filters">
+      {(['material', 'printer', 'customer'] as const).map((name) => (
+        <label key={name}>
+          {t(`forms.fields.${name}`)}
+          <select value={view[name]} onChange={({ target }) => filterJobsBy({ [name]: target.value })}>
+            <option value="">{t('jobs.filters.All')}</option>
+            {unique([...options[name], view[name]].filter(Boolean)).map((value) => (
+              <option key={value} value={value}>
+                {name === 'printer' ? printerName(value) : value}
+              </option>
+            ))}
+          </select>
         </label>
       ))}
-      {(from !== '' || to !== '') && (
-        <button
-          type="button"
-          className="button icon quiet"
-          aria-label={t('jobs.history.anyTime')}
-          title={t('jobs.history.anyTime')}
-          onClick={() => setDateRange({ from: '', to: '' })}
+      <label>
+        {t('jobs.filter.order')}
+        <select
+          value={view.order.column}
+          onChange={({ target }) => sortJobsBy(SORT_COLUMNS[target.selectedIndex] ?? 'status')}
         >
+          {SORT_COLUMNS.map((column) => (
+            <option key={column} value={column}>
+              {t(
+                column === 'status' || column === 'place'
+                  ? `jobs.filter.${column}`
+                  : `jobs.columns.${column}`,
+              )}
+            </option>
+          ))}
+        </select>
+      </label>
+      {hasEnded &&
+        (['from', 'to'] as const).map((end) => (
+          <label key={end}>
+            {t(`jobs.filter.${end}`)}
+            <input
+              // Set explicitly: the input is created before it can inherit the page's language.
+              lang={locale}
+              type="date"
+              value={view[end]}
+              onChange={({ target }) => filterJobsBy({ [end]: target.value })}
+            />
+          </label>
+        ))}
+      {isActive && (
+        <button type="button" className="button quiet" onClick={clearJobFilters}>
           <X aria-hidden size={14} />
+          {t('jobs.filter.clear')}
         </button>
       )}
     </div>

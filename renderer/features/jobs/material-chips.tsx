@@ -9,8 +9,14 @@ import { SpoolLabel } from '../filament/spool-label.tsx';
 /** A material that a job asks for, or the spool that supplies it. */
 export type ShownMaterial = Pick<JobMaterial, 'spool' | 'weightMg'> & Partial<JobMaterial>;
 
+type MaterialChipsProps = Readonly<{
+  materials: readonly ShownMaterial[];
+  /** Names the filament even of a single spool, instead of the spool itself. */
+  named?: boolean;
+}>;
+
 /** One material in full, or a compact chip for each of several. */
-export function MaterialChips({ materials }: Readonly<{ materials: readonly ShownMaterial[] }>) {
+export function MaterialChips({ materials, named = false }: MaterialChipsProps) {
   const translator = useTranslator();
   const [only, another] = materials;
   if (only === undefined || another !== undefined)
@@ -21,7 +27,7 @@ export function MaterialChips({ materials }: Readonly<{ materials: readonly Show
         ))}
       </span>
     );
-  if (only.spool !== null) return <SpoolLabel id={only.spool} />;
+  if (only.spool !== null) return named ? <Chip {...only} /> : <SpoolLabel id={only.spool} />;
   return (
     <span className="product" title={formatMaterialNeed(translator, only)}>
       <Wanted {...only} />

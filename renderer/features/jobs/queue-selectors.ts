@@ -2,6 +2,9 @@
 import { formatBlocker, formatMaterial } from '../../../shared/contract/blocker-messages.ts';
 import type { NextJob } from '../../../shared/dispatch/forecast.ts';
 import { materialsFor } from '../../../shared/domain/jobs/materials.ts';
+import { inQueueOrder } from '../../../shared/domain/jobs/queue.ts';
+import { waitingCopies } from '../../../shared/domain/jobs/schema.ts';
+import { recordBlockers } from '../../../shared/domain/preflight/availability.ts';
 import { hasColour } from '../../../shared/domain/preflight/filament.ts';
 import { contentOf } from '../../../shared/domain/printers/slot-states.ts';
 import {
@@ -15,14 +18,13 @@ import type { Job, Printer, Shop } from '../../../shared/domain/model.ts';
 import {
   type Placement,
   type JobSuggestions,
+  Matcher,
   placementOf,
-  waitingJobs,
 } from '../../../shared/domain/jobs/suggest.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
 import type { MappedMaterial } from '../../../shared/domain/preflight/mapping.ts';
 import { unique } from '../../../shared/domain/text.ts';
 import { chosenSpools, factsOf, needsLoad, type QueueShop } from './start-plan.ts';
-import { formatRunOut } from '../../lib/format-job.ts';
 import { weakMemo } from '../../lib/collections.ts';
 
 /** One way to start a job. */
@@ -45,25 +47,33 @@ export type StartOption = Readonly<{
   isFree: boolean;
 }>;
 
-type Queue = Readonly<{
-  /** Jobs with waiting copies, in queue order. */
-  waiting: ReadonlyMap<string, JobSuggestions>;
-  /** By printer, the jobs that name or fit it, in queue order. */
-  byPrinter: ReadonlyMap<string, readonly string[]>;
-}>;
+const matcherOf = weakMemo((shop: QueueShop) => new Matcher(shop, shop.statuses));
 
-const queueOf = weakMemo((shop: QueueShop): Queue => {
-  const waiting = new Map([...waitingJobs(shop, shop.statuses)].map((item) => [item.job, item] as const));
+const isWaiting = (job: Job | undefined): job is Job => job?.completedAt === null && waitingCopies(job) > 0;
+
+/** Looks up the suggestions for a job with waiting copies. Each is computed on demand, since a queue can be long. */
+function suggester(only?: (printer: Printer) => boolean) {
+  const cached = weakMemo((shop: QueueShop) => weakMemo((job: Job) => matcherOf(shop).suggest(job, only)));
+  return (shop: QueueShop, id: string): JobSuggestions | undefined => {
+    const job = shop.jobs.get(id);
+    return isWaiting(job) ? cached(shop)(job) : undefined;
+  };
+}
+
+const suggestionsFor = suggester();
+const onFreePrinters = suggester((printer) => recordBlockers(printer).every(({ code }) => code === 'plate'));
+
+/** By printer, the jobs that name or fit it, in queue order. */
+const jobsByPrinter = weakMemo((shop: QueueShop): ReadonlyMap<string, readonly string[]> => {
   const byPrinter = new Map([...shop.printers.keys()].map((id): [string, string[]] => [id, []]));
-  for (const { job, held, places } of waiting.values()) {
-    const named = shop.jobs.get(job)?.printer ?? null;
-    if (named !== null) byPrinter.get(named)?.push(job);
+  for (const { id, held, printer: named } of [...shop.jobs.values()].filter(isWaiting).sort(inQueueOrder)) {
+    if (named !== null) byPrinter.get(named)?.push(id);
     else if (!held)
-      for (const { printer, obstacles } of places)
+      for (const { printer, obstacles } of suggestionsFor(shop, id)?.places ?? [])
         if (obstacles.every((one) => isUnavailability(one) || needsLoading(one)))
-          byPrinter.get(printer)?.push(job);
+          byPrinter.get(printer)?.push(id);
   }
-  return { waiting, byPrinter };
+  return byPrinter;
 });
 
 const isReleased = (entry: JobSuggestions | undefined): entry is JobSuggestions =>
@@ -143,12 +153,10 @@ export function nextOn(
   printerId: string,
   planned: NextJob | null | undefined,
 ): StartOption | null {
-  const { waiting, byPrinter } = queueOf(shop);
-  const id = [planned?.job ?? '', ...(byPrinter.get(printerId) ?? [])].find((one) =>
-    isReleased(waiting.get(one)),
-  );
+  const isNext = (one: string) => isReleased(suggestionsFor(shop, one));
+  const id = planned && isNext(planned.job) ? planned.job : jobsFor(shop, printerId).find(isNext);
   const [entry, job, printer] = [
-    waiting.get(id ?? ''),
+    suggestionsFor(shop, id ?? ''),
     shop.jobs.get(id ?? ''),
     shop.printers.get(printerId),
   ];
@@ -164,13 +172,12 @@ export function nextOn(
 
 /** Counts the jobs that name or fit the printer, and are neither on hold nor awaiting approval. */
 export function countFor(shop: QueueShop, printer: string): number {
-  const { waiting } = queueOf(shop);
-  return jobsFor(shop, printer).filter((id) => isReleased(waiting.get(id))).length;
+  return jobsFor(shop, printer).filter((id) => isReleased(suggestionsFor(shop, id))).length;
 }
 
 /** Returns the jobs that name or fit the printer: `next` first, and then in queue order. */
 export function jobsFor(shop: QueueShop, printer: string, next?: string): readonly string[] {
-  const jobs = queueOf(shop).byPrinter.get(printer) ?? [];
+  const jobs = jobsByPrinter(shop).get(printer) ?? [];
   return next !== undefined && jobs.includes(next) ? unique([next, ...jobs]) : jobs;
 }
 
@@ -184,12 +191,28 @@ export function bestStart(
   job: string,
   planned: readonly string[] | null = null,
 ): StartOption | null {
-  const found = queueOf(shop).waiting.get(job);
+  const found = suggestionsFor(shop, job);
   if (found === undefined || found.held) return null;
   const best = bestPlace(found, planned);
   return best === undefined
     ? unplacedStart(translator, job, shop.jobs.get(job)?.printer ?? null, found.reasons)
     : startAt(translator, shop, job, best);
+}
+
+/**
+ * Like `bestStart`, but null unless a printer is free for the job. It is much cheaper in a busy shop.
+ * @param planned the printers on which the job is next. One of them wins unless it takes more work.
+ */
+export function freeStart(
+  translator: Translator,
+  shop: QueueShop,
+  job: string,
+  planned: readonly string[] | null,
+): StartOption | null {
+  const found = onFreePrinters(shop, job);
+  const best = isReleased(found) ? bestPlace(found, planned) : undefined;
+  const start = best && startAt(translator, shop, job, best);
+  return start?.isFree ? start : null;
 }
 
 function bestPlace({ places }: JobSuggestions, planned: readonly string[] | null): Placement | undefined {
@@ -203,7 +226,7 @@ function bestPlace({ places }: JobSuggestions, planned: readonly string[] | null
 
 /** Returns all start options, best first. */
 export function startOptions(translator: Translator, shop: QueueShop, job: string): readonly StartOption[] {
-  const found = queueOf(shop).waiting.get(job);
+  const found = suggestionsFor(shop, job);
   if (found === undefined || found.held) return [];
   return found.places.map((place) => startAt(translator, shop, job, place));
 }
@@ -219,34 +242,6 @@ export const formatSpoolsToLoad = ({ spools, toLink }: StartOption): string =>
 /** Lists the spools that only have to be linked; empty if there are none. */
 export const formatSpoolsToLink = ({ spools, toLink }: StartOption): string =>
   formatSpools(spools.filter(({ tool }) => toLink.includes(tool)));
-
-/** The texts under a job in the queue. Each is empty if it does not apply. */
-export function queueNotes(
-  translator: Translator,
-  shop: QueueShop,
-  job: Job,
-  planned: readonly string[] | null = null,
-) {
-  const found = queueOf(shop).waiting.get(job.id);
-  const { shortfalls = [] } = found ?? {};
-  const reasons = found ? (bestPlace(found, planned)?.obstacles ?? found.reasons) : [];
-  const start = bestStart(translator, shop, job.id, planned);
-  const blocked = formatObstacles(
-    translator,
-    reasons.filter(({ code }) => code !== 'shortfall' && code !== 'plate'),
-  );
-  return {
-    /** For all waiting copies, so the next one may still be able to start. */
-    shortfall: formatObstacles(
-      translator,
-      shortfalls.map((shortfall) => ({ code: 'shortfall', ...shortfall })),
-    ),
-    waitReason: start ? formatWaitReason(translator, { ...start, blocked }) : '',
-    fits: start ? formatSuggestedPlacement(translator, start, job) : '',
-    substitution: start?.blocked === '' ? start.substitution : '',
-    runOut: start?.blocked === '' ? formatRunOut(translator, start.spools) : '',
-  };
-}
 
 export function startCommand({ job, printer, spools, clearPlate, blocked }: StartOption) {
   return {
@@ -274,20 +269,6 @@ export function formatWaitReason(translator: Translator, start: StartOption): st
   const reason = obstacles(translator, start);
   if (reason === '' || start.printer === null) return reason;
   return translator.t('jobs.waitsFor', { printer: start.printer, reason });
-}
-
-/** Returns the suggested printer and spool, omitting those the job names. Empty if it cannot start now. */
-function formatSuggestedPlacement(
-  { printerName }: Translator,
-  { printer, spools, clearPlate, blocked }: StartOption,
-  job: Job,
-): string {
-  if (clearPlate || blocked !== '' || printer === null) return '';
-  const open = [
-    job.printer === null ? printerName(printer) : '',
-    job.materials.some(({ spool }) => spool === null) ? formatSpools(spools) : '',
-  ];
-  return open.filter((id) => id !== '').join(' · ');
 }
 
 export function runningPrints({ prints, printers }: Pick<Shop, 'prints' | 'printers'>, job: Job) {

@@ -68,16 +68,17 @@ function differInMoreThanNotes(before: object, after: object): boolean {
   );
 }
 
-/** Duration of the first selection on the latest tables, which is the one that computes the queue. */
+/** The time that selections have taken on the latest tables. */
 let costMs = 0;
 let lastTables: Shop | null = null;
 
 function timed<T>(tables: Shop, select: (tables: Shop) => T): T {
-  if (tables === lastTables) return select(tables);
-  lastTables = tables;
   const start = performance.now();
   const selected = select(tables);
-  costMs = performance.now() - start;
+  const ms = performance.now() - start;
+  // Rendering again takes next to no time, but must not add up.
+  costMs = (tables === lastTables ? costMs : 0) + (ms > 0.2 ? ms : 0);
+  lastTables = tables;
   return selected;
 }
 

@@ -11,7 +11,7 @@ import {
   jobCounts,
   jobSections,
   filterJobs,
-  formatJobPrinters,
+  printersOf,
   materialsPrinting,
   waitingJobCounts,
 } from './selectors.ts';
@@ -124,14 +124,14 @@ it('a job is open until it is done or cancelled', () => {
   expect(JOB_STATUSES.filter(isOpen)).toEqual(['Queued', 'Running']);
 });
 
-describe('formatJobPrinters for a job without a printer', () => {
+describe('printersOf for a job without a printer', () => {
   const printers = table(aPrinter({ id: 'XL-1', print: 'P-2' }), aPrinter({ id: 'MK-1' }));
   const prints = table(
     aPrint({ id: 'P-1', printer: 'MK-1', outcome: 'failed', endedAt: 5 }),
     aPrint({ id: 'P-2', printer: 'XL-1' }),
   );
   const where = (job: Partial<Job>) =>
-    formatJobPrinters({ printers, prints }, aJob({ printer: null, ...job }));
+    printersOf({ printers, prints }, aJob({ printer: null, ...job })).join();
 
   it('names the current printer, or the last one for a closed job', () => {
     expect(where({ status: 'Running', running: 1, print: 'P-2' })).toBe('XL-1');

@@ -14,7 +14,6 @@ import { waitingCopies } from '../../../shared/domain/jobs/reservations.ts';
 import { inQueueOrder } from '../../../shared/domain/jobs/queue.ts';
 import { byId, weakMemo } from '../../lib/collections.ts';
 import { runningPrints } from './queue-selectors.ts';
-import { printerNames } from '../../../shared/domain/printers/names.ts';
 
 export const JOB_FILTERS = ['All', ...JOB_STATUSES] as const;
 export type JobFilter = (typeof JOB_FILTERS)[number];
@@ -95,14 +94,9 @@ function relevantPrints(shop: Pick<Shop, 'printers' | 'prints'>, job: Job): read
 export const materialsPrinting = (shop: Pick<Shop, 'printers' | 'prints'>, job: Job) =>
   relevantPrints(shop, job).map(({ materials }) => materials);
 
-/** Returns the job's named, current or last printers; empty if unknown. */
-export function formatJobPrinters(shop: Pick<Shop, 'printers' | 'prints'>, job: Job): string {
-  const printerName = printerNames(shop.printers);
-  if (job.printer !== null) return printerName(job.printer);
-  return relevantPrints(shop, job)
-    .map(({ printer }) => printerName(printer))
-    .join(', ');
-}
+/** Returns the printers of its running prints, or of the last one. */
+export const printersOf = (shop: Pick<Shop, 'printers' | 'prints'>, job: Job) =>
+  relevantPrints(shop, job).map(({ printer }) => printer);
 
 /** Whether the job can still be cancelled. */
 export function isOpen(status: JobStatus): boolean {
@@ -111,12 +105,14 @@ export function isOpen(status: JobStatus): boolean {
 
 export type JobSection = Readonly<{ status: JobStatus; jobs: readonly Job[] }>;
 
-/** Jobs that need attention come first. */
-const SECTIONS = ['Running', 'Queued', 'Done', 'Cancelled'] as const satisfies readonly JobStatus[];
+/** In queue order. */
+export const queuedJobs = weakMemo((jobs: Shop['jobs']): readonly Job[] =>
+  [...jobs.values()].filter(({ status }) => status === 'Queued').sort(inQueueOrder),
+);
 
 /** Groups jobs by status, omitting empty groups. Queued jobs are in queue order. */
 export function jobSections(newestFirst: readonly Job[]): readonly JobSection[] {
-  return SECTIONS.flatMap((status) => {
+  return JOB_STATUSES.flatMap((status) => {
     const jobs = newestFirst.filter((job) => job.status === status);
     if (jobs.length === 0) return [];
     return [{ status, jobs: status === 'Queued' ? jobs.sort(inQueueOrder) : jobs }];

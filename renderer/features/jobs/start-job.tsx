@@ -5,23 +5,17 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { openDialog } from '../../store/ui-store.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
 import type { StartOption } from './queue-selectors.ts';
-import {
-  formatSpools,
-  formatSpoolsToLoad,
-  startCommand,
-  startLabel,
-  formatWaitReason,
-} from './queue-selectors.ts';
+import { formatSpools, formatSpoolsToLoad, startCommand, formatWaitReason } from './queue-selectors.ts';
 
 type StartJobProps = Readonly<{
   start: StartOption;
   busy: boolean;
-  /** Whether other copies are already printing, which makes the button secondary. */
-  isAdditionalCopy: boolean;
+  /** Whether the planner would start this job next. Otherwise the button is secondary. */
+  isNext: boolean;
 }>;
 
-/** Starts a job on the best printer and spool. If none is available, the refusal explains why. */
-export function StartJob({ start, busy, isAdditionalCopy }: StartJobProps) {
+/** Starts a job on a free printer. The start form asks about a plate or a colour, which this label cannot. */
+export function StartJob({ start, busy, isNext }: StartJobProps) {
   const runCommand = useRunCommand();
   const translator = useTranslator();
   const { job, blocked } = start;
@@ -30,11 +24,15 @@ export function StartJob({ start, busy, isAdditionalCopy }: StartJobProps) {
     <BusyButton
       busy={busy}
       icon={<Play aria-hidden size={14} />}
-      kind={blocked === '' && !isAdditionalCopy ? 'plain' : 'quiet'}
+      kind={blocked === '' && isNext ? 'plain' : 'quiet'}
       title={title}
-      onClick={() => startOrReview(runCommand, start, `job:${job}`)}
+      onClick={() =>
+        start.clearPlate || start.substitution !== ''
+          ? openStartForm(start)
+          : startOrReview(runCommand, start, `job:${job}`)
+      }
     >
-      {startLabel(translator, start)}
+      {translator.t('jobs.start')}
     </BusyButton>
   );
 }

@@ -1,42 +1,40 @@
-/** The jobs screen's layout (table or board, persisted), its subset and its completion date range. */
+/** The filters and the order of the jobs screen. The order is persisted. */
 import { create } from 'zustand';
+import { type JobCriteria, type JobOrder, NO_CRITERIA, SORT_COLUMNS } from './list-selectors.ts';
 
-export const JOB_VIEWS = ['table', 'board'] as const;
-export type JobView = (typeof JOB_VIEWS)[number];
-
-/** Filters for shops with people. They apply in addition to the status filter. */
-export const JOB_SUBSETS = ['mine', 'unapproved'] as const;
-export type JobSubset = (typeof JOB_SUBSETS)[number];
-
-/** `from` and `to` are inclusive dates such as `2026-11-28`; empty means unbounded. */
-export type JobsView = Readonly<{ view: JobView; subset: JobSubset | null; from: string; to: string }>;
+/** `from` and `to` are inclusive dates of completion such as `2026-11-28`; empty means unbounded. */
+type JobsView = JobCriteria & Readonly<{ order: JobOrder; from: string; to: string }>;
 
 const KEY = 'printraft.jobs';
+const UNFILTERED = { ...NO_CRITERIA, from: '', to: '' };
 
-function loadView(): JobView {
+function loadOrder(): JobOrder {
   try {
-    const saved = localStorage.getItem(KEY);
-    return JOB_VIEWS.find((view) => view === saved) ?? 'table';
+    const [saved, direction] = (localStorage.getItem(KEY) ?? '').split(' ');
+    const column = SORT_COLUMNS.find((one) => one === saved) ?? 'status';
+    return { column, descending: direction === 'descending' };
   } catch {
-    return 'table';
+    return { column: 'status', descending: false };
   }
 }
 
-export const useJobsView = create<JobsView>()(() => ({ view: loadView(), subset: null, from: '', to: '' }));
+export const useJobsView = create<JobsView>()(() => ({ ...UNFILTERED, order: loadOrder() }));
 
-export function setJobView(view: JobView): void {
-  useJobsView.setState({ view });
+/** Choosing the same column again reverses it, except for the two orders in which the queue can be rearranged. */
+export function sortJobsBy(column: JobOrder['column']): void {
+  const { order } = useJobsView.getState();
+  const descending =
+    column === order.column && !order.descending && column !== 'status' && column !== 'place';
+  useJobsView.setState({ order: { column, descending } });
   try {
-    localStorage.setItem(KEY, view);
+    localStorage.setItem(KEY, descending ? `${column} descending` : column);
   } catch {
     // Storage is unavailable, so the setting lasts until the page closes.
   }
 }
 
-export function setJobSubset(subset: JobSubset | null): void {
-  useJobsView.setState({ subset });
+export function filterJobsBy(changed: Partial<typeof UNFILTERED>): void {
+  useJobsView.setState(changed);
 }
 
-export function setDateRange(days: Partial<Pick<JobsView, 'from' | 'to'>>): void {
-  useJobsView.setState(days);
-}
+export const clearJobFilters = (): void => filterJobsBy(UNFILTERED);

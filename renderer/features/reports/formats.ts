@@ -25,6 +25,6 @@ export function useReportFormats(currency: string) {
       if (name === 'usedMg') return filament(figures);
       return name === 'successRate' || name === 'utilisation' ? percent(figures[name]) : cost(figures[name]);
     };
-    return { money, hours, figure };
+    return { money, hours, cost, figure };
   }, [t, locale, number, roundedWeight, currency]);
 }

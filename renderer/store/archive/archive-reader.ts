@@ -1,6 +1,6 @@
 /** Reads pages from the workstation's archives. */
 import { type Page, type Params, MAX_PAGE } from '../../../shared/contract/protocol.ts';
-import type { Activity, ArchiveName, Print } from '../../../shared/domain/model.ts';
+import type { Activity, ArchiveName, Job, Print } from '../../../shared/domain/model.ts';
 import type { Transport } from '../../net/transport.ts';
 import type { Report, ReportQuery } from '../../../shared/contract/reports.ts';
 
@@ -23,6 +23,8 @@ export type ArchiveSearcher = Readonly<{
   search: (query: HistoryQuery, before: number | null, limit: number) => Promise<Page<'jobs'>>;
   /** Reads a live or archived print. Rejects with `RequestFailure`. */
   print: (id: string) => Promise<Print | null>;
+  /** Reads a live or archived job. Rejects with `RequestFailure`. */
+  job: (id: string) => Promise<Job | null>;
   /** Aggregates live and archived prints. Rejects with `RequestFailure`. */
   report: (query: ReportQuery) => Promise<Report>;
 }>;
@@ -48,6 +50,8 @@ export function createArchiveReader(transport: Pick<Transport, 'request'>): Arch
     search: (query, before, limit) => transport.request('search', { ...query, before, limit }),
     print: async (id) =>
       (await transport.request('read', { table: 'prints', id, consistency: 'local' })).record as Print | null,
+    job: async (id) =>
+      (await transport.request('read', { table: 'jobs', id, consistency: 'local' })).record as Job | null,
     report: (query) => transport.request('report', query),
   };
 }

@@ -112,11 +112,13 @@ export class Matcher {
       this.#idleSince.set(printer, Math.max(this.#idleSince.get(printer) ?? 0, endedAt ?? Infinity));
   }
 
-  suggest(job: Job): JobSuggestions {
+  /** @param only the printers to find placements on */
+  suggest(job: Job, only: (printer: Printer) => boolean = () => true): JobSuggestions {
     if (awaitsApproval(job))
       return { job: job.id, held: job.held, places: [], reasons: [UNAPPROVED], shortfalls: [] };
     const { compatible, nearest } = compatibilityAmong(this.#facts, job, this.#printers);
     const places = compatible
+      .filter(only)
       .map((candidate) => this.#score(job, candidate))
       .sort(compareByScore)
       .map(({ placement }) => placement);

@@ -122,16 +122,10 @@ export const account: Translation<typeof english> = {
       'Die Person wird überall abgemeldet. Ihre Aufträge, ihr Verlauf und von ihr erstellte Tokens bleiben erhalten.',
     submit: 'Person entfernen',
   },
-  jobSubsets: {
-    label: 'Nur anzeigen',
-    mine: { name: 'Meine Aufträge', empty: 'Es gibt keine eigenen Aufträge aus letzter Zeit.' },
-    unapproved: { name: 'Wartet auf Freigabe', empty: 'Kein Auftrag wartet auf Freigabe.' },
-  },
   approval: {
     name: 'Freigabe verlangen',
     description: 'Eingereichte Aufträge können erst starten, wenn sie freigegeben wurden.',
     pending: 'Wartet auf Freigabe',
-    summary: '{{summary}}, {{number}} zur Freigabe',
     declined: 'Abgelehnt',
     submittedBy: 'Eingereicht von {{name}}',
     approve: 'Freigeben',

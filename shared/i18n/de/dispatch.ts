@@ -50,7 +50,7 @@ export const dispatch: Translation<typeof english> = {
     beyond: 'Wartet hinter anderen Aufträgen',
     on: '{{printer}}: {{reason}}',
   },
-  late: { by: '{{time}} zu spät', atLeast: '≥ {{time}} zu spät', atRisk: 'Gefährdet', hours: '{{hours}} h' },
+  late: { by: '{{time}} zu spät', atLeast: '≥ {{time}} zu spät', atRisk: 'Gefährdet' },
   unconfirmed: {
     missing: 'Für den nächsten Start bitte bestätigen, dass die Platte frei ist.',
     restarted: 'Der Drucker wurde neu gestartet. Die Platte muss erneut bestätigt werden.',

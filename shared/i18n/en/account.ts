@@ -111,16 +111,10 @@ export const account = {
       'They will be signed out everywhere. Their jobs, their activity and any tokens they created are kept.',
     submit: 'Remove person',
   },
-  jobSubsets: {
-    label: 'Show only',
-    mine: { name: 'My jobs', empty: 'You have no recent jobs.' },
-    unapproved: { name: 'Awaiting approval', empty: 'No jobs are awaiting approval.' },
-  },
   approval: {
     name: 'Require approval',
     description: 'A submitter’s job cannot start until an operator or admin approves it.',
     pending: 'Awaiting approval',
-    summary: '{{summary}}, {{number}} awaiting approval',
     declined: 'Declined',
     submittedBy: 'Submitted by {{name}}',
     approve: 'Approve',

@@ -48,7 +48,7 @@ export const dispatch = {
     beyond: 'Waiting behind other jobs',
     on: '{{printer}}: {{reason}}',
   },
-  late: { by: '{{time}} late', atLeast: '≥ {{time}} late', atRisk: 'At risk', hours: '{{hours}} h' },
+  late: { by: '{{time}} late', atLeast: '≥ {{time}} late', atRisk: 'At risk' },
   unconfirmed: {
     missing: 'Confirm that the plate is clear to allow the next start.',
     restarted: 'The printer has restarted. Confirm the plate again.',

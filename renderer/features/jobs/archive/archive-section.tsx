@@ -4,7 +4,7 @@ import type { Job } from '../../../../shared/domain/model.ts';
 import { idOf, VirtualList } from '../../../components/virtual-list.tsx';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { openDialog } from '../../../store/ui-store.ts';
-import { JobRowView } from '../job-row.tsx';
+import { JOB_ROW_HEIGHT, JobRow } from '../job-row.tsx';
 import { JobTableHeader } from '../job-table.tsx';
 import { Allowed } from '../../../components/allowed.tsx';
 
@@ -17,8 +17,6 @@ type ArchiveSectionProps = Readonly<{
   /** The load-more control. */
   children: ReactNode;
 }>;
-
-const ROW_HEIGHT = 56;
 
 /** A table of archived jobs. */
 export function ArchiveSection({ jobs, summary, progress = '', children }: ArchiveSectionProps) {
@@ -38,8 +36,8 @@ export function ArchiveSection({ jobs, summary, progress = '', children }: Archi
       {jobs.length > 0 && (
         <table role="table" className="jobs" aria-label={t('jobs.olderJobs')} aria-rowcount={jobs.length + 1}>
           <JobTableHeader status="Done" />
-          <VirtualList as="tbody" items={jobs} getKey={idOf} rowHeight={ROW_HEIGHT}>
-            {(job, position) => <JobRowView job={job} actions={FinishedJobActions} {...position} />}
+          <VirtualList as="tbody" items={jobs} getKey={idOf} rowHeight={JOB_ROW_HEIGHT}>
+            {(job, position) => <JobRow job={job} actions={FinishedJobActions} {...position} />}
           </VirtualList>
         </table>
       )}

@@ -4,6 +4,8 @@ import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { priorityOptions, formatPriority } from '../../../lib/format-job.ts';
 import { DeadlineField, SelectField, SuggestField, TextField } from '../../../components/forms/fields.tsx';
 import { MoreFields } from '../../../components/forms/more-fields.tsx';
+import { useReplica } from '../../../store/replica/replica-store.ts';
+import { customersOf } from '../list-selectors.ts';
 import { PrinterOptions } from './record-options.tsx';
 import { useAllows } from '../../../store/access/auth-store.ts';
 
@@ -39,7 +41,7 @@ export function OrderFields({ priority, children }: Readonly<{ priority: number;
           </option>
         ))}
       </SelectField>
-      <TextField name="customer" label={t('forms.fields.customer')} width={3} />
+      <CustomerField width={3} />
       <TextField name="note" label={t('forms.fields.note')} width={3} />
       <MoreFields names={ORDER_FIELDS}>
         <TextField
@@ -86,5 +88,14 @@ export function OrderFields({ priority, children }: Readonly<{ priority: number;
         {children}
       </MoreFields>
     </>
+  );
+}
+
+/** Suggests the customers of earlier jobs, so that each keeps one spelling. */
+export function CustomerField({ width = 6 }: Readonly<{ width?: 3 | 6 }>) {
+  const { t } = useTranslator();
+  const customers = useReplica(({ tables }) => customersOf(tables.jobs));
+  return (
+    <SuggestField name="customer" label={t('forms.fields.customer')} width={width} suggestions={customers} />
   );
 }

@@ -7,7 +7,7 @@ import { settingsOf } from '../../../../shared/domain/settings/schema.ts';
 import { CommandForm } from '../../../components/forms/command-form.tsx';
 import { jobDefaults } from '../../../components/forms/schemas/defaults.ts';
 import { TextField } from '../../../components/forms/fields.tsx';
-import { OrderFields } from './job-fields.tsx';
+import { CustomerField, OrderFields } from './job-fields.tsx';
 import { MaterialFields } from './material-fields.tsx';
 import { materialFieldNames } from '../../../components/forms/schemas/material-list.ts';
 import { endedJobEdit } from '../../../components/forms/schemas/job-schemas.ts';
@@ -102,7 +102,7 @@ function EditEndedJob({ job }: Readonly<{ job: Job }>) {
     >
       <TextField name="file" label={t('forms.fields.file')} />
       <TextField name="note" label={t('forms.fields.note')} />
-      <TextField name="customer" label={t('forms.fields.customer')} />
+      <CustomerField />
     </CommandForm>
   );
 }

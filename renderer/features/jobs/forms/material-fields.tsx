@@ -2,6 +2,7 @@ import { Plus, X } from 'lucide-react';
 import { useRef } from 'react';
 import { flushSync } from 'react-dom';
 import { useFormContext, useWatch } from 'react-hook-form';
+import { formatMaterial } from '../../../../shared/contract/blocker-messages.ts';
 import { MAX_TOOLS } from '../../../../shared/domain/files/metadata.ts';
 import { MATERIALS } from '../../../../shared/domain/model.ts';
 import { unique } from '../../../../shared/domain/text.ts';
@@ -84,7 +85,8 @@ export function MaterialFields() {
 }
 
 function MaterialRow({ tool }: Readonly<{ tool: number }>) {
-  const { t } = useTranslator();
+  const translator = useTranslator();
+  const { t } = translator;
   const name = (field: string) => toolField(tool, field);
   const filaments = useReplica(({ tables }) => tables.filaments);
   const spool = useValue(name('spool'));
@@ -108,6 +110,7 @@ function MaterialRow({ tool }: Readonly<{ tool: number }>) {
             width={3}
             placeholder={t('forms.choose.anyColour')}
             suggestions={coloursOf(filaments, material)}
+            describe={(value) => formatMaterial(translator, { colour: value })}
             icon={colour !== '' && <Swatch colour={colour} />}
           />
         </>

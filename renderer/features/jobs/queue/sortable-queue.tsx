@@ -19,8 +19,10 @@ import { formatDragCancel, formatDragOver, formatDragStart, formatDragEnd } from
 import { BufferedKeyboardSensor } from './buffered-keyboard-sensor.ts';
 
 type SortableQueueProps = Readonly<{
-  /** The whole queue in display order. */
+  /** The whole queue in its own order. */
   queue: readonly Job[];
+  /** The rows, in which trouble may come first. */
+  shown: readonly Job[];
   children: ReactNode;
 }>;
 
@@ -39,7 +41,7 @@ function targetOf({ collisions, over }: DragEndEvent): string | null {
 }
 
 /** Drag-and-drop context for reordering the queue by pointer or keyboard, with position announcements. */
-export function SortableQueue({ queue, children }: SortableQueueProps) {
+export function SortableQueue({ queue, shown, children }: SortableQueueProps) {
   const translator = useTranslator();
   const runCommand = useRunCommand();
   const [hint, setHint] = useState('');
@@ -47,7 +49,7 @@ export function SortableQueue({ queue, children }: SortableQueueProps) {
     useSensor(PointerSensor, { activationConstraint: { distance: DRAG_THRESHOLD } }),
     useSensor(BufferedKeyboardSensor, { coordinateGetter: sortableKeyboardCoordinates }),
   );
-  const ids = useMemo(() => queue.map(({ id }) => id), [queue]);
+  const ids = useMemo(() => shown.map(({ id }) => id), [shown]);
   const hasMoved = useRef(false);
   const dropAnnouncement = useRef('');
   const pickUp = ({ active }: Pick<DragStartEvent, 'active'>) => {

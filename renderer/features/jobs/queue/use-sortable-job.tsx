@@ -5,7 +5,7 @@ import type { CSSProperties, ReactNode, Ref } from 'react';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useAllows } from '../../../store/access/auth-store.ts';
 
-/** Props that make a row or card draggable. */
+/** Props that make a row draggable. */
 export type SortableJob = Readonly<{
   ref: Ref<HTMLElement>;
   style: CSSProperties;
@@ -13,13 +13,13 @@ export type SortableJob = Readonly<{
   handle: ReactNode;
 }>;
 
-/** @param filtered disables dragging, since positions in a filtered queue are ambiguous */
-export function useSortableJob(id: string, filtered: boolean): SortableJob {
+/** @param locked disables dragging, since positions in a filtered or sorted queue are ambiguous */
+export function useSortableJob(id: string, locked: boolean): SortableJob {
   const { t } = useTranslator();
   const canMove = useAllows()('job.move');
   const sortable = useSortable({
     id,
-    disabled: filtered,
+    disabled: locked,
     attributes: { roleDescription: t('jobs.sort.kind') },
   });
   const { attributes, listeners, setNodeRef, setActivatorNodeRef, transform, transition } = sortable;
@@ -35,10 +35,10 @@ export function useSortableJob(id: string, filtered: boolean): SortableJob {
         {...attributes}
         {...listeners}
         // When disabled, the title explains why and the drag instructions are omitted.
-        aria-describedby={filtered ? undefined : attributes['aria-describedby']}
+        aria-describedby={locked ? undefined : attributes['aria-describedby']}
         className="button icon quiet sort-handle"
         aria-label={t('jobs.sort.handle', { job: id })}
-        title={filtered ? t('jobs.sort.filtered') : t('jobs.sort.hint')}
+        title={locked ? t('jobs.sort.locked') : t('jobs.sort.hint')}
       >
         <GripVertical aria-hidden size={15} />
       </button>

@@ -1,0 +1,63 @@
+/** What a waiting job is waiting for, in a few words. */
+import { formatMaterial } from '../../../shared/contract/blocker-messages.ts';
+import { formatObstacle } from '../../../shared/dispatch/messages.ts';
+import type { Outlook } from '../../../shared/dispatch/outlook.ts';
+import { awaitsApproval } from '../../../shared/domain/jobs/schema.ts';
+import type { Job, Shop } from '../../../shared/domain/model.ts';
+import { unique } from '../../../shared/domain/text.ts';
+import type { Translator } from '../../../shared/i18n/translator.ts';
+import { countAutomatic } from '../dispatch/selectors.ts';
+import { formatWaitReason, type StartOption } from './queue-selectors.ts';
+import { needsLoad } from './start-plan.ts';
+
+/** `detail` may be empty. Trouble is red, and a task is amber. */
+export type Waiting = Readonly<{
+  text: string;
+  detail: string;
+  tone: 'trouble' | 'task' | 'ready' | 'quiet';
+}>;
+
+/**
+ * @param outlook null until the forecast knows the job
+ * @param start how it would start on a free printer, if the planner gives it one next
+ */
+export function waitingFor(
+  translator: Translator,
+  shop: Pick<Shop, 'printers' | 'spools' | 'filaments'>,
+  job: Job,
+  outlook: Pick<Outlook, 'obstacle' | 'next'> | null,
+  start: StartOption | null,
+): Waiting {
+  const { t, andList } = translator;
+  const { obstacle = null, next = null } = outlook ?? {};
+  const say = (tone: Waiting['tone'], text: string, detail = ''): Waiting => ({ text, detail, tone });
+  // The records come first, since the forecast lags behind them.
+  if (awaitsApproval(job)) return say('task', t('account.approval.pending'));
+  if (job.held && obstacle?.code !== 'failedStarts') return say('task', t('jobs.onHold'));
+  if (obstacle?.code === (job.held ? 'failedStarts' : 'blocked'))
+    return say('trouble', formatObstacle(translator, obstacle));
+  if (start?.printer) {
+    const { printer, spools, blocked, clearPlate, substitution } = start;
+    if (blocked !== '') return say('task', formatWaitReason(translator, start));
+    if (clearPlate) return say('task', t('jobs.status.plate', { printer }), substitution);
+    const filamentsOn = (mapped: typeof spools) =>
+      mapped.flatMap(({ spool }) => shop.filaments.get(shop.spools.get(spool ?? '')?.filament ?? '') ?? []);
+    const toLoad = filamentsOn(spools.filter((one) => needsLoad(one) && !start.toLink.includes(one.tool)));
+    const filament = andList(unique(toLoad.map((one) => formatMaterial(translator, one))));
+    if (filament !== '') return say('task', t('jobs.status.load', { printer, filament }), substitution);
+    const colours = unique(filamentsOn(spools).map(({ colour }) => formatMaterial(translator, { colour })));
+    return say(
+      'ready',
+      [t('jobs.status.ready', { printer }), ...colours].filter(Boolean).join(', '),
+      substitution,
+    );
+  }
+  if (next === null) return say('quiet', t(obstacle ? 'jobs.status.anyPrinter' : 'jobs.filters.Queued'));
+  // In a shop without automatic dispatch, every job is started by hand.
+  const byHand = !next.automatic && countAutomatic(shop.printers) > 0;
+  return say(
+    'quiet',
+    t('jobs.status.printer', { printer: next.printer }),
+    byHand ? t('jobs.status.byHand') : '',
+  );
+}

@@ -1,0 +1,132 @@
+/** Filters and sorts the list of jobs. */
+import type { Forecast } from '../../../shared/dispatch/forecast.ts';
+import type { Outlook } from '../../../shared/dispatch/outlook.ts';
+import { awaitsApproval } from '../../../shared/domain/jobs/schema.ts';
+import { customerKey } from '../../../shared/domain/jobs/search.ts';
+import type { Job, Shop } from '../../../shared/domain/model.ts';
+import { unique } from '../../../shared/domain/text.ts';
+import { weakMemo } from '../../lib/collections.ts';
+
+export const JOB_SUBSETS = ['late', 'blocked', 'held', 'unapproved', 'mine'] as const;
+export type JobSubset = (typeof JOB_SUBSETS)[number];
+
+/** An empty text accepts any. */
+export type JobCriteria = Readonly<{
+  subset: JobSubset | null;
+  material: string;
+  printer: string;
+  customer: string;
+}>;
+export const NO_CRITERIA: JobCriteria = { subset: null, material: '', printer: '', customer: '' };
+
+/** `status` puts trouble first, and `place` is the order of the queue. */
+export const SORT_COLUMNS = [
+  ...(['status', 'place', 'name', 'customer', 'parts'] as const),
+  ...(['filament', 'time', 'finish', 'due'] as const),
+];
+export type JobOrder = Readonly<{ column: (typeof SORT_COLUMNS)[number]; descending: boolean }>;
+
+/** `forecast` is null until it has been computed. `self` is the id of the person who is signed in. */
+export type ListContext = Pick<Shop, 'spools' | 'filaments' | 'prints'> &
+  Readonly<{ forecast: Pick<Forecast, 'jobs' | 'timelines'> | null; self: string | null | undefined }>;
+
+const isHeld = ({ held, completedAt }: Job) => held && completedAt === null;
+
+/** Whether the job will not be finished unless a person does something about it. */
+const isStuck = (job: Job, outlook: Outlook | undefined) =>
+  isHeld(job) || awaitsApproval(job) || outlook?.obstacle?.code === 'blocked';
+
+export function isInSubset(job: Job, subset: JobSubset, { forecast, self }: ListContext): boolean {
+  const outlook = job.completedAt === null ? forecast?.jobs.get(job.id) : undefined;
+  switch (subset) {
+    case 'late':
+      return outlook?.late === true;
+    case 'blocked':
+      return outlook?.obstacle?.code === 'blocked';
+    case 'held':
+      return isHeld(job);
+    case 'unapproved':
+      return awaitsApproval(job);
+    case 'mine':
+      return job.submittedBy === self;
+  }
+}
+
+/** The materials that a job names, or else those on its spools. */
+export const materialsOf = (job: Job, { spools, filaments }: Pick<Shop, 'spools' | 'filaments'>) =>
+  job.materials.flatMap(
+    ({ material, spool }) =>
+      material ?? filaments.get(spools.get(spool ?? '')?.filament ?? '')?.material ?? [],
+  );
+
+/** The customers of these jobs in alphabetical order, each in the spelling of its first job. */
+export const customersOf = weakMemo((jobs: Shop['jobs']): readonly string[] => {
+  const names = new Map<string, string>();
+  for (const name of unique([...jobs.values()].map(({ customer }) => customer)))
+    if (name !== '' && !names.has(customerKey(name))) names.set(customerKey(name), name);
+  return [...names.values()].sort(collator.compare);
+});
+
+const collator = new Intl.Collator(undefined, { numeric: true });
+
+/** A job belongs to a printer if it names it, has printed on it, or is planned for it. */
+export function matchingJobs(
+  jobs: readonly Job[],
+  criteria: JobCriteria,
+  context: ListContext,
+): readonly Job[] {
+  const { subset, material, printer, customer } = criteria;
+  const onPrinter = new Set(context.forecast?.timelines.get(printer)?.map(({ job }) => job));
+  for (const print of context.prints.values()) if (print.printer === printer) onPrinter.add(print.job);
+  return jobs.filter(
+    (job) =>
+      (subset === null || isInSubset(job, subset, context)) &&
+      (material === '' || materialsOf(job, context).includes(material)) &&
+      (printer === '' || job.printer === printer || onPrinter.has(job.id)) &&
+      (customer === '' || customerKey(job.customer) === customerKey(customer)),
+  );
+}
+
+/** The print time of all copies in milliseconds, or null if it is not known. */
+export const printTimeOf = ({ estimateSeconds, copies }: Job): number | null =>
+  estimateSeconds === null ? null : estimateSeconds * copies * 1_000;
+
+function sortValue(job: Job, column: JobOrder['column'], context: ListContext): number | string | null {
+  const outlook = job.completedAt === null ? context.forecast?.jobs.get(job.id) : undefined;
+  switch (column) {
+    case 'status':
+      return isStuck(job, outlook) ? 0 : outlook?.late ? 1 : 2;
+    case 'place':
+      return 0;
+    case 'name':
+      return job.file;
+    case 'customer':
+      return job.customer || null;
+    case 'parts':
+      return job.parts ?? job.copies;
+    case 'filament':
+      return `${materialsOf(job, context).join()} ${job.colour ?? ''}`;
+    case 'time':
+      return printTimeOf(job);
+    case 'finish':
+      return job.completedAt ?? outlook?.finishAt ?? null;
+    case 'due':
+      return job.dueAt;
+  }
+}
+
+/** Ties keep their order, and unknown values come last in either direction. */
+export function sortJobs(
+  jobs: readonly Job[],
+  { column, descending }: JobOrder,
+  context: ListContext,
+): readonly Job[] {
+  return jobs
+    .map((job) => ({ job, value: sortValue(job, column, context) }))
+    .sort(({ value: a }, { value: b }) => {
+      if (a === null || b === null) return Number(a === null) - Number(b === null);
+      const difference = typeof a === 'string' ? collator.compare(a, String(b)) : a - Number(b);
+      return descending ? -difference : difference;
+    })
+    .map(({ job }) => job);
+}

@@ -1,0 +1,289 @@
+import { ArrowLeft, SearchX } from 'lucide-react';
+import { type ReactNode, useEffect, useState } from 'react';
+import { formatFix } from '../../../../shared/contract/blocker-messages.ts';
+import { formatWait } from '../../../../shared/dispatch/messages.ts';
+import type { Wait } from '../../../../shared/dispatch/planner.ts';
+import { waitingCopies } from '../../../../shared/domain/jobs/schema.ts';
+import type { Job } from '../../../../shared/domain/model.ts';
+import { unique } from '../../../../shared/domain/text.ts';
+import { Allowed } from '../../../components/allowed.tsx';
+import { EmptyState } from '../../../components/empty-state.tsx';
+import { FileName } from '../../../components/file-name.tsx';
+import { InlineNotice } from '../../../components/inline-notice.tsx';
+import { StatusBadge } from '../../../components/status-badge.tsx';
+import { Deadline, Timestamp, useNow } from '../../../components/time.tsx';
+import { formatJobProgress, formatJobWeight, formatPriority, formatRunOut } from '../../../lib/format-job.ts';
+import { routeHref } from '../../../shell/route.ts';
+import { useClients } from '../../../store/clients.ts';
+import { useTranslator } from '../../../store/preferences/language-store.ts';
+import { useReplica } from '../../../store/replica/replica-store.ts';
+import { openDialog } from '../../../store/ui-store.ts';
+import { useOutlook, usePlan } from '../../dispatch/plan-store.ts';
+import { PastPrint } from '../../history/past-print.tsx';
+import { PrintList } from '../../history/print-history.tsx';
+import { endedPrints } from '../../history/selectors.ts';
+import { useSubmitter } from '../approval.tsx';
+import { FinishedJobActions } from '../archive/archive-section.tsx';
+import { JobActions } from '../job-actions.tsx';
+import { AnyColourButton, ColourNote } from '../job-colour.tsx';
+import { JobMaterials, JobPicture } from '../job-row.tsx';
+import { JobFinish, JobLateness } from '../job-times.tsx';
+import { printTimeOf } from '../list-selectors.ts';
+import { bestStart } from '../queue-selectors.ts';
+import { useQueue } from '../queue-store.ts';
+import { isOpen, queuedJobs } from '../selectors.ts';
+import { useWaiting } from '../use-waiting.ts';
+import { JobCost } from './job-cost.tsx';
+import { JobFailures, RunningPrints } from './job-prints.tsx';
+
+type JobProps = Readonly<{ job: Job }>;
+
+/** Everything about one job, which may be archived. */
+export function JobPage({ id }: Readonly<{ id: string }>) {
+  const { t } = useTranslator();
+  const current = useReplica(({ tables }) => tables.jobs.get(id));
+  const archived = useArchivedJob(id, current === undefined);
+  const job = current ?? archived;
+  return (
+    <div className="job-page">
+      <a className="back" href={routeHref('jobs')}>
+        <ArrowLeft aria-hidden size={15} />
+        {t('jobs.page.back')}
+      </a>
+      {job === null && (
+        <EmptyState level={1} icon={<SearchX aria-hidden size={32} />} title={t('jobs.row', { job: id })}>
+          {t('jobs.page.missing')}
+        </EmptyState>
+      )}
+      {job && (
+        <>
+          <header className="screen-head">
+            <div className="screen-title">
+              <h1 tabIndex={-1} className="file">
+                <FileName file={job.file} />
+              </h1>
+            </div>
+            {current ? <JobActions job={job} /> : <FinishedJobActions job={job} />}
+          </header>
+          <InlineNotice scope={`job:${id}`} />
+          <Overview job={job} />
+          <div className="job-columns">
+            <Details job={job} />
+            <JobCost job={job} />
+          </div>
+          <Prints job={job} isArchived={current === undefined} />
+        </>
+      )}
+    </div>
+  );
+}
+
+/** Undefined while it is loading, and null if there is no such job. */
+function useArchivedJob(id: string, isWanted: boolean): Job | null | undefined {
+  const { reader } = useClients();
+  const isLive = useReplica(({ live }) => live);
+  const [job, setJob] = useState<Job | null>();
+  useEffect(() => {
+    if (isWanted) reader.job(id).then(setJob, () => setJob((known) => known ?? null));
+  }, [reader, id, isWanted, isLive]);
+  return job;
+}
+
+function Fact({ name, children }: Readonly<{ name: string; children: ReactNode }>) {
+  if (children === null || children === undefined || children === '') return null;
+  return (
+    <div>
+      <dt>{name}</dt>
+      <dd>{children}</dd>
+    </div>
+  );
+}
+
+function Overview({ job }: JobProps) {
+  const translator = useTranslator();
+  const { t, printTime, number } = translator;
+  const [done, wanted] = job.parts === null ? [job.done, job.copies] : [job.goodParts, job.parts];
+  const progress =
+    formatJobProgress(translator, job) || t('jobs.copies', { done: number(done), copies: number(wanted) });
+  const time = printTimeOf(job);
+  const open = isOpen(job.status);
+  return (
+    <section className="card job-overview" aria-label={t('jobs.columns.status')}>
+      <JobPicture job={job} />
+      <div>
+        <p className="job-progress">
+          <StatusBadge state={job.status}>
+            {job.approval === 'declined' ? t('account.approval.declined') : undefined}
+          </StatusBadge>
+          {job.declineReason || progress}
+        </p>
+        <div
+          role="progressbar"
+          className="progress-bar"
+          aria-label={t('jobs.columns.parts')}
+          aria-valuenow={Math.min(done, wanted)}
+          aria-valuemax={wanted}
+        >
+          <span style={{ inlineSize: `${Math.min(100, (100 * done) / wanted)}%` }} />
+        </div>
+        <dl className="job-figures">
+          <Fact name={t(open ? 'jobs.page.expected' : 'jobs.columns.ended')}>
+            <JobFinish job={job} />
+          </Fact>
+          <Fact name={t('jobs.columns.due')}>
+            {job.dueAt === null ? null : (
+              <>
+                <Deadline at={job.dueAt} /> <JobLateness job={job} />
+              </>
+            )}
+          </Fact>
+          <Fact name={t('jobs.columns.time')}>
+            {time === null ? t('jobs.finishAt.unknown') : printTime(time)}
+          </Fact>
+          <Fact name={t('jobs.columns.customer')}>{job.customer}</Fact>
+        </dl>
+        {open && waitingCopies(job) > 0 && <Waits job={job} />}
+        <JobFailures job={job} />
+      </div>
+    </section>
+  );
+}
+
+/** The status says these already. */
+const PLAIN_WAITS: ReadonlySet<Wait['code']> = new Set([
+  ...(['held', 'unapproved', 'failedStarts', 'shortfall', 'noFreePrinter', 'noPrinter'] as const),
+]);
+
+/** Why its next copy has not started, and what would change that. */
+function Waits({ job }: JobProps) {
+  const translator = useTranslator();
+  const { t, upcoming } = translator;
+  const now = useNow();
+  const { text, detail, tone } = useWaiting(job);
+  const { obstacle, next } = useOutlook(job.id) ?? {};
+  const blockers = obstacle?.code === 'blocked' && !job.held ? obstacle.blockers : [];
+  const dispatch = usePlan((plan) => {
+    const wait = plan.jobs.get(job.id);
+    return wait && !PLAIN_WAITS.has(wait.code) ? formatWait(translator, wait, plan.now) : '';
+  });
+  const runOut = useQueue((shop) =>
+    formatRunOut(translator, bestStart(translator, shop, job.id)?.spools ?? []),
+  );
+  const notes =
+    blockers.length > 0
+      ? unique(blockers.map((blocker) => `${formatFix(translator, blocker)}.`))
+      : [
+          tone === 'quiet' &&
+            next &&
+            t(next.changesSpool ? 'jobs.page.startsAfterChange' : 'jobs.page.starts', {
+              time: upcoming(next.startAt, now),
+            }),
+          dispatch,
+          runOut,
+        ];
+  return (
+    <div className="job-waits" data-tone={tone}>
+      <p className="job-tone" data-tone={tone}>
+        {[text, detail].filter(Boolean).join(' · ')}
+      </p>
+      <p>{notes.filter(Boolean).join(' ')}</p>
+      {blockers.length > 0 && (
+        <div className="button-row">
+          {blockers.some(({ code }) => code === 'shortfall' || code === 'noSpool' || code === 'grams') && (
+            <>
+              <Allowed needs="spool.create">
+                <button type="button" className="button" onClick={() => openDialog({ form: 'spool.create' })}>
+                  {t('jobs.empty.addSpool')}
+                </button>
+              </Allowed>
+              <AnyColourButton job={job} />
+            </>
+          )}
+          {obstacle?.code === 'blocked' && obstacle.printer !== null && (
+            <a className="button" href={routeHref('printers', obstacle.printer)}>
+              {t('jobs.page.openPrinter', { printer: obstacle.printer })}
+            </a>
+          )}
+          <Allowed needs={job.running > 0 ? 'jobs.manage' : 'job.edit'} job={job}>
+            <button
+              type="button"
+              className="button"
+              onClick={() => openDialog({ form: 'job.edit', id: job.id })}
+            >
+              {t('jobs.edit')}
+            </button>
+          </Allowed>
+        </div>
+      )}
+    </div>
+  );
+}
+
+function Details({ job }: JobProps) {
+  const translator = useTranslator();
+  const { t, printTime, millimetres, number, printerName, roundedWeight } = translator;
+  const file = useReplica(({ tables }) => tables.files.get(job.fileId ?? ''));
+  const place = useReplica(({ tables }) => queuedJobs(tables.jobs).indexOf(job) + 1);
+  const { estimateSeconds, nozzleUm, printer } = job;
+  const perPlate = [roundedWeight(job.weightMg), estimateSeconds && printTime(estimateSeconds * 1_000)];
+  return (
+    <section className="card page-part" aria-labelledby="job-details">
+      <h2 id="job-details">{t('jobs.page.details')}</h2>
+      <dl className="job-list">
+        <Fact name={t('jobs.columns.filament')}>
+          <JobMaterials job={job} /> {formatJobWeight(translator, job)} <ColourNote job={job} />
+        </Fact>
+        <Fact name={t('parts.plates')}>
+          {job.copies > 1 ? `${number(job.copies)} × ${perPlate.filter(Boolean).join(', ')}` : ''}
+        </Fact>
+        <Fact name={t('forms.fields.file')}>
+          {file && (
+            <a href={routeHref('files', file.id)}>
+              <FileName file={file.name} />
+            </a>
+          )}
+        </Fact>
+        <Fact name={t('forms.fields.printer')}>
+          {printer && <a href={routeHref('printers', printer)}>{printerName(printer)}</a>}
+        </Fact>
+        <Fact name={t('forms.fields.printerModel')}>{job.printerModel}</Fact>
+        <Fact name={t('jobs.page.nozzle')}>{nozzleUm && millimetres(nozzleUm)}</Fact>
+        <Fact name={t('forms.fields.plate')}>{job.plate}</Fact>
+        <Fact name={t('forms.fields.tags')}>{job.tags.join(', ')}</Fact>
+        <Fact name={t('forms.fields.priority')}>{formatPriority(translator, job.priority)}</Fact>
+        <Fact name={t('jobs.page.place')}>{place > 0 ? number(place) : ''}</Fact>
+        <Fact name={t('forms.fields.note')}>{job.note}</Fact>
+        <Fact name={t('jobs.page.submitter')}>{useSubmitter(job)}</Fact>
+        <Fact name={t('jobs.page.added')}>
+          <Timestamp at={job.createdAt} />
+        </Fact>
+        <Fact name={t('jobs.page.id')}>{job.id}</Fact>
+      </dl>
+    </section>
+  );
+}
+
+function Prints({ job, isArchived }: JobProps & Readonly<{ isArchived: boolean }>) {
+  const { t, printerName } = useTranslator();
+  const prints = endedPrints(
+    (print) => print.job === job.id,
+    useReplica(({ tables }) => tables.prints).values(),
+  );
+  if (job.print === null && prints.length === 0 && job.running === 0) return null;
+  return (
+    <section className="card page-part" aria-labelledby="job-prints">
+      <h2 id="job-prints">{t('jobs.page.prints')}</h2>
+      <RunningPrints job={job} />
+      {isArchived && <PrintList filter={(print) => print.job === job.id} empty="" showsPrinter />}
+      {prints.length > 0 && (
+        <ul className="page-prints">
+          {prints.map((print) => (
+            <PastPrint key={print.id} print={print} name={printerName(print.printer)}>
+              {null}
+            </PastPrint>
+          ))}
+        </ul>
+      )}
+    </section>
+  );
+}
