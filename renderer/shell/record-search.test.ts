@@ -21,7 +21,7 @@ const tables = {
   files: tableOf(fileRecord('clip.gcode', { id: 'abc123', tags: ['Etsy'] })),
   jobs: tableOf(
     aJob({ id: 'J-1', file: 'bracket.gcode', note: 'for Ada' }),
-    aJob({ id: 'J-2', file: 'bracket.gcode', status: 'Done' }),
+    aJob({ id: 'J-2', file: 'bracket.gcode', status: 'Done', completedAt: 5 }),
   ),
 };
 
@@ -47,9 +47,9 @@ describe('findRecords', () => {
     expect(ids('file', 'abc')).toEqual([]);
   });
 
-  it('excludes retired records and closed jobs', () => {
+  it('excludes retired records, and lists open jobs before closed ones', () => {
     expect(ids('printer', 'mk2')).toEqual([]);
-    expect(ids('job', 'bracket')).toEqual(['J-1']);
+    expect(ids('job', 'bracket')).toEqual(['J-1', 'J-2']);
     expect(ids('job', 'ada')).toEqual(['J-1']);
   });
 

@@ -141,6 +141,14 @@ it('includes archived jobs once, with their latest customer, and yields for each
   expect(report(shop, { by: 'customer', sort: 'name' }).rows[0]).toMatchObject({ prints: 1, usedMg: 500 });
 });
 
+it('joins spellings of one customer, and can be limited to one job', () => {
+  const shop = newShop();
+  print(shop, 'J1', 1, { customer: 'Zed Ltd' });
+  print(shop, 'J2', 2, { customer: 'zed ltd.' });
+  expect(report(shop, { by: 'customer' }).rows).toMatchObject([{ name: 'Zed Ltd', prints: 2 }]);
+  expect(report(shop, { job: 'J2' }).total).toMatchObject({ prints: 1, printSeconds: 7_200 });
+});
+
 it('charges a job to its submitter, whoever starts it', () => {
   const shop = newShop().do(...PEOPLE);
   shop.as(SUBMITTER).do(job('J'));

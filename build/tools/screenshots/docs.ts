@@ -16,7 +16,7 @@ import { contactSheet } from '../../icons/sheet.ts';
 import { recordFailover } from './animation.ts';
 import { play } from './play.ts';
 import { createTranslate } from './translate.ts';
-import { press, type Scene } from './scenes/scene.ts';
+import type { Scene } from './scenes/scene.ts';
 import { SETTLE_MS } from './page-driver.ts';
 import { startUnjoined, startShopWithHistory } from './shop.ts';
 import type { RunningShop, ShopWithHistory } from './shop.ts';
@@ -34,7 +34,7 @@ const WIDE = { width: 1440, height: 900 };
 const PHONE = { width: 390, height: 844 };
 const SCREENSHOTS: readonly Screenshot[] = [
   { scene: { name: 'printers', stage: 'day', screen: 'printers' } },
-  { scene: { name: 'schedule', stage: 'day', screen: 'schedule/timeline' } },
+  { scene: { name: 'schedule', stage: 'day', screen: 'jobs/timeline' } },
   {
     scene: {
       name: 'reports',
@@ -45,7 +45,6 @@ const SCREENSHOTS: readonly Screenshot[] = [
   },
   { scene: { name: 'files', stage: 'day', screen: 'files' } },
   { scene: { name: 'jobs-dark', stage: 'day', screen: 'jobs' }, theme: 'dark' },
-  { scene: { name: 'board-german', stage: 'day', screen: 'jobs', act: press('Board') }, language: 'de' },
   {
     scene: { name: 'wall-dark', stage: 'day', screen: 'wall' },
     theme: 'dark',

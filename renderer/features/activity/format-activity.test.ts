@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { apply } from '../../../shared/domain/apply.ts';
 import { CommandSchema } from '../../../shared/domain/commands.ts';
 import type { CommandInput } from '../../../shared/domain/commands.ts';
@@ -17,6 +17,7 @@ import {
 } from './format-activity.ts';
 import { job, ShopFixture } from '../../../shared/domain/testing/shop-fixture.ts';
 import { WALKTHROUGH_LOG } from '../../../shared/domain/testing/walkthrough.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
 import { token, user } from '../../../shared/domain/testing/people.ts';
 import { CONNECTED_SETUP, fileJob, reportsOf } from '../../../shared/domain/testing/connected.ts';
 
@@ -72,11 +73,11 @@ const CASES: readonly (readonly [CommandInput, string])[] = [
   [{ type: 'printer.maintain', id: 'P-1', on: false }, 'ended maintenance on P-1'],
   [
     { type: 'job.create', id: 'J-1', file: 'a.gcode', weightMg: 10_000, material: 'PLA', copies: 2 },
-    'added job J-1: a.gcode',
+    'added job a.gcode',
   ],
   [
     { type: 'job.create', id: 'J-2', file: 'b.gcode', weightMg: 10_000, material: 'PLA' },
-    'added job J-2: b.gcode',
+    'added job b.gcode',
   ],
   [{ type: 'job.edit', id: 'J-1', estimateSeconds: 7_500 }, 'edited job J-1: print time none → 2 h 05 min'],
   [{ type: 'job.move', id: 'J-2', before: 'J-1' }, 'moved job J-2'],
@@ -95,13 +96,13 @@ const CASES: readonly (readonly [CommandInput, string])[] = [
   [{ type: 'activity.undo', id: '28' }, 'undid entry 28: job J-1: status Printing → Queued'],
   [{ type: 'job.reject', id: 'J-1', reason: 'Warped' }, 'rejected 1 part of job J-1 (Warped)'],
   [{ type: 'job.cancel', id: 'J-1' }, 'cancelled job J-1'],
-  [{ type: 'job.repeat', job: 'J-1' }, 'queued a.gcode again as job J-0001'],
+  [{ type: 'job.repeat', job: 'J-1' }, 'queued a.gcode again'],
   [{ type: 'activity.undo', id: '6' }, 'undid entry 6: spool S-1: note dry → none'],
   [{ type: 'spool.retire', id: 'S-0003' }, 'retired spool S-0003'],
   [{ type: 'spool.restore', id: 'S-0003' }, 'restored spool S-0003'],
-  [job('J-8', { approval: 'pending' }), 'added job J-8: J-8.gcode'],
+  [job('J-8', { approval: 'pending' }), 'added job J-8.gcode'],
   [{ type: 'job.approve', id: 'J-8' }, 'approved job J-8'],
-  [job('J-9', { approval: 'pending' }), 'added job J-9: J-9.gcode'],
+  [job('J-9', { approval: 'pending' }), 'added job J-9.gcode'],
   [{ type: 'job.decline', id: 'J-9', reason: 'too big' }, 'declined job J-9 (too big)'],
   [{ type: 'task.create', id: 'M', printer: 'P-1', name: 'Oil' }, 'added maintenance task “Oil (P-1)”'],
   [
@@ -386,4 +387,25 @@ describe('in German', () => {
       ]),
     );
   });
+});
+
+it('names the jobs and spools that the window knows', () => {
+  const long = 'bracket_left_v12_0.4n_0.2mm_PLA_MK4S_input_shaper_1h12m.bgcode';
+  const commands: CommandInput[] = [
+    ...shop,
+    job('J-1', { file: long }),
+    { type: 'job.start', id: 'J-1', printer: 'P-1', spool: 'S-1' },
+    { type: 'spool.edit', id: 'S-1', note: 'dry' },
+  ];
+  const { tables } = useReplica.getState();
+  onTestFinished(() => useReplica.setState({ tables }));
+  useReplica.setState({ tables: new ShopFixture().do(...commands) });
+  expect(
+    activitiesFor(commands)
+      .slice(-2)
+      .map((one) => formatAction(ENGLISH, one)),
+  ).toEqual([
+    'started job bracket_left_v12_0.4n_0.2mm_PLA_…r_1h12m.bgcode on P-1 with PLA Red',
+    'edited spool PLA Red (S-1): note none → dry',
+  ]);
 });

@@ -9,6 +9,7 @@ import { en } from '../../../shared/i18n/en/index.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
 import type { Task } from '../../../shared/domain/maintenance/schema.ts';
 import { formatChanges, withDetail, formatFieldChanges, primaryChanges } from './format-changes.ts';
+import { filamentOn, jobName, spoolName } from './record-names.ts';
 import { formatFieldValue } from '../../lib/format-field.ts';
 import type { Actor } from '../../../shared/domain/results.ts';
 import { isPrinterAction, type PrinterAction } from '../../../shared/domain/printers/connection.ts';
@@ -108,15 +109,22 @@ const after = (activity: Activity, table: LoggedTable, field: string) =>
   find(activity, table)?.after?.[field];
 const text = (value: unknown) => (typeof value === 'string' ? value : '');
 
-/** Returns the record's id, passed through the printer formatter for a printer. */
-const named = ({ printer }: FormatContext, activity: Activity, table: LoggedTable) =>
-  table === 'printers' ? printer(idOf(activity, table)) : idOf(activity, table);
+function nameOf({ translator, printer }: FormatContext, table: LoggedTable, id: string): string {
+  if (table === 'printers') return printer(id);
+  if (table === 'spools') return spoolName(translator, id);
+  return table === 'jobs' ? jobName(id) : id;
+}
 
-const changes = ({ translator, printer }: FormatContext, activity: Activity) =>
-  formatChanges(translator, activity.changes, ({ table, id }) => {
-    if (table === 'files' || table === 'tasks') return activity.note;
-    return table === 'printers' ? printer(id) : id;
-  });
+/** Names the activity's first record in a table. */
+const named = (context: FormatContext, activity: Activity, table: LoggedTable) =>
+  nameOf(context, table, idOf(activity, table));
+
+const jobOf = (activity: Activity) => jobName(idOf(activity, 'jobs'));
+
+const changes = (context: FormatContext, activity: Activity) =>
+  formatChanges(context.translator, activity.changes, ({ table, id }) =>
+    table === 'files' || table === 'tasks' ? activity.note : nameOf(context, table, id),
+  );
 
 /** The catalogue key of each command type that a feature lists under `activityPhrases`. */
 const PHRASE_KEYS = new Map(
@@ -156,10 +164,7 @@ const edited =
   };
 
 const added =
-  (
-    table: 'filaments' | 'printers' | 'jobs',
-    detail: (activity: Activity) => string = () => '',
-  ): ActionFormatter =>
+  (table: 'filaments' | 'printers', detail: (activity: Activity) => string = () => ''): ActionFormatter =>
   (context, activity) => {
     const id = named(context, activity, table);
     return withDetail(
@@ -190,7 +195,7 @@ const weighed: ActionFormatter = ({ translator }, activity) => {
   const [was = '', is = ''] = [change?.before, change?.after].map((side) =>
     formatFieldValue(translator, 'remainingMg', side?.remainingMg),
   );
-  const id = change?.id ?? '';
+  const id = spoolName(translator, change?.id ?? '');
   const message =
     change?.after?.remainingMg === undefined
       ? translator.t('usage.phrases.sameWeight', { id })
@@ -211,8 +216,8 @@ const assigned: ActionFormatter = ({ translator: { t } }, activity) => {
   const change = find(activity, 'prints');
   const [id, job] = [change?.id ?? '', text(change?.after?.job)];
   return job === ''
-    ? t('usage.phrases.unassigned', { id, job: text(change?.before?.job) })
-    : t('usage.phrases.assigned', { id, job });
+    ? t('usage.phrases.unassigned', { id, job: jobName(text(change?.before?.job)) })
+    : t('usage.phrases.assigned', { id, job: jobName(job) });
 };
 
 const updatedByClient: ActionFormatter = (context, activity) => {
@@ -228,7 +233,7 @@ const moved: ActionFormatter = ({ translator, printer }, activity) => {
   const { t } = translator;
   const change = find(activity, 'spools');
   const [was, is] = [change?.before ?? {}, change?.after ?? {}];
-  const id = change?.id ?? '';
+  const id = spoolName(translator, change?.id ?? '');
   const slot = formatFieldValue(translator, 'slot', is.slot ?? was.slot);
   if (text(is.printer) !== '')
     return t('activity.phrases.loaded', { id, printer: printer(text(is.printer)), slot });
@@ -258,25 +263,27 @@ const spoolsOf = (materials: unknown = []) =>
 const started: ActionFormatter = ({ translator, printer }, activity) =>
   translator.t('activity.phrases.started', {
     // Starting another copy of a running job changes no job field.
-    id: idOf(activity, 'jobs') || text(after(activity, 'prints', 'job')),
+    id: jobName(idOf(activity, 'jobs') || text(after(activity, 'prints', 'job'))),
     printer: printer(text(after(activity, 'prints', 'printer'))),
     spool: translator.andList(
       unique(spoolsOf(after(activity, 'prints', 'materials'))).map(
-        (id) => id || translator.t('materials.unknownSpool'),
+        (id) => filamentOn(translator, id) || translator.t('materials.unknownSpool'),
       ),
     ),
   });
 
-const changedSpool: ActionFormatter = ({ translator: { t }, printer }, activity) => {
+const changedSpool: ActionFormatter = ({ translator, printer }, activity) => {
+  const { t } = translator;
   const change = find(activity, 'prints');
   const [old, current] = [spoolsOf(change?.before?.materials), spoolsOf(change?.after?.materials)];
   const position = old.findIndex((spool, index) => spool !== current[index]);
   const [was, is] = [text(old[position]), text(current[position])];
   // The new spool takes the old one's slot unless it was already loaded.
   const into = activity.changes.find(({ table, id }) => table === 'spools' && id === is)?.after?.printer;
+  const spools = { was: spoolName(translator, was), is: spoolName(translator, is) };
   return text(into) === ''
-    ? t('activity.phrases.changedSpool', { was, is })
-    : t('activity.phrases.changedSpoolOn', { was, is, printer: printer(text(into)) });
+    ? t('activity.phrases.changedSpool', spools)
+    : t('activity.phrases.changedSpoolOn', { ...spools, printer: printer(text(into)) });
 };
 
 const replacedSpool: ActionFormatter = (context, activity) => {
@@ -303,7 +310,7 @@ const ended =
     const used = activity.changes
       .filter(({ table }) => table === 'prints')
       .reduce((sum, change) => sum + Number(change.after?.usedMg ?? 0), 0);
-    const id = idOf(activity, 'jobs') || idOf(activity, 'prints');
+    const id = jobOf(activity) || idOf(activity, 'prints');
     const printerNames = activity.changes.flatMap((change) =>
       change.table === 'printers' ? [printer(change.id)] : [],
     );
@@ -383,7 +390,7 @@ function formatPrinterEvent(context: FormatContext, activity: Activity, action: 
   return withDetail(context.translator, message, used > 0 ? t('activity.used', { grams: grams(used) }) : '');
 }
 
-const fileOf = (activity: Activity) => text(after(activity, 'jobs', 'file'));
+const fileOf = (activity: Activity) => jobName(idOf(activity, 'jobs'), text(after(activity, 'jobs', 'file')));
 
 /** The actions whose text takes more than a phrase from `activityPhrases`. */
 const FORMATTERS: Readonly<Record<string, ActionFormatter>> = {
@@ -403,7 +410,7 @@ const FORMATTERS: Readonly<Record<string, ActionFormatter>> = {
   'spoolman.addSpool': addedSpools,
   'spoolman.updateSpool': updatedByClient,
   'spoolman.use': ({ translator }, activity) =>
-    translator.t('activity.phrases.reportedUse', { id: idOf(activity, 'spools') }),
+    translator.t('activity.phrases.reportedUse', { id: spoolName(translator, idOf(activity, 'spools')) }),
   'printer.create': added('printers'),
   'printer.edit': edited('printers'),
   'printer.identify': edited('printers'),
@@ -413,20 +420,21 @@ const FORMATTERS: Readonly<Record<string, ActionFormatter>> = {
   'task.complete': taskChange('complete'),
   'task.retire': taskChange('retire'),
   'task.restore': taskChange('restore'),
-  'job.create': added('jobs', fileOf),
+  'job.create': ({ translator: { t } }, activity) =>
+    t('activity.phrases.added.jobs', { id: fileOf(activity) }),
   'job.repeat': ({ translator: { t } }, activity) =>
-    t('activity.phrases.repeated', { file: fileOf(activity), id: idOf(activity, 'jobs') }),
+    t('activity.phrases.repeated', { file: fileOf(activity) }),
   'job.edit': edited('jobs'),
   'job.hold': ({ translator: { t } }, activity) =>
     t(`activity.phrases.${after(activity, 'jobs', 'held') === true ? 'held' : 'resumed'}`, {
-      id: idOf(activity, 'jobs'),
+      id: jobOf(activity),
     }),
   'job.start': started,
   'job.changeSpool': changedSpool,
   'job.finish': ended('finished'),
   'job.fail': ended('failed'),
   'job.reject': ({ translator: { t } }, activity) =>
-    t('parts.phrase', { id: idOf(activity, 'jobs'), count: partsRejected(activity) }),
+    t('parts.phrase', { id: jobOf(activity), count: partsRejected(activity) }),
   'job.cancel': ended('cancelled'),
   'print.correct': corrected,
   'print.assign': assigned,

@@ -11,6 +11,7 @@ import {
 import { withoutIsolates } from '../../../shared/i18n/bidi.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
 import { accessActionKey, formatActivity, formatAction, type ActivityLookup } from './format-activity.ts';
+import { fileOfJob } from './record-names.ts';
 import { startOfDay } from '../../lib/dates.ts';
 import { lastPrintOn } from '../../store/replica/printer-selectors.ts';
 
@@ -89,11 +90,21 @@ function getSearchText(translator: Translator, activity: Activity, original: Act
   searchTextCache.set(translator, cache);
   const text =
     cache.get(activity) ??
-    withoutIsolates(formatActivity(translator, activity, original)).toLocaleLowerCase(translator.locale);
+    withoutIsolates(
+      [formatActivity(translator, activity, original), ...recordsIn(activity)].join('\n'),
+    ).toLocaleLowerCase(translator.locale);
   // Do not cache an undo whose original may be loaded later.
   if (activity.undoes === null || original(activity.undoes) !== undefined) cache.set(activity, text);
   return text;
 }
+
+/** The ids and full names of its jobs, and its spools, which its text may leave out. */
+const recordsIn = ({ changes }: Activity) =>
+  changes.flatMap(({ table, id, after }) => {
+    if (table === 'spools') return id;
+    const job = table === 'jobs' ? id : after?.job;
+    return typeof job === 'string' ? [job, fileOfJob(job) ?? ''] : [];
+  });
 
 /** Whether older activities could also match the filter. */
 export function mayHaveOlder(

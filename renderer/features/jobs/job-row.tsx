@@ -3,7 +3,7 @@ import { type ComponentType, memo, type ReactNode, type Ref } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { waitingCopies } from '../../../shared/domain/jobs/schema.ts';
 import type { Job } from '../../../shared/domain/model.ts';
-import { CutName } from '../../components/cut-name.tsx';
+import { MiddleCut } from '../../components/middle-cut.tsx';
 import { InlineNotice } from '../../components/inline-notice.tsx';
 import { SavingIndicator } from '../../components/saving-indicator.tsx';
 import { StatusBadge } from '../../components/status-badge.tsx';
@@ -82,7 +82,7 @@ const Cells = memo(function Cells({ job, actions: Actions }: Pick<RowProps, 'job
         <JobPicture job={job} />
         <div>
           <a href={routeHref('jobs', id)}>
-            <CutName name={job.file} />
+            <MiddleCut text={job.file} />
           </a>
           <Byline job={job} />
         </div>

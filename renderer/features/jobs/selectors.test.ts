@@ -100,7 +100,7 @@ describe('findJobs', () => {
             .sort(),
         ).toEqual([...jobs.keys()].sort());
         const order = sections.map(({ status }) =>
-          ['Running', 'Queued', 'Done', 'Cancelled'].indexOf(status),
+          ['Queued', 'Running', 'Done', 'Cancelled'].indexOf(status),
         );
         expect(order).toEqual([...order].sort());
         for (const { status, jobs: shown } of sections) {

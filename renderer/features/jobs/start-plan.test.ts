@@ -3,13 +3,13 @@ import { CONNECTED_SETUP, fileJob, reportsOf, tray } from '../../../shared/domai
 import { OFFLINE_REPORT } from '../../../shared/contract/printer-status.ts';
 import { file, fileId, plate } from '../../../shared/domain/testing/files.ts';
 import { job, printer, ShopFixture, spool } from '../../../shared/domain/testing/shop-fixture.ts';
+import { formatRunOut } from '../../lib/format-job.ts';
 import { ENGLISH } from '../../../shared/i18n/translator.ts';
 import {
   bestStart,
   formatSpoolsToLink,
   formatSpoolsToLoad,
   nextOn,
-  queueNotes,
   startCommand,
 } from './queue-selectors.ts';
 import { planStart } from './start-plan.ts';
@@ -181,15 +181,7 @@ describe('the queue', () => {
     const shop = shopWith({
       materials: [{ material: 'PLA', colour: '#00ff00', colourRequired: false, weightMg: 100_000 }],
     });
-    expect(queueNotes(ENGLISH, shop, shop.job('J')).substitution).toMatch(/^Prints in \w+ instead of Green$/);
-  });
-
-  it('shows a shortfall once', () => {
-    const shop = shopWith().do(job('ASA', { material: 'ASA', copies: 2 }));
-    expect(queueNotes(ENGLISH, shop, shop.job('ASA'))).toMatchObject({
-      shortfall: '200 g short of ASA',
-      waitReason: '',
-    });
+    expect(bestStart(ENGLISH, shop, 'J')?.substitution).toMatch(/^Prints in \w+ instead of Green$/);
   });
 
   it('announces a run-out', () => {
@@ -201,7 +193,7 @@ describe('the queue', () => {
       load('B', 2),
       job('J'),
     );
-    expect(queueNotes(ENGLISH, shop, shop.job('J')).runOut).toBe(
+    expect(formatRunOut(ENGLISH, bestStart(ENGLISH, shop, 'J')!.spools)).toBe(
       'A runs out after 60 g; the print continues on B.',
     );
   });

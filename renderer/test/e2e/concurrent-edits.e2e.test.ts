@@ -68,7 +68,7 @@ async function recordOf(path: string): Promise<unknown> {
 describe('concurrent changes', () => {
   it('the cancel form asks for filament usage if the job starts', async () => {
     const row = jobOf(await screen('Jobs'), 'J-cancel');
-    const dialog = await openByButton(row, 'Cancel job', 'Cancel job J-cancel?');
+    const dialog = await openByMenu(row, 'J-cancel', 'Cancel job', 'Cancel job J-cancel?');
     await runElsewhere(start('cancel'));
     await expectText(dialog, /Stop the print on the printer/);
     await dialog.getByRole('textbox').fill('7');
@@ -85,7 +85,7 @@ describe('concurrent changes', () => {
     const order = { file: 'c.gcode', material: 'PLA', weightMg: 200_000, copies: 2 };
     await runElsewhere({ type: 'job.create', id: 'J-two', ...order }, copy('one'));
     const page = await screen('Jobs');
-    const dialog = await openByButton(jobOf(page, 'J-two'), 'Cancel job', 'Cancel job J-two?');
+    const dialog = await openByMenu(jobOf(page, 'J-two'), 'J-two', 'Cancel job', 'Cancel job J-two?');
     await dialog.getByRole('textbox').fill('12');
     await runElsewhere(copy('two'));
     await expectText(dialog, 'P-two');
@@ -157,7 +157,7 @@ describe('form input', () => {
     await fill(dialog, { Due: '2099-07-04' });
     await submit(dialog, 'Save');
     expect(await recordOf('jobs/J-wait')).toMatchObject({ dueAt: Date.parse('2099-07-05T09:59:59.999Z') });
-    await expectText(jobOf(page, 'J-wait'), /Due (Jul 4,|4 Jul) 2099/);
+    await expectText(jobOf(page, 'J-wait'), /(Jul 4,|4 Jul) 2099/);
     await edit();
     await fill(dialog, { Due: '2099-07-06' });
     await button(dialog, 'Add time').click();

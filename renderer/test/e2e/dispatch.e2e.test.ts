@@ -49,7 +49,7 @@ it('sets up automatic dispatch, works through the to-do list and releases a hold
   await button(page, 'Turn on automatic dispatch (1)').click();
   await button(page, 'Tiles').click();
   await goTo(page, 'Jobs');
-  await expectText(jobOf(page, 'J-1'), 'Automatic dispatch: A: needs PETG, has PLA (Load PETG).');
+  await expectText(jobOf(page, 'J-1'), 'PETG', 'late');
 
   await goTo(page, 'Today');
   const settings = await openByButton(page, 'Dispatch settings', 'Dispatch settings');
@@ -72,10 +72,10 @@ it('sets up automatic dispatch, works through the to-do list and releases a hold
   await submit(await openByButton(main, 'Plate is clear', 'Is the plate on A clear?'), 'Plate is clear');
   await expectText(main, 'Nothing to do');
 
+  await goTo(page, 'Jobs');
   await page.getByRole('link', { name: 'Timeline' }).click();
-  await expectText(page.getByRole('region', { name: 'Late jobs' }), 'J-1', 'Expected');
-  await page.getByRole('button', { name: '2 prints until' }).click();
-  await expectText(page.locator('.timeline-prints'), 'corner-bracket.gcode (J-1)', 'Late');
+  await page.getByRole('link', { name: /^corner-bracket\.gcode, .*Late/ }).click();
+  await expectText(main, 'Expected finish', 'late', 'Automatic dispatch is paused.');
   expect(server.printer.starts).toHaveLength(0);
 
   await goTo(page, 'Printers');

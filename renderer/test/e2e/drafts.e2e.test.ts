@@ -312,7 +312,7 @@ const FORMS: {
   },
   'job.cancel': {
     title: 'Cancel job J-1?',
-    open: async (page) => openByButton(await job(page, 'J-1'), 'Cancel job', 'Cancel job J-1?'),
+    open: async (page) => openByMenu(await job(page, 'J-1'), 'J-1', 'Cancel job', 'Cancel job J-1?'),
     ...{ refused: { used0: 'much' }, expectedError: /must be a number like 120/ },
   },
   'spools.move': {

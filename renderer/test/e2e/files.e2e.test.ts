@@ -54,7 +54,7 @@ it('turns a dropped file into a job, and prints it again from its history', asyn
   const printer = printerOf(page, 'MK4S-1');
   await expectThumbnail(printer);
   await goTo(page, 'Jobs');
-  await expectText(jobsOf(page, name), 'Queued', 'PETG', /\d g/);
+  await expectText(jobsOf(page, name), 'MK4S-1', 'PETG', /\d g/);
   await expectThumbnail(jobsOf(page, name));
 
   await goTo(page, 'Printers');
@@ -66,7 +66,7 @@ it('turns a dropped file into a job, and prints it again from its history', asyn
   const history = page.getByRole('table', { name: 'Print history' });
   await expectText(history, 'Done', 'MK4S-1');
   await button(history, 'Print again').click();
-  await expectText(history, 'Done', 'Queued');
+  await expectText(history, 'Done', '0 of 1');
 
   const dialog = await openByMenu(page.getByRole('main'), name, 'Delete', `Delete ${name}?`);
   await button(dialog, 'Delete file').click();
@@ -92,7 +92,7 @@ it('queues every plate of the good files, explains the bad ones, and undoes the 
   const jobs = jobsOf(page, 'parts-box').or(jobsOf(page, 'cable-clips'));
   await poll(() => jobs.count()).toBe(3);
   await button(toastsOf(page), 'Undo').click();
-  await poll(() => jobs.filter({ hasText: 'Queued' }).count()).toBe(0);
+  await poll(() => jobs.filter({ hasNotText: 'Cancelled' }).count()).toBe(0);
   await expectText(
     uploadsOf(page),
     /cube\.stl\s+.*sliced/,

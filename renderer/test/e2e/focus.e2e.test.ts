@@ -50,7 +50,7 @@ describe('focus', () => {
     await waitForDetached(button(row, 'Start'));
     // Tabbing continues from the row.
     await page.keyboard.press('Tab');
-    await hasFocus(row.getByRole('link', { name: 'J-1' }));
+    await hasFocus(row.getByRole('link'));
     await page.keyboard.press('Tab');
     await hasFocus(button(row, 'Finish'));
   });

@@ -71,23 +71,13 @@ it('finds an archived job by customer, file, printer or note', async () => {
   await expectText(older(page), `No matches in ${OLDER} older jobs.`);
 });
 
-it('finds archived and cancelled jobs from the board', async () => {
+it('opens an archived job from the command palette', async () => {
   const page = await jobs();
-  await button(page, 'Board').click();
-  await page.getByRole('region', { name: 'Done today' }).waitFor();
-  expect(await older(page).count()).toBe(0);
-  await search(page).fill('ada & co');
-  await jobOf(page, 'J-1').waitFor();
-  await expectText(older(page), 'One older job found.');
-  await search(page).fill(`part-${RECENT_JOBS + OLDER - 1}.`);
-  await page
-    .getByRole('table', { name: 'Cancelled jobs' })
-    .getByRole('row', { name: `Job J-${RECENT_JOBS + OLDER - 1}`, exact: true })
-    .waitFor();
-  await expectText(page.getByRole('region', { name: 'Queued' }), /No matches/);
-  await search(page).fill('');
-  await button(page, 'Table').click();
-  await button(page, 'Show older').waitFor();
+  await page.keyboard.press('ControlOrMeta+k');
+  await page.getByRole('dialog').getByRole('combobox').fill('gear');
+  await page.getByRole('option', { name: /gear-1\.gcode/ }).click();
+  await page.getByRole('heading', { level: 1, name: 'gear-1.gcode' }).waitFor();
+  await expectText(page.getByRole('main'), 'Done', 'Ada & Co', /Total\s+[Uu]nknown/);
 });
 
 it('prints an archived job again', async () => {
@@ -99,21 +89,22 @@ it('prints an archived job again', async () => {
 
 it('filters jobs by status and date', async () => {
   const page = await jobs();
-  const day = async (which: 'from' | 'to', at: Date) => {
+  const day = async (which: 'from' | 'until', at: Date) => {
     const pad = (n: number) => String(n).padStart(2, '0');
     const date = `${at.getFullYear()}-${pad(at.getMonth() + 1)}-${pad(at.getDate())}`;
-    await page.getByRole('group', { name: 'Finished or cancelled' }).getByLabel(which).fill(date);
+    await page.getByLabel(`Ended ${which}`).fill(date);
   };
+  await button(page, 'Filter').click();
   const today = new Date();
   const tomorrow = new Date(today.getFullYear(), today.getMonth(), today.getDate() + 1);
   await day('from', tomorrow);
   await page.getByText('No matches in recent jobs.').waitFor();
   await expectText(older(page), `No matches in ${OLDER} older jobs.`);
-  await button(page, 'Any time').click();
+  await button(page, 'Clear filters').click();
   const yesterday = new Date(today.getFullYear(), today.getMonth(), today.getDate() - 1);
   await day('from', yesterday);
   await expectText(older(page), `${OLDER} older jobs found.`);
-  await page.getByRole('group', { name: 'Show' }).getByRole('button', { name: 'Done' }).click();
+  await page.getByRole('group', { name: 'Show', exact: true }).getByRole('button', { name: 'Done' }).click();
   await expectText(older(page), 'One older job found.');
   await jobOf(page, 'J-1').waitFor();
 });

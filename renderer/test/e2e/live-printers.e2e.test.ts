@@ -13,6 +13,7 @@ import {
   submit,
   toastOf,
   openPanel,
+  openByMenu,
 } from '../support/pages.ts';
 import { RENDER_TRACKER_SCRIPT, takeRenders } from '../support/render-tracker.ts';
 
@@ -159,7 +160,7 @@ it('stops the print when its job is cancelled', async () => {
   await expectText(printerOf(page, 'H'), 'Printing');
   await page.getByRole('link', { name: /^Jobs/ }).click();
   const row = page.getByRole('row', { name: 'Job J-H' });
-  await submit(await openByButton(row, 'Cancel job', 'Cancel job J-H?'), 'Cancel job');
+  await submit(await openByMenu(row, 'J-H', 'Cancel job', 'Cancel job J-H?'), 'Cancel job');
   await expectText(row, 'Cancelled');
   expect(printer.run?.state).toBe('cancelled');
 });

@@ -32,7 +32,7 @@ const rowAt = (table: Locator, position: number) => table.locator(`tr[aria-rowin
 
 describe('a long list', () => {
   it.each([
-    ['Jobs', 'Queued jobs', JOBS, `J-${JOBS - 5}`],
+    ['Jobs', 'Queued jobs', JOBS, `bracket-${JOBS - 5}.`],
     ['Filament', 'Spools of F-0001', SPOOLS, `S-0${SPOOLS - 5}`],
   ] as const)('on %s mounts only the rows near the viewport', async (screen, name, length, id) => {
     const page = await fixture().ui.open(1);
@@ -77,7 +77,7 @@ describe('a long list', () => {
       await expect.poll(position).toBe(next);
     }
     await page.keyboard.press('Space');
-    await expect.poll(() => rowAt(table, target).getByRole('rowheader').innerText()).toBe('J-3');
+    await expect.poll(() => rowAt(table, target).getAttribute('aria-label')).toBe('Job J-3');
     await untilFocused(page, 'Move J-3');
   });
 });

@@ -52,12 +52,12 @@ it('queues two materials before one is in stock, then prints them and deducts fr
   const start = await openByButton(row, 'Start', 'Start J-0001');
   await expectText(start, /S-PLA PLA\+ Gray\s+Slot 2/, /S-RED PET-G Rot\s+Load it into slot 1/);
   await submit(start, 'Spool is loaded, start');
-  await toastOf(page, 'with S-PLA and S-RED').waitFor();
+  await toastOf(page, 'with PLA+ Gray and PET-G Rot').waitFor();
 
   const change = await openByMenu(row, 'J-0001', 'Change spool…', 'Change spool for J-0001');
   await fill(change, { 'Spool to replace': '1', 'New spool': 'S-SPARE', 'Used from S-RED (g)': '5' });
   await submit(change, 'Change spool');
-  await toastOf(page, 'swapped spool S-RED for S-SPARE').waitFor();
+  await toastOf(page, 'swapped spool PET-G Rot (S-RED) for').waitFor();
 
   const finish = await openByMenu(row, 'J-0001', 'Finish with details…', 'Finish J-0001 on XL-1');
   await fill(finish, { 'Used from S-PLA (g)': '82' });

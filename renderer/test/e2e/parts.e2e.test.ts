@@ -65,7 +65,7 @@ it("fills in a job from a file, prints the printer's file and replaces rejected 
   await expectText(fieldOf(form, 'Plates'), '3');
   await submit(form, 'Create job');
   const row = jobOf(page, 'J-0001');
-  await expectText(row, '0 of 3 parts', '3 × 3.', 'sliced for Bambu Lab X1 Carbon');
+  await expectText(row, '0 of 3', /\d g/, 'Sliced for Bambu Lab X1 Carbon');
 
   const edit = await openByMenu(row, 'J-0001', 'Edit', 'Edit job J-0001');
   await fill(edit, { 'File for another printer model': `${fourForMk4}:1` });
@@ -82,7 +82,7 @@ it("fills in a job from a file, prints the printer's file and replaces rejected 
   const finish = await openByMenu(row, 'J-0001', 'Finish with details…', 'Finish J-0001 on MK4S-1');
   await fill(finish, { 'Bad parts': '1' });
   await submit(finish, 'Finish');
-  await expectText(row, 'Done', '3 of 3 parts, 1 rejected');
+  await expectText(row, 'Done', '3 of 3', '1 rejected');
 
   const reject = await openByMenu(row, 'J-0001', 'Reject parts…', 'Reject parts of J-0001');
   await fill(reject, { 'Bad parts': '4', Reason: 'Cracked' });
@@ -90,7 +90,11 @@ it("fills in a job from a file, prints the printer's file and replaces rejected 
   await expectFieldError(reject, 'Bad parts', 'Only 3 parts');
   await fill(reject, { 'Bad parts': '2' });
   await submit(reject, 'Reject parts');
-  await expectText(row, 'Queued', '1 of 3 parts, 3 rejected');
+  await expectText(row, '1 of 3', '3 rejected');
   await goTo(page, 'Activity');
-  await expectText(page.getByRole('main'), 'rejected 2 parts of job J-0001 (Cracked)', '1 bad part');
+  await expectText(
+    page.getByRole('main'),
+    'rejected 2 parts of job parts-box.gcode.3mf #2 (Cracked)',
+    '1 bad part',
+  );
 });

@@ -1,8 +1,8 @@
-/** Manual queue ordering and the board view. */
+/** Ordering, filtering and reordering the queue. */
 import type { Locator, Page } from 'playwright-core';
 import { describe, expect, inject, it } from 'vitest';
 import { setupE2e } from '../support/e2e-fixture.ts';
-import { button, goTo, jobOf, expectText, openByButton, submit } from '../support/pages.ts';
+import { button, goTo, jobOf, expectText, openByButton, submit, jobsIn } from '../support/pages.ts';
 
 const job = (id: string, more: object = {}) => ({
   ...({ type: 'job.create', id, file: `${id}.gcode`, material: 'PLA', weightMg: 1_000 } as const),
@@ -28,13 +28,13 @@ const fixture = setupE2e([
 async function jobs(number: 1 | 2 | 3): Promise<Page> {
   const page = await fixture().ui.open(number);
   await goTo(page, 'Jobs');
-  await button(page, 'Table').click();
+  await button(page.getByRole('table', { name: 'Queued jobs' }), 'No.').click();
   return page;
 }
 
 const handleOf = (page: Page, id: string) => button(page.getByRole('main'), `Move ${id}`);
 
-/** Waits until the jobs are in that order, in the table or on the board. */
+/** Waits until the jobs are in that order. */
 async function expectOrder(page: Page, expected: string): Promise<void> {
   const order = async () => {
     const names = await handlesIn(page).evaluateAll((all) =>
@@ -155,38 +155,29 @@ describe('queue', () => {
     await expect.poll(() => handlesIn(page).count()).toBe(1);
     const handle = handleOf(page, 'J-C');
     expect(await handle.getAttribute('aria-disabled')).toBe('true');
-    expect(await handle.getAttribute('title')).toBe('Clear the search and filters to reorder the queue');
+    expect(await handle.getAttribute('title')).toBe(
+      'Clear the filters and sort by No. or Status to reorder the queue',
+    );
   });
 });
 
-describe('board', () => {
-  it('shows queued, printing and done columns and persists across reloads', async () => {
-    const page = await jobs(1);
-    await button(page, 'Board').click();
-    const column = (name: string) => page.getByRole('region', { name, exact: true });
-    const card = (name: string, id: string) =>
-      column(name).getByRole('article', { name: `Job ${id}`, exact: true });
-    await expectText(card('Queued', 'J-HELD'), 'J-HELD.gcode', 'On hold');
-    await expectText(card('Queued', 'J-C'), 'Can print on MK4S-1');
-    await button(card('Queued', 'J-C'), 'Start').click();
-    await card('Printing', 'J-C').waitFor();
-    await expectText(card('Printing', 'J-C'), 'MK4S-1', 'S-1');
-    await expectText(card('Queued', 'J-B'), 'MK4S-1: printing');
-    await button(card('Printing', 'J-C'), 'Finish').click();
-    await card('Done today', 'J-C').waitFor();
-    await expectText(column('Printing'), 'Nothing is printing.');
-
-    await handleOf(page, 'J-D').focus();
-    await page.keyboard.press('Space');
-    await expectAnnouncement(page, 'Job J-D picked up');
-    await page.keyboard.press('ArrowUp');
-    await expectAnnouncement(page, 'before J-B');
-    await page.keyboard.press('Space');
-    await expectOrder(page, 'A HIGH D B HELD');
-
-    await page.reload();
-    await column('Queued').waitFor();
-  });
+it('puts trouble first, filters by it, and opens a job', async () => {
+  const page = await jobs(1);
+  await button(page, 'Status').click();
+  await expectOrder(page, 'HELD A HIGH C B D');
+  await expectText(jobOf(page, 'J-HELD'), '6', 'On hold');
+  await button(page, 'On hold').click();
+  await expectOrder(page, 'HELD');
+  await button(page, 'On hold').click();
+  await button(jobOf(page, 'J-C'), 'Start').click();
+  await expectText(jobOf(page, 'J-B'), 'Waiting for MK4S-1');
+  await jobOf(page, 'J-C').getByRole('link').click();
+  await page.getByRole('heading', { level: 1, name: 'J-C.gcode' }).waitFor();
+  await button(page, 'Finish').click();
+  await expectText(page.getByRole('main'), '1 of 1', 'Cost', 'MK4S-1');
+  await goTo(page, 'Jobs');
+  await choose(page, 'J-D', 'Move up');
+  await expectOrder(page, 'HELD A HIGH D B');
 });
 
 describe('a move that cannot be saved', () => {
@@ -215,6 +206,5 @@ it('holds and cancels only the selected jobs', async () => {
   await button(page, 'Hold (1)').click();
   await expectText(jobOf(page, 'J-B'), 'On hold');
   await submit(await openByButton(page, 'Cancel jobs', 'Cancel the selected jobs?'), 'Cancel jobs');
-  const cancelled = page.getByRole('table', { name: 'Cancelled jobs' }).getByRole('rowheader');
-  await expect.poll(async () => (await cancelled.allInnerTexts()).sort()).toEqual(['J-B', 'J-HELD']);
+  await expect.poll(async () => (await jobsIn(page, 'Cancelled jobs')).sort()).toEqual(['J-B', 'J-HELD']);
 });

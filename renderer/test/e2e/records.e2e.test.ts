@@ -130,7 +130,7 @@ describe('jobs', () => {
       ID: 'J-LIFE',
     });
     await submit(dialog, 'Create job');
-    await expectText(jobOf(page, 'J-LIFE'), /Queued/, /bracket-v3\.gcode/, /120\.5 g/);
+    await expectText(jobOf(page, 'J-LIFE'), /MK4S-1/, /bracket-v3\.gcode/, /121 g/);
 
     const edit = await openByMenu(jobOf(page, 'J-LIFE'), 'J-LIFE', 'Edit', 'Edit job J-LIFE');
     await fill(edit, { Note: 'for Ada' });
@@ -159,12 +159,11 @@ describe('jobs', () => {
     await submit(dialog, 'Create job');
     await expectText(panel.getByRole('region', { name: 'Next' }), 'vase.gcode');
     await goTo(page, 'Jobs');
-    await button(jobOf(page, 'J-VASE'), 'Cancel job').click();
-    const confirmation = dialogOf(page, 'Cancel job J-VASE?');
+    const cancel = () => openByMenu(jobOf(page, 'J-VASE'), 'J-VASE', 'Cancel job', 'Cancel job J-VASE?');
+    const confirmation = await cancel();
     await button(confirmation, 'Keep').click();
     await waitForDetached(confirmation);
-    await expectText(jobOf(page, 'J-VASE'), /Queued/);
-    await button(jobOf(page, 'J-VASE'), 'Cancel job').click();
+    await cancel();
     await submit(confirmation, 'Cancel job');
     await expectText(jobOf(page, 'J-VASE'), /Cancelled/);
     await goTo(page, 'Filament');
@@ -188,9 +187,8 @@ describe('jobs', () => {
     }
     await button(jobOf(page, 'J-FIRST'), 'Start').click();
     await expectText(jobOf(page, 'J-FIRST'), /Printing/);
-    await button(jobOf(page, 'J-SECOND'), 'Start').click();
-    await expectText(jobOf(page, 'J-SECOND').getByRole('status'), /XL-1 is still printing J-FIRST\./);
-    await expectText(jobOf(page, 'J-SECOND'), /Queued/);
+    await expectText(jobOf(page, 'J-SECOND'), 'Waiting for XL-1');
+    await waitForDetached(button(jobOf(page, 'J-SECOND'), 'Start'));
   });
 });
 

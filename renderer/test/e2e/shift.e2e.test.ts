@@ -18,6 +18,7 @@ import {
   submit,
   toastOf,
   openPanel,
+  jobsIn,
 } from '../support/pages.ts';
 
 const fixture = setupE2e([
@@ -79,7 +80,7 @@ it('runs a full shift, from selecting an operator to reviewing and undoing activ
   });
   await submit(job, 'Create job');
   const row = jobOf(page, 'J-CLIP');
-  await expectText(row, /Queued/, /0 of 2/, /PETG Teal/, /2 × 100 g/);
+  await expectText(row, 'Ready on XL-1, Teal', /0 of 2/, /PETG Teal/, /200 g/, '4 h 00 min');
   expect(await button(row, 'Start').getAttribute('title')).toBe('Start on XL-1 with S-TEAL');
 
   // Start and fail a print. It has just begun, so the suggested usage is low; correct it.
@@ -111,7 +112,7 @@ it('runs a full shift, from selecting an operator to reviewing and undoing activ
   await expectText(panel, /Printing/, /1 of 2, 1 failed/);
   await button(card, 'Finish').click();
   await goTo(page, 'Jobs');
-  await expectText(row, /Done/, /2 of 2, 1 failed/);
+  await expectText(row, /Done/, /2 of 2\s+1 failed/);
   await goTo(page, 'Filament');
   await expectText(spoolOf(page, 'S-TEAL'), /788 g of 1000 g/, /In XL-1, slot 2/);
 
@@ -133,15 +134,15 @@ it('runs a full shift, from selecting an operator to reviewing and undoing activ
   await expectText(
     main,
     /Ada added printer XL-1/,
-    /Ada loaded spool S-TEAL into XL-1, slot 2/,
-    /Ada added job J-CLIP: clip\.gcode/,
-    /Ada started job J-CLIP on XL-1 with S-TEAL/,
-    /Ada recorded a failed print of job J-CLIP on XL-1: 12\.5 g used/,
+    /Ada loaded spool PETG Teal \(S-TEAL\) into XL-1, slot 2/,
+    /Ada added job clip\.gcode/,
+    /Ada started job clip\.gcode on XL-1 with PETG Teal/,
+    /Ada recorded a failed print of job clip\.gcode on XL-1: 12\.5 g used/,
     /Ada cleared the plate on XL-1/,
-    /Ada finished job J-CLIP on XL-1: 100 g used/,
-    /Ada undid “finished job J-CLIP on XL-1/,
-    /Ada weighed spool S-TEAL: 787\.5 g → 78 g \(misread\)/,
-    /Ada undid “weighed spool S-TEAL: 787\.5 g → 78 g/,
+    /Ada finished job clip\.gcode on XL-1: 100 g used/,
+    /Ada undid “finished job clip\.gcode on XL-1/,
+    /Ada weighed spool PETG Teal \(S-TEAL\): 787\.5 g → 78 g \(misread\)/,
+    /Ada undid “weighed spool PETG Teal \(S-TEAL\): 787\.5 g → 78 g/,
     /Ada edited printer XL-1: note none → By the door/,
   );
   const entry = main.getByRole('listitem').filter({ hasText: 'Ada edited printer XL-1' });
@@ -167,7 +168,7 @@ it('runs a full shift, from selecting an operator to reviewing and undoing activ
   const otherPage = await ui.open(2);
   await goTo(otherPage, 'Activity');
   await otherPage.getByRole('searchbox', { name: 'Search activity' }).fill('weighed');
-  await expectText(otherPage.getByRole('main'), /Ada weighed spool S-TEAL/);
+  await expectText(otherPage.getByRole('main'), /Ada weighed spool PETG Teal \(S-TEAL\)/);
   await expect.poll(() => otherPage.getByRole('main').innerText()).not.toContain('cleared the plate');
 });
 
@@ -212,9 +213,7 @@ it('reorders, holds and resumes queued jobs', async () => {
     await submit(dialog, 'Create job');
     await jobOf(page, id).waitFor();
   }
-  const queue = page.getByRole('table', { name: 'Queued jobs' });
-  const order = async () =>
-    (await queue.getByRole('rowheader').allInnerTexts()).map((text) => text.trim()).join(' ');
+  const order = async () => (await jobsIn(page, 'Queued jobs')).join(' ');
   const expectOrder = (expected: string) => expect.poll(order).toBe(expected);
   await expectOrder('J-A J-B J-C');
   await choose(page, 'J-C', 'Move to top');
@@ -229,5 +228,5 @@ it('reorders, holds and resumes queued jobs', async () => {
   await button(jobOf(page, 'J-B'), 'Resume').click();
   await button(jobOf(page, 'J-B'), 'Start').waitFor();
   await choose(page, 'J-A', 'Print again');
-  await expect.poll(async () => await queue.getByRole('rowheader').count()).toBe(4);
+  await expect.poll(() => jobsIn(page, 'Queued jobs')).toHaveLength(4);
 });

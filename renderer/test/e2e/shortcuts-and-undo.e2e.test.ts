@@ -144,7 +144,7 @@ describe('undo', () => {
     await goTo(page, 'Filament');
     await weigh(page, '78');
     const toasts = toastsOf(page);
-    await expectText(toasts, /You weighed spool S-TEAL: 800 g → 78 g/);
+    await expectText(toasts, /You weighed spool .+ \(S-TEAL\): 800 g → 78 g/);
     await page.keyboard.press('F8');
     await expect
       .poll(() => toasts.evaluate((region) => region.contains(document.activeElement)), {

@@ -87,7 +87,7 @@ it("approves a submitter's job, keeps drafts apart and signs in while read-only"
   await submit(form, 'Create job');
   const row = jobOf(page, 'J-0001');
   await expectText(row, 'Awaiting approval', 'Submitted by Sam');
-  expect(await toastOf(page, 'J-0001').innerText()).not.toContain('Undo');
+  expect(await toastOf(page, 'rocket.gcode').innerText()).not.toContain('Undo');
   expect(await page.getByRole('button', { name: /Approve|Start|Undo/ }).count()).toBe(0);
 
   await goTo(owner, 'Jobs');

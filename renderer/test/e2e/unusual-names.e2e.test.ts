@@ -85,8 +85,8 @@ type StorageValues = Readonly<Record<string, string>>;
 /** Routes to visit after Printers. */
 const SCREENS = ['#/wall', '#/filament', '#/jobs', '#/activity', '#/shop', '#/settings'];
 /** Screens with an alternative view, and the storage values that select it. */
-const VIEWS = ['#/filament', '#/jobs'] as const;
-const VIEW_STORAGE: StorageValues = { 'printraft.filament.view': 'spools', 'printraft.jobs': 'board' };
+const VIEWS = ['#/filament', '#/jobs/timeline'] as const;
+const VIEW_STORAGE: StorageValues = { 'printraft.filament.view': 'spools' };
 
 /** Loads a route with local storage reset to the language plus `storage`. */
 async function visit(page: Page, address: string, storage: StorageValues): Promise<void> {

@@ -48,6 +48,11 @@ export const filamentOf = (page: Page, id: string) =>
 export const spoolOf = (page: Page, id: string) =>
   page.getByRole('row', { name: `Spool ${id}`, exact: true });
 export const jobOf = (page: Page, id: string) => page.getByRole('row', { name: `Job ${id}`, exact: true });
+/** The ids of the jobs in a table, in the order of its rows. */
+export async function jobsIn(page: Page, table: string): Promise<string[]> {
+  const rows = page.getByRole('table', { name: table, exact: true }).getByRole('row', { name: /^Job / });
+  return rows.evaluateAll((all) => all.map((row) => (row.ariaLabel ?? '').replace('Job ', '')));
+}
 /** Also matches while an open dialog hides it from screen readers. */
 export const noticeOf = (page: Page) =>
   page.getByRole('region', { name: 'Notice', exact: true, includeHidden: true });

@@ -128,7 +128,7 @@ export const activity: Translation<typeof english> = {
     },
     maintenanceStarted: '{{printer}} in Wartung genommen',
     maintenanceEnded: '{{printer}} wieder in Betrieb genommen',
-    repeated: '{{file}} erneut als Auftrag {{id}} eingereiht',
+    repeated: '{{file}} erneut eingereiht',
     held: 'Auftrag {{id}} angehalten',
     resumed: 'Auftrag {{id}} fortgesetzt',
     started: 'Auftrag {{id}} auf {{printer}} mit {{spool}} gestartet',

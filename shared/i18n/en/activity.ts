@@ -130,7 +130,7 @@ export const activity = {
     },
     maintenanceStarted: 'started maintenance on {{printer}}',
     maintenanceEnded: 'ended maintenance on {{printer}}',
-    repeated: 'queued {{file}} again as job {{id}}',
+    repeated: 'queued {{file}} again',
     held: 'put job {{id}} on hold',
     resumed: 'resumed job {{id}}',
     started: 'started job {{id}} on {{printer}} with {{spool}}',

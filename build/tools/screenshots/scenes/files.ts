@@ -34,7 +34,6 @@ export const FILES: readonly Scene[] = [
     fullPage: true,
   },
   { name: 'files-in-queue', stage, screen: 'jobs' },
-  { name: 'files-on-board', stage, screen: 'jobs', act: press('Board') },
   { name: 'files-on-printers', stage, screen: 'printers' },
   {
     name: 'files-drag',

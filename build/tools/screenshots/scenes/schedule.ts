@@ -69,8 +69,8 @@ export const SCHEDULE: readonly Scene[] = [
   {
     name: 'schedule-timeline',
     stage,
-    screen: 'schedule/timeline',
+    screen: 'jobs/timeline',
     fullPage: true,
-    act: ({ page }) => page.locator('.timeline-printer button').first().click(),
+    act: ({ see }) => see('.timeline-bar'),
   },
 ];

@@ -19,8 +19,9 @@ export const SCREENS: readonly Scene[] = [
   { name: 'filament', stage: 'busy', screen: 'filament', fullPage: true },
   { name: 'filament-list', stage: 'busy', screen: 'filament', act: press('All spools') },
   { name: 'filament-selected', stage: 'busy', screen: 'filament', act: selectSpools },
-  { name: 'jobs-board', stage: 'busy', screen: 'jobs', act: press('Board') },
   { name: 'jobs', stage: 'busy', screen: 'jobs', fullPage: true },
+  { name: 'jobs-filters', stage: 'busy', screen: 'jobs', act: press('Filter') },
+  { name: 'jobs-page-queued', stage: 'busy', screen: 'jobs/J-0047' },
   { name: 'jobs-page', stage: 'busy', screen: 'jobs/J-0010' },
   {
     name: 'jobs-selected',
@@ -41,7 +42,7 @@ export const SCREENS: readonly Scene[] = [
   { name: 'prints', stage: 'history', screen: 'prints', act: ({ see }) => see('.page-prints li') },
   { name: 'reports-unpriced', stage: 'busy', screen: 'reports', act: ({ see }) => see('.report canvas') },
   { name: 'reports-empty', stage: 'empty', screen: 'reports', act: ({ see }) => see('.report .empty') },
-  { name: 'schedule', stage: 'busy', screen: 'schedule/timeline', act: ({ see }) => see('.timeline') },
+  { name: 'jobs-timeline', stage: 'busy', screen: 'jobs/timeline', act: ({ see }) => see('.timeline') },
   { name: 'activity', stage: 'busy', screen: 'activity', act: ({ see }) => see('.activity') },
   { name: 'shop', stage: 'busy', screen: 'shop' },
   {
@@ -85,7 +86,6 @@ export const CROWDED: readonly Scene[] = [
   { name: 'crowded-shop', stage: 'crowded', screen: 'shop' },
   { name: 'crowded-wall', stage: 'crowded', screen: 'wall' },
   { name: 'crowded-filament-list', stage: 'crowded', screen: 'filament', act: press('All spools') },
-  { name: 'crowded-jobs-board', stage: 'crowded', screen: 'jobs', act: press('Board') },
   { name: 'crowded-filament', stage: 'crowded', screen: 'filament' },
   { name: 'crowded-jobs', stage: 'crowded', screen: 'jobs' },
   { name: 'crowded-today', stage: 'crowded', screen: 'today', act: ({ see }) => see('.today-row') },

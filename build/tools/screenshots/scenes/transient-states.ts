@@ -5,16 +5,6 @@ import type { Scene } from './scene.ts';
 
 export const TRANSIENT_STATES: readonly Scene[] = [
   {
-    name: 'start-refused',
-    stage: 'busy',
-    screen: 'jobs',
-    async act({ page, translate, see }) {
-      const row = page.getByRole('row', { name: translate('Job J-0039') });
-      await row.getByRole('button', { name: translate('Start') }).click();
-      await see('.notice');
-    },
-  },
-  {
     name: 'saving',
     stage: 'busy',
     screen: 'printers',

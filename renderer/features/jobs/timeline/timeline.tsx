@@ -8,7 +8,6 @@ import { routeHref } from '../../../shell/route.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { printersInOrder } from '../../../store/replica/printer-selectors.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
-import { useShopTimeZone } from '../../../store/replica/time-zone.ts';
 import { useDeepSelector } from '../../../store/replica/use-deep-selector.ts';
 import { DispatchSettingsButton } from '../../dispatch/dispatch-settings.tsx';
 import { PauseDispatch } from '../../dispatch/pause-dispatch.tsx';
@@ -130,7 +129,7 @@ function Bar({ printer, entry, view }: Readonly<{ printer: string; entry: Timeli
   const name = job?.file ?? t('live.external');
   const kind = entry.late ? 'late' : entry.print !== null || entry.job === null ? 'running' : 'planned';
   const changesSpool = entry.loads.some(({ link }) => !link);
-  const [from, to] = [entry.startAt, entry.endAt].map((at) => upcoming(at, view.startAt));
+  const [from, to] = [upcoming(entry.startAt, view.startAt), upcoming(entry.endAt, view.startAt)];
   const lines = [
     name,
     job?.customer,

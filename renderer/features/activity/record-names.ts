@@ -1,0 +1,29 @@
+/** What the activity log calls jobs and spools. A record that this window does not have keeps its id. */
+import { formatMaterial } from '../../../shared/contract/blocker-messages.ts';
+import type { Translator } from '../../../shared/i18n/translator.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+
+const [HEAD, TAIL] = [32, 14];
+
+export const fileOfJob = (id: string) => useReplica.getState().tables.jobs.get(id)?.file;
+
+/** A long name is cut in the middle. */
+export function jobName(id: string, file = fileOfJob(id)): string {
+  const letters = Array.from(file ?? id);
+  return (
+    letters.length > HEAD + TAIL + 1 ? letters.toSpliced(HEAD, letters.length - HEAD - TAIL, '…') : letters
+  ).join('');
+}
+
+/** `PLA Jade White`. */
+export function filamentOn(translator: Translator, spool: string): string {
+  const { spools, filaments } = useReplica.getState().tables;
+  const filament = filaments.get(spools.get(spool)?.filament ?? '');
+  return filament ? formatMaterial(translator, filament) : spool;
+}
+
+/** `PLA Jade White (S-0032)`. Only the id on its label tells it from equal spools. */
+export function spoolName(translator: Translator, id: string): string {
+  const name = filamentOn(translator, id);
+  return name === id ? id : `${name} (${id})`;
+}
