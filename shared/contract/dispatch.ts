@@ -21,41 +21,40 @@ export const DispatchStatus = z.object({
 });
 export type DispatchStatus = z.output<typeof DispatchStatus>;
 
-const described = <S extends z.ZodType>(schema: S, description: string) => schema.meta({ description });
-
 export const JobForecasts = z.object({
   items: z.array(
     z.object({
       job: z.string(),
       dueAt: z.number().nullable(),
-      finishAt: described(
-        z.number().nullable(),
-        'Null if there is an obstacle, or a copy has no print time.',
-      ),
-      approximate: described(
-        z.boolean(),
-        'It depends on a print whose end is a guess, such as a paused one.',
-      ),
-      late: described(z.boolean(), 'It misses its due date, or will unless its obstacle is removed.'),
-      lateSeconds: described(
-        z.int().nullable(),
-        'Without `finishAt`, the least that it can be. Null if it could still be on time.',
-      ),
-      next: described(
-        z
-          .object({
-            printer: z.string(),
-            startAt: z.number(),
-            automatic: z.boolean(),
-            changesSpool: z.boolean(),
-          })
-          .nullable(),
-        'Where and when its next copy is expected to start.',
-      ),
-      obstacle: described(
-        z.object({ code: z.string(), message: z.string(), blockers: z.array(Reason) }).nullable(),
-        'Why not all copies are planned: `held`, `failedStarts`, `unapproved`, `blocked`, or `beyond` the forecast.',
-      ),
+      finishAt: z
+        .number()
+        .nullable()
+        .meta({ description: 'Null if there is an obstacle, or a copy has no print time.' }),
+      approximate: z
+        .boolean()
+        .meta({ description: 'It depends on a print whose end is a guess, such as a paused one.' }),
+      late: z
+        .boolean()
+        .meta({ description: 'It misses its due date, or will unless its obstacle is removed.' }),
+      lateSeconds: z.int().nullable().meta({
+        description: 'Without `finishAt`, the least that it can be. Null if it could still be on time.',
+      }),
+      next: z
+        .object({
+          printer: z.string(),
+          startAt: z.number(),
+          automatic: z.boolean(),
+          changesSpool: z.boolean(),
+        })
+        .nullable()
+        .meta({ description: 'Where and when its next copy is expected to start.' }),
+      obstacle: z
+        .object({ code: z.string(), message: z.string(), blockers: z.array(Reason) })
+        .nullable()
+        .meta({
+          description:
+            'Why not all copies are planned: `held`, `failedStarts`, `unapproved`, `blocked`, or `beyond` the forecast.',
+        }),
     }),
   ),
 });

@@ -13,7 +13,7 @@ describe('amounts', () => {
 
   it('follows the locale', () => {
     expect(german.grams(12_500)).toBe('12,5 g');
-    expect(german.roundedWeight(21_404_000)).toBe('21,40 kg');
+    expect(german.roundedWeight(21_404_000)).toBe('21,4 kg');
     expect([german, ENGLISH].map(({ money }) => money(1_234_567))).toEqual(['12.345,67', '12,345.67']);
   });
 
@@ -25,11 +25,11 @@ describe('amounts', () => {
     expect([4, 1.5].map((size) => megabytes(size * 1024 * 1024))).toEqual(['4 MB', '1.5 MB']);
   });
 
-  it('rounds list weights and switches to kilograms from 10 kg', () => {
+  it('rounds list weights and switches to kilograms above 1 kg', () => {
     expect(roundedWeight(412_500)).toBe('413 g');
-    expect(roundedWeight(9_999_400)).toBe('9999 g');
-    expect(roundedWeight(9_999_500)).toBe('10.00 kg');
-    expect(roundedWeight(21_404_000)).toBe('21.40 kg');
+    expect(roundedWeight(1_000_400)).toBe('1000 g');
+    expect(roundedWeight(4_870)).toBe('4.9 g');
+    expect(roundedWeight(21_404_000)).toBe('21.4 kg');
   });
 });
 

@@ -1,7 +1,7 @@
 import type { Translator } from '../../../shared/i18n/translator.ts';
 import type { Stock } from './selectors.ts';
 
-/** Returns, for example, `40 spools, 21.40 kg left, 6 running low`. */
+/** Returns, for example, `40 spools, 21.4 kg left, 6 running low`. */
 export function formatStock(
   { t, number, roundedWeight: roughly }: Translator,
   { spools, remainingMg, lowStock }: Stock,

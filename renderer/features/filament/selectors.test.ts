@@ -95,7 +95,7 @@ describe('the filament list', () => {
     expect(formatStock(ENGLISH, counted)).toBe('2 spools, 450 g left, 1 running low');
     expect(formatStock(german, counted)).toBe('2 Spulen, Rest 450 g, 1 knapp');
     expect(formatStock(ENGLISH, stock([aSpool({ remainingMg: 12_345_000, totalMg: 12_345_000 })]))).toBe(
-      '1 spool, 12.35 kg left',
+      '1 spool, 12.3 kg left',
     );
     expect(formatStock(ENGLISH, stock([]))).toBe('No spools');
   });

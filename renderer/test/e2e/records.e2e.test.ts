@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import { setupE2e } from '../support/e2e-fixture.ts';
 import {
   button,
-  dialogOf,
   fieldOf,
   filamentOf,
   fill,

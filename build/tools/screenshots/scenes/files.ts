@@ -1,7 +1,7 @@
 /** The Files screen, uploads, and thumbnails on the other screens. */
 import { samplePath } from '../../../../electron/files/slicer/testing/files.ts';
 import { dragFiles, dropFiles } from '../../../../renderer/test/support/drop-files.ts';
-import { menu, press, type Scene } from './scene.ts';
+import { menu, type Scene } from './scene.ts';
 
 const stage = 'library';
 
