@@ -20,13 +20,13 @@ export function Timestamp({ at }: Readonly<{ at: number }>) {
   );
 }
 
-/** Shows a due date in the shop's time zone. */
-export function Deadline({ at }: Readonly<{ at: number }>) {
+/** Shows a due date in the shop's time zone. `short` leaves the time of another day to the tooltip. */
+export function Deadline({ at, short = false }: Readonly<{ at: number; short?: boolean }>) {
   const { deadline } = useTranslator();
   const timeZone = useShopTimeZone();
   return (
     <time dateTime={new Date(at).toISOString()} title={`${deadline(at, timeZone)} (${timeZone})`}>
-      {deadline(at, timeZone, useNow())}
+      {deadline(at, timeZone, useNow(), short)}
     </time>
   );
 }

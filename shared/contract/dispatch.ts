@@ -35,7 +35,7 @@ export const JobForecasts = z.object({
         .meta({ description: 'It depends on a print whose end is a guess, such as a paused one.' }),
       late: z
         .boolean()
-        .meta({ description: 'It misses its due date, or will unless its obstacle is removed.' }),
+        .meta({ description: 'It misses its due date, or is due within three days and has an obstacle.' }),
       lateSeconds: z.int().nullable().meta({
         description: 'Without `finishAt`, the least that it can be. Null if it could still be on time.',
       }),

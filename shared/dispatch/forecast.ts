@@ -283,9 +283,10 @@ function* summarise(model: Model, timelines: Forecast['timelines'], ending: Endi
   const bookings = new Map<Id, Booking[]>();
   for (const [printer, entries] of timelines) {
     const status = model.statuses.get(printer);
-    // Nobody knows when a paused or unreachable print will go on.
-    let approximate =
-      status !== undefined && (status.state === 'paused' || status.state === 'error' || !isObserved(status));
+    // Nobody knows when a print will go on that is paused, unreachable or no longer reported.
+    const isStalled =
+      status !== undefined && !(isObserved(status) && ['printing', 'busy'].includes(status.state));
+    let approximate = isStalled && entries.some(({ job, print }) => print !== null || job === null);
     for (const entry of entries) {
       const { job } = entry;
       approximate ||= !entry.estimated;

@@ -8,7 +8,11 @@ import { type Blocker, isUnavailability, needsLoading } from '../domain/prefligh
 import { preflight } from '../domain/preflight/preflight.ts';
 import type { AttemptReason } from '../domain/printers/connection.ts';
 import type { Id } from '../domain/text.ts';
-import type { Model, PrinterState } from './model.ts';
+import { DAY } from './hours.ts';
+import type { Model, Need, PrinterState } from './model.ts';
+
+/** A job that cannot print counts as late this long before it is due. */
+const AT_RISK_MS = 3 * DAY;
 
 /** Why the forecast does not hold all of a job's copies. Only `beyond` resolves by itself. */
 export type Obstacle = Readonly<
@@ -24,7 +28,7 @@ export type Outlook = Readonly<{
   finishAt: number | null;
   /** It depends on a print whose end is a guess, such as a paused one. */
   approximate: boolean;
-  /** It misses its due date, or will unless its obstacle is removed. */
+  /** It misses its due date, or is due within three days and has an obstacle. */
   late: boolean;
   /** By how much. Without `finishAt`, this is the least that it can be, and null if it could still be on time. */
   lateMs: number | null;
@@ -67,7 +71,7 @@ export function outlookOf(model: Model, job: Job, bookings: readonly Booking[], 
   return {
     finishAt: isKnown ? earliest : null,
     approximate: isKnown && bookings.some(({ approximate }) => approximate),
-    late: dueAt < Math.max(earliest, obstacle === null ? 0 : ending.horizon),
+    late: dueAt < Math.max(earliest, obstacle === null ? 0 : model.now + AT_RISK_MS),
     lateMs: earliest > dueAt ? earliest - dueAt : null,
     next: next
       ? {
@@ -115,5 +119,27 @@ function obstacleOf(model: Model, job: Job, { inService, idle }: Ending): Obstac
   const blockers = preflight(facts, job, free.printer, { shelf: true }).blockers.filter(
     (blocker) => !isUnavailability(blocker) && !needsLoading(blocker),
   );
-  return blocked(job.printer, blockers, { code: 'noSpool' });
+  const work = model.jobs.get(job.id);
+  const needs = (work && free.group.fits.get(work)?.needs) ?? [];
+  const unmet = needs.flatMap((need) => unmetNeed(need, work?.waiting ?? 1, inService));
+  // Preflight judges today's stock, and the forecast what the other jobs leave of it.
+  return unmet.length > 0 && blockers.length === 0
+    ? { code: 'blocked', printer: null, blockers: unmet }
+    : blocked(job.printer, blockers, { code: 'noSpool' });
+}
+
+/** Why no spool was left for a need at the end of the forecast. Empty if one was. */
+function unmetNeed(
+  { requirement, mg, sample }: Need,
+  copies: number,
+  inService: Ending['inService'],
+): Blocker[] {
+  const holders = [...requirement.keys()].filter(({ leftMg }) => leftMg >= mg).map(({ holder }) => holder);
+  const [holder] = holders;
+  const { material, colour, colourRequired } = sample.entry;
+  if (holder === undefined && material !== null)
+    return [{ code: 'shortfall', material, colour: colourRequired ? colour : null, shortMg: copies * mg }];
+  return holder && holders.every((one) => one && !inService.has(one))
+    ? [{ code: 'spoolElsewhere', printer: holder.printer.id }]
+    : [];
 }

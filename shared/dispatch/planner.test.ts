@@ -274,6 +274,14 @@ describe('forecast', () => {
       expect(reason('Offline')).toBe('P1: offline');
     });
 
+    it('says where the only suitable spool is stuck', () => {
+      shop.do(spool('Red', {}, { colour: 'Red' }), job('A', { printer: 'P2', colour: 'Red' }));
+      shop.do({ type: 'spool.move', id: 'Red', printer: 'P1', slot: 1, replace: true });
+      shop.do(fileJob('B', { printer: 'P1', colour: 'Red' }));
+      statuses.set('P1', { ...IDLE, state: 'offline' });
+      expect(reason('A')).toBe('Its spool is in use on P1');
+    });
+
     it('tells a long queue from a blocked job', () => {
       shop.do(job('A', { printer: 'P2', copies: 20, weightMg: 1_000, dueAt: now + 7 * DAY, ...hours(24) }));
       expect(outlook('A')).toMatchObject({ finishAt: null, late: true, obstacle: { code: 'beyond' } });

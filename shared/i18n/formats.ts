@@ -31,8 +31,9 @@ export type Formats = Readonly<{
   /**
    * A due date in the shop's time zone, without a time if it is the end of a day.
    * @param now shortens the text like `timestamp`
+   * @param short also leaves out the time, unless it is today
    */
-  deadline: (at: number, timeZone: string, now?: number) => string;
+  deadline: (at: number, timeZone: string, now?: number, short?: boolean) => string;
   /** `16:27`. */
   timeOfDay: (at: number) => string;
   /** Date and time, to the minute: `28 Nov 2026, 16:27`. */
@@ -110,8 +111,8 @@ export function createFormats(locale: string, t: TFunction, isolate: (name: stri
       const sameDay = new Date(at).toDateString() === new Date(now).toDateString();
       return (sameDay ? time : Math.abs(at - now) < IMPLICIT_YEAR_MS ? date : full)().format(at);
     },
-    deadline(at, timeZone, now) {
-      const options = deadlineOptions(at, timeZone, now);
+    deadline(at, timeZone, now, short = false) {
+      const options = deadlineOptions(at, timeZone, now, short);
       const key = JSON.stringify(options);
       const format = deadlines.get(key) ?? new Intl.DateTimeFormat(locale, options);
       deadlines.set(key, format);
@@ -126,16 +127,21 @@ export function createFormats(locale: string, t: TFunction, isolate: (name: stri
   };
 }
 
-function deadlineOptions(at: number, zone: string, now: number | undefined): Intl.DateTimeFormatOptions {
+function deadlineOptions(
+  at: number,
+  zone: string,
+  now: number | undefined,
+  short: boolean,
+): Intl.DateTimeFormatOptions {
   const timeZone = knownZone(zone);
   const hasTime = !isDayEdge(at, timeZone, 'end');
   if (now === undefined || Math.abs(at - now) >= IMPLICIT_YEAR_MS)
-    return { timeZone, dateStyle: 'medium', ...(hasTime && { timeStyle: 'short' }) };
+    return { timeZone, dateStyle: 'medium', ...(hasTime && !short && { timeStyle: 'short' }) };
   const hasDay = !hasTime || dayOf(at, timeZone) !== dayOf(now, timeZone);
   return {
     timeZone,
     ...(hasDay && { day: 'numeric', month: 'short' }),
-    ...(hasTime && { hour: '2-digit', minute: '2-digit' }),
+    ...(hasTime && !(short && hasDay) && { hour: '2-digit', minute: '2-digit' }),
   };
 }
 

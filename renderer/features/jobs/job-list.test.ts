@@ -37,7 +37,7 @@ const queue = queuedJobs(shop.jobs);
 
 describe('the list', () => {
   it.each<[JobOrder['column'], boolean, string]>([
-    ['status', false, 'Short Held Late Next Load'],
+    ['status', false, 'Late Short Held Next Load'],
     ['place', false, 'Next Late Load Short Held'],
     ['time', false, 'Late Load Next Short Held'],
     ['time', true, 'Next Load Late Short Held'],

@@ -20,7 +20,7 @@ import { reportedProgressOf } from '../printers/progress-selectors.ts';
 import { useSubmitter } from './approval.tsx';
 import { JobActions } from './job-actions.tsx';
 import { JobFinish, JobLateness } from './job-times.tsx';
-import { printTimeOf } from './list-selectors.ts';
+import { partsOf, printTimeOf } from './list-selectors.ts';
 import { MaterialChips } from './material-chips.tsx';
 import { type SortableJob, useSortableJob } from './queue/use-sortable-job.tsx';
 import { isOpen, materialsPrinting, printersOf } from './selectors.ts';
@@ -74,7 +74,7 @@ export const JobRow = memo(Row);
 const Cells = memo(function Cells({ job, actions: Actions }: Pick<RowProps, 'job' | 'actions'>) {
   const translator = useTranslator();
   const { t, number, printTime } = translator;
-  const { id, parts, copies, failed, rejectedParts, dueAt } = job;
+  const { id, failed, rejectedParts, dueAt } = job;
   const time = printTimeOf(job);
   return (
     <>
@@ -90,8 +90,8 @@ const Cells = memo(function Cells({ job, actions: Actions }: Pick<RowProps, 'job
       <td role="cell" className="job-parts">
         <p>
           {t('jobs.copies', {
-            done: number(parts === null ? job.done : job.goodParts),
-            copies: number(parts ?? copies),
+            done: number(job.goodParts),
+            copies: number(partsOf(job)),
           })}
         </p>
         <p className="job-detail">
@@ -116,7 +116,7 @@ const Cells = memo(function Cells({ job, actions: Actions }: Pick<RowProps, 'job
         <JobFinish job={job} />
       </td>
       <td role="cell" className="job-due" data-label={t('jobs.columns.due')}>
-        <p>{dueAt !== null && <Deadline at={dueAt} />}</p>
+        <p>{dueAt !== null && <Deadline at={dueAt} short />}</p>
         <JobLateness job={job} />
       </td>
       <td role="cell" className="job-status">

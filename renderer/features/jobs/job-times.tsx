@@ -34,9 +34,10 @@ export function JobLateness({ job }: JobProps) {
   const translator = useTranslator();
   const outlook = useOutlook(job.id);
   if (job.completedAt !== null || !outlook?.late) return null;
+  const text = formatLateness(translator, outlook);
   return (
-    <span className="job-tone" data-tone={outlook.lateMs === null ? 'task' : 'trouble'}>
-      {formatLateness(translator, outlook)}
+    <span className="job-tone" data-tone={outlook.lateMs === null ? 'task' : 'trouble'} title={text}>
+      {text}
     </span>
   );
 }

@@ -32,9 +32,12 @@ export type ListContext = Pick<Shop, 'spools' | 'filaments' | 'prints'> &
 
 const isHeld = ({ held, completedAt }: Job) => held && completedAt === null;
 
-/** Whether the job will not be finished unless a person does something about it. */
-const isStuck = (job: Job, outlook: Outlook | undefined) =>
-  isHeld(job) || awaitsApproval(job) || outlook?.obstacle?.code === 'blocked';
+/** Late jobs come first, then blocked ones, then those that a person has to release. */
+function troubleRank(job: Job, outlook: Outlook | undefined): number {
+  if (outlook?.late) return 0;
+  if (outlook?.obstacle?.code === 'blocked') return 1;
+  return isHeld(job) || awaitsApproval(job) ? 2 : 3;
+}
 
 export function isInSubset(job: Job, subset: JobSubset, { forecast, self }: ListContext): boolean {
   const outlook = job.completedAt === null ? forecast?.jobs.get(job.id) : undefined;
@@ -87,6 +90,9 @@ export function matchingJobs(
   );
 }
 
+/** The good parts that a job is to give. */
+export const partsOf = ({ parts, copies, partsPerPlate }: Job): number => parts ?? copies * partsPerPlate;
+
 /** The print time of all copies in milliseconds, or null if it is not known. */
 export const printTimeOf = ({ estimateSeconds, copies }: Job): number | null =>
   estimateSeconds === null ? null : estimateSeconds * copies * 1_000;
@@ -95,7 +101,7 @@ function sortValue(job: Job, column: JobOrder['column'], context: ListContext): 
   const outlook = job.completedAt === null ? context.forecast?.jobs.get(job.id) : undefined;
   switch (column) {
     case 'status':
-      return isStuck(job, outlook) ? 0 : outlook?.late ? 1 : 2;
+      return troubleRank(job, outlook);
     case 'place':
       return 0;
     case 'name':
@@ -103,7 +109,7 @@ function sortValue(job: Job, column: JobOrder['column'], context: ListContext): 
     case 'customer':
       return job.customer || null;
     case 'parts':
-      return job.parts ?? job.copies;
+      return partsOf(job);
     case 'filament':
       return `${materialsOf(job, context).join()} ${job.colour ?? ''}`;
     case 'time':

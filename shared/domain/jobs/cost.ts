@@ -26,7 +26,7 @@ const times = (a: number | null, b: number | null) =>
 
 /** Sums fractional cents, of which null is unknown. */
 function total(amounts: readonly (number | null)[]) {
-  const cents = Math.round(amounts.reduce((sum: number, amount) => sum + (amount ?? 0), 0));
+  const cents = amounts.reduce((sum: number, amount) => sum + Math.round(amount ?? 0), 0);
   const complete = !amounts.includes(null);
   return { cents: complete || cents > 0 ? cents : null, complete };
 }

@@ -85,7 +85,7 @@ export const jobs: Translation<typeof english> = {
     place: 'Nr.',
     name: 'Auftrag',
     customer: 'Kunde',
-    parts: 'Fertig',
+    parts: 'Teile',
     filament: 'Filament',
     time: 'Druckzeit',
     finish: 'Erwartet',

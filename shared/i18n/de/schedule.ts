@@ -6,8 +6,6 @@ export const schedule: Translation<typeof english> = {
   pause: 'Automatik pausieren',
   resume: 'Automatik fortsetzen',
   started: 'Auftrag automatisch gestartet. {{reason}}',
-  planning: 'Wird geplant …',
-  more: 'Mehr anzeigen',
   otherColour: 'Er wird nicht in der Wunschfarbe gedruckt.',
   plate: {
     starts: 'Die Bestätigung startet {{file}} ({{job}}).',

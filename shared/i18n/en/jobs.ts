@@ -77,7 +77,7 @@ export const jobs = {
     place: 'No.',
     name: 'Job',
     customer: 'Customer',
-    parts: 'Done',
+    parts: 'Parts',
     filament: 'Filament',
     time: 'Print time',
     finish: 'Expected',

@@ -1,11 +1,9 @@
-/** The Schedule screen and the controls for automatic dispatch. */
+/** The controls for automatic dispatch. */
 export const schedule = {
   dispatch: 'Automatic dispatch',
   pause: 'Pause dispatch',
   resume: 'Resume dispatch',
   started: 'Started automatically. {{reason}}',
-  planning: 'Planning…',
-  more: 'Show more',
   otherColour: 'It will not print in its preferred colour.',
   plate: {
     starts: 'Confirming starts {{file}} ({{job}}).',

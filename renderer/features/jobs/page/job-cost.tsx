@@ -11,6 +11,7 @@ import { useDeepSelector } from '../../../store/replica/use-deep-selector.ts';
 import { useOutlook } from '../../dispatch/plan-store.ts';
 import { useReportFormats } from '../../reports/formats.ts';
 import { useReport } from '../../reports/use-report.ts';
+import { partsOf } from '../list-selectors.ts';
 
 const KINDS = ['materialCost', 'machineCost', 'energyCost', 'totalCost'] as const;
 const NOTHING: Cost = { cents: 0, complete: true };
@@ -49,7 +50,7 @@ export function JobCost({ job }: Readonly<{ job: Job }>) {
   };
   const format = (amount: Cost | undefined) => (amount ? cost(amount) : failed ? t('reports.unknown') : '…');
   const total = whole('totalCost');
-  const parts = isOpen ? (job.parts ?? job.copies * job.partsPerPlate) : job.goodParts;
+  const parts = isOpen ? partsOf(job) : job.goodParts;
   return (
     <section className="card page-part" aria-labelledby="job-cost">
       <h2 id="job-cost">{t('jobs.cost.title')}</h2>

@@ -28,7 +28,7 @@ import { JobActions } from '../job-actions.tsx';
 import { AnyColourButton, ColourNote } from '../job-colour.tsx';
 import { JobMaterials, JobPicture } from '../job-row.tsx';
 import { JobFinish, JobLateness } from '../job-times.tsx';
-import { printTimeOf } from '../list-selectors.ts';
+import { partsOf, printTimeOf } from '../list-selectors.ts';
 import { bestStart } from '../queue-selectors.ts';
 import { useQueue } from '../queue-store.ts';
 import { isOpen, queuedJobs } from '../selectors.ts';
@@ -101,10 +101,9 @@ function Fact({ name, children }: Readonly<{ name: string; children: ReactNode }
 
 function Overview({ job }: JobProps) {
   const translator = useTranslator();
-  const { t, printTime, number } = translator;
-  const [done, wanted] = job.parts === null ? [job.done, job.copies] : [job.goodParts, job.parts];
-  const progress =
-    formatJobProgress(translator, job) || t('jobs.copies', { done: number(done), copies: number(wanted) });
+  const { t, printTime } = translator;
+  const [done, wanted] = [job.goodParts, partsOf(job)];
+  const progress = formatJobProgress(translator, { ...job, parts: wanted });
   const time = printTimeOf(job);
   const open = isOpen(job.status);
   return (
