@@ -59,7 +59,12 @@ export class AlarmService {
     const items = attentionItems({ shop, statuses, health, now: Date.now() }).filter(
       (item) => item.kind !== 'workstationDown' || this.#hasDied(item, health),
     );
-    const standing = findAlarms(shop, statuses, items);
+    // The reader is not at this workstation, so say which one is read-only.
+    const name = health?.members.find(({ self }) => self)?.name ?? '';
+    const named = items.map((item) =>
+      item.kind === 'readOnly' ? { ...item, subject: { ...item.subject, name } } : item,
+    );
+    const standing = findAlarms(shop, statuses, named);
     const isUnknown = (id: string) => {
       if (id === '') return health?.mode === 'starting' || now - startedAt < STARTUP_MS;
       const status = statuses.get(id);

@@ -275,7 +275,7 @@ describe('when workstations fail', () => {
     expect(texts()).toEqual([`${RUNAWAY_TEXT}\nWürfel 2.gcode`]);
     await pass(3, 20 * MINUTE_MS);
     expect(texts().slice(1)).toEqual([
-      'Changes cannot be saved',
+      'Office is read-only: changes cannot be saved.',
       'Laser-PC: Workstation offline',
       'Workshop: Workstation offline',
     ]);
@@ -323,6 +323,17 @@ describe('when workstations fail', () => {
       await pass();
       if (second >= seconds) expect(texts()).toEqual([RUNAWAY_TEXT]);
     }
+  });
+
+  it('a problem that every workstation lists is sent once', async () => {
+    const { start, pass, texts } = await setUp();
+    for (const [n, id] of ['a', 'b'].entries()) {
+      const seen = members().map((member, index) => ({ ...member, self: index === n }));
+      const health = aHealth({ members: seen, warnings: [{ code: 'peerDiskStalled', names: ['Laser-PC'] }] });
+      start(id, { health: () => health });
+    }
+    await pass(12, 2_000);
+    expect(texts()).toEqual([expect.stringContaining('Laser-PC')]);
   });
 
   const noBackup: Partial<Health> = {

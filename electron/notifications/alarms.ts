@@ -108,9 +108,17 @@ function unrecordedFailures({ printers, prints, jobs }: Shop, statuses: Statuses
   });
 }
 
+/** Every workstation lists a warning about others under its own name, but it is one problem. */
+function problemOf(item: AttentionItem): string {
+  if (item.kind !== 'warning') return item.id;
+  const { warning } = item;
+  if ('names' in warning) return `${warning.code}/${warning.names.join()}`;
+  return 'name' in warning ? `${warning.code}/${warning.name}` : item.id;
+}
+
 function shopAlarm(item: AttentionItem): Alarm {
   return {
-    key: `/${item.id}#`,
+    key: `/${problemOf(item)}#`,
     types: ['shop.attention'],
     graceMs: item.kind === 'workstationDown' ? WORKSTATION_GRACE_MS : SHOP_GRACE_MS,
     rank: 2,

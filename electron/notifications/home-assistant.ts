@@ -53,11 +53,12 @@ const toId = (text: string) =>
 
 const nodeId = ({ topicPrefix }: ChannelSettings) => `printraft_${toId(topicPrefix)}`;
 
-/** `birth` is where Home Assistant says that it has started. `configs` is the filter for this site's entities. */
+/** `births` are where Home Assistant says that it has started. `configs` is the filter for this site's entities. */
 export function discoveryTopics(settings: ChannelSettings) {
   const node = nodeId(settings);
   return {
-    birth: `${settings.discoveryPrefix}/status`,
+    // By default, it does not follow the discovery prefix.
+    births: [...new Set(['homeassistant/status', `${settings.discoveryPrefix}/status`])],
     configs: `${settings.discoveryPrefix}/+/${node}/+/config`,
     isConfig: (topic: string) => topic.split('/').at(-3) === node,
   };

@@ -68,6 +68,7 @@ function describe(translator: Translator, { type, data }: Event): string {
   const { t, roundedWeight } = translator;
   const { printer, job, print, spool, task, item } = data;
   const name = printer?.name ?? '';
+  if (item?.kind === 'readOnly') return t('channels.messages.readOnly', { name: item.subject.name });
   if (type === 'printer.attention' || type === 'shop.attention')
     return item ? formatHeadline(translator, item) : name;
   const located = (subject: string) =>

@@ -81,16 +81,16 @@ export async function connectMqtt(
   /** What the broker retains. Null means that it must be published again. */
   const published = new Map<string, string | null>();
   if (clientId !== null && settings.homeAssistant) {
-    const { birth, configs, isConfig } = discoveryTopics(settings);
+    const { births, configs, isConfig } = discoveryTopics(settings);
     client.on('message', (topic, payload, { retain }) => {
-      if (topic === birth && !retain && payload.toString() === 'online') {
+      if (births.includes(topic) && !retain && payload.toString() === 'online') {
         for (const [known, value] of published) if (value !== '') published.set(known, null);
       }
       // An earlier session may have left the configuration of a printer that is gone.
       else if (retain && isConfig(topic) && !published.has(topic)) published.set(topic, null);
     });
     // A broker may let this user publish only.
-    await exchange(() => client.subscribeAsync([birth, configs]).catch(() => undefined));
+    await exchange(() => client.subscribeAsync([...births, configs]).catch(() => undefined));
   }
   return {
     send: (message) => publish(`${prefix}/events/${message.type}`, JSON.stringify(message), false),

@@ -51,10 +51,10 @@ it('sends a thermal runaway from the last workstation, and not again when the ot
   await expectOne(/^Voron: Temperature fault\nThermal runaway/);
   ender.printer.halt();
   await expectOne(/^Ender: Temperature fault/);
-  await expectOne(/^Changes cannot be saved/);
+  await expectOne(/is read-only/);
 
   await shop.startAll();
   await expectRecord(`/printers/${voron.id}`, { state: 'plate', fault: { kind: 'temperature' } });
   await expectRecord('/channels', { items: [{ backlog: 0, error: null }] });
-  expect([/Voron.*runaway/s, /Ender/, /Paused/, /cannot be saved/].map(count)).toEqual([1, 1, 1, 1]);
+  expect([/Voron.*runaway/s, /Ender/, /Paused/, /read-only/].map(count)).toEqual([1, 1, 1, 1]);
 });

@@ -41,7 +41,7 @@ export const channels: Translation<typeof english> = {
     discord: 'Discord',
     slack: 'Slack',
     webhook: 'Webhook',
-    mqtt: 'MQTT / Home Assistant',
+    mqtt: 'MQTT',
   },
   fields: {
     kind: 'Dienst',
@@ -87,7 +87,7 @@ export const channels: Translation<typeof english> = {
     job: { created: 'Auftrag hinzugefügt', pending: 'Auftrag braucht Freigabe', finished: 'Auftrag fertig' },
     spool: { low: 'Spule fast leer' },
     printer: { attention: 'Drucker braucht Hilfe' },
-    shop: { attention: 'Störung an Arbeitsplatz oder Sicherung' },
+    shop: { attention: 'Werkstatt braucht Hilfe' },
     maintenance: { due: 'Wartung fällig' },
   },
   messages: {
@@ -107,6 +107,7 @@ export const channels: Translation<typeof english> = {
     onPrinter: '{{subject}} auf {{name}}',
     maintenance: { due: 'Wartung an {{name}} fällig: {{task}}' },
     more: 'Und {{number}} weitere.',
+    readOnly: '{{name}} kann nur lesen: Änderungen werden nicht gespeichert.',
     others: 'Auch auf {{names}}.',
     muted: 'Weitere unbeobachtet beendete Drucke stehen unter „Drucke“.',
     test: 'Dies ist ein Test von PrintRaft.',

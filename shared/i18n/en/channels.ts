@@ -38,7 +38,7 @@ export const channels = {
     discord: 'Discord',
     slack: 'Slack',
     webhook: 'Webhook',
-    mqtt: 'MQTT / Home Assistant',
+    mqtt: 'MQTT',
   },
   fields: {
     kind: 'Service',
@@ -84,7 +84,7 @@ export const channels = {
     job: { created: 'Job added', pending: 'Job needs approval', finished: 'Job done' },
     spool: { low: 'Spool running low' },
     printer: { attention: 'Printer needs attention' },
-    shop: { attention: 'Workstation or backup trouble' },
+    shop: { attention: 'Shop needs attention' },
     maintenance: { due: 'Maintenance due' },
   },
   messages: {
@@ -100,6 +100,7 @@ export const channels = {
     onPrinter: '{{subject}} on {{name}}',
     maintenance: { due: 'Maintenance is due on {{name}}: {{task}}' },
     more: 'And {{number}} more.',
+    readOnly: '{{name}} is read-only: changes cannot be saved.',
     others: 'Also on {{names}}.',
     muted: 'Any other prints that ended unobserved are listed under Prints.',
     test: 'This is a test from PrintRaft.',
