@@ -3,6 +3,7 @@ import { chmod, cp, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { gcode } from '../../files/library/testing/gcode.ts';
+import { startReceiver } from '../../notifications/testing/receiver.ts';
 import { startSimulatedPrinter } from '../../printers/simulator/simulated-printers.ts';
 import { addPrinter, addPrinterWithRetry } from '../support/add-printer.ts';
 import { fillDisk, canMount, freeDisk, mount } from '../support/disks.ts';
@@ -142,6 +143,35 @@ if (canMount) {
 
       await fillDisk(path);
       expect(await shop.kill(1, 'SIGTERM')).toEqual({ code: 0, signal: null });
+    });
+
+    it('sends alarms, also after a restart on the full disk', async () => {
+      const [{ shop, send, connect, expectStatus }, target] = await Promise.all([
+        openPrinterShop({ workstations: 1 }),
+        startReceiver(),
+      ]);
+      const path = await moveToSmallDisk(shop, 1);
+      const destination = { kind: 'ntfy', url: `${target.url}/shop` };
+      await send('PUT', '/channels/phones', {
+        name: 'Phones',
+        events: ['printer.attention', 'shop.attention'],
+        destination,
+      });
+      const machine = await startSimulatedPrinter('moonraker');
+      onTestFinished(() => machine.close());
+      await expectStatus(await connect('moonraker', machine.url, machine.secret), { state: 'idle' });
+      const expectAlarm = (text: string) =>
+        expect
+          .poll(() => target.requests.map(({ path, body }) => `${path} ${body}`).join(), PATIENT)
+          .toContain(text);
+
+      await fillDisk(path);
+      await expectAlarm('Workstation 1: Disk full');
+      await shop.restart(1);
+      await fillDisk(path);
+      await expect.poll(() => readHealth(shop.url(1)), PATIENT).toContain('disk is full');
+      machine.printer.halt();
+      await expectAlarm('runaway');
     });
 
     it("hands over the lead, and every workstation shows the others' warnings", async () => {
