@@ -43,3 +43,14 @@ it.each(['pause', 'resume', 'cancel'])(
     expect(control.mock.lastCall?.slice(0, 2)).toEqual(['P1', { action }]);
   },
 );
+
+it.each([
+  ['preheat goliath 215', { nozzleC: 215 }],
+  ['set-light goliath off', { on: false }],
+  ['skip-objects goliath 7 lid', { objects: ['7', 'lid'] }],
+])('reads the values in "%s"', async (line, values) => {
+  served.solo.printers.set('P1', { state: 'printing' });
+  const control = vi.spyOn(served.solo.printers, 'control');
+  await cli(line);
+  expect(control.mock.lastCall?.[1]).toEqual({ action: line.split(' ')[0], ...values });
+});

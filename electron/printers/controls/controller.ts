@@ -142,6 +142,7 @@ export class Controller {
     if (targets.length === 0) return;
     const recording = submit({ type: 'printer.startPreheat', printer, targets }).catch(() => null);
     if (!(await within(2 * MAJORITY_MS, recording, null))?.ok) throw new DriverError('readOnly');
+    this.#preheat.observe();
   }
 
   async #checkSkip(session: Session, ids: readonly string[]): Promise<void> {

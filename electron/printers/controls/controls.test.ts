@@ -199,6 +199,13 @@ it('skips only objects of the print that was seen, and never the last', async ()
   expect([world.skipped, logged()[0]]).toEqual([['1', '2'], 'skip-objects Clip 1, Clip 2']);
 });
 
+it('drops a control that has waited in a frozen workstation', async () => {
+  const { send, machine } = await setUp();
+  const clock = vi.spyOn(performance, 'now').mockReturnValue(performance.now() + 60_000);
+  onTestFinished(() => clock.mockRestore());
+  expect([await send({ ...HOME, plateClear: true }), machine.homings]).toEqual(['unreachable', 0]);
+});
+
 describe('home', () => {
   it('is sent once for two clicks, and never onto a part', async () => {
     const { send, print, machine } = await setUp();
@@ -261,6 +268,16 @@ describe('a preheat', () => {
     machine.heat('bed', 60);
     await pass(2_000);
     expect(blockers()).toEqual(['heaters']);
+  });
+
+  it('still ends if the printer reports an earlier cool-down late', async () => {
+    const { send, machine, targets, nearDeadline } = await setUp();
+    machine.heat('bed', 60);
+    await send({ ...PREHEAT, nozzleC: undefined });
+    for (const target of [0, 60]) machine.heat('bed', target);
+    await nearDeadline();
+    await pass(20_000);
+    expect(targets()).toEqual([0, 0]);
   });
 
   it('is refused if nobody else could end it, or after a thermal runaway', async () => {

@@ -7,8 +7,8 @@ import type { ShopAccess } from '../journal.ts';
 import { isRunning } from '../runs.ts';
 import { mayBePrinting, type Situation } from './rules.ts';
 
-/** How long a printer has to report its heaters off before it is told again. */
-const RETRY_MS = 10_000;
+/** How long a printer may take to report a new target. */
+const REPORT_MS = 10_000;
 
 type Ports = Pick<ShopAccess, 'submit'> &
   Readonly<{ situation: () => Situation | null; shopTime: () => number }>;
@@ -22,7 +22,14 @@ const heatedBy = ({ targets }: Preheat, { temperatures }: PrinterReport) =>
 export class PreheatTimer {
   readonly #ports: Ports;
   /** `since` and `retryAt` are monotonic ms. Once it `isOver`, only its record is left. */
-  #watched: { until: number; since: number; retryAt: number; wasHot: boolean; isOver: boolean } | null = null;
+  #watched: {
+    until: number;
+    since: number;
+    retryAt: number;
+    wasCold: boolean;
+    wasHot: boolean;
+    isOver: boolean;
+  } | null = null;
   #isBusy = false;
 
   constructor(ports: Ports) {
@@ -36,12 +43,14 @@ export class PreheatTimer {
     if (!situation || !preheat) return null;
     const [{ until }, { report }, now] = [preheat, situation, performance.now()];
     if (this.#watched?.until !== until)
-      this.#watched = { until, since: now, retryAt: now, wasHot: false, isOver: false };
+      this.#watched = { until, since: now, retryAt: now, wasCold: false, wasHot: false, isOver: false };
     const watched = this.#watched;
     // The shop's clock may have been set back.
     const isDue = this.#ports.shopTime() >= until || now - watched.since >= PREHEAT_MS;
     const heated = heatedBy(preheat, report);
-    watched.wasHot ||= heated.length > 0;
+    watched.wasCold ||= heated.length === 0;
+    // At first, a report may still show targets that were turned off just before.
+    watched.wasHot ||= heated.length > 0 && (watched.wasCold || now - watched.since >= REPORT_MS);
     // A print that is cancelled early may leave the heaters as they were, so it takes them over only at the deadline.
     watched.isOver ||= isDue && isRunning(report);
     watched.isOver ||= heated.length === 0 && report.state !== 'offline' && (isDue || watched.wasHot);
@@ -73,7 +82,7 @@ export class PreheatTimer {
     // Nothing may be awaited between this check and the command.
     const fresh = this.observe();
     if (!fresh?.mustCool) return;
-    watched.retryAt = performance.now() + RETRY_MS;
+    watched.retryAt = performance.now() + REPORT_MS;
     const { heated } = fresh;
     const off = (heater: string) => (heated.some((one) => one.heater === heater) ? 0 : undefined);
     if (fresh.situation.report.temperatures.some((one) => one.target && !heated.includes(one)))

@@ -48,7 +48,7 @@ export const controls: Translation<typeof english> = {
     drying: 'Trocknet noch {{time}}',
     dry: 'Trocknen',
     dryUnit: '{{unit}} trocknen',
-    stop: 'Trocknen beenden',
+    stop: 'Beenden',
     stopUnit: 'Trocknen beenden: {{unit}}',
     text: 'Bitte Filament herausnehmen, das bei dieser Temperatur weich würde.',
     celsius: 'Temperatur (°C)',

@@ -46,7 +46,7 @@ export const controls = {
     drying: 'Drying, {{time}} left',
     dry: 'Dry',
     dryUnit: 'Dry {{unit}}',
-    stop: 'Stop drying',
+    stop: 'Stop',
     stopUnit: 'Stop drying {{unit}}',
     text: 'Take out any filament that would soften at this temperature.',
     celsius: 'Temperature (°C)',

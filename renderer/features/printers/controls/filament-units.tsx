@@ -12,16 +12,9 @@ import type { Sender } from './use-sender.ts';
 
 const USUAL_HOURS = 8;
 
-function formatUnit({ t, duration }: Translator, unit: FilamentUnit): string {
-  const { humidityPercent: percent, humidityLevel: level, dryingSeconds } = unit;
-  return [
-    percent === null
-      ? level !== null && t('controls.units.level', { level })
-      : t('controls.units.percent', { percent }),
-    dryingSeconds && t('controls.units.drying', { time: duration(dryingSeconds * 1_000) }),
-  ]
-    .filter(Boolean)
-    .join(' · ');
+function formatHumidity({ t }: Translator, { humidityPercent: percent, humidityLevel: level }: FilamentUnit) {
+  if (percent !== null) return t('controls.units.percent', { percent });
+  return level === null ? '' : t('controls.units.level', { level });
 }
 
 /** The humidity in each AMS, and its dryer. */
@@ -39,8 +32,12 @@ export function FilamentUnits({
         {units.map((unit) => (
           <li key={unit.id}>
             <Droplets aria-hidden size={14} />
-            <strong>{unit.label}</strong>
-            <span className="muted">{formatUnit(translator, unit)}</span>
+            <div>
+              <strong>{unit.label}</strong> <span className="muted">{formatHumidity(translator, unit)}</span>
+              {unit.dryingSeconds ? (
+                <p>{t('controls.units.drying', { time: translator.duration(unit.dryingSeconds * 1_000) })}</p>
+              ) : null}
+            </div>
             {unit.maxDryingC !== null && offered.includes('dry') && (
               <Allowed needs="prints.control">
                 <BusyButton
