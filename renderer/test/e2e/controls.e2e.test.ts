@@ -23,7 +23,7 @@ it('preheats, skips a part that stays owed, and stops in an emergency', async ()
   ]);
   await connectPrinter(url, 'A', 'moonraker', server);
   const page = await fixture().ui.open(1);
-  await goTo(page, 'printers');
+  await goTo(page, 'Printers');
   const controls = (await openPanel(page, 'A')).getByRole('region', { name: 'Controls' });
 
   const preheat = await openByButton(controls, 'Preheat', 'Preheat A');
