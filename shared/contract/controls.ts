@@ -41,7 +41,7 @@ const target = (heater: string, maximum: number) =>
     .meta({ description: `In °C, up to the status's \`limits\`. 0 turns the ${heater} off.` });
 const Unit = z.int().min(0).max(0xffff).meta({ description: "The `id` of one of the status's `units`." });
 
-export const SPEED_PERCENT = { min: 10, max: 300 } as const;
+const SPEED_PERCENT = { min: 10, max: 300 } as const;
 export const MIN_DRYING_C = 45;
 export const MAX_DRYING_HOURS = 24;
 

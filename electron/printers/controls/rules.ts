@@ -8,7 +8,7 @@ import { standingFault } from '../../../shared/domain/printers/machine.ts';
 import type { AttemptedPrint } from '../../../shared/domain/prints/schema.ts';
 import { isRunning, matchesKey, mayBeSameRun } from '../runs.ts';
 
-export type Refusal = readonly [code: PrinterProblemCode, detail?: string];
+type Refusal = readonly [code: PrinterProblemCode, detail?: string];
 
 export type Situation = Readonly<{
   report: PrinterReport;
