@@ -6,6 +6,7 @@ import type {
   Mode,
   WorkstationWarning,
 } from '../../shared/contract/health.ts';
+import type { Shop } from '../../shared/domain/model.ts';
 import { RULES_VERSION } from '../../shared/domain/versions.ts';
 import type { Membership } from '../../shared/contract/membership.ts';
 import type { Divergence, MemberRow } from '../cluster/membership/roster/types.ts';
@@ -135,10 +136,17 @@ function isCatchingUp(status: ReplicaStatus): boolean {
   return behindMs > 0 && hasQuorum(status) && !stalled && !split && !forked;
 }
 
+/** Clients cannot read the channels, so they learn only the names of those that fail. */
+export const channelWarnings = (channels: Shop['channels']): HealthWarning[] =>
+  [...channels.values()]
+    .filter(({ error }) => error !== null)
+    .map(({ id, settings }) => ({ code: 'channelFailing', id, name: settings.name }));
+
 type WarningInputs = Pick<HealthInputs, 'status' | 'members' | 'divergences' | 'warnings'>;
 
 /** Every member finds these out by itself, from the log or from the replicas' statuses. */
 const SEEN_BY_ALL: readonly HealthWarning['code'][] = [
+  'channelFailing',
   'diskStalled',
   'peerDiskStalled',
   'diverged',

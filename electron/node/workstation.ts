@@ -6,7 +6,7 @@ import type { CommandInput, InternalCommand } from '../../shared/domain/commands
 import { NO_PARAMS, refuse } from '../../shared/domain/handler.ts';
 import { systemTimeZone } from '../../shared/i18n/zoned-time.ts';
 import { ShopClock } from './clock/shop-clock.ts';
-import { computeHealth, observeSync, warningsToReport } from './health.ts';
+import { channelWarnings, computeHealth, observeSync, warningsToReport } from './health.ts';
 import { MemberWarnings } from './member-warnings.ts';
 import { ServiceList } from './service-list.ts';
 import type { SyncTracker } from './sync-tracker.ts';
@@ -491,6 +491,7 @@ function addHealth(services: ServiceList, options: WorkstationOptions, core: Cor
         ...clock.warnings(status.core.leader, (id) => findMember(roster, id)?.name ?? id),
         ...options.warnings(),
         ...membership.warnings(),
+        ...channelWarnings(replica.shop.channels),
       ],
     };
   };

@@ -91,7 +91,7 @@ export const ITEM_SCHEMAS = [
   }),
   item('identity', ['recognise'], 'A printer may have swapped addresses with another.', {}),
   item('workstationDown', ['openShop'], 'A workstation cannot be reached.', {}),
-  item('warning', ['openShop'], 'A workstation reports a problem, such as a full disk.', {
+  item('warning', ['openShop', 'openSettings'], 'A workstation reports a problem, such as a full disk.', {
     warning: WorkstationWarning,
   }),
   item('joinRequest', ['admit'], 'A computer asks to join the shop.', {}),

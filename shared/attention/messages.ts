@@ -162,9 +162,10 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
 }
 
 const WARNING_TITLES: Partial<
-  Record<string, 'backup' | 'disk' | 'diskLow' | 'diskFull' | 'clock' | 'update' | 'network'>
+  Record<string, 'backup' | 'channel' | 'disk' | 'diskLow' | 'diskFull' | 'clock' | 'update' | 'network'>
 > = {
   backupFailed: 'backup',
+  channelFailing: 'channel',
   diskLow: 'diskLow',
   diskFull: 'diskFull',
   ...{ diskStalled: 'disk', peerDiskStalled: 'disk', dataDamaged: 'disk', folderMissing: 'disk' },

@@ -23,6 +23,11 @@ export function workstationItems({
   for (const reported of warnings) {
     const [member, warning] = [reported.code === 'member' ? reported : self, unwrapWarning(reported)];
     const subject = member ? ({ type: 'workstation', id: member.id, name: member.name } as const) : SHOP;
+    if (warning.code === 'channelFailing') {
+      const id = `channel/${warning.id}`;
+      items.push({ ...about('warning', 'task', SHOP), id, action: 'openSettings', warning });
+      continue;
+    }
     const key = 'id' in warning ? warning.id : 'name' in warning ? warning.name : '';
     items.push({
       ...about('warning', isSerious(warning) ? 'trouble' : 'task', subject),

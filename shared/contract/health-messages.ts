@@ -87,6 +87,7 @@ export type HealthWarningText = Readonly<{
 
 /** These lose no data and stop no work. */
 const MILD: readonly HealthWarning['code'][] = [
+  'channelFailing',
   'clockSkew',
   'httpUnavailable',
   'lanUnavailable',
@@ -172,6 +173,7 @@ export function formatHealthWarning(translator: Translator, warning: HealthWarni
     case 'oldShopRunning':
     case 'peerDiskStalled':
       return { message: t(`health.warnings.${code}`, { names: andList(warning.names) }), help };
+    case 'channelFailing':
     case 'recoveredElsewhere':
     case 'recoveredTwice':
       return { message: t(`health.warnings.${code}`, { name: warning.name }), help };

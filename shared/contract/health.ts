@@ -71,6 +71,8 @@ export const WorkstationWarning = z.discriminatedUnion('code', [
   }),
   /** `peerOutdated`: the named members run an older version. `outdated`: this workstation does. */
   z.object({ code: z.enum(['peerOutdated', 'outdated']), names: z.array(z.string()) }),
+  /** The notification channel `name` cannot deliver. */
+  z.object({ code: z.literal('channelFailing'), id: z.string(), name: z.string() }),
   /** The data disk is nearly full. */
   z.object({ code: z.literal('diskLow'), freeBytes: z.number() }),
   /** The data disk is full, so the workstation is read-only until there is space. */

@@ -141,7 +141,7 @@ function Action({ item }: Readonly<{ item: AttentionItem }>): ReactNode {
     case 'workstationDown':
     case 'warning':
     case 'joinRequest':
-      return <Open href={routeHref('shop')} />;
+      return <Open href={routeHref(item.action === 'openSettings' ? 'settings' : 'shop')} />;
   }
 }
 

@@ -48,6 +48,7 @@ export const attention: Translation<typeof english> = {
     other: 'Druckerfehler',
   },
   warnings: {
+    channel: 'Versand gestört',
     backup: 'Sicherung fehlgeschlagen',
     disk: 'Datenträgerproblem',
     diskLow: 'Festplatte fast voll',

@@ -120,6 +120,8 @@ export const health: Translation<typeof english> = {
       'Diese Werkstatt stammt aus einer Sicherung, aber das Original läuft noch auf {{names}}.',
     originalRunningHelp:
       'Die beiden tauschen keine Änderungen aus, und beide könnten Drucke starten. Eine behalten und PrintRaft in der anderen beenden.',
+    channelFailing: 'Nachrichten an {{name}} werden nicht zugestellt.',
+    channelFailingHelp: 'Den Grund sehen Admins in den Einstellungen.',
     backupFailed: 'Die automatische Sicherung ist fehlgeschlagen. {{reason}}',
     backupFailedHelp:
       'Den Sicherungsordner prüfen oder einen anderen wählen. PrintRaft versucht es später erneut.',

@@ -46,6 +46,7 @@ export const attention = {
     other: 'Printer error',
   },
   warnings: {
+    channel: 'Notifications failing',
     backup: 'Backup failed',
     disk: 'Disk problem',
     diskLow: 'Disk nearly full',

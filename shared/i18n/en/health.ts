@@ -113,6 +113,8 @@ export const health = {
     originalRunning: 'This shop was restored from a backup, but the original is still running on {{names}}.',
     originalRunningHelp:
       'The two do not share changes, and both could start prints. Choose one to keep, and quit PrintRaft in the other.',
+    channelFailing: 'Messages to {{name}} are not being delivered.',
+    channelFailingHelp: 'An admin can see why in Settings.',
     backupFailed: 'The automatic backup failed. {{reason}}',
     backupFailedHelp: 'Check the backup folder, or choose another one. PrintRaft will try again.',
     folderMissing:
