@@ -125,8 +125,12 @@ export const ITEM_SCHEMAS = [
       .enum(['missing', 'unobserved', 'restarted', 'controlOff'])
       .nullable()
       .meta({ description: 'Why a plate that is recorded as clear has to be confirmed.' }),
+    spoolFirst: z
+      .boolean()
+      .meta({ description: 'The next job needs a spool change before the plate is confirmed.' }),
     next: Named.nullable().meta({ description: 'The job that is planned next.' }),
   }),
+  item('overdue', ['finish'], 'A print that is recorded by hand should have ended.', { print: PrintSummary }),
   item('start', ['start'], 'A job only needs a person to start it.', { job: Named }),
   item('slots', ['linkSpool'], 'It is not certain which spool a slot holds.', {
     slots: z.array(

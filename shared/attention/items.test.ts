@@ -115,6 +115,31 @@ describe('printers', () => {
     expect(list(shop)).toMatchObject([{ id: 'plate/P1', print: { customer: 'Zed Ltd' }, next: { id: 'B' } }]);
   });
 
+  it('names the job that confirming a plate starts, whichever plate is confirmed first', () => {
+    const shop = automaticShop('P1', 'P2').do(ALWAYS_STAFFED);
+    shop.do({ type: 'printer.restarted', printer: 'P1' }, { type: 'printer.restarted', printer: 'P2' });
+    shop.do(fileJob('Urgent', { priority: 2 }), fileJob('Later'));
+    expect(list(shop)).toMatchObject([
+      { id: 'plate/P1', unconfirmed: 'restarted', next: { id: 'Urgent' } },
+      { id: 'plate/P2', next: { id: 'Urgent' } },
+    ]);
+  });
+
+  it('puts a spool change before the plate, which says so', () => {
+    const shop = endAs(printingShop(), 'done').do(fileJob('B', { printer: 'P1' }), {
+      type: 'spool.move',
+      id: 'S1',
+    });
+    expect(list(shop)).toMatchObject([{ id: 'spoolChange/P1' }, { id: 'plate/P1', spoolFirst: true }]);
+  });
+
+  it('asks about a print that is recorded by hand once it should have ended', () => {
+    const shop = new ShopFixture().do(ALWAYS_STAFFED, printer('M'), spool('S'));
+    shop.do(job('J', { spool: 'S', estimateSeconds: 600 }), { type: 'job.start', id: 'J', printer: 'M' });
+    expect(ids(shop)).toEqual([]);
+    expect(ids(shop.advance(600_000))).toEqual(['overdue/M']);
+  });
+
   it('asks for a start by hand, or first for the spool', () => {
     const shop = idleShop().do(fileJob('A', { printer: 'P2' }));
     expect(ids(shop)).toEqual(['start/P2']);
@@ -171,11 +196,15 @@ it("lists the shop's own trouble", () => {
     mode: 'readOnly',
     members: [member('Desk', true), member('Server', false)],
     waitingFor: { count: 1, names: ['Server'] },
-    warnings: [{ code: 'diskLow', freeBytes: 0 }],
+    warnings: [
+      { code: 'channelFailing', id: 'c', name: 'Phone' },
+      { code: 'member', id: 'Shed', name: 'Shed', warning: { code: 'diskFull' } },
+    ],
   };
   expect(list(idleShop(), {}, { health }).map((item) => formatHeadline(ENGLISH, item))).toEqual([
     'Changes cannot be saved',
     'Server: Workstation offline',
-    'Desk: Disk nearly full',
+    'Shed: Disk full',
+    'Notifications failing',
   ]);
 });

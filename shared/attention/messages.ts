@@ -95,6 +95,7 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
       return [t(`attention.titles.${item.kind}`), t(`attention.details.${item.kind}`)];
     case 'workstationDown':
     case 'joinRequest':
+    case 'overdue':
     case 'start':
       return [t(`attention.titles.${item.kind}`)];
     case 'readOnly':
@@ -119,7 +120,9 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
             item.unconfirmed !== 'missing' &&
             t(`attention.unconfirmed.${item.unconfirmed}`),
           item.print?.customer,
-          item.next && t('attention.next', { file: shorten(item.next.name) }),
+          item.spoolFirst
+            ? t('attention.spoolFirst')
+            : item.next && t('attention.next', { file: shorten(item.next.name) }),
         ]
           .filter(Boolean)
           .join(' · '),

@@ -39,6 +39,7 @@ type Facts = Readonly<{
   /** The ended print that is still on the plate. */
   onPlate: Print | undefined;
   agenda: Agenda | null | undefined;
+  now: number;
 }>;
 
 const subjectOf = ({ id, name }: Printer): Subject => ({ type: 'printer', id, name });
@@ -88,6 +89,7 @@ export function printerItems(
       running,
       onPlate,
       agenda,
+      now,
     };
     const found = itemsOf(facts);
     items.push(...found);
@@ -114,7 +116,7 @@ function itemsOf(facts: Facts): AttentionItem[] {
     items.push({ ...about('identity', 'trouble', subject), action: 'recognise' });
   // Nothing starts on such a printer, so its next steps wait.
   if (hasKind(items, 'fault', 'identity', 'unknownOutcome')) return items;
-  const plate = isPrinting ? null : (failedItem(facts) ?? plateItem(facts));
+  const plate = isPrinting ? overdueItem(facts) : (failedItem(facts) ?? plateItem(facts));
   // What follows a failure depends on whether it is printed again.
   const isUndecided = plate?.kind === 'failed' || hasKind(items, 'offline', 'notStarted');
   const next = isPrinting || isUndecided ? null : nextItem(facts);
@@ -202,6 +204,21 @@ function notStartedItem({ shop, printer, subject }: Facts): AttentionItem | null
   return { ...about('notStarted', 'trouble', subject), action: 'dismiss', reason, job: namedJob(shop, job) };
 }
 
+/** Only a person can end a print that is recorded by hand. */
+function overdueItem({ shop, printer, subject, status, running, now }: Facts): AttentionItem | null {
+  const print = shop.prints.get(printer.print ?? '');
+  if (
+    running === null ||
+    print?.attempt !== null ||
+    status?.state === 'printing' ||
+    status?.state === 'paused'
+  )
+    return null;
+  const seconds = print.estimateSeconds ?? shop.jobs.get(print.job ?? '')?.estimateSeconds ?? Infinity;
+  if (now < print.startedAt + seconds * 1_000) return null;
+  return { ...about('overdue', 'task', subject), action: 'finish', print: running };
+}
+
 /** A stopped print counts while its job waits for someone to decide. */
 function failedItem({ shop, subject, status, onPlate }: Facts): AttentionItem | null {
   if (onPlate === undefined || !isUnresolved(onPlate)) return null;
@@ -234,6 +251,7 @@ function plateItem({ shop, printer, subject, status, onPlate, agenda }: Facts): 
     print: onPlate ? summarise(shop, onPlate) : null,
     after: (connection ? connection.lastPrint : onPlate?.id) ?? null,
     unconfirmed,
+    spoolFirst: agenda?.spoolChanges.some((change) => change.printer === printer.id) ?? false,
     next: next === undefined ? null : namedJob(shop, next),
   };
 }

@@ -19,7 +19,7 @@ import {
   type PrinterState,
 } from './model.ts';
 import { type Booking, type Ending, type Outlook, outlookOf } from './outlook.ts';
-import { isObserved, printerWait, shopWait, type Wait } from './planner.ts';
+import { isObserved, printerWait, shopWait } from './planner.ts';
 import {
   hasFilament,
   hasOtherColour,
@@ -73,8 +73,6 @@ export type SpoolChange = Readonly<{
 }>;
 
 export type Todo = Readonly<{
-  /** Plates to clear or to confirm again, first those for which a job (`next`) waits. `after` is for `printer.clear`. */
-  plates: readonly Readonly<{ printer: Id; after: Id | null; next: Id | null }>[];
   /** Most work first. Make a change before confirming that printer's plate, or another job may start. */
   spoolChanges: readonly SpoolChange[];
   /** Jobs that only need a person to start them. */
@@ -94,8 +92,6 @@ const isInService = ({ settings, statuses }: Model, printer: Printer) =>
   statuses.get(printer.id)?.state !== 'offline' &&
   stateBlocker(statuses.get(printer.id))?.code !== 'noStorage';
 
-const needsConfirmation = (wait: Wait | null) => wait?.code === 'unconfirmed' || wait?.code === 'failures';
-
 const needsManualStart = ({ printer: { printer }, fit }: Match) =>
   printer.state === 'ready' && !(isAutomatic(printer) && fit.automatic);
 
@@ -106,7 +102,7 @@ export function* todo(input: PlanInput): Generator<undefined, Todo> {
   return yield* planTodo(yield* buildModel(input), new Map());
 }
 
-/** The to-do list with each printer's next job. Every screen shows this one answer. */
+/** The spool changes and starts, with each printer's next job. Every screen shows this one answer. */
 export function* agenda(input: PlanInput): Generator<undefined, Agenda> {
   const model = yield* buildModel(input);
   const next = new Map<Id, NextJob>();
@@ -140,6 +136,12 @@ function* planTodo(model: Model, next: Map<Id, NextJob>): Generator<undefined, T
   yield* starting.assign(readyPrinters(model), (match) => bookNext(starting, match, next));
 
   const idle = model.printers.filter(({ busyUntil }) => busyUntil <= model.now);
+  // People confirm plates one at a time and in any order, and each then starts the best job that is left.
+  const onceConfirmed = new Map<Id, Id>();
+  for (const state of idle)
+    if (isAutomatic(state.printer) && isInService(model, state.printer))
+      yield* starting.assign([state], ({ fit }) => onceConfirmed.set(state.printer.id, fit.work.job.id));
+
   const round = new Round(model, 'prepare', model.now);
   const spoolChanges: SpoolChange[] = [];
   const starts: Todo['starts'][number][] = [];
@@ -169,18 +171,9 @@ function* planTodo(model: Model, next: Map<Id, NextJob>): Generator<undefined, T
       else if (needsManualStart(match)) starts.push({ printer, job });
     },
   );
-  const plates = idle
-    .filter(({ printer }) => printer.state === 'plate' || needsConfirmation(printerWait(model, printer)))
-    .map(({ printer: { id, connection } }) => ({
-      printer: id,
-      after: connection?.lastPrint ?? null,
-      next: next.get(id)?.job ?? null,
-    }));
-  return {
-    plates: plates.sort((a, b) => Number(a.next === null) - Number(b.next === null)),
-    spoolChanges: spoolChanges.sort((a, b) => b.workMs - a.workMs),
-    starts,
-  };
+  for (const [printer, job] of onceConfirmed)
+    if (!spoolChanges.some((change) => change.printer === printer)) next.set(printer, { job, chosen: [] });
+  return { spoolChanges: spoolChanges.sort((a, b) => b.workMs - a.workMs), starts };
 }
 
 function unblockedBy({ printer, supplies, unknown }: Match): Pick<SpoolChange, 'jobs' | 'workMs'> {
@@ -197,7 +190,7 @@ function unblockedBy({ printer, supplies, unknown }: Match): Pick<SpoolChange, '
   return { jobs: fits.length, workMs: fits.reduce((sum, { ms, work }) => sum + ms * work.waiting, 0) };
 }
 
-/** Looks up to 14 days ahead. It assumes that people follow the to-do list in staffed hours, and that a pause ends now. */
+/** Looks up to 14 days ahead. It assumes that people follow the agenda in staffed hours, and that a pause ends now. */
 export function* forecast(input: PlanInput): Generator<undefined, Forecast> {
   const model = yield* buildModel(input);
   const { now, settings, staffed } = model;

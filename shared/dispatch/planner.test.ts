@@ -311,16 +311,6 @@ describe('todo', () => {
     expect(drain(todo(input())).spoolChanges).toMatchObject([{ otherColour: true }]);
   });
 
-  it('lists plates to clear and to confirm again', () => {
-    automateP2().do(fileJob('A'), fileJob('B', { printer: 'P1' }));
-    endAs(shop.do(dispatch(shop, 'A')), 'done');
-    now += HOUR;
-    expect(drain(todo(input())).plates).toEqual([
-      { printer: 'P1', after: 'P-0001', next: 'B' },
-      { printer: 'P2', after: null, next: null },
-    ]);
-  });
-
   it('asks for the spool that unblocks the most work', () => {
     shop.do(
       { type: 'printer.retire', id: 'P2' },

@@ -1,4 +1,4 @@
-/** Gives jobs to the printers that are free at one time. Dispatch, the to-do list and the forecast all use it. */
+/** Gives jobs to the printers that are free at one time. Dispatch, the agenda and the forecast all use it. */
 import { isAutomatic } from '../domain/dispatch/rules.ts';
 import type { Decision } from '../domain/dispatch/schema.ts';
 import { keepColours } from '../domain/jobs/colours.ts';

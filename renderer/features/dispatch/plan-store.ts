@@ -75,7 +75,7 @@ export const usePlan = <T>(select: (plan: NonNullable<ReturnType<typeof planStor
 /** A job's expected finish and lateness. Null until the forecast knows it, and once it has ended. */
 export const useOutlook = (job: string) => useSelection(forecastStore, ({ jobs }) => jobs.get(job) ?? null);
 
-/** Selects plain data from the to-do list and the printers' next jobs. Null until they have been computed. */
+/** Selects plain data from the spool changes, starts and next jobs. Null until they have been computed. */
 export const useAgenda = <T>(select: (agenda: Agenda) => T): T | null => useSelection(todoStore, select);
 
 /** The printers on which a job is next, or null if there are none. */

@@ -31,7 +31,7 @@ const STATE_TONES: Readonly<Record<LiveState, Tone>> = {
 };
 
 /** Questions about the records, which say nothing about what the printer is doing. */
-const BOOKKEEPING: readonly ItemKind[] = ['slots', 'usage'];
+const BOOKKEEPING: readonly ItemKind[] = ['slots', 'usage', 'overdue'];
 
 /** @param items the printer's own, worst first */
 export function conditionOf(live: LivePrinter, items: Items): Condition {

@@ -17,7 +17,10 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { type OpenDialog, openDialog } from '../../store/ui-store.ts';
 import { PauseDispatch } from '../dispatch/pause-dispatch.tsx';
+import { setFilter } from '../filters-store.ts';
 import { ApprovalButtons } from '../jobs/approval.tsx';
+import type { JobSubset } from '../jobs/list-selectors.ts';
+import { clearJobFilters, filterJobsBy } from '../jobs/view-store.ts';
 import { CompleteButton } from '../maintenance/tasks.tsx';
 import { ConfirmAction } from '../printers/live/confirm-action.tsx';
 import { allOf } from './direct-start.ts';
@@ -88,6 +91,17 @@ function Action({ item }: Readonly<{ item: AttentionItem }>): ReactNode {
     case 'failures':
     case 'plate':
       return <ClearPlate printer={id} />;
+    case 'overdue':
+      return (
+        <Runs
+          needs="job.finish"
+          command={{ type: 'job.finish', id: item.print.job ?? '', print: item.print.id }}
+          printer={id}
+        >
+          <Check {...ICON} />
+          {t('jobs.finish')}
+        </Runs>
+      );
     case 'spoolChange':
       return <SpoolChange item={item} />;
     case 'slots':
@@ -132,7 +146,13 @@ function Action({ item }: Readonly<{ item: AttentionItem }>): ReactNode {
     case 'late':
     case 'unfit':
     case 'held':
-      return <Open href={routeHref('jobs', item.jobs.length === 1 ? item.jobs[0]?.id : null)} />;
+      if (item.jobs.length === 1) return <Open href={routeHref('jobs', item.jobs[0]?.id)} />;
+      return (
+        <Open
+          href={routeHref('jobs')}
+          onClick={() => showJobs(item.kind === 'unfit' ? 'blocked' : item.kind)}
+        />
+      );
     case 'stock':
       return <Open href={routeHref('filament')} />;
     case 'unreachable':
@@ -145,9 +165,15 @@ function Action({ item }: Readonly<{ item: AttentionItem }>): ReactNode {
   }
 }
 
-function Open({ href }: Readonly<{ href: string }>) {
+function showJobs(subset: JobSubset): void {
+  clearJobFilters();
+  filterJobsBy({ subset });
+  setFilter('jobs', { status: 'All', search: '' });
+}
+
+function Open({ href, onClick }: Readonly<{ href: string; onClick?: () => void }>) {
   return (
-    <a className="button" href={href}>
+    <a className="button" href={href} onClick={onClick}>
       {useTranslator().t('tasks.actions.open')}
     </a>
   );

@@ -18,7 +18,9 @@ export function FinishingNext() {
         const printer = tables.printers.get(id);
         const external = printer?.connection?.external;
         const isRunning = entry !== undefined && (entry.print !== null || entry.job === null);
-        const isMoving = !printer?.connection || statuses.get(id)?.state === 'printing';
+        const isMoving = printer?.connection
+          ? statuses.get(id)?.state === 'printing'
+          : (entry?.endAt ?? 0) > (forecast?.now ?? 0);
         if (!isRunning || !isMoving || !entry.estimated) return [];
         const file = tables.jobs.get(entry.job ?? '')?.file ?? runName(external?.file ?? '');
         return { id, file, endAt: entry.endAt };

@@ -6,6 +6,7 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { Checklist } from '../checklist/checklist.tsx';
 import { useAgenda } from '../dispatch/plan-store.ts';
+import { SampleRecords } from '../samples/sample-records.tsx';
 import { useAttention } from './attention-store.ts';
 import { FinishingNext } from './finishing-next.tsx';
 import { TodayRow } from './today-row.tsx';
@@ -21,17 +22,19 @@ export function TodayScreen() {
   const [shown, setShown] = useState(PAGE);
   // Neither an unfinished plan nor an unreachable workstation shows that all is well.
   const isPlanned = useAgenda(() => true) === true;
-  const isKnown = useReplica(
-    ({ connection, tables }) => connection === 'connected' && tables.printers.size > 0,
-  );
+  const isConnected = useReplica(({ connection }) => connection === 'connected');
+  const isEmpty = useReplica(({ tables }) => tables.printers.size === 0);
   const summary = SEVERITIES.flatMap((severity) => {
     const count = items.filter((item) => item.severity === severity).length;
     return count === 0 ? [] : t(`today.counts.${severity}`, { count });
   });
   return (
     <>
-      <ScreenHeader title={t('shell.screens.today')} summary={summary.join(' · ')} />
-      {isPlanned && isKnown && rows.every(({ item }) => item.severity === 'notice') && (
+      <ScreenHeader
+        title={t('shell.screens.today')}
+        summary={summary.join(' · ') || (isEmpty ? t('printers.none') : '')}
+      />
+      {isPlanned && isConnected && !isEmpty && rows.every(({ item }) => item.severity === 'notice') && (
         <p className="card today-calm">
           <CircleCheck aria-hidden size={26} className="tone" data-tone="good" />
           {t(rows.length === 0 ? 'today.calm' : 'today.nothingUrgent')}
@@ -48,6 +51,7 @@ export function TodayScreen() {
         </button>
       )}
       <Checklist />
+      {isEmpty && <SampleRecords />}
       <FinishingNext />
     </>
   );

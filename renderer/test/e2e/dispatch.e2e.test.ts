@@ -10,8 +10,9 @@ import {
   goTo,
   jobOf,
   openByButton,
-  printerOf,
+  todayRow,
   submit,
+  waitForDetached,
   openPanel,
 } from '../support/pages.ts';
 
@@ -31,7 +32,7 @@ const fixture = setupE2e([
   { type: 'spool.move', id: 'S-1', printer: 'A' },
 ]);
 
-it('sets up automatic dispatch, works through the to-do list and releases a hold', async () => {
+it('sets up automatic dispatch, works through Today and releases a hold', async () => {
   const url = fixture().shop.url(1);
   const server = await startSimulatedPrinter('moonraker', { tickMs: 0, printMs: 3_600_000 });
   onTestFinished(() => server.close());
@@ -42,7 +43,7 @@ it('sets up automatic dispatch, works through the to-do list and releases a hold
   ]);
   await connectPrinter(url, 'A', 'moonraker', server);
   const page = await fixture().ui.open(1);
-  const [main, card] = [page.getByRole('main'), printerOf(page, 'A')];
+  const main = page.getByRole('main');
 
   await button(page, 'List').click();
   await page.getByRole('checkbox', { name: 'Select all printers' }).check();
@@ -52,7 +53,7 @@ it('sets up automatic dispatch, works through the to-do list and releases a hold
   await expectText(jobOf(page, 'J-1'), 'PETG', 'late');
 
   await goTo(page, 'Today');
-  const settings = await openByButton(page, 'Dispatch settings', 'Dispatch settings');
+  const settings = await openByButton(page, 'Set hours', 'Dispatch settings');
   await fill(settings, { 'Failure limit': '1' });
   await button(settings.getByRole('group', { name: 'Staffed hours' }), 'Add period').click();
   for (const name of ['Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Save']) await button(settings, name).click();
@@ -64,13 +65,13 @@ it('sets up automatic dispatch, works through the to-do list and releases a hold
     staffedHours: [{ days: [6], from: '08:00', to: '17:00' }],
   });
 
-  await expectText(main, 'Unblocks 2 jobs', 'Change this printer’s spool before you confirm.');
-  await submit(await openByButton(main, 'Change spool', 'Spool change on A'), 'Spool is loaded');
-  await expectText(main, 'Confirming starts corner-bracket.gcode (J-1).');
-  await button(page, 'Pause dispatch').click();
-  await expectText(main, 'Automatic dispatch is paused.', 'start later');
-  await submit(await openByButton(main, 'Plate is clear', 'Is the plate on A clear?'), 'Plate is clear');
-  await expectText(main, 'Nothing to do');
+  const plate = todayRow(page, 'A Plate to clear');
+  await expectText(plate, 'See to its spool first');
+  await submit(await openByButton(main, 'Change spool', 'Spool for A'), 'Spool is loaded');
+  await expectText(plate, 'Next: corner-bracket');
+  await seedAsOwner(url, [{ type: 'dispatch.pause', paused: true }]);
+  await button(plate, 'Plate is clear').click();
+  await waitForDetached(plate);
 
   await goTo(page, 'Jobs');
   await page.getByRole('link', { name: 'Timeline' }).click();
@@ -78,34 +79,23 @@ it('sets up automatic dispatch, works through the to-do list and releases a hold
   await expectText(main, 'Expected finish', 'late', 'Automatic dispatch is paused.');
   expect(server.printer.starts).toHaveLength(0);
 
-  await goTo(page, 'Printers');
-  await button(page, 'Resume dispatch').click();
-  await expectText(await openPanel(page, 'A'), 'Printing', 'Started automatically. It is due soon.');
-  server.printer.fail();
-  await expectText(card, 'On hold after a failure.', 'Last print: corner-bracket.gcode (J-1)');
-  await button(card, 'Plate is clear, resume and start next').click();
-  await expectText(card, 'Printing');
-  expect(server.printer.starts).toHaveLength(2);
-
-  server.printer.halt();
-  await expectText(card, 'On hold until someone has checked it.', 'Thermal runaway');
-  server.printer.reboot();
-  await seedAsOwner(url, [{ type: 'job.create', id: 'J-3', fileId }]);
   await goTo(page, 'Today');
-  const dialog = await openByButton(main, 'Plate is clear, resume', 'Is the plate on A clear?');
-  await expectText(dialog, 'Thermal runaway', 'Nothing starts until the printer is released.');
+  await button(todayRow(page, /Dispatch is paused/), 'Resume dispatch').click();
+  await goTo(page, 'Printers');
+  await expectText(await openPanel(page, 'A'), 'Printing', 'Started automatically. It is due soon.');
+  await goTo(page, 'Today');
+  server.printer.halt();
+  const fault = todayRow(page, /^A .* fault$/);
+  await expectText(fault, 'Thermal runaway', 'corner-bracket');
+  await button(fault, 'Release…').waitFor();
+  server.printer.reboot();
   await expect
     .poll(async (): Promise<unknown> => (await fetchAsOwner(`${url}/api/v2/printers/A/status`)).json(), {
       timeout: 15_000,
     })
     .toMatchObject({ state: 'idle' });
-  await submit(dialog, 'Plate is clear, resume');
-  await goTo(page, 'Printers');
-  await button(card, 'Release and start next').waitFor();
-  expect(await (await fetchAsOwner(`${url}/api/v2/dispatch`)).json()).toMatchObject({
-    printers: [{ id: 'A', code: 'fault' }],
-  });
-  expect(server.printer.starts).toHaveLength(2);
-  await button(card, 'Release and start next').click();
-  await expect.poll(() => server.printer.starts, { timeout: 15_000 }).toHaveLength(3);
+  expect(await todayRow(page, /^A Pl/).count()).toBe(0);
+  await submit(await openByButton(fault, 'Release…', 'Release A?'), 'Release printer');
+  await todayRow(page, 'A Print failed').waitFor();
+  expect(server.printer.starts).toHaveLength(1);
 });

@@ -115,8 +115,8 @@ function Now({ printer }: Readonly<{ printer: Printer }>) {
   if (!condition) return null;
   const { state, item: main } = condition;
   const isConnected = printer.connection !== null;
-  // Slots and maintenance have sections of their own.
-  const listed = items.filter(({ kind }) => kind !== 'slots' && kind !== 'maintenance');
+  // These have sections of their own.
+  const listed = items.filter(({ kind }) => kind !== 'slots' && kind !== 'maintenance' && kind !== 'overdue');
   return (
     <section aria-label={t('printers.page.state', { printer: id })}>
       <StateBand condition={condition}>
