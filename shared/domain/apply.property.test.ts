@@ -517,6 +517,8 @@ describe('undo', () => {
       'printer.recognise',
       'job.stop',
       'job.requeue',
+      'print.fail',
+      'print.cancel',
     ];
     expect(all.filter((type) => !undone.has(type) && !permanent.includes(type))).toEqual([]);
   });

@@ -19,7 +19,7 @@ export type PickerProps = FieldProps &
     onPick?: (value: string) => void;
   }>;
 
-const MAX_ROWS = 50;
+const MAX_ROWS = 150;
 /** cmdk takes an empty value for no selection, and then selects the first row. */
 const toItem = (value: string) => `=${value}`;
 const fromItem = (item: string) => item.slice(1);

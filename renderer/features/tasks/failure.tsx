@@ -16,7 +16,7 @@ import { useLivePrinter } from '../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { line } from '../../../shared/domain/text.ts';
-import { clearCommand, isReadyAfter } from '../dispatch/selectors.ts';
+import { clearCommand, isReadyAfter, printOnPlate } from '../dispatch/selectors.ts';
 import { useStartsPrint } from '../dispatch/use-starts-print.ts';
 import { AlreadyDone } from './already-done.tsx';
 import { allOf, useDirectStart } from './direct-start.ts';
@@ -44,7 +44,11 @@ function Failure({ print, printer }: Readonly<{ print: Print; printer: Printer }
   const isCancelling = outcome === 'running';
   const target = useLivePrinter(printer.id, controlTargetOf);
   // The plate that is confirmed is the one that the person saw.
-  const [plate] = useState(useLivePrinter(printer.id, clearCommand));
+  const [plate] = useState(
+    useLivePrinter(printer.id, (live, tables) =>
+      printOnPlate(tables, live.printer)?.id === id ? clearCommand(live, tables) : null,
+    ),
+  );
   const canClear = !isCancelling && Boolean(plate);
   const hasJob = useReplica(({ tables }) => tables.jobs.get(print.job ?? '')?.completedAt === null);
   const hasFile = useReplica(({ tables }) => print.job === null && tables.files.has(print.fileId ?? ''));

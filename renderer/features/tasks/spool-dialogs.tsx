@@ -50,7 +50,13 @@ type ChangeProps = Readonly<{
 }>;
 
 /** Replaces a slot's spool. During a print, it also retires an empty spool and resumes. */
-export function ChangeSpool({ printer: current, slot, spool: suggested }: ChangeProps) {
+export function ChangeSpool(props: ChangeProps) {
+  // After a reload, the records come before the printer's first report.
+  const isReported = useLivePrinter(props.printer.id, ({ status }) => status !== undefined);
+  return <ChangeForm key={String(isReported)} {...props} />;
+}
+
+function ChangeForm({ printer: current, slot, spool: suggested }: ChangeProps) {
   const { t } = useTranslator();
   const { decimal } = useSchemas();
   const client = useClients().printers;

@@ -120,7 +120,7 @@ describe('concurrent changes', () => {
     await fill(dialog, { File: 'b.gcode', Printer: 'P-old', Spool: 'S-old', 'Filament needed (g)': '5' });
     await runElsewhere({ type: 'spool.retire', id: 'S-old' }, { type: 'printer.retire', id: 'P-old' });
     await expect.poll(() => selectedOption(dialog, 'Printer').textContent()).toMatch(/^P-old .* retired$/);
-    expect(await selectedOption(dialog, 'Spool').textContent()).toMatch(/^S-old/);
+    expect(await fieldOf(dialog, 'Spool').getAttribute('value')).toBe('S-old');
     await submitButton(dialog).click();
     await expectFieldError(dialog, 'Printer', /retired/);
   });

@@ -66,6 +66,7 @@ it('turns a dropped file into a job, and prints it again from its history', asyn
   const history = page.getByRole('table', { name: 'Print history' });
   await expectText(history, 'Done', 'MK4S-1');
   await button(history, 'Print again').click();
+  await submit(dialogOf(page, 'Print again'), 'Add to queue');
   await expectText(history, 'Done', '0 of 1');
 
   const dialog = await openByMenu(page.getByRole('main'), name, 'Delete', `Delete ${name}?`);

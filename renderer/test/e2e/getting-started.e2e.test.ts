@@ -17,6 +17,7 @@ import {
   submit,
   waitForDetached,
   openPanel,
+  dialogOf,
 } from '../support/pages.ts';
 
 const { joiner, member, processOf } = setupOnboarding();
@@ -74,6 +75,7 @@ it('leads through the checklist to a print that survives a crash', { timeout: 24
   await goTo(office, 'Jobs');
   await button(office, 'More actions for J-0001').click();
   await office.getByRole('menuitem', { name: 'Print again' }).click();
+  await submit(dialogOf(office, 'Print again'), 'Add to queue');
   await goTo(office, 'Today');
   await waitForDetached(checklist);
   await goTo(office, 'Printers');

@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
 import { RECENT_JOBS } from '../../../shared/domain/state/archive-append.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
-import { button, goTo, jobOf, expectText } from '../support/pages.ts';
+import { button, goTo, jobOf, expectText, dialogOf, submit } from '../support/pages.ts';
 
 /** Number of archived jobs. */
 const OLDER = 30;
@@ -84,6 +84,7 @@ it('prints an archived job again', async () => {
   const page = await jobs();
   await search(page).fill('for grace');
   await button(jobOf(page, 'J-5'), 'Print again').click();
+  await submit(dialogOf(page, 'Print again'), 'Add to queue');
   await page.getByRole('table', { name: 'Queued jobs' }).waitFor();
 });
 

@@ -54,10 +54,11 @@ it('queues two materials before one is in stock, then prints them and deducts fr
   await submit(start, 'Spool is loaded, start');
   await toastOf(page, 'with PLA+ Gray and PET-G Rot').waitFor();
 
-  const change = await openByMenu(row, 'J-0001', 'Change spool…', 'Change spool for J-0001');
-  await fill(change, { 'Spool to replace': '1', 'New spool': 'S-SPARE', 'Used from S-RED (g)': '5' });
+  const change = await openByMenu(row, 'J-0001', 'Change spool…', 'Spool for XL-1');
+  await change.getByRole('radio', { name: '1' }).check();
+  await fill(change, { 'New spool': 'S-SPARE', 'Used from the old spool (g)': '5' });
   await submit(change, 'Change spool');
-  await toastOf(page, 'swapped spool PET-G Rot (S-RED) for').waitFor();
+  await toastOf(page, 'into XL-1 in place of PET-G Rot').waitFor();
 
   const finish = await openByMenu(row, 'J-0001', 'Finish with details…', 'Finish J-0001 on XL-1');
   await fill(finish, { 'Used from S-PLA (g)': '82' });

@@ -45,7 +45,7 @@ it('asks about a print, proposes its spool, and corrects, assigns and undoes it'
   await expectText(card, 'Spool unknown');
   const dialog = await openByButton(card, 'Check', NAME);
   await expectText(dialog, 'Finished', 'The spool is not known.', 'Proposed');
-  expect(await fieldOf(dialog, 'Spool').inputValue()).toBe('S1');
+  expect(await fieldOf(dialog, 'Spool').getAttribute('value')).toBe('S1');
   await button(dialog, 'Add to library').click();
   await dialog.getByRole('link', { name: 'Show in the library' }).waitFor();
   await fill(dialog, { 'Used (g)': '80' });

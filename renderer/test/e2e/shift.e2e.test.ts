@@ -60,9 +60,9 @@ it('runs a full shift, from selecting an operator to reviewing and undoing activ
   await submit(printer, 'Add printer');
   const card = printerOf(page, 'XL-1');
   const panel = await openPanel(page, 'XL-1');
-  const slot = await openByButton(panel, 'Load slot 2', 'Load slot 2 of XL-1');
-  await fill(slot, { Spool: 'S-TEAL' });
-  await submit(slot, 'Load');
+  const slot = await openByButton(panel, 'Load slot 2', 'Spool for XL-1');
+  await fill(slot, { 'New spool': 'S-TEAL' });
+  await submit(slot, 'Load spool');
   await expectText(panel, /PETG Teal/, /1000 g/);
   await expectText(card, /PETG Teal/);
 
@@ -228,5 +228,6 @@ it('reorders, holds and resumes queued jobs', async () => {
   await button(jobOf(page, 'J-B'), 'Resume').click();
   await button(jobOf(page, 'J-B'), 'Start').waitFor();
   await choose(page, 'J-A', 'Print again');
+  await submit(dialogOf(page, 'Print again'), 'Add to queue');
   await expect.poll(() => jobsIn(page, 'Queued jobs')).toHaveLength(4);
 });

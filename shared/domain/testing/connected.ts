@@ -253,12 +253,19 @@ const report = fc
 const onJob = fc
   .tuple(jobId, fc.constantFrom('job.cancel', 'job.reject'))
   .map(([id, type]): Step => () => ({ type, id, reason: 'Warped' }));
+const answer = fc
+  .tuple(recent, fc.constantFrom('print.fail', 'print.cancel'), fc.boolean())
+  .map(([pick, type, retry]): Step => (shop) => ({ type, id: pick(shop)?.id ?? 'none', retry }));
+const replace = fc.tuple(spoolId, fc.boolean()).map(([spool, retire]): Step => (shop, id) => {
+  const from = shop.printer(id).loaded[0] ?? null;
+  return { type: 'printer.changeSpool', id, from, spool, retire };
+});
 const usageStep = fc.oneof(
   { weight: 4, arbitrary: step },
   { weight: 3, arbitrary: run },
   { weight: 2, arbitrary: undo },
   { weight: 2, arbitrary: assign },
-  ...[pastRun, meter, correct, report, onJob],
+  ...[pastRun, meter, correct, report, onJob, answer, replace],
 );
 
 const logsOf = (anyStep: fc.Arbitrary<Step>) =>

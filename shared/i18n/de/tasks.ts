@@ -6,7 +6,7 @@ export const tasks: Translation<typeof english> = {
     changeSpool_one: 'Spule wechseln',
     changeSpool_other: 'Spulen wechseln',
     link: 'Spule zuordnen…',
-    reprint: 'Erneut drucken…',
+    reprint: 'Noch einmal drucken…',
     release: 'Freigeben…',
     start: 'Starten…',
     settle: 'Was ist passiert?',

@@ -1,0 +1,144 @@
+/** The everyday tasks from Today, with the clicks that each takes. */
+import type { Page } from 'playwright-core';
+import { expect, it, onTestFinished } from 'vitest';
+import { newSpool } from '../../../electron/printers/simulator/printer.ts';
+import { startSimulatedPrinter } from '../../../electron/printers/simulator/simulated-printers.ts';
+import { fetchAsOwner, seedAsOwner } from '../../../electron/test/support/owner.ts';
+import { connectPrinter, uploadSample, waitForPrinter } from '../support/connected-printers.ts';
+import { countInteractions } from '../support/count-interactions.ts';
+import { setupE2e } from '../support/e2e-fixture.ts';
+import {
+  button,
+  dialogOf,
+  expectText,
+  fill,
+  openByButton,
+  submit,
+  waitForDetached,
+} from '../support/pages.ts';
+
+const fixture = setupE2e([], { workstations: 1 });
+const WAIT = { timeout: 15_000 };
+const HOUR = 3_600_000;
+
+const read = async (path: string): Promise<unknown> =>
+  (await fetchAsOwner(`${fixture().shop.url(1)}/api/v2/${path}`)).json();
+const expectRecord = (path: string, fields: object) =>
+  expect.poll(() => read(path), WAIT).toMatchObject(fields);
+
+const spool = (id: string, colour: string) =>
+  ({
+    type: 'spool.create',
+    id,
+    filament: { product: { maker: id.slice(0, 1), material: 'PETG', colour } },
+    totalMg: 1e6,
+    remainingMg: 1e6,
+  }) as const;
+
+/** A printer that is half-way through a plate of four parts, with a spare spool, and Today on screen. */
+async function printing(id: string, autoDispatch = false) {
+  const url = fixture().shop.url(1);
+  const server = await startSimulatedPrinter('moonraker', { tickMs: 0, printMs: HOUR });
+  onTestFinished(() => server.close());
+  const fileId = await uploadSample(url, 'corner-bracket.gcode');
+  await seedAsOwner(url, [
+    { type: 'printer.create', id, maker: 'Prusa', model: 'MK4S', autoDispatch },
+    ...[spool(`${id}-old`, 'Orange'), spool(`${id}-blue`, 'Blue'), spool(`${id}-new`, 'Orange')],
+    { type: 'spool.move', id: `${id}-old`, printer: id },
+    {
+      type: 'job.create',
+      id: `J-${id}`,
+      printer: id,
+      fileId,
+      copies: 2,
+      partsPerPlate: 4,
+      customer: 'Zed Ltd',
+    },
+  ]);
+  await connectPrinter(url, id, 'moonraker', server);
+  await seedAsOwner(url, [{ type: 'job.start', id: `J-${id}`, cleared: true }]);
+  await waitForPrinter(url, id, 'printing');
+  server.printer.advance(HOUR / 2);
+  const page = await fixture().ui.open(1);
+  await page.evaluate(() => (location.hash = '#/today'));
+  const rows = page.getByRole('listitem', { name: new RegExp(`^${id} `) });
+  return { printer: server.printer, page, rows };
+}
+
+async function clicksFor(page: Page, task: () => Promise<void>): Promise<number> {
+  const counted = await countInteractions(page);
+  await task();
+  return (await counted()).clicks;
+}
+
+it('clears a good plate in one click, and takes bad parts in its dialog', async () => {
+  const { printer, page, rows } = await printing('A', true);
+  printer.finish();
+  await expectText(rows, 'Zed Ltd');
+  expect(await clicksFor(page, () => button(rows, 'Plate is clear, start next').click())).toBe(1);
+  await expect.poll(() => printer.starts, WAIT).toHaveLength(2);
+  await waitForPrinter(fixture().shop.url(1), 'A', 'printing');
+
+  printer.finish();
+  const dialog = await openByButton(rows, 'Check parts…', 'Plate on A');
+  await button(dialog, 'One more bad part').click();
+  await page.reload();
+  await expectText(dialog, 'Zed Ltd', '3 good parts');
+  await submit(dialog, 'Plate is clear, start next');
+  await expectRecord('jobs/J-A', { goodParts: 7, rejectedParts: 1, copies: 3 });
+});
+
+it('finishes a run-out in two clicks, and does not repeat it if the printer will not resume', async () => {
+  const { printer, page, rows } = await printing('B');
+  printer.runOut();
+  await button(rows, 'Change spool').waitFor();
+  printer.load(1, newSpool('PETG', '#ff8000'));
+  const clicks = await clicksFor(page, async () =>
+    submit(await openByButton(rows, 'Change spool', 'Spool for B'), 'Spool is loaded, resume'),
+  );
+  expect([clicks, printer.run?.state]).toEqual([2, 'printing']);
+  await expectRecord('spools/B-old', { retired: true });
+  await expectRecord('printers/B', { loaded: ['B-new'] });
+
+  printer.advance(HOUR / 4);
+  printer.runOut();
+  const dialog = await openByButton(rows, 'Change spool', 'Spool for B');
+  await fill(dialog, { 'New spool': 'B-blue' });
+  await submit(dialog, 'Spool is loaded, resume');
+  printer.load(1, newSpool('PETG', '#0000ff'));
+  await submit(await openByButton(rows, 'Resume', 'Resume this print?'), 'Resume');
+  await expect.poll(() => printer.run?.state, WAIT).toBe('printing');
+  await expectRecord('spools/B-blue', { retired: false, printer: 'B' });
+});
+
+it('prints a failure again in three clicks, once, and asks why a print is cancelled', async () => {
+  const { printer, page, rows } = await printing('C');
+  printer.fail();
+  const other = await fixture().ui.open(1);
+  await other.evaluate(() => (location.hash = '#/today'));
+  const late = await openByButton(
+    other.getByRole('listitem', { name: /^C / }),
+    'Print again…',
+    'Failed print on C',
+  );
+  const clicks = await clicksFor(page, async () => {
+    const dialog = await openByButton(rows, 'Print again…', 'Failed print on C');
+    await dialog.getByRole('radio', { name: 'Warped' }).check();
+    await submit(dialog, 'Plate is clear, start again');
+  });
+  expect(clicks).toBe(3);
+  await expectText(late, 'Someone has already done this.');
+  await waitForPrinter(fixture().shop.url(1), 'C', 'printing');
+  await late.locator('button[type=submit]').click();
+  await expectText(late.getByRole('alert'), 'Someone has already done this.');
+  expect(printer.starts).toHaveLength(2);
+
+  await page.evaluate(() => (location.hash = '#/printers/C'));
+  await button(page, 'Cancel print').click();
+  const dialog = dialogOf(page, 'Cancel the print on C?');
+  await dialog.getByRole('radio', { name: 'Spaghetti' }).check();
+  await button(dialog, 'Cancel print').click();
+  await waitForDetached(dialog);
+  await expectRecord('jobs/J-C', { status: 'Queued', failed: 2, held: false, copies: 2 });
+  expect(printer.run?.state).toBe('cancelled');
+});
