@@ -22,6 +22,8 @@ const STATUS: Readonly<Partial<Record<RefusalCode, 404 | 409>>> = {
   fileInUse: 409,
   printing: 409,
   changedSince: 409,
+  alreadyDone: 409,
+  printFinished: 409,
   updateRequired: 409,
   superseded: 409,
 };

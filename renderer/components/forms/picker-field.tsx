@@ -5,6 +5,7 @@ import { Popover } from 'radix-ui';
 import { useId, useMemo, useState } from 'react';
 import { useController } from 'react-hook-form';
 import { useTranslator } from '../../store/preferences/language-store.ts';
+import { MiddleCut } from '../middle-cut.tsx';
 import { hasTouchScreen } from '../modal.tsx';
 import { Field, type FieldProps, useFieldError } from './fields.tsx';
 import { type PickerOption, pickerRows } from './picker-rows.ts';
@@ -172,7 +173,7 @@ function Option({ option, count = 1 }: Readonly<{ option: PickerOption; count?: 
     <>
       {icon}
       <span className="picker-text" title={title}>
-        <span className="truncate">{title}</span>
+        {option.isFile ? <MiddleCut text={title} /> : <span className="truncate">{title}</span>}
         {detail && <span className="truncate picker-detail">{detail}</span>}
       </span>
       {amount && (

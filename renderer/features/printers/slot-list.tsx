@@ -1,5 +1,4 @@
-import { ArrowUpFromLine, Plus } from 'lucide-react';
-import { Fragment, useState } from 'react';
+import { ArrowUpFromLine, Link, Plus, RefreshCcw, TriangleAlert } from 'lucide-react';
 import type { Printer } from '../../../shared/domain/model.ts';
 import { reservationsOf } from '../../../shared/domain/prints/usage.ts';
 import { Swatch } from '../../components/swatch.tsx';
@@ -11,17 +10,15 @@ import { slotsOf } from '../../store/replica/printer-selectors.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { useLivePrinter } from '../../store/live/use-live-shop.ts';
 import { useDeepSelector } from '../../store/replica/use-deep-selector.ts';
-import { SlotAlert, SlotAnswers } from './slot-question.tsx';
 import { type SlotQuestion, slotQuestions } from '../../../shared/attention/slots.ts';
-import { formatReported } from './slot-selectors.ts';
+import { formatQuestion, formatReported } from './slot-selectors.ts';
 
-/** A printer's spool slots with load and unload buttons. They are collapsed if its trays are already shown. */
+/** A printer's spool slots with buttons to load, change and unload. They are collapsed if its trays are already shown. */
 export function SlotList({ printer }: Readonly<{ printer: Printer }>) {
   const { t } = useTranslator();
   const slots = slotsOf(printer);
   const trays = useLivePrinter(printer.id, ({ status }) => status?.trays) ?? [];
   const questions = useDeepSelector(({ tables }) => slotQuestions(tables, printer.id));
-  const [isOpen, setOpen] = useState(false);
   const unlinked = questions.filter(({ spool }) => spool === null);
   const isCollapsible = trays.length > 1;
   const list = (
@@ -29,26 +26,19 @@ export function SlotList({ printer }: Readonly<{ printer: Printer }>) {
       {slots.map(({ slot, spool }) => {
         const question = unlinked.find((one) => one.slot === slot);
         return (
-          <Fragment key={slot}>
-            <li className="slot">
-              {slots.length > 1 && (
-                <span className="slot-number">
-                  <span className="sr-only">{t('printers.slots.slot')} </span>
-                  {trays.find((tray) => tray.slot === slot)?.label ?? slot}
-                </span>
-              )}
-              {spool === null ? (
-                <EmptySlot printer={printer.id} slot={slot} question={question} />
-              ) : (
-                <LoadedSpool printer={printer} spool={spool} />
-              )}
-            </li>
-            {question && (isOpen || !isCollapsible) && (
-              <li>
-                <SlotAnswers printer={printer.id} question={question} />
-              </li>
+          <li key={slot} className="slot">
+            {slots.length > 1 && (
+              <span className="slot-number">
+                <span className="sr-only">{t('printers.slots.slot')} </span>
+                {trays.find((tray) => tray.slot === slot)?.label ?? slot}
+              </span>
             )}
-          </Fragment>
+            {spool === null ? (
+              <EmptySlot printer={printer.id} slot={slot} question={question} />
+            ) : (
+              <LoadedSpool printer={printer} slot={slot} spool={spool} />
+            )}
+          </li>
         );
       })}
     </ul>
@@ -62,7 +52,7 @@ export function SlotList({ printer }: Readonly<{ printer: Printer }>) {
           ),
       )}
       {isCollapsible ? (
-        <details className="tray-spools" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+        <details className="tray-spools">
           <summary>
             {t('live.assigned', { count: slots.filter(({ spool }) => spool !== null).length })}
             {unlinked.length > 0 && (
@@ -78,18 +68,51 @@ export function SlotList({ printer }: Readonly<{ printer: Printer }>) {
   );
 }
 
+function LinkButton({ printer, slot }: Readonly<{ printer: string; slot: number }>) {
+  return (
+    <Allowed needs="spool.link">
+      <button
+        type="button"
+        className="button small"
+        onClick={() => openDialog({ form: 'printer.linkSpool', id: printer, slot })}
+      >
+        <Link aria-hidden size={13} />
+        {useTranslator().t('tasks.actions.link')}
+      </button>
+    </Allowed>
+  );
+}
+
+function SlotAlert({ printer, question }: Readonly<{ printer: string; question: SlotQuestion }>) {
+  const text = formatQuestion(useTranslator(), question);
+  return (
+    <div className="slot-question" role="group" aria-label={text}>
+      <p className="printer-alert">
+        <TriangleAlert aria-hidden size={14} />
+        {text}
+      </p>
+      <LinkButton printer={printer} slot={question.slot} />
+    </div>
+  );
+}
+
 type EmptySlotProps = Readonly<{ printer: string; slot: number; question: SlotQuestion | undefined }>;
 
 function EmptySlot({ printer, slot, question }: EmptySlotProps) {
   const translator = useTranslator();
   const { t } = translator;
+  if (question)
+    return (
+      <>
+        <span className="muted slot-label">
+          {t('printers.slots.doubt.unlinked', { reported: formatReported(translator, question.tray) })}
+        </span>
+        <LinkButton printer={printer} slot={slot} />
+      </>
+    );
   return (
     <>
-      <span className="muted slot-label">
-        {question
-          ? t('printers.slots.doubt.unlinked', { reported: formatReported(translator, question.tray) })
-          : t('printers.slots.empty')}
-      </span>
+      <span className="muted slot-label">{t('printers.slots.empty')}</span>
       <Allowed needs="spool.move">
         <button
           type="button"
@@ -106,7 +129,11 @@ function EmptySlot({ printer, slot, question }: EmptySlotProps) {
   );
 }
 
-function LoadedSpool({ printer, spool: id }: Readonly<{ printer: Printer; spool: string }>) {
+function LoadedSpool({
+  printer,
+  slot,
+  spool: id,
+}: Readonly<{ printer: Printer; slot: number; spool: string }>) {
   const { t, roundedWeight: roughly } = useTranslator();
   const spool = useReplica(({ tables }) => tables.spools.get(id));
   const filament = useReplica(({ tables }) => tables.filaments.get(spool?.filament ?? ''));
@@ -124,6 +151,17 @@ function LoadedSpool({ printer, spool: id }: Readonly<{ printer: Printer; spool:
       <span className="amount">
         {spool && (spool.spoolman.weightUnknown ? '?' : roughly(spool.remainingMg))}
       </span>
+      <Allowed needs="printer.changeSpool">
+        <button
+          type="button"
+          className="button icon quiet small"
+          aria-label={t('tasks.spool.replace', { spool: id })}
+          title={t('printers.actions.changeSpool')}
+          onClick={() => openDialog({ form: 'printer.changeSpool', id: printer.id, slot })}
+        >
+          <RefreshCcw aria-hidden size={13} />
+        </button>
+      </Allowed>
       {isPrinting ? (
         <span className="slot-busy" title={t('printers.slots.printing', { spool: id })} />
       ) : (

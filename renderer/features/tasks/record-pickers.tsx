@@ -64,6 +64,7 @@ export function fileOption(
   const materials = [...new Set(plate?.filaments.map(({ material }) => material))];
   return {
     title: name,
+    isFile: true,
     detail: [printerModel, nozzleUm && millimetres(nozzleUm), ...materials].filter(Boolean).join(' · '),
     amount: plate?.estimateSeconds ? duration(plate.estimateSeconds * 1_000) : undefined,
     icon: <Thumbnail file={file} plateIndex={plateIndex} />,

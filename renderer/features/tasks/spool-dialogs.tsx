@@ -45,7 +45,7 @@ type ChangeProps = Readonly<{
   printer: Printer;
   /** By default, the one that has most likely run out. */
   slot?: number | undefined;
-  /** Suggested by the planner. */
+  /** By default, the one that the printer's next job needs. */
   spool?: string | undefined;
 }>;
 
@@ -53,7 +53,19 @@ type ChangeProps = Readonly<{
 export function ChangeSpool(props: ChangeProps) {
   // After a reload, the records come before the printer's first report.
   const isReported = useLivePrinter(props.printer.id, ({ status }) => status !== undefined);
-  return <ChangeForm key={String(isReported)} {...props} />;
+  const planned = useAgenda(({ spoolChanges }) =>
+    spoolChanges
+      .find(({ printer }) => printer === props.printer.id)
+      ?.loads.find(({ slot }) => slot === (props.slot ?? slot)),
+  );
+  return (
+    <ChangeForm
+      key={String(isReported)}
+      printer={props.printer}
+      slot={props.slot ?? planned?.slot}
+      spool={props.spool ?? planned?.spool}
+    />
+  );
 }
 
 function ChangeForm({ printer: current, slot, spool: suggested }: ChangeProps) {
@@ -103,6 +115,9 @@ function ChangeForm({ printer: current, slot, spool: suggested }: ChangeProps) {
       defaults={{ feed: String(first), resume: 'yes', ...valuesFor(first) }}
       command={({ spool, retire, usedMg, feed }) => {
         const { slot, from } = feedOf({ feed });
+        // Nobody changes a spool that is feeding, so this one has been there all along.
+        if (from === null && live.status?.state === 'printing')
+          return { type: 'spool.move', id: spool, printer: id, slot };
         return {
           ...{ type: 'printer.changeSpool', id, slot, from, spool, usedMg },
           retire: retire === 'yes' && from !== null,

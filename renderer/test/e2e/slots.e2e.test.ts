@@ -5,7 +5,7 @@ import { startSimulatedPrinter } from '../../../electron/printers/simulator/simu
 import { fetchAsOwner, seedAsOwner } from '../../../electron/test/support/owner.ts';
 import { connectPrinter } from '../support/connected-printers.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
-import { button, expectText, printerOf, openPanel } from '../support/pages.ts';
+import { button, expectText, openByButton, submit, printerOf, openPanel } from '../support/pages.ts';
 
 const fixture = setupE2e();
 const WAIT = { timeout: 20_000 };
@@ -45,10 +45,12 @@ it('sets a tray, asks about a changed one, and follows a tag', async () => {
 
   printer.load(1, newSpool('PLA', '#f72323'));
   await expectText(card, 'Slot A1: The printer reports PLA Red, but S-white is PLA Cotton White.');
-  await card.locator('summary').click();
-  await card.getByRole('button', { name: 'Link S-red' }).click();
+  const link = async (slot: string) =>
+    submit(await openByButton(card, 'Link spool…', `Which spool is in slot ${slot} of A?`), 'Link spool');
+  await link('A1');
   await card.getByText('Slot A1: The printer reports').waitFor({ state: 'detached' });
-  await button(card, 'Add as new spool').click();
+  await card.locator('summary').click();
+  await link('A2');
   await expect.poll(record, WAIT).toMatchObject({ loaded: ['S-red', 'S-0001'] });
 
   printer.load(2, null);
@@ -56,14 +58,14 @@ it('sets a tray, asks about a changed one, and follows a tag', async () => {
   await expect.poll(record, WAIT).toMatchObject({ loaded: ['S-red', null, null, 'S-0001'] });
 
   printer.load(1, newSpool('ABS', '#0000ff'));
-  await button(card, 'Keep S-red').waitFor();
+  await button(card, 'Link spool…').waitFor();
   const response = await fetchAsOwner(`${url}/api/v2/spools/S-red/link`, {
     method: 'POST',
     headers: { 'content-type': 'application/json', 'idempotency-key': 'keep-red' },
     body: JSON.stringify({ printer: 'A', slot: 1 }),
   });
   expect(await response.json()).toMatchObject({ entity: { doubt: null } });
-  await button(card, 'Keep S-red').waitFor({ state: 'detached' });
+  await button(card, 'Link spool…').waitFor({ state: 'detached' });
 
   await expectText(card, 'Differs from the record');
   await expectText(printerOf(page, 'A'), 'PLA Lava Red', 'PETG');

@@ -45,6 +45,7 @@ export const tasks: Translation<typeof english> = {
     retire: 'Die alte Spule ist leer: {{spool}} ausmustern',
     used: 'Von der alten Spule verbraucht (g)',
     resume: 'Druck fortsetzen',
+    replace: 'Spule {{spool}} wechseln',
     load: 'Spule einlegen',
     change: 'Spule wechseln',
     loaded_one: 'Spule ist eingelegt',

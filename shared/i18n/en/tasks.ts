@@ -43,6 +43,7 @@ export const tasks = {
     retire: 'The old spool is empty: retire {{spool}}',
     used: 'Used from the old spool (g)',
     resume: 'Resume the print',
+    replace: 'Change spool {{spool}}',
     load: 'Load spool',
     change: 'Change spool',
     loaded_one: 'Spool is loaded',
