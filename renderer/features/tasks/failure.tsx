@@ -156,11 +156,12 @@ function FailureLabel({ printer, canClear, canRetry, canStart }: LabelProps) {
   const { t } = useTranslator();
   const values = useWatch<Values>();
   const isReady = useLivePrinter(printer, (live, tables) => isReadyAfter('clear', live, tables));
+  const isHeld = useLivePrinter(printer, clearCommand)?.resume;
   const startsNext = useStartsPrint(printer, 'clear');
   const retry = canRetry && values.retry === 'yes';
   if (!canClear || values.cleared !== 'yes') return t(retry ? 'tasks.failure.queue' : 'tasks.failure.save');
   if (retry && canStart) return t('tasks.failure.clearStart');
-  if (startsNext || (retry && isReady)) return t('schedule.plate.start');
+  if (!isHeld && (startsNext || (retry && isReady))) return t('schedule.plate.start');
   return t(retry ? 'tasks.failure.clearQueue' : 'printers.actions.clear');
 }
 

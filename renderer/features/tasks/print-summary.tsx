@@ -1,3 +1,4 @@
+import type { AttentionItem } from '../../../shared/attention/item.ts';
 import type { Print } from '../../../shared/domain/model.ts';
 import { FileName } from '../../components/file-name.tsx';
 import { routeHref } from '../../shell/route.ts';
@@ -6,6 +7,13 @@ import { useReplica } from '../../store/replica/replica-store.ts';
 import { closeDialog } from '../../store/ui-store.ts';
 import { PrintPhoto } from '../prints/print-photo.tsx';
 import { nameOfPrint } from '../prints/selectors.ts';
+
+/** The picture of what an item asks a person to take off the plate. Renders nothing for other items. */
+export function PlatePicture({ item }: Readonly<{ item: AttentionItem }>) {
+  const id = item.kind === 'plate' || item.kind === 'failed' ? item.print?.id : undefined;
+  const print = useReplica(({ tables }) => tables.prints.get(id ?? ''));
+  return print && <PrintPhoto print={print} />;
+}
 
 /** What is on the plate, and for whom. */
 export function PrintSummary({ print }: Readonly<{ print: Print }>) {

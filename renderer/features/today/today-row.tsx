@@ -6,6 +6,7 @@ import { InlineNotice } from '../../components/inline-notice.tsx';
 import { MiddleCut } from '../../components/middle-cut.tsx';
 import { routeHref, type Screen } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
+import { PlatePicture } from '../tasks/print-summary.tsx';
 import { TaskAction } from '../tasks/task-action.tsx';
 import { usePrinterAttention } from './attention-store.ts';
 import type { Row } from './steady-rows.ts';
@@ -54,6 +55,7 @@ export const TodayRow = memo(function TodayRow({ item, done }: Row) {
         </span>
       </p>
       <div className="today-what">
+        <PlatePicture item={item} />
         {what !== '' && <MiddleCut text={what} />}
         {detail !== '' && (
           <p className="muted truncate" title={detail}>

@@ -18,6 +18,7 @@ import { useReplica } from '../../../store/replica/replica-store.ts';
 import { PrintHistory } from '../../history/print-history.tsx';
 import { PrinterMaintenance } from '../../maintenance/tasks.tsx';
 import { ClearPlate } from '../../tasks/plate.tsx';
+import { PlatePicture } from '../../tasks/print-summary.tsx';
 import { TaskAction } from '../../tasks/task-action.tsx';
 import { usePrinterAttention } from '../../today/attention-store.ts';
 import { PrinterCamera } from '../camera/printer-camera.tsx';
@@ -154,6 +155,7 @@ function Need({ item, titled, printer }: NeedProps) {
   return (
     <div role="group" className="printer-need" data-severity={item.severity} aria-label={title}>
       {titled && <strong>{title}</strong>}
+      <PlatePicture item={item} />
       {file !== '' && !isRunning && (
         <p>
           {print?.job ? (
