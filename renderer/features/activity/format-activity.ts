@@ -294,7 +294,8 @@ const replacedSpool: ActionFormatter = (context, activity) => {
     return (after(activity, 'prints', 'materials') ? changedSpool : edited('spools'))(context, activity);
   if (old === undefined) return moved(context, { ...activity, changes: [loaded] });
   const printer = context.printer(text(loaded.after?.printer));
-  return context.translator.t('activity.phrases.replacedSpool', { was: old.id, is: loaded.id, printer });
+  const [was = '', is = ''] = [old, loaded].map(({ id }) => spoolName(context.translator, id));
+  return context.translator.t('activity.phrases.replacedSpool', { was, is, printer });
 };
 
 function partsRejected(activity: Activity): number {

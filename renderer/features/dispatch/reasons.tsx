@@ -67,7 +67,6 @@ export function NextStart({ printer }: Readonly<{ printer: string }>) {
       <strong>
         <TextWithIds>
           {t(isLater ? 'schedule.plate.startsLater' : 'schedule.plate.starts', {
-            job: job.id,
             file: job.file,
           })}
         </TextWithIds>

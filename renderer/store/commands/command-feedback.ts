@@ -109,7 +109,9 @@ async function describeBatch(
   [begin, end]: ActivityRange,
 ): Promise<CompletedAction | 'unread'> {
   const id = `${begin}–${end}`;
-  const undo = Array.from({ length: end - begin }, (_, n) => String(end - n));
+  // An answer to a failure cannot be undone, so neither can the steps that rest on it.
+  const isFinal = commands.some(({ type }) => type === 'print.fail' || type === 'print.cancel');
+  const undo = isFinal ? [] : Array.from({ length: end - begin }, (_, n) => String(end - n));
   // Each command without an id creates a distinct record.
   const records = new Set(commands.map((command) => ('id' in command && command.id) || command));
   if (undo.length > 1 && records.size !== 1) return { id, subject: summarise(commands, undo.length), undo };

@@ -159,7 +159,6 @@ export const forms: Translation<typeof english> = {
     withReel: 'Mit Spule gewogen',
     printer: 'Drucker',
     spool: 'Spule',
-    newSpool: 'Neue Spule',
     file: 'Datei',
     needed: 'Filamentbedarf (g)',
     fileId: 'Datei aus der Bibliothek',
@@ -192,7 +191,6 @@ export const forms: Translation<typeof english> = {
   },
   choose: {
     printer: 'Drucker auswählen …',
-    spool: 'Spule auswählen …',
     filament: 'Filament auswählen …',
     anyThatFits: 'Beliebig, wenn passend',
     anyColour: 'Beliebige Farbe',
@@ -203,7 +201,6 @@ export const forms: Translation<typeof english> = {
     printerState: '{{printer}} — {{state}} — {{name}}',
     printerWaiting: '{{printer}} — {{state}}, {{waiting}} wartend — {{name}}',
     spoolFree: '{{spool}} — {{name}} — {{free}} frei',
-    spoolFreeIn: '{{spool}} — {{name}} — {{free}} frei — in {{printer}}',
     state: {
       printing: 'im Druck',
       free: 'frei',
@@ -227,9 +224,6 @@ export const forms: Translation<typeof english> = {
         'Er nimmt keine Aufträge mehr an, bis ihn jemand zurückholt. Seine früheren Aufträge bleiben. Ein Drucker mit offenen Aufträgen lässt sich nicht ausmustern.',
       submit: 'Drucker ausmustern',
     },
-    load: 'In {{printer}} einlegen',
-    loadSlot: 'In Platz {{slot}} von {{printer}} einlegen',
-    loadSubmit: 'Einlegen',
   },
   filament: {
     add: 'Filament hinzufügen',
@@ -288,12 +282,6 @@ export const forms: Translation<typeof english> = {
       title: '{{id}} auf {{printer}} fehlgeschlagen?',
       description: '{{file}}, von {{spool}}. Zuerst den Drucker selbst anhalten.',
       submit: 'Als Fehldruck markieren',
-    },
-    changeSpool: {
-      title: 'Spule von {{id}} wechseln',
-      description:
-        '{{file}} wird auf {{printer}} mit {{spool}} gedruckt. Für den Rest wird die neue Spule verwendet.',
-      submit: 'Spule wechseln',
     },
     cancel: {
       title: 'Auftrag {{id}} abbrechen?',

@@ -62,12 +62,8 @@ export const printers: Translation<typeof english> = {
     },
     unlinked_one: '1 zuzuordnen',
     unlinked_other: '{{count}} zuzuordnen',
-    link: '{{spool}} zuordnen ({{product}}, {{weight}})',
-    still: '{{spool}} behalten',
     add: 'Als neue Spule anlegen',
-    other: 'Spule wählen …',
     linkTitle: 'Welche Spule ist in Platz {{slot}} von {{printer}}?',
-    linkSubmit: 'Spule zuordnen',
   },
   next: {
     prefix: 'Dann:',

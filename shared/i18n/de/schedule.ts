@@ -8,8 +8,8 @@ export const schedule: Translation<typeof english> = {
   started: 'Auftrag automatisch gestartet. {{reason}}',
   otherColour: 'Er wird nicht in der Wunschfarbe gedruckt.',
   plate: {
-    starts: 'Die Bestätigung startet {{file}} ({{job}}).',
-    startsLater: 'Nach der Bestätigung kann {{file}} ({{job}}) später starten.',
+    starts: 'Danach: {{file}}.',
+    startsLater: 'Danach, aber noch nicht: {{file}}.',
     nothing:
       'Noch kann hier kein Auftrag starten. Nach der Bestätigung startet der erste passende von selbst.',
     start: 'Platte ist geräumt, nächsten starten',

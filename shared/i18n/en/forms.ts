@@ -161,7 +161,6 @@ export const forms = {
     withReel: 'Weight includes the spool',
     printer: 'Printer',
     spool: 'Spool',
-    newSpool: 'New spool',
     file: 'File',
     needed: 'Filament needed (g)',
     fileId: 'Library file',
@@ -194,7 +193,6 @@ export const forms = {
   },
   choose: {
     printer: 'Choose a printer…',
-    spool: 'Choose a spool…',
     filament: 'Choose a filament…',
     anyThatFits: 'Any compatible',
     anyColour: 'Any colour',
@@ -205,7 +203,6 @@ export const forms = {
     printerState: '{{printer}} — {{state}} — {{name}}',
     printerWaiting: '{{printer}} — {{state}}, {{waiting}} queued — {{name}}',
     spoolFree: '{{spool}} — {{name}} — {{free}} free',
-    spoolFreeIn: '{{spool}} — {{name}} — {{free}} free — in {{printer}}',
     state: {
       printing: 'printing',
       free: 'idle',
@@ -229,9 +226,6 @@ export const forms = {
         'This printer will not take jobs until you restore it. Its history is kept. A printer with open jobs cannot be retired.',
       submit: 'Retire printer',
     },
-    load: 'Load {{printer}}',
-    loadSlot: 'Load slot {{slot}} of {{printer}}',
-    loadSubmit: 'Load',
   },
   filament: {
     add: 'Add filament',
@@ -290,12 +284,6 @@ export const forms = {
       title: '{{id}} failed on {{printer}}?',
       description: '{{file}}, using {{spool}}. Stop the print on the printer first.',
       submit: 'Mark as failed',
-    },
-    changeSpool: {
-      title: 'Change spool for {{id}}',
-      description:
-        '{{file}} is printing on {{printer}} with {{spool}}. The rest of the print will use the new spool.',
-      submit: 'Change spool',
     },
     cancel: {
       title: 'Cancel job {{id}}?',

@@ -61,12 +61,8 @@ export const printers = {
     },
     unlinked_one: '1 to link',
     unlinked_other: '{{count}} to link',
-    link: 'Link {{spool}} ({{product}}, {{weight}})',
-    still: 'Keep {{spool}}',
     add: 'Add as new spool',
-    other: 'Choose spool…',
     linkTitle: 'Which spool is in slot {{slot}} of {{printer}}?',
-    linkSubmit: 'Link spool',
   },
   next: {
     prefix: 'Next:',

@@ -6,8 +6,8 @@ export const schedule = {
   started: 'Started automatically. {{reason}}',
   otherColour: 'It will not print in its preferred colour.',
   plate: {
-    starts: 'Confirming starts {{file}} ({{job}}).',
-    startsLater: 'Confirming lets {{file}} ({{job}}) start later.',
+    starts: 'Next: {{file}}.',
+    startsLater: 'Next, but not yet: {{file}}.',
     nothing: 'No job can start here yet. After you confirm, the first suitable job will start automatically.',
     start: 'Plate is clear, start next',
     resumeStart: 'Plate is clear, resume and start next',
