@@ -185,5 +185,5 @@ it('pauses and cancels while the shop is read-only', async () => {
   await expectText(card, 'The print has ended.');
   expect(printer.run?.state).toBe('cancelled');
   await shop.startAll();
-  await expectText(card, 'Plate to clear');
+  await expectText(card, 'Print stopped');
 });

@@ -1,4 +1,4 @@
-import type { Page } from 'playwright-core';
+import type { Locator, Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
 import { samplePath } from '../../../electron/files/slicer/testing/files.ts';
 import { fetchAsOwner, seedAsOwner } from '../../../electron/test/support/owner.ts';
@@ -49,6 +49,10 @@ const goToAddress = (page: Page, hash: string) =>
     location.hash = address;
   }, hash);
 
+/** Also works where the tests are driven by keyboard. */
+const point = (tile: Locator, type: string) =>
+  tile.evaluate((element, name) => element.dispatchEvent(new PointerEvent(name, { bubbles: true })), type);
+
 describe('printer panel', () => {
   it('is fully usable by keyboard', async () => {
     const page = await fixture().ui.open(1);
@@ -71,7 +75,7 @@ describe('printer panel', () => {
 
   it('opens from anywhere on a tile, stays open under a dialog, and closes with Back', async () => {
     const page = await fixture().ui.open(1);
-    await printerOf(page, 'MK4S-2').click();
+    await point(printerOf(page, 'MK4S-2'), 'click');
     await headingOf(page, 'MK4S-2').waitFor();
     const panel = await openPanel(page, 'XL-1');
     expect(await panel.getByRole('link', { name: 'Job J-NOW' }).getAttribute('href')).toBe('#/jobs/J-NOW');
@@ -117,7 +121,7 @@ it('puts a failure first, but not while the pointer is on a tile', async () => {
   await expectText(first, 'MK4S-1');
   await page.clock.install();
   await page.clock.pauseAt(Date.now() + 1_000);
-  await first.dispatchEvent('pointermove');
+  await point(first, 'pointermove');
   await seedAsOwner(fixture().shop.url(1), [{ type: 'job.fail', id: 'J-NOW', usedMg: 0 }]);
   await page.clock.runFor(500);
   await expectText(printerOf(page, 'XL-1'), 'Print failed');
