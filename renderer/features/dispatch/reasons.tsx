@@ -27,7 +27,7 @@ function Reason({ text, urgent = false }: Readonly<{ text: string; urgent?: bool
   );
 }
 
-/** Why a printer that has opted in starts nothing now. `FaultHold` shows a fault. */
+/** Why a printer that has opted in starts nothing now. */
 export function PrinterWait({ printer, except }: Readonly<{ printer: string; except?: Wait['code'] }>) {
   const translator = useTranslator();
   const reason = usePlan(({ printers, now }) => {

@@ -5,7 +5,7 @@ import type { MappedMaterial } from '../../../shared/domain/preflight/mapping.ts
 import { sumOf } from '../../../shared/domain/quantities.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
-import { formatJobProgress, formatRunOut } from '../../lib/format-job.ts';
+import { formatRunOut } from '../../lib/format-job.ts';
 import { FileName } from '../../components/file-name.tsx';
 import { MaterialChips, type ShownMaterial } from './material-chips.tsx';
 import { JobThumbnail } from '../files/thumbnail.tsx';
@@ -44,21 +44,5 @@ export function JobSummary({ job, printer: printerId, print, spools = [] }: JobS
       </p>
       {runOut !== '' && <p className="hint">{runOut}</p>}
     </div>
-  );
-}
-
-/** A job's id, copy progress and note on one line. */
-export function JobLabel({ job }: Readonly<{ job: Job }>) {
-  const copies = formatJobProgress(useTranslator(), job);
-  return (
-    <>
-      <span className="id">{job.id}</span>
-      {copies !== '' && <span className="job-copies">{copies}</span>}
-      {job.note !== '' && (
-        <span className="truncate job-note" title={job.note}>
-          {job.note}
-        </span>
-      )}
-    </>
   );
 }

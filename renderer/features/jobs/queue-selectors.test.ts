@@ -87,7 +87,7 @@ describe('nextOn', () => {
       blocked: '',
     });
     expect(nextOn(shop, 'XL-1')).toMatchObject({ job: 'J-1', spools: [{ slot: null }] });
-    expect([queue.countFor(shop, 'MK4S-1'), queue.countFor(shop, 'XL-1')]).toEqual([2, 1]);
+    expect([queue.jobsFor(shop, 'MK4S-1').length, queue.jobsFor(shop, 'XL-1').length]).toEqual([2, 1]);
     expect(nextOn(shop, 'other')).toBeNull();
   });
 

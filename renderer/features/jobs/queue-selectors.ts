@@ -170,11 +170,6 @@ export function nextOn(
     : unplacedStart(translator, job.id, printerId, entry.reasons);
 }
 
-/** Counts the jobs that name or fit the printer, and are neither on hold nor awaiting approval. */
-export function countFor(shop: QueueShop, printer: string): number {
-  return jobsFor(shop, printer).filter((id) => isReleased(suggestionsFor(shop, id))).length;
-}
-
 /** Returns the jobs that name or fit the printer: `next` first, and then in queue order. */
 export function jobsFor(shop: QueueShop, printer: string, next?: string): readonly string[] {
   const jobs = jobsByPrinter(shop).get(printer) ?? [];

@@ -70,7 +70,7 @@ function describePrinter(id: string, own = items.filter(({ subject }) => subject
 }
 
 it('puts trouble first whatever its group, then tasks, prints and the rest', () => {
-  const ranked = rankPrinters(shop, findPrinters(tables.printers, ALL), items, NOW);
+  const ranked = rankPrinters(shop, findPrinters(tables.printers, ALL), items);
   expect(ranked.map(({ id }) => id)).toEqual([
     ...['I-runaway', 'H-runout', 'F-failed', 'E-plate', 'D-is-over'],
     ...['C-prints', 'B-free', 'J-unplugged', 'A-mends'],

@@ -12,7 +12,6 @@ import {
   liveStateOf,
 } from '../../store/live/live-state.ts';
 import { formatRunName, formatTask } from './live/format-live.ts';
-import { doneAt } from './progress-selectors.ts';
 
 type Items = readonly AttentionItem[];
 
@@ -67,19 +66,14 @@ export type Ranked = Readonly<{ id: string; tone: Tone }>;
 /**
  * Sorts printers as the list of what needs a person does, and the rest by tone and then by name.
  * @param items the whole shop's, worst first
- * @param now epoch milliseconds
  */
-export function rankPrinters(
-  shop: LiveShop,
-  printers: readonly Printer[],
-  items: Items,
-  now: number,
-): readonly Ranked[] {
+export function rankPrinters(shop: LiveShop, printers: readonly Printer[], items: Items): readonly Ranked[] {
   return printers
     .map((printer) => {
-      const live = livePrinter(shop, printer);
-      const { tone, item } = conditionOf(live, itemsByPrinter(items).get(printer.id) ?? []);
-      const place = item ? items.indexOf(item) : items.length + Number(!isOverEstimate(live, shop, now));
+      const own = itemsByPrinter(items).get(printer.id) ?? [];
+      const { tone, item } = conditionOf(livePrinter(shop, printer), own);
+      const first = item ?? own.find(({ severity }) => severity !== 'notice');
+      const place = first ? items.indexOf(first) : items.length;
       return { printer, tone, place };
     })
     .sort(
@@ -87,12 +81,6 @@ export function rankPrinters(
         TONES.indexOf(a.tone) - TONES.indexOf(b.tone) || a.place - b.place || byName(a.printer, b.printer),
     )
     .map(({ printer, tone }) => ({ id: printer.id, tone }));
-}
-
-/** A print that is tracked by hand and should have ended. */
-function isOverEstimate({ print }: LivePrinter, { tables }: LiveShop, now: number): boolean {
-  const job = tables.jobs.get(print?.job ?? '');
-  return job !== undefined && print?.attempt === null && now >= (doneAt(print, job) ?? Infinity);
 }
 
 /** Leaves out the tones that no printer has. */

@@ -162,7 +162,11 @@ function AddPrinter() {
   const { t } = useTranslator();
   return (
     <Allowed needs="printer.create">
-      <button type="button" className="button plain" onClick={() => openDialog({ form: 'printer.create' })}>
+      <button
+        type="button"
+        className="button plain add-printer"
+        onClick={() => openDialog({ form: 'printer.create' })}
+      >
         <Plus aria-hidden size={16} />
         {t('printers.add')}
       </button>

@@ -1,7 +1,6 @@
 import type { ItemText } from '../../../shared/attention/messages.ts';
 import { formatWait } from '../../../shared/dispatch/messages.ts';
 import type { Wait } from '../../../shared/dispatch/planner.ts';
-import { useNow } from '../../components/time.tsx';
 import { useLivePrinter, useLiveShop } from '../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
@@ -25,8 +24,7 @@ export function useCondition(printer: string): ShownCondition | undefined {
 /** The printers in scope, most urgent first. */
 export function useRankedPrinters(scope: PrinterScope): readonly Ranked[] {
   const items = useAttention();
-  const now = useNow();
-  return useLiveShop((shop) => rankPrinters(shop, findPrinters(shop.tables.printers, scope), items, now));
+  return useLiveShop((shop) => rankPrinters(shop, findPrinters(shop.tables.printers, scope), items));
 }
 
 /** The job that the planner gives the printer next, which is also the one that Today names. */

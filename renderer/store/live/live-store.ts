@@ -14,7 +14,27 @@ export function useLiveStatus(printer: string): PrinterStatus | undefined {
   return useLive(({ statuses }) => statuses.get(printer));
 }
 
-export function applyStatuses({ statuses: changed, removed }: Pushes['printers']): void {
+/** A farm reports many times a second, and each update of the store runs every tile's selectors. */
+const BATCH_MS = 500;
+
+const waiting = new Map<string, PrinterStatus>();
+let timer: ReturnType<typeof setTimeout> | undefined;
+
+/** Applies a change of state at once, and collects mere readings for a moment. */
+export function receiveStatuses(push: Pushes['printers']): void {
+  const known = useLive.getState().statuses;
+  const isReading = ({ printer, state, stale }: PrinterStatus) =>
+    known.get(printer)?.state === state && known.get(printer)?.stale === stale;
+  if (push.removed.length > 0 || !push.statuses.every(isReading)) return applyStatuses(push);
+  for (const status of push.statuses) waiting.set(status.printer, status);
+  timer ??= setTimeout(() => applyStatuses({ statuses: [], removed: [] }), BATCH_MS);
+}
+
+export function applyStatuses({ statuses: received, removed }: Pushes['printers']): void {
+  const changed = [...[...waiting.values()].filter(({ printer }) => !removed.includes(printer)), ...received];
+  waiting.clear();
+  clearTimeout(timer);
+  timer = undefined;
   const statuses = new Map(useLive.getState().statuses);
   for (const id of removed) statuses.delete(id);
   for (const status of changed)
@@ -24,6 +44,9 @@ export function applyStatuses({ statuses: changed, removed }: Pushes['printers']
 
 /** Call when the window loses its workstation. Each status stays stale until a new one replaces it. */
 export function markStatusesStale(): void {
-  const statuses = [...useLive.getState().statuses.values()].map((status) => ({ ...status, stale: true }));
+  const statuses = [...useLive.getState().statuses.values(), ...waiting.values()].map((status) => ({
+    ...status,
+    stale: true,
+  }));
   applyStatuses({ statuses, removed: [] });
 }

@@ -8,7 +8,7 @@ import type { Replica } from './replica-store.ts';
 import { AWAITING, reduceStream } from './stream.ts';
 import type { Stream } from './stream.ts';
 import { withChanges } from './tables.ts';
-import { applyStatuses, markStatusesStale } from '../live/live-store.ts';
+import { receiveStatuses, markStatusesStale } from '../live/live-store.ts';
 
 /** Changes are batched because copying a large table takes milliseconds. */
 const FLUSH_INTERVAL_MS = 50;
@@ -72,7 +72,7 @@ export function startSession(
 
   const handlePush = (push: Push) => {
     if (push.push === 'printers') {
-      applyStatuses(push.body);
+      receiveStatuses(push.body);
       return;
     }
     if (push.push === 'health') {

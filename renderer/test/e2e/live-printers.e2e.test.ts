@@ -73,6 +73,7 @@ it('starts, follows, pauses and resumes a print, and clears its plate', async ()
   await expectText(card, 'Idle');
   expect(printer.starts).toHaveLength(1);
 
+  await card.getByRole('region', { name: 'Temperatures' }).scrollIntoViewIfNeeded();
   await page.getByRole('img', { name: 'Recent temperatures of A' }).waitFor();
 });
 

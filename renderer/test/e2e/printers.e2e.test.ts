@@ -101,6 +101,7 @@ it('shows print progress, labelled as an estimate', async () => {
   const page = await fixture().ui.open(1);
   const card = printerOf(page, 'XL-1');
   await expectText(card, /≈ \d+%/, /left/);
+  await page.screenshot({ path: '/tmp/look/printers/small.png' });
   const bar = card.getByRole('progressbar', { name: 'Estimated progress of J-NOW' });
   expect(Number(await bar.getAttribute('aria-valuenow'))).toBeLessThan(100);
 });

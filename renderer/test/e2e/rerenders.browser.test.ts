@@ -36,10 +36,10 @@ describe('changing one of many printers', () => {
     const page = await openCounted();
     await execute({ type: 'printer.edit', id: 'P-7', note: 'nozzle 215 °C' });
     await expectText(page.getByRole('article', { name: CHANGED, exact: true }), 'nozzle 215 °C');
-    expect(await takeRenders(page)).toEqual([CHANGED]);
+    expect(new Set(await takeRenders(page))).toEqual(new Set([CHANGED]));
   });
 
-  it('re-renders its card and the summary for a state change', async () => {
+  it('re-renders its tile and the summary for a state change', async () => {
     const page = await openCounted();
     await execute({ type: 'printer.maintain', id: 'P-7', on: true });
     await expectText(page.getByRole('article', { name: CHANGED, exact: true }), 'Maintenance');

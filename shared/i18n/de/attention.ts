@@ -17,7 +17,7 @@ export const attention: Translation<typeof english> = {
     notReady: 'Nicht bereit',
     changeSpool: 'Spulenwechsel nötig',
     linkSpool: 'Spule nicht zugeordnet',
-    plate: 'Platte zu räumen',
+    plate: 'Platte räumen',
     confirm: 'Platte zu bestätigen',
     overdue: 'Müsste fertig sein',
     start: 'Startbereit',

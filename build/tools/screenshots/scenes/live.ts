@@ -37,7 +37,10 @@ export const LIVE: readonly Scene[] = [
     stage,
     screen: 'printers/MK4S-1',
     before: stubRequest('temperatures', { samples }),
-    act: ({ see }) => see('.time-chart canvas'),
+    async act({ page, see }) {
+      await page.locator('#printer-temperatures').scrollIntoViewIfNeeded();
+      await see('.time-chart canvas');
+    },
   },
   {
     name: 'live-list',

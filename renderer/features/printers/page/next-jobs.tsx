@@ -81,6 +81,11 @@ function First({ printer, start, job, isNext }: FirstProps) {
   const isConnected = useLivePrinter(printer, (live) => live.printer.connection !== null);
   const [elsewhere] = usePlannedPrinters(job.id) ?? [];
   const starting = usePendingCommands((all) => pendingFor(all, 'job', job.id)?.type === 'job.start');
+  // Confirming its plate starts this job.
+  const startsItself = useLivePrinter(
+    printer,
+    (live) => live.printer.autoDispatch && isNext && state === 'plate',
+  );
   const isReady = state === 'free' || state === 'plate';
   return (
     <div className="card-part">
@@ -102,7 +107,7 @@ function First({ printer, start, job, isNext }: FirstProps) {
         <p className="muted">{t('printers.next.elsewhere', { printer: elsewhere })}</p>
       )}
       {isConnected && job.fileId === null && <p className="muted">{t('live.manual')}</p>}
-      {isReady && (
+      {isReady && !startsItself && (
         <Allowed needs="job.start">
           <div className="card-actions">
             <BusyButton

@@ -4,8 +4,8 @@ import { Trans } from 'react-i18next';
 import type { AttentionItem } from '../../../../shared/attention/item.ts';
 import { formatItem } from '../../../../shared/attention/messages.ts';
 import type { Printer } from '../../../../shared/domain/model.ts';
+import { FileName } from '../../../components/file-name.tsx';
 import { InlineNotice } from '../../../components/inline-notice.tsx';
-import { MiddleCut } from '../../../components/middle-cut.tsx';
 import { SavingIndicator } from '../../../components/saving-indicator.tsx';
 import { Elapsed } from '../../../components/time.tsx';
 import { routeHref } from '../../../shell/route.ts';
@@ -160,14 +160,14 @@ function Need({ item, titled, printer }: NeedProps) {
         <p>
           {print?.job ? (
             <a href={routeHref('jobs', print.job)}>
-              <MiddleCut text={file} />
+              <FileName file={file} />
             </a>
           ) : (
-            <MiddleCut text={file} />
+            <FileName file={file} />
           )}
         </p>
       )}
-      {print?.customer && !isRunning && <p className="muted">{print.customer}</p>}
+      {print?.customer && !isRunning && item.kind !== 'plate' && <p className="muted">{print.customer}</p>}
       {detail !== '' && <p>{detail}</p>}
       {hasOwnAction(item) && (
         <div className="card-actions">

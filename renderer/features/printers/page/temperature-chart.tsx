@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react';
+import { type RefObject, useEffect, useRef, useState } from 'react';
 import {
   TEMPERATURE_INTERVAL_MS,
   type TemperatureSample,
@@ -17,23 +17,29 @@ export function TemperatureChart({ printer }: Readonly<{ printer: string }>) {
   const translator = useTranslator();
   const { t, timeOfDay } = translator;
   const samples = useSamples(printer);
+  const section = useRef<HTMLElement>(null);
+  const wasSeen = useWasSeen(section);
   const series = temperatureSeries(translator, samples);
   const max = samples.at(-1)?.at ?? 0;
   const min = Math.min(samples[0]?.at ?? max, max - 2 * MINUTE_MS);
   return (
-    <section className="page-part" aria-labelledby="printer-temperatures">
+    <section ref={section} className="page-part" aria-labelledby="printer-temperatures">
       <h2 id="printer-temperatures">{t('live.chart.title')}</h2>
       <Temperatures printer={printer} />
       {series.length === 0 ? (
         <p className="muted">{t('live.chart.empty')}</p>
       ) : (
         <>
-          <TimeChart
-            label={t('live.chart.label', { printer })}
-            series={series}
-            x={{ min, max, step: MINUTE_MS, format: timeOfDay }}
-            formatY={(value) => formatTemperature(translator, value)}
-          />
+          {wasSeen ? (
+            <TimeChart
+              label={t('live.chart.label', { printer })}
+              series={series}
+              x={{ min, max, step: MINUTE_MS, format: timeOfDay }}
+              formatY={(value) => formatTemperature(translator, value)}
+            />
+          ) : (
+            <div className="time-chart" />
+          )}
           <p className="temperature-legend">
             {series
               .filter(({ dashed }) => !dashed)
@@ -52,6 +58,19 @@ export function TemperatureChart({ printer }: Readonly<{ printer: string }>) {
       )}
     </section>
   );
+}
+
+/** The chart's library is slow to load, and the chart is usually out of view. */
+function useWasSeen(element: RefObject<HTMLElement | null>): boolean {
+  const [wasSeen, setSeen] = useState(false);
+  useEffect(() => {
+    const observer = new IntersectionObserver((entries) => {
+      if (entries.some(({ isIntersecting }) => isIntersecting)) setSeen(true);
+    });
+    if (element.current !== null) observer.observe(element.current);
+    return () => observer.disconnect();
+  }, [element]);
+  return wasSeen;
 }
 
 function useSamples(printer: string): readonly TemperatureSample[] {

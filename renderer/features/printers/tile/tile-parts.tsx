@@ -136,8 +136,8 @@ export function Filaments({ printer }: Props) {
         <Swatch key={slot} hex={hex} colour={colour} more={more} />
       ))}
       {loaded.length > MAX_SWATCHES && <span aria-hidden>+{loaded.length - MAX_SWATCHES}</span>}
-      <span className="truncate" aria-hidden={loaded.length > 1}>
-        {summary}
+      <span className="filaments-name" aria-hidden={loaded.length > 1}>
+        <span className="truncate">{summary}</span>
       </span>
       {loaded.length > 1 && <span className="sr-only">{names}</span>}
     </p>
