@@ -72,12 +72,12 @@ function describePrinter(id: string, own = items.filter(({ subject }) => subject
 it('puts trouble first whatever its group, then tasks, prints and the rest', () => {
   const ranked = rankPrinters(shop, findPrinters(tables.printers, ALL), items);
   expect(ranked.map(({ id }) => id)).toEqual([
-    ...['I-runaway', 'H-runout', 'F-failed', 'E-plate', 'D-is-over'],
+    ...['I-runaway', 'H-runout', 'E-plate', 'F-failed', 'D-is-over'],
     ...['C-prints', 'B-free', 'J-unplugged', 'A-mends'],
   ]);
   expect(countTones(ranked).slice(0, 3)).toEqual([
-    { tone: 'trouble', count: 3 },
-    { tone: 'task', count: 1 },
+    { tone: 'trouble', count: 2 },
+    { tone: 'task', count: 2 },
     { tone: 'printing', count: 2 },
   ]);
 });
@@ -85,7 +85,7 @@ it('puts trouble first whatever its group, then tasks, prints and the rest', () 
 it.each([
   ['I-runaway', { tone: 'trouble', title: 'Temperature fault', detail: 'Thermal runaway' }],
   ['H-runout', { tone: 'trouble', title: 'Out of filament' }],
-  ['F-failed', { tone: 'trouble', title: 'Print failed', file: 'lid.gcode' }],
+  ['F-failed', { tone: 'task', detail: 'Failed', file: 'lid.gcode' }],
   ['E-plate', { tone: 'task', title: 'Plate to clear' }],
   ['C-prints', { tone: 'printing', title: 'Printing', file: 'lid.gcode' }],
   ['J-unplugged', { tone: 'offline', title: 'Offline' }],

@@ -51,7 +51,11 @@ export function formatCondition(
   const running = formatRunName(translator, live, shop) ?? '';
   if (item !== null) {
     const text = formatItem(translator, item);
-    return { ...text, file: text.file || running };
+    // A failure that someone has dealt with leaves an ordinary plate, whose parts must not pass for good ones.
+    const outcome = item.kind === 'plate' ? shop.prints.get(item.print?.id ?? '')?.outcome : undefined;
+    const isBad = outcome === 'failed' || outcome === 'cancelled';
+    const facts = [isBad && translator.t(`printers.page.outcome.${outcome}`), text.detail];
+    return { title: text.title, detail: facts.filter(Boolean).join(' · '), file: text.file || running };
   }
   const detail = state === 'maintenance' ? live.printer.note : (formatTask(translator, live) ?? '');
   return { title: translator.t(`components.states.${state}`), detail, file: running };

@@ -101,7 +101,6 @@ it('shows print progress, labelled as an estimate', async () => {
   const page = await fixture().ui.open(1);
   const card = printerOf(page, 'XL-1');
   await expectText(card, /≈ \d+%/, /left/);
-  await page.screenshot({ path: '/tmp/look/printers/small.png' });
   const bar = card.getByRole('progressbar', { name: 'Estimated progress of J-NOW' });
   expect(Number(await bar.getAttribute('aria-valuenow'))).toBeLessThan(100);
 });
@@ -116,7 +115,7 @@ it('filters by group and status', async () => {
   await printerOf(page, 'MK4S-1').waitFor();
 });
 
-it('puts a failure first, but not while the pointer is on a tile', async () => {
+it('puts a new task first, but not while the pointer is on a tile', async () => {
   const page = await fixture().ui.open(1);
   const first = page.getByRole('article').first();
   await expectText(first, 'MK4S-1');
@@ -125,7 +124,7 @@ it('puts a failure first, but not while the pointer is on a tile', async () => {
   await point(first, 'pointermove');
   await seedAsOwner(fixture().shop.url(1), [{ type: 'job.fail', id: 'J-NOW', usedMg: 0 }]);
   await page.clock.runFor(500);
-  await expectText(printerOf(page, 'XL-1'), 'Print failed');
+  await expectText(printerOf(page, 'XL-1'), 'Plate to clear', 'Failed');
   await expectText(first, 'MK4S-1');
   await page.clock.resume();
   await expectText(first, 'XL-1');

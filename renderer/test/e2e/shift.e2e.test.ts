@@ -93,7 +93,7 @@ it('runs a full shift, from selecting an operator to reviewing and undoing activ
   expect(await fieldOf(failed, 'Queue this copy again').isChecked()).toBe(true);
   await fill(failed, { 'Filament used (g)': '12.5' });
   await submit(failed, 'Mark as failed');
-  await expectText(card, /Print failed/, /clip.gcode/);
+  await expectText(card, /Plate to clear/, /Failed/, /clip.gcode/);
 
   // Clear the plate on its own first, and later as part of a start.
   await openPanel(page, 'XL-1');

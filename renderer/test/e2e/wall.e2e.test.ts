@@ -99,10 +99,10 @@ const statesOf = (page: Page) =>
 
 describe('24 printers on a television', () => {
   it.each([
-    ['en', 'light', ['Print failed', 'Plate to clear', 'Printing', 'Idle', 'Maintenance']],
-    ['en', 'dark', ['Print failed', 'Plate to clear', 'Printing', 'Idle', 'Maintenance']],
-    ['de', 'light', ['Fehldruck', 'Platte räumen', 'Im Druck', 'Frei', 'Wartung']],
-    ['de', 'dark', ['Fehldruck', 'Platte räumen', 'Im Druck', 'Frei', 'Wartung']],
+    ['en', 'light', ['Plate to clear', 'Printing', 'Idle', 'Maintenance']],
+    ['en', 'dark', ['Plate to clear', 'Printing', 'Idle', 'Maintenance']],
+    ['de', 'light', ['Platte räumen', 'Im Druck', 'Frei', 'Wartung']],
+    ['de', 'dark', ['Platte räumen', 'Im Druck', 'Frei', 'Wartung']],
   ] as const)('are legible from a distance without scrolling: %s, %s', async (language, theme, labels) => {
     await openWall(TELEVISION, theme, language);
     await expect.poll(() => page.getByRole('article').count(), { timeout: UI_TIMEOUT_MS }).toBe(PRINTERS);

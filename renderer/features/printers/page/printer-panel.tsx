@@ -2,7 +2,7 @@ import { ArrowLeft, X } from 'lucide-react';
 import { useEffect } from 'react';
 import { Trans } from 'react-i18next';
 import type { AttentionItem } from '../../../../shared/attention/item.ts';
-import { formatItem } from '../../../../shared/attention/messages.ts';
+import { formatItem, type ItemText } from '../../../../shared/attention/messages.ts';
 import type { Printer } from '../../../../shared/domain/model.ts';
 import { FileName } from '../../../components/file-name.tsx';
 import { InlineNotice } from '../../../components/inline-notice.tsx';
@@ -125,7 +125,7 @@ function Now({ printer }: Readonly<{ printer: Printer }>) {
       </StateBand>
       <div className="page-part printer-now">
         {listed.map((item) => (
-          <Need key={item.id} item={item} titled={item.id !== main?.id} printer={printer} />
+          <Need key={item.id} item={item} main={item.id === main?.id ? condition : null} printer={printer} />
         ))}
         {isConnected && <PrinterAlerts printer={id} items={items} />}
         <InlineNotice scope={`printer:${id}`} />
@@ -144,17 +144,18 @@ function Now({ printer }: Readonly<{ printer: Printer }>) {
   );
 }
 
-/** `titled` is false for the item that the band names. */
-type NeedProps = Readonly<{ item: AttentionItem; titled: boolean; printer: Printer }>;
+/** `main` is the text of the item that the band names. */
+type NeedProps = Readonly<{ item: AttentionItem; main: ItemText | null; printer: Printer }>;
 
-function Need({ item, titled, printer }: NeedProps) {
-  const { title, detail, file } = formatItem(useTranslator(), item);
+function Need({ item, main, printer }: NeedProps) {
+  const translator = useTranslator();
+  const { title, detail, file } = { ...formatItem(translator, item), ...(main && { detail: main.detail }) };
   const print = 'print' in item ? item.print : null;
   // A running print is shown below.
   const isRunning = print !== null && [printer.print, printer.connection?.external?.print].includes(print.id);
   return (
     <div role="group" className="printer-need" data-severity={item.severity} aria-label={title}>
-      {titled && <strong>{title}</strong>}
+      {main === null && <strong>{title}</strong>}
       <PlatePicture item={item} />
       {file !== '' && !isRunning && (
         <p>
