@@ -90,7 +90,8 @@ export default tseslint.config(
     ...reactHooks.configs.flat['recommended-latest'],
   },
   {
-    files: ['**/*.test.ts', '**/*.test.tsx'],
+    // The decoder indexes arrays in every line, within bounds that the standard sets.
+    files: ['**/*.test.ts', '**/*.test.tsx', 'electron/printers/cameras/h264/**'],
     rules: { '@typescript-eslint/no-non-null-assertion': 'off' },
   },
 );

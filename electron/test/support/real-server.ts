@@ -1,4 +1,4 @@
-/** Runs Debian's own servers for the printer driver tests. `.ci/run` installs them. */
+/** Runs servers from Debian and conda-forge for the tests of drivers and cameras. `.ci/run` installs them. */
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { chmod, mkdtemp, rm } from 'node:fs/promises';
@@ -9,11 +9,11 @@ import { onTestFinished } from 'vitest';
 import { freePorts } from './free-ports.ts';
 import { until } from './until.ts';
 
-type ServerName = 'mosquitto' | 'vsftpd' | 'lighttpd' | 'ustreamer' | 'aiosmtpd';
+type ServerName = 'mosquitto' | 'vsftpd' | 'lighttpd' | 'ustreamer' | 'aiosmtpd' | 'mediamtx' | 'ffmpeg';
 type Location = Readonly<{ port: number; dir: string }>;
 export type RealServer = Location & Readonly<{ stop: () => Promise<void> }>;
 
-const findProgram = (name: ServerName) => [`/usr/sbin/${name}`, `/usr/bin/${name}`].find(existsSync);
+const findProgram = (name: ServerName) => ['/usr/sbin', '/usr/bin', '/usr/local/bin', '/opt/mediamtx/bin'].map((folder) => join(folder, name)).find(existsSync);
 
 /** For `describe.skipIf`. Always false in CI, where a missing server must fail the test. */
 export const lacksServer = (...names: ServerName[]): boolean =>
@@ -40,7 +40,7 @@ export async function startRealServer(
   env: (location: Location) => string[] = () => [],
 ): Promise<RealServer> {
   const program = findProgram(name);
-  if (program === undefined) throw new Error(`${name} is not installed. Run: apt-get install ${name}`);
+  if (program === undefined) throw new Error(`${name} is not installed. See .ci/run.`);
   const [port = 0] = await freePorts(1);
   const dir = await mkdtemp(join(tmpdir(), `printraft-${name}-`));
   onTestFinished(() => rm(dir, { recursive: true, force: true }));
