@@ -187,9 +187,9 @@ export function authorize(
         demand('printers.manage');
         return workstation.printers.discover();
       },
-      async camera(id, waitMs) {
+      async camera(...args) {
         demand('shop.view');
-        return workstation.printers.camera(id, waitMs);
+        return workstation.printers.camera(...args);
       },
       async record(id, action) {
         demand('settings.manage');

@@ -7,7 +7,7 @@ import type {
   ObjectsResult,
   TemperatureSample,
 } from '../../shared/contract/printer-control.ts';
-import type { CameraFrame } from '../../shared/contract/camera.ts';
+import type { CameraSize, CameraView } from '../../shared/contract/camera.ts';
 import type { SavedPrintFile } from '../../shared/contract/print-files.ts';
 import type { DiscoveredPrinter } from '../../shared/contract/printer-discovery.ts';
 import type { PrinterStatus } from '../../shared/contract/printer-status.ts';
@@ -45,8 +45,8 @@ export interface Printers {
   objects(id: string): Promise<ObjectsResult>;
   /** Starts or extends a search of this workstation's networks, and returns the printers found so far. */
   discover(): Promise<readonly DiscoveredPrinter[]>;
-  /** Waits up to `waitMs` for a fresh camera image, then returns the latest, or null if there is none. */
-  camera(id: string, waitMs: number): Promise<CameraFrame | null>;
+  /** Waits up to `waitMs` for a fresh camera image, unless the camera has a problem, and returns the latest. */
+  camera(id: string, size: CameraSize, waitMs: number): Promise<CameraView>;
   /** Starts, stops or looks up a recording of the printer's traffic, on whichever workstation is connected to it. */
   record(id: string, action: RecordingAction): Promise<RecordingResult>;
   /** Returns the newest recording as JSON lines, or null unless it has finished. Rejects with Unavailable. */

@@ -35,6 +35,7 @@ function setup({ isLocked = false } = {}) {
       uploadProgress: null,
       camera: false,
       simulated: false,
+      liveViewOff: false,
       webUrl: null,
       controls: ['pause', 'resume', 'cancel'],
     };

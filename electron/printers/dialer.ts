@@ -146,7 +146,10 @@ export async function tryConnection(dial: Dial, signal: AbortSignal): Promise<Co
   }
 }
 
-export async function readKey({ readSecret }: DialerPorts, { secretName }: Connection): Promise<string> {
+export async function readKey(
+  { readSecret }: DialerPorts,
+  { secretName }: Pick<Connection, 'secretName'>,
+): Promise<string> {
   const key = secretName === null ? '' : await readSecret(secretName).catch(() => null);
   if (key === null) throw new DriverError('keyMissing');
   return key;

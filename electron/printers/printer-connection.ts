@@ -96,6 +96,8 @@ export class PrinterConnection {
   /** Call every `TICK_MS`. */
   tick(): void {
     if (this.#session !== null && ++this.#silentTicks === SILENT_TICKS) this.#update({ silent: true });
+    const facts = this.#cameraFacts();
+    if (facts.liveViewOff !== this.#reading.liveViewOff) this.#update(facts);
   }
 
   /** Shows where the printer was found, until it connects. */
@@ -136,7 +138,7 @@ export class PrinterConnection {
   }
 
   #onConnected(session: Session): void {
-    const { info, camera } = session.driver;
+    const { info } = session.driver;
     this.#session = session;
     this.#seen = { identity: this.#seen.identity ?? info.identity, fingerprint: info.fingerprint };
     this.#identifiedAt = null;
@@ -144,7 +146,7 @@ export class PrinterConnection {
     this.#update({
       connected: true,
       newAddress: null,
-      camera: camera !== null || typeof this.#record()?.cameraUrl === 'string',
+      ...this.#cameraFacts(),
       simulated: /simulated/i.test(info.version ?? ''),
       controls: controlsOf(session.driver),
     });
@@ -161,9 +163,23 @@ export class PrinterConnection {
     }
     this.#session = null;
     const { newAddress, webUrl } = this.#reading;
-    this.#reading = { ...DISCONNECTED, newAddress, webUrl, report: { ...OFFLINE_REPORT, problem } };
+    this.#reading = {
+      ...DISCONNECTED,
+      ...this.#cameraFacts(),
+      newAddress,
+      webUrl,
+      report: { ...OFFLINE_REPORT, problem },
+    };
     this.#publish(this.#reading);
     this.#loop.disconnected(problem);
+  }
+
+  /** A camera with an address of its own works without the printer. */
+  #cameraFacts(): Pick<Reading, 'camera' | 'liveViewOff'> {
+    if (this.#record()?.cameraUrl) return { camera: true, liveViewOff: false };
+    const source = this.#session?.driver.camera ?? null;
+    const liveViewOff = source?.kind === 'rtsp' && source.isOff();
+    return { camera: source !== null && !liveViewOff, liveViewOff };
   }
 
   #record() {

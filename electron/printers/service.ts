@@ -2,6 +2,7 @@
 import { setMaxListeners } from 'node:events';
 import { uptime } from 'node:os';
 import { z } from 'zod';
+import type { CameraSize } from '../../shared/contract/camera.ts';
 import { CONTROLS } from '../../shared/contract/controls.ts';
 import {
   type ConnectionInput,
@@ -23,7 +24,7 @@ import type { ConnectionSettings } from '../../shared/domain/printers/connection
 import { type AttemptedPrint, hasLiveAttempt } from '../../shared/domain/prints/schema.ts';
 import type { CommandResult } from '../../shared/domain/results.ts';
 import { settingsOf } from '../../shared/domain/settings/schema.ts';
-import { hostOf, normaliseCameraAddress, withHost } from '../../shared/drivers/address.ts';
+import { hostOf, normaliseCameraAddress, splitLogin, withHost } from '../../shared/drivers/address.ts';
 import type { Printers, StatusListener } from '../api/printers-interface.ts';
 import { type ChangeBatch, Unavailable } from '../api/workstation-interface.ts';
 import type { Channel } from '../cluster/transport/channel.ts';
@@ -33,7 +34,15 @@ import { networkError } from './drivers/address.ts';
 import { DriverError } from './drivers/driver.ts';
 import { AddressFinder } from './address-finder.ts';
 import { Assigner } from './assigner.ts';
-import { applyManifest, dialInput, dialMoved, dialPrinter, mustProve, tryConnection } from './dialer.ts';
+import {
+  applyManifest,
+  dialInput,
+  dialMoved,
+  dialPrinter,
+  mustProve,
+  readKey,
+  tryConnection,
+} from './dialer.ts';
 import type { ControlJournal } from './control-journal.ts';
 import { within } from './controls/deadline.ts';
 import { valuesOf } from './controls/rules.ts';
@@ -78,7 +87,7 @@ export type ServicePorts = Omit<
       context?: Author & { key?: string },
     ) => Promise<CommandResult>;
     saveConnection: (
-      settings: ConnectionSettings & { secret?: string },
+      settings: ConnectionSettings & { secret?: string; cameraLogin?: string },
       author?: Author,
     ) => Promise<CommandResult>;
     discover: Printers['discover'];
@@ -282,8 +291,8 @@ export class PrinterService implements Printers {
     return this.#ports.discover();
   }
 
-  camera(id: string, waitMs: number) {
-    return this.#cameras.frame(id, waitMs);
+  camera(id: string, size: CameraSize, waitMs: number) {
+    return this.#cameras.view(id, size, waitMs);
   }
 
   /**
@@ -326,8 +335,12 @@ export class PrinterService implements Printers {
 
   async setConnection(id: string, input: ConnectionInput | null, author?: Author): Promise<CommandResult> {
     if (input === null) return this.#ports.submit({ type: 'printer.disconnect', id }, author);
-    const { url, samePrinter, ...settings } = applyManifest(this.#ports, input);
-    const cameraUrl = input.cameraUrl && normaliseCameraAddress(input.cameraUrl);
+    const { url, samePrinter, cameraUser, cameraPassword, ...rest } = applyManifest(this.#ports, input);
+    const typed = input.cameraUrl ? splitLogin(input.cameraUrl) : undefined;
+    const cameraUrl = typed ? normaliseCameraAddress(typed.address) : input.cameraUrl;
+    const hasFields = typeof (cameraUser ?? cameraPassword) === 'string';
+    const cameraLogin = hasFields ? `${cameraUser ?? ''}:${cameraPassword ?? ''}` : typed?.login;
+    const settings = { ...rest, cameraLogin: cameraLogin === ':' ? '' : cameraLogin };
     // The rules cannot check this: refused commands are logged too, and a bad address may contain a password.
     if (url === null || (input.cameraUrl && cameraUrl === null))
       return refuse({ code: 'badAddress', params: { field: url === null ? 'url' : 'cameraUrl' } });
@@ -541,12 +554,17 @@ export class PrinterService implements Printers {
   #cameraRoute(id: string): CameraRoute | null {
     const connection = this.#records.get(id);
     const [node, reading] = this.#bestReading(id) ?? [];
-    if (connection === undefined || node === undefined || !reading?.connected || !reading.camera) return null;
-    if (node !== this.#ports.self) return { key: `${node} ${connection.revision}`, peer: node };
-    const { url, cameraUrl } = connection;
+    if (connection === undefined || node === undefined || !reading?.camera) return null;
+    const { url, cameraUrl, cameraSecretName, revision } = connection;
+    const key = `${node} ${revision}`;
+    if (node !== this.#ports.self) return { key, peer: node };
+    if (cameraUrl !== null) {
+      const readLogin = () => readKey(this.#ports, { secretName: cameraSecretName });
+      const source = { kind: 'snapshot', url: cameraUrl } as const;
+      return { key, source, configuredUrl: cameraUrl, ...(cameraSecretName && { readLogin }) };
+    }
     const driver = this.#connections.get(id)?.session?.driver;
-    const source = cameraUrl === null ? driver?.camera : ({ kind: 'snapshot', url: cameraUrl } as const);
-    return driver && source ? { key: driver, source, configuredUrl: cameraUrl ?? url } : null;
+    return driver?.camera ? { key: driver, source: driver.camera, configuredUrl: url } : null;
   }
 
   #refreshStatus(id: string): void {

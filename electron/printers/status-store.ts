@@ -53,6 +53,7 @@ export class StatusStore {
       const status: PrinterStatus = {
         ...last,
         ...(reading?.connected === false && { state: 'offline', problem: reading.report.problem }),
+        camera: reading?.camera === true || last.camera,
         newAddress: reading?.newAddress ?? null,
         webUrl: reading?.webUrl ?? last.webUrl,
         printer,

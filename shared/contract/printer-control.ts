@@ -56,13 +56,30 @@ export const ConnectionInput = z
       description: 'Refuses a new address, and changes nothing, unless the same printer answers there.',
     }),
     cameraUrl: z
-      .url({ protocol: /^https?$/ })
-      .max(200)
-      .regex(/^\w+:\/\/[^/@]+(\/|$)/, 'must not contain a user name or password')
+      .string()
+      .max(400)
+      .regex(
+        /^(https?:\/\/[^/@]+(\/|$)|rtsps?:\/\/\S)/i,
+        'must be an http, https, rtsp or rtsps URL, and only the last two may contain a password',
+      )
       .nullish()
       .meta({
-        description: 'A snapshot or MJPEG URL to use instead of the camera that the printer reports.',
+        description:
+          'A snapshot, MJPEG or RTSP URL to use instead of the camera that the printer reports. A user name and password in an RTSP URL are taken out and stored as a secret.',
       }),
+    cameraUser: z
+      .string()
+      .max(128)
+      .regex(/^[^:\p{Cc}]*$/u, 'must not contain a colon')
+      .nullish()
+      .meta({
+        description:
+          'For Basic or digest authentication at `cameraUrl`. Send it together with `cameraPassword`.',
+      }),
+    cameraPassword: z.string().max(256).nullish().meta({
+      description:
+        "If both are empty, the stored login is deleted. If both are omitted, it is kept unless the camera's host or port changes.",
+    }),
     startOptions: z
       .record(z.string().max(64), z.string().max(64).nullable())
       .nullish()

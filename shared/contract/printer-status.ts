@@ -189,6 +189,9 @@ export type NewAddress = z.output<typeof NewAddress>;
 export const ConnectionStatus = z.object({
   uploadProgress: z.number().min(0).max(1).nullable(),
   camera: z.boolean(),
+  liveViewOff: z
+    .boolean()
+    .meta({ description: "It has a camera, which is switched off in the printer's settings." }),
   simulated: z.boolean(),
   newAddress: NewAddress.nullish().meta({
     description: 'Where an unreachable printer was found. To accept, save the connection with `samePrinter`.',
@@ -204,6 +207,7 @@ export const ConnectionStatus = z.object({
 export const NO_CONNECTION_STATUS: z.output<typeof ConnectionStatus> = {
   uploadProgress: null,
   camera: false,
+  liveViewOff: false,
   simulated: false,
   newAddress: null,
   webUrl: null,

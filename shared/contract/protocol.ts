@@ -43,7 +43,7 @@ import {
   type ObjectsResult,
   type TemperatureSample,
 } from './printer-control.ts';
-import type { CameraReply } from './camera.ts';
+import { type CameraReply, CameraSize } from './camera.ts';
 import type { SavedPrintFile } from './print-files.ts';
 import type { DiscoveredPrinter } from './printer-discovery.ts';
 import type { PrinterStatus } from './printer-status.ts';
@@ -190,9 +190,9 @@ export const Requests = {
   /** Starts or extends a search for printers, and returns those found so far. */
   discover: request(z.object({})).returns<Readonly<{ printers: readonly DiscoveredPrinter[] }>>(),
   /** Returns the latest camera image, without waiting for a camera that is still connecting. */
-  camera: request(z.object({ printer: Id, known: z.string().max(200).optional() })).returns<
-    Readonly<{ frame: CameraReply | null }>
-  >(),
+  camera: request(
+    z.object({ printer: Id, size: CameraSize.default('small'), known: z.string().max(200).optional() }),
+  ).returns<CameraReply>(),
 } as const;
 export type RequestName = keyof typeof Requests;
 /** Request parameters as the client sends them. */

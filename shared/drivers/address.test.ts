@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { normaliseAddress, normaliseCameraAddress } from './address.ts';
+import { normaliseAddress, normaliseCameraAddress, splitLogin } from './address.ts';
 import { MANIFESTS } from './manifests.ts';
 
 it.each([
@@ -20,4 +20,14 @@ it.each([
 it("keeps a camera's query unless it has a password", () => {
   expect(normaliseCameraAddress('cam/webcam/?action=stream')).toBe('http://cam/webcam/?action=stream');
   expect(normaliseCameraAddress('cam/snap?user=a&pwd=b')).toBeNull();
+});
+
+it.each([
+  ['rtsp://Cam:554/live?channel=1', 'rtsp://cam/live?channel=1', undefined],
+  ['rtsp://ada:p%40ss@cam:8554/live', 'rtsp://cam:8554/live', 'ada:p@ss'],
+  ['rtsps://ada:10%/#@:x@cam/live', 'rtsps://cam/live', 'ada:10%/#@:x'],
+  ['rtsp://cam/user=ada_password=x_channel=1', null, undefined],
+])('keeps no password in the address %s', (text, expected, login) => {
+  const split = splitLogin(text);
+  expect([normaliseCameraAddress(split.address), split.login]).toEqual([expected, login]);
 });

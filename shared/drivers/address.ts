@@ -12,10 +12,15 @@ export type AddressSyntax = Readonly<{
 
 export const HTTP_ADDRESS: AddressSyntax = { schemes: { http: 80, https: 443 }, path: true };
 
+const CAMERA_ADDRESS: AddressSyntax = {
+  schemes: { ...HTTP_ADDRESS.schemes, rtsp: 554, rtsps: 322 },
+  path: true,
+};
+
 /** Has no place for a user name or password: every viewer can read an address. */
 const ADDRESS =
   /^(?:([a-z]+):\/\/)?(\w[\w.-]*|\[[\da-f:.]+\])(?::(\d{1,5}))?(\/[\w.~%+,=:/-]*)?(\?[\w.~%+,=&:/-]*)?(?:#[^@]*)?$/i;
-const CREDENTIAL_PARAMETER = /[?&][\w-]*(?:key|token|pass|password|pwd|secret)=/i;
+const CREDENTIAL_PARAMETER = /(?:key|token|pass|password|pwd|secret)=/i;
 
 function parse(text: string, { schemes }: AddressSyntax) {
   const [, given, host, digits, path = '', query = ''] = ADDRESS.exec(text.trim()) ?? [];
@@ -40,10 +45,26 @@ export function normaliseAddress(syntax: AddressSyntax, text: string): string | 
 
 /** Like `normaliseAddress`, but keeps the path and query as they are. */
 export function normaliseCameraAddress(text: string): string | null {
-  const parts = parse(text, HTTP_ADDRESS);
-  return parts === null || CREDENTIAL_PARAMETER.test(parts.query)
+  const parts = parse(text, CAMERA_ADDRESS);
+  return parts === null || CREDENTIAL_PARAMETER.test(parts.path + parts.query)
     ? null
     : parts.origin + parts.path + parts.query;
+}
+
+/**
+ * Takes the `USER:PASSWORD` out of an RTSP address, where cameras' manuals put it. The password may be percent-encoded
+ * or not.
+ */
+export function splitLogin(text: string): Readonly<{ address: string; login?: string }> {
+  const [, scheme = '', user = '', password = '', rest] =
+    /^(rtsps?:\/\/)([^:/]*?)(?::(.*))?@([^@]*)$/i.exec(text.trim()) ?? [];
+  if (rest === undefined) return { address: text };
+  const login = `${user}:${password}`;
+  try {
+    return { address: scheme + rest, login: decodeURIComponent(login) };
+  } catch {
+    return { address: scheme + rest, login };
+  }
 }
 
 const HOST = /(?<=^\w+:\/\/)(?:\[[^\]]*\]|[^:/?]+)/;

@@ -189,15 +189,14 @@ export function createClientConnection(
       runRequest<'savePrintFile'>(id, () => workstation().printers.savePrintFile(print, { operator })),
     discover: (id) =>
       runRequest<'discover'>(id, async () => ({ printers: await workstation().printers.discover() })),
-    camera: (id, { printer, known }) =>
+    camera: (id, { printer, size, known }) =>
       runRequest<'camera'>(id, async () => {
-        const frame = await workstation().printers.camera(printer, CAMERA_WAIT_MS);
+        const { frame, problem } = await workstation().printers.camera(printer, size, CAMERA_WAIT_MS);
         // A client that is behind skips images, so that they do not delay its changes.
-        if (frame === null || port.unsent() > WAIT_AT_BYTES / 2) return { frame: null };
+        if (frame === null || port.unsent() > WAIT_AT_BYTES / 2) return { frame: null, problem };
         const { jpeg, ...rest } = frame;
-        return {
-          frame: { ...rest, base64: frame.id === known ? null : Buffer.from(jpeg).toString('base64') },
-        };
+        const base64 = frame.id === known ? null : Buffer.from(jpeg).toString('base64');
+        return { frame: { ...rest, base64 }, problem };
       }),
     plan: (id, params) => {
       if (plans >= MAX_PLANS) fail(id, 'unavailable', 'Too many import previews are in progress.');

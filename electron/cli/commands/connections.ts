@@ -51,7 +51,7 @@ export function addConnectionCommands(printers: Command, context: CliContext): v
     .description('Connect a printer, or change its address.')
     .option('--ask-secret', 'ask for the API key, password or access code, or read it from stdin')
     .option('--serial <serial>', 'serial number, for the kinds that take one')
-    .option('--camera-url <url>', 'snapshot or MJPEG URL')
+    .option('--camera-url <url>', 'snapshot, MJPEG or RTSP URL')
     .option('--retrust', 'accept a printer whose identity or certificate has changed')
     .action(async (printer: string, kind: string, url: string, { askSecret, ...options }: ConnectOptions) => {
       const { id, name } = await writer().findPrinter(printer);

@@ -19,6 +19,8 @@ const SYNC_MS = 5_000;
 
 const Key = z.custom<Uint8Array>((key) => key instanceof Uint8Array && key.length === KEY_BYTES);
 
+type Seal = (name: string, value: string) => Secret;
+
 export type SecretPorts = Readonly<{
   keys: KeyFiles;
   secrets: () => ReadonlyMap<string, Secret>;
@@ -100,35 +102,54 @@ export class SecretStore {
   }
 
   /**
-   * Saves a printer's connection and its key in one command. An empty key removes the stored one. Each key gets a new
-   * name, so a reader can never pair it with another revision's address.
+   * Saves a printer's connection, its key and its camera's login in one command. An empty value removes the stored one.
+   * Each gets a new name, so a reader can never pair it with another revision's address.
    */
   async setConnection(
-    { secret: value, ...settings }: ConnectionSettings & Readonly<{ secret?: string | undefined }>,
+    {
+      secret,
+      cameraLogin,
+      ...settings
+    }: ConnectionSettings & Readonly<{ secret?: string | undefined; cameraLogin?: string | undefined }>,
     author?: Author,
   ): Promise<CommandResult> {
     const command = { ...settings, type: 'printer.connect' } as const;
-    if (value === undefined) return this.#ports.submit(command, author);
-    const submit = (secret: Secret | null) => this.#ports.submit({ ...command, secret }, author);
-    return value === ''
-      ? submit(null)
-      : this.commit(`printer.${randomBytes(12).toString('hex')}`, value, submit);
+    const submit = (seal?: Seal) => {
+      const sealed = (value: string) =>
+        value && seal ? seal(`printer.${randomBytes(12).toString('hex')}`, value) : null;
+      return this.#ports.submit(
+        {
+          ...command,
+          ...(secret !== undefined && { secret: sealed(secret) }),
+          ...(cameraLogin !== undefined && { cameraSecret: sealed(cameraLogin) }),
+        },
+        author,
+      );
+    };
+    return secret || cameraLogin ? this.#withKey(submit) : submit();
   }
 
   /** Encrypts a value for a command that stores it. `submit` is called again if the shop key has changed. */
-  async commit(
+  commit(
     name: string,
     value: string,
     submit: (secret: Secret) => Promise<CommandResult>,
   ): Promise<CommandResult> {
+    return this.#withKey((seal) => submit(seal(name, value)));
+  }
+
+  async #withKey(submit: (seal: Seal) => Promise<CommandResult>): Promise<CommandResult> {
     await this.#ports.barrier();
     for (;;) {
       const id = this.#keyId();
       const key = id === undefined ? (this.#candidate ??= randomBytes(KEY_BYTES)) : await this.obtainKey(id);
       if (key === null) return SHOP_KEY_MISSING;
       await this.#replicate(key);
-      const ciphertext = encrypt(key, Buffer.from(value), name);
-      const result = await submit({ id: name, keyId: keyIdOf(key), ciphertext });
+      const result = await submit((name, value) => ({
+        id: name,
+        keyId: keyIdOf(key),
+        ciphertext: encrypt(key, Buffer.from(value), name),
+      }));
       if (key === this.#candidate) this.#candidate = undefined;
       // This refusal means that another workstation's key was committed first.
       if (result.ok || result.refusal.code !== 'shopKeyMissing') return result;

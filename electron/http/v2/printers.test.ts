@@ -48,7 +48,7 @@ it.each([null, { id: 'old', ageMs: 60_000, jpeg: Buffer.of(0xff) }])(
   'answers 502 without a recent picture',
   async (frame) => {
     server.solo.printers.set('live', { camera: true });
-    vi.spyOn(server.solo.printers, 'camera').mockResolvedValueOnce(frame);
+    vi.spyOn(server.solo.printers, 'camera').mockResolvedValueOnce({ frame, problem: null });
     expect(await send('GET', '/printers/live/camera')).toMatchObject({
       status: 502,
       body: { code: 'noPicture' },

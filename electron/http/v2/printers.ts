@@ -10,7 +10,7 @@ import {
   PrintObjects,
   TemperatureSample,
 } from '../../../shared/contract/printer-control.ts';
-import { CAMERA_STALE_MS } from '../../../shared/contract/camera.ts';
+import { CAMERA_STALE_MS, formatCameraProblem } from '../../../shared/contract/camera.ts';
 import { type ControlAction, CONTROLS } from '../../../shared/contract/controls.ts';
 import { DiscoveredPrinter } from '../../../shared/contract/printer-discovery.ts';
 import { formatPrinterProblem } from '../../../shared/contract/printer-messages.ts';
@@ -39,7 +39,8 @@ import { Binary, IdParams, mediaResponse, OperatorHeaders, problems, ReadQuery }
 
 const PATH = '/api/v2/printers/:id';
 const LOCAL = 'This is always a local read, so it works while the shop is read-only.';
-const CAMERA_WAIT_MS = 5_000;
+/** A video's keyframes can be ten seconds apart. */
+const CAMERA_WAIT_MS = 12_000;
 const Status = PrinterStatus.meta({ id: 'PrinterStatus' });
 
 const NOT_CONNECTED = {
@@ -169,11 +170,17 @@ function registerCamera(app: ZodApp): void {
     handler: async (request, reply) => {
       const { workstation, params } = request;
       await requirePrinter(request, params.id);
-      if (workstation.printers.statuses().get(params.id)?.camera !== true)
-        throw new HttpError(404, 'This printer reports no camera.', {}, 'noCamera');
-      const frame = await workstation.printers.camera(params.id, CAMERA_WAIT_MS);
+      const { camera, liveViewOff } = workstation.printers.statuses().get(params.id) ?? NO_CONNECTION_STATUS;
+      if (!camera)
+        throw new HttpError(
+          404,
+          liveViewOff ? ENGLISH.t('cameras.liveViewOff') : 'This printer reports no camera.',
+          {},
+          'noCamera',
+        );
+      const { frame, problem } = await workstation.printers.camera(params.id, 'large', CAMERA_WAIT_MS);
       if (frame === null || frame.ageMs > CAMERA_STALE_MS)
-        throw new HttpError(502, ENGLISH.t('cameras.none'), {}, 'noPicture');
+        throw new HttpError(502, formatCameraProblem(ENGLISH, problem), {}, 'noPicture');
       return reply
         .type('image/jpeg')
         .headers({ 'cache-control': 'no-store', age: Math.floor(frame.ageMs / 1000) })

@@ -1,13 +1,15 @@
 import { once } from 'node:events';
 import { createServer, type ServerResponse } from 'node:http';
-import type { AddressInfo } from 'node:net';
+import type { AddressInfo, Socket } from 'node:net';
 import { Readable } from 'node:stream';
-import { setImmediate } from 'node:timers/promises';
+import { setImmediate, setTimeout } from 'node:timers/promises';
+import { decode } from 'jpeg-js';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { resolveCamera } from './address.ts';
 import { type CameraRoute, Cameras } from './cameras.ts';
 import { MAX_FRAME_BYTES, splitMjpeg } from './jpeg.ts';
 import { CameraMessage } from './messages.ts';
+import { interleaved, rtpPacket, serveRtsp, SLICE } from './testing/rtsp-server.ts';
 
 const WAIT = { timeout: 4_000 };
 const jpeg = (size: number) =>
@@ -16,6 +18,9 @@ const part = (image: Buffer, header = `Content-Length: ${image.length}`) =>
   Buffer.concat([Buffer.from(`--edge\r\n${header}\r\n\r\n`), image, Buffer.from('\r\n')]);
 const stream = (bytes: Buffer) => (response: ServerResponse) =>
   response.writeHead(200, { 'content-type': 'multipart/x-mixed-replace;boundary=edge' }).write(bytes);
+
+const frameOf = async (node: Cameras, waitMs: number) => (await node.view('P', 'small', waitMs)).frame;
+const problemOf = async (node: Cameras) => (await node.view('P', 'small', WAIT.timeout)).problem;
 
 /** A camera, the workstation that reads it, and another one. */
 async function setUp(answer: (response: ServerResponse) => unknown, timing = {}) {
@@ -57,16 +62,16 @@ describe('Cameras', () => {
   it('shares one connection between all viewers, and closes it when they leave', async () => {
     const image = jpeg(300_000);
     const { owner, viewer, requests } = await setUp(stream(part(image)), { idleMs: 200 });
-    const frames = await Promise.all([owner, viewer, viewer].map((node) => node.frame('P', WAIT.timeout)));
+    const frames = await Promise.all([owner, viewer, viewer].map((node) => frameOf(node, WAIT.timeout)));
     expect(frames.map((frame) => image.equals(frame!.jpeg))).toEqual([true, true, true]);
     await expect.poll(() => requests, WAIT).toEqual({ total: 1, open: 0 });
   });
 
   it('releases the camera when the printer moves to another workstation', async () => {
     const { owner, requests, routes } = await setUp(stream(part(jpeg(9))));
-    await owner.frame('P', WAIT.timeout);
+    await frameOf(owner, WAIT.timeout);
     routes.owner = { key: '2', peer: 'viewer' };
-    expect(await owner.frame('P', 0)).toBeNull();
+    expect(await frameOf(owner, 0)).toBeNull();
     await expect.poll(() => requests, WAIT).toEqual({ total: 1, open: 0 });
   });
 
@@ -77,8 +82,8 @@ describe('Cameras', () => {
       configuredUrl: '',
       source: { kind: 'frames', open: () => Readable.from([jpeg(9)]) },
     };
-    expect((await viewer.frame('P', WAIT.timeout))?.jpeg).toEqual(jpeg(9));
-    await expect.poll(async () => (await viewer.frame('P', 0))?.ageMs, WAIT).toBeGreaterThan(50);
+    expect((await frameOf(viewer, WAIT.timeout))?.jpeg).toEqual(jpeg(9));
+    await expect.poll(async () => (await frameOf(viewer, 0))?.ageMs, WAIT).toBeGreaterThan(50);
   });
 
   it('reopens a camera that hangs', async () => {
@@ -87,20 +92,114 @@ describe('Cameras', () => {
       silenceMs: 200,
       retryMs: 1,
     });
-    expect((await owner.frame('P', WAIT.timeout))?.jpeg).toEqual(jpeg(9));
+    expect(await problemOf(owner)).toMatchObject({ code: 'silent' });
+    await expect
+      .poll(() => owner.view('P', 'small', 0), WAIT)
+      .toMatchObject({ frame: { jpeg: jpeg(9) }, problem: null });
+  });
+
+  it.each([
+    ['Basic realm="camera"', /^Basic YWRhOnA6dw==$/],
+    ['Basic realm="camera", Digest realm="camera", nonce="1"', /^Digest username="ada".* uri="\/"/],
+  ])('answers the challenge %s', async (challenge, answer) => {
+    const { owner, routes } = await setUp((response) =>
+      answer.test(response.req.headers.authorization ?? '')
+        ? response.end(jpeg(9))
+        : response.writeHead(401, { 'www-authenticate': challenge }).end(),
+    );
+    expect(await problemOf(owner)).toMatchObject({ code: 'login' });
+    routes.owner = { ...routes.owner!, key: '2', readLogin: () => Promise.resolve('ada:p:w') } as CameraRoute;
+    expect((await frameOf(owner, WAIT.timeout))?.jpeg).toEqual(jpeg(9));
+  });
+
+  it('reads no more of a flood than a camera could send', async () => {
+    const { owner, routes } = await setUp(() => undefined);
+    let count = 0;
+    function* flood() {
+      for (; ; count++) yield jpeg(9);
+    }
+    routes.owner = {
+      key: '1',
+      configuredUrl: '',
+      source: { kind: 'frames', open: () => Readable.from(flood()) },
+    };
+    const startedAt = performance.now();
+    await frameOf(owner, WAIT.timeout);
+    await setTimeout(50);
+    expect(count).toBeLessThan(100 + (performance.now() - startedAt) / 10);
   });
 
   it.each<[string, (response: ServerResponse) => unknown]>([
     ['another format', (response) => response.writeHead(200, { 'content-type': 'image/jpeg' }).end('<svg/>')],
     ['a redirect', (response) => response.writeHead(302, { location: '/other' }).end(jpeg(9))],
+    [
+      'a picture of four gigapixels',
+      (response) => response.end(Buffer.from('ffd8ffe00004ffc000ffc0001108fde8fde803', 'hex')),
+    ],
     ['an endless snapshot', (response) => response.write(jpeg(2 * MAX_FRAME_BYTES))],
     ['an endless part', stream(part(jpeg(2 * MAX_FRAME_BYTES), 'Content-Type: image/jpeg'))],
   ])('rejects %s', async (_, answer) => {
     const { owner, errors, requests } = await setUp(answer, { retryMs: 60_000 });
-    await owner.frame('P', 0);
+    await frameOf(owner, 0);
     await expect.poll(() => errors, WAIT).toMatchObject([{ code: 'badResponse' }]);
     await expect.poll(() => requests, WAIT).toEqual({ total: 1, open: 0 });
-    expect(await owner.frame('P', 0)).toBeNull();
+    expect(await frameOf(owner, 0)).toBeNull();
+  });
+});
+
+describe('an RTSP camera', () => {
+  async function watch(...script: Parameters<typeof serveRtsp>) {
+    const camera = await serveRtsp(...script);
+    const shop = await setUp(() => undefined, { idleMs: 200, retryMs: 60_000 });
+    shop.routes.owner = {
+      key: '1',
+      source: { kind: 'snapshot', url: camera.url },
+      configuredUrl: camera.url,
+    };
+    return { ...shop, camera };
+  }
+  const send = (payload: Uint8Array) => (socket: Socket) => socket.write(interleaved(rtpPacket(0, payload)));
+
+  it('is shown on another workstation, kept alive while it is watched, and then released', async () => {
+    const { viewer, camera } = await watch(send(SLICE));
+    const look = async () => (await frameOf(viewer, 1_000))?.jpeg;
+    await expect.poll(look, { timeout: 30_000 }).toBeDefined();
+    expect(decode((await look())!)).toMatchObject({ width: 48, height: 32 });
+    await expect.poll(() => look().then(() => camera.requests.length), WAIT).toBeGreaterThan(4);
+    await expect.poll(() => camera.sockets.size, { timeout: 10_000 }).toBe(0);
+    expect([...camera.requests.slice(0, 5), camera.requests.at(-1)]).toEqual([
+      'OPTIONS /live',
+      'DESCRIBE /live',
+      'SETUP /live/video',
+      'PLAY /live',
+      'OPTIONS /live',
+      'TEARDOWN /live',
+    ]);
+  });
+
+  it.each([
+    ['H.265', '96\r\na=rtpmap:96 H265/90000'],
+    ['MJPEG', '26'],
+  ])('names the codec %s on every workstation', async (detail, format) => {
+    const { viewer } = await watch(() => undefined, `v=0\r\nm=video 0 RTP/AVP ${format}\r\n`);
+    expect(await problemOf(viewer)).toEqual({ code: 'codec', detail });
+  });
+
+  it.each<[string, (socket: Socket) => unknown]>([
+    ['a web page', (socket) => socket.write('HTTP/1.1 200 OK\r\n\r\n<html>')],
+    ['endless text', (socket) => socket.write('x'.repeat(100_000))],
+    ['a packet without a header', (socket) => socket.write(interleaved(Buffer.of(1)))],
+    [
+      'an endless keyframe',
+      (socket) => {
+        const fragment = (n: number) => Buffer.concat([Buffer.of(0x7c, n === 0 ? 0x85 : 5, 0x88)], 60_000);
+        for (let n = 0; n < 80; n++) socket.write(interleaved(rtpPacket(n, fragment(n), false)));
+      },
+    ],
+  ])('is dropped if it sends %s', async (_, play) => {
+    const { owner, camera } = await watch(play);
+    expect(await problemOf(owner)).toMatchObject({ code: 'unreadable' });
+    await expect.poll(() => camera.sockets.size, WAIT).toBe(0);
   });
 });
 

@@ -4,15 +4,24 @@
  */
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { CameraFrame } from '../../../shared/contract/camera.ts';
+import type { CameraProblem, CameraSize, CameraView } from '../../../shared/contract/camera.ts';
+import { networkError } from '../drivers/address.ts';
 import { type CameraSource, DriverError } from '../drivers/driver.ts';
+import { Decoder } from './decoder.ts';
 import { readHttpCamera } from './http-camera.ts';
 import { isJpegFrame } from './jpeg.ts';
 import { type CameraMessage, CHUNK_BYTES } from './messages.ts';
+import { createPacer } from './pace.ts';
+import { openRtsp, readKeyframes } from './rtsp-camera.ts';
 
 /** `key` is compared by identity, and changes whenever the images must come from somewhere else. */
 export type CameraRoute = Readonly<{ key: unknown }> & (LocalRoute | Readonly<{ peer: string }>);
-type LocalRoute = Readonly<{ source: CameraSource; configuredUrl: string }>;
+type LocalRoute = Readonly<{
+  source: CameraSource;
+  configuredUrl: string;
+  /** Reads `USER:PASSWORD` for a camera that has an address and a login of its own. */
+  readLogin?: () => Promise<string | null>;
+}>;
 
 export type CameraPorts = Readonly<{
   /** Returns null if the printer has no camera, or nobody is connected to it. */
@@ -31,11 +40,39 @@ const TIMING = {
   idleMs: 10_000,
   /** A camera that sends no image for this long is reopened. */
   silenceMs: 15_000,
+  /** The same for a video, whose keyframes can be far apart. */
+  videoSilenceMs: 45_000,
   /** The first delay before reopening. It doubles up to four times. */
   retryMs: 1_000,
 };
 const RELAY_WAIT_MS = 3_000;
 const CAPTURE_POLL_MS = 100;
+/** Cameras lock an account after a few wrong passwords, so those are tried this many times less often. */
+const WRONG_LOGIN_FACTOR = 60;
+/** At most about 100 images a second are read. */
+const MIN_IMAGE_BYTES = 160_000;
+
+const PROBLEMS: Readonly<Partial<Record<DriverError['code'], CameraProblem['code']>>> = {
+  unreachable: 'unreachable',
+  timeout: 'silent',
+  wrongKey: 'login',
+  keyMissing: 'login',
+  fileMissing: 'notFound',
+  refused: 'address',
+  loopbackOnly: 'address',
+  certificateChanged: 'certificate',
+  identityChanged: 'certificate',
+  unsupportedFile: 'codec',
+};
+
+function toCameraProblem(error: unknown): CameraProblem {
+  // A packet that is too short for its own header ends in a RangeError.
+  const { code, detail } = error instanceof RangeError ? new DriverError('badResponse') : networkError(error);
+  return {
+    code: PROBLEMS[code] ?? 'unreadable',
+    detail: code === 'unsupportedFile' ? detail.slice(0, 40) : '',
+  };
+}
 
 /** Times are monotonic. */
 type Feed = {
@@ -47,7 +84,10 @@ type Feed = {
   readonly timer: NodeJS.Timeout;
   latest: Readonly<{ id: string; at: number; jpeg: Uint8Array }> | null;
   partial: Readonly<{ id: string; chunks: (Uint8Array | null)[] }> | null;
+  problem: CameraProblem | null;
   watchedAt: number;
+  /** When someone last wanted a large image. */
+  enlargedAt: number;
   requestedAt: number;
 };
 
@@ -55,6 +95,7 @@ export class Cameras {
   readonly #ports: CameraPorts;
   readonly #timing: typeof TIMING;
   readonly #feeds = new Map<string, Feed>();
+  readonly #decoder = new Decoder();
   #stopped = false;
 
   constructor(ports: CameraPorts, timing: Partial<typeof TIMING> = {}) {
@@ -62,30 +103,40 @@ export class Cameras {
     this.#timing = { ...TIMING, ...timing };
   }
 
-  /** Waits up to `waitMs` for a fresh image, then returns the latest, or null if there is none. Never rejects. */
-  async frame(printer: string, waitMs: number): Promise<CameraFrame | null> {
-    const feed = this.#watch(printer);
-    if (feed === null) return null;
+  /** Waits up to `waitMs` for a fresh image, unless the camera has a problem, and returns the latest. Never rejects. */
+  async view(printer: string, size: CameraSize, waitMs: number): Promise<CameraView> {
+    const feed = this.#watch(printer, size);
+    if (feed === null) return { frame: null, problem: null };
     const { route, latest } = feed;
     const freshSince = performance.now() - this.#timing.freshMs;
     if (latest === null || latest.at < freshSince) {
       const arrival = nextFrame(feed, waitMs);
       if ('peer' in route && feed.requestedAt < freshSince) {
         feed.requestedAt = performance.now();
-        void this.#ports.send(route.peer, { type: 'cameraRequest', printer, known: latest?.id ?? null });
+        const known = latest?.id ?? null;
+        void this.#ports.send(route.peer, {
+          type: 'cameraRequest',
+          printer,
+          known,
+          size: this.#sizeOf(feed),
+        });
       }
       await arrival;
     }
-    if (feed.latest === null) return null;
-    const { id, at, jpeg } = feed.latest;
-    return { id, jpeg, ageMs: Math.round(performance.now() - at) };
+    const { latest: image, problem } = feed;
+    const frame = image && {
+      id: image.id,
+      jpeg: image.jpeg,
+      ageMs: Math.round(performance.now() - image.at),
+    };
+    return { frame, problem };
   }
 
-  /** Returns a JPEG that is no older than the call, or null if none arrives within `waitMs`. Never rejects. */
+  /** Returns a large JPEG that is no older than the call, or null if none arrives within `waitMs`. Never rejects. */
   async capture(printer: string, waitMs: number): Promise<Uint8Array | null> {
     const calledAt = performance.now();
     for (let waited = 0; waited < waitMs; waited = performance.now() - calledAt) {
-      const frame = await this.frame(printer, Math.min(RELAY_WAIT_MS, waitMs - waited));
+      const { frame } = await this.view(printer, 'large', Math.min(RELAY_WAIT_MS, waitMs - waited));
       if (frame !== null && frame.ageMs <= performance.now() - calledAt) return frame.jpeg;
       if (!this.#feeds.has(printer)) break;
       await sleep(CAPTURE_POLL_MS);
@@ -94,10 +145,11 @@ export class Cameras {
   }
 
   receive(from: string, message: CameraMessage): void {
-    if (message.type === 'cameraRequest') return void this.#reply(from, message.printer, message.known);
-    const { printer, frame: id, ageMs, index, count, bytes } = message;
-    const feed = this.#feeds.get(printer);
+    if (message.type === 'cameraRequest') return void this.#reply(from, message);
+    const feed = this.#feeds.get(message.printer);
     if (feed === undefined || !('peer' in feed.route) || feed.route.peer !== from) return;
+    if (message.type === 'cameraProblem') return update(feed, { problem: message.problem });
+    const { frame: id, ageMs, index, count, bytes } = message;
     if (feed.partial?.id !== id) feed.partial = { id, chunks: Array<null>(count).fill(null) };
     const { chunks } = feed.partial;
     if (index >= chunks.length) return;
@@ -106,21 +158,28 @@ export class Cameras {
     feed.partial = null;
     feed.requestedAt = -Infinity;
     const jpeg = Buffer.concat(chunks);
-    if (isJpegFrame(jpeg)) publish(feed, { id, jpeg, at: performance.now() - ageMs });
+    if (isJpegFrame(jpeg))
+      update(feed, { latest: { id, jpeg, at: performance.now() - ageMs }, problem: null });
   }
 
   stop(): void {
     this.#stopped = true;
     for (const printer of this.#feeds.keys()) this.#close(printer);
+    this.#decoder.stop();
   }
 
-  #watch(printer: string): Feed | null {
+  #watch(printer: string, size: CameraSize): Feed | null {
     const route = this.#stopped ? null : this.#ports.route(printer);
     if (this.#feeds.get(printer)?.route.key !== route?.key) this.#close(printer);
     if (route === null) return null;
     const feed = this.#feeds.get(printer) ?? this.#open(printer, route);
     feed.watchedAt = performance.now();
+    if (size === 'large') feed.enlargedAt = feed.watchedAt;
     return feed;
+  }
+
+  #sizeOf({ enlargedAt }: Feed): CameraSize {
+    return performance.now() - enlargedAt < this.#timing.idleMs ? 'large' : 'small';
   }
 
   #open(printer: string, route: CameraRoute): Feed {
@@ -137,7 +196,9 @@ export class Cameras {
       timer: setInterval(closeIfUnused, idleMs / 10).unref(),
       latest: null,
       partial: null,
+      problem: null,
       watchedAt: 0,
+      enlargedAt: -Infinity,
       requestedAt: -Infinity,
     };
     this.#feeds.set(printer, feed);
@@ -151,46 +212,76 @@ export class Cameras {
     this.#feeds.delete(printer);
     clearInterval(feed.timer);
     feed.closed.abort();
-    publish(feed, null);
+    update(feed, { latest: null, problem: null });
   }
 
-  async #read(printer: string, feed: Feed, { source, configuredUrl }: LocalRoute): Promise<void> {
-    const { loopbackOnly, onError } = this.#ports;
+  async #read(printer: string, feed: Feed, route: LocalRoute): Promise<void> {
     const { signal } = feed.closed;
     const isOpen = () => !signal.aborted;
+    const { silenceMs, videoSilenceMs, retryMs } = this.#timing;
     for (let failures = 0; isOpen(); failures += 1) {
       const attempt = new AbortController();
-      const abort = () => attempt.abort();
-      signal.addEventListener('abort', abort);
-      const silence = setTimeout(abort, this.#timing.silenceMs).unref();
-      try {
-        const frames =
-          source.kind === 'frames'
-            ? source.open(attempt.signal)
-            : readHttpCamera(source.url, { loopbackOnly, configuredUrl }, attempt.signal);
-        for await (const jpeg of frames) {
-          if (!isJpegFrame(jpeg)) throw new DriverError('badResponse', 'not a JPEG image of up to 2 MB');
-          failures = 0;
-          silence.refresh();
-          publish(feed, { id: randomUUID(), at: performance.now(), jpeg });
-        }
-      } catch (error) {
-        if (failures === 0 && isOpen()) onError(printer, error);
-      }
+      const fail = (error: unknown) => {
+        if (attempt.signal.aborted) return;
+        attempt.abort();
+        if (!isOpen()) return;
+        if (failures === 0) this.#ports.onError(printer, error);
+        update(feed, { problem: toCameraProblem(error) });
+      };
+      signal.addEventListener('abort', fail);
+      const limitMs = isVideo(route.source) ? videoSilenceMs : silenceMs;
+      const silence = setTimeout(fail, limitMs, new DriverError('timeout')).unref();
+      const show = (jpeg: Uint8Array, at = performance.now()) => {
+        if (attempt.signal.aborted) return;
+        if (!isJpegFrame(jpeg)) return fail(new DriverError('badResponse', 'not a JPEG image, or too large'));
+        failures = 0;
+        silence.refresh();
+        update(feed, { latest: { id: randomUUID(), at, jpeg }, problem: null });
+      };
+      await this.#readOnce(feed, route, attempt.signal, show, fail).catch(fail);
       clearTimeout(silence);
-      signal.removeEventListener('abort', abort);
-      abort();
-      await sleep(this.#timing.retryMs * 2 ** Math.min(failures, 4), undefined, { ref: false });
+      signal.removeEventListener('abort', fail);
+      attempt.abort();
+      const factor = feed.problem?.code === 'login' ? WRONG_LOGIN_FACTOR : 2 ** Math.min(failures, 4);
+      await sleep(retryMs * factor, undefined, { ref: false });
     }
   }
 
-  async #reply(peer: string, printer: string, known: string | null): Promise<void> {
-    const feed = this.#watch(printer);
+  async #readOnce(
+    feed: Feed,
+    { source, configuredUrl, readLogin }: LocalRoute,
+    signal: AbortSignal,
+    onImage: (jpeg: Uint8Array, at?: number) => void,
+    onError: (error: unknown) => void,
+  ): Promise<void> {
+    const policy = { loopbackOnly: this.#ports.loopbackOnly, configuredUrl };
+    const login = (await readLogin?.()) ?? null;
+    signal.throwIfAborted();
+    const sample = (open: Parameters<typeof readKeyframes>[0]) =>
+      this.#decoder.sample(readKeyframes(open, signal), { size: () => this.#sizeOf(feed), onImage, onError });
+    if (source.kind === 'rtsp') return sample(source.open);
+    if (source.kind !== 'frames' && isVideo(source))
+      return sample((closing) => openRtsp(source.url, login, policy, closing));
+    const pace = createPacer(MIN_IMAGE_BYTES);
+    const images =
+      source.kind === 'frames' ? source.open(signal) : readHttpCamera(source.url, login, policy, signal);
+    for await (const jpeg of images) {
+      onImage(jpeg);
+      if (signal.aborted) return;
+      await pace(jpeg.length);
+    }
+  }
+
+  async #reply(
+    peer: string,
+    { printer, known, size }: CameraMessage & { type: 'cameraRequest' },
+  ): Promise<void> {
+    const feed = this.#watch(printer, size);
     // Never forward a request: during a handover, two workstations could keep asking each other.
     if (feed === null || 'peer' in feed.route || feed.replying.has(peer)) return;
     feed.replying.add(peer);
-    if (feed.latest?.id === known) await nextFrame(feed, RELAY_WAIT_MS);
-    const frame = await this.frame(printer, RELAY_WAIT_MS);
+    if ((feed.latest?.id ?? known) === known) await nextFrame(feed, RELAY_WAIT_MS);
+    const { frame, problem } = await this.view(printer, size, 0);
     if (frame !== null && frame.id !== known) {
       const { id, ageMs, jpeg } = frame;
       const count = Math.ceil(jpeg.length / CHUNK_BYTES);
@@ -199,16 +290,22 @@ export class Cameras {
         await this.#ports.send(peer, { type: 'cameraChunk', printer, frame: id, ageMs, index, count, bytes });
       }
     }
+    if (problem !== null) await this.#ports.send(peer, { type: 'cameraProblem', printer, problem });
     feed.replying.delete(peer);
   }
 }
 
-function publish(feed: Feed, latest: Feed['latest']): void {
-  feed.latest = latest;
+const isVideo = (source: CameraSource) =>
+  source.kind === 'rtsp' || ('url' in source && /^rtsps?:/i.test(source.url));
+
+function update(feed: Feed, fields: Partial<Pick<Feed, 'latest' | 'problem'>>): void {
+  Object.assign(feed, fields);
   for (const wake of feed.waiters) wake();
 }
 
-function nextFrame({ waiters }: Feed, waitMs: number): Promise<void> {
+/** Also resolves if there is a problem. */
+function nextFrame({ waiters, problem }: Feed, waitMs: number): Promise<void> {
+  if (problem !== null) return Promise.resolve();
   return new Promise((resolve) => {
     const wake = () => {
       clearTimeout(timer);

@@ -4,6 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { DriverError } from '../drivers/driver.ts';
 import { type AddressPolicy, resolveCamera } from './address.ts';
 import { MAX_FRAME_BYTES, splitMjpeg } from './jpeg.ts';
+import { Authenticator } from './login.ts';
 
 const SNAPSHOT_INTERVAL_MS = 1_000;
 
@@ -13,21 +14,27 @@ const SNAPSHOT_INTERVAL_MS = 1_000;
  */
 export async function* readHttpCamera(
   address: string,
+  login: string | null,
   policy: AddressPolicy,
   signal: AbortSignal,
 ): AsyncGenerator<Uint8Array> {
   const url = new URL(address);
   const hostname = await resolveCamera(url, policy);
   const client = url.protocol === 'https:' ? https : http;
-  for (;;) {
+  const get = async (authorization: Readonly<Record<string, string>>) => {
+    const headers = { host: url.host, ...authorization };
     const response = await new Promise<IncomingMessage>((resolve, reject) => {
-      client
-        .get(url, { hostname, headers: { host: url.host }, agent: false, signal }, resolve)
-        .on('error', reject);
+      client.get(url, { hostname, headers, agent: false, signal }, resolve).on('error', reject);
     });
+    if (response.statusCode !== 200) response.destroy();
+    return { response, status: response.statusCode ?? 0, challenge: response.headers['www-authenticate'] };
+  };
+  const authenticator = new Authenticator(login);
+  for (;;) {
+    const { response, status } = await authenticator.request('GET', url.pathname + url.search, get);
+    if (status !== 200)
+      throw new DriverError(status === 404 ? 'fileMissing' : 'badResponse', `HTTP ${status}`);
     try {
-      if (response.statusCode !== 200)
-        throw new DriverError('badResponse', `HTTP ${response.statusCode ?? 0}`);
       const boundary = /^multipart\/.*boundary="?([^";]+)/i.exec(response.headers['content-type'] ?? '')?.[1];
       if (boundary !== undefined) {
         yield* splitMjpeg(response, boundary);

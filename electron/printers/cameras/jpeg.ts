@@ -1,11 +1,31 @@
-/** Recognises JPEG images and splits MJPEG streams. Images are never decoded on the workstation. */
+/** Recognises JPEG images and splits MJPEG streams. A camera's own images are never decoded on the workstation. */
 import { DriverError } from '../drivers/driver.ts';
 
 export const MAX_FRAME_BYTES = 2 * 1024 * 1024;
 const MAX_HEADER_BYTES = 4096;
 
+/** A small file can declare a picture that takes a browser gigabytes to show. */
+const MAX_PIXELS = 40_000_000;
+
+/** The size that the first frame header declares (ITU-T T.81, B.2.2), or 0 if there is none. */
+function pixelsOf(bytes: Uint8Array): number {
+  const word = (at: number) => 256 * (bytes[at] ?? 0) + (bytes[at + 1] ?? 0);
+  // As in a browser, anything between the segments is skipped.
+  for (let at = bytes.indexOf(0xff, 2); at >= 0; at = bytes.indexOf(0xff, at + 1)) {
+    const marker = bytes[at + 1] ?? 0;
+    if (marker >> 4 === 0xc && ![0xc4, 0xc8, 0xcc].includes(marker)) return word(at + 5) * word(at + 7);
+    const hasLength = marker >= 0xc0 && marker < 0xff && (marker < 0xd0 || marker > 0xd9);
+    if (hasLength) at += 1 + word(at + 2);
+  }
+  return 0;
+}
+
 export const isJpegFrame = (bytes: Uint8Array): boolean =>
-  bytes.length <= MAX_FRAME_BYTES && bytes[0] === 0xff && bytes[1] === 0xd8 && bytes[2] === 0xff;
+  bytes.length <= MAX_FRAME_BYTES &&
+  bytes[0] === 0xff &&
+  bytes[1] === 0xd8 &&
+  bytes[2] === 0xff &&
+  pixelsOf(bytes) <= MAX_PIXELS;
 
 /** Yields the parts of a `multipart/x-mixed-replace` body. Throws `badResponse` if one is too large. */
 export async function* splitMjpeg(body: AsyncIterable<Buffer>, boundary: string): AsyncGenerator<Buffer> {

@@ -1,5 +1,6 @@
 /** Camera messages between workstations. A lost one is made up for by the viewer's next request. */
 import { z } from 'zod';
+import { CameraProblem, CameraSize } from '../../../shared/contract/camera.ts';
 import { MAX_FRAME_BYTES } from './jpeg.ts';
 
 /** Small, so that Raft messages never wait behind a whole image. */
@@ -12,7 +13,8 @@ const Id = z.string().max(200);
 
 export const CameraMessage = z.discriminatedUnion('type', [
   /** Asks for the latest image, unless it is `known`. */
-  z.object({ type: z.literal('cameraRequest'), printer: Id, known: Id.nullable() }),
+  z.object({ type: z.literal('cameraRequest'), printer: Id, known: Id.nullable(), size: CameraSize }),
+  z.object({ type: z.literal('cameraProblem'), printer: Id, problem: CameraProblem }),
   z.object({
     type: z.literal('cameraChunk'),
     printer: Id,

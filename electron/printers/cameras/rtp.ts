@@ -13,7 +13,8 @@ const isSlice = (unit: Uint8Array) => typeOf(unit) === SLICE || typeOf(unit) ===
 /** The slice begins with `first_mb_in_slice`, and a single one stands for 0. */
 const beginsPicture = (slice: Uint8Array) => (slice[1] ?? 0) >= 0x80;
 /** Some cameras send only one IDR picture, and later ones with `slice_type` 7, which is coded as 0001000. */
-const beginsKeyframe = (slice: Uint8Array) => beginsPicture(slice) && (typeOf(slice) === IDR_SLICE || slice[1] === 0x88);
+const beginsKeyframe = (slice: Uint8Array) =>
+  beginsPicture(slice) && (typeOf(slice) === IDR_SLICE || slice[1] === 0x88);
 
 /** Its methods return a keyframe once it is complete. They throw for data that no camera would send. */
 export class KeyframeCollector {
@@ -36,11 +37,15 @@ export class KeyframeCollector {
   addPacket(packet: Buffer): Keyframe | null {
     const flags = packet.readUInt16BE(0);
     const sequence = packet.readUInt16BE(2);
-    if (this.#sequence !== null && sequence !== (this.#sequence + 1) % 2 ** 16) this.#slices = this.#fragments = null;
+    if (this.#sequence !== null && sequence !== (this.#sequence + 1) % 2 ** 16)
+      this.#slices = this.#fragments = null;
     this.#sequence = sequence;
     let start = 12 + 4 * ((flags >> 8) & 15);
     if (flags & 0x1000) start += 4 + 4 * packet.readUInt16BE(start + 2);
-    const payload = packet.subarray(start, packet.length - (flags & 0x2000 ? packet.readUInt8(packet.length - 1) : 0));
+    const payload = packet.subarray(
+      start,
+      packet.length - (flags & 0x2000 ? packet.readUInt8(packet.length - 1) : 0),
+    );
     const keyframe = this.#addPayload(payload);
     const isLast = (flags & 0x80) !== 0 && this.#fragments === null;
     return keyframe ?? (isLast ? this.#finish() : null);
@@ -69,7 +74,10 @@ export class KeyframeCollector {
   #addFragment(payload: Buffer): Keyframe | null {
     const flags = payload.readUInt8(1);
     let keyframe: Keyframe | null = null;
-    if (flags & 0x80) keyframe = this.#begin(Buffer.concat([Buffer.of((payload.readUInt8(0) & 0xe0) | (flags & 31)), payload.subarray(2)]));
+    if (flags & 0x80)
+      keyframe = this.#begin(
+        Buffer.concat([Buffer.of((payload.readUInt8(0) & 0xe0) | (flags & 31)), payload.subarray(2)]),
+      );
     else this.#append(payload.subarray(2));
     if (flags & 0x40) this.#end();
     return keyframe;
@@ -90,7 +98,8 @@ export class KeyframeCollector {
   #append(fragment: Uint8Array): void {
     if (this.#fragments === null) return;
     this.#bytes += fragment.length;
-    if (this.#bytes > MAX_BYTES || ++this.#parts > MAX_PARTS) throw new DriverError('badResponse', 'a keyframe of over 4 MB');
+    if (this.#bytes > MAX_BYTES || ++this.#parts > MAX_PARTS)
+      throw new DriverError('badResponse', 'a keyframe of over 4 MB');
     // A copy, because a view would keep all of the socket's buffer.
     this.#fragments.push(Buffer.from(fragment));
   }

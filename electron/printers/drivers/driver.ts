@@ -1,4 +1,5 @@
 /** The interface of all printer drivers. A driver speaks one protocol and knows nothing of Raft, jobs or spools. */
+import type { Socket } from 'node:net';
 import type { Readable } from 'node:stream';
 import type { ControlAction, ControlParams } from '../../../shared/contract/controls.ts';
 import type { PlateLayout } from '../../../shared/contract/printer-control.ts';
@@ -119,10 +120,15 @@ export type Download = Readonly<{ fileName: string; sizeBytes: number | null; st
 /** When the printer last started, by `performance.now()`, or else a count that a restart resets. */
 export type Uptime = Readonly<{ startedAt: number } | { counter: number }>;
 
+/** A connected socket, the stream's address on it, and `USER:PASSWORD` if the camera needs that. */
+export type RtspConnection = Readonly<{ socket: Socket; url: string; login: string | null }>;
+
 export type CameraSource =
   | Readonly<{ kind: 'snapshot' | 'mjpeg'; url: string }>
   /** A camera that needs the printer's credentials. Yields JPEG images until `signal` aborts. */
-  | Readonly<{ kind: 'frames'; open: (signal: AbortSignal) => AsyncIterable<Uint8Array> }>;
+  | Readonly<{ kind: 'frames'; open: (signal: AbortSignal) => AsyncIterable<Uint8Array> }>
+  /** The same for an RTSP stream. `isOff` says whether it is switched off in the printer's settings at present. */
+  | Readonly<{ kind: 'rtsp'; open: (signal: AbortSignal) => Promise<RtspConnection>; isOff: () => boolean }>;
 
 type ControlFunction<Params> = unknown extends Params
   ? () => Promise<void>

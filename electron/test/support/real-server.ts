@@ -13,7 +13,10 @@ type ServerName = 'mosquitto' | 'vsftpd' | 'lighttpd' | 'ustreamer' | 'aiosmtpd'
 type Location = Readonly<{ port: number; dir: string }>;
 export type RealServer = Location & Readonly<{ stop: () => Promise<void> }>;
 
-const findProgram = (name: ServerName) => ['/usr/sbin', '/usr/bin', '/usr/local/bin', '/opt/mediamtx/bin'].map((folder) => join(folder, name)).find(existsSync);
+const findProgram = (name: ServerName) =>
+  ['/usr/sbin', '/usr/bin', '/usr/local/bin', '/opt/mediamtx/bin']
+    .map((folder) => join(folder, name))
+    .find(existsSync);
 
 /** For `describe.skipIf`. Always false in CI, where a missing server must fail the test. */
 export const lacksServer = (...names: ServerName[]): boolean =>

@@ -1,5 +1,5 @@
 /** Finds, connects and records printers, and reads their cameras. Unlike commands, these requests are never stored. */
-import type { CameraReply } from '../../../shared/contract/camera.ts';
+import type { CameraReply, CameraSize } from '../../../shared/contract/camera.ts';
 import { formatLibraryError } from '../../../shared/contract/library.ts';
 import type { ConnectionInput, ConnectionTest } from '../../../shared/contract/printer-control.ts';
 import type { DiscoveredPrinter } from '../../../shared/contract/printer-discovery.ts';
@@ -24,7 +24,12 @@ export type DeviceClient = Readonly<{
   /** Copies an outside print's file from its printer into the library. */
   savePrintFile: (print: string) => Promise<Answer<{ fileId: string }>>;
   /** @param known the id of the frame that is already shown */
-  frame: (printer: string, known: string | undefined, signal: AbortSignal) => Promise<CameraReply | null>;
+  frame: (
+    printer: string,
+    size: CameraSize,
+    known: string | undefined,
+    signal: AbortSignal,
+  ) => Promise<CameraReply | null>;
 }>;
 
 /** A wall of cameras must leave room on the connection for commands. */
@@ -71,11 +76,9 @@ export function createDeviceClient(transport: Pick<Transport, 'request'>): Devic
             : formatLibraryError(translator, result.error);
         return { ok: false, message };
       }, requestFailed),
-    frame(printer, known, signal) {
+    frame(printer, size, known, signal) {
       const reply = Promise.resolve(queues.shift())
-        .then(async () =>
-          signal.aborted ? null : (await transport.request('camera', { printer, known })).frame,
-        )
+        .then(async () => (signal.aborted ? null : transport.request('camera', { printer, size, known })))
         .catch(() => null);
       queues.push(reply);
       return reply;

@@ -24,8 +24,21 @@ it('keeps the key, the pins and a clear plate only while the address stays the s
   expect(shop.secrets.size).toBe(0);
 });
 
-it.each(['printer.disconnect', 'printer.retire'] as const)('%s deletes the key', (type) => {
-  shop.do(connect('P1', { secret }), { type, id: 'P1' });
+const camera = { cameraUrl: 'rtsp://cam/main', cameraSecret: { ...secret, id: 'printer.2' } };
+
+it.each([
+  [{}, ['printer.2']],
+  [{ cameraUrl: 'rtsp://cam/sub', url: 'elsewhere' }, ['printer.2']],
+  [{ cameraUrl: 'rtsp://impostor/main' }, []],
+  [{ ...camera, cameraUrl: null }, []],
+  [{ cameraSecret: null }, []],
+])("keeps a camera's login only for the same camera: %j", (change, names) => {
+  shop.do(connect('P1', camera), connect('P1', change));
+  expect([connection()?.cameraSecretName, [...shop.secrets.keys()]]).toEqual([names[0] ?? null, names]);
+});
+
+it.each(['printer.disconnect', 'printer.retire'] as const)('%s deletes the keys', (type) => {
+  shop.do(connect('P1', { secret, ...camera }), { type, id: 'P1' });
   expect([connection(), shop.secrets.size]).toEqual([null, 0]);
 });
 

@@ -50,6 +50,7 @@ const UNSEEN = {
 const NEW_CONNECTION = {
   ...UNSEEN,
   cameraUrl: null,
+  cameraSecretName: null,
   lookalikes: [],
   recognisedAt: 0,
   secretName: null,
@@ -69,8 +70,8 @@ const nextGeneration = (generation: number, { index }: Meta) => Math.max(generat
 /** Saves a connection together with its key. An omitted key is kept only if the address stays the same, or with `provenAt`. */
 export const connectPrinter = command(
   { permission: 'printers.manage' },
-  ConnectionSettings.extend({ secret: EncryptedSecret.nullish() }),
-  (draft, { secret, ...settings }, meta) => {
+  ConnectionSettings.extend({ secret: EncryptedSecret.nullish(), cameraSecret: EncryptedSecret.nullish() }),
+  (draft, { secret, cameraSecret, ...settings }, meta) => {
     const { id } = settings;
     const printer = draft.get('printers', id);
     if (printer === undefined) return notFound('printers', id);
@@ -89,10 +90,21 @@ export const connectPrinter = command(
       );
     const { connection, isNewMachine } = revise(printer.connection, settings, { isPrinting, isSwap }, meta);
     const secretName = secret === undefined ? connection.secretName : (secret?.id ?? null);
-    if (secretName !== printer.connection?.secretName) deleteKey(draft, printer);
-    const refusal = checkUnique(draft, id, connection) ?? (secret ? storeSecret(draft, secret) : null);
+    const cameraSecretName =
+      cameraSecret === undefined || connection.cameraUrl === null
+        ? connection.cameraSecretName
+        : (cameraSecret?.id ?? null);
+    const names = [secretName, cameraSecretName];
+    deleteKeys(draft, printer, names);
+    let refusal = checkUnique(draft, id, connection);
+    for (const one of [secret, cameraSecret])
+      if (one && names.includes(one.id)) refusal ??= storeSecret(draft, one);
     if (refusal !== null) return refusal;
-    const saved = withStartOptions({ ...connection, secretName }, printer.connection, settings);
+    const saved = withStartOptions(
+      { ...connection, secretName, cameraSecretName },
+      printer.connection,
+      settings,
+    );
     if (isNewMachine) endExternal(draft, id, meta.at);
     edit(draft, 'printers', id, { connection: saved });
     updateLookalikes(draft, meta.at);
@@ -127,10 +139,26 @@ function revise(
     ...(isSwap && { identity: base.identity, fingerprint: base.fingerprint, marks: base.marks }),
     ...(isReplaced && UNPINNED),
     ...(hasMoved && { secretName: null }),
+    ...(!keepsCameraLogin(old, settings, cameraUrl) && { cameraSecretName: null }),
     ...(serial && { identity: serial }),
     ...{ kind, traits, url, cameraUrl, generation, revision: generation },
   };
   return { connection, isNewMachine };
+}
+
+const originOf = (url: string | null) => /^\w+:\/\/[^/?]+/.exec(url ?? '')?.[0];
+const hostOf = (url: string | null) => originOf(url)?.replace(/^\w+:\/\/|:\d+$/g, '');
+
+/** A login is never sent to another device, unless the camera has moved with a printer that proved who it is. */
+function keepsCameraLogin(
+  old: Connection | null,
+  { url, provenAt }: ConnectionSettings,
+  cameraUrl: string | null,
+) {
+  if (old === null || originOf(old.cameraUrl) === originOf(cameraUrl)) return true;
+  return (
+    provenAt !== undefined && hostOf(old.cameraUrl) === hostOf(old.url) && hostOf(cameraUrl) === hostOf(url)
+  );
 }
 
 /** Start options are read at each start. Changing only them keeps the revision, and so the session and any upload. */
@@ -170,9 +198,10 @@ function checkUnique(
   return printer === undefined ? null : refuse({ code: 'duplicatePrinter', params: { printer } });
 }
 
-function deleteKey(draft: Draft, { connection }: Printer): void {
-  const name = connection?.secretName;
-  if (name && draft.get('secrets', name) !== undefined) draft.remove('secrets', name);
+function deleteKeys(draft: Draft, { connection }: Printer, kept: readonly (string | null)[] = []): void {
+  for (const name of [connection?.secretName, connection?.cameraSecretName])
+    if (name && !kept.includes(name) && draft.get('secrets', name) !== undefined)
+      draft.remove('secrets', name);
 }
 
 /** Returns the printer to the manual workflow. It works in mid-print too, since the printer may be gone for good. */
@@ -180,7 +209,7 @@ export function removeConnection(draft: Draft, printer: Printer, meta: Meta): vo
   const print = attemptOn(draft, printer);
   if (print !== undefined) abandonAttempt(draft, print, meta);
   endExternal(draft, printer.id, meta.at);
-  deleteKey(draft, printer);
+  deleteKeys(draft, printer);
   edit(draft, 'printers', printer.id, { connection: null });
   updateLookalikes(draft, meta.at);
 }

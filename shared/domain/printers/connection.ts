@@ -143,6 +143,10 @@ export const Connection = z.strictObject({
   traits: Traits,
   url: z.string(),
   cameraUrl: z.string().nullable(),
+  cameraSecretName: z
+    .string()
+    .nullable()
+    .meta({ description: "The name of the camera's stored login, if any." }),
   startOptions: z.record(z.string(), z.string()).readonly().optional().meta({
     description: "The start options that the shop has chosen, if any. The others have their model's default.",
   }),

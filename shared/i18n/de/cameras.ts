@@ -6,6 +6,16 @@ export const cameras: Translation<typeof english> = {
   photo: 'Foto des Drucks auf {{printer}}',
   enlarge: 'Vergrößern: {{picture}}',
   loading: 'Kamera wird verbunden …',
-  none: 'Die Kamera sendet keine Bilder.',
   stale: 'Nicht aktuell',
+  liveViewOff: 'Für das Kamerabild „LAN Mode Liveview“ in den Einstellungen des Druckers einschalten.',
+  problems: {
+    unreachable: 'Die Kamera ist nicht erreichbar.',
+    login: 'Die Kamera verlangt den richtigen Benutzernamen und das Passwort.',
+    notFound: 'Die Kamera hat unter dieser Adresse kein Bild und keinen Stream.',
+    address: 'Diese Kameraadresse ist nicht erlaubt.',
+    certificate: 'Das Zertifikat der Kamera ist nicht das des Druckers.',
+    codec: 'Die Kamera sendet {{codec}}, das sich nicht anzeigen lässt. Auf gewöhnliches H.264 umstellen.',
+    unreadable: 'Die Kamera sendet etwas, das kein Bild ist.',
+    silent: 'Die Kamera sendet keine Bilder.',
+  },
 };

@@ -4,6 +4,16 @@ export const cameras = {
   photo: 'Photo of the print on {{printer}}',
   enlarge: 'Enlarge: {{picture}}',
   loading: 'Connecting to the camera…',
-  none: 'The camera is not sending pictures.',
   stale: 'Not live',
+  liveViewOff: 'Turn on “LAN Mode Liveview” in the printer’s settings to see its camera.',
+  problems: {
+    unreachable: 'The camera cannot be reached.',
+    login: 'The camera needs the right user name and password.',
+    notFound: 'The camera has no picture or stream at this address.',
+    address: 'This camera address is not allowed.',
+    certificate: 'The camera’s certificate is not the printer’s.',
+    codec: 'The camera sends {{codec}}, which cannot be shown. Set it to standard H.264.',
+    unreadable: 'The camera sends something that is not a picture.',
+    silent: 'The camera is not sending pictures.',
+  },
 } as const;

@@ -1,6 +1,14 @@
 /** Context-adaptive binary arithmetic coding (9.3). The numbers are the first contexts of table 9-34. */
 import { type BitReader, H264Error } from './bit-reader.ts';
-import { CHROMA_DC, COEFFICIENTS, type EntropyDecoder, I_NXN, I_PCM, LUMA_8X8, type Macroblock } from './macroblock.ts';
+import {
+  CHROMA_DC,
+  COEFFICIENTS,
+  type EntropyDecoder,
+  I_NXN,
+  I_PCM,
+  LUMA_8X8,
+  type Macroblock,
+} from './macroblock.ts';
 import { CONTEXTS, LAST_8X8, LPS_RANGES, LPS_STATES, SIGNIFICANT_8X8 } from './tables.ts';
 
 /** By kind of block (tables 9-34 and 9-40). */
@@ -33,7 +41,8 @@ export class Cabac implements EntropyDecoder {
   }
 
   type({ left, above }: Macroblock): number {
-    const context = Number(left !== null && left.type !== I_NXN) + Number(above !== null && above.type !== I_NXN);
+    const context =
+      Number(left !== null && left.type !== I_NXN) + Number(above !== null && above.type !== I_NXN);
     if (this.#bin(3 + context) === 0) return I_NXN;
     if (this.#terminates()) return I_PCM;
     const luma = this.#bin(6);
@@ -98,7 +107,7 @@ export class Cabac implements EntropyDecoder {
       if (this.#bin(first + (larger > 0 ? 0 : Math.min(4, 1 + ones))) === 0) ones++;
       else {
         const context = first + 5 + Math.min(kind === CHROMA_DC ? 3 : 4, larger++);
-        for (level = 2; level < 15 && this.#bin(context) === 1; ) level++;
+        for (level = 2; level < 15 && this.#bin(context) === 1;) level++;
         if (level === 15) level += this.#escape();
       }
       levels[n] = this.#bypass() === 1 ? -level : level;
@@ -129,7 +138,8 @@ export class Cabac implements EntropyDecoder {
   #consume(bits: number): void {
     this.#spare -= bits;
     if (this.#spare >= 0) return;
-    this.#value = (this.#value << 16) | ((this.#bytes[this.#next] ?? 0) << 8) | (this.#bytes[this.#next + 1] ?? 0);
+    this.#value =
+      (this.#value << 16) | ((this.#bytes[this.#next] ?? 0) << 8) | (this.#bytes[this.#next + 1] ?? 0);
     this.#next += 2;
     this.#spare += 16;
   }

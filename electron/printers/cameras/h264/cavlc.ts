@@ -1,12 +1,28 @@
 /** Context-adaptive variable-length coding (9.2). */
 import { type BitReader, H264Error } from './bit-reader.ts';
-import { CHROMA_DC, COEFFICIENTS, type EntropyDecoder, FIRST_DC, I_PCM, type Macroblock } from './macroblock.ts';
-import { type Codes, CHROMA_DC_TOKENS, CHROMA_DC_ZEROS, INTRA_PATTERNS, RUNS, TOKENS, ZEROS } from './tables.ts';
+import {
+  CHROMA_DC,
+  COEFFICIENTS,
+  type EntropyDecoder,
+  FIRST_DC,
+  I_PCM,
+  type Macroblock,
+} from './macroblock.ts';
+import {
+  type Codes,
+  CHROMA_DC_TOKENS,
+  CHROMA_DC_ZEROS,
+  INTRA_PATTERNS,
+  RUNS,
+  TOKENS,
+  ZEROS,
+} from './tables.ts';
 
 /** Maps each code, with a one put in front, to its index in the table. Other bits give -1. */
 function toLookup([lengths, values]: Codes): Int8Array {
   const lookup = new Int8Array(2 << Math.max(...lengths)).fill(-1);
-  for (const [index, length] of lengths.entries()) if (length > 0) lookup[(1 << length) | values[index]!] = index;
+  for (const [index, length] of lengths.entries())
+    if (length > 0) lookup[(1 << length) | values[index]!] = index;
   return lookup;
 }
 
@@ -57,7 +73,8 @@ export class Cavlc implements EntropyDecoder {
     const size = COEFFICIENTS[kind]!;
     if (count === 0) return 0;
     this.#readLevels(count, token & 3);
-    let zeros = count < size ? this.#code((kind === CHROMA_DC ? LOOKUPS.chromaDcZeros : LOOKUPS.zeros)[count - 1]!) : 0;
+    let zeros =
+      count < size ? this.#code((kind === CHROMA_DC ? LOOKUPS.chromaDcZeros : LOOKUPS.zeros)[count - 1]!) : 0;
     if (count + zeros > size) throw new H264Error();
     for (let n = 0; n < count; n++) {
       this.positions[n] = count - 1 - n + zeros;
@@ -76,7 +93,7 @@ export class Cavlc implements EntropyDecoder {
   }
 
   #code(lookup: Int8Array): number {
-    for (let code = 1; 2 * code < lookup.length; ) {
+    for (let code = 1; 2 * code < lookup.length;) {
       code = 2 * code + this.#reader.bit();
       if (lookup[code] !== -1) return lookup[code]!;
     }

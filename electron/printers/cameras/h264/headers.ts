@@ -24,7 +24,9 @@ function readScalingList(reader: BitReader, size: number): readonly number[] {
 
 /** A list that is left out falls back as in table 7-2. */
 function readWeights(reader: BitReader, count: number, fallback: Weights): Weights {
-  const lists = Array.from({ length: count }, (_, n) => (reader.flag() ? readScalingList(reader, n < 6 ? 16 : 64) : null));
+  const lists = Array.from({ length: count }, (_, n) =>
+    reader.flag() ? readScalingList(reader, n < 6 ? 16 : 64) : null,
+  );
   const y = lists[0] ?? fallback[0]!;
   const cb = lists[1] ?? y;
   return [y, cb, lists[2] ?? cb, lists[6] ?? fallback[3]!];
@@ -98,7 +100,18 @@ export function readPictureSet(reader: BitReader, sequences: ReadonlyMap<number,
       ? readWeights(reader, allows8x8 ? 8 : 6, sequence.weights ?? DEFAULTS)
       : (sequence.weights ?? FLAT);
   const chromaOffsets = [cbOffset, isExtended ? reader.signed() : cbOffset];
-  return { id, sequence, isCabac, hasBottomOrder, qp, chromaOffsets, hasFilterControl, hasRedundancy, allows8x8, weights };
+  return {
+    id,
+    sequence,
+    isCabac,
+    hasBottomOrder,
+    qp,
+    chromaOffsets,
+    hasFilterControl,
+    hasRedundancy,
+    allows8x8,
+    weights,
+  };
 }
 export type PictureSet = Readonly<ReturnType<typeof readPictureSet>>;
 

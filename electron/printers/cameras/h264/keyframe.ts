@@ -4,7 +4,13 @@
  * docs/development/cameras.md says why this is our own code.
  */
 import { BitReader, H264Error } from './bit-reader.ts';
-import { type PictureSet, readPictureSet, readSequenceSet, readSliceHeader, type SequenceSet } from './headers.ts';
+import {
+  type PictureSet,
+  readPictureSet,
+  readSequenceSet,
+  readSliceHeader,
+  type SequenceSet,
+} from './headers.ts';
 import { type Plane, Slice } from './slice.ts';
 
 /** NAL unit types (table 7-1). */
@@ -14,7 +20,8 @@ export const [SLICE, IDR_SLICE, SEQUENCE_SET, PICTURE_SET] = [1, 5, 7, 8];
 export type Keyframe = readonly Uint8Array[];
 
 /** `planes` are Y, Cb and Cr, before cropping. */
-export type Picture = Pick<SequenceSet, 'crop' | 'isFullRange' | 'isBt709'> & Readonly<{ planes: readonly Plane[] }>;
+export type Picture = Pick<SequenceSet, 'crop' | 'isFullRange' | 'isBt709'> &
+  Readonly<{ planes: readonly Plane[] }>;
 
 function createPlanes({ columns, rows }: SequenceSet): Plane[] {
   return [16, 8, 8].map((size) => {

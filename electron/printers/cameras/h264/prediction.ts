@@ -69,7 +69,14 @@ function fill(plane: Uint8Array, at: number, stride: number, size: number, value
 }
 
 /** For a block of 4×4 or 8×8. */
-export function predictBlock(plane: Uint8Array, at: number, stride: number, size: number, mode: number, sides: number): void {
+export function predictBlock(
+  plane: Uint8Array,
+  at: number,
+  stride: number,
+  size: number,
+  mode: number,
+  sides: number,
+): void {
   const last = 3 * size;
   const right = sides & ABOVE_RIGHT ? 2 * size - 1 : size - 1;
   for (let y = -1; y < size; y++) edge[size - 1 - y] = plane[at + y * stride - 1]!;
@@ -82,21 +89,38 @@ export function predictBlock(plane: Uint8Array, at: number, stride: number, size
     }
     for (let n = 0; n <= last; n++) edge[n] = edge[THREE + n]!;
   }
-  if (mode === DC) return fill(plane, at, stride, size, mean(sum(edge, 0, 1, size), sum(edge, size + 1, 1, size), size, sides));
+  if (mode === DC)
+    return fill(
+      plane,
+      at,
+      stride,
+      size,
+      mean(sum(edge, 0, 1, size), sum(edge, size + 1, 1, size), size, sides),
+    );
   if (mode > DC) smoothEdge(last);
   const sources = (size === 8 ? SOURCES_8 : SOURCES_4)[mode]!;
-  for (let y = 0, n = 0; y < size; y++) for (let x = 0; x < size; x++) plane[at + y * stride + x] = edge[sources[n++]!]!;
+  for (let y = 0, n = 0; y < size; y++)
+    for (let x = 0; x < size; x++) plane[at + y * stride + x] = edge[sources[n++]!]!;
 }
 
 export const clip = (value: number): number => (value < 0 ? 0 : value > 255 ? 255 : value);
 
 /** For a whole macroblock: 16×16 of Y, or 8×8 of Cb or Cr. */
-export function predictWhole(plane: Uint8Array, at: number, stride: number, size: number, mode: number, sides: number): void {
+export function predictWhole(
+  plane: Uint8Array,
+  at: number,
+  stride: number,
+  size: number,
+  mode: number,
+  sides: number,
+): void {
   if (mode === PLANE) predictPlane(plane, at, stride, size);
   else if (mode === VERTICAL)
-    for (let y = 0; y < size; y++) for (let x = 0; x < size; x++) plane[at + y * stride + x] = plane[at - stride + x]!;
+    for (let y = 0; y < size; y++)
+      for (let x = 0; x < size; x++) plane[at + y * stride + x] = plane[at - stride + x]!;
   else if (mode === HORIZONTAL)
-    for (let y = 0; y < size; y++) for (let x = 0; x < size; x++) plane[at + y * stride + x] = plane[at + y * stride - 1]!;
+    for (let y = 0; y < size; y++)
+      for (let x = 0; x < size; x++) plane[at + y * stride + x] = plane[at + y * stride - 1]!;
   else {
     // In the chroma, each quarter has its own mean. Two of them prefer the side that they touch.
     const part = size === 16 ? 16 : 4;
@@ -104,7 +128,13 @@ export function predictWhole(plane: Uint8Array, at: number, stride: number, size
       for (let x = 0; x < size; x += part) {
         const used = (x === y ? 0 : sides & (x > y ? ABOVE : LEFT)) || sides;
         const left = sum(plane, at + y * stride - 1, stride, part);
-        fill(plane, at + y * stride + x, stride, part, mean(left, sum(plane, at - stride + x, 1, part), part, used));
+        fill(
+          plane,
+          at + y * stride + x,
+          stride,
+          part,
+          mean(left, sum(plane, at - stride + x, 1, part), part, used),
+        );
       }
   }
 }
@@ -113,12 +143,14 @@ function predictPlane(plane: Uint8Array, at: number, stride: number, size: numbe
   const middle = (size >> 1) - 1;
   const slope = (centre: number, step: number) => {
     let total = 0;
-    for (let n = 1; n <= middle + 1; n++) total += n * (plane[centre + n * step]! - plane[centre - n * step]!);
+    for (let n = 1; n <= middle + 1; n++)
+      total += n * (plane[centre + n * step]! - plane[centre - n * step]!);
     return ((size === 16 ? 5 : 34) * total + 32) >> 6;
   };
   const dx = slope(at - stride + middle, 1);
   const dy = slope(at + middle * stride - 1, stride);
   const base = 16 * (plane[at + (size - 1) * stride - 1]! + plane[at - stride + size - 1]! + 1);
   for (let y = 0; y < size; y++)
-    for (let x = 0; x < size; x++) plane[at + y * stride + x] = clip((base + dx * (x - middle) + dy * (y - middle)) >> 5);
+    for (let x = 0; x < size; x++)
+      plane[at + y * stride + x] = clip((base + dx * (x - middle) + dy * (y - middle)) >> 5);
 }

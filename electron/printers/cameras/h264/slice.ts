@@ -3,8 +3,32 @@ import { type BitReader, H264Error } from './bit-reader.ts';
 import { Cabac } from './cabac.ts';
 import { Cavlc } from './cavlc.ts';
 import type { PictureSet, SliceHeader } from './headers.ts';
-import { CHROMA_AC, CHROMA_DC, type EntropyDecoder, FIRST_CHROMA, FIRST_DC, I_NXN, I_PCM, LUMA_4X4, LUMA_8X8, LUMA_AC, LUMA_DC, Macroblock } from './macroblock.ts';
-import { ABOVE, ABOVE_LEFT, ABOVE_RIGHT, DC, HORIZONTAL, LEFT, PLANE, predictBlock, predictWhole, VERTICAL } from './prediction.ts';
+import {
+  CHROMA_AC,
+  CHROMA_DC,
+  type EntropyDecoder,
+  FIRST_CHROMA,
+  FIRST_DC,
+  I_NXN,
+  I_PCM,
+  LUMA_4X4,
+  LUMA_8X8,
+  LUMA_AC,
+  LUMA_DC,
+  Macroblock,
+} from './macroblock.ts';
+import {
+  ABOVE,
+  ABOVE_LEFT,
+  ABOVE_RIGHT,
+  DC,
+  HORIZONTAL,
+  LEFT,
+  PLANE,
+  predictBlock,
+  predictWhole,
+  VERTICAL,
+} from './prediction.ts';
 import { CHROMA_QP, SCALES_4, SCALES_8, ZIGZAG_4, ZIGZAG_8 } from './tables.ts';
 import { addDc, addResidual, transformChromaDc, transformLumaDc } from './transform.ts';
 
@@ -108,7 +132,8 @@ export class Slice {
     for (const [index, plane] of this.#planes.entries()) {
       const size = index === 0 ? 16 : 8;
       const at = this.#offsetIn(plane, size);
-      for (let y = 0; y < size; y++) for (let x = 0; x < size; x++) plane.samples[at + y * plane.stride + x] = reader.bits(8);
+      for (let y = 0; y < size; y++)
+        for (let x = 0; x < size; x++) plane.samples[at + y * plane.stride + x] = reader.bits(8);
     }
   }
 

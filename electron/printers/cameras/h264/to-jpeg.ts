@@ -6,7 +6,8 @@ const QUALITY = 75;
 /** What each value of Y, Cb and Cr adds to red, green and blue (equations E-13 to E-15). */
 function colourTables({ isFullRange, isBt709 }: Picture) {
   const [kr, kb] = isBt709 ? [0.2126, 0.0722] : [0.299, 0.114];
-  const table = (zero: number, gain: number) => Int16Array.from({ length: 256 }, (_, n) => Math.round((n - zero) * gain));
+  const table = (zero: number, gain: number) =>
+    Int16Array.from({ length: 256 }, (_, n) => Math.round((n - zero) * gain));
   const [red, blue] = [kr, kb].map((k) => 2 * (1 - k) * (isFullRange ? 1 : 255 / 224)) as [number, number];
   return {
     grey: isFullRange ? table(0, 1) : table(16, 255 / 219),
@@ -21,7 +22,10 @@ function colourTables({ isFullRange, isBt709 }: Picture) {
 export function toJpeg(picture: Picture, maxPixels: number): Uint8Array {
   const { planes, crop } = picture;
   const step = Math.ceil(Math.max(crop.width, crop.height) / maxPixels);
-  const [width, height] = [crop.width, crop.height].map((size) => Math.max(1, Math.floor(size / step))) as [number, number];
+  const [width, height] = [crop.width, crop.height].map((size) => Math.max(1, Math.floor(size / step))) as [
+    number,
+    number,
+  ];
   const { grey, redOfCr, blueOfCb, greenOfCr, greenOfCb } = colourTables(picture);
   const [luma, chroma, crs] = [planes[0]!, planes[1]!, planes[2]!.samples];
   const [ys, cbs] = [luma.samples, chroma.samples];

@@ -31,7 +31,13 @@ function transform8(values: Int32Array, at: number, step: number): void {
 }
 
 /** Adds the residual of a 4×4 or 8×8 block to its prediction, and clears `coefficients`. */
-export function addResidual(plane: Uint8Array, at: number, stride: number, size: number, coefficients: Int32Array): void {
+export function addResidual(
+  plane: Uint8Array,
+  at: number,
+  stride: number,
+  size: number,
+  coefficients: Int32Array,
+): void {
   for (let row = 0; row < size; row++)
     if (size === 8) transform8(coefficients, 8 * row, 1);
     else transform4(coefficients, 4 * row, 1);

@@ -272,7 +272,7 @@ describe.skipIf(!hasRecordings('bambu'))('Bambu Lab: captures', () => {
   ])('reads %s', async (name, model, slots, report) => {
     const { driver, reports } = await connected({ capture: read(name) });
     expect(driver.info).toMatchObject({ model, slots, nozzleUm: 400 });
-    expect(driver.camera !== null).toBe(/^[AP]1/.test(model));
+    expect(driver.camera?.kind).toBe(/^[AP]1/.test(model) ? 'frames' : 'rtsp');
     expect(reports[0]).toMatchObject(report);
   });
 

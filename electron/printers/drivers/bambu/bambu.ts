@@ -3,14 +3,14 @@ import { isDeepStrictEqual } from 'node:util';
 import { OFFLINE_REPORT, type PrinterReport } from '../../../../shared/contract/printer-status.ts';
 import { networkError } from '../address.ts';
 import { type Connect, type ConnectOptions, DriverError, type StartRequest } from '../driver.ts';
-import { readFrames } from './camera.ts';
+import { cameraOf } from './camera.ts';
 import { controlsOf, settingsOf } from './controls.ts';
 import { Downloads } from './download.ts';
 import { placesOf } from './locate.ts';
 import { isFullStatus, isRefusal, isRunning, isStatus, type Message, type Print } from './messages.ts';
 import { type Request, Session } from './session.ts';
 import { projectFile } from './start.ts';
-import { infoOf, isA1OrP1, modelOf, StatusTracker } from './status.ts';
+import { infoOf, modelOf, StatusTracker } from './status.ts';
 import { removeFile, uploadFile } from './storage.ts';
 import { openTls } from './tls.ts';
 import { filamentSetting } from './tray-setting.ts';
@@ -225,9 +225,11 @@ function parseAddress(address: string) {
   const ports = {
     mqtt: Number(port || 8883),
     ftp: Number(searchParams.get('ftp') ?? 990),
-    camera: Number(searchParams.get('camera') ?? 6000),
+    camera: searchParams.has('camera') ? Number(searchParams.get('camera')) : null,
   };
-  if (!Object.values(ports).every((one) => Number.isInteger(one) && one > 0 && one < 2 ** 16))
+  if (
+    !Object.values(ports).every((one) => one === null || (Number.isInteger(one) && one > 0 && one < 2 ** 16))
+  )
     throw new DriverError('unreachable');
   return { hostname, ports };
 }
@@ -242,14 +244,12 @@ export const connectBambu: Connect = async (options) => {
 
   const pinned = { ...endpoint, ...connection.pin };
   const storage = { ...pinned, port: ports.ftp, timeoutMs: options.timeoutMs ?? STORAGE_TIMEOUT_MS };
-  const openCamera = (signal: AbortSignal) =>
-    readFrames({ ...pinned, port: ports.camera, signal: AbortSignal.any([options.signal, signal]) });
   const info = infoOf(connection.pin, control.version, control.tracker.status);
   const allowsClearData = /^A1/.test(info.model ?? '');
   const downloads = new Downloads(storage, allowsClearData);
   return {
     info,
-    camera: isA1OrP1(control.tracker.status) ? { kind: 'frames', open: openCamera } : null,
+    camera: cameraOf(pinned, ports.camera, () => control.tracker.status),
     uptime: () => (control.counter === null ? null : { counter: control.counter }),
     status: () => control.status(),
     upload: async (file) => {

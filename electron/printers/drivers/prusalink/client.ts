@@ -8,7 +8,7 @@ import {
   type HttpResponse,
 } from '../http.ts';
 import type { ConnectOptions } from '../driver.ts';
-import { type Challenge, answerChallenge, parseChallenge } from './digest.ts';
+import { type Challenge, answerChallenge, parseChallenge } from '../digest.ts';
 
 const DEFAULT_USER = 'maker';
 const PING_MS = 1500;

@@ -35,10 +35,18 @@ describe.skipIf(lacksServer('ffmpeg'))('the keyframe decoder', () => {
     ['uncoded macroblocks with CAVLC', 'high', 'qp=1:psy=0:subme=9:cabac=0'],
     ['keyframes that are not IDR', 'high', 'keyint=4:open-gop=1:bframes=3:b-adapt=0:scenecut=0'],
   ])('gives the same samples as FFmpeg for %s', (_, profile, params) => {
-    const stream = ffmpeg(`${SOURCE} -frames:v 12 -pix_fmt yuv420p -profile:v ${profile} -x264-params keyint=1:${params} -f h264 -`);
-    const expected = ffmpeg('-skip_loop_filter all -f h264 -i - -vf select=eq(pict_type\\,I) -vsync 0 -f rawvideo -', stream);
+    const stream = ffmpeg(
+      `${SOURCE} -frames:v 12 -pix_fmt yuv420p -profile:v ${profile} -x264-params keyint=1:${params} -f h264 -`,
+    );
+    const expected = ffmpeg(
+      '-skip_loop_filter all -f h264 -i - -vf select=eq(pict_type\\,I) -vsync 0 -f rawvideo -',
+      stream,
+    );
     const actual = Buffer.concat(splitPictures(stream).map((units) => toI420(decodeKeyframe(units))));
-    expect([actual.length, actual.findIndex((sample, n) => sample !== expected[n])]).toEqual([expected.length, -1]);
+    expect([actual.length, actual.findIndex((sample, n) => sample !== expected[n])]).toEqual([
+      expected.length,
+      -1,
+    ]);
   });
 
   it.each([
@@ -55,7 +63,9 @@ describe.skipIf(lacksServer('ffmpeg'))('the keyframe decoder', () => {
     ['BT.709', '-vf scale=out_color_matrix=bt709 -colorspace bt709 -pix_fmt yuv420p'],
     ['the full range', '-pix_fmt yuvj420p'],
   ])('keeps the colours of %s', (_, options) => {
-    const [units] = splitPictures(ffmpeg(`-f lavfi -i color=0x20c040:s=96x64,format=rgb24 -frames:v 1 ${options} -f h264 -`));
+    const [units] = splitPictures(
+      ffmpeg(`-f lavfi -i color=0x20c040:s=96x64,format=rgb24 -frames:v 1 ${options} -f h264 -`),
+    );
     const { width, height, data } = decode(toJpeg(decodeKeyframe(units!), 32));
     expect([width, height]).toEqual([32, 21]);
     expect([0x20, 0xc0, 0x40].map((value, n) => Math.abs(data[n]! - value) <= 4)).toEqual([true, true, true]);

@@ -8,7 +8,7 @@ type Props = Readonly<{
   title: string;
   /** What the dialog shows. It is mounted only while that is open. */
   large: ReactNode;
-  children: ReactNode;
+  children?: ReactNode;
 }>;
 
 /** A picture that a click enlarges. Its dialog is its own, so that it can open on top of another. */

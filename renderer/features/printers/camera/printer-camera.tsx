@@ -1,70 +1,75 @@
 import { Video, VideoOff } from 'lucide-react';
-import { useEffect, useRef, useState } from 'react';
-import { CAMERA_STALE_MS } from '../../../../shared/contract/camera.ts';
-import { poll } from '../../../lib/poll.ts';
+import { useRef, useState } from 'react';
+import { formatCameraProblem } from '../../../../shared/contract/camera.ts';
 import { useLive } from '../../../store/live/live-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
-import { useClients } from '../../../store/clients.ts';
+import { EnlargeablePicture } from './enlargeable-picture.tsx';
+import { useCamera } from './use-camera.ts';
 
-const INTERVALS_MS = { page: 500, card: 2_000, wall: 2_000 };
+const PLACES = {
+  card: { size: 'small', intervalMs: 2_000, hasText: false, enlarges: true },
+  wall: { size: 'small', intervalMs: 2_000, hasText: false, enlarges: false },
+  grid: { size: 'small', intervalMs: 1_500, hasText: true, enlarges: true },
+  page: { size: 'small', intervalMs: 500, hasText: true, enlarges: true },
+  dialog: { size: 'large', intervalMs: 500, hasText: true, enlarges: false },
+} as const;
 
-type CameraProps = Readonly<{ printer: string; place: keyof typeof INTERVALS_MS }>;
+type CameraProps = Readonly<{ printer: string; place: keyof typeof PLACES }>;
 
-/** A printer's camera picture, if it has a camera. It is refreshed only while it is on screen. */
+/** A printer's camera picture, if it has a camera. */
 export function PrinterCamera(props: CameraProps) {
+  const { t } = useTranslator();
   const hasCamera = useLive(({ statuses }) => statuses.get(props.printer)?.camera === true);
-  return hasCamera ? <Picture key={props.printer} {...props} /> : null;
+  const isOff = useLive(({ statuses }) => statuses.get(props.printer)?.liveViewOff === true);
+  if (hasCamera) return <Picture key={props.printer} {...props} />;
+  if (!isOff || !PLACES[props.place].hasText) return null;
+  return (
+    <p className="hint camera-off">
+      <VideoOff aria-hidden size={15} />
+      {t('cameras.liveViewOff')}
+    </p>
+  );
 }
 
 function Picture({ printer, place }: CameraProps) {
-  const { t } = useTranslator();
-  const client = useClients().devices;
+  const translator = useTranslator();
+  const { t } = translator;
+  const { size, intervalMs, hasText, enlarges } = PLACES[place];
   const element = useRef<HTMLDivElement>(null);
-  const [source, setSource] = useState<string | null>(null);
-  const [stale, setStale] = useState(false);
-  useEffect(() => {
-    let known: string | undefined;
-    let expiry: ReturnType<typeof setTimeout> | undefined;
-    const expireIn = (ms: number) => {
-      clearTimeout(expiry);
-      setStale(ms <= 0);
-      expiry = setTimeout(() => setStale(true), ms);
-    };
-    const refresh = async (signal: AbortSignal) => {
-      if (expiry === undefined) expireIn(CAMERA_STALE_MS);
-      const frame = await client.frame(printer, known, signal);
-      if (signal.aborted || frame === null || frame.base64 === null) return;
-      known = frame.id;
-      setSource(`data:image/jpeg;base64,${frame.base64}`);
-      expireIn(CAMERA_STALE_MS - frame.ageMs);
-    };
-    let stop: (() => void) | undefined;
-    const observer = new IntersectionObserver((entries) => {
-      stop?.();
-      if (entries.at(-1)?.isIntersecting === true) stop = poll(refresh, INTERVALS_MS[place]);
-    });
-    if (element.current !== null) observer.observe(element.current);
-    return () => {
-      observer.disconnect();
-      stop?.();
-      clearTimeout(expiry);
-    };
-  }, [client, printer, place]);
-  const placeholder = t(stale ? 'cameras.none' : 'cameras.loading');
-  const Icon = stale ? VideoOff : Video;
+  const { source, isStale, problem } = useCamera(printer, size, intervalMs, element);
+  const [broken, setBroken] = useState<string | null>(null);
+  const title = t('cameras.picture', { printer });
+  const isBroken = source !== null && source === broken;
+  const isFailing = isStale || isBroken || problem !== null;
+  const text = isFailing
+    ? formatCameraProblem(translator, isBroken ? { code: 'unreadable', detail: '' } : problem)
+    : t('cameras.loading');
+  const Icon = isFailing ? VideoOff : Video;
   return (
-    <div ref={element} className="camera" data-place={place} data-outdated={stale}>
-      {source === null ? (
-        place === 'page' ? (
-          <p className="hint">{placeholder}</p>
+    <div ref={element} className="camera" data-place={place} data-outdated={isStale}>
+      {source === null || isBroken ? (
+        hasText ? (
+          <p className="hint">{text}</p>
         ) : (
-          <Icon role="img" aria-label={placeholder} size={18} />
+          <Icon role="img" aria-label={text} size={18} />
         )
       ) : (
         <>
-          <img src={source} alt={t('cameras.picture', { printer })} onError={() => setSource(null)} />
-          {stale && <span className="camera-label">{t('cameras.stale')}</span>}
+          <img src={source} alt={title} onError={() => setBroken(source)} />
+          {isStale && (
+            <p className="camera-label">
+              {t('cameras.stale')}
+              {hasText && problem !== null && <small>{text}</small>}
+            </p>
+          )}
         </>
+      )}
+      {enlarges && (
+        <EnlargeablePicture
+          className="camera-cover"
+          title={title}
+          large={<PrinterCamera printer={printer} place="dialog" />}
+        />
       )}
     </div>
   );

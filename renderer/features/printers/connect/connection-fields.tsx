@@ -144,7 +144,10 @@ function AddressFields({ form, printer, model, kind, onInfo, onBack }: AddressFi
           <CheckboxField name="retrust" label={t('connect.retrust')} />
         )}
       </div>
-      <MoreFields names={['serial', 'cameraUrl']} label={t('connect.advanced')}>
+      <MoreFields
+        names={['serial', 'cameraUrl', 'cameraUser', 'cameraPassword']}
+        label={t('connect.advanced')}
+      >
         {fields.serial && (
           <TextField
             name="serial"
@@ -157,6 +160,14 @@ function AddressFields({ form, printer, model, kind, onInfo, onBack }: AddressFi
           label={t('connect.cameraUrl')}
           placeholder={t('connect.automatic')}
           hint={t('connect.cameraHelp')}
+        />
+        <TextField name="cameraUser" label={t('connect.cameraUser')} width={3} />
+        <CredentialField
+          kind="deviceKey"
+          name="cameraPassword"
+          label={t('connect.cameraPassword')}
+          width={3}
+          placeholder={saved?.cameraSecretName ? t('connect.keyKept') : undefined}
         />
       </MoreFields>
       <StartOptionFields kind={kind} model={model} />

@@ -12,7 +12,16 @@ import { useReplica } from '../../../store/replica/replica-store.ts';
 export type ConnectionForm = UseFormReturn<Values, unknown, ConnectionInput>;
 
 /** An empty `kind` means that no connection has been chosen. */
-const NO_CONNECTION = { kind: '', url: '', secret: '', serial: '', cameraUrl: '', retrust: '' };
+const NO_CONNECTION = {
+  kind: '',
+  url: '',
+  secret: '',
+  serial: '',
+  cameraUrl: '',
+  cameraUser: '',
+  cameraPassword: '',
+  retrust: '',
+};
 
 export const isAddressOf = ({ connection }: Printer, url: string): boolean =>
   connection !== null && isSameEndpoint(connection.url, url);
@@ -25,6 +34,8 @@ const Fields = z
     secret: text,
     serial: text,
     cameraUrl: text,
+    cameraUser: text,
+    cameraPassword: z.string(),
     retrust: text,
   })
   .catchall(text.optional());
@@ -44,31 +55,37 @@ function changedStartOptions(kind: DriverKind, values: Partial<Values>, saved: V
 const REASONS: Readonly<Record<PropertyKey, string>> = { url: 'printerAddress', cameraUrl: 'cameraAddress' };
 
 const connectionSchema = (printer: Printer | undefined, offered: string | undefined) =>
-  Fields.transform(({ kind, url, secret, serial, cameraUrl, retrust, ...rest }, context): ConnectionInput => {
-    const manifest = MANIFESTS[kind];
-    const startOptions = changedStartOptions(kind, rest, keptValues(printer));
-    const input = {
-      kind,
-      url,
-      cameraUrl: cameraUrl || null,
-      ...(manifest.fields.secret && secret !== '' && { secret }),
-      ...(manifest.fields.serial && serial !== '' && { serial }),
-      ...(retrust !== '' && { retrust: true }),
-      ...(url === offered && retrust === '' && { samePrinter: true }),
-      ...(startOptions.length > 0 && { startOptions: Object.fromEntries(startOptions) }),
-    };
-    const reject = (field: PropertyKey, reason = REASONS[field]) =>
-      context.addIssue({ code: 'custom', path: [field], params: { reason } });
-    for (const { path } of ConnectionInput.safeParse(input).error?.issues ?? []) reject(path[0] ?? 'url');
-    const address = normaliseAddress(manifest.address, url);
-    const printers = [...useReplica.getState().tables.printers.values()];
-    // Printers that can be told apart exchange addresses one at a time.
-    const maySwap = Boolean(printer?.connection?.identity) && printer?.connection?.lookalikes.length === 0;
-    if (address === null) reject('url');
-    else if (!maySwap && printers.some((other) => other.id !== printer?.id && isAddressOf(other, address)))
-      reject('url', 'addressInUse');
-    return input;
-  });
+  Fields.transform(
+    (
+      { kind, url, secret, serial, cameraUrl, cameraUser, cameraPassword, retrust, ...rest },
+      context,
+    ): ConnectionInput => {
+      const manifest = MANIFESTS[kind];
+      const startOptions = changedStartOptions(kind, rest, keptValues(printer));
+      const input = {
+        kind,
+        url,
+        cameraUrl: cameraUrl || null,
+        ...(cameraUser + cameraPassword !== '' && { cameraUser, cameraPassword }),
+        ...(manifest.fields.secret && secret !== '' && { secret }),
+        ...(manifest.fields.serial && serial !== '' && { serial }),
+        ...(retrust !== '' && { retrust: true }),
+        ...(url === offered && retrust === '' && { samePrinter: true }),
+        ...(startOptions.length > 0 && { startOptions: Object.fromEntries(startOptions) }),
+      };
+      const reject = (field: PropertyKey, reason = REASONS[field]) =>
+        context.addIssue({ code: 'custom', path: [field], params: { reason } });
+      for (const { path } of ConnectionInput.safeParse(input).error?.issues ?? []) reject(path[0] ?? 'url');
+      const address = normaliseAddress(manifest.address, url);
+      const printers = [...useReplica.getState().tables.printers.values()];
+      // Printers that can be told apart exchange addresses one at a time.
+      const maySwap = Boolean(printer?.connection?.identity) && printer?.connection?.lookalikes.length === 0;
+      if (address === null) reject('url');
+      else if (!maySwap && printers.some((other) => other.id !== printer?.id && isAddressOf(other, address)))
+        reject('url', 'addressInUse');
+      return input;
+    },
+  );
 
 /** The values that stay when another address is chosen. */
 export function keptValues(printer: Printer | undefined): Values {

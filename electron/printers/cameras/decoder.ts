@@ -1,0 +1,83 @@
+/** Turns the keyframes of all video streams into JPEG images, in one thread and within a share of one core. */
+import { once } from 'node:events';
+import { Worker } from 'node:worker_threads';
+import type { CameraSize } from '../../../shared/contract/camera.ts';
+import { DriverError } from '../drivers/driver.ts';
+import type { Keyframe } from './h264/keyframe.ts';
+import { WORKER_SCRIPT } from './worker-script.ts';
+import type { DecodeReply, DecodeRequest } from './worker.ts';
+
+const MAX_PIXELS: Readonly<Record<CameraSize, number>> = { small: 700, large: 1920 };
+/** The streams of each size divide this between them by time, so a costly stream slows only itself. */
+const SHARE_OF_A_CORE = 0.25;
+/** However busy the computer is, a picture should not become stale. */
+const MAX_REST_MS = 8_000;
+const TIMEOUT_MS = 30_000;
+/** The thread's memory is given back after this. */
+const IDLE_MS = 60_000;
+
+type Viewer = Readonly<{
+  size: () => CameraSize;
+  /** @param at when the keyframe arrived, by `performance.now()` */
+  onImage: (jpeg: Uint8Array, at: number) => void;
+  onError: (error: unknown) => void;
+}>;
+
+export class Decoder {
+  readonly #viewers = new Set<Viewer>();
+  #worker: Worker | undefined;
+  #queue: Promise<unknown> = Promise.resolve();
+  #idle: NodeJS.Timeout | undefined;
+
+  /** Decodes as many of a stream's keyframes as its share allows, and skips the others. Ends as the stream does. */
+  async sample(keyframes: AsyncIterable<Keyframe>, viewer: Viewer): Promise<void> {
+    let last = { at: -Infinity, ms: 0 };
+    const show = async (keyframe: Keyframe) => {
+      const at = performance.now();
+      last = { at: Infinity, ms: 0 };
+      const { jpeg, ms } = await this.#enqueue({ keyframe, maxPixels: MAX_PIXELS[viewer.size()] });
+      last = { at, ms };
+      if (this.#viewers.has(viewer)) viewer.onImage(jpeg, at);
+    };
+    this.#viewers.add(viewer);
+    try {
+      for await (const keyframe of keyframes) {
+        const rivals = [...this.#viewers].filter((other) => other.size() === viewer.size()).length;
+        const restMs = Math.min(MAX_REST_MS, (last.ms * rivals) / SHARE_OF_A_CORE);
+        if (performance.now() >= last.at + restMs) show(keyframe).catch(viewer.onError);
+      }
+    } finally {
+      this.#viewers.delete(viewer);
+    }
+  }
+
+  /** Ends the thread. The next keyframe starts another. */
+  stop(): void {
+    clearTimeout(this.#idle);
+    void this.#worker?.terminate();
+    this.#worker = undefined;
+  }
+
+  async #enqueue(request: DecodeRequest) {
+    const decoding = this.#queue.then(() => this.#decode(request));
+    this.#queue = decoding.catch(() => this.stop());
+    const reply = await decoding;
+    if ('jpeg' in reply) return reply;
+    throw reply.unsupported === null
+      ? new DriverError('badResponse', 'a damaged keyframe')
+      : new DriverError('unsupportedFile', `H.264 ${reply.unsupported}`);
+  }
+
+  async #decode(request: DecodeRequest): Promise<DecodeReply> {
+    clearTimeout(this.#idle);
+    this.#idle = setTimeout(() => this.stop(), IDLE_MS).unref();
+    const worker = (this.#worker ??= new Worker(WORKER_SCRIPT, { eval: true, execArgv: [] }).on(
+      'error',
+      () => undefined,
+    ));
+    worker.postMessage(request);
+    const reply = once(worker, 'message', { signal: AbortSignal.timeout(TIMEOUT_MS) });
+    worker.unref();
+    return ((await reply) as [DecodeReply])[0];
+  }
+}

@@ -1,0 +1,21 @@
+/** The thread that turns keyframes into JPEG images, one for each message. */
+import { parentPort } from 'node:worker_threads';
+import { H264Error } from './h264/bit-reader.ts';
+import { decodeKeyframe, type Keyframe } from './h264/keyframe.ts';
+import { toJpeg } from './h264/to-jpeg.ts';
+
+export type DecodeRequest = Readonly<{ keyframe: Keyframe; maxPixels: number }>;
+/** Without an image, the keyframe is damaged, or else `unsupported` names what it needs. */
+export type DecodeReply = Readonly<{ jpeg: Uint8Array; ms: number } | { unsupported: string | null }>;
+
+function decode({ keyframe, maxPixels }: DecodeRequest): DecodeReply {
+  const startedAt = performance.now();
+  try {
+    return { jpeg: toJpeg(decodeKeyframe(keyframe), maxPixels), ms: performance.now() - startedAt };
+  } catch (error) {
+    if (error instanceof H264Error) return { unsupported: error.unsupported };
+    throw error;
+  }
+}
+
+parentPort?.on('message', (request: DecodeRequest) => parentPort?.postMessage(decode(request)));
