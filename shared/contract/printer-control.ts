@@ -58,6 +58,7 @@ export const ConnectionInput = z
     cameraUrl: z
       .string()
       .max(400)
+      .refine((text) => /^rtsp/i.test(text) || z.url().safeParse(text).success, 'must be a URL')
       .regex(
         /^(https?:\/\/[^/@]+(\/|$)|rtsps?:\/\/\S)/i,
         'must be an http, https, rtsp or rtsps URL, and only the last two may contain a password',

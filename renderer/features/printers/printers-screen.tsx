@@ -1,4 +1,4 @@
-import { LayoutGrid, type LucideIcon, Plus, Printer, Rows3, SearchX, Tv } from 'lucide-react';
+import { LayoutGrid, type LucideIcon, Plus, Printer, Rows3, SearchX, Tv, Video } from 'lucide-react';
 import { memo } from 'react';
 import { Allowed } from '../../components/allowed.tsx';
 import { EmptyState } from '../../components/empty-state.tsx';
@@ -13,6 +13,7 @@ import { PauseDispatch } from '../dispatch/pause-dispatch.tsx';
 import { setFilter, useFilters } from '../filters-store.ts';
 import { ImportButton, ImportExportMenu } from '../imports/import-export-menu.tsx';
 import { SampleRecords } from '../samples/sample-records.tsx';
+import { CameraGrid } from './camera/camera-grid.tsx';
 import { groupNames } from './group-selectors.ts';
 import { PRINTER_VIEWS, usePrinterView } from './list/list-store.ts';
 import { PrinterList } from './list/printer-list.tsx';
@@ -27,6 +28,7 @@ const FEW_PRINTERS = 6;
 const VIEW_ICONS: Readonly<Record<(typeof PRINTER_VIEWS)[number], LucideIcon>> = {
   cards: LayoutGrid,
   list: Rows3,
+  cameras: Video,
 };
 
 /** All printers, and beside them the one that the address names. */
@@ -54,6 +56,7 @@ const AllPrinters = memo(function AllPrinters() {
       <PendingRecords subject="printer" />
       {ids.length === 0 && (inUse === 0 ? <NoPrinters /> : <NoResults />)}
       {ids.length > 0 && view === 'list' && <PrinterList ids={ids} filter={filter} />}
+      {ids.length > 0 && view === 'cameras' && <CameraGrid ids={ids} filter={filter} />}
       {ids.length > 0 && view === 'cards' && (
         <PrinterTiles ids={ids} filter={filter} roomy={inUse <= FEW_PRINTERS} />
       )}

@@ -105,6 +105,14 @@ it('adds a connected printer by keyboard, never stores its key, and shows its ca
   await expect
     .poll(() => picture.evaluate((image: HTMLImageElement) => image.naturalWidth), WAIT)
     .toBeGreaterThan(0);
+
+  await page.evaluate(() => (location.hash = '#/printers'));
+  await page.getByRole('button', { name: 'Cameras' }).press('Enter');
+  const enlarge = printerOf(page, 'Panda').getByRole('button', { name: 'Enlarge: Camera picture of Panda' });
+  await enlarge.press('Enter');
+  await page.getByRole('dialog').getByRole('img', { name: 'Camera picture of Panda' }).waitFor();
+  await page.keyboard.press('Escape');
+  await expect.poll(() => enlarge.evaluate((button) => button === document.activeElement)).toBe(true);
 });
 
 it('connects an existing printer, trusts its replacement and disconnects it', async () => {

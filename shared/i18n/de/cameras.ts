@@ -7,6 +7,8 @@ export const cameras: Translation<typeof english> = {
   enlarge: 'Vergrößern: {{picture}}',
   loading: 'Kamera wird verbunden …',
   stale: 'Nicht aktuell',
+  noneTitle: 'Keine Kameras',
+  none: 'Die Adresse einer Kamera wird in der Verbindung ihres Druckers eingetragen.',
   liveViewOff: 'Für das Kamerabild „LAN Mode Liveview“ in den Einstellungen des Druckers einschalten.',
   problems: {
     unreachable: 'Die Kamera ist nicht erreichbar.',

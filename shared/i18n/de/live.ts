@@ -165,6 +165,7 @@ export const live: Translation<typeof english> = {
     views: {
       cards: 'Kacheln',
       list: 'Liste',
+      cameras: 'Kameras',
     },
     columns: {
       name: 'Drucker',

@@ -5,6 +5,8 @@ export const cameras = {
   enlarge: 'Enlarge: {{picture}}',
   loading: 'Connecting to the camera…',
   stale: 'Not live',
+  noneTitle: 'No cameras',
+  none: 'To add one, edit a printer’s connection and enter the camera’s address.',
   liveViewOff: 'Turn on “LAN Mode Liveview” in the printer’s settings to see its camera.',
   problems: {
     unreachable: 'The camera cannot be reached.',

@@ -160,6 +160,7 @@ export const live = {
     views: {
       cards: 'Tiles',
       list: 'List',
+      cameras: 'Cameras',
     },
     columns: {
       name: 'Printer',

@@ -161,7 +161,12 @@ function AddressFields({ form, printer, model, kind, onInfo, onBack }: AddressFi
           placeholder={t('connect.automatic')}
           hint={t('connect.cameraHelp')}
         />
-        <TextField name="cameraUser" label={t('connect.cameraUser')} width={3} />
+        <TextField
+          name="cameraUser"
+          label={t('connect.cameraUser')}
+          width={3}
+          placeholder={saved?.cameraSecretName ? t('connect.keyKept') : undefined}
+        />
         <CredentialField
           kind="deviceKey"
           name="cameraPassword"

@@ -1,9 +1,9 @@
-/** Whether printers are shown as tiles or as a list, and the list's order. The browser remembers both. */
+/** Whether printers are shown as tiles, a list or their cameras, and the list's order. The browser remembers both. */
 import { create } from 'zustand';
 import { persist } from 'zustand/middleware';
 import type { Column, PrinterOrder } from './list-selectors.ts';
 
-export const PRINTER_VIEWS = ['cards', 'list'] as const;
+export const PRINTER_VIEWS = ['cards', 'list', 'cameras'] as const;
 
 type PrinterView = Readonly<{ view: (typeof PRINTER_VIEWS)[number]; order: PrinterOrder }>;
 

@@ -20,7 +20,7 @@ export interface BambuServer extends PrinterServer {
 /** A printer keeps its certificate when its servers restart. */
 const certificates = new WeakMap<SimulatedPrinter, Map<string, Certificate>>();
 
-async function certificateOf(printer: SimulatedPrinter, serial: string): Promise<Certificate> {
+export async function certificateOf(printer: SimulatedPrinter, serial: string): Promise<Certificate> {
   const certificate = certificates.get(printer)?.get(serial) ?? (await createCertificate(serial));
   certificates.set(printer, new Map([[serial, certificate]]));
   return certificate;

@@ -122,6 +122,7 @@ export class Firmware {
   readonly #publish: (message: object) => void;
   readonly #hardware: Hardware;
   #accepted: { begin: () => void; at: number } | null = null;
+  #rtspUrl = 'disable';
   /** The command that is starting a print at this moment. */
   #starting: Command | null = null;
   #sent: Record<string, unknown> = {};
@@ -179,6 +180,12 @@ export class Firmware {
     const reason = stored === 'stored' ? this.#execute(command) : stored;
     if (reason !== '') throw new Error(`The printer refused the print: ${reason}.`);
     this.#publish({ print: { ...command, result: 'success', reason } });
+  }
+
+  /** Turns on LAN Mode Liveview. Something else has to serve the stream. */
+  setLiveView(rtspUrl: string): void {
+    this.#rtspUrl = rtspUrl;
+    this.#pushChanges(this.#status());
   }
 
   notice(event: PrinterEvent): void {
@@ -324,7 +331,7 @@ export class Firmware {
       lights_report: [{ node: 'chamber_light', mode: light ? 'on' : 'off' }],
       ...(this.#options.camera
         ? { ipcam: { ipcam_dev: '1' }, chamber_temper: 5 }
-        : { ipcam: { rtsp_url: 'disable' } }),
+        : { ipcam: { rtsp_url: this.#rtspUrl } }),
       ...this.#hardware.fields(),
       ...(task && TASKS[task.kind]),
     };
