@@ -86,6 +86,12 @@ describe('Cameras', () => {
     await expect.poll(async () => (await frameOf(viewer, 0))?.ageMs, WAIT).toBeGreaterThan(50);
   });
 
+  it('relays an image that takes longer than one request is held', async () => {
+    const slow = (response: ServerResponse) => setTimeout(150).then(() => response.end(jpeg(9)));
+    const { viewer } = await setUp(slow, { relayMs: 10, freshMs: 20 });
+    expect((await frameOf(viewer, WAIT.timeout))?.jpeg).toEqual(jpeg(9));
+  });
+
   it('reopens a camera that hangs', async () => {
     let count = 0;
     const { owner } = await setUp((response) => count++ > 0 && response.end(jpeg(9)), {

@@ -42,10 +42,11 @@ const TIMING = {
   silenceMs: 15_000,
   /** The same for a video, whose keyframes can be far apart. */
   videoSilenceMs: 45_000,
+  /** How long the reading workstation holds a peer's request for the next image. */
+  relayMs: 3_000,
   /** The first delay before reopening. It doubles up to four times. */
   retryMs: 1_000,
 };
-const RELAY_WAIT_MS = 3_000;
 const CAPTURE_POLL_MS = 100;
 /** Cameras lock an account after a few wrong passwords, so those are tried this many times less often. */
 const WRONG_LOGIN_FACTOR = 60;
@@ -108,10 +109,11 @@ export class Cameras {
     const feed = this.#watch(printer, size);
     if (feed === null) return { frame: null, problem: null };
     const { route, latest } = feed;
-    const freshSince = performance.now() - this.#timing.freshMs;
-    if (latest === null || latest.at < freshSince) {
-      const arrival = nextFrame(feed, waitMs);
-      if ('peer' in route && feed.requestedAt < freshSince) {
+    const { freshMs } = this.#timing;
+    const deadline = performance.now() + waitMs;
+    let isWaiting = latest === null || latest.at < performance.now() - freshMs;
+    while (isWaiting) {
+      if ('peer' in route && feed.requestedAt < performance.now() - freshMs) {
         feed.requestedAt = performance.now();
         const known = latest?.id ?? null;
         void this.#ports.send(route.peer, {
@@ -121,7 +123,9 @@ export class Cameras {
           size: this.#sizeOf(feed),
         });
       }
-      await arrival;
+      await nextFrame(feed, Math.min(freshMs, deadline - performance.now()));
+      const isSame = this.#feeds.get(printer) === feed && feed.latest === latest && feed.problem === null;
+      isWaiting = isSame && performance.now() < deadline && this.#watch(printer, size) === feed;
     }
     const { latest: image, problem } = feed;
     const frame = image && {
@@ -136,7 +140,7 @@ export class Cameras {
   async capture(printer: string, waitMs: number): Promise<Uint8Array | null> {
     const calledAt = performance.now();
     for (let waited = 0; waited < waitMs; waited = performance.now() - calledAt) {
-      const { frame } = await this.view(printer, 'large', Math.min(RELAY_WAIT_MS, waitMs - waited));
+      const { frame } = await this.view(printer, 'large', waitMs - waited);
       if (frame !== null && frame.ageMs <= performance.now() - calledAt) return frame.jpeg;
       if (!this.#feeds.has(printer)) break;
       await sleep(CAPTURE_POLL_MS);
@@ -280,7 +284,7 @@ export class Cameras {
     // Never forward a request: during a handover, two workstations could keep asking each other.
     if (feed === null || 'peer' in feed.route || feed.replying.has(peer)) return;
     feed.replying.add(peer);
-    if ((feed.latest?.id ?? known) === known) await nextFrame(feed, RELAY_WAIT_MS);
+    if ((feed.latest?.id ?? known) === known) await nextFrame(feed, this.#timing.relayMs);
     const { frame, problem } = await this.view(printer, size, 0);
     if (frame !== null && frame.id !== known) {
       const { id, ageMs, jpeg } = frame;
@@ -312,7 +316,7 @@ function nextFrame({ waiters, problem }: Feed, waitMs: number): Promise<void> {
       waiters.delete(wake);
       resolve();
     };
-    const timer = setTimeout(wake, waitMs);
+    const timer = setTimeout(wake, Math.max(0, waitMs));
     waiters.add(wake);
   });
 }

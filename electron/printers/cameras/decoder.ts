@@ -23,6 +23,11 @@ type Viewer = Readonly<{
   onError: (error: unknown) => void;
 }>;
 
+const toError = (unsupported: string | null) =>
+  unsupported === null
+    ? new DriverError('badResponse', 'a damaged keyframe')
+    : new DriverError('unsupportedFile', `H.264 ${unsupported}`);
+
 export class Decoder {
   readonly #viewers = new Set<Viewer>();
   #worker: Worker | undefined;
@@ -35,9 +40,16 @@ export class Decoder {
     const show = async (keyframe: Keyframe) => {
       const at = performance.now();
       last = { at: Infinity, ms: 0 };
-      const { jpeg, ms } = await this.#enqueue({ keyframe, maxPixels: MAX_PIXELS[viewer.size()] });
-      last = { at, ms };
-      if (this.#viewers.has(viewer)) viewer.onImage(jpeg, at);
+      // The stream may end while its keyframe waits.
+      const decoding = this.#queue.then(() =>
+        this.#viewers.has(viewer) ? this.#decode({ keyframe, maxPixels: MAX_PIXELS[viewer.size()] }) : null,
+      );
+      this.#queue = decoding.catch(() => this.stop());
+      const reply = await decoding;
+      if (reply === null) return;
+      if (!('jpeg' in reply)) throw toError(reply.unsupported);
+      last = { at, ms: reply.ms };
+      viewer.onImage(reply.jpeg, at);
     };
     this.#viewers.add(viewer);
     try {
@@ -56,16 +68,6 @@ export class Decoder {
     clearTimeout(this.#idle);
     void this.#worker?.terminate();
     this.#worker = undefined;
-  }
-
-  async #enqueue(request: DecodeRequest) {
-    const decoding = this.#queue.then(() => this.#decode(request));
-    this.#queue = decoding.catch(() => this.stop());
-    const reply = await decoding;
-    if ('jpeg' in reply) return reply;
-    throw reply.unsupported === null
-      ? new DriverError('badResponse', 'a damaged keyframe')
-      : new DriverError('unsupportedFile', `H.264 ${reply.unsupported}`);
   }
 
   async #decode(request: DecodeRequest): Promise<DecodeReply> {
