@@ -102,7 +102,9 @@ function AppFrame() {
   const { t, printerName } = useTranslator();
   const { screen, item } = useRoute();
   const main = useRef<HTMLElement>(null);
-  const fileName = useReplica(({ tables }) => tables.files.get(item ?? '')?.name);
+  const fileName = useReplica(
+    ({ tables }) => tables.files.get(item ?? '')?.name ?? tables.jobs.get(item ?? '')?.file,
+  );
   const shop = useReplica(({ health }) => health?.shop ?? '');
 
   useEffect(() => {

@@ -10,7 +10,7 @@ import { shortages } from './selectors.ts';
 /** Filament that queued jobs lack, or that is below its reorder threshold. Hidden if there is none. */
 export function ReorderList() {
   const translator = useTranslator();
-  const { t, number, grams, roundedWeight: roughly } = translator;
+  const { t, number, roundedWeight: roughly } = translator;
   const filaments = useReplica(({ tables }) => tables.filaments);
   const spools = useReplica(({ tables }) => tables.spools);
   const jobs = useReplica(({ tables }) => tables.jobs);
@@ -34,7 +34,7 @@ export function ReorderList() {
               <Swatch colour={colour} />
               <span className="truncate">{formatMaterial(translator, { material, colour })}</span>
             </span>
-            <span className="reorder-left">{t('materials.shortForJobs', { missing: grams(shortMg) })}</span>
+            <span className="reorder-left">{t('materials.shortForJobs', { missing: roughly(shortMg) })}</span>
           </li>
         ))}
         {short.map(({ filament, freeMg, shortMg, missingMg }) => (
@@ -47,7 +47,7 @@ export function ReorderList() {
             </span>
             {filament.article !== '' && <span className="muted truncate">{filament.article}</span>}
             <div className="reorder-left">
-              {shortMg > 0 && <div>{t('materials.shortForJobs', { missing: grams(shortMg) })}</div>}
+              {shortMg > 0 && <div>{t('materials.shortForJobs', { missing: roughly(shortMg) })}</div>}
               {missingMg > shortMg &&
                 t('filament.reorder.left', {
                   free: roughly(Math.max(0, freeMg)),

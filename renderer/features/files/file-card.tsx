@@ -17,7 +17,7 @@ export const joinFacts = (...facts: readonly (string | false | null)[]): string 
   facts.filter(Boolean).join(' · ');
 
 export const FileCard = memo(function FileCard({ file }: Readonly<{ file: LibraryFile }>) {
-  const { t, duration, grams, millimetres } = useTranslator();
+  const { t, duration, roundedWeight, millimetres } = useTranslator();
   const { id, name, plates, printerModel, nozzleUm, tags } = file;
   const { estimateSeconds, weightMg, materials, colours } = summarisePlates(plates);
   const [colour = null, ...moreColours] = colours;
@@ -34,7 +34,7 @@ export const FileCard = memo(function FileCard({ file }: Readonly<{ file: Librar
           <Swatch hex={colour} more={moreColours} />
           {joinFacts(
             materials.length > 0 ? materials.join(', ') : t('files.unknownMaterial'),
-            weightMg !== null && grams(Math.round(weightMg / 100) * 100),
+            weightMg !== null && roundedWeight(weightMg),
             estimateSeconds !== null && duration(estimateSeconds * 1_000),
           )}
         </p>

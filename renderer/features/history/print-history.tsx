@@ -44,7 +44,13 @@ export function PrintList({ filter, empty, showsPrinter, step = Infinity }: Prin
   const [limit, setLimit] = useState(step);
   const row = (print: EndedPrint, position: RowPosition) => (
     <PastPrint key={print.id} print={print} name={nameOf(print) || t('history.unnamed')} {...position}>
-      {print.job === null ? t('reports.noJob') : <span className="id">{print.job}</span>}
+      {print.job === null ? (
+        t('reports.noJob')
+      ) : (
+        <a className="id" href={routeHref('jobs', print.job)}>
+          {print.job}
+        </a>
+      )}
       {showsPrinter && (
         <>
           {' · '}

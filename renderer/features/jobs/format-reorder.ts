@@ -5,8 +5,10 @@ import { formatPriority } from '../../lib/format-job.ts';
 import { type MoveEffects, getMoveEffects, dropOn, applyMove, positionOf } from './queue-moves.ts';
 import { shopTimeZone } from '../../store/replica/time-zone.ts';
 
+const nameIn = (queue: readonly Job[], id: string) => queue.find((job) => job.id === id)?.file ?? id;
+
 const positionParams = ({ number }: Translator, queue: readonly Job[], id: string) => ({
-  job: id,
+  job: nameIn(queue, id),
   place: number(positionOf(queue, id) + 1),
   all: number(queue.length),
 });
@@ -33,7 +35,9 @@ export function formatDragOver(
   const params = positionParams(translator, applyMove(queue, move), id);
   const { before } = move;
   const position =
-    before === null ? t('jobs.sort.overLast', params) : t('jobs.sort.over', { ...params, before });
+    before === null
+      ? t('jobs.sort.overLast', params)
+      : t('jobs.sort.over', { ...params, before: nameIn(queue, before) });
   return [position, ...formatMoveEffects(translator, getMoveEffects(queue, move))].join(' ');
 }
 

@@ -9,7 +9,7 @@ import { findSpool } from './codes.ts';
 
 /** Shows the spool of a scanned code, and offers to load or weigh it. */
 export function ScannedSpool({ code }: Readonly<{ code: string }>) {
-  const { t, grams, printerName } = useTranslator();
+  const { t, roundedWeight, printerName } = useTranslator();
   const spool = findSpool(
     useReplica(({ tables }) => tables.spools),
     code,
@@ -42,7 +42,10 @@ export function ScannedSpool({ code }: Readonly<{ code: string }>) {
         <p>
           {spool.spoolman.weightUnknown
             ? t('filament.spool.unweighed')
-            : t('labels.scan.left', { left: grams(spool.remainingMg), total: grams(spool.totalMg) })}
+            : t('labels.scan.left', {
+                left: roundedWeight(spool.remainingMg),
+                total: roundedWeight(spool.totalMg),
+              })}
         </p>
         {place !== '' && <p>{t('labels.scan.place', { place })}</p>}
       </div>

@@ -1,5 +1,6 @@
 import { FIGURES, type Figures, GROUPINGS, type Report } from '../../../shared/contract/reports.ts';
 import { SortHeader } from '../../components/table-controls.tsx';
+import { routeHref } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReportFormats } from './formats.ts';
 import { useReportView } from './use-report.ts';
@@ -42,7 +43,11 @@ export function ReportTable({ report }: Readonly<{ report: Report }>) {
             {rows.map((row) => (
               <tr key={row.id ?? row.name}>
                 <th scope="row">
-                  {row.name || <span className="muted">{t('reports.unnamed')}</span>}{' '}
+                  {by === 'job' && row.id !== null ? (
+                    <a href={routeHref('jobs', row.id)}>{row.name}</a>
+                  ) : (
+                    row.name || <span className="muted">{t('reports.unnamed')}</span>
+                  )}{' '}
                   {by === 'job' && <span className="muted">{row.id ?? t('reports.noJob')}</span>}
                 </th>
                 {cells(row)}

@@ -70,7 +70,7 @@ describe('a long list', () => {
     await button(table, 'Move J-3').focus();
     const target = (await rowsOf(table).count()) + 5;
     await page.keyboard.press('Space');
-    await expectText(hint, 'J-3');
+    await expectText(hint, 'bracket-3.gcode');
     const position = async () => Number(/(\d+) of/.exec(await hint.innerText())?.[1]);
     for (let next = 4; next <= target; next += 1) {
       await page.keyboard.press('ArrowDown');

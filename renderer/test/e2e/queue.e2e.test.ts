@@ -86,9 +86,9 @@ describe('queue', () => {
     await expectOrder(page, 'HIGH A B C D HELD');
     await handleOf(page, 'J-C').focus();
     await page.keyboard.press('Space');
-    await expectAnnouncement(page, 'Job J-C picked up, position 4 of 6.');
+    await expectAnnouncement(page, 'Job J-C.gcode picked up, position 4 of 6.');
     await page.keyboard.press('ArrowUp');
-    await expectAnnouncement(page, 'Position 3 of 6, before J-B.');
+    await expectAnnouncement(page, 'Position 3 of 6, before J-B.gcode.');
     await page.keyboard.press('Space');
     await expectOrder(page, 'HIGH A C B D HELD');
     // The handle keeps the focus.
@@ -98,11 +98,11 @@ describe('queue', () => {
 
     // A job moved ahead of one with another priority takes that priority.
     await page.keyboard.press('Space');
-    await expectAnnouncement(page, 'Job J-C picked up, position 3 of 6.');
+    await expectAnnouncement(page, 'Job J-C.gcode picked up, position 3 of 6.');
     await page.keyboard.press('ArrowUp');
-    await expectAnnouncement(page, 'Position 2 of 6, before J-A.');
+    await expectAnnouncement(page, 'Position 2 of 6, before J-A.gcode.');
     await page.keyboard.press('ArrowUp');
-    await expectAnnouncement(page, 'Position 1 of 6, before J-HIGH. Priority changes to High.');
+    await expectAnnouncement(page, 'Position 1 of 6, before J-HIGH.gcode. Priority changes to High.');
     await page.keyboard.press('Escape');
     await expectOrder(page, 'HIGH A C B D HELD');
   });
@@ -111,22 +111,22 @@ describe('queue', () => {
     const page = await jobs(1);
     await expectOrder(page, 'HIGH A C B D HELD');
     await pressKeys(page, 'J-D', ['Space', 'ArrowUp', 'ArrowUp', 'Escape']);
-    await expectAnnouncement(page, 'Move cancelled: job J-D stays at position 5 of 6.');
+    await expectAnnouncement(page, 'Move cancelled: job J-D.gcode stays at position 5 of 6.');
     await expectOrder(page, 'HIGH A C B D HELD');
     await pressKeys(page, 'J-D', ['Space', 'ArrowUp', 'Space']);
-    await expectAnnouncement(page, 'Job J-D dropped at position 4 of 6.');
+    await expectAnnouncement(page, 'Job J-D.gcode dropped at position 4 of 6.');
     await expectOrder(page, 'HIGH A C D B HELD');
   });
 
   it.skipIf(isKeyboardOnly)('reorders by mouse and replicates the order', async () => {
     const [page, otherPage] = [await jobs(1), await jobs(2)];
     await drag(page, handleOf(page, 'J-D'), handleOf(page, 'J-A'));
-    await expectText(page.locator('.sort-hint'), 'Position 2 of 6, before J-A.');
+    await expectText(page.locator('.sort-hint'), 'Position 2 of 6, before J-A.gcode.');
     await page.mouse.up();
     await expectOrder(page, 'HIGH D A C B HELD');
     await expectOrder(otherPage, 'HIGH D A C B HELD');
     await drag(page, handleOf(page, 'J-A'), handleOf(page, 'J-HIGH'));
-    await expectText(page.locator('.sort-hint'), 'Position 1 of 6, before J-HIGH.');
+    await expectText(page.locator('.sort-hint'), 'Position 1 of 6, before J-HIGH.gcode.');
     await page.mouse.up();
     await expectOrder(page, 'A HIGH D C B HELD');
     await expectText(jobOf(page, 'J-A'), 'High');
@@ -188,11 +188,11 @@ describe('a move that cannot be saved', () => {
     await Promise.all([shop.kill(2), shop.kill(3)]);
     await handleOf(page, 'J-B').focus();
     await page.keyboard.press('Space');
-    await expectAnnouncement(page, 'Job J-B picked up');
+    await expectAnnouncement(page, 'Job J-B.gcode picked up');
     await page.keyboard.press('ArrowUp');
     await expectAnnouncement(page, 'before J-D');
     await page.keyboard.press('Space');
-    await expectAnnouncement(page, 'Job J-B dropped at position 3 of 5.');
+    await expectAnnouncement(page, 'Job J-B.gcode dropped at position 3 of 5.');
     await expectText(jobOf(page, 'J-B'), /change could not be confirmed|Not saved: /);
     await expectOrder(page, 'A HIGH D B HELD');
     await shop.startAll();
