@@ -1,6 +1,7 @@
 /** Blockers in the API. The rules themselves are tested in the domain. */
 import { randomUUID } from 'node:crypto';
 import { beforeEach, expect, it, onTestFinished } from 'vitest';
+import { JobForecasts } from '../../../shared/contract/dispatch.ts';
 import { JobPreflight } from '../../../shared/contract/preflight.ts';
 import { CONNECTED_SETUP, fileJob, nozzle } from '../../../shared/domain/testing/connected.ts';
 import { spool } from '../../../shared/domain/testing/shop-fixture.ts';
@@ -77,4 +78,20 @@ it('gives the blockers of a refusal that has a code of its own', async () => {
 
 it('returns 404 for an unknown job', async () => {
   expect((await call(served, 'GET', '/api/v2/jobs/J/preflight')).status).toBe(404);
+});
+
+it('forecasts the finish of a job, or says what is in its way', async () => {
+  const dueAt = Date.now() + 3_600_000;
+  await execute(fileJob('J', { estimateSeconds: 7_200, dueAt }), fileJob('K', { material: 'ASA' }));
+  const { items } = JobForecasts.parse((await call(served, 'GET', '/api/v2/forecast')).body);
+  expect(items).toMatchObject([
+    { job: 'J', late: true, obstacle: null },
+    {
+      job: 'K',
+      finishAt: null,
+      late: false,
+      obstacle: { code: 'blocked', blockers: [{ code: 'shortfall' }] },
+    },
+  ]);
+  expect(items[0]?.lateSeconds).toBeCloseTo(3_600, -3);
 });

@@ -16,10 +16,10 @@ const DUE = Date.UTC(2026, 10, 30, 12);
 
 /** High priority: J-1 (with a due date) and J-2. Normal: J-3 and J-4. */
 const QUEUE = [
-  aJob({ id: 'J-1', priority: 1, dueAt: DUE, orderDueAt: DUE, rank: 9 }),
-  aJob({ id: 'J-2', priority: 1, rank: 1 }),
-  aJob({ id: 'J-3', rank: 2 }),
-  aJob({ id: 'J-4', rank: 3 }),
+  aJob({ id: 'J-1', file: 'J-1.3mf', priority: 1, dueAt: DUE, orderDueAt: DUE, rank: 9 }),
+  aJob({ id: 'J-2', file: 'J-2.3mf', priority: 1, rank: 1 }),
+  aJob({ id: 'J-3', file: 'J-3.3mf', rank: 2 }),
+  aJob({ id: 'J-4', file: 'J-4.3mf', rank: 3 }),
 ];
 
 describe('a dragged job', () => {
@@ -106,8 +106,8 @@ describe('announcements', () => {
   const german = createTranslator({ language: 'de', locale: 'de' });
 
   it('give the current and target positions', () => {
-    expect(formatDragStart(ENGLISH, QUEUE, 'J-3')).toBe('Job J-3 picked up, position 3 of 4.');
-    expect(formatDragOver(ENGLISH, QUEUE, 'J-1', 'J-2')).toMatch(/^Position 2 of 4, before J-3\. /);
+    expect(formatDragStart(ENGLISH, QUEUE, 'J-3')).toBe('Job J-3.3mf picked up, position 3 of 4.');
+    expect(formatDragOver(ENGLISH, QUEUE, 'J-1', 'J-2')).toMatch(/^Position 2 of 4, before J-3\.3mf\. /);
     expect(formatDragOver(ENGLISH, QUEUE, 'J-3', 'J-4')).toBe('Position 4 of 4, last in its priority.');
     expect(formatDragOver(ENGLISH, QUEUE, 'J-3', 'J-3')).toBe('Position 3 of 4, unchanged.');
     expect(formatDragCancel(german, QUEUE, 'J-3')).toBe(
@@ -117,7 +117,7 @@ describe('announcements', () => {
 
   it('describe changes to the priority and sort date', () => {
     expect(formatDragEnd(ENGLISH, QUEUE, 'J-4', 'J-2')).toBe(
-      'Job J-4 dropped at position 2 of 4. Priority changes to High.',
+      'Job J-4.3mf dropped at position 2 of 4. Priority changes to High.',
     );
     expect(formatDragEnd(ENGLISH, QUEUE, 'J-4', 'J-1')).toMatch(
       /position 1 of 4\. Priority changes to High\. It is sorted as if due Nov 30, 2026, /,
@@ -135,7 +135,7 @@ describe('announcements', () => {
     );
     const back = QUEUE.map((job) => (job.id === 'J-2' ? { ...job, dueAt: DUE } : job));
     expect(formatDragEnd(ENGLISH, back, 'J-2', 'J-1')).toMatch(/by its own due date again\.$/);
-    expect(formatDragEnd(ENGLISH, QUEUE, 'J-2', 'J-4')).toBe('Job J-2 stays at position 2 of 4.');
+    expect(formatDragEnd(ENGLISH, QUEUE, 'J-2', 'J-4')).toBe('Job J-2.3mf stays at position 2 of 4.');
     expect(formatDragOver(german, QUEUE, 'J-2', 'J-4')).toBe(
       'Stelle 2 von 4, wo er war. Hinter Aufträgen niedrigerer Priorität ist kein Platz für ihn.',
     );

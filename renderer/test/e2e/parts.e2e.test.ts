@@ -62,6 +62,7 @@ it("fills in a job from a file, prints the printer's file and replaces rejected 
     'Job name': 'parts-box.gcode.3mf #2',
     Material: 'PLA',
   });
+  expect(await fieldOf(form, 'Colour').inputValue()).toMatch(/^[A-Z]/);
   await expectText(fieldOf(form, 'Plates'), '3');
   await submit(form, 'Create job');
   const row = jobOf(page, 'J-0001');
