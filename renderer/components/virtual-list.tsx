@@ -30,6 +30,8 @@ type Rows<T> = Readonly<{
   getKey: (item: T) => string;
   /** Estimated height in pixels of a row that has not been measured yet. */
   rowHeight: number;
+  /** Lower it for rows that are costly to render. */
+  overscan?: number;
 }>;
 
 type VirtualListProps<T> = Rows<T> &
@@ -88,7 +90,7 @@ export function VirtualList<T>({ as: Tag, className, onKeyDown, children, ...row
 /** The rows to mount, each with the height in pixels of the unmounted rows just before it. */
 function useMountedRows<T>(
   list: HTMLElement | null,
-  { items, getKey, rowHeight }: Rows<T>,
+  { items, getKey, rowHeight, overscan = OVERSCAN }: Rows<T>,
   activeKey: string | null,
 ): readonly Readonly<{ index: number; spaceBefore: number }>[] {
   const enabled = items.length > SHORT_LIST;
@@ -103,7 +105,7 @@ function useMountedRows<T>(
     estimateSize: () => rowHeight,
     // Without a size the first render has no rows, and a list that just became long would lose the focus.
     initialRect: { width: innerWidth, height: innerHeight },
-    overscan: OVERSCAN,
+    overscan,
     scrollMargin: top,
     gap,
   });

@@ -17,6 +17,7 @@ type SearchEntry = RecordMatch & Readonly<{ lowerName: string; text: string }>;
 
 /** Best first: exact name, name prefix, name substring, any other field. */
 const RANKS = 4;
+const MAX_ENDED_JOBS = 3;
 /** Matches of this rank or worse are often accidental. */
 export const WEAK_MATCH_RANK = 2;
 
@@ -47,11 +48,16 @@ const filaments = weakMemo((table: Shop['filaments']) =>
     toSearchEntry('filament', record.id, productName(record), [record.note, record.article]),
   ),
 );
-/** Open jobs first, then the latest to end. */
+const jobEntry = (job: Job) => toSearchEntry('job', job.id, job.file, [job.note, job.customer]);
 const jobs = weakMemo((table: Shop['jobs']) =>
+  [...table.values()].filter(({ completedAt }) => completedAt === null).map(jobEntry),
+);
+/** The latest to end comes first. */
+const endedJobs = weakMemo((table: Shop['jobs']) =>
   [...table.values()]
-    .sort((a, b) => (b.completedAt ?? Number.MAX_VALUE) - (a.completedAt ?? Number.MAX_VALUE))
-    .map((job: Job) => toSearchEntry('job', job.id, job.file, [job.note, job.customer])),
+    .filter(({ completedAt }) => completedAt !== null)
+    .sort((a, b) => (b.completedAt ?? 0) - (a.completedAt ?? 0))
+    .map(jobEntry),
 );
 /** A file's id is a hash, so it is neither searched nor shown. */
 const files = weakMemo((table: Shop['files']) =>
@@ -92,7 +98,7 @@ function entriesOf(tables: Tables, kind: RecordKind): readonly SearchEntry[] {
 
 /**
  * Returns up to `limit` records of one kind that contain every term, best first, or the oldest for an empty
- * query. `rank` is that of the best match, or `RANKS` if there is none.
+ * query. `rank` is that of the best match, or `RANKS` if there is none. A few jobs that have ended follow.
  */
 export function findRecords(
   tables: Tables,
@@ -111,9 +117,13 @@ export function findRecords(
     // Keep no more per rank than can be shown.
     if (bucket !== undefined && bucket.length < limit) bucket.push(record);
   }
+  // Open jobs must not crowd out those that have ended.
+  const ended = (kind === 'job' ? endedJobs(tables.jobs) : [])
+    .filter((record) => rankOf(record, query, terms) !== null)
+    .slice(0, MAX_ENDED_JOBS);
   const best = ranks.findIndex((matches) => matches.length > 0);
   return {
-    found: (kind === 'job' ? ranks.flat() : ranks.flatMap(sortByName)).slice(0, limit),
+    found: [...ranks.flatMap(sortByName).slice(0, limit), ...ended],
     rank: best === -1 ? RANKS : best,
   };
 }

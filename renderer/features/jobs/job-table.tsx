@@ -1,5 +1,5 @@
 import { ListChecks } from 'lucide-react';
-import { memo, type ReactNode, useMemo, useState } from 'react';
+import { memo, type ReactNode, useCallback, useMemo, useState } from 'react';
 import type { Job, JobStatus } from '../../../shared/domain/model.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { handleArrowKeys, SelectRow, SortHeader } from '../../components/table-controls.tsx';
@@ -16,6 +16,9 @@ import { SortableQueue } from './queue/sortable-queue.tsx';
 import { type JobSection, queuedJobs } from './selectors.ts';
 import { sortJobsBy } from './view-store.ts';
 
+const MAX_ROWS_ON_SCREEN = 40;
+const OVERSCAN = 4;
+
 type ListProps = Readonly<{ order: JobOrder; context: ListContext }>;
 type SectionProps = ListProps & JobSection;
 
@@ -26,19 +29,40 @@ export const JobTable = memo(function JobTable({
 }: ListProps & Readonly<{ sections: readonly JobSection[] }>) {
   return (
     <div className="job-sections">
-      {sections.map((section) => {
-        const List = section.status === 'Queued' ? Queue : Section;
-        return <List key={section.status} {...section} {...list} />;
+      {sections.map((section, n) => {
+        if (section.status === 'Queued') return <Queue key={section.status} {...section} {...list} />;
+        const rowsAbove = sections.slice(0, n).reduce((sum, { jobs }) => sum + jobs.length, 0);
+        return (
+          <Section key={section.status} {...section} {...list} isFarDown={rowsAbove > MAX_ROWS_ON_SCREEN} />
+        );
       })}
     </div>
   );
 });
 
-function Section({ status, jobs, order, context }: SectionProps) {
+/** A section far down the page is rendered only once it comes into view, so that the screen opens quickly. */
+function Section({
+  status,
+  jobs,
+  order,
+  context,
+  isFarDown,
+}: SectionProps & Readonly<{ isFarDown: boolean }>) {
   const shown = useMemo(() => sortJobs(jobs, order, context), [jobs, order, context]);
+  const [wasSeen, setWasSeen] = useState(!isFarDown);
+  const watch = useCallback((placeholder: HTMLDivElement) => {
+    const observer = new IntersectionObserver(
+      (entries) => setWasSeen(entries.some(({ isIntersecting }) => isIntersecting)),
+      { rootMargin: '100% 0px' },
+    );
+    observer.observe(placeholder);
+    return () => observer.disconnect();
+  }, []);
+  if (isFarDown && !wasSeen)
+    return <div ref={watch} style={{ blockSize: (jobs.length + 2) * JOB_ROW_HEIGHT }} />;
   return (
     <Frame status={status} length={jobs.length} order={order}>
-      <VirtualList as="tbody" items={shown} getKey={idOf} rowHeight={JOB_ROW_HEIGHT}>
+      <VirtualList as="tbody" items={shown} getKey={idOf} rowHeight={JOB_ROW_HEIGHT} overscan={OVERSCAN}>
         {(job, position) => <JobRow job={job} actions={JobActions} {...position} />}
       </VirtualList>
     </Frame>
@@ -102,7 +126,7 @@ function Queue({ status, jobs, order, context }: SectionProps) {
         tools={tools}
         footer={selected.length > 0 && <BulkActions jobs={selected} />}
       >
-        <VirtualList as="tbody" items={shown} getKey={idOf} rowHeight={JOB_ROW_HEIGHT}>
+        <VirtualList as="tbody" items={shown} getKey={idOf} rowHeight={JOB_ROW_HEIGHT} overscan={OVERSCAN}>
           {(job, position) => (
             <QueuedRow
               job={job}

@@ -111,7 +111,7 @@ describe('announcements', () => {
     expect(formatDragOver(ENGLISH, QUEUE, 'J-3', 'J-4')).toBe('Position 4 of 4, last in its priority.');
     expect(formatDragOver(ENGLISH, QUEUE, 'J-3', 'J-3')).toBe('Position 3 of 4, unchanged.');
     expect(formatDragCancel(german, QUEUE, 'J-3')).toBe(
-      'Verschieben abgebrochen: Auftrag J-3 bleibt an Stelle 3 von 4.',
+      'Verschieben abgebrochen: Auftrag J-3.3mf bleibt an Stelle 3 von 4.',
     );
   });
 

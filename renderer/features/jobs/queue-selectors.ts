@@ -62,6 +62,7 @@ function suggester(only?: (printer: Printer) => boolean) {
 
 const suggestionsFor = suggester();
 const onFreePrinters = suggester((printer) => recordBlockers(printer).every(({ code }) => code === 'plate'));
+const onClearPrinters = suggester((printer) => recordBlockers(printer).length === 0);
 
 /** By printer, the jobs that name or fit it, in queue order. */
 const jobsByPrinter = weakMemo((shop: QueueShop): ReadonlyMap<string, readonly string[]> => {
@@ -195,8 +196,8 @@ export function bestStart(
 }
 
 /**
- * Like `bestStart`, but null unless a printer is free for the job. It is much cheaper in a busy shop.
- * @param planned the printers on which the job is next. One of them wins unless it takes more work.
+ * Like `bestStart`, but null unless nothing is in the way, or the printer is free and the job is next on it. It is much
+ * cheaper in a busy shop.
  */
 export function freeStart(
   translator: Translator,
@@ -204,10 +205,11 @@ export function freeStart(
   job: string,
   planned: readonly string[] | null,
 ): StartOption | null {
-  const found = onFreePrinters(shop, job);
+  const found = (planned === null ? onClearPrinters : onFreePrinters)(shop, job);
   const best = isReleased(found) ? bestPlace(found, planned) : undefined;
   const start = best && startAt(translator, shop, job, best);
-  return start?.isFree ? start : null;
+  if (!start?.isFree) return null;
+  return planned?.includes(start.printer ?? '') || (!start.clearPlate && start.blocked === '') ? start : null;
 }
 
 function bestPlace({ places }: JobSuggestions, planned: readonly string[] | null): Placement | undefined {

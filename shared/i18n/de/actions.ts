@@ -55,7 +55,7 @@ export const actions: Translation<typeof english> = {
       printer: 'Drucker',
       spool: 'Spulen',
       filament: 'Filament',
-      job: 'Offene Aufträge',
+      job: 'Aufträge',
     },
     choose: 'Eingabe öffnet, Esc schließt',
   },

@@ -49,7 +49,7 @@ export const actions = {
     placeholder: 'Printer, spool, job or command',
     weigh: 'Weigh which spool?',
     none: 'No results',
-    found: { file: 'Files', printer: 'Printers', spool: 'Spools', filament: 'Filament', job: 'Open jobs' },
+    found: { file: 'Files', printer: 'Printers', spool: 'Spools', filament: 'Filament', job: 'Jobs' },
     choose: 'Enter to open, Esc to close',
   },
   keys: {
