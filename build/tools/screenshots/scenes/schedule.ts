@@ -64,7 +64,7 @@ export const SCHEDULE: readonly Scene[] = [
     act: ({ button }) => button('Plate is clear, start next').waitFor(),
   },
   { name: 'schedule-queue', stage, screen: 'jobs' },
-  { name: 'today', stage, screen: 'today', act: ({ see }) => see('.today-next') },
+  { name: 'today-automatic', stage, screen: 'today', act: ({ see }) => see('.today-next') },
   { name: 'today-spool', stage, screen: 'today', act: press('Change spool') },
   {
     name: 'schedule-timeline',

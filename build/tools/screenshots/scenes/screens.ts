@@ -4,6 +4,7 @@ import { press, type Scene } from './scene.ts';
 import { selectSpools } from './selected.ts';
 
 export const SCREENS: readonly Scene[] = [
+  { name: 'today', stage: 'busy', screen: 'today', act: ({ see }) => see('.today-row') },
   { name: 'printers', stage: 'busy', screen: 'printers', fullPage: true },
   { name: 'printer-page', stage: 'busy', screen: 'printers/MK4S-1', fullPage: true },
   { name: 'wall', stage: 'busy', screen: 'wall' },
