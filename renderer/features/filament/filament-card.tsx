@@ -1,5 +1,5 @@
 import { Plus } from 'lucide-react';
-import { memo } from 'react';
+import { memo, useMemo, useState } from 'react';
 import type { Filament, Spool } from '../../../shared/domain/model.ts';
 import { ActionMenu } from '../../components/action-menu.tsx';
 import { idOf, VirtualList } from '../../components/virtual-list.tsx';
@@ -10,7 +10,9 @@ import { StatusBadge } from '../../components/status-badge.tsx';
 import { Swatch } from '../../components/swatch.tsx';
 import { openDialog } from '../../store/ui-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { SpoolRow } from './spool-row.tsx';
+import { EMPTY_SELECTION, toggleRow } from '../../lib/selection.ts';
+import { spoolLines } from './selectors.ts';
+import { SpoolGroupRow, SpoolRow } from './spool-row.tsx';
 import { USUAL_DIAMETER_UM } from '../../../shared/domain/filaments/schema.ts';
 import { Allowed } from '../../components/allowed.tsx';
 
@@ -42,12 +44,14 @@ const ROW_HEIGHT = 36;
 
 function Spools({ filament, spools }: Readonly<{ filament: string; spools: readonly Spool[] }>) {
   const { t } = useTranslator();
+  const [open, setOpen] = useState(EMPTY_SELECTION);
+  const lines = useMemo(() => spoolLines(spools, open.ids), [spools, open]);
   return (
     <table
       role="table"
       className="spools"
       aria-label={t('filament.card.spools', { id: filament })}
-      aria-rowcount={spools.length + 1}
+      aria-rowcount={lines.length + 1}
     >
       <thead role="rowgroup" className="sr-only">
         <tr role="row">
@@ -57,8 +61,14 @@ function Spools({ filament, spools }: Readonly<{ filament: string; spools: reado
           <th role="columnheader">{t('filament.spool.actions')}</th>
         </tr>
       </thead>
-      <VirtualList as="tbody" items={spools} getKey={idOf} rowHeight={ROW_HEIGHT}>
-        {(spool, position) => <SpoolRow spool={spool} {...position} />}
+      <VirtualList as="tbody" items={lines} getKey={idOf} rowHeight={ROW_HEIGHT}>
+        {(line, position) =>
+          'spool' in line ? (
+            <SpoolRow spool={line.spool} {...position} />
+          ) : (
+            <SpoolGroupRow group={line} onToggle={() => setOpen(toggleRow(open, line.id))} {...position} />
+          )
+        }
       </VirtualList>
     </table>
   );

@@ -122,6 +122,51 @@ export function filamentGroups(
   });
 }
 
+/** Spools of one filament that share a row. */
+export type SpoolGroup = Readonly<{
+  id: string;
+  kind: 'loaded' | 'full';
+  spools: readonly Spool[];
+  isOpen: boolean;
+}>;
+export type SpoolLine = SpoolGroup | Readonly<{ id: string; spool: Spool }>;
+
+/** Loaded spools differ in weight, so a few are better seen one by one. */
+const SMALLEST_GROUP = { loaded: 4, full: 2 };
+
+const isLoaded = (spool: Spool) => spool.printer !== null && getSpoolWarning(spool) === null;
+
+const isSpare = (spool: Spool) =>
+  spool.printer === null &&
+  spool.openedAt === null &&
+  spool.reservedMg === 0 &&
+  spool.remainingMg >= spool.totalMg &&
+  getSpoolWarning(spool) === null;
+
+/**
+ * The rows of a filament's card. Loaded spools share one, and so do unopened spools of one weight and note. A spool with
+ * a warning always has its own.
+ * @param open the ids of the groups that are followed by their spools
+ */
+export function spoolLines(spools: readonly Spool[], open: ReadonlySet<string>): readonly SpoolLine[] {
+  const single = (spool: Spool): SpoolLine => ({ id: spool.id, spool });
+  const fold = (kind: SpoolGroup['kind'], key: string, group: readonly Spool[]): SpoolLine[] => {
+    if (group.length < SMALLEST_GROUP[kind]) return group.map(single);
+    // No spool's id contains a line break.
+    const id = `${kind}\n${key}`;
+    const isOpen = open.has(id);
+    return [{ id, kind, spools: group, isOpen }, ...(isOpen ? group.map(single) : [])];
+  };
+  const active = spools.filter(({ retired }) => !retired);
+  const alike = groupBy(active.filter(isSpare), ({ remainingMg, note }) => `${remainingMg} ${note}`);
+  return [
+    ...active.filter((spool) => !isLoaded(spool) && !isSpare(spool)).map(single),
+    ...fold('loaded', '', active.filter(isLoaded)),
+    ...[...alike].flatMap(([key, group]) => fold('full', key, group)),
+    ...spools.filter(({ retired }) => retired).map(single),
+  ];
+}
+
 export type Stock = Readonly<{ spools: number; remainingMg: number; reservedMg: number; lowStock: number }>;
 
 /** Totals of the active spools. `lowStock` counts those with a warning. */

@@ -1,12 +1,14 @@
+import { ChevronDown, ChevronRight } from 'lucide-react';
 import { memo } from 'react';
 import type { Spool } from '../../../shared/domain/model.ts';
+import { unique } from '../../../shared/domain/text.ts';
 import { InlineNotice } from '../../components/inline-notice.tsx';
 import { SavingIndicator } from '../../components/saving-indicator.tsx';
 import { SpoolBar } from './spool-bar.tsx';
 import { StatusBadge } from '../../components/status-badge.tsx';
 import type { RowPosition } from '../../components/virtual-list.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { formatSpoolLocation } from './selectors.ts';
+import { formatSpoolLocation, type SpoolGroup, stock } from './selectors.ts';
 import { SpoolActions } from './spool-actions.tsx';
 
 /** A spool's remaining and reserved weight, location and actions. */
@@ -55,3 +57,37 @@ export const SpoolRow = memo(function SpoolRow({
     </tr>
   );
 });
+
+type SpoolGroupRowProps = RowPosition & Readonly<{ group: SpoolGroup; onToggle: () => void }>;
+
+/** Counts a group's spools, and says where they are. */
+export function SpoolGroupRow({
+  group: { kind, spools, isOpen },
+  onToggle,
+  ...position
+}: SpoolGroupRowProps) {
+  const { t, number, printerName, roundedWeight } = useTranslator();
+  const { remainingMg = 0, note = '' } = spools[0] ?? {};
+  const places = unique(
+    spools.map(({ printer, location }) => (printer === null ? location : printerName(printer))),
+  )
+    .filter(Boolean)
+    .sort()
+    .join(', ');
+  const facts =
+    kind === 'full'
+      ? [t('filament.group.each', { weight: roundedWeight(remainingMg) }), places, note]
+      : [roundedWeight(stock(spools).remainingMg), places];
+  const Chevron = isOpen ? ChevronDown : ChevronRight;
+  return (
+    <tr {...position} role="row" className="spool-group">
+      <td role="cell" colSpan={4}>
+        <button type="button" aria-expanded={isOpen} onClick={onToggle}>
+          <Chevron aria-hidden size={15} />
+          <strong>{t(`filament.group.${kind}`, { number: number(spools.length) })}</strong>{' '}
+          <span className="muted truncate">{facts.filter(Boolean).join(' · ')}</span>
+        </button>
+      </td>
+    </tr>
+  );
+}

@@ -14,7 +14,7 @@ const fixture = setupE2e(
       count: SPOOLS,
       filament: { product: { maker: 'Prusament', material: 'PLA', colour: 'Galaxy Black', hex: '#2a2a2e' } },
       totalMg: 1_000_000,
-      remainingMg: 1_000_000,
+      remainingMg: 900_000,
     },
     ...Array.from({ length: JOBS }, (_, n) => ({
       ...({ type: 'job.create', id: `J-${n + 1}`, material: 'PLA', weightMg: 1_000 } as const),
