@@ -151,7 +151,7 @@ async function open(options: DesktopOptions, quitState: QuitState, linkInbox: Li
     settings,
     translator: translatorStore.translator,
     window: () => appWindow.window,
-    showSettings: () => goTo('#/settings'),
+    showSettings: () => goTo('#/settings/updates'),
     node: {
       prepareRestart: async (restart) =>
         (await running?.then(
@@ -161,7 +161,7 @@ async function open(options: DesktopOptions, quitState: QuitState, linkInbox: Li
       stop: () => stopNode(),
       start: () => {
         if (quitState.quitting) return;
-        pendingRoute = '#/settings';
+        pendingRoute = '#/settings/updates';
         start();
       },
     },

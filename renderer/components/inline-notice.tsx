@@ -3,6 +3,7 @@ import { useRunCommand, useUndo } from '../store/commands/command-context.ts';
 import { useUiStore } from '../store/ui-store.ts';
 import { useTranslator } from '../store/preferences/language-store.ts';
 import { dismissNotice } from '../store/commands/dismiss-notice.ts';
+import { TextWithIds } from './text-with-ids.tsx';
 
 /** Shows a failed action's error next to its record until it is dismissed or retried. */
 export function InlineNotice({ scope }: Readonly<{ scope: string }>) {
@@ -25,7 +26,9 @@ export function InlineNotice({ scope }: Readonly<{ scope: string }>) {
       {notice && (
         <div className="notice">
           <CircleAlert aria-hidden size={14} />
-          <span className="notice-text">{notice.text}</span>
+          <span className="notice-text">
+            <TextWithIds>{notice.text}</TextWithIds>
+          </span>
           {onRetry !== null && (
             <button type="button" className="button small" onClick={onRetry}>
               <RefreshCw aria-hidden size={13} />

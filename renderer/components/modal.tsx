@@ -66,7 +66,9 @@ export function Modal({ title, description, wide = false, onClose, children }: M
           onInteractOutside={(event) => event.preventDefault()}
         >
           <header className="modal-head">
-            <Dialog.Title className="modal-title">{title}</Dialog.Title>
+            <Dialog.Title className="modal-title">
+              <TextWithIds>{title}</TextWithIds>
+            </Dialog.Title>
             <Dialog.Close className="button icon quiet" aria-label={t('components.close')}>
               <X aria-hidden size={16} />
             </Dialog.Close>

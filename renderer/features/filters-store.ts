@@ -18,7 +18,7 @@ export type Filters = Readonly<{
 export const useFilters = create<Filters>()(() => ({
   printers: { retired: false, group: null, search: '', tone: null },
   filament: { search: '', retired: false },
-  files: { search: '', tag: null, order: 'newest' },
+  files: { search: '', folder: null, tag: null, order: { column: 'added', descending: true } },
   activity: { search: '', person: '', kind: '', time: '' },
   jobs: { status: 'All', search: '' },
 }));

@@ -1,8 +1,14 @@
+/** A part up to this length fits on any line. */
+const SHORT = 16;
+
 /**
- * Splits a file name at line-break opportunities. It breaks before the extension only as a last resort, to
- * avoid leaving that alone on a line.
+ * Splits a file name at line-break opportunities. Only a long part is split before a dot or between joined words, to
+ * avoid leaving the extension alone on a line.
  */
 export function splitFileName(file: string): readonly string[] {
-  const parts = file.split(/(?<=[_\-/\\\s])/);
-  return parts.length > 1 ? parts : file.split(/(?=\.[a-z0-9]+$)/i);
+  return file
+    .split(/(?<=[_\-/\\\s])/)
+    .flatMap((part) =>
+      part.length <= SHORT ? part : part.split(/(?<=[+,])|(?=\.(?:\D|3mf))|(?<=\p{Ll})(?=\p{Lu})/u),
+    );
 }

@@ -19,9 +19,17 @@ export type BannerAlert = Readonly<{
   message: string;
   /** Advice, or empty if there is none beyond `message`. */
   help: string;
-  /** The action offered: reload the page, open the shop screen, or open a recovery dialog. */
+  /** The action offered: reload the page, open the shop screen or the backups, or open a recovery dialog. */
   action:
-    'reload' | 'shop' | 'recover' | 'rejoin' | 'staySeparate' | 'confirmClock' | 'printerControl' | null;
+    | 'reload'
+    | 'shop'
+    | 'backups'
+    | 'recover'
+    | 'rejoin'
+    | 'staySeparate'
+    | 'confirmClock'
+    | 'printerControl'
+    | null;
 }>;
 
 /** The shop screen lists the rest. */
@@ -89,6 +97,8 @@ function keyOf(warning: HealthWarning): string {
 
 function actionFor(warning: HealthWarning): BannerAlert['action'] {
   if (warning.code === 'oldShopRunning') return 'staySeparate';
+  // Another workstation's backups are set up on that workstation.
+  if (warning.code === 'backupFailed') return 'backups';
   return canConfirmClock(warning) ? 'confirmClock' : 'shop';
 }
 

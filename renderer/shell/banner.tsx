@@ -10,7 +10,7 @@ import { useReplica } from '../store/replica/replica-store.ts';
 import { selectAlerts, selectControlOff } from './banner-selectors.ts';
 import type { BannerAlert } from './banner-selectors.ts';
 import { ReloadButton } from './reload-button.tsx';
-import { useScreen } from './route.ts';
+import { settingsHref, useRoute } from './route.ts';
 import { isOverLan } from '../lib/browser.ts';
 import { useAllows } from '../store/access/auth-store.ts';
 import { type OpenDialog, openDialog } from '../store/ui-store.ts';
@@ -71,10 +71,10 @@ function DataAge() {
 /** The alerts' recovery actions, deduplicated. */
 function BannerActions({ alerts }: Readonly<{ alerts: readonly BannerAlert[] }>) {
   const { t } = useTranslator();
-  const screen = useScreen();
+  const { screen, item } = useRoute();
   const allows = useAllows();
   const mayRecover = allows('workstations.manage') && !isOverLan();
-  const hasAction = (action: BannerAlert['action']) => alerts.some((item) => item.action === action);
+  const hasAction = (action: BannerAlert['action']) => alerts.some((alert) => alert.action === action);
   return (
     <>
       {hasAction('reload') && <ReloadButton />}
@@ -82,6 +82,11 @@ function BannerActions({ alerts }: Readonly<{ alerts: readonly BannerAlert[] }>)
         <a href="#/shop" className="button small">
           <MonitorCheck aria-hidden size={13} />
           {t('shell.banner.shop')}
+        </a>
+      )}
+      {hasAction('backups') && allows('backups.manage') && item !== 'backups' && (
+        <a href={settingsHref('backups')} className="button small">
+          {t('backups.title')}
         </a>
       )}
       {hasAction('recover') &&

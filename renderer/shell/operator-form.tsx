@@ -32,7 +32,11 @@ export function OperatorForm() {
         >
           <DraftPrompt />
           <fieldset className="fields">
-            <TextField name="name" label={t('shell.operator.name')} placeholder="Ada" />
+            <TextField
+              name="name"
+              label={t('shell.operator.name')}
+              placeholder={t('forms.example', { example: 'Ada' })}
+            />
           </fieldset>
           <footer className="modal-foot">
             <button type="button" className="button" onClick={closeDialog}>

@@ -6,7 +6,6 @@ import { openDialog } from '../store/ui-store.ts';
 import { isUndoInFlight, reportNothingToUndo, useUndoStore } from '../store/undo/undo-store.ts';
 import { openOverlay } from './overlay-store.ts';
 import { usePendingCommands } from '../store/commands/pending-store.ts';
-import { requestSectionFocus } from '../store/section-focus-store.ts';
 import { setTheme } from '../store/preferences/theme-store.ts';
 import { usePickFiles } from '../features/files/uploads/file-picker.tsx';
 import { useClients } from '../store/clients.ts';
@@ -54,10 +53,7 @@ export function usePageActions(): Readonly<Record<PageActionId, () => void>> {
     goShop: go('#/shop'),
     wall: go('#/wall'),
     settings: go('#/settings'),
-    about() {
-      location.hash = '#/settings';
-      requestSectionFocus('about');
-    },
+    about: go('#/settings/about'),
     ...THEME_ACTIONS,
     search() {
       const field = document.querySelector<HTMLInputElement>('main input[type=search]');

@@ -16,6 +16,21 @@ export type Section = (typeof SECTIONS)[number];
 
 export const REPORT_TABS = ['reports', 'prints', 'activity'] as const;
 
+export const SETTINGS_SECTIONS = [
+  'general',
+  'shop',
+  'notifications',
+  'people',
+  'tablets',
+  'integrations',
+  'api',
+  'backups',
+  'data',
+  'updates',
+  'about',
+] as const;
+export type SettingsSection = (typeof SETTINGS_SECTIONS)[number];
+
 export const SCREENS = [...SECTIONS, 'prints', 'activity'] as const;
 export type Screen = (typeof SCREENS)[number];
 
@@ -25,6 +40,7 @@ export const sectionOf = (screen: Screen): Section => SECTIONS.find((one) => one
 const MOVED: ReadonlyMap<string, string> = new Map([
   ['#/schedule', '#/today'],
   ['#/schedule/timeline', '#/jobs/timeline'],
+  ['#/shop/backups', '#/settings/backups'],
 ]);
 
 /** The present address of a page that has moved. */
@@ -45,6 +61,8 @@ export function parseRoute(hash: string): Route {
 export function routeHref(screen: Screen, item: string | null = null): string {
   return item === null ? `#/${screen}` : `#/${screen}/${encodeURIComponent(item)}`;
 }
+
+export const settingsHref = (section: SettingsSection): string => routeHref('settings', section);
 
 /** The hash for the wall display, optionally for one group (`''` for ungrouped printers). */
 export function wallHref(group: string | null = null): string {

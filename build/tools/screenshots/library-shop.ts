@@ -42,6 +42,7 @@ async function seed(url: string): Promise<void> {
   const box = await upload('parts-box.gcode.3mf', 'Etsy');
   await seedAsOwner(url, [
     ...['F-0002', 'F-0011', 'F-0006', 'F-0010'].map((filament, n) => spool(`S-000${n + 1}`, filament)),
+    ...[bracket, bracketForXl].map((id): CommandInput => ({ type: 'file.edit', id, folder: 'Brackets' })),
     ...print('J-0001', box, 'X1C-1', 'S-0002'),
     { type: 'job.finish', id: 'J-0001' },
     ...print('J-0002', bracket, 'MK4S-1', 'S-0001'),

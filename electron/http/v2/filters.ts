@@ -122,6 +122,7 @@ const FILTERS: Filters = {
   },
   files: {
     name: caseInsensitive((file) => file.name),
+    folder: caseInsensitive((file) => file.folder),
     printerModel: caseInsensitive((file) => file.printerModel),
     tag: hasTag,
   },

@@ -29,13 +29,13 @@ it('About focuses the About section, from another screen or from Settings', asyn
   const about = page.getByRole('region', { name: 'About PrintRaft' });
   const expectAboutFocused = async () => {
     await evalInMain(app, clickItem('about'));
-    await hasFocus(about);
+    await hasFocus(page.locator('.settings-page', { has: about }));
     await button(about, 'Copy diagnostics').waitFor();
     const end = await about.evaluate((part) => part.getBoundingClientRect().bottom - innerHeight);
     expect(end).toBeLessThanOrEqual(0);
   };
   await expectAboutFocused();
-  await page.getByRole('radio', { name: 'English' }).focus();
+  await page.getByRole('link', { name: 'General' }).click();
   await expectAboutFocused();
 });
 

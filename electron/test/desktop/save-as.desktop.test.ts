@@ -7,6 +7,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished }
 import type { Bridge } from '../../../shared/contract/bridge.ts';
 import { startSimulatedPrinter } from '../../printers/simulator/simulated-printers.ts';
 import { fetchAsOwner, seedAsOwner } from '../support/owner.ts';
+import { openSettings } from '../../../renderer/test/support/pages.ts';
 import { until } from '../support/until.ts';
 import { connectToPage } from '../../desktop/testing/app-page.ts';
 import { startVictim } from '../../desktop/testing/attacker.ts';
@@ -109,7 +110,7 @@ describe('import and export', () => {
     expect(await waitForFile('history.csv')).toMatch(/^\uFEFFnumber,time,[^]*added printer P1/);
 
     await stubSaveDialog('all.json');
-    await goTo('Shop');
+    await openSettings(page, 'data');
     await page.getByRole('button', { name: 'Export everything (JSON)' }).click();
     expect(JSON.parse(await waitForFile('all.json'))).toMatchObject({ printers: [{ id: 'P1' }] });
     expect((await readdir(folder)).filter((name) => name.endsWith('.part'))).toEqual([]);

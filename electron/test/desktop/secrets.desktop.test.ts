@@ -32,7 +32,7 @@ it("keeps secrets and hashes out of the renderer's memory, diagnostics and the p
   const created = await sendAsOwner(url, 'POST', '/tokens', { name: control, scope: 'viewer' });
   const { token } = (await created.json()) as { token: string };
   await page.evaluate(() => {
-    location.hash = '#/settings';
+    location.hash = '#/settings/about';
   });
   await page.getByRole('button', { name: 'Copy diagnostics' }).click();
   await page.getByText('Copied to clipboard.').waitFor();

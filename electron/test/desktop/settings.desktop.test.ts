@@ -7,6 +7,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import type { RunningApp } from '../support/app-process.ts';
 import { freePorts } from '../support/free-ports.ts';
 import { createTempDir } from '../support/fixtures.ts';
+import { openSettings } from '../../../renderer/test/support/pages.ts';
 import { until } from '../support/until.ts';
 import { connectToPage } from '../../desktop/testing/app-page.ts';
 import { closeWindow, evalInMain } from '../../desktop/testing/main-process.ts';
@@ -15,7 +16,7 @@ import { NotificationService } from '../../desktop/testing/notification-service.
 import { startSessionBus } from '../../desktop/testing/session-bus.ts';
 import { waitForShopUi, startApp, startSolo } from '../../desktop/testing/solo-app.ts';
 
-async function openSettings(target: RunningApp | Page): Promise<Page> {
+async function showSettings(target: RunningApp | Page): Promise<Page> {
   const page = await waitForShopUi(target);
   await page.evaluate(() => {
     location.hash = '#/settings';
@@ -31,8 +32,10 @@ it('applies language and notification settings immediately', async () => {
   onTestFinished(() => bus.stop());
   const desktop = await NotificationService.open(await bus.connect());
   const { app, url } = await startSolo(await createTempDir(), { DBUS_SESSION_BUS_ADDRESS: bus.address });
-  const page = await openSettings(app);
+  const page = await showSettings(app);
+  await openSettings(page, 'notifications');
   await page.getByRole('switch', { name: 'Low spools' }).uncheck();
+  await openSettings(page, 'general');
   await page.getByRole('radio', { name: 'Deutsch' }).check();
   await page.getByRole('heading', { level: 1, name: 'Einstellungen' }).waitFor();
   expect(await page.evaluate(() => document.documentElement.lang)).toMatch(/^de/);
@@ -47,7 +50,7 @@ it('applies language and notification settings immediately', async () => {
 
 it('formats date inputs in the chosen language instead of the system language', async () => {
   const { app, url } = await startSolo(await createTempDir(), { LANGUAGE: 'en_US' });
-  const page = await openSettings(app);
+  const page = await showSettings(app);
   const typeDueDate = async (day: string, time: string) => {
     await evalInMain(app, `require('electron').Menu.getApplicationMenu().getMenuItemById('newJob').click()`);
     const dialog = page.getByRole('dialog');
@@ -83,8 +86,10 @@ describe('persistence', () => {
   it('restores settings after a restart', async () => {
     const data = await createTempDir();
     const first = await startSolo(data);
-    const page = await openSettings(first.app);
+    const page = await showSettings(first.app);
+    await openSettings(page, 'notifications');
     await page.getByRole('switch', { name: 'Finished prints' }).uncheck();
+    await openSettings(page, 'general');
     await page.getByRole('radio', { name: 'Deutsch' }).check();
     const file = join(data, 'desktop', 'settings.json');
     await until('the file', async () => (await readFile(file, 'utf8').catch(() => '')).includes('"de"'));
@@ -98,8 +103,9 @@ describe('persistence', () => {
       location.hash = '#/settings';
     });
     await restartedPage.getByRole('heading', { level: 1, name: 'Einstellungen' }).waitFor();
-    expect(await restartedPage.getByRole('switch', { name: 'Fertige Drucke' }).isChecked()).toBe(false);
     expect(await restartedPage.getByRole('radio', { name: 'Deutsch' }).isChecked()).toBe(true);
+    await openSettings(restartedPage, 'notifications');
+    expect(await restartedPage.getByRole('switch', { name: 'Fertige Drucke' }).isChecked()).toBe(false);
     // The route is in the URL, so it survives a reload.
     await restartedPage.reload();
     await restartedPage.getByRole('heading', { level: 1, name: 'Einstellungen' }).waitFor();
@@ -111,7 +117,7 @@ it('toggles the autostart entry', async () => {
   const config = await createTempDir();
   const env = { XDG_CONFIG_HOME: config, XDG_CONFIG_DIRS: await createTempDir() };
   const { app } = await startSolo(await createTempDir(), env);
-  const page = await openSettings(app);
+  const page = await showSettings(app);
   const toggle = page.getByRole('switch', { name: 'Start at login' });
   expect(await toggle.isChecked()).toBe(false);
   await toggle.click();
@@ -127,7 +133,7 @@ it('toggles the autostart entry', async () => {
 it('copies diagnostics without addresses or keys', async () => {
   const data = await createTempDir();
   const { app } = await startSolo(data);
-  const page = await openSettings(app);
+  const page = await showSettings(app);
   await page.getByText(data, { exact: true }).waitFor();
   await page.getByRole('link', { name: /Single workstation/ }).waitFor();
   await page.getByRole('button', { name: 'Copy diagnostics' }).click();

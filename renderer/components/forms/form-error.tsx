@@ -1,5 +1,6 @@
 import { CircleAlert } from 'lucide-react';
 import { useEffect, useRef } from 'react';
+import { TextWithIds } from '../text-with-ids.tsx';
 
 type FormErrorProps = Readonly<{
   /** Target for `aria-describedby`. */
@@ -19,7 +20,9 @@ export function FormError({ id, message }: FormErrorProps) {
       {message !== null && (
         <p>
           <CircleAlert aria-hidden size={14} />
-          {message}
+          <span>
+            <TextWithIds>{message}</TextWithIds>
+          </span>
         </p>
       )}
     </div>

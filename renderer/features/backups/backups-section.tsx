@@ -54,7 +54,7 @@ export function BackupsSection() {
     else setDialog('folder');
   };
   return (
-    <div className="settings backups">
+    <div className="backups">
       <SettingsGroup title={t('backups.title')} description={t('backups.description')}>
         <SettingsRow
           name={t('backups.last')}

@@ -1,7 +1,8 @@
 import { useState } from 'react';
 import { z } from 'zod';
-import { BY_ID, dialog, NotFoundDialog, recordDialog } from '../../components/define-dialog.tsx';
+import { BY_ID, BY_IDS, dialog, NotFoundDialog, recordDialog } from '../../components/define-dialog.tsx';
 import { useReplica } from '../../store/replica/replica-store.ts';
+import { DeleteFiles, MoveFiles, TagFiles } from './bulk-file-forms.tsx';
 import { DeleteFile, EditFile, QueueFile } from './file-forms.tsx';
 
 export const FILE_DIALOGS = {
@@ -11,6 +12,9 @@ export const FILE_DIALOGS = {
     printer: z.string().optional(),
   }),
   'file.delete': dialog(DeleteForm, BY_ID),
+  'files.move': dialog(MoveFiles, { ...BY_IDS, rename: z.string().optional() }),
+  'files.tag': dialog(TagFiles, BY_IDS),
+  'files.delete': dialog(DeleteFiles, BY_IDS),
 };
 
 function DeleteForm({ id }: Readonly<{ id: string }>) {

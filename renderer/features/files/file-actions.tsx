@@ -1,4 +1,4 @@
-import { Download, ListPlus, Pencil, Plus, Trash2 } from 'lucide-react';
+import { Download, FolderInput, ListPlus, Pencil, Plus, Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import type { LibraryFile } from '../../../shared/domain/model.ts';
 import { ActionMenu, type MenuAction } from '../../components/action-menu.tsx';
@@ -17,7 +17,8 @@ type QueueButtonProps = Readonly<{
   file: LibraryFile;
   /** Omit it to queue every plate. */
   plateIndex?: number;
-  kind?: 'primary' | 'plain';
+  /** A quiet button shows only its icon. */
+  kind?: 'primary' | 'plain' | 'quiet';
 }>;
 
 /** Creates a job per plate with one click, or asks first for what the file does not state. */
@@ -36,10 +37,17 @@ export function QueueButton({ file, plateIndex, kind }: QueueButtonProps) {
     setSentKey(key);
     runCommand(asOneCommand(jobsFor(file.id, plates)), `file:${file.id}`, key);
   };
+  const label = t(plates.length > 1 ? 'files.queueAll' : 'files.queue');
   return (
     <Allowed needs="job.create">
-      <BusyButton busy={busy} kind={kind} icon={<ListPlus aria-hidden size={15} />} onClick={queue}>
-        {t(plates.length > 1 ? 'files.queueAll' : 'files.queue')}
+      <BusyButton
+        busy={busy}
+        kind={kind}
+        icon={<ListPlus aria-hidden size={15} />}
+        onClick={queue}
+        {...(kind === 'quiet' && { title: label, 'aria-label': label })}
+      >
+        {kind !== 'quiet' && label}
       </BusyButton>
     </Allowed>
   );
@@ -67,6 +75,12 @@ export function FileMenu({ file }: Readonly<{ file: LibraryFile }>) {
       icon: <Pencil aria-hidden size={15} />,
       needs: 'file.edit',
       run: () => openDialog({ form: 'file.edit', id }),
+    },
+    {
+      label: t('files.move.action'),
+      icon: <FolderInput aria-hidden size={15} />,
+      needs: 'file.edit',
+      run: () => openDialog({ form: 'files.move', ids: [id] }),
     },
     { label: t('files.download'), icon: <Download aria-hidden size={15} />, run: () => void download() },
     {

@@ -6,14 +6,16 @@ import { PositiveMg } from '../../../shared/domain/quantities.ts';
 import { CommandForm } from '../../components/forms/command-form.tsx';
 import { ConfirmForm } from '../../components/forms/confirm-form.tsx';
 import { formSchema, formValues } from '../../components/forms/entity-form.ts';
-import { TextField } from '../../components/forms/fields.tsx';
+import { SuggestField, TextField } from '../../components/forms/fields.tsx';
 import { grams } from '../../components/forms/parse-input.ts';
 import { pickChanged } from '../../components/forms/pick-changed.ts';
 import { useSchemas } from '../../components/forms/schemas/use-schemas.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
 import { MaterialField } from '../filament/forms/product-fields.tsx';
 import { joinFacts } from './file-card.tsx';
 import { asOneCommand, jobsFor, missingDetails, selectPlates } from './queue-plates.ts';
+import { foldersOf } from './selectors.ts';
 
 type FileProps = Readonly<{ file: LibraryFile }>;
 
@@ -32,8 +34,22 @@ export function EditFile({ file }: FileProps) {
       command={(body, changed) => ({ type: 'file.edit', id: file.id, ...pickChanged(body, changed) })}
     >
       <TextField name="name" label={t('forms.fields.name')} />
+      <FolderField />
       <TextField name="tags" label={t('files.tags')} hint={t('files.edit.tagsHint')} />
     </CommandForm>
+  );
+}
+
+export function FolderField() {
+  const { t } = useTranslator();
+  const files = useReplica(({ tables }) => tables.files);
+  return (
+    <SuggestField
+      name="folder"
+      label={t('forms.fields.folder')}
+      hint={t('files.move.hint')}
+      suggestions={[...foldersOf(files).keys()].filter(Boolean)}
+    />
   );
 }
 

@@ -152,6 +152,7 @@ function FileDetails({ file }: FileProps) {
     [t('files.page.size'), fileSize(file.sizeBytes)],
     [t('files.page.added'), dateAndTime(file.createdAt)],
     [t('files.page.stored'), <Holders file={file} named />],
+    [t('forms.fields.folder'), file.folder || null],
     [t('files.tags'), tags.length === 0 ? null : <Tags tags={tags} />],
   ];
   return (

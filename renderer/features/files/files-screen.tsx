@@ -1,17 +1,24 @@
-import { FileBox, SearchX } from 'lucide-react';
+import { FileBox, LayoutGrid, Pencil, Rows3, SearchX } from 'lucide-react';
 import { useDeferredValue, useMemo } from 'react';
 import type { LibraryFile, Shop } from '../../../shared/domain/model.ts';
+import { Allowed } from '../../components/allowed.tsx';
 import { EmptyState } from '../../components/empty-state.tsx';
 import { ScreenHeader } from '../../components/screen-header.tsx';
 import { SearchBox } from '../../components/search-box.tsx';
 import { useIncrementalRender } from '../../components/use-incremental-render.tsx';
+import { idOf } from '../../components/virtual-list.tsx';
 import { useRoute } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
+import { openDialog } from '../../store/ui-store.ts';
 import { setFilter, useFilters } from '../filters-store.ts';
 import { FileCard } from './file-card.tsx';
 import { FilePage } from './file-page.tsx';
-import { FILE_ORDERS, findFiles, tagsOf } from './selectors.ts';
+import { FileTable } from './file-table.tsx';
+import { FolderList } from './folders.tsx';
+import { FILE_VIEWS, useFileView } from './library-store.ts';
+import { SelectionBar } from './selection-bar.tsx';
+import { findFiles, foldersOf, openFolder, tagsOf } from './selectors.ts';
 import { PickFilesButton } from './uploads/file-picker.tsx';
 
 /** The file library, or one file's page. */
@@ -35,6 +42,8 @@ export function FilesScreen() {
   );
 }
 
+const VIEW_ICONS = { list: Rows3, pictures: LayoutGrid };
+
 function Library({ files }: Readonly<{ files: Shop['files'] }>) {
   const { t, fileSize } = useTranslator();
   const filter = useFilters((filters) => filters.files);
@@ -43,7 +52,12 @@ function Library({ files }: Readonly<{ files: Shop['files'] }>) {
   const tags = tagsOf(files);
   // The selected tag may have been removed from its last file.
   const tag = filter.tag !== null && tags.includes(filter.tag) ? filter.tag : null;
-  const found = useMemo(() => findFiles(files, { search, tag, order }), [files, search, tag, order]);
+  const folder = openFolder(files, filter.folder);
+  const { view } = useFileView();
+  const found = useMemo(
+    () => findFiles(files, { search, folder, tag, order }),
+    [files, search, folder, tag, order],
+  );
   const size = fileSize(found.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0));
   return (
     <>
@@ -59,6 +73,22 @@ function Library({ files }: Readonly<{ files: Shop['files'] }>) {
         <PickFilesButton target="library" />
       </ScreenHeader>
       <div className="file-toolbar">
+        <div role="group" className="segments" aria-label={t('filament.views.label')}>
+          {FILE_VIEWS.map((choice) => {
+            const Icon = VIEW_ICONS[choice];
+            return (
+              <button
+                key={choice}
+                type="button"
+                aria-pressed={choice === view}
+                onClick={() => useFileView.setState({ view: choice })}
+              >
+                <Icon aria-hidden size={15} />
+                {t(`files.views.${choice}`)}
+              </button>
+            );
+          })}
+        </div>
         {tags.length > 0 && (
           <select
             aria-label={t('files.tag')}
@@ -73,27 +103,57 @@ function Library({ files }: Readonly<{ files: Shop['files'] }>) {
             ))}
           </select>
         )}
-        <div role="group" className="segments" aria-label={t('files.order.label')}>
-          {FILE_ORDERS.map((choice) => (
+        {folder !== null && folder !== '' && (
+          <Allowed needs="file.edit">
             <button
-              key={choice}
               type="button"
-              aria-pressed={choice === order}
-              onClick={() => setFilter('files', { order: choice })}
+              className="button quiet"
+              onClick={() =>
+                openDialog({
+                  form: 'files.move',
+                  ids: foldersOf(files).get(folder)?.map(idOf) ?? [],
+                  rename: folder,
+                })
+              }
             >
-              {t(`files.order.${choice}`)}
+              <Pencil aria-hidden size={15} />
+              {t('files.folders.rename')}
             </button>
-          ))}
+          </Allowed>
+        )}
+      </div>
+      <div className="file-library">
+        <FolderList files={files} open={folder} />
+        <div className="file-results">
+          {found.length === 0 ? (
+            <EmptyState
+              icon={<SearchX aria-hidden size={32} />}
+              title={t('files.notFound.title')}
+              action={
+                (folder !== null || tag !== null) && (
+                  <button
+                    type="button"
+                    className="button"
+                    onClick={() => setFilter('files', { folder: null, tag: null })}
+                  >
+                    {t('files.notFound.everywhere')}
+                  </button>
+                )
+              }
+            >
+              {search !== '' && t('files.notFound.text', { search })}
+            </EmptyState>
+          ) : view === 'list' ? (
+            <>
+              <FileTable files={found} order={order} showsFolders={folder === null} />
+              <SelectionBar shown={found} />
+            </>
+          ) : (
+            // A new filter starts again with a few cards, however far the last one was scrolled.
+            <FileGrid key={JSON.stringify([search, folder, tag, order])} files={found} />
+          )}
         </div>
       </div>
-      {found.length > 0 ? (
-        // A new filter starts again with a few cards, however far the last one was scrolled.
-        <FileGrid key={JSON.stringify([search, tag, order])} files={found} />
-      ) : (
-        <EmptyState icon={<SearchX aria-hidden size={32} />} title={t('files.notFound.title')}>
-          {t('files.notFound.text', { search })}
-        </EmptyState>
-      )}
     </>
   );
 }

@@ -5,37 +5,77 @@ import type { Plate } from '../../../shared/domain/files/metadata.ts';
 import { normaliseQuery, splitTerms } from '../../../shared/domain/jobs/search.ts';
 import type { Job, LibraryFile, Shop } from '../../../shared/domain/model.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
-import { byId, weakMemo } from '../../lib/collections.ts';
+import { byId, groupBy, weakMemo } from '../../lib/collections.ts';
 
-export const FILE_ORDERS = ['newest', 'name'] as const;
+export const FILE_COLUMNS = ['name', 'printer', 'filament', 'time', 'added'] as const;
+export type FileColumn = (typeof FILE_COLUMNS)[number];
+export type FileOrder = Readonly<{ column: FileColumn; descending: boolean }>;
 export type FileFilter = Readonly<{
   search: string;
+  /** Null shows all files, and an empty name those in no folder. */
+  folder: string | null;
   /** Null shows all files. */
   tag: string | null;
-  order: (typeof FILE_ORDERS)[number];
+  order: FileOrder;
 }>;
 
 const collator = new Intl.Collator('en', { numeric: true });
-const byName = (a: LibraryFile, b: LibraryFile) => collator.compare(a.name, b.name);
 
-const SORTED = {
-  newest: weakMemo((files: Shop['files']) =>
-    [...files.values()].sort((a, b) => b.createdAt - a.createdAt || byName(a, b)),
-  ),
-  name: weakMemo((files: Shop['files']) => [...files.values()].sort(byName)),
-};
-
-const searchText = weakMemo(({ name, tags, printerModel, plates }: LibraryFile) =>
-  [name, ...tags, printerModel ?? '', ...summarisePlates(plates).materials].join('\n').toLowerCase(),
+const sortKeys = weakMemo(
+  ({ name, printerModel, plates, createdAt }: LibraryFile): Record<FileColumn, string | number | null> => {
+    const { materials, estimateSeconds } = summarisePlates(plates);
+    return {
+      name,
+      printer: printerModel,
+      filament: materials.join() || null,
+      time: estimateSeconds,
+      added: createdAt,
+    };
+  },
 );
 
-/** The files whose name, tags, printer model or materials contain every search term. */
-export function findFiles(files: Shop['files'], { search, tag, order }: FileFilter): readonly LibraryFile[] {
+/** Breaks ties in every column. */
+const inNameOrder = weakMemo((files: Shop['files']) =>
+  [...files.values()].sort((a, b) => collator.compare(a.name, b.name)),
+);
+
+const searchText = weakMemo(({ name, folder, tags, printerModel, plates }: LibraryFile) =>
+  [name, folder, ...tags, printerModel ?? '', ...summarisePlates(plates).materials].join('\n').toLowerCase(),
+);
+
+/** The files whose name, folder, tags, printer model or materials contain every search term. Unknown values sort last. */
+export function findFiles(
+  files: Shop['files'],
+  { search, folder, tag, order }: FileFilter,
+): readonly LibraryFile[] {
   const terms = splitTerms(normaliseQuery(search));
-  return SORTED[order](files).filter(
-    (file) =>
-      (tag === null || file.tags.includes(tag)) && terms.every((term) => searchText(file).includes(term)),
-  );
+  return inNameOrder(files)
+    .filter(
+      (file) =>
+        (folder === null || file.folder === folder) &&
+        (tag === null || file.tags.includes(tag)) &&
+        terms.every((term) => searchText(file).includes(term)),
+    )
+    .sort((left, right) => {
+      const [a, b] = [sortKeys(left)[order.column], sortKeys(right)[order.column]];
+      if (a === null || b === null) return Number(a === null) - Number(b === null);
+      const difference = typeof a === 'number' ? a - Number(b) : collator.compare(a, String(b));
+      return order.descending ? -difference : difference;
+    });
+}
+
+/** The files of each folder, in alphabetical order. Those in no folder come first, under the empty name. */
+export const foldersOf = weakMemo(
+  (files: Shop['files']): ReadonlyMap<string, readonly LibraryFile[]> =>
+    new Map(
+      [...groupBy(inNameOrder(files), ({ folder }) => folder)].sort(([a], [b]) => collator.compare(a, b)),
+    ),
+);
+
+/** The chosen folder, or null if it has lost its last file or there are no folders to choose from. */
+export function openFolder(files: Shop['files'], chosen: string | null): string | null {
+  const folders = foldersOf(files);
+  return chosen !== null && folders.has(chosen) && (chosen !== '' || folders.size > 1) ? chosen : null;
 }
 
 /** Every tag in use, in alphabetical order. */

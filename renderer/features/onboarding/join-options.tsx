@@ -132,7 +132,7 @@ export function JoinOptions({ unjoined, membershipAction, values, onChange }: Jo
         <InlineForm
           label={t('onboarding.address.label')}
           hint={t('onboarding.address.hint')}
-          placeholder="192.168.1.7"
+          placeholder={t('forms.example', { example: '192.168.1.7' })}
           submit={t('onboarding.address.submit')}
           icon={<LogIn aria-hidden size={15} />}
           busy={busy}

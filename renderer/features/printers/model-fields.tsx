@@ -26,14 +26,14 @@ export function ModelFields() {
         name="maker"
         label={t('forms.fields.maker')}
         width={3}
-        placeholder="Prusa"
+        placeholder={t('forms.example', { example: 'Prusa' })}
         suggestions={Object.keys(COMMON_MODELS)}
       />
       <SuggestField
         name="model"
         label={t('forms.fields.model')}
         width={3}
-        placeholder="MK4S"
+        placeholder={t('forms.example', { example: 'MK4S' })}
         suggestions={models}
       />
     </>

@@ -102,7 +102,7 @@ function CapabilityFields() {
         name="nozzlesUm"
         label={t('forms.fields.nozzles')}
         width={3}
-        placeholder={formatNumberListInput([400, 600], decimal, 1_000)}
+        placeholder={t('forms.example', { example: formatNumberListInput([400, 600], decimal, 1_000) })}
       />
       <SuggestField
         name="plate"

@@ -3,7 +3,6 @@ import { useState } from 'react';
 import type { DesktopStatus } from '../../../shared/contract/desktop.ts';
 import type { DesktopRequestFn } from '../../store/desktop/use-desktop-request.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useSectionFocus } from '../../store/section-focus-store.ts';
 import { LicencesRow } from './licences.tsx';
 import { SettingsGroup, SettingsRow } from './settings-controls.tsx';
 import { Allowed } from '../../components/allowed.tsx';
@@ -13,9 +12,8 @@ type AboutProps = Readonly<{ about: DesktopStatus['about']; request: DesktopRequ
 /** The About section of the desktop app. */
 export function About(props: AboutProps) {
   const { t } = useTranslator();
-  const group = useSectionFocus<HTMLElement>('about');
   return (
-    <SettingsGroup title={t('settings.about.title')} ref={group}>
+    <SettingsGroup title={t('settings.about.title')}>
       <AboutRows {...props} />
       <LicencesRow />
     </SettingsGroup>
@@ -25,9 +23,8 @@ export function About(props: AboutProps) {
 /** The About section in a browser, which shows only the version and the licences. */
 export function BrowserAbout() {
   const { t } = useTranslator();
-  const group = useSectionFocus<HTMLElement>('about');
   return (
-    <SettingsGroup title={t('settings.about.title')} ref={group}>
+    <SettingsGroup title={t('settings.about.title')}>
       <dl className="settings-facts">
         <dt>{t('settings.about.version')}</dt>
         <dd>{t('settings.about.versionIs', { version: __VERSION__, build: __BUILD__ })}</dd>

@@ -1,24 +1,17 @@
 import { useId, useState } from 'react';
-import type { ReactNode, Ref } from 'react';
+import type { ReactNode } from 'react';
 
 type SettingsGroupProps = Readonly<{
   title: string;
   description?: string;
-  /** Makes the group focusable as a navigation target. */
-  ref?: Ref<HTMLElement>;
   children: ReactNode;
 }>;
 
 /** A titled group of settings. */
-export function SettingsGroup({ title, description, ref, children }: SettingsGroupProps) {
+export function SettingsGroup({ title, description, children }: SettingsGroupProps) {
   const id = useId();
   return (
-    <section
-      ref={ref}
-      className="settings-group"
-      aria-labelledby={id}
-      tabIndex={ref === undefined ? undefined : -1}
-    >
+    <section className="settings-group" aria-labelledby={id}>
       <h2 className="section-title" id={id}>
         {title}
       </h2>

@@ -1,74 +1,109 @@
-import type { DesktopStatus } from '../../../shared/contract/desktop.ts';
+import { ArrowLeft, ChevronRight } from 'lucide-react';
+import { type ReactNode, useEffect, useRef } from 'react';
 import { ErrorAlert } from '../../components/error-alert.tsx';
 import { ScreenHeader } from '../../components/screen-header.tsx';
-import { useDesktopRequest } from '../../store/desktop/use-desktop-request.ts';
-import type { DesktopRequestFn } from '../../store/desktop/use-desktop-request.ts';
+import {
+  routeHref,
+  SETTINGS_SECTIONS,
+  settingsHref,
+  type SettingsSection,
+  useRoute,
+} from '../../shell/route.ts';
+import { useAllows, useHasPeople } from '../../store/access/auth-store.ts';
+import { useClients } from '../../store/clients.ts';
 import { useDesktopStore } from '../../store/desktop/desktop-store.ts';
+import { type DesktopRequestFn, useDesktopRequest } from '../../store/desktop/use-desktop-request.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
-import { About, BrowserAbout } from './about.tsx';
-import { Appearance } from './appearance.tsx';
-import { NotificationSettings, StartAtLoginSetting } from './app-settings.tsx';
-import { OperatorSettings } from './operator-settings.tsx';
-import { ShopSettings } from './shop-settings.tsx';
-import { UpdateSettings } from './update-settings.tsx';
-import { useAllows, useHasPeople } from '../../store/access/auth-store.ts';
 import { IntegrationSettings } from '../access/integration-settings.tsx';
 import { PeopleSettings } from '../access/people-settings.tsx';
 import { TabletSettings } from '../access/tablet-settings.tsx';
 import { TokenSettings } from '../access/token-settings.tsx';
-import { Allowed } from '../../components/allowed.tsx';
+import { BackupsSection } from '../backups/backups-section.tsx';
 import { ChannelsSection } from '../channels/channels-section.tsx';
-import { useClients } from '../../store/clients.ts';
+import { About, BrowserAbout } from './about.tsx';
+import { NotificationSettings, StartAtLoginSetting } from './app-settings.tsx';
+import { Appearance } from './appearance.tsx';
+import { DataSettings } from './data-settings.tsx';
+import { OperatorSettings } from './operator-settings.tsx';
+import { ShopSettings } from './shop-settings.tsx';
+import { UpdateSettings } from './update-settings.tsx';
 
-/** The settings of this browser or desktop app, and those of the shop. */
+/** The list of sections beside the open one. A narrow window shows one or the other. */
 export function SettingsScreen() {
   const { t } = useTranslator();
-  const app = useClients().desktop;
-  const desktopState = useDesktopStore((desktop) => desktop.state);
-  const loaded = useReplica(({ index }) => index !== null);
-  const allows = useAllows();
-  const hasPeople = useHasPeople();
+  const { item } = useRoute();
   const { request, problem } = useDesktopRequest();
+  const contents = useSections(request);
+  const sections = SETTINGS_SECTIONS.filter((section) => contents[section] !== false);
+  const chosen = sections.find((section) => section === item);
+  const open = chosen ?? 'general';
+  const page = useRef<HTMLDivElement>(null);
+  // Runs after the layout effect that focuses a new page, so that Tab does not pass through the list again.
+  useEffect(() => {
+    if (chosen !== undefined) page.current?.focus({ preventScroll: true });
+  }, [chosen]);
   return (
-    <>
+    <div className="settings" data-chosen={chosen !== undefined}>
+      <a className="back" href={routeHref('settings')}>
+        <ArrowLeft aria-hidden size={15} />
+        {t('settings.all')}
+      </a>
       <ScreenHeader title={t('settings.title')} summary={t('settings.summary')} />
       <ErrorAlert message={problem} />
-      <div className="settings">
-        <Appearance inApp={app !== null} request={request} />
-        {!hasPeople && <OperatorSettings />}
-        {loaded && allows('settings.edit') && <ShopSettings />}
-        {loaded && allows('access.manage') && (
-          <>
-            <PeopleSettings />
-            <TabletSettings />
-            <IntegrationSettings />
-            <TokenSettings />
-          </>
-        )}
-        {loaded && allows('settings.manage') && <ChannelsSection />}
-        {desktopState !== null ? (
-          <DesktopSections desktopState={desktopState} request={request} />
-        ) : (
-          app === null && <BrowserAbout />
-        )}
+      <div className="settings-columns">
+        <nav className="side-list" aria-label={t('settings.title')}>
+          {sections.map((section) => (
+            <a
+              key={section}
+              href={settingsHref(section)}
+              aria-current={section === open ? 'page' : undefined}
+            >
+              {t(`settings.sections.${section}`)}
+              <ChevronRight aria-hidden size={16} />
+            </a>
+          ))}
+        </nav>
+        <div key={open} ref={page} tabIndex={-1} className="settings-page">
+          {contents[open]}
+        </div>
       </div>
-    </>
+    </div>
   );
 }
 
-function DesktopSections({
-  desktopState,
-  request,
-}: Readonly<{ desktopState: DesktopStatus; request: DesktopRequestFn }>) {
-  return (
-    <>
-      <NotificationSettings notices={desktopState.settings.notices} request={request} />
-      <Allowed needs="settings.manage">
-        <StartAtLoginSetting start={desktopState.startAtLogin} request={request} />
-        <UpdateSettings status={desktopState} />
-      </Allowed>
-      <About about={desktopState.about} request={request} />
-    </>
-  );
+/** What each section shows, or false if it has nothing for this person on this device. */
+function useSections(request: DesktopRequestFn): Readonly<Record<SettingsSection, ReactNode>> {
+  const inApp = useClients().desktop !== null;
+  const desktop = useDesktopStore(({ state }) => state);
+  const loaded = useReplica(({ index }) => index !== null);
+  const allows = useAllows();
+  const hasPeople = useHasPeople();
+  const managesApp = desktop !== null && allows('settings.manage');
+  const managesAccess = loaded && allows('access.manage');
+  const managesChannels = loaded && allows('settings.manage');
+  return {
+    general: (
+      <>
+        <Appearance inApp={inApp} request={request} />
+        {!hasPeople && <OperatorSettings />}
+        {managesApp && <StartAtLoginSetting start={desktop.startAtLogin} request={request} />}
+      </>
+    ),
+    shop: loaded && allows('settings.edit') && <ShopSettings />,
+    notifications: (managesChannels || desktop !== null) && (
+      <>
+        {managesChannels && <ChannelsSection />}
+        {desktop !== null && <NotificationSettings notices={desktop.settings.notices} request={request} />}
+      </>
+    ),
+    people: managesAccess && <PeopleSettings />,
+    tablets: managesAccess && <TabletSettings />,
+    integrations: managesAccess && <IntegrationSettings />,
+    api: managesAccess && <TokenSettings />,
+    backups: loaded && allows('backups.manage') && <BackupsSection />,
+    data: loaded && allows('data.export') && <DataSettings />,
+    updates: managesApp && <UpdateSettings status={desktop} />,
+    about: desktop === null ? !inApp && <BrowserAbout /> : <About about={desktop.about} request={request} />,
+  };
 }

@@ -15,11 +15,10 @@ import { formatHealthDetail } from '../../store/replica/format-health.ts';
 import { ClearWarning } from './clear-warning.tsx';
 import { Details } from './details.tsx';
 import { Invitations } from './members/invitations.tsx';
-import { DataSection } from './data-section.tsx';
 import { useLagHistory } from './metrics/use-lag-history.ts';
 import { WorkstationCard } from './workstation-card.tsx';
 import { Allowed } from '../../components/allowed.tsx';
-import { BackupsSection } from '../backups/backups-section.tsx';
+import { settingsHref } from '../../shell/route.ts';
 
 /** Number of recent membership changes shown. */
 const MAX_REASONS = 5;
@@ -41,6 +40,11 @@ export function ShopScreen() {
   return (
     <>
       <ScreenHeader title={t('shop.title')} summary={connected ? summary : t('shop.lastKnown')}>
+        <Allowed needs="backups.manage">
+          <a className="button" href={settingsHref('backups')}>
+            {t('backups.title')}
+          </a>
+        </Allowed>
         {membership !== null && (
           <Allowed needs="workstations.manage">
             <button
@@ -111,12 +115,6 @@ export function ShopScreen() {
           </ul>
         </section>
       )}
-      <Allowed needs="backups.manage">
-        <BackupsSection />
-      </Allowed>
-      <Allowed needs="data.export">
-        <DataSection />
-      </Allowed>
       <Details health={health} />
     </>
   );

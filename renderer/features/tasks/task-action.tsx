@@ -7,7 +7,8 @@ import type { CommandInput, SingleInput } from '../../../shared/domain/commands.
 import { ActionMenu, type MenuAction } from '../../components/action-menu.tsx';
 import { Allowed } from '../../components/allowed.tsx';
 import { BusyButton } from '../../components/busy-button.tsx';
-import { routeHref } from '../../shell/route.ts';
+import { routeHref, settingsHref } from '../../shell/route.ts';
+import { useAllows } from '../../store/access/auth-store.ts';
 import { useClients } from '../../store/clients.ts';
 import { useRunCommand } from '../../store/commands/command-context.ts';
 import { pendingFor, usePendingCommands } from '../../store/commands/pending-store.ts';
@@ -157,11 +158,12 @@ function Action({ item }: Readonly<{ item: AttentionItem }>): ReactNode {
       return <Open href={routeHref('filament')} />;
     case 'unreachable':
       return <Open href={routeHref('printers', item.printers.length === 1 ? item.printers[0]?.id : null)} />;
+    case 'warning':
+      return <OpenWarning item={item} />;
     case 'readOnly':
     case 'workstationDown':
-    case 'warning':
     case 'joinRequest':
-      return <Open href={routeHref(item.action === 'openSettings' ? 'settings' : 'shop')} />;
+      return <Open href={routeHref('shop')} />;
   }
 }
 
@@ -169,6 +171,15 @@ function showJobs(subset: JobSubset): void {
   clearJobFilters();
   filterJobsBy({ subset });
   setFilter('jobs', { status: 'All', search: '' });
+}
+
+/** Backups are set up on the workstation that makes them. */
+function OpenWarning({ item: { warning, subject } }: Readonly<{ item: ItemOf<'warning'> }>) {
+  const allows = useAllows();
+  const isOwn = useReplica(({ health }) => health?.members.find(({ self }) => self)?.id === subject.id);
+  if (warning.code === 'channelFailing') return <Open href={settingsHref('notifications')} />;
+  const isBackup = warning.code === 'backupFailed' && isOwn && allows('backups.manage');
+  return <Open href={isBackup ? settingsHref('backups') : routeHref('shop')} />;
 }
 
 function Open({ href, onClick }: Readonly<{ href: string; onClick?: () => void }>) {

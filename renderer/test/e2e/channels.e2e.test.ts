@@ -10,11 +10,11 @@ import {
   expectText,
   fieldOf,
   fill,
-  goTo,
   openByButton,
   openByMenu,
   submit,
   waitForDetached,
+  openSettings,
 } from '../support/pages.ts';
 
 const fixture = setupE2e([], { workstations: 1 });
@@ -22,7 +22,7 @@ const fixture = setupE2e([], { workstations: 1 });
 it('adds, tests, edits and removes a webhook', async () => {
   const target = await startReceiver();
   const page = await fixture().ui.open(1);
-  await goTo(page, 'Settings');
+  await openSettings(page, 'notifications');
   const add = await openByButton(page, 'Add channel', 'Add channel');
   await fill(add, { Name: 'Orders', Service: 'webhook', Address: 'orders' });
   await button(add, 'Add channel').click();

@@ -16,6 +16,7 @@ import {
   submitButton,
   spoolOf,
   submit,
+  openSettings,
 } from '../support/pages.ts';
 import { fetchAsOwner, seedAsOwner } from '../../../electron/test/support/owner.ts';
 
@@ -147,7 +148,7 @@ describe('form input', () => {
 
   it("takes due dates in the shop's time zone, with or without a time", async () => {
     const page = await fixture().ui.open(1);
-    await goTo(page, 'Settings');
+    await openSettings(page, 'shop');
     await page.getByLabel('Time zone').selectOption('Pacific/Tahiti');
     await button(page, 'Save').click();
     await button(page, 'Saved').waitFor();

@@ -20,6 +20,7 @@ import {
   setField,
   submitButton,
   spoolOf,
+  openSettings,
 } from '../support/pages.ts';
 import type { ScreenName } from '../support/pages.ts';
 import { samplePath } from '../../../electron/files/slicer/testing/files.ts';
@@ -82,6 +83,7 @@ const INPUTS: Fields = {
   ...{ preset: 'belts', everyHours: '120', everyDays: '14', scope: 'all' },
   ...{ hourlyRateCents: '1.25', powerWatts: '140', electricityCentsPerMwh: '0.31' },
   ...{ staggerSeconds: '45', failureLimit: '4' },
+  ...{ folder: 'Acme', addTags: 'spare', removeTags: 'draft' },
   ...{ uses: '5', hours: '168', name: 'Cellar-PC' },
 };
 
@@ -126,10 +128,15 @@ async function withTwoSpools(page: Page, action: string, title: string): Promise
   return openByButton(page.getByRole('region', { name: 'Selected spools', exact: true }), action, title);
 }
 
-/** Adds a file that does not name its material, and returns its card. */
-async function fileCard(page: Page): Promise<Locator> {
+/** Adds a file that does not name its material, and returns its row. */
+async function fileRow(page: Page): Promise<Locator> {
   await dropFiles(await screen(page, 'Files'), samplePath('spacer.gcode'));
-  return page.getByRole('article', { name: 'File spacer.gcode' });
+  return page.getByRole('row', { name: 'File spacer.gcode' });
+}
+
+async function selectedFile(page: Page): Promise<Locator> {
+  await (await fileRow(page)).getByRole('checkbox').check();
+  return page.getByRole('region', { name: 'Selected files' });
 }
 
 /** Confirmations and the import dialog have no text input. */
@@ -141,7 +148,7 @@ type FormsWithoutInput =
   | `${string}.retire`
   | 'spool.scan'
   | 'spools.label'
-  | 'file.delete'
+  | `${'file' | 'files'}.delete`
   | 'member.remove'
   | 'shop.leave'
   | `recovery.${string}`;
@@ -168,12 +175,22 @@ const FORMS: {
   },
   'file.edit': {
     title: 'Edit file',
-    open: async (page) => openByMenu(await fileCard(page), 'spacer.gcode', 'Rename or tag', 'Edit file'),
+    open: async (page) => openByMenu(await fileRow(page), 'spacer.gcode', 'Rename or tag', 'Edit file'),
     ...{ refused: { name: '' }, expectedError: /must not be empty/ },
+  },
+  'files.move': {
+    title: 'Move 1 file',
+    open: async (page) => openByButton(await selectedFile(page), 'Move to folder…', 'Move 1 file'),
+    ...{ refused: { folder: 'x'.repeat(90) }, expectedError: /at most/ },
+  },
+  'files.tag': {
+    title: 'Tag 1 file',
+    open: async (page) => openByButton(await selectedFile(page), 'Tag…', 'Tag 1 file'),
+    ...{ refused: { addTags: 'x'.repeat(90) }, expectedError: /at most/ },
   },
   'file.queue': {
     title: 'Queue spacer.gcode',
-    open: async (page) => openByButton(await fileCard(page), 'Add to queue', 'Queue spacer.gcode'),
+    open: async (page) => openByButton(await fileRow(page), 'Add to queue', 'Queue spacer.gcode'),
     ...{ refused: { 'plate1-tool0-material': 'x'.repeat(90) }, expectedError: /at most/ },
   },
   'cost.settings': {
@@ -183,8 +200,10 @@ const FORMS: {
     expectedError: /negative/,
   },
   'dispatch.settings': {
-    open: async (page) =>
-      openByButton(await screen(page, 'Settings'), 'Dispatch settings', 'Dispatch settings'),
+    open: async (page) => {
+      await openSettings(page, 'shop');
+      return openByButton(page, 'Dispatch settings', 'Dispatch settings');
+    },
     title: 'Dispatch settings',
     refused: { failureLimit: '101' },
     expectedError: /Failure limit .*100/,

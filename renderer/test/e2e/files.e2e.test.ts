@@ -13,6 +13,7 @@ import {
   expectText,
   fill,
   goTo,
+  openByButton,
   openByMenu,
   printerOf,
   submit,
@@ -37,7 +38,7 @@ const fixture = setupE2e(
   { workstations: 1 },
 );
 
-const fileOf = (page: Page, name: string) => page.getByRole('article', { name: `File ${name}`, exact: true });
+const fileOf = (page: Page, name: string) => page.getByRole('row', { name: `File ${name}`, exact: true });
 const jobsOf = (page: Page, file: string) => page.getByRole('row').filter({ hasText: file });
 const uploadsOf = (page: Page) => page.getByRole('region', { name: 'Uploads' });
 const poll = <T>(read: () => Promise<T>) => expect.poll(read, { timeout: UI_TIMEOUT_MS });
@@ -61,8 +62,9 @@ it('turns a dropped file into a job, and prints it again from its history', asyn
   await button(await openPanel(page, 'MK4S-1'), 'Start').click();
   await button(printer, 'Finish').click();
   await goTo(page, 'Files');
-  await expectText(fileOf(page, name), 'MK4S', '0.4 mm', 'On this computer only');
+  await expectText(fileOf(page, name), 'MK4S', '0.4 mm');
   await page.getByRole('link', { name }).click();
+  await expectText(page.getByRole('main'), 'On this computer only');
   const history = page.getByRole('table', { name: 'Print history' });
   await expectText(history, 'Done', 'MK4S-1');
   await button(history, 'Print again').click();
@@ -139,6 +141,39 @@ it('only stores a file dropped on Files, where it can be renamed, found, downloa
   // A job would make this fail.
   await submit(await openByMenu(card, 'Cup', 'Delete', 'Delete Cup?'), 'Delete file');
   await waitForDetached(card);
+});
+
+it('moves, tags, queues and deletes several files at once', async () => {
+  const [xl, sign, cup] = ['corner-bracket-xl.gcode', 'first-aid-sign.gcode', 'pen-cup.ufp'] as const;
+  const page = await fixture().ui.open(1);
+  const bar = page.getByRole('region', { name: 'Selected files' });
+  const select = (name: string) => fileOf(page, name).getByRole('checkbox').check();
+  await goTo(page, 'Files');
+  await dropFiles(page, samplePath(xl), samplePath(sign));
+  await select(xl);
+  await select(sign);
+  const move = await openByButton(bar, 'Move to folder…', 'Move 2 files');
+  await move.getByLabel('Folder').fill('Acme');
+  await submit(move, 'Move');
+  const tag = await openByButton(bar, 'Tag…', 'Tag 2 files');
+  await fill(tag, { 'Add tags': 'spare' });
+  await submit(tag, 'Save');
+  await expectText(fileOf(page, sign), 'spare');
+  await button(bar, 'Add to queue').click();
+  await waitForDetached(bar);
+
+  await button(page, 'Acme 2').click();
+  await dropFiles(page, samplePath(cup));
+  await fileOf(page, cup).waitFor();
+  const rename = await openByButton(page, 'Rename folder', 'Rename folder');
+  await rename.getByLabel('Folder', { exact: true }).fill('Zed');
+  await submit(rename, 'Save');
+  await page.getByRole('button', { name: 'Zed 3', pressed: true }).waitFor();
+  await page.getByRole('checkbox', { name: 'Select all shown' }).check();
+  const remove = await openByButton(bar, 'Delete…', 'Delete 1 file?');
+  await expectText(remove, '2 selected files stay');
+  await submit(remove, 'Delete');
+  await button(page, 'Zed 2').waitFor();
 });
 
 it('opens the import dialog for a dropped table', async () => {

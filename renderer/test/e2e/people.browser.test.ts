@@ -22,6 +22,7 @@ import {
   openByMenu,
   submit,
   waitForDetached,
+  openSettings,
 } from '../support/pages.ts';
 import { UI_TIMEOUT_MS } from '../support/ui-driver.ts';
 
@@ -100,7 +101,7 @@ it("changes one's own password, and signs out only the other browsers", async ()
 it('closes and reopens the original API on another workstation', async () => {
   const { shop, ui } = fixture();
   const page = await ui.open(1);
-  await goTo(page, 'Settings');
+  await openSettings(page, 'api');
   const toggle = page.getByRole('switch', { name: 'Original API' });
   const status = async () => (await fetch(`${shop.url(2)}/api/v1/printers`)).status;
   await toggle.uncheck();

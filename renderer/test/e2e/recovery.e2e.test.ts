@@ -23,6 +23,8 @@ import {
   printerOf,
   submit,
   waitForDetached,
+  openSettings,
+  todayRow,
 } from '../support/pages.ts';
 
 const { member, joiner, processOf, restart, ui } = setupOnboarding();
@@ -100,7 +102,7 @@ async function answerDialogs(page: WorkstationPage, path: string): Promise<void>
 }
 
 async function changeFolder(page: WorkstationPage, folder: string): Promise<void> {
-  await goTo(page, 'Shop');
+  await openSettings(page, 'backups');
   if (inApp) await answerDialogs(page, folder);
   await button(page, 'Change folder…').click();
   if (!inApp) {
@@ -111,7 +113,7 @@ async function changeFolder(page: WorkstationPage, folder: string): Promise<void
 }
 
 async function backUpNow(page: Page): Promise<void> {
-  await goTo(page, 'Shop');
+  await openSettings(page, 'backups');
   await button(page, 'Back up now').click();
   await expectText(backupsOf(page), 'Saved and verified');
 }
@@ -171,7 +173,7 @@ describe('a shop of one', () => {
     const [office, spare] = await Promise.all([member(), joiner()]);
     const file = join(await createTempDir(), 'shop.zip');
     await addPrinter(office, 'BEFORE', { connected: true });
-    await goTo(office, 'Shop');
+    await openSettings(office, 'backups');
     const save = await openByButton(office, 'Save a backup…', 'Save a backup');
     await fill(save, { Passphrase: 'short' });
     await button(save, 'Save backup').click();
@@ -199,7 +201,7 @@ describe('a shop of one', () => {
 
   it('warns while the backup folder is failing', async () => {
     const [office, drive] = await Promise.all([member(), createTempDir()]);
-    await goTo(office, 'Shop');
+    await openSettings(office, 'backups');
     const keep = await openByButton(office, 'Change number…', 'Backups to keep');
     await fill(keep, { 'Number of backups': '3' });
     await submit(keep, 'Save');
@@ -210,6 +212,10 @@ describe('a shop of one', () => {
     await writeFile(drive, '');
     await button(office, 'Back up now').click();
     await expectText(noticeOf(office), 'The automatic backup failed.');
+    await goTo(office, 'Today');
+    await todayRow(office, /backup/i)
+      .getByRole('link')
+      .click();
     await button(office, 'Use default').click();
     await waitForDetached(button(office, 'Use default'));
     await backUpNow(office);

@@ -1,6 +1,14 @@
 import { describe, expect, inject, it } from 'vitest';
 import { setupE2e } from '../support/e2e-fixture.ts';
-import { button, dialogOf, fieldOf, waitForDetached, goTo, expectText } from '../support/pages.ts';
+import {
+  button,
+  dialogOf,
+  fieldOf,
+  waitForDetached,
+  goTo,
+  expectText,
+  openSettings,
+} from '../support/pages.ts';
 
 const fixture = setupE2e([], { workstations: 1 });
 const isApp = inject('host') === 'desktop';
@@ -46,9 +54,23 @@ describe('settings', () => {
     await button(page, 'Select operator').waitFor();
   });
 
+  it.skipIf(isApp)('are a list and then a page on a phone', async () => {
+    const page = await fixture().ui.open(1);
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.evaluate(() => (location.hash = '#/settings'));
+    const sections = page.getByRole('navigation', { name: 'Settings' });
+    await sections.waitFor();
+    expect(await page.getByRole('region', { name: 'Appearance' }).count()).toBe(0);
+    await sections.getByRole('link', { name: 'Backups' }).click();
+    await button(page, 'Back up now').waitFor();
+    expect(await sections.count()).toBe(0);
+    await page.getByRole('link', { name: 'All settings' }).click();
+    await sections.waitFor();
+  });
+
   it('show the licences of the bundled packages', async () => {
     const page = await fixture().ui.open(1);
-    await goTo(page, 'Settings');
+    await openSettings(page, 'about');
     await button(page, 'Show licences').click();
     const dialog = page.getByRole('dialog', { name: 'Third-party licences' });
     await expectText(dialog, /react-dom [\d.]+ \(MIT\)/, /fastify [\d.]+ \(MIT\)/);
@@ -58,14 +80,14 @@ describe('settings', () => {
     const page = await fixture().ui.open(1);
     await goTo(page, 'Settings');
     await page.getByRole('region', { name: 'Appearance' }).waitFor();
-    const desktopSections = page.getByRole('region', { name: /^(Notifications|Startup|About PrintRaft)$/ });
-    if (!isApp) {
-      await expectText(page.getByRole('region', { name: 'About PrintRaft' }), /\d+\.\d+\.\d+.* \(build /);
-      expect(await desktopSections.count()).toBe(1);
-      expect(await page.getByRole('button', { name: /diagnostics|logs/ }).count()).toBe(0);
-      return;
-    }
-    await expect.poll(() => desktopSections.count()).toBe(3);
+    const sections = page.getByRole('navigation', { name: 'Settings' });
+    await expect.poll(() => sections.getByRole('link', { name: 'Updates' }).count()).toBe(Number(isApp));
+    expect(await page.getByRole('region', { name: 'Startup' }).count()).toBe(Number(isApp));
+    await openSettings(page, 'about');
+    await expectText(page.getByRole('region', { name: 'About PrintRaft' }), /\d+\.\d+\.\d+.* \(build /);
+    expect(await page.getByRole('button', { name: /diagnostics|logs/ }).count()).toBe(isApp ? 2 : 0);
+    if (!isApp) return;
+    await openSettings(page, 'notifications');
     const finished = page.getByRole('switch', { name: 'Finished prints' });
     expect(await finished.isChecked()).toBe(true);
     await finished.press('Space');

@@ -23,6 +23,7 @@ import {
   printerOf,
   submit,
   toastOf,
+  openSettings,
 } from '../support/pages.ts';
 
 const fixture = setupBrowserE2e([{ type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S' }]);
@@ -45,7 +46,7 @@ it('signs in once with a link, and removes it from the address', async () => {
 
 it('pairs a tablet, and clears its page when the token is revoked', async () => {
   const owner = await fixture().ui.open(1);
-  await goTo(owner, 'Settings');
+  await openSettings(owner, 'tablets');
   const port = await openByButton(owner, 'Change port', 'Change port');
   await fill(port, { Port: String(await freePorts(1)) });
   await submit(port, 'Save');
@@ -64,6 +65,7 @@ it('pairs a tablet, and clears its page when the token is revoked', async () => 
   expect(tablet.url()).not.toContain('token');
   expect(await printerOf(tablet, 'MK4S-1').getByRole('button').count()).toBe(0);
 
+  await openSettings(owner, 'api');
   await submit(await openByButton(owner, 'Revoke Wall', 'Revoke Wall?'), 'Revoke');
   await signInHeading(tablet).waitFor();
   expect(await tablet.content()).not.toMatch(/MK4S|Test shop/);

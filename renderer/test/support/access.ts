@@ -1,6 +1,6 @@
 /** Steps shared by the sign-in tests for the browser and the app. */
 import type { Page } from 'playwright-core';
-import { button, fill, goTo, openByButton, submit } from './pages.ts';
+import { button, fill, openByButton, submit, openSettings } from './pages.ts';
 
 export const PASSWORD = 'correct horse battery';
 export const PINS = { Ada: '73915284', Sam: '48261937' } as const;
@@ -13,7 +13,7 @@ export const storedText = (page: Page) => page.evaluate(() => JSON.stringify([lo
 /** Adds the admin Ada, who is then signed in, and the submitter Sam. */
 export async function setUpPeople(page: Page): Promise<void> {
   const password = { Password: PASSWORD, 'Repeat password': PASSWORD };
-  await goTo(page, 'Settings');
+  await openSettings(page, 'people');
   const first = await openByButton(page, 'Set up people', 'Create the first admin');
   await fill(first, { Name: 'Ada', ...password, PIN: PINS.Ada });
   await submit(first, 'Create admin');

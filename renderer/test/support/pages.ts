@@ -1,6 +1,7 @@
 /** Locators and actions for the UI, by accessible name. */
 import type { Locator, Page } from 'playwright-core';
 import { expect } from 'vitest';
+import { settingsHref, type SettingsSection } from '../../shell/route.ts';
 import { pick } from './pick.ts';
 import { UI_TIMEOUT_MS } from './ui-driver.ts';
 
@@ -18,12 +19,20 @@ export async function goTo(page: Page, screen: ScreenName): Promise<void> {
   await page.getByRole('heading', { level: 1, name: screen }).waitFor();
 }
 
+/** Opens a section of Settings by its links, in any language. */
+export async function openSettings(page: Page, section: SettingsSection): Promise<void> {
+  await page.locator('nav a[href="#/settings"]').click();
+  const link = page.locator(`nav a[href="${settingsHref(section)}"]`);
+  await link.click();
+  await page.locator('.settings-page:focus').waitFor();
+}
+
 const LANGUAGE_NAMES = { en: 'English', de: 'Deutsch' } as const;
 export type UiLanguage = keyof typeof LANGUAGE_NAMES;
 
 /** Selects the language in Settings and stays on that screen. */
 export async function switchLanguage(page: Page, language: UiLanguage): Promise<void> {
-  await page.evaluate(() => (location.hash = '#/settings'));
+  await page.evaluate(() => (location.hash = '#/settings/general'));
   await page.getByRole('radio', { name: LANGUAGE_NAMES[language], exact: true }).check();
   await expect
     .poll(() => page.evaluate(() => document.documentElement.lang))

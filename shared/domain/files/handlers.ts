@@ -21,7 +21,7 @@ export function fileIdsOf(job: Job): Id[] {
 }
 
 export const editFile = command(
-  { permission: 'files.manage', summary: 'Rename a library file or change its tags.' },
+  { permission: 'files.manage', summary: 'Rename a library file, or change its folder or tags.' },
   editSchema(fileFields),
   (draft, { id, ...fields }) => edit(draft, 'files', id, fields),
 );

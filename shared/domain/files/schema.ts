@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { input, managed, type RecordOf } from '../fields.ts';
 import { Count } from '../quantities.ts';
-import { requiredLine, Tags } from '../text.ts';
+import { line, requiredLine, Tags } from '../text.ts';
 import { FileMetadata, MAX_PLATES } from './metadata.ts';
 
 export const Sha256 = z.string().regex(/^[0-9a-f]{64}$/, 'must be a SHA-256 hash in lower-case hex');
@@ -29,6 +29,9 @@ const { format, slicer, slicerVersion, printerModel, nozzleUm, plates } = FileMe
 export const fileFields = {
   id: managed(z.string(), { description: 'The SHA-256 hash of the contents, in lower-case hex.' }),
   name: input(FileName),
+  folder: input(line(80).default(''), {
+    description: 'Empty for none. Folders are not nested, and one exists as long as it holds a file.',
+  }),
   tags: input(Tags.default([])),
 
   sizeBytes: parsed(Count),

@@ -46,6 +46,7 @@ export const file = (name: string, metadata: Partial<FileMetadata> = {}) =>
 export const fileRecord = (name: string, overrides: Partial<LibraryFile> = {}): LibraryFile => ({
   id: fileId(name),
   name,
+  folder: '',
   tags: [],
   sizeBytes: 1_000,
   ...METADATA,

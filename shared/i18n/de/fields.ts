@@ -50,6 +50,7 @@ export const fields: Translation<typeof english> = {
     plate: 'Druckplatte',
     tags: 'Merkmale',
     group: 'Gruppe',
+    folder: 'Ordner',
     spool: 'Spule',
     file: 'Datei',
     weightMg: 'Filamentbedarf',

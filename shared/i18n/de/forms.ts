@@ -15,7 +15,8 @@ export const forms: Translation<typeof english> = {
   removeTime: 'Uhrzeit entfernen',
   shopTime: 'Zeitzone der Werkstatt: {{timeZone}}',
   pickColour: 'Farbe auswählen',
-  hexExample: '#1a2b3c',
+  example: 'z. B. {{example}}',
+  hexExample: 'z. B. #1a2b3c',
   draft: {
     notice: 'Es gibt einen ungespeicherten Entwurf vom {{when}}.',
     restore: 'Entwurf fortsetzen',
@@ -184,6 +185,7 @@ export const forms: Translation<typeof english> = {
     height: 'Höhe (mm)',
     slots: 'Spulenplätze',
     group: 'Gruppe',
+    folder: 'Ordner',
     used: 'Filament verbraucht (g)',
     usedFrom: 'Von {{spool}} verbraucht (g)',
     usedOn: 'Auf {{printer}} verbraucht (g)',
@@ -215,9 +217,9 @@ export const forms: Translation<typeof english> = {
     nameHint: 'Leer lassen, um die Kennung zu verwenden.',
     idHint: 'Für Skripte und Importe, später nicht änderbar. Leer lassen, um sie automatisch zu vergeben.',
     materialsHint: 'Etwa PLA, PETG. Leer: beliebig.',
-    plateExample: 'PEI, rau',
-    tagsExample: 'Gehäuse, gehärtet',
-    groupExample: 'Hinterzimmer',
+    plateExample: 'z. B. PEI, rau',
+    tagsExample: 'z. B. Gehäuse, gehärtet',
+    groupExample: 'z. B. Hinterzimmer',
     retire: {
       title: 'Drucker {{printer}} ausmustern?',
       description:
@@ -231,7 +233,7 @@ export const forms: Translation<typeof english> = {
     edit: 'Filament {{id}} bearbeiten',
     editDescription: 'Material: {{material}}. Das Material lässt sich nicht ändern.',
     idHint: 'Später nicht änderbar. Leer lassen, um sie automatisch zu vergeben.',
-    colourExample: 'Galaxy Black',
+    colourExample: 'z. B. Galaxy Black',
     hexesHint: 'Die Farbwerte eines Filaments mit mehreren Farben, durch Kommas getrennt.',
     retire: {
       title: 'Filament {{id}} ausmustern?',
@@ -244,7 +246,7 @@ export const forms: Translation<typeof english> = {
     add: 'Spule hinzufügen',
     listed: 'Vorhandenes Filament',
     new: 'Neues Filament',
-    shelfExample: 'Regal B2',
+    shelfExample: 'z. B. Regal B2',
     edit: 'Spule {{id}} bearbeiten',
     openedHint: 'Wann die Verpackung geöffnet wurde.',
     driedHint: 'Wann zuletzt getrocknet wurde.',
@@ -273,7 +275,7 @@ export const forms: Translation<typeof english> = {
     create: 'Auftrag anlegen',
     edit: 'Auftrag {{id}} bearbeiten',
     freeForNew: '{{free}} frei für neue Aufträge',
-    tagsExample: 'Gehäuse',
+    tagsExample: 'z. B. Gehäuse',
     finish: {
       title: '{{id}} auf {{printer}} abschließen',
       description: '{{file}}, von {{spool}}. Abweichungen vom Plan hier eintragen.',

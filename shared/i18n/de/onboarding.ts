@@ -27,7 +27,7 @@ export const onboarding: Translation<typeof english> = {
     title: 'Neue Werkstatt gründen',
     label: 'Name der Werkstatt',
     hint: 'Sie beginnt leer, mit diesem Arbeitsplatz. Andere können ihr beitreten.',
-    placeholder: 'Druckerei Nord',
+    placeholder: 'z. B. Druckerei Nord',
     submit: 'Gründen',
     empty: 'Der Name der neuen Werkstatt darf nicht leer sein.',
     long: 'Der Name der neuen Werkstatt darf höchstens 80 Zeichen haben.',

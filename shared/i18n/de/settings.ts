@@ -4,6 +4,25 @@ import type { settings as english } from '../en/settings.ts';
 export const settings: Translation<typeof english> = {
   title: 'Einstellungen',
   summary: 'Sofern nicht anders angegeben, gilt alles nur für diesen Computer.',
+  all: 'Alle Einstellungen',
+  sections: {
+    general: 'Allgemein',
+    shop: 'Werkstatt-Einstellungen',
+    notifications: 'Benachrichtigungen',
+    people: 'Personen und Rollen',
+    tablets: 'Tablets',
+    integrations: 'Slicer und Spoolman',
+    api: 'API-Zugriff',
+    backups: 'Sicherungen',
+    data: 'Import und Export',
+    updates: 'Updates',
+    about: 'Über PrintRaft',
+  },
+  data: {
+    description:
+      'Alles, was die Werkstatt aufbewahrt, auch ihr Verlauf, als eine eigene Datei für andere Programme. Ein Export ist keine Sicherung. Einzelne Tabellen werden auf ihren Seiten exportiert. Der Import nimmt Tabellen, Exporte aus Spoolman, die Dateien des alten Systems und diese ohne ihren Verlauf.',
+    everything: 'Alles exportieren (JSON)',
+  },
   shop: {
     title: 'Werkstatt-Einstellungen',
     description: 'Gelten für alle Arbeitsplätze.',

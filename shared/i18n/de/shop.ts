@@ -159,12 +159,6 @@ export const shop: Translation<typeof english> = {
     days_one: '1 Tag',
     days_other: '{{count}} Tage',
   },
-  records: {
-    title: 'Daten',
-    explained:
-      'Alles, was die Werkstatt aufbewahrt, auch ihr Verlauf, als eine eigene Datei für andere Programme. Ein Export ist keine Sicherung. Einzelne Tabellen werden auf ihren Seiten exportiert. Der Import nimmt Tabellen, Exporte aus Spoolman, die Dateien des alten Systems und diese ohne ihren Verlauf.',
-    everything: 'Alles exportieren (JSON)',
-  },
   samples: {
     label: 'Beispieldaten',
     add: 'Mit Beispieldaten ausprobieren',

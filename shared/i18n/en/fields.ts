@@ -49,6 +49,7 @@ export const fields = {
     plate: 'build plate',
     tags: 'tags',
     group: 'group',
+    folder: 'folder',
     spool: 'spool',
     file: 'file',
     weightMg: 'filament needed',

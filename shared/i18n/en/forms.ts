@@ -14,7 +14,8 @@ export const forms = {
   removeTime: 'Remove time',
   shopTime: 'Shop time zone: {{timeZone}}',
   pickColour: 'Pick a colour',
-  hexExample: '#1a2b3c',
+  example: 'e.g. {{example}}',
+  hexExample: 'e.g. #1a2b3c',
   /** Drafts left by a closed window. */
   draft: {
     notice: 'You have an unsaved draft from {{when}}.',
@@ -186,6 +187,7 @@ export const forms = {
     height: 'Height (mm)',
     slots: 'Spool slots',
     group: 'Group',
+    folder: 'Folder',
     used: 'Filament used (g)',
     usedFrom: 'Used from {{spool}} (g)',
     usedOn: 'Used on {{printer}} (g)',
@@ -217,9 +219,9 @@ export const forms = {
     nameHint: 'Leave blank to use the ID.',
     idHint: 'For scripts and imports. Cannot be changed later. Leave blank to assign one automatically.',
     materialsHint: 'For example PLA, PETG. Leave blank to allow any.',
-    plateExample: 'Textured PEI',
-    tagsExample: 'enclosed, hardened',
-    groupExample: 'Back room',
+    plateExample: 'e.g. Textured PEI',
+    tagsExample: 'e.g. enclosed, hardened',
+    groupExample: 'e.g. Back room',
     retire: {
       title: 'Retire printer {{printer}}?',
       description:
@@ -233,7 +235,7 @@ export const forms = {
     edit: 'Edit filament {{id}}',
     editDescription: 'Material: {{material}}. The material cannot be changed.',
     idHint: 'Cannot be changed later. Leave blank to assign one automatically.',
-    colourExample: 'Galaxy Black',
+    colourExample: 'e.g. Galaxy Black',
     hexesHint: 'For multi-colour filament. Separate hex colours with commas.',
     retire: {
       title: 'Retire filament {{id}}?',
@@ -246,7 +248,7 @@ export const forms = {
     add: 'Add spool',
     listed: 'Existing filament',
     new: 'New filament',
-    shelfExample: 'Shelf B2',
+    shelfExample: 'e.g. Shelf B2',
     edit: 'Edit spool {{id}}',
     openedHint: 'When the packaging was opened.',
     driedHint: 'When the spool was last dried.',
@@ -275,7 +277,7 @@ export const forms = {
     create: 'Create job',
     edit: 'Edit job {{id}}',
     freeForNew: '{{free}} free for new jobs',
-    tagsExample: 'enclosed',
+    tagsExample: 'e.g. enclosed',
     finish: {
       title: 'Finish {{id}} on {{printer}}',
       description: '{{file}}, using {{spool}}. Correct anything that differs from the plan.',

@@ -25,7 +25,7 @@ export const onboarding = {
     title: 'Create a new shop',
     label: 'Shop name',
     hint: 'Start an empty shop on this workstation. Others can join later.',
-    placeholder: 'Northside Prints',
+    placeholder: 'e.g. Northside Prints',
     submit: 'Create shop',
     empty: 'Shop name must not be empty.',
     long: 'Shop name must be at most 80 characters.',

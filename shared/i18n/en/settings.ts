@@ -2,6 +2,25 @@
 export const settings = {
   title: 'Settings',
   summary: 'These apply to this computer only, unless they are marked as shared.',
+  all: 'All settings',
+  sections: {
+    general: 'General',
+    shop: 'Shop settings',
+    notifications: 'Notifications',
+    people: 'People',
+    tablets: 'Tablets',
+    integrations: 'Slicers and Spoolman',
+    api: 'API access',
+    backups: 'Backups',
+    data: 'Import and export',
+    updates: 'Updates',
+    about: 'About',
+  },
+  data: {
+    description:
+      'Export all shop data and history as one file, to use in another tool. An export is not a backup. To export a single list, use its page. You can import CSV files, Spoolman exports, legacy state files and full exports (without history).',
+    everything: 'Export everything (JSON)',
+  },
   shop: {
     title: 'Shop settings',
     description: 'Shared by all workstations.',

@@ -157,12 +157,6 @@ export const shop = {
     days_one: '1 day',
     days_other: '{{count}} days',
   },
-  records: {
-    title: 'Data',
-    explained:
-      'Export all shop data and history as one file, to use in another tool. An export is not a backup. To export a single list, use its page. You can import CSV files, Spoolman exports, legacy state files and full exports (without history).',
-    everything: 'Export everything (JSON)',
-  },
   samples: {
     label: 'Sample data',
     add: 'Try it with sample data',

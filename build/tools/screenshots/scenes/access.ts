@@ -1,4 +1,5 @@
 /** Signing in, roles, approval and the access settings. */
+import type { SettingsSection } from '../../../../renderer/shell/route.ts';
 import { seedShop } from '../../../../electron/cli/demo/demo-fill.ts';
 import { freePorts } from '../../../../electron/test/support/free-ports.ts';
 import { fetchAsOwner, seedAsOwner } from '../../../../electron/test/support/owner.ts';
@@ -78,7 +79,8 @@ const createToken = (open: string, submit: string): Partial<Scene> => ({
   act: steps(press(open), ({ field }) => field('Name').fill('iPad'), press(submit)),
 });
 
-const SETTINGS = { stage: 'people', screen: 'settings' } as const;
+const SETTINGS = { stage: 'people', screen: 'settings/people' } as const;
+const section = (name: SettingsSection) => ({ ...SETTINGS, screen: `settings/${name}` });
 const openUserMenu = steps(signInAs('Ben'), press('Signed in as Ben'));
 
 export const DECLINE_JOB: Scene = {
@@ -90,7 +92,7 @@ export const DECLINE_JOB: Scene = {
 
 export const ACCESS: readonly Scene[] = [
   { name: 'access-sign-in-link', stage: 'busy', screen: 'printers', act: signOut },
-  { name: 'access-first-admin', stage: 'busy', screen: 'settings', act: press('Set up people') },
+  { name: 'access-first-admin', stage: 'busy', screen: 'settings/people', act: press('Set up people') },
   {
     name: 'access-no-auth',
     stage: 'busy',
@@ -101,16 +103,25 @@ export const ACCESS: readonly Scene[] = [
   { name: 'access-sign-in', ...SETTINGS, act: steps(signOut, ({ page }) => page.locator('summary').click()) },
   { name: 'access-lock-screen', ...SETTINGS, before: lockedApp, act: ({ see }) => see('.sign-in') },
   { name: 'access-pin', ...SETTINGS, before: lockedApp, act: press('Ben') },
-  { name: 'access-settings', ...SETTINGS, fullPage: true, act: ({ see }) => see('.fingerprint') },
+  { name: 'access-settings', ...section('tablets'), fullPage: true, act: ({ see }) => see('.fingerprint') },
+  { name: 'access-people', ...SETTINGS },
   { name: 'access-add-person', ...SETTINGS, act: press('Add person') },
   { name: 'access-edit-person', ...SETTINGS, act: menu('Ben', 'Edit') },
   { name: 'access-remove-person', ...SETTINGS, act: menu('Ben', 'Remove person') },
-  { name: 'access-port', ...SETTINGS, act: press('Change port') },
-  { name: 'access-token', ...SETTINGS, ...createToken('New token', 'Create token') },
-  { name: 'access-pair', ...SETTINGS, ...createToken('Pair a tablet', 'Show QR code') },
-  { name: 'access-slicer', ...SETTINGS, ...createToken('Connect a slicer', 'Show address and key') },
-  { name: 'access-spoolman-form', ...SETTINGS, act: press('Connect a Spoolman client') },
-  { name: 'access-spoolman', ...SETTINGS, ...createToken('Connect a Spoolman client', 'Show address') },
+  { name: 'access-port', ...section('tablets'), act: press('Change port') },
+  { name: 'access-token', ...section('api'), ...createToken('New token', 'Create token') },
+  { name: 'access-pair', ...section('tablets'), ...createToken('Pair a tablet', 'Show QR code') },
+  {
+    name: 'access-slicer',
+    ...section('integrations'),
+    ...createToken('Connect a slicer', 'Show address and key'),
+  },
+  { name: 'access-spoolman-form', ...section('integrations'), act: press('Connect a Spoolman client') },
+  {
+    name: 'access-spoolman',
+    ...section('integrations'),
+    ...createToken('Connect a Spoolman client', 'Show address'),
+  },
   { name: 'access-user-menu', ...SETTINGS, act: openUserMenu },
   {
     name: 'access-change-pin',

@@ -36,7 +36,7 @@ const channels: ChannelView[] = [
 ];
 const SETTINGS = {
   stage: 'busy',
-  screen: 'settings',
+  screen: 'settings/notifications',
   before: stubRequest('channels', { ok: true, channels, problem: null }),
 } as const;
 

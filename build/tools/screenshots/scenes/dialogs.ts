@@ -47,7 +47,7 @@ export const DIALOGS: readonly Scene[] = [
   {
     name: 'dialog-licences',
     stage: 'busy',
-    screen: 'settings',
+    screen: 'settings/about',
     async act({ press, see }) {
       await press('Show licences');
       await see('.settings-licences');

@@ -1,11 +1,24 @@
 /** The Files screen, uploads, and thumbnails on the other screens. */
 import { samplePath } from '../../../../electron/files/slicer/testing/files.ts';
 import { dragFiles, dropFiles } from '../../../../renderer/test/support/drop-files.ts';
-import { menu, type Scene } from './scene.ts';
+import { menu, press, type Scene } from './scene.ts';
 
 const stage = 'library';
 
+const withAllSelected = (name: string, action?: string): Scene => ({
+  name,
+  stage,
+  screen: 'files',
+  async act(driver) {
+    await driver.page.locator('.file-table thead').getByRole('checkbox').check();
+    if (action !== undefined) await driver.press(action);
+  },
+});
+
 export const FILE_FORMS = {
+  'files.move': withAllSelected('files-move', 'Move to folder…'),
+  'files.tag': withAllSelected('files-tag', 'Tag…'),
+  'files.delete': withAllSelected('files-delete-several', 'Delete…'),
   'file.edit': {
     name: 'files-edit',
     stage,
@@ -26,6 +39,8 @@ export const FILE_FORMS = {
 
 export const FILES: readonly Scene[] = [
   { name: 'files', stage, screen: 'files', fullPage: true },
+  { name: 'files-pictures', stage, screen: 'files', act: press('Pictures'), fullPage: true },
+  withAllSelected('files-selected'),
   {
     name: 'files-page',
     stage,

@@ -39,7 +39,7 @@ export const FORMS: Readonly<Record<OpenDialog['form'], Scene>> = {
   'dispatch.settings': {
     name: 'schedule-settings',
     stage: 'automatic',
-    screen: 'settings',
+    screen: 'settings/shop',
     act: press('Dispatch settings'),
   },
   'job.decline': DECLINE_JOB,

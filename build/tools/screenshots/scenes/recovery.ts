@@ -42,6 +42,7 @@ const FAILING: BackupStatus = {
 const withBackup = stubRequest('backup', { ok: true, status: FAILING, backup: BACKUP });
 
 const SHOP = { stage: 'busy', screen: 'shop' } as const;
+const BACKUPS = { stage: 'busy', screen: 'settings/backups' } as const;
 const FIRST_RUN = { stage: 'shopless', screen: 'printers' } as const;
 const LOST = {
   stage: 'readOnly',
@@ -58,7 +59,7 @@ const RETURNED = {
 } as const;
 const CONTROL_OFF = {
   stage: 'connected',
-  screen: 'settings',
+  screen: 'settings/shop',
   before: intercept((route, server) =>
     server.onMessage((message) =>
       route.send(String(message).replace('"printerControl":true', '"printerControl":false')),
@@ -125,14 +126,14 @@ export const RECOVERY: readonly Scene[] = [
     fullPage: true,
   },
   {
-    ...SHOP,
+    ...BACKUPS,
     name: 'backups-failing',
     before: withBackup,
     act: ({ page }) => page.locator('.backup-missing summary').click(),
   },
-  { ...SHOP, name: 'backups-save', before: withBackup, act: press('Save a backup…') },
+  { ...BACKUPS, name: 'backups-save', before: withBackup, act: press('Save a backup…') },
   {
-    ...SHOP,
+    ...BACKUPS,
     name: 'backups-saved',
     async before(page) {
       await withBackup(page);
@@ -144,7 +145,7 @@ export const RECOVERY: readonly Scene[] = [
       await button('Done').waitFor();
     },
   },
-  { ...SHOP, name: 'backups-folder', before: withBackup, act: press('Change folder…') },
+  { ...BACKUPS, name: 'backups-folder', before: withBackup, act: press('Change folder…') },
   { ...FIRST_RUN, name: 'backups-restore', before: withBackup, act: press('Restore from a backup…') },
   {
     ...FIRST_RUN,

@@ -17,7 +17,7 @@ export function ProductFields({ material = true }: Readonly<{ material?: boolean
         name="maker"
         label={t('forms.fields.maker')}
         width={material ? 4 : 6}
-        placeholder="Prusament"
+        placeholder={t('forms.example', { example: 'Prusament' })}
       />
       {material && <MaterialField name="material" label={t('forms.fields.material')} width={2} />}
       <TextField
@@ -48,7 +48,13 @@ export function ProductDetails() {
   const { t, number, money } = useTranslator();
   return (
     <MoreFields names={DETAILS}>
-      <TextField name="netMg" label={t('forms.fields.netMg')} width={3} numeric placeholder="1000" />
+      <TextField
+        name="netMg"
+        label={t('forms.fields.netMg')}
+        width={3}
+        numeric
+        placeholder={t('forms.example', { example: '1000' })}
+      />
       <TextField
         name="emptyReelMg"
         label={t('forms.fields.emptyReelMg')}
@@ -61,7 +67,7 @@ export function ProductDetails() {
         label={t('forms.fields.price')}
         width={3}
         numeric
-        placeholder={money(2_490)}
+        placeholder={t('forms.example', { example: money(2_490) })}
       />
       <TextField
         name="reorderBelowMg"
@@ -70,21 +76,33 @@ export function ProductDetails() {
         numeric
         placeholder={t('forms.never')}
       />
-      <TextField name="nozzleC" label={t('forms.fields.nozzleC')} width={2} numeric placeholder="215" />
-      <TextField name="bedC" label={t('forms.fields.bedC')} width={2} numeric placeholder="60" />
+      <TextField
+        name="nozzleC"
+        label={t('forms.fields.nozzleC')}
+        width={2}
+        numeric
+        placeholder={t('forms.example', { example: '215' })}
+      />
+      <TextField
+        name="bedC"
+        label={t('forms.fields.bedC')}
+        width={2}
+        numeric
+        placeholder={t('forms.example', { example: '60' })}
+      />
       <TextField name="diameterUm" label={t('forms.fields.diameter')} width={2} numeric />
       <TextField
         name="densityMgPerCm3"
         label={t('forms.fields.density')}
         width={3}
         numeric
-        placeholder={number(1.24)}
+        placeholder={t('forms.example', { example: number(1.24) })}
       />
       <TextField name="article" label={t('forms.fields.article')} width={3} />
       <TextField
         name="moreHexes"
         label={t('forms.fields.moreHexes')}
-        placeholder="#ffffff, #1a2b3c"
+        placeholder={t('forms.example', { example: '#ffffff, #1a2b3c' })}
         hint={t('forms.filament.hexesHint')}
       />
       <TextField name="note" label={t('forms.fields.note')} />

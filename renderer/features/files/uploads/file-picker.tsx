@@ -1,5 +1,6 @@
 import { FileUp } from 'lucide-react';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
+import { useUploadFolder } from '../folders.tsx';
 import { addFiles } from './upload-context.ts';
 import type { UploadTarget } from './uploader.ts';
 import { Allowed } from '../../../components/allowed.tsx';
@@ -10,6 +11,7 @@ const EXTENSIONS = '.gcode,.gco,.g,.bgcode,.3mf,.ufp';
 /** Returns a function that opens the system's file picker and uploads the choice. It needs a user gesture. */
 export function usePickFiles(): (target: UploadTarget) => void {
   const { uploader } = useClients();
+  const folder = useUploadFolder();
   return (target) => {
     const input = Object.assign(document.createElement('input'), {
       type: 'file',
@@ -20,7 +22,7 @@ export function usePickFiles(): (target: UploadTarget) => void {
     if (!matchMedia('(pointer: coarse)').matches) input.accept = EXTENSIONS;
     input.oncancel = () => input.remove();
     input.onchange = () => {
-      void addFiles(uploader, [...(input.files ?? [])], target);
+      void addFiles(uploader, [...(input.files ?? [])], target, folder);
       input.remove();
     };
     // Safari sends no events to an input outside the document.

@@ -15,8 +15,9 @@ export async function addFiles(
   uploader: Uploader,
   files: readonly File[],
   target: UploadTarget,
+  folder: string,
 ): Promise<void> {
-  const uploads = await uploader.add(files, target);
+  const uploads = await uploader.add(files, target, folder);
   const incomplete = uploads.find(({ status }) => status.state === 'incomplete');
   if (incomplete !== undefined && document.querySelector(OVERLAY_SELECTOR) === null)
     askForDetails(uploader, incomplete);

@@ -10,6 +10,7 @@ import { useAllows } from '../../../store/access/auth-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
 import { formatTransferError } from '../library-client.ts';
+import { useUploadFolder } from '../folders.tsx';
 import { addFiles, askForDetails } from './upload-context.ts';
 import type { Upload, UploadStatus } from './uploader.ts';
 import { useClients } from '../../../store/clients.ts';
@@ -111,11 +112,12 @@ const UploadRow = memo(function UploadRow({ upload }: Readonly<{ upload: Upload 
   const needsApproval = useNeedsApproval();
   const { key, file, target, status } = upload;
   const { name, size } = file;
+  const folder = useUploadFolder();
   const percent =
     status.state === 'sending' ? Math.floor((100 * status.sentBytes) / Math.max(1, size)) : null;
   const retry = () => {
     uploader.remove(key);
-    void addFiles(uploader, [file], target);
+    void addFiles(uploader, [file], target, folder);
   };
   return (
     <li className="upload">

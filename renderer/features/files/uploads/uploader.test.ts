@@ -55,3 +55,10 @@ it('says when the library already has a file', async () => {
   expect(states(await add(files('a', 'a'), 'library'))).toEqual(['added', 'known']);
   expect(run).not.toHaveBeenCalled();
 });
+
+it('puts new files into a folder, and leaves known ones where they are', async () => {
+  const { add, run } = setup();
+  await add(files('a'), 'library');
+  await add(files('a', 'b'), 'library', 'Acme');
+  expect(run.mock.calls).toEqual([[{ type: 'file.edit', id: fileId('b'), folder: 'Acme' }]]);
+});

@@ -31,8 +31,9 @@ export type Uploader = Readonly<{
   /**
    * Uploads the files, then creates all their jobs in one command, so that one undo removes them. A file that fails
    * does not stop the others. Resolves with the uploads that were not cancelled; never rejects.
+   * @param folder where files that are new to the library go
    */
-  add: (files: readonly File[], target: UploadTarget) => Promise<readonly Upload[]>;
+  add: (files: readonly File[], target: UploadTarget, folder?: string) => Promise<readonly Upload[]>;
   /** Removes an upload from the list, and cancels it if it has not finished. */
   remove: (key: number) => void;
 }>;
@@ -88,7 +89,7 @@ export function createUploader({ upload, replica, run }: UploaderOptions): Uploa
 
   return {
     store,
-    add(files, target) {
+    add(files, target, folder = '') {
       const added = files.map((file): Upload => ({
         key: nextKey++,
         file,
@@ -99,7 +100,11 @@ export function createUploader({ upload, replica, run }: UploaderOptions): Uploa
       const done = previous.then(async () => {
         for (const entry of added) await send(entry);
         await queueUploaded(printerOf(target));
-        return added.flatMap(({ key }) => find(key) ?? []);
+        const uploads = added.flatMap(({ key }) => find(key) ?? []);
+        const ids = uploads.flatMap(({ status }) => (status.state === 'added' ? status.record.id : []));
+        if (folder !== '' && ids.length > 0)
+          await run(asOneCommand(ids.map((id) => ({ type: 'file.edit', id, folder }))));
+        return uploads;
       });
       previous = done;
       return done;

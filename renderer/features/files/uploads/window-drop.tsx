@@ -4,6 +4,7 @@ import { useScreen } from '../../../shell/route.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { setNotice, useUiStore } from '../../../store/ui-store.ts';
 import { isImportable, openImport } from '../../imports/dropped-file.ts';
+import { useUploadFolder } from '../folders.tsx';
 import { addFiles } from './upload-context.ts';
 import { useAllows } from '../../../store/access/auth-store.ts';
 import { useClients } from '../../../store/clients.ts';
@@ -15,6 +16,7 @@ import { useClients } from '../../../store/clients.ts';
 export function WindowDrop() {
   const { t } = useTranslator();
   const { uploader } = useClients();
+  const folder = useUploadFolder();
   const allows = useAllows();
   const form = useUiStore(({ dialog }) => dialog?.form);
   // Jobs must not appear unnoticed behind a dialog.
@@ -27,7 +29,7 @@ export function WindowDrop() {
       return;
     }
     const sliced = files.filter((file) => !isImportable(file));
-    void addFiles(uploader, sliced, target === 'queue' && printer !== null ? { printer } : target);
+    void addFiles(uploader, sliced, target === 'queue' && printer !== null ? { printer } : target, folder);
     const tables = files.filter(isImportable);
     const opened = form === undefined && allows('data.import') ? tables.shift() : undefined;
     if (opened !== undefined) openImport(opened);

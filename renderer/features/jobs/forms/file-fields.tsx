@@ -85,7 +85,7 @@ export function FileFields({ anyColour }: Readonly<{ anyColour: boolean }>) {
         name="file"
         label={t(file ? 'jobFiles.name' : 'forms.fields.file')}
         width={hasModel ? 3 : 6}
-        placeholder="bracket-v3.gcode"
+        placeholder={t('forms.example', { example: 'bracket-v3.gcode' })}
       />
       {hasModel && <ModelField />}
       <AlternateFields files={files} main={file} />

@@ -30,7 +30,7 @@ export function OrderFields({ priority, children }: Readonly<{ priority: number;
         name="estimateSeconds"
         label={t('forms.fields.estimate')}
         width={2}
-        placeholder="2:30"
+        placeholder={t('forms.example', { example: '2:30' })}
         numeric
       />
       <DeadlineField name="dueAt" label={t('forms.fields.due')} width={4} />

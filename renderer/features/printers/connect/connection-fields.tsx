@@ -128,7 +128,12 @@ function AddressFields({ form, printer, model, kind, onInfo, onBack }: AddressFi
             </option>
           ))}
         </SelectField>
-        <TextField name="url" label={t('connect.address')} width={3} placeholder={address.example} />
+        <TextField
+          name="url"
+          label={t('connect.address')}
+          width={3}
+          placeholder={t('forms.example', { example: address.example })}
+        />
         {fields.secret && (
           <CredentialField
             kind="deviceKey"

@@ -1,22 +1,21 @@
 import { Download } from 'lucide-react';
-import { ImportButton, useExport } from '../imports/import-export-menu.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
+import { ImportButton, useExport } from '../imports/import-export-menu.tsx';
+import { SettingsGroup } from './settings-controls.tsx';
 
 /** Full export and import of the shop's data. */
-export function DataSection() {
+export function DataSettings() {
   const { t } = useTranslator();
   const save = useExport();
   return (
-    <section aria-label={t('shop.records.title')}>
-      <h2 className="section-title">{t('shop.records.title')}</h2>
-      <p className="muted records-explained">{t('shop.records.explained')}</p>
-      <div className="record-files">
+    <SettingsGroup title={t('settings.sections.data')} description={t('settings.data.description')}>
+      <div className="settings-row">
         <button type="button" className="button" onClick={() => save('everything')}>
           <Download aria-hidden size={16} />
-          {t('shop.records.everything')}
+          {t('settings.data.everything')}
         </button>
         <ImportButton />
       </div>
-    </section>
+    </SettingsGroup>
   );
 }

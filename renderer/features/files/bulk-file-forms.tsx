@@ -1,0 +1,101 @@
+/** Dialogs that change several files with one command. */
+import { useState } from 'react';
+import { z } from 'zod';
+import { fileIdsOf } from '../../../shared/domain/files/handlers.ts';
+import { fileFields } from '../../../shared/domain/files/schema.ts';
+import { sameText, Tags, unique } from '../../../shared/domain/text.ts';
+import { CommandForm } from '../../components/forms/command-form.tsx';
+import { formSchema } from '../../components/forms/entity-form.ts';
+import { TextField } from '../../components/forms/fields.tsx';
+import { list } from '../../components/forms/parse-input.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+import { setFilter } from '../filters-store.ts';
+import { isOpen } from '../jobs/selectors.ts';
+import { FolderField } from './file-forms.tsx';
+import { asOneCommand } from './queue-plates.ts';
+
+type BulkProps = Readonly<{ ids: readonly string[] }>;
+
+const moveSchema = formSchema(fileFields, '.').pick({ folder: true });
+const tagSchema = z.object({ addTags: list(Tags), removeTags: list(Tags) });
+const noFields = z.object({});
+
+/** With `rename`, `ids` are all the files of that folder. */
+export function MoveFiles({ ids, rename }: BulkProps & Readonly<{ rename?: string }>) {
+  const { t } = useTranslator();
+  return (
+    <CommandForm
+      title={rename === undefined ? t('files.move.title', { count: ids.length }) : t('files.folders.rename')}
+      submit={t(rename === undefined ? 'files.move.submit' : 'forms.save')}
+      schema={moveSchema}
+      defaults={{ folder: rename ?? '' }}
+      command={({ folder }) => asOneCommand(ids.map((id) => ({ type: 'file.edit', id, folder })))}
+      after={({ folder }) => {
+        if (rename !== undefined) setFilter('files', { folder: folder?.trim() ?? null });
+        return Promise.resolve();
+      }}
+    >
+      <FolderField />
+    </CommandForm>
+  );
+}
+
+export function TagFiles({ ids }: BulkProps) {
+  const { t } = useTranslator();
+  const files = useReplica(({ tables }) => tables.files);
+  return (
+    <CommandForm
+      title={t('files.bulk.tagTitle', { count: ids.length })}
+      description={t('files.edit.tagsHint')}
+      submit={t('forms.save')}
+      schema={tagSchema}
+      defaults={{ addTags: '', removeTags: '' }}
+      command={({ addTags, removeTags }) =>
+        asOneCommand(
+          ids.map((id) => {
+            const kept = (files.get(id)?.tags ?? []).filter(
+              (tag) => !removeTags.some((one) => sameText(one, tag)),
+            );
+            return { type: 'file.edit', id, tags: unique([...kept, ...addTags]) };
+          }),
+        )
+      }
+    >
+      <TextField name="addTags" label={t('files.bulk.addTags')} />
+      <TextField name="removeTags" label={t('files.bulk.removeTags')} />
+    </CommandForm>
+  );
+}
+
+/** Leaves out the files that open jobs need, since one refusal would keep them all. */
+export function DeleteFiles({ ids }: BulkProps) {
+  const { t } = useTranslator();
+  const [unused] = useState(() => {
+    const needed = new Set(
+      [...useReplica.getState().tables.jobs.values()]
+        .filter(({ status }) => isOpen(status))
+        .flatMap(fileIdsOf),
+    );
+    return ids.filter((id) => !needed.has(id));
+  });
+  const kept = ids.length - unused.length;
+  const description = [
+    unused.length > 0 && t('files.bulk.deleteText'),
+    kept > 0 && t('files.bulk.kept', { count: kept }),
+  ];
+  return (
+    <CommandForm
+      title={
+        unused.length > 0 ? t('files.bulk.deleteTitle', { count: unused.length }) : t('files.bulk.allKept')
+      }
+      description={description.filter(Boolean).join(' ')}
+      submit={t('files.delete.action')}
+      danger
+      isBlocked={() => unused.length === 0}
+      schema={noFields}
+      defaults={{}}
+      command={() => asOneCommand(unused.map((id) => ({ type: 'file.delete', id })))}
+    />
+  );
+}
