@@ -74,8 +74,10 @@ it('finds an archived job by customer, file, printer or note', async () => {
 it('opens an archived job from the command palette', async () => {
   const page = await jobs();
   await page.keyboard.press('ControlOrMeta+k');
-  await page.getByRole('dialog').getByRole('combobox').fill('gear');
-  await page.getByRole('option', { name: /gear-1\.gcode/ }).click();
+  await page.getByRole('dialog').getByRole('combobox').waitFor();
+  await page.keyboard.type('gear');
+  await page.getByRole('option', { name: /gear-1\.gcode/, selected: true }).waitFor();
+  await page.keyboard.press('Enter');
   await page.getByRole('heading', { level: 1, name: 'gear-1.gcode' }).waitFor();
   await expectText(page.getByRole('main'), 'Done', 'Ada & Co', /Total\s+[Uu]nknown/);
 });
