@@ -35,7 +35,7 @@ export type BannerAlert = Readonly<{
 /** The shop screen lists the rest. */
 const MAX_ALERTS = 3;
 
-/** Worst first. Other warnings appear only on the shop screen. */
+/** Worst first. Of other members' warnings, only these get a banner. */
 const CRITICAL: readonly HealthWarning['code'][] = [
   'folderMissing',
   'lostChanges',
@@ -74,7 +74,8 @@ export function selectAlerts(
   // One line about clocks is enough. The leader's matters most, because dispatch waits for it.
   const clock = warnings.findLast(({ code }) => code === 'clockImplausible');
   const shown = warnings
-    .filter((one) => !clock || one === clock || !unwrapWarning(one).code.startsWith('clock'))
+    .filter((one) => !clock || one === clock || !one.code.startsWith('clock'))
+    .filter((one) => one.code !== 'member' || CRITICAL.includes(one.warning.code))
     // The alert about being read-only says so already.
     .filter(({ code }) => code !== 'diskFull');
   const warningAlerts = URGENT.flatMap((code) => shown.filter((one) => unwrapWarning(one).code === code)).map(

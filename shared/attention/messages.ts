@@ -108,7 +108,7 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
     case 'warning':
       return [
         t(`attention.warnings.${WARNING_TITLES[item.warning.code] ?? 'other'}`),
-        formatHealthWarning(translator, item.warning).message,
+        formatHealthWarning(translator, item.warning)[item.warning.code === 'diskFull' ? 'help' : 'message'],
       ];
     case 'spoolChange':
       return formatSpoolChange(translator, item);

@@ -32,7 +32,9 @@ it.runIf(canCreateNetworks)(
     await until('a health warning', async () => (await firewalled.healthWarnings()).length > 0, TIMEOUT_MS);
     expect(await firewalled.healthWarnings()).toEqual([unreachable]);
     expect(await firewalled.addPrinter('P-1')).toBe(true);
-    expect(await first.healthWarnings()).toEqual([]);
+    await expect
+      .poll(() => first.healthWarnings(), { timeout: TIMEOUT_MS })
+      .toMatchObject([{ code: 'member', warning: unreachable }]);
     firewalled.host.unblockPort(PEER_PORT);
     await until(
       'the warning to clear',

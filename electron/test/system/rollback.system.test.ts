@@ -186,6 +186,6 @@ it('works without A and warns of nothing after a plain crash', async () => {
   await shop.start(A);
   for (const at of [A, B, C]) {
     expect(await shop.read(at)).toContain(RECORDS.at(-1));
-    expect((await shop.health(at)).warnings).toEqual([]);
+    await expect.poll(async () => (await shop.health(at)).warnings, { timeout: 10_000 }).toEqual([]);
   }
 });
