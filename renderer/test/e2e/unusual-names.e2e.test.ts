@@ -83,7 +83,7 @@ function records(name: NameGenerator): readonly CommandInput[] {
 
 type StorageValues = Readonly<Record<string, string>>;
 /** Routes to visit after Printers. */
-const SCREENS = ['#/wall', '#/filament', '#/jobs', '#/activity', '#/shop', '#/settings'];
+const SCREENS = ['#/wall', '#/filament', '#/jobs', '#/activity', '#/shop', '#/settings/general'];
 /** Screens with an alternative view, and the storage values that select it. */
 const VIEWS = ['#/filament', '#/jobs/timeline'] as const;
 const VIEW_STORAGE: StorageValues = { 'printraft.filament.view': 'spools' };
