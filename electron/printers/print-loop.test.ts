@@ -62,7 +62,7 @@ it.each(IMITATED_KINDS)('prints on %s with nothing but checkpoints from telemetr
   await farm.wait(200);
   expect(farm.summary).toEqual(DONE);
   expect(farm.calls.filter((call) => !METERING.includes(call)).join(' ')).toBe(
-    'printer.run upload status starting status start printing print.end remove printer.fileRemoved',
+    'status printer.run upload status starting status start printing print.end remove printer.fileRemoved',
   );
 });
 

@@ -20,18 +20,28 @@ export function slotsOf(shop: LiveState, printer: Printer, machine?: Machine | n
   });
 }
 
-/**
- * A stretch's `spools`.
- * @param until epoch ms. A spool that was loaded later is not the one that fed.
- */
-export function spoolsIn(printer: Printer, slots: readonly SlotState[], until = Infinity): Stretch['spools'] {
+/** A stretch's `spools`. */
+export function spoolsIn(slots: readonly SlotState[]): Stretch['spools'] {
   return slots.map(({ linked, tray, empty, inDoubt }) => {
     // A holder's sensor may sit behind the extruder.
     if (empty && !tray?.external) return EMPTY;
-    if (linked === undefined || (empty ? linked.spool.doubt !== null : inDoubt)) return null;
-    const { id } = linked.spool;
-    return (printer.connection?.loadedAt?.[id] ?? -Infinity) > until ? null : id;
+    return linked === undefined || (empty ? linked.spool.doubt !== null : inDoubt) ? null : linked.spool.id;
   });
+}
+
+/**
+ * The spools of a run that nobody saw. One that was loaded later did not feed it. They are `inDoubt` if only the clocks
+ * say that a spool was loaded before, since a clock may have been set in between.
+ * @param at epoch ms. The run ended no earlier.
+ */
+export function spoolsOfUnseenRun(
+  { connection }: Printer,
+  slots: readonly SlotState[],
+  at: number,
+): Readonly<{ spools: Stretch['spools']; inDoubt: boolean }> {
+  const { loadedAt = {}, unorderedLoads = [] } = connection ?? {};
+  const spools = spoolsIn(slots).map((spool) => ((loadedAt[spool ?? ''] ?? -Infinity) > at ? null : spool));
+  return { spools, inDoubt: unorderedLoads.some((spool) => spools.includes(spool)) };
 }
 
 export type Feeds = Readonly<{

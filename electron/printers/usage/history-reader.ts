@@ -1,10 +1,12 @@
 /** Records the runs that only a printer's history knows of, and what it adds to the others. */
 import type { ConnectedPrinter } from '../../../shared/domain/printers/connected.ts';
+import type { Connection } from '../../../shared/domain/printers/connection.ts';
 import { HISTORY_KEYS } from '../../../shared/domain/prints/history.ts';
 import { hasLiveAttempt } from '../../../shared/domain/prints/schema.ts';
 import { printOfRun } from '../../../shared/domain/prints/sightings.ts';
+import { isSameValue } from '../../../shared/domain/state/canonical.ts';
 import type { Driver } from '../drivers/driver.ts';
-import { slotsOf, spoolsIn } from './feeds.ts';
+import { slotsOf, spoolsOfUnseenRun } from './feeds.ts';
 import {
   dated,
   type DatedEntry,
@@ -25,8 +27,6 @@ import { isInProgress } from '../runs.ts';
 
 const RETRY_MS = 15_000;
 const USUAL_LIMIT = 20;
-/** A spool that was loaded this recently has only just appeared in the records. */
-const JUST_LOADED_MS = 3_000;
 
 type Ports = TaskPorts &
   Readonly<{
@@ -52,8 +52,8 @@ export class HistoryReader {
   #readAt = Infinity;
   /** Oldest first. */
   #unrecorded: DatedEntry[] = [];
-  /** The spools that were loaded while entries were waiting. They fed none of those, whatever a clock says. */
-  readonly #laterSpools = new Set<string>();
+  /** The loads that came before the last reading. */
+  #loadsBefore: Connection['loadedAt'];
 
   constructor(ports: Ports, plans: Plans) {
     this.#ports = ports;
@@ -73,7 +73,6 @@ export class HistoryReader {
   /** Call it about once a second, on the owner. */
   wake(context: HistoryContext): void {
     const { printer, mayRecord } = context;
-    this.#noteLaterSpools(printer);
     if (printer.connection.identityInDoubt) {
       // It may be another machine's history, so it is read once a person has recognised the printer.
       this.#unrecorded = [];
@@ -83,16 +82,19 @@ export class HistoryReader {
     const entry = mayRecord ? this.#unrecorded.find((one) => !this.#isUnderWay(one, context)) : undefined;
     if (entry) this.#task.run(() => this.#record(entry, context));
     else if (this.#ports.now() >= this.#readAt) this.#task.run(() => this.#read(context));
+    else if (mayRecord && printer.connection.unorderedLoads?.length)
+      this.#task.run(() => this.#orderLoads(context));
     else if (mayRecord && printer.connection.history.importSince !== null)
       this.#task.run(() => this.#import(context));
   }
 
-  #noteLaterSpools({ connection }: ConnectedPrinter): void {
-    if (this.#task.isReady && this.#readAt === Infinity && this.#unrecorded.length === 0)
-      return this.#laterSpools.clear();
-    const now = this.#ports.shopTime();
-    for (const [spool, at] of Object.entries(connection.loadedAt ?? {}))
-      if (Math.abs(now - at) < JUST_LOADED_MS) this.#laterSpools.add(spool);
+  /** Once the printer has been asked after a load and has no run left to record, any further run is later. */
+  async #orderLoads(context: HistoryContext): Promise<void> {
+    const { id: printer, connection } = context.printer;
+    const { generation, loadedAt } = connection;
+    if (isSameValue(loadedAt, this.#loadsBefore))
+      await this.#task.commit({ type: 'printer.markHistory', printer, generation, loadedAt });
+    else await this.#read(context);
   }
 
   #printOf(entry: DatedEntry, printer: string) {
@@ -111,35 +113,41 @@ export class HistoryReader {
     return dated((await driver.listRuns?.(limit)) ?? [], askedAt);
   }
 
-  async #read({ printer: { id }, driver }: HistoryContext): Promise<void> {
+  async #read({ printer, driver }: HistoryContext): Promise<void> {
+    const { loadedAt, unorderedLoads = [] } = printer.connection;
     this.#readAt = Infinity;
-    if (driver.listRuns === undefined) return;
     try {
-      let entries = await this.#list(driver, USUAL_LIMIT);
-      await this.#task.catchUp();
-      const connection = this.#ports.shop().printers.get(id)?.connection;
-      if (!connection) return;
-      const [{ history, generation, lookalikes }, now] = [connection, this.#ports.shopTime()];
-      if (newEntries(entries, history, now).length === USUAL_LIMIT)
-        entries = await this.#list(driver, MAX_ENTRIES);
-      // A history without run ids is kept with the files, so its known entries go when those are deleted.
-      const isForeign =
-        lookalikes.length > 0 &&
-        entries.some(({ runId }) => runId !== null) &&
-        Boolean(history.keys?.length) &&
-        !entries.some(({ key }) => history.keys?.includes(key));
-      const found = isForeign ? [] : newEntries(entries, history, now);
-      // A run that has only just ended must reach the loop first, or both would record it.
-      if (found.some((entry) => this.#printOf(entry, id) === undefined)) await this.#ports.refresh();
-      if (history.keys === null) {
-        const baseline = entries.slice(found.length, found.length + HISTORY_KEYS).map(({ key }) => key);
-        await this.#task.commit({ type: 'printer.markHistory', printer: id, generation, baseline });
-      }
-      this.#unrecorded = found.reverse();
+      if (unorderedLoads.length > 0) await this.#ports.refresh();
+      if (driver.listRuns !== undefined) await this.#readEntries(printer.id, driver);
+      this.#loadsBefore = loadedAt;
     } catch (cause) {
       this.readAfter(0);
       throw cause;
     }
+  }
+
+  async #readEntries(id: string, driver: Driver): Promise<void> {
+    let entries = await this.#list(driver, USUAL_LIMIT);
+    await this.#task.catchUp();
+    const connection = this.#ports.shop().printers.get(id)?.connection;
+    if (!connection) return;
+    const [{ history, generation, lookalikes }, now] = [connection, this.#ports.shopTime()];
+    if (newEntries(entries, history, now).length === USUAL_LIMIT)
+      entries = await this.#list(driver, MAX_ENTRIES);
+    // A history without run ids is kept with the files, so its known entries go when those are deleted.
+    const isForeign =
+      lookalikes.length > 0 &&
+      entries.some(({ runId }) => runId !== null) &&
+      Boolean(history.keys?.length) &&
+      !entries.some(({ key }) => history.keys?.includes(key));
+    const found = isForeign ? [] : newEntries(entries, history, now);
+    // A run that has only just ended must reach the loop first, or both would record it.
+    if (found.some((entry) => this.#printOf(entry, id) === undefined)) await this.#ports.refresh();
+    if (history.keys === null) {
+      const baseline = entries.slice(found.length, found.length + HISTORY_KEYS).map(({ key }) => key);
+      await this.#task.commit({ type: 'printer.markHistory', printer: id, generation, baseline });
+    }
+    this.#unrecorded = found.reverse();
   }
 
   async #record(entry: DatedEntry, { printer, driver, report }: HistoryContext): Promise<void> {
@@ -148,16 +156,19 @@ export class HistoryReader {
     const print = this.#printOf(entry, printer.id);
     const sighting = sightingOf(entry);
     const isOpen = print === undefined || (print.outside !== null && print.reading === null);
-    const spools = spoolsIn(printer, slotsOf(shop, printer, reportedMachine(report)), entry.endedAt).map(
-      (spool) => (this.#laterSpools.has(spool ?? '') ? null : spool),
-    );
+    const slots = slotsOf(shop, printer, reportedMachine(report));
+    const { spools, inDoubt } = spoolsOfUnseenRun(printer, slots, entry.endedAt);
     const stored = print?.reading?.track;
     // The history tells when a run ended of which only the result was seen, and so which spools were there.
     const earlier =
       stored?.seenAt === null && print?.outside
-        ? { ...stored, inDoubt: false, stretches: stored.stretches.map((one) => ({ ...one, spools })) }
+        ? { ...stored, inDoubt, stretches: stored.stretches.map((one) => ({ ...one, spools })) }
         : stored;
-    const track = earlier ? withEntry(earlier, entry) : isOpen ? withEntry(NEW_TRACK, entry, spools) : null;
+    const track = earlier
+      ? withEntry(earlier, entry)
+      : isOpen
+        ? withEntry({ ...NEW_TRACK, inDoubt }, entry, spools)
+        : null;
     let figures = {};
     if (track !== null) {
       const subject = { print, file: entry.file, plateIndex: track.plateIndex };

@@ -17,7 +17,7 @@ import type { Driver, PastRun } from '../drivers/driver.ts';
 import type { Journal } from '../journal.ts';
 import { hasLeftPrint, isInProgress, matchesKey, type Run, runKey } from '../runs.ts';
 import { isCheckpointDue } from './checkpoints.ts';
-import { EMPTY, slotsOf, spoolsIn } from './feeds.ts';
+import { EMPTY, slotsOf, spoolsIn, spoolsOfUnseenRun } from './feeds.ts';
 import { withEntry } from './history.ts';
 import { HistoryReader } from './history-reader.ts';
 import { endingOf, Meter, type Moment } from './meter.ts';
@@ -63,7 +63,6 @@ export class UsageRecorder {
   #attemptMeter: Meter | null = null;
   /** When the printer last answered, in epoch ms. */
   #contactAt: number;
-  #hasHadContact = false;
   #wasOffline = true;
   /** The files that have run since the last print whose end is in the log. */
   #since: { after: string; files: (string | null)[] } = { after: '', files: [] };
@@ -106,7 +105,6 @@ export class UsageRecorder {
       else this.#lose(meter, seen);
     }
     this.#contactAt = this.#ports.shopTime();
-    this.#hasHadContact = true;
   }
 
   /** Goes on from what the previous connection last reported of an attempt, since a printer may soon forget that. */
@@ -123,8 +121,7 @@ export class UsageRecorder {
     const meter = this.#attemptMeter?.print === print.id ? this.#attemptMeter : new Meter(run);
     meter.attach({ ...print, startedAt: sentAt ?? print.startedAt });
     if (!meter.isOver) {
-      const spools =
-        meter.track.seenAt === null ? spoolsIn(printer, slotsOf(this.#ports.shop(), printer)) : undefined;
+      const spools = meter.track.seenAt === null ? spoolsIn(slotsOf(this.#ports.shop(), printer)) : undefined;
       meter.markGap();
       meter.see(
         { report: { ...OFFLINE_REPORT, filamentUsedMm }, ending: endingOf(outcome), spools },
@@ -237,13 +234,12 @@ export class UsageRecorder {
     // Another machine may be answering at its address, unless a run goes on that began before the doubt.
     const isKnownRun = meter.isAttempt || Boolean(meter.track.stretches[0]?.spools.length);
     const isDoubted = printer.connection.identityInDoubt && !isKnownRun;
-    const spools = isDoubted
-      ? []
-      : spoolsIn(printer, slots, isMissed && meter.print === null ? this.#contactAt : Infinity);
+    const unseen =
+      isMissed && meter.print === null ? spoolsOfUnseenRun(printer, slots, this.#contactAt) : null;
+    const spools = isDoubted ? [] : (unseen?.spools ?? spoolsIn(slots));
     const isFeeding = report.trays.some(({ feeding }) => feeding && ending === null);
     const hasOneTool = isFeeding && this.#plans.get(this.#subjectOf(meter)).plan.filaments.length === 1;
-    if (isMissed && meter.print === null && !this.#hasHadContact && this.#hasNewSpool(printer))
-      meter.track = { ...meter.track, inDoubt: true };
+    if (unseen?.inDoubt) meter.track = { ...meter.track, inDoubt: true };
     const emptied = this.#beforeRefill(meter, spools);
     if (emptied && ending === null)
       meter.see({ report, ending, spools: emptied, hasOneTool }, this.#moment());
@@ -260,16 +256,6 @@ export class UsageRecorder {
     const index = (refill?.slot ?? 0) - 1;
     const isNew = track.stretches.at(-1)?.spools[index] === null && spools[index] === refill?.to;
     return isNew ? spools.with(index, EMPTY) : null;
-  }
-
-  /** Whether a spool has been loaded since the printer's last print. It may have been after a run that nobody saw. */
-  #hasNewSpool({ id, loaded, connection }: ConnectedPrinter): boolean {
-    const last = this.#printsOn(id).findLast(({ usage }) => usage.length > 0);
-    const isNew = (spool: string | null) =>
-      spool !== null &&
-      last?.usage.some((one) => one.spool === spool) === false &&
-      (loaded.length === 1 || (connection.loadedAt?.[spool] ?? -Infinity) > last.startedAt);
-    return loaded.some(isNew);
   }
 
   #printsOn(printer: string): Print[] {

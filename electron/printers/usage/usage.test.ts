@@ -375,6 +375,26 @@ describe.each(['moonraker', 'octoprint'] as const)('the history of %s', (kind) =
     expect([farm.shop.spool('N').remainingMg, farm.questions]).toEqual([1_000_000, ['spool', 'spool']]);
   });
 
+  it('asks about a spool that was loaded in the same gap, since its clock may be behind', async () => {
+    const farm = new UsageFixture(kind);
+    await farm.wait(3);
+    await farm.outage(async () => {
+      await print(farm, 'a.gcode');
+      farm.shop.advance(-HOUR).do(spool('N'), { type: 'spool.link', id: 'N', printer: 'P', slot: 1 });
+      farm.shop.advance(HOUR);
+    });
+    expect(farm.questions).toEqual(['amount']);
+  });
+
+  it('asks nothing about a spool that was loaded just before the gap', async () => {
+    const farm = new UsageFixture(kind);
+    await farm.wait(3);
+    farm.shop.do(spool('N'), { type: 'spool.link', id: 'N', printer: 'P', slot: 1 });
+    await farm.wait(3);
+    await farm.outage(() => print(farm, 'a.gcode'));
+    expect([farm.shop.spool('N').remainingMg, farm.questions]).toEqual([900_000, []]);
+  });
+
   it('from before the connection is imported only on request, once, and changes no spool', async () => {
     const farm = new UsageFixture(kind);
     await farm.outage(async () => {

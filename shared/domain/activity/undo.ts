@@ -239,7 +239,8 @@ function revertFields(
       return runHandler(editPrinter);
     }
     case 'spools':
-      if ('weighedAt' in before) edit(draft, 'spools', id, { weighedAt: before.weighedAt as number | null });
+      if ('weighedAt' in before)
+        edit(draft, 'spools', id, { weighedAt: before.weighedAt as number | null, weighedPrints: [] });
       if ('remainingMg' in before) return runHandler({ ...weighSpool, handle: setWeight });
       if (typeof before.tag === 'string') edit(draft, 'spools', id, { tag: before.tag });
       if ('slot' in before || 'location' in before || 'printer' in before) {

@@ -7,6 +7,7 @@ import { PositiveMg, Slots } from '../quantities.ts';
 import { confirmSpool, createSpool, placeSpool } from '../spools/handlers.ts';
 import { byId, Id } from '../text.ts';
 import { reportedContent } from './slot-states.ts';
+import { slotOf, spoolIn } from './slots.ts';
 
 const USUAL_SPOOL_MG = 1_000_000;
 
@@ -19,8 +20,13 @@ export const linkSpool = command(
   },
   ById.extend({ printer: Id, slot: Slots.default(1) }),
   (draft, { id, printer, slot }) => {
+    const replaced = spoolIn(draft, printer, slot)?.id ?? id;
     const placed = placeSpool(draft, { id, printer, slot, location: '', replace: true });
-    return placed.ok ? confirmSpool(draft, id) : placed;
+    if (!placed.ok) return placed;
+    // That the two have changed places is only a guess, until a tag or a person confirms the other slot too.
+    if (replaced !== id && slotOf(draft, replaced, printer) !== null)
+      edit(draft, 'spools', replaced, { doubt: 'changed' });
+    return confirmSpool(draft, id);
   },
 );
 

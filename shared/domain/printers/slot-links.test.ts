@@ -197,6 +197,11 @@ describe('settling a slot', () => {
     expect(shop.undo().held()).toBe('W R');
   });
 
+  it('asks whether two spools have changed places if only one is confirmed', () => {
+    const shop = new Shop(UNDESCRIBED, UNDESCRIBED).move('W').move('R', 2).link('R');
+    expect([shop.spool('R').doubt, shop.spool('W').doubt]).toEqual([null, 'changed']);
+  });
+
   it('suggests the spool with the tag, and otherwise the emptiest like one that has no other tag', () => {
     const shop = new Shop(tagged('T')).move('W').do({ type: 'spool.move', id: 'W' });
     shop.do(spool('W3', { remainingMg: 5_000 }, { colour: 'White', hex: '#ffffff' }));

@@ -95,7 +95,9 @@ export function load(draft: Draft, id: Id, printer: Id, slot: number, isStated =
   const others = Object.entries(target.connection?.loadedAt ?? {}).filter(([one]) =>
     target.loaded.includes(one),
   );
-  editConnection(draft, printer, { loadedAt: { ...Object.fromEntries(others), [id]: draft.at } });
+  const loadedAt = { ...Object.fromEntries(others), [id]: draft.at };
+  const unordered = target.connection?.unorderedLoads?.filter((one) => one in loadedAt) ?? [];
+  editConnection(draft, printer, { loadedAt, unorderedLoads: unique([...unordered, id]) });
   const tray = trayOf(draft, { printer, slot });
   if (tray === undefined) return;
   const wasVacated = forgetVacated(draft, printer, tray);

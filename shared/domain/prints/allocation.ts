@@ -9,7 +9,7 @@ import { mgOn } from './reports.ts';
 import { weighedMg } from './usage.ts';
 
 /** The source of a figure that a weighing in mid-print has raised. The rest of a guess remains one. */
-const raised = (source: Source): Source => (isUncertain(source) ? source : 'weighed');
+const sourceAfterWeighing = (source: Source): Source => (isUncertain(source) ? source : 'weighed');
 
 /** Puts each spool change that nobody gave a figure for where the meter saw it, if it saw every spool once. */
 function withMeteredChanges(material: PrintMaterial, metered: readonly Figure[]): PrintMaterial {
@@ -60,7 +60,7 @@ export class Allocation {
     this.figures.push(
       ...metered.map((one) =>
         one === own[0] && missingMg > 0
-          ? { ...one, usedMg: one.usedMg + missingMg, source: raised(one.source) }
+          ? { ...one, usedMg: one.usedMg + missingMg, source: sourceAfterWeighing(one.source) }
           : one,
       ),
     );
@@ -89,7 +89,7 @@ export class Allocation {
         slot,
         spool: spool || null,
         usedMg,
-        source: isWeighed ? raised(source) : source,
+        source: isWeighed ? sourceAfterWeighing(source) : source,
       });
     }
   }

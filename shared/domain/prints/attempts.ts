@@ -92,7 +92,15 @@ export const advanceAttempt = command(
     if (to === 'printing' && job.failedStarts.length > 0) edit(draft, 'jobs', job.id, { failedStarts: [] });
     const began = print.attempt.began || to === 'printing';
     const sentAt = to === 'starting' ? at : print.attempt.sentAt;
-    editAttempt(draft, print, { state: to, began, sentAt, reason, runId: runId ?? print.attempt.runId });
+    const { overAt, ...attempt } = print.attempt;
+    editAttempt(
+      draft,
+      { ...print, attempt },
+      {
+        ...{ state: to, began, sentAt, reason, runId: runId ?? attempt.runId },
+        ...(reason?.code === 'endUnseen' && { overAt: at }),
+      },
+    );
     draft.event =
       to === 'unknown' ? { action: 'print.unknown', printer: printer.id, note: job.file } : 'unlogged';
     return accept(print.id);

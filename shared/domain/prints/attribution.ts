@@ -233,7 +233,7 @@ function addToEnded(draft: Draft, print: Print, report: SpoolReport): void {
 /** What has left the spool is no longer reserved on it. */
 function addToRunning(draft: Draft, print: Print, report: SpoolReport): void {
   if (report.usedMg === 0) return;
-  const next = withReport({ ...print, reports: { ...print.reports, isLive: true } }, report);
+  const next = withReport({ ...print, reports: { ...print.reports, cameWhileRunning: true } }, report);
   const leftMg = new Map(next.reports.spools.map((one) => [one.spool, one.deductedMg]));
   const materials = materialsAsPlanned(print).map((material) => {
     const { spool, plannedMg } = material;

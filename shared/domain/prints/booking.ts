@@ -3,7 +3,7 @@ import { skipLaterIntervals, updatePrintTime } from '../maintenance/print-time.t
 import type { Print, PrintMaterial } from '../model.ts';
 import { settingsIn } from '../printers/connected.ts';
 import { sumOf } from '../quantities.ts';
-import { redateWeighing } from '../spools/weighed-at.ts';
+import { isWeighedSince, redateWeighing } from '../spools/weighed-at.ts';
 import { isSameValue } from '../state/canonical.ts';
 import type { Draft } from '../state/draft.ts';
 import { unique } from '../text.ts';
@@ -64,8 +64,7 @@ function store(draft: Draft, before: Print | undefined, next: Print, figures: re
         'usedMg',
       );
     // A weighing since the end has already found the truth.
-    const isWeighed = (draft.get('spools', spool)?.weighedAt ?? -Infinity) > (next.endedAt ?? Infinity);
-    if (!isWeighed) charge(draft, spool, mgIn(usage) - mgIn(charged));
+    if (!isWeighedSince(draft.get('spools', spool), next)) charge(draft, spool, mgIn(usage) - mgIn(charged));
   }
   const rates = next.rates ?? ratesOf(draft.get('printers', next.printer), settingsIn(draft));
   const timeZone = next.timeZone ?? settingsIn(draft).timeZone;

@@ -248,6 +248,21 @@ describe('weighing', () => {
     const shop = newShop().advance(1e9).do(weigh(900)).advance(-1e9);
     expect(left(run(shop, [figure(100)]))).toEqual([800, 1_000]);
   });
+
+  it('still covers an earlier print once the clock has been set back to before both', () => {
+    const shop = run(newShop().advance(1e9), [figure(100)]);
+    run(shop.advance(1_000).do(weigh(880)).advance(-1e9), [figure(50)]);
+    expect(left(shop.do({ type: 'print.correct', id, usage: [{ usedMg: 10_000 }] }))).toEqual([830, 1_000]);
+  });
+
+  it('covers a print that the printer had left, although a person ends it later', () => {
+    const shop = newShop().do(fileJob('J'), { type: 'job.start', id: 'J', printer: 'P1' });
+    for (const state of ['starting', 'printing'] as const) shop.do(reportsOf(shop, 'P1').advance(state));
+    const reason = { code: 'endUnseen', detail: '' };
+    shop.advance(1_000).do({ ...reportsOf(shop, 'P1').advance('unknown'), reason } as InternalCommand);
+    shop.advance(1_000).do(weigh(910));
+    expect(left(shop.advance(1_000).do({ type: 'job.finish', id: 'J' }))).toEqual([910, 1_000]);
+  });
 });
 
 describe('a person ends a print whose printer is out of reach', () => {

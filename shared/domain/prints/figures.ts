@@ -93,7 +93,10 @@ export const Reports = z.strictObject({
   own: z.array(BookedFigure).readonly().meta({
     description: 'What would have been booked without the reports. Empty if there are none.',
   }),
-  isLive: z.literal(true).optional().meta({ description: 'Some came while the print was running.' }),
+  cameWhileRunning: z
+    .literal(true)
+    .optional()
+    .meta({ description: 'Some came while the print was running.' }),
   last: SpoolReport.pick({ spool: true, usedMg: true })
     .nullable()
     .meta({ description: 'The late report that settled the print, to recognise a repeat.' }),

@@ -123,7 +123,9 @@ export function endPrint(
 
 const endByHand: typeof endPrint = (draft, print, outcome, stated, meta) => {
   const reading = readingWhenEnded(print, outcome === 'done');
-  return endPrint(draft, { ...print, reading }, outcome, stated, meta);
+  // The answer may come days later, and after a weighing.
+  const at = Math.min(meta.at, Math.max(print.startedAt + 1, print.attempt?.overAt ?? meta.at));
+  return endPrint(draft, { ...print, reading }, outcome, stated, { ...meta, at });
 };
 
 /** Ends a print that never started, like an undone start. It leaves the plate and the spools' weights as they are. */

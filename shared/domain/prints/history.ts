@@ -5,6 +5,7 @@ import { editConnection, printerAt, STALE_REPORT } from '../printers/connected.t
 import type { Connection } from '../printers/connection.ts';
 import { reportedText } from '../printers/machine.ts';
 import { Count } from '../quantities.ts';
+import { isSameValue } from '../state/canonical.ts';
 import type { Draft } from '../state/draft.ts';
 import { Id, unique } from '../text.ts';
 
@@ -24,7 +25,10 @@ export function advanceHistory(draft: Draft, printer: Id, key: string, isImporte
   editHistory(draft, printer, fields);
 }
 
-/** The owner has seen what the history held before the printer was connected, or has finished an import. */
+/**
+ * The owner has seen what the history held before the printer was connected (`baseline`), has finished an import
+ * (`importedSince`), or has recorded every run from before these loads (`loadedAt`).
+ */
 export const markHistory = command(
   { permission: null },
   z.object({
@@ -32,11 +36,15 @@ export const markHistory = command(
     generation: Count,
     baseline: z.array(reportedText(2_000)).max(HISTORY_KEYS).optional(),
     importedSince: z.number().optional(),
+    loadedAt: z.record(z.string(), z.number()).optional(),
   }),
-  (draft, { printer, generation, baseline, importedSince }) => {
-    const history = printerAt(draft, printer, generation)?.connection.history;
-    if (history === undefined) return STALE_REPORT;
+  (draft, { printer, generation, baseline, importedSince, loadedAt }) => {
+    const connection = printerAt(draft, printer, generation)?.connection;
+    if (connection === undefined) return STALE_REPORT;
+    const { history } = connection;
     draft.event = 'unlogged';
+    if (loadedAt && isSameValue(loadedAt, connection.loadedAt))
+      editConnection(draft, printer, { unorderedLoads: [] });
     if (baseline && history.keys === null) editHistory(draft, printer, { keys: baseline });
     if (history.importSince === importedSince) editHistory(draft, printer, { importSince: null });
     return accept(printer);

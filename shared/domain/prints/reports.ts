@@ -211,10 +211,10 @@ export function materialsAsPlanned(print: Print): Print['materials'] {
  * Whether a client has reported a spool other than those that the records had in the printer. Where they had none, it is
  * believed if it reported one during the print. Otherwise, only the amount says that the reports are this print's.
  */
-export function disputesSpool({ usage, reports: { own, spools, isLive } }: Print): boolean {
+export function disputesSpool({ usage, reports: { own, spools, cameWhileRunning } }: Print): boolean {
   if (usage.some(({ spoolChosen }) => spoolChosen)) return false;
   const others = spools.filter(({ spool }) => !own.some((one) => hasFed(one, spool)));
-  const isClear = isLive === true && spools.length === 1;
+  const isClear = cameWhileRunning === true && spools.length === 1;
   const isInQuestion = own.some(({ spool, slot }) => spool !== null || (slot !== null && !isClear));
   return isInQuestion && totalMg(others) > TOLERANCE * totalMg(spools);
 }

@@ -60,6 +60,10 @@ const Attempt = z.strictObject({
   cancelsJob: z.boolean().meta({ description: 'The job is cancelled once its prints have stopped.' }),
   /** Set on entering `unknown` or on release. Cleared when the printer reports the print or its ending. */
   reason: AttemptReason.nullable().meta({ description: 'Why it did not start, or its outcome is unknown.' }),
+  /** Set on entering `unknown`, and dropped on leaving it for `printing`. */
+  overAt: z.number().optional().meta({
+    description: 'When the printer was found to have left the print without a result, in epoch milliseconds.',
+  }),
 });
 export type Attempt = Readonly<z.output<typeof Attempt>>;
 

@@ -1,6 +1,7 @@
 /** Replaces an uncertain figure with what a weighing of its spool shows. */
 import type { Print, Spool } from '../model.ts';
 import { sumOf } from '../quantities.ts';
+import { isWeighedSince } from '../spools/weighed-at.ts';
 import type { Draft } from '../state/draft.ts';
 import { book, shareOut } from './booking.ts';
 import { type Figure, isUncertain, worstSource } from './figures.ts';
@@ -23,7 +24,7 @@ export function settleByWeight(draft: Draft, before: Spool, lostMg: number, at: 
   if (before.spoolman.weightUnknown || isFeeding(draft, before)) return;
   const isOpen = ({ spool, source }: Figure) => spool === before.id && isUncertain(source);
   const [print, other] = [...draft.all('prints')].filter(
-    ({ endedAt, usage }) => endedAt !== null && endedAt >= (before.weighedAt ?? 0) && usage.some(isOpen),
+    (one) => one.endedAt !== null && !isWeighedSince(before, one) && one.usage.some(isOpen),
   );
   if (print === undefined || other !== undefined || (print.endedAt ?? at) >= at) return;
   const open = print.usage.filter(isOpen);

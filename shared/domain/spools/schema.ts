@@ -67,6 +67,10 @@ export const spoolFields = {
     description:
       'When it was last weighed, in epoch milliseconds. Earlier prints no longer change its weight.',
   }),
+  weighedPrints: managed(z.array(z.string()).readonly().default([]), {
+    description: 'Prints that came before the last weighing, although a wrong clock has dated them later.',
+    derived: true,
+  }),
   tag: input(line(300).default(''), {
     description:
       'The id of its RFID tag, which it learns when it is linked to a slot that reports one. Any other spool loses it.',

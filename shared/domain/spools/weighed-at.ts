@@ -1,23 +1,35 @@
-/** Keeps a spool's `weighedAt` in order with its prints, whatever the clocks said. It decides which ones it covers. */
+/** Decides which prints a spool's last weighing covers, whatever the clocks said. */
 import { edit } from '../handler.ts';
+import type { Print, Spool } from '../model.ts';
 import type { Draft } from '../state/draft.ts';
-import type { Id } from '../text.ts';
+import { byId, type Id } from '../text.ts';
 
-/** When the prints ended that have been charged to one of these spools. Null stands for an unknown spool. */
-const endsOn = (draft: Draft, spools: readonly (Id | null)[]): number[] =>
-  [...draft.all('prints')].flatMap(({ endedAt, usage }) =>
-    endedAt !== null && usage.some(({ spool }) => spools.includes(spool)) ? endedAt : [],
+/** Whether the spool has been weighed since the print ended, so that the print no longer changes its weight. */
+export const isWeighedSince = (spool: Spool | undefined, { id, endedAt }: Print): boolean =>
+  spool !== undefined &&
+  ((spool.weighedAt ?? -Infinity) > (endedAt ?? Infinity) || spool.weighedPrints.includes(id));
+
+/** The ended prints that were charged to the spool, or to an unknown one. */
+const printsOn = (draft: Draft, spool: Id): Print[] =>
+  [...draft.all('prints')].filter(
+    ({ endedAt, usage }) => endedAt !== null && usage.some((one) => (one.spool ?? spool) === spool),
   );
 
-/** A weighing comes after every print that has ended, even one that a wrong clock has dated. */
-export function dateWeighing(draft: Draft, spool: Id, at: number): void {
-  const latest = endsOn(draft, [spool, null]).reduce((one, other) => Math.max(one, other), at);
-  edit(draft, 'spools', spool, { weighedAt: latest > at ? latest + 1 : at });
+/** A weighing comes after every print that has ended. */
+export function dateWeighing(draft: Draft, id: Id, at: number): void {
+  const later = printsOn(draft, id).filter(({ endedAt }) => (endedAt ?? at) > at);
+  edit(draft, 'spools', id, { weighedAt: at, weighedPrints: later.map((print) => print.id).sort(byId) });
 }
 
 /** Call before a spool is used. A weighing in the future must not stop every charge until then. */
-export function redateWeighing(draft: Draft, spool: Id): void {
-  if ((draft.get('spools', spool)?.weighedAt ?? 0) <= draft.at) return;
-  const ends = endsOn(draft, [spool]).filter((endedAt) => endedAt < draft.at);
-  edit(draft, 'spools', spool, { weighedAt: ends.length === 0 ? null : Math.max(...ends) + 1 });
+export function redateWeighing(draft: Draft, id: Id): void {
+  const spool = draft.get('spools', id);
+  if (spool === undefined || (spool.weighedAt ?? 0) <= draft.at) return;
+  const covered = printsOn(draft, id).filter((print) => isWeighedSince(spool, print));
+  const ends = covered.flatMap(({ endedAt }) => (endedAt !== null && endedAt < draft.at ? endedAt : []));
+  const later = covered.filter(({ endedAt }) => (endedAt ?? 0) >= draft.at);
+  edit(draft, 'spools', id, {
+    weighedAt: ends.length === 0 ? null : Math.max(...ends) + 1,
+    weighedPrints: later.map((print) => print.id).sort(byId),
+  });
 }

@@ -25,7 +25,7 @@ export const history: Translation<typeof english> = {
   questions: {
     amount: 'Die Filamentmenge ist unsicher.',
     spool: 'Die Spule ist nicht bekannt.',
-    reportedSpool: 'Der Drucker hat eine andere Spule gemeldet als die, die in PrintRaft eingelegt ist.',
+    reportedSpool: 'Der Drucker hat eine Spule gemeldet, die PrintRaft nicht erwartet hat.',
     outcome: 'Der Drucker hat das Ergebnis nicht gemeldet.',
   },
   import: {

@@ -23,7 +23,7 @@ export const history = {
   questions: {
     amount: 'The amount of filament is uncertain.',
     spool: 'The spool is not known.',
-    reportedSpool: 'The printer reported another spool than the one loaded in PrintRaft.',
+    reportedSpool: 'The printer reported a spool that PrintRaft did not expect.',
     outcome: 'The printer did not say how it ended.',
   },
   import: {
