@@ -105,6 +105,11 @@ it('cannot return to a cancelled job by an undo once it has ended', () => {
   });
 });
 
+it('asks about a run that a new owner saw with a spool that had been replaced', () => {
+  const shop = end(begin(newShop()), { reading: readingOf(100, 'S2') });
+  expect(shop.print(id).usage).toMatchObject([{ spool: 'S2', source: 'estimated' }]);
+});
+
 describe('with a clock that is set in between', () => {
   const DAY = 24 * HOUR;
   const weigh = (grams: number) => ({ type: 'spool.weigh', id: 'S1', remainingMg: grams * G }) as const;

@@ -62,7 +62,7 @@ export const recordPastRun = command(
     const known = findPrint(draft, id, sighting, at);
     if (known && isSplit(draft, known, sighting)) return accept(id);
     const print = known ?? newPrint(draft, id, sighting, at, imported);
-    if (!imported || known === undefined) endRun(draft, print, withStaleSpools(sighting, printer), at);
+    if (!imported || known === undefined) endRun(draft, print, sighting, at);
     if (imported) draft.event = 'unlogged';
     const isLatest = () => othersOn(draft, print).every(({ startedAt }) => startedAt <= print.startedAt);
     // Earlier runs in the same journal may have displaced the result that the printer still shows.
@@ -83,18 +83,24 @@ function isSplit(draft: Draft, print: Print, { historyKey, runId, file, endedAt 
   return print.outcome === 'unknown' && !historyKey && !runId && othersOn(draft, print).some(isRest);
 }
 
-/** A witness that never learnt of the print was cut off, and may have missed a change of spool too. */
-function withStaleSpools(sighting: Sighting, { loaded }: Printer): Sighting {
-  const { print, historyKey, reading } = sighting;
-  if (print || historyKey || !reading) return sighting;
+/** A workstation that never learnt of the print was cut off, and may have missed a change of spool too. */
+function checkedReading(
+  draft: Draft,
+  known: Print,
+  { print, historyKey, reading }: Sighting,
+): Reading | null {
+  if (print || historyKey || !reading) return reading ?? null;
+  const loaded = draft.get('printers', known.printer)?.loaded ?? [];
   const isStale = ({ spool, slot }: Figure) => spool !== null && slot !== null && loaded[slot - 1] !== spool;
-  if (!reading.usage.some(isStale)) return sighting;
+  if (!reading.usage.some(isStale)) return reading;
+  // Another workstation has seen it end.
+  if (known.reading?.track?.end && !known.reading.track.hasGap) return null;
   const usage = reading.usage.map((figure) =>
     isStale(figure) ? { ...figure, source: worstSource([figure, { source: 'estimated' }]) } : figure,
   );
   // The owner may read the track again.
   const track = reading.track && { ...reading.track, inDoubt: true };
-  return { ...sighting, reading: { ...reading, usage, ...(track && { track }) } };
+  return { ...reading, usage, ...(track && { track }) };
 }
 
 const findPrint = (draft: Draft, printer: Id, sighting: Sighting, at: number) =>
@@ -197,7 +203,8 @@ export function endExternal(draft: Draft, printer: Id, at: number): void {
 
 /** A later witness may know the outcome, the time or the usage better. */
 function endRun(draft: Draft, before: Print, sighting: Sighting, at: number): void {
-  const { outcome = null, fault = '', reading = null, details, seen } = sighting;
+  const { outcome = null, fault = '', details, seen } = sighting;
+  const reading = checkedReading(draft, before, sighting);
   const isExternal = draft.get('printers', before.printer)?.connection?.external?.print === before.id;
   const isRunning = before.outcome === 'running';
   if (isExternal) editConnection(draft, before.printer, { external: null });
