@@ -11,6 +11,7 @@ import {
   dated,
   type DatedEntry,
   entriesToImport,
+  isForeign,
   MAX_ENTRIES,
   newEntries,
   sightingOf,
@@ -134,13 +135,12 @@ export class HistoryReader {
     const [{ history, generation, lookalikes }, now] = [connection, this.#ports.shopTime()];
     if (newEntries(entries, history, now).length === USUAL_LIMIT)
       entries = await this.#list(driver, MAX_ENTRIES);
-    // A history without run ids is kept with the files, so its known entries go when those are deleted.
-    const isForeign =
-      lookalikes.length > 0 &&
-      entries.some(({ runId }) => runId !== null) &&
-      Boolean(history.keys?.length) &&
-      !entries.some(({ key }) => history.keys?.includes(key));
-    const found = isForeign ? [] : newEntries(entries, history, now);
+    const fresh = newEntries(entries, history, now);
+    const others = lookalikes.map(
+      (other) => this.#ports.shop().printers.get(other)?.connection?.history.keys ?? [],
+    );
+    const found =
+      lookalikes.length > 0 && isForeign(entries, fresh, history.keys ?? [], others.flat()) ? [] : fresh;
     // A run that has only just ended must reach the loop first, or both would record it.
     if (found.some((entry) => this.#printOf(entry, id) === undefined)) await this.#ports.refresh();
     if (history.keys === null) {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { type DatedEntry, entriesToImport, MAX_ENTRIES } from './history.ts';
+import { type DatedEntry, entriesToImport, isForeign, MAX_ENTRIES } from './history.ts';
 
 it('imports nothing again once new runs have pushed the last imported one out of a full list', () => {
   const entries = Array.from(
@@ -9,4 +9,10 @@ it('imports nothing again once new runs have pushed the last imported one out of
   const history = { since: 10_000, keys: [], importSince: 0 };
   expect(entriesToImport(entries, { ...history, importedKey: null })).toHaveLength(MAX_ENTRIES);
   expect(entriesToImport(entries, { ...history, importedKey: `${MAX_ENTRIES}` })).toHaveLength(0);
+});
+
+it("knows a lookalike's history by an entry that is recorded there, unless both were cloned with it", () => {
+  const entries = ['new', 'cloned'].map((key) => ({ key, runId: key }) as DatedEntry);
+  expect(isForeign(entries, entries, [], ['new'])).toBe(true);
+  expect(isForeign(entries, entries.slice(0, 1), ['cloned'], ['cloned'])).toBe(false);
 });

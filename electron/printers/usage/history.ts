@@ -44,6 +44,24 @@ export function newEntries(
   return since > now ? found : found.map((entry) => ({ ...entry, endedAt: Math.max(entry.endedAt, since) }));
 }
 
+/**
+ * Whether the history is that of a lookalike, which has taken the printer's address.
+ * @param fresh the entries that would be recorded
+ * @param own the printer's newest recorded keys
+ * @param others those of its lookalikes
+ */
+export function isForeign(
+  entries: readonly DatedEntry[],
+  fresh: readonly DatedEntry[],
+  own: readonly string[],
+  others: readonly string[],
+): boolean {
+  // A history without run ids is kept with the files, so its known entries go when those are deleted.
+  if (!entries.some(({ runId }) => runId !== null)) return false;
+  const lacksOwn = own.length > 0 && !entries.some(({ key }) => own.includes(key));
+  return lacksOwn || fresh.some(({ key }) => others.includes(key));
+}
+
 /** The entries from before the connection that a person has asked for, newest first. */
 export function entriesToImport(
   entries: readonly DatedEntry[],

@@ -3,6 +3,8 @@ import { OFFLINE_REPORT, type PrinterReport } from '../../../shared/contract/pri
 import type { Print } from '../../../shared/domain/model.ts';
 import type { Reading } from '../../../shared/domain/prints/figures.ts';
 import type { Sighting } from '../../../shared/domain/prints/sightings.ts';
+import type { Stretch } from '../../../shared/domain/prints/track.ts';
+import { isSameValue } from '../../../shared/domain/state/canonical.ts';
 import type { Run } from '../runs.ts';
 import { follow, hasGoneBack, NEW_TRACK, shareOf, type Sample } from './track.ts';
 
@@ -49,6 +51,16 @@ export class Meter {
     if (stored === undefined || this.isOver || stored.checkpoints <= this.track.checkpoints) return;
     this.track = { ...stored, end: null };
     this.#last = null;
+  }
+
+  /** Call before it gets its print. A workstation that has only just learnt of that may have had old records of spools. */
+  replaceSpools(current: Stretch['spools']): void {
+    const stretches = this.track.stretches.map((stretch) => ({
+      ...stretch,
+      spools: stretch.spools.map((spool, slot) => spool && (current[slot] || spool)),
+    }));
+    if (!isSameValue(stretches, this.track.stretches))
+      this.track = { ...this.track, stretches, inDoubt: true };
   }
 
   /** An unchanged report is looked at now and then, since a slot may have got another spool. */

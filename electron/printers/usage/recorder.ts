@@ -200,18 +200,26 @@ export class UsageRecorder {
     const open = prints.findIndex(({ endedAt }) => endedAt === null);
     const after = (open < 0 ? prints.at(-1) : prints[open - 1])?.id ?? '';
     if (after !== this.#since.after) this.#since = { after, files: [] };
-    const index = this.#since.files.filter((other) => other === file).length;
+    const seen = this.#since.files.filter((other) => other === file).length;
+    // Runs go on ending beside an attempt that waits for a person.
+    const ended = prints
+      .slice(open < 0 ? prints.length : open)
+      .filter((one) => one.endedAt !== null && one.run?.file === file);
     this.#since.files.push(file);
-    return { after, index };
+    return { after, index: Math.max(seen, ended.length) };
   }
 
   /** Tells the meter its print, once the log has one. */
   #attach(run: Run, { printer, attempt, attemptRun }: Observation): Meter {
     const meter = (this.#meter ??= new Meter(run));
     const { external, lastRun } = printer.connection;
+    const attach = (print: Print) => {
+      if (meter.print === null) meter.replaceSpools(spoolsIn(slotsOf(this.#ports.shop(), printer)));
+      meter.attach(print);
+    };
     if (attempt !== null && attemptRun === run.number) {
       meter.isAttempt = true;
-      meter.attach({ ...attempt, startedAt: attempt.attempt.sentAt ?? attempt.startedAt });
+      attach({ ...attempt, startedAt: attempt.attempt.sentAt ?? attempt.startedAt });
       this.#attemptMeter = meter;
     } else if (
       external &&
@@ -221,7 +229,7 @@ export class UsageRecorder {
     ) {
       // While an ending is in the journal, the printer's record may still name the run before.
       const print = this.#ports.shop().prints.get(external.print);
-      if (print) meter.attach(print);
+      if (print) attach(print);
     }
     return meter;
   }

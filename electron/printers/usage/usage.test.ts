@@ -422,7 +422,37 @@ describe.each(['moonraker', 'octoprint'] as const)('the history of %s', (kind) =
   });
 });
 
+it("charges a job's own spool if its end is seen by a workstation that has yet to catch up", async () => {
+  const farm = new UsageFixture('prusalink');
+  let { shop } = new UsageFixture('prusalink');
+  shop.do(spool('N'), { type: 'spool.link', id: 'N', printer: 'P', slot: 1 });
+  await (await begin(farm, 'job')).wait(50);
+  farm.kill('a');
+  farm.boot('c', { shop: () => shop, barrier: () => Promise.reject(new Error('no majority')) });
+  await farm.wait(60);
+  shop = farm.shop;
+  await farm.wait(2);
+  farm.boot('c');
+  await farm.wait(5);
+  expect(farm.grams).toEqual(WHOLE);
+});
+
 describe('a run is booked once', () => {
+  it('and so is its reprint beside a start that nobody has settled, after a restart', async () => {
+    const farm = new UsageFixture('bambu');
+    farm.intercept('start', () => undefined);
+    await (await begin(farm, 'job')).wait(3);
+    farm.startAtPanel();
+    await farm.wait(110);
+    farm.boot('a');
+    farm.hasMajority = false;
+    farm.startAtPanel();
+    await farm.wait(110);
+    farm.hasMajority = true;
+    await farm.wait(10);
+    expect(farm.grams[0]).toBe(200);
+  });
+
   it.each(['bambu', 'prusalink'] as const)(
     'if a frozen monitor reads the reports of %s late',
     async (kind) => {
