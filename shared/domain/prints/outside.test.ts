@@ -121,6 +121,13 @@ describe('with a clock that is set in between', () => {
     expect(left(shop.advance(DAY).do(entry('b', shop.now)))).toBe(800);
   });
 
+  it('a run is one print although a workstation dates it during the print before', () => {
+    const shop = end(begin(newShop()).advance(DAY));
+    const run = { file: 'next.gcode', order: { after: id, index: 0 }, historyKey: null, run: '\nnext.gcode' };
+    shop.advance(2 * HOUR).do(entry('', shop.now, run), entry('', shop.now - DAY, run));
+    expect(left(shop)).toBe(800);
+  });
+
   it('a weighing still covers a print that was dated too late', () => {
     const shop = end(begin(newShop()).advance(DAY)).advance(-DAY + HOUR);
     expect(left(shop.do(weigh(880), correct(120)))).toBe(880);

@@ -122,7 +122,11 @@ export function printOfRun(
   if (nearest) return nearest;
   if (historyKey) return nextToBeListed(all, candidates, sighting);
   const mayHaveBegun = (print: Print) => hasBegun(print) || endedAt > print.startedAt - CLOCK_TOLERANCE_MS;
-  return inOrder && (inOrder.attempt !== null || mayHaveBegun(inOrder)) ? inOrder : undefined;
+  // One of the clocks was wrong if the printer was busy with another print at that time.
+  const isMisdated = all.some(
+    (print) => print !== inOrder && print.startedAt < endedAt && endedAt < (print.endedAt ?? 0),
+  );
+  return inOrder && (inOrder.attempt !== null || isMisdated || mayHaveBegun(inOrder)) ? inOrder : undefined;
 }
 
 /**
