@@ -351,6 +351,16 @@ describe('starting', () => {
     expect(farm.summary).toEqual(DONE);
   });
 
+  it("starts no file that a former owner's upload can still overwrite", async () => {
+    const farm = new LoopFixture('prusalink');
+    farm.hold('upload', 'before');
+    const first = await farm.start();
+    farm.failOver();
+    await farm.wait(5);
+    expect(farm.startRequests).toHaveLength(1);
+    expect(farm.startRequests[0]?.name).not.toBe(first);
+  });
+
   it('uploads again after a failover or a broken upload', async () => {
     const farm = new LoopFixture();
     farm.hold('upload', 'before');

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { accept, ById, command, edit, notFound, refuse, retired } from '../handler.ts';
 import type { Printer } from '../model.ts';
-import { abandonAttempt, attemptOn } from '../prints/attempts.ts';
+import { abandonAttempt, attemptOn, renameUpload } from '../prints/attempts.ts';
 import { endExternal } from '../prints/outside.ts';
 import { Count, Nozzle, Slots } from '../quantities.ts';
 import type { CommandResult, Meta } from '../results.ts';
@@ -252,7 +252,9 @@ export const assignOwners = command(
   (draft, { assignments }, meta) => {
     const ids: Id[] = [];
     for (const { printer, generation, owner } of assignments) {
-      if (printerAt(draft, printer, generation) === undefined) continue;
+      const record = printerAt(draft, printer, generation);
+      if (record === undefined) continue;
+      if (record.connection.owner !== null) renameUpload(draft, record, meta);
       editConnection(draft, printer, { owner, generation: nextGeneration(generation, meta) });
       ids.push(printer);
     }

@@ -34,6 +34,7 @@ import {
   editAttempt,
   endPrint,
   finishCopy,
+  oweFile,
   requeueCopy,
   runningPrint,
 } from './handlers.ts';
@@ -216,6 +217,16 @@ export const endAttempt = command(
     return requeueCopy(draft, { ...job, failed, held: true }, print, meta.at);
   },
 );
+
+/** Call when a printer's owner is replaced. It may still be uploading, which must not damage its successor's file. */
+export function renameUpload(draft: Draft, printer: Printer, { at, index }: Meta): void {
+  const print = attemptOn(draft, printer);
+  if (print?.attempt.state !== 'uploading') return;
+  const { fileName } = print.attempt;
+  const suffix = Math.floor(at).toString(36) + (index % 36).toString(36);
+  editAttempt(draft, print, { fileName: fileName.replace(/[0-9a-z]+(?=\.\w+$)/, suffix) });
+  oweFile(draft, printer.id, fileName);
+}
 
 /** For a printer that is being disconnected. A person must settle a print that may have started. */
 export function abandonAttempt(draft: Draft, print: AttemptedPrint, meta: Meta): void {

@@ -158,9 +158,13 @@ function closePrint(draft: Draft, print: Print): void {
   const { attempt, printer } = print;
   edit(draft, 'printers', printer, { print: null });
   draft.put('prints', { ...print, attempt: attempt && { ...attempt, state: 'ended' } });
-  if (attempt === null) return;
+  if (attempt !== null) oweFile(draft, printer, attempt.fileName);
+}
+
+/** Has the printer's owner delete an upload. */
+export function oweFile(draft: Draft, printer: Id, name: string): void {
   const owed = draft.get('printers', printer)?.connection?.owedFiles ?? [];
-  editConnection(draft, printer, { owedFiles: [...owed, attempt.fileName].slice(-MAX_OWED_FILES) });
+  editConnection(draft, printer, { owedFiles: [...owed, name].slice(-MAX_OWED_FILES) });
 }
 
 export function editAttempt(draft: Draft, { id, attempt }: AttemptedPrint, fields: Partial<Attempt>): void {

@@ -41,7 +41,7 @@ export const ATTEMPT_STATES = ['uploading', 'starting', 'printing', 'unknown', '
 const Attempt = z.strictObject({
   /** Never returns to `uploading`, and only `uploading` leads to `starting`, so at most one start is sent. */
   state: z.enum(ATTEMPT_STATES),
-  /** Never changes, and no other attempt has it. Its extension is the format that is uploaded. */
+  /** Changes only with the owner, in `uploading`. No other attempt has it. Its extension is the format that is uploaded. */
   fileName: z.string().meta({ description: 'The unique name of the upload.' }),
   /** Null until the printer has reported the print with an id. Never null again. */
   runId: z.string().nullable().meta({ description: "The printer's own id for the print." }),
