@@ -1,6 +1,7 @@
 /** Matches a print that is ending with the reports that came before it ended. See docs/development/usage.md. */
 import { edit } from '../handler.ts';
 import type { Print } from '../model.ts';
+import { sumOf } from '../quantities.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
 import { charge } from './charge.ts';
@@ -64,6 +65,7 @@ function refund(draft: Draft, { endedAt }: Print, { spool, deductedMg, at }: Spo
 export function claimReports(draft: Draft, ending: Print, own: readonly Figure[]): Print {
   const { printer, reports, outside } = ending;
   if (outside?.imported) return ending;
+  if (outside !== null) releaseExcess(draft, printer);
   // These came while only the records had it running, so they may cover what happened afterwards.
   const isLate = ({ at }: SpoolReport) => at > (ending.endedAt ?? Infinity) + REPORT_DELAY_MS;
   const { unclaimed, ...claimed } = claim(
@@ -87,6 +89,19 @@ export function claimReports(draft: Draft, ending: Print, own: readonly Figure[]
       unclaimed.push({ ...largest, usedMg: mg, deductedMg, isRunningCount: true });
   }
   return settleClaims(draft, print, unclaimed);
+}
+
+/** A job's print that was over before anyone noticed has been given the next run's reports too. */
+function releaseExcess(draft: Draft, printer: Id): void {
+  const print = draft.get('prints', draft.get('printers', printer)?.print ?? '');
+  const last = print?.reports.spools.toSorted((a, b) => a.at - b.at).at(-1);
+  if (!print?.attempt || last === undefined) return;
+  const [reportedMg, plannedMg] = [totalMg(print.reports.spools), sumOf(print.materials, 'weightMg')];
+  if (reportedMg < plannedMg || isMatch(reportedMg, plannedMg)) return;
+  const mg = Math.min(reportedMg - plannedMg, last.deductedMg);
+  draft.put('prints', withReport(print, { ...last, usedMg: -mg, deductedMg: -mg }));
+  const excess = { ...last, usedMg: mg, deductedMg: mg, isRunningCount: true };
+  setUnclaimed(draft, printer, [...unclaimedOn(draft, printer), excess]);
 }
 
 /** For an ended print whose own figures have grown: what its reports left over may be the difference. */

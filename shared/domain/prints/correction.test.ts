@@ -255,6 +255,15 @@ describe('weighing', () => {
     expect(left(shop.do({ type: 'print.correct', id, usage: [{ usedMg: 10_000 }] }))).toEqual([830, 1_000]);
   });
 
+  it('asks which spool fed the rest of a finished print that nobody watched', () => {
+    const shop = newShop().do(fileJob('J'), { type: 'job.start', id: 'J', printer: 'P1' });
+    for (const state of ['starting', 'printing'] as const) shop.do(reportsOf(shop, 'P1').advance(state));
+    const reason = { code: 'endUnseen', detail: '' };
+    shop.advance(1_000).do({ ...reportsOf(shop, 'P1').advance('unknown'), reason } as InternalCommand);
+    shop.do({ type: 'job.finish', id: 'J' }).advance(1_000).do(weigh(930));
+    expect(booked(shop)).toEqual(['70 S1 weighed', '30 null estimated']);
+  });
+
   it('covers a print that the printer had left, although a person ends it later', () => {
     const shop = newShop().do(fileJob('J'), { type: 'job.start', id: 'J', printer: 'P1' });
     for (const state of ['starting', 'printing'] as const) shop.do(reportsOf(shop, 'P1').advance(state));

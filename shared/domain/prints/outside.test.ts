@@ -128,6 +128,12 @@ describe('with a clock that is set in between', () => {
     expect(left(shop)).toBe(800);
   });
 
+  it('a run that was lost from sight is one print with an entry that a fast clock has dated', () => {
+    const shop = end(begin(newShop()).advance(HOUR), { outcome: null, reading: readingOf(80) });
+    shop.do(entry('a', shop.now + 240_000));
+    expect([...shop.prints.keys()]).toEqual([id]);
+  });
+
   it('a weighing still covers a print that was dated too late', () => {
     const shop = end(begin(newShop()).advance(DAY)).advance(-DAY + HOUR);
     expect(left(shop.do(weigh(880), correct(120)))).toBe(880);
@@ -149,6 +155,14 @@ describe('Spoolman reports', () => {
   it("replace the owner's estimate, which remains one", () => {
     const shop = end(begin(newShop()).do(report(115)), { reading: estimate(100) });
     expect(shop.print(id).usage).toMatchObject([{ usedMg: 115 * G, source: 'estimated' }]);
+  });
+
+  it("of an outside print are taken from a job's print that had yet to be ended", () => {
+    const shop = newShop().do(fileJob('J'), { type: 'job.start', id: 'J', printer: 'P1' });
+    for (const state of ['starting', 'printing'] as const) shop.do(reportsOf(shop, 'P1').advance(state));
+    shop.do(report(100), report(100));
+    end(begin(shop.advance(1_000)).advance(1_000)).do(reportsOf(shop, 'P1').advance('unknown'));
+    expect(left(shop.do({ type: 'job.finish', id: 'J' }))).toBeCloseTo(800, 0);
   });
 
   it('are not given back once a weighing has replaced them', () => {

@@ -111,6 +111,9 @@ export function printOfRun(
     if (!historyKey || fileOf(print) === null) return overlaps(print);
     if (print.endedAt === null)
       return print.attempt !== null || endedAt > print.startedAt + HISTORY_TOLERANCE_MS;
+    // Had it been interrupted and repeated so soon, little would be lost by counting it once.
+    if (print.outcome === 'unknown' && Math.abs(startedAt - print.startedAt) <= CLOCK_TOLERANCE_MS)
+      return true;
     // Where nobody saw the end, the print's own time is only an estimate.
     const recordedAt = print.run?.recordedAt ?? print.endedAt;
     // A run whose end the printer has reported must have an entry. Any other may have been interrupted and repeated.

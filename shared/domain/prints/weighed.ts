@@ -33,7 +33,15 @@ export function settleByWeight(draft: Draft, before: Spool, lostMg: number, at: 
   if (mg < minMg - TOLERANCE_MG || mg > maxMg + TOLERANCE_MG) return;
   // A spool that has lost nothing may not be the one that fed.
   if (mg < SCALE_STEP_MG && print.outside !== null) return;
-  book(draft, print, print, shareOut(print.usage, isOpen, Math.max(0, mg), 'weighed'));
+  const weighed = shareOut(print.usage, isOpen, Math.max(0, mg), 'weighed');
+  book(draft, print, print, [...weighed, ...unexplained(print, open, -lostMg)]);
+}
+
+/** A print that finished unwatched on less than its file takes has probably run out, and gone on with another spool. */
+function unexplained({ outcome, attempt, reading }: Print, open: readonly Figure[], mg: number): Figure[] {
+  const isUnwatched = Boolean(attempt?.reason) || reading?.track?.hasGap === true;
+  if (outcome !== 'done' || !isUnwatched || mg <= TOLERANCE_MG || worstSource(open) === 'unknown') return [];
+  return [{ tool: open.at(-1)?.tool ?? 0, slot: null, spool: null, usedMg: mg, source: 'estimated' }];
 }
 
 /** Whether a running print may have used some of it. */

@@ -131,9 +131,10 @@ function errorsOf(runs: readonly Run[], print?: Print): Map<string, number> {
   );
 }
 
-/** A reprint that nobody saw begin passes for the rest of the run before it. */
+/** A reprint passes for the run before it, if nobody saw that one, or saw the reprint begin. */
 function mayShareWithReprint(machine: Machine, run: Run): boolean {
   const [next, evidence] = [machine.printer.history[run.id], evidenceOf(machine)];
+  if (evidence.isHiddenUpload(run)) return true;
   return next !== undefined && evidence.isAnonymousReprint(next) && !evidence.isEvident(next);
 }
 

@@ -22,6 +22,8 @@ type Story = {
   readonly changes: Map<string, Fact>;
   /** For each spool that fed, the earlier spools of its slot that it could pass for, and whether its tray said otherwise. */
   readonly lookalikes: Map<Reel, ReadonlyMap<string, boolean>>;
+  /** A report has told it from any other run of its file. */
+  wasShown: boolean;
   progress: number;
   restarts: number;
   readonly toolMap: Machine['printer']['toolMap'];
@@ -81,6 +83,7 @@ class UsageEvidence {
     const { run } = printer;
     if (run === null || report.file !== run.file.name) return [];
     const story = this.#storyOf(run);
+    story.wasShown ||= report.runId !== null || report.outcome === null;
     // Without ids, only its beginning tells a reprint from the run before.
     const isDistinct = !this.isAnonymousReprint(run) || (run.endedAt === null && Boolean(previous?.outcome));
     return [
@@ -111,6 +114,15 @@ class UsageEvidence {
   isAnonymousReprint(run: Run): boolean {
     return (
       !hasRunIds(this.#machine) && this.#machine.printer.history[run.id - 2]?.file.name === run.file.name
+    );
+  }
+
+  /** Whether it is an upload that left no trace before it was printed again. Only Moonraker lists every run. */
+  isHiddenUpload(run: Run): boolean {
+    const { build, panelRuns, printer } = this.#machine;
+    const isReprinted = printer.history[run.id]?.file.name === run.file.name;
+    return (
+      build.kind !== 'moonraker' && !panelRuns.has(run.id) && isReprinted && !this.#storyOf(run).wasShown
     );
   }
 
@@ -163,6 +175,7 @@ class UsageEvidence {
       ...{
         changes: new Map(),
         lookalikes: new Map(),
+        wasShown: false,
         progress: 0,
         restarts: 0,
         toolMap: [...this.#machine.printer.toolMap],
