@@ -88,6 +88,8 @@ export function feedsOf(
   for (const filament of plan.filaments) {
     const { tool } = filament;
     let first = maps.find((map) => map.has(tool))?.get(tool) ?? null;
+    // The slot that it was started with may have fed until some time before the first sight.
+    if (track.hasGap && first !== (filament.slot ?? first)) guessed.add(tool);
     if (first === null && !filament.spool) {
       const loaded = slots.filter(({ empty, content, tray }) => !empty && (content !== null || tray?.loaded));
       first = (loaded.length === 1 ? loaded[0] : likelySlot(filament, loaded))?.slot ?? null;

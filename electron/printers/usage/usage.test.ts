@@ -160,6 +160,21 @@ describe("a job's print", () => {
     expect(farm.questions).toEqual(['amount']);
   });
 
+  it('asks about a switch to a backup spool before the print was first seen', async () => {
+    const farm = new UsageFixture('bambu');
+    farm.hasChanger = farm.machine.usesBackups = true;
+    farm.machine.slots[0]!.remainingMm = 0.2 * FILE_MM;
+    farm.intercept('start', (perform) => {
+      farm.kill('a');
+      return perform();
+    });
+    await farm.start();
+    await farm.wait(40);
+    farm.boot('a');
+    await farm.wait(70);
+    expect(farm.questions).toContain('amount');
+  });
+
   it('ends although a checkpoint hangs', async () => {
     const farm = await begin(new UsageFixture('bambu'), 'job');
     farm.hold('print.meter', 'before');
