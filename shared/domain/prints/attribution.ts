@@ -57,6 +57,15 @@ const endedPrints = (draft: Draft, at: number, belongs: (print: Print) => boolea
     .sort((a, b) => (b.endedAt ?? 0) - (a.endedAt ?? 0) || byId(b.id, a.id))
     .slice(0, MAX_RECENT_PRINTS);
 
+/** A client goes on naming a spool that was replaced in mid-print. */
+const printerThatReplaced = (draft: Draft, spool: Id) =>
+  [...draft.all('prints')]
+    .filter(
+      ({ outcome, spoolChanges }) => outcome === 'running' && spoolChanges.some(({ from }) => from === spool),
+    )
+    .sort((a, b) => byId(a.id, b.id))
+    .at(-1)?.printer;
+
 /** For a token that names no printer: where the spool is printing, is loaded or was last charged. */
 export function printerOfSpool(draft: Draft, spool: Spool, at: number): Id | undefined {
   // An attempt may wait for a person long after its spool has gone to another printer.
@@ -67,6 +76,7 @@ export function printerOfSpool(draft: Draft, spool: Spool, at: number): Id | und
   return (
     running?.printer ??
     spool.printer ??
+    printerThatReplaced(draft, spool.id) ??
     endedPrints(draft, at, (print) => hasCharged(print, spool.id))[0]?.printer
   );
 }

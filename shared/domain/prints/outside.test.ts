@@ -170,6 +170,13 @@ describe('Spoolman reports', () => {
     expect(left(end(begin(shop.advance(1_000)).advance(HOUR)))).toBe(800);
   });
 
+  it('do not move what has fed since a recorded spool change', () => {
+    const shop = begin(newShop()).do(report(60));
+    shop.do({ type: 'printer.changeSpool', id: 'P1', slot: 1, from: 'S1', spool: 'S2' }, report(40));
+    const usage = [...readingOf(60).usage, ...readingOf(40, 'S2').usage];
+    expect(left(end(shop, { print: id, reading: { ...readingOf(100), usage } }))).toBe(940);
+  });
+
   it('do not move what a backup spool has fed', () => {
     const usage = [...readingOf(60).usage, ...readingOf(40, 'S2').usage.map((one) => ({ ...one, slot: 2 }))];
     const shop = end(begin(newShop()).do(report(100)), { reading: { ...readingOf(100), usage } });

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { newRecord } from '../fields.ts';
 import { accept, command, edit } from '../handler.ts';
-import type { Print, Printer } from '../model.ts';
+import type { Print } from '../model.ts';
 import { editConnection, occupyPlate, printerAt, STALE_REPORT } from '../printers/connected.ts';
 import { Count, sumOf } from '../quantities.ts';
 import { isSameValue } from '../state/canonical.ts';
