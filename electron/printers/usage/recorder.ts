@@ -186,7 +186,10 @@ export class UsageRecorder {
 
   #begin(run: Run, seen: Observation): void {
     this.#meter?.markGap();
-    if (this.#meter !== null) this.#lose(this.#meter, seen);
+    if (this.#meter !== null) {
+      this.#lose(this.#meter, seen);
+      this.#keepFirstResult(this.#meter, seen);
+    }
     this.#meter = new Meter(run);
     // Any other result may be old.
     const isRecent = run.seen !== 'result' || run.number === seen.attemptRun;
@@ -288,7 +291,18 @@ export class UsageRecorder {
     // Its id is new, and the next run may replace it before the loop gets to it.
     const isSuccessor = run.runId !== null && run.number > 1;
     const isNew = meter.print !== null || hasBegun || isSuccessor;
-    if (!isNew || meter.isAttempt || run.number === doubtedRun) return;
+    if (isNew && !meter.isAttempt && run.number !== doubtedRun) this.#journal(run, printer);
+  }
+
+  /** The next run may replace a result that was there at first sight before the loop has decided about it. */
+  #keepFirstResult({ run, isAttempt }: Meter, { printer, doubtedRun }: Observation): void {
+    const { lastRun } = printer.connection;
+    const isFirst = run.number === 1 && run.seen === 'result' && run.runId !== null;
+    if (isFirst && !isAttempt && doubtedRun !== 1 && lastRun !== null && !matchesKey(run, lastRun))
+      this.#journal(run, printer);
+  }
+
+  #journal(run: Run, printer: ConnectedPrinter): void {
     this.#ports.journal.addRun({ ...this.sighting(printer, false), printer: printer.id, run: runKey(run) });
   }
 
