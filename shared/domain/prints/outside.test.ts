@@ -177,6 +177,11 @@ describe('Spoolman reports', () => {
     expect(left(end(shop, { print: id, reading: { ...readingOf(100), usage } }))).toBe(940);
   });
 
+  it('do not put what an unknown spool has fed on the one that it replaced', () => {
+    const usage = [...readingOf(60).usage, ...readingOf(40, null).usage];
+    expect(left(end(begin(newShop()).do(report(100)), { reading: { ...readingOf(100), usage } }))).toBe(940);
+  });
+
   it('do not move what a backup spool has fed', () => {
     const usage = [...readingOf(60).usage, ...readingOf(40, 'S2').usage.map((one) => ({ ...one, slot: 2 }))];
     const shop = end(begin(newShop()).do(report(100)), { reading: { ...readingOf(100), usage } });

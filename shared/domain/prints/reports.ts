@@ -73,11 +73,11 @@ export function resolve(print: Print, own: readonly Figure[]): readonly Figure[]
   const isConfirmed = !print.reading?.usage.length && reportedMg >= MIN_CONFIRMING * ownMg;
   const source = isConfirmed && !hasVanished ? 'measured' : 'estimated';
   const sized = isReplaced ? scaled(open, Math.min(reportedMg, maxPlausibleMg(print, own)), source) : open;
-  // Unless a filament changer sets the active spool, Moonraker reports every slot's filament on the same one.
-  const feeds = unique(sized.filter(({ usedMg }) => usedMg > 0).map(({ tool, slot }) => `${tool} ${slot}`));
-  // Nor does it learn of a spool change that a person has recorded.
-  const isPartial = reports.length < feeds.length + print.spoolChanges.length;
-  const placed = isPartial ? sized : place(sized, bySpool(sized, reports));
+  // Unless a filament changer sets the active spool, Moonraker stays on one through every change of slot or spool.
+  const feeds = unique(
+    sized.filter(({ usedMg }) => usedMg > 0).map((one) => String([one.tool, one.slot, one.spool])),
+  );
+  const placed = reports.length < feeds.length ? sized : place(sized, bySpool(sized, reports));
   const figures = [...fixed, ...placed].sort((a, b) => a.tool - b.tool);
   return figures.length > MAX_FIGURES ? own : figures;
 }
