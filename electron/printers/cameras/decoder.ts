@@ -7,11 +7,13 @@ import type { Keyframe } from './h264/keyframe.ts';
 import { WORKER_SCRIPT } from './worker-script.ts';
 import type { DecodeReply, DecodeRequest } from './worker.ts';
 
-const MAX_PIXELS: Readonly<Record<CameraSize, number>> = { small: 700, large: 1920 };
+/** The longer side of a picture. Many small ones are tiles in a grid. */
+const maxPixelsOf = (size: CameraSize, streams: number) =>
+  size === 'large' ? 1920 : streams > 4 ? 480 : 960;
 /** The streams of each size divide this between them by time, so a costly stream slows only itself. */
 const SHARE_OF_A_CORE = 0.25;
 /** However busy the computer is, a picture should not become stale. */
-const MAX_REST_MS = 8_000;
+const MAX_REST_MS = 10_000;
 const TIMEOUT_MS = 30_000;
 /** The thread's memory is given back after this. */
 const IDLE_MS = 60_000;
@@ -42,7 +44,9 @@ export class Decoder {
       last = { at: Infinity, ms: 0 };
       // The stream may end while its keyframe waits.
       const decoding = this.#queue.then(() =>
-        this.#viewers.has(viewer) ? this.#decode({ keyframe, maxPixels: MAX_PIXELS[viewer.size()] }) : null,
+        this.#viewers.has(viewer)
+          ? this.#decode({ keyframe, maxPixels: maxPixelsOf(viewer.size(), this.#viewers.size) })
+          : null,
       );
       this.#queue = decoding.catch(() => this.stop());
       const reply = await decoding;
