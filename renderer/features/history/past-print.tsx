@@ -32,9 +32,9 @@ export function PastPrint({ print, name, children, ...position }: PastPrintProps
       <span className="past-state">
         <StatusBadge state={STATES[print.outcome]}>{t(`printers.page.outcome.${print.outcome}`)}</StatusBadge>
         {needsChecking(print) && <span className="past-check">{t('history.filters.unchecked')}</span>}
+        {print.photoAt !== null && <PrintPhoto print={print} />}
       </span>
       <span className="past-file">
-        {print.photoAt !== null && <PrintPhoto print={print} />}
         <button
           type="button"
           className="past-name"
