@@ -45,6 +45,7 @@ export const TIERS = {
         'renderer/test/e2e/shift.e2e.test.ts',
         'renderer/test/e2e/materials.e2e.test.ts',
         'renderer/test/e2e/tasks.e2e.test.ts',
+        'renderer/test/e2e/controls.e2e.test.ts',
         'renderer/test/e2e/connect.e2e.test.ts',
         'renderer/test/e2e/parts.e2e.test.ts',
         'renderer/test/e2e/print-dialog.e2e.test.ts',

@@ -14,8 +14,8 @@ import { newNodeId } from '../../cluster/service/node-id.ts';
 import { BootstrapRecord } from '../../cluster/replica/state-machine/envelope.ts';
 import { writeAtomically } from '../../platform/files.ts';
 
-/** Format of the data directory as a whole. 1 to 5 were pre-release formats and cannot be migrated. */
-const FORMAT = 6;
+/** Format of the data directory as a whole. 1 to 6 were pre-release formats and cannot be migrated. */
+const FORMAT = 7;
 
 const Header = z.object({ format: z.number() });
 

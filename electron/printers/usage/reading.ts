@@ -67,8 +67,7 @@ function completed(track: Track, plan: Plan): Readonly<{ plan: Plan; source: Sou
     filaments: [{ ...unstated, lengthMm: mm / (stop.place || 1) }],
   });
   const { mm = 0, earlierMm = 0, leap = null } = track.counter ?? {};
-  const hasLeapt =
-    countedMm(track, planFor(mm + earlierMm - (leap?.mm ?? 0))) === null && (leap?.mm ?? 0) < mm;
+  const hasLeapt = countedMm(track, planFor(Math.max(0, mm + earlierMm - (leap?.mm ?? 0)))) === null;
   const countMm = mm + earlierMm - (hasLeapt ? (leap?.mm ?? 0) : 0);
   if (countMm <= 0 || countMm > MAX_LENGTH_MM)
     return { plan: planFor(durationOf(track, plan, stop).seconds * USUAL_MM_PER_SECOND), source: 'unknown' };

@@ -68,7 +68,10 @@ class UsageEvidence {
       note(`restart ${restart}`, ({ progress }) => progress === 0 && story.restarts === restart);
     }
     toolMap.forEach((slot, tool) => {
-      if (slot !== story.toolMap[tool]) note(`backup ${slot}`, ({ toolSlots }) => toolSlots[tool] === slot);
+      // Of an outside run that nobody has seen yet, the new slot passes for the first.
+      const isKnown = story.wasShown || !this.#machine.panelRuns.has(run.id);
+      if (slot !== story.toolMap[tool])
+        note(`backup ${slot}`, ({ toolSlots }) => isKnown && toolSlots[tool] === slot);
     });
     story.progress = run.progress;
   }
