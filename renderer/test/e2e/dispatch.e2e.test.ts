@@ -67,7 +67,7 @@ it('sets up automatic dispatch, works through Today and releases a hold', async 
 
   const plate = todayRow(page, 'A Plate to clear');
   await expectText(plate, 'See to its spool first');
-  await submit(await openByButton(main, 'Change spool', 'Spool for A'), 'Spool is loaded');
+  await submit(await openByButton(main, 'Change spool', 'Spool for A'), 'Change spool');
   await expectText(plate, 'Next: corner-bracket');
   await seedAsOwner(url, [{ type: 'dispatch.pause', paused: true }]);
   await button(plate, 'Plate is clear').click();

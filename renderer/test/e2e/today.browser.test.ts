@@ -15,25 +15,26 @@ const printing = (id: string): CommandInput[] => [
 const fixture = setupBrowserE2e([
   ...['A', 'B', 'C'].flatMap(printing),
   { type: 'job.finish', id: 'J-A' },
-  { type: 'job.finish', id: 'J-B' },
+  { type: 'job.finish', id: 'J-C' },
 ]);
 
-it('keeps rows under the pointer in place, and puts trouble first once it has left', async () => {
+it('keeps rows under the pointer in place, and sorts them once it has left', async () => {
   const url = fixture().shop.url(1);
   const page = await fixture().ui.open(1, {}, 'Today');
   await page.getByRole('link', { name: 'Today 3 things need you' }).waitFor();
-  const plateOnB = button(todayRow(page, 'B Plate to clear'), 'Plate is clear');
-  const place = await plateOnB.boundingBox();
+  const plateOnC = button(todayRow(page, 'C Plate to clear'), 'Plate is clear');
+  const place = await plateOnC.boundingBox();
 
   await todayRow(page, 'A Plate to clear').hover();
   await button(todayRow(page, 'A Plate to clear'), 'Plate is clear').click();
   await todayRow(page, 'A Done').waitFor();
-  await seedAsOwner(url, [{ type: 'job.fail', id: 'J-C' }]);
-  await todayRow(page, 'C Print failed').waitFor();
-  expect(await plateOnB.boundingBox()).toEqual(place);
+  expect(await plateOnC.boundingBox()).toEqual(place);
+  await seedAsOwner(url, [{ type: 'job.finish', id: 'J-B' }]);
+  await todayRow(page, 'B Plate to clear').waitFor();
+  expect(await plateOnC.boundingBox()).toEqual(place);
 
   await page.mouse.move(0, 0);
-  await expectText(todayRow(page, /./).first(), 'Print failed', 'J-C.gcode');
+  await expectText(todayRow(page, /./).first(), 'Plate to clear', 'J-B.gcode');
   await button(todayRow(page, /When is someone there/), 'Always').click();
   await waitForDetached(todayRow(page, /When is someone there/));
   expect(await (await fetchAsOwner(`${url}/api/v2/settings`)).json()).toMatchObject({
