@@ -69,7 +69,10 @@ it('sets up automatic dispatch, works through Today and releases a hold', async 
   await expectText(plate, 'See to its spool first');
   await submit(await openByButton(main, 'Change spool', 'Spool for A'), 'Change spool');
   await expectText(plate, 'Next: corner-bracket');
-  await seedAsOwner(url, [{ type: 'dispatch.pause', paused: true }]);
+  await seedAsOwner(url, [
+    { type: 'dispatch.pause', paused: true },
+    { type: 'settings.edit', staffedHours: [] },
+  ]);
   await button(plate, 'Plate is clear').click();
   await waitForDetached(plate);
 
