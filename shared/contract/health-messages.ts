@@ -103,20 +103,26 @@ export const unwrapWarning = (warning: HealthWarning): WorkstationWarning =>
 export const isSerious = (warning: HealthWarning): boolean => !MILD.includes(unwrapWarning(warning).code);
 
 /** Every member's warnings, and `offline` for each that cannot be reached. `workstation` is a name. */
-export function listWarnings(translator: Translator, { mode, members, warnings }: Health) {
+export const listWarnings = (translator: Translator, health: Health) =>
+  warningsByWorkstation(health).map(({ workstation, code, warning }) => ({
+    workstation,
+    code,
+    message: warning
+      ? formatHealthWarning(translator, warning).message
+      : translator.t('health.offline', { name: workstation }),
+  }));
+
+/** The same without words. `warning` is null for a workstation that is offline. */
+export function warningsByWorkstation({ mode, members, warnings }: Health) {
   const ownName = members.find(({ self }) => self)?.name ?? '';
   const offline =
     mode === 'starting' ? [] : members.filter(({ reachable, leaving }) => !reachable && !leaving);
   return [
-    ...offline.map(({ name }) => ({
-      workstation: name,
-      code: 'offline',
-      message: translator.t('health.offline', { name }),
-    })),
+    ...offline.map(({ name }) => ({ workstation: name, code: 'offline', warning: null })),
     ...warnings.map((warning) => ({
       workstation: warning.code === 'member' ? warning.name : ownName,
       code: unwrapWarning(warning).code,
-      message: formatHealthWarning(translator, warning).message,
+      warning,
     })),
   ];
 }

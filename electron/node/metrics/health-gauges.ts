@@ -1,8 +1,7 @@
 /** Gauges derived from the workstation's health report. */
 import { Counter, Gauge, type Registry } from 'prom-client';
-import { listWarnings } from '../../../shared/contract/health-messages.ts';
+import { warningsByWorkstation } from '../../../shared/contract/health-messages.ts';
 import { type Health, Mode } from '../../../shared/contract/health.ts';
-import { ENGLISH } from '../../../shared/i18n/translator.ts';
 
 const MS_PER_SECOND = 1_000;
 
@@ -77,7 +76,7 @@ export function registerHealthGauges(registry: Registry): (health: Health) => vo
 
   return (health) => {
     const { mode: currentMode, mayFail: spare, staleMs, members, details } = health;
-    const warnings = listWarnings(ENGLISH, health);
+    const warnings = warningsByWorkstation(health);
     warningCount.set(warnings.length);
     warning.reset();
     for (const { workstation, code } of warnings) warning.set({ workstation, code }, 1);

@@ -93,7 +93,7 @@ function TaskRow({ task, printer }: Readonly<{ task: Task; printer: Printer }>) 
 }
 
 /** `212 of 200 print hours · 31 of 90 days`. */
-export function TaskProgress({ task }: Readonly<{ task: Task }>) {
+function TaskProgress({ task }: Readonly<{ task: Task }>) {
   const { t, number } = useTranslator();
   const printedSeconds = useReplica(({ tables }) => tables.printers.get(task.printer)?.printedSeconds ?? 0);
   const progress = progressOf(task, { printedSeconds }, useNow());

@@ -16,7 +16,7 @@ import { formatRunName, formatTask } from './live/format-live.ts';
 type Items = readonly AttentionItem[];
 
 /** What printers are counted, filtered and coloured by, most urgent first. */
-export const TONES = ['trouble', 'task', 'printing', 'free', 'offline', 'maintenance', 'retired'] as const;
+const TONES = ['trouble', 'task', 'printing', 'free', 'offline', 'maintenance', 'retired'] as const;
 export type Tone = (typeof TONES)[number];
 
 /** `item` is what the printer needs most. It then gives the printer its word and its tone. */

@@ -2,8 +2,7 @@
 import type { Printer } from './schema.ts';
 
 /** `free` is shown as Idle. `plate`: the plate must be cleared before the next print. */
-export const DISPLAYED_STATES = ['printing', 'free', 'plate', 'maintenance', 'retired'] as const;
-export type DisplayedState = (typeof DISPLAYED_STATES)[number];
+export type DisplayedState = 'printing' | 'free' | 'plate' | 'maintenance' | 'retired';
 
 export function getPrinterState(
   printer: Pick<Printer, 'state' | 'print' | 'retired' | 'connection'>,

@@ -36,7 +36,7 @@ export const FILAMENTS = (
   hex,
   priceCents,
 }));
-export type Filament = (typeof FILAMENTS)[number];
+type Filament = (typeof FILAMENTS)[number];
 
 /** In millimetres. */
 export type Box = readonly [x: number, y: number, z: number, width: number, depth: number, height: number];
@@ -64,7 +64,7 @@ const post = (width: number, depth: number, height: number): Box[] => [
 ];
 
 /** The weight and the time are those of a whole plate, with `count` parts. */
-export const PARTS = (
+const PARTS = (
   [
     ['din_rail_clip_35mm_reinforced_v7', clip(30, 20, 10), 9, 38, 142],
     ['Sensor_Housing_Bottom_IP54_rev_C', tray(56, 40, 22), 4, 74, 263],
@@ -80,7 +80,7 @@ export const PARTS = (
     ['battery_holder_18650_4S_with_lid_slot', tray(78, 70, 20), 2, 81, 327],
   ] as const
 ).map(([name, shape, count, grams, minutes]) => ({ name, shape, count, grams, minutes }));
-export type Part = (typeof PARTS)[number];
+type Part = (typeof PARTS)[number];
 
 /** Printers that print the same files. */
 export type Series = Readonly<{
@@ -101,7 +101,7 @@ export type Series = Readonly<{
 }>;
 
 // prettier-ignore
-export const SERIES: readonly Series[] = [
+const SERIES: readonly Series[] = [
   { prefix: 'P1S', count: 10, kind: 'bambu', maker: 'Bambu Lab', model: 'P1S', group: 'Rack A', slots: 1, bedMm: 256, slicer: 'BambuStudio', profile: 'Bambu Lab P1S', filaments: [0, 1, 2, 3], hasCamera: true },
   { prefix: 'X1C', count: 6, kind: 'bambu', maker: 'Bambu Lab', model: 'X1 Carbon', group: 'Rack B', slots: 4, bedMm: 256, slicer: 'BambuStudio', profile: 'Bambu Lab X1 Carbon', filaments: [0, 1, 9, 11], hasCamera: false },
   { prefix: 'MK4S', count: 10, kind: 'prusalink', maker: 'Prusa', model: 'MK4S', group: 'Prusa shelf', slots: 1, bedMm: 210, slicer: 'PrusaSlicer', profile: 'MK4S', filaments: [4, 5, 6, 2], hasCamera: false },

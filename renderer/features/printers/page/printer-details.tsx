@@ -82,7 +82,7 @@ function ReportedDetails({
 }
 
 /** An entry of a description list. An empty value reads "Not set". */
-export function Detail({ name, children }: Readonly<{ name: string; children: ReactNode }>) {
+function Detail({ name, children }: Readonly<{ name: string; children: ReactNode }>) {
   const { t } = useTranslator();
   return (
     <div>

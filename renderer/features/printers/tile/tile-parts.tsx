@@ -16,7 +16,7 @@ type Props = Readonly<{ printer: string }>;
 type ConditionProps = Readonly<{ condition: ShownCondition }>;
 
 /** Shows the state by icon and word, never by colour alone. */
-export function StateWord({ condition: { tone, state, item, title } }: ConditionProps) {
+function StateWord({ condition: { tone, state, item, title } }: ConditionProps) {
   if (item === null || item.kind === state) return <StatusBadge state={state}>{title}</StatusBadge>;
   const Icon = tone === 'trouble' ? TriangleAlert : CircleAlert;
   return (
