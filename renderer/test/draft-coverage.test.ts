@@ -31,6 +31,9 @@ const EXEMPT = [
   // One choice from a list, with nothing typed.
   'features/access/token-dialog.tsx',
   'features/settings/shop-settings.tsx',
+  // Commands for a printer as it is now, which must not come back later.
+  'features/printers/controls/printer-controls.tsx',
+  'features/printers/controls/skip-dialog.tsx',
 ];
 /** Files with form fields, and the call that persists their input. */
 const PERSISTED = {
@@ -68,6 +71,7 @@ it('only useDraftForm, the forms for credentials and the confirmation of a contr
     'components/forms/use-draft-form.ts',
     'features/access/access-form.tsx',
     'features/printers/connect/connection-form.ts',
+    'features/printers/controls/numbers-dialog.tsx',
     'features/printers/live/confirm-action.tsx',
   ]);
   expect(readFileSync(new URL('components/forms/use-draft-form.ts', RENDERER), 'utf8')).toMatch(/useForm</);

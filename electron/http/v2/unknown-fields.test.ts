@@ -100,7 +100,10 @@ it('applies nothing of a batch that sets a read-only field', async () => {
     { type: 'printer.edit', id: 'P1', loaded: ['S1'] },
   ];
   expect(await write(served, 'POST', '/commands', { type: 'batch', commands })).toMatchObject(
-    rejected('commands.1.loaded', 'is read-only (use POST /api/v2/spools/:id/move)'),
+    rejected(
+      'commands.1.loaded',
+      'is read-only (use POST /api/v2/spools/:id/move or POST /api/v2/printers/:id/changeSpool)',
+    ),
   );
   expect(dumpRecords(served)).toBe(before);
 });
