@@ -457,7 +457,10 @@ export class PrinterService implements Printers {
         if (isNeedless()) return;
         this.#open(id, record);
         const connection = this.#connections.get(id);
-        if (connection?.session) return await connection.controller.control(connection.session, request);
+        if (connection?.session) {
+          await connection.controller.control(connection.session, request);
+          return;
+        }
         await sleep(URGENT_POLL_MS);
       }
       const problem = this.#telemetry.readingsOf(id).get(this.#ports.self)?.report.problem;

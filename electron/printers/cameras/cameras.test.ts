@@ -114,7 +114,7 @@ describe('Cameras', () => {
         : response.writeHead(401, { 'www-authenticate': challenge }).end(),
     );
     expect(await problemOf(owner)).toMatchObject({ code: 'login' });
-    routes.owner = { ...routes.owner!, key: '2', readLogin: () => Promise.resolve('ada:p:w') } as CameraRoute;
+    routes.owner = { ...routes.owner!, key: '2', readLogin: () => Promise.resolve('ada:p:w') };
     expect((await frameOf(owner, WAIT.timeout))?.jpeg).toEqual(jpeg(9));
   });
 

@@ -235,7 +235,7 @@ export class Cameras {
       signal.addEventListener('abort', fail);
       const limitMs = isVideo(route.source) ? videoSilenceMs : silenceMs;
       const silence = setTimeout(fail, limitMs, new DriverError('timeout')).unref();
-      const show = (jpeg: Uint8Array, at = performance.now()) => {
+      const show = (jpeg: Uint8Array, at = performance.now()): void => {
         if (attempt.signal.aborted) return;
         if (!isJpegFrame(jpeg)) return fail(new DriverError('badResponse', 'not a JPEG image, or too large'));
         failures = 0;

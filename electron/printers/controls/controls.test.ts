@@ -46,7 +46,10 @@ async function setUp() {
       },
     ],
   });
-  const act = (action: () => void) => Promise.resolve(world.obeys ? action() : undefined);
+  const act = (action: () => void) => {
+    if (world.obeys) action();
+    return Promise.resolve();
+  };
   const preheat: Controls['preheat'] = ({ nozzleC = machine.nozzle.target, bedC = machine.bed.target }) =>
     act(() => {
       machine.heat('nozzle', nozzleC);
@@ -121,30 +124,30 @@ async function setUp() {
     ...{ solo, machine, world, printer },
     targets: () => [machine.nozzle.target, machine.bed.target],
     blockers: () => statusBlockers(printer(), c.statuses().get(ID)).map(({ code }) => code),
-    logged() {
+    logged: () => {
       const { activity } = solo.shop.archive;
       const all = Array.from({ length: activity.length }, (_, n) => activity.at(n)!);
       return all.filter(({ action }) => action === 'printer.control').map(({ note }) => note);
     },
     /** Resolves with `ok` or the problem's code, or `late` if there is no answer in time. */
-    async send(request: ControlRequest, waitMs = 100) {
+    send: async (request: ControlRequest, waitMs = 100) => {
       let answer = 'late';
       void c.control(ID, request).then((result) => (answer = result.ok ? 'ok' : result.problem.code));
       await pass(waitMs);
       return answer;
     },
-    async print(name = 'a.gcode') {
+    print: async (name = 'a.gcode') => {
       machine.store(name);
       machine.start(name);
       await pass(1_000);
     },
     /** Leaves only `c`, without telling it. */
-    killOthers() {
+    killOthers: () => {
       Object.assign(world, { leader: null, dead: ['a', 'b'] });
       for (const service of [a, b]) service.suspend();
     },
     /** Moves the shop's clock to just before the deadline of a preheat that has just begun. */
-    async nearDeadline() {
+    nearDeadline: async () => {
       vi.setSystemTime(Date.now() + PREHEAT_MS - 20_000);
       await pass(5_000);
     },

@@ -132,7 +132,10 @@ export function CommandForm<Body>(props: CommandFormProps<Body>) {
     if (props.followUp && !(await props.followUp.validate())) return;
     if (props.before) {
       setBusy(true);
-      if (!(await props.before())) return setBusy(false);
+      if (!(await props.before())) {
+        setBusy(false);
+        return;
+      }
     }
     await send({ key: newKey(), command: command(body, (field) => getValues(field) !== defaults[field]) });
   };
