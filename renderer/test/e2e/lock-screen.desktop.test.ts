@@ -53,12 +53,14 @@ async function bypassUi(page: Page): Promise<unknown> {
 it('opens without signing in, then locks and switches users once there are people', async () => {
   let page = await fixture().ui.open(1);
   await setUpPeople(page);
+  await page.locator('nav a[href="#/settings/api"]').click();
   const token = await openByButton(page, 'New token', 'New token');
   await fill(token, { Name: 'Script' });
   await button(token, 'Create token').click();
   await button(token, 'Copy').click();
   await expectText(token, 'Copied');
   await submit(token, 'Done');
+  await page.locator('nav a[href="#/settings/people"]').click();
 
   await chooseFromUserMenu(page, 'Lock or switch user');
   await signInHeading(page).waitFor();
