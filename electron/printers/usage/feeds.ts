@@ -95,6 +95,12 @@ export function feedsOf(
       first = (loaded.length === 1 ? loaded[0] : likelySlot(filament, loaded))?.slot ?? null;
       if (loaded.length > 1 && first !== null) guessed.add(tool);
     }
+    // A tool leaves its slot when that runs out. If it comes back and the spool seems the same, a refill went unnoticed.
+    const visits = maps
+      .map((map, index) => ({ slot: map.get(tool), index }))
+      .filter(({ slot, index }) => slot !== maps[index - 1]?.get(tool));
+    const sources = visits.flatMap(({ slot, index }) => (slot ? (spoolAt(track, slot, index) ?? []) : []));
+    if (new Set(sources).size < sources.length) guessed.add(tool);
     feeds.forEach((feed, index) => {
       const slot = maps[index]?.get(tool) ?? first;
       let spool = slot === null ? filament.spool || null : spoolAt(track, slot, index);

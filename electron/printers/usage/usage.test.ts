@@ -175,6 +175,15 @@ describe("a job's print", () => {
     expect(farm.questions).toContain('amount');
   });
 
+  it('asks if its tool returns to a spool that it had left for a backup', async () => {
+    const farm = await begin(new UsageFixture('bambu'), 'job');
+    for (const slot of [1, 4, 1]) {
+      farm.reported = { toolSlots: [slot] };
+      await farm.wait(36);
+    }
+    expect(farm.questions).toEqual(['amount']);
+  });
+
   it('ends although a checkpoint hangs', async () => {
     const farm = await begin(new UsageFixture('bambu'), 'job');
     farm.hold('print.meter', 'before');
