@@ -158,3 +158,12 @@ describe('a printer', () => {
     expect(held()).toBeNull();
   });
 });
+
+it('names a thermal runaway although its shutdown was first read from the history', async () => {
+  farm = new LoopFixture();
+  await farm.wait(1);
+  const fault = { kind: 'firmware', code: '', text: '' } as const;
+  farm.shop.do({ type: 'printer.fault', printer: 'P', fault, run: '1', source: 'history' });
+  await report(RUNAWAY);
+  expect(held()).toEqual(RUNAWAY);
+});

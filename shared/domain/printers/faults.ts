@@ -56,7 +56,10 @@ export function endedFaults(
   return knownFaults.filter((key) => !reported.includes(key) && !explainsRun(key));
 }
 
-/** Any workstation may report a fault, so it names no generation. A held printer keeps its first fault. */
+/**
+ * Any workstation may report a fault, so it names no generation. A held printer keeps its first fault, unless
+ * that only says that the firmware stopped, which is all that a history may tell.
+ */
 export const latchFault = command({ permission: null }, FaultSighting, (draft, sighting) => {
   const { printer: id, run, source } = sighting;
   const printer = draft.get('printers', id);
@@ -68,7 +71,8 @@ export const latchFault = command({ permission: null }, FaultSighting, (draft, s
     knownFaults: remember(knownFaults, keys),
     faultRuns: remember(faultRuns, run === null ? [] : [run]),
   });
-  if (printer.fault !== null || source === 'baseline') return accept(id);
+  const isCause = printer.fault?.kind === 'firmware' && kind === 'temperature';
+  if ((printer.fault !== null && !isCause) || source === 'baseline') return accept(id);
   draft.event = { action: 'printer.fault', printer: id, note: text || code };
   return edit(draft, 'printers', id, { fault: { kind, code, text } });
 });
