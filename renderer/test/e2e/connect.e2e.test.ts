@@ -113,6 +113,8 @@ it('adds a connected printer by keyboard, never stores its key, and shows its ca
   await page.getByRole('dialog').getByRole('img', { name: 'Camera picture of Panda' }).waitFor();
   await page.keyboard.press('Escape');
   await expect.poll(() => enlarge.evaluate((button) => button === document.activeElement)).toBe(true);
+  // The view is remembered.
+  await page.getByRole('button', { name: 'Tiles' }).press('Enter');
 });
 
 it('connects an existing printer, trusts its replacement and disconnects it', async () => {
