@@ -6,5 +6,6 @@ import { isReadyAfter } from './selectors.ts';
 export function useStartsPrint(printer: string, step: 'clear' | 'release'): boolean {
   const isReady = useLivePrinter(printer, (live, tables) => isReadyAfter(step, live, tables));
   const hasJob = usePlan(({ previews, delay }) => previews.has(printer) && delay === null);
-  return isReady === true && hasJob === true;
+  // Until the plan has been computed, a start must be expected.
+  return isReady === true && hasJob !== false;
 }
