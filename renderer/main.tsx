@@ -14,12 +14,7 @@ import { startDrafts } from './store/drafts/draft-manager.ts';
 import { createDesktopClient } from './store/desktop/desktop-store.ts';
 import { createFileClient } from './store/files/file-client.ts';
 import { trackFreshness } from './store/replica/freshness-store.ts';
-import {
-  applyLanguage,
-  setLanguage,
-  setPrinterNames,
-  useLanguage,
-} from './store/preferences/language-store.ts';
+import { applyLanguage, setLanguage, setNames, useLanguage } from './store/preferences/language-store.ts';
 import { createMembershipClient } from './store/membership/membership-client.ts';
 import { withMembershipFeedback } from './store/membership/membership-feedback.ts';
 import { usePendingCommands } from './store/commands/pending-store.ts';
@@ -36,7 +31,7 @@ import { initTrans } from './lib/init-trans.ts';
 import { trackTrends } from './features/shop/trends-store.ts';
 import { trackSlowCommands } from './store/commands/slow-commands-store.ts';
 import { applyTheme, useTheme } from './store/preferences/theme-store.ts';
-import { trackPrinterNames } from './store/replica/printer-names.ts';
+import { trackNames } from './store/replica/names.ts';
 import { runCommand } from './store/commands/run-command.ts';
 import { createDesktopLibraryClient, httpLibraryClient } from './features/files/library-client.ts';
 import { createUploader } from './features/files/uploads/uploader.ts';
@@ -66,7 +61,7 @@ const transport = createTransport({
   },
 });
 trackFreshness(useReplica);
-trackPrinterNames(useReplica, setPrinterNames);
+trackNames(useReplica, setNames);
 trackTrends(useReplica);
 trackSlowCommands(usePendingCommands);
 void trackCurrentShop(useReplica).then(() => {

@@ -58,7 +58,11 @@ export function NotFoundDialog({
 }: Readonly<{ kind: RecordKind | 'print' | 'member'; id: string }>) {
   const { t } = useTranslator();
   return (
-    <Modal title={t('forms.gone.title')} description={t(`forms.gone.${kind}`, { id })} onClose={closeDialog}>
+    <Modal
+      title={t('forms.gone.title')}
+      description={t(`forms.gone.${kind}`, { id, job: id })}
+      onClose={closeDialog}
+    >
       <footer className="modal-foot">
         <button type="button" className="button" onClick={closeDialog}>
           {t('forms.close')}

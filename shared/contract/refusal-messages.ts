@@ -38,7 +38,7 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
     t('refusals.choiceRequired', { job, which: t(`kinds.which.${detail}`) }),
   notOfJob: ({ t }, { job, kind, id }) =>
     kind === 'print'
-      ? t('refusals.noPrintOfJob', { id, job })
+      ? t('refusals.noPrintOfJob', { print: id, job })
       : t('refusals.notOfJob', { job, another: t(`kinds.another.${kind}`), id }),
   doesNotFit: (translator, { job, printer, reasons }) =>
     translator.t('refusals.doesNotFit', {
@@ -137,8 +137,10 @@ export function formatRefusal(translator: Translator, refusal: Refusal): string 
     params: Refusal['params'],
   ) => string;
   const { params } = refusal;
-  const namesPrinter = 'kind' in params && params.kind === 'printer' && refusal.code !== 'duplicateId';
-  return format(translator, namesPrinter ? { ...params, id: translator.printerName(params.id) } : params);
+  if (!('kind' in params) || refusal.code === 'duplicateId') return format(translator, params);
+  const { kind, id } = params;
+  const isNamed = kind === 'printer' || kind === 'job' || kind === 'print';
+  return format(translator, isNamed ? { ...params, id: translator[`${kind}Name`](id) } : params);
 }
 
 /** For example `Prusament PLA Galaxy Black`. Includes the diameter unless it is the usual 1.75 mm. */

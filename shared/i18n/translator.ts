@@ -7,14 +7,18 @@ import type { Formats } from './formats.ts';
 import { isolateRtl } from './bidi.ts';
 import type { ResolvedLocale } from './language.ts';
 
+/** What to call a record, given its id. */
+export type Names = Readonly<Record<`${'printer' | 'job' | 'print'}Name`, (id: string) => string>>;
+
 export type Translator = ResolvedLocale &
   Formats &
+  Names &
   Readonly<{
-    /** Looks up a catalogue text: `t('refusals.held', { job })`. A `printer` parameter is a printer's id. */
+    /** Looks up a catalogue text: `t('refusals.held', { job })`. See `withNames` for parameters that are ids. */
     t: TFunction;
-    /** Formats a printer's id. See `withPrinterNames`. */
-    printerName: (id: string) => string;
   }>;
+
+const NAMED_PARAMS = ['printer', 'job', 'print'] as const;
 
 /** @param isolate prepares each interpolated value for embedding in a sentence */
 export function createTranslator({ language, locale }: ResolvedLocale, isolate = isolateRtl): Translator {
@@ -32,23 +36,30 @@ export function createTranslator({ language, locale }: ResolvedLocale, isolate =
     locale,
     t: catalogue.t,
     printerName: (id) => id,
+    jobName: (id) => id,
+    printName: (id) => id,
     ...createFormats(locale, catalogue.t, isolate),
   };
 }
 
 /**
- * Returns a translator that shows printers by name, both in `printerName` and in the `printer` parameter of any text.
+ * Returns a translator that shows records by name, also where the `printer`, `job` or `print` parameter of a text is
+ * an id.
  * @param translator from `createTranslator`, which shows their ids
  */
-export function withPrinterNames(translator: Translator, printerName: Translator['printerName']): Translator {
+export function withNames(translator: Translator, names: Partial<Names>): Translator {
+  const named = { ...translator, ...names };
   // The overloads of `TFunction` cannot be implemented without a cast.
   const lookUp = translator.t as (key: unknown, params?: object) => string;
-  const t = (key: unknown, params?: Readonly<{ printer?: unknown }>) =>
-    lookUp(
-      key,
-      typeof params?.printer === 'string' ? { ...params, printer: printerName(params.printer) } : params,
-    );
-  return { ...translator, printerName, t: t as TFunction };
+  const t = (key: unknown, given?: Readonly<Record<string, unknown>>) => {
+    let params = given;
+    for (const kind of NAMED_PARAMS) {
+      const id = given?.[kind];
+      if (typeof id === 'string') params = { ...params, [kind]: named[`${kind}Name`](id) };
+    }
+    return lookUp(key, params);
+  };
+  return { ...named, t: t as TFunction };
 }
 
 /** The translator for REST and the CLI, which always use English. */

@@ -22,6 +22,8 @@ export type PageDriver = Readonly<{
   press: (name: string) => Promise<void>;
   /** Clicks an item in a record's menu. */
   menu: (record: string, item: string) => Promise<void>;
+  /** Opens the menu of the job with this id, and clicks an item if one is given. */
+  jobMenu: (id: string, item?: string) => Promise<void>;
   item: (name: string) => Locator;
   field: (label: string) => Locator;
   dialog: () => Locator;
@@ -41,6 +43,10 @@ export function createPageDriver(page: Page, translate: Translate): PageDriver {
     async menu(record, name) {
       await button(`More actions for ${record}`).click();
       await item(name).click();
+    },
+    async jobMenu(id, name) {
+      await page.locator(`tr:has(a[href="#/jobs/${id}"]) [aria-haspopup=menu]`).last().click();
+      if (name !== undefined) await item(name).click();
     },
     field: (label) => page.getByRole('dialog').getByLabel(translate(label), { exact: true }),
     dialog: () => page.getByRole('dialog'),

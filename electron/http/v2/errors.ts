@@ -1,7 +1,7 @@
 /** Maps refusals to problem details that include the refusal's code and parameters. */
 import { toReason } from '../../../shared/contract/preflight.ts';
 import { formatRefusal } from '../../../shared/contract/refusal-messages.ts';
-import { ENGLISH, type Translator, withPrinterNames } from '../../../shared/i18n/translator.ts';
+import { ENGLISH, type Translator, withNames } from '../../../shared/i18n/translator.ts';
 import type { Shop } from '../../../shared/domain/model.ts';
 import type { Blocker } from '../../../shared/domain/preflight/blockers.ts';
 import type { Refusal, RefusalCode } from '../../../shared/domain/results.ts';
@@ -30,7 +30,7 @@ const STATUS: Readonly<Partial<Record<RefusalCode, 404 | 409>>> = {
 
 /** Messages show printers by name. Their parameters keep the ids. */
 export const translatorFor = ({ printers }: Pick<Shop, 'printers'>): Translator =>
-  withPrinterNames(ENGLISH, printerNames(printers));
+  withNames(ENGLISH, { printerName: printerNames(printers) });
 
 /** @param blockers those of a refused start, unless the refusal has its own */
 export function refusalToHttpError(

@@ -9,7 +9,8 @@ import { en } from '../../../shared/i18n/en/index.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
 import type { Task } from '../../../shared/domain/maintenance/schema.ts';
 import { formatChanges, withDetail, formatFieldChanges, primaryChanges } from './format-changes.ts';
-import { filamentOn, jobName, spoolName } from './record-names.ts';
+import { jobName, printName } from '../../store/replica/names.ts';
+import { filamentOn, spoolName } from './record-names.ts';
 import { formatFieldValue } from '../../lib/format-field.ts';
 import type { Actor } from '../../../shared/domain/results.ts';
 import { isPrinterAction, type PrinterAction } from '../../../shared/domain/printers/connection.ts';
@@ -112,6 +113,7 @@ const text = (value: unknown) => (typeof value === 'string' ? value : '');
 function nameOf({ translator, printer }: FormatContext, table: LoggedTable, id: string): string {
   if (table === 'printers') return printer(id);
   if (table === 'spools') return spoolName(translator, id);
+  if (table === 'prints') return printName(id);
   return table === 'jobs' ? jobName(id) : id;
 }
 
@@ -202,19 +204,23 @@ const weighed: ActionFormatter = ({ translator }, activity) => {
       : translator.t('activity.phrases.weighed', { id, was, is });
   return after(activity, 'prints', 'usage') === undefined
     ? message
-    : translator.t('usage.phrases.settled', { phrase: message, id: idOf(activity, 'prints') });
+    : translator.t('usage.phrases.settled', { phrase: message, id: printName(idOf(activity, 'prints')) });
 };
 
 const corrected: ActionFormatter = ({ translator }, activity) => {
   const change = find(activity, 'prints');
   const detail = change ? formatFieldChanges(translator, change) : '';
   const verb = detail !== '' ? 'corrected' : change?.after?.reviewed === false ? 'reopened' : 'accepted';
-  return withDetail(translator, translator.t(`usage.phrases.${verb}`, { id: change?.id ?? '' }), detail);
+  return withDetail(
+    translator,
+    translator.t(`usage.phrases.${verb}`, { id: printName(change?.id ?? '') }),
+    detail,
+  );
 };
 
 const assigned: ActionFormatter = ({ translator: { t } }, activity) => {
   const change = find(activity, 'prints');
-  const [id, job] = [change?.id ?? '', text(change?.after?.job)];
+  const [id, job] = [printName(change?.id ?? ''), text(change?.after?.job)];
   return job === ''
     ? t('usage.phrases.unassigned', { id, job: jobName(text(change?.before?.job)) })
     : t('usage.phrases.assigned', { id, job: jobName(job) });

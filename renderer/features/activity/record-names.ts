@@ -1,19 +1,7 @@
-/** What the activity log calls jobs and spools. A record that this window does not have keeps its id. */
+/** What the activity log calls spools. A record that this window does not have keeps its id. */
 import { formatMaterial } from '../../../shared/contract/blocker-messages.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
-
-const [HEAD, TAIL] = [32, 14];
-
-export const fileOfJob = (id: string) => useReplica.getState().tables.jobs.get(id)?.file;
-
-/** A long name is cut in the middle. */
-export function jobName(id: string, file = fileOfJob(id)): string {
-  const letters = Array.from(file ?? id);
-  return (
-    letters.length > HEAD + TAIL + 1 ? letters.toSpliced(HEAD, letters.length - HEAD - TAIL, '…') : letters
-  ).join('');
-}
 
 /** `PLA Jade White`. */
 export function filamentOn(translator: Translator, spool: string): string {

@@ -11,7 +11,7 @@ import {
 import { withoutIsolates } from '../../../shared/i18n/bidi.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
 import { accessActionKey, formatActivity, formatAction, type ActivityLookup } from './format-activity.ts';
-import { fileOfJob } from './record-names.ts';
+import { fileOfJob } from '../../store/replica/names.ts';
 import { startOfDay } from '../../lib/dates.ts';
 import { lastPrintOn } from '../../store/replica/printer-selectors.ts';
 

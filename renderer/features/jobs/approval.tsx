@@ -68,7 +68,7 @@ export function DeclineJob({ job: { id } }: JobProps) {
   const { t } = useTranslator();
   return (
     <CommandForm
-      title={t('account.approval.declineTitle', { id })}
+      title={t('account.approval.declineTitle', { job: id })}
       description={t('account.approval.declineDescription')}
       submit={t('account.approval.decline')}
       danger

@@ -55,7 +55,7 @@ function Row({ job, actions, sortable, place, checkbox, ...position }: RowProps 
       ref={sortable?.ref as Ref<HTMLTableRowElement> | undefined}
       style={sortable?.style}
       role="row"
-      aria-label={t('jobs.row', { job: job.id })}
+      aria-label={t('jobs.row', { job: job.file })}
       data-dragged={sortable?.isDragged}
     >
       <td role="cell" className="job-place">

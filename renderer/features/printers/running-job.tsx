@@ -51,7 +51,7 @@ export function JobByline({ job }: Readonly<{ job: Job }>) {
   const facts = [job.customer, formatJobProgress(translator, job), job.note].filter((fact) => fact !== '');
   return (
     <p className="job-byline">
-      <a href={routeHref('jobs', job.id)}>{translator.t('printers.now.job', { job: job.id })}</a>
+      <a href={routeHref('jobs', job.id)}>{translator.t('printers.now.job')}</a>
       {facts.map((fact, index) => (
         <span key={index}> · {fact}</span>
       ))}{' '}

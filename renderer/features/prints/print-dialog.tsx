@@ -22,7 +22,7 @@ import { SpoolLabel } from '../filament/spool-label.tsx';
 import { correctionSchema, correctionValues, OUTCOMES } from './correction-form.ts';
 import { FigureFields } from './figure-fields.tsx';
 import { PrintFacts } from './print-facts.tsx';
-import { nameOfPrint } from './selectors.ts';
+import { nameOfPrint } from '../../../shared/domain/prints/names.ts';
 
 type PrintProps = Readonly<{ print: Print }>;
 
@@ -168,9 +168,9 @@ function JobField({ print }: PrintProps) {
   return (
     <SelectField name="job" label={t('usage.fields.job')}>
       <option value="">{t('usage.fields.noJob')}</option>
-      {options.map(({ id, file }) => (
+      {options.map(({ id, file, customer }) => (
         <option key={id} value={id}>
-          {t('usage.fields.jobOption', { id, file })}
+          {[file, customer, id].filter(Boolean).join(' · ')}
         </option>
       ))}
     </SelectField>

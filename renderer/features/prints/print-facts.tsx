@@ -19,9 +19,9 @@ export function PrintFacts({ print }: Props) {
   const skipped = print.reading?.skippedParts ?? 0;
   const times = [startedAt, endedAt].filter((at) => at !== null).map(dateAndTime);
   const origin = [
-    t('usage.title', { id: print.id }),
-    job !== null && t('usage.ofJob', { job }),
+    job !== null && outside !== null && t('usage.ofJob', { job }),
     outside !== null && t('usage.outside'),
+    t('usage.title', { id: print.id }),
   ];
   return (
     <div className="print-facts print-wide">

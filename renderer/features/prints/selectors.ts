@@ -1,6 +1,5 @@
 /** Selectors for prints. */
-import type { Print, Shop } from '../../../shared/domain/model.ts';
-import { printName } from '../../../shared/domain/prints/names.ts';
+import type { Shop } from '../../../shared/domain/model.ts';
 import { SKIPPED } from '../../../shared/domain/prints/rejects.ts';
 import { sumOf } from '../../../shared/domain/quantities.ts';
 import { weakMemo } from '../../lib/collections.ts';
@@ -14,7 +13,3 @@ export const skippedByJob = weakMemo((prints: Shop['prints']): ReadonlyMap<strin
   }
   return counts;
 });
-
-/** Empty if neither the printer nor a recent job names it. */
-export const nameOfPrint = ({ jobs, files }: Pick<Shop, 'jobs' | 'files'>, print: Print): string =>
-  printName(print, jobs.get(print.job ?? '')) || (files.get(print.fileId ?? '')?.name ?? '');

@@ -6,7 +6,7 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { closeDialog } from '../../store/ui-store.ts';
 import { PrintPhoto } from '../prints/print-photo.tsx';
-import { nameOfPrint } from '../prints/selectors.ts';
+import { nameOfPrint } from '../../../shared/domain/prints/names.ts';
 
 /** The picture of what an item asks a person to take off the plate. Renders nothing for other items. */
 export function PlatePicture({ item }: Readonly<{ item: AttentionItem }>) {

@@ -53,7 +53,7 @@ function formatTarget({ t, printerName }: Translator, command: CommandInput): st
     case 'print.cancel':
     case 'print.correct':
     case 'print.assign':
-      return t('usage.pending', { id: command.id });
+      return t('usage.pending', { print: command.id });
     case 'filament.create':
       return t('shell.pending.subject.newFilament');
     case 'spool.create':
@@ -63,12 +63,13 @@ function formatTarget({ t, printerName }: Translator, command: CommandInput): st
     case 'job.create':
       return t('shell.pending.subject.newJob');
     case 'job.repeat':
-      return t('shell.pending.subject.job', { id: command.job });
+      return t('shell.pending.subject.job', { job: command.job });
     default: {
       // The command type's prefix is the record type.
       const subject = command.type.split('.')[0] as RecordType;
       return t(`shell.pending.subject.${subject}`, {
         id: subject === 'printer' ? printerName(command.id) : command.id,
+        job: command.id,
       });
     }
   }

@@ -5,8 +5,8 @@
 import { create } from 'zustand';
 import { LANGUAGE_CHOICES, resolveLocale } from '../../../shared/i18n/language.ts';
 import type { LanguageChoice } from '../../../shared/i18n/language.ts';
-import { createTranslator, withPrinterNames } from '../../../shared/i18n/translator.ts';
-import type { Translator } from '../../../shared/i18n/translator.ts';
+import { createTranslator, withNames } from '../../../shared/i18n/translator.ts';
+import type { Names, Translator } from '../../../shared/i18n/translator.ts';
 
 const KEY = 'printraft.language';
 
@@ -23,13 +23,14 @@ type LanguageState = Readonly<{
   choice: LanguageChoice;
   /** The system's BCP 47 tags, most preferred first. */
   preferred: readonly string[];
+  names: Partial<Names>;
   translator: Translator;
 }>;
 
 export const useLanguage = create<LanguageState>()(() => {
   const choice = loadChoice();
   const preferred = typeof navigator === 'undefined' ? [] : navigator.languages;
-  return { choice, preferred, translator: createTranslator(resolveLocale(choice, preferred)) };
+  return { choice, preferred, names: {}, translator: createTranslator(resolveLocale(choice, preferred)) };
 });
 
 /** Returns the translator. The component re-renders when the language or a printer's name changes. */
@@ -49,9 +50,7 @@ export function setLanguage(choice: LanguageChoice, preferred?: readonly string[
   const isSame =
     resolved.language === current.translator.language && resolved.locale === current.translator.locale;
   // A new translator would re-render everything.
-  const translator = isSame
-    ? current.translator
-    : withPrinterNames(createTranslator(resolved), current.translator.printerName);
+  const translator = isSame ? current.translator : withNames(createTranslator(resolved), current.names);
   useLanguage.setState({ choice, preferred: preferred ?? current.preferred, translator });
   applyLanguage(translator);
   try {
@@ -61,9 +60,10 @@ export function setLanguage(choice: LanguageChoice, preferred?: readonly string[
   }
 }
 
-/** @param names by printer id; other printers are shown by their id */
-export function setPrinterNames(names: ReadonlyMap<string, string>): void {
+/** Replaces the translator, which re-renders everything. */
+export function setNames(names: Names): void {
   useLanguage.setState(({ translator }) => ({
-    translator: withPrinterNames(createTranslator(translator), (id) => names.get(id) ?? id),
+    names,
+    translator: withNames(createTranslator(translator), names),
   }));
 }

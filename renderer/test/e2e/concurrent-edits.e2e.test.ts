@@ -59,7 +59,7 @@ async function screen(name: 'Jobs' | 'Filament') {
   return page;
 }
 const editJob = async (id: string) =>
-  openByMenu(jobOf(await screen('Jobs'), id), id, 'Edit', `Edit job ${id}`);
+  openByMenu(jobOf(await screen('Jobs'), id), 'a.gcode', 'Edit', 'Edit job a.gcode');
 const selectedOption = (dialog: Locator, label: string) => fieldOf(dialog, label).locator('option:checked');
 
 async function recordOf(path: string): Promise<unknown> {
@@ -69,7 +69,7 @@ async function recordOf(path: string): Promise<unknown> {
 describe('concurrent changes', () => {
   it('the cancel form asks for filament usage if the job starts', async () => {
     const row = jobOf(await screen('Jobs'), 'J-cancel');
-    const dialog = await openByMenu(row, 'J-cancel', 'Cancel job', 'Cancel job J-cancel?');
+    const dialog = await openByMenu(row, 'a.gcode', 'Cancel job', 'Cancel job a.gcode?');
     await runElsewhere(start('cancel'));
     await expectText(dialog, /Stop the print on the printer/);
     await dialog.getByRole('textbox').fill('7');
@@ -86,7 +86,7 @@ describe('concurrent changes', () => {
     const order = { file: 'c.gcode', material: 'PLA', weightMg: 200_000, copies: 2 };
     await runElsewhere({ type: 'job.create', id: 'J-two', ...order }, copy('one'));
     const page = await screen('Jobs');
-    const dialog = await openByMenu(jobOf(page, 'J-two'), 'J-two', 'Cancel job', 'Cancel job J-two?');
+    const dialog = await openByMenu(jobOf(page, 'J-two'), 'c.gcode', 'Cancel job', 'Cancel job c.gcode?');
     await dialog.getByRole('textbox').fill('12');
     await runElsewhere(copy('two'));
     await expectText(dialog, 'P-two');
@@ -153,7 +153,7 @@ describe('form input', () => {
     await button(page, 'Save').click();
     await button(page, 'Saved').waitFor();
     await goTo(page, 'Jobs');
-    const edit = () => openByMenu(jobOf(page, 'J-wait'), 'J-wait', 'Edit', 'Edit job J-wait');
+    const edit = () => openByMenu(jobOf(page, 'J-wait'), 'a.gcode', 'Edit', 'Edit job a.gcode');
     const dialog = await edit();
     await fill(dialog, { Due: '2099-07-04' });
     await submit(dialog, 'Save');

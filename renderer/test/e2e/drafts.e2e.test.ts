@@ -267,7 +267,7 @@ const FORMS: {
   },
   'job.repeat': {
     title: 'Print again',
-    open: async (page) => openByMenu(await job(page, 'J-2'), 'J-2', 'Print again', 'Print again'),
+    open: async (page) => openByMenu(await job(page, 'J-2'), 'b.gcode', 'Print again', 'Print again'),
     ...{ refused: { copies: '0' }, expectedError: /at least 1/ },
   },
   'job.create': {
@@ -281,34 +281,37 @@ const FORMS: {
     ...{ refused: { spool: '', material: 'PLA', colour: 'Red', id: 'J-1' }, expectedError: duplicateId },
   },
   'job.edit': {
-    title: 'Edit job J-2',
-    open: async (page) => openByMenu(await job(page, 'J-2'), 'J-2', 'Edit', 'Edit job J-2'),
+    title: 'Edit job b.gcode',
+    open: async (page) => openByMenu(await job(page, 'J-2'), 'b.gcode', 'Edit', 'Edit job b.gcode'),
     ...{ refused: { weightMg: '5000' }, expectedError: /g needed/ },
   },
   'job.start': {
-    title: 'Start J-2',
-    open: async (page) => openByMenu(await job(page, 'J-2'), 'J-2', 'Start with options…', 'Start J-2'),
+    title: 'Start b.gcode',
+    open: async (page) =>
+      openByMenu(await job(page, 'J-2'), 'b.gcode', 'Start with options…', 'Start b.gcode'),
     ...{ refused: { printer: 'XL-1', spool: 'S-2' }, expectedError: null },
   },
   'job.finish': {
-    title: 'Finish J-1 on XL-1',
-    open: (page) => openByMenu(printerOf(page, 'XL-1'), 'XL-1', 'Finish with details…', 'Finish J-1 on XL-1'),
+    title: 'Finish a.gcode on XL-1',
+    open: (page) =>
+      openByMenu(printerOf(page, 'XL-1'), 'XL-1', 'Finish with details…', 'Finish a.gcode on XL-1'),
     ...{ refused: { usedMg: '-1' }, expectedError: /must be a number like 120/ },
   },
   'job.fail': {
-    title: 'J-1 failed on XL-1?',
-    open: (page) => openByButton(printerOf(page, 'XL-1'), 'Failed…', 'J-1 failed on XL-1?'),
+    title: 'a.gcode failed on XL-1?',
+    open: (page) => openByButton(printerOf(page, 'XL-1'), 'Failed…', 'a.gcode failed on XL-1?'),
     ...{ refused: { usedMg: '-1' }, expectedError: /must be a number like 120/ },
   },
   'printer.changeSpool': {
     title: 'Spool for XL-1',
-    open: async (page) => openByMenu(await job(page, 'J-1'), 'J-1', 'Change spool…', 'Spool for XL-1'),
+    open: async (page) => openByMenu(await job(page, 'J-1'), 'a.gcode', 'Change spool…', 'Spool for XL-1'),
     ...{ refused: { usedMg: '-1' }, expectedError: /must be a number like 120/ },
   },
   'job.reject': {
-    title: 'Reject parts of J-3',
-    open: async (page) => openByMenu(await job(page, 'J-3'), 'J-3', 'Reject parts…', 'Reject parts of J-3'),
-    ...{ refused: { badParts: '2' }, expectedError: /Only one part of J-3/ },
+    title: 'Reject parts of c.gcode',
+    open: async (page) =>
+      openByMenu(await job(page, 'J-3'), 'c.gcode', 'Reject parts…', 'Reject parts of c.gcode'),
+    ...{ refused: { badParts: '2' }, expectedError: /Only one part of c.gcode/ },
   },
   'print.show': {
     title: 'c.gcode',
@@ -325,13 +328,13 @@ const FORMS: {
     },
   },
   'job.decline': {
-    title: 'Decline job J-4?',
-    open: async (page) => openByButton(await job(page, 'J-4'), 'Decline job', 'Decline job J-4?'),
+    title: 'Decline job d.gcode?',
+    open: async (page) => openByButton(await job(page, 'J-4'), 'Decline job', 'Decline job d.gcode?'),
     ...{ refused: {}, expectedError: null },
   },
   'job.cancel': {
-    title: 'Cancel job J-1?',
-    open: async (page) => openByMenu(await job(page, 'J-1'), 'J-1', 'Cancel job', 'Cancel job J-1?'),
+    title: 'Cancel job a.gcode?',
+    open: async (page) => openByMenu(await job(page, 'J-1'), 'a.gcode', 'Cancel job', 'Cancel job a.gcode?'),
     ...{ refused: { used0: 'much' }, expectedError: /must be a number like 120/ },
   },
   'spools.move': {

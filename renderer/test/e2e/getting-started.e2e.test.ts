@@ -57,7 +57,7 @@ it('leads through the checklist to a print that survives a crash', { timeout: 24
   await goTo(office, 'Printers');
   const card = await openPanel(office, 'Trial');
   await submit(
-    await openByButton(card, 'Plate is clear, start', 'Start J-0001'),
+    await openByButton(card, 'Plate is clear, start', 'Start test.gcode'),
     'Plate is clear and spool is loaded, start',
   );
   await goTo(office, 'Today');
@@ -73,7 +73,7 @@ it('leads through the checklist to a print that survives a crash', { timeout: 24
   await office.getByRole('main').getByText('Healthy').waitFor(SLOW);
 
   await goTo(office, 'Jobs');
-  await button(office, 'More actions for J-0001').click();
+  await button(office, 'More actions for test.gcode').click();
   await office.getByRole('menuitem', { name: 'Print again' }).click();
   await submit(dialogOf(office, 'Print again'), 'Add to queue');
   await goTo(office, 'Today');
@@ -89,7 +89,7 @@ it('leads through the checklist to a print that survives a crash', { timeout: 24
   const survivor = owner === office ? pages.Second : office;
   await goTo(survivor, 'Jobs');
   await jobOf(survivor, 'J-0002').getByText('Done').waitFor(SLOW);
-  await survivor.getByRole('link', { name: 'J-0002' }).click();
+  await jobOf(survivor, 'J-0002').getByRole('link').click();
   await expectText(survivor.getByRole('region', { name: 'Print history' }), 'Done', 'Trial', /\b10\sg/);
   await goTo(survivor, 'Filament');
   await expectText(spoolOf(survivor, 'S-0001'), /980\sg/);

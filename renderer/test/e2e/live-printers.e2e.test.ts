@@ -7,6 +7,7 @@ import { setupE2e } from '../support/e2e-fixture.ts';
 import {
   button,
   expectText,
+  jobOf,
   noticeOf,
   openByButton,
   printerOf,
@@ -56,8 +57,8 @@ it('starts, follows, pauses and resumes a print, and clears its plate', async ()
   const card = await openPanel(page, 'A');
   await expectText(card, 'Plate to clear', 'Simulated', 'Connected via', '23 °C');
   await button(card, 'Plate is clear, start').click();
-  await toastOf(page, 'J-A').waitFor();
-  expect(await button(toastOf(page, 'J-A'), 'Undo').count()).toBe(0);
+  await toastOf(page, 'corner-bracket.gcode').waitFor();
+  expect(await button(toastOf(page, 'corner-bracket.gcode'), 'Undo').count()).toBe(0);
   await expectText(card, 'Printing');
   printer.advance(40 * MINUTE_MS);
   await expectText(card, '40%', /1 h.* left/, 'Layer 19 of 47', '215 / 215 °C');
@@ -86,7 +87,7 @@ it('asks whether to load the right colour or to print in the loaded one', async 
     { type: 'job.edit', id: 'J-L', materials: [{ ...product, colourRequired: true, weightMg: 20_000 }] },
   ]);
   const card = await openPanel(await fixture().ui.open(1), 'L');
-  const dialog = await openByButton(card, 'Start', 'Start J-L');
+  const dialog = await openByButton(card, 'Start', 'Start corner-bracket.gcode');
   expect(await button(dialog, 'Start').isDisabled()).toBe(true);
   await dialog.getByRole('radio', { name: 'Use what is loaded' }).check();
   await expectText(dialog, 'needs Blue, has Orange', 'Plate is clear, start anyway');
@@ -160,8 +161,11 @@ it('stops the print when its job is cancelled', async () => {
   const page = await fixture().ui.open(1);
   await expectText(printerOf(page, 'H'), 'Printing');
   await page.getByRole('link', { name: /^Jobs/ }).click();
-  const row = page.getByRole('row', { name: 'Job J-H' });
-  await submit(await openByMenu(row, 'J-H', 'Cancel job', 'Cancel job J-H?'), 'Cancel job');
+  const row = jobOf(page, 'J-H');
+  await submit(
+    await openByMenu(row, 'corner-bracket.gcode', 'Cancel job', 'Cancel job corner-bracket.gcode?'),
+    'Cancel job',
+  );
   await expectText(row, 'Cancelled');
   expect(printer.run?.state).toBe('cancelled');
 });

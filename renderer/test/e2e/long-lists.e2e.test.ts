@@ -67,7 +67,7 @@ describe('a long list', () => {
     await goTo(page, 'Jobs');
     const table = page.getByRole('table', { name: 'Queued jobs', exact: true });
     const hint = page.locator('.sort-hint');
-    await button(table, 'Move J-3').focus();
+    await button(table, 'Move bracket-3.gcode').focus();
     const target = (await rowsOf(table).count()) + 5;
     await page.keyboard.press('Space');
     await expectText(hint, 'bracket-3.gcode');
@@ -77,7 +77,7 @@ describe('a long list', () => {
       await expect.poll(position).toBe(next);
     }
     await page.keyboard.press('Space');
-    await expect.poll(() => rowAt(table, target).getAttribute('aria-label')).toBe('Job J-3');
-    await untilFocused(page, 'Move J-3');
+    await expect.poll(() => rowAt(table, target).getAttribute('aria-label')).toBe('Job bracket-3.gcode');
+    await untilFocused(page, 'Move bracket-3.gcode');
   });
 });

@@ -49,18 +49,18 @@ it('queues two materials before one is in stock, then prints them and deducts fr
   await waitForDetached(reorder);
 
   await goTo(page, 'Jobs');
-  const start = await openByButton(row, 'Start', 'Start J-0001');
+  const start = await openByButton(row, 'Start', 'Start sign.gcode');
   await expectText(start, /S-PLA PLA\+ Gray\s+Slot 2/, /S-RED PET-G Rot\s+Load it into slot 1/);
   await submit(start, 'Spool is loaded, start');
   await toastOf(page, 'with PLA+ Gray and PET-G Rot').waitFor();
 
-  const change = await openByMenu(row, 'J-0001', 'Change spool…', 'Spool for XL-1');
+  const change = await openByMenu(row, 'sign.gcode', 'Change spool…', 'Spool for XL-1');
   await change.getByRole('radio', { name: '1' }).check();
   await fill(change, { 'New spool': 'S-SPARE', 'Used from the old spool (g)': '5' });
   await submit(change, 'Change spool');
   await toastOf(page, 'into XL-1 in place of PET-G Rot').waitFor();
 
-  const finish = await openByMenu(row, 'J-0001', 'Finish with details…', 'Finish J-0001 on XL-1');
+  const finish = await openByMenu(row, 'sign.gcode', 'Finish with details…', 'Finish sign.gcode on XL-1');
   await fill(finish, { 'Used from S-PLA (g)': '82' });
   await submit(finish, 'Finish');
   await goTo(page, 'Filament');

@@ -68,7 +68,8 @@ it("fills in a job from a file, prints the printer's file and replaces rejected 
   const row = jobOf(page, 'J-0001');
   await expectText(row, '0 of 3', /\d g/, 'Sliced for Bambu Lab X1 Carbon');
 
-  const edit = await openByMenu(row, 'J-0001', 'Edit', 'Edit job J-0001');
+  const name = 'parts-box.gcode.3mf #2';
+  const edit = await openByMenu(row, name, 'Edit', `Edit job ${name}`);
   await fill(edit, { 'File for another printer model': `${fourForMk4}:1` });
   await submit(edit, 'Save');
   await goTo(page, 'Printers');
@@ -80,12 +81,12 @@ it("fills in a job from a file, prints the printer's file and replaces rejected 
   expect(await card.locator('.thumbnail img').getAttribute('src')).toContain(fourForMk4);
   await goTo(page, 'Jobs');
   await button(row, 'Finish').waitFor();
-  const finish = await openByMenu(row, 'J-0001', 'Finish with details…', 'Finish J-0001 on MK4S-1');
+  const finish = await openByMenu(row, name, 'Finish with details…', `Finish ${name} on MK4S-1`);
   await fill(finish, { 'Bad parts': '1' });
   await submit(finish, 'Finish');
   await expectText(row, 'Done', '3 of 3', '1 rejected');
 
-  const reject = await openByMenu(row, 'J-0001', 'Reject parts…', 'Reject parts of J-0001');
+  const reject = await openByMenu(row, name, 'Reject parts…', `Reject parts of ${name}`);
   await fill(reject, { 'Bad parts': '4', Reason: 'Cracked' });
   await button(reject, 'Reject parts').click();
   await expectFieldError(reject, 'Bad parts', 'Only 3 parts');

@@ -78,7 +78,7 @@ describe('printer panel', () => {
     await point(printerOf(page, 'MK4S-2'), 'click');
     await headingOf(page, 'MK4S-2').waitFor();
     const panel = await openPanel(page, 'XL-1');
-    expect(await panel.getByRole('link', { name: 'Job J-NOW' }).getAttribute('href')).toBe('#/jobs/J-NOW');
+    expect(await panel.getByRole('link', { name: 'Open job' }).getAttribute('href')).toBe('#/jobs/J-NOW');
     const dialog = await openByButton(panel, 'Edit', 'Edit printer XL-1');
     await page.keyboard.press('Escape');
     await waitForDetached(dialog);
@@ -101,7 +101,7 @@ it('shows print progress, labelled as an estimate', async () => {
   const page = await fixture().ui.open(1);
   const card = printerOf(page, 'XL-1');
   await expectText(card, /≈ \d+%/, /left/);
-  const bar = card.getByRole('progressbar', { name: 'Estimated progress of J-NOW' });
+  const bar = card.getByRole('progressbar', { name: 'Estimated progress of J-NOW-bracket.gcode' });
   expect(Number(await bar.getAttribute('aria-valuenow'))).toBeLessThan(100);
 });
 

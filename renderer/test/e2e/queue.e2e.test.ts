@@ -32,7 +32,7 @@ async function jobs(number: 1 | 2 | 3): Promise<Page> {
   return page;
 }
 
-const handleOf = (page: Page, id: string) => button(page.getByRole('main'), `Move ${id}`);
+const handleOf = (page: Page, id: string) => button(page.getByRole('main'), `Move ${id}.gcode`);
 
 /** Waits until the jobs are in that order. */
 async function expectOrder(page: Page, expected: string): Promise<void> {
@@ -73,7 +73,7 @@ async function drag(page: Page, from: Locator, to: Locator): Promise<void> {
 }
 
 async function choose(page: Page, id: string, item: string): Promise<void> {
-  await button(jobOf(page, id), `More actions for ${id}`).click();
+  await button(jobOf(page, id), `More actions for ${id}.gcode`).click();
   await page.getByRole('menuitem', { name: item, exact: true }).click();
 }
 
@@ -202,7 +202,8 @@ describe('a move that cannot be saved', () => {
 it('holds and cancels only the selected jobs', async () => {
   const page = await jobs(1);
   await button(page, 'Select jobs').click();
-  for (const id of ['J-B', 'J-HELD']) await page.getByRole('checkbox', { name: `Select ${id}` }).check();
+  for (const id of ['J-B', 'J-HELD'])
+    await page.getByRole('checkbox', { name: `Select ${id}.gcode` }).check();
   await button(page, 'Hold (1)').click();
   await expectText(jobOf(page, 'J-B'), 'On hold');
   await submit(await openByButton(page, 'Cancel jobs', 'Cancel the selected jobs?'), 'Cancel jobs');

@@ -131,7 +131,12 @@ describe('jobs', () => {
     await submit(dialog, 'Create job');
     await expectText(jobOf(page, 'J-LIFE'), /MK4S-1/, /bracket-v3\.gcode/, /121 g/);
 
-    const edit = await openByMenu(jobOf(page, 'J-LIFE'), 'J-LIFE', 'Edit', 'Edit job J-LIFE');
+    const edit = await openByMenu(
+      jobOf(page, 'J-LIFE'),
+      'bracket-v3.gcode',
+      'Edit',
+      'Edit job bracket-v3.gcode',
+    );
     await fill(edit, { Note: 'for Ada' });
     await submit(edit, 'Save');
     await expectText(jobOf(page, 'J-LIFE'), /for Ada/);
@@ -158,7 +163,8 @@ describe('jobs', () => {
     await submit(dialog, 'Create job');
     await expectText(panel.getByRole('region', { name: 'Next' }), 'vase.gcode');
     await goTo(page, 'Jobs');
-    const cancel = () => openByMenu(jobOf(page, 'J-VASE'), 'J-VASE', 'Cancel job', 'Cancel job J-VASE?');
+    const cancel = () =>
+      openByMenu(jobOf(page, 'J-VASE'), 'vase.gcode', 'Cancel job', 'Cancel job vase.gcode?');
     const confirmation = await cancel();
     await button(confirmation, 'Keep').click();
     await waitForDetached(confirmation);

@@ -224,7 +224,8 @@ const FORMS: Readonly<Record<string, Form>> = {
     },
   },
   'Edit job': {
-    open: async (page) => openByMenu(jobOf(await on(page, 'Jobs'), 'J-1'), 'J-1', 'Edit', 'Edit job J-1'),
+    open: async (page) =>
+      openByMenu(jobOf(await on(page, 'Jobs'), 'J-1'), 'a.gcode', 'Edit', 'Edit job a.gcode'),
     submit: 'Save',
     good: { File: 'b.gcode', Note: '' },
     bad: { File: [empty, tooLong(1024), control], Note: note },

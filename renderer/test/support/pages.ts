@@ -1,7 +1,7 @@
 /** Locators and actions for the UI, by accessible name. */
 import type { Locator, Page } from 'playwright-core';
 import { expect } from 'vitest';
-import { settingsHref, type SettingsSection } from '../../shell/route.ts';
+import { routeHref, settingsHref, type SettingsSection } from '../../shell/route.ts';
 import { pick } from './pick.ts';
 import { UI_TIMEOUT_MS } from './ui-driver.ts';
 
@@ -56,11 +56,17 @@ export const filamentOf = (page: Page, id: string) =>
   page.getByRole('article', { name: `Filament ${id}`, exact: true });
 export const spoolOf = (page: Page, id: string) =>
   page.getByRole('row', { name: `Spool ${id}`, exact: true });
-export const jobOf = (page: Page, id: string) => page.getByRole('row', { name: `Job ${id}`, exact: true });
+/** Names need not be unique, so this goes by the row's link. */
+export const jobOf = (page: Page, id: string) =>
+  page
+    .getByRole('row', { name: /^Job / })
+    .filter({ has: page.locator(`th a[href="${routeHref('jobs', id)}"]`) });
 /** The ids of the jobs in a table, in the order of its rows. */
 export async function jobsIn(page: Page, table: string): Promise<string[]> {
   const rows = page.getByRole('table', { name: table, exact: true }).getByRole('row', { name: /^Job / });
-  return rows.evaluateAll((all) => all.map((row) => (row.ariaLabel ?? '').replace('Job ', '')));
+  return rows
+    .locator('th a')
+    .evaluateAll((links) => links.map((link) => link.getAttribute('href')?.split('/').at(-1) ?? ''));
 }
 /** Also matches while an open dialog hides it from screen readers. */
 export const noticeOf = (page: Page) =>
@@ -85,8 +91,8 @@ export async function openByButton(within: Page | Locator, name: string, title: 
 }
 
 /** Opens a dialog from a record's menu. */
-export async function openByMenu(card: Locator, id: string, item: string, title: string): Promise<Locator> {
-  await button(card, `More actions for ${id}`).click();
+export async function openByMenu(card: Locator, name: string, item: string, title: string): Promise<Locator> {
+  await button(card, `More actions for ${name}`).click();
   await card.page().getByRole('menuitem', { name: item, exact: true }).click();
   const dialog = dialogOf(card.page(), title);
   await dialog.waitFor();

@@ -1,5 +1,5 @@
 /** What to call a print. Every list, message and export asks these functions. */
-import type { Job, Print } from '../model.ts';
+import type { Job, Print, Shop } from '../model.ts';
 
 const FILE_EXTENSION = /\.(?:b?gcode|bgc|gco|gx?|3mf|ufp|gz)$/i;
 /** What `job.start` adds to make an upload's name unique. */
@@ -23,3 +23,7 @@ function unescaped(name: string): string {
 /** Empty if the printer gave no name and there is no job. */
 export const printName = ({ outside }: Pick<Print, 'outside'>, job: Pick<Job, 'file'> | undefined): string =>
   outside?.file ? runName(outside.file) : (job?.file ?? '');
+
+/** Empty if neither the printer nor a recent job names it. */
+export const nameOfPrint = ({ jobs, files }: Pick<Shop, 'jobs' | 'files'>, print: Print): string =>
+  printName(print, jobs.get(print.job ?? '')) || (files.get(print.fileId ?? '')?.name ?? '');

@@ -130,7 +130,7 @@ export const account: Translation<typeof english> = {
     submittedBy: 'Eingereicht von {{name}}',
     approve: 'Freigeben',
     decline: 'Auftrag ablehnen',
-    declineTitle: 'Auftrag {{id}} ablehnen?',
+    declineTitle: 'Auftrag {{job}} ablehnen?',
     declineDescription: 'Der Auftrag wird nicht gedruckt. Wer ihn eingereicht hat, sieht den Grund.',
     reason: 'Grund',
   },

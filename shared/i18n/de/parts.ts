@@ -27,7 +27,7 @@ export const parts: Translation<typeof english> = {
   },
   reject: {
     action: 'Teile aussortieren…',
-    title: 'Teile von {{id}} aussortieren',
+    title: 'Teile von {{job}} aussortieren',
     description:
       'Bleiben zu wenige gute Teile, kommt {{file}} wieder in die Warteschlange. Das Filament bleibt abgebucht.',
     submit: 'Teile aussortieren',

@@ -75,7 +75,7 @@ export const printers: Translation<typeof english> = {
     elsewhere: 'Als Nächstes auf {{printer}} geplant.',
   },
   now: {
-    job: 'Auftrag {{job}}',
+    job: 'Auftrag öffnen',
     printing: 'Druckt {{job}}',
     unknown: 'Ein unbekannter Auftrag',
   },

@@ -15,7 +15,7 @@ export const refusals: Translation<typeof english> = {
   already: '{{job}} ist schon {{from}}.',
   invalidTransition: '{{job}} ist {{from}} und kann nicht {{to}} werden.',
   choiceRequired: 'Bitte angeben, {{which}} gemeint ist: {{job}} lässt es offen.',
-  noPrintOfJob: '{{id}} ist kein laufender Druck von {{job}}.',
+  noPrintOfJob: '{{print}} ist kein laufender Druck von {{job}}.',
   notOfJob: '{{job}} verlangt {{another}} als {{id}}.',
   doesNotFit: '{{job}} passt nicht auf {{printer}}: {{reasons}}.',
   unapproved: '{{job}} wartet auf Freigabe: erst freigeben.',

@@ -85,7 +85,7 @@ export const shell: Translation<typeof english> = {
       filament: 'Filament {{id}}',
       spool: 'Spule {{id}}',
       printer: 'Drucker {{id}}',
-      job: 'Auftrag {{id}}',
+      job: 'Auftrag {{job}}',
       settings: 'Werkstatt-Einstellungen',
       file: 'eine Datei',
       newFilament: 'neues Filament',

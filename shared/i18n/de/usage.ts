@@ -3,7 +3,7 @@ import type { usage as english } from '../en/usage.ts';
 
 export const usage: Translation<typeof english> = {
   title: 'Druck {{id}}',
-  pending: 'Druck {{id}}',
+  pending: 'Druck {{print}}',
   unreadable: 'Dieser Druck konnte nicht geladen werden. Bitte gleich noch einmal versuchen.',
   outside: 'Außerhalb von PrintRaft gestartet',
   ofJob: 'Auftrag {{job}}',
@@ -39,7 +39,6 @@ export const usage: Translation<typeof english> = {
     outcome: 'Ergebnis',
     job: 'Auftrag zuordnen',
     noJob: 'Kein Auftrag',
-    jobOption: '{{id}} — {{file}}',
   },
   add: 'Spule hinzufügen',
   split: 'Auf zwei Spulen aufteilen',

@@ -119,7 +119,7 @@ export const account = {
     submittedBy: 'Submitted by {{name}}',
     approve: 'Approve',
     decline: 'Decline job',
-    declineTitle: 'Decline job {{id}}?',
+    declineTitle: 'Decline job {{job}}?',
     declineDescription: 'The job will not be printed. The submitter can see your reason.',
     reason: 'Reason',
   },

@@ -25,7 +25,7 @@ export const parts = {
   },
   reject: {
     action: 'Reject parts…',
-    title: 'Reject parts of {{id}}',
+    title: 'Reject parts of {{job}}',
     description: 'If too few good parts remain, {{file}} is queued again. The filament stays deducted.',
     submit: 'Reject parts',
     print: 'From print',

@@ -74,7 +74,7 @@ export const printers = {
     elsewhere: 'It is next on {{printer}}.',
   },
   now: {
-    job: 'Job {{job}}',
+    job: 'Open job',
     printing: 'Printing {{job}}',
     unknown: 'Unknown job',
   },

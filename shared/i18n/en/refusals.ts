@@ -12,7 +12,7 @@ export const refusals = {
   already: '{{job}} is already {{from}}.',
   invalidTransition: '{{job}} is {{from}} and cannot be marked as {{to}}.',
   choiceRequired: 'Choose {{which}} to use for {{job}}.',
-  noPrintOfJob: '{{id}} is not an active print of {{job}}.',
+  noPrintOfJob: '{{print}} is not an active print of {{job}}.',
   notOfJob: '{{job}} requires {{another}}, not {{id}}.',
   doesNotFit: '{{job}} cannot print on {{printer}}: {{reasons}}.',
   unapproved: '{{job}} is waiting for approval. Approve it first.',

@@ -86,7 +86,7 @@ export const shell = {
       filament: 'filament {{id}}',
       spool: 'spool {{id}}',
       printer: 'printer {{id}}',
-      job: 'job {{id}}',
+      job: 'job {{job}}',
       settings: 'shop settings',
       file: 'a file',
       newFilament: 'new filament',

@@ -1,7 +1,7 @@
 /** What a print used, and correcting it. */
 export const usage = {
   title: 'Print {{id}}',
-  pending: 'print {{id}}',
+  pending: 'print {{print}}',
   unreadable: 'This print could not be loaded. Try again in a moment.',
   outside: 'Started outside PrintRaft',
   ofJob: 'Job {{job}}',
@@ -37,7 +37,6 @@ export const usage = {
     outcome: 'Outcome',
     job: 'Assign to job',
     noJob: 'No job',
-    jobOption: '{{id}} — {{file}}',
   },
   add: 'Add a spool',
   split: 'Split between two spools',

@@ -137,13 +137,18 @@ export const FORMS: Readonly<Record<OpenDialog['form'], Scene>> = {
       await pick(field('Spool'), 'S-0005');
     },
   },
-  'job.edit': { name: 'dialog-edit-job', stage: 'busy', screen: 'jobs', act: menu('J-0047', 'Edit') },
+  'job.edit': {
+    name: 'dialog-edit-job',
+    stage: 'busy',
+    screen: 'jobs',
+    act: ({ jobMenu }) => jobMenu('J-0047', 'Edit'),
+  },
   'job.start': {
     name: 'dialog-start-anyway',
     stage: 'busy',
     screen: 'jobs',
-    async act({ page, menu, field, see }) {
-      await menu('J-0047', 'Start with options…');
+    async act({ page, jobMenu, field, see }) {
+      await jobMenu('J-0047', 'Start with options…');
       await field('Printer').selectOption('X1C-2');
       await field('Spool').click();
       await page.locator('.picker [role=option]').nth(1).click();
@@ -154,7 +159,7 @@ export const FORMS: Readonly<Record<OpenDialog['form'], Scene>> = {
     name: 'parts-reject',
     stage: 'library',
     screen: 'jobs',
-    act: menu('J-0007', 'Reject parts…'),
+    act: ({ jobMenu }) => jobMenu('J-0007', 'Reject parts…'),
   },
   'job.cancel': {
     name: 'dialog-cancel-job',

@@ -67,13 +67,13 @@ export const MATERIALS: readonly Scene[] = [
     stage,
     screen,
   })),
-  { name: 'materials-edit', stage, screen: 'jobs', act: menu('J-0002', 'Edit') },
+  { name: 'materials-edit', stage, screen: 'jobs', act: ({ jobMenu }) => jobMenu('J-0002', 'Edit') },
   {
     name: 'materials-start',
     stage,
     screen: 'jobs',
     async act(driver) {
-      await driver.menu('J-0002', 'Start with options…');
+      await driver.jobMenu('J-0002', 'Start with options…');
       await pick(driver.field('Spool for material 1'), 'S-0004');
     },
   },

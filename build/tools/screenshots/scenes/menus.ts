@@ -26,8 +26,8 @@ export const MENUS: readonly Scene[] = [
     name: 'menu-start-on',
     stage: 'busy',
     screen: 'jobs',
-    async act({ press, item, page }) {
-      await press('More actions for J-0047');
+    async act({ jobMenu, item, page }) {
+      await jobMenu('J-0047');
       await item('Start on').press('ArrowRight');
       await page.getByRole('menuitem', { name: /^X1C-2/ }).waitFor();
     },

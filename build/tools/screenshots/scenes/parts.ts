@@ -2,7 +2,12 @@
 import type { Scene } from './scene.ts';
 
 export const PARTS: readonly Scene[] = [
-  { name: 'parts-edit-job', stage: 'library', screen: 'jobs', act: ({ menu }) => menu('J-0007', 'Edit') },
+  {
+    name: 'parts-edit-job',
+    stage: 'library',
+    screen: 'jobs',
+    act: ({ jobMenu }) => jobMenu('J-0007', 'Edit'),
+  },
   {
     name: 'parts-new-job',
     stage: 'library',

@@ -64,7 +64,7 @@ export function EditJob({ job }: Readonly<{ job: Job }>) {
   if (!wasOpen) return <EditEndedJob job={job} />;
   return (
     <CommandForm
-      title={t('forms.job.edit', { id })}
+      title={t('forms.job.edit', { job: id })}
       submit={t('forms.save')}
       edits
       schema={jobEdit}
@@ -93,7 +93,7 @@ function EditEndedJob({ job }: Readonly<{ job: Job }>) {
   const { id, file, note, customer } = job;
   return (
     <CommandForm
-      title={t('forms.job.edit', { id })}
+      title={t('forms.job.edit', { job: id })}
       submit={t('forms.save')}
       edits
       schema={endedJobEdit}

@@ -94,7 +94,7 @@ export function RejectParts({ job }: RejectProps) {
   const { jobReject } = useSchemas();
   return (
     <CommandForm
-      title={t('parts.reject.title', { id: job.id })}
+      title={t('parts.reject.title', { job: job.file })}
       description={t('parts.reject.description', { file: job.file })}
       submit={t('parts.reject.submit')}
       schema={jobReject}

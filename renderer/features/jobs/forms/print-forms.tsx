@@ -151,9 +151,8 @@ export function FinishPrint({ job, print }: PrintProps) {
   const skipped = Math.min(print.parts, print.reading?.skippedParts ?? 0);
   return (
     <CommandForm
-      title={t('forms.job.finish.title', { id: job.id, printer: print.printer })}
+      title={t('forms.job.finish.title', { job: job.id, printer: print.printer })}
       description={t('forms.job.finish.description', {
-        file: job.file,
         spool: formatSpools(reservationsOf(print)) || t('materials.unknownSpool'),
       })}
       submit={t('jobs.finish')}
@@ -184,9 +183,8 @@ export function FailJob({ job, print }: PrintProps) {
   const estimates = estimate.values(print);
   return (
     <CommandForm
-      title={t('forms.job.fail.title', { id: job.id, printer: print.printer })}
+      title={t('forms.job.fail.title', { job: job.id, printer: print.printer })}
       description={t('forms.job.fail.description', {
-        file: job.file,
         spool: formatSpools(print.materials) || t('materials.unknownSpool'),
       })}
       submit={t('forms.job.fail.submit')}
@@ -242,7 +240,7 @@ export function CancelJob({ job }: Readonly<{ job: Job }>) {
   );
   return (
     <CommandForm
-      title={t('forms.job.cancel.title', { id: job.id })}
+      title={t('forms.job.cancel.title', { job: job.id })}
       description={formatCancelDescription(translator, job, running)}
       submit={t('forms.job.cancel.submit')}
       danger
@@ -275,7 +273,7 @@ export function CancelJob({ job }: Readonly<{ job: Job }>) {
 /** Describes the effect of cancelling, which depends on whether the job is printing. */
 function formatCancelDescription(
   { t, grams, andList: all, printerName }: Translator,
-  { file, printer, weightMg, copies }: Job,
+  { printer, weightMg, copies }: Job,
   running: readonly Print[],
 ): string {
   if (running.length > 0) {
@@ -283,13 +281,13 @@ function formatCancelDescription(
     const where = names(running.filter((print) => !isStoppedRemotely(print)));
     const printers = names(running.filter(isStoppedRemotely));
     return [
-      where && t('forms.job.cancel.printing', { file, where }),
+      where && t('forms.job.cancel.printing', { where }),
       printers && t('live.cancelStops', { printers }),
     ]
       .join(' ')
       .trim();
   }
-  const params = { file, grams: grams(weightMg) };
+  const params = { grams: grams(weightMg) };
   if (printer === null)
     return t(copies > 1 ? 'forms.job.cancel.queueCopies' : 'forms.job.cancel.queue', params);
   return t(copies > 1 ? 'forms.job.cancel.queueOfCopies' : 'forms.job.cancel.queueOf', {

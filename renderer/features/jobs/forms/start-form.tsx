@@ -38,7 +38,7 @@ function cached(planFor: PlanFor): PlanFor {
 
 /** Starts a job on a chosen printer, with exactly the slots, spools and warnings that it shows. */
 export function StartPrint({ job, printer }: Readonly<{ job: Job; printer: string }>) {
-  const { id, file } = job;
+  const { id } = job;
   const { t } = useTranslator();
   const { tables } = useQueueShop();
   const next = useTodo()?.next;
@@ -50,8 +50,7 @@ export function StartPrint({ job, printer }: Readonly<{ job: Job; printer: strin
   return (
     <PlanContext value={planFor}>
       <CommandForm
-        title={t('forms.job.start.title', { id })}
-        description={t('forms.job.start.description', { file })}
+        title={t('forms.job.start.title', { job: id })}
         submit={<SubmitLabel />}
         isBlocked={(values) => planFor(values)?.canStart === false}
         schema={schema}

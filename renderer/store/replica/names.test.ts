@@ -1,0 +1,45 @@
+import { beforeAll, expect, it } from 'vitest';
+import { formatRefusal } from '../../../shared/contract/refusal-messages.ts';
+import { ENGLISH, withNames } from '../../../shared/i18n/translator.ts';
+import { aJob, aPrint, aPrinter } from '../../test/support/records.ts';
+import { formatPending } from '../commands/format-pending.ts';
+import { trackNames } from './names.ts';
+import { useReplica } from './replica-store.ts';
+
+let translator = ENGLISH;
+const byId = <R extends { id: string }>(record: R) => new Map([[record.id, record]]);
+
+beforeAll(() => {
+  trackNames(useReplica, (names) => (translator = withNames(ENGLISH, names)));
+  useReplica.setState(({ tables }) => ({
+    tables: {
+      ...tables,
+      printers: byId(aPrinter({ id: 'PR-1', name: 'Left' })),
+      jobs: byId(aJob({ id: 'J-1', file: 'lid.gcode' })),
+      prints: byId(aPrint({ id: 'P-1', job: 'J-1' })),
+    },
+  }));
+});
+
+it('names the records in a refusal', () => {
+  expect(formatRefusal(translator, { code: 'printerBusy', params: { printer: 'PR-1', job: 'J-1' } })).toBe(
+    'Left is still printing lid.gcode.',
+  );
+  expect(formatRefusal(translator, { code: 'changedSince', params: { kind: 'job', id: 'J-1' } })).toContain(
+    'lid.gcode',
+  );
+  expect(formatRefusal(translator, { code: 'notEnded', params: { print: 'P-1' } })).toContain('lid.gcode');
+});
+
+it('keeps an id that is taken or unknown', () => {
+  expect(formatRefusal(translator, { code: 'duplicateId', params: { kind: 'job', id: 'J-1' } })).toContain(
+    'J-1',
+  );
+  expect(translator.t('forms.job.edit', { job: 'J-2' })).toBe('Edit job J-2');
+});
+
+it('names the job that is being saved', () => {
+  expect(formatPending(translator, [{ type: 'job.hold', id: 'J-1', held: true }]).subject).toBe(
+    'job lid.gcode',
+  );
+});

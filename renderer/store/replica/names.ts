@@ -1,0 +1,45 @@
+/** What this window calls printers, jobs and prints. A record that it does not have keeps its id. */
+import type { StoreApi } from 'zustand';
+import { shallow } from 'zustand/shallow';
+import { nameOfPrint } from '../../../shared/domain/prints/names.ts';
+import type { Names } from '../../../shared/i18n/translator.ts';
+import { type Replica, useReplica } from './replica-store.ts';
+
+const [HEAD, TAIL] = [32, 14];
+
+/** Slicers put what tells files apart at both ends. */
+function cutInMiddle(name: string): string {
+  const letters = Array.from(name);
+  return letters.length > HEAD + TAIL + 1
+    ? letters.toSpliced(HEAD, letters.length - HEAD - TAIL, '…').join('')
+    : name;
+}
+
+export const fileOfJob = (id: string) => useReplica.getState().tables.jobs.get(id)?.file;
+
+export const jobName = (id: string, file = fileOfJob(id)): string => cutInMiddle(file ?? id);
+
+export function printName(id: string): string {
+  const { tables } = useReplica.getState();
+  const print = tables.prints.get(id);
+  return cutInMiddle((print && nameOfPrint(tables, print)) || id);
+}
+
+/**
+ * Reports the naming functions now and whenever a printer is renamed. That re-renders every text, so jobs and prints,
+ * which come and go all day, are looked up when a text is formatted instead.
+ */
+export function trackNames(replica: StoreApi<Replica>, onChange: (names: Names) => void): void {
+  let known = new Map<string, string>();
+  const report = () =>
+    onChange({ printerName: (id) => known.get(id) ?? id, jobName: (id) => jobName(id), printName });
+  report();
+  replica.subscribe(({ tables: { printers } }, previous) => {
+    if (printers === previous.tables.printers) return;
+    const named = [...printers.values()].filter(({ id, name }) => name !== id);
+    const names = new Map(named.map(({ id, name }) => [id, name]));
+    if (shallow(names, known)) return;
+    known = names;
+    report();
+  });
+}
