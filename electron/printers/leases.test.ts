@@ -261,3 +261,27 @@ it('doubts lookalikes after an outage of the shop, although its first leader fai
   await wait(2);
   expect(farm.connection.identityInDoubt).toBe(true);
 });
+
+it.each([
+  [5, lapsed('unobserved')],
+  [40, STARTED],
+])(
+  'after booting, doubts a Start if the first leader lasts only briefly (%i s)',
+  async (seconds, expected) => {
+    await beginUpload();
+    offsets.uptime = -farm.machine.now;
+    let leader = 'b';
+    const renew = () => {
+      const observedBy = { workstation: 'b', uptimeMs: 0 };
+      farm.shop.do({ type: 'printer.observe', seen: ['P'], lost: [], at: farm.machine.now, observedBy });
+    };
+    farm.hasMajority = false;
+    boot('a', () => leader);
+    for (let second = 0; second < seconds; second++) await wait(1).then(renew);
+    finishUpload = farm.hold('upload', 'after');
+    farm.hasMajority = true;
+    leader = 'a';
+    await wait(2);
+    expect(await outcome()).toMatchObject(expected);
+  },
+);

@@ -90,13 +90,9 @@ export class Observer {
       for (const id of this.#inherited) this.#lost.add(id);
     this.#inherited = [];
     this.#firstLeaderAt ??= uptime;
-    // A follower may have missed what the leader saw. But the first leader may fail before it has doubted any lookalikes.
+    // A follower may have missed what the leader saw. But the first leader may fail before it has committed the outage.
     if (leader !== self) {
-      const isEarly = uptime - this.#firstLeaderAt < COMMITTED_MS;
-      for (const id of this.#lost) {
-        const connection = shop().printers.get(id)?.connection;
-        if (!isEarly || !connection?.lookalikes.length || connection.identityInDoubt) this.#lost.delete(id);
-      }
+      if (uptime - this.#firstLeaderAt >= COMMITTED_MS) this.#lost.clear();
       return;
     }
     const lost = [...new Set([...lapsed, ...this.#lost])];
