@@ -5,6 +5,7 @@ import { familyOf } from '../filaments/materials.ts';
 import { accept, ById, command, edit, NO_PARAMS, notFound, refuse } from '../handler.ts';
 import { PositiveMg, Slots } from '../quantities.ts';
 import { confirmSpool, createSpool, placeSpool } from '../spools/handlers.ts';
+import { NO_LINK } from '../spools/schema.ts';
 import { byId, Id } from '../text.ts';
 import { reportedContent } from './slot-states.ts';
 import { slotOf, spoolIn } from './slots.ts';
@@ -25,7 +26,7 @@ export const linkSpool = command(
     if (!placed.ok) return placed;
     // That the two have changed places is only a guess, until a tag or a person confirms the other slot too.
     if (replaced !== id && slotOf(draft, replaced, printer) !== null)
-      edit(draft, 'spools', replaced, { doubt: 'changed' });
+      edit(draft, 'spools', replaced, { doubt: 'changed', link: NO_LINK });
     return confirmSpool(draft, id);
   },
 );

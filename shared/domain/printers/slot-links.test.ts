@@ -202,6 +202,11 @@ describe('settling a slot', () => {
     expect([shop.spool('R').doubt, shop.spool('W').doubt]).toEqual([null, 'changed']);
   });
 
+  it('gives no tag to a spool that is only guessed to have changed places', () => {
+    const shop = new Shop(WHITE, RED).move('W').move('R', 2).link('R').reports(RED, tagged('T'));
+    expect([shop.held(), shop.spool('W').tag]).toEqual(['R W?', '']);
+  });
+
   it('suggests the spool with the tag, and otherwise the emptiest like one that has no other tag', () => {
     const shop = new Shop(tagged('T')).move('W').do({ type: 'spool.move', id: 'W' });
     shop.do(spool('W3', { remainingMg: 5_000 }, { colour: 'White', hex: '#ffffff' }));
