@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { PrinterReport } from '../../../shared/contract/printer-status.ts';
+import type { CommandInput } from '../../../shared/domain/commands.ts';
 import { connect, reportsOf } from '../../../shared/domain/testing/connected.ts';
 import { printer, spool } from '../../../shared/domain/testing/shop-fixture.ts';
 import { LibraryError } from '../../api/library-interface.ts';
@@ -158,6 +159,56 @@ describe("a job's print", () => {
     farm.shop.do({ type, id: 'J' });
     expect(farm.grams[0]).toBeCloseTo(grams, -1.2);
     expect(farm.questions).toEqual(['amount']);
+  });
+
+  describe('whose end nobody saw', () => {
+    async function cutPower(kind: (typeof IMITATED_KINDS)[number] = 'bambu') {
+      const farm = await begin(new UsageFixture(kind), 'job');
+      await farm.wait(60);
+      await farm.outage(() => farm.machine.reboot());
+      return farm;
+    }
+
+    it.each(IMITATED_KINDS)('is deducted before anyone answers, on %s', async (kind) => {
+      const farm = await cutPower(kind);
+      expect(farm.grams[0]).toBeCloseTo(60, -1.2);
+      const { remainingMg, reservedMg } = farm.shop.spool('S');
+      expect(remainingMg - reservedMg).toBe(900_000);
+    });
+
+    it('is deducted while its printer stays off', async () => {
+      const farm = await begin(new UsageFixture('bambu'), 'job');
+      await farm.wait(60);
+      farm.isReachable = false;
+      await farm.wait(610);
+      expect(farm.grams[0]).toBeCloseTo(60, -1.2);
+    });
+
+    it.each<[CommandInput, number]>([
+      [{ type: 'job.fail', id: 'J', usedMg: 20_000 }, 20],
+      [{ type: 'job.cancel', id: 'J', used: [{ print: 'P-0001', usedMg: 80_000 }] }, 80],
+      [{ type: 'job.requeue', id: 'J' }, 0],
+    ])('gives way to the answer %j', async (answer, grams) => {
+      const farm = await cutPower();
+      farm.shop.do(answer);
+      expect(farm.grams[0]).toBe(grams);
+    });
+
+    it.each([30, 70])('gives way to a weighing that finds %i g used', async (grams) => {
+      const farm = await cutPower();
+      await farm.wait(5);
+      farm.shop.advance(HOUR).do({ type: 'spool.weigh', id: 'S', remainingMg: 1_000 * (1_000 - grams) });
+      farm.shop.do({ type: 'job.fail', id: 'J' });
+      expect(farm.grams[0]).toBe(grams);
+    });
+
+    it('is not deducted again by a late Spoolman report', async () => {
+      const farm = await cutPower('moonraker');
+      farm.shop.do({ type: 'spoolman.use', id: 'S', mg: 62_000, isLength: true });
+      expect(farm.grams[0]).toBe(62);
+      farm.shop.do({ type: 'job.fail', id: 'J' });
+      expect(farm.grams[0]).toBe(62);
+    });
   });
 
   it('asks about a switch to a backup spool before the print was first seen', async () => {

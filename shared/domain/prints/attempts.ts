@@ -38,6 +38,7 @@ import {
   requeueCopy,
   runningPrint,
 } from './handlers.ts';
+import { deductEstimate } from './estimate.ts';
 import { Reading } from './figures.ts';
 import { BadParts } from './rejects.ts';
 import { type Attempt, ATTEMPT_STATES, type AttemptedPrint, hasLiveAttempt } from './schema.ts';
@@ -102,6 +103,7 @@ export const advanceAttempt = command(
         ...(reason?.code === 'endUnseen' && { overAt: at }),
       },
     );
+    if (to === 'unknown') deductEstimate(draft, draft.get('prints', print.id) ?? print);
     draft.event =
       to === 'unknown' ? { action: 'print.unknown', printer: printer.id, note: job.file } : 'unlogged';
     return accept(print.id);

@@ -11,6 +11,7 @@ import { isConnected } from '../printers/connected.ts';
 import { linkSpool } from '../printers/slot-handlers.ts';
 import { load, mount, slotOf, unload } from '../printers/slots.ts';
 import { charge } from './charge.ts';
+import { refundEstimate } from './estimate.ts';
 import { deductedMg, materialsAsPlanned, withReport } from './reports.ts';
 import { ByPrint, deduct, runningPrint } from './handlers.ts';
 import type { SpoolReservation } from './schema.ts';
@@ -88,7 +89,9 @@ type Continuation = Readonly<{
 }>;
 
 /** Charges the old spool and reserves the remainder on the new one, which is overbooked by `shortMg`. */
-export function continueMaterial(draft: Draft, print: Print, old: PrintMaterial, to: Continuation) {
+export function continueMaterial(draft: Draft, running: Print, material: PrintMaterial, to: Continuation) {
+  const print = refundEstimate(draft, running);
+  const old = print.materials.find(({ tool }) => tool === material.tool) ?? material;
   releasePrint(draft, { materials: [old] });
   // From here on, the old spool's figure replaces its reports.
   const reportedMg = deductedMg(print, old.spool);

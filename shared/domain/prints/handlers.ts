@@ -21,6 +21,7 @@ import { readingWhenEnded } from './checkpoint.ts';
 import { setUnclaimed, unclaimedOn } from './claims.ts';
 import { lastPrintOf, runningPrints } from './lookup.ts';
 import { durationByClock } from './duration.ts';
+import { refundEstimate } from './estimate.ts';
 import { materialsAsPlanned } from './reports.ts';
 import { BadParts, finishParts, recountParts, SKIPPED } from './rejects.ts';
 import {
@@ -90,11 +91,12 @@ function usageByTool(
  */
 export function endPrint(
   draft: Draft,
-  print: Print,
+  running: Print,
   outcome: Outcome,
   stated: Usage,
   { at }: Meta,
 ): CommandResult | null {
+  const print = refundEstimate(draft, running);
   const usage = usageByTool({ ...print, materials: materialsAsPlanned(print) }, outcome, stated);
   if (isResult(usage)) return usage;
   const { printer, reading, materials } = print;
@@ -129,7 +131,8 @@ const endByHand: typeof endPrint = (draft, print, outcome, stated, meta) => {
 };
 
 /** Ends a print that never started, like an undone start. It leaves the plate and the spools' weights as they are. */
-export function discardPrint(draft: Draft, print: Print): void {
+export function discardPrint(draft: Draft, running: Print): void {
+  const print = refundEstimate(draft, running);
   releasePrint(draft, print);
   const unused = print.materials.map((material) => ({
     ...material,

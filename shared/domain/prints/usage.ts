@@ -13,7 +13,7 @@ export const summarise = (materials: readonly PrintMaterial[]) => ({
   usedMg: sumOf(materials, 'usedMg'),
 });
 
-/** What has been deducted from the current spool. While the print runs, only weighings do. */
+/** What has been deducted from the current spool. While the print runs, only weighings and estimates do. */
 export const weighedMg = ({ usedMg, earlier }: Pick<PrintMaterial, 'usedMg' | 'earlier'>) =>
   usedMg - sumOf(earlier, 'usedMg');
 

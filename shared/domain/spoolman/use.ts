@@ -4,6 +4,7 @@ import { printerOfToken } from '../access/jobs.ts';
 import { accept, ById, command, edit, notFound } from '../handler.ts';
 import { isConnected } from '../printers/connected.ts';
 import { addToPrint, attribute, PAUSE_MS, printerOfSpool, retract } from '../prints/attribution.ts';
+import { reduceEstimate } from '../prints/estimate.ts';
 import { Count, MAX_MG } from '../quantities.ts';
 import { balanceOf } from '../spools/schema.ts';
 import { Id } from '../text.ts';
@@ -43,8 +44,10 @@ export const use = command(
     setBalance(draft, spool, Math.min(fullMg, balanceOf(spool) - mg), { lastUsedAt: at });
     const usedMg = balanceOf(spool) - balanceOf(draft.get('spools', id) ?? spool);
     const report = { spool: id, usedMg, deductedMg: usedMg, at: at - (held?.ageMs ?? 0) };
+    if (printer !== undefined && usedMg > 0) reduceEstimate(draft, printer, id, usedMg);
     if (printer !== undefined && usedMg < 0) retract(draft, printer, id, -usedMg, at);
-    else if (print !== undefined && usedMg > 0) addToPrint(draft, print, report);
+    else if (print !== undefined && usedMg > 0)
+      addToPrint(draft, draft.get('prints', print.id) ?? print, report);
     else if (printer !== undefined && usedMg > 0)
       attribute(draft, printer, { ...report, isRunningCount }, named !== null);
     return edit(draft, 'spools', id, { openedAt: spool.openedAt ?? at });

@@ -22,11 +22,21 @@ export function recordWeighing(draft: Draft, before: Spool, at: number): void {
   const spool = draft.get('spools', id) ?? before;
   dateWeighing(draft, id, at);
   supersedeReports(draft, id);
+  for (const print of draft.runningPrintsOf(id)) confirmEstimate(draft, print, id);
   const lostMg = before.remainingMg - spool.remainingMg;
   if (lostMg !== 0) recordWeighedUsage(draft, id, lostMg, at);
   const runs = outsidePrintsOf(draft, id);
   for (const run of runs) recordOutsideUsage(draft, run, id, runs.length === 1 ? lostMg : 0);
   if (runs.length === 0) settleByWeight(draft, before, balanceOf(before) - spool.remainingMg, at);
+}
+
+/** What was deducted by estimate is now part of the weight, so it can no longer be given back. */
+function confirmEstimate(draft: Draft, print: Print, spool: Id): void {
+  const materials = print.materials.map((material) => {
+    const { estimatedMg, ...weighed } = material;
+    return material.spool === spool && estimatedMg !== undefined ? weighed : material;
+  });
+  if (materials.some((one, n) => one !== print.materials[n])) setMaterials(draft, print, materials);
 }
 
 /** The share of a print by which its last checkpoint may be behind. */
