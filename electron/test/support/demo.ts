@@ -2,9 +2,8 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { isFree } from '../../node/config/listen-addresses.ts';
 import { createTempDir, startEntry } from './fixtures.ts';
-import { freePorts } from './free-ports.ts';
+import { firstPort } from './free-ports.ts';
 import type { RunningEntry } from './run-entry.ts';
 
 export const READY = /Press Ctrl-C to stop/;
@@ -18,15 +17,6 @@ type Demo = Readonly<{
   url: (number: number) => string;
   pid: (number: number) => Promise<number>;
 }>;
-
-/** Finds a port p such that p to p+2 (HTTP) and p+10 to p+12 (peers) are free. */
-export async function firstPort(): Promise<number> {
-  for (;;) {
-    const [first = 0] = await freePorts(1);
-    const all = [0, 1, 2, 10, 11, 12].map((n) => ({ host: '127.0.0.1', port: first + n }));
-    if (first <= 65_000 && (await Promise.all(all.map(isFree))).every(Boolean)) return first;
-  }
-}
 
 export async function demo(): Promise<Demo> {
   const cwd = await createTempDir();

@@ -24,3 +24,12 @@ export async function freePorts(count: number): Promise<number[]> {
   }
   return ports;
 }
+
+/** Finds a port p for the demo, such that p to p+2 (HTTP) and p+10 to p+12 (peers) are free. */
+export async function firstPort(): Promise<number> {
+  for (;;) {
+    const [first = 0] = await freePorts(1);
+    const all = [0, 1, 2, 10, 11, 12].map((n) => ({ host: '127.0.0.1', port: first + n }));
+    if (first <= 65_000 && (await Promise.all(all.map(isFree))).every(Boolean)) return first;
+  }
+}
