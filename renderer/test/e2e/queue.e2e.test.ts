@@ -40,7 +40,7 @@ async function expectOrder(page: Page, expected: string): Promise<void> {
     const names = await handlesIn(page).evaluateAll((all) =>
       all.map((element) => element.getAttribute('aria-label')),
     );
-    return names.map((name) => (name ?? '').replace(/^Move J-/, '')).join(' ');
+    return names.map((name) => (name ?? '').replace(/^Move J-|\.gcode$/g, '')).join(' ');
   };
   await expect.poll(order).toBe(expected);
 }
