@@ -37,13 +37,16 @@ async function measureRound(browser: Browser, url: string): Promise<Measurements
     // The plan is computed again on every tick.
     await sleep(TICK_MS);
     results[`${name}: opening (ms)`] = opened - before;
-    results[`${name}: resting (% of a core)`] = (((await cpuMs()) - opened) / (performance.now() - openedAt)) * 100;
+    results[`${name}: resting (% of a core)`] =
+      (((await cpuMs()) - opened) / (performance.now() - openedAt)) * 100;
   };
 
   await page.goto(`${url}/#/settings/api`);
   await page.locator('.nav-badges [data-severity=task]').waitFor({ timeout: FARM_MS });
   await sleep(OPENING_MS);
-  const links = await page.locator(NAVIGATION).evaluateAll((all) => all.map((link) => link.getAttribute('href') ?? ''));
+  const links = await page
+    .locator(NAVIGATION)
+    .evaluateAll((all) => all.map((link) => link.getAttribute('href') ?? ''));
   for (const href of links) {
     await measure(href.slice('#/'.length), `${NAVIGATION}[href="${href}"]`);
     if (href === '#/printers') await measure('printer panel', '.printer-link');
