@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { workstationItems } from '../../../shared/attention/workstations.ts';
 import { Mode, NO_SHOP } from '../../../shared/contract/health.ts';
 import type { Health } from '../../../shared/contract/health.ts';
 import { aHealth, members } from '../testing/fake-workstation.ts';
@@ -120,16 +121,10 @@ describe('trayView', () => {
     ]);
   });
 
-  it('shows at most two health warnings', () => {
-    const warnings = ['One record was damaged.', 'Two were.', 'Three were.'].map(
-      (detail) => ({ code: 'dataDamaged', detail }) as const,
-    );
-    expect(labels(viewOf({ warnings })).slice(1, 4)).toEqual([
-      ...warnings
-        .slice(0, 2)
-        .map(({ detail }) => `A problem was found in this workstation’s data: ${detail}`),
-      'No jobs printing or queued',
-    ]);
+  it('lists a warning once, in the words of Today, even while the window is locked', () => {
+    const health = aHealth({ warnings: [{ code: 'diskLow', freeBytes: 1_000 }] });
+    const view = trayView(ENGLISH, health, noJobs, () => false, workstationItems(health));
+    expect(labels(view).slice(1)).toEqual(['Office: Disk nearly full', 'Show PrintRaft', 'Quit']);
   });
 });
 
@@ -170,7 +165,7 @@ describe('trayView with arbitrary names and states', () => {
   it('has lines of bounded length without controls, markup or lone ampersands', () => {
     fc.assert(
       fc.property(health, counts, (generated, jobs) => {
-        const view = trayView(ENGLISH, generated, jobs);
+        const view = trayView(ENGLISH, generated, jobs, undefined, workstationItems(generated));
         expect(view.tooltip.length).toBeLessThanOrEqual(127);
         for (const line of [view.tooltip, ...labels(view)]) {
           expect(line.isWellFormed()).toBe(true);

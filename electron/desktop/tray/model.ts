@@ -3,7 +3,6 @@ import type { AttentionItem } from '../../../shared/attention/item.ts';
 import { requirementOf, type TrayActionId } from '../../../shared/contract/actions.ts';
 import type { Health, Mode } from '../../../shared/contract/health.ts';
 import {
-  formatHealthWarning,
   formatShopHealth,
   formatNeededWorkstations,
   quittingStopsWrites,
@@ -28,10 +27,9 @@ const MAX_NAME_LENGTH = 24;
 const MAX_TOOLTIP_LENGTH = 127;
 const MAX_LABEL_LENGTH = 100;
 const ALLOW_ALL: Allows = () => true;
-const MAX_WARNINGS = 2;
 const MAX_ITEMS = 5;
 /** The menu begins with the shop's health, which says this already. */
-const IN_HEALTH: readonly AttentionItem['kind'][] = ['readOnly', 'workstationDown', 'warning', 'joinRequest'];
+const IN_HEALTH: readonly AttentionItem['kind'][] = ['readOnly', 'workstationDown', 'joinRequest'];
 const SEPARATOR = { kind: 'separator' } as const;
 
 const ICON: Readonly<Record<Mode, TrayState>> = {
@@ -77,12 +75,11 @@ export function trayView(
   const { message, tone } = formatShopHealth(translator, health);
   const names = formatNeededWorkstations(translator, health);
   const requests = allows('workstations.manage') ? (health.membership?.requests ?? []) : [];
-  const warnings = health.warnings
-    .slice(0, MAX_WARNINGS)
-    .map((warning) => formatHealthWarning(translator, warning).message);
-  const pressing = allows('shop.view')
-    ? items.filter(({ kind, severity }) => severity !== 'notice' && !IN_HEALTH.includes(kind))
-    : [];
+  // A workstation's warnings give away nothing of the shop's work, so they also show while the window is locked.
+  const pressing = items.filter(
+    ({ kind, severity }) =>
+      severity !== 'notice' && !IN_HEALTH.includes(kind) && (kind === 'warning' || allows('shop.view')),
+  );
   const lines = formatItems(translator, pressing);
   // A problem with the shop itself keeps the icon and the tooltip.
   const leadsWithItems = lines.length > 0 && tone === 'good';
@@ -101,7 +98,6 @@ export function trayView(
       ...requests.map(({ name }) =>
         textItem(t('actions.tray.wantsToJoin', { name: sanitiseLine(name, MAX_NAME_LENGTH) })),
       ),
-      ...warnings.map(textItem),
       ...(lines.length > 0 ? [SEPARATOR, ...lines.map(textItem)] : []),
       ...(health.mode === 'noShop' || !allows('shop.view') || (lines.length > 0 && !hasJobs)
         ? []
