@@ -16,10 +16,10 @@ import { SpoolGroupRow, SpoolRow } from './spool-row.tsx';
 import { USUAL_DIAMETER_UM } from '../../../shared/domain/filaments/schema.ts';
 import { Allowed } from '../../components/allowed.tsx';
 
-type FilamentCardProps = Readonly<{ filament: Filament; spools: readonly Spool[] }>;
+type FilamentCardProps = Readonly<{ filament: Filament; spools: readonly Spool[]; isBrief: boolean }>;
 
 /** A filament and its spools. Each row re-renders only when its own spool changes. */
-export function FilamentCard({ filament, spools }: FilamentCardProps) {
+export function FilamentCard({ filament, spools, isBrief }: FilamentCardProps) {
   const { t } = useTranslator();
   const left = spools.reduce((sum, spool) => sum + (spool.retired ? 0 : spool.remainingMg), 0);
   const isUnknown = left === 0 && spools.some((spool) => !spool.retired && spool.spoolman.weightUnknown);
@@ -34,7 +34,7 @@ export function FilamentCard({ filament, spools }: FilamentCardProps) {
       {spools.length === 0 ? (
         <p className="muted card-none">{t('filament.card.noSpools')}</p>
       ) : (
-        <Spools filament={filament.id} spools={spools} />
+        <Spools filament={filament.id} spools={spools} isBrief={isBrief} />
       )}
     </article>
   );
@@ -42,10 +42,14 @@ export function FilamentCard({ filament, spools }: FilamentCardProps) {
 
 const ROW_HEIGHT = 36;
 
-function Spools({ filament, spools }: Readonly<{ filament: string; spools: readonly Spool[] }>) {
+function Spools({
+  filament,
+  spools,
+  isBrief,
+}: Omit<FilamentCardProps, 'filament'> & Readonly<{ filament: string }>) {
   const { t } = useTranslator();
   const [open, setOpen] = useState(EMPTY_SELECTION);
-  const lines = useMemo(() => spoolLines(spools, open.ids), [spools, open]);
+  const lines = useMemo(() => spoolLines(spools, open.ids, isBrief), [spools, open, isBrief]);
   return (
     <table
       role="table"

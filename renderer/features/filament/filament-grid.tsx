@@ -10,6 +10,8 @@ import { FilamentCard } from './filament-card.tsx';
 
 /** Cards rendered per batch. */
 const BATCH_SIZE = 12;
+/** With more spools than this on the page, each card sums up its own in one row. */
+const MAX_LISTED_SPOOLS = 60;
 
 /** One card per filament, with its spools. */
 export const FilamentGrid = memo(function FilamentGrid({ filter }: Readonly<{ filter: FilamentFilter }>) {
@@ -22,11 +24,12 @@ export const FilamentGrid = memo(function FilamentGrid({ filter }: Readonly<{ fi
   );
   const [renderedCount, sentinel] = useIncrementalRender(groups.length, BATCH_SIZE);
   if (groups.length === 0) return <NoResults search={filter.search.trim()} />;
+  const isBrief = groups.flatMap((group) => group.spools).length > MAX_LISTED_SPOOLS;
   return (
     <>
       <div className="shelf">
         {groups.slice(0, renderedCount).map(({ filament, spools }) => (
-          <FilamentCard key={filament.id} filament={filament} spools={spools} />
+          <FilamentCard key={filament.id} filament={filament} spools={spools} isBrief={isBrief} />
         ))}
       </div>
       {sentinel}

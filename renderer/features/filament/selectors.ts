@@ -125,14 +125,14 @@ export function filamentGroups(
 /** Spools of one filament that share a row. */
 export type SpoolGroup = Readonly<{
   id: string;
-  kind: 'loaded' | 'full';
+  kind: 'loaded' | 'full' | 'all';
   spools: readonly Spool[];
   isOpen: boolean;
 }>;
 export type SpoolLine = SpoolGroup | Readonly<{ id: string; spool: Spool }>;
 
 /** Loaded spools differ in weight, so a few are better seen one by one. */
-const SMALLEST_GROUP = { loaded: 4, full: 2 };
+const SMALLEST_GROUP = { loaded: 4, full: 2, all: 2 };
 
 const isLoaded = (spool: Spool) => spool.printer !== null && getSpoolWarning(spool) === null;
 
@@ -147,8 +147,13 @@ const isSpare = (spool: Spool) =>
  * The rows of a filament's card. Loaded spools share one, and so do unopened spools of one weight and note. A spool with
  * a warning always has its own.
  * @param open the ids of the groups that are followed by their spools
+ * @param isBrief puts all spools without a warning in one row
  */
-export function spoolLines(spools: readonly Spool[], open: ReadonlySet<string>): readonly SpoolLine[] {
+export function spoolLines(
+  spools: readonly Spool[],
+  open: ReadonlySet<string>,
+  isBrief = false,
+): readonly SpoolLine[] {
   const single = (spool: Spool): SpoolLine => ({ id: spool.id, spool });
   const fold = (kind: SpoolGroup['kind'], key: string, group: readonly Spool[]): SpoolLine[] => {
     if (group.length < SMALLEST_GROUP[kind]) return group.map(single);
@@ -157,13 +162,22 @@ export function spoolLines(spools: readonly Spool[], open: ReadonlySet<string>):
     const isOpen = open.has(id);
     return [{ id, kind, spools: group, isOpen }, ...(isOpen ? group.map(single) : [])];
   };
-  const active = spools.filter(({ retired }) => !retired);
+  const active = spools.filter((spool) => !spool.retired);
+  const retired = spools.filter((spool) => spool.retired).map(single);
+  if (isBrief) {
+    const isFine = (spool: Spool) => getSpoolWarning(spool) === null;
+    return [
+      ...active.filter((spool) => !isFine(spool)).map(single),
+      ...fold('all', '', active.filter(isFine)),
+      ...retired,
+    ];
+  }
   const alike = groupBy(active.filter(isSpare), ({ remainingMg, note }) => `${remainingMg} ${note}`);
   return [
     ...active.filter((spool) => !isLoaded(spool) && !isSpare(spool)).map(single),
     ...fold('loaded', '', active.filter(isLoaded)),
     ...[...alike].flatMap(([key, group]) => fold('full', key, group)),
-    ...spools.filter(({ retired }) => retired).map(single),
+    ...retired,
   ];
 }
 

@@ -39,3 +39,13 @@ it('folds many loaded spools, but not one that is running low', () => {
   expect(ids(spoolLines([...loaded, low], new Set()))).toEqual(['low', ['A', 'B', 'C', 'D']]);
   expect(ids(spoolLines(loaded.slice(1), new Set()))).toEqual(['B', 'C', 'D']);
 });
+
+it('folds all spools of a long page, except those that are running low', () => {
+  const spools = [
+    spool('A'),
+    spool('B', { printer: 'P', slot: 1 }),
+    spool('C', { remainingMg: 500_000 }),
+    spool('low', { remainingMg: 5_000 }),
+  ];
+  expect(ids(spoolLines(spools, new Set(), true))).toEqual(['low', ['A', 'B', 'C']]);
+});

@@ -77,7 +77,7 @@ export function SpoolGroupRow({
   const facts =
     kind === 'full'
       ? [t('filament.group.each', { weight: roundedWeight(remainingMg) }), places, note]
-      : [roundedWeight(stock(spools).remainingMg), places];
+      : [kind === 'loaded' && roundedWeight(stock(spools).remainingMg), places];
   const Chevron = isOpen ? ChevronDown : ChevronRight;
   return (
     <tr {...position} role="row" className="spool-group">

@@ -37,7 +37,12 @@ export const filament: Translation<typeof english> = {
     left: 'Rest {{left}}',
     more: 'Mehr zu {{id}}',
   },
-  group: { loaded: '{{number}} in Druckern', full: '{{number}} volle Spulen', each: 'je {{weight}}' },
+  group: {
+    all: '{{number}} Spulen',
+    loaded: '{{number}} in Druckern',
+    full: '{{number}} volle Spulen',
+    each: 'je {{weight}}',
+  },
   reorder: {
     title: 'Nachzubestellen',
     left: '{{free}} frei, {{missing}} fehlen bis {{below}}',

@@ -35,7 +35,12 @@ export const filament = {
     left: '{{left}} left',
     more: 'More actions for {{id}}',
   },
-  group: { loaded: '{{number}} in printers', full: '{{number}} full spools', each: '{{weight}} each' },
+  group: {
+    all: '{{number}} spools',
+    loaded: '{{number}} in printers',
+    full: '{{number}} full spools',
+    each: '{{weight}} each',
+  },
   reorder: {
     title: 'To reorder',
     left: '{{free}} free, {{missing}} short of {{below}}',
