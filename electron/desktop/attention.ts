@@ -75,13 +75,12 @@ export function watchItems(source: LiveSource, onChange: (items: Items) => void)
 }
 
 /** The loss of the majority has its own notifications, which also tell of its return. */
-const isAlarm = ({ kind, severity }: AttentionItem) =>
-  kind === 'paused' || (severity === 'trouble' && kind !== 'readOnly');
+const isAlarm = ({ kind, severity }: AttentionItem) => severity === 'trouble' && kind !== 'readOnly';
 
 /** Whoever releases a printer after a fault knows that its print has failed. */
 const alarmKey = ({ id, kind, subject }: AttentionItem) => (kind === 'failed' ? `fault/${subject.id}` : id);
 
-/** Calls `onAlarms` with new trouble and new pauses. Returns a function that stops watching. */
+/** Calls `onAlarms` with new trouble. Returns a function that stops watching. */
 export function watchAlarms(source: LiveSource, onAlarms: (items: Items) => void): () => void {
   const seenAt = new Map<string, number>();
   return sample(

@@ -80,7 +80,7 @@ export function findAlarms(shop: Shop, statuses: Statuses, items: readonly Atten
 
 /** A failed print has its own event. A plain pause or a dead spare workstation is only a task, but nobody may know of it. */
 const isAlarm = ({ kind, severity }: AttentionItem) =>
-  kind === 'paused' || kind === 'workstationDown' || (severity === 'trouble' && kind !== 'failed');
+  kind === 'workstationDown' || (severity === 'trouble' && kind !== 'failed');
 
 /** A held printer's item names its first fault, which must not hide a later one. */
 function withReportedFault(item: AttentionItem, status: PrinterStatus | undefined): AttentionItem[] {

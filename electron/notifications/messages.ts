@@ -100,7 +100,7 @@ export function stateTopics(
   const topics = new Map<string, string>();
   const printers = { printing: 0, free: 0, plate: 0, maintenance: 0 };
   const stops = attentionItems({ shop, statuses, health: null, now: Date.now() }).filter(
-    ({ kind, severity }) => severity === 'trouble' || kind === 'paused',
+    ({ severity }) => severity === 'trouble',
   );
   for (const [id, printer] of shop.printers) {
     const stop = stops.find(({ subject }) => subject.id === id);

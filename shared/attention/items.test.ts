@@ -74,6 +74,10 @@ describe('printers', () => {
     shop.do({ type: 'printer.release', id: 'P1' });
     expect(list(shop)[0]).toMatchObject({ id: 'failed/P1', severity: 'trouble' });
     expect(ids(shop)).not.toContain('held');
+    // The count is that of the filter on Jobs.
+    shop.do(fileJob('B'), { type: 'job.hold', id: 'B', held: true });
+    expect(list(shop).find(({ id }) => id === 'held')).toMatchObject({ jobs: [{ id: 'A' }, { id: 'B' }] });
+    shop.do({ type: 'job.hold', id: 'B', held: false });
     expect(ids(shop.do(clearPlate(shop, 'P1')))).toContain('held');
   });
 
@@ -84,7 +88,13 @@ describe('printers', () => {
     ['offline/P1', UNREACHABLE],
     ['offline/P1', { state: 'off' }],
   ])('lists %s during a print', (id, report) => {
-    expect(ids(printingShop(), { P1: report })).toEqual([id]);
+    expect(list(printingShop(), { P1: report })).toMatchObject([{ id, severity: 'trouble' }]);
+  });
+
+  it('words a lost connection without the system’s error code', () => {
+    const problem = { code: 'unreachable', detail: 'ECONNREFUSED' } as const;
+    const [item] = list(printingShop(), { P1: { state: 'offline', problem } });
+    expect(formatItem(ENGLISH, item!).detail).toBe(ENGLISH.t('live.problems.unreachable'));
   });
 
   it('raises no alarm for idle printers that are switched off, but does for a wrong key', () => {

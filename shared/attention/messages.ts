@@ -3,6 +3,7 @@ import { formatMaterial } from '../contract/blocker-messages.ts';
 import { formatAwaited, formatHealthWarning } from '../contract/health-messages.ts';
 import { formatPrinterProblem } from '../contract/printer-messages.ts';
 import type { PrinterFault } from '../contract/printer-status.ts';
+import type { AttemptReason } from '../domain/printers/connection.ts';
 import type { Translator } from '../i18n/translator.ts';
 import type { AttentionItem, ItemOf, Named } from './item.ts';
 
@@ -36,6 +37,15 @@ const namesOf = (list: readonly Named[]) => list.map(({ name }) => shorten(name)
 /** The printer's own words. */
 const quote = (fault: PrinterFault | null) =>
   fault?.text && fault.code ? `${fault.text} (${fault.code})` : fault?.text || (fault?.code ?? '');
+
+/** The detail of these is the system's error code, such as `ECONNREFUSED`. Testing the connection shows it. */
+const NETWORK_PROBLEMS: readonly AttemptReason['code'][] = ['unreachable', 'badResponse'];
+
+const formatProblem = (translator: Translator, problem: AttemptReason) =>
+  formatPrinterProblem(
+    translator,
+    NETWORK_PROBLEMS.includes(problem.code) ? { ...problem, detail: '' } : problem,
+  );
 
 export function formatItem(translator: Translator, item: AttentionItem): ItemText {
   const [title, detail = ''] = titleAndDetail(translator, item);
@@ -73,17 +83,14 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
       return [
         t(item.print ? 'attention.titles.lost' : 'attention.titles.offline'),
         item.newAddress === null
-          ? formatPrinterProblem(translator, item.problem)
+          ? formatProblem(translator, item.problem)
           : t('attention.newAddress', { address: item.newAddress.replace(/^\w+:\/\/|\?.*/g, '') }),
       ];
     case 'unknownOutcome':
     case 'notStarted':
-      return [
-        t(`attention.titles.${item.kind}`),
-        item.reason ? formatPrinterProblem(translator, item.reason) : '',
-      ];
+      return [t(`attention.titles.${item.kind}`), item.reason ? formatProblem(translator, item.reason) : ''];
     case 'notReady':
-      return [t('attention.titles.notReady'), formatPrinterProblem(translator, item.problem)];
+      return [t('attention.titles.notReady'), formatProblem(translator, item.problem)];
     case 'failed':
       return [t(`attention.titles.${item.outcome}`), item.reason];
     case 'failures':

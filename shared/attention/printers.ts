@@ -10,7 +10,7 @@ import { SETUP_PROBLEMS } from '../domain/printers/connection.ts';
 import { lastPrintsByPrinter } from '../domain/printers/last-prints.ts';
 import { standingFault } from '../domain/printers/machine.ts';
 import { reportedContent } from '../domain/printers/slot-states.ts';
-import { printName, runName } from '../domain/prints/names.ts';
+import { nameOfPrint, runName } from '../domain/prints/names.ts';
 import { usageQuestions } from '../domain/prints/questions.ts';
 import { isUnresolved } from '../domain/prints/resolution.ts';
 import { settingsOf } from '../domain/settings/schema.ts';
@@ -46,10 +46,9 @@ const subjectOf = ({ id, name }: Printer): Subject => ({ type: 'printer', id, na
 
 export const namedJob = ({ jobs }: Shop, id: string): Named => ({ id, name: jobs.get(id)?.file ?? id });
 
-function summarise({ jobs, files }: Shop, print: Print): PrintSummary {
-  const job = jobs.get(print.job ?? '');
-  const name = printName(print, job) || (files.get(print.fileId ?? '')?.name ?? '');
-  return { id: print.id, name, job: print.job, customer: job?.customer ?? '' };
+function summarise(shop: Shop, print: Print): PrintSummary {
+  const job = shop.jobs.get(print.job ?? '');
+  return { id: print.id, name: nameOfPrint(shop, print), job: print.job, customer: job?.customer ?? '' };
 }
 
 function runningOn(shop: Shop, { print, connection }: Printer): PrintSummary | null {
@@ -170,8 +169,7 @@ function reportedItem(facts: Facts, hasFault: boolean): AttentionItem | null {
   if (asks)
     return { ...about('question', 'trouble', subject), action: 'openPrinter', text: busyWith.text, print };
   const [fault = null] = faults;
-  if (state === 'paused')
-    return { ...about('paused', fault ? 'trouble' : 'task', subject), action: 'resume', fault, print };
+  if (state === 'paused') return { ...about('paused', 'trouble', subject), action: 'resume', fault, print };
   const problem = state === 'idle' ? (status.problem ?? storageProblem(status)) : null;
   if (problem === null || !settingsOf(shop).printerControl) return null;
   // The failed start says so already.

@@ -1,20 +1,20 @@
 /** What the queue and its settings need. Jobs with the same problem share an item, so that they bury nothing. */
 import { inQueueOrder } from '../domain/jobs/queue.ts';
-import { awaitsApproval } from '../domain/jobs/schema.ts';
+import { awaitsApproval, isOnHold } from '../domain/jobs/schema.ts';
 import type { Shop } from '../domain/model.ts';
 import { settingsOf } from '../domain/settings/schema.ts';
 import { about, type AttentionItem, type Severity, SHOP } from './item.ts';
 import { type AttentionPlan, hasDueJobs } from './plan.ts';
 import { namedJob } from './printers.ts';
 
-/** @param covered the jobs that a printer's item deals with */
+/** @param covered the jobs that a printer's item deals with. They are counted as on hold, but need no item of their own. */
 export function queueItems(shop: Shop, plan: AttentionPlan, covered: ReadonlySet<string>): AttentionItem[] {
   const open = [...shop.jobs.values()].filter(({ completedAt }) => completedAt === null);
   const group = (kind: 'late' | 'unfit' | 'held', severity: Severity, ids: readonly string[] = []) => {
     const jobs = ids.filter((id) => shop.jobs.get(id)?.completedAt === null).map((id) => namedJob(shop, id));
     return jobs.length === 0 ? [] : [{ ...about(kind, severity, SHOP), action: 'openJobs', jobs } as const];
   };
-  const held = open.filter((job) => job.held && !covered.has(job.id)).sort(inQueueOrder);
+  const held = open.filter(isOnHold).sort(inQueueOrder);
   const hasPrinters = [...shop.printers.values()].some(({ retired }) => !retired);
   return [
     ...open.filter(awaitsApproval).map(({ id, file, customer }): AttentionItem => ({
@@ -28,11 +28,7 @@ export function queueItems(shop: Shop, plan: AttentionPlan, covered: ReadonlySet
       plan.late?.map(({ job }) => job),
     ),
     ...group('unfit', 'task', hasPrinters ? plan.agenda?.unfit : []),
-    ...group(
-      'held',
-      'notice',
-      held.map(({ id }) => id),
-    ),
+    ...group('held', 'notice', held.every(({ id }) => covered.has(id)) ? [] : held.map(({ id }) => id)),
     ...stockItems(plan),
     ...(hasPrinters ? settingsItems(shop) : []),
   ];

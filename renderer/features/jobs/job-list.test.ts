@@ -50,6 +50,18 @@ describe('the list', () => {
     ).toBe(expected);
   });
 
+  it('keeps the head of the queue in view however many jobs are in trouble', () => {
+    const held = Array.from({ length: 20 }, (_, n) => ({ ...shop.job('Held'), id: `H${n}` }));
+    const sorted = sortJobs([...queue, ...held], { column: 'status', descending: false }, context);
+    expect(
+      sorted
+        .slice(0, 8)
+        .map(({ id }) => id)
+        .join(' '),
+    ).toBe('Late Short Held H0 H1 Next Load H2');
+    expect(sorted).toHaveLength(25);
+  });
+
   it.each<[Partial<JobCriteria>, string]>([
     [{ subset: 'late' }, 'Late'],
     [{ subset: 'held' }, 'Held'],

@@ -1,7 +1,7 @@
 /** Filters and sorts the list of jobs. */
 import type { Forecast } from '../../../shared/dispatch/forecast.ts';
 import type { Outlook } from '../../../shared/dispatch/outlook.ts';
-import { awaitsApproval } from '../../../shared/domain/jobs/schema.ts';
+import { awaitsApproval, isOnHold } from '../../../shared/domain/jobs/schema.ts';
 import { customerKey } from '../../../shared/domain/jobs/search.ts';
 import type { Job, Shop } from '../../../shared/domain/model.ts';
 import { unique } from '../../../shared/domain/text.ts';
@@ -30,13 +30,14 @@ export type JobOrder = Readonly<{ column: (typeof SORT_COLUMNS)[number]; descend
 export type ListContext = Pick<Shop, 'spools' | 'filaments' | 'prints'> &
   Readonly<{ forecast: Pick<Forecast, 'jobs' | 'timelines'> | null; self: string | null | undefined }>;
 
-const isHeld = ({ held, completedAt }: Job) => held && completedAt === null;
+/** Only this many jobs in trouble go first, so that the head of the queue stays in view. The filters show them all. */
+const MAX_RAISED = 5;
 
 /** Late jobs come first, then blocked ones, then those that a person has to release. */
 function troubleRank(job: Job, outlook: Outlook | undefined): number {
   if (outlook?.late) return 0;
   if (outlook?.obstacle?.code === 'blocked') return 1;
-  return isHeld(job) || awaitsApproval(job) ? 2 : 3;
+  return isOnHold(job) || awaitsApproval(job) ? 2 : 3;
 }
 
 export function isInSubset(job: Job, subset: JobSubset, { forecast, self }: ListContext): boolean {
@@ -47,7 +48,7 @@ export function isInSubset(job: Job, subset: JobSubset, { forecast, self }: List
     case 'blocked':
       return outlook?.obstacle?.code === 'blocked';
     case 'held':
-      return isHeld(job);
+      return isOnHold(job);
     case 'unapproved':
       return awaitsApproval(job);
     case 'mine':
@@ -127,7 +128,7 @@ export function sortJobs(
   { column, descending }: JobOrder,
   context: ListContext,
 ): readonly Job[] {
-  return jobs
+  const sorted = jobs
     .map((job) => ({ job, value: sortValue(job, column, context) }))
     .sort(({ value: a }, { value: b }) => {
       if (a === null || b === null) return Number(a === null) - Number(b === null);
@@ -135,4 +136,5 @@ export function sortJobs(
       return descending ? -difference : difference;
     })
     .map(({ job }) => job);
+  return column === 'status' ? [...new Set([...sorted.slice(0, MAX_RAISED), ...jobs])] : sorted;
 }

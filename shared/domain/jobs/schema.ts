@@ -216,3 +216,6 @@ export const holdsStock = (job: Job) =>
 /** Whether those copies need a material without an assigned spool. */
 export const needsAllocation = (job: Job) =>
   holdsStock(job) && job.materials.some(({ spool }) => spool === null);
+
+export const isOnHold = ({ held, completedAt }: Pick<Job, 'held' | 'completedAt'>): boolean =>
+  held && completedAt === null;

@@ -6,8 +6,8 @@ export const today: Translation<typeof english> = {
   counts: {
     trouble_one: '1 Störung',
     trouble_other: '{{count}} Störungen',
-    task_one: '1 Aufgabe',
-    task_other: '{{count}} Aufgaben',
+    task_one: '1 zu tun',
+    task_other: '{{count}} zu tun',
     notice_one: '1 für später',
     notice_other: '{{count}} für später',
   },

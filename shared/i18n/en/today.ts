@@ -2,10 +2,10 @@
 export const today = {
   list: 'What needs you',
   counts: {
-    trouble_one: '1 problem',
-    trouble_other: '{{count}} problems',
-    task_one: '1 task',
-    task_other: '{{count}} tasks',
+    trouble_one: '1 in trouble',
+    trouble_other: '{{count}} in trouble',
+    task_one: '1 to do',
+    task_other: '{{count}} to do',
     notice_one: '1 for later',
     notice_other: '{{count}} for later',
   },
