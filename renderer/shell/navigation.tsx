@@ -14,7 +14,7 @@ import { useRef } from 'react';
 import { MenuContent } from '../components/menu-content.tsx';
 import { useTranslator } from '../store/preferences/language-store.ts';
 import { jobCounts } from '../features/jobs/selectors.ts';
-import { useAttention } from '../features/today/attention-store.ts';
+import { useAttention, useIsAttentionComplete } from '../features/today/attention-store.ts';
 import { useReplica } from '../store/replica/replica-store.ts';
 import { routeHref, type Screen, type Section, sectionOf, SECTIONS } from './route.ts';
 
@@ -100,7 +100,8 @@ function MoreMenu({ section }: Readonly<{ section: Section }>) {
 /** Trouble is counted apart, so that routine tasks do not hide it. */
 function AttentionCount() {
   const { t, number } = useTranslator();
-  const items = useAttention();
+  const isComplete = useIsAttentionComplete();
+  const items = useAttention().filter(({ severity }) => isComplete || severity === 'trouble');
   const others = items.filter(({ severity }) => severity !== 'trouble');
   const trouble = items.length - others.length;
   if (items.length === 0) return null;

@@ -36,10 +36,14 @@ function watchShop(listener: () => void): () => void {
   };
 }
 
+/** Has no result until the records have loaded, since that of an empty shop would pass for the real one. */
 export const storeOf = <T>(compute: (input: PlanInput) => Generator<undefined, T>) =>
-  createSlicedStore(() => compute({ ...toPlanInput(getLiveShop(), Date.now()), halt: getHalt() }), watchShop);
+  createSlicedStore(function* () {
+    if (useReplica.getState().index === null) return null;
+    return yield* compute({ ...toPlanInput(getLiveShop(), Date.now()), halt: getHalt() });
+  }, watchShop);
 
-export const todoStore = storeOf(agenda);
+export const agendaStore = storeOf(agenda);
 export const forecastStore = storeOf(function* (input) {
   return { ...(yield* forecast(input)), now: input.now };
 });
@@ -54,8 +58,8 @@ const planStore = storeOf(function* (input) {
   };
 });
 
-/** Null until it has been computed. */
-export const useTodo = () => useSyncExternalStore(todoStore.subscribe, todoStore.get);
+/** By printer. Undefined until they have been computed. */
+export const useNextJobs = () => useSyncExternalStore(agendaStore.subscribe, agendaStore.get)?.next;
 
 /** Null until it has been computed. */
 export const useForecast = () => useSyncExternalStore(forecastStore.subscribe, forecastStore.get);
@@ -76,7 +80,7 @@ export const usePlan = <T>(select: (plan: NonNullable<ReturnType<typeof planStor
 export const useOutlook = (job: string) => useSelection(forecastStore, ({ jobs }) => jobs.get(job) ?? null);
 
 /** Selects plain data from the spool changes, starts and next jobs. Null until they have been computed. */
-export const useAgenda = <T>(select: (agenda: Agenda) => T): T | null => useSelection(todoStore, select);
+export const useAgenda = <T>(select: (agenda: Agenda) => T): T | null => useSelection(agendaStore, select);
 
 /** The printers on which a job is next, or null if there are none. */
 export const usePlannedPrinters = (job: string): readonly string[] | null =>

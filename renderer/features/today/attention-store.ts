@@ -7,11 +7,12 @@ import type { PrinterStatus } from '../../../shared/contract/printer-status.ts';
 import { allowsFor } from '../../../shared/contract/requirements.ts';
 import { TICK_MS } from '../../lib/clock.ts';
 import { groupBy, weakMemo } from '../../lib/collections.ts';
+import type { SlicedStore } from '../../lib/sliced-store.ts';
 import { shareStructure } from '../../lib/structural-sharing.ts';
 import { useAuth } from '../../store/access/auth-store.ts';
 import { getLiveShop, subscribeToLiveShop } from '../../store/live/use-live-shop.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
-import { forecastStore, storeOf, todoStore } from '../dispatch/plan-store.ts';
+import { forecastStore, storeOf, agendaStore } from '../dispatch/plan-store.ts';
 
 type Items = readonly AttentionItem[];
 
@@ -40,7 +41,7 @@ function update(): void {
   const { tables: shop, statuses } = getLiveShop();
   const { health: lastHealth, connection } = useReplica.getState();
   const health = connection === 'connected' ? lastHealth : null;
-  const plan = { agenda: todoStore.get(), late: forecastStore.get()?.late, stock: stockStore.get() };
+  const plan = { agenda: agendaStore.get(), late: forecastStore.get()?.late, stock: stockStore.get() };
   const identity = useAuth.getState().session?.identity ?? null;
   const now = Date.now();
   const states = [...statuses.values()].map(statusKey).join();
@@ -49,9 +50,10 @@ function update(): void {
   inputs = next;
 
   const known = new Map(items.map((item) => [item.id, item]));
-  const found = attentionItems({ shop, statuses, health, now, plan, allows: allowsFor(identity) }).map(
-    (item) => shareStructure(known.get(item.id), item),
-  );
+  const found = attentionItems({ shop, statuses, health, now, plan, allows: allowsFor(identity) })
+    // Without the agenda, a plate would be offered before the spool change that has to come first.
+    .filter(({ severity }) => plan.agenda !== null || severity === 'trouble')
+    .map((item) => shareStructure(known.get(item.id), item));
   if (isSame(items, found)) return;
   items = found;
   const groups = groupBy(items, ({ subject }) => (subject.type === 'printer' ? subject.id : ''));
@@ -78,7 +80,7 @@ function subscribe(listener: () => void): () => void {
     const sources = [
       subscribeToLiveShop,
       useAuth.subscribe,
-      todoStore.subscribe,
+      agendaStore.subscribe,
       forecastStore.subscribe,
       stockStore.subscribe,
     ];
@@ -94,8 +96,17 @@ function subscribe(listener: () => void): () => void {
   };
 }
 
-/** Everything that needs a person, worst first. */
-export const useAttention = (): Items => useSyncExternalStore(subscribe, () => items);
+export const attentionStore = { subscribe, get: () => items };
+
+/** Everything that needs a person, worst first. Trouble is known at once, and the rest a moment later. */
+export const useAttention = (): Items => useSyncExternalStore(subscribe, attentionStore.get);
+
+const useIsComputed = (store: SlicedStore<unknown>) =>
+  useSyncExternalStore(store.subscribe, () => store.get() !== null);
+
+/** Whether every item is known. Until then, only trouble can be counted. */
+export const useIsAttentionComplete = (): boolean =>
+  [useIsComputed(agendaStore), useIsComputed(forecastStore), useIsComputed(stockStore)].every(Boolean);
 
 /** One printer's items, worst first. Re-renders only when they change. */
 export const usePrinterAttention = (printer: string): Items =>

@@ -5,9 +5,8 @@ import { ScreenHeader } from '../../components/screen-header.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { Checklist } from '../checklist/checklist.tsx';
-import { useAgenda } from '../dispatch/plan-store.ts';
 import { SampleRecords } from '../samples/sample-records.tsx';
-import { useAttention } from './attention-store.ts';
+import { useAttention, useIsAttentionComplete } from './attention-store.ts';
 import { FinishingNext } from './finishing-next.tsx';
 import { TodayRow } from './today-row.tsx';
 import { useSteadyRows } from './use-steady-rows.ts';
@@ -21,12 +20,14 @@ export function TodayScreen() {
   const [rows, listProps] = useSteadyRows(items);
   const [shown, setShown] = useState(PAGE);
   // Neither an unfinished plan nor an unreachable workstation shows that all is well.
-  const isPlanned = useAgenda(() => true) === true;
+  const isPlanned = useIsAttentionComplete();
   const isConnected = useReplica(({ connection }) => connection === 'connected');
   const isEmpty = useReplica(({ tables }) => tables.printers.size === 0);
   const summary = SEVERITIES.flatMap((severity) => {
     const count = items.filter((item) => item.severity === severity).length;
-    return count === 0 ? [] : t(`today.counts.${severity}`, { count });
+    return count === 0 || (!isPlanned && severity !== 'trouble')
+      ? []
+      : t(`today.counts.${severity}`, { count });
   });
   return (
     <>

@@ -13,7 +13,7 @@ import { toolField } from '../../../components/forms/schemas/material-list.ts';
 import { useRunCommand } from '../../../store/commands/command-context.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
-import { useTodo } from '../../dispatch/plan-store.ts';
+import { useNextJobs } from '../../dispatch/plan-store.ts';
 import { useQueueShop } from '../queue-store.ts';
 import { planStart, type StartPlan } from '../start-plan.ts';
 import { PrinterOptions } from './record-options.tsx';
@@ -41,7 +41,7 @@ export function StartPrint({ job, printer }: Readonly<{ job: Job; printer: strin
   const { id } = job;
   const { t } = useTranslator();
   const { tables } = useQueueShop();
-  const next = useTodo()?.next;
+  const next = useNextJobs();
   const planFor = useMemo(
     () => cached((values) => planStart(tables, job, values, next)),
     [tables, job, next],
