@@ -3,6 +3,7 @@ import { variantFor } from '../../../shared/domain/jobs/variants.ts';
 import type { Job, Print } from '../../../shared/domain/model.ts';
 import type { MappedMaterial } from '../../../shared/domain/preflight/mapping.ts';
 import { sumOf } from '../../../shared/domain/quantities.ts';
+import { routeHref } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { formatRunOut } from '../../lib/format-job.ts';
@@ -36,7 +37,9 @@ export function JobSummary({ job, printer: printerId, print, spools = [] }: JobS
     <div className="job-facts">
       <JobThumbnail job={{ fileId, plateIndex }} />
       <p className="file" title={name}>
-        <FileName file={name} />
+        <a href={routeHref('jobs', job.id)}>
+          <FileName file={name} />
+        </a>
       </p>
       <p className="job-spool">
         <MaterialChips materials={materials} />

@@ -64,18 +64,25 @@ const suggestionsFor = suggester();
 const onFreePrinters = suggester((printer) => recordBlockers(printer).every(({ code }) => code === 'plate'));
 const onClearPrinters = suggester((printer) => recordBlockers(printer).length === 0);
 
-/** By printer, the jobs that name or fit it, in queue order. */
-const jobsByPrinter = weakMemo((shop: QueueShop): ReadonlyMap<string, readonly string[]> => {
-  const byPrinter = new Map([...shop.printers.keys()].map((id): [string, string[]] => [id, []]));
-  for (const { id, held, printer: named } of [...shop.jobs.values()].filter(isWaiting).sort(inQueueOrder)) {
-    if (named !== null) byPrinter.get(named)?.push(id);
-    else if (!held)
-      for (const { printer, obstacles } of suggestionsFor(shop, id)?.places ?? [])
-        if (obstacles.every((one) => isUnavailability(one) || needsLoading(one)))
-          byPrinter.get(printer)?.push(id);
-  }
-  return byPrinter;
-});
+const isNear = (obstacles: readonly Blocker[]) =>
+  obstacles.every((one) => isUnavailability(one) || needsLoading(one));
+
+/** The jobs that name or fit a printer, in queue order. It looks at no other printer, so that its panel opens quickly. */
+const jobsOfPrinter = weakMemo((shop: QueueShop) =>
+  weakMemo((printer: Printer): readonly string[] => {
+    const fits = (job: Job) =>
+      matcherOf(shop)
+        .suggest(job, ({ id }) => id === printer.id)
+        .places.some(({ obstacles }) => isNear(obstacles));
+    return [...shop.jobs.values()]
+      .filter(
+        (job) =>
+          isWaiting(job) && (job.printer === null ? !job.held && fits(job) : job.printer === printer.id),
+      )
+      .sort(inQueueOrder)
+      .map(({ id }) => id);
+  }),
+);
 
 const isReleased = (entry: JobSuggestions | undefined): entry is JobSuggestions =>
   entry !== undefined && !entry.held && entry.reasons[0]?.code !== 'unapproved';
@@ -173,7 +180,8 @@ export function nextOn(
 
 /** Returns the jobs that name or fit the printer: `next` first, and then in queue order. */
 export function jobsFor(shop: QueueShop, printer: string, next?: string): readonly string[] {
-  const jobs = jobsByPrinter(shop).get(printer) ?? [];
+  const record = shop.printers.get(printer);
+  const jobs = record ? jobsOfPrinter(shop)(record) : [];
   return next !== undefined && jobs.includes(next) ? unique([next, ...jobs]) : jobs;
 }
 

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { about } from '../../../shared/attention/item.ts';
 import { attentionItems } from '../../../shared/attention/items.ts';
 import {
   NO_CONNECTION_STATUS,
@@ -100,6 +101,19 @@ it('lets a question about the records colour only an idle printer', () => {
   expect(describePrinter('C-prints', [{ ...doubt, slots: [] }]).tone).toBe('printing');
   expect(describePrinter('B-free', [{ ...doubt, slots: [] }]).tone).toBe('task');
   expect(describePrinter('B-free', [{ ...doubt, slots: [], severity: 'notice' }]).tone).toBe('free');
+});
+
+it('mentions the plate while a spool change comes first', () => {
+  const change = {
+    ...about('spoolChange', 'task', { type: 'printer', id: '', name: '' }),
+    ...({ action: 'changeSpool', job: { id: 'J-1', name: 'lid.gcode' } } as const),
+    ...{ loads: [], unknownSlots: [], otherColour: false, jobs: 1, workMs: 0 },
+  };
+  expect(describePrinter('E-plate', [change])).toMatchObject({
+    title: 'Spool to change',
+    detail: 'Plate to clear · Next: lid',
+  });
+  expect(describePrinter('B-free', [change]).detail).toBe('Next: lid');
 });
 
 describe('findPrinters', () => {

@@ -23,7 +23,7 @@ export type Tone = (typeof TONES)[number];
 export type Condition = Readonly<{ tone: Tone; state: LiveState; item: AttentionItem | null }>;
 
 const STATE_TONES: Readonly<Record<LiveState, Tone>> = {
-  ...{ error: 'trouble', unknown: 'trouble', paused: 'task', plate: 'task', ended: 'task' },
+  ...{ error: 'trouble', unknown: 'trouble', paused: 'trouble', plate: 'task', ended: 'task' },
   ...{ printing: 'printing', busy: 'printing', uploading: 'printing', starting: 'printing' },
   ...{ stopping: 'printing', connecting: 'offline', off: 'offline', offline: 'offline' },
   ...{ free: 'free', maintenance: 'maintenance', retired: 'retired' },
@@ -54,7 +54,12 @@ export function formatCondition(
     // A failure that someone has dealt with leaves an ordinary plate, whose parts must not pass for good ones.
     const outcome = item.kind === 'plate' ? shop.prints.get(item.print?.id ?? '')?.outcome : undefined;
     const isBad = outcome === 'failed' || outcome === 'cancelled';
-    const facts = [isBad && translator.t(`printers.page.outcome.${outcome}`), text.detail];
+    const hidesPlate = item.kind === 'spoolChange' && state === 'plate';
+    const facts = [
+      hidesPlate && translator.t('attention.titles.plate'),
+      isBad && translator.t(`printers.page.outcome.${outcome}`),
+      text.detail,
+    ];
     return { title: text.title, detail: facts.filter(Boolean).join(' · '), file: text.file || running };
   }
   const detail = state === 'maintenance' ? live.printer.note : (formatTask(translator, live) ?? '');

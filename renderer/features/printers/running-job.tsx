@@ -6,7 +6,6 @@ import { BusyButton } from '../../components/busy-button.tsx';
 import { FileName } from '../../components/file-name.tsx';
 import { SavingIndicator } from '../../components/saving-indicator.tsx';
 import { formatJobProgress } from '../../lib/format-job.ts';
-import { routeHref } from '../../shell/route.ts';
 import { useRunCommand } from '../../store/commands/command-context.ts';
 import { pendingFor, usePendingCommands } from '../../store/commands/pending-store.ts';
 import { liveStateOf } from '../../store/live/live-state.ts';
@@ -45,17 +44,14 @@ export function RunningJob({ print: id }: Readonly<{ print: string }>) {
   );
 }
 
-/** A link to the job, its customer, how far along it is and its note. */
+/** A job's customer, how far along it is and its note. */
 export function JobByline({ job }: Readonly<{ job: Job }>) {
-  const translator = useTranslator();
-  const facts = [job.customer, formatJobProgress(translator, job), job.note].filter((fact) => fact !== '');
+  const facts = [job.customer, formatJobProgress(useTranslator(), job), job.note].filter(
+    (fact) => fact !== '',
+  );
   return (
-    <p className="job-byline">
-      <a href={routeHref('jobs', job.id)}>{translator.t('printers.now.job')}</a>
-      {facts.map((fact, index) => (
-        <span key={index}> · {fact}</span>
-      ))}{' '}
-      <SavingIndicator subject="job" id={job.id} />
+    <p className="printer-job-byline">
+      {facts.join(' · ')} <SavingIndicator subject="job" id={job.id} />
     </p>
   );
 }

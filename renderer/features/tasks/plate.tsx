@@ -1,12 +1,12 @@
 /** Clearing a plate: in one click if all is well, and in a dialog that takes bad parts. */
-import { BrushCleaning, Minus, PackageSearch, Plus } from 'lucide-react';
+import { BrushCleaning, Minus, Plus } from 'lucide-react';
 import { useState } from 'react';
 import { useFormContext, useWatch } from 'react-hook-form';
 import { z } from 'zod';
 import type { SingleInput } from '../../../shared/domain/commands.ts';
 import { isAutomatic } from '../../../shared/domain/dispatch/rules.ts';
 import { goodPartsOn } from '../../../shared/domain/jobs/parts.ts';
-import type { Printer } from '../../../shared/domain/model.ts';
+import type { Print, Printer, Shop } from '../../../shared/domain/model.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { BusyButton } from '../../components/busy-button.tsx';
@@ -35,19 +35,24 @@ function clearLabel({ t }: Translator, resumes: boolean, starts: boolean): strin
   return t(starts ? 'schedule.plate.start' : 'printers.actions.clear');
 }
 
+/** The parts on a plate that can be rejected. */
+function partsToCheck({ jobs }: Shop, print: Print): number {
+  const job = jobs.get(print.job ?? '');
+  return job === undefined || job.status === 'Cancelled' ? 0 : goodPartsOn(print);
+}
+
 /** Confirms a good plate, beside a button for its details. Renders nothing if there is nothing to confirm. */
 export function ClearPlate({ printer }: Readonly<{ printer: string }>) {
   const translator = useTranslator();
   const runCommand = useRunCommand();
   const command = useLivePrinter(printer, clearCommand);
-  const hasPrint = useLivePrinter(
-    printer,
-    (live, tables) => printOnPlate(tables, live.printer) !== undefined,
-  );
+  const details = useLivePrinter(printer, (live, tables) => {
+    const print = printOnPlate(tables, live.printer);
+    return print && (partsToCheck(tables, print) > 0 ? 'badParts' : 'details');
+  });
   const busy = usePendingCommands((all) => pendingFor(all, 'printer', printer)?.type === 'printer.clear');
   const starts = useStartsPrint(printer, 'clear');
   if (!command) return null;
-  const details = translator.t('tasks.plate.details');
   return (
     <Allowed needs="printer.clear">
       <BusyButton
@@ -58,15 +63,13 @@ export function ClearPlate({ printer }: Readonly<{ printer: string }>) {
       >
         {clearLabel(translator, command.resume, starts)}
       </BusyButton>
-      {hasPrint && (
+      {details && (
         <button
           type="button"
-          className="button icon"
-          aria-label={details}
-          title={details}
+          className="button task-second"
           onClick={() => openDialog({ form: 'printer.clear', id: printer, after: command.after })}
         >
-          <PackageSearch aria-hidden size={16} />
+          {translator.t(`tasks.plate.${details}`)}
         </button>
       )}
     </Allowed>
@@ -82,11 +85,7 @@ export function PlateDialog({ printer, after }: Readonly<{ printer: Printer; aft
   const { id } = printer;
   const [print] = useState(() => printOnPlate(useReplica.getState().tables, printer));
   const current = useLivePrinter(id, clearCommand);
-  const canReject = useReplica(({ tables }) => {
-    const job = tables.jobs.get(print?.job ?? '');
-    return job !== undefined && job.status !== 'Cancelled';
-  });
-  const parts = print && canReject ? goodPartsOn(print) : 0;
+  const parts = useReplica(({ tables }) => (print ? partsToCheck(tables, print) : 0));
   const next = useAgenda((agenda) => agenda.next.get(id)?.job);
   const nextName = useReplica(({ tables }) => tables.jobs.get(next ?? '')?.file);
   const start = useDirectStart(id, isAutomatic(printer) ? null : next);

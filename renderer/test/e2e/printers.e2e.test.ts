@@ -78,7 +78,12 @@ describe('printer panel', () => {
     await point(printerOf(page, 'MK4S-2'), 'click');
     await headingOf(page, 'MK4S-2').waitFor();
     const panel = await openPanel(page, 'XL-1');
-    expect(await panel.getByRole('link', { name: 'Open job' }).getAttribute('href')).toBe('#/jobs/J-NOW');
+    expect(
+      await panel
+        .getByRole('group', { name: 'Printing J-NOW-bracket.gcode' })
+        .getByRole('link', { name: /bracket/ })
+        .getAttribute('href'),
+    ).toBe('#/jobs/J-NOW');
     const dialog = await openByButton(panel, 'Edit', 'Edit printer XL-1');
     await page.keyboard.press('Escape');
     await waitForDetached(dialog);

@@ -80,7 +80,7 @@ it('clears a good plate in one click, and takes bad parts in its dialog', async 
   await waitForPrinter(fixture().shop.url(1), 'A', 'printing');
 
   printer.finish();
-  const dialog = await openByButton(rows, 'Check parts…', 'Plate on A');
+  const dialog = await openByButton(rows, 'Bad parts…', 'Plate on A');
   await button(dialog, 'One more bad part').click();
   await page.reload();
   await expectText(dialog, 'Zed Ltd', '3 good parts');

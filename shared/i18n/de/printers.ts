@@ -75,7 +75,6 @@ export const printers: Translation<typeof english> = {
     elsewhere: 'Als Nächstes auf {{printer}} geplant.',
   },
   now: {
-    job: 'Auftrag öffnen',
     printing: 'Druckt {{job}}',
     unknown: 'Ein unbekannter Auftrag',
   },

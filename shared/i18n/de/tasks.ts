@@ -28,7 +28,8 @@ export const tasks: Translation<typeof english> = {
   },
   plate: {
     title: 'Platte von {{printer}}',
-    details: 'Teile prüfen…',
+    badParts: 'Ausschuss…',
+    details: 'Details…',
     good_one: '1 gutes Teil',
     good_other: '{{count}} gute Teile',
     more: 'Ein schlechtes Teil mehr',

@@ -74,7 +74,6 @@ export const printers = {
     elsewhere: 'It is next on {{printer}}.',
   },
   now: {
-    job: 'Open job',
     printing: 'Printing {{job}}',
     unknown: 'Unknown job',
   },

@@ -26,7 +26,8 @@ export const tasks = {
   },
   plate: {
     title: 'Plate on {{printer}}',
-    details: 'Check parts…',
+    badParts: 'Bad parts…',
+    details: 'Details…',
     good_one: '1 good part',
     good_other: '{{count}} good parts',
     more: 'One more bad part',

@@ -1,4 +1,5 @@
 import { CircleAlert, Palette, Pause, Pin, Play, Plus, Zap } from 'lucide-react';
+import { useMemo } from 'react';
 import type { Job, Printer } from '../../../../shared/domain/model.ts';
 import { Allowed } from '../../../components/allowed.tsx';
 import { BusyButton } from '../../../components/busy-button.tsx';
@@ -14,7 +15,7 @@ import { openDialog } from '../../../store/ui-store.ts';
 import { usePlannedPrinters } from '../../dispatch/plan-store.ts';
 import { JobSummary } from '../../jobs/job-summary.tsx';
 import { jobsFor, nextOn, startLabel, type StartOption } from '../../jobs/queue-selectors.ts';
-import { useQueue } from '../../jobs/queue-store.ts';
+import { useQueueShop } from '../../jobs/queue-store.ts';
 import { startOrReview } from '../../jobs/start-job.tsx';
 import { JobByline } from '../running-job.tsx';
 import { useDelay, useNextJob } from '../use-condition.ts';
@@ -26,9 +27,14 @@ export function NextJobs({ printer: { id: printer, autoDispatch } }: Readonly<{ 
   const translator = useTranslator();
   const { t } = translator;
   const planned = useNextJob(printer)?.planned;
-  const start = useQueue((tables) => nextOn(translator, tables, printer, planned));
+  // The throttled queue lags behind the printer's state, and would call it offline when it is not.
+  const { tables: shop } = useQueueShop();
+  const start = useMemo(
+    () => nextOn(translator, shop, printer, planned),
+    [translator, shop, printer, planned],
+  );
   const job = useReplica(({ tables }) => tables.jobs.get(start?.job ?? ''));
-  const others = useQueue((tables) => jobsFor(tables, printer).filter((id) => id !== start?.job));
+  const others = jobsFor(shop, printer).filter((id) => id !== start?.job);
   const delay = useDelay(printer);
   const isNext = start === null || start.job === planned?.job;
   return (

@@ -149,7 +149,10 @@ type NeedProps = Readonly<{ item: AttentionItem; main: ItemText | null; printer:
 
 function Need({ item, main, printer }: NeedProps) {
   const translator = useTranslator();
-  const { title, detail, file } = { ...formatItem(translator, item), ...(main && { detail: main.detail }) };
+  const { title, detail, file } = {
+    ...formatItem(translator, item),
+    ...(main && item.kind === 'plate' && { detail: main.detail }),
+  };
   const print = 'print' in item ? item.print : null;
   // A running print is shown below.
   const isRunning = print !== null && [printer.print, printer.connection?.external?.print].includes(print.id);
