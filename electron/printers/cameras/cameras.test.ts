@@ -22,6 +22,21 @@ const stream = (bytes: Buffer) => (response: ServerResponse) =>
 const frameOf = async (node: Cameras, waitMs: number) => (await node.view('P', 'small', waitMs)).frame;
 const problemOf = async (node: Cameras) => (await node.view('P', 'small', WAIT.timeout)).problem;
 
+/** Writes the bytes again and again, as fast as they are taken. */
+function repeat(socket: Socket, bytes: Buffer): void {
+  const block = Buffer.alloc(bytes.length * Math.ceil(1e6 / bytes.length), bytes);
+  const write = () => void (socket.destroyed || socket.write(block, write));
+  write();
+}
+
+/** The share of a core that watching the camera takes. An election begins if a workstation is deaf for half a second. */
+async function costOf(node: Cameras): Promise<number> {
+  const [before, startedAt] = [process.cpuUsage(), performance.now()];
+  while (performance.now() < startedAt + 2_000) await Promise.all([frameOf(node, 0), setTimeout(50)]);
+  const { user, system } = process.cpuUsage(before);
+  return (user + system) / 1_000 / (performance.now() - startedAt);
+}
+
 /** A camera, the workstation that reads it, and another one. */
 async function setUp(answer: (response: ServerResponse) => unknown, timing = {}) {
   const requests = { total: 0, open: 0 };
@@ -135,6 +150,16 @@ describe('Cameras', () => {
     expect(count).toBeLessThan(100 + (performance.now() - startedAt) / 10);
   });
 
+  it('spends little time on a stream that comes one byte at a time', async () => {
+    const chunks = Array.from(part(jpeg(100_000)), (byte) => `1\r\n${String.fromCharCode(byte)}\r\n`);
+    const { owner } = await setUp((response) => {
+      stream(part(jpeg(9)))(response);
+      void setImmediate().then(() => repeat(response.req.socket, Buffer.from(chunks.join(''), 'latin1')));
+    });
+    expect(await costOf(owner)).toBeLessThan(0.3);
+    expect((await owner.view('P', 'small', 0)).problem).toBeNull();
+  });
+
   it.each<[string, (response: ServerResponse) => unknown]>([
     ['another format', (response) => response.writeHead(200, { 'content-type': 'image/jpeg' }).end('<svg/>')],
     ['a redirect', (response) => response.writeHead(302, { location: '/other' }).end(jpeg(9))],
@@ -142,6 +167,11 @@ describe('Cameras', () => {
       'a picture of four gigapixels',
       (response) => response.end(Buffer.from('ffd8ffe00004ffc000ffc0001108fde8fde803', 'hex')),
     ],
+    [
+      'a header that is all padding',
+      (response) => response.end(Buffer.concat([jpeg(0), Buffer.alloc(1e6, 0xff)])),
+    ],
+    ['a provisional answer', (response) => response.writeProcessing()],
     ['an endless snapshot', (response) => response.write(jpeg(2 * MAX_FRAME_BYTES))],
     ['an endless part', stream(part(jpeg(2 * MAX_FRAME_BYTES), 'Content-Type: image/jpeg'))],
   ])('rejects %s', async (_, answer) => {
@@ -189,6 +219,14 @@ describe('an RTSP camera', () => {
   ])('names the codec %s on every workstation', async (detail, format) => {
     const { viewer } = await watch(() => undefined, `v=0\r\nm=video 0 RTP/AVP ${format}\r\n`);
     expect(await problemOf(viewer)).toEqual({ code: 'codec', detail });
+  });
+
+  it.each([
+    ['header lines', Buffer.from(`RTSP/1.0 200 OK\r\n${'a\n'.repeat(8_000)}\r\n\r\n`)],
+    ['parameter sets', interleaved(rtpPacket(0, Buffer.from(`18${'00026880'.repeat(64)}`, 'hex')))],
+  ])('gets little time for a flood of %s', async (_, message) => {
+    const { owner } = await watch((socket) => repeat(socket, message));
+    expect(await costOf(owner)).toBeLessThan(0.3);
   });
 
   it.each<[string, (socket: Socket) => unknown]>([

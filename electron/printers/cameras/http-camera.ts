@@ -1,3 +1,4 @@
+import { on } from 'node:events';
 import http, { type IncomingMessage } from 'node:http';
 import https from 'node:https';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -5,6 +6,7 @@ import { DriverError } from '../drivers/driver.ts';
 import { type AddressPolicy, resolveCamera } from './address.ts';
 import { MAX_FRAME_BYTES, splitMjpeg } from './jpeg.ts';
 import { Authenticator } from './login.ts';
+import { createPacer, MIN_PIECE_BYTES } from './pace.ts';
 
 const SNAPSHOT_INTERVAL_MS = 1_000;
 
@@ -24,7 +26,9 @@ export async function* readHttpCamera(
   const get = async (authorization: Readonly<Record<string, string>>) => {
     const headers = { host: url.host, ...authorization };
     const response = await new Promise<IncomingMessage>((resolve, reject) => {
-      client.get(url, { hostname, headers, agent: false, signal }, resolve).on('error', reject);
+      const request = client.get(url, { hostname, headers, agent: false, signal }, resolve);
+      // Provisional answers could follow each other without end.
+      request.on('error', reject).once('information', () => request.destroy(new DriverError('badResponse')));
     });
     if (response.statusCode !== 200) response.destroy();
     return { response, status: response.statusCode ?? 0, challenge: response.headers['www-authenticate'] };
@@ -37,14 +41,25 @@ export async function* readHttpCamera(
     try {
       const boundary = /^multipart\/.*boundary="?([^";]+)/i.exec(response.headers['content-type'] ?? '')?.[1];
       if (boundary !== undefined) {
-        yield* splitMjpeg(response, boundary);
+        yield* splitMjpeg(readBody(response), boundary);
         return;
       }
-      yield await readSnapshot(response);
+      yield await readSnapshot(readBody(response));
     } finally {
       response.destroy();
     }
     await sleep(SNAPSHOT_INTERVAL_MS, undefined, { signal });
+  }
+}
+
+/** The response's own iterator would join the pieces, and so hide that each tiny one has taken time. */
+async function* readBody(response: IncomingMessage): AsyncGenerator<Buffer> {
+  const pace = createPacer(MIN_PIECE_BYTES);
+  const pieces = on(response, 'data', { close: ['end'], highWaterMark: 16 }) as AsyncIterable<[Buffer]>;
+  for await (const [piece] of pieces) {
+    const startedAt = performance.now();
+    yield piece;
+    await pace(piece.length, performance.now() - startedAt);
   }
 }
 

@@ -6,12 +6,15 @@ const MAX_HEADER_BYTES = 4096;
 
 /** A small file can declare a picture that takes a browser gigabytes to show. */
 const MAX_PIXELS = 40_000_000;
+/** A real image has a few dozen before its frame header. */
+const MAX_MARKERS = 1_000;
 
 /** The size that the first frame header declares (ITU-T T.81, B.2.2), or 0 if there is none. */
 function pixelsOf(bytes: Uint8Array): number {
   const word = (at: number) => 256 * (bytes[at] ?? 0) + (bytes[at + 1] ?? 0);
   // As in a browser, anything between the segments is skipped.
-  for (let at = bytes.indexOf(0xff, 2); at >= 0; at = bytes.indexOf(0xff, at + 1)) {
+  for (let at = bytes.indexOf(0xff, 2), count = 0; at >= 0; at = bytes.indexOf(0xff, at + 1)) {
+    if (++count > MAX_MARKERS) return Infinity;
     const marker = bytes[at + 1] ?? 0;
     if (marker >> 4 === 0xc && ![0xc4, 0xc8, 0xcc].includes(marker)) return word(at + 5) * word(at + 7);
     const hasLength = marker >= 0xc0 && marker < 0xff && (marker < 0xd0 || marker > 0xd9);

@@ -6,7 +6,7 @@ import { DriverError, type RtspConnection } from '../drivers/driver.ts';
 import { type AddressPolicy, resolveCamera } from './address.ts';
 import type { Keyframe } from './h264/keyframe.ts';
 import { Authenticator } from './login.ts';
-import { createPacer } from './pace.ts';
+import { createPacer, MIN_PIECE_BYTES } from './pace.ts';
 import { KeyframeCollector } from './rtp.ts';
 import { findVideo } from './sdp.ts';
 
@@ -69,18 +69,19 @@ function parse(bytes: Buffer): readonly [Packet | Text, size: number] | null {
 }
 
 async function* readMessages(socket: Socket): AsyncGenerator<Packet | Text, never> {
-  const pace = createPacer(2_000);
+  const pace = createPacer(MIN_PIECE_BYTES);
   let pending: Buffer = Buffer.alloc(0);
   for await (const chunk of socket as AsyncIterable<Buffer>) {
+    let startedAt = performance.now();
     pending = pending.length === 0 ? chunk : Buffer.concat([pending, chunk]);
     let cost = chunk.length;
     for (let parsed = parse(pending); parsed !== null; parsed = parse(pending)) {
       pending = pending.subarray(parsed[1]);
       yield parsed[0];
-      await pace(cost);
-      cost = 0;
+      await pace(cost, performance.now() - startedAt);
+      [cost, startedAt] = [0, performance.now()];
     }
-    if (cost > 0) await pace(cost);
+    await pace(cost, performance.now() - startedAt);
   }
   throw new DriverError('unreachable');
 }
