@@ -13,6 +13,8 @@ type ServiceEvents = {
   refused: [peer: string | null, code: RejectionCode];
   /** Leadership, connections or anything else that health reports show may have changed. */
   statusChanged: [];
+  /** An error has stopped the replica, and `stop` follows. */
+  failed: [];
   /** About twice a second. */
   periodicTick: [];
 };

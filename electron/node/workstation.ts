@@ -223,7 +223,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     },
     prepareRestart: (request) => restart.prepare(request),
     sleep() {
-      printers.suspend();
+      void printers.sleep();
       membership.sleep();
     },
     wake() {
@@ -451,7 +451,10 @@ function createReplica(
         endReplay();
         if (cause instanceof DivergedError) options.onDiverged(roster(), false);
         else if (cause instanceof ForkedError) options.onDiverged(roster(), true);
-        else options.onFatal(cause);
+        else {
+          services.emit('failed');
+          options.onFatal(cause);
+        }
       },
     },
   });

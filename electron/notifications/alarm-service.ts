@@ -8,10 +8,12 @@ import type { Printer, Shop } from '../../shared/domain/model.ts';
 import type { Channel } from '../../shared/domain/notifications/schema.ts';
 import type { Channel as PeerChannel } from '../cluster/transport/channel.ts';
 import { AlarmNews, AlarmWorker, type AlarmWorkerPorts } from './alarm-worker.ts';
-import { type Alarm, alarmsFor, findAlarms } from './alarms.ts';
+import { type Alarm, alarmsFor, findAlarms, ownFailure } from './alarms.ts';
 
 /** Until the other workstations have connected and reported, the shop's health is incomplete. */
 const STARTUP_MS = 10_000;
+/** A workstation that fails sooner may be restarted, and fail, again and again. */
+const MIN_UPTIME_MS = 60_000;
 /** An alarm's row in the `alerts` table. */
 const ROW = /^alarm\/([^/]+)\/(.*)$/s;
 
@@ -37,6 +39,7 @@ export class AlarmService {
   readonly #met = new Set<string>();
   #printers = new Map<string, Printer>();
   #startedAt: number | undefined;
+  #hasFailed = false;
 
   constructor(ports: AlarmPorts) {
     this.#ports = ports;
@@ -65,6 +68,7 @@ export class AlarmService {
       item.kind === 'readOnly' ? { ...item, subject: { ...item.subject, name } } : item,
     );
     const standing = findAlarms(shop, statuses, named);
+    if (this.#hasFailed) standing.push(ownFailure({ id: this.#ports.self, name }));
     const isUnknown = (id: string) => {
       if (id === '') return health?.mode === 'starting' || now - startedAt < STARTUP_MS;
       const status = statuses.get(id);
@@ -90,6 +94,12 @@ export class AlarmService {
         return [];
       }),
     );
+  }
+
+  /** Tells that an error has stopped this workstation. Resolves like `tick`. */
+  failed(): Promise<unknown> {
+    this.#hasFailed = this.#ports.now() - (this.#startedAt ?? Infinity) >= MIN_UPTIME_MS;
+    return this.#hasFailed ? this.tick() : Promise.resolve();
   }
 
   peerConnected(peer: string): void {

@@ -27,7 +27,7 @@ async function setUp(kind = 'ntfy', events = ['printer.attention', 'shop.attenti
   const [printers, network, target] = [createFakePrinters(), new ChannelNetwork(), await startReceiver()];
   const services = new Map<string, NotificationService>();
   const stop = (self: string) => {
-    services.get(self)?.stop();
+    void services.get(self)?.stop();
     services.delete(self);
     network.online.delete(self);
   };
@@ -265,7 +265,44 @@ it('tells of another fault of a held printer, and of the same one after its rele
   expect(texts()).toEqual([RUNAWAY_TEXT, 'P1: Firmware fault\nTimer too close', RUNAWAY_TEXT]);
 });
 
+describe('a printer in maintenance', () => {
+  const maintain = { type: 'printer.maintain', id: 'P1', on: true } as const;
+
+  it('tells of its heaters, and of nothing else', async () => {
+    const { shop, pass, report, texts } = await setUp();
+    shop.do(maintain);
+    report({ state: 'error', faults: [{ kind: 'firmware', code: '', text: 'Lost the board' }] });
+    await pass();
+    report({ state: 'error', faults: [RUNAWAY] });
+    await pass(3, MINUTE_MS);
+    expect(texts()).toEqual([RUNAWAY_TEXT]);
+  });
+
+  it('tells of a thermal runaway that ends its last print', async () => {
+    const { shop, pass, report, print, latch, texts } = await setUp('ntfy', ['printer.attention']);
+    print();
+    shop.do(maintain);
+    report({ state: 'error', outcome: 'failed', faults: [RUNAWAY] });
+    await pass();
+    latch().do(reportsOf(shop, 'P1').end('failed', { fault: RUNAWAY.text }));
+    await pass(10);
+    expect(texts()).toEqual([RUNAWAY_TEXT]);
+  });
+});
+
 describe('when workstations fail', () => {
+  it.each([
+    ['says so before it exits', 2, ['Office: Workstation offline']],
+    ['is silent if it has only just started, as in a loop of restarts', 0, []],
+  ])('one that an error stops %s', async (_, minutes, expected) => {
+    const { services, stop, pass, texts } = await setUp();
+    for (const id of ['a', 'b']) stop(id);
+    await pass(2, (minutes * MINUTE_MS) / 2);
+    services.get('c')!.failed();
+    await services.get('c')!.stop();
+    expect(texts()).toEqual(expected);
+  });
+
   it('the survivor tells of everything, and the returning majority repeats nothing', async () => {
     const { shop, world, start, pass, report, print, latch, loseMajority, texts } = await setUp();
     print();

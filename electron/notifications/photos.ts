@@ -10,7 +10,7 @@ const READ_MS = 500;
 const WAIT_MS = 5_000;
 /** For this long after an event, the camera still shows what it is about. */
 const RECENT_MS = 30_000;
-/** An alarm whose upload takes longer is sent again as text. */
+/** An alarm whose upload takes longer is sent again as text, and its photo follows. */
 const URGENT_UPLOAD_MS = 3_000;
 
 export type PhotoPorts = Readonly<{
@@ -51,10 +51,12 @@ export async function sendWithPhoto(
   const jpeg = await Promise.race([arriving, sleep(Math.max(READ_MS, waitMs))]);
   if (jpeg !== null) {
     const timeoutMs = isUrgent(event) ? URGENT_UPLOAD_MS : TIMEOUT_MS;
-    return sender.send(message, { jpeg, isFollowUp: false, timeoutMs }).catch((cause: unknown) => {
-      if (toDeliveryError(cause).retryAfterMs > 0) throw cause;
-      return sender.send(message);
-    });
+    const error = await sender
+      .send(message, { jpeg, isFollowUp: false, timeoutMs })
+      .then(() => null, toDeliveryError);
+    if (error === null) return;
+    if (error.retryAfterMs > 0) throw error;
+    if (error.problem.code !== 'timeout' || !isUrgent(event)) return sender.send(message);
   }
   await sender.send(message);
   const followUp = async () => {

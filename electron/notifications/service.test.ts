@@ -238,7 +238,7 @@ describe('photos', () => {
     ending: 'job.finish' | 'job.fail',
     destination: object,
     picture: Promise<Uint8Array>,
-    takesPhotos = true,
+    takesPhotos: boolean | 'slowly' = true,
   ) {
     const { shop, add, tick, view } = setUp({ picture: () => picture, photo: () => picture });
     const target = Object.assign(await startReceiver(), { takesPhotos });
@@ -263,6 +263,12 @@ describe('photos', () => {
   it('are left out if they are refused', async () => {
     const requests = await endPrint('job.fail', { kind: 'ntfy' }, Promise.resolve(JPEG), false);
     expect(requests).toMatchObject([{ bytes: JPEG }, { json: { message: 'Print failed on MK4: A.gcode' } }]);
+  });
+
+  it('follow an alarm silently if their upload is slow', async () => {
+    const requests = await endPrint('job.fail', { kind: 'ntfy' }, Promise.resolve(JPEG), 'slowly');
+    expect(requests[1]).toMatchObject({ json: { priority: 4 } });
+    expect((await until('the photo', () => requests[2])).path).toContain('priority=2');
   });
 
   it('follow an alarm silently if the camera is slow', async () => {

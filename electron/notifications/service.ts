@@ -21,6 +21,7 @@ import {
 import type { CommandResult } from '../../shared/domain/results.ts';
 import { Unavailable, UnknownOutcome } from '../api/workstation-interface.ts';
 import { readJson } from '../printers/drivers/http.ts';
+import { within } from '../platform/deadline.ts';
 import type { Logger } from '../platform/logging/logger.ts';
 import type { SecretStore } from '../cluster/secrets/secret-store.ts';
 import { type AlarmPorts, AlarmService } from './alarm-service.ts';
@@ -32,6 +33,8 @@ import { DeliveryError, type Sender, toDeliveryError } from './sender.ts';
 import { ChannelWorker } from './worker.ts';
 
 const TICK_MS = 1_000;
+/** How long a workstation that has failed stays to say so. */
+const LAST_ALARM_MS = 2_500;
 /** Keeps a log entry small. The rest follow in the next one. */
 const MAX_PER_COMMAND = 100;
 
@@ -78,6 +81,7 @@ export class NotificationService {
   #isCurrent = false;
   #isUpdatingAlerts = false;
   #timer: NodeJS.Timeout | undefined;
+  #lastAlarm: Promise<unknown> | undefined;
 
   constructor(ports: NotificationPorts) {
     this.#ports = ports;
@@ -99,7 +103,14 @@ export class NotificationService {
     ).unref();
   }
 
-  stop(): void {
+  failed(): void {
+    this.#lastAlarm = Promise.resolve()
+      .then(() => this.#alarms.failed())
+      .catch((cause: unknown) => this.#logUnexpected(cause));
+  }
+
+  async stop(): Promise<void> {
+    if (this.#lastAlarm) await within(LAST_ALARM_MS, this.#lastAlarm, null);
     this.#stopping.abort();
     this.#alarms.stop();
     clearInterval(this.#timer);

@@ -28,6 +28,7 @@ import { hostOf, normaliseCameraAddress, splitLogin, withHost } from '../../shar
 import type { Printers, StatusListener } from '../api/printers-interface.ts';
 import { type ChangeBatch, Unavailable } from '../api/workstation-interface.ts';
 import type { Channel } from '../cluster/transport/channel.ts';
+import { within } from '../platform/deadline.ts';
 import { type CameraRoute, Cameras } from './cameras/cameras.ts';
 import { CameraMessage } from './cameras/messages.ts';
 import { networkError } from './drivers/address.ts';
@@ -44,7 +45,6 @@ import {
   tryConnection,
 } from './dialer.ts';
 import type { ControlJournal } from './control-journal.ts';
-import { within } from './controls/deadline.ts';
 import { valuesOf } from './controls/rules.ts';
 import { Dispatcher } from './dispatcher.ts';
 import { PrinterConnection, type ConnectionPorts } from './printer-connection.ts';
@@ -69,6 +69,8 @@ const URGENT_MS = 700;
 const URGENT_POLL_MS = 20;
 /** A control that waited for this long in a frozen process has been given up by its sender. */
 const FROZEN_MS = 10_000;
+/** How long the last workstation stays to end preheats. */
+const COOLING_MS = 2_000;
 const MAX_TESTS = 16;
 /** How long a printer has to prove itself at a new address. Clients give up on a request after 10 s. */
 const PROOF_MS = 7_000;
@@ -135,6 +137,7 @@ export class PrinterService implements Printers {
   readonly #stopping = new AbortController();
   #timers: NodeJS.Timeout[] = [];
   #isRunning = false;
+  #isFallingAsleep = false;
   #tests = 0;
   /** Monotonic ms. */
   #tickedAt = Infinity;
@@ -227,6 +230,7 @@ export class PrinterService implements Printers {
 
   /** Call once the log has been replayed, so that old entries cause no connections, and again after `suspend`. */
   start(): void {
+    this.#isFallingAsleep = false;
     if (this.#isRunning || this.#stopping.signal.aborted) return;
     this.#isRunning = true;
     this.#tickedAt = performance.now();
@@ -248,7 +252,30 @@ export class PrinterService implements Printers {
     this.#ports.channel.cancel(() => true);
   }
 
-  stop(): void {
+  /** Like `suspend`, for a computer that may be away for long. */
+  async sleep(): Promise<void> {
+    this.#isFallingAsleep = true;
+    const cooling = this.#endLastPreheats();
+    if (cooling) await cooling;
+    this.#suspendUnlessWoken();
+  }
+
+  #suspendUnlessWoken(): void {
+    if (this.#isFallingAsleep) this.suspend();
+  }
+
+  /** Nobody would end them later if this is the last workstation. Null if there is nothing to wait for. */
+  #endLastPreheats(): Promise<unknown> | null {
+    if (this.#telemetry.available().some((node) => node !== this.#ports.self)) return null;
+    const ending = [...this.#connections].flatMap(([id, { controller, session }]) =>
+      session && this.#records.get(id)?.preheat ? controller.endPreheat(session) : [],
+    );
+    return ending.length === 0 ? null : within(COOLING_MS, Promise.allSettled(ending), null);
+  }
+
+  async stop(): Promise<void> {
+    const cooling = this.#endLastPreheats();
+    if (cooling) await cooling;
     this.#stopping.abort();
     this.#ports.channel.close();
     this.#cameras.stop();

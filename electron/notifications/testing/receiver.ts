@@ -17,7 +17,14 @@ type Received = Readonly<{
 
 /** Records HTTP requests until the test ends. Change its answer at will; with a `status` of null, it never answers. */
 export async function startReceiver(status: number | null = 204) {
-  const receiver = { url: '', status, headers: {}, body: '', takesPhotos: true, requests: [] as Received[] };
+  const receiver = {
+    url: '',
+    status,
+    headers: {},
+    body: '',
+    takesPhotos: true as boolean | 'slowly',
+    requests: [] as Received[],
+  };
   const server = createServer((request, response) => {
     buffer(request).then(
       (bytes) => {
@@ -30,6 +37,7 @@ export async function startReceiver(status: number | null = 204) {
           bytes,
           json: (isJson ? JSON.parse(body) : {}) as Message,
         });
+        if (!isJson && receiver.takesPhotos === 'slowly') return;
         if (!isJson && !receiver.takesPhotos) response.writeHead(413).end();
         else if (receiver.status !== null)
           response.writeHead(receiver.status, receiver.headers).end(receiver.body);

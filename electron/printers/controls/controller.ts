@@ -10,12 +10,12 @@ import { MAX_UNOBSERVED_MS } from '../../../shared/domain/dispatch/rules.ts';
 import { isConnected } from '../../../shared/domain/printers/connected.ts';
 import { hasLiveAttempt } from '../../../shared/domain/prints/schema.ts';
 import { LibraryError } from '../../api/library-interface.ts';
+import { within } from '../../platform/deadline.ts';
 import { type Driver, DriverError } from '../drivers/driver.ts';
 import type { LoopPorts } from '../print-loop.ts';
 import { isRunning, mayBeSameRun } from '../runs.ts';
 import type { Session } from '../supervisor.ts';
 import { inspectOnPrinter } from '../usage/file-reader.ts';
-import { within } from './deadline.ts';
 import { PreheatTimer } from './preheat-timer.ts';
 import { checkSkip, hasChangedState, hasNoPrint, isAchieved, type Situation, verdictOn } from './rules.ts';
 
@@ -60,6 +60,11 @@ export class Controller {
   /** Call about once a second while the printer is connected. */
   wake(driver: Driver): void {
     this.#preheat.wake(driver);
+  }
+
+  /** Turns off what a preheat has turned on, unless a print has taken over. Rejects with DriverError. */
+  endPreheat({ driver }: Session): Promise<void> {
+    return this.#preheat.end(driver);
   }
 
   /** Sends a control at most once. Rejects with DriverError. */

@@ -121,7 +121,7 @@ async function setUp() {
 
   const printer = () => solo.shop.printers.get(ID)!;
   return {
-    ...{ solo, machine, world, printer },
+    ...{ solo, machine, world, printer, a, b, c },
     targets: () => [machine.nozzle.target, machine.bed.target],
     blockers: () => statusBlockers(printer(), c.statuses().get(ID)).map(({ code }) => code),
     logged: () => {
@@ -243,6 +243,33 @@ describe('a preheat', () => {
     world.leader = 'c';
     await pass(2_000);
     expect(printer().connection?.preheat).toBeUndefined();
+  });
+
+  it.each(['stop', 'sleep'] as const)('ends early at the %s of the last workstation', async (leave) => {
+    const { send, targets, a, b, c } = await setUp();
+    await send(PREHEAT);
+    const seen = [];
+    for (const service of [a, b, c]) {
+      void service[leave]();
+      await pass(5_000);
+      seen.push(targets());
+    }
+    expect(seen).toEqual([
+      [215, 60],
+      [215, 60],
+      [0, 0],
+    ]);
+  });
+
+  it('leaves the heaters to a print when the last workstation quits', async () => {
+    const { send, targets, print, a, b, c } = await setUp();
+    await send(PREHEAT);
+    await print();
+    for (const service of [b, c, a]) {
+      void service.stop();
+      await pass(1_000);
+    }
+    expect(targets()).toEqual([215, 60]);
   });
 
   it('leaves a print alone', async () => {

@@ -67,6 +67,13 @@ export class PreheatTimer {
       .finally(() => (this.#isBusy = false));
   }
 
+  /** Brings the deadline forward to now. */
+  async end(driver: Driver): Promise<void> {
+    await driver.status();
+    if (this.observe() !== null && this.#watched) this.#watched.since = -Infinity;
+    await this.#coolIfDue(driver);
+  }
+
   async #step(driver: Driver): Promise<void> {
     const seen = this.observe();
     if (seen === null) return;
@@ -79,10 +86,15 @@ export class PreheatTimer {
       });
     if (!seen.mustCool || performance.now() < watched.retryAt) return;
     await driver.status();
+    await this.#coolIfDue(driver);
+  }
+
+  /** Call directly after a fresh report. */
+  async #coolIfDue(driver: Driver): Promise<void> {
     // Nothing may be awaited between this check and the command.
     const fresh = this.observe();
     if (!fresh?.mustCool) return;
-    watched.retryAt = performance.now() + REPORT_MS;
+    fresh.watched.retryAt = performance.now() + REPORT_MS;
     const { heated } = fresh;
     const off = (heater: string) => (heated.some((one) => one.heater === heater) ? 0 : undefined);
     if (fresh.situation.report.temperatures.some((one) => one.target && !heated.includes(one)))

@@ -179,7 +179,7 @@ describe.skipIf(lacksServer('mosquitto'))('notification channels', () => {
     await expectPrinters(3);
     shop.do({ type: 'printer.retire', id: 'PR-1' });
     await expectPrinters(2);
-    service.stop();
+    void service.stop();
     shop.do({ type: 'printer.retire', id: 'PR-3' });
     service = lead();
     await expectPrinters(1);

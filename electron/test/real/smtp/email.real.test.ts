@@ -110,7 +110,7 @@ describe.skipIf(lacksServer('aiosmtpd'))('email', () => {
       shop.do({ type: 'job.fail', id, reason: 'Warped' });
       await service.tick();
     }
-    service.stop();
+    void service.stop();
     expect((await plain.received()).slice(1)).toMatchObject([
       { subject: 'Berlin: Print failed on Würfler: A.gcode Warped', photos: ['ffff'] },
       { text: expect.stringMatching(/^Print failed on Würfler: B.gcode\s+Warped$/) as unknown, photos: [] },
