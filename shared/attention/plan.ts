@@ -27,8 +27,22 @@ export function lowStock(shop: PlanInput['shop']): LowStock {
 export const hasDueJobs = ({ jobs }: Pick<PlanInput['shop'], 'jobs'>): boolean =>
   [...jobs.values()].some(({ dueAt, completedAt }) => dueAt !== null && completedAt === null);
 
-/** Yields often, so that the caller can run it in time slices. */
-export function* attentionPlan(input: PlanInput): Generator<undefined, AttentionPlan> {
-  const late = hasDueJobs(input.shop) ? (yield* forecast(input)).late : [];
-  return { late, agenda: yield* agenda(input), stock: lowStock(input.shop) };
+/** Takes most of a plan's time. */
+export function* lateJobs(input: PlanInput): Generator<undefined, Forecast['late']> {
+  return hasDueJobs(input.shop) ? (yield* forecast(input)).late : [];
+}
+
+/**
+ * Yields often, so that the caller can run it in time slices.
+ * @param late a recent result of `lateJobs`
+ */
+export function* attentionPlan(
+  input: PlanInput,
+  late?: Forecast['late'],
+): Generator<undefined, AttentionPlan> {
+  return {
+    late: late ?? (yield* lateJobs(input)),
+    agenda: yield* agenda(input),
+    stock: lowStock(input.shop),
+  };
 }

@@ -1,17 +1,50 @@
 /** `GET /api/v2/attention`: everything that needs a person. */
 import { attentionItems } from '../../../shared/attention/items.ts';
 import { formatHeadline, formatItem } from '../../../shared/attention/messages.ts';
-import { attentionPlan } from '../../../shared/attention/plan.ts';
+import { attentionPlan, lateJobs } from '../../../shared/attention/plan.ts';
 import type { AttentionList } from '../../../shared/attention/response.ts';
+import type { Forecast } from '../../../shared/dispatch/forecast.ts';
+import type { PlanInput } from '../../../shared/dispatch/model.ts';
 import { can } from '../../../shared/domain/access/permissions.ts';
 import type { AuthorizedWorkstation } from '../../api/authorize.ts';
 import { runInSlices } from '../../api/clients/time-slices.ts';
 import { liveInput } from '../../api/live-input.ts';
 import { translatorFor } from './errors.ts';
 
+/** As often as Today follows the progress of prints. */
+const FORECAST_MS = 20_000;
+
+type Recent = Readonly<{ basis: readonly unknown[]; at: number; late: Promise<Forecast['late']> }>;
+const recent = new WeakMap<PlanInput['shop'], Recent>();
+
+/** Leaves out what changes all the time while printers run: progress, and the filament that is left. */
+const basisOf = ({ shop, statuses, halt }: PlanInput): unknown[] => [
+  halt,
+  ...shop.jobs.values(),
+  ...shop.settings.values(),
+  ...[...shop.spools.values()].flatMap(({ retired, printer }) => [retired, printer]),
+  ...[...shop.printers.values()].flatMap(({ id, state, fault, retired }) => [
+    state,
+    fault,
+    retired,
+    statuses.get(id)?.state,
+  ]),
+];
+
+/** A forecast takes half a second in a large shop, and dashboards ask every few seconds. */
+function recentlyLate(input: PlanInput): Recent['late'] {
+  const [known, basis, at] = [recent.get(input.shop), basisOf(input), performance.now()];
+  const isSame = known?.basis.length === basis.length && basis.every((one, n) => one === known.basis[n]);
+  if (isSame && at - known.at < FORECAST_MS) return known.late;
+  const late = runInSlices(lateJobs(input));
+  recent.set(input.shop, { basis, at, late });
+  return late;
+}
+
 export async function readAttention(workstation: AuthorizedWorkstation): Promise<AttentionList> {
   workstation.require('shop.view');
-  const plan = await runInSlices(attentionPlan(liveInput(workstation)));
+  const late = await recentlyLate(liveInput(workstation));
+  const plan = await runInSlices(attentionPlan(liveInput(workstation), late));
   const input = liveInput(workstation);
   const translator = translatorFor(input.shop);
   const items = attentionItems({
