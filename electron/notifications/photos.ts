@@ -1,5 +1,6 @@
 /** Adds a print's photo to its message. The camera needs a moment, so the photo of an alarm often follows it. */
 import type { Channel } from '../../shared/domain/notifications/schema.ts';
+import { sleep } from '../platform/deadline.ts';
 import { type Event, isUrgent, type Message } from './messages.ts';
 import { type Sender, TIMEOUT_MS, toDeliveryError } from './sender.ts';
 
@@ -24,8 +25,6 @@ export type PhotoPorts = Readonly<{
   /** Runs a task with a sender of its own. */
   withSender: (task: (sender: Sender) => Promise<void>) => Promise<void>;
 }>;
-
-const sleep = (ms: number) => new Promise<null>((resolve) => setTimeout(resolve, ms, null).unref());
 
 const isPictured = ({ type, data: { item } }: Event) =>
   item ? item.kind === 'fault' || item.kind === 'failed' : /^print\.(finished|failed|cancelled)$/.test(type);

@@ -4,3 +4,7 @@ export async function within<T, const L>(ms: number, promise: Promise<T>, late: 
   const limit = new Promise<L>((resolve) => (timer = setTimeout(resolve, ms, late)));
   return Promise.race([promise, limit]).finally(() => clearTimeout(timer));
 }
+
+/** Does not keep the process running. */
+export const sleep = (ms: number): Promise<null> =>
+  new Promise((resolve) => setTimeout(resolve, ms, null).unref());

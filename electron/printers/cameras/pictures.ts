@@ -1,0 +1,99 @@
+/** A printer's live pictures and its prints' photos, on any workstation. */
+import type { CameraSize } from '../../../shared/contract/camera.ts';
+import type { Print } from '../../../shared/domain/model.ts';
+import { sleep } from '../../platform/deadline.ts';
+import type { Logger } from '../../platform/logging/logger.ts';
+import { type DialerPorts, readKey } from '../dialer.ts';
+import { networkError } from '../drivers/address.ts';
+import type { Holders } from '../holders.ts';
+import { type PhotoPorts, Photos } from '../photos/photos.ts';
+import { toProblem } from '../supervisor.ts';
+import { type CameraRoute, Cameras } from './cameras.ts';
+import { CameraMessage } from './messages.ts';
+
+export type PicturePorts = DialerPorts &
+  Pick<PhotoPorts, 'shop' | 'channel' | 'submit'> &
+  Readonly<{
+    self: string;
+    photos: PhotoPorts['store'];
+    /** Also searches the archive. */
+    findPrint: (id: string) => Print | undefined;
+    clock: Readonly<{ now: () => number }>;
+    log: Logger;
+  }>;
+
+export class Pictures {
+  readonly #ports: PicturePorts;
+  readonly #holders: Holders;
+  readonly #cameras: Cameras;
+  readonly #photos: Photos;
+
+  constructor(ports: PicturePorts, holders: Holders) {
+    this.#ports = ports;
+    this.#holders = holders;
+    this.#cameras = new Cameras({
+      route: (id) => this.#cameraRoute(id),
+      send: ports.channel.defineMessage('camera', CameraMessage, (...args) => this.#cameras.receive(...args))
+        .sendBulk,
+      loopbackOnly: ports.loopbackOnly,
+      onError: (printer, cause) =>
+        ports.log.warn({ printer, problem: toProblem(networkError(cause)) }, 'Could not read a camera.'),
+    });
+    this.#photos = new Photos({
+      ...ports,
+      store: ports.photos,
+      now: () => ports.clock.now(),
+      readsCamera: (id) => 'source' in (this.#cameraRoute(id) ?? {}),
+      capture: (...args) => this.#cameras.capture(...args),
+      onError: (err) => ports.log.warn({ err }, 'Could not keep the photo of a print.'),
+    });
+  }
+
+  /** Call whenever a print's record changes. */
+  changed(print: Print): void {
+    this.#photos.changed(print);
+  }
+
+  stop(): void {
+    this.#cameras.stop();
+  }
+
+  camera(id: string, size: CameraSize, waitMs: number) {
+    return this.#cameras.view(id, size, waitMs);
+  }
+
+  /**
+   * A JPEG for a notification: the photo of `print` if it has one, or else what the printer's camera sees now. Resolves
+   * within `waitMs`, with null if there is none by then. It needs no majority, and never rejects.
+   */
+  picture(
+    { printer, print }: Readonly<{ printer: string; print?: string | null | undefined }>,
+    waitMs: number,
+  ): Promise<Uint8Array | null> {
+    const find = async () =>
+      (await this.printPhoto(print ?? ''))?.bytes ?? this.#cameras.capture(printer, waitMs);
+    return Promise.race([find(), sleep(waitMs)]);
+  }
+
+  async printPhoto(id: string) {
+    const print = this.#ports.findPrint(id);
+    const bytes = print && (await this.#photos.read(print));
+    return bytes ? ({ type: 'image/jpeg', bytes } as const) : null;
+  }
+
+  #cameraRoute(id: string): CameraRoute | null {
+    const connection = this.#holders.records.get(id);
+    const [node, reading] = this.#holders.bestReading(id) ?? [];
+    if (connection === undefined || node === undefined || !reading?.camera) return null;
+    const { url, cameraUrl, cameraSecretName, revision } = connection;
+    const key = `${node} ${revision}`;
+    if (node !== this.#ports.self) return { key, peer: node };
+    if (cameraUrl !== null) {
+      const readLogin = () => readKey(this.#ports, { secretName: cameraSecretName });
+      const source = { kind: 'snapshot', url: cameraUrl } as const;
+      return { key, source, configuredUrl: cameraUrl, ...(cameraSecretName && { readLogin }) };
+    }
+    const driver = this.#holders.connections.get(id)?.session?.driver;
+    return driver?.camera ? { key: driver, source: driver.camera, configuredUrl: url } : null;
+  }
+}
