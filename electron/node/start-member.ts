@@ -18,7 +18,8 @@ import type { Keychain } from '../platform/keychain.ts';
 import { openControlJournal, openJournal } from '../printers/journal-file.ts';
 import { KeyFiles } from '../cluster/secrets/key-files.ts';
 import { storagePaths } from '../cluster/storage/paths.ts';
-import { openStorage } from '../cluster/storage/open.ts';
+import { openStorage, restoreReserve } from '../cluster/storage/open.ts';
+import { freeBytes } from '../cluster/storage/reserve.ts';
 import type { Storage } from '../cluster/storage/types.ts';
 import { SyncTracker } from './sync-tracker.ts';
 import { type RunningWorkstation, startWorkstation, type MemberSettings } from './workstation.ts';
@@ -49,7 +50,11 @@ export async function startMember(
     const storageWarnings = storage.opened.warnings.map(
       ({ message, reason }) => ({ code: 'dataDamaged', detail: message, error: reason }) as const,
     );
-    const spaceWarnings = watchFreeSpace(storagePaths(recordsDir(directory)).log);
+    const spaceWarnings = watchFreeSpace(storagePaths(recordsDir(directory)).log, async (path) => {
+      // The next start may find the disk full again. A failure is tried again with the next check.
+      await restoreReserve(recordsDir(directory)).catch(() => undefined);
+      return freeBytes(path);
+    });
     const warnings = () => [...spaceWarnings(), ...storageWarnings, ...options.warnings()];
     const store = createKeyStore(directory);
     const identity = await retryWithReserve(directory, () =>

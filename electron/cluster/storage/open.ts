@@ -44,6 +44,10 @@ export async function openStorage(directory: string, options: StorageOptions = {
   }
 }
 
+/** Replaces a reserve that was released, if there is room by now. */
+export const restoreReserve = (directory: string): Promise<void> =>
+  ensureReserve(directory, SEGMENT_BYTES, freeBytes);
+
 async function makeDirectories(directory: string): Promise<void> {
   const paths = storagePaths(directory);
   await makeDirectory(directory);

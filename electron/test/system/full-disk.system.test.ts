@@ -1,5 +1,5 @@
 /** A workstation on a read-only or full disk. */
-import { chmod, cp, readFile, rm, writeFile } from 'node:fs/promises';
+import { chmod, cp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { gcode } from '../../files/library/testing/gcode.ts';
@@ -100,7 +100,7 @@ async function moveToSmallDisk(shop: ShopProcesses, number: number): Promise<str
 // Needs a really full disk, and therefore its own file system.
 if (canMount) {
   describe('disk filled by another program', () => {
-    it('starts by releasing its reserved space and keeps its data', async () => {
+    it('starts by releasing its reserved space, keeps its data, and reserves space again', async () => {
       const data = await createTempDir();
       mount(data, 'size=24m');
       const first = await startNode(data);
@@ -115,6 +115,9 @@ if (canMount) {
       expect(await ids(second.url)).toEqual(['P-1']);
       expect(await addPrinter(second.url, 'P-2')).toBe(201);
       expect(await readFile(join(data, 'printraft.pid'), 'utf8')).toBe(`${second.entry.pid}\n`);
+
+      await freeDisk(data);
+      await expect.poll(() => readdir(join(data, 'records')), PATIENT).toContain('reserve');
     });
 
     it('keeps watching and pausing a print, and records its end once there is space', async () => {
