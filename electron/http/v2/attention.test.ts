@@ -37,6 +37,6 @@ it('makes one forecast for many requests, and another once a job has changed', a
 
   expect([...(await Promise.all([late(), late()])), await late()]).toEqual([['J'], ['J'], ['J']]);
   expect(forecast).toHaveBeenCalledTimes(1);
-  await served.solo.execute(fileJob('K', { dueAt: 2 }) as never);
+  await served.solo.execute(fileJob('K', { dueAt: 2 }));
   expect(await late()).toEqual(['J', 'K']);
 });

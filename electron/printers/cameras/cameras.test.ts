@@ -25,7 +25,7 @@ const problemOf = async (node: Cameras) => (await node.view('P', 'small', WAIT.t
 /** Writes the bytes again and again, as fast as they are taken. */
 function repeat(socket: Socket, bytes: Buffer): void {
   const block = Buffer.alloc(bytes.length * Math.ceil(1e6 / bytes.length), bytes);
-  const write = () => void (socket.destroyed || socket.write(block, write));
+  const write = (): unknown => socket.destroyed || socket.write(block, write);
   write();
 }
 

@@ -122,7 +122,7 @@ describe.skipIf(lacksServer('mosquitto'))('notification channels', () => {
     await current.tick();
     await current.tick();
     expect(entries).toBe(0);
-    former.stop();
+    void former.stop();
     expect(await current.manage({ action: 'test', id: 'c' })).toMatchObject({ problem: null });
     await save(lead(new ShopFixture()), 'south');
 
