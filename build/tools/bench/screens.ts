@@ -6,50 +6,62 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { type Browser, chromium } from 'playwright-core';
 import { firstPort } from '../../../electron/test/support/free-ports.ts';
 import { runEntry } from '../../../electron/test/support/run-entry.ts';
-import { TICK_MS } from '../../../renderer/lib/clock.ts';
+import { SECTIONS } from '../../../renderer/shell/route.ts';
 import { findBrowser, launchOptions } from '../test/browser.ts';
 import type { Measurements } from './benchmarks.ts';
 import { formatResults } from './report.ts';
 
-const ROUNDS = 3;
+const OPENING_ROUNDS = 5;
 const FARM_MS = 600_000;
 /** Long enough for the work that a screen defers. */
 const OPENING_MS = 2_000;
-const NAVIGATION = 'nav.nav > a';
+/** The plan is renewed once in this time. */
+const RESTING_MS = 60_000;
 
-/** Each round has a new page, so a screen opens for the first time, with code that is not compiled yet. */
-async function measureRound(browser: Browser, url: string): Promise<Measurements> {
+/** Measures the screen that `open` opens. `cpuMs` reads the main thread's CPU time so far. */
+type Measure = (open: () => Promise<void>, cpuMs: () => Promise<number>) => Promise<number>;
+
+const opening: Measure = async (open, cpuMs) => {
+  const before = await cpuMs();
+  await open();
+  return (await cpuMs()) - before;
+};
+
+const resting: Measure = async (open, cpuMs) => {
+  await open();
+  const [before, startedAt] = [await cpuMs(), performance.now()];
+  await sleep(RESTING_MS);
+  return (((await cpuMs()) - before) / (performance.now() - startedAt)) * 100;
+};
+
+/** Each round has a new page, so that a screen opens for the first time, with code that is not compiled yet. */
+async function measureRound(browser: Browser, url: string, measure: Measure): Promise<Measurements> {
   const page = await browser.newPage({ viewport: { width: 1366, height: 768 }, locale: 'en-GB' });
   const session = await page.context().newCDPSession(page);
-  // Unlike elapsed time, thread time leaves out the rest of the machine's load.
+  // Unlike elapsed time, thread time leaves out the time spent waiting for a busy machine.
   await session.send('Performance.enable', { timeDomain: 'threadTicks' });
   const cpuMs = async () => {
     const { metrics } = await session.send('Performance.getMetrics');
     return (metrics.find(({ name }) => name === 'ThreadTime')?.value ?? NaN) * 1_000;
   };
-  const results: Record<string, number> = {};
-  const measure = async (name: string, link: string) => {
-    const before = await cpuMs();
+  const follow = (link: string) => async () => {
     // Playwright's own click would run its checks on the measured thread.
-    await page.evaluate((selector) => document.querySelector<HTMLElement>(selector)?.click(), link);
+    await page.evaluate((selector) => {
+      const element = document.querySelector<HTMLElement>(selector);
+      if (element === null) throw new Error(`There is no ${selector}.`);
+      element.click();
+    }, link);
     await sleep(OPENING_MS);
-    const [opened, openedAt] = [await cpuMs(), performance.now()];
-    // The plan is computed again on every tick.
-    await sleep(TICK_MS);
-    results[`${name}: opening (ms)`] = opened - before;
-    results[`${name}: resting (% of a core)`] =
-      (((await cpuMs()) - opened) / (performance.now() - openedAt)) * 100;
   };
 
   await page.goto(`${url}/#/settings/api`);
+  // The sidebar counts the tasks once the plan has been computed.
   await page.locator('.nav-badges [data-severity=task]').waitFor({ timeout: FARM_MS });
   await sleep(OPENING_MS);
-  const links = await page
-    .locator(NAVIGATION)
-    .evaluateAll((all) => all.map((link) => link.getAttribute('href') ?? ''));
-  for (const href of links) {
-    await measure(href.slice('#/'.length), `${NAVIGATION}[href="${href}"]`);
-    if (href === '#/printers') await measure('printer panel', '.printer-link');
+  const results: Record<string, number> = {};
+  for (const section of SECTIONS) {
+    results[section] = await measure(follow(`nav.nav > a[href="#/${section}"]`), cpuMs);
+    if (section === 'printers') results['printer panel'] = await measure(follow('.printer-link'), cpuMs);
   }
   await page.close();
   return results;
@@ -58,12 +70,17 @@ async function measureRound(browser: Browser, url: string): Promise<Measurements
 async function measureScreens(url: string): Promise<void> {
   const browser = await chromium.launch(launchOptions(await findBrowser()));
   try {
-    const rounds: Measurements[] = [];
-    for (let round = 1; round <= ROUNDS; round++) {
-      console.error(`screens: round ${round} of ${ROUNDS}`);
-      rounds.push(await measureRound(browser, url));
+    for (const [name, measure, count] of [
+      ['Opening (ms)', opening, OPENING_ROUNDS],
+      ['Resting (% of a core)', resting, 1],
+    ] as const) {
+      const rounds: Measurements[] = [];
+      for (let round = 1; round <= count; round++) {
+        console.error(`${name}: round ${round} of ${count}`);
+        rounds.push(await measureRound(browser, url, measure));
+      }
+      console.log(`\n${formatResults([{ name, rounds }])}\n`);
     }
-    console.log(formatResults([{ name: 'Main thread', rounds }]));
   } finally {
     await browser.close();
   }
