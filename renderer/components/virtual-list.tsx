@@ -14,7 +14,7 @@ import {
 /** Lists up to this length are mounted in full, so that find-in-page sees every row. */
 const SHORT_LIST = 40;
 /** Rows mounted beyond each edge of the viewport. */
-const OVERSCAN = 12;
+const OVERSCAN = 4;
 
 /** A row's position in the full list. Spread it on the `tr` or `li`: measuring and screen readers need it. */
 export type RowPosition = Readonly<{
@@ -30,8 +30,6 @@ type Rows<T> = Readonly<{
   getKey: (item: T) => string;
   /** Estimated height in pixels of a row that has not been measured yet. */
   rowHeight: number;
-  /** Lower it for rows that are costly to render. */
-  overscan?: number;
 }>;
 
 type VirtualListProps<T> = Rows<T> &
@@ -90,7 +88,7 @@ export function VirtualList<T>({ as: Tag, className, onKeyDown, children, ...row
 /** The rows to mount, each with the height in pixels of the unmounted rows just before it. */
 function useMountedRows<T>(
   list: HTMLElement | null,
-  { items, getKey, rowHeight, overscan = OVERSCAN }: Rows<T>,
+  { items, getKey, rowHeight }: Rows<T>,
   activeKey: string | null,
 ): readonly Readonly<{ index: number; spaceBefore: number }>[] {
   const enabled = items.length > SHORT_LIST;
@@ -105,7 +103,7 @@ function useMountedRows<T>(
     estimateSize: () => rowHeight,
     // Without a size the first render has no rows, and a list that just became long would lose the focus.
     initialRect: { width: innerWidth, height: innerHeight },
-    overscan,
+    overscan: OVERSCAN,
     scrollMargin: top,
     gap,
   });

@@ -59,6 +59,8 @@ export function Toasts() {
         <Toaster
           className="toasts"
           position="bottom-left"
+          // Its default reads the computed style, in the middle of every navigation.
+          dir="ltr"
           visibleToasts={3}
           expand
           gap={8}

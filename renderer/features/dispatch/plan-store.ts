@@ -1,5 +1,6 @@
 /** Runs the planner on this window's records, to show what the shop will do. Nothing here starts a print. */
 import { useRef, useSyncExternalStore } from 'react';
+import { shallow } from 'zustand/shallow';
 import { dispatchHalt } from '../../../shared/contract/health-messages.ts';
 import { type Agenda, agenda, forecast } from '../../../shared/dispatch/forecast.ts';
 import type { PlanInput } from '../../../shared/dispatch/model.ts';
@@ -15,7 +16,7 @@ import { availabilityKey, countAutomatic, toPlanInput } from './selectors.ts';
 
 const getHalt = () => dispatchHalt(useReplica.getState().health);
 
-/** Printers report every second, so mere progress waits for the next tick. */
+/** Printers report every second, so mere progress waits for a tick. */
 function watchShop(listener: () => void): () => void {
   let before = getLiveShop();
   let halt = getHalt();
@@ -36,12 +37,25 @@ function watchShop(listener: () => void): () => void {
   };
 }
 
-/** Has no result until the records have loaded, since that of an empty shop would pass for the real one. */
-export const storeOf = <T>(compute: (input: PlanInput) => Generator<undefined, T>) =>
-  createSlicedStore(function* () {
+/** The plan shows times to the minute, so the passing of time alone renews it on every third tick. */
+const MAX_AGE_MS = 2.5 * TICK_MS;
+
+/**
+ * Has no result until the records have loaded, since that of an empty shop would pass for the real one. The last result
+ * is kept for the next screen that needs it.
+ */
+export function storeOf<T>(compute: (input: PlanInput) => Generator<undefined, T>) {
+  let last: Readonly<{ inputs: readonly unknown[]; at: number; value: T }> | undefined;
+  return createSlicedStore(function* () {
     if (useReplica.getState().index === null) return null;
-    return yield* compute({ ...toPlanInput(getLiveShop(), Date.now()), halt: getHalt() });
+    const [shop, halt, at] = [getLiveShop(), getHalt(), Date.now()];
+    const states = [...shop.statuses.values()].map(({ state }) => state).join();
+    const inputs = [shop.tables, halt, availabilityKey(shop), states];
+    if (!last || !shallow(last.inputs, inputs) || Math.abs(at - last.at) > MAX_AGE_MS)
+      last = { inputs, at, value: yield* compute({ ...toPlanInput(shop, at), halt }) };
+    return last.value;
   }, watchShop);
+}
 
 export const agendaStore = storeOf(agenda);
 export const forecastStore = storeOf(function* (input) {

@@ -17,7 +17,6 @@ import { type JobSection, queuedJobs } from './selectors.ts';
 import { sortJobsBy } from './view-store.ts';
 
 const MAX_ROWS_ON_SCREEN = 40;
-const OVERSCAN = 4;
 
 type ListProps = Readonly<{ order: JobOrder; context: ListContext }>;
 type SectionProps = ListProps & JobSection;
@@ -62,7 +61,7 @@ function Section({
     return <div ref={watch} style={{ blockSize: (jobs.length + 2) * JOB_ROW_HEIGHT }} />;
   return (
     <Frame status={status} length={jobs.length} order={order}>
-      <VirtualList as="tbody" items={shown} getKey={idOf} rowHeight={JOB_ROW_HEIGHT} overscan={OVERSCAN}>
+      <VirtualList as="tbody" items={shown} getKey={idOf} rowHeight={JOB_ROW_HEIGHT}>
         {(job, position) => <JobRow job={job} actions={JobActions} {...position} />}
       </VirtualList>
     </Frame>
@@ -126,7 +125,7 @@ function Queue({ status, jobs, order, context }: SectionProps) {
         tools={tools}
         footer={selected.length > 0 && <BulkActions jobs={selected} />}
       >
-        <VirtualList as="tbody" items={shown} getKey={idOf} rowHeight={JOB_ROW_HEIGHT} overscan={OVERSCAN}>
+        <VirtualList as="tbody" items={shown} getKey={idOf} rowHeight={JOB_ROW_HEIGHT}>
           {(job, position) => (
             <QueuedRow
               job={job}

@@ -64,16 +64,12 @@ const suggestionsFor = suggester();
 const onFreePrinters = suggester((printer) => recordBlockers(printer).every(({ code }) => code === 'plate'));
 const onClearPrinters = suggester((printer) => recordBlockers(printer).length === 0);
 
-const isNear = (obstacles: readonly Blocker[]) =>
-  obstacles.every((one) => isUnavailability(one) || needsLoading(one));
+const isPassing = (obstacle: Blocker) => isUnavailability(obstacle) || needsLoading(obstacle);
 
 /** The jobs that name or fit a printer, in queue order. It looks at no other printer, so that its panel opens quickly. */
 const jobsOfPrinter = weakMemo((shop: QueueShop) =>
   weakMemo((printer: Printer): readonly string[] => {
-    const fits = (job: Job) =>
-      matcherOf(shop)
-        .suggest(job, ({ id }) => id === printer.id)
-        .places.some(({ obstacles }) => isNear(obstacles));
+    const fits = (job: Job) => matcherOf(shop).placeOn(job, printer)?.obstacles.every(isPassing);
     return [...shop.jobs.values()]
       .filter(
         (job) =>

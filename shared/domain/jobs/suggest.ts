@@ -134,6 +134,15 @@ export class Matcher {
     return { job: job.id, held: job.held, places, reasons: job.held ? [] : reasons, shortfalls };
   }
 
+  /** The job's placement on one printer, or null if `suggest` would not offer that printer. */
+  placeOn(job: Job, printer: Printer): Placement | null {
+    const fits =
+      !printer.retired &&
+      !awaitsApproval(job) &&
+      compatibilityAmong(this.#facts, job, [printer]).compatible.length > 0;
+    return fits ? placementOf(this.#facts, job, printer) : null;
+  }
+
   #score(job: Job, printer: Printer): ScoredPlacement {
     const placement = placementOf(this.#facts, job, printer);
     return {
