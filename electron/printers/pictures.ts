@@ -1,15 +1,15 @@
 /** A printer's live pictures and its prints' photos, on any workstation. */
-import type { CameraSize } from '../../../shared/contract/camera.ts';
-import type { Print } from '../../../shared/domain/model.ts';
-import { sleep } from '../../platform/deadline.ts';
-import type { Logger } from '../../platform/logging/logger.ts';
-import { type DialerPorts, readKey } from '../dialer.ts';
-import { networkError } from '../drivers/address.ts';
-import type { Holders } from '../holders.ts';
-import { type PhotoPorts, Photos } from '../photos/photos.ts';
-import { toProblem } from '../supervisor.ts';
-import { type CameraRoute, Cameras } from './cameras.ts';
-import { CameraMessage } from './messages.ts';
+import type { CameraSize } from '../../shared/contract/camera.ts';
+import type { Print } from '../../shared/domain/model.ts';
+import { sleep } from '../platform/deadline.ts';
+import type { Logger } from '../platform/logging/logger.ts';
+import { type DialerPorts, readKey } from './dialer.ts';
+import { networkError } from './drivers/address.ts';
+import type { Holders } from './holders.ts';
+import { type PhotoPorts, Photos } from './photos/photos.ts';
+import { toProblem } from './supervisor.ts';
+import { type CameraRoute, Cameras } from './cameras/cameras.ts';
+import { CameraMessage } from './cameras/messages.ts';
 
 export type PicturePorts = DialerPorts &
   Pick<PhotoPorts, 'shop' | 'channel' | 'submit'> &
