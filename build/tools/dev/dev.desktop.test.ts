@@ -4,6 +4,7 @@ import { open, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { connectToPage } from '../../../electron/desktop/testing/app-page.ts';
+import { showPrinters } from '../../../electron/desktop/testing/solo-app.ts';
 import {
   killIfRunning,
   Npm,
@@ -47,7 +48,7 @@ describe.runIf(process.platform === 'linux')('npm run dev', { timeout: 4 * BUILD
     await waitForOpen(npm, 1);
     const first = await pid();
     const page = await connectToPage(npm);
-    await page.getByText('Printers').first().waitFor();
+    await showPrinters(page);
     await addPrinterWithRetry(`http://127.0.0.1:${http}`, 'older-than-the-change');
 
     // A renderer change keeps the process and the window.
@@ -72,7 +73,7 @@ describe.runIf(process.platform === 'linux')('npm run dev', { timeout: 4 * BUILD
     await copy.edit('electron/desktop/window.ts', "title: 'PrintRaft'", "title: 'PrintRaft, changed'");
     await waitForOpen(npm, 2);
     expect(await pid()).not.toBe(first);
-    const newPage = await connectToPage(npm);
+    const newPage = await showPrinters(await connectToPage(npm));
     await newPage.getByText('older-than-the-change').first().waitFor();
     await newPage.getByText('made-during-the-error').first().waitFor();
 

@@ -1,6 +1,7 @@
 /** Starts single-workstation apps for tests and waits for their screens. */
 import type { Page } from 'playwright-core';
 import { onTestFinished } from 'vitest';
+import { goTo } from '../../../renderer/test/support/pages.ts';
 import { RunningApp, runApp } from '../../test/support/app-process.ts';
 import type { AppOptions } from '../../test/support/app-process.ts';
 import { freePorts } from '../../test/support/free-ports.ts';
@@ -50,6 +51,12 @@ const toPage = (target: AppOrPage) =>
 export async function waitForShopUi(target: AppOrPage): Promise<Page> {
   const page = await toPage(target);
   await page.getByRole('heading', { level: 1, name: 'Today' }).waitFor();
+  return page;
+}
+
+export async function showPrinters(target: AppOrPage): Promise<Page> {
+  const page = await toPage(target);
+  await goTo(page, 'Printers');
   return page;
 }
 

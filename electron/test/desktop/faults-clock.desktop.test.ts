@@ -8,7 +8,7 @@ import { startShop } from '../support/shop-processes.ts';
 import type { ShopProcesses } from '../support/shop-processes.ts';
 import { until } from '../support/until.ts';
 import { evalInMain, INSPECT_FLAG } from '../../desktop/testing/main-process.ts';
-import { waitForShopUi } from '../../desktop/testing/solo-app.ts';
+import { showPrinters } from '../../desktop/testing/solo-app.ts';
 
 /** The desktop app. Workstations 2 and 3 are headless. */
 const APP = 1;
@@ -42,7 +42,7 @@ async function untilAppLeads(): Promise<void> {
 describe('leader goes to sleep', () => {
   it('is replaced, then catches up after waking', async () => {
     await untilAppLeads();
-    const page = await waitForShopUi(shop.app(APP));
+    const page = await showPrinters(shop.app(APP));
     shop.signal(APP, 'SIGSTOP');
     const asleep = delay(ASLEEP_MS);
     // This write needs a new leader.
@@ -63,7 +63,7 @@ describe('leader goes to sleep', () => {
 describe('leader clock set back by a day', () => {
   it('hands over, and keeps replicating writes', async () => {
     await untilAppLeads();
-    const page = await waitForShopUi(shop.app(APP));
+    const page = await showPrinters(shop.app(APP));
     await evalInMain(shop.app(APP), `globalThis.clockOffMs = ${-DAY_MS}`);
     const appTime = Number(await evalInMain(shop.app(APP), 'Date.now()'));
     expect(Date.now() - appTime).toBeGreaterThan(DAY_MS - 60_000);
@@ -74,7 +74,7 @@ describe('leader clock set back by a day', () => {
   });
 
   it('keeps working after the clock is corrected', async () => {
-    const page = await waitForShopUi(shop.app(APP));
+    const page = await showPrinters(shop.app(APP));
     await evalInMain(shop.app(APP), 'globalThis.clockOffMs = 0');
     await addPrinterWithRetry(shop.url(3), 'right-again');
     await printerOf(page, 'right-again').waitFor();

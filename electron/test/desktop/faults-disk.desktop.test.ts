@@ -9,7 +9,7 @@ import { addPrinterWithRetry } from '../support/add-printer.ts';
 import { stallableDisk } from '../support/stallable-disk.ts';
 import { createTempDir } from '../support/fixtures.ts';
 import { closeWindow, evalInMain } from '../../desktop/testing/main-process.ts';
-import { waitForShopUi, startSolo } from '../../desktop/testing/solo-app.ts';
+import { showPrinters, startSolo } from '../../desktop/testing/solo-app.ts';
 import { readWindowState } from '../../desktop/window-state.ts';
 
 const SLOW_SYNC = fileURLToPath(new URL('../../desktop/testing/slow-sync.cjs', import.meta.url));
@@ -48,7 +48,7 @@ describe('hung disk', () => {
     expect(await app.ended).toEqual({ code: null, signal: 'SIGKILL' });
     expect(app.stderr).toContain('The disk is not responding');
 
-    await printerOf(await waitForShopUi((await startSolo(data)).app), 'P-1').waitFor();
+    await printerOf(await showPrinters((await startSolo(data)).app), 'P-1').waitFor();
   });
 
   it('keeps serving while window state and log writes are blocked', async () => {

@@ -2,13 +2,14 @@
 import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { goTo, printerOf, expectText } from '../../../renderer/test/support/pages.ts';
+import { goTo, noticeOf, printerOf, expectText } from '../../../renderer/test/support/pages.ts';
 import { addPrinter, addPrinterWithRetry } from '../support/add-printer.ts';
 import { fillDisk, freeDisk, canMount, mount } from '../support/disks.ts';
 import { readTree, createTempDir, startEntry } from '../support/fixtures.ts';
 import { isWindowVisible } from '../../desktop/testing/main-process.ts';
 import {
   clickRecoveryAction,
+  showPrinters,
   waitForShopUi,
   waitForErrorPage,
   startApp,
@@ -97,7 +98,7 @@ describe('corrupt shop.json', () => {
 
     await writeFile(path, intact);
     await clickRecoveryAction(page, 'Try again');
-    await printerOf(await waitForShopUi(page), 'P-1').waitFor();
+    await printerOf(await showPrinters(page), 'P-1').waitFor();
   });
 });
 
@@ -146,7 +147,7 @@ describe('data from a newer version', () => {
     // Simulate an update by making the format readable again.
     await writeFile(path, original);
     await clickRecoveryAction(page, 'Try again');
-    await printerOf(await waitForShopUi(page), 'P-1').waitFor();
+    await printerOf(await showPrinters(page), 'P-1').waitFor();
   });
 });
 
@@ -175,11 +176,11 @@ describe.runIf(canMount)('disk errors', () => {
     await waitForShopUi(page);
   });
 
-  it('reports a disk that fills up while running and keeps acknowledged writes', async () => {
+  it('is read-only while its disk is full, and keeps acknowledged writes', async () => {
     const data = await createTempDir();
     mount(data, 'size=24m');
     const { app, url } = await startSolo(data);
-    const page = await waitForShopUi(app);
+    const page = await showPrinters(app);
     await addPrinterWithRetry(url, 'P-0');
     await fillDisk(data);
     const acknowledged = ['P-0'];
@@ -188,16 +189,10 @@ describe.runIf(canMount)('disk errors', () => {
       if (status !== 201) break;
       acknowledged.push(`P-${n}`);
     }
-    const { reason } = await waitForErrorPage(page);
-    expect(reason).toBe(`The disk that holds the data folder ${join(data, 'records')} is full.`);
-    await expectText(
-      page.getByRole('main'),
-      /Free up space on that disk and try again/,
-      /Your saved data is safe/,
-    );
+    await expectText(noticeOf(page), /disk is full/, /Free up space/);
     await freeDisk(data);
-    await clickRecoveryAction(page, 'Try again');
-    await waitForShopUi(page);
+    await addPrinterWithRetry(url, 'P-after');
+    await printerOf(page, 'P-after').waitFor();
     for (const id of acknowledged.slice(-3)) await printerOf(page, id).waitFor();
   });
 });

@@ -19,6 +19,7 @@ import { connectToPage } from '../../desktop/testing/app-page.ts';
 import { evalInMain, isWindowVisible } from '../../desktop/testing/main-process.ts';
 import {
   clickRecoveryAction,
+  showPrinters,
   waitForShopUi,
   waitForErrorPage,
   startSolo,
@@ -53,6 +54,7 @@ describe('renderer crash', () => {
     await dialog.waitFor();
     expect(await valuesOf(dialog, Object.keys(typed))).toEqual(typed);
     await submit(dialog, 'Add printer');
+    await showPrinters(page);
     await page.getByRole('article').filter({ hasText: 'half a thought' }).waitFor();
   });
 
@@ -66,7 +68,7 @@ describe('renderer crash', () => {
     const { page, reason } = await waitForErrorPage(solo.app);
     expect(reason).toBe('The window crashed several times within a minute.');
     await clickRecoveryAction(page, 'Try again');
-    await printerOf(await waitForShopUi(page), 'P-1').waitFor();
+    await printerOf(await showPrinters(page), 'P-1').waitFor();
   });
 });
 
@@ -120,7 +122,7 @@ describe('main process crash', () => {
     await first.app.kill('SIGKILL');
 
     const restarted = await startSolo(data);
-    await printerOf(await waitForShopUi(restarted.app), 'P-1').waitFor();
+    await printerOf(await showPrinters(restarted.app), 'P-1').waitFor();
     expect(await evalInMain(restarted.app, `${WINDOW}.getBounds()`)).toEqual(bounds);
   });
 

@@ -139,6 +139,7 @@ it("saves a printer's recording", async () => {
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify({ kind: 'moonraker', url: server.url, secret: server.secret }),
   });
+  await goTo('Printers');
   const card = page.getByRole('article', { name: 'Printer R' });
   await card.getByText('Plate to clear', { exact: true }).waitFor();
   await card.getByRole('button', { name: 'More actions for R' }).click();

@@ -43,7 +43,7 @@ it('applies language and notification settings immediately', async () => {
 
   await finishPrint(url);
   const finished = await desktop.waitForTitle('Druck fertig');
-  expect(finished.body).toBe('bracket.gcode auf MK4S-1 (J-1)');
+  expect(finished.body).toBe('bracket.gcode auf MK4S-1');
   // They are batched, so a spool notification would have arrived by now.
   expect(desktop.shown.map(({ title }) => title)).toEqual(['Druck fertig']);
 });
@@ -76,6 +76,8 @@ it('formats date inputs in the chosen language instead of the system language', 
   await page.evaluate(() => {
     location.hash = '#/jobs';
   });
+  await page.getByRole('button', { name: 'Alle', exact: true }).click();
+  await page.getByRole('button', { name: 'Filtern' }).click();
   const from = page.locator('input[type=date]').first();
   await from.focus();
   await page.keyboard.type('31122026');
@@ -134,6 +136,7 @@ it('copies diagnostics without addresses or keys', async () => {
   const data = await createTempDir();
   const { app } = await startSolo(data);
   const page = await showSettings(app);
+  await openSettings(page, 'about');
   await page.getByText(data, { exact: true }).waitFor();
   await page.getByRole('link', { name: /Single workstation/ }).waitFor();
   await page.getByRole('button', { name: 'Copy diagnostics' }).click();

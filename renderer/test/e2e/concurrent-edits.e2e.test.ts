@@ -55,7 +55,7 @@ const runElsewhere = (...commands: readonly CommandInput[]) => seedAsOwner(fixtu
 async function screen(name: 'Jobs' | 'Filament') {
   const page = await fixture().ui.open(1);
   await goTo(page, name);
-  if (name === 'Filament') await button(page, 'By filament').click();
+  if (name === 'Filament') await button(page, 'All spools').click();
   return page;
 }
 const editJob = async (id: string) =>
@@ -120,7 +120,7 @@ describe('concurrent changes', () => {
     const dialog = await openByButton((await screen('Jobs')).getByRole('main'), 'New job', 'New job');
     await fill(dialog, { File: 'b.gcode', Printer: 'P-old', Spool: 'S-old', 'Filament needed (g)': '5' });
     await runElsewhere({ type: 'spool.retire', id: 'S-old' }, { type: 'printer.retire', id: 'P-old' });
-    await expect.poll(() => selectedOption(dialog, 'Printer').textContent()).toMatch(/^P-old .* retired$/);
+    await expect.poll(() => selectedOption(dialog, 'Printer').textContent()).toMatch(/^P-old — retired/);
     expect(await fieldOf(dialog, 'Spool').getAttribute('value')).toBe('S-old');
     await submitButton(dialog).click();
     await expectFieldError(dialog, 'Printer', /retired/);

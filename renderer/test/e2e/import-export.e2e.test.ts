@@ -214,7 +214,10 @@ it('applies an interrupted import exactly once when retried', async () => {
   await expect
     .poll(
       async () => {
-        const again = dialog.getByRole('button', { name: /^(Import all|Check again)$/ });
+        // A busy button may become Done before it is pressed.
+        const again = dialog
+          .getByRole('button', { name: /^(Import all|Check again)$/ })
+          .and(page.locator(':not([aria-busy=true])'));
         if ((await again.count()) > 0) await again.click();
         return dialog.innerText();
       },

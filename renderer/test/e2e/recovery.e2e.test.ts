@@ -144,7 +144,7 @@ describe('a shop of one', () => {
     await addPrinter(office, 'BEFORE');
     await goTo(office, 'Files');
     await dropFiles(office, samplePath('parts-box.gcode.3mf'));
-    await office.getByRole('article', { name: /^File / }).waitFor();
+    await office.getByRole('row', { name: /^File / }).waitFor();
     await changeFolder(office, drive);
     await backUpNow(office);
     await addPrinter(office, 'AFTER');
@@ -214,7 +214,7 @@ describe('a shop of one', () => {
     await expectText(noticeOf(office), 'The automatic backup failed.');
     await goTo(office, 'Today');
     await todayRow(office, /backup/i)
-      .getByRole('link')
+      .getByRole('link', { name: 'Open' })
       .click();
     await button(office, 'Use default').click();
     await waitForDetached(button(office, 'Use default'));

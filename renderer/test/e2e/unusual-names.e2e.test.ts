@@ -83,7 +83,7 @@ function records(name: NameGenerator): readonly CommandInput[] {
 
 type StorageValues = Readonly<Record<string, string>>;
 /** Routes to visit after Printers. */
-const SCREENS = ['#/wall', '#/filament', '#/jobs', '#/activity', '#/shop', '#/settings/general'];
+const SCREENS = ['#/today', '#/wall', '#/filament', '#/jobs', '#/activity', '#/shop', '#/settings/general'];
 /** Screens with an alternative view, and the storage values that select it. */
 const VIEWS = ['#/filament', '#/jobs/timeline'] as const;
 const VIEW_STORAGE: StorageValues = { 'printraft.filament.view': 'spools' };
@@ -113,7 +113,7 @@ async function navigate(page: Page, address: string): Promise<void> {
 
 /** Waits for the screen's content and expands all collapsed sections. */
 async function expandAll(page: Page): Promise<void> {
-  await page.locator('main :is(article, tr, li, section, dl)').first().waitFor();
+  await page.locator('main :is(article, tr, li, section, dl):visible').first().waitFor();
   await page.evaluate(() => document.querySelectorAll('details').forEach((details) => (details.open = true)));
 }
 
@@ -146,8 +146,9 @@ describe.each(Object.entries(NAMINGS))('names: %s', (kind, name) => {
     await open(width, language);
     const found: Record<string, readonly string[]> = {};
     const printer = `#/printers/${encodeURIComponent(name('P1', 64))}`;
+    const job = `#/jobs/${encodeURIComponent(name('J1', 64))}`;
     for (const [how, storage, first, ...others] of [
-      ['default view', {}, '#/printers', ...SCREENS, printer],
+      ['default view', {}, '#/printers', ...SCREENS, job, printer],
       ['alternative view', VIEW_STORAGE, ...VIEWS],
     ] as const) {
       await visit(page, first, { 'printraft.operators': operators, ...storage });
@@ -181,7 +182,7 @@ describe.each(Object.entries(NAMINGS))('names: %s', (kind, name) => {
     }
     for (const [address, label] of [
       ['#/printers', 'Failed…'],
-      [`#/printers/${encodeURIComponent(name('P2', 64))}`, 'Cancel job'],
+      [`#/printers/${encodeURIComponent(name('P1', 64))}`, 'Cancel job'],
       [`#/printers/${encodeURIComponent(name('P2', 64))}`, 'Load slot 2'],
       ['#/jobs', 'New job'],
       ['#/filament', 'Weigh'],

@@ -42,8 +42,11 @@ export async function switchLanguage(page: Page, language: UiLanguage): Promise<
 export const printerOf = (page: Page, id: string) =>
   page.getByRole('article', { name: `Printer ${id}`, exact: true });
 /** Opens a printer's side panel from its tile or row. */
-export async function openPanel(page: Page, id: string): Promise<Locator> {
-  await page.locator(`.printer-link[href="#/printers/${encodeURIComponent(id)}"]`).click();
+export async function openPanel(page: Page, name: string): Promise<Locator> {
+  await page
+    .locator('.printer-link')
+    .and(page.getByRole('link', { name, exact: true }))
+    .click();
   const panel = page.getByRole('region', { name: /^Details of / });
   await panel.waitFor();
   return panel;
