@@ -17,6 +17,7 @@ import type { RecordMatch } from './record-search.ts';
 import { KeyCaps } from './key-caps.tsx';
 import { useAllows } from '../store/access/auth-store.ts';
 import { PAGE_ACTIONS } from '../../shared/contract/actions.ts';
+import { joinFacts } from '../../shared/i18n/bidi.ts';
 
 type CommandPaletteProps = Readonly<{
   /** Restricts the palette to picking a spool to weigh. */
@@ -156,7 +157,7 @@ function JobResult({ job }: Readonly<{ job: Job | undefined }>) {
   return (
     <>
       <span className="truncate">{job.file}</span>
-      <span className="muted nowrap">{facts.filter(Boolean).join(' · ')}</span>
+      <span className="muted nowrap">{joinFacts(...facts)}</span>
     </>
   );
 }

@@ -17,6 +17,11 @@ export function isolateRtl(text: string): string {
   return RIGHT_TO_LEFT.test(text) ? FIRST_STRONG_ISOLATE + text + POP_ISOLATE : text;
 }
 
+/** Joins the facts that are known: `Acme · 2 of 4`. */
+export function joinFacts(...facts: readonly (string | false | 0 | null | undefined)[]): string {
+  return facts.flatMap((fact) => (fact ? isolateRtl(fact) : [])).join(' · ');
+}
+
 /** Strips isolates, for searching or machine-readable output. */
 export function withoutIsolates(text: string): string {
   return text.replace(ISOLATES, '');

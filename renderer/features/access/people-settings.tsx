@@ -1,6 +1,7 @@
 import { KeyRound, Pencil, UserPlus, UserRound, UserRoundX } from 'lucide-react';
 import { useState } from 'react';
 import type { User } from '../../../shared/domain/access/schema.ts';
+import { joinFacts } from '../../../shared/i18n/bidi.ts';
 import { ActionMenu } from '../../components/action-menu.tsx';
 import { useIdentity } from '../../store/access/auth-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
@@ -67,7 +68,7 @@ function PersonRow({
       <UserRound aria-hidden size={16} />
       <p className="settings-text">
         <span className="settings-name">{isSelf ? t('account.people.self', { name }) : name}</span>
-        <span className="muted">{facts.filter(Boolean).join(' · ')}</span>
+        <span className="muted">{joinFacts(...facts)}</span>
       </p>
       <ActionMenu
         label={t('files.more', { name })}

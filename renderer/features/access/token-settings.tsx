@@ -1,6 +1,7 @@
 import { KeyRound, Plus } from 'lucide-react';
 import { useState } from 'react';
 import type { Token } from '../../../shared/domain/access/schema.ts';
+import { joinFacts } from '../../../shared/i18n/bidi.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { SettingsGroup, SettingsRow } from '../settings/settings-controls.tsx';
@@ -29,14 +30,12 @@ export function TokenSettings() {
             <p className="settings-text">
               <span className="settings-name">{token.name}</span>
               <span className="muted">
-                {[
+                {joinFacts(
                   t(`kinds.role.${token.scope}`),
                   token.printer && printerName(token.printer),
                   dateAndTime(token.createdAt),
                   token.createdBy,
-                ]
-                  .filter(Boolean)
-                  .join(' · ')}
+                )}
               </span>
             </p>
             <button

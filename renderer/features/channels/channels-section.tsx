@@ -7,6 +7,7 @@ import {
   formatDeliveryProblem,
 } from '../../../shared/contract/channels.ts';
 import { ChannelSettings } from '../../../shared/domain/notifications/schema.ts';
+import { joinFacts } from '../../../shared/i18n/bidi.ts';
 import { ActionMenu } from '../../components/action-menu.tsx';
 import { BusyButton } from '../../components/busy-button.tsx';
 import { Modal } from '../../components/modal.tsx';
@@ -154,7 +155,7 @@ function DeliveryStatus({ channel }: Pick<ChannelRowProps, 'channel'>) {
   ];
   return (
     <>
-      <span className="muted">{facts.filter(Boolean).join(' · ')}</span>
+      <span className="muted">{joinFacts(...facts)}</span>
       {error !== null && (
         <span className="field-error">
           {t('channels.status.failing', {

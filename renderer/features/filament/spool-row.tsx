@@ -2,6 +2,7 @@ import { ChevronDown, ChevronRight } from 'lucide-react';
 import { memo } from 'react';
 import type { Spool } from '../../../shared/domain/model.ts';
 import { unique } from '../../../shared/domain/text.ts';
+import { joinFacts } from '../../../shared/i18n/bidi.ts';
 import { InlineNotice } from '../../components/inline-notice.tsx';
 import { SavingIndicator } from '../../components/saving-indicator.tsx';
 import { SpoolBar } from './spool-bar.tsx';
@@ -85,7 +86,7 @@ export function SpoolGroupRow({
         <button type="button" aria-expanded={isOpen} onClick={onToggle}>
           <Chevron aria-hidden size={15} />
           <strong>{t(`filament.group.${kind}`, { number: number(spools.length) })}</strong>{' '}
-          <span className="muted truncate">{facts.filter(Boolean).join(' · ')}</span>
+          <span className="muted truncate">{joinFacts(...facts)}</span>
         </button>
       </td>
     </tr>

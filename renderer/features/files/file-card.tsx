@@ -2,6 +2,7 @@ import { HardDrive, TriangleAlert } from 'lucide-react';
 import { memo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { LibraryFile } from '../../../shared/domain/model.ts';
+import { joinFacts } from '../../../shared/i18n/bidi.ts';
 import { FileName } from '../../components/file-name.tsx';
 import { InlineNotice } from '../../components/inline-notice.tsx';
 import { Swatch } from '../../components/swatch.tsx';
@@ -11,10 +12,6 @@ import { useReplica } from '../../store/replica/replica-store.ts';
 import { FileMenu, QueueButton } from './file-actions.tsx';
 import { describeHolders, summarisePlates } from './selectors.ts';
 import { Thumbnail } from './thumbnail.tsx';
-
-/** Joins the facts that are known. */
-export const joinFacts = (...facts: readonly (string | false | null)[]): string =>
-  facts.filter(Boolean).join(' · ');
 
 export const FileCard = memo(function FileCard({ file }: Readonly<{ file: LibraryFile }>) {
   const { t, duration, roundedWeight, millimetres } = useTranslator();

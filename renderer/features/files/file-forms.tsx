@@ -3,6 +3,7 @@ import { MaterialName } from '../../../shared/domain/filaments/schema.ts';
 import { fileFields } from '../../../shared/domain/files/schema.ts';
 import type { LibraryFile } from '../../../shared/domain/model.ts';
 import { PositiveMg } from '../../../shared/domain/quantities.ts';
+import { joinFacts } from '../../../shared/i18n/bidi.ts';
 import { CommandForm } from '../../components/forms/command-form.tsx';
 import { ConfirmForm } from '../../components/forms/confirm-form.tsx';
 import { formSchema, formValues } from '../../components/forms/entity-form.ts';
@@ -13,7 +14,6 @@ import { useSchemas } from '../../components/forms/schemas/use-schemas.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { MaterialField } from '../filament/forms/product-fields.tsx';
-import { joinFacts } from './file-card.tsx';
 import { asOneCommand, jobsFor, missingDetails, selectPlates } from './queue-plates.ts';
 import { foldersOf } from './selectors.ts';
 

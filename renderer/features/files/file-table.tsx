@@ -1,6 +1,7 @@
 import { Folder, TriangleAlert } from 'lucide-react';
 import { memo, useCallback, useEffect, useRef } from 'react';
 import type { LibraryFile } from '../../../shared/domain/model.ts';
+import { joinFacts } from '../../../shared/i18n/bidi.ts';
 import { InlineNotice } from '../../components/inline-notice.tsx';
 import { MiddleCut } from '../../components/middle-cut.tsx';
 import { Swatch } from '../../components/swatch.tsx';
@@ -12,7 +13,7 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { setFilter } from '../filters-store.ts';
 import { FileMenu, QueueButton } from './file-actions.tsx';
-import { joinFacts, Tags } from './file-card.tsx';
+import { Tags } from './file-card.tsx';
 import { updateSelection, useFileSelection } from './library-store.ts';
 import {
   describeHolders,

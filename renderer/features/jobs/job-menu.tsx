@@ -38,6 +38,7 @@ import {
 } from './queue-selectors.ts';
 import { openStartForm, startOrReview } from './start-job.tsx';
 import { awaitsApproval } from '../../../shared/domain/jobs/schema.ts';
+import { joinFacts } from '../../../shared/i18n/bidi.ts';
 import { endsByHand } from '../../store/replica/printer-selectors.ts';
 import { useQueueShop } from './queue-store.ts';
 
@@ -149,7 +150,7 @@ function spoolHint({ t }: Translator, start: StartOption): string {
     toLink && t('jobs.linkFirst', { spool: toLink }),
   ];
   const hints = steps.some(Boolean) ? steps : [formatSpools(start.spools)];
-  return [...hints, start.substitution].filter(Boolean).join(' · ');
+  return joinFacts(...hints, start.substitution);
 }
 
 function colourActions({ t }: Translator, job: Job, runCommand: Act): readonly MenuAction[] {

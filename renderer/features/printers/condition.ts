@@ -3,6 +3,7 @@ import type { AttentionItem, ItemKind } from '../../../shared/attention/item.ts'
 import { formatItem, type ItemText } from '../../../shared/attention/messages.ts';
 import type { Printer, Shop } from '../../../shared/domain/model.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
+import { joinFacts } from '../../../shared/i18n/bidi.ts';
 import { byName, groupBy, weakMemo } from '../../lib/collections.ts';
 import {
   type LivePrinter,
@@ -60,7 +61,7 @@ export function formatCondition(
       isBad && translator.t(`printers.page.outcome.${outcome}`),
       text.detail,
     ];
-    return { title: text.title, detail: facts.filter(Boolean).join(' · '), file: text.file || running };
+    return { title: text.title, detail: joinFacts(...facts), file: text.file || running };
   }
   const detail = state === 'maintenance' ? live.printer.note : (formatTask(translator, live) ?? '');
   return { title: translator.t(`components.states.${state}`), detail, file: running };

@@ -1,6 +1,6 @@
 /** Finds printers by their user-defined group, such as a room, and by text. */
 import type { Printer, Shop } from '../../../shared/domain/model.ts';
-import { isolateRtl } from '../../../shared/i18n/bidi.ts';
+import { joinFacts } from '../../../shared/i18n/bidi.ts';
 import { weakMemo } from '../../lib/collections.ts';
 import { printersInOrder } from '../../store/replica/printer-selectors.ts';
 
@@ -36,8 +36,5 @@ const searchText = weakMemo(({ name, maker, model, group, note, tags }: Printer)
 
 /** `Prusa MK4S · Hall 2 · By the window`. */
 export function formatPrinterSubtitle({ maker, model, group, note }: Printer): string {
-  return [`${maker} ${model}`, group, note]
-    .filter((part) => part !== '')
-    .map(isolateRtl)
-    .join(' · ');
+  return joinFacts(`${maker} ${model}`, group, note);
 }

@@ -1,6 +1,7 @@
 import { Check } from 'lucide-react';
 import type { Job, Print } from '../../../shared/domain/model.ts';
 import { unique } from '../../../shared/domain/text.ts';
+import { joinFacts } from '../../../shared/i18n/bidi.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { BusyButton } from '../../components/busy-button.tsx';
 import { FileName } from '../../components/file-name.tsx';
@@ -46,12 +47,10 @@ export function RunningJob({ print: id }: Readonly<{ print: string }>) {
 
 /** A job's customer, how far along it is and its note. */
 export function JobByline({ job }: Readonly<{ job: Job }>) {
-  const facts = [job.customer, formatJobProgress(useTranslator(), job), job.note].filter(
-    (fact) => fact !== '',
-  );
+  const facts = joinFacts(job.customer, formatJobProgress(useTranslator(), job), job.note);
   return (
     <p className="printer-job-byline">
-      {facts.join(' · ')} <SavingIndicator subject="job" id={job.id} />
+      {facts} <SavingIndicator subject="job" id={job.id} />
     </p>
   );
 }

@@ -23,6 +23,7 @@ import { correctionSchema, correctionValues, OUTCOMES } from './correction-form.
 import { FigureFields } from './figure-fields.tsx';
 import { PrintFacts } from './print-facts.tsx';
 import { nameOfPrint } from '../../../shared/domain/prints/names.ts';
+import { joinFacts } from '../../../shared/i18n/bidi.ts';
 
 type PrintProps = Readonly<{ print: Print }>;
 
@@ -170,7 +171,7 @@ function JobField({ print }: PrintProps) {
       <option value="">{t('usage.fields.noJob')}</option>
       {options.map(({ id, file, customer }) => (
         <option key={id} value={id}>
-          {[file, customer, id].filter(Boolean).join(' · ')}
+          {joinFacts(file, customer, id)}
         </option>
       ))}
     </SelectField>

@@ -1,6 +1,7 @@
 import { FolderPlus } from 'lucide-react';
 import { useState } from 'react';
 import type { Print } from '../../../shared/domain/model.ts';
+import { joinFacts } from '../../../shared/i18n/bidi.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { BusyButton } from '../../components/busy-button.tsx';
 import { routeHref } from '../../shell/route.ts';
@@ -33,7 +34,7 @@ export function PrintFacts({ print }: Props) {
         {failureReason !== '' && <p>{failureReason}</p>}
         {skipped > 0 && <p>{t('usage.skipped', { count: skipped })}</p>}
         <p className="muted">{times.join(' – ')}</p>
-        <p className="muted">{origin.filter(Boolean).join(' · ')}</p>
+        <p className="muted">{joinFacts(...origin)}</p>
         {outside?.file && <AddToLibrary print={print} />}
       </div>
     </div>

@@ -6,6 +6,7 @@ import type { LibraryFile } from '../../../shared/domain/model.ts';
 import { slotLabel } from '../../../shared/domain/printers/slot-states.ts';
 import { freeOn } from '../../../shared/domain/spools/schema.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
+import { isolateRtl, joinFacts } from '../../../shared/i18n/bidi.ts';
 import { PickerField, PickerList, type PickerProps } from '../../components/forms/picker-field.tsx';
 import type { PickerOption } from '../../components/forms/picker-rows.ts';
 import { Swatch } from '../../components/swatch.tsx';
@@ -32,15 +33,15 @@ export function SpoolPicker({ inline = false, others, ...field }: SpoolPickerPro
       if (!spool || !filament) return others?.(value) ?? { value, title: value };
       const printer = useReplica.getState().tables.printers.get(spool.printer ?? '');
       const slot = printer && printer.slots > 1 && slotLabel(printer, spool.slot ?? 1);
-      const place = printer ? [printerName(printer.id), slot].filter(Boolean).join(' ') : spool.location;
+      const place = printer
+        ? [isolateRtl(printerName(printer.id)), slot].filter(Boolean).join(' ')
+        : spool.location;
       const reserved =
         spool.reservedMg > 0 && t('tasks.picker.free', { weight: roundedWeight(Math.max(0, freeOn(spool))) });
       return {
         value,
         title: productName(filament),
-        detail: [spool.retired ? t('tasks.picker.retired') : place, reserved, value]
-          .filter(Boolean)
-          .join(' · '),
+        detail: joinFacts(spool.retired ? t('tasks.picker.retired') : place, reserved, value),
         amount: spool.spoolman.weightUnknown ? '?' : roundedWeight(spool.remainingMg),
         icon: <Swatch hex={filament.hex} colour={filament.colour} more={filament.moreHexes} />,
         terms: `${spool.lot} ${spool.note}`,
@@ -65,7 +66,7 @@ export function fileOption(
   return {
     title: name,
     isFile: true,
-    detail: [printerModel, nozzleUm && millimetres(nozzleUm), ...materials].filter(Boolean).join(' · '),
+    detail: joinFacts(printerModel, nozzleUm && millimetres(nozzleUm), ...materials),
     amount: plate?.estimateSeconds ? duration(plate.estimateSeconds * 1_000) : undefined,
     icon: <Thumbnail file={file} plateIndex={plateIndex} />,
     terms: tags.join(' '),

@@ -9,6 +9,7 @@ import type { Printer, Shop } from '../../../shared/domain/model.ts';
 import { likelySpools, reportedContent, slotLabel } from '../../../shared/domain/printers/slot-states.ts';
 import { Mg } from '../../../shared/domain/quantities.ts';
 import { Id } from '../../../shared/domain/text.ts';
+import { joinFacts } from '../../../shared/i18n/bidi.ts';
 import { CommandForm } from '../../components/forms/command-form.tsx';
 import { CheckboxField, ChoiceField, TextField } from '../../components/forms/fields.tsx';
 import { grams } from '../../components/forms/parse-input.ts';
@@ -250,7 +251,7 @@ export function LoadSpools({ printer, loads }: LoadProps) {
           key={slot}
           name={field(slot)}
           label={t('materials.slot', { slot: slotLabel(printer, slot) })}
-          hint={[tables.spools.get(spool)?.location, spool].filter(Boolean).join(' · ')}
+          hint={joinFacts(tables.spools.get(spool)?.location, spool)}
           values={() => choicesFor(spool)}
         />
       ))}

@@ -7,8 +7,9 @@ export function findOverflow(): readonly string[] {
   /** Whether the element is in a scroll container, truncated, or for screen readers only. */
   const isScrolled = (element: Element): boolean => {
     for (let current: Element | null = element; current !== null; current = current.parentElement) {
-      const { overflowX, textOverflow, webkitLineClamp } = getComputedStyle(current);
+      const { overflowX, textOverflow, webkitLineClamp, clipPath } = getComputedStyle(current);
       if (['auto', 'scroll'].includes(overflowX) || current.classList.contains('sr-only')) return true;
+      if (clipPath === 'inset(50%)') return true;
       if (textOverflow === 'ellipsis' || !['none', ''].includes(webkitLineClamp)) return true;
     }
     return false;

@@ -6,6 +6,7 @@ import { findPlate, formatPlateRef, jobFromFile } from '../../../../shared/domai
 import type { LibraryFile } from '../../../../shared/domain/model.ts';
 import { fitsModel } from '../../../../shared/domain/preflight/sliced-for.ts';
 import type { Translator } from '../../../../shared/i18n/translator.ts';
+import { joinFacts } from '../../../../shared/i18n/bidi.ts';
 import { SelectField, TextField } from '../../../components/forms/fields.tsx';
 import { PickerField } from '../../../components/forms/picker-field.tsx';
 import { formatNumberInput } from '../../../components/forms/format-input.ts';
@@ -74,9 +75,7 @@ export function FileFields({ anyColour }: Readonly<{ anyColour: boolean }>) {
         >
           {file.plates.map(({ index, estimateSeconds }) => (
             <option key={index} value={index}>
-              {[number(index), estimateSeconds && duration(estimateSeconds * 1_000)]
-                .filter(Boolean)
-                .join(' · ')}
+              {joinFacts(number(index), estimateSeconds && duration(estimateSeconds * 1_000))}
             </option>
           ))}
         </SelectField>

@@ -6,6 +6,7 @@ import type { Wait } from '../../../../shared/dispatch/planner.ts';
 import { waitingCopies } from '../../../../shared/domain/jobs/schema.ts';
 import type { Job } from '../../../../shared/domain/model.ts';
 import { unique } from '../../../../shared/domain/text.ts';
+import { joinFacts } from '../../../../shared/i18n/bidi.ts';
 import { Allowed } from '../../../components/allowed.tsx';
 import { EmptyState } from '../../../components/empty-state.tsx';
 import { FileName } from '../../../components/file-name.tsx';
@@ -183,7 +184,7 @@ function Waits({ job }: JobProps) {
   return (
     <div className="job-waits" data-tone={tone}>
       <p className="job-tone" data-tone={tone}>
-        {[text, detail].filter(Boolean).join(' · ')}
+        {joinFacts(text, detail)}
       </p>
       <p>{notes.filter(Boolean).join(' ')}</p>
       {blockers.length > 0 && (
