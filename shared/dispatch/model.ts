@@ -10,7 +10,8 @@ import { filamentSuits, suitsByTray, trayColour } from '../domain/preflight/fila
 import type { ToolNeed } from '../domain/preflight/requirements.ts';
 import type { MachineStatus } from '../domain/printers/machine.ts';
 import type { SlotState } from '../domain/printers/slot-states.ts';
-import type { Filament, Job, JobMaterial, Printer, Shop } from '../domain/model.ts';
+import { isUnresolved } from '../domain/prints/resolution.ts';
+import type { Filament, Job, JobMaterial, Print, Printer, Shop } from '../domain/model.ts';
 import { type Settings, settingsOf } from '../domain/settings/schema.ts';
 import { freeOn } from '../domain/spools/schema.ts';
 import { byId, type Id } from '../domain/text.ts';
@@ -99,6 +100,8 @@ export type PrinterState = {
   busyUntil: number;
   /** Its last print was chosen for having waited. */
   servedOldest: boolean;
+  /** The job of its last print, if that stopped early and a person has asked for it again. */
+  again: Id | null;
 };
 
 export type Model = PlanInput &
@@ -222,6 +225,12 @@ const groupKey = (printer: Printer, facts: ShopFacts): string =>
     printer.openJobs > 0 && printer.id,
   ]);
 
+/** Whoever did not want another try has put the job on hold or given up the copy. */
+function askedAgain(print: Print | undefined): Id | null {
+  if (print?.resolution) return print.resolution.retry ? print.job : null;
+  return print?.outcome === 'failed' && !isUnresolved(print) ? print.job : null;
+}
+
 /** The longest idle printer comes first, so that it wins a tie. */
 function groupPrinters(shop: Records, facts: ShopFacts, spools: ReadonlyMap<Id, SpoolState>): PrinterState[] {
   const groups = new Map<string, Group>();
@@ -247,6 +256,7 @@ function groupPrinters(shop: Records, facts: ShopFacts, spools: ReadonlyMap<Id, 
         present,
         busyUntil: printer.print !== null || connection?.external ? Infinity : -Infinity,
         servedOldest: lastPrint(printer)?.decision === 'waited',
+        again: askedAgain(lastPrint(printer)),
       };
       for (const spool of state.slots) if (spool) spool.holder = state;
       groups.set(key, group);

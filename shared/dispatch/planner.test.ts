@@ -75,6 +75,18 @@ describe('planDispatch', () => {
     expect(starts()).toEqual(['D P1 priority']);
   });
 
+  it('repeats a failed print before anything else once a person has asked for it, and only once', () => {
+    shop.do(fileJob('A', { copies: 3, printer: 'P1' }), fileJob('Urgent', { priority: 1, printer: 'P1' }));
+    shop.do({ type: 'job.start', id: 'A', printer: 'P1' });
+    const id = shop.printer('P1').print ?? '';
+    endAs(shop, 'failed').do(clearPlate(shop, 'P1'));
+    expect(starts()).toEqual(['Urgent P1 priority']);
+    shop.do({ type: 'print.fail', id, retry: true });
+    expect(starts()).toEqual(['A P1 again']);
+    const timeline = drain(forecast(input())).timelines.get('P1');
+    expect(timeline?.map(({ job }) => job)).toEqual(['A', 'Urgent', 'A', 'A']);
+  });
+
   it('prints short jobs by day and long ones overnight', () => {
     shop.do(
       { type: 'settings.edit', staffedHours: WEEKDAYS },

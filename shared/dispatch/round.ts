@@ -92,6 +92,7 @@ export class Round {
   book(match: Match, startAt = this.#at): Load[] {
     const { printer, fit, supplies } = match;
     printer.servedOldest = this.#scorer.explain(fit, printer, fit) === 'waited';
+    printer.again = null;
     printer.busyUntil = startAt + fit.ms;
     fit.work.waitingSince = startAt;
     addCopies(fit.work, -1);

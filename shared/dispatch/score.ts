@@ -4,6 +4,7 @@ import { DAY, HOUR, nextWithin, type Period, periodFrom } from './hours.ts';
 import type { Fit, PrinterState, Requirement, SpoolState } from './model.ts';
 
 export const POINTS = {
+  again: 200_000,
   /** Outranks every priority. */
   waited: 100_000,
   priority: 1_000,
@@ -53,6 +54,7 @@ export class Scorer {
 
   score(fit: Fit, printer: PrinterState): number {
     const { job, position, waitingSince } = fit.work;
+    if (job.id === printer.again) return POINTS.again;
     if (this.#hasWaited(fit, printer)) return POINTS.waited + (this.#at - waitingSince) / HOUR;
     const slack = this.#slackMs(fit);
     const points = job.priority * POINTS.priority - position * POINTS.queueOrder;
@@ -65,6 +67,7 @@ export class Scorer {
 
   /** Returns null if only its filament or its place in the queue speaks for the job. */
   explain(fit: Fit, printer: PrinterState, first: Fit): Decision | null {
+    if (fit.work.job.id === printer.again) return 'again';
     if (this.#hasWaited(fit, printer)) return 'waited';
     if (fit.work.job.priority > 0) return 'priority';
     if (this.#slackMs(fit) < 0) return 'due';

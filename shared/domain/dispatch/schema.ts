@@ -21,6 +21,7 @@ export type WeeklyHours = Readonly<z.output<typeof WeeklyHours>>;
 
 /** The main reason why the planner chose a job. */
 export const Decision = z.enum([
+  'again',
   'waited',
   'priority',
   'due',
