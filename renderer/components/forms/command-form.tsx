@@ -151,7 +151,8 @@ export function CommandForm<Body>(props: CommandFormProps<Body>) {
             event.preventDefault();
             if (busy) return;
             if (unconfirmed) void send(unconfirmed);
-            else void form.handleSubmit(onValid)(event);
+            // A picker submits on Enter, which a disabled button does not prevent.
+            else if (!props.isBlocked?.(getValues())) void form.handleSubmit(onValid)(event);
           }}
         >
           {children !== undefined && <DraftPrompt />}

@@ -1,5 +1,7 @@
 /** What the dialog for a spool change suggests. */
 import type { Feed } from '../../../shared/contract/run-out.ts';
+import { colourMatches } from '../../../shared/domain/filaments/matching.ts';
+import { familyOf } from '../../../shared/domain/filaments/materials.ts';
 import type { Shop } from '../../../shared/domain/model.ts';
 import { likelySpools, reportedContent } from '../../../shared/domain/printers/slot-states.ts';
 import { currentPrintId } from '../../../shared/domain/printers/spool-change.ts';
@@ -82,4 +84,17 @@ export function changeValues(
     retire: isEmpty ? 'yes' : '',
     usedMg: formatNumberInput(usedMg, decimal, 1_000),
   };
+}
+
+type Mismatch = Readonly<{ kind: 'material' | 'colour'; has: string; wants: string }>;
+
+/** How a spool differs from the filament that it would continue. Null if no print uses the feed. */
+export function mismatchOf(shop: Shop, live: LivePrinter, feed: Feed, spool: string): Mismatch | null {
+  const filamentOf = (id: string | null) => shop.filaments.get(shop.spools.get(id ?? '')?.filament ?? '');
+  const [old, chosen] = [filamentOf(feed.from), filamentOf(spool)];
+  const isUsed = live.print ? materialsOn(live, feed).length > 0 : currentPrintId(live.printer) !== null;
+  if (!old || !chosen || !isUsed || old.id === chosen.id) return null;
+  if (familyOf(old) !== familyOf(chosen))
+    return { kind: 'material', has: chosen.material, wants: old.material };
+  return colourMatches(old.colour, chosen) ? null : { kind: 'colour', has: chosen.colour, wants: old.colour };
 }

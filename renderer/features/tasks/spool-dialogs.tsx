@@ -1,7 +1,9 @@
 /** The dialogs that put a spool into a slot. */
+import { TriangleAlert } from 'lucide-react';
 import { useState } from 'react';
 import { useFormContext, useWatch } from 'react-hook-form';
 import { z } from 'zod';
+import { formatMaterial } from '../../../shared/contract/blocker-messages.ts';
 import { productName } from '../../../shared/contract/refusal-messages.ts';
 import { type Feed, feedsOf, runOutFeed } from '../../../shared/contract/run-out.ts';
 import type { SingleInput } from '../../../shared/domain/commands.ts';
@@ -25,7 +27,7 @@ import { useAgenda, usePlan } from '../dispatch/plan-store.ts';
 import { isReadyAfter } from '../dispatch/selectors.ts';
 import { formatReported } from '../printers/slot-selectors.ts';
 import { SpoolPicker } from './record-pickers.tsx';
-import { changeValues, replacementsFor } from './spool-change.ts';
+import { changeValues, mismatchOf, replacementsFor } from './spool-change.ts';
 import { rankedIds, rankSpools, withFilaments } from './spool-ranking.ts';
 import { AlreadyDone } from './already-done.tsx';
 
@@ -113,7 +115,12 @@ function ChangeForm({ printer: current, slot, spool: suggested }: ChangeProps) {
         <ChangeLabel printer={id} canResume={canResume === true} suggested={suggested} feedOf={feedOf} />
       }
       schema={schema}
-      defaults={{ feed: String(first), resume: 'yes', ...valuesFor(first) }}
+      defaults={{ feed: String(first), resume: 'yes', anyway: '', ...valuesFor(first) }}
+      isBlocked={(values) =>
+        values.anyway !== 'yes' &&
+        mismatchOf(useReplica.getState().tables, live, feedOf(values), values.spool ?? '')?.kind ===
+          'material'
+      }
       command={({ spool, retire, usedMg, feed }) => {
         const { slot, from } = feedOf({ feed });
         // Nobody changes a spool that is feeding, so this one has been there all along.
@@ -127,7 +134,7 @@ function ChangeForm({ printer: current, slot, spool: suggested }: ChangeProps) {
       }}
       // The change stands whatever the printer answers, and the task that remains is only to resume.
       after={async ({ resume }) =>
-        resume === 'yes' && canResume && client.control(target, { action: 'resume' }, 'page')
+        resume === 'yes' && canResume && client.control(target, { action: 'resume' }, `printer:${id}`)
       }
     >
       <ChangeFields {...seen} current={current} feedOf={feedOf} isCounted={isCounted} />
@@ -164,7 +171,8 @@ type ChangeFieldsProps = Readonly<{
 }>;
 
 function ChangeFields({ current, live, feeds, feedOf, valuesFor, isCounted }: ChangeFieldsProps) {
-  const { t } = useTranslator();
+  const translator = useTranslator();
+  const { t } = translator;
   const { setValue } = useFormContext<Values>();
   const values = useWatch<Values>();
   const tables = useReplica((replica) => replica.tables);
@@ -172,6 +180,7 @@ function ChangeFields({ current, live, feeds, feedOf, valuesFor, isCounted }: Ch
   const filamentOf = (spool: string | null) =>
     tables.filaments.get(tables.spools.get(spool ?? '')?.filament ?? '');
   const old = filamentOf(feed.from);
+  const mismatch = mismatchOf(tables, live, feed, values.spool ?? '');
   const index = (feed.slot ?? 0) - 1;
   const occupant = current.loaded[index] ?? null;
   const choices = feeds.map(({ slot, from }, position) => {
@@ -201,6 +210,18 @@ function ChangeFields({ current, live, feeds, feedOf, valuesFor, isCounted }: Ch
           replacementsFor(tables, live, feed, valuesFor(Number(values.feed)).spool, values.retire !== 'yes')
         }
       />
+      <div role="status" className="task-done">
+        {mismatch && (
+          <p className="mark" data-mark="low">
+            <TriangleAlert aria-hidden size={13} />
+            {t('jobs.substitution', {
+              has: formatMaterial(translator, { [mismatch.kind]: mismatch.has }),
+              wants: formatMaterial(translator, { [mismatch.kind]: mismatch.wants }),
+            })}
+          </p>
+        )}
+      </div>
+      {mismatch?.kind === 'material' && <CheckboxField name="anyway" label={t('tasks.spool.anyway')} />}
       {old && <CheckboxField name="retire" label={t('tasks.spool.retire', { spool: productName(old) })} />}
       {!isCounted && <TextField name="usedMg" label={t('tasks.spool.used')} width={3} numeric />}
     </>

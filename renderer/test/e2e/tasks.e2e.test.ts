@@ -26,11 +26,11 @@ const read = async (path: string): Promise<unknown> =>
 const expectRecord = (path: string, fields: object) =>
   expect.poll(() => read(path), WAIT).toMatchObject(fields);
 
-const spool = (id: string, colour: string) =>
+const spool = (id: string, colour: string, material = 'PETG') =>
   ({
     type: 'spool.create',
     id,
-    filament: { product: { maker: id.slice(0, 1), material: 'PETG', colour } },
+    filament: { product: { maker: id.slice(0, 1), material, colour } },
     totalMg: 1e6,
     remainingMg: 1e6,
   }) as const;
@@ -100,11 +100,18 @@ it('finishes a run-out in two clicks, and does not repeat it if the printer will
   await expectRecord('spools/B-old', { retired: true });
   await expectRecord('printers/B', { loaded: ['B-new'] });
 
+  await seedAsOwner(fixture().shop.url(1), [spool('B-abs', 'Orange', 'ABS')]);
   printer.advance(HOUR / 4);
   printer.runOut();
   const dialog = await openByButton(rows, 'Change spool', 'Spool for B');
+  await fill(dialog, { 'New spool': 'B-abs' });
+  await expectText(dialog, 'Prints in ABS instead of PETG', 'Use it anyway');
+  await dialog.getByRole('combobox').press('Enter');
   await fill(dialog, { 'New spool': 'B-blue' });
+  await expectText(dialog, 'Prints in Blue instead of Orange');
   await submit(dialog, 'Spool is loaded, resume');
+  await expectText(rows, 'has not carried out the command');
+  await expectRecord('spools/B-abs', { printer: null });
   printer.load(1, newSpool('PETG', '#0000ff'));
   await submit(await openByButton(rows, 'Resume', 'Resume this print?'), 'Resume');
   await expect.poll(() => printer.run?.state, WAIT).toBe('printing');

@@ -44,6 +44,7 @@ export const tasks: Translation<typeof english> = {
     slot: 'Platz',
     new: 'Neue Spule',
     retire: 'Die alte Spule ist leer: {{spool}} ausmustern',
+    anyway: 'Trotzdem verwenden',
     used: 'Von der alten Spule verbraucht (g)',
     resume: 'Druck fortsetzen',
     replace: 'Spule {{spool}} wechseln',

@@ -42,6 +42,7 @@ export const tasks = {
     slot: 'Slot',
     new: 'New spool',
     retire: 'The old spool is empty: retire {{spool}}',
+    anyway: 'Use it anyway',
     used: 'Used from the old spool (g)',
     resume: 'Resume the print',
     replace: 'Change spool {{spool}}',
