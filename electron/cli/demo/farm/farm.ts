@@ -1,6 +1,7 @@
 /** `npm run demo -- --farm`: a shop of 40 printers in the middle of a day on which several things have gone wrong. */
 import type { PrinterStatus } from '../../../../shared/contract/printer-status.ts';
 import type { SingleInput } from '../../../../shared/domain/commands.ts';
+import { performAction } from '../../../printers/simulator/actions.ts';
 import type { SimulatedPrinter } from '../../../printers/simulator/printer.ts';
 import { callApi, type Target, uploadFile } from '../demo-api.ts';
 import { type DemoPrinter, type Machine, readStatuses, waitFor } from '../demo-printers.ts';
@@ -11,11 +12,11 @@ import { writeSlicedFile } from './slicer.ts';
 
 const MANUAL_GROUP = 'Workbench';
 const IDLE = ['MK3S-04', 'MK3S-05'];
+const RUN_OUT = ['P1S-07', 'K1-02'];
 
 /** What happens at the machines once they are printing. PrintRaft learns of it only from them. */
 const INCIDENTS: Readonly<Record<string, (printer: SimulatedPrinter) => unknown>> = {
-  'P1S-07': (printer) => printer.runOut(),
-  'K1-02': (printer) => printer.runOut(),
+  ...Object.fromEntries(RUN_OUT.map((id) => [id, (printer: SimulatedPrinter) => printer.runOut()])),
   'MK4S-06': (printer) => printer.setNetwork(false),
   'K1-04': (printer) => printer.reboot(),
   'P1S-04': (printer) => printer.fail(),
@@ -73,4 +74,8 @@ export async function openFarm(target: Target, machines: readonly DemoPrinter[])
 
   for (const { id, printer } of busy) INCIDENTS[id]?.(printer);
   await waitForAll(Object.keys(INCIDENTS), 'has reported its incident', ({ state }) => state !== 'printing');
+
+  // Nobody is there to load the new spool, without which a printer does not resume.
+  await waitForAll(RUN_OUT, 'has run out', ({ faults }) => faults.some(({ kind }) => kind === 'runout'));
+  for (const { id, printer } of busy) if (RUN_OUT.includes(id)) performAction(printer, ['load']);
 }
