@@ -125,6 +125,10 @@ export const ITEM_SCHEMAS = [
       .enum(['missing', 'unobserved', 'restarted', 'controlOff'])
       .nullable()
       .meta({ description: 'Why a plate that is recorded as clear has to be confirmed.' }),
+    stopped: z
+      .enum(['failed', 'cancelled'])
+      .nullable()
+      .meta({ description: 'How the print ended, if its parts are not finished.' }),
     spoolFirst: z
       .boolean()
       .meta({ description: 'The next job needs a spool change before the plate is confirmed.' }),

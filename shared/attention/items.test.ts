@@ -125,6 +125,14 @@ describe('printers', () => {
     expect(list(shop)).toMatchObject([{ id: 'plate/P1', print: { customer: 'Zed Ltd' }, next: { id: 'B' } }]);
   });
 
+  it('says that the parts on a plate are not good, after someone has answered for the failure', () => {
+    const shop = printingShop();
+    const id = shop.printer('P1').print ?? '';
+    endAs(shop, 'failed').do({ type: 'print.fail', id });
+    const plate = list(shop).find(({ kind }) => kind === 'plate');
+    expect(formatItem(ENGLISH, plate!).detail).toMatch(/^Failed · Zed Ltd/);
+  });
+
   it('names the job that confirming a plate starts, whichever plate is confirmed first', () => {
     const shop = automaticShop('P1', 'P2').do(ALWAYS_STAFFED);
     shop.do({ type: 'printer.restarted', printer: 'P1' }, { type: 'printer.restarted', printer: 'P2' });

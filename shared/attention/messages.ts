@@ -126,6 +126,8 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
           item.unconfirmed &&
             item.unconfirmed !== 'missing' &&
             t(`attention.unconfirmed.${item.unconfirmed}`),
+          // A failure that someone has dealt with leaves an ordinary plate, whose parts must not pass for good ones.
+          item.stopped && t(`printers.page.outcome.${item.stopped}`),
           item.print?.customer,
           item.spoolFirst
             ? t('attention.spoolFirst')

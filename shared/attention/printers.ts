@@ -249,6 +249,7 @@ function plateItem({ shop, printer, subject, status, onPlate, agenda }: Facts): 
     print: onPlate ? summarise(shop, onPlate) : null,
     after: (connection ? connection.lastPrint : onPlate?.id) ?? null,
     unconfirmed,
+    stopped: onPlate?.outcome === 'failed' || onPlate?.outcome === 'cancelled' ? onPlate.outcome : null,
     spoolFirst: agenda?.spoolChanges.some((change) => change.printer === printer.id) ?? false,
     next: next === undefined ? null : namedJob(shop, next),
   };

@@ -52,15 +52,8 @@ export function formatCondition(
   const running = formatRunName(translator, live, shop) ?? '';
   if (item !== null) {
     const text = formatItem(translator, item);
-    // A failure that someone has dealt with leaves an ordinary plate, whose parts must not pass for good ones.
-    const outcome = item.kind === 'plate' ? shop.prints.get(item.print?.id ?? '')?.outcome : undefined;
-    const isBad = outcome === 'failed' || outcome === 'cancelled';
     const hidesPlate = item.kind === 'spoolChange' && state === 'plate';
-    const facts = [
-      hidesPlate && translator.t('attention.titles.plate'),
-      isBad && translator.t(`printers.page.outcome.${outcome}`),
-      text.detail,
-    ];
+    const facts = [hidesPlate && translator.t('attention.titles.plate'), text.detail];
     return { title: text.title, detail: joinFacts(...facts), file: text.file || running };
   }
   const detail = state === 'maintenance' ? live.printer.note : (formatTask(translator, live) ?? '');
