@@ -23,6 +23,7 @@ import { ApprovalButtons } from '../jobs/approval.tsx';
 import type { JobSubset } from '../jobs/list-selectors.ts';
 import { clearJobFilters, filterJobsBy } from '../jobs/view-store.ts';
 import { CompleteButton } from '../maintenance/tasks.tsx';
+import { RestartFirmware } from '../printers/controls/printer-controls.tsx';
 import { ConfirmAction } from '../printers/live/confirm-action.tsx';
 import { allOf } from './direct-start.ts';
 import { ClearPlate } from './plate.tsx';
@@ -47,7 +48,7 @@ function Action({ item }: Readonly<{ item: AttentionItem }>): ReactNode {
   const { id } = item.subject;
   switch (item.kind) {
     case 'fault':
-      if (item.action === 'openPrinter') return <Open href={routeHref('printers', id)} />;
+      if (item.action === 'openPrinter') return <Faulty printer={id} />;
       return (
         <Opens needs="printer.release" dialog={{ form: 'printer.release', id }}>
           {t('tasks.actions.release')}
@@ -165,6 +166,13 @@ function Action({ item }: Readonly<{ item: AttentionItem }>): ReactNode {
     case 'joinRequest':
       return <Open href={routeHref('shop')} />;
   }
+}
+
+/** Restarting the firmware ends a print, so it is the next step only if that has stopped already. */
+function Faulty({ printer }: Readonly<{ printer: string }>) {
+  const isHalted = useLivePrinter(printer, ({ status }) => status?.state === 'error');
+  const open = <Open href={routeHref('printers', printer)} />;
+  return isHalted ? <RestartFirmware printer={printer}>{open}</RestartFirmware> : open;
 }
 
 function showJobs(subset: JobSubset): void {

@@ -40,6 +40,7 @@ it('preheats, skips a part that stays owed, and stops in an emergency', async ()
   await skip.getByRole('checkbox').first().check();
   await submit(skip, 'Skip 1 object');
   await expect.poll(() => printer.run?.skipped.size).toBe(1);
+  await expectText(controls, '1 object skipped');
   printer.finish();
   await expect.poll(() => read('jobs/J')).toMatchObject({ completedAt: null, goodParts: 3 });
 
@@ -51,4 +52,16 @@ it('preheats, skips a part that stays owed, and stops in an emergency', async ()
   );
   await expect.poll(() => printer.halted).toBe(false);
   expect(await read('printers/A')).toMatchObject({ fault: { kind: 'emergencyStop' } });
+
+  // Today leads through the same steps in the other order.
+  await submit(await openByButton(controls, 'Emergency stop', 'Stop A at once?'), 'Emergency stop');
+  await expect.poll(() => printer.halted).toBe(true);
+  await goTo(page, 'Today');
+  const rows = page.getByRole('listitem', { name: /^A / });
+  await submit(await openByButton(rows, 'Release…', 'Release A?'), 'Release printer');
+  await submit(
+    await openByButton(rows, 'Restart firmware', 'Restart the firmware of A?'),
+    'Restart firmware',
+  );
+  await expect.poll(() => printer.halted).toBe(false);
 });

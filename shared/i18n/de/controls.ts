@@ -39,6 +39,8 @@ export const controls: Translation<typeof english> = {
     list: 'Objekte',
     front: 'Vorne',
     skipped: 'Übersprungen',
+    done_one: '1 Objekt übersprungen',
+    done_other: '{{count}} Objekte übersprungen',
     submit_one: '1 Objekt überspringen',
     submit_other: '{{count}} Objekte überspringen',
   },

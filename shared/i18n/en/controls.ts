@@ -37,6 +37,8 @@ export const controls = {
     list: 'Objects',
     front: 'Front',
     skipped: 'Skipped',
+    done_one: '1 object skipped',
+    done_other: '{{count}} objects skipped',
     submit_one: 'Skip 1 object',
     submit_other: 'Skip {{count}} objects',
   },

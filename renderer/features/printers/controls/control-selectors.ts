@@ -25,6 +25,8 @@ export type Panel = Pick<PrinterStatus, 'file' | 'runId' | 'light' | 'speedPerce
   Readonly<{
     offered: readonly ControlAction[];
     speeds: readonly number[];
+    /** How many objects the running print leaves out. */
+    skipped: number;
     /** In epoch ms. */
     preheatUntil: number | null;
     /** `dryingC` suits the most delicate filament in it. */
@@ -65,6 +67,7 @@ export function panelOf(live: LivePrinter): Panel | null {
     speeds: [...new Set([...choices, ...(speedPercent === null ? [] : [speedPercent])])].sort(
       (a, b) => a - b,
     ),
+    skipped: status.outcome === null ? status.skipped.length : 0,
     preheatUntil: isPreheating ? (preheat?.until ?? null) : null,
   };
 }

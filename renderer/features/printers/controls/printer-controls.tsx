@@ -8,11 +8,12 @@ import {
   Snowflake,
   SquareDashed,
 } from 'lucide-react';
-import { useId, useState } from 'react';
+import { type ReactNode, useId, useState } from 'react';
 import { Allowed } from '../../../components/allowed.tsx';
 import { BusyButton } from '../../../components/busy-button.tsx';
 import { InlineNotice } from '../../../components/inline-notice.tsx';
 import { Modal } from '../../../components/modal.tsx';
+import { useAllows } from '../../../store/access/auth-store.ts';
 import { useLivePrinter } from '../../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { type Panel, panelOf } from './control-selectors.ts';
@@ -36,7 +37,7 @@ function Controls({ printer }: Props) {
   const sender = useSender(printer);
   const [dialog, setDialog] = useState<Question | 'preheat' | 'skip-objects' | null>(null);
   if (!panel) return null;
-  const { offered, light, preheatUntil, webUrl } = panel;
+  const { offered, light, preheatUntil, skipped, webUrl } = panel;
   const { send, isSending } = sender;
   const close = () => setDialog(null);
   const opener = (action: NonNullable<typeof dialog>, Icon: typeof Flame, label: string) =>
@@ -82,9 +83,10 @@ function Controls({ printer }: Props) {
           {opener('emergency-stop', OctagonX, t('controls.emergency-stop.action'))}
         </div>
       </Allowed>
-      {preheatUntil !== null && (
-        <p className="muted">{t('controls.preheat.until', { time: timeOfDay(preheatUntil) })}</p>
-      )}
+      <div role="status" className="muted">
+        {preheatUntil !== null && t('controls.preheat.until', { time: timeOfDay(preheatUntil) })}
+        {skipped > 0 && t('controls.skip.done', { count: skipped })}
+      </div>
       <FilamentUnits panel={panel} sender={sender} />
       <InlineNotice scope={sender.scope} />
       {webUrl !== null && (
@@ -101,6 +103,35 @@ function Controls({ printer }: Props) {
         dialog !== null && <Confirm printer={printer} action={dialog} sender={sender} onClose={close} />
       )}
     </section>
+  );
+}
+
+/** A halted firmware has to be restarted before anything else. `children` stand in where that is not offered. */
+export function RestartFirmware({ printer, children }: Props & Readonly<{ children: ReactNode }>) {
+  const { t } = useTranslator();
+  const isAllowed = useAllows()('prints.control');
+  const isOffered = useLivePrinter(printer, (live) => panelOf(live)?.offered.includes('restart-firmware'));
+  const sender = useSender(printer, `printer:${printer}`);
+  const [isAsking, setAsking] = useState(false);
+  if (!isAllowed || !isOffered) return children;
+  return (
+    <>
+      <BusyButton
+        busy={sender.isSending('restart-firmware')}
+        icon={<RotateCw aria-hidden size={15} />}
+        onClick={() => setAsking(true)}
+      >
+        {t('controls.restart-firmware.action')}
+      </BusyButton>
+      {isAsking && (
+        <Confirm
+          printer={printer}
+          action="restart-firmware"
+          sender={sender}
+          onClose={() => setAsking(false)}
+        />
+      )}
+    </>
   );
 }
 

@@ -14,10 +14,9 @@ export type Sender = Readonly<{
 }>;
 
 /** Sends a printer's controls. One that is slow does not hold up the others. */
-export function useSender(printer: string): Sender {
+export function useSender(printer: string, scope = `controls:${printer}`): Sender {
   const client = useClients().printers;
   const [sending, setSending] = useState<readonly ControlAction[]>([]);
-  const scope = `controls:${printer}`;
   const request: Sender['request'] = async (action, params = {}, file = null) => {
     setSending((all) => [...all, action]);
     const isAccepted = await client.control({ printer, file }, { action, params }, scope);

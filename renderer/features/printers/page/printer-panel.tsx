@@ -2,7 +2,7 @@ import { ArrowLeft, X } from 'lucide-react';
 import { useEffect } from 'react';
 import { Trans } from 'react-i18next';
 import type { AttentionItem } from '../../../../shared/attention/item.ts';
-import { formatItem, type ItemText } from '../../../../shared/attention/messages.ts';
+import { formatItem } from '../../../../shared/attention/messages.ts';
 import type { Printer } from '../../../../shared/domain/model.ts';
 import { FileName } from '../../../components/file-name.tsx';
 import { InlineNotice } from '../../../components/inline-notice.tsx';
@@ -26,7 +26,7 @@ import { PrinterControls } from '../controls/printer-controls.tsx';
 import { formatPrinterSubtitle } from '../group-selectors.ts';
 import { PrintControls } from '../live/print-controls.tsx';
 import { PrinterAlerts } from '../live/printer-alerts.tsx';
-import { Source, Trays } from '../live/readings.tsx';
+import { Source, Temperatures, Trays } from '../live/readings.tsx';
 import { PrinterActions } from '../printer-actions.tsx';
 import { ExternalPrint, RunningJob } from '../running-job.tsx';
 import { SlotList } from '../slot-list.tsx';
@@ -125,7 +125,7 @@ function Now({ printer }: Readonly<{ printer: Printer }>) {
       </StateBand>
       <div className="page-part printer-now">
         {listed.map((item) => (
-          <Need key={item.id} item={item} main={item.id === main?.id ? condition : null} printer={printer} />
+          <Need key={item.id} item={item} isMain={item.id === main?.id} printer={printer} />
         ))}
         {isConnected && <PrinterAlerts printer={id} items={items} />}
         <InlineNotice scope={`printer:${id}`} />
@@ -136,6 +136,7 @@ function Now({ printer }: Readonly<{ printer: Printer }>) {
             <PrintControls printer={id} />
           </div>
         )}
+        <Temperatures printer={id} />
         <PrinterControls printer={id} />
         <PrinterCamera printer={id} place="page" />
         {isConnected && <Source printer={id} />}
@@ -144,21 +145,18 @@ function Now({ printer }: Readonly<{ printer: Printer }>) {
   );
 }
 
-/** `main` is the text of the item that the band names. */
-type NeedProps = Readonly<{ item: AttentionItem; main: ItemText | null; printer: Printer }>;
+/** The band names the main item already. */
+type NeedProps = Readonly<{ item: AttentionItem; isMain: boolean; printer: Printer }>;
 
-function Need({ item, main, printer }: NeedProps) {
+function Need({ item, isMain, printer }: NeedProps) {
   const translator = useTranslator();
-  const { title, detail, file } = {
-    ...formatItem(translator, item),
-    ...(main && item.kind === 'plate' && { detail: main.detail }),
-  };
+  const { title, detail, file } = formatItem(translator, item);
   const print = 'print' in item ? item.print : null;
   // A running print is shown below.
   const isRunning = print !== null && [printer.print, printer.connection?.external?.print].includes(print.id);
   return (
     <div role="group" className="printer-need" data-severity={item.severity} aria-label={title}>
-      {main === null && <strong>{title}</strong>}
+      {!isMain && <strong>{title}</strong>}
       <PlatePicture item={item} />
       {file !== '' && !isRunning && (
         <p>

@@ -6,7 +6,6 @@ import {
 import { TimeChart } from '../../../components/charts/time-chart.tsx';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { formatTemperature } from '../live/format-live.ts';
-import { Temperatures } from '../live/readings.tsx';
 import { temperatureSeries } from './temperature-series.ts';
 import { useClients } from '../../../store/clients.ts';
 
@@ -25,7 +24,6 @@ export function TemperatureChart({ printer }: Readonly<{ printer: string }>) {
   return (
     <section ref={section} className="page-part" aria-labelledby="printer-temperatures">
       <h2 id="printer-temperatures">{t('live.chart.title')}</h2>
-      <Temperatures printer={printer} />
       {series.length === 0 ? (
         <p className="muted">{t('live.chart.empty')}</p>
       ) : (
