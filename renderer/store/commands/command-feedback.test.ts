@@ -206,6 +206,20 @@ describe('feedback for a batch', () => {
     await vi.waitFor(() => expect(reported).toEqual([{ id: '2', subject: done, undo: ['2', '1'] }]));
   });
 
+  it('reports a plate with bad parts by its rejects, and undoes all of it', async () => {
+    const rejected = anActivity(1, 'job.reject', 'J-1');
+    const { commandClient, reported } = setup(
+      [rejected, anActivity(2, 'printer.clear', 'P')],
+      [],
+      accepted(0, 2),
+    );
+    await commandClient.send(
+      batch({ type: 'job.reject', id: 'J-1', parts: 2, reason: '' }, { type: 'printer.clear', id: 'P' }),
+      'key',
+    );
+    await vi.waitFor(() => expect(reported).toEqual([{ id: '1', subject: rejected, undo: ['2', '1'] }]));
+  });
+
   it('reports an import as one undoable action', async () => {
     const make = { type: 'printer.create', maker: 'Prusa', model: 'XL' } as const;
     const created = [anActivity(1, make.type, 'PR-1'), anActivity(2, make.type, 'PR-2')].map((one) => ({

@@ -114,9 +114,12 @@ async function describeBatch(
   const undo = isFinal ? [] : Array.from({ length: end - begin }, (_, n) => String(end - n));
   // Each command without an id creates a distinct record.
   const records = new Set(commands.map((command) => ('id' in command && command.id) || command));
-  if (undo.length > 1 && records.size !== 1) return { id, subject: summarise(commands, undo.length), undo };
-  // The batch concerns one record, so its last activity describes it best.
-  const activity = await readActivity(reader, end);
+  // Bad parts are what there is to say about a plate, whatever follows them.
+  const hasRejects = commands[0]?.type === 'job.reject';
+  if (undo.length > 1 && records.size !== 1 && !hasRejects)
+    return { id, subject: summarise(commands, undo.length), undo };
+  // Otherwise the batch concerns one record, so its last activity describes it best.
+  const activity = await readActivity(reader, hasRejects ? begin + 1 : end);
   return activity === null ? 'unread' : { id: activity.id, subject: activity, undo };
 }
 
