@@ -6,6 +6,7 @@ import type { PageActionId } from '../../shared/contract/actions.ts';
 import { MAX_SEARCH } from '../../shared/contract/protocol.ts';
 import { ANY_TIME } from '../../shared/domain/jobs/search.ts';
 import type { Job } from '../../shared/domain/model.ts';
+import { MiddleCut } from '../components/middle-cut.tsx';
 import { useHistorySearch } from '../features/jobs/use-history-search.ts';
 import { openDialog } from '../store/ui-store.ts';
 import { useTranslator } from '../store/preferences/language-store.ts';
@@ -155,10 +156,10 @@ function JobResult({ job }: Readonly<{ job: Job | undefined }>) {
     job.completedAt !== null && day(job.completedAt),
   ];
   return (
-    <>
-      <span className="truncate">{job.file}</span>
-      <span className="muted nowrap">{joinFacts(...facts)}</span>
-    </>
+    <div className="palette-job">
+      <MiddleCut text={job.file} />
+      <p className="muted truncate">{joinFacts(...facts)}</p>
+    </div>
   );
 }
 
