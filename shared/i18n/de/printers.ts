@@ -34,7 +34,7 @@ export const printers: Translation<typeof english> = {
     showAll: 'Alle zeigen',
   },
   actions: {
-    clear: 'Platte ist geräumt',
+    clear: 'Platte geräumt',
     finish: 'Fertig',
     failed: 'Fehldruck …',
     cancelJob: 'Auftrag abbrechen',

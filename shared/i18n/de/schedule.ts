@@ -12,10 +12,10 @@ export const schedule: Translation<typeof english> = {
     startsLater: 'Danach, aber noch nicht: {{file}}.',
     nothing:
       'Noch kann hier kein Auftrag starten. Nach der Bestätigung startet der erste passende von selbst.',
-    start: 'Platte ist geräumt, nächsten starten',
-    resumeStart: 'Platte ist geräumt, fortsetzen und nächsten starten',
+    start: 'Geräumt, nächsten starten',
+    resumeStart: 'Geräumt, fortsetzen und nächsten starten',
     held: 'Bis zur Freigabe des Druckers startet nichts.',
-    resume: 'Platte ist geräumt, fortsetzen',
+    resume: 'Geräumt, fortsetzen',
   },
   settings: {
     title: 'Automatik einstellen',

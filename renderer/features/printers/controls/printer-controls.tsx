@@ -116,11 +116,7 @@ export function RestartFirmware({ printer, children }: Props & Readonly<{ childr
   if (!isAllowed || !isOffered) return children;
   return (
     <>
-      <BusyButton
-        busy={sender.isSending('restart-firmware')}
-        icon={<RotateCw aria-hidden size={15} />}
-        onClick={() => setAsking(true)}
-      >
+      <BusyButton busy={sender.isSending('restart-firmware')} onClick={() => setAsking(true)}>
         {t('controls.restart-firmware.action')}
       </BusyButton>
       {isAsking && (
