@@ -14,3 +14,10 @@ export function charge(draft: Draft, id: Id, mg: number): void {
   edit(draft, 'spools', id, { remainingMg: spoolman.weightUnknown ? 0 : Math.max(0, balanceMg), spoolman });
   if (mg > 0) markUsed(draft, id);
 }
+
+/** Deducts up to `mg` from a spool and returns the amount deducted. */
+export function deduct(draft: Draft, spool: Id, mg: number): number {
+  const remainingMg = draft.get('spools', spool)?.remainingMg ?? 0;
+  edit(draft, 'spools', spool, { remainingMg: Math.max(0, remainingMg - mg) });
+  return Math.min(mg, remainingMg);
+}

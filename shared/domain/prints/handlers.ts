@@ -180,13 +180,6 @@ export function checkSettleable(draft: Draft, { attempt, outside, printer }: Pri
   return isReported || outside !== null ? refuse({ code: 'printerReports', params: { printer } }) : null;
 }
 
-/** Deducts up to `mg` from a spool and returns the amount deducted. */
-export function deduct(draft: Draft, spool: Id, mg: number): number {
-  const remainingMg = draft.get('spools', spool)?.remainingMg ?? 0;
-  edit(draft, 'spools', spool, { remainingMg: Math.max(0, remainingMg - mg) });
-  return Math.min(mg, remainingMg);
-}
-
 /** Updates a job's status after one of its prints has ended. */
 function updateJobStatus(draft: Draft, job: Job, at: number): void {
   if (job.running === 0 && waitingCopies(job) === 0) closeJob(draft, job, 'Done', at);
