@@ -295,11 +295,13 @@ export class UsageRecorder {
   }
 
   /** The next run may replace a result that was there at first sight before the loop has decided about it. */
-  #keepFirstResult({ run, isAttempt }: Meter, { printer, doubtedRun }: Observation): void {
-    const { lastRun } = printer.connection;
-    const isFirst = run.number === 1 && run.seen === 'result' && run.runId !== null;
-    if (isFirst && !isAttempt && doubtedRun !== 1 && lastRun !== null && !matchesKey(run, lastRun))
-      this.#journal(run, printer);
+  #keepFirstResult(meter: Meter, { printer, doubtedRun }: Observation): void {
+    const [{ run, isAttempt }, { lastRun }] = [meter, printer.connection];
+    const isFirst = run.number === 1 && run.seen === 'result' && (run.runId ?? run.file) !== null;
+    if (!isFirst || isAttempt || doubtedRun === 1 || lastRun === null || matchesKey(run, lastRun)) return;
+    // This workstation's records may be behind, and another may have recorded it since.
+    meter.order = this.#orderOf(run, printer.id);
+    this.#journal(run, printer);
   }
 
   #journal(run: Run, printer: ConnectedPrinter): void {

@@ -512,20 +512,28 @@ it("charges a job's own spool if its end is seen by a workstation that has yet t
   expect(farm.grams).toEqual(WHOLE);
 });
 
-it('keeps a result that the next run replaces before there is a majority', async () => {
-  const farm = new UsageFixture('prusalink');
-  await farm.wait(3);
-  farm.hasMajority = false;
-  farm.kill('a');
-  farm.startAtPanel();
-  await farm.wait(110);
-  farm.boot('a').report({ ...reportOf(farm.machine, 'prusalink'), file: 'theirs.gcode', runId: '1' });
-  farm.startAtPanel('next.gcode');
-  await farm.wait(5);
-  farm.hasMajority = true;
-  await farm.wait(110);
-  expect(farm.prints).toHaveLength(2);
-});
+it.each([
+  ['prusalink', '1', 'next.gcode'],
+  ['bambu', null, 'next.gcode'],
+  ['bambu', null, 'theirs.gcode'],
+  ['octoprint', null, 'next.gcode'],
+] as const)(
+  'keeps a result on %s (id %s) that %s replaces before there is a majority',
+  async (kind, runId, next) => {
+    const farm = new UsageFixture(kind);
+    await farm.wait(3);
+    farm.hasMajority = false;
+    farm.kill('a');
+    farm.startAtPanel();
+    await farm.wait(110);
+    farm.boot('a').report({ ...reportOf(farm.machine, kind), file: 'theirs.gcode', runId });
+    farm.startAtPanel(next);
+    await farm.wait(5);
+    farm.hasMajority = true;
+    await farm.wait(110);
+    expect(farm.prints).toHaveLength(2);
+  },
+);
 
 describe('a run is booked once', () => {
   it('and so is its reprint beside a start that nobody has settled, after a restart', async () => {
