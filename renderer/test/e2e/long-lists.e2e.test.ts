@@ -33,11 +33,13 @@ const rowAt = (table: Locator, position: number) => table.locator(`tr[aria-rowin
 describe('a long list', () => {
   it.each([
     ['Jobs', 'Queued jobs', JOBS, `bracket-${JOBS - 5}.`],
-    ['Filament', 'Spools of F-0001', SPOOLS, `S-0${SPOOLS - 5}`],
+    // The row that unfolds the spools comes first.
+    ['Filament', 'Spools of F-0001', SPOOLS + 1, `S-0${SPOOLS - 5}`],
   ] as const)('on %s mounts only the rows near the viewport', async (screen, name, length, id) => {
     const page = await fixture().ui.open(1);
     await goTo(page, screen);
     const table = page.getByRole('table', { name, exact: true });
+    if (screen === 'Filament') await button(table, `${SPOOLS} spools`).click();
     await rowAt(table, 5).waitFor();
     expect(await table.getAttribute('aria-rowcount')).toBe(String(length + 1));
     expect(await rowsOf(table).count()).toBeLessThan(MAX_ROWS);
