@@ -128,7 +128,7 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
             t(`attention.unconfirmed.${item.unconfirmed}`),
           // A failure that someone has dealt with leaves an ordinary plate, whose parts must not pass for good ones.
           item.stopped && t(`printers.page.outcome.${item.stopped}`),
-          item.print?.customer,
+          item.print && translator.isolate(item.print.customer),
           item.spoolFirst
             ? t('attention.spoolFirst')
             : item.next && t('attention.next', { file: shorten(item.next.name) }),

@@ -16,6 +16,8 @@ export type Translator = ResolvedLocale &
   Readonly<{
     /** Looks up a catalogue text: `t('refusals.held', { job })`. See `withNames` for parameters that are ids. */
     t: TFunction;
+    /** Prepares a name for embedding in text that is not from the catalogue. */
+    isolate: (name: string) => string;
   }>;
 
 const NAMED_PARAMS = ['printer', 'job', 'print'] as const;
@@ -35,6 +37,7 @@ export function createTranslator({ language, locale }: ResolvedLocale, isolate =
     language,
     locale,
     t: catalogue.t,
+    isolate,
     printerName: (id) => id,
     jobName: (id) => id,
     printName: (id) => id,
