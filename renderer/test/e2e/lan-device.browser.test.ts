@@ -52,6 +52,7 @@ describe('token URL', () => {
     const { token } = await addToken(served.auth, 'operator');
     await page.goto(`${origin}/#token=${token}`);
     await homeHeading().waitFor();
+    await page.getByRole('link', { name: 'Printers', exact: true }).click();
     await addPrinter('MK4S-1');
     await page.getByText('MK4S-1').first().waitFor();
     expect(page.url()).not.toContain(token);
