@@ -1,5 +1,6 @@
 /** Notifications received over D-Bus while the app's window is closed. */
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import { todayRow } from '../../../renderer/test/support/pages.ts';
 import { createShop } from '../support/shop-processes.ts';
 import type { ShopProcesses } from '../support/shop-processes.ts';
 import { until } from '../support/until.ts';
@@ -62,7 +63,7 @@ it('shows the window when a notification is clicked', async () => {
   await closeWindow(app);
 });
 
-it('reports a paused printer, also in the tray, and opens on its reason and camera', async () => {
+it('reports a paused printer, also in the tray, and leads to its reason and camera', async () => {
   const printer = new SimulatedPrinter();
   const server = await startSimulatedPrinter('moonraker', {
     printer,
@@ -86,8 +87,9 @@ it('reports a paused printer, also in the tray, and opens on its reason and came
   desktop.click(notification);
   await until('the window', () => isWindowVisible(app));
   const page = await connectToPage(app);
-  await page.getByText('Out of filament').waitFor();
-  const picture = page.getByRole('img', { name: 'Camera picture of Voron' });
+  await todayRow(page, 'Voron Out of filament').getByRole('link', { name: 'Voron' }).click();
+  const status = page.getByRole('region', { name: 'Status of Voron' });
+  const picture = status.getByRole('img', { name: 'Camera picture of Voron' });
   await picture.evaluate((image: HTMLImageElement) => image.decode());
   await closeWindow(app);
 });
