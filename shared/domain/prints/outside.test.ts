@@ -203,3 +203,10 @@ it('books a result once that another workstation has dated differently', () => {
     }) as const;
   expect(left(shop.do(seenAt(shop.now), seenAt(shop.now - 240_000)))).toBe(900);
 });
+
+it('charges a run that a clock dates before the previous one, and so before a weighing', () => {
+  const shop = newShop().do({ type: 'spool.weigh', id: 'S1', remainingMg: 1_000 * G });
+  shop.advance(3 * HOUR).do(entry('first', shop.now - HOUR));
+  shop.do(entry('second', shop.now - 4 * HOUR, { file: 'next.gcode' }));
+  expect(left(shop)).toBe(800);
+});

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { newRecord } from '../fields.ts';
 import { accept, command, edit } from '../handler.ts';
-import type { Print } from '../model.ts';
+import type { Print, Printer } from '../model.ts';
 import { editConnection, occupyPlate, printerAt, STALE_REPORT } from '../printers/connected.ts';
 import { Count, sumOf } from '../quantities.ts';
 import { isSameValue } from '../state/canonical.ts';
@@ -54,12 +54,13 @@ export const recordRun = command(
 export const recordPastRun = command(
   { permission: null },
   Sighting.extend({ printer: Id, run: RunKey.optional(), imported: z.boolean().optional() }),
-  (draft, { printer: id, run, imported = false, ...sighting }, { at, index }) => {
+  (draft, { printer: id, run, imported = false, ...told }, { at, index }) => {
     const printer = draft.get('printers', id);
     draft.event = 'unlogged';
     if (printer === undefined) return accept(id);
+    const known = findPrint(draft, id, told, at);
+    const sighting = known || imported ? told : inHistoryOrder(draft, printer, told, at);
     if (sighting.historyKey) advanceHistory(draft, id, sighting.historyKey, imported);
-    const known = findPrint(draft, id, sighting, at);
     if (known && isSplit(draft, known, sighting)) return accept(id);
     const print = known ?? newPrint(draft, id, sighting, at, imported);
     if (!imported || known === undefined) endRun(draft, print, sighting, at);
@@ -75,6 +76,18 @@ export const recordPastRun = command(
     return accept(id);
   },
 );
+
+/** A clock that stood still in an outage dates a run too early. It cannot have ended before the last listed one began. */
+function inHistoryOrder(draft: Draft, { id, connection }: Printer, sighting: Sighting, at: number): Sighting {
+  const { historyKey, endedAt = at, startedAt = endedAt } = sighting;
+  const lastKey = historyKey ? connection?.history.keys?.[0] : undefined;
+  const last = [...draft.all('prints')].find(
+    ({ printer, run }) => printer === id && run && run.historyKey === lastKey,
+  );
+  if (!last?.endedAt || endedAt > last.startedAt || last.endedAt >= at) return sighting;
+  const begun = last.endedAt;
+  return { ...sighting, startedAt: begun, endedAt: Math.min(at, begun + Math.max(1, endedAt - startedAt)) };
+}
 
 /** Whether the rest of the run is already another print, because a restart was taken for a new run. */
 function isSplit(draft: Draft, print: Print, { historyKey, runId, file, endedAt = 0 }: Sighting): boolean {
