@@ -9,7 +9,7 @@ import { type Machine, reportedMachine } from '../../../shared/domain/printers/m
 import type { Reading } from '../../../shared/domain/prints/figures.ts';
 import { type AttemptedPrint, hasLiveAttempt } from '../../../shared/domain/prints/schema.ts';
 import type { Sighting } from '../../../shared/domain/prints/sightings.ts';
-import type { Track } from '../../../shared/domain/prints/track.ts';
+import type { Stretch, Track } from '../../../shared/domain/prints/track.ts';
 import { sumOf } from '../../../shared/domain/quantities.ts';
 import { byId } from '../../../shared/domain/text.ts';
 import type { PrintableFiles } from '../../api/library-interface.ts';
@@ -247,7 +247,7 @@ export class UsageRecorder {
     const isDoubted = printer.connection.identityInDoubt && !isKnownRun;
     const unseen =
       isMissed && meter.print === null ? spoolsOfUnseenRun(printer, slots, this.#contactAt) : null;
-    const spools = isDoubted ? [] : (unseen?.spools ?? spoolsIn(slots));
+    const spools = isDoubted ? [] : (unseen?.spools ?? untilEmptied(spoolsIn(slots), meter.track, report));
     const isFeeding = report.trays.some(({ feeding }) => feeding && ending === null);
     const hasOneTool = isFeeding && this.#plans.get(this.#subjectOf(meter)).plan.filaments.length === 1;
     if (unseen?.inDoubt) meter.track = { ...meter.track, inDoubt: true };
@@ -378,6 +378,16 @@ function machineOf({ printer, report }: Observation): Machine {
     (old) => loaded.find(({ slot, label }) => slot === old.slot && label === old.label) ?? old,
   );
   return { ...machine, trays };
+}
+
+/** A tray that has just run empty keeps its spool in the track. The records may name one that had left it before. */
+function untilEmptied(spools: Stretch['spools'], { stretches }: Track, { trays }: PrinterReport) {
+  const before = stretches.at(-1)?.spools ?? [];
+  return spools.map((spool, index) => {
+    const tray = trays.find(({ slot }) => slot === index + 1);
+    const isEmptying = tray?.loaded === false && !tray.external && spool !== EMPTY;
+    return isEmptying && before[index] === null ? null : spool;
+  });
 }
 
 /** A job without a file does not know its tool's number. */

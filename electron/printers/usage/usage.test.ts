@@ -535,6 +535,19 @@ it.each([
   },
 );
 
+it('does not charge the recorded spool when an unrecorded one runs out', async () => {
+  const farm = new UsageFixture('bambu');
+  farm.hasChanger = farm.machine.usesBackups = true;
+  await farm.wait(10);
+  farm.hasMajority = false;
+  farm.machine.load(1, { ...newSpool('PLA', '#ffffff'), remainingMm: 0.4 * FILE_MM });
+  farm.startAtPanel();
+  await farm.wait(105);
+  farm.hasMajority = true;
+  await farm.wait(20);
+  expect([farm.grams, farm.questions]).toEqual([near(0, 60, 0, 0), ['spool']]);
+});
+
 describe('a run is booked once', () => {
   it('and so is its reprint beside a start that nobody has settled, after a restart', async () => {
     const farm = new UsageFixture('bambu');
