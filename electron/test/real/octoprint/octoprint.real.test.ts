@@ -202,7 +202,8 @@ it('is identified by the id that it announces', async () => {
 describe('controls', () => {
   it('heats, cools down, homes and sets the speed', async () => {
     const { driver, reports, reported } = await connected();
-    const targets = () => reports.at(-1)?.temperatures.map(({ target }) => target);
+    // OctoPrint may go on listing a second nozzle that its profile no longer has.
+    const targets = () => [0, -1].map((n) => reports.at(-1)?.temperatures.at(n)?.target);
     await driver.controls.preheat?.({ nozzleC: 40, bedC: 30 });
     await eventually(targets).toEqual([40, 30]);
     await driver.controls['cool-down']?.();
