@@ -71,9 +71,10 @@ it('turns a dropped file into a job, and prints it again from its history', asyn
   await submit(dialogOf(page, 'Print again'), 'Add to queue');
   await expectText(history, 'Done', '0 of 1');
 
-  const dialog = await openByMenu(page.getByRole('main'), name, 'Delete', `Delete ${name}?`);
+  const header = page.getByRole('main').locator('header').first();
+  const dialog = await openByMenu(header, name, 'Delete', `Delete ${name}?`);
   await button(dialog, 'Delete file').click();
-  await expectText(dialog, /J-\d+/);
+  await expectText(dialog, `the job ${name} needs it`);
 });
 
 it('queues every plate of the good files, explains the bad ones, and undoes the drop in one step', async () => {

@@ -81,7 +81,8 @@ export const refusals = {
   oneWeight: 'Enter either the gross or the remaining weight of {{spool}}.',
   oneId: 'Leave the ID blank when adding {{spools}} spools.',
   notInQueue: '{{job}} is no longer in the queue.',
-  fileInUse: 'The file {{name}} cannot be deleted because {{job}} needs it. Finish or cancel that job first.',
+  fileInUse:
+    'The file {{name}} cannot be deleted because the job {{job}} needs it. Finish or cancel that job first.',
   lastCopies: 'Too few other workstations have a copy of {{name}}.',
   forbidden: 'Your role does not allow you to {{action}}. This needs the permission {{permission}}.',
   duplicateName: 'There is already a person named {{name}}.',
