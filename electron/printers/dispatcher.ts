@@ -1,6 +1,6 @@
 /** Runs on the leader. It submits the planner's starts. */
 import type { PlanInput } from '../../shared/dispatch/model.ts';
-import { planDispatch, printerWait, shopWait } from '../../shared/dispatch/planner.ts';
+import { canWake, planDispatch, printerWait, shopWait } from '../../shared/dispatch/planner.ts';
 import { runInSlices } from '../api/clients/time-slices.ts';
 import type { ShopAccess } from './journal.ts';
 
@@ -43,7 +43,9 @@ export class Dispatcher {
     if (this.#isDispatching) return;
     const { barrier, submit, isLeader } = this.#ports;
     const input = this.#input();
-    const ready = [...input.shop.printers.values()].filter((printer) => printerWait(input, printer) === null);
+    const ready = [...input.shop.printers.values()].filter(
+      (printer) => printerWait(input, printer) === null || canWake(input, printer),
+    );
     const key = JSON.stringify(ready.map(({ id }) => id));
     if (ready.length === 0 || key === this.#plannedFor || shopWait(input) !== null) return;
     this.#isDispatching = true;
@@ -51,9 +53,11 @@ export class Dispatcher {
       // A new leader may not have applied its predecessor's last start.
       await barrier();
       this.#plannedFor = key;
-      for (const { job, ...start } of (await runInSlices(planDispatch(this.#input()))).starts)
+      const { starts, wakes } = await runInSlices(planDispatch(this.#input()));
+      for (const { job, ...start } of starts)
         // A refusal means that the records have changed, which leads to a new plan.
         if (isLeader()) await submit({ type: 'job.dispatch', id: job, ...start });
+      for (const wake of wakes) if (isLeader()) await submit({ type: 'printer.wake', ...wake });
     } finally {
       this.#isDispatching = false;
     }

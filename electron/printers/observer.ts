@@ -7,6 +7,7 @@ import type { PlanInput } from '../../shared/dispatch/model.ts';
 import { isObserved } from '../../shared/dispatch/planner.ts';
 import { hasLapsed, MAX_UNOBSERVED_MS } from '../../shared/domain/dispatch/rules.ts';
 import type { Confirmation } from '../../shared/domain/dispatch/schema.ts';
+import { isSeenOff } from '../../shared/domain/power/rules.ts';
 import type { ShopAccess } from './journal.ts';
 
 const RENEW_MS = 10_000;
@@ -60,7 +61,7 @@ export class Observer {
 
   /** Call several times a second, on every workstation. Calls may overlap, and never reject. */
   async tick(): Promise<void> {
-    const { self, shop, statuses, submit } = this.#ports;
+    const { self, shop, submit } = this.#ports;
     const [leader, now, uptime] = [this.#ports.leader(), this.#ports.now(), this.#ports.uptime()];
     const ids = [...shop().printers.values()].flatMap(({ id, connection }) => (connection ? id : []));
     const seen: string[] = [];
@@ -69,7 +70,7 @@ export class Observer {
     for (const id of ids) {
       const ageMs = uptime - this.#observedAt(id, uptime);
       const [lease, contact] = [this.#leaseOf(id), this.#contactOf(id, uptime)];
-      const isSeen = isObserved(statuses.get(id));
+      const isSeen = this.#isSeen(id);
       if (lease === null) {
         if (ageMs > MAX_UNOBSERVED_MS && contact.reportedGap !== contact.seenAt) this.#lost.add(id);
       } else if (ageMs > MAX_UNOBSERVED_MS || hasLapsed(lease, now)) lapsed.push(id);
@@ -110,6 +111,11 @@ export class Observer {
     } finally {
       this.#isSubmitting = false;
     }
+  }
+
+  #isSeen(id: string): boolean {
+    const [printer, status] = [this.#ports.shop().printers.get(id), this.#ports.statuses.get(id)];
+    return (printer !== undefined && isSeenOff(printer, status)) || isObserved(status);
   }
 
   /** The confirmation on which a start may yet rest. */

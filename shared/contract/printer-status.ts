@@ -185,6 +185,14 @@ const NewAddress = z.object({
 });
 export type NewAddress = z.output<typeof NewAddress>;
 
+/** What a printer's smart plug last said. */
+export const PlugReading = z.object({
+  on: z.boolean().nullable().meta({ description: 'Null while there is a `problem`.' }),
+  watts: Amount,
+  problem: PrinterProblem.nullable(),
+});
+export type PlugReading = z.output<typeof PlugReading>;
+
 /** What the connection adds to a report. */
 export const ConnectionStatus = z.object({
   uploadProgress: z.number().min(0).max(1).nullable(),
@@ -196,6 +204,7 @@ export const ConnectionStatus = z.object({
   newAddress: NewAddress.nullish().meta({
     description: 'Where an unreachable printer was found. To accept, save the connection with `samePrinter`.',
   }),
+  plug: PlugReading.nullish().meta({ description: 'Null without a plug, or until it has been asked.' }),
   webUrl: z.string().max(MAX_ADDRESS).nullable().meta({ description: "The printer's own web page." }),
   // Not an enum, because a newer workstation may know more.
   controls: z

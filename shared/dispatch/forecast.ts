@@ -4,6 +4,7 @@
  */
 import { isAutomatic, isHeld } from '../domain/dispatch/rules.ts';
 import type { Printer } from '../domain/model.ts';
+import { isOnStandby, shutdownOf } from '../domain/power/rules.ts';
 import { stateBlocker } from '../domain/preflight/availability.ts';
 import { reportsFilament } from '../domain/preflight/filament.ts';
 import type { Choice } from '../domain/preflight/mapping.ts';
@@ -19,7 +20,7 @@ import {
   type PrinterState,
 } from './model.ts';
 import { type Booking, type Ending, type Outlook, outlookOf } from './outlook.ts';
-import { isObserved, printerWait, shopWait } from './planner.ts';
+import { canWake, isObserved, printerWait, shopWait } from './planner.ts';
 import {
   hasFilament,
   hasOtherColour,
@@ -89,14 +90,16 @@ const isInService = ({ settings, statuses }: Model, printer: Printer) =>
   printer.state !== 'maintenance' &&
   printer.fault === null &&
   !(isAutomatic(printer) && isHeld(printer, settings)) &&
-  statuses.get(printer.id)?.state !== 'offline' &&
+  (shutdownOf(printer)
+    ? isOnStandby(printer, statuses.get(printer.id))
+    : statuses.get(printer.id)?.state !== 'offline') &&
   stateBlocker(statuses.get(printer.id))?.code !== 'noStorage';
 
 const needsManualStart = ({ printer: { printer }, fit }: Match) =>
   printer.state === 'ready' && !(isAutomatic(printer) && fit.automatic);
 
 const readyPrinters = (model: Model) =>
-  model.printers.filter(({ printer }) => printerWait(model, printer) === null);
+  model.printers.filter(({ printer }) => printerWait(model, printer) === null || canWake(model, printer));
 
 export function* todo(input: PlanInput): Generator<undefined, Todo> {
   return yield* planTodo(yield* buildModel(input), new Map());

@@ -22,7 +22,7 @@ export const DEFAULT_PRINT_MS = 2 * HOUR;
 /** Covers the forecast and the prints that start at its end. */
 export const CALENDAR_DAYS = 21;
 
-export type LiveStatus = MachineStatus & Pick<PrinterStatus, 'stale' | 'remainingSeconds'>;
+export type LiveStatus = MachineStatus & Pick<PrinterStatus, 'stale' | 'remainingSeconds' | 'plug'>;
 type Records = Pick<Shop, 'settings' | 'printers' | 'jobs' | 'prints' | 'spools' | 'filaments' | 'files'>;
 
 /** `now` is in epoch milliseconds. The tables are copied in a generator's first step, and may change afterwards. */

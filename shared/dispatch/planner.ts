@@ -9,6 +9,7 @@ import {
 import type { Decision } from '../domain/dispatch/schema.ts';
 import { waitingCopies } from '../domain/jobs/schema.ts';
 import type { Job, Printer } from '../domain/model.ts';
+import { asIfOn, isOnStandby, shutdownOf } from '../domain/power/rules.ts';
 import { statusBlockers } from '../domain/preflight/availability.ts';
 import type { AttemptReason } from '../domain/printers/connection.ts';
 import { settingsOf } from '../domain/settings/schema.ts';
@@ -24,7 +25,7 @@ export type Wait =
   | Readonly<
       | { code: 'quietHours' | 'stagger'; until: number }
       | { code: 'noJob' | 'needsSpool'; nearest?: Nearest | undefined }
-      | { code: NonNullable<PlanInput['halt']> }
+      | { code: NonNullable<PlanInput['halt']> | 'switchingOn' }
       // The rest apply only to jobs.
       | { code: NonNullable<ReturnType<typeof jobBlock>> }
       | { code: 'failedStarts'; count: number; reason: AttemptReason }
@@ -37,6 +38,8 @@ export type Start = Readonly<{ job: Id; printer: Id; after: Id | null; decision:
 
 export type Plan = Readonly<{
   starts: readonly Start[];
+  /** The printers to switch on, each with the job that it would start. */
+  wakes: readonly Pick<Start, 'job' | 'printer'>[];
   /** Every active printer that gets no start. */
   printers: ReadonlyMap<Id, Wait>;
   /** Every job that still has waiting copies afterwards. */
@@ -53,6 +56,12 @@ export function printerWait({ shop, statuses, now, halt }: PlanInput, printer: P
   if (block !== null && block.code !== 'unconfirmed') return block;
   if (halt) return { code: halt };
   return statusBlockers(printer, statuses.get(printer.id))[0] ?? block;
+}
+
+/** Whether a printer is on standby, and could take a job as soon as it is up. */
+export function canWake({ shop, statuses, now, halt }: PlanInput, printer: Printer): boolean {
+  if (halt || !isOnStandby(printer, statuses.get(printer.id))) return false;
+  return printerBlock(asIfOn(printer), settingsOf(shop), now) === null;
 }
 
 /** Returns why no printer may start at this time. */
@@ -107,10 +116,19 @@ export function* planDispatch(input: PlanInput): Generator<undefined, Plan> {
     if (settings.staggerSeconds > 0)
       delay ??= { code: 'stagger', until: now + settings.staggerSeconds * 1_000 };
   }
+  const wakes: Pick<Start, 'job' | 'printer'>[] = [];
+  for (const { isComingUp, ...wake } of yield* assignStandby(model, round)) {
+    if (!isComingUp && delay === null) wakes.push(wake);
+    const wait = isComingUp || delay === null ? ({ code: 'switchingOn' } as const) : delay;
+    printers.set(wake.printer, wait);
+    if (!jobs.has(wake.job)) jobs.set(wake.job, wait);
+    if (settings.staggerSeconds > 0)
+      delay ??= { code: 'stagger', until: now + settings.staggerSeconds * 1_000 };
+  }
   const incompatible = incompatibilities(model);
   for (const state of model.printers) {
     const { printer } = state;
-    if (chosen.some((start) => start.printer === printer.id)) continue;
+    if (printers.has(printer.id) || chosen.some((start) => start.printer === printer.id)) continue;
     const wait = printerWait(model, printer) ?? spoolWait(model, state);
     printers.set(printer.id, wait ?? { code: 'noJob', nearest: incompatible.ofPrinter(state) });
     yield;
@@ -124,7 +142,23 @@ export function* planDispatch(input: PlanInput): Generator<undefined, Plan> {
       );
     yield;
   }
-  return { starts, printers, jobs };
+  return { starts, wakes, printers, jobs };
+}
+
+/** Gives the copies that are left to printers on standby. Those that are coming up go first, so that one copy wakes one printer. */
+function* assignStandby(model: Model, round: Round) {
+  const standby = model.printers.filter(({ printer }) => canWake(model, printer));
+  const assigned: (Pick<Start, 'job' | 'printer'> & { isComingUp: boolean })[] = [];
+  for (const phase of ['switchingOn', 'off'] as const)
+    yield* round.assign(
+      standby.filter(({ printer }) => shutdownOf(printer)?.phase === phase),
+      (match) => {
+        const [job, printer] = [match.fit.work.job.id, match.printer.printer.id];
+        assigned.push({ job, printer, isComingUp: phase === 'switchingOn' });
+        round.book(match);
+      },
+    );
+  return assigned;
 }
 
 /** Returns null if no waiting job could start on the printer, whatever is loaded. */

@@ -45,6 +45,8 @@ import { useExactly } from './spoolman/fractions.ts';
 import { undoActivity } from './activity/undo.ts';
 import { logControl } from './printers/control-log.ts';
 import { endPreheat, startPreheat } from './printers/preheat.ts';
+import { recordEnergy } from './power/energy.ts';
+import { recordPower, savePlug, wakePrinter } from './power/handlers.ts';
 import { confirmClock, editSettings } from './settings/handlers.ts';
 import {
   createToken,
@@ -225,6 +227,10 @@ const INTERNAL_COMMANDS = {
   'printer.logControl': logControl,
   'printer.startPreheat': startPreheat,
   'printer.endPreheat': endPreheat,
+  'printer.setPlug': savePlug,
+  'printer.power': recordPower,
+  'printer.wake': wakePrinter,
+  'printer.energy': recordEnergy,
   'job.dispatch': dispatchJob,
   'print.advance': advanceAttempt,
   'print.release': releaseAttempt,

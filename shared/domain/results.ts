@@ -89,6 +89,9 @@ export type Refusal =
   | RefusalOf<'plateClear', { printer: Id }>
   | RefusalOf<'badAddress', { field: 'url' | 'cameraUrl' }>
   | RefusalOf<'duplicatePrinter', { printer: Id }>
+  | RefusalOf<'plugInUse', { printer: Id }>
+  | RefusalOf<'plugNeedsConnection', { printer: Id }>
+  | RefusalOf<'plugSwitching', { printer: Id }>
   | RefusalOf<'notSamePrinter', { printer: Id }>
   | RefusalOf<'staleReport', Readonly<Record<string, never>>>
   | RefusalOf<'controlOff', Readonly<Record<string, never>>>

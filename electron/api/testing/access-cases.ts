@@ -42,6 +42,10 @@ const CASES: Cases = {
   'file.removeHolder': ['nobody', holdings],
   'file.evict': ['nobody', { holder: 'node-1', id: fileId(id), others: [] }],
   'printer.connect': ['operator', { id, kind: 'moonraker', traits, url: 'http://voron.local' }],
+  'printer.setPlug': ['operator', { id, plug: null }],
+  'printer.power': ['nobody', { ...aboutPrinter, revision: 0, after: null, event: 'idle' }],
+  'printer.wake': ['nobody', { printer: id, job: id }],
+  'printer.energy': ['nobody', { ...aboutPrinter, revision: 0, print: null, counterWh: 0, resetAtWh: null }],
   'printer.assign': ['nobody', { assignments: [] }],
   'printer.identify': [
     'nobody',

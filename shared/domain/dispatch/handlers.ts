@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { logAccessEvent } from '../access/events.ts';
 import { accept, ById, command, edit } from '../handler.ts';
+import { shutdownOf } from '../power/rules.ts';
 import { factsIn } from '../preflight/facts.ts';
 import { allBlockers, preflight } from '../preflight/preflight.ts';
 import {
@@ -12,6 +13,7 @@ import {
   settingsIn,
   STALE_REPORT,
 } from '../printers/connected.ts';
+import { doubtIdentity } from '../printers/lookalikes.ts';
 import { startJob } from '../prints/start.ts';
 import { Id } from '../text.ts';
 import { hasLapsed, jobBlock, printerBlock } from './rules.ts';
@@ -66,7 +68,10 @@ export const recordRestart = command(
   { permission: null },
   z.object({ printer: Id }),
   (draft, { printer }) => {
-    recordGap(draft, printer, 'restarted');
+    const record = draft.get('printers', printer);
+    // It has been off since it was last seen, so this restart hides no print.
+    if (record && shutdownOf(record)?.phase === 'switchingOn') doubtIdentity(draft, printer);
+    else recordGap(draft, printer, 'restarted');
     return accept(printer);
   },
 );

@@ -1,5 +1,6 @@
 /** Whether a printer can take any print now. */
 import type { Printer } from '../model.ts';
+import { shutdownOf } from '../power/rules.ts';
 import {
   type Machine,
   type MachineStatus,
@@ -25,6 +26,7 @@ export function recordBlockers(printer: Printer, print: Id | null = null): Unava
   if (printer.fault) blockers.push({ code: 'fault', fault: printer.fault });
   if (connection?.identityInDoubt) blockers.push({ code: 'identityInDoubt' });
   if (state !== 'ready') blockers.push({ code: state });
+  if (shutdownOf(printer)) blockers.push({ code: 'switchedOff' });
   return blockers;
 }
 
@@ -49,7 +51,8 @@ export function statusBlockers(
   { connection, fault }: Printer,
   status: MachineStatus | undefined,
 ): Unavailability[] {
-  if (connection === null) return [];
+  // The records already say that it is switched off.
+  if (connection === null || shutdownOf({ connection })) return [];
   const blocker = stateBlocker(status);
   if (blocker !== null) return [blocker];
   const blockers: Unavailability[] = [];

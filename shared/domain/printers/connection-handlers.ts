@@ -94,7 +94,7 @@ export const connectPrinter = command(
       cameraSecret === undefined || connection.cameraUrl === null
         ? connection.cameraSecretName
         : (cameraSecret?.id ?? null);
-    const names = [secretName, cameraSecretName];
+    const names = [secretName, cameraSecretName, connection.plug?.secretName ?? null];
     deleteKeys(draft, printer, names);
     let refusal = checkUnique(draft, id, connection);
     for (const one of [secret, cameraSecret])
@@ -132,6 +132,8 @@ function revise(
   const connection: Connection = {
     ...base,
     ...(isNewMachine && UNSEEN),
+    // The plug may still feed the old machine, about which the new one's status says nothing.
+    ...(isNewMachine && old?.plug && { plug: { ...old.plug, autoOff: null } }),
     history:
       old && !isNewMachine
         ? old.history
@@ -199,7 +201,7 @@ function checkUnique(
 }
 
 function deleteKeys(draft: Draft, { connection }: Printer, kept: readonly (string | null)[] = []): void {
-  for (const name of [connection?.secretName, connection?.cameraSecretName])
+  for (const name of [connection?.secretName, connection?.cameraSecretName, connection?.plug?.secretName])
     if (name && !kept.includes(name) && draft.get('secrets', name) !== undefined)
       draft.remove('secrets', name);
 }

@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { Confirmation } from '../dispatch/schema.ts';
 import { FILE_FORMATS, type FileMetadata } from '../files/metadata.ts';
+import { Plug } from '../power/schema.ts';
 import { Blocker } from '../preflight/blockers.ts';
 import { Count } from '../quantities.ts';
 import { isSameValue } from '../state/canonical.ts';
@@ -54,6 +55,15 @@ export const PRINTER_PROBLEMS = [
   'unknownObject',
   'lastObject',
   'readOnly',
+  'noPlug',
+  'plugUnreachable',
+  'plugChanged',
+  'plugLogin',
+  'plugAnswer',
+  'noRelay',
+  'plugSwitching',
+  'hot',
+  'notKnownIdle',
 ] as const;
 export type PrinterProblemCode = (typeof PRINTER_PROBLEMS)[number];
 
@@ -175,6 +185,7 @@ export const Connection = z.strictObject({
     description: 'The labels of the trays that still report a spool that was unloaded in the records.',
   }),
   preheat: Preheat.optional().meta({ description: 'A preheat that PrintRaft has yet to end.' }),
+  plug: Plug.optional().meta({ description: 'The smart plug that feeds the printer, if any.' }),
   faultRuns: z
     .array(z.string())
     .readonly()
@@ -227,6 +238,10 @@ const PRINTER_ACTIONS = [
   'printer.startOptions',
   'printer.disconnect',
   'printer.recognise',
+  'printer.setPlug',
+  'printer.removePlug',
+  'printer.switchOff',
+  'printer.wake',
   'printer.runStart',
   'printer.runEnd',
   'print.release',

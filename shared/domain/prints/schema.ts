@@ -137,6 +137,11 @@ export const printFields = {
   duration: managed(Duration.nullable().default(null), {
     description: 'How long the printer worked. Null until the print has ended.',
   }),
+  energyWh: managed(Count.nullable().default(null), {
+    description:
+      "Measured by the printer's plug. Null if it was not, and the cost then uses `rates.powerWatts`.",
+    derived: true,
+  }),
   rates: managed(Rates.nullable().default(null), { description: 'The rates when it ended.' }),
   timeZone: managed(z.string().nullable().default(null), {
     description: "The shop's time zone when it ended, which decides its day in reports.",

@@ -25,6 +25,7 @@ export const dispatch: Translation<typeof english> = {
     plate: 'Wartet, bis die Platte geräumt ist.',
     offline: 'Der Drucker ist offline.',
     switchedOff: 'Der Drucker ist ausgeschaltet.',
+    switchingOn: 'Der Drucker wird eingeschaltet.',
     inUse: 'Der Drucker wird gerade benutzt.',
     faultReported: 'Der Drucker meldet noch eine Störung. Am Drucker quittieren oder ihn neu starten.',
     noStorage: 'Der Drucker braucht eine Speicherkarte oder einen USB-Stick.',

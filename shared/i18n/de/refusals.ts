@@ -72,6 +72,9 @@ export const refusals: Translation<typeof english> = {
   badAddress:
     'Eine Adresse wie 192.168.1.20 oder drucker.local angeben, ohne Benutzername, Passwort oder Schlüssel.',
   notSamePrinter: '{{printer}} wurde unter dieser Adresse nicht erkannt. Bitte Adresse und Schlüssel prüfen.',
+  plugInUse: 'Dieses Relais schaltet bereits {{printer}}. Jeder Drucker braucht ein eigenes.',
+  plugNeedsConnection: 'Verbinden Sie zuerst {{printer}}, bevor Sie eine Steckdose hinzufügen.',
+  plugSwitching: '{{printer}} wird gerade ausgeschaltet. Versuchen Sie es in zwei Minuten erneut.',
   duplicatePrinter:
     'Dieser Drucker ist schon als {{printer}} verbunden. Haben sich die Adressen geändert, erst dort die Verbindung trennen.',
   staleReport: 'Diese Meldung des Druckers ist veraltet.',

@@ -23,6 +23,7 @@ export const dispatch = {
     plate: 'Waiting for the plate to be cleared.',
     offline: 'The printer is offline.',
     switchedOff: 'The printer is switched off.',
+    switchingOn: 'The printer is being switched on.',
     inUse: 'Someone is using the printer.',
     faultReported: 'The printer still reports a fault. Dismiss it at the printer, or restart it.',
     noStorage: 'The printer needs a memory card or USB drive.',

@@ -62,6 +62,9 @@ export const refusals = {
   plateClear: 'The plate on {{printer}} is already clear.',
   badAddress: 'Enter an address such as 192.168.1.20 or printer.local, without a user name, password or key.',
   notSamePrinter: '{{printer}} was not recognised at that address. Check the address and the key.',
+  plugInUse: 'This relay already switches {{printer}}. Each printer needs its own.',
+  plugNeedsConnection: 'Connect {{printer}} before you add a plug.',
+  plugSwitching: '{{printer}} is being switched off. Try again in two minutes.',
   duplicatePrinter:
     'This printer is already connected as {{printer}}. If the addresses have changed, disconnect that one first.',
   staleReport: 'This report from the printer is out of date.',

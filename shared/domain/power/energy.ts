@@ -1,0 +1,65 @@
+/** Measures a print's energy as the difference between two readings of its plug's counter. */
+import { z } from 'zod';
+import { accept, command, edit } from '../handler.ts';
+import type { Print, Printer } from '../model.ts';
+import { editConnection, STALE_REPORT } from '../printers/connected.ts';
+import { printingSince } from '../prints/duration.ts';
+import { Id } from '../text.ts';
+import { AtPlug, plugAt } from './handlers.ts';
+import type { Meter } from './schema.ts';
+
+/** A reading that is this long after a print's start or end would leave out or add too much. */
+const MAX_DELAY_MS = 120_000;
+/** Heating up and pauses may be missing from a print's duration. */
+const MAX_OVERRUN = { factor: 1.25, ms: 1_800_000 };
+/** Less than any printer's electronics draw, and more than a 16 A plug carries. */
+const PLAUSIBLE_WATTS = { min: 3, max: 3_700 };
+const HOUR_MS = 3_600_000;
+
+/** The print whose energy is being used now, or null. An upload is not printing. */
+export function meteredPrint(printer: Printer, find: (id: Id) => Print | undefined): Print | null {
+  const print = find(printer.print ?? printer.connection?.external?.print ?? '');
+  return print === undefined || print.attempt?.state === 'uploading' ? null : print;
+}
+
+/** A counter that has dropped was reset at an unknown value. */
+const sumAt = ({ counterWh: last, usedWh }: Meter, counterWh: number) =>
+  usedWh === null || counterWh < last ? null : usedWh + counterWh - last;
+
+/** Null unless the sum, read at `at`, covers just the print. */
+function energyOf(print: Print, usedWh: number | null, at: number): number | null {
+  if (usedWh === null || print.endedAt === null || Math.abs(at - print.endedAt) > MAX_DELAY_MS) return null;
+  const ms = at - printingSince(print);
+  // Its ending may have been recorded long after the printer stopped.
+  if (ms > (print.duration?.seconds ?? 0) * 1_000 * MAX_OVERRUN.factor + MAX_OVERRUN.ms) return null;
+  const watts = (usedWh * HOUR_MS) / ms;
+  return watts >= PLAUSIBLE_WATTS.min && watts <= PLAUSIBLE_WATTS.max ? Math.round(usedWh) : null;
+}
+
+const Counter = z.number().nonnegative();
+
+/**
+ * Records a reading that was taken while `print` ran, or none did. It finishes the sum of an earlier print.
+ * `resetAtWh` is the last value before a reset that the owner has just seen.
+ */
+export const recordEnergy = command(
+  { permission: null },
+  AtPlug.extend({ print: Id.nullable(), counterWh: Counter, resetAtWh: Counter.nullable() }),
+  (draft, { print: id, counterWh, resetAtWh, ...subject }, { at }) => {
+    const found = plugAt(draft, subject);
+    if (found === null) return STALE_REPORT;
+    const { printer, plug } = found;
+    const running = meteredPrint(printer, (one) => draft.get('prints', one));
+    if ((running?.id ?? null) !== id) return STALE_REPORT;
+    let usedWh = plug.meter && sumAt(plug.meter, resetAtWh ?? counterWh);
+    if (plug.meter?.print !== id) {
+      const ended = draft.get('prints', plug.meter?.print ?? '');
+      if (ended) edit(draft, 'prints', ended.id, { energyWh: energyOf(ended, usedWh, at) });
+      usedWh = running && Math.abs(at - printingSince(running)) <= MAX_DELAY_MS ? 0 : null;
+    }
+    const meter = id === null ? null : { print: id, counterWh, usedWh };
+    editConnection(draft, printer.id, { plug: { ...plug, meter } });
+    draft.event = 'unlogged';
+    return accept(printer.id);
+  },
+);

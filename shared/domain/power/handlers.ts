@@ -1,0 +1,152 @@
+/** Command handlers for smart plugs. All are internal: a workstation has to reach a plug to save or switch it. */
+import { z } from 'zod';
+import { jobBlock, printerBlock } from '../dispatch/rules.ts';
+import { accept, ById, command, edit, notFound, refuse } from '../handler.ts';
+import type { Printer } from '../model.ts';
+import { editConnection, isConnected, recordGap, settingsIn, STALE_REPORT } from '../printers/connected.ts';
+import { factsIn } from '../preflight/facts.ts';
+import { allBlockers, preflight } from '../preflight/preflight.ts';
+import { waitingCopies } from '../jobs/schema.ts';
+import { Count } from '../quantities.ts';
+import type { CommandResult, Meta } from '../results.ts';
+import { EncryptedSecret, storeSecret } from '../secrets/handlers.ts';
+import type { Draft } from '../state/draft.ts';
+import { byId, Id } from '../text.ts';
+import { asIfOn, plugOf, shutdownOf } from './rules.ts';
+import { Plug, type Shutdown } from './schema.ts';
+
+const PlugSettings = Plug.pick({ kind: true, url: true, channel: true, identity: true, autoOff: true });
+export type PlugSettings = z.output<typeof PlugSettings>;
+
+/** Names the owner and the plug's settings that a command rests on. */
+export const AtPlug = z.object({ printer: Id, generation: Count, revision: Count });
+
+/** Returns the printer and its plug, unless its owner or the plug's settings have changed. */
+export function plugAt(draft: Draft, { printer: id, generation, revision }: z.output<typeof AtPlug>) {
+  const printer = draft.get('printers', id);
+  if (!isConnected(printer) || printer.connection.generation !== generation) return null;
+  const plug = plugOf(printer);
+  return plug?.revision === revision ? { printer, plug } : null;
+}
+
+const isSameRelay = (one: PlugSettings, other: PlugSettings | null) =>
+  one.identity === other?.identity && one.channel === other.channel;
+
+/** Hosts that were cloned can have the same identity, so their devices are told apart by the printer's address. */
+function checkUnshared(draft: Draft, id: Id, settings: PlugSettings): CommandResult | null {
+  const [printer] = [...draft.all('printers')]
+    .filter((other) => other.id !== id && settings.url !== null && isSameRelay(settings, plugOf(other)))
+    .map((other) => other.id)
+    .sort(byId);
+  return printer === undefined ? null : refuse({ code: 'plugInUse', params: { printer } });
+}
+
+/** Removes the plug if `plug` is null. An omitted login is kept only for the same device. */
+export const savePlug = command(
+  { permission: 'printers.manage' },
+  ById.extend({ plug: PlugSettings.nullable(), secret: EncryptedSecret.nullish() }),
+  (draft, { id, plug: settings, secret }, meta) => {
+    const printer = draft.get('printers', id);
+    if (printer === undefined) return notFound('printers', id);
+    if (!isConnected(printer)) return refuse({ code: 'plugNeedsConnection', params: { printer: id } });
+    const { plug: old = null, ...connection } = printer.connection;
+    const kept = settings !== null && isSameRelay(settings, old) ? old : null;
+    const lost = kept === null ? old?.shutdown : null;
+    if (lost?.phase === 'switchingOff') return refuse({ code: 'plugSwitching', params: { printer: id } });
+    const keepsLogin = secret === undefined && settings?.identity === old?.identity;
+    const secretName = keepsLogin ? (old?.secretName ?? null) : (secret?.id ?? null);
+    if (old?.secretName && !keepsLogin && draft.get('secrets', old.secretName))
+      draft.remove('secrets', old.secretName);
+    const refusal =
+      settings && (checkUnshared(draft, id, settings) ?? (secret && storeSecret(draft, secret)));
+    if (refusal) return refusal;
+    const plug = settings && {
+      ...{ ...settings, secretName, revision: meta.index, hadNoEffect: false },
+      ...{ shutdown: kept?.shutdown ?? null, meter: kept?.meter ?? null },
+    };
+    edit(draft, 'printers', id, { connection: { ...connection, ...(plug && { plug }) } });
+    if (lost) recordGap(draft, id, 'unobserved');
+    const action = plug ? 'printer.setPlug' : 'printer.removePlug';
+    draft.event = { action, printer: id, note: plug?.url ?? plug?.channel ?? '' };
+    return accept(id);
+  },
+);
+
+/**
+ * - `idle`, `askedOff`: the owner is about to switch it off, by itself or for a person.
+ * - `off`: no request to switch it off can still arrive, and the plug is off.
+ * - `askedOn`: a person wants it on.
+ * - `foundOn`: someone has switched it on at the plug.
+ * - `up`: the printer is on, and no request to switch it off can still arrive.
+ * - `noEffect`: the printer is on although the plug is off.
+ */
+const PowerEvent = z.enum(['idle', 'askedOff', 'off', 'askedOn', 'foundOn', 'up', 'notUp', 'noEffect']);
+export type PowerEvent = z.output<typeof PowerEvent>;
+
+type Phase = Shutdown['phase'] | 'on';
+
+const TRANSITIONS: Readonly<Record<PowerEvent, Readonly<{ from: readonly Phase[]; to: Phase }>>> = {
+  idle: { from: ['on'], to: 'switchingOff' },
+  askedOff: { from: ['on', 'off', 'switchingOn', 'notUp'], to: 'switchingOff' },
+  off: { from: ['switchingOff'], to: 'off' },
+  askedOn: { from: ['off', 'notUp'], to: 'switchingOn' },
+  foundOn: { from: ['off'], to: 'switchingOn' },
+  up: { from: ['switchingOff', 'off', 'switchingOn', 'notUp'], to: 'on' },
+  notUp: { from: ['switchingOn'], to: 'notUp' },
+  noEffect: { from: ['off'], to: 'on' },
+};
+
+/** Whether the records show a print or a preheat, or leave it in doubt which machine the status is about. */
+export const mustStayOn = ({ print, connection }: Printer): boolean =>
+  print !== null || Boolean(connection?.external ?? connection?.preheat ?? connection?.identityInDoubt);
+
+function enter(draft: Draft, id: Id, plug: Plug, phase: Phase, by: Shutdown['by'], { index, at }: Meta) {
+  const shutdown = phase === 'on' ? null : { phase, by, step: index, at };
+  editConnection(draft, id, { plug: { ...plug, shutdown } });
+}
+
+/** Records a step in switching a printer. `after` is the `step` of the shutdown that the owner saw, if any. */
+export const recordPower = command(
+  { permission: null },
+  AtPlug.extend({ after: Count.nullable(), event: PowerEvent }),
+  (draft, { after, event, ...subject }, meta) => {
+    const found = plugAt(draft, subject);
+    if (found === null) return STALE_REPORT;
+    const { printer, plug } = found;
+    const { from, to } = TRANSITIONS[event];
+    const phase = plug.shutdown?.phase ?? 'on';
+    if ((plug.shutdown?.step ?? null) !== after || !from.includes(phase)) return STALE_REPORT;
+    if (to === 'switchingOff' && mustStayOn(printer)) return STALE_REPORT;
+    const by = event === 'idle' ? 'auto' : event === 'askedOff' ? 'person' : (plug.shutdown?.by ?? 'person');
+    const hadNoEffect = plug.hadNoEffect || event === 'noEffect';
+    enter(draft, printer.id, { ...plug, hadNoEffect }, to, by, meta);
+    // Whoever switched it on may have printed, too.
+    if (event === 'foundOn' || (event === 'up' && phase === 'off')) recordGap(draft, printer.id, 'restarted');
+    if (event === 'off' && by === 'auto')
+      draft.event = { action: 'printer.switchOff', printer: printer.id, note: '' };
+    return accept(printer.id);
+  },
+);
+
+/** Has the owner switch a printer on, if `job.dispatch` would accept the job there once it is up. */
+export const wakePrinter = command(
+  { permission: null },
+  z.object({ printer: Id, job: Id }),
+  (draft, body, meta) => {
+    const [job, printer] = [draft.get('jobs', body.job), draft.get('printers', body.printer)];
+    const plug = printer && plugOf(printer);
+    if (!job || !printer || !plug) return STALE_REPORT;
+    const [shutdown, up] = [shutdownOf(printer), asIfOn(printer)];
+    const isPermitted =
+      shutdown?.phase === 'off' &&
+      shutdown.by === 'auto' &&
+      printerBlock(up, settingsIn(draft), meta.at) === null &&
+      jobBlock(job) === null &&
+      waitingCopies(job) > 0 &&
+      allBlockers(preflight(factsIn(draft), job, up)).length === 0;
+    if (!isPermitted) return STALE_REPORT;
+    enter(draft, printer.id, plug, 'switchingOn', 'auto', meta);
+    draft.event = { action: 'printer.wake', printer: printer.id, note: job.file };
+    return accept(printer.id);
+  },
+);

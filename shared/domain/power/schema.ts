@@ -1,0 +1,52 @@
+/** The smart plug that feeds a connected printer. See docs/development/power.md. */
+import { z } from 'zod';
+import { Count } from '../quantities.ts';
+
+/** `moonraker` is one of the `[power]` devices of the printer's own host. */
+export const PLUG_KINDS = ['shelly', 'tasmota', 'moonraker'] as const;
+export type PlugKind = (typeof PLUG_KINDS)[number];
+
+export const AutoOff = z.strictObject({
+  idleMinutes: z.int().min(1).max(1_440).meta({ description: 'How long the printer must have been idle.' }),
+  belowC: z.int().min(30).max(70).meta({ description: 'Every nozzle and the bed must be cooler, in °C.' }),
+});
+export type AutoOff = Readonly<z.output<typeof AutoOff>>;
+
+/** Klipper and Marlin stop the hot end's fan at 50 °C. */
+export const DEFAULT_AUTO_OFF: AutoOff = { idleMinutes: 10, belowC: 50 };
+
+/** Lasts from the decision to switch a printer off until it is up again. Nothing starts meanwhile. */
+const Shutdown = z.strictObject({
+  phase: z.enum(['switchingOff', 'off', 'switchingOn', 'notUp']).meta({
+    description:
+      'In `switchingOff`, a request may still reach the plug. `notUp`: the printer did not come up.',
+  }),
+  by: z.enum(['auto', 'person']).meta({ description: 'Only `auto` is switched on again for a job.' }),
+  step: Count.meta({ description: 'Increases with each change.' }),
+  at: z.number().meta({ description: 'When the phase began, in epoch milliseconds.' }),
+});
+export type Shutdown = Readonly<z.output<typeof Shutdown>>;
+
+/** The running sum of one print's energy, which any owner can finish. */
+const Meter = z.strictObject({
+  print: z.string(),
+  counterWh: z.number().meta({ description: "The plug's counter at the last reading." }),
+  usedWh: z.number().nullable().meta({ description: 'Up to that reading. Null if some was missed.' }),
+});
+export type Meter = Readonly<z.output<typeof Meter>>;
+
+export const Plug = z.strictObject({
+  kind: z.enum(PLUG_KINDS),
+  url: z.string().nullable().meta({ description: "Null for `moonraker`, which uses the printer's address." }),
+  channel: z.string().meta({ description: "The relay's number from 1, or the name of Moonraker's device." }),
+  identity: z.string().meta({ description: "The pinned MAC address, or what identifies Moonraker's host." }),
+  secretName: z.string().nullable().meta({ description: 'The name of the stored login, if there is one.' }),
+  autoOff: AutoOff.nullable().meta({ description: 'Null if only people switch it off.' }),
+  revision: Count.meta({ description: 'Increases whenever a person saves it.' }),
+  shutdown: Shutdown.nullable().meta({ description: 'Null unless it was switched off through PrintRaft.' }),
+  hadNoEffect: z.boolean().meta({
+    description: 'The printer stayed on without it. It is not switched off again until a person saves it.',
+  }),
+  meter: Meter.nullable(),
+});
+export type Plug = Readonly<z.output<typeof Plug>>;
