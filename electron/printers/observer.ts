@@ -3,11 +3,12 @@
  * reports the gaps. `apply` judges a gap by the clock, which may be wrong or be set, so this also measures it by the
  * computer's uptime.
  */
-import type { PlanInput } from '../../shared/dispatch/model.ts';
+import type { LiveStatus } from '../../shared/dispatch/model.ts';
 import { isObserved } from '../../shared/dispatch/planner.ts';
 import { hasLapsed, MAX_UNOBSERVED_MS } from '../../shared/domain/dispatch/rules.ts';
 import type { Confirmation } from '../../shared/domain/dispatch/schema.ts';
 import { isSeenOff } from '../../shared/domain/power/rules.ts';
+import { willEject } from '../../shared/domain/ejection/rules.ts';
 import type { ShopAccess } from './journal.ts';
 
 const RENEW_MS = 10_000;
@@ -20,7 +21,7 @@ export type ObserverPorts = Pick<ShopAccess, 'shop' | 'submit'> &
   Readonly<{
     self: string;
     leader: () => string | null;
-    statuses: PlanInput['statuses'];
+    statuses: ReadonlyMap<string, LiveStatus & Readonly<{ file?: string | null }>>;
     /** Epoch ms. */
     now: () => number;
     /** If not, `now` only goes on from the log, and shows nothing of the time that this process was down. */
@@ -97,12 +98,20 @@ export class Observer {
       return;
     }
     const lost = [...new Set([...lapsed, ...this.#lost])];
-    if (this.#isSubmitting || (!isDue && lost.length === 0)) return;
+    const ejecting = ids.flatMap((id) => this.#resumedEjection(id));
+    if (this.#isSubmitting || (!isDue && lost.length + ejecting.length === 0)) return;
     this.#isSubmitting = true;
     const gaps = lost.map((id) => [this.#contactOf(id, uptime), this.#contactOf(id, uptime).seenAt] as const);
     try {
       const observedBy = { workstation: self, uptimeMs: Math.floor(uptime) };
-      await submit({ type: 'printer.observe', seen, lost, at: now, observedBy });
+      await submit({
+        type: 'printer.observe',
+        seen,
+        lost,
+        ...(ejecting.length > 0 && { ejecting }),
+        at: now,
+        observedBy,
+      });
       for (const id of lost) this.#lost.delete(id);
       for (const [contact, seenAt] of gaps)
         if (uptime - seenAt > MAX_UNOBSERVED_MS) contact.reportedGap = seenAt;
@@ -125,7 +134,19 @@ export class Observer {
     const confirmation = printer?.connection?.confirmation;
     if (printer?.state !== 'ready' || confirmation?.voided !== null) return null;
     const { usedBy } = confirmation;
-    return usedBy === null || prints.get(usedBy)?.attempt?.state === 'uploading' ? confirmation : null;
+    const print = prints.get(usedBy ?? '');
+    return usedBy === null || print?.attempt?.state === 'uploading' || willEject(print) ? confirmation : null;
+  }
+
+  /** The print that is to eject its part, if a gap has voided its confirmation and it is seen running again. */
+  #resumedEjection(id: string): string[] {
+    const { printers, prints } = this.#ports.shop();
+    const { voided, usedBy } = printers.get(id)?.connection?.confirmation ?? {};
+    const [print, status] = [prints.get(usedBy ?? ''), this.#ports.statuses.get(id)];
+    if (voided !== 'unobserved' || print?.attempt?.state !== 'printing' || !willEject(print)) return [];
+    return isObserved(status) && status.state === 'printing' && status.file === print.attempt.fileName
+      ? [print.id]
+      : [];
   }
 
   /**

@@ -61,6 +61,10 @@ export function formatBlocker(translator: Translator, blocker: Blocker): string 
         wants: String(blocker.wantsMm),
         has: String(blocker.hasMm),
       });
+    case 'ejectHeight':
+      return blocker.wantsMm === null
+        ? t('blockers.ejectHeightUnknown', { has: number(blocker.hasMm) })
+        : t('blockers.ejectHeight', { wants: number(blocker.wantsMm), has: number(blocker.hasMm) });
     case 'material':
     case 'colour': {
       const { wants, has, slot } = blocker;

@@ -115,7 +115,10 @@ export function toSchemaIssue(zodIssue: ZodIssue): SchemaIssue | null {
 }
 
 function customIssue(reason: unknown): SchemaIssue | null {
-  return reason === 'controls' || reason === 'illFormed' || reason === 'reserved' ? { kind: reason } : null;
+  const kind = (['controls', 'illFormed', 'reserved', 'placeholder', 'noCommand'] as const).find(
+    (one) => one === reason,
+  );
+  return kind ? { kind } : null;
 }
 
 function tooSmall(origin: string, minimum: number, name: string): SchemaIssue {

@@ -20,6 +20,7 @@ import type { Id } from './text.ts';
 import { MAX_UNDO_RECORDS } from './activity/undo.ts';
 import { checkPrinterToken, guardPrinters, isBookkeeping } from './access/bookkeeping.ts';
 import { missingPermission } from './access/check.ts';
+import { reviewEjections } from './ejection/handlers.ts';
 import { enqueue, eventsIn } from './notifications/outbox.ts';
 import { carryOutResolutions } from './prints/resolution.ts';
 import { rememberFirstPrices } from './prints/first-prices.ts';
@@ -101,6 +102,7 @@ function runCommand(draft: Draft, command: SingleCommand | InternalCommand, meta
   const answer = dispatch(draft, command, meta);
   if (!answer.ok) return answer;
   carryOutResolutions(draft);
+  reviewEjections(draft);
   rememberFirstPrices(draft, command.type === 'activity.undo');
   logActivity(draft, command, meta);
   return answer;

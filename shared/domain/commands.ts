@@ -24,6 +24,7 @@ import { cancelPrint, failPrint } from './prints/resolution.ts';
 import { replaceSpool } from './printers/spool-change.ts';
 import { startJob } from './prints/start.ts';
 import { dispatchJob, observePrinters, pauseDispatch, recordRestart } from './dispatch/handlers.ts';
+import { refillPrinter } from './ejection/handlers.ts';
 import { moveJob } from './jobs/queue.ts';
 import { completeTask, createTask, editTask, restoreTask, retireTask } from './maintenance/handlers.ts';
 import {
@@ -89,6 +90,7 @@ export const COMMANDS = {
   'printer.create': createPrinter,
   'printer.edit': editPrinter,
   'printer.clear': clearPrinter,
+  'printer.refill': refillPrinter,
   'printer.changeSpool': replaceSpool,
   'printer.addSpool': addSpoolFromTray,
   'printer.maintain': maintainPrinter,

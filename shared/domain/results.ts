@@ -80,6 +80,7 @@ export type Refusal =
   | RefusalOf<'slotTaken', { printer: Id; slot: number; spool: Id }>
   | RefusalOf<'trayUndescribed', { printer: Id; slot: number }>
   | RefusalOf<'noSuchSlot', { printer: Id; slots: number }>
+  | RefusalOf<'stackTooSmall', { printer: Id; size: number }>
   | RefusalOf<'printing', { kind: 'printer' | 'spool'; id: Id }>
   /** The task that the command names is over, usually because another person was quicker. */
   | RefusalOf<'alreadyDone', Readonly<Record<string, never>>>

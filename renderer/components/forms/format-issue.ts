@@ -22,6 +22,8 @@ const Params = z.discriminatedUnion('reason', [
       'controls',
       'illFormed',
       'path',
+      'placeholder',
+      'noCommand',
       'reserved',
     ]),
   }),

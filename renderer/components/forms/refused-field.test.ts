@@ -114,6 +114,9 @@ const CASES: {
   noSuchTool: [[new Set(), { code: 'noSuchTool', params: { job: 'J-1', tool: 2 } }, null]],
   slotTaken: [[job, { code: 'slotTaken', params: { printer: 'P-1', slot: 2, spool: 'S-1' } }, null]],
   trayUndescribed: [[job, { code: 'trayUndescribed', params: { printer: 'P-1', slot: 2 } }, null]],
+  stackTooSmall: [
+    [new Set(['plates']), { code: 'stackTooSmall', params: { printer: 'P', size: 2 } }, 'plates'],
+  ],
   noSuchSlot: [[job, { code: 'noSuchSlot', params: { printer: 'P-1', slots: 4 } }, null]],
   printing: [[job, { code: 'printing', params: { kind: 'spool', id: 'S-1' } }, null]],
   alreadyDone: [[job, { code: 'alreadyDone', params: {} }, null]],

@@ -38,6 +38,8 @@ function candidateOf(refusal: Refusal): string | null {
       return refusal.params.field;
     case 'choiceRequired':
       return refusal.params.detail;
+    case 'stackTooSmall':
+      return 'plates';
     case 'slotTaken':
     case 'noSuchSlot':
       return 'slot';

@@ -1,6 +1,7 @@
 /** Command handlers for automatic dispatch. */
 import { z } from 'zod';
 import { logAccessEvent } from '../access/events.ts';
+import { willEject } from '../ejection/rules.ts';
 import { accept, ById, command, edit } from '../handler.ts';
 import { shutdownOf } from '../power/rules.ts';
 import { factsIn } from '../preflight/facts.ts';
@@ -46,11 +47,14 @@ export const dispatchJob = command(
 
 const Ids = z.array(Id).readonly();
 
-/** Renews the confirmations of the printers that were `seen` at `at`. Those in `lost` went unobserved for too long. */
+/**
+ * Renews the confirmations of the printers that were `seen` at `at`. Those in `lost` went unobserved for too long.
+ * `ejecting` are prints that were seen running and will eject their part. That shows what is on the plate, even after a gap.
+ */
 export const observePrinters = command(
   { permission: null },
-  z.object({ seen: Ids, lost: Ids, at: z.number(), observedBy: ObservedBy }),
-  (draft, { seen, lost, at, observedBy }, meta) => {
+  z.object({ seen: Ids, lost: Ids, ejecting: Ids.optional(), at: z.number(), observedBy: ObservedBy }),
+  (draft, { seen, lost, ejecting = [], at, observedBy }, meta) => {
     for (const id of lost) recordGap(draft, id, 'unobserved');
     for (const id of seen) {
       const confirmation = draft.get('printers', id)?.connection?.confirmation;
@@ -58,6 +62,18 @@ export const observePrinters = command(
       if (hasLapsed(confirmation, meta.at)) recordGap(draft, id, 'unobserved');
       // The command may have been delayed, so its own time counts.
       else editConfirmation(draft, id, { observedAt: Math.min(at, meta.at), observedBy });
+    }
+    for (const id of ejecting) {
+      const print = draft.get('prints', id);
+      const confirmation = draft.get('printers', print?.printer ?? '')?.connection?.confirmation;
+      const isRenewable =
+        confirmation?.usedBy === id && (confirmation.voided ?? 'unobserved') === 'unobserved';
+      if (isRenewable && print?.attempt?.state === 'printing' && willEject(print))
+        editConfirmation(draft, print.printer, {
+          observedAt: Math.min(at, meta.at),
+          observedBy,
+          voided: null,
+        });
     }
     return accept('');
   },

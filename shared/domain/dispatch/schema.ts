@@ -36,12 +36,13 @@ export type Decision = z.output<typeof Decision>;
 /** A workstation and its computer's uptime, which unlike its clock is never set. */
 export const ObservedBy = z.strictObject({ workstation: z.string().max(64), uptimeMs: z.number() });
 
-/** A person's word that the plate is clear, given with `printer.clear` or `job.start`. It is a lease on one start. */
+/** That the plate is clear, from `printer.clear`, `job.start` or a print that ejected its part. It is a lease on one start. */
 export const Confirmation = z.strictObject({
   observedAt: z.number().meta({ description: 'When the printer was last seen, in epoch milliseconds.' }),
   observedBy: ObservedBy.nullable().meta({ description: 'Who saw it then. Null until the first renewal.' }),
   usedBy: z.string().nullable().meta({ description: 'The print that it has permitted.' }),
   voided: z.enum(['unobserved', 'restarted', 'controlOff']).nullable(),
+  byEjection: z.literal(true).optional().meta({ description: 'No person has seen the plate.' }),
 });
 export type Confirmation = Readonly<z.output<typeof Confirmation>>;
 

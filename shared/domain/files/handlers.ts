@@ -21,7 +21,10 @@ export function fileIdsOf(job: Job): Id[] {
 }
 
 export const editFile = command(
-  { permission: 'files.manage', summary: 'Rename a library file, or change its folder or tags.' },
+  {
+    permission: 'files.manage',
+    summary: 'Rename a library file, change its folder or tags, or mark it as ejecting its part.',
+  },
   editSchema(fileFields),
   (draft, { id, ...fields }) => edit(draft, 'files', id, fields),
 );

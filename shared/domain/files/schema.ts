@@ -33,6 +33,10 @@ export const fileFields = {
     description: 'Empty for none. Folders are not nested, and one exists as long as it holds a file.',
   }),
   tags: input(Tags.default([])),
+  ejects: input(z.boolean().default(false), {
+    description:
+      'Every plate ends by ejecting its part or changing the build plate, so it never gets a snippet.',
+  }),
 
   sizeBytes: parsed(Count),
   format: parsed(format),

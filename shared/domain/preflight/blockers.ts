@@ -60,6 +60,8 @@ export const Blocker = z.discriminatedUnion('code', [
   }),
   of('plateType', { wants: text, has: text }),
   of('volume', { axis: z.enum(['width', 'depth', 'height']), wantsMm: number, hasMm: number }),
+  /** The file ejects its part, which may be taller than the printer can eject. `wantsMm` is null if it does not say. */
+  of('ejectHeight', { wantsMm: number.nullable(), hasMm: number }),
   of('tag', { wants: text }),
 
   // A tool would get the wrong filament, or none.
@@ -123,6 +125,7 @@ const SOFT = new Set<BlockerCode>([
     'slots',
     'plateType',
     'tag',
+    'ejectHeight',
     'colour',
     'notAllowed',
     'spoolElsewhere',

@@ -1,4 +1,5 @@
 /** Whether a plate suits a printer, whatever it is doing and whatever is loaded. A fact that either side leaves unstated blocks nothing. */
+import { ejectionObstacle, heightOf } from '../ejection/rules.ts';
 import type { Job, Printer } from '../model.ts';
 import { uploadFormat } from '../printers/connection.ts';
 import type { Machine } from '../printers/machine.ts';
@@ -16,6 +17,7 @@ export function profileKey(printer: Printer, { nozzles, trays, toolMapping }: Ma
   return JSON.stringify([
     [maker, model, slicerModels, nozzlesUm, plate, widthMm, depthMm, heightMm, tags, slots],
     [printer.connection?.traits, printer.connection?.machine.nozzles, nozzles, toolMapping],
+    printer.selfClearing && printer.maxEjectHeightMm,
     trays.map((tray) => [tray.slot, tray.external, tray.nozzles]),
   ]);
 }
@@ -31,6 +33,7 @@ export function compatibilityBlockers(
     ...toolBlockers(requirements, slotCount(printer, machine)),
     ...nozzleBlockers(requirements, printer, machine),
     ...volumeBlockers(requirements, job, printer),
+    ...ejectionBlockers(requirements, printer),
   ];
   const wants = job.plate ?? requirements.plate?.plateType;
   if (wants !== undefined && printer.plate !== '' && !isSamePlate(wants, printer.plate))
@@ -59,6 +62,15 @@ function fileBlockers({ variant, file, isSent }: Requirements, job: Job, printer
     printerModel !== null &&
     (!isGenericModel(printerModel) || printer.slicerModels.some((one) => isSameModel(one, printerModel)));
   return isNamed ? blockers : [{ code: 'unknownModel' }];
+}
+
+/** A snippet is left out for a tall part, but a marked file ejects regardless. */
+function ejectionBlockers(requirements: Requirements, printer: Printer): Blocker[] {
+  const hasMm = printer.maxEjectHeightMm;
+  if (!requirements.file?.ejects || hasMm === null) return [];
+  const obstacle = ejectionObstacle(printer, requirements);
+  const isUnsafe = obstacle === 'tooTall' || obstacle === 'heightUnknown';
+  return isUnsafe ? [{ code: 'ejectHeight', wantsMm: heightOf(requirements), hasMm }] : [];
 }
 
 function toolBlockers({ plate, tools, isFixed, isSent }: Requirements, slots: number): Blocker[] {

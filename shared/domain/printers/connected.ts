@@ -1,5 +1,6 @@
 /** What the handlers for connections and attempts share. */
 import type { Confirmation } from '../dispatch/schema.ts';
+import { willEject } from '../ejection/rules.ts';
 import { edit, NO_PARAMS, refuse } from '../handler.ts';
 import type { Printer } from '../model.ts';
 import { DEFAULT_SETTINGS, type Settings } from '../settings/schema.ts';
@@ -46,6 +47,9 @@ export function editConfirmation(draft: Draft, id: Id, fields: Partial<Confirmat
 export function recordGap(draft: Draft, id: Id, reason: 'restarted' | 'unobserved'): void {
   doubtIdentity(draft, id);
   if (draft.get('printers', id)?.connection?.confirmation?.voided === null)
+    editConfirmation(draft, id, { voided: reason });
+  // A print that is to eject its part recovers from a gap, but not from a restart in it.
+  else if (reason === 'restarted' && willEject(draft.get('prints', draft.get('printers', id)?.print ?? '')))
     editConfirmation(draft, id, { voided: reason });
 }
 

@@ -252,6 +252,7 @@ const PRINTER_ACTIONS = [
   'print.fail',
   'print.cancel',
   'printer.confirm',
+  'printer.refill',
   'printer.fault',
   'printer.release',
   'printer.confirmSpool',

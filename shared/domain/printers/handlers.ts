@@ -1,5 +1,6 @@
 /** Command handlers for printers. */
 import { z } from 'zod';
+import { checkSnippet, followEjectionSettings } from '../ejection/handlers.ts';
 import { createSchema, editSchema, newRecord } from '../fields.ts';
 import { type Printer, printerFields } from './schema.ts';
 import {
@@ -27,13 +28,15 @@ import { removeConnection } from './connection-handlers.ts';
 export const createPrinter = command(
   { permission: 'printers.manage', summary: 'Add a printer.' },
   createSchema(printerFields),
-  (draft, { id: requestedId, ...fields }, { at }) => {
+  (draft, { id: requestedId, ...fields }, meta) => {
+    const refusal = checkSnippet(draft, '', fields.ejectSnippet, meta);
+    if (refusal !== null) return refusal;
     if (requestedId !== undefined && draft.get('printers', requestedId))
       return duplicateId('printers', requestedId);
     const id = requestedId ?? draft.newId('printers');
     draft.put(
       'printers',
-      newRecord(printerFields, { ...fields, id, name: fields.name || id, createdAt: at }),
+      newRecord(printerFields, { ...fields, id, name: fields.name || id, createdAt: meta.at }),
     );
     return accept(id);
   },
@@ -42,9 +45,11 @@ export const createPrinter = command(
 export const editPrinter = command(
   { permission: 'printers.manage', summary: 'Update a printer.' },
   editSchema(printerFields),
-  (draft, { id, ...fields }) => {
+  (draft, { id, ...fields }, meta) => {
     const printer = draft.get('printers', id);
     if (printer === undefined) return notFound('printers', id);
+    const refusal = checkSnippet(draft, printer.ejectSnippet, fields.ejectSnippet, meta);
+    if (refusal !== null) return refusal;
     const displaced =
       fields.slots === undefined
         ? undefined
@@ -55,7 +60,9 @@ export const editPrinter = command(
     }
     const isStartedByHand = draft.get('prints', printer.print ?? '')?.decision === null;
     if (fields.autoDispatch === false && !isStartedByHand) editConnection(draft, id, { confirmation: null });
-    return edit(draft, 'printers', id, fields.name === '' ? { ...fields, name: id } : fields);
+    edit(draft, 'printers', id, fields.name === '' ? { ...fields, name: id } : fields);
+    followEjectionSettings(draft, printer);
+    return accept(id);
   },
 );
 
@@ -75,12 +82,14 @@ export const clearPrinter = command(
     const { connection, state } = printer;
     const permitsStart = isAutomatic(printer) && printer.print === null;
     const isRepeated =
-      permitsStart && state === 'ready' && (resume || unconfirmedReason(printer, at) !== null);
+      permitsStart &&
+      state === 'ready' &&
+      (resume || printer.cycles > 0 || unconfirmedReason(printer, at) !== null);
     if (state !== 'plate' && !isRepeated) return refuse({ code: 'plateClear', params: { printer: id } });
     if (connection?.external) return refuse({ code: 'printing', params: { kind: 'printer', id } });
     const refusal = checkLastPrint(draft, printer, after);
     if (refusal !== null) return refusal;
-    draft.put('printers', { ...printer, state: 'ready' });
+    draft.put('printers', { ...printer, state: 'ready', cycles: 0 });
     resetFailuresIfDone(draft, printer);
     editConnection(draft, id, {
       failure: null,

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { printerEjectionFields } from '../ejection/schema.ts';
 import { input, managed, type RecordOf } from '../fields.ts';
 import { MaterialName } from '../filaments/schema.ts';
 import { UnclaimedReport } from '../prints/figures.ts';
@@ -56,6 +57,7 @@ export const printerFields = {
     description: "Average power while printing. Null uses the shop's setting.",
     csv: ['Power (W)'],
   }),
+  ...printerEjectionFields,
 
   retired: managed(z.boolean().default(false), { csv: ['Retired', 'archived'] }),
   state: managed(z.enum(PRINTER_STATES).default('ready'), {

@@ -4,6 +4,7 @@
  */
 import { z } from 'zod';
 import { failsToStart, printerBlock, unconfirmedReason } from '../dispatch/rules.ts';
+import { confirmByEjection } from '../ejection/handlers.ts';
 import { accept, command, edit, isResult, refuse } from '../handler.ts';
 import { jobForTransition } from '../jobs/handlers.ts';
 import type { Job, Printer } from '../model.ts';
@@ -214,6 +215,7 @@ export const endAttempt = command(
       failure: outcome === 'failed' ? { job: job.id, code: 'printFailed', detail: ending.fault ?? '' } : null,
     });
     draft.event = { action: `print.${outcome}`, printer: printer.id, note: job.file };
+    if (outcome === 'done') confirmByEjection(draft, printer, subject.print, meta.at);
     if (outcome === 'done') return finishCopy(draft, job, print, BadParts.parse({}), meta.at);
     const failed = job.failed + Number(outcome === 'failed');
     return requeueCopy(draft, { ...job, failed, held: true }, print, meta.at);

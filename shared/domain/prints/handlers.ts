@@ -5,6 +5,7 @@
 import { z } from 'zod';
 import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
+import { takePlate } from '../ejection/handlers.ts';
 import { closeJob, jobForTransition, unassignSpools } from '../jobs/handlers.ts';
 import { perTool, Tool } from '../jobs/materials.ts';
 import type { Job, Print } from '../model.ts';
@@ -118,6 +119,7 @@ export function endPrint(
   }
   const duration = reading?.duration ?? durationByClock(print, draft.get('jobs', print.job ?? ''), at);
   occupyPlate(draft, printer, print.id);
+  if (print.attempt === null || print.attempt.ejection?.source) takePlate(draft, printer);
   if (outcome === 'failed') countFailure(draft, printer);
   closePrint(draft, book(draft, print, { ...print, endedAt: at, outcome, duration }, allocation.figures));
   return null;
@@ -160,7 +162,8 @@ const MAX_OWED_FILES = 100;
 function closePrint(draft: Draft, print: Print): void {
   const { attempt, printer } = print;
   edit(draft, 'printers', printer, { print: null });
-  draft.put('prints', { ...print, attempt: attempt && { ...attempt, state: 'ended' } });
+  const emptied = attempt?.ejection && { ejection: { ...attempt.ejection, addedText: '' } };
+  draft.put('prints', { ...print, attempt: attempt && { ...attempt, ...emptied, state: 'ended' } });
   if (attempt !== null) oweFile(draft, printer, attempt.fileName);
 }
 

@@ -1,5 +1,6 @@
 /** Prints that PrintRaft did not start: from a slicer, the printer's own web page or its panel. */
 import { z } from 'zod';
+import { takePlate } from '../ejection/handlers.ts';
 import { newRecord } from '../fields.ts';
 import { accept, command, edit } from '../handler.ts';
 import type { Print, Printer } from '../model.ts';
@@ -154,6 +155,7 @@ function newPrint(draft: Draft, printer: Id, sighting: Sighting, at: number, imp
         : startOf(draft, { id, printer }, startedAt, until),
   });
   draft.put('prints', print);
+  if (!imported) takePlate(draft, printer);
   return print;
 }
 

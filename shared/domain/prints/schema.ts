@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { Decision } from '../dispatch/schema.ts';
+import { Ejection } from '../ejection/schema.ts';
 import { managed, type RecordOf } from '../fields.ts';
 import { Count } from '../quantities.ts';
 import { AttemptReason } from '../printers/connection.ts';
@@ -66,6 +67,9 @@ const Attempt = z.strictObject({
   /** Set on entering `unknown`, and dropped on leaving it for `printing`. */
   overAt: z.number().optional().meta({
     description: 'When the printer was found to have left the print without a result, in epoch milliseconds.',
+  }),
+  ejection: Ejection.optional().meta({
+    description: 'Present on a self-clearing printer, or for a marked file.',
   }),
 });
 export type Attempt = Readonly<z.output<typeof Attempt>>;

@@ -6,6 +6,7 @@ import { z } from 'zod';
 import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { newConfirmation } from '../dispatch/schema.ts';
+import { planEjection } from '../ejection/rules.ts';
 import { newRecord } from '../fields.ts';
 import { keepColours } from '../jobs/colours.ts';
 import { jobForTransition } from '../jobs/handlers.ts';
@@ -241,7 +242,7 @@ function createPrint(
   job: Job,
   printer: Printer,
   checked: Preflight,
-  acceptance: Acceptance,
+  acceptance: Acceptance & Readonly<{ cleared: boolean }>,
   meta: Meta,
 ): CommandResult {
   const { operator, workstation } = meta.actor;
@@ -253,7 +254,8 @@ function createPrint(
   draft.put('jobs', started);
   // Keeping a record must not put a printer back into service.
   const state = isFromV1(meta) && printer.state === 'maintenance' ? 'maintenance' : 'ready';
-  draft.put('printers', { ...printer, print: id, state });
+  const cycles = acceptance.cleared ? 0 : printer.cycles;
+  draft.put('printers', { ...printer, print: id, state, cycles });
   resetFailuresIfDone(draft, printer);
   const plate = plateOf(job, printer);
   const upload = printer.connection && draft.get('files', plate.fileId ?? '');
@@ -265,6 +267,7 @@ function createPrint(
   const accepted = [...checked.blockers, HEATERS]
     .filter((one) => accepts(acceptance, one))
     .map(acceptanceKey);
+  const ejection = planEjection({ ...printer, cycles }, checked.requirements);
   draft.put(
     'prints',
     newRecord(printFields, {
@@ -274,7 +277,13 @@ function createPrint(
       ...summarise(materials),
       ...plate,
       recordOnly: plate.fileId === null,
-      attempt: upload ? { ...newAttempt(upload, printer.connection.traits, id, meta.at), accepted } : null,
+      attempt: upload
+        ? {
+            ...newAttempt(upload, printer.connection.traits, id, meta.at),
+            accepted,
+            ...(ejection && { ejection }),
+          }
+        : null,
       startedAt: meta.at,
       operator,
       workstation,

@@ -119,6 +119,7 @@ export const WALKTHROUGH: readonly (Step | CommandStep | StockStep | UploadStep)
     { printer: PRINTER, slot: 1 },
     'Confirm that slot 1 holds the second after all.',
   ),
+  step('printer.refill', PRINTER, {}, 'Refill its stack of plates, if it has a plate changer.'),
   step('printer.dismiss', PRINTER, {}, 'Dismiss the reason for a failure, if there is one.'),
   step(
     'printer.recognise',

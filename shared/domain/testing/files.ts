@@ -47,6 +47,7 @@ export const fileRecord = (name: string, overrides: Partial<LibraryFile> = {}): 
   id: fileId(name),
   name,
   folder: '',
+  ejects: false,
   tags: [],
   sizeBytes: 1_000,
   ...METADATA,

@@ -104,6 +104,7 @@ export const activity: Translation<typeof english> = {
         removePlug: 'die Steckdose von {{printer}} entfernt',
         switchOff: '{{printer}} im Leerlauf ausgeschaltet',
         wake: '{{printer}} für {{name}} eingeschaltet',
+        refill: '{{printer}} für weitere unbeaufsichtigte Drucke vorbereitet',
         recognise: 'bestätigt, dass {{printer}} die Adresse {{name}} hat',
         fault: '{{printer}} nach einer Störung gesperrt',
         release: '{{printer}} nach einer Störung freigegeben',

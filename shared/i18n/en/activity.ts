@@ -106,6 +106,7 @@ export const activity = {
         removePlug: 'removed the smart plug of {{printer}}',
         switchOff: 'switched {{printer}} off because it was idle',
         wake: 'switched {{printer}} on for {{name}}',
+        refill: 'readied {{printer}} for more unattended prints',
         recognise: 'confirmed that {{printer}} is at {{name}}',
         fault: 'put {{printer}} on hold after a fault',
         release: 'released {{printer}} after a fault',

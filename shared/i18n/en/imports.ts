@@ -163,6 +163,8 @@ export const imports = {
     blank: 'must not be empty',
     textTooLong: 'must be at most {{max}} characters',
     controls: 'must not contain control characters',
+    placeholder: 'must not contain a placeholder other than {max_layer_z}',
+    noCommand: 'must contain a command, and no EXECUTABLE_BLOCK comment',
     illFormed: 'must be well-formed Unicode',
     reserved: 'is a reserved word',
     colour: 'must be a colour like #1a2b3c',

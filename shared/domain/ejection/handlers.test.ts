@@ -1,0 +1,239 @@
+import { beforeEach, describe, expect, it } from 'vitest';
+import { viaV1 } from '../access/permissions.ts';
+import type { FileMetadata } from '../files/metadata.ts';
+import { clearPlate, fileJob, reportsOf } from '../testing/connected.ts';
+import { automaticShop, dispatch } from '../testing/dispatch.ts';
+import { file, fileId, plate } from '../testing/files.ts';
+import { ADMIN, OPERATOR, PEOPLE } from '../testing/people.ts';
+import { printer, type ShopFixture } from '../testing/shop-fixture.ts';
+import { Snippet } from './snippet.ts';
+
+let shop: ShopFixture;
+const report = () => reportsOf(shop, 'P1');
+const set = (fields: object) => ({ type: 'printer.edit', id: 'P1', ...fields }) as const;
+const mark = (name: string, ejects = true) => ({ type: 'file.edit', id: fileId(name), ejects }) as const;
+const lastPrint = () => [...shop.prints.values()].at(-1);
+const ejection = () => lastPrint()?.attempt?.ejection;
+const starts = (job = 'low') => shop.try(dispatch(shop, job)).ok;
+const observe = (lists: object) =>
+  ({
+    type: 'printer.observe',
+    ...{ seen: [], lost: [], at: shop.now },
+    observedBy: { workstation: 'a', uptimeMs: 0 },
+    ...lists,
+  }) as const;
+const SKIPPED = {
+  usage: [{ tool: 0, slot: 1, spool: 'S1', usedMg: 500, source: 'measured' } as const],
+  duration: null,
+  skippedParts: 1,
+};
+
+function addJob(name: string, heightMm: number | null, metadata: Partial<FileMetadata> = {}) {
+  const filaments = [{ tool: 0, material: 'PLA', colourHex: '#000000', weightMg: 1_000, lengthMm: 335 }];
+  const plates = [plate({ filaments, objectCount: 2, requiredVolume: { widthMm: 9, depthMm: 9, heightMm } })];
+  shop.do(file(name, { plates, ...metadata }), fileJob(name, { fileId: fileId(name), copies: 20 }));
+}
+function begin(job = 'low') {
+  shop.do(dispatch(shop, job)).do(report().advance('starting')).do(report().advance('printing'));
+}
+function print(job = 'low', outcome: 'done' | 'failed' | 'cancelled' = 'done') {
+  begin(job);
+  shop.do(report().end(outcome), { type: 'job.hold', id: job, held: false });
+}
+
+beforeEach(() => {
+  shop = automaticShop('P1').do(
+    set({ selfClearing: true, maxEjectHeightMm: 50, maxCycles: 3, ejectSnippet: 'G1 Z{max_layer_z + 5}' }),
+  );
+  addJob('low', 12.4);
+  addJob('tall', 50.1);
+  addJob('flat', null);
+});
+
+describe('a print that ejects its part', () => {
+  it('permits one more start, until the cycle limit, which a person resets', () => {
+    for (let n = 0; n < 3; n++) print();
+    expect(shop.printer('P1')).toMatchObject({ state: 'ready', cycles: 3 });
+    print();
+    expect(ejection()).toMatchObject({ source: null, obstacle: 'cycleLimit', cleared: false });
+    expect(starts()).toBe(false);
+    shop.do(clearPlate(shop, 'P1'));
+    print();
+    expect(shop.printer('P1')).toMatchObject({ state: 'ready', cycles: 1 });
+  });
+
+  it('keeps the text that it started with, and drops it at the end', () => {
+    begin();
+    shop.do(set({ ejectSnippet: 'M400' }), report().assign('node-2'));
+    expect(ejection()?.addedText).toContain('\nG1 Z17.4\n');
+    shop.do(report().end('done'));
+    expect(ejection()).toEqual({ source: 'snippet', addedText: '', obstacle: null, cleared: true });
+  });
+
+  it('gives a lease, which lapses', () => {
+    print();
+    shop.advance(61_000);
+    expect(starts()).toBe(false);
+  });
+
+  it('clears the plate of a printer without automatic dispatch, and permits no start', () => {
+    shop.do(set({ autoDispatch: false }), { type: 'job.start', id: 'low', printer: 'P1' });
+    shop.do(report().advance('starting')).do(report().end('done'), set({ autoDispatch: true }));
+    expect([shop.printer('P1').state, starts()]).toEqual(['ready', false]);
+  });
+
+  it('recovers from a gap if it is seen running again, but not from a restart in that gap', () => {
+    for (const hasRestarted of [false, true]) {
+      begin();
+      shop.advance(3_600_000).do(observe({ lost: ['P1'] }));
+      if (hasRestarted) shop.do({ type: 'printer.restarted', printer: 'P1' });
+      shop.do(observe({ ejecting: [lastPrint()?.id] }), report().end('done'));
+      expect(ejection()?.cleared).toBe(!hasRestarted);
+    }
+  });
+
+  it.each<[string, () => unknown]>([
+    ['a failure', () => shop.do(report().end('failed'))],
+    ['a cancellation', () => shop.do(report().end('cancelled'))],
+    ['a skipped object', () => shop.do(report().end('done', { reading: SKIPPED }))],
+    ['a request to stop', () => shop.do({ type: 'job.stop', id: 'low' }, report().end('done'))],
+    ['a recorded gap', () => shop.do(observe({ lost: ['P1'] }), report().end('done'))],
+    ['an outage', () => shop.advance(61_000).do(report().end('done'))],
+    [
+      'an outside run before its ending',
+      () => shop.do(report().run(true), report().run(false), report().end('done')),
+    ],
+    ['an outside run after it', () => shop.do(report().end('done'), report().run(true), report().run(false))],
+    ['a late result', () => shop.do(report().advance('unknown')).do(report().end('done'))],
+    ["a person's answer", () => shop.do(report().advance('unknown'), { type: 'job.finish', id: 'low' })],
+    ['opting out in mid-print', () => shop.do(set({ selfClearing: false }), report().end('done'))],
+    ['opting out afterwards', () => shop.do(report().end('done'), set({ selfClearing: false }))],
+    ['a lower limit in mid-print', () => shop.do(set({ maxEjectHeightMm: 10 }), report().end('done'))],
+    [
+      'rejecting the plate',
+      () => shop.do(report().end('done'), { type: 'job.reject', id: 'low', reason: 'Loose' }),
+    ],
+    [
+      'a skip that is learnt late',
+      () =>
+        shop.do(report().end('done'), {
+          type: 'print.meter',
+          print: 'P-0001',
+          reading: SKIPPED,
+          generation: shop.printer('P1').connection?.generation ?? 0,
+        }),
+    ],
+  ])('needs a person after %s', (_, end) => {
+    begin();
+    end();
+    shop.do({ type: 'job.hold', id: 'low', held: false });
+    expect(starts()).toBe(false);
+    shop.do(clearPlate(shop, 'P1'));
+    expect(starts()).toBe(true);
+  });
+
+  it('goes on after one bad part', () => {
+    print();
+    shop.do({ type: 'job.reject', id: 'low', parts: 1, reason: 'Scratched' });
+    expect(starts()).toBe(true);
+  });
+});
+
+describe('a print without ejection', () => {
+  it.each([
+    ['tall', 'tooTall'],
+    ['flat', 'heightUnknown'],
+    ['packed', 'format'],
+  ])('of %s gets no snippet, and does not count when the settings change', (job, obstacle) => {
+    addJob('packed', 5, { format: 'ufp' });
+    begin(job);
+    expect(ejection()).toEqual({ source: null, addedText: '', obstacle, cleared: false });
+    shop.do(set({ maxEjectHeightMm: null }), mark(job), report().end('done'));
+    expect(starts()).toBe(false);
+  });
+});
+
+describe('a marked file', () => {
+  it('counts, and gets no snippet', () => {
+    shop.do(mark('low'));
+    begin();
+    expect(ejection()).toMatchObject({ source: 'file', addedText: '' });
+    shop.do(report().end('done'));
+    expect(starts()).toBe(true);
+  });
+
+  it('confirms nothing on a printer that has not opted in, even if it does so in mid-print', () => {
+    shop.do(mark('low'), set({ selfClearing: false }));
+    begin();
+    shop.do(set({ selfClearing: true }), report().end('done'));
+    expect(starts()).toBe(false);
+  });
+
+  it.each(['tall', 'flat'])('that is %s starts only if a person insists', (id) => {
+    shop.do(mark(id));
+    expect(starts(id)).toBe(false);
+    const start = { type: 'job.start', id, printer: 'P1' } as const;
+    expect(shop.refusal(start)).toMatchObject({ params: { reasons: [{ code: 'ejectHeight' }] } });
+    shop
+      .do({ ...start, anyway: true })
+      .do(report().advance('starting'))
+      .do(report().end('done'));
+    expect(starts()).toBe(false);
+  });
+});
+
+describe('a stack of plates', () => {
+  const refill = (plates?: number) => ({ type: 'printer.refill', id: 'P1', plates }) as const;
+  const left = () => shop.printer('P1').platesLeft;
+
+  it('is empty until it is refilled, and is counted down by failed and outside prints too', () => {
+    shop.do(set({ stackSize: 3 }));
+    expect(left()).toBe(0);
+    expect(shop.refusal(refill(4))).toMatchObject({ code: 'stackTooSmall' });
+    shop.do(refill());
+    print('low', 'failed');
+    shop.do(report().run(true), report().run(false)).do(clearPlate(shop, 'P1'));
+    print();
+    print();
+    expect([left(), ejection()?.obstacle, ejection()?.source]).toEqual([0, 'stackEmpty', null]);
+    shop.do(refill());
+    expect(starts()).toBe(false);
+  });
+
+  it('loses no plate to a print that does not start or does not eject, and shrinks with its size', () => {
+    shop.do(set({ stackSize: 3 }), refill());
+    print('tall');
+    shop.do(clearPlate(shop, 'P1')).do(dispatch(shop, 'low')).do(report().release());
+    expect(left()).toBe(3);
+    shop.do(set({ stackSize: 2 }));
+    expect(left()).toBe(2);
+  });
+});
+
+describe('the snippet', () => {
+  it('is for admins, however it is changed', () => {
+    const forbidden = { code: 'forbidden', params: { permission: 'settings.manage' } };
+    shop.do(...PEOPLE, set({ ejectSnippet: 'M400' }));
+    const undo = { type: 'activity.undo', id: String(shop.archive.activity.length) } as const;
+    const create = printer('P3', { ejectSnippet: 'G28' });
+    for (const command of [set({ ejectSnippet: 'G28' }), set({ ejectSnippet: '' }), create, undo])
+      expect(shop.as(OPERATOR).refusal(command)).toEqual(forbidden);
+    expect(shop.as(viaV1(ADMIN)).refusal(create)).toEqual(forbidden);
+    shop.as(OPERATOR).do(set({ ejectSnippet: 'M400', maxCycles: 5 }));
+    shop.as(ADMIN).do(undo, create);
+  });
+
+  it.each([
+    'G1 Z{layer_z}',
+    'G1 Z[max_layer_z]',
+    'G1 Z{max_layer_z - 9}',
+    'G1 Z{max_layer_z',
+    '; nothing',
+    'G28\n; EXECUTABLE_BLOCK_END',
+    'G28\0',
+  ])('cannot be %j', (text) => expect(Snippet.safeParse(text).success).toBe(false));
+
+  it('may have any comment, and is stored with plain line endings', () => {
+    expect(Snippet.parse('M400 ; {wait}\r\n\tG28\r\n')).toBe('M400 ; {wait}\n\tG28');
+  });
+});

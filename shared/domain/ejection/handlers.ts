@@ -1,0 +1,121 @@
+/** Turns a print's ending into a plate confirmation, and counts cycles and plates. See docs/development/ejection.md. */
+import { can, usesV1 } from '../access/permissions.ts';
+import { isAutomatic, unconfirmedReason } from '../dispatch/rules.ts';
+import { ById, command, edit, forbidden, notFound, refuse } from '../handler.ts';
+import type { Print, Printer } from '../model.ts';
+import { type ConnectedPrinter, editConnection, hasPrinterControl } from '../printers/connected.ts';
+import type { AttemptedPrint } from '../prints/schema.ts';
+import { Count } from '../quantities.ts';
+import type { CommandResult, Meta } from '../results.ts';
+import type { Draft } from '../state/draft.ts';
+import type { Id } from '../text.ts';
+import { ejectionObstacle, hasSkipped } from './rules.ts';
+import type { Obstacle } from './schema.ts';
+
+export const refillPrinter = command(
+  {
+    permission: 'prints.control',
+    summary:
+      'Record that a self-clearing printer was checked and its stack of plates refilled. This restarts its count of cycles, but does not confirm the plate.',
+    sets: ['printers.platesLeft', 'printers.cycles'],
+  },
+  ById.extend({
+    plates: Count.optional().meta({ description: 'The spare plates now. By default, a full stack.' }),
+  }),
+  (draft, { id, plates }) => {
+    const printer = draft.get('printers', id);
+    if (printer === undefined) return notFound('printers', id);
+    const size = printer.stackSize ?? 0;
+    if ((plates ?? 0) > size) return refuse({ code: 'stackTooSmall', params: { printer: id, size } });
+    draft.event = { action: 'printer.refill', printer: id, note: '' };
+    return edit(draft, 'printers', id, { platesLeft: plates ?? size, cycles: 0 });
+  },
+);
+
+/** Returns a refusal unless the sender may make this change. The snippet runs unattended after every print. */
+export function checkSnippet(
+  draft: Draft,
+  from: string,
+  to: string | undefined,
+  meta: Meta,
+): CommandResult | null {
+  const { principal } = meta.actor;
+  if (to === undefined || to === from || principal === undefined) return null;
+  return can(draft.access, principal, 'settings.manage') && !usesV1(principal)
+    ? null
+    : forbidden('settings.manage');
+}
+
+/** Call after a printer's inputs have changed. */
+export function followEjectionSettings(draft: Draft, before: Printer): void {
+  const { id, stackSize, platesLeft, selfClearing } = draft.get('printers', before.id) ?? before;
+  edit(draft, 'printers', id, { platesLeft: Math.min(platesLeft, stackSize ?? 0) });
+  if (before.selfClearing && !selfClearing) withdrawConfirmation(draft, id);
+}
+
+/** Counts a plate off the stack, for a run that did or may have changed it. */
+export function takePlate(draft: Draft, id: Id): void {
+  const platesLeft = draft.get('printers', id)?.platesLeft ?? 0;
+  if (platesLeft > 0) edit(draft, 'printers', id, { platesLeft: platesLeft - 1 });
+}
+
+/**
+ * Call once the printer has reported that a print is done, and the print has been ended. The confirmation that permitted
+ * its start has been renewed ever since (`printer.observe`), and now permits the next.
+ * @param printer as it was before the ending, like `running`
+ */
+export function confirmByEjection(
+  draft: Draft,
+  printer: ConnectedPrinter,
+  running: AttemptedPrint,
+  at: number,
+): void {
+  const { id, connection } = printer;
+  const ended = draft.get('prints', running.id);
+  if (ended?.attempt?.ejection?.obstacle !== null) return;
+  const obstacle = obstacleAtEnd(draft, printer, running, ended, at);
+  const ejection = { ...ended.attempt.ejection, obstacle, cleared: obstacle === null };
+  edit(draft, 'prints', ended.id, { attempt: { ...ended.attempt, ejection } });
+  if (obstacle !== null || connection.confirmation === null) return;
+  edit(draft, 'printers', id, { state: 'ready', cycles: printer.cycles + 1 });
+  const confirmation = isAutomatic(printer)
+    ? { ...connection.confirmation, usedBy: null, byEjection: true as const }
+    : null;
+  editConnection(draft, id, { confirmation, failures: 0 });
+}
+
+function obstacleAtEnd(
+  draft: Draft,
+  printer: Printer,
+  running: AttemptedPrint,
+  ended: Print,
+  at: number,
+): Obstacle | null {
+  const { state, cancelRequested, ejection } = running.attempt;
+  if (hasSkipped(running) || hasSkipped(ended)) return 'skipped';
+  if (cancelRequested || printer.fault !== null || !hasPrinterControl(draft)) return 'interrupted';
+  const unconfirmed = state === 'unknown' ? 'unobserved' : unconfirmedReason(printer, at, running.id);
+  if (unconfirmed !== null) return unconfirmed === 'unobserved' ? unconfirmed : 'interrupted';
+  // Settings that were tightened meanwhile apply at once.
+  const stored = draft.get('files', running.fileId ?? '');
+  if (ejection?.source === 'file' && !stored?.ejects) return 'notMarked';
+  const plate = stored?.plates.find(({ index }) => index === running.plateIndex);
+  return ejectionObstacle(printer, { file: stored && { ...stored, ejects: true }, plate });
+}
+
+/** Call after each command. A print may turn out to have failed, or to have skipped an object, after it has counted. */
+export function reviewEjections(draft: Draft): void {
+  for (const { table, id } of draft.touched()) {
+    const print = table === 'prints' ? draft.get(table, id) : undefined;
+    if (!print?.attempt?.ejection?.cleared || (print.outcome === 'done' && !hasSkipped(print))) continue;
+    if (draft.get('printers', print.printer)?.connection?.lastPrint === id)
+      withdrawConfirmation(draft, print.printer);
+  }
+}
+
+/** A person's own confirmation stays, and so does one whose start may have been sent. */
+function withdrawConfirmation(draft: Draft, id: Id): void {
+  const confirmation = draft.get('printers', id)?.connection?.confirmation;
+  const state = draft.get('prints', confirmation?.usedBy ?? '')?.attempt?.state ?? 'uploading';
+  if (confirmation?.byEjection && state === 'uploading') editConnection(draft, id, { confirmation: null });
+}

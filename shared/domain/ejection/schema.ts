@@ -1,0 +1,59 @@
+/** The stored values of printers that clear their own plate. See docs/development/ejection.md. */
+import { z } from 'zod';
+import { input, managed } from '../fields.ts';
+import { Count, Interval, Length } from '../quantities.ts';
+import { Snippet } from './snippet.ts';
+
+export const printerEjectionFields = {
+  selfClearing: input(z.boolean().default(false), {
+    description: 'Whether a print that ejects its part counts as a confirmation that the plate is clear.',
+    csv: ['Self-clearing'],
+  }),
+  maxEjectHeightMm: input(Length.nullable().default(null), {
+    description: 'The tallest part that it can eject. Null means any.',
+    csv: ['Tallest part (mm)'],
+  }),
+  maxCycles: input(Interval.default(10), {
+    description: 'How many prints in a row may clear the plate before a person has to.',
+    csv: ['Cycle limit'],
+  }),
+  stackSize: input(Interval.nullable().default(null), {
+    description: 'How many spare plates its plate changer holds. Null if it has none. See `printer.refill`.',
+    csv: ['Plate stack'],
+  }),
+  ejectSnippet: input(Snippet.default(''), {
+    description:
+      'G-code for the end of each upload that does not eject by itself. Changing it needs `settings.manage`.',
+    csv: ['Ejection G-code'],
+  }),
+  cycles: managed(Count.default(0), {
+    description: 'The prints that have cleared the plate since a person last did.',
+    derived: true,
+  }),
+  platesLeft: managed(Count.default(0), { description: 'The spare plates in the stack.', derived: true }),
+};
+
+/** Why a print does not clear the plate. The last three are known only once it has ended. */
+export const Obstacle = z.enum([
+  'off',
+  'notMarked',
+  'format',
+  'heightUnknown',
+  'tooTall',
+  'stackEmpty',
+  'cycleLimit',
+  'skipped',
+  'interrupted',
+  'unobserved',
+]);
+export type Obstacle = z.output<typeof Obstacle>;
+
+/** Decided when a print starts, so that every owner uploads the same bytes. */
+export const Ejection = z.strictObject({
+  source: z.enum(['file', 'snippet']).nullable().meta({ description: 'What ejects the part, if anything.' }),
+  addedText: z.string().meta({ description: 'What is added to the upload. Emptied when the print ends.' }),
+  /** Never null again, so a setting that is changed in mid-print cannot make the print count. */
+  obstacle: Obstacle.nullable().meta({ description: 'Why a person has to clear the plate.' }),
+  cleared: z.boolean().meta({ description: 'Its ending has counted as a confirmation of the plate.' }),
+});
+export type Ejection = Readonly<z.output<typeof Ejection>>;
