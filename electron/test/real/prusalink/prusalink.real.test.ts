@@ -1,6 +1,6 @@
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { connectPrusaLink } from '../../../printers/drivers/prusalink/prusalink.ts';
 import { DESCRIPTION, PICTURE, SLICED } from '../../../printers/drivers/prusalink/testing/sliced.ts';
 import {
@@ -23,13 +23,23 @@ beforeAll(async () => {
   link = await startPrusaLink(programs);
 });
 
-describePrinterContract('PrusaLink', {
-  connect: connectPrusaLink,
-  open: () => link.open(),
-  pollMs: POLL_MS,
-  format: 'gcode',
-  identity: true,
-  history: false,
+/** On a busy computer, the daemon can get stuck, such as on a file that is gone. Another try gets a new daemon. */
+const RETRY = { retry: 2, timeout: 120_000 };
+beforeEach(async ({ task }) => {
+  if (!task.result?.retryCount) return;
+  await link.stop();
+  link = await startPrusaLink(programs);
+});
+
+describe('the contract', RETRY, () => {
+  describePrinterContract('PrusaLink', {
+    connect: connectPrusaLink,
+    open: () => link.open(),
+    pollMs: POLL_MS,
+    format: 'gcode',
+    identity: true,
+    history: false,
+  });
 });
 
 /** Uses the API key, since the contract uses the password. */
@@ -46,7 +56,7 @@ async function connected() {
   return { printer, upload, ...session };
 }
 
-describe('PrusaLink on a Pi', () => {
+describe('PrusaLink on a Pi', RETRY, () => {
   it('fails on the usual content type, as the simulated one does', async () => {
     const { content } = await link.open();
     const { status } = await link.api('PUT', '/files/local/b.gcode', content, 'application/octet-stream');
