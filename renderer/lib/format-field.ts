@@ -16,6 +16,9 @@ const HIDDEN_FIELDS: Readonly<Record<LoggedTable, ReadonlySet<string>>> = {
   spools: new Set(['id', 'createdAt', 'doubt', 'weighedAt']),
   printers: new Set(['id', 'createdAt']),
   tasks: new Set(['id', 'createdAt', 'sinceAt', 'sinceSeconds', 'log']),
+  orders: new Set(['id', 'createdAt', 'submittedBy', 'needsApproval', 'deliveredAt', 'cancelledAt']),
+  products: new Set(['id', 'createdAt']),
+  parts: new Set(['id', 'createdAt', 'counted']),
   jobs: new Set([
     'id',
     'createdAt',

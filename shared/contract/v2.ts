@@ -36,6 +36,7 @@ export const Print = z
   })
   .meta({ id: 'Print' });
 export const LibraryFile = z.object(SHAPES.files).meta({ id: 'File' });
+export const Order = z.object(SHAPES.orders).meta({ id: 'Order' });
 export const User = z.object(SHAPES.users).meta({ id: 'User' });
 export const Token = z.object(SHAPES.tokens).meta({ id: 'Token' });
 
@@ -65,6 +66,9 @@ export const RECORDS = {
   jobs: Job,
   prints: Print,
   files: LibraryFile,
+  orders: Order,
+  products: z.object(SHAPES.products).meta({ id: 'Product' }),
+  parts: z.object(SHAPES.parts).meta({ id: 'Part' }),
   activity: Activity,
 } as const;
 export type KindName = keyof typeof RECORDS;

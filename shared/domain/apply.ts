@@ -22,6 +22,7 @@ import { checkPrinterToken, guardPrinters, isBookkeeping } from './access/bookke
 import { missingPermission } from './access/check.ts';
 import { reviewEjections } from './ejection/handlers.ts';
 import { enqueue, eventsIn } from './notifications/outbox.ts';
+import { settle } from './orders/settle.ts';
 import { carryOutResolutions } from './prints/resolution.ts';
 import { rememberFirstPrices } from './prints/first-prices.ts';
 
@@ -105,6 +106,7 @@ function runCommand(draft: Draft, command: SingleCommand | InternalCommand, meta
   reviewEjections(draft);
   rememberFirstPrices(draft, command.type === 'activity.undo');
   logActivity(draft, command, meta);
+  settle(draft, meta, command.type === 'activity.undo');
   return answer;
 }
 

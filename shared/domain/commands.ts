@@ -25,6 +25,15 @@ import { replaceSpool } from './printers/spool-change.ts';
 import { startJob } from './prints/start.ts';
 import { dispatchJob, observePrinters, pauseDispatch, recordRestart } from './dispatch/handlers.ts';
 import { refillPrinter } from './ejection/handlers.ts';
+import { cancelOrder, createOrder, deliverOrder, editOrder, requeueOrder } from './orders/handlers.ts';
+import {
+  countPart,
+  createProduct,
+  editPart,
+  editProduct,
+  restoreProduct,
+  retireProduct,
+} from './orders/product-handlers.ts';
 import { moveJob } from './jobs/queue.ts';
 import { completeTask, createTask, editTask, restoreTask, retireTask } from './maintenance/handlers.ts';
 import {
@@ -125,6 +134,17 @@ export const COMMANDS = {
   'print.cancel': cancelPrint,
   'print.correct': correctPrint,
   'print.assign': assignPrint,
+  'order.create': createOrder,
+  'order.edit': editOrder,
+  'order.requeue': requeueOrder,
+  'order.deliver': deliverOrder,
+  'order.cancel': cancelOrder,
+  'product.create': createProduct,
+  'product.edit': editProduct,
+  'product.retire': retireProduct,
+  'product.restore': restoreProduct,
+  'part.edit': editPart,
+  'part.count': countPart,
   'dispatch.pause': pauseDispatch,
   'file.edit': editFile,
   'file.delete': deleteFile,

@@ -7,6 +7,7 @@ import { type FieldMap, managed, type RecordOf, storedShape, type StoredShape } 
 import { filamentFields } from './filaments/schema.ts';
 import { fileFields } from './files/schema.ts';
 import { jobFields } from './jobs/schema.ts';
+import { orderFields, partFields, productFields } from './orders/schema.ts';
 import { printerFields } from './printers/schema.ts';
 import { firstPriceFields, printFields } from './prints/schema.ts';
 import { Count } from './quantities.ts';
@@ -28,6 +29,9 @@ export const ENTITIES = {
   jobs: { kind: 'job', idPrefix: 'J', fields: jobFields },
   prints: { kind: 'print', idPrefix: 'P', fields: printFields },
   files: { kind: 'file', fields: fileFields },
+  orders: { kind: 'order', idPrefix: 'O', fields: orderFields },
+  products: { kind: 'product', idPrefix: 'PD', fields: productFields },
+  parts: { kind: 'part', idPrefix: 'PT', fields: partFields },
 } as const;
 
 export type EntityTable = keyof typeof ENTITIES;

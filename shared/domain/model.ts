@@ -1,6 +1,7 @@
 /** The shop's state: tables, archives and indexes. Also re-exports the entity types, which `entities.ts` registers. */
 import type { Entities, EntityTable, TableName } from './entities.ts';
 import type { Job } from './jobs/schema.ts';
+import type { KeyedTable } from './orders/keys.ts';
 import type { Print } from './prints/schema.ts';
 import type { Id } from './text.ts';
 import type { Principal } from './access/permissions.ts';
@@ -10,6 +11,7 @@ export { type Change, type Entities, PUBLIC_TABLES, type TableName, TABLES } fro
 export { type Filament, type Material, MATERIALS } from './filaments/schema.ts';
 export type { LibraryFile } from './files/schema.ts';
 export { type Job, JOB_STATUSES, type JobMaterial, type JobStatus } from './jobs/schema.ts';
+export type { Order, Part, Product } from './orders/schema.ts';
 export { type Printer } from './printers/schema.ts';
 export type { Print, PrintMaterial } from './prints/schema.ts';
 export type { Spool } from './spools/schema.ts';
@@ -76,6 +78,8 @@ export type Indexes = Readonly<{
   printsOf: (job: Id) => Iterable<Id>;
   /** The running prints that use a spool. */
   runningPrintsOf: (spool: Id) => Iterable<Id>;
+  /** @param key from `orders/keys.ts` */
+  find: (table: KeyedTable, key: string) => Iterable<Id>;
 }>;
 
 /** The shop's live tables. Iteration order is not part of the state and must not affect any result. */

@@ -4,6 +4,7 @@
  */
 import type { Blocker } from './preflight/blockers.ts';
 import type { JobStatus } from './model.ts';
+import type { OrderState } from './orders/schema.ts';
 import type { Id } from './text.ts';
 import type { Permission, Principal } from './access/permissions.ts';
 
@@ -15,6 +16,9 @@ export type Kind =
   | 'job'
   | 'print'
   | 'file'
+  | 'order'
+  | 'product'
+  | 'part'
   | 'activity'
   | 'user'
   | 'token'
@@ -113,6 +117,18 @@ export type Refusal =
   | RefusalOf<'notInQueue', { job: Id }>
   /** `job` is one of the open jobs that need the file. */
   | RefusalOf<'fileInUse', { name: string; job: Id }>
+  /** `user` is the customer of an order, or the name of a product. */
+  | RefusalOf<'fileNeeded', { name: string; kind: 'order' | 'product'; id: Id; user: string }>
+  /** The command is not possible while the order is in this state. */
+  | RefusalOf<'orderState', { order: Id; state: OrderState }>
+  | RefusalOf<'noSuchLine', { line: number }>
+  | RefusalOf<'duplicateExternalId', { order: Id }>
+  /** `name` is that of the product or part that exists. */
+  | RefusalOf<'duplicateSku', { sku: string; name: string }>
+  | RefusalOf<'duplicatePart', { name: string }>
+  | RefusalOf<'partFileDeleted', { name: string }>
+  /** An order or a minimum stock decides how many parts the job prints. */
+  | RefusalOf<'ownedJob', { job: Id }>
   | RefusalOf<'lastCopies', { name: string }>
   | RefusalOf<'forbidden', { permission: Permission }>
   | RefusalOf<'duplicateName', { name: string }>

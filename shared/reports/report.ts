@@ -10,7 +10,8 @@ import { printName } from '../domain/prints/names.ts';
 import { sumOf } from '../domain/quantities.ts';
 import { settingsOf } from '../domain/settings/schema.ts';
 import { overlapMs, resolvePeriod, sameDayIn, type Span } from './period.ts';
-import { measure, printingSpan, Tally } from './tally.ts';
+import { measure, printingSpan } from '../domain/prints/cost.ts';
+import { Tally } from './tally.ts';
 
 const MAX_REASONS = 10;
 

@@ -1,50 +1,8 @@
-/** What one print took and cost, and sums over several. */
+/** Sums of what prints took and cost. */
 import type { Cost, Figures } from '../contract/reports.ts';
-import type { Job, Print, Shop } from '../domain/model.ts';
-import { durationByClock, printingSince } from '../domain/prints/duration.ts';
+import type { measure } from '../domain/prints/cost.ts';
 import { worstSource } from '../domain/prints/figures.ts';
-import { centsPerKgFor, rateFor } from '../domain/prints/first-prices.ts';
-import { MG_PER_KG } from '../domain/prints/prices.ts';
 import { sumOf } from '../domain/quantities.ts';
-import type { Span } from './period.ts';
-
-const HOUR_MS = 3_600_000;
-const WATTS_PER_MEGAWATT = 1e6;
-
-/** When the machine was working. A duration from the printer or a person can be longer than the shop has watched. */
-export function printingSpan(print: Print, job: Job | undefined, now: number): Span {
-  const until = print.endedAt ?? now;
-  const ms = (print.duration ?? durationByClock(print, job, until)).seconds * 1_000;
-  const start = Math.min(printingSince(print), until - ms);
-  return { start, end: start + ms };
-}
-
-/** In fractional cents. A null price is missing, but zero of anything is free, unless the zero is a guess. */
-function costOf(amount: number, isGuess: boolean, price: number | null) {
-  const complete = price === 0 || (!isGuess && (price !== null || amount === 0));
-  return { cents: amount * (price ?? 0), complete };
-}
-
-/** Prices an ended print at the rates of its time. */
-export function measure(shop: Shop, print: Print, { start, end }: Span) {
-  const hours = (end - start) / HOUR_MS;
-  const isGuess = print.duration?.source === 'unknown';
-  const watts = rateFor(shop, print, 'powerWatts');
-  const centsPerMwh = rateFor(shop, print, 'electricityCentsPerMwh');
-  const isFree = watts === 0 || centsPerMwh === 0;
-  const energyRate =
-    watts === null || centsPerMwh === null ? null : (watts * centsPerMwh) / WATTS_PER_MEGAWATT;
-  const materials = print.usage.map((figure) =>
-    costOf(figure.usedMg / MG_PER_KG, figure.source === 'unknown', centsPerKgFor(shop, figure)),
-  );
-  return {
-    print,
-    ms: end - start,
-    materials: materials.length > 0 ? materials : [costOf(0, true, null)],
-    machine: costOf(hours, isGuess, rateFor(shop, print, 'hourlyRateCents')),
-    energy: costOf(hours, isGuess, isFree ? 0 : energyRate),
-  };
-}
 
 const toCost = (cents: number, complete: boolean): Cost => ({
   cents: complete || cents > 0 ? cents : null,
@@ -55,7 +13,7 @@ class CostSum {
   #cents = 0;
   #complete = true;
 
-  add({ cents, complete }: ReturnType<typeof costOf>): void {
+  add({ cents, complete }: ReturnType<typeof measure>['machine']): void {
     this.#cents += cents;
     this.#complete &&= complete;
   }

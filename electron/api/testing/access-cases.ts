@@ -20,7 +20,9 @@ type CasesOf<U extends AnyCommand> = {
 };
 type RecordCommand = Extract<
   SingleInput,
-  { type: `${'filament' | 'spool' | 'printer' | 'task' | 'job' | 'file'}.${string}` }
+  {
+    type: `${'filament' | 'spool' | 'printer' | 'task' | 'job' | 'file' | 'order' | 'product' | 'part'}.${string}`;
+  }
 >;
 type Cases = Partial<CasesOf<RecordCommand>> & CasesOf<Exclude<AnyCommand, RecordCommand>>;
 
@@ -37,6 +39,7 @@ const CASES: Cases = {
   'job.repeat': ['submitter', { job: id }],
   'job.edit': ['submitter', { id }],
   'job.cancel': ['submitter', { id }],
+  'order.create': ['submitter', { customer: 'Ada', lines: [{ fileId: id, quantity: 1 }] }],
   'file.add': ['submitter', file('a.gcode')],
   'file.addHolder': ['nobody', holdings],
   'file.removeHolder': ['nobody', holdings],

@@ -22,6 +22,9 @@ export const PATH_OF = {
   job: 'jobs',
   print: 'prints',
   file: 'files',
+  order: 'orders',
+  product: 'products',
+  part: 'parts',
   activity: 'activity',
 } as const satisfies Record<Exclude<Kind, 'user' | 'token' | 'secret' | 'channel'>, KindName>;
 

@@ -3,6 +3,8 @@ import { z } from 'zod';
 import { type KindName, PRINTER_STATES } from '../../../shared/contract/v2.ts';
 import { ENTITY_TABLES } from '../../../shared/domain/entities.ts';
 import { JOB_STATUSES } from '../../../shared/domain/model.ts';
+import { bySku } from '../../../shared/domain/orders/keys.ts';
+import { ORDER_STATES } from '../../../shared/domain/orders/schema.ts';
 import { sameText } from '../../../shared/domain/text.ts';
 import { printerDisplayState, printSource, type Records } from './collections.ts';
 import { getSpoolState, isLowStock, SPOOL_STATES } from '../../../shared/domain/spools/warning.ts';
@@ -107,6 +109,8 @@ const FILTERS: Filters = {
     approval: oneOf(['pending', 'approved', 'declined'], (job) => job.approval ?? ''),
     submittedBy: exact((job) => job.submittedBy),
     held: flag((job) => job.held),
+    order: exact((job) => job.order),
+    part: exact((job) => job.part),
     customer: caseInsensitive((job) => job.customer),
   },
   prints: {
@@ -126,6 +130,20 @@ const FILTERS: Filters = {
     printerModel: caseInsensitive((file) => file.printerModel),
     tag: hasTag,
   },
+  orders: {
+    state: oneOf(ORDER_STATES, (order) => order.state),
+    customer: caseInsensitive((order) => order.customer),
+    externalId: exact((order) => order.externalId),
+    ...timeRange<Records['orders']>((order) => order.createdAt),
+  },
+  products: {
+    sku: {
+      schema: Text,
+      matches: ({ sku, aliases }, expected) => [sku, ...aliases].map(bySku).includes(bySku(expected)),
+    },
+    retired: flag((product) => product.retired),
+  },
+  parts: { fileId: exact((part) => part.fileId) },
   activity: {
     table: {
       schema: z.enum(ENTITY_TABLES),

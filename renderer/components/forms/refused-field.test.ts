@@ -148,6 +148,18 @@ const CASES: {
   oneId: [[job, { code: 'oneId', params: { count: 10 } }, 'id']],
   notInQueue: [[job, { code: 'notInQueue', params: { job: 'J-1' } }, null]],
   fileInUse: [[job, { code: 'fileInUse', params: { name: 'lid.gcode', job: 'J-1' } }, null]],
+  fileNeeded: [
+    [job, { code: 'fileNeeded', params: { name: 'lid.gcode', kind: 'order', id: 'O-1', user: 'Ada' } }, null],
+  ],
+  orderState: [[job, { code: 'orderState', params: { order: 'O-1', state: 'delivered' } }, null]],
+  noSuchLine: [[job, { code: 'noSuchLine', params: { line: 3 } }, null]],
+  duplicateExternalId: [
+    [new Set(['externalId']), { code: 'duplicateExternalId', params: { order: 'O-1' } }, 'externalId'],
+  ],
+  duplicateSku: [[new Set(['sku']), { code: 'duplicateSku', params: { sku: 'BOX', name: 'Box' } }, 'sku']],
+  duplicatePart: [[job, { code: 'duplicatePart', params: { name: 'Lid' } }, null]],
+  partFileDeleted: [[job, { code: 'partFileDeleted', params: { name: 'Lid' } }, null]],
+  ownedJob: [[new Set(['parts']), { code: 'ownedJob', params: { job: 'J-1' } }, 'parts']],
   lastCopies: [[job, { code: 'lastCopies', params: { name: 'lid.gcode' } }, null]],
   forbidden: [[job, { code: 'forbidden', params: { permission: 'jobs.manage' } }, null]],
   firstAdmin: [[job, { code: 'firstAdmin', params: {} }, null]],

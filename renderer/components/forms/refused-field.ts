@@ -28,6 +28,11 @@ function candidateOf(refusal: Refusal): string | null {
       return 'file';
     case 'noSuchPlate':
       return 'plateIndex';
+    case 'duplicateExternalId':
+      return 'externalId';
+    case 'duplicateSku':
+      return 'sku';
+    case 'ownedJob':
     case 'tooManyPlates':
       return 'parts';
     case 'tooManyRejects':

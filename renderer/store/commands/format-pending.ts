@@ -49,6 +49,19 @@ function formatTarget({ t, printerName }: Translator, command: CommandInput): st
     case 'task.retire':
     case 'task.restore':
       return t('maintenance.pending');
+    case 'order.create':
+    case 'order.edit':
+    case 'order.requeue':
+    case 'order.deliver':
+    case 'order.cancel':
+      return t('shell.pending.subject.order');
+    case 'product.create':
+    case 'product.edit':
+    case 'product.retire':
+    case 'product.restore':
+    case 'part.edit':
+    case 'part.count':
+      return t('shell.pending.subject.product');
     case 'print.fail':
     case 'print.cancel':
     case 'print.correct':

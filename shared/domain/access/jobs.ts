@@ -1,7 +1,7 @@
 /** The access rules that depend on the job. Handlers check them in log order, so a concurrent change cannot evade them. */
 import { forbidden, refuse } from '../handler.ts';
 import { fileIdsOf } from '../files/handlers.ts';
-import { awaitsApproval, type Job } from '../jobs/schema.ts';
+import { awaitsApproval, isOwned, type Job } from '../jobs/schema.ts';
 import type { CommandResult, Meta } from '../results.ts';
 import { settingsOf } from '../settings/schema.ts';
 import type { Draft } from '../state/draft.ts';
@@ -61,5 +61,6 @@ export function checkJobAccess(draft: Draft, job: Job, { actor }: Meta): Command
 /** `/api/v1` may change a job only if there is no file to send to a printer and no real print to stop. */
 const isOpenToV1 = (draft: Draft, job: Job) =>
   fileIdsOf(job).length === 0 &&
+  !isOwned(job) &&
   !awaitsApproval(job) &&
   [...draft.printsOf(job.id)].every(({ outcome, recordOnly }) => outcome !== 'running' || recordOnly);

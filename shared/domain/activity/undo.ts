@@ -14,6 +14,7 @@ import { revertJobEdit, setApproval } from '../jobs/handlers.ts';
 import type { Activity, Job, Print, Printer } from '../model.ts';
 import { setMaterials } from '../spools/weighing.ts';
 import { restoreTask, retireTask } from '../maintenance/handlers.ts';
+import { isOrderAction, undoOrderActivity } from '../orders/undo.ts';
 import { editPrinter, restorePrinter, retirePrinter } from '../printers/handlers.ts';
 import { cancelJob } from '../prints/handlers.ts';
 import { setArchivedRejects } from '../prints/rejects.ts';
@@ -100,6 +101,10 @@ export const undoActivity = command(
       clearsConnectedPlate(change, draft.get('printers', change.id)),
     );
     if (cleared !== undefined) return refuse({ code: 'undoClearsPlate', params: { printer: cleared.id } });
+    if (isOrderAction(action)) {
+      const result = undoOrderActivity(draft, activity, action, meta);
+      return result.ok ? accept(id) : result;
+    }
     if (action === 'job.reject' && isArchivedRejection(activity))
       return revertAll(draft, activity, action, meta) ?? accept(id);
     if (isCorrection(action)) return undoCorrection(draft, activity, meta.at) ?? accept(id);
@@ -190,13 +195,15 @@ const LIFECYCLE = {
   printers: { retire: retirePrinter, restore: restorePrinter },
 } as const;
 
+const hasLifecycle = (table: string): table is keyof typeof LIFECYCLE => Object.hasOwn(LIFECYCLE, table);
+
 function revert(draft: Draft, activity: Id, change: ActivityChange, meta: Meta): CommandResult {
   const { table, id, before } = change;
   if (table === 'jobs' && before === null) return cancelJob.handle(draft, { id, used: [] }, meta);
   // Retiring the printer would unload the spools that were loaded since.
   const hasSpools = table === 'printers' && draft.get(table, id)?.loaded.some((spool) => spool !== null);
   if (hasSpools && before === null) return refuse({ code: 'changedSince', params: { kind: 'printer', id } });
-  if (table !== 'jobs' && table !== 'prints' && table !== 'files') {
+  if (hasLifecycle(table)) {
     const { retire, restore } = LIFECYCLE[table];
     if (removesRecord(change)) return retire.handle(draft, { id }, meta);
     if (before?.retired === false) {
@@ -224,6 +231,10 @@ function revertFields(
       : handle(draft, body, meta);
   };
   switch (table) {
+    case 'orders':
+    case 'products':
+    case 'parts':
+      return refuse({ code: 'notUndoable', params: { activity } });
     case 'filaments':
       return runHandler(editFilament);
     case 'tasks':

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { editSchema, newRecord } from '../fields.ts';
 import { accept, ById, command, edit, notFound, refuse } from '../handler.ts';
 import type { Job } from '../model.ts';
+import { byFile, byPart } from '../orders/keys.ts';
 import { Count } from '../quantities.ts';
 import type { Draft } from '../state/draft.ts';
 import { byId, type Id, Tags, unique } from '../text.ts';
@@ -31,7 +32,10 @@ export const editFile = command(
 
 /** Removes the record, after which each workstation deletes its copy. Finished jobs and prints keep the id. */
 export const deleteFile = command(
-  { permission: 'files.manage', summary: 'Permanently delete a library file that no open job needs.' },
+  {
+    permission: 'files.manage',
+    summary: 'Permanently delete a library file that no open job, order or product needs.',
+  },
   ById,
   (draft, { id }) => {
     const file = draft.get('files', id);
@@ -44,10 +48,19 @@ export const deleteFile = command(
       .map((open) => open.id)
       .sort(byId);
     if (job !== undefined) return refuse({ code: 'fileInUse', params: { name: file.name, job } });
+    const user = orderOrProductUsing(draft, id);
+    if (user !== undefined) return refuse({ code: 'fileNeeded', params: { name: file.name, ...user } });
     draft.remove('files', id);
     return accept(id);
   },
 );
+
+function orderOrProductUsing(draft: Draft, file: Id) {
+  const [order] = draft.find('orders', byFile(file));
+  if (order !== undefined) return { kind: 'order', id: order.id, user: order.customer } as const;
+  const [product] = draft.find('parts', byFile(file)).flatMap(({ id }) => draft.find('products', byPart(id)));
+  return product && ({ kind: 'product', id: product.id, user: product.name } as const);
+}
 
 /** A workstation's id. */
 const Holder = z.string().min(1).max(64);

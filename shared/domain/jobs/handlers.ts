@@ -17,7 +17,7 @@ import {
   newRecord,
   omitUndefined,
 } from '../fields.ts';
-import { awaitsApproval, jobFields, JobMaterial } from './schema.ts';
+import { awaitsApproval, isOwned, jobFields, JobMaterial } from './schema.ts';
 import type { Job, JobStatus, Spool } from '../model.ts';
 import {
   assignedMg,
@@ -237,6 +237,9 @@ export function unassignSpools(
 const changedFields = (fields: Partial<Job>, job: Job) =>
   fieldNames(jobFields).filter((name) => fields[name] !== undefined && !isSameValue(fields[name], job[name]));
 
+const wantsMore = (job: Job, { parts = job.parts }: Partial<Pick<Job, 'parts'>>) =>
+  (parts ?? Infinity) > (job.parts ?? Infinity);
+
 export const editJob = command(
   {
     permission: 'jobs.submit',
@@ -250,6 +253,7 @@ export const editJob = command(
     if (denied !== null) return denied;
     const ordersQueue = actorCan(draft, meta, 'jobs.manage');
     if (!ordersQueue && (body.priority ?? job.priority) > job.priority) return forbidden('jobs.manage');
+    if (isOwned(job) && wantsMore(job, body)) return refuse({ code: 'ownedJob', params: { job: id } });
     const fields = resolveFiles(draft, body, job);
     if ('code' in fields) return refuse(fields);
     const materials = resolveMaterials(fields, job);

@@ -156,6 +156,13 @@ export const jobFields = {
     lockedWhen: 'finished',
   }),
 
+  order: managed(z.string().nullable().default(null), {
+    description: 'The order that it prints for, if any.',
+  }),
+  part: managed(z.string().nullable().default(null), {
+    description: "The product's part that it prints, if any. Without an `order`, it prints for stock.",
+  }),
+
   submittedBy: managed(z.string().nullable().default(null), {
     description: 'The ID of the person or API token that created the job, if any.',
   }),
@@ -202,10 +209,13 @@ export const jobFields = {
   }),
 };
 
-/** An order to print one or more copies of a file. */
+/** A request to print one or more copies of a file. */
 export type Job = RecordOf<typeof jobFields>;
 
 export const waitingCopies = ({ copies, done, running }: Job) => copies - done - running;
+
+/** Whether an order or a minimum stock decides how many parts the job prints. */
+export const isOwned = ({ order, part }: Job) => order !== null || part !== null;
 
 export const awaitsApproval = (job: Job) => job.approval === 'pending' && job.completedAt === null;
 

@@ -106,3 +106,11 @@ export const Reports = z.strictObject({
     .meta({ description: 'Later reports are not about this print. Epoch milliseconds.' }),
 });
 export const NO_REPORTS = { spools: [], own: [], last: null, closesAt: null };
+
+/** A cost that can be added and taken away again without rounding. */
+export const BookedCost = z.strictObject({
+  millicents: z.int().meta({ description: 'The known share, in thousandths of a cent.' }),
+  gaps: z.int().meta({ description: 'Above 0 if a price or an amount is missing.' }),
+});
+export type BookedCost = Readonly<z.output<typeof BookedCost>>;
+export const NO_COST: BookedCost = { millicents: 0, gaps: 0 };

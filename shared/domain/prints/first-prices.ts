@@ -10,6 +10,8 @@ import { centsPerKgOf, MG_PER_KG } from './prices.ts';
 
 type FirstPrice = Entities['firstPrices'];
 type Lookup = (id: string) => FirstPrice | undefined;
+/** The records that price an ended print. */
+export type Prices = { readonly [T in 'spools' | 'firstPrices']: Pick<Shop[T], 'get'> };
 
 const RATES = Rates.keyof().options;
 const PRINTER_RATES = ['hourlyRateCents', 'powerWatts'] as const;
@@ -25,13 +27,17 @@ function firstCentsPerKg(lookUp: Lookup, { id, filament, totalMg }: Spool): numb
 }
 
 /** In fractional cents. Null if the spool has never had a price, or is not known. */
-export function centsPerKgFor(shop: Shop, { spool: id, centsPerKg }: BookedFigure): number | null {
+export function centsPerKgFor(shop: Prices, { spool: id, centsPerKg }: BookedFigure): number | null {
   const spool = centsPerKg === null ? shop.spools.get(id ?? '') : undefined;
   return spool ? firstCentsPerKg((key) => shop.firstPrices.get(key), spool) : centsPerKg;
 }
 
 /** Null if it has never been set. */
-export const rateFor = ({ firstPrices }: Shop, { rates, printer }: Print, name: keyof Rates): number | null =>
+export const rateFor = (
+  { firstPrices }: Prices,
+  { rates, printer }: Print,
+  name: keyof Rates,
+): number | null =>
   rates?.[name] ?? (firstPrices.get(rateKey(name, printer)) ?? firstPrices.get(rateKey(name)))?.value ?? null;
 
 /**

@@ -6,6 +6,7 @@ import { matchColours, releaseColours } from '../jobs/colours.ts';
 import { adjustOpenJobs, repeatJob, unassignSpools } from '../jobs/handlers.ts';
 import { countParts, expectedParts, finishedOutcome, goodPartsOn } from '../jobs/parts.ts';
 import { availableOn, releaseWaiting, reserveWaiting, waitingCopies } from '../jobs/reservations.ts';
+import { isOwned } from '../jobs/schema.ts';
 import type { Job, Print } from '../model.ts';
 import { Parts } from '../quantities.ts';
 import type { CommandResult, Meta } from '../results.ts';
@@ -61,7 +62,8 @@ function rejectArchived(draft: Draft, job: Job, requested: number | undefined, m
     return refuse({ code: 'tooManyRejects', params: { job: id, goodParts } });
   setArchivedRejects(draft, job, rejectedParts + parts);
   const spares = Math.max(0, goodParts - (job.parts ?? goodParts));
-  if (parts <= spares) return accept(id);
+  // An order or a minimum stock replaces its own parts.
+  if (parts <= spares || isOwned(job)) return accept(id);
   const replacement = repeatJob.handle(draft, { job: id, parts: parts - spares }, meta);
   if (!replacement.ok) return replacement;
   matchColours(draft, replacement.id, job);

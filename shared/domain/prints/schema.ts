@@ -4,7 +4,7 @@ import { Ejection } from '../ejection/schema.ts';
 import { managed, type RecordOf } from '../fields.ts';
 import { Count } from '../quantities.ts';
 import { AttemptReason } from '../printers/connection.ts';
-import { BookedFigure, Duration, NO_REPORTS, Rates, Reading, Reports } from './figures.ts';
+import { BookedCost, BookedFigure, Duration, NO_REPORTS, Rates, Reading, Reports } from './figures.ts';
 
 const SpoolUsage = z
   .strictObject({
@@ -147,6 +147,10 @@ export const printFields = {
     derived: true,
   }),
   rates: managed(Rates.nullable().default(null), { description: 'The rates when it ended.' }),
+  bookedCost: managed(BookedCost.nullable().default(null), {
+    description: "What it adds to the cost of its job's order or part. Null without one, or while it runs.",
+    derived: true,
+  }),
   timeZone: managed(z.string().nullable().default(null), {
     description: "The shop's time zone when it ended, which decides its day in reports.",
   }),

@@ -39,6 +39,7 @@ const FILAMENT = 'F-0001';
 const [FIRST, SECOND] = ['S-0001', 'S-0002'];
 const [JOB, REPEAT_JOB] = ['J-0001', 'J-0002'];
 const PRINTER = 'MK4S-1';
+const [ORDER, PRODUCT, PART] = ['O-0001', 'PD-0001', 'PT-0001'];
 
 const step = (type: CommandType, id: string, body: object, summary: string): Step => ({
   summary,
@@ -54,6 +55,9 @@ const product = {
 };
 
 const pendingJob = { file: 'vase.gcode', weightMg: 80_000, material: 'PETG', approval: 'pending' };
+
+/** The file states neither its material nor its weight. */
+const clip = { fileId: FILE, material: 'PETG', weightMg: 4_000 };
 
 export const WALKTHROUGH: readonly (Step | CommandStep | StockStep | UploadStep)[] = [
   create('filament.create', product, 'Add a filament with a generated ID.'),
@@ -181,6 +185,30 @@ export const WALKTHROUGH: readonly (Step | CommandStep | StockStep | UploadStep)
   step('file.delete', FILE, {}, 'Delete the file.'),
   { summary: 'Upload it again, which gives the same ID.', upload: GCODE },
   step('file.edit', FILE, { tags: ['maintenance'] }, 'Tag the file.'),
+  create(
+    'product.create',
+    { sku: 'CLIP-2', name: 'Pair of clips', priceCents: 450, parts: [{ ...clip, quantity: 2 }] },
+    'Add a product that takes two of one part.',
+  ),
+  step('part.edit', PART, { name: 'Clip' }, 'Name the part.'),
+  step('part.count', PART, { stock: 6 }, 'Count six in stock.'),
+  create(
+    'order.create',
+    { customer: 'Grace Hopper', externalId: 'shop-1001', lines: [{ sku: 'CLIP-2', quantity: 5 }] },
+    'Order five pairs. Six clips come from stock, and a job prints the other four.',
+  ),
+  step('order.requeue', ORDER, {}, 'Queue its missing parts, if it has any.'),
+  step('order.edit', ORDER, { lines: [{ id: 1, quantity: 3 }] }, 'Make it three pairs, so that it is ready.'),
+  step('order.deliver', ORDER, {}, 'Deliver it.'),
+  create(
+    'order.create',
+    { customer: 'Ada Lovelace', dueAt: 1_800_000_000_000, lines: [{ ...clip, colour: 'Red', quantity: 8 }] },
+    'Order eight parts from a file.',
+  ),
+  step('order.cancel', 'O-0002', {}, 'Cancel that order.'),
+  step('product.edit', PRODUCT, { minimumStock: 10 }, 'Keep ten pairs in stock.'),
+  step('product.retire', PRODUCT, {}, 'Retire the product.'),
+  step('product.restore', PRODUCT, {}, 'Restore the product.'),
   step('filament.retire', FILAMENT, {}, 'Rejected: the filament still has active spools.'),
 ];
 

@@ -14,7 +14,9 @@ import type {
 import { TABLES } from '../model.ts';
 import { productKey, ProductIndex } from '../filaments/products.ts';
 import { reservationsOf } from '../prints/usage.ts';
-import type { Id } from '../text.ts';
+import { byId, type Id } from '../text.ts';
+import { type KeyedTable, keysOf } from '../orders/keys.ts';
+import { KeyIndex } from './key-index.ts';
 import type { AccessTables } from '../access/permissions.ts';
 import type { PrinterAction } from '../printers/connection.ts';
 import { RULES_VERSION } from '../versions.ts';
@@ -52,6 +54,8 @@ export class Draft {
 
   /** Indexes the filaments written to this draft. */
   #products: ProductIndex | null = null;
+  /** Indexes the records with keys that were written to this draft. */
+  #keys: KeyIndex | null = null;
 
   /** @param version the shop's rules version. Writes to newer fields and tables are ignored, as older nodes make none. */
   constructor(state: State, version = RULES_VERSION, at = Infinity) {
@@ -136,6 +140,15 @@ export class Draft {
     // This draft may have renamed an indexed filament.
     for (const filament of this.#resolve('filaments', ids))
       if (productKey(filament) === product) yield filament;
+  }
+
+  /** The records that have a key from `orders/keys.ts`, sorted by id. */
+  find<T extends KeyedTable>(table: T, key: string): Entities[T][] {
+    const ids = new Set([...this.#state.index.find(table, key), ...(this.#keys?.idsFor(table, key) ?? NONE)]);
+    const changed = this.#changesFor(table);
+    // This draft may have taken the key away.
+    const hasKey = (id: Id) => changed?.has(id) !== true || keysOf(table, this.get(table, id)).includes(key);
+    return [...this.#resolve(table, [...ids].filter(hasKey).sort(byId))];
   }
 
   /** The queued and running jobs, unordered. */
@@ -231,6 +244,7 @@ export class Draft {
     this.#touch(table, id, before);
     if (table === 'filaments')
       (this.#products ??= new ProductIndex()).update(id, before as Entities['filaments'] | undefined, entity);
+    if (keysOf(table, entity).length > 0) (this.#keys ??= new KeyIndex()).update(change, undefined);
     this.#set(change);
   }
 

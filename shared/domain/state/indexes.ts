@@ -4,6 +4,8 @@
  */
 import { needsAllocation } from '../jobs/schema.ts';
 import { Groups } from './groups.ts';
+import { KeyIndex } from './key-index.ts';
+import type { KeyedTable } from '../orders/keys.ts';
 import { ProductIndex } from '../filaments/products.ts';
 import type { Change, Entities, Filament, Indexes, Job, Print, TableName } from '../model.ts';
 import { reservationsOf } from '../prints/usage.ts';
@@ -70,7 +72,11 @@ export class ShopIndexes implements Indexes {
   readonly #open = new Set<Id>();
   readonly #toAllocate = new Set<Id>();
   readonly #finished = new FinishedJobs();
+  readonly #keys = new KeyIndex();
 
+  find(table: KeyedTable, key: string): Iterable<Id> {
+    return this.#keys.idsFor(table, key);
+  }
   filamentsByProduct(product: string): Iterable<Id> {
     return this.#products.idsFor(product);
   }
@@ -94,7 +100,9 @@ export class ShopIndexes implements Indexes {
   }
 
   /** @param before the record's previous value */
-  update({ table, id, entity }: Change, before: Entities[TableName] | undefined): void {
+  update(change: Change, before: Entities[TableName] | undefined): void {
+    const { table, id, entity } = change;
+    this.#keys.update(change, before);
     switch (table) {
       case 'filaments':
         this.#products.update(id, before as Filament | undefined, entity);

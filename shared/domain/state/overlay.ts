@@ -3,6 +3,7 @@ import { ShopIndexes, isFinished, compareByCompletion } from './indexes.ts';
 import { OverlayTables } from './overlay-tables.ts';
 import type { Archive, Change, ArchiveAppend, Indexes, State, TableName } from '../model.ts';
 import type { AppendableArchive, AppendableArchives } from './tables.ts';
+import type { KeyedTable } from '../orders/keys.ts';
 import type { Id } from '../text.ts';
 
 export class ShopOverlay extends OverlayTables implements State {
@@ -60,6 +61,9 @@ class OverlayIndexes implements Indexes {
 
   filamentsByProduct(product: string): Iterable<Id> {
     return this.#merge('filaments', (index) => index.filamentsByProduct(product));
+  }
+  find(table: KeyedTable, key: string): Iterable<Id> {
+    return this.#merge(table, (index) => index.find(table, key));
   }
   openJobs(): Iterable<Id> {
     return this.#merge('jobs', (index) => index.openJobs());

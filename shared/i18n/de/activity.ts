@@ -198,6 +198,9 @@ export const activity: Translation<typeof english> = {
   used: '{{grams}} verbraucht',
   records: {
     tasks: 'Aufgabe {{id}}',
+    orders: 'Bestellung {{id}}',
+    products: 'Produkt {{id}}',
+    parts: 'Teil {{id}}',
     files: 'Datei {{id}}',
     filaments: 'Filament {{id}}',
     spools: 'Spule {{id}}',

@@ -101,6 +101,23 @@ export const refusals: Translation<typeof english> = {
   notInQueue: '{{job}} steht nicht mehr in der Warteschlange.',
   fileInUse:
     'Die Datei {{name}} wird noch von {{job}} gebraucht: den Auftrag erst abschließen oder abbrechen.',
+  fileNeeded: {
+    order: 'Die Datei {{name}} wird noch für eine Bestellung von {{user}} gebraucht.',
+    product: 'Die Datei {{name}} wird noch für das Produkt {{user}} gebraucht.',
+  },
+  orderState: {
+    open: 'Der Bestellung {{order}} fehlen noch Teile.',
+    ready: 'Die Bestellung {{order}} ist bereit.',
+    delivered: 'Die Bestellung {{order}} wurde bereits ausgeliefert.',
+    cancelled: 'Die Bestellung {{order}} wurde storniert.',
+  },
+  noSuchLine: 'Die Bestellung hat keine Position {{line}}. Vielleicht wurde sie inzwischen geändert.',
+  duplicateExternalId: 'Die Bestellung {{order}} hat bereits diese externe ID.',
+  duplicateSku: 'Die SKU {{sku}} gehört bereits zu {{name}}.',
+  duplicatePart: 'Dieses Teil gibt es bereits als {{name}}.',
+  partFileDeleted: 'Die Datei des Teils {{name}} wurde gelöscht: erst eine andere wählen.',
+  ownedJob:
+    '{{job}} druckt für eine Bestellung oder den Bestand. Für mehr Teile dort die Menge ändern oder den Auftrag duplizieren.',
   lastCopies: 'Zu wenige andere Arbeitsplätze haben eine Kopie von {{name}}.',
   forbidden: 'Dieser Rolle fehlt die Berechtigung „{{action}}“ ({{permission}}).',
   duplicateName: 'Es gibt bereits eine Person namens {{name}}.',

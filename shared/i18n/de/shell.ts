@@ -88,6 +88,8 @@ export const shell: Translation<typeof english> = {
       job: 'Auftrag {{job}}',
       settings: 'Werkstatt-Einstellungen',
       file: 'eine Datei',
+      order: 'eine Bestellung',
+      product: 'ein Produkt',
       newFilament: 'neues Filament',
       newSpool: 'neue Spule',
       newPrinter: 'neuer Drucker',

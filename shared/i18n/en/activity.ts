@@ -199,6 +199,9 @@ export const activity = {
   /** Labels for the list of changes. */
   records: {
     tasks: 'task {{id}}',
+    orders: 'order {{id}}',
+    products: 'product {{id}}',
+    parts: 'part {{id}}',
     files: 'file {{id}}',
     filaments: 'filament {{id}}',
     spools: 'spool {{id}}',

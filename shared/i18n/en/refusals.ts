@@ -89,6 +89,22 @@ export const refusals = {
   notInQueue: '{{job}} is no longer in the queue.',
   fileInUse:
     'The file {{name}} cannot be deleted because the job {{job}} needs it. Finish or cancel that job first.',
+  fileNeeded: {
+    order: 'The file {{name}} cannot be deleted because an order for {{user}} needs it.',
+    product: 'The file {{name}} cannot be deleted because the product {{user}} needs it.',
+  },
+  orderState: {
+    open: 'Order {{order}} is still waiting for parts.',
+    ready: 'Order {{order}} is ready.',
+    delivered: 'Order {{order}} has been delivered.',
+    cancelled: 'Order {{order}} has been cancelled.',
+  },
+  noSuchLine: 'The order has no line {{line}}. Someone may have changed it.',
+  duplicateExternalId: 'Order {{order}} already has this external ID.',
+  duplicateSku: 'The SKU {{sku}} already belongs to {{name}}.',
+  duplicatePart: 'This part already exists as {{name}}.',
+  partFileDeleted: 'The file of the part {{name}} has been deleted. Choose another one first.',
+  ownedJob: '{{job}} prints for an order or for stock. For more parts, change that or duplicate the job.',
   lastCopies: 'Too few other workstations have a copy of {{name}}.',
   forbidden: 'Your role does not allow you to {{action}}. This needs the permission {{permission}}.',
   duplicateName: 'There is already a person named {{name}}.',

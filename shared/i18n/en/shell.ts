@@ -89,6 +89,8 @@ export const shell = {
       job: 'job {{job}}',
       settings: 'shop settings',
       file: 'a file',
+      order: 'an order',
+      product: 'a product',
       newFilament: 'new filament',
       newSpool: 'new spool',
       newPrinter: 'new printer',

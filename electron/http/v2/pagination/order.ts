@@ -117,5 +117,8 @@ export const STAGES = {
     ),
   ],
   files: [byCreation],
+  orders: [byCreation],
+  products: [byCreation],
+  parts: [byCreation],
   activity: [],
 } as const satisfies { readonly [K in KindName]: readonly Stage<Records[K]>[] };

@@ -1,0 +1,201 @@
+/** Command handlers for orders. They decide what is wanted; `settle.ts` then releases what is not, and sets the state. */
+import { z } from 'zod';
+import { actorCan, needsApproval } from '../access/jobs.ts';
+import { createSchema, editSchema, newRecord, omitUndefined } from '../fields.ts';
+import {
+  accept,
+  ById,
+  command,
+  duplicateId,
+  edit,
+  forbidden,
+  isResult,
+  notFound,
+  refuse,
+} from '../handler.ts';
+import { cancelJob } from '../prints/handlers.ts';
+import type { CommandResult, Meta } from '../results.ts';
+import { isSameValue } from '../state/canonical.ts';
+import type { Draft } from '../state/draft.ts';
+import type { Id } from '../text.ts';
+import { supplyItem, trySupplyItem } from './items.ts';
+import { asShop, liveJobs } from './jobs.ts';
+import { byExternalId, bySku } from './keys.ts';
+import { EditedLines, expandSku, NewLines, resolveLines, withLines } from './lines.ts';
+import { isActive, missingParts, type Order, orderFields, type OrderItem } from './schema.ts';
+
+const wrongState = ({ id, state }: Order) => refuse({ code: 'orderState', params: { order: id, state } });
+
+const jobsOf = (draft: Draft, { items }: Order) => items.flatMap(({ jobs }) => liveJobs(draft, jobs));
+
+const withExternalId = (draft: Draft, id: string | null) =>
+  id === null ? undefined : draft.find('orders', byExternalId(id))[0];
+
+/**
+ * Stores an order, and finds the parts that it lacks.
+ * @param before its items before an edit. Parts that were missing from an item stay so, unless more are wanted now.
+ */
+export function supplyOrder(
+  draft: Draft,
+  order: Order,
+  meta: Meta,
+  before: readonly OrderItem[] = [],
+): CommandResult {
+  const items: OrderItem[] = [];
+  for (const [position, item] of order.items.entries()) {
+    const isRaised = item.wanted > (before[position]?.wanted ?? 0);
+    const supplied = isRaised ? supplyItem(draft, order, item, meta) : item;
+    if (isResult(supplied)) return supplied;
+    items.push(supplied);
+  }
+  draft.put('orders', { ...order, items });
+  return accept(order.id);
+}
+
+export const createOrder = command(
+  {
+    permission: 'jobs.submit',
+    summary:
+      'Add an order, take its parts from stock and queue jobs for the rest. If an order has its `externalId`, answer with that one and change nothing.',
+  },
+  createSchema(orderFields).extend({ lines: NewLines }),
+  (draft, { id: requestedId, lines, ...fields }, meta) => {
+    const existing = withExternalId(draft, fields.externalId);
+    if (existing !== undefined) return accept(existing.id);
+    if (requestedId !== undefined && draft.isTaken('orders', requestedId))
+      return duplicateId('orders', requestedId);
+    if (fields.priority > 0 && !actorCan(draft, meta, 'jobs.manage')) return forbidden('jobs.manage');
+    const contents = resolveLines(draft, lines, { lines: [], items: [] });
+    if ('code' in contents) return refuse(contents);
+    const { principal } = meta.actor;
+    const order = newRecord(orderFields, {
+      ...fields,
+      ...contents,
+      id: requestedId ?? draft.newId('orders'),
+      submittedBy: principal && 'id' in principal ? principal.id : null,
+      needsApproval: needsApproval(draft, meta),
+      createdAt: meta.at,
+    });
+    draft.put('orders', order);
+    return supplyOrder(draft, order, meta);
+  },
+);
+
+export const editOrder = command(
+  {
+    permission: 'jobs.manage',
+    summary: 'Update an order. Its jobs follow, and running prints finish.',
+  },
+  editSchema(orderFields).extend({ lines: EditedLines.optional() }),
+  (draft, { id, lines, ...fields }, meta) => {
+    const order = draft.get('orders', id);
+    if (order === undefined) return notFound('orders', id);
+    const contents = lines === undefined ? { lines: order.lines } : resolveLines(draft, lines, order);
+    if ('code' in contents) return refuse(contents);
+    return updateOrder(draft, order, { ...order, ...omitUndefined(fields), ...contents }, meta);
+  },
+);
+
+const quantitiesOf = ({ lines }: Order) => lines.map(({ id, quantity }) => [id, quantity]);
+
+/** Replaces an order with its edited version, and passes the changes on to its jobs. */
+export function updateOrder(draft: Draft, order: Order, edited: Order, meta: Meta): CommandResult {
+  if (!isActive(order) && !isSameValue(quantitiesOf(order), quantitiesOf(edited))) return wrongState(order);
+  const { id, customer, dueAt, priority, externalId } = edited;
+  const other = withExternalId(draft, externalId);
+  if (other !== undefined && other.id !== id)
+    return refuse({ code: 'duplicateExternalId', params: { order: other.id } });
+  draft.put('orders', edited);
+  for (const job of jobsOf(draft, order))
+    edit(draft, 'jobs', job.id, {
+      ...(dueAt !== order.dueAt && { dueAt, orderDueAt: dueAt }),
+      ...(priority !== order.priority && { priority }),
+    });
+  if (customer !== order.customer) renameCustomer(draft, edited);
+  return supplyOrder(draft, edited, meta, order.items);
+}
+
+/** Includes finished jobs, since reports group them by customer. */
+function renameCustomer(draft: Draft, { items, customer }: Order): void {
+  for (const id of items.flatMap(({ jobs }) => jobs)) {
+    const archived = draft.get('jobs', id) ? undefined : draft.getArchived('jobs', id);
+    if (archived === undefined) edit(draft, 'jobs', id, { customer });
+    else if (archived.customer !== customer)
+      draft.updateArchived('jobs', archived, { ...archived, customer });
+  }
+}
+
+/** Returns the order if it is open or ready, otherwise a refusal. */
+function activeOrder(draft: Draft, id: Id): Order | CommandResult {
+  const order = draft.get('orders', id);
+  if (order === undefined) return notFound('orders', id);
+  return isActive(order) ? order : wrongState(order);
+}
+
+export const cancelOrder = command(
+  {
+    permission: 'jobs.manage',
+    summary: 'Cancel an order and its waiting plates. The good parts of products go to stock.',
+    sets: ['orders.state'],
+  },
+  ById.extend({
+    stopPrints: z.boolean().default(false).meta({ description: 'Otherwise, running prints finish.' }),
+  }),
+  (draft, { id, stopPrints }, meta) => {
+    const order = activeOrder(draft, id);
+    if (isResult(order)) return order;
+    edit(draft, 'orders', id, { state: 'cancelled', cancelledAt: meta.at });
+    for (const job of stopPrints ? jobsOf(draft, order).filter(({ running }) => running > 0) : []) {
+      const result = cancelJob.handle(draft, { id: job.id, used: [] }, meta);
+      if (!result.ok) return result;
+    }
+    return accept(id);
+  },
+);
+
+export const deliverOrder = command(
+  { permission: 'jobs.manage', summary: 'Mark a ready order as delivered.', sets: ['orders.state'] },
+  ById,
+  (draft, { id }, { at }) => {
+    const order = draft.get('orders', id);
+    if (order === undefined) return notFound('orders', id);
+    if (order.state !== 'ready') return wrongState(order);
+    return edit(draft, 'orders', id, { state: 'delivered', deliveredAt: at });
+  },
+);
+
+export const requeueOrder = command(
+  {
+    permission: 'jobs.manage',
+    summary: "Take an order's missing parts from stock or queue them, and resume its jobs that are on hold.",
+  },
+  ById,
+  (draft, { id }, meta) => {
+    const order = activeOrder(draft, id);
+    if (isResult(order)) return order;
+    for (const job of jobsOf(draft, order)) edit(draft, 'jobs', job.id, { held: false });
+    // An item with missing parts is treated as if they had just been ordered.
+    const before = order.items.map((item) => ({ ...item, wanted: item.wanted - missingParts(order, item) }));
+    return supplyOrder(draft, order, meta, before);
+  },
+);
+
+/** Fills in the lines of an order whose SKUs have become known, and finds their parts. */
+export function resolveSkusOf(draft: Draft, order: Order, meta: Meta): void {
+  const expanded = order.lines.map((line) => expandSku(draft, line));
+  const { lines, items } = withLines(
+    [...order.items, ...expanded.flatMap((one) => one.items)],
+    expanded.map(({ line }) => line),
+  );
+  const options = { isPending: order.needsApproval };
+  const supplied = items.map((item, position) =>
+    position < order.items.length ? item : trySupplyItem(draft, order, item, asShop(meta), options),
+  );
+  edit(draft, 'orders', order.id, { lines, items: supplied });
+}
+
+/** Call it when a product has gained these SKUs. */
+export function resolveSkus(draft: Draft, skus: readonly string[], meta: Meta): void {
+  for (const sku of skus)
+    for (const order of draft.find('orders', bySku(sku))) resolveSkusOf(draft, order, meta);
+}

@@ -1,0 +1,94 @@
+/** Adds, grows and shrinks the jobs that print for an order or for stock. They all count `parts`. */
+import { accept, edit, refuse } from '../handler.ts';
+import { closeJob, createJob } from '../jobs/handlers.ts';
+import { expectedParts, resolveCopies } from '../jobs/parts.ts';
+import { releaseWaiting } from '../jobs/reservations.ts';
+import type { Job } from '../model.ts';
+import { runningPrints } from '../prints/lookup.ts';
+import { replan } from '../prints/rejects.ts';
+import { sumOf } from '../quantities.ts';
+import type { CommandResult, Meta } from '../results.ts';
+import type { Draft } from '../state/draft.ts';
+import type { Id } from '../text.ts';
+import { jobInputsOf } from './designs.ts';
+import type { Design } from './schema.ts';
+
+/** For what the shop does by itself, whoever's command has led to it. */
+export const asShop = (meta: Meta): Meta => ({
+  ...meta,
+  actor: { operator: meta.actor.operator, workstation: meta.actor.workstation },
+});
+
+/** The jobs that are open, and not waiting for their printers to stop so that they can be cancelled. */
+export const liveJobs = (draft: Draft, ids: readonly Id[]): Job[] =>
+  ids
+    .flatMap((id) => draft.get('jobs', id) ?? [])
+    .filter((job) => job.completedAt === null)
+    .filter((job) => !runningPrints(draft, job).some(({ attempt }) => attempt?.cancelsJob));
+
+const total = (jobs: readonly Job[], count: (job: Job) => number) =>
+  jobs.reduce((sum, job) => sum + count(job), 0);
+
+/** The parts on the plates that are waiting or printing, including spares. */
+export const comingParts = (draft: Draft, jobs: readonly Job[]) =>
+  total(jobs, (job) => expectedParts(job, [...draft.printsOf(job.id)]) - job.goodParts);
+
+export const printingParts = (draft: Draft, jobs: readonly Job[]) =>
+  total(jobs, (job) => sumOf(runningPrints(draft, job), 'parts'));
+
+/** The parts that a job will go on printing until it has them. */
+const owedParts = (draft: Draft, job: Job) =>
+  job.parts === null ? comingParts(draft, [job]) : Math.max(0, job.parts - job.goodParts);
+
+export type JobRequest = Readonly<{
+  design: Design;
+  inputs: Partial<Pick<Job, 'customer' | 'dueAt' | 'orderDueAt' | 'approval'>> & Pick<Job, 'priority'>;
+  owner: Pick<Job, 'order' | 'part'> & Partial<Pick<Job, 'submittedBy'>>;
+}>;
+
+/**
+ * Makes sure that at least `needed` more parts get printed, by growing the last of `jobs` or adding one.
+ * @returns the id of that job, a refusal, or null if there was nothing to do
+ */
+export function growJobs(
+  draft: Draft,
+  jobs: readonly Job[],
+  needed: number,
+  { design, inputs, owner }: JobRequest,
+  meta: Meta,
+): CommandResult | null {
+  const lacking = needed - total(jobs, (job) => owedParts(draft, job));
+  if (lacking <= 0) return null;
+  const last = jobs.at(-1);
+  if (last !== undefined) {
+    const parts = last.goodParts + owedParts(draft, last) + lacking;
+    const copies = resolveCopies({ parts }, last, [...draft.printsOf(last.id)]);
+    return typeof copies === 'number' ? replan(draft, last, { ...last, parts }, meta.at) : refuse(copies);
+  }
+  const body = createJob.schema.safeParse({ ...jobInputsOf(design), ...inputs, parts: lacking }).data;
+  if (body === undefined) return refuse({ code: 'tooManyPlates', params: { copies: lacking } });
+  const created = createJob.handle(draft, body, meta);
+  return created.ok ? edit(draft, 'jobs', created.id, owner) : created;
+}
+
+/** Drops the waiting plates that `needed` more parts do not call for. Running prints go on. */
+export function shrinkJobs(draft: Draft, jobs: readonly Job[], needed: number): void {
+  const printing = printingParts(draft, jobs);
+  let unstarted = Math.max(0, needed - printing);
+  for (const job of jobs) {
+    const own = printingParts(draft, [job]);
+    const share = Math.min(Math.max(0, needed), own + unstarted);
+    if (share < owedParts(draft, job)) setOwedParts(draft, job, share);
+    unstarted = Math.max(0, unstarted + own - comingParts(draft, liveJobs(draft, [job.id])));
+  }
+}
+
+function setOwedParts(draft: Draft, job: Job, owed: number): CommandResult {
+  const parts = job.goodParts + owed;
+  // A job cannot want no parts. If its last print fails, it is shrunk again.
+  if (parts > 0 || job.running > 0)
+    return replan(draft, job, { ...job, parts: Math.max(1, parts) }, draft.at);
+  releaseWaiting(draft, job);
+  closeJob(draft, job, 'Cancelled', draft.at);
+  return accept(job.id);
+}

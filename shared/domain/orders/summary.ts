@@ -1,0 +1,121 @@
+/** An order's progress, cost and price, as every screen, export and API shows them. */
+import { estimateCost } from '../jobs/cost.ts';
+import type { Job, Shop } from '../model.ts';
+import type { BookedCost } from '../prints/figures.ts';
+import { sumOf } from '../quantities.ts';
+import { unique } from '../text.ts';
+import { addCost, MILLICENTS_PER_CENT, shareOf } from './cost.ts';
+import { goodPartsOf, hasUnknownSku, missingParts, neededParts } from './schema.ts';
+import type { Order, OrderItem, OrderLine } from './schema.ts';
+
+type Records = Pick<Shop, 'jobs' | 'spools' | 'filaments' | 'printers' | 'settings'>;
+
+/** In whole cents, as in reports. If it is not `complete`, `cents` is the known share, or null if there is none. */
+export type Amount = Readonly<{ cents: number | null; complete: boolean }>;
+
+export type PartCounts = Readonly<{
+  wanted: number;
+  /** Printed or taken from stock. Never more than `wanted`. */
+  good: number;
+  /** Included in `good`. */
+  fromStock: number;
+  /** Neither good nor in a job, because someone cancelled or shrank one. `order.requeue` queues them. */
+  missing: number;
+}>;
+
+export type LineSummary = PartCounts &
+  Readonly<{
+    line: OrderLine;
+    /** Empty while its SKU is unknown. */
+    items: readonly OrderItem[];
+    /** For the whole quantity. Null if it is not known. */
+    totalCents: number | null;
+  }>;
+
+export type OrderSummary = PartCounts &
+  Readonly<{
+    lines: readonly LineSummary[];
+    /** Their parts are in none of the counts. Empty for a cancelled order. */
+    unknownSkus: readonly string[];
+    /** The jobs that are queued or printing. */
+    openJobs: readonly Job[];
+    /** Ended prints, including failed ones, and parts from stock. Spares take their share with them to stock. */
+    cost: Amount;
+    /** `cost`, and the remaining plates at today's prices. */
+    expectedCost: Amount;
+    price: Amount;
+    /** `price` less `expectedCost`. Null unless the whole price and some of the cost are known. If not `complete`, it is an upper bound. */
+    margin: Amount;
+  }>;
+
+const countsOf = (order: Order, items: readonly OrderItem[]): PartCounts => ({
+  wanted: sumOf(items, 'wanted'),
+  good: items.reduce((sum, item) => sum + goodPartsOf(item), 0),
+  fromStock: sumOf(items, 'fromStock'),
+  missing: items.reduce((sum, item) => sum + missingParts(order, item), 0),
+});
+
+function sum(amounts: readonly Amount[]): Amount {
+  const cents = Math.round(amounts.reduce((total, amount) => total + (amount.cents ?? 0), 0));
+  const complete = amounts.every((amount) => amount.complete);
+  return { cents: complete || cents > 0 ? cents : null, complete };
+}
+
+const UNKNOWN: Amount = { cents: null, complete: false };
+
+const toAmount = ({ millicents, gaps }: BookedCost): Amount => ({
+  cents: millicents / MILLICENTS_PER_CENT,
+  complete: gaps === 0,
+});
+
+function costSoFar({ part, printed, spare, printCost, stockCost }: OrderItem): Amount {
+  const own = part === null || spare === 0 ? printCost : shareOf(printCost, printed, printed + spare);
+  return toAmount(addCost(own, stockCost));
+}
+
+const openJobsOf = (shop: Records, { jobs }: OrderItem) =>
+  jobs.flatMap((id) => shop.jobs.get(id) ?? []).filter(({ completedAt }) => completedAt === null);
+
+function expectedCostOf(shop: Records, order: Order, item: OrderItem): Amount[] {
+  const { part, printed, spare, coming, printCost, stockCost } = item;
+  const made = printed + spare + coming;
+  const kept = printed + Math.min(coming, neededParts(order, item));
+  const share = part === null || made === 0 ? 1 : kept / made;
+  const prints = [
+    toAmount(printCost),
+    ...openJobsOf(shop, item).map((job) => estimateCost(shop, job).totalCost),
+  ];
+  return [
+    ...(share === 0 ? [] : prints.map(({ cents, complete }) => ({ cents: (cents ?? 0) * share, complete }))),
+    toAmount(stockCost),
+    ...(missingParts(order, item) > 0 ? [UNKNOWN] : []),
+  ];
+}
+
+/** Takes time in proportion to the order's open jobs times the shop's spools. */
+export function summariseOrder(shop: Records, order: Order): OrderSummary {
+  const lines = order.lines.map((line): LineSummary => {
+    const items = order.items.filter((item) => item.line === line.id);
+    const totalCents = line.priceCents === null ? null : line.priceCents * line.quantity;
+    return { line, items, totalCents, ...countsOf(order, items) };
+  });
+  const waiting = order.state === 'cancelled' ? [] : order.lines.filter(hasUnknownSku);
+  const expectedCost = sum([
+    ...order.items.flatMap((item) => expectedCostOf(shop, order, item)),
+    ...waiting.map(() => UNKNOWN),
+  ]);
+  const price = sum(lines.map(({ totalCents }) => ({ cents: totalCents, complete: totalCents !== null })));
+  const hasMargin = price.complete && expectedCost.cents !== null && order.state !== 'cancelled';
+  return {
+    ...countsOf(order, order.items),
+    lines,
+    unknownSkus: unique(waiting.map(({ sku }) => sku)),
+    openJobs: order.items.flatMap((item) => openJobsOf(shop, item)),
+    cost: sum(order.items.map(costSoFar)),
+    expectedCost,
+    price,
+    margin: hasMargin
+      ? { cents: (price.cents ?? 0) - (expectedCost.cents ?? 0), complete: expectedCost.complete }
+      : UNKNOWN,
+  };
+}

@@ -1,0 +1,46 @@
+/** What one print took and cost. Reports and orders add these up. */
+import type { Job, Print } from '../model.ts';
+import { durationByClock, printingSince } from './duration.ts';
+import { centsPerKgFor, type Prices, rateFor } from './first-prices.ts';
+import { MG_PER_KG } from './prices.ts';
+
+/** Epoch milliseconds. */
+type Span = Readonly<{ start: number; end: number }>;
+
+const HOUR_MS = 3_600_000;
+const WATTS_PER_MEGAWATT = 1e6;
+
+/** When the machine was working. A duration from the printer or a person can be longer than the shop has watched. */
+export function printingSpan(print: Print, job: Job | undefined, now: number): Span {
+  const until = print.endedAt ?? now;
+  const ms = (print.duration ?? durationByClock(print, job, until)).seconds * 1_000;
+  const start = Math.min(printingSince(print), until - ms);
+  return { start, end: start + ms };
+}
+
+/** In fractional cents. A null price is missing, but zero of anything is free, unless the zero is a guess. */
+function costOf(amount: number, isGuess: boolean, price: number | null) {
+  const complete = price === 0 || (!isGuess && (price !== null || amount === 0));
+  return { cents: amount * (price ?? 0), complete };
+}
+
+/** Prices an ended print at the rates of its time. */
+export function measure(shop: Prices, print: Print, { start, end }: Span) {
+  const hours = (end - start) / HOUR_MS;
+  const isGuess = print.duration?.source === 'unknown';
+  const watts = rateFor(shop, print, 'powerWatts');
+  const centsPerMwh = rateFor(shop, print, 'electricityCentsPerMwh');
+  const isFree = watts === 0 || centsPerMwh === 0;
+  const energyRate =
+    watts === null || centsPerMwh === null ? null : (watts * centsPerMwh) / WATTS_PER_MEGAWATT;
+  const materials = print.usage.map((figure) =>
+    costOf(figure.usedMg / MG_PER_KG, figure.source === 'unknown', centsPerKgFor(shop, figure)),
+  );
+  return {
+    print,
+    ms: end - start,
+    materials: materials.length > 0 ? materials : [costOf(0, true, null)],
+    machine: costOf(hours, isGuess, rateFor(shop, print, 'hourlyRateCents')),
+    energy: costOf(hours, isGuess, isFree ? 0 : energyRate),
+  };
+}

@@ -1,0 +1,73 @@
+/** A shop with files and a printer, for tests of orders and stock. */
+import type { CommandInput } from '../commands.ts';
+import type { Job } from '../model.ts';
+import { summariseOrder } from '../orders/summary.ts';
+import { file, fileId, plate } from './files.ts';
+import { printer, ShopFixture, spool } from './shop-fixture.ts';
+
+/** A plate has four lids, or one box. Each takes an hour and 100 g of black PLA. */
+export const [LID, BOX] = [fileId('lid'), fileId('box')];
+
+type Lines = Extract<CommandInput, { type: 'order.create' }>['lines'];
+
+export const order = (id: string, lines: Lines, overrides: object = {}): CommandInput => ({
+  type: 'order.create',
+  id,
+  customer: 'Ada',
+  lines,
+  ...overrides,
+});
+
+/** One lid for 5.00, with the SKU `LID`. As the shop's first product, its part is `PT-0001`. */
+export const product = (overrides: object = {}): CommandInput => ({
+  type: 'product.create',
+  id: 'PD',
+  sku: 'LID',
+  name: 'Lid',
+  priceCents: 500,
+  parts: [{ fileId: LID, quantity: 1 }],
+  ...overrides,
+});
+
+export class OrderShop extends ShopFixture {
+  /** @param spoolFields by default, filament costs 20.00 a kilogram */
+  constructor(spoolFields: object = { priceCents: 20_000 }) {
+    super();
+    this.do(
+      file('lid', { plates: [plate({ objectCount: 4 })] }),
+      file('box'),
+      printer('P1'),
+      spool('S1', { totalMg: 10_000_000, remainingMg: 10_000_000, ...spoolFields }),
+    );
+  }
+
+  order(id: string) {
+    const found = this.orders.get(id);
+    if (found === undefined) throw new Error(`no order ${id}`);
+    return { ...found, ...summariseOrder(this, found) };
+  }
+
+  stock(part = 'PT-0001') {
+    return this.parts.get(part)?.stock;
+  }
+
+  openJobs(): Job[] {
+    return [...this.jobs.values()].filter(({ completedAt }) => completedAt === null);
+  }
+
+  start(id: string): this {
+    if (this.printer('P1').state === 'plate') this.do({ type: 'printer.clear', id: 'P1' });
+    return this.do({ type: 'job.start', id, printer: 'P1', spool: 'S1', anyway: true }).advance(3_600_000);
+  }
+
+  /** Starts and finishes plates of a job. */
+  printPlates(id: string, plates = 1): this {
+    for (let count = 0; count < plates; count += 1) this.start(id).do({ type: 'job.finish', id });
+    return this;
+  }
+
+  /** Undoes an activity, by default the latest. */
+  undo(id = String(this.archive.activity.length)): this {
+    return this.do({ type: 'activity.undo', id });
+  }
+}
