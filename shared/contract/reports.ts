@@ -33,7 +33,7 @@ export const ReportQuery = ReportScope.safeExtend({
 });
 export type ReportQuery = z.output<typeof ReportQuery>;
 
-const Cost = z.object({
+export const Cost = z.object({
   cents: z.number().nullable().meta({ description: 'Hundredths of the currency. Null if unknown.' }),
   complete: z.boolean().meta({
     description: 'If false, a price or an amount is unknown. `cents` has what is known or guessed.',

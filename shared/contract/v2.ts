@@ -10,6 +10,7 @@ import { Scope } from '../domain/access/schema.ts';
 import { Source } from '../domain/prints/figures.ts';
 import { USAGE_QUESTIONS } from '../domain/prints/questions.ts';
 import { SPOOL_STATES } from '../domain/spools/warning.ts';
+import { OrderFigures } from './orders.ts';
 
 const text = z.string();
 const integer = z.int();
@@ -36,7 +37,12 @@ export const Print = z
   })
   .meta({ id: 'Print' });
 export const LibraryFile = z.object(SHAPES.files).meta({ id: 'File' });
-export const Order = z.object(SHAPES.orders).meta({ id: 'Order' });
+export const Order = z
+  .object({ ...SHAPES.orders, ...OrderFigures.partial().shape })
+  .meta({
+    id: 'Order',
+    description: 'The optional fields are computed, and are in every response to a GET.',
+  });
 export const User = z.object(SHAPES.users).meta({ id: 'User' });
 export const Token = z.object(SHAPES.tokens).meta({ id: 'Token' });
 

@@ -5,6 +5,7 @@ import type { Decision } from '../domain/dispatch/schema.ts';
 import { unique } from '../domain/text.ts';
 import type { Translator } from '../i18n/translator.ts';
 import { HOUR } from './hours.ts';
+import type { OrderObstacle } from './order-outlook.ts';
 import type { Obstacle, Outlook } from './outlook.ts';
 import type { Wait } from './planner.ts';
 
@@ -55,6 +56,21 @@ export function formatObstacle(translator: Translator, obstacle: Obstacle): stri
   return obstacle.printer === null
     ? reason.charAt(0).toLocaleUpperCase(locale) + reason.slice(1)
     : t('dispatch.obstacles.on', { printer: obstacle.printer, reason });
+}
+
+/** Says in a few words why an order has no expected finish. */
+export function formatOrderObstacle(translator: Translator, obstacle: OrderObstacle): string {
+  const { t, andList } = translator;
+  switch (obstacle.code) {
+    case 'unknownSku':
+      return t('estimate.obstacles.unknownSku', { skus: andList(obstacle.skus) });
+    case 'missing':
+      return t('estimate.obstacles.missing', { count: obstacle.count });
+    case 'noPrintTime':
+      return t('estimate.obstacles.noPrintTime');
+    default:
+      return formatObstacle(translator, obstacle);
+  }
 }
 
 /** `2 days late`, `≥ 3 h late` or `At risk`. Empty for a job that is on time. */

@@ -12,7 +12,7 @@ import { DAY } from './hours.ts';
 import type { Model, Need, PrinterState } from './model.ts';
 
 /** A job that cannot print counts as late this long before it is due. */
-const AT_RISK_MS = 3 * DAY;
+export const AT_RISK_MS = 3 * DAY;
 
 /** Why the forecast does not hold all of a job's copies. Only `beyond` resolves by itself. */
 export type Obstacle = Readonly<

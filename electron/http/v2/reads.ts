@@ -15,6 +15,7 @@ import { sendJson } from '../responses.ts';
 import { readAttention } from './attention.ts';
 import { KIND_OF, findRecord } from './collections.ts';
 import { readDispatch, readForecast } from './dispatch.ts';
+import { readOrder, readOrders, registerEstimates } from './orders.ts';
 import { listQuery, PAGING, readPage } from './pagination/list.ts';
 import { readPreflight } from './preflight.ts';
 import { readQueue, WaitingJob } from './queue.ts';
@@ -68,7 +69,11 @@ export function registerReads(app: ZodApp, changes: Pick<Workstation, 'watch'>):
         response: pageResponses(record),
       },
       handler: ({ query }, reply) =>
-        sendPage(reply, query, (shop, index) => readPage(shop, index, kind, query)),
+        sendPage(reply, query, (shop, index) =>
+          kind === 'orders'
+            ? readOrders(reply.request.workstation, query)
+            : readPage(shop, index, kind, query),
+        ),
     });
 
     app.get(`/api/v2/${kind}/:id`, {
@@ -78,7 +83,8 @@ export function registerReads(app: ZodApp, changes: Pick<Workstation, 'watch'>):
         querystring: ReadQuery,
         response: { 200: record, ...problems(404) },
       },
-      handler: async ({ workstation, params: { id }, query }) => {
+      handler: async ({ workstation, params: { id }, query }, reply) => {
+        if (kind === 'orders') return sendPage(reply, query, () => readOrder(workstation, id));
         await awaitConsistency(workstation, query.consistency);
         const found = findRecord(workstation.shop, kind, id);
         if (found === undefined)
@@ -87,6 +93,8 @@ export function registerReads(app: ZodApp, changes: Pick<Workstation, 'watch'>):
       },
     });
   }
+
+  registerEstimates(app, enqueue);
 
   app.get('/api/v2/settings', {
     schema: {

@@ -3,7 +3,6 @@ import { useRef, useSyncExternalStore } from 'react';
 import { shallow } from 'zustand/shallow';
 import { dispatchHalt } from '../../../shared/contract/health-messages.ts';
 import { type Agenda, agenda, forecast } from '../../../shared/dispatch/forecast.ts';
-import type { PlanInput } from '../../../shared/dispatch/model.ts';
 import { planDispatch, shopWait } from '../../../shared/dispatch/planner.ts';
 import { previewStarts } from '../../../shared/dispatch/preview.ts';
 import { TICK_MS } from '../../lib/clock.ts';
@@ -12,7 +11,7 @@ import { createSlicedStore, type SlicedStore } from '../../lib/sliced-store.ts';
 import { shareStructure } from '../../lib/structural-sharing.ts';
 import { getLiveShop, subscribeToLiveShop } from '../../store/live/use-live-shop.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
-import { availabilityKey, countAutomatic, toPlanInput } from './selectors.ts';
+import { availabilityKey, countAutomatic, type ShopInput, toPlanInput } from './selectors.ts';
 
 const getHalt = () => dispatchHalt(useReplica.getState().health);
 
@@ -44,7 +43,7 @@ const MAX_AGE_MS = 2.5 * TICK_MS;
  * Has no result until the records have loaded, since that of an empty shop would pass for the real one. The last result
  * is kept for the next screen that needs it.
  */
-export function storeOf<T>(compute: (input: PlanInput) => Generator<undefined, T>) {
+export function storeOf<T>(compute: (input: ShopInput) => Generator<undefined, T>) {
   let last: Readonly<{ inputs: readonly unknown[]; at: number; value: T }> | undefined;
   return createSlicedStore(function* () {
     if (useReplica.getState().index === null) return null;

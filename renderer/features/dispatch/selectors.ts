@@ -26,8 +26,11 @@ const printerKeys = weakMemo((printer: Printer) =>
   ),
 );
 
+/** The planner's input, with all the tables. */
+export type ShopInput = PlanInput & Readonly<{ shop: Shop }>;
+
 /** A phone's clock may be wrong, so a confirmation counts until the shop has voided it. */
-export function toPlanInput({ tables, statuses }: LiveShop, now: number): PlanInput {
+export function toPlanInput({ tables, statuses }: LiveShop, now: number): ShopInput {
   const printers = new Map(tables.printers);
   for (const printer of tables.printers.values()) {
     const { id, connection } = printer;

@@ -6,7 +6,7 @@ import { useMemo } from 'react';
 import { create } from 'zustand';
 import type { SessionState } from '../../../shared/contract/access.ts';
 import { type Allows, allowsFor } from '../../../shared/contract/requirements.ts';
-import { hasPeople } from '../../../shared/domain/access/permissions.ts';
+import { hasPeople, OWNER, type Principal } from '../../../shared/domain/access/permissions.ts';
 import { useOperators } from '../preferences/operator-store.ts';
 import { useReplica } from '../replica/replica-store.ts';
 
@@ -46,6 +46,12 @@ export function acceptSession(next: SessionState): boolean {
 }
 
 export const useIdentity = () => useAuth(({ session }) => session?.identity ?? null);
+
+/** Who this page's commands come from. */
+export function currentPrincipal(): Principal {
+  const { kind = 'owner', id = null } = useAuth.getState().session?.identity ?? {};
+  return kind === 'owner' || id === null ? OWNER : { kind, id };
+}
 
 export const useHasPeople = (): boolean => useReplica(({ tables }) => hasPeople(tables));
 

@@ -10,6 +10,7 @@ import { channels } from './channels.ts';
 import { controls } from './controls.ts';
 import { desktop } from './desktop.ts';
 import { dispatch } from './dispatch.ts';
+import { estimate } from './estimate.ts';
 import { fields } from './fields.ts';
 import { filament } from './filament.ts';
 import { files } from './files.ts';
@@ -61,6 +62,7 @@ export const de = {
   controls,
   desktop,
   dispatch,
+  estimate,
   fields,
   filament,
   files,

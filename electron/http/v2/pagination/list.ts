@@ -52,8 +52,9 @@ export async function readPage(
   index: number,
   kind: KindName,
   query: ListQuery,
+  toItem = (record: object) => present(shop, kind, record),
 ): Promise<string> {
-  const page = new Page(query.limit ?? DEFAULT_PAGE_SIZE, (record) => present(shop, kind, record));
+  const page = new Page(query.limit ?? DEFAULT_PAGE_SIZE, toItem);
   const cursor = query.cursor === undefined ? null : decodeCursor(kind, query.cursor);
   const { stages, rows, archive, matches } = listSource(shop, kind, query);
   const top = initialArchiveCursor(archive?.length ?? 0);

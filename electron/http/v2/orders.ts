@@ -1,0 +1,152 @@
+/** Adds the expected finish, progress and money to the orders that are read, and estimates unsaved ones. */
+import type { FastifyReply, FastifyRequest } from 'fastify';
+import type { z } from 'zod';
+import { EstimateResponse, type OrderFigures } from '../../../shared/contract/orders.ts';
+import { toReason } from '../../../shared/contract/preflight.ts';
+import { forecast } from '../../../shared/dispatch/forecast.ts';
+import { formatOrderObstacle } from '../../../shared/dispatch/messages.ts';
+import { estimateOrder, type OrderChange } from '../../../shared/dispatch/order-estimate.ts';
+import { type JobOutlooks, type OrderOutlook, orderOutlook } from '../../../shared/dispatch/order-outlook.ts';
+import { COMMANDS } from '../../../shared/domain/commands.ts';
+import type { State } from '../../../shared/domain/model.ts';
+import type { Order } from '../../../shared/domain/orders/schema.ts';
+import { type OrderSummary, summariseOrder } from '../../../shared/domain/orders/summary.ts';
+import type { Translator } from '../../../shared/i18n/translator.ts';
+import { runInSlices } from '../../api/clients/time-slices.ts';
+import { liveInput } from '../../api/live-input.ts';
+import type { Workstation } from '../../api/workstation-interface.ts';
+import { awaitConsistency } from '../consistency.ts';
+import type { ListQueue } from '../list-queue.ts';
+import type { ZodApp } from '../plugins/validation.ts';
+import { sendJson } from '../responses.ts';
+import { refusalToHttpError, translatorFor } from './errors.ts';
+import { type ListQuery, readPage } from './pagination/list.ts';
+import { IdParams, problems, ReadQuery } from './schemas.ts';
+
+type Input = Omit<ReturnType<typeof liveInput>, 'shop'> & Readonly<{ shop: State }>;
+
+/** The forecast takes a while, and must be of the same records as the orders. */
+async function withSnapshot<T>(workstation: Workstation, read: (input: Input) => Promise<T>): Promise<T> {
+  const { statuses, ...input } = liveInput(workstation);
+  const shop = input.shop.readSnapshot();
+  try {
+    return await read({ ...input, shop, statuses: new Map(statuses) });
+  } finally {
+    shop.end();
+  }
+}
+
+const toSeconds = (ms: number | null) => (ms === null ? null : Math.ceil(ms / 1_000));
+
+const toOutlook = (translator: Translator, { finishAt, lateMs, obstacle, ...rest }: OrderOutlook) => ({
+  expectedAt: finishAt,
+  ...rest,
+  lateSeconds: toSeconds(lateMs),
+  obstacle: obstacle && {
+    code: obstacle.code,
+    message: formatOrderObstacle(translator, obstacle),
+    job: 'job' in obstacle ? obstacle.job : null,
+    blockers: obstacle.code === 'blocked' ? obstacle.blockers.map((one) => toReason(translator, one)) : [],
+  },
+});
+
+function toFigures(translator: Translator, outlook: OrderOutlook, summary: OrderSummary): OrderFigures {
+  const { unknownSkus, cost, expectedCost, price, margin } = summary;
+  return {
+    ...toOutlook(translator, outlook),
+    wantedParts: summary.wanted,
+    goodParts: summary.good,
+    partsFromStock: summary.fromStock,
+    missingParts: summary.missing,
+    ...{ unknownSkus, cost, expectedCost, price, margin },
+  };
+}
+
+/** @param mayBeOpen false saves the forecast */
+async function presenter(input: Input, mayBeOpen: boolean): Promise<(order: Order) => Order & OrderFigures> {
+  const { shop, now } = input;
+  const outlooks: JobOutlooks | null = mayBeOpen ? { ...(await runInSlices(forecast(input))), now } : null;
+  const translator = translatorFor(shop);
+  return (order) => {
+    const outlook = orderOutlook(shop, order, outlooks);
+    if (outlook === null) throw new TypeError('the forecast lacks an open job');
+    return { ...order, ...toFigures(translator, outlook, summariseOrder(shop, order)) };
+  };
+}
+
+/** Resolves with JSON, or rejects with a 404. */
+export const readOrder = (workstation: Workstation, id: string): Promise<string> =>
+  withSnapshot(workstation, async (input) => {
+    const order = input.shop.orders.get(id);
+    if (order === undefined) throw refusalToHttpError({ code: 'notFound', params: { kind: 'order', id } });
+    return JSON.stringify((await presenter(input, order.state === 'open'))(order));
+  });
+
+/** Resolves with a page as JSON. */
+export const readOrders = (workstation: Workstation, query: ListQuery): Promise<string> =>
+  withSnapshot(workstation, async (input) => {
+    const index = workstation.appliedIndex;
+    const hasOpen = [...input.shop.orders.values()].some(({ state }) => state === 'open');
+    const present = await presenter(input, hasOpen);
+    return readPage(input.shop, index, 'orders', query, (order) => present(order as Order));
+  });
+
+const readEstimate = ({ workstation, caller }: FastifyRequest, change: OrderChange) =>
+  withSnapshot(workstation, async (input): Promise<EstimateResponse> => {
+    const estimate = await runInSlices(estimateOrder({ ...input, principal: caller.principal }, change));
+    const translator = translatorFor(input.shop);
+    if (!estimate.ok) throw refusalToHttpError(estimate.refusal, translator);
+    const { outlook, summary, toBuy, onceSupplied, makesLate } = estimate;
+    return {
+      ...toFigures(translator, outlook, summary),
+      toBuy,
+      onceSupplied: onceSupplied && toOutlook(translator, onceSupplied),
+      makesLate: makesLate.map(({ kind, id, dueAt, finishAt, lateMs }) => ({
+        ...{ kind, id, dueAt },
+        expectedAt: finishAt,
+        lateSeconds: toSeconds(lateMs),
+      })),
+    };
+  });
+
+export function registerEstimates(app: ZodApp, enqueue: ListQueue): void {
+  const send = async (
+    reply: FastifyReply,
+    { consistency }: z.output<typeof ReadQuery>,
+    change: OrderChange,
+  ) => {
+    await awaitConsistency(reply.request.workstation, consistency);
+    const read = async () => JSON.stringify(await readEstimate(reply.request, change));
+    return sendJson(reply, await enqueue(reply.raw, read));
+  };
+  const description = 'Nothing is saved, so it needs no `Idempotency-Key`. It is refused if saving would be.';
+  const response = { 200: EstimateResponse, ...problems(404, 409, 422) };
+  const { schema: created } = COMMANDS['order.create'];
+
+  app.post('/api/v2/orders/estimate', {
+    config: { permission: 'jobs.submit' },
+    schema: {
+      summary: 'Estimate a new order: its finish, its cost, the filament to buy and what it would make late.',
+      description,
+      querystring: ReadQuery,
+      body: created.partial({ customer: true }),
+      response,
+    },
+    handler: ({ query, body: { customer = '?', ...body } }, reply) =>
+      send(reply, query, { ...body, customer, type: 'order.create' }),
+  });
+
+  app.post('/api/v2/orders/:id/estimate', {
+    config: { permission: 'jobs.manage' },
+    schema: {
+      summary: 'Estimate a change to an order.',
+      description,
+      params: IdParams,
+      querystring: ReadQuery,
+      body: COMMANDS['order.edit'].schema.omit({ id: true }),
+      response,
+    },
+    handler: ({ params, query, body }, reply) =>
+      send(reply, query, { ...body, ...params, type: 'order.edit' }),
+  });
+}

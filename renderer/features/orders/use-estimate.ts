@@ -1,0 +1,47 @@
+import { useEffect, useState } from 'react';
+import { type Estimated, estimateOrder, type OrderChange } from '../../../shared/dispatch/order-estimate.ts';
+import { type CommandInput, CommandSchema } from '../../../shared/domain/commands.ts';
+import { indexed } from '../../../shared/domain/state/tables.ts';
+import { currentPrincipal } from '../../store/access/auth-store.ts';
+import { storeOf } from '../dispatch/plan-store.ts';
+
+/** Longer than the gap between the digits of a quantity. */
+const DEBOUNCE_MS = 200;
+
+type Result = Readonly<{ estimated: Estimated; now: number }>;
+
+/** Leaves out the customer and the note, which may still be blank and do not change the estimate. */
+function toChange(command: CommandInput | null) {
+  if (command?.type !== 'order.create' && command?.type !== 'order.edit') return undefined;
+  const customer = command.type === 'order.create' ? '?' : undefined;
+  return CommandSchema.safeParse({ ...command, customer, note: undefined }).data;
+}
+
+/**
+ * Estimates an unsaved order, and again whenever the shop changes. A new command cancels the work on the last one.
+ * @returns null if the command is not a valid order. While `isStale`, `result` is an earlier command's, or null.
+ */
+export function useEstimate(
+  command: CommandInput | null,
+): Readonly<{ result: Result | null; isStale: boolean }> | null {
+  const key = JSON.stringify(toChange(command) ?? null);
+  const [last, setLast] = useState<Readonly<{ key: string; result: Result | null }> | null>(null);
+  useEffect(() => {
+    const change = JSON.parse(key) as OrderChange | null;
+    if (change === null) return;
+    const store = storeOf(function* (input) {
+      const shop = yield* indexed(input.shop);
+      const estimated = yield* estimateOrder({ ...input, shop, principal: currentPrincipal() }, change);
+      return { estimated, now: input.now };
+    });
+    let unsubscribe: (() => void) | undefined;
+    const timer = setTimeout(() => {
+      unsubscribe = store.subscribe(() => setLast({ key, result: store.get() }));
+    }, DEBOUNCE_MS);
+    return () => {
+      clearTimeout(timer);
+      unsubscribe?.();
+    };
+  }, [key]);
+  return key === 'null' ? null : { result: last?.result ?? null, isStale: last?.key !== key };
+}

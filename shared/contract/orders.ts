@@ -1,0 +1,62 @@
+/** What `/api/v2` computes for an order, and the response of `POST /api/v2/orders/estimate`. */
+import { z } from 'zod';
+import { Reason } from './preflight.ts';
+import { Cost } from './reports.ts';
+
+const outlook = {
+  expectedAt: z.number().nullable().meta({
+    description:
+      'When the last part will be done or, once the order is ready, when it was. Null if there is an obstacle, or it is cancelled.',
+  }),
+  approximate: z
+    .boolean()
+    .meta({ description: 'It depends on a print whose end is a guess, such as a paused one.' }),
+  late: z.boolean().meta({ description: 'It misses its due date, or is due within three days and blocked.' }),
+  lateSeconds: z.int().nullable().meta({
+    description: 'Without `expectedAt`, the least that it can be. Null if it could still be on time.',
+  }),
+  obstacle: z
+    .object({ code: z.string(), message: z.string(), job: z.string().nullable(), blockers: z.array(Reason) })
+    .nullable()
+    .meta({
+      description:
+        "Why an open order has no `expectedAt`: `unknownSku`, `missing` parts, `noPrintTime`, or a job's obstacle in `/forecast`.",
+    }),
+};
+
+export const OrderFigures = z.object({
+  ...outlook,
+  wantedParts: z.int(),
+  goodParts: z.int().meta({ description: 'Printed or taken from stock.' }),
+  partsFromStock: z.int(),
+  missingParts: z.int().meta({ description: 'Neither good nor in a job. `requeue` queues them.' }),
+  unknownSkus: z.array(z.string()).readonly(),
+  cost: Cost.meta({ description: 'Ended prints, including failed ones, and parts from stock.' }),
+  expectedCost: Cost.meta({ description: "`cost`, and the remaining plates at today's prices." }),
+  price: Cost,
+  margin: Cost.meta({ description: '`price` less `expectedCost`. If not `complete`, an upper bound.' }),
+});
+export type OrderFigures = z.output<typeof OrderFigures>;
+
+export const EstimateResponse = OrderFigures.extend({
+  toBuy: z
+    .array(z.object({ material: z.string(), colour: z.string().nullable(), shortMg: z.int() }))
+    .readonly()
+    .meta({ description: 'The filament that the shop would lack only because of this order.' }),
+  onceSupplied: z.object(outlook).nullable().meta({
+    description:
+      'The outlook if the filament that the order waits for arrived now. Null if it waits for none.',
+  }),
+  makesLate: z
+    .array(
+      z.object({
+        kind: z.enum(['order', 'job']),
+        id: z.string(),
+        dueAt: z.number(),
+        expectedAt: z.number().nullable(),
+        lateSeconds: outlook.lateSeconds,
+      }),
+    )
+    .meta({ description: 'The orders, and the jobs without one, that are not late now but would be.' }),
+});
+export type EstimateResponse = z.output<typeof EstimateResponse>;

@@ -1,0 +1,149 @@
+/** Answers "can we deliver by Friday?" by saving an order in a copy of the shop, and comparing the two forecasts. */
+import type { Principal } from '../domain/access/permissions.ts';
+import { apply } from '../domain/apply.ts';
+import { type Command, CommandSchema } from '../domain/commands.ts';
+import type { Shortage } from '../domain/filaments/stock.ts';
+import type { Shortfall } from '../domain/jobs/allocation.ts';
+import type { Shop, State } from '../domain/model.ts';
+import type { Order } from '../domain/orders/schema.ts';
+import { type OrderSummary, summariseOrder } from '../domain/orders/summary.ts';
+import type { CommandResult, Refusal } from '../domain/results.ts';
+import { ShopOverlay } from '../domain/state/overlay.ts';
+import type { Id } from '../domain/text.ts';
+import { RULES_VERSION } from '../domain/versions.ts';
+import { forecast } from './forecast.ts';
+import type { PlanInput } from './model.ts';
+import { causedBy, purchasesFor, shortagesWith } from './order-filament.ts';
+import { type JobOutlooks, type OrderOutlook, orderOutlook } from './order-outlook.ts';
+import type { Outlook } from './outlook.ts';
+
+export type OrderChange = Extract<Command, { type: 'order.create' | 'order.edit' }>;
+
+/** `shop` must not change until the estimate is done. `principal` would save the order, with their permissions. */
+export type EstimateInput = Omit<PlanInput, 'shop'> &
+  Readonly<{ shop: State; principal?: Principal | undefined }>;
+
+/** Another order, or a job that belongs to none, with the outlook that it would have. */
+export type Delay = Pick<Outlook, 'finishAt' | 'late' | 'lateMs'> &
+  Readonly<{ kind: 'order' | 'job'; id: Id; dueAt: number }>;
+
+export type OrderEstimate = Readonly<{
+  ok: true;
+  /** As it would be saved, like `summary` and `outlook`. */
+  order: Order;
+  summary: OrderSummary;
+  outlook: OrderOutlook;
+  /** What the shop would lack only because of this order, for its own jobs or for others. */
+  toBuy: readonly Shortfall[];
+  /** The outlook if the filament that the order waits for arrived now. Null if it waits for none. */
+  onceSupplied: OrderOutlook | null;
+  /** What would be late, at once or with that filament, and is not late now. The earliest due date comes first. */
+  makesLate: readonly Delay[];
+}>;
+
+export type Estimated = OrderEstimate | Readonly<{ ok: false; refusal: Refusal }>;
+
+/** Changes nothing, and yields often so that the caller can run it in time slices. */
+export function* estimateOrder(input: EstimateInput, change: OrderChange): Generator<undefined, Estimated> {
+  const shop = new ShopOverlay(input.shop);
+  const answer = run(shop, change, input);
+  if (!answer.ok) return answer;
+  const order = shop.orders.get(answer.id);
+  if (order === undefined) throw new TypeError('an accepted order is missing');
+
+  const saved = yield* scenarioOf(shop, input);
+  const shortages = shortagesWith(shop, order.id, saved.jobs);
+  const toBuy = causedBy(order.id, input.shop, shortages);
+  yield;
+  const outlook = outlookIn(saved, order);
+  const supplied = outlook.obstacle && (yield* withFilament(shop, order, shortages, input));
+  return {
+    ok: true,
+    order,
+    summary: summariseOrder(shop, order),
+    outlook,
+    toBuy,
+    onceSupplied: supplied && outlookIn(supplied, order),
+    makesLate: yield* newlyLate(supplied ? [saved, supplied] : [saved], order, input),
+  };
+}
+
+function run(
+  shop: ShopOverlay,
+  command: Command,
+  { now, principal }: Pick<EstimateInput, 'now' | 'principal'>,
+): CommandResult {
+  const actor = { operator: '', workstation: '', ...(principal && { principal }) };
+  const { answer, changes, appends } = apply(shop, command, {
+    at: now,
+    index: 0,
+    version: RULES_VERSION,
+    actor,
+  });
+  shop.commit(changes, appends);
+  return answer;
+}
+
+/** A shop with its forecast. */
+type Scenario = JobOutlooks & Readonly<{ shop: Shop }>;
+
+function* scenarioOf(shop: Shop, input: EstimateInput): Generator<undefined, Scenario> {
+  const { jobs } = yield* forecast({ ...input, shop });
+  return { shop, jobs, now: input.now };
+}
+
+function outlookIn(scenario: Scenario, order: Order): OrderOutlook {
+  const outlook = orderOutlook(scenario.shop, order, scenario);
+  if (outlook === null) throw new TypeError('the forecast lacks an open job');
+  return outlook;
+}
+
+/** Returns null if the order lacks no filament. */
+function* withFilament(
+  saved: State,
+  order: Order,
+  shortages: readonly Shortage[],
+  input: EstimateInput,
+): Generator<undefined, Scenario | null> {
+  const purchases = purchasesFor(order.id, saved, shortages);
+  if (purchases.length === 0) return null;
+  const shop = new ShopOverlay(saved);
+  for (const purchase of purchases) {
+    const { data } = CommandSchema.safeParse(purchase);
+    if (data === undefined || !run(shop, data, { now: input.now }).ok) return null;
+  }
+  return yield* scenarioOf(shop, input);
+}
+
+function* newlyLate(
+  scenarios: readonly Scenario[],
+  order: Order,
+  input: EstimateInput,
+): Generator<undefined, Delay[]> {
+  const keyOf = ({ kind, id }: Delay) => `${kind}/${id}`;
+  const late = new Map(
+    scenarios
+      .toReversed()
+      .flatMap(lateIn)
+      .map((delay) => [keyOf(delay), delay]),
+  );
+  late.delete(`order/${order.id}`);
+  // This saves a forecast in a shop that is on time.
+  if (late.size === 0) return [];
+  for (const delay of lateIn(yield* scenarioOf(input.shop, input))) late.delete(keyOf(delay));
+  return [...late.values()].sort((a, b) => a.dueAt - b.dueAt);
+}
+
+function lateIn(scenario: Scenario): Delay[] {
+  const { orders, jobs } = scenario.shop;
+  const delays: Delay[] = [];
+  const add = (kind: Delay['kind'], id: Id, dueAt: number | null, outlook?: Outlook | OrderOutlook) => {
+    if (dueAt !== null && outlook?.late)
+      delays.push({ kind, id, dueAt, finishAt: outlook.finishAt, late: true, lateMs: outlook.lateMs });
+  };
+  for (const order of orders.values())
+    if (order.state === 'open') add('order', order.id, order.dueAt, outlookIn(scenario, order));
+  for (const { id, order, dueAt } of jobs.values())
+    if (order === null) add('job', id, dueAt, scenario.jobs.get(id));
+  return delays;
+}

@@ -1,0 +1,25 @@
+import type { Translation } from '../language.ts';
+import type { estimate as english } from '../en/estimate.ts';
+
+export const estimate: Translation<typeof english> = {
+  title: 'Schätzung',
+  finish: 'Voraussichtlich fertig',
+  now: 'Sofort',
+  onTime: 'Rechtzeitig',
+  ifSupplied: 'wenn das Filament heute eintrifft',
+  fromStock_one: '1 Teil aus dem Lager',
+  fromStock_other: '{{count}} Teile aus dem Lager',
+  working: 'Wird geschätzt…',
+  toBuy: 'Filament zu kaufen',
+  cost: 'Kosten',
+  margin: 'Marge {{amount}}',
+  makesLate: 'Verspätet sich dadurch',
+  nothing: 'Nichts',
+  more: '{{number}} weitere',
+  obstacles: {
+    unknownSku: 'Unbekannte SKU {{skus}}',
+    missing_one: '1 Teil ist nicht eingeplant',
+    missing_other: '{{count}} Teile sind nicht eingeplant',
+    noPrintTime: 'Keine Druckdauer',
+  },
+};
