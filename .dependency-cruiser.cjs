@@ -58,6 +58,7 @@ const MODULES = {
   'printers/drivers': [],
   'printers/simulator': ['printers/drivers/[^/]+/simulator', 'files/slicer'],
   'printers/drivers/[^/]+/simulator': ['printers/simulator', 'files/slicer'],
+  'files/folder': ['api', 'files/library', 'files/slicer'],
   'files/library': ['api', 'files/slicer', 'files/usage', 'cluster/transport/channel'],
   'files/slicer': [],
   'files/usage': ['api', 'files/slicer'],

@@ -15,6 +15,7 @@ import {
 } from '../../shared/domain/access/permissions.ts';
 import { ALL_COMMANDS } from '../../shared/domain/commands.ts';
 import { isPublicTable, TABLES } from '../../shared/domain/entities.ts';
+import { refuse } from '../../shared/domain/handler.ts';
 import type { LiveState, Shop, State } from '../../shared/domain/model.ts';
 import type { CommandResult, Refusal } from '../../shared/domain/results.ts';
 import { ENGLISH } from '../../shared/i18n/translator.ts';
@@ -146,6 +147,12 @@ export function authorize(
       const result = await workstation.manageChannels(request, author(undefined));
       if (!result.ok) unlessForbidden(result);
       return result;
+    },
+    async watchFolder(request) {
+      demand('settings.manage');
+      if (isRemote) return refuse({ code: 'badFolder', params: { problem: 'remote' } });
+      await confirmAdmin?.();
+      return unlessForbidden(await workstation.watchFolder(request, author(undefined)));
     },
     secretNames() {
       demand('secrets.manage');

@@ -2,6 +2,7 @@
 import type { CommandResult } from '../../shared/domain/results.ts';
 import type { CommandInput, InternalCommand } from '../../shared/domain/commands.ts';
 import type { Change, ArchiveAppend, LiveState } from '../../shared/domain/model.ts';
+import type { WatchRequest } from '../../shared/contract/folder.ts';
 import type { Health } from '../../shared/contract/health.ts';
 import type { LanChange, LanListener, LanResult } from '../../shared/contract/lan.ts';
 import type { MembershipAction, MembershipResult } from '../../shared/contract/membership.ts';
@@ -82,6 +83,11 @@ export interface Workstation {
    * with Unavailable or UnknownOutcome; retrying is safe.
    */
   manageChannels(action: ChannelAction, author?: Author): Promise<ChannelResult>;
+  /**
+   * Watches a folder on this workstation in place of any other. Reads every file in it first, which can take minutes.
+   * Refuses with `badFolder`. Rejects with Unavailable or UnknownOutcome; retrying is safe.
+   */
+  watchFolder(request: WatchRequest, author?: Author): Promise<CommandResult>;
   /** Absent if this workstation has no HTTP servers. */
   readonly lan?: LanControl;
   /** Absent if this workstation has no data directory. */

@@ -7,6 +7,7 @@ import { beforeTerminator, createProgram, toUsageError, UsageError } from '../pl
 import { openInBrowser } from '../platform/open-browser.ts';
 import { addAccessCommands } from './commands/access.ts';
 import { addBackupCommands } from './commands/backup.ts';
+import { addFolderCommands } from './commands/folder.ts';
 import { addImportExportCommands, formatFileErrors } from './commands/import-export.ts';
 import { addInspectCommand } from './commands/inspect.ts';
 import { addMemberCommands } from './commands/members.ts';
@@ -141,6 +142,7 @@ function buildProgram({ env, stdin, stdout, stderr, interruption }: CliEnvironme
   addPrintCommands(program, context);
   addTodayCommand(program, context);
   addLibraryCommands(program, context);
+  addFolderCommands(program, context);
   addImportExportCommands(program, context);
   addBackupCommands(program, context);
   addInspectCommand(program, context);

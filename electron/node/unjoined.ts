@@ -138,6 +138,7 @@ export function createUnjoinedWorkstation(ports: UnjoinedPorts): UnjoinedWorksta
     },
     setSecret: refuse,
     manageChannels: refuse,
+    watchFolder: refuse,
     manage,
     shop,
     appliedIndex: 0,

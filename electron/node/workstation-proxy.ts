@@ -55,6 +55,7 @@ export function createWorkstationProxy(first: Workstation): WorkstationProxy {
     manage: (...args) => inner.manage(...args),
     setSecret: (...args) => inner.setSecret(...args),
     manageChannels: (...args) => inner.manageChannels(...args),
+    watchFolder: (...args) => inner.watchFolder(...args),
     library: {
       add: (name, source, options) => inner.library.add(name, source, options),
       openContent: (id) => inner.library.openContent(id),

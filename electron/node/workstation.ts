@@ -25,6 +25,7 @@ import type { ControlJournal } from '../printers/control-journal.ts';
 import type { Journal } from '../printers/journal.ts';
 import { checkLiveStart } from '../printers/live-preflight.ts';
 import { PrinterService } from '../printers/service.ts';
+import { FolderWatcher } from '../files/folder/watcher.ts';
 import { BlobStore } from '../files/library/blob-store.ts';
 import { FileLibrary } from '../files/library/library.ts';
 import { Replicator, type ReplicatorPorts } from '../files/library/replicator.ts';
@@ -166,7 +167,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
   const { replica, membership, recovery, barrier } = core;
   const health = addHealth(services, options, core);
   const watchHealth = addHealthListeners(services, health);
-  const { library, replicator, secrets, printers, notifications } = addFeatures(
+  const { library, replicator, secrets, printers, notifications, folder } = addFeatures(
     services,
     options,
     core,
@@ -211,6 +212,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     printers,
     setSecret: (...args) => secrets.set(...args),
     manageChannels: (...args) => notifications.manage(...args),
+    watchFolder: (...args) => folder.choose(...args),
     resultsByKeyPrefix: (prefix) => replica.resultsByKeyPrefix(prefix),
     async manage(action, operator, principal) {
       const author = { operator, principal };
@@ -540,6 +542,7 @@ function addFeatures(
   const { node: self, log } = options;
   const loopbackOnly = options.noAuth === true;
   const common = { self, shop: () => replica.shop, submit, barrier, loopbackOnly, log };
+  const [isSuperseded, now] = [() => recovery.isSuperseded, () => performance.now()];
   const libraryPorts: ReplicatorPorts = {
     ...common,
     channel: transport.channel('library'),
@@ -569,7 +572,7 @@ function addFeatures(
       findPrint: (id) => common.shop().prints.get(id) ?? common.shop().archive.prints.get(id),
       controls: options.controls,
       clock,
-      isSuperseded: () => recovery.isSuperseded,
+      isSuperseded,
       drivers: DRIVERS,
       discover: () => discovery.search(),
       readSecret: (name) => secrets.read(name),
@@ -590,10 +593,11 @@ function addFeatures(
       photo: async (print) => (await printers.printPhoto(print))?.bytes ?? null,
       picture: (...args) => printers.picture(...args),
       secrets,
-      now: () => performance.now(),
+      now,
     }),
   );
-  return { library, replicator, secrets, printers, notifications };
+  const folder = services.add(new FolderWatcher({ ...common, library, isSuperseded, now }));
+  return { library, replicator, secrets, printers, notifications, folder };
 }
 
 function createRollingRestart(

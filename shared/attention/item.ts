@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { WorkstationWarning } from '../contract/health.ts';
 import { PrinterProblem } from '../contract/printer-status.ts';
+import { FolderProblem, RejectedFile } from '../domain/folder/schema.ts';
 import { AttemptReason } from '../domain/printers/connection.ts';
 import { PrinterFault } from '../domain/printers/machine.ts';
 import { USAGE_QUESTIONS } from '../domain/prints/questions.ts';
@@ -148,6 +149,19 @@ export const ITEM_SCHEMAS = [
     ),
   }),
   item('approval', ['approve'], 'A job waits for approval.', { customer: z.string() }),
+  item('folder', ['openSettings'], 'Nothing is taken from a watched folder.', {
+    path: z.string(),
+    reason: z.enum([...FolderProblem.options, 'abandoned']),
+  }),
+  item('notImported', ['dismiss'], 'A file in a watched folder cannot be added to the library.', {
+    source: Named,
+    reason: RejectedFile.shape.reason,
+  }),
+  item('notQueued', ['createJob'], 'A plate from a watched folder needs a person to create its job.', {
+    source: Named,
+    plateIndex: z.int(),
+    missing: z.array(z.enum(['material', 'weightMg'])),
+  }),
   item('late', ['openJobs'], 'Jobs that are late, or are expected to be.', { jobs: z.array(Named) }),
   item('unfit', ['openJobs'], 'Jobs that fit no printer.', { jobs: z.array(Named) }),
   item('staffedHours', ['setHours'], 'The forecast assumes that someone is always there.', {}),

@@ -4,6 +4,7 @@ import type { PrinterStatus } from '../contract/printer-status.ts';
 import type { Permission } from '../domain/access/permissions.ts';
 import type { Shop } from '../domain/model.ts';
 import { byId } from '../domain/text.ts';
+import { folderItems } from './folder.ts';
 import { type AttentionItem, ITEM_SCHEMAS, type ItemKind, SEVERITIES } from './item.ts';
 import type { AttentionPlan } from './plan.ts';
 import { printerItems } from './printers.ts';
@@ -51,6 +52,7 @@ export function attentionItems(input: AttentionInput): AttentionItem[] {
   return [
     ...ofPrinters,
     ...queueItems(shop, plan, new Set(covered)),
+    ...folderItems(shop, health),
     ...(health ? workstationItems(health) : []),
   ]
     .filter(({ kind }) => ASKED_OF[kind] === undefined || allows(ASKED_OF[kind]))

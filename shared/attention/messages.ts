@@ -13,7 +13,7 @@ export type ItemText = Readonly<{
   title: string;
   /** The reason or the next step. May be empty. */
   detail: string;
-  /** The full name of the print or job that it concerns, or empty. */
+  /** The full name of the print, job, file or folder that it concerns, or empty. */
   file: string;
 }>;
 
@@ -49,13 +49,14 @@ const formatProblem = (translator: Translator, problem: AttemptReason) =>
 
 export function formatItem(translator: Translator, item: AttentionItem): ItemText {
   const [title, detail = ''] = titleAndDetail(translator, item);
-  const file =
-    'print' in item
-      ? item.print?.name
-      : item.kind === 'start' || item.kind === 'notStarted'
-        ? item.job.name
-        : '';
-  return { title, detail, file: file ?? '' };
+  return { title, detail, file: fileOf(item) };
+}
+
+function fileOf(item: AttentionItem): string {
+  if ('print' in item) return item.print?.name ?? '';
+  if (item.kind === 'start' || item.kind === 'notStarted') return item.job.name;
+  if (item.kind === 'notImported' || item.kind === 'notQueued') return item.source.name;
+  return item.kind === 'folder' ? item.path : '';
 }
 
 /** The subject and the title in one line: `MK4S-1: Out of filament`. */
@@ -143,6 +144,14 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
       ];
     case 'approval':
       return [t('attention.titles.approval'), item.customer];
+    case 'folder':
+      return [t('folder.items.folder'), t(`folder.problems.${item.reason}`)];
+    case 'notImported':
+      return [t('folder.items.notImported'), t(`folder.reasons.${item.reason}`)];
+    case 'notQueued': {
+      const [first, second] = item.missing;
+      return [t('folder.items.notQueued'), first && t(`folder.missing.${second ? 'both' : first}`)];
+    }
     case 'late':
     case 'unfit':
     case 'held':

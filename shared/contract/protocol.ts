@@ -19,6 +19,7 @@ import {
   type TableName,
   PUBLIC_TABLES,
 } from '../domain/model.ts';
+import { FolderPath } from '../domain/folder/schema.ts';
 import { Id, line } from '../domain/text.ts';
 import type { CommandResult } from '../domain/results.ts';
 import {
@@ -161,6 +162,8 @@ export const Requests = {
   backup: request(BackupAction).returns<BackupResult>(),
   /** Manages notification channels. It is not a command, because it may carry a secret. */
   channels: request(ChannelAction).returns<ChannelResult>(),
+  /** Chooses this workstation's watched folder. The desktop app ignores `path`, and shows a dialog. Can take minutes. */
+  watchFolder: request(z.object({ path: FolderPath.optional() })).returns<CommandResult>(),
   /** Saves or removes a printer's connection. It is not a command, because it carries a secret. */
   setConnection: request(
     z.object({

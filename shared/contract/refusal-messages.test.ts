@@ -104,6 +104,8 @@ const EXAMPLES: { [C in RefusalCode]: Extract<Refusal, { code: C }> } = {
   duplicateName: { code: 'duplicateName', params: { name: 'Ada' } },
   lastAdmin: { code: 'lastAdmin', params: { name: 'Ada' } },
   noCredential: { code: 'noCredential', params: { name: 'Ada' } },
+  badFolder: { code: 'badFolder', params: { problem: 'missing' } },
+  notWatched: { code: 'notWatched', params: {} },
   shopKeyMissing: { code: 'shopKeyMissing', params: {} },
   notUndoable: { code: 'notUndoable', params: { activity: '7' } },
   changedSince: { code: 'changedSince', params: { kind: 'spool', id: 'S-1' } },

@@ -112,6 +112,8 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
   oneWeight: ({ t }, { spool }) => t('refusals.oneWeight', { spool }),
   oneId: ({ t, number }, { count }) => t('refusals.oneId', { spools: number(count) }),
   notInQueue: ({ t }, { job }) => t('refusals.notInQueue', { job }),
+  badFolder: ({ t }, { problem }) => t(`folder.problems.${problem}`),
+  notWatched: ({ t }) => t('folder.refusal'),
   fileInUse: ({ t }, { name, job }) => t('refusals.fileInUse', { name, job }),
   fileNeeded: ({ t }, { name, kind, user }) => t(`refusals.fileNeeded.${kind}`, { name, user }),
   orderState: ({ t }, { order, state }) => t(`refusals.orderState.${state}`, { order }),

@@ -335,7 +335,7 @@ describe('invariants after every command', () => {
         // The Spoolman API deletes vendors, which no other record refers to by id.
         for (const table of TABLES.filter((name) => name !== 'vendors')) {
           for (const entity of shop[table].values()) {
-            const createdAt = 'createdAt' in entity ? entity.createdAt : 0;
+            const createdAt = 'createdAt' in entity ? Number(entity.createdAt) : 0;
             const key = `${table}/${entity.id}`;
             expect(known.get(key) ?? createdAt).toBe(createdAt);
             known.set(key, createdAt);
@@ -505,7 +505,7 @@ describe('undo', () => {
     // Nor do they have a tray to add a spool from. See printers/slot-links.test.ts.
     // Nor an outside print to assign. See prints/correction.test.ts.
     const all = Object.keys(Commands).filter(
-      (type) => !type.startsWith('file.') && type !== 'printer.addSpool' && type !== 'print.assign',
+      (type) => !/^(?:file|folder)\./.test(type) && type !== 'printer.addSpool' && type !== 'print.assign',
     );
     const permanent = [
       'settings.edit',

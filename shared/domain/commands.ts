@@ -45,6 +45,7 @@ import {
   weighSpool,
 } from './spools/handlers.ts';
 import { addFile, addHolder, deleteFile, editFile, evictFile, removeHolder } from './files/handlers.ts';
+import * as folder from './folder/handlers.ts';
 import { deleteField, replaceFields, saveField } from './spoolman/extra-fields.ts';
 import { addFilament, deleteFilament, updateFilament } from './spoolman/filaments.ts';
 import { renameLocation, renameValue } from './spoolman/rename.ts';
@@ -148,6 +149,9 @@ export const COMMANDS = {
   'dispatch.pause': pauseDispatch,
   'file.edit': editFile,
   'file.delete': deleteFile,
+  'folder.stop': folder.stopWatching,
+  'folder.include': folder.includeExisting,
+  'folder.dismiss': folder.dismissFile,
   'activity.undo': undoActivity,
   'settings.edit': editSettings,
 } as const;
@@ -233,6 +237,10 @@ const INTERNAL_COMMANDS = {
   'file.addHolder': addHolder,
   'file.removeHolder': removeHolder,
   'file.evict': evictFile,
+  'folder.watch': folder.watchFolder,
+  'folder.skip': folder.skipFiles,
+  'folder.report': folder.reportFolder,
+  'folder.import': folder.importFile,
   'printer.connect': connectPrinter,
   'printer.assign': assignOwners,
   'printer.identify': identifyPrinter,

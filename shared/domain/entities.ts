@@ -6,6 +6,7 @@ import { z } from 'zod';
 import { type FieldMap, managed, type RecordOf, storedShape, type StoredShape } from './fields.ts';
 import { filamentFields } from './filaments/schema.ts';
 import { fileFields } from './files/schema.ts';
+import { seenFileFields, watchedFolderFields } from './folder/schema.ts';
 import { jobFields } from './jobs/schema.ts';
 import { orderFields, partFields, productFields } from './orders/schema.ts';
 import { printerFields } from './printers/schema.ts';
@@ -49,6 +50,7 @@ const PRIVATE = {
   channels: { fields: channelFields },
   outbox: { fields: outboxFields },
   alerts: { fields: alertFields },
+  seenFiles: { fields: seenFileFields },
 };
 
 /** Adds the tables whose changes the activity log does not list. */
@@ -60,6 +62,7 @@ const ALL_TABLES = {
   vendors: { fields: vendorFields },
   extraFields: { fields: extraFieldFields },
   spoolmanSettings: { fields: spoolmanSettingFields },
+  watchedFolders: { fields: watchedFolderFields },
   users: { idPrefix: 'U', fields: userFields },
   tokens: { idPrefix: 'T', fields: tokenFields },
   ...PRIVATE,

@@ -130,6 +130,8 @@ export type Refusal =
   /** An order or a minimum stock decides how many parts the job prints. */
   | RefusalOf<'ownedJob', { job: Id }>
   | RefusalOf<'lastCopies', { name: string }>
+  | RefusalOf<'badFolder', { problem: 'missing' | 'unreadable' | 'relative' | 'remote' }>
+  | RefusalOf<'notWatched', Readonly<Record<string, never>>>
   | RefusalOf<'forbidden', { permission: Permission }>
   | RefusalOf<'duplicateName', { name: string }>
   | RefusalOf<'firstAdmin', Readonly<Record<string, never>>>

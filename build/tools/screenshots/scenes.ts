@@ -4,6 +4,7 @@ import { CHANNELS } from './scenes/channels.ts';
 import { CONNECT } from './scenes/connect.ts';
 import { DIALOGS } from './scenes/dialogs.ts';
 import { FILES } from './scenes/files.ts';
+import { FOLDER } from './scenes/folder.ts';
 import { FORMS } from './scenes/forms.ts';
 import { IMPORTS } from './scenes/imports.ts';
 import { MATERIALS } from './scenes/materials.ts';
@@ -21,6 +22,7 @@ import { SCHEDULE } from './scenes/schedule.ts';
 export const SCENES: readonly Scene[] = [
   ...SCREENS,
   ...FILES,
+  ...FOLDER,
   ...LIVE,
   ...SCHEDULE,
   ...PARTS,

@@ -17,6 +17,7 @@ import { truncateCommand } from './truncate-command.ts';
 import { formatIssues } from './format-issues.ts';
 import { toFailure } from './failures.ts';
 import { fileToSave, previewImport, recordingToSave, type Saver } from './files.ts';
+import { chooseWatchedFolder } from './folder.ts';
 import { readPage } from './pages.ts';
 import { readRecord } from './read-record.ts';
 import { readReport } from './reports.ts';
@@ -169,6 +170,10 @@ export function createClientConnection(
     backup: (id, action) =>
       runRequest<'backup'>(id, () =>
         runBackupAction(workstation('backups.manage').backups, action, port.choosePath),
+      ),
+    watchFolder: (id, { path }) =>
+      runRequest<'watchFolder'>(id, () =>
+        chooseWatchedFolder(workstation('settings.manage'), path, port.choosePath),
       ),
     setConnection: (id, { printer, connection, operator }) =>
       runRequest<'setConnection'>(id, () =>

@@ -46,6 +46,11 @@ export type LibraryPorts = Readonly<{
   log: Logger;
 }>;
 
+/** Inspects a parsed upload before it is stored. If it rejects, so does `add`, and nothing is kept. */
+export type UploadCheck = (
+  copy: Pick<Upload, 'path' | 'hash'> & Pick<LibraryFile, 'format'>,
+) => Promise<void>;
+
 export class FileLibrary implements Library {
   readonly #ports: LibraryPorts;
   readonly #store: BlobStore;
@@ -78,7 +83,11 @@ export class FileLibrary implements Library {
     });
   }
 
-  async add(name: string, source: AsyncIterable<Uint8Array>, options: AddOptions = {}): Promise<AddedFile> {
+  async add(
+    name: string,
+    source: AsyncIterable<Uint8Array>,
+    options: AddOptions & Readonly<{ check?: UploadCheck }> = {},
+  ): Promise<AddedFile> {
     const fileName = parseFileName(name);
     const { sizeBytes } = options;
     checkSize(sizeBytes ?? 0);
@@ -89,6 +98,7 @@ export class FileLibrary implements Library {
       .withUpload(checkedSource(source, sizeBytes, this.#signal), async (upload) => {
         // One at a time, to bound the memory and the share of the event loop that parsing takes.
         const sliced = await this.#locked('parser', () => parseUpload(upload.path));
+        await options.check?.({ ...upload, format: sliced.metadata.format });
         return this.#locked(upload.hash, () => this.#register(fileName, upload, sliced, options));
       })
       .catch(rethrow);

@@ -54,3 +54,11 @@ export function isTruncated(gcode: string, lacksFooter: boolean | null): boolean
     LAYER_CHANGE.test(ending) || FOOTER.test(gcode) || (EXTRUSION.test(ending) && !reportsProgress);
   return !(isPastStart && hasEndCode) && (lacksFooter || reportsProgress || ending.search(UNDER_WAY) === 0);
 }
+
+/** Whether something shows that the program is over. `isTruncated` also lets a program pass that shows nothing. */
+export function reachesEnd(gcode: string): boolean {
+  const ending = afterLastLayer(gcode);
+  if (FINISHED.test(ending) || endsWithFooter(ending)) return true;
+  // Start code also turns things off.
+  return EXTRUSION.test(gcode) && END_CODE.test(fromLast(WORK, ending));
+}

@@ -11,8 +11,6 @@ import { formatRefusal } from '../../../shared/contract/refusal-messages.ts';
 import { nameOf, principalId } from '../../../shared/domain/access/permissions.ts';
 import { apply } from '../../../shared/domain/apply.ts';
 import { CommandSchema, type SingleInput } from '../../../shared/domain/commands.ts';
-import { MATERIALS } from '../../../shared/domain/filaments/schema.ts';
-import { findPlate, missingFromPlate } from '../../../shared/domain/jobs/files.ts';
 import type { State } from '../../../shared/domain/model.ts';
 import { ShopFacts } from '../../../shared/domain/preflight/facts.ts';
 import { slicingBlocker } from '../../../shared/domain/preflight/job-blockers.ts';
@@ -21,6 +19,7 @@ import type { Refusal } from '../../../shared/domain/results.ts';
 import { RULES_VERSION } from '../../../shared/domain/versions.ts';
 import { ENGLISH } from '../../../shared/i18n/translator.ts';
 import { LibraryError } from '../../api/library-interface.ts';
+import { jobFieldsFromName } from '../../api/uploaded-job.ts';
 import { Unavailable, UnknownOutcome } from '../../api/workstation-interface.ts';
 import type { Logger } from '../../platform/logging/logger.ts';
 import { createConcurrencyLimit } from '../concurrency-limit.ts';
@@ -170,28 +169,15 @@ function registerUploads(app: FastifyInstance): void {
   });
 }
 
-/** The name is all that every slicer lets a sender type. */
-const ANY_COLOUR = /(?<![a-z])any[ _-]?colou?r(?![a-z])/i;
-
 function jobFor({ file, name }: UploadForm, requestedPlate: number | undefined): SingleInput {
   // G-code holds one plate, whichever number it had in the slicer.
   const plateIndex = file.format === '3mf' ? requestedPlate : undefined;
-  const plate = findPlate(file, plateIndex);
-  const material = plate && missingFromPlate(plate).includes('material') ? materialIn(name) : undefined;
   return {
     type: 'job.create',
     fileId: file.id,
     ...(plateIndex && { plateIndex }),
-    ...(material && { material }),
-    ...(ANY_COLOUR.test(name) && { anyColour: true }),
+    ...jobFieldsFromName(file, name, plateIndex),
   };
-}
-
-/** The one material that a file name mentions. Two letters are not enough: `PC case` need not be polycarbonate. */
-function materialIn(name: string): string | undefined {
-  const words = name.toUpperCase().split(/\P{L}+/u);
-  const [only, another] = MATERIALS.filter((material) => material.length > 2 && words.includes(material));
-  return another === undefined ? only : undefined;
 }
 
 async function submit({ workstation }: FastifyRequest, { command, key }: Submission): Promise<void> {

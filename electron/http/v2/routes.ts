@@ -9,6 +9,7 @@ import { type EventsOptions, registerEvents } from './events.ts';
 import { examples } from './examples.ts';
 import { registerExports } from './exports.ts';
 import { registerFiles } from './files.ts';
+import { registerFolder } from './folder.ts';
 import { registerImports } from './imports.ts';
 import { registerLanAccess } from './lan-access.ts';
 import { registerPrintFiles } from './print-files.ts';
@@ -40,7 +41,7 @@ was read; \`/api/v2/events?after=INDEX\` streams later changes.
 parameter, is a 400 that names it in \`errors\`.
 
 **Retries.** Writes need an \`Idempotency-Key\` header, except for uploads, backups, sessions, people, tokens, secrets,
-channels, and printer connections and control. A 503 means that nothing changed. After a 504 or a lost
+channels, choosing a watched folder, and printer connections and control. A 503 means that nothing changed. After a 504 or a lost
 response, retry with the same key: the write is applied only once.
 
 **Examples.** Run them in order (step01, step02, ...) against an empty shop to get the responses shown.`;
@@ -69,6 +70,7 @@ export function registerV2(
     registerWrites(scope);
     registerEvents(scope, shared, options);
     registerFiles(scope);
+    registerFolder(scope);
     registerPrinters(scope);
     registerPrintFiles(scope);
     registerBackups(scope);

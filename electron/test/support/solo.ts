@@ -181,6 +181,11 @@ export function createSolo(): Solo {
       const { createTestService } = await import('../../notifications/testing/service.ts');
       return createTestService(tables, (command, by) => run(command, undefined, by)).manage(action, author);
     },
+    // Nothing is read or watched.
+    watchFolder: ({ path, includeExisting = false }, author) =>
+      Promise.resolve().then(() =>
+        run({ type: 'folder.watch', workstation: self.id, path, includeExisting }, undefined, author),
+      ),
     report: (command, operator) => run(command, undefined, { operator }),
     resultsByKeyPrefix: (prefix) =>
       new Map(

@@ -166,6 +166,8 @@ const CASES: {
   duplicateName: [[job, { code: 'duplicateName', params: { name: 'Ada' } }, null]],
   lastAdmin: [[job, { code: 'lastAdmin', params: { name: 'Ada' } }, null]],
   noCredential: [[job, { code: 'noCredential', params: { name: 'Ada' } }, null]],
+  badFolder: [[job, { code: 'badFolder', params: { problem: 'missing' } }, null]],
+  notWatched: [[job, { code: 'notWatched', params: {} }, null]],
   shopKeyMissing: [[job, { code: 'shopKeyMissing', params: {} }, null]],
   notUndoable: [[job, { code: 'notUndoable', params: { activity: '7' } }, null]],
   changedSince: [[job, { code: 'changedSince', params: { kind: 'spool', id: 'S-1' } }, null]],

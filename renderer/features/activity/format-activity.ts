@@ -26,7 +26,8 @@ export function formatActivity(translator: Translator, activity: Activity, origi
 }
 
 /** Activities that come from a printer's reports, not from a person. */
-const AUTOMATIC = /^(?:job\.dispatch|print\.(?!(?:correct|assign|fail|cancel)$)|printer\.(?:run|identify))/;
+const AUTOMATIC =
+  /^(?:job\.dispatch|folder\.import|print\.(?!(?:correct|assign|fail|cancel)$)|printer\.(?:run|identify))/;
 
 /** Returns the operator, or names the workstation if there is none. A token is marked, so it cannot pass for a person. */
 export function formatActor({ t }: Translator, who: Actor & Partial<Pick<Activity, 'action'>>): string {
@@ -191,6 +192,13 @@ const addedSpools: ActionFormatter = ({ translator: { t, number } }, activity) =
     ? t('activity.phrases.addedSpools', { number: number(ids.length), first, last })
     : t('activity.phrases.added.spools', { id: first });
 };
+
+const importedFromFolder: ActionFormatter = ({ translator: { t, andList } }, { changes }) =>
+  t('folder.imported', {
+    jobs: andList(
+      changes.flatMap(({ table, id, before }) => (table === 'jobs' && before === null ? jobName(id) : [])),
+    ),
+  });
 
 const weighed: ActionFormatter = ({ translator }, activity) => {
   const change = find(activity, 'spools');
@@ -405,6 +413,7 @@ const FORMATTERS: Readonly<Record<string, ActionFormatter>> = {
   'filament.edit': edited('filaments'),
   'spool.create': addedSpools,
   'spool.edit': edited('spools'),
+  'folder.import': importedFromFolder,
   'spool.weigh': weighed,
   'spool.move': moved,
   'spool.link': moved,

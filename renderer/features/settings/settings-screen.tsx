@@ -21,6 +21,7 @@ import { TabletSettings } from '../access/tablet-settings.tsx';
 import { TokenSettings } from '../access/token-settings.tsx';
 import { BackupsSection } from '../backups/backups-section.tsx';
 import { ChannelsSection } from '../channels/channels-section.tsx';
+import { FolderSettings } from '../files/folder-settings.tsx';
 import { About, BrowserAbout } from './about.tsx';
 import { NotificationSettings, StartAtLoginSetting } from './app-settings.tsx';
 import { Appearance } from './appearance.tsx';
@@ -99,7 +100,12 @@ function useSections(request: DesktopRequestFn): Readonly<Record<SettingsSection
     ),
     people: managesAccess && <PeopleSettings />,
     tablets: managesAccess && <TabletSettings />,
-    integrations: managesAccess && <IntegrationSettings />,
+    integrations: managesAccess && (
+      <>
+        <IntegrationSettings />
+        <FolderSettings />
+      </>
+    ),
     api: managesAccess && <TokenSettings />,
     backups: loaded && allows('backups.manage') && <BackupsSection />,
     data: loaded && allows('data.export') && <DataSettings />,

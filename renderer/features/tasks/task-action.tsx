@@ -118,6 +118,15 @@ function Action({ item }: Readonly<{ item: AttentionItem }>): ReactNode {
       );
     case 'approval':
       return <Approval id={id} />;
+    case 'folder':
+      return (
+        <Allowed needs="folder.stop">
+          <Open href={settingsHref('integrations')} />
+        </Allowed>
+      );
+    case 'notImported':
+    case 'notQueued':
+      return <FromFolder item={item} />;
     case 'usage':
       return (
         <Opens needs="print.correct" dialog={{ form: 'print.show', id: item.print.id }}>
@@ -173,6 +182,23 @@ function Faulty({ printer }: Readonly<{ printer: string }>) {
   const isHalted = useLivePrinter(printer, ({ status }) => status?.state === 'error');
   const open = <Open href={routeHref('printers', printer)} />;
   return isHalted ? <RestartFirmware printer={printer}>{open}</RestartFirmware> : open;
+}
+
+function FromFolder({ item }: Readonly<{ item: ItemOf<'notImported' | 'notQueued'> }>) {
+  const { t } = useTranslator();
+  const fileId = item.source.id;
+  return (
+    <>
+      {item.kind === 'notQueued' && (
+        <Opens needs="job.create" dialog={{ form: 'job.create', fileId, plateIndex: item.plateIndex }}>
+          {t('folder.createJob')}
+        </Opens>
+      )}
+      <Runs needs="folder.dismiss" command={{ type: 'folder.dismiss', file: fileId }}>
+        {t('folder.ignore')}
+      </Runs>
+    </>
+  );
 }
 
 function showJobs(subset: JobSubset): void {

@@ -16,6 +16,7 @@ const ICONS = { trouble: TriangleAlert, task: CircleAlert, notice: Info };
 /** The screen on which an item belongs, if it is not about one printer. */
 function screenOf({ action, kind }: AttentionItem): Screen {
   if (action === 'openSettings') return 'settings';
+  if (kind === 'notImported' || kind === 'notQueued') return 'files';
   if (kind === 'stock') return 'filament';
   if (kind === 'unreachable' || kind === 'controlOff') return 'printers';
   return action === 'openShop' || action === 'admit' ? 'shop' : 'jobs';

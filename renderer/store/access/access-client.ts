@@ -39,6 +39,8 @@ export type AccessClient = Readonly<{
   manage: (action: AccessAction) => Promise<Answer<Readonly<{ token?: string }>>>;
   /** Changes or reads this workstation's LAN access. */
   lan: (change?: LanChange, listener?: LanListener) => Promise<Answer<Readonly<{ status: LanStatus }>>>;
+  /** Chooses this workstation's watched folder. The desktop app asks for the path itself. */
+  watchFolder: (path?: string) => Promise<Answer>;
   /** Manages notification channels, and returns them all. */
   channels: (action: ChannelAction) => Promise<Answer<Readonly<{ channels: readonly ChannelView[] }>>>;
 }>;
@@ -92,6 +94,13 @@ export function createAccessClient(transport: Pick<Transport, 'request'>, inApp:
         if (!result.ok) return failed(formatRefusal(translator(), result.refusal));
         return result.problem === null ? result : failed(formatDeliveryProblem(translator(), result.problem));
       }, requestFailed),
+    watchFolder: (path) =>
+      transport
+        .request('watchFolder', { path })
+        .then(
+          (result) => (result.ok ? result : failed(formatRefusal(translator(), result.refusal))),
+          requestFailed,
+        ),
     lan: (change, listener) =>
       transport
         .request('lan', { change, listener })

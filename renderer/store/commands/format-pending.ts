@@ -38,8 +38,11 @@ function formatTarget({ t, printerName }: Translator, command: CommandInput): st
     case 'activity.undo':
       return t('shell.pending.subject.undo');
     case 'dispatch.pause':
+    case 'folder.stop':
+    case 'folder.include':
     case 'settings.edit':
       return t('shell.pending.subject.settings');
+    case 'folder.dismiss':
     case 'file.edit':
     case 'file.delete':
       return t('shell.pending.subject.file');

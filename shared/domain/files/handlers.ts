@@ -21,6 +21,15 @@ export function fileIdsOf(job: Job): Id[] {
   return [job, ...job.alternateFiles].flatMap(({ fileId }) => fileId ?? []);
 }
 
+/** A job for a plate answers the question that a watched folder left open. */
+export function markQueued(draft: Draft, { fileId, plateIndex }: Job): void {
+  const file = fileId === null ? undefined : draft.get('files', fileId);
+  if (file?.unqueuedPlates.length)
+    edit(draft, 'files', file.id, {
+      unqueuedPlates: file.unqueuedPlates.filter((one) => one !== plateIndex),
+    });
+}
+
 export const editFile = command(
   {
     permission: 'files.manage',

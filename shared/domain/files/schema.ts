@@ -51,6 +51,10 @@ export const fileFields = {
     description: 'The IDs of the workstations that have a verified copy on disk.',
     derived: true,
   }),
+  unqueuedPlates: managed(z.array(Count).default([]), {
+    description: 'Plates from a watched folder that wait for a person to create their job.',
+    derived: true,
+  }),
   createdAt: managed(z.number(), { unit: 'epochMs' }),
 };
 

@@ -49,7 +49,7 @@ import { resolveCopies } from './parts.ts';
 import { actorCan, canUseJob, checkJobAccess, isFromV1, needsApproval } from '../access/jobs.ts';
 import { OWNER } from '../access/permissions.ts';
 import { MAX_TOOLS } from '../files/metadata.ts';
-import { fileIdsOf } from '../files/handlers.ts';
+import { fileIdsOf, markQueued } from '../files/handlers.ts';
 
 /** Base of the ranks given to new jobs, which follow the order of the log. */
 const FIRST_RANK = 2 ** 42;
@@ -143,6 +143,7 @@ function addJob(
   const id = requestedId ?? draft.newId('jobs');
   draft.put('jobs', followShop(draft, { ...job, id }));
   adjustOpenJobs(draft, job.printer, 1);
+  markQueued(draft, job);
   return accept(id);
 }
 

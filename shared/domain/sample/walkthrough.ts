@@ -154,6 +154,17 @@ export const WALKTHROUGH: readonly (Step | CommandStep | StockStep | UploadStep)
     command: { type: 'filament.create', id: 'clear-pc', maker: 'Polymaker', material: 'PC', colour: 'Clear' },
   },
   { summary: "Set the shop's time zone.", type: 'settings.edit', body: { timeZone: 'Europe/Prague' } },
+  {
+    summary: 'Queue the files that were in a watched folder already, if there is one.',
+    type: 'folder.include',
+    body: { workstation: 'node-1' },
+  },
+  {
+    summary: 'Ignore a file that it could not import, if there is one.',
+    type: 'folder.dismiss',
+    body: { file: '0'.repeat(64) },
+  },
+  { summary: 'Stop watching the folder.', type: 'folder.stop', body: { workstation: 'node-1' } },
   { summary: 'Pause automatic dispatch.', type: 'dispatch.pause', body: { paused: true } },
   step('filament.retire', 'clear-pc', {}, 'Retire the filament.'),
   step('filament.restore', 'clear-pc', {}, 'Restore the filament.'),

@@ -53,6 +53,7 @@ export const fileRecord = (name: string, overrides: Partial<LibraryFile> = {}): 
   ...METADATA,
   thumbnails: [],
   holders: ['node-1'],
+  unqueuedPlates: [],
   createdAt: 0,
   ...overrides,
 });

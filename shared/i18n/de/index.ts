@@ -14,6 +14,7 @@ import { estimate } from './estimate.ts';
 import { fields } from './fields.ts';
 import { filament } from './filament.ts';
 import { files } from './files.ts';
+import { folder } from './folder.ts';
 import { forms } from './forms.ts';
 import { health } from './health.ts';
 import { history } from './history.ts';
@@ -66,6 +67,7 @@ export const de = {
   fields,
   filament,
   files,
+  folder,
   forms,
   health,
   history,

@@ -1,0 +1,104 @@
+/** Takes one file from a watched folder into the library and the queue. Every step can be repeated. */
+import type { LibraryErrorCode } from '../../../shared/contract/library.ts';
+import type { InternalCommand } from '../../../shared/domain/commands.ts';
+import type { RejectedFile } from '../../../shared/domain/folder/schema.ts';
+import type { Author } from '../../../shared/domain/access/permissions.ts';
+import type { LibraryFile, State } from '../../../shared/domain/model.ts';
+import type { CommandResult } from '../../../shared/domain/results.ts';
+import { LibraryError } from '../../api/library-interface.ts';
+import { jobFieldsFromName } from '../../api/uploaded-job.ts';
+import { Unavailable, UnknownOutcome } from '../../api/workstation-interface.ts';
+import type { Logger } from '../../platform/logging/logger.ts';
+import type { FileLibrary, UploadCheck } from '../library/library.ts';
+import { judgeCompleteness } from '../slicer/completeness.ts';
+import { type Entry, readEntry } from './directory.ts';
+
+export type ImportPorts = Readonly<{
+  /** This workstation's id. */
+  self: string;
+  shop: () => State;
+  library: Pick<FileLibrary, 'add'>;
+  /** Like `Workstation.execute`. */
+  submit: (command: InternalCommand, author?: Author) => Promise<CommandResult>;
+  /** See `Workstation.barrier`. */
+  barrier: () => Promise<void>;
+  log: Logger;
+}>;
+
+/** `changed`: the contents are no longer those that were hashed. `mayGrow`: they look complete, but not for certain. */
+export type Outcome = 'done' | 'changed' | 'mayGrow' | RejectedFile['reason'];
+
+const REASONS: Readonly<Partial<Record<LibraryErrorCode, RejectedFile['reason']>>> = {
+  badFileName: 'badName',
+  emptyFile: 'incomplete',
+  damagedFile: 'incomplete',
+  notSliced: 'notSliced',
+  unsupportedFile: 'unsupported',
+  unsafeArchive: 'unsupported',
+  fileTooLarge: 'tooLarge',
+  diskFull: 'diskFull',
+};
+
+/** Whether the shop could not be written to, which passes by itself. */
+export const isShopBusy = (error: unknown) => error instanceof Unavailable || error instanceof UnknownOutcome;
+
+class NotReady extends Error {
+  override readonly name = 'NotReady';
+  readonly outcome: Outcome;
+
+  constructor(outcome: Outcome) {
+    super(outcome);
+    this.outcome = outcome;
+  }
+}
+
+/** `isQuiet` says that the file has not changed for so long that its writer has probably finished. */
+export type Candidate = Readonly<{ entry: Entry; hash: string; isQuiet: boolean }>;
+
+/** Rejects with Unavailable or UnknownOutcome if the shop cannot be written to. */
+export async function importEntry(
+  ports: ImportPorts,
+  candidate: Candidate,
+  signal: AbortSignal,
+): Promise<Outcome> {
+  const { entry, hash } = candidate;
+  // Another workstation may have imported it while this one was behind.
+  await ports.barrier();
+  const { seenFiles, files } = ports.shop();
+  if (seenFiles.has(hash)) {
+    const known = files.get(hash);
+    // A new name may supply the material that was missing.
+    return known?.unqueuedPlates.length ? queuePlates(ports, known, entry.name) : 'done';
+  }
+  try {
+    const { file } = await ports.library.add(entry.name, readEntry(entry, signal), {
+      sizeBytes: entry.sizeBytes,
+      check: (copy) => checkCopy(candidate, copy),
+    });
+    return await queuePlates(ports, file, entry.name);
+  } catch (error) {
+    if (error instanceof NotReady) return error.outcome;
+    if (error instanceof LibraryError) return REASONS[error.code] ?? 'unreadable';
+    if (isShopBusy(error)) throw error;
+    // One file must not hold up the others.
+    ports.log.error({ err: error }, 'Could not import a file from the watched folder.');
+    return 'unreadable';
+  }
+}
+
+/** Judges the library's own copy, which a writer cannot change any more. */
+async function checkCopy({ hash, isQuiet }: Candidate, copy: Parameters<UploadCheck>[0]): Promise<void> {
+  if (copy.hash !== hash) throw new NotReady('changed');
+  const completeness = await judgeCompleteness(copy.path, copy.format);
+  if (completeness === 'incomplete') throw new NotReady('incomplete');
+  if (completeness === 'likely' && !isQuiet) throw new NotReady('mayGrow');
+}
+
+async function queuePlates({ self, submit }: ImportPorts, file: LibraryFile, name: string): Promise<Outcome> {
+  const plates = file.plates.map(({ index }) => ({
+    plateIndex: index,
+    ...jobFieldsFromName(file, name, index),
+  }));
+  const { ok } = await submit({ type: 'folder.import', workstation: self, fileId: file.id, plates });
+  return ok ? 'done' : 'changed';
+}

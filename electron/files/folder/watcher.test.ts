@@ -1,0 +1,318 @@
+import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { appendFile, mkdir, readdir, readFile, rename, rm, stat, symlink, utimes } from 'node:fs/promises';
+import { describe, expect, it } from 'vitest';
+import { RECENT_JOBS } from '../../../shared/domain/state/archive-append.ts';
+import { job } from '../../../shared/domain/testing/shop-fixture.ts';
+import { LibraryError } from '../../api/library-interface.ts';
+import { Unavailable, UnknownOutcome } from '../../api/workstation-interface.ts';
+import { gcode, sha256 } from '../library/testing/gcode.ts';
+import { samplePath, zip } from '../slicer/testing/files.ts';
+import { listFolder, readEntry } from './directory.ts';
+import { createWatchedShop } from './testing/watched-shop.ts';
+
+const SIGN = readFileSync(samplePath('first-aid-sign.gcode'));
+const OTHER = Buffer.concat([Buffer.from('; second try\n'), SIGN]);
+const TWO_PLATES = readFileSync(samplePath('parts-box.gcode.3mf'));
+const PROJECT = zip({ '3D/3dmodel.model': '<model/>' });
+const NO_MATERIAL = Buffer.from(
+  SIGN.toString().replace(/^; (?:default_)?filament_(?:type|settings_id|profile) =.*\n/gm, ''),
+);
+const MINUTE_MS = 60_000;
+const isWindows = process.platform === 'win32';
+
+async function watching() {
+  const test = await createWatchedShop();
+  await test.watch();
+  return test;
+}
+
+describe('importing', () => {
+  it('queues each plate, and leaves the folder as it is', async () => {
+    const { save, pass, jobs, folder, path, today } = await watching();
+    await save('box.gcode.3mf', TWO_PLATES);
+    await save('CUP.UFP', readFileSync(samplePath('pen-cup.ufp')));
+    const { mtimeMs } = await stat(path('box.gcode.3mf'));
+    await pass();
+    expect(jobs().sort()).toEqual(['CUP.UFP', 'box.gcode.3mf #1', 'box.gcode.3mf #2']);
+    expect([(await readdir(folder)).length, await readFile(path('box.gcode.3mf'))]).toEqual([2, TWO_PLATES]);
+    expect([(await stat(path('box.gcode.3mf'))).mtimeMs, today()]).toEqual([mtimeMs, []]);
+  });
+
+  it("follows the shop's approval rule and the file's name", async () => {
+    const { shop, save, pass } = await watching();
+    await save('sign.gcode', SIGN);
+    await pass();
+    shop.do({ type: 'settings.edit', approvalRequired: true });
+    await save('sign_any-colour.gcode', OTHER);
+    await pass();
+    expect([...shop.jobs.values()]).toMatchObject([
+      { approval: null },
+      { approval: 'pending', anyColour: true },
+    ]);
+  });
+
+  it('queues changed contents under the same name again', async () => {
+    const { save, pass, jobs } = await watching();
+    for (const contents of [SIGN, OTHER]) await save('sign.gcode', contents).then(() => pass());
+    expect(jobs()).toEqual(['sign.gcode', 'sign.gcode']);
+  });
+
+  it('cancels the jobs when the import is undone, for good', async () => {
+    const { shop, save, pass, start } = await watching();
+    await save('box.gcode.3mf', TWO_PLATES);
+    await pass();
+    shop.do({ type: 'activity.undo', id: String(shop.archive.activity.length) });
+    start();
+    await pass();
+    expect([...shop.jobs.values()].map(({ status }) => status)).toEqual(['Cancelled', 'Cancelled']);
+  });
+
+  it.skipIf(isWindows)('ignores temporary and hidden files, links, pipes and folders', async () => {
+    const { save, pass, path, world, today } = await watching();
+    for (const name of ['a.gcode.tmp', 'a.gcode.part', '.a.gcode', '._a.gcode', '~$a.gcode'])
+      await save(name, SIGN);
+    await mkdir(path('folder.gcode'));
+    await save('folder.gcode/a.gcode', SIGN);
+    await symlink(path('a.gcode.tmp'), path('link.gcode'));
+    execFileSync('mkfifo', [path('pipe.gcode')]);
+    await pass(3, MINUTE_MS);
+    expect([world.uploads, today()]).toEqual([0, []]);
+    // They may also take a file's place after it has been listed.
+    for (const name of ['link.gcode', 'pipe.gcode']) {
+      const entry = { name, path: path(name), sizeBytes: 1, modifiedAt: 0, stamp: '' };
+      await expect(readEntry(entry, new AbortController().signal).next()).rejects.toThrow();
+    }
+  });
+
+  it('imports nothing into a superseded shop, or after it was told to stop', async () => {
+    const { shop, save, pass, start, jobs } = await watching();
+    await save('sign.gcode', SIGN);
+    start('a', { isSuperseded: () => true });
+    await pass();
+    start();
+    shop.do({ type: 'folder.stop', workstation: 'a' });
+    await pass();
+    expect(jobs()).toEqual([]);
+  });
+});
+
+describe('a file that is being written', () => {
+  it.each([
+    ['sign.gcode', SIGN, 1],
+    ['box.gcode.3mf', TWO_PLATES, 2],
+  ])('waits for %s, however long its writer stalls', async (name, bytes, plates) => {
+    const { shop, save, pass, path, jobs, today, world } = await watching();
+    await save(name, bytes.subarray(0, bytes.length >> 1));
+    await pass();
+    expect(today()).toEqual([]);
+    await pass(10, 60 * MINUTE_MS);
+    expect([shop.files.size, world.uploads]).toEqual([0, 1]);
+    expect(today()).toEqual([`${name}: Incomplete or damaged. Export it again.`]);
+    await appendFile(path(name), bytes.subarray(bytes.length >> 1));
+    await pass();
+    expect([jobs().length, today()]).toEqual([plates, []]);
+  });
+
+  it('waits for a preallocated file whose size and times never change', async () => {
+    const { save, pass, jobs, start } = await watching();
+    start('a', { list: async (path) => (await listFolder(path)).map((entry) => ({ ...entry, stamp: '' })) });
+    await save('sign.gcode', Buffer.from(SIGN).fill(0, 20_000, 24_096));
+    await pass(3, MINUTE_MS);
+    expect(jobs()).toEqual([]);
+    await save('sign.gcode', SIGN);
+    await pass(1, 10 * MINUTE_MS);
+    expect(jobs()).toEqual(['sign.gcode']);
+  });
+
+  it('waits longer if nothing marks the end of the file', async () => {
+    const { save, pass, path, jobs, shop } = await watching();
+    const cut = SIGN.indexOf('; prusaslicer_config = begin');
+    await save('sign_PLA.gcode', SIGN.subarray(0, cut));
+    await pass(5);
+    await appendFile(path('sign_PLA.gcode'), SIGN.subarray(cut));
+    await save('script.gcode', gcode('script'));
+    await pass();
+    expect([jobs(), shop.files.size]).toEqual([['sign_PLA.gcode'], 1]);
+    await pass(1, MINUTE_MS);
+    expect(shop.files.size).toBe(2);
+  });
+});
+
+describe('never twice', () => {
+  it('survives a touch, a rename, a copy, a restart, the archive and deletion from the library', async () => {
+    const { shop, save, pass, path, start, world } = await watching();
+    await save('sign.gcode', SIGN);
+    await pass();
+    shop.do({ type: 'job.cancel', id: 'J-0001' }, { type: 'file.delete', id: sha256(SIGN) });
+    for (let n = 0; n <= RECENT_JOBS; n++) shop.do(job(`x${n}`), { type: 'job.cancel', id: `x${n}` });
+    expect(shop.archive.jobs.has('J-0001')).toBe(true);
+    const { entries } = world;
+    await utimes(path('sign.gcode'), 1, 1).then(() => pass());
+    await rename(path('sign.gcode'), path('new.gcode')).then(() => pass());
+    await save('copy.gcode', SIGN).then(() => pass());
+    start();
+    await pass();
+    expect([world.entries, shop.files.size]).toEqual([entries, 0]);
+  });
+
+  it.each([
+    ['before', 'file.add', new Unavailable()],
+    ['after', 'file.add', new UnknownOutcome()],
+    ['before', 'folder.import', new UnknownOutcome()],
+    ['after', 'folder.import', new UnknownOutcome()],
+  ] as const)('queues once after a failure %s %s', async (when, type, error) => {
+    for (const restarts of [false, true]) {
+      const { save, pass, start, jobs, world } = await watching();
+      world[when] = (command) => (command.type === type ? error : null);
+      await save('sign.gcode', SIGN);
+      await pass();
+      world[when] = () => null;
+      if (restarts) start();
+      await pass(3);
+      expect(jobs()).toEqual(['sign.gcode']);
+    }
+  });
+
+  it('waits for a majority', async () => {
+    const { save, pass, jobs, world, today } = await watching();
+    world.hasMajority = false;
+    await save('sign.gcode', SIGN);
+    await pass(3, MINUTE_MS);
+    world.hasMajority = true;
+    expect(jobs()).toEqual([]);
+    await pass(1);
+    expect([jobs(), today()]).toEqual([['sign.gcode'], []]);
+  });
+
+  it('lets two workstations watch one share, or take over from each other', async () => {
+    const { shop, save, pass, watch, jobs, today, world } = await watching();
+    await watch('b');
+    await save('sign.gcode', SIGN);
+    await save('project.3mf', PROJECT);
+    await pass();
+    expect([jobs().length, today().length, world.uploads]).toEqual([1, 1, 4]);
+    shop.do({ type: 'folder.stop', workstation: 'a' }, { type: 'folder.stop', workstation: 'b' });
+    await save('other.gcode', OTHER);
+    await watch('c', true);
+    await pass();
+    expect(jobs()).toEqual(['sign.gcode', 'other.gcode']);
+  });
+});
+
+describe('choosing a folder', () => {
+  it('leaves the files that are there alone until the admin asks for them', async () => {
+    const { shop, save, pass, watch, jobs, path, start, today } = await createWatchedShop();
+    await save('old.gcode', SIGN);
+    await save('project.3mf', PROJECT);
+    await save('new.gcode', OTHER.subarray(0, 9_000));
+    await watch();
+    await save('new.gcode', OTHER);
+    await watch();
+    await rename(path('old.gcode'), path('renamed.gcode'));
+    start();
+    await pass();
+    expect([jobs(), today(), shop.watchedFolders.get('a')?.skipped]).toEqual([['new.gcode'], [], 2]);
+    shop.do({ type: 'folder.include', workstation: 'a' });
+    await pass(1);
+    expect([jobs(), shop.watchedFolders.get('a')?.skipped]).toEqual([['new.gcode', 'renamed.gcode'], 0]);
+  });
+
+  it("does not let a second workstation's choice skip a file for the first", async () => {
+    const { save, pass, watch, jobs } = await watching();
+    await save('sign.gcode', SIGN);
+    await watch('b');
+    await pass();
+    expect(jobs()).toEqual(['sign.gcode']);
+  });
+
+  it('refuses what is not a folder', async () => {
+    const { shop, start, save, path } = await createWatchedShop();
+    await save('file', '');
+    const paths = { plates: 'relative', [path('none')]: 'missing', [path('file')]: 'missing' };
+    for (const [one, problem] of Object.entries(paths))
+      expect(await start().choose({ path: one })).toMatchObject({ refusal: { params: { problem } } });
+    expect(shop.watchedFolders.size).toBe(0);
+  });
+});
+
+describe('what needs a person', () => {
+  it('shows an unsliced project once, until it is removed or ignored', async () => {
+    const { shop, save, pass, path, start, today, world } = await watching();
+    await save('project.3mf', PROJECT);
+    await pass();
+    const { entries } = world;
+    await pass(5, 10 * MINUTE_MS);
+    expect(world.uploads).toBe(1);
+    start();
+    await pass();
+    expect([today(), world.entries]).toEqual([
+      ['project.3mf: Not sliced. Export the sliced plate instead.'],
+      entries,
+    ]);
+    await rm(path('project.3mf')).then(() => pass(1));
+    expect(today()).toEqual([]);
+    await save('project.3mf', PROJECT).then(() => pass());
+    shop.do({ type: 'folder.dismiss', file: sha256(PROJECT) });
+    start();
+    await pass();
+    expect(today()).toEqual([]);
+  });
+
+  it('shows a file that cannot be read or stored, and takes it once it can be', async () => {
+    const { save, pass, start, today, jobs, path } = await watching();
+    await save('sign.gcode', SIGN);
+    start('a', { library: { add: () => Promise.reject(new LibraryError('diskFull')) } });
+    await pass();
+    expect(today()).toEqual(['sign.gcode: The workstation’s disk is full.']);
+    // Permissions would not stop a test that runs as root.
+    start('a', {
+      list: async (folder) => (await listFolder(folder)).map((one) => ({ ...one, path: path('locked') })),
+    });
+    await pass(3, MINUTE_MS);
+    expect(today()).toEqual(['sign.gcode: Cannot be read. Check its permissions.']);
+    await save('locked', SIGN);
+    await pass(1, 10 * MINUTE_MS);
+    expect([today(), jobs()]).toEqual([[], ['sign.gcode']]);
+  });
+
+  it.skipIf(isWindows)('shows a name that the library refuses', async () => {
+    const { save, pass, today } = await watching();
+    await save('a\nb.gcode', SIGN);
+    await pass();
+    expect(today()).toEqual(['a\ufffdb.gcode: The name has unsupported characters. Rename it.']);
+  });
+
+  it.each(['a job', 'a new name'])('asks for a missing material until %s supplies it', async (answer) => {
+    const { shop, save, pass, path, start, today, jobs } = await watching();
+    await save('sign.gcode', NO_MATERIAL);
+    await pass();
+    expect([jobs(), today()]).toEqual([[], ['sign.gcode: The file states no material.']]);
+    if (answer === 'a job') shop.do({ type: 'job.create', fileId: sha256(NO_MATERIAL), material: 'PETG' });
+    await rename(path('sign.gcode'), path('sign_PETG.gcode')).then(() => pass());
+    start();
+    await pass();
+    expect([[...shop.jobs.values()].map(({ material }) => material), today()]).toEqual([['PETG'], []]);
+  });
+
+  it('shows a share that stays away, and carries on when it returns', async () => {
+    const { save, pass, folder, today, jobs, world } = await watching();
+    await save('sign.gcode', SIGN).then(() => pass());
+    await rename(folder, `${folder}.away`).then(() => pass());
+    expect(today()).toEqual([]);
+    const { entries } = world;
+    await pass(5, MINUTE_MS);
+    expect([today(), world.entries]).toEqual([[expect.stringContaining('cannot be found')], entries + 1]);
+    await rename(`${folder}.away`, folder);
+    await save('other.gcode', OTHER).then(() => pass());
+    expect([today(), jobs()]).toEqual([[], ['sign.gcode', 'other.gcode']]);
+  });
+
+  it('shows a share that hangs, and makes no more calls to it', async () => {
+    const { pass, start, today } = await watching();
+    let calls = 0;
+    void start('a', { list: () => new Promise(() => (calls += 1)) }).tick();
+    await pass(3, MINUTE_MS);
+    expect([today(), calls]).toEqual([[expect.stringContaining('cannot be found')], 1]);
+  });
+});

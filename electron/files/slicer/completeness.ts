@@ -1,0 +1,60 @@
+/** Whether a file has been written to its end. It is stricter than parsing, for files that no sender vouches for. */
+import { open } from 'node:fs/promises';
+import type { FileMetadata } from '../../../shared/domain/files/metadata.ts';
+import { Archive } from './archive.ts';
+import { decodeBgcode, type ReadAt, readerOf } from './bgcode.ts';
+import { reachesEnd } from './ending.ts';
+import { blameFile, SlicedFileError } from './errors.ts';
+import { readExcerpt } from './excerpt.ts';
+import { HEAD_BYTES } from './gcode.ts';
+
+/** With `likely`, the program reaches its end, but nothing shows that no more will follow. */
+export type Completeness = 'certain' | 'likely' | 'incomplete';
+
+/** The last line that PrusaSlicer, OrcaSlicer and Cura write. */
+const LAST_LINE = /\n(?:; \w{1,20}_config = end|; CONFIG_BLOCK_END|;SETTING_3 .{0,200}"\})\s{1,16}$/;
+const LAST_LINE_BYTES = 256;
+
+async function judgeText(read: ReadAt, size: number): Promise<Completeness> {
+  // A copy may set the size first, and fill in the contents in any order.
+  for (let at = 0; at < size; at += HEAD_BYTES)
+    if ((await read(at, HEAD_BYTES)).includes(0)) return 'incomplete';
+  const { head, tail } = await readExcerpt(read, size);
+  const gcode = head + (tail ?? '');
+  if (!reachesEnd(gcode)) return 'incomplete';
+  return LAST_LINE.test(gcode.slice(-LAST_LINE_BYTES)) ? 'certain' : 'likely';
+}
+
+/** The format has no end marker, so a cut between two blocks shows only in the program. */
+async function judgeBinary(read: ReadAt, size: number): Promise<Completeness> {
+  let ending: Buffer[] = [];
+  for await (const block of decodeBgcode(read, size)) ending = [...ending.slice(-1), block];
+  return reachesEnd(Buffer.concat(ending).toString()) ? 'certain' : 'incomplete';
+}
+
+async function judgeArchive(archive: Archive): Promise<Completeness> {
+  for (const name of archive.names) {
+    // Reading an entry to its end checks its checksum.
+    const chunks = archive.chunks(name);
+    while (!(await chunks.next()).done);
+  }
+  return 'certain';
+}
+
+/**
+ * Reads the whole file, which must have been parsed as `format`.
+ * @throws the system's error if the file cannot be read
+ */
+export async function judgeCompleteness(path: string, format: FileMetadata['format']): Promise<Completeness> {
+  const file = await open(path);
+  try {
+    if (format === '3mf' || format === 'ufp') return await Archive.open(path, judgeArchive);
+    const { size } = await file.stat();
+    return await (format === 'bgcode' ? judgeBinary : judgeText)(readerOf(file), size);
+  } catch (error) {
+    if (blameFile(error, 'damaged') instanceof SlicedFileError) return 'incomplete';
+    throw error;
+  } finally {
+    await file.close();
+  }
+}

@@ -1,0 +1,57 @@
+/** What watched folders could not turn into jobs. */
+import type { Health } from '../contract/health.ts';
+import type { WatchedFolder } from '../domain/folder/schema.ts';
+import { findPlate, missingFromPlate, plateName } from '../domain/jobs/files.ts';
+import type { LibraryFile, Shop } from '../domain/model.ts';
+import { about, type AttentionItem, type ItemOf, SHOP } from './item.ts';
+
+/** Why nothing is taken from a folder, or null. A workstation that is only switched off has an item of its own. */
+export function folderProblem(
+  folder: WatchedFolder,
+  health: Health | null,
+): ItemOf<'folder'>['reason'] | null {
+  const members = health?.mode === 'starting' ? [] : (health?.members ?? []);
+  return members.length > 0 && !members.some(({ id }) => id === folder.id) ? 'abandoned' : folder.problem;
+}
+
+export function folderItems({ watchedFolders, files }: Shop, health: Health | null): AttentionItem[] {
+  // Two workstations that watch one share report the same files.
+  const items = new Map<string, AttentionItem>();
+  const add = (item: AttentionItem) => items.set(item.id, item);
+  for (const folder of watchedFolders.values()) {
+    const { path } = folder;
+    const problem = folderProblem(folder, health);
+    if (problem !== null)
+      add({
+        ...about('folder', 'task', SHOP),
+        id: `folder/${folder.id}`,
+        action: 'openSettings',
+        path,
+        reason: problem,
+      });
+    for (const { reason, ...source } of folder.rejected)
+      add({
+        ...about('notImported', 'task', SHOP),
+        id: `notImported/${source.id}`,
+        action: 'dismiss',
+        source,
+        reason,
+      });
+  }
+  for (const file of files.values()) if (file.unqueuedPlates.length > 0) add(unqueuedItem(file));
+  return [...items.values()];
+}
+
+/** Asks about one plate at a time. */
+function unqueuedItem(file: LibraryFile): AttentionItem {
+  const [plateIndex = 1] = file.unqueuedPlates;
+  const plate = findPlate(file, plateIndex);
+  return {
+    ...about('notQueued', 'task', SHOP),
+    id: `notQueued/${file.id}`,
+    action: 'createJob',
+    source: { id: file.id, name: plateName(file, plateIndex) },
+    plateIndex,
+    missing: plate ? missingFromPlate(plate) : [],
+  };
+}

@@ -1,0 +1,134 @@
+/** Command handlers for watched folders. Deciding in the log is what keeps a file from being queued twice. */
+import { z } from 'zod';
+import { newRecord } from '../fields.ts';
+import { MATERIALS } from '../filaments/schema.ts';
+import { MAX_PLATES } from '../files/metadata.ts';
+import { Sha256 } from '../files/schema.ts';
+import { accept, command, edit, NO_PARAMS, notFound, refuse } from '../handler.ts';
+import { createJob } from '../jobs/handlers.ts';
+import { Count, PlateIndex } from '../quantities.ts';
+import { settingsOf } from '../settings/schema.ts';
+import { byId, Id } from '../text.ts';
+import {
+  FolderPath,
+  FolderProblem,
+  MAX_REJECTED_FILES,
+  RejectedFile,
+  skipKey,
+  watchedFolderFields,
+} from './schema.ts';
+
+/** Maximum number of files in one `folder.skip`. */
+export const MAX_SKIPPED_FILES = 500;
+
+const NOT_WATCHED = refuse({ code: 'notWatched', params: NO_PARAMS });
+const OfWorkstation = z.object({ workstation: Id });
+
+/** Only the workstation itself sends this, because a path must not come from the network. */
+export const watchFolder = command(
+  { permission: 'settings.manage' },
+  OfWorkstation.extend({ path: FolderPath, includeExisting: z.boolean() }),
+  (draft, { workstation: id, ...fields }) => {
+    draft.put('watchedFolders', newRecord(watchedFolderFields, { id, ...fields }));
+    return accept(id);
+  },
+);
+
+export const stopWatching = command(
+  { permission: 'settings.manage', summary: "Stop watching a workstation's folder, if it has one." },
+  OfWorkstation,
+  (draft, { workstation }) => {
+    if (draft.get('watchedFolders', workstation)) draft.remove('watchedFolders', workstation);
+    return accept(workstation);
+  },
+);
+
+export const includeExisting = command(
+  {
+    permission: 'settings.manage',
+    summary: "Also queue the files that were in a workstation's watched folder before it was chosen.",
+  },
+  OfWorkstation,
+  (draft, { workstation }) => {
+    const folder = draft.get('watchedFolders', workstation);
+    if (folder) draft.put('watchedFolders', { ...folder, includeExisting: true, skipped: 0 });
+    return accept(workstation);
+  },
+);
+
+export const skipFiles = command(
+  { permission: null },
+  OfWorkstation.extend({ ids: z.array(Sha256).max(MAX_SKIPPED_FILES) }),
+  (draft, { workstation, ids }) => {
+    for (const id of ids) draft.put('seenFiles', { id: skipKey(workstation, id) });
+    return accept(workstation);
+  },
+);
+
+/** Records what a workstation finds in its folder. */
+export const reportFolder = command(
+  { permission: null },
+  OfWorkstation.extend({
+    path: FolderPath,
+    problem: FolderProblem.nullable(),
+    skipped: Count,
+    rejected: z.array(RejectedFile).max(MAX_REJECTED_FILES),
+  }),
+  (draft, { workstation, path, problem, skipped, rejected }) => {
+    const folder = draft.get('watchedFolders', workstation);
+    if (folder?.path !== path) return NOT_WATCHED;
+    const open = rejected.filter(({ id }) => !draft.get('seenFiles', id));
+    draft.put('watchedFolders', { ...folder, problem, skipped, rejected: open });
+    return accept(workstation);
+  },
+);
+
+const PlateJob = z.object({
+  plateIndex: PlateIndex,
+  material: z.enum(MATERIALS).optional(),
+  anyColour: z.literal(true).optional(),
+});
+
+/**
+ * Queues a job for each plate of a library file, unless that has been done. A plate that makes no job, usually for lack of
+ * a material or weight, is left for a person. Anyone who can write to the folder counts as a submitter.
+ */
+export const importFile = command(
+  { permission: null },
+  OfWorkstation.extend({ fileId: Sha256, plates: z.array(PlateJob).max(MAX_PLATES) }),
+  (draft, { workstation, fileId, plates }, meta) => {
+    if (!draft.get('watchedFolders', workstation)) return NOT_WATCHED;
+    const file = draft.get('files', fileId);
+    if (file === undefined) return notFound('files', fileId);
+    const isSeen = draft.get('seenFiles', fileId) !== undefined;
+    const approval = settingsOf(draft.access).approvalRequired ? 'pending' : null;
+    const unqueuedPlates: number[] = [];
+    for (const plate of plates) {
+      if (isSeen && !file.unqueuedPlates.includes(plate.plateIndex)) continue;
+      const { ok } = createJob.handle(draft, createJob.schema.parse({ ...plate, fileId, approval }), meta);
+      if (!ok) unqueuedPlates.push(plate.plateIndex);
+    }
+    if (!isSeen) draft.put('seenFiles', { id: fileId });
+    return edit(draft, 'files', fileId, { unqueuedPlates });
+  },
+);
+
+export const dismissFile = command(
+  {
+    permission: 'files.manage',
+    summary:
+      'Stop asking about a file from a watched folder that could not be queued. It stays in the folder.',
+    sets: ['files.unqueuedPlates'],
+  },
+  z.object({ file: Sha256 }),
+  (draft, { file }) => {
+    for (const folder of [...draft.all('watchedFolders')].sort((a, b) => byId(a.id, b.id))) {
+      const rejected = folder.rejected.filter(({ id }) => id !== file);
+      if (rejected.length === folder.rejected.length) continue;
+      draft.put('watchedFolders', { ...folder, rejected });
+      draft.put('seenFiles', { id: file });
+    }
+    if (draft.get('files', file)) edit(draft, 'files', file, { unqueuedPlates: [] });
+    return accept(file);
+  },
+);

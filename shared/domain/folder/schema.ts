@@ -1,0 +1,45 @@
+/** Folders that workstations watch for exported plates. See docs/development/watched-folder.md. */
+import { z } from 'zod';
+import { managed, type RecordOf } from '../fields.ts';
+import { Sha256 } from '../files/schema.ts';
+import { Count } from '../quantities.ts';
+import { requiredLine } from '../text.ts';
+
+/** More would bury everything else in Today. The rest are listed as these are dealt with. */
+export const MAX_REJECTED_FILES = 10;
+
+export const FolderPath = requiredLine(4_096);
+
+export const FolderProblem = z.enum(['missing', 'unreadable']);
+export type FolderProblem = z.output<typeof FolderProblem>;
+
+/** A file in the folder that cannot go into the library. */
+export const RejectedFile = z.object({
+  id: Sha256.meta({ description: 'For `folder.dismiss`.' }),
+  name: requiredLine(255),
+  reason: z.enum(['notSliced', 'incomplete', 'unsupported', 'unreadable', 'badName', 'tooLarge', 'diskFull']),
+});
+export type RejectedFile = z.output<typeof RejectedFile>;
+
+export const watchedFolderFields = {
+  id: managed(z.string(), { description: 'The ID of the workstation that watches it.' }),
+  path: managed(z.string(), { description: 'An absolute path on that workstation.' }),
+  includeExisting: managed(z.boolean().default(false), {
+    description: 'Whether files that were there before the folder was chosen are queued too.',
+  }),
+  problem: managed(FolderProblem.nullable().default(null)),
+  skipped: managed(Count.default(0), {
+    description: 'How many files are left alone because they were there before.',
+  }),
+  rejected: managed(z.array(RejectedFile).default([])),
+};
+export type WatchedFolder = RecordOf<typeof watchedFolderFields>;
+
+/**
+ * Contents that are not imported again. The id is their hash if that holds for the whole shop, or else a `skipKey`.
+ * Rows are never deleted, because a file can stay in the folder long after its job and its library file are gone.
+ */
+export const seenFileFields = { id: managed(z.string()) };
+
+/** Marks contents that were in a workstation's folder when it was chosen. Another workstation may still import them. */
+export const skipKey = (workstation: string, hash: string) => `${hash}/${workstation}`;
