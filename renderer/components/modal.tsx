@@ -8,7 +8,7 @@ import { TextWithIds } from './text-with-ids.tsx';
 type ModalProps = Readonly<{
   title: string;
   description?: string;
-  /** Wider layout for read-only content. */
+  /** Wider layout, for tables. */
   wide?: boolean;
   onClose: () => void;
   children: ReactNode;

@@ -9,15 +9,18 @@ type Zone = string | null;
 const zoneOf = ({ target }: DragEvent): Zone =>
   (target instanceof Element && target.closest<HTMLElement>('[data-drop]')?.dataset.drop) || null;
 
+/** `isSeveral` is also true if the browser does not say how many files there are, as Safari does not. */
+type Drag = Readonly<{ zone: Zone; isSeveral: boolean }>;
+
 /**
  * Accepts files dropped anywhere in the window. Even while disabled, it keeps the browser from navigating to them.
- * @returns the zone that files are being dragged over, or undefined if there are none
+ * @returns the files that are being dragged over the window, or undefined if there are none
  */
 export function useWindowDrop(
   enabled: boolean,
   onFiles: (files: readonly File[], zone: Zone) => void,
-): Zone | undefined {
-  const [over, setOver] = useState<Zone>();
+): Drag | undefined {
+  const [over, setOver] = useState<Drag>();
   const accept = useEffectEvent((files: readonly File[], zone: Zone) => {
     if (enabled) onFiles(files, zone);
   });
@@ -25,7 +28,8 @@ export function useWindowDrop(
     const drag = (event: DragEvent) => {
       if (!hasFiles(event)) return;
       event.preventDefault();
-      setOver(zoneOf(event));
+      const next = { zone: zoneOf(event), isSeveral: event.dataTransfer?.items.length !== 1 };
+      setOver((last) => (last?.zone === next.zone ? last : next));
     };
     const leave = (event: DragEvent) => {
       if (event.relatedTarget === null) setOver(undefined);

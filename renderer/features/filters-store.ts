@@ -3,6 +3,7 @@ import { create } from 'zustand';
 import type { ActivityFilter } from './activity/selectors.ts';
 import type { FilamentFilter } from './filament/selectors.ts';
 import type { JobFilter } from './jobs/selectors.ts';
+import type { OrderFilter } from './orders/selectors.ts';
 import type { Tone } from './printers/condition.ts';
 import type { PrinterScope } from './printers/group-selectors.ts';
 import type { FileFilter } from './files/selectors.ts';
@@ -12,6 +13,7 @@ export type Filters = Readonly<{
   filament: FilamentFilter;
   files: FileFilter;
   activity: ActivityFilter;
+  orders: OrderFilter;
   jobs: Readonly<{ status: JobFilter; search: string }>;
 }>;
 
@@ -20,6 +22,7 @@ export const useFilters = create<Filters>()(() => ({
   filament: { search: '', retired: false },
   files: { search: '', folder: null, tag: null, order: { column: 'added', descending: true } },
   activity: { search: '', person: '', kind: '', time: '' },
+  orders: { state: 'all', search: '' },
   jobs: { status: 'All', search: '' },
 }));
 

@@ -4,6 +4,8 @@ import { OnboardingPage } from '../features/onboarding/onboarding-page.tsx';
 import { ActivityScreen } from '../features/activity/activity-screen.tsx';
 import { FilamentScreen } from '../features/filament/filament-screen.tsx';
 import { JobsScreen } from '../features/jobs/jobs-screen.tsx';
+import { OrdersScreen } from '../features/orders/orders-screen.tsx';
+import { ProductsScreen } from '../features/products/products-screen.tsx';
 import { PrintersScreen } from '../features/printers/printers-screen.tsx';
 import { WallScreen } from '../features/printers/wall/wall-screen.tsx';
 import { PrintsScreen } from '../features/history/prints-screen.tsx';
@@ -41,6 +43,8 @@ const SCREENS: Readonly<Record<Screen, () => React.ReactNode>> = {
   printers: PrintersScreen,
   filament: FilamentScreen,
   jobs: JobsScreen,
+  orders: OrdersScreen,
+  products: ProductsScreen,
   files: FilesScreen,
   prints: PrintsScreen,
   reports: ReportsScreen,
@@ -102,16 +106,17 @@ function AppFrame() {
   const { t, printerName } = useTranslator();
   const { screen, item } = useRoute();
   const main = useRef<HTMLElement>(null);
-  const fileName = useReplica(
-    ({ tables }) => tables.files.get(item ?? '')?.name ?? tables.jobs.get(item ?? '')?.file,
+  const recordName = useReplica(
+    ({ tables }) =>
+ screen === 'orders' ? tables.orders.get(item ?? '')?.customer : (tables.files.get(item ?? '')?.name ?? tables.jobs.get(item ?? '')?.file),
   );
   const shop = useReplica(({ health }) => health?.shop ?? '');
 
   useEffect(() => {
-    const subject = screen === 'printers' ? printerName(item ?? '') : (fileName ?? '');
+    const subject = screen === 'printers' ? printerName(item ?? '') : (recordName ?? '');
     const titleParts = [subject, t(`shell.screens.${screen}`), shop, 'PrintRaft'];
     document.title = titleParts.filter((part) => part !== '').join(' · ');
-  }, [t, printerName, screen, item, fileName, shop]);
+  }, [t, printerName, screen, item, recordName, shop]);
 
   usePageFocus(main, routeHref(screen, item));
 

@@ -1,5 +1,5 @@
 import { Command } from 'cmdk';
-import { CornerDownLeft, FileBox, Layers, ListChecks, Printer, Search, Weight } from 'lucide-react';
+import { CornerDownLeft, FileBox, Layers, ListChecks, Package, Printer, Search, Weight } from 'lucide-react';
 import { Dialog } from 'radix-ui';
 import { useRef, useState } from 'react';
 import type { PageActionId } from '../../shared/contract/actions.ts';
@@ -27,7 +27,7 @@ type CommandPaletteProps = Readonly<{
   onClose: () => void;
 }>;
 
-const ICONS = { printer: Printer, job: ListChecks, spool: Layers, filament: Layers, file: FileBox } as const;
+const ICONS = { printer: Printer, order: Package, job: ListChecks, spool: Layers, filament: Layers, file: FileBox } as const;
 
 /** Searches all actions and records by name. */
 export function CommandPalette({ weigh, actions, onClose }: CommandPaletteProps) {

@@ -10,6 +10,7 @@ import { JOB_DIALOGS } from '../features/jobs/dialogs.tsx';
 import { LABEL_DIALOGS } from '../features/labels/dialogs.tsx';
 import { MAINTENANCE_DIALOGS } from '../features/maintenance/dialogs.tsx';
 import { ONBOARDING_DIALOGS } from '../features/onboarding/dialogs.tsx';
+import { ORDER_DIALOGS } from '../features/orders/dialogs.tsx';
 import { PRINTER_DIALOGS } from '../features/printers/dialogs.tsx';
 import { PRINT_DIALOGS } from '../features/prints/dialogs.tsx';
 import { RECOVERY_DIALOGS } from '../features/recovery/dialogs.tsx';
@@ -29,6 +30,7 @@ const DIALOGS = {
   ...LABEL_DIALOGS,
   ...MAINTENANCE_DIALOGS,
   ...ONBOARDING_DIALOGS,
+  ...ORDER_DIALOGS,
   ...PRINTER_DIALOGS,
   ...PRINT_DIALOGS,
   ...RECOVERY_DIALOGS,

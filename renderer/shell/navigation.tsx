@@ -6,6 +6,7 @@ import {
   Layers,
   ListChecks,
   MonitorCheck,
+  Package,
   Printer,
   SlidersHorizontal,
 } from 'lucide-react';
@@ -23,27 +24,31 @@ const ICONS = {
   printers: Printer,
   filament: Layers,
   jobs: ListChecks,
+  orders: Package,
   files: FileBox,
   reports: ChartColumn,
   shop: MonitorCheck,
   settings: SlidersHorizontal,
 } as const;
 
-/** A phone's bar has room for four screens. These go in its More menu. */
-const SECONDARY: readonly Section[] = SECTIONS.slice(4);
+/** A phone's bar has room for four screens. The others go in its More menu. */
+const PRIMARY: readonly Section[] = ['today', 'printers', 'jobs', 'filament'];
+const isSecondary = (section: Section) => !PRIMARY.includes(section);
 
 export function Navigation({ screen }: Readonly<{ screen: Screen }>) {
   const { t } = useTranslator();
   const section = sectionOf(screen);
+  const hasOrders = useReplica(({ tables }) => tables.orders.size + tables.products.size > 0);
+  const shown = SECTIONS.filter((target) => target !== 'orders' || hasOrders || target === section);
   return (
     <nav aria-label={t('shell.screensLabel')} className="nav">
-      {SECTIONS.map((target) => {
+      {shown.map((target) => {
         const Icon = ICONS[target];
         return (
           <a
             key={target}
             href={routeHref(target)}
-            data-secondary={SECONDARY.includes(target)}
+            data-secondary={isSecondary(target)}
             aria-current={target === section ? 'page' : undefined}
           >
             <Icon aria-hidden size={17} />
@@ -53,12 +58,12 @@ export function Navigation({ screen }: Readonly<{ screen: Screen }>) {
           </a>
         );
       })}
-      <MoreMenu section={section} />
+      <MoreMenu section={section} targets={shown.filter(isSecondary)} />
     </nav>
   );
 }
 
-function MoreMenu({ section }: Readonly<{ section: Section }>) {
+function MoreMenu({ section, targets }: Readonly<{ section: Section; targets: readonly Section[] }>) {
   const { t } = useTranslator();
   const trigger = useRef<HTMLButtonElement>(null);
   const chosen = useRef<Section>(null);
@@ -72,13 +77,13 @@ function MoreMenu({ section }: Readonly<{ section: Section }>) {
       <DropdownMenu.Trigger
         ref={trigger}
         className="nav-more"
-        aria-current={SECONDARY.includes(section) || undefined}
+        aria-current={isSecondary(section) || undefined}
       >
         <Ellipsis aria-hidden size={17} />
         {t('shell.moreScreens')}
       </DropdownMenu.Trigger>
       <MenuContent trigger={trigger} align="end" onClosed={navigate}>
-        {SECONDARY.map((target) => {
+        {targets.map((target) => {
           const Icon = ICONS[target];
           return (
             <DropdownMenu.Item

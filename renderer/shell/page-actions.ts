@@ -30,6 +30,7 @@ export function usePageActions(): Readonly<Record<PageActionId, () => void>> {
   const pickFiles = usePickFiles();
   return {
     newJob: () => openDialog({ form: 'job.create' }),
+    newOrder: () => openDialog({ form: 'order.create' }),
     queueFiles: () => pickFiles('queue'),
     addFiles: () => pickFiles('library'),
     addSpool: () => openDialog({ form: 'spool.create' }),
@@ -45,6 +46,8 @@ export function usePageActions(): Readonly<Record<PageActionId, () => void>> {
     goPrinters: go('#/printers'),
     goFilament: go('#/filament'),
     goJobs: go('#/jobs'),
+    goOrders: go('#/orders'),
+    goProducts: go('#/products'),
     goTimeline: go('#/jobs/timeline'),
     goFiles: go('#/files'),
     goPrints: go('#/prints'),

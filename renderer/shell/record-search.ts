@@ -1,9 +1,11 @@
 /** Searches records by id, name or note. The command palette runs this on every keystroke. */
 import type { Filament, Job, Printer, Shop, Spool } from '../../shared/domain/model.ts';
+import type { Order } from '../../shared/domain/orders/schema.ts';
 import { productName } from '../../shared/contract/refusal-messages.ts';
+import { keywordsOf, sortedOrders } from '../features/orders/selectors.ts';
 import { byName, weakMemo } from '../lib/collections.ts';
 
-export type RecordKind = 'printer' | 'job' | 'spool' | 'filament' | 'file';
+export type RecordKind = 'printer' | 'order' | 'job' | 'spool' | 'filament' | 'file';
 export type RecordMatch = Readonly<{
   kind: RecordKind;
   id: string;
@@ -59,6 +61,8 @@ const endedJobs = weakMemo((table: Shop['jobs']) =>
     .sort((a, b) => (b.completedAt ?? 0) - (a.completedAt ?? 0))
     .map(jobEntry),
 );
+const orderEntry = weakMemo((order: Order) => toSearchEntry('order', order.id, order.customer, keywordsOf(order)));
+const orders = weakMemo((table: Shop['orders']) => sortedOrders(table).map(orderEntry));
 /** A file's id is a hash, so it is neither searched nor shown. */
 const files = weakMemo((table: Shop['files']) =>
   [...table.values()].map(({ id, name, tags }) => ({ ...toSearchEntry('file', '', name, tags), id })),
@@ -79,12 +83,14 @@ function activeRecords<E extends Retirable>(table: ReadonlyMap<string, E>): read
   return [...table.values()].filter(({ retired }) => !retired);
 }
 
-type Tables = Pick<Shop, 'printers' | 'filaments' | 'spools' | 'jobs' | 'files'>;
+type Tables = Pick<Shop, 'printers' | 'filaments' | 'spools' | 'jobs' | 'orders' | 'files'>;
 
 function entriesOf(tables: Tables, kind: RecordKind): readonly SearchEntry[] {
   switch (kind) {
     case 'printer':
       return printers(tables.printers);
+    case 'order':
+      return orders(tables.orders);
     case 'job':
       return jobs(tables.jobs);
     case 'file':

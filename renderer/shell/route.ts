@@ -6,6 +6,7 @@ export const SECTIONS = [
   'today',
   'printers',
   'jobs',
+  'orders',
   'filament',
   'files',
   'reports',
@@ -15,6 +16,8 @@ export const SECTIONS = [
 export type Section = (typeof SECTIONS)[number];
 
 export const REPORT_TABS = ['reports', 'prints', 'activity'] as const;
+
+export const ORDER_TABS = ['orders', 'products'] as const;
 
 export const SETTINGS_SECTIONS = [
   'general',
@@ -31,10 +34,11 @@ export const SETTINGS_SECTIONS = [
 ] as const;
 export type SettingsSection = (typeof SETTINGS_SECTIONS)[number];
 
-export const SCREENS = [...SECTIONS, 'prints', 'activity'] as const;
+export const SCREENS = [...SECTIONS, 'products', 'prints', 'activity'] as const;
 export type Screen = (typeof SCREENS)[number];
 
-export const sectionOf = (screen: Screen): Section => SECTIONS.find((one) => one === screen) ?? 'reports';
+export const sectionOf = (screen: Screen): Section =>
+  SECTIONS.find((one) => one === screen) ?? (screen === 'products' ? 'orders' : 'reports');
 
 /** Addresses of earlier versions, which may be bookmarked. */
 const MOVED: ReadonlyMap<string, string> = new Map([

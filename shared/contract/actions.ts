@@ -45,6 +45,7 @@ const DEFINITIONS = {
     menu: 'file',
     tray: true,
   },
+  newOrder: { group: 'add', needs: 'order.create', palette: true, menu: 'file' },
   queueFiles: {
     group: 'add',
     needs: 'files.upload',
@@ -68,6 +69,8 @@ const DEFINITIONS = {
   goPrinters: { group: 'go', keys: 'g p', chord: 'CmdOrCtrl+2', chordInApp: true, palette: true, menu: 'go' },
   goJobs: { group: 'go', keys: 'g j', chord: 'CmdOrCtrl+3', chordInApp: true, palette: true, menu: 'go' },
   goTimeline: { group: 'go', keys: 'g i', palette: true, menu: 'go' },
+  goOrders: { group: 'go', keys: 'g o', palette: true, menu: 'go' },
+  goProducts: { group: 'go', palette: true, menu: 'go' },
   goFilament: { group: 'go', keys: 'g f', chord: 'CmdOrCtrl+4', chordInApp: true, palette: true, menu: 'go' },
   goFiles: { group: 'go', keys: 'g l', chord: 'CmdOrCtrl+5', chordInApp: true, palette: true, menu: 'go' },
   goReports: { group: 'go', keys: 'g r', chord: 'CmdOrCtrl+6', chordInApp: true, palette: true, menu: 'go' },

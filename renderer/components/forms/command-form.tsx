@@ -33,6 +33,8 @@ type CommandFormProps<Body> = Readonly<{
   isBlocked?: (values: Partial<Values>) => boolean;
   /** Whether the action is destructive. */
   danger?: boolean;
+  /** For a form with a table of fields. */
+  wide?: boolean;
   schema: z.ZodType<Body>;
   /** Initial values. The keys also define the form's field names. */
   defaults: Values;
@@ -46,6 +48,8 @@ type CommandFormProps<Body> = Readonly<{
   before?: () => Promise<boolean>;
   /** Acts on a printer once the command is accepted, and shows its own failure. The dialog closes either way. */
   after?: (values: Values) => Promise<unknown>;
+  /** Called with the record's id when the dialog closes because the command was accepted. */
+  onSaved?: (id: string) => void;
   children?: ReactNode;
 }>;
 
@@ -125,7 +129,10 @@ export function CommandForm<Body>(props: CommandFormProps<Body>) {
     if (isComplete) await props.after?.(getValues());
     setBusy(false);
     if (outcome.kind !== 'accepted') showFailure(outcome, attempt, notify);
-    else if (isComplete && isOpen()) closeDialog();
+    else if (isComplete && isOpen()) {
+      closeDialog();
+      props.onSaved?.(outcome.id);
+    }
   };
 
   const onValid = async (body: Body) => {
@@ -141,7 +148,7 @@ export function CommandForm<Body>(props: CommandFormProps<Body>) {
   };
 
   return (
-    <Modal title={title} {...(description === undefined ? {} : { description })} onClose={close}>
+    <Modal title={title} wide={props.wide} {...(description === undefined ? {} : { description })} onClose={close}>
       <FormProvider {...form}>
         <form
           ref={element}

@@ -1,4 +1,4 @@
-import { FolderInput, ListPlus, Tag, Trash2, X } from 'lucide-react';
+import { FolderInput, ListPlus, PackagePlus, Tag, Trash2, X } from 'lucide-react';
 import { MAX_BATCH } from '../../../shared/domain/commands.ts';
 import type { LibraryFile } from '../../../shared/domain/model.ts';
 import { Allowed } from '../../components/allowed.tsx';
@@ -56,6 +56,12 @@ export function SelectionBar({ shown }: Readonly<{ shown: readonly LibraryFile[]
                 <button type="button" className="button primary" onClick={queue}>
                   <ListPlus aria-hidden size={15} />
                   {t('files.queue')}
+                </button>
+              </Allowed>
+              <Allowed needs="order.create">
+                <button type="button" className="button" onClick={() => openDialog({ form: 'order.create', files: ids })}>
+                  <PackagePlus aria-hidden size={15} />
+                  {t('orderScreens.new')}
                 </button>
               </Allowed>
               <Allowed needs="file.edit">

@@ -5,8 +5,8 @@ import { drain } from '../../../shared/domain/steps.ts';
 import { job, printer, ShopFixture, spool } from '../../../shared/domain/testing/shop-fixture.ts';
 import { ENGLISH } from '../../../shared/i18n/translator.ts';
 import { waitingFor } from './job-status.ts';
+import { customersOf } from '../orders/customers.ts';
 import {
-  customersOf,
   type JobCriteria,
   type JobOrder,
   matchingJobs,

@@ -10,8 +10,8 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { printersInOrder } from '../../store/replica/printer-selectors.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { setFilter, useFilters } from '../filters-store.ts';
+import { customersOf } from '../orders/customers.ts';
 import {
-  customersOf,
   isInSubset,
   JOB_SUBSETS,
   type ListContext,

@@ -18,6 +18,7 @@ import { useForecast } from '../dispatch/plan-store.ts';
 import { PickFilesButton } from '../files/uploads/file-picker.tsx';
 import { useFilters } from '../filters-store.ts';
 import { ImportButton, ImportExportMenu } from '../imports/import-export-menu.tsx';
+import { NewOrderButton } from '../orders/new-order-button.tsx';
 import { ArchivedJobs } from './archive/archived-jobs.tsx';
 import { isSearch, mayHaveArchivedJobs } from './history-selectors.ts';
 import { JobTable } from './job-table.tsx';
@@ -51,6 +52,7 @@ export function JobsScreen() {
       <ScreenHeader title={t('jobs.title')} summary={isPaused ? t('dispatch.waits.paused') : summary}>
         <ViewSwitch isTimeline={isTimeline} />
         <PickFilesButton target="queue" />
+        <NewOrderButton />
         <NewJob />
         <ImportExportMenu exports={{ jobs: t('jobs.export') }} />
       </ScreenHeader>
@@ -140,6 +142,7 @@ function NoJobs({ action }: Readonly<{ action: React.ReactNode }>) {
         ready ? (
           <div className="empty-actions">
             {action}
+            <NewOrderButton />
             <PickFilesButton target="queue" />
             <ImportButton />
           </div>

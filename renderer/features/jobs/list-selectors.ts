@@ -4,8 +4,6 @@ import type { Outlook } from '../../../shared/dispatch/outlook.ts';
 import { awaitsApproval, isOnHold } from '../../../shared/domain/jobs/schema.ts';
 import { customerKey } from '../../../shared/domain/jobs/search.ts';
 import type { Job, Shop } from '../../../shared/domain/model.ts';
-import { unique } from '../../../shared/domain/text.ts';
-import { weakMemo } from '../../lib/collections.ts';
 
 export const JOB_SUBSETS = ['late', 'blocked', 'held', 'unapproved', 'mine'] as const;
 export type JobSubset = (typeof JOB_SUBSETS)[number];
@@ -62,14 +60,6 @@ export const materialsOf = (job: Job, { spools, filaments }: Pick<Shop, 'spools'
     ({ material, spool }) =>
       material ?? filaments.get(spools.get(spool ?? '')?.filament ?? '')?.material ?? [],
   );
-
-/** The customers of these jobs in alphabetical order, each in the spelling of its first job. */
-export const customersOf = weakMemo((jobs: Shop['jobs']): readonly string[] => {
-  const names = new Map<string, string>();
-  for (const name of unique([...jobs.values()].map(({ customer }) => customer)))
-    if (name !== '' && !names.has(customerKey(name))) names.set(customerKey(name), name);
-  return [...names.values()].sort(collator.compare);
-});
 
 const collator = new Intl.Collator(undefined, { numeric: true });
 

@@ -79,7 +79,7 @@ export function PrintLabels({ ids }: Readonly<{ ids: readonly string[] }>) {
         </button>
       </footer>
       {createPortal(
-        <div className="label-pages">
+        <div className="print-pages">
           <style>{pageRule(stock)}</style>
           {pages.map((page, n) => (
             <LabelPage key={n} stock={stock} ids={page} />

@@ -12,7 +12,7 @@ export function ReportsHeader({ summary, children }: Readonly<{ summary: string;
       <ScreenHeader title={t('shell.screens.reports')} summary={summary}>
         {children}
       </ScreenHeader>
-      <nav className="report-tabs" aria-label={t('shell.screens.reports')}>
+      <nav className="screen-tabs" aria-label={t('shell.screens.reports')}>
         {REPORT_TABS.map((tab) => (
           <a key={tab} href={routeHref(tab)} aria-current={tab === screen ? 'page' : undefined}>
             {t(tab === 'reports' ? 'shell.overview' : `shell.screens.${tab}`)}

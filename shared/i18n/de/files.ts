@@ -105,6 +105,7 @@ export const files: Translation<typeof english> = {
   drop: {
     library: 'Ablegen, um Dateien hinzuzufügen',
     queue: 'Ablegen, um Aufträge einzureihen',
+    order: 'Ablegen, um sie zur Bestellung hinzuzufügen',
     printer: 'Ablegen, um für {{printer}} einzureihen',
     formats: 'G-Code, .bgcode, .gcode.3mf oder .ufp. CSV- und JSON-Dateien öffnen den Import.',
     notImported:

@@ -30,6 +30,7 @@ import { lanErrors } from './lan-errors.ts';
 import { libraryErrors } from './library-errors.ts';
 import { live } from './live.ts';
 import { onboarding } from './onboarding.ts';
+import { orderScreens } from './order-screens.ts';
 import { membership } from './membership.ts';
 import { blockers } from './blockers.ts';
 import { connect } from './connect.ts';
@@ -83,6 +84,7 @@ export const de = {
   libraryErrors,
   live,
   onboarding,
+  orderScreens,
   membership,
   blockers,
   checklist,

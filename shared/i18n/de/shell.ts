@@ -14,6 +14,8 @@ export const shell: Translation<typeof english> = {
     printers: 'Drucker',
     filament: 'Filament',
     jobs: 'Aufträge',
+    orders: 'Bestellungen',
+    products: 'Produkte',
     prints: 'Drucke',
     reports: 'Berichte',
     files: 'Dateien',

@@ -13,6 +13,8 @@ export const shell = {
     printers: 'Printers',
     filament: 'Filament',
     jobs: 'Jobs',
+    orders: 'Orders',
+    products: 'Products',
     prints: 'Prints',
     reports: 'Reports',
     files: 'Files',

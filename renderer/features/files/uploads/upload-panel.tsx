@@ -12,7 +12,8 @@ import { useReplica } from '../../../store/replica/replica-store.ts';
 import { formatTransferError } from '../library-client.ts';
 import { useUploadFolder } from '../folders.tsx';
 import { addFiles, askForDetails } from './upload-context.ts';
-import type { Upload, UploadStatus } from './uploader.ts';
+import { draftOf, type Upload, type UploadStatus } from './uploader.ts';
+import { useUiStore } from '../../../store/ui-store.ts';
 import { useClients } from '../../../store/clients.ts';
 
 const TONES: Readonly<Record<UploadStatus['state'], Tone>> = {
@@ -26,7 +27,7 @@ const TONES: Readonly<Record<UploadStatus['state'], Tone>> = {
   notQueued: 'warn',
   failed: 'bad',
 };
-const isActive = ({ status }: Upload) => TONES[status.state] === 'idle';
+export const isActive = ({ status }: Upload) => TONES[status.state] === 'idle';
 const hasSucceeded = ({ status }: Upload) => TONES[status.state] === 'good';
 
 /** Errors that are not the file's fault. */
@@ -53,6 +54,9 @@ export function UploadPanel() {
   const { t } = translator;
   const { store, remove } = useClients().uploader;
   const { uploads } = useStore(store);
+  // The open form lists its own.
+  const draftId = useUiStore((ui) => ui.draftId);
+  const listed = uploads.filter(({ target }) => draftOf(target) !== draftId);
   const needsApproval = useNeedsApproval();
   const isBusy = uploads.some(isActive);
 
@@ -86,7 +90,7 @@ export function UploadPanel() {
             >{`${upload.file.name}: ${formatStatus(translator, upload, needsApproval)}`}</p>
           ))}
       </div>
-      {uploads.length > 0 && (
+      {listed.length > 0 && (
         <section className="uploads" aria-label={t('files.uploads.title')}>
           <header>
             <h2>{t('files.uploads.title')}</h2>
@@ -95,7 +99,7 @@ export function UploadPanel() {
             </button>
           </header>
           <ul>
-            {uploads.map((upload) => (
+            {listed.map((upload) => (
               <UploadRow key={upload.key} upload={upload} />
             ))}
           </ul>
@@ -105,7 +109,7 @@ export function UploadPanel() {
   );
 }
 
-const UploadRow = memo(function UploadRow({ upload }: Readonly<{ upload: Upload }>) {
+export const UploadRow = memo(function UploadRow({ upload }: Readonly<{ upload: Upload }>) {
   const translator = useTranslator();
   const { t } = translator;
   const { uploader } = useClients();

@@ -8,10 +8,17 @@ import type { Replica } from '../../../store/replica/replica-store.ts';
 import type { LibraryClient } from '../library-client.ts';
 import { asOneCommand, isComplete, jobsFor } from '../queue-plates.ts';
 
-/** `queue` adds a file to the library and also creates a job for each of its plates. So does a printer, for itself. */
-export type UploadTarget = 'library' | 'queue' | Readonly<{ printer: string }>;
+/**
+ * `queue` adds a file to the library and also creates a job for each of its plates. So does a printer, for itself.
+ * `draft` adds it to the library for the form with that draft id, which takes it from the list of uploads.
+ */
+export type UploadTarget = 'library' | 'queue' | Readonly<{ printer: string } | { draft: string }>;
 
-export const printerOf = (target: UploadTarget) => (typeof target === 'string' ? undefined : target.printer);
+export const printerOf = (target: UploadTarget) =>
+  typeof target === 'object' && 'printer' in target ? target.printer : undefined;
+
+export const draftOf = (target: UploadTarget) =>
+  typeof target === 'object' && 'draft' in target ? target.draft : undefined;
 
 export type UploadStatus = Readonly<
   | { state: 'waiting' }
@@ -69,7 +76,7 @@ export function createUploader({ upload, replica, run }: UploaderOptions): Uploa
     const result = await upload(file, { signal: sending.controller.signal, onProgress });
     const record = result.ok ? await waitForRecord(replica, result.id) : undefined;
     if (record === undefined) fail(result.ok ? 'unknownOutcome' : result.error);
-    else if (target === 'library')
+    else if (target === 'library' || draftOf(target) !== undefined)
       setStatus(key, { state: known.has(record.id) ? 'known' : 'added', record });
     else setStatus(key, { state: isComplete(record.plates) ? 'uploaded' : 'incomplete', record });
   };

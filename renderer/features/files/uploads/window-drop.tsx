@@ -1,13 +1,34 @@
-import { FileUp } from 'lucide-react';
+import { FileUp, PackagePlus } from 'lucide-react';
 import { useWindowDrop } from '../../../components/use-window-drop.ts';
 import { useScreen } from '../../../shell/route.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
-import { setNotice, useUiStore } from '../../../store/ui-store.ts';
+import { openDialog, setNotice, useUiStore } from '../../../store/ui-store.ts';
 import { isImportable, openImport } from '../../imports/dropped-file.ts';
 import { useUploadFolder } from '../folders.tsx';
 import { addFiles } from './upload-context.ts';
+import type { UploadTarget } from './uploader.ts';
 import { useAllows } from '../../../store/access/auth-store.ts';
 import { useClients } from '../../../store/clients.ts';
+
+/** No printer has this id, because ids are trimmed. */
+const ORDER_ZONE = ' order';
+
+/** What becomes of sliced files that are dropped outside any zone. */
+function useDropTarget(): 'library' | 'queue' | 'order' {
+  const form = useUiStore(({ dialog }) => dialog?.form);
+  const screen = useScreen();
+  const canOrder = useAllows()('order.create');
+  if (form === 'order.create' || form === 'order.edit') return 'order';
+  // Jobs must not appear unnoticed behind a dialog.
+  if (form !== undefined || screen === 'files' || screen === 'products') return 'library';
+  return screen === 'orders' && canOrder ? 'order' : 'queue';
+}
+
+/** The open order form, or else a new one. */
+function orderForm(): UploadTarget {
+  if (useUiStore.getState().dialog === null) openDialog({ form: 'order.create' });
+  return { draft: useUiStore.getState().draftId ?? '' };
+}
 
 /**
  * Accepts files dropped anywhere on the window: sliced files are uploaded, and a table or export is imported. An element
@@ -19,36 +40,44 @@ export function WindowDrop() {
   const folder = useUploadFolder();
   const allows = useAllows();
   const form = useUiStore(({ dialog }) => dialog?.form);
-  // Jobs must not appear unnoticed behind a dialog.
-  const target = useScreen() === 'files' || form !== undefined ? 'library' : 'queue';
+  const usual = useDropTarget();
   const canUpload = allows('files.upload');
+  const targetIn = (zone: string | null) => {
+    if (zone === ORDER_ZONE) return 'order';
+    return usual === 'queue' && zone !== null ? { printer: zone } : usual;
+  };
   // The import dialog takes its own drops.
-  const over = useWindowDrop(form !== 'import', (files, printer) => {
+  const over = useWindowDrop(form !== 'import', (files, zone) => {
     if (!canUpload) {
       setNotice('page', { text: t('files.errors.forbidden'), unconfirmed: null });
       return;
     }
     const sliced = files.filter((file) => !isImportable(file));
-    void addFiles(uploader, sliced, target === 'queue' && printer !== null ? { printer } : target, folder);
+    const target = targetIn(zone);
+    if (sliced.length > 0) void addFiles(uploader, sliced, target === 'order' ? orderForm() : target, folder);
     const tables = files.filter(isImportable);
-    const opened = form === undefined && allows('data.import') ? tables.shift() : undefined;
+    const opened = useUiStore.getState().dialog === null && allows('data.import') ? tables.shift() : undefined;
     if (opened !== undefined) openImport(opened);
     if (tables.length === 0) return;
     const names = tables.map(({ name }) => name).join(', ');
     setNotice('page', { text: t('files.drop.notImported', { names }), unconfirmed: null });
   });
   if (over === undefined || !canUpload) return null;
+  const target = targetIn(over.zone);
+  const offersOrder = over.isSeveral && usual !== 'order' && form === undefined && allows('order.create');
   return (
-    <div className="drop-hint" data-target={target} aria-hidden>
+    <div className="drop-hint" data-target={usual} aria-hidden>
       <div>
         <FileUp size={32} />
-        <strong>
-          {target === 'queue' && over !== null
-            ? t('files.drop.printer', { printer: over })
-            : t(`files.drop.${target}`)}
-        </strong>
+        <strong>{typeof target === 'string' ? t(`files.drop.${target}`) : t('files.drop.printer', target)}</strong>
         <p className="muted">{t('files.drop.formats')}</p>
       </div>
+      {offersOrder && (
+        <p className="drop-order" data-drop={ORDER_ZONE} data-over={target === 'order'}>
+          <PackagePlus size={24} />
+          {t('orderScreens.dropHere')}
+        </p>
+      )}
     </div>
   );
 }

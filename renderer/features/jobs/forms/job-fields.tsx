@@ -4,8 +4,7 @@ import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { priorityOptions, formatPriority } from '../../../lib/format-job.ts';
 import { DeadlineField, SelectField, SuggestField, TextField } from '../../../components/forms/fields.tsx';
 import { MoreFields } from '../../../components/forms/more-fields.tsx';
-import { useReplica } from '../../../store/replica/replica-store.ts';
-import { customersOf } from '../list-selectors.ts';
+import { CustomerField } from '../../orders/customer-field.tsx';
 import { PrinterOptions } from './record-options.tsx';
 import { useAllows } from '../../../store/access/auth-store.ts';
 
@@ -17,10 +16,7 @@ const ORDER_FIELDS = ['id', 'nozzleUm', 'plate', 'tags', 'widthMm', 'depthMm', '
  * @param children further fields for the collapsed section
  */
 export function OrderFields({ priority, children }: Readonly<{ priority: number; children?: ReactNode }>) {
-  const translator = useTranslator();
-  const { t } = translator;
-  const canRaise = useAllows()('jobs.manage');
-  const priorities = priorityOptions(priority).filter((option) => canRaise || option <= priority);
+  const { t } = useTranslator();
   return (
     <>
       <SelectField name="printer" label={t('forms.fields.printer')} width={4}>
@@ -34,13 +30,7 @@ export function OrderFields({ priority, children }: Readonly<{ priority: number;
         numeric
       />
       <DeadlineField name="dueAt" label={t('forms.fields.due')} width={4} />
-      <SelectField name="priority" label={t('forms.fields.priority')} width={2}>
-        {priorities.map((option) => (
-          <option key={option} value={String(option)}>
-            {formatPriority(translator, option)}
-          </option>
-        ))}
-      </SelectField>
+      <PriorityField priority={priority} />
       <CustomerField width={3} />
       <TextField name="note" label={t('forms.fields.note')} width={3} />
       <MoreFields names={ORDER_FIELDS}>
@@ -91,11 +81,19 @@ export function OrderFields({ priority, children }: Readonly<{ priority: number;
   );
 }
 
-/** Suggests the customers of earlier jobs, so that each keeps one spelling. */
-export function CustomerField({ width = 6 }: Readonly<{ width?: 3 | 6 }>) {
-  const { t } = useTranslator();
-  const customers = useReplica(({ tables }) => customersOf(tables.jobs));
+/** @param priority the record's current priority, above which only a manager may go */
+export function PriorityField({ priority }: Readonly<{ priority: number }>) {
+  const translator = useTranslator();
+  const { t } = translator;
+  const canRaise = useAllows()('jobs.manage');
+  const priorities = priorityOptions(priority).filter((option) => canRaise || option <= priority);
   return (
-    <SuggestField name="customer" label={t('forms.fields.customer')} width={width} suggestions={customers} />
+      <SelectField name="priority" label={t('forms.fields.priority')} width={2}>
+        {priorities.map((option) => (
+          <option key={option} value={String(option)}>
+            {formatPriority(translator, option)}
+          </option>
+        ))}
+      </SelectField>
   );
 }

@@ -7,7 +7,8 @@ import { settingsOf } from '../../../../shared/domain/settings/schema.ts';
 import { CommandForm } from '../../../components/forms/command-form.tsx';
 import { jobDefaults } from '../../../components/forms/schemas/defaults.ts';
 import { TextField } from '../../../components/forms/fields.tsx';
-import { CustomerField, OrderFields } from './job-fields.tsx';
+import { CustomerField, withKnownCustomer } from '../../orders/customer-field.tsx';
+import { OrderFields } from './job-fields.tsx';
 import { MaterialFields } from './material-fields.tsx';
 import { materialFieldNames } from '../../../components/forms/schemas/material-list.ts';
 import { endedJobEdit } from '../../../components/forms/schemas/job-schemas.ts';
@@ -43,7 +44,7 @@ export function NewJob({ printer, spool, fileId = '', plateIndex }: NewJobProps)
         spool: spool ?? '',
         id: '',
       }}
-      command={(body) => ({ type: 'job.create', ...withoutDerivedCopies(body) })}
+      command={(body) => ({ type: 'job.create', ...withoutDerivedCopies(withKnownCustomer(body)) })}
     >
       <FileFields anyColour={anyColour} />
       <MaterialFields />
@@ -76,7 +77,7 @@ export function EditJob({ job }: Readonly<{ job: Job }>) {
           if (name === 'alternateFiles') return ALTERNATE_FIELDS.some(changed);
           return name === 'materials' ? materialFieldNames(body.materials).some(changed) : changed(name);
         };
-        return { type: 'job.edit', id, ...pickChanged(withoutDerivedCopies(body), touched) };
+        return { type: 'job.edit', id, ...pickChanged(withoutDerivedCopies(withKnownCustomer(body, job.customer)), touched) };
       }}
     >
       <FileFields anyColour={job.anyColour} />
@@ -98,7 +99,7 @@ function EditEndedJob({ job }: Readonly<{ job: Job }>) {
       edits
       schema={endedJobEdit}
       defaults={{ file, note, customer }}
-      command={(body, changed) => ({ type: 'job.edit', id, ...pickChanged(body, changed) })}
+      command={(body, changed) => ({ type: 'job.edit', id, ...pickChanged(withKnownCustomer(body, customer), changed) })}
     >
       <TextField name="file" label={t('forms.fields.file')} />
       <TextField name="note" label={t('forms.fields.note')} />

@@ -1,5 +1,5 @@
 import { ArrowLeft, SearchX } from 'lucide-react';
-import { type ReactNode, useEffect, useState } from 'react';
+import { useEffect, useState } from 'react';
 import { formatFix } from '../../../../shared/contract/blocker-messages.ts';
 import { formatWait } from '../../../../shared/dispatch/messages.ts';
 import type { Wait } from '../../../../shared/dispatch/planner.ts';
@@ -9,6 +9,7 @@ import { unique } from '../../../../shared/domain/text.ts';
 import { joinFacts } from '../../../../shared/i18n/bidi.ts';
 import { Allowed } from '../../../components/allowed.tsx';
 import { EmptyState } from '../../../components/empty-state.tsx';
+import { Fact } from '../../../components/fact.tsx';
 import { FileName } from '../../../components/file-name.tsx';
 import { InlineNotice } from '../../../components/inline-notice.tsx';
 import { StatusBadge } from '../../../components/status-badge.tsx';
@@ -23,6 +24,7 @@ import { useOutlook, usePlan } from '../../dispatch/plan-store.ts';
 import { PastPrint } from '../../history/past-print.tsx';
 import { PrintList } from '../../history/print-history.tsx';
 import { endedPrints } from '../../history/selectors.ts';
+import { hasOwner, JobOwner } from '../../orders/job-owner.tsx';
 import { useSubmitter } from '../approval.tsx';
 import { FinishedJobActions } from '../archive/archive-section.tsx';
 import { JobActions } from '../job-actions.tsx';
@@ -90,16 +92,6 @@ function useArchivedJob(id: string, isWanted: boolean): Job | null | undefined {
   return job;
 }
 
-function Fact({ name, children }: Readonly<{ name: string; children: ReactNode }>) {
-  if (children === null || children === undefined || children === '') return null;
-  return (
-    <div>
-      <dt>{name}</dt>
-      <dd>{children}</dd>
-    </div>
-  );
-}
-
 function Overview({ job }: JobProps) {
   const translator = useTranslator();
   const { t, printTime } = translator;
@@ -140,7 +132,7 @@ function Overview({ job }: JobProps) {
           <Fact name={t('jobs.columns.time')}>
             {time === null ? t('jobs.finishAt.unknown') : printTime(time)}
           </Fact>
-          <Fact name={t('jobs.columns.customer')}>{job.customer}</Fact>
+          <Fact name={t(job.order === null ? 'jobs.columns.customer' : 'orderScreens.columns.order')}>{hasOwner(job) ? <JobOwner job={job} /> : null}</Fact>
         </dl>
         {open && waitingCopies(job) > 0 && <Waits job={job} />}
         <JobFailures job={job} />

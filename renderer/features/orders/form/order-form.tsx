@@ -1,0 +1,93 @@
+import { useMemo, useState } from 'react';
+import { useFormContext, useWatch } from 'react-hook-form';
+import { useShallow } from 'zustand/react/shallow';
+import { isActive, type Order, orderFields } from '../../../../shared/domain/orders/schema.ts';
+import { CommandForm } from '../../../components/forms/command-form.tsx';
+import { formValues } from '../../../components/forms/entity-form.ts';
+import { DeadlineField, TextField } from '../../../components/forms/fields.tsx';
+import { MoreFields } from '../../../components/forms/more-fields.tsx';
+import type { Values } from '../../../components/forms/resolver.ts';
+import { useSchemas } from '../../../components/forms/schemas/use-schemas.ts';
+import { routeHref } from '../../../shell/route.ts';
+import { useTranslator } from '../../../store/preferences/language-store.ts';
+import { useReplica } from '../../../store/replica/replica-store.ts';
+import { isActive as isUploading } from '../../files/uploads/upload-panel.tsx';
+import { PriorityField } from '../../jobs/forms/job-fields.tsx';
+import { CustomerField, withKnownCustomer } from '../customer-field.tsx';
+import { DeliveryEstimate } from '../delivery-estimate.tsx';
+import { runningPrintsOf } from '../selectors.ts';
+import { useSummary } from '../use-summary.ts';
+import { AddLines, useFormUploads } from './add-lines.tsx';
+import { LineRows } from './line-rows.tsx';
+import { addLines, linesForFile, storedLineValues } from './lines.ts';
+import { ADD_FIELD, orderCommand, orderSchema } from './order-schema.ts';
+
+type OrderFormProps = Readonly<{
+  /** The order to edit. */
+  order?: Order;
+  /** The ids of the library files that a new order starts with. */
+  files?: readonly string[];
+}>;
+
+/** Creates or edits a whole order. */
+export function OrderForm({ order, files = [] }: OrderFormProps) {
+  const { t } = useTranslator();
+  const { decimal } = useSchemas();
+  const shop = useReplica(useShallow(({ tables }) => ({ files: tables.files, orders: tables.orders })));
+  const id = order?.id;
+  const schema = useMemo(() => orderSchema(decimal, shop, id), [decimal, shop, id]);
+  const [firstLines] = useState(() => files.flatMap((file) => shop.files.get(file) ?? []).flatMap((file) => linesForFile(file)));
+  const isWaiting = useFormUploads().some(isUploading);
+  const isLocked = order !== undefined && !isActive(order);
+  return (
+    <CommandForm
+      title={order ? t('orderScreens.form.edit', { id }) : t('orderScreens.new')}
+      submit={t(order ? 'forms.save' : 'orderScreens.form.create')}
+      wide
+      edits={order !== undefined}
+      schema={schema}
+      defaults={{
+        ...formValues(orderFields, decimal, order ?? null),
+        ...storedLineValues(order?.lines ?? [], decimal),
+        ...addLines({}, firstLines),
+        [ADD_FIELD]: '',
+      }}
+      isBlocked={() => isWaiting}
+      command={(body, changed) => orderCommand(withKnownCustomer(body, order?.customer), changed, order)}
+      onSaved={(saved) => {
+        if (order === undefined) location.hash = routeHref('orders', saved);
+      }}
+    >
+      <CustomerField width={3} />
+      <DeadlineField name="dueAt" label={t('forms.fields.due')} width={3} />
+      {!isLocked && <AddLines />}
+      <LineRows order={order} isLocked={isLocked} />
+      {order && <RunningPrintsNote order={order} />}
+      <MoreFields names={['externalId', 'priority', 'note']}>
+        <TextField name="externalId" label={t('orderScreens.reference')} width={4} />
+        <PriorityField priority={order?.priority ?? 0} />
+        <TextField name="note" label={t('forms.fields.note')} />
+      </MoreFields>
+      {!isLocked && <Estimate schema={schema} order={order} />}
+    </CommandForm>
+  );
+}
+
+function RunningPrintsNote({ order }: Readonly<{ order: Order }>) {
+  const { t } = useTranslator();
+  const count = runningPrintsOf(useSummary(order));
+  return count > 0 && <p className="order-note hint">{t('orderScreens.form.running', { count })}</p>;
+}
+
+/** Does not wait for the customer's name, which changes nothing. */
+function Estimate({ schema, order }: Readonly<{ schema: ReturnType<typeof orderSchema>; order: Order | undefined }>) {
+  const values = useWatch<Values>();
+  const { defaultValues = {} } = useFormContext<Values>().formState;
+  const { data } = schema.safeParse({ ...values, customer: '?' });
+  const changed = (field: string) => field !== 'customer' && values[field] !== defaultValues[field];
+  return (
+    <div className="order-estimate">
+      <DeliveryEstimate command={data ? orderCommand(data, changed, order) : null} />
+    </div>
+  );
+}

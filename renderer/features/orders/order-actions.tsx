@@ -1,0 +1,80 @@
+import { CircleSlash, ListPlus, Pencil, Printer, Truck } from 'lucide-react';
+import { isActive, type Order } from '../../../shared/domain/orders/schema.ts';
+import type { OrderSummary } from '../../../shared/domain/orders/summary.ts';
+import { ActionMenu, type MenuAction } from '../../components/action-menu.tsx';
+import { useAllows } from '../../store/access/auth-store.ts';
+import { useRunCommand } from '../../store/commands/command-context.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { openDialog } from '../../store/ui-store.ts';
+
+type ActionsProps = Readonly<{ order: Order; summary: OrderSummary }>;
+
+/** `next` is the step that the order waits for, if there is one. The page shows it and `usual` as buttons. */
+function useOrderActions({ order, summary }: ActionsProps): Record<'next' | 'usual' | 'rare', MenuAction[]> {
+  const { t } = useTranslator();
+  const runCommand = useRunCommand();
+  const { id, state } = order;
+  const send = (type: 'order.deliver' | 'order.requeue') => ({
+    needs: type,
+    run: () => runCommand({ type, id }, `order:${id}`),
+  });
+  const deliver = { label: t('orderScreens.deliver'), icon: <Truck aria-hidden size={15} />, ...send('order.deliver') };
+  const requeue = { label: t('orderScreens.requeue'), icon: <ListPlus aria-hidden size={15} />, ...send('order.requeue') };
+  const edit: MenuAction = {
+    label: t('components.edit'),
+    icon: <Pencil aria-hidden size={15} />,
+    needs: 'order.edit',
+    run: () => openDialog({ form: 'order.edit', id }),
+  };
+  const slip: MenuAction = {
+    label: t('orderScreens.slip.title'),
+    icon: <Printer aria-hidden size={15} />,
+    run: () => openDialog({ form: 'order.slip', id }),
+  };
+  const cancel: MenuAction = {
+    label: t('orderScreens.cancel.action'),
+    icon: <CircleSlash aria-hidden size={15} />,
+    danger: true,
+    needs: 'order.cancel',
+    run: () => openDialog({ form: 'order.cancel', id }),
+  };
+  // A failed print puts its job on hold, and so keeps its parts out of the queue too.
+  const isStalled = state === 'open' && (summary.missing > 0 || summary.openJobs.some(({ held }) => held));
+  return {
+    next: [...(state === 'ready' ? [deliver] : []), ...(isStalled ? [requeue] : [])],
+    usual: state === 'cancelled' ? [edit] : [edit, slip],
+    rare: isActive(order) ? [cancel] : [],
+  };
+}
+
+export function OrderMenu(props: ActionsProps) {
+  const { t } = useTranslator();
+  const { next, usual, rare } = useOrderActions(props);
+  return (
+    <ActionMenu label={t('components.moreFor', { name: props.order.id })} actions={[...next, ...usual, ...rare]} />
+  );
+}
+
+export function OrderButtons(props: ActionsProps) {
+  const { t } = useTranslator();
+  const allows = useAllows();
+  const { next, usual, rare } = useOrderActions(props);
+  return (
+    <div className="screen-actions">
+      {[...next, ...usual]
+        .filter(({ needs }) => allows(needs))
+        .map((action) => (
+          <button
+            key={action.label}
+            type="button"
+            className={next.includes(action) ? 'button primary' : 'button'}
+            onClick={action.run}
+          >
+            {action.icon}
+            {action.label}
+          </button>
+        ))}
+      <ActionMenu label={t('components.moreFor', { name: props.order.id })} actions={rare} />
+    </div>
+  );
+}

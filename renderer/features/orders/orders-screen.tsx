@@ -1,0 +1,79 @@
+import { Package, SearchX } from 'lucide-react';
+import { useDeferredValue, useMemo } from 'react';
+import type { Shop } from '../../../shared/domain/model.ts';
+import { EmptyState } from '../../components/empty-state.tsx';
+import { SearchBox } from '../../components/search-box.tsx';
+import { useRoute } from '../../shell/route.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+import { setFilter, useFilters } from '../filters-store.ts';
+import { ImportExportMenu } from '../imports/import-export-menu.tsx';
+import { NewOrderButton } from './new-order-button.tsx';
+import { OrderTable } from './order-table.tsx';
+import { OrdersHeader } from './orders-header.tsx';
+import { OrderPage } from './page/order-page.tsx';
+import { countOrders, findOrders, ORDER_FILTERS } from './selectors.ts';
+
+/** All orders, or a single order's page. */
+export function OrdersScreen() {
+  const { t, number } = useTranslator();
+  const orders = useReplica(({ tables }) => tables.orders);
+  const { item } = useRoute();
+  if (item !== null) return <OrderPage key={item} id={item} />;
+  const [open, ready] = [countOrders(orders, 'open'), countOrders(orders, 'ready')].map(number);
+  return (
+    <>
+      <OrdersHeader summary={t('orderScreens.summary', { open, ready })}>
+        <NewOrderButton primary />
+        <ImportExportMenu exports={{}} />
+      </OrdersHeader>
+      {orders.size > 0 ? (
+        <Orders orders={orders} />
+      ) : (
+        <EmptyState icon={<Package aria-hidden size={32} />} title={t('orderScreens.empty.title')}>
+          {t('orderScreens.empty.text')}
+        </EmptyState>
+      )}
+    </>
+  );
+}
+
+function Orders({ orders }: Readonly<{ orders: Shop['orders'] }>) {
+  const { t, number } = useTranslator();
+  const filter = useFilters((filters) => filters.orders);
+  const applied = useDeferredValue(filter);
+  const shown = useMemo(() => findOrders(orders, applied), [orders, applied]);
+  return (
+    <>
+      <div className="orders-bar">
+        <div role="group" aria-label={t('jobs.show')} className="segments">
+          {ORDER_FILTERS.map((state) => (
+            <button
+              key={state}
+              type="button"
+              aria-pressed={state === filter.state}
+              onClick={() => setFilter('orders', { state })}
+            >
+              {state === 'all' ? t('jobs.filters.All') : t(`orderScreens.states.${state}`)}
+              {(state === 'open' || state === 'ready') && (
+                <span className="segment-count">{number(countOrders(orders, state))}</span>
+              )}
+            </button>
+          ))}
+        </div>
+        <SearchBox
+          label={t('orderScreens.search')}
+          value={filter.search}
+          onChange={(search) => setFilter('orders', { search })}
+        />
+      </div>
+      {shown.length > 0 ? (
+        <OrderTable orders={shown} />
+      ) : (
+        <EmptyState icon={<SearchX aria-hidden size={32} />} title={t('orderScreens.empty.found')}>
+          {t('orderScreens.empty.filtered')}
+        </EmptyState>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,120 @@
+import { Printer } from 'lucide-react';
+import { createPortal } from 'react-dom';
+import { formatMaterial } from '../../../shared/contract/blocker-messages.ts';
+import type { Order } from '../../../shared/domain/orders/schema.ts';
+import type { LineSummary } from '../../../shared/domain/orders/summary.ts';
+import { joinFacts } from '../../../shared/i18n/bidi.ts';
+import { Modal } from '../../components/modal.tsx';
+import { useNow } from '../../components/time.tsx';
+import { splitName } from '../../lib/split-name.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+import { closeDialog } from '../../store/ui-store.ts';
+import { useSummary } from './use-summary.ts';
+
+type OrderProps = Readonly<{ order: Order }>;
+
+/** Prints through the system's print dialog. While this is open, the print stylesheet shows only the slip. */
+export function PrintPackingSlip({ order }: OrderProps) {
+  const { t } = useTranslator();
+  return (
+    <Modal
+      wide
+      title={t('orderScreens.slip.title')}
+      description={order.state === 'open' ? t('orderScreens.slip.notReady') : undefined}
+      onClose={closeDialog}
+    >
+      <div className="slip-preview">
+        <PackingSlip order={order} />
+      </div>
+      <footer className="modal-foot">
+        <button type="button" className="button" onClick={closeDialog}>
+          {t('forms.close')}
+        </button>
+        <button type="button" className="button primary" data-first onClick={() => window.print()}>
+          <Printer aria-hidden size={15} />
+          {t('orderScreens.slip.print')}
+        </button>
+      </footer>
+      {createPortal(
+        <div className="print-pages">
+          <style>{'@page { margin: 18mm }'}</style>
+          <PackingSlip order={order} />
+        </div>,
+        document.body,
+      )}
+    </Modal>
+  );
+}
+
+/** The customer reads it, so it has no amounts of money and not the order's note. */
+function PackingSlip({ order }: OrderProps) {
+  const { t, day } = useTranslator();
+  const now = useNow();
+  const shop = useReplica(({ health }) => health?.shop ?? '');
+  const facts = [
+    [t('forms.fields.customer'), order.customer],
+    [t('orderScreens.columns.order'), order.id],
+    [t('orderScreens.reference'), order.externalId],
+    [t('orderScreens.ordered'), day(order.createdAt)],
+    [t('orderScreens.slip.packed'), day(order.state === 'delivered' ? (order.deliveredAt ?? now) : now)],
+  ].filter(([, value]) => value !== null);
+  return (
+    <div className="slip">
+      <div className="slip-head">
+        <h3>{t('orderScreens.slip.title')}</h3>
+        <p>{shop}</p>
+      </div>
+      <dl>
+        {facts.map(([name, value]) => (
+          <div key={name}>
+            <dt>{name}</dt>
+            <dd>{value}</dd>
+          </div>
+        ))}
+      </dl>
+      <table>
+        <thead>
+          <tr>
+            <th scope="col">{t('orderScreens.item')}</th>
+            <th scope="col">{t('orderScreens.quantity')}</th>
+            <th scope="col">{t('orderScreens.slip.packed')}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {useSummary(order).lines.map((summary) => (
+            <SlipLine key={summary.line.id} {...summary} />
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}
+
+function withoutExtension(name: string): string {
+  const { head, tail, plate } = splitName(name);
+  return head + tail + plate;
+}
+
+function SlipLine({ line, items }: LineSummary) {
+  const translator = useTranslator();
+  const { number } = translator;
+  const hasContents = items.length > 1 || items.some(({ perUnit }) => perUnit > 1);
+  const colourOf = ({ colour }: Pick<typeof line, 'colour'>) => colour && formatMaterial(translator, { colour });
+  return (
+    <tr>
+      <th scope="row">
+        <strong>{withoutExtension(line.name)}</strong>
+        <p>{joinFacts(line.sku !== line.name && line.sku, colourOf(line))}</p>
+        {hasContents &&
+          items.map((item, n) => (
+            <p key={n}>{joinFacts(`${number(item.wanted)} × ${withoutExtension(item.name)}`, colourOf(item))}</p>
+          ))}
+      </th>
+      <td>{number(line.quantity)}</td>
+      <td>
+        <span className="slip-box" />
+      </td>
+    </tr>
+  );
+}

@@ -1,0 +1,106 @@
+import { formatMaterial } from '../../../../shared/contract/blocker-messages.ts';
+import { goodPartsOf, hasUnknownSku } from '../../../../shared/domain/orders/schema.ts';
+import type { LineSummary, OrderSummary } from '../../../../shared/domain/orders/summary.ts';
+import { joinFacts } from '../../../../shared/i18n/bidi.ts';
+import { FileName } from '../../../components/file-name.tsx';
+import { routeHref } from '../../../shell/route.ts';
+import { useTranslator } from '../../../store/preferences/language-store.ts';
+import { JobPicture } from '../../jobs/job-row.tsx';
+import { Money } from '../figures.tsx';
+
+/** What was ordered, and where its parts are. */
+export function OrderLines({ summary }: Readonly<{ summary: OrderSummary }>) {
+  const { t } = useTranslator();
+  return (
+    <section className="card order-items">
+      <table role="table" aria-label={t('orderScreens.form.lines')}>
+        <thead role="rowgroup">
+          <tr role="row">
+            {(['item', 'quantity', 'goodParts', 'unitPrice', 'total'] as const).map((column) => (
+              <th key={column} role="columnheader" scope="col">
+                {t(`orderScreens.${column}`)}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody role="rowgroup">
+          {summary.lines.map((line) => (
+            <Line key={line.line.id} {...line} />
+          ))}
+        </tbody>
+      </table>
+    </section>
+  );
+}
+
+function Line(summary: LineSummary) {
+  const translator = useTranslator();
+  const { t, number } = translator;
+  const { line, items, totalCents } = summary;
+  const [first = line] = items;
+  const colourOf = ({ colour }: Pick<typeof line, 'colour'>) => colour && formatMaterial(translator, { colour });
+  return (
+    <tr role="row">
+      <th role="rowheader" scope="row">
+        <div className="order-line-name">
+          <JobPicture job={first} />
+          <div>
+            <p className="file">
+              <FileName file={line.name} />
+            </p>
+            <p className="job-detail file">{joinFacts(line.sku !== line.name && line.sku, line.material, colourOf(line))}</p>
+            {items.length > 1 &&
+              items.map((item, n) => (
+                <p key={n} className="job-detail file">
+                  {joinFacts(
+                    item.name,
+                    colourOf(item),
+                    t('jobs.copies', { done: number(goodPartsOf(item)), copies: number(item.wanted) }),
+                  )}
+                </p>
+              ))}
+          </div>
+        </div>
+      </th>
+      <td role="cell" data-label={t('orderScreens.quantity')}>
+        {number(line.quantity)}
+      </td>
+      <td role="cell" data-label={t('orderScreens.goodParts')}>
+        {hasUnknownSku(line) ? (
+          <a className="job-tone" data-tone="task" href={routeHref('today')}>
+            {t('orderScreens.page.unknownSku')}
+          </a>
+        ) : (
+          <Parts {...summary} />
+        )}
+      </td>
+      <td role="cell" data-label={t('orderScreens.unitPrice')}>
+        <Money amount={{ cents: line.priceCents, complete: true }} />
+      </td>
+      <td role="cell" data-label={t('orderScreens.total')}>
+        <Money amount={{ cents: totalCents, complete: true }} />
+      </td>
+    </tr>
+  );
+}
+
+function Parts({ good, wanted, fromStock, missing }: LineSummary) {
+  const { t, number } = useTranslator();
+  const printed = good - fromStock;
+  return (
+    <>
+      <p>{t('jobs.copies', { done: number(good), copies: number(wanted) })}</p>
+      <p className="job-detail">
+        {joinFacts(
+          fromStock > 0 && t('orderScreens.page.fromStock', { number: number(fromStock) }),
+          printed > 0 && t('orderScreens.page.printed', { number: number(printed) }),
+        )}
+      </p>
+      {missing > 0 && (
+        <p className="job-tone" data-tone="trouble">
+          {t('orderScreens.page.notQueued', { number: number(missing) })}
+        </p>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,153 @@
+import { ArrowLeft, SearchX } from 'lucide-react';
+import type { Order } from '../../../../shared/domain/orders/schema.ts';
+import type { OrderSummary } from '../../../../shared/domain/orders/summary.ts';
+import { joinFacts } from '../../../../shared/i18n/bidi.ts';
+import { EmptyState } from '../../../components/empty-state.tsx';
+import { Fact } from '../../../components/fact.tsx';
+import { InlineNotice } from '../../../components/inline-notice.tsx';
+import { Deadline, Timestamp } from '../../../components/time.tsx';
+import { idOf, VirtualList } from '../../../components/virtual-list.tsx';
+import { formatPriority } from '../../../lib/format-job.ts';
+import { routeHref } from '../../../shell/route.ts';
+import { useTranslator } from '../../../store/preferences/language-store.ts';
+import { useReplica } from '../../../store/replica/replica-store.ts';
+import { JobActions } from '../../jobs/job-actions.tsx';
+import { JOB_ROW_HEIGHT, JobRow } from '../../jobs/job-row.tsx';
+import { JobTableHeader } from '../../jobs/job-table.tsx';
+import { Money, OrderBadge, PartsBar } from '../figures.tsx';
+import { OrderButtons } from '../order-actions.tsx';
+import { OrderFinish, OrderLateness } from '../order-times.tsx';
+import { useSummary } from '../use-summary.ts';
+import { OrderLines } from './order-lines.tsx';
+
+type OrderProps = Readonly<{ order: Order }>;
+
+/** Everything about one order. */
+export function OrderPage({ id }: Readonly<{ id: string }>) {
+  const { t } = useTranslator();
+  const order = useReplica(({ tables }) => tables.orders.get(id));
+  return (
+    <div className="job-page order-page">
+      <a className="back" href={routeHref('orders')}>
+        <ArrowLeft aria-hidden size={15} />
+        {t('orderScreens.page.back')}
+      </a>
+      {order ? (
+        <Contents order={order} />
+      ) : (
+        <EmptyState level={1} icon={<SearchX aria-hidden size={32} />} title={t('orderScreens.named', { id })}>
+          {t('orderScreens.page.missing')}
+        </EmptyState>
+      )}
+    </div>
+  );
+}
+
+function Contents({ order }: OrderProps) {
+  const translator = useTranslator();
+  const { t, day } = translator;
+  const summary = useSummary(order);
+  const { id, customer, externalId, createdAt, priority } = order;
+  return (
+    <>
+      <header className="screen-head">
+        <div className="screen-title">
+          <h1 tabIndex={-1} className="file">
+            {customer}
+          </h1>
+          <p className="muted">
+            {joinFacts(
+              t('orderScreens.named', { id }),
+              externalId,
+              day(createdAt),
+              priority !== 0 && formatPriority(translator, priority),
+            )}
+          </p>
+        </div>
+        <OrderButtons order={order} summary={summary} />
+      </header>
+      <InlineNotice scope={`order:${id}`} />
+      <Overview order={order} summary={summary} />
+      <OrderLines summary={summary} />
+      <Jobs order={order} />
+    </>
+  );
+}
+
+function Overview({ order, summary }: OrderProps & Readonly<{ summary: OrderSummary }>) {
+  const { t, number } = useTranslator();
+  const { state, dueAt, deliveredAt, cancelledAt, note } = order;
+  const { good, wanted, cost, expectedCost, price, margin } = summary;
+  const isOpen = state === 'open';
+  const endedAt = state === 'cancelled' ? cancelledAt : state === 'delivered' ? deliveredAt : null;
+  return (
+    <section className="card job-overview" aria-label={t('orderScreens.columns.state')}>
+      <div>
+        <p className="job-progress">
+          <OrderBadge state={state} />
+          {t('parts.progress', { good: number(good), wanted: number(wanted), count: wanted })}
+        </p>
+        <PartsBar good={good} wanted={wanted} />
+        <dl className="job-figures">
+          {state !== 'cancelled' && (
+            <Fact name={t(isOpen ? 'jobs.page.expected' : 'orderScreens.states.ready')}>
+              <OrderFinish order={order} /> <OrderLateness order={order} />
+            </Fact>
+          )}
+          <Fact name={t(`orderScreens.states.${state}`)}>{endedAt === null ? null : <Timestamp at={endedAt} />}</Fact>
+          <Fact name={t('orderScreens.columns.due')}>{dueAt === null ? null : <Deadline at={dueAt} />}</Fact>
+          {isOpen && (
+            <Fact name={t('orderScreens.page.costSoFar')}>
+              <Money amount={cost} />
+            </Fact>
+          )}
+          <Fact name={t(isOpen ? 'orderScreens.page.expectedCost' : 'orderScreens.columns.cost')}>
+            <Money amount={expectedCost} />
+          </Fact>
+          <Fact name={t('orderScreens.columns.price')}>
+            <Money amount={price} />
+          </Fact>
+          <Fact name={t('orderScreens.columns.margin')}>
+            <Money amount={margin} bound="≤" />
+          </Fact>
+        </dl>
+        {!expectedCost.complete && <p className="hint">{t('jobs.cost.incomplete')}</p>}
+        {note !== '' && <p className="job-waits file">{note}</p>}
+      </div>
+    </section>
+  );
+}
+
+function Jobs({ order }: OrderProps) {
+  const { t } = useTranslator();
+  const table = useReplica(({ tables }) => tables.jobs);
+  const all = order.items.flatMap(({ name, jobs }) => jobs.map((id) => ({ id, name })));
+  const jobs = all.flatMap(({ id }) => table.get(id) ?? []);
+  const archived = all.filter(({ id }) => !table.has(id));
+  if (all.length === 0) return null;
+  const isDone = jobs.every(({ completedAt }) => completedAt !== null);
+  return (
+    <section aria-labelledby="order-jobs">
+      <h2 id="order-jobs" className="section-title">
+        {t('jobs.title')}
+      </h2>
+      {jobs.length > 0 && (
+        <table role="table" className="jobs" aria-labelledby="order-jobs" aria-rowcount={jobs.length + 1}>
+          <JobTableHeader status={isDone ? 'Done' : 'Running'} />
+          <VirtualList as="tbody" items={jobs} getKey={idOf} rowHeight={JOB_ROW_HEIGHT}>
+            {(job, position) => <JobRow job={job} actions={JobActions} {...position} />}
+          </VirtualList>
+        </table>
+      )}
+      {archived.length > 0 && (
+        <ul className="order-archived" aria-label={t('jobs.olderJobs')}>
+          {archived.map(({ id, name }) => (
+            <li key={id} className="file">
+              <a href={routeHref('jobs', id)}>{name}</a>
+            </li>
+          ))}
+        </ul>
+      )}
+    </section>
+  );
+}

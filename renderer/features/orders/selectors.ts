@@ -1,0 +1,48 @@
+/** Counts, sorts and searches orders. */
+import { normaliseQuery } from '../../../shared/domain/jobs/search.ts';
+import type { Shop } from '../../../shared/domain/model.ts';
+import { type Order, ORDER_STATES, type OrderState } from '../../../shared/domain/orders/schema.ts';
+import type { OrderSummary } from '../../../shared/domain/orders/summary.ts';
+import { sumOf } from '../../../shared/domain/quantities.ts';
+import { groupBy, weakMemo } from '../../lib/collections.ts';
+
+export const ORDER_FILTERS = ['all', ...ORDER_STATES] as const;
+export type OrderFilter = Readonly<{ state: (typeof ORDER_FILTERS)[number]; search: string }>;
+
+const byState = weakMemo((orders: Shop['orders']) => groupBy([...orders.values()], ({ state }) => state));
+
+export const countOrders = (orders: Shop['orders'], state: OrderState) => byState(orders).get(state)?.length ?? 0;
+
+const RANKS: Readonly<Record<OrderState, number>> = { ready: 0, open: 1, delivered: 2, cancelled: 2 };
+const NEVER = Number.MAX_SAFE_INTEGER;
+
+function placeOf({ state, dueAt, deliveredAt, cancelledAt }: Order): number {
+  if (state === 'delivered') return -(deliveredAt ?? 0);
+  return state === 'cancelled' ? -(cancelledAt ?? 0) : (dueAt ?? NEVER);
+}
+
+/** Ready orders, then open ones, each by due date. The others follow, the latest to end first. */
+export const sortedOrders = weakMemo((orders: Shop['orders']): readonly Order[] =>
+  [...orders.values()].sort(
+    (a, b) => RANKS[a.state] - RANKS[b.state] || placeOf(a) - placeOf(b) || a.createdAt - b.createdAt,
+  ),
+);
+
+/** What finds an order besides its id and customer. */
+export const keywordsOf = ({ externalId, note, lines }: Order): readonly string[] => [
+  externalId ?? '',
+  note,
+  ...lines.flatMap(({ name, sku }) => [name, sku ?? '']),
+];
+
+const textOf = weakMemo((order: Order) => [order.id, order.customer, ...keywordsOf(order)].join('\n').toLowerCase());
+
+/** The orders that contain every word, sorted. */
+export function findOrders(orders: Shop['orders'], { state, search }: OrderFilter): readonly Order[] {
+  const words = normaliseQuery(search).split(/\s+/).filter(Boolean);
+  return sortedOrders(orders).filter(
+    (order) => (state === 'all' || order.state === state) && words.every((word) => textOf(order).includes(word)),
+  );
+}
+
+export const runningPrintsOf = ({ openJobs }: OrderSummary) => sumOf(openJobs, 'running');
