@@ -5,10 +5,15 @@ import { type RunningShop, startShop } from './shop.ts';
 import { seedAsOwner } from '../../../electron/test/support/owner.ts';
 import { uploadSample } from '../../../renderer/test/support/connected-printers.ts';
 
-export async function startLibraryShop(names: readonly string[]): Promise<RunningShop> {
+/** The ids of some of the library's files. */
+export type SampleFiles = Readonly<Record<'bracket' | 'clips' | 'box' | 'sign', string>>;
+
+/** @param more further records */
+export async function startLibraryShop(names: readonly string[], more: (files: SampleFiles) => readonly CommandInput[] = () => []): Promise<RunningShop> {
   const shop = await startShop(names, []);
   try {
-    await seed(shop.urls[0] ?? '');
+    const [url = ''] = shop.urls;
+    await seedAsOwner(url, more(await seed(url)));
     return shop;
   } catch (cause) {
     await shop.stop();
@@ -16,7 +21,7 @@ export async function startLibraryShop(names: readonly string[]): Promise<Runnin
   }
 }
 
-async function seed(url: string): Promise<void> {
+async function seed(url: string): Promise<SampleFiles> {
   const upload = (name: string, ...tags: string[]) => uploadSample(url, name, ...tags);
   const print = (id: string, fileId: string, printer: string, spool: string): CommandInput[] => [
     { type: 'job.create', id, fileId },
@@ -63,4 +68,5 @@ async function seed(url: string): Promise<void> {
       { type: 'job.finish', id: 'J-0007', badParts },
     ]),
   ]);
+  return { bracket, clips, box, sign };
 }

@@ -6,6 +6,7 @@ import { startLibraryShop } from './library-shop.ts';
 import type { Translate } from './translate.ts';
 import { addPeople } from './scenes/access.ts';
 import { MATERIALS_SHOP } from './scenes/materials.ts';
+import { sampleOrders } from './scenes/orders.ts';
 import type { Scene, Stage } from './scenes/scene.ts';
 import { startShop, startShopWithHistory, startUnjoined } from './shop.ts';
 import type { RunningShop } from './shop.ts';
@@ -23,6 +24,7 @@ export const STAGES: readonly Stage[] = [
   'crowded',
   'materials',
   'library',
+  'orders',
   'connected',
   'automatic',
   'history',
@@ -42,6 +44,7 @@ export async function startStage(stage: Stage): Promise<RunningShop> {
   if (stage === 'empty') return startShop(NAMES, []);
   if (stage === 'crowded') return startShop(NAMES, crowdedShop());
   if (stage === 'library') return startLibraryShop(NAMES);
+  if (stage === 'orders') return startLibraryShop(NAMES, sampleOrders);
   if (stage === 'automatic') return startConnectedShop(NAMES, setUpDispatch);
   if (stage === 'connected') return startConnectedShop(NAMES);
   if (stage === 'history') {

@@ -11,6 +11,7 @@ import { MATERIALS } from './scenes/materials.ts';
 import { MEMBERSHIP } from './scenes/membership.ts';
 import { MENUS } from './scenes/menus.ts';
 import { MAINTENANCE } from './scenes/maintenance.ts';
+import { ORDERS } from './scenes/orders.ts';
 import { PARTS } from './scenes/parts.ts';
 import { TRANSIENT_STATES } from './scenes/transient-states.ts';
 import type { Scene } from './scenes/scene.ts';
@@ -26,6 +27,7 @@ export const SCENES: readonly Scene[] = [
   ...LIVE,
   ...SCHEDULE,
   ...PARTS,
+  ...ORDERS,
   MAINTENANCE,
   ...ACCESS,
   ...CHANNELS,

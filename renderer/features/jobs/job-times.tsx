@@ -9,9 +9,8 @@ type JobProps = Readonly<{ job: Job }>;
 
 /** The expected finish of an open job, or the end of a closed one. */
 export function JobFinish({ job }: JobProps) {
-  const { t, upcoming, dateAndTime } = useTranslator();
+  const { t } = useTranslator();
   const outlook = useOutlook(job.id);
-  const now = useNow();
   if (job.completedAt !== null) return <Timestamp at={job.completedAt} />;
   if (outlook === null) return null;
   const { finishAt, approximate, obstacle } = outlook;
@@ -21,19 +20,30 @@ export function JobFinish({ job }: JobProps) {
         {t(obstacle?.code === 'beyond' ? 'jobs.finishAt.beyond' : 'jobs.finishAt.unknown')}
       </span>
     );
+  return <ExpectedFinish at={finishAt} approximate={approximate} />;
+}
+
+export function ExpectedFinish({ at, approximate }: Readonly<{ at: number; approximate: boolean }>) {
+  const { upcoming, dateAndTime } = useTranslator();
+  const now = useNow();
   return (
-    <time dateTime={new Date(finishAt).toISOString()} title={dateAndTime(finishAt)}>
+    <time dateTime={new Date(at).toISOString()} title={dateAndTime(at)}>
       {approximate && '≈\u00a0'}
-      {upcoming(finishAt, now)}
+      {upcoming(at, now)}
     </time>
   );
 }
 
 /** Renders nothing for a job that is on time or closed. */
 export function JobLateness({ job }: JobProps) {
-  const translator = useTranslator();
   const outlook = useOutlook(job.id);
-  if (job.completedAt !== null || !outlook?.late) return null;
+  return job.completedAt === null && outlook && <Lateness outlook={outlook} />;
+}
+
+/** Renders nothing if it is on time. */
+export function Lateness({ outlook }: Readonly<{ outlook: Parameters<typeof formatLateness>[1] }>) {
+  const translator = useTranslator();
+  if (!outlook.late) return null;
   const text = formatLateness(translator, outlook);
   return (
     <span className="job-tone" data-tone={outlook.lateMs === null ? 'task' : 'trouble'} title={text}>

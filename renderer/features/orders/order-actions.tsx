@@ -51,7 +51,7 @@ export function OrderMenu(props: ActionsProps) {
   const { t } = useTranslator();
   const { next, usual, rare } = useOrderActions(props);
   return (
-    <ActionMenu label={t('components.moreFor', { name: props.order.id })} actions={[...next, ...usual, ...rare]} />
+    <ActionMenu label={t('files.more', { name: props.order.id })} actions={[...next, ...usual, ...rare]} />
   );
 }
 
@@ -74,7 +74,7 @@ export function OrderButtons(props: ActionsProps) {
             {action.label}
           </button>
         ))}
-      <ActionMenu label={t('components.moreFor', { name: props.order.id })} actions={rare} />
+      <ActionMenu label={t('files.more', { name: props.order.id })} actions={rare} />
     </div>
   );
 }

@@ -8,7 +8,7 @@ import { routeHref } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { Money, OrderBadge, PartsBar } from './figures.tsx';
 import { OrderMenu } from './order-actions.tsx';
-import { OrderFinish, OrderLateness } from './order-times.tsx';
+import { OrderFinish } from './order-times.tsx';
 import { useSummary } from './use-summary.ts';
 
 const ROW_HEIGHT = 42;
@@ -67,7 +67,7 @@ const OrderRow = memo(function OrderRow({ order, ...position }: Readonly<{ order
         {dueAt !== null && <Deadline at={dueAt} short />}
       </td>
       <td role="cell" className="orders-finish">
-        <OrderFinish order={order} /> <OrderLateness order={order} />
+        <OrderFinish order={order} />
       </td>
       <td role="cell" className="orders-cost">
         <Money amount={summary.expectedCost} />

@@ -55,6 +55,7 @@ const fixture = setupE2e([
   { type: 'job.start', id: 'J-3' },
   { type: 'job.finish', id: 'J-3' },
   { type: 'job.start', id: 'J-1', cleared: true },
+  { type: 'order.create', id: 'O-1', customer: 'Grace', externalId: '#1', lines: [{ sku: 'MUG', quantity: 1 }] },
 ]);
 
 type Fields = Readonly<Record<string, string>>;
@@ -148,6 +149,7 @@ type FormsWithoutInput =
   | `${string}.retire`
   | 'spool.scan'
   | 'spools.label'
+  | `order.${'cancel' | 'slip'}`
   | `${'file' | 'files'}.delete`
   | 'member.remove'
   | 'shop.leave'
@@ -177,6 +179,18 @@ const FORMS: {
     title: 'Edit file',
     open: async (page) => openByMenu(await fileRow(page), 'spacer.gcode', 'Rename or tag', 'Edit file'),
     ...{ refused: { name: '' }, expectedError: /must not be empty/ },
+  },
+  'order.create': {
+    title: 'New order',
+    open: async (page) => openByButton(await selectedFile(page), 'New order', 'New order'),
+    refused: { externalId: '#1', 'linen1-quantity': '7', 'linen1-colour': 'Teal', 'linen1-priceCents': '2.5', 'linen1-material': 'PETG' },
+    expectedError: /already exists/,
+  },
+  'order.edit': {
+    title: 'Edit order O-1',
+    open: async (page) => openByMenu((await screen(page, 'Orders')).getByRole('main'), 'O-1', 'Edit', 'Edit order O-1'),
+    refused: { externalId: '#2', 'line1-quantity': '0', 'line1-priceCents': '2.5' },
+    expectedError: /at least/,
   },
   'files.move': {
     title: 'Move 1 file',
@@ -433,9 +447,10 @@ async function fillAll(dialog: Locator, refused: Fields): Promise<void> {
   if ((await closed.count()) > 0) await closed.click();
   for (const box of await dialog.getByRole('checkbox').all()) await box.click();
   const done = new Set<string>();
+  // The picker that adds an order's lines keeps no value.
   const names = () =>
     dialog
-      .locator('[name]:not([type=radio])')
+      .locator('[name]:not([type=radio], [name=add])')
       .evaluateAll((all) => all.map((item) => item.getAttribute('name') ?? ''));
   for (;;) {
     const name = (await names()).find((item) => !done.has(item));

@@ -6,6 +6,7 @@ import { CONNECT_FORMS, withFoundPrinters } from './connect.ts';
 import { FILE_FORMS } from './files.ts';
 import { menu, press, type Scene } from './scene.ts';
 import { MAINTENANCE_FORMS } from './maintenance.ts';
+import { ORDER_FORMS } from './orders.ts';
 import { selectSpools } from './selected.ts';
 import { DECLINE_JOB } from './access.ts';
 import { TASK_FORMS } from './tasks.ts';
@@ -28,6 +29,7 @@ export const FORMS: Readonly<Record<OpenDialog['form'], Scene>> = {
   ...CONNECT_FORMS,
   ...MAINTENANCE_FORMS,
   ...FILE_FORMS,
+  ...ORDER_FORMS,
   ...RECOVERY_FORMS,
   ...TASK_FORMS,
   'cost.settings': {

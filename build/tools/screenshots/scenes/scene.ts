@@ -10,6 +10,7 @@ export type Stage =
   | 'crowded'
   | 'materials'
   | 'library'
+  | 'orders'
   | 'connected'
   | 'automatic'
   | 'history'

@@ -85,9 +85,5 @@ function Estimate({ schema, order }: Readonly<{ schema: ReturnType<typeof orderS
   const { defaultValues = {} } = useFormContext<Values>().formState;
   const { data } = schema.safeParse({ ...values, customer: '?' });
   const changed = (field: string) => field !== 'customer' && values[field] !== defaultValues[field];
-  return (
-    <div className="order-estimate">
-      <DeliveryEstimate command={data ? orderCommand(data, changed, order) : null} />
-    </div>
-  );
+  return <DeliveryEstimate command={data ? orderCommand(data, changed, order) : null} />;
 }

@@ -16,7 +16,7 @@ import { JOB_ROW_HEIGHT, JobRow } from '../../jobs/job-row.tsx';
 import { JobTableHeader } from '../../jobs/job-table.tsx';
 import { Money, OrderBadge, PartsBar } from '../figures.tsx';
 import { OrderButtons } from '../order-actions.tsx';
-import { OrderFinish, OrderLateness } from '../order-times.tsx';
+import { OrderFinish } from '../order-times.tsx';
 import { useSummary } from '../use-summary.ts';
 import { OrderLines } from './order-lines.tsx';
 
@@ -91,7 +91,7 @@ function Overview({ order, summary }: OrderProps & Readonly<{ summary: OrderSumm
         <dl className="job-figures">
           {state !== 'cancelled' && (
             <Fact name={t(isOpen ? 'jobs.page.expected' : 'orderScreens.states.ready')}>
-              <OrderFinish order={order} /> <OrderLateness order={order} />
+              <OrderFinish order={order} />
             </Fact>
           )}
           <Fact name={t(`orderScreens.states.${state}`)}>{endedAt === null ? null : <Timestamp at={endedAt} />}</Fact>

@@ -1,0 +1,83 @@
+/** Orders in every state, with their form, page and packing slip. */
+import type { CommandInput } from '../../../../shared/domain/commands.ts';
+import type { SampleFiles } from '../library-shop.ts';
+import { press, type Scene } from './scene.ts';
+
+const DAY = 86_400_000;
+
+/** Follows the library's records. */
+export function sampleOrders({ bracket, clips, box, sign }: SampleFiles): CommandInput[] {
+  const type = 'order.create';
+  const inDays = (days: number) => Date.now() + days * DAY;
+  const kit = (id: string, customer: string): CommandInput => ({
+    type,
+    id,
+    customer,
+    lines: [{ sku: 'BOX-01', quantity: 2 }],
+  });
+  return [
+    { type: 'settings.edit', hourlyRateCents: 40, powerWatts: 110, electricityCentsPerMwh: 28_500 },
+    ...['F-0002', 'F-0011', 'F-0006', 'F-0010'].map(
+      (id): CommandInput => ({ type: 'filament.edit', id, netMg: 1_000_000, priceCents: 2_490 }),
+    ),
+    {
+      type: 'product.create',
+      sku: 'BOX-01',
+      name: 'Parts box with lid',
+      priceCents: 1_490,
+      parts: [1, 2].map((plateIndex) => ({ fileId: box, plateIndex, quantity: 1 })),
+    },
+    ...['PT-0001', 'PT-0002'].map((id): CommandInput => ({ type: 'part.count', id, stock: 5 })),
+    kit('O-0001', 'City Museum'),
+    { type: 'order.deliver', id: 'O-0001' },
+    kit('O-0002', 'Lindner Cycles'),
+    {
+      type,
+      id: 'O-0003',
+      customer: 'St Brendan’s Secondary School, Department of Design and Technology',
+      externalId: 'PO-2027-00418',
+      dueAt: inDays(5),
+      note: 'They collect it on Friday.',
+      lines: [
+        { fileId: bracket, quantity: 12, priceCents: 350, name: 'corner-bracket_reinforced_0.4n_0.2mm_PETG_MK4S_1h12m.gcode' },
+        { fileId: clips, quantity: 50, priceCents: 40, colour: 'Black' },
+        { sku: 'BOX-01', quantity: 3 },
+      ],
+    },
+    { type: 'job.start', id: 'J-0008', printer: 'MK4S-2', spool: 'S-0002', anyway: true },
+    { type, customer: 'Hofmann Switchgear', dueAt: inDays(-1), lines: [{ fileId: bracket, quantity: 4, priceCents: 400 }] },
+    { type, customer: 'Web shop', externalId: '#1042', lines: [{ sku: 'VASE-XL', quantity: 1 }] },
+    { type, id: 'O-0006', customer: 'Northbank Phones', lines: [{ fileId: sign, quantity: 2 }] },
+    { type: 'order.cancel', id: 'O-0006' },
+  ];
+}
+
+const onPage = { stage: 'orders', screen: 'orders/O-0003' } as const;
+
+export const ORDERS: readonly Scene[] = [
+  { name: 'orders', stage: 'orders', screen: 'orders', act: ({ see }) => see('.orders-finish .job-tone') },
+  { name: 'orders-page', ...onPage, fullPage: true },
+  { name: 'orders-empty', stage: 'library', screen: 'orders' },
+];
+
+export const ORDER_FORMS = {
+  'order.create': {
+    name: 'orders-new',
+    stage: 'orders',
+    screen: 'orders',
+    async act({ page, press, field, see }) {
+      await press('New order');
+      await field('Customer').fill('lindner cycles.');
+      for (const name of ['BOX-01', 'cable-clips', 'spacer']) {
+        await field('Items').click();
+        await page.getByRole('option', { name }).click();
+        await page.locator('.picker-popover').waitFor({ state: 'detached' });
+      }
+      await field('Material').fill('PLA');
+      await see('.delivery-estimate dl');
+    },
+  },
+  'order.edit': { name: 'orders-edit', ...onPage, act: press('Edit') },
+  'order.cancel': { name: 'orders-cancel', ...onPage, act: ({ menu }) => menu('O-0003', 'Cancel order…') },
+  'order.slip': { name: 'orders-slip', ...onPage, act: press('Packing slip') },
+} as const satisfies Readonly<Record<string, Scene>>;

@@ -1,0 +1,36 @@
+/** When an order is ready, and how that compares with its due date. */
+import { formatOrderObstacle } from '../../../shared/dispatch/messages.ts';
+import { orderOutlook } from '../../../shared/dispatch/order-outlook.ts';
+import type { Order } from '../../../shared/domain/orders/schema.ts';
+import { Timestamp } from '../../components/time.tsx';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+import { useForecast } from '../dispatch/plan-store.ts';
+import { ExpectedFinish, Lateness } from '../jobs/job-times.tsx';
+
+/** The expected finish of an open order or what is in its way, or else the time at which it became ready. */
+export function OrderFinish({ order }: Readonly<{ order: Order }>) {
+  const translator = useTranslator();
+  const jobs = useReplica(({ tables }) => tables.jobs);
+  const outlook = orderOutlook({ jobs }, order, useForecast());
+  if (outlook === null) return null;
+  const { finishAt, approximate, obstacle } = outlook;
+  const reason = obstacle && formatOrderObstacle(translator, obstacle);
+  const isQuiet = obstacle?.code === 'beyond' || obstacle?.code === 'noPrintTime';
+  return (
+    <>
+      {finishAt !== null &&
+        (order.state === 'open' ? (
+          <ExpectedFinish at={finishAt} approximate={approximate} />
+        ) : (
+          <Timestamp at={finishAt} />
+        ))}
+      {reason && (
+        <span className="job-tone" data-tone={isQuiet ? 'quiet' : 'task'} title={reason}>
+          {reason}
+        </span>
+      )}{' '}
+      <Lateness outlook={outlook} />
+    </>
+  );
+}

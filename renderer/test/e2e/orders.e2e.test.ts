@@ -1,0 +1,100 @@
+/** An order, from three dropped files to its delivery. */
+import type { Page } from 'playwright-core';
+import { expect, it } from 'vitest';
+import { samplePath } from '../../../electron/files/slicer/testing/files.ts';
+import { seedAsOwner } from '../../../electron/test/support/owner.ts';
+import { dropFiles } from '../support/drop-files.ts';
+import { setupE2e } from '../support/e2e-fixture.ts';
+import { hasFocus, tabTo } from '../support/keyboard.ts';
+import { button, dialogOf, expectFieldError, expectText, fieldOf, waitForDetached } from '../support/pages.ts';
+
+const fixture = setupE2e(
+  [
+    { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S' },
+    {
+      type: 'spool.create',
+      id: 'S-1',
+      totalMg: 1_000_000,
+      remainingMg: 1_000_000,
+      filament: { product: { maker: 'Prusament', material: 'PETG', colour: 'Orange' } },
+    },
+    { type: 'job.create', id: 'Old', file: 'a.gcode', material: 'PLA', weightMg: 1_000, customer: 'Zed Ltd' },
+  ],
+  { workstations: 1 },
+);
+
+async function runFromPalette(page: Page, text: string, option: string | RegExp): Promise<void> {
+  await page.keyboard.press('ControlOrMeta+k');
+  await page.getByRole('combobox').waitFor();
+  await page.keyboard.type(text);
+  await page.getByRole('option', { name: option, selected: true }).waitFor();
+  await page.keyboard.press('Enter');
+}
+
+it('takes three files in one form, and delivers the order by keyboard', async () => {
+  const { ui, shop } = fixture();
+  const page = await ui.open(1);
+  const { keyboard } = page;
+  const sidebarEntry = page.getByRole('navigation', { name: 'Screens' }).getByRole('link', { name: 'Orders' });
+  expect(await sidebarEntry.count()).toBe(0);
+
+  await runFromPalette(page, 'new order', 'New order…');
+  const form = dialogOf(page, 'New order');
+  await hasFocus(fieldOf(form, 'Customer'));
+  await keyboard.type('zed ltd.');
+  await expectText(form, 'Will be saved as “Zed Ltd”.');
+  const names = ['corner-bracket.gcode', 'cable-clips.gcode', 'spacer.gcode'];
+  await dropFiles(page, ...names.map(samplePath));
+  const lineOf = (name: string) => form.getByRole('group', { name });
+  await lineOf('spacer.gcode').waitFor();
+  await tabTo(page, 'Upload…');
+  for (const name of names) {
+    // Quantity, colour, unit price, and the button that removes the line.
+    for (const text of ['1', '', '2.50', '']) {
+      await keyboard.press('Tab');
+      await keyboard.type(text);
+    }
+    await hasFocus(button(form, `Remove ${name}`));
+  }
+  await keyboard.press('Tab');
+  await keyboard.press('Enter');
+  await expectFieldError(form, 'Material', 'must not be empty');
+  await keyboard.type('PETG');
+  await expectText(form.getByRole('region', { name: 'Estimate' }), 'Expected finish');
+  await keyboard.press('Enter');
+  await waitForDetached(form);
+
+  const main = page.getByRole('main');
+  await page.getByRole('heading', { level: 1, name: 'Zed Ltd', exact: true }).waitFor();
+  await expectText(main, 'Open', '0 of 3 parts', '7.50');
+  await sidebarEntry.waitFor();
+  await seedAsOwner(
+    shop.url(1),
+    ['J-0001', 'J-0002', 'J-0003'].flatMap((id) => [
+      { type: 'job.start', id, printer: 'MK4S-1', spool: 'S-1', anyway: true, cleared: true },
+      { type: 'job.finish', id },
+    ]),
+  );
+  await expectText(main, 'Ready', '3 of 3 parts');
+
+  await tabTo(page, 'Packing slip');
+  await keyboard.press('Enter');
+  await hasFocus(button(dialogOf(page, 'Packing slip'), 'Print'));
+  await page.emulateMedia({ media: 'print' });
+  const printed = await page.locator('body').innerText();
+  await page.emulateMedia({ media: null });
+  expect(printed).toMatch(/^Packing slip[^]+Zed Ltd[^]+corner-bracket\s+1\s+cable-clips\s+1\s+spacer\s+1\s*$/);
+  expect(printed).not.toMatch(/\d\.50|Cost|Margin/);
+  await keyboard.press('Escape');
+  await hasFocus(button(main, 'Packing slip'));
+
+  await keyboard.press('Shift+Tab');
+  await keyboard.press('Shift+Tab');
+  await hasFocus(button(main, 'Mark as delivered'));
+  await keyboard.press('Enter');
+  await expectText(main, 'Delivered');
+  await keyboard.type('go');
+  await expectText(page.getByRole('row', { name: 'Order O-0001 for Zed Ltd' }), 'Delivered', '3 of 3');
+  await runFromPalette(page, 'o-0001', /^O-0001/);
+  await page.getByRole('heading', { level: 1, name: 'Zed Ltd' }).waitFor();
+});
