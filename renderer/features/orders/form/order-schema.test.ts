@@ -1,1 +1,111 @@
 import { describe, expect, it } from 'vitest';
+import { orderFields } from '../../../../shared/domain/orders/schema.ts';
+import { file, fileId, plate } from '../../../../shared/domain/testing/files.ts';
+import { ShopFixture } from '../../../../shared/domain/testing/shop-fixture.ts';
+import { formValues } from '../../../components/forms/entity-form.ts';
+import type { Values } from '../../../components/forms/resolver.ts';
+import { addLines, linesForFile, removeLine, storedLineValues } from './lines.ts';
+import { orderCommand, orderSchema } from './order-schema.ts';
+
+const [box, clip, bare] = [fileId('box'), fileId('clip'), fileId('bare')];
+
+const createShop = () =>
+  new ShopFixture().do(
+    file('box', { plates: [plate({ objectCount: 4 }), plate({ index: 3 })] }),
+    file('clip'),
+    file('bare', { plates: [plate({ filaments: [] })] }),
+    {
+      type: 'order.create',
+      id: 'O-1',
+      customer: 'Ada',
+      externalId: '#1',
+      lines: [
+        { fileId: box, quantity: 8, priceCents: 250 },
+        { fileId: clip, quantity: 2, colour: 'Red' },
+      ],
+    },
+  );
+
+/** The form for a new order, or for the one with this id as it is now. */
+function openForm(shop: ShopFixture, id?: string) {
+  const order = shop.orders.get(id ?? '');
+  const defaults: Values = {
+    ...formValues(orderFields, ',', order ?? null),
+    ...storedLineValues(order?.lines ?? [], ','),
+  };
+  const values = { ...defaults };
+  const parse = () => orderSchema(',', shop, id).safeParse(values);
+  return {
+    set: (changes: Values) => Object.assign(values, changes),
+    add: (added: string) => Object.assign(values, addLines(values, linesForFile(shop.files.get(added)!))),
+    remove: (key: string) => Object.assign(values, removeLine(values, key)),
+    invalid: () => parse().error?.issues.map(({ path }) => path.join()) ?? [],
+    command: () =>
+      orderCommand(parse().data!, (name) => values[name] !== defaults[name], shop.orders.get(id ?? '')),
+  };
+}
+
+describe('a new order', () => {
+  it('has a line for each plate, and asks for what a file does not state', () => {
+    const shop = createShop();
+    const form = openForm(shop);
+    expect(form.invalid()).toEqual(['customer', 'add']);
+    form.add(box);
+    form.add(bare);
+    form.set({ customer: 'Grace', 'linen2-priceCents': '1,5' });
+    expect(form.invalid()).toEqual(['linen3-material', 'linen3-weightMg']);
+    form.set({ 'linen3-material': 'ASA', 'linen3-weightMg': '12,5' });
+    expect(shop.do(form.command()).orders.get('O-0001')?.lines).toMatchObject([
+      { fileId: box, plateIndex: 1, quantity: 4, priceCents: null },
+      { fileId: box, plateIndex: 3, quantity: 1, priceCents: 150 },
+      { fileId: bare, material: 'ASA', weightMg: 12_500 },
+    ]);
+  });
+
+  it('keeps nothing of a removed line', () => {
+    const form = openForm(createShop());
+    form.add(clip);
+    form.set({ customer: 'Grace', 'linen1-quantity': 'many', 'linen1-colour': 'Red' });
+    form.remove('n1');
+    form.add(clip);
+    expect(form.command()).toMatchObject({ lines: [{ quantity: 1, colour: null }] });
+  });
+
+  it("refuses another order's reference", () => {
+    const form = openForm(createShop());
+    form.add(clip);
+    form.set({ customer: 'Grace', externalId: '#1' });
+    expect(form.invalid()).toEqual(['externalId']);
+  });
+});
+
+describe('an edit', () => {
+  it('sends no lines unless one has changed', () => {
+    const form = openForm(createShop(), 'O-1');
+    form.set({ note: 'Rush' });
+    expect(form.command()).toEqual({ type: 'order.edit', id: 'O-1', note: 'Rush' });
+  });
+
+  it('keeps what someone else has changed and added meanwhile', () => {
+    const shop = createShop();
+    const form = openForm(shop, 'O-1');
+    const lines = [{ id: 1, quantity: 12 }, { id: 2, quantity: 2 }, { sku: 'MUG', quantity: 5 }];
+    shop.do({ type: 'order.edit', id: 'O-1', lines });
+    form.set({ 'line1-priceCents': '' });
+    form.remove('2');
+    expect(shop.do(form.command()).orders.get('O-1')?.lines).toMatchObject([
+      { id: 1, quantity: 12, priceCents: null },
+      { id: 3, sku: 'MUG', quantity: 5 },
+    ]);
+  });
+
+  it('is refused only if it changes a line that someone else has removed', () => {
+    const shop = createShop();
+    const form = openForm(shop, 'O-1');
+    shop.do({ type: 'order.edit', id: 'O-1', lines: [{ id: 1, quantity: 8 }] });
+    form.set({ 'line1-quantity': '9' });
+    expect(shop.refusal(form.command())).toBe('accepted');
+    form.set({ 'line2-quantity': '3' });
+    expect(shop.refusal(form.command())).toMatchObject({ code: 'noSuchLine' });
+  });
+});
