@@ -11,6 +11,8 @@ it('fills a shop with files that the library understands, and with no command re
   const { printers, spools, jobs, files } = served.solo.shop;
   const open = [...jobs.values()].filter(({ completedAt }) => completedAt === null);
   expect([printers.size, spools.size, open.length]).toEqual([40, 150, 500]);
+  const states = [...served.solo.shop.orders.values()].map(({ state }) => state);
+  expect(states).toEqual(['delivered', 'ready', 'open', 'open', 'open']);
   expect(open.filter(({ held }) => held)).toHaveLength(4);
   expect(open.filter(({ dueAt }) => dueAt !== null && dueAt < Date.now())).not.toEqual([]);
   for (const { name, plates } of files.values()) {

@@ -2,6 +2,7 @@
 import type { SingleInput } from '../../../../shared/domain/commands.ts';
 import type { Event } from '../sample-history.ts';
 import { cycle, FILAMENTS, numbered, PRINTERS, type Slice, SLICES } from './catalogue.ts';
+import { farmOrders, ORDER_JOBS } from './orders.ts';
 
 const HOUR = 3_600_000;
 const DAY = 24 * HOUR;
@@ -119,7 +120,7 @@ function pastDay(day: number, fileId: FileIds): SingleInput[][] {
 
 /** The first jobs are those of the opening prints. A few of the others are overdue, urgent or on hold. */
 function openJobs(fileId: FileIds, now: number): SingleInput[] {
-  return Array.from({ length: OPEN_JOBS }, (_, n): SingleInput[] => {
+  return Array.from({ length: OPEN_JOBS - ORDER_JOBS }, (_, n): SingleInput[] => {
     const id = openingJob(n);
     const slice = PRINTERS[n]?.slice ?? cycle(SLICES, n * 7);
     const days = n % 83 === 45 ? -1 - (n % 2) : 1 + ((n * 11) % 21);
@@ -156,6 +157,7 @@ export function farmEvents(fileId: FileIds, now: number): readonly Event[] {
       ago: (12 - n) * HOUR,
       commands: jobs.slice(n * BATCH, (n + 1) * BATCH),
     })),
+    { ago: 2 * HOUR, commands: farmOrders(fileId, now) },
   ].map(({ ago, commands }, n) => ({
     ago,
     operator: cycle(OPERATORS, n),
