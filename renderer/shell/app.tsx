@@ -106,9 +106,10 @@ function AppFrame() {
   const { t, printerName } = useTranslator();
   const { screen, item } = useRoute();
   const main = useRef<HTMLElement>(null);
-  const recordName = useReplica(
-    ({ tables }) =>
- screen === 'orders' ? tables.orders.get(item ?? '')?.customer : (tables.files.get(item ?? '')?.name ?? tables.jobs.get(item ?? '')?.file),
+  const recordName = useReplica(({ tables }) =>
+    screen === 'orders'
+      ? tables.orders.get(item ?? '')?.customer
+      : (tables.files.get(item ?? '')?.name ?? tables.jobs.get(item ?? '')?.file),
   );
   const shop = useReplica(({ health }) => health?.shop ?? '');
 

@@ -27,7 +27,14 @@ type CommandPaletteProps = Readonly<{
   onClose: () => void;
 }>;
 
-const ICONS = { printer: Printer, order: Package, job: ListChecks, spool: Layers, filament: Layers, file: FileBox } as const;
+const ICONS = {
+  printer: Printer,
+  order: Package,
+  job: ListChecks,
+  spool: Layers,
+  filament: Layers,
+  file: FileBox,
+} as const;
 
 /** Searches all actions and records by name. */
 export function CommandPalette({ weigh, actions, onClose }: CommandPaletteProps) {

@@ -2,11 +2,18 @@ import { describe, expect, it } from 'vitest';
 import { aFilament, aJob, aPrinter, aSpool } from '../test/support/records.ts';
 import { findRecords, WEAK_MATCH_RANK } from './record-search.ts';
 import { fileRecord } from '../../shared/domain/testing/files.ts';
+import { ShopFixture } from '../../shared/domain/testing/shop-fixture.ts';
 
 const tableOf = <E extends Readonly<{ id: string }>>(...all: readonly E[]) =>
   new Map(all.map((record) => [record.id, record]));
 
 const tables = {
+  orders: new ShopFixture().do({
+    type: 'order.create',
+    customer: 'Zed Ltd',
+    externalId: '#1042',
+    lines: [{ sku: 'MUG', quantity: 1 }],
+  }).orders,
   printers: tableOf(
     aPrinter({ id: 'MK4S-10', maker: 'Prusa', model: 'MK4S', note: 'by the door' }),
     aPrinter({ id: 'MK4S-1', maker: 'Prusa', model: 'MK4S' }),
@@ -59,6 +66,11 @@ describe('findRecords', () => {
   });
 });
 
+it('finds an order by its number, customer, reference or SKU', () => {
+  for (const text of ['o-0001', 'zed', '1042', 'mug']) expect(ids('order', text)).toEqual(['O-0001']);
+  expect(ids('order', 'ada')).toEqual([]);
+});
+
 it('searches a large shop within a frame per keystroke', () => {
   const many = <E>(count: number, make: (id: string) => E) =>
     new Map(Array.from({ length: count }, (_, n) => [`R-${n}`, make(`R-${n}`)]));
@@ -67,6 +79,7 @@ it('searches a large shop within a frame per keystroke', () => {
     filaments: many(300, (id) => aFilament({ id })),
     spools: many(5_000, (id) => aSpool({ id, filament: 'R-7' })),
     files: tables.files,
+    orders: tables.orders,
     jobs: many(1_000, (id) => aJob({ id })),
   };
   const kinds = ['printer', 'job', 'spool', 'filament'] as const;

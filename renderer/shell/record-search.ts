@@ -61,7 +61,9 @@ const endedJobs = weakMemo((table: Shop['jobs']) =>
     .sort((a, b) => (b.completedAt ?? 0) - (a.completedAt ?? 0))
     .map(jobEntry),
 );
-const orderEntry = weakMemo((order: Order) => toSearchEntry('order', order.id, order.customer, keywordsOf(order)));
+const orderEntry = weakMemo((order: Order) =>
+  toSearchEntry('order', order.id, order.customer, keywordsOf(order)),
+);
 const orders = weakMemo((table: Shop['orders']) => sortedOrders(table).map(orderEntry));
 /** A file's id is a hash, so it is neither searched nor shown. */
 const files = weakMemo((table: Shop['files']) =>

@@ -9,7 +9,10 @@ import { uploadSample } from '../../../renderer/test/support/connected-printers.
 export type SampleFiles = Readonly<Record<'bracket' | 'clips' | 'box' | 'sign', string>>;
 
 /** @param more further records */
-export async function startLibraryShop(names: readonly string[], more: (files: SampleFiles) => readonly CommandInput[] = () => []): Promise<RunningShop> {
+export async function startLibraryShop(
+  names: readonly string[],
+  more: (files: SampleFiles) => readonly CommandInput[] = () => [],
+): Promise<RunningShop> {
   const shop = await startShop(names, []);
   try {
     const [url = ''] = shop.urls;

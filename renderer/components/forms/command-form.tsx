@@ -148,7 +148,12 @@ export function CommandForm<Body>(props: CommandFormProps<Body>) {
   };
 
   return (
-    <Modal title={title} wide={props.wide} {...(description === undefined ? {} : { description })} onClose={close}>
+    <Modal
+      title={title}
+      wide={props.wide}
+      {...(description === undefined ? {} : { description })}
+      onClose={close}
+    >
       <FormProvider {...form}>
         <form
           ref={element}

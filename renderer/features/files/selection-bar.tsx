@@ -59,7 +59,11 @@ export function SelectionBar({ shown }: Readonly<{ shown: readonly LibraryFile[]
                 </button>
               </Allowed>
               <Allowed needs="order.create">
-                <button type="button" className="button" onClick={() => openDialog({ form: 'order.create', files: ids })}>
+                <button
+                  type="button"
+                  className="button"
+                  onClick={() => openDialog({ form: 'order.create', files: ids })}
+                >
                   <PackagePlus aria-hidden size={15} />
                   {t('orderScreens.new')}
                 </button>

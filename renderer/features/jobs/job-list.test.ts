@@ -6,13 +6,7 @@ import { job, printer, ShopFixture, spool } from '../../../shared/domain/testing
 import { ENGLISH } from '../../../shared/i18n/translator.ts';
 import { waitingFor } from './job-status.ts';
 import { customersOf } from '../orders/customers.ts';
-import {
-  type JobCriteria,
-  type JobOrder,
-  matchingJobs,
-  NO_CRITERIA,
-  sortJobs,
-} from './list-selectors.ts';
+import { type JobCriteria, type JobOrder, matchingJobs, NO_CRITERIA, sortJobs } from './list-selectors.ts';
 import { freeStart } from './queue-selectors.ts';
 import { queuedJobs } from './selectors.ts';
 

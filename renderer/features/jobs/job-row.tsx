@@ -133,7 +133,9 @@ const Cells = memo(function Cells({ job, actions: Actions }: Pick<RowProps, 'job
 });
 
 /** The slicer's picture, or an icon for a job without a library file. */
-export function JobPicture({ job: { fileId, plateIndex } }: Readonly<{ job: Pick<Job, 'fileId' | 'plateIndex'> }>) {
+export function JobPicture({
+  job: { fileId, plateIndex },
+}: Readonly<{ job: Pick<Job, 'fileId' | 'plateIndex'> }>) {
   const file = useReplica(({ tables }) => tables.files.get(fileId ?? ''));
   if (file) return <Thumbnail file={file} plateIndex={plateIndex} />;
   return (

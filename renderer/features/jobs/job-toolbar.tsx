@@ -11,13 +11,7 @@ import { printersInOrder } from '../../store/replica/printer-selectors.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { setFilter, useFilters } from '../filters-store.ts';
 import { customersOf } from '../orders/customers.ts';
-import {
-  isInSubset,
-  JOB_SUBSETS,
-  type ListContext,
-  materialsOf,
-  SORT_COLUMNS,
-} from './list-selectors.ts';
+import { isInSubset, JOB_SUBSETS, type ListContext, materialsOf, SORT_COLUMNS } from './list-selectors.ts';
 import { JOB_FILTERS, jobCounts } from './selectors.ts';
 import { clearJobFilters, filterJobsBy, sortJobsBy, useJobsView } from './view-store.ts';
 

@@ -13,7 +13,9 @@ export function CustomerField({ width = 6 }: Readonly<{ width?: 3 | 6 }>) {
   const { t } = useTranslator();
   const current = useFormContext<Values>().formState.defaultValues?.customer;
   const typed = (useWatch<Partial<Values>>({ name: 'customer' }) ?? '').trim();
-  const suggestions = useReplica(useShallow(({ tables }) => suggestCustomers(tables, typed, MAX_SUGGESTIONS)));
+  const suggestions = useReplica(
+    useShallow(({ tables }) => suggestCustomers(tables, typed, MAX_SUGGESTIONS)),
+  );
   const name = useReplica(({ tables }) => knownSpelling(tables, typed, current));
   return (
     <SuggestField
@@ -27,7 +29,10 @@ export function CustomerField({ width = 6 }: Readonly<{ width?: 3 | 6 }>) {
 }
 
 /** See `knownSpelling`. */
-export const withKnownCustomer = <B extends Readonly<{ customer: string }>>(body: B, current?: string): B => ({
+export const withKnownCustomer = <B extends Readonly<{ customer: string }>>(
+  body: B,
+  current?: string,
+): B => ({
   ...body,
   customer: knownSpelling(useReplica.getState().tables, body.customer, current),
 });

@@ -10,4 +10,5 @@ export function JobOwner({ job: { order, part, customer } }: Readonly<{ job: Job
   return <span>{part === null ? customer : t('orderScreens.forStock')}</span>;
 }
 
-export const hasOwner = ({ order, part, customer }: Job) => order !== null || part !== null || customer !== '';
+export const hasOwner = ({ order, part, customer }: Job) =>
+  order !== null || part !== null || customer !== '';

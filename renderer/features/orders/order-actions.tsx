@@ -18,8 +18,16 @@ function useOrderActions({ order, summary }: ActionsProps): Record<'next' | 'usu
     needs: type,
     run: () => runCommand({ type, id }, `order:${id}`),
   });
-  const deliver = { label: t('orderScreens.deliver'), icon: <Truck aria-hidden size={15} />, ...send('order.deliver') };
-  const requeue = { label: t('orderScreens.requeue'), icon: <ListPlus aria-hidden size={15} />, ...send('order.requeue') };
+  const deliver = {
+    label: t('orderScreens.deliver'),
+    icon: <Truck aria-hidden size={15} />,
+    ...send('order.deliver'),
+  };
+  const requeue = {
+    label: t('orderScreens.requeue'),
+    icon: <ListPlus aria-hidden size={15} />,
+    ...send('order.requeue'),
+  };
   const edit: MenuAction = {
     label: t('components.edit'),
     icon: <Pencil aria-hidden size={15} />,

@@ -18,7 +18,12 @@ const COLUMNS = ['order', 'state', 'parts', 'due', 'finish', 'cost', 'price', 'm
 export function OrderTable({ orders }: Readonly<{ orders: readonly Order[] }>) {
   const { t } = useTranslator();
   return (
-    <table role="table" className="orders" aria-label={t('shell.screens.orders')} aria-rowcount={orders.length + 1}>
+    <table
+      role="table"
+      className="orders"
+      aria-label={t('shell.screens.orders')}
+      aria-rowcount={orders.length + 1}
+    >
       <thead role="rowgroup">
         <tr role="row">
           {COLUMNS.map((column) => (

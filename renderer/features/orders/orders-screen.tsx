@@ -20,7 +20,7 @@ export function OrdersScreen() {
   const orders = useReplica(({ tables }) => tables.orders);
   const { item } = useRoute();
   if (item !== null) return <OrderPage key={item} id={item} />;
-  const [open, ready] = [countOrders(orders, 'open'), countOrders(orders, 'ready')].map(number);
+  const [open, ready] = [number(countOrders(orders, 'open')), number(countOrders(orders, 'ready'))];
   return (
     <>
       <OrdersHeader summary={t('orderScreens.summary', { open, ready })}>

@@ -100,7 +100,8 @@ function SlipLine({ line, items }: LineSummary) {
   const translator = useTranslator();
   const { number } = translator;
   const hasContents = items.length > 1 || items.some(({ perUnit }) => perUnit > 1);
-  const colourOf = ({ colour }: Pick<typeof line, 'colour'>) => colour && formatMaterial(translator, { colour });
+  const colourOf = ({ colour }: Pick<typeof line, 'colour'>) =>
+    colour && formatMaterial(translator, { colour });
   return (
     <tr>
       <th scope="row">
@@ -108,7 +109,9 @@ function SlipLine({ line, items }: LineSummary) {
         <p>{joinFacts(line.sku !== line.name && line.sku, colourOf(line))}</p>
         {hasContents &&
           items.map((item, n) => (
-            <p key={n}>{joinFacts(`${number(item.wanted)} × ${withoutExtension(item.name)}`, colourOf(item))}</p>
+            <p key={n}>
+              {joinFacts(`${number(item.wanted)} × ${withoutExtension(item.name)}`, colourOf(item))}
+            </p>
           ))}
       </th>
       <td>{number(line.quantity)}</td>

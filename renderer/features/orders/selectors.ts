@@ -11,7 +11,8 @@ export type OrderFilter = Readonly<{ state: (typeof ORDER_FILTERS)[number]; sear
 
 const byState = weakMemo((orders: Shop['orders']) => groupBy([...orders.values()], ({ state }) => state));
 
-export const countOrders = (orders: Shop['orders'], state: OrderState) => byState(orders).get(state)?.length ?? 0;
+export const countOrders = (orders: Shop['orders'], state: OrderState) =>
+  byState(orders).get(state)?.length ?? 0;
 
 const RANKS: Readonly<Record<OrderState, number>> = { ready: 0, open: 1, delivered: 2, cancelled: 2 };
 const NEVER = Number.MAX_SAFE_INTEGER;
@@ -35,13 +36,16 @@ export const keywordsOf = ({ externalId, note, lines }: Order): readonly string[
   ...lines.flatMap(({ name, sku }) => [name, sku ?? '']),
 ];
 
-const textOf = weakMemo((order: Order) => [order.id, order.customer, ...keywordsOf(order)].join('\n').toLowerCase());
+const textOf = weakMemo((order: Order) =>
+  [order.id, order.customer, ...keywordsOf(order)].join('\n').toLowerCase(),
+);
 
 /** The orders that contain every word, sorted. */
 export function findOrders(orders: Shop['orders'], { state, search }: OrderFilter): readonly Order[] {
   const words = normaliseQuery(search).split(/\s+/).filter(Boolean);
   return sortedOrders(orders).filter(
-    (order) => (state === 'all' || order.state === state) && words.every((word) => textOf(order).includes(word)),
+    (order) =>
+      (state === 'all' || order.state === state) && words.every((word) => textOf(order).includes(word)),
   );
 }
 

@@ -55,7 +55,13 @@ const fixture = setupE2e([
   { type: 'job.start', id: 'J-3' },
   { type: 'job.finish', id: 'J-3' },
   { type: 'job.start', id: 'J-1', cleared: true },
-  { type: 'order.create', id: 'O-1', customer: 'Grace', externalId: '#1', lines: [{ sku: 'MUG', quantity: 1 }] },
+  {
+    type: 'order.create',
+    id: 'O-1',
+    customer: 'Grace',
+    externalId: '#1',
+    lines: [{ sku: 'MUG', quantity: 1 }],
+  },
 ]);
 
 type Fields = Readonly<Record<string, string>>;
@@ -183,12 +189,19 @@ const FORMS: {
   'order.create': {
     title: 'New order',
     open: async (page) => openByButton(await selectedFile(page), 'New order', 'New order'),
-    refused: { externalId: '#1', 'linen1-quantity': '7', 'linen1-colour': 'Teal', 'linen1-priceCents': '2.5', 'linen1-material': 'PETG' },
+    refused: {
+      externalId: '#1',
+      'linen1-quantity': '7',
+      'linen1-colour': 'Teal',
+      'linen1-priceCents': '2.5',
+      'linen1-material': 'PETG',
+    },
     expectedError: /already exists/,
   },
   'order.edit': {
     title: 'Edit order O-1',
-    open: async (page) => openByMenu((await screen(page, 'Orders')).getByRole('main'), 'O-1', 'Edit', 'Edit order O-1'),
+    open: async (page) =>
+      openByMenu((await screen(page, 'Orders')).getByRole('main'), 'O-1', 'Edit', 'Edit order O-1'),
     refused: { externalId: '#2', 'line1-quantity': '0', 'line1-priceCents': '2.5' },
     expectedError: /at least/,
   },

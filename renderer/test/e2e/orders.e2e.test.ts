@@ -6,7 +6,14 @@ import { seedAsOwner } from '../../../electron/test/support/owner.ts';
 import { dropFiles } from '../support/drop-files.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
 import { hasFocus, tabTo } from '../support/keyboard.ts';
-import { button, dialogOf, expectFieldError, expectText, fieldOf, waitForDetached } from '../support/pages.ts';
+import {
+  button,
+  dialogOf,
+  expectFieldError,
+  expectText,
+  fieldOf,
+  waitForDetached,
+} from '../support/pages.ts';
 
 const fixture = setupE2e(
   [
@@ -35,7 +42,9 @@ it('takes three files in one form, and delivers the order by keyboard', async ()
   const { ui, shop } = fixture();
   const page = await ui.open(1);
   const { keyboard } = page;
-  const sidebarEntry = page.getByRole('navigation', { name: 'Screens' }).getByRole('link', { name: 'Orders' });
+  const sidebarEntry = page
+    .getByRole('navigation', { name: 'Screens' })
+    .getByRole('link', { name: 'Orders' });
   expect(await sidebarEntry.count()).toBe(0);
 
   await runFromPalette(page, 'new order', 'New order…');
@@ -83,7 +92,9 @@ it('takes three files in one form, and delivers the order by keyboard', async ()
   await page.emulateMedia({ media: 'print' });
   const printed = await page.locator('body').innerText();
   await page.emulateMedia({ media: null });
-  expect(printed).toMatch(/^Packing slip[^]+Zed Ltd[^]+corner-bracket\s+1\s+cable-clips\s+1\s+spacer\s+1\s*$/);
+  expect(printed).toMatch(
+    /^Packing slip[^]+Zed Ltd[^]+corner-bracket\s+1\s+cable-clips\s+1\s+spacer\s+1\s*$/,
+  );
   expect(printed).not.toMatch(/\d\.50|Cost|Margin/);
   await keyboard.press('Escape');
   await hasFocus(button(main, 'Packing slip'));

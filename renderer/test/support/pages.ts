@@ -6,7 +6,16 @@ import { pick } from './pick.ts';
 import { UI_TIMEOUT_MS } from './ui-driver.ts';
 
 export type ScreenName =
-  'Today' | 'Printers' | 'Filament' | 'Jobs' | 'Orders' | 'Files' | 'Reports' | 'Activity' | 'Shop' | 'Settings';
+  | 'Today'
+  | 'Printers'
+  | 'Filament'
+  | 'Jobs'
+  | 'Orders'
+  | 'Files'
+  | 'Reports'
+  | 'Activity'
+  | 'Shop'
+  | 'Settings';
 
 export async function goTo(page: Page, screen: ScreenName): Promise<void> {
   if (screen === 'Activity') {

@@ -53,7 +53,8 @@ export const actions: Translation<typeof english> = {
     placeholder: 'Drucker, Spule, Auftrag oder Befehl',
     weigh: 'Welche Spule wiegen?',
     none: 'Nichts gefunden',
-    found: { order: 'Bestellungen',
+    found: {
+      order: 'Bestellungen',
       file: 'Dateien',
       printer: 'Drucker',
       spool: 'Spulen',

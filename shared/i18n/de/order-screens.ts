@@ -50,7 +50,8 @@ export const orderScreens: Translation<typeof english> = {
     notStated: 'Diese Angabe fehlt in der Datei.',
     startsAgain: 'Die bisherigen Teile zählen dann nicht mehr, und die ganze Menge wird neu gedruckt.',
     running_one: '1 Druck läuft und wird fertig gedruckt. Bei kleinerer Menge entfallen wartende Platten.',
-    running_other: '{{count}} Drucke laufen und werden fertig gedruckt. Bei kleinerer Menge entfallen wartende Platten.',
+    running_other:
+      '{{count}} Drucke laufen und werden fertig gedruckt. Bei kleinerer Menge entfallen wartende Platten.',
   },
   page: {
     back: 'Alle Bestellungen',

@@ -52,7 +52,14 @@ export const actions = {
     placeholder: 'Printer, spool, job or command',
     weigh: 'Weigh which spool?',
     none: 'No results',
-    found: { order: 'Orders', file: 'Files', printer: 'Printers', spool: 'Spools', filament: 'Filament', job: 'Jobs' },
+    found: {
+      order: 'Orders',
+      file: 'Files',
+      printer: 'Printers',
+      spool: 'Spools',
+      filament: 'Filament',
+      job: 'Jobs',
+    },
     choose: 'Enter to open, Esc to close',
   },
   keys: {

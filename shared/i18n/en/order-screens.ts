@@ -48,7 +48,8 @@ export const orderScreens = {
     notStated: 'The file does not state this.',
     startsAgain: 'The parts so far will no longer count, and the whole quantity will be printed again.',
     running_one: '1 print is running and will finish. If you order less, waiting plates are dropped.',
-    running_other: '{{count}} prints are running and will finish. If you order less, waiting plates are dropped.',
+    running_other:
+      '{{count}} prints are running and will finish. If you order less, waiting plates are dropped.',
   },
   page: {
     back: 'All orders',

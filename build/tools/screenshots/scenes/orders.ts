@@ -17,9 +17,12 @@ export function sampleOrders({ bracket, clips, box, sign }: SampleFiles): Comman
   });
   return [
     { type: 'settings.edit', hourlyRateCents: 40, powerWatts: 110, electricityCentsPerMwh: 28_500 },
-    ...['F-0002', 'F-0011', 'F-0006', 'F-0010'].map(
-      (id): CommandInput => ({ type: 'filament.edit', id, netMg: 1_000_000, priceCents: 2_490 }),
-    ),
+    ...['F-0002', 'F-0011', 'F-0006', 'F-0010'].map((id): CommandInput => ({
+      type: 'filament.edit',
+      id,
+      netMg: 1_000_000,
+      priceCents: 2_490,
+    })),
     {
       type: 'product.create',
       sku: 'BOX-01',
@@ -39,13 +42,23 @@ export function sampleOrders({ bracket, clips, box, sign }: SampleFiles): Comman
       dueAt: inDays(5),
       note: 'They collect it on Friday.',
       lines: [
-        { fileId: bracket, quantity: 12, priceCents: 350, name: 'corner-bracket_reinforced_0.4n_0.2mm_PETG_MK4S_1h12m.gcode' },
+        {
+          fileId: bracket,
+          quantity: 12,
+          priceCents: 350,
+          name: 'corner-bracket_reinforced_0.4n_0.2mm_PETG_MK4S_1h12m.gcode',
+        },
         { fileId: clips, quantity: 50, priceCents: 40, colour: 'Black' },
         { sku: 'BOX-01', quantity: 3 },
       ],
     },
     { type: 'job.start', id: 'J-0008', printer: 'MK4S-2', spool: 'S-0002', anyway: true },
-    { type, customer: 'Hofmann Switchgear', dueAt: inDays(-1), lines: [{ fileId: bracket, quantity: 4, priceCents: 400 }] },
+    {
+      type,
+      customer: 'Hofmann Switchgear',
+      dueAt: inDays(-1),
+      lines: [{ fileId: bracket, quantity: 4, priceCents: 400 }],
+    },
     { type, customer: 'Web shop', externalId: '#1042', lines: [{ sku: 'VASE-XL', quantity: 1 }] },
     { type, id: 'O-0006', customer: 'Northbank Phones', lines: [{ fileId: sign, quantity: 2 }] },
     { type: 'order.cancel', id: 'O-0006' },

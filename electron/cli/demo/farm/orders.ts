@@ -13,13 +13,37 @@ export function farmOrders(fileId: (slice: Slice) => string, now: number): Singl
   const inDays = (days: number) => Math.ceil(now / HOUR) * HOUR + days * DAY;
   const type = 'order.create';
   return [
-    { type: 'product.create', sku: 'DIN-35', name: 'DIN rail clips, pack of 3', priceCents: 690, parts: [{ ...file(0), quantity: 3 }] },
-    { type: 'product.create', sku: 'SENS-54', name: 'Sensor housing', priceCents: 1_250, parts: [{ ...file(1), quantity: 1 }] },
+    {
+      type: 'product.create',
+      sku: 'DIN-35',
+      name: 'DIN rail clips, pack of 3',
+      priceCents: 690,
+      parts: [{ ...file(0), quantity: 3 }],
+    },
+    {
+      type: 'product.create',
+      sku: 'SENS-54',
+      name: 'Sensor housing',
+      priceCents: 1_250,
+      parts: [{ ...file(1), quantity: 1 }],
+    },
     { type: 'part.count', id: 'PT-0001', stock: 30 },
     { type: 'part.count', id: 'PT-0002', stock: 3 },
-    { type, id: 'O-0001', customer: 'Web shop', externalId: '#1041', lines: [{ sku: 'DIN-35', quantity: 2 }] },
+    {
+      type,
+      id: 'O-0001',
+      customer: 'Web shop',
+      externalId: '#1041',
+      lines: [{ sku: 'DIN-35', quantity: 2 }],
+    },
     { type: 'order.deliver', id: 'O-0001' },
-    { type, customer: 'Web shop', externalId: '#1042', dueAt: inDays(1), lines: [{ sku: 'DIN-35', quantity: 4 }] },
+    {
+      type,
+      customer: 'Web shop',
+      externalId: '#1042',
+      dueAt: inDays(1),
+      lines: [{ sku: 'DIN-35', quantity: 4 }],
+    },
     { type, customer: 'Weather & Sons', dueAt: inDays(3), lines: [{ sku: 'SENS-54', quantity: 11 }] },
     {
       type,

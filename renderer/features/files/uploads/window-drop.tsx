@@ -56,7 +56,8 @@ export function WindowDrop() {
     const target = targetIn(zone);
     if (sliced.length > 0) void addFiles(uploader, sliced, target === 'order' ? orderForm() : target, folder);
     const tables = files.filter(isImportable);
-    const opened = useUiStore.getState().dialog === null && allows('data.import') ? tables.shift() : undefined;
+    const opened =
+      useUiStore.getState().dialog === null && allows('data.import') ? tables.shift() : undefined;
     if (opened !== undefined) openImport(opened);
     if (tables.length === 0) return;
     const names = tables.map(({ name }) => name).join(', ');
@@ -69,7 +70,9 @@ export function WindowDrop() {
     <div className="drop-hint" data-target={usual} aria-hidden>
       <div>
         <FileUp size={32} />
-        <strong>{typeof target === 'string' ? t(`files.drop.${target}`) : t('files.drop.printer', target)}</strong>
+        <strong>
+          {typeof target === 'string' ? t(`files.drop.${target}`) : t('files.drop.printer', target)}
+        </strong>
         <p className="muted">{t('files.drop.formats')}</p>
       </div>
       {offersOrder && (

@@ -88,12 +88,12 @@ export function PriorityField({ priority }: Readonly<{ priority: number }>) {
   const canRaise = useAllows()('jobs.manage');
   const priorities = priorityOptions(priority).filter((option) => canRaise || option <= priority);
   return (
-      <SelectField name="priority" label={t('forms.fields.priority')} width={2}>
-        {priorities.map((option) => (
-          <option key={option} value={String(option)}>
-            {formatPriority(translator, option)}
-          </option>
-        ))}
-      </SelectField>
+    <SelectField name="priority" label={t('forms.fields.priority')} width={2}>
+      {priorities.map((option) => (
+        <option key={option} value={String(option)}>
+          {formatPriority(translator, option)}
+        </option>
+      ))}
+    </SelectField>
   );
 }

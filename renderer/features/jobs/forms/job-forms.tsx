@@ -77,7 +77,11 @@ export function EditJob({ job }: Readonly<{ job: Job }>) {
           if (name === 'alternateFiles') return ALTERNATE_FIELDS.some(changed);
           return name === 'materials' ? materialFieldNames(body.materials).some(changed) : changed(name);
         };
-        return { type: 'job.edit', id, ...pickChanged(withoutDerivedCopies(withKnownCustomer(body, job.customer)), touched) };
+        return {
+          type: 'job.edit',
+          id,
+          ...pickChanged(withoutDerivedCopies(withKnownCustomer(body, job.customer)), touched),
+        };
       }}
     >
       <FileFields anyColour={job.anyColour} />
@@ -99,7 +103,11 @@ function EditEndedJob({ job }: Readonly<{ job: Job }>) {
       edits
       schema={endedJobEdit}
       defaults={{ file, note, customer }}
-      command={(body, changed) => ({ type: 'job.edit', id, ...pickChanged(withKnownCustomer(body, customer), changed) })}
+      command={(body, changed) => ({
+        type: 'job.edit',
+        id,
+        ...pickChanged(withKnownCustomer(body, customer), changed),
+      })}
     >
       <TextField name="file" label={t('forms.fields.file')} />
       <TextField name="note" label={t('forms.fields.note')} />

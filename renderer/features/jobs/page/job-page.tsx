@@ -132,7 +132,9 @@ function Overview({ job }: JobProps) {
           <Fact name={t('jobs.columns.time')}>
             {time === null ? t('jobs.finishAt.unknown') : printTime(time)}
           </Fact>
-          <Fact name={t(job.order === null ? 'jobs.columns.customer' : 'orderScreens.columns.order')}>{hasOwner(job) ? <JobOwner job={job} /> : null}</Fact>
+          <Fact name={t(job.order === null ? 'jobs.columns.customer' : 'orderScreens.columns.order')}>
+            {hasOwner(job) ? <JobOwner job={job} /> : null}
+          </Fact>
         </dl>
         {open && waitingCopies(job) > 0 && <Waits job={job} />}
         <JobFailures job={job} />

@@ -18,7 +18,14 @@ import { UploadRow } from '../../files/uploads/upload-panel.tsx';
 import { draftOf, type Upload } from '../../files/uploads/uploader.ts';
 import { fileOption } from '../../tasks/record-pickers.tsx';
 import { useMoney } from '../figures.tsx';
-import { addLines, formatSource, lineForProduct, linesForFile, type LineTexts, parseSource } from './lines.ts';
+import {
+  addLines,
+  formatSource,
+  lineForProduct,
+  linesForFile,
+  type LineTexts,
+  parseSource,
+} from './lines.ts';
 import { ADD_FIELD } from './order-schema.ts';
 import { useSetValues } from './use-set-values.ts';
 
@@ -98,7 +105,11 @@ function SourcePicker({ onPick }: Readonly<{ onPick: (lines: readonly LineTexts[
     (value: string): PickerOption => {
       const [product, plate] = [shop.products.get(value), plateOf(shop, value)];
       if (plate)
-        return { value, ...fileOption(translator, plate.file, plate.index), title: plateName(plate.file, plate.index) };
+        return {
+          value,
+          ...fileOption(translator, plate.file, plate.index),
+          title: plateName(plate.file, plate.index),
+        };
       if (!product) return { value, title: translator.t('orderScreens.form.pick') };
       const { name, sku, aliases, priceCents } = product;
       const amount = priceCents === null ? undefined : money(priceCents);

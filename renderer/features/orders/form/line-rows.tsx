@@ -49,7 +49,9 @@ function useSubject(line: string, order: Order | undefined) {
   const [sku, fileId] = 'sku' in source ? [source.sku, null] : [null, source.fileId];
   const files = useReplica(({ tables }) => tables.files);
   const product = useReplica(({ tables }) =>
-    stored || sku === null ? undefined : [...tables.products.values()].find((one) => !one.retired && one.sku === sku),
+    stored || sku === null
+      ? undefined
+      : [...tables.products.values()].find((one) => !one.retired && one.sku === sku),
   );
   const file = files.get(fileId ?? '');
   const plate = file && 'fileId' in source ? findPlate(file, source.plateIndex) : undefined;
@@ -75,7 +77,9 @@ function LineRow({ line, order, isLocked }: LineRowsProps & Readonly<{ line: str
           <p className="hint truncate">{plate ? <PlateFacts line={line} plate={plate} /> : sku}</p>
         </div>
       </div>
-      {!isLocked && <TextField name={lineField(line, 'quantity')} label={t('orderScreens.quantity')} numeric />}
+      {!isLocked && (
+        <TextField name={lineField(line, 'quantity')} label={t('orderScreens.quantity')} numeric />
+      )}
       {!isLocked && plate && filamentsOf(plate).length === 1 && <ColourField line={line} plate={plate} />}
       <TextField name={lineField(line, 'priceCents')} label={t('orderScreens.unitPrice')} numeric />
       {!isLocked && (
@@ -156,10 +160,12 @@ function StartsAgain({ line, order }: Readonly<{ line: string; order: Order }>) 
     order.items.some(
       (item) =>
         item.line === stored?.id &&
-        (item.printed + item.fromStock > 0 || item.jobs.some((id) => (tables.jobs.get(id)?.running ?? 0) > 0)),
+        (item.printed + item.fromStock > 0 ||
+          item.jobs.some((id) => (tables.jobs.get(id)?.running ?? 0) > 0)),
     ),
   );
-  const isSame = sameText(colour.trim(), stored?.colour ?? '') && sameText(material.trim(), stored?.material ?? '');
+  const isSame =
+    sameText(colour.trim(), stored?.colour ?? '') && sameText(material.trim(), stored?.material ?? '');
   return (
     <p role="status" className="order-line-warning">
       {hasBegun && !isSame && t('orderScreens.form.startsAgain')}

@@ -23,7 +23,9 @@ export const formatSource = (source: Source) =>
   'sku' in source ? SKU_PREFIX + source.sku : formatPlateRef(source);
 
 export const parseSource = (text: string): Source =>
-  text.startsWith(SKU_PREFIX) ? { sku: text.slice(SKU_PREFIX.length) } : (parsePlateRef(text) ?? { fileId: text });
+  text.startsWith(SKU_PREFIX)
+    ? { sku: text.slice(SKU_PREFIX.length) }
+    : (parsePlateRef(text) ?? { fileId: text });
 
 const splitKeys = (list = '') => list.split(',').filter(Boolean);
 
@@ -47,7 +49,9 @@ const valuesOf = (key: string, texts: LineTexts) =>
 export function storedLineValues(lines: readonly OrderLine[], decimal: DecimalSeparator): Values {
   const fields = lines.flatMap(({ id, sku, fileId, plateIndex, ...line }) =>
     valuesOf(String(id), {
-      source: formatSource(sku === null ? { fileId: fileId ?? '', plateIndex: plateIndex ?? undefined } : { sku }),
+      source: formatSource(
+        sku === null ? { fileId: fileId ?? '', plateIndex: plateIndex ?? undefined } : { sku },
+      ),
       quantity: String(line.quantity),
       priceCents: formatNumberInput(line.priceCents, decimal, MONEY.factor),
       colour: line.colour ?? '',
@@ -87,6 +91,10 @@ export function addLines(values: Partial<Values>, lines: readonly LineTexts[]): 
 /** Returns the values to set. */
 export function removeLine(values: Partial<Values>, key: string): Values {
   return storedIdOf(key) === undefined
-    ? { added: splitKeys(values.added).filter((other) => other !== key).join() }
+    ? {
+        added: splitKeys(values.added)
+          .filter((other) => other !== key)
+          .join(),
+      }
     : { removed: [...removedKeys(values), key].join() };
 }

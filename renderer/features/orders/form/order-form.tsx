@@ -36,12 +36,14 @@ export function OrderForm({ order, files = [] }: OrderFormProps) {
   const shop = useReplica(useShallow(({ tables }) => ({ files: tables.files, orders: tables.orders })));
   const id = order?.id;
   const schema = useMemo(() => orderSchema(decimal, shop, id), [decimal, shop, id]);
-  const [firstLines] = useState(() => files.flatMap((file) => shop.files.get(file) ?? []).flatMap((file) => linesForFile(file)));
+  const [firstLines] = useState(() =>
+    files.flatMap((file) => shop.files.get(file) ?? []).flatMap((file) => linesForFile(file)),
+  );
   const isWaiting = useFormUploads().some(isUploading);
   const isLocked = order !== undefined && !isActive(order);
   return (
     <CommandForm
-      title={order ? t('orderScreens.form.edit', { id }) : t('orderScreens.new')}
+      title={order ? t('orderScreens.form.edit', { id: order.id }) : t('orderScreens.new')}
       submit={t(order ? 'forms.save' : 'orderScreens.form.create')}
       wide
       edits={order !== undefined}
@@ -80,7 +82,10 @@ function RunningPrintsNote({ order }: Readonly<{ order: Order }>) {
 }
 
 /** Does not wait for the customer's name, which changes nothing. */
-function Estimate({ schema, order }: Readonly<{ schema: ReturnType<typeof orderSchema>; order: Order | undefined }>) {
+function Estimate({
+  schema,
+  order,
+}: Readonly<{ schema: ReturnType<typeof orderSchema>; order: Order | undefined }>) {
   const values = useWatch<Values>();
   const { defaultValues = {} } = useFormContext<Values>().formState;
   const { data } = schema.safeParse({ ...values, customer: '?' });

@@ -89,7 +89,11 @@ describe('an edit', () => {
   it('keeps what someone else has changed and added meanwhile', () => {
     const shop = createShop();
     const form = openForm(shop, 'O-1');
-    const lines = [{ id: 1, quantity: 12 }, { id: 2, quantity: 2 }, { sku: 'MUG', quantity: 5 }];
+    const lines = [
+      { id: 1, quantity: 12 },
+      { id: 2, quantity: 2 },
+      { sku: 'MUG', quantity: 5 },
+    ];
     shop.do({ type: 'order.edit', id: 'O-1', lines });
     form.set({ 'line1-priceCents': '' });
     form.remove('2');

@@ -7,10 +7,25 @@ import type { Shop } from '../../../../shared/domain/model.ts';
 import { Colour, MAX_ORDER_LINES, type Order, orderFields } from '../../../../shared/domain/orders/schema.ts';
 import { Parts, PositiveMg, Price } from '../../../../shared/domain/quantities.ts';
 import { formSchema } from '../../../components/forms/entity-form.ts';
-import { amount, blankAsNull, type DecimalSeparator, grams, MONEY, WHOLE } from '../../../components/forms/parse-input.ts';
+import {
+  amount,
+  blankAsNull,
+  type DecimalSeparator,
+  grams,
+  MONEY,
+  WHOLE,
+} from '../../../components/forms/parse-input.ts';
 import { pickChanged } from '../../../components/forms/pick-changed.ts';
 import type { Values } from '../../../components/forms/resolver.ts';
-import { LINE_INPUTS, lineField, lineKeys, parseSource, removedKeys, type Source, storedIdOf } from './lines.ts';
+import {
+  LINE_INPUTS,
+  lineField,
+  lineKeys,
+  parseSource,
+  removedKeys,
+  type Source,
+  storedIdOf,
+} from './lines.ts';
 
 /** The field that adds lines. It also shows what is wrong with their number. */
 export const ADD_FIELD = 'add';
@@ -38,8 +53,10 @@ const Keys = z.array(z.string()).max(MAX_ORDER_LINES);
 function linesSchema(decimal: DecimalSeparator, shop: Pick<Shop, 'files'>) {
   return z.custom<Partial<Values>>().transform((values, context) => {
     const keys = lineKeys(values);
-    if (keys.length === 0) context.addIssue({ code: 'custom', path: [ADD_FIELD], params: { reason: 'empty' } });
-    for (const issue of Keys.safeParse(keys).error?.issues ?? []) context.addIssue({ ...issue, path: [ADD_FIELD] });
+    if (keys.length === 0)
+      context.addIssue({ code: 'custom', path: [ADD_FIELD], params: { reason: 'empty' } });
+    for (const issue of Keys.safeParse(keys).error?.issues ?? [])
+      context.addIssue({ ...issue, path: [ADD_FIELD] });
     const lines = keys.flatMap((key) => {
       const source = parseSource(values[lineField(key, 'source')] ?? '');
       const texts = Object.fromEntries(LINE_INPUTS.map((name) => [name, values[lineField(key, name)] ?? '']));
@@ -59,7 +76,8 @@ export function orderSchema(decimal: DecimalSeparator, shop: Pick<Shop, 'files' 
   const fields = formSchema(orderFields, decimal);
   // The shop would answer with the order that has it, and the form would close as if it had been saved.
   const externalId = fields.shape.externalId.refine(
-    (text) => text === null || ![...shop.orders.values()].some((one) => one.externalId === text && one.id !== id),
+    (text) =>
+      text === null || ![...shop.orders.values()].some((one) => one.externalId === text && one.id !== id),
     { params: { reason: 'exists' } },
   );
   return fields.extend({ externalId }).and(linesSchema(decimal, shop));
@@ -83,7 +101,9 @@ export function orderCommand(
   const edits = new Map(
     lines.flatMap(({ key, inputs }) => {
       const id = storedIdOf(key);
-      const edit = pickChanged(inputs, (name) => LINE_INPUTS.some((one) => one === name && changed(lineField(key, one))));
+      const edit = pickChanged(inputs, (name) =>
+        LINE_INPUTS.some((one) => one === name && changed(lineField(key, one))),
+      );
       return id === undefined || Object.keys(edit).length === 0 ? [] : [[id, edit] as const];
     }),
   );

@@ -38,7 +38,8 @@ function Line(summary: LineSummary) {
   const { t, number } = translator;
   const { line, items, totalCents } = summary;
   const [first = line] = items;
-  const colourOf = ({ colour }: Pick<typeof line, 'colour'>) => colour && formatMaterial(translator, { colour });
+  const colourOf = ({ colour }: Pick<typeof line, 'colour'>) =>
+    colour && formatMaterial(translator, { colour });
   return (
     <tr role="row">
       <th role="rowheader" scope="row">
@@ -48,7 +49,9 @@ function Line(summary: LineSummary) {
             <p className="file">
               <FileName file={line.name} />
             </p>
-            <p className="job-detail file">{joinFacts(line.sku !== line.name && line.sku, line.material, colourOf(line))}</p>
+            <p className="job-detail file">
+              {joinFacts(line.sku !== line.name && line.sku, line.material, colourOf(line))}
+            </p>
             {items.length > 1 &&
               items.map((item, n) => (
                 <p key={n} className="job-detail file">

@@ -35,7 +35,11 @@ export function OrderPage({ id }: Readonly<{ id: string }>) {
       {order ? (
         <Contents order={order} />
       ) : (
-        <EmptyState level={1} icon={<SearchX aria-hidden size={32} />} title={t('orderScreens.named', { id })}>
+        <EmptyState
+          level={1}
+          icon={<SearchX aria-hidden size={32} />}
+          title={t('orderScreens.named', { id })}
+        >
           {t('orderScreens.page.missing')}
         </EmptyState>
       )}
@@ -94,7 +98,9 @@ function Overview({ order, summary }: OrderProps & Readonly<{ summary: OrderSumm
               <OrderFinish order={order} />
             </Fact>
           )}
-          <Fact name={t(`orderScreens.states.${state}`)}>{endedAt === null ? null : <Timestamp at={endedAt} />}</Fact>
+          <Fact name={t(`orderScreens.states.${state}`)}>
+            {endedAt === null ? null : <Timestamp at={endedAt} />}
+          </Fact>
           <Fact name={t('orderScreens.columns.due')}>{dueAt === null ? null : <Deadline at={dueAt} />}</Fact>
           {isOpen && (
             <Fact name={t('orderScreens.page.costSoFar')}>
