@@ -190,6 +190,11 @@ export function authorize(
         demand('printers.manage');
         return workstation.printers.test(input, id);
       },
+      async managePlug(id, action, by) {
+        demand('printers.manage');
+        const result = await workstation.printers.managePlug(id, action, author(by?.operator));
+        return 'refusal' in result ? unlessForbidden(result) : result;
+      },
       async discover() {
         demand('printers.manage');
         return workstation.printers.discover();

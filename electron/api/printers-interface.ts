@@ -8,6 +8,7 @@ import type {
   TemperatureSample,
 } from '../../shared/contract/printer-control.ts';
 import type { CameraSize, CameraView } from '../../shared/contract/camera.ts';
+import type { PlugAction, PlugResult } from '../../shared/contract/plugs.ts';
 import type { SavedPrintFile } from '../../shared/contract/print-files.ts';
 import type { DiscoveredPrinter } from '../../shared/contract/printer-discovery.ts';
 import type { PrinterStatus } from '../../shared/contract/printer-status.ts';
@@ -21,7 +22,7 @@ export type StatusListener = (ids: readonly string[]) => void;
 
 export type Picture = Readonly<{ type: Thumbnail['type']; bytes: Uint8Array }>;
 
-/** Only `setConnection`, `savePrintFile` and a preheat need a majority. */
+/** Only `setConnection`, `savePrintFile`, a preheat and anything about a plug need a majority. */
 export interface Printers {
   /** The latest status of every printer that has a connection, by printer id. Do not retain the map. */
   statuses(): ReadonlyMap<string, PrinterStatus>;
@@ -39,6 +40,8 @@ export interface Printers {
    * @param id the printer whose stored key to use, if `input` has no secret and has that printer's kind and address
    */
   test(input: ConnectionInput, id?: string): Promise<ConnectionTest>;
+  /** Tests, saves or removes a printer's plug. Rejects with Unavailable or UnknownOutcome; retrying is safe. */
+  managePlug(id: string, action: PlugAction, author?: Author): Promise<PlugResult>;
   /** Sends a command through the workstation that holds the connection. `cancel` also stops an upload. */
   control(id: string, request: ControlRequest, author?: Author): Promise<ControlResult>;
   /** The objects of the current print. After a `timeout`, its file is still being read, so ask again. */

@@ -126,6 +126,7 @@ export function createUnjoinedWorkstation(ports: UnjoinedPorts): UnjoinedWorksta
       temperatures: () => [],
       setConnection: refuse,
       test: refuse,
+      managePlug: refuse,
       control: refuse,
       discover: refuse,
       camera: refuse,

@@ -70,6 +70,7 @@ export function createWorkstationProxy(first: Workstation): WorkstationProxy {
       temperatures: (id) => inner.printers.temperatures(id),
       setConnection: (...args) => inner.printers.setConnection(...args),
       test: (...args) => inner.printers.test(...args),
+      managePlug: (...args) => inner.printers.managePlug(...args),
       control: (...args) => inner.printers.control(...args),
       discover: () => inner.printers.discover(),
       record: (...args) => inner.printers.record(...args),

@@ -577,6 +577,7 @@ function addFeatures(
       discover: () => discovery.search(),
       readSecret: (name) => secrets.read(name),
       saveConnection: (...args) => secrets.setConnection(...args),
+      savePlug: (...args) => secrets.setPlug(...args),
       leader: () => replica.core.leader,
       isHealthy: (peer) => peer === self || replica.healthyPeers.has(peer),
     }),

@@ -46,6 +46,7 @@ function setUp({ expect, onTestFinished }: TestContext) {
     discover: () => Promise.resolve(announced),
     loopbackOnly: true,
     readSecret: (name) => Promise.resolve(keys.get(name) ?? null),
+    savePlug: () => Promise.reject(new Error('There are no plugs here.')),
     saveConnection({ secret, ...settings }) {
       const id = `printer.${keys.size}`;
       if (secret) keys.set(id, secret);

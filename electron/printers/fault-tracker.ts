@@ -1,5 +1,6 @@
 /** Journals a printer's faults, and tells which known ones are over. See docs/development/dispatch.md. */
 import type { PrinterReport } from '../../shared/contract/printer-status.ts';
+import { isDueToShutdown } from '../../shared/domain/power/rules.ts';
 import type { ConnectedPrinter } from '../../shared/domain/printers/connected.ts';
 import { endedFaults, faultKey, type FaultSighting, isNews } from '../../shared/domain/printers/faults.ts';
 import { latchingFaults } from '../../shared/domain/printers/machine.ts';
@@ -24,7 +25,7 @@ export class FaultTracker {
   /** Must see every report. */
   observe(printer: ConnectedPrinter, report: PrinterReport): void {
     if (printer.fault === null) this.#forgotWhileHeld = false;
-    const faults = latchingFaults(report);
+    const faults = latchingFaults(report).filter((fault) => !isDueToShutdown(printer, fault));
     const run = report.outcome === 'failed' ? report.runId : null;
     for (const fault of faults) {
       const isOnset = !fault.past && this.#reported?.includes(faultKey(fault)) === false;

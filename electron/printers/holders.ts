@@ -1,5 +1,5 @@
 /** Finds the workstation that is connected to a printer, and runs requests there. */
-import type { z } from 'zod';
+import { z } from 'zod';
 import type { Connection } from '../../shared/domain/printers/connection.ts';
 import type { Channel } from '../cluster/transport/channel.ts';
 import { sleep } from '../platform/deadline.ts';
@@ -47,6 +47,29 @@ export class Holders {
     };
     const ask = definePrinterRequest(this.#channel, name, Params, Result, run);
     return async (id, params) => ask(await this.#find(id), id, params);
+  }
+
+  /** Like `define`, but it runs on the printer's owner, even if that is not connected to it. */
+  defineForOwner<P>(
+    name: string,
+    Params: z.ZodType<P>,
+    handler: (connection: PrinterConnection, params: P) => Promise<void>,
+  ): (id: string, params: P) => Promise<null> {
+    const ask = definePrinterRequest(this.#channel, name, Params, z.null(), async (id, params) => {
+      const connection = this.connections.get(id);
+      if (connection === undefined) throw new DriverError('unreachable');
+      await handler(connection, params);
+      return null;
+    });
+    return async (id, params) => {
+      for (let waited = 0; waited < FAILOVER_MS; waited += TICK_MS) {
+        const owner = this.records.get(id)?.owner;
+        if (owner === undefined) throw new DriverError('notConnected');
+        if (owner !== null && this.telemetry.available().includes(owner)) return ask(owner, id, params);
+        await sleep(TICK_MS);
+      }
+      throw new DriverError('readOnly');
+    };
   }
 
   async #find(id: string): Promise<string> {

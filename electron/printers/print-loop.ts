@@ -202,6 +202,13 @@ export class PrintLoop {
       });
   }
 
+  /** Reads the printer now. Null unless this is its owner, and all that it shows is recorded. Rejects with DriverError. */
+  async settledReport(): Promise<PrinterReport | null> {
+    await this.#refresh();
+    const context = this.#observe();
+    return context !== null && !this.#isBusy && this.#next(context) === null ? context.report : null;
+  }
+
   stop(): void {
     this.#isStopped = true;
     this.#usage.stop();

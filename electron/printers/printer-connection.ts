@@ -1,4 +1,5 @@
 /** This workstation's connection to one printer, as its owner or as a monitor, and the loop that runs its prints. */
+import { uptime } from 'node:os';
 import { CONTROL_ACTIONS } from '../../shared/contract/printer-control.ts';
 import {
   type NewAddress,
@@ -12,6 +13,8 @@ import { Controller } from './controls/controller.ts';
 import { type Driver, DriverError } from './drivers/driver.ts';
 import type { Logger } from '../platform/logging/logger.ts';
 import { type DialerPorts, dialPrinter, UNPINNED } from './dialer.ts';
+import { openPlug } from './power/plugs/plugs.ts';
+import { PowerLoop } from './power/power-loop.ts';
 import { type LoopPorts, PrintLoop } from './print-loop.ts';
 import { Recorder } from './recording/recorder.ts';
 import { type Session, Supervisor, toProblem } from './supervisor.ts';
@@ -37,6 +40,7 @@ const SILENT_TICKS = 4_250 / TICK_MS;
 export class PrinterConnection {
   readonly recorder = new Recorder();
   readonly controller: Controller;
+  readonly power: PowerLoop;
   readonly #id: string;
   readonly #ports: ConnectionPorts;
   /** Undefined if this workstation lacks the driver. Every attempt to connect then fails. */
@@ -71,12 +75,28 @@ export class PrinterConnection {
       },
       onError: (err) => ports.log.error({ err }, `Could not manage the print on printer ${id}.`),
     });
+    this.power = new PowerLoop({
+      ...ports,
+      printer: id,
+      uptime: () => uptime() * 1_000,
+      report: () => (this.isLive ? this.#reading.report : OFFLINE_REPORT),
+      settledReport: () => this.#loop.settledReport(),
+      driver: () => this.#session?.driver ?? null,
+      openPlug: (...args) => openPlug(ports, ...args),
+      onPlug: (plug) => {
+        this.#update({ plug });
+        // Until the first attempt to connect has failed, a reading would show the printer as offline.
+        if (this.#session === null && this.#reading.report.problem !== null) this.#publish(this.#reading);
+      },
+      onError: (err) => ports.log.error({ err }, `Could not manage the plug of printer ${id}.`),
+    });
     const dial = this.recorder.tap((options) => dialPrinter(ports, id, this.#seen)(options));
     this.#supervisor = new Supervisor(dial, {
       report: (report) => {
         this.#update({ report, ...(this.#session && { controls: controlsOf(this.#session.driver) }) });
         this.#loop.report(report);
         this.controller.observe();
+        this.power.wake();
       },
       connected: (session) => this.#onConnected(session),
       alive: () => this.#onAlive(),
@@ -116,12 +136,14 @@ export class PrinterConnection {
   wake(): void {
     this.#identify();
     this.#loop.wake();
+    this.power.wake();
     if (this.#session !== null) this.controller.wake(this.#session.driver);
   }
 
   stop(): void {
     this.#session = null;
     this.#loop.stop();
+    this.power.stop();
     this.#supervisor.stop();
     this.recorder.stop();
     this.#publish(null);
@@ -162,12 +184,13 @@ export class PrinterConnection {
       else this.#ports.log.error({ err: cause }, `Could not connect to printer ${this.#id}.`);
     }
     this.#session = null;
-    const { newAddress, webUrl } = this.#reading;
+    const { newAddress, webUrl, plug } = this.#reading;
     this.#reading = {
       ...DISCONNECTED,
       ...this.#cameraFacts(),
       newAddress,
       webUrl,
+      plug,
       report: { ...OFFLINE_REPORT, problem },
     };
     this.#publish(this.#reading);

@@ -111,6 +111,7 @@ async function setUp(extra: Readonly<Record<string, Readonly<Record<string, Mani
       discover: () => Promise.resolve([]),
       loopbackOnly: false,
       readSecret: () => (world.keyless === self ? Promise.reject(new Unavailable()) : Promise.resolve('key')),
+      savePlug: () => Promise.reject(new Error('There are no plugs here.')),
       saveConnection: ({ secret, ...settings }) =>
         solo.execute({
           ...settings,

@@ -25,6 +25,7 @@ import { Observer } from './observer.ts';
 import { monitorDelay } from './ownership.ts';
 import { definePrinterRequest } from './peer-requests.ts';
 import { type PicturePorts, Pictures } from './pictures.ts';
+import { PlugSetup, type PlugSetupPorts } from './power/plug-setup.ts';
 import { type ConnectionPorts, PrinterConnection } from './printer-connection.ts';
 import { Recordings } from './recording/recordings.ts';
 import { StatusStore } from './status-store.ts';
@@ -44,6 +45,7 @@ export type ServicePorts = Omit<
   Pick<PrintFilePorts, 'library'> &
   Pick<PicturePorts, 'photos' | 'findPrint'> &
   Pick<SetupPorts, 'saveConnection'> &
+  Pick<PlugSetupPorts, 'savePlug'> &
   Readonly<{
     submit: (
       command: CommandInput | InternalCommand,
@@ -65,6 +67,7 @@ export class PrinterService implements Printers {
   readonly #telemetry: Telemetry;
   readonly #holders: Holders;
   readonly #setup: ConnectionSetup;
+  readonly #plugs: PlugSetup;
   readonly #router: ControlRouter;
   readonly #pictures: Pictures;
   readonly #recordings: Recordings;
@@ -105,6 +108,7 @@ export class PrinterService implements Printers {
       telemetry: this.#telemetry,
     });
     this.#setup = new ConnectionSetup(ports, this.#stopping.signal);
+    this.#plugs = new PlugSetup(ports, this.#stopping.signal);
     this.#router = new ControlRouter(
       {
         ...ports,
@@ -255,6 +259,10 @@ export class PrinterService implements Printers {
 
   test(...args: Parameters<ConnectionSetup['test']>) {
     return this.#setup.test(...args);
+  }
+
+  managePlug(...args: Parameters<PlugSetup['run']>) {
+    return this.#plugs.run(...args);
   }
 
   control(...args: Parameters<ControlRouter['control']>) {

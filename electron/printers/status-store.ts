@@ -55,6 +55,7 @@ export class StatusStore {
         ...(reading?.connected === false && { state: 'offline', problem: reading.report.problem }),
         camera: reading?.camera === true || last.camera,
         newAddress: reading?.newAddress ?? null,
+        plug: reading?.plug ?? null,
         webUrl: reading?.webUrl ?? last.webUrl,
         printer,
         owner,

@@ -91,6 +91,7 @@ beforeEach(async () => {
     discover: () => Promise.resolve([]),
     loopbackOnly: false,
     readSecret: () => Promise.resolve(null),
+    savePlug: () => Promise.reject(new Error('There are no plugs here.')),
     saveConnection: ({ secret, ...settings }) => solo.execute({ ...settings, type: 'printer.connect' }),
     leader: () => 'a',
     isHealthy: () => true,

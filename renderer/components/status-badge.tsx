@@ -43,6 +43,7 @@ const ICONS = {
   paused: CirclePause,
   stopping: Hourglass,
   off: PowerOff,
+  switchingOn: Hourglass,
   ended: CircleStop,
   unknown: CircleHelp,
 } as const;

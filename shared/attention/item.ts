@@ -91,6 +91,15 @@ export const ITEM_SCHEMAS = [
     count: z.int(),
   }),
   item('identity', ['recognise'], 'A printer may have swapped addresses with another.', {}),
+  item(
+    'plug',
+    ['editPlug', 'openPrinter'],
+    "A printer's plug cannot be switched, or switching it did not work.",
+    {
+      reason: z.enum(['problem', 'notUp', 'noEffect']),
+      problem: PrinterProblem.nullable(),
+    },
+  ),
   item('workstationDown', ['openShop'], 'A workstation cannot be reached.', {}),
   item('warning', ['openShop', 'openSettings'], 'A workstation reports a problem, such as a full disk.', {
     warning: WorkstationWarning,

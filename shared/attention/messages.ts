@@ -94,6 +94,13 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
       return [t('attention.titles.notReady'), formatProblem(translator, item.problem)];
     case 'failed':
       return [t(`attention.titles.${item.outcome}`), item.reason];
+    case 'plug':
+      return [
+        t(`power.attention.titles.${item.reason}`),
+        item.problem
+          ? formatProblem(translator, item.problem)
+          : t(`power.attention.${item.reason === 'notUp' ? 'notUp' : 'noEffect'}`),
+      ];
     case 'failures':
       return [t('attention.titles.failures'), t('attention.failures', { count: item.count })];
     case 'identity':

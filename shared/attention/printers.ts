@@ -6,6 +6,7 @@ import type { Agenda, SpoolChange } from '../dispatch/forecast.ts';
 import { isAutomatic, printerBlock } from '../domain/dispatch/rules.ts';
 import { dueTasks } from '../domain/maintenance/due.ts';
 import type { Print, Printer, Shop } from '../domain/model.ts';
+import { asIfOn, shutdownOf } from '../domain/power/rules.ts';
 import { SETUP_PROBLEMS } from '../domain/printers/connection.ts';
 import { lastPrintsByPrinter } from '../domain/printers/last-prints.ts';
 import { standingFault } from '../domain/printers/machine.ts';
@@ -24,6 +25,7 @@ import {
   SHOP,
   type Subject,
 } from './item.ts';
+import { allowForShutdown, plugItem } from './power.ts';
 import { slotQuestions } from './slots.ts';
 
 /** Unlike these, silence may only mean that the printer is switched off. */
@@ -72,7 +74,7 @@ export function printerItems(
   const unreachable: Named[] = [];
   for (const printer of shop.printers.values()) {
     const { id, name, connection, state } = printer;
-    const status = connection ? statuses.get(id) : undefined;
+    const status = connection ? allowForShutdown(printer, statuses.get(id)) : undefined;
     const running = runningOn(shop, printer);
     // The status also changes in a read-only shop, where a new print is not recorded.
     const isPrinting = running !== null || status?.state === 'printing' || status?.state === 'paused';
@@ -110,6 +112,7 @@ function itemsOf(facts: Facts): AttentionItem[] {
     fault,
     unknownItem(facts) ?? reportedItem(facts, fault !== null),
     notStartedItem(facts),
+    plugItem(printer, subject, facts.status),
   ].filter((item) => item !== null);
   if (printer.connection?.identityInDoubt)
     items.push({ ...about('identity', 'trouble', subject), action: 'recognise' });
@@ -236,8 +239,8 @@ function failedItem({ shop, subject, status, onPlate }: Facts): AttentionItem | 
 function plateItem({ shop, printer, subject, status, onPlate, agenda }: Facts): AttentionItem | null {
   const { connection, state } = printer;
   // This clock may be wrong, so a confirmation counts until the shop has voided it.
-  const block = printerBlock(printer, settingsOf(shop), connection?.confirmation?.observedAt ?? 0);
-  const isIdle = status?.state === 'idle';
+  const block = printerBlock(asIfOn(printer), settingsOf(shop), connection?.confirmation?.observedAt ?? 0);
+  const isIdle = status?.state === 'idle' || shutdownOf(printer)?.by === 'auto';
   if (block?.code === 'failures' && isIdle)
     return { ...about('failures', 'trouble', subject), action: 'clearPlate', count: block.count };
   const unconfirmed = block?.code === 'unconfirmed' && isIdle ? block.reason : null;

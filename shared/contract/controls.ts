@@ -159,6 +159,16 @@ const TABLE = {
     inPanel: true,
     params: { unit: Unit },
   },
+  // The printer's owner sends it to the plug, so it is in no status's `controls`.
+  'set-power': {
+    summary: "Switch the printer's smart plug. Off is refused unless the printer is idle and cool.",
+    states: ['idle', 'error', 'off', 'offline'],
+    forPrint: false,
+    betweenPrints: true,
+    confirm: false,
+    inPanel: true,
+    params: { on: z.boolean() },
+  },
   'restart-firmware': {
     summary: "Restart the printer's firmware. A held printer stays held.",
     // A host may answer while its printer is `off` or `offline`, and find it again only after a restart.

@@ -219,6 +219,7 @@ export const NO_CONNECTION_STATUS: z.output<typeof ConnectionStatus> = {
   liveViewOff: false,
   simulated: false,
   newAddress: null,
+  plug: null,
   webUrl: null,
   controls: [],
 };

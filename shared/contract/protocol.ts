@@ -45,6 +45,7 @@ import {
   type TemperatureSample,
 } from './printer-control.ts';
 import { type CameraReply, CameraSize } from './camera.ts';
+import { PlugAction, type PlugResult } from './plugs.ts';
 import type { SavedPrintFile } from './print-files.ts';
 import type { DiscoveredPrinter } from './printer-discovery.ts';
 import type { PrinterStatus } from './printer-status.ts';
@@ -176,6 +177,10 @@ export const Requests = {
   testConnection: request(
     z.object({ printer: Id.optional(), connection: ConnectionInput }),
   ).returns<ConnectionTest>(),
+  /** Tests, saves or removes a printer's plug. It is not a command, because it may carry a password. */
+  plug: request(
+    PlugAction.and(z.object({ printer: Id, operator: line(80).optional() })),
+  ).returns<PlugResult>(),
   /** Sends a control, such as pause, to a printer. Needs no majority. */
   control: request(
     ControlRequest.and(z.object({ printer: Id, operator: line(80).optional() })),

@@ -47,6 +47,7 @@ export function* writePrints(shop: State): Generator<string, undefined> {
         .join('; '),
     'To check': ({ print }) => usageQuestions(print).join(' '),
     ...costColumns(settingsOf(shop).currency),
+    'Measured energy (Wh)': ({ print }) => print.energyWh,
   };
   const cells = Object.values(columns);
   yield BYTE_ORDER_MARK;

@@ -181,6 +181,8 @@ export function createClientConnection(
       ),
     testConnection: (id, { printer, connection }) =>
       runRequest<'testConnection'>(id, () => workstation().printers.test(connection, printer)),
+    plug: (id, { printer, operator, ...action }) =>
+      runRequest<'plug'>(id, () => workstation().printers.managePlug(printer, action, { operator })),
     control: (id, { printer, operator, ...request }) =>
       runRequest<'control'>(id, () => workstation().printers.control(printer, request, { operator })),
     objects: (id, { printer }) => runRequest<'objects'>(id, () => workstation().printers.objects(printer)),

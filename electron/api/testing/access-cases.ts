@@ -55,7 +55,7 @@ const CASES: Cases = {
   'printer.setPlug': ['operator', { id, plug: null }],
   'printer.power': ['nobody', { ...aboutPrinter, revision: 0, after: null, event: 'idle' }],
   'printer.wake': ['nobody', { printer: id, job: id }],
-  'printer.energy': ['nobody', { ...aboutPrinter, revision: 0, print: null, counterWh: 0, resetAtWh: null }],
+  'printer.energy': ['nobody', { ...aboutPrinter, revision: 0, print: null, counterWh: 0, beforeWh: null }],
   'printer.assign': ['nobody', { assignments: [] }],
   'printer.identify': [
     'nobody',

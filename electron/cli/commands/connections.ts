@@ -25,6 +25,7 @@ import { CliError } from '../errors.ts';
 import { writeExportFile } from '../files.ts';
 import { formatList, NONE } from '../format.ts';
 import type { RecordsApi } from '../records-api.ts';
+import { addPlugCommands } from './plugs.ts';
 
 type ConnectOptions = Readonly<{ askSecret?: true; serial?: string; cameraUrl?: string; retrust?: true }>;
 type RecordOptions = Readonly<{ seconds: string; out: string; stop?: true }>;
@@ -62,6 +63,7 @@ export function addConnectionCommands(printers: Command, context: CliContext): v
     });
 
   addOptionsCommand(printers, context);
+  addPlugCommands(printers, context);
 
   printers
     .command('disconnect <printer>')
@@ -238,7 +240,10 @@ async function printStatus({ client, reader, print }: CliContext, only: string |
     only === undefined ? statuses : statuses[0],
     formatList('connected printers', rows, [
       { title: 'NAME', cell: ({ name }) => name },
-      { title: 'STATE', cell: ({ state, stale }) => (stale ? `${state} (stale)` : state) },
+      {
+        title: 'STATE',
+        cell: ({ state, stale, plug }) => (plug?.on === false ? 'off' : stale ? `${state} (stale)` : state),
+      },
       {
         title: 'PROGRESS',
         cell: ({ progress }) => (progress === null ? NONE : `${Math.round(progress * 100)}%`),
@@ -258,8 +263,8 @@ async function formatNotes(
   const { busyWith, faults } = status;
   const attempt = print === null ? null : (await shop.get('prints', Print, print)).attempt;
   const notes = [
-    ...formatReportedProblems(ENGLISH, status),
-    ...[connection?.failure, attempt?.reason].flatMap((one) =>
+    ...(connection?.plug?.shutdown ? [] : formatReportedProblems(ENGLISH, status)),
+    ...[connection?.failure, attempt?.reason, status.plug?.problem].flatMap((one) =>
       one ? formatPrinterProblem(ENGLISH, one) : [],
     ),
     ...(busyWith === null ? [] : [formatBusyWith(ENGLISH, busyWith)]),

@@ -11,6 +11,7 @@ import type { Logger } from '../../platform/logging/logger.ts';
 import { decrypt, encrypt, KEY_BYTES } from '../../platform/aes-gcm.ts';
 import type { Channel } from '../transport/channel.ts';
 import { type KeyFiles, keyIdOf } from './key-files.ts';
+import type { PlugSettings } from '../../../shared/domain/power/handlers.ts';
 import type { ConnectionSettings } from '../../../shared/domain/printers/connection-handlers.ts';
 
 const PEER_TIMEOUT_MS = 3_000;
@@ -127,6 +128,22 @@ export class SecretStore {
       );
     };
     return secret || cameraLogin ? this.#withKey(submit) : submit();
+  }
+
+  /** Saves or removes a printer's plug together with its login, in the manner of `setConnection`. */
+  setPlug(
+    id: string,
+    plug: PlugSettings | null,
+    login: string | undefined,
+    author?: Author,
+  ): Promise<CommandResult> {
+    const submit = (secret?: Secret | null) =>
+      this.#ports.submit(
+        { type: 'printer.setPlug', id, plug, ...(secret !== undefined && { secret }) },
+        author,
+      );
+    if (login) return this.commit(`plug.${randomBytes(12).toString('hex')}`, login, submit);
+    return submit(login === undefined ? undefined : null);
   }
 
   /** Encrypts a value for a command that stores it. `submit` is called again if the shop key has changed. */

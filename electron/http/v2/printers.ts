@@ -276,7 +276,7 @@ function registerControl(app: ZodApp, action: ControlAction): void {
     schema: {
       summary: CONTROLS[action].summary,
       description:
-        'Every control but `preheat` works while the shop is read-only. The status lists the available `controls`, and shows the effect. After a 502 or 504, the printer may still have received the command.',
+        'Every control but `preheat` and `set-power` works while the shop is read-only. The status lists the available `controls`, and shows the effect. After a 502 or 504, the printer may still have received the command.',
       params: IdParams,
       headers: OperatorHeaders,
       body: z.strictObject(controlFields(action)),
@@ -310,6 +310,8 @@ const PROBLEM_STATUS: Readonly<Partial<Record<PrinterProblem['code'], number>>> 
   plateUnknown: 409,
   lastObject: 409,
   noPlug: 409,
+  plugChanged: 409,
+  noRelay: 422,
   plugSwitching: 409,
   hot: 409,
   notKnownIdle: 409,
@@ -328,7 +330,7 @@ export function problemToHttpError(problem: PrinterProblem): HttpError {
 }
 
 /** Catches up before it reports a 404, in case the printer was just added on another workstation. */
-async function requirePrinter(
+export async function requirePrinter(
   { workstation }: Pick<FastifyRequest, 'workstation'>,
   id: string,
 ): Promise<void> {
@@ -340,7 +342,10 @@ async function requirePrinter(
     throw refusalToHttpError({ code: 'notFound', params: { kind: 'printer', id } });
 }
 
-function toResponse({ workstation: { shop } }: Pick<FastifyRequest, 'workstation'>, result: CommandResult) {
+export function toResponse(
+  { workstation: { shop } }: Pick<FastifyRequest, 'workstation'>,
+  result: CommandResult,
+) {
   if (!result.ok) throw refusalToHttpError(result.refusal, translatorFor(shop));
   return { id: result.id, entity: findRecord(shop, 'printers', result.id) ?? null };
 }

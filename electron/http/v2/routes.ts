@@ -13,6 +13,7 @@ import { registerFolder } from './folder.ts';
 import { registerImports } from './imports.ts';
 import { registerLanAccess } from './lan-access.ts';
 import { registerPrintFiles } from './print-files.ts';
+import { registerPlugs } from './plugs.ts';
 import { registerPrinters } from './printers.ts';
 import { registerReads } from './reads.ts';
 import { registerReports } from './reports.ts';
@@ -72,6 +73,7 @@ export function registerV2(
     registerFiles(scope);
     registerFolder(scope);
     registerPrinters(scope);
+    registerPlugs(scope);
     registerPrintFiles(scope);
     registerBackups(scope);
     registerExports(scope);

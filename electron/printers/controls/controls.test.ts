@@ -101,6 +101,7 @@ async function setUp() {
       discover: () => Promise.resolve([]),
       loopbackOnly: false,
       readSecret: () => Promise.resolve(null),
+      savePlug: () => Promise.reject(new Error('There are no plugs here.')),
       saveConnection: ({ secret, ...settings }) => solo.execute({ ...settings, type: 'printer.connect' }),
       leader: () => world.leader,
       isHealthy: () => true,

@@ -56,6 +56,7 @@ export class ControlRouter {
   readonly #ports: Ports;
   readonly #holders: Holders;
   readonly #sendControl: (id: string, request: ControlRequest) => Promise<null>;
+  readonly #setPower: (id: string, on: boolean) => Promise<null>;
   readonly #readObjects: (id: string, params: null) => Promise<PrintObjects>;
   /** The printers that this workstation stays connected to for an urgent control, once for each. */
   readonly #urgent: string[] = [];
@@ -67,12 +68,14 @@ export class ControlRouter {
     this.#ports = ports;
     this.#holders = holders;
     this.#sendControl = this.#holders.define('control', ControlRequest, z.null(), async (held, request) => {
-      const now = performance.now();
-      if (now - this.#tickedAt > FROZEN_MS || now - this.#thawedAt < TICK_MS)
-        throw new DriverError('unreachable');
+      this.#refuseIfLate();
       this.#requireControl(request);
       await held.connection.controller.control(held, request);
       return null;
+    });
+    this.#setPower = this.#holders.defineForOwner('power', z.boolean(), ({ power }, on) => {
+      this.#refuseIfLate();
+      return power.setPower(on);
     });
     this.#readObjects = this.#holders.define('objects', z.null(), PrintObjects, (held) =>
       held.connection.controller.objects(held),
@@ -102,14 +105,12 @@ export class ControlRouter {
     // Naming the print keeps a delayed request from affecting the next one.
     const file = request.file ?? (isActive ? status.file : null);
     try {
-      // An older workstation could not even parse a control that it lacks.
-      if (status?.updatedAt && !status.stale && !status.controls.includes(request.action))
-        throw new DriverError('unsupportedControl');
+      this.#requireSupport(id, request, status);
       const stopping = request.action === 'cancel' ? this.#printToStop(id, file, isActive) : undefined;
       if (stopping && (await this.#commitCancel(stopping, isActive, author))) return { ok: true };
       this.#requireControl(request);
       const { controls, clock, submit } = this.#ports;
-      const { inPanel, urgent } = CONTROLS[request.action];
+      const { inPanel } = CONTROLS[request.action];
       const name = inPanel ? await this.#valuesOf(id, request) : this.#nameOf(id, file);
       const sent = { printer: id, action: request.action, name, at: clock.now() };
       const isStop = request.action === 'emergency-stop';
@@ -118,7 +119,7 @@ export class ControlRouter {
       if (isHeld) this.#hold(id);
       await controls.record(
         { ...sent, ...author, operator: author?.operator ?? '', stopping: stopping?.id },
-        () => (urgent ? this.#sendUrgently(id, request) : this.#sendControl(id, { ...request, file })),
+        () => this.#send(id, request, file),
       );
       if (isStop && !isHeld) this.#hold(id);
       void controls.flush(submit);
@@ -136,6 +137,27 @@ export class ControlRouter {
       if (!(cause instanceof DriverError)) throw cause;
       return { ok: false, problem: toProblem(cause) };
     }
+  }
+
+  #refuseIfLate(): void {
+    const now = performance.now();
+    if (now - this.#tickedAt > FROZEN_MS || now - this.#thawedAt < TICK_MS)
+      throw new DriverError('unreachable');
+  }
+
+  #requireSupport(id: string, { action }: ControlRequest, status: PrinterStatus | undefined): void {
+    if (action === 'set-power') {
+      if (!this.#holders.records.get(id)?.plug) throw new DriverError('noPlug');
+    }
+    // An older workstation could not even parse a control that it lacks.
+    else if (status?.updatedAt && !status.stale && !status.controls.includes(action))
+      throw new DriverError('unsupportedControl');
+  }
+
+  #send(id: string, request: ControlRequest, file: string | null): Promise<unknown> {
+    if (request.action === 'set-power') return this.#setPower(id, request.on);
+    const { urgent } = CONTROLS[request.action];
+    return urgent ? this.#sendUrgently(id, request) : this.#sendControl(id, { ...request, file });
   }
 
   #hold(printer: string): void {

@@ -123,6 +123,7 @@ export function valuesOf(request: ControlRequest, units: PrinterReport['units'])
     case 'set-speed':
       return `${request.percent}%`;
     case 'set-light':
+    case 'set-power':
       return request.on ? 'on' : 'off';
     case 'skip-objects':
       return request.objects.join(', ');

@@ -41,6 +41,11 @@ export type HttpRequest = Readonly<{
   maxBytes?: number;
   /** Receives the body of a 200 response, which is then not kept. The time limit is then that without progress. */
   onData?: (chunk: Buffer) => void;
+  /**
+   * For a command without a body that must not be late. It is asked once the connection is open, and the request is
+   * written only if it returns true. Even a GET is then never sent again.
+   */
+  maySend?: (() => boolean) | undefined;
   /** Aborts the request. An upload has a signal of its own. */
   signal?: AbortSignal;
 }>;
@@ -114,7 +119,7 @@ export class HttpClient {
         method,
         this.url(path),
         request,
-        method === 'GET' || method === 'HEAD',
+        (method === 'GET' || method === 'HEAD') && request.maySend === undefined,
       );
       tap(response);
       return response;
@@ -188,7 +193,7 @@ export class HttpClient {
 
   #exchange(method: HttpMethod, url: URL, request: HttpRequest, reuse: boolean): Promise<HttpResponse> {
     const { signal, loopbackOnly, timeoutMs = DEFAULT_TIMEOUT_MS } = this.#options;
-    const { file, onData, maxBytes = DEFAULT_MAX_BYTES, signal: own = file?.signal } = request;
+    const { file, onData, maySend, maxBytes = DEFAULT_MAX_BYTES, signal: own = file?.signal } = request;
     return new Promise((resolve, reject) => {
       if (signal.aborted || own?.aborted) throw new DriverError('unreachable');
       const outgoing = this.#transport.request({
@@ -245,10 +250,16 @@ export class HttpClient {
       });
 
       if (file) sendFile(outgoing, file, request.form, () => timer.refresh()).catch(fail);
+      else if (maySend) whenOpen(outgoing, () => (maySend() ? outgoing.end() : abort()));
       else if (request.json === undefined) outgoing.end(request.bytes);
       else outgoing.setHeader('Content-Type', 'application/json').end(JSON.stringify(request.json));
     });
   }
+}
+
+function whenOpen(outgoing: ClientRequest, listener: () => void): void {
+  const event = outgoing.protocol === 'https:' ? 'secureConnect' : 'connect';
+  outgoing.once('socket', (socket) => socket.once(event, listener));
 }
 
 async function sendFile(

@@ -47,6 +47,7 @@ export function createFakePrinters(): FakePrinters {
     setConnection: (id) =>
       Promise.resolve({ ok: false, refusal: { code: 'notFound', params: { kind: 'printer', id } } }),
     test: () => Promise.resolve({ ok: false, problem: { code: 'unreachable', detail: '' } }),
+    managePlug: () => Promise.resolve({ ok: false, problem: { code: 'plugUnreachable', detail: '' } }),
     control: (id) =>
       Promise.resolve(
         statuses.has(id) ? { ok: true } : { ok: false, problem: { code: 'notConnected', detail: '' } },

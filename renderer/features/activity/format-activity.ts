@@ -387,7 +387,7 @@ function formatPrinterEvent(context: FormatContext, activity: Activity, action: 
   const { t, grams } = context.translator;
   const printer = named(context, activity, 'printers');
   const [control = '', values = ''] = action === 'printer.control' ? activity.note.split(/ (.*)/s) : [];
-  const key = control === 'set-light' ? `light-${values}` : control;
+  const key = control === 'set-light' || control === 'set-power' ? `${control.slice(4)}-${values}` : control;
   if (Object.hasOwn(en.controls.log, key))
     return t(`controls.log.${key as keyof typeof en.controls.log}`, { printer, values });
   const message = t(`activity.phrases.connected.${action}`, {

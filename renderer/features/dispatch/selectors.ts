@@ -2,6 +2,7 @@ import type { PlanInput } from '../../../shared/dispatch/model.ts';
 import { isAutomatic, isHeld, printerBlock } from '../../../shared/domain/dispatch/rules.ts';
 import { newConfirmation } from '../../../shared/domain/dispatch/schema.ts';
 import type { Printer, Shop } from '../../../shared/domain/model.ts';
+import { asIfOn, isOnStandby, type PlugStatus } from '../../../shared/domain/power/rules.ts';
 import { statusBlockers } from '../../../shared/domain/preflight/availability.ts';
 import { type MachineStatus, reportedMachine } from '../../../shared/domain/printers/machine.ts';
 import { OFFLINE_REPORT } from '../../../shared/contract/printer-status.ts';
@@ -21,8 +22,8 @@ export const availabilityKey = ({ tables, statuses }: LiveShop): string =>
     .join();
 
 const printerKeys = weakMemo((printer: Printer) =>
-  weakMemo((status: MachineStatus) =>
-    JSON.stringify([statusBlockers(printer, status), reportedMachine(status)]),
+  weakMemo((status: MachineStatus & PlugStatus) =>
+    JSON.stringify([statusBlockers(printer, status), reportedMachine(status), isOnStandby(printer, status)]),
   ),
 );
 
@@ -76,8 +77,8 @@ export function isReadyAfter(
   };
   const observedAt = changed.connection?.confirmation?.observedAt ?? 0;
   return (
-    printerBlock(changed, settingsOf(shop), observedAt) === null &&
-    statusBlockers(changed, status).length === 0
+    printerBlock(isOnStandby(changed, status) ? asIfOn(changed) : changed, settingsOf(shop), observedAt) ===
+      null && statusBlockers(changed, status).length === 0
   );
 }
 

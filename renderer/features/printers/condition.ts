@@ -27,7 +27,7 @@ const STATE_TONES: Readonly<Record<LiveState, Tone>> = {
   ...{ error: 'trouble', unknown: 'trouble', paused: 'trouble', plate: 'task', ended: 'task' },
   ...{ printing: 'printing', busy: 'printing', uploading: 'printing', starting: 'printing' },
   ...{ stopping: 'printing', connecting: 'offline', off: 'offline', offline: 'offline' },
-  ...{ free: 'free', maintenance: 'maintenance', retired: 'retired' },
+  ...{ switchingOn: 'offline', free: 'free', maintenance: 'maintenance', retired: 'retired' },
 };
 
 /** Questions about the records, which say nothing about what the printer is doing. */

@@ -4,6 +4,7 @@ import { RetireForm } from '../../components/forms/confirm-form.tsx';
 import { ConnectPrinter, DisconnectPrinter } from './connect/connect-printer.tsx';
 import { ImportHistory } from './connect/import-history.tsx';
 import { RecordPrinter } from './connect/record-printer.tsx';
+import { PlugDialog } from './power/plug-dialog.tsx';
 import { AddPrinter, EditPrinter } from './printer-forms.tsx';
 
 export const PRINTER_DIALOGS = {
@@ -12,6 +13,7 @@ export const PRINTER_DIALOGS = {
   'printer.connect': recordDialog('printer', ConnectPrinter, { url: z.string().optional() }),
   'printer.disconnect': dialog(DisconnectPrinter, BY_ID),
   'printer.importHistory': recordDialog('printer', ImportHistory),
+  'printer.plug': recordDialog('printer', PlugDialog),
   'printer.record': recordDialog('printer', RecordPrinter),
   'printer.retire': recordDialog('printer', ({ id }) => <RetireForm kind="printer" id={id} />),
 };

@@ -1,4 +1,4 @@
-import { Check, CircleDot, History, Plug, RefreshCcw, Wrench, Zap, ZapOff } from 'lucide-react';
+import { Check, CircleDot, History, Plug, Power, RefreshCcw, Wrench, Zap, ZapOff } from 'lucide-react';
 import type { Printer } from '../../../shared/domain/model.ts';
 import { DRIVER_KINDS, MANIFESTS } from '../../../shared/drivers/manifests.ts';
 import { ActionMenu } from '../../components/action-menu.tsx';
@@ -35,6 +35,12 @@ function Menu({ printer }: Readonly<{ printer: Printer }>) {
       icon: <Plug aria-hidden size={15} />,
       needs: 'printers.manage',
       run: () => openDialog({ form: 'printer.connect', id }),
+    };
+    const plug: MenuAction = {
+      label: t('power.menu'),
+      icon: <Power aria-hidden size={15} />,
+      needs: 'printers.manage',
+      run: () => openDialog({ form: 'printer.plug', id }),
     };
     const record: MenuAction = {
       label: t('connect.record.menu'),
@@ -88,7 +94,7 @@ function Menu({ printer }: Readonly<{ printer: Printer }>) {
       connect,
       ...(printer.connection || autoDispatch ? [dispatch] : []),
       ...(keepsHistory ? [importHistory] : []),
-      ...(printer.connection ? [record] : []),
+      ...(printer.connection ? [plug, record] : []),
       ...common.slice(-1),
     ];
   };

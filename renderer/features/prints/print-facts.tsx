@@ -15,7 +15,7 @@ type Props = Readonly<{ print: Print }>;
 
 /** A print's picture, printer, times and outcome. */
 export function PrintFacts({ print }: Props) {
-  const { t, printerName, dateAndTime } = useTranslator();
+  const { t, printerName, dateAndTime, number } = useTranslator();
   const { startedAt, endedAt, outcome, failureReason, outside, job } = print;
   const skipped = print.reading?.skippedParts ?? 0;
   const times = [startedAt, endedAt].filter((at) => at !== null).map(dateAndTime);
@@ -34,6 +34,9 @@ export function PrintFacts({ print }: Props) {
         {failureReason !== '' && <p>{failureReason}</p>}
         {skipped > 0 && <p>{t('usage.skipped', { count: skipped })}</p>}
         <p className="muted">{times.join(' – ')}</p>
+        {print.energyWh !== null && (
+          <p className="muted">{t('power.measured', { wattHours: number(print.energyWh) })}</p>
+        )}
         <p className="muted">{joinFacts(...origin)}</p>
         {outside?.file && <AddToLibrary print={print} />}
       </div>

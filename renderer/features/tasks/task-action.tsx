@@ -75,6 +75,13 @@ function Action({ item }: Readonly<{ item: AttentionItem }>): ReactNode {
           {t('tasks.actions.reconnect')}
         </Opens>
       );
+    case 'plug':
+      if (item.action === 'openPrinter') return <Open href={routeHref('printers', id)} />;
+      return (
+        <Opens needs="printers.manage" dialog={{ form: 'printer.plug', id }}>
+          {t('power.attention.action')}
+        </Opens>
+      );
     case 'unknownOutcome':
       return <Settle item={item} />;
     case 'failed':

@@ -1,6 +1,7 @@
 /** Finds, connects and records printers, and reads their cameras. Unlike commands, these requests are never stored. */
 import type { CameraReply, CameraSize } from '../../../shared/contract/camera.ts';
 import { formatLibraryError } from '../../../shared/contract/library.ts';
+import type { FoundRelay, PlugAction } from '../../../shared/contract/plugs.ts';
 import type { ConnectionInput, ConnectionTest } from '../../../shared/contract/printer-control.ts';
 import type { DiscoveredPrinter } from '../../../shared/contract/printer-discovery.ts';
 import { formatPrinterProblem } from '../../../shared/contract/printer-messages.ts';
@@ -17,6 +18,11 @@ export type DeviceClient = Readonly<{
   /** Returns null if the workstation did not answer. */
   test: (connection: ConnectionInput, printer?: string) => Promise<ConnectionTest | null>;
   connect: (printer: string, connection: ConnectionInput) => Promise<Answer>;
+  /** `relays` is what a test has found, and `code` that of a plug's problem. */
+  plug: (
+    printer: string,
+    action: PlugAction,
+  ) => Promise<Answer<{ relays: readonly FoundRelay[] }> & { code?: string }>;
   record: (
     printer: string,
     action: RecordingAction['action'],
@@ -55,6 +61,19 @@ export function createDeviceClient(transport: Pick<Transport, 'request'>): Devic
               : { ok: false, message: formatRefusal(useLanguage.getState().translator, result.refusal) },
           requestFailed,
         ),
+    plug: (printer, action) =>
+      transport
+        .request('plug', { printer, ...action, operator: getOperator() || undefined })
+        .then((result) => {
+          if (result.ok) return { ok: true, relays: 'relays' in result ? result.relays : [] };
+          const { translator } = useLanguage.getState();
+          if ('refusal' in result) return { ok: false, message: formatRefusal(translator, result.refusal) };
+          return {
+            ok: false,
+            message: formatPrinterProblem(translator, result.problem),
+            code: result.problem.code,
+          };
+        }, requestFailed),
     record: (printer, action) =>
       transport.request('record', { printer, action }).then(
         (result) =>

@@ -3,6 +3,7 @@ import { type ButtonControl, CONTROLS } from '../../../shared/contract/controls.
 import { BUTTON_CONTROLS } from '../../../shared/contract/printer-control.ts';
 import type { PrinterStatus } from '../../../shared/contract/printer-status.ts';
 import type { Print, Printer, Shop } from '../../../shared/domain/model.ts';
+import { shutdownOf } from '../../../shared/domain/power/rules.ts';
 import { type DisplayedState, getPrinterState } from '../../../shared/domain/printers/state.ts';
 import type { Statuses } from './live-store.ts';
 import { isAutomatic } from '../../../shared/domain/dispatch/rules.ts';
@@ -30,6 +31,7 @@ export type LiveState =
   | 'connecting'
   | 'offline'
   | 'off'
+  | 'switchingOn'
   | 'error'
   | 'busy'
   | 'uploading'
@@ -42,12 +44,22 @@ export type LiveState =
 const isRunning = (status: PrinterStatus | undefined) =>
   status?.state === 'printing' || status?.state === 'paused';
 
+/** Null unless the plug explains why the printer is not there. */
+function powerStateOf(printer: Printer, status: PrinterStatus | undefined): LiveState | null {
+  const phase = shutdownOf(printer)?.phase;
+  if (isRunning(status) || printer.print !== null) return null;
+  if (phase === 'switchingOn') return phase;
+  const isOff = status?.plug?.on === false && (phase !== undefined || status.state !== 'idle');
+  return isOff || phase === 'off' ? 'off' : null;
+}
+
 export function liveStateOf({ printer, print, status }: LivePrinter): LiveState {
   const recorded = getPrinterState(printer);
   const attempt = print?.attempt;
   if (attempt?.state === 'unknown') return 'unknown';
   if (printer.connection === null || (recorded === 'maintenance' && !isRunning(status))) return recorded;
-  if (status === undefined) return 'connecting';
+  const power = powerStateOf(printer, status);
+  if (power !== null || status === undefined) return power ?? 'connecting';
   const { state } = status;
   if (state === 'offline') return status.problem === null ? 'connecting' : 'offline';
   if (state === 'error' || state === 'off') return state;
@@ -94,7 +106,8 @@ export function controlTargetOf({ printer, print, status }: LivePrinter): Contro
 export function canClearPlate({ printer, status }: LivePrinter): boolean {
   const state = getPrinterState(printer);
   if (state === 'plate') return !isRunning(status);
-  if (state !== 'free' || !isAutomatic(printer) || status?.state !== 'idle') return false;
+  const isIdle = status?.state === 'idle' || shutdownOf(printer) !== null;
+  if (state !== 'free' || !isAutomatic(printer) || !isIdle) return false;
   const confirmation = printer.connection?.confirmation;
   return confirmation?.usedBy !== null || confirmation.voided !== null;
 }

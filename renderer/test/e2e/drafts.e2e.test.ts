@@ -162,8 +162,8 @@ type FormsWithoutInput =
   | `recovery.${string}`;
 /** The onboarding page, which the first-run tests cover. */
 type OnboardingForm = 'shop.enter';
-/** It contains a key, so it has no draft. */
-type ConnectionForm = 'printer.connect';
+/** They contain a key, so they have no draft. */
+type ConnectionForm = 'printer.connect' | 'printer.plug';
 /** They need a plate or a connected printer. The tests of the tasks restore one of them. */
 type TaskForm = 'print.fail' | `printer.${'clear' | 'release' | 'linkSpool' | 'loadSpools'}`;
 

@@ -85,8 +85,9 @@ export const recordRestart = command(
   z.object({ printer: Id }),
   (draft, { printer }) => {
     const record = draft.get('printers', printer);
-    // It has been off since it was last seen, so this restart hides no print.
-    if (record && shutdownOf(record)?.phase === 'switchingOn') doubtIdentity(draft, printer);
+    const phase = record && shutdownOf(record)?.phase;
+    // Without power, it has printed nothing that a restart could hide. `printer.power` tells if someone switched it on.
+    if (phase === 'off' || phase === 'switchingOn') doubtIdentity(draft, printer);
     else recordGap(draft, printer, 'restarted');
     return accept(printer);
   },

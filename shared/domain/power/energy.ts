@@ -23,8 +23,8 @@ export function meteredPrint(printer: Printer, find: (id: Id) => Print | undefin
 }
 
 /** A counter that has dropped was reset at an unknown value. */
-const sumAt = ({ counterWh: last, usedWh }: Meter, counterWh: number) =>
-  usedWh === null || counterWh < last ? null : usedWh + counterWh - last;
+const sumAt = ({ counterWh: last, usedWh }: Meter, counterWh: number | null) =>
+  usedWh === null || counterWh === null || counterWh < last ? null : usedWh + counterWh - last;
 
 /** Null unless the sum, read at `at`, covers just the print. */
 function energyOf(print: Print, usedWh: number | null, at: number): number | null {
@@ -40,18 +40,19 @@ const Counter = z.number().nonnegative();
 
 /**
  * Records a reading that was taken while `print` ran, or none did. It finishes the sum of an earlier print.
- * `resetAtWh` is the last value before a reset that the owner has just seen.
+ * `beforeWh` is what it had counted up to this reading: `counterWh`, or the last value before a reset. It is null if the
+ * counter was reset at an unknown value.
  */
 export const recordEnergy = command(
   { permission: null },
-  AtPlug.extend({ print: Id.nullable(), counterWh: Counter, resetAtWh: Counter.nullable() }),
-  (draft, { print: id, counterWh, resetAtWh, ...subject }, { at }) => {
+  AtPlug.extend({ print: Id.nullable(), counterWh: Counter, beforeWh: Counter.nullable() }),
+  (draft, { print: id, counterWh, beforeWh, ...subject }, { at }) => {
     const found = plugAt(draft, subject);
     if (found === null) return STALE_REPORT;
     const { printer, plug } = found;
     const running = meteredPrint(printer, (one) => draft.get('prints', one));
     if ((running?.id ?? null) !== id) return STALE_REPORT;
-    let usedWh = plug.meter && sumAt(plug.meter, resetAtWh ?? counterWh);
+    let usedWh = plug.meter && sumAt(plug.meter, beforeWh);
     if (plug.meter?.print !== id) {
       const ended = draft.get('prints', plug.meter?.print ?? '');
       if (ended) edit(draft, 'prints', ended.id, { energyWh: energyOf(ended, usedWh, at) });

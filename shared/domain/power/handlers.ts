@@ -2,7 +2,6 @@
 import { z } from 'zod';
 import { jobBlock, printerBlock } from '../dispatch/rules.ts';
 import { accept, ById, command, edit, notFound, refuse } from '../handler.ts';
-import type { Printer } from '../model.ts';
 import { editConnection, isConnected, recordGap, settingsIn, STALE_REPORT } from '../printers/connected.ts';
 import { factsIn } from '../preflight/facts.ts';
 import { allBlockers, preflight } from '../preflight/preflight.ts';
@@ -12,7 +11,7 @@ import type { CommandResult, Meta } from '../results.ts';
 import { EncryptedSecret, storeSecret } from '../secrets/handlers.ts';
 import type { Draft } from '../state/draft.ts';
 import { byId, Id } from '../text.ts';
-import { asIfOn, plugOf, shutdownOf } from './rules.ts';
+import { asIfOn, mustStayOn, plugOf, shutdownOf } from './rules.ts';
 import { Plug, type Shutdown } from './schema.ts';
 
 const PlugSettings = Plug.pick({ kind: true, url: true, channel: true, identity: true, autoOff: true });
@@ -75,30 +74,40 @@ export const savePlug = command(
 /**
  * - `idle`, `askedOff`: the owner is about to switch it off, by itself or for a person.
  * - `off`: no request to switch it off can still arrive, and the plug is off.
+ * - `leftOff`: the plug is off, and a person wants it to stay so.
  * - `askedOn`: a person wants it on.
  * - `foundOn`: someone has switched it on at the plug.
  * - `up`: the printer is on, and no request to switch it off can still arrive.
  * - `noEffect`: the printer is on although the plug is off.
  */
-const PowerEvent = z.enum(['idle', 'askedOff', 'off', 'askedOn', 'foundOn', 'up', 'notUp', 'noEffect']);
+const PowerEvent = z.enum([
+  'idle',
+  'askedOff',
+  'off',
+  'leftOff',
+  'askedOn',
+  'foundOn',
+  'up',
+  'notUp',
+  'noEffect',
+]);
 export type PowerEvent = z.output<typeof PowerEvent>;
 
 type Phase = Shutdown['phase'] | 'on';
 
-const TRANSITIONS: Readonly<Record<PowerEvent, Readonly<{ from: readonly Phase[]; to: Phase }>>> = {
-  idle: { from: ['on'], to: 'switchingOff' },
-  askedOff: { from: ['on', 'off', 'switchingOn', 'notUp'], to: 'switchingOff' },
-  off: { from: ['switchingOff'], to: 'off' },
-  askedOn: { from: ['off', 'notUp'], to: 'switchingOn' },
-  foundOn: { from: ['off'], to: 'switchingOn' },
+type Transition = Readonly<{ from: readonly Phase[]; to: Phase; by?: Shutdown['by'] }>;
+
+const TRANSITIONS: Readonly<Record<PowerEvent, Transition>> = {
+  idle: { from: ['on'], to: 'switchingOff', by: 'auto' },
+  askedOff: { from: ['on', 'off', 'switchingOn', 'notUp'], to: 'switchingOff', by: 'person' },
+  off: { from: ['switchingOff', 'switchingOn'], to: 'off' },
+  leftOff: { from: ['off', 'switchingOn', 'notUp'], to: 'off', by: 'person' },
+  askedOn: { from: ['off', 'notUp'], to: 'switchingOn', by: 'person' },
+  foundOn: { from: ['off', 'notUp'], to: 'switchingOn', by: 'plug' },
   up: { from: ['switchingOff', 'off', 'switchingOn', 'notUp'], to: 'on' },
   notUp: { from: ['switchingOn'], to: 'notUp' },
   noEffect: { from: ['off'], to: 'on' },
 };
-
-/** Whether the records show a print or a preheat, or leave it in doubt which machine the status is about. */
-export const mustStayOn = ({ print, connection }: Printer): boolean =>
-  print !== null || Boolean(connection?.external ?? connection?.preheat ?? connection?.identityInDoubt);
 
 function enter(draft: Draft, id: Id, plug: Plug, phase: Phase, by: Shutdown['by'], { index, at }: Meta) {
   const shutdown = phase === 'on' ? null : { phase, by, step: index, at };
@@ -113,16 +122,15 @@ export const recordPower = command(
     const found = plugAt(draft, subject);
     if (found === null) return STALE_REPORT;
     const { printer, plug } = found;
-    const { from, to } = TRANSITIONS[event];
+    const { from, to, by = plug.shutdown?.by ?? 'person' } = TRANSITIONS[event];
     const phase = plug.shutdown?.phase ?? 'on';
     if ((plug.shutdown?.step ?? null) !== after || !from.includes(phase)) return STALE_REPORT;
     if (to === 'switchingOff' && mustStayOn(printer)) return STALE_REPORT;
-    const by = event === 'idle' ? 'auto' : event === 'askedOff' ? 'person' : (plug.shutdown?.by ?? 'person');
     const hadNoEffect = plug.hadNoEffect || event === 'noEffect';
     enter(draft, printer.id, { ...plug, hadNoEffect }, to, by, meta);
     // Whoever switched it on may have printed, too.
-    if (event === 'foundOn' || (event === 'up' && phase === 'off')) recordGap(draft, printer.id, 'restarted');
-    if (event === 'off' && by === 'auto')
+    if (event === 'foundOn' || (to === 'on' && phase === 'off')) recordGap(draft, printer.id, 'restarted');
+    if (event === 'off' && phase === 'switchingOff' && by === 'auto')
       draft.event = { action: 'printer.switchOff', printer: printer.id, note: '' };
     return accept(printer.id);
   },

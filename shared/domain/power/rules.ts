@@ -1,5 +1,6 @@
 /** What it means for a printer to be switched off. The planner, `apply`, the owner and the screens all ask here. */
 import type { Printer } from '../model.ts';
+import type { PrinterFault } from '../printers/machine.ts';
 import type { Plug, Shutdown } from './schema.ts';
 
 /** The part of a printer's live status that is about its plug. `on` is null if the plug does not answer. */
@@ -33,3 +34,14 @@ export function isSeenOff(printer: Printer, status: PlugStatus | undefined): boo
   const [phase, on] = [shutdownOf(printer)?.phase, status?.plug?.on ?? null];
   return phase === 'switchingOn' ? on !== null : phase !== undefined && on === false;
 }
+
+/** Whether the records show a print or a preheat, or leave it in doubt which machine the status is about. */
+export const mustStayOn = ({ print, connection }: Printer): boolean =>
+  print !== null || Boolean(connection?.external ?? connection?.preheat ?? connection?.identityInDoubt);
+
+/**
+ * Whether a fault may only be the host's complaint about a board without power. Such a fault holds the printer only if it
+ * is still reported once the printer is up.
+ */
+export const isDueToShutdown = (printer: Printer, { kind }: PrinterFault): boolean =>
+  shutdownOf(printer) !== null && kind !== 'temperature' && kind !== 'emergencyStop';

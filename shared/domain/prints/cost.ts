@@ -24,7 +24,7 @@ function costOf(amount: number, isGuess: boolean, price: number | null) {
   return { cents: amount * (price ?? 0), complete };
 }
 
-/** Prices an ended print at the rates of its time. */
+/** Prices an ended print at the rates of its time. Measured energy replaces the printer's average power. */
 export function measure(shop: Prices, print: Print, { start, end }: Span) {
   const hours = (end - start) / HOUR_MS;
   const isGuess = print.duration?.source === 'unknown';
@@ -41,6 +41,9 @@ export function measure(shop: Prices, print: Print, { start, end }: Span) {
     ms: end - start,
     materials: materials.length > 0 ? materials : [costOf(0, true, null)],
     machine: costOf(hours, isGuess, rateFor(shop, print, 'hourlyRateCents')),
-    energy: costOf(hours, isGuess, isFree ? 0 : energyRate),
+    energy:
+      print.energyWh === null
+        ? costOf(hours, isGuess, isFree ? 0 : energyRate)
+        : costOf(print.energyWh / WATTS_PER_MEGAWATT, false, centsPerMwh),
   };
 }

@@ -38,6 +38,7 @@ export const components: Translation<typeof english> = {
     starting: 'Startet',
     paused: 'Pausiert',
     off: 'Ausgeschaltet',
+    switchingOn: 'Wird eingeschaltet',
     stopping: 'Bricht ab',
     ended: 'Beendet',
     unknown: 'Druck prüfen',

@@ -62,6 +62,8 @@ export const controls: Translation<typeof english> = {
     preheat: '{{printer}} auf {{values}} vorgeheizt',
     'cool-down': 'die Heizungen von {{printer}} ausgeschaltet',
     home: 'eine Referenzfahrt auf {{printer}} gestartet',
+    'power-on': '{{printer}} eingeschaltet',
+    'power-off': '{{printer}} ausgeschaltet',
     'light-on': 'das Licht von {{printer}} eingeschaltet',
     'light-off': 'das Licht von {{printer}} ausgeschaltet',
     dry: 'das Trocknen auf {{printer}} gestartet ({{values}})',

@@ -36,6 +36,7 @@ export const components = {
     starting: 'Starting',
     paused: 'Paused',
     off: 'Switched off',
+    switchingOn: 'Switching on',
     stopping: 'Cancelling',
     ended: 'Ended',
     unknown: 'Check print',

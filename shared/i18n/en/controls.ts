@@ -60,6 +60,8 @@ export const controls = {
     preheat: 'preheated {{printer}} to {{values}}',
     'cool-down': 'turned off the heaters of {{printer}}',
     home: 'homed {{printer}}',
+    'power-on': 'switched {{printer}} on',
+    'power-off': 'switched {{printer}} off',
     'light-on': 'turned on the light of {{printer}}',
     'light-off': 'turned off the light of {{printer}}',
     dry: 'started drying on {{printer}} ({{values}})',

@@ -37,6 +37,7 @@ import { connect } from './connect.ts';
 import { checklist } from './checklist.ts';
 import { components } from './components.ts';
 import { parts } from './parts.ts';
+import { power } from './power.ts';
 import { printers } from './printers.ts';
 import { recovery } from './recovery.ts';
 import { refusals } from './refusals.ts';
@@ -91,6 +92,7 @@ export const en = {
   components,
   connect,
   parts,
+  power,
   printers,
   recovery,
   refusals,

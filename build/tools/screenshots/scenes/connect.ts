@@ -32,6 +32,11 @@ const PASSED: ConnectionTest = {
   report: { ...OFFLINE_REPORT, state: 'idle' },
 };
 
+const RELAYS = [
+  { channel: '1', on: true, watts: 11 },
+  { channel: '2', on: false, watts: 0 },
+];
+
 async function runTest({ press, see }: PageDriver): Promise<void> {
   await press('Test connection');
   await see('.connection-result');
@@ -52,6 +57,19 @@ export const CONNECT_FORMS = {
     async act(driver) {
       await driver.menu('MK4S-6', 'Edit connection');
       await driver.press('Disconnect');
+    },
+  },
+  'printer.plug': {
+    name: 'dialog-plug',
+    stage: 'connected',
+    screen: 'printers',
+    before: stubRequests({ plug: { ok: true, relays: RELAYS } }),
+    async act(driver) {
+      await driver.menu('MK4S-6', 'Smart plug');
+      await driver.page.locator('[name=url]').fill('192.168.1.50');
+      await driver.page.locator('.field-check input').check();
+      await driver.press('Test connection');
+      await driver.see('[role=status] .connection-result');
     },
   },
   'printer.importHistory': {

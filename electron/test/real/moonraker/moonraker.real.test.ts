@@ -10,6 +10,7 @@ import {
   problemOf,
   testUpload,
 } from '../../../printers/drivers/testing/contract.ts';
+import { openPrinterShop } from '../../support/printer-shop.ts';
 import { until } from '../../support/until.ts';
 import { printWithFailover } from '../failover.ts';
 import { printThroughOutage } from '../outside.ts';
@@ -354,6 +355,34 @@ describe('power', () => {
     await klipper.open();
     await reported({ state: 'idle' });
   });
+
+  it('is switched through a shop, and comes up again without a fault or a new confirmation', async () => {
+    const printer = await klipper.open();
+    const shop = await openPrinterShop({ workstations: 1 });
+    const id = await shop.connect('moonraker', printer.url, printer.secret);
+    const path = `/printers/${id}`;
+    await shop.expectStatus(id, { state: 'idle' });
+    expect(await shop.send('POST', `${path}/plug/test`, { kind: 'moonraker' })).toMatchObject({
+      relays: [
+        { channel: 'printer', on: true },
+        { channel: 'lamp', on: false },
+      ],
+    });
+    await shop.send('PUT', `${path}/plug`, { kind: 'moonraker', channel: 'printer' });
+    await shop.send('PATCH', path, { autoDispatch: true });
+    await shop.execute({ type: 'printer.clear', id });
+    await shop.send('POST', `${path}/set-power`, { on: false });
+    await klipper.reach('webhooks', /shutdown/);
+    await shop.expectStatus(id, { state: 'off', plug: { on: false } });
+    await shop.send('POST', `${path}/set-power`, { on: true });
+    await expect
+      .poll(() => shop.send('GET', path), { timeout: 80_000 })
+      .toMatchObject({
+        fault: null,
+        connection: { plug: { shutdown: null }, confirmation: { voided: null } },
+      });
+    await shop.expectStatus(id, { state: 'idle', plug: { on: true } });
+  }, 120_000);
 
   it('fails a print that loses its power', async () => {
     const { printer, reported } = await connected();

@@ -1,5 +1,6 @@
 /** Texts for connected printers. */
 import type { AttentionItem } from '../../../../shared/attention/item.ts';
+import { allowForShutdown } from '../../../../shared/attention/power.ts';
 import {
   formatBusyWith,
   formatPrinterFault,
@@ -56,15 +57,16 @@ export function formatFailure(
  */
 export function formatAlerts(
   translator: Translator,
-  { status }: LivePrinter,
+  live: LivePrinter,
   items: readonly AttentionItem[] = [],
 ): readonly string[] {
+  const status = allowForShutdown(live.printer, live.status);
   if (status === undefined) return [];
   const { state, busyWith, faults } = status;
   const shown = items.flatMap((item) => {
     if ('fault' in item) return item.fault ? formatPrinterFault(translator, item.fault) : [];
     if (item.kind === 'question') return formatBusyWith(translator, { kind: 'question', text: item.text });
-    return 'problem' in item ? formatPrinterProblem(translator, item.problem) : [];
+    return 'problem' in item && item.problem ? formatPrinterProblem(translator, item.problem) : [];
   });
   return unique([
     ...faults.map((fault) => formatPrinterFault(translator, fault)),

@@ -29,7 +29,8 @@ export function Temperatures({ printer, compact = false }: Props & Readonly<{ co
   const translator = useTranslator();
   const temperatures = useLive(({ statuses }) => statuses.get(printer)?.temperatures) ?? [];
   const stale = useIsStale(printer);
-  if (temperatures.length === 0) return null;
+  const isOff = useLive(({ statuses }) => statuses.get(printer)?.plug?.on === false);
+  if (temperatures.length === 0 || (stale && isOff)) return null;
   return (
     <dl className="temperatures" data-compact={compact} data-stale={stale}>
       {temperatures.map(({ heater, actual, target }, index) => {
@@ -90,6 +91,7 @@ function Owner({ printer }: Props) {
     ({ health }) => health?.members.find(({ id, reachable }) => reachable && id === status?.owner)?.name,
   );
   if (workstation === undefined || !status || (status.stale && status.updatedAt !== null)) return null;
+  if (status.state === 'offline' && status.plug?.on === false) return null;
   return (
     <span className="truncate">
       {t(status.state === 'offline' ? 'live.connecting' : 'live.owner', { workstation })}
@@ -103,7 +105,7 @@ export function StaleMark({ printer }: Props) {
   const now = useNow();
   const at = useLive(({ statuses }) => {
     const status = statuses.get(printer);
-    return status?.stale ? status.updatedAt : null;
+    return status?.stale && status.plug?.on !== false ? status.updatedAt : null;
   });
   if (at === null) return null;
   return (

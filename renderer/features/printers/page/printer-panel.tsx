@@ -27,6 +27,7 @@ import { formatPrinterSubtitle } from '../group-selectors.ts';
 import { PrintControls } from '../live/print-controls.tsx';
 import { PrinterAlerts } from '../live/printer-alerts.tsx';
 import { Source, Temperatures, Trays } from '../live/readings.tsx';
+import { PowerSwitch } from '../power/power-switch.tsx';
 import { PrinterActions } from '../printer-actions.tsx';
 import { ExternalPrint, RunningJob } from '../running-job.tsx';
 import { SlotList } from '../slot-list.tsx';
@@ -138,6 +139,7 @@ function Now({ printer }: Readonly<{ printer: Printer }>) {
         )}
         <Temperatures printer={id} />
         <PrinterControls printer={id} />
+        <PowerSwitch key={id} printer={id} />
         <PrinterCamera printer={id} place="page" />
         {isConnected && <Source printer={id} />}
       </div>

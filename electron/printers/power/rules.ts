@@ -1,0 +1,159 @@
+/** When a printer's power is switched. Pure. See docs/development/power.md. */
+import type { PrinterReport } from '../../../shared/contract/printer-status.ts';
+import { shopWait } from '../../../shared/dispatch/planner.ts';
+import { jobBlock, printerBlock } from '../../../shared/domain/dispatch/rules.ts';
+import { waitingCopies } from '../../../shared/domain/jobs/schema.ts';
+import type { Printer, Shop } from '../../../shared/domain/model.ts';
+import { mustStayOn } from '../../../shared/domain/power/rules.ts';
+import type { Shutdown } from '../../../shared/domain/power/schema.ts';
+import { ShopFacts } from '../../../shared/domain/preflight/facts.ts';
+import { allBlockers, preflight } from '../../../shared/domain/preflight/preflight.ts';
+import type { PrinterProblemCode } from '../../../shared/domain/printers/connection.ts';
+import { settingsOf } from '../../../shared/domain/settings/schema.ts';
+import { isRunning } from '../runs.ts';
+
+/** In ms. */
+export const POWER_TIMING = {
+  /** Between readings of a plug, and while something is due. */
+  poll: 5_000,
+  busyPoll: 1_000,
+  /** From proposing `switchingOff` to sending the request. */
+  send: 10_000,
+  /** How long a request that was not confirmed may still reach the plug. Nothing starts meanwhile. */
+  lateOff: 120_000,
+  /** A power supply has to drain before it is switched on again. */
+  minOff: 10_000,
+  /** A printer that answers this long after its plug went off is not fed by it. */
+  noEffect: 30_000,
+  /** How long a printer must be up before it gets a job, since it reports its slots bit by bit. */
+  settle: 5_000,
+  /** Before and between attempts to make a host that stayed on find its printer again. */
+  reconnect: 20_000,
+  /** How long a printer may take to come up. */
+  boot: 300_000,
+  /** How old a reading may be to stand for the counter's last value before a reset. */
+  counter: 120_000,
+  /** A printer stays on for a job that may start this soon. */
+  soon: 900_000,
+} as const;
+
+const MAX_RECONNECTS = 3;
+
+const isHeating = ({ temperatures, units }: PrinterReport) =>
+  temperatures.some(({ target }) => (target ?? 0) > 0) || units.some((unit) => (unit.dryingSeconds ?? 0) > 0);
+
+/**
+ * Returns why a printer must not lose its power now, or null.
+ * @param belowC every nozzle and the bed must be cooler
+ */
+export function whyNotOff(
+  printer: Printer,
+  report: PrinterReport,
+  belowC: number,
+): PrinterProblemCode | null {
+  if (isRunning(report) || printer.print !== null || printer.connection?.external) return 'printing';
+  if (report.state === 'busy') return 'busy';
+  const heaters = report.temperatures.filter(({ heater }) => heater !== 'chamber');
+  if (isHeating(report) || heaters.some(({ actual }) => actual >= belowC)) return 'hot';
+  // Firmware reports 0 °C until it has measured, and less for a missing sensor.
+  const nozzles = heaters.filter(({ heater }) => heater === 'nozzle');
+  const isKnown = nozzles.length > 0 && nozzles.every(({ actual, target }) => actual > 0 && target !== null);
+  return isKnown && ['idle', 'error'].includes(report.state) && !mustStayOn(printer) ? null : 'notKnownIdle';
+}
+
+/**
+ * Whether the idle delay is running. It includes cooling down. A printer with lookalikes is left on, because it could
+ * not be recognised after a restart.
+ */
+export const isUnused = (printer: Printer, report: PrinterReport): boolean =>
+  report.state === 'idle' &&
+  !isHeating(report) &&
+  !mustStayOn(printer) &&
+  mayWake(printer) &&
+  printer.connection?.lookalikes.length === 0;
+
+const mayWake = ({ state, fault }: Printer) => state !== 'maintenance' && fault === null;
+
+/**
+ * Whether the records would have the printer switched on again soon. Only they count, so a printer whose live status
+ * keeps a job from starting is not switched off and on for ever.
+ * @param now epoch ms
+ */
+export function hasJobSoon(shop: Shop, printer: Printer, now: number): boolean {
+  if (printerBlock(printer, settingsOf(shop), now) !== null) return false;
+  if ((shopWait({ shop, statuses: new Map(), now })?.until ?? now) - now > POWER_TIMING.soon) return false;
+  const facts = new ShopFacts(shop);
+  return [...shop.jobs.values()].some(
+    (job) =>
+      job.completedAt === null &&
+      waitingCopies(job) > 0 &&
+      jobBlock(job) === null &&
+      allBlockers(preflight(facts, job, printer)).length === 0,
+  );
+}
+
+export const isUp = (report: PrinterReport): boolean => report.state === 'idle' || isRunning(report);
+
+/** What one owner remembers of one step of a shutdown. Times are uptimes. */
+export type ShutdownMemory = { readonly seenAt: number; onAt: number | null; reconnects: number };
+
+export type ShutdownFacts = Readonly<{
+  now: number;
+  printer: Printer;
+  shutdown: Shutdown;
+  /** Null if the plug did not answer, or is another device. */
+  on: boolean | null;
+  report: PrinterReport;
+  /** How long the printer has been up, and how long its plug has been seen off. 0 if it is not. */
+  upMs: number;
+  offMs: number;
+  memory: Readonly<ShutdownMemory>;
+}>;
+
+/** `switchOn` and `reconnect` are carried out, and the others recorded. `up` and `noEffect` need a fresh status. */
+export type PowerAction =
+  'switchOn' | 'reconnect' | 'off' | 'leftOff' | 'foundOn' | 'up' | 'notUp' | 'noEffect' | 'stayedOn';
+
+/** Returns the next step for a printer that is being switched, or is off. Null if there is nothing to do yet. */
+export function nextPowerAction(facts: ShutdownFacts): PowerAction | null {
+  const { shutdown, on, upMs, offMs } = facts;
+  const ageMs = facts.now - facts.memory.seenAt;
+  const isSettled = upMs >= POWER_TIMING.settle;
+  switch (shutdown.phase) {
+    case 'switchingOff':
+      if (ageMs < POWER_TIMING.lateOff) return null;
+      return (on ?? upMs > 0) ? 'stayedOn' : 'off';
+    case 'off':
+      if (on === true) return 'foundOn';
+      if (on === null) return isSettled ? 'up' : null;
+      return Math.min(upMs, offMs) >= POWER_TIMING.noEffect ? 'noEffect' : null;
+    case 'switchingOn':
+      if (isSettled && on !== false) return 'up';
+      return ageMs >= POWER_TIMING.boot ? 'notUp' : nextInBoot(facts);
+    case 'notUp':
+      return isSettled ? 'up' : null;
+  }
+}
+
+function nextInBoot({
+  now,
+  printer,
+  shutdown,
+  on,
+  report,
+  offMs,
+  memory,
+}: ShutdownFacts): PowerAction | null {
+  if (on === false) {
+    if (shutdown.by === 'plug') return 'leftOff';
+    // It is switched on only once, whether a person or an overload has switched it off again.
+    if (memory.onAt !== null) return now - memory.onAt >= POWER_TIMING.minOff ? 'notUp' : null;
+    if (shutdown.by === 'auto' && !mayWake(printer)) return 'off';
+    return offMs >= POWER_TIMING.minOff ? 'switchOn' : null;
+  }
+  // Whoever used the plug's button may be printing from the printer's card, and connecting resets some boards.
+  if (on === null || memory.onAt === null || shutdown.by === 'plug' || printer.fault !== null) return null;
+  const isDown = ['off', 'offline', 'error'].includes(report.state);
+  const isDue = now - memory.onAt >= POWER_TIMING.reconnect * (memory.reconnects + 1);
+  return isDown && isDue && memory.reconnects < MAX_RECONNECTS ? 'reconnect' : null;
+}

@@ -1,0 +1,104 @@
+/** Serves a simulated plug in each firmware's protocol, on loopback. */
+import { createHash } from 'node:crypto';
+import { once } from 'node:events';
+import type { AddressInfo } from 'node:net';
+import { createHttpServer, HOST, type HttpCall, type HttpReply } from '../../simulator/server.ts';
+import type { SimulatedPlug } from './simulated-plug.ts';
+
+type Firmware = (plug: SimulatedPlug, password: string, call: HttpCall) => HttpReply;
+
+const ok = (body: unknown): HttpReply => ({ status: 200, body });
+const sha256 = (...parts: string[]) => createHash('sha256').update(parts.join(':')).digest('hex');
+
+const shelly1: Firmware = ({ mac, relays }, password, { url, headers }) => {
+  if (url.pathname === '/shelly') return ok({ type: 'SHPLG-S', mac, auth: password !== '' });
+  if (
+    password !== '' &&
+    headers.authorization !== `Basic ${Buffer.from(`admin:${password}`).toString('base64')}`
+  )
+    return { status: 401, headers: { 'www-authenticate': 'Basic realm="shelly"' } };
+  if (url.pathname === '/status')
+    return ok({
+      relays: relays.map(({ on }) => ({ ison: on })),
+      meters: relays.map(({ watts, counterWh }) => ({
+        power: watts,
+        is_valid: true,
+        total: Math.floor(counterWh * 60),
+      })),
+    });
+  const relay = relays[Number(/^\/relay\/(\d)$/.exec(url.pathname)?.[1])];
+  if (relay === undefined) return { status: 404 };
+  if (url.searchParams.has('turn')) relay.set(url.searchParams.get('turn') === 'on');
+  return ok({ ison: relay.on });
+};
+
+const shelly2: Firmware = ({ mac, relays }, password, { method, url, headers }) => {
+  const [realm, nonce] = [`shellyplusplugs-${mac.toLowerCase()}`, '60dc59c6'];
+  if (url.pathname === '/shelly') return ok({ id: realm, mac, gen: 2, auth_en: password !== '' });
+  const field = (name: string) =>
+    new RegExp(`\\b${name}="?([^",]*)`).exec(headers.authorization ?? '')?.[1] ?? '';
+  const [user, target] = [sha256('admin', realm, password), sha256(method, url.pathname + url.search)];
+  if (
+    password !== '' &&
+    field('response') !== sha256(user, nonce, field('nc'), field('cnonce'), 'auth', target)
+  ) {
+    const challenge = `Digest qop="auth", realm="${realm}", nonce="${nonce}", algorithm=SHA-256`;
+    return { status: 401, headers: { 'www-authenticate': challenge } };
+  }
+  if (url.pathname === '/rpc/Shelly.GetStatus') {
+    const switches = relays.map(({ on, watts, counterWh }, id) => [
+      `switch:${id}`,
+      { id, output: on, apower: watts, aenergy: { total: counterWh } },
+    ]);
+    return ok({ sys: { mac }, ...Object.fromEntries(switches) });
+  }
+  const relay = relays[Number(url.searchParams.get('id'))];
+  if (url.pathname !== '/rpc/Switch.Set' || relay === undefined) return { status: 500, body: { code: -105 } };
+  const reply = ok({ was_on: relay.on });
+  relay.set(url.searchParams.get('on') === 'true');
+  return reply;
+};
+
+const tasmota: Firmware = ({ mac, relays }, password, { url: { searchParams } }) => {
+  if (password !== '' && (searchParams.get('user') !== 'admin' || searchParams.get('password') !== password))
+    return { status: 401, body: { WARNING: 'Need user=<username>&password=<password>' } };
+  const stateOf = (n: number) => ({
+    [relays.length === 1 ? 'POWER' : `POWER${n + 1}`]: relays[n]?.on ? 'ON' : 'OFF',
+  });
+  const command = searchParams.get('cmnd') ?? '';
+  if (/^status 0$/i.test(command)) {
+    const watts = relays.map((relay) => relay.watts);
+    // One total for all channels, unless `SetOption129` is on.
+    const Total = Math.floor(relays.reduce((sum, { counterWh }) => sum + counterWh, 0)) / 1_000;
+    return ok({
+      StatusNET: { Mac: mac.replaceAll(/..\B/g, '$&:') },
+      StatusSNS: { ENERGY: { Total, Power: relays.length === 1 ? watts[0] : watts } },
+      StatusSTS: Object.assign({ UptimeSec: 100 }, ...relays.map((_, n) => stateOf(n))) as object,
+    });
+  }
+  const [, number = '1', state = ''] = /^power(\d)? (on|off|1|0)$/i.exec(command) ?? [];
+  const relay = state === '' ? undefined : relays[Number(number) - 1];
+  relay?.set(/on|1/i.test(state));
+  return ok(relay ? stateOf(Number(number) - 1) : { Command: 'Unknown' });
+};
+
+const FIRMWARES = { shelly1, shelly2, tasmota };
+export type PlugFirmware = keyof typeof FIRMWARES;
+
+/** `calls` has every request that it has received. */
+export async function servePlug(firmware: PlugFirmware, plug: SimulatedPlug, password = '') {
+  const calls: HttpCall[] = [];
+  const server = createHttpServer((call) => {
+    calls.push(call);
+    return FIRMWARES[firmware](plug, password, call);
+  });
+  await once(server.listen(0, HOST), 'listening');
+  return {
+    url: `http://${HOST}:${(server.address() as AddressInfo).port}`,
+    calls,
+    close() {
+      server.close();
+      server.closeAllConnections();
+    },
+  };
+}

@@ -1,0 +1,32 @@
+/** What a printer's plug needs a person for. */
+import type { PrinterStatus } from '../contract/printer-status.ts';
+import type { Printer } from '../domain/model.ts';
+import { isDueToShutdown, plugOf, shutdownOf } from '../domain/power/rules.ts';
+import { about, type AttentionItem, type Subject } from './item.ts';
+
+/** Leaves out the silence and the complaints that are to be expected of a printer that was switched off. */
+export function allowForShutdown(
+  printer: Printer,
+  status: PrinterStatus | undefined,
+): PrinterStatus | undefined {
+  if (status === undefined || shutdownOf(printer) === null) return status;
+  if (status.state !== 'offline' && status.state !== 'error') return status;
+  const faults = status.stale ? [] : status.faults.filter((fault) => !isDueToShutdown(printer, fault));
+  return faults.length > 0 ? status : { ...status, state: 'off', problem: null, faults };
+}
+
+export function plugItem(
+  printer: Printer,
+  subject: Subject,
+  status: PrinterStatus | undefined,
+): AttentionItem | null {
+  const plug = plugOf(printer);
+  if (plug === null) return null;
+  const problem = status?.plug?.problem ?? null;
+  if (plug.shutdown?.phase === 'notUp')
+    return { ...about('plug', 'trouble', subject), action: 'openPrinter', reason: 'notUp', problem };
+  const reason = problem ? 'problem' : plug.hadNoEffect ? 'noEffect' : null;
+  // Work waits only if the printer cannot be switched on for it.
+  const severity = plug.shutdown?.by === 'auto' ? 'task' : 'notice';
+  return reason && { ...about('plug', severity, subject), action: 'editPlug', reason, problem };
+}

@@ -1,0 +1,46 @@
+import type { Translation } from '../language.ts';
+import type { power as english } from '../en/power.ts';
+
+export const power: Translation<typeof english> = {
+  menu: 'Schaltbare Steckdose',
+  title: 'Steckdose für {{printer}}',
+  kind: 'Art der Steckdose',
+  kinds: { shelly: 'Shelly', tasmota: 'Tasmota', moonraker: 'Power-Gerät von Moonraker' },
+  user: 'Benutzername',
+  defaultUser: 'admin',
+  password: 'Passwort, falls gesetzt',
+  relay: 'Relais',
+  choose: 'Auswählen…',
+  relayIs: '{{relay}} ({{state}})',
+  retrust: 'Das ist eine neue Steckdose für denselben Drucker',
+  found: 'Die Steckdose antwortet: {{state}}.',
+  noRelays: 'Das Gerät antwortet, hat aber nichts zu schalten.',
+  severalRelays: 'Wählen Sie das Relais, das diesen Drucker versorgt.',
+  autoOff: 'Ausschalten, wenn frei und abgekühlt',
+  idleMinutes: 'Nach (Minuten)',
+  belowC: 'Unter (°C)',
+  hints: {
+    automatic: 'Für einen Auftrag wird er wieder eingeschaltet.',
+    manual: 'Nur der automatische Start schaltet ihn wieder ein.',
+    lookalike: 'Er bleibt an, solange er von einem anderen Drucker nicht zu unterscheiden ist.',
+    belowC: 'Gilt für Düse und Bett.',
+  },
+  warning: 'Die Steckdose darf nur diesen Drucker versorgen, nie einen Computer, auf dem PrintRaft läuft.',
+  remove: 'Steckdose entfernen',
+  switchOn: 'Einschalten',
+  switchOff: 'Ausschalten',
+  plugIs: 'Steckdose: {{state}}',
+  wakes: 'Wird für den nächsten Auftrag eingeschaltet',
+  states: { on: 'an', off: 'aus', drawing: 'an, {{watts}} W', unknown: 'Zustand unbekannt' },
+  attention: {
+    titles: {
+      problem: 'Steckdose nicht schaltbar',
+      notUp: 'Nicht hochgefahren',
+      noEffect: 'Falsche Steckdose?',
+    },
+    notUp: 'Er wurde eingeschaltet, ist aber nicht bereit. Sehen Sie vor Ort nach.',
+    noEffect: 'Der Drucker blieb ohne seine Steckdose an. Prüfen Sie sie, und speichern Sie sie erneut.',
+    action: 'Steckdose prüfen',
+  },
+  measured: 'Gemessener Verbrauch: {{wattHours}} Wh',
+};
