@@ -85,7 +85,24 @@ type SimpleIssues = Readonly<{
   initialWeightMissing: NoParams;
   idConflict: NoParams;
   filamentExists: Readonly<{ id: string }>;
+  /* Orders. */
+  etsySummary: NoParams;
+  personalColumn: NoParams;
+  notQuantity: NoParams;
+  notPrice: NoParams;
+  rowCutShort: NoParams;
+  roundedNumber: NoParams;
+  orderConflict: Readonly<{ line: number }>;
+  orderDiffers: Readonly<{ number: string; id: string }>;
+  partlyRefunded: Readonly<{ number: string }>;
+  buyerMessage: Readonly<{ number: string }>;
+  otherCurrency: Readonly<{ currency: string }>;
+  unknownSku: Readonly<{ sku: string }>;
+  personalised: Readonly<{ number: string }>;
 }>;
+
+/** Why an order, or a line of it, needs no printing. */
+export type SkipReason = 'cancelled' | 'refunded' | 'shipped' | 'unpaid' | 'held' | 'notPhysical';
 
 /** Issues that nest other messages or need their own formatter. */
 type CompositeIssues = Readonly<{
@@ -94,6 +111,9 @@ type CompositeIssues = Readonly<{
   at: Readonly<{ line: number; character: number; issue: FileIssue }>;
   inList: Readonly<{ issue: FileIssue }>;
   skipped: Readonly<{ issue: FileIssue }>;
+  /** `id`: the order that an earlier import made of it, which is still open. */
+  orderSkipped: Readonly<{ number: string; reason: SkipReason; id?: string }>;
+  lineSkipped: Readonly<{ number: string; reason: SkipReason }>;
   shape: Readonly<{ shape: SchemaIssue }>;
   oneOf: Readonly<{ values: readonly string[] }>;
   /** Each entry of `alternatives` is a sufficient set of columns. */
@@ -129,6 +149,14 @@ const FORMATTERS: { readonly [C in keyof CompositeIssues]: Formatter<C> } = {
     translator.t('imports.issues.inList', { reason: formatFileIssue(translator, issue) }),
   skipped: (translator, { issue }) =>
     translator.t('imports.issues.skipped', { reason: formatFileIssue(translator, issue) }),
+  orderSkipped: ({ t }, { number, reason, id }) => {
+    const state = t(`imports.skipReasons.${reason}`);
+    return id === undefined
+      ? t('imports.issues.orderSkipped', { number, state })
+      : t('imports.issues.orderStillOpen', { number, state, id });
+  },
+  lineSkipped: ({ t }, { number, reason }) =>
+    t('imports.issues.lineSkipped', { number, state: t(`imports.skipReasons.${reason}`) }),
   shape: (translator, { shape }) => formatSchemaIssue(translator, shape),
   oneOf: ({ t }, { values }) => t('imports.issues.oneOf', { values: values.join(', ') }),
   columnsMissing: ({ t, andList }, { alternatives }) =>

@@ -11,13 +11,28 @@ import { ReportScope } from './reports.ts';
 export const SHEET_NAMES = ['filament', 'printers', 'spools', 'jobs'] as const;
 export type SheetName = (typeof SHEET_NAMES)[number];
 /**
- * Importable formats: a CSV table, a full export, a Spoolman export, or the legacy system's state file.
+ * Importable formats: a CSV table, orders, a full export, a Spoolman export, or the legacy system's state file.
  */
-export const FILE_KINDS = [...SHEET_NAMES, 'everything', 'spoolman', 'original'] as const;
+export const FILE_KINDS = [...SHEET_NAMES, 'orders', 'everything', 'spoolman', 'original'] as const;
 export type FileKind = (typeof FILE_KINDS)[number];
 
 export const isSheet = (kind: FileKind): kind is SheetName =>
   (SHEET_NAMES as readonly FileKind[]).includes(kind);
+
+/** The shops whose exports of orders are recognised. */
+export const ORDER_PRESETS = ['shopify', 'etsy'] as const;
+export type OrderPreset = (typeof ORDER_PRESETS)[number];
+
+const PERSONAL_COLUMNS = [
+  /addr|street|(?<!\p{L})(?:city|town|zip)|post(?:al)?.?code|province|country|(?:ship|bill)\w*.state/u,
+  /adress|anschrift|stra(?:ß|ss)e|^(?:plz|postleitzahl|ort|stadt|land)$/,
+  /mail|phone|mobil|^tel/,
+  /payment(?!.?status)|(?<!\p{L})card|iban|zahlung(?!sstatus)/u,
+];
+
+/** Whether a header names an address, contact or payment detail. These are never stored, as the log is never erased. */
+export const isPersonalColumn = (header: string): boolean =>
+  PERSONAL_COLUMNS.some((pattern) => pattern.test(header.toLowerCase()));
 
 export const DATE_ORDERS = ['dmy', 'mdy'] as const;
 export type DateOrder = (typeof DATE_ORDERS)[number];
@@ -101,6 +116,8 @@ export type ImportPreview = Readonly<{
   /** For a sheet: the file's columns, and the fields that they can be mapped to. */
   columns?: readonly FileColumn[];
   fields?: readonly string[];
+  /** For orders: the shop that exported them, if it was recognised. */
+  preset?: OrderPreset;
   /** All commands, in order. Empty if there are errors. */
   commands: readonly SingleInput[];
 }> &

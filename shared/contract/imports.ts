@@ -1,6 +1,6 @@
 /** Response schema for `/api/v2/import`. */
 import { z } from 'zod';
-import { FILE_KINDS, type FileNote, MAX_LISTED } from './files.ts';
+import { FILE_KINDS, type FileNote, MAX_LISTED, ORDER_PRESETS } from './files.ts';
 import type { Problem } from './problem.ts';
 
 const position = {
@@ -19,6 +19,10 @@ const count = z.int().nonnegative();
 
 export const ImportResponse = z.object({
   kind: z.enum(FILE_KINDS).meta({ description: 'The kind of file, as given or detected.' }),
+  preset: z
+    .enum(ORDER_PRESETS)
+    .optional()
+    .meta({ description: 'Orders only: the shop that exported the file, if it was recognised.' }),
   applied: z.boolean(),
   counts: z.object({ creates: count, changes: count, same: count, errors: count, warnings: count }),
   creates: z

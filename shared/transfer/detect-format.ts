@@ -5,7 +5,8 @@ import { type FileKind, type ImportOptions, MAX_COLUMNS, SHEET_NAMES } from '../
 import { parseCsv } from './csv.ts';
 import { SHEETS } from './sheets/index.ts';
 import { matchHeaders } from './sheets/headers.ts';
-import type { Sheet } from './sheets/sheet.ts';
+import { detectPreset, PLAIN_ORDERS } from './orders/layouts.ts';
+import type { TableLayout } from './sheets/sheet.ts';
 import { isSpoolmanHeader } from './spoolman-table.ts';
 
 /** The format, with `sure` set if it is unambiguous, or the reason why the file cannot be imported. */
@@ -58,15 +59,16 @@ function detectJson(text: string): DetectedFormat {
 function detectCsv(text: string, options: ImportOptions): DetectedFormat {
   const header = [...firstRow(text)];
   if (isSpoolmanHeader(header)) return { kind: 'spoolman', sure: true };
-  const [best, second] = SHEET_NAMES.map((kind) => ({ kind, ...rate(SHEETS[kind], header, options) })).sort(
-    bestFirst,
-  );
+  if (detectPreset(header) !== undefined) return { kind: 'orders', sure: true };
+  const [best, second] = ([...SHEET_NAMES, 'orders'] as const)
+    .map((kind) => ({ kind, ...rate(kind === 'orders' ? PLAIN_ORDERS : SHEETS[kind], header, options) }))
+    .sort(bestFirst);
   if (best === undefined || best.count === 0) return unrecognised(fileMessage('unknownTable'));
   return { kind: best.kind, sure: best.hasRequired && (second === undefined || bestFirst(best, second) < 0) };
 }
 
 /** How well a header fits a sheet. `own` counts only the exported columns under their own names. */
-function rate(sheet: Sheet, header: readonly string[], { columns }: ImportOptions) {
+function rate(sheet: TableLayout, header: readonly string[], { columns }: ImportOptions) {
   const matched = matchHeaders(sheet, header, columns).filter(({ column }) => column !== undefined);
   const has = (field: string) => matched.some(({ column }) => column?.field === field);
   return {

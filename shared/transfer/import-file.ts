@@ -11,8 +11,8 @@ import {
   type FileNote,
   type FileRow,
   isSheet,
+  type OrderPreset,
   type Remainder,
-  type SheetName,
 } from '../contract/files.ts';
 import { hasTooManyValues } from '../contract/json-bounds.ts';
 import { MAX_CHANGE_BYTES } from '../contract/limits.ts';
@@ -23,6 +23,7 @@ import { parseCsv } from './csv.ts';
 import { decodeSteps } from './decode.ts';
 import { planSteps } from './plan.ts';
 import { checkIsText, type DetectedFormat, detectFormat, firstRow } from './detect-format.ts';
+import { orderSteps } from './orders/plan.ts';
 import { restoreSteps } from './restore.ts';
 import { legacySteps } from './legacy.ts';
 import { SHEETS } from './sheets/index.ts';
@@ -44,8 +45,9 @@ export type FilePlan = Readonly<{
   errors: readonly FileNote[];
   /** Data that is altered or skipped on import. */
   warnings: readonly FileNote[];
-  /** Empty unless the file is a sheet. */
+  /** Empty unless the file is a sheet or has orders. */
   columns: readonly FileColumn[];
+  preset?: OrderPreset;
   /** Empty if there are errors. */
   commands: readonly SingleCommand[];
 }> &
@@ -68,19 +70,17 @@ export function* planFileSteps(
   options: ImportOptions = {},
 ): Generator<undefined, FilePlan> {
   const stripsHistory = kind === 'everything' && isExport(bytes);
-  if (!isSheet(kind) && !stripsHistory && bytes.length > MAX_JSON_BYTES) return failedFilePlan([TOO_LONG]);
+  const isTable = isSheet(kind) || kind === 'orders';
+  if (!isTable && !stripsHistory && bytes.length > MAX_JSON_BYTES) return failedFilePlan([TOO_LONG]);
   const decoded = yield* decodeFileSteps(bytes);
   if (!decoded.ok) {
     const { line, column, message, reason } = decoded;
     return failedFilePlan([{ line, column: String(column), character: column, message, reason }]);
   }
   yield;
-  const { overflow, ...planned } = isSheet(kind)
-    ? yield* planSteps(SHEETS[kind], parseCsv(decoded.text), state, { ...options, limits: LIMITS })
-    : kind === 'spoolman' && !isJson(decoded.text) && isSpoolmanHeader([...firstRow(decoded.text)])
-      ? yield* spoolmanTableSteps(decoded.text, state, { ...options, limits: LIMITS })
-      : yield* jsonSteps(kind, stripsHistory ? yield* withoutHistory(decoded.text) : decoded.text, state);
-  const unit = isSheet(kind) ? 'rows' : 'records';
+  const text = stripsHistory ? yield* withoutHistory(decoded.text) : decoded.text;
+  const { overflow, ...planned } = yield* textSteps(kind, text, state, { ...options, limits: LIMITS });
+  const unit = isTable ? 'rows' : 'records';
   if (overflow !== null)
     return failedFilePlan([tooLargeMessage(unit, overflow, { max: MAX_BATCH, of: 'changes' })]);
   const plan: FilePlan = { ...failedFilePlan([]), ...planned };
@@ -93,6 +93,14 @@ export function* planFileSteps(
   return failedFilePlan([tooLargeMessage(unit, fitting, { max: MAX_CHANGE_BYTES / 1024, of: 'kilobytes' })]);
 }
 
+function* textSteps(kind: FileKind, text: string, state: State, options: ImportOptions & Readonly<{ limits: typeof LIMITS }>) {
+  if (isSheet(kind)) return yield* planSteps(SHEETS[kind], parseCsv(text), state, options);
+  if (kind === 'orders') return yield* orderSteps(text, state, options);
+  if (kind === 'spoolman' && !isJson(text) && isSpoolmanHeader([...firstRow(text)]))
+    return yield* spoolmanTableSteps(text, state, options);
+  return yield* jsonSteps(kind, text, state);
+}
+
 /** Returns a file's text, or the table that a supported archive converts to. */
 export const decodeFileSteps = (bytes: Uint8Array) => decodeSteps(convertFilamentManager(bytes) ?? bytes);
 
@@ -100,7 +108,7 @@ const isJson = (text: string) => /^\s*[[{]/.test(text);
 
 const SOURCES = { everything: restoreSteps, spoolman: spoolmanSteps, original: legacySteps } as const;
 
-function* jsonSteps(kind: Exclude<FileKind, SheetName>, text: string, state: State) {
+function* jsonSteps(kind: keyof typeof SOURCES, text: string, state: State) {
   if (text.length > MAX_JSON_BYTES) return { ...failedFilePlan([TOO_LONG]), overflow: null };
   if (hasTooManyValues(text)) return { ...failedFilePlan([fileMessage('tooManyValues')]), overflow: null };
   yield;

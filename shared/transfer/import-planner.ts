@@ -6,7 +6,7 @@ import type { Id } from '../domain/text.ts';
 import type { DryRun, DryRunResult, DryRunError } from './dry-run.ts';
 import type { LineError, Row } from './sheets/read.ts';
 import { refusedField } from './sheets/refusal-field.ts';
-import { readableColumns, type RowPlan, type Sheet, type UnvalidatedCommand } from './sheets/sheet.ts';
+import { readableColumns, type RowPlan, type Sheet, type TableLayout, type UnvalidatedCommand } from './sheets/sheet.ts';
 
 export type PlannedRow = Readonly<{ line: number; id: Id }>;
 /** `generated`: the id is assigned automatically, and `id` is the one from the dry run. */
@@ -131,13 +131,13 @@ export class ImportPlanner {
 }
 
 /** Also drops the repetitions from a row that stands for several records. */
-function inLineOrder(notes: readonly LineError[]): readonly LineError[] {
+export function inLineOrder(notes: readonly LineError[]): readonly LineError[] {
   const distinct = new Map(notes.map((note) => [`${note.line} ${note.column ?? ''} ${note.message}`, note]));
   return [...distinct.values()].sort((a, b) => a.line - b.line);
 }
 
 /** Builds an error located at the field's cell, or at the row if it has none. */
-export function rowError(sheet: Sheet, row: Row, field: string | null, message: FileMessage): LineError {
+export function rowError(sheet: TableLayout, row: Row, field: string | null, message: FileMessage): LineError {
   const header = readableColumns(sheet).find((item) => item.field === field)?.header ?? null;
   const { line, column } = row.positionOf(header === null ? null : field);
   return { line, column: header, character: column, ...message };

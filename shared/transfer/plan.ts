@@ -44,7 +44,7 @@ export function* planSteps(
   return planner.result(read.columns);
 }
 
-const overflowPlan = (overflow: number): ImportPlan => ({
+export const overflowPlan = (overflow: number): ImportPlan => ({
   ...{ creates: [], changes: [], same: [], commands: [], errors: [], warnings: [], columns: [] },
   overflow,
 });

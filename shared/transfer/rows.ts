@@ -72,7 +72,7 @@ export function* readRows(
 }
 
 /** The final error, which says that the rest of the file was not checked. */
-const tooManyErrors = (errors: readonly LineError[]): LineError => ({
+export const tooManyErrors = (errors: readonly LineError[]): LineError => ({
   ...{ line: errors.at(-1)?.line ?? 1, column: null, character: 1 },
   ...fileMessage('tooManyErrors'),
 });

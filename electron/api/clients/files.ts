@@ -13,6 +13,7 @@ import { omitDefaults } from '../../../shared/domain/omit-defaults.ts';
 import { BYTE_ORDER_MARK, writeCsv } from '../../../shared/transfer/csv.ts';
 import { exportConsistently } from './consistent-export.ts';
 import { detectKindSteps, failedFilePlan } from '../../../shared/transfer/import-file.ts';
+import { PLAIN_ORDERS } from '../../../shared/transfer/orders/layouts.ts';
 import { SHEETS } from '../../../shared/transfer/sheets/index.ts';
 import { mappableColumns } from '../../../shared/transfer/sheets/sheet.ts';
 import { Unavailable, type Workstation } from '../workstation-interface.ts';
@@ -54,13 +55,12 @@ export async function previewImport(
   }
   const plan = await planFile(detected.kind, bytes, shop, signal, params);
   const { commands } = plan;
+  const layout = isSheet(detected.kind) ? SHEETS[detected.kind] : detected.kind === 'orders' && PLAIN_ORDERS;
   const batch = commands.length === 0 ? null : omitDefaults({ type: 'batch', commands });
   return {
     ...toUiSummary(plan),
     ...{ kind: detected.kind, sure: detected.sure },
-    ...(isSheet(detected.kind) && {
-      fields: mappableColumns(SHEETS[detected.kind]).map(({ field }) => field),
-    }),
+    ...(layout && { fields: mappableColumns(layout).map(({ field }) => field) }),
     commands: batch?.type === 'batch' ? batch.commands : [],
   };
 }

@@ -31,7 +31,7 @@ export async function planFile(
 
 /** Summarises a plan for API clients, with counts and truncated lists. */
 export function toApiSummary(plan: FilePlan): Omit<ImportPreview, 'kind' | 'sure' | 'commands'> {
-  const { creates, changes, same, errors, warnings, columns, left, leftOut } = plan;
+  const { creates, changes, same, errors, warnings, columns, preset, left, leftOut } = plan;
   return {
     counts: {
       ...{ creates: creates.length, changes: changes.length, same: same.length },
@@ -41,7 +41,9 @@ export function toApiSummary(plan: FilePlan): Omit<ImportPreview, 'kind' | 'sure
     changes: changes.slice(0, MAX_LISTED),
     errors: errors.slice(0, MAX_LISTED).map(withoutCode),
     warnings: warnings.slice(0, MAX_LISTED).map(withoutCode),
-    ignored: columns.flatMap(({ header, field }) => (field === null ? [header] : [])),
+    // A preset knows the columns that it leaves out.
+    ignored: preset ? [] : columns.flatMap(({ header, field }) => (field === null ? [header] : [])),
+    ...(preset && { preset }),
     ...(columns.length > 0 && { columns }),
     ...(left !== undefined && { left }),
     ...(leftOut !== undefined && { leftOut }),

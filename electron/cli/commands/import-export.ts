@@ -105,6 +105,7 @@ const KIND_LABELS: Readonly<Record<FileKind, string>> = {
   printers: 'printers',
   spools: 'spools',
   jobs: 'jobs',
+  orders: 'orders',
   everything: 'a full PrintRaft export',
   spoolman: 'Spoolman data',
   original: 'data from the original Python system',

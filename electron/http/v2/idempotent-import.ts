@@ -102,7 +102,7 @@ async function buildResult(
 }
 
 /** The tables that a kind of file imports into. */
-const tablesOf = (kind: FileKind) => (isSheet(kind) ? [SHEETS[kind].table] : TABLES);
+const tablesOf = (kind: FileKind) => (isSheet(kind) ? [SHEETS[kind].table] : kind === 'orders' ? [kind] : TABLES);
 
 /** Returns a plan's rows without the predicted IDs. */
 function plannedContents(kind: FileKind, { creates, changes, same }: FilePlan): Contents {
@@ -113,21 +113,20 @@ function plannedContents(kind: FileKind, { creates, changes, same }: FilePlan): 
   return { tables: tablesOf(kind), rows };
 }
 
-/** Reads a file's rows and metadata. Formats other than CSV go through the planner. */
+/** Reads a file's rows and metadata. Formats other than sheets go through the planner. */
 function* readContents(
   { kind, bytes, options }: ImportRequest,
   state: State,
 ): Generator<undefined, Contents> {
   const tables = tablesOf(kind);
   if (!isSheet(kind)) {
-    const { creates, same, warnings, left = 0, leftOut } = yield* planFileSteps(kind, bytes, state, options);
+    const { creates, same, warnings, columns, preset, left = 0, leftOut } = yield* planFileSteps(kind, bytes, state, options);
     // For a full export, anything still to be created belongs to the next part.
     const [rows, next] = kind === 'everything' ? [same, creates.length + left] : [[...same, ...creates], 0];
     return {
       tables,
       rows: rows.map(({ id, ...position }) => ({ position, id })),
-      warnings,
-      leftOut,
+      ...{ warnings, columns, preset, leftOut },
       ...(next > 0 && { left: next }),
     };
   }

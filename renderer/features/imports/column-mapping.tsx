@@ -23,24 +23,26 @@ const hasError = ({ errors }: ImportPreview, ...codes: string[]) =>
 export function ColumnMapping({ planned, options, enabled, onChange }: MappingProps) {
   const translator = useTranslator();
   const { t, locale } = translator;
-  const { columns = [], fields = [], ignored } = planned;
+  const { columns = [], fields = [] } = planned;
   // Does not follow later previews, which would close it while it has the focus.
   const [startsOpen] = useState(hasError(planned, 'columnsMissing', 'duplicateColumn'));
   if (columns.length === 0) return null;
+  const mapped = columns.filter(({ field }) => field !== null).length;
+  const hasExamples = columns.some(({ example }) => example !== '');
   const choices = fields
     .map((field) => ({ field, label: formatImportField(translator, field) }))
     .sort((a, b) => a.label.localeCompare(b.label, locale));
   return (
     <details className="plan-columns" open={startsOpen}>
       <summary>
-        {t('imports.mapping.title', { mapped: columns.length - ignored.length, all: columns.length })}
+        {t('imports.mapping.title', { mapped, all: columns.length })}
       </summary>
       <div className="mapping-list">
         <table className="mapping-rows">
           <thead>
             <tr>
               <th scope="col">{t('imports.mapping.column')}</th>
-              <th scope="col">{t('imports.mapping.example')}</th>
+              {hasExamples && <th scope="col">{t('imports.mapping.example')}</th>}
               <th scope="col">{t('imports.mapping.field')}</th>
             </tr>
           </thead>
@@ -53,9 +55,7 @@ export function ColumnMapping({ planned, options, enabled, onChange }: MappingPr
                   <th scope="row" translate="no">
                     {header}
                   </th>
-                  <td className="muted" translate="no">
-                    {example}
-                  </td>
+{hasExamples && <td className="muted" translate="no">{example}</td>}
                   <td>
                     <select
                       aria-label={t('imports.mapping.fieldFor', { header })}

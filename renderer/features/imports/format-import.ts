@@ -61,7 +61,7 @@ export function formatImportFailure(
 
 /** `3 printers`: records of the kind that the file holds. */
 function counted({ t }: Translator, { kind }: ImportPreview, count: number): string {
-  const key = kind !== null && isSheet(kind) ? kind : 'records';
+  const key = kind === 'orders' || (kind !== null && isSheet(kind)) ? kind : 'records';
   return t(`imports.counted.${key}`, { count });
 }
 
@@ -180,6 +180,11 @@ function describeNewRecord({ t, number, grams }: Translator, command: SingleInpu
         materials.join(', '),
       );
     }
+    case 'order.create':
+      return joinDetails(
+        command.customer,
+        command.lines.map(({ quantity, sku }) => `${number(quantity)} × ${sku ?? ''}`).join(', '),
+      );
     case 'task.create':
       return command.name;
     case 'filament.create':

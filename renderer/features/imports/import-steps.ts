@@ -4,6 +4,7 @@ import {
   type FileKind,
   ImportOptions,
   type ImportPreview,
+  isPersonalColumn,
 } from '../../../shared/contract/files.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
 import type { CommandInput } from '../../../shared/domain/commands.ts';
@@ -45,6 +46,11 @@ export const draftOf = ({ name, kind, options }: SelectedFile): DraftValues => (
   ...(kind !== null && { kind }),
   ...(options !== undefined && { options: JSON.stringify(options) }),
 });
+
+/** Whether the file may be kept with the draft. Orders have addresses, and so may a file that is not recognised. */
+export function mayStoreFile({ kind, columns = [] }: ImportPreview): boolean {
+  return kind !== null && kind !== 'orders' && !columns.some(({ header }) => isPersonalColumn(header));
+}
 
 function parseOptions(json = ''): ImportOptions | undefined {
   try {

@@ -62,9 +62,14 @@ export function PlanView(props: PlanViewProps) {
   );
 }
 
-function KindField({ planned: { kind, sure }, chosen, enabled, onKind }: PlanViewProps) {
+function KindField({ planned: { kind, sure, preset }, chosen, enabled, onKind }: PlanViewProps) {
   const id = useId();
   const { t } = useTranslator();
+  const hints = [
+    ...(sure ? [] : [t(kind === null ? 'imports.chooseFileType' : 'imports.detected')]),
+    ...(preset ? [t(`imports.presets.${preset}`)] : []),
+    ...(kind === 'orders' ? [t('imports.discarded')] : []),
+  ];
   return (
     <div className="field plan-kind">
       <label htmlFor={id}>{t('imports.fileType')}</label>
@@ -72,7 +77,7 @@ function KindField({ planned: { kind, sure }, chosen, enabled, onKind }: PlanVie
         id={id}
         value={chosen.kind ?? kind ?? ''}
         disabled={!enabled}
-        aria-describedby={sure ? undefined : `${id}-below`}
+        aria-describedby={hints.length > 0 ? `${id}-below` : undefined}
         onChange={(event) => {
           const next = FILE_KINDS.find((option) => option === event.target.value);
           if (next !== undefined) onKind(next);
@@ -85,9 +90,9 @@ function KindField({ planned: { kind, sure }, chosen, enabled, onKind }: PlanVie
           </option>
         ))}
       </select>
-      {!sure && (
+      {hints.length > 0 && (
         <p id={`${id}-below`} className="hint">
-          {t(kind === null ? 'imports.chooseFileType' : 'imports.detected')}
+          {hints.join(' ')}
         </p>
       )}
     </div>

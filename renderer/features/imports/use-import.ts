@@ -19,6 +19,7 @@ import {
   draftOf,
   hasMoreParts,
   isReady,
+  mayStoreFile,
   type ImportStep,
 } from './import-steps.ts';
 import { useClients } from '../../store/clients.ts';
@@ -37,7 +38,7 @@ export type ImportController = Readonly<{
 }>;
 
 /**
- * Drives an import from file selection to outcome. The file, command and idempotency key are persisted until
+ * Drives an import from file selection to outcome. The file (see `mayStoreFile`), command and idempotency key are persisted until
  * the dialog closes, so an import resumes after a crash and is applied at most once.
  */
 export function useImport(): ImportController {
@@ -63,6 +64,7 @@ export function useImport(): ImportController {
     };
     const message = reason ?? formatDraftWarning(translator, nextDraft);
     saveDraft(nextDraft);
+    const storedAs = useUiStore.getState().draftId;
     const previewId = ++latestPreviewId.current;
     setStep({ step: 'looking', chosen, planned });
     await runningPreview.current;
@@ -70,6 +72,9 @@ export function useImport(): ImportController {
     const request = files.preview(chosen.file, chosen.kind, chosen.options);
     runningPreview.current = request;
     const result = await request;
+    if (previewId !== latestPreviewId.current) return;
+    // A restored file stays as it is if the workstation did not answer.
+    if (result.ok) await saveDraftFile(storedAs, mayStoreFile(result.planned) ? chosen.file : null);
     if (previewId === latestPreviewId.current) setStep(afterPreview(translator, chosen, result, message));
   };
 
@@ -133,7 +138,7 @@ export function useImport(): ImportController {
     choose(file) {
       lost.current = false;
       void preview({ name: file.name, file, kind: null });
-      void saveDraftFile(useUiStore.getState().draftId, file);
+      void saveDraftFile(useUiStore.getState().draftId, null);
     },
     setKind: (kind) => {
       if (step.step === 'looked' || step.step === 'looking')

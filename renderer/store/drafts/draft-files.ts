@@ -2,17 +2,17 @@
  * Persists a draft's chosen file in IndexedDB, keyed by draft id. Best effort: after a failure the user only
  * has to choose the file again.
  */
-import { createStore, delMany, get, keys, set } from 'idb-keyval';
+import { createStore, del, delMany, get, keys, set } from 'idb-keyval';
 
 let opened: ReturnType<typeof createStore> | null = null;
 /** Throws if IndexedDB is unavailable. */
 const files = () => (opened ??= createStore('printraft', 'files'));
 
-/** Does nothing if `draftId` is null. Never rejects. */
-export async function saveDraftFile(draftId: string | null, file: File): Promise<void> {
+/** A null `file` deletes the stored one. Does nothing if `draftId` is null. Never rejects. */
+export async function saveDraftFile(draftId: string | null, file: File | null): Promise<void> {
   if (draftId === null) return;
   try {
-    await set(draftId, file, files());
+    await (file === null ? del(draftId, files()) : set(draftId, file, files()));
   } catch {
     // Storage is full or unavailable. Delete the previous file so that it is not restored instead.
     await deleteDraftFiles((id) => id === draftId);

@@ -1,5 +1,5 @@
 /** Matches the headers of a CSV file to a sheet's columns. */
-import type { ImportOptions } from '../../contract/files.ts';
+import { type ImportOptions, isPersonalColumn } from '../../contract/files.ts';
 import { unescapeFormula } from '../csv.ts';
 import { unitFactor } from './decimals.ts';
 import { type Column, readableColumns, type TableLayout } from './sheet.ts';
@@ -36,7 +36,7 @@ const SYNONYMS: Readonly<Record<string, string>> = {
   grossMg: 'gross, measured weight, bruttogewicht',
   count: 'qty, count, number of spools, spool count, spools, rolls, anzahl, stück, menge',
   emptyReelMg: 'empty spool weight, empty spool, empty weight, tare weight, tare, leergewicht, tara',
-  priceCents: 'cost, purchase price, unit price, price per spool, cost per spool, price paid, preis, kosten',
+  priceCents: 'price, cost, purchase price, unit price, price per spool, cost per spool, price paid, preis, kosten',
   location: 'storage location, storage, lagerort, standort, ort',
   lot: 'batch number, serial number, charge',
   openedAt: 'first use, date opened, opened on, opened date, open date, geöffnet, geöffnet am',
@@ -45,9 +45,19 @@ const SYNONYMS: Readonly<Record<string, string>> = {
   file: 'gcode, datei',
   weightMg: 'grams, filament weight, gewicht',
   copies: 'qty, anzahl, stückzahl, menge',
-  dueAt: 'deadline, due on, due by, date due, needed by, fällig, fällig am, termin',
+  dueAt: 'due date, due at, ship by, deadline, due on, due by, date due, needed by, fällig, fällig am, termin',
   estimateSeconds: 'print time, druckzeit',
-  customer: 'client, kunde',
+  customer: 'client, kunde, customer name, buyer, billing name',
+  order:
+    'external id, order number, order no, order id, order ref, order reference, reference, bestellnummer, bestellung',
+  recipient: 'ship name, shipping name, name',
+  sku: 'item sku, product sku, lineitem sku, article number, artikelnummer',
+  item: 'item name, product, product name, lineitem name, title, artikel, produkt',
+  variations: 'variation, variant, lineitem variant, options, variante',
+  quantity: 'qty, lineitem quantity, count, anzahl, stückzahl, menge',
+  personalised: 'personalization, personalisierung',
+  cancelled: 'canceled at, cancelled at',
+  payment: 'financial status',
   note: 'comments, note text, remarks, description, notiz, bemerkung, kommentar, name',
 };
 
@@ -96,6 +106,9 @@ export function findColumn(sheet: TableLayout, target: string): Column | undefin
   return column?.computed === false ? column : undefined;
 }
 
+export const isDiscarded = ({ hasPersonalData = false }: TableLayout, header: string): boolean =>
+  hasPersonalData && isPersonalColumn(header);
+
 /** Matches by the user's mapping, then by the columns' own headers and aliases, then by synonyms. */
 export function matchHeaders(
   sheet: TableLayout,
@@ -104,7 +117,7 @@ export function matchHeaders(
 ): readonly MatchedHeader[] {
   const targets = new Map(mapping.map(({ header, field }) => [headerKey(header), field]));
   const all = headers.map(cleanHeader).map((header) => {
-    const target = targets.get(header.toLowerCase());
+    const target = isDiscarded(sheet, header) ? null : targets.get(header.toLowerCase());
     const column = typeof target === 'string' ? findColumn(sheet, target) : undefined;
     return { header, ...parseHeader(header), column, isMapped: target !== undefined, isExact: true };
   });

@@ -5,7 +5,7 @@ import { type FileColumn, type ImportOptions, MAX_COLUMNS } from '../../contract
 import type { CellFormat, CellResult } from './cell-format.ts';
 import { amount } from './codecs.ts';
 import { FormatDetector } from './format-detector.ts';
-import { cleanHeader, findColumn, headerKey, matchHeaders } from './headers.ts';
+import { cleanHeader, findColumn, headerKey, isDiscarded, matchHeaders } from './headers.ts';
 import { type Column, type Fields, mappableColumns, type TableLayout } from './sheet.ts';
 
 /**
@@ -66,14 +66,14 @@ export function* readSheet(
   }));
   for (const { cells } of sample.filter((row) => row.kind === 'row')) {
     detector.add(cells);
-    for (const [i, column] of described.entries())
-      column.example ||= (cells[i] ?? '').trim().slice(0, MAX_EXAMPLE).toWellFormed();
+    if (sheet.hasPersonalData !== true) addExamples(described, cells);
     yield PAUSE;
   }
   const columns = matched.map(({ column }) => column);
   yield {
     kind: 'columns',
-    columns: described.filter(({ header }, i) => header !== '' && !columns[i]?.computed),
+    columns: described
+      .filter(({ header }, i) => header !== '' && !columns[i]?.computed && !isDiscarded(sheet, header)),
   };
   const errors = [...mappingErrors(sheet, options, header), ...headerErrors(sheet, columns, header)];
   yield* errors;
@@ -82,6 +82,11 @@ export function* readSheet(
   for (let batch = sample; batch.length > 0; batch = yield* take(iterator, 1))
     for (const row of batch)
       yield* row.kind === 'fault' ? [syntaxError(row)] : readRow(sheet, columns, formats, row);
+}
+
+function addExamples(columns: readonly { example: string }[], cells: readonly string[]): void {
+  for (const [i, column] of columns.entries())
+    column.example ||= (cells[i] ?? '').trim().slice(0, MAX_EXAMPLE).toWellFormed();
 }
 
 const PAUSE = { kind: 'pause' } as const;
@@ -121,6 +126,8 @@ function* mappingErrors(
   for (const { header, field } of columns) {
     if (!headers.has(headerKey(header)))
       yield error(row.positionOf(0), null, fileMessage('noSuchColumn', { header }));
+    else if (field !== null && isDiscarded(sheet, header))
+      yield error(row.positionOf(0), header, fileMessage('personalColumn'));
     else if (field !== null && findColumn(sheet, field) === undefined) {
       const words = mappableColumns(sheet).map((column) => column.header);
       yield error(row.positionOf(0), header, fileMessage('noSuchField', { field, fields: words.join(', ') }));

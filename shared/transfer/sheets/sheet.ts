@@ -47,6 +47,10 @@ export type TableLayout = Readonly<{
   percentFields?: Readonly<Record<string, string>>;
   /** A file must have all the columns of at least one of these sets. */
   requiredColumns: readonly (readonly string[])[];
+  /** Columns that mark a file as this table, however many columns it shares with another. */
+  distinctiveColumns?: readonly string[];
+  /** Discards the columns that `isPersonalColumn` names, even if they are mapped, and gives no examples of the others. */
+  hasPersonalData?: boolean;
 }>;
 
 export const readableColumns = ({ columns, importColumns = [] }: TableLayout): readonly Column[] => [
@@ -66,8 +70,6 @@ export type RowExpander = (
 export type Sheet = TableLayout &
   Readonly<{
     table: 'filaments' | 'spools' | 'printers' | 'jobs';
-    /** Columns that mark a file as this sheet, however many columns it shares with another. */
-    distinctiveColumns?: readonly string[];
     /** Creates the expander for one file. By default, each row is one record. */
     expander?: (shop: State) => RowExpander;
     /**

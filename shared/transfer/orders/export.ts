@@ -1,0 +1,61 @@
+/** Exports orders as CSV, in the plain format that `plan.ts` reads. */
+import type { Order, Shop } from '../../domain/model.ts';
+import { type Amount, type LineSummary, summariseOrder } from '../../domain/orders/summary.ts';
+import { settingsOf } from '../../domain/settings/schema.ts';
+import { byId } from '../../domain/text.ts';
+import { BYTE_ORDER_MARK, writeCsv } from '../csv.ts';
+import { formatTimestamp } from '../sheets/dates.ts';
+
+type Row = Readonly<{ order: Order; part: LineSummary; totals: ReturnType<typeof summariseOrder> | null }>;
+
+const money = (cents: number | null | undefined) => (typeof cents === 'number' ? (cents / 100).toFixed(2) : null);
+const time = (at: number | null) => (at === null ? null : formatTimestamp(at));
+const TOTALS = { price: 'price', cost: 'cost', 'expected cost': 'expectedCost', margin: 'margin' } as const;
+
+function columnsOf(currency: string): Record<string, (row: Row) => string | number | null | undefined> {
+  return {
+    Order: ({ order }) => order.externalId ?? order.id,
+    'Order ID': ({ order }) => order.id,
+    Customer: ({ order }) => order.customer,
+    Status: ({ order }) => order.state,
+    'Created (UTC)': ({ order }) => time(order.createdAt),
+    'Due (UTC)': ({ order }) => time(order.dueAt),
+    'Delivered (UTC)': ({ order }) => time(order.deliveredAt),
+    SKU: ({ part }) => part.line.sku,
+    Item: ({ part }) => part.line.name,
+    Quantity: ({ part }) => part.line.quantity,
+    'Unit price': ({ part }) => money(part.line.priceCents),
+    'Line price': ({ part }) => money(part.totalCents),
+    Currency: () => currency,
+    // Unknown while the SKU is.
+    Parts: ({ part }) => (part.items.length === 0 ? null : part.wanted),
+    'Good parts': ({ part }) => part.good,
+    'From stock': ({ part }) => part.fromStock,
+    ...Object.fromEntries(
+      Object.entries(TOTALS).map(([name, key]) => [`Order ${name}`, ({ totals }: Row) => money(totals?.[key].cents)]),
+    ),
+    Incomplete: ({ totals }) =>
+      Object.entries(TOTALS)
+        .flatMap(([name, key]) => (isIncomplete(totals?.[key]) ? [name] : []))
+        .join('; '),
+    Note: ({ order }) => order.note,
+  };
+}
+
+const isIncomplete = (amount: Amount | undefined) => amount?.complete === false;
+
+/**
+ * Yields the file's lines: one per line of an order, oldest order first. An order's totals are only in its first row, so
+ * that a column can be added up. Unknown values are empty.
+ */
+export function* writeOrders(shop: Shop, orders: Iterable<Order> = shop.orders.values()): Generator<string, undefined> {
+  const columns = columnsOf(settingsOf(shop).currency);
+  const cells = Object.values(columns);
+  yield BYTE_ORDER_MARK;
+  yield* writeCsv([Object.keys(columns)]);
+  for (const order of [...orders].sort((a, b) => a.createdAt - b.createdAt || byId(a.id, b.id))) {
+    const summary = summariseOrder(shop, order);
+    const rows = summary.lines.map((part, n): Row => ({ order, part, totals: n === 0 ? summary : null }));
+    yield* writeCsv(rows.map((row) => cells.map((cell) => String(cell(row) ?? ''))));
+  }
+}

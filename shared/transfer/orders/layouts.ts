@@ -1,0 +1,164 @@
+/**
+ * The columns of order files, which have one row per line of an order. Shopify's are those of "Export orders", and
+ * Etsy's those of "Download Data > Order Items". Every layout has the same fields, so any column can be mapped.
+ */
+import { fileMessage } from '../../contract/file-issues.ts';
+import type { OrderPreset } from '../../contract/files.ts';
+import { fail, ok } from '../sheets/cell-format.ts';
+import { amount, type Codec, nonEmptyText, timestamp, yesNo } from '../sheets/codecs.ts';
+import { headerKey } from '../sheets/headers.ts';
+import type { TableLayout } from '../sheets/sheet.ts';
+
+/** The words for payment and fulfilment, by what they mean for printing. Shopify's are among them. */
+const STATUS_WORDS = {
+  open:
+    'open, ready, new, processing, paid, authorized, authorised, partially paid, unfulfilled, unshipped, partial, ' +
+    'partially fulfilled, in progress, scheduled, offen, bezahlt',
+  pending: 'pending',
+  unpaid: 'unpaid, due, overdue, expired, failed, pending payment, unbezahlt',
+  held: 'on hold',
+  partlyRefunded: 'partially refunded',
+  refunded: 'refunded, erstattet',
+  cancelled: 'cancelled, canceled, voided, restocked, storniert',
+  shipped: 'shipped, fulfilled, delivered, completed, done, versendet, geliefert',
+  notPhysical: 'not eligible',
+} as const;
+export type Status = keyof typeof STATUS_WORDS;
+
+const STATUSES = new Map(
+  Object.entries(STATUS_WORDS).flatMap(([status, words]) =>
+    words.split(', ').map((word) => [word, status as Status]),
+  ),
+);
+
+/** A row's values. A key is absent if the file has no such column, and its value undefined if the cell is empty. */
+export type OrderRow = Readonly<
+  Partial<{
+    order: string;
+    customer: string;
+    recipient: string;
+    dueAt: number;
+    note: string;
+    sku: string;
+    item: string;
+    variations: string;
+    quantity: number;
+    priceCents: number;
+    currency: string;
+    status: Status;
+    payment: Status;
+    lineStatus: Status;
+    /** Of these columns, only whether the cell is filled in is kept. */
+    paid: true;
+    shipped: true;
+    cancelled: true;
+    personalised: true;
+    message: true;
+    physical: boolean;
+  }>
+>;
+type Reader = Pick<Codec<unknown>, 'read' | 'quantity'>;
+
+const status: Reader = {
+  read(cell) {
+    const found = STATUSES.get(cell.toLowerCase().replace(/[_-]/g, ' '));
+    if (cell === '' || found !== undefined) return ok(found);
+    return fail(fileMessage('oneOf', { values: ['open', 'unpaid', 'shipped', 'refunded', 'cancelled'] }));
+  },
+};
+
+const filledIn: Reader = { read: (cell) => ok(/^(?:|no|nein|false|0)$/i.test(cell) ? undefined : true) };
+
+/** Does not quote a bad cell, because a row whose cells have shifted may have an address in it. */
+function number(quantity: 'whole' | 'cents'): Reader {
+  const { read } = amount(quantity);
+  return {
+    quantity,
+    read(cell, format) {
+      const result = read(cell, format);
+      if (result.ok || result.reason.code === 'ambiguousNumber') return result;
+      return fail(fileMessage(quantity === 'whole' ? 'notQuantity' : 'notPrice'));
+    },
+  };
+}
+
+/** The plain format's headers. Other names for them are in `sheets/headers.ts`. */
+const COLUMNS: Readonly<Record<keyof OrderRow, readonly [header: string, Reader]>> = {
+  order: ['Order', nonEmptyText],
+  customer: ['Customer', nonEmptyText],
+  recipient: ['Recipient', nonEmptyText],
+  dueAt: ['Due', timestamp('end')],
+  note: ['Note', nonEmptyText],
+  sku: ['SKU', nonEmptyText],
+  item: ['Item', nonEmptyText],
+  variations: ['Variations', nonEmptyText],
+  quantity: ['Quantity', number('whole')],
+  priceCents: ['Unit price', number('cents')],
+  currency: ['Currency', nonEmptyText],
+  status: ['Status', status],
+  payment: ['Payment status', status],
+  lineStatus: ['Line status', status],
+  paid: ['Date paid', filledIn],
+  shipped: ['Date shipped', filledIn],
+  cancelled: ['Date cancelled', filledIn],
+  personalised: ['Personalisation', filledIn],
+  message: ['Message', filledIn],
+  physical: ['Requires shipping', yesNo],
+};
+
+function layout(headers: Partial<Record<keyof OrderRow, string>>): TableLayout {
+  return {
+    columns: Object.entries(COLUMNS).map(([field, [header, { read, quantity }]]) => ({
+      ...{ field, header: headers[field as keyof OrderRow] ?? header, aliases: [] },
+      ...{ read, quantity, computed: false, write: () => '' },
+    })),
+    requiredColumns: [
+      ['order', 'sku', 'quantity'],
+      ['order', 'item', 'quantity'],
+    ],
+    distinctiveColumns: ['customer'],
+    hasPersonalData: true,
+  };
+}
+
+export const PLAIN_ORDERS = layout({});
+
+const PRESETS: Readonly<Record<OrderPreset, TableLayout>> = {
+  shopify: layout({
+    order: 'Name',
+    customer: 'Billing Name',
+    recipient: 'Shipping Name',
+    sku: 'Lineitem sku',
+    item: 'Lineitem name',
+    quantity: 'Lineitem quantity',
+    priceCents: 'Lineitem price',
+    status: 'Fulfillment Status',
+    payment: 'Financial Status',
+    lineStatus: 'Lineitem fulfillment status',
+    cancelled: 'Cancelled at',
+    message: 'Notes',
+    physical: 'Lineitem requires shipping',
+  }),
+  etsy: layout({
+    order: 'Order ID',
+    customer: 'Buyer',
+    recipient: 'Ship Name',
+    item: 'Item Name',
+    priceCents: 'Price',
+    paid: 'Date Paid',
+    shipped: 'Date Shipped',
+  }),
+};
+
+export const orderLayout = (preset: OrderPreset | undefined): TableLayout =>
+  preset === undefined ? PLAIN_ORDERS : PRESETS[preset];
+
+/** Recognises a shop's export by its header. `etsySummary` is Etsy's "Orders" file, which lists no items. */
+export function detectPreset(header: readonly string[]): OrderPreset | 'etsySummary' | undefined {
+  const keys = new Set(header.map(headerKey));
+  const has = (...names: string[]) => names.some((name) => keys.has(name));
+  if (has('name') && has('lineitem quantity', 'lineitem name', 'lineitem sku')) return 'shopify';
+  if (!has('order id') || !has('sale date', 'listing id')) return undefined;
+  if (has('item name')) return 'etsy';
+  return has('number of items', 'buyer user id') ? 'etsySummary' : undefined;
+}

@@ -1,0 +1,201 @@
+/**
+ * Plans the import of a file of orders. Rows with the same order number make one order, which is created once and never
+ * changed by a later import. If any row has an error, there are no commands.
+ */
+import { type FileMessage, fileMessage, type SkipReason } from '../../contract/file-issues.ts';
+import type { FileColumn, ImportOptions, OrderPreset } from '../../contract/files.ts';
+import type { Order, State } from '../../domain/model.ts';
+import { byExternalId } from '../../domain/orders/keys.ts';
+import { isPersonalisedSku } from '../../domain/orders/personalised.ts';
+import { hasUnknownSku, isActive } from '../../domain/orders/schema.ts';
+import { sumOf } from '../../domain/quantities.ts';
+import { settingsOf } from '../../domain/settings/schema.ts';
+import { sameText } from '../../domain/text.ts';
+import { firstRow } from '../detect-format.ts';
+import { DryRun, type DryRunError } from '../dry-run.ts';
+import { type CreatedRow, type ImportPlan, inLineOrder, type PlannedRow, rowError } from '../import-planner.ts';
+import { overflowPlan } from '../plan.ts';
+import type { LineError } from '../sheets/read.ts';
+import type { TableLayout } from '../sheets/sheet.ts';
+import { detectPreset, orderLayout, type OrderRow } from './layouts.ts';
+import { toLine } from './lines.ts';
+import { type FileOrder, type OrderFileRow, readOrders } from './read.ts';
+import { firstOf, skipReasons } from './statuses.ts';
+
+type Options = ImportOptions & Readonly<{ limits: Readonly<{ commands: number; rows: number }> }>;
+
+/** Yields often, so that other work can run. */
+export function* orderSteps(
+  text: string,
+  shop: State,
+  { limits, ...options }: Options,
+): Generator<undefined, ImportPlan & Readonly<{ preset?: OrderPreset }>> {
+  const preset = detectPreset([...firstRow(text)]);
+  if (preset === 'etsySummary') {
+    const error = { line: 1, column: null, character: 1, ...fileMessage('etsySummary') };
+    return { ...overflowPlan(0), overflow: null, errors: [error] };
+  }
+  const layout = orderLayout(preset);
+  const read = yield* readOrders(layout, text, { ...options, timeZone: settingsOf(shop).timeZone, maxRows: limits.rows });
+  if (read === null) return overflowPlan(limits.rows);
+  const planner = new OrderPlanner(layout, preset, new DryRun(shop));
+  let planned = 0;
+  // An order with a bad row is incomplete, so anything said about it would mislead.
+  for (const order of read.errors.length > 0 ? [] : preset ? oldestFirst(read.orders) : read.orders) {
+    planner.plan(order);
+    if (planner.size > limits.commands) return overflowPlan(planned);
+    planned += order.rows.length;
+    yield;
+  }
+  return { ...planner.result(read.errors, read.columns), ...(preset && { preset }) };
+}
+
+let collator: Intl.Collator | undefined;
+
+/** Shops export the newest order first, but the oldest should get the stock and lead the queue. */
+const oldestFirst = (orders: readonly FileOrder[]) =>
+  orders.toSorted((a, b) => (collator ??= new Intl.Collator('en', { numeric: true })).compare(a.number, b.number));
+
+/** The field of a row that each input of `order.create` comes from, if its name differs. */
+const SOURCE_FIELDS: Readonly<Record<string, keyof OrderRow>> = { externalId: 'order', name: 'item' };
+
+/** A guest may be known only by an e-mail address or a phone number. */
+const isName = (text: string | undefined) => text !== undefined && !/\S@\S|^\+[\d ()/-]+$/.test(text);
+
+class OrderPlanner {
+  readonly #layout: TableLayout;
+  readonly #preset: OrderPreset | undefined;
+  readonly #dryRun: DryRun;
+  readonly #creates: CreatedRow[] = [];
+  readonly #same: PlannedRow[] = [];
+  readonly #errors: LineError[] = [];
+  readonly #warnings: LineError[] = [];
+  /** Listed last, because a year's export has thousands. */
+  readonly #shipped: LineError[] = [];
+  /** Warnings that are given once for the whole file. */
+  readonly #said = new Set<string>();
+
+  constructor(layout: TableLayout, preset: OrderPreset | undefined, dryRun: DryRun) {
+    this.#layout = layout;
+    this.#preset = preset;
+    this.#dryRun = dryRun;
+  }
+
+  get size(): number {
+    return this.#dryRun.commands.length;
+  }
+
+  plan(order: FileOrder): void {
+    const { number, rows } = order;
+    const [first] = rows;
+    const reasonOf = skipReasons(rows.map(({ given }) => given));
+    const wanted = rows.filter(({ given }) => reasonOf(given) === null);
+    const existing = this.#find(number);
+    if (existing !== undefined) this.#same.push({ line: first.line, id: existing.id });
+    if (wanted.length === 0) {
+      const reasons = rows.flatMap(({ given }) => reasonOf(given) ?? []);
+      this.#skip(order, reasons.find((reason) => reason !== 'notPhysical') ?? 'notPhysical', existing);
+    } else if (existing !== undefined) this.#compare(order, wanted, existing);
+    else {
+      for (const row of rows) {
+        const reason = reasonOf(row.given);
+        if (reason !== null) this.#warn(row, null, fileMessage('lineSkipped', { number, reason }));
+      }
+      this.#create(order, wanted);
+    }
+  }
+
+  /** A plain file shares its numbers with the REST API and with our own export. */
+  #externalId(number: string): string {
+    return this.#preset === undefined ? number : `${this.#preset}:${number}`;
+  }
+
+  #find(number: string): Order | undefined {
+    const { index, orders } = this.#dryRun.shop;
+    const [id] = index.find('orders', byExternalId(this.#externalId(number)));
+    if (id !== undefined) return orders.get(id);
+    // Our export gives an order without an external id its own id as the number.
+    const own = this.#preset === undefined ? orders.get(number) : undefined;
+    return own?.externalId === null ? own : undefined;
+  }
+
+  #skip({ number, rows: [first] }: FileOrder, reason: SkipReason, existing: Order | undefined): void {
+    if (existing !== undefined && !isActive(existing)) return;
+    const message = fileMessage('orderSkipped', { number, reason, ...(existing && { id: existing.id }) });
+    const list = reason === 'shipped' && existing === undefined ? this.#shipped : this.#warnings;
+    list.push(rowError(this.#layout, first, null, message));
+  }
+
+  /** The order may have been edited since, or a second shop may have used the same number. */
+  #compare(order: FileOrder, wanted: readonly OrderFileRow[], existing: Order): void {
+    const quantity = wanted.reduce((sum, { given }) => sum + (given.quantity ?? 0), 0);
+    const isSame =
+      sameText(existing.customer, this.#customerOf(order)) &&
+      (!isActive(existing) || sumOf(existing.lines, 'quantity') === quantity);
+    if (!isSame)
+      this.#warn(order.rows[0], null, fileMessage('orderDiffers', { number: order.number, id: existing.id }));
+  }
+
+  #customerOf({ number, rows }: FileOrder): string {
+    const values = rows.map(({ given }) => given);
+    const name = [firstOf(values, 'customer'), firstOf(values, 'recipient')].find(isName);
+    return name?.replace(/\s+/g, ' ') ?? number;
+  }
+
+  #create(order: FileOrder, wanted: readonly OrderFileRow[]): void {
+    const { shop } = this.#dryRun;
+    const values = order.rows.map(({ given }) => given);
+    const externalId = this.#externalId(order.number);
+    const result = this.#dryRun.try({
+      ...{ type: 'order.create', externalId, customer: this.#customerOf(order) },
+      ...{ dueAt: firstOf(values, 'dueAt'), note: firstOf(values, 'note') },
+      lines: wanted.map(({ given }, n) => toLine(shop, given, `${externalId}/${n}`)),
+    });
+    if (!result.ok) {
+      for (const error of result.errors) this.#report(order, wanted, error);
+      return;
+    }
+    this.#creates.push({ line: order.rows[0].line, id: result.id, generated: true });
+    this.#warnOfOrder(order, values);
+    for (const [n, line] of shop.orders.get(result.id)?.lines.entries() ?? []) {
+      const row = wanted[n];
+      if (row === undefined || !hasUnknownSku(line)) continue;
+      if (isPersonalisedSku(line.sku)) this.#warn(row, null, fileMessage('personalised', { number: order.number }));
+      else this.#warnOnce(row, null, fileMessage('unknownSku', { sku: line.sku }));
+    }
+  }
+
+  #report({ rows }: FileOrder, wanted: readonly OrderFileRow[], { path, issue }: DryRunError): void {
+    const name = (path[0] === 'lines' ? path[2] : path[0]) ?? null;
+    const field = SOURCE_FIELDS[name ?? ''] ?? name;
+    const row = path[0] === 'lines' ? wanted[Number(path[1])] : rows.find(({ given }) => field && field in given);
+    this.#errors.push(rowError(this.#layout, row ?? rows[0], field, issue));
+  }
+
+  #warnOfOrder({ number, rows: [first] }: FileOrder, values: readonly OrderRow[]): void {
+    const currency = firstOf(values, 'currency')?.toUpperCase() ?? '';
+    if (/^[A-Z]{3}$/.test(currency) && currency !== settingsOf(this.#dryRun.shop).currency)
+      this.#warnOnce(first, 'currency', fileMessage('otherCurrency', { currency }));
+    if (firstOf(values, 'payment') === 'partlyRefunded')
+      this.#warn(first, 'payment', fileMessage('partlyRefunded', { number }));
+    if (firstOf(values, 'message')) this.#warn(first, 'message', fileMessage('buyerMessage', { number }));
+  }
+
+  #warn(row: OrderFileRow, field: keyof OrderRow | null, message: FileMessage): void {
+    this.#warnings.push(rowError(this.#layout, row, field, message));
+  }
+
+  #warnOnce(row: OrderFileRow, field: keyof OrderRow | null, message: FileMessage): void {
+    if (!this.#said.has(message.message)) this.#warn(row, field, message);
+    this.#said.add(message.message);
+  }
+
+  result(readErrors: readonly LineError[], columns: readonly FileColumn[]): ImportPlan {
+    const errors = inLineOrder([...readErrors, ...this.#errors]);
+    return {
+      ...{ creates: this.#creates, changes: [], same: this.#same, errors, columns, overflow: null },
+      commands: errors.length > 0 ? [] : this.#dryRun.commands,
+      warnings: [...inLineOrder(this.#warnings), ...inLineOrder(this.#shipped)],
+    };
+  }
+}

@@ -1,0 +1,73 @@
+/** Reads a file's rows, and groups them into orders. */
+import { fileMessage } from '../../contract/file-issues.ts';
+import type { FileColumn, ImportOptions } from '../../contract/files.ts';
+import { parseCsv } from '../csv.ts';
+import { rowError } from '../import-planner.ts';
+import { MAX_ERRORS } from '../limits.ts';
+import { tooManyErrors } from '../rows.ts';
+import { type LineError, readSheet, type Row } from '../sheets/read.ts';
+import type { RowIssue, TableLayout } from '../sheets/sheet.ts';
+import type { OrderRow } from './layouts.ts';
+
+export type OrderFileRow = Omit<Row, 'given'> & Readonly<{ given: OrderRow }>;
+/** Its rows need not be next to each other in the file. */
+export type FileOrder = Readonly<{ number: string; rows: [OrderFileRow, ...OrderFileRow[]] }>;
+
+type OrdersRead = Readonly<{
+  orders: readonly FileOrder[];
+  errors: readonly LineError[];
+  columns: readonly FileColumn[];
+}>;
+
+/** Returns null if the file has more than `maxRows` rows. */
+export function* readOrders(
+  layout: TableLayout,
+  text: string,
+  { timeZone, maxRows, ...options }: ImportOptions & Readonly<{ timeZone: string; maxRows: number }>,
+): Generator<undefined, OrdersRead | null> {
+  const orders = new Map<string, FileOrder>();
+  const errors: LineError[] = [];
+  let columns: readonly FileColumn[] = [];
+  let count = 0;
+  for (const item of readSheet(layout, parseCsv(text), options, timeZone)) {
+    if (item.kind === 'error') errors.push(item.error);
+    if (item.kind === 'columns') columns = item.columns;
+    if (item.kind === 'given') {
+      if (++count > maxRows) return null;
+      const row: OrderFileRow = item;
+      const { order: number = '' } = row.given;
+      const order = orders.get(number);
+      const issue = checkRow(row.given, columns) ?? (order && findConflict(row.given, order.rows[0]));
+      if (issue !== undefined) {
+        const { field, ...message } = issue;
+        errors.push(rowError(layout, row, field, message));
+      } else if (order === undefined) orders.set(number, { number, rows: [row] });
+      else order.rows.push(row);
+    }
+    if (errors.length >= MAX_ERRORS) return { orders: [], errors: [...errors, tooManyErrors(errors)], columns };
+    yield;
+  }
+  return { orders: [...orders.values()], errors, columns };
+}
+
+/** What is ordered. A row may leave out trailing cells, but not these. */
+const ESSENTIAL_FIELDS = ['order', 'sku', 'variations', 'quantity'];
+
+function checkRow(row: OrderRow, columns: readonly FileColumn[]): RowIssue | undefined {
+  const has = (name: string) => columns.some(({ field }) => field === name);
+  if (ESSENTIAL_FIELDS.some((field) => !(field in row) && has(field)))
+    return { field: null, ...fileMessage('rowCutShort') };
+  if (row.order === undefined) return { field: 'order', ...fileMessage('missing') };
+  // Different orders would get the same number.
+  if (/^\d[.,]\d+e\+\d+$/i.test(row.order)) return { field: 'order', ...fileMessage('roundedNumber') };
+  if (row.sku === undefined && row.item === undefined)
+    return { field: has('sku') ? 'sku' : 'item', ...fileMessage('missing') };
+  return row.quantity === undefined ? { field: 'quantity', ...fileMessage('missing') } : undefined;
+}
+
+function findConflict(row: OrderRow, { given: first, line }: OrderFileRow): RowIssue | undefined {
+  const field = (['customer', 'dueAt'] as const).find(
+    (name) => row[name] !== undefined && first[name] !== undefined && row[name] !== first[name],
+  );
+  return field && { field, ...fileMessage('orderConflict', { line }) };
+}

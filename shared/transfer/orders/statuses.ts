@@ -1,0 +1,34 @@
+/** Decides from its statuses whether a row of an order still needs printing. */
+import type { SkipReason } from '../../contract/file-issues.ts';
+import type { OrderRow } from './layouts.ts';
+
+/** The first value in an order's rows. Shopify fills in what concerns the whole order only in its first row. */
+export const firstOf = <F extends keyof OrderRow>(rows: readonly OrderRow[], field: F): OrderRow[F] =>
+  rows.find((row) => row[field] !== undefined)?.[field];
+
+/**
+ * Returns a function that says why a row needs no printing, or null if it does.
+ * @param rows all rows of the order
+ */
+export function skipReasons(rows: readonly OrderRow[]): (row: OrderRow) => SkipReason | null {
+  const [status, payment] = [firstOf(rows, 'status'), firstOf(rows, 'payment')];
+  const isCancelled = rows.some(({ cancelled }) => cancelled);
+  const isUnpaid = payment === 'pending' || rows.every((row) => 'paid' in row && row.paid === undefined);
+  // A payment that is "completed" has shipped nothing.
+  const paymentOf = (row: OrderRow) => [row.payment ?? payment].find((value) => value !== 'shipped');
+  return (row) => {
+    const statuses = [row.status ?? status, row.lineStatus, paymentOf(row)];
+    const applies: Record<SkipReason, boolean> = {
+      cancelled: isCancelled,
+      refunded: false,
+      shipped: row.shipped === true,
+      unpaid: isUnpaid,
+      held: false,
+      notPhysical: row.physical === false,
+    };
+    return REASONS.find((reason) => applies[reason] || statuses.includes(reason)) ?? null;
+  };
+}
+
+/** The most final one first. */
+const REASONS = ['cancelled', 'refunded', 'shipped', 'unpaid', 'held', 'notPhysical'] as const;
