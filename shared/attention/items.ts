@@ -6,6 +6,7 @@ import type { Shop } from '../domain/model.ts';
 import { byId } from '../domain/text.ts';
 import { folderItems } from './folder.ts';
 import { type AttentionItem, ITEM_SCHEMAS, type ItemKind, SEVERITIES } from './item.ts';
+import { orderItems } from './orders.ts';
 import type { AttentionPlan } from './plan.ts';
 import { printerItems } from './printers.ts';
 import { queueItems } from './queue.ts';
@@ -53,6 +54,7 @@ export function attentionItems(input: AttentionInput): AttentionItem[] {
     ...ofPrinters,
     ...queueItems(shop, plan, new Set(covered)),
     ...folderItems(shop, health),
+    ...orderItems(shop, plan),
     ...(health ? workstationItems(health) : []),
   ]
     .filter(({ kind }) => ASKED_OF[kind] === undefined || allows(ASKED_OF[kind]))

@@ -166,6 +166,11 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
         t(`attention.${item.kind}`, { count: item.jobs.length }),
         formatNames(translator, namesOf(item.jobs)),
       ];
+    case 'unknownSku':
+    case 'missingParts':
+    case 'lateOrder':
+    case 'readyOrders':
+      return formatOrderItem(translator, item);
     case 'unreachable':
       return [
         t('attention.unreachable', { count: item.printers.length }),
@@ -200,6 +205,34 @@ const WARNING_TITLES: Partial<
   ...{ clockSkew: 'clock', clockImplausible: 'clock', outdated: 'update', peerOutdated: 'update' },
   ...{ httpUnavailable: 'network', lanUnavailable: 'network', unreachable: 'network' },
 };
+
+function formatOrderItem(
+  translator: Translator,
+  item: ItemOf<'unknownSku' | 'missingParts' | 'lateOrder' | 'readyOrders'>,
+): [string, string] {
+  const { t, isolate } = translator;
+  switch (item.kind) {
+    case 'unknownSku': {
+      const what = item.personalised || item.name.includes(item.sku) ? [item.name] : [item.sku, item.name];
+      return [
+        t(item.personalised ? 'attention.titles.personalised' : 'attention.titles.unknownSku'),
+        [...what.map(isolate), formatNames(translator, item.orders.map(({ name }) => name))].join(' · '),
+      ];
+    }
+    case 'missingParts':
+      return [t('attention.missingParts', { count: item.count }), t('attention.details.missingParts')];
+    case 'lateOrder':
+      return [
+        t('attention.titles.lateOrder'),
+        item.lateMs ? t('attention.lateBy', { time: translator.duration(item.lateMs) }) : '',
+      ];
+    case 'readyOrders':
+      return [
+        t('attention.readyOrders', { count: item.orders.length }),
+        formatNames(translator, item.orders.map(({ name }) => name)),
+      ];
+  }
+}
 
 function formatSpoolChange(translator: Translator, item: ItemOf<'spoolChange'>): [string, string] {
   const { t, andList } = translator;

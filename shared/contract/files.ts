@@ -124,12 +124,17 @@ export type ImportPreview = Readonly<{
   Remainder;
 
 /** The available exports. */
-export const EXPORTS = [...SHEET_NAMES, 'prints', 'everything'] as const;
+export const EXPORTS = [...SHEET_NAMES, 'orders', 'prints', 'everything'] as const;
 export type ExportName = (typeof EXPORTS)[number];
 
+/** A whole export, or one order. */
+export type ExportTarget = ExportName | Readonly<{ order: Id }>;
+
 /** Returns the default file name for an export. */
-export const exportFileName = (kind: ExportName | 'activity') =>
-  kind === 'everything' ? 'printraft.json' : `${kind}.csv`;
+export function exportFileName(target: ExportTarget | 'activity'): string {
+  if (typeof target === 'object') return `order-${target.order.replace(/[^\w-]/g, '_')}.csv`;
+  return target === 'everything' ? 'printraft.json' : `${target}.csv`;
+}
 
 const MAX_CELLS = 20;
 const isRow = (row: unknown) =>
@@ -149,6 +154,7 @@ const rows = z.custom<string[][]>(
 export const SaveParams = z.discriminatedUnion('kind', [
   z.object({ kind: z.enum(EXPORTS) }),
   z.object({ kind: z.literal('activity'), rows }),
+  z.object({ kind: z.literal('order'), id: Id }),
   z.object({ kind: z.literal('report'), scope: ReportScope }),
   /** A sliced file from the library. */
   z.object({ kind: z.literal('file'), id: Sha256 }),

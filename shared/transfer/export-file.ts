@@ -1,7 +1,8 @@
 /** An export's file name, media type and contents. */
-import { type ExportName, exportFileName } from '../contract/files.ts';
+import { exportFileName, type ExportTarget } from '../contract/files.ts';
 import type { State } from '../domain/model.ts';
 import { exportShop } from './export.ts';
+import { writeOrders } from './orders/export.ts';
 import { writePrints } from './prints-csv.ts';
 import { writeActivity } from './sheets/activity.ts';
 import { SHEETS } from './sheets/index.ts';
@@ -15,9 +16,11 @@ export type ExportedFile = Readonly<{
 }>;
 
 /** @param state must not change until the last part has been read */
-export function exportFile(kind: ExportName | 'activity', state: State): ExportedFile {
+export function exportFile(kind: ExportTarget | 'activity', state: State): ExportedFile {
   const name = exportFileName(kind);
   if (kind === 'everything') return { name, type: 'application/json', parts: exportShop(state) };
+  if (kind === 'orders') return { name, type: 'text/csv', parts: writeOrders(state) };
+  if (typeof kind === 'object') return { name, type: 'text/csv', parts: writeOrders(state, [kind.order]) };
   if (kind === 'prints') return { name, type: 'text/csv', parts: writePrints(state) };
   const parts =
     kind === 'activity'

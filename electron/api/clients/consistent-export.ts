@@ -1,4 +1,4 @@
-import type { ExportName } from '../../../shared/contract/files.ts';
+import type { ExportTarget } from '../../../shared/contract/files.ts';
 import type { LiveState } from '../../../shared/domain/model.ts';
 import { type ExportedFile, exportFile } from '../../../shared/transfer/export-file.ts';
 
@@ -6,7 +6,7 @@ import { type ExportedFile, exportFile } from '../../../shared/transfer/export-f
  * Exports from a read snapshot taken when the first part is read, so the file is consistent however long it
  * takes.
  */
-export function exportConsistently(name: ExportName | 'activity', shop: LiveState): ExportedFile {
+export function exportConsistently(name: ExportTarget | 'activity', shop: LiveState): ExportedFile {
   function* parts(): Generator<string, void> {
     const snapshot = shop.readSnapshot();
     try {

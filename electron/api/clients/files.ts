@@ -79,7 +79,7 @@ export function fileToSave(
     return { name: reportFileName(params.scope), parts: exportReport({ shop }, params.scope) };
   if (params.kind === 'activity')
     return { name: exportFileName('activity'), parts: withByteOrderMark(writeCsv(params.rows)) };
-  return exportConsistently(params.kind, shop);
+  return exportConsistently(params.kind === 'order' ? { order: params.id } : params.kind, shop);
 }
 
 export async function recordingToSave(

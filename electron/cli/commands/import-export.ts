@@ -21,6 +21,7 @@ const EXPORT_DESCRIPTIONS: Readonly<Record<ExportName | 'activity', string>> = {
   printers: 'Export printers as CSV.',
   spools: 'Export spools as CSV.',
   jobs: 'Export all jobs, including finished ones, as CSV.',
+  orders: 'Export all orders as CSV, with one row per line.',
   prints: 'Export all ended prints, with their usage and cost, as CSV.',
   activity: 'Export the activity log as CSV.',
   everything: 'Export all records and their history as JSON.',

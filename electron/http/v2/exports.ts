@@ -1,7 +1,8 @@
 /** `GET /api/v2/export…` streams a table as CSV or all data as JSON, without blocking the event loop. */
 import type { FastifyReply } from 'fastify';
 import { z } from 'zod';
-import { type ExportName, SHEET_NAMES } from '../../../shared/contract/files.ts';
+import { type ExportTarget, SHEET_NAMES } from '../../../shared/contract/files.ts';
+import { Id } from '../../../shared/domain/text.ts';
 import type { ExportedFile } from '../../../shared/transfer/export-file.ts';
 import { exportConsistently } from '../../api/clients/consistent-export.ts';
 import { coalesceChunks } from '../../api/clients/time-slices.ts';
@@ -10,16 +11,17 @@ import { HttpError } from '../errors.ts';
 import type { ZodApp } from '../plugins/validation.ts';
 import { awaitConsistency } from '../consistency.ts';
 import { createConcurrencyLimit } from '../concurrency-limit.ts';
+import { refusalToHttpError } from './errors.ts';
 import { mediaResponse, problems, ReadQuery } from './schemas.ts';
 
 /** Per server. Each export holds a read snapshot, which adds work to every write. */
 export const MAX_EXPORTS = 8;
 
-/** Both routes return 503 while `MAX_EXPORTS` exports are in flight. */
+/** The routes return 503 while `MAX_EXPORTS` exports are in flight. */
 export function registerExports(app: ZodApp, stallTimeoutMs?: number): void {
   const limit = createConcurrencyLimit(MAX_EXPORTS);
   const handleExport = async (
-    exportName: ExportName | 'activity',
+    target: ExportTarget | 'activity',
     { consistency }: z.output<typeof ReadQuery>,
     reply: FastifyReply,
   ) => {
@@ -29,7 +31,9 @@ export function registerExports(app: ZodApp, stallTimeoutMs?: number): void {
     onResponseClosed(reply.raw, release);
     abortWhenStalled(reply.raw, stallTimeoutMs);
     await awaitConsistency(workstation, consistency);
-    return send(reply, exportConsistently(exportName, workstation.shop));
+    if (typeof target === 'object' && !workstation.shop.orders.has(target.order))
+      throw refusalToHttpError({ code: 'notFound', params: { kind: 'order', id: target.order } });
+    return send(reply, exportConsistently(target, workstation.shop));
   };
   app.get('/api/v2/export', {
     config: { permission: 'data.export' },
@@ -45,11 +49,21 @@ export function registerExports(app: ZodApp, stallTimeoutMs?: number): void {
     schema: {
       summary: 'Export a table as CSV.',
       description: 'Every table except `prints` and `activity` can be imported again.',
-      params: z.object({ sheet: z.enum([...SHEET_NAMES, 'prints', 'activity']) }),
+      params: z.object({ sheet: z.enum([...SHEET_NAMES, 'orders', 'prints', 'activity']) }),
       querystring: ReadQuery,
       response: { 200: mediaResponse('text/csv'), ...problems() },
     },
     handler: ({ params, query }, reply) => handleExport(params.sheet, query, reply),
+  });
+  app.get('/api/v2/orders/:id/csv', {
+    config: { permission: 'data.export' },
+    schema: {
+      summary: 'Export an order as CSV, with its lines, good parts, cost, price and margin.',
+      params: z.object({ id: Id }),
+      querystring: ReadQuery,
+      response: { 200: mediaResponse('text/csv'), ...problems(404) },
+    },
+    handler: ({ params, query }, reply) => handleExport({ order: params.id }, query, reply),
   });
 }
 

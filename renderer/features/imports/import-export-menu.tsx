@@ -1,5 +1,5 @@
 import { Download, Upload } from 'lucide-react';
-import type { ExportName } from '../../../shared/contract/files.ts';
+import type { ExportName, ExportTarget } from '../../../shared/contract/files.ts';
 import { clearMessage, openDialog, setNotice } from '../../store/ui-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { trackSlowTask } from '../../store/slow-tasks-store.ts';
@@ -9,12 +9,12 @@ import { Allowed } from '../../components/allowed.tsx';
 import { useClients } from '../../store/clients.ts';
 
 /** Returns a function that exports records to a file. Failures appear as a page notice. */
-export function useExport(): (name: ExportName) => void {
+export function useExport(): (target: ExportTarget) => void {
   const { files } = useClients();
   const translator = useTranslator();
-  return (name) => {
+  return (target) => {
     clearMessage('page');
-    void trackSlowTask('files', files.save(name)).then((failed) => {
+    void trackSlowTask('files', files.save(target)).then((failed) => {
       if (failed !== null)
         setNotice('page', { text: formatExportError(translator, failed), unconfirmed: null });
     });

@@ -1,8 +1,8 @@
 /** Previews file imports and exports records to files. */
 import { EXPORT_START, isExport, withoutHistory } from '../../../shared/contract/full-export.ts';
 import {
-  type ExportName,
   exportFileName,
+  type ExportTarget,
   type FileKind,
   type ImportOptions,
   type ImportPreview,
@@ -40,7 +40,7 @@ export type FileClient = Readonly<{
    */
   preview: (file: Blob, kind: FileKind | null, options?: ImportOptions) => Promise<PreviewResult>;
   /** Exports records. Resolves with the error, or null on success. */
-  save: (kind: ExportName) => Promise<ExportError | null>;
+  save: (target: ExportTarget) => Promise<ExportError | null>;
   saveReport: (scope: ReportScope) => Promise<ExportError | null>;
   saveRecording: (printer: string) => Promise<ExportError | null>;
   /**
@@ -74,6 +74,11 @@ async function download(
   }
 }
 
+function exportPath(target: ExportTarget): string {
+  if (typeof target === 'object') return `orders/${encodeURIComponent(target.order)}/csv`;
+  return target === 'everything' ? 'export' : `export/${target}`;
+}
+
 /** @param browser download functions; null in the desktop app, which shows its own save dialog */
 export function createFileClient(transport: Pick<Transport, 'request'>, browser: Browser | null): FileClient {
   const saveByApp = async (
@@ -101,10 +106,9 @@ export function createFileClient(transport: Pick<Transport, 'request'>, browser:
         return previewFailure(toPreviewError(error));
       }
     },
-    async save(kind) {
-      if (browser === null) return saveByApp({ kind });
-      const path = kind === 'everything' ? '' : `/${kind}`;
-      return download(browser, exportFileName(kind), `export${path}`);
+    async save(target) {
+      if (browser !== null) return download(browser, exportFileName(target), exportPath(target));
+      return saveByApp(typeof target === 'object' ? { kind: 'order', id: target.order } : { kind: target });
     },
     async saveReport(scope) {
       if (browser === null) return saveByApp({ kind: 'report', scope });

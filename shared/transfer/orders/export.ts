@@ -2,7 +2,7 @@
 import type { Order, Shop } from '../../domain/model.ts';
 import { type Amount, type LineSummary, summariseOrder } from '../../domain/orders/summary.ts';
 import { settingsOf } from '../../domain/settings/schema.ts';
-import { byId } from '../../domain/text.ts';
+import { byId, type Id } from '../../domain/text.ts';
 import { BYTE_ORDER_MARK, writeCsv } from '../csv.ts';
 import { formatTimestamp } from '../sheets/dates.ts';
 
@@ -48,12 +48,13 @@ const isIncomplete = (amount: Amount | undefined) => amount?.complete === false;
  * Yields the file's lines: one per line of an order, oldest order first. An order's totals are only in its first row, so
  * that a column can be added up. Unknown values are empty.
  */
-export function* writeOrders(shop: Shop, orders: Iterable<Order> = shop.orders.values()): Generator<string, undefined> {
+export function* writeOrders(shop: Shop, ids: Iterable<Id> = shop.orders.keys()): Generator<string, undefined> {
   const columns = columnsOf(settingsOf(shop).currency);
   const cells = Object.values(columns);
   yield BYTE_ORDER_MARK;
   yield* writeCsv([Object.keys(columns)]);
-  for (const order of [...orders].sort((a, b) => a.createdAt - b.createdAt || byId(a.id, b.id))) {
+  const orders = [...ids].flatMap((id) => shop.orders.get(id) ?? []);
+  for (const order of orders.sort((a, b) => a.createdAt - b.createdAt || byId(a.id, b.id))) {
     const summary = summariseOrder(shop, order);
     const rows = summary.lines.map((part, n): Row => ({ order, part, totals: n === 0 ? summary : null }));
     yield* writeCsv(rows.map((row) => cells.map((cell) => String(cell(row) ?? ''))));

@@ -1,0 +1,60 @@
+/** What orders need. One pass over the table finds the active ones; delivered orders cost nothing more. */
+import type { Order, Shop } from '../domain/model.ts';
+import { bySku } from '../domain/orders/keys.ts';
+import { isPersonalisedSku } from '../domain/orders/personalised.ts';
+import { hasUnknownSku, isActive, missingParts } from '../domain/orders/schema.ts';
+import { byId, type Id } from '../domain/text.ts';
+import { about, type AttentionItem, type ItemOf, type Named, SHOP, type Subject } from './item.ts';
+import type { AttentionPlan } from './plan.ts';
+
+const named = ({ id, customer }: Order): Named => ({ id, name: customer });
+const subjectOf = (order: Order): Subject => ({ type: 'order', ...named(order) });
+
+export function orderItems(shop: Shop, plan: AttentionPlan): AttentionItem[] {
+  const active: Order[] = [];
+  for (const order of shop.orders.values()) if (isActive(order)) active.push(order);
+  active.sort((a, b) => a.createdAt - b.createdAt || byId(a.id, b.id));
+  const ready = active.filter(({ state }) => state === 'ready').map(named);
+  return [
+    ...unknownSkuItems(active),
+    ...active.flatMap(missingItems),
+    ...lateItems(shop, plan),
+    ...(ready.length === 0
+      ? []
+      : [{ ...about('readyOrders', 'notice', SHOP), action: 'openOrders', orders: ready } as const]),
+  ];
+}
+
+/** One item per SKU, since one product settles every order that waits for it. */
+function unknownSkuItems(orders: readonly Order[]): Iterable<AttentionItem> {
+  const items = new Map<string, ItemOf<'unknownSku'>>();
+  for (const order of orders)
+    for (const { sku, name } of order.lines.filter(hasUnknownSku)) {
+      const id = `unknownSku/${bySku(sku)}`;
+      const item = items.get(id) ?? {
+        ...about('unknownSku', 'task', SHOP),
+        ...{ id, sku, name, personalised: isPersonalisedSku(sku), orders: [] },
+        action: 'chooseProduct',
+      };
+      if (item.orders.at(-1)?.id !== order.id) item.orders.push(named(order));
+      items.set(id, item);
+    }
+  return items.values();
+}
+
+function missingItems(order: Order): AttentionItem[] {
+  const count = order.items.reduce((sum, item) => sum + missingParts(order, item), 0);
+  return count === 0 ? [] : [{ ...about('missingParts', 'task', subjectOf(order)), action: 'requeue', count }];
+}
+
+/** An order is as late as its latest job. */
+function lateItems(shop: Shop, { late }: AttentionPlan): Iterable<AttentionItem> {
+  const items = new Map<Id, ItemOf<'lateOrder'>>();
+  for (const { job: id, lateMs } of late ?? []) {
+    const job = shop.jobs.get(id);
+    const order = job?.completedAt === null ? shop.orders.get(job.order ?? '') : undefined;
+    if (order?.state !== 'open' || (items.get(order.id)?.lateMs ?? -1) > (lateMs ?? 0)) continue;
+    items.set(order.id, { ...about('lateOrder', 'task', subjectOf(order)), action: 'openOrder', lateMs });
+  }
+  return items.values();
+}
