@@ -66,11 +66,13 @@ export function toMessage(event: Event, shop: string, language: Language): Messa
 
 function describe(translator: Translator, { type, data }: Event): string {
   const { t, roundedWeight } = translator;
-  const { printer, job, print, spool, task, item } = data;
+  const { printer, job, order, print, spool, task, item } = data;
   const name = printer?.name ?? '';
   if (item?.kind === 'readOnly') return t('channels.messages.readOnly', { name: item.subject.name });
   if (type === 'printer.attention' || type === 'shop.attention')
     return item ? formatHeadline(translator, item) : name;
+  if (type === 'order.ready')
+    return t('channels.messages.order.ready', { number: order?.id ?? '', name: order?.customer ?? '' });
   const located = (subject: string) =>
     printer ? t('channels.messages.onPrinter', { subject, name }) : subject;
   const file = job?.file || print?.name || t('history.unnamed');

@@ -6,6 +6,7 @@ import { ROLE_PERMISSIONS } from '../domain/access/permissions.ts';
 import type { CommandInput } from '../domain/commands.ts';
 import { clearPlate, fileJob, reportsOf, tray } from '../domain/testing/connected.ts';
 import { automaticShop, dispatch, endAs } from '../domain/testing/dispatch.ts';
+import { BOX, LID, order, OrderShop, product } from '../domain/testing/orders.ts';
 import { job, printer, ShopFixture, spool } from '../domain/testing/shop-fixture.ts';
 import { ENGLISH } from '../i18n/translator.ts';
 import { ITEM_SCHEMAS } from './item.ts';
@@ -225,4 +226,39 @@ it("lists the shop's own trouble", () => {
     'Shed: Disk full',
     'Notifications failing',
   ]);
+});
+
+describe('orders', () => {
+  const orderShop = () => new OrderShop().do(ALWAYS_STAFFED, { type: 'spool.move', id: 'S1', printer: 'P1' });
+  const ofOrders = (shop: ShopFixture) => list(shop).filter(({ subject }) => subject.type !== 'printer');
+  const words = (shop: ShopFixture) =>
+    ofOrders(shop).map((item) => `${formatHeadline(ENGLISH, item)} | ${formatItem(ENGLISH, item).detail}`);
+  const lids = (sku: string) => ({ sku, quantity: 1, name: 'Jar lid' });
+
+  it('lists an unknown SKU once for all its orders, until a product has it', () => {
+    const shop = orderShop().do(
+      order('A', [lids('LID'), lids('LID')]),
+      order('B', [lids('lid')], { customer: 'Zed' }),
+      order('C', [lids('LID'), lids('OTHER')]),
+      { type: 'order.cancel', id: 'C' },
+    );
+    expect(words(shop)).toEqual(['Unknown SKU | LID · Jar lid · Ada and Zed']);
+    expect(words(shop.do(product()))).toEqual([]);
+  });
+
+  it('lists parts that no job will print, and then the order that is ready', () => {
+    const shop = orderShop().do(order('A', [{ fileId: LID, quantity: 3 }]), { type: 'job.cancel', id: 'J-0001' });
+    expect(words(shop)).toEqual(['Ada: 3 parts missing | No job will print them.']);
+    expect(words(shop.do({ type: 'order.requeue', id: 'A' }))).toEqual([]);
+    expect(words(shop.printPlates('J-0002'))).toEqual(['1 order to deliver | Ada']);
+    expect(words(shop.do({ type: 'order.deliver', id: 'A' }))).toEqual([]);
+  });
+
+  it('lists a late order once, apart from other late jobs', () => {
+    const shop = orderShop();
+    const due = { dueAt: shop.now + 60_000 };
+    const lines = [LID, BOX].map((fileId) => ({ fileId, quantity: 1 }));
+    shop.do(order('A', lines, due), job('Own', { ...due, estimateSeconds: 600 }));
+    expect(ofOrders(shop)).toMatchObject([{ id: 'lateOrder/A' }, { id: 'late', jobs: [{ id: 'Own' }] }]);
+  });
 });

@@ -14,6 +14,12 @@ const EXAMPLES: FileIssueParams = {
   ...{ empty: {}, workbook: {}, notText: {}, damagedJson: {}, notJson: {}, unknownJson: {} },
   ...{ notExport: {}, newerExport: {}, noHistory: {}, idConflict: {} },
   filamentExists: { id: 'F-1' },
+  ...{ etsySummary: {}, personalColumn: {}, notQuantity: {}, notPrice: {}, rowCutShort: {}, roundedNumber: {} },
+  ...{ orderConflict: { line: 4 }, orderDiffers: { number: '#1001', id: 'O-1' } },
+  ...{ partlyRefunded: { number: '#1' }, buyerMessage: { number: '#1' }, personalised: { number: '#1' } },
+  ...{ otherCurrency: { currency: 'GBP' }, unknownSku: { sku: 'LID' } },
+  orderSkipped: { number: '#1001', reason: 'unpaid', id: 'O-1' },
+  lineSkipped: { number: '#1001', reason: 'notPhysical' },
   skipped: { issue: { code: 'missing', params: {} } },
   ...{
     unknownTable: {},
@@ -85,7 +91,7 @@ const ISSUES = Object.entries(EXAMPLES).map(
 /** Returns the parameter values that appear verbatim in the message. */
 const verbatimValues = (params: object) =>
   Object.entries(params).flatMap(([name, value]) =>
-    ['unit', 'of'].includes(name) || typeof value === 'object' ? [] : [String(value)],
+    ['unit', 'of', 'reason'].includes(name) || typeof value === 'object' ? [] : [String(value)],
   );
 
 describe.each(LANGUAGES)('formatFileIssue in %s', (language) => {

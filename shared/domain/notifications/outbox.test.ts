@@ -4,6 +4,7 @@ import { fuzzRuns } from '../../testing/depth.ts';
 import type { InternalCommand, SingleInput } from '../commands.ts';
 import { commandLogs } from '../testing/commands.ts';
 import { CONNECTED_SETUP, connectedLogs, fileJob, reportsOf } from '../testing/connected.ts';
+import { BOX, order, OrderShop } from '../testing/orders.ts';
 import { token } from '../testing/people.ts';
 import { job, printer, ShopFixture, spool } from '../testing/shop-fixture.ts';
 import { ChannelSettings, EVENT_TYPES, MAX_BACKLOG, NewEvent } from './schema.ts';
@@ -43,6 +44,13 @@ it('follows a job, and ignores refusals and undo', () => {
     'job.finished',
   ]);
   expect(new Set(eventsOf(shop).map(({ id }) => id)).size).toBe(5);
+});
+
+it('says once that an order is ready', () => {
+  const shop = new OrderShop().do(save({ events: ['order.ready'] }), order('O', [{ fileId: BOX, quantity: 2 }]));
+  expect(eventsOf(shop.printPlates('J-0001'))).toEqual([]);
+  shop.printPlates('J-0001').do({ type: 'order.edit', id: 'O', note: 'x' }, { type: 'order.deliver', id: 'O' });
+  expect(eventsOf(shop.undo())).toMatchObject([{ data: { order: { id: 'O', customer: 'Ada' } } }]);
 });
 
 it.each([{ type: 'job.fail' }, { type: 'job.finish', badParts: 1 }] as const)(

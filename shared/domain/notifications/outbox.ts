@@ -1,6 +1,6 @@
 /** Queues events in the same log entry as the change that caused them, so that none can be lost in between. */
 import { isLow } from '../filaments/stock.ts';
-import type { Job, Print, Spool } from '../model.ts';
+import type { Job, Order, Print, Spool } from '../model.ts';
 import { worstSource } from '../prints/figures.ts';
 import { printName } from '../prints/names.ts';
 import { usageQuestions } from '../prints/questions.ts';
@@ -25,7 +25,7 @@ export function trimBacklog(draft: Draft, channel: Channel, position: number): C
   return { ...channel, head };
 }
 
-const BULK_TYPES: readonly EventType[] = ['job.created', 'job.pending', 'maintenance.due'];
+const BULK_TYPES: readonly EventType[] = ['job.created', 'job.pending', 'order.ready', 'maintenance.due'];
 const MAX_SEPARATE_EVENTS = 5;
 
 /** Replaces many events of one type with the first. An import would use up a chat's rate limit, and delay its alerts. */
@@ -83,6 +83,7 @@ export function eventsIn(draft: Draft): readonly NewEvent[] {
     if (entity === null) continue;
     if (table === 'prints') prints.push(...printEvents(draft, entity));
     if (table === 'jobs') consequences.push(...jobEvents(draft.original(table, entity.id), entity));
+    if (table === 'orders') consequences.push(...orderEvents(draft.original(table, entity.id), entity));
     if (table === 'spools') consequences.push(...spoolEvents(draft, entity));
   }
   // A job is done on the printer that made its last copy.
@@ -151,6 +152,12 @@ function jobEvents(before: Job | undefined, job: Job): readonly NewEvent[] {
     if (job.approval === 'pending' && before?.approval !== 'pending') types.push('job.pending');
   } else if (job.status === 'Done' && before?.completedAt === null) types.push('job.finished');
   return types.map((type) => ({ type, data: { job: summariseJob(job) } }));
+}
+
+/** Undoing a delivery makes an order ready too, but that is no news. */
+function orderEvents(before: Order | undefined, { id, customer, externalId, state }: Order): readonly NewEvent[] {
+  const isNewlyReady = state === 'ready' && (before?.state ?? 'open') === 'open';
+  return isNewlyReady ? [{ type: 'order.ready', data: { order: { id, customer, externalId } } }] : [];
 }
 
 function spoolEvents(draft: Draft, spool: Spool): readonly NewEvent[] {

@@ -18,6 +18,7 @@ export const EVENT_TYPES = [
   'job.created',
   'job.pending',
   'job.finished',
+  'order.ready',
   'spool.low',
   'printer.attention',
   'shop.attention',
@@ -44,6 +45,7 @@ const EventData = z
       /** Of `usedMg`. Null while it is running. */
       source: Source.nullable(),
     }),
+    order: z.object({ id: z.string(), customer: z.string(), externalId: z.string().nullable() }),
     questions: z.array(z.enum(USAGE_QUESTIONS)),
     /** The print had already ended when it was first seen. */
     late: z.literal(true),

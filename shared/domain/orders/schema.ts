@@ -10,9 +10,10 @@ export type OrderState = (typeof ORDER_STATES)[number];
 
 export const MAX_ORDER_LINES = 100;
 export const MAX_PRODUCT_PARTS = 20;
+export const MAX_SKU = 80;
 
 /** Compared without regard to letter case. */
-export const Sku = requiredLine(80);
+export const Sku = requiredLine(MAX_SKU);
 export const Name = requiredLine(255);
 export const Colour = requiredLine(80);
 export const Stock = z

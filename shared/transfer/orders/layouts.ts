@@ -5,7 +5,8 @@
 import { fileMessage } from '../../contract/file-issues.ts';
 import type { OrderPreset } from '../../contract/files.ts';
 import { fail, ok } from '../sheets/cell-format.ts';
-import { amount, type Codec, nonEmptyText, timestamp, yesNo } from '../sheets/codecs.ts';
+import { amount, type Codec, nonEmptyText, yesNo } from '../sheets/codecs.ts';
+import { parseDate } from '../sheets/dates.ts';
 import { headerKey } from '../sheets/headers.ts';
 import type { TableLayout } from '../sheets/sheet.ts';
 
@@ -67,6 +68,11 @@ const status: Reader = {
   },
 };
 
+const dueDate: Reader = {
+  quantity: 'date',
+  read: (cell, format) => (cell === '' ? ok(undefined) : parseDate(cell, 'end', format)),
+};
+
 const filledIn: Reader = { read: (cell) => ok(/^(?:|no|nein|false|0)$/i.test(cell) ? undefined : true) };
 
 /** Does not quote a bad cell, because a row whose cells have shifted may have an address in it. */
@@ -87,7 +93,7 @@ const COLUMNS: Readonly<Record<keyof OrderRow, readonly [header: string, Reader]
   order: ['Order', nonEmptyText],
   customer: ['Customer', nonEmptyText],
   recipient: ['Recipient', nonEmptyText],
-  dueAt: ['Due', timestamp('end')],
+  dueAt: ['Due', dueDate],
   note: ['Note', nonEmptyText],
   sku: ['SKU', nonEmptyText],
   item: ['Item', nonEmptyText],

@@ -56,7 +56,7 @@ export const yesNo: Codec<boolean> = {
   },
 };
 
-export const timestamp = (edge: DayEdge): Codec<number> => ({
+const timestamp = (edge: DayEdge): Codec<number> => ({
   quantity: 'date',
   write: formatTimestamp,
   read: (cell, format) => parseDate(cell, edge, format),

@@ -1,0 +1,237 @@
+import { describe, expect, it } from 'vitest';
+import type { ImportOptions } from '../../contract/files.ts';
+import { drain } from '../../domain/steps.ts';
+import { BOX, LID, order, OrderShop, product } from '../../domain/testing/orders.ts';
+import { detectFormat } from '../detect-format.ts';
+import { exportShop } from '../export.ts';
+import { planFileSteps } from '../import-file.ts';
+import { etsyCsv, PRIVATE, shopifyCsv } from '../testing/order-files.ts';
+import { writeOrders } from './export.ts';
+
+const newShop = () => new OrderShop().do({ type: 'settings.edit', currency: 'EUR' }, product());
+
+function run(shop: OrderShop, csv: string, options?: ImportOptions) {
+  const plan = drain(planFileSteps('orders', new TextEncoder().encode(csv), shop, options));
+  if (plan.commands.length > 0) shop.do({ type: 'batch', commands: plan.commands });
+  const texts = (notes: typeof plan.errors) =>
+    notes.map(({ line, column, message }) => [line, column, message].filter(Boolean).join(': '));
+  return { ...plan, errors: texts(plan.errors), warnings: texts(plan.warnings) };
+}
+
+const ordersOf = (shop: OrderShop) =>
+  [...shop.orders.values()].map(({ externalId, customer, lines }) => [
+    externalId,
+    customer,
+    ...lines.map(({ quantity, sku, priceCents }) => `${quantity} ${sku} ${priceCents}`),
+  ]);
+
+describe('detection', () => {
+  it.each([
+    [shopifyCsv({}), 'orders'],
+    [etsyCsv({}), 'orders'],
+    ['Order,Customer,SKU,Quantity,Material,Colour\n', 'orders'],
+    ['Bestellnummer;Artikel;Menge\n', 'orders'],
+    ['File,Weight,Quantity,Customer,Order,SKU,Material,Colour\n', 'jobs'],
+    ['Order number,SKU,Qty,Material,Colour,Remaining\n', 'spools'],
+  ])('recognises file %#', (csv, kind) => {
+    expect(detectFormat(csv)).toEqual({ kind, sure: true });
+  });
+
+  it("says which file to download instead of Etsy's list of orders", () => {
+    const csv = 'Sale Date,Order ID,Buyer User ID,Full Name,Number of Items,SKU\n01/02/27,1,g,Grace,3,"A,B"\n';
+    expect(detectFormat(csv).kind).toBe('orders');
+    expect(run(newShop(), csv).errors).toEqual([expect.stringContaining('“Order Items”')]);
+  });
+});
+
+describe('Shopify', () => {
+  it('groups rows into orders, oldest first, and queues their parts', () => {
+    const shop = newShop();
+    const csv = shopifyCsv(
+      { Name: '#1000', 'Billing Name': '' },
+      { Name: '#999', 'Lineitem quantity': '6' },
+      { Name: '#1000', 'Lineitem sku': 'lid', 'Lineitem price': '1,204.00' },
+    );
+    expect(run(shop, csv)).toMatchObject({ preset: 'shopify', errors: [], warnings: [] });
+    expect(ordersOf(shop)).toEqual([
+      ['shopify:#999', 'Ada Lovelace', '6 LID 450'],
+      ['shopify:#1000', 'Charles Babbage', '1 LID 450', '1 lid 120400'],
+    ]);
+    expect(shop.order('O-0001')).toMatchObject({ wanted: 6, openJobs: [{ copies: 2 }] });
+  });
+
+  it.each([
+    [{ 'Cancelled at': '2027-01-02 11:00:00 +0100' }, 'is cancelled'],
+    [{ 'Financial Status': 'voided' }, 'is cancelled'],
+    [{ 'Financial Status': 'refunded' }, 'is refunded'],
+    [{ 'Financial Status': 'pending' }, 'is not paid'],
+    [{ 'Fulfillment Status': 'fulfilled' }, 'has been shipped'],
+  ])('skips every row of an order with %o', (cells, reason) => {
+    const plan = run(newShop(), shopifyCsv(cells, {}));
+    expect(plan).toMatchObject({ commands: [], errors: [], warnings: [`2: skipped: #1001 ${reason}`] });
+  });
+
+  it('skips single lines, and points out refunds, notes and another currency', () => {
+    const shop = newShop();
+    const csv = shopifyCsv(
+      { 'Fulfillment Status': 'partial', 'Financial Status': 'partially_refunded', Notes: 'x', Currency: 'GBP' },
+      { 'Lineitem fulfillment status': 'fulfilled' },
+      { 'Lineitem name': 'Tip', 'Lineitem sku': '', 'Lineitem requires shipping': 'false' },
+    );
+    expect(run(shop, csv).warnings).toEqual([
+      '2: Currency: prices are in GBP and are not converted',
+      '2: Financial Status: #1001 is partly refunded: check its quantities',
+      expect.stringContaining('2: Notes: #1001 has a note'),
+      '3: skipped: this line of #1001 has been shipped',
+      '4: skipped: this line of #1001 needs no shipping',
+    ]);
+    expect(ordersOf(shop)).toEqual([['shopify:#1001', 'Ada Lovelace', '1 LID 450']]);
+  });
+
+  it('imports unpaid orders if their column is ignored', () => {
+    const columns = [{ header: 'Financial Status', field: null }];
+    expect(run(newShop(), shopifyCsv({ 'Financial Status': 'pending' }), { columns }).creates).toHaveLength(1);
+  });
+});
+
+describe('importing again', () => {
+  it('adds only new orders, even after a cancellation, and keeps sources apart', () => {
+    const shop = newShop();
+    run(shop, shopifyCsv({ Name: '3001' }));
+    shop.do({ type: 'order.cancel', id: 'O-0001' });
+    const plan = run(shop, shopifyCsv({ Name: '3002' }, { Name: '3001' }));
+    expect(plan).toMatchObject({ same: [{ line: 3, id: 'O-0001' }], creates: [{ line: 2 }], warnings: [] });
+    run(shop, etsyCsv({}));
+    expect(ordersOf(shop).map(([id]) => id)).toEqual(['shopify:3001', 'shopify:3002', 'etsy:3001']);
+  });
+
+  it.each([
+    [{ 'Lineitem quantity': '2' }, /imported as O-0001, which has other details/],
+    [{ 'Billing Name': 'Another Shop' }, /imported as O-0001, which has other details/],
+    [{ 'Financial Status': 'refunded' }, /is refunded, but O-0001 is still open/],
+  ])('changes nothing, but warns of %o', (cells, warning) => {
+    const shop = newShop();
+    run(shop, shopifyCsv({}));
+    expect(run(shop, shopifyCsv(cells))).toMatchObject({ commands: [], warnings: [expect.stringMatching(warning)] });
+  });
+});
+
+describe('Etsy', () => {
+  it('skips shipped and unpaid orders, and lists shipped ones last', () => {
+    const shop = newShop();
+    const csv = etsyCsv({ 'Order ID': '1', 'Date Shipped': '01/03/2027' }, { 'Order ID': '2', 'Date Paid': '' }, {});
+    expect(run(shop, csv).warnings).toEqual(['3: skipped: 2 is not paid', '2: skipped: 1 has been shipped']);
+    expect(ordersOf(shop)).toEqual([['etsy:3001', 'Grace Hopper', '1 LID 450']]);
+  });
+
+  it('holds a variation until a person has said what it is, and then remembers it', () => {
+    const shop = newShop();
+    expect(run(shop, etsyCsv({ Variations: 'Size:Large' })).warnings).toEqual([
+      '2: “LID (Size:Large)” is not a known product: it will wait in Today',
+    ]);
+    expect(shop.openJobs()).toEqual([]);
+    shop.do({ type: 'product.edit', id: 'PD', aliases: ['LID (Size:Large)'] });
+    expect(run(shop, etsyCsv({ 'Order ID': '2', Variations: 'Size:Large' })).warnings).toEqual([]);
+    expect(shop.order('O-0002').wanted).toBe(1);
+  });
+
+  it.each([
+    ['BOX-XL', 'Size:XL,Colour:black', 1],
+    ['BOX-XL', 'Size:L', 0],
+    ['BOX-XL', 'Colour:Red', 0],
+    ['LID', 'Personalization:Not requested on this item.', 1],
+    ['LID', 'Personalization:Ada, with love', 0],
+  ])('takes %s with %s for the product: %i', (SKU, Variations, wanted) => {
+    const parts = [{ fileId: BOX, colour: 'Black', quantity: 1 }];
+    const shop = newShop().do(product({ id: 'B', sku: 'BOX-XL', parts }));
+    run(shop, etsyCsv({ SKU, Variations }));
+    expect(shop.order('O-0001').wanted).toBe(wanted);
+  });
+
+  it('holds every personalised line, whatever was chosen for an earlier one', () => {
+    const shop = newShop();
+    run(shop, etsyCsv({ Variations: 'Personalization:Ada' }));
+    shop.do({ type: 'product.edit', id: 'PD', aliases: [...shop.order('O-0001').unknownSkus] });
+    const plan = run(shop, etsyCsv({ 'Order ID': '2', Variations: 'Personalization:Ada' }));
+    expect(plan.warnings).toEqual(['2: this line of 2 is personalised: it will wait in Today']);
+    expect(shop.order('O-0002').openJobs).toEqual([]);
+  });
+
+  it('tells lines without a SKU apart by their names, however long', () => {
+    const shop = newShop();
+    const title = 'Articulated dragon, '.repeat(6);
+    run(shop, etsyCsv(...['red', 'blue', 'red'].map((end) => ({ SKU: '', 'Item Name': title + end }))));
+    expect(shop.order('O-0001').unknownSkus).toHaveLength(2);
+    expect(shop.order('O-0001').lines[1]?.line.name).toBe(`${title}blue`);
+  });
+});
+
+describe('bad rows', () => {
+  it.each([
+    [{ 'Lineitem quantity': 'two' }, '4: Lineitem quantity: must be a whole number'],
+    [{ 'Lineitem quantity': '0' }, '4: Lineitem quantity: must be at least 1'],
+    [{ 'Lineitem quantity': '' }, '4: Lineitem quantity: is missing'],
+    [{ 'Lineitem price': '-1' }, '4: Lineitem price: must not be negative'],
+    [{ 'Lineitem sku': '', 'Lineitem name': '' }, '4: Lineitem sku: is missing'],
+    [{ 'Lineitem sku': 'x'.repeat(81) }, '4: Lineitem sku: must be at most 80 characters'],
+    [{ 'Billing Name': 'Someone Else' }, '4: Billing Name: differs from line 3'],
+    [{ 'Financial Status': 'mislaid' }, '4: Financial Status: must be one of'],
+    [{ Name: '' }, '4: Name: is missing'],
+    [{ Name: '3.93512E+09' }, '4: Name: a spreadsheet has rounded this number'],
+  ])('names %o, and imports nothing', (cells, error) => {
+    const plan = run(newShop(), shopifyCsv({ Name: '#1' }, {}, cells));
+    expect(plan).toMatchObject({ commands: [], errors: [expect.stringContaining(error)] });
+  });
+
+  it('refuses a file that was cut off before a SKU', () => {
+    expect(run(newShop(), etsyCsv({}, {}).slice(0, -8)).errors).toEqual([expect.stringMatching(/^3: the row ends/)]);
+  });
+});
+
+describe('personal details', () => {
+  it.each([
+    shopifyCsv({ Notes: 'Leave it at 1 Secret Lane' }, { Name: '#2', 'Billing Name': 'secret@example.com' }),
+    shopifyCsv({ 'Lineitem quantity': '1 Secret Lane' }, { 'Lineitem price': '+44 5550142 99' }),
+    etsyCsv({ Variations: 'Size:S,Personalization:Rex,\n1 Secret Lane' }, { Variations: 'Tag text:Rex 5550142' }),
+    'Order,SKU,Qty,Address,E-Mail,Telefon,Deliver to\n1,LID,1,Secret,secret@a.de,5550142,Secret Lane\n',
+  ])('keeps them out of the plan and the shop: file %#', (csv) => {
+    const shop = newShop();
+    const plan = run(shop, csv);
+    expect(csv).toMatch(PRIVATE);
+    expect(plan.creates.length + plan.errors.length).toBeGreaterThan(0);
+    expect(JSON.stringify(plan) + [...exportShop(shop)].join('')).not.toMatch(PRIVATE);
+  });
+
+  it.each(['Email', 'Shipping Street', 'Billing Zip', 'Phone', 'Payment Reference'])('refuses to map %s', (header) => {
+    const plan = run(newShop(), shopifyCsv({}), { columns: [{ header, field: 'note' }] });
+    expect(plan.errors).toEqual([`1: ${header}: addresses, contact and payment details cannot be imported`]);
+    expect(plan.columns.map((column) => column.header)).not.toContain(header);
+  });
+});
+
+describe('the plain format', () => {
+  it("reads a German sheet with a mapped column, and takes the product's price by default", () => {
+    const shop = newShop();
+    const csv = 'Nr;Kunde;SKU;Menge;Preis;Termin\n7;Zed;LID;2;3,50;18.03.2027\n7;;LID;1;;\n';
+    expect(run(shop, csv, { columns: [{ header: 'Nr', field: 'order' }] }).errors).toEqual([]);
+    expect(ordersOf(shop)).toEqual([['7', 'Zed', '2 LID 350', '1 LID 500']]);
+    expect(shop.order('O-0001').dueAt).toBeGreaterThan(Date.parse('2027-03-18T12:00Z'));
+  });
+
+  it('exports figures and no formulas, and recognises its own export', () => {
+    const shop = newShop().do(
+      order('A', [{ fileId: LID, quantity: 4, priceCents: 300 }, { fileId: BOX, quantity: 1, priceCents: 800 }]),
+      order('B', [{ sku: 'NEW', quantity: 2 }], { customer: '=cmd()', externalId: 'shopify:#1' }),
+    );
+    const csv = [...writeOrders(shop.printPlates('J-0001'))].join('');
+    const rows = csv.trimEnd().split('\r\n').map((row) => row.split(','));
+    const column = (name: string) => rows.slice(1).map((row) => row[rows[0]?.indexOf(name) ?? -1]);
+    expect(column('Customer')).toEqual(['Ada', 'Ada', "'=cmd()"]);
+    expect(column('Good parts')).toEqual(['4', '0', '0']);
+    expect(column('Order price')).toEqual(['20.00', '', '']);
+    expect(column('Order cost')).toEqual(['2.00', '', '0.00']);
+    expect(column('Order margin')).toEqual(['16.00', '', '']);
+    expect(detectFormat(csv)).toEqual({ kind: 'orders', sure: true });
+    expect(run(shop, csv)).toMatchObject({ commands: [], errors: [], warnings: [], same: [{ id: 'A' }, { id: 'B' }] });
+  });
+});
