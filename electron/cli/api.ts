@@ -10,7 +10,13 @@ import {
   PrinterList,
   type PrinterRow,
 } from '../../shared/contract/v1.ts';
-import type { DateOrder, DecimalMark, ExportName, FileKind } from '../../shared/contract/files.ts';
+import {
+  type DateOrder,
+  type DecimalMark,
+  exportPath,
+  type ExportTarget,
+  type FileKind,
+} from '../../shared/contract/files.ts';
 import { ImportResponse } from '../../shared/contract/imports.ts';
 import {
   type MembershipAction,
@@ -60,7 +66,7 @@ export type ShopApi = Readonly<{
   leader: () => Promise<LeaderResponse>;
   peers: () => Promise<PeersResponse>;
   /** Returns one table as CSV, or everything as JSON. */
-  exportFile: (name: ExportName | 'activity', consistency: 'linearizable' | 'local') => Promise<string>;
+  exportFile: (name: ExportTarget | 'activity', consistency: 'linearizable' | 'local') => Promise<string>;
   /** Dry run of `importFile`. */
   previewImport: (settings: ImportSettings, file: Uint8Array) => Promise<ImportResponse>;
   /** Imports a file, or nothing if it has errors. */
@@ -96,9 +102,10 @@ export function createShopApi({
 }: RestClient): ShopApi {
   return {
     exportFile: (name, consistency) =>
-      name === 'everything'
-        ? text(`/api/v2/export?consistency=${consistency}`, EXPORT_PREFIX.json)
-        : text(`/api/v2/export/${name}?consistency=${consistency}`, EXPORT_PREFIX.csv),
+      text(
+        `/api/v2/${exportPath(name)}?consistency=${consistency}`,
+        EXPORT_PREFIX[name === 'everything' ? 'json' : 'csv'],
+      ),
     previewImport: (settings, file) =>
       query({ method: 'POST', path: importPath(settings, true), file }, ImportResponse),
     importFile: (settings, file) =>

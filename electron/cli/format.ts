@@ -98,6 +98,9 @@ export function formatList<Row>(
 
 export const formatGrams = (mg: number): string => `${mg / 1_000} g`;
 
+export const formatPrice = (cents: number | null): string =>
+  cents === null ? NONE : (cents / 100).toFixed(2);
+
 export const formatSize = (bytes: number): string =>
   bytes < 1_000_000 ? `${Math.ceil(bytes / 1_000)} kB` : `${(bytes / 1_000_000).toFixed(1)} MB`;
 

@@ -14,6 +14,8 @@ import { addMemberCommands } from './commands/members.ts';
 import { addFilamentCommands, addSpoolCommands } from './commands/filament.ts';
 import { addJobCommands, withStatusLabels } from './commands/jobs.ts';
 import { addLibraryCommands } from './commands/library.ts';
+import { addOrderCommands } from './commands/orders.ts';
+import { addProductCommands } from './commands/products.ts';
 import { addPrinterCommands } from './commands/printers.ts';
 import { addPrintCommands } from './commands/prints.ts';
 import { addDispatchCommands } from './commands/dispatch.ts';
@@ -139,6 +141,8 @@ function buildProgram({ env, stdin, stdout, stderr, interruption }: CliEnvironme
   addFilamentCommands(program, context);
   addSpoolCommands(program, context);
   addJobCommands(program, context);
+  addOrderCommands(program, context);
+  addProductCommands(program, context);
   addPrintCommands(program, context);
   addTodayCommand(program, context);
   addLibraryCommands(program, context);

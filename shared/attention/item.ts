@@ -171,17 +171,28 @@ export const ITEM_SCHEMAS = [
     plateIndex: z.int(),
     missing: z.array(z.enum(['material', 'weightMg'])),
   }),
-  item('unknownSku', ['chooseProduct'], 'Orders ask for a SKU that no product has. Nothing is printed for it.', {
-    sku: z.string(),
-    name: z.string().meta({ description: 'What the first order calls it.' }),
-    personalised: z.boolean().meta({ description: 'The buyer has asked for a text or design of their own.' }),
-    orders: z.array(Named),
+  item(
+    'unknownSku',
+    ['chooseProduct'],
+    'Orders ask for a SKU that no product has. Nothing is printed for it.',
+    {
+      sku: z.string(),
+      name: z.string().meta({ description: 'What the first order calls it.' }),
+      personalised: z
+        .boolean()
+        .meta({ description: 'The buyer has asked for a text or design of their own.' }),
+      orders: z.array(Named),
+    },
+  ),
+  item('missingParts', ['requeue'], 'An order lacks parts that no job is going to print.', {
+    count: z.int(),
   }),
-  item('missingParts', ['requeue'], 'An order lacks parts that no job is going to print.', { count: z.int() }),
   item('lateOrder', ['openOrder'], 'An order is late, or is expected to be.', {
     lateMs: z.number().nullable().meta({ description: 'At least. Null if it is not known.' }),
   }),
-  item('late', ['openJobs'], 'Jobs without an order that are late, or are expected to be.', { jobs: z.array(Named) }),
+  item('late', ['openJobs'], 'Jobs without an order that are late, or are expected to be.', {
+    jobs: z.array(Named),
+  }),
   item('unfit', ['openJobs'], 'Jobs that fit no printer.', { jobs: z.array(Named) }),
   item('readyOrders', ['openOrders'], 'Orders that are ready to deliver.', { orders: z.array(Named) }),
   item('staffedHours', ['setHours'], 'The forecast assumes that someone is always there.', {}),

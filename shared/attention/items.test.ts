@@ -247,7 +247,10 @@ describe('orders', () => {
   });
 
   it('lists parts that no job will print, and then the order that is ready', () => {
-    const shop = orderShop().do(order('A', [{ fileId: LID, quantity: 3 }]), { type: 'job.cancel', id: 'J-0001' });
+    const shop = orderShop().do(order('A', [{ fileId: LID, quantity: 3 }]), {
+      type: 'job.cancel',
+      id: 'J-0001',
+    });
     expect(words(shop)).toEqual(['Ada: 3 parts missing | No job will print them.']);
     expect(words(shop.do({ type: 'order.requeue', id: 'A' }))).toEqual([]);
     expect(words(shop.printPlates('J-0002'))).toEqual(['1 order to deliver | Ada']);

@@ -216,7 +216,13 @@ function formatOrderItem(
       const what = item.personalised || item.name.includes(item.sku) ? [item.name] : [item.sku, item.name];
       return [
         t(item.personalised ? 'attention.titles.personalised' : 'attention.titles.unknownSku'),
-        [...what.map(isolate), formatNames(translator, item.orders.map(({ name }) => name))].join(' · '),
+        [
+          ...what.map(isolate),
+          formatNames(
+            translator,
+            item.orders.map(({ name }) => name),
+          ),
+        ].join(' · '),
       ];
     }
     case 'missingParts':
@@ -229,7 +235,10 @@ function formatOrderItem(
     case 'readyOrders':
       return [
         t('attention.readyOrders', { count: item.orders.length }),
-        formatNames(translator, item.orders.map(({ name }) => name)),
+        formatNames(
+          translator,
+          item.orders.map(({ name }) => name),
+        ),
       ];
   }
 }

@@ -1,9 +1,10 @@
 /** What orders need. One pass over the table finds the active ones; delivered orders cost nothing more. */
+import { orderOutlook } from '../dispatch/order-outlook.ts';
 import type { Order, Shop } from '../domain/model.ts';
 import { bySku } from '../domain/orders/keys.ts';
 import { isPersonalisedSku } from '../domain/orders/personalised.ts';
 import { hasUnknownSku, isActive, missingParts } from '../domain/orders/schema.ts';
-import { byId, type Id } from '../domain/text.ts';
+import { byId } from '../domain/text.ts';
 import { about, type AttentionItem, type ItemOf, type Named, SHOP, type Subject } from './item.ts';
 import type { AttentionPlan } from './plan.ts';
 
@@ -18,7 +19,7 @@ export function orderItems(shop: Shop, plan: AttentionPlan): AttentionItem[] {
   return [
     ...unknownSkuItems(active),
     ...active.flatMap(missingItems),
-    ...lateItems(shop, plan),
+    ...active.flatMap((order) => lateItems(shop, order, plan)),
     ...(ready.length === 0
       ? []
       : [{ ...about('readyOrders', 'notice', SHOP), action: 'openOrders', orders: ready } as const]),
@@ -44,17 +45,15 @@ function unknownSkuItems(orders: readonly Order[]): Iterable<AttentionItem> {
 
 function missingItems(order: Order): AttentionItem[] {
   const count = order.items.reduce((sum, item) => sum + missingParts(order, item), 0);
-  return count === 0 ? [] : [{ ...about('missingParts', 'task', subjectOf(order)), action: 'requeue', count }];
+  return count === 0
+    ? []
+    : [{ ...about('missingParts', 'task', subjectOf(order)), action: 'requeue', count }];
 }
 
-/** An order is as late as its latest job. */
-function lateItems(shop: Shop, { late }: AttentionPlan): Iterable<AttentionItem> {
-  const items = new Map<Id, ItemOf<'lateOrder'>>();
-  for (const { job: id, lateMs } of late ?? []) {
-    const job = shop.jobs.get(id);
-    const order = job?.completedAt === null ? shop.orders.get(job.order ?? '') : undefined;
-    if (order?.state !== 'open' || (items.get(order.id)?.lateMs ?? -1) > (lateMs ?? 0)) continue;
-    items.set(order.id, { ...about('lateOrder', 'task', subjectOf(order)), action: 'openOrder', lateMs });
-  }
-  return items.values();
+function lateItems(shop: Shop, order: Order, { lateness }: AttentionPlan): AttentionItem[] {
+  const outlook = lateness && order.state === 'open' ? orderOutlook(shop, order, lateness) : null;
+  const cause = outlook?.obstacle?.code;
+  // These causes have items of their own.
+  if (!outlook?.late || cause === 'unknownSku' || cause === 'missing') return [];
+  return [{ ...about('lateOrder', 'task', subjectOf(order)), action: 'openOrder', lateMs: outlook.lateMs }];
 }

@@ -1,16 +1,20 @@
 /** The slow part of what needs a person. It changes seldom, so callers keep it between calls of `attentionItems`. */
 import { type Agenda, agenda, type Forecast, forecast } from '../dispatch/forecast.ts';
 import type { PlanInput } from '../dispatch/model.ts';
+import type { JobOutlooks } from '../dispatch/order-outlook.ts';
 import { productName } from '../contract/refusal-messages.ts';
 import { shortagesOf, stockOf } from '../domain/filaments/stock.ts';
 import type { ItemOf } from './item.ts';
 
 type LowStock = Pick<ItemOf<'stock'>, 'filaments' | 'shortages'>;
 
+/** The part of a forecast that says which jobs and orders are late. */
+export type Lateness = JobOutlooks & Pick<Forecast, 'late'>;
+
 /** Items that follow from a missing part are left out. */
 export type AttentionPlan = Readonly<{
   agenda?: Agenda | null | undefined;
-  late?: Forecast['late'] | null | undefined;
+  lateness?: Lateness | null | undefined;
   stock?: LowStock | null | undefined;
 }>;
 
@@ -28,20 +32,20 @@ export const hasDueJobs = ({ jobs }: Pick<PlanInput['shop'], 'jobs'>): boolean =
   [...jobs.values()].some(({ dueAt, completedAt }) => dueAt !== null && completedAt === null);
 
 /** Takes most of a plan's time. */
-export function* lateJobs(input: PlanInput): Generator<undefined, Forecast['late']> {
-  return hasDueJobs(input.shop) ? (yield* forecast(input)).late : [];
+export function* findLateness(input: PlanInput): Generator<undefined, Lateness> {
+  const { now } = input;
+  if (!hasDueJobs(input.shop)) return { jobs: new Map(), late: [], now };
+  const { jobs, late } = yield* forecast(input);
+  return { jobs, late, now };
 }
 
 /**
  * Yields often, so that the caller can run it in time slices.
- * @param late a recent result of `lateJobs`
+ * @param lateness a recent result of `findLateness`
  */
-export function* attentionPlan(
-  input: PlanInput,
-  late?: Forecast['late'],
-): Generator<undefined, AttentionPlan> {
+export function* attentionPlan(input: PlanInput, lateness?: Lateness): Generator<undefined, AttentionPlan> {
   return {
-    late: late ?? (yield* lateJobs(input)),
+    lateness: lateness ?? (yield* findLateness(input)),
     agenda: yield* agenda(input),
     stock: lowStock(input.shop),
   };

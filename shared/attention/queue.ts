@@ -25,7 +25,7 @@ export function queueItems(shop: Shop, plan: AttentionPlan, covered: ReadonlySet
     ...group(
       'late',
       'task',
-      plan.late?.map(({ job }) => job).filter((id) => shop.jobs.get(id)?.order === null),
+      plan.lateness?.late.map(({ job }) => job).filter((id) => shop.jobs.get(id)?.order === null),
     ),
     ...group('unfit', 'task', hasPrinters ? plan.agenda?.unfit : []),
     ...group('held', 'notice', held.every(({ id }) => covered.has(id)) ? [] : held.map(({ id }) => id)),

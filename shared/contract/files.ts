@@ -136,6 +136,12 @@ export function exportFileName(target: ExportTarget | 'activity'): string {
   return target === 'everything' ? 'printraft.json' : `${target}.csv`;
 }
 
+/** Where `/api/v2/` serves an export. */
+export function exportPath(target: ExportTarget | 'activity'): string {
+  if (typeof target === 'object') return `orders/${encodeURIComponent(target.order)}/csv`;
+  return target === 'everything' ? 'export' : `export/${target}`;
+}
+
 const MAX_CELLS = 20;
 const isRow = (row: unknown) =>
   Array.isArray(row) &&

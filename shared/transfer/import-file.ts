@@ -93,7 +93,12 @@ export function* planFileSteps(
   return failedFilePlan([tooLargeMessage(unit, fitting, { max: MAX_CHANGE_BYTES / 1024, of: 'kilobytes' })]);
 }
 
-function* textSteps(kind: FileKind, text: string, state: State, options: ImportOptions & Readonly<{ limits: typeof LIMITS }>) {
+function* textSteps(
+  kind: FileKind,
+  text: string,
+  state: State,
+  options: ImportOptions & Readonly<{ limits: typeof LIMITS }>,
+) {
   if (isSheet(kind)) return yield* planSteps(SHEETS[kind], parseCsv(text), state, options);
   if (kind === 'orders') return yield* orderSteps(text, state, options);
   if (kind === 'spoolman' && !isJson(text) && isSpoolmanHeader([...firstRow(text)]))

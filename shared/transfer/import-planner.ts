@@ -6,7 +6,13 @@ import type { Id } from '../domain/text.ts';
 import type { DryRun, DryRunResult, DryRunError } from './dry-run.ts';
 import type { LineError, Row } from './sheets/read.ts';
 import { refusedField } from './sheets/refusal-field.ts';
-import { readableColumns, type RowPlan, type Sheet, type TableLayout, type UnvalidatedCommand } from './sheets/sheet.ts';
+import {
+  readableColumns,
+  type RowPlan,
+  type Sheet,
+  type TableLayout,
+  type UnvalidatedCommand,
+} from './sheets/sheet.ts';
 
 export type PlannedRow = Readonly<{ line: number; id: Id }>;
 /** `generated`: the id is assigned automatically, and `id` is the one from the dry run. */
@@ -137,7 +143,12 @@ export function inLineOrder(notes: readonly LineError[]): readonly LineError[] {
 }
 
 /** Builds an error located at the field's cell, or at the row if it has none. */
-export function rowError(sheet: TableLayout, row: Row, field: string | null, message: FileMessage): LineError {
+export function rowError(
+  sheet: TableLayout,
+  row: Row,
+  field: string | null,
+  message: FileMessage,
+): LineError {
   const header = readableColumns(sheet).find((item) => item.field === field)?.header ?? null;
   const { line, column } = row.positionOf(header === null ? null : field);
   return { line, column: header, character: column, ...message };

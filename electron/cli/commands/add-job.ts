@@ -1,15 +1,21 @@
 /** `jobs add`, from a sliced file, from the library or without a file. */
-import { type Command, Option } from 'commander';
+import type { Command } from 'commander';
 import { Job } from '../../../shared/contract/v2.ts';
-import { parseZonedTime } from '../../../shared/i18n/zoned-time.ts';
 import { UsageError } from '../../platform/flags.ts';
 import { type CliContext, keyOption } from '../context.ts';
 import { CliError } from '../errors.ts';
 import { formatMaterials } from '../format.ts';
-import { aliasOf, countOption, gramsListOption, splitList } from '../options.ts';
+import {
+  aliasOf,
+  countOption,
+  dueOption,
+  gramsListOption,
+  parseDue,
+  PRIORITIES,
+  priorityOption,
+  splitList,
+} from '../options.ts';
 import { uploadFile } from './library.ts';
-
-const PRIORITIES = { low: -1, normal: 0, high: 1, urgent: 2 } as const;
 
 type Options = Readonly<{
   library?: string;
@@ -60,8 +66,8 @@ export function addJobCreation(jobs: Command, context: CliContext): void {
     .option('--spool <id>', 'require this spool')
     .addOption(aliasOf('spool', '--filament <id>'))
     .option('--printer <printer>', 'require this printer')
-    .addOption(new Option('--priority <level>', 'priority').choices(Object.keys(PRIORITIES)))
-    .option('--due <date>', "2031-03-18 or 2031-03-18T14:00, in the shop's time zone")
+    .addOption(priorityOption())
+    .addOption(dueOption())
     .option('--customer <name>', 'customer')
     .option('--note <text>', 'note')
     .option('--id <id>', 'permanent ID (default: generated)')
@@ -80,8 +86,7 @@ async function addJob(context: CliContext, path: string | undefined, options: Op
   // Check as much as possible before a long upload.
   const materials = toMaterials(options);
   const shop = context.writer();
-  const dueAt = due === undefined ? undefined : parseZonedTime(due, await shop.timeZone(), 'end');
-  if (dueAt === null) throw new UsageError('--due must be a date such as 2031-03-18 or 2031-03-18T14:00.');
+  const dueAt = due === undefined ? undefined : parseDue(due, await shop.timeZone());
   const printer = options.printer && (await shop.findPrinter(options.printer)).id;
 
   const stored = library === undefined ? undefined : await shop.findFile(library);

@@ -61,16 +61,17 @@ export function addImportExportCommands(program: Command, { api, print, printSuc
 
   const group = program.command('export').description('Export records as CSV or JSON.');
   for (const name of [...EXPORTS, 'activity'] as const) {
-    group
-      .command(name)
-      .description(EXPORT_DESCRIPTIONS[name])
+    const command = group.command(name).description(EXPORT_DESCRIPTIONS[name]);
+    if (name === 'orders') command.option('--id <id>', 'export only this order');
+    command
       .option('--out <file>', 'write to a file instead of stdout')
       .option('--local', "use this workstation's copy; works while the shop is read-only")
-      .action(async ({ out, local }: { out?: string; local?: true }) => {
+      .action(async ({ out, local, id }: { out?: string; local?: true; id?: string }) => {
+        const target = id === undefined ? name : { order: id };
         const download = () =>
           local
-            ? api().exportFile(name, 'local')
-            : api().exportFile(name, 'linearizable').catch(suggestLocal);
+            ? api().exportFile(target, 'local')
+            : api().exportFile(target, 'linearizable').catch(suggestLocal);
         if (out !== undefined) {
           printSuccess(`Saved ${out}.`, { file: out, bytes: await writeExportFile(out, download) });
           return;

@@ -236,3 +236,38 @@ it('lists with one warning while the shop is read-only', async () => {
     expect(await cli(line)).toEqual({ code: 0, stdout: before[n], stderr });
   expect((await cli('printers rename Goliath David')).code).toBe(3);
 });
+
+describe('orders and products', () => {
+  it('takes an order from an unknown SKU to its delivery', async () => {
+    const add = 'orders add --customer Zed --external-id 7 --due 2131-03-18 CLIP=2@1.25';
+    expect(await cli(add)).toMatchObject({
+      code: 0,
+      stderr: expect.stringContaining('No product has') as string,
+    });
+    expect(await ok(add)).toBe('Order O-0001 has this external ID already.\n');
+    expect(await ok('today')).toContain('Unknown SKU');
+    await ok('products add CLIPS --price 3', samplePath('cable-clips.gcode'));
+    await ok('products alias clips CLIP');
+    expect(await ok('products list')).toMatch(/\nCLIPS +3.00 +0 +0 +CLIPS\n$/);
+    expect(await ok('products show clip')).toMatch(/^CLIPS \(CLIPS, CLIP\)\n.*PT-0001/s);
+    expect(await ok('orders list')).toMatch(/\nO-0001 +Zed +open +0\/2 +2.50 +2131-03-18/);
+    expect(await cli('orders deliver O-0001')).toEqual(failure(1, /waiting for parts/));
+    await ok('jobs start J-0001 --printer Goliath --anyway');
+    await ok('jobs finish J-0001');
+    expect(await ok('orders show O-0001')).toMatch(/State: ready\n.*Price: 2.50\n.* CLIP +1.25 +2\/2/s);
+    await ok('orders deliver O-0001');
+    expect(await ok('orders list')).toBe('No orders found.\n');
+    expect(await ok('export orders --id O-0001')).toContain('7,O-0001,Zed,delivered');
+  });
+
+  it('adds the plate of a file, and cancels', async () => {
+    expect(await cli('orders add --customer Zed CLIP=two')).toEqual(failure(2, /quantity of CLIP/));
+    expect(await json('orders add --customer Zed', `${samplePath('parts-box.gcode.3mf')}:2=3`)).toMatchObject(
+      {
+        order: { lines: [{ plateIndex: 2, quantity: 3 }] },
+      },
+    );
+    await ok('orders cancel O-0001');
+    expect(await json('orders list --state all')).toMatchObject([{ state: 'cancelled' }]);
+  });
+});

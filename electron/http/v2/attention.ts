@@ -1,9 +1,8 @@
 /** `GET /api/v2/attention`: everything that needs a person. */
 import { attentionItems } from '../../../shared/attention/items.ts';
 import { formatHeadline, formatItem } from '../../../shared/attention/messages.ts';
-import { attentionPlan, lateJobs } from '../../../shared/attention/plan.ts';
+import { attentionPlan, findLateness, type Lateness } from '../../../shared/attention/plan.ts';
 import type { AttentionList } from '../../../shared/attention/response.ts';
-import type { Forecast } from '../../../shared/dispatch/forecast.ts';
 import type { PlanInput } from '../../../shared/dispatch/model.ts';
 import { can } from '../../../shared/domain/access/permissions.ts';
 import type { AuthorizedWorkstation } from '../../api/authorize.ts';
@@ -14,7 +13,7 @@ import { translatorFor } from './errors.ts';
 /** As often as Today follows the progress of prints. */
 const FORECAST_MS = 20_000;
 
-type Recent = Readonly<{ basis: readonly unknown[]; at: number; late: Promise<Forecast['late']> }>;
+type Recent = Readonly<{ basis: readonly unknown[]; at: number; late: Promise<Lateness> }>;
 const recent = new WeakMap<PlanInput['shop'], Recent>();
 
 /** Leaves out what changes all the time while printers run: progress, and the filament that is left. */
@@ -36,7 +35,7 @@ function recentlyLate(input: PlanInput): Recent['late'] {
   const [known, basis, at] = [recent.get(input.shop), basisOf(input), performance.now()];
   const isSame = known?.basis.length === basis.length && basis.every((one, n) => one === known.basis[n]);
   if (isSame && at - known.at < FORECAST_MS) return known.late;
-  const late = runInSlices(lateJobs(input));
+  const late = runInSlices(findLateness(input));
   recent.set(input.shop, { basis, at, late });
   return late;
 }

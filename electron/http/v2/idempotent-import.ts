@@ -102,7 +102,8 @@ async function buildResult(
 }
 
 /** The tables that a kind of file imports into. */
-const tablesOf = (kind: FileKind) => (isSheet(kind) ? [SHEETS[kind].table] : kind === 'orders' ? [kind] : TABLES);
+const tablesOf = (kind: FileKind) =>
+  isSheet(kind) ? [SHEETS[kind].table] : kind === 'orders' ? [kind] : TABLES;
 
 /** Returns a plan's rows without the predicted IDs. */
 function plannedContents(kind: FileKind, { creates, changes, same }: FilePlan): Contents {
@@ -120,7 +121,15 @@ function* readContents(
 ): Generator<undefined, Contents> {
   const tables = tablesOf(kind);
   if (!isSheet(kind)) {
-    const { creates, same, warnings, columns, preset, left = 0, leftOut } = yield* planFileSteps(kind, bytes, state, options);
+    const {
+      creates,
+      same,
+      warnings,
+      columns,
+      preset,
+      left = 0,
+      leftOut,
+    } = yield* planFileSteps(kind, bytes, state, options);
     // For a full export, anything still to be created belongs to the next part.
     const [rows, next] = kind === 'everything' ? [same, creates.length + left] : [[...same, ...creates], 0];
     return {

@@ -1,5 +1,6 @@
 /** Import and export over REST, including atomicity and dry runs. */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { etsyCsv, PRIVATE, shopifyCsv } from '../../../shared/transfer/testing/order-files.ts';
 import { dumpRecords, type TestServer, serveSolo } from '../../test/support/http.ts';
 
 let served: TestServer;
@@ -113,5 +114,40 @@ it('exports all data as one JSON file', async () => {
     version: 1,
     printers: [{ id: 'P1' }],
     activity: [{ action: 'printer.create' }],
+  });
+});
+
+describe('orders', () => {
+  it('imports each order once, and answers a retry with the same orders', async () => {
+    const csv = shopifyCsv({ Name: '#2' }, { Name: '#1' }, { Name: '#0', 'Financial Status': 'refunded' });
+    const dry = await importFile('auto', csv, '?dryRun=true');
+    expect(dry.body).toMatchObject({
+      kind: 'orders',
+      preset: 'shopify',
+      ignored: [],
+      counts: { creates: 2 },
+    });
+    expect(served.solo.shop.orders.size).toBe(0);
+    const creates = [
+      { line: 3, id: 'O-0001' },
+      { line: 2, id: 'O-0002' },
+    ];
+    const first = await importFile('auto', csv);
+    keys -= 1;
+    expect([first.body, (await importFile('auto', csv)).body]).toMatchObject([{ creates }, { creates }]);
+    expect((await importFile('orders', csv)).body).toMatchObject({ counts: { creates: 0, same: 2 } });
+    expect(await getText('orders/O-0002/csv')).toMatch(
+      /^Order,.*\r\nshopify:#2,O-0002,Ada Lovelace,open,.*\r\n$/,
+    );
+    expect((await fetch(`${served.url}/api/v2/orders/O-9/csv`)).status).toBe(404);
+  });
+
+  it('keeps personal details out of responses and records', async () => {
+    const bad = await importFile('auto', etsyCsv({}, { Quantity: '1 Secret Lane' }));
+    expect(bad).toMatchObject({ status: 422, body: { errors: [{ line: 3, column: 'Quantity' }] } });
+    expect(served.solo.shop.orders.size).toBe(0);
+    const good = await importFile('auto', etsyCsv({ Variations: 'Personalization:5550142' }));
+    expect(served.solo.shop.orders.size).toBe(1);
+    expect(JSON.stringify([bad, good]) + (await getText('export'))).not.toMatch(PRIVATE);
   });
 });

@@ -34,9 +34,7 @@ export function ColumnMapping({ planned, options, enabled, onChange }: MappingPr
     .sort((a, b) => a.label.localeCompare(b.label, locale));
   return (
     <details className="plan-columns" open={startsOpen}>
-      <summary>
-        {t('imports.mapping.title', { mapped, all: columns.length })}
-      </summary>
+      <summary>{t('imports.mapping.title', { mapped, all: columns.length })}</summary>
       <div className="mapping-list">
         <table className="mapping-rows">
           <thead>
@@ -55,7 +53,11 @@ export function ColumnMapping({ planned, options, enabled, onChange }: MappingPr
                   <th scope="row" translate="no">
                     {header}
                   </th>
-{hasExamples && <td className="muted" translate="no">{example}</td>}
+                  {hasExamples && (
+                    <td className="muted" translate="no">
+                      {example}
+                    </td>
+                  )}
                   <td>
                     <select
                       aria-label={t('imports.mapping.fieldFor', { header })}

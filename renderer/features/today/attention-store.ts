@@ -41,7 +41,7 @@ function update(): void {
   const { tables: shop, statuses } = getLiveShop();
   const { health: lastHealth, connection } = useReplica.getState();
   const health = connection === 'connected' ? lastHealth : null;
-  const plan = { agenda: agendaStore.get(), late: forecastStore.get()?.late, stock: stockStore.get() };
+  const plan = { agenda: agendaStore.get(), lateness: forecastStore.get(), stock: stockStore.get() };
   const identity = useAuth.getState().session?.identity ?? null;
   const now = Date.now();
   const states = [...statuses.values()].map(statusKey).join();

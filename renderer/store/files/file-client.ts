@@ -2,6 +2,7 @@
 import { EXPORT_START, isExport, withoutHistory } from '../../../shared/contract/full-export.ts';
 import {
   exportFileName,
+  exportPath,
   type ExportTarget,
   type FileKind,
   type ImportOptions,
@@ -72,11 +73,6 @@ async function download(
   } catch {
     return UNREACHABLE;
   }
-}
-
-function exportPath(target: ExportTarget): string {
-  if (typeof target === 'object') return `orders/${encodeURIComponent(target.order)}/csv`;
-  return target === 'everything' ? 'export' : `export/${target}`;
 }
 
 /** @param browser download functions; null in the desktop app, which shows its own save dialog */

@@ -47,9 +47,14 @@ it('follows a job, and ignores refusals and undo', () => {
 });
 
 it('says once that an order is ready', () => {
-  const shop = new OrderShop().do(save({ events: ['order.ready'] }), order('O', [{ fileId: BOX, quantity: 2 }]));
+  const shop = new OrderShop().do(
+    save({ events: ['order.ready'] }),
+    order('O', [{ fileId: BOX, quantity: 2 }]),
+  );
   expect(eventsOf(shop.printPlates('J-0001'))).toEqual([]);
-  shop.printPlates('J-0001').do({ type: 'order.edit', id: 'O', note: 'x' }, { type: 'order.deliver', id: 'O' });
+  shop
+    .printPlates('J-0001')
+    .do({ type: 'order.edit', id: 'O', note: 'x' }, { type: 'order.deliver', id: 'O' });
   expect(eventsOf(shop.undo())).toMatchObject([{ data: { order: { id: 'O', customer: 'Ada' } } }]);
 });
 

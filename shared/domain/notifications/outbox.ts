@@ -155,7 +155,10 @@ function jobEvents(before: Job | undefined, job: Job): readonly NewEvent[] {
 }
 
 /** Undoing a delivery makes an order ready too, but that is no news. */
-function orderEvents(before: Order | undefined, { id, customer, externalId, state }: Order): readonly NewEvent[] {
+function orderEvents(
+  before: Order | undefined,
+  { id, customer, externalId, state }: Order,
+): readonly NewEvent[] {
   const isNewlyReady = state === 'ready' && (before?.state ?? 'open') === 'open';
   return isNewlyReady ? [{ type: 'order.ready', data: { order: { id, customer, externalId } } }] : [];
 }

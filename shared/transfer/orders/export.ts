@@ -8,7 +8,8 @@ import { formatTimestamp } from '../sheets/dates.ts';
 
 type Row = Readonly<{ order: Order; part: LineSummary; totals: ReturnType<typeof summariseOrder> | null }>;
 
-const money = (cents: number | null | undefined) => (typeof cents === 'number' ? (cents / 100).toFixed(2) : null);
+const money = (cents: number | null | undefined) =>
+  typeof cents === 'number' ? (cents / 100).toFixed(2) : null;
 const time = (at: number | null) => (at === null ? null : formatTimestamp(at));
 const TOTALS = { price: 'price', cost: 'cost', 'expected cost': 'expectedCost', margin: 'margin' } as const;
 
@@ -32,7 +33,10 @@ function columnsOf(currency: string): Record<string, (row: Row) => string | numb
     'Good parts': ({ part }) => part.good,
     'From stock': ({ part }) => part.fromStock,
     ...Object.fromEntries(
-      Object.entries(TOTALS).map(([name, key]) => [`Order ${name}`, ({ totals }: Row) => money(totals?.[key].cents)]),
+      Object.entries(TOTALS).map(([name, key]) => [
+        `Order ${name}`,
+        ({ totals }: Row) => money(totals?.[key].cents),
+      ]),
     ),
     Incomplete: ({ totals }) =>
       Object.entries(TOTALS)
@@ -48,7 +52,10 @@ const isIncomplete = (amount: Amount | undefined) => amount?.complete === false;
  * Yields the file's lines: one per line of an order, oldest order first. An order's totals are only in its first row, so
  * that a column can be added up. Unknown values are empty.
  */
-export function* writeOrders(shop: Shop, ids: Iterable<Id> = shop.orders.keys()): Generator<string, undefined> {
+export function* writeOrders(
+  shop: Shop,
+  ids: Iterable<Id> = shop.orders.keys(),
+): Generator<string, undefined> {
   const columns = columnsOf(settingsOf(shop).currency);
   const cells = Object.values(columns);
   yield BYTE_ORDER_MARK;

@@ -38,7 +38,8 @@ describe('detection', () => {
   });
 
   it("says which file to download instead of Etsy's list of orders", () => {
-    const csv = 'Sale Date,Order ID,Buyer User ID,Full Name,Number of Items,SKU\n01/02/27,1,g,Grace,3,"A,B"\n';
+    const csv =
+      'Sale Date,Order ID,Buyer User ID,Full Name,Number of Items,SKU\n01/02/27,1,g,Grace,3,"A,B"\n';
     expect(detectFormat(csv).kind).toBe('orders');
     expect(run(newShop(), csv).errors).toEqual([expect.stringContaining('“Order Items”')]);
   });
@@ -74,7 +75,12 @@ describe('Shopify', () => {
   it('skips single lines, and points out refunds, notes and another currency', () => {
     const shop = newShop();
     const csv = shopifyCsv(
-      { 'Fulfillment Status': 'partial', 'Financial Status': 'partially_refunded', Notes: 'x', Currency: 'GBP' },
+      {
+        'Fulfillment Status': 'partial',
+        'Financial Status': 'partially_refunded',
+        Notes: 'x',
+        Currency: 'GBP',
+      },
       { 'Lineitem fulfillment status': 'fulfilled' },
       { 'Lineitem name': 'Tip', 'Lineitem sku': '', 'Lineitem requires shipping': 'false' },
     );
@@ -90,7 +96,9 @@ describe('Shopify', () => {
 
   it('imports unpaid orders if their column is ignored', () => {
     const columns = [{ header: 'Financial Status', field: null }];
-    expect(run(newShop(), shopifyCsv({ 'Financial Status': 'pending' }), { columns }).creates).toHaveLength(1);
+    expect(run(newShop(), shopifyCsv({ 'Financial Status': 'pending' }), { columns }).creates).toHaveLength(
+      1,
+    );
   });
 });
 
@@ -112,14 +120,21 @@ describe('importing again', () => {
   ])('changes nothing, but warns of %o', (cells, warning) => {
     const shop = newShop();
     run(shop, shopifyCsv({}));
-    expect(run(shop, shopifyCsv(cells))).toMatchObject({ commands: [], warnings: [expect.stringMatching(warning)] });
+    expect(run(shop, shopifyCsv(cells))).toMatchObject({
+      commands: [],
+      warnings: [expect.stringMatching(warning)],
+    });
   });
 });
 
 describe('Etsy', () => {
   it('skips shipped and unpaid orders, and lists shipped ones last', () => {
     const shop = newShop();
-    const csv = etsyCsv({ 'Order ID': '1', 'Date Shipped': '01/03/2027' }, { 'Order ID': '2', 'Date Paid': '' }, {});
+    const csv = etsyCsv(
+      { 'Order ID': '1', 'Date Shipped': '01/03/2027' },
+      { 'Order ID': '2', 'Date Paid': '' },
+      {},
+    );
     expect(run(shop, csv).warnings).toEqual(['3: skipped: 2 is not paid', '2: skipped: 1 has been shipped']);
     expect(ordersOf(shop)).toEqual([['etsy:3001', 'Grace Hopper', '1 LID 450']]);
   });
@@ -184,7 +199,9 @@ describe('bad rows', () => {
   });
 
   it('refuses a file that was cut off before a SKU', () => {
-    expect(run(newShop(), etsyCsv({}, {}).slice(0, -8)).errors).toEqual([expect.stringMatching(/^3: the row ends/)]);
+    expect(run(newShop(), etsyCsv({}, {}).slice(0, -8)).errors).toEqual([
+      expect.stringMatching(/^3: the row ends/),
+    ]);
   });
 });
 
@@ -192,7 +209,10 @@ describe('personal details', () => {
   it.each([
     shopifyCsv({ Notes: 'Leave it at 1 Secret Lane' }, { Name: '#2', 'Billing Name': 'secret@example.com' }),
     shopifyCsv({ 'Lineitem quantity': '1 Secret Lane' }, { 'Lineitem price': '+44 5550142 99' }),
-    etsyCsv({ Variations: 'Size:S,Personalization:Rex,\n1 Secret Lane' }, { Variations: 'Tag text:Rex 5550142' }),
+    etsyCsv(
+      { Variations: 'Size:S,Personalization:Rex,\n1 Secret Lane' },
+      { Variations: 'Tag text:Rex 5550142' },
+    ),
     'Order,SKU,Qty,Address,E-Mail,Telefon,Deliver to\n1,LID,1,Secret,secret@a.de,5550142,Secret Lane\n',
   ])('keeps them out of the plan and the shop: file %#', (csv) => {
     const shop = newShop();
@@ -202,11 +222,16 @@ describe('personal details', () => {
     expect(JSON.stringify(plan) + [...exportShop(shop)].join('')).not.toMatch(PRIVATE);
   });
 
-  it.each(['Email', 'Shipping Street', 'Billing Zip', 'Phone', 'Payment Reference'])('refuses to map %s', (header) => {
-    const plan = run(newShop(), shopifyCsv({}), { columns: [{ header, field: 'note' }] });
-    expect(plan.errors).toEqual([`1: ${header}: addresses, contact and payment details cannot be imported`]);
-    expect(plan.columns.map((column) => column.header)).not.toContain(header);
-  });
+  it.each(['Email', 'Shipping Street', 'Billing Zip', 'Phone', 'Payment Reference'])(
+    'refuses to map %s',
+    (header) => {
+      const plan = run(newShop(), shopifyCsv({}), { columns: [{ header, field: 'note' }] });
+      expect(plan.errors).toEqual([
+        `1: ${header}: addresses, contact and payment details cannot be imported`,
+      ]);
+      expect(plan.columns.map((column) => column.header)).not.toContain(header);
+    },
+  );
 });
 
 describe('the plain format', () => {
@@ -220,11 +245,17 @@ describe('the plain format', () => {
 
   it('exports figures and no formulas, and recognises its own export', () => {
     const shop = newShop().do(
-      order('A', [{ fileId: LID, quantity: 4, priceCents: 300 }, { fileId: BOX, quantity: 1, priceCents: 800 }]),
+      order('A', [
+        { fileId: LID, quantity: 4, priceCents: 300 },
+        { fileId: BOX, quantity: 1, priceCents: 800 },
+      ]),
       order('B', [{ sku: 'NEW', quantity: 2 }], { customer: '=cmd()', externalId: 'shopify:#1' }),
     );
     const csv = [...writeOrders(shop.printPlates('J-0001'))].join('');
-    const rows = csv.trimEnd().split('\r\n').map((row) => row.split(','));
+    const rows = csv
+      .trimEnd()
+      .split('\r\n')
+      .map((row) => row.split(','));
     const column = (name: string) => rows.slice(1).map((row) => row[rows[0]?.indexOf(name) ?? -1]);
     expect(column('Customer')).toEqual(['Ada', 'Ada', "'=cmd()"]);
     expect(column('Good parts')).toEqual(['4', '0', '0']);
@@ -232,6 +263,11 @@ describe('the plain format', () => {
     expect(column('Order cost')).toEqual(['2.00', '', '0.00']);
     expect(column('Order margin')).toEqual(['16.00', '', '']);
     expect(detectFormat(csv)).toEqual({ kind: 'orders', sure: true });
-    expect(run(shop, csv)).toMatchObject({ commands: [], errors: [], warnings: [], same: [{ id: 'A' }, { id: 'B' }] });
+    expect(run(shop, csv)).toMatchObject({
+      commands: [],
+      errors: [],
+      warnings: [],
+      same: [{ id: 'A' }, { id: 'B' }],
+    });
   });
 });

@@ -13,7 +13,13 @@ import { settingsOf } from '../../domain/settings/schema.ts';
 import { sameText } from '../../domain/text.ts';
 import { firstRow } from '../detect-format.ts';
 import { DryRun, type DryRunError } from '../dry-run.ts';
-import { type CreatedRow, type ImportPlan, inLineOrder, type PlannedRow, rowError } from '../import-planner.ts';
+import {
+  type CreatedRow,
+  type ImportPlan,
+  inLineOrder,
+  type PlannedRow,
+  rowError,
+} from '../import-planner.ts';
 import { overflowPlan } from '../plan.ts';
 import type { LineError } from '../sheets/read.ts';
 import type { TableLayout } from '../sheets/sheet.ts';
@@ -36,7 +42,11 @@ export function* orderSteps(
     return { ...overflowPlan(0), overflow: null, errors: [error] };
   }
   const layout = orderLayout(preset);
-  const read = yield* readOrders(layout, text, { ...options, timeZone: settingsOf(shop).timeZone, maxRows: limits.rows });
+  const read = yield* readOrders(layout, text, {
+    ...options,
+    timeZone: settingsOf(shop).timeZone,
+    maxRows: limits.rows,
+  });
   if (read === null) return overflowPlan(limits.rows);
   const planner = new OrderPlanner(layout, preset, new DryRun(shop));
   let planned = 0;
@@ -54,7 +64,9 @@ let collator: Intl.Collator | undefined;
 
 /** Shops export the newest order first, but the oldest should get the stock and lead the queue. */
 const oldestFirst = (orders: readonly FileOrder[]) =>
-  orders.toSorted((a, b) => (collator ??= new Intl.Collator('en', { numeric: true })).compare(a.number, b.number));
+  orders.toSorted((a, b) =>
+    (collator ??= new Intl.Collator('en', { numeric: true })).compare(a.number, b.number),
+  );
 
 /** The field of a row that each input of `order.create` comes from, if its name differs. */
 const SOURCE_FIELDS: Readonly<Record<string, keyof OrderRow>> = { externalId: 'order', name: 'item' };
@@ -160,7 +172,8 @@ class OrderPlanner {
     for (const [n, line] of shop.orders.get(result.id)?.lines.entries() ?? []) {
       const row = wanted[n];
       if (row === undefined || !hasUnknownSku(line)) continue;
-      if (isPersonalisedSku(line.sku)) this.#warn(row, null, fileMessage('personalised', { number: order.number }));
+      if (isPersonalisedSku(line.sku))
+        this.#warn(row, null, fileMessage('personalised', { number: order.number }));
       else this.#warnOnce(row, null, fileMessage('unknownSku', { sku: line.sku }));
     }
   }
@@ -168,7 +181,8 @@ class OrderPlanner {
   #report({ rows }: FileOrder, wanted: readonly OrderFileRow[], { path, issue }: DryRunError): void {
     const name = (path[0] === 'lines' ? path[2] : path[0]) ?? null;
     const field = SOURCE_FIELDS[name ?? ''] ?? name;
-    const row = path[0] === 'lines' ? wanted[Number(path[1])] : rows.find(({ given }) => field && field in given);
+    const row =
+      path[0] === 'lines' ? wanted[Number(path[1])] : rows.find(({ given }) => field && field in given);
     this.#errors.push(rowError(this.#layout, row ?? rows[0], field, issue));
   }
 

@@ -44,7 +44,8 @@ export function* readOrders(
       } else if (order === undefined) orders.set(number, { number, rows: [row] });
       else order.rows.push(row);
     }
-    if (errors.length >= MAX_ERRORS) return { orders: [], errors: [...errors, tooManyErrors(errors)], columns };
+    if (errors.length >= MAX_ERRORS)
+      return { orders: [], errors: [...errors, tooManyErrors(errors)], columns };
     yield;
   }
   return { orders: [...orders.values()], errors, columns };

@@ -36,7 +36,8 @@ const SYNONYMS: Readonly<Record<string, string>> = {
   grossMg: 'gross, measured weight, bruttogewicht',
   count: 'qty, count, number of spools, spool count, spools, rolls, anzahl, stück, menge',
   emptyReelMg: 'empty spool weight, empty spool, empty weight, tare weight, tare, leergewicht, tara',
-  priceCents: 'price, cost, purchase price, unit price, price per spool, cost per spool, price paid, preis, kosten',
+  priceCents:
+    'price, cost, purchase price, unit price, price per spool, cost per spool, price paid, preis, kosten',
   location: 'storage location, storage, lagerort, standort, ort',
   lot: 'batch number, serial number, charge',
   openedAt: 'first use, date opened, opened on, opened date, open date, geöffnet, geöffnet am',
@@ -45,7 +46,8 @@ const SYNONYMS: Readonly<Record<string, string>> = {
   file: 'gcode, datei',
   weightMg: 'grams, filament weight, gewicht',
   copies: 'qty, anzahl, stückzahl, menge',
-  dueAt: 'due date, due at, ship by, deadline, due on, due by, date due, needed by, fällig, fällig am, termin',
+  dueAt:
+    'due date, due at, ship by, deadline, due on, due by, date due, needed by, fällig, fällig am, termin',
   estimateSeconds: 'print time, druckzeit',
   customer: 'client, kunde, customer name, buyer, billing name',
   order:

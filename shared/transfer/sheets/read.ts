@@ -72,8 +72,9 @@ export function* readSheet(
   const columns = matched.map(({ column }) => column);
   yield {
     kind: 'columns',
-    columns: described
-      .filter(({ header }, i) => header !== '' && !columns[i]?.computed && !isDiscarded(sheet, header)),
+    columns: described.filter(
+      ({ header }, i) => header !== '' && !columns[i]?.computed && !isDiscarded(sheet, header),
+    ),
   };
   const errors = [...mappingErrors(sheet, options, header), ...headerErrors(sheet, columns, header)];
   yield* errors;

@@ -31,7 +31,8 @@ const PERSONAL = /Email|Street|Address|City|Zip|Province|Country|Phone|Ship Stat
 
 function table(header: string, rows: readonly Cells[]): string {
   const names = header.split(',');
-  const cellsOf = (row: Cells) => names.map((name) => row[name] ?? (PERSONAL.test(name) ? `Secret, ${name}` : ''));
+  const cellsOf = (row: Cells) =>
+    names.map((name) => row[name] ?? (PERSONAL.test(name) ? `Secret, ${name}` : ''));
   return [...writeCsv([names, ...rows.map(cellsOf)])].join('');
 }
 
@@ -48,7 +49,12 @@ export function shopifyCsv(...rows: readonly Cells[]): string {
       seen.add(Name);
       return {
         ...{ Name, ...order, 'Created at': '2027-01-02 10:15:00 +0100' },
-        ...{ 'Lineitem quantity': '1', 'Lineitem name': 'Lid', 'Lineitem price': '4.50', 'Lineitem sku': 'LID' },
+        ...{
+          'Lineitem quantity': '1',
+          'Lineitem name': 'Lid',
+          'Lineitem price': '4.50',
+          'Lineitem sku': 'LID',
+        },
         ...{ 'Lineitem requires shipping': 'true', 'Lineitem fulfillment status': 'pending', ...row },
       };
     }),
@@ -61,6 +67,13 @@ export const etsyCsv = (...rows: readonly Cells[]): string =>
     ETSY,
     rows.map((row) => ({
       ...{ 'Sale Date': '01/02/27', 'Date Paid': '01/02/2027', 'Order ID': '3001', Currency: 'EUR' },
-      ...{ 'Item Name': 'Lid', Quantity: '1', Price: '4.50', SKU: 'LID', 'Ship Name': 'Grace Hopper', ...row },
+      ...{
+        'Item Name': 'Lid',
+        Quantity: '1',
+        Price: '4.50',
+        SKU: 'LID',
+        'Ship Name': 'Grace Hopper',
+        ...row,
+      },
     })),
   );
