@@ -7,11 +7,13 @@ import type { OrderFilter } from './orders/selectors.ts';
 import type { Tone } from './printers/condition.ts';
 import type { PrinterScope } from './printers/group-selectors.ts';
 import type { FileFilter } from './files/selectors.ts';
+import type { ProductFilter } from './products/selectors.ts';
 
 export type Filters = Readonly<{
   printers: PrinterScope & Readonly<{ tone: Tone | null }>;
   filament: FilamentFilter;
   files: FileFilter;
+  products: ProductFilter;
   activity: ActivityFilter;
   orders: OrderFilter;
   jobs: Readonly<{ status: JobFilter; search: string }>;
@@ -21,6 +23,7 @@ export const useFilters = create<Filters>()(() => ({
   printers: { retired: false, group: null, search: '', tone: null },
   filament: { search: '', retired: false },
   files: { search: '', folder: null, tag: null, order: { column: 'added', descending: true } },
+  products: { search: '', retired: false, order: { column: 'sku', descending: false } },
   activity: { search: '', person: '', kind: '', time: '' },
   orders: { state: 'all', search: '' },
   jobs: { status: 'All', search: '' },

@@ -13,6 +13,7 @@ import { ONBOARDING_DIALOGS } from '../features/onboarding/dialogs.tsx';
 import { ORDER_DIALOGS } from '../features/orders/dialogs.tsx';
 import { PRINTER_DIALOGS } from '../features/printers/dialogs.tsx';
 import { PRINT_DIALOGS } from '../features/prints/dialogs.tsx';
+import { PRODUCT_DIALOGS } from '../features/products/dialogs.tsx';
 import { RECOVERY_DIALOGS } from '../features/recovery/dialogs.tsx';
 import { REPORT_DIALOGS } from '../features/reports/dialogs.tsx';
 import { SHOP_DIALOGS } from '../features/shop/dialogs.tsx';
@@ -33,6 +34,7 @@ const DIALOGS = {
   ...ORDER_DIALOGS,
   ...PRINTER_DIALOGS,
   ...PRINT_DIALOGS,
+  ...PRODUCT_DIALOGS,
   ...RECOVERY_DIALOGS,
   ...REPORT_DIALOGS,
   ...SHOP_DIALOGS,

@@ -43,6 +43,9 @@ export type OrderEstimate = Readonly<{
 
 export type Estimated = OrderEstimate | Readonly<{ ok: false; refusal: Refusal }>;
 
+/** The log index orders the queue, so this one is beyond any real one. */
+const NEXT_INDEX = 2 ** 40;
+
 /** Changes nothing, and yields often so that the caller can run it in time slices. */
 export function* estimateOrder(input: EstimateInput, change: OrderChange): Generator<undefined, Estimated> {
   const shop = new ShopOverlay(input.shop);
@@ -76,7 +79,7 @@ function run(
   const actor = { operator: '', workstation: '', ...(principal && { principal }) };
   const { answer, changes, appends } = apply(shop, command, {
     at: now,
-    index: 0,
+    index: NEXT_INDEX,
     version: RULES_VERSION,
     actor,
   });

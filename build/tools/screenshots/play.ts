@@ -7,6 +7,7 @@ import type { Translate } from './translate.ts';
 import { addPeople } from './scenes/access.ts';
 import { MATERIALS_SHOP } from './scenes/materials.ts';
 import { sampleOrders } from './scenes/orders.ts';
+import { sampleProducts } from './scenes/products.ts';
 import type { Scene, Stage } from './scenes/scene.ts';
 import { startShop, startShopWithHistory, startUnjoined } from './shop.ts';
 import type { RunningShop } from './shop.ts';
@@ -44,7 +45,8 @@ export async function startStage(stage: Stage): Promise<RunningShop> {
   if (stage === 'empty') return startShop(NAMES, []);
   if (stage === 'crowded') return startShop(NAMES, crowdedShop());
   if (stage === 'library') return startLibraryShop(NAMES);
-  if (stage === 'orders') return startLibraryShop(NAMES, sampleOrders);
+  if (stage === 'orders')
+    return startLibraryShop(NAMES, (files) => [...sampleOrders(files), ...sampleProducts(files)]);
   if (stage === 'automatic') return startConnectedShop(NAMES, setUpDispatch);
   if (stage === 'connected') return startConnectedShop(NAMES);
   if (stage === 'history') {

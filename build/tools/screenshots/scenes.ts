@@ -13,6 +13,7 @@ import { MENUS } from './scenes/menus.ts';
 import { MAINTENANCE } from './scenes/maintenance.ts';
 import { ORDERS } from './scenes/orders.ts';
 import { PARTS } from './scenes/parts.ts';
+import { PRODUCTS } from './scenes/products.ts';
 import { TRANSIENT_STATES } from './scenes/transient-states.ts';
 import type { Scene } from './scenes/scene.ts';
 import { CROWDED, EMPTY, SCREENS } from './scenes/screens.ts';
@@ -28,6 +29,7 @@ export const SCENES: readonly Scene[] = [
   ...SCHEDULE,
   ...PARTS,
   ...ORDERS,
+  ...PRODUCTS,
   MAINTENANCE,
   ...ACCESS,
   ...CHANNELS,

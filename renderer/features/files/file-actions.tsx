@@ -1,4 +1,4 @@
-import { Download, FolderInput, ListPlus, Pencil, Plus, Trash2 } from 'lucide-react';
+import { Boxes, Download, FolderInput, ListPlus, Pencil, Plus, Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import type { LibraryFile } from '../../../shared/domain/model.ts';
 import { ActionMenu, type MenuAction } from '../../components/action-menu.tsx';
@@ -69,6 +69,12 @@ export function FileMenu({ file }: Readonly<{ file: LibraryFile }>) {
       icon: <Plus aria-hidden size={15} />,
       needs: 'job.create',
       run: () => openDialog({ form: 'job.create', fileId: id }),
+    },
+    {
+      label: t('products.fromFiles'),
+      icon: <Boxes aria-hidden size={15} />,
+      needs: 'product.create',
+      run: () => openDialog({ form: 'product.create', files: [id] }),
     },
     {
       label: t('files.edit.action'),

@@ -1,6 +1,7 @@
-import { FolderInput, ListPlus, PackagePlus, Tag, Trash2, X } from 'lucide-react';
+import { Boxes, FolderInput, ListPlus, PackagePlus, Tag, Trash2, X } from 'lucide-react';
 import { MAX_BATCH } from '../../../shared/domain/commands.ts';
 import type { LibraryFile } from '../../../shared/domain/model.ts';
+import { MAX_PRODUCT_PARTS } from '../../../shared/domain/orders/schema.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { idOf } from '../../components/virtual-list.tsx';
 import { EMPTY_SELECTION, withAll } from '../../lib/selection.ts';
@@ -68,6 +69,18 @@ export function SelectionBar({ shown }: Readonly<{ shown: readonly LibraryFile[]
                   {t('orderScreens.new')}
                 </button>
               </Allowed>
+              {ids.length <= MAX_PRODUCT_PARTS && (
+                <Allowed needs="product.create">
+                  <button
+                    type="button"
+                    className="button"
+                    onClick={() => openDialog({ form: 'product.create', files: ids })}
+                  >
+                    <Boxes aria-hidden size={15} />
+                    {t('products.fromFiles')}
+                  </button>
+                </Allowed>
+              )}
               <Allowed needs="file.edit">
                 <button
                   type="button"

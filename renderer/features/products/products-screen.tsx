@@ -1,8 +1,77 @@
+import { Boxes, Plus, SearchX } from 'lucide-react';
+import { useDeferredValue, useMemo } from 'react';
+import { Allowed } from '../../components/allowed.tsx';
+import { CheckBox } from '../../components/check-box.tsx';
+import { EmptyState } from '../../components/empty-state.tsx';
+import { SearchBox } from '../../components/search-box.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
+import { openDialog } from '../../store/ui-store.ts';
+import { setFilter, useFilters } from '../filters-store.ts';
 import { OrdersHeader } from '../orders/orders-header.tsx';
+import { ProductTable } from './product-table.tsx';
+import { findProducts } from './selectors.ts';
 
 export function ProductsScreen() {
-  const { number } = useTranslator();
-  return <OrdersHeader summary={number(useReplica(({ tables }) => tables.products.size))} />;
+  const { t } = useTranslator();
+  const products = useReplica(({ tables }) => tables.products);
+  const parts = useReplica(({ tables }) => tables.parts);
+  const jobs = useReplica(({ tables }) => tables.jobs);
+  const typed = useFilters((filters) => filters.products);
+  const filter = useDeferredValue(typed);
+  const rows = useMemo(
+    () => findProducts({ products, parts, jobs }, filter),
+    [products, parts, jobs, filter],
+  );
+  if (products.size === 0)
+    return (
+      <>
+        <OrdersHeader summary={t('products.none')} />
+        <EmptyState
+          icon={<Boxes aria-hidden size={32} />}
+          title={t('products.empty.title')}
+          action={<NewProductButton />}
+        >
+          {t('products.empty.text')}
+        </EmptyState>
+      </>
+    );
+  return (
+    <>
+      <OrdersHeader summary={t('products.summary', { count: rows.length })}>
+        {[...products.values()].some(({ retired }) => retired) && (
+          <CheckBox
+            label={t('products.showRetired')}
+            checked={typed.retired}
+            onChange={(retired) => setFilter('products', { retired })}
+          />
+        )}
+        <SearchBox
+          label={t('products.search')}
+          value={typed.search}
+          onChange={(search) => setFilter('products', { search })}
+        />
+        <NewProductButton />
+      </OrdersHeader>
+      {rows.length > 0 ? (
+        <ProductTable rows={rows} order={filter.order} />
+      ) : (
+        <EmptyState icon={<SearchX aria-hidden size={32} />} title={t('products.notFound')}>
+          {null}
+        </EmptyState>
+      )}
+    </>
+  );
+}
+
+function NewProductButton() {
+  const { t } = useTranslator();
+  return (
+    <Allowed needs="product.create">
+      <button type="button" className="button primary" onClick={() => openDialog({ form: 'product.create' })}>
+        <Plus aria-hidden size={16} />
+        {t('products.new')}
+      </button>
+    </Allowed>
+  );
 }

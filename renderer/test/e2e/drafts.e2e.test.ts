@@ -1,4 +1,5 @@
 /** Form input must survive any failure before it is submitted. */
+import { readFileSync } from 'node:fs';
 import type { Locator, Page } from 'playwright-core';
 import { afterEach, beforeEach, describe, expect, inject, it } from 'vitest';
 import type { OpenDialog } from '../../store/ui-store.ts';
@@ -24,6 +25,8 @@ import {
 } from '../support/pages.ts';
 import type { ScreenName } from '../support/pages.ts';
 import { samplePath } from '../../../electron/files/slicer/testing/files.ts';
+import { sha256 } from '../../../electron/files/library/testing/gcode.ts';
+import { seedAsOwner } from '../../../electron/test/support/owner.ts';
 import { dropFiles } from '../support/drop-files.ts';
 
 const spool = (id: string, remainingMg: number) =>
@@ -146,6 +149,24 @@ async function selectedFile(page: Page): Promise<Locator> {
   return page.getByRole('region', { name: 'Selected files' });
 }
 
+const SPACER = sha256(readFileSync(samplePath('spacer.gcode')));
+const PRODUCT_INPUTS: Fields = {
+  ...{ sku: 'SP-2', minimumStock: '6', aliases: 'S2, SP2', part: 'PT-0001', part0_fileId: SPACER },
+  ...{ part0_colour: 'Teal', part0_material: 'PETG' },
+};
+
+/** Adds a product unless it exists, and returns its row. */
+async function productRow(page: Page): Promise<Locator> {
+  await (await fileRow(page)).waitFor();
+  await page.evaluate(() => (location.hash = '#/products'));
+  await page.getByRole('button', { name: 'New product' }).waitFor();
+  const row = page.getByRole('row', { name: 'Spacer' });
+  const parts = [{ fileId: SPACER, quantity: 1, material: 'PLA' }];
+  if ((await row.count()) === 0)
+    await seedAsOwner(fixture().shop.url(1), [{ type: 'product.create', sku: 'SP', name: 'Spacer', parts }]);
+  return row;
+}
+
 /** Confirmations and the import dialog have no text input. */
 type FormsWithoutInput =
   | 'import'
@@ -204,6 +225,28 @@ const FORMS: {
       openByMenu((await screen(page, 'Orders')).getByRole('main'), 'O-1', 'Edit', 'Edit order O-1'),
     refused: { externalId: '#2', 'line1-quantity': '0', 'line1-priceCents': '2.5' },
     expectedError: /at least/,
+  },
+  'product.create': {
+    title: 'New product',
+    open: async (page) => openByButton(await selectedFile(page), 'Make a product', 'New product'),
+    ...{ refused: { ...PRODUCT_INPUTS, part0_quantity: '0' }, expectedError: /at least/ },
+  },
+  'product.edit': {
+    title: 'Edit Spacer',
+    open: async (page) => openByMenu(await productRow(page), 'Spacer', 'Edit', 'Edit Spacer'),
+    ...{ refused: { ...PRODUCT_INPUTS, part0_quantity: '0' }, expectedError: /at least/ },
+  },
+  'product.replaceFile': {
+    title: 'Replace a file of Spacer',
+    open: async (page) =>
+      openByMenu(await productRow(page), 'Spacer', 'Replace a file…', 'Replace a file of Spacer'),
+    ...{ refused: { ...PRODUCT_INPUTS, part0_material: 'x'.repeat(90) }, expectedError: /at most/ },
+  },
+  'product.count': {
+    title: 'Count stock of Spacer',
+    open: async (page) =>
+      openByButton(await productRow(page), 'Count stock of Spacer', 'Count stock of Spacer'),
+    ...{ refused: { stock0: '-1' }, expectedError: /negative/ },
   },
   'files.move': {
     title: 'Move 1 file',

@@ -12,7 +12,6 @@ import {
   refuse,
   retired,
 } from '../handler.ts';
-import { Parts } from '../quantities.ts';
 import type { CommandResult, Meta, Refusal } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
@@ -25,6 +24,7 @@ import {
   MAX_PRODUCT_PARTS,
   Name,
   partFields,
+  PartsPerProduct,
   type Product,
   productFields,
   Stock,
@@ -34,7 +34,7 @@ import { restock, stockJobsOf } from './stock.ts';
 const ProductParts = z
   .array(
     DesignInput.extend({
-      quantity: Parts.max(10_000, 'must be at most 10000').meta({ description: 'For one product.' }),
+      quantity: PartsPerProduct.meta({ description: 'For one product.' }),
       name: Name.optional().meta({ description: "For a part that is new. By default, the file's." }),
     }),
   )

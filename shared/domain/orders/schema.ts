@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { input, managed, type RecordOf } from '../fields.ts';
 import { MaterialName } from '../filaments/schema.ts';
 import { BookedCost, NO_COST } from '../prints/figures.ts';
-import { Count, Price, Priority, Timestamp } from '../quantities.ts';
+import { Count, Parts, Price, Priority, Timestamp } from '../quantities.ts';
 import { Note, requiredLine } from '../text.ts';
 
 export const ORDER_STATES = ['open', 'ready', 'delivered', 'cancelled'] as const;
@@ -16,6 +16,7 @@ export const MAX_SKU = 80;
 export const Sku = requiredLine(MAX_SKU);
 export const Name = requiredLine(255);
 export const Colour = requiredLine(80);
+export const PartsPerProduct = Parts.max(10_000, 'must be at most 10000');
 export const Stock = z
   .int('must be a whole number')
   .min(0, 'must not be negative')

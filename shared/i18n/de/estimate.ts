@@ -9,7 +9,7 @@ export const estimate: Translation<typeof english> = {
   ifSupplied: 'wenn das Filament heute eintrifft',
   fromStock_one: '1 Teil aus dem Lager',
   fromStock_other: '{{count}} Teile aus dem Lager',
-  working: 'Wird geschätzt…',
+  working: 'Wird geschätzt …',
   toBuy: 'Filament zu kaufen',
   cost: 'Kosten',
   margin: 'Marge {{amount}}',

@@ -106,6 +106,7 @@ export const files: Translation<typeof english> = {
     library: 'Ablegen, um Dateien hinzuzufügen',
     queue: 'Ablegen, um Aufträge einzureihen',
     order: 'Ablegen, um sie zur Bestellung hinzuzufügen',
+    product: 'Ablegen, um sie zum Produkt hinzuzufügen',
     printer: 'Ablegen, um für {{printer}} einzureihen',
     formats: 'G-Code, .bgcode, .gcode.3mf oder .ufp. CSV- und JSON-Dateien öffnen den Import.',
     notImported:

@@ -39,6 +39,7 @@ import { components } from './components.ts';
 import { parts } from './parts.ts';
 import { power } from './power.ts';
 import { printers } from './printers.ts';
+import { products } from './products.ts';
 import { recovery } from './recovery.ts';
 import { refusals } from './refusals.ts';
 import { reports } from './reports.ts';
@@ -94,6 +95,7 @@ export const de = {
   parts,
   power,
   printers,
+  products,
   recovery,
   refusals,
   reports,

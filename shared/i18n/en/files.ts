@@ -99,6 +99,7 @@ export const files = {
     library: 'Drop to add to Files',
     queue: 'Drop to add to the queue',
     order: 'Drop to add to the order',
+    product: 'Drop to add to the product',
     printer: 'Drop to queue for {{printer}}',
     formats: 'G-code, .bgcode, .gcode.3mf or .ufp. CSV and JSON files open the import.',
     notImported: 'Not imported: {{names}}. Close any open dialog, and drop one CSV or JSON file at a time.',

@@ -7,6 +7,7 @@ import { FILE_FORMS } from './files.ts';
 import { menu, press, type Scene } from './scene.ts';
 import { MAINTENANCE_FORMS } from './maintenance.ts';
 import { ORDER_FORMS } from './orders.ts';
+import { PRODUCT_FORMS } from './products.ts';
 import { selectSpools } from './selected.ts';
 import { DECLINE_JOB } from './access.ts';
 import { TASK_FORMS } from './tasks.ts';
@@ -30,6 +31,7 @@ export const FORMS: Readonly<Record<OpenDialog['form'], Scene>> = {
   ...MAINTENANCE_FORMS,
   ...FILE_FORMS,
   ...ORDER_FORMS,
+  ...PRODUCT_FORMS,
   ...RECOVERY_FORMS,
   ...TASK_FORMS,
   'cost.settings': {

@@ -14,19 +14,23 @@ import { useClients } from '../../../store/clients.ts';
 const ORDER_ZONE = ' order';
 
 /** What becomes of sliced files that are dropped outside any zone. */
-function useDropTarget(): 'library' | 'queue' | 'order' {
+function useDropTarget(): 'library' | 'queue' | 'order' | 'product' {
   const form = useUiStore(({ dialog }) => dialog?.form);
   const screen = useScreen();
-  const canOrder = useAllows()('order.create');
+  const allows = useAllows();
   if (form === 'order.create' || form === 'order.edit') return 'order';
+  if (form === 'product.create' || form === 'product.edit' || form === 'product.replaceFile')
+    return 'product';
   // Jobs must not appear unnoticed behind a dialog.
-  if (form !== undefined || screen === 'files' || screen === 'products') return 'library';
-  return screen === 'orders' && canOrder ? 'order' : 'queue';
+  if (form !== undefined || screen === 'files') return 'library';
+  if (screen === 'products') return allows('product.create') ? 'product' : 'library';
+  return screen === 'orders' && allows('order.create') ? 'order' : 'queue';
 }
 
-/** The open order form, or else a new one. */
-function orderForm(): UploadTarget {
-  if (useUiStore.getState().dialog === null) openDialog({ form: 'order.create' });
+/** An order or a product stands for its open form, or else a new one. */
+function toUploadTarget(target: UploadTarget | 'order' | 'product'): UploadTarget {
+  if (target !== 'order' && target !== 'product') return target;
+  if (useUiStore.getState().dialog === null) openDialog({ form: `${target}.create` });
   return { draft: useUiStore.getState().draftId ?? '' };
 }
 
@@ -54,7 +58,7 @@ export function WindowDrop() {
     }
     const sliced = files.filter((file) => !isImportable(file));
     const target = targetIn(zone);
-    if (sliced.length > 0) void addFiles(uploader, sliced, target === 'order' ? orderForm() : target, folder);
+    if (sliced.length > 0) void addFiles(uploader, sliced, toUploadTarget(target), folder);
     const tables = files.filter(isImportable);
     const opened =
       useUiStore.getState().dialog === null && allows('data.import') ? tables.shift() : undefined;

@@ -1,21 +1,15 @@
-import { FileUp, Package } from 'lucide-react';
-import { useCallback, useEffect, useEffectEvent } from 'react';
-import { useStore } from 'zustand';
+import { Package } from 'lucide-react';
+import { useCallback } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { plateName } from '../../../../shared/domain/jobs/files.ts';
 import type { Shop } from '../../../../shared/domain/model.ts';
-import { Allowed } from '../../../components/allowed.tsx';
 import { PickerField } from '../../../components/forms/picker-field.tsx';
 import type { PickerOption } from '../../../components/forms/picker-rows.ts';
 import { useSchemas } from '../../../components/forms/schemas/use-schemas.ts';
 import { byName } from '../../../lib/collections.ts';
-import { useClients } from '../../../store/clients.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
-import { useUiStore } from '../../../store/ui-store.ts';
-import { usePickFiles } from '../../files/uploads/file-picker.tsx';
-import { UploadRow } from '../../files/uploads/upload-panel.tsx';
-import { draftOf, type Upload } from '../../files/uploads/uploader.ts';
+import { FormUploads } from '../../files/uploads/form-uploads.tsx';
 import { fileOption } from '../../tasks/record-pickers.tsx';
 import { useMoney } from '../figures.tsx';
 import {
@@ -29,52 +23,15 @@ import {
 import { ADD_FIELD } from './order-schema.ts';
 import { useSetValues } from './use-set-values.ts';
 
-/** The uploads of the open form that have not become lines yet. */
-export function useFormUploads(): readonly Upload[] {
-  const draftId = useUiStore((ui) => ui.draftId);
-  return useStore(
-    useClients().uploader.store,
-    useShallow(({ uploads }) => uploads.filter(({ target }) => draftOf(target) === draftId)),
-  );
-}
-
 /** Adds lines from the library, from the products, and from files that are dropped or chosen. */
 export function AddLines() {
-  const { t } = useTranslator();
   const setValues = useSetValues();
-  const { uploader } = useClients();
-  const pickFiles = usePickFiles();
-  const draft = useUiStore((ui) => ui.draftId) ?? '';
-  const uploads = useFormUploads();
   const add = (lines: readonly LineTexts[]) =>
     setValues((values) => ({ ...addLines(values, lines), [ADD_FIELD]: '' }));
-  const takeUploaded = useEffectEvent(() => {
-    for (const { key, target, status } of uploader.store.getState().uploads) {
-      if (draftOf(target) !== draft || !('record' in status)) continue;
-      uploader.remove(key);
-      add(linesForFile(status.record));
-    }
-  });
-  useEffect(() => takeUploaded(), [uploads]);
   return (
-    <>
-      <div className="order-add">
-        <SourcePicker onPick={add} />
-        <Allowed needs="files.upload">
-          <button type="button" className="button" onClick={() => pickFiles({ draft })}>
-            <FileUp aria-hidden size={16} />
-            {t('orderScreens.form.upload')}
-          </button>
-        </Allowed>
-      </div>
-      {uploads.length > 0 && (
-        <ul className="order-uploads" aria-label={t('files.uploads.title')}>
-          {uploads.map((upload) => (
-            <UploadRow key={upload.key} upload={upload} />
-          ))}
-        </ul>
-      )}
-    </>
+    <FormUploads onFile={(file) => add(linesForFile(file))}>
+      <SourcePicker onPick={add} />
+    </FormUploads>
   );
 }
 

@@ -1,0 +1,43 @@
+/** The product list and its forms. */
+import type { CommandInput } from '../../../../shared/domain/commands.ts';
+import type { SampleFiles } from '../library-shop.ts';
+import { menu, press, type Scene } from './scene.ts';
+
+const BOX = 'Parts box with lid';
+
+/** Follows the sample orders. */
+export const sampleProducts = ({ bracket, clips }: SampleFiles): CommandInput[] => [
+  {
+    type: 'product.create',
+    sku: 'SHELF-KIT-REINFORCED-PETG-BLACK',
+    name: 'Shelf kit with four reinforced corner brackets and a dozen cable clips, black',
+    priceCents: 129_900,
+    minimumStock: 3,
+    parts: [
+      { fileId: bracket, quantity: 4 },
+      { fileId: clips, quantity: 12, colour: 'Black' },
+    ],
+  },
+  {
+    type: 'product.create',
+    id: 'OLD',
+    sku: 'CLIP',
+    name: 'Cable clip',
+    parts: [{ fileId: clips, quantity: 1 }],
+  },
+  { type: 'product.retire', id: 'OLD' },
+];
+
+const onList = { stage: 'orders', screen: 'products' } as const;
+
+export const PRODUCTS: readonly Scene[] = [
+  { name: 'products-list', ...onList },
+  { name: 'products-empty', stage: 'library', screen: 'products' },
+];
+
+export const PRODUCT_FORMS = {
+  'product.create': { name: 'products-new', ...onList, act: press('New product') },
+  'product.edit': { name: 'products-edit', ...onList, act: menu(BOX, 'Edit') },
+  'product.replaceFile': { name: 'products-replace', ...onList, act: menu(BOX, 'Replace a file…') },
+  'product.count': { name: 'products-count', ...onList, act: press(`Count stock of ${BOX}`) },
+} as const satisfies Readonly<Record<string, Scene>>;

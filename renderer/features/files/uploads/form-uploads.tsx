@@ -1,0 +1,66 @@
+/** The files that are dropped on a form or chosen in it. */
+import { FileUp } from 'lucide-react';
+import { type ReactNode, useEffect, useEffectEvent } from 'react';
+import { useStore } from 'zustand';
+import { useShallow } from 'zustand/react/shallow';
+import type { LibraryFile } from '../../../../shared/domain/model.ts';
+import { Allowed } from '../../../components/allowed.tsx';
+import { useClients } from '../../../store/clients.ts';
+import { useTranslator } from '../../../store/preferences/language-store.ts';
+import { useUiStore } from '../../../store/ui-store.ts';
+import { usePickFiles } from './file-picker.tsx';
+import { UploadRow } from './upload-panel.tsx';
+import { draftOf, type Upload } from './uploader.ts';
+
+/** The uploads that the open form has not taken yet. */
+export function useFormUploads(): readonly Upload[] {
+  const draftId = useUiStore((ui) => ui.draftId);
+  return useStore(
+    useClients().uploader.store,
+    useShallow(({ uploads }) => uploads.filter(({ target }) => draftOf(target) === draftId)),
+  );
+}
+
+type FormUploadsProps = Readonly<{
+  /** Called once for each file, when it is in the library. */
+  onFile: (file: LibraryFile) => void;
+  /** Shown before the button. */
+  children?: ReactNode;
+}>;
+
+/** An upload button, and the progress of the open form's uploads. */
+export function FormUploads({ onFile, children }: FormUploadsProps) {
+  const { t } = useTranslator();
+  const { uploader } = useClients();
+  const pickFiles = usePickFiles();
+  const draft = useUiStore((ui) => ui.draftId) ?? '';
+  const uploads = useFormUploads();
+  const takeUploaded = useEffectEvent(() => {
+    for (const { key, target, status } of uploader.store.getState().uploads) {
+      if (draftOf(target) !== draft || !('record' in status)) continue;
+      uploader.remove(key);
+      onFile(status.record);
+    }
+  });
+  useEffect(() => takeUploaded(), [uploads]);
+  return (
+    <>
+      <div className="order-add">
+        {children}
+        <Allowed needs="files.upload">
+          <button type="button" className="button" onClick={() => pickFiles({ draft })}>
+            <FileUp aria-hidden size={16} />
+            {t('orderScreens.form.upload')}
+          </button>
+        </Allowed>
+      </div>
+      {uploads.length > 0 && (
+        <ul className="order-uploads" aria-label={t('files.uploads.title')}>
+          {uploads.map((upload) => (
+            <UploadRow key={upload.key} upload={upload} />
+          ))}
+        </ul>
+      )}
+    </>
+  );
+}
