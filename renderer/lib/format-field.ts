@@ -1,6 +1,8 @@
 /** Formats field names and values for the activity log. */
 import type { LoggedTable } from '../../shared/domain/activity/activity.ts';
-import type { JobMaterial } from '../../shared/domain/model.ts';
+import type { JobMaterial, Product } from '../../shared/domain/model.ts';
+import type { OrderLine } from '../../shared/domain/orders/schema.ts';
+import { sumOf } from '../../shared/domain/quantities.ts';
 import { isRemoved } from '../../shared/domain/prints/correction.ts';
 import type { Duration, Figure } from '../../shared/domain/prints/figures.ts';
 import { fields as catalogue } from '../../shared/i18n/en/fields.ts';
@@ -16,7 +18,7 @@ const HIDDEN_FIELDS: Readonly<Record<LoggedTable, ReadonlySet<string>>> = {
   spools: new Set(['id', 'createdAt', 'doubt', 'weighedAt']),
   printers: new Set(['id', 'createdAt']),
   tasks: new Set(['id', 'createdAt', 'sinceAt', 'sinceSeconds', 'log']),
-  orders: new Set(['id', 'createdAt', 'submittedBy', 'needsApproval', 'deliveredAt', 'cancelledAt']),
+  orders: new Set(['id', 'createdAt', 'state', 'submittedBy', 'needsApproval', 'deliveredAt', 'cancelledAt']),
   products: new Set(['id', 'createdAt']),
   parts: new Set(['id', 'createdAt', 'counted']),
   jobs: new Set([
@@ -73,6 +75,11 @@ function formatList(translator: Translator, field: string, values: readonly unkn
   if (field === 'materials' && typeof values[0] === 'object')
     return (values as readonly JobMaterial[]).map((need) => formatMaterialNeed(translator, need)).join(' + ');
   if (field === 'usage') return formatFigures(translator, values as readonly Figure[]);
+  if (field === 'lines')
+    return (values as readonly OrderLine[])
+      .map(({ quantity, name }) => t('orderActivity.line', { quantity: number(quantity), name }))
+      .join(' + ');
+  if (field === 'parts') return number(sumOf(values as Product['parts'], 'quantity'));
   if (field === 'alternateFiles') return number(values.length);
   if (field === 'nozzlesUm')
     return t('fields.mm', { numbers: values.map((um) => number(Number(um) / 1_000)).join(', ') });

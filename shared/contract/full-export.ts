@@ -13,16 +13,32 @@ export const EXPORT_START = `{"format":"${EXPORT_FORMAT}","version":${EXPORT_VER
 export const isExport = (bytes: Uint8Array): boolean =>
   new TextDecoder().decode(bytes.subarray(0, EXPORT_START.length)) === EXPORT_START;
 
-const [JOBS, PRINTS] = ['],\n"jobs":[', '],\n"prints":['];
+const [ORDERS, JOBS, PRINTS] = ['],\n"orders":[', '],\n"jobs":[', '],\n"prints":['];
 /** Cannot match inside a JSON string, where quotes are escaped. */
 const FINISHED_STATUS = /"status":"(?:Done|Cancelled)"/;
 const LINES_PER_STEP = 256;
 /** More open jobs than fit in a file small enough to parse. */
 const MAX_OPEN_JOBS = 20_000;
 
+/** Enough for an import of recent orders to recognise them, and small enough to parse. */
+const MAX_CLOSED_ORDERS = 1_000;
+const CLOSED_STATE = /"state":"(?:delivered|cancelled)"/;
+const createdAtOf = (order: string) => Number(/"createdAt":(\d+)/.exec(order)?.[1]);
+
+/** @param head an export up to the end of its orders */
+function withoutOldOrders(head: string): string {
+  const from = head.indexOf(ORDERS);
+  const orders = from === -1 ? [] : head.slice(from + ORDERS.length + 1).split(',\n');
+  const closed = orders.filter((order) => CLOSED_STATE.test(order));
+  if (closed.length <= MAX_CLOSED_ORDERS) return head;
+  const dated = closed.map((order) => ({ order, at: createdAtOf(order) })).sort((a, b) => b.at - a.at);
+  const old = new Set(dated.slice(MAX_CLOSED_ORDERS).map(({ order }) => order));
+  return `${head.slice(0, from)}${ORDERS}\n${orders.filter((order) => !old.has(order)).join(',\n')}`;
+}
+
 /**
- * Strips what an import ignores: finished jobs, prints, files and activity. After a year these make up most of the
- * file, which is then too large to upload or parse. A reformatted export is returned unchanged.
+ * Strips finished jobs, prints, files and activity, which an import ignores, and old orders that are delivered or
+ * cancelled. After a year these make up most of the file, which is then too large to upload or parse. A reformatted export is returned unchanged.
  */
 export function* withoutHistory(text: string): Generator<undefined, string> {
   const jobs = text.startsWith(EXPORT_START) ? text.indexOf(JOBS) : -1;
@@ -37,5 +53,5 @@ export function* withoutHistory(text: string): Generator<undefined, string> {
     from = next;
     if (n % LINES_PER_STEP === 0) yield;
   }
-  return `${text.slice(0, jobs)}${JOBS}${open.map((job) => `\n${job}`).join(',')}]}\n`;
+  return `${withoutOldOrders(text.slice(0, jobs))}${JOBS}${open.map((job) => `\n${job}`).join(',')}]}\n`;
 }

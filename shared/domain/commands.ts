@@ -34,6 +34,7 @@ import {
   restoreProduct,
   retireProduct,
 } from './orders/product-handlers.ts';
+import { importOrder, importPart, importProduct } from './orders/imports.ts';
 import { moveJob } from './jobs/queue.ts';
 import { completeTask, createTask, editTask, restoreTask, retireTask } from './maintenance/handlers.ts';
 import {
@@ -140,12 +141,15 @@ export const COMMANDS = {
   'order.requeue': requeueOrder,
   'order.deliver': deliverOrder,
   'order.cancel': cancelOrder,
+  'order.import': importOrder,
   'product.create': createProduct,
   'product.edit': editProduct,
   'product.retire': retireProduct,
   'product.restore': restoreProduct,
+  'product.import': importProduct,
   'part.edit': editPart,
   'part.count': countPart,
+  'part.import': importPart,
   'dispatch.pause': pauseDispatch,
   'file.edit': editFile,
   'file.delete': deleteFile,

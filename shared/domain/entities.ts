@@ -27,12 +27,12 @@ export const ENTITIES = {
   spools: { kind: 'spool', idPrefix: 'S', fields: spoolFields },
   printers: { kind: 'printer', idPrefix: 'PR', fields: printerFields },
   tasks: { kind: 'task', idPrefix: 'M', fields: taskFields },
+  parts: { kind: 'part', idPrefix: 'PT', fields: partFields },
+  products: { kind: 'product', idPrefix: 'PD', fields: productFields },
+  orders: { kind: 'order', idPrefix: 'O', fields: orderFields },
   jobs: { kind: 'job', idPrefix: 'J', fields: jobFields },
   prints: { kind: 'print', idPrefix: 'P', fields: printFields },
   files: { kind: 'file', fields: fileFields },
-  orders: { kind: 'order', idPrefix: 'O', fields: orderFields },
-  products: { kind: 'product', idPrefix: 'PD', fields: productFields },
-  parts: { kind: 'part', idPrefix: 'PT', fields: partFields },
 } as const;
 
 export type EntityTable = keyof typeof ENTITIES;

@@ -11,6 +11,7 @@ it('exports an empty shop', () => {
   expect(parseExport(new Tables())).toEqual({
     ...{ format: 'printraft-export', version: 1, settings: [] },
     ...{ filaments: [], spools: [], printers: [], tasks: [], jobs: [], prints: [], files: [], activity: [] },
+    ...{ parts: [], products: [], orders: [] },
   });
 });
 

@@ -9,7 +9,7 @@ import { archivedRecords } from './archived-records.ts';
 const CHUNK_LENGTH = 32_768;
 
 /**
- * Streams `{format, version, settings, filaments, spools, printers, jobs, prints, activity}` in chunks, one record per
+ * Streams `{format, version, settings}`, the tables in the order of `ENTITIES`, and `activity` in chunks, one record per
  * line. `withoutHistory` depends on this order and layout.
  * @param state must not change until the last chunk has been read; pass a read snapshot of a live state
  */

@@ -1,4 +1,4 @@
-/** Parses a full export, skipping finished jobs. */
+/** Parses a full export, skipping finished jobs and stock jobs. */
 import { z } from 'zod';
 import { EXPORT_FORMAT, EXPORT_VERSION } from '../contract/full-export.ts';
 import { zodIssueMessage, fileMessage } from '../contract/file-issues.ts';
@@ -9,6 +9,7 @@ import { isFinished } from '../domain/state/indexes.ts';
 import type { Change, State } from '../domain/model.ts';
 import { Tables } from '../domain/state/tables.ts';
 import { type PathNote, formatPath } from './json-plan.ts';
+import { isStockJob } from './restore-orders.ts';
 import { MAX_ERRORS } from './limits.ts';
 
 /** An export may predate an optional field, which then gets its default. */
@@ -28,6 +29,9 @@ const RECORDS = {
   spools: exportedRecord('spools'),
   printers: exportedRecord('printers'),
   tasks: exportedRecord('tasks'),
+  parts: exportedRecord('parts'),
+  products: exportedRecord('products'),
+  orders: exportedRecord('orders'),
   jobs: exportedRecord('jobs'),
 } as const;
 
@@ -39,6 +43,9 @@ const Lists = z.object({
   spools: list,
   printers: list,
   tasks: list.default([]),
+  parts: list.default([]),
+  products: list.default([]),
+  orders: list.default([]),
   jobs: list,
 });
 
@@ -72,7 +79,7 @@ export function* readExport(json: unknown): Generator<undefined, State | ParseFa
         errors.push({ path: formatPath([table, position, ...issue.path]), ...zodIssueMessage(issue) });
       if (errors.length >= MAX_ERRORS) return { errors };
       // Each table has its own schema, but TypeScript cannot correlate them across a union.
-      if (entity !== undefined && !('status' in entity && isFinished(entity)))
+      if (entity !== undefined && !('status' in entity && (isFinished(entity) || isStockJob(entity))))
         shop.commit([{ table, id: entity.id, entity } as Change]);
       yield;
     }

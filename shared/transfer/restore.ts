@@ -1,6 +1,6 @@
 /**
- * Converts a full export to commands for its filaments, printers, spools and open jobs, reusing each sheet's
- * import logic. The file may be a shop's only backup, and users cannot repair or split it. So, unlike in a
+ * Converts a full export to commands for its filaments, printers, spools, open jobs, products and orders, reusing
+ * each sheet's import logic. The file may be a shop's only backup, and users cannot repair or split it. So, unlike in a
  * CSV import, a refused record is skipped with a warning, and a large file is restored one batch at a time by
  * importing it repeatedly.
  */
@@ -14,6 +14,7 @@ import { usedSecondsOf } from '../domain/maintenance/due.ts';
 import type { Task } from '../domain/maintenance/schema.ts';
 import { DryRun, type DryRunError } from './dry-run.ts';
 import { readExport } from './restore-file.ts';
+import { type OrderRecord, orderRecords } from './restore-orders.ts';
 import { SHEETS } from './sheets/index.ts';
 import type { UnvalidatedCommand, Fields, Sheet } from './sheets/sheet.ts';
 import { failedJsonPlan, formatPath, JsonPlanBuilder, type JsonPlan } from './json-plan.ts';
@@ -48,6 +49,10 @@ export function* restoreSteps(json: unknown, shop: State): Generator<undefined, 
     }
   for (const task of file.tasks.values()) {
     planner.restoreTask(task, file);
+    yield;
+  }
+  for (const record of orderRecords(file)) {
+    planner.restoreOrderRecord(record);
     yield;
   }
   return planner.plan();
@@ -102,15 +107,26 @@ class RestorePlanner {
     const { id } = task;
     const printer = file.printers.get(task.printer);
     if (task.retired || printer?.retired === true) return;
-    const path = formatPath(['tasks', id]);
     const existing = this.#shop.tasks.get(id);
     if (existing?.printer === task.printer) return void this.#builder.same.push({ path: 'tasks', id });
+    this.#create('tasks', id, () => ({ ...task, type: 'task.create', usedSeconds: usedSecondsOf(task, printer) }));
+  }
+
+  /** These keep the time of their creation, which tells them from others with the same id. */
+  restoreOrderRecord({ table, record: { id, createdAt }, command }: OrderRecord): void {
+    const existing = this.#shop[table].get(id);
+    const path = formatPath([table, id]);
+    if (existing === undefined) this.#create(table, id, () => command(this.#builder.dryRun.shop));
+    else if (existing.createdAt === createdAt) this.#builder.same.push({ path: table, id });
+    else if (table === 'orders') this.#builder.skip(path, fileMessage('idConflict'));
+    else this.#builder.errors.push({ path, ...fileMessage('idConflict') });
+  }
+
+  #create(table: string, id: string, command: () => UnvalidatedCommand): void {
     this.#addIfItFits(() => {
-      const refused = this.#try([
-        { ...task, type: 'task.create', usedSeconds: usedSecondsOf(task, printer) },
-      ]);
-      if (refused === undefined) this.#builder.creates.push({ path: 'tasks', id });
-      else this.#builder.skip(path, refused.issue);
+      const refused = this.#try([command()]);
+      if (refused === undefined) this.#builder.creates.push({ path: table, id });
+      else this.#builder.skip(formatPath([table, id]), refused.issue);
     });
   }
 

@@ -19,7 +19,7 @@ import {
 } from '../../../shared/domain/commands.ts';
 import type { State } from '../../../shared/domain/model.ts';
 import { settingsOf } from '../../../shared/domain/settings/schema.ts';
-import { isTimeZone } from '../../../shared/i18n/zoned-time.ts';
+import { isTimeZone, knownZone, parseZonedTime } from '../../../shared/i18n/zoned-time.ts';
 import { truncateCommand } from '../../api/clients/truncate-command.ts';
 import { invalidRequest, type ZodApp } from '../plugins/validation.ts';
 import { locationOf, PATH_OF, findRecord } from './collections.ts';
@@ -93,6 +93,16 @@ const preValidation: preValidationHookHandler = (request, _reply, done) => {
   done();
 };
 
+/** Other shops give dates as text. One without a time means the end of that day in the shop's time zone. */
+const parseDueAt: preValidationHookHandler = ({ body, workstation }, _reply, done) => {
+  if (!isJsonObject(body) || typeof body['dueAt'] !== 'string') return done();
+  const dueAt = parseZonedTime(body['dueAt'], knownZone(settingsOf(workstation.shop).timeZone), 'end');
+  const message = 'must be epoch milliseconds, or a date such as 2026-05-01 or 2026-05-01T08:00:00Z';
+  if (dueAt === null) return done(invalidRequest('Body', [{ path: 'dueAt', message }]));
+  Object.assign(body, { dueAt });
+  done();
+};
+
 /** The command's schema cannot check this; see `TimeZone`. */
 function requireKnownTimeZone(command: CommandInput): void {
   if (command.type === 'batch') command.commands.forEach(requireKnownTimeZone);
@@ -150,7 +160,7 @@ export function registerWrites(app: ZodApp): void {
           ...WRITE_PROBLEMS,
         },
       },
-      preValidation,
+      preValidation: kind === 'orders' ? [preValidation, parseDueAt] : preValidation,
       handler: (request, reply) =>
         execute(reply, request.headers, toCommand(type, request.params.id, request.body)),
     });

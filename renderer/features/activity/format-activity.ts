@@ -9,6 +9,7 @@ import { en } from '../../../shared/i18n/en/index.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
 import type { Task } from '../../../shared/domain/maintenance/schema.ts';
 import { formatChanges, withDetail, formatFieldChanges, primaryChanges } from './format-changes.ts';
+import { formatOrderAction } from './format-order-activity.ts';
 import { jobName, printName } from '../../store/replica/names.ts';
 import { filamentOn, spoolName } from './record-names.ts';
 import { formatFieldValue } from '../../lib/format-field.ts';
@@ -89,8 +90,8 @@ type ActionFormatter = (context: FormatContext, activity: Activity) => string;
 
 function phrase(context: FormatContext, activity: Activity): string {
   const { t } = context.translator;
-  const member = formatMemberAction(context.translator, activity);
-  if (member !== null) return member;
+  const own = formatMemberAction(context.translator, activity) ?? formatOrderAction(context.translator, activity);
+  if (own !== null) return own;
   const access = accessActionKey(activity);
   if (access !== null) {
     const role = activity.role === undefined ? '' : t(`kinds.role.${activity.role}`);

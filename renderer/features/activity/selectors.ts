@@ -8,6 +8,7 @@ import {
   isArchivedRejection,
   isUndoable,
 } from '../../../shared/domain/activity/undo.ts';
+import { isStillAsLeft, subjectOf } from '../../../shared/domain/orders/activity.ts';
 import { withoutIsolates } from '../../../shared/i18n/bidi.ts';
 import type { Translator } from '../../../shared/i18n/translator.ts';
 import { accessActionKey, formatActivity, formatAction, type ActivityLookup } from './format-activity.ts';
@@ -136,7 +137,10 @@ export function canUndo(activity: Activity, undone: ReadonlySet<string>): boolea
 }
 
 /** Whether every record is still as the activity left it. */
-export function isCurrent({ changes }: Activity, shop: Shop): boolean {
+export function isCurrent(activity: Activity, shop: Shop): boolean {
+  const { action, changes } = activity;
+  const subject = subjectOf(activity, action);
+  if (subject !== undefined) return isStillAsLeft(subject, shop[subject.table].get(subject.id));
   return changes.every((change) => isUnchanged(change, shop[change.table].get(change.id)));
 }
 

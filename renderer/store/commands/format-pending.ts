@@ -57,6 +57,7 @@ function formatTarget({ t, printerName }: Translator, command: CommandInput): st
     case 'order.requeue':
     case 'order.deliver':
     case 'order.cancel':
+    case 'order.import':
       return t('shell.pending.subject.order');
     case 'product.create':
     case 'product.edit':
@@ -64,6 +65,8 @@ function formatTarget({ t, printerName }: Translator, command: CommandInput): st
     case 'product.restore':
     case 'part.edit':
     case 'part.count':
+    case 'product.import':
+    case 'part.import':
       return t('shell.pending.subject.product');
     case 'print.fail':
     case 'print.cancel':

@@ -14,7 +14,8 @@ import { revertJobEdit, setApproval } from '../jobs/handlers.ts';
 import type { Activity, Job, Print, Printer } from '../model.ts';
 import { setMaterials } from '../spools/weighing.ts';
 import { restoreTask, retireTask } from '../maintenance/handlers.ts';
-import { isOrderAction, undoOrderActivity } from '../orders/undo.ts';
+import { orderTableOf, subjectOf } from '../orders/activity.ts';
+import { undoOrderActivity } from '../orders/undo.ts';
 import { editPrinter, restorePrinter, retirePrinter } from '../printers/handlers.ts';
 import { cancelJob } from '../prints/handlers.ts';
 import { setArchivedRejects } from '../prints/rejects.ts';
@@ -58,6 +59,10 @@ const involvesMachine = ({ action, changes }: Activity) =>
   (action === 'printer.changeSpool' && changes.some(({ table }) => table !== 'spools')) ||
   changes.some(({ table, after }) => table === 'prints' && Boolean(after?.attempt));
 
+/** Cancel the jobs instead. */
+const onlyQueuedParts = (activity: Activity) =>
+  orderTableOf(activity.action) !== undefined && subjectOf(activity, activity.action) === undefined;
+
 /**
  * False for membership and access events, which change no records; for adding or deleting a file, whose contents are
  * not in the log; for what a machine has done; and for a Spoolman client's edits, which our commands cannot reverse.
@@ -65,6 +70,7 @@ const involvesMachine = ({ action, changes }: Activity) =>
 export const isUndoable = (activity: Activity) =>
   activity.changes.length > 0 &&
   !involvesMachine(activity) &&
+  !onlyQueuedParts(activity) &&
   !activity.action.startsWith('spoolman.') &&
   activity.changes.every(
     ({ table, before, after }) => table !== 'files' || (before !== null && after !== null),
@@ -101,7 +107,7 @@ export const undoActivity = command(
       clearsConnectedPlate(change, draft.get('printers', change.id)),
     );
     if (cleared !== undefined) return refuse({ code: 'undoClearsPlate', params: { printer: cleared.id } });
-    if (isOrderAction(action)) {
+    if (orderTableOf(action) !== undefined) {
       const result = undoOrderActivity(draft, activity, action, meta);
       return result.ok ? accept(id) : result;
     }

@@ -1,5 +1,5 @@
 /** Moves parts between one item of an order, its jobs and the stock. Each function returns the changed item. */
-import { isResult } from '../handler.ts';
+import { isResult, refuse } from '../handler.ts';
 import { matchColours } from '../jobs/colours.ts';
 import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
@@ -64,7 +64,8 @@ export function supplyItem(
   const item = takeFromStock(draft, reclaimed, needed(reclaimed) - comingParts(draft, jobs), meta);
   const result = growJobs(draft, jobs, needed(item), requestFor(order, item, isPending), meta);
   if (result === null) return item;
-  if (!result.ok) return result;
+  if (!result.ok)
+    return result.refusal.code === 'notFound' ? refuse({ code: 'partFileDeleted', params: { name: item.name } }) : result;
   if (!item.jobs.includes(result.id)) keepColours(draft, item, result.id);
   return { ...item, jobs: unique([...item.jobs, result.id]) };
 }

@@ -10,6 +10,8 @@ export const byExternalId = (id: string) => `external/${id}`;
 export const bySku = (sku: string) => `sku/${lowerCase(sku.trim())}`;
 /** Finds a part's open and ready orders, live products and open stock jobs. */
 export const byPart = (part: Id) => `part/${part}`;
+/** Finds the open orders whose jobs print a part. */
+export const byAwaitedPart = (part: Id) => `awaited/${part}`;
 /** Finds a file's parts, and its open and ready orders. */
 export const byFile = (file: Id) => `file/${file}`;
 
@@ -19,8 +21,11 @@ function orderKeys(order: Order): readonly string[] {
   const keys = order.externalId === null ? [] : [byExternalId(order.externalId)];
   if (!isActive(order)) return keys;
   for (const { sku } of order.lines.filter(hasUnknownSku)) keys.push(bySku(sku));
-  for (const { fileId, part } of order.items.filter(({ wanted }) => wanted > 0))
-    keys.push(byFile(fileId), ...(part === null ? NONE : [byPart(part)]));
+  for (const { fileId, part, coming } of order.items.filter(({ wanted }) => wanted > 0)) {
+    keys.push(byFile(fileId));
+    if (part !== null) keys.push(byPart(part));
+    if (part !== null && coming > 0) keys.push(byAwaitedPart(part));
+  }
   return keys;
 }
 

@@ -57,13 +57,22 @@ function resolveParts(draft: Draft, given: z.output<typeof ProductParts>): Pick<
   return { parts: [...quantities].map(([part, quantity]) => ({ part, quantity })) };
 }
 
-/** Returns a refusal if the product cannot be on sale, otherwise null. */
-function checkProduct(draft: Draft, { id, sku: own, aliases, parts }: Product): CommandResult | null {
+/** Returns a refusal if another live product has one of its SKUs, otherwise null. */
+function checkSkus(draft: Draft, { id, sku: own, aliases }: Product): CommandResult | null {
   for (const sku of [own, ...aliases]) {
     const other = draft.find('products', bySku(sku)).find((product) => product.id !== id);
     if (other !== undefined) return refuse({ code: 'duplicateSku', params: { sku, name: other.name } });
   }
-  const deleted = parts
+  return null;
+}
+
+/** Returns a refusal if a part that the product takes back into use has lost its file, otherwise null. */
+function checkFiles(draft: Draft, product: Product): CommandResult | null {
+  const old = draft.get('products', product.id);
+  // An imported product may come before its files.
+  if (old === undefined) return null;
+  const deleted = product.parts
+    .filter(({ part }) => old.retired || !old.parts.some((entry) => entry.part === part))
     .flatMap(({ part }) => draft.get('parts', part) ?? [])
     .find(({ fileId }) => draft.get('files', fileId) === undefined);
   return deleted ? refuse({ code: 'partFileDeleted', params: { name: deleted.name } }) : null;
@@ -71,7 +80,7 @@ function checkProduct(draft: Draft, { id, sku: own, aliases, parts }: Product): 
 
 /** Stores a product, gives it the order lines that wait for its SKUs, and queues its minimum stock. */
 export function saveProduct(draft: Draft, product: Product, meta: Meta): CommandResult {
-  const refusal = product.retired ? null : checkProduct(draft, product);
+  const refusal = product.retired ? null : (checkSkus(draft, product) ?? checkFiles(draft, product));
   if (refusal !== null) return refusal;
   draft.put('products', product);
   if (product.retired) return accept(product.id);

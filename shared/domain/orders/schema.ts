@@ -14,7 +14,8 @@ export const MAX_SKU = 80;
 
 /** Compared without regard to letter case. */
 export const Sku = requiredLine(MAX_SKU);
-export const Name = requiredLine(255);
+/** Has room for a file's name with its plate. */
+export const Name = requiredLine(300);
 export const Colour = requiredLine(80);
 export const PartsPerProduct = Parts.max(10_000, 'must be at most 10000');
 export const Stock = z
@@ -34,7 +35,7 @@ export type Design = Readonly<z.output<typeof Design>>;
 
 /** What the customer asked for: a product, a file's parts, or a SKU that no product has yet. */
 const OrderLine = z.strictObject({
-  id: Count.meta({ description: 'Unique within the order, and never reused.' }),
+  id: Count.meta({ description: 'Unique within the order.' }),
   name: z.string().meta({ description: "By default, the product's or the file's name, or the unknown SKU." }),
   quantity: Count.meta({ description: "Products, or a file's parts. Not plates." }),
   priceCents: Count.nullable().meta({ description: 'For one unit. Null if it is not known.' }),
@@ -54,7 +55,7 @@ const OrderItem = Design.extend({
   name: z.string(),
   part: z.string().nullable().meta({ description: 'Null if it is not kept in stock.' }),
   perUnit: Count.meta({ description: "Parts for each unit of the line's quantity." }),
-  wanted: Count.meta({ description: '0 if its line has been removed.' }),
+  wanted: Count.meta({ description: '0 if its line has been removed or changed to other parts.' }),
   fromStock: Count.meta({ description: 'Good parts that the order has from stock.' }),
   printed: Count.meta({ description: 'Good parts that the order has from its own jobs.' }),
   spare: Count.meta({ description: 'Good parts beyond those. With a `part`, they went to stock.' }),

@@ -4,22 +4,27 @@
  */
 import { edit } from '../handler.ts';
 import type { Job } from '../model.ts';
+import { findPrint } from '../prints/lookup.ts';
 import type { Meta } from '../results.ts';
 import type { Draft, Touched } from '../state/draft.ts';
 import { byId, type Id } from '../text.ts';
 import { bookCost, findOwnedJob } from './cost.ts';
 import { balanceItem, trySupplyItem, withoutStockParts } from './items.ts';
 import { asShop } from './jobs.ts';
-import { byPart } from './keys.ts';
+import { byAwaitedPart, byPart } from './keys.ts';
 import { hasUnknownSku, missingParts, neededParts, type Order, type OrderItem } from './schema.ts';
 import { addStock, shrinkStockJobs, stockOf, takeStock } from './stock.ts';
 
 /** @param isUndo whether the command was an undo */
 export function settle(draft: Draft, meta: Meta, isUndo: boolean): void {
-  bookCosts(draft, [...draft.touched()]);
+  const touched = [...draft.touched()];
+  if (!touched.some((one) => concernsOrders(draft, one))) return;
+  bookCosts(draft, touched);
   const orders = new Set<Id>();
   const parts = new Set<Id>();
-  for (const { table, id, before } of [...draft.touched()]) {
+  for (const { table, id, before } of touched) {
+    if (table === 'products')
+      for (const { part } of [...(before?.parts ?? []), ...(draft.get(table, id)?.parts ?? [])]) parts.add(part);
     const job = table === 'jobs' ? findOwnedJob(draft, id) : undefined;
     if (job === undefined) continue;
     if (job.order !== null) orders.add(job.order);
@@ -28,14 +33,17 @@ export function settle(draft: Draft, meta: Meta, isUndo: boolean): void {
     if (before !== undefined) countParts(draft, before as Job, job, meta);
   }
   for (const id of touchedIds(draft, 'orders', orders)) balanceOrder(draft, id, meta, isUndo);
-  for (const { table, id, before } of draft.touched())
-    if (table === 'products')
-      for (const { part } of [...(before?.parts ?? []), ...(draft.get(table, id)?.parts ?? [])])
-        parts.add(part);
   for (const id of touchedIds(draft, 'parts', parts)) {
     offerStock(draft, id, meta);
     shrinkStockJobs(draft, id);
   }
+}
+
+function concernsOrders(draft: Draft, { table, id, before }: Touched): boolean {
+  if (table === 'jobs') return findOwnedJob(draft, id) !== undefined;
+  if (table === 'prints')
+    return Boolean(before?.bookedCost) || findOwnedJob(draft, findPrint(draft, id)?.job ?? null) !== undefined;
+  return table === 'orders' || table === 'products' || table === 'parts' || table === 'firstPrices';
 }
 
 function touchedIds(draft: Draft, table: 'orders' | 'parts', ids: Set<Id>): Set<Id> {
@@ -118,8 +126,7 @@ export function withdrawStock(draft: Draft, part: Id | null, count: number, meta
 /** Lets orders that are waiting for plates of a part take it from stock instead. */
 function offerStock(draft: Draft, part: Id, meta: Meta): void {
   if (stockOf(draft, part) === 0) return;
-  const open = draft.find('orders', byPart(part)).filter(({ state }) => state === 'open');
-  for (const { id } of open.sort(byUrgency))
+  for (const { id } of draft.find('orders', byAwaitedPart(part)).sort(byUrgency))
     if (stockOf(draft, part) > 0) balanceOrder(draft, id, meta, false);
 }
 

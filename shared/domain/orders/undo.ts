@@ -2,47 +2,20 @@
  * Undoes a command for an order, a product or a part. Only that record is put back: jobs and stock follow from it, as
  * they do after any command, so what has been printed since is not lost.
  */
-import { type ActivityChange, getField, valuesAfter } from '../activity/activity.ts';
 import { ENTITIES } from '../entities.ts';
 import { accept, edit, refuse } from '../handler.ts';
-import type { Activity } from '../model.ts';
+import type { Activity, ActivityChange } from '../model.ts';
 import type { CommandResult, Meta } from '../results.ts';
 import { isSameValue } from '../state/canonical.ts';
 import type { Draft } from '../state/draft.ts';
+import { isStillAsLeft, subjectOf } from './activity.ts';
 import { cancelOrder, resolveSkusOf, supplyOrder, updateOrder } from './handlers.ts';
+import { bySku } from './keys.ts';
 import { withLines } from './lines.ts';
-import { editPart, saveProduct } from './product-handlers.ts';
-import { designOf, isActive, type Order, type Part, type Product } from './schema.ts';
+import { countPart, editPart, saveProduct } from './product-handlers.ts';
+import { designOf, hasUnknownSku, isActive, type Order, type Part, type Product } from './schema.ts';
 import { withdrawStock } from './settle.ts';
 import { addStock, restock } from './stock.ts';
-
-const TABLE_OF: Readonly<Record<string, 'orders' | 'products' | 'parts' | undefined>> = {
-  order: 'orders',
-  product: 'products',
-  part: 'parts',
-};
-
-const tableOf = (action: string) => TABLE_OF[action.split('.')[0] ?? ''];
-export const isOrderAction = (action: string) => tableOf(action) !== undefined;
-
-/**
- * The change that undoing the activity reverts, if it has one.
- * @param action the command at the start of the undo chain
- */
-export const subjectOf = ({ changes }: Activity, action: string) =>
-  changes.find(({ table }) => table === tableOf(action));
-
-/** Whether the record is as the change left it, apart from the stock and whether an order is ready. */
-export function isStillAsLeft(change: ActivityChange, record: object | undefined): boolean {
-  const read = (name: string, value: unknown) => (name === 'state' && value === 'ready' ? 'open' : value);
-  return (
-    record !== undefined &&
-    valuesAfter(change).every(
-      ([name, value]) =>
-        name === 'stock' || isSameValue(read(name, getField(record, name)), read(name, value)),
-    )
-  );
-}
 
 export function undoOrderActivity(
   draft: Draft,
@@ -57,8 +30,24 @@ export function undoOrderActivity(
   const changedSince = refuse({ code: 'changedSince', params: { kind: ENTITIES[table].kind, id } });
   if (!isStillAsLeft(change, record)) return changedSince;
   if (table === 'orders') return revertOrder(draft, record as Order, before, meta);
+  if (table === 'parts' && before === null) return countPart.handle(draft, { id, stock: 0 }, meta);
   if (table === 'parts') return revertPart(draft, record as Part, before ?? {}, meta) ?? changedSince;
-  return saveProduct(draft, { ...(record as Product), ...(before ?? { retired: true }) }, meta);
+  const result = saveProduct(draft, { ...(record as Product), ...(before ?? { retired: true }) }, meta);
+  for (const other of activity.changes) if (other.table === 'orders') forgetSkus(draft, other);
+  return result;
+}
+
+/** Makes the lines that the activity gave a product wait again, if no product has their SKU now. */
+function forgetSkus(draft: Draft, { id, before }: ActivityChange): void {
+  const order = draft.get('orders', id);
+  if (order === undefined || !isActive(order)) return;
+  const { lines: old = [] }: Partial<Order> = before ?? {};
+  const waiting = old.filter((line) => hasUnknownSku(line) && draft.find('products', bySku(line.sku)).length === 0);
+  const waitingLine = (lineId: number) => waiting.find((line) => line.id === lineId);
+  const lines = order.lines.map((line) => ({ ...(waitingLine(line.id) ?? line), quantity: line.quantity }));
+  // No line has the id 0.
+  const items = order.items.map((item) => (waitingLine(item.line) ? { ...item, line: 0 } : item));
+  edit(draft, 'orders', id, withLines(items, lines));
 }
 
 function revertOrder(draft: Draft, order: Order, before: Partial<Order> | null, meta: Meta): CommandResult {

@@ -3,6 +3,7 @@
  * examples, and the tests of access, undo and activity text take their commands from it.
  */
 import { type CommandInput, type CommandType, type InternalCommand, toCommand } from '../commands.ts';
+import { NO_COST } from '../prints/figures.ts';
 
 /** A request to a command's own route. `id` is the path parameter. */
 export type Step = Readonly<{ summary: string; type: CommandType; id?: string; body: object }>;
@@ -58,6 +59,10 @@ const pendingJob = { file: 'vase.gcode', weightMg: 80_000, material: 'PETG', app
 
 /** The file states neither its material nor its weight. */
 const clip = { fileId: FILE, material: 'PETG', weightMg: 4_000 };
+const waitingLine = {
+  ...{ id: 1, name: 'Ring', quantity: 2, priceCents: null, sku: 'RING', product: null },
+  ...{ fileId: null, plateIndex: null, colour: null, material: null, weightMg: null },
+};
 
 export const WALKTHROUGH: readonly (Step | CommandStep | StockStep | UploadStep)[] = [
   create('filament.create', product, 'Add a filament with a generated ID.'),
@@ -220,6 +225,24 @@ export const WALKTHROUGH: readonly (Step | CommandStep | StockStep | UploadStep)
   step('product.edit', PRODUCT, { minimumStock: 10 }, 'Keep ten pairs in stock.'),
   step('product.retire', PRODUCT, {}, 'Retire the product.'),
   step('product.restore', PRODUCT, {}, 'Restore the product.'),
+  step(
+    'part.import',
+    'hook',
+    { ...clip, plateIndex: 1, colour: 'Red', name: 'Hook', stock: 12, printed: 0, printCost: NO_COST, createdAt: 0 },
+    'Bring in a part from another shop, as a full import does.',
+  ),
+  step(
+    'product.import',
+    'hooks',
+    { sku: 'HOOK', name: 'Hook', parts: [{ part: 'hook', quantity: 1 }], createdAt: 0 },
+    'Bring in its product.',
+  ),
+  step(
+    'order.import',
+    'rings',
+    { customer: 'Alan Turing', state: 'open', lines: [waitingLine], items: [], createdAt: 0 },
+    'Bring in an order that waits for its SKU.',
+  ),
   step('filament.retire', FILAMENT, {}, 'Rejected: the filament still has active spools.'),
 ];
 

@@ -2,6 +2,7 @@
 import { type ActivityChange, collectChanges } from '../activity/activity.ts';
 import type { Meta } from '../results.ts';
 import type { InternalCommand, SingleCommand } from '../commands.ts';
+import { orderTableOf, subjectOf } from '../orders/activity.ts';
 import type { Draft } from './draft.ts';
 import { isFinished } from './indexes.ts';
 
@@ -31,7 +32,7 @@ export function logActivity(
       at,
       changes,
       id: String(draft.archiveLength('activity') + 1),
-      note: event?.note ?? noteOf(command) ?? nameIn(draft, changes),
+      note: event?.note ?? noteOf(command) ?? orderNameIn(draft, command, changes) ?? nameIn(draft, changes),
       operator: actor.operator,
       ...(actor.principal && { principal: actor.principal }),
       undoes: command.type === 'activity.undo' && typeof command.id === 'string' ? command.id : null,
@@ -46,6 +47,18 @@ function nameIn(draft: Draft, [change]: readonly ActivityChange[]): string {
   if (task !== undefined) return `${task.name} (${draft.get('printers', task.printer)?.name ?? ''})`;
   if (change?.table !== 'files') return '';
   return (draft.original('files', change.id) ?? draft.get('files', change.id))?.name ?? '';
+}
+
+/** The customer of the command's order, or the name of its product or part. Null for other commands. */
+function orderNameIn(
+  draft: Draft,
+  command: SingleCommand | InternalCommand,
+  changes: readonly ActivityChange[],
+): string | null {
+  const table = orderTableOf(command.type);
+  if (table === undefined) return null;
+  const id = subjectOf({ changes }, command.type)?.id ?? ('id' in command ? String(command.id) : '');
+  return (table === 'orders' ? draft.get(table, id)?.customer : draft.get(table, id)?.name) ?? '';
 }
 
 /** What the operator wrote, for the commands that ask. */

@@ -115,7 +115,7 @@ export const refusals: Translation<typeof english> = {
   duplicateExternalId: 'Die Bestellung {{order}} hat bereits diese externe ID.',
   duplicateSku: 'Die SKU {{sku}} gehört bereits zu {{name}}.',
   duplicatePart: 'Dieses Teil gibt es bereits als {{name}}.',
-  partFileDeleted: 'Die Datei des Teils {{name}} wurde gelöscht: erst eine andere wählen.',
+  partFileDeleted: 'Die Datei für {{name}} fehlt in der Bibliothek: erst wieder hinzufügen.',
   ownedJob:
     '{{job}} druckt für eine Bestellung oder den Bestand. Für mehr Teile dort die Menge ändern oder den Auftrag duplizieren.',
   lastCopies: 'Zu wenige andere Arbeitsplätze haben eine Kopie von {{name}}.',

@@ -36,6 +36,7 @@ import { blockers } from './blockers.ts';
 import { connect } from './connect.ts';
 import { checklist } from './checklist.ts';
 import { components } from './components.ts';
+import { orderActivity } from './order-activity.ts';
 import { parts } from './parts.ts';
 import { power } from './power.ts';
 import { printers } from './printers.ts';
@@ -92,6 +93,7 @@ export const en = {
   checklist,
   components,
   connect,
+  orderActivity,
   parts,
   power,
   printers,

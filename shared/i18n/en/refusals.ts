@@ -103,7 +103,7 @@ export const refusals = {
   duplicateExternalId: 'Order {{order}} already has this external ID.',
   duplicateSku: 'The SKU {{sku}} already belongs to {{name}}.',
   duplicatePart: 'This part already exists as {{name}}.',
-  partFileDeleted: 'The file of the part {{name}} has been deleted. Choose another one first.',
+  partFileDeleted: 'The file for {{name}} is not in the library. Add it again first.',
   ownedJob: '{{job}} prints for an order or for stock. For more parts, change that or duplicate the job.',
   lastCopies: 'Too few other workstations have a copy of {{name}}.',
   forbidden: 'Your role does not allow you to {{action}}. This needs the permission {{permission}}.',

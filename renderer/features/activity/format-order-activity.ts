@@ -1,0 +1,17 @@
+import type { Activity } from '../../../shared/domain/model.ts';
+import { subjectOf } from '../../../shared/domain/orders/activity.ts';
+import { orderActivity } from '../../../shared/i18n/en/order-activity.ts';
+import type { Translator } from '../../../shared/i18n/translator.ts';
+import { formatFieldChanges, withDetail } from './format-changes.ts';
+
+const hasPhrase = (action: string): action is keyof typeof orderActivity.phrases =>
+  Object.hasOwn(orderActivity.phrases, action);
+
+/** Returns the verb phrase of a command for an order, a product or a part, and null for any other. */
+export function formatOrderAction(translator: Translator, activity: Activity): string | null {
+  const { action, note } = activity;
+  if (!hasPhrase(action)) return null;
+  const change = action.endsWith('.edit') || action === 'part.count' ? subjectOf(activity, action) : undefined;
+  const phrase = translator.t(`orderActivity.phrases.${action}`, { name: note });
+  return withDetail(translator, phrase, change ? formatFieldChanges(translator, change) : '');
+}

@@ -1,0 +1,22 @@
+import type { Translation } from '../language.ts';
+import type { orderActivity as english } from '../en/order-activity.ts';
+
+export const orderActivity: Translation<typeof english> = {
+  line: '{{quantity}} × {{name}}',
+  phrases: {
+    'order.create': 'eine Bestellung für {{name}} angelegt',
+    'order.edit': 'die Bestellung für {{name}} bearbeitet',
+    'order.requeue': 'die fehlenden Teile der Bestellung für {{name}} eingereiht',
+    'order.deliver': 'die Bestellung für {{name}} ausgeliefert',
+    'order.cancel': 'die Bestellung für {{name}} storniert',
+    'order.import': 'eine Bestellung für {{name}} importiert',
+    'product.create': 'das Produkt „{{name}}“ angelegt',
+    'product.edit': 'das Produkt „{{name}}“ bearbeitet',
+    'product.retire': 'das Produkt „{{name}}“ ausgemustert',
+    'product.restore': 'das Produkt „{{name}}“ wiederhergestellt',
+    'product.import': 'das Produkt „{{name}}“ importiert',
+    'part.edit': 'das Teil „{{name}}“ bearbeitet',
+    'part.count': 'das Teil „{{name}}“ gezählt',
+    'part.import': 'das Teil „{{name}}“ importiert',
+  },
+};
