@@ -1,7 +1,7 @@
 /** Taking orders over `/api/v2`. Their rules are tested in the domain. */
 import { beforeEach, expect, it, onTestFinished } from 'vitest';
 import { exportShop } from '../../../shared/transfer/export.ts';
-import { call, serveSolo, type TestServer } from '../../test/support/http.ts';
+import { call, serveSolo, type TestServer, write } from '../../test/support/http.ts';
 
 let served: TestServer;
 beforeEach(async () => {
@@ -10,7 +10,7 @@ beforeEach(async () => {
 });
 
 const post = (fields: object) =>
-  call(served, 'POST', '/api/v2/orders', { customer: 'Ada', lines: [{ sku: 'BOX', quantity: 2 }], ...fields });
+  write(served, 'POST', '/api/v2/orders', { customer: 'Ada', lines: [{ sku: 'BOX', quantity: 2 }], ...fields });
 const list = async (query: string) => (await call(served, 'GET', `/api/v2/orders?${query}`)).body;
 
 it('makes one order of simultaneous requests with one external id', async () => {
