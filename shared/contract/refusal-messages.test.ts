@@ -90,7 +90,7 @@ const EXAMPLES: { [C in RefusalCode]: Extract<Refusal, { code: C }> } = {
   oneId: { code: 'oneId', params: { count: 10 } },
   notInQueue: { code: 'notInQueue', params: { job: 'J-1' } },
   fileInUse: { code: 'fileInUse', params: { name: 'lid.gcode', job: 'J-1' } },
-  fileNeeded: { code: 'fileNeeded', params: { name: 'lid.gcode', kind: 'order', id: 'O-1', user: 'Ada' } },
+  fileNeeded: { code: 'fileNeeded', params: { name: 'lid.gcode', by: 'order', user: 'Ada' } },
   orderState: { code: 'orderState', params: { order: 'O-1', state: 'delivered' } },
   noSuchLine: { code: 'noSuchLine', params: { line: 3 } },
   duplicateExternalId: { code: 'duplicateExternalId', params: { order: 'O-1' } },

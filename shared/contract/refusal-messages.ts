@@ -115,7 +115,7 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
   badFolder: ({ t }, { problem }) => t(`folder.problems.${problem}`),
   notWatched: ({ t }) => t('folder.refusal'),
   fileInUse: ({ t }, { name, job }) => t('refusals.fileInUse', { name, job }),
-  fileNeeded: ({ t }, { name, kind, user }) => t(`refusals.fileNeeded.${kind}`, { name, user }),
+  fileNeeded: ({ t }, { name, by, user }) => t(`refusals.fileNeeded.${by}`, { name, user }),
   orderState: ({ t }, { order, state }) => t(`refusals.orderState.${state}`, { order }),
   noSuchLine: ({ t }, params) => t('refusals.noSuchLine', params),
   duplicateExternalId: ({ t }, params) => t('refusals.duplicateExternalId', params),

@@ -456,7 +456,9 @@ describe('undo', () => {
 
   it('an immediate undo restores the previous state, and undoing that reapplies the command', () => {
     const examples = fc.sample(fc.tuple(commandLogs), { numRuns: 80, seed: 1 });
-    examples.push([WALKTHROUGH_LOG.filter(({ type }) => !/^(file|order|product|part)\./.test(type)) as Command[]]);
+    examples.push([
+      WALKTHROUGH_LOG.filter(({ type }) => !/^(file|order|product|part)\./.test(type)) as Command[],
+    ]);
     const undone = new Map<string, number>();
     fc.assert(
       fc.property(fc.oneof(commandLogs, runOutLogs, partsLogs), (log) => {
@@ -506,7 +508,10 @@ describe('undo', () => {
     // Nor an outside print to assign. See prints/correction.test.ts.
     // Orders need files. See orders/orders.property.test.ts.
     const all = Object.keys(Commands).filter(
-      (type) => !/^(?:file|folder|order|product|part)\./.test(type) && type !== 'printer.addSpool' && type !== 'print.assign',
+      (type) =>
+        !/^(?:file|folder|order|product|part)\./.test(type) &&
+        type !== 'printer.addSpool' &&
+        type !== 'print.assign',
     );
     const permanent = [
       'settings.edit',

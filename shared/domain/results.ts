@@ -118,7 +118,7 @@ export type Refusal =
   /** `job` is one of the open jobs that need the file. */
   | RefusalOf<'fileInUse', { name: string; job: Id }>
   /** `user` is the customer of an order, or the name of a product. */
-  | RefusalOf<'fileNeeded', { name: string; kind: 'order' | 'product'; id: Id; user: string }>
+  | RefusalOf<'fileNeeded', { name: string; by: 'order' | 'product'; user: string }>
   /** The command is not possible while the order is in this state. */
   | RefusalOf<'orderState', { order: Id; state: OrderState }>
   | RefusalOf<'noSuchLine', { line: number }>

@@ -17,8 +17,15 @@ function restore(text: string, into: ShopFixture) {
 }
 
 function busyShop(): OrderShop {
-  const shop = new OrderShop().do(product({ minimumStock: 2 }), { type: 'part.count', id: 'PT-0001', stock: 3 });
-  shop.do(order('A', [{ sku: 'LID', quantity: 1 }], { externalId: '#1' }), { type: 'order.deliver', id: 'A' });
+  const shop = new OrderShop().do(product({ minimumStock: 2 }), {
+    type: 'part.count',
+    id: 'PT-0001',
+    stock: 3,
+  });
+  shop.do(order('A', [{ sku: 'LID', quantity: 1 }], { externalId: '#1' }), {
+    type: 'order.deliver',
+    id: 'A',
+  });
   shop.do(order('B', [{ fileId: BOX, quantity: 3 }]), order('C', [{ sku: 'NEW', quantity: 1 }]));
   return shop.printPlates('J-0002').do(order('D', [{ sku: 'LID', quantity: 1 }]));
 }
@@ -28,7 +35,8 @@ it('restores orders, products and stock with their progress, once', () => {
   const into = new OrderShop();
   expect(restore(exported(shop), into).errors).toEqual([]);
   for (const id of ['A', 'B', 'C', 'D']) {
-    const { state, externalId, good, wanted, missing, cost, expectedCost, price, unknownSkus } = shop.order(id);
+    const { state, externalId, good, wanted, missing, cost, expectedCost, price, unknownSkus } =
+      shop.order(id);
     expect(into.order(id)).toMatchObject({
       ...{ state, externalId, good, wanted, missing },
       ...{ cost, expectedCost, price, unknownSkus },

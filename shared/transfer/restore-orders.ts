@@ -26,7 +26,9 @@ function orderCommand(order: Order, file: State, shop: State): UnvalidatedComman
   // A job that was skipped may have left its id to another.
   const isRestored = (id: string) => {
     const [exported, restored] = [file.jobs.get(id), shop.jobs.get(id)];
-    return exported !== undefined && restored?.file === exported.file && restored.customer === exported.customer;
+    return (
+      exported !== undefined && restored?.file === exported.file && restored.customer === exported.customer
+    );
   };
   const items = order.items.map((item) => ({ ...item, jobs: item.jobs.filter(isRestored) }));
   return { ...order, items, type: 'order.import' };

@@ -109,7 +109,11 @@ class RestorePlanner {
     if (task.retired || printer?.retired === true) return;
     const existing = this.#shop.tasks.get(id);
     if (existing?.printer === task.printer) return void this.#builder.same.push({ path: 'tasks', id });
-    this.#create('tasks', id, () => ({ ...task, type: 'task.create', usedSeconds: usedSecondsOf(task, printer) }));
+    this.#create('tasks', id, () => ({
+      ...task,
+      type: 'task.create',
+      usedSeconds: usedSecondsOf(task, printer),
+    }));
   }
 
   /** These keep the time of their creation, which tells them from others with the same id. */

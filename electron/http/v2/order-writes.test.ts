@@ -10,7 +10,11 @@ beforeEach(async () => {
 });
 
 const post = (fields: object) =>
-  write(served, 'POST', '/api/v2/orders', { customer: 'Ada', lines: [{ sku: 'BOX', quantity: 2 }], ...fields });
+  write(served, 'POST', '/api/v2/orders', {
+    customer: 'Ada',
+    lines: [{ sku: 'BOX', quantity: 2 }],
+    ...fields,
+  });
 const list = async (query: string) => (await call(served, 'GET', `/api/v2/orders?${query}`)).body;
 
 it('makes one order of simultaneous requests with one external id', async () => {
@@ -31,7 +35,10 @@ it('reads a due date as text, in the time zone of the shop', async () => {
     ['2031-05-01', at - 1],
   ])
     expect((await post({ dueAt: given })).body).toMatchObject({ entity: { dueAt } });
-  expect(await post({ dueAt: 'Friday' })).toMatchObject({ status: 400, body: { errors: [{ path: 'dueAt' }] } });
+  expect(await post({ dueAt: 'Friday' })).toMatchObject({
+    status: 400,
+    body: { errors: [{ path: 'dueAt' }] },
+  });
 });
 
 it('stores nothing of a request with an address, a bad line or an unknown file', async () => {

@@ -148,9 +148,7 @@ const CASES: {
   oneId: [[job, { code: 'oneId', params: { count: 10 } }, 'id']],
   notInQueue: [[job, { code: 'notInQueue', params: { job: 'J-1' } }, null]],
   fileInUse: [[job, { code: 'fileInUse', params: { name: 'lid.gcode', job: 'J-1' } }, null]],
-  fileNeeded: [
-    [job, { code: 'fileNeeded', params: { name: 'lid.gcode', kind: 'order', id: 'O-1', user: 'Ada' } }, null],
-  ],
+  fileNeeded: [[job, { code: 'fileNeeded', params: { name: 'lid.gcode', by: 'order', user: 'Ada' } }, null]],
   orderState: [[job, { code: 'orderState', params: { order: 'O-1', state: 'delivered' } }, null]],
   noSuchLine: [[job, { code: 'noSuchLine', params: { line: 3 } }, null]],
   duplicateExternalId: [

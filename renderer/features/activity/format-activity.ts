@@ -90,7 +90,8 @@ type ActionFormatter = (context: FormatContext, activity: Activity) => string;
 
 function phrase(context: FormatContext, activity: Activity): string {
   const { t } = context.translator;
-  const own = formatMemberAction(context.translator, activity) ?? formatOrderAction(context.translator, activity);
+  const own =
+    formatMemberAction(context.translator, activity) ?? formatOrderAction(context.translator, activity);
   if (own !== null) return own;
   const access = accessActionKey(activity);
   if (access !== null) {

@@ -11,7 +11,8 @@ const hasPhrase = (action: string): action is keyof typeof orderActivity.phrases
 export function formatOrderAction(translator: Translator, activity: Activity): string | null {
   const { action, note } = activity;
   if (!hasPhrase(action)) return null;
-  const change = action.endsWith('.edit') || action === 'part.count' ? subjectOf(activity, action) : undefined;
+  const change =
+    action.endsWith('.edit') || action === 'part.count' ? subjectOf(activity, action) : undefined;
   const phrase = translator.t(`orderActivity.phrases.${action}`, { name: note });
   return withDetail(translator, phrase, change ? formatFieldChanges(translator, change) : '');
 }

@@ -66,9 +66,9 @@ export const deleteFile = command(
 
 function orderOrProductUsing(draft: Draft, file: Id) {
   const [order] = draft.find('orders', byFile(file));
-  if (order !== undefined) return { kind: 'order', id: order.id, user: order.customer } as const;
+  if (order !== undefined) return { by: 'order', user: order.customer } as const;
   const [product] = draft.find('parts', byFile(file)).flatMap(({ id }) => draft.find('products', byPart(id)));
-  return product && ({ kind: 'product', id: product.id, user: product.name } as const);
+  return product && ({ by: 'product', user: product.name } as const);
 }
 
 /** A workstation's id. */

@@ -21,7 +21,8 @@ export function isStillAsLeft(change: ActivityChange, record: object | undefined
   return (
     record !== undefined &&
     valuesAfter(change).every(
-      ([name, value]) => name === 'stock' || isSameValue(read(name, getField(record, name)), read(name, value)),
+      ([name, value]) =>
+        name === 'stock' || isSameValue(read(name, getField(record, name)), read(name, value)),
     )
   );
 }

@@ -33,7 +33,8 @@ const Design = z.object({
   weightMg: PositiveMg.nullable(),
 });
 const origin = { id: Id, createdAt: Timestamp };
-const options = (summary: string) => ({ permission: 'data.import', summary, route: { creates: true } }) as const;
+const options = (summary: string) =>
+  ({ permission: 'data.import', summary, route: { creates: true } }) as const;
 
 export const importPart = command(
   options('Add a part from a full export, with its stock.'),
@@ -54,13 +55,18 @@ export const importProduct = command(
   options('Add a product from a full export.'),
   createSchema(productFields).extend({
     ...origin,
-    parts: z.array(z.object({ part: Id, quantity: Parts })).min(1).max(MAX_PRODUCT_PARTS),
+    parts: z
+      .array(z.object({ part: Id, quantity: Parts }))
+      .min(1)
+      .max(MAX_PRODUCT_PARTS),
     retired: z.boolean().default(false),
   }),
   (draft, product, meta) => {
     if (draft.isTaken('products', product.id)) return duplicateId('products', product.id);
     const part = unknownPart(draft, product.parts);
-    return part === null ? saveProduct(draft, newRecord(productFields, product), meta) : notFound('parts', part);
+    return part === null
+      ? saveProduct(draft, newRecord(productFields, product), meta)
+      : notFound('parts', part);
   },
 );
 
@@ -109,7 +115,12 @@ export const importOrder = command(
     if (other !== undefined) return refuse({ code: 'duplicateExternalId', params: { order: other.id } });
     const part = unknownPart(draft, body.items);
     if (part !== null) return notFound('parts', part);
-    const items = body.items.map((item) => ({ ...item, wanted: 0, coming: 0, jobs: adoptJobs(draft, id, item) }));
+    const items = body.items.map((item) => ({
+      ...item,
+      wanted: 0,
+      coming: 0,
+      jobs: adoptJobs(draft, id, item),
+    }));
     const order = newRecord(orderFields, { ...body, ...withLines(items, body.lines) });
     draft.put('orders', order);
     if (isActive(order)) resolveSkusOf(draft, order, meta);

@@ -65,7 +65,9 @@ export function supplyItem(
   const result = growJobs(draft, jobs, needed(item), requestFor(order, item, isPending), meta);
   if (result === null) return item;
   if (!result.ok)
-    return result.refusal.code === 'notFound' ? refuse({ code: 'partFileDeleted', params: { name: item.name } }) : result;
+    return result.refusal.code === 'notFound'
+      ? refuse({ code: 'partFileDeleted', params: { name: item.name } })
+      : result;
   if (!item.jobs.includes(result.id)) keepColours(draft, item, result.id);
   return { ...item, jobs: unique([...item.jobs, result.id]) };
 }

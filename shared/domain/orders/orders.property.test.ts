@@ -16,7 +16,8 @@ import { minimumOf } from './stock.ts';
 const StoredOrder = z.object(SHAPES.orders);
 const StoredPart = z.object(SHAPES.parts);
 
-const waitingPlates = ({ completedAt, copies, done, running }: Job) => (completedAt === null ? copies - done - running : 0);
+const waitingPlates = ({ completedAt, copies, done, running }: Job) =>
+  completedAt === null ? copies - done - running : 0;
 const comingOf = (jobs: readonly Job[]) =>
   jobs.reduce((sum, job) => sum + (waitingPlates(job) + job.running) * job.partsPerPlate, 0);
 
@@ -42,7 +43,8 @@ function checkOrders(shop: OrderShop): void {
       expect(neededParts(order, item)).toBeGreaterThanOrEqual(0);
       expectNoSurplusPlate(jobs, neededParts(order, item));
     }
-    const lacksParts = order.lines.some(hasUnknownSku) || order.items.some((item) => neededParts(order, item) > 0);
+    const lacksParts =
+      order.lines.some(hasUnknownSku) || order.items.some((item) => neededParts(order, item) > 0);
     if (order.state !== 'cancelled') expect(order.state === 'open').toBe(lacksParts);
   }
 }

@@ -24,7 +24,8 @@ export function settle(draft: Draft, meta: Meta, isUndo: boolean): void {
   const parts = new Set<Id>();
   for (const { table, id, before } of touched) {
     if (table === 'products')
-      for (const { part } of [...(before?.parts ?? []), ...(draft.get(table, id)?.parts ?? [])]) parts.add(part);
+      for (const { part } of [...(before?.parts ?? []), ...(draft.get(table, id)?.parts ?? [])])
+        parts.add(part);
     const job = table === 'jobs' ? findOwnedJob(draft, id) : undefined;
     if (job === undefined) continue;
     if (job.order !== null) orders.add(job.order);
@@ -42,7 +43,9 @@ export function settle(draft: Draft, meta: Meta, isUndo: boolean): void {
 function concernsOrders(draft: Draft, { table, id, before }: Touched): boolean {
   if (table === 'jobs') return findOwnedJob(draft, id) !== undefined;
   if (table === 'prints')
-    return Boolean(before?.bookedCost) || findOwnedJob(draft, findPrint(draft, id)?.job ?? null) !== undefined;
+    return (
+      Boolean(before?.bookedCost) || findOwnedJob(draft, findPrint(draft, id)?.job ?? null) !== undefined
+    );
   return table === 'orders' || table === 'products' || table === 'parts' || table === 'firstPrices';
 }
 

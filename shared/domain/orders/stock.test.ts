@@ -5,7 +5,8 @@ import { BOX, LID, order, OrderShop, product } from '../testing/orders.ts';
 import { job } from '../testing/shop-fixture.ts';
 
 const [J1, J2, PART] = ['J-0001', 'J-0002', 'PT-0001'];
-const lids = (id: string, quantity: number, overrides = {}) => order(id, [{ sku: 'LID', quantity }], overrides);
+const lids = (id: string, quantity: number, overrides = {}) =>
+  order(id, [{ sku: 'LID', quantity }], overrides);
 const count = (stock: number) => ({ type: 'part.count', id: PART, stock }) as const;
 const reject = (id: string, parts: number) => ({ type: 'job.reject', id, parts, reason: 'Warped' }) as const;
 const lastActivity = (shop: OrderShop) => String(shop.archive.activity.length);
@@ -119,7 +120,12 @@ describe('a SKU', () => {
       { fileId: BOX, quantity: 1 },
     ];
     shop.do(product({ sku: 'KIT', parts }));
-    expect(shop.order('A')).toMatchObject({ unknownSkus: [], wanted: 9, missing: 0, price: { cents: 1_000 } });
+    expect(shop.order('A')).toMatchObject({
+      unknownSkus: [],
+      wanted: 9,
+      missing: 0,
+      price: { cents: 1_000 },
+    });
     expect(shop.job(J2).materials).toMatchObject([{ colour: 'Red', colourRequired: true }]);
     expect(shop.do({ type: 'product.edit', id: 'PD', aliases: ['kit-old'] }).order('B').wanted).toBe(4);
   });
@@ -164,7 +170,12 @@ describe('cost', () => {
 
   it('is unknown, not zero, until there is a price', () => {
     const unknown = { cents: null, complete: false };
-    const shop = new OrderShop({}).do(product(), count(1), lids('A', 1), order('B', [{ fileId: BOX, quantity: 1 }]));
+    const shop = new OrderShop({}).do(
+      product(),
+      count(1),
+      lids('A', 1),
+      order('B', [{ fileId: BOX, quantity: 1 }]),
+    );
     expect(shop.order('A')).toMatchObject({ cost: unknown, margin: unknown });
     expect(shop.printPlates(J1).order('B')).toMatchObject({ cost: unknown, price: unknown });
     expect(shop.do(rates).order('B').cost).toEqual({ cents: 100, complete: false });

@@ -42,7 +42,9 @@ function forgetSkus(draft: Draft, { id, before }: ActivityChange): void {
   const order = draft.get('orders', id);
   if (order === undefined || !isActive(order)) return;
   const { lines: old = [] }: Partial<Order> = before ?? {};
-  const waiting = old.filter((line) => hasUnknownSku(line) && draft.find('products', bySku(line.sku)).length === 0);
+  const waiting = old.filter(
+    (line) => hasUnknownSku(line) && draft.find('products', bySku(line.sku)).length === 0,
+  );
   const waitingLine = (lineId: number) => waiting.find((line) => line.id === lineId);
   const lines = order.lines.map((line) => ({ ...(waitingLine(line.id) ?? line), quantity: line.quantity }));
   // No line has the id 0.

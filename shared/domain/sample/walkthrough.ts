@@ -228,7 +228,16 @@ export const WALKTHROUGH: readonly (Step | CommandStep | StockStep | UploadStep)
   step(
     'part.import',
     'hook',
-    { ...clip, plateIndex: 1, colour: 'Red', name: 'Hook', stock: 12, printed: 0, printCost: NO_COST, createdAt: 0 },
+    {
+      ...clip,
+      plateIndex: 1,
+      colour: 'Red',
+      name: 'Hook',
+      stock: 12,
+      printed: 0,
+      printCost: NO_COST,
+      createdAt: 0,
+    },
     'Bring in a part from another shop, as a full import does.',
   ),
   step(

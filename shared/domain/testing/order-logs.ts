@@ -33,14 +33,48 @@ const KIT = [
 const STEPS: readonly (readonly [number, (shop: State, n: number, amount: number) => CommandInput])[] = [
   [4, (_, n, amount) => ({ type: 'order.create', customer: 'Ada', lines: [lineOf(n, amount)] })],
   [1, (_, n, amount) => ({ type: 'order.create', customer: 'Bo', lines: [lineOf(n, 1), lineOf(amount, 2)] })],
-  [3, (shop, n, quantity) => ({ type: 'order.edit', id: pick(shop.orders.values(), n), lines: [{ id: 1, quantity }] })],
-  [1, (shop, n, amount) => ({ type: 'order.edit', id: pick(shop.orders.values(), n), lines: [lineOf(amount, 3)] })],
-  [1, (shop, n, amount) => ({ type: 'order.cancel', id: pick(shop.orders.values(), n), stopPrints: amount > 4 })],
+  [
+    3,
+    (shop, n, quantity) => ({
+      type: 'order.edit',
+      id: pick(shop.orders.values(), n),
+      lines: [{ id: 1, quantity }],
+    }),
+  ],
+  [
+    1,
+    (shop, n, amount) => ({
+      type: 'order.edit',
+      id: pick(shop.orders.values(), n),
+      lines: [lineOf(amount, 3)],
+    }),
+  ],
+  [
+    1,
+    (shop, n, amount) => ({
+      type: 'order.cancel',
+      id: pick(shop.orders.values(), n),
+      stopPrints: amount > 4,
+    }),
+  ],
   [3, (shop, n) => ({ type: 'order.deliver', id: pick(shop.orders.values(), n) })],
   [1, (shop, n) => ({ type: 'order.requeue', id: pick(shop.orders.values(), n) })],
   [1, () => product({ id: 'KIT', sku: 'KIT', parts: KIT })],
-  [2, (shop, n, amount) => ({ type: 'product.edit', id: pick(shop.products.values(), n), minimumStock: amount - 1 })],
-  [1, (shop, n, amount) => ({ type: amount > 3 ? 'product.restore' : 'product.retire', id: pick(shop.products.values(), n) })],
+  [
+    2,
+    (shop, n, amount) => ({
+      type: 'product.edit',
+      id: pick(shop.products.values(), n),
+      minimumStock: amount - 1,
+    }),
+  ],
+  [
+    1,
+    (shop, n, amount) => ({
+      type: amount > 3 ? 'product.restore' : 'product.retire',
+      id: pick(shop.products.values(), n),
+    }),
+  ],
   [2, (shop, n, amount) => ({ type: 'part.count', id: pick(shop.parts.values(), n), stock: amount - 1 })],
   [
     12,
@@ -49,10 +83,28 @@ const STEPS: readonly (readonly [number, (shop: State, n: number, amount: number
       ...{ spool: amount % 2 === 0 ? 'S1' : 'S2', cleared: true, anyway: true },
     }),
   ],
-  [8, (shop, n, amount) => ({ type: 'job.finish', ...runningPrint(shop, n), badParts: Math.max(0, amount - 5) })],
+  [
+    8,
+    (shop, n, amount) => ({
+      type: 'job.finish',
+      ...runningPrint(shop, n),
+      badParts: Math.max(0, amount - 5),
+    }),
+  ],
   [2, (shop, n, amount) => ({ type: 'job.fail', ...runningPrint(shop, n), usedMg: 500, retry: amount > 1 })],
-  [4, (shop, n, amount) => ({ type: 'job.reject', id: jobWhere(shop, n, (job) => job.goodParts > 0), parts: Math.ceil(amount / 2), reason: 'Bad' })],
-  [1, (shop, n, usedMg) => ({ type: 'print.correct', id: pick(shop.prints.values(), n), usage: [{ usedMg }] })],
+  [
+    4,
+    (shop, n, amount) => ({
+      type: 'job.reject',
+      id: jobWhere(shop, n, (job) => job.goodParts > 0),
+      parts: Math.ceil(amount / 2),
+      reason: 'Bad',
+    }),
+  ],
+  [
+    1,
+    (shop, n, usedMg) => ({ type: 'print.correct', id: pick(shop.prints.values(), n), usage: [{ usedMg }] }),
+  ],
 ];
 
 const INTERFERENCE: typeof STEPS = [
@@ -65,9 +117,15 @@ function logsOf(steps: typeof STEPS): fc.Arbitrary<Step[]> {
   const numbers = fc.tuple(fc.nat(11), fc.integer({ min: 1, max: 9 }));
   const weighted = steps.map(([weight, build]) => ({
     weight,
-    arbitrary: numbers.map(([n, amount]): Step => (shop) => build(shop, n, amount)),
+    arbitrary: numbers.map(
+      ([n, amount]): Step =>
+        (shop) =>
+          build(shop, n, amount),
+    ),
   }));
-  return fc.array(fc.oneof(...weighted), { maxLength: 80, size: 'max' }).map((log) => [() => product(), ...log]);
+  return fc
+    .array(fc.oneof(...weighted), { maxLength: 80, size: 'max' })
+    .map((log) => [() => product(), ...log]);
 }
 
 export const orderLogs = fc.oneof(logsOf(STEPS), logsOf([...STEPS, ...INTERFERENCE]));
