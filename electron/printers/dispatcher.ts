@@ -1,6 +1,6 @@
 /** Runs on the leader. It submits the planner's starts. */
 import type { PlanInput } from '../../shared/dispatch/model.ts';
-import { canWake, planDispatch, printerWait, shopWait } from '../../shared/dispatch/planner.ts';
+import { canWake, planStarts, printerWait, shopWait } from '../../shared/dispatch/planner.ts';
 import { runInSlices } from '../api/clients/time-slices.ts';
 import type { ShopAccess } from './journal.ts';
 
@@ -53,7 +53,7 @@ export class Dispatcher {
       // A new leader may not have applied its predecessor's last start.
       await barrier();
       this.#plannedFor = key;
-      const { starts, wakes } = await runInSlices(planDispatch(this.#input()));
+      const { starts, wakes } = await runInSlices(planStarts(this.#input()));
       for (const { job, ...start } of starts)
         // A refusal means that the records have changed, which leads to a new plan.
         if (isLeader()) await submit({ type: 'job.dispatch', id: job, ...start });

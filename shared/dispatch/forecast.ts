@@ -2,39 +2,35 @@
  * What the planner expects, and what it asks of people. Both cover printers that are started by hand too, and yield
  * often so that the caller can run them in time slices. Times are epoch milliseconds.
  */
-import { isAutomatic, isHeld } from '../domain/dispatch/rules.ts';
+import { isAutomatic } from '../domain/dispatch/rules.ts';
 import type { Printer } from '../domain/model.ts';
-import { isOnStandby, shutdownOf } from '../domain/power/rules.ts';
-import { stateBlocker } from '../domain/preflight/availability.ts';
 import { reportsFilament } from '../domain/preflight/filament.ts';
 import type { Choice } from '../domain/preflight/mapping.ts';
 import type { Id } from '../domain/text.ts';
-import { DAY, nextOutside, nextWithin, periodsOf } from './hours.ts';
+import { isInService, runningTimes } from './availability.ts';
+import { DAY, isWithin, nextOutside, nextWithin, periodsOf } from './hours.ts';
 import {
   buildModel,
   CALENDAR_DAYS,
-  DEFAULT_PRINT_MS,
   type Model,
   type Need,
   type PlanInput,
   type PrinterState,
 } from './model.ts';
 import { type Booking, type Ending, type Outlook, outlookOf } from './outlook.ts';
-import { canWake, isObserved, printerWait, shopWait } from './planner.ts';
+import { awaitingSpool, canWake, isObserved, printerWait, shopWait } from './planner.ts';
 import {
   hasFilament,
   hasOtherColour,
   hasUnlinkedSlot,
   type Load,
   type Match,
-  Round,
   slotChoices,
-} from './round.ts';
+} from './supply.ts';
+import { Round } from './round.ts';
 
 const HORIZON_MS = 14 * DAY;
 const MAX_PRINTS = 5_000;
-/** From the end of a print until someone has cleared its plate. */
-const TURNAROUND_MS = 600_000;
 
 export type TimelineEntry = Readonly<{
   /** Null for a print that was started at the printer. */
@@ -86,20 +82,15 @@ export type NextJob = Readonly<{ job: Id; chosen: readonly Choice[] }>;
 /** `next` is by printer, and leaves out those that get no job. `unfit` has the waiting jobs that fit no printer. */
 export type Agenda = Todo & Readonly<{ next: ReadonlyMap<Id, NextJob>; unfit: readonly Id[] }>;
 
-const isInService = ({ settings, statuses }: Model, printer: Printer) =>
-  printer.state !== 'maintenance' &&
-  printer.fault === null &&
-  !(isAutomatic(printer) && isHeld(printer, settings)) &&
-  (shutdownOf(printer)
-    ? isOnStandby(printer, statuses.get(printer.id))
-    : statuses.get(printer.id)?.state !== 'offline') &&
-  stateBlocker(statuses.get(printer.id))?.code !== 'noStorage';
-
 const needsManualStart = ({ printer: { printer }, fit }: Match) =>
   printer.state === 'ready' && !(isAutomatic(printer) && fit.automatic);
 
-const readyPrinters = (model: Model) =>
-  model.printers.filter(({ printer }) => printerWait(model, printer) === null || canWake(model, printer));
+function* readyPrinters(model: Model) {
+  const waiting = yield* awaitingSpool(model);
+  return model.printers.filter(
+    ({ printer }) => !waiting.has(printer.id) && (printerWait(model, printer) === null || canWake(model, printer)),
+  );
+}
 
 export function* todo(input: PlanInput): Generator<undefined, Todo> {
   return yield* planTodo(yield* buildModel(input), new Map());
@@ -109,13 +100,10 @@ export function* todo(input: PlanInput): Generator<undefined, Todo> {
 export function* agenda(input: PlanInput): Generator<undefined, Agenda> {
   const model = yield* buildModel(input);
   const next = new Map<Id, NextJob>();
-  const running = model.printers.flatMap((state) => {
-    const entry = isInService(model, state.printer) ? runningEntry(model, state.printer) : null;
-    return entry ? [{ state, freeAt: nextWithin(model.staffed, entry.endAt + TURNAROUND_MS) }] : [];
-  });
+  const running = model.printers.filter(({ freeAt, busyUntil }) => freeAt < Infinity && busyUntil > model.now);
   const tasks = yield* planTodo(model, next);
-  for (const { state, freeAt } of running.sort((a, b) => a.freeAt - b.freeAt)) {
-    const round = new Round(model, 'predict', freeAt);
+  for (const state of running.sort((a, b) => a.freeAt - b.freeAt)) {
+    const round = new Round(model, 'predict', state.freeAt);
     yield* round.assign([state], (match) => bookNext(round, match, next));
   }
   const unfit = [...model.jobs].flatMap(([id, { fits }]) => (fits.length === 0 ? id : []));
@@ -136,7 +124,7 @@ function bookNext(round: Round, match: Match, next: Map<Id, NextJob>): Load[] {
 /** @param next receives the job of each printer that is not printing */
 function* planTodo(model: Model, next: Map<Id, NextJob>): Generator<undefined, Todo> {
   const starting = new Round(model, 'start', model.now);
-  yield* starting.assign(readyPrinters(model), (match) => bookNext(starting, match, next));
+  yield* starting.assign(yield* readyPrinters(model), (match) => bookNext(starting, match, next));
 
   const idle = model.printers.filter(({ busyUntil }) => busyUntil <= model.now);
   // People confirm plates one at a time and in any order, and each then starts the best job that is left.
@@ -200,17 +188,15 @@ export function* forecast(input: PlanInput): Generator<undefined, Forecast> {
   const quiet = periodsOf(settings.quietHours, settings.timeZone, now, CALENDAR_DAYS);
   const timelines = new Map<Id, TimelineEntry[]>();
   const freeAt = new Map<PrinterState, number>();
-  const attend = (state: PrinterState, from: number) => {
-    const at = nextWithin(staffed, from);
+  const schedule = (state: PrinterState, at: number) =>
     freeAt.set(state, isAutomatic(state.printer) ? nextOutside(quiet, at) : at);
-  };
   const inService = new Set(model.printers.filter(({ printer }) => isInService(model, printer)));
   const idle = new Set<PrinterState>();
   for (const state of model.printers) {
     const running = runningEntry(model, state.printer);
     timelines.set(state.printer.id, running ? [running] : []);
     state.busyUntil = running?.endAt ?? -Infinity;
-    if (inService.has(state)) attend(state, running ? running.endAt + TURNAROUND_MS : now);
+    if (inService.has(state)) schedule(state, running ? state.freeAt : nextWithin(staffed, now));
   }
 
   let nextStartAt = shopWait(model)?.until ?? now;
@@ -231,48 +217,34 @@ export function* forecast(input: PlanInput): Generator<undefined, Forecast> {
       timelines
         .get(match.printer.printer.id)
         ?.push({ job: job.id, print: null, startAt, endAt, late, estimated, automatic, loads });
-      attend(match.printer, endAt + TURNAROUND_MS);
+      schedule(match.printer, match.printer.freeAt);
       idle.delete(match.printer);
       prints += 1;
     });
   }
 
-  yield* play('start', nextStartAt, readyPrinters(model));
+  yield* play('start', nextStartAt, yield* readyPrinters(model));
   for (;;) {
     const at = Math.min(now + HORIZON_MS, ...freeAt.values());
     if (at === now + HORIZON_MS || prints >= MAX_PRINTS)
       return { timelines, ...(yield* summarise(model, timelines, { horizon: at, inService, idle })) };
     const free = model.printers.filter((state) => freeAt.get(state) === at);
     // A printer that gets no job tries again, since another may be using the spool that it needs.
+    const retryAt = nextWithin(staffed, isWithin(staffed, at) ? at + DAY / 4 : at);
     for (const state of free) {
-      attend(state, state.group.fits.size === 0 ? Infinity : at + DAY / 4);
+      schedule(state, state.group.fits.size === 0 ? Infinity : retryAt);
       idle.add(state);
     }
     yield* play('predict', at, free);
   }
 }
 
-function runningEntry({ shop, statuses, now }: Model, printer: Printer): TimelineEntry | null {
-  const print = shop.prints.get(printer.print ?? '');
-  const startAt = (print ?? printer.connection?.external)?.startedAt;
-  if (startAt === undefined) return null;
-  const [job, status] = [shop.jobs.get(print?.job ?? ''), statuses.get(printer.id)];
-  const isLive = isObserved(status) && (status.state === 'printing' || status.state === 'paused');
-  const remaining = isLive ? status.remainingSeconds : null;
-  const estimate = print?.estimateSeconds ?? job?.estimateSeconds ?? null;
-  const plannedEnd = startAt + (estimate === null ? DEFAULT_PRINT_MS : estimate * 1_000);
-  const endAt = remaining === null ? Math.max(now, plannedEnd) : now + remaining * 1_000;
-  const late = endAt > (job?.dueAt ?? Infinity);
-  return {
-    job: job?.id ?? null,
-    print: printer.print,
-    startAt,
-    endAt,
-    late,
-    estimated: (remaining ?? estimate) !== null,
-    automatic: false,
-    loads: [],
-  };
+function runningEntry(model: Model, printer: Printer): TimelineEntry | null {
+  const times = runningTimes(model, printer);
+  if (times === null) return null;
+  const job = model.shop.jobs.get(model.shop.prints.get(printer.print ?? '')?.job ?? '');
+  const late = times.endAt > (job?.dueAt ?? Infinity);
+  return { job: job?.id ?? null, print: printer.print, ...times, late, automatic: false, loads: [] };
 }
 
 function* summarise(model: Model, timelines: Forecast['timelines'], ending: Ending) {

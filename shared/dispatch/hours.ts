@@ -44,3 +44,23 @@ export function nextOutside(periods: readonly Period[], at: number): number {
   const period = periodFrom(periods, at);
   return period !== undefined && period.startAt <= at ? period.endAt : at;
 }
+
+export const isWithin = (periods: readonly Period[], at: number): boolean => nextWithin(periods, at) === at;
+
+/** The last time up to `at` that is within a period and `marginMs` before its end. Outside the calendar, it is `at`. */
+export function lastWithin(periods: readonly Period[], at: number, marginMs: number): number {
+  const index = periods.findIndex(({ endAt }) => endAt - marginMs >= at);
+  const [period, previous] = [periods[index], periods[index - 1]];
+  return period && previous && period.startAt > at ? previous.endAt - marginMs : at;
+}
+
+/** Reads a clock that stops once a gap between periods has lasted for `gapMs`. Only differences mean anything. */
+export function workingTime(periods: readonly Period[], at: number, gapMs: number): number {
+  let [lostMs, gapAt] = [0, Infinity];
+  for (const { startAt, endAt } of periods) {
+    lostMs += Math.max(0, Math.min(at, startAt) - gapAt - gapMs);
+    if (at <= endAt) break;
+    gapAt = endAt;
+  }
+  return at - lostMs;
+}

@@ -27,6 +27,7 @@ export function formatWait(translator: Translator, wait: Wait, now: number): str
       });
     case 'quietHours':
     case 'stagger':
+    case 'spoolChange':
       return t(`dispatch.${wait.code}`, { time: timestamp(wait.until, now) });
     case 'fault':
       return t('dispatch.fault', { fault: formatPrinterFault(translator, wait.fault) });

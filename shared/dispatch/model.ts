@@ -1,6 +1,6 @@
 /** A working copy of the shop, in which the planner books prints. It resolves all matching up front. */
-import type { PrinterStatus } from '../contract/printer-status.ts';
 import { isAutomatic, jobBlock } from '../domain/dispatch/rules.ts';
+import { ejectionObstacle } from '../domain/ejection/rules.ts';
 import { colourMatches } from '../domain/filaments/matching.ts';
 import { inQueueOrder } from '../domain/jobs/queue.ts';
 import { holdsStock, waitingCopies } from '../domain/jobs/schema.ts';
@@ -8,21 +8,24 @@ import { severityOf } from '../domain/preflight/blockers.ts';
 import { ShopFacts } from '../domain/preflight/facts.ts';
 import { filamentSuits, suitsByTray, trayColour } from '../domain/preflight/filament.ts';
 import type { ToolNeed } from '../domain/preflight/requirements.ts';
-import type { MachineStatus } from '../domain/printers/machine.ts';
 import type { SlotState } from '../domain/printers/slot-states.ts';
 import { isUnresolved } from '../domain/prints/resolution.ts';
 import type { Filament, Job, JobMaterial, Print, Printer, Shop } from '../domain/model.ts';
 import { type Settings, settingsOf } from '../domain/settings/schema.ts';
 import { freeOn } from '../domain/spools/schema.ts';
 import { byId, type Id } from '../domain/text.ts';
-import { HOUR, type Period, periodsOf } from './hours.ts';
+import { type Availability, availabilityOf, DEFAULT_PRINT_MS, type LiveStatus, type Surroundings } from './availability.ts';
+import type { Dates, Urgency } from './deadlines.ts';
+import { DAY, type Period, periodsOf } from './hours.ts';
 
-/** Assumed for a job without an estimate. */
-export const DEFAULT_PRINT_MS = 2 * HOUR;
+export type { LiveStatus };
+
 /** Covers the forecast and the prints that start at its end. */
 export const CALENDAR_DAYS = 21;
+/** Slack is also measured for jobs that should have started by now. */
+const PAST_DAYS = 3;
+const NO_LIMITS = { cycles: Infinity, plates: Infinity };
 
-export type LiveStatus = MachineStatus & Pick<PrinterStatus, 'stale' | 'remainingSeconds' | 'plug'>;
 type Records = Pick<Shop, 'settings' | 'printers' | 'jobs' | 'prints' | 'spools' | 'filaments' | 'files'>;
 
 /** `now` is in epoch milliseconds. The tables are copied in a generator's first step, and may change afterwards. */
@@ -57,11 +60,24 @@ export type Need = Readonly<{
   slots: readonly number[] | null;
 }>;
 
+/** What the jobs of an order share. A job without an order has its own. */
+export type OrderState = {
+  /** A copy is printed, printing or booked. False without an order. */
+  isStarted: boolean;
+  /** A person has moved one of its jobs ahead in the queue. */
+  isMoved: boolean;
+  /** The time of the last round that found it could not be on time. */
+  missedAt: number | null;
+};
+
 export type JobState = {
   /** With the colours of the copies that are booked. */
   job: Job;
   /** In the queue, from 0 up to 1. */
   readonly position: number;
+  readonly order: OrderState;
+  /** It makes parts that nobody has ordered, and nobody has raised its priority. */
+  readonly isStock: boolean;
   readonly fits: Fit[];
   /** The number of printers that it fits. */
   printers: number;
@@ -77,20 +93,28 @@ export type Fit = Readonly<{
   ms: number;
   estimated: boolean;
   automatic: boolean;
-}> & { needs: readonly Need[] };
+  /** It clears the plate, within the printer's limits. Only for automatic starts. */
+  ejects: boolean;
+}> & { needs: readonly Need[]; urgency: Urgency | null; dates: Dates | null };
+
+export type Work = { ms: number; mg: number; copies: number };
+export const noWork = (): Work => ({ ms: 0, mg: 0, copies: 0 });
 
 /** Printers that fit the same jobs. */
-type Group = Readonly<{
+export type Group = Readonly<{
   /** One of them. */
   sample: Printer;
   printers: PrinterState[];
   /** The jobs that have copies waiting, in queue order. */
   fits: Map<JobState, Fit>;
-  /** What those copies add up to. */
-  demand: Map<Requirement, { ms: number; mg: number }>;
-}>;
+  /** What those copies add up to, apart from stock. */
+  demand: Map<Requirement, Work & { ejecting: Work }>;
+}> & {
+  /** The time for which the `urgency` of its fits holds. */
+  measuredAt: number | null;
+};
 
-export type PrinterState = {
+export type PrinterState = Availability & {
   readonly printer: Printer;
   readonly group: Group;
   /** The spools that can be trusted to be in their slots. */
@@ -132,18 +156,22 @@ export function* buildModel({ now, halt, ...input }: PlanInput): Generator<undef
       });
   }
   const facts = new ShopFacts(shop, statuses);
-  const printers = groupPrinters(shop, facts, spools);
+  const staffed = periodsOf(settings.staffedHours, settings.timeZone, now - PAST_DAYS * DAY, PAST_DAYS + CALENDAR_DAYS);
+  const printers = groupPrinters(shop, facts, spools, { shop, statuses, now, settings, staffed });
   const groups = new Set(printers.map(({ group }) => group));
   yield;
 
   const needsOf = needResolver(spools);
   const queue = [...shop.jobs.values()].filter((job) => holdsStock(job) && !job.held).sort(inQueueOrder);
+  const orderOf = orderResolver(shop.jobs.values(), queue);
   const jobs = new Map<Id, JobState>();
   for (const job of queue) {
     const waitingSince = shop.prints.get(job.print ?? '')?.startedAt ?? job.createdAt;
     const work: JobState = {
       job,
       position: jobs.size / queue.length,
+      order: orderOf(job),
+      isStock: job.part !== null && job.order === null && job.priority < 0 && job.orderDueAt === null,
       fits: [],
       printers: 0,
       waiting: 0,
@@ -155,14 +183,17 @@ export function* buildModel({ now, halt, ...input }: PlanInput): Generator<undef
       const { requirements, blockers } = facts.compatibility(job, sample);
       if (blockers.some((blocker) => severityOf(blocker) !== 'manual')) continue;
       const { estimateSeconds } = requirements.variant;
+      const automatic = isAutomatic(sample) && jobBlock(job) === null && requirements.isSent && blockers.length === 0;
       work.printers += group.printers.length;
       work.fits.push({
         work,
         group,
         ms: estimateSeconds ? estimateSeconds * 1_000 : DEFAULT_PRINT_MS,
         estimated: estimateSeconds !== null,
-        automatic:
-          isAutomatic(sample) && jobBlock(job) === null && requirements.isSent && blockers.length === 0,
+        automatic,
+        ejects: automatic && ejectionObstacle(sample, requirements, NO_LIMITS) === null,
+        urgency: null,
+        dates: null,
         needs: needsOf(requirements.tools),
       });
     }
@@ -170,7 +201,6 @@ export function* buildModel({ now, halt, ...input }: PlanInput): Generator<undef
     jobs.set(job.id, work);
     yield;
   }
-  const staffed = periodsOf(settings.staffedHours, settings.timeZone, now, CALENDAR_DAYS);
   return { shop, statuses, now, halt, settings, staffed, printers, jobs, facts, needsOf };
 }
 
@@ -180,17 +210,44 @@ export function addCopies(work: JobState, copies: number): void {
   for (const fit of work.fits) {
     if (work.waiting > 0) fit.group.fits.set(work, fit);
     else fit.group.fits.delete(work);
+    fit.group.measuredAt = null;
     addDemand(fit, copies);
   }
 }
 
-function addDemand({ group: { demand }, needs, ms }: Fit, copies: number): void {
+function addDemand({ group: { demand }, work, needs, ms, ejects }: Fit, copies: number): void {
+  if (work.isStock) return;
   for (const { requirement, mg } of needs) {
-    const total = demand.get(requirement) ?? { ms: 0, mg: 0 };
-    total.ms += copies * ms;
-    total.mg += copies * mg;
+    const total = demand.get(requirement) ?? { ...noWork(), ejecting: noWork() };
     demand.set(requirement, total);
+    addWork(total, { ms, mg, copies: 1 }, copies);
+    if (ejects) addWork(total.ejecting, { ms, mg, copies: 1 }, copies);
   }
+}
+
+export function addWork(total: Work, { ms, mg, copies }: Work, times = 1): void {
+  total.ms += times * ms;
+  total.mg += times * mg;
+  total.copies += times * copies;
+}
+
+/** @param queue in queue order */
+function orderResolver(all: Iterable<Job>, queue: readonly Job[]): (job: Job) => OrderState {
+  const orders = new Map<Id | Job, OrderState>();
+  const orderOf = (job: Job) => {
+    const order = orders.get(job.order ?? job) ?? { isStarted: false, isMoved: false, missedAt: null };
+    orders.set(job.order ?? job, order);
+    return order;
+  };
+  for (const job of all) if (job.order !== null && job.running + job.done > 0) orderOf(job).isStarted = true;
+  // Only a move puts a job ahead of an older one with the same priority and date, or gives it another job's date.
+  let oldest: Job | undefined;
+  for (const job of queue.toReversed()) {
+    if (oldest?.priority !== job.priority || oldest.orderDueAt !== job.orderDueAt || job.createdAt < oldest.createdAt)
+      oldest = job;
+    if (job.createdAt > oldest.createdAt || (job.orderDueAt ?? job.dueAt) !== job.dueAt) orderOf(job).isMoved = true;
+  }
+  return orderOf;
 }
 
 /** Replaces a job with one that differs only in its colours. */
@@ -222,6 +279,7 @@ const groupKey = (printer: Printer, facts: ShopFacts): string =>
   JSON.stringify([
     facts.about(printer).profile,
     [printer.materials, printer.autoDispatch, printer.state === 'maintenance'],
+    printer.selfClearing && [printer.maxEjectHeightMm, printer.ejectSnippet],
     printer.openJobs > 0 && printer.id,
   ]);
 
@@ -232,7 +290,7 @@ function askedAgain(print: Print | undefined): Id | null {
 }
 
 /** The longest idle printer comes first, so that it wins a tie. */
-function groupPrinters(shop: Records, facts: ShopFacts, spools: ReadonlyMap<Id, SpoolState>): PrinterState[] {
+function groupPrinters(shop: Records, facts: ShopFacts, spools: ReadonlyMap<Id, SpoolState>, around: Surroundings): PrinterState[] {
   const groups = new Map<string, Group>();
   const lastPrint = ({ print, connection }: Printer) => shop.prints.get(print ?? connection?.lastPrint ?? '');
   return activeInOrder(shop.printers)
@@ -246,8 +304,10 @@ function groupPrinters(shop: Records, facts: ShopFacts, spools: ReadonlyMap<Id, 
         printers: [],
         fits: new Map(),
         demand: new Map(),
+        measuredAt: null,
       };
       const state: PrinterState = {
+        ...availabilityOf(around, printer),
         printer,
         group,
         slots: present.map(({ linked, inDoubt }) =>

@@ -15,22 +15,26 @@ import type { AttemptReason } from '../domain/printers/connection.ts';
 import { settingsOf } from '../domain/settings/schema.ts';
 import type { Id } from '../domain/text.ts';
 import { incompatibilities, type Nearest, nearestFilament } from './explain.ts';
-import { nextOutside, periodsOf } from './hours.ts';
+import { HOUR, isWithin, nextOutside, periodFrom, periodsOf } from './hours.ts';
 import { buildModel, type LiveStatus, type Model, type PlanInput, type PrinterState } from './model.ts';
-import { hasFilament, Round } from './round.ts';
+import { Round } from './round.ts';
+import { hasFilament } from './supply.ts';
+
+/** How long a printer that has cleared its own plate waits for a spool change. */
+const SPOOL_WAIT_MS = 0.75 * HOUR;
 
 /** Why a printer or a job does not start automatically now. `until` is in epoch milliseconds. */
 export type Wait =
   | PrinterBlock
   | Readonly<
-      | { code: 'quietHours' | 'stagger'; until: number }
+      | { code: 'quietHours' | 'stagger' | 'spoolChange'; until: number }
       | { code: 'noJob' | 'needsSpool'; nearest?: Nearest | undefined }
       | { code: NonNullable<PlanInput['halt']> | 'switchingOn' }
       // The rest apply only to jobs.
       | { code: NonNullable<ReturnType<typeof jobBlock>> }
       | { code: 'failedStarts'; count: number; reason: AttemptReason }
       | { code: 'noPrinter' | 'notLoaded'; nearest?: Nearest | undefined }
-      | { code: 'unknownModel' | 'shortfall' | 'noFreePrinter' }
+      | { code: 'unknownModel' | 'shortfall' | 'noFreePrinter' | 'stock' }
     >;
 
 /** `after` is the print that the plate's confirmation follows. */
@@ -81,11 +85,49 @@ export function shopWait({ shop, now }: PlanInput): Extract<Wait, { until: numbe
   return until > now ? { code: 'stagger', until } : null;
 }
 
+/**
+ * By printer, until when it waits for a spool change although it could start. A printer that clears its own plate would
+ * otherwise never stand still for one. It waits only in staffed hours, and a person's confirmation ends the wait.
+ */
+export function* awaitingSpool(model: Model): Generator<undefined, ReadonlyMap<Id, number>> {
+  const { shop, staffed, now } = model;
+  const closesAt = isWithin(staffed, now) ? (periodFrom(staffed, now)?.endAt ?? now) : now;
+  const candidates = new Map<Id, number>();
+  for (const { printer, isUnattended } of model.printers) {
+    const endedAt = shop.prints.get(printer.connection?.lastPrint ?? '')?.endedAt ?? -Infinity;
+    const until = Math.min(closesAt, endedAt + SPOOL_WAIT_MS);
+    if (isUnattended && until > now && printerWait(model, printer) === null) candidates.set(printer.id, until);
+  }
+  if (candidates.size === 0) return candidates;
+  // The round books its prints, so it needs a model of its own.
+  const trial = yield* buildModel(model);
+  const round = new Round(trial, 'prepare', now);
+  const waiting = new Map<Id, number>();
+  const idle = trial.printers.filter(({ freeAt }) => freeAt <= now);
+  yield* round.assign(idle, (match) => {
+    const { id } = match.printer.printer;
+    const [until, loads] = [candidates.get(id), round.book(match)];
+    if (until !== undefined && loads.length > 0 && !match.fit.work.isStock) waiting.set(id, until);
+  });
+  return waiting;
+}
+
 /** Yields often, so that the caller can run it in time slices. */
 export function* planDispatch(input: PlanInput): Generator<undefined, Plan> {
   const model = yield* buildModel(input);
+  return yield* explainWaits(model, yield* assignStarts(model));
+}
+
+/** The same plan without the reasons for waiting, which take longer to find. */
+export function* planStarts(input: PlanInput): Generator<undefined, Pick<Plan, 'starts' | 'wakes'>> {
+  return yield* assignStarts(yield* buildModel(input));
+}
+
+/** Its waits are only those that delay a chosen start. */
+function* assignStarts(model: Model): Generator<undefined, Plan> {
   const { now, settings } = model;
-  const ready = model.printers.filter(({ printer }) => printerWait(model, printer) === null);
+  const awaited = yield* awaitingSpool(model);
+  const ready = model.printers.filter(({ printer }) => !awaited.has(printer.id) && printerWait(model, printer) === null);
   const round = new Round(model, 'start', now);
   const chosen: (Start & { score: number })[] = [];
   yield* round.assign(ready, (match) => {
@@ -106,6 +148,7 @@ export function* planDispatch(input: PlanInput): Generator<undefined, Plan> {
 
   const starts: Start[] = [];
   const [printers, jobs] = [new Map<Id, Wait>(), new Map<Id, Wait>()];
+  for (const [printer, until] of awaited) printers.set(printer, { code: 'spoolChange', until });
   let delay = shopWait(model);
   for (const { score, ...start } of chosen.sort((a, b) => b.score - a.score)) {
     if (delay === null) starts.push(start);
@@ -125,10 +168,15 @@ export function* planDispatch(input: PlanInput): Generator<undefined, Plan> {
     if (settings.staggerSeconds > 0)
       delay ??= { code: 'stagger', until: now + settings.staggerSeconds * 1_000 };
   }
+  return { starts, wakes, printers, jobs };
+}
+
+function* explainWaits(model: Model, plan: Plan): Generator<undefined, Plan> {
+  const [printers, jobs] = [new Map(plan.printers), new Map(plan.jobs)];
   const incompatible = incompatibilities(model);
   for (const state of model.printers) {
     const { printer } = state;
-    if (printers.has(printer.id) || chosen.some((start) => start.printer === printer.id)) continue;
+    if (printers.has(printer.id) || plan.starts.some((start) => start.printer === printer.id)) continue;
     const wait = printerWait(model, printer) ?? spoolWait(model, state);
     printers.set(printer.id, wait ?? { code: 'noJob', nearest: incompatible.ofPrinter(state) });
     yield;
@@ -142,7 +190,7 @@ export function* planDispatch(input: PlanInput): Generator<undefined, Plan> {
       );
     yield;
   }
-  return { starts, wakes, printers, jobs };
+  return { ...plan, printers, jobs };
 }
 
 /** Gives the copies that are left to printers on standby. Those that are coming up go first, so that one copy wakes one printer. */
@@ -189,6 +237,8 @@ function jobWait(model: Model, job: Job, waits: Plan['printers']): Wait | null {
   if (!settings.printerControl) return { code: 'controlOff' };
   if (settings.dispatchPaused) return { code: 'paused' };
   if (!facts.allocation.coversNextCopy(job)) return { code: 'shortfall' };
+  const hasSpool = fits.some((fit) => fit.group.printers.some((one) => hasFilament(one, fit)));
+  if (hasSpool && jobs.get(job.id)?.isStock) return { code: 'stock' };
   const isLoaded = fits.some(
     (fit) =>
       fit.automatic &&

@@ -1,8 +1,9 @@
 import { isAutomatic } from '../domain/dispatch/rules.ts';
 import type { Id } from '../domain/text.ts';
 import { buildModel, type PlanInput } from './model.ts';
-import { printerWait, type Start } from './planner.ts';
-import { hasOtherColour, type Match, Round } from './round.ts';
+import { awaitingSpool, printerWait, type Start } from './planner.ts';
+import { Round } from './round.ts';
+import { hasOtherColour, type Match } from './supply.ts';
 
 export type Preview = Pick<Start, 'job' | 'decision'> & Readonly<{ otherColour: boolean }>;
 
@@ -20,7 +21,8 @@ export function* previewStarts(input: PlanInput): Generator<undefined, ReadonlyM
       decision: round.explain(match),
       otherColour: hasOtherColour(match),
     });
-  const ready = model.printers.filter(({ printer }) => printerWait(model, printer) === null);
+  const awaited = yield* awaitingSpool(model);
+  const ready = model.printers.filter(({ printer }) => !awaited.has(printer.id) && printerWait(model, printer) === null);
   yield* round.assign(ready, (match) => {
     record(match);
     round.book(match);

@@ -3,59 +3,39 @@ import { isAutomatic } from '../domain/dispatch/rules.ts';
 import type { Decision } from '../domain/dispatch/schema.ts';
 import { keepColours } from '../domain/jobs/colours.ts';
 import { isUnavailability, needsLoading } from '../domain/preflight/blockers.ts';
-import { hasColour, isAllowed, reportsFilament } from '../domain/preflight/filament.ts';
-import { mayAlreadyHold } from '../domain/preflight/options.ts';
+import { reportsFilament } from '../domain/preflight/filament.ts';
 import { allBlockers, mappedContent, preflight } from '../domain/preflight/preflight.ts';
-import { canFeed } from '../domain/preflight/requirements.ts';
-import { contentOf, reportedContent, type SlotState } from '../domain/printers/slot-states.ts';
-import type { Id } from '../domain/text.ts';
-import {
-  addCopies,
-  type Fit,
-  type Model,
-  type Need,
-  type PrinterState,
-  recolour,
-  type SpoolState,
-} from './model.ts';
+import { contentOf, reportedContent } from '../domain/printers/slot-states.ts';
+import { afterPrint } from './availability.ts';
+import { isWithin, nextWithin } from './hours.ts';
+import { addCopies, type Fit, type Model, type Need, type PrinterState, recolour, type SpoolState } from './model.ts';
+import { followingWork } from './night.ts';
 import { changeCost, isNearlyEmpty, POINTS, Scorer } from './score.ts';
-
-/** A spool to put into a slot, which counts from 1. With `link`, the printer reports that it may be there already. */
-export type Load = Readonly<{ spool: Id; slot: number; replaces: Id | null; link?: true }>;
-
-type Supply = Readonly<{ need: Need; spool: SpoolState; isLoaded: boolean }>;
-/** A slot that reports the filament, although no spool in the records can be in it. A person has to add or choose one. */
-type Unknown = Readonly<{ need: Need; slot: SlotState }>;
-/** Each of the fit's needs is in `supplies` or in `unknown`. */
-export type Match = Readonly<{
-  printer: PrinterState;
-  fit: Fit;
-  supplies: readonly Supply[];
-  unknown: readonly Unknown[];
-  score: number;
-}>;
+import { demandMs, feeding, hasOtherColour, hasUnlinkedSlot, isReported, isUsable, load, type Load, loadedSpool, type Match, reportedSlot, reportsColour, slotChoices, type Supply, type Unknown } from './supply.ts';
 
 /**
  * - `start`: only what `job.dispatch` accepts now.
  * - `prepare`: also what could start after a spool change, or once a slot's spool is known.
- * - `predict`: the same at a later time, when the records no longer apply.
+ * - `predict`: the same at a later time, when the records no longer apply. At night, it changes no spool of a
+ *   printer that has cleared its own plate.
  */
 type Mode = 'start' | 'prepare' | 'predict';
-
-/** An automatic printer is free for a manual start only when it has nothing else to do. */
-const MANUAL_PENALTY = 10 * POINTS.waited;
 
 export class Round {
   readonly #model: Model;
   readonly #mode: Mode;
   readonly #at: number;
   readonly #scorer: Scorer;
+  readonly #isStaffed: boolean;
+  /** Whether a job that is not for stock could use a printer with a person's help. */
+  readonly #isWanted = new Map<PrinterState, boolean>();
 
   constructor(model: Model, mode: Mode, at: number) {
     this.#model = model;
     this.#mode = mode;
     this.#at = at;
     this.#scorer = new Scorer(model.staffed, at);
+    this.#isStaffed = isWithin(model.staffed, at);
   }
 
   /**
@@ -85,6 +65,7 @@ export class Round {
     if (decision !== null || first === fit) return decision ?? 'next';
     const skipped = this.#improve(printer, first, null);
     if (skipped !== null && hasOtherColour(skipped)) return 'colour';
+    if (skipped !== null && this.#nightLoss(skipped) > this.#nightLoss({ printer, fit, supplies })) return 'overnight';
     return supplies.some(({ spool }) => isNearlyEmpty(spool)) ? 'usesUpSpool' : 'due';
   }
 
@@ -94,7 +75,10 @@ export class Round {
     printer.servedOldest = this.#scorer.explain(fit, printer, fit) === 'waited';
     printer.again = null;
     printer.busyUntil = startAt + fit.ms;
+    Object.assign(printer, afterPrint(this.#model.staffed, printer, printer.busyUntil, fit.ejects));
+    this.#isWanted.clear();
     fit.work.waitingSince = startAt;
+    fit.work.order.isStarted = fit.work.job.order !== null;
     addCopies(fit.work, -1);
     if (fit.work.waiting > 0) this.#keepColours(match);
     const loads = supplies.flatMap((supply) => (supply.isLoaded ? [] : load(match, supply)));
@@ -143,28 +127,42 @@ export class Round {
 
   /** Returns the match if it is possible and better than `best`. The costly checks come last. */
   #improve(printer: PrinterState, fit: Fit, best: Match | null): Match | null {
-    const isManual = !fit.automatic && isAutomatic(printer.printer);
-    if (isManual && this.#mode === 'start') return null;
     const toBeat = best?.score ?? -Infinity;
-    let score = this.#scorer.score(fit, printer) - (isManual ? MANUAL_PENALTY : 0);
+    let score = this.#scorer.merit(fit, printer);
     if (score + POINTS.usesUpSpool <= toBeat) return null;
+    const hasHelp = this.#mode === 'predict' ? this.#isStaffed || !printer.isUnattended : this.#mode === 'prepare';
+    if (!fit.automatic && isAutomatic(printer.printer)) {
+      if (!hasHelp) return null;
+      score += POINTS.manual;
+    }
+    score += this.#scorer.timing(fit, printer);
+    if (score + POINTS.usesUpSpool <= toBeat) return null;
+    const match = this.#supply(printer, fit, score, toBeat, hasHelp ? 'any' : 'loaded');
+    // The loaded spool may be enough for this print, but not for the night.
+    const mayRefill = hasHelp && match?.supplies[0]?.isLoaded !== false && fit.needs.length === 1;
+    if (!mayRefill || !this.#scorer.beginsNight(fit, printer)) return match;
+    return this.#supply(printer, fit, score, match?.score ?? toBeat, 'spare') ?? match;
+  }
 
+  /** Finds the print's spools, and adds their points. Returns null unless it then beats `toBeat`. */
+  #supply(printer: PrinterState, fit: Fit, points: number, toBeat: number, from: 'loaded' | 'spare' | 'any') {
+    let score = points;
     const supplies: Supply[] = [];
     const unknown: Unknown[] = [];
     for (const need of fit.needs) {
-      let spool = loadedSpool(printer, need, supplies);
+      let spool = from === 'spare' ? undefined : loadedSpool(printer, need, supplies);
       const isLoaded = spool !== undefined;
       if (spool === undefined) {
-        if (this.#mode === 'start' || score - POINTS.spoolChange + POINTS.lastingChange <= toBeat)
-          return null;
-        const slot = this.#unknownSlot(printer, need, supplies, unknown);
+        if (from === 'loaded' || score - POINTS.spoolChange + POINTS.lastingChange <= toBeat) return null;
+        const slot = from === 'any' ? this.#unknownSlot(printer, need, supplies, unknown) : undefined;
         if (slot !== undefined) {
           unknown.push({ need, slot });
           if (!reportsColour(need, slot)) score -= POINTS.otherColour;
           continue;
         }
         if (!isReported(printer, need)) score -= changeCost(printer, need.requirement);
-        spool = score > toBeat ? this.#spareSpool(printer, need, supplies) : undefined;
+        const taken = from === 'any' ? supplies : printer.slots.flatMap((one) => (one ? { spool: one } : []));
+        spool = score > toBeat ? this.#spareSpool(printer, need, taken) : undefined;
         if (spool === undefined) return null;
       }
       if (!need.requirement.get(spool)) score -= POINTS.otherColour;
@@ -174,8 +172,37 @@ export class Round {
     // The more of the remainder a print uses, the less is thrown away.
     const ending = isReady ? supplies.find(({ spool }) => isNearlyEmpty(spool)) : undefined;
     if (ending) score += POINTS.usesUpSpool * Math.min(1, ending.need.mg / (ending.spool.leftMg + 1));
-    const match = { printer, fit, supplies, unknown, score };
-    return score > toBeat && this.#isPermitted(match, isReady) ? match : null;
+    if (score > toBeat) score -= this.#nightLoss({ printer, fit, supplies });
+    const match: Match = { printer, fit, supplies, unknown, score };
+    if (score <= toBeat || (fit.work.isStock && this.#delaysWork(match, from === 'loaded'))) return null;
+    return this.#isPermitted(match, isReady) ? match : null;
+  }
+
+  /** The hours that a self-clearing printer would stand still before people return. */
+  #nightLoss({ printer, fit, supplies }: Pick<Match, 'printer' | 'fit' | 'supplies'>): number {
+    if (!this.#scorer.beginsNight(fit, printer)) return 0;
+    const { ms, isCapped } = followingWork(printer, fit, supplies);
+    // Once people have left, the order of the prints matters only if not all of them can start.
+    return this.#isStaffed || isCapped ? this.#scorer.idleBeforeOpening(fit.ms + ms) : 0;
+  }
+
+  /**
+   * Whether a print for stock would keep a printer or a spool from other work.
+   * @param isUnaided only jobs for the loaded filament have been compared with it
+   */
+  #delaysWork({ printer, fit, supplies }: Match, isUnaided: boolean): boolean {
+    const { staffed, printers } = this.#model;
+    if (isUnaided && this.#at + fit.ms <= nextWithin(staffed, this.#at)) return false;
+    if (supplies.some(({ spool }) => isOnlySpool(printers, spool))) return true;
+    if (!isUnaided) return false;
+    let isWanted = this.#isWanted.get(printer);
+    if (isWanted === undefined) {
+      const aided = new Round(this.#model, this.#mode === 'start' ? 'prepare' : 'predict', this.#at);
+      const fits = [...printer.group.fits.values()].filter(({ work }) => !work.isStock);
+      isWanted = fits.some((one) => aided.#supply(printer, one, 0, -Infinity, 'any') !== null);
+      this.#isWanted.set(printer, isWanted);
+    }
+    return isWanted;
   }
 
   /** Asks preflight, which also protects the filament of other jobs. Callers choose the printers that are available. */
@@ -211,7 +238,7 @@ export class Round {
   }
 
   /** Prefers the wanted colour, then what a slot reports, then the shelf, then the emptiest spool that lasts for the waiting work, or else the fullest. */
-  #spareSpool(printer: PrinterState, need: Need, taken: readonly Supply[]) {
+  #spareSpool(printer: PrinterState, need: Need, taken: readonly Pick<Supply, 'spool'>[]) {
     const { requirement, mg } = need;
     const isSomeReported = isReported(printer, need);
     const wantedMg = printer.group.demand.get(requirement)?.mg ?? mg;
@@ -236,105 +263,13 @@ export class Round {
   }
 }
 
-const isUsable = ({ printer }: PrinterState, spool: SpoolState, taken: readonly Pick<Supply, 'spool'>[]) =>
-  !taken.some((supply) => supply.spool === spool) && isAllowed(printer, spool.filament);
-
-/** What is in the slots that can feed a need. */
-const feeding = ({ slots }: PrinterState, need: Need) =>
-  need.slots === null ? slots : need.slots.map((slot) => slots[slot - 1]);
-
-/** The index of a slot that may hold the spool without being linked to it, or -1. A spool is in one place only. */
-const reportedSlot = ({ present, slots }: PrinterState, need: Need, spool: SpoolState) =>
-  spool.holder !== null
-    ? -1
-    : present.findIndex(
-        (slot, index) =>
-          !slots[index] && canFeed(need, slot) && mayAlreadyHold(slot, spool.filament, spool.tag),
-      );
-
-function reportsColour({ sample: { entry } }: Need, { tray }: SlotState): boolean {
-  const content = reportedContent(tray);
-  return entry.colour === null || (content !== null && hasColour(entry.colour, content));
-}
-
-export const slotChoices = (unknown: readonly Unknown[]) =>
-  unknown.flatMap(({ need, slot: { slot } }) => need.tools.map((tool) => ({ tool, slot })));
-
-/** Whether the printer reports filament in a slot whose spool is not known. */
-export const hasUnlinkedSlot = ({ present, slots }: PrinterState): boolean =>
-  present.some(({ content }, index) => content !== null && !slots[index]);
-
-/** Whether a suitable spool may only have to be linked. */
-const isReported = (printer: PrinterState, need: Need) =>
-  hasUnlinkedSlot(printer) &&
-  [...need.requirement.keys()].some((spool) => reportedSlot(printer, need, spool) >= 0);
-
-function loadedSpool(printer: PrinterState, need: Need, taken: readonly Pick<Supply, 'spool'>[]) {
-  const { requirement, mg } = need;
-  const slots = feeding(printer, need);
-  let found: SpoolState | undefined;
-  for (const spool of slots) {
-    if (spool === undefined || !requirement.has(spool) || !isUsable(printer, spool, taken)) continue;
-    // A printer continues on another spool of the same filament by itself.
-    const leftMg = slots.reduce((sum, one) => sum + (one?.filament === spool.filament ? one.leftMg : 0), 0);
-    if (leftMg < mg) continue;
-    if (requirement.get(spool)) return spool;
-    found ??= spool;
-  }
-  return found;
-}
-
-/** Whether a printer has enough of each filament for one copy. */
-export function hasFilament(printer: PrinterState, { needs }: Pick<Fit, 'needs'>): boolean {
-  const taken: Pick<Supply, 'spool'>[] = [];
-  for (const need of needs) {
-    const spool = loadedSpool(printer, need, taken);
-    if (spool === undefined) return false;
-    taken.push({ spool });
-  }
-  return true;
-}
-
-/** How much waiting work could use a spool on this printer. */
-function demandMs({ printer, group }: PrinterState, spool: SpoolState): number {
-  if (printer.state === 'maintenance') return 0;
-  let total = 0;
-  for (const [requirement, { ms, mg }] of group.demand)
-    if (requirement.has(spool)) total += mg > spool.leftMg ? (ms * spool.leftMg) / mg : ms;
-  return total;
-}
-
-/**
- * Uses a slot that reports the filament, or an empty one, or else replaces the spool with the least work ahead of it.
- * Preflight cannot choose here, since it knows neither the booked changes nor the waiting work.
- */
-function load({ printer, supplies, unknown }: Match, { need, spool }: Supply): Load {
-  const values = printer.present.map((slot, index) => {
-    const [one, { content, tray }] = [printer.slots[index], slot];
-    if (!canFeed(need, slot)) return Infinity;
-    if (supplies.some((supply) => supply.spool === one) || unknown.some((other) => other.slot === slot))
-      return Number.MAX_VALUE;
-    // Changers cannot switch to a spool holder, and a person has to take out filament that has no record.
-    return one ? demandMs(printer, one) : tray?.external ? -0.25 : content ? -0.5 : -1;
-  });
-  const reported = reportedSlot(printer, need, spool);
-  const index = reported >= 0 ? reported : values.indexOf(Math.min(...values));
-  const replaced = printer.slots[index];
-  const { linked, inDoubt } = printer.present[index] ?? {};
-  const doubted = inDoubt && linked ? linked.spool.id : null;
-  if (replaced) replaced.holder = null;
-  if (spool.holder) spool.holder.slots[spool.holder.slots.indexOf(spool)] = undefined;
-  spool.holder = printer;
-  printer.slots[index] = spool;
-  return {
-    spool: spool.id,
-    slot: index + 1,
-    replaces: replaced?.id ?? (doubted === spool.id ? null : doubted),
-    ...(reported >= 0 && { link: true }),
-  };
-}
-
-/** Whether the print would not have the colours that its job prefers. */
-export const hasOtherColour = ({ supplies, unknown }: Match): boolean =>
-  supplies.some(({ need, spool }) => !need.requirement.get(spool)) ||
-  unknown.some(({ need, slot }) => !reportsColour(need, slot));
+/** Whether waiting work on a printer in service depends on this very spool. */
+const isOnlySpool = (printers: readonly PrinterState[], spool: SpoolState) =>
+  printers.some(
+    ({ group, freeAt }) =>
+      freeAt < Infinity &&
+      [...group.demand].some(
+        ([requirement, { ms }]) =>
+          ms > 0 && requirement.has(spool) && ![...requirement.keys()].some((one) => one !== spool && one.leftMg > 0),
+      ),
+  );

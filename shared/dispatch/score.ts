@@ -1,6 +1,7 @@
 /** How much a job deserves a printer. A point is worth about an hour of printing. See docs/development/dispatch.md. */
 import type { Decision } from '../domain/dispatch/schema.ts';
-import { DAY, HOUR, nextWithin, type Period, periodFrom } from './hours.ts';
+import { measureSlack } from './deadlines.ts';
+import { DAY, HOUR, isWithin, nextWithin, type Period, periodFrom } from './hours.ts';
 import type { Fit, PrinterState, Requirement, SpoolState } from './model.ts';
 
 export const POINTS = {
@@ -8,25 +9,45 @@ export const POINTS = {
   /** Outranks every priority. */
   waited: 100_000,
   priority: 1_000,
-  urgent: 60,
+  /** The job has to start now. */
+  urgent: 80,
+  /** Its printers have no time for anything but the jobs that are due. */
+  crowded: 40,
   dueSoon: 14,
+  /** It will be late in any case. It yields to urgent jobs, but not to those that have time. */
+  late: 15,
+  startedOrder: 6,
   queueOrder: 1,
   /** Per staffed hour of a print that would fill a night. */
   longByDay: 0.3,
   otherColour: 8,
   usesUpSpool: 1.5,
-  spoolChange: 12,
+  spoolChange: 17,
   /** Taken off `spoolChange` if the spool has a day's work ahead of it. */
-  lastingChange: 4,
+  lastingChange: 10,
+  /** An automatic printer is free for a manual start only when it has nothing else to do. */
+  manual: -1_000_000,
+  stock: -2_000_000,
+} as const;
+
+/** The slack at which points begin, and at which they are given in full. */
+export const SLACK_MS = {
+  urgent: { from: 8 * HOUR, to: -10 * HOUR },
+  crowded: { from: 10 * HOUR, to: 0 },
+  dueSoon: { from: 50 * HOUR, to: 0 },
 } as const;
 
 const MAX_WAIT_MS = 7 * DAY;
 const NEARLY_EMPTY_MG = 200_000;
 /** A print that ends later than this before closing time may not be cleared that day. */
 const CLOSING_MS = 0.75 * HOUR;
-const DUE_SOON_MS = 4 * DAY;
+/** A longer print is no better at filling a night. */
+const NIGHT_MS = 12 * HOUR;
 
 export const isNearlyEmpty = ({ leftMg }: SpoolState) => leftMg < NEARLY_EMPTY_MG;
+
+/** Whether the printer would go on without a person after this print. */
+export const goesOn = ({ left }: PrinterState, { ejects }: Fit) => ejects && left.cycles > 0 && left.plates > 0;
 
 /** The cost of loading a spool. It is lower the more work waits for it, per printer that has the filament. */
 export function changeCost({ group }: PrinterState, requirement: Requirement): number {
@@ -37,42 +58,81 @@ export function changeCost({ group }: PrinterState, requirement: Requirement): n
   return POINTS.spoolChange - POINTS.lastingChange * Math.min(1, workMs / DAY);
 }
 
+function pointsFor(kind: keyof typeof SLACK_MS, slackMs: number): number {
+  const { from, to } = SLACK_MS[kind];
+  return POINTS[kind] * Math.max(0, Math.min(1, (from - slackMs) / (from - to)));
+}
+
 /** Scores the prints that would start at one time, apart from their filament. */
 export class Scorer {
   readonly #staffed: readonly Period[];
   readonly #at: number;
   readonly #closesAt: number;
-  /** When a job that is passed over now can count on another chance. */
-  readonly #nextChanceAt: number;
 
   constructor(staffed: readonly Period[], at: number) {
     this.#staffed = staffed;
     this.#at = at;
-    this.#closesAt = nextWithin(staffed, at) > at ? at : (periodFrom(staffed, at)?.endAt ?? Infinity);
-    this.#nextChanceAt = nextWithin(staffed, at + DAY);
+    this.#closesAt = isWithin(staffed, at) ? (periodFrom(staffed, at)?.endAt ?? Infinity) : at;
   }
 
-  score(fit: Fit, printer: PrinterState): number {
-    const { job, position, waitingSince } = fit.work;
+  /** The points that do not depend on the time of day. */
+  merit(fit: Fit, printer: PrinterState): number {
+    const { job, position, waitingSince, order, isStock } = fit.work;
+    if (isStock) return POINTS.stock - position * POINTS.queueOrder;
     if (job.id === printer.again) return POINTS.again;
     if (this.#hasWaited(fit, printer)) return POINTS.waited + (this.#at - waitingSince) / HOUR;
-    const slack = this.#slackMs(fit);
-    const points = job.priority * POINTS.priority - position * POINTS.queueOrder;
-    const due =
-      slack < 0
-        ? POINTS.urgent * (1 + Math.min(1, -slack / DAY))
-        : POINTS.dueSoon * Math.max(0, 1 - slack / DUE_SOON_MS);
-    return points + due + this.#timing(fit.ms);
+    const points = job.priority * POINTS.priority - position * POINTS.queueOrder + this.#duePoints(fit);
+    // A job that a person moved stays ahead of an order that has begun.
+    return order.isStarted || order.isMoved ? points + POINTS.startedOrder : points;
   }
 
-  /** Returns null if only its filament or its place in the queue speaks for the job. */
+  /**
+   * Counts against a print the hours that its plate would wait, and the staffed hours that shorter prints could use.
+   * A printer that clears itself only has to leave long prints to those that do not. Never positive.
+   */
+  timing(fit: Fit, printer: PrinterState): number {
+    const { ms, work } = fit;
+    if (this.#closesAt === Infinity || this.#isForced(fit, printer)) return 0;
+    if (goesOn(printer, fit))
+      return work.fits.every(({ ejects }) => ejects) ? 0 : (-POINTS.longByDay * Math.min(ms, NIGHT_MS)) / HOUR;
+    const staffedMs = Math.min(ms, this.#closesAt - this.#at);
+    return -this.#idleHours(ms) - (POINTS.longByDay * staffedMs) / HOUR;
+  }
+
+  /** How long a printer that stops after `ms` would wait for a person. */
+  #idleHours(ms: number): number {
+    const endAt = this.#at + ms + CLOSING_MS;
+    return (nextWithin(this.#staffed, endAt) - endAt) / HOUR;
+  }
+
+  /** Like the above, for a printer whose last start in staffed hours is now. */
+  idleBeforeOpening(ms: number): number {
+    return Math.max(0, nextWithin(this.#staffed, this.#closesAt) - CLOSING_MS - this.#at - ms) / HOUR;
+  }
+
+  /** Whether this is the last print before which someone can change a self-clearing printer's spool. */
+  beginsNight(fit: Fit, printer: PrinterState): boolean {
+    return this.#at + fit.ms + CLOSING_MS > this.#closesAt && goesOn(printer, fit) && !this.#isForced(fit, printer);
+  }
+
+  /**
+   * Returns null if only its filament or its place in the queue speaks for the job.
+   * @param first the job that the queue alone would have chosen
+   */
   explain(fit: Fit, printer: PrinterState, first: Fit): Decision | null {
-    if (fit.work.job.id === printer.again) return 'again';
+    const { job, order, isStock } = fit.work;
+    if (isStock) return 'stock';
+    if (job.id === printer.again) return 'again';
     if (this.#hasWaited(fit, printer)) return 'waited';
-    if (fit.work.job.priority > 0) return 'priority';
-    if (this.#slackMs(fit) < 0) return 'due';
-    if (this.#timing(fit.ms) <= this.#timing(first.ms)) return null;
-    return this.#at + fit.ms > this.#closesAt ? 'overnight' : 'staffed';
+    if (job.priority > 0) return 'priority';
+    if (this.#duePoints(fit) >= POINTS.late) return 'due';
+    if (order.isStarted && !first.work.order.isStarted) return 'order';
+    if (this.timing(fit, printer) <= this.timing(first, printer)) return null;
+    return goesOn(printer, fit) || this.#at + fit.ms > this.#closesAt ? 'overnight' : 'staffed';
+  }
+
+  #isForced(fit: Fit, printer: PrinterState): boolean {
+    return !fit.work.isStock && (fit.work.job.id === printer.again || this.#hasWaited(fit, printer));
   }
 
   /** Such jobs get every other print, so that a long backlog does not block urgent work. */
@@ -80,19 +140,15 @@ export class Scorer {
     return !servedOldest && this.#at - work.waitingSince > MAX_WAIT_MS;
   }
 
-  /** The time to spare if the job waits for its next chance, and then gets half of the printers that it fits. */
-  #slackMs({ work, ms }: Fit): number {
-    const rounds = Math.ceil(work.waiting / Math.ceil(work.printers / 2));
-    // Unlike `dueAt`, this follows moves in the queue and ignores submitters' dates.
-    return (work.job.orderDueAt ?? Infinity) - this.#nextChanceAt - rounds * ms;
-  }
-
-  /** Counts against a print the hours that its plate would wait, and the staffed hours that shorter prints could use. */
-  #timing(ms: number): number {
-    if (this.#closesAt === Infinity) return 0;
-    const endAt = this.#at + ms;
-    const clearedAt = nextWithin(this.#staffed, endAt + CLOSING_MS) - CLOSING_MS;
-    const staffedMs = Math.min(endAt, this.#closesAt) - this.#at;
-    return -(clearedAt - endAt + POINTS.longByDay * staffedMs) / HOUR;
+  #duePoints(fit: Fit): number {
+    if (fit.work.job.orderDueAt === null) return 0;
+    measureSlack(this.#staffed, fit.group, this.#at);
+    const { urgency } = fit;
+    if (urgency === null) return 0;
+    if (typeof urgency === 'string' || fit.work.order.missedAt === this.#at) return POINTS.late;
+    const { ownMs, sharedMs } = urgency;
+    return (
+      pointsFor('urgent', ownMs) + pointsFor('crowded', sharedMs) + pointsFor('dueSoon', Math.min(ownMs, sharedMs))
+    );
   }
 }

@@ -25,10 +25,12 @@ export const Decision = z.enum([
   'waited',
   'priority',
   'due',
+  'order',
   'overnight',
   'staffed',
   'colour',
   'usesUpSpool',
+  'stock',
   'next',
 ]);
 export type Decision = z.output<typeof Decision>;

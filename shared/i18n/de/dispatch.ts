@@ -7,10 +7,12 @@ export const dispatch: Translation<typeof english> = {
     waited: 'Er hat über eine Woche gewartet.',
     priority: 'Er hat eine hohe Priorität.',
     due: 'Er ist bald fällig.',
+    order: 'Er gehört zu einer begonnenen Bestellung.',
     overnight: 'Er nutzt die unbesetzten Stunden am besten.',
     staffed: 'Er endet in der Arbeitszeit; längere Drucke folgen später.',
     colour: 'Er passt zur geladenen Farbe.',
     usesUpSpool: 'Er braucht eine fast leere Spule auf.',
+    stock: 'Er füllt den Bestand auf, und kein anderer Auftrag konnte den Drucker nutzen.',
     next: 'Er ist der nächste Auftrag für das geladene Filament.',
   },
   waits: {
@@ -44,6 +46,7 @@ export const dispatch: Translation<typeof english> = {
     unknownModel: 'Seine Datei nennt kein passendes Druckermodell.',
     shortfall: 'Es ist nicht genug Filament auf Lager.',
     notLoaded: 'Kein passender Drucker hat genug von seinem Filament geladen.',
+    stock: 'Der Bestand wartet auf einen Drucker, den kein anderer Auftrag braucht.',
     noFreePrinter: 'Wartet auf einen Drucker.',
   },
   obstacles: {
@@ -69,5 +72,6 @@ export const dispatch: Translation<typeof english> = {
   failedStarts_one: 'Angehalten, weil der Start fehlschlug. {{reason}}',
   failedStarts_other: 'Angehalten, weil der Start auf {{count}} Druckern fehlschlug. {{reason}}',
   quietHours: 'Ruhezeit bis {{time}}.',
+  spoolChange: 'Wartet bis {{time}} auf einen Spulenwechsel.',
   stagger: 'Ein anderer Drucker heizt bis etwa {{time}} auf.',
 };

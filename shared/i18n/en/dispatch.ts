@@ -5,10 +5,12 @@ export const dispatch = {
     waited: 'It has waited for more than a week.',
     priority: 'It has a high priority.',
     due: 'It is due soon.',
+    order: 'It belongs to an order that has begun.',
     overnight: 'It makes the best use of the unstaffed hours.',
     staffed: 'It ends in staffed hours, which leaves longer prints for later.',
     colour: 'It suits the loaded colour.',
     usesUpSpool: 'It uses up a nearly empty spool.',
+    stock: 'It is for stock, and no other job could use the printer.',
     next: 'It is the next job for the loaded filament.',
   },
   waits: {
@@ -42,6 +44,7 @@ export const dispatch = {
     unknownModel: 'Its file does not name a matching printer model.',
     shortfall: 'There is not enough filament in stock.',
     notLoaded: 'No suitable printer has enough of its filament loaded.',
+    stock: 'Stock waits for a printer that no other job needs.',
     noFreePrinter: 'Waiting for a printer.',
   },
   obstacles: {
@@ -65,5 +68,6 @@ export const dispatch = {
   failedStarts_one: 'On hold after it failed to start. {{reason}}',
   failedStarts_other: 'On hold after it failed to start on {{count}} printers. {{reason}}',
   quietHours: 'Quiet hours until {{time}}.',
+  spoolChange: 'Waiting for a spool change until {{time}}.',
   stagger: 'Another printer is heating up until about {{time}}.',
 } as const;

@@ -1,0 +1,91 @@
+/** When a printer can take its next print, and whether that needs a person. Times are epoch milliseconds. */
+import type { PrinterStatus } from '../contract/printer-status.ts';
+import { isAutomatic, isHeld } from '../domain/dispatch/rules.ts';
+import { ejectionsLeft, willEject } from '../domain/ejection/rules.ts';
+import type { Printer, Shop } from '../domain/model.ts';
+import { isOnStandby, shutdownOf } from '../domain/power/rules.ts';
+import { stateBlocker } from '../domain/preflight/availability.ts';
+import type { MachineStatus } from '../domain/printers/machine.ts';
+import type { Settings } from '../domain/settings/schema.ts';
+import type { Id } from '../domain/text.ts';
+import { HOUR, nextWithin, type Period } from './hours.ts';
+
+/** Assumed for a job without an estimate. */
+export const DEFAULT_PRINT_MS = 2 * HOUR;
+/** From the end of a print until someone has cleared its plate. */
+export const TURNAROUND_MS = 600_000;
+/** From an ejection until the next file is uploaded. */
+const UPLOAD_MS = 60_000;
+
+export type LiveStatus = MachineStatus & Pick<PrinterStatus, 'stale' | 'remainingSeconds' | 'plug'>;
+export type Surroundings = Readonly<{
+  shop: Pick<Shop, 'prints' | 'jobs'>;
+  statuses: ReadonlyMap<Id, LiveStatus>;
+  now: number;
+  settings: Settings;
+  staffed: readonly Period[];
+}>;
+
+export type Availability = {
+  /** When it can start a print. Infinity if it is out of service. */
+  freeAt: number;
+  /** Its last print clears the plate, so nobody has to be there at `freeAt`. */
+  isUnattended: boolean;
+  /** How many more prints may clear the plate from `freeAt` on. */
+  left: ReturnType<typeof ejectionsLeft>;
+};
+
+export const isInService = ({ settings, statuses }: Surroundings, printer: Printer): boolean =>
+  printer.state !== 'maintenance' &&
+  printer.fault === null &&
+  !(isAutomatic(printer) && isHeld(printer, settings)) &&
+  (shutdownOf(printer)
+    ? isOnStandby(printer, statuses.get(printer.id))
+    : statuses.get(printer.id)?.state !== 'offline') &&
+  stateBlocker(statuses.get(printer.id))?.code !== 'noStorage';
+
+/** The times of the print that is on a printer, or null. Unless it is `estimated`, the end is a guess. */
+export function runningTimes({ shop, statuses, now }: Surroundings, printer: Printer) {
+  const print = shop.prints.get(printer.print ?? '');
+  const startAt = (print ?? printer.connection?.external)?.startedAt;
+  if (startAt === undefined) return null;
+  const status = statuses.get(printer.id);
+  const isLive = status?.stale === false && (status.state === 'printing' || status.state === 'paused');
+  const remaining = isLive ? status.remainingSeconds : null;
+  const estimate = print?.estimateSeconds ?? shop.jobs.get(print?.job ?? '')?.estimateSeconds ?? null;
+  const plannedEnd = startAt + (estimate === null ? DEFAULT_PRINT_MS : estimate * 1_000);
+  const endAt = remaining === null ? Math.max(now, plannedEnd) : now + remaining * 1_000;
+  return { startAt, endAt, estimated: (remaining ?? estimate) !== null };
+}
+
+export function availabilityOf(around: Surroundings, printer: Printer): Availability {
+  const { shop, staffed, now } = around;
+  const left = ejectionsLeft(printer);
+  if (!isInService(around, printer)) return { freeAt: Infinity, isUnattended: false, left };
+  const running = runningTimes(around, printer);
+  if (running === null) {
+    const isUnattended = printer.state === 'ready' && printer.connection?.confirmation?.byEjection === true;
+    return { freeAt: now, isUnattended, left: printer.state === 'ready' ? left : attended(printer, left) };
+  }
+  const ejects = isAutomatic(printer) && willEject(shop.prints.get(printer.print ?? ''));
+  return afterPrint(staffed, { printer, left }, running.endAt, ejects);
+}
+
+/** @param mayEject whether the print clears the plate as long as the printer has cycles and plates left */
+export function afterPrint(
+  staffed: readonly Period[],
+  { printer, left }: Readonly<{ printer: Printer; left: Availability['left'] }>,
+  endAt: number,
+  mayEject: boolean,
+): Availability {
+  const { cycles, plates } = left;
+  return mayEject && Math.min(cycles, plates) > 0
+    ? { freeAt: endAt + UPLOAD_MS, isUnattended: true, left: { cycles: cycles - 1, plates: plates - 1 } }
+    : { freeAt: nextWithin(staffed, endAt + TURNAROUND_MS), isUnattended: false, left: attended(printer, left) };
+}
+
+/** Whoever clears the plate is expected to refill an empty stack too. */
+const attended = ({ maxCycles, stackSize }: Printer, { plates }: Availability['left']) => ({
+  cycles: maxCycles,
+  plates: plates > 0 ? plates : (stackSize ?? Infinity),
+});

@@ -1,0 +1,134 @@
+/** How much time each job with a due date can spare. See docs/development/dispatch.md. */
+import { TURNAROUND_MS } from './availability.ts';
+import { HOUR, lastWithin, type Period, workingTime } from './hours.ts';
+import type { Fit, Group, JobState, OrderState } from './model.ts';
+
+export const T = { night: 5, snap: 0.7, tolerance: 0, selfNight: 14 };
+/** A print may take this much longer than its estimate, and then wait for someone to come by. */
+const OVERRUN = 1.1;
+const PAUSE_MS = 0.4 * HOUR;
+/** Nobody is counted on to start a print later than this before closing time. */
+const LAST_START_MS = 0.5 * HOUR;
+/** Further rounds are taken to last as long as these. */
+const MAX_ROUNDS = 20;
+
+/** In working time: staffed hours, and the part of each night that a printer fills on average. */
+export type Slack = Readonly<{
+  /** If the job had its printers to itself. */
+  ownMs: number;
+  /** If all jobs of its priority are to be on time. */
+  sharedMs: number;
+}>;
+
+/** `missed` if its order cannot be on time, and `sacrificed` if that would make smaller orders late. */
+export type Urgency = Slack | 'missed' | 'sacrificed';
+
+/** A job's dates in working time, which hold while it has `copies` waiting. */
+export type Dates = Readonly<{ copies: number; startBy: number; dueAt: number }>;
+
+/** `ms` is the job's share of each printer's time. */
+type Claim = Readonly<{ fit: Fit; ms: number; ownMs: number; supplyMs: number }>;
+
+const nightMs = ({ sample }: Group) => (sample.selfClearing ? T.selfNight : T.night) * HOUR;
+
+/** Sets the `urgency` of a group's fits for the prints that start at `at`, unless it is known already. */
+export function measureSlack(staffed: readonly Period[], group: Group, at: number): void {
+  if (group.measuredAt === at) return;
+  group.measuredAt = at;
+  const supply = supplyOf(staffed, group, at);
+  let claims: Claim[] = [];
+  let [priority, totalMs] = [Infinity, 0];
+  for (const fit of group.fits.values()) {
+    const { job, waiting, printers, order } = fit.work;
+    if (job.priority !== priority) {
+      shareSlack(claims, totalMs);
+      [claims, priority] = [[], job.priority];
+    }
+    // Unlike `dueAt`, this follows moves in the queue and ignores submitters' dates.
+    if (job.orderDueAt === null) {
+      totalMs += (waiting * fit.ms) / printers;
+      continue;
+    }
+    const { startBy, dueAt } = datesOf(staffed, fit, job.orderDueAt);
+    const ownMs = startBy - supply.meanFreeAt;
+    if (ownMs < 0 && !order.isMoved && !canFinish(staffed, fit.work, at)) order.missedAt = at;
+    if (order.missedAt === at) {
+      fit.urgency = 'missed';
+      continue;
+    }
+    const claim = { fit, ms: (waiting * (fit.ms + PAUSE_MS)) / printers, ownMs, supplyMs: supply.until(dueAt) };
+    claims.push(claim);
+    totalMs += claim.ms;
+    if (totalMs > claim.supplyMs + T.tolerance * HOUR) totalMs -= sacrificeLargest(claims);
+  }
+  shareSlack(claims, totalMs);
+}
+
+/** The working time that a group's printers have, per printer. */
+function supplyOf(staffed: readonly Period[], group: Group, at: number) {
+  const inService = group.printers.flatMap(({ freeAt }) => (freeAt < Infinity ? Math.max(at, freeAt) : []));
+  const times = (inService.length > 0 ? inService : [at]).map((one) => workingTime(staffed, one, nightMs(group)));
+  const [meanFreeAt, lastFreeAt] = [times.reduce((a, b) => a + b) / times.length, Math.max(...times)];
+  const until = (dueAt: number) =>
+    dueAt >= lastFreeAt
+      ? dueAt - meanFreeAt
+      : times.reduce((sum, one) => sum + Math.max(0, dueAt - one), 0) / times.length;
+  return { meanFreeAt, until };
+}
+
+/** Counts back from the due date, one round of copies at a time. A job needs a spool for each printer. */
+function datesOf(staffed: readonly Period[], fit: Fit, dueAt: number): Dates {
+  const { work, group, ms, needs, ejects } = fit;
+  if (fit.dates?.copies === work.waiting) return fit.dates;
+  const printers = Math.max(1, Math.min(work.printers, ...needs.map(({ requirement }) => requirement.size)));
+  const rounds = Math.ceil(work.waiting / printers);
+  const counted = Math.min(rounds, MAX_ROUNDS);
+  let startAt = dueAt;
+  for (let round = counted; round > 0; round--) {
+    startAt -= ms * OVERRUN + PAUSE_MS;
+    // The first round may need a spool change.
+    if (!ejects || round === 1) startAt = lastWithin(staffed, startAt, LAST_START_MS);
+  }
+  const clock = (at: number) => workingTime(staffed, at, nightMs(group));
+  const startBy = clock(dueAt) - ((clock(dueAt) - clock(startAt)) * rounds) / counted;
+  const lastChance = ejects ? dueAt : lastWithin(staffed, dueAt, LAST_START_MS);
+  return (fit.dates = { copies: work.waiting, startBy, dueAt: clock(dueAt) - T.snap * (clock(dueAt) - clock(lastChance)) });
+}
+
+/** Whether the waiting copies could be on time if every printer that fits took one as soon as it is free. */
+function canFinish(staffed: readonly Period[], { job, fits, waiting }: JobState, at: number): boolean {
+  let copies = 0;
+  for (const { group, ms, ejects } of fits) {
+    let printers = group.printers;
+    for (let endAt = job.orderDueAt ?? Infinity; printers.length > 0 && copies < waiting; ) {
+      const startAt = ejects ? endAt - ms : lastWithin(staffed, endAt - ms, LAST_START_MS);
+      printers = printers.filter(({ freeAt }) => Math.max(at, freeAt) <= startAt);
+      copies += printers.length;
+      endAt = startAt - TURNAROUND_MS;
+    }
+  }
+  return copies >= waiting;
+}
+
+/** Removes the order that takes longest, as in Moore and Hodgson's rule for the fewest late jobs. Returns its time. */
+function sacrificeLargest(claims: Claim[]): number {
+  const totals = new Map<OrderState, number>();
+  for (const { fit, ms } of claims) totals.set(fit.work.order, (totals.get(fit.work.order) ?? 0) + ms);
+  let [largest, largestMs]: [OrderState | null, number] = [null, 0];
+  for (const [order, ms] of totals) if (ms >= largestMs && !order.isMoved) [largest, largestMs] = [order, ms];
+  if (totals.size === 1) return 0;
+  for (const claim of claims.splice(0))
+    if (claim.fit.work.order === largest) claim.fit.urgency = 'sacrificed';
+    else claims.push(claim);
+  return largestMs;
+}
+
+/** A job can spare no more than any job behind it, since it has to be printed first. */
+function shareSlack(claims: readonly Claim[], totalMs: number): void {
+  let [sharedMs, aheadMs] = [Infinity, totalMs];
+  for (const { fit, ms, ownMs, supplyMs } of claims.toReversed()) {
+    sharedMs = Math.min(sharedMs, supplyMs - aheadMs);
+    aheadMs -= ms;
+    fit.urgency = { ownMs, sharedMs };
+  }
+}

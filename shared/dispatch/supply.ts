@@ -1,0 +1,125 @@
+/** Which spools feed a planned print, and what a person has to load for it. */
+import { hasColour, isAllowed } from '../domain/preflight/filament.ts';
+import { mayAlreadyHold } from '../domain/preflight/options.ts';
+import { canFeed } from '../domain/preflight/requirements.ts';
+import { reportedContent, type SlotState } from '../domain/printers/slot-states.ts';
+import type { Id } from '../domain/text.ts';
+import type { Fit, Need, PrinterState, SpoolState } from './model.ts';
+
+/** A spool to put into a slot, which counts from 1. With `link`, the printer reports that it may be there already. */
+export type Load = Readonly<{ spool: Id; slot: number; replaces: Id | null; link?: true }>;
+
+export type Supply = Readonly<{ need: Need; spool: SpoolState; isLoaded: boolean }>;
+/** A slot that reports the filament, although no spool in the records can be in it. A person has to add or choose one. */
+export type Unknown = Readonly<{ need: Need; slot: SlotState }>;
+/** Each of the fit's needs is in `supplies` or in `unknown`. */
+export type Match = Readonly<{
+  printer: PrinterState;
+  fit: Fit;
+  supplies: readonly Supply[];
+  unknown: readonly Unknown[];
+  score: number;
+}>;
+
+export const isUsable = ({ printer }: PrinterState, spool: SpoolState, taken: readonly Pick<Supply, 'spool'>[]) =>
+  !taken.some((supply) => supply.spool === spool) && isAllowed(printer, spool.filament);
+
+/** What is in the slots that can feed a need. */
+export const feeding = ({ slots }: PrinterState, need: Need) =>
+  need.slots === null ? slots : need.slots.map((slot) => slots[slot - 1]);
+
+/** The index of a slot that may hold the spool without being linked to it, or -1. A spool is in one place only. */
+export const reportedSlot = ({ present, slots }: PrinterState, need: Need, spool: SpoolState) =>
+  spool.holder !== null
+    ? -1
+    : present.findIndex(
+        (slot, index) =>
+          !slots[index] && canFeed(need, slot) && mayAlreadyHold(slot, spool.filament, spool.tag),
+      );
+
+export function reportsColour({ sample: { entry } }: Need, { tray }: SlotState): boolean {
+  const content = reportedContent(tray);
+  return entry.colour === null || (content !== null && hasColour(entry.colour, content));
+}
+
+export const slotChoices = (unknown: readonly Unknown[]) =>
+  unknown.flatMap(({ need, slot: { slot } }) => need.tools.map((tool) => ({ tool, slot })));
+
+/** Whether the printer reports filament in a slot whose spool is not known. */
+export const hasUnlinkedSlot = ({ present, slots }: PrinterState): boolean =>
+  present.some(({ content }, index) => content !== null && !slots[index]);
+
+/** Whether a suitable spool may only have to be linked. */
+export const isReported = (printer: PrinterState, need: Need) =>
+  hasUnlinkedSlot(printer) &&
+  [...need.requirement.keys()].some((spool) => reportedSlot(printer, need, spool) >= 0);
+
+export function loadedSpool(printer: PrinterState, need: Need, taken: readonly Pick<Supply, 'spool'>[]) {
+  const { requirement, mg } = need;
+  const slots = feeding(printer, need);
+  let found: SpoolState | undefined;
+  for (const spool of slots) {
+    if (spool === undefined || !requirement.has(spool) || !isUsable(printer, spool, taken)) continue;
+    // A printer continues on another spool of the same filament by itself.
+    const leftMg = slots.reduce((sum, one) => sum + (one?.filament === spool.filament ? one.leftMg : 0), 0);
+    if (leftMg < mg) continue;
+    if (requirement.get(spool)) return spool;
+    found ??= spool;
+  }
+  return found;
+}
+
+/** Whether a printer has enough of each filament for one copy. */
+export function hasFilament(printer: PrinterState, { needs }: Pick<Fit, 'needs'>): boolean {
+  const taken: Pick<Supply, 'spool'>[] = [];
+  for (const need of needs) {
+    const spool = loadedSpool(printer, need, taken);
+    if (spool === undefined) return false;
+    taken.push({ spool });
+  }
+  return true;
+}
+
+/** How much waiting work could use a spool on this printer. */
+export function demandMs({ printer, group }: PrinterState, spool: SpoolState): number {
+  if (printer.state === 'maintenance') return 0;
+  let total = 0;
+  for (const [requirement, { ms, mg }] of group.demand)
+    if (requirement.has(spool)) total += mg > spool.leftMg ? (ms * spool.leftMg) / mg : ms;
+  return total;
+}
+
+/**
+ * Uses a slot that reports the filament, or an empty one, or else replaces the spool with the least work ahead of it.
+ * Preflight cannot choose here, since it knows neither the booked changes nor the waiting work.
+ */
+export function load({ printer, supplies, unknown }: Match, { need, spool }: Supply): Load {
+  const values = printer.present.map((slot, index) => {
+    const [one, { content, tray }] = [printer.slots[index], slot];
+    if (!canFeed(need, slot)) return Infinity;
+    if (supplies.some((supply) => supply.spool === one) || unknown.some((other) => other.slot === slot))
+      return Number.MAX_VALUE;
+    // Changers cannot switch to a spool holder, and a person has to take out filament that has no record.
+    return one ? demandMs(printer, one) : tray?.external ? -0.25 : content ? -0.5 : -1;
+  });
+  const reported = reportedSlot(printer, need, spool);
+  const index = reported >= 0 ? reported : values.indexOf(Math.min(...values));
+  const replaced = printer.slots[index];
+  const { linked, inDoubt } = printer.present[index] ?? {};
+  const doubted = inDoubt && linked ? linked.spool.id : null;
+  if (replaced) replaced.holder = null;
+  if (spool.holder) spool.holder.slots[spool.holder.slots.indexOf(spool)] = undefined;
+  spool.holder = printer;
+  printer.slots[index] = spool;
+  return {
+    spool: spool.id,
+    slot: index + 1,
+    replaces: replaced?.id ?? (doubted === spool.id ? null : doubted),
+    ...(reported >= 0 && { link: true }),
+  };
+}
+
+/** Whether the print would not have the colours that its job prefers. */
+export const hasOtherColour = ({ supplies, unknown }: Match): boolean =>
+  supplies.some(({ need, spool }) => !need.requirement.get(spool)) ||
+  unknown.some(({ need, slot }) => !reportsColour(need, slot));
