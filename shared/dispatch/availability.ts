@@ -81,7 +81,11 @@ export function afterPrint(
   const { cycles, plates } = left;
   return mayEject && Math.min(cycles, plates) > 0
     ? { freeAt: endAt + UPLOAD_MS, isUnattended: true, left: { cycles: cycles - 1, plates: plates - 1 } }
-    : { freeAt: nextWithin(staffed, endAt + TURNAROUND_MS), isUnattended: false, left: attended(printer, left) };
+    : {
+        freeAt: nextWithin(staffed, endAt + TURNAROUND_MS),
+        isUnattended: false,
+        left: attended(printer, left),
+      };
 }
 
 /** Whoever clears the plate is expected to refill an empty stack too. */

@@ -3,7 +3,10 @@ import { TURNAROUND_MS } from './availability.ts';
 import { HOUR, lastWithin, type Period, workingTime } from './hours.ts';
 import type { Fit, Group, JobState, OrderState } from './model.ts';
 
-export const T = { night: 5, snap: 0.7, tolerance: 0, selfNight: 14 };
+/** How much of a night or a weekend a printer fills on average. */
+const NIGHT_MS = { byHand: 5 * HOUR, selfClearing: 14 * HOUR };
+/** Only one print can use the night in which jobs are due, so it counts for less. */
+const LAST_NIGHT_SHARE = 0.3;
 /** A print may take this much longer than its estimate, and then wait for someone to come by. */
 const OVERRUN = 1.1;
 const PAUSE_MS = 0.4 * HOUR;
@@ -29,7 +32,7 @@ export type Dates = Readonly<{ copies: number; startBy: number; dueAt: number }>
 /** `ms` is the job's share of each printer's time. */
 type Claim = Readonly<{ fit: Fit; ms: number; ownMs: number; supplyMs: number }>;
 
-const nightMs = ({ sample }: Group) => (sample.selfClearing ? T.selfNight : T.night) * HOUR;
+const nightMs = ({ sample }: Group) => (sample.selfClearing ? NIGHT_MS.selfClearing : NIGHT_MS.byHand);
 
 /** Sets the `urgency` of a group's fits for the prints that start at `at`, unless it is known already. */
 export function measureSlack(staffed: readonly Period[], group: Group, at: number): void {
@@ -37,16 +40,16 @@ export function measureSlack(staffed: readonly Period[], group: Group, at: numbe
   group.measuredAt = at;
   const supply = supplyOf(staffed, group, at);
   let claims: Claim[] = [];
-  let [priority, totalMs] = [Infinity, 0];
+  let [priority, totalMs, undatedMs] = [Infinity, 0, 0];
   for (const fit of group.fits.values()) {
     const { job, waiting, printers, order } = fit.work;
     if (job.priority !== priority) {
       shareSlack(claims, totalMs);
-      [claims, priority] = [[], job.priority];
+      [claims, priority, totalMs, undatedMs] = [[], job.priority, totalMs + undatedMs, 0];
     }
     // Unlike `dueAt`, this follows moves in the queue and ignores submitters' dates.
     if (job.orderDueAt === null) {
-      totalMs += (waiting * fit.ms) / printers;
+      undatedMs += (waiting * fit.ms) / printers;
       continue;
     }
     const { startBy, dueAt } = datesOf(staffed, fit, job.orderDueAt);
@@ -56,10 +59,15 @@ export function measureSlack(staffed: readonly Period[], group: Group, at: numbe
       fit.urgency = 'missed';
       continue;
     }
-    const claim = { fit, ms: (waiting * (fit.ms + PAUSE_MS)) / printers, ownMs, supplyMs: supply.until(dueAt) };
+    const claim = {
+      fit,
+      ms: (waiting * (fit.ms + PAUSE_MS)) / printers,
+      ownMs,
+      supplyMs: supply.until(dueAt),
+    };
     claims.push(claim);
     totalMs += claim.ms;
-    if (totalMs > claim.supplyMs + T.tolerance * HOUR) totalMs -= sacrificeLargest(claims);
+    if (totalMs > claim.supplyMs) totalMs -= sacrificeLargest(claims);
   }
   shareSlack(claims, totalMs);
 }
@@ -67,7 +75,9 @@ export function measureSlack(staffed: readonly Period[], group: Group, at: numbe
 /** The working time that a group's printers have, per printer. */
 function supplyOf(staffed: readonly Period[], group: Group, at: number) {
   const inService = group.printers.flatMap(({ freeAt }) => (freeAt < Infinity ? Math.max(at, freeAt) : []));
-  const times = (inService.length > 0 ? inService : [at]).map((one) => workingTime(staffed, one, nightMs(group)));
+  const times = (inService.length > 0 ? inService : [at]).map((one) =>
+    workingTime(staffed, one, nightMs(group)),
+  );
   const [meanFreeAt, lastFreeAt] = [times.reduce((a, b) => a + b) / times.length, Math.max(...times)];
   const until = (dueAt: number) =>
     dueAt >= lastFreeAt
@@ -91,8 +101,13 @@ function datesOf(staffed: readonly Period[], fit: Fit, dueAt: number): Dates {
   }
   const clock = (at: number) => workingTime(staffed, at, nightMs(group));
   const startBy = clock(dueAt) - ((clock(dueAt) - clock(startAt)) * rounds) / counted;
-  const lastChance = ejects ? dueAt : lastWithin(staffed, dueAt, LAST_START_MS);
-  return (fit.dates = { copies: work.waiting, startBy, dueAt: clock(dueAt) - T.snap * (clock(dueAt) - clock(lastChance)) });
+  const lastChance = clock(ejects ? dueAt : lastWithin(staffed, dueAt, LAST_START_MS));
+  fit.dates = {
+    copies: work.waiting,
+    startBy,
+    dueAt: lastChance + LAST_NIGHT_SHARE * (clock(dueAt) - lastChance),
+  };
+  return fit.dates;
 }
 
 /** Whether the waiting copies could be on time if every printer that fits took one as soon as it is free. */
@@ -100,7 +115,7 @@ function canFinish(staffed: readonly Period[], { job, fits, waiting }: JobState,
   let copies = 0;
   for (const { group, ms, ejects } of fits) {
     let printers = group.printers;
-    for (let endAt = job.orderDueAt ?? Infinity; printers.length > 0 && copies < waiting; ) {
+    for (let endAt = job.orderDueAt ?? Infinity; printers.length > 0 && copies < waiting;) {
       const startAt = ejects ? endAt - ms : lastWithin(staffed, endAt - ms, LAST_START_MS);
       printers = printers.filter(({ freeAt }) => Math.max(at, freeAt) <= startAt);
       copies += printers.length;

@@ -88,7 +88,8 @@ const needsManualStart = ({ printer: { printer }, fit }: Match) =>
 function* readyPrinters(model: Model) {
   const waiting = yield* awaitingSpool(model);
   return model.printers.filter(
-    ({ printer }) => !waiting.has(printer.id) && (printerWait(model, printer) === null || canWake(model, printer)),
+    ({ printer }) =>
+      !waiting.has(printer.id) && (printerWait(model, printer) === null || canWake(model, printer)),
   );
 }
 
@@ -100,7 +101,9 @@ export function* todo(input: PlanInput): Generator<undefined, Todo> {
 export function* agenda(input: PlanInput): Generator<undefined, Agenda> {
   const model = yield* buildModel(input);
   const next = new Map<Id, NextJob>();
-  const running = model.printers.filter(({ freeAt, busyUntil }) => freeAt < Infinity && busyUntil > model.now);
+  const running = model.printers.filter(
+    ({ freeAt, busyUntil }) => freeAt < Infinity && busyUntil > model.now,
+  );
   const tasks = yield* planTodo(model, next);
   for (const state of running.sort((a, b) => a.freeAt - b.freeAt)) {
     const round = new Round(model, 'predict', state.freeAt);

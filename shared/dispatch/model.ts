@@ -14,7 +14,13 @@ import type { Filament, Job, JobMaterial, Print, Printer, Shop } from '../domain
 import { type Settings, settingsOf } from '../domain/settings/schema.ts';
 import { freeOn } from '../domain/spools/schema.ts';
 import { byId, type Id } from '../domain/text.ts';
-import { type Availability, availabilityOf, DEFAULT_PRINT_MS, type LiveStatus, type Surroundings } from './availability.ts';
+import {
+  type Availability,
+  availabilityOf,
+  DEFAULT_PRINT_MS,
+  type LiveStatus,
+  type Surroundings,
+} from './availability.ts';
 import type { Dates, Urgency } from './deadlines.ts';
 import { DAY, type Period, periodsOf } from './hours.ts';
 
@@ -156,7 +162,12 @@ export function* buildModel({ now, halt, ...input }: PlanInput): Generator<undef
       });
   }
   const facts = new ShopFacts(shop, statuses);
-  const staffed = periodsOf(settings.staffedHours, settings.timeZone, now - PAST_DAYS * DAY, PAST_DAYS + CALENDAR_DAYS);
+  const staffed = periodsOf(
+    settings.staffedHours,
+    settings.timeZone,
+    now - PAST_DAYS * DAY,
+    PAST_DAYS + CALENDAR_DAYS,
+  );
   const printers = groupPrinters(shop, facts, spools, { shop, statuses, now, settings, staffed });
   const groups = new Set(printers.map(({ group }) => group));
   yield;
@@ -183,7 +194,8 @@ export function* buildModel({ now, halt, ...input }: PlanInput): Generator<undef
       const { requirements, blockers } = facts.compatibility(job, sample);
       if (blockers.some((blocker) => severityOf(blocker) !== 'manual')) continue;
       const { estimateSeconds } = requirements.variant;
-      const automatic = isAutomatic(sample) && jobBlock(job) === null && requirements.isSent && blockers.length === 0;
+      const automatic =
+        isAutomatic(sample) && jobBlock(job) === null && requirements.isSent && blockers.length === 0;
       work.printers += group.printers.length;
       work.fits.push({
         work,
@@ -243,9 +255,14 @@ function orderResolver(all: Iterable<Job>, queue: readonly Job[]): (job: Job) =>
   // Only a move puts a job ahead of an older one with the same priority and date, or gives it another job's date.
   let oldest: Job | undefined;
   for (const job of queue.toReversed()) {
-    if (oldest?.priority !== job.priority || oldest.orderDueAt !== job.orderDueAt || job.createdAt < oldest.createdAt)
+    if (
+      oldest?.priority !== job.priority ||
+      oldest.orderDueAt !== job.orderDueAt ||
+      job.createdAt < oldest.createdAt
+    )
       oldest = job;
-    if (job.createdAt > oldest.createdAt || (job.orderDueAt ?? job.dueAt) !== job.dueAt) orderOf(job).isMoved = true;
+    if (job.createdAt > oldest.createdAt || (job.orderDueAt ?? job.dueAt) !== job.dueAt)
+      orderOf(job).isMoved = true;
   }
   return orderOf;
 }
@@ -290,7 +307,12 @@ function askedAgain(print: Print | undefined): Id | null {
 }
 
 /** The longest idle printer comes first, so that it wins a tie. */
-function groupPrinters(shop: Records, facts: ShopFacts, spools: ReadonlyMap<Id, SpoolState>, around: Surroundings): PrinterState[] {
+function groupPrinters(
+  shop: Records,
+  facts: ShopFacts,
+  spools: ReadonlyMap<Id, SpoolState>,
+  around: Surroundings,
+): PrinterState[] {
   const groups = new Map<string, Group>();
   const lastPrint = ({ print, connection }: Printer) => shop.prints.get(print ?? connection?.lastPrint ?? '');
   return activeInOrder(shop.printers)

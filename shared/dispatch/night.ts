@@ -53,5 +53,6 @@ function workFor({ group }: PrinterState, spool: SpoolState) {
 /** The number of equal printers that have the same filament. */
 const sharers = (printer: PrinterState, { filament }: SpoolState) =>
   printer.group.printers.filter(
-    (other) => other !== printer && other.freeAt < Infinity && other.slots.some((one) => one?.filament === filament),
+    (other) =>
+      other !== printer && other.freeAt < Infinity && other.slots.some((one) => one?.filament === filament),
   ).length;

@@ -96,7 +96,8 @@ export function* awaitingSpool(model: Model): Generator<undefined, ReadonlyMap<I
   for (const { printer, isUnattended } of model.printers) {
     const endedAt = shop.prints.get(printer.connection?.lastPrint ?? '')?.endedAt ?? -Infinity;
     const until = Math.min(closesAt, endedAt + SPOOL_WAIT_MS);
-    if (isUnattended && until > now && printerWait(model, printer) === null) candidates.set(printer.id, until);
+    if (isUnattended && until > now && printerWait(model, printer) === null)
+      candidates.set(printer.id, until);
   }
   if (candidates.size === 0) return candidates;
   // The round books its prints, so it needs a model of its own.
@@ -127,7 +128,9 @@ export function* planStarts(input: PlanInput): Generator<undefined, Pick<Plan, '
 function* assignStarts(model: Model): Generator<undefined, Plan> {
   const { now, settings } = model;
   const awaited = yield* awaitingSpool(model);
-  const ready = model.printers.filter(({ printer }) => !awaited.has(printer.id) && printerWait(model, printer) === null);
+  const ready = model.printers.filter(
+    ({ printer }) => !awaited.has(printer.id) && printerWait(model, printer) === null,
+  );
   const round = new Round(model, 'start', now);
   const chosen: (Start & { score: number })[] = [];
   yield* round.assign(ready, (match) => {

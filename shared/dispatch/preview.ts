@@ -22,7 +22,9 @@ export function* previewStarts(input: PlanInput): Generator<undefined, ReadonlyM
       otherColour: hasOtherColour(match),
     });
   const awaited = yield* awaitingSpool(model);
-  const ready = model.printers.filter(({ printer }) => !awaited.has(printer.id) && printerWait(model, printer) === null);
+  const ready = model.printers.filter(
+    ({ printer }) => !awaited.has(printer.id) && printerWait(model, printer) === null,
+  );
   yield* round.assign(ready, (match) => {
     record(match);
     round.book(match);

@@ -8,10 +8,34 @@ import { allBlockers, mappedContent, preflight } from '../domain/preflight/prefl
 import { contentOf, reportedContent } from '../domain/printers/slot-states.ts';
 import { afterPrint } from './availability.ts';
 import { isWithin, nextWithin } from './hours.ts';
-import { addCopies, type Fit, type Model, type Need, type PrinterState, recolour, type SpoolState } from './model.ts';
+import {
+  addCopies,
+  type Fit,
+  type Model,
+  type Need,
+  type PrinterState,
+  recolour,
+  type SpoolState,
+} from './model.ts';
 import { followingWork } from './night.ts';
 import { changeCost, isNearlyEmpty, POINTS, Scorer } from './score.ts';
-import { demandMs, feeding, hasOtherColour, hasUnlinkedSlot, isReported, isUsable, load, type Load, loadedSpool, type Match, reportedSlot, reportsColour, slotChoices, type Supply, type Unknown } from './supply.ts';
+import {
+  demandMs,
+  feeding,
+  hasOtherColour,
+  hasUnlinkedSlot,
+  isReported,
+  isUsable,
+  load,
+  type Load,
+  loadedSpool,
+  type Match,
+  reportedSlot,
+  reportsColour,
+  slotChoices,
+  type Supply,
+  type Unknown,
+} from './supply.ts';
 
 /**
  * - `start`: only what `job.dispatch` accepts now.
@@ -65,7 +89,8 @@ export class Round {
     if (decision !== null || first === fit) return decision ?? 'next';
     const skipped = this.#improve(printer, first, null);
     if (skipped !== null && hasOtherColour(skipped)) return 'colour';
-    if (skipped !== null && this.#nightLoss(skipped) > this.#nightLoss({ printer, fit, supplies })) return 'overnight';
+    if (skipped !== null && this.#nightLoss(skipped) > this.#nightLoss({ printer, fit, supplies }))
+      return 'overnight';
     return supplies.some(({ spool }) => isNearlyEmpty(spool)) ? 'usesUpSpool' : 'due';
   }
 
@@ -130,7 +155,8 @@ export class Round {
     const toBeat = best?.score ?? -Infinity;
     let score = this.#scorer.merit(fit, printer);
     if (score + POINTS.usesUpSpool <= toBeat) return null;
-    const hasHelp = this.#mode === 'predict' ? this.#isStaffed || !printer.isUnattended : this.#mode === 'prepare';
+    const hasHelp =
+      this.#mode === 'predict' ? this.#isStaffed || !printer.isUnattended : this.#mode === 'prepare';
     if (!fit.automatic && isAutomatic(printer.printer)) {
       if (!hasHelp) return null;
       score += POINTS.manual;
@@ -153,14 +179,18 @@ export class Round {
       let spool = from === 'spare' ? undefined : loadedSpool(printer, need, supplies);
       const isLoaded = spool !== undefined;
       if (spool === undefined) {
-        if (from === 'loaded' || score - POINTS.spoolChange + POINTS.lastingChange <= toBeat) return null;
+        if (from === 'loaded') return null;
+        const isForNight = this.#scorer.beginsNight(fit, printer);
+        if (score - (isForNight ? POINTS.nightChange : POINTS.spoolChange - POINTS.lastingChange) <= toBeat)
+          return null;
         const slot = from === 'any' ? this.#unknownSlot(printer, need, supplies, unknown) : undefined;
         if (slot !== undefined) {
           unknown.push({ need, slot });
           if (!reportsColour(need, slot)) score -= POINTS.otherColour;
           continue;
         }
-        if (!isReported(printer, need)) score -= changeCost(printer, need.requirement);
+        if (!isReported(printer, need))
+          score -= isForNight ? POINTS.nightChange : changeCost(printer, need.requirement);
         const taken = from === 'any' ? supplies : printer.slots.flatMap((one) => (one ? { spool: one } : []));
         spool = score > toBeat ? this.#spareSpool(printer, need, taken) : undefined;
         if (spool === undefined) return null;
@@ -270,6 +300,8 @@ const isOnlySpool = (printers: readonly PrinterState[], spool: SpoolState) =>
       freeAt < Infinity &&
       [...group.demand].some(
         ([requirement, { ms }]) =>
-          ms > 0 && requirement.has(spool) && ![...requirement.keys()].some((one) => one !== spool && one.leftMg > 0),
+          ms > 0 &&
+          requirement.has(spool) &&
+          ![...requirement.keys()].some((one) => one !== spool && one.leftMg > 0),
       ),
   );

@@ -10,7 +10,7 @@ export const POINTS = {
   waited: 100_000,
   priority: 1_000,
   /** The job has to start now. */
-  urgent: 80,
+  urgent: 60,
   /** Its printers have no time for anything but the jobs that are due. */
   crowded: 40,
   dueSoon: 14,
@@ -19,12 +19,14 @@ export const POINTS = {
   startedOrder: 6,
   queueOrder: 1,
   /** Per staffed hour of a print that would fill a night. */
-  longByDay: 0.3,
+  longByDay: 0.2,
   otherColour: 8,
   usesUpSpool: 1.5,
-  spoolChange: 17,
+  spoolChange: 20,
   /** Taken off `spoolChange` if the spool has a day's work ahead of it. */
-  lastingChange: 10,
+  lastingChange: 12,
+  /** Instead of `spoolChange`, before a self-clearing printer's night. Its idle hours are counted separately. */
+  nightChange: 4,
   /** An automatic printer is free for a manual start only when it has nothing else to do. */
   manual: -1_000_000,
   stock: -2_000_000,
@@ -47,7 +49,8 @@ const NIGHT_MS = 12 * HOUR;
 export const isNearlyEmpty = ({ leftMg }: SpoolState) => leftMg < NEARLY_EMPTY_MG;
 
 /** Whether the printer would go on without a person after this print. */
-export const goesOn = ({ left }: PrinterState, { ejects }: Fit) => ejects && left.cycles > 0 && left.plates > 0;
+export const goesOn = ({ left }: PrinterState, { ejects }: Fit) =>
+  ejects && left.cycles > 0 && left.plates > 0;
 
 /** The cost of loading a spool. It is lower the more work waits for it, per printer that has the filament. */
 export function changeCost({ group }: PrinterState, requirement: Requirement): number {
@@ -94,7 +97,9 @@ export class Scorer {
     const { ms, work } = fit;
     if (this.#closesAt === Infinity || this.#isForced(fit, printer)) return 0;
     if (goesOn(printer, fit))
-      return work.fits.every(({ ejects }) => ejects) ? 0 : (-POINTS.longByDay * Math.min(ms, NIGHT_MS)) / HOUR;
+      return work.fits.every(({ ejects }) => ejects)
+        ? 0
+        : (-POINTS.longByDay * Math.min(ms, NIGHT_MS)) / HOUR;
     const staffedMs = Math.min(ms, this.#closesAt - this.#at);
     return -this.#idleHours(ms) - (POINTS.longByDay * staffedMs) / HOUR;
   }
@@ -112,7 +117,9 @@ export class Scorer {
 
   /** Whether this is the last print before which someone can change a self-clearing printer's spool. */
   beginsNight(fit: Fit, printer: PrinterState): boolean {
-    return this.#at + fit.ms + CLOSING_MS > this.#closesAt && goesOn(printer, fit) && !this.#isForced(fit, printer);
+    return (
+      this.#at + fit.ms + CLOSING_MS > this.#closesAt && goesOn(printer, fit) && !this.#isForced(fit, printer)
+    );
   }
 
   /**
@@ -125,7 +132,7 @@ export class Scorer {
     if (job.id === printer.again) return 'again';
     if (this.#hasWaited(fit, printer)) return 'waited';
     if (job.priority > 0) return 'priority';
-    if (this.#duePoints(fit) >= POINTS.late) return 'due';
+    if (this.#duePoints(fit) >= POINTS.dueSoon / 2) return 'due';
     if (order.isStarted && !first.work.order.isStarted) return 'order';
     if (this.timing(fit, printer) <= this.timing(first, printer)) return null;
     return goesOn(printer, fit) || this.#at + fit.ms > this.#closesAt ? 'overnight' : 'staffed';
@@ -148,7 +155,9 @@ export class Scorer {
     if (typeof urgency === 'string' || fit.work.order.missedAt === this.#at) return POINTS.late;
     const { ownMs, sharedMs } = urgency;
     return (
-      pointsFor('urgent', ownMs) + pointsFor('crowded', sharedMs) + pointsFor('dueSoon', Math.min(ownMs, sharedMs))
+      pointsFor('urgent', ownMs) +
+      pointsFor('crowded', sharedMs) +
+      pointsFor('dueSoon', Math.min(ownMs, sharedMs))
     );
   }
 }

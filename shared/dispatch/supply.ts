@@ -21,8 +21,11 @@ export type Match = Readonly<{
   score: number;
 }>;
 
-export const isUsable = ({ printer }: PrinterState, spool: SpoolState, taken: readonly Pick<Supply, 'spool'>[]) =>
-  !taken.some((supply) => supply.spool === spool) && isAllowed(printer, spool.filament);
+export const isUsable = (
+  { printer }: PrinterState,
+  spool: SpoolState,
+  taken: readonly Pick<Supply, 'spool'>[],
+) => !taken.some((supply) => supply.spool === spool) && isAllowed(printer, spool.filament);
 
 /** What is in the slots that can feed a need. */
 export const feeding = ({ slots }: PrinterState, need: Need) =>

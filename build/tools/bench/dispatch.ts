@@ -10,7 +10,7 @@ import { Printer } from '../../../shared/contract/v2.ts';
 import { forecast, todo } from '../../../shared/dispatch/forecast.ts';
 import { planDispatch } from '../../../shared/dispatch/planner.ts';
 import { planInput } from '../farm/planner.ts';
-import { Farm } from '../farm/week.ts';
+import { Farm } from '../farm/farm.ts';
 import { createWorkload, OPENS } from '../farm/workload.ts';
 import type { Cluster } from './cluster.ts';
 import { executeAll } from './printraft.ts';
@@ -21,7 +21,7 @@ const HEADER =
 
 /** 1,000 jobs, and 200 printers that are all free. A step is the longest that the caller cannot interrupt. */
 export function planning(): Promise<Record<string, number>> {
-  const { setup, orders } = createWorkload(1, 10, 1_000);
+  const { setup, orders } = createWorkload(1, { scale: 10, jobs: 1_000 });
   const farm = new Farm();
   farm.now += OPENS;
   farm.do(...setup, ...orders.flatMap(({ commands }) => commands));

@@ -1,4 +1,5 @@
 /** The baselines. Both follow the queue, which is ordered by priority and due date, and never leave a printer idle. */
+import { unconfirmedReason } from '../../../shared/domain/dispatch/rules.ts';
 import { inQueueOrder } from '../../../shared/domain/jobs/queue.ts';
 import { holdsStock } from '../../../shared/domain/jobs/schema.ts';
 import { needsLoading } from '../../../shared/domain/preflight/blockers.ts';
@@ -6,25 +7,34 @@ import { ShopFacts } from '../../../shared/domain/preflight/facts.ts';
 import { filamentSuits } from '../../../shared/domain/preflight/filament.ts';
 import { preflight } from '../../../shared/domain/preflight/preflight.ts';
 import type { Job, Printer, Spool } from '../../../shared/domain/model.ts';
-import type { Farm, Policy } from './week.ts';
+import type { Farm, Policy } from './farm.ts';
 
 /** Starts the first job that fits an idle printer, on one that has its filament if possible. Otherwise it is loaded. */
-export const fifo: Policy = (farm) => startInOrder(farm, true);
+export const fifo: Policy = { visit: (farm) => startInOrder(farm, true), dispatch };
 
 /** Skips ahead to any job whose filament is loaded, and changes a spool only if there is none. */
-export const fifoLoaded: Policy = (farm) => {
-  startInOrder(farm, false);
-  startInOrder(farm, true);
+export const fifoLoaded: Policy = {
+  visit(farm) {
+    startInOrder(farm, false);
+    startInOrder(farm, true);
+  },
+  dispatch,
 };
+
+/** Without a person, both take the first job for the loaded filament. */
+function dispatch(farm: Farm): void {
+  const cleared = () => farm.idle().filter((printer) => unconfirmedReason(printer, farm.now) === null);
+  while (startFirst(farm, false, cleared()));
+}
 
 function startInOrder(farm: Farm, mayLoad: boolean): void {
   farm.clearPlates();
-  while (startFirst(farm, mayLoad));
+  while (startFirst(farm, mayLoad, farm.idle()));
 }
 
-function startFirst(farm: Farm, mayLoad: boolean): boolean {
+function startFirst(farm: Farm, mayLoad: boolean, idle: readonly Printer[]): boolean {
   const queue = [...farm.shop.jobs.values()].filter(holdsStock).sort(inQueueOrder);
-  const [facts, idle] = [new ShopFacts(farm.shop), farm.idle()];
+  const facts = new ShopFacts(farm.shop);
   for (const job of queue) {
     const fitting = idle.filter((printer) => facts.compatibility(job, printer).blockers.length === 0);
     const printer =

@@ -1,29 +1,67 @@
 /** `npm run sim:farm`: compares dispatch policies. See docs/development/dispatch.md. */
-import { Command } from 'commander';
+import { Command, Option } from 'commander';
 import { countOption } from '../../../electron/cli/options.ts';
 import { sumOf } from '../../../shared/domain/quantities.ts';
+import type { Policy } from './farm.ts';
 import { fifo, fifoLoaded } from './fifo.ts';
+import type { Result } from './ledger.ts';
 import { planner } from './planner.ts';
-import { playWeek, type Policy, type Result } from './week.ts';
-import { createWorkload } from './workload.ts';
+import { playWeek } from './week.ts';
+import { createWorkload, PRINT_LENGTHS } from './workload.ts';
 
-const { seed, seeds, json } = new Command('sim:farm')
+const POLICIES = { planner, fifo, fifoLoaded };
+
+type Options = {
+  seed: number;
+  seeds: number;
+  workload: keyof typeof PRINT_LENGTHS;
+  policy?: (keyof typeof POLICIES)[];
+  selfClearing: boolean;
+  orders: boolean;
+  json?: true;
+};
+
+const { seed, seeds, workload, policy, selfClearing, orders, json } = new Command('sim:farm')
   .description('Play a busy week of 20 printers under each dispatch policy.')
   .addOption(countOption('--seed <number>', 'the first seed', 0).default(1))
   .addOption(countOption('--seeds <count>', 'how many weeks to add up').default(1))
+  .addOption(
+    new Option('--workload <name>', 'the length of the prints')
+      .choices(Object.keys(PRINT_LENGTHS))
+      .default('default'),
+  )
+  .addOption(new Option('--policy <names...>', 'play only these').choices(Object.keys(POLICIES)))
+  .option('--self-clearing', 'let every printer clear its own plate', false)
+  .option('--orders', 'combine the jobs into orders of one to four parts', false)
   .option('--json', 'print JSON')
   .parse()
-  .opts<{ seed: number; seeds: number; json?: true }>();
+  .opts<Options>();
 
-function total(policy: Policy): Result {
-  const weeks = Array.from({ length: seeds }, (_, n) => playWeek(createWorkload(seed + n), policy));
-  return {
-    printHours: sumOf(weeks, 'printHours'),
-    spoolChanges: sumOf(weeks, 'spoolChanges'),
-    lateJobs: sumOf(weeks, 'lateJobs'),
-  };
+function total(chosen: Policy): Result {
+  const variation = { lengths: workload, selfClearing, multiPart: orders };
+  const weeks = Array.from({ length: seeds }, (_, n) =>
+    playWeek(createWorkload(seed + n, variation), chosen),
+  );
+  const figures = Object.keys(weeks[0] ?? {}) as (keyof Result)[];
+  return Object.fromEntries(figures.map((figure) => [figure, sumOf(weeks, figure)])) as Result;
 }
 
-const results = { planner: total(planner), fifo: total(fifo), fifoLoaded: total(fifoLoaded) };
-if (json) console.log(JSON.stringify(results));
-else console.table(results);
+const rowOf = ({
+  orderedHours,
+  leadHours,
+  forecastOrders,
+  accurateOrders,
+  printHours,
+  ...counts
+}: Result) => ({
+  orderedHours,
+  printHours,
+  ...counts,
+  meanLeadHours: Math.round(leadHours / counts.finishedOrders),
+  ...(forecastOrders > 0 && { accuratePercent: Math.round((100 * accurateOrders) / forecastOrders) }),
+});
+
+const names = policy ?? (Object.keys(POLICIES) as (keyof typeof POLICIES)[]);
+const results = names.map((name) => [name, total(POLICIES[name])] as const);
+if (json) console.log(JSON.stringify(Object.fromEntries(results)));
+else console.table(Object.fromEntries(results.map(([name, result]) => [name, rowOf(result)])));

@@ -1,10 +1,10 @@
-import { todo } from '../../../shared/dispatch/forecast.ts';
+import { forecast, todo } from '../../../shared/dispatch/forecast.ts';
 import { OFFLINE_REPORT } from '../../../shared/contract/printer-status.ts';
 import type { LiveStatus, PlanInput } from '../../../shared/dispatch/model.ts';
-import { planDispatch } from '../../../shared/dispatch/planner.ts';
+import { planStarts } from '../../../shared/dispatch/planner.ts';
 import { drain } from '../../../shared/domain/steps.ts';
 import { clearPlate } from '../../../shared/domain/testing/connected.ts';
-import type { Farm, Policy } from './week.ts';
+import type { Farm, Policy } from './farm.ts';
 
 const IDLE: LiveStatus = { ...OFFLINE_REPORT, state: 'idle', stale: false };
 
@@ -21,13 +21,37 @@ export const planInput = (farm: Farm): PlanInput => ({
   ),
 });
 
-/** The operator makes the spool changes on the to-do list. Each plate that they then confirm is dispatched at once. */
-export const planner: Policy = (farm) => {
-  for (const { printer, loads } of drain(todo(planInput(farm))).spoolChanges)
-    for (const { spool, slot } of loads) farm.load(spool, printer, slot);
-  for (const { id } of farm.idle()) {
-    farm.do({ ...clearPlate(farm.shop, id), resume: true });
-    for (const { job, ...start } of drain(planDispatch(planInput(farm))).starts)
-      farm.do({ type: 'job.dispatch', id: job, ...start });
+function dispatch(farm: Farm): void {
+  for (const { job, ...start } of drain(planStarts(planInput(farm))).starts)
+    farm.do({ type: 'job.dispatch', id: job, ...start });
+}
+
+/** A self-clearing printer with several slots asks for the night's spools one at a time. */
+function changeSpools(farm: Farm): void {
+  let asking = farm.idle();
+  for (let round = 1; asking.length > 0; round++) {
+    const { spoolChanges } = drain(todo(planInput(farm)));
+    const changes = spoolChanges.filter(({ printer }) => asking.some(({ id }) => id === printer));
+    for (const { printer, loads } of changes)
+      for (const { spool, slot } of loads) farm.load(spool, printer, slot);
+    asking = asking.filter(
+      ({ id, selfClearing, slots }) =>
+        selfClearing && slots > round && changes.some(({ printer }) => printer === id),
+    );
   }
+}
+
+/** The operator makes the spool changes on the to-do list. Each plate that they then confirm is dispatched at once. */
+export const planner: Policy = {
+  visit(farm) {
+    changeSpools(farm);
+    for (const { id } of farm.idle()) {
+      // One that has just cleared its own plate may have started along with another.
+      if (farm.shop.printers.get(id)?.print !== null) continue;
+      farm.do({ ...clearPlate(farm.shop, id), resume: true });
+      dispatch(farm);
+    }
+  },
+  dispatch,
+  forecast: (farm) => drain(forecast(planInput(farm))).jobs,
 };

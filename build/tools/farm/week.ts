@@ -1,107 +1,126 @@
 /** Plays a workload through the real rules. Only the policy differs between runs: the operator is always the same. */
-import { clearPlate, reportsOf } from '../../../shared/domain/testing/connected.ts';
-import { apply } from '../../../shared/domain/apply.ts';
-import { CommandSchema, InternalCommand, isInternalCommand } from '../../../shared/domain/commands.ts';
-import type { Printer } from '../../../shared/domain/model.ts';
-import { Tables } from '../../../shared/domain/state/tables.ts';
-import { metaOf } from '../../../shared/domain/testing/meta.ts';
-import { CLOSES, DAY, HOUR, type Input, MONDAY, OPENS, type Order, type Workload } from './workload.ts';
+import { unconfirmedReason } from '../../../shared/domain/dispatch/rules.ts';
+import { willEject } from '../../../shared/domain/ejection/rules.ts';
+import { reportsOf } from '../../../shared/domain/testing/connected.ts';
+import { Farm, type Policy } from './farm.ts';
+import { Ledger, type Result } from './ledger.ts';
+import { CLOSES, DAY, END, HOUR, type Line, MONDAY, OPENS, type Order, type Workload } from './workload.ts';
 
 /** In staffed hours, the operator visits every idle printer this often. */
 const ROUND_MS = HOUR / 2;
-const END = MONDAY + 7 * DAY;
+/** Just within a confirmation's lease. */
+const RENEWAL_MS = 60_000;
 
-/** `printHours` leaves out failed prints. `lateJobs` includes those that were due and are not finished. */
-export type Result = Readonly<{ printHours: number; spoolChanges: number; lateJobs: number }>;
+/** `ejects` if it ends by clearing the plate. Any other ending waits for the operator. */
+type Run = ReturnType<Line['run']> &
+  Readonly<{ print: string; job: string; endedAt: number; ejects: boolean }>;
 
-/** Simulates one operator visit: clears plates, changes spools and starts jobs on idle printers. */
-export type Policy = (farm: Farm) => void;
+export const playWeek = (workload: Workload, policy: Policy): Result => new Week(workload, policy).play();
 
-export class Farm {
-  readonly shop = new Tables();
-  now = MONDAY;
-  spoolChanges = 0;
-  #index = 0;
+class Week {
+  readonly #farm = new Farm();
+  readonly #policy: Policy;
+  readonly #ledger: Ledger;
+  readonly #expected: Set<Order>;
+  /** By file. */
+  readonly #lines: ReadonlyMap<string, { line: Line; starts: number }>;
+  /** By printer. */
+  readonly #running = new Map<string, Run>();
 
-  /** @throws if a command is refused */
-  do(...inputs: readonly Input[]): void {
-    for (const input of inputs) {
-      const command = (isInternalCommand(input) ? InternalCommand : CommandSchema).parse(input);
-      const { answer, changes, appends } = apply(this.shop, command, {
-        ...metaOf(++this.#index),
-        at: this.now,
-      });
-      if (!answer.ok) throw new Error(`${input.type} was refused: ${JSON.stringify(answer.refusal)}`);
-      this.shop.commit(changes, appends);
-      // A P1S has an AMS, which its owner reports on connecting.
-      if (input.type === 'printer.connect' && this.shop.printers.get(input.id)?.model === 'P1S')
-        this.do(reportsOf(this.shop, input.id).machine({ toolMapping: 'mapped' }));
+  constructor({ setup, orders }: Workload, policy: Policy) {
+    this.#policy = policy;
+    this.#ledger = new Ledger(this.#farm, orders);
+    this.#expected = new Set(orders);
+    this.#lines = new Map(
+      orders.flatMap(({ lines }) => lines.map((line) => [line.fileId, { line, starts: 0 }])),
+    );
+    this.#farm.do(...setup);
+  }
+
+  play(): Result {
+    for (let day = MONDAY; day < MONDAY + 5 * DAY; day += DAY) {
+      for (let at = day + OPENS; at < day + CLOSES; at += ROUND_MS) this.#visit(at, at === day + OPENS);
+      this.#close(day + CLOSES);
+    }
+    this.#runUntil(END);
+    this.#endPrints();
+    return this.#ledger.result();
+  }
+
+  #visit(at: number, isFirst: boolean): void {
+    const farm = this.#farm;
+    this.#runUntil(at);
+    for (const order of this.#expected)
+      if (order.at <= at && this.#expected.delete(order)) farm.do(...order.commands);
+    this.#endPrints();
+    if (isFirst && this.#policy.forecast) this.#ledger.noteForecast(this.#policy.forecast(farm));
+    this.#policy.visit(farm);
+    this.#beginPrints();
+  }
+
+  /** A printer that waits for a spool change after the last visit stays observed, and goes on at closing time. */
+  #close(closesAt: number): void {
+    const farm = this.#farm;
+    const cleared = () =>
+      farm.idle().filter((one) => one.cycles > 0 && unconfirmedReason(one, farm.now) === null);
+    while (farm.now < closesAt) {
+      this.#runUntil(farm.now + RENEWAL_MS);
+      const seen = cleared().map(({ id }) => id);
+      if (seen.length > 0) this.#observe(seen, []);
+    }
+    if (cleared().length > 0) this.#dispatch();
+  }
+
+  /** Lets self-clearing printers go from print to print. */
+  #runUntil(at: number): void {
+    for (;;) {
+      const due = [...this.#running].filter(([, { ejects, endedAt }]) => ejects && endedAt <= at);
+      const [next] = due.sort(([, a], [, b]) => a.endedAt - b.endedAt);
+      if (next === undefined) break;
+      const [printer, run] = next;
+      this.#farm.now = run.endedAt;
+      this.#observe([], [run.print]);
+      this.#end(printer, run);
+      this.#dispatch();
+    }
+    this.#farm.now = at;
+  }
+
+  #dispatch(): void {
+    this.#policy.dispatch(this.#farm);
+    this.#beginPrints();
+  }
+
+  /** The leader does this every few seconds. The simulation leaves out the renewals that change nothing. */
+  #observe(seen: string[], ejecting: string[]): void {
+    const at = this.#farm.now;
+    const observedBy = { workstation: 'node-1', uptimeMs: at - MONDAY };
+    this.#farm.do({ type: 'printer.observe', seen, lost: [], ejecting, at, observedBy });
+  }
+
+  #endPrints(): void {
+    for (const [printer, run] of this.#running) if (run.endedAt <= this.#farm.now) this.#end(printer, run);
+  }
+
+  #end(printer: string, { job, ms, progress, endedAt }: Run): void {
+    const farm = this.#farm;
+    this.#running.delete(printer);
+    farm.do(reportsOf(farm.shop, printer).end(progress === 1 ? 'done' : 'failed', { progress, endedAt }));
+    if (progress < 1) farm.do({ type: 'job.hold', id: job, held: false });
+    this.#ledger.notePrint(job, endedAt, progress === 1 ? ms : 0);
+  }
+
+  #beginPrints(): void {
+    const { shop, now } = this.#farm;
+    for (const { id, print: printId } of shop.printers.values()) {
+      const print = shop.prints.get(printId ?? '');
+      const source = this.#lines.get(print?.fileId ?? '');
+      if (!print?.job || source === undefined || this.#running.has(id)) continue;
+      const run = source.line.run(source.starts++);
+      const ejects = run.progress === 1 && willEject(print);
+      this.#running.set(id, { ...run, print: print.id, job: print.job, endedAt: now + run.ms, ejects });
+      this.#farm.do(reportsOf(shop, id).advance('starting'));
+      if (ejects) this.#farm.do(reportsOf(shop, id).advance('printing'));
     }
   }
-
-  idle(): Printer[] {
-    return [...this.shop.printers.values()].filter(({ print }) => print === null);
-  }
-
-  clearPlates(): void {
-    for (const { id } of this.idle()) this.do({ ...clearPlate(this.shop, id), resume: true });
-  }
-
-  load(spool: string, printer: string, slot: number): void {
-    const old = this.shop.printers.get(printer)?.loaded[slot - 1];
-    if (old) this.do({ type: 'spool.move', id: old });
-    this.do({ type: 'spool.move', id: spool, printer, slot });
-    this.spoolChanges += 1;
-  }
-}
-
-export function playWeek({ setup, orders }: Workload, policy: Policy): Result {
-  const farm = new Farm();
-  const { shop } = farm;
-  const expected = new Set(orders);
-  const running = new Map<string, ReturnType<Order['run']> & { job: string; endedAt: number }>();
-  const starts = new Map<string, number>();
-  const finishedAt = new Map<string, number>();
-  let printedMs = 0;
-
-  function endPrints() {
-    for (const [printer, { job, ms, progress, endedAt }] of running) {
-      if (endedAt > farm.now) continue;
-      running.delete(printer);
-      farm.do(reportsOf(shop, printer).end(progress === 1 ? 'done' : 'failed', { progress, endedAt }));
-      if (progress === 1) printedMs += ms;
-      else farm.do({ type: 'job.hold', id: job, held: false });
-      finishedAt.set(job, Math.max(endedAt, finishedAt.get(job) ?? 0));
-    }
-  }
-
-  function beginPrints() {
-    for (const { id, print } of shop.printers.values()) {
-      const job = shop.prints.get(print ?? '')?.job;
-      const order = orders.find((one) => one.id === job);
-      if (order === undefined || running.has(id)) continue;
-      const count = starts.get(order.id) ?? 0;
-      starts.set(order.id, count + 1);
-      const run = order.run(count);
-      running.set(id, { ...run, job: order.id, endedAt: farm.now + run.ms });
-      farm.do(reportsOf(shop, id).advance('starting'));
-    }
-  }
-
-  farm.do(...setup);
-  for (let day = MONDAY; day < MONDAY + 5 * DAY; day += DAY)
-    for (farm.now = day + OPENS; farm.now < day + CLOSES; farm.now += ROUND_MS) {
-      for (const order of expected)
-        if (order.at <= farm.now && expected.delete(order)) farm.do(...order.commands);
-      endPrints();
-      policy(farm);
-      beginPrints();
-    }
-  farm.now = END;
-  endPrints();
-  const late = [...shop.jobs.values()].filter(
-    ({ id, status, dueAt }) =>
-      dueAt !== null && dueAt < (status === 'Done' ? (finishedAt.get(id) ?? 0) : END),
-  );
-  return { printHours: Math.round(printedMs / HOUR), spoolChanges: farm.spoolChanges, lateJobs: late.length };
 }

@@ -8,6 +8,7 @@ import { printer, spool } from '../../../shared/domain/testing/shop-fixture.ts';
 export const HOUR = 3_600_000;
 export const DAY = 24 * HOUR;
 export const MONDAY = Date.UTC(2030, 0, 7);
+export const END = MONDAY + 7 * DAY;
 export const [OPENS, CLOSES] = [8 * HOUR, 18 * HOUR];
 
 /** Printers per model. Orders are sliced for the models in the same proportion. */
@@ -23,26 +24,51 @@ const COPIES = { 1: 50, 2: 20, 3: 10, 4: 10, 6: 6, 12: 4 };
 const ORDERS = 200;
 const BACKLOG_SHARE = 0.4;
 const FAILURE_RATE = 0.04;
+/** Each orders about the same number of hours. */
+export const PRINT_LENGTHS = {
+  default: { medianHours: 3.5, minHours: 0.4, maxHours: 30, copies: 1, jobs: ORDERS },
+  short: { medianHours: 1, minHours: 0.15, maxHours: 9, copies: 3, jobs: ORDERS },
+  long: { medianHours: 10, minHours: 2, maxHours: 38, copies: 1, jobs: 80 },
+};
+/** Percent of orders by their number of files. */
+const LINES = { 1: 30, 2: 30, 3: 25, 4: 15 };
+/** Every printer pushes its parts off with a snippet. Parts grow by 10 mm an hour, so those over 15 hours are too tall. */
+const SELF_CLEARING = { selfClearing: true, ejectSnippet: 'EJECT', maxEjectHeightMm: 150, maxCycles: 20 };
+const heightMm = (hours: number) => Math.min(170, Math.ceil(10 * hours));
 
 export type Input = CommandInput | InternalCommand;
-export type Order = Readonly<{
-  id: string;
-  at: number;
-  commands: readonly Input[];
-  /** How the job's nth print really goes, whichever policy starts it. */
+/** A file, and the copies that are wanted of it. */
+export type Line = Readonly<{
+  fileId: string;
+  hours: number;
+  /** How its nth print really goes, whichever policy starts it. */
   run: (n: number) => Readonly<{ ms: number; progress: number }>;
+}>;
+export type Order = Readonly<{
+  at: number;
+  dueAt: number | null;
+  commands: readonly Input[];
+  lines: readonly Line[];
 }>;
 export type Workload = Readonly<{ setup: readonly Input[]; orders: readonly Order[] }>;
 
-/** @param scale multiplies the printers and the stock */
-export function createWorkload(seed: number, scale = 1, orders = ORDERS): Workload {
+export type Variation = Readonly<{
+  /** Multiplies the printers and the stock. */
+  scale?: number;
+  jobs?: number;
+  lengths?: keyof typeof PRINT_LENGTHS;
+  selfClearing?: boolean;
+  /** The same files arrive through `order.create`, several at a time. */
+  multiPart?: boolean;
+}>;
+
+export function createWorkload(seed: number, variation: Variation = {}): Workload {
   const random = new Random(seed);
-  return {
-    setup: [...setUpShop(random, scale)],
-    orders: Array.from({ length: orders }, (_, n) => createOrder(random, `J${n}`)).sort(
-      (a, b) => a.at - b.at,
-    ),
-  };
+  const setup = [...setUpShop(random, variation)];
+  const length = variation.jobs ?? PRINT_LENGTHS[variation.lengths ?? 'default'].jobs;
+  const requests = Array.from({ length }, (_, n) => createRequest(random, `J${n}`, variation));
+  const orders = variation.multiPart ? [...combine(random, requests)] : requests.map(asJob);
+  return { setup, orders: orders.sort((a, b) => a.at - b.at) };
 }
 
 function productOf(name: string) {
@@ -50,7 +76,7 @@ function productOf(name: string) {
   return { material, colour };
 }
 
-function* setUpShop(random: Random, scale: number): Generator<Input> {
+function* setUpShop(random: Random, { scale = 1, selfClearing }: Variation): Generator<Input> {
   yield { type: 'settings.edit', staffedHours: [{ days: [1, 2, 3, 4, 5], from: '08:00', to: '18:00' }] };
   for (const model of Object.keys(FLEET) as (keyof typeof FLEET)[])
     for (let n = 0; n < FLEET[model] * scale; n++) {
@@ -60,6 +86,7 @@ function* setUpShop(random: Random, scale: number): Generator<Input> {
         model,
         slots: SLOTS[model],
         autoDispatch: true,
+        ...(selfClearing && SELF_CLEARING),
       });
       yield connect(id);
       for (let slot = 1; slot <= SLOTS[model]; slot++) {
@@ -73,39 +100,61 @@ function* setUpShop(random: Random, scale: number): Generator<Input> {
       yield spool(`${name.replace(' ', '-')}-${n}`, {}, productOf(name));
 }
 
-function createOrder(random: Random, id: string): Order {
+type Request = ReturnType<typeof createRequest>;
+
+function createRequest(random: Random, id: string, { lengths = 'default', selfClearing }: Variation) {
+  const { medianHours, minHours, maxHours, copies: factor } = PRINT_LENGTHS[lengths];
   const day = random.chance(BACKLOG_SHARE) ? null : random.int(5);
   const midnight = MONDAY + (day ?? 0) * DAY;
   const at = day === null ? MONDAY : midnight + random.between(OPENS, CLOSES);
-  // Log-normal, with a median of 3.5 hours. One plate in eight takes over 10.
+  // Log-normal, and by default one plate in eight takes over 10 hours.
   const normal = Math.sqrt(-2 * Math.log(1 - random.next())) * Math.cos(2 * Math.PI * random.next());
-  const hours = Math.min(30, Math.max(0.4, 3.5 * Math.exp(0.9 * normal)));
+  const hours = Math.min(maxHours, Math.max(minHours, medianHours * Math.exp(0.9 * normal)));
   const weightMg = Math.round(hours * random.between(10, 25)) * 1_000;
   const { material, colour } = productOf(random.weighted(FILAMENTS));
   const filaments = [{ tool: 0, material, colourHex: null, weightMg, lengthMm: null }];
-  const plates = [plate({ estimateSeconds: Math.round(hours * 3_600), filaments })];
+  const size = selfClearing && { requiredVolume: { widthMm: 100, depthMm: 100, heightMm: heightMm(hours) } };
+  const plates = [plate({ estimateSeconds: Math.round(hours * 3_600), filaments, ...size })];
   const runSeed = random.int(2 ** 30);
-  return {
-    id,
-    at,
-    commands: [
-      file(id, { printerModel: random.weighted(FLEET), plates }),
-      {
-        type: 'job.create',
-        id,
-        fileId: fileId(id),
-        materials: [
-          { tool: 0, material, weightMg, ...(random.chance(0.85) && { colour, colourRequired: true }) },
-        ],
-        copies: Number(random.weighted<string>(COPIES)),
-        priority: Number(random.chance(0.05)),
-        dueAt: random.chance(0.6) ? midnight + random.between(2, 8) * DAY + CLOSES : null,
-      },
-    ],
+  const upload = file(id, { printerModel: random.weighted(FLEET), plates });
+  const wanted = { material, weightMg, ...(random.chance(0.85) && { colour }) };
+  const copies = factor * Number(random.weighted<string>(COPIES));
+  const priority = Number(random.chance(0.05));
+  const dueAt = random.chance(0.6) ? midnight + random.between(2, 8) * DAY + CLOSES : null;
+  const line: Line = {
+    fileId: fileId(id),
+    hours: copies * hours,
     run(n) {
       const luck = new Random(runSeed + n);
       const progress = luck.chance(FAILURE_RATE) ? luck.next() : 1;
       return { ms: Math.round(hours * HOUR * (0.95 + 0.15 * luck.next()) * progress), progress };
     },
   };
+  return { id, at, upload, wanted, copies, priority, dueAt, line };
+}
+
+function asJob({ id, at, upload, wanted, copies, priority, dueAt, line }: Request): Order {
+  const materials = [{ tool: 0, ...wanted, ...(wanted.colour && { colourRequired: true }) }];
+  const job: Input = { type: 'job.create', id, fileId: line.fileId, materials, copies, priority, dueAt };
+  return { at, dueAt, commands: [upload, job], lines: [line] };
+}
+
+/** Each order has the dates and priority of its first file. */
+function* combine(random: Random, requests: Request[]): Generator<Order> {
+  for (let first; (first = requests[0]);) {
+    const { id, at, dueAt, priority } = first;
+    const parts = requests.splice(0, Number(random.weighted<string>(LINES)));
+    const lines = parts.map(({ line, copies, wanted }) => ({
+      fileId: line.fileId,
+      quantity: copies,
+      ...wanted,
+    }));
+    const order: Input = { type: 'order.create', customer: id, dueAt, priority, lines };
+    yield {
+      at,
+      dueAt,
+      commands: [...parts.map(({ upload }) => upload), order],
+      lines: parts.map(({ line }) => line),
+    };
+  }
 }
