@@ -46,6 +46,8 @@ export type InspectedFile = Readonly<{
 export interface PrintableFiles extends Pick<Library, 'openContent'> {
   /** Like `openContent`, for the plain G-code of one plate of a 3MF or UFP. */
   openGcode(id: string, plateIndex: number): Promise<Readonly<{ sizeBytes: number; stream: Readable }>>;
+  /** Like `openContent`, for a copy of a 3MF with `text` after the last command of one plate. */
+  openPackage(id: string, plateIndex: number, text: string): Promise<Readable>;
   /**
    * A plate's usage profile. The first call may take seconds, and fetches the file from another workstation if
    * necessary. Never rejects: null means that the file has none, or cannot be read at the moment.

@@ -37,6 +37,7 @@ import { hasRestartedSinceRecognised, mayHideRestart, RestartDetector } from './
 import { settledMachine, type TrackedMachine, trackMachine } from './settled-machine.ts';
 import { isRunning, matchesKey, type Run, runKey, trackRun } from './runs.ts';
 import { type DueTray, dueTray } from './tray-settings.ts';
+import { uploadSource } from './upload-source.ts';
 import { UsageRecorder } from './usage/recorder.ts';
 
 export type LoopPorts = ShopAccess &
@@ -379,16 +380,10 @@ export class PrintLoop {
       memory.uploadProblem = { code: 'fileUnavailable', detail: '' };
       throw cause;
     };
-    // The format was chosen together with the name. The traits may have changed since.
-    const format = name.endsWith('.gcode') ? 'gcode' : file.format;
-    const unpack = () => library.openGcode(file.id, print.plateIndex ?? 1).catch(unavailable);
-    const open = async () =>
-      (await (format === file.format ? library.openContent(file.id).catch(unavailable) : unpack())).stream;
     try {
       onUpload(0);
-      const unpacked = format === file.format ? null : await unpack();
-      unpacked?.stream.destroy();
-      const { sizeBytes } = unpacked ?? file;
+      const { format, sizeBytes, ...source } = await uploadSource(library, file, print).catch(unavailable);
+      const open = () => source.open().catch(unavailable);
       const onProgress = (sent: number) => onUpload(Math.min(1, sent / sizeBytes));
       await this.#requireDriver().upload({ name, format, sizeBytes, open, onProgress, signal });
       memory.uploaded = true;

@@ -23,6 +23,7 @@ import { isDiskFull } from '../../platform/fs-errors.ts';
 import type { BlobStore, Upload } from './blob-store.ts';
 import { type BlobRef, contentBlob, thumbnailBlob } from './blobs.ts';
 import { KeyedLock } from './keyed-lock.ts';
+import { openPackageWithText } from '../slicer/add-text.ts';
 import { readLayout } from '../slicer/plate-layout.ts';
 import { openPlateGcode } from '../slicer/plate-gcode.ts';
 import { Peers, TransferError } from './peers.ts';
@@ -127,6 +128,11 @@ export class FileLibrary implements Library {
     if (format !== '3mf' && format !== 'ufp') return { sizeBytes: file.sizeBytes, stream };
     stream.destroy();
     return openPlateGcode(this.#store.path(id), format, plateIndex);
+  }
+
+  async openPackage(id: string, plateIndex: number, text: string) {
+    (await this.openContent(id)).stream.destroy();
+    return openPackageWithText(this.#store.path(id), plateIndex, text);
   }
 
   async usageProfile(id: string, plateIndex: number): Promise<UsageProfile | null> {

@@ -79,6 +79,12 @@ export class Archive {
     }
   }
 
+  /** An entry's name as the archive spells it, and whether it is compressed. */
+  describe(name: string): Readonly<{ path: string; isCompressed: boolean }> {
+    const entry = this.#entries.get(name);
+    return { path: entry?.fileNameRaw.toString() ?? name, isCompressed: entry?.compressionMethod !== 0 };
+  }
+
   size(name: string): number {
     return this.#entries.get(name)?.uncompressedSize ?? 0;
   }

@@ -25,6 +25,7 @@ export const FILE_MM = 33_500;
 
 export const MEMORY_LIBRARY: PrintableFiles = {
   openGcode: () => Promise.resolve({ sizeBytes: 0, stream: Readable.from([]) }),
+  openPackage: () => Promise.resolve(Readable.from([])),
   openContent: () => Promise.resolve({ file: fileRecord('part'), stream: Readable.from([]) }),
   usageProfile: () => Promise.resolve(null),
   inspect: () => Promise.reject(new LibraryError('unsupportedFile')),

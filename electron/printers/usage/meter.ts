@@ -29,6 +29,7 @@ export class Meter {
   #startedAt: number | null = null;
   #noticedAt: number | null = null;
   #isEndSeen = false;
+  #addedBytes = 0;
   #last: Readonly<{ report: PrinterReport; now: number; share: number }> | null = null;
 
   constructor(run: Run) {
@@ -44,8 +45,9 @@ export class Meter {
   }
 
   /** Goes on from the print's checkpoint, if another owner has made one. */
-  attach({ id, reading, startedAt }: Print): void {
+  attach({ id, reading, startedAt, attempt }: Print): void {
     this.print = id;
+    this.#addedBytes ||= Buffer.byteLength(attempt?.ejection?.addedText ?? '');
     this.#startedAt = startedAt;
     const stored = reading?.track;
     if (stored === undefined || this.isOver || stored.checkpoints <= this.track.checkpoints) return;
@@ -85,7 +87,7 @@ export class Meter {
     const last = this.#last && now - this.#last.now < ASLEEP_MS ? this.#last : null;
     const previous = last && { ...last, secondsAgo: (now - last.now) / 1_000 };
     const before = shareOf(this.track.mark);
-    this.track = follow(this.track, { ...sample, at, previous });
+    this.track = follow(this.track, { ...sample, at, previous, addedBytes: this.#addedBytes });
     const share = shareOf(this.track.mark) === before ? (last?.share ?? 0) : before;
     this.#last = ending === null ? { report, now, share } : null;
     if (ending === null) this.#startedAt ??= at - Math.round(this.track.seconds * 1_000);

@@ -34,16 +34,18 @@ export type Sample = Readonly<{
   /** `at` is when it really ended, not just when that was noticed. */
   isTimed?: boolean;
   hasOneTool?: boolean;
+  /** How much longer the printer's file is than the library's, because of a snippet after its last command. */
+  addedBytes?: number;
 }>;
 
 /** Roughly how much of the file lies before a mark. */
 export const shareOf = (mark: Mark | null): number => mark?.fileShare ?? mark?.progress ?? 0;
 
 /** Printers reset the position when a print is stopped. */
-function markOf({ report, ending }: Pick<Sample, 'report' | 'ending'>): Mark | null {
+function markOf({ report, ending, addedBytes = 0 }: Pick<Sample, 'report' | 'ending' | 'addedBytes'>): Mark | null {
   if (ending === 'done') return FINISH;
   const { filePosition, layer, progress } = report;
-  const fileShare = filePosition && Math.min(1, filePosition.byte / filePosition.sizeBytes);
+  const fileShare = filePosition && Math.min(1, filePosition.byte / Math.max(1, filePosition.sizeBytes - addedBytes));
   if (ending !== null)
     return fileShare || progress ? { fileShare: fileShare || null, layer, progress } : null;
   return (fileShare ?? progress) === null ? null : { fileShare, layer, progress };

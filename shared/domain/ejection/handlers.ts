@@ -3,7 +3,7 @@ import { can, usesV1 } from '../access/permissions.ts';
 import { isAutomatic, unconfirmedReason } from '../dispatch/rules.ts';
 import { ById, command, edit, forbidden, notFound, refuse } from '../handler.ts';
 import type { Print, Printer } from '../model.ts';
-import { type ConnectedPrinter, editConnection, hasPrinterControl } from '../printers/connected.ts';
+import { type ConnectedPrinter, editConnection, hasPrinterControl, occupyPlate } from '../printers/connected.ts';
 import type { AttemptedPrint } from '../prints/schema.ts';
 import { Count } from '../quantities.ts';
 import type { CommandResult, Meta } from '../results.ts';
@@ -108,8 +108,11 @@ export function reviewEjections(draft: Draft): void {
   for (const { table, id } of draft.touched()) {
     const print = table === 'prints' ? draft.get(table, id) : undefined;
     if (!print?.attempt?.ejection?.cleared || (print.outcome === 'done' && !hasSkipped(print))) continue;
-    if (draft.get('printers', print.printer)?.connection?.lastPrint === id)
-      withdrawConfirmation(draft, print.printer);
+    const printer = draft.get('printers', print.printer);
+    if (printer?.connection?.lastPrint !== id || printer.cycles === 0) continue;
+    // A person's verdict on the parts must stay undoable, and no undo clears a plate.
+    if (hasSkipped(print) && printer.print === null) occupyPlate(draft, printer.id, id);
+    else withdrawConfirmation(draft, printer.id);
   }
 }
 
