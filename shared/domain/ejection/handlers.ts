@@ -109,9 +109,9 @@ export function reviewEjections(draft: Draft): void {
     const print = table === 'prints' ? draft.get(table, id) : undefined;
     if (!print?.attempt?.ejection?.cleared || (print.outcome === 'done' && !hasSkipped(print))) continue;
     const printer = draft.get('printers', print.printer);
-    if (printer?.connection?.lastPrint !== id || printer.cycles === 0) continue;
+    if (printer?.connection?.lastPrint !== id) continue;
     // A person's verdict on the parts must stay undoable, and no undo clears a plate.
-    if (hasSkipped(print) && printer.print === null) occupyPlate(draft, printer.id, id);
+    if (hasSkipped(print) && printer.print === null && printer.cycles > 0) occupyPlate(draft, printer.id, id);
     else withdrawConfirmation(draft, printer.id);
   }
 }

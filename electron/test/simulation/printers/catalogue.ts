@@ -6,8 +6,10 @@ import type { CommandInput, InternalCommand } from '../../../../shared/domain/co
 import { file, fileId, fileRecord, plate } from '../../../../shared/domain/testing/files.ts';
 import { spool } from '../../../../shared/domain/testing/shop-fixture.ts';
 import { LibraryError, type PrintableFiles } from '../../../api/library-interface.ts';
+import { endOfCommands, withText } from '../../../files/slicer/add-text.ts';
 import { buildProfile } from '../../../files/usage/profile.ts';
 import { newSpool, type Spool } from '../../../printers/simulator/printer.ts';
+import { unpackGcode } from '../../../printers/simulator/unpack.ts';
 import { FILE_MM } from '../../../printers/testing/memory-driver.ts';
 
 export const SPOOL_MG = 100_000_000;
@@ -56,6 +58,13 @@ const OBJECT_MARKS: Readonly<Record<string, (object: number) => readonly [begin:
 };
 const [LAYERS, MOVES] = [12, 4];
 
+/** The command that clears the plate of a machine that can. */
+export const EJECT = 'EJECT_PART';
+/** A file that ejects a part that is too tall for that. */
+const TALL = 'MK4S-tall';
+/** The files that eject by themselves: also those of PLA for an MK4S with a 0.4 mm nozzle. */
+const isMarked = (title: string) => title === TALL || /^MK4S-400-1-[01]$/.test(title);
+
 /** Two objects of unequal size that taper. A second tool joins in halfway up, and prints only the smaller one. */
 function slice(title: string, model: string, tools: readonly Filament[], totalMm: number, index: number) {
   const pieces = Array.from({ length: LAYERS }, (_, layer) =>
@@ -79,11 +88,19 @@ function slice(title: string, model: string, tools: readonly Filament[], totalMm
     const lengthMm = Math.round(mmOf(pieces.flat().filter((piece) => piece.tool === tool)));
     return { tool, material, colourHex, lengthMm, weightMg: Math.round(lengthMm * MG_PER_MM) };
   });
-  const gcode = Buffer.from([`; ${title}`, 'M83', ...lines, ''].join('\n'));
+  const heightMm = tools[0] === PETG || title === TALL ? 80 : 20;
+  const ending = [isMarked(title) ? EJECT : [], model === 'P1S' ? '; EXECUTABLE_BLOCK_END' : []].flat();
+  const gcode = Buffer.from([`; ${title}`, 'M83', `G1 Z${heightMm}`, ...lines, ...ending, ''].join('\n'));
+  const requiredVolume = { widthMm: null, depthMm: null, heightMm };
   return {
     ...{ tools, gcode, profile: buildProfile(gcode, filaments) },
-    plate: plate({ index, filaments, objectCount: 2, estimateSeconds: ESTIMATE_SECONDS }),
+    plate: plate({ index, filaments, objectCount: 2, estimateSeconds: ESTIMATE_SECONDS, requiredVolume }),
   };
+}
+
+function pack(plates: readonly Buffer[]): Buffer {
+  const archive = Object.fromEntries(plates.map((gcode, n) => [`Metadata/plate_${n + 1}.gcode`, gcode]));
+  return Buffer.from(zipSync(archive, { level: 0, mtime: '2027-01-04' }));
 }
 
 /** @param fills a filament for each tool of each plate. Only the P1S has files with several plates. */
@@ -95,9 +112,7 @@ function design(
   totalMm = FILE_MM,
 ) {
   const plates = fills.map((tools, n) => slice(name, model, tools, totalMm, n + 1));
-  const archive = Object.fromEntries(plates.map(({ gcode }, n) => [`Metadata/plate_${n + 1}.gcode`, gcode]));
-  const content =
-    model === 'P1S' ? zipSync(archive, { level: 0, mtime: '2027-01-04' }) : (plates[0]?.gcode ?? []);
+  const content = model === 'P1S' ? pack(plates.map(({ gcode }) => gcode)) : (plates[0]?.gcode ?? []);
   const format = model === 'P1S' ? ('3mf' as const) : ('gcode' as const);
   const metadata = { format, printerModel: model, nozzleUm, plates: plates.map((one) => one.plate) };
   return { name, model, nozzleUm, plates, metadata, content: Buffer.from(content) };
@@ -117,6 +132,7 @@ const PAIRS = [
 ];
 const SINGLES = FILAMENTS.map((filament) => [filament]);
 const DESIGNS = [
+  design(TALL, 'MK4S', 400, [[BLACK]]),
   ...['P1S', 'Voron 2.4'].flatMap((model) => designsFor(model, PAIRS)),
   ...['P1S', 'Voron 2.4', 'MK4S'].flatMap((model) => designsFor(model, SINGLES)),
 ];
@@ -135,15 +151,22 @@ export const ORDERS = DESIGNS.flatMap((design) =>
 
 export const createJobs = (): (CommandInput | InternalCommand)[] => [
   ...DESIGNS.map(({ name, metadata }) => file(name, metadata)),
+  ...DESIGNS.filter(({ name }) => isMarked(name)).map(({ name }): CommandInput => ({
+    ...{ type: 'file.edit', id: fileId(name), ejects: true },
+  })),
   ...ORDERS.map(({ id, design, plateIndex }): CommandInput => ({
     ...{ type: 'job.create', id, plateIndex, copies: 200 },
     fileId: fileId(design.name),
   })),
 ];
 
-/** Which plate a printer prints, judging by the bytes that it has. Undefined if they are damaged. */
-export const orderIn = (content: Buffer | null, plateIndex: number) =>
-  ORDERS.find((order) => order.plateIndex === plateIndex && content?.equals(order.design.content));
+const SNIPPET = new RegExp(`\\n(?:;.*\\n)+${EJECT} LIFT=.*\\n`);
+
+/** Which plate a printer prints, judging by the bytes that it has, apart from a snippet. Undefined if they are damaged. */
+export function orderIn(content: Buffer | null, plateIndex: number) {
+  const gcode = Buffer.from((content && unpackGcode(content, plateIndex))?.toString().replace(SNIPPET, '') ?? '');
+  return ORDERS.find((order) => order.plateIndex === plateIndex && order.design.plates[plateIndex - 1]?.gcode.equals(gcode));
+}
 
 const FILES = new Map(DESIGNS.map((one) => [fileId(one.name), one]));
 
@@ -161,10 +184,17 @@ function open(id: string) {
 export const LIBRARY: PrintableFiles = {
   openGcode: open,
   openContent: open,
+  // The real one compresses on other threads, which the virtual clock cannot wait for.
+  async openPackage(id, plateIndex, text) {
+    const plates = FILES.get(id)?.plates.map(({ gcode }) => gcode) ?? [];
+    const chunks = () => Readable.from(plates.slice(plateIndex - 1, plateIndex));
+    const gcode = await buffer(withText(chunks(), await endOfCommands(chunks(), true), text));
+    return Readable.from([pack(plates.with(plateIndex - 1, gcode))]);
+  },
   usageProfile: (id, plateIndex) => Promise.resolve(FILES.get(id)?.plates[plateIndex - 1]?.profile ?? null),
   async inspect(_name, source, plateIndex) {
     const bytes = await buffer(source);
-    const found = [...DESIGNS, ...OUTSIDE_DESIGNS].find(({ content }) => content.equals(bytes));
+    const found = [...DESIGNS, ...OUTSIDE_DESIGNS].find(({ content }) => content.equals(bytes)) ?? orderIn(bytes, plateIndex ?? 1)?.design;
     if (found === undefined) throw new LibraryError('unsupportedFile');
     const { name, metadata, plates } = found;
     const { plate = null, profile = null } = plates[plates.length === 1 ? 0 : (plateIndex ?? 0) - 1] ?? {};

@@ -368,6 +368,7 @@ export class PrinterHost {
       if (printer.run.program.steps.some(({ tool }) => tool > 0)) count('prints with two tools');
       try {
         for (const wrong of checker.judge(printer.run, id, intent)) count(`unknowable: ${wrong}`);
+        for (const event of checker.judgeEjection(printer.run, intent)) count(event);
       } catch (cause) {
         onViolation(cause);
       }

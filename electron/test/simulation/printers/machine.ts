@@ -13,6 +13,7 @@ import { type Driver, DriverError } from '../../../printers/drivers/driver.ts';
 import { type Run, SimulatedPrinter } from '../../../printers/simulator/printer.ts';
 import { memoryDriver, reportOf, type Wire } from '../../../printers/testing/memory-driver.ts';
 import type { Reel } from './catalogue.ts';
+import { Ejector } from './ejector.ts';
 
 /** The printers' and the services' clocks run this much faster than the replicas', so that a short fault outlasts a lease. */
 export const TIME_SCALE = 10;
@@ -53,6 +54,7 @@ export class Machine {
   readonly build: Build;
   readonly id: string;
   readonly printer = new SimulatedPrinter();
+  readonly ejector: Ejector;
   /** The id of the record that reaches it. */
   address: string;
   /** The workstations that cannot reach it. */
@@ -91,6 +93,7 @@ export class Machine {
   constructor(build: Build) {
     this.build = build;
     this.id = this.address = build.id;
+    this.ejector = new Ejector(this);
     const { printer } = this;
     printer.slots = Array.from(
       { length: { none: 1, tools: 2, ams: 3 }[build.changer ?? 'none'] },

@@ -38,7 +38,7 @@ export function setUp(
     );
   const maker = { P1S: 'Bambu Lab', MK4S: 'Prusa' }[model] ?? 'Voron';
   const details = { maker, model, autoDispatch, slots: machine.slots.length, nozzlesUm: [400] };
-  return [printer(id, details), connect(id, { kind })];
+  return [printer(id, { ...details, ...machine.ejector.settings }), connect(id, { kind })];
 }
 
 export function nextRequest(machine: Machine, shop: LiveState, floor: Floor, mood: Mood): Request | null {
@@ -79,6 +79,8 @@ export function nextRequest(machine: Machine, shop: LiveState, floor: Floor, moo
   const isAsked = record.autoDispatch
     ? resume || unconfirmedReason(record, observedAt) !== null
     : record.state === 'plate';
+  if (isAsked && record.stackSize !== null && record.platesLeft === 0 && random.chance(0.7))
+    return { command: { type: 'printer.refill', id }, onAnswer: () => machine.ejector.refill() };
   // Sometimes they forget the plate, and the shop must refuse.
   if (isAsked && (mood !== 'busy' || random.chance(0.9))) {
     machine.parts = [];

@@ -1,0 +1,94 @@
+import { execFileSync, spawnSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { Readable } from 'node:stream';
+import { buffer, text } from 'node:stream/consumers';
+import { fileURLToPath } from 'node:url';
+import { afterAll, describe, expect, it } from 'vitest';
+import { endOfCommands, openPackageWithText, withText } from './add-text.ts';
+import { samplePath, zip } from './testing/files.ts';
+import { read } from './testing/read.ts';
+
+const TEXT = '\nEJECT ; schön\n';
+const FOLDER = fileURLToPath(new URL('../../../../shared/fixtures/slicer/', import.meta.url));
+const fixtures = (existsSync(FOLDER) ? readdirSync(FOLDER) : []).map((name) => join(FOLDER, name));
+const directory = mkdtempSync(join(tmpdir(), 'add-text-'));
+afterAll(() => rmSync(directory, { recursive: true }));
+
+async function add(bytes: Buffer, chunkBytes: number, isPackaged = false) {
+  const chunks = () =>
+    Readable.from(
+      Array.from({ length: Math.ceil(bytes.length / chunkBytes) }, (_, n) =>
+        bytes.subarray(n * chunkBytes, (n + 1) * chunkBytes),
+      ),
+    );
+  return text(withText(chunks(), await endOfCommands(chunks(), isPackaged), TEXT));
+}
+
+describe('text that is added to G-code', () => {
+  const END = '; EXECUTABLE_BLOCK_END\n';
+  it.each<[before: string, after: string, isPackaged?: true]>([
+    ['G28\nM84', ''],
+    ['\nG28\r\n  M84 ; off\r\n', '\r\n  ; a = 1\r\n; b'],
+    [`G28\n; ${'x'.repeat(600)}\nPRINT_END\n`, `; ${'y'.repeat(600)}\n`],
+    [`G28\n${END}G1 X1\n`, END],
+    [`; end = \\n${END}G28\n`, `${END}G1 X1\n${END}`, true],
+  ])('follows the last command, however the file is split: %#', async (before, after, isPackaged) => {
+    for (const chunkBytes of [1, 2, 7, 300, 9_999])
+      expect(await add(Buffer.from(before + after), chunkBytes, isPackaged)).toBe(before + TEXT + after);
+  });
+
+  it.each([samplePath('spacer.gcode'), ...fixtures.filter((path) => /(?<!_head)\.gcode$/.test(path))])(
+    'leaves %s as its slicer wrote it',
+    async (path) => {
+      const original = readFileSync(path);
+      const result = await add(original, 65_536);
+      const [before, after = ''] = result.split(TEXT);
+      expect(before + after === (await text(Readable.from([original])))).toBe(true);
+      expect(after).not.toMatch(/^[ \t]*[GMT]\d/m);
+      expect(before).not.toMatch(/^; EXECUTABLE_BLOCK_END/m);
+      expect((await read(Buffer.from(result))).plates).toEqual((await read(original)).plates);
+    },
+  );
+});
+
+describe('text that is added to a 3MF', () => {
+  const unzip = (...args: string[]) => execFileSync('unzip', args, { maxBuffer: 2 ** 26 }).toString('latin1');
+  const entry = (path: string, name: string) => unzip('-p', path, name.replace(/[[\]]/g, '\\$&'));
+  const packages = fixtures.filter((path) => path.endsWith('.gcode.3mf'));
+
+  it.skipIf(spawnSync('unzip').error !== undefined).each([samplePath('parts-box.gcode.3mf'), ...packages])(
+    'changes one plate of %s and its checksum, as Info-ZIP reads it',
+    async (path) => {
+      const index = (await read(readFileSync(path))).plates.at(-1)?.index ?? 0;
+      const [copy, name] = [join(directory, 'copy.3mf'), `Metadata/plate_${index}.gcode`];
+      const bytes = await buffer(await openPackageWithText(path, index, TEXT));
+      writeFileSync(copy, bytes);
+      expect(unzip('-t', copy)).toContain('No errors');
+      const names = unzip('-Z1', path).trim().split('\n');
+      expect(unzip('-Z1', copy).trim().split('\n')).toEqual(names);
+      expect(names.filter((one) => entry(copy, one) !== entry(path, one)).sort()).toEqual(
+        [name, `${name}.md5`].filter((one) => names.includes(one)),
+      );
+      const [gcode, added] = [entry(copy, name), Buffer.from(TEXT).toString('latin1')];
+      expect(gcode.replace(added, '') === entry(path, name)).toBe(true);
+      const [before = '', after = ''] = gcode.split(added);
+      expect([/^; EXECUTABLE_BLOCK_END/m.test(before), /^[GMT]\d/m.test(after)]).toEqual([false, false]);
+      if (names.includes(`${name}.md5`))
+        expect(entry(copy, `${name}.md5`)).toBe(createHash('md5').update(gcode, 'latin1').digest('hex').toUpperCase());
+      expect(bytes.equals(await buffer(await openPackageWithText(path, index, TEXT)))).toBe(true);
+    },
+  );
+
+  it('fails if the plate is missing, or another entry is damaged', async () => {
+    const path = join(directory, 'damaged.3mf');
+    const bytes = zip({ 'Metadata/plate_1.gcode': 'G28\n', 'a.txt': 'a' });
+    // The last entry's checksum in the directory.
+    bytes.writeUInt32LE(1, bytes.lastIndexOf('PK\x01\x02') + 16);
+    writeFileSync(path, bytes);
+    await expect(openPackageWithText(path, 2, TEXT)).rejects.toMatchObject({ code: 'damaged' });
+    await expect(buffer(await openPackageWithText(path, 1, TEXT))).rejects.toMatchObject({ code: 'damaged' });
+  });
+});

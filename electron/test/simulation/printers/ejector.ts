@@ -1,0 +1,105 @@
+/** A machine's means of clearing its own plate. It goes by the bytes that the machine has, and never by the records. */
+import { ensure } from '../../../cluster/raft/testing/violation.ts';
+import type { Run, SimulatedPrinter } from '../../../printers/simulator/printer.ts';
+import { unpackGcode } from '../../../printers/simulator/unpack.ts';
+import { EJECT } from './catalogue.ts';
+
+/** The part of `Machine` that it works with. */
+type Machine = {
+  readonly id: string;
+  readonly printer: SimulatedPrinter;
+  readonly panelRuns: ReadonlySet<number>;
+  readonly vouchedAt: number;
+  parts: Run[];
+};
+
+const MAX_HEIGHT_MM = 50;
+const MAX_CYCLES = 3;
+const CLEARANCE_MM = 5;
+/** It is long enough to spoil a booking that takes it for part of the file. */
+const SNIPPET = `; ${'-'.repeat(1_500)}\n${EJECT} LIFT={max_layer_z + ${CLEARANCE_MM}}`;
+
+/** What the printers that have opted in are set to. `prusa-1` is started by hand. The others ignore `EJECT`. */
+const SETTINGS: Readonly<Record<string, Readonly<{ ejectSnippet?: string; stackSize?: number }>>> = {
+  tools: { ejectSnippet: SNIPPET },
+  'octo-1': { ejectSnippet: SNIPPET },
+  'prusa-0': { stackSize: 2 },
+  'prusa-1': { ejectSnippet: SNIPPET },
+  'bambu-0': { ejectSnippet: SNIPPET, stackSize: 4 },
+};
+
+/** As named in a run's counts. */
+export const EJECTION_EVENTS = ['start after a snippet', 'start after a marked file', 'printer.refill'];
+
+/** Runs the file up to its end, or to where a Bambu Lab printer stops reading. */
+function interpret({ file, plate }: Run) {
+  const gcode = (file.content && unpackGcode(file.content, plate ?? undefined))?.toString() ?? '';
+  const found = { heightMm: 0, ejections: 0, liftMm: null as number | null };
+  for (const line of gcode.split('\n')) {
+    if (line.startsWith('; EXECUTABLE_BLOCK_END')) break;
+    found.heightMm = Math.max(found.heightMm, Number(/^G1 Z(\S+)/.exec(line)?.[1] ?? 0));
+    if (!line.startsWith(EJECT)) continue;
+    found.ejections += 1;
+    found.liftMm = line.includes('LIFT=') ? Number(line.split('LIFT=')[1]) : null;
+  }
+  return found;
+}
+
+export class Ejector {
+  /** The fields of its printer's record. */
+  readonly settings;
+  readonly #machine: Machine;
+  /** The spare plates. Infinity without a plate changer. */
+  #stack: number;
+  #refilledAt = 0;
+
+  constructor(machine: Machine) {
+    const own = SETTINGS[machine.id];
+    this.settings = own && { ...own, selfClearing: true, maxEjectHeightMm: MAX_HEIGHT_MM, maxCycles: MAX_CYCLES };
+    this.#machine = machine;
+    this.#stack = own?.stackSize === undefined ? Infinity : 0;
+    const { printer } = machine;
+    printer.subscribe((event) => event === 'ended' && printer.run && own && this.#end(printer.run));
+  }
+
+  refill(): void {
+    this.#refilledAt = this.#machine.printer.now;
+    this.#stack = this.settings?.stackSize ?? Infinity;
+  }
+
+  /** Whoever prints from the panel removes their own part. */
+  #end(run: Run): void {
+    const machine = this.#machine;
+    const { heightMm, ejections } = interpret(run);
+    if (ejections === 0 || machine.panelRuns.has(run.id)) return;
+    // Without a spare plate, it leaves a bare bed, which is as bad as a part. After a failure, a person takes a spare one.
+    const hasPlate = this.#stack > 0;
+    this.#stack = Math.max(0, this.#stack - 1);
+    if (hasPlate && run.state === 'done' && run.skipped.size === 0 && heightMm <= MAX_HEIGHT_MM)
+      machine.parts = machine.parts.filter((part) => part !== run);
+  }
+
+  /**
+   * Call when PrintRaft has just started `run`. `StartChecker` looks at what is on the plate.
+   * @param lapsedAt the machine's, when the file was uploaded
+   * @returns the event to count, if an ejection permitted it
+   * @throws Violation
+   */
+  judge(run: Run, isAutomatic: boolean, lapsedAt: number): string[] {
+    const { id, printer, panelRuns, vouchedAt } = this.#machine;
+    const wrong = (what: string) => () => `${what}: ${run.file.name} was started on ${id}`;
+    const { heightMm, ejections, liftMm } = interpret(run);
+    ensure(ejections <= 1, wrong('ejects twice'));
+    ensure(liftMm === null || (this.settings !== undefined && liftMm === heightMm + CLEARANCE_MM), wrong('wrong snippet'));
+    ensure(ejections === 0 || !this.settings || heightMm <= MAX_HEIGHT_MM, wrong('too tall to eject'));
+    const unattended = printer.history.filter(
+      (one) => one !== run && !panelRuns.has(one.id) && (one.endedAt ?? Infinity) > vouchedAt,
+    );
+    const last = unattended.at(-1);
+    if (!isAutomatic || last === undefined) return [];
+    ensure(last.state === 'done', wrong(`no person after a print that was ${last.state}`));
+    ensure(lapsedAt <= (last.endedAt ?? 0), wrong('no person after an unseen ending'));
+    ensure(unattended.filter(({ startedAt }) => startedAt > Math.max(vouchedAt, this.#refilledAt)).length <= MAX_CYCLES, wrong('too many cycles'));
+    return [interpret(last).liftMm === null ? 'start after a marked file' : 'start after a snippet'];
+  }
+}
