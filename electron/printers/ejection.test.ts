@@ -15,6 +15,14 @@ const SNIPPET = `EJECT ; ${'ü'.repeat(3_000)}`;
 let farm: UsageFixture;
 let observer: Observer;
 
+/** Its printer's file is as long as one with the snippet. */
+class Farm extends UsageFixture {
+  override report() {
+    const { filePosition: at, ...report } = super.report();
+    return { ...report, filePosition: at && { ...at, sizeBytes: at.sizeBytes + Buffer.byteLength(SNIPPET) } };
+  }
+}
+
 function lead(self: string) {
   observer = new Observer({
     shop: () => farm.shop,
@@ -43,7 +51,7 @@ async function cutOff(seconds: number) {
 }
 
 beforeEach(async () => {
-  farm = new UsageFixture('octoprint');
+  farm = new Farm('octoprint');
   farm.shop.do({ type: 'printer.edit', id: 'P', selfClearing: true, ejectSnippet: SNIPPET });
   lead('a');
   await wait(3);
@@ -77,10 +85,6 @@ describe('a print of 100 s with a snippet', () => {
 
   it('is charged by its position in the file without the snippet', async () => {
     await wait(40);
-    const { byte = 0, file } = farm.machine.run ?? {};
-    const addedBytes = Buffer.byteLength(farm.attempt?.ejection?.addedText ?? '');
-    farm.reported = { filePosition: { byte, sizeBytes: (file?.sizeBytes ?? 0) + addedBytes } };
-    // A new owner has only this position to go by.
     farm.failOver();
     await wait(1);
     farm.machine.cancel();

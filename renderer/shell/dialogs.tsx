@@ -3,6 +3,7 @@ import type { FunctionComponent } from 'react';
 import { z } from 'zod';
 import { dialog, type DialogDefinition } from '../components/define-dialog.tsx';
 import { DISPATCH_DIALOGS } from '../features/dispatch/dialogs.tsx';
+import { EJECTION_DIALOGS } from '../features/ejection/dialogs.tsx';
 import { FILAMENT_DIALOGS } from '../features/filament/dialogs.tsx';
 import { FILE_DIALOGS } from '../features/files/dialogs.tsx';
 import { IMPORT_DIALOGS } from '../features/imports/dialogs.tsx';
@@ -24,6 +25,7 @@ import { OperatorForm } from './operator-form.tsx';
 
 const DIALOGS = {
   ...DISPATCH_DIALOGS,
+  ...EJECTION_DIALOGS,
   ...FILAMENT_DIALOGS,
   ...FILE_DIALOGS,
   ...IMPORT_DIALOGS,

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { WorkstationWarning } from '../contract/health.ts';
 import { PrinterProblem } from '../contract/printer-status.ts';
 import { FolderProblem, RejectedFile } from '../domain/folder/schema.ts';
+import { Obstacle } from '../domain/ejection/schema.ts';
 import { AttemptReason } from '../domain/printers/connection.ts';
 import { PrinterFault } from '../domain/printers/machine.ts';
 import { USAGE_QUESTIONS } from '../domain/prints/questions.ts';
@@ -128,6 +129,8 @@ export const ITEM_SCHEMAS = [
     jobs: z.int().meta({ description: 'How many jobs it unblocks.' }),
     workMs: z.number(),
   }),
+  // Before plates too, or the next print would start without ejection.
+  item('stack', ['refill'], 'A plate changer has no spare plates, or few.', { platesLeft: z.int() }),
   item('plate', ['clearPlate'], 'A plate has to be cleared, or confirmed as clear.', {
     print,
     after: z.string().nullable().meta({ description: 'For `printer.clear`.' }),
@@ -139,6 +142,7 @@ export const ITEM_SCHEMAS = [
       .enum(['failed', 'cancelled'])
       .nullable()
       .meta({ description: 'How the print ended, if its parts are not finished.' }),
+    obstacle: Obstacle.nullable().meta({ description: 'Why a self-clearing printer has not cleared it.' }),
     spoolFirst: z
       .boolean()
       .meta({ description: 'The next job needs a spool change before the plate is confirmed.' }),

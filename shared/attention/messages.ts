@@ -136,6 +136,7 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
             t(`attention.unconfirmed.${item.unconfirmed}`),
           // A failure that someone has dealt with leaves an ordinary plate, whose parts must not pass for good ones.
           item.stopped && t(`printers.page.outcome.${item.stopped}`),
+          item.obstacle && t(`ejection.obstacles.${item.obstacle}`),
           item.print && translator.isolate(item.print.customer),
           item.spoolFirst
             ? t('attention.spoolFirst')
@@ -144,6 +145,10 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
           .filter(Boolean)
           .join(' · '),
       ];
+    case 'stack':
+      return item.platesLeft === 0
+        ? [t('ejection.stack.empty')]
+        : [t('ejection.stack.low'), t('ejection.stack.left', { count: item.platesLeft })];
     case 'slots':
       return [
         t('attention.titles.slots'),

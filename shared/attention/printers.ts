@@ -4,6 +4,7 @@ import { productName } from '../contract/refusal-messages.ts';
 import { runOutFeed } from '../contract/run-out.ts';
 import type { Agenda, SpoolChange } from '../dispatch/forecast.ts';
 import { isAutomatic, printerBlock } from '../domain/dispatch/rules.ts';
+import { obstacleOf } from '../domain/ejection/rules.ts';
 import { dueTasks } from '../domain/maintenance/due.ts';
 import type { Print, Printer, Shop } from '../domain/model.ts';
 import { asIfOn, shutdownOf } from '../domain/power/rules.ts';
@@ -123,7 +124,7 @@ function itemsOf(facts: Facts): AttentionItem[] {
   const isUndecided = plate?.kind === 'failed' || hasKind(items, 'offline', 'notStarted');
   const next = isPrinting || isUndecided ? null : nextItem(facts);
   const slots = slotsItem(facts, next?.kind === 'spoolChange' ? next : null, hasKind(items, 'runout'));
-  return [...items, plate, next, slots].filter((item) => item !== null);
+  return [...items, plate, next, slots, stackItem(facts)].filter((item) => item !== null);
 }
 
 /** The reported error and the hold that follows from it are one item. */
@@ -253,9 +254,19 @@ function plateItem({ shop, printer, subject, status, onPlate, agenda }: Facts): 
     after: (connection ? connection.lastPrint : onPlate?.id) ?? null,
     unconfirmed,
     stopped: onPlate?.outcome === 'failed' || onPlate?.outcome === 'cancelled' ? onPlate.outcome : null,
+    obstacle: printer.selfClearing && onPlate ? obstacleOf(onPlate) : null,
     spoolFirst: agenda?.spoolChanges.some((change) => change.printer === printer.id) ?? false,
     next: next === undefined ? null : namedJob(shop, next),
   };
+}
+
+const LOW_STACK = 2;
+
+function stackItem({ printer, subject }: Facts): AttentionItem | null {
+  const { selfClearing, connection, stackSize, platesLeft } = printer;
+  if (!selfClearing || connection === null || stackSize === null) return null;
+  if (platesLeft > Math.min(LOW_STACK, stackSize / 4)) return null;
+  return { ...about('stack', platesLeft === 0 ? 'task' : 'notice', subject), action: 'refill', platesLeft };
 }
 
 /** The plan may lag behind the records, so steps that have been taken since are left out. */

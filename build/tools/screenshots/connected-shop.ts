@@ -14,6 +14,7 @@ import {
 } from '../../../renderer/test/support/connected-printers.ts';
 import type { CommandInput } from '../../../shared/domain/commands.ts';
 import type { DriverKind } from '../../../shared/drivers/manifests.ts';
+import { SELF_CLEARING } from './scenes/ejection.ts';
 import { type RunningShop, startShop } from './shop.ts';
 
 const MINUTE_MS = 60_000;
@@ -59,6 +60,7 @@ async function seed(url: string, servers: Set<RunningPrinter>): Promise<void> {
     url,
     PRUSAS.map((printer) => ({ type: 'job.create', fileId, printer })),
   );
+  await seedAsOwner(url, SELF_CLEARING);
   const connect = async (id: string, kind: DriverKind, options: SimulationOptions = {}) => {
     const server = await startSimulatedPrinter(kind, { printMs: 220 * MINUTE_MS, tickMs: 1_000, ...options });
     servers.add(server);

@@ -3,6 +3,7 @@ import { ACCESS } from './scenes/access.ts';
 import { CHANNELS } from './scenes/channels.ts';
 import { CONNECT } from './scenes/connect.ts';
 import { DIALOGS } from './scenes/dialogs.ts';
+import { EJECTION } from './scenes/ejection.ts';
 import { FILES } from './scenes/files.ts';
 import { FOLDER } from './scenes/folder.ts';
 import { FORMS } from './scenes/forms.ts';
@@ -38,6 +39,7 @@ export const SCENES: readonly Scene[] = [
   ...Object.values(FORMS),
   ...DIALOGS,
   ...CONNECT,
+  EJECTION,
   ...MEMBERSHIP,
   ...RECOVERY,
   ...TRANSIENT_STATES,

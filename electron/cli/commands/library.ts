@@ -1,7 +1,7 @@
 /** `files`: the library of sliced files. */
 import { existsSync } from 'node:fs';
 import { basename, win32 } from 'node:path';
-import type { Command } from 'commander';
+import { Argument, type Command } from 'commander';
 import { z } from 'zod';
 import { LibraryFile } from '../../../shared/contract/v2.ts';
 import { UsageError } from '../../platform/flags.ts';
@@ -89,6 +89,19 @@ export function addLibraryCommands(program: Command, context: CliContext): void 
         }),
       ).finally(bar.end);
       printSuccess(`Saved ${path}.`, { id, path });
+    });
+
+  files
+    .command('ejects')
+    .description('Mark a file as ejecting its part, for printers that clear their own plate.')
+    .argument('<file>', FILE_HELP)
+    .addArgument(new Argument('<answer>', 'whether it does').choices(['yes', 'no']))
+    .addOption(keyOption())
+    .action(async (file: string, answer: string) => {
+      const shop = writer();
+      const { id, name } = await shop.findFile(file);
+      await shop.execute({ type: 'file.edit', id, ejects: answer === 'yes' }, z.unknown());
+      printSuccess(`${name} is ${answer === 'yes' ? '' : 'not '}marked as ejecting its part.`, { id });
     });
 
   files

@@ -7,6 +7,7 @@ import { type CliContext, keyOption } from '../context.ts';
 import { formatList, NONE } from '../format.ts';
 import { aliasOf, countOption, millimetresOption } from '../options.ts';
 import { addConnectionCommands } from './connections.ts';
+import { addEjectionCommands } from './ejection.ts';
 
 const STATES = ['idle', 'ready', 'printing', 'plate', 'maintenance', 'retired'];
 
@@ -132,5 +133,6 @@ export function addPrinterCommands(program: Command, context: CliContext): void 
       printSuccess(`Maintenance mode is ${mode} for ${name}.`, { id });
     });
 
+  addEjectionCommands(printers, context);
   addConnectionCommands(printers, context);
 }

@@ -7,7 +7,7 @@ import { joinFacts } from '../../../shared/i18n/bidi.ts';
 import { CommandForm } from '../../components/forms/command-form.tsx';
 import { ConfirmForm } from '../../components/forms/confirm-form.tsx';
 import { formSchema, formValues } from '../../components/forms/entity-form.ts';
-import { SuggestField, TextField } from '../../components/forms/fields.tsx';
+import { CheckboxField, SuggestField, TextField } from '../../components/forms/fields.tsx';
 import { grams } from '../../components/forms/parse-input.ts';
 import { pickChanged } from '../../components/forms/pick-changed.ts';
 import { useSchemas } from '../../components/forms/schemas/use-schemas.ts';
@@ -19,11 +19,12 @@ import { foldersOf } from './selectors.ts';
 
 type FileProps = Readonly<{ file: LibraryFile }>;
 
-/** All fields are text, so the decimal separator does not matter. */
+/** No field is a number, so the decimal separator does not matter. */
 const fileEdit = formSchema(fileFields, '.');
 
 export function EditFile({ file }: FileProps) {
   const { t } = useTranslator();
+  const canEject = useReplica(({ tables }) => [...tables.printers.values()].some((one) => one.selfClearing));
   return (
     <CommandForm
       title={t('files.edit.title')}
@@ -36,6 +37,7 @@ export function EditFile({ file }: FileProps) {
       <TextField name="name" label={t('forms.fields.name')} />
       <FolderField />
       <TextField name="tags" label={t('files.tags')} hint={t('files.edit.tagsHint')} />
+      {(canEject || file.ejects) && <CheckboxField name="ejects" label={t('ejection.file.mark')} />}
     </CommandForm>
   );
 }

@@ -150,6 +150,7 @@ function FileDetails({ file }: FileProps) {
         .join(' · ') || null,
     ],
     [t('files.page.slicer'), slicer === null ? null : `${slicer} ${slicerVersion ?? ''}`],
+    [t('ejection.file.label'), file.ejects ? t('ejection.file.marked') : null],
     [t('files.page.size'), fileSize(file.sizeBytes)],
     [t('files.page.added'), dateAndTime(file.createdAt)],
     [t('files.page.stored'), <Holders file={file} named />],

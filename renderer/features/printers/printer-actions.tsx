@@ -1,4 +1,4 @@
-import { Check, CircleDot, History, Plug, Power, RefreshCcw, Wrench, Zap, ZapOff } from 'lucide-react';
+import { BrushCleaning, Check, CircleDot, History, Plug, Power, RefreshCcw, Wrench, Zap, ZapOff } from 'lucide-react';
 import type { Printer } from '../../../shared/domain/model.ts';
 import { DRIVER_KINDS, MANIFESTS } from '../../../shared/drivers/manifests.ts';
 import { ActionMenu } from '../../components/action-menu.tsx';
@@ -69,6 +69,12 @@ function Menu({ printer }: Readonly<{ printer: Printer }>) {
       needs: 'printer.edit',
       run: () => runCommand({ type: 'printer.edit', id, autoDispatch: !autoDispatch }, `printer:${id}`),
     };
+    const ejection: MenuAction = {
+      label: t('ejection.title'),
+      icon: <BrushCleaning aria-hidden size={15} />,
+      needs: 'printer.edit',
+      run: () => openDialog({ form: 'printer.ejection', id }),
+    };
     const printActions: readonly MenuAction[] =
       print === null || !job
         ? []
@@ -93,6 +99,7 @@ function Menu({ printer }: Readonly<{ printer: Printer }>) {
       maintain,
       connect,
       ...(printer.connection || autoDispatch ? [dispatch] : []),
+      ...(printer.connection ? [ejection] : []),
       ...(keepsHistory ? [importHistory] : []),
       ...(printer.connection ? [plug, record] : []),
       ...common.slice(-1),

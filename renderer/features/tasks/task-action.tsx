@@ -100,6 +100,12 @@ function Action({ item }: Readonly<{ item: AttentionItem }>): ReactNode {
     case 'failures':
     case 'plate':
       return <ClearPlate printer={id} />;
+    case 'stack':
+      return (
+        <Opens needs="printer.refill" dialog={{ form: 'printer.refill', id }}>
+          {t('ejection.refill.action')}
+        </Opens>
+      );
     case 'overdue':
       return (
         <Runs

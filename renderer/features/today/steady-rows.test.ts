@@ -11,7 +11,7 @@ const plate = (id: string): AttentionItem => ({
     after: null,
     unconfirmed: null,
     stopped: null,
-    spoolFirst: false,
+    obstacle: null, spoolFirst: false,
     next: null,
   },
 });

@@ -57,3 +57,9 @@ export const willEject = (print: Print | undefined): boolean =>
 
 export const hasSkipped = ({ reading }: Print): boolean =>
   reading !== null && (reading.skippedParts > 0 || (reading.track?.skipped.length ?? 0) > 0);
+
+/** Why a print that ended well is still on the plate of a self-clearing printer, or null. */
+export function obstacleOf({ outcome, attempt }: Print): Obstacle | null {
+  const obstacle = attempt?.ejection?.obstacle ?? null;
+  return outcome === 'done' && obstacle !== 'off' ? obstacle : null;
+}

@@ -1,4 +1,5 @@
 /** Queues events in the same log entry as the change that caused them, so that none can be lost in between. */
+import { obstacleOf } from '../ejection/rules.ts';
 import { isLow } from '../filaments/stock.ts';
 import type { Job, Order, Print, Spool } from '../model.ts';
 import { worstSource } from '../prints/figures.ts';
@@ -132,6 +133,7 @@ function printEvents(draft: Draft, print: Print): readonly NewEvent[] {
   if (printer === undefined) return [];
   const job = draft.get('jobs', print.job ?? '');
   const source = endedAt === null ? null : worstSource(print.usage);
+  const obstacle = obstacleOf(print);
   return printEventTypes(before, print).map((type) => ({
     type,
     data: {
@@ -140,6 +142,7 @@ function printEvents(draft: Draft, print: Print): readonly NewEvent[] {
       print: { id, name: printName(print, job), startedAt, endedAt, usedMg, source },
       ...(before === undefined && endedAt !== null && { late: true }),
       ...(type === 'print.failed' && { detail: print.rejects[0]?.reason ?? print.failureReason }),
+      ...(type === 'print.finished' && obstacle !== null && { obstacle }),
       ...(type === 'print.review' && { questions: usageQuestions(print) }),
     },
   }));

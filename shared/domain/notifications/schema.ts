@@ -1,5 +1,6 @@
 /** Notification channels and the events that wait for them. See docs/development/notifications.md. */
 import { z } from 'zod';
+import { Obstacle } from '../ejection/schema.ts';
 import { managed, type RecordOf } from '../fields.ts';
 import { reportedText } from '../printers/machine.ts';
 import { Source } from '../prints/figures.ts';
@@ -47,6 +48,8 @@ const EventData = z
     }),
     order: z.object({ id: z.string(), customer: z.string(), externalId: z.string().nullable() }),
     questions: z.array(z.enum(USAGE_QUESTIONS)),
+    /** Why a self-clearing printer now waits for a person. */
+    obstacle: Obstacle,
     /** The print had already ended when it was first seen. */
     late: z.literal(true),
     /** In a chat: the next late prints are left out. */

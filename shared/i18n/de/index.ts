@@ -11,6 +11,7 @@ import { controls } from './controls.ts';
 import { desktop } from './desktop.ts';
 import { dispatch } from './dispatch.ts';
 import { estimate } from './estimate.ts';
+import { ejection } from './ejection.ts';
 import { fields } from './fields.ts';
 import { filament } from './filament.ts';
 import { files } from './files.ts';
@@ -68,6 +69,7 @@ export const de = {
   desktop,
   dispatch,
   estimate,
+  ejection,
   fields,
   filament,
   files,

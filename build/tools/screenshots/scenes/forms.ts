@@ -3,6 +3,7 @@ import { pick } from '../../../../renderer/test/support/pick.ts';
 import type { OpenDialog } from '../../../../renderer/store/ui-store.ts';
 import type { PageDriver } from '../page-driver.ts';
 import { CONNECT_FORMS, withFoundPrinters } from './connect.ts';
+import { EJECTION_FORMS } from './ejection.ts';
 import { FILE_FORMS } from './files.ts';
 import { menu, press, type Scene } from './scene.ts';
 import { MAINTENANCE_FORMS } from './maintenance.ts';
@@ -28,6 +29,7 @@ const withSelected = (name: string) => async (driver: PageDriver) => {
 
 export const FORMS: Readonly<Record<OpenDialog['form'], Scene>> = {
   ...CONNECT_FORMS,
+  ...EJECTION_FORMS,
   ...MAINTENANCE_FORMS,
   ...FILE_FORMS,
   ...ORDER_FORMS,

@@ -62,8 +62,8 @@ const [LAYERS, MOVES] = [12, 4];
 export const EJECT = 'EJECT_PART';
 /** A file that ejects a part that is too tall for that. */
 const TALL = 'MK4S-tall';
-/** The files that eject by themselves: also those of PLA for an MK4S with a 0.4 mm nozzle. */
-const isMarked = (title: string) => title === TALL || /^MK4S-400-1-[01]$/.test(title);
+/** The files that eject by themselves: also most of those of PLA for an MK4S. */
+const isMarked = (title: string) => title === TALL || /^MK4S-(?:400-1-[01]|600-1-1)$/.test(title);
 
 /** Two objects of unequal size that taper. A second tool joins in halfway up, and prints only the smaller one. */
 function slice(title: string, model: string, tools: readonly Filament[], totalMm: number, index: number) {

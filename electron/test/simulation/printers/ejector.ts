@@ -19,12 +19,13 @@ const CLEARANCE_MM = 5;
 /** It is long enough to spoil a booking that takes it for part of the file. */
 const SNIPPET = `; ${'-'.repeat(1_500)}\n${EJECT} LIFT={max_layer_z + ${CLEARANCE_MM}}`;
 
-/** What the printers that have opted in are set to. `prusa-1` is started by hand. The others ignore `EJECT`. */
+/** What the printers that have opted in are set to. `twin-1` is started by hand. The others ignore `EJECT`. */
 const SETTINGS: Readonly<Record<string, Readonly<{ ejectSnippet?: string; stackSize?: number }>>> = {
   tools: { ejectSnippet: SNIPPET },
   'octo-1': { ejectSnippet: SNIPPET },
-  'prusa-0': { stackSize: 2 },
-  'prusa-1': { ejectSnippet: SNIPPET },
+  'prusa-0': { stackSize: 3 },
+  'octo-0': {},
+  'twin-1': { ejectSnippet: SNIPPET },
   'bambu-0': { ejectSnippet: SNIPPET, stackSize: 4 },
 };
 
@@ -75,17 +76,18 @@ export class Ejector {
     // Without a spare plate, it leaves a bare bed, which is as bad as a part. After a failure, a person takes a spare one.
     const hasPlate = this.#stack > 0;
     this.#stack = Math.max(0, this.#stack - 1);
-    if (hasPlate && run.state === 'done' && run.skipped.size === 0 && heightMm <= MAX_HEIGHT_MM)
+    if (hasPlate && run.state === 'done' && heightMm <= MAX_HEIGHT_MM)
       machine.parts = machine.parts.filter((part) => part !== run);
   }
 
   /**
    * Call when PrintRaft has just started `run`. `StartChecker` looks at what is on the plate.
    * @param lapsedAt the machine's, when the file was uploaded
+   * @param isShown whether all that changed in a run was reported
    * @returns the event to count, if an ejection permitted it
    * @throws Violation
    */
-  judge(run: Run, isAutomatic: boolean, lapsedAt: number): string[] {
+  judge(run: Run, isAutomatic: boolean, lapsedAt: number, isShown: (run: Run) => boolean): string[] {
     const { id, printer, panelRuns, vouchedAt } = this.#machine;
     const wrong = (what: string) => () => `${what}: ${run.file.name} was started on ${id}`;
     const { heightMm, ejections, liftMm } = interpret(run);
@@ -98,6 +100,7 @@ export class Ejector {
     const last = unattended.at(-1);
     if (!isAutomatic || last === undefined) return [];
     ensure(last.state === 'done', wrong(`no person after a print that was ${last.state}`));
+    ensure(last.skipped.size === 0 || !isShown(last), wrong('no person after a skipped object'));
     ensure(lapsedAt <= (last.endedAt ?? 0), wrong('no person after an unseen ending'));
     ensure(unattended.filter(({ startedAt }) => startedAt > Math.max(vouchedAt, this.#refilledAt)).length <= MAX_CYCLES, wrong('too many cycles'));
     return [interpret(last).liftMm === null ? 'start after a marked file' : 'start after a snippet'];

@@ -17,6 +17,7 @@ import { assignOwners, monitorDelay } from '../../../printers/ownership.ts';
 import { PrintLoop } from '../../../printers/print-loop.ts';
 import { toProblem } from '../../../printers/supervisor.ts';
 import type { Operation, Wire } from '../../../printers/testing/memory-driver.ts';
+import type { Run } from '../../../printers/simulator/printer.ts';
 import type { SimProcess } from '../workstation.ts';
 import { LIBRARY } from './catalogue.ts';
 import type { Floor } from './disturbances.ts';
@@ -368,7 +369,8 @@ export class PrinterHost {
       if (printer.run.program.steps.some(({ tool }) => tool > 0)) count('prints with two tools');
       try {
         for (const wrong of checker.judge(printer.run, id, intent)) count(`unknowable: ${wrong}`);
-        for (const event of checker.judgeEjection(printer.run, intent)) count(event);
+        const isShown = (run: Run) => evidenceOf(machine).hiddenChange(run) === undefined;
+        for (const event of machine.ejector.judge(printer.run, intent.isAutomatic, checker.lapsedAt, isShown)) count(event);
       } catch (cause) {
         onViolation(cause);
       }

@@ -35,7 +35,7 @@ export class StartChecker {
   #uptimeMs = 0;
   #uploadedAt = -Infinity;
   /** The machine's `lapsedAt` at that time. */
-  #lapsedAt = -Infinity;
+  lapsedAt = -Infinity;
   #evidence: Evidence | null = null;
 
   constructor(machine: Machine) {
@@ -71,7 +71,7 @@ export class StartChecker {
   /** The status could be read now, so an owner that leaves out its last check is not excused. */
   uploaded(): void {
     this.#uploadedAt = this.#machine.printer.now;
-    this.#lapsedAt = this.#machine.lapsedAt;
+    this.lapsedAt = this.#machine.lapsedAt;
     this.read();
   }
 
@@ -88,11 +88,6 @@ export class StartChecker {
       parts: parts.some((run) => this.#isEvident(run)) ? parts : null,
       fault: isFaultKnown ? fault : null,
     };
-  }
-
-  /** Call after `judge`. See `Ejector.judge`. */
-  judgeEjection(run: Run, { isAutomatic }: Intent): string[] {
-    return this.#machine.ejector.judge(run, isAutomatic, this.#lapsedAt);
   }
 
   #slotEvidence(slot: number): Evidence['slots'][number] {

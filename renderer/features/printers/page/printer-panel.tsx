@@ -15,6 +15,7 @@ import { useLivePrinter } from '../../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { freeSince, getPrinterState } from '../../../store/replica/printer-selectors.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
+import { EjectionStatus } from '../../ejection/ejection-status.tsx';
 import { PrintHistory } from '../../history/print-history.tsx';
 import { PrinterMaintenance } from '../../maintenance/tasks.tsx';
 import { ClearPlate } from '../../tasks/plate.tsx';
@@ -101,6 +102,7 @@ function Content({ printer }: Readonly<{ printer: Printer }>) {
         </section>
       )}
       {!retired && <NextJobs printer={printer} />}
+      <EjectionStatus printer={printer} />
       {isConnected && <TemperatureChart printer={id} />}
       <PrinterMaintenance printer={printer} />
       <PrintHistory printer={id} step={HISTORY_STEP} />

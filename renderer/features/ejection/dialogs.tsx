@@ -1,0 +1,7 @@
+import { recordDialog } from '../../components/define-dialog.tsx';
+import { EjectionSettings, RefillStack } from './ejection-forms.tsx';
+
+export const EJECTION_DIALOGS = {
+  'printer.ejection': recordDialog('printer', EjectionSettings),
+  'printer.refill': recordDialog('printer', RefillStack),
+};

@@ -1,0 +1,72 @@
+import { Pencil } from 'lucide-react';
+import { useId } from 'react';
+import type { Print, Printer } from '../../../shared/domain/model.ts';
+import type { Translator } from '../../../shared/i18n/translator.ts';
+import { Allowed } from '../../components/allowed.tsx';
+import { useRunCommand } from '../../store/commands/command-context.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+import { openDialog } from '../../store/ui-store.ts';
+
+/** The part of a printer's panel about clearing its own plate. Renders nothing unless the printer has opted in. */
+export function EjectionStatus({ printer }: Readonly<{ printer: Printer }>) {
+  const translator = useTranslator();
+  const { t, number } = translator;
+  const runCommand = useRunCommand();
+  const titleId = useId();
+  const { id, cycles, maxCycles, platesLeft, stackSize } = printer;
+  const print = useReplica(({ tables }) => tables.prints.get(printer.print ?? printer.connection?.lastPrint ?? ''));
+  if (!printer.selfClearing || printer.retired) return null;
+  const share = (part: number, whole: number) => t('ejection.status.of', { part: number(part), whole: number(whole) });
+  const facts = [
+    [t(printer.print === null ? 'ejection.status.last' : 'ejection.status.print'), formatPrint(translator, print)],
+    [t('ejection.status.cycles'), share(cycles, maxCycles)],
+    [t('ejection.status.plates'), stackSize === null ? null : share(platesLeft, stackSize)],
+  ].filter(([, value]) => value !== null);
+  return (
+    <section className="page-part" aria-labelledby={titleId}>
+      <header>
+        <h2 id={titleId}>{t('ejection.title')}</h2>
+        <Allowed needs="printer.edit">
+          <button type="button" className="button" onClick={() => openDialog({ form: 'printer.ejection', id })}>
+            <Pencil aria-hidden size={15} />
+            {t('components.edit')}
+          </button>
+        </Allowed>
+      </header>
+      <dl className="printer-facts">
+        {facts.map(([name, value]) => (
+          <div key={name}>
+            <dt>{name}</dt>
+            <dd>{value}</dd>
+          </div>
+        ))}
+      </dl>
+      {(stackSize !== null || cycles > 0) && (
+        <Allowed needs="printer.refill">
+          <div className="card-actions">
+            <button
+              type="button"
+              className="button"
+              onClick={() =>
+                stackSize === null
+                  ? runCommand({ type: 'printer.refill', id }, `printer:${id}`)
+                  : openDialog({ form: 'printer.refill', id })
+              }
+            >
+              {t(stackSize === null ? 'ejection.refill.restart' : 'ejection.refill.action')}
+            </button>
+          </div>
+        </Allowed>
+      )}
+    </section>
+  );
+}
+
+/** Null if there is nothing to add to the print's outcome. */
+function formatPrint({ t }: Translator, print: Print | undefined): string | null {
+  const { obstacle, cleared } = print?.attempt?.ejection ?? {};
+  if (obstacle) return t('ejection.status.stays', { reason: t(`ejection.obstacles.${obstacle}`) });
+  if (obstacle === null && print?.outcome === 'running') return t('ejection.status.clears');
+  return cleared && print?.outcome === 'done' ? t('ejection.status.cleared') : null;
+}

@@ -1,0 +1,36 @@
+import { expect, it } from 'vitest';
+import { fileJob } from '../domain/testing/connected.ts';
+import { automaticShop, dispatch, endAs } from '../domain/testing/dispatch.ts';
+import type { ShopFixture } from '../domain/testing/shop-fixture.ts';
+import { ENGLISH } from '../i18n/translator.ts';
+import { formatItem } from './messages.ts';
+import { printerItems } from './printers.ts';
+
+function today(shop: ShopFixture): string[] {
+  return printerItems(shop, new Map(), null, shop.now).map((item) => {
+    const { title, detail } = formatItem(ENGLISH, item);
+    return `${item.severity}: ${title} (${detail})`;
+  });
+}
+
+const print = (shop: ShopFixture) => endAs(shop.do(dispatch(shop, 'A')), 'done');
+const selfClearing = (fields: object) =>
+  automaticShop('P1').do(fileJob('A', { copies: 8 }), {
+    type: 'printer.edit',
+    ...{ id: 'P1', selfClearing: true, ejectSnippet: 'M400' },
+    ...fields,
+  });
+
+it('asks for no plate that has cleared itself, and says when the limit is reached', () => {
+  const shop = selfClearing({ maxCycles: 1 });
+  expect(today(print(shop))).toEqual([]);
+  expect(today(print(shop))).toEqual(['task: Plate to clear (Limit of prints in a row reached)']);
+});
+
+it('warns of a low stack, and asks for plates once it is empty', () => {
+  const shop = selfClearing({ stackSize: 4 }).do({ type: 'printer.refill', id: 'P1', plates: 2 });
+  expect(today(shop)).toEqual([]);
+  expect(today(print(shop))).toEqual(['notice: Few spare plates (1 left)']);
+  expect(today(print(shop))).toEqual(['task: No spare plates ()']);
+  expect(today(print(shop))).toEqual(['task: Plate to clear (No spare plate)', 'task: No spare plates ()']);
+});
