@@ -520,6 +520,7 @@ describe('undo', () => {
       'printer.dismiss',
       'printer.importHistory',
       'printer.release',
+      'printer.refill',
       'printer.recognise',
       'job.stop',
       'job.requeue',
