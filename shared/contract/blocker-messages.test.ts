@@ -21,6 +21,7 @@ const WITH_VALUES: readonly Blocker[] = [
   { code: 'nozzle', wantsUm: 600, hasUm: [400, 250], tool: 1 },
   { code: 'plateType', wants: 'PEI', has: 'Glass' },
   { code: 'volume', axis: 'width', wantsMm: 300, hasMm: 250 },
+  { code: 'ejectHeight', wantsMm: 80.5, hasMm: 50 },
   { code: 'tag', wants: 'hardened' },
   { code: 'material', wants: 'PETG', has: 'PLA', ...IN_SLOT },
   { code: 'colour', wants: 'Red', has: 'Blue' },

@@ -14,6 +14,14 @@ describe('printer CSV import', () => {
     ]);
   });
 
+  it('reads ejection G-code of several lines, and names a row with an unknown placeholder', () => {
+    const csv = (line: string) => `ID,Self-clearing,Ejection G-code\nP1,yes,"M400\r\n${line}"\n`;
+    expect(commands('printers', csv('G1 Z{max_layer_z}'))).toMatchObject([
+      { type: 'printer.edit', selfClearing: true, ejectSnippet: 'M400\nG1 Z{max_layer_z}' },
+    ]);
+    expect(JSON.stringify(errors('printers', csv('G1 Z{layer_z}')))).toContain('placeholder');
+  });
+
   it('accepts Name as the id and comma-separated known materials', () => {
     expect(commands('printers', 'Name,Maker,Model,Materials\nMini 1,Prusa,Mini,"pla, PETG"\n')).toMatchObject(
       [{ type: 'printer.create', id: 'Mini 1', materials: ['PLA', 'PETG'] }],

@@ -1,16 +1,16 @@
 /** Initial values of the entity forms: those of a record, or of a new one if it is null. */
 import { editableFilamentFields, type Filament } from '../../../../shared/domain/filaments/schema.ts';
 import { type Job, jobFields } from '../../../../shared/domain/jobs/schema.ts';
-import { type Printer, printerFields } from '../../../../shared/domain/printers/schema.ts';
+import type { Printer } from '../../../../shared/domain/printers/schema.ts';
 import type { Spool } from '../../../../shared/domain/spools/schema.ts';
 import { formValues } from '../entity-form.ts';
-import { spoolFormFields } from './entity-schemas.ts';
+import { printerFormFields, spoolFormFields } from './entity-schemas.ts';
 import { materialValues } from './material-list.ts';
 import type { DecimalSeparator } from '../parse-input.ts';
 import { alternateValues } from './job-files.ts';
 
 export const printerDefaults = (decimal: DecimalSeparator, printer: Printer | null) =>
-  formValues(printerFields, decimal, printer);
+  formValues(printerFormFields, decimal, printer);
 
 export const filamentDefaults = (decimal: DecimalSeparator, filament: Filament | null) =>
   formValues(editableFilamentFields, decimal, filament);

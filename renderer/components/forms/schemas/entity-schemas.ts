@@ -4,7 +4,8 @@
  */
 import { z } from 'zod';
 import { Commands } from '../../../../shared/domain/commands.ts';
-import { omitFields } from '../../../../shared/domain/fields.ts';
+import { printerEjectionFields } from '../../../../shared/domain/ejection/schema.ts';
+import { fieldNames, omitFields } from '../../../../shared/domain/fields.ts';
 import { editableFilamentFields, filamentFields } from '../../../../shared/domain/filaments/schema.ts';
 import { printerFields } from '../../../../shared/domain/printers/schema.ts';
 import { editableSpoolFields } from '../../../../shared/domain/spools/schema.ts';
@@ -15,8 +16,11 @@ import { amount, type DecimalSeparator, grams, optionalId, WHOLE } from '../pars
 const spool = Commands['spool.create'].shape;
 const text = z.string();
 
+/** Plate clearing has a dialog of its own. */
+export const printerFormFields = omitFields(printerFields, ...fieldNames(printerEjectionFields));
+
 export function printerSchemas(decimal: DecimalSeparator) {
-  const printerEdit = formSchema(printerFields, decimal);
+  const printerEdit = formSchema(printerFormFields, decimal);
   return { printerEdit, printerCreate: printerEdit.extend({ id: optionalId }) };
 }
 
