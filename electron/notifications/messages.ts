@@ -58,7 +58,9 @@ export function toMessage(event: Event, shop: string, language: Language): Messa
     ?.map((question) => translator.t(`history.questions.${question}`))
     .join(' ');
   const muted = data.muted && translator.t('channels.messages.muted');
-  const plate = data.obstacle && translator.t('ejection.notClear', { reason: translator.t(`ejection.obstacles.${data.obstacle}`) });
+  const plate =
+    data.obstacle &&
+    translator.t('ejection.notClear', { reason: translator.t(`ejection.obstacles.${data.obstacle}`) });
   const text = [describe(translator, event), plate, detail, others ?? file, questions, more, muted]
     .filter(Boolean)
     .join('\n');

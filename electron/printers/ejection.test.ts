@@ -97,7 +97,11 @@ describe('a print of 100 s with a snippet', () => {
     if (!hasLiveAttempt(print)) throw new Error('not printing');
     const gcode = Buffer.from('G28\n; end\n');
     const openGcode = () => Promise.resolve({ sizeBytes: gcode.length, stream: Readable.from([gcode]) });
-    const { sizeBytes, open } = await uploadSource({ ...MEMORY_LIBRARY, openGcode }, fileRecord('part'), print);
+    const { sizeBytes, open } = await uploadSource(
+      { ...MEMORY_LIBRARY, openGcode },
+      fileRecord('part'),
+      print,
+    );
     const sent = await text(await open());
     expect(sent).toBe(`G28\n\n; Ejection, added by PrintRaft\n${SNIPPET}\n; end\n`);
     expect(sizeBytes).toBe(Buffer.byteLength(sent));

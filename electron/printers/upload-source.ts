@@ -18,7 +18,11 @@ export async function uploadSource(
   const format = attempt.fileName.endsWith('.gcode') ? 'gcode' : file.format;
   const [text, plate] = [attempt.ejection?.addedText ?? '', plateIndex ?? 1];
   if (text === '' && format === file.format)
-    return { format, sizeBytes: file.sizeBytes, open: async () => (await library.openContent(file.id)).stream };
+    return {
+      format,
+      sizeBytes: file.sizeBytes,
+      open: async () => (await library.openContent(file.id)).stream,
+    };
   if (format === '3mf') {
     const open = () => library.openPackage(file.id, plate, text);
     // Printers want the size first, and only compressing tells it.
@@ -35,7 +39,9 @@ export async function uploadSource(
   const at = await endOfCommands(stream, false);
   const open = async () => {
     const original = await unpack();
-    return Readable.from(withText(original, at, text), { objectMode: false }).on('close', () => original.destroy());
+    return Readable.from(withText(original, at, text), { objectMode: false }).on('close', () =>
+      original.destroy(),
+    );
   };
   return { format, sizeBytes: sizeBytes + Buffer.byteLength(text), open };
 }

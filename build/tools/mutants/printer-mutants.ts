@@ -35,7 +35,8 @@ export const PRINTER_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
     ...SHORT_RUN,
     file: '../shared/domain/prints/attempts.ts',
     find: "    const outcome =\n      ending.outcome === 'failed' &&",
-    replace: "    const outcome = print.attempt.ejection?.source ? 'done' :\n      ending.outcome === 'failed' &&",
+    replace:
+      "    const outcome = print.attempt.ejection?.source ? 'done' :\n      ending.outcome === 'failed' &&",
   },
   {
     name: 'stack-not-counted',

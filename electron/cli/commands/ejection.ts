@@ -14,7 +14,14 @@ async function readSnippet(path: string): Promise<string> {
   return text(chunks).finally(close);
 }
 
-function describe({ name, selfClearing, cycles, maxCycles, stackSize, platesLeft }: z.output<typeof Printer>): string {
+function describe({
+  name,
+  selfClearing,
+  cycles,
+  maxCycles,
+  stackSize,
+  platesLeft,
+}: z.output<typeof Printer>): string {
   if (!selfClearing) return `${name} does not clear its own plate.`;
   const stack = stackSize === null ? '' : `, ${platesLeft} of ${stackSize} spare plates`;
   return `${name} clears its own plate: ${cycles} of ${maxCycles} prints in a row${stack}.`;

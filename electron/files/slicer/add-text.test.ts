@@ -77,7 +77,9 @@ describe('text that is added to a 3MF', () => {
       const [before = '', after = ''] = gcode.split(added);
       expect([/^; EXECUTABLE_BLOCK_END/m.test(before), /^[GMT]\d/m.test(after)]).toEqual([false, false]);
       if (names.includes(`${name}.md5`))
-        expect(entry(copy, `${name}.md5`)).toBe(createHash('md5').update(gcode, 'latin1').digest('hex').toUpperCase());
+        expect(entry(copy, `${name}.md5`)).toBe(
+          createHash('md5').update(gcode, 'latin1').digest('hex').toUpperCase(),
+        );
       expect(bytes.equals(await buffer(await openPackageWithText(path, index, TEXT)))).toBe(true);
     },
   );

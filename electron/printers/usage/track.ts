@@ -42,10 +42,15 @@ export type Sample = Readonly<{
 export const shareOf = (mark: Mark | null): number => mark?.fileShare ?? mark?.progress ?? 0;
 
 /** Printers reset the position when a print is stopped. */
-function markOf({ report, ending, addedBytes = 0 }: Pick<Sample, 'report' | 'ending' | 'addedBytes'>): Mark | null {
+function markOf({
+  report,
+  ending,
+  addedBytes = 0,
+}: Pick<Sample, 'report' | 'ending' | 'addedBytes'>): Mark | null {
   if (ending === 'done') return FINISH;
   const { filePosition, layer, progress } = report;
-  const fileShare = filePosition && Math.min(1, filePosition.byte / Math.max(1, filePosition.sizeBytes - addedBytes));
+  const fileShare =
+    filePosition && Math.min(1, filePosition.byte / Math.max(1, filePosition.sizeBytes - addedBytes));
   if (ending !== null)
     return fileShare || progress ? { fileShare: fileShare || null, layer, progress } : null;
   return (fileShare ?? progress) === null ? null : { fileShare, layer, progress };

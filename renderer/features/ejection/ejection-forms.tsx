@@ -19,7 +19,13 @@ export function EjectionSettings({ printer }: PrinterProps) {
   const { decimal } = useSchemas();
   const { id } = printer;
   const limit = (name: 'maxEjectHeightMm' | 'maxCycles' | 'stackSize', placeholder?: string) => (
-    <TextField name={name} label={t(`ejection.settings.${name}`)} placeholder={placeholder} width={2} numeric />
+    <TextField
+      name={name}
+      label={t(`ejection.settings.${name}`)}
+      placeholder={placeholder}
+      width={2}
+      numeric
+    />
   );
   return (
     <CommandForm

@@ -15,11 +15,17 @@ export function EjectionStatus({ printer }: Readonly<{ printer: Printer }>) {
   const runCommand = useRunCommand();
   const titleId = useId();
   const { id, cycles, maxCycles, platesLeft, stackSize } = printer;
-  const print = useReplica(({ tables }) => tables.prints.get(printer.print ?? printer.connection?.lastPrint ?? ''));
+  const print = useReplica(({ tables }) =>
+    tables.prints.get(printer.print ?? printer.connection?.lastPrint ?? ''),
+  );
   if (!printer.selfClearing || printer.retired) return null;
-  const share = (part: number, whole: number) => t('ejection.status.of', { part: number(part), whole: number(whole) });
+  const share = (part: number, whole: number) =>
+    t('ejection.status.of', { part: number(part), whole: number(whole) });
   const facts = [
-    [t(printer.print === null ? 'ejection.status.last' : 'ejection.status.print'), formatPrint(translator, print)],
+    [
+      t(printer.print === null ? 'ejection.status.last' : 'ejection.status.print'),
+      formatPrint(translator, print),
+    ],
     [t('ejection.status.cycles'), share(cycles, maxCycles)],
     [t('ejection.status.plates'), stackSize === null ? null : share(platesLeft, stackSize)],
   ].filter(([, value]) => value !== null);
@@ -28,7 +34,11 @@ export function EjectionStatus({ printer }: Readonly<{ printer: Printer }>) {
       <header>
         <h2 id={titleId}>{t('ejection.title')}</h2>
         <Allowed needs="printer.edit">
-          <button type="button" className="button" onClick={() => openDialog({ form: 'printer.ejection', id })}>
+          <button
+            type="button"
+            className="button"
+            onClick={() => openDialog({ form: 'printer.ejection', id })}
+          >
             <Pencil aria-hidden size={15} />
             {t('components.edit')}
           </button>

@@ -1,4 +1,15 @@
-import { BrushCleaning, Check, CircleDot, History, Plug, Power, RefreshCcw, Wrench, Zap, ZapOff } from 'lucide-react';
+import {
+  BrushCleaning,
+  Check,
+  CircleDot,
+  History,
+  Plug,
+  Power,
+  RefreshCcw,
+  Wrench,
+  Zap,
+  ZapOff,
+} from 'lucide-react';
 import type { Printer } from '../../../shared/domain/model.ts';
 import { DRIVER_KINDS, MANIFESTS } from '../../../shared/drivers/manifests.ts';
 import { ActionMenu } from '../../components/action-menu.tsx';

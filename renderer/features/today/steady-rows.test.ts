@@ -11,7 +11,8 @@ const plate = (id: string): AttentionItem => ({
     after: null,
     unconfirmed: null,
     stopped: null,
-    obstacle: null, spoolFirst: false,
+    obstacle: null,
+    spoolFirst: false,
     next: null,
   },
 });

@@ -186,7 +186,8 @@ type OnboardingForm = 'shop.enter';
 /** They contain a key, so they have no draft. */
 type ConnectionForm = 'printer.connect' | 'printer.plug';
 /** They need a plate or a connected printer. The tests of the tasks restore one of them. */
-type TaskForm = 'print.fail' | `printer.${'clear' | 'release' | 'linkSpool' | 'loadSpools' | 'ejection' | 'refill'}`;
+type TaskForm =
+  'print.fail' | `printer.${'clear' | 'release' | 'linkSpool' | 'loadSpools' | 'ejection' | 'refill'}`;
 
 /** The type requires an entry for every form with fields. */
 const FORMS: {

@@ -3,7 +3,12 @@ import { can, usesV1 } from '../access/permissions.ts';
 import { isAutomatic, unconfirmedReason } from '../dispatch/rules.ts';
 import { ById, command, edit, forbidden, notFound, refuse } from '../handler.ts';
 import type { Print, Printer } from '../model.ts';
-import { type ConnectedPrinter, editConnection, hasPrinterControl, occupyPlate } from '../printers/connected.ts';
+import {
+  type ConnectedPrinter,
+  editConnection,
+  hasPrinterControl,
+  occupyPlate,
+} from '../printers/connected.ts';
 import type { AttemptedPrint } from '../prints/schema.ts';
 import { Count } from '../quantities.ts';
 import type { CommandResult, Meta } from '../results.ts';

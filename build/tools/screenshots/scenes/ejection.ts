@@ -13,7 +13,12 @@ export const SELF_CLEARING: readonly CommandInput[] = [
 const stage = 'connected';
 
 export const EJECTION_FORMS = {
-  'printer.ejection': { name: 'ejection-settings', stage, screen: 'printers', act: menu(id, 'Plate clearing') },
+  'printer.ejection': {
+    name: 'ejection-settings',
+    stage,
+    screen: 'printers',
+    act: menu(id, 'Plate clearing'),
+  },
   'printer.refill': {
     name: 'ejection-refill',
     stage,

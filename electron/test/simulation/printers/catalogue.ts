@@ -164,8 +164,12 @@ const SNIPPET = new RegExp(`\\n(?:;.*\\n)+${EJECT} LIFT=.*\\n`);
 
 /** Which plate a printer prints, judging by the bytes that it has, apart from a snippet. Undefined if they are damaged. */
 export function orderIn(content: Buffer | null, plateIndex: number) {
-  const gcode = Buffer.from((content && unpackGcode(content, plateIndex))?.toString().replace(SNIPPET, '') ?? '');
-  return ORDERS.find((order) => order.plateIndex === plateIndex && order.design.plates[plateIndex - 1]?.gcode.equals(gcode));
+  const gcode = Buffer.from(
+    (content && unpackGcode(content, plateIndex))?.toString().replace(SNIPPET, '') ?? '',
+  );
+  return ORDERS.find(
+    (order) => order.plateIndex === plateIndex && order.design.plates[plateIndex - 1]?.gcode.equals(gcode),
+  );
 }
 
 const FILES = new Map(DESIGNS.map((one) => [fileId(one.name), one]));
@@ -194,7 +198,9 @@ export const LIBRARY: PrintableFiles = {
   usageProfile: (id, plateIndex) => Promise.resolve(FILES.get(id)?.plates[plateIndex - 1]?.profile ?? null),
   async inspect(_name, source, plateIndex) {
     const bytes = await buffer(source);
-    const found = [...DESIGNS, ...OUTSIDE_DESIGNS].find(({ content }) => content.equals(bytes)) ?? orderIn(bytes, plateIndex ?? 1)?.design;
+    const found =
+      [...DESIGNS, ...OUTSIDE_DESIGNS].find(({ content }) => content.equals(bytes)) ??
+      orderIn(bytes, plateIndex ?? 1)?.design;
     if (found === undefined) throw new LibraryError('unsupportedFile');
     const { name, metadata, plates } = found;
     const { plate = null, profile = null } = plates[plates.length === 1 ? 0 : (plateIndex ?? 0) - 1] ?? {};

@@ -16,16 +16,17 @@ type Machine = {
 const MAX_HEIGHT_MM = 50;
 const MAX_CYCLES = 3;
 const CLEARANCE_MM = 5;
-/** It is long enough to spoil a booking that takes it for part of the file. */
-const SNIPPET = `; ${'-'.repeat(1_500)}\n${EJECT} LIFT={max_layer_z + ${CLEARANCE_MM}}`;
+const SNIPPET = `${EJECT} LIFT={max_layer_z + ${CLEARANCE_MM}}`;
+/** For printers that report a position in the file. It would spoil a booking that took it for part of the print. */
+const LONG_SNIPPET = `; ${'-'.repeat(1_500)}\n${SNIPPET}`;
 
 /** What the printers that have opted in are set to. `twin-1` is started by hand. The others ignore `EJECT`. */
 const SETTINGS: Readonly<Record<string, Readonly<{ ejectSnippet?: string; stackSize?: number }>>> = {
-  tools: { ejectSnippet: SNIPPET },
-  'octo-1': { ejectSnippet: SNIPPET },
+  tools: { ejectSnippet: LONG_SNIPPET },
+  'octo-1': { ejectSnippet: LONG_SNIPPET },
   'prusa-0': { stackSize: 3 },
   'octo-0': {},
-  'twin-1': { ejectSnippet: SNIPPET },
+  'twin-1': { ejectSnippet: LONG_SNIPPET },
   'bambu-0': { ejectSnippet: SNIPPET, stackSize: 4 },
 };
 
@@ -56,7 +57,12 @@ export class Ejector {
 
   constructor(machine: Machine) {
     const own = SETTINGS[machine.id];
-    this.settings = own && { ...own, selfClearing: true, maxEjectHeightMm: MAX_HEIGHT_MM, maxCycles: MAX_CYCLES };
+    this.settings = own && {
+      ...own,
+      selfClearing: true,
+      maxEjectHeightMm: MAX_HEIGHT_MM,
+      maxCycles: MAX_CYCLES,
+    };
     this.#machine = machine;
     this.#stack = own?.stackSize === undefined ? Infinity : 0;
     const { printer } = machine;
@@ -92,7 +98,10 @@ export class Ejector {
     const wrong = (what: string) => () => `${what}: ${run.file.name} was started on ${id}`;
     const { heightMm, ejections, liftMm } = interpret(run);
     ensure(ejections <= 1, wrong('ejects twice'));
-    ensure(liftMm === null || (this.settings !== undefined && liftMm === heightMm + CLEARANCE_MM), wrong('wrong snippet'));
+    ensure(
+      liftMm === null || (this.settings !== undefined && liftMm === heightMm + CLEARANCE_MM),
+      wrong('wrong snippet'),
+    );
     ensure(ejections === 0 || !this.settings || heightMm <= MAX_HEIGHT_MM, wrong('too tall to eject'));
     const unattended = printer.history.filter(
       (one) => one !== run && !panelRuns.has(one.id) && (one.endedAt ?? Infinity) > vouchedAt,
@@ -102,7 +111,11 @@ export class Ejector {
     ensure(last.state === 'done', wrong(`no person after a print that was ${last.state}`));
     ensure(last.skipped.size === 0 || !isShown(last), wrong('no person after a skipped object'));
     ensure(lapsedAt <= (last.endedAt ?? 0), wrong('no person after an unseen ending'));
-    ensure(unattended.filter(({ startedAt }) => startedAt > Math.max(vouchedAt, this.#refilledAt)).length <= MAX_CYCLES, wrong('too many cycles'));
+    ensure(
+      unattended.filter(({ startedAt }) => startedAt > Math.max(vouchedAt, this.#refilledAt)).length <=
+        MAX_CYCLES,
+      wrong('too many cycles'),
+    );
     return [interpret(last).liftMm === null ? 'start after a marked file' : 'start after a snippet'];
   }
 }

@@ -370,7 +370,8 @@ export class PrinterHost {
       try {
         for (const wrong of checker.judge(printer.run, id, intent)) count(`unknowable: ${wrong}`);
         const isShown = (run: Run) => evidenceOf(machine).hiddenChange(run) === undefined;
-        for (const event of machine.ejector.judge(printer.run, intent.isAutomatic, checker.lapsedAt, isShown)) count(event);
+        for (const event of machine.ejector.judge(printer.run, intent.isAutomatic, checker.lapsedAt, isShown))
+          count(event);
       } catch (cause) {
         onViolation(cause);
       }
