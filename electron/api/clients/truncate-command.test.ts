@@ -20,7 +20,9 @@ function listsIn(
   if (typeof schema !== 'object' || schema === null) return [];
   const { type, maxItems = Infinity } = schema as { type?: unknown; maxItems?: number };
   const nested = Object.entries(schema).flatMap(([key, part]) =>
-    listsIn(part, key === 'properties' || key === 'items' ? depth + 1 : depth, inList || key === 'items'),
+    key === 'properties'
+      ? Object.values(part as object).flatMap((field) => listsIn(field, depth + 1, inList))
+      : listsIn(part, key === 'items' ? depth + 1 : depth, inList || key === 'items'),
   );
   return type === 'array' ? [{ most: maxItems, depth, inList }, ...nested] : nested;
 }

@@ -10,7 +10,7 @@ beforeEach(async () => {
 });
 
 const post = (fields: object) =>
-  write(served, 'POST', '/api/v2/orders', {
+  write(served, 'POST', '/orders', {
     customer: 'Ada',
     lines: [{ sku: 'BOX', quantity: 2 }],
     ...fields,

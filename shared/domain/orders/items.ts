@@ -42,7 +42,7 @@ export function balanceItem(draft: Draft, order: Order, given: OrderItem, meta: 
   return { ...item, coming: comingParts(draft, liveJobs(draft, item.jobs)) };
 }
 
-export type SupplyOptions = Readonly<{
+type SupplyOptions = Readonly<{
   /** Parts to leave missing, because a person has cancelled them. */
   except?: number;
   /** The jobs are those of the order's sender, who needs approval. */
