@@ -3,7 +3,6 @@ import { type ComponentType, memo, type ReactNode, type Ref } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { waitingCopies } from '../../../shared/domain/jobs/schema.ts';
 import type { Job } from '../../../shared/domain/model.ts';
-import { joinFacts } from '../../../shared/i18n/bidi.ts';
 import { MiddleCut } from '../../components/middle-cut.tsx';
 import { InlineNotice } from '../../components/inline-notice.tsx';
 import { SavingIndicator } from '../../components/saving-indicator.tsx';
@@ -17,7 +16,7 @@ import { useLivePrinter } from '../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { Thumbnail } from '../files/thumbnail.tsx';
-import { hasOwner, JobOwner } from '../orders/job-owner.tsx';
+import { formatOwner } from '../orders/job-owner.tsx';
 import { reportedProgressOf } from '../printers/progress-selectors.ts';
 import { useSubmitter } from './approval.tsx';
 import { JobActions } from './job-actions.tsx';
@@ -149,14 +148,13 @@ function Byline({ job }: JobProps) {
   const translator = useTranslator();
   const name = useSubmitter(job);
   const submitter = job.approval !== null && name && translator.t('account.approval.submittedBy', { name });
-  const texts = [submitter, job.note].filter(Boolean);
+  const texts = [formatOwner(translator, job), submitter, job.note].filter(Boolean);
   return (
-    <p className="job-detail job-byline" title={joinFacts(job.customer, ...texts)}>
+    <p className="job-detail job-byline" title={texts.join(' · ')}>
       <SavingIndicator subject="job" id={job.id} />
       {job.priority !== 0 && isOpen(job.status) && (
         <span data-raised={job.priority > 0}>{formatPriority(translator, job.priority)}</span>
       )}
-      {hasOwner(job) && <JobOwner job={job} />}
       {texts.map((text, n) => (
         <span key={n}>{text}</span>
       ))}

@@ -1,14 +1,27 @@
+/** Who a job prints for: an order, the stock, or just a customer. */
 import type { Job } from '../../../shared/domain/model.ts';
 import { joinFacts } from '../../../shared/i18n/bidi.ts';
+import type { Translator } from '../../../shared/i18n/translator.ts';
+import { Fact } from '../../components/fact.tsx';
 import { routeHref } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 
-/** Who a job prints for: its order as a link, the stock, or else its customer. */
-export function JobOwner({ job: { order, part, customer } }: Readonly<{ job: Job }>) {
-  const { t } = useTranslator();
-  if (order !== null) return <a href={routeHref('orders', order)}>{joinFacts(customer, order)}</a>;
-  return <span>{part === null ? customer : t('orderScreens.forStock')}</span>;
+/** Empty if it is for nobody in particular. */
+export function formatOwner({ t }: Translator, { order, part, customer }: Job): string {
+  if (order !== null) return joinFacts(customer, order);
+  return part === null ? customer : t('orderScreens.forStock');
 }
 
-export const hasOwner = ({ order, part, customer }: Job) =>
-  order !== null || part !== null || customer !== '';
+/** An entry of a job's page, which links to its order. */
+export function OwnerFact({ job }: Readonly<{ job: Job }>) {
+  const translator = useTranslator();
+  const { t } = translator;
+  const owner = formatOwner(translator, job);
+  return job.order === null ? (
+    <Fact name={t('jobs.columns.customer')}>{owner}</Fact>
+  ) : (
+    <Fact name={t('orderScreens.columns.order')}>
+      <a href={routeHref('orders', job.order)}>{owner}</a>
+    </Fact>
+  );
+}

@@ -3,6 +3,7 @@ import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
 import { samplePath } from '../../../electron/files/slicer/testing/files.ts';
 import { seedAsOwner } from '../../../electron/test/support/owner.ts';
+import type { CommandInput } from '../../../shared/domain/commands.ts';
 import { dropFiles } from '../support/drop-files.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
 import { hasFocus, tabTo } from '../support/keyboard.ts';
@@ -17,14 +18,17 @@ import {
 
 const fixture = setupE2e(
   [
-    { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S' },
-    {
-      type: 'spool.create',
-      id: 'S-1',
-      totalMg: 1_000_000,
-      remainingMg: 1_000_000,
-      filament: { product: { maker: 'Prusament', material: 'PETG', colour: 'Orange' } },
-    },
+    // A printer and a spool for each material, both named after it.
+    ...['PETG', 'PLA'].flatMap((id): CommandInput[] => [
+      { type: 'printer.create', id, maker: 'Prusa', model: 'MK4S' },
+      {
+        type: 'spool.create',
+        id,
+        totalMg: 1_000_000,
+        remainingMg: 1_000_000,
+        filament: { product: { material: id, colour: 'Orange' } },
+      },
+    ]),
     { type: 'job.create', id: 'Old', file: 'a.gcode', material: 'PLA', weightMg: 1_000, customer: 'Zed Ltd' },
   ],
   { workstations: 1 },
@@ -79,10 +83,12 @@ it('takes three files in one form, and delivers the order by keyboard', async ()
   await sidebarEntry.waitFor();
   await seedAsOwner(
     shop.url(1),
-    ['J-0001', 'J-0002', 'J-0003'].flatMap((id) => [
-      { type: 'job.start', id, printer: 'MK4S-1', spool: 'S-1', anyway: true, cleared: true },
-      { type: 'job.finish', id },
-    ]),
+    Object.entries({ 'J-0001': 'PETG', 'J-0002': 'PLA', 'J-0003': 'PETG' }).flatMap(
+      ([id, material]): CommandInput[] => [
+        { type: 'job.start', id, printer: material, spool: material, anyway: true, cleared: true },
+        { type: 'job.finish', id },
+      ],
+    ),
   );
   await expectText(main, 'Ready', '3 of 3 parts');
 

@@ -52,7 +52,7 @@ export function sampleOrders({ bracket, clips, box, sign }: SampleFiles): Comman
         { sku: 'BOX-01', quantity: 3 },
       ],
     },
-    { type: 'job.start', id: 'J-0008', printer: 'MK4S-2', spool: 'S-0002', anyway: true },
+    { type: 'job.start', id: 'J-0008', printer: 'MK4S-2', spool: 'S-0002', anyway: true, cleared: true },
     {
       type,
       customer: 'Hofmann Switchgear',

@@ -24,7 +24,7 @@ import { useOutlook, usePlan } from '../../dispatch/plan-store.ts';
 import { PastPrint } from '../../history/past-print.tsx';
 import { PrintList } from '../../history/print-history.tsx';
 import { endedPrints } from '../../history/selectors.ts';
-import { hasOwner, JobOwner } from '../../orders/job-owner.tsx';
+import { OwnerFact } from '../../orders/job-owner.tsx';
 import { useSubmitter } from '../approval.tsx';
 import { FinishedJobActions } from '../archive/archive-section.tsx';
 import { JobActions } from '../job-actions.tsx';
@@ -132,9 +132,7 @@ function Overview({ job }: JobProps) {
           <Fact name={t('jobs.columns.time')}>
             {time === null ? t('jobs.finishAt.unknown') : printTime(time)}
           </Fact>
-          <Fact name={t(job.order === null ? 'jobs.columns.customer' : 'orderScreens.columns.order')}>
-            {hasOwner(job) ? <JobOwner job={job} /> : null}
-          </Fact>
+          <OwnerFact job={job} />
         </dl>
         {open && waitingCopies(job) > 0 && <Waits job={job} />}
         <JobFailures job={job} />
