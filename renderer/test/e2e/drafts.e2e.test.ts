@@ -247,7 +247,7 @@ const FORMS: {
     title: 'Count stock of Spacer',
     open: async (page) =>
       openByButton(await productRow(page), 'Count stock of Spacer', 'Count stock of Spacer'),
-    ...{ refused: { stock0: '-1' }, expectedError: /negative/ },
+    ...{ refused: { stock0: '-1' }, expectedError: /at least 0/ },
   },
   'files.move': {
     title: 'Move 1 file',

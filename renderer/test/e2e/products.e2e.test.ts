@@ -4,7 +4,7 @@ import { samplePath } from '../../../electron/files/slicer/testing/files.ts';
 import { fetchAsOwner } from '../../../electron/test/support/owner.ts';
 import { dropFiles } from '../support/drop-files.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
-import { hasFocus, tabTo } from '../support/keyboard.ts';
+import { hasFocus, tabTo, untilFocused } from '../support/keyboard.ts';
 import {
   dialogOf,
   expectFieldError,
@@ -38,7 +38,9 @@ it('makes a product from dropped files by keyboard, and keeps its stock when a f
     await keyboard.type(text);
     await keyboard.press('Tab');
   }
-  await tabTo(page, 'Quantity per product');
+  await untilFocused(page, 'Remove part 1');
+  await keyboard.press('Tab');
+  await keyboard.press('Tab');
   await keyboard.type('2');
   await keyboard.press('Enter');
   await expectFieldError(form, 'Material', /must not be empty/);
