@@ -6,7 +6,7 @@ import { drain } from '../domain/steps.ts';
 import { file, fileId, plate } from '../domain/testing/files.ts';
 import { printer, ShopFixture, spool } from '../domain/testing/shop-fixture.ts';
 import { ENGLISH } from '../i18n/translator.ts';
-import { forecast } from './forecast.ts';
+import { type Forecast, forecast } from './forecast.ts';
 import { DAY, HOUR } from './hours.ts';
 import { formatOrderObstacle } from './messages.ts';
 import { estimateOrder, type OrderChange } from './order-estimate.ts';
@@ -29,15 +29,16 @@ const outlook = (id: string) => orderOutlook(shop, saved(id), { ...drain(forecas
 const obstacle = (id: string) => formatOrderObstacle(ENGLISH, outlook(id).obstacle!);
 
 /** As in a window, whose tables have no indexes. */
-const tryEstimate = (command: CommandInput) =>
+const tryEstimate = (command: CommandInput, baseline?: Forecast['jobs']) =>
   drain(
-    estimateOrder({ ...input(), shop: drain(indexed(shop)) }, CommandSchema.parse(command) as OrderChange),
+    estimateOrder({ ...input(), shop: drain(indexed(shop)), baseline }, CommandSchema.parse(command) as OrderChange),
   );
 
 /** Estimates the command, then runs it and checks that the saved order shows the same. */
 function estimateAndSave(command: CommandInput) {
   const estimate = tryEstimate(command);
   if (!estimate.ok) throw new Error(estimate.refusal.code);
+  expect(tryEstimate(command, drain(forecast(input())).jobs)).toEqual(estimate);
   shop.do(command);
   const { id } = estimate.order;
   const { expectedCost, margin, fromStock } = summariseOrder(shop, saved(id));

@@ -11,7 +11,7 @@ import type { CommandResult, Refusal } from '../domain/results.ts';
 import { ShopOverlay } from '../domain/state/overlay.ts';
 import type { Id } from '../domain/text.ts';
 import { RULES_VERSION } from '../domain/versions.ts';
-import { forecast } from './forecast.ts';
+import { type Forecast, forecast } from './forecast.ts';
 import type { PlanInput } from './model.ts';
 import { causedBy, purchasesFor, shortagesWith } from './order-filament.ts';
 import { type JobOutlooks, type OrderOutlook, orderOutlook } from './order-outlook.ts';
@@ -19,9 +19,15 @@ import type { Outlook } from './outlook.ts';
 
 export type OrderChange = Extract<Command, { type: 'order.create' | 'order.edit' }>;
 
-/** `shop` must not change until the estimate is done. `principal` would save the order, with their permissions. */
 export type EstimateInput = Omit<PlanInput, 'shop'> &
-  Readonly<{ shop: State; principal?: Principal | undefined }>;
+  Readonly<{
+    /** It must not change until the estimate is done. */
+    shop: State;
+    /** Who would save the order. */
+    principal?: Principal | undefined;
+    /** The forecast for this input, if the caller has it already. */
+    baseline?: Forecast['jobs'];
+  }>;
 
 /** Another order, or a job that belongs to none, with the outlook that it would have. */
 export type Delay = Pick<Outlook, 'finishAt' | 'late' | 'lateMs'> &
@@ -133,7 +139,9 @@ function* newlyLate(
   late.delete(`order/${order.id}`);
   // This saves a forecast in a shop that is on time.
   if (late.size === 0) return [];
-  for (const delay of lateIn(yield* scenarioOf(input.shop, input))) late.delete(keyOf(delay));
+  const { shop, now, baseline } = input;
+  const before = baseline ? { shop, now, jobs: baseline } : yield* scenarioOf(shop, input);
+  for (const delay of lateIn(before)) late.delete(keyOf(delay));
   return [...late.values()].sort((a, b) => a.dueAt - b.dueAt);
 }
 

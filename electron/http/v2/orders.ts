@@ -22,6 +22,7 @@ import { sendJson } from '../responses.ts';
 import { refusalToHttpError, translatorFor } from './errors.ts';
 import { type ListQuery, readPage } from './pagination/list.ts';
 import { IdParams, problems, ReadQuery } from './schemas.ts';
+import { parseDueAt } from './writes.ts';
 
 type Input = Omit<ReturnType<typeof liveInput>, 'shop'> & Readonly<{ shop: State }>;
 
@@ -132,6 +133,7 @@ export function registerEstimates(app: ZodApp, enqueue: ListQueue): void {
       body: created.partial({ customer: true }),
       response,
     },
+    preValidation: parseDueAt,
     handler: ({ query, body: { customer = '?', ...body } }, reply) =>
       send(reply, query, { ...body, customer, type: 'order.create' }),
   });
@@ -146,6 +148,7 @@ export function registerEstimates(app: ZodApp, enqueue: ListQueue): void {
       body: COMMANDS['order.edit'].schema.omit({ id: true }),
       response,
     },
+    preValidation: parseDueAt,
     handler: ({ params, query, body }, reply) =>
       send(reply, query, { ...body, ...params, type: 'order.edit' }),
   });

@@ -94,7 +94,7 @@ const preValidation: preValidationHookHandler = (request, _reply, done) => {
 };
 
 /** Other shops give dates as text. One without a time means the end of that day in the shop's time zone. */
-const parseDueAt: preValidationHookHandler = ({ body, workstation }, _reply, done) => {
+export const parseDueAt: preValidationHookHandler = ({ body, workstation }, _reply, done) => {
   if (!isJsonObject(body) || typeof body['dueAt'] !== 'string') return done();
   const dueAt = parseZonedTime(body['dueAt'], knownZone(settingsOf(workstation.shop).timeZone), 'end');
   const message = 'must be epoch milliseconds, or a date such as 2026-05-01 or 2026-05-01T08:00:00Z';

@@ -58,7 +58,7 @@ export function storeOf<T>(compute: (input: ShopInput) => Generator<undefined, T
 
 export const agendaStore = storeOf(agenda);
 export const forecastStore = storeOf(function* (input) {
-  return { ...(yield* forecast(input)), now: input.now };
+  return { ...(yield* forecast(input)), now: input.now, input };
 });
 const planStore = storeOf(function* (input) {
   if (countAutomatic(input.shop.printers) === 0) return null;

@@ -2,11 +2,13 @@ import { useEffect, useState } from 'react';
 import { type Estimated, estimateOrder, type OrderChange } from '../../../shared/dispatch/order-estimate.ts';
 import { type CommandInput, CommandSchema } from '../../../shared/domain/commands.ts';
 import { indexed } from '../../../shared/domain/state/tables.ts';
+import { createSlicedStore } from '../../lib/sliced-store.ts';
 import { currentPrincipal } from '../../store/access/auth-store.ts';
-import { storeOf } from '../dispatch/plan-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+import { forecastStore } from '../dispatch/plan-store.ts';
 
 /** Longer than the gap between the digits of a quantity. */
-const DEBOUNCE_MS = 200;
+const DEBOUNCE_MS = 150;
 
 type Result = Readonly<{ estimated: Estimated; now: number }>;
 
@@ -15,6 +17,17 @@ function toChange(command: CommandInput | null) {
   if (command?.type !== 'order.create' && command?.type !== 'order.edit') return undefined;
   const customer = command.type === 'order.create' ? '?' : undefined;
   return CommandSchema.safeParse({ ...command, customer, note: undefined }).data;
+}
+
+/** Starts from the forecast that the screens show, which saves computing it again. */
+function* estimate(change: OrderChange): Generator<undefined, Result | null> {
+  const forecast = forecastStore.get();
+  if (forecast === null) return null;
+  const { input, jobs: baseline, now } = forecast;
+  // A file that has just been dropped is newer than the forecast, and does not affect it.
+  const shop = yield* indexed({ ...input.shop, files: useReplica.getState().tables.files });
+  const estimated = yield* estimateOrder({ ...input, shop, baseline, principal: currentPrincipal() }, change);
+  return { estimated, now };
 }
 
 /**
@@ -26,14 +39,12 @@ export function useEstimate(
 ): Readonly<{ result: Result | null; isStale: boolean }> | null {
   const key = JSON.stringify(toChange(command) ?? null);
   const [last, setLast] = useState<Readonly<{ key: string; result: Result | null }> | null>(null);
+  // The forecast is then ready by the time that the form has a line.
+  useEffect(() => forecastStore.subscribe(() => undefined), []);
   useEffect(() => {
     const change = JSON.parse(key) as OrderChange | null;
     if (change === null) return;
-    const store = storeOf(function* (input) {
-      const shop = yield* indexed(input.shop);
-      const estimated = yield* estimateOrder({ ...input, shop, principal: currentPrincipal() }, change);
-      return { estimated, now: input.now };
-    });
+    const store = createSlicedStore(() => estimate(change), forecastStore.subscribe);
     let unsubscribe: (() => void) | undefined;
     const timer = setTimeout(() => {
       unsubscribe = store.subscribe(() => setLast({ key, result: store.get() }));

@@ -50,16 +50,16 @@ export function CountStock({ product }: ProductProps) {
       edits
       schema={z.object(shape)}
       defaults={Object.fromEntries(parts.map(({ stock }, at) => [stockField(at), String(stock)]))}
-      command={(counts, changed) =>
-        asOneCommand(
-          parts.flatMap(({ id, stock }, at) => {
-            const field = stockField(at);
-            // An order may have taken parts since the form opened, so a field that is untouched says nothing.
-            if (changed(field)) return { type: 'part.count', id, stock: counts[field] ?? stock };
-            return at === 0 ? { type: 'part.edit', id } : [];
-          }),
-        )
-      }
+      command={(counts, changed) => {
+        // An order may have taken parts since the form opened, so an untouched field gives the current stock.
+        const commands = parts.map(({ id, stock }, at) => ({
+          type: 'part.count' as const,
+          id,
+          stock: (changed(stockField(at)) ? counts[stockField(at)] : undefined) ?? stock,
+        }));
+        const edited = commands.filter((_, at) => changed(stockField(at)));
+        return asOneCommand(edited.length > 0 ? edited : commands);
+      }}
     >
       {parts.map((part, at) => (
         <TextField

@@ -1,0 +1,68 @@
+/** An order's figures and estimate in the API. The rules are tested in `shared/dispatch`. */
+import { beforeEach, expect, it, onTestFinished } from 'vitest';
+import { EstimateResponse } from '../../../shared/contract/orders.ts';
+import { Order } from '../../../shared/contract/v2.ts';
+import { file, fileId } from '../../../shared/domain/testing/files.ts';
+import { printer, spool } from '../../../shared/domain/testing/shop-fixture.ts';
+import { call, serveSolo, type TestServer, write } from '../../test/support/http.ts';
+
+const HOUR = 3_600_000;
+let served: TestServer;
+beforeEach(async () => {
+  served = await serveSolo();
+  onTestFinished(() => served.http.close());
+  const pla = spool('S1', {}, { priceCents: 2_000, netMg: 1_000_000 });
+  for (const command of [{ type: 'settings.edit', staffedHours: [] }, printer('P1'), pla, file('hook')])
+    expect(await served.solo.execute(command as never)).toMatchObject({ ok: true });
+});
+
+const hooks = (quantity: number) => [{ fileId: fileId('hook'), quantity, priceCents: 500 }];
+const estimate = (path: string, body: object) => call(served, 'POST', `/api/v2${path}/estimate`, body);
+const get = async (path: string) => (await call(served, 'GET', `/api/v2${path}`)).body;
+
+it('estimates an order without saving it, and reads the same figures right after saving', async () => {
+  const before = Date.now();
+  const { expectedAt, ...estimated } = EstimateResponse.parse((await estimate('/orders', { lines: hooks(1) })).body);
+  expect(expectedAt).toBeGreaterThanOrEqual(before + HOUR);
+  expect(await get('/orders')).toMatchObject({ items: [] });
+
+  await write(served, 'POST', '/orders', { customer: 'Ada', lines: hooks(1) });
+  const figures = { late: false, wantedParts: 1, goodParts: 0, price: { cents: 500 }, margin: { cents: 300 } };
+  const order = Order.strict().parse(await get('/orders/O-0001'));
+  expect([estimated, order]).toMatchObject([figures, { ...figures, state: 'open' }]);
+  expect(order.expectedAt).toBeGreaterThanOrEqual(expectedAt ?? Infinity);
+  expect(order.expectedAt).toBeLessThanOrEqual(Date.now() + HOUR);
+  expect(await get('/orders?state=open')).toMatchObject({
+    items: [{ ...figures, expectedAt: expect.any(Number) as number }],
+  });
+});
+
+it('says why an order has no expected finish', async () => {
+  await write(served, 'POST', '/orders', { customer: 'Ada', lines: [{ sku: 'MUG', quantity: 1 }] });
+  expect(await get('/orders/O-0001')).toMatchObject({
+    expectedAt: null,
+    obstacle: { code: 'unknownSku', message: 'Unknown SKU MUG' },
+  });
+});
+
+it('estimates an edit, with a due date as text', async () => {
+  await write(served, 'POST', '/orders', { customer: 'Ada', lines: hooks(1) });
+  const { body } = await estimate('/orders/O-0001', { dueAt: '2020-01-01', lines: [{ id: 1, quantity: 12 }] });
+  expect(body).toMatchObject({
+    ...{ expectedAt: null, late: true, obstacle: { code: 'blocked', job: 'J-0001' } },
+    toBuy: [{ material: 'PLA', shortMg: 200_000 }],
+    onceSupplied: { expectedAt: expect.any(Number) as number },
+  });
+  expect(await get('/orders/O-0001')).toMatchObject({ wantedParts: 1, dueAt: null });
+});
+
+it('refuses what saving would refuse', async () => {
+  const answers = await Promise.all([
+    estimate('/orders', { lines: [] }),
+    estimate('/orders', { lines: hooks(1), address: 'Elm Street' }),
+    estimate('/orders', { lines: [{ fileId: fileId('gone'), quantity: 1 }] }),
+    estimate('/orders/O-9', {}),
+    call(served, 'GET', '/api/v2/orders/O-9'),
+  ]);
+  expect(answers.map(({ status }) => status)).toEqual([400, 400, 404, 404, 404]);
+});
