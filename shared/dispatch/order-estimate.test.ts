@@ -31,7 +31,10 @@ const obstacle = (id: string) => formatOrderObstacle(ENGLISH, outlook(id).obstac
 /** As in a window, whose tables have no indexes. */
 const tryEstimate = (command: CommandInput, baseline?: Forecast['jobs']) =>
   drain(
-    estimateOrder({ ...input(), shop: drain(indexed(shop)), baseline }, CommandSchema.parse(command) as OrderChange),
+    estimateOrder(
+      { ...input(), shop: drain(indexed(shop)), baseline },
+      CommandSchema.parse(command) as OrderChange,
+    ),
   );
 
 /** Estimates the command, then runs it and checks that the saved order shows the same. */

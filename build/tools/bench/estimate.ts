@@ -27,11 +27,22 @@ export function estimate(): Promise<Record<string, number>> {
   }
   const input = planInput(farm);
   const { jobs: baseline } = measure('Forecast when the form opens', () => forecast(input));
-  for (const [name, colour] of Object.entries({ Estimate: null, 'Estimate with filament to buy': 'Magenta' })) {
+  for (const [name, colour] of Object.entries({
+    Estimate: null,
+    'Estimate with filament to buy': 'Magenta',
+  })) {
     const lines = fileIds.map((fileId) => ({ fileId, colour, quantity: 10 }));
-    const order = CommandSchema.parse({ type: 'order.create', customer: 'Ada', dueAt: farm.now + 4 * DAY, lines });
+    const order = CommandSchema.parse({
+      type: 'order.create',
+      customer: 'Ada',
+      dueAt: farm.now + 4 * DAY,
+      lines,
+    });
     const result = measure(name, function* () {
-      return yield* estimateOrder({ ...input, shop: yield* indexed(farm.shop), baseline }, order as OrderChange);
+      return yield* estimateOrder(
+        { ...input, shop: yield* indexed(farm.shop), baseline },
+        order as OrderChange,
+      );
     });
     if (!result.ok) throw new Error(`The order was refused: ${result.refusal.code}.`);
   }

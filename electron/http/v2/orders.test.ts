@@ -22,12 +22,20 @@ const get = async (path: string) => (await call(served, 'GET', `/api/v2${path}`)
 
 it('estimates an order without saving it, and reads the same figures right after saving', async () => {
   const before = Date.now();
-  const { expectedAt, ...estimated } = EstimateResponse.parse((await estimate('/orders', { lines: hooks(1) })).body);
+  const { expectedAt, ...estimated } = EstimateResponse.parse(
+    (await estimate('/orders', { lines: hooks(1) })).body,
+  );
   expect(expectedAt).toBeGreaterThanOrEqual(before + HOUR);
   expect(await get('/orders')).toMatchObject({ items: [] });
 
   await write(served, 'POST', '/orders', { customer: 'Ada', lines: hooks(1) });
-  const figures = { late: false, wantedParts: 1, goodParts: 0, price: { cents: 500 }, margin: { cents: 300 } };
+  const figures = {
+    late: false,
+    wantedParts: 1,
+    goodParts: 0,
+    price: { cents: 500 },
+    margin: { cents: 300 },
+  };
   const order = Order.strict().parse(await get('/orders/O-0001'));
   expect([estimated, order]).toMatchObject([figures, { ...figures, state: 'open' }]);
   expect(order.expectedAt).toBeGreaterThanOrEqual(expectedAt ?? Infinity);
@@ -47,7 +55,10 @@ it('says why an order has no expected finish', async () => {
 
 it('estimates an edit, with a due date as text', async () => {
   await write(served, 'POST', '/orders', { customer: 'Ada', lines: hooks(1) });
-  const { body } = await estimate('/orders/O-0001', { dueAt: '2020-01-01', lines: [{ id: 1, quantity: 12 }] });
+  const { body } = await estimate('/orders/O-0001', {
+    dueAt: '2020-01-01',
+    lines: [{ id: 1, quantity: 12 }],
+  });
   expect(body).toMatchObject({
     ...{ expectedAt: null, late: true, obstacle: { code: 'blocked', job: 'J-0001' } },
     toBuy: [{ material: 'PLA', shortMg: 200_000 }],

@@ -11,6 +11,7 @@ import {
   expectText,
   fieldOf,
   fill,
+  openByButton,
   openByMenu,
   submit,
 } from '../support/pages.ts';
@@ -71,4 +72,13 @@ it('makes a product from dropped files by keyboard, and keeps its stock when a f
   expect(await get('parts')).toMatchObject({
     items: [{ name: 'cable-clips.gcode', stock: 5 }, { stock: 8 }],
   });
+
+  await page.evaluate(() => (location.hash = '#/orders'));
+  const order = await openByButton(page, 'New order', 'New order');
+  await fieldOf(order, 'Items').click();
+  await page.getByRole('option', { name: 'Shelf kit' }).click();
+  const estimate = order.getByRole('region', { name: 'Estimate' });
+  await expectText(estimate, 'Now', '2 parts from stock');
+  await fill(order, { Quantity: '9' });
+  await expectText(estimate, '13 parts from stock', /Filament to buy\s+[\d.]+\sg PLA/);
 });
