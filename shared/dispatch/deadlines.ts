@@ -39,6 +39,7 @@ export function measureSlack(staffed: readonly Period[], group: Group, at: numbe
   if (group.measuredAt === at) return;
   group.measuredAt = at;
   const supply = supplyOf(staffed, group, at);
+  const missed = missedOrders(staffed, group, at, supply.meanFreeAt);
   let claims: Claim[] = [];
   let [priority, totalMs, undatedMs] = [Infinity, 0, 0];
   for (const fit of group.fits.values()) {
@@ -52,13 +53,12 @@ export function measureSlack(staffed: readonly Period[], group: Group, at: numbe
       undatedMs += (waiting * fit.ms) / printers;
       continue;
     }
-    const { startBy, dueAt } = datesOf(staffed, fit, job.orderDueAt);
-    const ownMs = startBy - supply.meanFreeAt;
-    if (ownMs < 0 && !order.isMoved && !canFinish(staffed, fit.work, at)) order.missedAt = at;
-    if (order.missedAt === at) {
+    if (missed.has(order)) {
       fit.urgency = 'missed';
       continue;
     }
+    const { startBy, dueAt } = datesOf(staffed, fit, job.orderDueAt);
+    const ownMs = startBy - supply.meanFreeAt;
     const claim = {
       fit,
       ms: (waiting * (fit.ms + PAUSE_MS)) / printers,
@@ -70,6 +70,17 @@ export function measureSlack(staffed: readonly Period[], group: Group, at: numbe
     if (totalMs > claim.supplyMs) totalMs -= sacrificeLargest(claims);
   }
   shareSlack(claims, totalMs);
+}
+
+/** The orders that cannot be on time. A person's move overrules this. */
+function missedOrders(staffed: readonly Period[], group: Group, at: number, meanFreeAt: number): Set<OrderState> {
+  const missed = new Set<OrderState>();
+  for (const fit of group.fits.values()) {
+    const { job, order } = fit.work;
+    const isTight = job.orderDueAt !== null && datesOf(staffed, fit, job.orderDueAt).startBy < meanFreeAt;
+    if (isTight && !order.isMoved && !canFinish(staffed, fit.work, at)) missed.add(order);
+  }
+  return missed;
 }
 
 /** The working time that a group's printers have, per printer. */

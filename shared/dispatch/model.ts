@@ -72,8 +72,6 @@ export type OrderState = {
   isStarted: boolean;
   /** A person has moved one of its jobs ahead in the queue. */
   isMoved: boolean;
-  /** The time of the last round that found it could not be on time. */
-  missedAt: number | null;
 };
 
 export type JobState = {
@@ -247,7 +245,7 @@ export function addWork(total: Work, { ms, mg, copies }: Work, times = 1): void 
 function orderResolver(all: Iterable<Job>, queue: readonly Job[]): (job: Job) => OrderState {
   const orders = new Map<Id | Job, OrderState>();
   const orderOf = (job: Job) => {
-    const order = orders.get(job.order ?? job) ?? { isStarted: false, isMoved: false, missedAt: null };
+    const order = orders.get(job.order ?? job) ?? { isStarted: false, isMoved: false };
     orders.set(job.order ?? job, order);
     return order;
   };

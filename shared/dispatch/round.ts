@@ -208,12 +208,12 @@ export class Round {
     return this.#isPermitted(match, isReady) ? match : null;
   }
 
-  /** The hours that a self-clearing printer would stand still before people return. */
+  /** The points that a self-clearing printer loses by stopping before people return. */
   #nightLoss({ printer, fit, supplies }: Pick<Match, 'printer' | 'fit' | 'supplies'>): number {
     if (!this.#scorer.beginsNight(fit, printer)) return 0;
     const { ms, isCapped } = followingWork(printer, fit, supplies);
     // Once people have left, the order of the prints matters only if not all of them can start.
-    return this.#isStaffed || isCapped ? this.#scorer.idleBeforeOpening(fit.ms + ms) : 0;
+    return this.#isStaffed || isCapped ? this.#scorer.nightCost(printer, fit.ms + ms) : 0;
   }
 
   /**

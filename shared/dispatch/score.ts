@@ -26,7 +26,9 @@ export const POINTS = {
   /** Taken off `spoolChange` if the spool has a day's work ahead of it. */
   lastingChange: 12,
   /** Instead of `spoolChange`, before a self-clearing printer's night. Its idle hours are counted separately. */
-  nightChange: 4,
+  nightChange: 8,
+  /** Against a print that ejects its part, in staffed hours, when the printer could do those that need a person. */
+  ejectsByDay: 3,
   /** An automatic printer is free for a manual start only when it has nothing else to do. */
   manual: -1_000_000,
   stock: -2_000_000,
@@ -39,6 +41,8 @@ export const SLACK_MS = {
   dueSoon: { from: 50 * HOUR, to: 0 },
 } as const;
 
+/** A self-clearing printer that stands still could have printed, so its hours count more, and urgency has to match them. */
+const SELF_CLEARING_WEIGHT = 4;
 const MAX_WAIT_MS = 7 * DAY;
 const NEARLY_EMPTY_MG = 200_000;
 /** A print that ends later than this before closing time may not be cleared that day. */
@@ -48,8 +52,10 @@ const NIGHT_MS = 12 * HOUR;
 
 export const isNearlyEmpty = ({ leftMg }: SpoolState) => leftMg < NEARLY_EMPTY_MG;
 
+const weightOf = ({ printer }: PrinterState) => (printer.selfClearing ? SELF_CLEARING_WEIGHT : 1);
+
 /** Whether the printer would go on without a person after this print. */
-export const goesOn = ({ left }: PrinterState, { ejects }: Fit) =>
+const goesOn = ({ left }: PrinterState, { ejects }: Fit) =>
   ejects && left.cycles > 0 && left.plates > 0;
 
 /** The cost of loading a spool. It is lower the more work waits for it, per printer that has the filament. */
@@ -84,35 +90,23 @@ export class Scorer {
     if (isStock) return POINTS.stock - position * POINTS.queueOrder;
     if (job.id === printer.again) return POINTS.again;
     if (this.#hasWaited(fit, printer)) return POINTS.waited + (this.#at - waitingSince) / HOUR;
-    const points = job.priority * POINTS.priority - position * POINTS.queueOrder + this.#duePoints(fit);
+    const points = job.priority * POINTS.priority - position * POINTS.queueOrder + this.#duePoints(fit, printer);
     // A job that a person moved stays ahead of an order that has begun.
     return order.isStarted || order.isMoved ? points + POINTS.startedOrder : points;
   }
 
-  /**
-   * Counts against a print the hours that its plate would wait, and the staffed hours that shorter prints could use.
-   * A printer that clears itself only has to leave long prints to those that do not. Never positive.
-   */
+  /** Counts against a print the hours that its plate would wait, and the staffed hours that shorter prints could use. */
   timing(fit: Fit, printer: PrinterState): number {
-    const { ms, work } = fit;
     if (this.#closesAt === Infinity || this.#isForced(fit, printer)) return 0;
-    if (goesOn(printer, fit))
-      return work.fits.every(({ ejects }) => ejects)
-        ? 0
-        : (-POINTS.longByDay * Math.min(ms, NIGHT_MS)) / HOUR;
-    const staffedMs = Math.min(ms, this.#closesAt - this.#at);
-    return -this.#idleHours(ms) - (POINTS.longByDay * staffedMs) / HOUR;
+    const staffedMs = Math.min(fit.ms, this.#closesAt - this.#at);
+    const cost = goesOn(printer, fit) ? this.#ejectionCost(fit) : this.#idleHours(fit.ms);
+    return -weightOf(printer) * (cost + (POINTS.longByDay * staffedMs) / HOUR);
   }
 
-  /** How long a printer that stops after `ms` would wait for a person. */
-  #idleHours(ms: number): number {
-    const endAt = this.#at + ms + CLOSING_MS;
-    return (nextWithin(this.#staffed, endAt) - endAt) / HOUR;
-  }
-
-  /** Like the above, for a printer whose last start in staffed hours is now. */
-  idleBeforeOpening(ms: number): number {
-    return Math.max(0, nextWithin(this.#staffed, this.#closesAt) - CLOSING_MS - this.#at - ms) / HOUR;
+  /** Counts the hours that a self-clearing printer would stand still, if it stops after `ms` and the night has begun. */
+  nightCost(printer: PrinterState, ms: number): number {
+    const idleMs = nextWithin(this.#staffed, this.#closesAt) - CLOSING_MS - this.#at - ms;
+    return (weightOf(printer) * Math.max(0, idleMs)) / HOUR;
   }
 
   /** Whether this is the last print before which someone can change a self-clearing printer's spool. */
@@ -132,10 +126,22 @@ export class Scorer {
     if (job.id === printer.again) return 'again';
     if (this.#hasWaited(fit, printer)) return 'waited';
     if (job.priority > 0) return 'priority';
-    if (this.#duePoints(fit) >= POINTS.dueSoon / 2) return 'due';
+    if (this.#duePoints(fit, printer) >= POINTS.dueSoon / 2) return 'due';
     if (order.isStarted && !first.work.order.isStarted) return 'order';
     if (this.timing(fit, printer) <= this.timing(first, printer)) return null;
-    return goesOn(printer, fit) || this.#at + fit.ms > this.#closesAt ? 'overnight' : 'staffed';
+    return this.#at + fit.ms > this.#closesAt ? 'overnight' : 'staffed';
+  }
+
+  /** How long a printer that stops after `ms` would wait for a person. */
+  #idleHours(ms: number): number {
+    const endAt = this.#at + ms + CLOSING_MS;
+    return (nextWithin(this.#staffed, endAt) - endAt) / HOUR;
+  }
+
+  /** Long prints are left to any printers that can do only one a night. */
+  #ejectionCost({ ms, work }: Fit): number {
+    const neededMs = work.fits.every(({ ejects }) => ejects) ? 0 : Math.min(ms, NIGHT_MS);
+    return (this.#closesAt > this.#at ? POINTS.ejectsByDay : 0) + (POINTS.longByDay * neededMs) / HOUR;
   }
 
   #isForced(fit: Fit, printer: PrinterState): boolean {
@@ -147,15 +153,15 @@ export class Scorer {
     return !servedOldest && this.#at - work.waitingSince > MAX_WAIT_MS;
   }
 
-  #duePoints(fit: Fit): number {
+  #duePoints(fit: Fit, printer: PrinterState): number {
     if (fit.work.job.orderDueAt === null) return 0;
     measureSlack(this.#staffed, fit.group, this.#at);
     const { urgency } = fit;
     if (urgency === null) return 0;
-    if (typeof urgency === 'string' || fit.work.order.missedAt === this.#at) return POINTS.late;
+    if (typeof urgency === 'string') return POINTS.late;
     const { ownMs, sharedMs } = urgency;
     return (
-      pointsFor('urgent', ownMs) +
+      weightOf(printer) * pointsFor('urgent', ownMs) +
       pointsFor('crowded', sharedMs) +
       pointsFor('dueSoon', Math.min(ownMs, sharedMs))
     );

@@ -26,25 +26,11 @@ function dispatch(farm: Farm): void {
     farm.do({ type: 'job.dispatch', id: job, ...start });
 }
 
-/** A self-clearing printer with several slots asks for the night's spools one at a time. */
-function changeSpools(farm: Farm): void {
-  let asking = farm.idle();
-  for (let round = 1; asking.length > 0; round++) {
-    const { spoolChanges } = drain(todo(planInput(farm)));
-    const changes = spoolChanges.filter(({ printer }) => asking.some(({ id }) => id === printer));
-    for (const { printer, loads } of changes)
-      for (const { spool, slot } of loads) farm.load(spool, printer, slot);
-    asking = asking.filter(
-      ({ id, selfClearing, slots }) =>
-        selfClearing && slots > round && changes.some(({ printer }) => printer === id),
-    );
-  }
-}
-
 /** The operator makes the spool changes on the to-do list. Each plate that they then confirm is dispatched at once. */
 export const planner: Policy = {
   visit(farm) {
-    changeSpools(farm);
+    for (const { printer, loads } of drain(todo(planInput(farm))).spoolChanges)
+      for (const { spool, slot } of loads) farm.load(spool, printer, slot);
     for (const { id } of farm.idle()) {
       // One that has just cleared its own plate may have started along with another.
       if (farm.shop.printers.get(id)?.print !== null) continue;

@@ -9,7 +9,7 @@ export const dispatch: Translation<typeof english> = {
     due: 'Er ist bald fällig.',
     order: 'Er gehört zu einer begonnenen Bestellung.',
     overnight: 'Er nutzt die unbesetzten Stunden am besten.',
-    staffed: 'Er endet in der Arbeitszeit; längere Drucke folgen später.',
+    staffed: 'Er endet in der Arbeitszeit; andere Drucke folgen später.',
     colour: 'Er passt zur geladenen Farbe.',
     usesUpSpool: 'Er braucht eine fast leere Spule auf.',
     stock: 'Er füllt den Bestand auf, und kein anderer Auftrag konnte den Drucker nutzen.',

@@ -7,7 +7,7 @@ export const dispatch = {
     due: 'It is due soon.',
     order: 'It belongs to an order that has begun.',
     overnight: 'It makes the best use of the unstaffed hours.',
-    staffed: 'It ends in staffed hours, which leaves longer prints for later.',
+    staffed: 'It ends in staffed hours, which leaves other prints for later.',
     colour: 'It suits the loaded colour.',
     usesUpSpool: 'It uses up a nearly empty spool.',
     stock: 'It is for stock, and no other job could use the printer.',
