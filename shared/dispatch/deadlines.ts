@@ -73,7 +73,12 @@ export function measureSlack(staffed: readonly Period[], group: Group, at: numbe
 }
 
 /** The orders that cannot be on time. A person's move overrules this. */
-function missedOrders(staffed: readonly Period[], group: Group, at: number, meanFreeAt: number): Set<OrderState> {
+function missedOrders(
+  staffed: readonly Period[],
+  group: Group,
+  at: number,
+  meanFreeAt: number,
+): Set<OrderState> {
   const missed = new Set<OrderState>();
   for (const fit of group.fits.values()) {
     const { job, order } = fit.work;

@@ -22,9 +22,11 @@ const plan = () => drain(planDispatch(input()));
 const starts = () => plan().starts.map(({ job, decision }) => `${job} ${decision}`);
 const timeline = (printer = 'P1') => drain(forecast(input())).timelines.get(printer) ?? [];
 const late = () => drain(forecast(input())).late.map(({ job }) => job);
-const loads = () => drain(todo(input())).spoolChanges.flatMap((change) => change.loads.map((load) => load.spool));
+const loads = () =>
+  drain(todo(input())).spoolChanges.flatMap((change) => change.loads.map((load) => load.spool));
 const goTo = (day: number, hour: number) => shop.advance(time(day, hour) - shop.now);
-const confirmAt = (day: number, hour: number) => goTo(day, hour).do({ ...clearPlate(shop, 'P1'), resume: true });
+const confirmAt = (day: number, hour: number) =>
+  goTo(day, hour).do({ ...clearPlate(shop, 'P1'), resume: true });
 
 /** It takes 10 g an hour. */
 function addFile(name: string, hours: number, { material = 'PLA', heightMm = 10 } = {}) {
@@ -88,7 +90,11 @@ describe('due dates', () => {
 
     it('follows a move in the queue', () => {
       shop.advance(1_000).do({ type: 'job.cancel', id: 'Large' });
-      addJob('Moved', 4, { copies: 2, dueAt: time(0, 18) }).do({ type: 'job.move', id: 'Moved', before: 'A' });
+      addJob('Moved', 4, { copies: 2, dueAt: time(0, 18) }).do({
+        type: 'job.move',
+        id: 'Moved',
+        before: 'A',
+      });
       expect(starts()).toEqual(['Moved due']);
     });
   });
@@ -114,7 +120,10 @@ describe('orders', () => {
   });
 
   it('does not hurry the rest of an order that one part makes late', () => {
-    shop.do(order('A', lines('a', 2, 20), { dueAt: time(0, 12) }), order('B', lines('b', 3), { dueAt: time(0, 13) }));
+    shop.do(
+      order('A', lines('a', 2, 20), { dueAt: time(0, 12) }),
+      order('B', lines('b', 3), { dueAt: time(0, 13) }),
+    );
     expect(ordersOf()).toEqual(['B', 'A', 'A']);
   });
 });
@@ -158,7 +167,14 @@ describe('a self-clearing printer', () => {
   const set = (fields: object) => shop.do({ type: 'printer.edit', id: 'P1', ...fields });
   const startHours = () => timeline().map(({ startAt }) => Math.round((startAt - MONDAY) / HOUR));
   const observe = (seen: string[], ejecting: string[]) =>
-    shop.do({ type: 'printer.observe', seen, lost: [], ejecting, at: shop.now, observedBy: { workstation: 'a', uptimeMs: 0 } });
+    shop.do({
+      type: 'printer.observe',
+      seen,
+      lost: [],
+      ejecting,
+      at: shop.now,
+      observedBy: { workstation: 'a', uptimeMs: 0 },
+    });
   function begin(job: string) {
     shop.do(dispatch(shop, job));
     for (const state of ['starting', 'printing'] as const) shop.do(reportsOf(shop, 'P1').advance(state));
@@ -204,12 +220,19 @@ describe('a self-clearing printer', () => {
   });
 
   it('leaves the long print to a printer that can do only one', () => {
-    shop.do({ type: 'printer.restore', id: 'P2' }, connect('P2'), { type: 'printer.edit', id: 'P2', autoDispatch: true });
+    shop.do({ type: 'printer.restore', id: 'P2' }, connect('P2'), {
+      type: 'printer.edit',
+      id: 'P2',
+      autoDispatch: true,
+    });
     shop.do({ type: 'spool.move', id: 'S2', printer: 'P2', slot: 1 });
     confirmAt(0, 19).do(clearPlate(shop, 'P2'));
     addJob('Long', 13);
     addJob('Short', 2, { copies: 6 });
-    expect(Object.fromEntries(plan().starts.map(({ printer, job }) => [printer, job]))).toEqual({ P1: 'Short', P2: 'Long' });
+    expect(Object.fromEntries(plan().starts.map(({ printer, job }) => [printer, job]))).toEqual({
+      P1: 'Short',
+      P2: 'Long',
+    });
   });
 
   it('asks for a fuller spool of the same filament before the night', () => {
@@ -233,9 +256,9 @@ describe('a self-clearing printer', () => {
       expect([starts(), loads()]).toEqual([[], ['PETG']]);
       expect(plan().printers.get('P1')).toEqual({ code: 'spoolChange', until: time(0, 18) });
       while (shop.now < time(0, 18)) {
-shop.advance(30_000);
-observe(['P1'], []);
-}
+        shop.advance(30_000);
+        observe(['P1'], []);
+      }
       expect(plan().starts).toMatchObject([{ job: 'A' }]);
     });
 

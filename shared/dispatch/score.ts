@@ -35,7 +35,7 @@ export const POINTS = {
 } as const;
 
 /** The slack at which points begin, and at which they are given in full. */
-export const SLACK_MS = {
+const SLACK_MS = {
   urgent: { from: 8 * HOUR, to: -10 * HOUR },
   crowded: { from: 10 * HOUR, to: 0 },
   dueSoon: { from: 50 * HOUR, to: 0 },
@@ -55,8 +55,7 @@ export const isNearlyEmpty = ({ leftMg }: SpoolState) => leftMg < NEARLY_EMPTY_M
 const weightOf = ({ printer }: PrinterState) => (printer.selfClearing ? SELF_CLEARING_WEIGHT : 1);
 
 /** Whether the printer would go on without a person after this print. */
-const goesOn = ({ left }: PrinterState, { ejects }: Fit) =>
-  ejects && left.cycles > 0 && left.plates > 0;
+const goesOn = ({ left }: PrinterState, { ejects }: Fit) => ejects && left.cycles > 0 && left.plates > 0;
 
 /** The cost of loading a spool. It is lower the more work waits for it, per printer that has the filament. */
 export function changeCost({ group }: PrinterState, requirement: Requirement): number {
@@ -67,10 +66,8 @@ export function changeCost({ group }: PrinterState, requirement: Requirement): n
   return POINTS.spoolChange - POINTS.lastingChange * Math.min(1, workMs / DAY);
 }
 
-function pointsFor(kind: keyof typeof SLACK_MS, slackMs: number): number {
-  const { from, to } = SLACK_MS[kind];
-  return POINTS[kind] * Math.max(0, Math.min(1, (from - slackMs) / (from - to)));
-}
+const shareOf = ({ from, to }: Readonly<{ from: number; to: number }>, slackMs: number) =>
+  Math.max(0, Math.min(1, (from - slackMs) / (from - to)));
 
 /** Scores the prints that would start at one time, apart from their filament. */
 export class Scorer {
@@ -90,7 +87,8 @@ export class Scorer {
     if (isStock) return POINTS.stock - position * POINTS.queueOrder;
     if (job.id === printer.again) return POINTS.again;
     if (this.#hasWaited(fit, printer)) return POINTS.waited + (this.#at - waitingSince) / HOUR;
-    const points = job.priority * POINTS.priority - position * POINTS.queueOrder + this.#duePoints(fit, printer);
+    const points =
+      job.priority * POINTS.priority - position * POINTS.queueOrder + this.#duePoints(fit, printer);
     // A job that a person moved stays ahead of an order that has begun.
     return order.isStarted || order.isMoved ? points + POINTS.startedOrder : points;
   }
@@ -161,9 +159,9 @@ export class Scorer {
     if (typeof urgency === 'string') return POINTS.late;
     const { ownMs, sharedMs } = urgency;
     return (
-      weightOf(printer) * pointsFor('urgent', ownMs) +
-      pointsFor('crowded', sharedMs) +
-      pointsFor('dueSoon', Math.min(ownMs, sharedMs))
+      weightOf(printer) * POINTS.urgent * shareOf(SLACK_MS.urgent, ownMs) +
+      POINTS.crowded * shareOf(SLACK_MS.crowded, sharedMs) +
+      POINTS.dueSoon * shareOf(SLACK_MS.dueSoon, Math.min(ownMs, sharedMs))
     );
   }
 }
