@@ -64,7 +64,7 @@ export function findAlarms(shop: Shop, statuses: Statuses, items: readonly Atten
   const faulty = new Set(items.flatMap(({ kind, subject }) => (kind === 'fault' ? subject.id : [])));
   return [
     ...items.filter(isAlarm).flatMap((item) => withReportedFault(item, statuses.get(item.subject.id))),
-    ...[...heaterFaults(shop, statuses), ...unrecorded].filter(({ subject }) => !faulty.has(subject.id)),
+    ...unrecorded.filter(({ subject }) => !faulty.has(subject.id)),
   ].map((item) => {
     if (item.subject.type !== 'printer') return shopAlarm(item);
     const alarm = printerAlarm(item);
@@ -86,23 +86,6 @@ const isAlarm = ({ kind, severity }: AttentionItem) =>
 function withReportedFault(item: AttentionItem, status: PrinterStatus | undefined): AttentionItem[] {
   const fault = item.kind === 'fault' && status && status.state !== 'offline' && standingFault(status);
   return fault ? [item, { ...item, fault }] : [item];
-}
-
-/** The list leaves out a printer in maintenance, but a heater can start a fire there too. */
-function heaterFaults({ printers }: Shop, statuses: Statuses): AttentionItem[] {
-  return [...printers.values()].flatMap(({ id, name, state }): AttentionItem[] => {
-    const status = state === 'maintenance' ? statuses.get(id) : undefined;
-    const fault = status && status.state !== 'offline' && standingFault(status);
-    if (!fault || fault.kind !== 'temperature') return [];
-    return [
-      {
-        ...about('fault', 'trouble', { type: 'printer', id, name }),
-        action: 'openPrinter',
-        fault,
-        print: null,
-      },
-    ];
-  });
 }
 
 /** Without a majority, a print stays running in the records after its printer has given up. */

@@ -107,9 +107,15 @@ describe('printers', () => {
     expect(list(idleShop(), { P1: wrongKey })).toMatchObject([{ id: 'offline/P1', severity: 'trouble' }]);
   });
 
-  it('leaves a printer in maintenance alone', () => {
+  it('lists only the faults of a printer in maintenance, and only a heater as trouble', () => {
     const shop = idleShop().do({ type: 'printer.maintain', id: 'P1', on: true });
-    expect(ids(shop, { P1: { state: 'error', faults: [RUNAWAY] } })).toEqual([]);
+    expect(ids(shop, { P1: UNREACHABLE })).toEqual([]);
+    const overheated = { P1: { state: 'error', faults: [RUNAWAY] } } as const;
+    expect(list(shop, overheated)).toMatchObject([{ id: 'fault/P1', severity: 'trouble' }]);
+    const fault = { kind: 'firmware', code: '', text: 'Lost the board' } as const;
+    shop.do({ type: 'printer.fault', printer: 'P1', fault, run: null, source: 'onset' });
+    expect(list(shop)).toMatchObject([{ id: 'fault/P1', severity: 'task', action: 'release' }]);
+    expect(list(shop, overheated)).toMatchObject([{ severity: 'trouble', fault: RUNAWAY }]);
   });
 
   it('lists a failed start and an unknown outcome', () => {

@@ -21,6 +21,7 @@ import {
   about,
   type AttentionItem,
   type ItemKind,
+  type ItemOf,
   type Named,
   type PrintSummary,
   SHOP,
@@ -79,8 +80,7 @@ export function printerItems(
     const running = runningOn(shop, printer);
     // The status also changes in a read-only shop, where a new print is not recorded.
     const isPrinting = running !== null || status?.state === 'printing' || status?.state === 'paused';
-    // Whoever put the printer into maintenance knows.
-    if (printer.retired || (state === 'maintenance' && !isPrinting)) continue;
+    if (printer.retired) continue;
     const onPlate = state === 'plate' && !isPrinting ? lastPrints.get(id) : undefined;
     const facts = {
       shop,
@@ -93,6 +93,10 @@ export function printerItems(
       agenda,
       now,
     };
+    if (state === 'maintenance' && !isPrinting) {
+      items.push(...maintenanceFault(facts));
+      continue;
+    }
     const found = itemsOf(facts);
     items.push(...found);
     if (status?.state === 'offline' && status.problem && !isPrinting && !hasKind(found, 'offline'))
@@ -127,10 +131,12 @@ function itemsOf(facts: Facts): AttentionItem[] {
   return [...items, plate, next, slots, stackItem(facts)].filter((item) => item !== null);
 }
 
+const reportedFault = (status: PrinterStatus | undefined) =>
+  status?.state === 'offline' ? undefined : status && standingFault(status);
+
 /** The reported error and the hold that follows from it are one item. */
-function faultItem({ shop, printer, subject, status, running, onPlate }: Facts): AttentionItem | null {
-  const reported = status?.state === 'offline' ? undefined : status && standingFault(status);
-  const fault = printer.fault ?? reported ?? null;
+function faultItem({ shop, printer, subject, status, running, onPlate }: Facts): ItemOf<'fault'> | null {
+  const fault = printer.fault ?? reportedFault(status) ?? null;
   if (fault === null && status?.state !== 'error') return null;
   return {
     ...about('fault', 'trouble', subject),
@@ -138,6 +144,14 @@ function faultItem({ shop, printer, subject, status, running, onPlate }: Facts):
     fault,
     print: running ?? (onPlate?.outcome === 'failed' ? summarise(shop, onPlate) : null),
   };
+}
+
+/** Whoever put a printer into maintenance knows of the rest. Repairs cause faults, but a heater can start a fire. */
+function maintenanceFault(facts: Facts): AttentionItem[] {
+  const item = faultItem(facts);
+  if (item === null) return [];
+  const heater = [reportedFault(facts.status), item.fault].find((fault) => fault?.kind === 'temperature');
+  return [heater ? { ...item, fault: heater } : { ...item, severity: 'task' }];
 }
 
 function unknownItem({ shop, printer, subject, running }: Facts): AttentionItem | null {
