@@ -52,6 +52,7 @@ export class AlarmLedger {
     for (const [key, { alarm, since }] of this.#standing) {
       const due = this.#due.get(key);
       if (due !== undefined && alarm.event.id !== undefined) due.alarm = alarm;
+      else if (alarm.follows !== undefined && this.#standing.has(alarm.follows)) this.#follow(key, alarm.follows, now);
       else if (due === undefined && now - since >= Math.max(alarm.graceMs, this.#delayMs(alarm)))
         this.#due.set(key, { alarm, dueAt: now, seenAt: now, attempts: 0 });
     }
@@ -105,6 +106,12 @@ export class AlarmLedger {
   #set({ key, count, isOver }: Told, seenAt: number): void {
     this.#told.set(key, { count, isOver, seenAt, endsAfter: seenAt + LAG_MS });
     this.#due.delete(key);
+  }
+
+  /** An alarm counts as told along with its cause, so it stays quiet if it outlasts that. */
+  #follow(key: string, cause: string, now: number): void {
+    const isTold = (one: string) => this.#told.get(one)?.isOver === false;
+    if (isTold(cause) && !isTold(key)) this.sent(key, now);
   }
 
   /** How long an alarm must last, given what has been told. */

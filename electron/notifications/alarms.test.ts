@@ -265,6 +265,42 @@ it('tells of another fault of a held printer, and of the same one after its rele
   expect(texts()).toEqual([RUNAWAY_TEXT, 'P1: Firmware fault\nTimer too close', RUNAWAY_TEXT]);
 });
 
+describe('an emergency stop', () => {
+  const halted = { kind: 'firmware', code: '', text: 'Shutdown due to webhooks request' } as const;
+  const hold = {
+    ...{ type: 'printer.fault', printer: 'P1', run: null, source: 'onset' },
+    fault: { kind: 'emergencyStop', code: '', text: '' },
+  } as const;
+
+  it.each(['before', 'with', 'after'])('is one alarm if the hold comes %s the halt', async (order) => {
+    const { shop, pass, report, texts } = await setUp();
+    if (order !== 'after') shop.do(hold);
+    if (order === 'before') await pass();
+    report({ state: 'error', faults: [halted] });
+    await pass();
+    shop.do(hold);
+    await pass(3, MINUTE_MS);
+    // The firmware stays halted until it is restarted.
+    shop.do({ type: 'printer.release', id: 'P1' });
+    await pass(3, MINUTE_MS);
+    expect(texts()).toHaveLength(1);
+  });
+
+  it('is one alarm with the print that it ended, and hides no heater', async () => {
+    const { shop, pass, report, print, texts } = await setUp();
+    print();
+    shop.do(hold);
+    await pass();
+    report({ state: 'error', outcome: 'failed', faults: [halted] });
+    shop.do(reportsOf(shop, 'P1').end('failed', { fault: halted.text }));
+    await pass(10);
+    expect(texts()).toHaveLength(1);
+    report({ state: 'error', faults: [RUNAWAY] });
+    await pass();
+    expect(texts().slice(1)).toEqual([expect.stringContaining('Thermal runaway')]);
+  });
+});
+
 describe('a printer in maintenance', () => {
   const maintain = { type: 'printer.maintain', id: 'P1', on: true } as const;
 

@@ -31,6 +31,8 @@ export type Alarm = Readonly<{
   key: string;
   /** The key of another alarm that this one makes needless. */
   covers?: string;
+  /** The key of an alarm that caused this one. While that stands, it tells of both. */
+  follows?: string | undefined;
   /** A channel gets it if it has one of these. */
   types: readonly EventType[];
   /** How long it must last. */
@@ -70,8 +72,12 @@ export function findAlarms(shop: Shop, statuses: Statuses, items: readonly Atten
     const alarm = printerAlarm(item);
     if (item.kind !== 'fault' && item.kind !== 'failed') return alarm;
     const isRunning = shop.prints.get(item.print?.id ?? '')?.outcome === 'running';
+    const isStopped = shop.printers.get(item.subject.id)?.fault?.kind === 'emergencyStop';
+    // A printer reports an emergency stop as a fault of its firmware.
+    const isHalt = isStopped && item.kind === 'fault' && item.fault?.kind === 'firmware';
     return {
       ...alarm,
+      ...(isHalt && { follows: topicOfKey(alarm.key) }),
       graceMs: isRunning && isWritable ? FAILURE_GRACE_MS : 0,
       types: hasFailed.has(item.subject.id) ? [...alarm.types, 'print.failed'] : alarm.types,
     };
@@ -150,8 +156,10 @@ function printerAlarm(item: AttentionItem): Alarm {
   const topic = kind === 'runout' ? 'paused' : kind === 'failed' ? 'fault' : kind;
   const fault = 'fault' in item ? item.fault : null;
   const printer = { id: subject.id, name: subject.name };
+  // Without a cause, an emergency stop is not told once the printer's own report of it has been.
+  const name = fault?.kind === 'emergencyStop' ? '' : (cause.reason ?? (cause.detail || fault?.kind));
   return {
-    key: printerKey(subject.id, topic, cause.reason ?? (cause.detail || fault?.kind)),
+    key: printerKey(subject.id, topic, name),
     types: ['printer.attention'],
     graceMs: kind === 'offline' ? OFFLINE_GRACE_MS : 0,
     rank: fault?.kind === 'temperature' ? 0 : kind === 'fault' ? 1 : 2,
@@ -173,7 +181,7 @@ export function alarmsFor({ outbox }: Shop, channel: Channel, standing: readonly
     // printer that fails by itself again and again.
     const isShared = !isForSoftware(channel) && (fault !== undefined || job === undefined);
     failures.push({
-      ...(isShared ? { key: faultKey } : { key: `/${event.id}#`, covers: faultKey }),
+      ...(isShared ? { key: faultKey, follows: fault?.follows } : { key: `/${event.id}#`, covers: faultKey }),
       ...{ types: [event.type], graceMs: 0, rank: fault?.rank ?? 2, isTransient: true, event },
     });
   }
