@@ -4,6 +4,7 @@ import { formatAwaited, formatHealthWarning } from '../contract/health-messages.
 import { formatPrinterProblem } from '../contract/printer-messages.ts';
 import type { PrinterFault } from '../contract/printer-status.ts';
 import type { AttemptReason } from '../domain/printers/connection.ts';
+import { cutInMiddle } from '../domain/prints/names.ts';
 import type { Translator } from '../i18n/translator.ts';
 import type { AttentionItem, ItemOf, Named } from './item.ts';
 
@@ -17,22 +18,14 @@ export type ItemText = Readonly<{
   file: string;
 }>;
 
-const MAX_NAME = 36;
 const MAX_LISTED = 3;
-
-/** Slicers' file names differ at both ends. */
-function shorten(name: string): string {
-  const letters = Array.from(name.replace(/(?:\.(?:b?gcode|3mf|ufp))+$/i, ''));
-  if (letters.length <= MAX_NAME) return letters.join('');
-  return [...letters.slice(0, MAX_NAME - 11), '…', ...letters.slice(-10)].join('');
-}
 
 function formatNames({ t, andList }: Translator, names: readonly string[]): string {
   const more = names.length - MAX_LISTED;
   return andList(more > 0 ? [...names.slice(0, MAX_LISTED), t('attention.more', { count: more })] : names);
 }
 
-const namesOf = (list: readonly Named[]) => list.map(({ name }) => shorten(name));
+const namesOf = (list: readonly Named[]) => list.map(({ name }) => cutInMiddle(name));
 
 /** The printer's own words. */
 const quote = (fault: PrinterFault | null) =>
@@ -140,7 +133,7 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
           item.print && translator.isolate(item.print.customer),
           item.spoolFirst
             ? t('attention.spoolFirst')
-            : item.next && t('attention.next', { file: shorten(item.next.name) }),
+            : item.next && t('attention.next', { file: cutInMiddle(item.next.name) }),
         ]
           .filter(Boolean)
           .join(' · '),
@@ -250,7 +243,7 @@ function formatOrderItem(
 
 function formatSpoolChange(translator: Translator, item: ItemOf<'spoolChange'>): [string, string] {
   const { t, andList } = translator;
-  const [spools, file] = [andList(item.loads.map(({ name }) => name)), shorten(item.job.name)];
+  const [spools, file] = [andList(item.loads.map(({ name }) => name)), cutInMiddle(item.job.name)];
   return [
     t(`attention.titles.${item.action}`),
     spools === '' ? t('attention.next', { file }) : t('attention.spoolsFor', { spools, file }),

@@ -111,9 +111,9 @@ it('mentions the plate while a spool change comes first', () => {
   };
   expect(describePrinter('E-plate', [change])).toMatchObject({
     title: 'Spool to change',
-    detail: 'Plate to clear · Next: lid',
+    detail: 'Plate to clear · Next: lid.gcode',
   });
-  expect(describePrinter('B-free', [change]).detail).toBe('Next: lid');
+  expect(describePrinter('B-free', [change]).detail).toBe('Next: lid.gcode');
 });
 
 describe('findPrinters', () => {

@@ -1,19 +1,9 @@
 /** What this window calls printers, jobs and prints. A record that it does not have keeps its id. */
 import type { StoreApi } from 'zustand';
 import { shallow } from 'zustand/shallow';
-import { nameOfPrint } from '../../../shared/domain/prints/names.ts';
+import { cutInMiddle, nameOfPrint } from '../../../shared/domain/prints/names.ts';
 import type { Names } from '../../../shared/i18n/translator.ts';
 import { type Replica, useReplica } from './replica-store.ts';
-
-const [HEAD, TAIL] = [32, 14];
-
-/** Slicers put what tells files apart at both ends. */
-function cutInMiddle(name: string): string {
-  const letters = Array.from(name);
-  return letters.length > HEAD + TAIL + 1
-    ? letters.toSpliced(HEAD, letters.length - HEAD - TAIL, '…').join('')
-    : name;
-}
 
 export const fileOfJob = (id: string) => useReplica.getState().tables.jobs.get(id)?.file;
 

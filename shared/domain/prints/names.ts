@@ -27,3 +27,13 @@ export const printName = ({ outside }: Pick<Print, 'outside'>, job: Pick<Job, 'f
 /** Empty if neither the printer nor a recent job names it. */
 export const nameOfPrint = ({ jobs, files }: Pick<Shop, 'jobs' | 'files'>, print: Print): string =>
   printName(print, jobs.get(print.job ?? '')) || (files.get(print.fileId ?? '')?.name ?? '');
+
+const [HEAD, TAIL] = [32, 14];
+
+/** Shortens a job's or print's name for a sentence. Slicers put what tells files apart at both ends. */
+export function cutInMiddle(name: string): string {
+  const letters = Array.from(name);
+  return letters.length > HEAD + TAIL + 1
+    ? letters.toSpliced(HEAD, letters.length - HEAD - TAIL, '…').join('')
+    : name;
+}
