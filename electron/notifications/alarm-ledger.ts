@@ -52,7 +52,8 @@ export class AlarmLedger {
     for (const [key, { alarm, since }] of this.#standing) {
       const due = this.#due.get(key);
       if (due !== undefined && alarm.event.id !== undefined) due.alarm = alarm;
-      else if (alarm.follows !== undefined && this.#standing.has(alarm.follows)) this.#follow(key, alarm.follows, now);
+      else if (alarm.follows !== undefined && this.#standing.has(alarm.follows))
+        this.#follow(key, alarm.follows, now);
       else if (due === undefined && now - since >= Math.max(alarm.graceMs, this.#delayMs(alarm)))
         this.#due.set(key, { alarm, dueAt: now, seenAt: now, attempts: 0 });
     }

@@ -53,7 +53,7 @@ class NotReady extends Error {
 }
 
 /** `isQuiet` says that the file has not changed for so long that its writer has probably finished. */
-export type Candidate = Readonly<{ entry: Entry; hash: string; isQuiet: boolean }>;
+type Candidate = Readonly<{ entry: Entry; hash: string; isQuiet: boolean }>;
 
 /** Rejects with Unavailable or UnknownOutcome if the shop cannot be written to. */
 export async function importEntry(

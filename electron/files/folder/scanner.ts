@@ -61,7 +61,10 @@ export class Scanner {
     }
   }
 
-  /** @param shown what was reported before. It stands while a file is looked at again, as after a restart. */
+  /**
+   * Returns what a person should know, or null while no file that matters has been read, as after a restart.
+   * @param shown what was reported before. It stands while its file is looked at again.
+   */
   findings(shown: readonly RejectedFile[]): { skipped: number; rejected: RejectedFile[] } | null {
     const files = [...this.#files.values()];
     const { seenFiles } = this.#ports.shop();

@@ -1,11 +1,13 @@
 import { execFileSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { appendFile, mkdir, readdir, readFile, rename, rm, stat, symlink, utimes } from 'node:fs/promises';
 import { describe, expect, it } from 'vitest';
+import { folderItems } from '../../../shared/attention/folder.ts';
 import { RECENT_JOBS } from '../../../shared/domain/state/archive-append.ts';
 import { job } from '../../../shared/domain/testing/shop-fixture.ts';
 import { LibraryError } from '../../api/library-interface.ts';
 import { Unavailable, UnknownOutcome } from '../../api/workstation-interface.ts';
+import { createSolo } from '../../test/support/solo.ts';
 import { gcode, sha256 } from '../library/testing/gcode.ts';
 import { samplePath, zip } from '../slicer/testing/files.ts';
 import { listFolder, readEntry } from './directory.ts';
@@ -18,6 +20,8 @@ const PROJECT = zip({ '3D/3dmodel.model': '<model/>' });
 const NO_MATERIAL = Buffer.from(
   SIGN.toString().replace(/^; (?:default_)?filament_(?:type|settings_id|profile) =.*\n/gm, ''),
 );
+/** Files of other projects, which are kept beside the repository. */
+const FIXTURES = new URL('../../../../shared/fixtures/slicer/', import.meta.url);
 const MINUTE_MS = 60_000;
 const isWindows = process.platform === 'win32';
 
@@ -37,6 +41,21 @@ describe('importing', () => {
     expect(jobs().sort()).toEqual(['CUP.UFP', 'box.gcode.3mf #1', 'box.gcode.3mf #2']);
     expect([(await readdir(folder)).length, await readFile(path('box.gcode.3mf'))]).toEqual([2, TWO_PLATES]);
     expect([(await stat(path('box.gcode.3mf'))).mtimeMs, today()]).toEqual([mtimeMs, []]);
+  });
+
+  it.skipIf(!existsSync(FIXTURES))('takes what Bambu Studio and PrusaSlicer export', async () => {
+    const { save, pass, jobs, today } = await watching();
+    const files = {
+      'a.gcode.3mf': 'bambustudio-2.4_two-plates.gcode.3mf',
+      'b.gcode.3mf': 'bambustudio-2.4_four-filaments.gcode.3mf',
+      'c.bgcode': 'prusaslicer-2.8.1.bgcode',
+      'd.3mf': 'bambustudio-2.4_unsliced.3mf',
+    };
+    for (const [name, source] of Object.entries(files))
+      await save(name, readFileSync(new URL(source, FIXTURES)));
+    await pass();
+    expect(jobs()).toEqual(['a.gcode.3mf #1', 'a.gcode.3mf #2', 'b.gcode.3mf', 'c.bgcode']);
+    expect(today()).toEqual([expect.stringContaining('d.3mf: Not sliced')]);
   });
 
   it("follows the shop's approval rule and the file's name", async () => {
@@ -306,6 +325,13 @@ describe('what needs a person', () => {
     await rename(`${folder}.away`, folder);
     await save('other.gcode', OTHER).then(() => pass());
     expect([today(), jobs()]).toEqual([[], ['sign.gcode', 'other.gcode']]);
+  });
+
+  it('shows a folder whose workstation has left the shop', async () => {
+    const { shop } = await watching();
+    const health = createSolo().health();
+    expect(folderItems(shop, health)).toMatchObject([{ kind: 'folder', reason: 'abandoned' }]);
+    expect(folderItems(shop, { ...health, mode: 'starting' })).toEqual([]);
   });
 
   it('shows a share that hangs, and makes no more calls to it', async () => {

@@ -9,7 +9,7 @@ import { readExcerpt } from './excerpt.ts';
 import { HEAD_BYTES } from './gcode.ts';
 
 /** With `likely`, the program reaches its end, but nothing shows that no more will follow. */
-export type Completeness = 'certain' | 'likely' | 'incomplete';
+type Completeness = 'certain' | 'likely' | 'incomplete';
 
 /** The last line that PrusaSlicer, OrcaSlicer and Cura write. */
 const LAST_LINE = /\n(?:; \w{1,20}_config = end|; CONFIG_BLOCK_END|;SETTING_3 .{0,200}"\})\s{1,16}$/;

@@ -84,21 +84,21 @@ function FolderRow({ folder }: Readonly<{ folder: WatchedFolder }>) {
           </>
         }
       >
-        <div className="button-row">
-          {skipped > 0 && name !== undefined && (
-            <button type="button" className="button" onClick={() => setIsAsking(true)}>
-              {t('folder.include.open')}
-            </button>
-          )}
-          <button
-            type="button"
-            className="button"
-            onClick={() => runCommand({ type: 'folder.stop', workstation }, 'page')}
-          >
-            {t('folder.stop')}
-          </button>
-        </div>
+        <button
+          type="button"
+          className="button"
+          onClick={() => runCommand({ type: 'folder.stop', workstation }, 'page')}
+        >
+          {t('folder.stop')}
+        </button>
       </SettingsRow>
+      {skipped > 0 && name !== undefined && (
+        <SettingsRow name={t('folder.include.name')} description={t('folder.skipped', { count: skipped })}>
+          <button type="button" className="button" onClick={() => setIsAsking(true)}>
+            {t('folder.include.open')}
+          </button>
+        </SettingsRow>
+      )}
       {isAsking && <IncludeExisting folder={folder} onClose={() => setIsAsking(false)} />}
     </>
   );
@@ -112,14 +112,11 @@ function FolderStatus({ folder }: Readonly<{ folder: WatchedFolder }>) {
   );
   return (
     <span role="status" className="folder-status">
-      {isOffline && <span data-problem>{t('folder.offline')}</span>}
-      {problem !== null && <span data-problem>{t(`folder.problems.${problem}`)}</span>}
+      {isOffline && <span>{t('folder.offline')}</span>}
+      {problem !== null && <span>{t(`folder.problems.${problem}`)}</span>}
       {folder.rejected.map(({ id, name, reason }) => (
-        <span key={id} data-problem>
-          {t('attention.about', { name, text: t(`folder.reasons.${reason}`) })}
-        </span>
+        <span key={id}>{t('attention.about', { name, text: t(`folder.reasons.${reason}`) })}</span>
       ))}
-      {folder.skipped > 0 && <span>{t('folder.skipped', { count: folder.skipped })}</span>}
     </span>
   );
 }

@@ -20,6 +20,7 @@ export const folder: Translation<typeof english> = {
   skipped_one: '1 Datei war schon vorhanden und ist nicht eingereiht.',
   skipped_other: '{{count}} Dateien waren schon vorhanden und sind nicht eingereiht.',
   include: {
+    name: 'Vorhandene Dateien',
     open: 'Vorhandene Dateien einreihen…',
     title_one: '1 Datei einreihen?',
     title_other: '{{count}} Dateien einreihen?',
@@ -47,7 +48,7 @@ export const folder: Translation<typeof english> = {
     weightMg: 'Die Datei nennt kein Gewicht.',
     both: 'Die Datei nennt weder Material noch Gewicht.',
   },
-  items: { folder: 'Ordner nicht überwacht', notImported: 'Nicht importiert', notQueued: 'Nicht eingereiht' },
+  items: { folder: 'Ordner nicht verfügbar', notImported: 'Nicht importiert', notQueued: 'Nicht eingereiht' },
   createJob: 'Auftrag anlegen',
   ignore: 'Ignorieren',
   imported: '{{jobs}} aus einem überwachten Ordner eingereiht',

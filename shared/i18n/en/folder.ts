@@ -17,6 +17,7 @@ export const folder = {
   skipped_one: '1 file was already there and is not queued.',
   skipped_other: '{{count}} files were already there and are not queued.',
   include: {
+    name: 'Existing files',
     open: 'Queue existing files…',
     title_one: 'Queue 1 file?',
     title_other: 'Queue {{count}} files?',
@@ -44,7 +45,7 @@ export const folder = {
     weightMg: 'The file states no weight.',
     both: 'The file states no material or weight.',
   },
-  items: { folder: 'Folder not watched', notImported: 'Not imported', notQueued: 'Not queued' },
+  items: { folder: 'Folder unavailable', notImported: 'Not imported', notQueued: 'Not queued' },
   createJob: 'Create job',
   ignore: 'Ignore',
   imported: 'queued {{jobs}} from a watched folder',
