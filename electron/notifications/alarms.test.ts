@@ -268,7 +268,10 @@ it('tells of another fault of a held printer, and of the same one after its rele
 describe('an emergency stop', () => {
   const halted = { kind: 'firmware', code: '', text: 'Shutdown due to webhooks request' } as const;
   const hold = {
-    ...{ type: 'printer.fault', printer: 'P1', run: null, source: 'onset' },
+    type: 'printer.fault',
+    printer: 'P1',
+    run: null,
+    source: 'onset',
     fault: { kind: 'emergencyStop', code: '', text: '' },
   } as const;
 

@@ -110,7 +110,7 @@ describe('printers', () => {
   it('lists only the faults of a printer in maintenance, and only a heater as trouble', () => {
     const shop = idleShop().do({ type: 'printer.maintain', id: 'P1', on: true });
     expect(ids(shop, { P1: UNREACHABLE })).toEqual([]);
-    const overheated = { P1: { state: 'error', faults: [RUNAWAY] } } as const;
+    const overheated = { P1: { state: 'error' as const, faults: [RUNAWAY] } };
     expect(list(shop, overheated)).toMatchObject([{ id: 'fault/P1', severity: 'trouble' }]);
     const fault = { kind: 'firmware', code: '', text: 'Lost the board' } as const;
     shop.do({ type: 'printer.fault', printer: 'P1', fault, run: null, source: 'onset' });
