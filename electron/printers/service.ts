@@ -139,7 +139,10 @@ export class PrinterService implements Printers {
       records: this.#records,
       problemOf: (id) => {
         const [, reading] = this.#holders.bestReading(id) ?? [];
-        return reading?.connected === false ? (reading.report.problem?.code ?? null) : null;
+        // There is nothing to find while its plug is off.
+        return reading?.connected === false && reading.plug?.on !== false
+          ? (reading.report.problem?.code ?? null)
+          : null;
       },
       discover: ports.discover,
       proves: (id, url) => this.#setup.proves(id, url),

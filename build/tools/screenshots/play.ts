@@ -14,6 +14,7 @@ import type { RunningShop } from './shop.ts';
 import { createPageDriver } from './page-driver.ts';
 import { signInAsOwner } from '../../../electron/test/support/owner.ts';
 import { startConnectedShop } from './connected-shop.ts';
+import { setUpPower } from './power-shop.ts';
 import { setUpDispatch } from './scenes/schedule.ts';
 import { withPastOrders } from '../../../electron/cli/demo/past-orders.ts';
 import { sampleHistory } from '../../../electron/cli/demo/sample-history.ts';
@@ -28,6 +29,7 @@ export const STAGES: readonly Stage[] = [
   'orders',
   'connected',
   'automatic',
+  'power',
   'history',
   'people',
   'shopless',
@@ -48,6 +50,7 @@ export async function startStage(stage: Stage): Promise<RunningShop> {
   if (stage === 'orders')
     return startLibraryShop(NAMES, (files) => [...sampleOrders(files), ...sampleProducts(files)]);
   if (stage === 'automatic') return startConnectedShop(NAMES, setUpDispatch);
+  if (stage === 'power') return startConnectedShop(NAMES, setUpPower);
   if (stage === 'connected') return startConnectedShop(NAMES);
   if (stage === 'history') {
     const events = withPastOrders(sampleHistory());

@@ -67,7 +67,6 @@ export class PlugSetup {
   async #save(id: string, connection: Connection, target: PlugTarget, input: PlugInput, author?: Author) {
     const { kind, url, login } = target;
     const old = target.identity === null ? undefined : connection.plug;
-    const autoOff = input.autoOff === undefined ? (old?.autoOff ?? null) : input.autoOff;
     let { identity } = target;
     let channel = input.channel ?? old?.channel;
     // Switching off can be turned off while the plug is away.
@@ -79,6 +78,8 @@ export class PlugSetup {
         throw new DriverError('noRelay', state.relays.map((relay) => relay.channel).join(', '));
       identity = state.identity;
     }
+    const kept = connection.plug?.identity === identity ? connection.plug.autoOff : null;
+    const autoOff = input.autoOff === undefined ? kept : input.autoOff;
     return this.#ports.savePlug(id, { kind, url, channel, identity, autoOff }, login, author);
   }
 

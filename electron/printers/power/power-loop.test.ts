@@ -170,6 +170,15 @@ describe('switching on', () => {
     expect([inApp.phase, inApp.connection.confirmation?.voided]).toEqual(['on', null]);
   });
 
+  it('follows the plug’s button without printer control', async () => {
+    const f = await switchedOff('complains');
+    f.shop.do({ type: 'settings.edit', printerControl: false });
+    await expect(f.setPower(true)).rejects.toThrow('controlOff');
+    f.relay.set(true);
+    await f.wait(10);
+    expect(f.phase).toBe('switchingOn');
+  });
+
   it('reports a printer that does not come up, and never cycles its power', async () => {
     const f = await switchedOff();
     f.bootMs = 450_000;

@@ -45,6 +45,8 @@ const subjectOf = ({ printer, plug }: View) => ({
 
 const keyOf = (view: View | null) => view && JSON.stringify([subjectOf(view), view.plug.shutdown?.step]);
 
+const COMMANDING: readonly PowerAction[] = ['switchOn', 'reconnect', 'noEffect'];
+
 export class PowerLoop {
   readonly #ports: PowerPorts;
   readonly #reader: PlugReader;
@@ -115,12 +117,11 @@ export class PowerLoop {
     const read = await this.#read(view);
     const relay = read instanceof DriverError ? null : read;
     if (relay !== null) await this.#meter(view, print, relay);
-    if (!this.#maySwitch()) return;
     const { printer, plug } = view;
     const { shutdown, autoOff, hadNoEffect } = plug;
     if (shutdown === null) {
       const isDue = autoOff !== null && this.#msSince('unused') >= autoOff.idleMinutes * 60_000;
-      if (isDue && relay?.on && !hadNoEffect) await this.#switchOff(view, 'idle');
+      if (isDue && relay?.on && !hadNoEffect && this.#maySwitch()) await this.#switchOff(view, 'idle');
       return;
     }
     const [now, key] = [this.#ports.uptime(), keyOf(view)];
@@ -135,8 +136,10 @@ export class PowerLoop {
   }
 
   async #perform(action: PowerAction, view: View, relay: CheckedRelay | null, memory: ShutdownMemory) {
+    // Without printer control, the records still follow what people do.
+    if (COMMANDING.includes(action) && !this.#maySwitch()) return;
     await this.#catchUp();
-    if (!this.#isCurrent(view)) return;
+    if (keyOf(this.#view()) !== keyOf(view)) return;
     if (action === 'reconnect') {
       memory.reconnects += 1;
       const driver = this.#ports.driver();

@@ -1,6 +1,7 @@
 /** Tells whether a change to the records would lead to an automatic start. */
 import { waitingCopies } from '../jobs/schema.ts';
 import type { Job, Printer } from '../model.ts';
+import { asIfOn, isOnStandby } from '../power/rules.ts';
 import { factsIn, type ShopFacts } from '../preflight/facts.ts';
 import { allBlockers, preflight } from '../preflight/preflight.ts';
 import { settingsIn } from '../printers/connected.ts';
@@ -15,7 +16,9 @@ import { jobBlock, printerBlock } from './rules.ts';
  */
 export function newStart(draft: Draft, now: number): Readonly<{ job: Id; printer: Id }> | null {
   const settings = settingsIn(draft);
-  const printers = [...draft.all('printers')].filter((one) => printerBlock(one, settings, now) === null);
+  const printers = [...draft.all('printers')]
+    .map((one) => (isOnStandby(one, undefined) ? asIfOn(one) : one))
+    .filter((one) => printerBlock(one, settings, now) === null);
   if (printers.length === 0) return null;
   const jobs = [...draft.openJobs()].filter((job) => jobBlock(job) === null && waitingCopies(job) > 0);
   const [before, after] = [factsIn(draft.unchanged()), factsIn(draft)];

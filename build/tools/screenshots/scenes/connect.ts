@@ -88,6 +88,16 @@ export const CONNECT_FORMS = {
 } satisfies Record<string, Scene>;
 
 export const CONNECT: readonly Scene[] = [
+  { name: 'plug-off', stage: 'power', screen: 'printers/MK4S-1', act: ({ see }) => see('.power-row') },
+  {
+    name: 'plug-replaced',
+    stage: 'power',
+    screen: 'today',
+    async act({ press, see }) {
+      await press('Check plug');
+      await see('.connection-fields .check');
+    },
+  },
   {
     name: 'camera-stale',
     stage: 'connected',

@@ -13,6 +13,7 @@ export type Stage =
   | 'orders'
   | 'connected'
   | 'automatic'
+  | 'power'
   | 'history'
   | 'people'
   | 'shopless'

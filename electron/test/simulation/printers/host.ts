@@ -2,7 +2,11 @@
  * Stands in for the printer service on a simulated workstation. The loops, dialer, journal, observer, dispatcher, shop clock
  * and ownership policy are real.
  */
-import type { PrinterReport } from '../../../../shared/contract/printer-status.ts';
+import {
+  OFFLINE_REPORT,
+  type PlugReading,
+  type PrinterReport,
+} from '../../../../shared/contract/printer-status.ts';
 import type { LiveStatus } from '../../../../shared/dispatch/model.ts';
 import { InternalCommand } from '../../../../shared/domain/commands.ts';
 import { needsIdentifying } from '../../../../shared/domain/printers/connection.ts';
@@ -14,6 +18,7 @@ import { type Driver, DriverError } from '../../../printers/drivers/driver.ts';
 import { Journal, type JournalEntry, type ShopAccess } from '../../../printers/journal.ts';
 import { Observer } from '../../../printers/observer.ts';
 import { assignOwners, monitorDelay } from '../../../printers/ownership.ts';
+import { PowerLoop } from '../../../printers/power/power-loop.ts';
 import { PrintLoop } from '../../../printers/print-loop.ts';
 import { toProblem } from '../../../printers/supervisor.ts';
 import type { Operation, Wire } from '../../../printers/testing/memory-driver.ts';
@@ -22,6 +27,7 @@ import type { SimProcess } from '../workstation.ts';
 import { LIBRARY } from './catalogue.ts';
 import type { Floor } from './disturbances.ts';
 import { type Machine, TIME_SCALE } from './machine.ts';
+import { plugClient } from './power.ts';
 import { type Intent, StartChecker } from './start-checker.ts';
 import { evidenceOf, type Fact } from './usage-evidence.ts';
 
@@ -68,6 +74,8 @@ type Held = {
   readonly loop: PrintLoop;
   readonly checkers: Map<Machine, StartChecker>;
   session: Session | null;
+  power?: PowerLoop;
+  plug?: PlugReading | null;
 };
 
 export class PrinterHost {
@@ -132,7 +140,7 @@ export class PrinterHost {
       self,
       leader: () => replica.core.leader,
       isClockPlausible: () => this.clock.isPlausible,
-      uptime: () => (timeline.now - computer(self).bootedAt) * TIME_SCALE,
+      uptime: () => this.#uptime(),
     });
     this.dispatcher = new Dispatcher({
       ...ports,
@@ -143,6 +151,22 @@ export class PrinterHost {
     });
     computer(self).host = this;
     process.every(TICK_MS, () => this.#tick());
+  }
+
+  /** Does nothing unless this workstation takes itself for the owner. */
+  setPower(machine: Machine, on: boolean): void {
+    this.#process.whenAwake(
+      () =>
+        void this.#held
+          .get(machine)
+          ?.power?.setPower(on)
+          .catch(() => undefined),
+    );
+  }
+
+  #uptime(): number {
+    const { timeline, computer } = this.#environment;
+    return (timeline.now - computer(this.#self).bootedAt) * TIME_SCALE;
   }
 
   /** Resolves when the process next runs, and never if it has crashed. */
@@ -179,12 +203,13 @@ export class PrinterHost {
 
   /** Stands in for telemetry: the status is that of the first of `nodes` that is connected. */
   #updateStatus(machine: Machine, nodes: readonly string[]): void {
-    for (const node of nodes) {
+    const all = nodes.map((node) => {
       const { host } = this.#environment.computer(node);
-      const report = host && host.#held.get(machine)?.session?.report;
-      if (report) return void this.#statuses.set(machine.id, { ...report, stale: false });
-    }
-    this.#statuses.delete(machine.id);
+      return host ? host.#held.get(machine) : undefined;
+    });
+    const [report, plug] = [all.find((held) => held?.session?.report)?.session?.report, all[0]?.plug];
+    if (report ?? plug) this.#statuses.set(machine.id, { ...(report ?? OFFLINE_REPORT), plug, stale: false });
+    else this.#statuses.delete(machine.id);
   }
 
   #assign(available: readonly string[]): void {
@@ -213,6 +238,7 @@ export class PrinterHost {
   #drop(machine: Machine): void {
     const held = this.#held.get(machine);
     held?.loop.stop();
+    held?.power?.stop();
     held?.session?.close();
     this.#held.delete(machine);
   }
@@ -232,6 +258,28 @@ export class PrinterHost {
     if (machine !== undefined && held.session === null) void this.#connect(record.id, machine, held);
     if (held.session?.report && machine?.printer.powered) machine.observedAt = machine.printer.now;
     held.loop.wake();
+    if (record.outlet !== null) (held.power ??= this.#createPowerLoop(record, held)).wake();
+  }
+
+  #createPowerLoop(record: Machine, held: Held): PowerLoop {
+    const [self, environment] = [this.#self, this.#environment];
+    const client = plugClient(record, {
+      ...environment,
+      awake: () => this.#awake(),
+      isCutOff: () => record.cutOff.has(self),
+      onStep: (step) => environment.onStep(self, step),
+    });
+    return new PowerLoop({
+      ...{ ...this.#access, self, printer: record.id, onError: environment.onViolation },
+      shopTime: () => this.clock.now(),
+      uptime: () => this.#uptime(),
+      report: () => held.session?.report ?? OFFLINE_REPORT,
+      settledReport: () => held.loop.settledReport(),
+      // These hosts find their printers again by themselves.
+      driver: () => null,
+      openPlug: () => Promise.resolve(client),
+      onPlug: (plug) => (held.plug = plug),
+    });
   }
 
   #reaches({ address, printer, cutOff }: Machine, id: string): boolean {

@@ -14,6 +14,7 @@ import { type Run, SimulatedPrinter } from '../../../printers/simulator/printer.
 import { memoryDriver, reportOf, type Wire } from '../../../printers/testing/memory-driver.ts';
 import type { Reel } from './catalogue.ts';
 import { Ejector } from './ejector.ts';
+import type { Outlet } from './outlet.ts';
 
 /** The printers' and the services' clocks run this much faster than the replicas', so that a short fault outlasts a lease. */
 export const TIME_SCALE = 10;
@@ -55,6 +56,8 @@ export class Machine {
   readonly id: string;
   readonly printer = new SimulatedPrinter();
   readonly ejector: Ejector;
+  /** Its smart plug, in the runs that have them. */
+  outlet: Outlet | null = null;
   /** The id of the record that reaches it. */
   address: string;
   /** The workstations that cannot reach it. */
@@ -177,6 +180,7 @@ export class Machine {
     if (!this.printer.powered) return { ...OFFLINE_REPORT, state: 'off' };
     return {
       ...reportOf(this.printer, kind, connectedAt),
+      temperatures: this.outlet?.temperatures ?? [],
       nozzles: reportsNozzles ? this.nozzleSettings.map((diameterUm) => nozzle(diameterUm)) : [],
       trays: this.slots.flatMap((slot) => this.tray(slot) ?? []),
       toolMapping: changer === 'ams' ? 'mapped' : 'fixed',

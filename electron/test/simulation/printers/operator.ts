@@ -99,7 +99,7 @@ export function nextRequest(machine: Machine, shop: LiveState, floor: Floor, moo
   return vouch(machine, { type: 'job.start', id: order.id, printer: id });
 }
 
-function vouch(machine: Machine, command: CommandInput): Request {
+export function vouch(machine: Machine, command: CommandInput): Request {
   const before = machine.vouchedAt;
   machine.vouchedAt = Infinity;
   return {

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { isFullDepth } from '../../../../shared/testing/depth.ts';
 import { HAZARDS, USAGE_EVENTS } from './disturbances.ts';
 import { EJECTION_EVENTS } from './ejector.ts';
+import { POWER_EVENTS } from './power.ts';
 import { DEFAULT_STEPS, FAULT_POINTS, runPrinters } from './run.ts';
 import { REPORT_FAULTS } from './spoolman-client.ts';
 
@@ -20,6 +21,7 @@ const REQUIRED = [
   ...atLeast(isFullDepth ? 20 : 1, [...USAGE_EVENTS, ...REPORT_FAULTS, 'print.correct', 'spool.weigh']),
   ...atLeast(PRINTS / 100, EJECTION_EVENTS),
   ...atLeast(isFullDepth ? 50 : 1, ['long outage', 'print during an outage']),
+  ...atLeast(isFullDepth ? 10 : 1, POWER_EVENTS),
   // Or because nearly every print was excused.
   ...atLeast(0.8 * PRINTS, ['right prints']),
   ...atLeast(

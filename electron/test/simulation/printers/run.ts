@@ -27,6 +27,7 @@ import { type Computer, type HostEnvironment, PrinterHost, STEPS } from './host.
 import { checkOutcomes, checkStarts, PlateChecker } from './invariants.ts';
 import { BUILDS, Machine, TIME_SCALE } from './machine.ts';
 import { type Mood, nextRequest, type Request, setUp } from './operator.ts';
+import { BEFORE_OFF, installPlugs, isLeftAlone, requestWhileOff, setUpPlug, usePlug } from './power.ts';
 import { SpoolmanClient } from './spoolman-client.ts';
 import { checkUsage } from './usage-checker.ts';
 import { evidenceOf } from './usage-evidence.ts';
@@ -73,7 +74,7 @@ const MAX_ENTRIES = 30;
 type Options = RunOptions & Readonly<{ calm?: boolean }>;
 
 /**
- * Even seeds have one workstation. Returns event counts by kind. `prints` counts those that PrintRaft really started.
+ * Even seeds have one workstation, and every third has smart plugs unless it is calm. Returns event counts by kind. `prints` counts those that PrintRaft really started.
  * @throws Violation, or a replica's error, at the first failure
  */
 export function runPrinters(seed: number, options: Options): Promise<Record<string, number>> {
@@ -115,6 +116,7 @@ class Run {
     this.#network = new SimNetwork(timeline, random);
     this.#machines = BUILDS.map((build) => new Machine(build));
     this.#machines.forEach(evidenceOf);
+    if (seed % 3 === 0 && options.calm !== true) installPlugs(this.#machines);
     this.#floor = {
       ...{ timeline, random, machines: this.#machines, shelf: newStock() },
       hasFaults: options.calm !== true,
@@ -211,7 +213,7 @@ class Run {
     const tokens = this.#machines.flatMap(({ id, build }) =>
       build.spoolman ? { ...token(id, 'spoolman'), ...(build.spoolman === 'named' && { printer: id }) } : [],
     );
-    let inputs = [...spools, ...createJobs(), ...printers, ...tokens];
+    let inputs = [...spools, ...createJobs(), ...printers, ...tokens, ...this.#machines.flatMap(setUpPlug)];
     // The network may reorder commands that a follower forwards at once, so those that came too early are sent again.
     for (let round = 0; inputs.length > 0; round++) {
       ensure(round < SET_UP_ROUNDS, () => `${inputs[0]?.type} was refused`);
@@ -277,6 +279,7 @@ class Run {
       if (printer.now - Math.max(observedAt, vouchedAt) > LAPSE_MS) machine.lapsedAt = printer.now;
       machine.advance(STEP_MS * TIME_SCALE, this.#floor.shelf);
       if (this.#isCalm) printer.resume();
+      this.#usePlug(machine);
       this.#operate(machine, moodOf(machine));
     }
     for (const client of this.#clients) client.step(!this.#isCalm);
@@ -288,10 +291,21 @@ class Run {
     if (this.#failure !== null) throw this.#failure;
   }
 
+  #usePlug(machine: Machine): void {
+    const shops = this.#shop.flatMap(({ replica }) => replica?.shop ?? []);
+    const setPower = (on: boolean) => this.#computers.forEach(({ host }) => host?.setPower(machine, on));
+    usePlug(machine, this.#floor, shops, { isCalm: this.#isCalm, ms: STEP_MS * TIME_SCALE, setPower });
+  }
+
   #operate(machine: Machine, mood: Mood): void {
     const workstation = this.#random.pick(this.#shop);
     if (machine.isAttended || workstation.replica === null || !workstation.isAwake) return;
-    const request = nextRequest(machine, workstation.replica.shop, this.#floor, mood);
+    const request = (isLeftAlone(machine) ? requestWhileOff : nextRequest)(
+      machine,
+      workstation.replica.shop,
+      this.#floor,
+      mood,
+    );
     if (request === null) return;
     machine.isAttended = true;
     this.#countEntry(machine.id);
@@ -331,6 +345,7 @@ class Run {
     const shop = this.#shop.find(({ id }) => id === node)?.replica?.shop;
     const print = 'print' in command ? shop?.prints.get(command.print ?? '') : undefined;
     const printer = print?.printer ?? ('printer' in command ? command.printer : undefined);
+    if (command.type === 'printer.wake') this.#count(command.type);
     if (command.type === 'printer.observe') this.#count('entries for leases');
     else this.#countEntry(printer ?? '');
     if (this.#options.trace && command.type !== 'printer.observe')
@@ -354,6 +369,7 @@ class Run {
       const hazard = this.#random.chance(0.12) ? disturb(machine, this.#floor) : null;
       if (hazard !== null) this.#count(`${hazard} during a start`);
     }
+    if (step === BEFORE_OFF) return this.#interruptSwitch(node);
     if (!this.#isFaultDue || this.#isBlackoutDue) return;
     const victim = this.#shop.find(({ id }) => id === node);
     if (victim === undefined || this.#faulty.has(victim)) return;
@@ -367,6 +383,20 @@ class Run {
     this.#unusedPoints.delete(`${fault} ${step}`);
     if (this.#shop.length > 1) this.#count(`${fault} ${step}`);
     this.#trace(`${fault} ${step}: ${node} for ${ms} ms`);
+    this.#strike(victim, fault, ms);
+  }
+
+  /** The longest fault outlasts the time for which a request that was not confirmed blocks the printer. */
+  #interruptSwitch(node: string): void {
+    const random = this.#random;
+    const victim = this.#shop.find(({ id }) => id === node);
+    if (victim === undefined || this.#faulty.has(victim) || !random.chance(0.3)) return;
+    const [fault, ms] = [random.pick(FAULTS), random.pick([300, 3_000, 2 * LONG_OUTAGE_MS])];
+    this.#floor.count(`${fault} ${BEFORE_OFF}`, `${node} for ${ms} ms`);
+    this.#strike(victim, fault, ms);
+  }
+
+  #strike(victim: SimWorkstation, fault: Fault, ms: number): void {
     this.#faulty.set(victim, fault);
     if (fault === 'freeze') this.#noteFreeze(ms);
     if (fault === 'crash') victim.crash();

@@ -106,7 +106,10 @@ export class StartChecker {
     if (!panelRuns.has(run.id) || this.#seen.has(run)) return true;
     const isReprint = printer.history[run.id - 2]?.file.name === run.file.name;
     if (printer.run === run && (hasRunIds(this.#machine) || !isReprint)) return true;
-    return lapsedAt > vouchedAt || printer.firmwareStartedAt > Math.max(vouchedAt, this.#watchedSince);
+    const cycledAt = this.#machine.outlet?.cycledAt ?? -Infinity;
+    return (
+      lapsedAt > vouchedAt || printer.firmwareStartedAt > Math.max(vouchedAt, this.#watchedSince, cycledAt)
+    );
   }
 
   /**
