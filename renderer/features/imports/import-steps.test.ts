@@ -10,6 +10,7 @@ import {
   commandOf,
   draftOf,
   isReady,
+  mayStoreFile,
 } from './import-steps.ts';
 
 const CHOSEN = { name: 'printers.csv', file: null, kind: null };
@@ -39,6 +40,12 @@ describe('preview', () => {
       notice: expect.stringMatching(/cannot be read/) as string,
     });
   });
+});
+
+it('stores no file that may have addresses', () => {
+  const columns = [{ header: 'Shipping Street', field: null, example: '' }];
+  const variants = [{}, { kind: 'orders' }, { kind: null }, { columns }] as const;
+  expect(variants.map((one) => mayStoreFile({ ...planned, ...one }))).toEqual([true, false, false, false]);
 });
 
 describe('after a reload', () => {

@@ -1,4 +1,4 @@
-import { CircleSlash, ListPlus, Pencil, Printer, Truck } from 'lucide-react';
+import { CircleSlash, Download, ListPlus, Pencil, Printer, Truck } from 'lucide-react';
 import { isActive, type Order } from '../../../shared/domain/orders/schema.ts';
 import type { OrderSummary } from '../../../shared/domain/orders/summary.ts';
 import { ActionMenu, type MenuAction } from '../../components/action-menu.tsx';
@@ -6,6 +6,7 @@ import { useAllows } from '../../store/access/auth-store.ts';
 import { useRunCommand } from '../../store/commands/command-context.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { openDialog } from '../../store/ui-store.ts';
+import { useExport } from '../imports/import-export-menu.tsx';
 
 type ActionsProps = Readonly<{ order: Order; summary: OrderSummary }>;
 
@@ -13,6 +14,7 @@ type ActionsProps = Readonly<{ order: Order; summary: OrderSummary }>;
 function useOrderActions({ order, summary }: ActionsProps): Record<'next' | 'usual' | 'rare', MenuAction[]> {
   const { t } = useTranslator();
   const runCommand = useRunCommand();
+  const save = useExport();
   const { id, state } = order;
   const send = (type: 'order.deliver' | 'order.requeue') => ({
     needs: type,
@@ -39,6 +41,12 @@ function useOrderActions({ order, summary }: ActionsProps): Record<'next' | 'usu
     icon: <Printer aria-hidden size={15} />,
     run: () => openDialog({ form: 'order.slip', id }),
   };
+  const csv: MenuAction = {
+    label: t('jobs.export'),
+    icon: <Download aria-hidden size={15} />,
+    needs: 'data.export',
+    run: () => save({ order: id }),
+  };
   const cancel: MenuAction = {
     label: t('orderScreens.cancel.action'),
     icon: <CircleSlash aria-hidden size={15} />,
@@ -51,7 +59,7 @@ function useOrderActions({ order, summary }: ActionsProps): Record<'next' | 'usu
   return {
     next: [...(state === 'ready' ? [deliver] : []), ...(isStalled ? [requeue] : [])],
     usual: state === 'cancelled' ? [edit] : [edit, slip],
-    rare: isActive(order) ? [cancel] : [],
+    rare: isActive(order) ? [csv, cancel] : [csv],
   };
 }
 

@@ -25,7 +25,7 @@ export function OrdersScreen() {
     <>
       <OrdersHeader summary={t('orderScreens.summary', { open, ready })}>
         <NewOrderButton primary />
-        <ImportExportMenu exports={{}} />
+        <ImportExportMenu exports={{ orders: t('jobs.export') }} />
       </OrdersHeader>
       {orders.size > 0 ? (
         <Orders orders={orders} />

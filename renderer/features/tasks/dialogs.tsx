@@ -4,6 +4,7 @@ import { FailureDialog, ReleaseDialog } from './failure.tsx';
 import { PlateDialog } from './plate.tsx';
 import { RepeatJob } from './repeat-job.tsx';
 import { ChangeSpool, LinkSpool, Load, LoadSpools } from './spool-dialogs.tsx';
+import { ChooseProduct, RemoveSku } from './unknown-sku.tsx';
 
 export const TASK_DIALOGS = {
   'printer.clear': recordDialog('printer', PlateDialog, { after: z.string().nullable() }),
@@ -15,5 +16,7 @@ export const TASK_DIALOGS = {
   'printer.linkSpool': recordDialog('printer', LinkSpool, { slot: z.int() }),
   'printer.release': recordDialog('printer', ReleaseDialog),
   'print.fail': dialog(FailureDialog, BY_ID),
+  'sku.choose': dialog(ChooseProduct, { sku: z.string() }),
+  'sku.remove': dialog(RemoveSku, { sku: z.string() }),
   'job.repeat': dialog(RepeatJob, { ...BY_ID, file: z.string(), copies: z.int() }),
 };

@@ -28,6 +28,7 @@ import { ConfirmAction } from '../printers/live/confirm-action.tsx';
 import { allOf } from './direct-start.ts';
 import { ClearPlate } from './plate.tsx';
 import { useSpoolStartsPrint } from './spool-dialogs.tsx';
+import { UnknownSkuMenu } from './unknown-sku.tsx';
 
 const ICON = { 'aria-hidden': true, size: 15 } as const;
 
@@ -177,6 +178,18 @@ function Action({ item }: Readonly<{ item: AttentionItem }>): ReactNode {
           onClick={() => showJobs(item.kind === 'unfit' ? 'blocked' : item.kind)}
         />
       );
+    case 'unknownSku':
+      return <UnknownSkuMenu item={item} />;
+    case 'missingParts':
+      return (
+        <Runs needs="order.requeue" command={{ type: 'order.requeue', id }}>
+          {t('tasks.actions.requeue')}
+        </Runs>
+      );
+    case 'lateOrder':
+      return <Open href={routeHref('orders', id)} />;
+    case 'readyOrders':
+      return <Open href={routeHref('orders', item.orders.length === 1 ? item.orders[0]?.id : null)} />;
     case 'stock':
       return <Open href={routeHref('filament')} />;
     case 'unreachable':

@@ -14,7 +14,9 @@ import type { Row } from './steady-rows.ts';
 const ICONS = { trouble: TriangleAlert, task: CircleAlert, notice: Info };
 
 /** The screen on which an item belongs, if it is not about one printer. */
-function screenOf({ action, kind }: AttentionItem): Screen {
+function screenOf(item: AttentionItem): Screen {
+  const { action, kind } = item;
+  if (item.subject.type === 'order' || 'orders' in item) return 'orders';
   if (action === 'openSettings') return 'settings';
   if (kind === 'notImported' || kind === 'notQueued') return 'files';
   if (kind === 'stock') return 'filament';
@@ -30,7 +32,7 @@ export const TodayRow = memo(function TodayRow({ item, done }: Row) {
   const { subject, severity } = item;
   const { title, detail, file } = formatItem(translator, item);
   const screen = subject.type === 'printer' ? 'printers' : screenOf(item);
-  const hasPage = subject.type === 'printer' || subject.type === 'job';
+  const hasPage = subject.type !== 'shop' && subject.type !== 'workstation';
   const name =
     subject.type === 'shop' || subject.type === 'job' ? t(`shell.screens.${screen}`) : subject.name;
   const what = subject.type === 'job' ? subject.name : file;

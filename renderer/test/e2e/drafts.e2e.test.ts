@@ -174,6 +174,7 @@ type FormsWithoutInput =
   | 'printer.importHistory'
   | 'printer.record'
   | `${string}.retire`
+  | `sku.${'choose' | 'remove'}`
   | 'spool.scan'
   | 'spools.label'
   | `order.${'cancel' | 'slip'}`

@@ -4,6 +4,7 @@ import type { Locator, Page } from 'playwright-core';
 import { describe, expect, inject, it } from 'vitest';
 import { MAX_FILE_BYTES } from '../../../shared/contract/limits.ts';
 import { exportShop } from '../../../shared/transfer/export.ts';
+import { shopifyCsv } from '../../../shared/transfer/testing/order-files.ts';
 import { shopOf } from '../../../shared/transfer/testing/shops.ts';
 import { closeAndReopen, setupE2e } from '../support/e2e-fixture.ts';
 import {
@@ -46,6 +47,19 @@ const selectFile = (dialog: Locator, name: string, content: string | Buffer) =>
   dialog
     .getByLabel('File', { exact: true })
     .setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(content) });
+
+/** The files that are kept with drafts. */
+const countStoredFiles = (page: Page) =>
+  page.evaluate(
+    () =>
+      new Promise<number>((resolve) => {
+        const opening = indexedDB.open('printraft');
+        opening.onsuccess = () => {
+          const counting = opening.result.transaction('files').objectStore('files').count();
+          counting.onsuccess = () => resolve(counting.result);
+        };
+      }),
+  );
 
 describe('CSV import', () => {
   it('detects, previews, imports and replicates a file', async () => {
@@ -110,6 +124,28 @@ describe('CSV import', () => {
     await expectText(dialog, /550 g of 750 g/);
     await button(dialog, 'Import all').click();
     await expectText(dialog, /1 spool added/);
+  });
+
+  it('imports orders without storing their file, and lets Today settle an unknown SKU', async () => {
+    const page = await fixture().ui.open(1);
+    const dialog = await openImport(page);
+    await selectFile(dialog, 'printers.csv', 'Maker,Model\nPrusa,XL\n');
+    await expectText(dialog, /1 printer will be added/);
+    expect(await countStoredFiles(page)).toBe(1);
+    await selectFile(dialog, 'orders_export.csv', shopifyCsv({}, { Name: '#1002' }));
+    await expectText(dialog, /Recognised as a Shopify export/, /2 orders will be added/);
+    expect(await countStoredFiles(page)).toBe(0);
+    await button(dialog, 'Import all').click();
+    await button(dialog, 'Done').click();
+
+    await goTo(page, 'Today');
+    await button(page.getByRole('main'), 'Resolve').click();
+    await page.getByRole('menuitem', { name: 'Remove from 2 orders…' }).click();
+    const confirm = dialogOf(page, 'Remove from 2 orders?');
+    await expectText(confirm, /2 orders have no other lines/);
+    await button(confirm, 'Remove').click();
+    await waitForDetached(confirm);
+    await waitForDetached(button(page.getByRole('main'), 'Resolve'));
   });
 
   it('lets the user choose the type of an ambiguous file', async () => {

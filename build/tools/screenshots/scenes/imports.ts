@@ -1,5 +1,6 @@
 /** File import scenes. */
 import { exportShop } from '../../../../shared/transfer/export.ts';
+import { shopifyCsv } from '../../../../shared/transfer/testing/order-files.ts';
 import { shopOf } from '../../../../shared/transfer/testing/shops.ts';
 import type { PageDriver } from '../page-driver.ts';
 import { acceptCommands } from './intercept.ts';
@@ -37,6 +38,21 @@ export const IMPORTS: readonly Scene[] = [
     screen: 'printers',
     async act(driver) {
       await uploadFile(driver, 'printers of the new hall.csv', PRINTERS.join('\n'));
+      await driver.see('.plan-rows');
+    },
+  },
+  {
+    name: 'import-orders',
+    stage: 'orders',
+    screen: 'orders',
+    async act(driver) {
+      const csv = shopifyCsv(
+        { 'Lineitem sku': 'BOX-01', 'Lineitem quantity': '2' },
+        { 'Lineitem sku': '', 'Lineitem name': 'Articulated dragon with folding wings - Large / Silk rainbow' },
+        { Name: '#1002', 'Lineitem sku': 'BOX-01', 'Billing Name': 'Grace Hopper' },
+        { Name: '#1003', 'Financial Status': 'refunded' },
+      );
+      await uploadFile(driver, 'orders_export.csv', csv);
       await driver.see('.plan-rows');
     },
   },

@@ -70,10 +70,21 @@ const onPage = { stage: 'orders', screen: 'orders/O-0003' } as const;
 export const ORDERS: readonly Scene[] = [
   { name: 'orders', stage: 'orders', screen: 'orders', act: ({ see }) => see('.orders-finish .job-tone') },
   { name: 'orders-page', ...onPage, fullPage: true },
+  { name: 'orders-today', stage: 'orders', screen: 'today', act: ({ see }) => see('.today-row') },
   { name: 'orders-empty', stage: 'library', screen: 'orders' },
 ];
 
+const resolveSku = (name: string, action: string): Scene => ({
+  ...{ name, stage: 'orders', screen: 'today' },
+  async act({ press, item }) {
+    await press('Resolve');
+    await item(action).click();
+  },
+});
+
 export const ORDER_FORMS = {
+  'sku.choose': resolveSku('orders-sku-choose', 'Choose a product…'),
+  'sku.remove': resolveSku('orders-sku-remove', 'Remove from the order…'),
   'order.create': {
     name: 'orders-new',
     stage: 'orders',

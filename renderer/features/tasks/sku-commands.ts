@@ -1,0 +1,49 @@
+/** The commands that settle the order lines that wait for a SKU. */
+import type { CommandInput, SingleInput } from '../../../shared/domain/commands.ts';
+import type { Order, Product, Shop } from '../../../shared/domain/model.ts';
+import { hasUnknownSku, isActive, type OrderLine } from '../../../shared/domain/orders/schema.ts';
+import { sameText } from '../../../shared/domain/text.ts';
+import { allOf } from './direct-start.ts';
+
+const waitsFor = (line: OrderLine, sku: string) => hasUnknownSku(line) && sameText(line.sku, sku);
+const unchanged = ({ id, quantity }: OrderLine) => ({ id, quantity });
+
+export const ordersWaitingFor = (orders: Shop['orders'], sku: string): Order[] =>
+  [...orders.values()].filter((order) => isActive(order) && order.lines.some((line) => waitsFor(line, sku)));
+
+export const hasOnly = ({ lines }: Order, sku: string): boolean => lines.every((line) => waitsFor(line, sku));
+
+/** Later orders with this SKU get the product too. */
+export const addAlias = ({ id, aliases }: Product, sku: string): CommandInput => ({
+  type: 'product.edit',
+  id,
+  aliases: [...aliases, sku],
+});
+
+/** Gives only these orders the product. Their lines keep the name and price that they were sold with. */
+export function replaceSku(orders: readonly Order[], sku: string, product: Product): CommandInput {
+  const replace = (line: OrderLine) => ({
+    ...unchanged(line),
+    ...(line.name !== line.sku && { name: line.name }),
+    sku: product.sku,
+    priceCents: line.priceCents,
+  });
+  return allOf(
+    ...orders.map(({ id, lines }): SingleInput => ({
+      type: 'order.edit',
+      id,
+      lines: lines.map((line) => (waitsFor(line, sku) ? replace(line) : unchanged(line))),
+    })),
+  );
+}
+
+/** An order cannot be empty, so one without other lines is cancelled. */
+export function removeSku(orders: readonly Order[], sku: string): CommandInput {
+  return allOf(
+    ...orders.map((order): SingleInput => {
+      const { id, lines } = order;
+      if (hasOnly(order, sku)) return { type: 'order.cancel', id };
+      return { type: 'order.edit', id, lines: lines.filter((line) => !waitsFor(line, sku)).map(unchanged) };
+    }),
+  );
+}

@@ -1,0 +1,118 @@
+/** The ways to settle a SKU that no product has. */
+import { Link, Pencil, Plus, Trash2 } from 'lucide-react';
+import { useCallback, useState } from 'react';
+import { z } from 'zod';
+import type { ItemOf } from '../../../shared/attention/item.ts';
+import { isPersonalisedSku } from '../../../shared/domain/orders/personalised.ts';
+import { ActionMenu, type MenuAction } from '../../components/action-menu.tsx';
+import { CommandForm } from '../../components/forms/command-form.tsx';
+import { ConfirmForm } from '../../components/forms/confirm-form.tsx';
+import { CheckboxField } from '../../components/forms/fields.tsx';
+import { PickerField } from '../../components/forms/picker-field.tsx';
+import type { PickerOption } from '../../components/forms/picker-rows.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+import { openDialog } from '../../store/ui-store.ts';
+import { addAlias, hasOnly, ordersWaitingFor, removeSku, replaceSku } from './sku-commands.ts';
+
+const ICON = { 'aria-hidden': true, size: 15 } as const;
+
+export function UnknownSkuMenu({ item }: Readonly<{ item: ItemOf<'unknownSku'> }>) {
+  const { t } = useTranslator();
+  const hasProducts = useReplica(({ tables }) => [...tables.products.values()].some(({ retired }) => !retired));
+  const { sku, personalised, orders } = item;
+  const [first, second] = orders;
+  const choose: MenuAction = {
+    ...{ label: t('tasks.sku.choose'), icon: <Link {...ICON} />, needs: 'product.edit' },
+    run: () => openDialog({ form: 'sku.choose', sku }),
+  };
+  const add: MenuAction = {
+    ...{ label: t('tasks.sku.add'), icon: <Plus {...ICON} />, needs: 'product.create' },
+    run: () => openDialog({ form: 'product.create', sku }),
+  };
+  const edit: MenuAction = {
+    ...{ label: t('tasks.sku.editOrder'), icon: <Pencil {...ICON} />, needs: 'order.edit' },
+    run: () => openDialog({ form: 'order.edit', id: first?.id ?? '' }),
+  };
+  const remove: MenuAction = {
+    ...{ label: t('tasks.sku.remove', { count: orders.length }), icon: <Trash2 {...ICON} />, danger: true },
+    needs: 'order.edit',
+    run: () => openDialog({ form: 'sku.remove', sku }),
+  };
+  const actions = [hasProducts && choose, !personalised && add, !second && edit, remove];
+  return (
+    <ActionMenu
+      label={t('tasks.sku.question', { sku })}
+      trigger={t('tasks.sku.resolve')}
+      actions={actions.flatMap((action) => action || [])}
+    />
+  );
+}
+
+type SkuProps = Readonly<{ sku: string }>;
+
+/** The orders that waited when the dialog opened, so that one that arrives later is not changed unseen. */
+function useWaitingOrders(sku: string) {
+  const table = useReplica(({ tables }) => tables.orders);
+  const [ids] = useState(() => ordersWaitingFor(table, sku).map(({ id }) => id));
+  return ids.flatMap((id) => table.get(id) ?? []);
+}
+
+export function ChooseProduct({ sku }: SkuProps) {
+  const { t } = useTranslator();
+  const products = useReplica(({ tables }) => tables.products);
+  const orders = useWaitingOrders(sku);
+  const values = useCallback(
+    () =>
+      [...products.values()]
+        .filter(({ retired }) => !retired)
+        .sort((a, b) => a.name.localeCompare(b.name))
+        .map(({ id }) => id),
+    [products],
+  );
+  const describe = useCallback(
+    (value: string): PickerOption => {
+      const product = products.get(value);
+      return product ? { value, title: product.name, detail: product.sku } : { value, title: t('tasks.sku.pick') };
+    },
+    [products, t],
+  );
+  const schema = z.object({
+    product: z
+      .string()
+      .min(1)
+      .transform((id) => products.get(id) ?? z.NEVER),
+    remember: z.string(),
+  });
+  const canRemember = !isPersonalisedSku(sku);
+  return (
+    <CommandForm
+      title={t('tasks.sku.chooseTitle')}
+      description={t('tasks.sku.waiting', { sku, count: orders.length })}
+      submit={t('tasks.sku.chooseSubmit')}
+      schema={schema}
+      defaults={{ product: '', remember: canRemember ? 'yes' : '' }}
+      command={({ product, remember }) => (remember ? addAlias(product, sku) : replaceSku(orders, sku, product))}
+    >
+      <PickerField name="product" label={t('tasks.sku.product')} values={values} describe={describe} />
+      {canRemember && <CheckboxField name="remember" label={t('tasks.sku.remember')} />}
+    </CommandForm>
+  );
+}
+
+export function RemoveSku({ sku }: SkuProps) {
+  const { t } = useTranslator();
+  const orders = useWaitingOrders(sku);
+  const emptied = orders.filter((order) => hasOnly(order, sku)).length;
+  return (
+    <ConfirmForm
+      title={t('tasks.sku.removeTitle', { count: orders.length })}
+      description={[
+        t('tasks.sku.waiting', { sku, count: orders.length }),
+        ...(emptied > 0 ? [t('tasks.sku.cancels', { count: emptied })] : []),
+      ].join(' ')}
+      submit={t('tasks.sku.removeSubmit')}
+      command={removeSku(orders, sku)}
+    />
+  );
+}
