@@ -85,7 +85,9 @@ type SimpleIssues = Readonly<{
   initialWeightMissing: NoParams;
   idConflict: NoParams;
   filamentExists: Readonly<{ id: string }>;
-  /* Orders. */
+  /* Orders and products. */
+  noSuchFile: Readonly<{ name: string }>;
+  ambiguousFile: Readonly<{ name: string }>;
   etsySummary: NoParams;
   personalColumn: NoParams;
   notQuantity: NoParams;

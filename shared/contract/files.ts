@@ -8,7 +8,7 @@ import { Id } from '../domain/text.ts';
 import { ReportScope } from './reports.ts';
 
 /** CSV tables. */
-export const SHEET_NAMES = ['filament', 'printers', 'spools', 'jobs'] as const;
+export const SHEET_NAMES = ['filament', 'printers', 'spools', 'jobs', 'products'] as const;
 export type SheetName = (typeof SHEET_NAMES)[number];
 /**
  * Importable formats: a CSV table, orders, a full export, a Spoolman export, or the legacy system's state file.

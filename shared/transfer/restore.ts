@@ -28,7 +28,11 @@ const IDENTITY = {
   printers: ['maker', 'model'],
   spools: ['filament', 'totalMg'],
   jobs: ['file'],
-} as const satisfies Readonly<Record<Sheet['table'], readonly string[]>>;
+} as const satisfies Readonly<Record<Exclude<Sheet['table'], 'products'>, readonly string[]>>;
+
+type RestoredSheet = Sheet & Readonly<{ table: keyof typeof IDENTITY }>;
+/** The products sheet needs the library, which an export lacks. */
+const isRestoredByRows = (sheet: Sheet): sheet is RestoredSheet => sheet.table !== 'products';
 
 const encoder = new TextEncoder();
 
@@ -42,7 +46,7 @@ export function* restoreSteps(json: unknown, shop: State): Generator<undefined, 
   if ('errors' in file) return failedJsonPlan(file.errors);
   const planner = new RestorePlanner(shop);
   planner.restoreSettings(file);
-  for (const sheet of Object.values<Sheet>(SHEETS))
+  for (const sheet of Object.values<Sheet>(SHEETS).filter(isRestoredByRows))
     for (const row of restoreOrder(sheet, file)) {
       planner.restore(sheet, row);
       yield;
@@ -89,7 +93,7 @@ class RestorePlanner {
       this.#builder.tryAll('settings', [{ ...settings, type: 'settings.edit' }]);
   }
 
-  restore(sheet: Sheet, row: Fields): void {
+  restore(sheet: RestoredSheet, row: Fields): void {
     const { table } = sheet;
     const id = String(row['id']);
     const existing: Fields | undefined =

@@ -18,7 +18,8 @@ import { importCsv, csvOf, planCsv, applyCommands } from './testing/import-csv.t
 import { shopOf, shops } from './testing/shops.ts';
 
 const anyShop = fc.oneof(shops, commandLogs.map(shopOf));
-const names = SHEET_NAMES;
+/** Products have a test of their own, since retired ones are not exported. */
+const names = SHEET_NAMES.filter((name) => name !== 'products');
 
 const idsOf = ({ archive: { jobs } }: Tables) =>
   Array.from({ length: jobs.length }, (_, at) => jobs.at(at)?.id);

@@ -246,13 +246,15 @@ describe('orders and products', () => {
     });
     expect(await ok(add)).toBe('Order O-0001 has this external ID already.\n');
     expect(await ok('today')).toContain('Unknown SKU');
-    await ok('products add CLIPS --price 3', samplePath('cable-clips.gcode'));
+    await ok('products add CLIPS --price 3 --colour Black', samplePath('cable-clips.gcode'));
     await ok('products alias clips CLIP');
     expect(await ok('products list')).toMatch(/\nCLIPS +3.00 +0 +0 +CLIPS\n$/);
     expect(await ok('products show clip')).toMatch(/^CLIPS \(CLIPS, CLIP\)\n.*PT-0001/s);
     expect(await ok('orders list')).toMatch(/\nO-0001 +Zed +open +0\/2 +2.50 +2131-03-18/);
     expect(await cli('orders deliver O-0001')).toEqual(failure(1, /waiting for parts/));
-    await ok('jobs start J-0001 --printer Goliath --anyway');
+    await ok('printers add --maker Prusa --model MK4S --name Lefty');
+    await ok('spools move S-0002 --printer Lefty');
+    await ok('jobs start J-0001 --printer Lefty');
     await ok('jobs finish J-0001');
     expect(await ok('orders show O-0001')).toMatch(/State: ready\n.*Price: 2.50\n.* CLIP +1.25 +2\/2/s);
     await ok('orders deliver O-0001');

@@ -180,6 +180,8 @@ function describeNewRecord({ t, number, grams }: Translator, command: SingleInpu
         materials.join(', '),
       );
     }
+    case 'product.create':
+      return joinDetails(command.sku, command.name);
     case 'order.create':
       return joinDetails(
         command.customer,

@@ -93,6 +93,18 @@ export function list<V>(item: Codec<V>): Codec<readonly V[]> {
   };
 }
 
+/** Writes the values of one item as `a | b`, without the empty ones at the end. */
+export function joinParts(values: readonly (string | null)[]): string {
+  const parts = values.map((value) => (value ?? '').replace(/[\\|]/g, '\\$&'));
+  return parts.slice(0, parts.findLastIndex((part) => part !== '') + 1).join(' | ');
+}
+
+/** Reverses `joinParts`. */
+export const splitParts = (cell: string): string[] =>
+  Array.from(` ${cell}`.matchAll(/(?:^|\|)((?:\\[\\|]|[^|])*)/g), ([, part = '']) =>
+    part.replace(/\\([\\|])/g, '$1').trim(),
+  );
+
 /** Selects the codec for a field from its type and unit. */
 export function codecFor(field: Field): Codec<unknown> {
   const { scalar, isList, isNullable } = valueType(field.schema);

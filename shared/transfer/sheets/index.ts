@@ -3,6 +3,7 @@ import type { SheetName } from '../../contract/files.ts';
 import { filamentSheet } from './filament.ts';
 import { jobSheet } from './jobs.ts';
 import { printerSheet } from './printers.ts';
+import { productSheet } from './products.ts';
 import type { Sheet } from './sheet.ts';
 import { spoolSheet } from './spools.ts';
 
@@ -12,4 +13,5 @@ export const SHEETS = {
   printers: printerSheet,
   spools: spoolSheet,
   jobs: jobSheet,
+  products: productSheet,
 } as const satisfies Readonly<Record<SheetName, Sheet>>;

@@ -4,25 +4,18 @@
  */
 import { fitsShorthand } from '../../domain/jobs/materials.ts';
 import type { JobMaterial } from '../../domain/model.ts';
-import { amount, type Codec, list, yesNo } from './codecs.ts';
+import { amount, type Codec, joinParts, list, splitParts, yesNo } from './codecs.ts';
 
 const [whole, grams] = [amount('whole'), amount('mg')];
-
-const escape = (text: string | null) => (text ?? '').replace(/[\\|]/g, '\\$&');
-const splitParts = (cell: string) =>
-  Array.from(cell.matchAll(/(?:^|\|)((?:\\[\\|]|[^|])*)/g), ([, part = '']) =>
-    part.replace(/\\([\\|])/g, '$1').trim(),
-  );
 
 const materialCodec: Codec<JobMaterial> = {
   write: ({ tool, weightMg, material, colour, colourRequired, spool }) => {
     const required = colour === null ? '' : yesNo.write(colourRequired);
-    const parts = [whole.write(tool), grams.write(weightMg), material, colour, required, spool].map(escape);
-    return parts.slice(0, parts.findLastIndex((part) => part !== '') + 1).join(' | ');
+    return joinParts([whole.write(tool), grams.write(weightMg), material, colour, required, spool]);
   },
   read: (cell, format) => {
     const [toolText = '', gramsText = '', material = '', colour = '', requiredText = '', spool = ''] =
-      splitParts(` ${cell}`);
+      splitParts(cell);
     const tool = whole.read(toolText, format);
     if (!tool.ok) return tool;
     const weight = grams.read(gramsText, format);

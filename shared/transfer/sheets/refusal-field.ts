@@ -7,6 +7,8 @@ export function refusedField(refusal: Refusal): string | null {
       return 'id';
     case 'duplicateProduct':
       return 'colour';
+    case 'duplicateSku':
+      return 'sku';
     case 'notFound':
       return refusal.params.kind;
     case 'insufficientFilament':

@@ -69,7 +69,7 @@ export type RowExpander = (
 
 export type Sheet = TableLayout &
   Readonly<{
-    table: 'filaments' | 'spools' | 'printers' | 'jobs';
+    table: 'filaments' | 'spools' | 'printers' | 'jobs' | 'products';
     /** Creates the expander for one file. By default, each row is one record. */
     expander?: (shop: State) => RowExpander;
     /**
