@@ -26,6 +26,7 @@ const EXAMPLES: FileIssueParams = {
   ...{ partlyRefunded: { number: '#1' }, buyerMessage: { number: '#1' }, personalised: { number: '#1' } },
   ...{ otherCurrency: { currency: 'GBP' }, unknownSku: { sku: 'LID' } },
   ...{ noSuchFile: { name: 'lid.gcode' }, ambiguousFile: { name: 'lid.gcode' } },
+  orderCancelled: { number: '#1001', id: 'O-1' },
   orderSkipped: { number: '#1001', reason: 'unpaid', id: 'O-1' },
   lineSkipped: { number: '#1001', reason: 'notPhysical' },
   skipped: { issue: { code: 'missing', params: {} } },

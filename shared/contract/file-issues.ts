@@ -96,6 +96,7 @@ type SimpleIssues = Readonly<{
   roundedNumber: NoParams;
   orderConflict: Readonly<{ line: number }>;
   orderDiffers: Readonly<{ number: string; id: string }>;
+  orderCancelled: Readonly<{ number: string; id: string }>;
   partlyRefunded: Readonly<{ number: string }>;
   buyerMessage: Readonly<{ number: string }>;
   otherCurrency: Readonly<{ currency: string }>;

@@ -8,6 +8,7 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { openDialog } from '../../store/ui-store.ts';
 import { setFilter, useFilters } from '../filters-store.ts';
+import { ImportExportMenu } from '../imports/import-export-menu.tsx';
 import { OrdersHeader } from '../orders/orders-header.tsx';
 import { ProductTable } from './product-table.tsx';
 import { findProducts } from './selectors.ts';
@@ -26,7 +27,7 @@ export function ProductsScreen() {
   if (products.size === 0)
     return (
       <>
-        <OrdersHeader summary={t('products.none')} />
+        <OrdersHeader summary={t('products.none')}><ImportExportMenu exports={{}} /></OrdersHeader>
         <EmptyState
           icon={<Boxes aria-hidden size={32} />}
           title={t('products.empty.title')}
@@ -52,6 +53,7 @@ export function ProductsScreen() {
           onChange={(search) => setFilter('products', { search })}
         />
         <NewProductButton />
+        <ImportExportMenu exports={{ products: t('jobs.export') }} />
       </OrdersHeader>
       {rows.length > 0 ? (
         <ProductTable rows={rows} order={filter.order} />

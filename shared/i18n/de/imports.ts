@@ -322,6 +322,7 @@ export const imports: Translation<typeof english> = {
     roundedNumber: 'eine Tabellenkalkulation hat diese Nummer gerundet: die Originaldatei importieren',
     orderConflict: 'weicht von Zeile {{line}} ab, die zur selben Bestellung gehört',
     orderDiffers: '{{number}} wurde mit anderen Angaben als {{id}} importiert und bleibt unverändert',
+    orderCancelled: '{{number}} wurde als {{id}} importiert und bleibt hier storniert',
     orderSkipped: 'übersprungen: {{number}} {{state}}',
     orderStillOpen: '{{number}} {{state}}, aber {{id}} ist hier noch offen',
     lineSkipped: 'übersprungen: diese Position von {{number}} {{state}}',

@@ -324,6 +324,7 @@ export const imports = {
     roundedNumber: 'a spreadsheet has rounded this number: import the original file',
     orderConflict: 'differs from line {{line}}, which belongs to the same order',
     orderDiffers: '{{number}} was imported as {{id}}, which has other details and stays as it is',
+    orderCancelled: '{{number}} was imported as {{id}}, which is cancelled and stays so',
     orderSkipped: 'skipped: {{number}} {{state}}',
     orderStillOpen: '{{number}} {{state}}, but {{id}} is still open here',
     lineSkipped: 'skipped: this line of {{number}} {{state}}',

@@ -108,7 +108,8 @@ describe('importing again', () => {
     run(shop, shopifyCsv({ Name: '3001' }));
     shop.do({ type: 'order.cancel', id: 'O-0001' });
     const plan = run(shop, shopifyCsv({ Name: '3002' }, { Name: '3001' }));
-    expect(plan).toMatchObject({ same: [{ line: 3, id: 'O-0001' }], creates: [{ line: 2 }], warnings: [] });
+    expect(plan).toMatchObject({ same: [{ line: 3, id: 'O-0001' }], creates: [{ line: 2 }] });
+    expect(plan.warnings).toEqual(['3: 3001 was imported as O-0001, which is cancelled and stays so']);
     run(shop, etsyCsv({}));
     expect(ordersOf(shop).map(([id]) => id)).toEqual(['shopify:3001', 'shopify:3002', 'etsy:3001']);
   });

@@ -144,8 +144,9 @@ class OrderPlanner {
     const isSame =
       sameText(existing.customer, this.#customerOf(order)) &&
       (!isActive(existing) || sumOf(existing.lines, 'quantity') === quantity);
-    if (!isSame)
-      this.#warn(order.rows[0], null, fileMessage('orderDiffers', { number: order.number, id: existing.id }));
+    const params = { number: order.number, id: existing.id };
+    if (!isSame) this.#warn(order.rows[0], null, fileMessage('orderDiffers', params));
+    else if (existing.state === 'cancelled') this.#warn(order.rows[0], null, fileMessage('orderCancelled', params));
   }
 
   #customerOf({ number, rows }: FileOrder): string {
