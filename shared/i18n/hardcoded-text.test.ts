@@ -15,7 +15,11 @@ const ENGLISH_ONLY = new Set([
   'shared/contract/imports.ts',
 ]);
 /** Lists of the CSV headers that other programs use. */
-const HEADER_LISTS = new Set(['shared/transfer/sheets/headers.ts', 'shared/transfer/spoolman-table.ts']);
+const HEADER_LISTS = new Set([
+  'shared/transfer/orders/layouts.ts',
+  'shared/transfer/sheets/headers.ts',
+  'shared/transfer/spoolman-table.ts',
+]);
 /** A CSV header alias and a shell command. */
 const NOT_PROSE = new Set(['price per spool', 'sudo printraft join --always-on']);
 /** Log lines, internal errors and API descriptions never reach the UI. */

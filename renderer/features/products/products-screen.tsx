@@ -27,7 +27,9 @@ export function ProductsScreen() {
   if (products.size === 0)
     return (
       <>
-        <OrdersHeader summary={t('products.none')}><ImportExportMenu exports={{}} /></OrdersHeader>
+        <OrdersHeader summary={t('products.none')}>
+          <ImportExportMenu exports={{}} />
+        </OrdersHeader>
         <EmptyState
           icon={<Boxes aria-hidden size={32} />}
           title={t('products.empty.title')}

@@ -19,7 +19,11 @@ function waitingShop() {
 it.each([true, false])('gives the waiting lines a product at their own price; remembered: %s', (remember) => {
   const { shop, lid, orders } = waitingShop();
   shop.do(remember ? addAlias(lid, 'CAP') : replaceSku(orders, 'CAP', lid));
-  expect(shop.order('A')).toMatchObject({ wanted: 2, price: { cents: 1_400 }, lines: [{ line: { name: 'Cap' } }] });
+  expect(shop.order('A')).toMatchObject({
+    wanted: 2,
+    price: { cents: 1_400 },
+    lines: [{ line: { name: 'Cap' } }],
+  });
   expect(shop.order('B')).toMatchObject({ wanted: 4, unknownSkus: [] });
   expect(shop.do(order('C', [{ sku: 'CAP', quantity: 1 }])).order('C').wanted).toBe(remember ? 1 : 0);
 });

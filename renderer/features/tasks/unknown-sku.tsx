@@ -19,7 +19,9 @@ const ICON = { 'aria-hidden': true, size: 15 } as const;
 
 export function UnknownSkuMenu({ item }: Readonly<{ item: ItemOf<'unknownSku'> }>) {
   const { t } = useTranslator();
-  const hasProducts = useReplica(({ tables }) => [...tables.products.values()].some(({ retired }) => !retired));
+  const hasProducts = useReplica(({ tables }) =>
+    [...tables.products.values()].some(({ retired }) => !retired),
+  );
   const { sku, personalised, orders } = item;
   const [first, second] = orders;
   const choose: MenuAction = {
@@ -73,7 +75,9 @@ export function ChooseProduct({ sku }: SkuProps) {
   const describe = useCallback(
     (value: string): PickerOption => {
       const product = products.get(value);
-      return product ? { value, title: product.name, detail: product.sku } : { value, title: t('tasks.sku.pick') };
+      return product
+        ? { value, title: product.name, detail: product.sku }
+        : { value, title: t('tasks.sku.pick') };
     },
     [products, t],
   );
@@ -92,7 +96,9 @@ export function ChooseProduct({ sku }: SkuProps) {
       submit={t('tasks.sku.chooseSubmit')}
       schema={schema}
       defaults={{ product: '', remember: canRemember ? 'yes' : '' }}
-      command={({ product, remember }) => (remember ? addAlias(product, sku) : replaceSku(orders, sku, product))}
+      command={({ product, remember }) =>
+        remember ? addAlias(product, sku) : replaceSku(orders, sku, product)
+      }
     >
       <PickerField name="product" label={t('tasks.sku.product')} values={values} describe={describe} />
       {canRemember && <CheckboxField name="remember" label={t('tasks.sku.remember')} />}

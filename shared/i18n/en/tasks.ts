@@ -13,7 +13,7 @@ export const tasks = {
     open: 'Open',
     alwaysStaffed: 'Always',
     setHours: 'Set hours',
-    requeue: 'Queue them',
+    requeue: 'Queue parts',
   },
   sku: {
     resolve: 'Resolve',

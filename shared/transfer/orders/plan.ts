@@ -146,7 +146,8 @@ class OrderPlanner {
       (!isActive(existing) || sumOf(existing.lines, 'quantity') === quantity);
     const params = { number: order.number, id: existing.id };
     if (!isSame) this.#warn(order.rows[0], null, fileMessage('orderDiffers', params));
-    else if (existing.state === 'cancelled') this.#warn(order.rows[0], null, fileMessage('orderCancelled', params));
+    else if (existing.state === 'cancelled')
+      this.#warn(order.rows[0], null, fileMessage('orderCancelled', params));
   }
 
   #customerOf({ number, rows }: FileOrder): string {

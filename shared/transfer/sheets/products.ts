@@ -29,7 +29,8 @@ const partCodec: Codec<PartCell> = {
       ...[colour, material, weightMg === null ? '' : grams.write(weightMg)],
     ]),
   read(cell, format) {
-    const [file = '', quantityText = '', plateText = '', colour = '', material = '', gramsText = ''] = splitParts(cell);
+    const [file = '', quantityText = '', plateText = '', colour = '', material = '', gramsText = ''] =
+      splitParts(cell);
     const quantity = whole.read(quantityText, format);
     if (!quantity.ok) return quantity;
     const plate = whole.read(plateText, format);
@@ -71,7 +72,10 @@ function resolveParts(shop: Shop, cells: readonly PartCell[]) {
 /** Whether the cells describe the parts that a product has. An omitted plate means the file's first. */
 function hasParts(shop: Shop, product: Product, cells: readonly PartCell[]): boolean {
   const own = cellsOf(shop, product);
-  const filled = cells.map((cell, n) => ({ ...cell, plateIndex: cell.plateIndex ?? firstPlate(shop, own[n]) }));
+  const filled = cells.map((cell, n) => ({
+    ...cell,
+    plateIndex: cell.plateIndex ?? firstPlate(shop, own[n]),
+  }));
   return partsCodec.write(filled) === partsCodec.write(own);
 }
 
@@ -87,7 +91,11 @@ function plan(given: ProductRow, shop: State): RowPlan {
   const { parts, issues } = resolveParts(shop, isKept ? [] : cells);
   if (!isKept && parts.length === 0) issues.push({ field: 'parts', ...fileMessage('missing') });
   if (product === undefined)
-    return { issues, create: { ...fields, name: given.name ?? given.sku, parts, type: 'product.create' }, after: () => [] };
+    return {
+      issues,
+      create: { ...fields, name: given.name ?? given.sku, parts, type: 'product.create' },
+      after: () => [],
+    };
   const edit = planEdit('product.edit', fields, product);
   return {
     issues: [...issues, ...edit.issues],

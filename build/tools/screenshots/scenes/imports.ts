@@ -48,7 +48,10 @@ export const IMPORTS: readonly Scene[] = [
     async act(driver) {
       const csv = shopifyCsv(
         { 'Lineitem sku': 'BOX-01', 'Lineitem quantity': '2' },
-        { 'Lineitem sku': '', 'Lineitem name': 'Articulated dragon with folding wings - Large / Silk rainbow' },
+        {
+          'Lineitem sku': '',
+          'Lineitem name': 'Articulated dragon with folding wings - Large / Silk rainbow',
+        },
         { Name: '#1002', 'Lineitem sku': 'BOX-01', 'Billing Name': 'Grace Hopper' },
         { Name: '#1003', 'Financial Status': 'refunded' },
       );
