@@ -61,6 +61,7 @@ export function formatFieldValue(translator: Translator, field: string, value: u
   if (field === 'duration') return translator.duration((value as Duration).seconds * 1_000);
   if (typeof value !== 'string') return JSON.stringify(value);
   if (field === 'printer') return translator.printerName(value);
+  if (field === 'ejectSnippet') return t('ejection.lines', { count: value.split('\n').length });
   if (field === 'fileId') return value.slice(0, 8);
   return STATE_FIELDS.has(field) && isState(value) ? t(`fields.states.${value}`) : value;
 }

@@ -53,5 +53,7 @@ export const ejection: Translation<typeof english> = {
     left_other: 'Noch {{count}}',
   },
   file: { mark: 'Diese Datei wirft ihr Teil aus', label: 'Auswurf', marked: 'Wirft ihr Teil aus' },
+  lines_one: '1 Zeile',
+  lines_other: '{{count}} Zeilen',
   notClear: 'Die Platte muss geräumt werden: {{reason}}',
 };

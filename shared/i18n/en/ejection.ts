@@ -51,5 +51,7 @@ export const ejection = {
     left_other: '{{count}} left',
   },
   file: { mark: 'This file ejects its part', label: 'Ejection', marked: 'Ejects its part' },
+  lines_one: '1 line',
+  lines_other: '{{count}} lines',
   notClear: 'The plate has to be cleared: {{reason}}',
 } as const;
