@@ -47,7 +47,7 @@ it('measures a print across a failover, and switches only its own plug while the
   plug.mac = 'A8032AB12345';
   await expect.poll(() => setPower(false), PATIENT).toBe('');
   await expectStatus(id, { state: 'offline', plug: { on: false } });
-  expect(JSON.stringify(await send('GET', '/attention'))).not.toMatch(/offline|unreachable/);
+  expect(JSON.stringify(await send('GET', '/attention'))).not.toMatch(/"kind":"(offline|unreachable|plug)"/);
   await setPower(true);
   await expectStatus(id, { state: 'idle', plug: { on: true } });
   await expectRecord(path, { connection: { plug: { shutdown: null } } });

@@ -369,7 +369,7 @@ describe('power', () => {
       ],
     });
     await shop.send('PUT', `${path}/plug`, { kind: 'moonraker', channel: 'printer' });
-    await shop.send('PATCH', path, { autoDispatch: true });
+    await shop.execute({ type: 'printer.edit', id, autoDispatch: true });
     await shop.execute({ type: 'printer.clear', id });
     await shop.send('POST', `${path}/set-power`, { on: false });
     await klipper.reach('webhooks', /shutdown/);
