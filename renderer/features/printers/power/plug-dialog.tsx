@@ -54,7 +54,7 @@ export function PlugDialog({ printer }: Readonly<{ printer: Printer }>) {
       setNotice('page', { text: t('forms.outcome', { title, outcome: answer.message }), unconfirmed: null });
   };
   return (
-    <Modal title={title} onClose={closeDialog}>
+    <Modal title={title} description={t('power.warning')} onClose={closeDialog}>
       <form
         noValidate
         onSubmit={(event) => {
@@ -76,10 +76,6 @@ export function PlugDialog({ printer }: Readonly<{ printer: Printer }>) {
             <AutoOffFields form={form} printer={printer} />
           </fieldset>
         </FormProvider>
-        <p className="connection-result" data-result="warning">
-          <CircleAlert aria-hidden size={15} />
-          {t('power.warning')}
-        </p>
         <FormError message={failure?.message ?? null} />
         <footer className="modal-foot">
           {plugOf(printer) && (
