@@ -75,8 +75,7 @@ it('makes a product from dropped files by keyboard, and keeps its stock when a f
 
   await page.evaluate(() => (location.hash = '#/orders'));
   const order = await openByButton(page, 'New order', 'New order');
-  await fieldOf(order, 'Items').click();
-  await page.getByRole('option', { name: 'Shelf kit' }).click();
+  await fill(order, { Items: 'PD-0001' });
   const estimate = order.getByRole('region', { name: 'Estimate' });
   await expectText(estimate, 'Now', '2 parts from stock');
   await fill(order, { Quantity: '9' });
