@@ -313,6 +313,7 @@ const PROBLEM_STATUS: Readonly<Partial<Record<PrinterProblem['code'], number>>> 
   plugChanged: 409,
   noRelay: 422,
   plugSwitching: 409,
+  plugLoaded: 409,
   hot: 409,
   notKnownIdle: 409,
   outOfRange: 422,

@@ -2,7 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { printerItems } from '../../../shared/attention/printers.ts';
 import { OFFLINE_REPORT, type PrinterReport } from '../../../shared/contract/printer-status.ts';
 import { measure, printingSpan } from '../../../shared/domain/prints/cost.ts';
+import { fileId } from '../../../shared/domain/testing/files.ts';
 import { DriverError } from '../drivers/driver.ts';
+import { SimulatedPrinter } from '../simulator/printer.ts';
 import { type Host, PowerFixture } from './testing/power-fixture.ts';
 import { PRINTING_WATTS, SimulatedRelay } from './testing/simulated-plug.ts';
 
@@ -35,6 +37,21 @@ describe.each<Host>(['dies', 'complains'])('a printer whose host %s', (host) => 
     await f.wait(100);
     expect(f.summary).toMatchObject({ attempt: 'printing', starts: 1 });
     expect([f.shop.printer('P').fault, f.relay.switches]).toEqual([null, [false, true]]);
+  });
+
+  it.each([true, false])('is woken after a print only if that ejected its part (%s)', async (ejects) => {
+    const f = await PowerFixture.confirmed(host);
+    f.shop.do({ type: 'printer.edit', id: 'P', selfClearing: true });
+    f.shop.do({ type: 'file.edit', id: fileId('part'), ejects });
+    f.releaseJob();
+    await f.wait(110);
+    f.reported = nozzle(25);
+    await f.wait(70);
+    expect([f.summary.job, f.phase]).toEqual(['Done', 'off']);
+    f.failOver();
+    f.shop.do({ type: 'job.repeat', job: 'J' });
+    await f.wait(130);
+    expect([f.summary.starts, f.phase]).toEqual(ejects ? [2, 'on'] : [1, 'off']);
   });
 });
 
@@ -116,6 +133,33 @@ describe('switching off', () => {
     for (const arrive of late) arrive();
     await f.wait(150);
     expect([f.summary.attempt, f.relay.switches]).toEqual(['printing', [false, true]]);
+  });
+
+  it('does not cut a plug that feeds another machine in mid-print, whoever asks', async () => {
+    const f = await PowerFixture.confirmed();
+    const neighbour = new SimulatedPrinter({ printMs: 1e6 });
+    neighbour.store('a.gcode', { filamentMm: 0 });
+    neighbour.start('a.gcode');
+    const relay = new SimulatedRelay(neighbour);
+    f.plug = { mac: f.plug!.mac, relays: [relay] };
+    await f.wait(70);
+    expect([f.phase, relay.switches]).toEqual(['on', []]);
+    await expect(f.setPower(false)).rejects.toThrow('plugLoaded');
+    // A bed's heater draws nothing between its pulses.
+    relay.printer = null;
+    await f.wait(15);
+    await expect(f.setPower(false)).rejects.toThrow('plugLoaded');
+    expect([f.phase, relay.switches]).toEqual(['on', []]);
+  });
+
+  it('gives up on a plug whose own timer keeps switching it on', async () => {
+    const f = await PowerFixture.confirmed();
+    f.bootMs = 5_000;
+    for (let n = 0; n < 20; n++) {
+      await f.wait(20);
+      f.relay.set(true);
+    }
+    expect([f.phase, f.relay.switches.filter((on) => !on).length]).toEqual(['on', 3]);
   });
 
   it('restores a relay that turns out to feed something else, and leaves it alone', async () => {

@@ -10,8 +10,10 @@ import type { LoopPorts } from '../print-loop.ts';
 import { type CheckedRelay, PlugReader, type ReaderPorts } from './plug-reader.ts';
 import {
   hasJobSoon,
+  hasOtherLoad,
   isUnused,
   isUp,
+  MAX_IDLE_SHUTDOWNS,
   nextPowerAction,
   POWER_TIMING,
   type PowerAction,
@@ -55,6 +57,10 @@ export class PowerLoop {
   #memory: (ShutdownMemory & { key: string | null }) | null = null;
   /** The last reading of the counter that needed no entry, or got one. */
   #counter: Readonly<{ wh: number; at: number; revision: number }> | null = null;
+  /** The uptime when the plug last fed something besides the idle printer. */
+  #loadedAt = -Infinity;
+  /** How often it was switched off for being idle since its last print, or since its plug was saved. */
+  #idleShutdowns = { since: '', count: 0 };
   #polled = { at: -Infinity, key: '' };
   #queue: Promise<unknown> = Promise.resolve();
   #isPolling = false;
@@ -118,10 +124,9 @@ export class PowerLoop {
     const relay = read instanceof DriverError ? null : read;
     if (relay !== null) await this.#meter(view, print, relay);
     const { printer, plug } = view;
-    const { shutdown, autoOff, hadNoEffect } = plug;
+    const { shutdown } = plug;
     if (shutdown === null) {
-      const isDue = autoOff !== null && this.#msSince('unused') >= autoOff.idleMinutes * 60_000;
-      if (isDue && relay?.on && !hadNoEffect && this.#maySwitch()) await this.#switchOff(view, 'idle');
+      if (relay?.on && this.#isDueOff(view)) await this.#switchOff(view, 'idle');
       return;
     }
     const [now, key] = [this.#ports.uptime(), keyOf(view)];
@@ -133,6 +138,13 @@ export class PowerLoop {
       ...{ upMs: this.#msSince('up'), offMs: this.#msSince('off') },
     });
     if (action !== null) await this.#perform(action, view, relay, memory);
+  }
+
+  #isDueOff({ printer, plug: { autoOff, hadNoEffect, revision } }: View): boolean {
+    const since = `${revision} ${printer.connection.lastPrint}`;
+    if (this.#idleShutdowns.since !== since) this.#idleShutdowns = { since, count: 0 };
+    if (autoOff === null || hadNoEffect || this.#idleShutdowns.count >= MAX_IDLE_SHUTDOWNS) return false;
+    return this.#msSince('unused') >= autoOff.idleMinutes * 60_000 && this.#maySwitch();
   }
 
   async #perform(action: PowerAction, view: View, relay: CheckedRelay | null, memory: ShutdownMemory) {
@@ -174,6 +186,7 @@ export class PowerLoop {
     const belowC = (before.plug.autoOff ?? DEFAULT_AUTO_OFF).belowC;
     const whyNot = (latest: PrinterReport | null) => {
       const { printer } = this.#view() ?? before;
+      if (uptime() - this.#loadedAt < POWER_TIMING.load) return 'plugLoaded';
       if (latest === null) return whyNotOff(printer, report(), belowC) ?? 'notKnownIdle';
       return (
         whyNotOff(printer, latest, belowC) ?? (event === 'idle' && !isUnused(printer, latest) ? 'busy' : null)
@@ -189,6 +202,7 @@ export class PowerLoop {
 
     const proposedAt = uptime();
     const view = await this.#record(before, event);
+    if (event === 'idle') this.#idleShutdowns.count += 1;
     const request = { isSent: false };
     try {
       const relay = await this.#read(view);
@@ -226,7 +240,12 @@ export class PowerLoop {
   }
 
   async #read({ printer, plug }: View): Promise<CheckedRelay | DriverError> {
+    const report = this.#ports.report();
     const relay = await this.#reader.read(printer.connection, plug);
+    const watts = relay instanceof DriverError ? null : relay.watts;
+    // A print may begin or end while the plug is asked.
+    if ([report, this.#ports.report()].every((one) => hasOtherLoad(one, watts)))
+      this.#loadedAt = this.#ports.uptime();
     this.#track('off', !(relay instanceof DriverError) && !relay.on);
     return relay;
   }

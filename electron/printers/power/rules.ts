@@ -35,12 +35,22 @@ export const POWER_TIMING = {
   counter: 120_000,
   /** A printer stays on for a job that may start this soon. */
   soon: 900_000,
+  /** How long a load counts, since a bed's heater draws nothing between its pulses. */
+  load: 60_000,
 } as const;
 
 const MAX_RECONNECTS = 3;
+/** Between two prints. More would only fight a person, or a timer in the plug, that wants the printer on. */
+export const MAX_IDLE_SHUTDOWNS = 3;
+/** More than a printer's electronics, lights and host draw, and less than a heated bed. */
+const MAX_IDLE_WATTS = 60;
 
 const isHeating = ({ temperatures, units }: PrinterReport) =>
   temperatures.some(({ target }) => (target ?? 0) > 0) || units.some((unit) => (unit.dryingSeconds ?? 0) > 0);
+
+/** Whether a plug delivers more than its printer accounts for. Plugs get mixed up, so that may be another's print. */
+export const hasOtherLoad = (report: PrinterReport, watts: number | null): boolean =>
+  report.state === 'idle' && !isHeating(report) && (watts ?? 0) > MAX_IDLE_WATTS;
 
 /**
  * Returns why a printer must not lose its power now, or null.

@@ -62,6 +62,7 @@ export const PRINTER_PROBLEMS = [
   'plugAnswer',
   'noRelay',
   'plugSwitching',
+  'plugLoaded',
   'hot',
   'notKnownIdle',
 ] as const;

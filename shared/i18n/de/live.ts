@@ -29,6 +29,7 @@ export const live: Translation<typeof english> = {
     plugAnswer: 'Das Gerät antwortet nicht wie eine Steckdose dieser Art.',
     noRelay: 'Die Steckdose hat dieses Relais nicht.',
     plugSwitching: 'Die Steckdose wird noch geschaltet. Versuchen Sie es in zwei Minuten erneut.',
+    plugLoaded: 'Die Steckdose liefert mehr, als ein ruhender Drucker braucht. Hängt noch etwas daran?',
     hot: 'Der Drucker ist noch heiß, heizt oder trocknet.',
     notKnownIdle: 'PrintRaft kann nicht erkennen, ob der Drucker frei und abgekühlt ist.',
     storageMissing: 'Eine funktionierende Speicherkarte oder einen USB-Stick einstecken.',

@@ -23,6 +23,7 @@ export const live = {
     plugAnswer: 'The device did not answer like this kind of plug.',
     noRelay: 'The plug has no such relay.',
     plugSwitching: 'The plug is still being switched. Try again in two minutes.',
+    plugLoaded: 'The plug delivers more than an idle printer draws. Check what is plugged into it.',
     hot: 'The printer is still hot, or is heating or drying.',
     notKnownIdle: 'PrintRaft cannot tell whether the printer is idle and cool.',
     storageFull: 'The printer’s storage is full or missing.',
