@@ -109,6 +109,7 @@ describe('a print that ejects its part', () => {
     ['opting out in mid-print', () => shop.do(set({ selfClearing: false }), report().end('done'))],
     ['opting out afterwards', () => shop.do(report().end('done'), set({ selfClearing: false }))],
     ['a lower limit in mid-print', () => shop.do(set({ maxEjectHeightMm: 10 }), report().end('done'))],
+    ['a lower limit afterwards', () => shop.do(report().end('done'), set({ maxEjectHeightMm: 10 }))],
     [
       'rejecting the plate',
       () => shop.do(report().end('done'), { type: 'job.reject', id: 'low', reason: 'Loose' }),
@@ -130,6 +131,25 @@ describe('a print that ejects its part', () => {
     expect(starts()).toBe(false);
     shop.do(clearPlate(shop, 'P1'));
     expect(starts()).toBe(true);
+  });
+
+  it('stops at a cycle limit that is lowered afterwards, but not at one that is only reached', () => {
+    for (let n = 0; n < 2; n++) print();
+    shop.do(set({ maxCycles: 2 }));
+    expect(shop.printer('P1').connection?.confirmation).toMatchObject({ byEjection: true });
+    shop.do(set({ maxCycles: 1 }));
+    expect(starts()).toBe(false);
+  });
+
+  it.each([
+    ['the printer opts out', set({ selfClearing: false }), false],
+    ['the snippet is corrected', set({ ejectSnippet: 'M400' }), false],
+    ['the part becomes too tall', set({ maxEjectHeightMm: 10 }), false],
+    ['its file turns out to eject by itself', mark('low'), false],
+    ['nothing that concerns it changes', set({ maxCycles: 9, name: 'Lefty' }), true],
+  ])('is sent with its snippet only if that is still wanted when %s', (_, change, isStarted) => {
+    shop.do(dispatch(shop, 'low'), change);
+    expect(shop.try(report().advance('starting')).ok).toBe(isStarted);
   });
 
   it('goes on after one bad part', () => {
@@ -160,6 +180,13 @@ describe('a marked file', () => {
     expect(ejection()).toMatchObject({ source: 'file', addedText: '' });
     shop.do(report().end('done'));
     expect(starts()).toBe(true);
+  });
+
+  it('no longer counts once its mark is removed', () => {
+    shop.do(mark('low'));
+    print();
+    shop.do(mark('low', false));
+    expect(starts()).toBe(false);
   });
 
   it('confirms nothing on a printer that has not opted in, even if it does so in mid-print', () => {

@@ -13,8 +13,8 @@ import type { AttemptedPrint } from '../prints/schema.ts';
 import { Count } from '../quantities.ts';
 import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
-import type { Id } from '../text.ts';
-import { ejectionObstacle, hasSkipped } from './rules.ts';
+import { byId, type Id } from '../text.ts';
+import { ejectionObstacle, ejectionsLeft, type FilePlate, hasSkipped, planEjection } from './rules.ts';
 import type { Obstacle } from './schema.ts';
 
 export const refillPrinter = command(
@@ -53,9 +53,36 @@ export function checkSnippet(
 
 /** Call after a printer's inputs have changed. */
 export function followEjectionSettings(draft: Draft, before: Printer): void {
-  const { id, stackSize, platesLeft, selfClearing } = draft.get('printers', before.id) ?? before;
+  const { id, stackSize, platesLeft } = draft.get('printers', before.id) ?? before;
   edit(draft, 'printers', id, { platesLeft: Math.min(platesLeft, stackSize ?? 0) });
-  if (before.selfClearing && !selfClearing) withdrawConfirmation(draft, id);
+  reviewNextStart(draft, id);
+}
+
+/** A start that has not been sent follows today's settings and marks. If it cannot, a person has to confirm the plate. */
+function reviewNextStart(draft: Draft, id: Id): void {
+  const printer = draft.get('printers', id);
+  if (printer === undefined) return;
+  const last = draft.get('prints', printer.connection?.lastPrint ?? '');
+  // Its own ending is in both counts already.
+  const left = { cycles: printer.maxCycles - printer.cycles + 1, plates: 1 };
+  const isVoid = last?.attempt?.ejection?.cleared && obstacleOfSettings(draft, printer, last, left) !== null;
+  if (isVoid || !printer.selfClearing) withdrawConfirmation(draft, id);
+  const next = draft.get('prints', printer.print ?? '');
+  const addedText = next?.attempt?.state === 'uploading' && next.attempt.ejection?.addedText;
+  if (addedText && addedText !== planEjection(printer, plateOf(draft, next))?.addedText)
+    editConnection(draft, id, { confirmation: null });
+}
+
+function plateOf(draft: Draft, { fileId, plateIndex }: Print): FilePlate {
+  const file = draft.get('files', fileId ?? '');
+  return { file, plate: file?.plates.find(({ index }) => index === plateIndex) };
+}
+
+/** Why a print that was sent to eject its part no longer counts, now that settings or marks have changed. */
+function obstacleOfSettings(draft: Draft, printer: Printer, print: Print, left = ejectionsLeft(printer)) {
+  const { file, plate } = plateOf(draft, print);
+  if (print.attempt?.ejection?.source === 'file' && !file?.ejects) return 'notMarked';
+  return ejectionObstacle(printer, { file: file && { ...file, ejects: true }, plate }, left);
 }
 
 /** Counts a plate off the stack, for a run that did or may have changed it. */
@@ -96,20 +123,26 @@ function obstacleAtEnd(
   ended: Print,
   at: number,
 ): Obstacle | null {
-  const { state, cancelRequested, ejection } = running.attempt;
+  const { state, cancelRequested } = running.attempt;
   if (hasSkipped(running) || hasSkipped(ended)) return 'skipped';
   if (cancelRequested || printer.fault !== null || !hasPrinterControl(draft)) return 'interrupted';
   const unconfirmed = state === 'unknown' ? 'unobserved' : unconfirmedReason(printer, at, running.id);
   if (unconfirmed !== null) return unconfirmed === 'unobserved' ? unconfirmed : 'interrupted';
-  // Settings that were tightened meanwhile apply at once.
-  const stored = draft.get('files', running.fileId ?? '');
-  if (ejection?.source === 'file' && !stored?.ejects) return 'notMarked';
-  const plate = stored?.plates.find(({ index }) => index === running.plateIndex);
-  return ejectionObstacle(printer, { file: stored && { ...stored, ejects: true }, plate });
+  return obstacleOfSettings(draft, printer, running);
 }
 
-/** Call after each command. A print may turn out to have failed, or to have skipped an object, after it has counted. */
+function followMark(draft: Draft, file: Id): void {
+  const usesFile = (print: Id | null | undefined) => draft.get('prints', print ?? '')?.fileId === file;
+  const printers = [...draft.all('printers')].filter(
+    ({ print, connection }) => usesFile(print) || usesFile(connection?.lastPrint),
+  );
+  for (const id of printers.map((printer) => printer.id).sort(byId)) reviewNextStart(draft, id);
+}
+
+/** Call after each command. After a print has counted, it may turn out to have failed or skipped an object, or lose its mark. */
 export function reviewEjections(draft: Draft): void {
+  for (const { table, id, before } of draft.touched())
+    if (table === 'files' && before && before.ejects !== draft.get(table, id)?.ejects) followMark(draft, id);
   for (const { table, id } of draft.touched()) {
     const print = table === 'prints' ? draft.get(table, id) : undefined;
     if (!print?.attempt?.ejection?.cleared || (print.outcome === 'done' && !hasSkipped(print))) continue;
