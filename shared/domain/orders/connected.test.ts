@@ -1,15 +1,22 @@
 /** Orders on printers that report for themselves. */
 import { expect, it } from 'vitest';
+import type { CommandInput } from '../commands.ts';
 import { clearPlate, connect, reportsOf } from '../testing/connected.ts';
-import { LID, order, OrderShop, product } from '../testing/orders.ts';
+import { dispatch } from '../testing/dispatch.ts';
+import { BOX, LID, order, OrderShop, product } from '../testing/orders.ts';
 
 const J1 = 'J-0001';
 
-/** P1 is printing the first plate of an order for `quantity` lids. */
-function printing(quantity: number): OrderShop {
+/** P1 is being sent the first plate of an order for `quantity` lids. */
+function uploading(quantity: number): OrderShop {
   const shop = new OrderShop().do({ type: 'spool.move', id: 'S1', printer: 'P1', slot: 1 }, connect('P1'));
+  shop.do({ type: 'printer.edit', id: 'P1', autoDispatch: true });
   shop.do(clearPlate(shop, 'P1'), product(), order('O', [{ sku: 'LID', quantity }]));
-  shop.do({ type: 'job.start', id: J1, printer: 'P1' });
+  return shop.do(dispatch(shop, J1));
+}
+
+function printing(quantity: number): OrderShop {
+  const shop = uploading(quantity);
   for (const state of ['starting', 'printing'] as const) shop.do(reportsOf(shop, 'P1').advance(state));
   return shop;
 }
@@ -43,6 +50,24 @@ it('asks the printer to stop only if the person says so', () => {
     printing(8).do({ type: 'order.cancel', id: 'O', stopPrints }).print('P-0001').attempt;
   expect([attempt(false)?.cancelRequested, attempt(true)?.cancelRequested]).toEqual([false, true]);
   expect(end(printing(8).do({ type: 'order.cancel', id: 'O' }), 'failed').openJobs()).toEqual([]);
+});
+
+it.each<[string, CommandInput]>([
+  ['cancelled', { type: 'order.cancel', id: 'O' }],
+  ['changed to other parts', { type: 'order.edit', id: 'O', lines: [{ fileId: BOX, quantity: 1 }] }],
+])('does not start a plate that is being sent when its order is %s', (_, command) => {
+  const shop = uploading(8);
+  const start = reportsOf(shop, 'P1').advance('starting');
+  shop.do(command);
+  expect([shop.try(start).ok, shop.job(J1).status]).toEqual([false, 'Cancelled']);
+  expect(shop.spool('S1')).toMatchObject({ remainingMg: 10_000_000 });
+  shop.do(order('next', [{ fileId: BOX, quantity: 1 }]));
+  expect(shop.try(dispatch(shop, shop.order('next').openJobs[0]?.id ?? '')).ok).toBe(true);
+});
+
+it('goes on sending a plate that is still needed', () => {
+  const shop = uploading(8).do({ type: 'order.edit', id: 'O', lines: [{ id: 1, quantity: 1 }] });
+  expect(shop.try(reportsOf(shop, 'P1').advance('starting')).ok).toBe(true);
 });
 
 it('counts an outside print while it is assigned to a job of the order', () => {

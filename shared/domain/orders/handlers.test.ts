@@ -91,6 +91,22 @@ describe('an order', () => {
     expect(shop.openJobs()).toMatchObject([pending, pending]);
     expect(shop.do({ type: 'job.decline', id: J1 }).order('O').missing).toBe(1);
   });
+
+  it.each(['LID', 'TOP'])('takes nothing from stock until it is approved (SKU %s)', (sku) => {
+    const shop = new OrderShop().do(
+      { type: 'settings.edit', approvalRequired: true },
+      token('Shop', 'submitter'),
+      product(),
+      { type: 'part.count', id: 'PT-0001', stock: 5 },
+    );
+    shop.as({ kind: 'token', id: 'T-0001' }).do(order('O', [{ sku, quantity: 3 }]));
+    shop.as().do({ type: 'product.edit', id: 'PD', minimumStock: 5, aliases: ['TOP'] });
+    expect([shop.stock(), shop.order('O').state]).toEqual([5, 'open']);
+    expect(shop.openJobs()).toMatchObject([{ id: J1, approval: 'pending' }]);
+    shop.do({ type: 'job.approve', id: J1 });
+    expect([shop.stock(), shop.order('O').state]).toEqual([2, 'ready']);
+    expect(shop.openJobs()).toMatchObject([{ order: null, parts: 3 }]);
+  });
 });
 
 describe('bad and missing parts', () => {

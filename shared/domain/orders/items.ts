@@ -1,11 +1,13 @@
 /** Moves parts between one item of an order, its jobs and the stock. Each function returns the changed item. */
+import { needsApproval } from '../access/jobs.ts';
 import { isResult, refuse } from '../handler.ts';
 import { matchColours } from '../jobs/colours.ts';
+import { awaitsApproval } from '../jobs/schema.ts';
 import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { type Id, unique } from '../text.ts';
 import { addCost, findOwnedJob, shareOf, stockCostOf } from './cost.ts';
-import { comingParts, growJobs, type JobRequest, liveJobs, printingParts, shrinkJobs } from './jobs.ts';
+import { comingParts, growJobs, type JobRequest, liveJobs, printingParts, shrinkJobs, withdrawUploads } from './jobs.ts';
 import { neededParts, type Order, type OrderItem } from './schema.ts';
 import { addStock, takeStock } from './stock.ts';
 
@@ -31,12 +33,14 @@ function releaseSurplus(draft: Draft, order: Order, item: OrderItem): OrderItem 
   return { ...rest, printed: item.printed - printed, spare: item.spare + printed };
 }
 
-/** Gives up surplus parts, replaces waiting plates with parts from stock, and drops the plates that are not needed. */
+/** Gives up surplus parts, replaces approved waiting plates with parts from stock, and drops the plates that are not needed. */
 export function balanceItem(draft: Draft, order: Order, given: OrderItem, meta: Meta): OrderItem {
   const released = releaseSurplus(draft, order, given);
+  withdrawUploads(draft, liveJobs(draft, given.jobs), neededParts(order, released));
   const jobs = liveJobs(draft, given.jobs);
+  const approved = jobs.filter((job) => !awaitsApproval(job));
   const waiting =
-    Math.min(neededParts(order, released), comingParts(draft, jobs)) - printingParts(draft, jobs);
+    Math.min(neededParts(order, released), comingParts(draft, approved)) - printingParts(draft, approved);
   const item = takeFromStock(draft, released, waiting, meta);
   shrinkJobs(draft, jobs, neededParts(order, item));
   return { ...item, coming: comingParts(draft, liveJobs(draft, item.jobs)) };
@@ -61,7 +65,9 @@ export function supplyItem(
   const jobs = liveJobs(draft, given.jobs);
   const own = given.part === null ? Math.min(given.spare, needed(given)) : 0;
   const reclaimed = { ...given, spare: given.spare - own, printed: given.printed + own };
-  const item = takeFromStock(draft, reclaimed, needed(reclaimed) - comingParts(draft, jobs), meta);
+  // Until they are approved, parts are only asked for. `balanceItem` then takes them from stock.
+  const allowed = isPending || needsApproval(draft, meta) ? 0 : needed(reclaimed) - comingParts(draft, jobs);
+  const item = takeFromStock(draft, reclaimed, allowed, meta);
   const result = growJobs(draft, jobs, needed(item), requestFor(order, item, isPending), meta);
   if (result === null) return item;
   if (!result.ok)
@@ -77,7 +83,7 @@ export function trySupplyItem(...args: Parameters<typeof supplyItem>): OrderItem
   const [draft, order, given, meta, options] = args;
   const uncovered = neededParts(order, given) - comingParts(draft, liveJobs(draft, given.jobs));
   // A refusal would lose what had been taken from stock, so that is taken first.
-  const item = takeFromStock(draft, given, uncovered - (options?.except ?? 0), meta);
+  const item = takeFromStock(draft, given, options?.isPending ? 0 : uncovered - (options?.except ?? 0), meta);
   const supplied = supplyItem(draft, order, item, meta, options);
   return isResult(supplied) ? item : supplied;
 }

@@ -116,6 +116,16 @@ function release(draft: Draft, job: Job, print: AttemptedPrint, meta: Meta): Com
   return requeueCopy(draft, { ...job, held: job.held || print.attempt.cancelRequested }, print, meta.at);
 }
 
+/** Calls off a print whose start cannot have been sent. As after a failed preflight, the plate is as clear as it was. */
+export function withdrawUpload(draft: Draft, print: AttemptedPrint): void {
+  const job = draft.get('jobs', print.job);
+  if (job === undefined) return;
+  const usedBy = draft.get('printers', print.printer)?.connection?.confirmation?.usedBy;
+  if (print.decision !== null && usedBy === print.id) editConfirmation(draft, print.printer, { usedBy: null });
+  discardPrint(draft, print);
+  requeueCopy(draft, job, print, draft.at);
+}
+
 /** These are no fault of the printer. */
 const WITHDRAWN: readonly AttemptReason['code'][] = [
   'controlOff',
