@@ -11,7 +11,7 @@ import { Unavailable, UnknownOutcome } from '../../api/workstation-interface.ts'
 import type { Logger } from '../../platform/logging/logger.ts';
 import type { FileLibrary, UploadCheck } from '../library/library.ts';
 import { judgeCompleteness } from '../slicer/completeness.ts';
-import { type Entry, readEntry } from './directory.ts';
+import { beginsWith, type Entry, readEntry } from './directory.ts';
 
 export type ImportPorts = Readonly<{
   /** This workstation's id. */
@@ -75,7 +75,8 @@ export async function importEntry(
       sizeBytes: entry.sizeBytes,
       check: (copy) => checkCopy(candidate, copy),
     });
-    return await queuePlates(ports, file, entry.name);
+    const isQueued = await continuesImport(ports, entry, signal);
+    return await queuePlates(ports, isQueued ? { ...file, plates: [] } : file, entry.name);
   } catch (error) {
     if (error instanceof NotReady) return error.outcome;
     if (error instanceof LibraryError) return REASONS[error.code] ?? 'unreadable';
@@ -84,6 +85,17 @@ export async function importEntry(
     ports.log.error({ err: error }, 'Could not import a file from the watched folder.');
     return 'unreadable';
   }
+}
+
+/** Whether the file was queued before it had grown to this size, because its writer stalled after the end of the program. */
+async function continuesImport({ shop }: ImportPorts, entry: Entry, signal: AbortSignal): Promise<boolean> {
+  const { files, seenFiles } = shop();
+  const shorter = [...files.values()].filter(
+    ({ id, name, sizeBytes, unqueuedPlates }) =>
+      name === entry.name && sizeBytes < entry.sizeBytes && seenFiles.has(id) && unqueuedPlates.length === 0,
+  );
+  for (const file of shorter) if (await beginsWith(entry, file, signal)) return true;
+  return false;
 }
 
 /** Judges the library's own copy, which a writer cannot change any more. */

@@ -77,6 +77,17 @@ describe('importing', () => {
     expect(jobs()).toEqual(['sign.gcode', 'sign.gcode']);
   });
 
+  it('queues a file once if its writer stalls in the comments at its end', async () => {
+    const { save, pass, jobs, today, start } = await watching();
+    await save('sign.gcode', SIGN.subarray(0, SIGN.lastIndexOf('; z_offset')));
+    await pass(3, MINUTE_MS);
+    expect(jobs()).toEqual(['sign.gcode']);
+    start();
+    await save('sign.gcode', SIGN);
+    await pass(3, MINUTE_MS);
+    expect([jobs(), today()]).toEqual([['sign.gcode'], []]);
+  });
+
   it('cancels the jobs when the import is undone, for good', async () => {
     const { shop, save, pass, start } = await watching();
     await save('box.gcode.3mf', TWO_PLATES);
