@@ -7,7 +7,15 @@ import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { type Id, unique } from '../text.ts';
 import { addCost, findOwnedJob, shareOf, stockCostOf } from './cost.ts';
-import { comingParts, growJobs, type JobRequest, liveJobs, printingParts, shrinkJobs, withdrawUploads } from './jobs.ts';
+import {
+  comingParts,
+  growJobs,
+  type JobRequest,
+  liveJobs,
+  printingParts,
+  shrinkJobs,
+  withdrawUploads,
+} from './jobs.ts';
 import { neededParts, type Order, type OrderItem } from './schema.ts';
 import { addStock, takeStock } from './stock.ts';
 

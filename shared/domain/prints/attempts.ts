@@ -121,7 +121,8 @@ export function withdrawUpload(draft: Draft, print: AttemptedPrint): void {
   const job = draft.get('jobs', print.job);
   if (job === undefined) return;
   const usedBy = draft.get('printers', print.printer)?.connection?.confirmation?.usedBy;
-  if (print.decision !== null && usedBy === print.id) editConfirmation(draft, print.printer, { usedBy: null });
+  if (print.decision !== null && usedBy === print.id)
+    editConfirmation(draft, print.printer, { usedBy: null });
   discardPrint(draft, print);
   requeueCopy(draft, job, print, draft.at);
 }

@@ -14,8 +14,8 @@ const MAX_NAME = 255;
 /** Etsy appends the buyer's text to the variations, as in `Colour:Red,Personalization:Ada`. */
 const PERSONALISATION = /(?:^|,)\s*personali[sz](?:ation|ierung)\s*:(.*)$/is;
 const NOT_REQUESTED = /^\s*(?:not requested on this item\.?)?\s*$/i;
-/** An e-mail address or a long number was typed by the buyer, whatever the seller has called the field. */
-const FREE_TEXT = /@|\d(?:[ ()/-]?\d){4}|[\r\n]/;
+/** An address, an e-mail address or a long number was typed by the buyer, whatever the seller has called the field. */
+const FREE_TEXT = /@|\d(?:[ ()/-]?\d){4}|[\r\n]|(?:add?resse?|anschrift)[^,:]{0,40}:/i;
 
 /** The buyer's text is dropped, since a pet's tag or a stamp has a phone number or an address on it. */
 function splitVariations({ variations = '', personalised }: OrderRow) {

@@ -45,6 +45,20 @@ describe('detection', () => {
   });
 });
 
+it.each([
+  ['Ada Lovelace\n12 High St\nLondon', 'Ada Lovelace'],
+  ['Ada Lovelace, 12 High St, London N1 9GU', 'Ada Lovelace'],
+  ['Ada Lovelace, Hauptstr. 5, 10115 Berlin', 'Ada Lovelace'],
+  ['0171 2345678', '7'],
+  ['Lovelace, Ada', 'Lovelace, Ada'],
+  ['Hill School, class 5b', 'Hill School, class 5b'],
+  ['10234', '10234'],
+])('keeps only the name or reference of the customer %j', (cell, customer) => {
+  const shop = newShop();
+  run(shop, `Order,Customer,SKU,Quantity\n7,"${cell}",LID,1\n`);
+  expect(shop.order('O-0001').customer).toBe(customer);
+});
+
 describe('Shopify', () => {
   it('groups rows into orders, oldest first, and queues their parts', () => {
     const shop = newShop();
@@ -162,6 +176,13 @@ describe('Etsy', () => {
     const shop = newShop().do(product({ id: 'B', sku: 'BOX-XL', parts }));
     run(shop, etsyCsv({ SKU, Variations }));
     expect(shop.order('O-0001').wanted).toBe(wanted);
+  });
+
+  it('drops an option that asks for an address', () => {
+    const shop = newShop();
+    run(shop, etsyCsv({ Variations: 'Colour:Red,Address:12 High Street' }));
+    expect(shop.order('O-0001').unknownSkus).toHaveLength(1);
+    expect([...exportShop(shop)].join('')).not.toContain('High Street');
   });
 
   it('holds every personalised line, whatever was chosen for an earlier one', () => {

@@ -72,7 +72,11 @@ const oldestFirst = (orders: readonly FileOrder[]) =>
 const SOURCE_FIELDS: Readonly<Record<string, keyof OrderRow>> = { externalId: 'order', name: 'item' };
 
 /** A guest may be known only by an e-mail address or a phone number. */
-const isName = (text: string | undefined) => text !== undefined && !/\S@\S|^\+[\d ()/-]+$/.test(text);
+const isName = (text: string) => text !== '' && !/\S@\S|^(?:\+[\d ()/-]+|[0(][\d ()/-]{9,})$/.test(text);
+
+/** A further line, or a comma before a house number or a postcode. A shop's own sheet may have it all in one cell. */
+const ADDRESS = /[\r\n]|,(?= ?\d{1,5}[a-z]? \p{L}|.{0,80}\d{4})/iu;
+const withoutAddress = (cell = '') => cell.split(ADDRESS, 1)[0]?.trim() ?? '';
 
 class OrderPlanner {
   readonly #layout: TableLayout;
@@ -152,7 +156,9 @@ class OrderPlanner {
 
   #customerOf({ number, rows }: FileOrder): string {
     const values = rows.map(({ given }) => given);
-    const name = [firstOf(values, 'customer'), firstOf(values, 'recipient')].find(isName);
+    const name = [firstOf(values, 'customer'), firstOf(values, 'recipient')]
+      .map((cell) => withoutAddress(cell))
+      .find(isName);
     return name?.replace(/\s+/g, ' ') ?? number;
   }
 
