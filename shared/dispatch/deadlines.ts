@@ -1,7 +1,7 @@
 /** How much time each job with a due date can spare. See docs/development/dispatch.md. */
 import { TURNAROUND_MS } from './availability.ts';
 import { HOUR, lastWithin, type Period, workingTime } from './hours.ts';
-import type { Fit, Group, JobState, OrderState } from './model.ts';
+import type { Dates, Fit, Group, JobState, OrderState } from './model.ts';
 
 /** How much of a night or a weekend a printer fills on average. */
 const NIGHT_MS = { byHand: 5 * HOUR, selfClearing: 14 * HOUR };
@@ -14,20 +14,6 @@ const PAUSE_MS = 0.4 * HOUR;
 const LAST_START_MS = 0.5 * HOUR;
 /** Further rounds are taken to last as long as these. */
 const MAX_ROUNDS = 20;
-
-/** In working time: staffed hours, and the part of each night that a printer fills on average. */
-export type Slack = Readonly<{
-  /** If the job had its printers to itself. */
-  ownMs: number;
-  /** If all jobs of its priority are to be on time. */
-  sharedMs: number;
-}>;
-
-/** `missed` if its order cannot be on time, and `sacrificed` if that would make smaller orders late. */
-export type Urgency = Slack | 'missed' | 'sacrificed';
-
-/** A job's dates in working time, which hold while it has `copies` waiting. */
-export type Dates = Readonly<{ copies: number; startBy: number; dueAt: number }>;
 
 /** `ms` is the job's share of each printer's time. */
 type Claim = Readonly<{ fit: Fit; ms: number; ownMs: number; supplyMs: number }>;

@@ -16,7 +16,8 @@ import { settingsOf } from '../domain/settings/schema.ts';
 import type { Id } from '../domain/text.ts';
 import { incompatibilities, type Nearest, nearestFilament } from './explain.ts';
 import { HOUR, isWithin, nextOutside, periodFrom, periodsOf } from './hours.ts';
-import { buildModel, type LiveStatus, type Model, type PlanInput, type PrinterState } from './model.ts';
+import { buildModel } from './build-model.ts';
+import type { LiveStatus, Model, PlanInput, PrinterState } from './model.ts';
 import { Round } from './round.ts';
 import { hasFilament } from './supply.ts';
 

@@ -1,6 +1,7 @@
 import { isAutomatic } from '../domain/dispatch/rules.ts';
 import type { Id } from '../domain/text.ts';
-import { buildModel, type PlanInput } from './model.ts';
+import { buildModel } from './build-model.ts';
+import type { PlanInput } from './model.ts';
 import { awaitingSpool, printerWait, type Start } from './planner.ts';
 import { Round } from './round.ts';
 import { hasOtherColour, type Match } from './supply.ts';

@@ -24,7 +24,7 @@ const COPIES = { 1: 50, 2: 20, 3: 10, 4: 10, 6: 6, 12: 4 };
 const ORDERS = 200;
 const BACKLOG_SHARE = 0.4;
 const FAILURE_RATE = 0.04;
-/** Each orders about the same number of hours. */
+/** Each orders 2,000 to 2,500 hours. */
 export const PRINT_LENGTHS = {
   default: { medianHours: 3.5, minHours: 0.4, maxHours: 30, copies: 1, jobs: ORDERS },
   short: { medianHours: 1, minHours: 0.15, maxHours: 9, copies: 3, jobs: ORDERS },

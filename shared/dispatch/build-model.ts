@@ -1,0 +1,244 @@
+/** Builds the planner's model from the records. It resolves all matching up front. */
+import { isAutomatic, jobBlock } from '../domain/dispatch/rules.ts';
+import { ejectionObstacle } from '../domain/ejection/rules.ts';
+import { colourMatches } from '../domain/filaments/matching.ts';
+import { inQueueOrder } from '../domain/jobs/queue.ts';
+import { holdsStock, waitingCopies } from '../domain/jobs/schema.ts';
+import { severityOf } from '../domain/preflight/blockers.ts';
+import { ShopFacts } from '../domain/preflight/facts.ts';
+import { filamentSuits, suitsByTray, trayColour } from '../domain/preflight/filament.ts';
+import type { ToolNeed } from '../domain/preflight/requirements.ts';
+import { isUnresolved } from '../domain/prints/resolution.ts';
+import type { Filament, Job, JobMaterial, Print, Printer } from '../domain/model.ts';
+import { settingsOf } from '../domain/settings/schema.ts';
+import { freeOn } from '../domain/spools/schema.ts';
+import { byId, type Id } from '../domain/text.ts';
+import {
+  availabilityOf,
+  DEFAULT_PRINT_MS,
+  type Surroundings,
+} from './availability.ts';
+import { DAY, periodsOf } from './hours.ts';
+import { addCopies, type Group, type JobState, type Model, type Need, type OrderState, type PlanInput, type PrinterState, type Records, type Requirement, type SpoolState } from './model.ts';
+
+/** Covers the forecast and the prints that start at its end. */
+export const CALENDAR_DAYS = 21;
+/** Slack is also measured for jobs that should have started by now. */
+const PAST_DAYS = 3;
+const NO_LIMITS = { cycles: Infinity, plates: Infinity };
+
+export function* buildModel({ now, halt, ...input }: PlanInput): Generator<undefined, Model> {
+  const [shop, statuses] = [copyRecords(input.shop), new Map(input.statuses)];
+  const settings = settingsOf(shop);
+  const spools = new Map<Id, SpoolState>();
+  for (const spool of activeInOrder(shop.spools)) {
+    const filament = shop.filaments.get(spool.filament);
+    if (filament)
+      spools.set(spool.id, {
+        id: spool.id,
+        filament,
+        tag: spool.tag,
+        trayColour: trayColour(shop.printers.get(spool.printer ?? ''), { spool, filament }),
+        leftMg: Math.max(0, freeOn(spool)),
+        holder: null,
+      });
+  }
+  const facts = new ShopFacts(shop, statuses);
+  const staffed = periodsOf(
+    settings.staffedHours,
+    settings.timeZone,
+    now - PAST_DAYS * DAY,
+    PAST_DAYS + CALENDAR_DAYS,
+  );
+  const printers = groupPrinters(shop, facts, spools, { shop, statuses, now, settings, staffed });
+  const groups = new Set(printers.map(({ group }) => group));
+  yield;
+
+  const needsOf = needResolver(spools);
+  const queue = [...shop.jobs.values()].filter((job) => holdsStock(job) && !job.held).sort(inQueueOrder);
+  const orderOf = orderResolver(shop.jobs.values(), queue);
+  const jobs = new Map<Id, JobState>();
+  for (const job of queue) {
+    const waitingSince = shop.prints.get(job.print ?? '')?.startedAt ?? job.createdAt;
+    const work: JobState = {
+      job,
+      position: jobs.size / queue.length,
+      order: orderOf(job),
+      isStock: job.part !== null && job.order === null && job.priority < 0 && job.orderDueAt === null,
+      fits: [],
+      printers: 0,
+      waiting: 0,
+      waitingSince,
+    };
+    for (const group of groups) {
+      const { sample } = group;
+      if (sample.id !== (job.printer ?? sample.id)) continue;
+      const { requirements, blockers } = facts.compatibility(job, sample);
+      if (blockers.some((blocker) => severityOf(blocker) !== 'manual')) continue;
+      const { estimateSeconds } = requirements.variant;
+      const automatic =
+        isAutomatic(sample) && jobBlock(job) === null && requirements.isSent && blockers.length === 0;
+      work.printers += group.printers.length;
+      work.fits.push({
+        work,
+        group,
+        ms: estimateSeconds ? estimateSeconds * 1_000 : DEFAULT_PRINT_MS,
+        estimated: estimateSeconds !== null,
+        automatic,
+        ejects: automatic && ejectionObstacle(sample, requirements, NO_LIMITS) === null,
+        urgency: null,
+        dates: null,
+        needs: needsOf(requirements.tools),
+      });
+    }
+    addCopies(work, waitingCopies(job));
+    jobs.set(job.id, work);
+    yield;
+  }
+  return { shop, statuses, now, halt, settings, staffed, printers, jobs, facts, needsOf };
+}
+
+/** @param queue in queue order */
+function orderResolver(all: Iterable<Job>, queue: readonly Job[]): (job: Job) => OrderState {
+  const orders = new Map<Id | Job, OrderState>();
+  const orderOf = (job: Job) => {
+    const order = orders.get(job.order ?? job) ?? { isStarted: false, isMoved: false };
+    orders.set(job.order ?? job, order);
+    return order;
+  };
+  for (const job of all) if (job.order !== null && job.running + job.done > 0) orderOf(job).isStarted = true;
+  // Only a move puts a job ahead of an older one with the same priority and date, or gives it another job's date.
+  let oldest: Job | undefined;
+  for (const job of queue.toReversed()) {
+    if (
+      oldest?.priority !== job.priority ||
+      oldest.orderDueAt !== job.orderDueAt ||
+      job.createdAt < oldest.createdAt
+    )
+      oldest = job;
+    if (job.createdAt > oldest.createdAt || (job.orderDueAt ?? job.dueAt) !== job.dueAt)
+      orderOf(job).isMoved = true;
+  }
+  return orderOf;
+}
+
+const copyRecords = (shop: Records): Records => ({
+  settings: new Map(shop.settings),
+  printers: new Map(shop.printers),
+  jobs: new Map(shop.jobs),
+  prints: new Map(shop.prints),
+  spools: new Map(shop.spools),
+  filaments: new Map(shop.filaments),
+  files: new Map(shop.files),
+});
+
+const activeInOrder = <T extends Readonly<{ id: Id; retired: boolean }>>(table: ReadonlyMap<Id, T>) =>
+  [...table.values()].filter(({ retired }) => !retired).sort((a, b) => byId(a.id, b.id));
+
+/** Everything that decides which jobs fit a printer. */
+const groupKey = (printer: Printer, facts: ShopFacts): string =>
+  JSON.stringify([
+    facts.about(printer).profile,
+    [printer.materials, printer.autoDispatch, printer.state === 'maintenance'],
+    printer.selfClearing && [printer.maxEjectHeightMm, printer.ejectSnippet],
+    printer.openJobs > 0 && printer.id,
+  ]);
+
+/** Whoever did not want another try has put the job on hold or given up the copy. */
+function askedAgain(print: Print | undefined): Id | null {
+  if (print?.resolution) return print.resolution.retry ? print.job : null;
+  return print?.outcome === 'failed' && !isUnresolved(print) ? print.job : null;
+}
+
+/** The longest idle printer comes first, so that it wins a tie. */
+function groupPrinters(
+  shop: Records,
+  facts: ShopFacts,
+  spools: ReadonlyMap<Id, SpoolState>,
+  around: Surroundings,
+): PrinterState[] {
+  const groups = new Map<string, Group>();
+  const lastPrint = ({ print, connection }: Printer) => shop.prints.get(print ?? connection?.lastPrint ?? '');
+  return activeInOrder(shop.printers)
+    .sort((a, b) => (lastPrint(a)?.endedAt ?? 0) - (lastPrint(b)?.endedAt ?? 0))
+    .map((printer) => {
+      const { connection } = printer;
+      const key = groupKey(printer, facts);
+      const present = facts.about(printer).slots;
+      const group: Group = groups.get(key) ?? {
+        sample: printer,
+        printers: [],
+        fits: new Map(),
+        demand: new Map(),
+        measuredAt: null,
+      };
+      const state: PrinterState = {
+        ...availabilityOf(around, printer),
+        printer,
+        group,
+        slots: present.map(({ linked, inDoubt }) =>
+          inDoubt ? undefined : spools.get(linked?.spool.id ?? ''),
+        ),
+        present,
+        busyUntil: printer.print !== null || connection?.external ? Infinity : -Infinity,
+        servedOldest: lastPrint(printer)?.decision === 'waited',
+        again: askedAgain(lastPrint(printer)),
+      };
+      for (const spool of state.slots) if (spool) spool.holder = state;
+      groups.set(key, group);
+      group.printers.push(state);
+      return state;
+    });
+}
+
+function needResolver(spools: ReadonlyMap<Id, SpoolState>) {
+  const requirements = new Map<string, Requirement>();
+  const byFilament = new Map<Filament, SpoolState[]>();
+  for (const spool of spools.values())
+    byFilament.set(spool.filament, [...(byFilament.get(spool.filament) ?? []), spool]);
+  const inTrays = [...spools.values()].filter((spool) => spool.trayColour !== null);
+
+  function resolve(entry: JobMaterial): Requirement {
+    const assigned = spools.get(entry.spool ?? '');
+    if (entry.spool !== null) return new Map(assigned && [[assigned, true]]);
+    const requirement = new Map<SpoolState, boolean>();
+    for (const [filament, same] of byFilament) {
+      if (!filamentSuits(entry, filament)) continue;
+      const hasColour = entry.colour === null || colourMatches(entry.colour, filament);
+      for (const spool of same) requirement.set(spool, hasColour);
+    }
+    for (const spool of inTrays)
+      if (suitsByTray(entry, spool.filament, spool.trayColour)) requirement.set(spool, true);
+    return requirement;
+  }
+
+  const byEntry = new WeakMap<JobMaterial, Requirement>();
+  function requirementOf(entry: JobMaterial): Requirement {
+    const key = JSON.stringify(entry.spool ?? [entry.material, entry.colour, entry.colourRequired]);
+    const requirement = requirements.get(key) ?? resolve(entry);
+    requirements.set(key, requirement);
+    byEntry.set(entry, requirement);
+    return requirement;
+  }
+
+  /** Tools that can share a spool share a need. The one with the fewest spools comes first, so that another does not take its spool. */
+  return (tools: readonly ToolNeed[]): Need[] => {
+    const needs: Need[] = [];
+    for (const sample of tools) {
+      const { entry, slots } = sample;
+      const requirement = byEntry.get(entry) ?? requirementOf(entry);
+      const index = needs.findIndex(
+        (one) => one.requirement === requirement && String(one.slots) === String(slots),
+      );
+      const { mg = 0, tools: earlier = [] } = needs[index] ?? {};
+      needs[index < 0 ? needs.length : index] = {
+        requirement,
+        mg: entry.spool === null ? mg + entry.weightMg : 0,
+        tools: [...earlier, entry.tool],
+        sample,
+        slots,
+      };
+    }
+    return needs.sort((a, b) => a.requirement.size - b.requirement.size);
+  };
+}
