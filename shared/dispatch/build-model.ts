@@ -13,13 +13,21 @@ import type { Filament, Job, JobMaterial, Print, Printer } from '../domain/model
 import { settingsOf } from '../domain/settings/schema.ts';
 import { freeOn } from '../domain/spools/schema.ts';
 import { byId, type Id } from '../domain/text.ts';
-import {
-  availabilityOf,
-  DEFAULT_PRINT_MS,
-  type Surroundings,
-} from './availability.ts';
+import { availabilityOf, DEFAULT_PRINT_MS, type Surroundings } from './availability.ts';
 import { DAY, periodsOf } from './hours.ts';
-import { addCopies, type Group, type JobState, type Model, type Need, type OrderState, type PlanInput, type PrinterState, type Records, type Requirement, type SpoolState } from './model.ts';
+import {
+  addCopies,
+  type Group,
+  type JobState,
+  type Model,
+  type Need,
+  type OrderState,
+  type PlanInput,
+  type PrinterState,
+  type Records,
+  type Requirement,
+  type SpoolState,
+} from './model.ts';
 
 /** Covers the forecast and the prints that start at its end. */
 export const CALENDAR_DAYS = 21;

@@ -10,12 +10,7 @@ import type { Id } from '../domain/text.ts';
 import { isInService, runningTimes } from './availability.ts';
 import { DAY, isWithin, nextOutside, nextWithin, periodsOf } from './hours.ts';
 import { buildModel, CALENDAR_DAYS } from './build-model.ts';
-import type {
-  Model,
-  Need,
-  PlanInput,
-  PrinterState,
-} from './model.ts';
+import type { Model, Need, PlanInput, PrinterState } from './model.ts';
 import { type Booking, type Ending, type Outlook, outlookOf } from './outlook.ts';
 import { awaitingSpool, canWake, isObserved, printerWait, shopWait } from './planner.ts';
 import {

@@ -10,7 +10,10 @@ import type { Period } from './hours.ts';
 
 export type { LiveStatus };
 
-export type Records = Pick<Shop, 'settings' | 'printers' | 'jobs' | 'prints' | 'spools' | 'filaments' | 'files'>;
+export type Records = Pick<
+  Shop,
+  'settings' | 'printers' | 'jobs' | 'prints' | 'spools' | 'filaments' | 'files'
+>;
 
 /** `now` is in epoch milliseconds. The tables are copied in a generator's first step, and may change afterwards. */
 export type PlanInput = Readonly<{
@@ -172,4 +175,3 @@ export function recolour({ facts, needsOf }: Model, work: JobState, job: Job): v
     addDemand(fit, work.waiting);
   }
 }
-

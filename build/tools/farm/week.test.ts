@@ -11,8 +11,11 @@ it('plans a week of starts that the rules accept, and beats first in, first out'
 });
 
 it('finishes orders sooner on printers that clear their own plate', { timeout: 60_000 }, () => {
-  const play = (selfClearing: boolean) => playWeek(createWorkload(1, { scale: 0.25, jobs: 30, multiPart: true, selfClearing }), planner);
+  const play = (selfClearing: boolean) =>
+    playWeek(createWorkload(1, { scale: 0.25, jobs: 30, multiPart: true, selfClearing }), planner);
   const [unattended, byHand] = [play(true), play(false)];
-  expect(unattended.leadHours / unattended.finishedOrders).toBeLessThan(byHand.leadHours / byHand.finishedOrders);
+  expect(unattended.leadHours / unattended.finishedOrders).toBeLessThan(
+    byHand.leadHours / byHand.finishedOrders,
+  );
   expect(unattended.accurateOrders).toBeGreaterThan(0.8 * unattended.forecastOrders);
 });
