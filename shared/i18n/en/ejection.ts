@@ -7,7 +7,7 @@ export const ejection = {
     selfClearing: 'This printer clears its own plate',
     maxEjectHeightMm: 'Tallest part (mm)',
     maxCycles: 'Prints in a row',
-    stackSize: 'Spare plates it holds',
+    stackSize: 'Stack size',
     noLimit: 'No limit',
     noChanger: 'No changer',
     ejectSnippet: 'Ejection G-code',
