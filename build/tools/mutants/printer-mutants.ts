@@ -31,8 +31,9 @@ export const PRINTER_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   {
     name: 'failure-clears-plate',
     rule: 'only a successful ending of an ejecting print confirms the plate',
-    caughtBy: /^(part on the plate|no person after a print)/,
-    ...SHORT_RUN,
+    caughtBy: /^(part on the plate|no person after a print)|is recorded as done/,
+    foundAt: 1,
+    steps: 120,
     file: '../shared/domain/prints/attempts.ts',
     find: "    const outcome =\n      ending.outcome === 'failed' &&",
     replace:
@@ -42,7 +43,8 @@ export const PRINTER_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
     name: 'stack-not-counted',
     rule: 'a plate changer with an empty stack needs a person',
     caughtBy: /^part on the plate/,
-    ...SHORT_RUN,
+    foundAt: 1,
+    steps: 120,
     file: '../shared/domain/ejection/handlers.ts',
     find: '{ platesLeft: platesLeft - 1 }',
     replace: '{ platesLeft }',
