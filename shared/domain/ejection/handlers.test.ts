@@ -227,6 +227,14 @@ describe('a stack of plates', () => {
     expect(starts()).toBe(false);
   });
 
+  it('is not trusted after a time without printer control, as when a backup is restored', () => {
+    shop.do(set({ stackSize: 3 }), refill());
+    for (const printerControl of [false, true]) shop.do({ type: 'settings.edit', printerControl });
+    shop.do(clearPlate(shop, 'P1'));
+    print();
+    expect([ejection()?.obstacle, starts()]).toEqual(['stackEmpty', false]);
+  });
+
   it('loses no plate to a print that does not start or does not eject, and shrinks with its size', () => {
     shop.do(set({ stackSize: 3 }), refill());
     print('tall');

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { editSchema, omitUndefined } from '../fields.ts';
-import { accept, command } from '../handler.ts';
+import { accept, command, edit } from '../handler.ts';
 import { DEFAULT_SETTINGS, settingsFields } from './schema.ts';
 import { logAccessEvent } from '../access/events.ts';
 import { applyShopColours } from '../jobs/colours.ts';
@@ -24,8 +24,11 @@ export const editSettings = command(
     if (next.printerControl !== current.printerControl) {
       logAccessEvent(draft, meta, next.printerControl ? 'control.enable' : 'control.disable');
       // Also when it is turned on, because a restore turns it off without this command.
-      for (const { id } of [...draft.all('printers')].sort((a, b) => byId(a.id, b.id)))
+      for (const { id } of [...draft.all('printers')].sort((a, b) => byId(a.id, b.id))) {
         editConfirmation(draft, id, { voided: 'controlOff' });
+        // A backup's count of spare plates may be days old.
+        if (next.printerControl) edit(draft, 'printers', id, { platesLeft: 0 });
+      }
     }
     return accept(current.id);
   },
