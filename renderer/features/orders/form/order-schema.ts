@@ -83,7 +83,7 @@ export function orderSchema(decimal: DecimalSeparator, shop: Pick<Shop, 'files' 
   return fields.extend({ externalId }).and(linesSchema(decimal, shop));
 }
 
-export type OrderBody = z.output<ReturnType<typeof orderSchema>>;
+type OrderBody = z.output<ReturnType<typeof orderSchema>>;
 type Line = OrderBody['lines'][number];
 
 const newLine = ({ source, inputs }: Line) => ({ ...source, ...inputs });
