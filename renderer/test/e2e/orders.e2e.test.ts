@@ -37,7 +37,7 @@ const fixture = setupE2e(
 async function runFromPalette(page: Page, text: string, option: string | RegExp): Promise<void> {
   await page.keyboard.press('ControlOrMeta+k');
   await page.getByRole('combobox').waitFor();
-  await page.keyboard.type(text);
+  await page.keyboard.insertText(text);
   await page.getByRole('option', { name: option, selected: true }).waitFor();
   await page.keyboard.press('Enter');
 }
@@ -72,7 +72,7 @@ it('takes three files in one form, and delivers the order by keyboard', async ()
   await keyboard.press('Tab');
   await keyboard.press('Enter');
   await expectFieldError(form, 'Material', 'must not be empty');
-  await keyboard.type('PETG');
+  await keyboard.insertText('PETG');
   await expectText(form.getByRole('region', { name: 'Estimate' }), 'Expected finish');
   await keyboard.press('Enter');
   await waitForDetached(form);
