@@ -31,7 +31,7 @@ export function PrintPackingSlip({ order }: OrderProps) {
         <button type="button" className="button" onClick={closeDialog}>
           {t('forms.close')}
         </button>
-        <button type="button" className="button primary" data-first onClick={() => window.print()}>
+        <button type="button" className="button primary" onClick={() => window.print()}>
           <Printer aria-hidden size={15} />
           {t('orderScreens.slip.print')}
         </button>

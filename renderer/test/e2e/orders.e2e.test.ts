@@ -94,7 +94,8 @@ it('takes three files in one form, and delivers the order by keyboard', async ()
 
   await tabTo(page, 'Packing slip');
   await keyboard.press('Enter');
-  await hasFocus(button(dialogOf(page, 'Packing slip'), 'Print'));
+  await dialogOf(page, 'Packing slip').waitFor();
+  await tabTo(page, 'Print');
   await page.emulateMedia({ media: 'print' });
   const printed = await page.locator('body').innerText();
   await page.emulateMedia({ media: null });
