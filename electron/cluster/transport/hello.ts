@@ -6,7 +6,7 @@ import type { Hello, PeerVerifier, RejectionCode } from './types.ts';
 import type { NodeId } from '../raft/types.ts';
 
 const MAGIC = 'printraft';
-const VERSION = 8;
+const VERSION = 9;
 /** Bounds the memory that an unauthenticated peer can make this node use. */
 export const MAX_HELLO_BYTES = 64 * 1024;
 

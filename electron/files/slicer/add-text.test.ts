@@ -45,7 +45,7 @@ describe('text that is added to G-code', () => {
     async (path) => {
       const original = readFileSync(path);
       const result = await add(original, 65_536);
-      const [before, after = ''] = result.split(TEXT);
+      const [before = '', after = ''] = result.split(TEXT);
       expect(before + after === (await text(Readable.from([original])))).toBe(true);
       expect(after).not.toMatch(/^[ \t]*[GMT]\d/m);
       expect(before).not.toMatch(/^; EXECUTABLE_BLOCK_END/m);

@@ -15,8 +15,8 @@ import { SECRET_MODE } from '../../platform/files.ts';
 import { CHECKSUM_BYTES, matchesChecksum, withChecksum } from './checksum.ts';
 import { WrappedKey } from './passphrase.ts';
 
-/** 1 to 4 were pre-release formats. */
-export const FORMAT = 5;
+/** 1 to 5 were pre-release formats. */
+export const FORMAT = 6;
 /** The folder of blobs, inside the archive or next to it. */
 export const FILES = 'files';
 const MANIFEST = 'manifest.json';

@@ -98,7 +98,7 @@ describe('switching off', () => {
 
   it('sends nothing if a print begins at the panel at the last moment', async () => {
     const f = await PowerFixture.confirmed();
-    f.beforeSet = () => Promise.resolve(f.startAtPanel('panel.gcode'));
+    f.beforeSet = () => Promise.resolve().then(() => f.startAtPanel('panel.gcode'));
     await f.wait(70);
     expect([f.phase, f.relay.switches, f.machine.active?.state]).toEqual(['on', [], 'printing']);
   });
@@ -259,7 +259,13 @@ describe('energy', () => {
   });
 
   it.each<[string, (f: PowerFixture) => unknown]>([
-    ['a reset that nobody saw', (f) => ((f.relay.counterWh = 0), f.failOver())],
+    [
+      'a reset that nobody saw',
+      (f) => {
+        f.relay.counterWh = 0;
+        f.failOver();
+      },
+    ],
     ['an impossible figure', (f) => (f.relay.counterWh += 1_000)],
     ['a plug that is gone', (f) => (f.plug = null)],
     [

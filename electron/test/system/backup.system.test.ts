@@ -129,7 +129,7 @@ it('refuses bad input and changes nothing', async () => {
       ),
     );
   await forge('older', { format: 1 });
-  await forge('newer', { format: 6 });
+  await forge('newer', { format: 7 });
   await forge('newer-rules', { rulesVersion: 99 });
   await forge('lost-record', { blobs: [] }, lines.slice(0, -1));
   await forge('wrong-file', { blobs: [{ ...manifest.blobs[0]!, name: '0'.repeat(64) }] });

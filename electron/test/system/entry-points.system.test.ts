@@ -218,11 +218,11 @@ describe('data directory', () => {
   });
 
   it.each([
-    { name: 'not JSON', text: '{"format":7,', expected: /shop\.json is damaged: it is not JSON\.$/ },
-    { name: 'malformed', text: '{"format":7,"node":7}', expected: /shop\.json is damaged at node: .*\.$/ },
+    { name: 'not JSON', text: '{"format":8,', expected: /shop\.json is damaged: it is not JSON\.$/ },
+    { name: 'malformed', text: '{"format":8,"node":7}', expected: /shop\.json is damaged at node: .*\.$/ },
     {
       name: 'from a newer version',
-      text: '{"format":8}',
+      text: '{"format":9}',
       expected: /newer version of PrintRaft: please update this workstation\.$/,
     },
   ])('is left untouched if shop.json is $name', async ({ text, expected }) => {

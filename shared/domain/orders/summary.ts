@@ -115,7 +115,7 @@ export function summariseOrder(shop: Records, order: Order): OrderSummary {
     expectedCost,
     price,
     margin: hasMargin
-      ? { cents: (price.cents ?? 0) - (expectedCost.cents ?? 0), complete: expectedCost.complete }
+      ? { cents: (price.cents ?? 0) - expectedCost.cents, complete: expectedCost.complete }
       : UNKNOWN,
   };
 }

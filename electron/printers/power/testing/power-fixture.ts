@@ -39,7 +39,7 @@ export class PowerFixture extends LoopFixture {
   bootMs = 90_000;
   /** Called as a request to switch is about to be sent, and to carry it. */
   beforeSet = () => Promise.resolve();
-  deliver = (arrive: () => void) => Promise.resolve(arrive());
+  deliver = (arrive: () => void) => Promise.resolve().then(arrive);
   readonly loops = new Map<string, PowerLoop>();
   readonly #readings = new Map<string, PlugReading | null>();
   readonly #statuses = new Map<string, PrinterStatus>();

@@ -52,7 +52,7 @@ export type SimulatedPlug = { mac: string; readonly relays: readonly SimulatedRe
 export function memoryPlugClient(
   identity: string,
   reach: (request: 'read' | 'set') => Promise<SimulatedPlug>,
-  deliver = (arrive: () => void) => Promise.resolve(arrive()),
+  deliver = (arrive: () => void) => Promise.resolve().then(arrive),
 ): PlugClient {
   return {
     async read() {
