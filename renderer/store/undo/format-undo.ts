@@ -44,5 +44,6 @@ export function formatUndoFailure(
 export function formatUndoHint({ t }: Translator, action: string): string | null {
   if (action === 'member.admit') return t('shell.toasts.removes');
   if (action === 'job.create' || action === 'job.repeat') return t('shell.toasts.cancels');
+  if (action === 'order.create') return t('shell.toasts.cancelsOrder');
   return action.endsWith('.create') ? t('shell.toasts.retires') : null;
 }

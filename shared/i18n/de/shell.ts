@@ -72,6 +72,7 @@ export const shell: Translation<typeof english> = {
     close: 'Schließen',
     retires: '„Rückgängig“ mustert aus; das lässt sich wieder zurückholen.',
     cancels: '„Rückgängig“ bricht ihn ab.',
+    cancelsOrder: '„Rückgängig“ storniert die Bestellung.',
     removes: '„Rückgängig“ fragt, ob er entfernt werden soll.',
     nothing: 'In diesem Fenster ist nichts rückgängig zu machen.',
     left: '{{left}} von {{all}} Änderungen wurden nicht rückgängig gemacht. {{reason}}',

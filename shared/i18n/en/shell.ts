@@ -73,6 +73,7 @@ export const shell = {
     /** Explains the effect of Undo, next to a message such as "You added spool S-0007". */
     retires: 'Undo retires it; you can restore it later.',
     cancels: 'Undo cancels it.',
+    cancelsOrder: 'Undo cancels the order.',
     removes: 'Undo asks whether to remove it.',
     nothing: 'Nothing to undo in this window.',
     left: '{{left}} of {{all}} changes were not undone. {{reason}}',
