@@ -116,6 +116,20 @@ it('mentions the plate while a spool change comes first', () => {
   expect(describePrinter('B-free', [change]).detail).toBe('Next: lid.gcode');
 });
 
+it('mentions the plate while an empty stack comes first', () => {
+  const empty = {
+    ...about('stack', 'task', { type: 'printer', id: '', name: '' }),
+    ...({ action: 'refill', platesLeft: 0 } as const),
+  };
+  expect(describePrinter('E-plate', [empty])).toMatchObject({ title: 'No spare plates', detail: 'Plate to clear' });
+});
+
+it('does not count a printer that is switched off as offline', () => {
+  const off = { tables, statuses: new Map([status('J-unplugged', { state: 'off' })]) };
+  const ranked = rankPrinters(off, [tables.printers.get('J-unplugged')!], []);
+  expect(countTones(ranked)).toEqual([{ tone: 'off', count: 1 }]);
+});
+
 describe('findPrinters', () => {
   const ids = (scope: object) => findPrinters(tables.printers, { ...ALL, ...scope }).map(({ id }) => id);
 

@@ -17,7 +17,7 @@ import { formatRunName, formatTask } from './live/format-live.ts';
 type Items = readonly AttentionItem[];
 
 /** What printers are counted, filtered and coloured by, most urgent first. */
-const TONES = ['trouble', 'task', 'printing', 'free', 'offline', 'maintenance', 'retired'] as const;
+const TONES = ['trouble', 'task', 'printing', 'free', 'offline', 'off', 'maintenance', 'retired'] as const;
 export type Tone = (typeof TONES)[number];
 
 /** `item` is what the printer needs most. It then gives the printer its word and its tone. */
@@ -26,8 +26,8 @@ export type Condition = Readonly<{ tone: Tone; state: LiveState; item: Attention
 const STATE_TONES: Readonly<Record<LiveState, Tone>> = {
   ...{ error: 'trouble', unknown: 'trouble', paused: 'trouble', plate: 'task', ended: 'task' },
   ...{ printing: 'printing', busy: 'printing', uploading: 'printing', starting: 'printing' },
-  ...{ stopping: 'printing', connecting: 'offline', off: 'offline', offline: 'offline' },
-  ...{ switchingOn: 'offline', free: 'free', maintenance: 'maintenance', retired: 'retired' },
+  ...{ stopping: 'printing', connecting: 'offline', off: 'off', offline: 'offline' },
+  ...{ switchingOn: 'off', free: 'free', maintenance: 'maintenance', retired: 'retired' },
 };
 
 /** Questions about the records, which say nothing about what the printer is doing. */
@@ -52,7 +52,7 @@ export function formatCondition(
   const running = formatRunName(translator, live, shop) ?? '';
   if (item !== null) {
     const text = formatItem(translator, item);
-    const hidesPlate = item.kind === 'spoolChange' && state === 'plate';
+    const hidesPlate = (item.kind === 'spoolChange' || item.kind === 'stack') && state === 'plate';
     const facts = [hidesPlate && translator.t('attention.titles.plate'), text.detail];
     return { title: text.title, detail: joinFacts(...facts), file: text.file || running };
   }

@@ -18,6 +18,7 @@ export const printers: Translation<typeof english> = {
     printing: 'Im Druck',
     free: 'Frei',
     offline: 'Offline',
+    off: 'Ausgeschaltet',
     maintenance: 'Wartung',
     retired: 'Ausgemustert',
   },

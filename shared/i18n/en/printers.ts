@@ -16,6 +16,7 @@ export const printers = {
     printing: 'Printing',
     free: 'Idle',
     offline: 'Offline',
+    off: 'Switched off',
     maintenance: 'Maintenance',
     retired: 'Retired',
   },
