@@ -14,6 +14,7 @@ const EXAMPLES: FileIssueParams = {
   ...{ empty: {}, workbook: {}, notText: {}, damagedJson: {}, notJson: {}, unknownJson: {} },
   ...{ notExport: {}, newerExport: {}, noHistory: {}, idConflict: {} },
   filamentExists: { id: 'F-1' },
+  oldOrders: { max: 1_000 },
   ...{
     etsySummary: {},
     personalColumn: {},

@@ -23,6 +23,7 @@ type SimpleIssues = Readonly<{
   notExport: NoParams;
   newerExport: NoParams;
   noHistory: NoParams;
+  oldOrders: Readonly<{ max: number }>;
   unknownJson: NoParams;
   unknownTable: NoParams;
   notSpoolman: NoParams;

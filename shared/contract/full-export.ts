@@ -21,7 +21,7 @@ const LINES_PER_STEP = 256;
 const MAX_OPEN_JOBS = 20_000;
 
 /** Enough for an import of recent orders to recognise them, and small enough to parse. */
-const MAX_CLOSED_ORDERS = 1_000;
+export const MAX_CLOSED_ORDERS = 1_000;
 const CLOSED_STATE = /"state":"(?:delivered|cancelled)"/;
 const createdAtOf = (order: string) => Number(/"createdAt":(\d+)/.exec(order)?.[1]);
 

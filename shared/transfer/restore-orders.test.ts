@@ -59,10 +59,14 @@ it('restores them before their files, which are needed only to print', () => {
   expect(into.do(file('lid', { plates: [plate({ objectCount: 4 })] })).refusal(more)).toBe('accepted');
 });
 
-it('uploads every open order, and the latest thousand of the others', () => {
+it('uploads every open order, and the latest thousand of the others with a warning', () => {
   const shop = new ShopFixture().do(order('open', [{ sku: 'X', quantity: 1 }]));
   for (let n = 0; n < 1_002; n += 1)
     shop.do(order(`O${n}`, [{ sku: 'X', quantity: 1 }]), { type: 'order.cancel', id: `O${n}` });
   const { orders } = JSON.parse(exported(shop)) as { orders: { id: string }[] };
   expect([orders.length, orders[0]?.id, orders[1]?.id]).toEqual([1_001, 'open', 'O2']);
+  const codesFor = (source: Tables) =>
+    drain(planFileSteps('everything', new TextEncoder().encode(exported(source)), new ShopFixture())).warnings.map(({ reason }) => reason?.code);
+  expect(codesFor(shop)).toContain('oldOrders');
+  expect(codesFor(busyShop())).not.toContain('oldOrders');
 });

@@ -1,5 +1,7 @@
 /** Converts the parts, products and orders of a full export to commands. */
+import { MAX_CLOSED_ORDERS } from '../contract/full-export.ts';
 import type { Job, Order, Part, Product, State } from '../domain/model.ts';
+import { isActive } from '../domain/orders/schema.ts';
 import type { UnvalidatedCommand } from './sheets/sheet.ts';
 
 export type OrderRecord = Readonly<{
@@ -11,6 +13,10 @@ export type OrderRecord = Readonly<{
 
 /** A product queues its minimum stock again when it is restored. */
 export const isStockJob = ({ order, part }: Job) => part !== null && order === null;
+
+/** `withoutHistory` drops them before the upload, so the only sign is a count that is exactly at its limit. */
+export const mayLackOldOrders = (file: State) =>
+  [...file.orders.values()].filter((order) => !isActive(order)).length === MAX_CLOSED_ORDERS;
 
 /** Each record comes after those that it refers to. Restore the jobs first, so that their orders find them. */
 export function* orderRecords(file: State): Generator<OrderRecord> {

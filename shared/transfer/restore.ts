@@ -5,6 +5,7 @@
  * importing it repeatedly.
  */
 import { fileMessage } from '../contract/file-issues.ts';
+import { MAX_CLOSED_ORDERS } from '../contract/full-export.ts';
 import { MAX_CHANGE_BYTES } from '../contract/limits.ts';
 import { MAX_BATCH } from '../domain/commands.ts';
 import type { State } from '../domain/model.ts';
@@ -14,7 +15,7 @@ import { usedSecondsOf } from '../domain/maintenance/due.ts';
 import type { Task } from '../domain/maintenance/schema.ts';
 import { DryRun, type DryRunError } from './dry-run.ts';
 import { readExport } from './restore-file.ts';
-import { type OrderRecord, orderRecords } from './restore-orders.ts';
+import { mayLackOldOrders, type OrderRecord, orderRecords } from './restore-orders.ts';
 import { SHEETS } from './sheets/index.ts';
 import type { UnvalidatedCommand, Fields, Sheet } from './sheets/sheet.ts';
 import { failedJsonPlan, formatPath, JsonPlanBuilder, type JsonPlan } from './json-plan.ts';
@@ -59,7 +60,7 @@ export function* restoreSteps(json: unknown, shop: State): Generator<undefined, 
     planner.restoreOrderRecord(record);
     yield;
   }
-  return planner.plan();
+  return planner.plan(file);
 }
 
 function restoreOrder({ rows, isFirst = () => false }: Sheet, file: State): readonly Fields[] {
@@ -138,12 +139,16 @@ class RestorePlanner {
     });
   }
 
-  plan(): JsonPlan {
+  plan(file: State): JsonPlan {
     const { errors, creates, warnings } = this.#builder;
     if (errors.length > 0) return failedJsonPlan(errors);
+    const omissions = [
+      fileMessage('noHistory'),
+      ...(mayLackOldOrders(file) ? [fileMessage('oldOrders', { max: MAX_CLOSED_ORDERS })] : []),
+    ].map((message) => ({ path: '', ...message }));
     return {
       ...this.#builder.plan(),
-      warnings: creates.length > 0 ? [{ path: '', ...fileMessage('noHistory') }, ...warnings] : warnings,
+      warnings: creates.length > 0 ? [...omissions, ...warnings] : warnings,
       ...(this.#remaining > 0 && { left: this.#remaining }),
     };
   }

@@ -240,6 +240,7 @@ export const imports: Translation<typeof english> = {
     newerExport: 'Dieser Export stammt aus einem neueren PrintRaft: hier aktualisieren.',
     noHistory:
       'Beendete Aufträge, Drucke und der Verlauf bleiben in der Datei. Druckdateien werden nicht importiert. Laufende Aufträge warten wieder.',
+    oldOrders: 'Von den gelieferten und stornierten Bestellungen werden nur die letzten {{max}} importiert.',
     idConflict: 'diese ID hat hier ein anderer Datensatz: die Datei in eine neue Werkstatt importieren',
     filamentExists:
       'dieses Filament gibt es hier als {{id}}: erst die Beispieldaten entfernen, oder die Datei in eine neue Werkstatt importieren',

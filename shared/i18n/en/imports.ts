@@ -243,6 +243,7 @@ export const imports = {
     newerExport: 'This export is from a newer version of PrintRaft. Update PrintRaft to import it.',
     noHistory:
       'Finished jobs, prints, library files and activity are not imported. Jobs that were printing are queued again.',
+    oldOrders: 'Of the delivered and cancelled orders, only the latest {{max}} are imported.',
     idConflict: 'this ID is already used by another record: import the file into a new shop',
     filamentExists:
       'this filament already exists as {{id}}: remove the sample data first, or import the file into a new shop',
