@@ -66,7 +66,9 @@ it('uploads every open order, and the latest thousand of the others with a warni
   const { orders } = JSON.parse(exported(shop)) as { orders: { id: string }[] };
   expect([orders.length, orders[0]?.id, orders[1]?.id]).toEqual([1_001, 'open', 'O2']);
   const codesFor = (source: Tables) =>
-    drain(planFileSteps('everything', new TextEncoder().encode(exported(source)), new ShopFixture())).warnings.map(({ reason }) => reason?.code);
+    drain(
+      planFileSteps('everything', new TextEncoder().encode(exported(source)), new ShopFixture()),
+    ).warnings.map(({ reason }) => reason?.code);
   expect(codesFor(shop)).toContain('oldOrders');
   expect(codesFor(busyShop())).not.toContain('oldOrders');
 });

@@ -71,7 +71,7 @@ const OrderRow = memo(function OrderRow({ order, ...position }: Readonly<{ order
       <td role="cell" className="orders-due" data-label={t('orderScreens.columns.due')}>
         {dueAt !== null && <Deadline at={dueAt} short />}
       </td>
-      <td role="cell" className="orders-finish">
+      <td role="cell" className="orders-finish" data-label={t('orderScreens.columns.finish')}>
         <OrderFinish order={order} />
       </td>
       <td role="cell" className="orders-cost">

@@ -10,6 +10,7 @@ import { splitName } from '../../lib/split-name.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { closeDialog } from '../../store/ui-store.ts';
+import { customerReferenceOf } from './selectors.ts';
 import { useSummary } from './use-summary.ts';
 
 type OrderProps = Readonly<{ order: Order }>;
@@ -55,7 +56,7 @@ function PackingSlip({ order }: OrderProps) {
   const facts = [
     [t('forms.fields.customer'), order.customer],
     [t('orderScreens.columns.order'), order.id],
-    [t('orderScreens.reference'), order.externalId],
+    [t('orderScreens.reference'), customerReferenceOf(order)],
     [t('orderScreens.ordered'), day(order.createdAt)],
     [t('orderScreens.slip.packed'), day(order.state === 'delivered' ? (order.deliveredAt ?? now) : now)],
   ].filter(([, value]) => value !== null);

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Order } from '../../../shared/domain/orders/schema.ts';
 import { ShopFixture } from '../../../shared/domain/testing/shop-fixture.ts';
-import { findOrders, type OrderFilter } from './selectors.ts';
+import { customerReferenceOf, findOrders, type OrderFilter } from './selectors.ts';
 
 const shop = new ShopFixture().do({
   type: 'order.create',
@@ -29,4 +29,13 @@ it('finds orders by every word, within a state', () => {
   expect(find({ search: ' mug-1 ZED ' })).toEqual(['later']);
   expect(find({ search: '1042' })).toEqual(['cancelled']);
   expect(find({ search: '1042', state: 'open' })).toEqual([]);
+});
+
+it.each([
+  ['shopify:#1001', '#1001'],
+  ['etsy:3001', '3001'],
+  ['PO:77', 'PO:77'],
+  [null, null],
+])('shows the reference %s to a customer as %s', (externalId, expected) => {
+  expect(customerReferenceOf({ externalId })).toBe(expected);
 });

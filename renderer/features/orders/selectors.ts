@@ -1,4 +1,5 @@
 /** Counts, sorts and searches orders. */
+import { ORDER_PRESETS } from '../../../shared/contract/files.ts';
 import { normaliseQuery } from '../../../shared/domain/jobs/search.ts';
 import type { Shop } from '../../../shared/domain/model.ts';
 import { type Order, ORDER_STATES, type OrderState } from '../../../shared/domain/orders/schema.ts';
@@ -48,5 +49,11 @@ export function findOrders(orders: Shop['orders'], { state, search }: OrderFilte
       (state === 'all' || order.state === state) && words.every((word) => textOf(order).includes(word)),
   );
 }
+
+const SOURCE = new RegExp(`^(?:${ORDER_PRESETS.join('|')}):`);
+
+/** The order's number as its customer knows it, without the prefix that an import adds. */
+export const customerReferenceOf = ({ externalId }: Pick<Order, 'externalId'>) =>
+  externalId?.replace(SOURCE, '') ?? null;
 
 export const runningPrintsOf = ({ openJobs }: OrderSummary) => sumOf(openJobs, 'running');

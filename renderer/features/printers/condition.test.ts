@@ -121,7 +121,10 @@ it('mentions the plate while an empty stack comes first', () => {
     ...about('stack', 'task', { type: 'printer', id: '', name: '' }),
     ...({ action: 'refill', platesLeft: 0 } as const),
   };
-  expect(describePrinter('E-plate', [empty])).toMatchObject({ title: 'No spare plates', detail: 'Plate to clear' });
+  expect(describePrinter('E-plate', [empty])).toMatchObject({
+    title: 'No spare plates',
+    detail: 'Plate to clear',
+  });
 });
 
 it('does not count a printer that is switched off as offline', () => {

@@ -58,6 +58,8 @@ export const orderScreens: Translation<typeof english> = {
     missing: 'Diese Bestellung gibt es in der Werkstatt nicht.',
     costSoFar: 'Bisherige Kosten',
     expectedCost: 'Erwartete Kosten',
+    unqueuedCost: 'In den Kosten fehlen die Teile, die nicht eingereiht sind.',
+    stockCost: 'Die Kosten einiger Teile aus dem Lager sind nicht bekannt.',
     unknownSku: 'Unbekannte SKU',
     fromStock: '{{number}} aus dem Lager',
     printed: '{{number}} gedruckt',

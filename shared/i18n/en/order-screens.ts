@@ -56,6 +56,8 @@ export const orderScreens = {
     missing: 'This shop has no such order.',
     costSoFar: 'Cost so far',
     expectedCost: 'Expected cost',
+    unqueuedCost: 'The cost leaves out the parts that are not queued.',
+    stockCost: 'The cost of some parts from stock is not known.',
     unknownSku: 'Unknown SKU',
     fromStock: '{{number}} from stock',
     printed: '{{number}} printed',

@@ -117,11 +117,20 @@ function Overview({ order, summary }: OrderProps & Readonly<{ summary: OrderSumm
             <Money amount={margin} bound="≤" />
           </Fact>
         </dl>
-        {!expectedCost.complete && <p className="hint">{t('jobs.cost.incomplete')}</p>}
+        {!expectedCost.complete && <CostGap order={order} summary={summary} />}
         {note !== '' && <p className="job-waits file">{note}</p>}
       </div>
     </section>
   );
+}
+
+/** Says why the cost is incomplete. Setting a price helps only in the last case. */
+function CostGap({ order, summary }: OrderProps & Readonly<{ summary: OrderSummary }>) {
+  const { t } = useTranslator();
+  if (summary.unknownSkus.length > 0 || summary.missing > 0)
+    return <p className="hint">{t('orderScreens.page.unqueuedCost')}</p>;
+  const isFromStock = order.items.some(({ stockCost }) => stockCost.gaps > 0);
+  return <p className="hint">{t(isFromStock ? 'orderScreens.page.stockCost' : 'jobs.cost.incomplete')}</p>;
 }
 
 function Jobs({ order }: OrderProps) {
