@@ -40,6 +40,7 @@ const PERSISTED = {
   // Relies on react-hook-form, which only `useDraftForm` sets up.
   'components/forms/fields.tsx': /useFormContext/,
   'features/jobs/forms/start-form.tsx': /useFormContext/,
+  'features/ejection/ejection-forms.tsx': /<CommandForm/,
   'features/dispatch/hours-field.tsx': /useController/,
   'features/filament/forms/weigh-spools.tsx': /useWeighing/,
   'features/shop/members/add-workstation.tsx': /useDraftFields\(/,
@@ -73,6 +74,7 @@ it('only useDraftForm, the forms for credentials and the confirmation of a contr
     'features/printers/connect/connection-form.ts',
     'features/printers/controls/numbers-dialog.tsx',
     'features/printers/live/confirm-action.tsx',
+    'features/printers/power/plug-form.ts',
   ]);
   expect(readFileSync(new URL('components/forms/use-draft-form.ts', RENDERER), 'utf8')).toMatch(/useForm</);
 });

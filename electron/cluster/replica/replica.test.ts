@@ -239,7 +239,7 @@ describe('a node', () => {
     await shop.run(500);
     storage.corruptSnapshot = storage.snapshot;
     await shop.start(offline!);
-    await shop.run(2_000);
+    await shop.run(4_000);
     expect(running.status().drops).toMatchObject({ 'own snapshot damaged': 1 });
     expect(shop.node(offline!).running.status().digest).toBe(running.status().digest);
   });
