@@ -37,7 +37,7 @@ export function ejectionObstacle(
   return limitReached(left);
 }
 
-export const limitReached = ({ cycles, plates }: ReturnType<typeof ejectionsLeft>) =>
+const limitReached = ({ cycles, plates }: ReturnType<typeof ejectionsLeft>) =>
   plates <= 0 ? 'stackEmpty' : cycles <= 0 ? 'cycleLimit' : null;
 
 /** Returns what a new attempt stores, or undefined if ejection has nothing to do with it. */

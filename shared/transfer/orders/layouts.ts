@@ -24,7 +24,7 @@ const STATUS_WORDS = {
   shipped: 'shipped, fulfilled, delivered, completed, done, versendet, geliefert',
   notPhysical: 'not eligible',
 } as const;
-export type Status = keyof typeof STATUS_WORDS;
+type Status = keyof typeof STATUS_WORDS;
 
 const STATUSES = new Map(
   Object.entries(STATUS_WORDS).flatMap(([status, words]) =>

@@ -3,7 +3,7 @@ import { DriverError } from '../../drivers/driver.ts';
 import type { SimulatedPrinter } from '../../simulator/printer.ts';
 import type { PlugClient } from '../plugs/plug.ts';
 
-export const IDLE_WATTS = 10;
+const IDLE_WATTS = 10;
 export const PRINTING_WATTS = 360;
 
 export class SimulatedRelay {
