@@ -3,7 +3,7 @@ import type { dispatch as english } from '../en/dispatch.ts';
 
 export const dispatch: Translation<typeof english> = {
   decisions: {
-    again: 'Er ersetzt den abgebrochenen Druck.',
+    again: 'Er ersetzt den letzten Druck.',
     waited: 'Er hat über eine Woche gewartet.',
     priority: 'Er hat eine hohe Priorität.',
     due: 'Er ist bald fällig.',

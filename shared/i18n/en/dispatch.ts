@@ -1,7 +1,7 @@
 /** Why automatic dispatch chose a job, and why a printer or a job waits. */
 export const dispatch = {
   decisions: {
-    again: 'It replaces the print that stopped.',
+    again: 'It replaces the last print.',
     waited: 'It has waited for more than a week.',
     priority: 'It has a high priority.',
     due: 'It is due soon.',
