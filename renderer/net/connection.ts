@@ -110,8 +110,10 @@ export function createTransport(options: ConnectionOptions): Transport {
       open();
       return stop;
     },
-    request: (request, params) =>
-      // The protocol defines the result type of each request.
-      requests.add(request, params) as Promise<never>,
+    request(request, params) {
+      // The protocol defines the result type of each request. All of them together are too complex for the compiler.
+      const result = requests.add(request, params) as Promise<never>;
+      return result;
+    },
   };
 }

@@ -37,12 +37,10 @@ export const Print = z
   })
   .meta({ id: 'Print' });
 export const LibraryFile = z.object(SHAPES.files).meta({ id: 'File' });
-export const Order = z
-  .object({ ...SHAPES.orders, ...OrderFigures.partial().shape })
-  .meta({
-    id: 'Order',
-    description: 'The optional fields are computed, and are in every response to a GET.',
-  });
+export const Order = z.object({ ...SHAPES.orders, ...OrderFigures.partial().shape }).meta({
+  id: 'Order',
+  description: 'The optional fields are computed, and are in every response to a GET.',
+});
 export const User = z.object(SHAPES.users).meta({ id: 'User' });
 export const Token = z.object(SHAPES.tokens).meta({ id: 'Token' });
 

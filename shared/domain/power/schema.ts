@@ -21,12 +21,10 @@ const Shutdown = z.strictObject({
     description:
       'In `switchingOff`, a request may still reach the plug. `notUp`: the printer did not come up.',
   }),
-  by: z
-    .enum(['auto', 'person', 'plug'])
-    .meta({
-      description:
-        'Who asked for this. `plug` is its own button or app. Only after `auto` is it switched on for a job.',
-    }),
+  by: z.enum(['auto', 'person', 'plug']).meta({
+    description:
+      'Who asked for this. `plug` is its own button or app. Only after `auto` is it switched on for a job.',
+  }),
   step: Count.meta({ description: 'Increases with each change.' }),
   at: z.number().meta({ description: 'When the phase began, in epoch milliseconds.' }),
 });
