@@ -1,9 +1,22 @@
 /** Requests that set up a printer's smart plug. It is switched with the control `set-power`. */
 import { z } from 'zod';
-import { AutoOff, PLUG_KINDS } from '../domain/power/schema.ts';
+import { AutoOff, PLUG_KINDS, type PlugKind } from '../domain/power/schema.ts';
 import type { CommandResult } from '../domain/results.ts';
 import { HTTP_ADDRESS, normaliseAddress } from '../drivers/address.ts';
 import { PlugReading, PrinterProblem } from './printer-status.ts';
+
+/** The printer driver whose connection reaches each kind of plug. Null for a plug with its own address and login. */
+const HOST_DRIVER: Readonly<Record<PlugKind, string | null>> = {
+  shelly: null,
+  tasmota: null,
+  moonraker: 'moonraker',
+};
+
+export const hasOwnAddress = (kind: PlugKind) => HOST_DRIVER[kind] === null;
+
+/** The kinds of plug that a printer with this driver can have. */
+export const plugKindsFor = (driver: string | undefined) =>
+  PLUG_KINDS.filter((kind) => hasOwnAddress(kind) || HOST_DRIVER[kind] === driver);
 
 export const PlugInput = z
   .strictObject({
@@ -39,7 +52,7 @@ export const PlugInput = z
     retrust: z.boolean().optional().meta({ description: 'Accepts another device at the stored address.' }),
   })
   .superRefine(({ kind, url = '' }, context) => {
-    if (kind !== 'moonraker' && normaliseAddress(HTTP_ADDRESS, url) === null)
+    if (hasOwnAddress(kind) && normaliseAddress(HTTP_ADDRESS, url) === null)
       context.addIssue({
         code: 'custom',
         path: ['url'],

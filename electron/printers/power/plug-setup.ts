@@ -1,5 +1,10 @@
 /** Tests, saves and removes what a person enters for a printer's plug. */
-import type { PlugAction, PlugInput, PlugResult } from '../../../shared/contract/plugs.ts';
+import {
+  hasOwnAddress,
+  type PlugAction,
+  type PlugInput,
+  type PlugResult,
+} from '../../../shared/contract/plugs.ts';
 import type { Author } from '../../../shared/domain/access/permissions.ts';
 import type { PlugSettings } from '../../../shared/domain/power/handlers.ts';
 import type { Plug } from '../../../shared/domain/power/schema.ts';
@@ -29,7 +34,7 @@ export type PlugSetupPorts = DialerPorts &
 /** A stored login is sent only to its stored address, and the pinned identity holds there until `retrust`. */
 function targetOf(input: PlugInput, old: Plug | undefined): PlugTarget {
   const { kind, user = '', password, retrust } = input;
-  const url = kind === 'moonraker' ? null : normaliseAddress(HTTP_ADDRESS, input.url ?? '');
+  const url = hasOwnAddress(kind) ? normaliseAddress(HTTP_ADDRESS, input.url ?? '') : null;
   const stored = old?.kind === kind && old.url === url && !retrust ? old : null;
   const typed = password === undefined || url === null ? undefined : password && `${user}:${password}`;
   return {

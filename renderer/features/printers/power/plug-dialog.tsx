@@ -1,10 +1,14 @@
 import { CircleAlert, CircleCheck } from 'lucide-react';
 import { useState } from 'react';
 import { FormProvider, useWatch } from 'react-hook-form';
-import type { FoundRelay, PlugAction } from '../../../../shared/contract/plugs.ts';
+import {
+  type FoundRelay,
+  hasOwnAddress,
+  type PlugAction,
+  plugKindsFor,
+} from '../../../../shared/contract/plugs.ts';
 import type { Printer } from '../../../../shared/domain/model.ts';
 import { plugOf } from '../../../../shared/domain/power/rules.ts';
-import { PLUG_KINDS } from '../../../../shared/domain/power/schema.ts';
 import { BusyButton } from '../../../components/busy-button.tsx';
 import { CheckboxField, CredentialField, SelectField, TextField } from '../../../components/forms/fields.tsx';
 import { FormError } from '../../../components/forms/form-error.tsx';
@@ -116,8 +120,7 @@ function DeviceFields({
   const relays = found?.place === placeOf(values) ? found.relays : [];
   const isUnlisted = channel !== '' && !relays.some((relay) => relay.channel === channel);
   const keepsLogin = Boolean(saved?.secretName) && saved?.url === url && retrust === '';
-  // The host's own devices are offered to the printers whose driver has the same name.
-  const kinds = PLUG_KINDS.filter((one) => one !== 'moonraker' || one === printer.connection?.kind);
+  const kinds = plugKindsFor(printer.connection?.kind);
   return (
     <div className="fields">
       <SelectField name="kind" label={t('power.kind')} width={3} onPick={() => form.setValue('channel', '')}>
@@ -127,7 +130,7 @@ function DeviceFields({
           </option>
         ))}
       </SelectField>
-      {kind !== 'moonraker' && (
+      {kinds.some((one) => one === kind && hasOwnAddress(one)) && (
         <>
           <TextField
             name="url"

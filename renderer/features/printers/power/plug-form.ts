@@ -1,7 +1,7 @@
 /** The state of the plug's fields. It contains a password, so it stays in memory and never becomes a draft. */
 import { useForm, type UseFormReturn } from 'react-hook-form';
 import { z } from 'zod';
-import { PlugInput } from '../../../../shared/contract/plugs.ts';
+import { hasOwnAddress, PlugInput } from '../../../../shared/contract/plugs.ts';
 import { AutoOff, DEFAULT_AUTO_OFF, type Plug, PLUG_KINDS } from '../../../../shared/domain/power/schema.ts';
 import { createResolver, type Values } from '../../../components/forms/resolver.ts';
 
@@ -25,7 +25,7 @@ const Fields = z
     const autoOff = { idleMinutes: Number(values.idleMinutes), belowC: Number(values.belowC) };
     const input = {
       kind,
-      ...(kind !== 'moonraker' && { url, ...(password !== '' && { user, password }) }),
+      ...(hasOwnAddress(kind) && { url, ...(password !== '' && { user, password }) }),
       ...(channel !== '' && { channel }),
       ...(retrust !== '' && { retrust: true }),
     };
