@@ -13,6 +13,19 @@ type Quirk =
   /** Results may have neither a name nor an id, so that they all look alike. */
   | 'anonymousResults';
 
+/** What the at-most-once start relies on, and a protocol may not have. A person is then asked instead. */
+export type Capability =
+  /** Deleting a file, which stops a delayed start. */
+  | 'deletion'
+  /** Telling one run from another of the same file. */
+  | 'runIds'
+  /** Saying which file the last result belongs to. */
+  | 'namedResults'
+  /** Answering a start, so that a refusal is known. */
+  | 'startAnswer'
+  /** Remembering runs before the last. */
+  | 'history';
+
 /** Data only, because the renderer loads it too. */
 export type Manifest = Readonly<{
   /** The brand or protocol. It is not translated. */
@@ -34,6 +47,7 @@ export type Manifest = Readonly<{
   /** How long the printer may take to report a print after the start command. The default is 60 s. */
   startTimeoutMs?: number;
   quirks?: readonly Quirk[];
+  lacks?: readonly Capability[];
   /** The address also serves a web page. If its port is among `apiPorts`, the page is on the default port. */
   webPage?: Readonly<{ apiPorts?: readonly number[] }>;
   /** The driver has `listRuns`, so earlier prints can be imported. */

@@ -4,12 +4,16 @@ import type { DiscoveredPrinter } from '../../../shared/contract/printer-discove
 /** TXT entries or SSDP headers, with keys in lower case. They come from the network, unchecked. */
 type Fields = ReadonlyMap<string, string>;
 type ReadSsdp = (headers: Fields, sender: string) => Omit<DiscoveredPrinter, 'kind'> | null;
+/** Gets unchecked bytes, and must not throw. */
+type ReadDatagram = (bytes: Buffer, sender: string) => Omit<DiscoveredPrinter, 'kind'> | null;
 
 export type Discovery = Readonly<{
   /** An HTTP service, such as `_example._tcp.local`. `ignores` recognises other devices that use the name. */
   mdns?: Readonly<{ service: string; ignores?: (txt: Fields) => boolean }>;
   /** `port` is where the printers also announce themselves, besides 1900. `read` gets every message, of any type. */
   ssdp?: Readonly<{ type: string; port?: number; read: ReadSsdp }>;
+  /** A maker's own protocol: `query` goes to `port` of the multicast `group`, or else is broadcast. */
+  udp?: readonly Readonly<{ port: number; group?: string; query: string; read: ReadDatagram }>[];
   /** Other printers imitate this kind, so another kind at the same address takes precedence. */
   isImitated?: boolean;
 }>;

@@ -85,6 +85,9 @@ export const Traits = z.strictObject({
   uniqueIdentity: z.boolean().meta({
     description: 'No two printers report the same identity, as they would with a cloned SD card.',
   }),
+  experimental: z.literal(true).optional().meta({
+    description: 'The driver is untested on hardware. Automatic dispatch waits for one successful print.',
+  }),
 });
 export type Traits = Readonly<z.output<typeof Traits>>;
 
