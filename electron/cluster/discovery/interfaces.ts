@@ -55,6 +55,15 @@ export function isInSubnet(iface: NetworkInterface, address: string): boolean {
   return iface.subnets.some(({ network, mask }) => (value & mask) === network);
 }
 
+/** The addresses that reach every host on the interface. 255.255.255.255 would leave by the default route only. */
+export function broadcastAddresses({ address, internal, subnets }: NetworkInterface): string[] {
+  const addresses = subnets.map(({ network, mask }) => intToIpv4(network | ~mask));
+  // Only Linux broadcasts on loopback.
+  return [...new Set(internal ? [...addresses, address] : addresses)];
+}
+
+const intToIpv4 = (value: number) => [24, 16, 8, 0].map((shift) => (value >>> shift) & 0xff).join('.');
+
 function ipv4ToInt(address: string): number {
   let value = 0;
   for (const part of address.split('.')) value = (value << 8) | Number(part);

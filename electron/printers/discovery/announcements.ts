@@ -1,8 +1,9 @@
-/** Builds the mDNS and SSDP queries for printers, and reads the answers. Pure; never throws on network input. */
+/** Builds the queries for printers, and reads the answers. Pure; never throws on network input. */
 import { type Answer, decode, encode } from 'dns-packet';
 import { DiscoveredPrinter } from '../../../shared/contract/printer-discovery.ts';
+import { hostOf } from '../../../shared/drivers/address.ts';
 import { checkPacket } from '../../cluster/discovery/packet-check.ts';
-import { httpUrl } from '../drivers/discovery.ts';
+import { type Discovery, httpUrl } from '../drivers/discovery.ts';
 import { DRIVERS } from '../drivers/drivers.ts';
 
 const MDNS_MATCHERS = [...DRIVERS].flatMap(([kind, { discovery }]) =>
@@ -12,8 +13,13 @@ export const SSDP_MATCHERS = [...DRIVERS].flatMap(([kind, { discovery }]) =>
   discovery?.ssdp ? { kind, ...discovery.ssdp } : [],
 );
 
+export type UdpMatcher = NonNullable<Discovery['udp']>[number] & Readonly<{ kind: string }>;
+export const UDP_MATCHERS: readonly UdpMatcher[] = [...DRIVERS].flatMap(
+  ([kind, { discovery }]) => discovery?.udp?.map((matcher) => ({ kind, ...matcher })) ?? [],
+);
+
 export const SSDP_GROUP = '239.255.255.250';
-const MAX_SSDP_BYTES = 2048;
+const MAX_ANSWER_BYTES = 2048;
 
 export const mdnsQuery = (): Buffer =>
   encode({ type: 'query', questions: MDNS_MATCHERS.map(({ service }) => ({ type: 'PTR', name: service })) });
@@ -50,7 +56,7 @@ export function readMdns(bytes: Buffer, sender: string): DiscoveredPrinter[] {
 
 /** Returns the printer in an SSDP response or notification. Its host is always `sender`. */
 export function readSsdp(bytes: Buffer, sender: string): DiscoveredPrinter[] {
-  if (bytes.length > MAX_SSDP_BYTES) return [];
+  if (bytes.length > MAX_ANSWER_BYTES) return [];
   const [start = '', ...lines] = bytes.toString().split('\n');
   const headers = toFields(lines, ':');
   if (!/^(NOTIFY |HTTP\/1\.1 200)/.test(start) || headers.get('nts') === 'ssdp:byebye') return [];
@@ -59,6 +65,19 @@ export function readSsdp(bytes: Buffer, sender: string): DiscoveredPrinter[] {
     const printer = read(headers, sender);
     return printer === null ? [] : validated(kind, { ...printer, ...announcedId(uuid) });
   });
+}
+
+/** Returns the printer in an answer to a maker's own query. One that names another host than `sender` is ignored. */
+export function readUdp({ kind, read }: UdpMatcher, bytes: Buffer, sender: string): DiscoveredPrinter[] {
+  if (bytes.length > MAX_ANSWER_BYTES) return [];
+  try {
+    const printer = read(bytes, sender);
+    if (printer === null || hostOf(printer.url) !== sender) return [];
+    const serial = DiscoveredPrinter.shape.serial.catch(null).parse(printer.serial);
+    return validated(kind, { ...printer, serial });
+  } catch {
+    return [];
+  }
 }
 
 function decodeResponse(bytes: Buffer): Answer[] {

@@ -3,8 +3,10 @@ import { once } from 'node:events';
 import { type Answer, encode } from 'dns-packet';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { GROUP } from '../../cluster/discovery/dns.ts';
-import { readMdns, readSsdp, SSDP_GROUP, ssdpQuery } from './announcements.ts';
+import { broadcastAddresses, listInterfaces } from '../../cluster/discovery/interfaces.ts';
+import { readMdns, readSsdp, readUdp, SSDP_GROUP, ssdpQuery, type UdpMatcher } from './announcements.ts';
 import { MAX_PER_SENDER, PrinterDiscovery } from './printer-discovery.ts';
+import { discoverSimulator } from './testing/discover.ts';
 
 const BAMBU = 'urn:bambulab-com:device:3dprinter:1';
 
@@ -73,6 +75,7 @@ async function start(mdnsPackets: Buffer[], ssdpPackets: Buffer[] = [], bambuPac
   const discovery = new PrinterDiscovery({
     loopbackOnly: true,
     waitMs: 0,
+    udpMatchers: [],
     mapPort: (port) => ports[port] ?? port,
   });
   onTestFinished(() => discovery.stop());
@@ -118,5 +121,47 @@ describe.runIf(process.platform === 'linux')('PrinterDiscovery over loopback mul
     await discovery.stop();
     packets[0] = mdns(service('moonraker', 'Voron', 7125));
     await expect.poll(() => discovery.search(), patience).toHaveLength(1);
+  });
+});
+
+describe("a maker's own protocol", () => {
+  const matcher: UdpMatcher = {
+    kind: 'bambu',
+    port: 3000,
+    query: 'hello',
+    read: (bytes, sender) => ({
+      ...{ url: `mqtts://${sender}`, name: 'One', serial: 'S1' },
+      ...(JSON.parse(bytes.toString()) as object),
+    }),
+  };
+  const read = (text: string) => readUdp(matcher, Buffer.from(text), '10.0.0.5');
+
+  it('ignores answers that are malformed, huge or about another host', () => {
+    for (const text of ['{', `{}${' '.repeat(3000)}`, '{"url":"mqtts://10.0.0.6"}', '{"name":7}'])
+      expect(read(text)).toEqual([]);
+  });
+
+  it('keeps a printer whose serial number is odd', () => {
+    expect(read('{"serial":"a b"}')).toMatchObject([{ name: 'One', serial: null }]);
+  });
+
+  it.runIf(process.platform === 'linux').each([{}, { group: '225.0.0.9' }])('asks %j', async (target) => {
+    const answer = (query: Buffer) => (query.toString() === 'hello' ? '{}' : null);
+    const responders = [{ port: 3000, ...target, answer }];
+    expect(await discoverSimulator({ responders }, [{ ...matcher, ...target }])).toEqual([
+      { kind: 'bambu', url: 'mqtts://127.0.0.1', name: 'One', serial: 'S1' },
+    ]);
+  });
+
+  it('broadcasts to each subnet of an interface', () => {
+    const info = { family: 'IPv4', mac: '', internal: false, cidr: null } as const;
+    const eth0 = [
+      { ...info, address: '192.168.5.20', netmask: '255.255.252.0' },
+      { ...info, address: '10.0.0.5', netmask: '255.0.0.0' },
+    ];
+    expect(listInterfaces({ eth0 }, false).flatMap(broadcastAddresses)).toEqual([
+      '192.168.7.255',
+      '10.255.255.255',
+    ]);
   });
 });

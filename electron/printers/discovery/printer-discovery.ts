@@ -8,11 +8,25 @@ import {
   listInterfaces,
   MAX_INTERFACES,
 } from '../../cluster/discovery/interfaces.ts';
-import { InterfaceSocket, MDNS, type Multicast } from '../../cluster/discovery/interface-socket.ts';
+import {
+  InterfaceSocket,
+  type InterfaceSocketHandlers,
+  MDNS,
+} from '../../cluster/discovery/interface-socket.ts';
 import { countRecords } from '../../cluster/discovery/packet-check.ts';
 import { PacketLimiter } from '../../cluster/discovery/packet-limiter.ts';
 import { DRIVERS } from '../drivers/drivers.ts';
-import { mdnsQuery, readMdns, readSsdp, SSDP_GROUP, SSDP_MATCHERS, ssdpQuery } from './announcements.ts';
+import {
+  mdnsQuery,
+  readMdns,
+  readSsdp,
+  readUdp,
+  SSDP_GROUP,
+  SSDP_MATCHERS,
+  ssdpQuery,
+  UDP_MATCHERS,
+} from './announcements.ts';
+import { QuerySocket } from './query-socket.ts';
 
 const MAX_PRINTERS = 500;
 /** One computer may run a server for each of several printers. */
@@ -23,6 +37,8 @@ const SSDP_PORT = 1900;
 const DEFAULTS = {
   /** Lets tests replace the well-known ports. */
   mapPort: (port: number) => port,
+  /** Lets tests replace the makers' own protocols. */
+  udpMatchers: UDP_MATCHERS,
   /** How long the first search waits for answers. */
   waitMs: 1_500,
   /** How long to listen after the last search. Some printers announce themselves only every few seconds. */
@@ -30,23 +46,27 @@ const DEFAULTS = {
 };
 type Settings = Readonly<typeof DEFAULTS & { loopbackOnly: boolean }>;
 
+type Socket = Pick<InterfaceSocket, 'send' | 'close'>;
+
 type Protocol = Readonly<{
-  multicast: Multicast;
+  open: (iface: NetworkInterface, handlers: InterfaceSocketHandlers) => Socket;
   queries: readonly Buffer[];
   read: (bytes: Buffer, sender: string) => DiscoveredPrinter[];
   countRecords?: (bytes: Buffer) => number;
 }>;
 
-function listProtocols({ mapPort }: Settings): Protocol[] {
+function listProtocols({ mapPort, udpMatchers }: Settings): Protocol[] {
   const mdnsPort = mapPort(MDNS.port);
   const ssdp = (port: number, localPort: number, types: readonly string[]): Protocol => ({
-    multicast: { group: SSDP_GROUP, port, localPort, ttl: 2 },
+    open: (iface, handlers) =>
+      new InterfaceSocket(iface, handlers, { group: SSDP_GROUP, port, localPort, ttl: 2 }),
     queries: types.map((type) => ssdpQuery(type, port)),
     read: readSsdp,
   });
   return [
     {
-      multicast: { ...MDNS, port: mdnsPort, localPort: mdnsPort },
+      open: (iface, handlers) =>
+        new InterfaceSocket(iface, handlers, { ...MDNS, port: mdnsPort, localPort: mdnsPort }),
       queries: [mdnsQuery()],
       read: readMdns,
       countRecords,
@@ -57,6 +77,11 @@ function listProtocols({ mapPort }: Settings): Protocol[] {
       SSDP_MATCHERS.map(({ type }) => type),
     ),
     ...SSDP_MATCHERS.flatMap(({ type, port }) => (port ? ssdp(mapPort(port), mapPort(port), [type]) : [])),
+    ...udpMatchers.map((matcher): Protocol => ({
+      open: (iface, handlers) => new QuerySocket(iface, handlers, mapPort(matcher.port), matcher.group),
+      queries: [Buffer.from(matcher.query)],
+      read: (bytes, sender) => readUdp(matcher, bytes, sender),
+    })),
   ];
 }
 
@@ -65,7 +90,7 @@ export class PrinterDiscovery {
   /** By URL. */
   readonly #found = new Map<string, DiscoveredPrinter>();
   readonly #countBySender = new Map<string, number>();
-  readonly #sockets: Readonly<{ socket: InterfaceSocket; timer: NodeJS.Timeout }>[] = [];
+  readonly #sockets: Readonly<{ socket: Socket; timer: NodeJS.Timeout }>[] = [];
   #firstAnswers: Promise<void> | null = null;
   #idle: NodeJS.Timeout | undefined;
 
@@ -113,22 +138,18 @@ export class PrinterDiscovery {
 
   #listen(
     iface: NetworkInterface,
-    { multicast, queries }: Protocol,
+    { open, queries }: Protocol,
     receive: (bytes: Buffer, sender: string) => void,
   ): void {
     const query = () => queries.forEach((bytes) => void socket.send(bytes));
     // A slicer may hold the port. The other protocols still work, and an address can always be typed.
     const ignore = () => undefined;
-    const socket: InterfaceSocket = new InterfaceSocket(
-      iface,
-      {
-        open: query,
-        datagram: (bytes, { address }) => receive(bytes, address),
-        failed: ignore,
-        sendFailed: ignore,
-      },
-      multicast,
-    );
+    const socket: Socket = open(iface, {
+      open: query,
+      datagram: (bytes, { address }) => receive(bytes, address),
+      failed: ignore,
+      sendFailed: ignore,
+    });
     this.#sockets.push({ socket, timer: setInterval(query, QUERY_INTERVAL_MS).unref() });
   }
 

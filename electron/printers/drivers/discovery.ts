@@ -4,7 +4,7 @@ import type { DiscoveredPrinter } from '../../../shared/contract/printer-discove
 /** TXT entries or SSDP headers, with keys in lower case. They come from the network, unchecked. */
 type Fields = ReadonlyMap<string, string>;
 type ReadSsdp = (headers: Fields, sender: string) => Omit<DiscoveredPrinter, 'kind'> | null;
-/** Gets unchecked bytes, and must not throw. */
+/** Gets unchecked bytes, and may throw if they are malformed. The address must be on `sender`. */
 type ReadDatagram = (bytes: Buffer, sender: string) => Omit<DiscoveredPrinter, 'kind'> | null;
 
 export type Discovery = Readonly<{

@@ -27,9 +27,18 @@ export type ServerOptions = Readonly<{
   camera?: () => Uint8Array;
 }>;
 
+/** The printer's side of `Discovery.udp`. `answer` returns null for a query that the firmware ignores. */
+export type Responder = Readonly<{
+  port: number;
+  group?: string;
+  answer: (query: Buffer) => Buffer | string | null;
+}>;
+
 export interface PrinterServer {
   /** The address to give a driver. */
   readonly url: string;
+  /** How it answers a search. Only `discoverSimulator` opens these ports, since an answer cannot name a free one. */
+  readonly responders?: readonly Responder[];
   /** Stops listening and drops all connections. The printer goes on printing. */
   close(): Promise<void>;
 }
