@@ -468,7 +468,7 @@ export class PrintLoop {
     // Some printers keep a file's history with the file.
     await this.#lookUp(name, memory);
     if (usesFile(this.#report, name) || endingOf(memory) !== null) return;
-    await this.#requireDriver().remove(name);
+    await this.#requireDriver().remove?.(name);
     await this.#refresh();
     await this.#lookUp(name, memory);
     memory.withdrawn = true;
@@ -477,7 +477,7 @@ export class PrintLoop {
   async #remove(name: string, { connection }: Context): Promise<void> {
     const { printer, now } = this.#ports;
     try {
-      await this.#requireDriver().remove(name);
+      await this.#requireDriver().remove?.(name);
     } catch (cause) {
       this.#failedRemoval = { name, at: now() };
       throw cause;

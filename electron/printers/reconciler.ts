@@ -11,7 +11,7 @@ import { stateBlocker } from '../../shared/domain/preflight/availability.ts';
 import type { Machine } from '../../shared/domain/printers/machine.ts';
 import type { AttemptReason, Connection } from '../../shared/domain/printers/connection.ts';
 import type { Attempt } from '../../shared/domain/prints/schema.ts';
-import type { Manifest } from '../../shared/drivers/manifest.ts';
+import { lacks, type Manifest } from '../../shared/drivers/manifest.ts';
 import type { PastRun } from './drivers/driver.ts';
 import {
   hasLeftPrint,
@@ -117,7 +117,7 @@ export const newAttemptMemory = (now: number): AttemptMemory => ({
 export type Facts = Readonly<{
   now: number;
   /** Undefined if this workstation lacks the driver. */
-  manifest: Pick<Manifest, 'quirks' | 'startTimeoutMs'> | undefined;
+  manifest: Pick<Manifest, 'quirks' | 'lacks' | 'startTimeoutMs'> | undefined;
   connection: Connection;
   /** The attempt that holds the printer. */
   attempt: Attempt | null;
@@ -281,8 +281,7 @@ function recordOtherRun(facts: Facts): Action | null {
   const needsBaseline = connection.lastRun === null;
   if (hasEnded || wasMissed || needsBaseline) return { type: 'recordRun', run, active: false };
   // Forgetting a dismissed result lets any owner recognise the next as new, although it looks the same.
-  const wasDismissed =
-    facts.manifest?.quirks?.includes('anonymousResults') && connection.lastRun !== '' && isBlank(report);
+  const wasDismissed = lacks(facts.manifest, 'namedResults') && connection.lastRun !== '' && isBlank(report);
   return wasDismissed ? { type: 'recordRun', run: null, active: false } : null;
 }
 

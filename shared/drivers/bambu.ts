@@ -81,4 +81,5 @@ export const bambu: Manifest = {
   // An H2D can report its previous state for 210 s.
   startTimeoutMs: 300_000,
   quirks: ['staleResultDuringStart'],
+  lacks: ['history'],
 };

@@ -9,21 +9,19 @@ type Quirk =
   /** During a slow start, the previous result is reported under the new file's name. */
   | 'staleResultDuringStart'
   /** A start waits behind the running command, however long that takes. */
-  | 'queuedStart'
-  /** Results may have neither a name nor an id, so that they all look alike. */
-  | 'anonymousResults';
+  | 'queuedStart';
 
 /** What the at-most-once start relies on, and a protocol may not have. A person is then asked instead. */
 export type Capability =
-  /** Deleting a file, which stops a delayed start. */
+  /** Deleting a file, which stops a delayed start. Where firmware differs, `Driver.remove` has the last word. */
   | 'deletion'
-  /** Telling one run from another of the same file. */
+  /** Giving each run an id, which tells it from another of the same file. */
   | 'runIds'
-  /** Saying which file the last result belongs to. */
+  /** Telling a new connection which file the last result belongs to. */
   | 'namedResults'
   /** Answering a start, so that a refusal is known. */
   | 'startAnswer'
-  /** Remembering runs before the last. */
+  /** Remembering runs before the last, for `Driver.findRun` and `Driver.listRuns`. */
   | 'history';
 
 /** Data only, because the renderer loads it too. */
@@ -47,9 +45,12 @@ export type Manifest = Readonly<{
   /** How long the printer may take to report a print after the start command. The default is 60 s. */
   startTimeoutMs?: number;
   quirks?: readonly Quirk[];
+  /** On current stock firmware, which is what the simulator runs by default. */
   lacks?: readonly Capability[];
   /** The address also serves a web page. If its port is among `apiPorts`, the page is on the default port. */
   webPage?: Readonly<{ apiPorts?: readonly number[] }>;
-  /** The driver has `listRuns`, so earlier prints can be imported. */
-  keepsHistory?: true;
 }>;
+
+/** Whether a protocol is known to lack a capability. `manifest` is undefined if this build has no such driver. */
+export const lacks = (manifest: Pick<Manifest, 'lacks'> | undefined, capability: Capability): boolean =>
+  manifest?.lacks?.includes(capability) ?? false;

@@ -16,6 +16,5 @@ export const moonraker: Manifest = {
   traits: { formats: ['gcode'], uniqueIdentity: false },
   // KIAUH numbers further instances upwards, and one Mainsail or Fluidd serves them all.
   webPage: { apiPorts: [7125, 7126, 7127, 7128] },
-  keepsHistory: true,
   quirks: ['queuedStart'],
 };

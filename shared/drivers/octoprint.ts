@@ -15,5 +15,5 @@ export const octoprint: Manifest = {
   },
   webPage: {},
   traits: { formats: ['gcode'], uniqueIdentity: false },
-  keepsHistory: true,
+  lacks: ['runIds'],
 };

@@ -15,5 +15,5 @@ export const prusalink: Manifest = {
   },
   webPage: {},
   traits: { formats: ['gcode', 'bgcode'], uniqueIdentity: true },
-  quirks: ['anonymousResults'],
+  lacks: ['namedResults', 'history'],
 };

@@ -162,7 +162,8 @@ export interface Driver {
   /**
    * Sends the start command once. Only a later report proves that the print began. A tool map may be sent first.
    * `busy`, `notReady`, `switchedOff`, `fileMissing`, `trayMissing`, `wrongKey` and `refused` mean that the print did
-   * not begin; after any other error it may have.
+   * not begin; after any other error it may have. If the protocol has no answer, it resolves once the command is sent,
+   * and gives those reasons only before sending.
    */
   start(request: StartRequest): Promise<void>;
   /**
@@ -172,8 +173,11 @@ export interface Driver {
   setTray?(setting: TraySetting): Promise<void>;
   /** The objects of the current print. Omit it if they are those that the print's 3MF lists. */
   layout?(): Promise<PlateLayout>;
-  /** Deletes an uploaded file. Succeeds if it is already gone. */
-  remove(name: string): Promise<void>;
+  /**
+   * Deletes an uploaded file. Succeeds if it is already gone. Omit it if this printer's firmware cannot: a `remove` that
+   * resolves is taken as proof that no delayed start can print the file.
+   */
+  readonly remove?: ((name: string) => Promise<void>) | undefined;
   /**
    * Looks up an upload in the printer's history: the first run that it remembers, since a later one is a reprint.
    * Returns `interrupted` if it began but its ending is not known, and null if there is no record, which does not prove

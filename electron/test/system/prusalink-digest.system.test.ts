@@ -40,7 +40,7 @@ describe.skipIf(lacksServer('lighttpd'))('PrusaLink behind lighttpd', () => {
     await driver.controls.pause!();
     await reported({ state: 'paused', file: name });
     await driver.controls.cancel();
-    await driver.remove(name);
+    await driver.remove!(name);
     expect(printer.starts).toEqual([{ name, result: 'started' }]);
     expect(printer.files.size).toBe(0);
   });

@@ -11,6 +11,7 @@ import {
   ZapOff,
 } from 'lucide-react';
 import type { Printer } from '../../../shared/domain/model.ts';
+import { lacks } from '../../../shared/drivers/manifest.ts';
 import { DRIVER_KINDS, MANIFESTS } from '../../../shared/drivers/manifests.ts';
 import { ActionMenu } from '../../components/action-menu.tsx';
 import type { MenuAction } from '../../components/action-menu.tsx';
@@ -66,7 +67,7 @@ function Menu({ printer }: Readonly<{ printer: Printer }>) {
       run: () => openDialog({ form: 'printer.importHistory', id }),
     };
     const keepsHistory = DRIVER_KINDS.some(
-      (kind) => kind === printer.connection?.kind && MANIFESTS[kind].keepsHistory,
+      (kind) => kind === printer.connection?.kind && !lacks(MANIFESTS[kind], 'history'),
     );
     const maintain: MenuAction = {
       label: t(inMaintenance ? 'printers.actions.endMaintenance' : 'printers.actions.startMaintenance'),

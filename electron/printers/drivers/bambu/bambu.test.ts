@@ -1,4 +1,5 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { MANIFESTS } from '../../../../shared/drivers/manifests.ts';
 import { serveBambu } from './simulator/bambu.ts';
 import { Firmware } from './simulator/firmware.ts';
 import { newSpool, SimulatedPrinter } from '../../simulator/printer.ts';
@@ -21,7 +22,7 @@ describeDriverContract('Bambu Lab', {
   serve: serveBambu,
   format: '3mf',
   identity: true,
-  history: false,
+  lacks: MANIFESTS.bambu.lacks,
 });
 
 const START = { name: 'part.gcode.3mf', plateIndex: 1, trays: [] };

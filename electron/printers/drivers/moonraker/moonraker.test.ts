@@ -1,4 +1,5 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { MANIFESTS } from '../../../../shared/drivers/manifests.ts';
 import { serveMoonraker } from './simulator/moonraker.ts';
 import { type SimulationOptions, servePrinter } from '../../simulator/simulated-printers.ts';
 import { describeDriverContract, openDriver, problemOf, testUpload } from '../testing/contract.ts';
@@ -9,7 +10,7 @@ describeDriverContract('Moonraker', {
   serve: serveMoonraker,
   format: 'gcode',
   identity: true,
-  history: true,
+  lacks: MANIFESTS.moonraker.lacks,
 });
 
 /** Connects without polling, so every report after the first must be pushed. */

@@ -151,7 +151,7 @@ it('recognizes a wrong key', async () => {
 });
 
 const start = (name: string) => (driver: Driver) => driver.start({ name, plateIndex: 1, trays: [] });
-const remove = (name: string) => (driver: Driver) => driver.remove(name);
+const remove = (name: string) => (driver: Driver) => driver.remove!(name);
 const upload =
   (name: string, sizeBytes = 1534) =>
   (driver: Driver) =>

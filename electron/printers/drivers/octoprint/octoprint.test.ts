@@ -1,11 +1,17 @@
 import { Readable } from 'node:stream';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { MANIFESTS } from '../../../../shared/drivers/manifests.ts';
 import { type OctoPrintOptions, serveOctoPrint } from './simulator/octoprint.ts';
 import { servePrinter } from '../../simulator/simulated-printers.ts';
 import { describeDriverContract, openDriver, problemOf, testUpload } from '../testing/contract.ts';
 import { cameraOf, connectOctoPrint } from './octoprint.ts';
 
-const subject = { connect: connectOctoPrint, format: 'gcode', identity: true, history: true } as const;
+const subject = {
+  connect: connectOctoPrint,
+  format: 'gcode',
+  identity: true,
+  lacks: MANIFESTS.octoprint.lacks,
+} as const;
 describeDriverContract('OctoPrint 1.11', { ...subject, serve: serveOctoPrint });
 describeDriverContract('OctoPrint 2.0 without its socket', {
   ...subject,

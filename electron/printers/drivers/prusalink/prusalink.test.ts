@@ -1,6 +1,7 @@
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { assert, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { MANIFESTS } from '../../../../shared/drivers/manifests.ts';
 import { type PrusaLinkOptions, type PrusaLinkServer, servePrusaLink } from './simulator/prusalink.ts';
 import { type Serve, storeUpload } from '../../simulator/server.ts';
 import { servePrinter } from '../../simulator/simulated-printers.ts';
@@ -22,7 +23,7 @@ const serve =
   (printer, options) =>
     servePrusaLink(printer, { ...options, ...variant });
 
-const subject = { connect: connectPrusaLink, identity: true, history: false };
+const subject = { connect: connectPrusaLink, identity: true, lacks: MANIFESTS.prusalink.lacks };
 describeDriverContract('PrusaLink on Buddy, with a key', {
   ...subject,
   format: 'bgcode',
@@ -67,7 +68,7 @@ describe('PrusaLink', () => {
     const { driver, printer } = await connected();
     let removal: Promise<void> | undefined;
     const open = async () => {
-      removal ??= driver.remove('a.gcode');
+      removal ??= driver.remove!('a.gcode');
       await new Promise((resolve) => setTimeout(resolve, 30));
       return testUpload('a.gcode').open();
     };

@@ -5,6 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { PrinterInfo, PrinterReport } from '../../../../shared/contract/printer-status.ts';
 import { latchingFaults } from '../../../../shared/domain/printers/machine.ts';
+import { lacks, type Manifest } from '../../../../shared/drivers/manifest.ts';
 import type { Serve } from '../../simulator/server.ts';
 import { servePrinter } from '../../simulator/simulated-printers.ts';
 import { type Connect, type ConnectOptions, DriverError, type Upload } from '../driver.ts';
@@ -16,11 +17,16 @@ type ContractSubject = Readonly<{
   format: 'gcode' | 'bgcode' | '3mf';
   /** Whether the protocol reports an identity. */
   identity: boolean;
-  /** Whether it remembers prints before the last one. */
-  history: boolean;
+  /** The manifest's, unless this printer's firmware differs. */
+  lacks: Manifest['lacks'];
   /** Set these to false if the protocol cannot pause, or has no authentication. */
   pauses?: boolean;
   authenticates?: boolean;
+  /** Set these to false if it keeps all files in one folder, or cannot tell a cancel from a failure. */
+  hasFolders?: boolean;
+  tellsCancel?: boolean;
+  /** Set this to false if it does not say that full storage is why an upload failed. */
+  tellsFullStorage?: boolean;
 }>;
 
 const CHUNKS = Array.from({ length: 4 }, (_, index) => Buffer.from(`G1 X${index}\n`.repeat(10_000)));
@@ -115,6 +121,11 @@ export function describePrinterContract(
 ): void {
   const { connect, open, pollMs = 10 } = subject;
   const { name, other, request, upload } = fixtures(subject);
+  const hasHistory = !lacks(subject, 'history');
+  const oneOf = <T>(...values: T[]) => expect.toBeOneOf(values) as T;
+  const cancelled =
+    subject.tellsCancel === false ? oneOf<'cancelled' | 'failed'>('cancelled', 'failed') : 'cancelled';
+  const resultOf = (file: string) => (lacks(subject, 'namedResults') ? oneOf(file, null) : file);
 
   async function connected() {
     const printer = await open();
@@ -160,17 +171,22 @@ export function describePrinterContract(
   });
 
   describe(`${title}: printing`, () => {
-    it('stores exactly the uploaded bytes, with progress, does not start, and deletes idempotently', async () => {
+    it('stores exactly the uploaded bytes, with progress, and does not start', async () => {
       const { driver, printer } = await connected();
       const { content } = printer;
-      await printer.store(other, content);
       const sent: number[] = [];
       await driver.upload(upload(content, { onProgress: (bytes) => sent.push(bytes) }));
       expect(await printer.storedSha1(name)).toBe(sha1(content));
       expect(sent.at(-1)).toBe(content.length);
       expect(await printer.starts()).toEqual([]);
-      await driver.remove(name);
-      await driver.remove(name);
+    });
+
+    it.skipIf(lacks(subject, 'deletion'))('deletes one file, idempotently', async () => {
+      const { driver, printer } = await connected();
+      await printer.store(other, printer.content);
+      await driver.upload(upload(printer.content));
+      await driver.remove?.(name);
+      await driver.remove?.(name);
       expect(await printer.storedSha1(name)).toBeNull();
       expect(await printer.storedSha1(other)).not.toBeNull();
     });
@@ -193,7 +209,7 @@ export function describePrinterContract(
     it('follows a print to its end', async () => {
       const { printer, reported } = await printing();
       await printer.finish();
-      await reported({ state: 'idle', file: name, outcome: 'done' });
+      await reported({ state: 'idle', file: resultOf(name), outcome: 'done' });
       expect(await printer.starts()).toEqual([name]);
     });
 
@@ -204,7 +220,7 @@ export function describePrinterContract(
       await driver.controls.resume?.();
       await reported({ state: 'printing' });
       await driver.controls.cancel();
-      await reported({ state: 'idle', file: name, outcome: 'cancelled' });
+      await reported({ state: 'idle', file: resultOf(name), outcome: cancelled });
     });
 
     it('sees at once a print that began at the printer, and its cancellation there', async () => {
@@ -213,7 +229,7 @@ export function describePrinterContract(
       await printer.start(other);
       expect(await driver.status()).toMatchObject({ state: 'printing', file: other });
       await printer.cancel();
-      await reported({ state: 'idle', file: other, outcome: 'cancelled' });
+      await reported({ state: 'idle', file: resultOf(other), outcome: cancelled });
     });
 
     it('takes over a running print', async () => {
@@ -223,7 +239,7 @@ export function describePrinterContract(
       expect(reports[0]).toMatchObject({ state: 'printing', file: name });
       expect(reports[0]?.progress).toBeGreaterThan(0);
       await driver.controls.cancel();
-      await reported({ outcome: 'cancelled' });
+      await reported({ outcome: cancelled });
     });
 
     it('reports a firmware error', async ({ skip }) => {
@@ -238,7 +254,10 @@ export function describePrinterContract(
 
     it('rejects a start of a missing file or on a busy printer', async () => {
       const { driver, printer } = await connected();
-      expect(await problemOf(driver.start(request))).toBeOneOf(['fileMissing', 'refused']);
+      const unanswered = lacks(subject, 'startAnswer') ? [null] : [];
+      expect(await problemOf(driver.start(request))).toBeOneOf(['fileMissing', 'refused', ...unanswered]);
+      // Lets a start without an answer arrive.
+      expect((await driver.status()).state).toBe('idle');
       await printer.store(name, printer.content);
       await printer.store(other, printer.content);
       await printer.start(other);
@@ -246,7 +265,7 @@ export function describePrinterContract(
       expect(await printer.starts()).toEqual([other]);
     });
 
-    it.runIf(subject.history)('finds an earlier print', async () => {
+    it.runIf(hasHistory)('finds an earlier print', async () => {
       const { driver, printer, reported } = await connected();
       const once = `once-${other}`;
       expect(await driver.findRun?.(once)).toBeNull();
@@ -270,17 +289,18 @@ export function describePrinterContract(
       if (filePosition === null) return skip();
       expect(filePosition.sizeBytes).toBe(printer.content.length);
       await printer.cancel();
-      await reported({ outcome: 'cancelled' });
+      await reported({ outcome: cancelled });
       expect((await driver.status()).filePosition?.byte).toBeGreaterThanOrEqual(
         Math.max(1, filePosition.byte),
       );
     });
 
-    it.runIf(subject.history)(
+    it.runIf(hasHistory)(
       'lists the prints that it missed, newest first, without the current one',
       async () => {
         const printer = await open();
-        const outside = `Kunde Müller/Tür #2 (50%+).${other.slice('other.'.length)}`;
+        const fileName = `Tür #2 (50%+).${other.slice('other.'.length)}`;
+        const outside = subject.hasFolders === false ? fileName : `Kunde Müller/${fileName}`;
         for (const file of [outside, other, name]) await printer.store(file, printer.content);
         await printer.start(outside);
         await printer.finish();
@@ -298,13 +318,13 @@ export function describePrinterContract(
         expect(newer?.endedAgoMs).toBeLessThan(60_000);
         expect(await driver.listRuns?.(1)).toMatchObject([{ key: newer?.key }]);
 
-        expect(await driver.describeFile?.(outside)).toMatchObject({ sizeBytes: printer.content.length });
-        const download = await driver.download?.(outside, signal);
-        expect(download).toMatchObject({
-          fileName: outside.split('/')[1],
-          sizeBytes: printer.content.length,
-        });
-        expect(download && sha1(await buffer(download.stream))).toBe(sha1(printer.content));
+        const sizeBytes = printer.content.length;
+        if (driver.describeFile) expect(await driver.describeFile(outside)).toMatchObject({ sizeBytes });
+        if (driver.download) {
+          const download = await driver.download(outside, signal);
+          expect(download).toMatchObject({ fileName, sizeBytes });
+          expect(sha1(await buffer(download.stream))).toBe(sha1(printer.content));
+        }
         expect(await driver.status()).toMatchObject({ state: 'printing', file: name });
       },
     );
@@ -472,6 +492,7 @@ export function describeDriverContract(
       expect(await problemOf(driver.start({ ...request, name: other }))).toBeOneOf([
         'timeout',
         'unreachable',
+        ...(lacks(subject, 'startAnswer') ? [null] : []),
       ]);
       expect(printer.starts.length).toBeLessThanOrEqual(1);
     });
@@ -479,7 +500,8 @@ export function describeDriverContract(
     it('reports full storage', async () => {
       const { driver, printer } = await connected();
       printer.settings.capacityBytes = 0;
-      expect(await problemOf(driver.upload(upload()))).toBe('storageFull');
+      const vague = subject.tellsFullStorage === false ? ['refused', 'fileDiffers'] : [];
+      expect(await problemOf(driver.upload(upload()))).toBeOneOf(['storageFull', ...vague]);
       expect((await driver.status()).state).toBe('idle');
     });
 

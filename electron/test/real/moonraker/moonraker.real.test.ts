@@ -2,6 +2,7 @@ import { hostname } from 'node:os';
 import { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { MANIFESTS } from '../../../../shared/drivers/manifests.ts';
 import { connectMoonraker } from '../../../printers/drivers/moonraker/moonraker.ts';
 import {
   describePrinterContract,
@@ -44,7 +45,7 @@ describePrinterContract('Moonraker', {
   pollMs: 5000,
   format: 'gcode',
   identity: true,
-  history: true,
+  lacks: MANIFESTS.moonraker.lacks,
 });
 
 it('counts outside prints, also through an outage', async () => {
@@ -88,7 +89,7 @@ describe('uploads', () => {
     await until('a damaged file is stored without an error', async () => {
       const damaged = await Promise.all(
         sides.map(async ({ host, driver, content }) => {
-          await driver.remove('a.gcode');
+          await driver.remove!('a.gcode');
           const problem = await problemOf(driver.upload(uploadOf('a.gcode', content)));
           const isIntact = (await host.stored('a.gcode'))?.equals(content);
           expect(problem).toBe(isIntact ? null : 'fileDiffers');

@@ -1,5 +1,6 @@
 import { Readable } from 'node:stream';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { MANIFESTS } from '../../../../shared/drivers/manifests.ts';
 import { connectOctoPrint } from '../../../printers/drivers/octoprint/octoprint.ts';
 import {
   describePrinterContract,
@@ -26,7 +27,7 @@ describePrinterContract('OctoPrint', {
   pollMs: 200,
   format: 'gcode',
   identity: true,
-  history: true,
+  lacks: MANIFESTS.octoprint.lacks,
 });
 
 const START = { name: 'part.gcode', plateIndex: 1, trays: [] };

@@ -1,6 +1,7 @@
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { MANIFESTS } from '../../../../shared/drivers/manifests.ts';
 import { connectPrusaLink } from '../../../printers/drivers/prusalink/prusalink.ts';
 import { DESCRIPTION, PICTURE, SLICED } from '../../../printers/drivers/prusalink/testing/sliced.ts';
 import {
@@ -38,7 +39,7 @@ describe('the contract', RETRY, () => {
     pollMs: POLL_MS,
     format: 'gcode',
     identity: true,
-    history: false,
+    lacks: MANIFESTS.prusalink.lacks,
   });
 });
 
@@ -73,7 +74,7 @@ describe('PrusaLink on a Pi', RETRY, () => {
     await eventually(link.files).toContain('.cut.gcode.part');
     abort.abort();
     await uploading;
-    await driver.remove('cut.gcode');
+    await driver.remove!('cut.gcode');
     expect((await link.files()).filter((name) => name.includes('cut'))).toEqual([]);
   });
 
