@@ -66,6 +66,7 @@ const EXAMPLES: { [C in RefusalCode]: Extract<Refusal, { code: C }> } = {
   alreadyDone: { code: 'alreadyDone', params: {} },
   printFinished: { code: 'printFinished', params: {} },
   plateUsedAgain: { code: 'plateUsedAgain', params: { printer: 'P-1' } },
+  onTrial: { code: 'onTrial', params: { printer: 'P-1' } },
   printNotNamed: { code: 'printNotNamed', params: { printer: 'P-1' } },
   plateClear: { code: 'plateClear', params: { printer: 'P-1' } },
   badAddress: { code: 'badAddress', params: { field: 'url' } },

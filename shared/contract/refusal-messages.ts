@@ -89,6 +89,7 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
   printFinished: ({ t }) => t('refusals.printFinished'),
   plateUsedAgain: ({ t }, params) => t('refusals.plateUsedAgain', params),
   printNotNamed: ({ t }, params) => t('refusals.printNotNamed', params),
+  onTrial: ({ t }, params) => t('refusals.onTrial', params),
   plateClear: ({ t }, { printer }) => t('refusals.plateClear', { printer }),
   badAddress: ({ t }) => t('refusals.badAddress'),
   notSamePrinter: ({ t }, params) => t('refusals.notSamePrinter', params),

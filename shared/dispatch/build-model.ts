@@ -147,7 +147,7 @@ const activeInOrder = <T extends Readonly<{ id: Id; retired: boolean }>>(table: 
 const groupKey = (printer: Printer, facts: ShopFacts): string =>
   JSON.stringify([
     facts.about(printer).profile,
-    [printer.materials, printer.autoDispatch, printer.state === 'maintenance'],
+    [printer.materials, isAutomatic(printer), printer.state === 'maintenance'],
     printer.selfClearing && [printer.maxEjectHeightMm, printer.ejectSnippet],
     printer.openJobs > 0 && printer.id,
   ]);

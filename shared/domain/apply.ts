@@ -20,6 +20,7 @@ import type { Id } from './text.ts';
 import { MAX_UNDO_RECORDS } from './activity/undo.ts';
 import { checkPrinterToken, guardPrinters, isBookkeeping } from './access/bookkeeping.ts';
 import { missingPermission } from './access/check.ts';
+import { reviewTrials } from './dispatch/trial.ts';
 import { reviewEjections } from './ejection/handlers.ts';
 import { enqueue, eventsIn } from './notifications/outbox.ts';
 import { settle } from './orders/settle.ts';
@@ -104,6 +105,7 @@ function runCommand(draft: Draft, command: SingleCommand | InternalCommand, meta
   if (!answer.ok) return answer;
   carryOutResolutions(draft);
   reviewEjections(draft);
+  reviewTrials(draft);
   rememberFirstPrices(draft, command.type === 'activity.undo');
   logActivity(draft, command, meta);
   settle(draft, meta, command.type === 'activity.undo');

@@ -91,6 +91,7 @@ export type Refusal =
   | RefusalOf<'printFinished', Readonly<Record<string, never>>>
   | RefusalOf<'plateUsedAgain', { printer: Id }>
   | RefusalOf<'printNotNamed', { printer: Id }>
+  | RefusalOf<'onTrial', { printer: Id }>
   | RefusalOf<'plateClear', { printer: Id }>
   | RefusalOf<'badAddress', { field: 'url' | 'cameraUrl' }>
   | RefusalOf<'duplicatePrinter', { printer: Id }>

@@ -28,6 +28,10 @@ export type Capability =
 export type Manifest = Readonly<{
   /** The brand or protocol. It is not translated. */
   name: string;
+  /** Where a list of brands is wanted, if `name` says more than that. */
+  brand?: string;
+  /** Printers that use this driver, but that nobody would look for under `name`. The form lists them too. */
+  otherNames?: readonly string[];
   address: AddressSyntax & Readonly<{ example: string }>;
   /** What a person enters besides the address. A value for any other field is ignored. */
   fields: Readonly<{

@@ -3,6 +3,16 @@ import type { Manifest } from './manifest.ts';
 
 export const moonraker: Manifest = {
   name: 'Klipper (Moonraker)',
+  brand: 'Klipper',
+  otherNames: [
+    'Creality, rooted',
+    'Elegoo Neptune 4',
+    'Elegoo OrangeStorm',
+    'QIDI',
+    'Snapmaker U1',
+    'Sovol',
+    'Voron',
+  ].map((printer) => `${printer} (Klipper)`),
   address: { ...HTTP_ADDRESS, example: 'voron.local:7125' },
   fields: {
     secret: {

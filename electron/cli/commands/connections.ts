@@ -17,7 +17,7 @@ import {
   RecordingStatus,
 } from '../../../shared/contract/recordings.ts';
 import { Print, Printer } from '../../../shared/contract/v2.ts';
-import { DRIVER_KINDS, MANIFESTS } from '../../../shared/drivers/manifests.ts';
+import { DRIVER_KINDS, type DriverKind, MANIFESTS } from '../../../shared/drivers/manifests.ts';
 import { optionFor, resolveStartOptions } from '../../../shared/drivers/start-options.ts';
 import { ENGLISH } from '../../../shared/i18n/translator.ts';
 import { type CliContext, keyOption } from '../context.ts';
@@ -25,6 +25,7 @@ import { CliError } from '../errors.ts';
 import { writeExportFile } from '../files.ts';
 import { formatList, NONE } from '../format.ts';
 import type { RecordsApi } from '../records-api.ts';
+import { KINDS_HELP, notesOn } from './kinds.ts';
 import { addPlugCommands } from './plugs.ts';
 
 type ConnectOptions = Readonly<{ askSecret?: true; serial?: string; cameraUrl?: string; retrust?: true }>;
@@ -44,7 +45,7 @@ const saveConnection = ({ client }: CliContext, id: string, body: object) =>
   });
 
 export function addConnectionCommands(printers: Command, context: CliContext): void {
-  const { writer, readSecret, printSuccess } = context;
+  const { writer, readSecret, printSuccess, warn } = context;
   printers
     .command('connect <printer>')
     .addArgument(new Argument('<kind>', 'kind of printer').choices(DRIVER_KINDS))
@@ -54,13 +55,17 @@ export function addConnectionCommands(printers: Command, context: CliContext): v
     .option('--serial <serial>', 'serial number, for the kinds that take one')
     .option('--camera-url <url>', 'snapshot, MJPEG or RTSP URL')
     .option('--retrust', 'accept a printer whose identity or certificate has changed')
-    .action(async (printer: string, kind: string, url: string, { askSecret, ...options }: ConnectOptions) => {
-      const { id, name } = await writer().findPrinter(printer);
-      const body = { kind, url, ...options, ...(askSecret && { secret: await readSecret() }) };
-      const { entity } = await saveConnection(context, id, body);
-      const next = entity.state === 'plate' ? ' Check its plate, then run "printers clear".' : '';
-      printSuccess(`Saved the connection to ${name}.${next}`, { id });
-    });
+    .addHelpText('after', KINDS_HELP)
+    .action(
+      async (printer: string, kind: DriverKind, url: string, { askSecret, ...options }: ConnectOptions) => {
+        const { id, name } = await writer().findPrinter(printer);
+        const body = { kind, url, ...options, ...(askSecret && { secret: await readSecret() }) };
+        const { entity } = await saveConnection(context, id, body);
+        const next = entity.state === 'plate' ? ' Check its plate, then run "printers clear".' : '';
+        printSuccess(`Saved the connection to ${name}.${next}`, { id });
+        for (const note of notesOn(kind)) warn(note);
+      },
+    );
 
   addOptionsCommand(printers, context);
   addPlugCommands(printers, context);

@@ -122,6 +122,7 @@ const CASES: {
   alreadyDone: [[job, { code: 'alreadyDone', params: {} }, null]],
   printFinished: [[job, { code: 'printFinished', params: {} }, null]],
   plateUsedAgain: [[job, { code: 'plateUsedAgain', params: { printer: 'P-1' } }, null]],
+  onTrial: [[job, { code: 'onTrial', params: { printer: 'P-1' } }, null]],
   printNotNamed: [[job, { code: 'printNotNamed', params: { printer: 'P-1' } }, null]],
   plateClear: [[job, { code: 'plateClear', params: { printer: 'P-1' } }, null]],
   badAddress: [[job, { code: 'badAddress', params: { field: 'url' } }, null]],

@@ -67,7 +67,7 @@ type OpenStepProps = Readonly<{ step: Step; progress: SetupProgress; isNext: boo
 
 function OpenStep({ step, progress: { onlyPrinter, hasOpenJob }, isNext }: OpenStepProps) {
   const { t, orList } = useTranslator();
-  const kinds = orList(Object.values(MANIFESTS).map(({ name }) => name));
+  const kinds = orList([...new Set(Object.values(MANIFESTS).map(({ name, brand }) => brand ?? name))]);
   const pickFiles = usePickFiles();
   const actions: Record<Step, () => void> = {
     printer: () =>

@@ -32,8 +32,7 @@ export function PrinterWait({ printer, except }: Readonly<{ printer: string; exc
   const translator = useTranslator();
   const reason = usePlan(({ printers, now }) => {
     const wait = printers.get(printer);
-    if (wait === undefined || wait.code === 'manual' || wait.code === 'fault' || wait.code === except)
-      return null;
+    if (wait === undefined || ['manual', 'onTrial', 'fault', except].includes(wait.code)) return null;
     return { text: formatWait(translator, wait, now), urgent: NEEDS_PERSON.has(wait.code) };
   });
   return reason && <Reason {...reason} />;

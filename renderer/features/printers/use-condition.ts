@@ -36,7 +36,7 @@ export function useNextJob(printer: string) {
 
 /** The printer's state, or one of its items, says these already. */
 const EVIDENT: ReadonlySet<Wait['code']> = new Set([
-  ...(['manual', 'busy', 'plate', 'unconfirmed', 'failures', 'fault', 'maintenance'] as const),
+  ...(['manual', 'onTrial', 'busy', 'plate', 'unconfirmed', 'failures', 'fault', 'maintenance'] as const),
   ...(['offline', 'switchedOff', 'inUse', 'retired', 'noJob', 'needsSpool', 'identityInDoubt'] as const),
 ]);
 

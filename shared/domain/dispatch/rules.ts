@@ -12,8 +12,18 @@ export const MAX_UNOBSERVED_MS = 60_000;
 export const hasLapsed = ({ observedAt }: Confirmation, now: number): boolean =>
   Math.abs(now - observedAt) > MAX_UNOBSERVED_MS;
 
-export const isAutomatic = ({ autoDispatch, connection }: Printer): boolean =>
-  autoDispatch && connection !== null;
+/**
+ * Whether a printer's driver is experimental, and no print has succeeded on it yet. Automatic dispatch is then
+ * unavailable, whatever `autoDispatch` says.
+ */
+export function isOnTrial({ connection }: Pick<Printer, 'connection'>): boolean {
+  if (!connection?.traits.experimental) return false;
+  const { trial, identity } = connection;
+  return !trial?.passed || trial.identity !== identity;
+}
+
+export const isAutomatic = (printer: Printer): boolean =>
+  printer.autoDispatch && printer.connection !== null && !isOnTrial(printer);
 
 export const isHeld = ({ connection }: Printer, { failureLimit }: Settings): boolean =>
   failureLimit > 0 && (connection?.failures ?? 0) >= failureLimit;
@@ -36,7 +46,7 @@ export function unconfirmedReason(
 }
 
 export type PrinterBlock = Readonly<
-  | { code: 'manual' | 'notConnected' | 'controlOff' | 'paused' }
+  | { code: 'manual' | 'onTrial' | 'notConnected' | 'controlOff' | 'paused' }
   | Unavailability
   | { code: 'failures'; count: number }
   | { code: 'unconfirmed'; reason: Unconfirmed }
@@ -55,6 +65,7 @@ export function printerBlock(
   const { connection } = printer;
   // It also stops a start by hand, and outlasts the other reasons.
   if (printer.fault !== null) return { code: 'fault', fault: printer.fault };
+  if (isOnTrial(printer)) return { code: 'onTrial' };
   if (!printer.autoDispatch) return { code: 'manual' };
   if (connection === null) return { code: 'notConnected' };
   if (!settings.printerControl) return { code: 'controlOff' };

@@ -54,3 +54,13 @@ export const newConfirmation = (at: number, usedBy: string | null): Confirmation
   usedBy,
   voided: null,
 });
+
+/** That a print from PrintRaft has succeeded on a printer with an experimental driver. */
+export const Trial = z.strictObject({
+  identity: z
+    .string()
+    .nullable()
+    .meta({ description: 'The machine that printed it. It counts for no other.' }),
+  onlyPrint: z.string().nullable().meta({ description: 'That print. Null once a second has succeeded.' }),
+  passed: z.boolean().meta({ description: 'False if a person has since called the only print a failure.' }),
+});

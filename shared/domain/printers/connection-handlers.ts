@@ -123,7 +123,7 @@ function revise(
   { isPrinting, isSwap }: Readonly<{ isPrinting: boolean; isSwap: boolean }>,
   meta: Meta,
 ) {
-  const base = old ?? NEW_CONNECTION;
+  const { trial, ...base } = old ?? { ...NEW_CONNECTION, trial: undefined };
   const { kind, traits, url, serial, cameraUrl = base.cameraUrl } = settings;
   const hasMoved = old?.kind !== kind || (old.url !== url && settings.provenAt === undefined);
   const isReplaced = settings.retrust === true || (serial ?? base.identity) !== base.identity;
@@ -143,10 +143,15 @@ function revise(
     ...(hasMoved && { secretName: null }),
     ...(!keepsCameraLogin(old, settings, cameraUrl) && { cameraSecretName: null }),
     ...(serial && { identity: serial }),
+    ...(trial && old?.kind === kind && !isReplaced && keptTrial(trial, traits, isNewMachine)),
     ...{ kind, traits, url, cameraUrl, generation, revision: generation },
   };
   return { connection, isNewMachine };
 }
+
+/** At a new address, it counts again once the printer has reported the same serial number. */
+const keptTrial = (trial: NonNullable<Connection['trial']>, traits: Traits, isNewMachine: boolean) =>
+  !isNewMachine || (traits.uniqueIdentity && trial.identity !== null) ? { trial } : {};
 
 const originOf = (url: string | null) => /^\w+:\/\/[^/?]+/.exec(url ?? '')?.[0];
 const hostOf = (url: string | null) => originOf(url)?.replace(/^\w+:\/\/|:\d+$/g, '');

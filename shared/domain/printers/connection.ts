@@ -1,6 +1,6 @@
 /** How PrintRaft reaches a printer. */
 import { z } from 'zod';
-import { Confirmation } from '../dispatch/schema.ts';
+import { Confirmation, Trial } from '../dispatch/schema.ts';
 import { FILE_FORMATS, type FileMetadata } from '../files/metadata.ts';
 import { Plug } from '../power/schema.ts';
 import { Blocker } from '../preflight/blockers.ts';
@@ -216,6 +216,7 @@ export const Connection = z.strictObject({
     description: 'The print that last used the plate, or an opaque id if it was started at the printer.',
   }),
   confirmation: Confirmation.nullable().meta({ description: 'That the plate is clear after `lastPrint`.' }),
+  trial: Trial.optional().meta({ description: 'Automatic dispatch needs it if the driver is experimental.' }),
   failures: Count.meta({ description: 'Failed prints and failed automatic starts in a row.' }),
   failure: AttemptReason.extend({ job: z.string() })
     .nullable()

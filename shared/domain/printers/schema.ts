@@ -41,7 +41,8 @@ export const printerFields = {
   tags: input(Tags.default([]), { csv: ['Tags'] }),
   group: input(line(40).default(''), { csv: ['Group'] }),
   autoDispatch: input(z.boolean().default(false), {
-    description: 'Whether a job starts by itself once the plate is confirmed clear. Needs a connection.',
+    description:
+      'Whether a job starts by itself once the plate is confirmed clear. Needs a connection, and one successful print if its driver is experimental.',
     csv: ['Automatic dispatch'],
   }),
   slicerModels: input(Models.default([]), {

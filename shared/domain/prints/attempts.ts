@@ -4,6 +4,7 @@
  */
 import { z } from 'zod';
 import { failsToStart, printerBlock, unconfirmedReason } from '../dispatch/rules.ts';
+import { passTrial } from '../dispatch/trial.ts';
 import { confirmByEjection } from '../ejection/handlers.ts';
 import { accept, command, edit, isResult, refuse } from '../handler.ts';
 import { jobForTransition } from '../jobs/handlers.ts';
@@ -226,6 +227,7 @@ export const endAttempt = command(
       failure: outcome === 'failed' ? { job: job.id, code: 'printFailed', detail: ending.fault ?? '' } : null,
     });
     draft.event = { action: `print.${outcome}`, printer: printer.id, note: job.file };
+    if (outcome === 'done') passTrial(draft, printer, print.id);
     if (outcome === 'done') confirmByEjection(draft, printer, subject.print, meta.at);
     if (outcome === 'done') return finishCopy(draft, job, print, BadParts.parse({}), meta.at);
     const failed = job.failed + Number(outcome === 'failed');

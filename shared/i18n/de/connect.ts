@@ -17,6 +17,12 @@ export const connect: Translation<typeof english> = {
   kind: 'Verbindungsart',
   address: 'Adresse',
   keys: { apiKey: 'API-Schlüssel', password: 'Passwort', accessCode: 'Zugangscode' },
+  open: { label: 'Keine Authentifizierung.', help: 'Jeder im Netzwerk kann diesen Drucker steuern.' },
+  experimental: {
+    label: 'Experimentell',
+    help: 'Nicht an einem echten Drucker getestet, daher den ersten Druck beobachten. Danach ist der automatische Start verfügbar.',
+    record: 'Um ein Problem zu melden, in seinem Menü „Diesen Drucker aufzeichnen“ wählen.',
+  },
   keyKept: 'Gespeichert. Zum Beibehalten leer lassen.',
   keyCleared: 'Erneut eingeben: Dieser Drucker kann sich unter einer neuen Adresse nicht ausweisen.',
   keyKeptIfSame: 'Gespeichert. Bleibt, wenn derselbe Drucker antwortet.',

@@ -17,6 +17,7 @@ export const dispatch: Translation<typeof english> = {
   },
   waits: {
     manual: 'Der automatische Start ist für diesen Drucker ausgeschaltet.',
+    onTrial: 'Der automatische Start ist nach einem gelungenen Druck aus PrintRaft verfügbar.',
     notConnected: 'Der automatische Start braucht eine Verbindung zum Drucker.',
     controlOff: 'Die Druckersteuerung ist ausgeschaltet.',
     superseded: 'Die Werkstatt wurde auf einem anderen Computer wiederhergestellt.',

@@ -142,6 +142,7 @@ export const live: Translation<typeof english> = {
     cancel: 'Druck abbrechen',
     clear: 'Als geräumt markieren',
     dispatchOn: 'Automatischen Start einschalten',
+    afterTrial: 'Nach einem gelungenen Druck',
     dispatchOff: 'Automatischen Start ausschalten',
     maintain: 'In Wartung nehmen',
     endMaintenance: 'Wartung beenden',

@@ -71,6 +71,8 @@ export const refusals: Translation<typeof english> = {
   plateUsedAgain: '{{printer}} hat inzwischen etwas anderes gedruckt. Bitte die Platte erneut prüfen.',
   printNotNamed:
     '{{printer}} startet Aufträge automatisch. Zum Bestätigen der Platte bitte connection.lastPrint als „after“ senden.',
+  onTrial:
+    'Die Verbindung zu {{printer}} ist experimentell. Zuerst einen Druck in PrintRaft von Hand starten. Gelingt er, ist der automatische Start verfügbar.',
   plateClear: 'Die Platte von {{printer}} ist schon frei.',
   badAddress:
     'Eine Adresse wie 192.168.1.20 oder drucker.local angeben, ohne Benutzername, Passwort oder Schlüssel.',

@@ -15,6 +15,12 @@ export const connect = {
   kind: 'Connection type',
   address: 'Address',
   keys: { apiKey: 'API key', password: 'Password', accessCode: 'Access code' },
+  open: { label: 'No authentication.', help: 'Anyone on your network can control this printer.' },
+  experimental: {
+    label: 'Experimental',
+    help: 'Not tested on a real printer, so watch the first print. Automatic dispatch is available after it.',
+    record: 'To report a problem, choose “Record this printer” in its menu.',
+  },
   keyKept: 'Saved. Leave empty to keep it.',
   keyCleared: 'Enter it again: this printer cannot prove who it is at a new address.',
   keyKeptIfSame: 'Saved. It is kept if the same printer answers.',

@@ -15,6 +15,7 @@ export const dispatch = {
   },
   waits: {
     manual: 'Automatic dispatch is off for this printer.',
+    onTrial: 'Automatic dispatch is available after one successful print from PrintRaft.',
     notConnected: 'Automatic dispatch needs a connection to the printer.',
     controlOff: 'Printer control is off.',
     superseded: 'The shop was recovered on another computer.',

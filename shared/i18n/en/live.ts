@@ -137,6 +137,7 @@ export const live = {
     cancel: 'Cancel print',
     clear: 'Mark as clear',
     dispatchOn: 'Turn on automatic dispatch',
+    afterTrial: 'After one successful print',
     dispatchOff: 'Turn off automatic dispatch',
     maintain: 'Start maintenance',
     endMaintenance: 'End maintenance',

@@ -62,6 +62,8 @@ export const refusals = {
   plateUsedAgain: '{{printer}} has printed something else since. Check the plate again.',
   printNotNamed:
     '{{printer}} starts jobs automatically. Send its connection.lastPrint as “after” to confirm the plate.',
+  onTrial:
+    'The connection to {{printer}} is experimental. Start one print from PrintRaft by hand. Automatic dispatch is available once it has succeeded.',
   plateClear: 'The plate on {{printer}} is already clear.',
   badAddress: 'Enter an address such as 192.168.1.20 or printer.local, without a user name, password or key.',
   notSamePrinter: '{{printer}} was not recognised at that address. Check the address and the key.',

@@ -1,6 +1,6 @@
 /** A person who keeps one printer busy. They see the machine as it is, and records that may be out of date. */
 import type { CommandInput, InternalCommand } from '../../../../shared/domain/commands.ts';
-import { isHeld, unconfirmedReason } from '../../../../shared/domain/dispatch/rules.ts';
+import { isAutomatic, isHeld, unconfirmedReason } from '../../../../shared/domain/dispatch/rules.ts';
 import type { LiveState, Printer } from '../../../../shared/domain/model.ts';
 import { ShopFacts } from '../../../../shared/domain/preflight/facts.ts';
 import { usageQuestions } from '../../../../shared/domain/prints/questions.ts';
@@ -76,7 +76,7 @@ export function nextRequest(machine: Machine, shop: LiveState, floor: Floor, moo
     return recordSpool(machine, slot, 'spool.link');
   const resume = isHeld(record, settingsOf(shop));
   const { observedAt = 0 } = record.connection.confirmation ?? {};
-  const isAsked = record.autoDispatch
+  const isAsked = isAutomatic(record)
     ? resume || unconfirmedReason(record, observedAt) !== null
     : record.state === 'plate';
   if (isAsked && record.stackSize !== null && record.platesLeft === 0 && random.chance(0.7))
@@ -86,7 +86,7 @@ export function nextRequest(machine: Machine, shop: LiveState, floor: Floor, moo
     machine.parts = [];
     return vouch(machine, { ...clearPlate(shop, id), resume });
   }
-  if (record.autoDispatch && !(mood === 'busy' && random.chance(0.1))) return null;
+  if (isAutomatic(record) && !(mood === 'busy' && random.chance(0.1))) return null;
   const seemsToFit = orders.filter(
     ({ design, tools }) =>
       design.nozzleUm === machine.nozzleSettings[0] && tools.length <= machine.slots.length,

@@ -18,13 +18,14 @@ import {
 } from '../../../../shared/drivers/manifests.ts';
 import type { Translator } from '../../../../shared/i18n/translator.ts';
 import { BusyButton } from '../../../components/busy-button.tsx';
-import { CheckboxField, CredentialField, SelectField, TextField } from '../../../components/forms/fields.tsx';
+import { CheckboxField, CredentialField, TextField } from '../../../components/forms/fields.tsx';
 import { MoreFields } from '../../../components/forms/more-fields.tsx';
 import type { Values } from '../../../components/forms/resolver.ts';
 import { useLive } from '../../../store/live/live-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { type ConnectionForm, keptValues, readConnection } from './connection-form.ts';
 import { FoundPrinters } from './found-printers.tsx';
+import { KindField, KindNotes } from './kind-field.tsx';
 import { StartOptionFields } from './start-option-fields.tsx';
 import { useClients } from '../../../store/clients.ts';
 
@@ -121,13 +122,7 @@ function AddressFields({ form, printer, model, kind, onInfo, onBack }: AddressFi
   return (
     <>
       <div className="fields">
-        <SelectField name="kind" label={t('connect.kind')} width={3}>
-          {DRIVER_KINDS.map((option) => (
-            <option key={option} value={option}>
-              {MANIFESTS[option].name}
-            </option>
-          ))}
-        </SelectField>
+        <KindField kind={kind} />
         <TextField
           name="url"
           label={t('connect.address')}
@@ -149,6 +144,7 @@ function AddressFields({ form, printer, model, kind, onInfo, onBack }: AddressFi
           <CheckboxField name="retrust" label={t('connect.retrust')} />
         )}
       </div>
+      <KindNotes kind={kind} printer={printer} />
       <MoreFields
         names={['serial', 'cameraUrl', 'cameraUser', 'cameraPassword']}
         label={t('connect.advanced')}

@@ -5,6 +5,7 @@ import { poll } from '../../../lib/poll.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
 import { isAddressOf } from './connection-form.ts';
+import { ExperimentalTag } from './experimental.tsx';
 import { useClients } from '../../../store/clients.ts';
 
 const SEARCH_INTERVAL_MS = 2_000;
@@ -29,7 +30,15 @@ export function FoundPrinters({ onPick }: Readonly<{ onPick: (printer: Discovere
           {choices.map((printer) => (
             <li key={printer.url}>
               <button type="button" onClick={() => onPick(printer)}>
-                <bdi>{printer.name || MANIFESTS[printer.kind].name}</bdi>{' '}
+                <span>
+                  <bdi>{printer.name || MANIFESTS[printer.kind].name}</bdi>
+                  {MANIFESTS[printer.kind].traits.experimental && (
+                    <>
+                      {' '}
+                      <ExperimentalTag />
+                    </>
+                  )}
+                </span>{' '}
                 <span className="hint">
                   {printer.name !== '' && `${MANIFESTS[printer.kind].name} · `}
                   {printer.url.replace(/^\w+:\/\//, '')}

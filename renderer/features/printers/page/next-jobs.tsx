@@ -1,5 +1,6 @@
 import { CircleAlert, Palette, Pause, Pin, Play, Plus, Zap } from 'lucide-react';
 import { useMemo } from 'react';
+import { isAutomatic, isOnTrial } from '../../../../shared/domain/dispatch/rules.ts';
 import type { Job, Printer } from '../../../../shared/domain/model.ts';
 import { Allowed } from '../../../components/allowed.tsx';
 import { BusyButton } from '../../../components/busy-button.tsx';
@@ -23,7 +24,8 @@ import { useDelay, useNextJob } from '../use-condition.ts';
 const MAX_LISTED = 5;
 
 /** The printer's next job, or else the first that waits for it and why, and the other jobs that it could print. */
-export function NextJobs({ printer: { id: printer, autoDispatch } }: Readonly<{ printer: Printer }>) {
+export function NextJobs({ printer: record }: Readonly<{ printer: Printer }>) {
+  const { id: printer, autoDispatch } = record;
   const translator = useTranslator();
   const { t } = translator;
   const planned = useNextJob(printer)?.planned;
@@ -52,10 +54,10 @@ export function NextJobs({ printer: { id: printer, autoDispatch } }: Readonly<{ 
           </button>
         </Allowed>
       </header>
-      {autoDispatch && (
+      {(autoDispatch || isOnTrial(record)) && (
         <p className="dispatch-reason">
           <Zap aria-hidden size={13} />
-          {delay || t('printers.next.automatic')}
+          {isOnTrial(record) ? t('dispatch.waits.onTrial') : delay || t('printers.next.automatic')}
         </p>
       )}
       {start && job ? (
@@ -90,7 +92,7 @@ function First({ printer, start, job, isNext }: FirstProps) {
   // Confirming its plate starts this job.
   const startsItself = useLivePrinter(
     printer,
-    (live) => live.printer.autoDispatch && isNext && state === 'plate',
+    (live) => isAutomatic(live.printer) && isNext && state === 'plate',
   );
   const isReady = state === 'free' || state === 'plate';
   return (

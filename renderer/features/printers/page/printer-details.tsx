@@ -1,11 +1,13 @@
 import { Pencil } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { Printer } from '../../../../shared/domain/model.ts';
+import { DRIVER_KINDS, MANIFESTS } from '../../../../shared/drivers/manifests.ts';
 import type { Translator } from '../../../../shared/i18n/translator.ts';
 import { Allowed } from '../../../components/allowed.tsx';
 import { useLive } from '../../../store/live/live-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { openDialog } from '../../../store/ui-store.ts';
+import { ExperimentalTag, RecordButton } from '../connect/experimental.tsx';
 import { formatReportedNozzles } from '../live/format-live.ts';
 
 /** A printer's specifications. */
@@ -34,6 +36,7 @@ export function PrinterDetails({ printer }: Readonly<{ printer: Printer }>) {
         {printer.name !== printer.id && <Detail name={t('forms.fields.id')}>{printer.id}</Detail>}
         <Detail name={t('printers.page.maker')}>{maker}</Detail>
         <Detail name={t('printers.page.model')}>{model}</Detail>
+        <ConnectionDetail printer={printer} />
         <Detail name={t('printers.page.group')}>{group === '' ? t('printers.filter.noGroup') : group}</Detail>
         <Detail name={t('printers.page.nozzles')}>{formatNozzles(translator, printer)}</Detail>
         <ReportedDetails printer={printer} />
@@ -47,6 +50,26 @@ export function PrinterDetails({ printer }: Readonly<{ printer: Printer }>) {
         {note !== '' && <Detail name={t('printers.page.note')}>{note}</Detail>}
       </dl>
     </section>
+  );
+}
+
+function ConnectionDetail({ printer: { id, connection } }: Readonly<{ printer: Printer }>) {
+  const { t } = useTranslator();
+  if (connection === null) return null;
+  const kind = DRIVER_KINDS.find((one) => one === connection.kind);
+  return (
+    <Detail name={t('connect.heading')}>
+      {kind ? MANIFESTS[kind].name : connection.kind}
+      {connection.traits.experimental && (
+        <>
+          {' '}
+          <ExperimentalTag />
+          <div className="card-actions">
+            <RecordButton id={id} />
+          </div>
+        </>
+      )}
+    </Detail>
   );
 }
 

@@ -7,6 +7,7 @@ import {
   type PlugAction,
   plugKindsFor,
 } from '../../../../shared/contract/plugs.ts';
+import { isAutomatic } from '../../../../shared/domain/dispatch/rules.ts';
 import type { Printer } from '../../../../shared/domain/model.ts';
 import { plugOf } from '../../../../shared/domain/power/rules.ts';
 import { BusyButton } from '../../../components/busy-button.tsx';
@@ -192,7 +193,7 @@ function AutoOffFields({ form, printer }: FieldsProps) {
   const isOn = useWatch({ control: form.control, name: 'autoOff' }) !== '';
   const hint = printer.connection?.lookalikes.length
     ? 'lookalike'
-    : printer.autoDispatch
+    : isAutomatic(printer)
       ? 'automatic'
       : 'manual';
   return (

@@ -1,4 +1,5 @@
 import { Power, PowerOff } from 'lucide-react';
+import { isAutomatic } from '../../../../shared/domain/dispatch/rules.ts';
 import { shutdownOf } from '../../../../shared/domain/power/rules.ts';
 import { Allowed } from '../../../components/allowed.tsx';
 import { BusyButton } from '../../../components/busy-button.tsx';
@@ -25,7 +26,7 @@ export function PowerSwitch({ printer }: Readonly<{ printer: string }>) {
           watts,
           isPrinting,
           isSwitching,
-          wakes: phase === 'off' && by === 'auto' && record.autoDispatch,
+          wakes: phase === 'off' && by === 'auto' && isAutomatic(record),
         };
   });
   if (!plug) return null;

@@ -1,0 +1,73 @@
+import { FlaskConical, LockOpen } from 'lucide-react';
+import { useState } from 'react';
+import { useController } from 'react-hook-form';
+import type { Printer } from '../../../../shared/domain/model.ts';
+import { DRIVER_KINDS, type DriverKind, MANIFESTS } from '../../../../shared/drivers/manifests.ts';
+import { Field } from '../../../components/forms/fields.tsx';
+import type { Values } from '../../../components/forms/resolver.ts';
+import { useTranslator } from '../../../store/preferences/language-store.ts';
+import { RecordButton } from './experimental.tsx';
+
+/** Sorted, so that a brand's printers are together whichever protocol they speak. */
+const CHOICES = DRIVER_KINDS.flatMap((kind) => {
+  const { name, otherNames = [] } = MANIFESTS[kind];
+  return [{ kind, label: name, value: kind }, ...otherNames.map((label) => ({ kind, label, value: label }))];
+}).sort((a, b) => a.label.localeCompare(b.label, 'en'));
+
+/** Chooses a driver by its name, or by that of a printer which uses it. */
+export function KindField({ kind }: Readonly<{ kind: DriverKind }>) {
+  const { t } = useTranslator();
+  const { field } = useController<Values>({ name: 'kind' });
+  const [picked, setPicked] = useState<(typeof CHOICES)[number]>();
+  const pick = (value: string) => {
+    const choice = CHOICES.find((one) => one.value === value);
+    setPicked(choice);
+    field.onChange(choice?.kind);
+  };
+  return (
+    <Field name="kind" label={t('connect.kind')} width={3}>
+      {(control) => (
+        <select
+          {...control}
+          name="kind"
+          value={picked?.kind === kind ? picked.value : kind}
+          onChange={(event) => pick(event.target.value)}
+        >
+          {CHOICES.map(({ value, label }) => (
+            <option key={value} value={value}>
+              {label}
+            </option>
+          ))}
+        </select>
+      )}
+    </Field>
+  );
+}
+
+/** What to know before relying on a driver. */
+export function KindNotes({ kind, printer }: Readonly<{ kind: DriverKind; printer: Printer | undefined }>) {
+  const { t } = useTranslator();
+  const { traits, fields } = MANIFESTS[kind];
+  return (
+    <div className="connection-notes" aria-live="polite">
+      {!fields.secret && (
+        <p>
+          <LockOpen aria-hidden size={15} />
+          <span>
+            <strong>{t('connect.open.label')}</strong> {t('connect.open.help')}
+          </span>
+        </p>
+      )}
+      {traits.experimental && (
+        <p>
+          <FlaskConical aria-hidden size={15} />
+          <span>
+            <strong>{t('connect.experimental.label')}.</strong> {t('connect.experimental.help')}{' '}
+            {printer?.connection?.kind !== kind && t('connect.experimental.record')}
+          </span>
+        </p>
+      )}
+      {traits.experimental && printer?.connection?.kind === kind && <RecordButton id={printer.id} />}
+    </div>
+  );
+}
