@@ -12,12 +12,13 @@ import type { Blocker } from '../../shared/domain/preflight/blockers.ts';
 import { ShopFacts } from '../../shared/domain/preflight/facts.ts';
 import { newBlockers } from '../../shared/domain/preflight/preflight.ts';
 import { type ConnectedPrinter, isConnected } from '../../shared/domain/printers/connected.ts';
-import type { AttemptReason, PrinterProblemCode } from '../../shared/domain/printers/connection.ts';
+import type { AttemptReason } from '../../shared/domain/printers/connection.ts';
 import { type AttemptedPrint, hasLiveAttempt } from '../../shared/domain/prints/schema.ts';
 import { type Settings, settingsOf } from '../../shared/domain/settings/schema.ts';
 import { isSameValue } from '../../shared/domain/state/canonical.ts';
+import { lacks } from '../../shared/drivers/manifest.ts';
 import { LibraryError, type PrintableFiles } from '../api/library-interface.ts';
-import { type Driver, DriverError } from './drivers/driver.ts';
+import { type Driver, DriverError, START_REFUSALS } from './drivers/driver.ts';
 import { FaultTracker } from './fault-tracker.ts';
 import { type Journal, NotCommitted, type ShopAccess } from './journal.ts';
 import {
@@ -35,7 +36,7 @@ import {
 } from './reconciler.ts';
 import { hasRestartedSinceRecognised, mayHideRestart, RestartDetector } from './restarts.ts';
 import { settledMachine, type TrackedMachine, trackMachine } from './settled-machine.ts';
-import { isRunning, matchesKey, type Run, runKey, trackRun } from './runs.ts';
+import { isRunning, matchesKey, resultsLookAlike, type Run, runKey, trackRun } from './runs.ts';
 import { type DueTray, dueTray } from './tray-settings.ts';
 import { uploadSource } from './upload-source.ts';
 import { UsageRecorder } from './usage/recorder.ts';
@@ -72,16 +73,6 @@ type Context = Facts &
 /** The pause after a failed action. */
 const BACKOFF_MS = 500;
 const MAX_LOST_TRAY_SETTINGS = 3;
-/** See `Driver.start`. */
-const START_REFUSALS: readonly PrinterProblemCode[] = [
-  'busy',
-  'notReady',
-  'switchedOff',
-  'fileMissing',
-  'trayMissing',
-  'wrongKey',
-  'refused',
-];
 
 const toReason = ({ code, detail, blockers }: AttemptReason): AttemptReason => ({
   code,
@@ -125,6 +116,7 @@ export class PrintLoop {
   #previous: Pick<Facts, 'attempt' | 'connection'> | null = null;
   #upload: AbortController | null = null;
   #failedRemoval: Facts['failedRemoval'] = null;
+  #canDelete: boolean;
   #isBusy = false;
   #isStopped = false;
   #resumeAt = -Infinity;
@@ -132,6 +124,7 @@ export class PrintLoop {
   constructor(ports: LoopPorts) {
     this.#ports = ports;
     this.#memory = newAttemptMemory(ports.now());
+    this.#canDelete = !lacks(ports.manifest, 'deletion');
     this.#faults = new FaultTracker(ports.journal);
     this.#usage = new UsageRecorder({ ...ports, refresh: () => this.#refresh() });
     // If the print ends during a failover, the printer may no longer tell its name or how far it got.
@@ -160,7 +153,7 @@ export class PrintLoop {
       this.#memory.changedAt = this.#ports.now();
     this.#report = report;
     this.#machine = trackMachine(this.#machine, report, this.#ports.now());
-    this.#latestRun = trackRun(this.#latestRun, report);
+    this.#latestRun = trackRun(this.#latestRun, report, resultsLookAlike(this.#ports.manifest));
     this.wake();
   }
 
@@ -235,6 +228,7 @@ export class PrintLoop {
     const unobservedMs = () => this.#ports.unobservedMs?.() ?? 0;
     const uptime = this.#driver?.uptime?.() ?? null;
     if (this.#driver !== null) this.#restarts.observe(this.#report, uptime, now, unobservedMs);
+    if (this.#driver !== null) this.#canDelete = this.#driver.remove !== undefined;
     this.#faults.observe(printer, this.#report);
     const [memory, latestRun] = [this.#memoryFor({ attempt, connection }, now), this.#latestRun];
 
@@ -255,18 +249,8 @@ export class PrintLoop {
     const watched = `${latestRun?.number}@${connection.generation}`;
     if (isRunning(this.#report)) this.#watched = watched;
     return {
-      ...{
-        now,
-        manifest,
-        printer,
-        connection,
-        print,
-        attempt,
-        printerControl,
-        revocation,
-        latestRun,
-        memory,
-      },
+      ...{ now, manifest, printer, connection, print, attempt, printerControl, revocation },
+      ...{ latestRun, memory, canDelete: this.#canDelete },
       isOverdue: attempt?.state === 'uploading' && unobservedMs() > MAX_UNOBSERVED_MS,
       hasRestarted:
         this.#restarts.count > this.#recordedRestarts ||
@@ -400,7 +384,7 @@ export class PrintLoop {
 
   /** The only place that starts a print. The right to send lives in this call, so no later call or process has it. */
   async #start(print: AttemptedPrint, { connection, memory }: Context): Promise<void> {
-    const { submit, now } = this.#ports;
+    const { submit, now, shopTime } = this.#ports;
     const driver = this.#requireDriver();
     await this.#refresh().catch((cause: unknown) => {
       if (cause instanceof DriverError && now() - memory.enteredAt >= TIMING.ready) memory.failure = cause;
@@ -411,7 +395,7 @@ export class PrintLoop {
     memory.failure = this.#preflight(print);
     if (memory.failure !== null) return;
 
-    const proposedAt = now();
+    const [proposedAt, proposedTime] = [now(), shopTime()];
     memory.unsent = true;
     const subject = { print: print.id, generation: connection.generation };
     const result = await submit({
@@ -433,12 +417,19 @@ export class PrintLoop {
     memory.failure = whyNotSend(after, before.latestRun, proposedAt) ?? this.#preflight(after.print ?? print);
     if (memory.failure !== null) return;
     memory.unsent = false;
+    const ensureInTime = () => {
+      // On some systems, the monotonic clock stands still during sleep.
+      if (Math.max(now() - proposedAt, shopTime() - proposedTime) <= TIMING.write) return;
+      memory.unsent = true;
+      throw new DriverError('timeout');
+    };
     try {
       await driver.start({
         name: print.attempt.fileName,
         plateIndex: print.plateIndex ?? 1,
         trays: traysFor(after.print ?? print, this.#report),
         options: after.connection.startOptions,
+        ensureInTime,
       });
     } catch (cause) {
       if (cause instanceof DriverError && START_REFUSALS.includes(cause.code)) memory.failure = cause;
@@ -460,7 +451,7 @@ export class PrintLoop {
     memory.history = (await this.#requireDriver().findRun?.(name)) ?? memory.history;
   }
 
-  /** Makes a late start impossible, then checks that none arrived first. */
+  /** Makes a late start impossible if the printer can delete files, then checks that none arrived first. */
   async #withdraw(name: string, memory: AttemptMemory): Promise<void> {
     memory.withdrawals += 1;
     memory.withdrawalAt = this.#ports.now();

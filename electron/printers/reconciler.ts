@@ -11,7 +11,7 @@ import { stateBlocker } from '../../shared/domain/preflight/availability.ts';
 import type { Machine } from '../../shared/domain/printers/machine.ts';
 import type { AttemptReason, Connection } from '../../shared/domain/printers/connection.ts';
 import type { Attempt } from '../../shared/domain/prints/schema.ts';
-import { lacks, type Manifest } from '../../shared/drivers/manifest.ts';
+import type { Manifest } from '../../shared/drivers/manifest.ts';
 import type { PastRun } from './drivers/driver.ts';
 import {
   hasLeftPrint,
@@ -22,6 +22,7 @@ import {
   isRunning,
   matchesKey,
   mayBeSameRun,
+  resultsLookAlike,
   type Run,
 } from './runs.ts';
 import type { DueTray } from './tray-settings.ts';
@@ -32,6 +33,8 @@ export const TIMING = {
   ready: 30_000,
   /** From proposing `starting` to sending the start. A process that took longer may have been replaced. */
   send: 10_000,
+  /** The same until the driver writes the command, which may follow a tool map. Far less than `start`. */
+  write: 30_000,
   /** How long a printer may take to report a print after the start command, unless its manifest says otherwise. */
   start: 60_000,
   /** How long reports must contradict an attempt, since their fields do not all change at once. */
@@ -85,7 +88,7 @@ export type AttemptMemory = {
   history: PastRun | 'interrupted' | 'declined' | null;
   /** When the last history lookup began, whether or not it succeeded. */
   lookedUpAt: number;
-  /** The file was deleted, and the status and history were read afterwards. Needed for a release from `starting`. */
+  /** The file was deleted if it can be, and the status and history were read afterwards. A release needs that. */
   withdrawn: boolean;
   /** The withdrawals begun. None begins once `withdrawn` is true. */
   withdrawals: number;
@@ -118,6 +121,8 @@ export type Facts = Readonly<{
   now: number;
   /** Undefined if this workstation lacks the driver. */
   manifest: Pick<Manifest, 'quirks' | 'lacks' | 'startTimeoutMs'> | undefined;
+  /** Whether the printer can delete files, as its driver last said. If not, nothing stops a delayed start. */
+  canDelete: boolean;
   connection: Connection;
   /** The attempt that holds the printer. */
   attempt: Attempt | null;
@@ -281,10 +286,11 @@ function recordOtherRun(facts: Facts): Action | null {
   const needsBaseline = connection.lastRun === null;
   if (hasEnded || wasMissed || needsBaseline) return { type: 'recordRun', run, active: false };
   // Forgetting a dismissed result lets any owner recognise the next as new, although it looks the same.
-  const wasDismissed = lacks(facts.manifest, 'namedResults') && connection.lastRun !== '' && isBlank(report);
+  const wasDismissed = resultsLookAlike(facts.manifest) && connection.lastRun !== '' && isBlank(report);
   return wasDismissed ? { type: 'recordRun', run: null, active: false } : null;
 }
 
+/** An upload that the printer cannot delete is written off in the same way. */
 function cleanUp(facts: Facts): Action | null {
   const { now, connection, report, failedRemoval } = facts;
   if (facts.isSuperseded) return null;
@@ -324,6 +330,13 @@ function cancelIfDue(facts: Facts, attempt: Attempt): Action | null {
 const ask = (attempt: Attempt, reason: AttemptReason): Action | null =>
   attempt.state === 'unknown' ? null : { type: 'markUnknown', reason };
 
+const askAboutStart = ({ canDelete }: Facts, attempt: Attempt, reason: AttemptReason): Action | null =>
+  ask(attempt, canDelete ? reason : { ...reason, fileRemains: true });
+
+/** For a start that was refused or never sent. While the file remains, only time shows that a refusal was true. */
+const cannotStart = ({ now, canDelete, memory }: Facts): boolean =>
+  memory.withdrawn && (canDelete || memory.unsent || now - memory.withdrawalAt >= TIMING.retry);
+
 /** The start may have been sent, and the printer has not reported it. */
 function awaitStart(facts: Facts, attempt: Attempt): Action | null {
   const { now, manifest, report, memory } = facts;
@@ -336,7 +349,7 @@ function awaitStart(facts: Facts, attempt: Attempt): Action | null {
   const isOverdue = !isQueued && waited >= (manifest?.startTimeoutMs ?? TIMING.start);
   if (report.state === 'offline') {
     const isLost = question === null ? isOverdue : waited >= TIMING.offline;
-    return isLost ? ask(attempt, report.problem ?? because('unreachable')) : null;
+    return isLost ? askAboutStart(facts, attempt, report.problem ?? because('unreachable')) : null;
   }
   const isSettled = now - memory.changedAt >= TIMING.settle;
   const isDeclined = memory.history === 'declined' && question?.isRepeated !== true;
@@ -354,10 +367,10 @@ function awaitStart(facts: Facts, attempt: Attempt): Action | null {
   if (isUnwanted && !memory.withdrawn && mayCommand(facts) && now - memory.withdrawalAt >= TIMING.retry)
     return { type: 'withdraw' };
   const hasNotRun = memory.history === null || isDeclined;
-  if (failure !== null && memory.withdrawn && hasNotRun && attempt.state === 'starting')
+  if (failure !== null && cannotStart(facts) && hasNotRun && attempt.state === 'starting')
     return { type: 'release', reason: failure };
   const mayAsk = memory.withdrawn || memory.withdrawals >= MAX_WITHDRAWALS || !facts.printerControl;
-  if (doubt !== null && mayAsk && attempt.state !== 'unknown') return ask(attempt, doubt);
+  if (doubt !== null && mayAsk && attempt.state !== 'unknown') return askAboutStart(facts, attempt, doubt);
   return isSettled && now - memory.lookedUpAt >= TIMING.retry ? { type: 'lookUp' } : null;
 }
 

@@ -1,5 +1,6 @@
 /** Turns a printer's reports into runs. A run is one print as the printer tells it, whoever started it. */
 import { faultDetail, type PrinterReport } from '../../shared/contract/printer-status.ts';
+import { lacks, type Manifest } from '../../shared/drivers/manifest.ts';
 
 type RunIdentity = Pick<PrinterReport, 'file' | 'runId'>;
 
@@ -45,20 +46,28 @@ export const mayBeSameRun = (a: RunIdentity, b: RunIdentity): boolean =>
 
 export const isBlank = ({ state, outcome }: PrinterReport): boolean => state === 'idle' && outcome === null;
 
-/** Whether a result without a name, which is all that Prusa's Buddy firmware gives, cannot be that of `last`. */
-function isNewResult(last: Run | null, { file, runId, outcome }: PrinterReport): boolean {
-  if (last === null || file !== null || runId !== null || outcome === null) return false;
+/** Whether a run that nobody saw may leave no other trace than a result like the one before it. */
+export const resultsLookAlike = (manifest: Pick<Manifest, 'lacks'> | undefined): boolean =>
+  lacks(manifest, 'namedResults') || (lacks(manifest, 'runIds') && lacks(manifest, 'history'));
+
+/** Whether a result without an id cannot be that of `last`. Prusa's Buddy firmware does not even give it a name. */
+function isNewResult(last: Run | null, { file, runId, outcome }: PrinterReport, lookAlike: boolean): boolean {
+  if (last === null || runId !== null || outcome === null) return false;
+  if (file !== null) return lookAlike && last.dismissed === true && last.outcome !== null;
   return (
     last.dismissed === true || (last.outcome !== null && (last.outcome === 'done') !== (outcome === 'done'))
   );
 }
 
-/** Returns the latest run after `report`. A run keeps its first outcome. */
-export function trackRun(last: Run | null, report: PrinterReport): Run | null {
+/**
+ * Returns the latest run after `report`. A run keeps its first outcome.
+ * @param lookAlike see `resultsLookAlike`
+ */
+export function trackRun(last: Run | null, report: PrinterReport, lookAlike = false): Run | null {
   const running = isInProgress(report);
   if (isBlank(report)) return last && { ...last, dismissed: true };
   if (!running && report.outcome === null) return last;
-  const isNew = isNewResult(last, report);
+  const isNew = isNewResult(last, report, lookAlike);
   const isSame = last !== null && !isNew && mayBeSameRun(last, report);
   if (isSame && last.outcome !== null && !running) return last;
   const earlier = isSame && last.outcome === null ? last : null;

@@ -16,11 +16,12 @@ const withDetail = ({ t }: Translator, message: string, detail: string): string 
 /** Formats a `PrinterProblem`, or the reason why a print did not go as planned. */
 export function formatPrinterProblem(
   translator: Translator,
-  { code, detail, blockers = [] }: AttemptReason,
+  { code, detail, blockers = [], fileRemains }: AttemptReason,
 ): string {
   if (code === 'preflight')
     return translator.t('live.problems.preflight', { blockers: formatBlockers(translator, blockers) });
-  return withDetail(translator, translator.t(`live.problems.${code}`), detail);
+  const problem = withDetail(translator, translator.t(`live.problems.${code}`), detail);
+  return fileRemains ? `${problem} ${translator.t('live.outcome.fileRemains')}` : problem;
 }
 
 export function formatPrinterFault(translator: Translator, fault: PrinterFault): string {

@@ -22,6 +22,17 @@ export class DriverError extends Error {
   }
 }
 
+/** The errors of `Driver.start` that mean that the print did not begin. */
+export const START_REFUSALS: readonly PrinterProblemCode[] = [
+  'busy',
+  'notReady',
+  'switchedOff',
+  'fileMissing',
+  'trayMissing',
+  'wrongKey',
+  'refused',
+];
+
 export type ConnectOptions = Readonly<{
   /** Normalised according to the manifest's `address`. */
   url: string;
@@ -69,6 +80,11 @@ export type StartRequest = Readonly<{
   trays: readonly Readonly<{ tool: number; slot: number }>[];
   /** The shop's overrides of the manifest's start options. `resolveStartOptions` adds the model's defaults. */
   options?: StartChoices;
+  /**
+   * Throws a `DriverError` if the start has become too old to send, as after a freeze. A driver that may lack `remove`
+   * calls it as the last thing before it writes the start command, with nothing awaited in between.
+   */
+  ensureInTime?: () => void;
 }>;
 
 /** `material` is a family, such as `PLA-CF`. Null means that the value is not known. */
@@ -161,9 +177,8 @@ export interface Driver {
   upload(file: Upload): Promise<void>;
   /**
    * Sends the start command once. Only a later report proves that the print began. A tool map may be sent first.
-   * `busy`, `notReady`, `switchedOff`, `fileMissing`, `trayMissing`, `wrongKey` and `refused` mean that the print did
-   * not begin; after any other error it may have. If the protocol has no answer, it resolves once the command is sent,
-   * and gives those reasons only before sending.
+   * After an error that is not among `START_REFUSALS`, the print may have begun. If the protocol has no answer, this
+   * resolves once the command is sent, and refuses only before sending.
    */
   start(request: StartRequest): Promise<void>;
   /**

@@ -40,6 +40,11 @@ export function RunningJob({ print: id }: Readonly<{ print: string }>) {
       {isReported && <ReportedRun printer={print.printer} />}
       {!isReported && print.attempt === null && <PrintProgress print={print} job={job} />}
       {print.attempt?.state === 'unknown' && <strong>{t('live.outcome.question')}</strong>}
+      {print.attempt?.reason?.fileRemains && (
+        <p className="printer-job-byline">
+          {t('live.outcome.fileToDelete', { file: print.attempt.fileName })}
+        </p>
+      )}
       {byHand && <EndButtons print={print} />}
     </div>
   );

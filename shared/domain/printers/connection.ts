@@ -121,6 +121,9 @@ export const AttemptReason = z.object({
   code: z.enum(ATTEMPT_REASONS),
   detail: reportedText(),
   blockers: z.array(Blocker).readonly().optional().meta({ description: 'With the code `preflight`.' }),
+  fileRemains: z.literal(true).optional().meta({
+    description: 'The printer cannot delete the file, so a delayed start may yet print it.',
+  }),
 });
 export type AttemptReason = Readonly<z.output<typeof AttemptReason>>;
 

@@ -42,11 +42,24 @@ export const recordRun = command(
     if (!isSame) endExternal(draft, id, at);
     if (active) beginRun(draft, id, isSame ? current : undefined, sighting, at);
     else if (isSame) endRun(draft, current, sighting, at);
-    else if (run !== '' && run !== lastRun)
-      endRun(draft, findPrint(draft, id, sighting, at) ?? newPrint(draft, id, sighting, at), sighting, at);
+    else if (run !== '' && run !== lastRun) {
+      const known = findPrint(draft, id, sighting, at);
+      const isKnown = known !== undefined && !isReprintOf(draft, known, sighting, lastRun);
+      endRun(draft, isKnown ? known : newPrint(draft, id, sighting, at), sighting, at);
+    }
     return accept(id);
   },
 );
+
+/** Whether the result that a printer shows is not that of `print`, because it has shown another since, or none. */
+function isReprintOf(draft: Draft, print: Print, { seen, runId }: Sighting, lastRun: string | null): boolean {
+  const { endedAt, run } = print;
+  if (seen !== 'result' || runId || endedAt === null) return false;
+  if (lastRun === '') return Boolean(run?.recordedAt) && print.outcome !== 'unknown';
+  const isLater = ({ id, startedAt, run: other }: Print) =>
+    byId(id, print.id) > 0 && startedAt >= endedAt && other?.file && lastRun?.endsWith(`\n${other.file}`);
+  return othersOn(draft, print).some(isLater);
+}
 
 /**
  * Records a run that is over, from a journal or from the printer's history. Any workstation may send it, any number of
@@ -195,14 +208,19 @@ function beginRun(
 
 /** The print of a run that is under way may be one that a person records by hand, or one that was given up for lost. */
 function continuedPrint(draft: Draft, printer: Id, sighting: Sighting, at: number): Print | undefined {
-  const current = draft.get('prints', draft.get('printers', printer)?.print ?? '');
+  const record = draft.get('printers', printer);
+  const current = draft.get('prints', record?.print ?? '');
   if (current?.attempt === null && current.run === null) return current;
   const { file, runId, startedAt = at } = sighting;
   return [...draft.all('prints')].findLast((print) => {
     if (print.printer !== printer || !mayBeRunOf(print, sighting)) return false;
     // If the printer has reported the end of an attempt, then a run that is under way is a reprint.
-    if (print.attempt !== null)
-      return file !== null && print.attempt.reason !== null && !print.run?.recordedAt;
+    if (print.attempt !== null) {
+      const { fileName, reason, runId: attemptId } = print.attempt;
+      // So it is once the owner has found the file unused. It stays on a printer that cannot delete it.
+      const mayGoOn = record?.connection?.owedFiles.includes(fileName) || (runId && runId === attemptId);
+      return file !== null && reason !== null && !print.run?.recordedAt && mayGoOn;
+    }
     const isSame = print.id === sighting.print || (Boolean(runId) && print.run?.runId === runId);
     return isSame && (print.outcome === 'unknown' || startedAt < (print.endedAt ?? 0) - 1_000);
   });

@@ -135,6 +135,8 @@ export const live: Translation<typeof english> = {
     question: 'Bitte am Drucker nachsehen: Was ist aus dem Druck geworden?',
     done: 'Fertig gedruckt',
     notStarted: 'Nie gestartet',
+    fileRemains: 'Der Druck könnte noch starten. Falls er nicht lief, zuerst die Datei am Drucker löschen.',
+    fileToDelete: 'Datei auf dem Drucker: {{file}}',
   },
   actions: {
     pause: 'Pause',

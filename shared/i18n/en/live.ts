@@ -130,6 +130,8 @@ export const live = {
     question: 'Check the printer: what happened to this print?',
     done: 'It finished',
     notStarted: 'It never started',
+    fileRemains: 'It could still start. If it has not, delete its file at the printer first.',
+    fileToDelete: 'File on the printer: {{file}}',
   },
   actions: {
     pause: 'Pause',

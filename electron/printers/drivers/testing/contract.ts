@@ -497,6 +497,17 @@ export function describeDriverContract(
       expect(printer.starts.length).toBeLessThanOrEqual(1);
     });
 
+    it.runIf(lacks(subject, 'deletion'))('sends no start that has become too old', async () => {
+      const { driver, printer } = await connected();
+      const ensureInTime = () => {
+        throw new DriverError('timeout');
+      };
+      await driver.upload(upload());
+      await problemOf(driver.start({ ...request, ensureInTime }));
+      expect((await driver.status()).state).toBe('idle');
+      expect(printer.starts).toEqual([]);
+    });
+
     it('reports full storage', async () => {
       const { driver, printer } = await connected();
       printer.settings.capacityBytes = 0;
