@@ -102,3 +102,40 @@ it('accepts the other models that a printer lists', () => {
   expect(matchModel('Bambu Lab A1 mini', printer)).toBe('accepted');
   expect(matchModel('Bambu Lab A1', printer)).toBe('other');
 });
+
+/** A maker, the name that a driver reports, the profiles in its slicer and in OrcaSlicer, and other names for it. */
+const MODELS: readonly (readonly [maker: string, model: string, profiles: string[], names: string[]])[] = [
+  ['Elegoo', 'Centauri', ['Elegoo Centauri'], []],
+  ['Elegoo', 'Centauri 2', ['Elegoo Centauri 2'], ['Centauri 2 Combo']],
+  ['ELEGOO', 'Centauri Carbon', ['Elegoo Centauri Carbon'], ['CC', 'ECC', 'Centauri Carbon + Canvas']],
+  ['Elegoo', 'Centauri Carbon 2', ['Elegoo Centauri Carbon 2'], ['CC2', 'Centauri Carbon 2 Combo']],
+  ['Creality', 'K1', ['Creality K1', 'Creality K1_CFS-C', 'K1'], ['CR-K1', 'K1 with CFS']],
+  ['Creality', 'K1C', ['Creality K1C', 'Creality K1C_CFS-C', 'Creality K1C 2025_CFS-C'], ['K1C 2025']],
+  ['Creality', 'K1 SE', ['Creality K1 SE', 'Creality K1 SE_CFS-C'], ['K1SE']],
+  ['Creality', 'K1 Max', ['Creality K1 Max', 'Creality K1 Max 2025_CFS-C'], ['CR-K1 Max', 'K1 (Max)']],
+  ['Creality', 'K2', ['Creality K2'], ['F021', 'K2 Combo', 'K2 + CFS']],
+  ['Creality', 'K2 SE', ['Creality K2 SE'], []],
+  ['Creality', 'K2 Pro', ['Creality K2 Pro'], ['F012', 'K2 Pro Combo']],
+  ['Creality', 'K2 Plus', ['Creality K2 Plus'], ['F008', 'K2+', 'K2 Plus + 2x CFS']],
+  ['Creality', 'Hi', ['Creality Hi'], ['F018', 'Creality Hi', 'Hi Combo']],
+  ['Creality', 'SPARKX i7', ['SPARKX i7'], ['i7']],
+  ['Creality', 'Ender-3 V3', ['Creality Ender-3 V3'], ['F001']],
+  ['Creality', 'Ender-3 V3 KE', ['Creality Ender-3 V3 KE'], ['F005']],
+  ['Creality', 'Ender-3 V3 Plus', ['Creality Ender-3 V3 Plus'], ['F002']],
+  ['FlashForge', 'Adventurer 5M', ['Flashforge Adventurer 5M'], ['AD5M', '5M']],
+  ['Flash Forge', 'Adventurer 5M Pro', ['Flashforge Adventurer 5M Pro'], ['AD5M Pro', '5MPro']],
+  ['FlashForge', 'AD5X', ['Flashforge AD5X', 'Flashforge-AD5X'], ['Adventurer 5X', 'AD5X with IFS']],
+  ['FlashForge', 'Adventurer A5', ['Flashforge Adventurer A5'], []],
+  ['FlashForge', 'Creator 5', ['Flashforge Creator 5'], []],
+  ['FlashForge', 'Creator 5 Pro', ['Flashforge Creator 5 Pro'], []],
+];
+
+it.each(MODELS)('gives a %s %s its own files and no others', (maker, own, ownProfiles, names) => {
+  const profiles = MODELS.flatMap(([, , list]) => list);
+  for (const suffix of ['', ' 0.4 nozzle', ' 0.25 Nozzle', ' (0.6 nozzle)'])
+    for (const model of [own, ...names]) {
+      const match = (profile: string) => matchModel(profile + suffix, { maker, model, slicerModels: [] });
+      expect([model, profiles.filter((profile) => match(profile) !== 'other')]).toEqual([model, ownProfiles]);
+      expect(ownProfiles.map(match)).not.toContain('accepted');
+    }
+});

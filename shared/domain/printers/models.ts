@@ -15,7 +15,7 @@ const NOZZLE =
   /(?:hf)?\d[.,]\d+ ?(?:(?:mm ?)?(?:nozzle|düse)|mm\b)|(?<!voron.*|^)(?:\bhf|(?<=[ _]))0[.,]\d+/g;
 /** Filament changers. A `+` before one means "and", but the Plus in `K2 Plus CFS` belongs to the model. */
 const CHANGERS =
-  /(?:\+ *|\bwith |\bmit |\b\dx ?|\b)(?:ams(?:[ -]?(?:lite|ht|2(?: pro)?))?|cfs(?:-c)?|ace(?: 2)? pro|(?:qidi )?(?<!^)box|mmu ?\d?s?(?: single)?)\b/g;
+  /(?:(?:\+ *|\bwith |\bmit )(?:\dx ?)?|\b\dx ?|\b)(?:ams(?:[ -]?(?:lite|ht|2(?: pro)?))?|cfs(?:-c)?|canvas|ifs|ace(?: 2)? pro|(?:qidi )?(?<!^)box|mmu ?\d?s?(?: single)?)\b/g;
 /** Hotends, bundles and filler words, which do not make a different model. */
 const EXTRAS =
   /\b(?:hf|high flow|all metal hot ?end|(?:laser )?(?:full )?combo|laser|input shaper|hyper speed|corexz|original(?= +(?:i3|mk|mini|xl|core))|kit|firmware|(?:3d )?printer)\b/g;
@@ -37,6 +37,10 @@ const SYNONYMS: readonly (readonly [RegExp, string])[] = [
   [/^x1carbon$/, 'x1c'],
   [/^a1m$/, 'a1mini'],
   [/^(?:ad|adventurer)?(?=5[mx](?:pro)?$)/, 'adventurer'],
+  [/^e?cc(?=2?$)/, 'centauricarbon'],
+  // Creality's firmware puts CR before a K1, and its profiles put the year of a revision after it.
+  [/^(?:cr)?(k1(?:c|max|se)?)(?:202\d)?$/, '$1'],
+  [/^sparkx(?=.)/, ''],
   [/^(adventurer[34])(?:series|pro2?|lite|c)$/, '$1'],
   [/^x(?=(?:plus|max|smart)\d)/, ''],
   [/^(?:20?)?(a[123]50)t?/, '$1'],
@@ -49,6 +53,17 @@ const SYNONYMS: readonly (readonly [RegExp, string])[] = [
   [/^qqsp$/, 'qqspro'],
   [/^sr$/, 'superracer'],
 ];
+
+/** The codes that Creality's printers report instead of a name. */
+const CREALITY_CODES = new Map([
+  ['f001', 'ender3v3'],
+  ['f002', 'ender3v3plus'],
+  ['f005', 'ender3v3ke'],
+  ['f008', 'k2plus'],
+  ['f012', 'k2pro'],
+  ['f018', 'hi'],
+  ['f021', 'k2'],
+]);
 
 /** Kits are named by series, revision and bed size: `Voron 2.4 350`, `V2_350`, `V-Core 3.1 300mm`, `VC3_300`. */
 const KIT_SIZE = /(120|200|250|[345]00|350)(?:x\1)?(?!\d)(?:mm)?/;
@@ -85,6 +100,7 @@ const modelOf = memoize((name): Model => {
   const text = lowerCase(name).trim();
   const words = text
     .replace(/\b(?:bamboo|bbl)/, 'bambu')
+    .replace('flash forge', 'flashforge')
     .replace(REMARKS, ' ')
     .replace(NOZZLE, ' ')
     .replaceAll('_', ' ')
@@ -102,7 +118,7 @@ const modelOf = memoize((name): Model => {
   if (kit !== undefined)
     return { maker, firmware, key: series.replace(kit[1], kit[2]), size: KIT_SIZE.exec(key)?.[1] };
   const usualKey = SYNONYMS.reduce((result, [pattern, to]) => result.replace(pattern, to), key);
-  return { maker, firmware, key: usualKey, size: undefined };
+  return { maker, firmware, key: CREALITY_CODES.get(usualKey) ?? usualKey, size: undefined };
 });
 
 /**

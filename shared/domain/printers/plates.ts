@@ -31,7 +31,7 @@ const SURFACES: readonly (readonly [surface: string, ...patterns: RegExp[]])[] =
 
 /** Words that tell no plate from another. */
 const FILLERS =
-  /\b(?:(?:build|druck|bau)?(?:plate|platte|bed|bett)|build|sheet|(?:spring )?steel|federstahl(?:blech|platte)?|flex(?:ible)?|magneti(?:c|sch)|default|standard|stock|original|any|unknown|bambu(?: ?lab)?|prusa)\b/g;
+  /\b(?:(?:build|druck|bau)?(?:plate|platte|bed|bett)|build|sheet|(?:spring )?steel|federstahl(?:blech|platte)?|flex(?:ible)?|magneti(?:c|sch)|default|customi[sz]ed|standard|stock|original|any|unknown|bambu(?: ?lab)?|prusa)\b/g;
 
 /** The surfaces that a name can mean, or none if it says nothing. An unknown surface is its own name. */
 const surfacesOf = memoize((name): readonly string[] =>
