@@ -9,6 +9,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { materialProfile, thumbnailComment, zip } from '../../../electron/files/slicer/testing/files.ts';
 import { draw, loadRenderer } from '../../icons/draw.ts';
+import { forkSamples } from './forks.ts';
 import { BRACKET, CLIP, copies, LID, type Model, SIGN, SPACER, toAmf, toStl, toSvg, tray } from './models.ts';
 
 type Filament = Readonly<{ material: string; colour: string; density: number }>;
@@ -130,6 +131,7 @@ const samples = {
     '/Metadata/thumbnail.png': picture([tray(40, 40, 50)], [BLUE]),
     '/Materials/pla.xml.fdm_material': materialProfile({ ...BLUE, guid: 'sample-pla', diameter: 1.75 }),
   }),
+  ...forkSamples((model, colour) => picture([model], [pla(colour)])),
 };
 for (const [name, content] of Object.entries(samples)) {
   writeFileSync(new URL(`../../../electron/cli/demo/samples/${name}`, import.meta.url), content);

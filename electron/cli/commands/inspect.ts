@@ -23,6 +23,11 @@ const FILAMENT_COLUMNS: Column<PlateFilament>[] = [
     right: true,
   },
 ];
+const FLUSH_COLUMN: Column<PlateFilament> = {
+  title: 'OF WHICH FLUSHED',
+  cell: ({ flushMg = null }) => show(flushMg, ENGLISH.grams),
+  right: true,
+};
 
 const formatFacts = (facts: Record<string, string>) =>
   Object.entries(facts)
@@ -36,7 +41,8 @@ function formatPlate({ index, estimateSeconds, objectCount, thumbnail, filaments
     Thumbnail: thumbnail ? 'yes' : 'no',
     ...(filaments.length === 0 && { Filament: UNKNOWN }),
   });
-  return `Plate ${index}\n${facts}${filaments.length > 0 ? formatTable(FILAMENT_COLUMNS, filaments) : ''}`;
+  const columns = [...FILAMENT_COLUMNS, ...(filaments.some(({ flushMg }) => flushMg) ? [FLUSH_COLUMN] : [])];
+  return `Plate ${index}\n${facts}${filaments.length > 0 ? formatTable(columns, filaments) : ''}`;
 }
 
 function formatMetadata({ slicer, slicerVersion, printerModel, nozzleUm, plates }: FileMetadata): string {

@@ -39,8 +39,8 @@ export function prusaColour(filament: RawFilament, extruderColour: string | unde
   return colour && !isPlaceholder ? { colour } : { colour: extruderColour ?? colour, defaultColour: true };
 }
 
-/** Of OrcaSlicer (two), ElegooSlicer and QIDI Studio. Bambu Studio's `#00AE42` is also sold as Bambu Green. */
-const ORCA_FILAMENTS = list('26a69a f2754e 36a8e1 4479fb');
+/** Of OrcaSlicer (two), ElegooSlicer, Creality Print and QIDI Studio. Bambu Studio's `#00AE42` is also sold as Bambu Green. */
+const ORCA_FILAMENTS = list('26a69a f2754e 36a8e1 56df3d 4479fb');
 
 export const orcaColour = ({ colour }: Colour): Colour => ({
   colour,

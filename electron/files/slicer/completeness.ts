@@ -13,7 +13,14 @@ type Completeness = 'certain' | 'likely' | 'incomplete';
 
 /** The last line that PrusaSlicer, OrcaSlicer and Cura write. */
 const LAST_LINE = /\n(?:; \w{1,20}_config = end|; CONFIG_BLOCK_END|;SETTING_3 .{0,200}"\})\s{1,16}$/;
+/** FlashForge's slicer puts the totals first, so nothing follows the commands. */
+const LAST_COMMAND = /\n; EXECUTABLE_BLOCK_END\s{1,16}$/;
 const LAST_LINE_BYTES = 256;
+
+function hasLastLine(gcode: string): boolean {
+  const ending = gcode.slice(-LAST_LINE_BYTES);
+  return LAST_LINE.test(ending) || (LAST_COMMAND.test(ending) && gcode.includes('\n; filament used [mm] = '));
+}
 
 async function judgeText(read: ReadAt, size: number): Promise<Completeness> {
   // A copy may set the size first, and fill in the contents in any order.
@@ -22,7 +29,7 @@ async function judgeText(read: ReadAt, size: number): Promise<Completeness> {
   const { head, tail } = await readExcerpt(read, size);
   const gcode = head + (tail ?? '');
   if (!reachesEnd(gcode)) return 'incomplete';
-  return LAST_LINE.test(gcode.slice(-LAST_LINE_BYTES)) ? 'certain' : 'likely';
+  return hasLastLine(gcode) ? 'certain' : 'likely';
 }
 
 /** The format has no end marker, so a cut between two blocks shows only in the program. */

@@ -3,6 +3,7 @@ import { MAX_TOOLS } from '../../../shared/domain/files/metadata.ts';
 import { typicalDensity } from '../../../shared/domain/files/weight.ts';
 import { orcaColour, prusaColour } from './colours.ts';
 import { duration, Fields, perTool, positive, unanimous } from './fields.ts';
+import { flushVolumes } from './flush.ts';
 import type { Extruder, RawFilament, RawPrint } from './raw.ts';
 import { type Box, objectOutline, outline, range } from './volume.ts';
 
@@ -101,7 +102,9 @@ function inCommon(profiles: RawFilament[]): Omit<RawFilament, 'tool'> {
 /** Descendants of Slic3r. */
 function readSlic3r(fields: Fields, gcode: string, colourOf: typeof prusaColour): RawPrint {
   const setting = slic3rSettings(fields, gcode);
-  const lengths = perTool(fields.last('filament used [mm]', 'total filament length [mm]'));
+  // Creality Print 5 follows the lengths with their sum, under the same key but with a colon.
+  const listed = gcode.match(/(?<=^; filament used \[mm\] = ).+/gm)?.at(-1);
+  const lengths = perTool(listed ?? fields.last('filament used [mm]', 'total filament length [mm]'));
   const volumes = perTool(fields.last('filament used [cm3]'));
   const weights = perTool(fields.last('filament used [g]', 'total filament weight [g]'));
   const count = Math.max(lengths.length, volumes.length, weights.length, 1);
@@ -142,11 +145,17 @@ function readSlic3r(fields: Fields, gcode: string, colourOf: typeof prusaColour)
       ...objectOutline(fields, gcode),
       height: positive(fields.first('max_z_height', 'max_layer_z')) ?? layers?.[1],
     },
+    // Creality Print 5 also writes a "total" on a line of its own, which leaves out the filament changes.
     seconds: duration(
-      /; total estimated time:(.*)/.exec(gcode)?.[1] ??
-        fields.last('estimated printing time (normal mode)', 'estimated printing time'),
+      /[^\n]; total estimated time:(.*)/.exec(gcode)?.[1] ??
+        fields.last(
+          'estimated printing time (normal mode)',
+          'estimated printing time',
+          'total estimated time',
+        ),
     ),
     filaments,
+    flushMm3: flushVolumes(setting),
   };
 }
 
@@ -162,7 +171,7 @@ export const prusa: Dialect = {
   essentials: TOTALS_AND_SETTINGS,
 };
 
-/** Bambu Studio, OrcaSlicer and Creality Print 5 or later: the file is divided into marked blocks. */
+/** Bambu Studio, OrcaSlicer and their forks, such as Creality Print 5 or later: the file is divided into marked blocks. */
 export const orca: Dialect = {
   read: (fields, gcode) => readSlic3r(fields, gcode, orcaColour),
   essentials: TOTALS_AND_SETTINGS,

@@ -23,6 +23,8 @@ export interface RawFilament extends Extruder {
   profileName?: string;
   profileId?: string;
   grams?: number;
+  /** The part of the amounts that the slicer did not state. See `withFlushing`. */
+  flushGrams?: number;
   lengthMm?: number;
   volumeMm3?: number;
   diameterMm?: number;
@@ -48,6 +50,8 @@ export interface RawPrint {
   objectCount?: number;
   plateType?: string;
   changer?: string;
+  /** See `flushVolumes`. */
+  flushMm3?: number[][];
   /** The printer profile's build volume. */
   bed?: Box;
   /** Where the print is. */
@@ -106,6 +110,7 @@ function toFilament(raw: RawFilament, print: RawPrint, fileNozzleUm: number | nu
     valid(shape.weightMg, round(raw.grams, 1000)) ??
     valid(shape.weightMg, density && round(volume, density)) ??
     weightOf({ weightMg: null, lengthMm, volumeMm3 }, material);
+  const flushMg = valid(shape.flushMg, round(raw.flushGrams, 1000));
   const profileId = valid(shape.profileId, raw.profileId);
   const colourHex = isColourless(raw.colour ?? '')
     ? null
@@ -118,6 +123,7 @@ function toFilament(raw: RawFilament, print: RawPrint, fileNozzleUm: number | nu
     weightMg,
     lengthMm,
     ...(weightMg === null && volumeMm3 !== undefined && { volumeMm3 }),
+    ...(flushMg && { flushMg }),
     ...(profileId && { profileId }),
     ...(colourHex && raw.defaultColour && { defaultColour: true }),
     ...(nozzleUm && nozzleUm !== fileNozzleUm && { nozzleUm }),

@@ -5,6 +5,7 @@ import { Archive } from './archive.ts';
 import { type ReadAt, readBgcode, readerOf } from './bgcode.ts';
 import { blameFile, SlicedFileError } from './errors.ts';
 import { readExcerpt } from './excerpt.ts';
+import { withFlushing } from './flush.ts';
 import { readGcode } from './gcode.ts';
 import { type RawFile, toMetadata } from './raw.ts';
 import { is3mf, read3mf } from './three-mf.ts';
@@ -32,11 +33,18 @@ function readPackage(archive: Archive): Promise<RawFile> {
   throw new SlicedFileError('unknownFormat');
 }
 
+const CHUNK_BYTES = 256 * 1024;
+
+async function* chunksOf(read: ReadAt, size: number): AsyncGenerator<Buffer> {
+  for (let at = 0; at < size; at += CHUNK_BYTES) yield await read(at, CHUNK_BYTES);
+}
+
 async function readText(read: ReadAt, size: number): Promise<RawFile> {
   const excerpt = await readExcerpt(read, size);
   const print = readGcode(excerpt);
   const thumbnail = await bestThumbnail(embeddedImages(excerpt.head + (excerpt.tail ?? '')));
-  return { format: 'gcode', plates: [{ ...print, index: 1, thumbnail }] };
+  const filaments = await withFlushing(print, () => chunksOf(read, size));
+  return { format: 'gcode', plates: [{ ...print, filaments, index: 1, thumbnail }] };
 }
 
 async function readAnyFormat(path: string, read: ReadAt, size: number): Promise<RawFile> {

@@ -6,6 +6,7 @@ import { orcaColour } from './colours.ts';
 import { toExtruders } from './dialects.ts';
 import { SlicedFileError } from './errors.ts';
 import { positive, unanimous } from './fields.ts';
+import { withFlushing } from './flush.ts';
 import { readGcode } from './gcode.ts';
 import {
   type Extruder,
@@ -146,13 +147,14 @@ async function readPlate(
   const print = readGcode(excerpt);
   const picture = await archive.read(`metadata/plate_${index}.png`, MAX_IMAGE_BYTES);
   const objects = summary?.object.filter(({ skipped }) => skipped !== 'true') ?? [];
+  const filaments = mergeFilaments(summary, print, settings);
   return {
     ...print,
     index,
     seconds: seconds ?? print.seconds,
     nozzleMm:
       print.nozzleMm ?? positive(unanimous(property(summary, 'nozzle_diameters')?.split(/[ ,]/) ?? [])),
-    filaments: mergeFilaments(summary, print, settings),
+    filaments: await withFlushing({ ...print, filaments }, () => archive.chunks(plateEntry(index))),
     objectCount: objects.length || print.objectCount,
     extent: await readExtent(archive, index, print.extent),
     thumbnail: (await bestThumbnail([picture])) ?? (await bestThumbnail(embeddedImages(excerpt.head))),

@@ -14,7 +14,7 @@ const ROUNDING_MM = 10;
 const MAX_PURGE_MM = 400;
 const MAX_PURGE_POINTS = 500;
 
-export type StatedFilament = Pick<PlateFilament, 'tool' | 'material' | 'weightMg' | 'lengthMm'>;
+export type StatedFilament = Pick<PlateFilament, 'tool' | 'material' | 'weightMg' | 'lengthMm' | 'flushMg'>;
 
 /**
  * The profile of plain G-code. Null if that is damaged or extrudes nothing, or if it does not show when its tools change.
@@ -41,22 +41,24 @@ export function profileOfScan(scan: Scan | null, filaments: readonly StatedFilam
     draft = renumber(draft, (tool) => (tool === counted ? only.tool : tool));
     commandedMm = new Map([[only.tool, commandedMm.get(counted) ?? 0]]);
   }
-  for (const { tool, lengthMm } of filaments) {
+  for (const filament of filaments) {
+    const { tool, lengthMm } = filament;
     const mm = commandedMm.get(tool) ?? 0;
     if (mm === 0 && (lengthMm ?? Infinity) > ROUNDING_MM) return null;
-    if (lengthMm !== null && lengthMm > mm + ROUNDING_MM) draft = addUnseen(draft, tool, mm, lengthMm);
+    if (lengthMm !== null && lengthMm > mm + ROUNDING_MM) draft = addUnseen(draft, filament, mm, lengthMm);
   }
   return toProfile(draft);
 }
 
 /** Adds what the slicer knows of but the G-code does not show: at the changes to the tool, if purges can explain it. */
-function addUnseen(draft: Draft, tool: number, commandedMm: number, statedMm: number): Draft {
+function addUnseen(draft: Draft, filament: StatedFilament, commandedMm: number, statedMm: number): Draft {
+  const { tool, flushMg } = filament;
   const { curves, parts, toolChanges } = draft;
   const changes = toolChanges.places.filter(
     (_, n) => n > 0 && toolChanges.values[n] === tool && toolChanges.values[n - 1] !== tool,
   );
   const purgeMm = (statedMm - commandedMm) / changes.length;
-  if (purgeMm > MAX_PURGE_MM) {
+  if (changes.length === 0 || (purgeMm > MAX_PURGE_MM && flushMg === undefined)) {
     const scale = <T extends Curve>(curve: T): T =>
       curve.tool === tool
         ? { ...curve, values: curve.values.map((mm) => (mm * statedMm) / commandedMm) }

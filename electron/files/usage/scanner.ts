@@ -18,9 +18,11 @@ const isDigit = (byte: number) => byte >= ZERO && byte <= NINE;
 /** A file may label its objects in several ways at once. A printer goes by the highest one. */
 const LABELS = { comment: 0, number: 1, klipper: 2 };
 const LAYER_COMMENTS = [';LAYER_CHANGE', ';LAYER:', '; CHANGE_LAYER', '; layer '];
+const ORCA_PROGRAM = '; EXECUTABLE_BLOCK_START';
 /** The other lines that matter, besides G, M and T codes. */
 const PREFIXES = [
   ...LAYER_COMMENTS,
+  ORCA_PROGRAM,
   ';VG1 ',
   ';MESH:',
   ';PRINTING:',
@@ -31,7 +33,9 @@ const PREFIXES = [
   'EXCLUDE_OBJECT_',
   'SET_PRINT_STATS_INFO',
 ];
-const M_CODES = new Set([73, 82, 83, 200, 221, 486]);
+const M_CODES = new Set([73, 82, 83, 200, 221, 486, 6211]);
+/** The limit of `M6211` in Elegoo's firmware. */
+const MAX_FLUSH_MM = 1000;
 
 const decoder = new TextDecoder();
 
@@ -109,6 +113,8 @@ export class Scanner {
   #labels = LABELS.comment;
   /** Custom G-code may repeat each layer's comment in another slicer's style. */
   #layerComment: string | undefined;
+  /** In files of OrcaSlicer's family, only custom G-code writes Cura's comments. Elegoo's start code adds a layer. */
+  #ignoresCuraLayers = false;
   readonly #commentedLayers: number[] = [];
   /** The layers as the file tells them to the printer. */
   readonly #announcedLayers: number[] = [];
@@ -267,6 +273,7 @@ export class Scanner {
     const set = (byTool: Float64Array, value: number) =>
       byTool.fill(value, tool, tool === undefined ? undefined : tool + 1);
     if (code === 82 || code === 83) this.#isRelativeE = code === 83;
+    else if (code === 6211 && tool !== undefined) this.#changeAndFlush(tool, L ?? 0, offset);
     else if (code === 486 && S !== undefined) this.#label(LABELS.number, S >= 0 ? String(S) : null);
     else if (code === 200 && (S === 0 || D === 0)) set(this.#mmPerUnit, 1);
     else if (code === 200 && D !== undefined && D >= 1 && D < 10) set(this.#mmPerUnit, 1 / crossSection(D));
@@ -282,6 +289,13 @@ export class Scanner {
     }
   }
 
+  /** Elegoo's `M6211`. */
+  #changeAndFlush(tool: number, mm: number, offset: number): void {
+    if (!Number.isInteger(tool) || tool < 0 || tool >= MAX_TOOLS) return;
+    this.#selectTool(tool, offset);
+    if (mm > 0) this.#extrude(Math.min(mm, MAX_FLUSH_MM), offset, offset + 1);
+  }
+
   #recordFlow(offset: number): void {
     this.#recording.flowChanges.set(offset, this.#flow[this.#tool] ?? 1);
   }
@@ -289,17 +303,22 @@ export class Scanner {
   /** A line that has one of the `PREFIXES`. */
   #readText(line: string, start: number, end: number): void {
     const layerComment = LAYER_COMMENTS.find((prefix) => line.startsWith(prefix));
-    if (layerComment !== undefined) {
-      // Simplify3D also writes `; layer end`, and others `; layer num/total_layer_count`.
-      if (/^; layer (?!\d+,)/.test(line) || layerComment !== (this.#layerComment ??= layerComment)) return;
-      if (this.#commentedLayers.length <= MAX_LAYERS) this.#commentedLayers.push(start);
-    } else if (line.startsWith('SET_'))
+    if (layerComment !== undefined) this.#readLayer(line, layerComment, start);
+    else if (line.startsWith(ORCA_PROGRAM)) this.#ignoresCuraLayers = true;
+    else if (line.startsWith('SET_'))
       this.#announceLayer(Number(/CURRENT_LAYER=(\d+)/i.exec(line)?.[1]), start);
     // Bambu Studio's note of a purge that the firmware performs by itself.
     else if (line.startsWith(';VG1')) this.#extrude(parameters(line.slice(4)).E ?? 0, start, end);
     // The Ultimaker 2 always takes volumes.
     else if (line.startsWith(';FLAVOR')) this.#mmPerUnit.fill(1 / crossSection(2.85));
     else this.#readLabel(line);
+  }
+
+  #readLayer(line: string, comment: string, offset: number): void {
+    // Simplify3D also writes `; layer end`, and others `; layer num/total_layer_count`.
+    if (/^; layer (?!\d+,)/.test(line) || (this.#ignoresCuraLayers && comment === ';LAYER:')) return;
+    if (comment !== (this.#layerComment ??= comment)) return;
+    if (this.#commentedLayers.length <= MAX_LAYERS) this.#commentedLayers.push(offset);
   }
 
   #readLabel(line: string): void {

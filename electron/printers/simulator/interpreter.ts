@@ -1,8 +1,9 @@
 /**
  * The simulated printer's G-code interpreter. It shares no code with PrintRaft's slicer parser, so that it can judge it.
- * Progress is the share of the bytes between the first command and the last. Macros extrude nothing, and Bambu Lab's
- * conditional blocks all run.
+ * Progress is the share of the bytes between the first command and the last. Macros extrude nothing, apart from the
+ * flushing of Elegoo's, Creality's and FlashForge's changers. Bambu Lab's conditional blocks all run.
  */
+import { type Flush, firmwareFlush } from './flush.ts';
 import {
   DEFAULT_LAYERS,
   DEFAULT_MM,
@@ -33,7 +34,7 @@ const isDigit = (byte = 0) => byte >= ZERO && byte <= NINE;
 
 /** A file that extrudes nothing is taken to use what its comments state, or `DEFAULT_MM`. */
 export function interpret(gcode: Buffer): Program {
-  const interpreter = new Interpreter(gcode.length * STEP_SHARE);
+  const interpreter = new Interpreter(gcode.length * STEP_SHARE, firmwareFlush(gcode));
   for (let start = 0, end = 0; start < gcode.length; start = ++end) {
     while (start < gcode.length && (gcode[start] ?? 0) <= SPACE) start++;
     // Nearly every line is a move, so these are read without making a string of the whole line.
@@ -83,10 +84,12 @@ function parameter(command: string, letter: string): number | null {
 
 class Interpreter {
   readonly #stepBytes: number;
+  readonly #flushMm: Flush;
   /** Until `finish`, `end` counts bytes from the first command. */
   readonly #steps: Step[] = [];
   #firstByte: number | null = null;
   #position = 0;
+  #previousPosition = 0;
   #stepStart = 0;
   #mm = 0;
 
@@ -97,6 +100,8 @@ class Interpreter {
   #layer = 0;
   /** Custom G-code may repeat each layer's mark in another slicer's style. */
   #layerMark: string | undefined;
+  /** OrcaSlicer and its forks never write Cura's mark themselves. */
+  #isOrca = false;
   #object: string | null = null;
   readonly #objects = new Set<string>();
   readonly #extents = new Map<string, Extent>();
@@ -113,7 +118,8 @@ class Interpreter {
   readonly #retractedMm: number[] = [];
   readonly #flow: number[] = [];
 
-  constructor(stepBytes: number) {
+  constructor(stepBytes: number, flushMm: Flush) {
+    this.#flushMm = flushMm;
     this.#stepBytes = stepBytes;
   }
 
@@ -121,6 +127,7 @@ class Interpreter {
   reach(start: number, end: number): void {
     this.#firstByte ??= start;
     if (this.#position - this.#stepStart >= this.#stepBytes) this.#endStep();
+    this.#previousPosition = this.#position;
     this.#position = end - this.#firstByte;
   }
 
@@ -150,6 +157,7 @@ class Interpreter {
     const command = line.replace(/;.*/s, '').trimEnd().toUpperCase();
     const word = /^(?:[GMT]\d+(?:\.\d+)?|\w+)/.exec(command)?.[0] ?? '';
     if (/^T\d+$/.test(word)) this.#selectTool(Number(word.slice(1)));
+    else if (word === 'M6211') this.#loadFromCanvas(command);
     else if (word === 'G90' || word === 'G91') this.#relativeMoves = word === 'G91';
     else if (word === 'M82' || word === 'M83') this.#relativeExtrusion = word === 'M83';
     else if (word === 'G92') this.#e = command === word ? 0 : (parameter(command, 'E') ?? this.#e);
@@ -164,7 +172,8 @@ class Interpreter {
   }
 
   comment(line: string): void {
-    const mark = LAYER_MARK.exec(line)?.[1];
+    this.#isOrca ||= line.startsWith('; EXECUTABLE_BLOCK_START');
+    const mark = this.#isOrca && line.startsWith(';LAYER:') ? undefined : LAYER_MARK.exec(line)?.[1];
     if (mark !== undefined && mark === (this.#layerMark ??= mark)) {
       this.#endStep();
       this.#layer++;
@@ -222,13 +231,24 @@ class Interpreter {
     this.#flow[tool ?? this.#tool ?? 0] = percent / 100;
   }
 
-  #selectTool(tool: number): void {
+  /** A change that flushes is a step of its own. */
+  #selectTool(tool: number, flushMm = this.#tool === null ? 0 : this.#flushMm(this.#tool, tool)): void {
     if (UNLOAD_TOOLS.includes(tool)) this.#unloads = true;
     if (tool > LAST_TOOL) return;
-    this.#endStep();
+    const isFlushed = flushMm > 0 && tool !== this.#tool;
+    this.#endStep(isFlushed ? this.#previousPosition : this.#position);
     if (this.#tool === null && this.#layer === 0) this.#firstTool = { tool, steps: this.#steps.length };
     this.#tool = tool;
     this.#unloads = false;
+    if (!isFlushed) return;
+    this.#mm += flushMm;
+    this.#endStep();
+  }
+
+  /** Elegoo's `M6211`. The nozzle is taken to be empty at the start, so the first load flushes too. */
+  #loadFromCanvas(command: string): void {
+    const tool = parameter(command, 'T');
+    if (tool !== null) this.#selectTool(tool, parameter(command, 'L') ?? 0);
   }
 
   #enter(object: string | null): void {
@@ -243,9 +263,9 @@ class Interpreter {
     if (object !== null) this.#objects.add(object);
   }
 
-  #endStep(): void {
-    if (this.#position === this.#stepStart) return;
-    const [end, tool, layer, object] = [this.#position, this.#tool ?? 0, this.#layer, this.#object];
+  #endStep(end = this.#position): void {
+    if (end === this.#stepStart) return;
+    const [tool, layer, object] = [this.#tool ?? 0, this.#layer, this.#object];
     this.#steps.push({ end, tool, layer, object, mm: this.#mm, flow: this.#flow[tool] });
     this.#stepStart = end;
     this.#mm = 0;

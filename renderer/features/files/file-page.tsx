@@ -121,7 +121,16 @@ const nozzlesOf = ({ nozzleUm, plates }: LibraryFile) =>
 
 function FilamentLine({ file, filament }: FileProps & Readonly<{ filament: PlateFilament }>) {
   const { t, grams, millimetres } = useTranslator();
-  const { tool, material, colourHex, defaultColour, weightMg, side, nozzleUm = file.nozzleUm } = filament;
+  const {
+    tool,
+    material,
+    colourHex,
+    defaultColour,
+    weightMg,
+    flushMg,
+    side,
+    nozzleUm = file.nozzleUm,
+  } = filament;
   const hasTools = file.plates.some(({ filaments }) => filaments.some((one) => one.tool > 0));
   return (
     <p className="product">
@@ -130,6 +139,7 @@ function FilamentLine({ file, filament }: FileProps & Readonly<{ filament: Plate
         hasTools && t('files.page.tool', { number: tool + 1 }),
         material ?? t('files.unknownMaterial'),
         weightMg !== null && grams(weightMg),
+        flushMg !== undefined && t('files.page.flushed', { weight: grams(flushMg) }),
         side !== undefined && t(`files.page.side.${side}`),
         nozzleUm !== null && nozzlesOf(file).length > 1 && millimetres(nozzleUm).replace(' ', '\u00a0'),
         defaultColour === true && t('files.page.defaultColour'),

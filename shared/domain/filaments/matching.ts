@@ -34,7 +34,7 @@ export const materialWords = (name: string): string[] =>
   wordsOf(upperCase(name).replace(/['’]S\b/g, ''))
     .join(' ')
     .replace(/PET G\b/g, 'PETG')
-    .replace('LIGHT WEIGHT', 'LW')
+    .replace(/LIGHT WEIGHT|\bL W\b/, 'LW')
     .replace(/\b(METAL|STEEL|BRONZE|COPPER|BRASS)L? FILL(?:ED)?\b/, '$1FILL')
     // Bambu Lab's earlier names.
     .replace(/\bSUPPORT W\b/, 'SUPPORT FOR PLA')

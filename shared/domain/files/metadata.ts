@@ -22,6 +22,8 @@ export const PlateFilament = z.strictObject({
   lengthMm: z.number().nonnegative().nullable(),
   /** Present if the volume is known but the weight is not. See `weightOf`. */
   volumeMm3: z.number().positive().optional(),
+  /** An estimate of what the printer flushes by itself. The weight and length include it, unlike the slicer's totals. */
+  flushMg: PositiveMg.optional(),
   /** Bambu Lab's id of the filament profile (`tray_info_idx`), such as `GFA00`. */
   profileId: requiredLine(40).optional(),
   /** The colour is the slicer's factory default, so nobody chose it. */

@@ -1,0 +1,25 @@
+/** What a CFS or an IFS flushes at a tool change. The firmware finds the amounts in the file's settings. */
+
+/** In mm of the new filament. */
+export type Flush = (from: number, to: number) => number;
+
+const MM3_PER_MM = 2.405;
+
+function setting(gcode: Buffer, key: string): string {
+  const label = `\n; ${key} = `;
+  const start = gcode.indexOf(label);
+  if (start < 0) return '';
+  const end = gcode.indexOf('\n', start + 1);
+  return gcode.toString('latin1', start + label.length, end < 0 ? undefined : end).trim();
+}
+
+/** Nothing for a file that was sliced for another printer, or that flushes with its own moves. */
+export function firmwareFlush(gcode: Buffer): Flush {
+  const hasChanger = /Creality (K[12]|Hi$|Ender-3 V4)|SPARKX|AD5X/.test(setting(gcode, 'printer_model'));
+  if (!hasChanger || setting(gcode, 'multicolor_method') === '1') return () => 0;
+  const volumes = setting(gcode, 'flush_volumes_matrix').split(',').map(Number);
+  const multiplier = Number.parseFloat(setting(gcode, 'flush_multiplier') || '1');
+  const tools = Math.sqrt(volumes.length);
+  if (!Number.isInteger(tools)) return () => 0;
+  return (from, to) => ((volumes[from * tools + to] ?? 0) * multiplier) / MM3_PER_MM || 0;
+}
