@@ -369,7 +369,8 @@ export class PrintLoop {
       const { format, sizeBytes, ...source } = await uploadSource(library, file, print).catch(unavailable);
       const open = () => source.open().catch(unavailable);
       const onProgress = (sent: number) => onUpload(Math.min(1, sent / sizeBytes));
-      await this.#requireDriver().upload({ name, format, sizeBytes, open, onProgress, signal });
+      const trays = traysFor(print, this.#report);
+      await this.#requireDriver().upload({ name, format, sizeBytes, trays, open, onProgress, signal });
       memory.uploaded = true;
     } catch (cause) {
       if (signal.aborted) return;

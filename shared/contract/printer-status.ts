@@ -107,6 +107,10 @@ export const PrinterReport = z.object({
   runId: Text.nullable().meta({ description: "The printer's own id for that print, if it has one." }),
   outcome: z.enum(['done', 'cancelled', 'failed']).nullable(),
   progress: z.number().min(0).max(1).nullable().meta({ description: 'From 0 to 1.' }),
+  progressBasis: z.literal('bytes').optional().meta({
+    description:
+      '`progress` is the share of the file that has been read, on a printer without `filePosition`.',
+  }),
   elapsedSeconds: Amount,
   remainingSeconds: Amount,
   layer: Amount,

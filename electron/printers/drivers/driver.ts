@@ -67,6 +67,8 @@ export type Upload = Readonly<{
   name: string;
   format: FileMetadata['format'];
   sizeBytes: number;
+  /** As in `StartRequest`, for a printer that stores them with the file. Its driver must refuse a start with others. */
+  trays?: StartRequest['trays'];
   /** May be called again, for example after an authentication challenge. */
   open: () => Promise<Readable>;
   onProgress: (sentBytes: number) => void;

@@ -3,6 +3,7 @@ import { DRIVER_KINDS, type DriverKind, MANIFESTS } from '../../../shared/driver
 import { bambuDiscovery } from './bambu/discovery.ts';
 import type { Discovery } from './discovery.ts';
 import type { Connect } from './driver.ts';
+import { flashForgeDiscovery } from './flashforge/discovery.ts';
 import { moonrakerDiscovery } from './moonraker/discovery.ts';
 import { octoPrintDiscovery } from './octoprint/discovery.ts';
 import { prusaLinkDiscovery } from './prusalink/discovery.ts';
@@ -26,6 +27,10 @@ const IMPLEMENTATIONS: Readonly<Record<DriverKind, Implementation>> = {
   bambu: {
     connect: async (options) => (await import('./bambu/bambu.ts')).connectBambu(options),
     discovery: bambuDiscovery,
+  },
+  flashforge: {
+    connect: async (options) => (await import('./flashforge/flashforge.ts')).connectFlashForge(options),
+    discovery: flashForgeDiscovery,
   },
 };
 

@@ -36,13 +36,15 @@ export type HttpRequest = Readonly<{
   /** Streamed with a Content-Length: as the whole body, or as the multipart field `file` if `form` is set. */
   file?: Upload;
   form?: Fields;
+  /** Another name for that field. */
+  fileField?: string;
   /** Limits the whole exchange or, for an upload, the time without progress. */
   timeoutMs?: number;
   maxBytes?: number;
   /** Receives the body of a 200 response, which is then not kept. The time limit is then that without progress. */
   onData?: (chunk: Buffer) => void;
   /**
-   * For a command without a body that must not be late. It is asked once the connection is open, and the request is
+   * For a command without a file that must not be late. It is asked once the connection is open, and the request is
    * written only if it returns true. Even a GET is then never sent again.
    */
   maySend?: (() => boolean) | undefined;
@@ -249,10 +251,9 @@ export class HttpClient {
         });
       });
 
-      if (file) sendFile(outgoing, file, request.form, () => timer.refresh()).catch(fail);
-      else if (maySend) whenOpen(outgoing, () => (maySend() ? outgoing.end() : abort()));
-      else if (request.json === undefined) outgoing.end(request.bytes);
-      else outgoing.setHeader('Content-Type', 'application/json').end(JSON.stringify(request.json));
+      if (file) sendFile(outgoing, file, request, () => timer.refresh()).catch(fail);
+      else if (maySend) whenOpen(outgoing, () => (maySend() ? sendBody(outgoing, request) : abort()));
+      else sendBody(outgoing, request);
     });
   }
 }
@@ -262,13 +263,18 @@ function whenOpen(outgoing: ClientRequest, listener: () => void): void {
   outgoing.once('socket', (socket) => socket.once(event, listener));
 }
 
+function sendBody(outgoing: ClientRequest, { json, bytes }: HttpRequest): void {
+  if (json === undefined) outgoing.end(bytes);
+  else outgoing.setHeader('Content-Type', 'application/json').end(JSON.stringify(json));
+}
+
 async function sendFile(
   outgoing: ClientRequest,
   file: Upload,
-  form: Fields | undefined,
+  { form, fileField = 'file' }: HttpRequest,
   onChunk: () => void,
 ) {
-  const { type, head, tail } = form ? multipart(file.name, form) : RAW_BODY;
+  const { type, head, tail } = form ? multipart(fileField, file.name, form) : RAW_BODY;
   if (!outgoing.hasHeader('Content-Type')) outgoing.setHeader('Content-Type', type);
   outgoing.setHeader('Content-Length', Buffer.byteLength(head + tail) + file.sizeBytes);
   async function* withProgress(source: AsyncIterable<Uint8Array>) {
@@ -290,13 +296,13 @@ async function sendFile(
 const RAW_BODY = { type: 'application/octet-stream', head: '', tail: '' };
 
 /** Built by hand because `FormData` can neither take a stream nor tell its length. */
-function multipart(fileName: string, form: Fields): typeof RAW_BODY {
+function multipart(fileField: string, fileName: string, form: Fields): typeof RAW_BODY {
   const boundary = randomUUID();
   const part = (name: string) => `--${boundary}\r\nContent-Disposition: form-data; name="${name}"`;
   const fields = Object.entries(form).map(([name, value]) => `${part(name)}\r\n\r\n${value}\r\n`);
   return {
     type: `multipart/form-data; boundary=${boundary}`,
-    head: `${fields.join('')}${part('file')}; filename="${fileName}"\r\nContent-Type: ${RAW_BODY.type}\r\n\r\n`,
+    head: `${fields.join('')}${part(fileField)}; filename="${fileName}"\r\nContent-Type: ${RAW_BODY.type}\r\n\r\n`,
     tail: `\r\n--${boundary}--\r\n`,
   };
 }

@@ -208,6 +208,16 @@ const KNOWN_PLACES: Record<DriverKind, readonly Traffic[]> = {
       message: `150 Opening BINARY mode data connection for /cache/${PLAIN_FILE}.3mf (9 bytes).`,
     },
   ],
+  flashforge: [
+    answer('/detail', {
+      detail: {
+        ...{ name: PRINTER, location: WIFI, ipAddr: IP, macAddr: MAC, printFileName: FILE },
+        ...{ flashRegisterCode: USER, polarRegisterCode: RFID },
+        cameraStreamUrl: `http://${IP}:8080/?action=stream`,
+      },
+    }),
+    answer('/gcodeList', { gcodeList: [FILE], gcodeListDetail: [{ gcodeFileName: `${PLAIN_FILE}.gcode` }] }),
+  ],
 };
 
 function plant(payload: Buffer | string | undefined): Buffer | undefined {

@@ -28,7 +28,7 @@ const RULES: readonly (readonly [FieldKind, RegExp])[] = [
   [
     'secret',
     ending(`key pass pwd psk auth session session_?id sid salt signature sign cert certificate jwt otp ttcode
-      (access|pin|check|auth|pair|pairing|bind|verify|security|device|user|lan|activation|recovery)_?code`),
+      (access|pin|check|auth|pair|pairing|bind|verify|security|device|user|lan|activation|recovery|register)_?code`),
   ],
   ['picture', ending('thumbnail thumb image img picture photo snapshot preview icon polygon')],
   [

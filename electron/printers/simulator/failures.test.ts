@@ -40,6 +40,7 @@ const BEHAVIOURS: Record<DriverKind, Behaviour> = {
     runaway: { outcome: 'failed', ...fault('temperature') },
     swappedSpool: { trays: [{ material: 'ABS', colourHex: '#ff0000' }] },
   },
+  flashforge: { runout: fault('runout'), runaway: { outcome: 'failed', ...fault('temperature') } },
 };
 
 async function connected(kind: DriverKind, options: SimulationOptions = {}) {

@@ -107,13 +107,13 @@ export function createHttpServer(handle: (call: HttpCall) => HttpReply | Promise
   });
 }
 
-/** Reads a multipart upload. Throws unless it has the field `file`. */
-export async function readUpload({ headers, body }: HttpCall) {
+/** Reads a multipart upload. Throws unless it has a file in `fileField`. */
+export async function readUpload({ headers, body }: HttpCall, fileField = 'file') {
   const message = new Response(new Uint8Array(body), {
     headers: { 'content-type': headers['content-type'] ?? '' },
   });
   const form = await message.formData();
-  const file = form.get('file');
+  const file = form.get(fileField);
   if (file === null || typeof file === 'string') throw new Error('The upload has no file.');
   const fields: Partial<Record<string, string>> = {};
   form.forEach((value, key) => {

@@ -2,6 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import type { DriverKind } from '../../../shared/drivers/manifests.ts';
 import { serveBambu } from '../drivers/bambu/simulator/bambu.ts';
+import { serveFlashForge } from '../drivers/flashforge/simulator/flashforge.ts';
 import { serveMoonraker } from '../drivers/moonraker/simulator/moonraker.ts';
 import { serveOctoPrint } from '../drivers/octoprint/simulator/octoprint.ts';
 import { type PrinterSettings, SimulatedPrinter } from './printer.ts';
@@ -13,6 +14,7 @@ const SERVERS: Record<DriverKind, Serve> = {
   octoprint: serveOctoPrint,
   prusalink: servePrusaLink,
   bambu: serveBambu,
+  flashforge: serveFlashForge,
 };
 
 export type SimulationOptions = Partial<

@@ -48,9 +48,10 @@ function markOf({
   addedBytes = 0,
 }: Pick<Sample, 'report' | 'ending' | 'addedBytes'>): Mark | null {
   if (ending === 'done') return FINISH;
-  const { filePosition, layer, progress } = report;
-  const fileShare =
+  const { filePosition, layer, progress, progressBasis } = report;
+  const position =
     filePosition && Math.min(1, filePosition.byte / Math.max(1, filePosition.sizeBytes - addedBytes));
+  const fileShare = position ?? (progressBasis === 'bytes' ? progress : null);
   if (ending !== null)
     return fileShare || progress ? { fileShare: fileShare || null, layer, progress } : null;
   return (fileShare ?? progress) === null ? null : { fileShare, layer, progress };

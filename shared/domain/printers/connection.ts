@@ -24,7 +24,10 @@ export const PRINTER_PROBLEMS = [
   'timeout',
   'wrongKey',
   'keyMissing',
+  'serialMissing',
   'developerMode',
+  'lanMode',
+  'unsupportedModel',
   'identityChanged',
   'certificateChanged',
   'redirected',
@@ -72,6 +75,9 @@ export type PrinterProblemCode = (typeof PRINTER_PROBLEMS)[number];
 export const SETUP_PROBLEMS: ReadonlySet<string> = new Set([
   'wrongKey',
   'keyMissing',
+  'serialMissing',
+  'lanMode',
+  'unsupportedModel',
   'identityChanged',
   'certificateChanged',
 ]);

@@ -12,6 +12,10 @@ export const live: Translation<typeof english> = {
       'API-Schlüssel, Passwort oder Zugangscode fehlt. Bitte in den Verbindungseinstellungen eingeben.',
     developerMode:
       'Der Entwicklermodus scheint aus zu sein. Zum Starten und Steuern bitte am Drucker einschalten.',
+    serialMissing:
+      'Der Drucker nennt seine Seriennummer nicht. Bitte in den erweiterten Verbindungseinstellungen eingeben.',
+    lanMode: 'Der LAN-Modus ist aus. Bitte in den Netzwerkeinstellungen des Druckers einschalten.',
+    unsupportedModel: 'PrintRaft unterstützt dieses Druckermodell noch nicht.',
     identityChanged: 'Unter dieser Adresse antwortet ein anderer Drucker.',
     certificateChanged: 'Das Zertifikat des Druckers hat sich geändert. Es könnte ein anderes Gerät sein.',
     redirected: 'Diese Adresse leitet weiter. Bitte die direkte Adresse des Druckers verwenden.',

@@ -8,6 +8,10 @@ export const live = {
     wrongKey: 'The printer rejected the API key, password or access code.',
     keyMissing: 'The API key, password or access code is missing. Enter it in the connection settings.',
     developerMode: 'Developer Mode seems to be off. Turn it on at the printer to start and control prints.',
+    serialMissing:
+      'The printer did not tell its serial number. Enter it in the advanced connection settings.',
+    lanMode: 'LAN mode is off. Turn it on in the printer’s network settings.',
+    unsupportedModel: 'PrintRaft does not support this printer model yet.',
     identityChanged: 'A different printer answers at this address.',
     certificateChanged: 'The printer’s certificate has changed. This may be a different device.',
     redirected: 'This address redirects elsewhere. Use the printer’s direct address.',

@@ -64,6 +64,10 @@ async function play(connect: Connect, script: Script, observe: (seen: Observatio
   const { steps } = script;
   const isMqtt = steps.some(({ line }) => line.mqtt !== undefined);
   const server = await (isMqtt ? serveMqtt : serveHttp)(script);
+  // Some protocols log in with the serial number, which no recorded answer tells.
+  const serial = steps
+    .map(({ line }) => asObject(line.request?.json).serialNumber)
+    .find((value) => typeof value === 'string');
   const lifetime = new AbortController();
   const onLost = (error: unknown) => {
     if (!(error instanceof DriverError)) throw error;
@@ -80,7 +84,7 @@ async function play(connect: Connect, script: Script, observe: (seen: Observatio
     const driver = await connect({
       url: server.url,
       secret: 'secret',
-      identity: null,
+      identity: serial ?? null,
       fingerprint: null,
       loopbackOnly: true,
       signal: lifetime.signal,
