@@ -185,11 +185,14 @@ function settledBy(
   const owing = recent.filter((print) => owedMg(print) > 0);
   if (running !== undefined) {
     // The usual report is a few seconds of the running print. Only one that is about as large as an earlier print is late.
-    const isWhole = isMatch(usedMg, sumOf(running.materials, 'weightMg'));
     const cutOff = owing.filter(
       (print) => isCutOff(print) && !isMatch(totalMg(print.reports.spools), print.usedMg),
     );
-    const isLate = cutOff[0] !== undefined && usedMg >= 0.9 * owedMg(cutOff[0]) && !isWhole;
+    const [latest] = cutOff;
+    if (latest === undefined) return [];
+    // Shops repeat a part, so the running print's weight decides only where the spool does not.
+    const isWhole = isMatch(usedMg, sumOf(running.materials, 'weightMg')) && !hasCharged(latest, spool);
+    const isLate = usedMg >= 0.9 * owedMg(latest) && !isWhole;
     return isLate && isRunningCount && deductedMg(running, spool) === 0 ? cutOff : [];
   }
   if (isRunningCount) return recent;

@@ -63,9 +63,9 @@ function connected(isNamed = true) {
       runs++;
       return run(false, { outcome: 'done', reading: readingOf(...usage) });
     },
-    startJob: () => {
+    startJob: (spool = 'S1') => {
       const id = `J${++runs}`;
-      shop.do(fileJob(id, { spool: 'S1' }), { ...START, id, cleared: true, anyway: true });
+      shop.do(fileJob(id, { spool }), { ...START, id, cleared: true, anyway: true });
       for (const to of ['starting', 'printing'] as const) shop.do(reportsOf(shop, 'P1').advance(to));
     },
     endJob: (...usage: Figure[]) =>
@@ -147,6 +147,23 @@ describe.each([true, false])('a connected printer, named by the token: %s', (isN
     report('S3', 40);
     end(figure(40, 'measured', { spool: 'S3' }));
     expect(used()).toEqual([0, 40]);
+  });
+
+  it.each([
+    ['S1', 'measured', [200, 0]],
+    ['S1', 'estimated', [200, 0]],
+    ['S3', 'measured', [100, 100]],
+    ['S3', 'estimated', [100, 100]],
+  ] as const)('counts a late report once while the same part prints from %s (%s)', (next, source, grams) => {
+    const { shop, startJob, endJob, report, used } = connected(isNamed);
+    startJob();
+    endJob(figure(100));
+    if (next !== 'S1') shop.do({ type: 'spool.move', id: next, printer: 'P1', slot: 1, replace: true });
+    startJob(next);
+    report('S1', 100);
+    report(next, 100);
+    endJob(figure(100, source, { spool: next }));
+    expect(used()).toEqual(grams);
   });
 
   it('does not charge a purge to the next job', () => {
