@@ -162,6 +162,8 @@ describe('usage', () => {
     const before = reports.length;
     const byte = () => reports.at(-1)?.filePosition?.byte ?? 0;
     await octoprint.send('M221 S90');
+    // The firmware keeps its flow, and later tests' prints would rightly be booked with it.
+    onTestFinished(async () => void (await octoprint.send('M221 S100')));
     await until('some progress', () => byte() > 400);
     await driver.controls.pause?.();
     await reported({ state: 'paused', flow: 0.9 });
