@@ -9,9 +9,8 @@ export const TIERS = {
   /** `npm test`: needs only Node. */
   quick: [{ suite: 'unit*' }, { suite: 'system', files: [KILL_AND_RESTART] }],
 
-  /** `npm run test:ci`: what CI runs in addition to `npm test`. */
+  /** `npm run test:ci`: what CI runs in addition to `npm test` and the mutants. */
   ci: [
-    { suite: 'mutants' },
     {
       suite: 'system',
       files: [

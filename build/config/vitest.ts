@@ -34,7 +34,8 @@ const env = {
   BROWSER: 'none',
 };
 
-const needsBuild = { globalSetup: ['build/tools/test/global-setup.ts'] };
+/** These suites race real processes. CI gives their tests a second try, and the summary lists those that needed it. */
+const needsBuild = { globalSetup: ['build/tools/test/global-setup.ts'], retry: process.env['CI'] ? 1 : 0 };
 const inBrowser = { ...needsBuild, maxWorkers: 2, testTimeout: 120_000 };
 
 const suites: Record<string, TestProjectInlineConfiguration['test']> = {

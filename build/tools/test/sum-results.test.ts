@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { formatFailures, sumResults } from './sum-results.ts';
+import { formatFailures, formatFlaky, sumResults } from './sum-results.ts';
 
 const results = (numPassedTests: number, numFailedTests: number, success = numFailedTests === 0) => ({
   numPassedTests,
@@ -48,6 +48,13 @@ describe('formatFailures', () => {
       },
     ];
     expect(formatFailures(all)).toEqual(['FAILED /a.test.ts takes\n  Error: 2']);
+  });
+
+  it('lists a test that passed on a retry apart from the failures', () => {
+    const tests = [test('adds', 'passed'), test('takes', 'passed', ['Error: 2'])];
+    const all = [{ ...results(2, 0), testResults: [file('/a.test.ts', 'passed', tests)] }];
+    expect(formatFailures(all)).toEqual([]);
+    expect(formatFlaky(all)).toEqual(['FLAKY /a.test.ts takes\n  Error: 2']);
   });
 
   it('truncates long messages', () => {

@@ -57,10 +57,22 @@ export function formatFailures(all: readonly unknown[]): readonly string[] {
   });
 }
 
-function formatFailure(file: string, test: string, message: string): string {
+/** Formats each test that failed and then passed on a retry. */
+export function formatFlaky(all: readonly unknown[]): readonly string[] {
+  const files = all.flatMap((report) => (report === null ? [] : Results.parse(report).testResults));
+  return files.flatMap(({ name, assertionResults }) =>
+    assertionResults.flatMap(({ fullName, status, failureMessages }) =>
+      status === 'passed' && failureMessages?.length
+        ? formatFailure(name, fullName, failureMessages.join('\n'), 'FLAKY')
+        : [],
+    ),
+  );
+}
+
+function formatFailure(file: string, test: string, message: string, label = 'FAILED'): string {
   const lines = message.split('\n').filter((line) => line.trim() !== '');
   return [
-    `FAILED ${file} ${test}`.trimEnd(),
+    `${label} ${file} ${test}`.trimEnd(),
     ...lines.slice(0, MAX_FAILURE_LINES).map((line) => `  ${line}`),
   ].join('\n');
 }
@@ -74,7 +86,7 @@ export async function printSummary(reports: readonly string[]): Promise<void> {
     }),
   );
   const { passed, failed } = sumResults(all);
-  for (const failure of formatFailures(all)) process.stdout.write(`${failure}\n`);
+  for (const failure of [...formatFlaky(all), ...formatFailures(all)]) process.stdout.write(`${failure}\n`);
   process.stdout.write(`${passed} passed, ${failed} failed\n`);
   if (failed > 0) process.exitCode = 1;
 }
