@@ -1,11 +1,12 @@
 import { bambu } from './bambu.ts';
+import { elegooMqtt } from './elegoo-mqtt.ts';
 import { flashforge } from './flashforge.ts';
 import { moonraker } from './moonraker.ts';
 import { octoprint } from './octoprint.ts';
 import { prusalink } from './prusalink.ts';
 
 /** This build's drivers, in the order that forms list them. The keys are stored in connections, so they never change. */
-export const MANIFESTS = { moonraker, octoprint, prusalink, bambu, flashforge };
+export const MANIFESTS = { moonraker, octoprint, prusalink, bambu, 'elegoo-mqtt': elegooMqtt, flashforge };
 
 /** A stored connection's `kind` may be another, if a newer workstation saved it. */
 export type DriverKind = keyof typeof MANIFESTS;

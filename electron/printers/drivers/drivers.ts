@@ -3,6 +3,7 @@ import { DRIVER_KINDS, type DriverKind, MANIFESTS } from '../../../shared/driver
 import { bambuDiscovery } from './bambu/discovery.ts';
 import type { Discovery } from './discovery.ts';
 import type { Connect } from './driver.ts';
+import { elegooMqttDiscovery } from './elegoo-mqtt/discovery.ts';
 import { flashForgeDiscovery } from './flashforge/discovery.ts';
 import { moonrakerDiscovery } from './moonraker/discovery.ts';
 import { octoPrintDiscovery } from './octoprint/discovery.ts';
@@ -27,6 +28,10 @@ const IMPLEMENTATIONS: Readonly<Record<DriverKind, Implementation>> = {
   bambu: {
     connect: async (options) => (await import('./bambu/bambu.ts')).connectBambu(options),
     discovery: bambuDiscovery,
+  },
+  'elegoo-mqtt': {
+    connect: async (options) => (await import('./elegoo-mqtt/elegoo-mqtt.ts')).connectElegooMqtt(options),
+    discovery: elegooMqttDiscovery,
   },
   flashforge: {
     connect: async (options) => (await import('./flashforge/flashforge.ts')).connectFlashForge(options),

@@ -48,6 +48,8 @@ export type HttpRequest = Readonly<{
    * written only if it returns true. Even a GET is then never sent again.
    */
   maySend?: (() => boolean) | undefined;
+  /** Shares a connection with the requests before and after it, as reads do. It must be safe to send twice. */
+  keepAlive?: boolean;
   /** Aborts the request. An upload has a signal of its own. */
   signal?: AbortSignal;
 }>;
@@ -121,7 +123,7 @@ export class HttpClient {
         method,
         this.url(path),
         request,
-        (method === 'GET' || method === 'HEAD') && request.maySend === undefined,
+        request.keepAlive ?? ((method === 'GET' || method === 'HEAD') && request.maySend === undefined),
       );
       tap(response);
       return response;

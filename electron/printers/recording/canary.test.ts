@@ -50,7 +50,8 @@ const FRAGMENTS = [
   'Werkstatt',
   'Lovelace',
   '7k2m9x',
-  'ller',
+  'üller',
+  'uller',
   'rschild',
   'quokka',
   'Zebrafink',
@@ -165,6 +166,17 @@ const KNOWN_PLACES: Record<DriverKind, readonly Traffic[]> = {
     }),
     answer('/api/plugin/cancelobject', { list: [{ object: OBJECT, cancelled: true }] }),
     push({ event: { type: 'ClientOpened', payload: { remoteAddress: `::ffff:${IP}` } } }),
+  ],
+  'elegoo-mqtt': [
+    answer(`/system/info?X-Token=${KEY}`, { system_info: { sn: SERIAL } }),
+    ...[
+      { hostname: PRINTER, sn: SERIAL, ip: IP, mac: MAC },
+      { history_task_list: [{ task_name: FILE, time_lapse_video_url: `video/${PLAIN_FILE}.mp4` }] },
+    ].map((result): Traffic => ({
+      mqtt: 'received',
+      topic: `elegoo/${SERIAL}/1_PC_1234/api_response`,
+      message: JSON.stringify({ id: 1, result }),
+    })),
   ],
   prusalink: [
     answer('/api/v1/info', { hostname: HOST, location: WIFI, serial: SERIAL }),

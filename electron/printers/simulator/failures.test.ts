@@ -21,6 +21,7 @@ type Behaviour = Readonly<{
   resumesOnlyAtPanel?: true;
   /** The nozzle is a setting that is read when the firmware starts. */
   nozzleNeedsRestart?: true;
+  hidesNozzle?: true;
 }>;
 
 const BEHAVIOURS: Record<DriverKind, Behaviour> = {
@@ -30,6 +31,11 @@ const BEHAVIOURS: Record<DriverKind, Behaviour> = {
     nozzleNeedsRestart: true,
   },
   octoprint: { runout: { faults: [] }, runaway: { state: 'error', ...fault('temperature') } },
+  'elegoo-mqtt': {
+    runout: fault('runout'),
+    runaway: { state: 'error', outcome: 'failed', ...fault('temperature') },
+    hidesNozzle: true,
+  },
   prusalink: {
     runout: fault('attention'),
     runaway: { state: 'error', ...fault('other') },
@@ -120,7 +126,7 @@ describe.each(DRIVER_KINDS)('%s', { timeout: 30_000 }, (kind) => {
     await reported({ state: 'idle' });
   });
 
-  it('shows a changed nozzle', async () => {
+  it.skipIf(BEHAVIOURS[kind].hidesNozzle)('shows a changed nozzle', async () => {
     const { reports, open, perform } = await connected(kind);
     perform('nozzle 0.6');
     if (nozzleNeedsRestart) perform('restart');

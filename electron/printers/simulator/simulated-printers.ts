@@ -2,6 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import type { DriverKind } from '../../../shared/drivers/manifests.ts';
 import { serveBambu } from '../drivers/bambu/simulator/bambu.ts';
+import { serveElegooMqtt } from '../drivers/elegoo-mqtt/simulator/elegoo-mqtt.ts';
 import { serveFlashForge } from '../drivers/flashforge/simulator/flashforge.ts';
 import { serveMoonraker } from '../drivers/moonraker/simulator/moonraker.ts';
 import { serveOctoPrint } from '../drivers/octoprint/simulator/octoprint.ts';
@@ -14,6 +15,7 @@ const SERVERS: Record<DriverKind, Serve> = {
   octoprint: serveOctoPrint,
   prusalink: servePrusaLink,
   bambu: serveBambu,
+  'elegoo-mqtt': serveElegooMqtt,
   flashforge: serveFlashForge,
 };
 
