@@ -43,6 +43,14 @@ describe('importing', () => {
     expect([(await stat(path('box.gcode.3mf'))).mtimeMs, today()]).toEqual([mtimeMs, []]);
   });
 
+  it("takes the files of the printer makers' slicers without waiting", async () => {
+    const { save, pass, jobs } = await watching();
+    const names = ['battery-box.gcode', 'card-holder.gcode', 'screw-tray.gcode'];
+    for (const name of names) await save(name, readFileSync(samplePath(name)));
+    await pass();
+    expect(jobs().sort()).toEqual(names);
+  });
+
   it.skipIf(!existsSync(FIXTURES))('takes what Bambu Studio and PrusaSlicer export', async () => {
     const { save, pass, jobs, today } = await watching();
     const files = {

@@ -3,7 +3,7 @@ import { MAX_TOOLS } from '../../../shared/domain/files/metadata.ts';
 import { typicalDensity } from '../../../shared/domain/files/weight.ts';
 import { orcaColour, prusaColour } from './colours.ts';
 import { duration, Fields, perTool, positive, unanimous } from './fields.ts';
-import { flushVolumes } from './flush.ts';
+import { flushingOf } from './flush.ts';
 import type { Extruder, RawFilament, RawPrint } from './raw.ts';
 import { type Box, objectOutline, outline, range } from './volume.ts';
 
@@ -155,7 +155,7 @@ function readSlic3r(fields: Fields, gcode: string, colourOf: typeof prusaColour)
         ),
     ),
     filaments,
-    flushMm3: flushVolumes(setting),
+    flushing: flushingOf(setting),
   };
 }
 

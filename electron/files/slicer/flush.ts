@@ -5,42 +5,80 @@
 import { MAX_TOOLS } from '../../../shared/domain/files/metadata.ts';
 import { crossSection, FALLBACK_DENSITY } from '../../../shared/domain/files/weight.ts';
 import { positive } from './fields.ts';
-import { isUsed, type RawFilament, type RawPrint } from './raw.ts';
+import { type Flushing, isUsed, type RawFilament, type RawPrint } from './raw.ts';
 
 /** The printers that take Creality's CFS or FlashForge's IFS. */
-const FLUSHES_BY_ITSELF = /^(?:Creality (?:K[12]|Hi\b|Ender-3 V4)|SPARKX|Flashforge AD5X)/i;
+const USES_MATRIX = /^(?:Creality (?:K[12]|Hi\b|Ender-3 V4)|SPARKX|Flashforge AD5X)/i;
 /** Slicers accept up to 900 mm³ and a multiplier of 3. */
-const MAX_FLUSH_MM3 = 2700;
+const MAX_MATRIX_MM3 = 2700;
+/** The limit of `M6211` in Elegoo's firmware. */
+export const MAX_M6211_MM = 1000;
 
-/**
- * The volume in mm³ that the firmware flushes, by the old tool and then the new one: `flush_volumes_matrix` times
- * `flush_multiplier`, as in Creality Print's preview. Undefined if the printer flushes only what the G-code says.
- */
-export function flushVolumes(setting: (key: string) => string | undefined): number[][] | undefined {
+/** Undefined if the printer flushes only with the G-code's own moves. */
+export function flushingOf(setting: (key: string) => string | undefined): Flushing | undefined {
+  if (setting('change_filament_gcode')?.includes('M6211') && setting('use_relative_e_distances') !== '0')
+    return 'M6211';
   // With this method, Creality Print writes the flushing as moves, and counts them.
-  if (!FLUSHES_BY_ITSELF.test(setting('printer_model') ?? '') || setting('multicolor_method') === '1')
+  if (!USES_MATRIX.test(setting('printer_model') ?? '') || setting('multicolor_method') === '1')
     return undefined;
   const factor = Number.parseFloat(setting('flush_multiplier') ?? '1');
   const volumes = (setting('flush_volumes_matrix') ?? '')
     .split(',', MAX_TOOLS ** 2 + 1)
-    .map((mm3) => Math.min(positive(mm3, factor) ?? 0, MAX_FLUSH_MM3));
+    .map((mm3) => Math.min(positive(mm3, factor) ?? 0, MAX_MATRIX_MM3));
   const size = Math.sqrt(volumes.length);
   if (!Number.isInteger(size)) return undefined;
   return Array.from({ length: size }, (_, from) => volumes.slice(from * size, (from + 1) * size));
 }
 
-const TOOL_CHANGE = /\nT(\d{1,2})(?=[\s;])/g;
-/** Enough of an unfinished line to recognize a tool change. */
-const CARRIED_CHARACTERS = 8;
+/** Enough of an unfinished line for any command that is read here. */
+const CARRIED_CHARACTERS = 128;
 
-async function* toolChanges(program: AsyncIterable<Buffer>): AsyncGenerator<number> {
+/** Each piece holds whole lines, and begins and ends with a line break. */
+async function* wholeLines(program: AsyncIterable<Buffer>): AsyncGenerator<string> {
   let rest = '\n';
   for await (const chunk of program) {
     const text = rest + chunk.toString('latin1');
     const end = text.lastIndexOf('\n');
-    for (const [, tool] of text.slice(0, end + 1).matchAll(TOOL_CHANGE)) yield Number(tool);
+    yield text.slice(0, end + 1);
     rest = text.slice(end, end + CARRIED_CHARACTERS);
   }
+}
+
+const TOOL_CHANGE = /\nT(\d{1,2})(?=[\s;])/g;
+
+/** In mm³ by tool. Each change counts for the new tool, as in Creality Print's preview. */
+async function flushedByMatrix(lines: AsyncIterable<string>, matrix: number[][]): Promise<number[]> {
+  const totals = new Array<number>(MAX_TOOLS).fill(0);
+  let previous = -1;
+  for await (const text of lines) {
+    for (const match of text.matchAll(TOOL_CHANGE)) {
+      const tool = Number(match[1]);
+      if (tool !== previous) totals[tool] = (totals[tool] ?? 0) + (matrix[previous]?.[tool] ?? 0);
+      previous = tool;
+    }
+  }
+  return totals;
+}
+
+const M6211 = /\nM6211(?=[^;\n]{0,80} T(\d{1,2})\b)[^;\n]{0,80} L([\d.]{1,12})/g;
+const EXTRUSION = /\nG[0-3] [^;\nE]{0,80}E(-?\d{0,6}\.?\d{1,8})/g;
+
+/**
+ * In mm³ by tool, or empty if `statedMm` includes it. Whether it does depends on the slicer's version, so the moves
+ * are added up to see.
+ */
+async function flushedByCommands(lines: AsyncIterable<string>, statedMm: number): Promise<number[]> {
+  const totals = new Array<number>(MAX_TOOLS).fill(0);
+  let [flushedMm, movedMm] = [0, 0];
+  for await (const text of lines) {
+    for (const [, mm] of text.matchAll(EXTRUSION)) movedMm += Number(mm);
+    for (const match of text.matchAll(M6211)) {
+      const [tool, mm] = [Number(match[1]), Math.min(positive(match[2]) ?? 0, MAX_M6211_MM)];
+      totals[tool] = (totals[tool] ?? 0) + mm * crossSection();
+      flushedMm += mm;
+    }
+  }
+  return statedMm - movedMm > flushedMm / 2 ? [] : totals;
 }
 
 function addFlush(filament: RawFilament, mm3 = 0): RawFilament {
@@ -57,19 +95,18 @@ function addFlush(filament: RawFilament, mm3 = 0): RawFilament {
 }
 
 /**
- * The filaments with the firmware's flushing added. Each change counts for the new tool.
+ * The filaments, with the flushing that their amounts lack.
  * @param open streams the whole program. It is called only if there can be something to add.
  */
 export async function withFlushing(
-  { filaments, flushMm3 }: Pick<RawPrint, 'filaments' | 'flushMm3'>,
+  { filaments, flushing }: Pick<RawPrint, 'filaments' | 'flushing'>,
   open: () => AsyncIterable<Buffer>,
 ): Promise<RawFilament[]> {
-  if (flushMm3 === undefined || filaments.filter(isUsed).length < 2) return filaments;
-  const totals = new Map<number, number>();
-  let previous = -1;
-  for await (const tool of toolChanges(open())) {
-    if (tool !== previous) totals.set(tool, (totals.get(tool) ?? 0) + (flushMm3[previous]?.[tool] ?? 0));
-    previous = tool;
-  }
-  return filaments.map((filament) => addFlush(filament, totals.get(filament.tool)));
+  if (flushing === undefined || filaments.filter(isUsed).length < 2) return filaments;
+  const lines = wholeLines(open());
+  const statedMm = filaments.reduce((sum, { lengthMm = 0 }) => sum + lengthMm, 0);
+  const mm3 = await (flushing === 'M6211'
+    ? flushedByCommands(lines, statedMm)
+    : flushedByMatrix(lines, flushing));
+  return filaments.map((filament) => addFlush(filament, mm3[filament.tool]));
 }

@@ -47,11 +47,12 @@ const lengthsOf = async (file: string | Buffer) =>
 
 describe.each([
   ['ElegooSlicer', '1.3.2.9', ELEGOO, [360, 580]],
+  ['OrcaSlicer', '2.3.2', { ...ELEGOO, slicer: 'OrcaSlicer 2.3.2' }, [360, 580]],
   ['Creality Print', '6.0.3.1354', CREALITY, [400, 500]],
   ['OrcaSlicer', '2.3.1', { ...CREALITY, slicer: 'OrcaSlicer 2.3.1', model: 'Hi' }, [400, 500]],
   ['Orca-Flashforge', '1.4.2', FLASHFORGE, [400, 500]],
   ['Flash Studio', '1.7.6', { ...FLASHFORGE, slicer: 'Flash Studio 1.7.6' }, [400, 500]],
-] as const)('%s', (slicer, slicerVersion, printer, lengths) => {
+] as const)('%s %s', (slicer, slicerVersion, printer, lengths) => {
   const gcode = gcodeOf(printer);
   const grams = lengths.map((mm) => expect.closeTo(mm * 2.9825, -1.3) as number);
 
@@ -153,7 +154,7 @@ describe('flushing', () => {
   it('finds each change once, wherever the chunks end', async () => {
     const program = Buffer.from('T0\nT0\nM104 T1\nT1 ; next\n; a long comment T0\nT10X\nT0\r\nT1\n');
     const filaments = [0, 1].map((tool) => ({ tool, lengthMm: 1, density: 1 }));
-    const flushMm3 = [
+    const flushing = [
       [7, 1000],
       [3000, 7],
     ];
@@ -161,7 +162,7 @@ describe('flushing', () => {
       const chunks = Array.from({ length: Math.ceil(program.length / size) }, (_, n) =>
         program.subarray(n * size, (n + 1) * size),
       );
-      const result = await withFlushing({ filaments, flushMm3 }, () => Readable.from(chunks));
+      const result = await withFlushing({ filaments, flushing }, () => Readable.from(chunks));
       expect(result.map(({ flushGrams }) => flushGrams)).toEqual([3, 2]);
     }
   });
@@ -172,7 +173,7 @@ describe('flushing', () => {
     expect(extrudedMm(profile, 0, profile.layers[1]!, []).get(2)).toBeCloseTo(100, 0);
   });
 
-  it('counts M6211 if the slicer does not', () => {
+  it('counts M6211 without any stated amounts', () => {
     const profile = buildProfile(Buffer.from(gcodeOf(ELEGOO)))!;
     expect([...profile.totalMm]).toEqual([
       [0, 360],

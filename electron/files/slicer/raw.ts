@@ -34,6 +34,9 @@ export interface RawFilament extends Extruder {
   guid?: string;
 }
 
+/** Where the firmware finds how much to flush: in Elegoo's command, or in mm³ by the old tool and then the new one. */
+export type Flushing = 'M6211' | number[][];
+
 /** What one G-code program says. */
 export interface RawPrint {
   slicer?: string;
@@ -50,8 +53,7 @@ export interface RawPrint {
   objectCount?: number;
   plateType?: string;
   changer?: string;
-  /** See `flushVolumes`. */
-  flushMm3?: number[][];
+  flushing?: Flushing;
   /** The printer profile's build volume. */
   bed?: Box;
   /** Where the print is. */

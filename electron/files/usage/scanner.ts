@@ -1,6 +1,7 @@
 /** Follows the extrusion of G-code, chunk by chunk. Nearly every line is a move, so those never become strings. */
 import { MAX_TOOLS } from '../../../shared/domain/files/metadata.ts';
 import { crossSection } from '../../../shared/domain/files/weight.ts';
+import { MAX_M6211_MM } from '../slicer/flush.ts';
 import { type Draft, MAX_LAYERS, Recording, renumber } from './recording.ts';
 
 /** The rest of a longer line is ignored. */
@@ -34,8 +35,6 @@ const PREFIXES = [
   'SET_PRINT_STATS_INFO',
 ];
 const M_CODES = new Set([73, 82, 83, 200, 221, 486, 6211]);
-/** The limit of `M6211` in Elegoo's firmware. */
-const MAX_FLUSH_MM = 1000;
 
 const decoder = new TextDecoder();
 
@@ -293,7 +292,7 @@ export class Scanner {
   #changeAndFlush(tool: number, mm: number, offset: number): void {
     if (!Number.isInteger(tool) || tool < 0 || tool >= MAX_TOOLS) return;
     this.#selectTool(tool, offset);
-    if (mm > 0) this.#extrude(Math.min(mm, MAX_FLUSH_MM), offset, offset + 1);
+    if (mm > 0) this.#extrude(Math.min(mm, MAX_M6211_MM), offset, offset + 1);
   }
 
   #recordFlow(offset: number): void {

@@ -7,6 +7,7 @@ import { Unavailable } from '../../api/workstation-interface.ts';
 import { addToken, OWNER_TOKEN } from '../auth/testing/sessions.ts';
 import { gcode } from '../../files/library/testing/gcode.ts';
 import { samplePath } from '../../files/slicer/testing/files.ts';
+import { forkGcode } from '../../files/slicer/testing/forks.ts';
 import { listDirectory } from '../../platform/files.ts';
 import { call } from '../../test/support/http.ts';
 import { readRecording, serveIntegrations } from './testing/serve.ts';
@@ -44,6 +45,21 @@ describe('sending from a slicer', () => {
     expect(jobs()).toMatchObject([
       { file: 'Wurfel 1.gcode', status: 'Queued', approval: null, recordOnly: false },
     ]);
+  });
+
+  it("queues a maker's file for its own model only, with what the changer flushes", async () => {
+    const { solo, upload, jobs } = await serve();
+    const gcode = forkGcode({
+      ...{ slicer: 'Orca-Flashforge 1.4.2', maker: 'Flashforge', model: 'AD5X', time: '9m' },
+      ...{ bed: [0, 0, 220, 220], heightMm: 220, objects: [[9, 9, 9, 9]], layers: [[0, 1]], outlineMm: 1000 },
+      filaments: ['PLA', 'SILK'].map((type) => ({ type, name: `Flashforge ${type}`, colour: '#FF0000' })),
+    });
+    const statusWith = async (id: string, model: string) => {
+      await solo.execute({ type: 'printer.create', id, maker: 'FlashForge', model, slots: 4 });
+      return (await upload('sign.gcode', Buffer.from(gcode), PRINT)).status;
+    };
+    expect([await statusWith('A', 'Adventurer 5M'), await statusWith('B', 'AD5X')]).toEqual([422, 201]);
+    expect(jobs()[1]?.materials.map(({ weightMg }) => weightMg)).toEqual([2980, 2980 + 347]);
   });
 
   it('is refused by a shop that was recovered elsewhere', async () => {

@@ -1,5 +1,9 @@
 /** The Files screen, uploads, and thumbnails on the other screens. */
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { samplePath } from '../../../../electron/files/slicer/testing/files.ts';
+import { forkGcode } from '../../../../electron/files/slicer/testing/forks.ts';
 import { dragFiles, dropFiles } from '../../../../renderer/test/support/drop-files.ts';
 import { menu, press, type Scene } from './scene.ts';
 
@@ -13,6 +17,13 @@ const withAllSelected = (name: string, action?: string): Scene => ({
     await driver.page.locator('.file-table thead').getByRole('checkbox').check();
     if (action !== undefined) await driver.press(action);
   },
+});
+
+const TWO_COLOURS = forkGcode({
+  ...{ slicer: 'Creality_Print V6.0.3.1354', maker: 'Creality', model: 'K2 Plus', time: '2h 4m' },
+  ...{ bed: [0, 0, 350, 350], heightMm: 350, objects: [[150, 150, 50, 50]], outlineMm: 60 },
+  filaments: ['#D03036', '#FDFDFD'].map((colour) => ({ type: 'PLA', name: 'Hyper PLA', colour })),
+  layers: Array.from({ length: 40 }, () => [0, 1]),
 });
 
 export const FILE_FORMS = {
@@ -69,6 +80,22 @@ export const FILES: readonly Scene[] = [
       const folder = samplePath('../samples');
       await dropFiles(page, folder, ...['pen-cup.ufp', 'cable-clips.gcode', 'spacer.gcode'].map(samplePath));
       await page.getByRole('progressbar', { name: 'cable-clips.gcode' }).waitFor();
+    },
+  },
+  {
+    name: 'files-flushing',
+    stage,
+    screen: 'files',
+    async act({ page }) {
+      const folder = await mkdtemp(join(tmpdir(), 'printraft-shots-'));
+      const path = join(folder, 'two-colour-door-sign.gcode');
+      await writeFile(path, TWO_COLOURS);
+      await dropFiles(page, path);
+      await page
+        .getByRole('link', { name: /^two-colour/ })
+        .first()
+        .click();
+      await rm(folder, { recursive: true });
     },
   },
   { name: 'files-empty', stage: 'empty', screen: 'files' },

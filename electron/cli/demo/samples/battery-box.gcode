@@ -12,6 +12,7 @@
 ; estimated printing time (normal mode) = 28m 40s
 
 ; CONFIG_BLOCK_START
+; change_filament_gcode = T0
 ; filament_colour = #3F5B7B
 ; filament_density = 1.24
 ; filament_diameter = 1.75

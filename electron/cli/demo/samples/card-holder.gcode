@@ -1469,6 +1469,7 @@ M73 P100 R0
 ; estimated printing time (normal mode) = 34m 12s
 
 ; CONFIG_BLOCK_START
+; change_filament_gcode = M6211 T0 L80 M523 N523 Q210 R240 S210\nT0
 ; filament_colour = #3F5B7B
 ; filament_density = 1.24
 ; filament_diameter = 1.75

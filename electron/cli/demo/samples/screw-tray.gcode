@@ -1323,6 +1323,7 @@ M73 P100 R0
 ; estimated printing time (normal mode) = 41m 5s
 
 ; CONFIG_BLOCK_START
+; change_filament_gcode = T0
 ; filament_colour = #FDFDFD
 ; filament_density = 1.24
 ; filament_diameter = 1.75

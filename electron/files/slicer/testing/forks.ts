@@ -9,7 +9,7 @@ import { thumbnailComment } from './files.ts';
 const DENSITY = 1.24;
 const LAYER_MM = 0.2;
 /** What `M6211` flushes at a change, and in the start code. */
-export const ELEGOO_FLUSH_MM = { change: 80, start: 200 };
+const ELEGOO_FLUSH_MM = { change: 80, start: 200 };
 
 type Maker = Readonly<{
   start: (tool: number) => string[];
@@ -103,12 +103,12 @@ function writeMoves({ maker, objects, layers, outlineMm }: ForkProject): string[
   ];
 }
 
-/** Only ElegooSlicer counts what the firmware flushes. */
-function writeTotals({ maker, filaments, objects, layers, outlineMm, time }: ForkProject): string[] {
+/** Of these slicers, only ElegooSlicer counts what the firmware flushes. */
+function writeTotals({ slicer, filaments, objects, layers, outlineMm, time }: ForkProject): string[] {
   const lengths = filaments.map(() => 0);
   layers.flat().forEach((tool, index, tools) => {
     const flushMm = index === 0 ? ELEGOO_FLUSH_MM.start : ELEGOO_FLUSH_MM.change;
-    const isCounted = maker === 'Elegoo' && tool !== tools[index - 1];
+    const isCounted = slicer.startsWith('Elegoo') && tool !== tools[index - 1];
     lengths[tool] = (lengths[tool] ?? 0) + outlineMm * objects.length + (isCounted ? flushMm : 0);
   });
   const list = (factor: number) => lengths.map((mm) => (mm * factor).toFixed(2)).join(', ');
@@ -124,6 +124,7 @@ function writeTotals({ maker, filaments, objects, layers, outlineMm, time }: For
 
 function writeSettings({ maker, model, bed, heightMm, filaments, settings }: ForkProject): string[] {
   const all = {
+    change_filament_gcode: MAKERS[maker].change(0).join('\\n'),
     filament_colour: filaments.map(({ colour }) => colour).join(';'),
     filament_density: filaments.map(() => DENSITY).join(),
     filament_diameter: filaments.map(() => 1.75).join(),
