@@ -13,7 +13,7 @@ export type Discovery = Readonly<{
   /** `port` is where the printers also announce themselves, besides 1900. `read` gets every message, of any type. */
   ssdp?: Readonly<{ type: string; port?: number; read: ReadSsdp }>;
   /** A maker's own protocol: `query` goes to `port` of the multicast `group`, or else is broadcast. */
-  udp?: readonly Readonly<{ port: number; group?: string; query: string; read: ReadDatagram }>[];
+  udp?: readonly Readonly<{ port: number; group?: string; query: string | Uint8Array; read: ReadDatagram }>[];
   /** Other printers imitate this kind, so another kind at the same address takes precedence. */
   isImitated?: boolean;
 }>;

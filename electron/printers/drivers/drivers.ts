@@ -1,6 +1,7 @@
 import type { Manifest } from '../../../shared/drivers/manifest.ts';
 import { DRIVER_KINDS, type DriverKind, MANIFESTS } from '../../../shared/drivers/manifests.ts';
 import { bambuDiscovery } from './bambu/discovery.ts';
+import { crealityDiscovery } from './creality/discovery.ts';
 import type { Discovery } from './discovery.ts';
 import type { Connect } from './driver.ts';
 import { elegooMqttDiscovery } from './elegoo-mqtt/discovery.ts';
@@ -32,6 +33,10 @@ const IMPLEMENTATIONS: Readonly<Record<DriverKind, Implementation>> = {
   'elegoo-mqtt': {
     connect: async (options) => (await import('./elegoo-mqtt/elegoo-mqtt.ts')).connectElegooMqtt(options),
     discovery: elegooMqttDiscovery,
+  },
+  creality: {
+    connect: async (options) => (await import('./creality/creality.ts')).connectCreality(options),
+    discovery: crealityDiscovery,
   },
   flashforge: {
     connect: async (options) => (await import('./flashforge/flashforge.ts')).connectFlashForge(options),

@@ -197,6 +197,12 @@ const KNOWN_PLACES: Record<DriverKind, readonly Traffic[]> = {
       403,
     ),
   ],
+  creality: [
+    answer('/info', { mac: MAC.replaceAll(':', ''), sn: MCU }),
+    push({ hostname: HOST, deviceName: PRINTER, printFileName: `/usr/data/printer_data/gcodes/${FILE}` }),
+    push({ retGcodeFileInfo: { fileInfo: `/usr/data/printer_data/gcodes:${FILE}:4711:0.2:0:0:;` } }),
+    push({ boxsInfo: { materialBoxs: [{ id: 1, sn: MCU }] } }),
+  ],
   bambu: [
     report({ info: { command: 'get_version', module: [{ name: 'ams/0', sn: MCU }] } }),
     report({

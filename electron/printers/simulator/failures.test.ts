@@ -41,6 +41,11 @@ const BEHAVIOURS: Record<DriverKind, Behaviour> = {
     runaway: { state: 'error', ...fault('other') },
     resumesOnlyAtPanel: true,
   },
+  creality: {
+    runout: fault('runout'),
+    runaway: { state: 'error', ...fault('temperature') },
+    hidesNozzle: true,
+  },
   bambu: {
     runout: fault('runout'),
     runaway: { outcome: 'failed', ...fault('temperature') },

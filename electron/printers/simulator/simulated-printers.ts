@@ -2,6 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import type { DriverKind } from '../../../shared/drivers/manifests.ts';
 import { serveBambu } from '../drivers/bambu/simulator/bambu.ts';
+import { serveCreality } from '../drivers/creality/simulator/creality.ts';
 import { serveElegooMqtt } from '../drivers/elegoo-mqtt/simulator/elegoo-mqtt.ts';
 import { serveFlashForge } from '../drivers/flashforge/simulator/flashforge.ts';
 import { serveMoonraker } from '../drivers/moonraker/simulator/moonraker.ts';
@@ -16,6 +17,7 @@ const SERVERS: Record<DriverKind, Serve> = {
   prusalink: servePrusaLink,
   bambu: serveBambu,
   'elegoo-mqtt': serveElegooMqtt,
+  creality: serveCreality,
   flashforge: serveFlashForge,
 };
 

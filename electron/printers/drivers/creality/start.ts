@@ -1,0 +1,59 @@
+/** Starts a print. The printer answers no start and refuses none, so everything is checked beforehand. */
+import { faultDetail } from '../../../../shared/contract/printer-status.ts';
+import { CREALITY_START_OPTIONS } from '../../../../shared/drivers/creality.ts';
+import { resolveStartOptions } from '../../../../shared/drivers/start-options.ts';
+import { DriverError, type StartRequest } from '../driver.ts';
+import { type Match, matchesFor, showsMatches } from './cfs.ts';
+import type { Files } from './files.ts';
+import type { Session } from './session.ts';
+
+const MAX_MAP_CHECKS = 5;
+
+/** For a printer that does not list its files. */
+const folderOf = (model: string | null) =>
+  /^(K2(?! SE)|Hi|SPARKX)/.test(model ?? '')
+    ? '/mnt/UDISK/printer_data/gcodes'
+    : '/usr/data/printer_data/gcodes';
+
+export async function startPrint(
+  session: Session,
+  files: Files,
+  model: string | null,
+  request: StartRequest,
+): Promise<void> {
+  const { calibration } = resolveStartOptions(CREALITY_START_OPTIONS, model, request.options);
+  const enableSelfTest = calibration === 'on' ? 1 : 0;
+  try {
+    const file = await files.find(request.name);
+    if (file === undefined) throw new DriverError('fileMissing');
+    const path = file?.path ?? `${folderOf(model)}/${request.name}`;
+    const list = await check(session, request);
+    if (list === null) return session.set({ opGcodeFile: `printprt:${path}`, enableSelfTest });
+    session.set({ colorMatch: { path, list } });
+    if (typeof file?.match === 'string') await confirmMap(session, files, request.name, list);
+    // A spool may have been taken out, or a print started, meanwhile.
+    await check(session, request);
+    session.set({ multiColorPrint: { gcode: path, enableSelfTest } });
+  } catch (error) {
+    // These would mean that the start may have been sent.
+    const isLost = error instanceof DriverError && /^(timeout|unreachable|badResponse)$/.test(error.code);
+    throw isLost ? new DriverError('notReady', '', { cause: error }) : error;
+  }
+}
+
+async function check(session: Session, { trays, ensureInTime }: StartRequest): Promise<Match[] | null> {
+  const { state, busyWith, faults } = await session.status();
+  if (state === 'error') throw new DriverError('notReady', faultDetail(faults[0]));
+  if (state !== 'idle') throw new DriverError('busy', busyWith?.text);
+  ensureInTime?.();
+  return matchesFor(session.tracker, trays);
+}
+
+async function confirmMap(session: Session, files: Files, name: string, list: Match[]): Promise<void> {
+  for (let checks = 0; checks < MAX_MAP_CHECKS; checks++) {
+    await session.wait();
+    const [file] = await Promise.all([files.find(name), session.status()]);
+    if (file && showsMatches(list, session.tracker.boxes, file)) return;
+  }
+  throw new DriverError('refused', 'The printer did not take the slots');
+}
