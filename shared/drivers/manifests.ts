@@ -1,6 +1,7 @@
 import { bambu } from './bambu.ts';
 import { creality } from './creality.ts';
 import { elegooMqtt } from './elegoo-mqtt.ts';
+import { elegooSdcp } from './elegoo-sdcp.ts';
 import { flashforge } from './flashforge.ts';
 import { moonraker } from './moonraker.ts';
 import { octoprint } from './octoprint.ts';
@@ -12,6 +13,7 @@ export const MANIFESTS = {
   octoprint,
   prusalink,
   bambu,
+  'elegoo-sdcp': elegooSdcp,
   'elegoo-mqtt': elegooMqtt,
   creality,
   flashforge,

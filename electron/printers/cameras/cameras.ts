@@ -188,8 +188,10 @@ export class Cameras {
 
   #open(printer: string, route: CameraRoute): Feed {
     const { idleMs } = this.#timing;
+    const lingerMs = ('source' in route && 'url' in route.source && route.source.lingerMs) || 0;
     const closeIfUnused = () => {
-      const isIdle = feed.waiters.size === 0 && performance.now() - feed.watchedAt > idleMs;
+      const limitMs = feed.problem === null ? Math.max(idleMs, lingerMs) : idleMs;
+      const isIdle = feed.waiters.size === 0 && performance.now() - feed.watchedAt > limitMs;
       if (isIdle || this.#ports.route(printer)?.key !== route.key) this.#close(printer);
     };
     const feed: Feed = {
@@ -246,6 +248,8 @@ export class Cameras {
       clearTimeout(silence);
       signal.removeEventListener('abort', fail);
       attempt.abort();
+      if ('url' in route.source && feed.problem?.code === 'unreadable')
+        await route.source.switchOn?.().catch(() => undefined);
       const factor = feed.problem?.code === 'login' ? WRONG_LOGIN_FACTOR : 2 ** Math.min(failures, 4);
       await sleep(retryMs * factor, undefined, { ref: false });
     }

@@ -142,7 +142,14 @@ export type Uptime = Readonly<{ startedAt: number } | { counter: number }>;
 export type RtspConnection = Readonly<{ socket: Socket; url: string; login: string | null }>;
 
 export type CameraSource =
-  | Readonly<{ kind: 'snapshot' | 'mjpeg'; url: string }>
+  | Readonly<{
+      kind: 'snapshot' | 'mjpeg';
+      url: string;
+      /** How long a working stream stays open without viewers, for a camera that suffers from reconnecting. */
+      lingerMs?: number;
+      /** Called when the camera has answered with an error, before it is tried again. */
+      switchOn?: () => Promise<unknown>;
+    }>
   /** A camera that needs the printer's credentials. Yields JPEG images until `signal` aborts. */
   | Readonly<{ kind: 'frames'; open: (signal: AbortSignal) => AsyncIterable<Uint8Array> }>
   /** The same for an RTSP stream. `isOff` says whether it is switched off in the printer's settings at present. */

@@ -5,6 +5,7 @@ import { crealityDiscovery } from './creality/discovery.ts';
 import type { Discovery } from './discovery.ts';
 import type { Connect } from './driver.ts';
 import { elegooMqttDiscovery } from './elegoo-mqtt/discovery.ts';
+import { elegooSdcpDiscovery } from './elegoo-sdcp/discovery.ts';
 import { flashForgeDiscovery } from './flashforge/discovery.ts';
 import { moonrakerDiscovery } from './moonraker/discovery.ts';
 import { octoPrintDiscovery } from './octoprint/discovery.ts';
@@ -29,6 +30,10 @@ const IMPLEMENTATIONS: Readonly<Record<DriverKind, Implementation>> = {
   bambu: {
     connect: async (options) => (await import('./bambu/bambu.ts')).connectBambu(options),
     discovery: bambuDiscovery,
+  },
+  'elegoo-sdcp': {
+    connect: async (options) => (await import('./elegoo-sdcp/elegoo-sdcp.ts')).connectElegooSdcp(options),
+    discovery: elegooSdcpDiscovery,
   },
   'elegoo-mqtt': {
     connect: async (options) => (await import('./elegoo-mqtt/elegoo-mqtt.ts')).connectElegooMqtt(options),

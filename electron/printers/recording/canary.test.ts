@@ -167,6 +167,24 @@ const KNOWN_PLACES: Record<DriverKind, readonly Traffic[]> = {
     answer('/api/plugin/cancelobject', { list: [{ object: OBJECT, cancelled: true }] }),
     push({ event: { type: 'ClientOpened', payload: { remoteAddress: `::ffff:${IP}` } } }),
   ],
+  'elegoo-sdcp': [
+    push({
+      Attributes: { Name: PRINTER, MainboardID: SERIAL, MainboardIP: IP, MainboardMAC: MAC },
+      Topic: `sdcp/attributes/${SERIAL}`,
+    }),
+    push({ Status: { PrintInfo: { Filename: FILE, TaskId: TOKEN } }, MainboardID: SERIAL }),
+    push({
+      Data: {
+        Data: {
+          HistoryDetailList: [
+            { TaskName: `/local/${FILE}`, MD5: TOKEN, Thumbnail: `http://${IP}/thumbnail/${FILE}.png` },
+          ],
+          ErrData: [`/local/${PLAIN_FILE}.gcode`],
+          VideoUrl: `${IP}:3031/video`,
+        },
+      },
+    }),
+  ],
   'elegoo-mqtt': [
     answer(`/system/info?X-Token=${KEY}`, { system_info: { sn: SERIAL } }),
     ...[

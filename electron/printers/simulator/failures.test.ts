@@ -31,6 +31,11 @@ const BEHAVIOURS: Record<DriverKind, Behaviour> = {
     nozzleNeedsRestart: true,
   },
   octoprint: { runout: { faults: [] }, runaway: { state: 'error', ...fault('temperature') } },
+  'elegoo-sdcp': {
+    runout: { faults: [] },
+    runaway: { state: 'error', outcome: 'failed', ...fault('firmware') },
+    hidesNozzle: true,
+  },
   'elegoo-mqtt': {
     runout: fault('runout'),
     runaway: { state: 'error', outcome: 'failed', ...fault('temperature') },

@@ -4,6 +4,7 @@ import type { DriverKind } from '../../../shared/drivers/manifests.ts';
 import { serveBambu } from '../drivers/bambu/simulator/bambu.ts';
 import { serveCreality } from '../drivers/creality/simulator/creality.ts';
 import { serveElegooMqtt } from '../drivers/elegoo-mqtt/simulator/elegoo-mqtt.ts';
+import { serveElegooSdcp } from '../drivers/elegoo-sdcp/simulator/elegoo-sdcp.ts';
 import { serveFlashForge } from '../drivers/flashforge/simulator/flashforge.ts';
 import { serveMoonraker } from '../drivers/moonraker/simulator/moonraker.ts';
 import { serveOctoPrint } from '../drivers/octoprint/simulator/octoprint.ts';
@@ -16,6 +17,7 @@ const SERVERS: Record<DriverKind, Serve> = {
   octoprint: serveOctoPrint,
   prusalink: servePrusaLink,
   bambu: serveBambu,
+  'elegoo-sdcp': serveElegooSdcp,
   'elegoo-mqtt': serveElegooMqtt,
   creality: serveCreality,
   flashforge: serveFlashForge,

@@ -33,6 +33,7 @@ export const PRINTER_PROBLEMS = [
   'redirected',
   'badResponse',
   'loopbackOnly',
+  'tooManyClients',
   'notReady',
   'switchedOff',
   'busy',

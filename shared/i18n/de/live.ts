@@ -22,6 +22,8 @@ export const live: Translation<typeof english> = {
     badResponse: 'Die Antwort des Druckers ist nicht lesbar. Bitte Adresse und Verbindungsart prüfen.',
     loopbackOnly:
       'Solange die Anmeldung abgeschaltet ist, lassen sich nur Drucker auf diesem Computer verbinden.',
+    tooManyClients:
+      'Der Drucker nimmt keine weitere Verbindung an. Bitte seine Webseite, Slicer oder andere Apps schließen.',
     notReady: 'Der Drucker ist nicht bereit.',
     busy: 'Der Drucker ist anderweitig beschäftigt.',
     storageFull: 'Der Speicher des Druckers ist voll oder fehlt.',

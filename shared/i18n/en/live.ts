@@ -17,6 +17,7 @@ export const live = {
     redirected: 'This address redirects elsewhere. Use the printer’s direct address.',
     badResponse: 'The printer’s response could not be read. Check the address and the connection type.',
     loopbackOnly: 'While sign-in is turned off, only printers on this computer can be connected.',
+    tooManyClients: 'The printer takes no more connections. Close its web page, slicers or other apps.',
     notReady: 'The printer is not ready.',
     busy: 'The printer is busy with something else.',
     switchedOff: 'The printer is switched off.',

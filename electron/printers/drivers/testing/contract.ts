@@ -27,6 +27,8 @@ type ContractSubject = Readonly<{
   tellsCancel?: boolean;
   /** Set this to false if it does not say that full storage is why an upload failed. */
   tellsFullStorage?: boolean;
+  /** Set this to false if a download has to wait until the print has ended. */
+  downloadsWhilePrinting?: boolean;
 }>;
 
 const CHUNKS = Array.from({ length: 4 }, (_, index) => Buffer.from(`G1 X${index}\n`.repeat(10_000)));
@@ -320,7 +322,9 @@ export function describePrinterContract(
 
         const sizeBytes = printer.content.length;
         if (driver.describeFile) expect(await driver.describeFile(outside)).toMatchObject({ sizeBytes });
-        if (driver.download) {
+        if (driver.download && subject.downloadsWhilePrinting === false) {
+          expect(await problemOf(driver.download(outside, signal))).toBe('busy');
+        } else if (driver.download) {
           const download = await driver.download(outside, signal);
           expect(download).toMatchObject({ fileName, sizeBytes });
           expect(sha1(await buffer(download.stream))).toBe(sha1(printer.content));

@@ -1,0 +1,90 @@
+/** The printer's internal storage. Files travel over HTTP, apart from the WebSocket. */
+import { createHash, randomBytes } from 'node:crypto';
+import { addAbortSignal, Readable } from 'node:stream';
+import { networkError } from '../address.ts';
+import { type ConnectOptions, type Download, DriverError, type Upload } from '../driver.ts';
+import { encodePath, HttpClient, parseJson } from '../http.ts';
+import { UploadAnswer } from './messages.ts';
+import { CMD, type Session } from './session.ts';
+
+const PIECE_BYTES = 1024 * 1024;
+const SUCCESS = '000000';
+/** The file could not be opened. */
+const CANNOT_WRITE = -3;
+const ACK_BUSY = 1;
+
+export class Files {
+  readonly #session: Session;
+  readonly #http: HttpClient;
+
+  constructor(session: Session, options: ConnectOptions) {
+    const { hostname, searchParams } = new URL(options.url);
+    this.#session = session;
+    this.#http = new HttpClient({ ...options, url: `http://${hostname}:${searchParams.get('http') ?? 80}` });
+  }
+
+  /** Sends a file with its MD5, which the printer checks after the last piece. */
+  async send(file: Upload): Promise<void> {
+    const hash = createHash('md5');
+    for await (const piece of piecesOf(file)) hash.update(piece);
+    const [md5, Uuid] = [hash.digest('hex'), randomBytes(16).toString('hex')];
+    let sent = 0;
+    for await (const piece of piecesOf(file)) {
+      const offset = sent;
+      const response = await this.#http.request('POST', '/uploadFile/upload', {
+        form: { Check: '1', 'S-File-MD5': md5, Offset: `${offset}`, Uuid, TotalSize: `${file.sizeBytes}` },
+        fileField: 'File',
+        file: {
+          ...file,
+          sizeBytes: piece.length,
+          open: () => Promise.resolve(Readable.from([piece])),
+          onProgress: (bytes) => file.onProgress(offset + bytes),
+        },
+      });
+      const { code, messages } = parseJson(this.#http.check(response).body, UploadAnswer);
+      if (code !== SUCCESS) throw await this.#explain(file, messages[0]?.message);
+      sent += piece.length;
+    }
+  }
+
+  /** The printer gives the same answer whether a file is already gone or cannot be deleted, so that is looked up. */
+  async remove(name: string, signal: AbortSignal): Promise<void> {
+    const { reply } = await this.#session.request(CMD.remove, { FileList: [`/local/${name}`] });
+    if (reply.Ack === ACK_BUSY) throw new DriverError('busy');
+    if (reply.Ack === 0 && [reply.ErrData ?? []].flat().length === 0) return;
+    try {
+      (await this.download(name, signal)).stream.destroy();
+    } catch (error) {
+      if (networkError(error).code === 'fileMissing') return;
+      throw error;
+    }
+    throw new DriverError('refused');
+  }
+
+  async download(name: string, signal: AbortSignal): Promise<Download> {
+    return { fileName: name, ...(await this.#http.download(`/local/${encodePath(name)}`, { signal })) };
+  }
+
+  /** No error code means that the storage is full. */
+  async #explain({ sizeBytes }: Upload, reason: number | undefined): Promise<DriverError> {
+    const { RemainingMemory: free } = await this.#session.read('attributes');
+    if (free !== null && free < sizeBytes) return new DriverError('storageFull');
+    return new DriverError(reason === CANNOT_WRITE ? 'refused' : 'fileDiffers', `${reason ?? ''}`);
+  }
+}
+
+async function* piecesOf({ open, sizeBytes, signal }: Upload): AsyncGenerator<Buffer> {
+  let [rest, total] = [Buffer.alloc(0), 0];
+  try {
+    for await (const chunk of addAbortSignal(signal, await open()) as AsyncIterable<Uint8Array>) {
+      total += chunk.length;
+      rest = Buffer.concat([rest, chunk]);
+      for (; rest.length > PIECE_BYTES; rest = rest.subarray(PIECE_BYTES))
+        yield rest.subarray(0, PIECE_BYTES);
+    }
+  } catch (error) {
+    throw networkError(error);
+  }
+  if (total !== sizeBytes || total === 0) throw new DriverError('fileMissing');
+  yield rest;
+}
