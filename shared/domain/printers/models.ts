@@ -54,17 +54,6 @@ const SYNONYMS: readonly (readonly [RegExp, string])[] = [
   [/^sr$/, 'superracer'],
 ];
 
-/** The codes that Creality's printers report instead of a name. */
-const CREALITY_CODES = new Map([
-  ['f001', 'ender3v3'],
-  ['f002', 'ender3v3plus'],
-  ['f005', 'ender3v3ke'],
-  ['f008', 'k2plus'],
-  ['f012', 'k2pro'],
-  ['f018', 'hi'],
-  ['f021', 'k2'],
-]);
-
 /** Kits are named by series, revision and bed size: `Voron 2.4 350`, `V2_350`, `V-Core 3.1 300mm`, `VC3_300`. */
 const KIT_SIZE = /(120|200|250|[345]00|350)(?:x\1)?(?!\d)(?:mm)?/;
 const KIT_SERIES: readonly (readonly [maker: string, pattern: RegExp, key: string])[] = [
@@ -118,7 +107,7 @@ const modelOf = memoize((name): Model => {
   if (kit !== undefined)
     return { maker, firmware, key: series.replace(kit[1], kit[2]), size: KIT_SIZE.exec(key)?.[1] };
   const usualKey = SYNONYMS.reduce((result, [pattern, to]) => result.replace(pattern, to), key);
-  return { maker, firmware, key: CREALITY_CODES.get(usualKey) ?? usualKey, size: undefined };
+  return { maker, firmware, key: usualKey, size: undefined };
 });
 
 /**

@@ -94,7 +94,7 @@ export const files: Translation<typeof english> = {
     side: { left: 'Linke Düse', right: 'Rechte Düse' },
     changer: 'Benötigt {{changer}}',
     defaultColour: 'Standardfarbe',
-    flushed: 'Davon etwa {weight} zum Spülen',
+    flushed: 'Davon etwa {{weight}} Spülmenge',
     slicer: 'Slicer',
     size: 'Größe',
     added: 'Hinzugefügt',

@@ -87,7 +87,7 @@ export const files = {
     side: { left: 'Left nozzle', right: 'Right nozzle' },
     changer: 'Needs {{changer}}',
     defaultColour: 'Default colour',
-    flushed: 'Includes about {weight} for flushing',
+    flushed: 'Includes about {{weight}} of flushing',
     slicer: 'Slicer',
     size: 'Size',
     added: 'Added',
