@@ -57,7 +57,7 @@ nsis:
   # Install per machine: the firewall rules require it, and a machine is one workstation.
   oneClick: false
   perMachine: true
-  # Only when this is explicit does latest.yml tell the updater that the installer needs an administrator.
+  # The updater needs it to run the installer as an administrator.
   packElevateHelper: true
   allowToChangeInstallationDirectory: true
   include: build/package/installer.nsh

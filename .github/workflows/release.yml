@@ -15,6 +15,7 @@ defaults:
 
 env:
   FEED: ${{ vars.UPDATE_FEED || format('{0}/{1}/releases/latest/download', github.server_url, github.repository) }}
+  UPDATE_KEY: ${{ vars.UPDATE_KEY }}
 
 jobs:
   test:
@@ -44,7 +45,7 @@ jobs:
         run: |
           sudo apt-get update
           sudo apt-get install -y rpm xvfb libfuse2t64
-          npm run dist -- --linux --feed "$FEED"
+          npm run dist -- --linux --feed "$FEED" --update-key "$UPDATE_KEY"
           npm run dist:headless
       - name: Start the deb
         if: runner.os == 'Linux'
@@ -84,7 +85,7 @@ jobs:
         run: |
           # A missing secret is an empty string, which electron-builder can mistake for a path.
           [ -n "$WIN_CSC_LINK" ] || unset WIN_CSC_LINK WIN_CSC_KEY_PASSWORD
-          npm run dist -- --win --feed "$FEED"
+          npm run dist -- --win --feed "$FEED" --update-key "$UPDATE_KEY"
       - name: Install, start and uninstall on Windows
         if: runner.os == 'Windows'
         shell: pwsh
@@ -112,7 +113,7 @@ jobs:
             export APPLE_API_KEY="$RUNNER_TEMP/notarization.p8"
             printf %s "$APPLE_API_KEY_P8" > "$APPLE_API_KEY"
           fi
-          npm run dist -- --mac --feed "$FEED"
+          npm run dist -- --mac --feed "$FEED" --update-key "$UPDATE_KEY"
       - name: Start the dmg and the zip
         if: runner.os == 'macOS'
         run: |
@@ -130,7 +131,6 @@ jobs:
           path: |
             dist/packages/PrintRaft-*
             dist/packages/printraft-headless*
-            dist/packages/latest*.yml
 
   publish:
     if: github.ref_type == 'tag'

@@ -4,7 +4,7 @@ import { chmod, chown, copyFile, mkdir, readdir, readFile, readlink, writeFile }
 import { join } from 'node:path';
 import { chromium } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { startFeed } from '../../electron/desktop/testing/update-feed.ts';
+import { startFeed, UPDATE_KEY } from '../../electron/desktop/testing/update-feed.ts';
 import { addPrinterWithRetry } from '../../electron/test/support/add-printer.ts';
 import { runApp, type RunningApp } from '../../electron/test/support/app-process.ts';
 import { freePorts } from '../../electron/test/support/free-ports.ts';
@@ -37,7 +37,7 @@ describe.runIf(existsSync('/usr/bin/dpkg-deb'))('Debian package', () => {
   let deb: string;
 
   beforeAll(async () => {
-    packed = await pack(['--deb']);
+    packed = await pack(['--deb', `--update-key=${UPDATE_KEY}`]);
     machine = await createOverlayRoot();
     const name = (await readdir(packed.output)).find((entry) => entry.endsWith('.deb'));
     deb = join(packed.output, name ?? 'none');
@@ -110,7 +110,7 @@ describe.runIf(existsSync('/usr/bin/dpkg-deb'))('Debian package', () => {
     async () => {
       await machine.run(['dpkg', '-i', deb]);
       const home = await createTempDir();
-      const feed = await startFeed('PrintRaft-99.0.0-linux-amd64.deb', await buildUpdate());
+      const feed = await startFeed('deb', 'PrintRaft-99.0.0-linux-amd64.deb', await buildUpdate());
       const profile = join(home, 'data', 'printraft', 'desktop');
       await mkdir(profile, { recursive: true });
       const settings = { ...DEFAULT_SETTINGS, updates: { enabled: true, feed: feed.url } };

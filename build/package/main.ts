@@ -3,6 +3,7 @@ import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Command, InvalidArgumentError, Option } from 'commander';
 import { build } from 'electron-builder';
+import { parsePublicKey } from '../../electron/desktop/updates/manifest.ts';
 import manifest from '../../package.json' with { type: 'json' };
 import { errorMessage } from '../../shared/contract/error-message.ts';
 import { makeDeb } from './deb.ts';
@@ -18,12 +19,19 @@ type Options = Readonly<{
   mac: Targets;
   deb?: true;
   feed?: string;
+  updateKey?: string;
   output: string;
 }>;
 
 function parseFeed(url: string): string {
   if (URL.canParse(url) && new URL(url).protocol === 'https:') return url;
   throw new InvalidArgumentError('Use an https:// URL.');
+}
+
+/** An empty key, as from a variable that is not set, means none. */
+function parseUpdateKey(text: string): string {
+  if (text === '' || parsePublicKey(text) !== null) return text;
+  throw new InvalidArgumentError('Use the output of `npm run sign -- public-key`.');
 }
 
 /** A local Electron fits only this machine. The Windows and macOS packages cover two architectures. */
@@ -42,7 +50,8 @@ async function localElectronConfig({ linux, win, mac }: Options) {
 }
 
 async function dist(options: Options): Promise<void> {
-  const { deb, feed } = options;
+  const { deb, feed, updateKey } = options;
+  if (!updateKey) console.error('Without --update-key, these packages cannot update themselves.');
   if (deb && process.platform !== 'linux') throw new Error('--deb requires Linux and dpkg-deb.');
   const output = resolve(options.output);
   const list = (targets: Targets) => (targets === true ? [] : targets);
@@ -56,6 +65,7 @@ async function dist(options: Options): Promise<void> {
     publish: 'never',
     config: {
       directories: { output },
+      ...(updateKey && { extraMetadata: { updateKey } }),
       // GitHub's servers, like most object stores, reject a request for several ranges.
       ...(feed !== undefined && {
         publish: { provider: 'generic', url: feed, useMultipleRangeRequest: false },
@@ -78,7 +88,8 @@ const program = new Command('npm run dist --')
   .addOption(
     new Option('--deb', 'a Debian package, built with dpkg-deb alone').conflicts(['linux', 'win', 'mac']),
   )
-  .option('--feed <url>', 'where the app looks for updates; also writes latest*.yml', parseFeed)
+  .option('--feed <url>', 'where the app looks for updates', parseFeed)
+  .option('--update-key <key>', 'the public key that updates must be signed with', parseUpdateKey)
   .option('--output <folder>', 'where to put the packages', join(ROOT, 'dist', 'packages'))
   .action(dist);
 

@@ -28,7 +28,8 @@ export const DesktopSettings = z.object({
       summary: enabled,
     })
     .catch({ finished: true, attention: true, low: true, joinRequest: true, readOnly: true, summary: true }),
-  updates: UpdateSettings.catch({ enabled: false, feed: '' }),
+  /** `signedAt` is that of the newest manifest seen in this feed, in epoch milliseconds. */
+  updates: UpdateSettings.extend({ signedAt: z.number().optional() }).catch({ enabled: false, feed: '' }),
 });
 export type DesktopSettings = Readonly<z.output<typeof DesktopSettings>>;
 

@@ -31,13 +31,19 @@ const RestartBlocker = z.object({
 });
 export type RestartBlocker = Readonly<z.output<typeof RestartBlocker>>;
 
-/** `unsupported`: the app was not installed from a package. `restarting`: it is handing over or installing. */
+/**
+ * `unsupported`: the app has no publisher's key, or was not installed from a package. `manual`: it cannot install this
+ * version itself. `restarting`: it is handing over or installing.
+ */
 export const UpdateState = z.discriminatedUnion('phase', [
   z.object({ phase: z.enum(['unsupported', 'off', 'idle', 'checking', 'current']) }),
   z.object({ phase: z.literal('downloading'), version: z.string(), percent: z.number() }),
-  z.object({ phase: z.enum(['ready', 'restarting']), version: z.string() }),
+  z.object({ phase: z.enum(['manual', 'ready', 'restarting']), version: z.string() }),
   z.object({ phase: z.literal('waiting'), version: z.string(), blocker: RestartBlocker }),
-  z.object({ phase: z.literal('failed'), step: z.enum(['check', 'download', 'checksum', 'install']) }),
+  z.object({
+    phase: z.literal('failed'),
+    step: z.enum(['check', 'signature', 'download', 'checksum', 'withdrawn', 'install']),
+  }),
 ]);
 export type UpdateState = Readonly<z.output<typeof UpdateState>>;
 

@@ -9,8 +9,8 @@ import { findAppImage } from '../app-image.ts';
 import { notifierAdapter } from '../electron-adapters.ts';
 import { createNotifier } from '../notifications/notifier.ts';
 import type { Settings } from '../settings/settings.ts';
+import { type PackageType, parsePublicKey } from './manifest.ts';
 import { type NodeControls, type Updater, UpdateService } from './service.ts';
-import type { PackageType } from './updater.ts';
 
 /** electron-builder writes this resource only if it is given a feed. */
 const CONFIG = 'app-update.yml';
@@ -33,6 +33,7 @@ export function createUpdateService(options: Options): UpdateService {
   return new UpdateService({
     ...options,
     defaultFeed: /^url: ['"]?([^\s'"]+)/m.exec(readResource(CONFIG))?.[1] ?? '',
+    key: parsePublicKey(readUpdateKey()),
     loadUpdater: type === null ? null : () => loadUpdater(type, directory),
     async confirmFeed(feed) {
       const { t } = translator();
@@ -57,6 +58,13 @@ export function createUpdateService(options: Options): UpdateService {
 function readResource(name: string): string {
   const path = join(process.resourcesPath, name);
   return existsSync(path) ? readFileSync(path, 'utf8').trim() : '';
+}
+
+/** `npm run dist` writes the key into the packaged `package.json`. Only a checkout takes it from the environment. */
+function readUpdateKey(): unknown {
+  if (!app.isPackaged) return process.env.PRINTRAFT_UPDATE_KEY;
+  const text = readFileSync(join(app.getAppPath(), 'package.json'), 'utf8');
+  return (JSON.parse(text) as Readonly<{ updateKey?: unknown }>).updateKey;
 }
 
 function detectPackageType(): PackageType | null {

@@ -1,7 +1,7 @@
 /** The real electron-updater against a feed on loopback. Nothing is installed. */
 import { once } from 'node:events';
 import { readFile, rm, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { delimiter, join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { isPosix } from '../../../shared/testing/platform.ts';
 import type { PrepareRestart } from '../../api/restart-interface.ts';
@@ -9,16 +9,17 @@ import { testLogger } from '../../platform/logging/testing/test-logger.ts';
 import { createTempDir, readTree } from '../../test/support/fixtures.ts';
 import { until } from '../../test/support/until.ts';
 import { openSettings } from '../settings/settings.ts';
-import { type FeedFault, startFeed } from '../testing/update-feed.ts';
+import { type FeedFault, startFeed, UPDATE_KEY } from '../testing/update-feed.ts';
+import { type PackageType, parsePublicKey } from './manifest.ts';
 import { InvalidFeedError, UpdateService } from './service.ts';
-import { createUpdater, type PackageType } from './updater.ts';
+import { createUpdater } from './updater.ts';
 
 const CONTENTS = 'new version '.repeat(20_000);
 const READY = { phase: 'ready', version: '99.0.0' };
 
-async function setup(type: PackageType = 'deb', extension = 'deb') {
+async function setup(type: PackageType = 'deb', extension = 'deb', key = parsePublicKey(UPDATE_KEY)) {
   const [profile, cache] = [await createTempDir(), await createTempDir()];
-  const feed = await startFeed(`PrintRaft.${extension}`, Buffer.from(CONTENTS));
+  const feed = await startFeed(type, `PrintRaft.${extension}`, Buffer.from(CONTENTS));
   const config = join(profile, 'app-update.yml');
   await writeFile(config, 'updaterCacheDirName: updater');
   const updater = createUpdater(type, config, {
@@ -40,21 +41,28 @@ async function setup(type: PackageType = 'deb', extension = 'deb') {
   });
   const useRealInstaller = () => install.mockImplementation(updater.install);
   onTestFinished(() => void vi.unstubAllEnvs());
+  // A desktop's password prompt, so that the tests do not depend on who runs them.
+  await writeFile(join(profile, 'pkexec'), '', { mode: 0o755 });
+  vi.stubEnv('PATH', profile + delimiter + (process.env.PATH ?? ''));
   const confirmFeed = vi.fn(() => Promise.resolve(true));
   const prepareRestart = vi.fn<PrepareRestart>(() => Promise.resolve(steps.push('hand over') > 0));
-  const service = new UpdateService({
-    settings: openSettings(join(profile, 'settings.json')),
-    defaultFeed: feed.url,
-    loadUpdater: () => Promise.resolve({ ...updater, install }),
-    confirmFeed,
-    onReady: vi.fn(),
-    node: {
-      prepareRestart,
-      stop: () => Promise.resolve(void steps.push('stop')),
-      start: () => steps.push('start'),
-    },
-    log: testLogger(),
-  });
+  const onReady = vi.fn();
+  const launch = () =>
+    new UpdateService({
+      key,
+      settings: openSettings(join(profile, 'settings.json')),
+      defaultFeed: feed.url,
+      loadUpdater: () => Promise.resolve({ ...updater, install }),
+      confirmFeed,
+      onReady,
+      node: {
+        prepareRestart,
+        stop: () => Promise.resolve(void steps.push('stop')),
+        start: () => steps.push('start'),
+      },
+      log: testLogger(),
+    });
+  const service = launch();
   onTestFinished(() => service.configure({ enabled: false, feed: '' }));
   const enable = async () => {
     await service.configure({ enabled: true, feed: feed.url });
@@ -65,7 +73,19 @@ async function setup(type: PackageType = 'deb', extension = 'deb') {
   };
   const downloads = async () =>
     [...(await readTree(cache))].filter(([name]) => name.endsWith(extension)).map(([, text]) => text);
-  return { service, feed, steps, confirmFeed, prepareRestart, enable, downloads, cache, useRealInstaller };
+  return {
+    service,
+    launch,
+    onReady,
+    feed,
+    steps,
+    confirmFeed,
+    prepareRestart,
+    enable,
+    downloads,
+    cache,
+    useRealInstaller,
+  };
 }
 
 it('contacts nobody until the user agrees', async () => {
@@ -96,7 +116,7 @@ it.each([
   expect(steps).toEqual([]);
 });
 
-it.each(['1.0.0', '0.9.0'])('ignores version %s', async (version) => {
+it.each(['1.0.0', '0.9.0', '2.0.0-beta.1'])('ignores version %s', async (version) => {
   const { feed, enable } = await setup();
   feed.version = version;
   expect(await enable()).toEqual({ phase: 'current' });
@@ -107,7 +127,14 @@ it.each<[FeedFault, string]>([
   ['cut', 'download'],
   ['insecureRedirect', 'download'],
   ['redirectLoop', 'download'],
+  ['tooLarge', 'download'],
   ['notAFeed', 'check'],
+  ['hugeManifest', 'check'],
+  ['unsigned', 'signature'],
+  ['wrongKey', 'signature'],
+  ['altered', 'signature'],
+  ['expired', 'signature'],
+  ['future', 'signature'],
 ])('keeps nothing after the fault %s, and can retry', async (fault, step) => {
   const { service, feed, enable, downloads, steps } = await setup();
   feed.fault = fault;
@@ -118,6 +145,68 @@ it.each<[FeedFault, string]>([
   feed.fault = null;
   await service.run('check');
   expect(service.state).toEqual(READY);
+});
+
+it('offers nothing without a key', async () => {
+  const { enable, feed } = await setup('deb', 'deb', null);
+  expect(await enable()).toEqual({ phase: 'unsupported' });
+  expect(feed.requests).toBe(0);
+});
+
+it('does not mind an expired manifest that offers nothing newer', async () => {
+  const { enable, feed } = await setup();
+  Object.assign(feed, { version: '1.0.0', fault: 'expired' });
+  expect(await enable()).toEqual({ phase: 'current' });
+});
+
+it('refuses the replayed manifest of a withdrawn version, also after a restart', async () => {
+  const { service, launch, enable, feed, downloads } = await setup();
+  feed.version = '1.0.0';
+  await enable();
+  await service.configure({ enabled: false, feed: feed.url });
+  Object.assign(feed, { version: '99.0.0', signedAt: feed.signedAt - 1 });
+  expect(await enable()).toEqual({ phase: 'failed', step: 'signature' });
+  const restarted = launch();
+  await restarted.run('check');
+  expect(restarted.state).toEqual({ phase: 'failed', step: 'signature' });
+  expect(await downloads()).toEqual([]);
+});
+
+it.each([
+  ['restart', { version: '1.0.0' }, { phase: 'failed', step: 'withdrawn' }],
+  ['restart', { version: '99.0.1' }, { phase: 'failed', step: 'withdrawn' }],
+  ['restart', { fault: 'wrongKey' }, { phase: 'failed', step: 'signature' }],
+  ['check', { version: '1.0.0' }, { phase: 'current' }],
+] as const)('does not install a download after a %s finds %o', async (action, change, state) => {
+  const { service, enable, feed, steps } = await setup();
+  await enable();
+  Object.assign(feed, change, { signedAt: feed.signedAt + 1 });
+  await service.run(action);
+  expect(service.state).toEqual(state);
+  await service.run('restart');
+  expect(steps).toEqual([]);
+});
+
+it('announces a version once, however often it checks', async () => {
+  const { service, enable, onReady } = await setup();
+  await enable();
+  await service.run('check');
+  expect(service.state).toEqual(READY);
+  expect(onReady).toHaveBeenCalledOnce();
+});
+
+it.each([{ type: 'rpm' }, { arch: 'other' }])('does not offer a package with %o', async (change) => {
+  const { service, enable, feed, downloads, steps } = await setup();
+  Object.assign(feed, change);
+  expect(await enable()).toEqual({ phase: 'manual', version: '99.0.0' });
+  await service.run('restart');
+  expect([await downloads(), steps]).toEqual([[], []]);
+});
+
+it('does not offer an AppImage whose folder cannot be written to', async () => {
+  const { enable, cache } = await setup('appImage', 'AppImage');
+  vi.stubEnv('APPIMAGE', join(cache, 'unmounted', 'PrintRaft.AppImage'));
+  expect(await enable()).toEqual({ phase: 'manual', version: '99.0.0' });
 });
 
 it('hands over and stops before installing, and starts again if that fails', async () => {

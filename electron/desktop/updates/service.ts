@@ -1,4 +1,5 @@
 /** Checks for updates, downloads them and installs them on request. Independent of Electron. */
+import type { KeyObject } from 'node:crypto';
 import {
   parseFeed,
   type UpdateAction,
@@ -8,6 +9,7 @@ import {
 import type { PrepareRestart } from '../../api/restart-interface.ts';
 import type { Logger } from '../../platform/logging/logger.ts';
 import type { Settings } from '../settings/settings.ts';
+import { type Manifest, SignatureError, verifyManifest } from './manifest.ts';
 
 const FIRST_CHECK_MS = 60_000;
 const CHECK_INTERVAL_MS = 6 * 3_600_000;
@@ -19,13 +21,18 @@ const isMismatch = (cause: unknown) =>
 
 type Release = Readonly<{
   version: string;
-  /** Resolves once the file is complete and verified. Otherwise deletes it and rejects. */
-  download: (signal: AbortSignal, onProgress: (percent: number) => void) => Promise<void>;
+  /**
+   * Resolves once the file is complete and verified. Otherwise deletes it and rejects. Null if this installation cannot
+   * install the release.
+   */
+  download: ((signal: AbortSignal, onProgress: (percent: number) => void) => Promise<void>) | null;
 }>;
 
 export type Updater = Readonly<{
-  /** Resolves with null unless the feed has a newer version. */
-  check: (feed: string) => Promise<Release | null>;
+  /** Resolves with the feed's manifest file, unchecked. */
+  readManifest: (feed: string) => Promise<string>;
+  /** Resolves with null unless the verified manifest offers a newer version. */
+  check: (feed: string, manifest: Manifest) => Promise<Release | null>;
   /** Verifies the last download again, installs it and restarts the app, or rejects. */
   install: () => Promise<never>;
 }>;
@@ -41,7 +48,9 @@ type UpdatePorts = Readonly<{
   settings: Pick<Settings, 'get' | 'update'>;
   /** The feed that the app was built with, or an empty string. */
   defaultFeed: string;
-  /** Null if this installation cannot update itself. */
+  /** The publisher's public key. Null if the app was built without one. */
+  key: KeyObject | null;
+  /** Null if the app was not installed from a package. */
   loadUpdater: (() => Promise<Updater>) | null;
   /** Asks the user outside the page, so that a compromised renderer cannot choose what is installed. */
   confirmFeed: (feed: string) => Promise<boolean>;
@@ -57,6 +66,7 @@ export class InvalidFeedError extends Error {
 export class UpdateService {
   readonly #ports: UpdatePorts;
   #updater: Updater | undefined;
+  #announced: string | undefined;
   #state: UpdateState = { phase: 'idle' };
   #task = { controller: new AbortController(), done: Promise.resolve() };
 
@@ -71,8 +81,8 @@ export class UpdateService {
   }
 
   get state(): UpdateState {
-    const { loadUpdater, settings } = this.#ports;
-    if (loadUpdater === null) return { phase: 'unsupported' };
+    const { key, loadUpdater, settings } = this.#ports;
+    if (key === null || loadUpdater === null) return { phase: 'unsupported' };
     return settings.get().updates.enabled && parseFeed(this.feed) !== null ? this.#state : { phase: 'off' };
   }
 
@@ -86,14 +96,15 @@ export class UpdateService {
     if (feed === null) throw new InvalidFeedError();
     if (enabled && !(await confirmFeed(feed))) return;
     void this.#begin({ phase: 'idle' });
-    await settings.update({ updates: { enabled, feed } });
+    const kept = feed === parseFeed(this.feed) && settings.get().updates;
+    await settings.update({ updates: { ...kept, enabled, feed } });
     void this.run('check');
   }
 
   /** Ignores an action that does not fit the current state. Never rejects; the outcome is in `state`. */
   async run(action: UpdateAction): Promise<void> {
     const { state } = this;
-    if (action === 'check' && ['idle', 'current', 'failed'].includes(state.phase))
+    if (action === 'check' && ['idle', 'current', 'manual', 'ready', 'failed'].includes(state.phase))
       return this.#begin({ phase: 'checking' }, (signal) => this.#check(signal));
     if (!('version' in state)) return;
     const { phase, version } = state;
@@ -120,15 +131,38 @@ export class UpdateService {
     if (!signal.aborted) this.#state = state;
   }
 
-  async #check(signal: AbortSignal): Promise<void> {
-    const { loadUpdater, onReady, log } = this.#ports;
+  /** The newer release that the publisher offers now, if any. Rejects with SignatureError or a network error. */
+  async #findRelease(signal: AbortSignal): Promise<Release | null> {
+    const { key, loadUpdater, settings } = this.#ports;
+    if (key === null || loadUpdater === null) return null;
     const { feed } = this;
+    const updater = (this.#updater ??= await loadUpdater());
+    const text = await updater.readManifest(feed);
+    signal.throwIfAborted();
+    const { updates } = settings.get();
+    const manifest = verifyManifest(text, { key, now: Date.now(), lastSignedAt: updates.signedAt ?? 0 });
+    const signedAt = Date.parse(manifest.signedAt);
+    if (signedAt !== updates.signedAt) await settings.update({ updates: { ...updates, signedAt } });
+    const release = await updater.check(feed, manifest);
+    signal.throwIfAborted();
+    // A publisher who has nothing new need not keep signing.
+    if (release !== null && Date.parse(manifest.expiresAt) < Date.now())
+      throw new SignatureError('The manifest has expired.');
+    return release;
+  }
+
+  #fail(signal: AbortSignal, cause: unknown, step: 'check' | 'download'): void {
+    if (signal.aborted) return;
+    this.#ports.log.warn({ err: cause }, 'Could not fetch an update.');
+    const refusal = cause instanceof SignatureError ? 'signature' : isMismatch(cause) && 'checksum';
+    this.#state = { phase: 'failed', step: refusal || step };
+  }
+
+  async #check(signal: AbortSignal): Promise<void> {
     try {
-      this.#updater ??= await loadUpdater?.();
-      const release = await this.#updater?.check(feed);
-      signal.throwIfAborted();
-      if (!release) {
-        this.#state = { phase: 'current' };
+      const release = await this.#findRelease(signal);
+      if (!release?.download) {
+        this.#state = release ? { phase: 'manual', version: release.version } : { phase: 'current' };
         return;
       }
       const { version } = release;
@@ -141,16 +175,21 @@ export class UpdateService {
       });
       signal.throwIfAborted();
       this.#state = { phase: 'ready', version };
-      onReady(version);
+      if (version !== this.#announced) this.#ports.onReady(version);
+      this.#announced = version;
     } catch (cause) {
-      if (signal.aborted) return;
-      log.warn({ err: cause }, 'Could not fetch an update.');
-      const step = this.#state.phase === 'checking' ? 'check' : 'download';
-      this.#state = { phase: 'failed', step: isMismatch(cause) ? 'checksum' : step };
+      this.#fail(signal, cause, this.#state.phase === 'checking' ? 'check' : 'download');
     }
   }
 
   async #restartInTurn(version: string, signal: AbortSignal): Promise<void> {
+    try {
+      // The release may have been withdrawn since it was downloaded.
+      if ((await this.#findRelease(signal))?.version !== version)
+        return this.#report(signal, { phase: 'failed', step: 'withdrawn' });
+    } catch (cause) {
+      return this.#fail(signal, cause, 'check');
+    }
     const isPrepared = await this.#ports.node.prepareRestart({
       signal,
       onProgress: (blocker) =>

@@ -16,13 +16,18 @@ import {
   DebUpdater,
   MacUpdater,
   NsisUpdater,
+  Provider,
   RpmUpdater,
   type UpdateDownloadedEvent,
+  type UpdateInfo,
 } from 'electron-updater';
 import type { AppAdapter } from 'electron-updater/out/AppAdapter.js';
 import { ElectronAppAdapter } from 'electron-updater/out/ElectronAppAdapter.js';
 import { ElectronHttpExecutor } from 'electron-updater/out/electronHttpExecutor.js';
+import type { ProviderRuntimeOptions } from 'electron-updater/out/providers/Provider.js';
 import { isSecureSource } from '../../../shared/contract/updates.ts';
+import { canInstall } from './installation.ts';
+import { MANIFEST_FILE, MAX_MANIFEST_BYTES, type Package, type PackageType } from './manifest.ts';
 import { CHECKSUM_MISMATCH, type Updater } from './service.ts';
 
 const UPDATERS = {
@@ -32,7 +37,6 @@ const UPDATERS = {
   deb: DebUpdater,
   rpm: RpmUpdater,
 };
-export type PackageType = keyof typeof UPDATERS;
 
 /** For one check and download. The library does not end a redirect loop itself. */
 const MAX_REQUESTS = 20;
@@ -40,6 +44,8 @@ const MAX_REQUESTS = 20;
 /** Uses Node's HTTP client, because Chromium's is cut off from the network. Also checks links and redirects. */
 class SecureExecutor extends ElectronHttpExecutor {
   requests = 0;
+  /** The most that a response may hold. The library would fill the memory or the disk. */
+  maxBytes = 0;
 
   override createRequest(options: RequestOptions, onResponse: (response: IncomingMessage) => void) {
     const [protocol, hostname] = [options.protocol ?? '', options.hostname ?? ''];
@@ -50,6 +56,10 @@ class SecureExecutor extends ElectronHttpExecutor {
     const request: ClientRequest = send(target, (response) => {
       try {
         onResponse(response);
+        let leftBytes = this.maxBytes;
+        response.on('data', ({ length }: Buffer) => {
+          if ((leftBytes -= length) < 0) request.destroy(new Error('The response is too large.'));
+        });
       } catch (cause) {
         // Redirects are followed from here, where an exception would end the process.
         request.destroy(cause as Error);
@@ -58,6 +68,26 @@ class SecureExecutor extends ElectronHttpExecutor {
     return request as unknown as ReturnType<ElectronHttpExecutor['createRequest']>;
   }
 }
+
+/** Gives the library a verified offer, in place of the unsigned `latest*.yml` that it would fetch. */
+const offering = (feed: string, version: string, packages: readonly Package[]) =>
+  class extends Provider<UpdateInfo> {
+    constructor(_options: unknown, _updater: unknown, runtime: ProviderRuntimeOptions) {
+      super(runtime);
+    }
+
+    getLatestVersion(): Promise<UpdateInfo> {
+      // The Windows installer is per machine.
+      const files = packages.map(({ file, sha512 }) => ({ url: file, sha512, isAdminRightsRequired: true }));
+      return Promise.resolve({ version, files, path: '', sha512: '', releaseDate: '' });
+    }
+
+    resolveFiles({ files }: UpdateInfo) {
+      return files.map((info) => ({ info, url: inFeed(feed, info.url) }));
+    }
+  };
+
+const inFeed = (feed: string, file: string) => new URL(file, feed.replace(/\/?$/, '/'));
 
 class App extends ElectronAppAdapter {
   /**
@@ -111,14 +141,23 @@ export function createUpdater(type: PackageType, configFile: string, app: AppAda
   let downloaded: UpdateDownloadedEvent | undefined;
   updater.on('update-downloaded', (event) => (downloaded = event));
   return {
-    async check(url) {
-      httpExecutor.requests = 0;
-      updater.setFeedURL({ provider: 'generic', url });
+    async readManifest(feed) {
+      Object.assign(httpExecutor, { requests: 0, maxBytes: MAX_MANIFEST_BYTES });
+      const { protocol, hostname, port, pathname: path } = inFeed(feed, MANIFEST_FILE);
+      return (await httpExecutor.request({ protocol, hostname, port, path })) ?? '';
+    },
+    async check(feed, { version, packages }) {
+      // The manifest of a prerelease is signed with the same key.
+      if (version.includes('-') && !app.version.includes('-')) return null;
+      const ours = packages.find((one) => one.type === type && one.arch === process.arch);
+      updater.setFeedURL({ provider: 'custom', updateProvider: offering(feed, version, ours ? [ours] : []) });
       const result = await updater.checkForUpdates();
       if (result?.isUpdateAvailable !== true) return null;
+      if (ours === undefined || !(await canInstall(type))) return { version, download: null };
       return {
-        version: result.updateInfo.version,
+        version,
         async download(signal, onProgress) {
+          httpExecutor.maxBytes = Math.max(ours.sizeBytes, MAX_MANIFEST_BYTES);
           signal.addEventListener('abort', () => result.cancellationToken?.cancel());
           updater.removeAllListeners('download-progress');
           updater.on('download-progress', ({ percent }) => onProgress(Math.floor(percent)));

@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
 import { evalInMain } from '../../desktop/testing/main-process.ts';
 import { startSolo, waitForErrorPage, waitForShopUi } from '../../desktop/testing/solo-app.ts';
-import { startFeed } from '../../desktop/testing/update-feed.ts';
+import { startFeed, UPDATE_KEY } from '../../desktop/testing/update-feed.ts';
 import { upgradeRulesVersion } from '../golden/golden-data.ts';
 import { ELECTRON } from '../support/app-process.ts';
 import { createTempDir, readTree } from '../support/fixtures.ts';
@@ -17,11 +17,12 @@ it.runIf(process.platform === 'linux')('survives bad downloads, then installs a 
   const [data, home] = [await createTempDir(), await createTempDir()];
   const image = join(home, 'PrintRaft.AppImage');
   await writeFile(image, 'old');
-  const feed = await startFeed('PrintRaft-99.0.0.AppImage', Buffer.from(UPDATE));
+  const feed = await startFeed('appImage', 'PrintRaft-99.0.0.AppImage', Buffer.from(UPDATE));
   const { app } = await startSolo(data, {
     APPIMAGE: image,
     APPDIR: dirname(process.env[ELECTRON]!),
     XDG_CACHE_HOME: home,
+    PRINTRAFT_UPDATE_KEY: UPDATE_KEY,
   });
   const page = await waitForShopUi(app);
   await evalInMain(app, `void (require('electron').dialog.showMessageBox = async () => ({ response: 1 }))`);
@@ -33,9 +34,12 @@ it.runIf(process.platform === 'linux')('survives bad downloads, then installs a 
   await section.getByRole('switch').press('Space');
   await section.getByText('Enter an update address').waitFor();
 
-  feed.fault = 'checksum';
+  feed.fault = 'wrongKey';
   await section.getByRole('textbox').fill(feed.url);
   await section.getByRole('switch').press('Space');
+  await section.getByText('no valid signature').waitFor();
+  feed.fault = 'checksum';
+  await press('Check now');
   await section.getByText('did not match its checksum').waitFor();
   feed.fault = 'cut';
   await press('Check now');

@@ -106,6 +106,7 @@ function describe({ t, andList }: Translator, state: UpdateState): string {
       return t(`updates.waiting.${state.blocker.reason}`, { names: andList(state.blocker.names) });
     case 'downloading':
       return t('updates.phase.downloading', { version: state.version, percent: String(state.percent) });
+    case 'manual':
     case 'ready':
     case 'restarting':
       return t(`updates.phase.${state.phase}`, { version: state.version });

@@ -13,7 +13,7 @@ export const updates: Translation<typeof english> = {
   consent: {
     question: 'Updates von {{host}} beziehen?',
     detail:
-      'Wer {{feed}} kontrolliert, kann auf diesem Computer Programme ausführen und die Daten der Werkstatt lesen. Nur bei einer vertrauenswürdigen Quelle fortfahren.',
+      'PrintRaft fragt {{feed}} nach neuen Versionen und lädt nur solche, die der Herausgeber signiert hat.',
     agree: 'Updates einschalten',
   },
   notice: {
@@ -27,13 +27,13 @@ export const updates: Translation<typeof english> = {
     cancel: 'Abbrechen',
   },
   phase: {
-    unsupported:
-      'Diese Kopie wurde nicht aus einem Paket installiert und kann sich nicht selbst aktualisieren.',
+    unsupported: 'Diese Kopie kann sich nicht selbst aktualisieren. Neue Versionen von Hand installieren.',
     off: 'Updates sind ausgeschaltet.',
     idle: 'Noch nicht gesucht.',
     checking: 'Updates werden gesucht …',
     current: 'Die neueste Version ist installiert.',
     downloading: 'Version {{version}} wird heruntergeladen … {{percent}} %',
+    manual: 'Version {{version}} lässt sich hier nicht installieren. Bitte von Hand installieren.',
     ready: 'Version {{version}} ist bereit. Drucke laufen während des Neustarts weiter.',
     restarting: 'Neustart für Version {{version}} …',
   },
@@ -45,6 +45,9 @@ export const updates: Translation<typeof english> = {
   },
   failed: {
     check: 'Die Suche nach Updates ist fehlgeschlagen. Adresse und Internetverbindung prüfen.',
+    signature:
+      'Das Update hat keine gültige Signatur und wurde abgelehnt. Adresse und Datum dieses Computers prüfen.',
+    withdrawn: 'Diese Version wird nicht mehr angeboten. Es wurde nichts geändert.',
     download: 'Das Update ließ sich nicht herunterladen. Es wurde nichts geändert.',
     checksum: 'Der Download passte nicht zu seiner Prüfsumme und wurde gelöscht. Es wurde nichts geändert.',
     install: 'Das Update ließ sich nicht installieren. Erneut versuchen oder von Hand installieren.',

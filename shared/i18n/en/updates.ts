@@ -9,7 +9,7 @@ export const updates = {
   consent: {
     question: 'Get updates from {{host}}?',
     detail:
-      'Whoever controls {{feed}} can run programs on this computer and read your shop’s data. Continue only if you trust them.',
+      'PrintRaft will ask {{feed}} for new versions, and download only those that its publisher has signed.',
     agree: 'Turn on updates',
   },
   notice: {
@@ -23,12 +23,13 @@ export const updates = {
     cancel: 'Cancel',
   },
   phase: {
-    unsupported: 'This copy was not installed from a package, so it cannot update itself.',
+    unsupported: 'This copy cannot update itself. Install new versions by hand.',
     off: 'Updates are off.',
     idle: 'Not checked yet.',
     checking: 'Checking for updates…',
     current: 'You have the latest version.',
     downloading: 'Downloading version {{version}}… {{percent}}%',
+    manual: 'Version {{version}} cannot be installed from here. Install it by hand.',
     ready: 'Version {{version}} is ready. Prints keep running while PrintRaft restarts.',
     restarting: 'Restarting to install version {{version}}…',
   },
@@ -39,6 +40,9 @@ export const updates = {
   },
   failed: {
     check: 'Could not check for updates. Check the address and your internet connection.',
+    signature:
+      'The update has no valid signature and was refused. Check the address and this computer’s date.',
+    withdrawn: 'This version is no longer offered. Nothing was changed.',
     download: 'The update could not be downloaded. Nothing was changed.',
     checksum: 'The download did not match its checksum and was deleted. Nothing was changed.',
     install: 'The update could not be installed. Try again, or install it by hand.',
