@@ -26,7 +26,7 @@ export const live: Translation<typeof english> = {
       'Der Drucker nimmt keine weitere Verbindung an. Bitte seine Webseite, Slicer oder andere Apps schließen.',
     notReady: 'Der Drucker ist nicht bereit.',
     busy: 'Der Drucker ist anderweitig beschäftigt.',
-    storageFull: 'Der Speicher des Druckers ist voll oder fehlt.',
+    storageFull: 'Der Speicher des Druckers ist voll oder fehlt. Ist er voll, bitte alte Dateien löschen.',
     switchedOff: 'Der Drucker ist ausgeschaltet.',
     noPlug: 'Dieser Drucker hat keine schaltbare Steckdose.',
     plugUnreachable: 'Die Steckdose ist nicht erreichbar.',

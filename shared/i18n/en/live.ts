@@ -31,7 +31,7 @@ export const live = {
     plugLoaded: 'The plug delivers more than an idle printer draws. Check what is plugged into it.',
     hot: 'The printer is still hot, or is heating or drying.',
     notKnownIdle: 'PrintRaft cannot tell whether the printer is idle and cool.',
-    storageFull: 'The printer’s storage is full or missing.',
+    storageFull: 'The printer’s storage is full or missing. If it is full, delete old files from it.',
     storageMissing: 'Insert a working memory card or USB drive.',
     fileDiffers: 'The file on the printer differs from the one that was sent.',
     unsupportedFile: 'The printer cannot print this type of file.',
