@@ -24,6 +24,7 @@ it('prints twice from the right slots, and books what each spool has lost', asyn
   const { url, secret, identity } = await simulate({ printer, mapsAt: 'upload' });
   const id = await connect('flashforge', url, secret);
   await expectRecord(`/printers/${id}`, { slots: 4, connection: { identity, machine: { toolMapping: 'mapped' } } });
+  await execute({ type: 'printer.edit', id, maker: 'FlashForge', model: 'AD5X' });
   const spools: string[] = [];
   for (const [index, hex] of COLOURS.entries()) {
     const filament = { product: { maker: 'Test', material: 'PLA', colour: hex, hex } };

@@ -2,7 +2,8 @@
 import { readFile } from 'node:fs/promises';
 import { expect, it, onTestFinished } from 'vitest';
 import { RECORDS } from '../../../shared/contract/v2.ts';
-import { DRIVER_KINDS, type DriverKind } from '../../../shared/drivers/manifests.ts';
+import { lacks } from '../../../shared/drivers/manifest.ts';
+import { DRIVER_KINDS, type DriverKind, MANIFESTS } from '../../../shared/drivers/manifests.ts';
 import { startFaultyLink } from '../../printers/drivers/testing/faulty-link.ts';
 import { gcode } from '../../files/library/testing/gcode.ts';
 import { startSimulatedPrinter } from '../../printers/simulator/simulated-printers.ts';
@@ -26,7 +27,7 @@ async function openShop(options?: ShopOptions) {
       await print.expectEnding(outcome);
       expect(printer.starts).toHaveLength(1);
     }
-    return { id, printer, expectEnding };
+    return { id, kind, printer, expectEnding };
   }
   return { ...opened, startPrint };
 }
@@ -62,9 +63,9 @@ it('finishes a print on every kind of printer although each workstation fails in
   await expectLive();
 
   for (const { printer } of prints) printer.finish();
-  for (const { printer, expectEnding } of prints) {
+  for (const { kind, printer, expectEnding } of prints) {
     await expectEnding('done');
-    await expect.poll(() => printer.files.size, PATIENT).toBe(0);
+    await expect.poll(() => printer.files.size, PATIENT).toBe(lacks(MANIFESTS[kind], 'deletion') ? 1 : 0);
   }
 });
 
