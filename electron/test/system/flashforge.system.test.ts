@@ -23,7 +23,10 @@ it('prints twice from the right slots, and books what each spool has lost', asyn
   const fullMm = printer.slots[0]!.remainingMm;
   const { url, secret, identity } = await simulate({ printer, mapsAt: 'upload' });
   const id = await connect('flashforge', url, secret);
-  await expectRecord(`/printers/${id}`, { slots: 4, connection: { identity, machine: { toolMapping: 'mapped' } } });
+  await expectRecord(`/printers/${id}`, {
+    slots: 4,
+    connection: { identity, machine: { toolMapping: 'mapped' } },
+  });
   await execute({ type: 'printer.edit', id, maker: 'FlashForge', model: 'AD5X' });
   const spools: string[] = [];
   for (const [index, hex] of COLOURS.entries()) {
@@ -35,7 +38,12 @@ it('prints twice from the right slots, and books what each spool has lost', asyn
 
   for (const ending of ['finish', 'cancel'] as const) {
     await execute({ type: 'printer.clear', id });
-    await execute({ type: 'job.start', id: await execute({ type: 'job.create', fileId }), printer: id, anyway: true });
+    await execute({
+      type: 'job.start',
+      id: await execute({ type: 'job.create', fileId }),
+      printer: id,
+      anyway: true,
+    });
     await expectStatus(id, { state: 'printing' });
     printer.advance(420_000);
     printer[ending]();

@@ -140,6 +140,7 @@ class FlashForgeDriver implements Driver {
     // A result that the caller has not seen is a part on the plate, and dismissing it would erase its only trace.
     if (report.outcome !== null && (report.outcome !== known.outcome || report.file !== known.file))
       throw new DriverError('busy');
+    // Throws if a slot cannot feed, while the result is still on the screen.
     fields();
     // Sources differ on whether an AD5X follows the map of the upload or that of the start, so both must be the same.
     if (trays.length > 0 && this.#uploaded !== jobKey(name, trays))

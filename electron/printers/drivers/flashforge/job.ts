@@ -3,7 +3,7 @@ import { DriverError, type StartRequest } from '../driver.ts';
 import { AD5X, hasStation, hasStationFields, modelOf, traysOf } from './machine.ts';
 import type { Detail } from './messages.ts';
 
-export type ToolMap = StartRequest['trays'];
+type ToolMap = StartRequest['trays'];
 
 const MAX_TOOL = 3;
 

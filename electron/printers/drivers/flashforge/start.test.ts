@@ -66,7 +66,11 @@ describe('the material station', () => {
     server.firmware.hasStation = true;
     printer.load(2, null);
     expect(await problemOf(driver.start(request(4, 2)))).toBe('trayMissing');
-    expect((await driver.status()).trays[1]).toMatchObject({ loaded: false, material: null, colourHex: null });
+    expect((await driver.status()).trays[1]).toMatchObject({
+      loaded: false,
+      material: null,
+      colourHex: null,
+    });
     expect(printer.starts).toEqual([]);
   });
 

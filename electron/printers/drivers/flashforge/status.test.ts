@@ -84,12 +84,22 @@ it('is busy while it loads filament', () => {
 });
 
 it('places a print by its progress, which counts bytes, and not by its layer', () => {
-  const sample = { report: reportOf({ status: 'cancel' }), ending: 'cancelled', at: 0, previous: null } as const;
+  const sample = {
+    report: reportOf({ status: 'cancel' }),
+    ending: 'cancelled',
+    at: 0,
+    previous: null,
+  } as const;
   expect(follow(NEW_TRACK, sample).mark?.fileShare).toBe(0.25);
 });
 
 it('tells the model from the product id', () => {
   const model = (pid: unknown) => modelOf(Detail.parse({ pid }));
-  expect([35, '0024', '0026', undefined].map(model)).toEqual(['Adventurer 5M', 'Adventurer 5M Pro', 'AD5X', null]);
+  expect([35, '0024', '0026', undefined].map(model)).toEqual([
+    'Adventurer 5M',
+    'Adventurer 5M Pro',
+    'AD5X',
+    null,
+  ]);
   expect(() => model(0x25)).toThrow('unsupportedModel');
 });

@@ -8,7 +8,12 @@ import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { beforeAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { connectFlashForge } from '../../../printers/drivers/flashforge/flashforge.ts';
-import { loadedStation, simulate, TWO_TOOLS, uploadOf } from '../../../printers/drivers/flashforge/testing/session.ts';
+import {
+  loadedStation,
+  simulate,
+  TWO_TOOLS,
+  uploadOf,
+} from '../../../printers/drivers/flashforge/testing/session.ts';
 import { openDriver } from '../../../printers/drivers/testing/contract.ts';
 import type { RunningPrinter } from '../../../printers/simulator/simulated-printers.ts';
 import { createTempDir } from '../../support/fixtures.ts';
@@ -85,7 +90,10 @@ it('finds the printer, and reads its slots and its print', async () => {
   expect(await client.info.get()).toMatchObject({
     ...{ IsAD5X: true, HasMatlStation: true, Status: 'printing', PrintFileName: NAME },
     ...{ PrintProgressInt: 25, EstimatedTime: 450, Extruder: { set: 215 }, PrintBed: { set: 60 } },
-    MatlStationInfo: { currentSlot: 1, slotInfos: [{}, { materialName: 'PETG' }, { hasFilament: false }, {}] },
+    MatlStationInfo: {
+      currentSlot: 1,
+      slotInfos: [{}, { materialName: 'PETG' }, { hasFilament: false }, {}],
+    },
   });
 });
 

@@ -36,7 +36,10 @@ it.each([
   ['3.1.3', '/printGcode', { ...JOB, ...STATION, useMatlStation: true }],
   ['3.1.2', '/printGcode', { ...JOB, ...STATION }],
 ])('with firmware %s, refuses and notes %s %j', async (version, path, fields) => {
-  const running = await servePrinter((printer, all) => serveFlashForge(printer, { ...all, version }), OPTIONS);
+  const running = await servePrinter(
+    (printer, all) => serveFlashForge(printer, { ...all, version }),
+    OPTIONS,
+  );
   onTestFinished(() => running.close());
   running.printer.store('a.gcode');
   const { code } = await send(running.url, { method: 'POST', path, json: { ...LOGIN, ...fields } });

@@ -19,7 +19,7 @@ import { Control, jobInHeaders, Login, NoFields, readJob } from './requests.ts';
 
 export type FlashForgeOptions = ServerOptions & FirmwareOptions;
 
-export interface FlashForgeServer extends PrinterServer {
+interface FlashForgeServer extends PrinterServer {
   readonly firmware: Firmware;
   /** The requests that no source shows. They were refused, and a test should expect none. */
   readonly violations: readonly string[];

@@ -10,7 +10,7 @@ const Mapping = z.strictObject({
   toolMaterialColor: Colour,
   slotMaterialColor: Colour,
 });
-export type Mapping = z.output<typeof Mapping>;
+type Mapping = z.output<typeof Mapping>;
 
 export const Login = z.object({ serialNumber: z.string(), checkCode: z.string() });
 export const NoFields = z.strictObject({});
