@@ -86,7 +86,7 @@ it('is busy while it loads filament', () => {
 it('places a print by its progress, which counts bytes, and not by its layer', () => {
   const sample = {
     report: reportOf({ status: 'cancel' }),
-    ending: 'cancelled',
+    ending: 'stopped',
     at: 0,
     previous: null,
   } as const;
