@@ -33,14 +33,15 @@ interface FlashForgeServer extends PrinterServer {
 type Answer = Readonly<{ code: number; message: string }>;
 
 const SUCCESS = { code: 0, message: 'Success' };
-const BUSY = { code: 2, message: 'Printer is busy' };
+const refusal = (code: number, message: string): Answer => ({ code, message });
+const BUSY = refusal(2, 'Printer is busy');
 /** The codes are those of Orca-Flashforge. No source has the firmware's wording for these. */
 const START_ANSWERS: Readonly<Record<StartResult, Answer>> = {
   started: SUCCESS,
   ignored: SUCCESS,
   busy: BUSY,
   notReady: BUSY,
-  fileMissing: { code: 3, message: 'File not found' },
+  fileMissing: refusal(3, 'File not found'),
 };
 const MAX_REMEMBERED = 1000;
 const FRAME_MS = 500;
@@ -61,9 +62,9 @@ export async function serveFlashForge(
 
   function refuseLogin(login: unknown): Answer | null {
     const { serialNumber, checkCode } = Login.parse(login);
-    if (!state.isInLanMode) return { code: -2, message: 'Lan mode error' };
+    if (!state.isInLanMode) return refusal(-2, 'Lan mode error');
     const isRight = serialNumber === options.identity && checkCode === options.secret;
-    return isRight ? null : { code: 1, message: 'Access code is different' };
+    return isRight ? null : refusal(1, 'Access code is different');
   }
 
   async function upload(call: HttpCall): Promise<Answer> {
@@ -72,7 +73,7 @@ export async function serveFlashForge(
     const { name, content } = await readUpload(call, 'gcodeFile');
     z.literal(String(content.length)).parse(call.headers.filesize);
     if (printer.active !== null) return BUSY;
-    if (storeUpload(printer, name, content) !== 'stored') return { code: -1, message: 'No space left' };
+    if (storeUpload(printer, name, content) !== 'stored') return refusal(-1, 'No space left');
     firmware.uploaded(name, job);
     return printNow ? START_ANSWERS[firmware.start(name, job)] : SUCCESS;
   }
@@ -112,7 +113,7 @@ export async function serveFlashForge(
   const server = createHttpServer(async (call) => {
     const body = await handle(call).catch((error: unknown) => {
       note(violations, `${call.method} ${call.url.pathname}: ${String(error)}`);
-      return { code: -1, message: 'Parameter is error.' };
+      return refusal(-1, 'Parameter is error.');
     });
     return { status: 200, body };
   });
