@@ -21,6 +21,7 @@ const positionsOf = ({ canvas_list }: Canvas) =>
       })),
     )
     .filter(({ tray_id }) => tray_id < TRAYS_PER_CANVAS)
+    .sort((a, b) => a.slot - b.slot)
     .slice(0, MAX_SLOTS);
 
 /** @param canvas null if the printer has not said whether it has one */

@@ -1,7 +1,7 @@
 /**
  * The Elegoo Centauri Carbon 2 in LAN Only mode. It sends only what one of these does:
  * - ELEGOO-3D/elegoo-link, the maker's SDK: discovery, registration, status, Canvas, upload, download, start, pause, stop
- * - bjan/pycentauri: resume, heaters, light, history, deletion, and the pace of requests
+ * - bjan/pycentauri: resume, heaters, light, history, listing and deleting files, and the pace of requests
  * - danielcherubini/elegoo-homeassistant (`docs/CC2_PROTOCOL.md`): a file's details
  */
 import { ELEGOO_MQTT_START_OPTIONS } from '../../../../shared/drivers/elegoo-mqtt.ts';
@@ -19,9 +19,10 @@ import { DEFAULT_TIMEOUT_MS, encodePath, HttpClient } from '../http.ts';
 import { withLifetime } from '../poller.ts';
 import { slotMap } from './canvas.ts';
 import { DISCOVERY_PORT } from './discovery.ts';
-import { Attributes, FileDetails, METHOD } from './messages.ts';
+import { Attributes, FileDetails, FileList, METHOD } from './messages.ts';
 import type { Priority } from './pacer.ts';
 import { descriptionOf, runsOf } from './records.ts';
+import type { Session } from './session.ts';
 import { Watch } from './watch.ts';
 import { findSerial, getSystemInfo, sendFile } from './web.ts';
 
@@ -31,6 +32,8 @@ const DEFAULT_PASSWORD = '123456';
 const GAP_MS = 2050;
 /** A start that has waited longer, as in a frozen process, is not sent. */
 const MAX_START_WAIT_MS = 5000;
+const FILES_PER_PAGE = 200;
+const MAX_FILES = 5000;
 
 function parseAddress(address: string) {
   if (!URL.canParse(address)) throw new DriverError('unreachable');
@@ -83,27 +86,44 @@ function controlsOf(watch: Watch): Controls {
   };
 }
 
+/** Firmware that does not know the method has no record of anything. */
+const readHistory = ({ session }: Watch) =>
+  session.request({ method: METHOD.history, priority: 'background' }).catch((error: unknown) => {
+    if (networkError(error).code !== 'unsupportedControl') throw error;
+    return { history_task_list: [] };
+  });
+
 /** The printer has no single code for a missing file. */
 function asMissing(error: unknown): never {
   throw networkError(error).code === 'refused' ? new DriverError('fileMissing') : error;
 }
 
-async function remove(watch: Watch, name: string): Promise<void> {
+async function isListed(session: Session, name: string, offset = 0): Promise<boolean> {
+  const params = () => ({ storage_media: 'local', offset, limit: FILES_PER_PAGE });
+  const page = FileList.safeParse(
+    await session.request({ method: METHOD.files, params, priority: 'status' }),
+  );
+  if (!page.success || offset > MAX_FILES) throw new DriverError('badResponse');
+  const { file_list: files, total } = page.data;
+  if (files.some(({ filename }) => filename === name)) return true;
+  const next = offset + files.length;
+  return next > offset && next < (total ?? 0) && isListed(session, name, next);
+}
+
+async function remove({ session, tracker }: Watch, name: string): Promise<void> {
   const params = () => {
-    const { file, outcome } = watch.tracker.report();
-    // The printer would delete it, and the print could end.
-    if (file === name && outcome === null) throw new DriverError('busy');
+    const { state, file, outcome } = tracker.report();
+    // Deleting the file of a print can end it. One that has just begun has no name yet.
+    if ((file === name && outcome === null) || (state === 'busy' && tracker.needsStatus))
+      throw new DriverError('busy');
     return { storage_media: 'local', file_path: [name] };
   };
-  await watch.session
-    .request({ method: METHOD.deleteFiles, params, priority: 'status' })
-    .catch(async (error: unknown) => {
-      const { code } = networkError(error);
-      const isGone = (cause: unknown) => ['refused', 'fileMissing'].includes(networkError(cause).code);
-      if (code === 'fileMissing') return;
-      if (code !== 'refused' || !(await watch.fileDetails(name, 'status').then(() => false, isGone)))
-        throw error;
-    });
+  try {
+    await session.request({ method: METHOD.deleteFiles, params, priority: 'status' });
+  } catch (error) {
+    // No source says which code means that the file was already gone.
+    if (networkError(error).code === 'timeout' || (await isListed(session, name))) throw error;
+  }
 }
 
 async function open(options: ConnectOptions): Promise<Driver> {
@@ -118,7 +138,6 @@ async function open(options: ConnectOptions): Promise<Driver> {
   const { hostname: name, machine_model: model, software_version } = Attributes.parse(await watch.open());
   const version = software_version.ota_version;
   const slots = watch.tracker.report().trays.at(-1)?.slot ?? null;
-  const history = () => watch.session.request({ method: METHOD.history, priority: 'background' });
   const mayBePrinting = () => !['idle', 'error'].includes(watch.tracker.report().state);
 
   return {
@@ -144,13 +163,15 @@ async function open(options: ConnectOptions): Promise<Driver> {
       if (size !== null && size !== file.sizeBytes) throw new DriverError('fileDiffers');
     },
     async findRun(file) {
-      const outcome = runsOf(await history(), mayBePrinting()).find((run) => run.file === file)?.outcome;
+      const outcome = runsOf(await readHistory(watch), mayBePrinting()).find(
+        (run) => run.file === file,
+      )?.outcome;
       return outcome === undefined || outcome === 'interrupted'
         ? (outcome ?? null)
         : { outcome, filamentUsedMm: null };
     },
     async listRuns(limit) {
-      const [result, isPrinting] = [await history(), mayBePrinting()];
+      const [result, isPrinting] = [await readHistory(watch), mayBePrinting()];
       const clock = await getSystemInfo(http, password).catch(() => undefined);
       return runsOf(result, isPrinting, clock).reverse().slice(0, limit);
     },

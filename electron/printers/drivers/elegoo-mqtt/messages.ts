@@ -14,6 +14,7 @@ export const METHOD = {
   heat: 1028,
   light: 1029,
   history: 1036,
+  files: 1044,
   fileDetails: 1046,
   deleteFiles: 1047,
   canvas: 2005,
@@ -89,6 +90,8 @@ export const History = z.object({
   ).nullable(),
 });
 
+export const FileList = z.object({ file_list: list(z.object({ filename: Text })), total: Amount });
+
 /** `total_filament_used` is in grams, and `name` is a material. */
 export const FileDetails = z.object({
   size: Amount,
@@ -102,6 +105,7 @@ export const FileDetails = z.object({
 const ERRORS: Partial<Record<number, readonly [PrinterProblemCode, string?]>> = {
   109: ['trayMissing'],
   1000: ['wrongKey'],
+  1001: ['unsupportedControl'],
   1004: ['storageFull'],
   1009: ['busy'],
   1010: ['notPrinting'],

@@ -78,7 +78,7 @@ export class Session {
     signal.addEventListener('abort', () => this.close(new DriverError('unreachable')), { once: true });
   }
 
-  /** Logs in and registers. A printer without a free place refuses with the detail `too many clients`. */
+  /** Logs in and registers. A printer without a free place is `tooManyClients`. */
   async open(): Promise<void> {
     const id = this.#clientId;
     const topics = ['api_status', `${id}/api_response`, `${id}_req/register_response`];
@@ -89,6 +89,7 @@ export class Session {
       ),
     );
     const { error } = await this.#answerTo('registration', this.#options.timeoutMs);
+    if (error?.includes('too many clients')) throw new DriverError('tooManyClients');
     if (error !== 'ok') throw new DriverError('refused', error ?? '');
     this.#heartbeat = setInterval(() => {
       this.#isAwaited = true;
@@ -133,7 +134,7 @@ export class Session {
     this.#client.on('error', (error) => {
       const code = error instanceof ErrorWithReasonCode ? error.code : 0;
       if (LOGIN_REFUSED.includes(code)) this.close(new DriverError(secret ? 'wrongKey' : 'keyMissing'));
-      else if (code === SERVER_UNAVAILABLE) this.close(new DriverError('refused', 'too many clients'));
+      else if (code === SERVER_UNAVAILABLE) this.close(new DriverError('tooManyClients'));
       else this.close(new DriverError(/timeout/i.test(error.message) ? 'timeout' : 'badResponse'));
     });
     this.#client.on('packetreceive', ({ cmd }) => {

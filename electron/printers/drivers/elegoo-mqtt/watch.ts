@@ -46,9 +46,9 @@ export class Watch {
     clearTimeout(this.#timer);
     const canvas = this.#read(METHOD.canvas, priority).catch((error: unknown) => {
       const { code } = networkError(error);
-      // Firmware without support for a Canvas does not know the method.
-      if (code === 'refused') this.tracker.canvas ??= NO_CANVAS;
-      else if (code !== 'busy') throw error;
+      // Any other refusal leaves open whether there is a Canvas.
+      if (code === 'unsupportedControl') this.tracker.canvas ??= NO_CANVAS;
+      else if (code !== 'busy' && code !== 'refused') throw error;
     });
     try {
       await Promise.all([canvas, this.#read(METHOD.status, priority)]);

@@ -24,7 +24,7 @@ export type WebOptions = ConnectOptions & Readonly<{ password: string; timeoutMs
 export const getSystemInfo = (http: HttpClient, password: string) =>
   http.request('GET', `/system/info?X-Token=${encodeURIComponent(password)}`);
 
-/** Asks the web server, which not every firmware has answer, then by UDP, and last goes by the pinned identity. */
+/** Asks the web server, which does not tell on every firmware, and then by UDP. The last resort is the pinned identity. */
 export async function findSerial(
   http: HttpClient,
   options: WebOptions,
@@ -40,7 +40,7 @@ export async function findSerial(
   const serial = stated ?? announced?.sn ?? Serial.safeParse(options.identity).data;
   if (serial === undefined) throw new DriverError(response ? 'badResponse' : 'unreachable');
   if (serial !== (options.identity ?? serial)) throw new DriverError('identityChanged');
-  if (announced?.lan_status === 0) throw new DriverError('refused', 'Turn on LAN Only at the printer');
+  if (announced?.lan_status === 0) throw new DriverError('lanMode');
   return serial;
 }
 

@@ -40,6 +40,8 @@ export class Firmware {
   readonly requests: Request[] = [];
   /** How many of the next deltas and answers get lost. */
   readonly losses = { deltas: 0, answers: 0 };
+  /** The error code with which to refuse a method. */
+  readonly refusals = new Map<number, number>();
   readonly #printer: SimulatedPrinter;
   readonly #options: FirmwareOptions;
   readonly #publish: (topic: string, message: object) => void;
@@ -151,7 +153,7 @@ export class Firmware {
     client.askedAt = [...client.askedAt.filter((at) => now - at < BURST_MS), now];
     if (client.askedAt.length >= 3 && this.#options.tickMs !== 0) client.mutedUntil = now + COOLDOWN_MS;
     if ([1044, 1047].includes(request.method) && this.#version < '02.01') return null;
-    const outcome = this.#perform(request);
+    const outcome = this.refusals.get(request.method) ?? this.#perform(request);
     if (this.losses.answers > 0) this.losses.answers--;
     else if (now >= client.mutedUntil) {
       const result = typeof outcome === 'number' ? { error_code: outcome } : { error_code: 0, ...outcome };

@@ -32,7 +32,7 @@ export const Request = z.discriminatedUnion('method', [
   request(1028, Targets),
   request(1029, z.strictObject({ power: z.literal([0, 1]) })),
   request(1036, Nothing),
-  request(1044, z.strictObject({ storage_media: z.enum(['local']), offset: Index, limit: Index })),
+  request(1044, z.strictObject({ storage_media: local, offset: Index, limit: Index })),
   request(1046, z.strictObject({ storage_media: local, filename: z.string() })),
   request(1047, z.strictObject({ storage_media: local, file_path: z.array(z.string()).min(1) })),
   request(2005, Nothing),

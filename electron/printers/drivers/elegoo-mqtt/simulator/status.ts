@@ -63,7 +63,7 @@ export function statusOf(printer: SimulatedPrinter, has: Readonly<{ canvases: nu
   const { nozzle, bed, slots, feeding } = printer;
   const hasFilament = has.canvases > 0 ? feeding !== null : slots[0] !== null;
   return {
-    gcode_move: { speed: 3000, speed_mode: 1, x: 52.5, y: 264, z: 80, extruder: 0 },
+    gcode_move: { speed: 3000, speed_mode: 1, x: 52.5, y: printer.active ? 128 : 264, z: 80, extruder: 0 },
     extruder: {
       temperature: Math.round(nozzle.actual),
       target: nozzle.target,
