@@ -4,7 +4,7 @@ import { PlateFilament } from '../../../shared/domain/files/metadata.ts';
 import type { UsageProfile } from '../../api/usage-profile.ts';
 
 /** Raise this whenever the same file would get another profile. Stored ones are then computed again. */
-const VERSION = 1;
+const VERSION = 2;
 
 const isSorted = (values: readonly number[]) => values.every((value, n) => value >= (values[n - 1] ?? 0));
 const Places = z.array(z.number().max(1)).refine(isSorted);
