@@ -20,6 +20,6 @@ it('starts a new form with the defaults', () => {
 it('shows a record in display units and parses it back', () => {
   const inputs = { paid: true, finish: 'sanded', quoteCents: 1_250 } as const;
   const values = formValues(fields, ',', { id: 'A', ...inputs });
-  expect(values).toEqual({ paid: 'yes', finish: 'sanded', quoteCents: '12,5' });
+  expect(values).toEqual({ paid: 'yes', finish: 'sanded', quoteCents: '12,50' });
   expect(formSchema(fields, ',').parse(values)).toEqual(inputs);
 });

@@ -20,6 +20,7 @@ import {
   formatDateTimeInput,
   formatNumberListInput,
   formatNumberInput,
+  formatPriceInput,
 } from './format-input.ts';
 import {
   amount,
@@ -95,6 +96,7 @@ function numberCodec(field: Field, isList: boolean, decimal: DecimalSeparator): 
     };
   return {
     parser: unit === GRAMS ? grams(schema, decimal) : amount(schema, unit, decimal),
-    format: (value: number) => formatNumberInput(value, decimal, unit.factor),
+    format: (value: number) =>
+      unit === MONEY ? formatPriceInput(value, decimal) : formatNumberInput(value, decimal, unit.factor),
   };
 }

@@ -6,6 +6,11 @@ export function formatNumberInput(value: number | null, decimal: DecimalSeparato
   return value === null ? '' : String(value / factor).replace('.', decimal);
 }
 
+/** Writes 450 cents as `4.50`, and 400 as `4`. */
+export function formatPriceInput(cents: number | null, decimal: DecimalSeparator): string {
+  return formatNumberInput(cents, decimal, 100).replace(/[.,]\d$/, '$&0');
+}
+
 /**
  * If any item contains a comma, ends every item with a semicolon, which `list` then uses as the separator.
  */

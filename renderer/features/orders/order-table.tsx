@@ -10,6 +10,7 @@ import { Money, OrderBadge, PartsBar } from './figures.tsx';
 import { OrderMenu } from './order-actions.tsx';
 import { OrderFinish } from './order-times.tsx';
 import { useSummary } from './use-summary.ts';
+import { customerReferenceOf } from './selectors.ts';
 
 const ROW_HEIGHT = 42;
 const COLUMNS = ['order', 'state', 'parts', 'due', 'finish', 'cost', 'price', 'margin'] as const;
@@ -49,8 +50,8 @@ export function OrderTable({ orders }: Readonly<{ orders: readonly Order[] }>) {
 const OrderRow = memo(function OrderRow({ order, ...position }: Readonly<{ order: Order }> & RowPosition) {
   const { t, number } = useTranslator();
   const summary = useSummary(order);
-  const { id, customer, externalId, lines, dueAt } = order;
-  const detail = joinFacts(externalId ?? id, lines.map(({ name }) => name).join(', '));
+  const { id, customer, lines, dueAt } = order;
+  const detail = joinFacts(customerReferenceOf(order) ?? id, lines.map(({ name }) => name).join(', '));
   return (
     <tr {...position} role="row" aria-label={t('orderScreens.row', { id, customer })}>
       <th role="rowheader" scope="row" className="orders-order">

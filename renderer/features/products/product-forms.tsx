@@ -6,7 +6,7 @@ import { hasUnknownSku, type Product, productFields } from '../../../shared/doma
 import { CommandForm } from '../../components/forms/command-form.tsx';
 import { formSchema, formValues } from '../../components/forms/entity-form.ts';
 import { TextField } from '../../components/forms/fields.tsx';
-import { formatNumberInput } from '../../components/forms/format-input.ts';
+import { formatPriceInput } from '../../components/forms/format-input.ts';
 import { MoreFields } from '../../components/forms/more-fields.tsx';
 import { pickChanged } from '../../components/forms/pick-changed.ts';
 import { useSchemas } from '../../components/forms/schemas/use-schemas.ts';
@@ -46,7 +46,7 @@ export function CreateProduct({ sku = '', files = [] }: CreateProductProps) {
       ...formValues(productFields, decimal, null),
       sku,
       name: line?.name ?? chosen[0]?.name.replace(/(\.gcode)?\.\w+$/, '') ?? '',
-      priceCents: formatNumberInput(line?.priceCents ?? null, decimal, 100),
+      priceCents: formatPriceInput(line?.priceCents ?? null, decimal),
       ...partValues(chosen.flatMap(platesOf), decimal),
     };
   });

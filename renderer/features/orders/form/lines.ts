@@ -5,8 +5,8 @@
 import { findPlate, formatPlateRef, parsePlateRef } from '../../../../shared/domain/jobs/files.ts';
 import type { LibraryFile } from '../../../../shared/domain/model.ts';
 import type { OrderLine, Product } from '../../../../shared/domain/orders/schema.ts';
-import { formatNumberInput } from '../../../components/forms/format-input.ts';
-import { type DecimalSeparator, GRAMS, MONEY } from '../../../components/forms/parse-input.ts';
+import { formatNumberInput, formatPriceInput } from '../../../components/forms/format-input.ts';
+import { type DecimalSeparator, GRAMS } from '../../../components/forms/parse-input.ts';
 import type { Values } from '../../../components/forms/resolver.ts';
 
 export const LINE_INPUTS = ['quantity', 'priceCents', 'colour', 'material', 'weightMg'] as const;
@@ -53,7 +53,7 @@ export function storedLineValues(lines: readonly OrderLine[], decimal: DecimalSe
         sku === null ? { fileId: fileId ?? '', plateIndex: plateIndex ?? undefined } : { sku },
       ),
       quantity: String(line.quantity),
-      priceCents: formatNumberInput(line.priceCents, decimal, MONEY.factor),
+      priceCents: formatPriceInput(line.priceCents, decimal),
       colour: line.colour ?? '',
       material: line.material ?? '',
       weightMg: formatNumberInput(line.weightMg, decimal, GRAMS.factor),
@@ -74,7 +74,7 @@ export function linesForFile(file: LibraryFile, plateIndex?: number): LineTexts[
 export const lineForProduct = ({ sku, priceCents }: Product, decimal: DecimalSeparator): LineTexts => ({
   source: formatSource({ sku }),
   quantity: '1',
-  priceCents: formatNumberInput(priceCents, decimal, MONEY.factor),
+  priceCents: formatPriceInput(priceCents, decimal),
 });
 
 /** Returns the values to set. */
