@@ -51,7 +51,7 @@ export type Manifest = Readonly<{
   quirks?: readonly Quirk[];
   /** On current stock firmware, which is what the simulator runs by default. */
   lacks?: readonly Capability[];
-  /** The address also serves a web page. If its port is among `apiPorts`, the page is on the default port. */
+  /** The address also serves a web page. If it is a WebSocket's, or its port is among `apiPorts`, the page is on the default port. */
   webPage?: Readonly<{ apiPorts?: readonly number[] }>;
 }>;
 

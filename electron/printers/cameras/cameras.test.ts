@@ -82,6 +82,33 @@ describe('Cameras', () => {
     await expect.poll(() => requests, WAIT).toEqual({ total: 1, open: 0 });
   });
 
+  it('keeps a stream that lingers open without viewers, but not one that fails', async () => {
+    const [good, bad] = await Promise.all([
+      setUp(stream(part(jpeg(9))), { idleMs: 20 }),
+      setUp((response) => response.writeHead(503).end(), { idleMs: 20, retryMs: 1 }),
+    ]);
+    for (const { routes, owner } of [good, bad]) {
+      const { source } = routes.owner as { source: object };
+      Object.assign(source, { lingerMs: 600_000 });
+      await frameOf(owner, WAIT.timeout);
+    }
+    await setTimeout(200);
+    const { total } = bad.requests;
+    await setTimeout(100);
+    expect([good.requests, bad.requests.total]).toEqual([{ total: 1, open: 1 }, total]);
+  });
+
+  it('has a camera that answers with an error switched on', async () => {
+    let isOn = false;
+    const { owner, routes } = await setUp(
+      (response) => (isOn ? stream(part(jpeg(9)))(response) : response.writeHead(503).end()),
+      { retryMs: 1 },
+    );
+    const { source } = routes.owner as { source: object };
+    Object.assign(source, { switchOn: () => Promise.resolve((isOn = true)) });
+    await expect.poll(() => frameOf(owner, WAIT.timeout), WAIT).not.toBeNull();
+  });
+
   it('releases the camera when the printer moves to another workstation', async () => {
     const { owner, requests, routes } = await setUp(stream(part(jpeg(9))));
     await frameOf(owner, WAIT.timeout);

@@ -9,7 +9,6 @@
  * - bjan/pycentauri and danielcherubini/elegoo-homeassistant: how real printers answer.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { PrinterReport } from '../../../../shared/contract/printer-status.ts';
 import type { PrinterProblemCode } from '../../../../shared/domain/printers/connection.ts';
 import { SDCP_START_OPTIONS } from '../../../../shared/drivers/elegoo-sdcp.ts';
 import { resolveStartOptions } from '../../../../shared/drivers/start-options.ts';
@@ -128,8 +127,8 @@ async function open(options: ConnectOptions, settleMs: number): Promise<Driver> 
       cancel: () => command(CMD.cancel),
     },
     async remove(name) {
-      const report = await reader.status();
-      if (report.file === name && isPrinting(report)) throw new DriverError('busy');
+      const { file, outcome } = await reader.status();
+      if (file === name && outcome === null) throw new DriverError('busy');
       await files.remove(name, options.signal);
     },
     findRun: async (name) => {
@@ -141,13 +140,11 @@ async function open(options: ConnectOptions, settleMs: number): Promise<Driver> 
     listRuns: endedRuns,
     // One process prints and serves files, and the printer's own page offers a download only between prints.
     async download(name, signal) {
-      if (isPrinting(await reader.status())) throw new DriverError('busy');
+      if ((await reader.status()).state !== 'idle') throw new DriverError('busy');
       return files.download(name, signal);
     },
   };
 }
-
-const isPrinting = ({ state, outcome }: PrinterReport) => state !== 'idle' && outcome === null;
 
 function cameraOf(session: Session, { hostname, searchParams }: URL): CameraSource {
   let enabling: Promise<unknown> | undefined;

@@ -5,7 +5,7 @@ import { networkError } from '../address.ts';
 import { type ConnectOptions, type Download, DriverError, type Upload } from '../driver.ts';
 import { encodePath, HttpClient, parseJson } from '../http.ts';
 import { UploadAnswer } from './messages.ts';
-import { CMD, type Session } from './session.ts';
+import { CMD, DEFAULT_PORT, type Session } from './session.ts';
 
 const PIECE_BYTES = 1024 * 1024;
 const SUCCESS = '000000';
@@ -16,11 +16,15 @@ const ACK_BUSY = 1;
 export class Files {
   readonly #session: Session;
   readonly #http: HttpClient;
+  readonly #fallback: HttpClient;
 
+  /** Elegoo's SDK uses port 80, and SDCP's specification the socket's. Beside a forwarded port, 80 is another device's. */
   constructor(session: Session, options: ConnectOptions) {
     const { hostname, searchParams } = new URL(options.url);
     this.#session = session;
-    this.#http = new HttpClient({ ...options, url: `http://${hostname}:${searchParams.get('http') ?? 80}` });
+    const client = (at: string | number) => new HttpClient({ ...options, url: `http://${hostname}:${at}` });
+    this.#http = client(searchParams.get('http') ?? (session.port === DEFAULT_PORT ? 80 : session.port));
+    this.#fallback = client(session.port);
   }
 
   /** Sends a file with its MD5, which the printer checks after the last piece. */
@@ -31,16 +35,17 @@ export class Files {
     let sent = 0;
     for await (const piece of piecesOf(file)) {
       const offset = sent;
-      const response = await this.#http.request('POST', '/uploadFile/upload', {
+      const request = {
         form: { Check: '1', 'S-File-MD5': md5, Offset: `${offset}`, Uuid, TotalSize: `${file.sizeBytes}` },
         fileField: 'File',
         file: {
           ...file,
           sizeBytes: piece.length,
           open: () => Promise.resolve(Readable.from([piece])),
-          onProgress: (bytes) => file.onProgress(offset + bytes),
+          onProgress: (bytes: number) => file.onProgress(offset + bytes),
         },
-      });
+      };
+      const response = await this.#onEitherPort((http) => http.request('POST', '/uploadFile/upload', request));
       const { code, messages } = parseJson(this.#http.check(response).body, UploadAnswer);
       if (code !== SUCCESS) throw await this.#explain(file, messages[0]?.message);
       sent += piece.length;
@@ -62,7 +67,15 @@ export class Files {
   }
 
   async download(name: string, signal: AbortSignal): Promise<Download> {
-    return { fileName: name, ...(await this.#http.download(`/local/${encodePath(name)}`, { signal })) };
+    const path = `/local/${encodePath(name)}`;
+    return { fileName: name, ...(await this.#onEitherPort((http) => http.download(path, { signal }))) };
+  }
+
+  #onEitherPort<T>(call: (http: HttpClient) => Promise<T>): Promise<T> {
+    return call(this.#http).catch((error: unknown) => {
+      if (networkError(error).detail !== 'ECONNREFUSED') throw error;
+      return call(this.#fallback);
+    });
   }
 
   /** No error code means that the storage is full. */

@@ -11,17 +11,19 @@ const FIRST_TIME = 1_672_502_400;
 
 /** Newest first. A print that is still running looks `interrupted`. */
 export async function readHistory(session: Session, limit = MAX_TASKS): Promise<HistoryEntry[]> {
-  async function ask(cmd: number, data?: object) {
+  async function ask(cmd: number, list: string, data?: object) {
     const answer = await session.request(cmd, data);
     if (answer.reply.Ack) throw new DriverError('refused', `Ack ${answer.reply.Ack}`);
-    return answer;
+    if (list in answer.reply) return answer;
+    // In elegoo-homeassistant's test server, the list follows its acknowledgement.
+    return (await session.follow((frame) => (list in frame.reply ? frame : null))) ?? answer;
   }
-  const { HistoryData } = TaskIds.parse((await ask(CMD.taskIds)).reply);
+  const { HistoryData } = TaskIds.parse((await ask(CMD.taskIds, 'HistoryData')).reply);
   const ids = HistoryData.slice(0, Math.min(limit, MAX_TASKS));
   const entries: HistoryEntry[] = [];
   for (let at = 0; at < ids.length; at += BATCH) {
     const Id = ids.slice(at, at + BATCH);
-    const { reply, time } = await ask(CMD.tasks, { Id });
+    const { reply, time } = await ask(CMD.tasks, 'HistoryDetailList', { Id });
     const tasks = Tasks.parse(reply).HistoryDetailList;
     for (const [index, id] of Id.entries()) {
       const task = tasks.find(({ TaskId }, place) => (TaskId === null ? place === index : TaskId === id));

@@ -24,6 +24,7 @@ export const CMD = {
   camera: 386,
 } as const;
 
+export const DEFAULT_PORT = 3030;
 const MAX_MESSAGE_BYTES = 1024 * 1024;
 /** A flood would hold up the other printers. */
 const MAX_BYTES_PER_SECOND = 4 * MAX_MESSAGE_BYTES;
@@ -34,6 +35,7 @@ const FOLLOW_MS = 250;
 
 /** Emits every frame. A broken socket goes to `options.onLost`, and a late answer only fails its request. */
 export class Session extends EventEmitter<{ frame: [Frame] }> {
+  readonly port: number;
   readonly #options: ConnectOptions;
   readonly #socket: WebSocket;
   readonly #send: (message: string) => void;
@@ -50,7 +52,9 @@ export class Session extends EventEmitter<{ frame: [Frame] }> {
     super();
     if (options.signal.aborted || !URL.canParse(options.url)) throw new DriverError('unreachable');
     const url = new URL('/websocket', options.url);
-    url.port ||= /:80(\?|$)/.test(options.url) ? '80' : '3030';
+    // `URL` cannot tell port 80 from none.
+    this.port = Number(/:(\d+)\/?(\?|$)/.exec(options.url)?.[1] ?? DEFAULT_PORT);
+    url.port = String(this.port);
     setMaxListeners(0, this, this.#closed.signal);
     this.#options = options;
     this.#socket = new WebSocket(url, {
@@ -125,13 +129,16 @@ export class Session extends EventEmitter<{ frame: [Frame] }> {
     const note = ({ [part]: value }: Frame) => value && seen.push(value);
     this.on('frame', note);
     await this.request(CMD[part]).finally(() => this.off('frame', note));
+    const pick = (frame: Frame) => frame[part] ?? null;
     const early = seen.at(-1);
-    return this.#next((frame) => frame[part] ?? null, early ? FOLLOW_MS : undefined).catch(
-      (error: unknown) => {
-        if (early === undefined || this.#closed.signal.aborted) throw error;
-        return early;
-      },
-    );
+    return early === undefined ? this.#next(pick) : ((await this.follow(pick)) ?? early);
+  }
+
+  /** Waits briefly for a frame that may follow an answer. Resolves with null if `pick` finds nothing in time. */
+  async follow<T>(pick: (frame: Frame) => T | null): Promise<T | null> {
+    const value = await this.#next(pick, FOLLOW_MS).catch(() => null);
+    this.#closed.signal.throwIfAborted();
+    return value;
   }
 
   /** Resolves with the first value that `pick` finds in a frame. */

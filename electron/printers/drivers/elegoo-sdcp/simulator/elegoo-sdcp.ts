@@ -109,6 +109,7 @@ class Sdcp {
   #receive(client: WebSocket, text: string): void {
     if (text === 'ping') return client.send('pong');
     const command = parseRequest(text);
+    if (command !== null && command.Cmd === this.firmware.quirks.ignores) return;
     const Data = command && this.firmware.execute(command);
     if (command === null || Data === null) {
       this.violations.push(text);

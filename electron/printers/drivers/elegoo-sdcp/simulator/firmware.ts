@@ -24,6 +24,8 @@ export interface SdcpQuirks {
   prefixesFrames?: boolean;
   /** The camera is "not ready" until command 386. */
   cameraIsOff?: boolean;
+  /** A command that gets no answer. */
+  ignores?: number;
 }
 
 export class Firmware {
