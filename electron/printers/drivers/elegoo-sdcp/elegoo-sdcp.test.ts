@@ -15,10 +15,16 @@ const START = { name: 'part.gcode', plateIndex: 1, trays: [] };
 const { signal } = new AbortController();
 
 const uploadOf = (content: Buffer) =>
-  testUpload(START.name, { sizeBytes: content.length, open: () => Promise.resolve(Readable.from([content])) });
+  testUpload(START.name, {
+    sizeBytes: content.length,
+    open: () => Promise.resolve(Readable.from([content])),
+  });
 
 /** Also collects what the driver sends on the socket. */
-async function connect(target: Pick<ConnectOptions, 'url' | 'secret'>, overrides: Partial<ConnectOptions> = {}) {
+async function connect(
+  target: Pick<ConnectOptions, 'url' | 'secret'>,
+  overrides: Partial<ConnectOptions> = {},
+) {
   const sent: { Cmd: number; MainboardID: string }[] = [];
   const session = await openDriver(connectAtOnce, target, {
     onTraffic(traffic) {
@@ -59,7 +65,10 @@ describe('connecting', () => {
     const udp = createSocket('udp4', (query, { port, address }) => udp.send(answer(query)!, port, address));
     onTestFinished(() => void udp.close());
     await once(udp.bind(0, '127.0.0.1'), 'listening');
-    const { sent, reports } = await connect({ ...running, url: `${running.url}&discovery=${udp.address().port}` });
+    const { sent, reports } = await connect({
+      ...running,
+      url: `${running.url}&discovery=${udp.address().port}`,
+    });
     expect(sent[0]?.MainboardID).toBe(running.identity);
     expect(reports[0]).toMatchObject({ state: 'paused', file: START.name });
   });
@@ -148,7 +157,10 @@ describe('starting', () => {
     firmware.plate = 1;
     await driver.start(START);
     printer.finish();
-    await driver.start({ ...START, options: { bedLevelling: 'off', plateSide: 'textured', timelapse: 'on' } });
+    await driver.start({
+      ...START,
+      options: { bedLevelling: 'off', plateSide: 'textured', timelapse: 'on' },
+    });
     const common = { Filename: START.name, StartLayer: 0, slot_map: [] };
     expect(firmware.starts).toEqual([
       { ...common, Calibration_switch: 1, PrintPlatformType: 1, Tlp_Switch: 0 },
@@ -175,19 +187,37 @@ describe('starting', () => {
 describe('a Canvas', () => {
   function withCanvas() {
     const printer = new SimulatedPrinter({}, Date.now());
-    printer.slots = [newSpool('PLA', '#ffffff'), null, newSpool('PETG', '#ff0000'), newSpool('PLA', '#000000')];
+    printer.slots = [
+      newSpool('PLA', '#ffffff'),
+      null,
+      newSpool('PETG', '#ff0000'),
+      newSpool('PLA', '#000000'),
+    ];
     return connected({ printer }, { pollMs: 60_000 });
   }
 
   it('prints each tool from its tray', async () => {
     const { driver, printer } = await withCanvas();
     await driver.upload(uploadOf(Buffer.from('M83\nT0\nG1 E7\nT2\nG1 E9\n')));
-    await driver.start({ ...START, trays: [{ tool: 0, slot: 4 }, { tool: 2, slot: 3 }] });
+    await driver.start({
+      ...START,
+      trays: [
+        { tool: 0, slot: 4 },
+        { tool: 2, slot: 3 },
+      ],
+    });
     printer.finish();
-    expect(printer.run?.usage).toMatchObject([{ tool: 0, slot: 4 }, { tool: 2, slot: 3 }]);
+    expect(printer.run?.usage).toMatchObject([
+      { tool: 0, slot: 4 },
+      { tool: 2, slot: 3 },
+    ]);
     const { trays, toolMapping } = await driver.status();
     expect(trays.map(({ material }) => material)).toEqual(['PLA', null, 'PETG', 'PLA']);
-    expect([toolMapping, trays.find(({ feeding }) => feeding)?.slot, driver.info.slots]).toEqual(['mapped', 3, 4]);
+    expect([toolMapping, trays.find(({ feeding }) => feeding)?.slot, driver.info.slots]).toEqual([
+      'mapped',
+      3,
+      4,
+    ]);
   });
 
   it('refuses a tray that has just been emptied, one that it lacks, and a start without a map', async () => {
@@ -260,7 +290,9 @@ describe('the simulated printer', () => {
     printer.store('a');
     printer.start('a');
     const socket = await otherClient(url);
-    socket.send(JSON.stringify({ Id: '', Data: { Cmd, Data, RequestID: '1', MainboardID: '', TimeStamp: 1, From: 1 } }));
+    socket.send(
+      JSON.stringify({ Id: '', Data: { Cmd, Data, RequestID: '1', MainboardID: '', TimeStamp: 1, From: 1 } }),
+    );
     await new Promise((resolve) => socket.on('close', resolve));
     expect([server.violations.length, printer.history[0]?.state]).toEqual([1, 'interrupted']);
   });

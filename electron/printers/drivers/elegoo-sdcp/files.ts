@@ -45,7 +45,9 @@ export class Files {
           onProgress: (bytes: number) => file.onProgress(offset + bytes),
         },
       };
-      const response = await this.#onEitherPort((http) => http.request('POST', '/uploadFile/upload', request));
+      const response = await this.#onEitherPort((http) =>
+        http.request('POST', '/uploadFile/upload', request),
+      );
       const { code, messages } = parseJson(this.#http.check(response).body, UploadAnswer);
       if (code !== SUCCESS) throw await this.#explain(file, messages[0]?.message);
       sent += piece.length;

@@ -46,7 +46,11 @@ describe.runIf(hasRecordings('elegoo'))('the captured status', () => {
     const printer = new SimulatedPrinter();
     printer.store('tower.gcode');
     printer.start('tower.gcode');
-    const simulated = new Firmware(printer, { port: 0, secret: '', identity: 'A', name: '' }, () => 0).status();
+    const simulated = new Firmware(
+      printer,
+      { port: 0, secret: '', identity: 'A', name: '' },
+      () => 0,
+    ).status();
     const shape = (value: unknown): unknown =>
       JSON.parse(JSON.stringify(value), (_, one: unknown) => (typeof one === 'object' ? one : typeof one));
     expect(shape(simulated)).toEqual(shape(captured()));
@@ -56,12 +60,15 @@ describe.runIf(hasRecordings('elegoo'))('the captured status', () => {
 });
 
 describe('states', () => {
-  it.each([1, 5, 7, 10, 11, 12, 15, 16, 17, 18, 19, 20, 21, 22, 25, 99])('takes %i for part of a print', (code) => {
-    for (const activity of [0, 1]) {
-      const report = after([status([activity], { ...NAMED, Status: code })]);
-      expect(report).toMatchObject({ state: 'busy', file: 'a.gcode', outcome: null });
-    }
-  });
+  it.each([1, 5, 7, 10, 11, 12, 15, 16, 17, 18, 19, 20, 21, 22, 25, 99])(
+    'takes %i for part of a print',
+    (code) => {
+      for (const activity of [0, 1]) {
+        const report = after([status([activity], { ...NAMED, Status: code })]);
+        expect(report).toMatchObject({ state: 'busy', file: 'a.gcode', outcome: null });
+      }
+    },
+  );
 
   it.each([
     [[0], 99, 'other', '99'],
@@ -108,8 +115,15 @@ describe('results', () => {
   });
 
   it('does not give that name to a later result', () => {
-    expect(after([PRINTING, DONE, STOPPED])).toMatchObject({ file: null, outcome: 'cancelled', progress: 0.3 });
-    expect(after([PRINTING, status([0], { Status: 0 }), DONE])).toMatchObject({ file: null, outcome: 'done' });
+    expect(after([PRINTING, DONE, STOPPED])).toMatchObject({
+      file: null,
+      outcome: 'cancelled',
+      progress: 0.3,
+    });
+    expect(after([PRINTING, status([0], { Status: 0 }), DONE])).toMatchObject({
+      file: null,
+      outcome: 'done',
+    });
   });
 
   it('takes a name from the history only if that has the same ending', () => {
@@ -154,9 +168,15 @@ it('reads the trays of a Canvas, and leaves out what cannot be printed from', ()
 it('finds a Centauri Carbon, but no resin printer and no garbage', () => {
   const read = (text: string) => elegooSdcpDiscovery.udp![0]!.read(Buffer.from(text), '192.0.2.7');
   const answer = (MachineName: string, MainboardID = '0a1b') =>
-    read(JSON.stringify({ Id: '', Data: { Name: 'Left', MachineName, MainboardID, MainboardIP: '10.0.0.1' } }));
+    read(
+      JSON.stringify({ Id: '', Data: { Name: 'Left', MachineName, MainboardID, MainboardIP: '10.0.0.1' } }),
+    );
   expect(answer('Centauri Carbon')).toEqual({ url: 'ws://192.0.2.7', name: 'Left', serial: '0a1b' });
-  expect([answer('Saturn 4 Ultra'), answer('Centauri Carbon', '../'), read('M99999')]).toEqual([null, null, null]);
+  expect([answer('Saturn 4 Ultra'), answer('Centauri Carbon', '../'), read('M99999')]).toEqual([
+    null,
+    null,
+    null,
+  ]);
 });
 
 it('links to the printer’s web page', () => {

@@ -36,11 +36,18 @@ it('finds the printer, prints on it, and starts with the same fields as our driv
 
   const script = fileURLToPath(new URL('sdcp-client.py', import.meta.url));
   const env = { ...process.env, no_proxy: '*' };
-  const { stdout } = await promisify(execFile)(python, [script, running.url, `${udp.address().port}`, path], { env });
+  const { stdout } = await promisify(execFile)(python, [script, running.url, `${udp.address().port}`, path], {
+    env,
+  });
   expect(JSON.parse(stdout)).toMatchObject({
     id: running.identity,
     model: 'Centauri Carbon',
-    states: [[13, NAME], [6, NAME], [13, NAME], [8, '']],
+    states: [
+      [13, NAME],
+      [6, NAME],
+      [13, NAME],
+      [8, ''],
+    ],
     history: [{ task_name: NAME, task_status: 2 }],
     files: [{ filename: NAME, size: CONTENT.length }],
     pictureBytes: picture.length,
