@@ -12,16 +12,20 @@ export type Equipment = Readonly<{ status: Status; boxes: Boxes | null }>;
 /** One item of `colorMatch`. `id` names the file's tool, and the rest describes the slot. */
 export type Match = Readonly<{ id: string; type: string; color: string; boxId: number; materialId: number }>;
 
-export const hasCfs = ({ cfsConnect }: Status): boolean => cfsConnect === 1;
+const isConnected = ({ id, state }: Boxes['materialBoxs'][number]) => id > 0 && state !== 0;
+
+/** If the status does not say, the list of boxes does. */
+export const hasCfs = ({ status: { cfsConnect }, boxes }: Equipment): boolean =>
+  cfsConnect === null ? (boxes?.materialBoxs.some(isConnected) ?? false) : cfsConnect !== 0;
 
 /** Slots and tools are both counted as 1A to 1D, 2A and so on. `index` is from 0. */
 const labelOf = (index: number) => `${Math.floor(index / 4) + 1}${LETTERS[index % 4]}`;
 const slotOf = (boxId: number, materialId: number) => (boxId - 1) * 4 + materialId + 1;
 
-const connectedBoxes = ({ status, boxes }: Equipment) =>
-  [1, 2, 3, 4].flatMap(
-    (id) => (hasCfs(status) && boxes?.materialBoxs.find((box) => box.id === id && box.state !== 0)) || [],
-  );
+function connectedBoxes(equipment: Equipment) {
+  const boxes = hasCfs(equipment) ? equipment.boxes?.materialBoxs.filter(isConnected) : [];
+  return [1, 2, 3, 4].flatMap((id) => boxes?.find((box) => box.id === id) ?? []);
+}
 
 function trayOf(slot: number, label: string, material: Material | undefined): Tray {
   const tray = unknownTray(slot, label);
@@ -50,7 +54,7 @@ export function traysOf(equipment: Equipment): Tray[] {
     }),
   );
   // The holder has no sensor, but without a CFS the extruder's is about its filament.
-  if (!hasCfs(status)) {
+  if (!hasCfs(equipment)) {
     const loaded = status.materialStatus === 1 ? false : null;
     return [{ ...unknownTray(1, HOLDER_LABEL), external: true, loaded }];
   }
@@ -91,7 +95,7 @@ export function toolSlotsOf(equipment: Equipment): (number | null)[] {
 export function matchesFor(equipment: Equipment, wanted: StartRequest['trays']): Match[] | null {
   const trays = traysOf(equipment);
   const holder = trays.find(({ external }) => external);
-  const usesCfs = hasCfs(equipment.status);
+  const usesCfs = hasCfs(equipment);
   if (holder === undefined || (usesCfs && wanted.length === 0)) throw new DriverError('trayMissing');
   if (wanted.every(({ slot }) => slot === holder.slot)) {
     const isBypassed = holder.material !== null && !trays.some((tray) => !tray.external && tray.feeding);

@@ -184,6 +184,14 @@ describe('starting', () => {
     expect(new Set(printer.run?.usage.map(({ slot }) => slot))).toEqual(new Set([5]));
   });
 
+  it('does not take the holder for slot 1A if the CFS is unplugged during a start', async () => {
+    const { driver, printer, server } = await connected({}, [1, 5]);
+    const starting = problemOf(start(driver, [0, 1]));
+    server.send({ cfsConnect: 0 });
+    expect(await starting).toBe('trayMissing');
+    expect(printer.starts).toEqual([]);
+  });
+
   it('sends no start without filament, or if the map was not taken', async () => {
     const plain = await connected();
     plain.printer.load(1, null);
@@ -224,6 +232,19 @@ describe('printing', () => {
     printer.start(NAME);
     printer.runOut(1);
     await reported({ state: 'paused', faults: [{ kind: 'runout', code: '', text: '' }] });
+  });
+
+  it('follows the CFS to another spool of the same filament', async () => {
+    const { driver, printer, reported, reports } = await connected({}, [1, 2]);
+    printer.load(4, newSpool('PLA', '#000002'));
+    printer.usesBackups = true;
+    printer.slots[1]!.remainingMm = 50;
+    await start(driver, [0, 2], [5, 1]);
+    await reported({ state: 'printing' });
+    printer.advance(590_000);
+    await eventually(() => reports.at(-1)?.toolSlots[0]).toBe(4);
+    expect(reports.at(-1)).toMatchObject({ state: 'printing', faults: [] });
+    expect(reports.at(-1)?.trays[1]).toMatchObject({ loaded: false, material: null });
   });
 
   it('finds the first run of a file, with its length, after a restart', async () => {

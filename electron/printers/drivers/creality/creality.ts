@@ -27,6 +27,8 @@ const MODELS: ReadonlyMap<string, string> = new Map(
   }),
 );
 
+const INFO_TIMEOUT_MS = 3000;
+
 export const connectCreality: Connect = (options) => withLifetime(options, open);
 
 async function open(options: ConnectOptions): Promise<Driver> {
@@ -35,7 +37,7 @@ async function open(options: ConnectOptions): Promise<Driver> {
   const { tracker } = session;
   const http = new HttpClient({ ...options, url: `http://${hostFor(options.url, 'http')}` });
   // Status and controls work without the web server.
-  const askInfo = () => http.request('GET', '/info').catch(() => null);
+  const askInfo = () => http.request('GET', '/info', { timeoutMs: INFO_TIMEOUT_MS }).catch(() => null);
   const response = await askInfo();
   const info = infoOf(tracker.status, response && optionalJson(response, Info));
   if (options.identity !== null && options.identity !== info.identity)

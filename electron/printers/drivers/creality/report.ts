@@ -28,7 +28,7 @@ function activityOf(tracker: Tracker): Pick<PrinterReport, 'state' | 'busyWith'>
   if (deviceState === 10 || deviceState === 11 || (feedState !== null && feedState > 100 && feedState <= 107))
     return busy('filament');
   if (deviceState || status.upgradeStatus === 1) return busy('other');
-  if (hasCfs(status) && traysOf(tracker).length === 0) return busy('other', 'The CFS does not answer');
+  if (hasCfs(tracker) && traysOf(tracker).length === 0) return busy('other', 'The CFS does not answer');
   return { state: 'idle', busyWith: null };
 }
 
@@ -65,7 +65,7 @@ export function reportOf(tracker: Tracker): PrinterReport {
     toolSlots: isOpen && job.progress ? toolSlotsOf(tracker) : [],
     temperatures: temperaturesOf(status),
     trays: traysOf(tracker),
-    toolMapping: hasCfs(status) ? 'mapped' : 'fixed',
+    toolMapping: hasCfs(tracker) ? 'mapped' : 'fixed',
     units: unitsOf(tracker),
     speedPercent: status.curFeedratePct,
     light: lightSw === null ? null : lightSw === 1,

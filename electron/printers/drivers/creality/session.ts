@@ -30,6 +30,7 @@ export class Session {
   /** Waits for the complete status with which a printer greets each client. Nothing is reported until `status`. */
   async greeting(): Promise<void> {
     await this.#socket.next(() => this.tracker.status !== NO_STATUS || undefined);
+    if (this.tracker.status.cfsConnect === null) this.#socket.send('get', { boxsInfo: 1 });
   }
 
   status(): Promise<PrinterReport> {
@@ -80,9 +81,7 @@ export class Session {
     const wasEnding = tracker.isEnding(performance.now());
     if (wasEnding && this.#isReporting) await this.wait();
     if (wasEnding) this.#socket.send('get', { reqHistory: 1 });
-    const [question, answer] = hasCfs(tracker.status)
-      ? ['boxsInfo', 'boxsInfo']
-      : ['ReqPrinterPara', 'curPosition'];
+    const [question, answer] = hasCfs(tracker) ? ['boxsInfo', 'boxsInfo'] : ['ReqPrinterPara', 'curPosition'];
     await this.#ask({ [question]: 1 }, (frame) => frame[answer], PATIENCE_MS.status);
     if (tracker.isEnding(performance.now())) {
       if (!wasEnding) return this.#read();

@@ -3,7 +3,7 @@ import { faultDetail } from '../../../../shared/contract/printer-status.ts';
 import { CREALITY_START_OPTIONS } from '../../../../shared/drivers/creality.ts';
 import { resolveStartOptions } from '../../../../shared/drivers/start-options.ts';
 import { DriverError, type StartRequest } from '../driver.ts';
-import { type Match, matchesFor, showsMatches } from './cfs.ts';
+import { type Match, matchesFor, showsMatches, traysOf } from './cfs.ts';
 import type { Files } from './files.ts';
 import type { Session } from './session.ts';
 
@@ -15,6 +15,11 @@ const folderOf = (model: string | null) =>
     ? '/mnt/UDISK/printer_data/gcodes'
     : '/usr/data/printer_data/gcodes';
 
+const layoutOf = ({ tracker }: Session) =>
+  traysOf(tracker)
+    .map(({ label }) => label)
+    .join();
+
 export async function startPrint(
   session: Session,
   files: Files,
@@ -23,16 +28,17 @@ export async function startPrint(
 ): Promise<void> {
   const { calibration } = resolveStartOptions(CREALITY_START_OPTIONS, model, request.options);
   const enableSelfTest = calibration === 'on' ? 1 : 0;
+  const layout = layoutOf(session);
   try {
     const file = await files.find(request.name);
     if (file === undefined) throw new DriverError('fileMissing');
     const path = file?.path ?? `${folderOf(model)}/${request.name}`;
-    const list = await check(session, request);
+    const list = await check(session, request, layout);
     if (list === null) return session.set({ opGcodeFile: `printprt:${path}`, enableSelfTest });
     session.set({ colorMatch: { path, list } });
     if (typeof file?.match === 'string') await confirmMap(session, files, request.name, list);
     // A spool may have been taken out, or a print started, meanwhile.
-    await check(session, request);
+    await check(session, request, layout);
     session.set({ multiColorPrint: { gcode: path, enableSelfTest } });
   } catch (error) {
     // These would mean that the start may have been sent.
@@ -41,10 +47,16 @@ export async function startPrint(
   }
 }
 
-async function check(session: Session, { trays, ensureInTime }: StartRequest): Promise<Match[] | null> {
+async function check(
+  session: Session,
+  { trays, ensureInTime }: StartRequest,
+  layout: string,
+): Promise<Match[] | null> {
   const { state, busyWith, faults } = await session.status();
   if (state === 'error') throw new DriverError('notReady', faultDetail(faults[0]));
   if (state !== 'idle') throw new DriverError('busy', busyWith?.text);
+  // A slot's number means another spool once a box has been unplugged.
+  if (layoutOf(session) !== layout) throw new DriverError('trayMissing');
   ensureInTime?.();
   return matchesFor(session.tracker, trays);
 }

@@ -137,6 +137,10 @@ describe('an ending', () => {
     expect(replay([PRINTING, { deviceState: 0, ...frame }]).runs).toEqual([`old ${outcome}`]);
   });
 
+  it('is not an old state beside a new name at 0%', () => {
+    expect(replay([{ ...DONE, printFileName: path('new'), printProgress: 0 }]).runs).toEqual([]);
+  });
+
   it('is not a pause, a stop under way or an unknown state', () => {
     for (const state of [6, 7, 8, 42, 'odd'])
       expect(replay([PRINTING, { state }]).last).toMatchObject({ state: 'busy', file: 'old', outcome: null });
@@ -171,7 +175,7 @@ it('keeps the slot numbers of a box when the one before it is unplugged', () => 
     state: id - 1,
     materials: [{ id: 0, state: 2, type: 'PLA' }],
   }));
-  const { last } = replay([{ ...DONE, cfsConnect: 1, boxsInfo: { materialBoxs } }]);
+  const { last } = replay([{ ...DONE, cfsConnect: 'odd', boxsInfo: { materialBoxs } }]);
   expect(last?.trays.map(({ slot, label }) => `${slot} ${label}`).join()).toBe('5 2A,6 2B,7 2C,8 2D,9 Ext');
   expect(last?.trays.map(({ loaded }) => loaded)).toEqual([true, null, null, null, null]);
 });

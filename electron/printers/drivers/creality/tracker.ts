@@ -153,13 +153,14 @@ export class Tracker {
     return this.history.find(({ id, filename }) => filename === file && String(id) === runId);
   }
 
-  #outcomeOf({ stale }: OpenRun, job: Job): PrinterReport['outcome'] {
+  #outcomeOf({ stale, hasBegun }: OpenRun, job: Job): PrinterReport['outcome'] {
     const entry = this.#entryOf(job);
     if (entry?.printfinish === 1) return 'done';
     if (stale.has('state') || this.status.repoPlrStatus === 1) return null;
     switch (this.status.state) {
+      // At 0%, the next start has already replaced some of the values.
       case STATE.complete:
-        return 'done';
+        return hasBegun || job.progress !== 0 ? 'done' : null;
       case STATE.failed:
         return 'failed';
       // Some firmware has this state for a failure too.

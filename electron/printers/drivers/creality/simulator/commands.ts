@@ -1,4 +1,4 @@
-/** Every frame that Creality Print, OrcaSlicer, 3dpmon, ha_creality_ws or creality-k1-api is known to send, of those we model. */
+/** The frames that the simulator takes, each as Creality Print, OrcaSlicer or another proven client sends it. */
 import { z } from 'zod';
 
 const One = z.literal(1);
