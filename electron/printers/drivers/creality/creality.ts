@@ -44,8 +44,9 @@ async function open(options: ConnectOptions): Promise<Driver> {
     throw new DriverError('identityChanged', info.name ?? '');
   const { trays } = await session.status();
   const files = new Files(session, http);
-  // Firmware with WebRTC serves no MJPEG.
-  const hasMjpeg = tracker.status.video !== 0 && tracker.status.webrtcSupport !== 1;
+  // The K2, and any firmware with WebRTC, serves no MJPEG.
+  const hasMjpeg =
+    tracker.status.video !== 0 && tracker.status.webrtcSupport !== 1 && !/^K2(?! SE)/.test(info.model ?? '');
   return {
     info: { ...info, slots: trays.at(-1)?.slot ?? null },
     camera: hasMjpeg

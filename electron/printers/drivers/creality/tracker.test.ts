@@ -34,8 +34,8 @@ const DONE = {
   ...{ printProgress: 100, usedMaterialLength: 900 },
 };
 const PRINTING = { ...DONE, state: 1, deviceState: 1, printProgress: 40 };
-const history = (id: number, name: string, printfinish: number) => ({
-  historyList: [{ id, filename: path(name), printfinish }],
+const history = (id: number, name: string, printfinish: number, usagetime = 0) => ({
+  historyList: [{ id, filename: path(name), printfinish, usagetime }],
 });
 
 describe.runIf(hasRecordings('creality'))('the capture of a K2 Pro', () => {
@@ -128,6 +128,7 @@ describe('an ending', () => {
     [{ state: 0, printProgress: 100 }, 'done'],
     [{ state: 0, printProgress: 100, ...history(100, 'old', 0) }, null],
     [{ state: 0 }, null],
+    [{ state: 0, ...history(100, 'old', 0, 60) }, 'cancelled'],
     [{ state: 3 }, 'failed'],
     [{ state: 3, ...history(100, 'old', 1) }, 'done'],
     [{ state: 4 }, 'cancelled'],

@@ -157,17 +157,20 @@ export class Tracker {
     const entry = this.#entryOf(job);
     if (entry?.printfinish === 1) return 'done';
     if (stale.has('state') || this.status.repoPlrStatus === 1) return null;
+    // Some firmware has the same state for a failure and a stop.
+    const stopped = isSerious(errorOf(this.status)) ? 'failed' : 'cancelled';
     switch (this.status.state) {
       // At 0%, the next start has already replaced some of the values.
       case STATE.complete:
         return hasBegun || job.progress !== 0 ? 'done' : null;
       case STATE.failed:
         return 'failed';
-      // Some firmware has this state for a failure too.
       case STATE.aborted:
-        return isSerious(errorOf(this.status)) ? 'failed' : 'cancelled';
+        return stopped;
       default:
-        return entry === undefined && job.progress === 1 ? 'done' : null;
+        if (entry === undefined) return job.progress === 1 ? 'done' : null;
+        // It was no power cut if the connection has held.
+        return hasBegun && entry.usagetime && job.progress !== 1 ? stopped : null;
     }
   }
 
