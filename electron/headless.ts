@@ -33,7 +33,7 @@ async function main(): Promise<void> {
   const startupMode = await resolveStartupMode(options, askPassphrase);
   const noAuth = options.auth === false;
   const running = await runProcess({
-    directory: resolveDataDir(options),
+    ...resolveDataDir(options),
     http,
     peerAddress,
     lanHttp,

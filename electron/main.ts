@@ -23,7 +23,7 @@ const siblingPath = (file: string) => fileURLToPath(new URL(file, import.meta.ur
 function main(): void {
   // In an unpackaged app, argv also contains the app directory.
   const options = parseDesktopArguments(process.argv.slice(process.defaultApp ? 2 : 1));
-  const directory = resolveDataDir(options);
+  const { directory, oldDirectory } = resolveDataDir(options);
   const profileRoot = hasObsoleteFormat(directory) ? temporaryProfileRoot(directory) : directory;
   const logs = createLogFile(join(profileRoot, 'desktop', 'logs'));
   const log = createLogger([writeToStderr, logs.write]);
@@ -57,6 +57,7 @@ function main(): void {
         : await resolveStartupMode(options);
       const nodeOptions = {
         directory,
+        oldDirectory,
         http,
         peerAddress,
         lanHttp,

@@ -36,7 +36,7 @@ async function main(): Promise<void> {
     userArgs,
     platform: process.platform,
     env: process.env,
-    directory: resolveDataDir(options),
+    directory: resolveDataDir(options).directory,
     signals,
     print,
     warn: printError,
@@ -59,10 +59,11 @@ function forwardCommands(app: AppProcess): void {
 async function runHeadless(options: Options): Promise<void> {
   const { http, link: peerAddress } = options;
   const lanHttp = resolveLanAddress(options.lanHttp);
-  const directory = resolveDataDir(options);
+  const { directory, oldDirectory } = resolveDataDir(options);
   const noAuth = options.auth === false;
   const running = await runProcess({
     directory,
+    oldDirectory,
     http,
     peerAddress,
     lanHttp,

@@ -15,7 +15,6 @@ import {
   type MembershipRecord,
   ShopFileError,
   createSingleNodeShop,
-  hasObsoleteFormat,
   readShopFile,
   writeShopFile,
 } from './data-dir/shop-file.ts';
@@ -63,12 +62,15 @@ import { Authenticator } from '../http/auth/authenticator.ts';
 import { createWindowSession } from '../http/auth/client-sessions.ts';
 import { loadOwnerToken } from '../http/auth/owner-token.ts';
 import { openSessionStore } from '../http/auth/session-store.ts';
+import { checkOldData } from './old-data.ts';
 import { planRestore, restoreBackup, type RestorePlan } from './backup/restore.ts';
 import { type BackupService, createBackupService } from './backup/service.ts';
 
 export type NodeOptions = RequestedAddresses &
   Readonly<{
     directory: string;
+    /** The default data directory, if it is in a pre-release format and `directory` has taken its place. */
+    oldDirectory?: string | undefined;
     startupMode: StartupMode;
     /** Archive the directory's existing member data first. */
     startOver?: boolean;
@@ -114,8 +116,7 @@ type Cleanups = (() => Promise<unknown>)[];
  */
 export async function runNode(options: NodeOptions): Promise<RunningNode> {
   const { directory, startupMode, noAuth = false, log } = options;
-  if (hasObsoleteFormat(directory))
-    throw new ShopFileError(errorDetail('obsoleteFormat', { path: directory }));
+  const oldData = await checkOldData(options);
   const quotas = resolveQuotas();
   // Checked first, so that a refused backup does not even create the directory.
   const plan =
@@ -159,6 +160,7 @@ export async function runNode(options: NodeOptions): Promise<RunningNode> {
 
     const backups: BackupService = createBackupService({
       directory,
+      oldData,
       source: () => lifecycle.backupSource,
       restore: (from, name) => lifecycle.restore(() => restore(from, name)),
       log,

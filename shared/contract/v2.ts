@@ -55,6 +55,9 @@ const Activity = z
     }),
     role: Scope.optional().meta({ description: 'The role that was granted to a person or token.' }),
     undoes: text.nullable(),
+    converted: z.literal(true).optional().meta({
+      description: 'It came from a backup made before the first release, and cannot be undone.',
+    }),
     changes: z
       .array(z.object({ table: z.enum(ENTITY_TABLES), id: text, before: fields, after: fields }))
       .readonly(),

@@ -23,6 +23,8 @@ export type Formats = Readonly<{
   printTime: (ms: number) => string;
   /** A time ahead, as exact as a forecast can be: `16:40`, `Tue 09:10`, `18 Jan`. */
   upcoming: (at: number, now: number) => string;
+  /** `5 minutes ago`, `30 hours ago` or `3 days ago`, rounded down. */
+  ago: (at: number, now: number) => string;
   /**
    * The time alone for today, otherwise with the date, and with the year if distant. All timestamps are epoch
    * milliseconds.
@@ -51,6 +53,13 @@ export type Formats = Readonly<{
 const HOUR_MS = 3_600_000;
 /** Dates this close to now are shown without a year. */
 const IMPLICIT_YEAR_MS = 180 * 24 * HOUR_MS;
+
+function formatAge(ms: number, locale: string): string {
+  const format = new Intl.RelativeTimeFormat(locale);
+  const hours = Math.floor(ms / HOUR_MS);
+  if (hours < 2) return format.format(-Math.floor(ms / 60_000), 'minute');
+  return hours < 48 ? format.format(-hours, 'hour') : format.format(-Math.floor(hours / 24), 'day');
+}
 
 /** @param isolate prepares a name for embedding in other text */
 export function createFormats(locale: string, t: TFunction, isolate: (name: string) => string): Formats {
@@ -107,6 +116,7 @@ export function createFormats(locale: string, t: TFunction, isolate: (name: stri
       if (new Date(at).toDateString() === new Date(now).toDateString()) return time().format(at);
       return (at - now < 6 * 24 * HOUR_MS ? weekday : dayAndMonth)().format(at);
     },
+    ago: (at, now) => formatAge(Math.max(0, now - at), locale),
     timestamp(at, now) {
       const sameDay = new Date(at).toDateString() === new Date(now).toDateString();
       return (sameDay ? time : Math.abs(at - now) < IMPLICIT_YEAR_MS ? date : full)().format(at);

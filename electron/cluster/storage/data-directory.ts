@@ -1,22 +1,39 @@
 /** Locates the data directory, for both the desktop app and headless nodes. */
+import { existsSync } from 'node:fs';
 import { posix, win32 } from 'node:path';
+
+type Location = Readonly<{
+  platform: NodeJS.Platform;
+  env: Readonly<Record<string, string | undefined>>;
+  home: string;
+  flag?: string | undefined;
+}>;
 
 /**
  * Uses the flag, then `PRINTRAFT_DATA`, then the platform's application data directory. Relative paths are
  * returned unchanged.
+ * @param isObsolete whether the default directory must be left alone. A sibling then takes its place for good.
  */
-export function dataDirectory(
-  options: Readonly<{
-    platform: NodeJS.Platform;
-    env: Readonly<Record<string, string | undefined>>;
-    home: string;
-    flag?: string | undefined;
-  }>,
-): string {
-  const { platform, env, home, flag } = options;
-  if (flag !== undefined && flag !== '') return flag;
-  const fromEnv = env.PRINTRAFT_DATA;
-  if (fromEnv !== undefined && fromEnv !== '') return fromEnv;
+export function dataDirectory(location: Location, isObsolete?: (directory: string) => boolean): string {
+  const chosen = chosenDirectory(location);
+  if (chosen !== undefined) return chosen;
+  const usual = usualDirectory(location);
+  const sibling = `${usual}-v1`;
+  return existsSync(sibling) || isObsolete?.(usual) ? sibling : usual;
+}
+
+/** The default directory, if nobody has chosen another and it must be left alone. */
+export function obsoleteDirectory(
+  location: Location,
+  isObsolete: (directory: string) => boolean,
+): string | undefined {
+  const usual = usualDirectory(location);
+  return chosenDirectory(location) === undefined && isObsolete(usual) ? usual : undefined;
+}
+
+const chosenDirectory = ({ flag, env }: Location) => [flag, env.PRINTRAFT_DATA].find(Boolean);
+
+function usualDirectory({ platform, env, home }: Location): string {
   if (platform === 'win32') {
     const local = env.LOCALAPPDATA;
     return win32.join(

@@ -17,6 +17,8 @@ import { WrappedKey } from './passphrase.ts';
 
 /** 1 to 5 were pre-release formats. */
 export const FORMAT = 6;
+/** The one pre-release format that can be restored. Only its records differ: see `convert/`. */
+export const OLD_FORMAT = 1;
 /** The folder of blobs, inside the archive or next to it. */
 export const FILES = 'files';
 const MANIFEST = 'manifest.json';
@@ -113,7 +115,7 @@ export async function withArchive<T>(path: string, use: (archive: Archive) => Pr
     const value = await json(read(MANIFEST, MAX_MANIFEST_BYTES));
     const { format, rulesVersion } = Versions.parse(value);
     if (format > FORMAT || rulesVersion > RULES_VERSION) throw new BackupError(errorDetail('backupNewer'));
-    if (format < FORMAT) throw new BackupError(errorDetail('backupOlder'));
+    if (format < FORMAT && format !== OLD_FORMAT) throw new BackupError(errorDetail('backupOlder'));
     return Manifest.parse(value);
   };
   try {

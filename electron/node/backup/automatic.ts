@@ -13,7 +13,7 @@ import type { BootstrapRecord } from '../../cluster/replica/state-machine/envelo
 import { makeDirectory, readTextFile, writeAtomically } from '../../platform/files.ts';
 import type { BackupSource } from './capture.ts';
 import { withBackupErrors } from './errors.ts';
-import { addBackup, measureDisk } from './folder.ts';
+import { addBackup, measureDisk, shopFolderName } from './folder.ts';
 
 /** Also the delay after startup, which lets the workstation catch up first. */
 const CHECK_MS = 2 * 60_000;
@@ -187,10 +187,8 @@ export class AutomaticBackups {
     return this.#options.source()?.state().bootstrap ?? null;
   }
 
-  /** Each shop has its own, so that a new shop's backups never push out the previous one's. */
-  #directoryFor({ shop, clusterId }: BootstrapRecord): string {
+  #directoryFor(shop: BootstrapRecord): string {
     const { settings, id } = this.#saved;
-    const name = `${shop.slice(0, 40)}-${clusterId.slice(-6)}-${id}`.replace(/[^\p{L}\p{N}]+/gu, '-');
-    return join(settings.folder ?? this.#defaultFolder, name);
+    return join(settings.folder ?? this.#defaultFolder, shopFolderName(shop, id));
   }
 }

@@ -4,16 +4,26 @@ import { join } from 'node:path';
 import { type BackupFile, backupFileName } from '../../../shared/contract/backups.ts';
 import { errorDetail } from '../../../shared/contract/system-errors.ts';
 import { BackupError } from '../../api/backups-interface.ts';
+import type { BootstrapRecord } from '../../cluster/replica/state-machine/envelope.ts';
 import { BlobStore, type DiskSpace } from '../../files/library/blob-store.ts';
 import { fsyncDirectory, listDirectory, makeDirectory, removeFile } from '../../platform/files.ts';
 import { FILES, saveArchive, withArchive } from './archive.ts';
 import { type BackupSource, captureBackup } from './capture.ts';
 import { isOutOfSpace } from './errors.ts';
 
-const ARCHIVE_NAME = /^printraft-[\dT-]{19}Z\.zip$/;
+export const ARCHIVE_NAME = /^printraft-[\dT-]{19}Z\.zip$/;
 const UNFINISHED_NAME = /^printraft-.*\.part$/;
 /** Well above the library's floor, so that backups never take the space that uploads and the log need. */
 const FLOOR_BYTES = 2 * 1024 ** 3;
+
+/**
+ * Each shop has its own, so that a new shop's backups never push out the previous one's.
+ * @param id separates workstations that share a folder
+ */
+export const shopFolderName = (
+  { shop, clusterId }: Pick<BootstrapRecord, 'shop' | 'clusterId'>,
+  id: string,
+): string => `${shop.slice(0, 40)}-${clusterId.slice(-6)}-${id}`.replace(/[^\p{L}\p{N}]+/gu, '-');
 
 export async function measureDisk(directory: string): Promise<DiskSpace> {
   const { bavail, blocks, bsize } = await statfs(directory);

@@ -1,7 +1,7 @@
 /** Implements `Backups` for a data directory, whether or not it holds a shop. */
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { BackupOptions } from '../../../shared/contract/backups.ts';
+import type { BackupOptions, OldData } from '../../../shared/contract/backups.ts';
 import { errorDetail } from '../../../shared/contract/system-errors.ts';
 import { BackupError, type Backups } from '../../api/backups-interface.ts';
 import { BlobStore } from '../../files/library/blob-store.ts';
@@ -13,6 +13,8 @@ import { assertNoShop, planRestore, type RestorePlan, verifyBackup } from './res
 
 export type BackupServiceOptions = AutomaticOptions &
   Readonly<{
+    /** Offered while there is no shop. */
+    oldData: OldData | null;
     /** Restores the backup and starts its shop. */
     restore: (plan: RestorePlan, name: string | undefined) => Promise<void>;
   }>;
@@ -20,7 +22,7 @@ export type BackupServiceOptions = AutomaticOptions &
 export type BackupService = Backups & Pick<AutomaticBackups, 'start' | 'stop' | 'warnings'>;
 
 export function createBackupService(options: BackupServiceOptions): BackupService {
-  const { directory } = options;
+  const { directory, oldData } = options;
   const automatic = new AutomaticBackups(options);
   const uploads = join(directory, 'restore.tmp');
   const discardUploads = () => rm(uploads, { recursive: true, force: true }).catch(() => undefined);
@@ -35,7 +37,8 @@ export function createBackupService(options: BackupServiceOptions): BackupServic
     start: () => discardUploads().then(() => automatic.start()),
     stop: () => automatic.stop(),
     warnings: () => automatic.warnings(),
-    status: () => Promise.resolve(automatic.status()),
+    status: () =>
+      Promise.resolve({ ...automatic.status(), ...(oldData && !options.source() && { oldData }) }),
     configure: (change) => automatic.configure(change),
     run: () => automatic.run(),
     prepare,

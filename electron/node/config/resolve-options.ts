@@ -6,13 +6,16 @@ import { computerName } from '../../platform/computer-name.ts';
 import type { Options } from './headless-options.ts';
 import type { StartupMode } from './startup-mode.ts';
 import { readKeyFile } from '../../cluster/membership/joining/key-file.ts';
-import { dataDirectory } from '../../cluster/storage/data-directory.ts';
+import { dataDirectory, obsoleteDirectory } from '../../cluster/storage/data-directory.ts';
+import { hasObsoleteFormat } from '../data-dir/shop-file.ts';
 
-/** Returns the absolute path of the data directory. */
-export function resolveDataDir({ data }: Pick<Options, 'data'>): string {
-  return resolve(
-    dataDirectory({ platform: process.platform, env: process.env, home: homedir(), flag: data }),
-  );
+/** Returns the absolute path of the data directory, and of the pre-release one whose place it has taken, if any. */
+export function resolveDataDir({ data }: Pick<Options, 'data'>) {
+  const location = { platform: process.platform, env: process.env, home: homedir(), flag: data };
+  return {
+    directory: resolve(dataDirectory(location, hasObsoleteFormat)),
+    oldDirectory: obsoleteDirectory(location, hasObsoleteFormat),
+  };
 }
 
 /** Derives the startup mode from the flags. Rejects if the cluster file or key file is invalid. */

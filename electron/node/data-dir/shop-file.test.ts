@@ -48,7 +48,7 @@ describe('readShopFile', () => {
     [
       'an earlier format',
       '{"format":7,"whatever":true}',
-      /is from an earlier version of PrintRaft, .* export everything with that version/,
+      /is from an earlier version of PrintRaft, .* Save a backup with that version/,
     ],
   ])('rejects a file that contains %s with a one-line error that names it', async (_label, text, pattern) => {
     await writeFile(join(directory, 'shop.json'), text);

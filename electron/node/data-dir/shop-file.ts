@@ -14,7 +14,7 @@ import { newNodeId } from '../../cluster/service/node-id.ts';
 import { BootstrapRecord } from '../../cluster/replica/state-machine/envelope.ts';
 import { writeAtomically } from '../../platform/files.ts';
 
-/** Format of the data directory as a whole. 1 to 7 were pre-release formats and cannot be migrated. */
+/** Format of the data directory as a whole. 1 to 7 were pre-release formats, of which only backups are read. */
 const FORMAT = 8;
 
 const Header = z.object({ format: z.number() });

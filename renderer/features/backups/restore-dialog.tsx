@@ -19,17 +19,19 @@ const PassphraseForm = z.object({ passphrase: RestoreRequest.shape.passphrase })
 type RestoreDialogProps = Readonly<{
   /** This workstation's name in the restored shop. */
   name: string;
+  /** Skips choosing one. */
+  offered?: BackupFile | null;
   onClose: () => void;
 }>;
 
 /** Restores a backup on a workstation that has no shop, after showing what it contains. */
-export function RestoreDialog({ name, onClose }: RestoreDialogProps) {
+export function RestoreDialog({ name, offered = null, onClose }: RestoreDialogProps) {
   const { t } = useTranslator();
-  const [backup, setBackup] = useState<BackupFile | null>(null);
+  const [backup, setBackup] = useState(offered);
   return (
     <Modal
       title={t('backups.restore.title')}
-      description={t('backups.restore.description')}
+      description={t(offered ? 'backups.oldData.others' : 'backups.restore.description')}
       onClose={onClose}
     >
       {backup === null ? (

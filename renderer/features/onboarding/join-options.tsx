@@ -1,5 +1,6 @@
 import { ArchiveRestore, CircleAlert, KeyRound, LogIn, Plus } from 'lucide-react';
 import { useCallback, useRef, useState } from 'react';
+import type { BackupFile } from '../../../shared/contract/backups.ts';
 import type { MembershipAction, UnjoinedState } from '../../../shared/contract/membership.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import type { MembershipActionState } from '../../store/membership/membership-context.ts';
@@ -10,6 +11,7 @@ import { extractInvitation } from './extract-invitation.ts';
 import { DiscoveredShops } from './discovered-shops.tsx';
 import { InlineForm } from './inline-form.tsx';
 import type { OnboardingValues } from './use-onboarding-draft.ts';
+import { OldDataOffer } from '../backups/old-data-offer.tsx';
 import { RestoreDialog } from '../backups/restore-dialog.tsx';
 
 type JoinOptionsProps = Readonly<{
@@ -27,15 +29,15 @@ export function JoinOptions({ unjoined, membershipAction, values, onChange }: Jo
   const others = useRef<HTMLElement>(null);
   const nameField = useRef<HTMLInputElement>(null);
   const [linkResult, setLinkResult] = useState<'invitation' | 'nothing' | null>(null);
-  const [isRestoring, setRestoring] = useState(false);
+  const [restoring, setRestoring] = useState<Readonly<{ offered: BackupFile | null }> | null>(null);
   const name = values.name ?? unjoined.name;
   const checked = checkName(translator, 'name', name);
   const runCommand = (action: (name: string) => MembershipAction) => {
     if (checked.ok) void manage(action(checked.value));
     else nameField.current?.focus();
   };
-  const openRestore = () => {
-    if (checked.ok) setRestoring(true);
+  const openRestore = (offered: BackupFile | null) => {
+    if (checked.ok) setRestoring({ offered });
     else nameField.current?.focus();
   };
   const handleJoinLink = useCallback(
@@ -58,6 +60,7 @@ export function JoinOptions({ unjoined, membershipAction, values, onChange }: Jo
   };
   return (
     <>
+      <OldDataOffer onRestore={openRestore} />
       <div className="field onboarding-name">
         <label htmlFor="onboarding-name">{t('onboarding.name.label')}</label>
         <input
@@ -144,13 +147,13 @@ export function JoinOptions({ unjoined, membershipAction, values, onChange }: Jo
       </section>
       <section aria-label={t('backups.restore.section')}>
         <h2 className="section-title">{t('backups.restore.section')}</h2>
-        <button type="button" className="button" onClick={openRestore}>
+        <button type="button" className="button" onClick={() => openRestore(null)}>
           <ArchiveRestore aria-hidden size={15} />
           {t('backups.restore.open')}
         </button>
       </section>
-      {isRestoring && checked.ok && (
-        <RestoreDialog name={checked.value} onClose={() => setRestoring(false)} />
+      {restoring !== null && checked.ok && (
+        <RestoreDialog name={checked.value} {...restoring} onClose={() => setRestoring(null)} />
       )}
     </>
   );

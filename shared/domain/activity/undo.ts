@@ -65,10 +65,12 @@ const onlyQueuedParts = (activity: Activity) =>
 
 /**
  * False for membership and access events, which change no records; for adding or deleting a file, whose contents are
- * not in the log; for what a machine has done; and for a Spoolman client's edits, which our commands cannot reverse.
+ * not in the log; for what a machine has done; for a Spoolman client's edits, which our commands cannot reverse; and
+ * for an activity that was converted from a pre-release backup, which would be reversed only in part.
  */
 export const isUndoable = (activity: Activity) =>
   activity.changes.length > 0 &&
+  !activity.converted &&
   !involvesMachine(activity) &&
   !onlyQueuedParts(activity) &&
   !activity.action.startsWith('spoolman.') &&

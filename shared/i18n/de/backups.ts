@@ -48,6 +48,17 @@ export const backups: Translation<typeof english> = {
     done: 'Sicherung erstellt',
     close: 'Fertig',
   },
+  oldData: {
+    title: 'Daten einer früheren Version',
+    kept: 'Diese Version kann den Ordner nicht öffnen und lässt ihn unverändert:',
+    backup:
+      'Die neueste tägliche Sicherung von „{{shop}}“ entstand {{age}} ({{moment}}). Sollen auch spätere Änderungen und Druckerschlüssel erhalten bleiben, stattdessen in der früheren Version eine Sicherung mit Passphrase speichern und diese wiederherstellen.',
+    noBackup:
+      'Es wurde keine tägliche Sicherung gefunden. Eine Sicherung in der früheren Version speichern oder von einem anderen Arbeitsplatz holen und unten wiederherstellen.',
+    others:
+      'Nur an einem Arbeitsplatz wiederherstellen. An den anderen der wiederhergestellten Werkstatt beitreten.',
+    restore: 'Diese Sicherung wiederherstellen…',
+  },
   restore: {
     section: 'Eine Werkstatt wiederherstellen',
     open: 'Aus Sicherung wiederherstellen…',

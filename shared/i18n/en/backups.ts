@@ -42,6 +42,16 @@ export const backups = {
     done: 'Backup created',
     close: 'Done',
   },
+  oldData: {
+    title: 'Data from an earlier version',
+    kept: 'This version cannot open that folder, and leaves it as it is:',
+    backup:
+      'The newest daily backup of “{{shop}}” was made {{age}} ({{moment}}). To keep later changes and printer keys too, save a backup with a passphrase in the earlier version, and restore that instead.',
+    noBackup:
+      'No daily backup was found. Save a backup in the earlier version or take one from another workstation, and restore it below.',
+    others: 'Restore on one workstation only. On the others, join the restored shop.',
+    restore: 'Restore this backup…',
+  },
   restore: {
     section: 'Restore a shop',
     open: 'Restore from a backup…',
