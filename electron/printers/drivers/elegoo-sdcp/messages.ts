@@ -51,7 +51,7 @@ export const Status = z.object({
 });
 export type Status = z.output<typeof Status>;
 
-export const Attributes = z.object({
+const Attributes = z.object({
   MainboardID: Text,
   Name: Text,
   MachineName: Text,
@@ -60,7 +60,6 @@ export const Attributes = z.object({
   /** In bytes. */
   RemainingMemory: Amount,
 });
-export type Attributes = z.output<typeof Attributes>;
 
 const Content = z.object({ MainboardID: Text, Status: orNull(Status), Attributes: orNull(Attributes) });
 const Reply = z.looseObject({ Ack: Value, ErrorCode: Value });

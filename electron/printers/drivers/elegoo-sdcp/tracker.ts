@@ -31,7 +31,7 @@ const STAGE_KINDS: Partial<Record<number, BusyWith['kind']>> = {
 /** These say that a step is complete, and remain if it was no part of a print. */
 const COMPLETED_STEPS = [19, 20, 21, 22];
 
-export const outcomeOf = ({ PrintInfo }: Status): Outcome | null => OUTCOMES[PrintInfo.Status ?? -1] ?? null;
+const outcomeOf = ({ PrintInfo }: Status): Outcome | null => OUTCOMES[PrintInfo.Status ?? -1] ?? null;
 
 const hasJob = ({ CurrentStatus }: Status) => CurrentStatus.includes(ACTIVITY.job);
 

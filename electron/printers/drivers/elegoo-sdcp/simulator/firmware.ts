@@ -16,7 +16,7 @@ const md5 = (content: Buffer | string) => createHash('md5').update(content).dige
 const seconds = (ms: number) => Math.floor(ms / 1000);
 
 /** Tests may change these at any time. */
-export interface SdcpQuirks {
+interface SdcpQuirks {
   /** How long the printer checks an uploaded file, on its own clock. */
   checkMs?: number;
   damagesUploads?: boolean;
