@@ -170,7 +170,8 @@ it('confines misbehaving printers to their own status, and stays on loopback wit
 it('starts one job per confirmed plate, also after the leader is killed', async () => {
   const { shop, send, execute, expectRecord, connect, expectStatus } = await openShop();
   const farm = [];
-  for (const kind of DRIVER_KINDS) {
+  // An experimental connection needs a first print by hand.
+  for (const kind of DRIVER_KINDS.filter((one) => !MANIFESTS[one].traits.experimental)) {
     const { url, secret, printer } = await simulate(kind);
     const id = await connect(kind, url, secret);
     const filament = { product: { material: 'PLA', colour: 'Black' } };
