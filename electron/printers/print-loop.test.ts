@@ -2,6 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { type Tray, unknownTray } from '../../shared/contract/printer-status.ts';
 import type { PrinterProblemCode } from '../../shared/domain/printers/connection.ts';
 import { connect } from '../../shared/domain/testing/connected.ts';
+import { lacks } from '../../shared/drivers/manifest.ts';
+import { MANIFESTS } from '../../shared/drivers/manifests.ts';
 import { LibraryError } from '../api/library-interface.ts';
 import { DriverError } from './drivers/driver.ts';
 import { IMITATED_KINDS, MEMORY_LIBRARY, reportOf } from './testing/memory-driver.ts';
@@ -61,8 +63,9 @@ it.each(IMITATED_KINDS)('prints on %s with nothing but checkpoints from telemetr
   await farm.start();
   await farm.wait(200);
   expect(farm.summary).toEqual(DONE);
+  const removal = lacks(MANIFESTS[kind], 'deletion') ? '' : 'remove ';
   expect(farm.calls.filter((call) => !METERING.includes(call)).join(' ')).toBe(
-    'status printer.run upload status starting status start printing print.end remove printer.fileRemoved',
+    `status printer.run upload status starting status start printing print.end ${removal}printer.fileRemoved`,
   );
 });
 

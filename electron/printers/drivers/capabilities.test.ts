@@ -37,6 +37,8 @@ it.each(DRIVER_KINDS)('%s lacks exactly what its manifest says', async (kind) =>
   const hasHistory = Boolean(found) && (await driver.listRuns?.(1))?.[0]?.file === name;
   disconnect();
 
+  // A person can clear the history, so a name that comes from there does not count.
+  printer.history.length = 0;
   const later = await openDriver(connect, running);
   const isNamed = later.reports[0]?.file === name;
   await later.driver.remove?.(name);

@@ -7,7 +7,7 @@ import { connect } from '../../../shared/domain/testing/connected.ts';
 import { type DriverKind, MANIFESTS } from '../../../shared/drivers/manifests.ts';
 import { file, fileId } from '../../../shared/domain/testing/files.ts';
 import { printer, ShopFixture, spool } from '../../../shared/domain/testing/shop-fixture.ts';
-import type { StartRequest } from '../drivers/driver.ts';
+import type { Driver, StartRequest } from '../drivers/driver.ts';
 import { SimulatedPrinter } from '../simulator/printer.ts';
 import { Journal, type JournalEntry, type ShopAccess } from '../journal.ts';
 import type { PrintableFiles } from '../../api/library-interface.ts';
@@ -33,6 +33,8 @@ export class LoopFixture {
   isReachable = true;
   /** Whether a printer tells less of a print that ended before the latest boot, as real ones do. */
   forgets = false;
+  /** Overrides parts of the driver, from the next connection on. */
+  driver: Partial<Driver> = {};
   #connectedAt = -Infinity;
   readonly #kind: DriverKind;
   readonly #interceptors = new Map<Call, Interceptor>();
@@ -176,7 +178,7 @@ export class LoopFixture {
   }
 
   async #tick(): Promise<void> {
-    const driver = memoryDriver(this.machine, this.#kind, (call, perform) => this.#call(call, perform));
+    const driver = { ...memoryDriver(this.machine, this.#kind, (call, perform) => this.#call(call, perform)), ...this.driver };
     const report = () => this.report();
     const start = (request: StartRequest) => {
       this.startRequests.push(request);

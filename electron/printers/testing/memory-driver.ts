@@ -1,15 +1,22 @@
 /** A driver that calls a simulated printer directly, and tells as little as a real printer of its kind does. */
 import { Readable } from 'node:stream';
 import { OFFLINE_REPORT, type PrinterReport } from '../../../shared/contract/printer-status.ts';
-import type { DriverKind } from '../../../shared/drivers/manifests.ts';
+import { lacks } from '../../../shared/drivers/manifest.ts';
+import { type DriverKind, MANIFESTS } from '../../../shared/drivers/manifests.ts';
 import { fileRecord } from '../../../shared/domain/testing/files.ts';
 import { LibraryError, type PrintableFiles } from '../../api/library-interface.ts';
 import { type Driver, DriverError, type HistoryEntry } from '../drivers/driver.ts';
-import type { Run, SimulatedPrinter } from '../simulator/printer.ts';
+import type { Run, SimulatedPrinter, StartResult } from '../simulator/printer.ts';
 import { toolLengths } from '../simulator/program.ts';
 
 /** The kinds whose habits `memoryDriver` imitates. */
-export const IMITATED_KINDS = ['moonraker', 'octoprint', 'prusalink', 'bambu'] as const;
+export const IMITATED_KINDS = [
+  ...(['moonraker', 'octoprint', 'prusalink', 'bambu'] as const),
+  ...(['elegoo-sdcp', 'elegoo-mqtt', 'creality', 'flashforge'] as const),
+];
+
+/** Those that tell what the file of an outside print uses. */
+export const SERVING_KINDS = IMITATED_KINDS.filter((kind) => kind !== 'flashforge');
 
 export type Operation =
   | Exclude<keyof Driver, 'info' | 'camera' | 'controls' | 'lastShutdown' | 'uptime' | 'layout'>
@@ -34,9 +41,12 @@ export const MEMORY_LIBRARY: PrintableFiles = {
 const outcomeOf = ({ state }: Run) =>
   state === 'done' || state === 'cancelled' || state === 'failed' ? state : null;
 
-const isHost = (kind: DriverKind) => kind === 'moonraker' || kind === 'octoprint';
-const runIdOf = (run: Run, kind: DriverKind) =>
-  kind === 'moonraker' || kind === 'prusalink' ? String(run.id) : null;
+/** A Bambu Lab printer gives no id to some prints, so this one gives none at all. */
+export const hasRunIds = (kind: DriverKind): boolean => kind !== 'bambu' && !lacks(MANIFESTS[kind], 'runIds');
+export const listsEveryRun = (kind: DriverKind): boolean => kind !== 'octoprint' && !lacks(MANIFESTS[kind], 'history');
+export const tellsUptime = (kind: DriverKind): boolean => !MANIFESTS[kind].traits.experimental;
+
+const runIdOf = (run: Run, kind: DriverKind) => (hasRunIds(kind) ? String(run.id) : null);
 
 /** @param connectedAt on the printer's clock. Less is known of a print that had ended by then. */
 export function reportOf(
@@ -47,7 +57,9 @@ export function reportOf(
   const { run, halted, fault } = printer;
   const resting = halted && kind !== 'bambu' ? 'error' : 'idle';
   const faults = fault === null ? [] : [fault];
-  if (run === null) return { ...OFFLINE_REPORT, state: resting, faults };
+  const wasMissed = (run?.endedAt ?? Infinity) < connectedAt;
+  // A Centauri Carbon 2 shows its result only for a moment.
+  if (run === null || (wasMissed && kind === 'elegoo-mqtt')) return { ...OFFLINE_REPORT, state: resting, faults };
   const { state } = run;
   return {
     ...OFFLINE_REPORT,
@@ -56,7 +68,7 @@ export function reportOf(
     file: run.file.name,
     runId: runIdOf(run, kind),
     outcome: outcomeOf(run),
-    ...usageOf(printer, run, kind, run.endedAt !== null && run.endedAt < connectedAt),
+    ...usageOf(printer, run, kind, wasMissed),
   };
 }
 
@@ -77,12 +89,49 @@ function usageOf(
   };
   if (kind === 'bambu') return { ...percent, ...layers, skipped, toolSlots, plateIndex: run.plate };
   if (kind === 'prusalink') return wasMissed ? {} : { ...percent, elapsedSeconds, flow };
+  const timed = { ...percent, ...layers, elapsedSeconds };
+  const counted = { ...timed, filamentUsedMm: run.commandedMm };
+  if (kind === 'flashforge') return { ...timed, progressBasis: 'bytes' };
+  if (kind === 'elegoo-mqtt') return counted;
+  if (kind === 'elegoo-sdcp') return timed;
+  if (kind === 'creality') return { ...counted, flow, toolSlots: run.endedAt === null ? toolSlots : [] };
   if (kind === 'moonraker') {
     const known = { ...layers, elapsedSeconds, flow, skipped, toolSlots, filamentUsedMm: run.commandedMm };
     return wasMissed && run.state === 'cancelled' ? known : { ...known, ...position };
   }
   if (!wasMissed) return { ...position, elapsedSeconds, skipped, flow: flow === 1 ? null : flow };
   return run.state === 'done' ? { ...position, elapsedSeconds } : {};
+}
+
+/** Leaves out what a history of this kind does not keep. */
+function asListed(entry: HistoryEntry, kind: DriverKind, isLatest: boolean): HistoryEntry {
+  const isFailure = entry.outcome === 'failed';
+  if (kind === 'creality') return isFailure && !isLatest ? { ...entry, outcome: 'cancelled' } : entry;
+  if (kind === 'elegoo-mqtt')
+    return { ...entry, runId: null, filamentUsedMm: null, ...(isFailure && { outcome: 'interrupted' }) };
+  return kind === 'elegoo-sdcp' ? { ...entry, filamentUsedMm: null } : entry;
+}
+
+/** Starts a print as a printer of this kind does. `begin` gives it the command. */
+export function sendStart(
+  printer: SimulatedPrinter,
+  kind: DriverKind,
+  wire: Wire,
+  begin: () => StartResult,
+): Promise<void> {
+  return wire('start', () => {
+    if (kind === 'flashforge') dismissResult(printer);
+    const result = begin();
+    if (result !== 'started' && result !== 'ignored' && !lacks(MANIFESTS[kind], 'startAnswer'))
+      throw new DriverError(result);
+  });
+}
+
+/** Closes the last result on the printer's screen. */
+export function dismissResult(printer: SimulatedPrinter): void {
+  if (printer.run === null || printer.active !== null || printer.halted) return;
+  printer.run = null;
+  printer.advance(0);
 }
 
 /** OctoPrint remembers only the last print of each file that it still has, and calls a cancel a failure. */
@@ -101,7 +150,7 @@ function historyOf({ history, files, now }: SimulatedPrinter, kind: DriverKind):
       filamentUsedMm: outcome && run.commandedMm,
     };
   };
-  if (kind === 'moonraker') return ended.map(entryOf);
+  if (listsEveryRun(kind)) return ended.map((run, age) => asListed(entryOf(run), kind, age === 0));
   const seen = new Set<string>();
   return ended
     .filter((run) => outcomeOf(run) !== null && files.has(run.file.name))
@@ -130,7 +179,7 @@ export function memoryDriver(
     if (file === undefined) throw new DriverError('fileMissing');
     return file;
   }
-  const hostOnly: Pick<Driver, 'listRuns' | 'describeFile'> = {
+  const optional: Required<Pick<Driver, 'listRuns' | 'describeFile' | 'download' | 'remove'>> = {
     listRuns: (limit) => wire('listRuns', () => historyOf(printer, kind).slice(0, limit)),
     describeFile: (name) =>
       wire('describeFile', () => {
@@ -144,18 +193,29 @@ export function memoryDriver(
         }));
         return { sizeBytes, estimateSeconds: durationMs / 1000, filaments, thumbnail: null };
       }),
-  };
-  return {
-    ...(isHost(kind) && hostOnly),
     download: (name) =>
       wire('download', () => {
+        if (kind === 'elegoo-sdcp' && printer.active !== null) throw new DriverError('busy');
         const { content } = stored(name);
         if (content === null) throw new DriverError('fileMissing');
         return { fileName: name, sizeBytes: content.length, stream: Readable.from([content]) };
       }),
+    remove: (name) =>
+      wire('remove', () => {
+        if (printer.remove(name) === 'inUse') throw new DriverError('busy');
+      }),
+  };
+  const { listRuns, describeFile, download, remove } = optional;
+  const hasHistory = !lacks(MANIFESTS[kind], 'history');
+  return {
+    ...(hasHistory && { listRuns }),
+    ...(hasHistory && kind !== 'elegoo-sdcp' && { describeFile }),
+    ...(SERVING_KINDS.some((one) => one === kind) && { download }),
+    ...(!lacks(MANIFESTS[kind], 'deletion') && { remove }),
     lastShutdown: halted?.haltedBy && { runId: String(halted.id), fault: halted.haltedBy },
     uptime() {
       const onPrinter = printer.firmwareStartedAt;
+      if (!tellsUptime(kind)) return null;
       if (kind === 'bambu') return { counter: printer.now - onPrinter };
       // OctoPrint tells only of the restarts that happen during a connection.
       const isUntold = kind === 'octoprint' && Number.isNaN(start.onPrinter);
@@ -183,30 +243,24 @@ export function memoryDriver(
         if (result !== 'stored') throw new DriverError(result === 'inUse' ? 'busy' : result);
       });
     },
-    start: ({ name }) =>
-      wire('start', () => {
-        const result = printer.start(name);
-        if (result !== 'started' && result !== 'ignored') throw new DriverError(result);
-      }),
+    start: ({ name }) => sendStart(printer, kind, wire, () => printer.start(name)),
     controls: {
       pause: () => wire('pause', () => void printer.pause()),
       resume: () => wire('resume', () => void printer.resume()),
       cancel: () => wire('cancel', () => void printer.cancel()),
     },
-    remove: (name) =>
-      wire('remove', () => {
-        if (printer.remove(name) === 'inUse') throw new DriverError('busy');
-      }),
     findRun: (name) =>
       wire('findRun', () => {
-        const hasHistory = kind === 'moonraker' || (kind === 'octoprint' && printer.files.has(name));
-        const run = printer.history
-          .filter(({ file }) => file.name === name)
-          .at(kind === 'moonraker' ? 0 : -1);
-        if (!hasHistory || run === undefined) return null;
-        const outcome = outcomeOf(run);
-        if (kind === 'octoprint') return outcome && { outcome, filamentUsedMm: null };
-        return outcome === null ? 'interrupted' : { outcome, filamentUsedMm: run.commandedMm };
+        const runs = printer.history.filter(({ file }) => file.name === name);
+        const last = runs.at(-1);
+        if (!hasHistory || last === undefined) return null;
+        if (kind === 'octoprint') {
+          const outcome = printer.files.has(name) ? outcomeOf(last) : null;
+          return outcome && { outcome, filamentUsedMm: null };
+        }
+        const first = historyOf(printer, kind).findLast(({ file }) => file === name);
+        if (first === undefined || first.outcome === 'interrupted') return 'interrupted';
+        return { outcome: first.outcome, filamentUsedMm: first.filamentUsedMm };
       }),
   };
 }

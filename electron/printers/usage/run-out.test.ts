@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { runOutFeed } from '../../../shared/contract/run-out.ts';
 import { spool } from '../../../shared/domain/testing/shop-fixture.ts';
 import { newSpool } from '../simulator/printer.ts';
-import { IMITATED_KINDS } from '../testing/memory-driver.ts';
+import { IMITATED_KINDS, SERVING_KINDS } from '../testing/memory-driver.ts';
 import { UsageFixture } from '../testing/usage-fixture.ts';
 
 const feedOf = (farm: UsageFixture) => runOutFeed(farm.shop, farm.shop.printer('P'), farm.report());
@@ -37,7 +37,7 @@ async function runOut(farm: UsageFixture, origin: 'job' | 'outside', atPrinter?:
 }
 
 describe.each(['job', 'outside'] as const)('a run-out (%s)', (origin) => {
-  it.each(IMITATED_KINDS)('is split where the print stood on %s', async (kind) => {
+  it.each(origin === 'job' ? IMITATED_KINDS : SERVING_KINDS)('is split where the print stood on %s', async (kind) => {
     const farm = new UsageFixture(kind);
     const { grams, old, rest } = await runOut(farm, origin);
     expect(grams).toEqual([

@@ -6,7 +6,7 @@ import { printer, spool } from '../../../shared/domain/testing/shop-fixture.ts';
 import { LibraryError } from '../../api/library-interface.ts';
 import { DriverError } from '../drivers/driver.ts';
 import { newSpool } from '../simulator/printer.ts';
-import { FILE_MM, IMITATED_KINDS, reportOf } from '../testing/memory-driver.ts';
+import { FILE_MM, IMITATED_KINDS, reportOf, SERVING_KINDS } from '../testing/memory-driver.ts';
 import { UsageFixture } from '../testing/usage-fixture.ts';
 
 const HOUR = 3_600_000;
@@ -26,7 +26,9 @@ async function begin(farm: UsageFixture, origin: 'job' | 'outside' = 'outside') 
 }
 
 describe.each(['job', 'outside'] as const)('a print (%s)', (origin) => {
-  it.each(IMITATED_KINDS)('books exactly its weight and its time on %s, within 30 entries', async (kind) => {
+  const kinds = origin === 'job' ? IMITATED_KINDS : SERVING_KINDS;
+
+  it.each(kinds)('books exactly its weight and its time on %s, within 30 entries', async (kind) => {
     const farm = await begin(new UsageFixture(kind), origin);
     await farm.wait(110);
     expect(farm.prints).toMatchObject([
@@ -34,11 +36,11 @@ describe.each(['job', 'outside'] as const)('a print (%s)', (origin) => {
     ]);
     expect(farm.prints[0]?.duration?.seconds).toBeCloseTo(100, -0.5);
     expect([farm.grams, farm.questions]).toEqual([WHOLE, []]);
-    expect(sourcesOf(farm)).toEqual([kind === 'moonraker' ? 'measured' : 'computed']);
+    expect(sourcesOf(farm)).toEqual([reportOf(farm.machine, kind).filamentUsedMm === null ? 'computed' : 'measured']);
     expect(entriesOf(farm)).toBeLessThanOrEqual(28);
   });
 
-  it.each(IMITATED_KINDS)('charges no colour that has not fed on %s', async (kind) => {
+  it.each(kinds)('charges no colour that has not fed on %s', async (kind) => {
     const farm = await begin(new UsageFixture(kind, SIGN), origin);
     await farm.wait(50);
     farm.machine.cancel();
@@ -46,7 +48,7 @@ describe.each(['job', 'outside'] as const)('a print (%s)', (origin) => {
     expect([farm.grams, farm.questions]).toEqual([near(50, 0, 0, 0), []]);
   });
 
-  it.each(IMITATED_KINDS)('asks nothing after an outage in which it finished on %s', async (kind) => {
+  it.each(kinds)('asks nothing after an outage in which it finished on %s', async (kind) => {
     const farm = await begin(new UsageFixture(kind), origin);
     await farm.wait(20);
     await farm.outage(() => farm.wait(85).then(() => farm.shop.advance(62 * HOUR)));
@@ -279,7 +281,7 @@ describe('outside prints', () => {
     }
   });
 
-  describe.each(IMITATED_KINDS)('on %s', (kind) => {
+  describe.each(SERVING_KINDS)('on %s', (kind) => {
     it.each([true, false])('count two runs of one file in a row (majority: %s)', async (hasMajority) => {
       const farm = await begin(new UsageFixture(kind));
       farm.hasMajority = hasMajority;

@@ -2,7 +2,7 @@
 import type { Random } from '../../../cluster/raft/testing/random.ts';
 import type { Run } from '../../../printers/simulator/printer.ts';
 import type { Timeline } from '../timeline.ts';
-import { FILE_MM } from '../../../printers/testing/memory-driver.ts';
+import { dismissResult, FILE_MM } from '../../../printers/testing/memory-driver.ts';
 import { NOZZLES_UM, OUTSIDE_DESIGNS, type Reel } from './catalogue.ts';
 import { type Machine, TIME_SCALE } from './machine.ts';
 import { evidenceOf } from './usage-evidence.ts';
@@ -50,6 +50,7 @@ export function usePanel(machine: Machine, floor: Floor): void {
   });
   if (action !== 'nothing' && !(action === 'reboot' && machine.isAttended)) printer[action]();
   if (printer.active === null && printer.flow !== 1 && random.chance(0.3)) printer.setFlow(1);
+  if (machine.build.kind === 'flashforge' && !machine.isHot && random.chance(0.1)) dismissResult(printer);
   const run = printer.active;
   // A long print is no more eventful than a short one.
   if (run?.state === 'printing' && random.chance(Math.min(0.06, 1_200 / run.file.durationMs)))
@@ -79,7 +80,7 @@ function changeUsage(machine: Machine, run: Run, floor: Floor): void {
     'flow change': build.kind !== 'bambu' && printer.flow === 1 ? 2 : 0,
     restart: build.kind === 'octoprint' && run.progress > 0.1 && run.skipped.size === 0 ? 3 : 0,
     // Without faults, about every tenth print ends a spool, as it does at 100 g from 1 kg.
-    'run-out': build.changer !== 'ams' ? 0 : floor.hasFaults ? 5 : 1,
+    'run-out': !machine.mapsTools ? 0 : floor.hasFaults ? 5 : 1,
     ...{
       'counter stall': counter,
       'counter reset': counter,
@@ -164,11 +165,13 @@ export function disturb(machine: Machine, floor: Floor, only?: Hazard): Hazard |
   return hazard;
 }
 
-/** Prints the last file again, or a new one from a slicer. */
+/** Prints an earlier file again, or a new one from a slicer. */
 function printFromPanel(machine: Machine, random: Random): boolean {
   const { id, printer, build, slots, panelRuns } = machine;
   if (printer.settings.ignoreStarts || slots.some((slot) => machine.reelIn(slot) === null)) return false;
-  let { file: { name } = { name: '' }, plate = null } = (random.chance(0.3) ? printer.run : null) ?? {};
+  // Uploads pile up on a printer that cannot delete them.
+  const earlier = () => (build.kind === 'flashforge' ? printer.history.at(-random.between(1, 3)) : printer.run);
+  let { file: { name } = { name: '' }, plate = null } = (random.chance(0.3) ? earlier() : null) ?? {};
   if (name === '') {
     const { content, plates } = random.pick(
       OUTSIDE_DESIGNS.filter(
@@ -179,7 +182,7 @@ function printFromPanel(machine: Machine, random: Random): boolean {
     plate = build.kind === 'bambu' ? random.between(1, plates.length) : null;
     printer.store(name, { content });
     const first = random.int(slots.length);
-    if (build.changer === 'ams') printer.toolMap = [0, 1].map((tool) => ((first + tool) % slots.length) + 1);
+    if (machine.mapsTools) printer.toolMap = [0, 1].map((tool) => ((first + tool) % slots.length) + 1);
   }
   if (!printer.files.has(name)) return false;
   panelRuns.add(printer.history.length + 1);

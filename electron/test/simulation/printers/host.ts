@@ -11,6 +11,7 @@ import type { LiveStatus } from '../../../../shared/dispatch/model.ts';
 import { InternalCommand } from '../../../../shared/domain/commands.ts';
 import { needsIdentifying } from '../../../../shared/domain/printers/connection.ts';
 import { MANIFESTS } from '../../../../shared/drivers/manifests.ts';
+import { ensure } from '../../../cluster/raft/testing/violation.ts';
 import { ShopClock } from '../../../node/clock/shop-clock.ts';
 import { dialPrinter } from '../../../printers/dialer.ts';
 import { Dispatcher } from '../../../printers/dispatcher.ts';
@@ -21,7 +22,7 @@ import { assignOwners, monitorDelay } from '../../../printers/ownership.ts';
 import { PowerLoop } from '../../../printers/power/power-loop.ts';
 import { PrintLoop } from '../../../printers/print-loop.ts';
 import { toProblem } from '../../../printers/supervisor.ts';
-import type { Operation, Wire } from '../../../printers/testing/memory-driver.ts';
+import { type Operation, tellsUptime, type Wire } from '../../../printers/testing/memory-driver.ts';
 import type { Run } from '../../../printers/simulator/printer.ts';
 import type { SimProcess } from '../workstation.ts';
 import { LIBRARY } from './catalogue.ts';
@@ -349,7 +350,7 @@ export class PrinterHost {
     held.loop.connected(driver);
     let last = '';
     const unsubscribe = printer.subscribe((event) => {
-      if (!printer.hasMains || (event === 'rebooted' && build.kind === 'bambu')) {
+      if (!printer.hasMains || (event === 'rebooted' && (build.kind === 'bambu' || !tellsUptime(build.kind)))) {
         held.session = null;
         session.close();
         return this.#process.whenAwake(() => held.loop.disconnected({ code: 'unreachable', detail: '' }));
@@ -414,8 +415,12 @@ export class PrinterHost {
         intent.isAutomatic ? 'automatic prints' : 'prints by hand',
         `${printer.run.file.name} on ${machine.id}`,
       );
+      if (intent.isAutomatic) count(`automatic ${machine.build.kind} prints`);
       if (printer.run.program.steps.some(({ tool }) => tool > 0)) count('prints with two tools');
       try {
+        const isProven = printer.history.some(({ id, state }) => state === 'done' && !machine.panelRuns.has(id));
+        const mayBeAutomatic = isProven || !MANIFESTS[machine.build.kind].traits.experimental;
+        ensure(mayBeAutomatic || !intent.isAutomatic, () => `automatic start before a success on ${machine.id}`);
         for (const wrong of checker.judge(printer.run, id, intent)) count(`unknowable: ${wrong}`);
         const isShown = (run: Run) => evidenceOf(machine).hiddenChange(run) === undefined;
         for (const event of machine.ejector.judge(printer.run, intent.isAutomatic, checker.lapsedAt, isShown))

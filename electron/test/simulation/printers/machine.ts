@@ -11,7 +11,7 @@ import { nozzle } from '../../../../shared/domain/testing/connected.ts';
 import type { DriverKind } from '../../../../shared/drivers/manifests.ts';
 import { type Driver, DriverError } from '../../../printers/drivers/driver.ts';
 import { type Run, SimulatedPrinter } from '../../../printers/simulator/printer.ts';
-import { memoryDriver, reportOf, type Wire } from '../../../printers/testing/memory-driver.ts';
+import { memoryDriver, reportOf, sendStart, type Wire } from '../../../printers/testing/memory-driver.ts';
 import type { Reel } from './catalogue.ts';
 import { Ejector } from './ejector.ts';
 import type { Outlet } from './outlet.ts';
@@ -27,8 +27,11 @@ type Build = Readonly<{
   id: string;
   kind: DriverKind;
   model: string;
-  /** `tools` has two tool heads, and `ams` three trays that read tags. Only these report their filament. */
-  changer?: 'tools' | 'ams';
+  /**
+   * `tools` has two tool heads, `box` two trays, and `ams` three that read tags and back each other up. Only these report
+   * their filament.
+   */
+  changer?: 'tools' | 'box' | 'ams';
   reportsNozzles?: true;
   /** The printer from which its SD card was copied, or to which. */
   clone?: string;
@@ -38,7 +41,7 @@ type Build = Readonly<{
   spoolman?: 'named' | 'shared';
 }>;
 
-export const BUILDS: readonly Build[] = [
+const ESTABLISHED: readonly Build[] = [
   { id: 'twin-0', kind: 'moonraker', model: 'Voron 2.4', clone: 'twin-1', spoolman: 'named' },
   { id: 'twin-1', kind: 'moonraker', model: 'Voron 2.4', clone: 'twin-0', spoolman: 'shared' },
   { id: 'tools', kind: 'moonraker', model: 'Voron 2.4', changer: 'tools', reportsNozzles: true },
@@ -49,6 +52,28 @@ export const BUILDS: readonly Build[] = [
   { id: 'bambu-0', kind: 'bambu', model: 'P1S', changer: 'ams', reportsNozzles: true },
   { id: 'bambu-1', kind: 'bambu', model: 'P1S', changer: 'ams', reportsNozzles: true },
 ];
+
+/** They run forks of Klipper, so they share the Voron's files. */
+const EXPERIMENTAL: readonly Build[] = [
+  { id: 'carbon', kind: 'elegoo-sdcp', model: 'Voron 2.4' },
+  { id: 'carbon-2', kind: 'elegoo-mqtt', model: 'Voron 2.4', changer: 'box' },
+  { id: 'k2', kind: 'creality', model: 'Voron 2.4', changer: 'box' },
+  { id: 'ad5x', kind: 'flashforge', model: 'Voron 2.4', changer: 'box', reportsNozzles: true },
+];
+
+/** Each pair brings a plug, and a printer that clears its own plate. */
+const COMPANIONS = [
+  ['tools', 'prusa-0'],
+  ['bambu-0', 'prusa-1'],
+];
+
+/** Six seeds in a row cover all combinations of workstations and plugs. The fleets take turns, because all at once are slow. */
+export function buildsOf(seed: number): readonly Build[] {
+  const turn = Math.floor((seed + 5) / 6);
+  if (turn % 2 === 1) return ESTABLISHED;
+  const companions = COMPANIONS[(turn / 2) % 2] ?? [];
+  return [...EXPERIMENTAL, ...ESTABLISHED.filter(({ id }) => companions.includes(id))];
+}
 
 /** All times are the printer's, which every printer shares. */
 export class Machine {
@@ -99,7 +124,7 @@ export class Machine {
     this.ejector = new Ejector(this);
     const { printer } = this;
     printer.slots = Array.from(
-      { length: { none: 1, tools: 2, ams: 3 }[build.changer ?? 'none'] },
+      { length: { none: 1, tools: 2, box: 2, ams: 3 }[build.changer ?? 'none'] },
       () => null,
     );
     if (build.changer === 'tools') printer.fitNozzle(1, 400);
@@ -114,6 +139,11 @@ export class Machine {
   /** The slots' numbers, from 1. */
   get slots(): number[] {
     return this.printer.slots.map((_, index) => index + 1);
+  }
+
+  /** Whether a start chooses the slot of each tool. */
+  get mapsTools(): boolean {
+    return this.build.changer === 'box' || this.build.changer === 'ams';
   }
 
   /** A print has ended this instant. Changing a spool takes longer than its last reports do. */
@@ -176,14 +206,14 @@ export class Machine {
   }
 
   #report(connectedAt: number): PrinterReport {
-    const { kind, changer, reportsNozzles } = this.build;
+    const { kind, reportsNozzles } = this.build;
     if (!this.printer.powered) return { ...OFFLINE_REPORT, state: 'off' };
     return {
       ...reportOf(this.printer, kind, connectedAt),
       temperatures: this.outlet?.temperatures ?? [],
       nozzles: reportsNozzles ? this.nozzleSettings.map((diameterUm) => nozzle(diameterUm)) : [],
       trays: this.slots.flatMap((slot) => this.tray(slot) ?? []),
-      toolMapping: changer === 'ams' ? 'mapped' : 'fixed',
+      toolMapping: this.mapsTools ? 'mapped' : 'fixed',
     };
   }
 
@@ -208,14 +238,13 @@ export class Machine {
         });
       },
       start: ({ name, plateIndex, trays }) =>
-        wire('start', () => {
+        sendStart(printer, kind, wire, () => {
           if (printer.active === null) printer.toolMap = [];
           if (printer.active === null) for (const { tool, slot } of trays) printer.toolMap[tool] = slot;
-          const result = printer.start(name, kind === 'bambu' ? plateIndex : undefined);
-          if (result !== 'started' && result !== 'ignored') throw new DriverError(result);
+          return printer.start(name, kind === 'bambu' ? plateIndex : undefined);
         }),
     };
-    if (changer !== 'ams') return driver;
+    if (changer !== 'ams' && kind !== 'flashforge') return driver;
     return {
       ...driver,
       setTray: ({ slot, material, colourHex }) =>

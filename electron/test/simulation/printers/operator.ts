@@ -149,6 +149,8 @@ function settle(
   weighsParts: boolean,
 ): Request | null {
   const run = machine.commandedRun(attempt.fileName);
+  // The question says to do this first.
+  if (run === undefined && attempt.reason?.fileRemains) machine.printer.remove(attempt.fileName);
   // While the file could not be deleted, a late start remains possible. This person waits until the faults are over.
   if (run === undefined)
     return mood !== 'careful' &&

@@ -1,14 +1,16 @@
 import { expect, it } from 'vitest';
 import { isFullDepth } from '../../../../shared/testing/depth.ts';
+import { IMITATED_KINDS } from '../../../printers/testing/memory-driver.ts';
 import { HAZARDS, USAGE_EVENTS } from './disturbances.ts';
 import { EJECTION_EVENTS } from './ejector.ts';
 import { POWER_EVENTS } from './power.ts';
 import { DEFAULT_STEPS, FAULT_POINTS, runPrinters } from './run.ts';
 import { REPORT_FAULTS } from './spoolman-client.ts';
 
-const FIRST_SEED = Number(process.env['PRINTRAFT_SIM_FROM'] ?? 1);
+/** Seed 6 is the quickest with plugs. The next ones have the experimental printers, and every other has several workstations. */
+const FIRST_SEED = Number(process.env['PRINTRAFT_SIM_FROM'] ?? (isFullDepth ? 1 : 6));
 const PRINTS = isFullDepth ? 10_000 : 200;
-const MAX_SEEDS = isFullDepth ? 100 : 8;
+const MAX_SEEDS = isFullDepth ? 100 : 12;
 
 const atLeast = (count: number, kinds: readonly string[]) => kinds.map((kind) => [kind, count] as const);
 
@@ -17,6 +19,10 @@ const REQUIRED = [
   ...atLeast(PRINTS, ['prints']),
   ...atLeast(PRINTS / 2, ['automatic prints']),
   ...atLeast(PRINTS / 50, ['prints by hand', 'prints with two tools']),
+  ...atLeast(
+    PRINTS / 200,
+    IMITATED_KINDS.map((kind) => `automatic ${kind} prints`),
+  ),
   ...atLeast(PRINTS / 200, [...HAZARDS, 'wrong clock']),
   ...atLeast(isFullDepth ? 20 : 1, [...USAGE_EVENTS, ...REPORT_FAULTS, 'print.correct', 'spool.weigh']),
   ...atLeast(PRINTS / 100, EJECTION_EVENTS),
@@ -48,7 +54,7 @@ it(`runs ${PRINTS} prints under faults with no wrong start, double start or wron
 it('asks about at most 2% of prints, and logs at most 30 entries for each, when nothing fails', async () => {
   let [runs, asked] = [0, 0];
   // An even seed has one workstation, which is quicker.
-  for (let seed = 2 * FIRST_SEED; runs < PRINTS / (isFullDepth ? 5 : 2); seed += 2) {
+  for (let seed = FIRST_SEED + (FIRST_SEED % 2); runs < PRINTS / (isFullDepth ? 5 : 2); seed += 2) {
     const counts = await runPrinters(seed, {
       steps: isFullDepth ? DEFAULT_STEPS : DEFAULT_STEPS / 2,
       calm: true,

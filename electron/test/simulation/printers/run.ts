@@ -25,7 +25,7 @@ import { createJobs, createSpool, newStock } from './catalogue.ts';
 import { disturb, type Floor, LONG_OUTAGE_MS, usePanel } from './disturbances.ts';
 import { type Computer, type HostEnvironment, PrinterHost, STEPS } from './host.ts';
 import { checkOutcomes, checkStarts, PlateChecker } from './invariants.ts';
-import { BUILDS, Machine, TIME_SCALE } from './machine.ts';
+import { buildsOf, Machine, TIME_SCALE } from './machine.ts';
 import { type Mood, nextRequest, type Request, setUp } from './operator.ts';
 import { BEFORE_OFF, installPlugs, isLeftAlone, requestWhileOff, setUpPlug, usePlug } from './power.ts';
 import { SpoolmanClient } from './spoolman-client.ts';
@@ -114,7 +114,7 @@ class Run {
     this.#options = options;
     this.#random = random;
     this.#network = new SimNetwork(timeline, random);
-    this.#machines = BUILDS.map((build) => new Machine(build));
+    this.#machines = buildsOf(seed).map((build) => new Machine(build));
     this.#machines.forEach(evidenceOf);
     if (seed % 3 === 0 && options.calm !== true) installPlugs(this.#machines);
     this.#floor = {

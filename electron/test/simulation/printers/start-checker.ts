@@ -4,6 +4,7 @@
  */
 import { ensure } from '../../../cluster/raft/testing/violation.ts';
 import type { Run } from '../../../printers/simulator/printer.ts';
+import { hasRunIds } from '../../../printers/testing/memory-driver.ts';
 import { orderIn, type Reel } from './catalogue.ts';
 import type { Machine } from './machine.ts';
 
@@ -22,8 +23,6 @@ export const descriptionIn = (machine: Machine, slot: number): string => {
   const tray = machine.tray(slot);
   return [tray?.material, tray?.colourHex, tray?.tag].join();
 };
-
-export const hasRunIds = ({ build }: Machine) => build.kind === 'moonraker' || build.kind === 'prusalink';
 
 /** What one print loop has been shown of one machine. */
 export class StartChecker {
@@ -44,9 +43,9 @@ export class StartChecker {
 
   connected(): void {
     const { printer, build, fault } = this.#machine;
-    // Two kinds tell their uptime. Bambu Lab's counter must be seen to drop, and OctoPrint tells only whoever stays connected.
+    // Two kinds tell their uptime. Bambu Lab's counter must be seen to drop, and the others tell only whoever stays connected.
     const hasDropped = printer.now - printer.firmwareStartedAt < this.#uptimeMs;
-    const showsRestart = hasRunIds(this.#machine) || (build.kind === 'bambu' && hasDropped);
+    const showsRestart = build.kind === 'moonraker' || build.kind === 'prusalink' || (build.kind === 'bambu' && hasDropped);
     this.#watchedSince = showsRestart ? Math.min(this.#watchedSince, printer.now) : printer.now;
     // Moonraker's history keeps a shutdown that ended a print.
     if (build.kind === 'moonraker' && fault?.run) this.#seen.add(fault);
@@ -102,10 +101,10 @@ export class StartChecker {
 
   /** Whether the printer has shown that a run took place, or that one may have since a person vouched for the plate. */
   #isEvident(run: Run): boolean {
-    const { printer, panelRuns, vouchedAt, lapsedAt } = this.#machine;
+    const { printer, build, panelRuns, vouchedAt, lapsedAt } = this.#machine;
     if (!panelRuns.has(run.id) || this.#seen.has(run)) return true;
     const isReprint = printer.history[run.id - 2]?.file.name === run.file.name;
-    if (printer.run === run && (hasRunIds(this.#machine) || !isReprint)) return true;
+    if (printer.run === run && (hasRunIds(build.kind) || !isReprint)) return true;
     const cycledAt = this.#machine.outlet?.cycledAt ?? -Infinity;
     return (
       lapsedAt > vouchedAt || printer.firmwareStartedAt > Math.max(vouchedAt, this.#watchedSince, cycledAt)

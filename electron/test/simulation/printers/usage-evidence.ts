@@ -4,9 +4,10 @@
  */
 import type { PrinterReport } from '../../../../shared/contract/printer-status.ts';
 import type { Run } from '../../../printers/simulator/printer.ts';
+import { hasRunIds, listsEveryRun } from '../../../printers/testing/memory-driver.ts';
 import type { Reel } from './catalogue.ts';
 import type { Machine } from './machine.ts';
-import { descriptionIn, hasRunIds } from './start-checker.ts';
+import { descriptionIn } from './start-checker.ts';
 
 /** It is evident once the printer's owner has been shown it, and has had the time and a majority to pass it on. */
 export type Fact = { readonly isShownBy: (report: PrinterReport) => boolean; isEvident: boolean };
@@ -116,22 +117,22 @@ class UsageEvidence {
 
   isAnonymousReprint(run: Run): boolean {
     return (
-      !hasRunIds(this.#machine) && this.#machine.printer.history[run.id - 2]?.file.name === run.file.name
+      !hasRunIds(this.#machine.build.kind) && this.#machine.printer.history[run.id - 2]?.file.name === run.file.name
     );
   }
 
-  /** Whether it is an upload that left no trace before it was printed again. Only Moonraker lists every run. */
+  /** Whether it is an upload that left no trace before it was printed again. */
   isHiddenUpload(run: Run): boolean {
     const { build, panelRuns, printer } = this.#machine;
     const isReprinted = printer.history[run.id]?.file.name === run.file.name;
     return (
-      build.kind !== 'moonraker' && !panelRuns.has(run.id) && isReprinted && !this.#storyOf(run).wasShown
+      !listsEveryRun(build.kind) && !panelRuns.has(run.id) && isReprinted && !this.#storyOf(run).wasShown
     );
   }
 
   isEvident(run: Run): boolean {
     const { build, panelRuns } = this.#machine;
-    return build.kind === 'moonraker' || !panelRuns.has(run.id) || this.#storyOf(run).run.isEvident;
+    return listsEveryRun(build.kind) || !panelRuns.has(run.id) || this.#storyOf(run).run.isEvident;
   }
 
   hasUnseenRestart(run: Run): boolean {

@@ -146,8 +146,8 @@ export class Firmware {
 
   /** The last print's name and progress outlast even a restart. Its time and length do not outlast its end. */
   #job(): Fields {
-    const { history, active } = this.#printer;
-    const last = history.at(-1);
+    const { history, active, run } = this.#printer;
+    const last = run ?? history.at(-1);
     return {
       printFileName: last ? this.folder + last.file.name : '',
       printStartTime: this.#startTimes().at(-1) ?? 0,
