@@ -35,21 +35,24 @@ async function startPrinting(farm: Farm): Promise<string> {
 describe.each(DRIVER_KINDS.filter((kind) => MANIFESTS[kind].traits.experimental))('%s', (kind) => {
   const keepsFiles = lacks(MANIFESTS[kind], 'deletion');
 
-  it.each(['reconnects', 'is replaced'])('follows a start whose answer is lost, if the owner %s', async (event) => {
-    const farm = await openFarm(kind);
-    const name = await startUnanswered(farm);
-    if (event === 'is replaced') farm.kill('a');
-    farm.reconnect();
-    if (event === 'is replaced') await farm.handTo('b');
-    farm.machine.advance(10_000);
-    // The loop pauses after a failed action.
-    await farm.until(() => farm.attempt?.state === 'printing', 20);
-    farm.machine.finish();
-    await farm.until(() => isDone(farm) && farm.shop.printer('P').connection?.owedFiles.length === 0);
-    expect(farm.machine.starts).toEqual([{ name, result: 'started' }]);
-    expect(farm.machine.files.has(name)).toBe(keepsFiles);
-    expect(grams(farm)).toBe(100);
-  });
+  it.each(['reconnects', 'is replaced'])(
+    'follows a start whose answer is lost, if the owner %s',
+    async (event) => {
+      const farm = await openFarm(kind);
+      const name = await startUnanswered(farm);
+      if (event === 'is replaced') farm.kill('a');
+      farm.reconnect();
+      if (event === 'is replaced') await farm.handTo('b');
+      farm.machine.advance(10_000);
+      // The loop pauses after a failed action.
+      await farm.until(() => farm.attempt?.state === 'printing', 20);
+      farm.machine.finish();
+      await farm.until(() => isDone(farm) && farm.shop.printer('P').connection?.owedFiles.length === 0);
+      expect(farm.machine.starts).toEqual([{ name, result: 'started' }]);
+      expect(farm.machine.files.has(name)).toBe(keepsFiles);
+      expect(grams(farm)).toBe(100);
+    },
+  );
 
   it.each(['reboots', 'ignores it'])('asks a person about a start if the printer %s', async (event) => {
     const farm = await openFarm(kind);

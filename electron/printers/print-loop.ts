@@ -36,7 +36,7 @@ import {
 } from './reconciler.ts';
 import { hasRestartedSinceRecognised, mayHideRestart, RestartDetector } from './restarts.ts';
 import { settledMachine, type TrackedMachine, trackMachine } from './settled-machine.ts';
-import { isRunning, matchesKey, resultsLookAlike, type Run, runKey, trackRun } from './runs.ts';
+import { isRunning, matchesKey, type Run, runKey, trackRun } from './runs.ts';
 import { type DueTray, dueTray } from './tray-settings.ts';
 import { uploadSource } from './upload-source.ts';
 import { UsageRecorder } from './usage/recorder.ts';
@@ -74,10 +74,11 @@ type Context = Facts &
 const BACKOFF_MS = 500;
 const MAX_LOST_TRAY_SETTINGS = 3;
 
-const toReason = ({ code, detail, blockers }: AttemptReason): AttemptReason => ({
+const toReason = ({ code, detail, blockers, fileRemains }: AttemptReason): AttemptReason => ({
   code,
   detail: detail.slice(0, MAX_STATUS_TEXT),
   ...(blockers && { blockers }),
+  ...(fileRemains && { fileRemains }),
 });
 
 const blockedBy = (blockers: readonly Blocker[]): AttemptReason =>
@@ -153,7 +154,7 @@ export class PrintLoop {
       this.#memory.changedAt = this.#ports.now();
     this.#report = report;
     this.#machine = trackMachine(this.#machine, report, this.#ports.now());
-    this.#latestRun = trackRun(this.#latestRun, report, resultsLookAlike(this.#ports.manifest));
+    this.#latestRun = trackRun(this.#latestRun, report, this.#ports.manifest);
     this.wake();
   }
 

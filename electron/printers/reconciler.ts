@@ -330,8 +330,10 @@ function cancelIfDue(facts: Facts, attempt: Attempt): Action | null {
 const ask = (attempt: Attempt, reason: AttemptReason): Action | null =>
   attempt.state === 'unknown' ? null : { type: 'markUnknown', reason };
 
-const askAboutStart = ({ canDelete }: Facts, attempt: Attempt, reason: AttemptReason): Action | null =>
-  ask(attempt, canDelete ? reason : { ...reason, fileRemains: true });
+function askAboutStart({ canDelete, memory }: Facts, attempt: Attempt, reason: AttemptReason): Action | null {
+  const fileRemains = !canDelete || (!memory.withdrawn && memory.withdrawals >= MAX_WITHDRAWALS);
+  return ask(attempt, { ...reason, ...(fileRemains && { fileRemains }) });
+}
 
 /** For a start that was refused or never sent. While the file remains, only time shows that a refusal was true. */
 const cannotStart = ({ now, canDelete, memory }: Facts): boolean =>

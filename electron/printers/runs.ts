@@ -46,29 +46,43 @@ export const mayBeSameRun = (a: RunIdentity, b: RunIdentity): boolean =>
 
 export const isBlank = ({ state, outcome }: PrinterReport): boolean => state === 'idle' && outcome === null;
 
+type Abilities = Pick<Manifest, 'lacks'> | undefined;
+
 /** Whether a run that nobody saw may leave no other trace than a result like the one before it. */
-export const resultsLookAlike = (manifest: Pick<Manifest, 'lacks'> | undefined): boolean =>
+export const resultsLookAlike = (manifest: Abilities): boolean =>
   lacks(manifest, 'namedResults') || (lacks(manifest, 'runIds') && lacks(manifest, 'history'));
 
 /** Whether a result without an id cannot be that of `last`. Prusa's Buddy firmware does not even give it a name. */
-function isNewResult(last: Run | null, { file, runId, outcome }: PrinterReport, lookAlike: boolean): boolean {
+function isNewResult(
+  last: Run | null,
+  { file, runId, outcome }: PrinterReport,
+  manifest: Abilities,
+): boolean {
   if (last === null || runId !== null || outcome === null) return false;
-  if (file !== null) return lookAlike && last.dismissed === true && last.outcome !== null;
+  if (file !== null) return resultsLookAlike(manifest) && last.dismissed === true && last.outcome !== null;
   return (
     last.dismissed === true || (last.outcome !== null && (last.outcome === 'done') !== (outcome === 'done'))
   );
 }
 
 /**
- * Returns the latest run after `report`. A run keeps its first outcome.
- * @param lookAlike see `resultsLookAlike`
+ * Whether a result may be that of a later run than `last`. The driver of a printer with a history names the results that
+ * it saw come about, so one without a name follows a gap. The history, or a person, must then say how `last` ended.
  */
-export function trackRun(last: Run | null, report: PrinterReport, lookAlike = false): Run | null {
+const isInDoubt = (last: Run, { file, runId, outcome }: PrinterReport, manifest: Abilities): boolean =>
+  last.outcome === null &&
+  outcome !== null &&
+  (file ?? runId) === null &&
+  lacks(manifest, 'namedResults') &&
+  !lacks(manifest, 'history');
+
+/** Returns the latest run after `report`. A run keeps its first outcome. */
+export function trackRun(last: Run | null, report: PrinterReport, manifest?: Abilities): Run | null {
   const running = isInProgress(report);
   if (isBlank(report)) return last && { ...last, dismissed: true };
   if (!running && report.outcome === null) return last;
-  const isNew = isNewResult(last, report, lookAlike);
-  const isSame = last !== null && !isNew && mayBeSameRun(last, report);
+  const isNew = isNewResult(last, report, manifest);
+  const isSame = last !== null && !isNew && !isInDoubt(last, report, manifest) && mayBeSameRun(last, report);
   if (isSame && last.outcome !== null && !running) return last;
   const earlier = isSame && last.outcome === null ? last : null;
   return {

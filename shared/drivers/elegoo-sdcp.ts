@@ -32,4 +32,6 @@ export const elegooSdcp: Manifest = {
   startOptions: SDCP_START_OPTIONS,
   webPage: {},
   traits: { formats: ['gcode'], uniqueIdentity: true, experimental: true },
+  // The status forgets the name of a print that has ended. Only the history has it, and a person can clear that.
+  lacks: ['namedResults'],
 };

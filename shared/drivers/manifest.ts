@@ -17,7 +17,7 @@ export type Capability =
   | 'deletion'
   /** Giving each run an id, which tells it from another of the same file. */
   | 'runIds'
-  /** Telling a new connection which file the last result belongs to. */
+  /** Saying in its status, also to a new connection, which file the last result belongs to. */
   | 'namedResults'
   /** Answering a start, so that a refusal is known. */
   | 'startAnswer'

@@ -178,7 +178,10 @@ export class LoopFixture {
   }
 
   async #tick(): Promise<void> {
-    const driver = { ...memoryDriver(this.machine, this.#kind, (call, perform) => this.#call(call, perform)), ...this.driver };
+    const driver = {
+      ...memoryDriver(this.machine, this.#kind, (call, perform) => this.#call(call, perform)),
+      ...this.driver,
+    };
     const report = () => this.report();
     const start = (request: StartRequest) => {
       this.startRequests.push(request);

@@ -43,7 +43,8 @@ const outcomeOf = ({ state }: Run) =>
 
 /** A Bambu Lab printer gives no id to some prints, so this one gives none at all. */
 export const hasRunIds = (kind: DriverKind): boolean => kind !== 'bambu' && !lacks(MANIFESTS[kind], 'runIds');
-export const listsEveryRun = (kind: DriverKind): boolean => kind !== 'octoprint' && !lacks(MANIFESTS[kind], 'history');
+export const listsEveryRun = (kind: DriverKind): boolean =>
+  kind !== 'octoprint' && !lacks(MANIFESTS[kind], 'history');
 export const tellsUptime = (kind: DriverKind): boolean => !MANIFESTS[kind].traits.experimental;
 
 const runIdOf = (run: Run, kind: DriverKind) => (hasRunIds(kind) ? String(run.id) : null);
@@ -59,7 +60,8 @@ export function reportOf(
   const faults = fault === null ? [] : [fault];
   const wasMissed = (run?.endedAt ?? Infinity) < connectedAt;
   // A Centauri Carbon 2 shows its result only for a moment.
-  if (run === null || (wasMissed && kind === 'elegoo-mqtt')) return { ...OFFLINE_REPORT, state: resting, faults };
+  if (run === null || (wasMissed && kind === 'elegoo-mqtt'))
+    return { ...OFFLINE_REPORT, state: resting, faults };
   const { state } = run;
   return {
     ...OFFLINE_REPORT,

@@ -55,21 +55,24 @@ export async function openFarm(kind: DriverKind) {
     });
     const { connect: open } = DRIVERS.get(kind) ?? expect.unreachable();
     const target = { url: link.url, secret: running.secret, identity: null, fingerprint: null };
-    const supervisor = new Supervisor((options) => open({ ...target, ...options, loopbackOnly: true, pollMs: 10 }), {
-      alive: () => undefined,
-      report: (report) => loop.report(report),
-      connected(session) {
-        workstation.session = session;
-        const { driver } = session;
-        const start = driver.start.bind(driver);
-        driver.start = (request) => farm.onStart(request, start);
-        loop.connected(driver);
+    const supervisor = new Supervisor(
+      (options) => open({ ...target, ...options, loopbackOnly: true, pollMs: 10 }),
+      {
+        alive: () => undefined,
+        report: (report) => loop.report(report),
+        connected(session) {
+          workstation.session = session;
+          const { driver } = session;
+          const start = driver.start.bind(driver);
+          driver.start = (request) => farm.onStart(request, start);
+          loop.connected(driver);
+        },
+        disconnected(cause) {
+          workstation.session = null;
+          loop.disconnected(toProblem(cause));
+        },
       },
-      disconnected(cause) {
-        workstation.session = null;
-        loop.disconnected(toProblem(cause));
-      },
-    });
+    );
     const workstation: Workstation = { loop, supervisor, session: null };
     workstations.set(self, workstation);
   }
@@ -95,7 +98,9 @@ export async function openFarm(kind: DriverKind) {
       const generation = shop.printer('P').connection?.generation ?? 0;
       shop.do({ type: 'printer.assign', assignments: [{ printer: 'P', generation, owner }] });
       boot(owner);
-      await farm.until(() => shop.printer('P').connection?.lastRun !== null && workstations.get(owner)?.session);
+      await farm.until(
+        () => shop.printer('P').connection?.lastRun !== null && workstations.get(owner)?.session,
+      );
     },
     /** Breaks every connection, as a driver's time limit would, and mends the link. */
     reconnect() {

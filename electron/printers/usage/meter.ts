@@ -74,11 +74,15 @@ export class Meter {
     this.#last = null;
   }
 
-  /** Whether a report shows another run of the same file, on a printer whose runs have no ids. */
-  isSuperseded(report: PrinterReport): boolean {
-    if (this.isAttempt || this.run.runId !== null || this.isContinuous) return false;
+  /**
+   * Whether a report shows another run of the same file, on a printer whose runs have no ids.
+   * @param attempt the print whose attempt holds the printer. It is not given up until a person has settled it.
+   */
+  isSuperseded(report: PrinterReport, attempt: string | undefined): boolean {
+    if ((this.isAttempt && this.print === attempt) || this.run.runId !== null || this.isContinuous)
+      return false;
     const ending = report.outcome && endingOf(report.outcome);
-    const hasBegunAgain = this.isOver && ending === null && !report.progress;
+    const hasBegunAgain = (this.isOver || this.run.dismissed === true) && ending === null && !report.progress;
     return hasBegunAgain || hasGoneBack(this.track, { report, ending });
   }
 

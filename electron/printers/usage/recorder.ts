@@ -93,7 +93,11 @@ export class UsageRecorder {
       const isAboutRun = isInProgress(report) || report.outcome !== null;
       if (this.#meter?.run.number !== run.number) this.#begin(run, seen);
       let meter = this.#attach(run, seen);
-      if (isAboutRun && !(meter.isOver && meter.run.outcome) && meter.isSuperseded(report)) {
+      if (
+        isAboutRun &&
+        !(meter.isOver && meter.run.outcome) &&
+        meter.isSuperseded(report, seen.attempt?.id)
+      ) {
         this.#begin(run, seen);
         meter = this.#attach(run, seen);
       }

@@ -37,17 +37,20 @@ async function runOut(farm: UsageFixture, origin: 'job' | 'outside', atPrinter?:
 }
 
 describe.each(['job', 'outside'] as const)('a run-out (%s)', (origin) => {
-  it.each(origin === 'job' ? IMITATED_KINDS : SERVING_KINDS)('is split where the print stood on %s', async (kind) => {
-    const farm = new UsageFixture(kind);
-    const { grams, old, rest } = await runOut(farm, origin);
-    expect(grams).toEqual([
-      ['S', old],
-      ['NEW', rest],
-    ]);
-    expect(farm.shop.spool('S')).toMatchObject({ retired: true, reservedMg: 0 });
-    expect(farm.grams[0]).toEqual(old);
-    expect(farm.questions).toEqual([]);
-  });
+  it.each(origin === 'job' ? IMITATED_KINDS : SERVING_KINDS)(
+    'is split where the print stood on %s',
+    async (kind) => {
+      const farm = new UsageFixture(kind);
+      const { grams, old, rest } = await runOut(farm, origin);
+      expect(grams).toEqual([
+        ['S', old],
+        ['NEW', rest],
+      ]);
+      expect(farm.shop.spool('S')).toMatchObject({ retired: true, reservedMg: 0 });
+      expect(farm.grams[0]).toEqual(old);
+      expect(farm.questions).toEqual([]);
+    },
+  );
 
   it('does not charge the new spool for an unknown one', async () => {
     const farm = new UsageFixture('moonraker');

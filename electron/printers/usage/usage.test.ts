@@ -36,7 +36,9 @@ describe.each(['job', 'outside'] as const)('a print (%s)', (origin) => {
     ]);
     expect(farm.prints[0]?.duration?.seconds).toBeCloseTo(100, -0.5);
     expect([farm.grams, farm.questions]).toEqual([WHOLE, []]);
-    expect(sourcesOf(farm)).toEqual([reportOf(farm.machine, kind).filamentUsedMm === null ? 'computed' : 'measured']);
+    expect(sourcesOf(farm)).toEqual([
+      reportOf(farm.machine, kind).filamentUsedMm === null ? 'computed' : 'measured',
+    ]);
     expect(entriesOf(farm)).toBeLessThanOrEqual(28);
   });
 

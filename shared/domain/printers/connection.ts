@@ -129,7 +129,7 @@ export const AttemptReason = z.object({
   detail: reportedText(),
   blockers: z.array(Blocker).readonly().optional().meta({ description: 'With the code `preflight`.' }),
   fileRemains: z.literal(true).optional().meta({
-    description: 'The printer cannot delete the file, so a delayed start may yet print it.',
+    description: 'The file could not be deleted, so a delayed start may yet print it.',
   }),
 });
 export type AttemptReason = Readonly<z.output<typeof AttemptReason>>;

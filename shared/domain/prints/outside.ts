@@ -13,6 +13,7 @@ import { RunKey } from './attempts.ts';
 import { book, bookWithReports, improve } from './booking.ts';
 import { type Figure, isBetter, isUncertain, Reading, worstSource } from './figures.ts';
 import { advanceHistory } from './history.ts';
+import { isUndoneStart } from './lookup.ts';
 import { ownFigures } from './reports.ts';
 import { printFields } from './schema.ts';
 import { FileDetails, mayBeRunOf, printOfRun, Sighting } from './sightings.ts';
@@ -217,9 +218,10 @@ function continuedPrint(draft: Draft, printer: Id, sighting: Sighting, at: numbe
     // If the printer has reported the end of an attempt, then a run that is under way is a reprint.
     if (print.attempt !== null) {
       const { fileName, reason, runId: attemptId } = print.attempt;
+      const isSame = print.id === sighting.print || (Boolean(runId) && runId === attemptId);
       // So it is once the owner has found the file unused. It stays on a printer that cannot delete it.
-      const mayGoOn = record?.connection?.owedFiles.includes(fileName) || (runId && runId === attemptId);
-      return file !== null && reason !== null && !print.run?.recordedAt && mayGoOn;
+      const mayGoOn = isSame || record?.connection?.owedFiles.includes(fileName);
+      return file !== null && reason !== null && !print.run?.recordedAt && !isUndoneStart(print) && mayGoOn;
     }
     const isSame = print.id === sighting.print || (Boolean(runId) && print.run?.runId === runId);
     return isSame && (print.outcome === 'unknown' || startedAt < (print.endedAt ?? 0) - 1_000);

@@ -18,6 +18,10 @@ export const connect: Translation<typeof english> = {
   address: 'Adresse',
   keys: { apiKey: 'API-Schlüssel', password: 'Passwort', accessCode: 'Zugangscode' },
   open: { label: 'Keine Authentifizierung.', help: 'Jeder im Netzwerk kann diesen Drucker steuern.' },
+  lacks: {
+    deletion: 'Gesendete Dateien bleiben auf diesem Drucker. Dort von Zeit zu Zeit löschen.',
+    startAnswer: 'Startet ein Druck nicht, steht der Grund nur auf dem Display des Druckers.',
+  },
   experimental: {
     label: 'Experimentell',
     help: 'Nicht an einem echten Drucker getestet, daher den ersten Druck beobachten. Danach ist der automatische Start verfügbar.',

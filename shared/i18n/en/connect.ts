@@ -16,6 +16,10 @@ export const connect = {
   address: 'Address',
   keys: { apiKey: 'API key', password: 'Password', accessCode: 'Access code' },
   open: { label: 'No authentication.', help: 'Anyone on your network can control this printer.' },
+  lacks: {
+    deletion: 'Uploads stay on this printer. Delete them there from time to time.',
+    startAnswer: 'If a print does not start, only the printer’s screen says why.',
+  },
   experimental: {
     label: 'Experimental',
     help: 'Not tested on a real printer, so watch the first print. Automatic dispatch is available after it.',

@@ -3,7 +3,7 @@ import {
   TEMPERATURE_INTERVAL_MS,
   type TemperatureSample,
 } from '../../../../shared/contract/printer-control.ts';
-import { disconnectAfterLoad, stubRequest } from './intercept.ts';
+import { disconnectAfterLoad, intercept, stubRequest } from './intercept.ts';
 import { press, type Scene } from './scene.ts';
 
 const stage = 'connected';
@@ -29,6 +29,20 @@ export const LIVE: readonly Scene[] = [
     stage,
     screen: 'printers',
     fullPage: true,
+    act: ({ page, translate }) => page.getByText(translate('Outcome unknown')).waitFor({ timeout: 30_000 }),
+  },
+  {
+    name: 'live-file-remains',
+    stage,
+    screen: 'printers',
+    fullPage: true,
+    before: intercept((route, server) =>
+      server.onMessage((message) =>
+        route.send(
+          String(message).replaceAll('"code":"endUnseen"', '"code":"notStarted","fileRemains":true'),
+        ),
+      ),
+    ),
     act: ({ page, translate }) => page.getByText(translate('Outcome unknown')).waitFor({ timeout: 30_000 }),
   },
   { name: 'live-cancel', stage, screen: 'printers/MK4S-1', act: press('Cancel print') },

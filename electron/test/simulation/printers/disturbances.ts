@@ -170,7 +170,8 @@ function printFromPanel(machine: Machine, random: Random): boolean {
   const { id, printer, build, slots, panelRuns } = machine;
   if (printer.settings.ignoreStarts || slots.some((slot) => machine.reelIn(slot) === null)) return false;
   // Uploads pile up on a printer that cannot delete them.
-  const earlier = () => (build.kind === 'flashforge' ? printer.history.at(-random.between(1, 3)) : printer.run);
+  const earlier = () =>
+    build.kind === 'flashforge' ? printer.history.at(-random.between(1, 3)) : printer.run;
   let { file: { name } = { name: '' }, plate = null } = (random.chance(0.3) ? earlier() : null) ?? {};
   if (name === '') {
     const { content, plates } = random.pick(

@@ -350,7 +350,10 @@ export class PrinterHost {
     held.loop.connected(driver);
     let last = '';
     const unsubscribe = printer.subscribe((event) => {
-      if (!printer.hasMains || (event === 'rebooted' && (build.kind === 'bambu' || !tellsUptime(build.kind)))) {
+      if (
+        !printer.hasMains ||
+        (event === 'rebooted' && (build.kind === 'bambu' || !tellsUptime(build.kind)))
+      ) {
         held.session = null;
         session.close();
         return this.#process.whenAwake(() => held.loop.disconnected({ code: 'unreachable', detail: '' }));
@@ -418,9 +421,14 @@ export class PrinterHost {
       if (intent.isAutomatic) count(`automatic ${machine.build.kind} prints`);
       if (printer.run.program.steps.some(({ tool }) => tool > 0)) count('prints with two tools');
       try {
-        const isProven = printer.history.some(({ id, state }) => state === 'done' && !machine.panelRuns.has(id));
+        const isProven = printer.history.some(
+          ({ id, state }) => state === 'done' && !machine.panelRuns.has(id),
+        );
         const mayBeAutomatic = isProven || !MANIFESTS[machine.build.kind].traits.experimental;
-        ensure(mayBeAutomatic || !intent.isAutomatic, () => `automatic start before a success on ${machine.id}`);
+        ensure(
+          mayBeAutomatic || !intent.isAutomatic,
+          () => `automatic start before a success on ${machine.id}`,
+        );
         for (const wrong of checker.judge(printer.run, id, intent)) count(`unknowable: ${wrong}`);
         const isShown = (run: Run) => evidenceOf(machine).hiddenChange(run) === undefined;
         for (const event of machine.ejector.judge(printer.run, intent.isAutomatic, checker.lapsedAt, isShown))

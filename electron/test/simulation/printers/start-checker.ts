@@ -45,7 +45,8 @@ export class StartChecker {
     const { printer, build, fault } = this.#machine;
     // Two kinds tell their uptime. Bambu Lab's counter must be seen to drop, and the others tell only whoever stays connected.
     const hasDropped = printer.now - printer.firmwareStartedAt < this.#uptimeMs;
-    const showsRestart = build.kind === 'moonraker' || build.kind === 'prusalink' || (build.kind === 'bambu' && hasDropped);
+    const showsRestart =
+      build.kind === 'moonraker' || build.kind === 'prusalink' || (build.kind === 'bambu' && hasDropped);
     this.#watchedSince = showsRestart ? Math.min(this.#watchedSince, printer.now) : printer.now;
     // Moonraker's history keeps a shutdown that ended a print.
     if (build.kind === 'moonraker' && fault?.run) this.#seen.add(fault);

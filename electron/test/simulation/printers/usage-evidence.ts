@@ -117,7 +117,8 @@ class UsageEvidence {
 
   isAnonymousReprint(run: Run): boolean {
     return (
-      !hasRunIds(this.#machine.build.kind) && this.#machine.printer.history[run.id - 2]?.file.name === run.file.name
+      !hasRunIds(this.#machine.build.kind) &&
+      this.#machine.printer.history[run.id - 2]?.file.name === run.file.name
     );
   }
 

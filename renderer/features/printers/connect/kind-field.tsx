@@ -1,7 +1,8 @@
-import { FlaskConical, LockOpen } from 'lucide-react';
+import { FlaskConical, Info, LockOpen } from 'lucide-react';
 import { useState } from 'react';
 import { useController } from 'react-hook-form';
 import type { Printer } from '../../../../shared/domain/model.ts';
+import { lacks } from '../../../../shared/drivers/manifest.ts';
 import { DRIVER_KINDS, type DriverKind, MANIFESTS } from '../../../../shared/drivers/manifests.ts';
 import { Field } from '../../../components/forms/fields.tsx';
 import type { Values } from '../../../components/forms/resolver.ts';
@@ -44,6 +45,9 @@ export function KindField({ kind }: Readonly<{ kind: DriverKind }>) {
   );
 }
 
+/** The missing capabilities that make work for a person. */
+const LIMITS = ['deletion', 'startAnswer'] as const;
+
 /** What to know before relying on a driver. */
 export function KindNotes({ kind, printer }: Readonly<{ kind: DriverKind; printer: Printer | undefined }>) {
   const { t } = useTranslator();
@@ -58,6 +62,12 @@ export function KindNotes({ kind, printer }: Readonly<{ kind: DriverKind; printe
           </span>
         </p>
       )}
+      {LIMITS.filter((limit) => lacks(MANIFESTS[kind], limit)).map((limit) => (
+        <p key={limit}>
+          <Info aria-hidden size={15} />
+          <span>{t(`connect.lacks.${limit}`)}</span>
+        </p>
+      ))}
       {traits.experimental && (
         <p>
           <FlaskConical aria-hidden size={15} />
