@@ -12,6 +12,7 @@ import { ownAddresses } from '../../platform/own-addresses.ts';
 import type { CliContext } from '../context.ts';
 import { rethrowAs } from '../files.ts';
 import { escapeText } from '../format.ts';
+import { KINDS_HELP } from './kinds.ts';
 
 type Options = Readonly<{
   kind: DriverKind;
@@ -52,13 +53,14 @@ export function addSimulatePrinterCommand(
     .option('--lan', `let any computer on the network connect (only with ${DEFAULT_KIND})`)
     .option('--print-seconds <n>', 'how long a print takes', integerParser('--print-seconds', 1, 86_400), 120)
     .option('--sample <file>', 'also create a G-code file to print, unless it exists')
+    .addHelpText('after', KINDS_HELP)
     .action(async ({ kind, port, lan, printSeconds, sample }: Options) => {
       if (lan && kind !== DEFAULT_KIND) throw new UsageError(`--lan works only with --kind ${DEFAULT_KIND}.`);
       // Loaded on demand so that the servers do not slow down other commands.
       const { startSimulatedPrinter } = await import('../../printers/simulator/simulated-printers.ts');
       const { ACTIONS_HELP, performAction } = await import('../../printers/simulator/actions.ts');
       const host = lan ? '0.0.0.0' : '127.0.0.1';
-      const secret = kind === DEFAULT_KIND ? '' : SECRET;
+      const secret = kind === DEFAULT_KIND || !MANIFESTS[kind].fields.secret ? '' : SECRET;
       const options = { host, port, secret, identity: `SIM-${port}`, printMs: printSeconds * 1_000 };
       const running = await startSimulatedPrinter(kind, options).catch(
         rethrowAs('usage', `Cannot listen on port ${port}`),

@@ -1,7 +1,7 @@
 /** The demo's content: the sample history, followed by sliced files and jobs made from them. */
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import type { CommandInput } from '../../../shared/domain/commands.ts';
+import type { CommandInput, SingleInput } from '../../../shared/domain/commands.ts';
 import { OPERATOR, type Target, uploadFile } from './demo-api.ts';
 import { MACHINES } from './demo-printers.ts';
 import { type Event, sampleHistory } from './sample-history.ts';
@@ -38,6 +38,27 @@ function withSlots(command: CommandInput): CommandInput {
   const slots = SLOTS[command.id ?? ''] ?? 1;
   const hasToolChanger = command.id === 'XL-1';
   return { ...command, slots, ...(hasToolChanger && { nozzlesUm: Array<number>(slots).fill(400) }) };
+}
+
+/** Printers with an experimental driver. They have no history, and each has a job waiting for its first print. */
+const NEW_PRINTERS = [
+  { id: 'Centauri-1', maker: 'Elegoo', model: 'Centauri Carbon', filament: 'F-0006', file: 'card-holder.gcode' },
+  { id: 'K1C-1', maker: 'Creality', model: 'K1C', filament: 'F-0010', file: 'screw-tray.gcode' },
+  { id: 'AD5M-1', maker: 'FlashForge', model: 'Adventurer 5M Pro', filament: 'F-0006', file: 'battery-box.gcode' },
+];
+
+async function addNewPrinters(target: Target): Promise<CommandInput> {
+  const commands: SingleInput[] = [];
+  for (const [n, { filament, file, ...printer }] of NEW_PRINTERS.entries()) {
+    const spool = `S-00${41 + n}`;
+    commands.push(
+      { type: 'printer.create', ...printer, nozzlesUm: [400] },
+      { type: 'spool.create', id: spool, filament: { id: filament }, totalMg: 1_000_000, remainingMg: 1_000_000 },
+      { type: 'spool.move', id: spool, printer: printer.id, slot: 1 },
+      { type: 'job.create', id: `J-00${69 + n}`, fileId: await upload(target, file, 'Storage'), copies: 3 },
+    );
+  }
+  return { type: 'batch', commands };
 }
 
 /** Uploads the sample files, and returns the events that are left to replay. */
@@ -79,6 +100,7 @@ export async function prepareDemoData(target: Target): Promise<readonly Event[]>
     { type, id: 'J-0066', fileId: cup, copies: 10, colour: 'Yellow', note: 'Waiting for filament' },
     { type, id: 'J-0067', fileId: tray, copies: 6 },
     { type, id: 'J-0068', fileId: bin, copies: 12 },
+    await addNewPrinters(target),
   ];
   return [
     ...withPastOrders(history()).map((event) => ({ ...event, command: withSlots(event.command) })),

@@ -40,7 +40,7 @@ it('uploads the sample files and makes jobs from them', async () => {
   const { files, jobs } = served.solo.shop;
   const manual = [...jobs.values()].filter((job) => job.completedAt === null && job.fileId === null);
   expect(new Set(manual.map((job) => job.printer))).toEqual(new Set(['X1C-1']));
-  expect([files.size, jobs.size]).toEqual([9, 81]);
+  expect([files.size, jobs.size]).toEqual([12, 84]);
   expect(jobs.get('J-0061')).toMatchObject({ estimateSeconds: 3259 });
   expect(jobs.get('J-0063')?.materials).toMatchObject([{ material: 'PLA' }, { material: 'PETG' }]);
   const { shop } = served.solo;
@@ -49,7 +49,7 @@ it('uploads the sample files and makes jobs from them', async () => {
       const { blockers, changes } = preflight(new ShopFacts(shop), jobs.get(id)!, printer);
       return changes === 0 && blockers.every(isUnavailability) ? printer.id : [];
     });
-  const expected = { 'J-0061': 'X1C-2', 'J-0062': 'X1C-2', 'J-0063': 'XL-1' };
+  const expected = { 'J-0061': 'X1C-2', 'J-0062': 'X1C-2', 'J-0063': 'XL-1', 'J-0069': 'Centauri-1', 'J-0070': 'K1C-1', 'J-0071': 'AD5M-1' };
   for (const [job, printer] of Object.entries(expected)) expect(fits(job), job).toContain(printer);
   for (const { id, opening } of MACHINES) if (opening) expect(fits(opening.job), id).toContain(id);
 });

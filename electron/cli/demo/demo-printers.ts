@@ -56,6 +56,9 @@ export const MACHINES: readonly Machine[] = [
   },
   { id: 'X1C-2', kind: 'bambu', model: 'X1 Carbon' },
   { id: 'XL-1', kind: 'prusalink', model: 'XL', outside: [{ file: 'shelf_hook.gcode', progress: 0.4 }] },
+  { id: 'Centauri-1', kind: 'elegoo-sdcp', model: 'Centauri Carbon', colour: '#3f5b7b' },
+  { id: 'K1C-1', kind: 'creality', model: 'K1C', colour: '#fdfdfd' },
+  { id: 'AD5M-1', kind: 'flashforge', model: 'Adventurer 5M Pro', colour: '#3f5b7b' },
 ];
 
 /** The opening prints are slow, so that they are still running when someone first looks. */
@@ -109,7 +112,7 @@ export async function readStatuses(target: Target): Promise<PrinterStatus[]> {
   return Statuses.parse(await callApi(target, 'GET', 'printer-statuses')).items;
 }
 
-/** Clears the plates and starts one print of each kind, the way a person would. Resolves once they are running. */
+/** Clears the plates and starts the opening prints, the way a person would. Resolves once they are running. */
 export async function startOpeningPrints(target: Target, printers: readonly DemoPrinter[]): Promise<void> {
   await Promise.all(
     printers.map(async ({ id, printer, opening, autoDispatch, outside = [] }) => {

@@ -33,9 +33,9 @@ it('seeds a shop, survives a killed workstation and restarts it with --only', as
   await first.waitForOutput(READY, READY_MS);
   for (const number of [1, 2, 3]) expect(first.stdout).toContain(url(number));
   for (const number of [1, 2, 3])
-    expect(await until('the printers', () => count(url(number), 'printers'))).toBe(8);
-  expect(await until('the jobs', () => count(url(2), 'jobs'))).toBe(81);
-  expect(await until('the spools', () => count(url(3), 'filaments'))).toBe(40);
+    expect(await until('the printers', () => count(url(number), 'printers'))).toBe(11);
+  expect(await until('the jobs', () => count(url(2), 'jobs'))).toBe(84);
+  expect(await until('the spools', () => count(url(3), 'filaments'))).toBe(43);
   expect(existsSync(join(cwd, '.demo', 'filling'))).toBe(false);
 
   const running = run();
@@ -53,18 +53,18 @@ it('seeds a shop, survives a killed workstation and restarts it with --only', as
 
   const only = run('--only', '2');
   await only.waitForOutput(READY, READY_MS);
-  await until('workstation 2 to catch up', async () => (await count(url(2), 'printers')) === 9);
+  await until('workstation 2 to catch up', async () => (await count(url(2), 'printers')) === 12);
   expect(await only.kill('SIGINT')).toEqual({ code: 0, signal: null });
-  expect(await until('the other nodes to stay available', () => count(url(3), 'printers'))).toBe(9);
+  expect(await until('the other nodes to stay available', () => count(url(3), 'printers'))).toBe(12);
 
   expect(await first.kill('SIGINT')).toEqual({ code: 0, signal: null });
   for (const number of [1, 2, 3]) await expect(pid(number)).rejects.toThrow(/ENOENT/);
 
   const again = run();
   await again.waitForOutput(READY, READY_MS);
-  expect(await until('the printers', () => count(url(1), 'printers'))).toBe(9);
+  expect(await until('the printers', () => count(url(1), 'printers'))).toBe(12);
   const idle = async () => (await readStatuses({ url: url(1) })).filter(({ state }) => state === 'idle');
-  await until('the simulated printers to reconnect', async () => (await idle()).length === 7);
+  await until('the simulated printers to reconnect', async () => (await idle()).length === 10);
   await again.kill('SIGTERM');
 
   const fresh = run('--fresh', '--empty');
@@ -102,8 +102,8 @@ it('finishes the print of a dropped file after its owner is killed', async () =>
       .filter(({ state, stale, simulated }) => state === 'printing' && simulated && !stale)
       .map(({ printer }) => printer)
       .sort();
-  const ONE_OF_EACH_KIND = ['K1-Max', 'MK4S-1', 'MK4S-2', 'P1S-1'];
-  await expect.poll(printing).toEqual(ONE_OF_EACH_KIND);
+  const OPENING_PRINTS = ['K1-Max', 'MK4S-1', 'MK4S-2', 'P1S-1'];
+  await expect.poll(printing).toEqual(OPENING_PRINTS);
   expect(await get('prints?hasJob=false&printer=XL-1')).toMatchObject({
     items: [{ name: 'shelf_hook.gcode', outcome: 'cancelled' }],
   });
@@ -122,7 +122,7 @@ it('finishes the print of a dropped file after its owner is killed', async () =>
   const job = await post('jobs', { fileId: file.id });
   await post('jobs/J-0061/start', { printer: 'X1C-2' });
   await post('jobs/J-0063/start', { printer: 'XL-1' });
-  await expect.poll(printing).toEqual([...ONE_OF_EACH_KIND, 'X1C-2', 'XL-1']);
+  await expect.poll(printing).toEqual([...OPENING_PRINTS, 'X1C-2', 'XL-1']);
   await post(`jobs/${job.id}/start`, { printer: 'Voron-24' });
   await eventually('printers/Voron-24/status').toMatchObject({ state: 'printing', camera: true });
   // Pausing makes sure that the owner dies in mid-print, however slow the machine is.
@@ -145,7 +145,7 @@ it('finishes the print of a dropped file after its owner is killed', async () =>
   const grams = Number(/filament used \[g\] = (.*)/.exec(content.toString())?.[1]);
   const after = (await get('spools/S-0013')) as { remainingMg: number };
   expect((remainingMg - after.remainingMg) / 1000).toBeCloseTo(grams, 1);
-  await expect.poll(printing).toEqual(ONE_OF_EACH_KIND);
+  await expect.poll(printing).toEqual(OPENING_PRINTS);
 });
 
 it('resumes interrupted seeding without duplicates', async () => {
@@ -157,9 +157,9 @@ it('resumes interrupted seeding without duplicates', async () => {
   expect(existsSync(join(cwd, '.demo', 'filling'))).toBe(true);
   const second = run();
   await second.waitForOutput(READY, READY_MS);
-  expect(await until('the printers', () => count(url(1), 'printers'))).toBe(8);
-  expect(await until('the spools', () => count(url(1), 'filaments'))).toBe(40);
-  expect(await until('the jobs', () => count(url(1), 'jobs'))).toBe(81);
+  expect(await until('the printers', () => count(url(1), 'printers'))).toBe(11);
+  expect(await until('the spools', () => count(url(1), 'filaments'))).toBe(43);
+  expect(await until('the jobs', () => count(url(1), 'jobs'))).toBe(84);
   expect(existsSync(join(cwd, '.demo', 'filling'))).toBe(false);
 });
 

@@ -12,6 +12,7 @@ const discover = {
     { kind: 'bambu', url: 'mqtts://192.168.1.52', name: 'P1S-Nord', serial: '01P00A412345678' },
     { kind: 'moonraker', url: 'http://192.168.1.60:7125', name: 'Voron Trident', serial: null },
     { kind: 'octoprint', url: 'http://192.168.1.71', name: '', serial: null },
+    { kind: 'elegoo-sdcp', url: 'ws://192.168.1.83', name: 'Centauri Carbon by the loading door', serial: null },
   ],
 } as const;
 
@@ -121,6 +122,16 @@ export const CONNECT: readonly Scene[] = [
       await driver.dialog().getByText('P1S-Nord').click();
       await driver.field('Access code').fill('12345678');
       await runTest(driver);
+    },
+  },
+  {
+    name: 'dialog-connect-experimental',
+    stage: 'busy',
+    screen: 'printers',
+    before: withFoundPrinters,
+    async act(driver) {
+      await driver.press('Add printer');
+      await driver.dialog().getByText('Centauri Carbon by the loading door').click();
     },
   },
   {

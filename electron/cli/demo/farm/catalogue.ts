@@ -102,12 +102,16 @@ export type Series = Readonly<{
 
 // prettier-ignore
 const SERIES: readonly Series[] = [
-  { prefix: 'P1S', count: 10, kind: 'bambu', maker: 'Bambu Lab', model: 'P1S', group: 'Rack A', slots: 1, bedMm: 256, slicer: 'BambuStudio', profile: 'Bambu Lab P1S', filaments: [0, 1, 2, 3], hasCamera: true },
+  { prefix: 'P1S', count: 8, kind: 'bambu', maker: 'Bambu Lab', model: 'P1S', group: 'Rack A', slots: 1, bedMm: 256, slicer: 'BambuStudio', profile: 'Bambu Lab P1S', filaments: [0, 1, 2, 3], hasCamera: true },
   { prefix: 'X1C', count: 6, kind: 'bambu', maker: 'Bambu Lab', model: 'X1 Carbon', group: 'Rack B', slots: 4, bedMm: 256, slicer: 'BambuStudio', profile: 'Bambu Lab X1 Carbon', filaments: [0, 1, 9, 11], hasCamera: false },
-  { prefix: 'MK4S', count: 10, kind: 'prusalink', maker: 'Prusa', model: 'MK4S', group: 'Prusa shelf', slots: 1, bedMm: 210, slicer: 'PrusaSlicer', profile: 'MK4S', filaments: [4, 5, 6, 2], hasCamera: false },
+  { prefix: 'MK4S', count: 8, kind: 'prusalink', maker: 'Prusa', model: 'MK4S', group: 'Prusa shelf', slots: 1, bedMm: 210, slicer: 'PrusaSlicer', profile: 'MK4S', filaments: [4, 5, 6, 2], hasCamera: false },
   { prefix: 'Voron', count: 4, kind: 'moonraker', maker: 'Voron', model: '2.4 350', group: 'Back room', slots: 1, bedMm: 350, slicer: 'OrcaSlicer', profile: 'Voron 2.4 350', filaments: [7, 8], hasCamera: true },
   { prefix: 'K1', count: 5, kind: 'moonraker', maker: 'Creality', model: 'K1 Max', group: 'Back room', slots: 1, bedMm: 300, slicer: 'OrcaSlicer', profile: 'Creality K1 Max', filaments: [9, 10, 11], hasCamera: true },
   { prefix: 'MK3S', count: 5, kind: 'octoprint', maker: 'Prusa', model: 'MK3S+', group: 'Workbench', slots: 1, bedMm: 210, slicer: 'PrusaSlicer', profile: 'MK3S', filaments: [6, 14, 4], hasCamera: false },
+  { prefix: 'CC', count: 1, kind: 'elegoo-sdcp', maker: 'Elegoo', model: 'Centauri Carbon', group: 'Workbench', slots: 1, bedMm: 256, slicer: 'OrcaSlicer', profile: 'Elegoo Centauri Carbon', filaments: [0], hasCamera: true },
+  { prefix: 'CC2', count: 1, kind: 'elegoo-mqtt', maker: 'Elegoo', model: 'Centauri Carbon 2', group: 'Workbench', slots: 1, bedMm: 256, slicer: 'OrcaSlicer', profile: 'Elegoo Centauri Carbon 2', filaments: [1], hasCamera: true },
+  { prefix: 'K1C', count: 1, kind: 'creality', maker: 'Creality', model: 'K1C', group: 'Workbench', slots: 1, bedMm: 220, slicer: 'OrcaSlicer', profile: 'Creality K1C', filaments: [2], hasCamera: true },
+  { prefix: 'AD5X', count: 1, kind: 'flashforge', maker: 'FlashForge', model: 'AD5X', group: 'Workbench', slots: 1, bedMm: 220, slicer: 'OrcaSlicer', profile: 'Flashforge AD5X', filaments: [3], hasCamera: true },
 ];
 
 /** A part, sliced for a series. */
