@@ -7,7 +7,7 @@ import type { PrinterFault, PrinterInfo, PrinterReport } from '../../../shared/c
 import type { FileMetadata, PlateFilament } from '../../../shared/domain/files/metadata.ts';
 import type { PrinterProblemCode } from '../../../shared/domain/printers/connection.ts';
 import type { StartChoices } from '../../../shared/drivers/start-options.ts';
-import type { OnTraffic } from './traffic.ts';
+import type { OnTraffic, Traffic } from './traffic.ts';
 
 /** The only error that drivers reject with. `detail` is the printer's own text, and never contains the secret. */
 export class DriverError extends Error {
@@ -177,6 +177,8 @@ export interface Driver {
   readonly lastShutdown?: Readonly<{ runId: string; fault: PrinterFault }> | undefined;
   /** What the printer has revealed of its last start, or null. A report of `off` or `offline` also means a restart. */
   uptime?(): Uptime | null;
+  /** All changes so far as one message, with which a recording begins. Omit it if `status` asks for the whole state. */
+  recap?(): Traffic;
   /** Returns a report that is no older than the call. */
   status(): Promise<PrinterReport>;
   /**

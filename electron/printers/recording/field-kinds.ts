@@ -33,14 +33,14 @@ const RULES: readonly (readonly [FieldKind, RegExp])[] = [
   ['picture', ending('thumbnail thumb image img picture photo snapshot preview icon polygon')],
   [
     'product',
-    /^modules?\.(project_)?name$|^(filament|vendor)\.name$|\.(product|vendor|material|firmware)_name$/,
+    /^modules?\.(project_)?name$|^(filament|vendor|color_map)\.name$|\.(product|vendor|material|firmware)_name$/,
   ],
   ['code', /\.(sequence_id|fila(ment)?_id|setting_id|tray_info_idx|tray_id_name|fail_reason)$/],
   [
     'id',
-    ending(`serial serial_?(number|no|num) sn uid uuid guid rfid mac mac_address bssid imei fingerprint hash md_5 sha
+    ending(`identity serial serial_?(number|no|num) sn uid uuid guid rfid mac mac_address bssid imei fingerprint hash md_5 filemd_5 sha
       checksum etag lat latitude lon lng longitude phone
-      (task|subtask|project|design|model|profile|user|dev|device|machine|instance|chat|client|cloud|tag|card|board)_?id`),
+      (task|subtask|project|design|model|profile|user|dev|device|machine|instance|chat|client|cloud|tag|card|board|mainboard)_?id`),
   ],
   ['host', ending('ip ip_?v ip_?addr addr address host host_?name domain gateway gw dns broker')],
   // Only at the top of an answer, or as a header, is `server` a version.
@@ -60,7 +60,8 @@ const RULES: readonly (readonly [FieldKind, RegExp])[] = [
 /** Fields whose large numbers are measurements or codes. Elsewhere, one may be an address or an account. */
 const MEASUREMENT = new RegExp(
   `[._](${`time timestamp ts utc date modified uptime duration size bytes? free total used space memory position length len
-    temp freq code err error reason attr flags? bits stat state status info version ver colou?r rgba? sequence baudrates? range fan exist`
+    temp freq code err error reason attr flags? bits stat state status info version ver colou?r rgba? sequence baudrates? range fan exist
+    ticks starttime ctime usagetime usagematerial filesize consumables`
     .split(/\s+/)
     .join('|')})(_[^.]*)?$`,
 );
@@ -76,5 +77,7 @@ export function describeField(parent: string, field: string) {
   // Klipper lists the names of its status fields as `objects`.
   const kind =
     path === 'result.objects' ? 'field' : (RULES.find(([, rule]) => rule.test(path))?.[0] ?? 'text');
-  return { kind, isMeasurement: MEASUREMENT.test(path), hasNamedEntries: NAMED_ENTRIES.test(path) };
+  // Creality's id of a run is its start time, and has to stay equal to it.
+  const isMeasurement = MEASUREMENT.test(path) || path === 'history_list.id';
+  return { kind, isMeasurement, hasNamedEntries: NAMED_ENTRIES.test(path) };
 }

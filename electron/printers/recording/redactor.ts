@@ -160,7 +160,9 @@ export class Redactor {
     const passedOn = field.kind === 'secret' || field.kind === 'picture' ? field : undefined;
     const entries: [string, unknown][] = [];
     for (const [key, item] of Object.entries(value)) {
-      const redacted = yield* this.steps(item, key, name, passedOn, depth + 1);
+      // A gap in the numbers of messages tells a driver that it has missed one.
+      const isCounter = depth === 0 && key === 'id' && typeof item === 'number' && 'method' in value;
+      const redacted = isCounter ? item : yield* this.steps(item, key, name, passedOn, depth + 1);
       entries.push([this.#string(key, field.hasNamedEntries ? 'path' : 'field'), redacted]);
     }
     return Object.fromEntries(entries);

@@ -4,35 +4,35 @@
  */
 const WORDS = new Set(
   `
-abnormal abort about above abs absolute accel accelerometer accept access accuracy ace across acrylic action
-activate active adapted adaptive adc add address adjust adjustment adxl afc after again against agent ahead
+abnormal abort about above abs absolute accel accelerometer accept access accuracy ace ack across acrylic action
+activate active ad adapted adaptive adc add address adjust adjustment adventurer adxl afc after again against agent ahead
 air airflow alarm alert alias aligned alignment alive all allocation allow almost along already also
 alternative although always amber ambient among amount ams an analysis and angle anker anomaly another any
 anycubic anymore anything api app application applied apply arc archive are area argument arm armored around
 as asa assert assertion assign assist associated association async at attach attached attempt attention
 attribute auth authentication auto automap automatic automatically aux auxiliary available average await
-awaiting away axes axis back backup backward bad bambu bar base baseline basic baud baudrate bay be bearer
+awaiting away axes axis back backup backward bad bambu bar base baseline basic baud baudrate bay be bearer beat
 because become bed been beep before begin behind beige being below belt best between big bin binary bind
 bits black blade blank blob block blockage bltouch blue board body boolean boot both bottom bound bowden box
 boxturtle branch brass break brim bring broke broken bronze brown buddy buffer build built bundled bus busy
 but button buzzer by bypass byte cable cache calib calibrate calibration calibrator call callback cam came
-camera can can't canbus cancel cancelled cancelling cannot capacity capture carbon card carriage cartesian
-case caught cause ceiling cell centauri center centre cf cfg chain chamber change channel charset check
+camera can can't canbus cancel cancelled cancelling cannot canvas capacity capture carbon card carriage cartesian
+case caught cause ceiling cell centauri center centre cf cfg cfs chain chamber change channel charset check
 checksum chip choice choose chunk circuit circular clamp class classic clean cleanup clear click client
-clockwise clog clogged clone close closed cm code coil cold collected collecting collision color colour
+clockwise clog clogged clone close closed cm cmd code coil cold collected collecting collision color colour
 column columns com combined come command communicate communication compact comparison compatible
 compensation complete component compressed concluding condition config configuration configure conflict
 connect connection connector connectors consider constant consult contact contain container content continue
 continuous control controller cookie cool cooldown cooling coord copy core corexy correct correction
 corresponding corrupt corruption could couldn't count cover cpu crash crc creality create credential
-credentials critical cropped cross current curve custom cut cuts cutter cwd cyan cycle damage damp dark data
+credentials critical cropped cross curren current curve custom cut cuts cutter cwd cyan cycle damage damp dark data
 database date day db dbm deactivate deadline debris debug decision decoding decompression default defined
 definition degree degrees dele delete delta design destination detach detail detect determine dev developer
 deviation device diagnose diameter dict dictionary did didn't different digest digital dir direction
 directive directly directory dirty disable disconnect disk display dist distance div do dock docs doctype
 documentation doesn't don't done door down download drift drive driver drop dropoff dry dryer dual due dump
-duplicate duration during dust dwarf dynamic each early echo eddy edge effector either eject ejected elapsed
-electronics elegoo element elements else emergency emptied empty enable encoder encoding encountered end
+duplicate duration during dust dwarf dwin dynamic each early echo eddy edge effector either eject ejected elapsed
+electronics elegoo element elements else emergency emptied empty enable encoder encoding encountered encryption end
 ender endless endpoint endstop energy engine enough ensure enter entering entire entity entry enum
 environment epsv equal erase err error escape esp espooler estimate estimator esun etc even event ever every
 exactly example exceed exception excessive exclude executable execute execution exhaust exist exit expected
@@ -40,28 +40,28 @@ expire expired export extended extension external extra extract extrapolate extr
 factor factory fade fail failure fall false fan far fast fatal fault faulty feat feature feed feedback feel
 fell felt few fg fiber field fil filament file filename fill filter final find finda fingerprint finish
 finishing fire firmware first fit fitted fitting fix flag flash flashforge flat flex float flow fluidd flush
-folder follow for forbidden force foreign format formatted forming forward found frame free freeze freq
+folder follow for forbidden force foreign form format formatted forming forward found frame free freeze freq
 frequency from front frozen fsensor ftp full fully further fw gain gantry gap gate gateway gather gcode
 gcodes gear gears generally generic get git given glass go gold gone good goodbye got gpio grab gradient
 gram gray great greater green grey grind group guide had half halt handler happy hardened hardware hare has
-hash hasn't hatchbox have having he head header heat heatbed heatbreak heater heatup heavy height help
+hash hasn't hatchbox have having he head header heart heat heatbed heatbreak heater heatup heavy height help
 helper hepa here hf hidden high higher hint hips history hit hms hold home homed homing hook hop host
-hostname hot hotbed hotend hour hours how however ht html http https hub huge humidity hw hz icon id idle
+hostname hot hotbed hotend hour hours how however ht html http https hub huge humidity hw hyper hz icon id idle
 idler if ignored ignoring illegal image immediate implement import impossible improper improve in inactivity
 include incompatible incomplete inconsistent incorrect increasing index indicative indx ineffective inf
 infer infill info information init initial initialization initialize initiate inner input insert inserted
 inside inspect install instance instantiated instead instruction instructions insufficient intake integer
 intensity interface internal internet interpolation interrupted intervention into invalid invalidate invert
 io ip ir is isn isn't issue it item iteration its jam jammed job jpeg json jsonrpc just kalico kd keep key
-kg ki kill killed kind kinematics kit klicky klipper klippy known kobra kp lab lag lan lane language large
+kg ki kill killed kind kinematics kit klicky klipper klippy known kobra kp lab lag lan lane language lapse large
 larger largest laser last late later layer ldap le lead leak least leave led left legacy length less let
 level leveling levelling lid lift light likely limit line linear link lis list lite literal live load
 loadcell loaded local localhost locate location lock log logged logging login long longer look loop loose
-loss lost lot low lower lubricate machine machinecode macro made magenta main mainsail maintenance major
+loss lost lot low lower lubricate machine machinecode macro made magenta main mainboard mainsail maintenance major
 make maker making malformed malfunction manual many map mapped mapping mark marked marlin mask match
 material matte max maximum maxtemp may mc mcu mdtm mean means measure measurement media median medium melt
 member memory menu mesh message meta metadata method metrics middle might mime min mini minimum minor
-mintemp minute minutes misaligned mismatch missing mjpeg mjpegstreamer mjpg mk mlst mm mmu mode model
+mintemp minute minutes misaligned mismatch missing mjpeg mjpegstreamer mjpg mk mlst mm mmu mnt mode model
 modelled modify modular module moisture moment monitor moonraker more most motion motor mount move movement
 mpc mpu mqtt ms much multi multiple multiplier must mux name namespace nan natural near need needed negative
 neither neopixel neptune network never new next nextruder nginx nice night no noise non none nor normal not
@@ -72,48 +72,48 @@ origin original ota other otherwise our ours out outage outdated output outside 
 overheat overlaps overload override overrun overture overwrite owl own pa package packet page pair panel
 panic parameter params park parse parseable part partial pass passive password past pasv patch path pause
 pausing pbsz pc pct pctg peak peek peer pending per percent perform performance perhaps permission permitted
-persistent persists pet petg phase pi pick picked pickup pid piece pin pink pla place placement plain plane
-plate platform play please plug plugin plugins plus png point polarity poll polling polymaker poor pop port
+persistent persists pet petg phase pi pick picked pickup pid piece pin ping pink pla place placement plain plane
+plate platform play please plug plugin plugins plus png point polarity poll polling polymaker pong poor pop port
 pos position positive possible post potential power pp pre preheat prep prepare prepped present press
 pressure prevent preview previous primary prime print printer prior priority pro probably probe problem proc
 proceed process processor product profile progress project prompt proper properly prot protect protection
 protocol prototype provided provider proxy prusa prusalink prusament publish pull pulley pullup pulse puppy
 purge purple push put pva pwd pwm python qidi qos quad quality queries query queue quick quit quite rack
-radius rail ram ran range rate rather ratio raw re reach reached read readable ready real really realm rear
+radius rail ram ran range rapid rate rather ratio raw re reach reached read readable ready real really realm rear
 reason reboot receive recommended reconnect record recover recovery rectangular recursive recv red redirect
 ref refer reference refill refresh refused region register registration reinsert reinstall reject relative
 relay release reliability reload remain remaining remote remove removed rename render repeat repetier
-replace report reported reports reprap reprint request required requirement requirements requires
+replace report reported reports reprap reprint req request required requirement requirements requires
 rescheduled resend reserved reset resetting resin resolution resolved resonances resource respond responding
 response responsiveness rest restart restoration restore result resume retr retract retraction retries
 retrieve retry return reverse revision rfid rgb right rise rising rod role roll rollback rollover root
 rotating rotation round row rpc rpm rtsp rtsps rub run runaway running runout runtime rw safe safety said
 same sample satin saturated save saw say scale scales scan scanner schedule scheduled scrape screen screw
-screws script sd sdcard seal second secondary seconds section security see seem seen segment select selector
+screws script sd sdcard sdcp seal second secondary seconds section security see seem seen segment select selector
 self selftest send sense sensitivity sensor sent sequence serial server service servo session set setting
 setup several severe shake shall shape shaper shared sheet shift short shortage should show shown shut
 shutdown side signal signalled signature silent silk silver simulated simulation since single size skew skip
 skipped slack sleep slice slicer slightly slip slope slot slow small smart smoke smooth snapmaker snapshot
 so soak socket soft software some something sometimes soon source sovol space spaghetti span spare speaker specified
 specify speed spelling spi spin spinning splice spool spooler spoolman sql stable stack stage stainless
-stale stall standard standby start starting startup state statistic stats status stay steel step
+stale stall standard standby start starting startup state station statistic stats status stay steel step
 stepcompress stepper stick sticky still stock stop stopped stor storage store stored str strategy stream
 streaming string strip strong stru stuck sub subfolder submitted subscribe subscription succeed success
 successfully such sudden sudo sufficient suitable sunlu support sure suspend sw swap switch sync syntax syst
 system table tag take taken tangle tank tap tare target task tcp td tech telemetry tell temp temperature
 template tension terminal terminate test text textured than that the their them then there thermal
 thermistor these they thing this those three throttle through thumb thumbnail thus tick tight tighten tile
-tilt time timelapse timeout timer timeslot tip title tls tmc tmp to today together token tolerance too took
+tilt time timelapse timeout timer timeslot tip title tlp tls tmc tmp to today together token tolerance too took
 tool toolchange toolchanger toolhead top torque total touch touchscreen toward tower tplink tpu trace
 traceback track transfer transferring transform transition transmit transparent travel tray trident tried
-trigger true try ttg tty tube tuning turn turtle twice twist two txt type uart uid unable unauthorized
+trigger true try ttg tty tube tuning turn turtle twice twist two txt type uart udisk uid unable unauthorized
 unavailable unblocking uncancel undefined under underlying underrun undervoltage undock unexpected unhandled
 unhealthy unhomed unique unit unknown unless unload unlock unplug unplugged unprocessable unreachable
 unregister unretract unsafe unselect unset unstable unsupported until untrusted unusual up update updater
-upgrade upload upon upper url us usable usage usb use used useful user usual utf utility uuid uv valid
+upgrade upload upon upper url us usable usage usb use used useful user usr usual utf utility uuid uv valid
 validate validation value variable variant vector velocity ver verification verify version very via
-vibration view virtual visit voltage volume voron vs wait wake want warm warn warning was wasn't watch
-watchdog way we weak wear web webcam webhooks websocket weight well went were wet what wheel when where
+vibration video view virtual visit voltage volume voron vs wait wake want warm warn warning was wasn't watch
+watchdog way we weak wear web webcam webhooks webrtc websocket weight well went were wet what wheel when where
 whether which while white whitespace who whole whose why wide width will window wipe wiper wire wiring wish
 with within without wizard wled won't wood work worn would wrap write written wrong xb xl xy xyz yellow yes
 yet you your yourself zero zhop zone

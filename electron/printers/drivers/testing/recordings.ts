@@ -32,6 +32,8 @@ export type RecordedLine = Readonly<{
   omittedBytes?: number;
   /** "Record this printer" names the driver in the first line, and notes each connection and each reported state. */
   driver?: string;
+  /** The placeholder for the printer's identity. */
+  identity?: string | null;
   connection?: 'opening' | 'open' | 'closed';
   problem?: string | null;
   reported?: string;

@@ -1,6 +1,6 @@
 /** Servers that answer from a recording: HTTP with a WebSocket, and MQTT. */
 import { once } from 'node:events';
-import { createServer } from 'node:http';
+import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo, Server, Socket } from 'node:net';
 import { createServer as createTlsServer } from 'node:tls';
 import { generate, type Packet, parser } from 'mqtt-packet';
@@ -19,9 +19,9 @@ export type ReplayServer = Readonly<{
 }>;
 
 const METHOD_NOT_FOUND = { code: -32601, message: 'Method not found' };
-const serialise = (value: unknown) => (typeof value === 'string' ? value : JSON.stringify(value));
+export const serialise = (value: unknown) => (typeof value === 'string' ? value : JSON.stringify(value));
 
-async function listen(server: Server, scheme: string) {
+export async function listen(server: Server, scheme: string) {
   const sockets: Socket[] = [];
   server.on('connection', (socket) => sockets.push(socket.setNoDelay().on('error', () => undefined)));
   await once(server.listen(0, '127.0.0.1'), 'listening');
@@ -29,16 +29,19 @@ async function listen(server: Server, scheme: string) {
     server.close();
     for (const socket of sockets) socket.destroy();
   };
-  return { url: `${scheme}://127.0.0.1:${(server.address() as AddressInfo).port}`, close };
+  const { port } = server.address() as AddressInfo;
+  return { url: `${scheme}://127.0.0.1:${port}`, port, close };
 }
 
-/** A request that the recording lacks gets a 404, or JSON-RPC's equivalent. */
-export async function serveHttp(script: Script): Promise<ReplayServer> {
-  const server = createServer((request, response) => {
+export const answerHttp = (script: Script): RequestListener => (request, response) => {
     const line = script.answer(httpKey(request.method, request.url));
     if (line?.error !== undefined) request.socket.destroy();
     else response.writeHead(line ? (line.status ?? 200) : 404, line?.headers).end(serialise(line?.body));
-  });
+  };
+
+/** A request that the recording lacks gets a 404, or JSON-RPC's equivalent. */
+export async function serveHttp(script: Script): Promise<ReplayServer> {
+  const server = createServer(answerHttp(script));
   /** Moonraker pushes only changes, so an answer that is given again has to include them. */
   const status: Record<string, Json> = {};
   const merge = (changes: unknown) => {
@@ -72,6 +75,28 @@ export async function serveHttp(script: Script): Promise<ReplayServer> {
   return { ...(await listen(server, 'http')), push, skip };
 }
 
+type Publish = (topic: string, payload: string) => void;
+
+/** Accepts any login and any subscription. */
+export function serveMqttClient(
+  socket: Socket,
+  onMessage: (payload: Buffer | string) => void,
+  onSubscribe: (topics: string[], publish: Publish) => void,
+): void {
+  const send = (packet: Packet) => socket.write(generate(packet));
+  const publish: Publish = (topic, payload) => send({ cmd: 'publish', topic, payload, qos: 0, dup: false, retain: false });
+  const packets = parser().on('packet', (packet) => {
+    if (packet.cmd === 'connect') send({ cmd: 'connack', sessionPresent: false, returnCode: 0 });
+    else if (packet.cmd === 'pingreq') send({ cmd: 'pingresp' });
+    else if (packet.cmd === 'publish') onMessage(packet.payload);
+    else if (packet.cmd === 'subscribe') {
+      onSubscribe(packet.subscriptions.map(({ topic }) => topic), publish);
+      send({ cmd: 'suback', messageId: packet.messageId, granted: packet.subscriptions.map(() => 0) });
+    }
+  });
+  socket.on('data', (chunk: Buffer) => packets.parse(chunk)).on('error', () => undefined);
+}
+
 /** A message has one section, such as `{ info: { command, sequence_id } }`. */
 const sectionOf = (message: unknown) => asObject(Object.values(asObject(message))[0]);
 
@@ -100,26 +125,13 @@ export async function serveMqtt(script: Script): Promise<ReplayServer> {
         if (!commands.includes(sectionOf(message).command)) publish?.(message);
   }
 
-  const server = createTlsServer(await createCertificate(serial), (socket) => {
-    const send = (packet: Packet) => socket.write(generate(packet));
-    const packets = parser().on('packet', (packet) => {
-      if (packet.cmd === 'connect') send({ cmd: 'connack', sessionPresent: false, returnCode: 0 });
-      else if (packet.cmd === 'pingreq') send({ cmd: 'pingresp' });
-      else if (packet.cmd === 'publish') answer(sectionOf(JSON.parse(packet.payload.toString())));
-      else if (packet.cmd === 'subscribe') {
-        const header = {
-          cmd: 'publish',
-          topic: `device/${serial}/report`,
-          qos: 0,
-          dup: false,
-          retain: false,
-        } as const;
-        publish = (message) => send({ ...header, payload: serialise(message) });
-        send({ cmd: 'suback', messageId: packet.messageId, granted: packet.subscriptions.map(() => 0) });
-      }
-    });
-    socket.on('data', (chunk: Buffer) => packets.parse(chunk)).on('error', () => undefined);
-  });
+  const server = createTlsServer(await createCertificate(serial), (socket) =>
+    serveMqttClient(
+      socket,
+      (payload) => answer(sectionOf(JSON.parse(payload.toString()))),
+      (_, send) => (publish = (message) => send(`device/${serial}/report`, serialise(message))),
+    ),
+  );
   const push = ({ message }: RecordedLine) => {
     publish?.(message);
     return publish !== undefined;

@@ -1,21 +1,16 @@
 /** Plays a file from "Record this printer" to the real driver, as fast as the driver reads it. */
-import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import { vi } from 'vitest';
 import { PrinterReport } from '../../../../shared/contract/printer-status.ts';
-import { type Connect, DriverError } from '../../drivers/driver.ts';
+import type { Manifest } from '../../../../shared/drivers/manifest.ts';
+import { type Driver, DriverError } from '../../drivers/driver.ts';
 import { DRIVERS } from '../../drivers/drivers.ts';
 import type { RecordedLine } from '../../drivers/testing/recordings.ts';
+import { Conversation, questionOf } from './conversation.ts';
+import { type Observation, Player } from './player.ts';
 import { serveHttp, serveMqtt } from './replay-servers.ts';
 import { asObject, Script } from './script.ts';
 
-/** Both ends are in this process, so an exchange takes a few turns of the event loop however busy the machine is. */
-const QUIET_TURNS = 25;
-/** A driver's own timers run in real time, so it gets this long for a state that it reported in the recording. */
-const TIMER_WAIT_MS = 3_000;
-const TIMER_STEP_MS = 20;
-
-/** A report, or why a connection failed. */
-export type Observation = PrinterReport | DriverError;
+const NEVER_MS = 3_600_000;
 
 export const parseRecording = (text: string): RecordedLine[] =>
   text
@@ -47,93 +42,79 @@ export async function replay(text: string): Promise<Observation[]> {
     if (line.connection === 'opening') connections.push([]);
     connections.at(-1)?.push(line);
   }
+  const { address, fields } = driver.manifest;
+  const play = 'ws' in address.schemes || 'mqtt' in address.schemes ? playConversation : playAnswers;
+  // The printer may have told its serial number by UDP, which is not recorded.
+  const identity = (fields.serial && header?.identity) || null;
   const observations: Observation[] = [];
   // The driver sees the recorded time pass.
   vi.useFakeTimers({ toFake: ['performance', 'Date'] });
   try {
     for (const connection of connections)
-      if (connection.some((line) => line.connection === 'open' || line.problem === 'badResponse'))
-        await play(driver.connect, new Script(connection), (seen) => observations.push(seen));
+      if (connection.some((line) => line.connection === 'open' || line.problem === 'badResponse')) {
+        const player = new Player(driver.connect, identity, (seen) => observations.push(seen));
+        await player.run(() => play(player, new Script(connection), driver.manifest));
+      }
   } finally {
     vi.useRealTimers();
   }
   return observations.map((seen) => (seen instanceof DriverError ? seen : PrinterReport.parse(seen)));
 }
 
-async function play(connect: Connect, script: Script, observe: (seen: Observation) => void): Promise<void> {
+/** Answers whatever the driver asks, and has it read the printer wherever the recording has a new answer. */
+async function playAnswers(player: Player, script: Script): Promise<void> {
   const { steps } = script;
   const isMqtt = steps.some(({ line }) => line.mqtt !== undefined);
   const server = await (isMqtt ? serveMqtt : serveHttp)(script);
-  // Some protocols log in with the serial number, which no recorded answer tells.
-  const serial = steps
-    .map(({ line }) => asObject(line.request?.json).serialNumber)
-    .find((value) => typeof value === 'string');
-  const lifetime = new AbortController();
-  const onLost = (error: unknown) => {
-    if (!(error instanceof DriverError)) throw error;
-    if (!lifetime.signal.aborted) observe(error);
-    lifetime.abort();
-  };
-  /** The states since the last one that was waited for. */
-  const states: string[] = [];
-  let quietTurns = 0;
-  const settle = async () => {
-    for (quietTurns = 0; quietTurns < QUIET_TURNS; quietTurns++) await nextTurn();
-  };
-  try {
-    const driver = await connect({
-      url: server.url,
-      secret: 'secret',
-      identity: serial ?? null,
-      fingerprint: null,
-      loopbackOnly: true,
-      signal: lifetime.signal,
-      onReport(report) {
-        states.push(report.state);
-        observe(report);
-      },
-      onAlive: () => undefined,
-      onLost,
-      onTraffic: () => (quietTurns = 0),
-      pollMs: 3_600_000,
-    });
-    await settle();
+  const driver = await player.connect(server, NEVER_MS);
+  await player.settle();
 
-    // One more read shows which requests belong to a poll.
-    script.advances = false;
-    script.asked.clear();
-    if (!isMqtt) await driver.status();
-    const polled = new Set(script.asked);
-    script.advances = true;
+  // One more read shows which requests belong to a poll.
+  script.advances = false;
+  script.asked.clear();
+  if (!isMqtt) await driver.status();
+  const polled = new Set(script.asked);
+  script.advances = true;
 
-    const opened = steps.findIndex(({ line }) => line.connection === 'open');
-    let now = steps[opened]?.line.t ?? 0;
-    for (const [index, { line, key }] of steps.entries()) {
-      if (index <= opened || lifetime.signal.aborted) continue;
-      script.position = index;
-      vi.advanceTimersByTime(Math.max(0, (line.t ?? now) - now));
-      now = line.t ?? now;
-      if (line.reported !== undefined) {
-        for (
-          let waited = 0;
-          !states.includes(line.reported) && waited < TIMER_WAIT_MS;
-          waited += TIMER_STEP_MS
-        )
-          await sleep(TIMER_STEP_MS);
-        states.splice(0, states.indexOf(line.reported));
-        await settle();
-      } else if (key === null) {
-        if ((line.ws ?? line.mqtt) === 'received' && server.push(line)) await settle();
-      } else if (!script.used.has(index)) {
-        if (polled.has(key) || 'status' in asObject(asObject(line.message).result)) await driver.status();
-        server.skip(line);
-        await settle();
-      }
+  const opened = steps.findIndex(({ line }) => line.connection === 'open');
+  for (const [index, { line, key }] of steps.entries()) {
+    if (index <= opened || player.hasEnded) continue;
+    script.position = index;
+    await player.reach(line);
+    if (key === null) {
+      if ((line.ws ?? line.mqtt) === 'received' && server.push(line)) await player.settle();
+    } else if (!script.used.has(index)) {
+      if (polled.has(key) || 'status' in asObject(asObject(line.message).result)) await driver.status();
+      server.skip(line);
+      await player.settle();
     }
-  } catch (error) {
-    onLost(error);
-  } finally {
-    lifetime.abort();
-    server.close();
+  }
+}
+
+/** See `Conversation`. */
+async function playConversation(player: Player, script: Script, { address }: Manifest): Promise<void> {
+  const conversation = new Conversation();
+  const server = await conversation.serve(address, script);
+  const state: { driver?: Driver } = {};
+  // A driver that spaces out its requests does so by `pollMs`, and must not wait here.
+  const connecting = player.connect(server, server.url.startsWith('mqtt') ? 0 : NEVER_MS);
+  connecting.then((driver) => (state.driver = driver), player.lose);
+  await player.waitFor(() => conversation.isListening);
+  /** What the driver asks while it connects, it also asks when it reads the printer. */
+  const polled = new Set<string>();
+  for (const [index, { line }] of script.steps.entries()) {
+    if (player.hasEnded) return;
+    script.position = index;
+    await player.reach(line);
+    const direction = line.ws ?? line.mqtt;
+    if (line.connection === 'open') await player.waitFor(() => state.driver !== undefined);
+    else if (direction === 'received') conversation.push(line);
+    else if (direction === 'sent' && typeof line.message === 'object') {
+      if (state.driver === undefined) polled.add(questionOf(line));
+      if (conversation.match(line) || !polled.has(questionOf(line))) continue;
+      state.driver?.status().catch(() => undefined);
+      await player.waitFor(() => conversation.match(line));
+    }
+    await player.settle();
   }
 }

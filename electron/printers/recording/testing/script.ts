@@ -10,7 +10,9 @@ export type Step = Readonly<{ line: RecordedLine; key: string | null }>;
 
 export function httpKey(method = '', path = ''): string {
   const [route = '', query] = path.split('?');
-  return `${method} ${decodeURIComponent(route)} ${new URLSearchParams(query).toString()}`;
+  // A key is not in the recording.
+  const parameters = [...new URLSearchParams(query)].filter(([name]) => !/token/i.test(name));
+  return `${method} ${decodeURIComponent(route)} ${new URLSearchParams(parameters).toString()}`;
 }
 
 export class Script {
