@@ -54,6 +54,7 @@ async function open(options: ConnectOptions): Promise<Driver> {
       : null,
     controls: controlsOf(session),
     status: () => session.status(),
+    recap: () => ({ ws: 'received', message: JSON.stringify(tracker.status) }),
     upload: (file) => files.upload(file),
     start: (request) => startPrint(session, files, info.model, request),
     remove: (name) => files.remove(name),
