@@ -11,6 +11,8 @@ import { serveHttp, serveMqtt } from './replay-servers.ts';
 import { asObject, Script } from './script.ts';
 
 const NEVER_MS = 3_600_000;
+/** A driver may remember a time from its last connection, so the clock never goes back between replays. */
+let playedMs = 0;
 
 export const parseRecording = (text: string): RecordedLine[] =>
   text
@@ -49,6 +51,7 @@ export async function replay(text: string): Promise<Observation[]> {
   const observations: Observation[] = [];
   // The driver sees the recorded time pass.
   vi.useFakeTimers({ toFake: ['performance', 'Date'] });
+  vi.advanceTimersByTime(playedMs);
   try {
     for (const connection of connections)
       if (connection.some((line) => line.connection === 'open' || line.problem === 'badResponse')) {
@@ -56,6 +59,7 @@ export async function replay(text: string): Promise<Observation[]> {
         await player.run(() => play(player, new Script(connection), driver.manifest));
       }
   } finally {
+    playedMs = performance.now();
     vi.useRealTimers();
   }
   return observations.map((seen) => (seen instanceof DriverError ? seen : PrinterReport.parse(seen)));
