@@ -61,7 +61,9 @@ export function addSimulatePrinterCommand(
       const { ACTIONS_HELP, performAction } = await import('../../printers/simulator/actions.ts');
       const host = lan ? '0.0.0.0' : '127.0.0.1';
       const secret = kind === DEFAULT_KIND || !MANIFESTS[kind].fields.secret ? '' : SECRET;
-      const options = { host, port, secret, identity: `SIM-${port}`, printMs: printSeconds * 1_000 };
+      // On the same port, it is the same printer after a restart.
+      const identity = port === 0 ? {} : { identity: `SIM-${port}` };
+      const options = { host, port, secret, ...identity, printMs: printSeconds * 1_000 };
       const running = await startSimulatedPrinter(kind, options).catch(
         rethrowAs('usage', `Cannot listen on port ${port}`),
       );

@@ -33,7 +33,7 @@ const RULES: readonly (readonly [FieldKind, RegExp])[] = [
   ['picture', ending('thumbnail thumb image img picture photo snapshot preview icon polygon')],
   [
     'product',
-    /^modules?\.(project_)?name$|^(filament|vendor|color_map)\.name$|\.(product|vendor|material|firmware)_name$/,
+    /^modules?\.(project_)?name$|^(filament|vendor|color_map)\.name$|\.(product|vendor|brand|material|firmware)_name$|^attributes\.machine_name$/,
   ],
   ['code', /\.(sequence_id|fila(ment)?_id|setting_id|tray_info_idx|tray_id_name|fail_reason)$/],
   [

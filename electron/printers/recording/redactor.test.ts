@@ -24,6 +24,10 @@ it.each([
   { module: [{ name: 'n3s/129', sw_ver: '01.08.02.00', product_name: 'Bambu Lab Z9 Ultra' }] },
   { result: { objects: ['AFC_stepper lane1', 'filament_switch_sensor runout', 'qidi_widget'] } },
   { storage: { path: '/usb/', name: 'usb', free_space: 27429449728 }, printer: { flux_level: 0.25 } },
+  { id: 250_001, method: 6000, result: { machine_status: { sub_status: 2075 } } },
+  { printStartTime: 1785991119, historyList: [{ id: 1785991119, usagematerial: 123456, usagetime: 200000 }] },
+  { modelVersion: 'printer hw ver:;DWIN sw ver:1.3.3.46;', color: '#0ff6f1e', nozzleTemp: '219.980000' },
+  { Status: { TimeLapseStatus: 0, CurrenCoord: '202.00,264.50,24.59', PrintInfo: { TotalTicks: 180000 } } },
 ])('keeps %j', (value) => {
   expect(redact(value)).toEqual(value);
 });
@@ -70,3 +74,9 @@ it.each(['12345678', '4711', 'open the door', 'maker:heater'])(
     expect(text).not.toContain(password);
   },
 );
+
+it('removes the logins of printers that it was not told', () => {
+  const values = { serialNumber: 'SNMOMC9900728', checkCode: '0a1b2c3d', 'X-Token': '123456', MainboardID: '4c2a' };
+  const text = JSON.stringify(redact({ ...values, zq: Object.values(values).join(' ') }));
+  for (const value of Object.values(values)) expect(text).not.toContain(value);
+});

@@ -34,7 +34,7 @@ const EMAIL = /(?<![\w.+-])[\w.+-]+@[\w.-]+/g;
 const HOME = /(?<=[/\\](home|users)[/\\])[^\s/\\"']+/gi;
 const OCTET = String.raw`(25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)`;
 const IPV4 = new RegExp(
-  String.raw`(?<!\d\.?)${OCTET}((\.${OCTET}){3}|(-${OCTET}){3}|(,${OCTET}){5})(?!\.?\d)`,
+  String.raw`(?<!\d\.?|\b[hs]w ver: ?)${OCTET}((\.${OCTET}){3}|(-${OCTET}){3}|(,${OCTET}){5})(?!\.?\d)`,
   'g',
 );
 const LOCAL_IPV4 = /^(10|100|127|169|172|192)\b/;

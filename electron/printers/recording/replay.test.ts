@@ -42,6 +42,8 @@ describe.each(DRIVER_KINDS)('a recording of %s', { timeout: TIMEOUT_MS }, (kind)
     const { states, text } = await recordPrint(kind);
     expect(parseRecording(text)[0]).toMatchObject({ driver: kind, printraft: __VERSION__ });
     expect(text).toMatch(/"filename":"<file-1>|"STOR <file-1>/);
+    const unknownFields = new Set(text.match(/.{20}"<text-\d+>":./g));
+    expect([...unknownFields], 'The vocabulary lacks a word of these fields').toEqual([]);
     expect(withoutNames(formatStates(await replay(text)))).toEqual(states);
   });
 
@@ -64,7 +66,7 @@ describe.each(DRIVER_KINDS)('a recording of %s', { timeout: TIMEOUT_MS }, (kind)
 });
 
 it.each([
-  ['bambu', undefined],
+  ...(['bambu', 'elegoo-sdcp', 'elegoo-mqtt', 'creality', 'flashforge'] as const).map((kind) => [kind, undefined] as const),
   ...['happy-hare', 'afc', 'snapmaker-u1', 'qidi-box'].map((changer) => ['moonraker', changer] as const),
 ] as const)('keeps the slots and nozzles of %s %s', { timeout: TIMEOUT_MS }, async (kind, changer) => {
   const printer = new SimulatedPrinter();

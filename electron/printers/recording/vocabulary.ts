@@ -5,7 +5,8 @@
 const WORDS = new Set(
   `
 abnormal abort about above abs absolute accel accelerometer accept access accuracy ace ack across acrylic action
-activate active ad adapted adaptive adc add address adjust adjustment adventurer adxl afc after again against agent ahead
+activate active ad adapted adaptive adc add address adjust
+adjustment adventurer adxl afc after again against agent ahead
 air airflow alarm alert alias aligned alignment alive all allocation allow almost along already also
 alternative although always amber ambient among amount ams an analysis and angle anker anomaly another any
 anycubic anymore anything api app application applied apply arc archive are area argument arm armored around
@@ -14,9 +15,10 @@ attribute auth authentication auto automap automatic automatically aux auxiliary
 awaiting away axes axis back backup backward bad bambu bar base baseline basic baud baudrate bay be bearer beat
 because become bed been beep before begin behind beige being below belt best between big bin binary bind
 bits black blade blank blob block blockage bltouch blue board body boolean boot both bottom bound bowden box
-boxturtle branch brass break brim bring broke broken bronze brown buddy buffer build built bundled bus busy
+boxturtle branch brand brass break brim bring broke broken bronze brown buddy buffer build built bundled bus busy
 but button buzzer by bypass byte cable cache calib calibrate calibration calibrator call callback cam came
-camera can can't canbus cancel cancelled cancelling cannot canvas capacity capture carbon card carriage cartesian
+camera can can't canbus cancel cancelled cancelling cannot canvas
+capabilities capacity capture carbon card carriage cartesian
 case caught cause ceiling cell centauri center centre cf cfg cfs chain chamber change channel charset check
 checksum chip choice choose chunk circuit circular clamp class classic clean cleanup clear click client
 clockwise clog clogged clone close closed cm cmd code coil cold collected collecting collision color colour
@@ -59,7 +61,7 @@ level leveling levelling lid lift light likely limit line linear link lis list l
 loadcell loaded local localhost locate location lock log logged logging login long longer look loop loose
 loss lost lot low lower lubricate machine machinecode macro made magenta main mainboard mainsail maintenance major
 make maker making malformed malfunction manual many map mapped mapping mark marked marlin mask match
-material matte max maximum maxtemp may mc mcu mdtm mean means measure measurement media median medium melt
+material matte max maximum maxtemp may mc mcu md mdtm mean means measure measurement media median medium melt
 member memory menu mesh message meta metadata method metrics middle might mime min mini minimum minor
 mintemp minute minutes misaligned mismatch missing mjpeg mjpegstreamer mjpg mk mlst mm mmu mnt mode model
 modelled modify modular module moisture moment monitor moonraker more most motion motor mount move movement
@@ -70,9 +72,10 @@ obstruct obtain occur occurred octet octoprint of off offline offset often ok ok
 only onto ooze open operating operation operational opt optimal option options opts or orange orca order
 origin original ota other otherwise our ours out outage outdated output outside over overcurrent overflows
 overheat overlaps overload override overrun overture overwrite owl own pa package packet page pair panel
-panic parameter params park parse parseable part partial pass passive password past pasv patch path pause
+panic para parameter params park parse parseable part partial pass passive password past pasv patch path pause
 pausing pbsz pc pct pctg peak peek peer pending per percent perform performance perhaps permission permitted
-persistent persists pet petg phase pi pick picked pickup pid piece pin ping pink pla place placement plain plane
+persistent persists pet petg phase pi pick picked pickup pid
+piece pin ping pink pla place placement plain plane plat
 plate platform play please plug plugin plugins plus png point polarity poll polling polymaker pong poor pop port
 pos position positive possible post potential power pp pre preheat prep prepare prepped present press
 pressure prevent preview previous primary prime print printer prior priority pro probably probe problem proc
@@ -96,7 +99,7 @@ shutdown side signal signalled signature silent silk silver simulated simulation
 skipped slack sleep slice slicer slightly slip slope slot slow small smart smoke smooth snapmaker snapshot
 so soak socket soft software some something sometimes soon source sovol space spaghetti span spare speaker specified
 specify speed spelling spi spin spinning splice spool spooler spoolman sql stable stack stage stainless
-stale stall standard standby start starting startup state station statistic stats status stay steel step
+stale stall stamp standard standby start starting startup state station statistic stats status stay steel step
 stepcompress stepper stick sticky still stock stop stopped stor storage store stored str strategy stream
 streaming string strip strong stru stuck sub subfolder submitted subscribe subscription succeed success
 successfully such sudden sudo sufficient suitable sunlu support sure suspend sw swap switch sync syntax syst
@@ -104,7 +107,7 @@ system table tag take taken tangle tank tap tare target task tcp td tech telemet
 template tension terminal terminate test text textured than that the their them then there thermal
 thermistor these they thing this those three throttle through thumb thumbnail thus tick tight tighten tile
 tilt time timelapse timeout timer timeslot tip title tlp tls tmc tmp to today together token tolerance too took
-tool toolchange toolchanger toolhead top torque total touch touchscreen toward tower tplink tpu trace
+tool toolchange toolchanger toolhead top topic torque total touch touchscreen toward tower tplink tpu trace
 traceback track transfer transferring transform transition transmit transparent travel tray trident tried
 trigger true try ttg tty tube tuning turn turtle twice twist two txt type uart udisk uid unable unauthorized
 unavailable unblocking uncancel undefined under underlying underrun undervoltage undock unexpected unhandled
@@ -115,7 +118,7 @@ validate validation value variable variant vector velocity ver verification veri
 vibration video view virtual visit voltage volume voron vs wait wake want warm warn warning was wasn't watch
 watchdog way we weak wear web webcam webhooks webrtc websocket weight well went were wet what wheel when where
 whether which while white whitespace who whole whose why wide width will window wipe wiper wire wiring wish
-with within without wizard wled won't wood work worn would wrap write written wrong xb xl xy xyz yellow yes
+with within without wizard wled won't wood work worn would wrap write written wrong www xb xl xy xyz yellow yes
 yet you your yourself zero zhop zone
 `.split(/\s/),
 );
