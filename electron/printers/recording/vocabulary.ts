@@ -11,7 +11,7 @@ air airflow alarm alert alias aligned alignment alive all allocation allow almos
 alternative although always amber ambient among amount ams an analysis and angle anker anomaly another any
 anycubic anymore anything api app application applied apply arc archive are area argument arm armored around
 as asa assert assertion assign assist associated association async at attach attached attempt attention
-attribute auth authentication auto automap automatic automatically aux auxiliary available average await
+attribute auth authenticate authentication auto automap automatic automatically aux auxiliary available average await
 awaiting away axes axis back backup backward bad bambu bar base baseline basic baud baudrate bay be bearer beat
 because become bed been beep before begin behind beige being below belt best between big bin binary bind
 bits black blade blank blob block blockage bltouch blue board body boolean boot both bottom bound bowden box
