@@ -23,7 +23,7 @@ const withoutNames = (states: string[]) =>
   states.map((line) => line.replace(/Lovelace_ring|<\w+-\d+>/, 'FILE'));
 
 async function recordPrint(kind: DriverKind) {
-  const { printer, driver, reports, reported, record, print } = await connectRecorder(kind);
+  const { printer, driver, reports, reported, record, print } = await connectRecorder(kind, { identity: 'SIM-7125' });
   const recording = record();
   await print('Lovelace_ring');
   printer.advance(200_000);

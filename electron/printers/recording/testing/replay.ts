@@ -36,7 +36,9 @@ export function formatStates(observations: readonly Observation[]): string[] {
 
 /** Throws if a report is invalid. Commands and uploads are not repeated, but their effects are in the recording. */
 export async function replay(text: string): Promise<Observation[]> {
-  const [header, ...lines] = parseRecording(text);
+  // A driver may check the form of a serial number.
+  const [, placeholder] = /^.*"identity":"(<id-\d+>)"/.exec(text) ?? [];
+  const [header, ...lines] = parseRecording(placeholder ? text.replaceAll(placeholder, 'SERIAL') : text);
   const driver = DRIVERS.get(header?.driver ?? '');
   if (driver === undefined) throw new Error('The first line of a recording must name its driver.');
   const connections: RecordedLine[][] = [];

@@ -126,7 +126,6 @@ function AddressFields({ form, printer, model, kind, onInfo, onBack }: AddressFi
         <TextField
           name="url"
           label={t('connect.address')}
-          width={3}
           placeholder={t('forms.example', { example: address.example })}
         />
         {fields.secret && (

@@ -26,7 +26,7 @@ export function KindField({ kind }: Readonly<{ kind: DriverKind }>) {
     field.onChange(choice?.kind);
   };
   return (
-    <Field name="kind" label={t('connect.kind')} width={3}>
+    <Field name="kind" label={t('connect.kind')}>
       {(control) => (
         <select
           {...control}
