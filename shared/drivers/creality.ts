@@ -13,7 +13,9 @@ export const CREALITY_START_OPTIONS = {
 } satisfies StartOptions;
 
 export const creality: Manifest = {
-  name: 'Creality',
+  name: 'Creality K1, K2, Hi',
+  brand: 'Creality',
+  otherNames: ['Creality Ender-3 V3, V3 KE'],
   address: {
     // Slicers show the printer's address with `http://`.
     schemes: { ws: CREALITY_PORTS.ws, http: CREALITY_PORTS.http },

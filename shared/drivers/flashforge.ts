@@ -11,7 +11,8 @@ export const FLASHFORGE_START_OPTIONS = {
 } satisfies StartOptions;
 
 export const flashforge: Manifest = {
-  name: 'FlashForge',
+  name: 'FlashForge Adventurer 5M, AD5X',
+  brand: 'FlashForge',
   address: { schemes: { http: FLASHFORGE_PORT }, portParameters: ['discovery'], example: '192.168.1.50' },
   fields: {
     secret: {

@@ -20,17 +20,21 @@ async function simulate(kind: string) {
   return { url, key, stdin, printed, interruption, exited, text: () => text };
 }
 
-it.each([...DRIVERS])('tells how to connect to %s', { timeout: 30_000 }, async (kind, { connect, manifest }) => {
-  const { url, key, interruption } = await simulate(kind);
-  expect(key === 'none').toBe(kind === DEFAULT_KIND || !manifest.fields.secret);
-  const ignore = () => undefined;
-  const driver = await connect({
-    ...{ url: normaliseAddress(manifest.address, url) ?? '', secret: key === 'none' ? '' : key },
-    ...{ identity: null, fingerprint: null, loopbackOnly: true, signal: interruption.signal, pollMs: 100 },
-    ...{ onReport: ignore, onAlive: ignore, onLost: ignore },
-  });
-  expect(await driver.status()).toMatchObject({ state: 'idle' });
-});
+it.each([...DRIVERS])(
+  'tells how to connect to %s',
+  { timeout: 30_000 },
+  async (kind, { connect, manifest }) => {
+    const { url, key, interruption } = await simulate(kind);
+    expect(key === 'none').toBe(kind === DEFAULT_KIND || !manifest.fields.secret);
+    const ignore = () => undefined;
+    const driver = await connect({
+      ...{ url: normaliseAddress(manifest.address, url) ?? '', secret: key === 'none' ? '' : key },
+      ...{ identity: null, fingerprint: null, loopbackOnly: true, signal: interruption.signal, pollMs: 100 },
+      ...{ onReport: ignore, onAlive: ignore, onLost: ignore },
+    });
+    expect(await driver.status()).toMatchObject({ state: 'idle' });
+  },
+);
 
 it('takes actions until it is stopped', async () => {
   const { url, key, stdin, printed, interruption, exited, text } = await simulate('prusalink');

@@ -42,9 +42,21 @@ function withSlots(command: CommandInput): CommandInput {
 
 /** Printers with an experimental driver. They have no history, and each has a job waiting for its first print. */
 const NEW_PRINTERS = [
-  { id: 'Centauri-1', maker: 'Elegoo', model: 'Centauri Carbon', filament: 'F-0006', file: 'card-holder.gcode' },
+  {
+    id: 'Centauri-1',
+    maker: 'Elegoo',
+    model: 'Centauri Carbon',
+    filament: 'F-0006',
+    file: 'card-holder.gcode',
+  },
   { id: 'K1C-1', maker: 'Creality', model: 'K1C', filament: 'F-0010', file: 'screw-tray.gcode' },
-  { id: 'AD5M-1', maker: 'FlashForge', model: 'Adventurer 5M Pro', filament: 'F-0006', file: 'battery-box.gcode' },
+  {
+    id: 'AD5M-1',
+    maker: 'FlashForge',
+    model: 'Adventurer 5M Pro',
+    filament: 'F-0006',
+    file: 'battery-box.gcode',
+  },
 ];
 
 async function addNewPrinters(target: Target): Promise<CommandInput> {
@@ -53,7 +65,13 @@ async function addNewPrinters(target: Target): Promise<CommandInput> {
     const spool = `S-00${41 + n}`;
     commands.push(
       { type: 'printer.create', ...printer, nozzlesUm: [400] },
-      { type: 'spool.create', id: spool, filament: { id: filament }, totalMg: 1_000_000, remainingMg: 1_000_000 },
+      {
+        type: 'spool.create',
+        id: spool,
+        filament: { id: filament },
+        totalMg: 1_000_000,
+        remainingMg: 1_000_000,
+      },
       { type: 'spool.move', id: spool, printer: printer.id, slot: 1 },
       { type: 'job.create', id: `J-00${69 + n}`, fileId: await upload(target, file, 'Storage'), copies: 3 },
     );

@@ -49,7 +49,14 @@ it('uploads the sample files and makes jobs from them', async () => {
       const { blockers, changes } = preflight(new ShopFacts(shop), jobs.get(id)!, printer);
       return changes === 0 && blockers.every(isUnavailability) ? printer.id : [];
     });
-  const expected = { 'J-0061': 'X1C-2', 'J-0062': 'X1C-2', 'J-0063': 'XL-1', 'J-0069': 'Centauri-1', 'J-0070': 'K1C-1', 'J-0071': 'AD5M-1' };
+  const expected = {
+    'J-0061': 'X1C-2',
+    'J-0062': 'X1C-2',
+    'J-0063': 'XL-1',
+    'J-0069': 'Centauri-1',
+    'J-0070': 'K1C-1',
+    'J-0071': 'AD5M-1',
+  };
   for (const [job, printer] of Object.entries(expected)) expect(fits(job), job).toContain(printer);
   for (const { id, opening } of MACHINES) if (opening) expect(fits(opening.job), id).toContain(id);
 });

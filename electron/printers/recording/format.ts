@@ -30,7 +30,10 @@ const MAX_PLAIN_TEXT = 200;
 function toText(payload: Buffer | string, isError = false): string | null {
   if (typeof payload !== 'string' && !isUtf8(payload)) return null;
   // Some firmware ends a message with NUL, or puts its length before it.
-  const text = payload.toString().replaceAll('\0', '').replace(/^\d+(?=\{)/, '');
+  const text = payload
+    .toString()
+    .replaceAll('\0', '')
+    .replace(/^\d+(?=\{)/, '');
   return isError || text.length <= MAX_PLAIN_TEXT || /^\s*([[{]|<(!|html))/i.test(text) ? text : null;
 }
 

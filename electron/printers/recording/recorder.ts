@@ -107,7 +107,11 @@ export class Recorder {
     const entries = [...this.#opening, ...this.#return].sort((a, b) => a.at - b.at);
     entries.push(note('The recording began here. Earlier lines are what was kept of the connection.'));
     const recap = this.#isOpen ? this.#driver?.recap?.() : undefined;
-    if (recap) entries.push(note('The next line sums up the changes so far.'), { ...capture(recap), at: performance.now() });
+    if (recap)
+      entries.push(note('The next line sums up the changes so far.'), {
+        ...capture(recap),
+        at: performance.now(),
+      });
     let size = 0;
     let stop: () => void = () => undefined;
     const ended = new Promise<void>((resolve) => {
@@ -146,7 +150,11 @@ async function write(entries: readonly Entry[], options: RecordingOptions, info:
   function* steps() {
     for (const entry of entries) yield* toLine(entry, redactor);
     redactor.restart();
-    const printer = redactor.value({ model: info?.model ?? options.model, firmware: info?.version ?? null, identity });
+    const printer = redactor.value({
+      model: info?.model ?? options.model,
+      firmware: info?.version ?? null,
+      identity,
+    });
     let text = `${JSON.stringify({ t: 0, driver: options.driver, ...(printer as object), printraft: __VERSION__ })}\n`;
     for (const entry of entries) {
       text += `${JSON.stringify({ t: Math.round(entry.at - began), ...(yield* toLine(entry, redactor)) })}\n`;

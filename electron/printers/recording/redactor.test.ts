@@ -76,7 +76,12 @@ it.each(['12345678', '4711', 'open the door', 'maker:heater'])(
 );
 
 it('removes the logins of printers that it was not told', () => {
-  const values = { serialNumber: 'SNMOMC9900728', checkCode: '0a1b2c3d', 'X-Token': '123456', MainboardID: '4c2a' };
+  const values = {
+    serialNumber: 'SNMOMC9900728',
+    checkCode: '0a1b2c3d',
+    'X-Token': '123456',
+    MainboardID: '4c2a',
+  };
   const text = JSON.stringify(redact({ ...values, zq: Object.values(values).join(' ') }));
   for (const value of Object.values(values)) expect(text).not.toContain(value);
 });

@@ -23,7 +23,9 @@ const withoutNames = (states: string[]) =>
   states.map((line) => line.replace(/Lovelace_ring|<\w+-\d+>/, 'FILE'));
 
 async function recordPrint(kind: DriverKind) {
-  const { printer, driver, reports, reported, record, print } = await connectRecorder(kind, { identity: 'SIM-7125' });
+  const { printer, driver, reports, reported, record, print } = await connectRecorder(kind, {
+    identity: 'SIM-7125',
+  });
   const recording = record();
   await print('Lovelace_ring');
   printer.advance(200_000);
@@ -66,7 +68,9 @@ describe.each(DRIVER_KINDS)('a recording of %s', { timeout: TIMEOUT_MS }, (kind)
 });
 
 it.each([
-  ...(['bambu', 'elegoo-sdcp', 'elegoo-mqtt', 'creality', 'flashforge'] as const).map((kind) => [kind, undefined] as const),
+  ...(['bambu', 'elegoo-sdcp', 'elegoo-mqtt', 'creality', 'flashforge'] as const).map(
+    (kind) => [kind, undefined] as const,
+  ),
   ...['happy-hare', 'afc', 'snapmaker-u1', 'qidi-box'].map((changer) => ['moonraker', changer] as const),
 ] as const)('keeps the slots and nozzles of %s %s', { timeout: TIMEOUT_MS }, async (kind, changer) => {
   const printer = new SimulatedPrinter();

@@ -12,7 +12,12 @@ const discover = {
     { kind: 'bambu', url: 'mqtts://192.168.1.52', name: 'P1S-Nord', serial: '01P00A412345678' },
     { kind: 'moonraker', url: 'http://192.168.1.60:7125', name: 'Voron Trident', serial: null },
     { kind: 'octoprint', url: 'http://192.168.1.71', name: '', serial: null },
-    { kind: 'elegoo-sdcp', url: 'ws://192.168.1.83', name: 'Centauri Carbon by the loading door', serial: null },
+    {
+      kind: 'elegoo-sdcp',
+      url: 'ws://192.168.1.83',
+      name: 'Centauri Carbon by the loading door',
+      serial: null,
+    },
   ],
 } as const;
 

@@ -11,7 +11,8 @@ import { farmEvents, openingJob } from './records.ts';
 import { writeSlicedFile } from './slicer.ts';
 
 const MANUAL_GROUP = 'Workbench';
-const IDLE = ['MK3S-04', 'MK3S-05'];
+/** A Centauri Carbon 2 takes one request in two seconds, so starting it would delay the whole farm. */
+const IDLE = ['MK3S-05', 'CC2-01'];
 const RUN_OUT = ['P1S-07', 'K1-02'];
 
 /** What happens at the machines once they are printing. PrintRaft learns of it only from them. */

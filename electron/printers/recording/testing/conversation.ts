@@ -25,7 +25,9 @@ export const questionOf = ({ message }: RecordedLine): string => envelopeOf(mess
 
 function withId(message: unknown, id: unknown): unknown {
   const fields = asObject(message);
-  return 'Data' in fields ? { ...fields, Data: { ...asObject(fields.Data), RequestID: id } } : { ...fields, id };
+  return 'Data' in fields
+    ? { ...fields, Data: { ...asObject(fields.Data), RequestID: id } }
+    : { ...fields, id };
 }
 
 export class Conversation {

@@ -33,7 +33,9 @@ export async function listen(server: Server, scheme: string) {
   return { url: `${scheme}://127.0.0.1:${port}`, port, close };
 }
 
-export const answerHttp = (script: Script): RequestListener => (request, response) => {
+export const answerHttp =
+  (script: Script): RequestListener =>
+  (request, response) => {
     const line = script.answer(httpKey(request.method, request.url));
     if (line?.error !== undefined) request.socket.destroy();
     else response.writeHead(line ? (line.status ?? 200) : 404, line?.headers).end(serialise(line?.body));
@@ -84,13 +86,17 @@ export function serveMqttClient(
   onSubscribe: (topics: string[], publish: Publish) => void,
 ): void {
   const send = (packet: Packet) => socket.write(generate(packet));
-  const publish: Publish = (topic, payload) => send({ cmd: 'publish', topic, payload, qos: 0, dup: false, retain: false });
+  const publish: Publish = (topic, payload) =>
+    send({ cmd: 'publish', topic, payload, qos: 0, dup: false, retain: false });
   const packets = parser().on('packet', (packet) => {
     if (packet.cmd === 'connect') send({ cmd: 'connack', sessionPresent: false, returnCode: 0 });
     else if (packet.cmd === 'pingreq') send({ cmd: 'pingresp' });
     else if (packet.cmd === 'publish') onMessage(packet.payload);
     else if (packet.cmd === 'subscribe') {
-      onSubscribe(packet.subscriptions.map(({ topic }) => topic), publish);
+      onSubscribe(
+        packet.subscriptions.map(({ topic }) => topic),
+        publish,
+      );
       send({ cmd: 'suback', messageId: packet.messageId, granted: packet.subscriptions.map(() => 0) });
     }
   });
