@@ -426,3 +426,10 @@ it('merges whole days across a change to summer time', () => {
     { startAt: Date.UTC(2030, 2, 29, 23), endAt: Date.UTC(2030, 2, 31, 22) },
   ]);
 });
+
+it('passes over a printer on trial, and still uses another of the same model', () => {
+  const traits = { formats: ['gcode'], uniqueIdentity: false, experimental: true };
+  automateP2().do(reportsOf(shop, 'P1').identify({ traits }), fileJob('J1', { copies: 2 }));
+  expect(starts()).toEqual(['J1 P2 next']);
+  expect(plan().printers.get('P1')).toEqual({ code: 'onTrial' });
+});
