@@ -40,7 +40,13 @@ function setUp({ expect, onTestFinished }: TestContext) {
     drivers: new Map(
       [...DRIVERS].map(([kind, { manifest, connect }]) => [
         kind,
-        { manifest, connect: (options) => (dials.push(options), connect({ ...options, ...(kind === 'elegoo-mqtt' && { pollMs: 100 }) })) },
+        {
+          manifest,
+          connect: (options) => (
+            dials.push(options),
+            connect({ ...options, ...(kind === 'elegoo-mqtt' && { pollMs: 100 }) })
+          ),
+        },
       ]),
     ),
     discover: () => Promise.resolve(announced),
@@ -204,9 +210,11 @@ describe.concurrent('addresses', { timeout: 60_000 }, () => {
     await add('A', kind, old);
     const [other, moved] = [await simulate(kind, { name: 'other' }), await move(kind, old)];
     // Creality's answer to a search has no serial number.
-    for (const one of [other, moved]) announce(kind, one, { serial: kind === 'creality' ? null : one.identity });
+    for (const one of [other, moved])
+      announce(kind, one, { serial: kind === 'creality' ? null : one.identity });
     await shows('A', { newAddress: { url: moved.url, needsKey } });
-    const accept = ({ url, secret }: RunningPrinter) => service.setConnection('A', { kind, url, secret, samePrinter: true });
+    const accept = ({ url, secret }: RunningPrinter) =>
+      service.setConnection('A', { kind, url, secret, samePrinter: true });
     context.expect((await accept(other)).ok).toBe(false);
     await accept(moved);
     await shows('A', { state: 'idle', stale: false });

@@ -80,7 +80,7 @@ it('removes the logins of printers that it was not told', () => {
     serialNumber: 'SNMOMC9900728',
     checkCode: '0a1b2c3d',
     'X-Token': '123456',
-    MainboardID: '4c2a',
+    MainboardID: '4c2a1f900103147000001c0000000000',
   };
   const text = JSON.stringify(redact({ ...values, zq: Object.values(values).join(' ') }));
   for (const value of Object.values(values)) expect(text).not.toContain(value);
