@@ -120,6 +120,26 @@ describe('without deletion', () => {
   );
 });
 
+it.each(['owner', 'monitor'])(
+  'does not book an old result again once it is dismissed, if a new %s saw it',
+  async (role) => {
+    const farm = new LoopFixture('flashforge');
+    farm.hasClock = true;
+    farm.startAtPanel('other.gcode');
+    await farm.wait(110);
+    farm.boot(role === 'owner' ? 'a' : 'b');
+    await farm.wait(20);
+    dismissResult(farm.machine);
+    await farm.wait(5);
+    if (role === 'monitor') farm.assign('b');
+    await farm.wait(5);
+    farm.shop.do({ type: 'printer.clear', id: 'P' });
+    await farm.start();
+    await farm.wait(110);
+    expect(printsOf(farm)).toEqual(['outside done', 'J done']);
+  },
+);
+
 describe.each(['an outage', 'a restart'])('after %s', (gap) => {
   it.each([
     ['dismissed', (farm: LoopFixture) => dismissResult(farm.machine), 2],

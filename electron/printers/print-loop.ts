@@ -36,7 +36,7 @@ import {
 } from './reconciler.ts';
 import { hasRestartedSinceRecognised, mayHideRestart, RestartDetector } from './restarts.ts';
 import { settledMachine, type TrackedMachine, trackMachine } from './settled-machine.ts';
-import { isRunning, matchesKey, type Run, runKey, trackRun } from './runs.ts';
+import { isLastRun, isRunning, type Run, runKey, trackRun } from './runs.ts';
 import { type DueTray, dueTray } from './tray-settings.ts';
 import { uploadSource } from './upload-source.ts';
 import { UsageRecorder } from './usage/recorder.ts';
@@ -235,9 +235,8 @@ export class PrintLoop {
 
     Object.assign(memory, matchRun({ manifest, attempt, latestRun, memory }));
     memory.question = trackQuestion(memory.question, { now, attempt, report: this.#report });
-    const isExternal =
-      connection.external !== null && latestRun !== null && matchesKey(latestRun, connection.lastRun ?? '');
-    if (latestRun !== null && (latestRun === memory.run || isExternal)) this.#recordedRun = latestRun.number;
+    if (latestRun !== null && (latestRun === memory.run || isLastRun(latestRun, connection)))
+      this.#recordedRun = latestRun.number;
     const runs = { latestRun, attemptRun: memory.run?.number ?? null, doubtedRun: memory.doubtedRun };
     this.#usage.observe({ printer, report: this.#report, attempt: print, ...runs });
     const ending = endingOf(memory);

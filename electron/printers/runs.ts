@@ -1,5 +1,6 @@
 /** Turns a printer's reports into runs. A run is one print as the printer tells it, whoever started it. */
 import { faultDetail, type PrinterReport } from '../../shared/contract/printer-status.ts';
+import type { Connection } from '../../shared/domain/printers/connection.ts';
 import { lacks, type Manifest } from '../../shared/drivers/manifest.ts';
 
 type RunIdentity = Pick<PrinterReport, 'file' | 'runId'>;
@@ -105,3 +106,7 @@ export function matchesKey(run: RunIdentity, key: string): boolean {
   const at = key.indexOf('\n');
   return mayBeSameRun(run, { runId: key.slice(0, at) || null, file: key.slice(at + 1) || null });
 }
+
+/** Whether the log accounts for a run. Remember the answer, because `lastRun` may be reset once its result is dismissed. */
+export const isLastRun = (run: Run, { external, lastRun }: Connection): boolean =>
+  (external !== null || run.seen === 'result') && matchesKey(run, lastRun ?? '');

@@ -25,6 +25,8 @@ export class Meter {
   print: string | null = null;
   /** It is the run of an attempt, which has its own way of ending. */
   isAttempt = false;
+  /** The log has been seen to account for it. */
+  isRecorded = false;
   order: Sighting['order'];
   #startedAt: number | null = null;
   #noticedAt: number | null = null;

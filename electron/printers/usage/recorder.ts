@@ -15,7 +15,7 @@ import { byId } from '../../../shared/domain/text.ts';
 import type { PrintableFiles } from '../../api/library-interface.ts';
 import type { Driver, PastRun } from '../drivers/driver.ts';
 import type { Journal } from '../journal.ts';
-import { hasLeftPrint, isInProgress, matchesKey, type Run, runKey } from '../runs.ts';
+import { hasLeftPrint, isInProgress, isLastRun, matchesKey, type Run, runKey } from '../runs.ts';
 import { isCheckpointDue } from './checkpoints.ts';
 import { EMPTY, slotsOf, spoolsIn, spoolsOfUnseenRun } from './feeds.ts';
 import { withEntry } from './history.ts';
@@ -103,6 +103,7 @@ export class UsageRecorder {
       }
       const wasDecided = meter.isOver && meter.run.outcome !== null;
       meter.run = run;
+      meter.isRecorded ||= isLastRun(run, seen.printer.connection);
       if (isAboutRun) {
         if (!wasDecided && !meter.hasJustSeen(report, this.#ports.now())) this.#see(meter, seen);
       } else if (!hasLeftPrint(report)) meter.markGap();
@@ -303,6 +304,7 @@ export class UsageRecorder {
     const [{ run, isAttempt }, { lastRun }] = [meter, printer.connection];
     const isFirst = run.number === 1 && run.seen === 'result' && (run.runId ?? run.file) !== null;
     if (!isFirst || isAttempt || doubtedRun === 1 || lastRun === null || matchesKey(run, lastRun)) return;
+    if (meter.isRecorded) return;
     // This workstation's records may be behind, and another may have recorded it since.
     meter.order = this.#orderOf(run, printer.id);
     this.#journal(run, printer);
