@@ -1,7 +1,7 @@
 /** The slots of up to four CFS boxes and the spool holder, and how a print's tools are tied to them. Pure. */
 import { type FilamentUnit, type Tray, unknownTray } from '../../../../shared/contract/printer-status.ts';
 import { DriverError, type StartRequest } from '../driver.ts';
-import type { Boxes, ListedFile, Material, Status } from './messages.ts';
+import { type Boxes, type ListedFile, type Material, STATE, type Status } from './messages.ts';
 
 const LETTERS = ['A', 'B', 'C', 'D'];
 const MAX_CFS_TOOLS = 16;
@@ -74,6 +74,13 @@ export const unitsOf = (equipment: Equipment): FilamentUnit[] =>
     dryingSeconds: null,
     maxDryingC: null,
   }));
+
+/** A CFS empties the extruder at each change. A print that does not use it goes on without filament, and succeeds. */
+export function isPrintingAir(equipment: Equipment): boolean {
+  const { status, boxes } = equipment;
+  const isEmpty = status.state === STATE.printing && status.materialStatus === 1 && boxes?.enable === 0;
+  return isEmpty && !traysOf(equipment).some(({ external, feeding }) => !external && feeding);
+}
 
 /** The slot of each tool of the current print. The map that the printer has at rest, tool n to slot n + 1, says nothing. */
 export function toolSlotsOf(equipment: Equipment): (number | null)[] {

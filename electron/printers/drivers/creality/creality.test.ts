@@ -1,4 +1,4 @@
-import { assert, describe, expect, it, onTestFinished } from 'vitest';
+import { assert, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { NO_MARKS, recognise } from '../../../../shared/domain/printers/identity.ts';
 import { normaliseAddress } from '../../../../shared/drivers/address.ts';
 import { creality } from '../../../../shared/drivers/creality.ts';
@@ -79,6 +79,22 @@ describe('connecting', () => {
     assert(cable && wifi);
     expect(recognise(cable, wifi, [])).toBe('same');
     expect(recognise(cable, wifi, [wifi])).toBe('other');
+  });
+
+  it('prints on quiet firmware that tells only its history, and then offers no deletion', async () => {
+    const { running, server, printer } = await connected();
+    const answer = server.firmware.answer.bind(server.firmware);
+    server.firmware.answer = (questions) => (questions.reqHistory ? answer(questions) : []);
+    const { driver, reported, losses } = await openDriver(connectCreality, running);
+    // Shortens the wait for the list.
+    const now = performance.now.bind(performance);
+    const clock = vi.spyOn(performance, 'now').mockImplementation(() => now() * 20);
+    onTestFinished(() => clock.mockRestore());
+    await driver.upload(testUpload(NAME));
+    expect(driver.remove).toBeUndefined();
+    await start(driver);
+    await reported({ state: 'printing', file: NAME });
+    expect([printer.starts.length, losses]).toEqual([1, []]);
   });
 
   it('says that a further client is refused', async () => {

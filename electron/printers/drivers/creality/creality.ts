@@ -57,7 +57,10 @@ async function open(options: ConnectOptions): Promise<Driver> {
     recap: () => ({ ws: 'received', message: JSON.stringify(tracker.status) }),
     upload: (file) => files.upload(file),
     start: (request) => startPrint(session, files, info.model, request),
-    remove: (name) => files.remove(name),
+    // Only the list shows that a deletion has happened.
+    get remove() {
+      return session.listsFiles === false ? undefined : (name: string) => files.remove(name);
+    },
     describeFile: (name) => files.describe(name),
     download: (name, signal) => files.download(name, signal),
     async findRun(name) {

@@ -7,8 +7,8 @@ import type { Tracker } from './tracker.ts';
 
 /** An unfinished print may have been stopped, have failed or have lost power. Only the latest result tells which. */
 export function outcomeOf(entry: Entry, { job, history }: Tracker): HistoryEntry['outcome'] {
-  if (entry.printfinish === 1) return 'done';
   if (job.outcome && job.file === entry.filename && job.runId === String(entry.id)) return job.outcome;
+  if (entry.printfinish === 1) return 'done';
   const wasEnded = entry.printfinish === 0 && Boolean(entry.usagetime) && entry !== history[0];
   return wasEnded ? 'cancelled' : 'interrupted';
 }

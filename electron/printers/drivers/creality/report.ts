@@ -7,7 +7,7 @@ import {
   SAFE_LIMITS,
   type Temperature,
 } from '../../../../shared/contract/printer-status.ts';
-import { hasCfs, toolSlotsOf, traysOf, unitsOf } from './cfs.ts';
+import { hasCfs, isPrintingAir, toolSlotsOf, traysOf, unitsOf } from './cfs.ts';
 import { errorOf, isSerious } from './faults.ts';
 import { STATE, type Status } from './messages.ts';
 import { isAtRest, type Tracker } from './tracker.ts';
@@ -32,14 +32,14 @@ function activityOf(tracker: Tracker): Pick<PrinterReport, 'state' | 'busyWith'>
   return { state: 'idle', busyWith: null };
 }
 
-function faultsOf({ status, boxes, job }: Tracker): PrinterFault[] {
+function faultsOf(tracker: Tracker): PrinterFault[] {
+  const { status, job } = tracker;
   const error = errorOf(status);
   if (error !== null) return [error];
+  if (tracker.hasPrintedAir) return [{ kind: 'filament', code: '', text: 'It printed without filament', past: true }];
   if (status.materialStatus !== 1) return [];
   if (status.state === STATE.paused) return [{ kind: 'runout', code: '', text: '' }];
-  // A CFS empties the extruder at each change. A print that does not use it goes on without filament.
-  const isPrintingAir = status.state === STATE.printing && job.progress && boxes?.enable === 0;
-  return isPrintingAir ? [{ kind: 'filament', code: '', text: 'It is printing without filament' }] : [];
+  return job.progress && isPrintingAir(tracker) ? [{ kind: 'filament', code: '', text: 'It is printing without filament' }] : [];
 }
 
 function temperaturesOf(status: Status): Temperature[] {

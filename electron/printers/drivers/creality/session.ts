@@ -11,6 +11,8 @@ import { Tracker } from './tracker.ts';
 
 /** How long an answer may take while the printer goes on sending other things. */
 const PATIENCE_MS = { status: 1000, list: 4000 };
+/** After this long without an answer, the printer is asked for its history, which all firmware tells. */
+const FALLBACK_MS = 500;
 /** How long the frames of one change may be apart. */
 const STEP_MS = 400;
 
@@ -20,6 +22,9 @@ export class Session {
   readonly #poller: Poller;
   readonly #stepMs: number;
   #isReporting = false;
+  /** Whether the last poll was answered only by the history. */
+  #ignoresPolls = false;
+  #listsFiles: boolean | null = null;
 
   constructor(url: URL, options: ConnectOptions) {
     this.#stepMs = Math.min(STEP_MS, options.pollMs ?? STEP_MS);
@@ -47,9 +52,17 @@ export class Session {
     await sleep(this.#stepMs);
   }
 
+  /** Null until it has been asked. */
+  get listsFiles(): boolean | null {
+    return this.#listsFiles;
+  }
+
   /** Null if the printer does not list its files. */
-  files(): Promise<ListedFile[] | null> {
-    return this.#ask({ reqGcodeFile: 1 }, (frame) => FileList.safeParse(frame).data, PATIENCE_MS.list);
+  async files(): Promise<ListedFile[] | null> {
+    const patienceMs = this.#listsFiles === false ? PATIENCE_MS.status : PATIENCE_MS.list;
+    const files = await this.#ask({ reqGcodeFile: 1 }, (frame) => FileList.safeParse(frame).data, patienceMs);
+    this.#listsFiles ||= files !== null;
+    return files;
   }
 
   /** Updates the tracker's history. */
@@ -69,10 +82,25 @@ export class Session {
   #receive(frame: Frame): void {
     const now = performance.now();
     const wasEnding = this.tracker.isEnding(now);
+    // The list may come long after the question.
+    if (this.#listsFiles === false) this.#listsFiles = FileList.safeParse(frame).success;
     this.tracker.receive(frame, now);
     if (!this.#isReporting) return;
     this.#poller.publish(reportOf(this.tracker));
     if (!wasEnding && this.tracker.isEnding(now)) this.#poller.refresh();
+  }
+
+  /** Waits for any answer. An idle printer that does not know the question would otherwise look dead. */
+  async #roundTrip(): Promise<void> {
+    const [question, answer] = hasCfs(this.tracker) ? ['boxsInfo', 'boxsInfo'] : ['ReqPrinterPara', 'curPosition'];
+    let hasFallenBack = false;
+    const read = (frame: Frame) => [answer, ...(hasFallenBack ? ['historyList'] : [])].find((key) => key in frame);
+    const answered = this.#ask({ [question]: 1 }, read, PATIENCE_MS.status);
+    const timer = setTimeout(() => {
+      hasFallenBack = true;
+      this.#socket.send('get', { reqHistory: 1 });
+    }, this.#ignoresPolls ? 0 : FALLBACK_MS);
+    this.#ignoresPolls = (await answered.finally(() => clearTimeout(timer))) === 'historyList';
   }
 
   /** The status cannot be asked for. But frames keep their order, so any answer comes after all earlier changes. */
@@ -81,8 +109,7 @@ export class Session {
     const wasEnding = tracker.isEnding(performance.now());
     if (wasEnding && this.#isReporting) await this.wait();
     if (wasEnding) this.#socket.send('get', { reqHistory: 1 });
-    const [question, answer] = hasCfs(tracker) ? ['boxsInfo', 'boxsInfo'] : ['ReqPrinterPara', 'curPosition'];
-    await this.#ask({ [question]: 1 }, (frame) => frame[answer], PATIENCE_MS.status);
+    await this.#roundTrip();
     if (tracker.isEnding(performance.now())) {
       if (!wasEnding) return this.#read();
       tracker.settle();

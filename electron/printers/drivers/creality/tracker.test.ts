@@ -72,6 +72,24 @@ describe.runIf(hasRecordings('creality'))('the capture of a K2 Pro', () => {
     expect(last).toMatchObject({ units: [{ humidityPercent: 55 }], faults: [{ kind: 'filament' }] });
   });
 
+  const FINISHED = [{ printProgress: 60 }, { materialStatus: 0 }, { printProgress: 100 }, { state: 2, deviceState: 0 }];
+
+  it('takes the success of that print for a failure that used next to nothing', () => {
+    const { historyList } = history(1786160387, 'benchy.gcode', 1, 1300);
+    const { last, runs } = replay([
+      ...frames(),
+      { printProgress: 30, usedMaterialLength: 1500, layer: 40 },
+      ...FINISHED,
+      { historyList: historyList.map((entry) => ({ ...entry, usagematerial: 5000 })) },
+    ]);
+    expect(runs.at(-1)).toBe('benchy.gcode failed');
+    expect(last).toMatchObject({ progress: 0.01, layer: null, filamentUsedMm: null, faults: [{ past: true }] });
+  });
+
+  it('believes that success if filament arrives at once', () => {
+    expect(replay([...frames(), { materialStatus: 0 }, ...FINISHED]).runs.at(-1)).toBe('benchy.gcode done');
+  });
+
   it('invents no ending for a connection that opens after any frame', () => {
     const all = frames();
     for (let count = 1; count <= all.length; count++) {

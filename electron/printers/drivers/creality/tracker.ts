@@ -3,6 +3,7 @@
  * frames and in no fixed order. A value therefore belongs to a new run only once it has changed. Pure.
  */
 import type { PrinterReport } from '../../../../shared/contract/printer-status.ts';
+import { isPrintingAir } from './cfs.ts';
 import { errorOf, isSerious } from './faults.ts';
 import {
   Boxes,
@@ -18,6 +19,7 @@ import {
 
 /** How long a start takes to replace the name. One that is still there after this is being printed again. */
 export const RENAME_MS = 5000;
+const LAST_PERCENT = 99;
 
 const KEPT = [
   ...(['state', 'printFileName', 'printStartTime'] as const),
@@ -44,6 +46,8 @@ interface OpenRun {
   since: number;
   /** Its last name and id, in case the printer clears them as it ends. */
   known?: Pick<Job, 'file' | 'runId'>;
+  /** How far it was when it began to print without filament. What is booked must not go beyond that. */
+  dry?: Pick<Job, 'progress' | 'layer' | 'filamentUsedMm'> | undefined;
 }
 
 export class Tracker {
@@ -53,9 +57,15 @@ export class Tracker {
   /** The run that is starting or running, or whose ending has not been settled. */
   #run: OpenRun | null = null;
   #last: Job | null = null;
+  #wasDry = false;
 
   get isOpen(): boolean {
     return this.#run !== null;
+  }
+
+  /** Whether the result that is shown is that of a print without filament. */
+  get hasPrintedAir(): boolean {
+    return this.#wasDry && !this.isOpen;
   }
 
   receive(frame: Frame, now: number): void {
@@ -77,6 +87,7 @@ export class Tracker {
     if (this.#isNewRun(before))
       this.#run = { stale: new Set(KEPT.filter((key) => before[key])), hasBegun: false, since: now };
     if (this.#run) this.#follow(this.#run, before, now);
+    if (this.#run && status.printProgress !== before.printProgress) this.#checkFilament(this.#run);
   }
 
   /** Whether the printer has left the open run. Its error and its history may come later, and then `settle` is due. */
@@ -95,7 +106,10 @@ export class Tracker {
     if (run === null) return;
     if (this.#jobOf(run).runId) run.stale.delete('printFileName');
     const job = this.#jobOf(run);
-    if (job.file !== null) this.#last = { ...job, outcome: this.#outcomeOf(run, job) };
+    if (job.file === null) return;
+    const outcome = this.#outcomeOf(run, job);
+    this.#wasDry = run.dry !== undefined;
+    this.#last = { ...job, outcome: this.#wasDry && outcome !== 'cancelled' ? 'failed' : outcome };
   }
 
   /** The current print, or else the last result. */
@@ -133,7 +147,15 @@ export class Tracker {
     run.stale.delete('printStartTime');
   }
 
-  #jobOf({ stale, known }: OpenRun): Job {
+  /** Call when the progress changes. The sensor says nothing about the code that begins or ends a print. */
+  #checkFilament(run: OpenRun): void {
+    const { state, printProgress } = this.status;
+    if (state !== STATE.printing || !printProgress || printProgress >= LAST_PERCENT) return;
+    const { progress = null, layer = null, filamentUsedMm = null } = this.#jobOf(run);
+    run.dry = isPrintingAir(this) ? { progress, layer: layer || null, filamentUsedMm } : undefined;
+  }
+
+  #jobOf({ stale, known, dry }: OpenRun): Job {
     const own = <Key extends Kept>(key: Key) => (stale.has(key) ? null : this.status[key]);
     const [path, startedAt, percent] = [own('printFileName'), own('printStartTime'), own('printProgress')];
     return {
@@ -146,6 +168,7 @@ export class Tracker {
       elapsedSeconds: own('printJobTime') || null,
       remainingSeconds: own('printLeftTime') || null,
       filamentUsedMm: own('usedMaterialLength') || null,
+      ...dry,
     };
   }
 
@@ -187,7 +210,7 @@ export class Tracker {
       layer: last.layer || null,
       remainingSeconds: null,
       elapsedSeconds: entry?.usagetime || (last.elapsedSeconds ?? null),
-      filamentUsedMm: entry?.usagematerial || (last.filamentUsedMm ?? null),
+      filamentUsedMm: (!this.#wasDry && entry?.usagematerial) || (last.filamentUsedMm ?? null),
     };
   }
 }
