@@ -1,12 +1,14 @@
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import { newSpool, SimulatedPrinter } from '../../simulator/printer.ts';
 import type { SimulationOptions } from '../../simulator/simulated-printers.ts';
-import type { ConnectOptions } from '../driver.ts';
+import type { ConnectOptions, Driver } from '../driver.ts';
 import { eventually, openDriver, problemOf, testUpload } from '../testing/contract.ts';
 import { serveElegooSdcp } from './simulator/elegoo-sdcp.ts';
 import { connectAtOnce, simulate } from './testing/simulate.ts';
@@ -130,6 +132,16 @@ describe('files', () => {
     const running = await simulate();
     const { driver } = await connect({ ...running, url: running.url.replace(/\?.*/, query) });
     await driver.upload(testUpload(START.name));
+    expect(running.printer.files.has(START.name)).toBe(true);
+  });
+
+  it('uploads to the socket’s port if the web page’s does not know the path', async () => {
+    const page = createServer((request, response) => request.resume().on('end', () => response.writeHead(404).end()));
+    onTestFinished(() => void page.close());
+    await once(page.listen(0, '127.0.0.1'), 'listening');
+    const running = await simulate();
+    const url = running.url.replace(/\?.*/, `?http=${(page.address() as AddressInfo).port}`);
+    await (await connect({ ...running, url })).driver.upload(testUpload(START.name));
     expect(running.printer.files.has(START.name)).toBe(true);
   });
 
@@ -260,6 +272,25 @@ describe('the history', () => {
     printer.start(START.name);
     printer.resetFirmware();
     expect(await driver.findRun!(START.name)).toBe('interrupted');
+  });
+
+  it.each<[number, (driver: Driver) => Promise<unknown>]>([
+    [131, (driver) => driver.controls.resume!()],
+    [320, (driver) => driver.listRuns!(1)],
+  ])('repeats command %i after a lost answer, because the firmware has it', async (cmd, call) => {
+    const { driver, firmware, printer } = await connected({}, { pollMs: 60_000 });
+    printer.start(START.name);
+    printer.pause();
+    await driver.listRuns!(1);
+    firmware.quirks.ignores = cmd;
+    vi.useFakeTimers({ toFake: ['setTimeout'] });
+    const lost = problemOf(call(driver));
+    vi.advanceTimersByTime(10_000);
+    vi.useRealTimers();
+    expect(await lost).toBe('timeout');
+    await driver.status();
+    delete firmware.quirks.ignores;
+    expect(await problemOf(call(driver))).toBeNull();
   });
 
   it('does not repeat a command that the firmware ignores, and stays connected', async () => {

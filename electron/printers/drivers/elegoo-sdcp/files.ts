@@ -13,18 +13,21 @@ const SUCCESS = '000000';
 const CANNOT_WRITE = -3;
 const ACK_BUSY = 1;
 
+const isClosed = (error: unknown) => networkError(error).detail === 'ECONNREFUSED';
+/** A server may close the connection on an upload that it does not expect. */
+const isWrongPort = (error: unknown) => ['unreachable', 'badResponse'].includes(networkError(error).code);
+
 export class Files {
   readonly #session: Session;
-  readonly #http: HttpClient;
-  readonly #fallback: HttpClient;
+  #ports: readonly [HttpClient, HttpClient];
 
   /** Elegoo's SDK uses port 80, and SDCP's specification the socket's. Beside a forwarded port, 80 is another device's. */
   constructor(session: Session, options: ConnectOptions) {
     const { hostname, searchParams } = new URL(options.url);
     this.#session = session;
     const client = (at: string | number) => new HttpClient({ ...options, url: `http://${hostname}:${at}` });
-    this.#http = client(searchParams.get('http') ?? (session.port === DEFAULT_PORT ? 80 : session.port));
-    this.#fallback = client(session.port);
+    const usual = searchParams.get('http') ?? (session.port === DEFAULT_PORT ? 80 : session.port);
+    this.#ports = [client(usual), client(session.port)];
   }
 
   /** Sends a file with its MD5, which the printer checks after the last piece. */
@@ -45,10 +48,11 @@ export class Files {
           onProgress: (bytes: number) => file.onProgress(offset + bytes),
         },
       };
-      const response = await this.#onEitherPort((http) =>
-        http.request('POST', '/uploadFile/upload', request),
-      );
-      const { code, messages } = parseJson(this.#http.check(response).body, UploadAnswer);
+      const post = async (http: HttpClient) => {
+        const response = await http.request('POST', '/uploadFile/upload', request);
+        return parseJson(http.check(response, { 405: 'badResponse' }).body, UploadAnswer);
+      };
+      const { code, messages } = await (offset === 0 ? this.#onEitherPort(post) : post(this.#ports[0]));
       if (code !== SUCCESS) throw await this.#explain(file, messages[0]?.message);
       sent += piece.length;
     }
@@ -73,11 +77,19 @@ export class Files {
     return { fileName: name, ...(await this.#onEitherPort((http) => http.download(path, { signal }))) };
   }
 
-  #onEitherPort<T>(call: (http: HttpClient) => Promise<T>): Promise<T> {
-    return call(this.#http).catch((error: unknown) => {
-      if (networkError(error).detail !== 'ECONNREFUSED') throw error;
-      return call(this.#fallback);
-    });
+  /** Port 80 may be closed, or serve only the web page. The port that has worked is tried first from then on. */
+  async #onEitherPort<T>(call: (http: HttpClient) => Promise<T>): Promise<T> {
+    const [first, second] = this.#ports;
+    try {
+      return await call(first);
+    } catch (error) {
+      if (!isWrongPort(error)) throw error;
+      const result = await call(second).catch((other: unknown) => {
+        throw isWrongPort(other) && !isClosed(error) ? error : other;
+      });
+      this.#ports = [second, first];
+      return result;
+    }
   }
 
   /** No error code means that the storage is full. */

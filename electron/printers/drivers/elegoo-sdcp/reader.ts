@@ -4,6 +4,7 @@ import type { ConnectOptions } from '../driver.ts';
 import { Poller } from '../poller.ts';
 import { traysOf } from './canvas.ts';
 import { readHistory } from './history.ts';
+import { JobFlag } from './job-flag.ts';
 import { Canvas, type Status } from './messages.ts';
 import { CMD, type Session } from './session.ts';
 import { ACTIVITY, Tracker } from './tracker.ts';
@@ -15,6 +16,7 @@ export class Reader {
   readonly #session: Session;
   readonly #poller: Poller;
   readonly #tracker = new Tracker();
+  readonly #jobFlag = new JobFlag();
   #latest: Status | null = null;
   #trays: Tray[] = [];
   #pollsUntilCanvas = 0;
@@ -25,8 +27,8 @@ export class Reader {
     // A print may begin and end between two polls, and only the frames in between name it.
     session.on('frame', ({ status }) => {
       if (status === null) return;
-      this.#latest = status;
-      this.#tracker.observe(status);
+      this.#latest = this.#jobFlag.correct(status, performance.now());
+      this.#tracker.observe(this.#latest);
     });
   }
 
@@ -59,8 +61,9 @@ export class Reader {
     if (!hasCanvas) this.#trays = [];
     else if (isCanvasDue || this.#trays.length === 0) this.#trays = await this.#readTrays();
     if (this.#tracker.lacksName) {
+      const result = this.#latest ?? status;
       const [latest = null] = await readHistory(this.#session, 1).catch(() => []);
-      this.#tracker.name(status, latest);
+      this.#tracker.name(result, latest);
     }
     const report = this.#tracker.report(this.#latest ?? status);
     return { ...report, trays: this.#trays, toolMapping: hasCanvas ? 'mapped' : 'fixed' };

@@ -42,6 +42,8 @@ export class Session extends EventEmitter<{ frame: [Frame] }> {
   readonly #closed = new AbortController();
   /** The commands whose answers are overdue, by request id. */
   readonly #overdue = new Map<string, number>();
+  /** The commands that the firmware is known to have. */
+  readonly #known = new Set<number>([CMD.start, CMD.pause, CMD.cancel, CMD.resume]);
   #id: string | null = null;
   /** Stands in for the id until a frame has carried it. */
   #expectedId = '';
@@ -106,17 +108,18 @@ export class Session extends EventEmitter<{ frame: [Frame] }> {
 
   /**
    * Sends a command once, and resolves with its answer. Firmware ignores a command that it lacks, and crashes after a
-   * few. So a command whose answer is overdue is not sent again, except to stop a print.
+   * few. So a command whose answer is overdue is not sent again, unless the firmware is known to have it.
    */
   async request(cmd: number, data: object = {}): Promise<Frame> {
     this.#closed.signal.throwIfAborted();
-    const isUrgent = cmd === CMD.pause || cmd === CMD.cancel;
-    if (!isUrgent && [...this.#overdue.values()].includes(cmd)) throw new DriverError('notReady');
+    if (!this.#known.has(cmd) && [...this.#overdue.values()].includes(cmd)) throw new DriverError('notReady');
     const [id, RequestID] = [this.#id ?? this.#expectedId, randomBytes(16).toString('hex')];
     const Data = { Cmd: cmd, Data: data, RequestID, MainboardID: id, TimeStamp: Date.now(), From: 1 };
     this.#send(JSON.stringify({ Id: id, Data, ...(id !== '' && { Topic: `sdcp/request/${id}` }) }));
     try {
-      return await this.#next((frame) => (frame.requestId === RequestID ? frame : null));
+      const answer = await this.#next((frame) => (frame.requestId === RequestID ? frame : null));
+      this.#known.add(cmd);
+      return answer;
     } catch (error) {
       this.#overdue.set(RequestID, cmd);
       throw error;

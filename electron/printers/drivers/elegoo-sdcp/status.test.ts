@@ -7,6 +7,7 @@ import { SimulatedPrinter } from '../../simulator/printer.ts';
 import { hasRecordings, readRecording } from '../testing/recordings.ts';
 import { traysOf } from './canvas.ts';
 import { elegooSdcpDiscovery } from './discovery.ts';
+import { JobFlag, STUCK_MS } from './job-flag.ts';
 import { Canvas, EXTRUSION, Status } from './messages.ts';
 import { Firmware } from './simulator/firmware.ts';
 import { Tracker } from './tracker.ts';
@@ -82,6 +83,24 @@ describe('states', () => {
   ])('is busy with the activity %j and the code %j', (activity, code, kind, text) => {
     const report = after([status(activity, { ...CLEARED, Status: code })]);
     expect(report).toMatchObject({ state: 'busy', busyWith: { kind, text }, file: null });
+  });
+
+  describe('with the code for a print at rest', () => {
+    const RESTING = status([1], { ...CLEARED, Status: 9 });
+    function stateAfter(...statuses: Status[]) {
+      const flag = new JobFlag();
+      return after(statuses.map((one, index) => flag.correct(one, index * STUCK_MS))).state;
+    }
+
+    it('is idle after a while if the printer never clears it', () => {
+      expect([stateAfter(RESTING), stateAfter(RESTING, RESTING)]).toEqual(['busy', 'idle']);
+      expect(stateAfter(RESTING, RESTING, PRINTING, status([1], { ...NAMED, Status: 8 }))).toBe('idle');
+    });
+
+    it('is busy if the printer has cleared it before, or names a new file', () => {
+      expect(stateAfter(status([0], { Status: 0 }), RESTING, RESTING)).toBe('busy');
+      expect(stateAfter(RESTING, RESTING, status([1], { ...NAMED, Status: 9 }))).toBe('busy');
+    });
   });
 
   it('is idle after preheating without a print', () => {
