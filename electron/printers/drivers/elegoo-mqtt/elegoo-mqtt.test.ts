@@ -4,7 +4,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { discoverSimulator } from '../../discovery/testing/discover.ts';
 import { newSpool, SimulatedPrinter } from '../../simulator/printer.ts';
 import { servePrinter } from '../../simulator/simulated-printers.ts';
-import type { ConnectOptions } from '../driver.ts';
+import { type ConnectOptions, DriverError } from '../driver.ts';
 import { eventually, openDriver, problemOf, testUpload } from '../testing/contract.ts';
 import { startFaultyLink } from '../testing/faulty-link.ts';
 import { sha1 } from '../testing/test-printer.ts';
@@ -101,6 +101,23 @@ describe('connecting', () => {
     const withoutUdp = url.replace(/discovery=\d+/, 'discovery=9');
     expect(await problemOf(open({ url: withoutUdp }))).toBe('badResponse');
     expect(await problemOf(open({ url: withoutUdp, identity }))).toBeNull();
+  });
+
+  it('prints on a printer that does not tell its attributes', async () => {
+    const { firmware, open } = await simulate();
+    firmware.refusals.set(1001, 1001);
+    const { driver, reported } = await open();
+    expect([driver.info.version, driver.remove]).toEqual([null, undefined]);
+    await driver.start(START);
+    await reported({ file: NAME });
+  });
+
+  it('sends no start that has become too old', async () => {
+    const { driver, sent } = await connected();
+    const ensureInTime = () => {
+      throw new DriverError('timeout');
+    };
+    expect([await problemOf(driver.start({ ...START, ensureInTime })), sent(1020)]).toEqual(['timeout', []]);
   });
 
   it('says that LAN Only is off', async () => {

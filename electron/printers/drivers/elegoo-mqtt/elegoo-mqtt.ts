@@ -66,6 +66,7 @@ async function start({ session, tracker }: Watch, request: StartRequest): Promis
       bedlevel_force: false,
       slot_map: slotMap(tracker.canvas, request.trays),
     };
+    request.ensureInTime?.();
     return { storage_media: 'local', filename: request.name, config };
   };
   await session.request({ method: METHOD.start, params, priority: 'print' });

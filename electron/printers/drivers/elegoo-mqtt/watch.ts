@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { PrinterReport } from '../../../../shared/contract/printer-status.ts';
 import { networkError } from '../address.ts';
-import type { ConnectOptions } from '../driver.ts';
+import { type ConnectOptions, DriverError } from '../driver.ts';
 import { Canvas, FileDetails, METHOD, Result } from './messages.ts';
 import type { Priority } from './pacer.ts';
 import { Session, type SessionOptions } from './session.ts';
@@ -36,7 +36,10 @@ export class Watch {
   /** Resolves with the printer's attributes, after the first report. */
   async open(): Promise<Result> {
     await this.session.open();
-    const [attributes] = await Promise.all([this.#read(METHOD.attributes, 'status'), this.status()]);
+    // A printer can be used without them.
+    const asked = this.#read(METHOD.attributes, 'status').catch(() => ({}));
+    const [attributes] = await Promise.all([asked, this.status()]);
+    if (this.#options.signal.aborted) throw new DriverError('unreachable');
     this.#publish();
     return attributes;
   }

@@ -90,6 +90,12 @@ describe('uploading', () => {
     expect(await problemOf(driver.upload(testUpload(START.name)))).toBe('fileDiffers');
   });
 
+  it('goes by the confirmation alone if the printer does not list its files', async () => {
+    const { driver, server } = await connected();
+    server.listsFiles = false;
+    expect(await problemOf(driver.upload(testUpload(START.name)))).toBeNull();
+  });
+
   it('takes a refusal with HTTP 200 for one', async () => {
     const { driver, printer } = await connected();
     printer.store('b.gcode');

@@ -107,14 +107,15 @@ class FlashForgeDriver implements Driver {
     return this.#poller.status();
   }
 
-  /** The protocol has no checksum. The printer is told the size, must confirm the upload and must then list the file. */
+  /** The protocol has no checksum. The printer is told the size, and must confirm the upload. A complete list of files must have it. */
   async upload(file: Upload): Promise<void> {
     const { name, sizeBytes, trays = [] } = file;
     const { storage } = await this.status();
     if (sizeBytes > (storage?.freeBytes ?? Infinity)) throw new DriverError('storageFull');
     this.#uploaded = null;
     await this.#client.upload(file, jobHeaders(this.#detail, trays));
-    const listed = FileNames.parse((await this.#client.post('/gcodeList')).gcodeList);
+    const list = await this.#client.post('/gcodeList').catch(() => null);
+    const listed = FileNames.parse(list?.gcodeList);
     if (listed !== null && listed.length < MAX_LISTED && !listed.includes(name))
       throw new DriverError('fileDiffers');
     this.#uploaded = jobKey(name, trays);

@@ -28,6 +28,7 @@ interface FlashForgeServer extends PrinterServer {
   /** Replaces fields of `/detail`. */
   overrides: Readonly<Record<string, unknown>>;
   isInLanMode: boolean;
+  listsFiles: boolean;
 }
 
 type Answer = Readonly<{ code: number; message: string }>;
@@ -52,7 +53,7 @@ export async function serveFlashForge(
 ): Promise<FlashForgeServer> {
   const firmware = new Firmware(printer, options);
   const [violations, requests]: [string[], string[]] = [[], []];
-  const state = { overrides: {}, isInLanMode: true };
+  const state = { overrides: {}, isInLanMode: true, listsFiles: true };
   const camera = options.camera && (await listen(createCamera(options.camera), printer, 0));
   const cameraStreamUrl = camera ? `http://${HOST}:${camera.port}/?action=stream` : '';
 
@@ -92,6 +93,7 @@ export async function serveFlashForge(
     NoFields.parse(fields);
     if (path === '/detail')
       return { ...SUCCESS, detail: { ...firmware.detail(), cameraStreamUrl, ...state.overrides } };
+    if (path === '/gcodeList' && !state.listsFiles) return refusal(-1, 'Unknown request');
     if (path === '/gcodeList')
       return { ...SUCCESS, gcodeList: [...printer.files.keys()].reverse().slice(0, 10) };
     z.literal('/product').parse(path);
