@@ -7,8 +7,10 @@ import { crossSection, FALLBACK_DENSITY } from '../../../shared/domain/files/wei
 import { positive } from './fields.ts';
 import { type Flushing, isUsed, type RawFilament, type RawPrint } from './raw.ts';
 
-/** The printers that take Creality's CFS or FlashForge's IFS. */
-const USES_MATRIX = /^(?:Creality (?:K[12]|Hi\b|Ender-3 V4)|SPARKX|Flashforge AD5X)/i;
+/** The printers that take Creality's CFS. */
+const USES_MATRIX = /^(?:Creality (?:K[12]|Hi\b|Ender-3 V4)|SPARKX)/i;
+/** The two purges of a change, `FristESpace` (sic) and `SecondESpace` in the settings of the AD5X's stock firmware. */
+const IFS_MM = 100 + 30;
 /** Slicers accept up to 900 mm³ and a multiplier of 3. */
 const MAX_MATRIX_MM3 = 2700;
 /** The limit of `M6211` in Elegoo's firmware. */
@@ -18,6 +20,8 @@ export const MAX_M6211_MM = 1000;
 export function flushingOf(setting: (key: string) => string | undefined): Flushing | undefined {
   if (setting('change_filament_gcode')?.includes('M6211') && setting('use_relative_e_distances') !== '0')
     return 'M6211';
+  if (/^Flashforge AD5X/i.test(setting('printer_model') ?? ''))
+    return new Array<number[]>(MAX_TOOLS).fill(new Array<number>(MAX_TOOLS).fill(IFS_MM * crossSection()));
   // With this method, Creality Print writes the flushing as moves, and counts them.
   if (!USES_MATRIX.test(setting('printer_model') ?? '') || setting('multicolor_method') === '1')
     return undefined;

@@ -50,8 +50,8 @@ describe.each([
   ['OrcaSlicer', '2.3.2', { ...ELEGOO, slicer: 'OrcaSlicer 2.3.2' }, [360, 580]],
   ['Creality Print', '6.0.3.1354', CREALITY, [400, 500]],
   ['OrcaSlicer', '2.3.1', { ...CREALITY, slicer: 'OrcaSlicer 2.3.1', model: 'Hi' }, [400, 500]],
-  ['Orca-Flashforge', '1.4.2', FLASHFORGE, [400, 500]],
-  ['Flash Studio', '1.7.6', { ...FLASHFORGE, slicer: 'Flash Studio 1.7.6' }, [400, 500]],
+  ['Orca-Flashforge', '1.4.2', FLASHFORGE, [460, 430]],
+  ['Flash Studio', '1.7.6', { ...FLASHFORGE, slicer: 'Flash Studio 1.7.6' }, [460, 430]],
 ] as const)('%s %s', (slicer, slicerVersion, printer, lengths) => {
   const gcode = gcodeOf(printer);
   const grams = lengths.map((mm) => expect.closeTo(mm * 2.9825, -1.3) as number);
@@ -148,7 +148,7 @@ describe('flushing', () => {
         <filament id="1" type="PLA" used_m="0.20" used_g="0.60"/><filament id="3" type="SILK" used_m="0.30" used_g="0.89"/>
         </plate></config>`,
     });
-    expect(await filamentsOf(file)).toMatchObject([{ weightMg: 1197 }, { weightMg: 1487 }]);
+    expect(await filamentsOf(file)).toMatchObject([{ weightMg: 1375 }, { weightMg: 1278 }]);
   });
 
   it('finds each change once, wherever the chunks end', async () => {

@@ -1,9 +1,10 @@
-/** What a CFS or an IFS flushes at a tool change. The firmware finds the amounts in the file's settings. */
+/** What a CFS or an IFS flushes at a tool change. A CFS finds the amounts in the file's settings. */
 
 /** In mm of the new filament. */
 export type Flush = (from: number, to: number) => number;
 
 const MM3_PER_MM = 2.405;
+const IFS_MM = 130;
 
 function setting(gcode: Buffer, key: string): string {
   const label = `\n; ${key} = `;
@@ -15,7 +16,9 @@ function setting(gcode: Buffer, key: string): string {
 
 /** Nothing for a file that was sliced for another printer, or that flushes with its own moves. */
 export function firmwareFlush(gcode: Buffer): Flush {
-  const hasChanger = /Creality (K[12]|Hi$|Ender-3 V4)|SPARKX|AD5X/.test(setting(gcode, 'printer_model'));
+  const model = setting(gcode, 'printer_model');
+  if (model.includes('AD5X')) return () => IFS_MM;
+  const hasChanger = /Creality (K[12]|Hi$|Ender-3 V4)|SPARKX/.test(model);
   if (!hasChanger || setting(gcode, 'multicolor_method') === '1') return () => 0;
   const volumes = setting(gcode, 'flush_volumes_matrix').split(',').map(Number);
   const multiplier = Number.parseFloat(setting(gcode, 'flush_multiplier') || '1');

@@ -30,12 +30,18 @@ function gcodeOf(toolOf: (layer: number) => number): Buffer {
   return Buffer.from(['M83', ...layers.flat(), ''].join('\n'));
 }
 
-function plateOf(toolOf: (layer: number) => number) {
+function plateOf(toolOf: (layer: number) => number, flushMg?: number) {
   const tools = Array.from({ length: LAYERS }, (_, layer) => toolOf(layer));
   const filaments = [...new Set(tools)].sort().map((tool) => {
     const share = tools.filter((one) => one === tool).length / LAYERS;
     const amount = { weightMg: Math.round(100_000 * share), lengthMm: FILE_MM * share };
-    return { tool, material: 'PLA', colourHex: COLOURS[tool] ?? null, ...amount };
+    return {
+      tool,
+      material: 'PLA',
+      colourHex: COLOURS[tool] ?? null,
+      ...amount,
+      ...(flushMg && { flushMg }),
+    };
   });
   return plate({ filaments, objectCount: 2, estimateSeconds: 100 });
 }
@@ -46,8 +52,9 @@ export class UsageFixture extends LoopFixture {
   hasChanger = false;
   readonly #content: Buffer;
 
-  constructor(kind: DriverKind, toolOf: (layer: number) => number = () => 0) {
-    const sliced = plateOf(toolOf);
+  /** @param flushMg how much of each tool's weight is the firmware's flushing */
+  constructor(kind: DriverKind, toolOf: (layer: number) => number = () => 0, flushMg?: number) {
+    const sliced = plateOf(toolOf, flushMg);
     super(kind, { plates: [sliced] });
     const content = (this.#content = gcodeOf(toolOf));
     const profile = buildProfile(content);

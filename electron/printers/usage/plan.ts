@@ -1,6 +1,6 @@
 /** What a run's file would use if it were printed whole. Pure. */
 import { USUAL_DIAMETER_UM } from '../../../shared/domain/filaments/schema.ts';
-import type { Plate } from '../../../shared/domain/files/metadata.ts';
+import type { Plate, PlateFilament } from '../../../shared/domain/files/metadata.ts';
 import {
   crossSection,
   FALLBACK_DENSITY,
@@ -16,7 +16,9 @@ import type { StoredFileInfo } from '../drivers/driver.ts';
 type Stated = StoredFileInfo['filaments'][number];
 
 /** `slot` and `spool` are those that a job's print was started with. */
-export type PlannedFilament = Stated & Readonly<{ slot?: number | null; spool?: string }>;
+export type PlannedFilament = Stated &
+  Pick<PlateFilament, 'flushMg'> &
+  Readonly<{ slot?: number | null; spool?: string }>;
 
 export type Plan = Readonly<{
   /** Empty if the file is not known. */

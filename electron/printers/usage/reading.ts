@@ -97,7 +97,13 @@ function evaluate(track: Track, { shop, printer, plan: given }: Basis): Reading 
   const isContradicted =
     track.seenAt === null && !measured && plan.parts === null && Boolean(track.counter?.mm);
   const hasUnknownTools = given.filaments.length === 0 && printer.loaded.filter(Boolean).length > 1;
-  const isEstimate = isOpen || isRough || isContradicted || hasUnknownTools || track.inDoubt;
+  const isEstimate =
+    isOpen ||
+    isRough ||
+    isContradicted ||
+    hasUnknownTools ||
+    track.inDoubt ||
+    restsOnFlushing(plan, uses, measured);
   const source = worst(stop.source, planSource, isEstimate ? 'estimated' : 'measured');
 
   // Macros purge the same with or without skipped objects.
@@ -124,6 +130,16 @@ function evaluate(track: Track, { shop, printer, plan: given }: Basis): Reading 
 }
 
 type Use = Feed & { readonly tool: number; readonly isGuess: boolean; mm: number };
+
+/** Whether the figures include enough of what the firmware is only thought to flush, and no count has confirmed it. */
+function restsOnFlushing({ filaments }: Plan, uses: readonly Use[], measured: Stop | null): boolean {
+  const hasChanged = new Set(uses.filter(({ mm }) => mm > 0).map(({ tool }) => tool)).size > 1;
+  const [flushMg, weightMg] = [
+    sum(filaments.map((one) => one.flushMg ?? 0)),
+    sum(filaments.map((one) => one.weightMg ?? 0)),
+  ];
+  return measured === null && hasChanged && flushMg > weightMg * MAX_OPEN_AMOUNT;
+}
 
 /** The factor on top of the file's own, which firmware reports as part of its flow. */
 function flowOf({ flow }: Stretch, { profile }: Plan, from: number, to: number): number {

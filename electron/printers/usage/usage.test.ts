@@ -154,6 +154,16 @@ describe.each(['job', 'outside'] as const)('a print (%s)', (origin) => {
 
 describe("a job's print", () => {
   it.each([
+    ['prusalink', 5_000, 'estimated'],
+    ['prusalink', 300, 'computed'],
+    ['moonraker', 5_000, 'measured'],
+  ] as const)('on %s, with %i mg of flushing by the firmware, is %s', async (kind, flushMg, source) => {
+    const farm = await begin(new UsageFixture(kind, SIGN, flushMg), 'job');
+    await farm.wait(110);
+    expect([farm.grams, sourcesOf(farm)]).toEqual([[90, 10, 0, 0], [source]]);
+  });
+
+  it.each([
     ['job.fail', 60],
     ['job.finish', 100],
   ] as const)('uses its checkpoint after a power cut and %s, and asks', async (type, grams) => {

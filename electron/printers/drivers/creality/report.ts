@@ -36,10 +36,13 @@ function faultsOf(tracker: Tracker): PrinterFault[] {
   const { status, job } = tracker;
   const error = errorOf(status);
   if (error !== null) return [error];
-  if (tracker.hasPrintedAir) return [{ kind: 'filament', code: '', text: 'It printed without filament', past: true }];
+  if (tracker.hasPrintedAir)
+    return [{ kind: 'filament', code: '', text: 'It printed without filament', past: true }];
   if (status.materialStatus !== 1) return [];
   if (status.state === STATE.paused) return [{ kind: 'runout', code: '', text: '' }];
-  return job.progress && isPrintingAir(tracker) ? [{ kind: 'filament', code: '', text: 'It is printing without filament' }] : [];
+  return job.progress && isPrintingAir(tracker)
+    ? [{ kind: 'filament', code: '', text: 'It is printing without filament' }]
+    : [];
 }
 
 function temperaturesOf(status: Status): Temperature[] {

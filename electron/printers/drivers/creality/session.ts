@@ -92,14 +92,20 @@ export class Session {
 
   /** Waits for any answer. An idle printer that does not know the question would otherwise look dead. */
   async #roundTrip(): Promise<void> {
-    const [question, answer] = hasCfs(this.tracker) ? ['boxsInfo', 'boxsInfo'] : ['ReqPrinterPara', 'curPosition'];
+    const [question, answer] = hasCfs(this.tracker)
+      ? ['boxsInfo', 'boxsInfo']
+      : ['ReqPrinterPara', 'curPosition'];
     let hasFallenBack = false;
-    const read = (frame: Frame) => [answer, ...(hasFallenBack ? ['historyList'] : [])].find((key) => key in frame);
+    const read = (frame: Frame) =>
+      [answer, ...(hasFallenBack ? ['historyList'] : [])].find((key) => key in frame);
     const answered = this.#ask({ [question]: 1 }, read, PATIENCE_MS.status);
-    const timer = setTimeout(() => {
-      hasFallenBack = true;
-      this.#socket.send('get', { reqHistory: 1 });
-    }, this.#ignoresPolls ? 0 : FALLBACK_MS);
+    const timer = setTimeout(
+      () => {
+        hasFallenBack = true;
+        this.#socket.send('get', { reqHistory: 1 });
+      },
+      this.#ignoresPolls ? 0 : FALLBACK_MS,
+    );
     this.#ignoresPolls = (await answered.finally(() => clearTimeout(timer))) === 'historyList';
   }
 

@@ -72,7 +72,12 @@ describe.runIf(hasRecordings('creality'))('the capture of a K2 Pro', () => {
     expect(last).toMatchObject({ units: [{ humidityPercent: 55 }], faults: [{ kind: 'filament' }] });
   });
 
-  const FINISHED = [{ printProgress: 60 }, { materialStatus: 0 }, { printProgress: 100 }, { state: 2, deviceState: 0 }];
+  const FINISHED = [
+    { printProgress: 60 },
+    { materialStatus: 0 },
+    { printProgress: 100 },
+    { state: 2, deviceState: 0 },
+  ];
 
   it('takes the success of that print for a failure that used next to nothing', () => {
     const { historyList } = history(1786160387, 'benchy.gcode', 1, 1300);
@@ -83,7 +88,12 @@ describe.runIf(hasRecordings('creality'))('the capture of a K2 Pro', () => {
       { historyList: historyList.map((entry) => ({ ...entry, usagematerial: 5000 })) },
     ]);
     expect(runs.at(-1)).toBe('benchy.gcode failed');
-    expect(last).toMatchObject({ progress: 0.01, layer: null, filamentUsedMm: null, faults: [{ past: true }] });
+    expect(last).toMatchObject({
+      progress: 0.01,
+      layer: null,
+      filamentUsedMm: null,
+      faults: [{ past: true }],
+    });
   });
 
   it('believes that success if filament arrives at once', () => {

@@ -136,7 +136,9 @@ describe('files', () => {
   });
 
   it('uploads to the socket’s port if the web page’s does not know the path', async () => {
-    const page = createServer((request, response) => request.resume().on('end', () => response.writeHead(404).end()));
+    const page = createServer((request, response) =>
+      request.resume().on('end', () => response.writeHead(404).end()),
+    );
     onTestFinished(() => void page.close());
     await once(page.listen(0, '127.0.0.1'), 'listening');
     const running = await simulate();

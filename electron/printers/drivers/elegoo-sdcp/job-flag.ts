@@ -17,7 +17,10 @@ export class JobFlag {
 
   /** Must get every status, in order. Returns it without that code if this printer never clears it, and is at rest. */
   correct(status: Status, now: number): Status {
-    const { CurrentStatus, PrintInfo: { Status: stage, Filename: file } } = status;
+    const {
+      CurrentStatus,
+      PrintInfo: { Status: stage, Filename: file },
+    } = status;
     const others = CurrentStatus.filter((code) => code !== ACTIVITY.job);
     if (CurrentStatus.includes(ACTIVITY.idle)) this.#verdict = 'reliable';
     if (!RESTING_STAGES.includes(stage ?? -1)) this.#lastFile = file;
