@@ -1,7 +1,6 @@
 import type { Manifest } from './manifest.ts';
-import type { StartOptions } from './start-options.ts';
+import { ON_OFF, type StartOptions } from './start-options.ts';
 
-const ON_OFF = { on: { en: 'On', de: 'Ein' }, off: { en: 'Off', de: 'Aus' } };
 /** With `auto`, the printer skips a calibration that is still good. */
 const AUTO_ON_OFF = { auto: { en: 'Automatic', de: 'Automatisch' }, ...ON_OFF };
 const WITHOUT_AUTO = Object.keys(ON_OFF);

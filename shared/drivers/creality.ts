@@ -1,5 +1,5 @@
 import type { Manifest } from './manifest.ts';
-import type { StartOptions } from './start-options.ts';
+import { ON_OFF, type StartOptions } from './start-options.ts';
 
 export const CREALITY_PORTS = { ws: 9999, http: 80, camera: 8080 } as const;
 
@@ -7,7 +7,7 @@ export const CREALITY_START_OPTIONS = {
   // It includes levelling, and takes several minutes. Without it, the printer uses its stored mesh.
   calibration: {
     label: { en: 'Print calibration', de: 'Druckkalibrierung' },
-    choices: { on: { en: 'On', de: 'Ein' }, off: { en: 'Off', de: 'Aus' } },
+    choices: ON_OFF,
     default: 'off',
   },
 } satisfies StartOptions;

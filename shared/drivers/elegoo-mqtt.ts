@@ -1,7 +1,5 @@
 import type { Manifest } from './manifest.ts';
-import type { StartOptions } from './start-options.ts';
-
-const ON_OFF = { on: { en: 'On', de: 'Ein' }, off: { en: 'Off', de: 'Aus' } };
+import { ON_OFF, type StartOptions } from './start-options.ts';
 
 /** The choices of ElegooSlicer's print dialog. */
 export const ELEGOO_MQTT_START_OPTIONS = {

@@ -2,6 +2,8 @@
 import { isSameModel } from '../domain/printers/models.ts';
 import type { Language } from '../i18n/language.ts';
 
+export const ON_OFF = { on: { en: 'On', de: 'Ein' }, off: { en: 'Off', de: 'Aus' } };
+
 type Label = Readonly<Record<Language, string>>;
 
 /** The names of an option and its choices are stored in connections, so they never change. */

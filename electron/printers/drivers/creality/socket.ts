@@ -2,6 +2,7 @@
 import { WebSocket } from 'ws';
 import { guardedHost, networkError } from '../address.ts';
 import { type ConnectOptions, DriverError } from '../driver.ts';
+import { floodDetector } from '../flood.ts';
 import { DEFAULT_TIMEOUT_MS, readJson } from '../http.ts';
 import { tapSocket } from '../traffic.ts';
 import { Frame } from './messages.ts';
@@ -20,7 +21,7 @@ export class PrinterSocket {
   readonly #onFrame: (frame: Frame) => void;
   readonly #waiting = new Set<(event: Frame | DriverError) => void>();
   #failure: DriverError | undefined;
-  #received = { since: 0, bytes: 0 };
+  readonly #isFlood = floodDetector(MAX_BYTES_PER_SECOND, MIN_MESSAGE_COST);
 
   constructor(url: URL, options: ConnectOptions, onFrame: (frame: Frame) => void) {
     if (options.signal.aborted) throw new DriverError('unreachable');
@@ -73,14 +74,10 @@ export class PrinterSocket {
 
   #receive(data: Buffer): void {
     if (this.#failure) return;
-    const now = performance.now();
-    if (now - this.#received.since > 1000) this.#received = { since: now, bytes: 0 };
-    this.#received.bytes += Math.max(data.length, MIN_MESSAGE_COST);
     const text = data.toString();
     const frame = text.trim() === 'ok' ? {} : Frame.safeParse(readJson(text)).data;
     // An unreadable frame may have held a change, which only a new connection would tell again.
-    if (frame === undefined || this.#received.bytes > MAX_BYTES_PER_SECOND)
-      return this.#fail(new DriverError('badResponse'));
+    if (frame === undefined || this.#isFlood(data)) return this.#fail(new DriverError('badResponse'));
     if (frame.ModeCode === 'heart_beat') this.#send('ok');
     this.#options.onAlive();
     this.#onFrame(frame);

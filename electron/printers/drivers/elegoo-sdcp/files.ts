@@ -1,13 +1,13 @@
 /** The printer's internal storage. Files travel over HTTP, apart from the WebSocket. */
-import { createHash, randomBytes } from 'node:crypto';
-import { addAbortSignal, Readable } from 'node:stream';
+import { randomBytes } from 'node:crypto';
+import { Readable } from 'node:stream';
 import { networkError } from '../address.ts';
+import { chunksOf, md5Of } from '../chunks.ts';
 import { type ConnectOptions, type Download, DriverError, type Upload } from '../driver.ts';
 import { encodePath, HttpClient, parseJson } from '../http.ts';
 import { UploadAnswer } from './messages.ts';
 import { CMD, DEFAULT_PORT, type Session } from './session.ts';
 
-const PIECE_BYTES = 1024 * 1024;
 const SUCCESS = '000000';
 /** The file could not be opened. */
 const CANNOT_WRITE = -3;
@@ -32,11 +32,9 @@ export class Files {
 
   /** Sends a file with its MD5, which the printer checks after the last piece. */
   async send(file: Upload): Promise<void> {
-    const hash = createHash('md5');
-    for await (const piece of piecesOf(file)) hash.update(piece);
-    const [md5, Uuid] = [hash.digest('hex'), randomBytes(16).toString('hex')];
+    const [md5, Uuid] = [await md5Of(file), randomBytes(16).toString('hex')];
     let sent = 0;
-    for await (const piece of piecesOf(file)) {
+    for await (const piece of chunksOf(file)) {
       const offset = sent;
       const request = {
         form: { Check: '1', 'S-File-MD5': md5, Offset: `${offset}`, Uuid, TotalSize: `${file.sizeBytes}` },
@@ -98,20 +96,4 @@ export class Files {
     if (free !== null && free < sizeBytes) return new DriverError('storageFull');
     return new DriverError(reason === CANNOT_WRITE ? 'refused' : 'fileDiffers', `${reason ?? ''}`);
   }
-}
-
-async function* piecesOf({ open, sizeBytes, signal }: Upload): AsyncGenerator<Buffer> {
-  let [rest, total] = [Buffer.alloc(0), 0];
-  try {
-    for await (const chunk of addAbortSignal(signal, await open()) as AsyncIterable<Uint8Array>) {
-      total += chunk.length;
-      rest = Buffer.concat([rest, chunk]);
-      for (; rest.length > PIECE_BYTES; rest = rest.subarray(PIECE_BYTES))
-        yield rest.subarray(0, PIECE_BYTES);
-    }
-  } catch (error) {
-    throw networkError(error);
-  }
-  if (total !== sizeBytes || total === 0) throw new DriverError('fileMissing');
-  yield rest;
 }

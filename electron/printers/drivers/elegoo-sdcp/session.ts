@@ -1,12 +1,13 @@
 /** The printer's WebSocket. It has room for only five clients, so everything shares one. */
 import { randomBytes } from 'node:crypto';
-import { createSocket } from 'node:dgram';
 import { EventEmitter, once, setMaxListeners } from 'node:events';
 import { WebSocket } from 'ws';
 import { guardedHost, networkError } from '../address.ts';
 import { type ConnectOptions, DriverError } from '../driver.ts';
+import { floodDetector } from '../flood.ts';
 import { DEFAULT_TIMEOUT_MS, readJson } from '../http.ts';
 import { tapSocket } from '../traffic.ts';
+import { askByUdp } from '../udp.ts';
 import { readAnswer, SEARCH } from './discovery.ts';
 import { Frame } from './messages.ts';
 
@@ -48,7 +49,7 @@ export class Session extends EventEmitter<{ frame: [Frame] }> {
   /** Stands in for the id until a frame has carried it. */
   #expectedId = '';
   #isGarbled = false;
-  #received = { since: 0, bytes: 0 };
+  readonly #isFlood = floodDetector(MAX_BYTES_PER_SECOND, MIN_MESSAGE_COST);
 
   constructor(options: ConnectOptions) {
     super();
@@ -94,15 +95,11 @@ export class Session extends EventEmitter<{ frame: [Frame] }> {
     const opened = once(this.#socket, 'open', { signal: this.#closed.signal });
     await opened.catch(() => this.#closed.signal.throwIfAborted()).finally(() => clearTimeout(timer));
     const { hostname, searchParams } = new URL(url);
-    const search = createSocket('udp4').on('error', () => undefined);
-    const found = new Promise<string>((resolve) => {
-      search.on('message', (bytes) => resolve(readAnswer(bytes)?.MainboardID ?? ''));
-    });
     const port = Number(searchParams.get('discovery') ?? SEARCH.port);
-    if (port > 0 && port < 65_536) search.send(SEARCH.query, port, hostname, () => undefined);
+    const question = { hostname, port, query: SEARCH.query, read: readAnswer, waitMs: ID_WAIT_MS };
     const volunteered = this.#next(({ id }) => id, ID_WAIT_MS).catch(() => null);
-    const id = this.#id ?? (await Promise.race([found, volunteered]));
-    search.close();
+    const search = async () => (await askByUdp(question, this.#options))?.MainboardID ?? volunteered;
+    const id = this.#id ?? (await Promise.race([search(), volunteered]));
     this.#expectedId = id || (identity ?? '');
   }
 
@@ -173,10 +170,7 @@ export class Session extends EventEmitter<{ frame: [Frame] }> {
 
   #receive(data: Buffer): void {
     if (this.#closed.signal.aborted) return;
-    const now = performance.now();
-    if (now - this.#received.since > 1000) this.#received = { since: now, bytes: 0 };
-    this.#received.bytes += Math.max(data.length, MIN_MESSAGE_COST);
-    if (this.#received.bytes > MAX_BYTES_PER_SECOND) return this.#fail(new DriverError('badResponse'));
+    if (this.#isFlood(data)) return this.#fail(new DriverError('badResponse'));
     // Some versions put digits before the JSON.
     const frame = Frame.safeParse(readJson(data.toString().replace(/^\s*\d+/, ''))).data;
     this.#isGarbled = frame === undefined || (frame.status ?? frame.attributes ?? frame.requestId) === null;

@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { WebSocket } from 'ws';
 import { guardedHost, networkError } from '../address.ts';
 import { type ConnectOptions, DriverError } from '../driver.ts';
+import { floodDetector } from '../flood.ts';
 import { DEFAULT_TIMEOUT_MS, readJson } from '../http.ts';
 import { tapSocket } from '../traffic.ts';
 import { RpcMessage } from './messages.ts';
@@ -37,7 +38,7 @@ export async function openRpc(
   const pending = new Map<number | null, (answer: RpcMessage | DriverError) => void>();
   let failure: DriverError | undefined;
   let lastId = 0;
-  let received = { since: 0, bytes: 0 };
+  const isFlood = floodDetector(MAX_BYTES_PER_SECOND, MIN_MESSAGE_COST);
   let quiet: NodeJS.Timeout | undefined;
 
   const fail = (error: DriverError) => {
@@ -64,11 +65,8 @@ export async function openRpc(
   );
   socket.on('message', (data: Buffer) => {
     if (failure) return;
-    const now = performance.now();
-    if (now - received.since > 1000) received = { since: now, bytes: 0 };
-    received.bytes += Math.max(data.length, MIN_MESSAGE_COST);
     const message = RpcMessage.safeParse(readJson(data)).data;
-    if (message === undefined || received.bytes > MAX_BYTES_PER_SECOND) fail(new DriverError('badResponse'));
+    if (message === undefined || isFlood(data)) fail(new DriverError('badResponse'));
     else if (message.method === null) pending.get(message.id)?.(message);
     else onNotification(message.method, message.params[0]);
     heard();

@@ -3,6 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { WebSocket } from 'ws';
 import { guardedHost } from '../address.ts';
 import type { ConnectOptions } from '../driver.ts';
+import { floodDetector } from '../flood.ts';
 import { DEFAULT_TIMEOUT_MS, type HttpClient, parseJson, readJson } from '../http.ts';
 import { tapSocket } from '../traffic.ts';
 import { Login, Push } from './messages.ts';
@@ -47,16 +48,13 @@ async function listen(http: HttpClient, options: ConnectOptions, onPush: (push: 
   const send = tapSocket(socket, options.onTraffic);
   const close = () => socket.terminate();
   const silence = setTimeout(close, SILENCE_MS);
-  let received = { since: 0, bytes: 0 };
+  const isFlood = floodDetector(MAX_BYTES_PER_SECOND, MIN_MESSAGE_COST);
   signal.addEventListener('abort', close);
   socket.on('error', close);
   socket.on('open', () => send(JSON.stringify({ auth: `${name}:${session}` })));
   socket.on('message', (data: Buffer) => {
     silence.refresh();
-    const now = performance.now();
-    if (now - received.since > 1000) received = { since: now, bytes: 0 };
-    received.bytes += Math.max(data.length, MIN_MESSAGE_COST);
-    if (received.bytes > MAX_BYTES_PER_SECOND) return close();
+    if (isFlood(data)) return close();
     const push = Push.safeParse(readJson(data)).data;
     if (push?.reauthRequired !== undefined) close();
     else if (push) onPush(push);
