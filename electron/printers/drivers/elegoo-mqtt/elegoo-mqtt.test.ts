@@ -183,6 +183,21 @@ describe('requests', () => {
     expect([state, file, trays[1]?.material]).toEqual(['printing', NAME, 'ABS']);
   });
 
+  it('settle an ending before the reads that are waiting', async () => {
+    const { driver, printer, reported } = await connected();
+    printer.start(NAME);
+    await reported({ state: 'printing' });
+    let described = 0;
+    for (let count = 0; count < 1000; count++)
+      driver.describeFile!(NAME).then(
+        () => described++,
+        () => undefined,
+      );
+    printer.finish();
+    await reported({ state: 'idle', outcome: 'done' });
+    expect(described).toBeLessThan(1000);
+  });
+
   it('read again if an answer is dropped, and give up on a printer that has stopped answering', async () => {
     const { open, firmware } = await simulate();
     const { driver, losses } = await open({ timeoutMs: 1000 });

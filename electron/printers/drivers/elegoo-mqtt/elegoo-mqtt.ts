@@ -75,7 +75,7 @@ async function start({ session, tracker }: Watch, request: StartRequest): Promis
 function controlsOf(watch: Watch): Controls {
   const send = async (priority: Priority, method: number, params: object = {}) => {
     await watch.session.request({ method, params: () => params, priority });
-    watch.refresh(METHOD.status);
+    watch.refresh(METHOD.status, 'status');
   };
   return {
     pause: () => send('print', METHOD.pause),

@@ -112,6 +112,11 @@ export class Tracker {
   /** How the run was seen to end. The code shows only for a moment. */
   #ending: Outcome = null;
 
+  /** A print seems to have begun or ended, which the next whole status will settle. */
+  get isChanging(): boolean {
+    return (this.#run?.outcome === null) !== hasPrint(this.status);
+  }
+
   replace(result: Result): void {
     this.#sections = result;
     this.status = Status.parse(result);
@@ -141,10 +146,9 @@ export class Tracker {
   }
 
   report(): PrinterReport {
-    const { status } = this;
+    const { status, isChanging } = this;
     const { extruder, heater_bed, ztemperature_sensor, led, print_status } = status;
     const isOpen = this.#run?.outcome === null;
-    const isChanging = isOpen !== hasPrint(status);
     const state = isChanging && stateOf(status) !== 'error' ? 'busy' : stateOf(status);
     const heaters = [
       ['nozzle', extruder],

@@ -73,8 +73,8 @@ export class Watch {
   }
 
   /** Asks without waiting for the next poll, which is what notices a printer that does not answer. */
-  refresh(method: number): void {
-    this.session.request({ method, priority: 'background' }).catch(ignore);
+  refresh(method: number, priority: Priority = 'background'): void {
+    this.session.request({ method, priority }).catch(ignore);
   }
 
   #read(method: number, priority: Priority): Promise<Result> {
@@ -93,7 +93,9 @@ export class Watch {
       tracker.canvas = canvas?.['canvas_list'] ? (Canvas.safeParse(canvas).data ?? null) : NO_CANVAS;
     else if (method === METHOD.delta) tracker.merge(result, id);
     if (this.#published === null) return;
-    if (method === METHOD.delta && tracker.needsStatus) this.refresh(METHOD.status);
+    // Gaps may be frequent, and must not take every turn.
+    if (method === METHOD.delta && tracker.needsStatus)
+      this.refresh(METHOD.status, tracker.isChanging ? 'status' : 'background');
     if (method === METHOD.delta && canvas?.['canvas_list']) this.refresh(METHOD.canvas);
     this.#publish();
   }
