@@ -93,3 +93,14 @@ describe('lists', () => {
     expect(german.orList(['A', 'B', 'C'])).toBe('A, B oder C');
   });
 });
+
+it('says how long ago something was', () => {
+  const hours = [-1, 1.5, 47.9, 80];
+  expect(hours.map((age) => ENGLISH.ago(0, age * 3_600_000))).toEqual([
+    '0 minutes ago',
+    '90 minutes ago',
+    '47 hours ago',
+    '3 days ago',
+  ]);
+  expect(german.ago(0, 80 * 3_600_000)).toBe('vor 3 Tagen');
+});

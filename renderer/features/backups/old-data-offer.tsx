@@ -33,7 +33,7 @@ export function OldDataOffer({ onRestore }: OfferProps) {
       </p>
       <p>{t('backups.oldData.others')}</p>
       {backup !== null && (
-        <button type="button" className="button" onClick={() => onRestore(backup)}>
+        <button type="button" className="button primary" onClick={() => onRestore(backup)}>
           <ArchiveRestore aria-hidden size={15} />
           {t('backups.oldData.restore')}
         </button>

@@ -50,7 +50,7 @@ export const backups: Translation<typeof english> = {
   },
   oldData: {
     title: 'Daten einer früheren Version',
-    kept: 'Diese Version kann den Ordner nicht öffnen und lässt ihn unverändert:',
+    kept: 'Diese Version kann den alten Datenordner nicht öffnen und lässt ihn unverändert:',
     backup:
       'Die neueste tägliche Sicherung von „{{shop}}“ entstand {{age}} ({{moment}}). Sollen auch spätere Änderungen und Druckerschlüssel erhalten bleiben, stattdessen in der früheren Version eine Sicherung mit Passphrase speichern und diese wiederherstellen.',
     noBackup:

@@ -44,7 +44,7 @@ export const backups = {
   },
   oldData: {
     title: 'Data from an earlier version',
-    kept: 'This version cannot open that folder, and leaves it as it is:',
+    kept: 'This version cannot open the old data folder, and leaves it as it is:',
     backup:
       'The newest daily backup of “{{shop}}” was made {{age}} ({{moment}}). To keep later changes and printer keys too, save a backup with a passphrase in the earlier version, and restore that instead.',
     noBackup:
