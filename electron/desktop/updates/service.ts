@@ -186,9 +186,9 @@ export class UpdateService {
     try {
       // The release may have been withdrawn since it was downloaded.
       if ((await this.#findRelease(signal))?.version !== version)
-        return this.#report(signal, { phase: 'failed', step: 'withdrawn' });
+        { this.#report(signal, { phase: 'failed', step: 'withdrawn' }); return; }
     } catch (cause) {
-      return this.#fail(signal, cause, 'check');
+      this.#fail(signal, cause, 'check'); return;
     }
     const isPrepared = await this.#ports.node.prepareRestart({
       signal,

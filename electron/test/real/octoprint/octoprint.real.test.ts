@@ -163,7 +163,9 @@ describe('usage', () => {
     const byte = () => reports.at(-1)?.filePosition?.byte ?? 0;
     await octoprint.send('M221 S90');
     // The firmware keeps its flow, and later tests' prints would rightly be booked with it.
-    onTestFinished(async () => void (await octoprint.send('M221 S100')));
+    onTestFinished(async () => {
+      await octoprint.send('M221 S100');
+    });
     await until('some progress', () => byte() > 400);
     await driver.controls.pause?.();
     await reported({ state: 'paused', flow: 0.9 });
