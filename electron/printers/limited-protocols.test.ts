@@ -152,7 +152,10 @@ describe.each(['an outage', 'a restart'])('after %s', (gap) => {
     act(farm);
     await farm.wait(110);
     farm.shop.do({ type: 'printer.clear', id: 'P' });
-    await unseen(farm, gap, () => farm.machine.start(name) && farm.machine.finish());
+    await unseen(farm, gap, () => {
+      farm.machine.start(name);
+      farm.machine.finish();
+    });
     expect(farm.summary.printer).toBe('plate');
     expect(printsOf(farm)).toHaveLength(count);
     expect([...farm.shop.prints.values()].at(-1)).toMatchObject({ outside: { file: name }, usedMg: 100_000 });

@@ -185,10 +185,13 @@ export class UpdateService {
   async #restartInTurn(version: string, signal: AbortSignal): Promise<void> {
     try {
       // The release may have been withdrawn since it was downloaded.
-      if ((await this.#findRelease(signal))?.version !== version)
-        { this.#report(signal, { phase: 'failed', step: 'withdrawn' }); return; }
+      if ((await this.#findRelease(signal))?.version !== version) {
+        this.#report(signal, { phase: 'failed', step: 'withdrawn' });
+        return;
+      }
     } catch (cause) {
-      this.#fail(signal, cause, 'check'); return;
+      this.#fail(signal, cause, 'check');
+      return;
     }
     const isPrepared = await this.#ports.node.prepareRestart({
       signal,

@@ -34,7 +34,10 @@ export async function startPrint(
     if (file === undefined) throw new DriverError('fileMissing');
     const path = file?.path ?? `${folderOf(model)}/${request.name}`;
     const list = await check(session, request, layout);
-    if (list === null) { session.set({ opGcodeFile: `printprt:${path}`, enableSelfTest }); return; }
+    if (list === null) {
+      session.set({ opGcodeFile: `printprt:${path}`, enableSelfTest });
+      return;
+    }
     session.set({ colorMatch: { path, list } });
     if (typeof file?.match === 'string') await confirmMap(session, files, request.name, list);
     // A spool may have been taken out, or a print started, meanwhile.

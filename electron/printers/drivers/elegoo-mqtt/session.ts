@@ -163,7 +163,10 @@ export class Session {
       const waiter = (event: Message | DriverError) => {
         clearTimeout(timer);
         this.#waiters.delete(key);
-        if (event instanceof DriverError) { reject(event); return; }
+        if (event instanceof DriverError) {
+          reject(event);
+          return;
+        }
         // Not after the promise, because the next delta may be handled before that.
         if (method && event.result && !errorOf(event.result)) this.#onResult(method, event.result, null);
         resolve(event);

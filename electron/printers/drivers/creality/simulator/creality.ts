@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import { createServer } from 'node:http';
 import { decode, encode } from 'dns-packet';
 import { type WebSocket, WebSocketServer } from 'ws';
+import { sendFrames } from '../../../simulator/mjpeg.ts';
 import type { SimulatedPrinter } from '../../../simulator/printer.ts';
 import {
   createHttpServer,
@@ -105,15 +106,7 @@ const createCamera = ({ camera }: ServerOptions, firmware: Firmware) =>
     if (camera === undefined || firmware.status().webrtcSupport === 1 || request.url !== '/?action=stream')
       return void response.writeHead(404).end();
     response.writeHead(200, { 'content-type': 'multipart/x-mixed-replace;boundary=boundarydonotcross' });
-    const send = () => {
-      if (response.writableLength > 0) return;
-      const image = camera();
-      const head = `--boundarydonotcross\r\nContent-Type: image/jpeg\r\nContent-Length: ${image.length}\r\n\r\n`;
-      response.write(Buffer.concat([Buffer.from(head), image, Buffer.from('\r\n')]));
-    };
-    const timer = setInterval(send, FRAME_INTERVAL_MS);
-    response.on('close', () => clearInterval(timer));
-    send();
+    sendFrames(response, camera, '--boundarydonotcross', FRAME_INTERVAL_MS);
   });
 
 /** Answers directly only if the question asks for that. */

@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import { createServer as createHttpServer } from 'node:http';
 import { createServer, type Socket } from 'node:net';
 import { generate, type Packet, parser } from 'mqtt-packet';
+import { sendFrames } from '../../../simulator/mjpeg.ts';
 import type { SimulatedPrinter } from '../../../simulator/printer.ts';
 import { HOST, listen, type PrinterServer, type Responder } from '../../../simulator/server.ts';
 import { readJson } from '../../http.ts';
@@ -85,15 +86,7 @@ const createCamera = (camera: (() => Uint8Array) | undefined) =>
   createHttpServer((_, response) => {
     if (camera === undefined) return void response.writeHead(404).end();
     response.writeHead(200, { 'content-type': 'multipart/x-mixed-replace; boundary=frame' });
-    const send = () => {
-      if (response.writableLength > 0) return;
-      const image = camera();
-      const head = `--frame\r\nContent-Type: image/jpeg\r\nContent-Length: ${image.length}\r\n\r\n`;
-      response.write(Buffer.concat([Buffer.from(head), image, Buffer.from('\r\n')]));
-    };
-    const timer = setInterval(send, FRAME_INTERVAL_MS);
-    response.on('close', () => clearInterval(timer));
-    send();
+    sendFrames(response, camera, '--frame', FRAME_INTERVAL_MS);
   });
 
 /** Answers those who know the printer's address, on a free port. */

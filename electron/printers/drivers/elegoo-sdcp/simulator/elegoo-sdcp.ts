@@ -1,6 +1,7 @@
 /** A Centauri Carbon's three servers: the WebSocket, files and the camera. */
 import { createServer, type Server } from 'node:http';
 import { type WebSocket, WebSocketServer } from 'ws';
+import { sendFrames } from '../../../simulator/mjpeg.ts';
 import type { SimulatedPrinter } from '../../../simulator/printer.ts';
 import {
   createHttpServer,
@@ -141,18 +142,8 @@ function cameraServer(printer: SimulatedPrinter, { camera }: ServerOptions, { qu
     if (places.length >= CAMERA_PLACES) return;
     const place = { freeAt: Infinity };
     places.push(place);
-    const send = () => {
-      if (response.writableNeedDrain) return;
-      const image = camera();
-      const head = `--foo\r\nContent-Type: image/jpeg\r\nContent-Length: ${image.length}\r\n\r\n`;
-      response.write(Buffer.concat([Buffer.from(head), image, Buffer.from('\r\n')]));
-    };
-    const timer = setInterval(send, FRAME_INTERVAL_MS);
-    response.on('close', () => {
-      clearInterval(timer);
-      place.freeAt = printer.now + LEAK_MS;
-    });
-    send();
+    response.on('close', () => (place.freeAt = printer.now + LEAK_MS));
+    sendFrames(response, camera, '--foo', FRAME_INTERVAL_MS);
   });
 }
 

@@ -3,6 +3,7 @@ import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { z } from 'zod';
+import { sendFrames } from '../../../simulator/mjpeg.ts';
 import type { SimulatedPrinter, StartResult } from '../../../simulator/printer.ts';
 import {
   createHttpServer,
@@ -160,14 +161,7 @@ function announcement({ name, identity }: ServerOptions, pid: number, isInLanMod
 
 function createCamera(picture: () => Uint8Array) {
   return createServer((_, response) => {
-    const send = () => {
-      const jpeg = picture();
-      response.write(`--frame\r\nContent-Type: image/jpeg\r\nContent-Length: ${jpeg.length}\r\n\r\n`);
-      response.write(Buffer.concat([jpeg, Buffer.from('\r\n')]));
-    };
-    const timer = setInterval(send, FRAME_MS);
-    response.on('close', () => clearInterval(timer));
     response.writeHead(200, { 'content-type': 'multipart/x-mixed-replace;boundary=frame' });
-    send();
+    sendFrames(response, picture, '--frame', FRAME_MS);
   });
 }
