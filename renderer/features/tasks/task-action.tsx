@@ -328,7 +328,7 @@ function Resume({ printer }: Readonly<{ printer: string }>) {
   );
 }
 
-function Settle({ item: { print: summary, subject } }: Readonly<{ item: ItemOf<'unknownOutcome'> }>) {
+function Settle({ item: { print: summary, subject, reason } }: Readonly<{ item: ItemOf<'unknownOutcome'> }>) {
   const { t } = useTranslator();
   const runCommand = useRunCommand();
   const began = useReplica(({ tables }) => tables.prints.get(summary.id)?.attempt?.began);
@@ -337,6 +337,8 @@ function Settle({ item: { print: summary, subject } }: Readonly<{ item: ItemOf<'
     ...{ label, icon, needs: type },
     run: () => runCommand({ type, ...print }, `printer:${subject.id}`),
   });
+  // A tile has no room for the whole reason.
+  const notStarted = t(reason?.fileRemains ? 'live.outcome.fileDeleted' : 'live.outcome.notStarted');
   const actions: MenuAction[] = [
     ending('job.finish', t('live.outcome.done'), <Check {...ICON} />),
     {
@@ -345,7 +347,7 @@ function Settle({ item: { print: summary, subject } }: Readonly<{ item: ItemOf<'
       needs: 'job.fail',
       run: () => openDialog({ form: 'job.fail', ...print }),
     },
-    ...(began ? [] : [ending('job.requeue', t('live.outcome.notStarted'), <Undo2 {...ICON} />)]),
+    ...(began ? [] : [ending('job.requeue', notStarted, <Undo2 {...ICON} />)]),
   ];
   return (
     <ActionMenu label={t('live.outcome.question')} trigger={t('tasks.actions.settle')} actions={actions} />

@@ -142,6 +142,7 @@ export const live: Translation<typeof english> = {
     done: 'Fertig gedruckt',
     notStarted: 'Nie gestartet',
     fileRemains: 'Der Druck könnte noch starten. Falls er nicht lief, zuerst die Datei am Drucker löschen.',
+    fileDeleted: 'Nie gestartet, Datei ist gelöscht',
     fileToDelete: 'Datei auf dem Drucker: {{file}}',
   },
   actions: {

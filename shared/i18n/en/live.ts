@@ -136,6 +136,7 @@ export const live = {
     done: 'It finished',
     notStarted: 'It never started',
     fileRemains: 'It could still start. If it has not, delete its file at the printer first.',
+    fileDeleted: 'It never started, and I deleted its file',
     fileToDelete: 'File on the printer: {{file}}',
   },
   actions: {

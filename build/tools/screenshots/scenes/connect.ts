@@ -130,6 +130,16 @@ export const CONNECT: readonly Scene[] = [
     },
   },
   {
+    name: 'dialog-connect-limits',
+    stage: 'connected',
+    screen: 'printers',
+    before: withFoundPrinters,
+    async act(driver) {
+      await driver.menu('MK4S-6', 'Edit connection');
+      await driver.page.locator('select[name=kind]').selectOption('flashforge');
+    },
+  },
+  {
     name: 'dialog-connect-experimental',
     stage: 'busy',
     screen: 'printers',

@@ -34,8 +34,7 @@ export const LIVE: readonly Scene[] = [
   {
     name: 'live-file-remains',
     stage,
-    screen: 'printers',
-    fullPage: true,
+    screen: 'printers/MK4S-4',
     before: intercept((route, server) =>
       server.onMessage((message) =>
         route.send(
@@ -43,7 +42,8 @@ export const LIVE: readonly Scene[] = [
         ),
       ),
     ),
-    act: ({ page, translate }) => page.getByText(translate('Outcome unknown')).waitFor({ timeout: 30_000 }),
+    act: ({ page, translate }) =>
+      page.getByText(translate('Outcome unknown')).first().waitFor({ timeout: 30_000 }),
   },
   { name: 'live-cancel', stage, screen: 'printers/MK4S-1', act: press('Cancel print') },
   {

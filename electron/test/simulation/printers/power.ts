@@ -134,7 +134,9 @@ export function usePlug(
 }
 
 function swapAddresses(machine: Machine, { machines, random, timeline, count }: Floor): void {
-  const other = random.pick(machines.filter((one) => one !== machine && one.outlet !== null));
+  const others = machines.filter((one) => one !== machine && one.outlet !== null);
+  if (others.length === 0) return;
+  const other = random.pick(others);
   const [first, second] = [machine.outlet, other.outlet];
   if (first?.address !== machine.id || second?.address !== other.id) return;
   count('swapped plugs', `${machine.id} ${other.id}`);
