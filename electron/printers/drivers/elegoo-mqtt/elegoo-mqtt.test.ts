@@ -120,6 +120,13 @@ describe('connecting', () => {
     expect([await problemOf(driver.start({ ...START, ensureInTime })), sent(1020)]).toEqual(['timeout', []]);
   });
 
+  it('leaves a printer that floods it', async () => {
+    const { printer, losses } = await connected();
+    useFakeTimers('performance');
+    for (let count = 0; count < 1100; count++) printer.setLight(!printer.light);
+    await eventually(() => losses).toMatchObject([{ code: 'badResponse' }]);
+  });
+
   it('says that LAN Only is off', async () => {
     expect(await problemOf((await simulate({ lanOnly: false })).open())).toBe('lanMode');
   });

@@ -76,10 +76,15 @@ export type Status = z.output<typeof Status>;
 
 const CanvasTray = z.object({ tray_id: Index, status: Value, filament_type: Text, filament_color: Colour });
 
+const CanvasUnit = z
+  .object({ canvas_id: Index.optional(), connected: Value, tray_list: list(CanvasTray).catch([]) })
+  .refine(({ connected, tray_list }) => !connected || tray_list.length > 0);
+
+/** Fails if a unit is unreadable. Leaving it out would let the printer choose the trays of a print. */
 export const Canvas = z.object({
   active_canvas_id: Value,
   active_tray_id: Value,
-  canvas_list: list(z.object({ canvas_id: Index, connected: Value, tray_list: list(CanvasTray).catch([]) })),
+  canvas_list: z.array(CanvasUnit).transform((units) => units.map((unit, index) => ({ ...unit, canvas_id: unit.canvas_id ?? index }))),
 });
 export type Canvas = z.output<typeof Canvas>;
 

@@ -4,11 +4,15 @@ import { connect, type Socket } from 'node:net';
 import { ErrorWithReasonCode, MqttClient } from 'mqtt';
 import { guardedHost, networkError } from '../address.ts';
 import { type ConnectOptions, DriverError } from '../driver.ts';
+import { floodDetector } from '../flood.ts';
 import { readJson } from '../http.ts';
 import { errorOf, Message, METHOD, type Result } from './messages.ts';
 import { Pacer, type Priority } from './pacer.ts';
 
 const MAX_PACKET_BYTES = 4 * 1024 * 1024;
+/** A flood would hold up the other printers. */
+const MAX_BYTES_PER_SECOND = 2 * MAX_PACKET_BYTES;
+const MIN_MESSAGE_COST = 8192;
 const LOGIN_REFUSED = [4, 5];
 const SERVER_UNAVAILABLE = 3;
 const DISCONNECT = Buffer.from([0xe0, 0]);
@@ -127,6 +131,7 @@ export class Session {
 
   #listen(): void {
     const { secret, onAlive, onTraffic } = this.#options;
+    const isFlood = floodDetector(MAX_BYTES_PER_SECOND, MIN_MESSAGE_COST);
     let unparsedBytes = 0;
     this.#socket.on('data', (chunk: Buffer) => {
       if ((unparsedBytes += chunk.length) > MAX_PACKET_BYTES) this.close(new DriverError('badResponse'));
@@ -149,7 +154,7 @@ export class Session {
       if (retain || this.#failure) return;
       onTraffic?.({ mqtt: 'received', topic, message: payload });
       const message = Message.safeParse(readJson(payload)).data;
-      if (message === undefined) this.close(new DriverError('badResponse'));
+      if (message === undefined || isFlood(payload)) this.close(new DriverError('badResponse'));
       else if (topic.endsWith('/register_response')) this.#waiters.get('registration')?.(message);
       // Deltas are numbered by themselves, and also come on the topic of the answers.
       else if (message.method === METHOD.delta)

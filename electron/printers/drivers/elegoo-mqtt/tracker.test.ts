@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { PrinterReport } from '../../../../shared/contract/printer-status.ts';
 import { SimulatedPrinter } from '../../simulator/printer.ts';
 import { hasRecordings, readRecording } from '../testing/recordings.ts';
+import { slotMap } from './canvas.ts';
 import { Canvas, type Result } from './messages.ts';
 import { runsOf } from './records.ts';
 import { statusOf } from './simulator/status.ts';
@@ -186,6 +187,14 @@ it('numbers trays by their ids, whatever their order, and skips what it cannot r
     { slot: 5, label: 'B1', loaded: null, feeding: false },
     { slot: 7, label: 'B3', loaded: true, colourHex: '#ff00aa', feeding: true },
   ]);
+});
+
+it('numbers a Canvas without an id by its place, and does not take an unreadable one for none', () => {
+  const tray_list = [{ tray_id: 2, status: 1 }];
+  const canvas = Canvas.parse({ canvas_list: [{ tray_list }, { tray_list }] });
+  expect(slotMap(canvas, [{ tool: 0, slot: 7 }])).toEqual([{ t: 0, canvas_id: 1, tray_id: 2 }]);
+  for (const unit of [{ canvas_id: 'odd', tray_list }, { canvas_id: 0, connected: 1, tray_list: 'odd' }, 'odd'])
+    expect(() => slotMap(Canvas.safeParse({ canvas_list: [unit] }).data ?? null, [])).toThrow('trayMissing');
 });
 
 it('takes only the two known codes in the history for endings', () => {
