@@ -8,6 +8,7 @@ import type { CommandResult } from '../../shared/domain/results.ts';
 import { hostOf, normaliseCameraAddress, splitLogin, withHost } from '../../shared/drivers/address.ts';
 import { Unavailable } from '../api/workstation-interface.ts';
 import { applyManifest, type DialerPorts, dialInput, dialMoved, mustProve, tryConnection } from './dialer.ts';
+import { withTimeLimit } from './drivers/time-limit.ts';
 
 const MAX_TESTS = 16;
 /** How long a printer has to prove itself at a new address. Clients give up on a request after 10 s. */
@@ -58,7 +59,7 @@ export class ConnectionSetup {
 
   /** Whether the printer that was pinned answers at another address. */
   async proves(id: string, url: string, secret?: string): Promise<boolean> {
-    const signal = AbortSignal.any([this.#stopping, AbortSignal.timeout(PROOF_MS)]);
+    const signal = withTimeLimit(this.#stopping, PROOF_MS);
     return (await tryConnection(dialMoved(this.#ports, id, url, secret), signal)).ok;
   }
 

@@ -4,6 +4,7 @@ import { lookup } from 'node:dns/promises';
 import { on } from 'node:events';
 import { guardedHost } from './address.ts';
 import type { ConnectOptions } from './driver.ts';
+import { withTimeLimit } from './time-limit.ts';
 
 const REPEAT_MS = 300;
 
@@ -25,7 +26,7 @@ export async function askByUdp<T>(
   let timer: NodeJS.Timeout | undefined;
   try {
     const { host } = guardedHost((await lookup(hostname, 4)).address, loopbackOnly);
-    const limit = AbortSignal.any([signal, AbortSignal.timeout(waitMs)]);
+    const limit = withTimeLimit(signal, waitMs);
     const answers = on(socket, 'message', { signal: limit }) as AsyncIterable<[Buffer, { address: string }]>;
     const ask = () => socket.send(query, port, host, () => undefined);
     ask();

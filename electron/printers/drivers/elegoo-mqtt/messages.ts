@@ -84,7 +84,9 @@ const CanvasUnit = z
 export const Canvas = z.object({
   active_canvas_id: Value,
   active_tray_id: Value,
-  canvas_list: z.array(CanvasUnit).transform((units) => units.map((unit, index) => ({ ...unit, canvas_id: unit.canvas_id ?? index }))),
+  canvas_list: z
+    .array(CanvasUnit)
+    .transform((units) => units.map((unit, index) => ({ ...unit, canvas_id: unit.canvas_id ?? index }))),
 });
 export type Canvas = z.output<typeof Canvas>;
 

@@ -193,7 +193,11 @@ it('numbers a Canvas without an id by its place, and does not take an unreadable
   const tray_list = [{ tray_id: 2, status: 1 }];
   const canvas = Canvas.parse({ canvas_list: [{ tray_list }, { tray_list }] });
   expect(slotMap(canvas, [{ tool: 0, slot: 7 }])).toEqual([{ t: 0, canvas_id: 1, tray_id: 2 }]);
-  for (const unit of [{ canvas_id: 'odd', tray_list }, { canvas_id: 0, connected: 1, tray_list: 'odd' }, 'odd'])
+  for (const unit of [
+    { canvas_id: 'odd', tray_list },
+    { canvas_id: 0, connected: 1, tray_list: 'odd' },
+    'odd',
+  ])
     expect(() => slotMap(Canvas.safeParse({ canvas_list: [unit] }).data ?? null, [])).toThrow('trayMissing');
 });
 
