@@ -42,8 +42,7 @@ export const LIVE: readonly Scene[] = [
         ),
       ),
     ),
-    act: ({ page, translate }) =>
-      page.getByText(translate('Outcome unknown')).first().waitFor({ timeout: 30_000 }),
+    act: ({ page }) => page.locator('.card-part > strong').waitFor({ timeout: 30_000 }),
   },
   { name: 'live-cancel', stage, screen: 'printers/MK4S-1', act: press('Cancel print') },
   {
