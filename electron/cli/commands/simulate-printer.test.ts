@@ -6,11 +6,11 @@ import { DRIVERS } from '../../printers/drivers/drivers.ts';
 import { run } from '../run.ts';
 import { runCli } from '../testing/run-cli.ts';
 
-async function simulate(kind: string) {
+async function simulate(kind: string, ...flags: string[]) {
   const [stdin, output, interruption] = [new PassThrough(), new PassThrough(), new AbortController()];
   let text = '';
   output.on('data', (chunk: Buffer) => (text += chunk.toString()));
-  const argv = ['simulate-printer', '--kind', kind, '--port', '0'];
+  const argv = ['simulate-printer', '--kind', kind, '--port', '0', ...flags];
   const exited = run({ argv, env: {}, stdin, stdout: output, stderr: output, interruption });
   onTestFinished(() => interruption.abort());
   const printed = (expected: string) => expect.poll(() => text, { timeout: 20_000 }).toContain(expected);
@@ -20,21 +20,35 @@ async function simulate(kind: string) {
   return { url, key, stdin, printed, interruption, exited, text: () => text };
 }
 
+function connectTo(
+  { connect, manifest }: NonNullable<ReturnType<typeof DRIVERS.get>>,
+  { url, key, interruption }: Awaited<ReturnType<typeof simulate>>,
+) {
+  const ignore = () => undefined;
+  return connect({
+    ...{ url: normaliseAddress(manifest.address, url) ?? '', secret: key === 'none' ? '' : key },
+    ...{ identity: null, fingerprint: null, loopbackOnly: true, signal: interruption.signal, pollMs: 100 },
+    ...{ onReport: ignore, onAlive: ignore, onLost: ignore },
+  });
+}
+
 it.each([...DRIVERS])(
   'tells how to connect to %s',
   { timeout: 30_000 },
-  async (kind, { connect, manifest }) => {
-    const { url, key, interruption } = await simulate(kind);
-    expect(key === 'none').toBe(kind === DEFAULT_KIND || !manifest.fields.secret);
-    const ignore = () => undefined;
-    const driver = await connect({
-      ...{ url: normaliseAddress(manifest.address, url) ?? '', secret: key === 'none' ? '' : key },
-      ...{ identity: null, fingerprint: null, loopbackOnly: true, signal: interruption.signal, pollMs: 100 },
-      ...{ onReport: ignore, onAlive: ignore, onLost: ignore },
-    });
-    expect(await driver.status()).toMatchObject({ state: 'idle' });
+  async (kind, driver) => {
+    const simulation = await simulate(kind);
+    expect(simulation.key === 'none').toBe(kind === DEFAULT_KIND || !driver.manifest.fields.secret);
+    expect(await (await connectTo(driver, simulation)).status()).toMatchObject({ state: 'idle' });
   },
 );
+
+it('has the model, slots and camera that were asked for', async () => {
+  const simulation = await simulate('creality', '--model', 'K1 Max', '--slots', '3', '--camera');
+  const driver = await connectTo(DRIVERS.get('creality')!, simulation);
+  const { trays } = await driver.status();
+  expect([driver.info, driver.camera]).toMatchObject([{ model: 'K1 Max', nozzleUm: 400 }, { kind: 'mjpeg' }]);
+  expect(trays.slice(0, 4).map(({ colourHex }) => colourHex)).toEqual(['#ffffff', '#000000', '#ff0000', null]);
+}, 30_000);
 
 it('takes actions until it is stopped', async () => {
   const { url, key, stdin, printed, interruption, exited, text } = await simulate('prusalink');
@@ -49,6 +63,7 @@ it('takes actions until it is stopped', async () => {
 
 it.each([
   [['--kind', 'acme'], 'Allowed choices are moonraker'],
+  [['--kind', 'flashforge', '--port', '0', '--model', 'X9'], 'The model must be one of'],
   [['--kind', 'bambu', '--lan'], '--lan works only with --kind moonraker.'],
 ])('rejects %j', async (args, message) => {
   const { code, stderr } = await runCli('', ['simulate-printer', ...args]);
