@@ -1,5 +1,5 @@
 /** The Canvas, Elegoo's filament changer with four trays. */
-import { type Tray, unknownTray } from '../../../../shared/contract/printer-status.ts';
+import { type PrinterFault, type PrinterReport, type Tray, unknownTray } from '../../../../shared/contract/printer-status.ts';
 import { DriverError, type StartRequest } from '../driver.ts';
 import type { Canvas } from './messages.ts';
 
@@ -29,6 +29,33 @@ export function traysOf({ canvas_list, active_canvas_id, active_tray_id }: Canva
     }
   }
   return [...trays.values()].sort((a, b) => a.slot - b.slot);
+}
+
+/**
+ * The status gives no reason for a pause. It is a run-out if the tray that fed last is empty when the pause begins. A
+ * spool that someone takes out later has not run out.
+ */
+export class RunOutWatch {
+  #fedSlot: number | null = null;
+  /** Null unless the print is paused. */
+  #hasRunOut: boolean | null = null;
+
+  /** Whether the next `faults` needs trays that were read after the printer reported `state`. */
+  needsTrays(state: PrinterReport['state']): boolean {
+    return state === 'paused' && this.#hasRunOut === null;
+  }
+
+  /** Must get every report, in order. */
+  faults(state: PrinterReport['state'], trays: readonly Tray[]): PrinterFault[] {
+    if (state === 'paused') {
+      this.#hasRunOut ??= trays.some(({ slot, loaded }) => slot === this.#fedSlot && loaded === false);
+    } else {
+      this.#hasRunOut = null;
+      const feeding = trays.find((tray) => tray.feeding)?.slot;
+      this.#fedSlot = state === 'idle' ? null : (feeding ?? this.#fedSlot);
+    }
+    return this.#hasRunOut ? [{ kind: 'runout', code: '', text: '' }] : [];
+  }
 }
 
 /**

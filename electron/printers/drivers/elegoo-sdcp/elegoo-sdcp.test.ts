@@ -210,6 +210,32 @@ describe('a Canvas', () => {
     return connected({ printer }, { pollMs: 60_000 });
   }
 
+  it('reports a run-out if the tray that fed is empty when a pause begins', async () => {
+    const { driver, printer } = await withCanvas();
+    const faults = async () => (await driver.status()).faults.map(({ kind }) => kind);
+    await driver.upload(uploadOf(Buffer.from(`M83\nT0\n${'G1 E7\n'.repeat(50)}`)));
+    await driver.start({ ...START, trays: [{ tool: 0, slot: 4 }] });
+    printer.advance(5000);
+    await faults();
+    printer.load(1, null);
+    printer.pause();
+    expect(await faults()).toEqual([]);
+    printer.load(4, null);
+    expect(await faults()).toEqual([]);
+
+    printer.load(4, newSpool('PLA', '#000000'));
+    printer.resume();
+    printer.advance(5000);
+    await faults();
+    printer.runOut(4);
+    printer.advance(5000);
+    expect(await faults()).toEqual(['runout']);
+    printer.load(4, newSpool('PLA', '#000000'));
+    expect(await faults()).toEqual(['runout']);
+    printer.resume();
+    expect(await faults()).toEqual([]);
+  });
+
   it('prints each tool from its tray', async () => {
     const { driver, printer } = await withCanvas();
     await driver.upload(uploadOf(Buffer.from('M83\nT0\nG1 E7\nT2\nG1 E9\n')));

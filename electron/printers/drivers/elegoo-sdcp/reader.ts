@@ -2,7 +2,7 @@
 import type { PrinterReport, Tray } from '../../../../shared/contract/printer-status.ts';
 import type { ConnectOptions } from '../driver.ts';
 import { Poller } from '../poller.ts';
-import { traysOf } from './canvas.ts';
+import { RunOutWatch, traysOf } from './canvas.ts';
 import { readHistory } from './history.ts';
 import { JobFlag } from './job-flag.ts';
 import { Canvas, type Status } from './messages.ts';
@@ -17,6 +17,7 @@ export class Reader {
   readonly #poller: Poller;
   readonly #tracker = new Tracker();
   readonly #jobFlag = new JobFlag();
+  readonly #runOut = new RunOutWatch();
   #latest: Status | null = null;
   #trays: Tray[] = [];
   #pollsUntilCanvas = 0;
@@ -66,7 +67,9 @@ export class Reader {
       this.#tracker.name(result, latest);
     }
     const report = this.#tracker.report(this.#latest ?? status);
-    return { ...report, trays: this.#trays, toolMapping: hasCanvas ? 'mapped' : 'fixed' };
+    if (hasCanvas && this.#runOut.needsTrays(report.state)) this.#trays = await this.#readTrays();
+    const faults = [...report.faults, ...this.#runOut.faults(report.state, this.#trays)];
+    return { ...report, faults, trays: this.#trays, toolMapping: hasCanvas ? 'mapped' : 'fixed' };
   }
 
   /** Without an answer there are no trays, and so no start. */
