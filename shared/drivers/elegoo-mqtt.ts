@@ -28,8 +28,8 @@ export const elegooMqtt: Manifest = {
     secret: {
       label: 'accessCode',
       help: {
-        en: 'Turn on LAN Only in the printer’s network settings. Leave this empty if no code is shown there.',
-        de: 'In den Netzwerkeinstellungen des Druckers „Nur LAN“ einschalten. Leer lassen, wenn dort kein Code steht.',
+        en: 'Turn on LAN Only in the printer’s network settings. If no code is shown there, leave this empty; anyone on your network can then control the printer.',
+        de: 'In den Netzwerkeinstellungen des Druckers „Nur LAN“ einschalten. Steht dort kein Code, leer lassen; dann kann jeder im Netzwerk den Drucker steuern.',
       },
     },
     serial: true,

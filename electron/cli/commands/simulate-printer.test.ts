@@ -32,22 +32,23 @@ function connectTo(
   });
 }
 
-it.each([...DRIVERS])(
-  'tells how to connect to %s',
-  { timeout: 30_000 },
-  async (kind, driver) => {
-    const simulation = await simulate(kind);
-    expect(simulation.key === 'none').toBe(kind === DEFAULT_KIND || !driver.manifest.fields.secret);
-    expect(await (await connectTo(driver, simulation)).status()).toMatchObject({ state: 'idle' });
-  },
-);
+it.each([...DRIVERS])('tells how to connect to %s', { timeout: 30_000 }, async (kind, driver) => {
+  const simulation = await simulate(kind);
+  expect(simulation.key === 'none').toBe(kind === DEFAULT_KIND || !driver.manifest.fields.secret);
+  expect(await (await connectTo(driver, simulation)).status()).toMatchObject({ state: 'idle' });
+});
 
 it('has the model, slots and camera that were asked for', async () => {
   const simulation = await simulate('creality', '--model', 'K1 Max', '--slots', '3', '--camera');
   const driver = await connectTo(DRIVERS.get('creality')!, simulation);
   const { trays } = await driver.status();
   expect([driver.info, driver.camera]).toMatchObject([{ model: 'K1 Max', nozzleUm: 400 }, { kind: 'mjpeg' }]);
-  expect(trays.slice(0, 4).map(({ colourHex }) => colourHex)).toEqual(['#ffffff', '#000000', '#ff0000', null]);
+  expect(trays.slice(0, 4).map(({ colourHex }) => colourHex)).toEqual([
+    '#ffffff',
+    '#000000',
+    '#ff0000',
+    null,
+  ]);
 }, 30_000);
 
 it('takes actions until it is stopped', async () => {

@@ -58,7 +58,11 @@ export function addSimulatePrinterCommand(
     .option('--port <port>', 'the port to listen on', integerParser('--port', 0, 65_535), 7125)
     .option('--lan', `let any computer on the network connect (only with ${DEFAULT_KIND})`)
     .option('--model <model>', 'the model that it reports, such as "K2 Plus"')
-    .option('--slots <n>', 'load this many spools of PLA; with several, it has a changer', integerParser('--slots', 1, COLOURS.length))
+    .option(
+      '--slots <n>',
+      'load this many spools of PLA; with several, it has a changer',
+      integerParser('--slots', 1, COLOURS.length),
+    )
     .option('--camera', 'give it a camera, if its kind can have one')
     .option('--print-seconds <n>', 'how long a print takes', integerParser('--print-seconds', 1, 86_400), 120)
     .option('--sample <file>', 'also create a G-code file to print, unless it exists')
@@ -109,7 +113,8 @@ async function startPrinter(options: Options, host: string) {
   const { cameraPicture } = await import('../../printers/simulator/camera.ts');
   const printer = new SimulatedPrinter({ printMs: printSeconds * 1_000 }, Date.now());
   COLOURS.slice(0, slots).forEach((colour, n) => printer.load(n + 1, newSpool('PLA', colour)));
-  const picture = () => cameraPicture(printer, printer.lastSpool(printer.currentSlot)?.colourHex ?? '#ffffff');
+  const picture = () =>
+    cameraPicture(printer, printer.lastSpool(printer.currentSlot)?.colourHex ?? '#ffffff');
   const camera = options.camera && picture;
   const secret = kind === DEFAULT_KIND || !MANIFESTS[kind].fields.secret ? '' : SECRET;
   // On the same port, it is the same printer after a restart.

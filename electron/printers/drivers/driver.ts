@@ -224,3 +224,9 @@ export interface Driver {
 
 /** Connects, checks the identity and waits for the first complete report. */
 export type Connect = (options: ConnectOptions) => Promise<Driver>;
+
+/**
+ * The `info.nozzleUm` of a model that ships with this nozzle and does not report it. It only fills in a record without
+ * one, which would accept files for any nozzle.
+ */
+export const STOCK_NOZZLE_UM = 400;

@@ -10,7 +10,14 @@
  */
 import type { PrinterInfo } from '../../../../shared/contract/printer-status.ts';
 import { CREALITY_PORTS } from '../../../../shared/drivers/creality.ts';
-import { type Connect, type ConnectOptions, type Controls, type Driver, DriverError } from '../driver.ts';
+import {
+  type Connect,
+  type ConnectOptions,
+  type Controls,
+  type Driver,
+  DriverError,
+  STOCK_NOZZLE_UM,
+} from '../driver.ts';
 import { HttpClient, optionalJson } from '../http.ts';
 import { withLifetime } from '../poller.ts';
 import { Files } from './files.ts';
@@ -104,7 +111,7 @@ function infoOf(status: Status, web: { mac: string | null; model: string | null 
     maker: 'Creality',
     model: code && (MODELS.get(code) ?? code.replace(/^(CR-|Creality )/, '')),
     version: versionOf('printer') ?? versionOf('DWIN') ?? modelVersion,
-    nozzleUm: null,
+    nozzleUm: STOCK_NOZZLE_UM,
     slots: null,
   };
 }

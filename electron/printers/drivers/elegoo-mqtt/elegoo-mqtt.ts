@@ -14,6 +14,7 @@ import {
   type Driver,
   DriverError,
   type StartRequest,
+  STOCK_NOZZLE_UM,
 } from '../driver.ts';
 import { DEFAULT_TIMEOUT_MS, encodePath, HttpClient } from '../http.ts';
 import { withLifetime } from '../poller.ts';
@@ -149,7 +150,7 @@ async function open(options: ConnectOptions): Promise<Driver> {
       maker: 'Elegoo',
       model,
       version,
-      nozzleUm: null,
+      nozzleUm: STOCK_NOZZLE_UM,
       slots,
     },
     camera: watch.tracker.status.external_device.camera === 0 ? null : { kind: 'mjpeg', url: cameraUrl },

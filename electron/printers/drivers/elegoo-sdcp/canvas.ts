@@ -1,5 +1,10 @@
 /** The Canvas, Elegoo's filament changer with four trays. */
-import { type PrinterFault, type PrinterReport, type Tray, unknownTray } from '../../../../shared/contract/printer-status.ts';
+import {
+  type PrinterFault,
+  type PrinterReport,
+  type Tray,
+  unknownTray,
+} from '../../../../shared/contract/printer-status.ts';
 import { DriverError, type StartRequest } from '../driver.ts';
 import type { Canvas } from './messages.ts';
 

@@ -21,6 +21,7 @@ import {
   DriverError,
   type StartRequest,
   type Upload,
+  STOCK_NOZZLE_UM,
 } from '../driver.ts';
 import { withLifetime } from '../poller.ts';
 import { slotMap } from './canvas.ts';
@@ -115,7 +116,11 @@ async function open(options: ConnectOptions, settleMs: number): Promise<Driver> 
   return {
     info: {
       ...{ identity, fingerprint: null, name: attributes.Name, maker: 'Elegoo', model },
-      ...{ version: attributes.FirmwareVersion, nozzleUm: null, slots: first.trays.at(-1)?.slot ?? null },
+      ...{
+        version: attributes.FirmwareVersion,
+        nozzleUm: STOCK_NOZZLE_UM,
+        slots: first.trays.at(-1)?.slot ?? null,
+      },
     },
     camera: attributes.CameraStatus === 0 ? null : cameraOf(session, new URL(options.url)),
     status: () => reader.status(),

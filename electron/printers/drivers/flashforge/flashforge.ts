@@ -152,7 +152,8 @@ class FlashForgeDriver implements Driver {
       report = await this.#afterDismissing(report, deadline);
     }
     requireIdle(report);
-    if (report.outcome !== null || performance.now() > deadline) throw new DriverError('notReady');
+    if (report.outcome !== null) throw new DriverError('notReady', 'Close the message on its screen');
+    if (performance.now() > deadline) throw new DriverError('notReady', 'It answered too slowly');
     return fields();
   }
 
