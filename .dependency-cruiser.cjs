@@ -55,7 +55,7 @@ const MODULES = {
   ],
   'printers/cameras': ['printers/drivers'],
   'printers/discovery': ['cluster/discovery', 'printers/drivers'],
-  'printers/drivers': [],
+  'printers/drivers': ['cluster/discovery/packet-check'],
   'printers/simulator': ['printers/drivers/[^/]+/simulator', 'files/slicer'],
   'printers/drivers/[^/]+/simulator': ['printers/simulator', 'files/slicer'],
   'files/folder': ['api', 'files/library', 'files/slicer'],
@@ -85,7 +85,6 @@ const MODULES = {
 const CONTRACT_ONLY = [
   'node/metrics',
   'printers/cameras',
-  'printers/discovery',
   'cluster/discovery',
   'cluster/transport',
   'cluster/storage',

@@ -3,7 +3,8 @@ import { createHmac } from 'node:crypto';
 import { z } from 'zod';
 import type { Destination } from '../../shared/contract/channels.ts';
 import type { DeliveryProblem } from '../../shared/domain/notifications/schema.ts';
-import { HttpClient, type HttpRequest, type HttpResponse, readJson } from '../printers/drivers/http.ts';
+import { readJson } from '../platform/json.ts';
+import { HttpClient, type HttpRequest, type HttpResponse } from '../printers/drivers/http.ts';
 import { isUrgent, type Message } from './messages.ts';
 import { DeliveryError, loginOf, type Photo, type Sender, type SenderOptions, TIMEOUT_MS } from './sender.ts';
 

@@ -19,8 +19,8 @@ import {
   type NewEvent,
 } from '../../shared/domain/notifications/schema.ts';
 import type { CommandResult } from '../../shared/domain/results.ts';
+import { readJson } from '../platform/json.ts';
 import { Unavailable, UnknownOutcome } from '../api/workstation-interface.ts';
-import { readJson } from '../printers/drivers/http.ts';
 import { within } from '../platform/deadline.ts';
 import type { Logger } from '../platform/logging/logger.ts';
 import type { SecretStore } from '../cluster/secrets/secret-store.ts';

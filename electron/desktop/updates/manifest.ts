@@ -12,8 +12,7 @@ const CONTEXT = 'PrintRaft release manifest 1\n';
 /** A manifest from further in the future would make every later one look replayed. */
 const MAX_CLOCK_ERROR_MS = 24 * 3_600_000;
 
-export const PACKAGE_TYPES = ['nsis', 'mac', 'appImage', 'deb', 'rpm'] as const;
-export type PackageType = (typeof PACKAGE_TYPES)[number];
+export type PackageType = 'nsis' | 'mac' | 'appImage' | 'deb' | 'rpm';
 
 /** `type` and `arch` are open, so that a later release can add to them. `arch` is as in `process.arch`. */
 const Package = z.object({

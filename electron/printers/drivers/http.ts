@@ -8,6 +8,7 @@ import { pipeline } from 'node:stream/promises';
 import { z } from 'zod';
 import { MAX_STATUS_TEXT } from '../../../shared/contract/printer-status.ts';
 import type { PrinterProblemCode } from '../../../shared/domain/printers/connection.ts';
+import { readJson } from '../../platform/json.ts';
 import { guardedHost, networkError } from './address.ts';
 import { type ConnectOptions, type Download, DriverError, type Upload } from './driver.ts';
 
@@ -334,15 +335,6 @@ export const contentLength = ({ headers }: Pick<HttpResponse, 'headers'>): numbe
 /** Encodes each part of a file's path. The buffer replaces lone surrogates, which `encodeURIComponent` refuses. */
 export const encodePath = (path: string): string =>
   Buffer.from(path).toString().split('/').map(encodeURIComponent).join('/');
-
-/** Returns undefined if `body` is not JSON. */
-export function readJson(body: Buffer | string): unknown {
-  try {
-    return JSON.parse(body.toString());
-  } catch {
-    return undefined;
-  }
-}
 
 /** Throws `badResponse` unless `body` is JSON that matches `schema`. */
 export function parseJson<T>(body: Buffer | string, schema: z.ZodType<T>): T {

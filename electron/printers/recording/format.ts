@@ -1,7 +1,7 @@
 /** Turns captured traffic into the lines of a recording. Everything that a printer said passes the redactor here. */
 import { isUtf8 } from 'node:buffer';
 import type { PrinterProblemCode } from '../../../shared/domain/printers/connection.ts';
-import { readJson } from '../drivers/http.ts';
+import { readJson } from '../../platform/json.ts';
 import type { Traffic } from '../drivers/traffic.ts';
 import type { Redactor } from './redactor.ts';
 

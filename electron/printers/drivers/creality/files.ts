@@ -1,9 +1,10 @@
 /** The printer's files. They travel over HTTP, and are listed and deleted over the WebSocket. */
 import { createHash } from 'node:crypto';
+import { readJson } from '../../../platform/json.ts';
 import { networkError } from '../address.ts';
 import { type Download, DriverError, type StoredFileInfo, type Upload } from '../driver.ts';
 import { fetchPicture } from '../host-records.ts';
-import { encodePath, type HttpClient, readJson } from '../http.ts';
+import { encodePath, type HttpClient } from '../http.ts';
 import { type ListedFile, nameOf, UploadAnswer } from './messages.ts';
 import type { Session } from './session.ts';
 

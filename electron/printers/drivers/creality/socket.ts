@@ -1,9 +1,10 @@
 /** The printer's WebSocket. It has no request ids, so an answer is known by its content. */
 import { WebSocket } from 'ws';
+import { readJson } from '../../../platform/json.ts';
 import { guardedHost, networkError } from '../address.ts';
 import { type ConnectOptions, DriverError } from '../driver.ts';
 import { floodDetector } from '../flood.ts';
-import { DEFAULT_TIMEOUT_MS, readJson } from '../http.ts';
+import { DEFAULT_TIMEOUT_MS } from '../http.ts';
 import { tapSocket } from '../traffic.ts';
 import { Frame } from './messages.ts';
 

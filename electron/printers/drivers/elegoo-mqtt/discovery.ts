@@ -1,7 +1,7 @@
 import { z } from 'zod';
+import { readJson } from '../../../platform/json.ts';
 import type { Discovery } from '../discovery.ts';
 import { Text } from '../fields.ts';
-import { readJson } from '../http.ts';
 import { Serial } from './messages.ts';
 
 export const DISCOVERY_PORT = 52_700;

@@ -2,10 +2,10 @@
 import { randomInt } from 'node:crypto';
 import { connect, type Socket } from 'node:net';
 import { ErrorWithReasonCode, MqttClient } from 'mqtt';
+import { readJson } from '../../../platform/json.ts';
 import { guardedHost, networkError } from '../address.ts';
 import { type ConnectOptions, DriverError } from '../driver.ts';
 import { floodDetector } from '../flood.ts';
-import { readJson } from '../http.ts';
 import { errorOf, Message, METHOD, type Result } from './messages.ts';
 import { Pacer, type Priority } from './pacer.ts';
 

@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import { DiscoveredPrinter } from '../../../../shared/contract/printer-discovery.ts';
+import { readJson } from '../../../platform/json.ts';
 import type { Discovery } from '../discovery.ts';
 import { Text } from '../fields.ts';
-import { readJson } from '../http.ts';
 
 export const SEARCH = { port: 3000, query: 'M99999' };
 

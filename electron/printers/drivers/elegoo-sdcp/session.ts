@@ -2,10 +2,11 @@
 import { randomBytes } from 'node:crypto';
 import { EventEmitter, once, setMaxListeners } from 'node:events';
 import { WebSocket } from 'ws';
+import { readJson } from '../../../platform/json.ts';
 import { guardedHost, networkError } from '../address.ts';
 import { type ConnectOptions, DriverError } from '../driver.ts';
 import { floodDetector } from '../flood.ts';
-import { DEFAULT_TIMEOUT_MS, readJson } from '../http.ts';
+import { DEFAULT_TIMEOUT_MS } from '../http.ts';
 import { tapSocket } from '../traffic.ts';
 import { askByUdp } from '../udp.ts';
 import { readAnswer, SEARCH } from './discovery.ts';

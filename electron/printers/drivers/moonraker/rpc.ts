@@ -1,10 +1,11 @@
 /** JSON-RPC over Moonraker's WebSocket. */
 import { once } from 'node:events';
 import { WebSocket } from 'ws';
+import { readJson } from '../../../platform/json.ts';
 import { guardedHost, networkError } from '../address.ts';
 import { type ConnectOptions, DriverError } from '../driver.ts';
 import { floodDetector } from '../flood.ts';
-import { DEFAULT_TIMEOUT_MS, readJson } from '../http.ts';
+import { DEFAULT_TIMEOUT_MS } from '../http.ts';
 import { tapSocket } from '../traffic.ts';
 import { RpcMessage } from './messages.ts';
 

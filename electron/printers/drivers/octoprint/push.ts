@@ -1,10 +1,11 @@
 /** OctoPrint's push socket. The driver works without it, knowing less, so its failures are not reported. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { WebSocket } from 'ws';
+import { readJson } from '../../../platform/json.ts';
 import { guardedHost } from '../address.ts';
 import type { ConnectOptions } from '../driver.ts';
 import { floodDetector } from '../flood.ts';
-import { DEFAULT_TIMEOUT_MS, type HttpClient, parseJson, readJson } from '../http.ts';
+import { DEFAULT_TIMEOUT_MS, type HttpClient, parseJson } from '../http.ts';
 import { tapSocket } from '../traffic.ts';
 import { Login, Push } from './messages.ts';
 

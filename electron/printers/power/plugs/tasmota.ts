@@ -1,7 +1,8 @@
 /** Plugs and relays with Tasmota's firmware. It reveals its MAC address only after the login. */
 import { z } from 'zod';
+import { readJson } from '../../../platform/json.ts';
 import { DriverError } from '../../drivers/driver.ts';
-import { HttpClient, parseJson, readJson } from '../../drivers/http.ts';
+import { HttpClient, parseJson } from '../../drivers/http.ts';
 import { normaliseMac, type PlugClient, type PlugOptions, type Relay, splitLogin } from './plug.ts';
 
 const Amount = z.number().nonnegative().nullable().catch(null);

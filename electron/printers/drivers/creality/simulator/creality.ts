@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import { createServer } from 'node:http';
 import { decode, encode } from 'dns-packet';
 import { type WebSocket, WebSocketServer } from 'ws';
+import { readJson } from '../../../../platform/json.ts';
 import { sendFrames } from '../../../simulator/mjpeg.ts';
 import type { SimulatedPrinter } from '../../../simulator/printer.ts';
 import {
@@ -16,7 +17,6 @@ import {
   type ServerOptions,
   storeUpload,
 } from '../../../simulator/server.ts';
-import { readJson } from '../../http.ts';
 import { Request } from './commands.ts';
 import { Firmware } from './firmware.ts';
 

@@ -1,8 +1,8 @@
 /** The part of a Centauri Carbon 2 that answers registered clients and pushes deltas. */
 import { isDeepStrictEqual } from 'node:util';
+import { readJson } from '../../../../platform/json.ts';
 import type { SimulatedPrinter, StartResult } from '../../../simulator/printer.ts';
 import type { ServerOptions } from '../../../simulator/server.ts';
-import { readJson } from '../../http.ts';
 import { type Config, Ping, Registration, Request } from './requests.ts';
 import { canvasOf, detailsOf, statusOf, taskOf, TRAYS_PER_CANVAS } from './status.ts';
 
