@@ -22,13 +22,14 @@ export const elegooSdcp: Manifest = {
   name: 'Elegoo Centauri Carbon',
   brand: 'Elegoo',
   address: {
-    schemes: { ws: 3030 },
+    // People paste the address of the printer's web page.
+    schemes: { ws: 3030, http: 80 },
     portParameters: ['http', 'camera', 'discovery'],
     example: '192.168.1.50',
   },
   fields: {},
   startOptions: SDCP_START_OPTIONS,
-  webPage: {},
+  webPage: { apiPorts: [3030] },
   traits: { formats: ['gcode'], uniqueIdentity: true, experimental: true },
   // The status forgets the name of a print that has ended. Only the history has it, and a person can clear that.
   lacks: ['namedResults'],

@@ -286,7 +286,7 @@ export const forms: Translation<typeof english> = {
     },
     fail: {
       title: '{{job}} auf {{printer}} fehlgeschlagen?',
-      description: 'Von {{spool}}. Zuerst den Drucker selbst anhalten.',
+      description: 'Von {{spool}}. Falls der Druck noch läuft, ihn zuerst am Drucker stoppen.',
       submit: 'Als Fehldruck markieren',
     },
     cancel: {

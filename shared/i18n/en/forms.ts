@@ -288,7 +288,7 @@ export const forms = {
     },
     fail: {
       title: '{{job}} failed on {{printer}}?',
-      description: 'Using {{spool}}. Stop the print on the printer first.',
+      description: 'Using {{spool}}. If it is still printing, stop it on the printer first.',
       submit: 'Mark as failed',
     },
     cancel: {

@@ -6,6 +6,8 @@ import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { WebSocket } from 'ws';
+import { normaliseAddress } from '../../../../shared/drivers/address.ts';
+import { elegooSdcp } from '../../../../shared/drivers/elegoo-sdcp.ts';
 import { newSpool, SimulatedPrinter } from '../../simulator/printer.ts';
 import type { SimulationOptions } from '../../simulator/simulated-printers.ts';
 import type { ConnectOptions, Driver } from '../driver.ts';
@@ -355,4 +357,10 @@ describe('the simulated printer', () => {
     await new Promise((resolve) => socket.on('close', resolve));
     expect([server.violations.length, printer.history[0]?.state]).toEqual([1, 'interrupted']);
   });
+});
+
+it('accepts an address that begins with http://', async () => {
+  const { url, secret } = await simulate({});
+  const address = normaliseAddress(elegooSdcp.address, url.replace('ws:', 'http:')) ?? '';
+  expect((await connect({ url: address, secret })).reports[0]).toMatchObject({ state: 'idle' });
 });
