@@ -93,7 +93,10 @@ export function feedsOf(
     if (first === null && !filament.spool) {
       const loaded = slots.filter(({ empty, content, tray }) => !empty && (content !== null || tray?.loaded));
       first = (loaded.length === 1 ? loaded[0] : likelySlot(filament, loaded))?.slot ?? null;
-      if (loaded.length > 1 && first !== null) guessed.add(tool);
+      // A slot that has run out keeps its spool in the records, and may have fed while nobody watched.
+      const wasLoaded =
+        (track.hasGap || track.seenAt === null) && slots.some((one) => one.empty && one.linked);
+      if ((loaded.length > 1 || wasLoaded) && first !== null) guessed.add(tool);
     }
     // A tool leaves its slot when that runs out. If it comes back and the spool seems the same, a refill went unnoticed.
     const visits = maps

@@ -81,3 +81,18 @@ describe.each(['job', 'outside'] as const)('a run-out (%s)', (origin) => {
     ]);
   });
 });
+
+it('asks about an unseen print although only one slot is loaded, if an empty one still has its spool', async () => {
+  const farm = new UsageFixture('moonraker');
+  farm.hasChanger = true;
+  for (const slot of [1, 3, 4]) farm.machine.load(slot, null);
+  await farm.wait(10);
+  await farm.outage(() => {
+    farm.machine.load(1, newSpool('PLA', '#000000'));
+    farm.startAtPanel();
+    farm.machine.advance(200_000);
+    farm.machine.load(1, null);
+  });
+  expect(farm.prints).toMatchObject([{ outcome: 'done', usage: [{ source: 'estimated' }] }]);
+  expect(farm.questions).not.toEqual([]);
+});
