@@ -220,7 +220,10 @@ function continuedPrint(draft: Draft, printer: Id, sighting: Sighting, at: numbe
       const { fileName, reason, runId: attemptId } = print.attempt;
       const isSame = print.id === sighting.print || (Boolean(runId) && runId === attemptId);
       // So it is once the owner has found the file unused. It stays on a printer that cannot delete it.
-      const mayGoOn = isSame || record?.connection?.owedFiles.includes(fileName);
+      const isOwed = record?.connection?.owedFiles.includes(fileName);
+      // No owner has looked for the file of an earlier connection.
+      const isEarlier = print.startedAt <= (record?.connection?.history?.since ?? -Infinity);
+      const mayGoOn = isSame || isOwed || isEarlier;
       return file !== null && reason !== null && !print.run?.recordedAt && !isUndoneStart(print) && mayGoOn;
     }
     const isSame = print.id === sighting.print || (Boolean(runId) && print.run?.runId === runId);
