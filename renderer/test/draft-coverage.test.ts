@@ -42,6 +42,7 @@ const PERSISTED = {
   'features/jobs/forms/start-form.tsx': /useFormContext/,
   'features/ejection/ejection-forms.tsx': /<CommandForm/,
   'features/dispatch/hours-field.tsx': /useController/,
+  'features/printers/connect/kind-field.tsx': /useController/,
   'features/filament/forms/weigh-spools.tsx': /useWeighing/,
   'features/shop/members/add-workstation.tsx': /useDraftFields\(/,
   'features/shop/members/member-dialogs.tsx': /useDraftFields\(/,

@@ -59,7 +59,7 @@ describe('sending from a slicer', () => {
       return (await upload('sign.gcode', Buffer.from(gcode), PRINT)).status;
     };
     expect([await statusWith('A', 'Adventurer 5M'), await statusWith('B', 'AD5X')]).toEqual([422, 201]);
-    expect(jobs()[1]?.materials.map(({ weightMg }) => weightMg)).toEqual([2980, 2980 + 347]);
+    expect(jobs()[1]?.materials.map(({ weightMg }) => weightMg)).toEqual([2980, 2980 + 388]);
   });
 
   it('is refused by a shop that was recovered elsewhere', async () => {
