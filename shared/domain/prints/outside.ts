@@ -222,7 +222,7 @@ function continuedPrint(draft: Draft, printer: Id, sighting: Sighting, at: numbe
       // So it is once the owner has found the file unused. It stays on a printer that cannot delete it.
       const isOwed = record?.connection?.owedFiles.includes(fileName);
       // No owner has looked for the file of an earlier connection.
-      const isEarlier = print.startedAt <= (record?.connection?.history?.since ?? -Infinity);
+      const isEarlier = print.startedAt <= (record?.connection?.history.since ?? -Infinity);
       const mayGoOn = isSame || isOwed || isEarlier;
       return file !== null && reason !== null && !print.run?.recordedAt && !isUndoneStart(print) && mayGoOn;
     }
