@@ -419,6 +419,14 @@ describe.each(['moonraker', 'octoprint'] as const)('the history of %s', (kind) =
     }
   }
 
+  it('occupies the plate with a run that the status no longer shows', async () => {
+    const farm = new UsageFixture(kind);
+    await farm.wait(10);
+    expect(farm.summary.printer).not.toBe('plate');
+    await farm.outage(() => print(farm, 'a.gcode').then(() => farm.machine.reboot()));
+    expect([farm.prints.length, farm.summary.printer]).toEqual([1, 'plate']);
+  });
+
   it('adds the runs of an outage at their real times', async () => {
     const farm = await begin(new UsageFixture(kind));
     await farm.wait(50);

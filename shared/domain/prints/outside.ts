@@ -84,9 +84,9 @@ export const recordPastRun = command(
     // Earlier runs in the same journal may have displaced the result that the printer still shows.
     if (known?.run?.seen === 'result' && run !== undefined && printer.connection?.external === null)
       editConnection(draft, id, { lastRun: run });
-    if (known !== undefined || run === undefined || !isLatest()) return accept(id);
+    if (known !== undefined || imported || !isLatest()) return accept(id);
     // The printer may still show this result, which a later owner must not take for another run.
-    editConnection(draft, id, { lastRun: run });
+    if (run !== undefined) editConnection(draft, id, { lastRun: run });
     occupyPlate(draft, id, `run-${index}`);
     return accept(id);
   },
