@@ -169,7 +169,9 @@ describe('starting', () => {
     await reported({ state: 'printing', file: NAME });
     printer.advance(590_000);
     await reported({ toolSlots: [7, 2, 3, 4, 5, 2] });
-    expect(reports.at(-1)?.trays.filter(({ feeding }) => feeding)).toMatchObject([{ slot: 2 }]);
+    await eventually(() => reports.at(-1)?.trays.filter(({ feeding }) => feeding)).toMatchObject([
+      { slot: 2 },
+    ]);
     printer.finish();
     await reported({ outcome: 'done', filamentUsedMm: 400 });
     expect(printer.run?.usage.map(({ slot, mm }) => [slot, Math.round(mm)]).join(' ')).toBe('7,100 2,300');
