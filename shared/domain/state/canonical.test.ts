@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { canonical } from './canonical.ts';
+import { canonical, isSameValue } from './canonical.ts';
 
 /** Recursively reverses the key order of every object. */
 function reverseKeys(value: unknown): unknown {
@@ -43,5 +43,17 @@ it('encodes strings, keys and numbers like JSON.stringify', () => {
     fc.property(text, fc.oneof(text, fc.double(), fc.boolean()), (key, value) => {
       expect(canonical({ [`_${key}`]: value })).toBe(JSON.stringify({ [`_${key}`]: value }));
     }),
+  );
+});
+
+it('takes two objects for the same exactly if they are serialised alike', () => {
+  const values = [fc.constantFrom(undefined, null, NaN, 0, -0, '0')];
+  const object = fc.object({ key: fc.constantFrom('0', 'length'), values, maxDepth: 1, maxKeys: 2 });
+  fc.assert(
+    fc.property(object, object, (a, b) => {
+      expect(isSameValue(a, b)).toBe(canonical(a) === canonical(b));
+      expect(isSameValue(a, reverseKeys(a))).toBe(true);
+    }),
+    { numRuns: 1_000 },
   );
 });

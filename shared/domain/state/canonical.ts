@@ -19,16 +19,42 @@ export function canonical(value: unknown): string {
   }
 }
 
+type Fields = Readonly<Record<string, unknown>>;
+
 /** Compares two field values, which may be scalars, lists or objects. Key order is ignored, since snapshots change it. */
 export function isSameValue(a: unknown, b: unknown): boolean {
+  return a === b || (typeof a === 'object' && typeof b === 'object' && isSameJson(a, b));
+}
+
+/** Whether `canonical` gives the same text. Edited records share most of their parts, which this skips. */
+function isSameJson(a: unknown, b: unknown): boolean {
   if (a === b) return true;
-  return typeof a === 'object' && typeof b === 'object' && canonical(a) === canonical(b);
+  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null)
+    return isJsonNull(a) && isJsonNull(b);
+  if (!Array.isArray(a)) return !Array.isArray(b) && hasSameFields(a as Fields, b as Fields);
+  if (!Array.isArray(b) || a.length !== b.length) return false;
+  for (let index = 0; index < a.length; index++) if (!isSameJson(a[index], b[index])) return false;
+  return true;
+}
+
+const isJsonNull = (value: unknown) =>
+  value === null || value === undefined || (typeof value === 'number' && !Number.isFinite(value));
+
+function hasSameFields(a: Fields, b: Fields): boolean {
+  let unmatched = 0;
+  for (const key of Object.keys(a)) {
+    if (a[key] === undefined) continue;
+    if (!Object.hasOwn(b, key) || b[key] === undefined || !isSameJson(a[key], b[key])) return false;
+    unmatched += 1;
+  }
+  for (const value of Object.values(b)) if (value !== undefined) unmatched -= 1;
+  return unmatched === 0;
 }
 
 function canonicalObject(value: object): string {
   let text = '';
   for (const key of Object.keys(value).sort()) {
-    const inner: unknown = (value as Readonly<Record<string, unknown>>)[key];
+    const inner: unknown = (value as Fields)[key];
     if (inner !== undefined) text += `${text === '' ? '{' : ','}${quote(key)}:${canonical(inner)}`;
   }
   return text === '' ? '{}' : `${text}}`;
