@@ -21,6 +21,16 @@ export type ShopAccess = Readonly<{
 /** A command was refused, or there is no majority. */
 export class NotCommitted extends Error {}
 
+export function notCommitted(cause: unknown): never {
+  throw new NotCommitted('', { cause });
+}
+
+/** @throws NotCommitted */
+export async function commit(access: ShopAccess, command: InternalCommand): Promise<void> {
+  const result = await access.submit(command).catch(notCommitted);
+  if (!result.ok) throw new NotCommitted();
+}
+
 const Ending = z.object({
   print: z.string(),
   /** Identifies the attempt, even if a restored backup reuses the print's id. */
@@ -91,10 +101,10 @@ export class Journal {
   async flush(access: ShopAccess): Promise<void> {
     await Promise.allSettled(
       [...this.#entries].map(([name, entry]) => {
-        const commit =
+        const pending =
           this.#commits.get(name) ?? this.#commit(entry, access).finally(() => this.#commits.delete(name));
-        this.#commits.set(name, commit);
-        return commit;
+        this.#commits.set(name, pending);
+        return pending;
       }),
     );
   }

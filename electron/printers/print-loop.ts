@@ -1,26 +1,20 @@
 /** Performs the reconciler's actions for one printer, one at a time. It has no timers and no I/O of its own. */
 import {
-  MAX_STATUS_TEXT,
   OFFLINE_REPORT,
   type PrinterProblem,
   type PrinterReport,
 } from '../../shared/contract/printer-status.ts';
-import type { InternalCommand } from '../../shared/domain/commands.ts';
-import { MAX_UNOBSERVED_MS, printerBlock, unconfirmedReason } from '../../shared/domain/dispatch/rules.ts';
-import type { Printer } from '../../shared/domain/model.ts';
-import type { Blocker } from '../../shared/domain/preflight/blockers.ts';
-import { ShopFacts } from '../../shared/domain/preflight/facts.ts';
-import { newBlockers } from '../../shared/domain/preflight/preflight.ts';
+import { MAX_UNOBSERVED_MS } from '../../shared/domain/dispatch/rules.ts';
 import { type ConnectedPrinter, isConnected } from '../../shared/domain/printers/connected.ts';
-import type { AttemptReason } from '../../shared/domain/printers/connection.ts';
 import { type AttemptedPrint, hasLiveAttempt } from '../../shared/domain/prints/schema.ts';
-import { type Settings, settingsOf } from '../../shared/domain/settings/schema.ts';
+import { settingsOf } from '../../shared/domain/settings/schema.ts';
 import { isSameValue } from '../../shared/domain/state/canonical.ts';
 import { lacks } from '../../shared/drivers/manifest.ts';
-import { LibraryError, type PrintableFiles } from '../api/library-interface.ts';
+import { blockedBy, preflightFailure, revocationOf, toReason } from './attempt-reasons.ts';
 import { type Driver, DriverError, START_REFUSALS } from './drivers/driver.ts';
 import { FaultTracker } from './fault-tracker.ts';
-import { type Journal, NotCommitted, type ShopAccess } from './journal.ts';
+import { commit, NotCommitted, notCommitted } from './journal.ts';
+import type { LoopPorts } from './loop-ports.ts';
 import {
   type Action,
   type AttemptMemory,
@@ -36,86 +30,34 @@ import {
 } from './reconciler.ts';
 import { hasRestartedSinceRecognised, mayHideRestart, RestartDetector } from './restarts.ts';
 import { settledMachine, type TrackedMachine, trackMachine } from './settled-machine.ts';
-import { isLastRun, isRunning, type Run, runKey, trackRun } from './runs.ts';
-import { type DueTray, dueTray } from './tray-settings.ts';
-import { uploadSource } from './upload-source.ts';
+import { RunTracker } from './run-tracker.ts';
+import { runKey } from './runs.ts';
+import { type DueTray, dueTray, TraySetter, traysFor } from './tray-settings.ts';
+import { Uploader } from './uploader.ts';
 import { UsageRecorder } from './usage/recorder.ts';
-
-export type LoopPorts = ShopAccess &
-  Readonly<{
-    printer: string;
-    /** This workstation's id. Unless it is the owner, the loop only journals endings and faults. */
-    self: string;
-    manifest: Facts['manifest'];
-    library: PrintableFiles;
-    journal: Journal;
-    /** What the previous connection last reported, on whichever workstation. */
-    lastReport?: PrinterReport | undefined;
-    /** Whether another printer's upload to the same host goes first. */
-    mustWaitForHost?: () => boolean;
-    /** See `Observer.unobservedMs`. */
-    unobservedMs?: () => number;
-    /** Whether the shop goes on elsewhere, and may be using this printer. */
-    isSuperseded?: () => boolean;
-    /** Monotonic ms. */
-    now: () => number;
-    /** Epoch ms, by the clock that dates commands. */
-    shopTime: () => number;
-    /** From 0 to 1, then null when the upload is over. */
-    onUpload: (fraction: number | null) => void;
-    /** Receives unexpected errors. The loop carries on. */
-    onError: (cause: unknown) => void;
-  }>;
 
 type Context = Facts &
   Readonly<{ printer: ConnectedPrinter; print: AttemptedPrint | null; memory: AttemptMemory }>;
 
 /** The pause after a failed action. */
 const BACKOFF_MS = 500;
-const MAX_LOST_TRAY_SETTINGS = 3;
-
-const toReason = ({ code, detail, blockers, fileRemains }: AttemptReason): AttemptReason => ({
-  code,
-  detail: detail.slice(0, MAX_STATUS_TEXT),
-  ...(blockers && { blockers }),
-  ...(fileRemains && { fileRemains }),
-});
-
-const blockedBy = (blockers: readonly Blocker[]): AttemptReason =>
-  blockers.some(({ code }) => code === 'plate')
-    ? { code: 'plateOccupied', detail: '' }
-    : { code: 'preflight', detail: '', blockers };
-
-function revocationOf(printer: Printer, print: AttemptedPrint, settings: Settings): Facts['revocation'] {
-  // Only the leader's clock decides whether a confirmation has lapsed.
-  const observedAt = printer.connection?.confirmation?.observedAt ?? 0;
-  const lapse = unconfirmedReason(printer, observedAt, print.id);
-  if (lapse !== null && lapse !== 'missing') return lapse;
-  if (print.decision !== null && printer.fault === null)
-    return printerBlock(printer, settings, observedAt, print.id) && 'dispatchStopped';
-  // In any other state, preflight says what is in the way.
-  return lapse !== null && printer.state === 'ready' ? 'plateOccupied' : null;
-}
 
 export class PrintLoop {
   readonly #ports: LoopPorts;
   #driver: Driver | null = null;
   #report = OFFLINE_REPORT;
-  #latestRun: Run | null = null;
   #machine: TrackedMachine | null = null;
-  #recordedRun = 0;
-  /** The last run that it saw running as the owner, and its generation at the time. */
-  #watched = '';
   readonly #restarts = new RestartDetector();
   #recordedRestarts = 0;
   readonly #faults: FaultTracker;
   readonly #usage: UsageRecorder;
-  #lostTraySettings = 0;
+  readonly #runs: RunTracker;
+  readonly #trays: TraySetter;
   /** A connection to the printer has failed, here or at the previous owner. A change of owner alone is no failure. */
   #wasCutOff: boolean;
   #memory: AttemptMemory;
   #previous: Pick<Facts, 'attempt' | 'connection'> | null = null;
-  #upload: AbortController | null = null;
+  readonly #uploader: Uploader;
   #failedRemoval: Facts['failedRemoval'] = null;
   #canDelete: boolean;
   #isBusy = false;
@@ -128,6 +70,13 @@ export class PrintLoop {
     this.#canDelete = !lacks(ports.manifest, 'deletion');
     this.#faults = new FaultTracker(ports.journal);
     this.#usage = new UsageRecorder({ ...ports, refresh: () => this.#refresh() });
+    this.#runs = new RunTracker(ports, this.#usage);
+    this.#trays = new TraySetter(ports, ports.printer);
+    this.#uploader = new Uploader({
+      ...ports,
+      report: () => this.#report,
+      driver: () => this.#requireDriver(),
+    });
     // If the print ends during a failover, the printer may no longer tell its name or how far it got.
     const [{ printers, prints }, last] = [ports.shop(), ports.lastReport];
     this.#wasCutOff = last?.state === 'offline' && last.problem !== null;
@@ -141,7 +90,8 @@ export class PrintLoop {
       last?.file === attempt.fileName
     ) {
       const report = { ...last, state: 'printing', outcome: null } as const;
-      const latestRun = (this.#latestRun = trackRun(null, report));
+      this.#runs.report(report);
+      const latestRun = this.#runs.latest;
       this.#usage.inherit({ printer, report, latestRun, attempt: print, attemptRun: 1, doubtedRun: null });
     }
     if (attempt && last)
@@ -154,7 +104,7 @@ export class PrintLoop {
       this.#memory.changedAt = this.#ports.now();
     this.#report = report;
     this.#machine = trackMachine(this.#machine, report, this.#ports.now());
-    this.#latestRun = trackRun(this.#latestRun, report, this.#ports.manifest);
+    this.#runs.report(report);
     this.wake();
   }
 
@@ -207,7 +157,7 @@ export class PrintLoop {
   stop(): void {
     this.#isStopped = true;
     this.#usage.stop();
-    this.#upload?.abort();
+    this.#uploader.abort();
   }
 
   /** Brings memory and the journal up to date. Returns null unless this workstation is the owner. */
@@ -225,18 +175,17 @@ export class PrintLoop {
     const { printerControl } = settings;
     const revocation = print && revocationOf(printer, print, settings);
     const isSuperseded = this.#ports.isSuperseded?.() ?? false;
-    if (!printerControl || isSuperseded || revocation !== null) this.#upload?.abort();
+    if (!printerControl || isSuperseded || revocation !== null) this.#uploader.abort();
     const unobservedMs = () => this.#ports.unobservedMs?.() ?? 0;
     const uptime = this.#driver?.uptime?.() ?? null;
     if (this.#driver !== null) this.#restarts.observe(this.#report, uptime, now, unobservedMs);
     if (this.#driver !== null) this.#canDelete = this.#driver.remove !== undefined;
     this.#faults.observe(printer, this.#report);
-    const [memory, latestRun] = [this.#memoryFor({ attempt, connection }, now), this.#latestRun];
+    const [memory, latestRun] = [this.#memoryFor({ attempt, connection }, now), this.#runs.latest];
 
     Object.assign(memory, matchRun({ manifest, attempt, latestRun, memory }));
     memory.question = trackQuestion(memory.question, { now, attempt, report: this.#report });
-    if (latestRun !== null && (latestRun === memory.run || isLastRun(latestRun, connection)))
-      this.#recordedRun = latestRun.number;
+    this.#runs.observe(connection, this.#report, memory.run);
     const runs = { latestRun, attemptRun: memory.run?.number ?? null, doubtedRun: memory.doubtedRun };
     this.#usage.observe({ printer, report: this.#report, attempt: print, ...runs });
     const ending = endingOf(memory);
@@ -246,11 +195,18 @@ export class PrintLoop {
       journal.add({ print: print.id, fileName: print.attempt.fileName, run, outcome, fault, ...figures });
     }
     if (connection.owner !== self) return null;
-    const watched = `${latestRun?.number}@${connection.generation}`;
-    if (isRunning(this.#report)) this.#watched = watched;
     return {
-      ...{ now, manifest, printer, connection, print, attempt, printerControl, revocation },
-      ...{ latestRun, memory, canDelete: this.#canDelete },
+      now,
+      manifest,
+      printer,
+      connection,
+      print,
+      attempt,
+      printerControl,
+      revocation,
+      latestRun,
+      memory,
+      canDelete: this.#canDelete,
       isOverdue: attempt?.state === 'uploading' && unobservedMs() > MAX_UNOBSERVED_MS,
       hasRestarted:
         this.#restarts.count > this.#recordedRestarts ||
@@ -258,8 +214,8 @@ export class PrintLoop {
       hasFault: journal.hasFault(printer.id),
       endedFaults: this.#driver === null ? [] : this.#faults.ended(printer, this.#report),
       report: this.#driver === null ? { ...OFFLINE_REPORT, problem: this.#report.problem } : this.#report,
-      isRecorded: latestRun?.number === this.#recordedRun,
-      wasWatched: watched === this.#watched,
+      isRecorded: this.#runs.isRecorded,
+      wasWatched: this.#runs.wasWatched(connection),
       hasEnding: attempt !== null && journal.has(attempt.fileName),
       failedRemoval: this.#failedRemoval,
       isSuperseded,
@@ -276,7 +232,7 @@ export class PrintLoop {
     if (!isSameAttempt || previous.connection.generation !== current.connection.generation) {
       const { run, doubtedRun, question } = this.#memory;
       this.#memory = { ...newAttemptMemory(now), ...(isSameAttempt && { run, doubtedRun, question }) };
-      this.#upload?.abort();
+      this.#uploader.abort();
     } else if (previous.attempt?.state !== current.attempt?.state) {
       this.#memory.enteredAt = now;
       this.#memory.changedAt = now;
@@ -305,23 +261,28 @@ export class PrintLoop {
     if (action.type === 'recordRestart') return this.#recordRestart();
     if (action.type === 'forgetFaults') {
       const { printer } = this.#ports;
-      await this.#commit({ type: 'printer.faultsEnded', printer, generation, keys: context.endedFaults });
+      await commit(this.#ports, {
+        type: 'printer.faultsEnded',
+        printer,
+        generation,
+        keys: context.endedFaults,
+      });
       this.#faults.forgot();
       return;
     }
     if (action.type === 'remove') return this.#remove(action.name, context);
-    if (action.type === 'recordRun') return this.#recordRun(action.run, action.active, context);
+    if (action.type === 'recordRun') return this.#runs.record(context.printer, action.run, action.active);
     if (action.type === 'setTray') return this.#setTray(action.tray);
     if (action.type === 'reportMachine') {
       const { printer } = this.#ports;
-      return this.#commit({ type: 'printer.report', printer, generation, machine: action.machine });
+      return commit(this.#ports, { type: 'printer.report', printer, generation, machine: action.machine });
     }
     if (print === null) return;
     const { state: from, fileName } = print.attempt;
     const subject = { print: print.id, generation, from };
     switch (action.type) {
       case 'upload':
-        return this.#uploadFile(print, context);
+        return this.#uploader.upload(print, memory);
       case 'start':
         return this.#start(print, context);
       case 'cancel':
@@ -332,60 +293,30 @@ export class PrintLoop {
       case 'withdraw':
         return this.#withdraw(fileName, memory);
       case 'markPrinting':
-        return this.#commit({ type: 'print.advance', ...subject, to: 'printing', runId: memory.run?.runId });
+        return commit(this.#ports, {
+          type: 'print.advance',
+          ...subject,
+          to: 'printing',
+          runId: memory.run?.runId,
+        });
       case 'markUnknown':
-        return this.#commit({
+        return commit(this.#ports, {
           type: 'print.advance',
           ...subject,
           to: 'unknown',
           reason: toReason(action.reason),
         });
       case 'release':
-        return this.#commit({ type: 'print.release', ...subject, reason: toReason(action.reason) });
+        return commit(this.#ports, { type: 'print.release', ...subject, reason: toReason(action.reason) });
       case 'end':
         await this.#ports.journal.flush(this.#ports);
         if (this.#ports.journal.has(fileName)) throw new NotCommitted();
     }
   }
 
-  async #uploadFile(print: AttemptedPrint, { memory }: Context): Promise<void> {
-    const { shop, library, onUpload, now } = this.#ports;
-    const name = print.attempt.fileName;
-    const file = shop().files.get(print.fileId ?? '');
-    if (file === undefined) memory.failure = { code: 'fileUnavailable', detail: '' };
-    else memory.failure = this.#preflight(print);
-    if (file === undefined || memory.failure !== null) return;
-    this.#upload = new AbortController();
-    const { signal } = this.#upload;
-    memory.uploads += 1;
-    memory.uploadProblem = null;
-    const unavailable = (cause: unknown): never => {
-      // Drivers would report this as a problem of the printer.
-      memory.uploadProblem = { code: 'fileUnavailable', detail: '' };
-      throw cause;
-    };
-    try {
-      onUpload(0);
-      const { format, sizeBytes, ...source } = await uploadSource(library, file, print).catch(unavailable);
-      const open = () => source.open().catch(unavailable);
-      const onProgress = (sent: number) => onUpload(Math.min(1, sent / sizeBytes));
-      const trays = traysFor(print, this.#report);
-      await this.#requireDriver().upload({ name, format, sizeBytes, trays, open, onProgress, signal });
-      memory.uploaded = true;
-    } catch (cause) {
-      if (signal.aborted) return;
-      if (cause instanceof DriverError) memory.uploadProblem ??= cause;
-      throw cause instanceof LibraryError ? new DriverError('fileMissing') : cause;
-    } finally {
-      this.#upload = null;
-      memory.enteredAt = now();
-      onUpload(null);
-    }
-  }
-
   /** The only place that starts a print. The right to send lives in this call, so no later call or process has it. */
   async #start(print: AttemptedPrint, { connection, memory }: Context): Promise<void> {
-    const { submit, now, shopTime } = this.#ports;
+    const { shop, submit, now, shopTime } = this.#ports;
     const driver = this.#requireDriver();
     await this.#refresh().catch((cause: unknown) => {
       if (cause instanceof DriverError && now() - memory.enteredAt >= TIMING.ready) memory.failure = cause;
@@ -393,7 +324,7 @@ export class PrintLoop {
     });
     const before = this.#observe();
     if (before?.memory !== memory || reconcile(before)?.type !== 'start') return;
-    memory.failure = this.#preflight(print);
+    memory.failure = preflightFailure(shop(), print, this.#report);
     if (memory.failure !== null) return;
 
     const [proposedAt, proposedTime] = [now(), shopTime()];
@@ -415,7 +346,9 @@ export class PrintLoop {
     // Nothing may be awaited between this check and the start.
     const after = this.#observe();
     if (after?.memory !== memory) return;
-    memory.failure = whyNotSend(after, before.latestRun, proposedAt) ?? this.#preflight(after.print ?? print);
+    memory.failure =
+      whyNotSend(after, before.latestRun, proposedAt) ??
+      preflightFailure(shop(), after.print ?? print, this.#report);
     if (memory.failure !== null) return;
     memory.unsent = false;
     const ensureInTime = () => {
@@ -436,15 +369,6 @@ export class PrintLoop {
       if (cause instanceof DriverError && START_REFUSALS.includes(cause.code)) memory.failure = cause;
       else throw cause;
     }
-  }
-
-  /** Checks a print against the latest report. Returns null if nothing blocks it that was not accepted. */
-  #preflight(print: AttemptedPrint): AttemptReason | null {
-    const shop = this.#ports.shop();
-    const [job, printer] = [shop.jobs.get(print.job), shop.printers.get(print.printer)];
-    if (job === undefined || printer === undefined) return { code: 'notStarted', detail: '' };
-    const blockers = newBlockers(new ShopFacts(shop, { get: () => this.#report }), job, printer, print);
-    return blockers.length === 0 ? null : blockedBy(blockers);
   }
 
   async #lookUp(name: string, memory: AttemptMemory): Promise<void> {
@@ -474,39 +398,19 @@ export class PrintLoop {
       this.#failedRemoval = { name, at: now() };
       throw cause;
     }
-    await this.#commit({ type: 'printer.fileRemoved', printer, generation: connection.generation, name });
+    await commit(this.#ports, {
+      type: 'printer.fileRemoved',
+      printer,
+      generation: connection.generation,
+      name,
+    });
   }
 
-  /** Sends it again only if the connection was lost, or the owner changed, before the outcome was committed. */
   async #setTray(tray: DueTray): Promise<void> {
-    const { spool, ...setting } = tray;
     await this.#refresh();
     const context = this.#observe();
-    if (context === null || !isSameValue(reconcile(context), { type: 'setTray', tray })) return;
-    try {
-      await this.#requireDriver().setTray?.(setting);
-    } catch (cause) {
-      const isLost = cause instanceof DriverError && cause.code === 'unreachable';
-      if (isLost ? ++this.#lostTraySettings < MAX_LOST_TRAY_SETTINGS : !(cause instanceof DriverError))
-        throw cause;
-    }
-    this.#lostTraySettings = 0;
-    await this.#commit({ type: 'printer.traySet', printer: this.#ports.printer, spool, slot: setting.slot });
-  }
-
-  async #recordRun(run: Run | null, active: boolean, { printer, connection }: Context): Promise<void> {
-    const { journal } = this.#ports;
-    if (journal.hasRun(printer.id)) {
-      // The ending of an earlier run goes first, and may leave nothing to record.
-      await journal.flush(this.#ports);
-      if (journal.hasRun(printer.id)) throw new NotCommitted();
-      return;
-    }
-    const number = this.#latestRun?.number ?? 0;
-    const subject = { printer: printer.id, generation: connection.generation, run: runKey(run), active };
-    const sighting = run === null ? { file: null } : this.#usage.sighting(printer, active);
-    await this.#commit({ type: 'printer.run', ...subject, ...sighting });
-    this.#recordedRun = Math.max(this.#recordedRun, number);
+    if (context !== null && isSameValue(reconcile(context), { type: 'setTray', tray }))
+      await this.#trays.set(tray, () => this.#requireDriver());
   }
 
   async #latchFault(): Promise<void> {
@@ -517,7 +421,7 @@ export class PrintLoop {
 
   async #recordRestart(): Promise<void> {
     const { count } = this.#restarts;
-    await this.#commit({ type: 'printer.restarted', printer: this.#ports.printer });
+    await commit(this.#ports, { type: 'printer.restarted', printer: this.#ports.printer });
     this.#recordedRestarts = count;
   }
 
@@ -528,22 +432,8 @@ export class PrintLoop {
     if (this.#report === previous) this.report(report);
   }
 
-  async #commit(command: InternalCommand): Promise<void> {
-    const result = await this.#ports.submit(command).catch(notCommitted);
-    if (!result.ok) throw new NotCommitted();
-  }
-
   #requireDriver(): Driver {
     if (this.#driver === null || this.#isStopped) throw new DriverError('unreachable');
     return this.#driver;
   }
-}
-
-const traysFor = ({ materials }: AttemptedPrint, { toolMapping, trays }: PrinterReport) =>
-  toolMapping === 'mapped' && trays.length > 0
-    ? materials.flatMap(({ tool, slot }) => (slot === null ? [] : { tool, slot }))
-    : [];
-
-function notCommitted(cause: unknown): never {
-  throw new NotCommitted('', { cause });
 }

@@ -12,7 +12,7 @@ import { hasLiveAttempt } from '../../../shared/domain/prints/schema.ts';
 import { LibraryError } from '../../api/library-interface.ts';
 import { within } from '../../platform/deadline.ts';
 import { type Driver, DriverError } from '../drivers/driver.ts';
-import type { LoopPorts } from '../print-loop.ts';
+import type { LoopPorts } from '../loop-ports.ts';
 import { isRunning, mayBeSameRun } from '../runs.ts';
 import type { Session } from '../supervisor.ts';
 import { inspectOnPrinter } from '../usage/file-reader.ts';

@@ -11,7 +11,8 @@ import type { Driver, StartRequest } from '../drivers/driver.ts';
 import { SimulatedPrinter } from '../simulator/printer.ts';
 import { Journal, type JournalEntry, type ShopAccess } from '../journal.ts';
 import type { PrintableFiles } from '../../api/library-interface.ts';
-import { type LoopPorts, PrintLoop } from '../print-loop.ts';
+import type { LoopPorts } from '../loop-ports.ts';
+import { PrintLoop } from '../print-loop.ts';
 import { MEMORY_LIBRARY, memoryDriver, type Operation, reportOf } from './memory-driver.ts';
 
 /** A request to the printer, or a command. `print.advance` goes by the state that it leads to. */

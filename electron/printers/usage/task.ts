@@ -1,6 +1,6 @@
 import type { InternalCommand } from '../../../shared/domain/commands.ts';
 import { DriverError } from '../drivers/driver.ts';
-import { NotCommitted, type ShopAccess } from '../journal.ts';
+import { commit, NotCommitted, notCommitted, type ShopAccess } from '../journal.ts';
 
 export type TaskPorts = ShopAccess & Readonly<{ now: () => number; onError: (cause: unknown) => void }>;
 
@@ -31,13 +31,10 @@ export class Task {
   }
 
   async catchUp(): Promise<void> {
-    await this.#ports.barrier().catch((cause: unknown) => {
-      throw new NotCommitted('', { cause });
-    });
+    await this.#ports.barrier().catch(notCommitted);
   }
 
-  async commit(command: InternalCommand): Promise<void> {
-    const result = await this.#ports.submit(command).catch(() => null);
-    if (!result?.ok) throw new NotCommitted();
+  commit(command: InternalCommand): Promise<void> {
+    return commit(this.#ports, command);
   }
 }

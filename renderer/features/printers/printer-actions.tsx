@@ -10,7 +10,7 @@ import {
   Zap,
   ZapOff,
 } from 'lucide-react';
-import { isOnTrial } from '../../../shared/domain/dispatch/rules.ts';
+import { needsTrialPrint } from '../../../shared/domain/dispatch/rules.ts';
 import type { Printer } from '../../../shared/domain/model.ts';
 import { lacks } from '../../../shared/drivers/manifest.ts';
 import { DRIVER_KINDS, MANIFESTS } from '../../../shared/drivers/manifests.ts';
@@ -80,7 +80,8 @@ function Menu({ printer }: Readonly<{ printer: Printer }>) {
       label: t(autoDispatch ? 'live.actions.dispatchOff' : 'live.actions.dispatchOn'),
       icon: autoDispatch ? <ZapOff aria-hidden size={15} /> : <Zap aria-hidden size={15} />,
       needs: 'printer.edit',
-      ...(!autoDispatch && isOnTrial(printer) && { disabled: true, hint: t('live.actions.afterTrial') }),
+      ...(!autoDispatch &&
+        needsTrialPrint(printer) && { disabled: true, hint: t('live.actions.afterTrial') }),
       run: () => runCommand({ type: 'printer.edit', id, autoDispatch: !autoDispatch }, `printer:${id}`),
     };
     const ejection: MenuAction = {

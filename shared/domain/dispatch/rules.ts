@@ -16,14 +16,14 @@ export const hasLapsed = ({ observedAt }: Confirmation, now: number): boolean =>
  * Whether a printer's driver is experimental, and no print has succeeded on it yet. Automatic dispatch is then
  * unavailable, whatever `autoDispatch` says.
  */
-export function isOnTrial({ connection }: Pick<Printer, 'connection'>): boolean {
+export function needsTrialPrint({ connection }: Pick<Printer, 'connection'>): boolean {
   if (!connection?.traits.experimental) return false;
   const { trial, identity } = connection;
   return !trial?.passed || trial.identity !== identity;
 }
 
 export const isAutomatic = (printer: Printer): boolean =>
-  printer.autoDispatch && printer.connection !== null && !isOnTrial(printer);
+  printer.autoDispatch && printer.connection !== null && !needsTrialPrint(printer);
 
 export const isHeld = ({ connection }: Printer, { failureLimit }: Settings): boolean =>
   failureLimit > 0 && (connection?.failures ?? 0) >= failureLimit;
@@ -65,7 +65,7 @@ export function printerBlock(
   const { connection } = printer;
   // It also stops a start by hand, and outlasts the other reasons.
   if (printer.fault !== null) return { code: 'fault', fault: printer.fault };
-  if (isOnTrial(printer)) return { code: 'onTrial' };
+  if (needsTrialPrint(printer)) return { code: 'onTrial' };
   if (!printer.autoDispatch) return { code: 'manual' };
   if (connection === null) return { code: 'notConnected' };
   if (!settings.printerControl) return { code: 'controlOff' };

@@ -3,7 +3,7 @@ import { DEFAULT_SETTINGS } from '../settings/schema.ts';
 import { clearPlate, connect, CONNECTED_SETUP, fileJob, reportsOf } from '../testing/connected.ts';
 import { automaticShop, dispatch, endAs } from '../testing/dispatch.ts';
 import { job, ShopFixture } from '../testing/shop-fixture.ts';
-import { isAutomatic, isOnTrial, printerBlock } from './rules.ts';
+import { isAutomatic, needsTrialPrint, printerBlock } from './rules.ts';
 
 const traits = { formats: ['gcode'], uniqueIdentity: true, experimental: true } as const;
 const TURN_ON = { type: 'printer.edit', id: 'P1', autoDispatch: true } as const;
@@ -25,7 +25,7 @@ function start(shop: ShopFixture, id: string): ShopFixture {
 }
 
 const print = (shop: ShopFixture, id = 'J1') => endAs(start(shop, id), 'done');
-const isTrial = (shop: ShopFixture) => isOnTrial(shop.printer('P1'));
+const isTrial = (shop: ShopFixture) => needsTrialPrint(shop.printer('P1'));
 
 describe('a printer with an experimental driver', () => {
   it('gets automatic dispatch after one print has succeeded', () => {

@@ -3,14 +3,14 @@ import type { Printer } from '../model.ts';
 import { editConnection } from '../printers/connected.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
-import { isOnTrial } from './rules.ts';
+import { needsTrialPrint } from './rules.ts';
 
 /** Call when a printer reports that it has finished a print that PrintRaft sent. No other print has tried the driver. */
 export function passTrial(draft: Draft, printer: Printer, print: Id): void {
   if (!printer.connection?.traits.experimental) return;
   const { identity } = printer.connection;
   editConnection(draft, printer.id, {
-    trial: { identity, passed: true, onlyPrint: isOnTrial(printer) ? print : null },
+    trial: { identity, passed: true, onlyPrint: needsTrialPrint(printer) ? print : null },
   });
 }
 

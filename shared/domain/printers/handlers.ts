@@ -16,7 +16,7 @@ import {
   retired,
 } from '../handler.ts';
 import { unload } from './slots.ts';
-import { isAutomatic, isOnTrial, unconfirmedReason } from '../dispatch/rules.ts';
+import { isAutomatic, needsTrialPrint, unconfirmedReason } from '../dispatch/rules.ts';
 import { newConfirmation } from '../dispatch/schema.ts';
 import type { CommandResult } from '../results.ts';
 import { lastPrintOn } from '../prints/lookup.ts';
@@ -50,7 +50,7 @@ export const editPrinter = command(
     if (printer === undefined) return notFound('printers', id);
     const refusal = checkSnippet(draft, printer.ejectSnippet, fields.ejectSnippet, meta);
     if (refusal !== null) return refusal;
-    if (fields.autoDispatch && !printer.autoDispatch && isOnTrial(printer))
+    if (fields.autoDispatch && !printer.autoDispatch && needsTrialPrint(printer))
       return refuse({ code: 'onTrial', params: { printer: id } });
     const displaced =
       fields.slots === undefined

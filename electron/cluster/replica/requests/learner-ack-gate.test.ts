@@ -22,12 +22,12 @@ function setup(learners: Record<string, Progress>, voters = ['a'], role: CoreVie
     }) as unknown as CoreView;
   const gate = new LearnerAckGate(view, () => world.now);
   const hold = (index: number) => gate.hold(index, () => world.acknowledged.push(index));
-  return { world, witness: gate, hold };
+  return { world, gate, hold };
 }
 
 describe('LearnerAckGate', () => {
   it('releases in log order once a learner has the entry on disk', () => {
-    const { world, witness: gate, hold } = setup({ b: peer(4), c: peer(1) });
+    const { world, gate, hold } = setup({ b: peer(4), c: peer(1) });
     hold(4);
     hold(5);
     hold(6);
@@ -41,7 +41,7 @@ describe('LearnerAckGate', () => {
   });
 
   it('waits at most half a second', () => {
-    const { world, witness: gate, hold } = setup({ b: peer(4) });
+    const { world, gate, hold } = setup({ b: peer(4) });
     hold(5);
     world.now = MAX_ACK_DELAY_MS - 1;
     gate.releaseReady();
@@ -52,7 +52,7 @@ describe('LearnerAckGate', () => {
   });
 
   it('releases when the learner is gone', () => {
-    const { world, witness: gate, hold } = setup({ b: peer(4) });
+    const { world, gate, hold } = setup({ b: peer(4) });
     hold(5);
     world.learners = {};
     gate.releaseReady();

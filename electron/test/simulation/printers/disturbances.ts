@@ -97,7 +97,7 @@ function changeUsage(machine: Machine, run: Run, floor: Floor): void {
   } else if (event === 'run-out') {
     const slot = (machine.endingSlot = printer.currentSlot);
     evidence.removing(slot);
-    machine.countEntries(-1);
+    machine.entries.add(-1);
     const reload = () => {
       if (machine.reelIn(slot) !== null) return;
       if (machine.isAttended) timeline.after(200, reload);
@@ -216,7 +216,7 @@ export function swapSpool(machine: Machine, floor: Floor, slot: number, how: Haz
   shelf.splice(shelf.indexOf(reel), 1, ...(old ? [old] : []));
   machine.told.delete(slot);
   evidenceOf(machine).removing(slot);
-  machine.countEntries(-1);
+  machine.entries.add(-1);
   const shown = how === 'described spool' ? reel : how === 'unreported spool' ? tray : null;
   const insert = () => {
     // Both at once, so that no report shows what the spool was last described as.

@@ -14,13 +14,15 @@ import { type Run, SimulatedPrinter } from '../../../printers/simulator/printer.
 import { memoryDriver, reportOf, sendStart, type Wire } from '../../../printers/testing/memory-driver.ts';
 import type { Reel } from './catalogue.ts';
 import { Ejector } from './ejector.ts';
+import { EntryCounts } from './entry-counts.ts';
 import type { Outlet } from './outlet.ts';
 
 /** The printers' and the services' clocks run this much faster than the replicas', so that a short fault outlasts a lease. */
 export const TIME_SCALE = 10;
 
-/** One step of the simulation. */
-const HOT_MS = 2_000;
+/** One step of the simulation, on the timeline. */
+export const STEP_MS = 200;
+const HOT_MS = STEP_MS * TIME_SCALE;
 
 type Build = Readonly<{
   /** That of its record, and its proper address. */
@@ -109,8 +111,7 @@ export class Machine {
   readonly overruled = new Map<number, string>();
   /** The slots that described their filament when PrintRaft printed from them, until a person next records a spool. */
   readonly printedFrom = new Map<number, Run>();
-  /** By run, the log entries about the printer from that start to the next, less one for each change of a slot. */
-  readonly entries = new Map<Run, number>();
+  readonly entries = new EntryCounts(this.printer);
   /** The spool that a person last chose in its Spoolman client. */
   activeReel: Reel | null = null;
   /** The slot whose filament is about to end. */
@@ -163,11 +164,6 @@ export class Machine {
   /** The run that PrintRaft started with this file, if any. */
   commandedRun(name: string): Run | undefined {
     return this.printer.history.find(({ id, file }) => file.name === name && !this.panelRuns.has(id));
-  }
-
-  countEntries(count: number): void {
-    const run = this.printer.history.at(-1);
-    if (run) this.entries.set(run, (this.entries.get(run) ?? 0) + count);
   }
 
   /** Lets time pass. Real printers report far more often than this, so the moment at which filament ends is reported. */

@@ -3,8 +3,9 @@ import { isFullDepth } from '../../../../shared/testing/depth.ts';
 import { IMITATED_KINDS } from '../../../printers/testing/memory-driver.ts';
 import { HAZARDS, USAGE_EVENTS } from './disturbances.ts';
 import { EJECTION_EVENTS } from './ejector.ts';
+import { FAULT_POINTS } from './fault-injector.ts';
 import { POWER_EVENTS } from './power.ts';
-import { DEFAULT_STEPS, FAULT_POINTS, runPrinters } from './run.ts';
+import { DEFAULT_STEPS, runPrinters } from './run.ts';
 import { REPORT_FAULTS } from './spoolman-client.ts';
 
 /** Seed 6 is the quickest with plugs. The next ones have the experimental printers, and every other has several workstations. */

@@ -22,53 +22,27 @@ import { SimNetwork } from '../network.ts';
 import { Timeline } from '../timeline.ts';
 import type { SimEnvironment, SimWorkstation } from '../workstation.ts';
 import { createJobs, createSpool, newStock } from './catalogue.ts';
-import { disturb, type Floor, LONG_OUTAGE_MS, usePanel } from './disturbances.ts';
-import { type Computer, type HostEnvironment, PrinterHost, STEPS } from './host.ts';
+import { disturb, type Floor, usePanel } from './disturbances.ts';
+import { MAX_ENTRIES, printerOf } from './entry-counts.ts';
+import { DAY_MS, FaultInjector } from './fault-injector.ts';
+import { type HostEnvironment, PrinterHost } from './host.ts';
 import { checkOutcomes, checkStarts, PlateChecker } from './invariants.ts';
-import { buildsOf, Machine, TIME_SCALE } from './machine.ts';
+import { buildsOf, Machine, STEP_MS, TIME_SCALE } from './machine.ts';
 import { type Mood, nextRequest, type Request, setUp } from './operator.ts';
-import { BEFORE_OFF, installPlugs, isLeftAlone, requestWhileOff, setUpPlug, usePlug } from './power.ts';
+import { installPlugs, isLeftAlone, requestWhileOff, setUpPlug, usePlug } from './power.ts';
 import { SpoolmanClient } from './spoolman-client.ts';
 import { checkUsage } from './usage-checker.ts';
 import { evidenceOf } from './usage-evidence.ts';
 
-const FAULTS = ['crash', 'freeze', 'partition'] as const;
-type Fault = (typeof FAULTS)[number];
-
-/** Every fault at every step, as named in a run's counts. */
-export const FAULT_POINTS = FAULTS.flatMap((fault) => STEPS.map((step) => `${fault} ${step}`));
 /** Enough for one run to reach most fault points. */
 export const DEFAULT_STEPS = 450;
 
-const STEP_MS = 200;
 const MANUAL_PRINTERS = ['twin-1', 'prusa-1'];
-const BLACKOUT_EVERY_STEPS = 300;
 /** A gap is timed from when the status goes stale, and noticed on a tick. */
 const LAPSE_MS = MAX_UNOBSERVED_MS + 10_000;
-const DAY_MS = 86_400_000;
-/** None is as long as an outage, which it would hide. */
-const CLOCK_ERRORS_MS = [
-  -50 * 365 * DAY_MS,
-  -DAY_MS,
-  -240_000,
-  -10_000,
-  10_000,
-  240_000,
-  DAY_MS,
-  730 * DAY_MS,
-];
-const OUTAGES_MS = [100, 300, 500, 1_000, 1_500, 3_000, LONG_OUTAGE_MS];
-/** When in a long outage people start prints, and on what share of the printers. */
-const OUTAGE_PRINTS = [
-  [0.25, 'panel print', 0.4],
-  [0.5, 'hidden print', 0.6],
-  [0.7, 'panel print', 0.2],
-] as const;
 const RECOVERY_TIMEOUT_MS = 120_000;
 /** Long enough for a failed reading of a history or a file to be tried again. */
 const REST_MS = 4_000;
-/** For one print without faults. */
-const MAX_ENTRIES = 30;
 
 /** In a `calm` run, nothing fails. People still use the printers without saying so. */
 type Options = RunOptions & Readonly<{ calm?: boolean }>;
@@ -96,14 +70,8 @@ class Run {
   readonly #machines: readonly Machine[];
   readonly #counts: Record<string, number> = {};
   readonly #floor: Floor;
-  readonly #computers = new Map<string, Computer>();
-  readonly #faulty = new Map<SimWorkstation, Fault>();
+  readonly #faults: FaultInjector;
   readonly #clients: readonly SpoolmanClient[];
-  readonly #freezes: { from: number; to: number }[] = [];
-  /** Each fault point is used once before any is repeated. */
-  #unusedPoints = new Set<string>();
-  #isFaultDue = false;
-  #isBlackoutDue = false;
   #isCalm = true;
   #requests = 0;
   #failure: Error | null = null;
@@ -125,6 +93,12 @@ class Run {
         this.#trace(`${kind} ${detail}`);
       },
     };
+    this.#faults = new FaultInjector(
+      this.#floor,
+      this.#network,
+      () => this.#shop,
+      (line) => this.#trace(line),
+    );
     this.#clients = this.#machines
       .filter(({ build }) => build.spoolman)
       .map(
@@ -135,9 +109,11 @@ class Run {
     const hosts: HostEnvironment = {
       ...this.#floor,
       onViolation,
-      computer: (node) => this.#computer(node),
+      computer: (node) => this.#faults.computer(node),
       onEntry: (node, command) => this.#onEntry(node, command),
-      onStep: (node, step, machine) => this.#onStep(node, step, machine),
+      onStep: (node, step, machine) => {
+        if (!this.#isCalm) this.#faults.onStep(node, step, machine);
+      },
     };
     const onBoot: SimEnvironment['onBoot'] = (id, process) => {
       const { dispatcher } = new PrinterHost(id, process, hosts);
@@ -171,7 +147,7 @@ class Run {
         timing: { snapshotCommands: 1_000 },
         onViolation,
         onBoot,
-        timestamp: (node) => this.#computer(node).host?.clock.now() ?? 0,
+        timestamp: (node) => this.#faults.computer(node).host?.clock.now() ?? 0,
       },
     );
   }
@@ -183,12 +159,7 @@ class Run {
     const { hasFaults } = this.#floor;
     this.#isCalm = !hasFaults;
     for (let step = 0; step < steps; step++) {
-      // Faults that can cost the majority are rarer.
-      const faultChance = this.#faulty.size === 0 && this.#shop.length > 1 ? 0.6 : 0.015;
-      this.#isFaultDue ||= random.chance(faultChance) && without?.has(step) !== true;
-      if (hasFaults && random.chance(0.03)) this.#cutOffPrinter();
-      if (hasFaults && random.chance(0.015)) this.#setClockWrong();
-      this.#isBlackoutDue ||= step % BLACKOUT_EVERY_STEPS === BLACKOUT_EVERY_STEPS / 10;
+      this.#faults.step(step, without?.has(step) === true);
       for (const machine of this.#machines) {
         usePanel(machine, this.#floor);
         if (random.chance(0.02)) disturb(machine, this.#floor);
@@ -232,7 +203,7 @@ class Run {
   async #recover(): Promise<void> {
     for (const { printer } of this.#machines) printer.settings.ignoreStarts = false;
     const isLevel = () => new Set(this.#shop.map(({ replica }) => replica?.appliedIndex)).size === 1;
-    await this.#until('all workstations have caught up', () => this.#faulty.size === 0 && isLevel());
+    await this.#until('all workstations have caught up', () => this.#faults.isHealed && isLevel());
     const before = new Map(this.#machines.map((machine) => [machine, machine.printer.history.length]));
     const isBehind = (machine: Machine) =>
       !machine.printer.history.slice(before.get(machine)).some(({ state }) => state === 'done');
@@ -284,7 +255,7 @@ class Run {
     }
     for (const client of this.#clients) client.step(!this.#isCalm);
     // A lone clock that was put right contradicts the log, and the screen asks about it.
-    for (const { host, clockErrorMs } of this.#computers.values())
+    for (const { host, clockErrorMs } of this.#faults.computers.values())
       if (this.#shop.length === 1 && Math.abs(clockErrorMs) < DAY_MS / 2 && !host?.clock.isPlausible)
         host?.clock.confirm();
     await this.timeline.run(STEP_MS, () => undefined);
@@ -293,7 +264,8 @@ class Run {
 
   #usePlug(machine: Machine): void {
     const shops = this.#shop.flatMap(({ replica }) => replica?.shop ?? []);
-    const setPower = (on: boolean) => this.#computers.forEach(({ host }) => host?.setPower(machine, on));
+    const setPower = (on: boolean) =>
+      this.#faults.computers.forEach(({ host }) => host?.setPower(machine, on));
     usePlug(machine, this.#floor, shops, { isCalm: this.#isCalm, ms: STEP_MS * TIME_SCALE, setPower });
   }
 
@@ -308,7 +280,8 @@ class Run {
     );
     if (request === null) return;
     machine.isAttended = true;
-    this.#countEntry(machine.id);
+    this.#count('entries');
+    machine.entries.add(1);
     void this.#ask(request).then(() => (machine.isAttended = false));
   }
 
@@ -342,140 +315,12 @@ class Run {
   }
 
   #onEntry(node: string, command: InternalCommand): void {
-    const shop = this.#shop.find(({ id }) => id === node)?.replica?.shop;
-    const print = 'print' in command ? shop?.prints.get(command.print ?? '') : undefined;
-    const printer = print?.printer ?? ('printer' in command ? command.printer : undefined);
+    const printer = printerOf(command, this.#shop.find(({ id }) => id === node)?.replica?.shop);
     if (command.type === 'printer.wake') this.#count(command.type);
-    if (command.type === 'printer.observe') this.#count('entries for leases');
-    else this.#countEntry(printer ?? '');
-    if (this.#options.trace && command.type !== 'printer.observe')
-      this.#trace(`${node} ${printer} ${JSON.stringify(command)}`);
-  }
-
-  #countEntry(printer: string): void {
+    if (command.type === 'printer.observe') return this.#count('entries for leases');
     this.#count('entries');
-    this.#machines.find(({ id }) => id === printer)?.countEntries(1);
-  }
-
-  #noteFreeze(ms: number): void {
-    const from = this.#machines[0]?.printer.now ?? 0;
-    this.#freezes.push({ from, to: from + (ms + STEP_MS) * TIME_SCALE });
-  }
-
-  #onStep(node: string, step: string, machine?: Machine): void {
-    if (this.#isCalm) return;
-    if (machine !== undefined && (step === 'before upload' || step === 'after upload')) {
-      if (this.#isBlackoutDue && this.#faulty.size === 0 && !machine.isAttended) return this.#blackOut();
-      const hazard = this.#random.chance(0.12) ? disturb(machine, this.#floor) : null;
-      if (hazard !== null) this.#count(`${hazard} during a start`);
-    }
-    if (step === BEFORE_OFF) return this.#interruptSwitch(node);
-    if (!this.#isFaultDue || this.#isBlackoutDue) return;
-    const victim = this.#shop.find(({ id }) => id === node);
-    if (victim === undefined || this.#faulty.has(victim)) return;
-    if (this.#unusedPoints.size === 0) this.#unusedPoints = new Set(FAULT_POINTS);
-    const faults = FAULTS.filter((fault) => this.#unusedPoints.has(`${fault} ${step}`));
-    if (faults.length === 0) return;
-    const fault = this.#random.pick(faults);
-    const isLateStart = fault === 'freeze' && step === 'before start' && this.#random.chance(0.5);
-    const ms = isLateStart ? LONG_OUTAGE_MS : this.#random.pick(OUTAGES_MS);
-    this.#isFaultDue = false;
-    this.#unusedPoints.delete(`${fault} ${step}`);
-    if (this.#shop.length > 1) this.#count(`${fault} ${step}`);
-    this.#trace(`${fault} ${step}: ${node} for ${ms} ms`);
-    this.#strike(victim, fault, ms);
-  }
-
-  /** The longest fault outlasts the time for which a request that was not confirmed blocks the printer. */
-  #interruptSwitch(node: string): void {
-    const random = this.#random;
-    const victim = this.#shop.find(({ id }) => id === node);
-    if (victim === undefined || this.#faulty.has(victim) || !random.chance(0.3)) return;
-    const [fault, ms] = [random.pick(FAULTS), random.pick([300, 3_000, 2 * LONG_OUTAGE_MS])];
-    this.#floor.count(`${fault} ${BEFORE_OFF}`, `${node} for ${ms} ms`);
-    this.#strike(victim, fault, ms);
-  }
-
-  #strike(victim: SimWorkstation, fault: Fault, ms: number): void {
-    this.#faulty.set(victim, fault);
-    if (fault === 'freeze') this.#noteFreeze(ms);
-    if (fault === 'crash') victim.crash();
-    else if (fault === 'freeze') victim.sleep(this.#random.pick(['frozen', 'sleeps']));
-    else this.#applyPartitions();
-    this.timeline.after(ms, () => {
-      this.#faulty.delete(victim);
-      victim.wake();
-      victim.start();
-      this.#applyPartitions();
-    });
-  }
-
-  /** Stops every workstation for longer than a lease, while people go on using the printers. */
-  #blackOut(): void {
-    const { timeline } = this;
-    const random = this.#random;
-    const how = random.pick(['quit', 'frozen', 'without power', 'with stopped clocks'] as const);
-    this.#isBlackoutDue = false;
-    this.#floor.count('long outage', how);
-    for (const workstation of this.#shop) {
-      this.#faulty.set(workstation, how === 'frozen' ? 'freeze' : 'crash');
-      if (how === 'frozen') workstation.sleep('frozen');
-      else workstation.crash();
-    }
-    if (how === 'frozen') this.#noteFreeze(LONG_OUTAGE_MS);
-    for (const [share, hazard, chance] of OUTAGE_PRINTS)
-      timeline.after(share * LONG_OUTAGE_MS, () => {
-        for (const machine of this.#machines)
-          if (random.chance(chance) && disturb(machine, this.#floor, hazard))
-            this.#count('print during an outage');
-      });
-    timeline.after(LONG_OUTAGE_MS, () => {
-      this.#faulty.clear();
-      for (const workstation of this.#shop) {
-        const computer = this.#computer(workstation.id);
-        if (how.startsWith('with')) computer.bootedAt = timeline.now;
-        // A computer without a battery goes on from the last time that it saved.
-        if (how === 'with stopped clocks') computer.clockErrorMs -= LONG_OUTAGE_MS * TIME_SCALE;
-        workstation.wake();
-        workstation.start();
-      }
-    });
-  }
-
-  #setClockWrong(): void {
-    const { id } = this.#random.pick(this.#shop);
-    const [computer, errorMs] = [this.#computer(id), this.#random.pick(CLOCK_ERRORS_MS)];
-    this.#floor.count('wrong clock', `${id} by ${errorMs} ms`);
-    computer.clockErrorMs += errorMs;
-    this.timeline.after(
-      this.#random.pick([1_000, 3_000, LONG_OUTAGE_MS]),
-      () => (computer.clockErrorMs -= errorMs),
-    );
-  }
-
-  #computer(node: string): Computer {
-    const computer = this.#computers.get(node) ?? {
-      journal: [],
-      clockErrorMs: 0,
-      bootedAt: -DAY_MS,
-      host: null,
-    };
-    this.#computers.set(node, computer);
-    return computer;
-  }
-
-  /** A partitioned workstation still reaches the printers, which is the dangerous case. */
-  #applyPartitions(): void {
-    this.#network.heal();
-    for (const [{ id }, fault] of this.#faulty)
-      for (const other of this.#shop)
-        if (fault === 'partition' && other.id !== id) this.#network.cutBoth(id, other.id);
-  }
-
-  #cutOffPrinter(): void {
-    const { cutOff } = this.#random.pick(this.#machines);
-    for (const { id } of this.#shop) if (this.#random.chance(0.6)) cutOff.add(id);
-    this.timeline.after(this.#random.pick(OUTAGES_MS), () => cutOff.clear());
+    this.#machines.find(({ id }) => id === printer)?.entries.add(1);
+    if (this.#options.trace) this.#trace(`${node} ${printer} ${JSON.stringify(command)}`);
   }
 
   #verify(): void {
@@ -505,13 +350,13 @@ class Run {
       shop,
       machines: this.#machines,
       repeatedMg,
-      freezes: this.#freezes,
+      freezes: this.#faults.freezes,
     });
     for (const note of notes) this.#count(note);
     const asked = prints.filter((print) => print.reviewed || usageQuestions(print).length > 0);
     this.#count('prints with questions', asked.length);
     for (const { reading, ...print } of this.#options.trace ? prints : []) this.#trace(JSON.stringify(print));
-    const entries = Math.max(...this.#machines.flatMap((machine) => [...machine.entries.values()]));
+    const entries = Math.max(...this.#machines.map((machine) => machine.entries.most));
     this.#trace(`at most ${entries} entries for one run`);
     if (!this.#floor.hasFaults && entries > MAX_ENTRIES)
       violations.push(`too many log entries: ${entries} for one run`);

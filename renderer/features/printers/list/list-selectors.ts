@@ -1,7 +1,7 @@
 /** The printer list's order, and which printers each bulk action applies to. */
 import { type ButtonControl, CONTROLS } from '../../../../shared/contract/controls.ts';
 import { BUTTON_CONTROLS } from '../../../../shared/contract/printer-control.ts';
-import { isOnTrial } from '../../../../shared/domain/dispatch/rules.ts';
+import { needsTrialPrint } from '../../../../shared/domain/dispatch/rules.ts';
 import type { Printer } from '../../../../shared/domain/model.ts';
 import { byName } from '../../../lib/collections.ts';
 import {
@@ -90,7 +90,7 @@ function applies(action: BulkAction, live: LivePrinter): boolean {
   if (action === 'maintain') return live.printer.state !== 'maintenance';
   if (action === 'endMaintenance') return live.printer.state === 'maintenance';
   if (action === 'dispatchOn')
-    return live.printer.connection !== null && !live.printer.autoDispatch && !isOnTrial(live.printer);
+    return live.printer.connection !== null && !live.printer.autoDispatch && !needsTrialPrint(live.printer);
   if (action === 'dispatchOff') return live.printer.autoDispatch;
   return controlTargetOf(live).actions.includes(action);
 }

@@ -1,6 +1,6 @@
 import { CircleAlert, Palette, Pause, Pin, Play, Plus, Zap } from 'lucide-react';
 import { useMemo } from 'react';
-import { isAutomatic, isOnTrial } from '../../../../shared/domain/dispatch/rules.ts';
+import { isAutomatic, needsTrialPrint } from '../../../../shared/domain/dispatch/rules.ts';
 import type { Job, Printer } from '../../../../shared/domain/model.ts';
 import { Allowed } from '../../../components/allowed.tsx';
 import { BusyButton } from '../../../components/busy-button.tsx';
@@ -54,10 +54,10 @@ export function NextJobs({ printer: record }: Readonly<{ printer: Printer }>) {
           </button>
         </Allowed>
       </header>
-      {(autoDispatch || isOnTrial(record)) && (
+      {(autoDispatch || needsTrialPrint(record)) && (
         <p className="dispatch-reason">
           <Zap aria-hidden size={13} />
-          {isOnTrial(record) ? t('dispatch.waits.onTrial') : delay || t('printers.next.automatic')}
+          {needsTrialPrint(record) ? t('dispatch.waits.onTrial') : delay || t('printers.next.automatic')}
         </p>
       )}
       {start && job ? (
