@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { appendFile, mkdir, readdir, readFile, rename, rm, stat, symlink, utimes } from 'node:fs/promises';
 import { describe, expect, it } from 'vitest';
 import { folderItems } from '../../../shared/attention/folder.ts';
@@ -9,7 +9,7 @@ import { LibraryError } from '../../api/library-interface.ts';
 import { Unavailable, UnknownOutcome } from '../../api/workstation-interface.ts';
 import { createSolo } from '../../test/support/solo.ts';
 import { gcode, sha256 } from '../library/testing/gcode.ts';
-import { samplePath, zip } from '../slicer/testing/files.ts';
+import { fixturePath, samplePath, zip } from '../slicer/testing/files.ts';
 import { listFolder, readEntry } from './directory.ts';
 import { createWatchedShop } from './testing/watched-shop.ts';
 
@@ -20,8 +20,6 @@ const PROJECT = zip({ '3D/3dmodel.model': '<model/>' });
 const NO_MATERIAL = Buffer.from(
   SIGN.toString().replace(/^; (?:default_)?filament_(?:type|settings_id|profile) =.*\n/gm, ''),
 );
-/** Files of other projects, which are kept beside the repository. */
-const FIXTURES = new URL('../../../../shared/fixtures/slicer/', import.meta.url);
 const MINUTE_MS = 60_000;
 const isWindows = process.platform === 'win32';
 
@@ -51,18 +49,17 @@ describe('importing', () => {
     expect(jobs().sort()).toEqual(names);
   });
 
-  it.skipIf(!existsSync(FIXTURES))('takes what Bambu Studio and PrusaSlicer export', async () => {
+  it('takes what Bambu Studio and PrusaSlicer export', async () => {
     const { save, pass, jobs, today } = await watching();
     const files = {
-      'a.gcode.3mf': 'bambustudio-2.4_two-plates.gcode.3mf',
-      'b.gcode.3mf': 'bambustudio-2.4_four-filaments.gcode.3mf',
-      'c.bgcode': 'prusaslicer-2.8.1.bgcode',
-      'd.3mf': 'bambustudio-2.4_unsliced.3mf',
+      'a.gcode.3mf': 'bambustudio-two-plates.gcode.3mf',
+      'b.gcode.3mf': 'bambustudio-two-nozzles.gcode.3mf',
+      'c.bgcode': 'prusaslicer-xl.bgcode',
+      'd.3mf': 'prusaslicer-unsliced.3mf',
     };
-    for (const [name, source] of Object.entries(files))
-      await save(name, readFileSync(new URL(source, FIXTURES)));
+    for (const [name, source] of Object.entries(files)) await save(name, readFileSync(fixturePath(source)));
     await pass();
-    expect(jobs()).toEqual(['a.gcode.3mf #1', 'a.gcode.3mf #2', 'b.gcode.3mf', 'c.bgcode']);
+    expect(jobs()).toEqual(['a.gcode.3mf #1', 'a.gcode.3mf #3', 'b.gcode.3mf', 'c.bgcode']);
     expect(today()).toEqual([expect.stringContaining('d.3mf: Not sliced')]);
   });
 

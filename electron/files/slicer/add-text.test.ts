@@ -8,12 +8,15 @@ import { buffer, text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
 import { endOfCommands, openPackageWithText, withText } from './add-text.ts';
-import { samplePath, zip } from './testing/files.ts';
+import { fixturePath, listFixtures, samplePath, zip } from './testing/files.ts';
 import { read } from './testing/read.ts';
 
 const TEXT = '\nEJECT ; schön\n';
 const FOLDER = fileURLToPath(new URL('../../../../shared/fixtures/slicer/', import.meta.url));
-const fixtures = (existsSync(FOLDER) ? readdirSync(FOLDER) : []).map((name) => join(FOLDER, name));
+const fixtures = [
+  ...listFixtures().map(fixturePath),
+  ...(existsSync(FOLDER) ? readdirSync(FOLDER) : []).map((name) => join(FOLDER, name)),
+];
 const directory = mkdtempSync(join(tmpdir(), 'add-text-'));
 afterAll(() => rmSync(directory, { recursive: true }));
 

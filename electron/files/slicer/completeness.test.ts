@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { createTempDir } from '../../test/support/fixtures.ts';
 import { judgeCompleteness } from './completeness.ts';
-import { samplePath } from './testing/files.ts';
+import { fixturePath, listFixtures, samplePath } from './testing/files.ts';
 
 /** Files of other projects, which are kept beside the repository. */
 const FIXTURES = new URL('../../../../shared/fixtures/slicer/', import.meta.url);
@@ -13,6 +13,7 @@ const FILES = [
   ...['first-aid-sign.gcode', 'spacer.gcode', 'parts-box.gcode.3mf', 'pen-cup.ufp'].map(
     (name) => [name, readFileSync(samplePath(name))] as const,
   ),
+  ...listFixtures().map((name) => [name, readFileSync(fixturePath(name))] as const),
   ...fixtures
     // The moves of the other two were cut at their source.
     .filter((name) => /\.(?:b?gcode|gcode\.3mf|ufp)$/.test(name) && !/_head|_qoi/.test(name))
@@ -28,13 +29,14 @@ async function judge(name: string, bytes: Uint8Array | string) {
 
 describe.each(FILES)('%s', (name, bytes) => {
   it('is complete', async () => {
-    const isMarked = !/^(?:spacer|creality|idea|simplify|super)/.test(name);
+    const isMarked = !/^(?:spacer|creality|idea|simplify|super|slic3r|cura-marlin|cura-ulti)/.test(name);
     expect(await judge(name, bytes)).toBe(isMarked ? 'certain' : 'likely');
   });
 
   it('is incomplete if it is cut, padded or has a hole', async () => {
-    // The first half of the binary file is metadata, which parsing checks.
-    const middle = name.endsWith('.bgcode') ? bytes.length - 1_000 : bytes.length >> 1;
+    // The first half of a binary file is metadata, which parsing checks. A small text ends in as much of settings.
+    const end = name.endsWith('.gcode') ? bytes.lastIndexOf('\nG1 ') : bytes.length;
+    const middle = name.endsWith('.bgcode') ? end - 1_000 : end >> 1;
     const damaged = [
       ...[1, 100, middle].map((at) => bytes.subarray(0, bytes.indexOf('\n', at) + 1)),
       Buffer.from(bytes).fill(0, middle),

@@ -1,11 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { appendFile, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { crc32, deflateSync } from 'node:zlib';
+import { deflateSync } from 'node:zlib';
 import { PNG } from 'pngjs';
 import { describe, expect, it } from 'vitest';
 import { createTempDir } from '../../test/support/fixtures.ts';
 import { readSlicedFile } from './sliced-file.ts';
+import { bgcode, block, words } from './testing/binary.ts';
 import { materialProfile, samplePath, thumbnailComment, zip } from './testing/files.ts';
 import { read } from './testing/read.ts';
 
@@ -70,24 +71,6 @@ const cura = (...header: string[]) =>
     'TIME_ELAPSED:38.7',
     'End of Gcode',
   );
-
-function words(bits: 16 | 32, ...values: number[]): Buffer {
-  return Buffer.from((bits === 16 ? new Uint16Array(values) : new Uint32Array(values)).buffer);
-}
-
-function block(type: number, data: Buffer, compression = 0, size = data.length): Buffer {
-  const sizes = compression === 0 ? words(32, size) : words(32, size, data.length);
-  const body = Buffer.concat([words(16, type, compression), sizes, Buffer.alloc(type === 5 ? 6 : 2), data]);
-  return Buffer.concat([body, words(32, crc32(body))]);
-}
-
-const bgcode = (...blocks: Buffer[]) =>
-  Buffer.concat([
-    Buffer.from('GCDE\x01\0\0\0\x01\0'),
-    block(0, Buffer.from('Producer=PrusaSlicer 2.9.0\n')),
-    ...blocks,
-    block(1, Buffer.from(MOVE)),
-  ]);
 
 /** 2 × 2 red pixels: the header, one colour, a run of three and the end marker. */
 const QOI = Buffer.from('716f696600000002000000020400' + 'feff0000' + 'c2' + '0000000000000001', 'hex');

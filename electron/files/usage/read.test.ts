@@ -8,7 +8,7 @@ import { interpret } from '../../printers/simulator/interpreter.ts';
 import { createTempDir } from '../../test/support/fixtures.ts';
 import { openPlateGcode } from '../slicer/plate-gcode.ts';
 import { readSlicedFile } from '../slicer/sliced-file.ts';
-import { samplePath, zip } from '../slicer/testing/files.ts';
+import { fixturePath, samplePath, zip } from '../slicer/testing/files.ts';
 import { extrudedMm, locate, toolAt, type UsageProfile } from './profile.ts';
 import { readProfile } from './read.ts';
 import { largestError } from './testing/judge.ts';
@@ -59,6 +59,42 @@ it.each(readdirSync(samplePath('')).filter((name) => /\.(gcode|3mf|ufp)$/.test(n
   'agrees with the slicer and the simulated printer on %s',
   (name) => expectAgreement(samplePath(name), 0),
 );
+
+describe('each dialect', () => {
+  it.each<[name: string, mm: Record<number, number>, layers: number, objects: string[]]>([
+    ['bambustudio-two-nozzles.gcode.3mf', { 0: 600, 2: 450 }, 5, ['75', '300']],
+    ['bambustudio-two-plates.gcode.3mf', { 0: 600, 2: 450 }, 5, ['75', '300']],
+    ['crealityprint-4.gcode', { 0: 1000 }, 5, ['CLIP_STL', 'LID_STL']],
+    ['cura-griffin.ufp', { 0: 6, 1: 9 }, 5, ['A_STL', 'B_STL']],
+    ['cura-marlin.gcode', { 0: 16, 1: 24 }, 5, ['A_STL', 'B_STL']],
+    ['cura-ultigcode.gcode', { 0: 6 }, 3, ['A_STL']],
+    ['ideamaker.gcode', { 0: 1000 }, 5, ['CLIP_STL', 'LID_STL']],
+    ['orcaslicer.gcode', { 2: 1000 }, 5, ['CLIP', 'LID']],
+    ['prusaslicer-klipper.gcode', { 0: 37 }, 3, ['PART']],
+    // The slicer leaves out the first loading of each filament: `parking_pos_retraction` plus `extra_loading_move`.
+    ['prusaslicer-mmu.gcode', { 1: 62 + 90, 3: 74 + 90 }, 3, ['0']],
+    ['prusaslicer-xl.bgcode', { 0: 623, 2: 115 }, 30, ['0', '1']],
+    ['simplify3d.gcode', { 0: 1000 }, 5, []],
+    ['slic3r.gcode', { 0: 19 }, 0, []],
+    ['superslicer.gcode', { 0: 1000 }, 5, ['CLIP_ID_0_COPY_0', 'LID_ID_1_COPY_0']],
+  ])('counts what %s states, without its help', async (name, mm, layers, objects) => {
+    const request = await firstPlate(fixturePath(name));
+    const profile = (await readProfile({ ...request, plate: { index: 1, filaments: [] } }))!;
+    expect(usedAt(profile, null, 1)).toEqual(mm);
+    expect([profile.layers.slice(1).length, new Set(profile.objects)]).toEqual([layers, new Set(objects)]);
+  });
+
+  it.each(['bambustudio-two-plates.gcode.3mf', 'cura-marlin.gcode', 'orcaslicer.gcode'])(
+    'agrees with the simulated printer on %s',
+    (name) => expectAgreement(fixturePath(name), 0),
+  );
+
+  it('charges only the colour that has fed', async () => {
+    const profile = await profileOf(fixturePath('bambustudio-two-plates.gcode.3mf'));
+    expect(usedAt(profile, 3, 0.5)).toEqual({ 0: expect.closeTo(500, -2) as number });
+    expect(usedAt(profile, 5, 0.9)).toEqual({ 0: 600, 2: expect.closeTo(350, -2) as number });
+  });
+});
 
 describe('a 3MF that lists the filaments of each layer', () => {
   const plate = (gcode: string, lists: string) =>

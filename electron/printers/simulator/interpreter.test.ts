@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { zipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
+import { fixturePath } from '../../files/slicer/testing/files.ts';
 import { interpret } from './interpreter.ts';
 import { type Program, type Step, totalMm } from './program.ts';
 import { unpackGcode } from './unpack.ts';
@@ -95,6 +96,16 @@ it.each([
   const program = read(readFileSync(new URL(`../../cli/demo/samples/${name}`, import.meta.url)));
   expect(mmBy('tool', program)).toEqual(expected);
   expect(program.layers).toBe(layers);
+});
+
+it.each([
+  ['prusaslicer-xl.bgcode', { 0: 622.68, 2: 114.52 }],
+  ['bgcode/stored-plain.bgcode', { 0: 36.7 }],
+  ['bgcode/deflate-meatpack.bgcode', { 0: 36.7 }],
+  ['bgcode/heatshrink11-meatpack-comments.bgcode', { 0: 36.7 }],
+  ['bambustudio-two-plates.gcode.3mf', { 0: 600, 2: 450 }],
+])('unpacks %s', (name, stated) => {
+  expect(mmBy('tool', read(readFileSync(fixturePath(name))))).toEqual(stated);
 });
 
 /** These files belong to other projects, so they are kept beside the repository. */

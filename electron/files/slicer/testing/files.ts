@@ -1,10 +1,20 @@
 /** Builds sliced files and their parts. */
+import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { zipSync } from 'fflate';
 
 /** The path of a file made by `npm run samples`. */
 export const samplePath = (name: string) =>
   fileURLToPath(new URL(`../../../cli/demo/samples/${name}`, import.meta.url));
+
+/** The path of one of the files that README.md describes. */
+export const fixturePath = (name: string) => fileURLToPath(new URL(`fixtures/${name}`, import.meta.url));
+
+/** Without the folder of re-encoded binary G-code. */
+export const listFixtures = () =>
+  readdirSync(fixturePath(''))
+    .filter((name) => name.includes('.'))
+    .sort();
 
 /** Names are stored as given, even unsafe ones. */
 export function zip(entries: Record<string, string | Uint8Array>): Buffer {
