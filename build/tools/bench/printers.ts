@@ -21,7 +21,7 @@ const STEADY_MS = 10_000;
 const EVENTS = 60;
 
 /** Subscribes to a node as its web UI does. */
-async function openClient(node: ClusterNode) {
+export async function openClient(node: ClusterNode) {
   const { url } = node;
   const socket = new WebSocket(`${url.replace('http', 'ws')}/console`, {
     origin: url,
@@ -42,7 +42,8 @@ async function openClient(node: ClusterNode) {
 }
 type Client = Awaited<ReturnType<typeof openClient>>;
 
-async function startFarm(cluster: Cluster, count: number) {
+/** Connects `count` printers that are in mid-print. */
+export async function startFarm(cluster: Cluster, count: number, kinds = DRIVER_KINDS) {
   const prefix = randomUUID().slice(0, 8);
   const ids = Array.from({ length: count }, (_, n) => `${prefix}-${n}`);
   await executeAll(
@@ -52,7 +53,7 @@ async function startFarm(cluster: Cluster, count: number) {
   const leader = await cluster.waitForLeader();
   const farm = [];
   for (const [n, id] of ids.entries()) {
-    const kind = DRIVER_KINDS[n % DRIVER_KINDS.length] ?? 'moonraker';
+    const kind = kinds[n % kinds.length] ?? 'moonraker';
     const simulated = await startSimulatedPrinter(kind, { tickMs: 1_000, printMs: 3_600_000 });
     const { url, secret, printer } = simulated;
     printer.store('part.gcode');
@@ -87,7 +88,7 @@ async function steadyLoad({ nodes }: Cluster) {
 }
 
 /** Pauses and resumes printers that push their events. Returns the ms until the last client showed each. */
-async function eventLatencies(farm: Farm, clients: readonly Client[]): Promise<number[]> {
+export async function eventLatencies(farm: Farm, clients: readonly Client[]): Promise<number[]> {
   const pushing = farm.filter(({ kind }) => kind === 'moonraker' || kind === 'bambu');
   const latencies: number[] = [];
   while (latencies.length < EVENTS)
@@ -104,7 +105,7 @@ async function eventLatencies(farm: Farm, clients: readonly Client[]): Promise<n
 }
 
 /** Waits until these clients show every printer as live and owned by one of their nodes. */
-function waitUntilLive(farm: Farm, clients: readonly Client[]): Promise<unknown> {
+export function waitUntilLive(farm: Farm, clients: readonly Client[]): Promise<unknown> {
   const isLive = (status?: PrinterStatus) =>
     status?.stale === false &&
     status.state !== 'offline' &&

@@ -47,21 +47,39 @@ const protocol: Protocol = {
   write: (record, note) => command({ type: 'spool.edit', id: spoolId(record), note }),
 };
 
-/** Starts three nodes of `checkout` with their data under `directory`, and creates the spools that writes edit. */
-export async function startPrintRaft(checkout: string, directory: string): Promise<Cluster> {
+/** The arguments with which Node runs a workstation of `checkout`. */
+async function headlessProgram(checkout: string): Promise<string[]> {
   const entry = join(checkout, 'dist/node/headless.js');
   if (!existsSync(entry)) throw new Error(`${checkout} is not built. Run "npm run build" there first.`);
   // Measure the checkout as its users run it, with any V8 flags in its `node` script.
   const { scripts } = Manifest.parse(await readJson(join(checkout, 'package.json')));
   const nodeFlags = scripts.node.split(' ').filter((word) => word.startsWith('--'));
+  return [...nodeFlags, entry];
+}
 
+/** Starts an empty shop with one workstation of `checkout`. */
+export async function startStandalone(checkout: string, directory: string): Promise<Cluster> {
+  const [http, peer] = await freePorts(2);
+  const node = new ClusterNode(`http://127.0.0.1:${http}`, process.execPath, [
+    ...(await headlessProgram(checkout)),
+    `--data=${directory}`,
+    // Earlier checkouts have no `--create`.
+    '--found=Benchmark',
+    `--http=127.0.0.1:${http}`,
+    `--link=127.0.0.1:${peer}`,
+  ]);
+  return new Cluster([node], protocol);
+}
+
+/** Starts three nodes of `checkout` with their data under `directory`, and creates the spools that writes edit. */
+export async function startPrintRaft(checkout: string, directory: string): Promise<Cluster> {
+  const program = await headlessProgram(checkout);
   const shop = await provision(checkout, directory);
   const clusterFile = join(shop, 'cluster.json');
   const nodes = ClusterFile.parse(await readJson(clusterFile)).members.map(
     ({ id, http, peerAddress }, n) =>
       new ClusterNode(`http://${http}`, process.execPath, [
-        ...nodeFlags,
-        entry,
+        ...program,
         `--data=${join(shop, String(n + 1))}`,
         `--cluster=${clusterFile}`,
         `--node=${id}`,
