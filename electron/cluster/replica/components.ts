@@ -2,7 +2,7 @@
 import type { Transport } from '../transport/types.ts';
 import { findMember } from '../membership/roster/roster.ts';
 import { createCore } from '../raft/core.ts';
-import type { Effect, Message, NodeId, Term } from '../raft/types.ts';
+import type { CoreView, Effect, Message, NodeId, Term } from '../raft/types.ts';
 import type { Storage } from '../storage/types.ts';
 import { DivergenceMonitor } from './status/divergence-monitor.ts';
 import { DiskQueue } from './disk-queue.ts';
@@ -23,6 +23,10 @@ import { StatusExchange } from './status/status-exchange.ts';
 import { classifyInput, Ticker } from './ticker.ts';
 import type { WireMessageOf, WireMessage } from './wire.ts';
 import { LearnerAckGate } from './requests/learner-ack-gate.ts';
+
+/** A leader without other members sends no heartbeats, so only periodic work needs its ticks. */
+const isStandalone = ({ role, configuration: { voters, outgoing, learners } }: CoreView) =>
+  role === 'leader' && voters.length + outgoing.length + learners.length === 1;
 
 export type ReplicaComponents = Readonly<{
   ackGate: LearnerAckGate;
@@ -94,8 +98,12 @@ export function createComponents(options: ReplicaOptions, hooks: ReplicaHooks): 
     clock,
     ...{ tick: timing.tick, maxSilenceMs: timing.election - timing.heartbeat },
     // Tick at full rate while busy, so that request timeouts and disk stalls are detected on time.
-    batchableTicks: () =>
-      outbox.waiting === 0 && proposals.waiting === 0 && !disk.isBusy ? core.batchableTicks() : 1,
+    batchableTicks: () => {
+      if (outbox.waiting > 0 || proposals.waiting > 0 || disk.isBusy) return 1;
+      return isStandalone(driver.view())
+        ? Math.ceil(timing.idleHeartbeat / timing.tick)
+        : core.batchableTicks();
+    },
     onTicks: hooks.tick,
     onIdle: () => state.onIdle(),
     onDelay: (ms) => metrics.recordEventLoopDelay(ms),

@@ -114,3 +114,18 @@ describe('20 sequential commands within one tick', () => {
     expect(bystander.shop.printers.size).toBe(20);
   });
 });
+
+describe('an idle node without other members', () => {
+  it('wakes every two seconds, and still commits at once', async () => {
+    const shop = await openShop({}, ['a']);
+    const node = shop.node(await shop.ready());
+    await shop.run(2_000);
+    node.periodicTicks = 0;
+    await shop.run(10_000);
+    expect(node.periodicTicks).toBe(5);
+
+    const submittedAt = shop.now;
+    await shop.settled(node.running.submit(addPrinter('MK4S')));
+    expect(shop.now - submittedAt).toBeLessThan(50);
+  });
+});

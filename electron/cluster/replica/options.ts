@@ -92,7 +92,10 @@ export type ReplicaOptions = Readonly<{
     reset: () => void;
     /** Leadership, connections or progress changed. */
     status: () => void;
-    /** Called every `timing.status` ms, so that periodic work needs no timer of its own. */
+    /**
+     * Called every `timing.status` ms, so that periodic work needs no timer of its own. In an idle shop of one
+     * workstation, every `timing.idleHeartbeat` ms.
+     */
     periodicTick: () => void;
     up: (peer: NodeId, hello: Hello, remoteAddress: string) => void;
     /** A peer rejected this node's connection. */

@@ -14,6 +14,7 @@ export class TestNode {
   replica: Replica | null = null;
   readonly changes: Change[] = [];
   resets = 0;
+  periodicTicks = 0;
   fatal: unknown = null;
   readonly events: ReplicaOptions['on'] = {
     changes: (batch) => this.changes.push(...batch.changes),
@@ -21,7 +22,9 @@ export class TestNode {
       this.resets += 1;
     },
     status: () => undefined,
-    periodicTick: () => undefined,
+    periodicTick: () => {
+      this.periodicTicks += 1;
+    },
     up: () => undefined,
     refused: () => undefined,
     stalled: () => undefined,
