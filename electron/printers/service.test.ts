@@ -159,6 +159,35 @@ async function setUp(extra: Readonly<Record<string, Readonly<Record<string, Mani
   };
 }
 
+it('tells clients of a new state at once, and of progress in batches', async () => {
+  const { a, push } = await setUp();
+  const listener = vi.fn();
+  a.watch(listener);
+  for (const progress of [0.2, 0.3, 0.4]) {
+    push({ progress });
+    await pass(0);
+  }
+  expect(listener).not.toHaveBeenCalled();
+  await pass(250);
+  expect(listener.mock.calls).toEqual([[[ID]]]);
+
+  push({ state: 'paused' });
+  await pass(0);
+  expect(listener).toHaveBeenCalledTimes(2);
+});
+
+it('connects and controls a printer promptly after a time without any', async () => {
+  const { solo, c, status } = await setUp();
+  await solo.execute({ type: 'printer.disconnect', id: ID });
+  await pass(61_000);
+  await c.setConnection(ID, { ...ADDRESS, secret: 'key' });
+  await pass(500);
+  expect(status()).toMatchObject({ state: 'printing', stale: false });
+  const result = c.control(ID, { action: 'pause' });
+  await pass(500);
+  expect(await result).toEqual({ ok: true });
+});
+
 it('adds slots to the record when the printer reports more', async () => {
   const { solo, push } = await setUp();
   push({ trays: [1, 2, 3].map((slot) => unknownTray(slot, `Gate ${slot}`)) });
@@ -275,12 +304,9 @@ describe('telemetry', () => {
     world.messages = 0;
     for (let layer = 1; layer <= 100; layer++) push({ layer });
     await pass(100);
-    expect([status()?.layer, listener.mock.calls, world.messages, solo.appliedIndex]).toEqual([
-      100,
-      [[[ID]]],
-      2,
-      index,
-    ]);
+    expect([status()?.layer, world.messages, solo.appliedIndex]).toEqual([100, 2, index]);
+    await pass(150);
+    expect(listener.mock.calls).toEqual([[[ID]]]);
   });
 
   it('recovers a lost report although the printer sends no other', async () => {

@@ -35,6 +35,8 @@ import { mustWaitForHost } from './upload-order.ts';
 import { type PrintFilePorts, PrintFiles } from './usage/print-files.ts';
 
 const WAKE_MS = 1_000;
+/** The time between ticks in a shop without connected printers. It must not look like a freeze to `ControlRouter`. */
+const IDLE_TICK_MS = 5_000;
 /** How long the last workstation stays to end preheats. */
 const COOLING_MS = 2_000;
 
@@ -84,7 +86,10 @@ export class PrinterService implements Printers {
   /** The printers whose upload waits for another to the same host. */
   readonly #waitingForHost = new Set<string>();
   readonly #stopping = new AbortController();
-  #timers: NodeJS.Timeout[] = [];
+  #timer: NodeJS.Timeout | undefined;
+  #tickMs = TICK_MS;
+  /** The sum of all ticks so far. */
+  #tickedMs = 0;
   #isRunning = false;
   #isFallingAsleep = false;
 
@@ -172,11 +177,7 @@ export class PrinterService implements Printers {
     if (this.#isRunning || this.#stopping.signal.aborted) return;
     this.#isRunning = true;
     this.#router.start();
-    this.#timers = [
-      setInterval(() => this.#tick(), TICK_MS),
-      setInterval(() => this.#wake(), WAKE_MS),
-      setInterval(() => this.#store.sampleTemperatures(), TEMPERATURE_INTERVAL_MS),
-    ].map((timer) => timer.unref());
+    this.#tickEvery(TICK_MS);
     this.#telemetry.setAvailable(true);
     this.reset();
   }
@@ -184,7 +185,7 @@ export class PrinterService implements Printers {
   /** Closes all connections and asks the other workstations to take over. */
   suspend(): void {
     this.#isRunning = false;
-    for (const timer of this.#timers) clearInterval(timer);
+    clearInterval(this.#timer);
     for (const id of this.#connections.keys()) this.#close(id);
     this.#telemetry.setAvailable(false);
     this.#ports.channel.cancel(() => true);
@@ -320,6 +321,7 @@ export class PrinterService implements Printers {
     const [old, connection] = [this.#records.get(id), shop().printers.get(id)?.connection];
     if (connection) this.#records.set(id, connection);
     else this.#records.delete(id);
+    if (connection && this.#tickMs !== TICK_MS) this.#tickEvery(TICK_MS);
     if (old?.url !== connection?.url) this.#store.remove(id);
     if (old?.revision !== connection?.revision || (old?.owner === self && connection?.owner !== self))
       this.#close(id);
@@ -363,10 +365,26 @@ export class PrinterService implements Printers {
     return ok;
   }
 
+  /** All periodic work shares one timer, because waking the process costs more than most of that work. */
+  #tickEvery(ms: number): void {
+    clearInterval(this.#timer);
+    this.#tickMs = ms;
+    this.#timer = setInterval(() => this.#tick(), ms).unref();
+  }
+
   #tick(): void {
+    this.#tickedMs += this.#tickMs;
+    const isDue = (intervalMs: number) => this.#tickedMs % intervalMs < this.#tickMs;
     this.#router.tick();
     void this.#observer.tick();
-    if (this.#records.size === 0) return;
+    if (this.#records.size > 0) this.#tickPrinters();
+    if (isDue(WAKE_MS)) this.#wake();
+    if (isDue(TEMPERATURE_INTERVAL_MS)) this.#store.sampleTemperatures();
+    this.#store.flush();
+    if (this.#records.size === 0 && this.#tickMs !== IDLE_TICK_MS) this.#tickEvery(IDLE_TICK_MS);
+  }
+
+  #tickPrinters(): void {
     const { self, leader, isHealthy, channel } = this.#ports;
     this.#telemetry.tick();
     for (const connection of this.#connections.values()) connection.tick();

@@ -13,9 +13,16 @@ import {
 import type { StatusListener } from '../api/printers-interface.ts';
 import { isLive, type Reading } from './telemetry.ts';
 
-const NOTIFY_MS = 40;
 const MAX_SAMPLES = TEMPERATURE_HISTORY_MS / TEMPERATURE_INTERVAL_MS;
 const NEVER_SEEN = { ...OFFLINE_REPORT, ...NO_CONNECTION_STATUS, updatedAt: null };
+
+/** Whether listeners should hear of a change at once. Temperatures, progress and the like can wait for the next batch. */
+const isUrgent = (before: PrinterStatus | undefined, after: PrinterStatus | undefined) =>
+  (['state', 'outcome', 'file', 'stale', 'owner', 'light', 'speedPercent'] as const).some(
+    (field) => before?.[field] !== after?.[field],
+  ) ||
+  before?.problem?.code !== after?.problem?.code ||
+  before?.faults.length !== after?.faults.length;
 
 export class StatusStore {
   readonly #statuses = new Map<string, PrinterStatus>();
@@ -37,6 +44,7 @@ export class StatusStore {
    * @param reading undefined while no workstation knows whether the printer is reachable, as during a failover
    */
   update(printer: string, owner: string | null, reading: Reading | undefined): void {
+    const before = this.#statuses.get(printer);
     if (reading !== undefined && isLive(reading)) {
       const { revision, connected, silent, report, ...rest } = reading;
       this.#statuses.set(printer, {
@@ -49,7 +57,7 @@ export class StatusStore {
       });
       if (!this.#history.has(printer)) this.#sample(printer);
     } else {
-      const last = this.#statuses.get(printer) ?? NEVER_SEEN;
+      const last = before ?? NEVER_SEEN;
       const status: PrinterStatus = {
         ...last,
         ...(reading?.connected === false && { state: 'offline', problem: reading.report.problem }),
@@ -65,12 +73,12 @@ export class StatusStore {
       if (isDeepStrictEqual(status, last)) return;
       this.#statuses.set(printer, status);
     }
-    this.#notify(printer);
+    this.#notify(printer, isUrgent(before, this.#statuses.get(printer)));
   }
 
   remove(id: string): void {
     this.#history.delete(id);
-    if (this.#statuses.delete(id)) this.#notify(id);
+    if (this.#statuses.delete(id)) this.#notify(id, true);
   }
 
   temperatures(id: string): readonly TemperatureSample[] {
@@ -91,12 +99,14 @@ export class StatusStore {
     this.#history.set(id, samples);
   }
 
-  #notify(id: string): void {
-    if (this.#changed.size === 0) setTimeout(() => this.#flush(), NOTIFY_MS).unref();
+  #notify(id: string, urgent: boolean): void {
     this.#changed.add(id);
+    if (urgent) queueMicrotask(() => this.flush());
   }
 
-  #flush(): void {
+  /** Tells the listeners what has changed. Call every `TICK_MS`. */
+  flush(): void {
+    if (this.#changed.size === 0) return;
     const ids = [...this.#changed];
     this.#changed.clear();
     for (const listener of [...this.#listeners]) listener(ids);

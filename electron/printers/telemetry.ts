@@ -99,7 +99,7 @@ export class Telemetry {
     if (reading === null) this.#own.delete(id);
     else this.#own.set(id, reading);
     this.#unsent.add(id);
-    this.#timer ??= setTimeout(() => this.#flush(), BATCH_MS);
+    if (this.#peers.size > 0) this.#timer ??= setTimeout(() => this.#flush(), BATCH_MS);
     this.#ports.onChange([id]);
   }
 

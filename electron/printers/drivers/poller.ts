@@ -6,18 +6,23 @@ import type { ConnectOptions, Driver } from './driver.ts';
 
 const DEFAULT_POLL_MS = 2000;
 
+type PollerOptions = Pick<ConnectOptions, 'signal' | 'pollMs' | 'onAlive' | 'onReport' | 'onLost'>;
+
 /** Reads a printer at intervals and on demand, one read at a time. A failed read ends the connection. */
 export class Poller {
-  readonly #options: ConnectOptions;
+  readonly #options: PollerOptions;
   readonly #read: () => Promise<PrinterReport>;
+  readonly #maySkip: () => boolean;
   #timer: NodeJS.Timeout | undefined;
   #running: Promise<unknown> = Promise.resolve();
   #queued: Promise<PrinterReport> | null = null;
   #published: PrinterReport | null = null;
 
-  constructor(options: ConnectOptions, read: () => Promise<PrinterReport>) {
+  /** @param maySkip asked when the interval has passed, but not when a read is requested */
+  constructor(options: PollerOptions, read: () => Promise<PrinterReport>, maySkip = () => false) {
     this.#options = options;
     this.#read = read;
+    this.#maySkip = maySkip;
     options.signal.addEventListener('abort', () => clearTimeout(this.#timer), { once: true });
   }
 
@@ -49,7 +54,8 @@ export class Poller {
     const report = await this.#read();
     this.#options.onAlive();
     this.publish(report);
-    if (!signal.aborted) this.#timer = setTimeout(() => this.refresh(), pollMs);
+    if (!signal.aborted)
+      this.#timer = setTimeout(() => (this.#maySkip() ? this.#timer?.refresh() : this.refresh()), pollMs);
     return report;
   }
 }

@@ -44,6 +44,9 @@ const POLL_MS = 1800;
 const POLLS_PER_PROFILE = 5;
 const POLLS_PER_STORAGE = 30;
 const POLLS_PER_OBJECTS = 3;
+/** A print's progress is pushed twice a second. While that goes on, one poll in so many is enough. */
+const POLLS_WHILE_PUSHED = 5;
+const RECENT_PUSH_MS = 1000;
 /** How long the first report waits for the terminal, without which a printer in use would look idle. */
 const TERMINAL_WAIT_MS = 2000;
 /** What Marlin says first after a reset. Opening the serial port usually causes one. */
@@ -131,7 +134,7 @@ async function open(options: ConnectOptions): Promise<Driver> {
     }
   }
 
-  const poller = new Poller({ pollMs: POLL_MS, ...options }, async () => {
+  async function read() {
     await checkServer();
     await readMachine();
     await readObjects();
@@ -140,7 +143,14 @@ async function open(options: ConnectOptions): Promise<Driver> {
     options.onAlive();
     await tracker.read(await http.get('/api/job', Job), printer);
     return report();
-  });
+  }
+  let [pushedAt, pollsWhilePushed] = [-Infinity, 0];
+  const maySkipPoll = () =>
+    performance.now() - pushedAt < RECENT_PUSH_MS &&
+    tracker.report.state === 'printing' &&
+    !settings?.plugins?.cancelobject &&
+    ++pollsWhilePushed % POLLS_WHILE_PUSHED !== 0;
+  const poller = new Poller({ pollMs: POLL_MS, ...options }, read, maySkipPoll);
   function status() {
     server.isChecked &&= server.hasSocket;
     pollsUntil.profile = 0;
@@ -165,7 +175,10 @@ async function open(options: ConnectOptions): Promise<Driver> {
           startedAt = performance.now();
         if (event?.type === 'Connected') pollsUntil.port = 0;
         if (current?.markings) tracker.markings = current.markings;
-        if (current) resolve();
+        if (current) {
+          pushedAt = performance.now();
+          resolve();
+        }
         if (current && tracker.push(current)) poller.publish(report());
         else if (current || (event && tracker.event(event))) poller.refresh();
         else if (event && /^(PrinterProfile|Connected$)/.test(event.type)) void status();
