@@ -4,7 +4,8 @@ import { formatAddress } from '../shared/contract/address.ts';
 import { resolveDataDir, resolveStartupMode } from './node/config/resolve-options.ts';
 import { parseOptions } from './node/config/headless-options.ts';
 import { resolveLanAddress } from './node/config/lan-address.ts';
-import { die, NO_AUTH_NOTICE, printError, runProcess } from './node/process.ts';
+import { die, NO_AUTH_NOTICE, printError } from './node/process.ts';
+import { runProcess } from './node/run-process.ts';
 import { readPassphrase } from './cli/password.ts';
 import { UsageError } from './platform/flags.ts';
 

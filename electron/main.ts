@@ -4,7 +4,6 @@ import { fileURLToPath } from 'node:url';
 import { formatAddress } from '../shared/contract/address.ts';
 import { resolveDataDir, resolveStartupMode } from './node/config/resolve-options.ts';
 import { writeCrashReport } from './node/crash.ts';
-import { runInProcess } from './cli/process.ts';
 import { commandArguments, parseDesktopArguments } from './node/config/desktop-options.ts';
 import { runDesktop } from './desktop/app.ts';
 import { systemKeychain } from './desktop/keychain.ts';
@@ -16,7 +15,6 @@ import { listenToLauncher, notifyLauncher } from './desktop/launch/launcher-chan
 import { resolveLanAddress } from './node/config/lan-address.ts';
 import { createLogger, writeToStderr } from './platform/logging/logger.ts';
 import { webUiDirectory, die } from './node/process.ts';
-import { runNode } from './node/run-node.ts';
 
 const siblingPath = (file: string) => fileURLToPath(new URL(file, import.meta.url));
 
@@ -67,6 +65,8 @@ function main(): void {
         httpOptional: true,
         keychain: systemKeychain,
       };
+      // Most of the code is loaded here, while the window's own process starts.
+      const { runNode } = await import('./node/run-node.ts');
       const running = await runNode({ ...nodeOptions, uiDirectory, build: __BUILD__, log, onFatal });
       notifyLauncher({ rest: running.http === null ? null : formatAddress(running.http) });
       return running;
@@ -81,7 +81,9 @@ function main(): void {
 
 const commandArgs = process.defaultApp ? null : commandArguments(process.argv.slice(1));
 /** @public Awaited by the packaged entry point: see `packagedEntry` in build/config/vite.ts. */
-export const command = commandArgs && runInProcess(commandArgs).then((code) => process.exit(code));
+export const command =
+  commandArgs &&
+  import('./cli/process.ts').then(async ({ runInProcess }) => process.exit(await runInProcess(commandArgs)));
 
 try {
   if (command === null) main();

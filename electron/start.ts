@@ -12,7 +12,8 @@ import { launch } from './desktop/launch/launch.ts';
 import { ToApp } from './desktop/launch/messages.ts';
 import { formatFallback } from './desktop/launch/output-text.ts';
 import { catchStopSignals } from './desktop/launch/stop-signals.ts';
-import { die, NO_AUTH_NOTICE, runProcess, printError } from './node/process.ts';
+import { die, NO_AUTH_NOTICE, printError } from './node/process.ts';
+import { runProcess } from './node/run-process.ts';
 import { openInBrowser } from './platform/open-browser.ts';
 
 const print = (line: string) => process.stdout.write(`${line}\n`);

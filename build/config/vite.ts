@@ -60,6 +60,15 @@ const common: InlineConfig = {
 };
 const forNode = { ssr: true, outDir: 'dist/node', emptyOutDir: false, target: 'node20', sourcemap: true };
 
+/**
+ * V8 keeps a script's source in memory, with two bytes for each character if any of them needs that. Names and lines
+ * stay, so that stack traces can be read.
+ */
+const compactSource = {
+  comments: false,
+  minify: { compress: false, mangle: false, codegen: { removeWhitespace: false, asciiOnly: true } },
+} satisfies Rolldown.OutputOptions;
+
 /** Replaces each `worker-script.ts` with the bundle of the `worker.ts` beside it, as a string. */
 const inlineWorkers: Plugin = {
   name: 'inline-workers',
@@ -99,6 +108,7 @@ export const node: InlineConfig = {
       },
       // Chunks stay beside the entries, because they locate other files relative to themselves.
       output: {
+        ...compactSource,
         format: 'cjs',
         strict: true,
         entryFileNames: '[name].js',
@@ -109,7 +119,7 @@ export const node: InlineConfig = {
 };
 
 /**
- * Electron's main process, as one CommonJS file. An ES module loads asynchronously, which is too late to
+ * Electron's main process, as CommonJS. An ES module loads asynchronously, which is too late to
  * register schemes and paths before the `ready` event.
  */
 export const main: InlineConfig = {
@@ -120,7 +130,12 @@ export const main: InlineConfig = {
     ...forNode,
     rolldownOptions: {
       input: { main: 'electron/main.ts' },
-      output: { format: 'cjs', entryFileNames: '[name].cjs', codeSplitting: false },
+      output: {
+        ...compactSource,
+        format: 'cjs',
+        entryFileNames: '[name].cjs',
+        chunkFileNames: 'main-[name]-[hash].cjs',
+      },
     },
   },
 };
@@ -153,6 +168,6 @@ export const renderer: InlineConfig = {
     emptyOutDir: true,
     target: 'es2023',
     // The bundle loads from the local disk, so its size matters little.
-    chunkSizeWarningLimit: 2_000,
+    chunkSizeWarningLimit: 3_000,
   },
 };

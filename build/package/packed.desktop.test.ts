@@ -1,5 +1,5 @@
 /** Tests the packaged app's contents, fuses and startup. */
-import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { listPackage } from '@electron/asar';
@@ -52,9 +52,11 @@ describe('packaged app', () => {
     const icons = (await renderIcons())
       .map(({ path }) => `/dist/desktop/icons/${path}`)
       .filter((path) => /\/(app\/|tray-)/.test(path));
+    const chunks = (await readdir('dist/node')).filter((name) => /^main-.*\.cjs$/.test(name));
     const expected = [
       '/package.json',
       '/dist/node/main.cjs',
+      ...chunks.map((name) => `/dist/node/${name}`),
       '/dist/node/packaged.mjs',
       '/dist/node/preload.cjs',
       '/dist/node/scheme.cjs',

@@ -66,6 +66,8 @@ export function createApp(
       void sendError(error, request, reply.headers(securityHeaders(undefined)));
     },
     clientErrorHandler: handleClientError,
+    // Keeps Fastify from loading Ajv for its own compilers, which are replaced below.
+    schemaController: { compilersFactory: { buildValidator: noCompiler, buildSerializer: noCompiler } },
   };
   // The security hook rejects a missing Host header with a better message.
   const server = {
@@ -132,4 +134,8 @@ function trackUnusedSockets(server: Server, event: string): ReadonlySet<Socket> 
 export function listeningPort(app: FastifyInstance): number | null {
   // A TCP server's address is never a string.
   return (app.server.address() as AddressInfo | null)?.port ?? null;
+}
+
+function noCompiler(): never {
+  throw new Error('Schemas are compiled by Zod.');
 }

@@ -2,7 +2,7 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { errorMessage } from '../../shared/contract/error-message.ts';
-import { pidFilePath } from './run-node.ts';
+import { pidFilePath } from './data-dir/access.ts';
 
 /**
  * Synchronously writes crash.txt and returns a message for the user. The caller must then exit without a

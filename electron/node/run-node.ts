@@ -20,7 +20,13 @@ import {
 } from './data-dir/shop-file.ts';
 import { createSelfSignedSource } from '../http/lan/certificate.ts';
 import { saveIdentity } from '../cluster/service/bootstrap.ts';
-import { withStorageErrors, recordsDir, restrictDataDir, retryWithReserve } from './data-dir/access.ts';
+import {
+  withStorageErrors,
+  pidFilePath,
+  recordsDir,
+  restrictDataDir,
+  retryWithReserve,
+} from './data-dir/access.ts';
 import type { Logger } from '../platform/logging/logger.ts';
 import { startMember } from './start-member.ts';
 import { startHttp } from '../http/server.ts';
@@ -105,8 +111,6 @@ export type RunningNode = Readonly<{
   prepareRestart: PrepareRestart;
   stop(): Promise<void>;
 }>;
-
-export const pidFilePath = (directory: string): string => join(directory, 'printraft.pid');
 
 type Cleanups = (() => Promise<unknown>)[];
 

@@ -41,6 +41,7 @@ export function restrictDataDir(directory: string, log: Logger): Promise<void> {
   });
 }
 
+export const pidFilePath = (directory: string): string => join(directory, 'printraft.pid');
 export const recordsDir = (directory: string): string => join(directory, 'records');
 export const filesDir = (directory: string): string => join(directory, 'files');
 export const photosDir = (directory: string): string => join(directory, 'photos');
