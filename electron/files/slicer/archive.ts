@@ -2,6 +2,7 @@
 import { crc32 } from 'node:zlib';
 import { XMLParser } from 'fast-xml-parser';
 import yauzl, { type Entry, type ZipFile } from 'yauzl';
+import { openZip } from '../../platform/zip.ts';
 import { blameFile, SlicedFileError } from './errors.ts';
 import { type Excerpt, HEAD_BYTES, TAIL_BYTES, toExcerpt } from './gcode.ts';
 
@@ -18,7 +19,7 @@ const MAX_XML_BYTES = 256 * 1024;
 const PATH_OUTSIDE = 'A path points outside the archive.';
 const unsafe = (detail: string) => new SlicedFileError('unsafeArchive', { detail });
 
-function checkExpansion(packed: number, unpacked: number): void {
+export function checkExpansion(packed: number, unpacked: number): void {
   if (unpacked > MAX_UNPACKED_BYTES || unpacked > Math.max(HARMLESS_BYTES, packed * MAX_RATIO)) {
     throw unsafe('It expands to an implausible size.');
   }
@@ -53,16 +54,16 @@ export class Archive {
     this.#entries = entries;
   }
 
-  /** Checks the archive's directory, calls `use` and closes the file. */
+  /** Checks the archive's directory, calls `use` and closes the file. Rejects with SlicedFileError or the system's error. */
   static async open<T>(path: string, use: (archive: Archive) => Promise<T>): Promise<T> {
-    const zip = await yauzl
-      .openPromise(path, { autoClose: false, decodeStrings: false })
-      .catch((error: unknown) => {
-        // The directory comes last, so it is the first thing that a cut removes.
-        throw blameFile(error, 'truncated');
-      });
+    const zip = await openZip(path, { decodeStrings: false }).catch((error: unknown) => {
+      // The directory comes last, so it is the first thing that a cut removes.
+      throw blameFile(error, 'truncated');
+    });
     try {
       return await use(new Archive(zip, await listEntries(zip)));
+    } catch (error) {
+      throw blameFile(error, 'damaged');
     } finally {
       zip.close();
     }
@@ -94,9 +95,13 @@ export class Archive {
     const entry = this.#entries.get(name);
     if (!entry) return;
     let checksum = 0;
-    for await (const chunk of (await this.#zip.openReadStreamPromise(entry)) as AsyncIterable<Buffer>) {
-      checksum = crc32(chunk, checksum);
-      yield chunk;
+    try {
+      for await (const chunk of (await this.#zip.openReadStreamPromise(entry)) as AsyncIterable<Buffer>) {
+        checksum = crc32(chunk, checksum);
+        yield chunk;
+      }
+    } catch (error) {
+      throw blameFile(error, 'damaged');
     }
     if (checksum !== entry.crc32) throw new SlicedFileError('damaged');
   }

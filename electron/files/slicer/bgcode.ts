@@ -2,6 +2,7 @@
 import type { FileHandle } from 'node:fs/promises';
 import { promisify } from 'node:util';
 import { crc32, inflate } from 'node:zlib';
+import { checkExpansion } from './archive.ts';
 import { SlicedFileError } from './errors.ts';
 import { readGcode } from './gcode.ts';
 import { unshrink } from './heatshrink.ts';
@@ -54,7 +55,7 @@ async function* blocks(read: ReadAt, fileSize: number): AsyncGenerator<Block> {
   if (fileHeader.readUInt32LE(4) !== 1) throw new SlicedFileError('unknownFormat');
   const checksumBytes = fileHeader.readUInt16LE(8) === 0 ? 0 : 4;
 
-  for (let start = FILE_HEADER_BYTES, count = 0; start < fileSize; count++) {
+  for (let start = FILE_HEADER_BYTES, count = 0, unpacked = 0; start < fileSize; count++) {
     if (count === MAX_BLOCKS) throw new SlicedFileError('damaged');
     const header = await read(start, 12);
     if (header.length < 12) throw new SlicedFileError('truncated');
@@ -68,6 +69,8 @@ async function* blocks(read: ReadAt, fileSize: number): AsyncGenerator<Block> {
     const dataEnd = dataStart + (isStored ? size : header.readUInt32LE(8));
     const end = dataEnd + checksumBytes;
     if (end > fileSize) throw new SlicedFileError('truncated');
+    unpacked += size;
+    checkExpansion(fileSize, unpacked);
     yield { type, compression, size, start, dataStart, dataEnd, end };
     start = end;
   }

@@ -12,16 +12,15 @@ const MAX_TOOL_CHANGES = 5000;
 
 /** The tools that print, in ascending order. Empty if the program never selects one. */
 export function selectedTools(gcode: string): number[] {
-  const changes = [...gcode.matchAll(TOOL_CHANGE)]
-    .slice(0, MAX_TOOL_CHANGES)
-    .filter(([, tool]) => Number(tool) < MAX_TOOLS);
+  const changes: { tool: number; index: number }[] = [];
+  for (const { 1: tool, index } of gcode.matchAll(TOOL_CHANGE)) {
+    if (Number(tool) < MAX_TOOLS) changes.push({ tool: Number(tool), index });
+    if (changes.length === MAX_TOOL_CHANGES) break;
+  }
   if (changes.length === 0) return [];
   // Start code may prime a tool that the print does not use.
   const firstLayer = gcode.search(LAYER_CHANGE);
-  const starts = [
-    { tool: 0, index: 0 },
-    ...changes.map(({ 1: tool, index }) => ({ tool: Number(tool), index })),
-  ];
+  const starts = [{ tool: 0, index: 0 }, ...changes];
   const printing = starts.filter(({ index }, position) =>
     EXTRUSION.test(gcode.slice(Math.max(index, firstLayer), starts[position + 1]?.index)),
   );

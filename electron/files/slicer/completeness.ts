@@ -6,7 +6,7 @@ import { decodeBgcode, type ReadAt, readerOf } from './bgcode.ts';
 import { reachesEnd } from './ending.ts';
 import { blameFile, SlicedFileError } from './errors.ts';
 import { readExcerpt } from './excerpt.ts';
-import { HEAD_BYTES } from './gcode.ts';
+import { HEAD_BYTES, TAIL_BYTES } from './gcode.ts';
 
 /** With `likely`, the program reaches its end, but nothing shows that no more will follow. */
 type Completeness = 'certain' | 'likely' | 'incomplete';
@@ -35,7 +35,8 @@ async function judgeText(read: ReadAt, size: number): Promise<Completeness> {
 /** The format has no end marker, so a cut between two blocks shows only in the program. */
 async function judgeBinary(read: ReadAt, size: number): Promise<Completeness> {
   let ending: Buffer[] = [];
-  for await (const block of decodeBgcode(read, size)) ending = [...ending.slice(-1), block];
+  for await (const block of decodeBgcode(read, size))
+    ending = [...ending.slice(-1), block.subarray(-TAIL_BYTES)];
   return reachesEnd(Buffer.concat(ending).toString()) ? 'certain' : 'incomplete';
 }
 

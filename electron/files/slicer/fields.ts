@@ -38,10 +38,16 @@ export function positive(text: string | undefined, factor = 1): number | undefin
   return value > 0 && Number.isFinite(value) ? value : undefined;
 }
 
+/** A list is split again for each tool, so its length must be limited. */
+const MAX_LIST_CHARACTERS = MAX_TOOLS * 200;
+
 /** Splits a list with one entry per tool, such as `PLA;"PLA Silk"`, `[1.5, 0]` or `1.75|1.75`. */
 export function perTool(text: string | undefined): (string | undefined)[] {
   return (
-    text?.split(/[,;|]/, MAX_TOOLS).map((item) => item.replace(/["'[\]]/g, '').trim() || undefined) ?? []
+    text
+      ?.slice(0, MAX_LIST_CHARACTERS)
+      .split(/[,;|]/, MAX_TOOLS)
+      .map((item) => item.replace(/["'[\]]/g, '').trim() || undefined) ?? []
   );
 }
 

@@ -1,5 +1,4 @@
 /** Where the objects of a 3MF's plate lie. */
-import { imageSize } from 'image-size';
 import { PNG } from 'pngjs';
 import { z } from 'zod';
 import {
@@ -14,7 +13,9 @@ import { readJson, readObjects } from './three-mf.ts';
 import { MAX_IMAGE_BYTES } from './thumbnails.ts';
 
 /** The picture is decoded on the event loop. Bambu Studio's has 512 by 512 pixels. */
-const MAX_PIXELS = 1024 * 1024;
+const MAX_SIDE_PIXELS = 1024;
+/** Leaves room for the prime tower and for objects that are not listed. */
+const MAX_BOXES = 4 * MAX_OBJECTS;
 
 type Outline = PlateObject['outline'];
 type Places = Readonly<{
@@ -22,15 +23,12 @@ type Places = Readonly<{
   outlineOf: (object: Omit<PlateObject, 'outline'>) => Outline;
 }>;
 
-const Boxes = z.object({
-  bbox_objects: z.array(
-    z.object({
-      id: z.number(),
-      name: z.string(),
-      bbox: z.tuple([z.number(), z.number(), z.number(), z.number()]),
-    }),
-  ),
+const Box = z.object({
+  id: z.number().transform(String),
+  name: z.string(),
+  bbox: z.tuple([z.number(), z.number(), z.number(), z.number()]),
 });
+const Boxes = z.object({ bbox_objects: z.array(z.unknown()).max(MAX_BOXES).pipe(z.array(Box)) });
 
 /** An object whose place is in doubt gets no outline, because skipping the wrong one cannot be undone. */
 export function readLayout(path: string, index: number): Promise<PlateLayout> {
@@ -51,10 +49,15 @@ export function readLayout(path: string, index: number): Promise<PlateLayout> {
   });
 }
 
+/** pngjs goes by the last of several headers, and inflates an interlaced picture without any limit. */
+function isCheapToDecode(png: Buffer): boolean {
+  const [width, height, isInterlaced] = [png.readUInt32BE(16), png.readUInt32BE(20), png[28] !== 0];
+  return png.lastIndexOf('IHDR') === 12 && !isInterlaced && Math.max(width, height) <= MAX_SIDE_PIXELS;
+}
+
 function decode(picture: Buffer): PNG | null {
   try {
-    const { width, height } = imageSize(picture);
-    return width * height <= MAX_PIXELS ? PNG.sync.read(picture) : null;
+    return isCheapToDecode(picture) ? PNG.sync.read(picture) : null;
   } catch {
     return null;
   }
@@ -103,13 +106,11 @@ function fromBoxes(
   objects: readonly Omit<PlateObject, 'outline'>[],
 ): Places {
   const boxes = json?.bbox_objects ?? [];
-  const hasSameIds = objects.every(({ id, name }) =>
-    boxes.some((box) => String(box.id) === id && box.name === name),
-  );
+  const hasSameIds = objects.every(({ id, name }) => boxes.some((box) => box.id === id && box.name === name));
   return {
     bed: null,
     outlineOf({ id, name }) {
-      const [box, other] = boxes.filter((one) => (hasSameIds ? String(one.id) === id : one.name === name));
+      const [box, other] = boxes.filter((one) => (hasSameIds ? one.id === id : one.name === name));
       if (box === undefined || other !== undefined) return [];
       const [left, front, right, back] = box.bbox;
       return [

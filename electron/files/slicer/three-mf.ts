@@ -24,18 +24,22 @@ export const plateEntry = (index: number) => `metadata/plate_${index}.gcode`;
 const PLATE_GCODE = /^metadata\/plate_([1-9]\d{0,3})\.gcode$/;
 const MAX_SETTINGS_BYTES = 1024 * 1024;
 
+/** Cuts a list short before its items are validated, which is slow if they are invalid. */
+const upToMaxTools = <T>(list: z.ZodType<T[]>) =>
+  z.preprocess((value): unknown => (Array.isArray(value) ? value.slice(0, MAX_TOOLS) : []), list).catch([]);
+
 const Text = z.string().optional().catch(undefined);
 const Elements = z.array(z.record(z.string(), Text).catch({})).catch([]);
 const Summary = z.object({
   metadata: Elements,
   object: Elements,
-  filament: Elements,
+  filament: upToMaxTools(Elements),
   nozzle: Elements,
   layer_filament_lists: z.array(z.object({ layer_filament_list: Elements })).catch([]),
 });
 type Summary = z.output<typeof Summary>;
 const SliceInfo = z.object({ config: z.object({ plate: z.array(Summary) }) });
-const Texts = z.array(Text).catch([]);
+const Texts = upToMaxTools(z.array(Text));
 const Settings = z.object({
   printer_model: Text,
   nozzle_diameter: Texts,
@@ -77,7 +81,7 @@ function extruderOf(
   stated?: Extruder,
 ) {
   const number =
-    property(summary, 'filament_maps')?.split(/[ ,]/)[tool] ??
+    property(summary, 'filament_maps')?.split(/[ ,]/, MAX_TOOLS)[tool] ??
     summary.nozzle.find(({ id }) => id === group)?.extruder_id;
   return extruders[Number(number) - 1] ?? (stated?.side ? stated : extruders[Number.parseInt(group ?? '')]);
 }

@@ -89,7 +89,9 @@ export function profileOfLayers(
   filaments: readonly StatedFilament[],
 ): UsageProfile | null {
   const count = ranges.reduce((most, { last }) => Math.max(most, last + 1), 0);
-  if (count > MAX_LAYERS || filaments.length === 0) return null;
+  // Real ranges do not overlap.
+  const listed = ranges.reduce((sum, { first, last }) => sum + Math.max(0, last + 1 - first), 0);
+  if (Math.max(count, listed) > MAX_LAYERS || filaments.length === 0) return null;
   const uses = filaments.map((filament) => {
     const isUsed = new Array<boolean>(count).fill(false);
     for (const { tools, first, last } of ranges)

@@ -143,8 +143,8 @@ export class Scanner {
   finish(): Scan | null {
     this.#endLine();
     const recorded = this.#recording.finish();
-    if (this.#isDamaged || recorded.curves.length === 0 || this.#commandedMm.some((mm) => mm > MAX_MM))
-      return null;
+    const isEmpty = this.#firstCommand < 0 || recorded.curves.length === 0;
+    if (this.#isDamaged || isEmpty || this.#commandedMm.some((mm) => mm > MAX_MM)) return null;
     const starts = this.#announcedLayers.length > 1 ? this.#announcedLayers : this.#commentedLayers;
     const end = Math.max(this.#lastCommand, starts.at(-1) ?? 0);
     const { places, values } = this.#percentages;

@@ -1,7 +1,7 @@
 /** The backup file: a ZIP with a manifest, the snapshot records and the library. See docs/development/backups.md. */
 import { PassThrough, Readable } from 'node:stream';
 import { json } from 'node:stream/consumers';
-import { type Entry, openPromise } from 'yauzl';
+import type { Entry } from 'yauzl';
 import { ZipFile } from 'yazl';
 import { z } from 'zod';
 import { BackupSummary } from '../../../shared/contract/backups.ts';
@@ -12,6 +12,7 @@ import { coalesceChunks } from '../../api/clients/time-slices.ts';
 import { BlobName, type BlobRef } from '../../files/library/blobs.ts';
 import { openAtomicFile } from '../../platform/atomic-write.ts';
 import { SECRET_MODE } from '../../platform/files.ts';
+import { openZip } from '../../platform/zip.ts';
 import { CHECKSUM_BYTES, matchesChecksum, withChecksum } from './checksum.ts';
 import { WrappedKey } from './passphrase.ts';
 
@@ -99,7 +100,7 @@ export type Archive = Readonly<{
 
 /** Keeps an archive open during `use`. Does not verify its checksum. Rejects with BackupError or the system error. */
 export async function withArchive<T>(path: string, use: (archive: Archive) => Promise<T> | T): Promise<T> {
-  const zip = await openPromise(path, { autoClose: false }).catch(rethrowAsDamaged);
+  const zip = await openZip(path).catch(rethrowAsDamaged);
   const entries = new Map<string, Entry>();
   async function* read(name: string, maxBytes = Infinity): AsyncGenerator<Uint8Array> {
     try {

@@ -21,3 +21,19 @@ export const bgcode = (...blocks: Buffer[]) =>
     ...blocks,
     block(1, Buffer.from('G1 X10 Y10 E1\n')),
   ]);
+
+export function pngOf(...chunks: [type: string, data: Buffer][]): Buffer {
+  const parts = chunks.flatMap(([type, data]) => {
+    const body = Buffer.concat([Buffer.from(type), data]);
+    return [words(32, data.length).swap32(), body, words(32, crc32(body)).swap32()];
+  });
+  return Buffer.concat([
+    Buffer.from('89504e470d0a1a0a', 'hex'),
+    ...parts,
+    Buffer.from('0000000049454e44ae426082', 'hex'),
+  ]);
+}
+
+/** The content of `IHDR`, for 8-bit RGBA. */
+export const pngHeader = (width: number, height: number, interlace = 0) =>
+  Buffer.concat([words(32, width, height).swap32(), Buffer.from([8, 6, 0, 0, interlace])]);
