@@ -12,6 +12,7 @@ import {
   type HttpResponse,
 } from './transport.ts';
 import { CliError, UnknownOutcomeError } from './errors.ts';
+import { readJson } from '../platform/json.ts';
 
 /** All methods reject with CliError. */
 export type RestClient = Readonly<{
@@ -59,7 +60,7 @@ export function createClient(options: ClientOptions): RestClient {
   async function attempt<S extends z.ZodType>(
     request: HttpRequest,
     schema: S,
-    read: (text: string) => unknown = tryParseJson,
+    read: (text: string) => unknown = readJson,
   ): Promise<Settled<z.output<S>> | Unsettled> {
     try {
       return classifyResponse(await transport(request, signal), schema, address, read);
@@ -151,7 +152,7 @@ function classifyResponse<S extends z.ZodType>(
     const detail = `the workstation at ${address} runs a different version, and its response could not be read`;
     return { kind: 'unsettled', detail, cause: parsed.error };
   }
-  const refusal = ErrorBody.safeParse(tryParseJson(text));
+  const refusal = ErrorBody.safeParse(readJson(text));
   if (!refusal.success || status < 400) return failed(notPrintRaft(address, refusal.error));
   const options = 'error' in refusal.data ? {} : { problem: refusal.data };
   const error = 'error' in refusal.data ? refusal.data.error : refusal.data.detail;
@@ -179,13 +180,4 @@ function interrupted(cause: unknown) {
 
 function failed(failure: CliError) {
   return { kind: 'failed', failure } as const;
-}
-
-/** Returns undefined for invalid JSON, which then fails schema validation. */
-export function tryParseJson(text: string): unknown {
-  try {
-    return JSON.parse(text) as unknown;
-  } catch {
-    return undefined;
-  }
 }

@@ -6,7 +6,7 @@ import { z } from 'zod';
 import { formatAddress } from '../../shared/contract/address.ts';
 import { ownerProof, PROOF_PATH } from '../platform/local-workstations.ts';
 import type { Address } from '../cluster/transport/types.ts';
-import { tryParseJson } from './client.ts';
+import { readJson } from '../platform/json.ts';
 import { CliError } from './errors.ts';
 import { createTransport, NotSentError, ResponseLostError, type Transport } from './transport.ts';
 
@@ -31,7 +31,7 @@ export function createAuthenticatedTransport(address: Address, credentials: Cred
       if (!(cause instanceof ResponseLostError)) throw cause;
       throw new NotSentError(`No workstation responds at ${target}`, { cause });
     });
-    const proof = Proof.safeParse(tryParseJson(text)).data?.proof;
+    const proof = Proof.safeParse(readJson(text)).data?.proof;
     const { server } = agent;
     return candidates.find((token) => server !== null && ownerProof(token, challenge, server) === proof);
   }

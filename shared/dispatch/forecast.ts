@@ -63,7 +63,7 @@ export type SpoolChange = Readonly<{
   workMs: number;
 }>;
 
-export type Todo = Readonly<{
+type Tasks = Readonly<{
   /** Most work first. Make a change before confirming that printer's plate, or another job may start. */
   spoolChanges: readonly SpoolChange[];
   /** Jobs that only need a person to start them. */
@@ -74,7 +74,7 @@ export type Todo = Readonly<{
 export type NextJob = Readonly<{ job: Id; chosen: readonly Choice[] }>;
 
 /** `next` is by printer, and leaves out those that get no job. `unfit` has the waiting jobs that fit no printer. */
-export type Agenda = Todo & Readonly<{ next: ReadonlyMap<Id, NextJob>; unfit: readonly Id[] }>;
+export type Agenda = Tasks & Readonly<{ next: ReadonlyMap<Id, NextJob>; unfit: readonly Id[] }>;
 
 const needsManualStart = ({ printer: { printer }, fit }: Match) =>
   printer.state === 'ready' && !(isAutomatic(printer) && fit.automatic);
@@ -87,10 +87,6 @@ function* readyPrinters(model: Model) {
   );
 }
 
-export function* todo(input: PlanInput): Generator<undefined, Todo> {
-  return yield* planTodo(yield* buildModel(input), new Map());
-}
-
 /** The spool changes and starts, with each printer's next job. Every screen shows this one answer. */
 export function* agenda(input: PlanInput): Generator<undefined, Agenda> {
   const model = yield* buildModel(input);
@@ -98,7 +94,7 @@ export function* agenda(input: PlanInput): Generator<undefined, Agenda> {
   const running = model.printers.filter(
     ({ freeAt, busyUntil }) => freeAt < Infinity && busyUntil > model.now,
   );
-  const tasks = yield* planTodo(model, next);
+  const tasks = yield* planTasks(model, next);
   for (const state of running.sort((a, b) => a.freeAt - b.freeAt)) {
     const round = new Round(model, 'predict', state.freeAt);
     yield* round.assign([state], (match) => bookNext(round, match, next));
@@ -119,7 +115,7 @@ function bookNext(round: Round, match: Match, next: Map<Id, NextJob>): Load[] {
 }
 
 /** @param next receives the job of each printer that is not printing */
-function* planTodo(model: Model, next: Map<Id, NextJob>): Generator<undefined, Todo> {
+function* planTasks(model: Model, next: Map<Id, NextJob>): Generator<undefined, Tasks> {
   const starting = new Round(model, 'start', model.now);
   yield* starting.assign(yield* readyPrinters(model), (match) => bookNext(starting, match, next));
 
@@ -132,7 +128,7 @@ function* planTodo(model: Model, next: Map<Id, NextJob>): Generator<undefined, T
 
   const round = new Round(model, 'prepare', model.now);
   const spoolChanges: SpoolChange[] = [];
-  const starts: Todo['starts'][number][] = [];
+  const starts: Tasks['starts'][number][] = [];
   yield* round.assign(
     // A clear plate wins a tie. Next come the printers that may hold a spool that the records have on the shelf.
     idle

@@ -5,7 +5,7 @@ import { automaticShop, dispatch, endAs } from '../domain/testing/dispatch.ts';
 import { file, fileId, plate } from '../domain/testing/files.ts';
 import { job, type ShopFixture, spool } from '../domain/testing/shop-fixture.ts';
 import { ENGLISH } from '../i18n/translator.ts';
-import { agenda, forecast, todo } from './forecast.ts';
+import { agenda, forecast } from './forecast.ts';
 import { formatLateness, formatObstacle, formatWait } from './messages.ts';
 import { DAY, HOUR, periodsOf } from './hours.ts';
 import { OFFLINE_REPORT } from '../contract/printer-status.ts';
@@ -130,7 +130,7 @@ describe('planDispatch', () => {
     );
     expect(starts()).toEqual(['A P1 next']);
     const black = [{ spool: 'S2' }];
-    expect(drain(todo(input())).spoolChanges).toMatchObject([{ printer: 'P2', loads: black }]);
+    expect(drain(agenda(input())).spoolChanges).toMatchObject([{ printer: 'P2', loads: black }]);
     expect(drain(forecast(input())).timelines.get('P2')?.[0]?.loads).toMatchObject(black);
     expect(shop.do(dispatch(shop, 'A', 'P1')).try(dispatch(shop, 'A', 'P2')).ok).toBe(false);
     expect(starts()).toEqual([]);
@@ -309,10 +309,10 @@ describe('forecast', () => {
   });
 });
 
-describe('todo', () => {
+describe('spool changes and manual starts', () => {
   it('lists the jobs that will not start by themselves', () => {
     shop.do(fileJob('A', { copies: 2 }), { type: 'dispatch.pause', paused: true });
-    expect(drain(todo(input())).starts).toEqual([{ printer: 'P2', job: 'A' }]);
+    expect(drain(agenda(input())).starts).toEqual([{ printer: 'P2', job: 'A' }]);
   });
 
   it('warns when a spool differs from the preferred colour', () => {
@@ -320,7 +320,7 @@ describe('todo', () => {
       { tool: 0, material: 'PLA-CF', colour: 'White', colourRequired: false, weightMg: 1_000 },
     ];
     shop.do(spool('CF', {}, { material: 'PLA-CF' }), fileJob('A', { materials }));
-    expect(drain(todo(input())).spoolChanges).toMatchObject([{ otherColour: true }]);
+    expect(drain(agenda(input())).spoolChanges).toMatchObject([{ otherColour: true }]);
   });
 
   it('asks for the spool that unblocks the most work', () => {
@@ -332,7 +332,7 @@ describe('todo', () => {
       fileJob('C', { material: 'PLA-GF' }),
     );
     expect(plan().printers.get('P1')).toMatchObject({ code: 'needsSpool' });
-    expect(drain(todo(input())).spoolChanges).toEqual([
+    expect(drain(agenda(input())).spoolChanges).toEqual([
       {
         printer: 'P1',
         job: 'B',
@@ -344,7 +344,7 @@ describe('todo', () => {
       },
     ]);
     shop.do({ type: 'spool.move', id: 'S1' }, { type: 'spool.move', id: 'PLA-GF', printer: 'P1', slot: 1 });
-    expect([starts(), drain(todo(input())).spoolChanges]).toEqual([['B P1 next'], []]);
+    expect([starts(), drain(agenda(input())).spoolChanges]).toEqual([['B P1 next'], []]);
   });
 
   it('asks to move a spool to the slot of its tool', () => {
@@ -354,7 +354,7 @@ describe('todo', () => {
       fileJob('A'),
     );
     expect(starts()).toEqual([]);
-    expect(drain(todo(input())).spoolChanges).toMatchObject([
+    expect(drain(agenda(input())).spoolChanges).toMatchObject([
       { loads: [{ spool: 'S1', slot: 1, replaces: null }], jobs: 1 },
     ]);
   });
@@ -365,11 +365,11 @@ describe('todo', () => {
     shop.do(reportsOf(shop, 'P1').machine({ toolMapping: 'mapped', trays }));
     statuses.set('P1', { ...IDLE, toolMapping: 'mapped', trays });
     expect(starts()).toEqual([]);
-    expect(drain(todo(input())).spoolChanges).toMatchObject([{ loads: [{ slot: 2, link: true }] }]);
+    expect(drain(agenda(input())).spoolChanges).toMatchObject([{ loads: [{ slot: 2, link: true }] }]);
   });
 
   describe('with black PLA in an unlinked tray of P2', () => {
-    const changes = () => drain(todo(input())).spoolChanges;
+    const changes = () => drain(agenda(input())).spoolChanges;
     beforeEach(() => {
       const trays = [tray(1, { material: 'PLA', colourHex: '#000000' }), tray(2, { loaded: false })];
       automateP2().do({ type: 'spool.move', id: 'S2' });
@@ -416,7 +416,7 @@ describe('todo', () => {
   it('plans nothing for a printer without a memory card', () => {
     automateP2().do({ type: 'spool.move', id: 'S2' }, fileJob('A'));
     statuses.set('P1', { ...IDLE, storage: { state: 'missing' } });
-    expect(drain(todo(input())).spoolChanges).toMatchObject([{ printer: 'P2', job: 'A' }]);
+    expect(drain(agenda(input())).spoolChanges).toMatchObject([{ printer: 'P2', job: 'A' }]);
   });
 });
 

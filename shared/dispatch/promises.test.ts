@@ -6,7 +6,7 @@ import { automaticShop, dispatch, endAs } from '../domain/testing/dispatch.ts';
 import { file, fileId, plate } from '../domain/testing/files.ts';
 import { order, product } from '../domain/testing/orders.ts';
 import { type ShopFixture, spool } from '../domain/testing/shop-fixture.ts';
-import { forecast, todo } from './forecast.ts';
+import { agenda, forecast } from './forecast.ts';
 import { DAY, HOUR } from './hours.ts';
 import type { LiveStatus } from './model.ts';
 import { planDispatch } from './planner.ts';
@@ -23,7 +23,7 @@ const starts = () => plan().starts.map(({ job, decision }) => `${job} ${decision
 const timeline = (printer = 'P1') => drain(forecast(input())).timelines.get(printer) ?? [];
 const late = () => drain(forecast(input())).late.map(({ job }) => job);
 const loads = () =>
-  drain(todo(input())).spoolChanges.flatMap((change) => change.loads.map((load) => load.spool));
+  drain(agenda(input())).spoolChanges.flatMap((change) => change.loads.map((load) => load.spool));
 const goTo = (day: number, hour: number) => shop.advance(time(day, hour) - shop.now);
 const confirmAt = (day: number, hour: number) =>
   goTo(day, hour).do({ ...clearPlate(shop, 'P1'), resume: true });

@@ -7,7 +7,7 @@ import { fetchAsOwner } from '../../../electron/test/support/owner.ts';
 import { median } from '../../../electron/test/support/statistics.ts';
 import { until } from '../../../electron/test/support/until.ts';
 import { Printer } from '../../../shared/contract/v2.ts';
-import { forecast, todo } from '../../../shared/dispatch/forecast.ts';
+import { agenda, forecast } from '../../../shared/dispatch/forecast.ts';
 import { planDispatch } from '../../../shared/dispatch/planner.ts';
 import { planInput } from '../farm/planner.ts';
 import { Farm } from '../farm/farm.ts';
@@ -29,7 +29,7 @@ export function planning(): Promise<Record<string, number>> {
   const results: Record<string, number> = {};
   for (const [name, compute] of Object.entries({
     Plan: planDispatch,
-    'To-do list': todo,
+    Agenda: agenda,
     Forecast: forecast,
   })) {
     const steps = compute(planInput(farm));

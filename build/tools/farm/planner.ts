@@ -1,4 +1,4 @@
-import { forecast, todo } from '../../../shared/dispatch/forecast.ts';
+import { agenda, forecast } from '../../../shared/dispatch/forecast.ts';
 import { OFFLINE_REPORT } from '../../../shared/contract/printer-status.ts';
 import type { LiveStatus, PlanInput } from '../../../shared/dispatch/model.ts';
 import { planStarts } from '../../../shared/dispatch/planner.ts';
@@ -29,7 +29,7 @@ function dispatch(farm: Farm): void {
 /** The operator makes the spool changes on the to-do list. Each plate that they then confirm is dispatched at once. */
 export const planner: Policy = {
   visit(farm) {
-    for (const { printer, loads } of drain(todo(planInput(farm))).spoolChanges)
+    for (const { printer, loads } of drain(agenda(planInput(farm))).spoolChanges)
       for (const { spool, slot } of loads) farm.load(spool, printer, slot);
     for (const { id } of farm.idle()) {
       // One that has just cleared its own plate may have started along with another.

@@ -14,6 +14,7 @@ import { DamagedSnapshotError, NewerFormatError, StorageError } from './errors.t
 import { SECRET_MODE } from '../../platform/files.ts';
 import { LineWriter } from './line-writer.ts';
 import type { Chunk, SnapshotWriter } from './types.ts';
+import { readJson } from '../../platform/json.ts';
 
 const SNAPSHOT_FORMAT = 1;
 const KIND = 'snapshot';
@@ -141,7 +142,7 @@ async function* readVerifiedBlocks(
     yield block;
   }
   if (last === null || meta === null) throw damagedError(path, errorDetail('incomplete'));
-  const end = trailer.safeParse(tryParseJson(last)).data;
+  const end = trailer.safeParse(readJson(last)).data;
   const checksumMatches = hash === null ? crc === knownCrc : hash.digest('hex') === end?.sha256;
   if (checksumMatches && end?.records === records) return { meta, crc };
   throw damagedError(path, errorDetail('badChecksum'));
@@ -184,14 +185,6 @@ async function* readLineBlocks(path: string): AsyncGenerator<Block> {
     yield { bytes: carry.subarray(0, -1), isLast: true };
   } finally {
     await handle.close();
-  }
-}
-
-function tryParseJson(line: Buffer): unknown {
-  try {
-    return JSON.parse(line.toString('utf8'));
-  } catch {
-    return null;
   }
 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { toDraftValues, INITIAL_WEIGHING, fromDraftValues, goToSpool } from './weighing-state.ts';
+import { toDraftValues, fromDraftValues, goToSpool } from './weighing-state.ts';
 
 describe('bulk weighing', () => {
   const state = { at: 2, weight: '640', withReel: true, weighed: 1 };
@@ -11,6 +11,6 @@ describe('bulk weighing', () => {
 
   it('round-trips through draft values', () => {
     expect(fromDraftValues(toDraftValues(state))).toEqual(state);
-    expect(fromDraftValues({})).toEqual(INITIAL_WEIGHING);
+    expect(fromDraftValues({})).toEqual({ at: 0, weight: '', withReel: false, weighed: 0 });
   });
 });

@@ -9,8 +9,6 @@ export type Weighing = Readonly<{
   weighed: number;
 }>;
 
-export const INITIAL_WEIGHING: Weighing = { at: 0, weight: '', withReel: false, weighed: 0 };
-
 /** Moves to another spool, keeping the reel setting. */
 export function goToSpool(weighing: Weighing, at: number, weighed = weighing.weighed): Weighing {
   return { ...weighing, at: Math.max(0, at), weight: '', weighed };
