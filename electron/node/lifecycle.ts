@@ -16,7 +16,8 @@ import { startJoining, type JoinMethod, type JoinAttemptEvents } from '../cluste
 import type { Roster } from '../cluster/membership/roster/types.ts';
 import { createPendingIdentity, type PendingIdentity } from '../cluster/service/pending-identity.ts';
 import { createWorkstationProxy, type WorkstationProxy } from './workstation-proxy.ts';
-import type { RunningWorkstation, EndReason, MemberEvents } from './workstation.ts';
+import type { EndReason, MemberEvents } from './workstation/options.ts';
+import type { RunningWorkstation } from './workstation/workstation.ts';
 import type { Workstation } from '../api/workstation-interface.ts';
 import type { RestartOptions } from '../api/restart-interface.ts';
 import type { JoinOptions } from '../cluster/membership/joining/join-attempt.ts';

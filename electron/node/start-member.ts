@@ -22,7 +22,8 @@ import { openStorage, restoreReserve } from '../cluster/storage/open.ts';
 import { freeBytes } from '../cluster/storage/reserve.ts';
 import type { Storage } from '../cluster/storage/types.ts';
 import { SyncTracker } from './sync-tracker.ts';
-import { type RunningWorkstation, startWorkstation, type MemberSettings } from './workstation.ts';
+import { type RunningWorkstation, startWorkstation } from './workstation/workstation.ts';
+import type { MemberSettings } from './workstation/options.ts';
 
 export type MemberOptions = MemberSettings & Readonly<{ keychain?: Keychain }>;
 

@@ -1,0 +1,87 @@
+/** The services that use the log: files, secrets, printers and notifications. */
+import type { Health } from '../../../shared/contract/health.ts';
+import { ServiceList } from '../service-list.ts';
+import { PrinterDiscovery } from '../../printers/discovery/printer-discovery.ts';
+import { freeBytes } from '../../cluster/storage/reserve.ts';
+import { PhotoStore } from '../../printers/photos/photo-store.ts';
+import { filesDir, photosDir } from '../data-dir/access.ts';
+import { DRIVERS } from '../../printers/drivers/drivers.ts';
+import type { Journal } from '../../printers/journal.ts';
+import { PrinterService } from '../../printers/service.ts';
+import { FolderWatcher } from '../../files/folder/watcher.ts';
+import { BlobStore } from '../../files/library/blob-store.ts';
+import { FileLibrary } from '../../files/library/library.ts';
+import { Replicator, type ReplicatorPorts } from '../../files/library/replicator.ts';
+import { SecretStore } from '../../cluster/secrets/secret-store.ts';
+import { NotificationService } from '../../notifications/service.ts';
+import type { Core } from './core.ts';
+import type { WorkstationOptions } from './options.ts';
+
+export function addFeatures(
+  services: ServiceList,
+  options: WorkstationOptions,
+  { transport, replica, submit, barrier, clock, recovery, membership }: Core,
+  journal: Journal,
+  health: () => Health,
+) {
+  const { node: self, log } = options;
+  const loopbackOnly = options.noAuth === true;
+  const common = { self, shop: () => replica.shop, submit, barrier, loopbackOnly, log };
+  const [isSuperseded, now] = [() => recovery.isSuperseded, () => performance.now()];
+  const libraryPorts: ReplicatorPorts = {
+    ...common,
+    channel: transport.channel('library'),
+    store: new BlobStore(filesDir(options.directory)),
+    quotaBytes: options.quotas.files,
+    members: () => new Set(replica.roster.members.map(({ id }) => id)),
+    onStoreChanged: () => replicator.wake(),
+  };
+  const library = services.add(new FileLibrary(libraryPorts));
+  const replicator = services.add(new Replicator(library, libraryPorts));
+  const secrets = services.add(
+    new SecretStore({
+      ...common,
+      channel: transport.channel('secrets'),
+      keys: options.shopKeys,
+      secrets: () => replica.shop.secrets,
+    }),
+  );
+  const discovery = services.add(new PrinterDiscovery({ loopbackOnly }));
+  const printers = services.add(
+    new PrinterService({
+      ...common,
+      channel: transport.channel('printers'),
+      library,
+      photos: new PhotoStore(photosDir(options.directory), options.quotas.photos, freeBytes),
+      journal,
+      findPrint: (id) => common.shop().prints.get(id) ?? common.shop().archive.prints.get(id),
+      controls: options.controls,
+      clock,
+      isSuperseded,
+      drivers: DRIVERS,
+      discover: () => discovery.search(),
+      readSecret: (name) => secrets.read(name),
+      saveConnection: (...args) => secrets.setConnection(...args),
+      savePlug: (...args) => secrets.setPlug(...args),
+      leader: () => replica.core.leader,
+      isHealthy: (peer) => peer === self || replica.healthyPeers.has(peer),
+    }),
+  );
+  const notifications = services.add(
+    new NotificationService({
+      ...common,
+      shopName: options.bootstrap.shop,
+      statuses: () => printers.statuses(),
+      channel: transport.channel('notifications'),
+      leader: () => replica.core.leader,
+      health,
+      hasQuit: (id) => membership.hasQuit(id),
+      photo: async (print) => (await printers.printPhoto(print))?.bytes ?? null,
+      picture: (...args) => printers.picture(...args),
+      secrets,
+      now,
+    }),
+  );
+  const folder = services.add(new FolderWatcher({ ...common, library, isSuperseded, now }));
+  return { library, replicator, secrets, printers, notifications, folder };
+}
