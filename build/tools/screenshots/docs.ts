@@ -34,7 +34,7 @@ const WIDE = { width: 1440, height: 900 };
 const PHONE = { width: 390, height: 844 };
 const SCREENSHOTS: readonly Screenshot[] = [
   { scene: { name: 'printers', stage: 'day', screen: 'printers' } },
-  { scene: { name: 'today', stage: 'day', screen: 'today' } },
+  { scene: { name: 'today', stage: 'day', screen: 'today' }, size: { width: 1280, height: 620 } },
   {
     scene: {
       name: 'reports',
