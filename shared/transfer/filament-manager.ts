@@ -8,6 +8,9 @@ import { parseCsv, writeCsv } from './csv.ts';
 /** Enough for a thousand spools. Unpacking cannot yield, so a ZIP bomb must stay small. */
 const MAX_PACKED_BYTES = 24 * 1024;
 const MAX_TABLE_BYTES = 128 * 1024;
+const MAX_TABLE_ROWS = 5000;
+/** Each spool repeats its profile, so the joined table can be far larger than the two. */
+const MAX_JOINED_CHARACTERS = 4 * MAX_TABLE_BYTES;
 
 /** Joins the export's tables into a CSV file of spools. Returns null for any other file. */
 export function convertFilamentManager(bytes: Uint8Array): Uint8Array | null {
@@ -32,6 +35,7 @@ export function convertFilamentManager(bytes: Uint8Array): Uint8Array | null {
       (cell) => cell ?? '',
     );
   });
+  if (rows.flat().reduce((sum, cell) => sum + cell.length, 0) > MAX_JOINED_CHARACTERS) return null;
   return new TextEncoder().encode([...writeCsv([header, ...rows])].join(''));
 }
 
@@ -54,8 +58,11 @@ function unpack(bytes: Uint8Array): Readonly<Record<string, Uint8Array>> {
 
 function readTable(bytes: Uint8Array | undefined): Readonly<Record<string, string>>[] | null {
   if (bytes === undefined) return null;
-  const all = [...parseCsv(strFromU8(bytes), ',')];
-  if (!all.every((row) => row.kind === 'row')) return null;
-  const [header = [], ...rows] = all.map(({ cells }) => cells).filter((cells) => cells.length > 1);
+  const all: (readonly string[])[] = [];
+  for (const row of parseCsv(strFromU8(bytes), ',')) {
+    if (row.kind !== 'row' || all.length === MAX_TABLE_ROWS) return null;
+    all.push(row.cells);
+  }
+  const [header = [], ...rows] = all.filter((cells) => cells.length > 1);
   return rows.map((cells) => Object.fromEntries(cells.map((cell, i) => [header[i] ?? '', cell])));
 }

@@ -96,9 +96,9 @@ Spare,-,#ff0000,-,ABS,-,-,500.0,-,-,-,-,-,€,-`;
 });
 
 describe('FilamentManager archive', () => {
-  const archive = (spools: string) =>
+  const archive = (spools: string, vendor = 'Contoso') =>
     zipSync({
-      'profiles.csv': strToU8('id,vendor,material,density,diameter\r\n2,Contoso,ASA,1.07,1.75\r\n'),
+      'profiles.csv': strToU8(`id,vendor,material,density,diameter\r\n2,${vendor},ASA,1.07,1.75\r\n`),
       'spools.csv': strToU8(`id,profile_id,name,cost,weight,used,temp_offset\r\n${spools}`),
     });
 
@@ -110,7 +110,13 @@ describe('FilamentManager archive', () => {
   });
 
   it('is refused if it is cut off or unpacks to too much', () => {
-    for (const file of [archive('').slice(0, -30), archive('1,2\n'.repeat(100_000))])
+    const repeatsLongProfile = archive('1,2\n'.repeat(100), 'x'.repeat(60_000));
+    for (const file of [
+      archive('').slice(0, -30),
+      repeatsLongProfile,
+      archive('\n'.repeat(100_000)),
+      archive('1,2\n'.repeat(100_000)),
+    ])
       expect(drain(detectKindSteps(file))).toMatchObject({ kind: null, reason: { code: 'workbook' } });
   });
 });
