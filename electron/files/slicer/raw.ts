@@ -76,7 +76,9 @@ const valid = <T>(schema: z.ZodType<T>, value: unknown) => schema.safeParse(valu
 const round = (value: number | undefined, factor = 1) => value && Math.round(value * factor);
 const plausible = (schema: z.ZodType, value?: number) =>
   valid(schema, round(value, 1000)) ? value : undefined;
-const threeDecimals = (value: number | undefined) => value && Math.round(value * 1000) / 1000;
+/** More than a tonne, whether in mm or in mm³. */
+const MAX_AMOUNT = 1e9;
+const toAmount = (value = NaN) => (value <= MAX_AMOUNT ? Math.round(value * 1000) / 1000 : undefined);
 
 export const isUsed = (raw: RawFilament) =>
   raw.selected === true || (raw.grams ?? raw.lengthMm ?? raw.volumeMm3) !== undefined;
@@ -105,8 +107,8 @@ function toFilament(raw: RawFilament, print: RawPrint, fileNozzleUm: number | nu
   const area = diameter && crossSection(diameter);
   // Slicers round volumes more coarsely than lengths.
   const volume = area && raw.lengthMm ? area * raw.lengthMm : raw.volumeMm3;
-  const volumeMm3 = valid(shape.volumeMm3, threeDecimals(volume)) ?? undefined;
-  const lengthMm = valid(shape.lengthMm, threeDecimals(raw.lengthMm ?? (area && volume && volume / area)));
+  const volumeMm3 = valid(shape.volumeMm3, toAmount(volume)) ?? undefined;
+  const lengthMm = valid(shape.lengthMm, toAmount(raw.lengthMm ?? (area && volume && volume / area)));
   const material = materialOf(raw);
   const weightMg =
     valid(shape.weightMg, round(raw.grams, 1000)) ??

@@ -196,9 +196,15 @@ describe('G-code', () => {
     });
   });
 
+  it("reads the firmware's checks if the comments were removed", async () => {
+    const gcode = `M862.3 P "XL"\nM862.1 T0 P0.6 A0 F0\nM862.1 T1 P0.6 A0 F0\n${MOVE}`;
+    expect(await read(gcode)).toMatchObject({ printerModel: 'XL', nozzleUm: 600 });
+  });
+
   it('turns implausible values into null', async () => {
     const footer = comments(
       ' filament used [g] = 1e30',
+      ' filament used [mm] = 1e304',
       ` filament_type = ${'X'.repeat(99)}`,
       ' filament_colour = red',
       ' nozzle_diameter = 400',
@@ -208,7 +214,12 @@ describe('G-code', () => {
     expect(await read(prusa(footer))).toMatchObject({
       printerModel: null,
       nozzleUm: null,
-      plates: [{ estimateSeconds: null, filaments: [{ material: null, colourHex: null, weightMg: null }] }],
+      plates: [
+        {
+          estimateSeconds: null,
+          filaments: [{ material: null, colourHex: null, weightMg: null, lengthMm: null }],
+        },
+      ],
     });
   });
 
