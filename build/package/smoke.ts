@@ -20,6 +20,8 @@ async function exercise(app: RunningApp, url: string): Promise<void> {
   await addPrinterWithRetry(url, PRINTER);
   const browser = await chromium.connectOverCDP(await app.devTools());
   const page = await until('the window', () => browser.contexts()[0]?.pages()[0] ?? null);
+  // By address, because the window uses the system's language.
+  await page.locator('nav a[href="#/printers"]').click();
   await page.getByText(PRINTER).first().waitFor();
   // A signal would kill the app on Windows.
   app.send('quit');
