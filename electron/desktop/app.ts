@@ -374,7 +374,7 @@ async function open(options: DesktopOptions, quitState: QuitState, linkInbox: Li
     reload: () => {
       void listAssets(options.uiDir).then((listed) => {
         assets = listed;
-        if (startupError === null) void appWindow.loadUi();
+        if (startupError === null) appWindow.reload();
       });
     },
   });

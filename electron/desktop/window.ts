@@ -42,6 +42,8 @@ export type AppWindow = Readonly<{
   /** Resolves once the page has loaded or the load is superseded. */
   loadUi: () => Promise<void>;
   loadErrorPage: () => Promise<void>;
+  /** Unlike `loadUi`, stays on the current screen. */
+  reload: () => void;
   /** Resolves with the chosen path, or null if cancelled. */
   promptForSavePath: (defaultName: string) => Promise<string | null>;
   promptForOpenPath: (kind: 'folder' | 'backup') => Promise<string | null>;
@@ -210,6 +212,9 @@ export function openWindow(options: WindowOptions): AppWindow {
     show,
     loadUi: () => load(UI_URL),
     loadErrorPage: () => load(ERROR_PAGE_URL),
+    reload() {
+      if (!window.isDestroyed()) webContents.reload();
+    },
     promptForSavePath: (defaultName) => promptForSavePath(options.translator(), window, defaultName),
     promptForOpenPath: (kind) => promptForOpenPath(window, kind),
     killRenderer: () => webContents.forcefullyCrashRenderer(),

@@ -51,7 +51,7 @@ describe.runIf(process.platform === 'linux')('npm run dev', { timeout: 4 * BUILD
     await showPrinters(page);
     await addPrinterWithRetry(`http://127.0.0.1:${http}`, 'older-than-the-change');
 
-    // A renderer change keeps the process and the window.
+    // A renderer change keeps the process, the window and its screen.
     await copy.edit(NAVIGATION, LABEL, MACHINES);
     await page.getByText('Machines').first().waitFor(BUILT);
     expect(await pid()).toBe(first);
