@@ -50,7 +50,9 @@ describe.runIf(existsSync('/usr/bin/dpkg-deb'))('Debian package', () => {
   });
 
   const changedPaths = async () =>
-    (await machine.changes()).filter((path) => ![DPKG_STATE, TRIGGERED, FONT_CACHE].some((other) => other.test(path)));
+    (await machine.changes()).filter(
+      (path) => ![DPKG_STATE, TRIGGERED, FONT_CACHE].some((other) => other.test(path)),
+    );
 
   it('installs, runs, uninstalls and purges, leaving only user data', async () => {
     const before = await changedPaths();

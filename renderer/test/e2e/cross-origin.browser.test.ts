@@ -96,7 +96,7 @@ it('signs in through the local file that `printraft open` gives the browser', as
   const page = await ui.openExternal('about:blank');
   await page.context().clearCookies();
   await page.goto(pathToFileURL(join(runtime, 'sign-in.html')).href, { waitUntil: 'commit' });
-  await page.getByRole('article', { name: 'Printer MK4S-1' }).waitFor();
+  await page.getByRole('heading', { level: 1, name: 'Today' }).waitFor();
 });
 
 describe.each(['127.0.0.1', 'localhost'])('a cross-origin page on %s', (host) => {
@@ -167,6 +167,6 @@ describe.each(['127.0.0.1', 'localhost'])('a cross-origin page on %s', (host) =>
       `${shop.url(1)}/`,
     );
     await page.getByRole('link', { name: 'PrintRaft' }).click();
-    await page.getByRole('article', { name: 'Printer MK4S-1' }).waitFor();
+    await page.getByRole('heading', { level: 1, name: 'Today' }).waitFor();
   });
 });
