@@ -12,6 +12,7 @@ import { isSameValue } from '../../shared/domain/state/canonical.ts';
 import { lacks } from '../../shared/drivers/manifest.ts';
 import { blockedBy, preflightFailure, revocationOf, toReason } from './attempt-reasons.ts';
 import { type Driver, DriverError, START_REFUSALS } from './drivers/driver.ts';
+import { type EmptiedTray, trackEmptied, withEmptied } from './emptied-trays.ts';
 import { FaultTracker } from './fault-tracker.ts';
 import { commit, NotCommitted, notCommitted } from './journal.ts';
 import type { LoopPorts } from './loop-ports.ts';
@@ -47,6 +48,7 @@ export class PrintLoop {
   #driver: Driver | null = null;
   #report = OFFLINE_REPORT;
   #machine: TrackedMachine | null = null;
+  #emptied: readonly EmptiedTray[] = [];
   readonly #restarts = new RestartDetector();
   #recordedRestarts = 0;
   readonly #faults: FaultTracker;
@@ -187,7 +189,9 @@ export class PrintLoop {
     memory.question = trackQuestion(memory.question, { now, attempt, report: this.#report });
     this.#runs.observe(connection, this.#report, memory.run);
     const runs = { latestRun, attemptRun: memory.run?.number ?? null, doubtedRun: memory.doubtedRun };
-    this.#usage.observe({ printer, report: this.#report, attempt: print, ...runs });
+    const settled = settledMachine(this.#machine, connection.machine, now);
+    const emptied = (this.#emptied = trackEmptied(this.#emptied, settled, printer, this.#report));
+    this.#usage.observe({ printer, report: this.#report, attempt: print, emptied, ...runs });
     const ending = endingOf(memory);
     if (print !== null && ending !== null && !journal.has(print.attempt.fileName)) {
       const run = latestRun !== null && latestRun === memory.run ? runKey(latestRun) : null;
@@ -219,7 +223,7 @@ export class PrintLoop {
       hasEnding: attempt !== null && journal.has(attempt.fileName),
       failedRemoval: this.#failedRemoval,
       isSuperseded,
-      machine: settledMachine(this.#machine, connection.machine, now),
+      machine: withEmptied(settled, connection.machine, emptied),
       tray: this.#driver?.setTray ? dueTray(shop, printer, this.#report) : null,
     };
   }

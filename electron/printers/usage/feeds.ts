@@ -93,9 +93,10 @@ export function feedsOf(
     if (first === null && !filament.spool) {
       const loaded = slots.filter(({ empty, content, tray }) => !empty && (content !== null || tray?.loaded));
       first = (loaded.length === 1 ? loaded[0] : likelySlot(filament, loaded))?.slot ?? null;
-      // A slot that has run out keeps its spool in the records, and may have fed while nobody watched.
+      // A slot that is empty now may have fed while nobody watched. Its spool is unlinked if it has a tag.
       const wasLoaded =
-        (track.hasGap || track.seenAt === null) && slots.some((one) => one.empty && one.linked);
+        (track.hasGap || track.seenAt === null) &&
+        slots.some(({ empty, linked, tray }) => empty && (linked !== undefined || tray?.external === false));
       if ((loaded.length > 1 || wasLoaded) && first !== null) guessed.add(tool);
     }
     // A tool leaves its slot when that runs out. If it comes back and the spool seems the same, a refill went unnoticed.

@@ -14,6 +14,7 @@ import { sumOf } from '../../../shared/domain/quantities.ts';
 import { byId } from '../../../shared/domain/text.ts';
 import type { PrintableFiles } from '../../api/library-interface.ts';
 import type { Driver, PastRun } from '../drivers/driver.ts';
+import { type EmptiedTray, withEmptied } from '../emptied-trays.ts';
 import type { Journal } from '../journal.ts';
 import { hasLeftPrint, isInProgress, isLastRun, matchesKey, type Run, runKey } from '../runs.ts';
 import { isCheckpointDue } from './checkpoints.ts';
@@ -50,6 +51,7 @@ export type Observation = Readonly<{
   attempt: AttemptedPrint | null;
   attemptRun: number | null;
   doubtedRun: number | null;
+  emptied?: readonly EmptiedTray[];
 }>;
 
 export class UsageRecorder {
@@ -246,7 +248,10 @@ export class UsageRecorder {
     const { printer, report } = seen;
     const ending = meter.run.outcome && endingOf(meter.run.outcome);
     const isMissed = ending !== null && !meter.isContinuous;
-    const slots = slotsOf(this.#ports.shop(), printer, isMissed ? reportedMachine(report) : machineOf(seen));
+    const machine = isMissed ? reportedMachine(report) : machineOf(seen);
+    const slots = slotsOf(this.#ports.shop(), printer, machine).map((state) =>
+      seen.emptied?.some(({ tray }) => tray.slot === state.slot) ? { ...state, inDoubt: true } : state,
+    );
     // Another machine may be answering at its address, unless a run goes on that began before the doubt.
     const isKnownRun = meter.isAttempt || Boolean(meter.track.stretches[0]?.spools.length);
     const isDoubted = printer.connection.identityInDoubt && !isKnownRun;
@@ -376,9 +381,10 @@ export class UsageRecorder {
   }
 }
 
-/** A spool feeds as soon as it is loaded. But a tray counts as empty only once that is committed, since sensors flap. */
-function machineOf({ printer, report }: Observation): Machine {
-  const { machine } = printer.connection;
+/** A spool feeds as soon as it is loaded. But a tray counts as empty only once that has settled, since sensors flap. */
+function machineOf({ printer, report, emptied = [] }: Observation): Machine {
+  const committed = printer.connection.machine;
+  const machine = withEmptied(null, committed, emptied) ?? committed;
   const loaded = reportedMachine(report)?.trays.filter((tray) => tray.loaded !== false) ?? [];
   const trays = machine.trays.map(
     (old) => loaded.find(({ slot, label }) => slot === old.slot && label === old.label) ?? old,

@@ -65,6 +65,28 @@ describe.each(['job', 'outside'] as const)('a run-out (%s)', (origin) => {
     ]);
   });
 
+  it.each([5, 80])(
+    'is noticed if the tray is refilled alike %i s before there is a majority',
+    async (seconds) => {
+      const farm = new UsageFixture('bambu');
+      farm.hasChanger = true;
+      await farm.wait(10);
+      if (origin === 'job') await farm.start();
+      else farm.startAtPanel();
+      await farm.wait(40);
+      farm.hasMajority = false;
+      farm.machine.runOut(1);
+      await farm.wait(10);
+      farm.machine.load(1, newSpool('PLA', '#000000'));
+      farm.machine.resume();
+      await farm.wait(seconds);
+      farm.hasMajority = true;
+      await farm.wait(80);
+      expect(farm.grams).toEqual([expect.closeTo(40, -0.7), 0, 0, 0]);
+      expect([farm.questions, farm.shop.spool('S').doubt]).toEqual([['spool'], 'changed']);
+    },
+  );
+
   it('finds the tray of a changer that has been emptied and refilled', async () => {
     const farm = new UsageFixture('bambu', () => 2);
     farm.hasChanger = true;
@@ -82,17 +104,21 @@ describe.each(['job', 'outside'] as const)('a run-out (%s)', (origin) => {
   });
 });
 
-it('asks about an unseen print although only one slot is loaded, if an empty one still has its spool', async () => {
-  const farm = new UsageFixture('moonraker');
-  farm.hasChanger = true;
-  for (const slot of [1, 3, 4]) farm.machine.load(slot, null);
-  await farm.wait(10);
-  await farm.outage(() => {
-    farm.machine.load(1, newSpool('PLA', '#000000'));
-    farm.startAtPanel();
-    farm.machine.advance(200_000);
-    farm.machine.load(1, null);
-  });
-  expect(farm.prints).toMatchObject([{ outcome: 'done', usage: [{ source: 'estimated' }] }]);
-  expect(farm.questions).not.toEqual([]);
-});
+it.each(['linked', 'unlinked'])(
+  'asks about an unseen print although only one slot is loaded, if the others are %s',
+  async (others) => {
+    const farm = new UsageFixture('moonraker');
+    farm.hasChanger = true;
+    for (const slot of [1, 3, 4]) farm.machine.load(slot, null);
+    if (others === 'unlinked') for (const id of ['S', 'S3', 'S4']) farm.shop.do({ type: 'spool.move', id });
+    await farm.wait(10);
+    await farm.outage(() => {
+      farm.machine.load(1, newSpool('PLA', '#000000'));
+      farm.startAtPanel();
+      farm.machine.advance(200_000);
+      farm.machine.load(1, null);
+    });
+    expect(farm.prints).toMatchObject([{ outcome: 'done', usage: [{ source: 'estimated' }] }]);
+    expect(farm.questions).not.toEqual([]);
+  },
+);

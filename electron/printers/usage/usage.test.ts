@@ -570,6 +570,34 @@ it('does not charge the recorded spool when an unrecorded one runs out', async (
   expect([farm.grams, farm.questions]).toEqual([near(0, 60, 0, 0), ['spool']]);
 });
 
+describe.each(['bambu', 'octoprint'] as const)('a print that is settled while %s is disconnected', (kind) => {
+  async function reconnectAfter(seconds: number) {
+    const farm = new UsageFixture(kind);
+    const name = await farm.start();
+    await farm.wait(20);
+    await farm.outage(async () => {
+      farm.shop.do({ type: 'printer.disconnect', id: 'P' }, { type: 'job.finish', id: 'J' });
+      await farm.wait(seconds);
+      farm.shop.do(connect('P', { kind, url: '127.0.0.1' }));
+      farm.assign('a');
+    });
+    return { farm, name };
+  }
+
+  it('goes on if it is still running', async () => {
+    const { farm } = await reconnectAfter(10);
+    await farm.wait(100);
+    expect([farm.prints.length, farm.grams[0]]).toEqual([1, 100]);
+  });
+
+  it('is not taken for its reprint', async () => {
+    const { farm, name } = await reconnectAfter(200);
+    farm.startAtPanel(name);
+    await farm.wait(110);
+    expect([farm.prints.length, farm.grams[0]]).toEqual([2, 200]);
+  });
+});
+
 describe('a run is booked once', () => {
   it('and so is its reprint beside a start that nobody has settled, after a restart', async () => {
     const farm = new UsageFixture('bambu');

@@ -210,3 +210,8 @@ it('charges a run that a clock dates before the previous one, and so before a we
   shop.do(entry('second', shop.now - 4 * HOUR, { file: 'next.gcode' }));
   expect(left(shop)).toBe(800);
 });
+
+it('occupies the plate with a run from the history although an upload has begun since', () => {
+  const shop = newShop().do(fileJob('J'), { type: 'job.start', id: 'J', printer: 'P1' });
+  expect(shop.do(entry('a', shop.now - HOUR)).printer('P1').state).toBe('plate');
+});

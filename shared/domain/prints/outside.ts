@@ -4,7 +4,13 @@ import { takePlate } from '../ejection/handlers.ts';
 import { newRecord } from '../fields.ts';
 import { accept, command, edit } from '../handler.ts';
 import type { Print, Printer } from '../model.ts';
-import { editConnection, occupyPlate, printerAt, STALE_REPORT } from '../printers/connected.ts';
+import {
+  type ConnectedPrinter,
+  editConnection,
+  occupyPlate,
+  printerAt,
+  STALE_REPORT,
+} from '../printers/connected.ts';
 import { Count, sumOf } from '../quantities.ts';
 import { isSameValue } from '../state/canonical.ts';
 import type { Draft } from '../state/draft.ts';
@@ -16,7 +22,7 @@ import { advanceHistory } from './history.ts';
 import { isUndoneStart } from './lookup.ts';
 import { ownFigures } from './reports.ts';
 import { printFields } from './schema.ts';
-import { FileDetails, mayBeRunOf, printOfRun, Sighting } from './sightings.ts';
+import { FileDetails, hasRun, mayBeRunOf, printOfRun, Sighting } from './sightings.ts';
 import { summarise } from './usage.ts';
 
 /** The number of prints without a job that stay in the live table, which every client holds. */
@@ -41,7 +47,7 @@ export const recordRun = command(
     const current = draft.get('prints', external?.print ?? '');
     const isSame = current !== undefined && run !== '' && mayBeRunOf(current, sighting);
     if (!isSame) endExternal(draft, id, at);
-    if (active) beginRun(draft, id, isSame ? current : undefined, sighting, at);
+    if (active) beginRun(draft, printer, isSame ? current : undefined, sighting, at);
     else if (isSame) endRun(draft, current, sighting, at);
     else if (run !== '' && run !== lastRun) {
       const known = findPrint(draft, id, sighting, at);
@@ -80,7 +86,8 @@ export const recordPastRun = command(
     const print = known ?? newPrint(draft, id, sighting, at, imported);
     if (!imported || known === undefined) endRun(draft, print, sighting, at);
     if (imported) draft.event = 'unlogged';
-    const isLatest = () => othersOn(draft, print).every(({ startedAt }) => startedAt <= print.startedAt);
+    const isLatest = () =>
+      othersOn(draft, print).every((other) => other.startedAt <= print.startedAt || !hasRun(other));
     // Earlier runs in the same journal may have displaced the result that the printer still shows.
     if (known?.run?.seen === 'result' && run !== undefined && printer.connection?.external === null)
       editConnection(draft, id, { lastRun: run });
@@ -189,15 +196,17 @@ function identify(print: Print, { file, runId, historyKey, seen = 'start' }: Sig
   };
 }
 
+/** @param record the printer before this report */
 function beginRun(
   draft: Draft,
-  printer: Id,
+  record: ConnectedPrinter,
   current: Print | undefined,
   sighting: Sighting,
   at: number,
 ): void {
+  const printer = record.id;
   const found =
-    current ?? continuedPrint(draft, printer, sighting, at) ?? newPrint(draft, printer, sighting, at);
+    current ?? continuedPrint(draft, record, sighting, at) ?? newPrint(draft, printer, sighting, at);
   const print = identify(found, { ...sighting, seen: 'start' });
   draft.put('prints', print);
   const file = print.run?.file ?? null;
@@ -208,21 +217,26 @@ function beginRun(
 }
 
 /** The print of a run that is under way may be one that a person records by hand, or one that was given up for lost. */
-function continuedPrint(draft: Draft, printer: Id, sighting: Sighting, at: number): Print | undefined {
-  const record = draft.get('printers', printer);
-  const current = draft.get('prints', record?.print ?? '');
+function continuedPrint(
+  draft: Draft,
+  record: ConnectedPrinter,
+  sighting: Sighting,
+  at: number,
+): Print | undefined {
+  const { owedFiles, history, lastRun } = record.connection;
+  const current = draft.get('prints', record.print ?? '');
   if (current?.attempt === null && current.run === null) return current;
   const { file, runId, startedAt = at } = sighting;
   return [...draft.all('prints')].findLast((print) => {
-    if (print.printer !== printer || !mayBeRunOf(print, sighting)) return false;
+    if (print.printer !== record.id || !mayBeRunOf(print, sighting)) return false;
     // If the printer has reported the end of an attempt, then a run that is under way is a reprint.
     if (print.attempt !== null) {
       const { fileName, reason, runId: attemptId } = print.attempt;
       const isSame = print.id === sighting.print || (Boolean(runId) && runId === attemptId);
       // So it is once the owner has found the file unused. It stays on a printer that cannot delete it.
-      const isOwed = record?.connection?.owedFiles.includes(fileName);
-      // No owner has looked for the file of an earlier connection.
-      const isEarlier = print.startedAt <= (record?.connection?.history.since ?? -Infinity);
+      const isOwed = owedFiles.includes(fileName);
+      // No owner has looked for the file of an earlier connection, but its run must have been under way at this one's start.
+      const isEarlier = print.startedAt <= history.since && (lastRun === null || startedAt < history.since);
       const mayGoOn = isSame || isOwed || isEarlier;
       return file !== null && reason !== null && !print.run?.recordedAt && !isUndoneStart(print) && mayGoOn;
     }

@@ -146,5 +146,5 @@ function nextToBeListed(all: readonly Print[], candidates: readonly Print[], { f
 }
 
 /** An upload, or a start that was released or undone, has not. */
-const hasRun = ({ attempt, startedAt, endedAt }: Print) =>
+export const hasRun = ({ attempt, startedAt, endedAt }: Print): boolean =>
   attempt?.state !== 'uploading' && endedAt !== startedAt;

@@ -1,0 +1,45 @@
+/**
+ * Remembers the trays that have been empty until the log says so. Without a majority, a spool may run out and be replaced
+ * by one that looks the same, and nothing else would show it.
+ */
+import type { PrinterReport } from '../../shared/contract/printer-status.ts';
+import type { ConnectedPrinter } from '../../shared/domain/printers/connected.ts';
+import type { Machine, TrayFacts } from '../../shared/domain/printers/machine.ts';
+
+/** `tray` is as it was while empty, and `spool` is the one that was linked to it. */
+export type EmptiedTray = Readonly<{ tray: TrayFacts; spool: string | null }>;
+
+const isSameTray = (a: TrayFacts) => (b: TrayFacts) => a.slot === b.slot && a.label === b.label;
+
+/** @param settled the facts that have settled, if they differ from the committed ones */
+export function trackEmptied(
+  last: readonly EmptiedTray[],
+  settled: Machine | null,
+  { loaded, connection }: ConnectedPrinter,
+  report: PrinterReport,
+): readonly EmptiedTray[] {
+  const spoolIn = ({ slot }: TrayFacts) => loaded[slot - 1] ?? null;
+  const added = (settled?.trays ?? [])
+    // A holder's sensor may sit behind the extruder.
+    .filter((tray) => tray.loaded === false && !tray.external)
+    .filter((tray) => !last.some((one) => isSameTray(tray)(one.tray)))
+    .map((tray) => ({ tray, spool: spoolIn(tray) }));
+  return [...last, ...added].filter(({ tray, spool }) => {
+    const committed = connection.machine.trays.find(isSameTray(tray));
+    const current = report.trays.find(isSameTray(tray));
+    const isBack = current?.loaded === true && current.tag !== null && current.tag === committed?.tag;
+    return committed?.loaded === true && spool === spoolIn(tray) && !isBack;
+  });
+}
+
+/** The facts to commit next, or null. A tray is committed as empty before what has been put into it since. */
+export function withEmptied(
+  settled: Machine | null,
+  committed: Machine,
+  emptied: readonly EmptiedTray[],
+): Machine | null {
+  if (emptied.length === 0) return settled;
+  const machine = settled ?? committed;
+  const trays = machine.trays.map((tray) => emptied.map((one) => one.tray).find(isSameTray(tray)) ?? tray);
+  return { ...machine, trays };
+}
