@@ -538,6 +538,13 @@ async function expectRestored(
 }
 
 const isApp = inject('host') === 'desktop';
+/** One form of each screen, for slow failures that treat all forms alike. */
+const SAMPLE = ['printer.create', 'filament.edit', 'job.create'] as const;
+
+async function reload(page: Page): Promise<Page> {
+  await page.reload();
+  return page;
+}
 
 beforeEach(async () => {
   await fixture().shop.startAll();
@@ -550,7 +557,7 @@ afterEach(async () => {
 describe('every form', () => {
   it.each(Object.entries(FORMS).map(([kind, form], at) => [kind, form, form.at ?? (at % 3) + 1] as const))(
     '%s keeps its input through a refusal, a crash and a closed window',
-    async (_kind, { open, title, refused, expectedError }, number) => {
+    async (kind, { open, title, refused, expectedError }, number) => {
       const first = await fixture().ui.open(number);
       const filled = await open(first);
       await fillAll(filled, refused);
@@ -561,9 +568,13 @@ describe('every form', () => {
         expect(await readFields(filled)).toEqual(values);
       }
 
-      const crashed = await fixture().ui.crash(number, first);
-      await expectRestored(crashed, title, values);
-      const opened = await closeAndReopen(fixture(), number, crashed);
+      const crashAndClose = async () => {
+        const crashed = await fixture().ui.crash(number, first);
+        await expectRestored(crashed, title, values);
+        return closeAndReopen(fixture(), number, crashed);
+      };
+      // The browser takes every form through both. The app has to restart, which takes seconds.
+      const opened = await (isApp && !SAMPLE.some((one) => one === kind) ? reload(first) : crashAndClose());
       const dialog = await expectRestored(opened, title, values);
 
       // Closing the dialog discards the draft, like Cancel.
@@ -577,8 +588,7 @@ describe('every form', () => {
 });
 
 describe('leader failure', () => {
-  // All forms behave alike here, so one per screen is enough.
-  it.each(['printer.create', 'filament.edit', 'job.create'] as const)('%s keeps its input', async (kind) => {
+  it.each(SAMPLE)('%s keeps its input', async (kind) => {
     const { shop, ui } = fixture();
     const leader = await shop.waitForLeader();
     const page = await ui.open(shop.numbers.find((number) => number !== leader) ?? 1);
