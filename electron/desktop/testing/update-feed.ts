@@ -17,6 +17,7 @@ export type FeedFault =
   | 'tooLarge'
   | 'notAFeed'
   | 'hugeManifest'
+  | 'endlessManifest'
   | 'unsigned'
   | 'wrongKey'
   | 'altered'
@@ -55,7 +56,8 @@ export async function startFeed(type: PackageType, file: string, contents: Buffe
     feed.requests += 1;
     const { fault } = feed;
     if (url === `/${MANIFEST_FILE}`) {
-      response.end(manifest());
+      if (fault === 'endlessManifest') response.write(' ');
+      else response.end(manifest());
     } else if (url !== '/blob' || fault === 'redirectLoop') {
       // 0.0.0.0 reaches this server, but does not count as loopback.
       const base = fault === 'insecureRedirect' ? feed.url.replace('127.0.0.1', '0.0.0.0') : feed.url;

@@ -175,6 +175,8 @@ it('refuses the replayed manifest of a withdrawn version, also after a restart',
 it.each([
   ['restart', { version: '1.0.0' }, { phase: 'failed', step: 'withdrawn' }],
   ['restart', { version: '99.0.1' }, { phase: 'failed', step: 'withdrawn' }],
+  // The same version, with another package.
+  ['restart', { fault: 'checksum' }, { phase: 'failed', step: 'withdrawn' }],
   ['restart', { fault: 'wrongKey' }, { phase: 'failed', step: 'signature' }],
   ['check', { version: '1.0.0' }, { phase: 'current' }],
 ] as const)('does not install a download after a %s finds %o', async (action, change, state) => {
@@ -185,6 +187,45 @@ it.each([
   expect(service.state).toEqual(state);
   await service.run('restart');
   expect(steps).toEqual([]);
+});
+
+it.each([
+  ['its turn comes', null, ['stop', 'start']],
+  ['the user restarts at once', 'restartNow', []],
+] as const)('does not install what was withdrawn during the wait, when %s', async (_, action, expected) => {
+  const { service, enable, feed, steps, prepareRestart } = await setup();
+  prepareRestart.mockImplementation(async ({ signal, onProgress }) => {
+    onProgress({ reason: 'offline', names: ['Office'] });
+    Object.assign(feed, { version: '1.0.0', signedAt: feed.signedAt + 1 });
+    if (action !== null) await once(signal, 'abort');
+    return !signal.aborted;
+  });
+  await enable();
+  const restarting = service.run('restart');
+  if (action !== null) {
+    await until('the wait', () => service.state.phase === 'waiting');
+    await service.run(action);
+  }
+  await restarting;
+  expect(steps).toEqual(expected);
+  expect(service.state).toEqual({ phase: 'failed', step: 'withdrawn' });
+});
+
+it('gives up on a manifest that never ends, at the deadline or when the settings change', async () => {
+  const { service, enable, feed } = await setup();
+  const deadline = new AbortController();
+  const timeout = vi.spyOn(AbortSignal, 'timeout').mockReturnValueOnce(deadline.signal);
+  onTestFinished(() => timeout.mockRestore());
+  feed.fault = 'endlessManifest';
+  const first = enable();
+  await until('the request', () => feed.requests === 1);
+  deadline.abort();
+  expect(await first).toEqual({ phase: 'failed', step: 'check' });
+
+  void service.run('check');
+  await until('the second request', () => feed.requests === 2);
+  feed.fault = null;
+  expect(await enable()).toEqual(READY);
 });
 
 it('announces a version once, however often it checks', async () => {

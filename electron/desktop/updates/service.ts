@@ -13,6 +13,7 @@ import { type Manifest, SignatureError, verifyManifest } from './manifest.ts';
 
 const FIRST_CHECK_MS = 60_000;
 const CHECK_INTERVAL_MS = 6 * 3_600_000;
+const MANIFEST_TIMEOUT_MS = 60_000;
 
 /** The `code` of electron-updater's error. */
 export const CHECKSUM_MISMATCH = 'ERR_CHECKSUM_MISMATCH';
@@ -21,6 +22,8 @@ const isMismatch = (cause: unknown) =>
 
 type Release = Readonly<{
   version: string;
+  /** Of the package. Null if `download` is. */
+  sha512: string | null;
   /**
    * Resolves once the file is complete and verified. Otherwise deletes it and rejects. Null if this installation cannot
    * install the release.
@@ -30,7 +33,7 @@ type Release = Readonly<{
 
 export type Updater = Readonly<{
   /** Resolves with the feed's manifest file, unchecked. */
-  readManifest: (feed: string) => Promise<string>;
+  readManifest: (feed: string, signal: AbortSignal) => Promise<string>;
   /** Resolves with null unless the verified manifest offers a newer version. */
   check: (feed: string, manifest: Manifest) => Promise<Release | null>;
   /** Verifies the last download again, installs it and restarts the app, or rejects. */
@@ -66,7 +69,7 @@ export class InvalidFeedError extends Error {
 export class UpdateService {
   readonly #ports: UpdatePorts;
   #updater: Updater | undefined;
-  #announced: string | undefined;
+  #downloaded: Release | undefined;
   #state: UpdateState = { phase: 'idle' };
   #task = { controller: new AbortController(), done: Promise.resolve() };
 
@@ -111,7 +114,9 @@ export class UpdateService {
     if (action === 'restart' && phase === 'ready')
       return this.#begin({ phase: 'restarting', version }, (signal) => this.#restartInTurn(version, signal));
     if (action === 'restartNow' && phase === 'waiting')
-      return this.#begin({ phase: 'restarting', version }, () => this.#install());
+      return this.#begin({ phase: 'restarting', version }, async (signal) => {
+        if (await this.#isStillOffered(signal)) await this.#install();
+      });
     if (action === 'cancel' && phase === 'waiting') return this.#begin({ phase: 'ready', version });
   }
 
@@ -137,7 +142,8 @@ export class UpdateService {
     if (key === null || loadUpdater === null) return null;
     const { feed } = this;
     const updater = (this.#updater ??= await loadUpdater());
-    const text = await updater.readManifest(feed);
+    const deadline = AbortSignal.timeout(MANIFEST_TIMEOUT_MS);
+    const text = await updater.readManifest(feed, AbortSignal.any([signal, deadline]));
     signal.throwIfAborted();
     const { updates } = settings.get();
     const manifest = verifyManifest(text, { key, now: Date.now(), lastSignedAt: updates.signedAt ?? 0 });
@@ -175,24 +181,27 @@ export class UpdateService {
       });
       signal.throwIfAborted();
       this.#state = { phase: 'ready', version };
-      if (version !== this.#announced) this.#ports.onReady(version);
-      this.#announced = version;
+      if (version !== this.#downloaded?.version) this.#ports.onReady(version);
+      this.#downloaded = release;
     } catch (cause) {
       this.#fail(signal, cause, this.#state.phase === 'checking' ? 'check' : 'download');
     }
   }
 
-  async #restartInTurn(version: string, signal: AbortSignal): Promise<void> {
+  /** Whether the publisher still offers the downloaded package. If not, `state` says why. */
+  async #isStillOffered(signal: AbortSignal): Promise<boolean> {
     try {
-      // The release may have been withdrawn since it was downloaded.
-      if ((await this.#findRelease(signal))?.version !== version) {
-        this.#report(signal, { phase: 'failed', step: 'withdrawn' });
-        return;
-      }
+      const [release, downloaded] = [await this.#findRelease(signal), this.#downloaded];
+      if (release?.version === downloaded?.version && release?.sha512 === downloaded?.sha512) return true;
+      this.#report(signal, { phase: 'failed', step: 'withdrawn' });
     } catch (cause) {
       this.#fail(signal, cause, 'check');
-      return;
     }
+    return false;
+  }
+
+  async #restartInTurn(version: string, signal: AbortSignal): Promise<void> {
+    if (!(await this.#isStillOffered(signal))) return;
     const isPrepared = await this.#ports.node.prepareRestart({
       signal,
       onProgress: (blocker) =>
@@ -201,20 +210,24 @@ export class UpdateService {
           blocker === null ? { phase: 'restarting', version } : { phase: 'waiting', version, blocker },
         ),
     });
-    if (isPrepared) await this.#install();
+    // The wait is longest when the release has broken another workstation, which is when it gets withdrawn.
+    if (isPrepared) await this.#install(await this.#isStillOffered(signal));
     else this.#report(signal, { phase: 'ready', version });
   }
 
-  /** Stops the workstation first, because an installer blocks the event loop or kills the process. */
-  async #install(): Promise<void> {
+  /**
+   * Stops the workstation first, because an installer blocks the event loop or kills the process.
+   * @param isOffered if false, the workstation only restarts, which takes back its handover
+   */
+  async #install(isOffered = true): Promise<void> {
     const { node, log } = this.#ports;
     try {
       await node.stop();
-      await this.#updater?.install();
+      if (isOffered) await this.#updater?.install();
     } catch (cause) {
       log.error({ err: cause }, 'Could not install the update.');
       this.#state = { phase: 'failed', step: isMismatch(cause) ? 'checksum' : 'install' };
-      node.start();
     }
+    node.start();
   }
 }

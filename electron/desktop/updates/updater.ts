@@ -13,6 +13,7 @@ import { request as httpsRequest } from 'node:https';
 import { pipeline } from 'node:stream/promises';
 import {
   AppImageUpdater,
+  CancellationToken,
   DebUpdater,
   MacUpdater,
   NsisUpdater,
@@ -141,10 +142,13 @@ export function createUpdater(type: PackageType, configFile: string, app: AppAda
   let downloaded: UpdateDownloadedEvent | undefined;
   updater.on('update-downloaded', (event) => (downloaded = event));
   return {
-    async readManifest(feed) {
+    async readManifest(feed, signal) {
+      signal.throwIfAborted();
       Object.assign(httpExecutor, { requests: 0, maxBytes: MAX_MANIFEST_BYTES });
       const { protocol, hostname, port, pathname: path } = inFeed(feed, MANIFEST_FILE);
-      return (await httpExecutor.request({ protocol, hostname, port, path })) ?? '';
+      const token = new CancellationToken();
+      signal.addEventListener('abort', () => token.cancel());
+      return (await httpExecutor.request({ protocol, hostname, port, path }, token)) ?? '';
     },
     async check(feed, { version, packages }) {
       // The manifest of a prerelease is signed with the same key.
@@ -153,9 +157,10 @@ export function createUpdater(type: PackageType, configFile: string, app: AppAda
       updater.setFeedURL({ provider: 'custom', updateProvider: offering(feed, version, ours ? [ours] : []) });
       const result = await updater.checkForUpdates();
       if (result?.isUpdateAvailable !== true) return null;
-      if (ours === undefined || !(await canInstall(type))) return { version, download: null };
+      if (ours === undefined || !(await canInstall(type))) return { version, sha512: null, download: null };
       return {
         version,
+        sha512: ours.sha512,
         async download(signal, onProgress) {
           httpExecutor.maxBytes = Math.max(ours.sizeBytes, MAX_MANIFEST_BYTES);
           signal.addEventListener('abort', () => result.cancellationToken?.cancel());
