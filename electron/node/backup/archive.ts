@@ -24,7 +24,10 @@ export const OLD_FORMAT = 1;
 export const FILES = 'files';
 const MANIFEST = 'manifest.json';
 const RECORDS = 'records.jsonl';
-const MAX_MANIFEST_BYTES = 128 * 1024 * 1024;
+const MIB = 1024 * 1024;
+const MAX_TEXT_BYTES = 128 * MIB;
+/** Far more than hashes, ids and times can be compressed by. */
+const MAX_RATIO = 50;
 
 const Versions = z.object({ format: z.int(), rulesVersion: z.int() });
 const Manifest = Versions.extend({
@@ -111,9 +114,12 @@ export async function withArchive<T>(path: string, use: (archive: Archive) => Pr
       rethrowAsDamaged(cause);
     }
   }
+  /** The most that is parsed in one piece, so that a small file cannot exhaust the memory. */
+  const limitOf = (name: string, harmlessBytes: number) =>
+    Math.min(MAX_TEXT_BYTES, Math.max(harmlessBytes, MAX_RATIO * (entries.get(name)?.compressedSize ?? 0)));
   const readManifest = async () => {
     for await (const entry of zip.eachEntry()) entries.set(entry.fileName, entry);
-    const value = await json(read(MANIFEST, MAX_MANIFEST_BYTES));
+    const value = await json(read(MANIFEST, limitOf(MANIFEST, MIB)));
     const { format, rulesVersion } = Versions.parse(value);
     if (format > FORMAT || rulesVersion > RULES_VERSION) throw new BackupError(errorDetail('backupNewer'));
     if (format < FORMAT && format !== OLD_FORMAT) throw new BackupError(errorDetail('backupOlder'));
@@ -122,7 +128,7 @@ export async function withArchive<T>(path: string, use: (archive: Archive) => Pr
   try {
     return await use({
       manifest: await readManifest().catch(rethrowAsDamaged),
-      records: () => splitLines(read(RECORDS)),
+      records: () => splitLines(read(RECORDS), limitOf(RECORDS, 8 * MIB)),
       readBlob: ({ name, sizeBytes }) => read(`${FILES}/${name}`, sizeBytes),
     });
   } finally {
@@ -140,11 +146,13 @@ function* withNewlines(lines: Iterable<string>): Generator<string> {
 }
 
 /** `node:readline` can also split at U+2028, which JSON does not escape. */
-async function* splitLines(source: Bytes): AsyncGenerator<string> {
+async function* splitLines(source: Bytes, maxLength: number): AsyncGenerator<string> {
   const decoder = new TextDecoder();
   let rest = '';
   for await (const chunk of source) {
-    const lines = (rest + decoder.decode(chunk, { stream: true })).split('\n');
+    const [first = '', ...lines] = decoder.decode(chunk, { stream: true }).split('\n');
+    if (rest.length + first.length > maxLength) throw new BackupError(errorDetail('backupDamaged'));
+    lines.unshift(rest + first);
     rest = lines.pop() ?? '';
     yield* lines;
   }

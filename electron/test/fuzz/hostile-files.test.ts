@@ -88,6 +88,21 @@ it('refuses a ZIP offset that no file can have, as a sliced file and as a backup
   await expect(withArchive(path, () => undefined)).rejects.toBeInstanceOf(BackupError);
 });
 
+it('refuses a backup whose manifest or one of whose records expands like a ZIP bomb', async () => {
+  const manifest = await withArchive('electron/node/backup/testing/format-1.zip', (old) => old.manifest);
+  const countRecords = async (padding: string, records: string) => {
+    const entries = { 'manifest.json': JSON.stringify(manifest) + padding, 'records.jsonl': records };
+    return withArchive(await write(zip(entries)), async (archive) => {
+      const lines = [];
+      for await (const line of archive.records()) lines.push(line);
+      return lines.length;
+    });
+  };
+  expect(await countRecords('', `${flood(' ', 5_000)}\n`.repeat(2))).toBe(2);
+  await expect(countRecords(flood(' ', 2_000), '')).rejects.toBeInstanceOf(BackupError);
+  await expect(countRecords('', flood(' ', 10_000))).rejects.toBeInstanceOf(BackupError);
+});
+
 it("blames the file for a decoder's error in every reader", async () => {
   const damaged = { code: 'damaged' };
   const { stream } = await openPlateGcode(await write(project('').fill(255, 52, 56)), '3mf', 1);
