@@ -4,8 +4,14 @@ import { copyFile, mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promi
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { apply } from '../../../shared/domain/apply.ts';
+import { CommandSchema, InternalCommand } from '../../../shared/domain/commands.ts';
 import { ARCHIVES } from '../../../shared/domain/model.ts';
 import { usageQuestions } from '../../../shared/domain/prints/questions.ts';
+import { Tables } from '../../../shared/domain/state/tables.ts';
+import { allRows } from '../../../shared/domain/testing/all-rows.ts';
+import { metaOf } from '../../../shared/domain/testing/meta.ts';
+import { runInSlices } from '../../api/clients/time-slices.ts';
 import { StateMachine } from '../../cluster/replica/state-machine/state-machine.ts';
 import { testLogger } from '../../platform/logging/testing/test-logger.ts';
 import { createTempDir, readTree } from '../../test/support/fixtures.ts';
@@ -14,6 +20,7 @@ import { until } from '../../test/support/until.ts';
 import { resolveDataDir } from '../config/resolve-options.ts';
 import { checkOldData } from '../old-data.ts';
 import { encodeArchive, saveArchive, withArchive } from './archive.ts';
+import { convertRecords } from './convert/convert.ts';
 import { OLD_TABLES, OldRecordReader } from './convert/old-records.ts';
 import { convertBackup } from './old-backup.ts';
 import { inspectOldFolder } from './old-folder.ts';
@@ -76,6 +83,7 @@ it('books ended prints without claiming a measurement, and leaves the others ope
   expect(shop.prints.get('P-0005')).toMatchObject({
     usage: [{ centsPerKg: null }],
     duration: { seconds: 7_200 },
+    timeZone: 'Europe/Prague',
   });
   expect(shop.prints.get('P-0012')).toMatchObject({
     attempt: { state: 'unknown' },
@@ -94,6 +102,36 @@ it('derives what was only implied', () => {
     connection: { external: null, lastRun: '', history: { since: CREATED_AT, keys: null } },
   });
   expect(shop.outbox.get('hook/8')?.event.data.detail).toBe('paused');
+});
+
+it('charges a running print for what a Spoolman client reports before and after the backup', async () => {
+  // Of P-0008's 100 g, 30 g have been reported.
+  const reader = new OldRecordReader();
+  for (const line of lines) {
+    const isPrint = line.startsWith('["prints"') && line.includes('"id":"P-0008"');
+    const isSpool = line.startsWith('["spools"') && line.includes('"id":"black"');
+    const changed = line
+      .replaceAll(/"(planned|printing|reserved)Mg":100000/g, '"$1Mg":70000')
+      .replaceAll('"usedMg":0', '"usedMg":30000')
+      .replace('"remainingMg":837000', '"remainingMg":807000')
+      .replace('"lastUsedAt":null', `"lastUsedAt":${CREATED_AT}`);
+    reader.add(isPrint || isSpool ? changed : line);
+  }
+  const old = { ...reader.finish(), isIntact: true };
+  const converted = new StateMachine();
+  for (const line of await runInSlices(convertRecords(old, { createdAt: CREATED_AT, files: new Map() })))
+    converted.restore(line);
+  const tables = new Tables();
+  tables.commit([...allRows(converted.shop)], []);
+  for (const command of [
+    InternalCommand.parse({ type: 'spoolman.use', id: 'black', mg: 70_000 }),
+    CommandSchema.parse({ type: 'job.finish', id: 'running' }),
+  ]) {
+    const { changes, appends } = apply(tables, command, { ...metaOf(1), at: CREATED_AT + 60_000 });
+    tables.commit(changes, appends);
+  }
+  expect(tables.prints.get('P-0008')).toMatchObject({ outcome: 'done', usedMg: 100_000 });
+  expect(tables.spools.get('black')).toMatchObject({ remainingMg: 737_000, reservedMg: 0 });
 });
 
 it('restores a working shop with its reports, files, secrets and tokens', async () => {

@@ -5,7 +5,8 @@ import type { BookedFigure, Source } from '../../../../shared/domain/prints/figu
 import { isUndoneStart } from '../../../../shared/domain/prints/lookup.ts';
 import { centsPerKgOf, ratesOf } from '../../../../shared/domain/prints/prices.ts';
 import { usageQuestions } from '../../../../shared/domain/prints/questions.ts';
-import { usageBySpool } from '../../../../shared/domain/prints/usage.ts';
+import { withReport } from '../../../../shared/domain/prints/reports.ts';
+import { summarise, usageBySpool, weighedMg } from '../../../../shared/domain/prints/usage.ts';
 import { settingsOf } from '../../../../shared/domain/settings/schema.ts';
 import { extend, upgraded } from './shapes.ts';
 
@@ -15,15 +16,34 @@ export type PrintContext = Pick<Shop, 'settings' | 'filaments' | 'spools' | 'pri
 /** Format 1 priced every print at the current prices, so those are the ones that it keeps. Throws if it is not valid. */
 export function convertPrint(old: unknown, shop: PrintContext): Print {
   const print = upgraded('prints', old, { attempt: (attempt) => extend(attempt, { accepted: [] }) });
-  if (print.endedAt === null || isUndoneStart(print)) return print;
+  if (print.endedAt === null) return withReportsApart(print, shop);
+  if (isUndoneStart(print)) return print;
   const booked = {
     ...print,
     usage: print.materials.flatMap((material) => figuresOf(print, material, shop)),
     duration: durationOf(print, shop.jobs.get(print.job ?? ''), print.endedAt),
     rates: ratesOf(shop.printers.get(print.printer), settingsOf(shop)),
+    timeZone: settingsOf(shop).timeZone,
   };
   // As with an imported history, nobody is asked to check prints that are long over.
   return { ...booked, reviewed: usageQuestions(booked).length > 0 };
+}
+
+/**
+ * Format 1 added what Spoolman clients reported to a running print's usage. Left there, the later reports would be taken
+ * for the whole print.
+ */
+function withReportsApart(print: Print, { spools }: PrintContext): Print {
+  let reported = print;
+  const materials = print.materials.map((material) => {
+    const { spool, usedMg } = material;
+    const [at, mg] = [spools.get(spool)?.spoolman.lastUsedAt ?? null, weighedMg(material)];
+    if (at === null || at < print.startedAt || mg === 0) return material;
+    reported = withReport(reported, { spool, at, usedMg: mg, deductedMg: mg });
+    return { ...material, usedMg: usedMg - mg };
+  });
+  if (reported === print) return print;
+  return { ...print, ...summarise(materials), reports: { ...reported.reports, cameWhileRunning: true } };
 }
 
 /** Format 1 counted no time if the clock had been set back. */
