@@ -6,13 +6,16 @@ import { buffer } from 'node:stream/consumers';
 import { PlateLayout } from '../../../shared/contract/printer-control.ts';
 import { FileMetadata, type Plate } from '../../../shared/domain/files/metadata.ts';
 import { endOfCommands, openPackageWithText, withText } from '../../files/slicer/add-text.ts';
+import { decodeBgcode } from '../../files/slicer/bgcode.ts';
 import { judgeCompleteness } from '../../files/slicer/completeness.ts';
-import { SlicedFileError } from '../../files/slicer/errors.ts';
+import { blameFile, SlicedFileError } from '../../files/slicer/errors.ts';
 import { openPlateGcode } from '../../files/slicer/plate-gcode.ts';
 import { readLayout } from '../../files/slicer/plate-layout.ts';
 import { readSlicedFile } from '../../files/slicer/sliced-file.ts';
 import { MAX_IMAGE_BYTES } from '../../files/slicer/thumbnails.ts';
+import { profileOfScan } from '../../files/usage/build.ts';
 import { readProfile } from '../../files/usage/read.ts';
+import { Scanner } from '../../files/usage/scanner.ts';
 import { decodeProfile, encodeProfile } from '../../files/usage/stored.ts';
 
 const MAX_GROWTH_KIB = 256 * 1024;
@@ -42,13 +45,28 @@ async function addText(gcode: Buffer, isPackaged: boolean): Promise<void> {
   assert(expected.equals(await buffer(withText(split(at), at, TEXT))), 'The G-code was changed');
 }
 
+async function unpack(path: string, format: FileMetadata['format'], plate: Plate): Promise<Buffer> {
+  if (format === '3mf' || format === 'ufp')
+    return buffer((await openPlateGcode(path, format, plate.index)).stream);
+  const file = await readFile(path);
+  if (format === 'gcode') return file;
+  const read = (at: number, length: number) => Promise.resolve(file.subarray(at, at + length));
+  return buffer(decodeBgcode(read, file.length)).catch((error: unknown) => {
+    throw blameFile(error, 'damaged');
+  });
+}
+
 async function checkPlate(path: string, format: FileMetadata['format'], plate: Plate, maxMs: number) {
   const profile = await attempt(() => readProfile({ path, format, plate }), maxMs);
   assert(profile !== undefined && decodeProfile(encodeProfile(profile)) !== undefined, 'Invalid profile');
-  if (format === 'bgcode') return;
-  const unpack = async () =>
-    format === 'gcode' ? readFile(path) : buffer((await openPlateGcode(path, format, plate.index)).stream);
-  await attempt(async () => addText(await unpack(), format === '3mf'), maxMs);
+  const gcode = await attempt(() => unpack(path, format, plate), maxMs);
+  // `readProfile` answers any exception with null, even one from a bug.
+  if (gcode && profile === null) {
+    const scanner = new Scanner();
+    scanner.write(gcode);
+    profileOfScan(scanner.finish(), plate.filaments);
+  }
+  if (gcode && format !== 'bgcode') await attempt(() => addText(gcode, format === '3mf'), maxMs);
   if (format !== '3mf') return;
   PlateLayout.optional().parse(await attempt(() => readLayout(path, plate.index), maxMs));
   await attempt(async () => buffer(await openPackageWithText(path, plate.index, TEXT)), maxMs);

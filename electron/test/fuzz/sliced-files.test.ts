@@ -26,4 +26,6 @@ it.each(Object.entries(TARGETS))(
     // A refused file reaches only the first reader.
     expect(accepted).toBeGreaterThan(numRuns / 25);
   },
+  // Each case has its own limit on processor time. This one must allow for a busy machine.
+  Math.max(300_000, numRuns * 1000),
 );
