@@ -122,3 +122,30 @@ it.each(['linked', 'unlinked'])(
     expect(farm.questions).not.toEqual([]);
   },
 );
+
+it.each(['paused', 'resumed'])(
+  'charges a spool that has run out no more than it fed, if it is weighed while the print is %s',
+  async (state) => {
+    const farm = new UsageFixture('bambu');
+    farm.hasChanger = true;
+    await farm.wait(10);
+    farm.shop.do(spool('NEW'));
+    await farm.start();
+    await farm.wait(30);
+    farm.machine.runOut(1);
+    await farm.wait(60);
+    const weigh = () => farm.shop.do({ type: 'spool.weigh', id: 'S', remainingMg: 0 });
+    if (state === 'paused') weigh();
+    farm.machine.load(1, newSpool('PLA', '#000000'));
+    await farm.wait(5);
+    farm.shop.do({ type: 'spool.link', id: 'NEW', printer: 'P', slot: 1 });
+    farm.machine.resume();
+    await farm.wait(20);
+    if (state === 'resumed') weigh();
+    await farm.wait(60);
+    expect(farm.prints[0]?.usage).toMatchObject([
+      { spool: 'S', usedMg: expect.closeTo(30_000, -3.7) as unknown },
+      { spool: 'NEW', usedMg: expect.closeTo(70_000, -3.7) as unknown },
+    ]);
+  },
+);

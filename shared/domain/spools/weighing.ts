@@ -100,10 +100,8 @@ export function recordWeighedUsage(draft: Draft, spool: Id, lostMg: number, at: 
   const materials = print.materials.map((recorded) => {
     const material = leftMg > 0 ? continuedOn(draft, print, recorded, spool, progress) : recorded;
     if (material.spool !== spool) return material;
-    const mg = Math.max(
-      -weighedMg(material),
-      Math.min(leftMg, dueMg(material, progress, deductedMg(print, spool))),
-    );
+    const mostMg = dueMg(material, progress, deductedMg(print, spool), fedByFormerSpool(print, material));
+    const mg = Math.max(-weighedMg(material), Math.min(leftMg, mostMg));
     leftMg -= mg;
     return { ...material, usedMg: material.usedMg + mg, plannedMg: material.plannedMg - mg };
   });
@@ -134,12 +132,24 @@ function continuedOn(
   };
 }
 
+/** All that a material's spool has fed, if the last checkpoint shows that it has run out or been replaced. */
+function fedByFormerSpool({ reading }: Print, { tool, spool }: PrintMaterial): number | null {
+  const figures = reading?.usage.filter((one) => one.tool === tool) ?? [];
+  const last = figures.at(-1);
+  if (last === undefined || !figures.some((one) => one.spool === spool)) return null;
+  const isEmptied = reading?.track?.stretches.at(-1)?.spools[(last.slot ?? 0) - 1] === '';
+  return last.spool !== spool || isEmptied ? mgOn(figures, spool) : null;
+}
+
 /** The most that a weighing can add to a material's usage. */
 function dueMg(
-  { weightMg, usedMg, plannedMg, next }: PrintMaterial,
+  material: PrintMaterial,
   progress: number | null,
   reportedMg: number,
+  fedMg: number | null,
 ): number {
+  const { weightMg, usedMg, plannedMg, next } = material;
+  if (fedMg !== null) return Math.min(plannedMg, Math.max(0, fedMg - weighedMg(material) - reportedMg));
   // Without an estimate, only a spool that the print is meant to use up is known to have fed it.
   if (progress === null) return next.length > 0 ? plannedMg : 0;
   return Math.min(plannedMg, Math.max(0, Math.round(progress * weightMg) - usedMg - reportedMg));
