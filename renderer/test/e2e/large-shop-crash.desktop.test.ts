@@ -32,14 +32,17 @@ const OTHERS = [2, 3] as const;
 const THROTTLE_RATE = 6;
 const [AWAKE_MS, ASLEEP_MS] = [20, 40];
 
-/** Every workstation has 100,000 finished jobs, 5,000 spools and 200 printers from the start. */
+/** Fifty times what stays out of the archive. Each takes milliseconds to build, so more would take minutes. */
+const FINISHED_JOBS = 10_000;
+
+/** Every workstation has the finished jobs, 5,000 spools and 200 printers from the start. */
 async function seedHistory(shop: ShopProcesses): Promise<void> {
   const cluster = await readClusterFile(join(shop.root, 'cluster.json'));
   const targets = shop.numbers.map((number) => ({
     node: shop.id(number),
     directory: shop.directory(number),
   }));
-  await writeDataDirectories(await buildMachine(toBootstrapRecord(cluster)), cluster, targets);
+  await writeDataDirectories(await buildMachine(toBootstrapRecord(cluster), FINISHED_JOBS), cluster, targets);
 }
 
 const fixture = setupE2e([], { prepare: seedHistory });
@@ -64,7 +67,7 @@ async function throttle(page: Page): Promise<Page> {
 it('saves an in-flight job exactly once after a kill and keeps all existing jobs', async () => {
   const { shop, ui } = fixture();
   const before = await exportRows(OTHERS[0], 'jobs');
-  expect(before.size).toBeGreaterThan(100_000);
+  expect(before.size).toBeGreaterThan(FINISHED_JOBS);
   const page = await throttle(await ui.open(SLOW));
   const stopStarving = starve(shop, SLOW, AWAKE_MS, ASLEEP_MS);
   await goTo(page, 'Jobs');

@@ -1,12 +1,11 @@
 /**
- * Generates a long-running shop: 200 printers, 5,000 spools, 100,000 finished jobs with their prints, 150
- * running jobs and 1,000 queued ones.
+ * Generates a long-running shop: 200 printers, 5,000 spools, any number of finished jobs with their prints,
+ * 150 running jobs and 1,000 queued ones.
  */
 import type { CommandInput } from '../../../../shared/domain/commands.ts';
 
 const PRINTERS = 200;
 const SPOOLS = 5_000;
-export const FINISHED = 100_000;
 const QUEUED = 1_000;
 
 const SLOTS = 5;

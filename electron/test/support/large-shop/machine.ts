@@ -9,7 +9,7 @@ import {
 } from '../../../cluster/replica/state-machine/envelope.ts';
 import { StateMachine } from '../../../cluster/replica/state-machine/state-machine.ts';
 import { initialConfiguration } from '../../../node/bootstrap-log.ts';
-import { FINISHED, history } from './history.ts';
+import { history } from './history.ts';
 
 /** The term of every entry. */
 export const TERM = 1;
@@ -25,7 +25,7 @@ export function toBootstrapRecord({ v, clusterId, shop, members, authority }: Cl
 /** @throws Error if a generated command is refused */
 export async function buildMachine(
   bootstrap: BootstrapRecord,
-  finishedJobs = FINISHED,
+  finishedJobs: number,
 ): Promise<StateMachine> {
   const machine = new StateMachine();
   const configuration = initialConfiguration(bootstrap);
