@@ -19,7 +19,8 @@ function collectTexts(): string[] {
     const inside = node.parentElement?.closest(
       'script, style, noscript, code[lang=en], .fingerprint, [translate=no]',
     );
-    if (inside === null) found.push(node.textContent ?? '');
+    // A long name is split into several nodes.
+    if (inside === null) found.push((node.parentElement?.closest('bdi') ?? node).textContent ?? '');
   }
   for (const name of [
     'aria-label',
@@ -34,7 +35,7 @@ function collectTexts(): string[] {
   return [document.title, ...found].map((text) => text.trim()).filter((text) => text !== '');
 }
 
-/** Every string in the sample data, longest first. */
+/** Every string in the sample data. */
 function sampleStrings(): readonly string[] {
   const found = new Set<string>();
   const gather = (value: unknown): void => {
@@ -42,7 +43,7 @@ function sampleStrings(): readonly string[] {
     else if (typeof value === 'object' && value !== null) Object.values(value).forEach(gather);
   };
   gather([sampleShop(), crowdedShop()]);
-  return [...found].filter(({ length }) => length > 1).sort((a, b) => b.length - a.length);
+  return [...found].filter(({ length }) => length > 1);
 }
 
 async function findUntranslated(page: Page): Promise<readonly string[]> {
@@ -57,7 +58,7 @@ async function findUntranslated(page: Page): Promise<readonly string[]> {
 /** JSON paths are shown untranslated. */
 const JSON_PATHS = ['spools'];
 
-/** User data: records, imported files, printers' own messages and search terms. */
+/** User data: records, imported files, printers' own messages and search terms. Longest first. */
 const USER_TEXTS = [
   '--no-auth',
   ...sampleStrings(),
@@ -68,7 +69,15 @@ const USER_TEXTS = [
   'Replace the nozzle',
   'Tightened the X belt',
   'Move out of range',
-];
+  'Came off the plate',
+  'Centauri Carbon by the loading door',
+  'Wall bracket for the label printer, left and right, 0.20 mm Strength',
+  'Exported plates for PrintRaft',
+  'Parts box with lid',
+  'Shelf kit with four reinforced corner brackets and a dozen cable clips, black',
+  'St Brendan’s Secondary School, Department of Design and Technology',
+  'They collect it on Friday.',
+].sort((a, b) => b.length - a.length);
 
 describe.each(STAGES)('stage %s', (stage) => {
   const play = sceneFixture(stage, 'de');

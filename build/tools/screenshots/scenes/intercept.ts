@@ -59,7 +59,7 @@ export const fakeWeighing = intercept((route, server) => {
     const reply = (result: unknown) => route.send(JSON.stringify({ id: Number(id), result }));
     if (request === 'execute') {
       records = [weighed];
-      reply({ ok: true, id: WEIGHED_SPOOL_ID });
+      reply({ ok: true, id: WEIGHED_SPOOL_ID, activityRange: [0, 1] });
     } else if (request === 'page') reply({ records, next: null, length: records.length });
     else server.send(message);
   });

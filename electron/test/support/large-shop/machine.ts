@@ -23,10 +23,7 @@ export function toBootstrapRecord({ v, clusterId, shop, members, authority }: Cl
 }
 
 /** @throws Error if a generated command is refused */
-export async function buildMachine(
-  bootstrap: BootstrapRecord,
-  finishedJobs: number,
-): Promise<StateMachine> {
+export async function buildMachine(bootstrap: BootstrapRecord, finishedJobs: number): Promise<StateMachine> {
   const machine = new StateMachine();
   const configuration = initialConfiguration(bootstrap);
   const first = { kind: 'configuration', configuration, data: JSON.stringify(bootstrap) } as const;
