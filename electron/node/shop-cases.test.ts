@@ -1,16 +1,18 @@
 /** Runs scenarios through `/api/v2` of a real workstation. The case files are not part of the repository. */
 import { randomUUID } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { z } from 'zod';
 import { testLogger } from '../platform/logging/testing/test-logger.ts';
+import { startSimulatedPrinter } from '../printers/simulator/simulated-printers.ts';
 import { createTempDir } from '../test/support/fixtures.ts';
 import { runNode } from './run-node.ts';
 import { fetchAsOwner } from '../test/support/owner.ts';
 
 const CASES = resolve(import.meta.dirname, '../../../shared/cases');
-const names = existsSync(CASES) ? readdirSync(CASES).filter((name) => name.endsWith('.case.json')) : [];
+const files = existsSync(CASES) ? readdirSync(CASES, { recursive: true, encoding: 'utf8' }) : [];
+const names = files.filter((name) => name.endsWith('.case.json'));
 
 const Fields = z.record(z.string(), z.unknown());
 const Case = z.object({
@@ -18,7 +20,11 @@ const Case = z.object({
   steps: z.array(
     z.union([
       z.strictObject({ post: z.string(), body: Fields, refused: z.boolean().default(false) }),
+      z.strictObject({ patch: z.string(), body: Fields }),
       z.strictObject({ import: z.string() }),
+      z.strictObject({ queue: z.string(), body: Fields }),
+      z.strictObject({ connect: z.string() }),
+      z.strictObject({ get: z.string(), has: Fields }),
       z.strictObject({ list: z.string(), count: z.int().optional(), has: z.array(Fields).default([]) }),
     ]),
   ),
@@ -45,7 +51,7 @@ async function startShop(zone: string, directory: string) {
     await stop();
   });
   await vi.waitUntil(() => node.workstation.shop.settings.size > 0, { timeout: 10_000, interval: 5 });
-  const send = async (method: string, path: string, body?: string, type = 'application/json') => {
+  const send = async (method: string, path: string, body?: string | Buffer<ArrayBuffer>, type = 'application/json') => {
     const headers = { 'idempotency-key': randomUUID(), 'content-type': type };
     const response = await fetchAsOwner(`http://127.0.0.1:${node.http!.port}/api/v2/${path}`, {
       method,
@@ -72,31 +78,52 @@ function matcher(expected: unknown): unknown {
 it.each(names)('%s', async (name) => {
   const { zone, steps } = Case.parse(JSON.parse(readFileSync(join(CASES, name), 'utf8')));
   const { send, list } = await startShop(zone, await createTempDir());
-  for (const step of steps) {
-    if (!('list' in step)) {
-      const { status, body } = await ('post' in step
-        ? send('POST', step.post, JSON.stringify(step.body))
-        : send(
-            'POST',
-            'import/auto',
-            readFileSync(join(CASES, step.import), 'utf8'),
-            'application/octet-stream',
-          ));
-      expect(status, JSON.stringify([step, body])).toBeOneOf(
-        'post' in step && step.refused ? [409, 422] : [200, 201],
-      );
-      continue;
-    }
-    const [records, filaments] = [await list(step.list), await list('filaments')];
+  const write = async (method: string, path: string, body: object, statuses = [200, 201]) => {
+    const answer = await send(method, path, JSON.stringify(body));
+    expect(answer.status, JSON.stringify([path, body, answer.body])).toBeOneOf(statuses);
+  };
+  const upload = async (path: string, file: string) => {
+    const bytes = readFileSync(join(CASES, dirname(name), file));
+    const { status, body } = await send('POST', path, bytes, 'application/octet-stream');
+    expect(status, JSON.stringify([file, body])).toBeOneOf([200, 201]);
+    return body;
+  };
+  const connect = async (printer: string) => {
+    const simulated = await startSimulatedPrinter('moonraker');
+    onTestFinished(() => simulated.close());
+    const { url, secret } = simulated;
+    await write('PUT', `printers/${printer}/connection`, { kind: 'moonraker', url, secret });
+    await expect
+      .poll(async () => (await send('GET', `printers/${printer}/status`)).body, { timeout: 10_000 })
+      .toMatchObject({ state: 'idle' });
+    await write('POST', `printers/${printer}/clear`, {});
+  };
+  const expectList = async (path: string, has: readonly object[], count?: number) => {
+    const [records, filaments] = [await list(path), await list('filaments')];
     for (const record of records)
       for (const [field, value] of Object.entries(
         filaments.find(({ id }) => id === record['filament']) ?? {},
       ))
         record[`filament.${field}`] = value;
-    if (step.count !== undefined) expect(records).toHaveLength(step.count);
-    for (const expected of step.has) {
+    if (count !== undefined) expect(records).toHaveLength(count);
+    for (const expected of has) {
       const fields = Object.entries(expected).map(([field, value]) => [field, matcher(value)] as const);
       expect(records).toContainEqual(expect.objectContaining(Object.fromEntries(fields)));
+    }
+  };
+
+  for (const step of steps) {
+    if ('post' in step) await write('POST', step.post, step.body, step.refused ? [409, 422] : undefined);
+    else if ('patch' in step) await write('PATCH', step.patch, step.body);
+    else if ('import' in step) await upload('import/auto', step.import);
+    else if ('connect' in step) await connect(step.connect);
+    else if ('list' in step) await expectList(step.list, step.has, step.count);
+    else if ('queue' in step) {
+      const { id } = await upload(`files?name=${step.queue}`, step.queue);
+      await write('POST', 'jobs', { fileId: id, ...step.body });
+    } else {
+      const { body } = await send('GET', step.get);
+      for (const [path, value] of Object.entries(step.has)) expect(body).toHaveProperty(path, value);
     }
   }
 });
