@@ -33,7 +33,7 @@ export function TodayScreen() {
     <>
       <ScreenHeader
         title={t('shell.screens.today')}
-        summary={summary.join(' · ') || (isEmpty ? t('printers.none') : '')}
+        summary={summary.join(' · ')}
       />
       {isPlanned && isConnected && !isEmpty && rows.every(({ item }) => item.severity === 'notice') && (
         <p className="card today-calm">

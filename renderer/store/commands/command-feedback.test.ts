@@ -220,6 +220,16 @@ describe('feedback for a batch', () => {
     await vi.waitFor(() => expect(reported).toEqual([{ id: '1', subject: rejected, undo: ['2', '1'] }]));
   });
 
+  it('reports loading a spool and starting as the start, and undoes both', async () => {
+    const started = anActivity(2, 'job.start', 'J-1');
+    const { commandClient, reported } = setup([anActivity(1, 'spool.move')], [started], accepted(0, 2));
+    await commandClient.send(
+      batch({ type: 'spool.move', id: 'S-1', printer: 'P' }, { type: 'job.start', id: 'J-1', printer: 'P' }),
+      'key',
+    );
+    await vi.waitFor(() => expect(reported).toEqual([{ id: '2', subject: started, undo: ['2', '1'] }]));
+  });
+
   it('reports an import as one undoable action', async () => {
     const make = { type: 'printer.create', maker: 'Prusa', model: 'XL' } as const;
     const created = [anActivity(1, make.type, 'PR-1'), anActivity(2, make.type, 'PR-2')].map((one) => ({

@@ -116,9 +116,10 @@ async function describeBatch(
   const records = new Set(commands.map((command) => ('id' in command && command.id) || command));
   // Bad parts are what there is to say about a plate, whatever follows them.
   const hasRejects = commands[0]?.type === 'job.reject';
-  if (undo.length > 1 && records.size !== 1 && !hasRejects)
+  const endsWithStart = commands.at(-1)?.type === 'job.start';
+  if (undo.length > 1 && records.size !== 1 && !hasRejects && !endsWithStart)
     return { id, subject: summarise(commands, undo.length), undo };
-  // Otherwise the batch concerns one record, so its last activity describes it best.
+  // Otherwise the batch concerns one record or prepares a start, so its last activity describes it best.
   const activity = await readActivity(reader, hasRejects ? begin + 1 : end);
   return activity === null ? 'unread' : { id: activity.id, subject: activity, undo };
 }
