@@ -1,4 +1,4 @@
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { MANIFESTS } from '../../../../shared/drivers/manifests.ts';
 import { serveMoonraker } from './simulator/moonraker.ts';
 import { type SimulationOptions, servePrinter } from '../../simulator/simulated-printers.ts';
@@ -145,6 +145,15 @@ describe('Moonraker', () => {
     printer.start('a.gcode');
     printer.setPower(false);
     await reported({ state: 'error', file: 'a.gcode', outcome: 'failed' });
+  });
+
+  it('finds no ending and no shutdown in the history if the host lost its power too', async () => {
+    const { printer, url, secret } = await connected();
+    printer.start('a.gcode');
+    printer.setMains(false);
+    printer.setMains(true);
+    const { driver } = await vi.waitFor(() => openDriver(connectMoonraker, { url, secret }));
+    expect([await driver.findRun?.('a.gcode'), driver.lastShutdown]).toEqual(['interrupted', undefined]);
   });
 
   it('reports an emergency stop until the firmware restarts', async () => {

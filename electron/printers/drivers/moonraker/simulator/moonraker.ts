@@ -222,7 +222,8 @@ class Moonraker {
     }
     const run = this.#lastRun;
     this.#outage = { run, wasPrinting: run?.state === 'interrupted' };
-    if (run?.state === 'interrupted') jobStatus.set(run, 'klippy_shutdown');
+    // A host without power records nothing.
+    if (run?.state === 'interrupted' && this.#printer.hasMains) jobStatus.set(run, 'klippy_shutdown');
     this.push('halted');
   }
 
