@@ -230,6 +230,16 @@ describe('feedback for a batch', () => {
     await vi.waitFor(() => expect(reported).toEqual([{ id: '2', subject: started, undo: ['2', '1'] }]));
   });
 
+  it('reports a failure with checked usage as the failure, which cannot be undone', async () => {
+    const failed = anActivity(1, 'job.fail', 'J-1');
+    const { commandClient, reported } = setup([failed, anActivity(2, 'print.correct')], [], accepted(0, 2));
+    await commandClient.send(
+      batch({ type: 'job.fail', id: 'J-1' }, { type: 'print.correct', id: 'P-1', reviewed: true }),
+      'key',
+    );
+    await vi.waitFor(() => expect(reported).toEqual([{ id: '1', subject: failed, undo: [] }]));
+  });
+
   it('reports an import as one undoable action', async () => {
     const make = { type: 'printer.create', maker: 'Prusa', model: 'XL' } as const;
     const created = [anActivity(1, make.type, 'PR-1'), anActivity(2, make.type, 'PR-2')].map((one) => ({

@@ -110,17 +110,17 @@ async function describeBatch(
 ): Promise<CompletedAction | 'unread'> {
   const id = `${begin}–${end}`;
   // An answer to a failure cannot be undone, so neither can the steps that rest on it.
-  const isFinal = commands.some(({ type }) => type === 'print.fail' || type === 'print.cancel');
+  const isFinal = commands.some(({ type }) => ['print.fail', 'print.cancel', 'job.fail'].includes(type));
   const undo = isFinal ? [] : Array.from({ length: end - begin }, (_, n) => String(end - n));
   // Each command without an id creates a distinct record.
   const records = new Set(commands.map((command) => ('id' in command && command.id) || command));
-  // Bad parts are what there is to say about a plate, whatever follows them.
-  const hasRejects = commands[0]?.type === 'job.reject';
+  // Bad parts or a failure are what there is to say about a plate, whatever follows them.
+  const isBadPlate = commands[0]?.type === 'job.reject' || commands[0]?.type === 'job.fail';
   const endsWithStart = commands.at(-1)?.type === 'job.start';
-  if (undo.length > 1 && records.size !== 1 && !hasRejects && !endsWithStart)
+  if (undo.length > 1 && records.size !== 1 && !isBadPlate && !endsWithStart)
     return { id, subject: summarise(commands, undo.length), undo };
   // Otherwise the batch concerns one record or prepares a start, so its last activity describes it best.
-  const activity = await readActivity(reader, hasRejects ? begin + 1 : end);
+  const activity = await readActivity(reader, isBadPlate ? begin + 1 : end);
   return activity === null ? 'unread' : { id: activity.id, subject: activity, undo };
 }
 

@@ -20,6 +20,7 @@ import { useSchemas } from '../../../components/forms/schemas/use-schemas.ts';
 import { livePrinter } from '../../../store/live/live-state.ts';
 import { getLiveShop } from '../../../store/live/use-live-shop.ts';
 import { BadPartsFields, ReasonField } from './parts-forms.tsx';
+import { withUsageChecked } from './usage-checked.ts';
 
 type PrintProps = Readonly<{ job: Job; print: Print }>;
 
@@ -191,13 +192,15 @@ export function FailJob({ job, print }: PrintProps) {
       danger
       schema={jobFail(print.materials)}
       defaults={{ ...estimates, reason: '', retry: 'yes' }}
-      command={(body, changed) => ({
-        type: 'job.fail',
-        id: job.id,
-        print: print.id,
-        ...body,
-        materials: estimate.stated(print, body.materials, changed),
-      })}
+      command={(body, changed) =>
+        withUsageChecked(print, {
+          type: 'job.fail',
+          id: job.id,
+          print: print.id,
+          ...body,
+          materials: estimate.stated(print, body.materials, changed),
+        })
+      }
     >
       <UsageFields print={print} defaults={estimates} hint={estimate.hint(print)} />
       <ReasonField width={6} />
