@@ -35,7 +35,7 @@ function setup({ isLocked = false } = {}) {
       uploadProgress: null,
       camera: false,
       simulated: false,
-      liveViewOff: false,
+      cameraObstacle: null,
       webUrl: null,
       controls: ['pause', 'resume', 'cancel'],
     };

@@ -51,7 +51,12 @@ async function startShop(zone: string, directory: string) {
     await stop();
   });
   await vi.waitUntil(() => node.workstation.shop.settings.size > 0, { timeout: 10_000, interval: 5 });
-  const send = async (method: string, path: string, body?: string | Buffer<ArrayBuffer>, type = 'application/json') => {
+  const send = async (
+    method: string,
+    path: string,
+    body?: string | Buffer<ArrayBuffer>,
+    type = 'application/json',
+  ) => {
     const headers = { 'idempotency-key': randomUUID(), 'content-type': type };
     const response = await fetchAsOwner(`http://127.0.0.1:${node.http!.port}/api/v2/${path}`, {
       method,

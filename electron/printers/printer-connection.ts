@@ -118,7 +118,7 @@ export class PrinterConnection {
   tick(): void {
     if (this.#session !== null && ++this.#silentTicks === SILENT_TICKS) this.#update({ silent: true });
     const facts = this.#cameraFacts();
-    if (facts.liveViewOff !== this.#reading.liveViewOff) this.#update(facts);
+    if (facts.cameraObstacle !== this.#reading.cameraObstacle) this.#update(facts);
   }
 
   /** Shows where the printer was found, until it connects. */
@@ -199,11 +199,13 @@ export class PrinterConnection {
   }
 
   /** A camera with an address of its own works without the printer. */
-  #cameraFacts(): Pick<Reading, 'camera' | 'liveViewOff'> {
-    if (this.#record()?.cameraUrl) return { camera: true, liveViewOff: false };
-    const source = this.#session?.driver.camera ?? null;
-    const liveViewOff = source?.kind === 'rtsp' && source.isOff();
-    return { camera: source !== null && !liveViewOff, liveViewOff };
+  #cameraFacts(): Pick<Reading, 'camera' | 'cameraObstacle'> {
+    if (this.#record()?.cameraUrl) return { camera: true, cameraObstacle: null };
+    const driver = this.#session?.driver;
+    if (driver?.hasUnsupportedCamera) return { camera: false, cameraObstacle: 'unsupported' };
+    const source = driver?.camera ?? null;
+    if (source?.kind === 'rtsp' && source.isOff()) return { camera: false, cameraObstacle: 'liveViewOff' };
+    return { camera: source !== null, cameraObstacle: null };
   }
 
   #record() {

@@ -201,9 +201,10 @@ export type PlugReading = z.output<typeof PlugReading>;
 export const ConnectionStatus = z.object({
   uploadProgress: z.number().min(0).max(1).nullable(),
   camera: z.boolean(),
-  liveViewOff: z
-    .boolean()
-    .meta({ description: "It has a camera, which is switched off in the printer's settings." }),
+  cameraObstacle: z.enum(['liveViewOff', 'unsupported']).nullable().meta({
+    description:
+      "Why its camera cannot be shown: it is switched off in the printer's settings, or its protocol is not supported.",
+  }),
   simulated: z.boolean(),
   newAddress: NewAddress.nullish().meta({
     description: 'Where an unreachable printer was found. To accept, save the connection with `samePrinter`.',
@@ -220,7 +221,7 @@ export const ConnectionStatus = z.object({
 export const NO_CONNECTION_STATUS: z.output<typeof ConnectionStatus> = {
   uploadProgress: null,
   camera: false,
-  liveViewOff: false,
+  cameraObstacle: null,
   simulated: false,
   newAddress: null,
   plug: null,

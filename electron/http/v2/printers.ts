@@ -170,11 +170,12 @@ function registerCamera(app: ZodApp): void {
     handler: async (request, reply) => {
       const { workstation, params } = request;
       await requirePrinter(request, params.id);
-      const { camera, liveViewOff } = workstation.printers.statuses().get(params.id) ?? NO_CONNECTION_STATUS;
+      const { camera, cameraObstacle } =
+        workstation.printers.statuses().get(params.id) ?? NO_CONNECTION_STATUS;
       if (!camera)
         throw new HttpError(
           404,
-          liveViewOff ? ENGLISH.t('cameras.liveViewOff') : 'This printer reports no camera.',
+          cameraObstacle ? ENGLISH.t(`cameras.${cameraObstacle}`) : 'This printer reports no camera.',
           {},
           'noCamera',
         );

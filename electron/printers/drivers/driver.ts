@@ -172,6 +172,8 @@ export type Controls = {
 export interface Driver {
   readonly info: PrinterInfo;
   readonly camera: CameraSource | null;
+  /** Set if `camera` is null only because of its protocol, such as WebRTC. */
+  readonly hasUnsupportedCamera?: boolean;
   readonly controls: Controls;
   /** The latest run in the printer's history that a shutdown ended, as of connecting. */
   readonly lastShutdown?: Readonly<{ runId: string; fault: PrinterFault }> | undefined;

@@ -15,7 +15,7 @@ const IDLE: Omit<PrinterStatus, 'printer' | 'updatedAt'> = {
   stale: false,
   uploadProgress: null,
   camera: false,
-  liveViewOff: false,
+  cameraObstacle: null,
   simulated: false,
   webUrl: null,
   controls: ['pause', 'resume', 'cancel'],

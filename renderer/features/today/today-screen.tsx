@@ -31,10 +31,7 @@ export function TodayScreen() {
   });
   return (
     <>
-      <ScreenHeader
-        title={t('shell.screens.today')}
-        summary={summary.join(' · ')}
-      />
+      <ScreenHeader title={t('shell.screens.today')} summary={summary.join(' · ')} />
       {isPlanned && isConnected && !isEmpty && rows.every(({ item }) => item.severity === 'notice') && (
         <p className="card today-calm">
           <CircleCheck aria-hidden size={26} className="tone" data-tone="good" />

@@ -10,6 +10,8 @@ export const cameras: Translation<typeof english> = {
   noneTitle: 'Keine Kameras',
   none: 'Die Adresse einer Kamera wird in der Verbindung ihres Druckers eingetragen.',
   liveViewOff: 'Für das Kamerabild „LAN Mode Liveview“ in den Einstellungen des Druckers einschalten.',
+  unsupported:
+    'PrintRaft kann diese Art eingebauter Kamera nicht anzeigen. Eine andere lässt sich in der Verbindung des Druckers eintragen.',
   problems: {
     unreachable: 'Die Kamera ist nicht erreichbar.',
     login: 'Die Kamera verlangt den richtigen Benutzernamen und das Passwort.',

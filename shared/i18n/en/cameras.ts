@@ -8,6 +8,8 @@ export const cameras = {
   noneTitle: 'No cameras',
   none: 'To add one, edit a printer’s connection and enter the camera’s address.',
   liveViewOff: 'Turn on “LAN Mode Liveview” in the printer’s settings to see its camera.',
+  unsupported:
+    'PrintRaft cannot show this kind of built-in camera. You can add another under the printer’s connection.',
   problems: {
     unreachable: 'The camera cannot be reached.',
     login: 'The camera needs the right user name and password.',

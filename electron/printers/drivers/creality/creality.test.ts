@@ -51,6 +51,7 @@ describe('connecting', () => {
     const { driver } = await connected({ model, camera: () => Buffer.from('ffd8ffd9', 'hex') });
     expect(driver.info).toMatchObject({ maker: 'Creality', model, version: '1.3.3.46-simulated' });
     expect(driver.camera?.kind ?? null).toBe(kind);
+    expect(driver.hasUnsupportedCamera).toBe(kind === null);
     if (driver.camera?.kind !== 'mjpeg') return;
     const response = await fetch(driver.camera.url);
     expect(response.headers.get('content-type')).toMatch(/^multipart/);

@@ -51,14 +51,15 @@ async function open(options: ConnectOptions): Promise<Driver> {
     throw new DriverError('identityChanged', info.name ?? '');
   const { trays } = await session.status();
   const files = new Files(session, http);
+  const hasCamera = tracker.status.video !== 0;
   // The K2, and any firmware with WebRTC, serves no MJPEG.
-  const hasMjpeg =
-    tracker.status.video !== 0 && tracker.status.webrtcSupport !== 1 && !/^K2(?! SE)/.test(info.model ?? '');
+  const hasMjpeg = hasCamera && tracker.status.webrtcSupport !== 1 && !/^K2(?! SE)/.test(info.model ?? '');
   return {
     info: { ...info, slots: trays.at(-1)?.slot ?? null },
     camera: hasMjpeg
       ? { kind: 'mjpeg', url: `http://${hostFor(options.url, 'camera')}/?action=stream` }
       : null,
+    hasUnsupportedCamera: hasCamera && !hasMjpeg,
     controls: controlsOf(session),
     status: () => session.status(),
     recap: () => ({ ws: 'received', message: JSON.stringify(tracker.status) }),

@@ -106,7 +106,7 @@ describe.skipIf(lacksServer('mediamtx', 'ffmpeg'))('RTSP', () => {
     const impostor = await startMediaMtx('basic', 'bblp', await createCertificate(x1.identity));
     await camera.publish('streaming/live/1', H264);
     const id = await connect('bambu', x1.url.replace(/&camera=\d+/, ''), PASSWORD);
-    await expectStatus(id, { state: 'idle', camera: false, liveViewOff: true });
+    await expectStatus(id, { state: 'idle', camera: false, cameraObstacle: 'liveViewOff' });
     await expectToSee(`/printers/${id}/camera`, 'LAN Mode Liveview');
 
     const announce = (port: number) =>

@@ -17,8 +17,9 @@ export function CameraGrid({ ids, filter }: CameraGridProps) {
   const { t, printerName } = useTranslator();
   const [ordered, handlers] = useSteadyOrder(ids, filter);
   const shown = useLive(useShallow(({ statuses }) => ordered.filter((id) => statuses.get(id)?.camera)));
-  const off = useLive(useShallow(({ statuses }) => ids.filter((id) => statuses.get(id)?.liveViewOff)));
-  if (shown.length + off.length === 0)
+  const obstacles = useLive(useShallow(({ statuses }) => ids.map((id) => statuses.get(id)?.cameraObstacle)));
+  const kinds = [...new Set(obstacles.flatMap((obstacle) => obstacle ?? []))].sort();
+  if (shown.length + kinds.length === 0)
     return (
       <EmptyState icon={<VideoOff aria-hidden size={32} />} title={t('cameras.noneTitle')}>
         {t('cameras.none')}
@@ -31,16 +32,17 @@ export function CameraGrid({ ids, filter }: CameraGridProps) {
           <CameraTile key={id} id={id} />
         ))}
       </div>
-      {off.length > 0 && (
-        <p className="hint camera-off">
+      {kinds.map((kind) => (
+        <p key={kind} className="hint camera-off">
           <VideoOff aria-hidden size={15} />
-          {off
+          {ids
+            .filter((_, index) => obstacles[index] === kind)
             .map((id) => printerName(id))
             .sort()
             .join(', ')}
-          : {t('cameras.liveViewOff')}
+          : {t(`cameras.${kind}`)}
         </p>
-      )}
+      ))}
     </>
   );
 }

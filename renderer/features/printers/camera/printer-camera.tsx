@@ -20,13 +20,13 @@ type CameraProps = Readonly<{ printer: string; place: keyof typeof PLACES }>;
 export function PrinterCamera(props: CameraProps) {
   const { t } = useTranslator();
   const hasCamera = useLive(({ statuses }) => statuses.get(props.printer)?.camera === true);
-  const isOff = useLive(({ statuses }) => statuses.get(props.printer)?.liveViewOff === true);
+  const obstacle = useLive(({ statuses }) => statuses.get(props.printer)?.cameraObstacle);
   if (hasCamera) return <Picture key={props.printer} {...props} />;
-  if (!isOff || !PLACES[props.place].hasText) return null;
+  if (!obstacle || !PLACES[props.place].hasText) return null;
   return (
     <p className="hint camera-off">
       <VideoOff aria-hidden size={15} />
-      {t('cameras.liveViewOff')}
+      {t(`cameras.${obstacle}`)}
     </p>
   );
 }

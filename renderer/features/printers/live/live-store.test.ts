@@ -56,7 +56,7 @@ const aStatus = (fields: Partial<PrinterStatus>): PrinterStatus => ({
   uploadProgress: null,
   camera: false,
   simulated: false,
-  liveViewOff: false,
+  cameraObstacle: null,
   webUrl: null,
   controls: ['pause', 'resume', 'cancel'],
   ...fields,
