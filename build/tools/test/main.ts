@@ -1,8 +1,8 @@
 /** Runs a test tier, or the given test files, and ends with "N passed, M failed". */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, rmSync } from 'node:fs';
-import { constants } from 'node:os';
+import { existsSync, rmSync, writeFileSync } from 'node:fs';
+import { constants, getPriority } from 'node:os';
 import { join } from 'node:path';
 import { Command, Option } from 'commander';
 import { ELECTRON } from '../../../electron/test/support/app-process.ts';
@@ -16,10 +16,20 @@ import { printSummary } from './sum-results.ts';
 
 const VITEST = ['node_modules/vitest/vitest.mjs', 'run', '--config', 'build/config/vitest.ts'];
 
+/** Linux shares the processor equally between sessions, so a detached process would escape `nice`. */
+function inheritPriority(pid: number): void {
+  try {
+    if (getPriority() > 0) writeFileSync(`/proc/${pid}/autogroup`, String(getPriority()));
+  } catch {
+    // This system does not schedule by session.
+  }
+}
+
 /** Runs a command in its own process group, so that no workstation or browser outlives it. */
 async function run([file = '', ...args]: readonly string[], env = {}): Promise<boolean> {
   const detached = process.platform !== 'win32';
   const child = spawn(file, args, { stdio: 'inherit', detached, env: { ...process.env, ...env } });
+  if (child.pid !== undefined) inheritPriority(child.pid);
   const killGroup = (signal: NodeJS.Signals) => {
     try {
       if (child.pid !== undefined) process.kill(detached ? -child.pid : child.pid, signal);
