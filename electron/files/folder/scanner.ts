@@ -4,8 +4,8 @@ import { MAX_REJECTED_FILES, type RejectedFile, skipKey } from '../../../shared/
 import { type Entry, fallbackId, hashEntry } from './directory.ts';
 import { importEntry, type ImportPorts, type Outcome } from './importer.ts';
 
-/** How long a file must stay the same before it is read. */
-const SETTLE_MS = 2_000;
+/** How long a file must stay the same before it is read: until the next poll. */
+const SETTLE_MS = 1_750;
 /** After this long without a change, its writer is taken to have finished or given up. */
 const QUIET_MS = 30_000;
 const MAX_RETRY_MS = 10 * 60_000;

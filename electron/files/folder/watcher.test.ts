@@ -41,6 +41,15 @@ describe('importing', () => {
     expect([(await stat(path('box.gcode.3mf'))).mtimeMs, today()]).toEqual([mtimeMs, []]);
   });
 
+  it('queues a file within two ticks of a workstation that wakes only every two seconds', async () => {
+    const { save, pass, jobs } = await watching();
+    await pass();
+    await save('sign.gcode', SIGN);
+    // Listing the folder takes some of that time.
+    await pass(2, 1_950);
+    expect(jobs()).toEqual(['sign.gcode']);
+  });
+
   it("takes the files of the printer makers' slicers without waiting", async () => {
     const { save, pass, jobs } = await watching();
     const names = ['battery-box.gcode', 'card-holder.gcode', 'screw-tray.gcode'];

@@ -12,7 +12,8 @@ import { type Entry, fallbackId, hashEntry, listFolder, toFolderProblem } from '
 import { isShopBusy } from './importer.ts';
 import { Scanner, type ScannerPorts } from './scanner.ts';
 
-const POLL_MS = 2_000;
+/** Less than the 2 s between the ticks of an idle workstation, or every other tick would come too early. */
+const POLL_MS = 1_750;
 /** A slow share is listed for at most this part of the time. */
 const LISTING_SHARE = 0.1;
 /** A share that is gone for less than this is not worth a person's attention. */
