@@ -16,9 +16,9 @@ function materialMappings(detail: Detail, map: ToolMap) {
     throw new DriverError('trayMissing');
   return map.map(({ tool, slot }) => {
     const tray = trays[slot - 1];
-    if (tool > MAX_TOOL) throw new DriverError('refused', `The material station has no T${tool}`);
-    if (tray?.loaded !== true) throw new DriverError('trayMissing', `Slot ${slot}`);
-    if (tray.material === null) throw new DriverError('refused', `Slot ${slot} has no material set`);
+    if (tool > MAX_TOOL) throw new DriverError('trayMissing', `T${tool}`);
+    if (tray?.loaded !== true || tray.material === null)
+      throw new DriverError('trayMissing', String(slot));
     // The slots are already chosen, so the file's own colours no longer matter.
     const colour = (tray.colourHex ?? '#ffffff').toUpperCase();
     return {

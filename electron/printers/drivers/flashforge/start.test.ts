@@ -50,7 +50,7 @@ describe('the material station', () => {
     ['an empty slot', request(1, 3), 'trayMissing'],
     ['a slot that it lacks', request(5), 'trayMissing'],
     ['no map', request(), 'trayMissing'],
-    ['a fifth tool', request(1, 2, 4, 1, 2), 'refused'],
+    ['a fifth tool', request(1, 2, 4, 1, 2), 'trayMissing'],
   ])('sends nothing for %s', async (_, job, code) => {
     const { driver, printer } = await station();
     expect(await problemOf(driver.upload(uploadOf(job)))).toBe(code);
@@ -87,7 +87,7 @@ describe('the material station', () => {
   it('is told what a slot holds, and does not guess it', async () => {
     const { driver, printer, reports } = await station();
     printer.describe(1, { material: '?' });
-    expect(await problemOf(driver.upload(uploadOf(request(1))))).toBe('refused');
+    expect(await problemOf(driver.upload(uploadOf(request(1))))).toBe('trayMissing');
     const setting = { slot: 1, material: 'ABS', colourHex: '#0000ff', nozzleC: null };
     expect(await problemOf(driver.setTray!({ ...setting, material: 'PEEK' }))).toBe('refused');
     await driver.setTray!(setting);
