@@ -230,6 +230,17 @@ describe('feedback for a batch', () => {
     await vi.waitFor(() => expect(reported).toEqual([{ id: '2', subject: started, undo: ['2', '1'] }]));
   });
 
+  it('offers no undo for what prepared a start on a connected printer', async () => {
+    const print = { table: 'prints', id: 'P-1', before: null, after: { attempt: { state: 'uploading' } } };
+    const started = { ...anActivity(2, 'job.start'), changes: [print] } as Activity;
+    const { commandClient, reported } = setup([anActivity(1, 'printer.clear')], [started], accepted(0, 2));
+    await commandClient.send(
+      batch({ type: 'printer.clear', id: 'P' }, { type: 'job.start', id: 'J-1', printer: 'P' }),
+      'key',
+    );
+    await vi.waitFor(() => expect(reported).toEqual([{ id: '2', subject: started, undo: [] }]));
+  });
+
   it('reports a failure with checked usage as the failure, which cannot be undone', async () => {
     const failed = anActivity(1, 'job.fail', 'J-1');
     const { commandClient, reported } = setup([failed, anActivity(2, 'print.correct')], [], accepted(0, 2));

@@ -121,7 +121,9 @@ async function describeBatch(
     return { id, subject: summarise(commands, undo.length), undo };
   // Otherwise the batch concerns one record or prepares a start, so its last activity describes it best.
   const activity = await readActivity(reader, isBadPlate ? begin + 1 : end);
-  return activity === null ? 'unread' : { id: activity.id, subject: activity, undo };
+  if (activity === null) return 'unread';
+  // A start on a connected printer stays, so its spool and plate must too.
+  return { id: activity.id, subject: activity, undo: endsWithStart && !isUndoable(activity) ? [] : undo };
 }
 
 /** @param effective how many of the commands changed something; a create always does */

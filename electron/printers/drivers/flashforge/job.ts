@@ -17,8 +17,7 @@ function materialMappings(detail: Detail, map: ToolMap) {
   return map.map(({ tool, slot }) => {
     const tray = trays[slot - 1];
     if (tool > MAX_TOOL) throw new DriverError('trayMissing', `T${tool}`);
-    if (tray?.loaded !== true || tray.material === null)
-      throw new DriverError('trayMissing', String(slot));
+    if (tray?.loaded !== true || tray.material === null) throw new DriverError('trayMissing', String(slot));
     // The slots are already chosen, so the file's own colours no longer matter.
     const colour = (tray.colourHex ?? '#ffffff').toUpperCase();
     return {
