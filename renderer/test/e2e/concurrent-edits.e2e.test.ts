@@ -112,7 +112,7 @@ describe('concurrent changes', () => {
     );
     await expectText(dialog, 'changed this to: theirs');
     await submitButton(dialog).click();
-    await expectText(dialog.getByRole('alert'), 'J-edit');
+    await expectText(dialog.getByRole('alert'), 'a.gcode has ended');
     expect(await fieldOf(dialog, 'Copies').inputValue()).toBe('5');
   });
 

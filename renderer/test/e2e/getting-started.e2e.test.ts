@@ -90,7 +90,7 @@ it('leads through the checklist to a print that survives a crash', { timeout: 24
   await goTo(survivor, 'Jobs');
   await jobOf(survivor, 'J-0002').getByText('Done').waitFor(SLOW);
   await jobOf(survivor, 'J-0002').getByRole('link').click();
-  await expectText(survivor.getByRole('region', { name: 'Print history' }), 'Done', 'Trial', /\b10\sg/);
+  await expectText(survivor.getByRole('region', { name: 'Prints' }), 'Done', 'Trial', /\b10\sg/);
   await goTo(survivor, 'Filament');
   await expectText(spoolOf(survivor, 'S-0001'), /980\sg/);
 });
